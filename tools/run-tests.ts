@@ -1,7 +1,7 @@
 // Runs the tests of one kind with Node's own runner: `unit` (beside the code, contract and fuzz) or `e2e`.
 // With CI=true a skipped test fails the run, unless its reason says that this kernel lacks something.
 import { globSync } from 'node:fs'
-import { resolve } from 'node:path'
+import { relative, resolve } from 'node:path'
 import { run } from 'node:test'
 import { spec } from 'node:test/reporters'
 
@@ -20,6 +20,9 @@ const SUITES: Record<string, { files: string[]; concurrency: number; seconds: nu
 
 /** Part of how the image starts Node (`--single-threaded`): real-time threads must not wait for helper threads of V8. */
 const EXEC_ARGV = ['--single-threaded-gc']
+
+/** A file that takes this long is named when it ends, so that a long run shows its progress. */
+const SLOW_FILE_MS = 5000
 
 const [name = 'unit', ...patterns] = process.argv.slice(2)
 const suite = SUITES[name]
@@ -55,7 +58,11 @@ stream.on('test:fail', ({ name: test, details, file, line }) => {
   if (details.type === 'suite' && failureType !== 'hookFailed') return
   counts.failed++
   const error = cause instanceof Error ? cause : details.error
+  console.error(`failed: ${test}: ${error.message.slice(0, 1000)}`)
   failures.push(`${file}:${line} ${test}\n${error.stack ?? error.message}`)
+})
+stream.on('test:summary', ({ file, duration_ms: ms }) => {
+  if (file !== undefined && ms >= SLOW_FILE_MS) console.log(`${Math.round(ms / 1000)} s: ${relative('.', file)}`)
 })
 const verbose = process.env.VERBOSE === 'true'
 if (verbose) stream.compose(spec).pipe(process.stdout)
