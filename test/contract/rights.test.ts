@@ -26,12 +26,12 @@ const CODE: Readonly<Record<Daemon, readonly string[]>> = {
 
 const named = (type: object) => type as ResourceType
 const ofGroup = (group: string, plural: string) => ({ group, plural, namespaced: false }) as ResourceType
+const SERVICE_STATUSES = [api.serviceL2Statuses, api.serviceBGPStatuses].map(named)
 
 /** The resource types for expressions that are not the name of an export of src/api, by file and expression. */
 const ALIASES: Readonly<Record<string, readonly ResourceType[]>> = {
-  'src/control/service-status/controller.ts this.#kind.type': [api.serviceL2Statuses, api.serviceBGPStatuses].map(
-    named,
-  ),
+  'src/control/service-status/controller.ts this.#kind.type': SERVICE_STATUSES,
+  'src/control/service-status/controller.ts type': SERVICE_STATUSES,
   'src/control/webhooks/admission.ts type': Object.values(TYPES).map(named),
   'src/control/certificates/rotation.ts type': [api.validatingWebhookConfigurations, api.customResourceDefinitions].map(
     named,

@@ -58,7 +58,7 @@ test('for a Service the answer has the decision, and why some peers do not get i
   assert.equal(verdict.layer2.announces, true)
   assert.deepEqual(sessions[0], {
     ...{ peer: 'tor-a', state: 'established' },
-    notSent: ['2001:db8::7/128: its family is not meant for the peer'],
+    notSent: ['2001:db8::7/128: this address family is not enabled for the peer'],
   })
   assert.deepEqual([sessions[1].state, sessions[1].notSent], ['idle', []])
   assert.match(sessions[1].why, /BGPPeer tor-a has the session/)

@@ -291,7 +291,7 @@ test('if two BGPPeers mean the same session, one has it, and the other takes ove
   setup.setPeers(aBgpPeer(), aBgpPeer({ name: 'tor-b' }))
   assert.deepEqual([...setup.native.sessions.keys()], ['tor-a'])
   const [line] = setup.logLines('failed to create BGP session')
-  assert.match(String(line?.fields.error), /BGPPeer tor-a has the session/)
+  assert.match(String(line?.fields.error), /BGPPeer tor-a already has the session/)
   setup.setPeers(aBgpPeer({ name: 'tor-b' }))
   setup.untilEstablished('tor-b')
 })

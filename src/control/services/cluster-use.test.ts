@@ -82,5 +82,5 @@ test('if Nodes cannot be read, addresses are assigned without them', async () =>
   await setup.clock.advanceAsync(5000, 1000)
   await setup.settle()
   setup.expectAddresses({ A: '10.0.0.0' })
-  assert.ok(setup.log.lines.some(({ fields }) => /Nodes cannot be read/.test(String(fields.msg))))
+  assert.ok(setup.log.lines.some(({ fields }) => /cannot list Nodes/.test(String(fields.msg))))
 })
