@@ -32,7 +32,7 @@ export function lintPools({ pools, names, allAdvertisements, ...known }: Known):
     report.warning({
       path: 'metadata.name',
       message: 'no L2Advertisement or BGPAdvertisement announces this pool: nobody can reach its addresses',
-      hint: `add an L2Advertisement with ipAddressPools: [${pool.metadata.name}]`,
+      hint: `add an L2Advertisement with ipAddressPools: ["${pool.metadata.name}"]`,
     })
   }
   return problems
