@@ -44,7 +44,7 @@ const failures: string[] = []
 const forbidden: string[] = []
 const stream = run({ files, concurrency: suite.concurrency, timeout: suite.seconds * 1000, execArgv: EXEC_ARGV })
 stream.on('test:pass', ({ name: test, skip, details, file }) => {
-  if (details.type === 'suite' || test === file) return
+  if ((details.type === 'suite' && skip === undefined) || test === file) return
   if (skip === undefined) counts.passed++
   else {
     counts.skipped++
@@ -63,6 +63,9 @@ stream.on('test:fail', ({ name: test, details, file, line }) => {
 })
 stream.on('test:summary', ({ file, duration_ms: ms }) => {
   if (file !== undefined && ms >= SLOW_FILE_MS) console.log(`${Math.round(ms / 1000)} s: ${relative('.', file)}`)
+})
+stream.on('test:stdout', ({ message }) => {
+  if (message.startsWith('not tested:')) console.log(message.trimEnd())
 })
 const verbose = process.env.VERBOSE === 'true'
 if (verbose) stream.compose(spec).pipe(process.stdout)
