@@ -18,7 +18,15 @@ import { type Host, type Lab, nodeCommand, type Output, run, waitFor } from '../
 import { KubeError } from '../../src/ports/index.ts'
 import { imageRoot } from './image-root.ts'
 import { runtimeConfig } from './runtime-config.ts'
-import { type ContainerSpec, containerSpec, type DaemonName, serviceAccount, type Volume } from './workload.ts'
+import {
+  type ContainerSpec,
+  containerSpec,
+  type DaemonName,
+  type PodSpec,
+  podSpecOf,
+  serviceAccount,
+  type Volume,
+} from './workload.ts'
 
 export interface ContainerOptions {
   /** The node to run on. Default: the first node for a speaker, the machine of the API server for a controller. */
@@ -33,16 +41,34 @@ export const HANG_ON_SIGUSR2 = {
 }
 
 const READY_MS = 60_000
+/** A kubelet grants this much, even if the Pod asks for less. */
+const SHORTEST_GRACE_MS = 2000
 
 /** Resolves when the container runs, before the daemon is ready. */
-export async function startContainer(lab: Lab, daemon: DaemonName, options: ContainerOptions = {}): Promise<Container> {
-  const root = await imageRoot()
+export function startContainer(lab: Lab, daemon: DaemonName, options: ContainerOptions = {}): Promise<Container> {
   const host = placeOf(lab, daemon, options.node)
   const name = host === lab.control ? 'controller-0' : `${daemon}-${host.name}`
+  return startPod(lab, { name, host, spec: podSpecOf(daemon) }, options.env)
+}
+
+interface Pod {
+  readonly name: string
+  /** Has the name of the node, and the network of the Pod. */
+  readonly host: Host
+  readonly spec: PodSpec
+}
+
+/** Starts the first container of a Pod. */
+export async function startPod(
+  lab: Lab,
+  { name, host, spec: pod }: Pod,
+  env: ContainerOptions['env'] = {},
+): Promise<Container> {
+  const root = await imageRoot()
   const facts = { name, nodeName: host.name, address: host.address }
   // Waits for volumes like a kubelet: the controller creates the speaker's Secret.
-  const spec = await waitFor(() => containerSpec(daemon, facts, lab).catch(unlessMissing), `the volumes of ${name}`)
-  const account = serviceAccount(daemon, lab)
+  const spec = await waitFor(() => containerSpec(pod, facts, lab).catch(unlessMissing), `the volumes of ${name}`)
+  const account = await serviceAccount(pod.serviceAccountName, lab)
   const volumes = [...spec.volumes, account.volume]
   const dir = join(lab.dir, 'containers', name)
   rmSync(dir, { recursive: true, force: true })
@@ -50,7 +76,7 @@ export async function startContainer(lab: Lab, daemon: DaemonName, options: Cont
   const config = runtimeConfig(spec, {
     root,
     netns: `/run/netns/${host.netns}`,
-    env: { HOME: '/', ...account.env, ...spec.env, ...options.env },
+    env: { HOME: '/', ...account.env, ...spec.env, ...env },
     volumes: volumes.map(({ path }) => ({ path, source: sourceOf(dir, path) })),
   })
   writeFileSync(join(dir, 'config.json'), JSON.stringify(config))
@@ -130,7 +156,8 @@ export class Container {
   async stop(): Promise<number> {
     if (this.#runc.exitCode === null) {
       this.signal('SIGTERM')
-      const late = setTimeout(() => this.signal('SIGKILL'), this.#spec.graceMs)
+      const kill = () => run(['runc', 'kill', this.#id, 'KILL'])
+      const late = setTimeout(kill, Math.max(this.#spec.graceMs, SHORTEST_GRACE_MS))
       await this.ended
       clearTimeout(late)
     }
@@ -138,7 +165,7 @@ export class Container {
   }
 }
 
-function unlessMissing(error: unknown): undefined {
+export function unlessMissing(error: unknown): undefined {
   if (error instanceof KubeError && error.code === 'NOT_FOUND') return undefined
   throw error
 }

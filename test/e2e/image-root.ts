@@ -26,8 +26,15 @@ export async function buildImages(): Promise<void> {
   await must([process.execPath, 'tools/image.ts', `--arch=${OWN}`], { timeoutMs: 500_000 })
 }
 
+let root: Promise<string> | undefined
+
 /** The root folder for containers. All images have the same files. */
-export async function imageRoot(): Promise<string> {
+export function imageRoot(): Promise<string> {
+  root ??= unpack()
+  return root
+}
+
+async function unpack(): Promise<string> {
   await buildImages()
   if (!existsSync(UNPACKED)) await must(['umoci', 'unpack', `--image=${IMAGES}:speaker`, UNPACKED])
   return resolve(UNPACKED, 'rootfs')

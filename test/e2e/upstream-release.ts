@@ -1,7 +1,7 @@
-/** A chart with the objects of upstream's chart 0.16: their names and immutable fields. */
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
+/** Upstream's installations: its manifest, and a chart with the names and immutable fields of its chart 0.16. */
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { parse } from 'yaml'
+import { parse, parseAllDocuments } from 'yaml'
 import { crds } from '../../src/api/crds.ts'
 import { frrK8sCrds } from '../../src/api/frr-k8s-crds.ts'
 
@@ -99,11 +99,34 @@ function values(): Fields {
 }
 
 /** Writes the chart to the directory. */
-export function writeUpstreamChart(directory: string): void {
+export function writeUpstreamChart(directory: string, objects = OBJECTS): void {
   mkdirSync(join(directory, 'templates'), { recursive: true })
   const chart = { apiVersion: 'v2', name: 'metallb', version: '0.16.1', appVersion: 'v0.16.1' }
   writeFileSync(join(directory, 'Chart.yaml'), JSON.stringify(chart))
   writeFileSync(join(directory, 'values.yaml'), JSON.stringify(values()))
-  const text = OBJECTS.map(object => JSON.stringify(object)).join('\n---\n')
+  const text = objects.map(object => JSON.stringify(object)).join('\n---\n')
   writeFileSync(join(directory, 'templates/objects.yaml'), text)
+}
+
+/** Upstream's metallb-native.yaml with our images. Undefined if the folder UPSTREAM_MANIFESTS does not have it. */
+export function upstreamManifest(): string | undefined {
+  const file = join(process.env.UPSTREAM_MANIFESTS ?? '.', 'metallb-native.yaml')
+  if (!existsSync(file)) return undefined
+  return readFileSync(file, 'utf8').replaceAll(/image: \S+\/(\w+):\S+/g, 'image: metallb-ts/$1:upstream')
+}
+
+/** The objects of upstream's manifest, with the names and labels that its chart gives to Pods, accounts and Secrets. */
+export function withNamesOfChart(manifest: string): Fields[] {
+  const rename = (key: string, value: unknown) => {
+    const { component, image, name } = (value ?? {}) as Fields
+    if (typeof component === 'string') return labels('metallb', component)
+    if (typeof image === 'string') return { ...(value as Fields), name: String(name).replace('metallb-', '') }
+    if (value === 'app=metallb,component=speaker')
+      return 'app.kubernetes.io/name=metallb,app.kubernetes.io/component=speaker'
+    const isName = key !== 'component' && ['controller', 'speaker', 'memberlist'].includes(value as string)
+    return isName ? `metallb-${value}` : value
+  }
+  return parseAllDocuments(manifest)
+    .map(document => JSON.parse(JSON.stringify(document), rename))
+    .filter(({ kind }) => kind !== 'Namespace')
 }

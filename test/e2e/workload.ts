@@ -1,9 +1,9 @@
-/** Reads the container settings of controller and speaker from deploy/, like a kubelet. */
+/** Derives the settings of a container from the spec of its Pod, like a kubelet. */
 import { readFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { basename, join } from 'node:path'
 import { parseAllDocuments } from 'yaml'
 import { configMaps, secrets } from '../../src/api/kubernetes/index.ts'
-import type { Lab } from '../../src/lab/index.ts'
+import { type Lab, must } from '../../src/lab/index.ts'
 import { KubeError } from '../../src/ports/index.ts'
 import { readImages } from '../../tools/image/dockerfile.ts'
 
@@ -40,10 +40,14 @@ interface Probe {
   readonly httpGet: { readonly path: string; readonly port: number; readonly host?: string }
 }
 
-interface Manifest {
-  readonly terminationGracePeriodSeconds: number
+export interface PodSpec {
+  readonly serviceAccountName: string
+  readonly hostNetwork?: boolean
+  readonly terminationGracePeriodSeconds?: number
   readonly securityContext?: { readonly runAsUser?: number; readonly fsGroup?: number }
   readonly containers: readonly {
+    readonly image: string
+    readonly command?: readonly string[]
     readonly args: readonly string[]
     readonly env: readonly { name: string; value?: string; valueFrom?: { fieldRef: { fieldPath: string } } }[]
     readonly securityContext: {
@@ -53,32 +57,43 @@ interface Manifest {
     }
     readonly livenessProbe: Probe
     readonly readinessProbe: Probe
-    readonly volumeMounts: readonly { readonly name: string; readonly mountPath: string }[]
+    readonly volumeMounts?: readonly { readonly name: string; readonly mountPath: string }[]
   }[]
-  readonly volumes: readonly {
-    readonly name: string
-    readonly secret?: { readonly secretName: string }
-    readonly configMap?: { readonly name: string; readonly optional?: boolean }
-  }[]
+  readonly volumes?: readonly VolumeSource[]
+}
+
+interface VolumeSource {
+  readonly name: string
+  readonly secret?: { readonly secretName: string }
+  readonly configMap?: { readonly name: string; readonly optional?: boolean }
 }
 
 const NAMESPACE = 'metallb-system'
 
 /** Rejects with NOT_FOUND while a Secret or ConfigMap that the Pod mounts does not exist. */
-export async function containerSpec(daemon: DaemonName, facts: PodFacts, lab: Lab): Promise<ContainerSpec> {
-  const { securityContext = {}, containers, volumes, terminationGracePeriodSeconds } = readManifest(daemon)
-  const { args, env, securityContext: rights, volumeMounts, livenessProbe, readinessProbe } = containers[0]!
+export async function containerSpec(pod: PodSpec, facts: PodFacts, lab: Lab): Promise<ContainerSpec> {
+  const { securityContext = {}, containers, volumes = [], terminationGracePeriodSeconds = 30 } = pod
+  const {
+    image,
+    command,
+    args,
+    env,
+    securityContext: rights,
+    volumeMounts = [],
+    livenessProbe,
+    readinessProbe,
+  } = containers[0]!
   if (!rights.readOnlyRootFilesystem || rights.allowPrivilegeEscalation || !/^all$/i.test(rights.capabilities.drop[0]!))
-    throw new Error(`deploy/manifests/${daemon}.yaml gives more rights than containers of these tests have`)
+    throw new Error(`the Pod ${facts.name} asks for more rights than containers of these tests have`)
   const mounts = volumeMounts.map(async ({ name, mountPath }): Promise<Volume> => {
     const volume = volumes.find(candidate => candidate.name === name)!
     return { path: mountPath, files: await filesOf(volume, lab) }
   })
   const values = env.map(({ name, value, valueFrom }) => [name, value ?? fieldOf(valueFrom!.fieldRef.fieldPath, facts)])
-  const { Entrypoint = [], Env = [], User = 0 } = readImages().get(daemon)!
+  const { Entrypoint = [], Env = [], User = 0 } = readImages().get(basename(image).split(':')[0]!)!
   const user = securityContext.runAsUser ?? Number(User)
   return {
-    argv: [...Entrypoint, ...args],
+    argv: [...(command ?? Entrypoint), ...args],
     env: Object.fromEntries([...Env.map(variable => variable.split('=')), ...values]),
     ...{ user, group: securityContext.fsGroup ?? user },
     capabilities: (rights.capabilities.add ?? []).map(name => `CAP_${name}`),
@@ -92,20 +107,21 @@ function urlOf({ httpGet: { path, port, host } }: Probe, { address }: PodFacts):
   return `http://${host ?? address}:${port}${path}`
 }
 
-function readManifest(daemon: DaemonName): Manifest {
+/** The Pod of a daemon in deploy/manifests. */
+export function podSpecOf(daemon: DaemonName): PodSpec {
   const documents = parseAllDocuments(readFileSync(`deploy/manifests/${daemon}.yaml`, 'utf8')).map(d => d.toJS())
   return documents.find(({ spec }) => spec?.template !== undefined).spec.template.spec
 }
 
 function fieldOf(path: string, { name, nodeName, address }: PodFacts): string {
   const fields: Readonly<Record<string, string>> = {
-    ...{ 'metadata.name': name, 'spec.nodeName': nodeName },
+    ...{ 'metadata.name': name, 'metadata.namespace': NAMESPACE, 'spec.nodeName': nodeName },
     ...{ 'status.hostIP': address, 'status.podIP': address },
   }
   return fields[path]!
 }
 
-async function filesOf({ secret, configMap }: Manifest['volumes'][number], { kube }: Lab): Promise<Volume['files']> {
+async function filesOf({ secret, configMap }: VolumeSource, { kube }: Lab): Promise<Volume['files']> {
   const namespace = NAMESPACE
   if (secret !== undefined) {
     const { data = {} } = await kube.get(secrets, { namespace, name: secret.secretName })
@@ -121,12 +137,16 @@ async function filesOf({ secret, configMap }: Manifest['volumes'][number], { kub
 }
 
 /** The service account volume of a Pod, and the environment variables with the address of the API server. */
-export function serviceAccount(daemon: DaemonName, lab: Lab): { env: Record<string, string>; volume: Volume } {
-  const document = parseAllDocuments(readFileSync(join(lab.dir, `${daemon}.kubeconfig`), 'utf8'))[0]!.toJS()
+export async function serviceAccount(name: string, lab: Lab): Promise<{ env: Record<string, string>; volume: Volume }> {
+  const path = `/api/v1/namespaces/${NAMESPACE}/serviceaccounts/${name}/token`
+  const issued = await must(['kubectl', `--kubeconfig=${lab.kubeconfig}`, 'create', '--raw', path, '-f', '-'], {
+    input: '{}',
+  })
+  const document = parseAllDocuments(readFileSync(join(lab.dir, 'controller.kubeconfig'), 'utf8'))[0]!.toJS()
   const { server, 'certificate-authority-data': authority } = document.clusters[0].cluster
   const { hostname, port } = new URL(server)
   const files = {
-    token: Buffer.from(document.users[0].user.token),
+    token: Buffer.from(JSON.parse(issued).status.token),
     'ca.crt': Buffer.from(authority, 'base64'),
     namespace: Buffer.from(NAMESPACE),
   }
