@@ -112,7 +112,7 @@ describe('a route through frr-k8s', { skip }, () => {
     await has([prefix, '198.51.100.0/24'], 'both routes at the router')
   })
 
-  test('a configuration that frr-k8s refuses leaves the routes, and is told of on the FRRConfiguration', async () => {
+  test('a configuration that frr-k8s refuses leaves the routes, and is reported on the FRRConfiguration', async () => {
     const body = { spec: { bgp: { routers: [{ asn: 64999 }] } } }
     await lab.kube.patch(frrConfigurations, USERS, { type: 'merge', body })
     await waitFor(async () => /different asns/.test(await events()), 'the event', REPORTED_MS)
@@ -124,7 +124,7 @@ describe('a route through frr-k8s', { skip }, () => {
     await has([prefix], 'the route of the Service alone')
   })
 
-  test('a configuration that FRR refuses is told of, and the route stays', async () => {
+  test('a configuration that FRR refuses is reported, and the route stays', async () => {
     await lab.kube.create(frrConfigurations, { metadata: USERS, spec: { raw: { rawConfig: 'no such command' } } })
     await waitFor(async () => /FRR has not taken the configuration/.test(await events()), 'the event', REPORTED_MS)
     assert.deepEqual(await router.prefixes('ipv4'), [prefix])

@@ -18,7 +18,7 @@ describe('frr-k8s mode', { skip: whyNoLab() ?? false }, () => {
       if (error instanceof KubeError && error.code === 'NOT_FOUND') return undefined
       throw error
     })
-  const told = async () =>
+  const advertised = async () =>
     (await configuration())?.spec?.bgp?.routers?.[0]?.neighbors?.[0]?.toAdvertise?.allowed?.prefixes
   const show = async (...args: string[]) => {
     const kubeconfig = join(lab.dir, 'users', 'admin.kubeconfig')
@@ -38,20 +38,20 @@ describe('frr-k8s mode', { skip: whyNoLab() ?? false }, () => {
   after(() => lab?.close())
 
   test('the FRRConfiguration of the node follows a Service, and is written only when it changes', async () => {
-    await waitFor(async () => (await told())?.join() === `${address}/32`, 'the address in the FRRConfiguration')
+    await waitFor(async () => (await advertised())?.join() === `${address}/32`, 'the address in the FRRConfiguration')
     const { metadata, spec } = (await configuration())!
     assert.deepEqual(spec?.nodeSelector?.matchLabels, { 'kubernetes.io/hostname': 'node1' })
     await lab.restartSpeaker('node1')
     await lab.kubectl(['annotate', 'service', 'web', 'seen=yes'])
     await lab.kubectl(['patch', 'service', 'web', '-p', '{"spec": {"type": "ClusterIP"}}'])
-    await waitFor(async () => (await told()) === undefined, 'the address to be gone')
+    await waitFor(async () => (await advertised()) === undefined, 'the address to be gone')
     assert.equal(
       (await configuration())?.metadata.generation,
       metadata.generation! + 1,
       'one write, that of the withdrawal',
     )
     await lab.kubectl(['patch', 'service', 'web', '-p', '{"spec": {"type": "LoadBalancer"}}'])
-    await waitFor(async () => (await told())?.length === 1, 'the address to be back')
+    await waitFor(async () => (await advertised())?.length === 1, 'the address to be back')
   })
 
   test('a speaker that starts without the Secret of a peer leaves the FRRConfiguration as it is', async () => {
@@ -64,10 +64,10 @@ describe('frr-k8s mode', { skip: whyNoLab() ?? false }, () => {
     await waitFor(async () => /secret ref not found/.test(await refused()), 'the speaker to miss the Secret')
     await lab.apply(BGP_GUIDE)
     await lab.kubectl(['patch', 'service', 'web', '-p', '{"spec": {"type": "ClusterIP"}}'])
-    await waitFor(async () => (await told()) === undefined, 'the address to be gone')
+    await waitFor(async () => (await advertised()) === undefined, 'the address to be gone')
     assert.equal((await configuration())?.metadata.generation, generation + 1, 'one write, that of the withdrawal')
     await lab.kubectl(['patch', 'service', 'web', '-p', '{"spec": {"type": "LoadBalancer"}}'])
-    await waitFor(async () => (await told())?.length === 1, 'the address to be back')
+    await waitFor(async () => (await advertised())?.length === 1, 'the address to be back')
   })
 
   test('metallbctl shows the session that frr-k8s reports, and why a configuration is refused', async () => {
@@ -94,9 +94,9 @@ describe('frr-k8s mode', { skip: whyNoLab() ?? false }, () => {
     assert.equal(patched.code, 0, patched.stderr)
     await lab.restartSpeaker('node1')
     await lab.kubectl(['patch', 'service', 'web', '-p', '{"spec": {"type": "ClusterIP"}}'])
-    await waitFor(async () => (await told()) === undefined, 'the address to be gone')
+    await waitFor(async () => (await advertised()) === undefined, 'the address to be gone')
     await lab.kubectl(['patch', 'service', 'web', '-p', '{"spec": {"type": "LoadBalancer"}}'])
-    await waitFor(async () => (await told())?.length === 1, 'the address to be back')
+    await waitFor(async () => (await advertised())?.length === 1, 'the address to be back')
     assert.match(lab.logs('speaker-node1'), /bgpsessionstates.* is forbidden/)
   })
 

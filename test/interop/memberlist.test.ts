@@ -46,11 +46,11 @@ for (const [how, key] of [
   })
 
   scenario(`serf, ${how}: a kill is suspected, then failed, both ways; a leave is told at once`, async net => {
-    const [serf, witness] = [await net.serf(1, encryption), await net.serf(2, encryption)]
+    const [serf, observer] = [await net.serf(1, encryption), await net.serf(2, encryption)]
     const [killed, stays, leaves] = [await net.ours(3, { key }), await net.ours(4, { key }), await net.ours(5, { key })]
     for (const peer of [killed, stays, leaves]) assert.equal((await peer.join(net.addressOf(1))).joined, true)
-    await witness.join(net.addressOf(1))
-    await oneView([serf, witness, stays], ['ours-3', 'ours-4', 'ours-5', 'serf-1', 'serf-2'])
+    await observer.join(net.addressOf(1))
+    await oneView([serf, observer, stays], ['ours-3', 'ours-4', 'ours-5', 'serf-1', 'serf-2'])
 
     const killedAt = Date.now()
     await killed.kill()
@@ -58,7 +58,7 @@ for (const [how, key] of [
     await serf.said(/Suspect ours-3 has failed|Marking ours-3 as failed/, killedAt)
 
     const serfKilledAt = Date.now()
-    await witness.kill()
+    await observer.kill()
     soon(serfKilledAt, await stays.said(/"NodeLeave","node":"serf-2"/, serfKilledAt))
     await stays.said(/Suspect serf-2 has failed, no acks received|Marking serf-2 as failed/, serfKilledAt)
 

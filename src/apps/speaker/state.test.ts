@@ -61,7 +61,7 @@ test('for a Service the answer has the decision, and why some peers do not get i
     notSent: ['2001:db8::7/128: this address family is not enabled for the peer'],
   })
   assert.deepEqual([sessions[1].state, sessions[1].notSent], ['idle', []])
-  assert.match(sessions[1].why, /BGPPeer tor-a has the session/)
+  assert.match(sessions[1].why, /BGPPeer tor-a already has the session/)
   router.stop({ kind: 'reset', text: 'maintenance' })
   setup.until(() => setup.metric('session_up') === 0)
   const [down] = (await ask('?service=default/web')).sessions

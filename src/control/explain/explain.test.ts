@@ -196,14 +196,14 @@ test('speakers that are silent for the same reason are named together', () => {
 
 test('a node tells nobody where no session of it takes a prefix of the Service', () => {
   const row = { node: 'n1', announces: true, reasons: [], warnings: [], prefixes: ['a', 'b'], peers: ['tor'] }
-  const told = (...sessions: SessionView[]) => hasRouter(row, [{ ...view('n1'), sessions }])
+  const isRouted = (...sessions: SessionView[]) => hasRouter(row, [{ ...view('n1'), sessions }])
   const up = { peer: 'tor', state: 'established' }
-  assert.equal(told({ ...up, notSent: [] }), true)
-  assert.equal(told({ ...up, notSent: ['a: no next hop'] }), true)
-  assert.equal(told({ ...up, notSent: ['a: no next hop', 'b: no next hop'] }), false)
-  assert.equal(told({ peer: 'tor', state: 'active', notSent: [] }), false)
-  assert.equal(told({ peer: 'a', state: 'active', notSent: [] }, { ...up, notSent: [] }), true)
-  assert.equal(told(), false)
+  assert.equal(isRouted({ ...up, notSent: [] }), true)
+  assert.equal(isRouted({ ...up, notSent: ['a: no next hop'] }), true)
+  assert.equal(isRouted({ ...up, notSent: ['a: no next hop', 'b: no next hop'] }), false)
+  assert.equal(isRouted({ peer: 'tor', state: 'active', notSent: [] }), false)
+  assert.equal(isRouted({ peer: 'a', state: 'active', notSent: [] }, { ...up, notSent: [] }), true)
+  assert.equal(isRouted(), false)
   assert.equal(hasRouter(row, []), true, 'nobody says otherwise')
   assert.equal(hasRouter({ ...row, announces: false }, []), false)
 })
@@ -238,7 +238,7 @@ test('a process that refuses the configuration is reported, unless its speaker a
   assert.deepEqual(stale, [{ process: 'speaker-n2', since: lastTransitionTime, refused: 'configuration error: x' }])
 })
 
-test('a Service that takes any address is told the one left by who names one, and by the nodes', () => {
+test('the predicted address of a Service is not one that another Service requests or a node has', () => {
   const named = object(
     'v1',
     'Service',

@@ -8,13 +8,13 @@ import {
 import { formatTimestamp } from '../../core/timestamp.ts'
 
 /** Why the resource is not installed as requested. */
-export interface Refusal {
+export interface InstallProblem {
   readonly reason: 'IncorrectMetalLBResourceName' | 'InvalidSpec' | 'SyncFailed'
   readonly message: string
 }
 
 export interface Installation {
-  readonly refusal?: Refusal
+  readonly refusal?: InstallProblem
   /** What the rollout still waits for, a sentence each. Undefined if nothing is installed. */
   readonly waiting?: readonly string[]
 }

@@ -16,7 +16,7 @@ import {
   daemonSetWaits,
   deploymentWaits,
   type Installation,
-  type Refusal,
+  type InstallProblem,
   sameConditions,
 } from './conditions.ts'
 import { desiredObjects, type Flavours, MANAGED_BY, type OperatorSettings } from './desired.ts'
@@ -50,7 +50,7 @@ export class Operator implements Task {
   readonly #queue: WorkQueue
   readonly #ends: (() => void)[] = []
   #active = false
-  #refusal: Refusal | undefined
+  #refusal: InstallProblem | undefined
   /** Generations of the workloads that were applied last, by kind and name. */
   #applied: Map<string, number> | undefined
   /** Whether leftover objects, e.g. of another BGP mode, are deleted. They stay until the new Pods run, as the old Pods need them. */

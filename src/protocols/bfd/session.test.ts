@@ -79,7 +79,7 @@ test('silence ends the session after the detection time, to the millisecond', ()
   assert.equal(speaker.changes.at(-1)?.cause, 'detectionTimeExpired')
 })
 
-test('AdminDown of the neighbor is told as such', () => {
+test('AdminDown of the neighbor is reported as such', () => {
   const { comesUp, hear, speaker } = alone()
   comesUp()
   hear({ state: 'adminDown', diagnostic: 7 })
