@@ -251,6 +251,20 @@ test('a failure is counted once for each change of the Service', async () => {
   assert.ok(setup.log.lines.some(({ fields }) => fields.msg === 'IP allocation failed'))
 })
 
+test('a Service is pending in the metrics until it has an address, is deleted, or another process leads', async () => {
+  const setup = await ServiceSetup.of([poolOf('p', ['10.0.0.1/32'])])
+  const pending = () =>
+    [...setup.metrics.series.keys()].flatMap(series => /_service_pending.*d\/(\w)/.exec(series)?.[1] ?? []).sort()
+  for (const name of ['A', 'B', 'C', 'D']) await setup.put(name)
+  await setup.put('E', { type: 'ClusterIP' })
+  assert.deepEqual(pending(), ['B', 'C', 'D'])
+  await setup.remove('A')
+  await setup.remove('C')
+  assert.deepEqual(pending(), ['D'])
+  setup.controller.setActive(false)
+  assert.deepEqual(pending(), [])
+})
+
 test('another controller that keeps changing the status causes no endless writes', async () => {
   const setup = await ServiceSetup.of([p24])
   setup.kube.informer(services).subscribe(({ kind, object }) => {

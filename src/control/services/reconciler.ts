@@ -13,6 +13,7 @@ import type { AwaitedVersions } from '../awaited-versions.ts'
 import { isWorthWriting, withCondition } from './conditions.ts'
 import type { ServiceControllerOptions } from './options.ts'
 import { conflictText, otherWriterOf } from './other-writer.ts'
+import { PendingServices } from './pending.ts'
 import { ServiceReporter } from './reporter.ts'
 import { RewriteLimiter } from './rewrite-limiter.ts'
 import type { ServiceWriter } from './writer.ts'
@@ -39,14 +40,16 @@ export class ServiceReconciler {
   /** Services of another class now, whose annotation still has to be removed. */
   readonly #foreign = new Set<string>()
   readonly #reporter: ServiceReporter
+  readonly #pending: PendingServices
   readonly #rewrites: RewriteLimiter
   readonly #context: ReconcilerContext
   #ended = false
 
   constructor(context: ReconcilerContext) {
-    const { clock, recorder, log } = context.options
+    const { clock, recorder, log, metrics } = context.options
     this.#context = context
     this.#reporter = new ServiceReporter(recorder, log)
+    this.#pending = new PendingServices(metrics)
     this.#rewrites = new RewriteLimiter(clock)
     this.allocator = new Allocator(() => clock.monotonic())
   }
@@ -54,6 +57,7 @@ export class ServiceReconciler {
   /** Another process leads now. Started decisions are not written. */
   end(): void {
     this.#ended = true
+    this.#pending.clear()
   }
 
   /** A process that was suspended finds out by the clock that it no longer leads. */
@@ -113,6 +117,7 @@ export class ServiceReconciler {
     if (served || type !== 'LoadBalancer') this.withoutAddress.delete(key)
     else this.withoutAddress.add(key)
     this.#reporter.announce(service, outcome)
+    this.#pending.show(key, outcome.condition)
     const changed = outcome.changed || (conditions !== false && isWorthWriting(resource, outcome.condition))
     const written = changed ? this.#write(resource, outcome) : 'done'
     decided()
@@ -160,6 +165,7 @@ export class ServiceReconciler {
 
   #forget(key: string): void {
     this.#reporter.forget(key)
+    this.#pending.forget(key)
     this.allocator.waiting.forget(key)
     this.withoutAddress.delete(key)
   }
