@@ -5,6 +5,7 @@ import { isDeepStrictEqual } from 'node:util'
 import { controllerFlags } from '../src/apps/controller/flags.ts'
 import type { FlagSpecs } from '../src/apps/flags.ts'
 import { speakerFlags } from '../src/apps/speaker/flags.ts'
+import { alertsOf, KUSTOMIZE } from './monitoring/alerts.ts'
 
 type Schema = Readonly<Record<string, unknown>>
 
@@ -109,9 +110,10 @@ const schema = {
       ...{ ...prometheus, metricsPort: port },
       podMonitor: record({ ...monitor, ...target }),
       serviceMonitor: record({ ...monitor, speaker: record(target), controller: record(target) }),
+      dashboards: record({ enabled: flag, namespace: text, labels: texts, annotations: texts }),
       prometheusRule: record({
         ...{ enabled: flag, additionalLabels: texts, annotations: texts, extraAlerts: list },
-        ...{ staleConfig: alert, configNotLoaded: alert, addressPoolExhausted: alert, bgpSessionDown: alert },
+        ...Object.fromEntries(alertsOf(KUSTOMIZE).map(({ key }) => [key, alert])),
         addressPoolUsage: record({
           enabled: flag,
           excludePools: text,

@@ -2232,6 +2232,7 @@ spec:
     - alert: MetalLBAddressPoolUsage75Percent
       annotations:
         description: '{{ $value | printf "%.0f" }} % of its addresses are in use.'
+        message: '{{ $value | printf "%.0f" }} % of its addresses are in use.'
         summary: More than 75 % of the MetalLB pool {{ $labels.pool }} is used
       expr: metallb_allocator_addresses_in_use_total / metallb_allocator_addresses_total
         * 100 > 75
@@ -2240,6 +2241,7 @@ spec:
     - alert: MetalLBAddressPoolUsage85Percent
       annotations:
         description: '{{ $value | printf "%.0f" }} % of its addresses are in use.'
+        message: '{{ $value | printf "%.0f" }} % of its addresses are in use.'
         summary: More than 85 % of the MetalLB pool {{ $labels.pool }} is used
       expr: metallb_allocator_addresses_in_use_total / metallb_allocator_addresses_total
         * 100 > 85
@@ -2248,6 +2250,7 @@ spec:
     - alert: MetalLBAddressPoolUsage95Percent
       annotations:
         description: '{{ $value | printf "%.0f" }} % of its addresses are in use.'
+        message: '{{ $value | printf "%.0f" }} % of its addresses are in use.'
         summary: More than 95 % of the MetalLB pool {{ $labels.pool }} is used
       expr: metallb_allocator_addresses_in_use_total / metallb_allocator_addresses_total
         * 100 > 95
@@ -2257,11 +2260,131 @@ spec:
       annotations:
         description: The router {{ $labels.peer }} does not know the addresses that
           this node announces.
+        message: The router {{ $labels.peer }} does not know the addresses that this
+          node announces.
         summary: '{{ $labels.pod }} has no BGP session with {{ $labels.peer }}'
-      expr: metallb_bgp_session_up == 0 or frrk8s_bgp_session_up == 0
+      expr: metallb_bgp_session_up == 0 or on (instance) frrk8s_bgp_session_up ==
+        0
       for: 1m
       labels:
         severity: critical
+    - alert: MetalLBServicePending
+      annotations:
+        description: Its condition has the reason {{ $labels.reason }}. `metallbctl
+          diagnose service {{ $labels.service }}` says why.
+        summary: The Service {{ $labels.service }} has no address
+      expr: group by (namespace, service, reason) (metallb_allocator_service_pending{namespace="metallb-system"})
+      for: 5m
+      labels:
+        severity: warning
+    - alert: MetalLBServiceNotAnnounced
+      annotations:
+        description: Clients outside the cluster cannot reach it. `metallbctl diagnose
+          service {{ $labels.service }}` says why.
+        summary: No node announces the Service {{ $labels.service }}
+      expr: |-
+        count by (namespace, service) (group by (namespace, service, node) (metallb_speaker_service_not_announced{namespace="metallb-system"})) >= on (namespace) group_left () count by (namespace) (metallb_build_info{namespace="metallb-system", container="speaker"})
+        unless on (service) metallb_speaker_announced{namespace="metallb-system"}
+        unless on (service) metallb_speaker_service_not_announced{namespace="metallb-system", reason="noEndpoints"}
+        and on (service) metallb_speaker_service_not_announced{namespace="metallb-system", reason!="noLocalEndpoints"}
+      for: 5m
+      labels:
+        severity: critical
+    - alert: MetalLBLayer2MultipleOwners
+      annotations:
+        description: Connections break when a client changes between them. Check that
+          the speakers reach each other.
+        summary: '{{ $value }} nodes answer for {{ $labels.ip }}'
+      expr: count by (namespace, ip) (group by (namespace, ip, node) (metallb_speaker_announced{namespace="metallb-system",
+        protocol="layer2"})) > 1
+      for: 2m
+      labels:
+        severity: critical
+    - alert: MetalLBLayer2OwnerFlapping
+      annotations:
+        description: Each change can break connections. Look for an unstable node,
+          link or endpoint.
+        summary: The address {{ $labels.ip }} keeps changing its node
+      expr: max by (namespace, ip) (increase(metallb_layer2_leader_changes_total{namespace="metallb-system"}[15m]))
+        > 6
+      labels:
+        severity: warning
+    - alert: MetalLBLayer2AddressConflict
+      annotations:
+        description: Clients may send to that host. Give it another address, or take
+          this one out of the pool.
+        summary: The host {{ $labels.mac }} claims the address {{ $labels.ip }}
+      expr: sum by (namespace, ip, mac) ((metallb_layer2_conflicts_total{namespace="metallb-system"}
+        and count_over_time(metallb_layer2_conflicts_total{namespace="metallb-system"}[10m])
+        < on (pod) group_left () max by (pod) (count_over_time(metallb_build_info{namespace="metallb-system"}[10m])))
+        or increase(metallb_layer2_conflicts_total{namespace="metallb-system"}[10m]))
+        > 0
+      labels:
+        severity: critical
+    - alert: MetalLBBGPSessionFlapping
+      annotations:
+        description: The router moves connections to other nodes each time. The events
+          of the BGPPeer have the reasons.
+        summary: The BGP session of {{ $labels.pod }} with {{ $labels.peer }} keeps
+          going down
+      expr: ((metallb_bgp_session_flaps_total{namespace="metallb-system"} and count_over_time(metallb_bgp_session_flaps_total{namespace="metallb-system"}[15m])
+        < on (pod) group_left () max by (pod) (count_over_time(metallb_build_info{namespace="metallb-system"}[15m])))
+        or increase(metallb_bgp_session_flaps_total{namespace="metallb-system"}[15m]))
+        >= 3
+      labels:
+        severity: warning
+    - alert: MetalLBBFDSessionDown
+      annotations:
+        description: The router notices a failure of this node only after the hold
+          time. Check that it runs BFD.
+        summary: '{{ $labels.pod }} has no BFD session with {{ $labels.peer }}'
+      expr: |-
+        (metallb_bfd_session_up{namespace="metallb-system"} or on (instance) frrk8s_bfd_session_up) == 0
+        unless on (instance, peer) (metallb_bgp_session_up{namespace="metallb-system"} or on (instance) frrk8s_bgp_session_up) == 0
+        unless on (instance, peer) label_replace(metallb_bgp_session_up{namespace="metallb-system"} == 0, "peer", "$1", "peer", "[[]?(.*?)]?:[0-9]+")
+      for: 2m
+      labels:
+        severity: warning
+    - alert: MetalLBControllerDown
+      annotations:
+        description: Without a controller, new Services get no address. Existing ones
+          keep theirs.
+        summary: Prometheus can scrape no MetalLB controller
+      expr: absent(metallb_build_info{namespace="metallb-system", container="controller"})
+      for: 5m
+      labels:
+        severity: critical
+    - alert: MetalLBSpeakerDown
+      annotations:
+        description: The speaker is down, or it cannot reach the API server to check
+          the token of Prometheus.
+        summary: Prometheus cannot scrape {{ $labels.pod }}
+      expr: up{namespace="metallb-system", job=~"controller|speaker", container="speaker"}
+        == 0
+      for: 5m
+      labels:
+        severity: warning
+    - alert: MetalLBSpeakersPartitioned
+      annotations:
+        description: They may elect different owners. Check the memberlist port (TCP
+          and UDP 7946) and the secret key.
+        summary: Some MetalLB speakers do not reach each other
+      expr: min by (namespace) (metallb_memberlist_members{namespace="metallb-system",
+        state="alive"}) < count by (namespace) (metallb_memberlist_members{namespace="metallb-system",
+        state="alive"})
+      for: 5m
+      labels:
+        severity: warning
+    - alert: MetalLBWebhookCertificateExpiring
+      annotations:
+        description: After that, the API server refuses changes of the configuration.
+          Check why it was not renewed.
+        summary: The webhook certificate of {{ $labels.pod }} expires within 7 days
+      expr: (metallb_webhook_certificate_expiry_timestamp_seconds{namespace="metallb-system"}
+        > 0) - time() < 7 * 86400
+      for: 5m
+      labels:
+        severity: warning
 ---
 apiVersion: monitoring.coreos.com/v1
 kind: ServiceMonitor

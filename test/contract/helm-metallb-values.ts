@@ -1,4 +1,5 @@
 /** The effects of all values of the chart. */
+import { alertsOf, KUSTOMIZE } from '../../tools/monitoring/alerts.ts'
 import { type Effect, type Effects, monitor, numbers, RESOURCES, target, under, workload } from './helm-effects.ts'
 
 const CONTROLLER = 'Deployment metallb-controller'
@@ -14,6 +15,8 @@ const EXTERNAL = { frrk8s: { enabled: false, external: true, namespace: 'other' 
 const PROMETHEUS = { serviceAccount: 'prometheus', namespace: 'monitoring' }
 const SERVICE_MONITOR = { prometheus: { ...PROMETHEUS, serviceMonitor: { enabled: true } } }
 const POD_MONITOR = { prometheus: { ...PROMETHEUS, podMonitor: { enabled: true } } }
+const DASHBOARDS = { prometheus: { dashboards: { enabled: true } } }
+const SINGLE_ALERTS = alertsOf(KUSTOMIZE).filter(({ key }) => key !== 'addressPoolUsage')
 const RULES = { prometheus: { prometheusRule: { enabled: true } } }
 const POLICIES = { networkpolicies: { enabled: true } }
 
@@ -66,14 +69,17 @@ export const METALLB_VALUES: Effects = {
     ...under('serviceMonitor.speaker', target('ServiceMonitor metallb-speaker-monitor', SERVICE_MONITOR)),
     ...under('serviceMonitor.controller', target('ServiceMonitor metallb-controller-monitor', SERVICE_MONITOR)),
   }),
+  ...under('prometheus.dashboards', {
+    enabled: [true, 'ConfigMap metallb-dashboards data.metallb-bgp.json: {'],
+    namespace: ['grafana', 'ConfigMap metallb-dashboards metadata.namespace: grafana', DASHBOARDS],
+    'labels.grafana_dashboard': ['all', 'metadata.labels.grafana_dashboard: all', DASHBOARDS],
+    annotations: [{ a: 'b' }, 'ConfigMap metallb-dashboards metadata.annotations.a: b', DASHBOARDS],
+  }),
   ...under('prometheus.prometheusRule', {
     enabled: [true, 'PrometheusRule metallb kind: '],
     additionalLabels: [{ a: 'b' }, 'PrometheusRule metallb metadata.labels.a: b', RULES],
     annotations: [{ a: 'b' }, 'PrometheusRule metallb metadata.annotations.a: b', RULES],
-    ...under('staleConfig', alert('MetalLBStaleConfig')),
-    ...under('configNotLoaded', alert('MetalLBConfigNotLoaded')),
-    ...under('addressPoolExhausted', alert('MetalLBAddressPoolExhausted')),
-    ...under('bgpSessionDown', alert('MetalLBBGPSessionDown')),
+    ...Object.assign({}, ...SINGLE_ALERTS.map(({ key, name }) => under(key, alert(name)))),
     'addressPoolExhausted.excludePools': ['lab.*', '{pool!~"lab.*"} >= ', RULES],
     'addressPoolUsage.enabled': [false, `-${rule}.alert: MetalLBAddressPoolUsage95Percent`, RULES],
     'addressPoolUsage.excludePools': ['lab.*', '{pool!~"lab.*"} / ', RULES],

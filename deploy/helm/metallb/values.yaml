@@ -57,7 +57,7 @@ prometheus:
     metricRelabelings: []
     relabelings: []
 
-  # Alerts.
+  # Alerts: see docs/guide/monitoring.md.
   prometheusRule:
     enabled: false
     additionalLabels: {}
@@ -92,7 +92,26 @@ prometheus:
       enabled: true
       labels:
         severity: critical
+    servicePending: { enabled: true, labels: { severity: warning } }
+    serviceNotAnnounced: { enabled: true, labels: { severity: critical } }
+    layer2MultipleOwners: { enabled: true, labels: { severity: critical } }
+    layer2OwnerFlapping: { enabled: true, labels: { severity: warning } }
+    layer2AddressConflict: { enabled: true, labels: { severity: critical } }
+    bgpSessionFlapping: { enabled: true, labels: { severity: warning } }
+    bfdSessionDown: { enabled: true, labels: { severity: warning } }
+    controllerDown: { enabled: true, labels: { severity: critical } }
+    speakerDown: { enabled: true, labels: { severity: warning } }
+    speakersPartitioned: { enabled: true, labels: { severity: warning } }
+    webhookCertificateExpiring: { enabled: true, labels: { severity: warning } }
     extraAlerts: []
+
+  # A ConfigMap with the dashboards, for Grafana's dashboard sidecar.
+  dashboards:
+    enabled: false
+    namespace: '' # default: that of the release
+    labels:
+      grafana_dashboard: '1'
+    annotations: {}
 
 controller:
   enabled: true
