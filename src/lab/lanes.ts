@@ -16,10 +16,12 @@ export type LaneEvent =
   | { readonly lane: 'election'; readonly at: number; readonly node: string }
   /** The client's ARP table has another node. */
   | { readonly lane: 'arp'; readonly at: number; readonly node: string }
-  /** A request of the client ended. */
+  /** The client got an answer, or sent a request that failed later. */
   | { readonly lane: 'request'; readonly at: number; readonly error?: string }
 
 const SEND_MS = 100
+/** Log lines have whole seconds only. The time of an election is that of the file, before further lines change it. */
+const READ_LOGS_MS = 10
 const REQUEST_EVERY_MS = 50
 const REQUEST_TIMEOUT_MS = 1000
 
@@ -35,17 +37,24 @@ export function watchLanes(lab: WatchedLab, address: string, send: (events: Lane
   void lab.client.exec(['ip', 'neigh', 'flush', 'to', address, 'dev', 'eth0'])
   const stopHeartbeats = isInstalled('tcpdump') ? watchHeartbeats(lab, event => events.push(event)) : () => {}
   const logs = lab.plan.nodes.map(({ name }) => new SpeakerLog(lab.dir, name))
+  const reading = setInterval(() => {
+    for (const log of logs) if (log.announces(address)) events.push(log.event())
+  }, READ_LOGS_MS)
+  let nextHop: string | undefined
   const timer = setInterval(() => {
-    const requests = probe.attempts.splice(0).map(({ ended, error }): LaneEvent => {
-      return { lane: 'request', at: ended, ...(error !== undefined && { error }) }
+    const requests = probe.attempts.splice(0).map(({ sent, ended, error }): LaneEvent => {
+      return error === undefined ? { lane: 'request', at: ended } : { lane: 'request', at: sent, error }
     })
-    const moves = arp.changes.splice(0).map((change): LaneEvent => ({ lane: 'arp', ...change }))
-    const elected = logs.flatMap(log => (log.announces(address) ? log.event() : []))
-    const batch = [...events.splice(0), ...requests, ...moves, ...elected]
+    for (const change of arp.changes.splice(0)) {
+      if (change.node !== nextHop) events.push({ lane: 'arp', ...change })
+      nextHop = change.node
+    }
+    const batch = [...events.splice(0), ...requests]
     if (batch.length > 0) send(batch)
   }, SEND_MS)
   return () => {
     clearInterval(timer)
+    clearInterval(reading)
     arp.stop()
     stopHeartbeats()
     void probe.stop()
@@ -90,7 +99,7 @@ class SpeakerLog {
   }
 
   event(): LaneEvent {
-    return { lane: 'election', at: Date.now(), node: this.#node }
+    return { lane: 'election', at: statSync(this.#file).mtimeMs, node: this.#node }
   }
 
   #size(): number {

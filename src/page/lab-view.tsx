@@ -1,9 +1,9 @@
 /** Faults of a lab by the press of a button, and the failover that follows. */
-import { useEffect, useState } from 'preact/hooks'
+import { useEffect, useLayoutEffect, useState } from 'preact/hooks'
 import type { Model, ServiceRow } from '../control/console/index.ts'
 import { type Fault, Lanes } from './lanes.tsx'
 import { ask, type Lab, useLanes } from './live.tsx'
-import { type Outage, outageSince } from './outage.ts'
+import { type LaneEvent, type Outage, outageSince } from './outage.ts'
 
 /** So long after a fault the drawing stands still, to be read. */
 const HOLD_AFTER_MS = 6000
@@ -19,26 +19,30 @@ const BUTTONS: readonly Button[] = [
 ]
 
 export function LabView({ lab, model }: { readonly lab: Lab; readonly model: Model }) {
-  const services = model.services.filter(({ layer2 }) => layer2.length > 0)
   const [chosen, choose] = useState('')
+  // The chosen Service stays, although no node answers for it during a failover.
+  const services = model.services.filter(one => (one.layer2.length > 0 || one.id === chosen) && ipv4Of(one) !== '')
   const service = services.find(({ id }) => id === chosen) ?? services[0]
-  const address = service?.addresses.find(text => !text.includes(':')) ?? ''
-  const { events, next } = useLanes(address)
-  const [faults, setFaults] = useState<readonly Fault[]>([])
+  useLayoutEffect(() => choose(service?.id ?? ''), [service?.id])
+  const { events, next } = useLanes(ipv4Of(service))
+  const [fault, setFault] = useState<Fault>()
   const [answer, setAnswer] = useState('')
-  const [until, setUntil] = useState<number>()
-  const last = faults.at(-1)
+  /** The events of the drawing that stands still. The live ones expire. */
+  const [held, hold] = useState<readonly LaneEvent[]>()
+  const until = fault && fault.at + HOLD_AFTER_MS
 
   useEffect(() => {
-    if (last === undefined) return
-    const timer = setTimeout(() => setUntil(last.at + HOLD_AFTER_MS), last.at + HOLD_AFTER_MS - Date.now())
-    return () => clearTimeout(timer)
-  }, [last])
+    if (held !== undefined || until === undefined) return
+    if (events.some(({ at }) => at > until)) hold(events)
+  }, [events, held, until])
 
+  const follow = (newFault?: Fault) => {
+    hold(undefined)
+    setFault(newFault)
+  }
   const act = async (verb: string, args: readonly string[]) => {
-    setUntil(undefined)
+    follow(verb === 'heal' ? undefined : { at: Date.now(), text: `${verb} ${args[0]}` })
     setAnswer(`${verb} ${args.join(' ')} …`)
-    if (verb !== 'heal') setFaults([...faults, { at: Date.now(), text: `${verb} ${args[0]}` }])
     setAnswer(await ask<string>('lab', JSON.stringify({ verb, args })).catch((error: Error) => error.message))
   }
   return (
@@ -87,28 +91,38 @@ export function LabView({ lab, model }: { readonly lab: Lab; readonly model: Mod
           <p class="filter">
             <label>
               Service{' '}
-              <select value={service.id} onChange={({ currentTarget }) => choose(currentTarget.value)}>
+              <select
+                value={service.id}
+                onChange={({ currentTarget }) => {
+                  choose(currentTarget.value)
+                  follow()
+                }}
+              >
                 {services.slice(0, 100).map(({ id }) => (
                   <option key={id}>{id}</option>
                 ))}
               </select>
             </label>
-            {until !== undefined && (
-              <button type="button" onClick={() => setUntil(undefined)}>
+            {held !== undefined && (
+              <button type="button" onClick={() => follow()}>
                 Go on
               </button>
             )}
           </p>
-          <p aria-live="polite">
-            {last === undefined
+          <p aria-live="polite" aria-busy={fault !== undefined && held === undefined}>
+            {fault === undefined
               ? 'A client sends 20 requests a second. Cause a fault at the node that answers.'
-              : `${last.text}: ${words(outageSince(last.at, events))}`}
+              : `${fault.text}: ${words(outageSince(fault.at, held ?? events))}`}
           </p>
-          <Lanes nodes={lab.nodes} events={events} faults={faults} until={until} />
+          <Lanes nodes={lab.nodes} events={held ?? events} fault={fault} until={held && until} />
         </>
       )}
     </section>
   )
+}
+
+function ipv4Of(service: ServiceRow | undefined): string {
+  return service?.addresses.find(text => !text.includes(':')) ?? ''
 }
 
 function stateOf(node: string, { nodes }: Model, service: ServiceRow | undefined): string {

@@ -17,12 +17,12 @@ export interface Fault {
 interface Props {
   readonly nodes: readonly string[]
   readonly events: readonly LaneEvent[]
-  readonly faults: readonly Fault[]
+  readonly fault: Fault | undefined
   /** The right end, in milliseconds since 1970. Undefined: now. */
   readonly until: number | undefined
 }
 
-export function Lanes({ nodes, events, faults, until }: Props) {
+export function Lanes({ nodes, events, fault, until }: Props) {
   const canvas = useRef<HTMLCanvasElement>(null)
   const titles = [...nodes.map(node => `${node}: heartbeats`), 'election', 'ARP table', 'requests']
   const height = titles.length * ROW + TOP + 20
@@ -30,7 +30,7 @@ export function Lanes({ nodes, events, faults, until }: Props) {
     let frame = 0
     const draw = () => {
       if (canvas.current === null) return // the view was left
-      paint(canvas.current, { nodes, events, faults, until }, titles)
+      paint(canvas.current, { nodes, events, fault, until }, titles)
       // A drawing that slides is motion. Without it, one of each second has to do.
       const isCalm = matchMedia('(prefers-reduced-motion: reduce)').matches
       if (until === undefined && !isCalm) frame = requestAnimationFrame(draw)
@@ -43,7 +43,7 @@ export function Lanes({ nodes, events, faults, until }: Props) {
 
 function paint(
   canvas: HTMLCanvasElement,
-  { nodes, events, faults, until = Date.now() }: Props,
+  { nodes, events, fault, until = Date.now() }: Props,
   titles: readonly string[],
 ) {
   const { clientWidth: width, clientHeight: height } = canvas
@@ -91,10 +91,8 @@ function paint(
       pen.fillText(event.node!, at + 5, y(row) + 4)
     }
   }
+  if (fault === undefined) return
   pen.fillStyle = colour('bad')
-  for (const { at, text } of faults) {
-    if (x(at) < LABEL || x(at) > width) continue
-    pen.fillRect(x(at), 0, 2, height - 18)
-    pen.fillText(text, x(at) + 5, 12)
-  }
+  pen.fillRect(x(fault.at), 0, 2, height - 18)
+  pen.fillText(fault.text, x(fault.at) + 5, 12)
 }

@@ -16,5 +16,10 @@ test('an outage is the longest time without an answer, from the last one before 
 })
 
 test('without a takeover there are no times', () => {
-  assert.deepEqual(outageSince(1000, requests(990)), { failed: 0, longestMs: 0 })
+  assert.deepEqual(outageSince(1000, requests(990)), { failed: 0, longestMs: 10 })
+})
+
+test('an outage that has not ended counts up to the last request', () => {
+  const failures = [2000, 5000].map(at => ({ lane: 'request', at, error: 'timeout' }) as const)
+  assert.deepEqual(outageSince(1000, [{ lane: 'request', at: 990 }, ...failures]), { failed: 2, longestMs: 4010 })
 })

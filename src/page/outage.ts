@@ -13,7 +13,7 @@ export interface Outage {
   /** Milliseconds after the fault. Absent as long as it has not happened. */
   readonly electedAfter?: number
   readonly arpAfter?: number
-  /** The longest time between two answers, from the last one before the fault on. */
+  /** The longest time without an answer, from the last one before the fault on. It may not have ended. */
   readonly longestMs: number
 }
 
@@ -29,7 +29,8 @@ export function outageSince(fault: number, events: readonly LaneEvent[]): Outage
     .map(({ at }) => at)
     .sort((a, b) => a - b)
   const before = answers.findLastIndex(at => at <= fault)
-  const since = answers.slice(Math.max(0, before))
+  const lastRequest = Math.max(fault, ...requests.map(({ at }) => at))
+  const since = [answers[before] ?? fault, ...answers.slice(before + 1), lastRequest]
   const gaps = since.slice(1).map((at, index) => at - since[index]!)
   const [electedAfter, arpAfter] = [first('election'), first('arp')]
   return {
