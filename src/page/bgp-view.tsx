@@ -1,8 +1,14 @@
 /** Nodes and routers, with the state of each session between them. */
+import { useEffect, useState } from 'preact/hooks'
 import type { Model, SessionRow } from '../control/console/index.ts'
 import { count, duration } from './text.ts'
 
 export function BgpView({ model: { nodes, routers, sessions, cluster } }: { readonly model: Model }) {
+  const [now, setNow] = useState(Date.now)
+  useEffect(() => {
+    const timer = setInterval(() => setNow(Date.now()), 1000)
+    return () => clearInterval(timer)
+  }, [])
   const silent = cluster[0]?.silent ?? []
   const at = new Map<string, SessionRow[]>()
   for (const one of sessions) {
@@ -39,7 +45,7 @@ export function BgpView({ model: { nodes, routers, sessions, cluster } }: { read
                   {routers.map(({ id }) => (
                     <td key={id}>
                       {(at.get(`${node} ${id}`) ?? []).map(session => (
-                        <Session key={session.id} {...session} />
+                        <Session key={session.id} {...session} now={now} />
                       ))}
                     </td>
                   ))}
@@ -53,8 +59,8 @@ export function BgpView({ model: { nodes, routers, sessions, cluster } }: { read
   )
 }
 
-function Session({ state, word, sent, wanted, since, why }: SessionRow) {
-  const ago = since === undefined ? '' : duration(Date.now() - since)
+function Session({ state, word, sent, wanted, since, why, now }: SessionRow & { readonly now: number }) {
+  const ago = since === undefined ? '' : duration(Math.max(0, now - since))
   if (state === 'up')
     return (
       <div class="session up">

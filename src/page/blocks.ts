@@ -26,17 +26,27 @@ export function cellsOf(range: Range, held: readonly Held[]): Cell[] {
 }
 
 /** The smallest power of two that leaves few enough cells. */
-function cellSize(range: Range): bigint {
+export function cellSize(range: Range): bigint {
   let size = 1n
   while (rangeSize(range) > size * MOST_CELLS) size *= 2n
   return size
 }
 
-/** What to show of a block: all of it, or the smallest part that has every held address. A /64 has 56 bits more than fit on the page. */
-export function closerLook({ range, held }: Cell): Range {
-  const [first, last] = [held[0]?.value, held.at(-1)?.value]
-  if (first === undefined || last === undefined) return range
-  const values = held.map(({ value }) => value)
+/** The parts of `others` that lie in the range. */
+export function partsIn({ family, first, last }: Range, others: readonly Range[]): Range[] {
+  return others
+    .filter(other => other.family === family && other.first <= last && other.last >= first)
+    .map(other => ({
+      family,
+      first: other.first > first ? other.first : first,
+      last: other.last < last ? other.last : last,
+    }))
+}
+
+/** What to show of a block: the smallest part that has every held and marked address. A /64 has 56 bits more than fit on the page. */
+export function closerLook({ range, held }: Cell, marked: readonly Range[] = []): Range {
+  const values = [...held.map(({ value }) => value), ...marked.flatMap(({ first, last }) => [first, last])]
+  if (values.length === 0) return range
   const [least, most] = [values.reduce((a, b) => (a < b ? a : b)), values.reduce((a, b) => (a > b ? a : b))]
   let size = MOST_CELLS
   while (least / size !== most / size) size *= 2n

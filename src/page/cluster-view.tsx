@@ -78,6 +78,7 @@ function NodeCard({ node, owned, model: { sessions } }: CardProps) {
   const { id, address, problem, cordoned, layer2, bgp } = node
   const own = sessions.filter(one => one.node === id)
   const down = own.filter(({ state }) => state === 'down')
+  const isCutOff = down.length > 0 && down.length === own.length
   const more = owned.length - ADDRESSES_SHOWN
   return (
     <li class={problem === undefined ? 'node' : 'node broken'}>
@@ -99,7 +100,7 @@ function NodeCard({ node, owned, model: { sessions } }: CardProps) {
         <a href={`#services/${encodeURIComponent(id)}`}>and {count(more, 'more Service', 'more Services')}</a>
       )}
       {layer2 === 0 && problem === undefined && <p class="quiet">answers for no address</p>}
-      {bgp > 0 && <p>advertises {count(bgp, 'Service')} by BGP</p>}
+      {bgp > 0 && !isCutOff && <p>advertises {count(bgp, 'Service')} by BGP</p>}
       {own.length > 0 && (
         <p class={down.length > 0 ? 'bad' : 'quiet'}>
           {own.length - down.length} of {count(own.length, 'BGP session')} up

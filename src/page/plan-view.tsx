@@ -23,7 +23,14 @@ export function PlanView() {
     await preview(texts.join('\n---\n'))
   }
   return (
-    <section aria-labelledby="plan">
+    <section
+      aria-labelledby="plan"
+      onDragOver={event => event.preventDefault()}
+      onDrop={event => {
+        event.preventDefault()
+        void read(event.dataTransfer?.files)
+      }}
+    >
       <h2 id="plan">Try a change</h2>
       <p>
         Drop YAML files here, or write what you would give to <code>kubectl apply</code>. Nothing is applied.
@@ -35,11 +42,6 @@ export function PlanView() {
         spellcheck={false}
         value={text}
         onInput={({ currentTarget }) => setText(currentTarget.value)}
-        onDragOver={event => event.preventDefault()}
-        onDrop={event => {
-          event.preventDefault()
-          void read(event.dataTransfer?.files)
-        }}
       />
       <p class="filter">
         <button type="button" disabled={text.trim() === ''} onClick={() => preview(text)}>
@@ -70,7 +72,7 @@ function Result({ result }: { readonly result: ShownPreview | { readonly error: 
         <table>
           <thead>
             <tr>
-              {['Service', '', 'What', 'Before', 'After'].map(title => (
+              {['Service', 'Effect', 'What', 'Before', 'After'].map(title => (
                 <th key={title} scope="col">
                   {title}
                 </th>

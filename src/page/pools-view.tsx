@@ -1,8 +1,8 @@
 /** The addresses of each pool, and who has them. */
-import { useMemo, useState } from 'preact/hooks'
+import { useMemo, useRef, useState } from 'preact/hooks'
 import type { Kept, Model, PoolRow, RestingRow } from '../control/console/index.ts'
 import { formatAddress, parseAddress, type Range, rangeContains, rangeSize } from '../core/ip/index.ts'
-import { type Cell, cellsOf, closerLook, type Held, rangeText } from './blocks.ts'
+import { type Cell, cellSize, cellsOf, closerLook, type Held, partsIn, rangeText } from './blocks.ts'
 import { clock, count } from './text.ts'
 
 /** More pools than these are closed at first. */
@@ -74,7 +74,8 @@ function rangeOf({ from, to }: { readonly from: string; readonly to: string }): 
 function sizeText(size: bigint): string {
   if (size <= 1_000_000n) return size.toLocaleString('en')
   const exponent = String(size.toString(2).length - 1)
-  return `2${exponent.replace(/\d/g, digit => '⁰¹²³⁴⁵⁶⁷⁸⁹'[Number(digit)]!)}`
+  const isExact = (size & (size - 1n)) === 0n
+  return `${isExact ? '' : 'more than '}2${exponent.replace(/\d/g, digit => '⁰¹²³⁴⁵⁶⁷⁸⁹'[Number(digit)]!)}`
 }
 
 interface AddressesProps {
@@ -87,26 +88,33 @@ interface AddressesProps {
 function Addresses({ range, held, kept, resting }: AddressesProps) {
   const [part, setPart] = useState<Range>()
   const shown = part ?? range
+  const marks = { kept: kept.flatMap(rangeOf), resting: resting.flatMap(({ id }) => rangeOf({ from: id, to: id })) }
+  const heading = useRef<HTMLParagraphElement>(null)
+  const show = (next?: Range) => {
+    setPart(next)
+    heading.current?.focus() // the pressed button disappears, and the keyboard would lose its place
+  }
   return (
     <>
-      <p>
+      <p ref={heading} tabIndex={-1}>
         {part === undefined ? (
           rangeText(range)
         ) : (
           <>
-            <button type="button" onClick={() => setPart(undefined)}>
+            <button type="button" onClick={() => show()}>
               Back to {rangeText(range)}
             </button>{' '}
             {rangeText(part)}
           </>
         )}
+        {cellSize(shown) > 1n && <small> in blocks of {sizeText(cellSize(shown))} addresses</small>}
       </p>
       <div class="cells">
         {cellsOf(shown, held).map(cell =>
           cell.range.first === cell.range.last ? (
             <AddressCell key={cell.range.first} cell={cell} kept={kept} resting={resting} />
           ) : (
-            <BlockCell key={cell.range.first} cell={cell} onOpen={() => setPart(closerLook(cell))} />
+            <BlockCell key={cell.range.first} cell={cell} {...marks} onOpen={show} />
           ),
         )}
       </div>
@@ -137,27 +145,40 @@ function AddressCell({
   const title =
     rest === undefined ? (reason ?? 'free') : `in quarantine until ${clock(rest.until)}, released by ${rest.by}`
   return (
-    <span class={`cell ${state}`} title={`${text}: ${title}`} aria-hidden={state === 'free'}>
+    <span class={`cell ${state}`} role="img" title={`${text}: ${title}`} aria-hidden={state === 'free'}>
       {short}
     </span>
   )
 }
 
-function BlockCell({ cell, onOpen }: { readonly cell: Cell; readonly onOpen: () => void }) {
+interface BlockProps {
+  readonly cell: Cell
+  readonly kept: readonly Range[]
+  readonly resting: readonly Range[]
+  readonly onOpen: (part: Range) => void
+}
+
+function BlockCell({ cell, onOpen, ...all }: BlockProps) {
   const { range, held } = cell
-  const title = `${rangeText(range)}: ${count(held.length, 'address', 'addresses')} used of ${sizeText(rangeSize(range))}`
-  if (held.length === 0) return <span class="cell free" title={title} aria-hidden="true" />
+  const [kept, resting] = [partsIn(range, all.kept), partsIn(range, all.resting)]
+  const title = [
+    `${rangeText(range)}: ${count(held.length, 'address', 'addresses')} used of ${sizeText(rangeSize(range))}`,
+    ...(kept.length > 0 ? ['some reserved'] : []),
+    ...(resting.length > 0 ? [`${resting.length} in quarantine`] : []),
+  ].join(', ')
+  const state = held.length > 0 ? 'block' : resting.length > 0 ? 'resting' : kept.length > 0 ? 'kept' : 'free'
+  if (state === 'free') return <span class="cell free" title={title} aria-hidden="true" />
   const share = 0.2 + (0.8 * held.length) / Number(rangeSize(range))
   return (
     <button
       type="button"
-      class="cell block"
+      class={`cell ${state}`}
       style={{ '--share': `${Math.round(share * 100)}%` }}
       title={title}
       aria-label={title}
-      onClick={onOpen}
+      onClick={() => onOpen(closerLook(cell, [...kept, ...resting]))}
     >
-      {held.length}
+      {held.length || ''}
     </button>
   )
 }

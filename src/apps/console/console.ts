@@ -63,8 +63,8 @@ export async function runConsole(given: ConsoleOptions, signal: AbortSignal): Pr
   )
   while (!signal.aborted) {
     const { snapshot, pods = [] } = cluster()
-    if (feed.isWatched && (snapshot.peers ?? []).length > 0)
-      sessions = await readRouterSessions({ pods: () => pods, access, speakers })
+    if ((snapshot.peers ?? []).length === 0) sessions = []
+    else if (feed.isWatched) sessions = await readRouterSessions({ pods: () => pods, access, speakers })
     feed.touch() // also notices that the API server is silent
     await pause(SESSIONS_EVERY_MS, undefined, { signal }).catch(() => {})
   }

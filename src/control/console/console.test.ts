@@ -71,9 +71,10 @@ test('the timeline tells who answers for an address, and why a Service has none'
     happeningsBetween(before, after).map(({ about, text }) => `${about} ${text}`)
   assert.deepEqual(textsOf(first, moved), ['default/web 192.0.2.10 moved from n1 to n2'])
   assert.deepEqual(textsOf(moved, model(...base)), ['default/web was deleted, and released 192.0.2.10'])
-  assert.deepEqual(textsOf(model(...base), model(...base, service('late'))), [
-    'default/late the controller has assigned no address yet',
-  ])
+  assert.deepEqual(textsOf(model(...base), model(...base, service('late'))), [], 'a new Service is not refused yet')
+  const conditions = [{ type: 'metallb.io/AddressAllocated', status: 'False', message: 'no available IPs' }]
+  const refused = { ...service('late'), status: { conditions } }
+  assert.deepEqual(textsOf(model(...base), model(...base, refused)), ['default/late no available IPs'])
 })
 
 function path(...objects: KubeObject[]) {

@@ -5,6 +5,9 @@ import { POOL_ANNOTATION } from '../../core/service.ts'
 import { lbClassOf, membersOf } from '../explain/index.ts'
 import type { Observed, ServiceRow } from './model.ts'
 
+/** Every new Service has this problem for a moment. */
+export const NOT_YET = 'the controller has assigned no address yet'
+
 /** The Services of type LoadBalancer that this installation handles, sorted by name. */
 export function serviceRows(observed: Observed, lbClass: string): ServiceRow[] {
   const { cluster, l2Statuses, bgpStatuses } = observed
@@ -63,6 +66,6 @@ function problemOf(
   isKnown: boolean,
 ): string | undefined {
   const refusal = status?.conditions?.find(({ type, status }) => type === ALLOCATED_CONDITION && status === 'False')
-  if (addresses.length === 0) return refusal?.message ?? 'the controller has assigned no address yet'
+  if (addresses.length === 0) return refusal?.message ?? NOT_YET
   return isKnown && layer2.length + bgp.length === 0 ? 'no node announces it' : undefined
 }

@@ -1,5 +1,6 @@
 /** What happened between two models, in sentences. */
 import type { Model, NodeRow, ServiceRow, SessionRow } from './model.ts'
+import { NOT_YET } from './services.ts'
 
 export interface Happening {
   readonly kind: 'address' | 'owner' | 'session' | 'node' | 'refusal'
@@ -48,7 +49,7 @@ function ofSession(was: SessionRow | undefined, is: SessionRow | undefined): Hap
   const about = `${is.node} – ${is.router}`
   const isBad = is.state === 'down'
   const text =
-    is.state === 'up' ? 'the BGP session is up' : `the BGP session is ${is.word}${is.why ? `: ${is.why}` : ''}`
+    is.state === 'up' ? 'the BGP session is up' : `the BGP session is ${is.state}${is.why ? `: ${is.why}` : ''}`
   return [{ kind: 'session', isBad, about, text }]
 }
 
@@ -85,6 +86,6 @@ function ofOwner(was: ServiceRow | undefined, { id: about, addresses, layer2 }: 
 }
 
 function ofRefusal(was: ServiceRow | undefined, { id: about, addresses, problem }: ServiceRow): Happening[] {
-  if (addresses.length > 0 || problem === undefined || problem === was?.problem) return []
+  if (addresses.length > 0 || problem === undefined || problem === NOT_YET || problem === was?.problem) return []
   return [{ kind: 'refusal', isBad: true, about, text: problem }]
 }
