@@ -13,7 +13,6 @@ try {
   await lab.apply(['api', 'mail', 'shop'].map(service => serviceYaml(service, 'web')).join('\n'))
   await lab.apply(serviceYaml('old', 'web', 'loadBalancerIP: 192.0.2.7'))
   const { page, close } = await openConsole(lab, ['--lab', name], { viewport: { width: 1000, height: 480 } })
-  page.setDefaultTimeout(60_000)
   const shoot = (file: string) => page.screenshot({ path: `docs/images/${file}.png` })
   const go = (place: string) => page.goto(new URL(place, page.url()).href)
   mkdirSync('docs/images', { recursive: true })

@@ -16,6 +16,9 @@ const FLAGS = [
   ...(process.getuid?.() === 0 ? ['--no-sandbox'] : []),
 ]
 
+/** Long enough for an overloaded machine. */
+export const TIMEOUT_MS = 120_000
+
 export interface Opened {
   readonly page: Page
   readonly browser: Browser
@@ -39,7 +42,10 @@ export async function openConsole(
       if (address !== '') resolve()
     })
   })
-  const { page, browser } = await openPage(address, context)
+  const { page, browser } = await openPage(address, context).catch(error => {
+    command.kill('SIGTERM')
+    throw error
+  })
   return {
     page,
     browser,
@@ -54,6 +60,7 @@ export async function openConsole(
 export async function openPage(address: string, context: BrowserContextOptions = {}) {
   const browser = await chromium.launch({ executablePath: '/usr/bin/chromium', args: FLAGS })
   const page = await browser.newPage({ viewport: { width: 1200, height: 700 }, ...context })
+  page.setDefaultTimeout(TIMEOUT_MS)
   await page.goto(address)
   return { page, browser }
 }

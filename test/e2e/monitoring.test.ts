@@ -1,12 +1,12 @@
 /** Prometheus scrapes a lab: each fault fires its alerts and no others, and each panel shows what is the case. */
 import assert from 'node:assert/strict'
 import { after, before, beforeEach, describe, test } from 'node:test'
-import { setTimeout as sleep } from 'node:timers/promises'
 import { type Lab, run, startLab, waitFor } from '../../src/lab/index.ts'
 import { PANELS, RULES } from '../contract/monitoring.ts'
 import { BIRD, Bird } from '../interop/bird.ts'
 import { whyNotInstalled } from '../skip.ts'
 import { BGP_GUIDE, birdConfig } from './bgp-router.ts'
+import { eventually } from './eventually.ts'
 import { arp, POOL_SIX, serveDemo, serviceYaml, whyNoLab } from './harness.ts'
 import { Prometheus } from './prometheus.ts'
 
@@ -23,17 +23,6 @@ const serviceAt = (name: string, address: string, app = 'web') => serviceYaml(na
 /** With detection times of more than 10 s, so that a busy machine makes no session flap. */
 const patient = (config: string) =>
   config.replace(/(multiplier:?) 3/i, '$1 250').replace('holdTime: 9s', 'holdTime: 90s')
-
-/** Repeats the assertions until they hold. After the timeout it fails with their last error. */
-async function eventually(assertions: () => Promise<void>): Promise<void> {
-  for (const end = performance.now() + 120_000; ; await sleep(150)) {
-    try {
-      return await assertions()
-    } catch (error) {
-      if (performance.now() > end) throw error
-    }
-  }
-}
 
 describe('alerts and dashboards', { skip }, () => {
   let lab: Lab
