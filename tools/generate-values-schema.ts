@@ -136,6 +136,10 @@ const schema = {
       ...{ reloader: resources, frrMetrics: resources },
       initContainers: record({ cpFrrFiles: resources, cpReloader: resources, cpMetrics: resources }),
     }),
+    returnPath: record({
+      ...{ enabled: flag, markMask: { ...text, pattern: '^0x[0-9a-fA-F]{1,8}$' }, firstTable: count },
+      ...{ rulePriority: count, metricsPort: port, probePort: port, resources: any },
+    }),
     crds: record({ ...crds, keep: flag }),
     frrk8s: record({ enabled: flag, external: flag, namespace: text, secretPassthrough: flag }),
     'frr-k8s': frrK8s,

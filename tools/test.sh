@@ -4,7 +4,7 @@ source "$(dirname "$0")/setup.sh"
 install_packages
 if as_root; then
   install_debian ip=iproute2 nft=nftables arping=arping tcpdump=tcpdump unshare=util-linux nsenter=util-linux \
-    ndisc6=ndisc6 curl=curl serf=serf chromium=chromium prometheus=prometheus openssl=openssl \
+    ndisc6=ndisc6 curl=curl iptables-nft=iptables ipvsadm=ipvsadm serf=serf chromium=chromium prometheus=prometheus openssl=openssl \
     eu-strip=elfutils runc=runc skopeo=skopeo umoci=umoci buildah=buildah \
     prometheus-alertmanager=prometheus-alertmanager vtysh=frr /usr/lib/frr/frr-reload.py=frr-pythontools birdc=bird2 gobgpd=gobgpd bgpctl=openbgpd
   (install_frr_10) || stop "the FRR of Debian 13 could not be unpacked: see the message above"

@@ -1,4 +1,4 @@
-/** Common parts of controller, speaker and operator: flags, log, credentials, probes, metrics, start, signals and stop. */
+/** Common parts of the daemons: flags, log, credentials, probes, metrics, start, signals and stop. */
 import { readFileSync } from 'node:fs'
 import {
   MetricsServer,
@@ -68,7 +68,7 @@ interface OwnPod {
 }
 
 export interface Daemon<S extends FlagSpecs> {
-  readonly name: 'controller' | 'speaker' | 'operator'
+  readonly name: 'controller' | 'speaker' | 'operator' | 'return-path'
   readonly flags: S
   /** Address of the probe port; undefined for all addresses. */
   readonly probeHost?: string

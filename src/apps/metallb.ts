@@ -5,6 +5,7 @@ const DAEMONS: Readonly<Record<string, (args: readonly string[]) => Promise<numb
   controller: async args => (await import('./controller/main.ts')).main(args),
   speaker: async args => (await import('./speaker/main.ts')).main(args),
   operator: async args => (await import('./operator/main.ts')).main(args),
+  'return-path': async args => (await import('./return-path/main.ts')).main(args),
   'frr-metrics': async args => (await import('./frr-metrics/main.ts')).main(args),
   vtysh: async args => (await import('./vtysh/main.ts')).main(args),
   configmaptocrs: async args => (await import('./cli/convert-configmap.ts')).configMapToCrs(args),

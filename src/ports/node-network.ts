@@ -11,8 +11,15 @@ export interface NodeNetwork {
    * reverse-path filtering drops it (RFC 3704).
    */
   accepts(client: Address, own: Address, interfaceIndex: number): boolean
+  /** Whether `metallb return-path` has its rules on this node. */
+  hasReturnPath?(): boolean
   /** The largest packet that the interface sends, in bytes. */
   mtuOf(name: string): number | undefined
   /** What hides broadcasts on Wi-Fi: a wireless interface that is not promiscuous drops them. */
   isDeafToBroadcasts(name: string): boolean
+}
+
+/** The larger of `all` and the interface's own value counts. */
+export function rpFilterOf(name: string, network: Pick<NodeNetwork, 'setting'>): number {
+  return Math.max(...['all', name].map(conf => Number(network.setting(`net/ipv4/conf/${conf}/rp_filter`) ?? 0)))
 }

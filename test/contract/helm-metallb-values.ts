@@ -18,6 +18,7 @@ const POD_MONITOR = { prometheus: { ...PROMETHEUS, podMonitor: { enabled: true }
 const DASHBOARDS = { prometheus: { dashboards: { enabled: true } } }
 const SINGLE_ALERTS = alertsOf(KUSTOMIZE).filter(({ key }) => key !== 'addressPoolUsage')
 const RULES = { prometheus: { prometheusRule: { enabled: true } } }
+const RETURN_PATH = { returnPath: { enabled: true } }
 const POLICIES = { networkpolicies: { enabled: true } }
 
 /** The values that only controller and speaker have. */
@@ -128,6 +129,16 @@ export const METALLB_VALUES: Effects = {
     'initContainers.cpFrrFiles.resources': frrResources(`${speakerPod}.initContainers[cp-frr-files]`),
     'initContainers.cpReloader.resources': frrResources(`${speakerPod}.initContainers[cp-reloader]`),
     'initContainers.cpMetrics.resources': frrResources(`${speakerPod}.initContainers[cp-metrics]`),
+  }),
+
+  ...under('returnPath', {
+    enabled: [true, 'DaemonSet metallb-return-path kind: '],
+    markMask: ['0x300', 'args[]: --mark-mask=0x300', RETURN_PATH],
+    firstTable: [5000000, 'args[]: --first-table=5000000', RETURN_PATH],
+    rulePriority: [77, 'args[]: --rule-priority=77', RETURN_PATH],
+    metricsPort: [77, 'args[]: --port=77', RETURN_PATH],
+    probePort: [77, 'args[]: --health-probe-port=77', RETURN_PATH],
+    resources: [RESOURCES, 'containers[return-path].resources.limits.memory: 77Mi', RETURN_PATH],
   }),
 
   'crds.enabled': [true, 'CustomResourceDefinition ipaddresspools.metallb.io kind: '],

@@ -5,6 +5,7 @@ import { readFileSync } from 'node:fs'
 import { before, describe, test } from 'node:test'
 import { controllerFlags } from '../../src/apps/controller/flags.ts'
 import { parseFlags } from '../../src/apps/flags.ts'
+import { returnPathFlags } from '../../src/apps/return-path/flags.ts'
 import { speakerFlags } from '../../src/apps/speaker/flags.ts'
 import { CHART, helm, helmMissing, linesOf, merged, render, template, type Values, valueAt, valuesOf } from './helm.ts'
 import { FRR_K8S_VALUES } from './helm-frr-k8s-values.ts'
@@ -160,6 +161,20 @@ describe('the objects of the chart', { skip }, () => {
     same('frr', 'ConfigMap', 'metallb-frr-startup', read('deploy/frr/frr-startup.yaml'), 'frr-startup')
     const startup = read('deploy/frr-k8s/daemon/frr-startup.yaml')
     same('frr-k8s', 'ConfigMap', 'metallb-frr-k8s-frr-startup', startup, 'frr-k8s-frr-startup')
+  })
+
+  test('the return path has the roles, flags and capabilities of deploy/return-path', async () => {
+    const chart = await render({ ...NATIVE, returnPath: { enabled: true } })
+    const manifests = ['rbac', 'return-path'].flatMap(name => read(`deploy/return-path/${name}.yaml`))
+    const essence = (all: Manifest[], name: string, clusterRole: string) => {
+      const { args = [], ...container } = containerOf(all, name, 'return-path')
+      const roles = [find(all, 'Role', name), find(all, 'ClusterRole', clusterRole)].map(contentOf)
+      return { ...container, image: '', resources: {}, roles, flags: parseFlags(returnPathFlags, args, {}) }
+    }
+    assert.deepEqual(
+      essence(chart, 'metallb-return-path', 'metallb-return-path'),
+      essence(manifests, 'return-path', 'metallb-system:return-path'),
+    )
   })
 
   test('monitors select pods that have their ports, in every mode', async () => {

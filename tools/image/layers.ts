@@ -28,6 +28,7 @@ const PROGRAMS = {
   controller: 'controller',
   speaker: 'speaker',
   operator: 'operator',
+  'return-path': 'return-path',
   configmaptocrs: 'configmaptocrs',
   'usr/bin/vtysh': 'vtysh',
 }

@@ -254,6 +254,17 @@ speaker:
       resources: {}
   extraContainers: []
 
+# Replies leave by the router that the request came from. A DaemonSet with NET_ADMIN, which takes image, log level and nodes from
+# the speaker. Not in upstream's chart.
+returnPath:
+  enabled: false
+  markMask: '0x7c' # bits of the packet and conntrack marks that nothing else uses
+  firstTable: 7900
+  rulePriority: 90
+  metricsPort: 9122
+  probePort: 17474
+  resources: {}
+
 crds:
   enabled: true
   # What the API server does with MetalLB's objects while no controller answers: Fail or Ignore.

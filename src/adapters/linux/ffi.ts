@@ -15,7 +15,7 @@ export const MSG_DONTWAIT = 0x40
 export const POLLIN = 1
 
 /** Errors that callers handle separately. */
-export const ERRNO = { EPERM: 1, EINTR: 4, ENOMEM: 12, ENOSYS: 38, EADDRINUSE: 98, ENOBUFS: 105 } as const
+export const ERRNO = { EPERM: 1, EINTR: 4, EAGAIN: 11, ENOMEM: 12, ENOSYS: 38, EADDRINUSE: 98, ENOBUFS: 105 } as const
 
 const SCHED_FIFO = 1
 /** Called by number, because the C library has no function for it, and musl's function for real-time scheduling always fails. */

@@ -2,7 +2,9 @@ import { existsSync, readFileSync } from 'node:fs'
 import type { Address } from '../../core/ip/index.ts'
 import type { NodeNetwork } from '../../ports/index.ts'
 import { SystemError } from './ffi.ts'
+import { NETLINK_ROUTE, NetlinkClient } from './netlink-request.ts'
 import { RouteQuery } from './route-query.ts'
+import { listRules, OWN_PROTOCOL } from './routing-messages.ts'
 
 const IFF_PROMISC = 0x100
 
@@ -18,6 +20,18 @@ export class LinuxNodeNetwork implements NodeNetwork {
 
   accepts(client: Address, own: Address, interfaceIndex: number): boolean {
     return ask(query => query.accepts(client, own, interfaceIndex)) ?? true
+  }
+
+  hasReturnPath(): boolean {
+    const netlink = new NetlinkClient(NETLINK_ROUTE)
+    try {
+      return listRules(netlink).some(({ protocol }) => protocol === OWN_PROTOCOL)
+    } catch (error) {
+      if (error instanceof SystemError) return false // the kernel has no policy routing
+      throw error
+    } finally {
+      netlink.close()
+    }
   }
 
   mtuOf(name: string): number | undefined {

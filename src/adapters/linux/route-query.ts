@@ -4,11 +4,10 @@
 import { endianness } from 'node:os'
 import { type Address, addressBytes, addressFromBytes, type Mac, macFromBytes } from '../../core/ip/index.ts'
 import { AF_NETLINK, close, errno, MSG_DONTWAIT, recv, SOCK_RAW, SystemError, send, socket } from './ffi.ts'
-import { aligned, type LinkRecord, parseAttributes, parseNetlink } from './netlink-message.ts'
+import { type LinkRecord, parseAttributes, parseNetlink } from './netlink-message.ts'
+import { encodeRequest, NETLINK_ROUTE, uint32 } from './netlink-request.ts'
 import { domainOf } from './socket-options.ts'
 
-const NETLINK_ROUTE = 0
-const NLM_F_REQUEST = 0x1
 const NLMSG_ERROR = 2
 const RTM_GETLINK = 18
 const RTM_GETROUTE = 26
@@ -123,35 +122,6 @@ export class RouteQuery {
   }
 }
 
-/** struct nlmsghdr, the header of the type, and attributes, each aligned to four bytes. */
-function encodeRequest(
-  type: number,
-  header: Uint8Array,
-  attributes: readonly (readonly [type: number, value: Uint8Array])[],
-): Uint8Array {
-  const size = attributes.reduce((sum, [, value]) => sum + 4 + aligned(value.length), HEADER + header.length)
-  const bytes = new Uint8Array(size)
-  const view = new DataView(bytes.buffer)
-  view.setUint32(0, size, LITTLE)
-  view.setUint16(4, type, LITTLE)
-  view.setUint16(6, NLM_F_REQUEST, LITTLE)
-  bytes.set(header, HEADER)
-  let at = HEADER + header.length
-  for (const [name, value] of attributes) {
-    view.setUint16(at, 4 + value.length, LITTLE)
-    view.setUint16(at + 2, name, LITTLE)
-    bytes.set(value, at + 4)
-    at += 4 + aligned(value.length)
-  }
-  return bytes
-}
-
 function bits({ family }: Address): number {
   return family === 'ipv4' ? 32 : 128
-}
-
-function uint32(value: number): Uint8Array {
-  const bytes = new DataView(new ArrayBuffer(4))
-  bytes.setUint32(0, value, LITTLE)
-  return new Uint8Array(bytes.buffer)
 }

@@ -5,6 +5,8 @@ import type { StreamTraits } from '../../ports/index.ts'
 import { AF_INET, AF_INET6, setsockopt } from './ffi.ts'
 
 const SOL_SOCKET = 1
+const SO_SNDBUF = 7
+const SO_SNDBUFFORCE = 32
 const SO_RCVBUF = 8
 const SO_BINDTODEVICE = 25
 const SO_RCVBUFFORCE = 33
@@ -59,10 +61,19 @@ export function changeTraits(fd: number, family: Family, traits: Omit<StreamTrai
 
 /** Sets the receive buffer. Without CAP_NET_ADMIN it is at most twice net.core.rmem_max (socket(7)). */
 export function growReceiveBuffer(fd: number, bytes: number): void {
+  growBuffer(fd, bytes, SO_RCVBUFFORCE, SO_RCVBUF)
+}
+
+/** The same for the send buffer and net.core.wmem_max. */
+export function growSendBuffer(fd: number, bytes: number): void {
+  growBuffer(fd, bytes, SO_SNDBUFFORCE, SO_SNDBUF)
+}
+
+function growBuffer(fd: number, bytes: number, forced: number, limited: number): void {
   try {
-    setsockopt(fd, SOL_SOCKET, SO_RCVBUFFORCE, int32(bytes))
+    setsockopt(fd, SOL_SOCKET, forced, int32(bytes))
   } catch {
-    setsockopt(fd, SOL_SOCKET, SO_RCVBUF, int32(bytes))
+    setsockopt(fd, SOL_SOCKET, limited, int32(bytes))
   }
 }
 

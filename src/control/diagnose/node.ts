@@ -20,6 +20,7 @@ export function checkNode(facts: Facts): Check[] {
     ...checkForwarding(answer),
     ...checkTracking(answer),
     ...checkClients(answer, facts.client),
+    ...checkSymmetry(answer, facts.client),
     ...or(checkProxy(answer, facts), () => checkClientPath(answer, facts)),
   ])
   if (found.some(({ status }) => status !== 'skipped')) return found
@@ -58,12 +59,19 @@ function checkTracking({ node, tracked }: ProbeAnswer): Check[] {
   ]
 }
 
+const DEFAULT_CLIENTS = 'clients behind the default route'
+const ENABLE_RETURN_PATH =
+  'enable the return path (the manifests in deploy/return-path, or the Helm value returnPath.enabled)'
+
 /** Without a given client this is only a warning, because clients with a more specific route may still connect. */
-export function checkClients({ node, clients, interfaces }: NodeFacts, client: string | undefined): Check[] {
+export function checkClients(
+  { node, clients, interfaces, hasReturnPath }: NodeFacts,
+  client: string | undefined,
+): Check[] {
   return clients.flatMap(({ client: ip, interface: name, isAccepted, back }) => {
-    const who = client === undefined ? 'clients behind the default route' : ip
+    const who = client === undefined ? DEFAULT_CLIENTS : ip
     if (back === undefined) {
-      if (client === undefined) return []
+      if (client === undefined || (hasReturnPath && isAccepted)) return []
       return fail('return-path', {
         node,
         summary: `${node} has no route back to ${ip}`,
@@ -73,8 +81,25 @@ export function checkClients({ node, clients, interfaces }: NodeFacts, client: s
     if (isAccepted) return []
     const strict = interfaces.find(one => one.name === name)?.rpFilter
     const summary = `${node} drops packets from ${who} that arrive on ${name}: replies would leave by ${back}, and rp_filter is ${strict}`
-    const fix = `add a route to the clients by ${name}, or route by source address, or sysctl -w net.ipv4.conf.${name}.rp_filter=2`
+    // sysctl writes the dot in the name of a VLAN interface as a slash.
+    const loosen = `sysctl -w net.ipv4.conf.${name.replaceAll('.', '/')}.rp_filter=2`
+    const fix = hasReturnPath
+      ? loosen
+      : `add a route to the clients by ${name}, or ${ENABLE_RETURN_PATH} and run ${loosen}`
     return (client === undefined ? warn : fail)('return-path', { node, summary, reason: 'reversePathFilter', fix })
+  })
+}
+
+/** Only a warning, because an asymmetric path works unless something on it filters. */
+function checkSymmetry({ node, clients, hasReturnPath }: NodeFacts, client: string | undefined): Check[] {
+  if (hasReturnPath) return []
+  // A node with several uplinks replies by any of them, and its network is built for that.
+  const facing = new Set(clients.map(path => path.interface))
+  const asymmetric = clients.filter(({ isAccepted, back }) => isAccepted && back !== undefined && !facing.has(back))
+  const paths = new Set(asymmetric.map(path => `arrive on ${path.interface}, and replies leave by ${path.back}`))
+  return [...paths].map(path => {
+    const summary = `the path is asymmetric on ${node}: requests from ${client ?? DEFAULT_CLIENTS} ${path}, where a stateful firewall would drop them`
+    return warn('return-path', { node, summary, reason: 'asymmetricPath', fix: ENABLE_RETURN_PATH })
   })
 }
 

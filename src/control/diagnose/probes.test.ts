@@ -157,6 +157,11 @@ const faults: [name: string, found: Diagnosis, status: string, phase: string | u
     ...(['fail', 'node', /n1 drops packets from 198.51.100.1/] as const),
   ],
   [
+    'replies leave by another interface',
+    diagnose({ n1: { clients: back({ back: 'eth1', isAccepted: true }) } }),
+    ...(['warn', 'node', /asymmetric on n1.*arrive on eth0, and replies leave by eth1/] as const),
+  ],
+  [
     'there is no route to the client in question',
     diagnose({ n1: { clients: back({}) } }, {}, '198.51.100.1'),
     ...(['fail', 'node', /n1 has no route back to 198.51.100.1/] as const),

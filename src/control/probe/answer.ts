@@ -73,6 +73,7 @@ export interface NodeFacts {
   readonly interfaces: readonly FacingInterface[]
   /** As in ProbeAnswer. */
   readonly clients: readonly ClientPath[]
+  readonly hasReturnPath?: true
 }
 
 export interface ProbeAnswer {
@@ -82,6 +83,8 @@ export interface ProbeAnswer {
   readonly requests: Readonly<Record<string, number>>
   readonly interfaces: readonly FacingInterface[]
   readonly clients: readonly ClientPath[]
+  /** `metallb return-path` has its rules on the node, so replies do not follow `back`. */
+  readonly hasReturnPath?: true
   readonly connections: readonly Connection[]
   /** Connections that the kernel tracks, and how many it can. New ones are dropped if the table is full. */
   readonly tracked?: { readonly count: number; readonly most: number }

@@ -5,7 +5,7 @@ import {
   parseService,
   type ServiceResource,
 } from '../../api/kubernetes/index.ts'
-import { type Address, formatAddress, parseAddress, prefixOf, prefixRange, rangeContains } from '../../core/ip/index.ts'
+import { type Address, formatAddress, isOnLink, parseAddress, prefixOf, prefixRange } from '../../core/ip/index.ts'
 import type { Service } from '../../core/service.ts'
 import type {
   AddressClaims,
@@ -18,6 +18,7 @@ import type {
   RequestCounts,
   StreamPort,
 } from '../../ports/index.ts'
+import { rpFilterOf } from '../../ports/index.ts'
 import type { ClientPath, Connection, FacingInterface, NeighborAnswer, NodeFacts, ProbeAnswer } from './answer.ts'
 import { tryConnection } from './connection.ts'
 
@@ -66,6 +67,7 @@ export async function probeService(subject: ProbeSubject, options: ProbeOptions)
     clients: facing.flatMap(one => clientPaths(one, addresses, subject.client, options)),
     connections,
     ...connectionTable(options),
+    ...(options.network.hasReturnPath?.() && { hasReturnPath: true }),
   }
 }
 
@@ -87,6 +89,7 @@ export function nodeFacts(options: ProbeOptions): NodeFacts {
     node: options.node,
     interfaces: links.map(link => describe(link, EXAMPLES.slice(0, 1), options)),
     clients: links.flatMap(link => clientPaths(link, EXAMPLES.slice(0, 1), undefined, options)),
+    ...(options.network.hasReturnPath?.() && { hasReturnPath: true }),
   }
 }
 
@@ -129,13 +132,6 @@ export async function whoAnswers(
   return answers
 }
 
-export function isOnLink(address: Address, { addresses }: NetworkInterface): boolean {
-  return addresses.some(
-    ({ address: own, length }) =>
-      own.family === address.family && rangeContains(prefixRange(prefixOf(own, length)), address),
-  )
-}
-
 /** IPv6 has no broadcast address, and subnets of one or two addresses have none to spare (RFC 3021). */
 function reservedAs(address: Address, link: NetworkInterface | undefined): NeighborAnswer['reserved'] {
   if (link === undefined || address.family === 'ipv6') return undefined
@@ -165,11 +161,6 @@ function describe(
   const mtu = network.mtuOf(name)
   const link = { name, ...(mac && { mac }), ...(mtu !== undefined && { mtu }), carrier }
   return { ...link, rpFilter, isForwarding, isDeaf: network.isDeafToBroadcasts(name) }
-}
-
-/** The larger value counts. */
-function rpFilterOf(name: string, network: NodeNetwork): number {
-  return Math.max(...['all', name].map(conf => Number(network.setting(`net/ipv4/conf/${conf}/rp_filter`) ?? 0)))
 }
 
 function clientPaths(

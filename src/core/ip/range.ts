@@ -96,3 +96,14 @@ export function parseAddressEntry(text: string): ParsedEntry {
   }
   return { range: { family: start.family, first: start.value, last: end.value } }
 }
+
+/** Whether the address is in a subnet of the interface. */
+export function isOnLink(
+  address: Address,
+  { addresses }: { readonly addresses: readonly { readonly address: Address; readonly length: number }[] },
+): boolean {
+  return addresses.some(
+    ({ address: own, length }) =>
+      own.family === address.family && rangeContains(prefixRange(prefixOf(own, length)), address),
+  )
+}

@@ -56,7 +56,6 @@ imagePullSecrets: {{- toYaml . | nindent 2 }}
 {{- define "metallb.program" -}}
 {{- $root := first . -}}
 {{- $values := get $root.Values (last .) -}}
-{{- $tls := $root.Values.tls -}}
 {{ include "metallb.image" (list $root $values.image) }}
 {{- with $values.command }}
 command: [{{ . | quote }}]
@@ -65,13 +64,7 @@ args:
   - --port={{ $root.Values.prometheus.metricsPort }}
   - --log-level={{ $values.logLevel }}
   - --health-probe-port={{ $values.livenessProbe.port }}
-  {{- $given := dict "lb-class" $root.Values.loadBalancerClass "tls-cipher-suites" $tls.cipherSuites }}
-  {{- $given = merge $given (dict "tls-curve-preferences" $tls.curvePreferences "tls-min-version" $tls.minVersion) }}
-  {{- range $flag, $value := $given }}
-  {{- with $value }}
-  - {{ printf "--%s=%s" $flag . | quote }}
-  {{- end }}
-  {{- end }}
+  {{- with include "metallb.sharedFlags" $root }}{{ trim . | nindent 2 }}{{ end }}
   {{- if include "metallb.metricsSecret" . }}
   - --metrics-cert-dir=/etc/metrics
   {{- end }}
@@ -102,4 +95,34 @@ readinessProbe:
 {{/* The Secret with the certificate of its metrics, if there is one. */}}
 {{- define "metallb.metricsSecret" -}}
 {{ get (first .).Values.tls (printf "%sMetricsTLSSecret" (last .)) }}
+{{- end }}
+
+{{/* Arguments that every daemon gets. Takes the root. */}}
+{{- define "metallb.sharedFlags" -}}
+{{- $tls := .Values.tls }}
+{{- $given := dict "lb-class" .Values.loadBalancerClass "tls-cipher-suites" $tls.cipherSuites }}
+{{- $given = merge $given (dict "tls-curve-preferences" $tls.curvePreferences "tls-min-version" $tls.minVersion) }}
+{{- range $flag, $value := $given }}
+{{- with $value }}
+- {{ printf "--%s=%s" $flag . | quote }}
+{{- end }}
+{{- end }}
+{{- end }}
+
+{{/* The return path runs wherever a speaker does. Takes .Values.speaker. */}}
+{{- define "metallb.speaker.placement" -}}
+hostNetwork: true
+{{- if or .tolerateMaster .tolerations }}
+tolerations:
+  {{- if .tolerateMaster }}
+  - { key: node-role.kubernetes.io/master, operator: Exists, effect: NoSchedule }
+  - { key: node-role.kubernetes.io/control-plane, operator: Exists, effect: NoSchedule }
+  {{- end }}
+  {{- with .tolerations }}
+  {{- toYaml . | nindent 2 }}
+  {{- end }}
+{{- end }}
+{{- with .affinity }}
+affinity: {{- toYaml . | nindent 2 }}
+{{- end }}
 {{- end }}

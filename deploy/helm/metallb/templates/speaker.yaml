@@ -23,20 +23,7 @@ spec:
     metadata: {{- include "metallb.pod.metadata" $me | trim | nindent 6 }}
     spec:
       {{- include "metallb.pod.spec" $me | nindent 6 }}
-      hostNetwork: true
-      {{- if or .tolerateMaster .tolerations }}
-      tolerations:
-        {{- if .tolerateMaster }}
-        - { key: node-role.kubernetes.io/master, operator: Exists, effect: NoSchedule }
-        - { key: node-role.kubernetes.io/control-plane, operator: Exists, effect: NoSchedule }
-        {{- end }}
-        {{- with .tolerations }}
-        {{- toYaml . | nindent 8 }}
-        {{- end }}
-      {{- end }}
-      {{- with .affinity }}
-      affinity: {{- toYaml . | nindent 8 }}
-      {{- end }}
+      {{- include "metallb.speaker.placement" . | nindent 6 }}
       {{- if .frr.enabled }}
       {{- include "metallb.frr.pod" $ | nindent 6 }}
       {{- end }}

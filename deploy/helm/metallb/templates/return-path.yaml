@@ -1,0 +1,100 @@
+{{- if .Values.returnPath.enabled }}
+{{- $me := list . "return-path" }}
+{{- $name := include "metallb.component.fullname" $me }}
+{{- $labels := include "metallb.component.labels" $me }}
+{{- $speaker := .Values.speaker }}
+{{- with .Values.returnPath }}
+apiVersion: apps/v1
+kind: DaemonSet
+metadata:
+  name: {{ $name }}
+  namespace: {{ $.Release.Namespace }}
+  labels: {{- $labels | nindent 4 }}
+spec:
+  selector:
+    matchLabels: {{- include "metallb.component.selector" $me | nindent 6 }}
+  template:
+    metadata:
+      {{- if $.Values.prometheus.scrapeAnnotations }}
+      annotations: { prometheus.io/port: {{ .metricsPort | quote }}, prometheus.io/scheme: https, prometheus.io/scrape: 'true' }
+      {{- end }}
+      labels: {{- include "metallb.component.selector" $me | nindent 8 }}
+    spec:
+      {{- $pod := include "metallb.pod.spec" (list $ "speaker") | fromYaml }}
+      {{- toYaml (omit $pod "serviceAccountName" "terminationGracePeriodSeconds") | nindent 6 }}
+      {{- include "metallb.speaker.placement" $speaker | nindent 6 }}
+      serviceAccountName: {{ $name }}
+      terminationGracePeriodSeconds: 30
+      containers:
+        - name: return-path
+          {{- include "metallb.image" (list $ $speaker.image) | nindent 10 }}
+          command: [/return-path]
+          args:
+            - --port={{ .metricsPort }}
+            - --log-level={{ $speaker.logLevel }}
+            - --health-probe-port={{ .probePort }}
+            - --mark-mask={{ .markMask }}
+            - --first-table={{ int64 .firstTable }}
+            - --rule-priority={{ .rulePriority }}
+            {{- include "metallb.sharedFlags" $ | trim | nindent 12 }}
+          env:
+            - { name: METALLB_NODE_NAME, valueFrom: { fieldRef: { fieldPath: spec.nodeName } } }
+            - { name: METALLB_POD_NAME, valueFrom: { fieldRef: { fieldPath: metadata.name } } }
+          ports:
+            - { name: metricshttps, containerPort: {{ .metricsPort }} }
+          livenessProbe:
+            httpGet: { path: /healthz, port: {{ .probePort }}, host: 127.0.0.1 }
+            initialDelaySeconds: 10
+            timeoutSeconds: 10
+          readinessProbe:
+            httpGet: { path: /readyz, port: {{ .probePort }}, host: 127.0.0.1 }
+          resources: {{ toJson .resources }}
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities: { drop: [ALL], add: [NET_ADMIN] }
+            readOnlyRootFilesystem: true
+{{- end }}
+---
+apiVersion: v1
+kind: ServiceAccount
+metadata:
+  name: {{ $name }}
+  namespace: {{ .Release.Namespace }}
+  labels: {{- $labels | nindent 4 }}
+{{- if .Values.rbac.create }}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  name: {{ $name }}
+  labels: {{- $labels | nindent 4 }}
+rules:
+  - { apiGroups: [''], resources: [services, nodes], verbs: [list, watch] }
+  - { apiGroups: [''], resources: [events], verbs: [create, patch] }
+  - { apiGroups: [authentication.k8s.io], resources: [tokenreviews], verbs: [create] }
+  - { apiGroups: [authorization.k8s.io], resources: [subjectaccessreviews], verbs: [create] }
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  name: {{ $name }}
+  namespace: {{ .Release.Namespace }}
+  labels: {{- $labels | nindent 4 }}
+rules:
+  - { apiGroups: [''], resources: [pods], verbs: [get] }
+  - { apiGroups: [metallb.io], resources: [bgppeers], verbs: [list, watch] }
+{{- range $kind := list "ClusterRole" "Role" }}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: {{ $kind }}Binding
+metadata:
+  name: {{ $name }}
+  {{- if eq $kind "Role" }}
+  namespace: {{ $.Release.Namespace }}
+  {{- end }}
+  labels: {{- $labels | nindent 4 }}
+subjects: [{ kind: ServiceAccount, name: {{ $name }}, namespace: {{ $.Release.Namespace }} }]
+roleRef: { apiGroup: rbac.authorization.k8s.io, kind: {{ $kind }}, name: {{ $name }} }
+{{- end }}
+{{- end }}
+{{- end }}

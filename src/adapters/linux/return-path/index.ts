@@ -1,0 +1,1 @@
+export { LinuxReturnPath } from './kernel.ts'

@@ -1,0 +1,173 @@
+/** Expressions of nftables rules, as in linux/netfilter/nf_tables.h. Each export has its `nft` syntax in the comment. */
+import {
+  addressBytes,
+  BITS,
+  type Family,
+  type Mac,
+  macBytes,
+  type Prefix,
+  prefixRange,
+} from '../../../core/ip/index.ts'
+import { type Attribute, uint32 } from '../netlink-request.ts'
+
+/** A match or an action: one or more expressions of the kernel. */
+export type Statement = readonly Attribute[]
+
+export const NFTA_LIST_ELEM = 1
+export const NFTA_DATA_VALUE = 1
+const NFTA_DATA_VERDICT = 2
+
+/** The attribute numbers of each expression. */
+export const FIELDS = {
+  meta: { dreg: 1, key: 2, sreg: 3 },
+  ct: { dreg: 1, key: 2, sreg: 4 },
+  payload: { dreg: 1, base: 2, offset: 3, length: 4 },
+  cmp: { sreg: 1, op: 2, data: 3 },
+  bitwise: { sreg: 1, dreg: 2, length: 3, mask: 4, xor: 5 },
+  immediate: { dreg: 1, data: 2 },
+  lookup: { set: 1, sreg: 2 },
+  dynset: { set: 1, op: 3, sreg: 4 },
+  fib: { dreg: 1, result: 2, flags: 3 },
+} as const
+
+/** NFT_META_MARK and NFT_CT_MARK have the same number. */
+export const KEY_MARK = 3
+const NFT_META_IIF = 4
+const NFT_META_IIFTYPE = 8
+const NFT_CT_DIRECTION = 1
+const NFT_PAYLOAD_LL_HEADER = 0
+const NFT_PAYLOAD_NETWORK_HEADER = 1
+const NFT_DYNSET_OP_UPDATE = 1
+const NFT_FIB_RESULT_OIF = 1
+const FIB_SADDR_IIF = 0x1 | 0x8
+const NF_ACCEPT = 1
+const NFT_GOTO = -4
+const ARPHRD_ETHER = 1
+const VERDICT_REGISTER = 0
+const REGISTER = 1
+/** NFT_REG32_01 begins four bytes into REGISTER, where the second part of a concatenation goes. */
+const SECOND_REGISTER = 9
+const OPERATORS = { '==': 0, '!=': 1 } as const
+const OFFSETS = { ipv4: { saddr: 12, daddr: 16 }, ipv6: { saddr: 8, daddr: 24 } } as const
+
+type Operator = keyof typeof OPERATORS
+type MarkKind = 'meta' | 'ct'
+
+/** Numbers in nftables attributes are big-endian. Marks and interface indexes in registers are not. */
+export function be32(value: number): Buffer {
+  const bytes = Buffer.alloc(4)
+  bytes.writeUInt32BE(value >>> 0)
+  return bytes
+}
+
+export const data = (bytes: Uint8Array): Attribute[] => [[NFTA_DATA_VALUE, bytes]]
+
+/** Attributes from their names. */
+export function fields<Name extends string>(
+  numbers: Readonly<Record<Name, number>>,
+  values: Partial<Record<NoInfer<Name>, number | Attribute[1]>>,
+): Attribute[] {
+  const entries = Object.entries(values) as [Name, number | Attribute[1]][]
+  return entries.map(([name, value]) => [numbers[name], typeof value === 'number' ? be32(value) : value])
+}
+
+export const EXPRESSION = { name: 1, data: 2 } as const
+
+function expression<Name extends keyof typeof FIELDS>(
+  name: Name,
+  values: Partial<Record<keyof (typeof FIELDS)[Name], number | Attribute[1]>>,
+): Attribute {
+  return [NFTA_LIST_ELEM, fields(EXPRESSION, { name, data: fields<string>(FIELDS[name], values) })]
+}
+
+const load = (kind: MarkKind, key: number): Attribute => expression(kind, { dreg: REGISTER, key })
+
+const loadMac = (dreg: number): Attribute =>
+  expression('payload', { dreg, base: NFT_PAYLOAD_LL_HEADER, offset: 6, length: 6 })
+
+function loadAddress(family: Family, which: 'saddr' | 'daddr'): Attribute {
+  const place = { offset: OFFSETS[family][which], length: BITS[family] / 8 }
+  return expression('payload', { dreg: REGISTER, base: NFT_PAYLOAD_NETWORK_HEADER, ...place })
+}
+
+function compare(operator: Operator, bytes: Uint8Array): Attribute {
+  return expression('cmp', { sreg: REGISTER, op: OPERATORS[operator], data: data(bytes) })
+}
+
+function bitwise(mask: Uint8Array, xor: Uint8Array = new Uint8Array(mask.length)): Attribute {
+  return expression('bitwise', {
+    sreg: REGISTER,
+    dreg: REGISTER,
+    length: mask.length,
+    mask: data(mask),
+    xor: data(xor),
+  })
+}
+
+function verdict(values: { code: number; chain?: string }): Statement {
+  const value: Attribute = [NFTA_DATA_VERDICT, fields({ code: 1, chain: 2 }, values)]
+  return [expression('immediate', { dreg: VERDICT_REGISTER, data: [value] })]
+}
+
+/** `accept`. The packet still passes the chains of other tables. */
+export const accept: Statement = verdict({ code: NF_ACCEPT })
+
+/** `goto CHAIN` */
+export const goto = (chain: string): Statement => verdict({ code: NFT_GOTO, chain })
+
+/** `iif INDEX` */
+export const iif = (operator: Operator, index: number): Statement => [
+  load('meta', NFT_META_IIF),
+  compare(operator, uint32(index)),
+]
+
+/** `meta iiftype ether` */
+export function ethernet(operator: Operator): Statement {
+  return [load('meta', NFT_META_IIFTYPE), compare(operator, new Uint8Array(Uint16Array.of(ARPHRD_ETHER).buffer))]
+}
+
+/** `ether saddr MAC` */
+export const sourceMac = (mac: Mac): Statement => [...ethernet('=='), loadMac(REGISTER), compare('==', macBytes(mac))]
+
+/** `ct direction WHICH` */
+export function direction(which: 'original' | 'reply'): Statement {
+  return [load('ct', NFT_CT_DIRECTION), compare('==', Uint8Array.of(which === 'reply' ? 1 : 0))]
+}
+
+/** `ip daddr @SET` */
+export function destinationIn(family: Family, set: string): Statement {
+  return [loadAddress(family, 'daddr'), expression('lookup', { set, sreg: REGISTER })]
+}
+
+/** `ip saddr PREFIX` */
+export function sourceIn(prefix: Prefix): Statement {
+  const { family, first, last } = prefixRange(prefix)
+  const mask = addressBytes({ family, value: BigInt.asUintN(BITS[family], ~(last - first)) })
+  return [loadAddress(family, 'saddr'), bitwise(mask), compare('==', addressBytes({ family, value: first }))]
+}
+
+/** `fib saddr . iif oif 0`: the route to the source does not use the interface on which the packet arrived. */
+export const asymmetric: Statement = [
+  expression('fib', { dreg: REGISTER, result: NFT_FIB_RESULT_OIF, flags: FIB_SADDR_IIF }),
+  compare('==', uint32(0)),
+]
+
+/** `KIND mark & MASK == VALUE` */
+export function mark(kind: MarkKind, mask: number, operator: Operator, value: number): Statement {
+  return [load(kind, KEY_MARK), bitwise(uint32(mask)), compare(operator, uint32(value))]
+}
+
+/** `KIND mark set KIND mark & ~MASK | VALUE` */
+export function setMark(kind: MarkKind, mask: number, value: number): Statement {
+  return [
+    load(kind, KEY_MARK),
+    bitwise(uint32(~mask), uint32(value)),
+    expression(kind, { key: KEY_MARK, sreg: REGISTER }),
+  ]
+}
+
+/** `update @SET { iif }`, or `update @SET { iif . ether saddr }` */
+export function record(set: string, key: 'iif' | 'iif . ether saddr'): Statement {
+  const update = expression('dynset', { set, op: NFT_DYNSET_OP_UPDATE, sreg: REGISTER })
+  return [load('meta', NFT_META_IIF), ...(key === 'iif' ? [] : [loadMac(SECOND_REGISTER)]), update]
+}

@@ -1,0 +1,70 @@
+/** The chains that mark connections and their replies. They drop nothing. */
+import type { Family } from '../../../core/ip/index.ts'
+import { markOf, type Reservation, type ReturnPaths } from '../../../core/return-path/index.ts'
+import * as nft from './nft-expressions.ts'
+
+export interface Chain {
+  readonly name: string
+  readonly hook?: { readonly type: 'filter' | 'route'; readonly number: number; readonly priority: number }
+  readonly rules: readonly (readonly nft.Statement[])[]
+}
+
+/** Addresses of Services. */
+export const ADDRESSES = 'addresses'
+/** Interface and MAC of each router that has forwarded a request. The kernel fills this set. */
+export const ROUTERS = 'routers'
+/** The same for interfaces without MACs. */
+export const TUNNELS = 'tunnels'
+
+/** After conntrack (-200) and mangle (-150), where others may overwrite marks, and before kube-proxy's DNAT (-100). */
+const priority = -140
+const PREROUTING = { type: 'filter', number: 0, priority } as const
+/** A chain of the type `route` repeats the route lookup if the mark has changed. */
+const OUTPUT = { type: 'route', number: 3, priority } as const
+const POSTROUTING = { type: 'filter', number: 4, priority } as const
+const LOOPBACK = 1
+
+export function chainsOf(family: Family, paths: ReturnPaths, reservation: Reservation): Chain[] {
+  const { mask } = reservation
+  const hops = paths.nextHops
+    .filter(hop => hop.family === family)
+    .map(({ link, mac, slot }) => ({ mac, onLink: nft.iif('==', link.index), value: markOf(reservation, slot) }))
+  const recordRouter = nft.record(ROUTERS, 'iif . ether saddr')
+  // Every packet of the client sets the mark, not only the first, so that a connection can move to another router.
+  const request = [
+    nft.destinationIn(family, ADDRESSES),
+    nft.direction('original'),
+    nft.iif('!=', LOOPBACK),
+    nft.goto('request'),
+  ]
+  const reply = [nft.mark('ct', mask, '!=', 0), nft.direction('reply'), nft.goto('reply')]
+  const byMac = hops.flatMap(({ mac, onLink, value }) =>
+    mac === undefined ? [] : [[onLink, nft.sourceMac(mac), nft.setMark('ct', mask, value), recordRouter, nft.accept]],
+  )
+  const byLink = hops.flatMap(({ mac, onLink, value }) =>
+    mac === undefined ? [[onLink, nft.setMark('ct', mask, value), nft.accept]] : [],
+  )
+  const onUplinks = paths.uplinks
+    .filter(uplink => uplink.family === family)
+    .flatMap(({ index, subnets }) => [
+      ...subnets.map(subnet => [nft.iif('==', index), nft.sourceIn(subnet), nft.accept]),
+      [nft.iif('==', index), nft.goto('routed')],
+    ])
+  // A connection that has left a known router must not keep that router's mark.
+  const unmark = [nft.setMark('ct', mask, 0)]
+  return [
+    { name: 'prerouting', hook: PREROUTING, rules: [request, reply] },
+    { name: 'output', hook: OUTPUT, rules: [reply] },
+    // A tunnel would route its outer packet by the same mark, back into itself.
+    { name: 'postrouting', hook: POSTROUTING, rules: [[nft.mark('ct', mask, '!=', 0), nft.setMark('meta', mask, 0)]] },
+    { name: 'request', rules: [...byMac, ...onUplinks, [nft.asymmetric, nft.goto('routed')], unmark] },
+    {
+      name: 'routed',
+      rules: [[nft.ethernet('!='), nft.record(TUNNELS, 'iif')], ...byLink, unmark, [nft.ethernet('=='), recordRouter]],
+    },
+    {
+      name: 'reply',
+      rules: hops.map(({ value }) => [nft.mark('ct', mask, '==', value), nft.setMark('meta', mask, value), nft.accept]),
+    },
+  ]
+}

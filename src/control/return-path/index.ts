@@ -1,0 +1,1 @@
+export { ReturnPathController, type ReturnPathOptions } from './controller.ts'

@@ -1,0 +1,5 @@
+export * from './clashes.ts'
+export * from './gateways.ts'
+export * from './model.ts'
+export * from './plan.ts'
+export * from './reservation.ts'
