@@ -29,6 +29,8 @@ export class SessionReport {
   #peer: AddressedPeer
   #log: Logger
   #closedFor: string | undefined
+  /** The last NOTIFICATION since the session was established. Routers close new connections for a while after one. */
+  #notification: string | undefined
 
   constructor(peer: AddressedPeer, context: PeerContext) {
     this.#context = context
@@ -67,6 +69,7 @@ export class SessionReport {
 
   established({ holdMs, families, peerAsn, longLived, wire }: Agreed, status: SessionStatus): void {
     const { local } = status
+    this.#notification = undefined
     this.#log.info({
       event: 'sessionUp',
       msg: 'BGP session established',
@@ -84,9 +87,9 @@ export class SessionReport {
 
   closed(reason: CloseReason, established: boolean, status: SessionStatus): void {
     this.#metrics.show(status)
-    const note = signatureNote(reason, targetOf(this.#peer), this.#signatures)
-    const why = note === undefined ? describeClose(reason) : `${describeClose(reason)}: ${note}`
+    const why = this.#describe(reason)
     this.#closedFor = why
+    if (reason.kind === 'error' || reason.kind === 'notification received') this.#notification = why
     if (reason.kind === 'notification received')
       this.#log.error({ event: 'peerNotification', error: why, msg: 'peer sent notification, closing session' })
     if (established) {
@@ -129,6 +132,14 @@ export class SessionReport {
     if (rejected === undefined) return
     this.#closedFor = rejected
     this.#log.error({ op: 'accept', error: rejected, msg: 'failed to connect to peer' })
+  }
+
+  #describe(reason: CloseReason): string {
+    const text = describeClose(reason)
+    const note = signatureNote(reason, targetOf(this.#peer), this.#signatures)
+    if (note !== undefined) return `${text}: ${note}`
+    const earlier = reason.kind === 'transport' ? this.#notification : undefined
+    return earlier === undefined ? text : `${text}; before that: ${earlier}`
   }
 
   #logOf({ myAsn, localAsn = myAsn, remoteAs, endpoint, name }: AddressedPeer): Logger {
