@@ -25,6 +25,8 @@ const refused: [string, string][] = [
   ['kind: A\nmetadata: {name: a\n', 'x.yaml:3:1'],
   ['kind: A\nmetadata: {name: a}\n---\nkind: B\n', 'x.yaml:4:1: not a Kubernetes object'],
   ['- 1', 'x.yaml:1:1: not a Kubernetes object'],
+  ['kind:\nmetadata: {name: a}', 'x.yaml:1:1: not a Kubernetes object: kind is empty'],
+  ['kind: 7\nmetadata: {name: a}', 'x.yaml:1:1: not a Kubernetes object: kind has the wrong type'],
   ['kind: A\nmetadata: {name: null}', 'x.yaml:1:1: not a Kubernetes object'],
   ['```yaml\nkind: A\nmetadata: {name: a}\n```', 'x.yaml:1:1: this line is a Markdown fence: remove it'],
   ['kind: A\nmetadata: {name: a}\n```', 'x.yaml:3:1: this line is a Markdown fence: remove it'],

@@ -194,13 +194,14 @@ function checked(value: unknown, { file, line, column, text }: Place): KubeObjec
 function missingIn(value: unknown): string | undefined {
   if (typeof value !== 'object' || value === null || Array.isArray(value)) return 'there are no fields'
   const { kind, metadata } = value as Partial<KubeObject>
-  if (typeof kind !== 'string') return `kind is missing${inOtherCase(value, 'kind')}`
-  if (typeof metadata !== 'object' || metadata === null) return `metadata is missing${inOtherCase(value, 'metadata')}`
+  if (typeof kind !== 'string') return `kind ${whyUnusable(value, 'kind')}`
+  if (typeof metadata !== 'object' || metadata === null) return `metadata ${whyUnusable(value, 'metadata')}`
   if ((metadata.name ?? null) !== null) return undefined
-  return `metadata.name is ${'name' in metadata ? 'empty' : `missing${inOtherCase(metadata, 'name')}`}`
+  return `metadata.name ${whyUnusable(metadata, 'name')}`
 }
 
-function inOtherCase(fields: object, name: string): string {
+function whyUnusable(fields: object, name: string): string {
+  if (name in fields) return Reflect.get(fields, name) === null ? 'is empty' : 'has the wrong type'
   const found = Object.keys(fields).find(field => field.toLowerCase() === name)
-  return found === undefined ? '' : `: write ${name}, not ${found}`
+  return found === undefined ? 'is missing' : `is missing: write ${name}, not ${found}`
 }
