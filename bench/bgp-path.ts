@@ -7,7 +7,7 @@ import { mkdirSync, writeFileSync } from 'node:fs'
 import { createInterface } from 'node:readline'
 import { table } from '../src/adapters/system/terminal.ts'
 import { Host, type Lab, Probe, startLab, waitFor } from '../src/lab/index.ts'
-import { BGP_GUIDE, birdConfig, frrConfig, prepareRouter } from '../test/e2e/bgp-router.ts'
+import { bgpGuide, birdConfig, frrConfig, prepareRouter } from '../test/e2e/bgp-router.ts'
 import { podsReady, podYaml, serviceYaml } from '../test/e2e/harness.ts'
 import { Bird } from '../test/interop/bird.ts'
 import { Frr } from '../test/interop/frr.ts'
@@ -68,9 +68,7 @@ async function measure(intervalMs: number, start: (lab: Lab) => Promise<RouterWi
     await prepareRouter(lab)
     const { router, bfdUp } = await start(lab)
     const pods = PODS.map((pod, i) => podYaml(pod, 'web', `node${i + 1}`)).join('')
-    await lab.apply(
-      BGP_GUIDE.replaceAll(/Interval: 50\b/g, `Interval: ${intervalMs}`) + pods + serviceYaml('web', 'web'),
-    )
+    await lab.apply(bgpGuide(intervalMs) + pods + serviceYaml('web', 'web'))
     await podsReady(lab, PODS)
     try {
       for (let run = 0; run < runs; run++) {

@@ -6,7 +6,7 @@ import { join } from 'node:path'
 import { after, before, describe, test } from 'node:test'
 import { type Lab, startLab, waitFor } from '../../src/lab/index.ts'
 import { Frr } from '../interop/frr.ts'
-import { BGP_GUIDE, frrConfig, prepareRouter, whyNoFrr } from './bgp-router.ts'
+import { BFD_MS, BGP_GUIDE, frrConfig, prepareRouter, whyNoFrr } from './bgp-router.ts'
 import { podsReady, podYaml, serviceYaml, whyNoLab } from './harness.ts'
 
 const skip = whyNoLab() ?? whyNoFrr() ?? false
@@ -117,7 +117,7 @@ describe('BGP options and state', { skip }, () => {
   test('show bgp bfd lists the BFD sessions, and unknown nodes and namespaces are errors', async () => {
     const up = async () => (await show('bfd')).text.match(/Status: up/g)?.length
     await waitFor(async () => (await up()) === 3, 'three BFD sessions')
-    assert.match((await show('bfd', '--node', 'node1')).text, /Detection timeout: 150ms/)
+    assert.match((await show('bfd', '--node', 'node1')).text, new RegExp(`Detection timeout: ${3 * BFD_MS}ms`))
     assert.match(
       (await show('summary', '--node', 'node9')).text,
       /no speaker pod in namespace metallb-system on node node9/,

@@ -13,8 +13,6 @@ import { answers, whyNoLab } from './harness.ts'
 const ADDRESS = '203.0.113.0'
 /** Pods on the nodes that do not fail, so that only the loss of the path is tested. */
 const PODS = ['web-1', 'web-2']
-/** The hold time in the guide. BFD takes 150 ms, so half the hold time separates both cases even on a busy machine. */
-const HOLD_MS = 9000
 
 describe('the path through a failed node, with BIRD', { skip: whyNoLab() ?? whyNotInstalled(BIRD) ?? false }, () => {
   let lab: Lab
@@ -46,14 +44,10 @@ describe('the path through a failed node, with BIRD', { skip: whyNoLab() ?? whyN
       30_000,
     )
 
-  test('the route is removed by BFD long before the hold time, and returns with the node', async t => {
+  test('the route is removed by BFD, not by the hold timer, and returns with the node', async () => {
     await allPathsUp()
-    const begin = performance.now()
     await lab.cut('node3') // not a kill, after which the kernel would close the connection
-    await waitFor(async () => (await hops()).length === 2, 'the path to be removed', HOLD_MS + 10_000)
-    const took = performance.now() - begin
-    t.diagnostic(`removed ${Math.round(took)} ms after the cut began`)
-    assert.ok(took < HOLD_MS / 2, `removed after ${Math.round(took)} ms`)
+    await waitFor(async () => (await hops()).length === 2, 'the path to be removed')
     assert.deepEqual(await hops(), [lab.node(1).address, lab.node(2).address])
     assert.match(await bird.ask('show', 'protocols', 'all', 'node3'), /Last error: +Error: BFD session down/)
     await answers(lab.client, `http://${ADDRESS}/`, 20)

@@ -11,8 +11,6 @@ const skip = whyNoLab() ?? whyNoFrr() ?? false
 const PREFIX = '203.0.113.0/32'
 /** Long enough for a busy machine: slow responses are no lost requests. */
 const REQUEST_TIMEOUT_MS = 10_000
-/** A long interval, so that a busy machine does not end BFD sessions. */
-const BFD_MS = 500
 const PODS = ['web-1', 'web-2', 'web-3']
 
 /** A lab with a router and a back end on each of three nodes. */
@@ -35,13 +33,11 @@ class Scene {
       netns: lab.router.netns,
       config: frrConfig(lab).replace(/^( neighbor \S+) bfd\n.*\n/gm, (_, neighbor) => bfd(neighbor)),
       forwards: true,
-      bfdIntervalMs: BFD_MS,
     })
     const scene = new Scene(lab, frr)
     await frr.start()
     const pods = PODS.map((pod, i) => podYaml(pod, 'web', `node${i + 1}`)).join('')
-    const guide = BGP_GUIDE.replaceAll(/Interval: 50\b/g, `Interval: ${BFD_MS}`)
-    await lab.apply(guide.replace('bfdProfile: fast', peer) + pods + serviceYaml('web', 'web'))
+    await lab.apply(BGP_GUIDE.replace('bfdProfile: fast', peer) + pods + serviceYaml('web', 'web'))
     await podsReady(lab, PODS)
     await scene.untilPaths(3)
     await scene.untilWatched(bfd('') === '' ? 0 : 3)
@@ -135,7 +131,7 @@ describe('--bgp-shutdown-grace', { skip }, () => {
   let scene: Scene
   before(async () => {
     // Without BFD, because the router would name its end as the reason instead of the notification.
-    scene = await Scene.set({ name: 'bgpgrace', speakerFlags: ['--bgp-shutdown-grace=2s'] }, '', () => '')
+    scene = await Scene.set({ name: 'bgpgrace', speakerFlags: ['--bgp-shutdown-grace=8s'] }, '', () => '')
   })
   after(() => scene?.end())
 
@@ -145,7 +141,7 @@ describe('--bgp-shutdown-grace', { skip }, () => {
     const { lab, frr } = scene
     const { address } = lab.node('node1')
     const { changes, failed } = await scene.watch(t, async () => {
-      const stopped = lab.stopSpeaker('node1')
+      process.kill(lab.pid('speaker-node1')!, 'SIGTERM') // stopSpeaker would kill it before the grace period ends
       await scene.untilPaths(2)
       const path = await frr.ask(`show bgp ipv4 unicast ${PREFIX}`)
       assert.match(
@@ -155,7 +151,7 @@ describe('--bgp-shutdown-grace', { skip }, () => {
       )
       assert.match(await frr.ask(`show bgp neighbors ${address}`), /BGP state = Established/)
       assert.deepEqual(await scene.paths(), ['node2', 'node3'])
-      await stopped
+      await waitFor(() => lab.pid('speaker-node1') === undefined, 'the end of the process')
       const ended = async () =>
         /Notification received \(Cease\/Administrative Shutdown\)/.test(await frr.ask(`show bgp neighbors ${address}`))
       await waitFor(ended, 'the Administrative Shutdown notification')

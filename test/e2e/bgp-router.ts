@@ -5,8 +5,15 @@ import { BGPD } from '../interop/frr.ts'
 import { whyNotInstalled } from '../skip.ts'
 import { podsReady, podYaml, serviceYaml } from './harness.ts'
 
-/** The first YAML example of the guide, which these tests apply. */
-export const BGP_GUIDE = `${readFileSync('docs/guide/bgp.md', 'utf8').match(/```yaml\n([\s\S]*?)```/)?.[1] ?? ''}---`
+/** The first YAML example of the guide, with this BFD interval. */
+export function bgpGuide(bfdMs: number): string {
+  const example = readFileSync('docs/guide/bgp.md', 'utf8').match(/```yaml\n([\s\S]*?)```/)?.[1] ?? ''
+  return `${example.replaceAll(/Interval: 50\b/g, `Interval: ${bfdMs}`)}---`
+}
+
+/** A long interval, so that a busy machine does not end BFD sessions. */
+export const BFD_MS = 700
+export const BGP_GUIDE = bgpGuide(BFD_MS)
 
 /** The reason to skip tests with FRR, or undefined. */
 export function whyNoFrr(): string | undefined {

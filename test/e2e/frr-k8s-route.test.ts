@@ -4,7 +4,7 @@ import { after, before, describe, test } from 'node:test'
 import { frrConfigurations, frrNodeStates } from '../../src/api/index.ts'
 import { type Lab, startLab, waitFor } from '../../src/lab/index.ts'
 import { Frr } from '../interop/frr.ts'
-import { BGP_GUIDE, frrConfig, serveWeb, whyNoFrr } from './bgp-router.ts'
+import { BFD_MS, BGP_GUIDE, frrConfig, serveWeb, whyNoFrr } from './bgp-router.ts'
 import { FrrK8sDaemon, frrK8sCrds, whyNoFrrK8s } from './frr-k8s-daemon.ts'
 import { addressOf, serviceYaml, whyNoLab } from './harness.ts'
 
@@ -100,8 +100,8 @@ describe('a route through frr-k8s', { skip }, () => {
     const bfdProfiles = [
       {
         name: 'fast',
-        receiveInterval: 50,
-        transmitInterval: 50,
+        receiveInterval: BFD_MS,
+        transmitInterval: BFD_MS,
         detectMultiplier: 3,
         echoMode: false,
         passiveMode: false,
