@@ -1,5 +1,5 @@
 /** The files of the images, as a container runtime finds them. */
-import { existsSync, rmSync } from 'node:fs'
+import { rmSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { isFresh, must } from '../../src/lab/index.ts'
 import { buildInfo } from '../../tools/build-info.ts'
@@ -9,6 +9,7 @@ import { whyNoLab } from './harness.ts'
 
 export const IMAGES = 'build/images'
 const UNPACKED = 'build/images.unpacked'
+const SLOW = { timeoutMs: 500_000 }
 
 /** This machine's architecture by its name in images. */
 export const [OWN = ''] = Object.entries(ARCHITECTURES).find(([, node]) => node === process.arch) ?? []
@@ -18,25 +19,21 @@ export function whyNoImages(): string | undefined {
   return whyNoLab() ?? whyNotInstalled('eu-strip', 'runc', 'skopeo', 'umoci')
 }
 
-/** Builds the images, unless they are of the same commit and newer than every source. */
-export async function buildImages(): Promise<void> {
+/** Builds and unpacks the images, unless they are of the same commit and newer than every source. */
+async function build(): Promise<void> {
   const { commit } = buildInfo('.')
-  if (isFresh(`${IMAGES}/index.json`) && (await labelOf('speaker', 'revision')).startsWith(commit)) return
+  if (isFresh(`${UNPACKED}/umoci.json`) && (await labelOf('speaker', 'revision')).startsWith(commit)) return
   rmSync(UNPACKED, { recursive: true, force: true })
-  await must([process.execPath, 'tools/image.ts', `--arch=${OWN}`], { timeoutMs: 500_000 })
+  await must([process.execPath, 'tools/image.ts', `--arch=${OWN}`], SLOW)
+  await must(['umoci', 'unpack', `--image=${IMAGES}:speaker`, UNPACKED])
 }
 
-let root: Promise<string> | undefined
+let building: Promise<unknown> | undefined
 
-/** The root folder for containers. All images have the same files. */
-export function imageRoot(): Promise<string> {
-  root ??= unpack()
-  return root
-}
-
-async function unpack(): Promise<string> {
-  await buildImages()
-  if (!existsSync(UNPACKED)) await must(['umoci', 'unpack', `--image=${IMAGES}:speaker`, UNPACKED])
+/** The root folder for containers. All images have the same files. Test files run side by side, so the build takes a lock. */
+export async function imageRoot(): Promise<string> {
+  building ??= must(['flock', import.meta.filename, process.execPath, import.meta.filename], SLOW)
+  await building
   return resolve(UNPACKED, 'rootfs')
 }
 
@@ -44,3 +41,5 @@ export async function labelOf(image: string, name: string): Promise<string> {
   const { config } = JSON.parse(await must(['skopeo', 'inspect', '--config', `oci:${IMAGES}:${image}`]))
   return config.Labels[`org.opencontainers.image.${name}`]
 }
+
+if (import.meta.main) await build()

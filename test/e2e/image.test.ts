@@ -6,9 +6,9 @@ import { after, before, describe, test } from 'node:test'
 import { parseAllDocuments } from 'yaml'
 import { must, run } from '../../src/lab/index.ts'
 import { whyNotInstalled } from '../skip.ts'
-import { buildImages, IMAGES, OWN, whyNoImages } from './image-root.ts'
+import { IMAGES, imageRoot, OWN, whyNoImages } from './image-root.ts'
 
-const SLOW = { timeoutMs: 500_000 }
+const SLOW = { timeoutMs: 900_000 }
 /** Number of the architecture in the header of a Linux program. */
 const MACHINES = { amd64: 0x3e, arm64: 0xb7 }
 
@@ -19,7 +19,7 @@ describe('the images', { skip: whyNoImages() ?? whyNotInstalled('buildah') }, ()
   before(async () => {
     rmSync(dir, { recursive: true, force: true })
     mkdirSync(dir, { recursive: true })
-    await buildImages()
+    await imageRoot()
     await must(['umoci', 'unpack', `--image=${IMAGES}:controller`, join(dir, 'files')])
   })
 
@@ -54,7 +54,7 @@ describe('the images', { skip: whyNoImages() ?? whyNotInstalled('buildah') }, ()
     const volume = join(root, 'volume')
     mkdirSync(volume)
     t.after(() => rmSync(volume, { recursive: true }))
-    await must(['chroot', root, '/cp-tool', '/frr-metrics', '/volume/frr-metrics'])
+    await must(['env', '-i', '/usr/sbin/chroot', root, '/cp-tool', '/frr-metrics', '/volume/frr-metrics'])
     const { code, stderr } = await run([join(volume, 'frr-metrics'), '--help'])
     assert.equal(code, 0, stderr)
     assert.match(stderr, /^Usage of frr-metrics:/m)
