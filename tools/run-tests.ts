@@ -76,7 +76,8 @@ async function runFiles(files: string[], concurrency: number): Promise<void> {
   await finished(stream)
 }
 
-const { alone = [], together = [] } = Object.groupBy(files, file => (ALONE.includes(file) ? 'alone' : 'together'))
+const together = files.filter(file => !ALONE.includes(file))
+const alone = files.filter(file => ALONE.includes(file))
 await runFiles(together, CONCURRENCY)
 await runFiles(alone, 1)
 for (const failure of failures) console.error(`\n✖ ${failure}`)

@@ -20,7 +20,7 @@ interface Workload extends KubeObject {
   readonly status?: { readonly observedGeneration?: number }
 }
 
-const TYPES = [deployments, daemonSets] as ResourceType<Workload>[]
+const TYPES = [deployments, daemonSets] as ResourceType[] as ResourceType<Workload>[]
 const isRolledOut = ({ metadata, status }: Workload) => status?.observedGeneration === metadata.generation
 
 interface RunningPod {
