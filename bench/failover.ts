@@ -4,6 +4,7 @@
 // speaker gets SIGTERM, and the node fails a second later, as in a node shutdown. sigterm the speaker is restarted with
 // SIGTERM, at 1,000 requests/s. No request may be lost. Run: node bench/failover.ts [--runs=50] [--nodes=3]
 // [--nodes=10] [--scenario=kill] … By default `kill` runs with 3 and 10 nodes, and the other scenarios with 3.
+// --pause=SECONDS waits before each failure, so that it meets a quiet cluster.
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { availableParallelism } from 'node:os'
 import { parseArgs } from 'node:util'
@@ -54,6 +55,7 @@ interface Result {
 const { values: given } = parseArgs({
   options: {
     runs: { type: 'string', default: '50' },
+    pause: { type: 'string', default: '0' },
     nodes: { type: 'string', multiple: true },
     scenario: { type: 'string', multiple: true },
   },
@@ -98,6 +100,7 @@ async function failures(lab: Lab, address: string, owner: string, scenario: Excl
   const outages: number[] = []
   const arpUpdates: number[] = []
   for (let run = 0; run < runs; run++) {
+    await new Promise(resolve => setTimeout(resolve, Number(given.pause) * 1000))
     const failover = await measureFailover(lab, address, { injectFault })
     outages.push(failover.outageMs)
     arpUpdates.push(failover.arpUpdatedAt - failedAt)

@@ -1,10 +1,11 @@
 // Measures what an idle speaker costs its node: CPU time and wake-ups of each thread, and memory. With --start it also
 // measures the start of a speaker, and with --controller the start of a controller that finds so many Services. Target:
 // 250 ms of CPU time in a minute. Needs root. Run: node bench/idle.ts [--nodes=3,10] [--services=20,1000]
-// [--seconds=30] [--start] [--controller=1000,5000]
+// [--seconds=30] [--start] [--controller=1000,5000] [--again=SECONDS]. With --again the speaker is measured a second
+// time after that pause, because gratuitous ARP for many new addresses goes on for minutes.
 import { execFileSync } from 'node:child_process'
 import { mkdirSync, writeFileSync } from 'node:fs'
-import { cpus, totalmem } from 'node:os'
+import { cpus, loadavg, totalmem } from 'node:os'
 import { parseArgs } from 'node:util'
 import { table } from '../src/adapters/system/terminal.ts'
 import { services } from '../src/api/kubernetes/index.ts'
@@ -16,6 +17,7 @@ const { values: given } = parseArgs({
     nodes: { type: 'string', default: '3' },
     services: { type: 'string', default: '20' },
     seconds: { type: 'string', default: '30' },
+    again: { type: 'string' },
     start: { type: 'boolean', default: false },
     controller: { type: 'string', default: '' },
   },
@@ -37,18 +39,24 @@ async function speakerAt(nodes: number, count: number) {
     const pid = lab.pid('speaker-node1')!
     await quiet(pid)
     console.log(`speaker-node1 is idle and is measured for ${seconds} s`)
-    const before = threadsOf(pid)
-    await pause(seconds * 1000)
-    const threads = difference(before, threadsOf(pid)).map(({ cpuMs, wakeUps, ...thread }) => ({
-      ...thread,
-      cpuMsAMinute: (cpuMs * MINUTE_MS) / (seconds * 1000),
-      wakeUpsASecond: wakeUps / seconds,
-    }))
-    const memory = memoryOf(pid)
-    return { nodes, services: count, threads, memory, start: given.start ? await startOf(lab) : undefined }
+    const first = await usageOf(pid)
+    const again =
+      given.again === undefined ? undefined : await pause(Number(given.again) * 1000).then(() => usageOf(pid))
+    return { nodes, services: count, ...first, again, start: given.start ? await startOf(lab) : undefined }
   } finally {
     await lab.close()
   }
+}
+
+async function usageOf(pid: number) {
+  const before = threadsOf(pid)
+  await pause(seconds * 1000)
+  const threads = difference(before, threadsOf(pid)).map(({ cpuMs, wakeUps, ...thread }) => ({
+    ...thread,
+    cpuMsAMinute: (cpuMs * MINUTE_MS) / (seconds * 1000),
+    wakeUpsASecond: wakeUps / seconds,
+  }))
+  return { threads, memory: memoryOf(pid), load: loadavg()[0]! }
 }
 
 /** Starts the first speaker again while all others are stopped, so that it announces every address. */
@@ -121,10 +129,10 @@ for (const nodes of numbers(given.nodes))
   for (const count of numbers(given.services)) speakers.push(await speakerAt(nodes, count))
 const controllers = given.controller === '' ? [] : await controllerAt(numbers(given.controller))
 
-const rows = speakers.flatMap(({ nodes, services: count, threads, memory, start }) => {
+function rowsOf(title: string, { threads, memory, load }: Awaited<ReturnType<typeof usageOf>>): string[][] {
   const total = (key: 'cpuMsAMinute' | 'wakeUpsASecond') => threads.reduce((sum, thread) => sum + thread[key], 0)
   return [
-    [`speaker, ${nodes} nodes, ${count} Services`, '', ''],
+    [`${title}, load ${load.toFixed(1)}`, '', ''],
     ['  CPU, ms a minute; wake-ups a second', total('cpuMsAMinute').toFixed(0), total('wakeUpsASecond').toFixed(1)],
     ...threads
       .filter(({ wakeUpsASecond }) => wakeUpsASecond > 0)
@@ -134,6 +142,13 @@ const rows = speakers.flatMap(({ nodes, services: count, threads, memory, start 
         wakeUpsASecond.toFixed(1),
       ]),
     ['  memory, MiB: idle; peak', mib(memory.rssMiB), mib(memory.peakMiB)],
+  ]
+}
+
+const rows = speakers.flatMap(({ nodes, services: count, again, start, ...first }) => {
+  return [
+    ...rowsOf(`speaker, ${nodes} nodes, ${count} Services`, first),
+    ...(again === undefined ? [] : rowsOf(`the same ${given.again} s later`, again)),
     ...(start === undefined
       ? []
       : [
