@@ -3,10 +3,13 @@
  * them, and the command that provokes them.
  */
 import assert from 'node:assert/strict'
+import { spawn } from 'node:child_process'
+import { join } from 'node:path'
 import { after, before, describe, test } from 'node:test'
+import { must, run, waitFor } from '../../src/lab/index.ts'
 import { CATALOGUE } from '../faults/catalogue.ts'
 import { HEALTHY, namedRightly, type Outcome, tryFault } from '../faults/fault.ts'
-import { Scene, SERVICES } from '../faults/scene.ts'
+import { METALLBCTL, Scene, SERVICES } from '../faults/scene.ts'
 import { BIRD } from '../interop/bird.ts'
 import { whyNotInstalled } from '../skip.ts'
 import { whyNoLab } from './harness.ts'
@@ -24,6 +27,60 @@ describe('metallbctl diagnose', { skip: whyNoLab() ?? whyNotInstalled(BIRD) ?? f
   for (const service of SERVICES)
     test(`nothing is wrong with the healthy Service ${service}`, async () =>
       expectRight(await namedRightly(scene, ['service', `default/${service}`], HEALTHY)))
+
+  for (const words of [['node', 'node1'], ['peer', 'tor'], ['config']])
+    test(`nothing is wrong with ${words.join(' ')}`, async () => expectRight(await namedRightly(scene, words, HEALTHY)))
+
+  for (const [protocol, service] of Object.entries({ arp: 'web', ndp: 'six' }))
+    test(`probe ${protocol} names the MAC of the owner`, async () => {
+      const { mac } = scene.lab.node(await scene.ownerOf(service))
+      const probe = scene.command('probe', protocol, await scene.addressOf(service))
+      await waitFor(async () => (await run(probe)).stdout.includes(mac), `an answer from ${mac}`)
+    })
+
+  test('a bundle has no password, and gives the same verdict without the cluster', async t => {
+    const password = 'correct-horse-battery'
+    t.after(
+      await scene.create(`
+apiVersion: metallb.io/v1beta2
+kind: BGPPeer
+metadata: { name: spare, namespace: metallb-system }
+spec: { myASN: 64512, peerASN: 64513, peerAddress: 192.168.10.2, password: ${password}, nodeSelectors: [{ matchLabels: { rack: z } }] }`),
+    )
+    t.after(await scene.service('orphan', 'nothing'))
+    const live = await namedRightly(scene, ['service', 'default/orphan'], {
+      phase: 'announcement',
+      says: /app=nothing/,
+    })
+    expectRight(live)
+    const file = join(scene.lab.dir, 'bundle.tgz')
+    await must(scene.command('bundle', '--service', 'default/orphan', '--output', file))
+    const content = await must(['tar', '-xzOf', file])
+    assert.ok(content.includes('spare') && !content.includes(password))
+    const { stdout } = await run([...METALLBCTL, 'diagnose', 'service', 'default/orphan', '-o', 'json', '-f', file])
+    assert.deepEqual(JSON.parse(stdout).verdict, live.verdict)
+  })
+
+  test('--watch prints that the owner changes, and a summary at Ctrl-C', async t => {
+    const owner = await scene.ownerOf()
+    const [program = '', ...args] = scene.command('diagnose', 'service', 'default/web', '--watch')
+    const watch = spawn(program, args)
+    t.after(() => watch.kill('SIGKILL'))
+    let output = ''
+    watch.stdout.on('data', chunk => {
+      output += chunk
+    })
+    const printed = (text: string) => waitFor(() => output.includes(text), text)
+    await printed(`${owner}, by layer 2, announces it`)
+    const excluded = (value: string | null) => ({
+      metadata: { labels: { 'node.kubernetes.io/exclude-from-external-load-balancers': value } },
+    })
+    t.after(await scene.patch(`node ${owner}`, excluded(''), excluded(null)))
+    await printed(`${owner}, by layer 2, does not announce it`)
+    watch.kill('SIGINT')
+    await printed('Summary')
+    assert.doesNotMatch(output, /nothing changed/)
+  })
 
   for (const fault of CATALOGUE.filter(({ isInCi }) => isInCi))
     test(fault.name, async () => expectRight(await tryFault(scene, fault)))

@@ -44,7 +44,7 @@ export const ALLOCATION: readonly Fault[] = [
     name: 'the pool lacks a family that the Service requires',
     provoke: scene =>
       scene.create(annotated('dual', 'metallb.io/address-pool: lan', 'ipFamilyPolicy: RequireDualStack')),
-    ...{ service: 'dual', phase: 'allocation', says: /IPv6/ },
+    ...{ service: 'dual', phase: 'allocation', says: /has no ipv6 addresses/ },
   },
   {
     name: 'the pool in the annotation does not exist',

@@ -77,7 +77,7 @@ export const ANNOUNCEMENT: readonly Fault[] = [
   {
     name: 'the advertisement names an interface that no node has',
     provoke: scene => advertise(scene, { interfaces: ['eth9'] }),
-    ...{ phase: 'announcement', says: /eth9/ },
+    ...{ phase: 'announcement', says: /interfaces .* doesn't exist/ },
   },
   {
     name: 'the network of every node is unavailable',
@@ -103,7 +103,7 @@ export const ANNOUNCEMENT: readonly Fault[] = [
       const undo = await scene.service('alone', 'alone', 'externalTrafficPolicy: Local', pod)
       return all(undo, await label(scene, 'node2', EXCLUDE))
     },
-    ...{ service: 'alone', phase: 'announcement', says: /node2|no local endpoint|exclude/ },
+    ...{ service: 'alone', phase: 'announcement', says: /node2.*exclude/ },
   },
   {
     name: 'the network between the nodes is split',

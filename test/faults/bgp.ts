@@ -16,7 +16,7 @@ export const BGP: readonly Fault[] = [
   {
     name: 'the AS number of the router is wrong',
     provoke: scene => peer(scene, { peerASN: 64999 }, { peerASN: 64513 }),
-    ...{ ...routed, says: /AS 64513.*64999|64999.*64513/, isInCi: true },
+    ...{ ...routed, says: /ASN 64513, want 64999/, isInCi: true },
   },
   {
     name: 'the own AS number is wrong',
@@ -32,18 +32,18 @@ export const BGP: readonly Fault[] = [
     name: 'TCP port 179 is filtered',
     provoke: scene =>
       scene.nft('switch', 'bridge', ' chain forward {\n type filter hook forward priority 0\n tcp dport 179 drop\n }'),
-    ...{ ...routed, says: /no answer|timed out|timeout/i },
+    ...{ ...routed, says: /did not answer.*filtered/ },
   },
   {
     name: 'the router does not listen on the port',
-    provoke: scene => peer(scene, { peerPort: 1790 }),
+    provoke: scene => peer(scene, { peerPort: 1790, password: null }, { password: 'secret' }),
     ...{ ...routed, says: /refused/ },
   },
   {
     name: 'the router does not know the nodes',
     provoke: scene =>
       scene.configureRouter(config => config.replace(/neighbor 192\.168\.10\.1(\d)/g, 'neighbor 192.168.10.9$1')),
-    ...{ ...routed, says: /closed|reset|refused/ },
+    ...{ ...routed, says: /does not know this node/ },
   },
   {
     name: 'the router is reached from another address than it expects',
@@ -75,8 +75,8 @@ export const BGP: readonly Fault[] = [
   {
     name: 'the router has shut the sessions down',
     provoke: async scene => {
-      await scene.router.ask('disable', 'node*')
-      return () => scene.router.ask('enable', 'node*')
+      await scene.router.ask('disable', '"node*"')
+      return () => scene.router.ask('enable', '"node*"')
     },
     ...{ ...routed, says: /[Aa]dministrative [Ss]hutdown/ },
   },

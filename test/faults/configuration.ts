@@ -31,7 +31,7 @@ spec: { receiveInterval: 1000, transmitInterval: 1000, detectMultiplier: 5 }
 apiVersion: metallb.io/v1beta2
 kind: BGPPeer
 metadata: { name: tor, namespace: metallb-system }
-spec: { myASN: 64512, peerASN: 64513, peerAddress: 192.168.10.1, password: secret, bfdProfile: slow, connectTime: 1s }
+spec: { myASN: 64512, peerASN: 64513, peerAddress: 192.168.10.1, password: secret, bfdProfile: slow, connectTime: 1s, holdTime: 9s }
 ---
 ${serviceYaml('web', 'web')}
 ${serviceYaml('near', 'web', 'externalTrafficPolicy: Local')}

@@ -87,7 +87,7 @@ export const LAYER2: readonly Fault[] = [
   {
     name: 'the owner has another MTU than the other nodes',
     provoke: async scene => scene.exec(await scene.ownerOf(), 'ip link set eth0 mtu 1300', 'ip link set eth0 mtu 1500'),
-    ...{ status: 'warn', phase: 'l2-answer', says: /differ in their MTU: 1300 on eth0/ },
+    ...{ phase: 'node', says: /large packets .* are lost/ },
   },
   {
     name: 'the owner drops its own ARP replies',

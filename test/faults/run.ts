@@ -25,7 +25,11 @@ const began = performance.now()
 try {
   for (const service of SERVICES)
     report(`healthy: ${service}`, await namedRightly(scene, ['service', `default/${service}`], HEALTHY))
-  for (const fault of chosen) report(fault.name, await tryFault(scene, fault))
+  for (const fault of chosen) {
+    report(fault.name, await tryFault(scene, fault))
+    const repaired = await namedRightly(scene, ['service', 'default/routed'], HEALTHY)
+    if (!repaired.isRight) report(`repaired: ${fault.name}`, repaired)
+  }
 } finally {
   console.log(`${chosen.length} faults in ${seconds(performance.now() - began)}, ${wrong} verdicts are wrong`)
   await scene.close()

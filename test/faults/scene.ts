@@ -21,6 +21,9 @@ export interface Diagnosis {
 /** Repairs what was broken. */
 export type Undo = () => Promise<unknown>
 
+/** The bundle of the command line tool, which users run. */
+export const METALLBCTL = [process.execPath, 'dist/metallbctl.cjs']
+
 const PODS = ['web-1', 'web-2', 'web-3']
 
 /** Services of the healthy lab. */
@@ -88,10 +91,13 @@ export class Scene {
     await this.kubectl('wait', '--for=condition=Ready', '--timeout=100s', ...pods.map(name => `pod/${name}`))
   }
 
-  /** Runs the bundle of the command line tool, as users do. */
+  /** The command line of metallbctl for this lab. */
+  command(...words: string[]): string[] {
+    return [...METALLBCTL, ...words, '--kubeconfig', this.lab.kubeconfig]
+  }
+
   async diagnose(words: readonly string[]): Promise<Diagnosis> {
-    const argv = [process.execPath, 'dist/metallbctl.cjs', 'diagnose', ...words, '-o', 'json']
-    const { stdout, stderr } = await run([...argv, '--kubeconfig', this.lab.kubeconfig])
+    const { stdout, stderr } = await run(this.command('diagnose', ...words, '-o', 'json'))
     if (stderr !== '') throw new Error(stderr)
     return JSON.parse(stdout)
   }

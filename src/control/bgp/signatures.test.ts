@@ -4,6 +4,8 @@ import type { SignatureFaults } from '../../ports/index.ts'
 import { BgpError, type CloseReason } from '../../protocols/bgp/index.ts'
 import { SignatureWatch, signatureNote } from './signatures.ts'
 
+const GUESS =
+  'maybe because the passwords differ, the router does not know this node, or the port is closed or filtered'
 const SIGNED = { md5Password: 'x' }
 const AO = { aoKeys: [{ sendId: 1, receiveId: 1, algorithm: 'hmac-sha-1-96', secret: 'x' }] } as const
 const SILENT: CloseReason = { kind: 'transport', message: 'the peer did not answer in time' }
@@ -16,8 +18,8 @@ const NOTES: [reason: CloseReason, target: object, faults: Partial<SignatureFaul
   [SILENT, {}, {}, undefined],
   [SILENT, {}, { wrong: 1, missing: 1 }, undefined], // of other peers
   [SILENT, {}, { unexpected: 2 }, 'MD5 signature rejected (segments: 2 signed, but no password is configured here)'],
-  [SILENT, SIGNED, {}, 'maybe because the passwords differ'],
-  [TIMEOUT, SIGNED, {}, 'maybe because the passwords differ'],
+  [SILENT, SIGNED, {}, GUESS],
+  [TIMEOUT, SIGNED, {}, GUESS],
   [SILENT, SIGNED, { wrong: 3 }, 'MD5 signature rejected (segments: 3 with another password)'],
   [SILENT, AO, { wrong: 3 }, 'TCP-AO signature rejected (segments: 3 with another password)'],
   [RESET, SIGNED, {}, undefined],

@@ -2,6 +2,10 @@
 import type { SignatureFaults, StreamPort, StreamTarget } from '../../ports/index.ts'
 import type { CloseReason } from '../../protocols/bgp/index.ts'
 
+/** A router drops a signed SYN in silence if it has another key, or none for this address and port (RFC 2385 section 2.0). */
+const UNANSWERED =
+  'maybe because the passwords differ, the router does not know this node, or the port is closed or filtered'
+
 type Signed = Pick<StreamTarget, 'md5Password' | 'aoKeys'>
 
 const NONE: SignatureFaults = { missing: 0, unexpected: 0, wrong: 0 }
@@ -62,5 +66,5 @@ export function signatureNote(reason: CloseReason, target: Signed, watch: Signat
     reason.kind === 'transport' || (reason.kind === 'error' && reason.error.code.endsWith('HOLD_TIMER_EXPIRED'))
   if (!silent) return undefined
   const unanswered = reason.kind === 'transport' && /did not answer|ETIMEDOUT/.test(reason.message)
-  return rejected ?? (unanswered && isSigned(target) ? 'maybe because the passwords differ' : undefined)
+  return rejected ?? (unanswered && isSigned(target) ? UNANSWERED : undefined)
 }

@@ -87,9 +87,15 @@ function announced({ explained }: Facts, { layer2, bgp }: Rows): Check {
   return pass('announced', { summary, ...(evidence.length > 0 && { evidence }) })
 }
 
+/** No advertisement selects the node: the codes of layer 2 and of BGP. */
+const NOT_SELECTED = ['noMatchingAdvertisement', 'notOwner']
+/** Nodes have these reasons in a healthy cluster too. The cause is on the node that was elected, or has the endpoint. */
+const ORDINARY = [...NOT_SELECTED, 'noLocalEndpoints', 'electionLost']
+
 function notAnnounced({ layer2, bgp }: Rows, facts: Facts): Check {
   const causes = new Map<string, { nodes: string[]; reason: Reason }>()
-  for (const row of [...layer2, ...bgp]) {
+  const inUse = [layer2, bgp].filter(rows => rows.some(row => !NOT_SELECTED.includes(specific(row)?.code ?? '')))
+  for (const row of inUse.length > 0 ? inUse.flat() : [...layer2, ...bgp]) {
     const reason = specific(row)
     if (reason === undefined) continue
     const text = textOf(reason)
@@ -97,7 +103,8 @@ function notAnnounced({ layer2, bgp }: Rows, facts: Facts): Check {
     if (!cause.nodes.includes(row.node)) cause.nodes.push(row.node)
     causes.set(text, cause)
   }
-  const [main] = [...causes.values()].sort((a, b) => b.nodes.length - a.nodes.length)
+  const rank = ({ code }: Reason) => ORDINARY.indexOf(code)
+  const [main] = [...causes.values()].sort((a, b) => rank(a.reason) - rank(b.reason) || b.nodes.length - a.nodes.length)
   if (main === undefined) return unknown('announced', 'no node is known that could announce the Service')
   const evidence = [...causes].map(([text, { nodes }]) => `${nodes.join(', ')}: ${text}`)
   const without = main.reason.code === 'noEndpoints' ? whyNoEndpoint(facts) : undefined

@@ -97,6 +97,15 @@ const byLayer2 = { layer2: true, bgp: false }
 const faults: [name: string, found: Diagnosis, status: string, phase: string | undefined, says: RegExp][] = [
   ['none', diagnose({}), 'pass', undefined, /^no problem was found/],
   [
+    'with policy Local the node of the only endpoint is excluded',
+    diagnose({
+      service: service('web', IP, { externalTrafficPolicy: 'Local' }),
+      slice: slice('web', 'n2'),
+      n2: labelled('n2'),
+    }),
+    ...(['fail', 'announcement', /n2.*exclude-from-external-load-balancers/] as const),
+  ],
+  [
     'the controller is not ready',
     diagnose({
       controller: pod('controller', 'c', { phase: 'Running', conditions: [{ type: 'Ready', status: 'False' }] }),
