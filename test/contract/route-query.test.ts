@@ -60,6 +60,8 @@ describe('queries to the kernel', { skip: whyNoRoot() ?? false }, () => {
     const { index, mac } = query.link('left')
     assert.equal(mac, '02:00:00:00:00:01')
     assert.equal(query.link(index).name, 'left')
+    execFileSync('ip', ['link', 'set', 'left', 'mtu', '1480'])
+    assert.equal(query.link(index).mtu, 1480)
     assert.throws(() => query.link('nowhere'), { code: 'ENODEV' })
   })
 

@@ -35,8 +35,7 @@ export class LinuxNodeNetwork implements NodeNetwork {
   }
 
   mtuOf(name: string): number | undefined {
-    const mtu = read(`/sys/class/net/${name}/mtu`)
-    return mtu === undefined ? undefined : Number(mtu)
+    return ask(query => query.link(name).mtu) // /sys may show the interfaces of another network namespace
   }
 
   isDeafToBroadcasts(name: string): boolean {

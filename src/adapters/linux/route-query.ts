@@ -18,6 +18,7 @@ const LINK_HEADER = 16
 const ROUTE_HEADER = 12
 const NEIGHBOR_HEADER = 12
 const IFLA_IFNAME = 3
+const IFLA_MTU = 4
 const RTA_DST = 1
 const RTA_SRC = 2
 const RTA_IIF = 3
@@ -31,7 +32,7 @@ const LITTLE = endianness() === 'LE'
 
 /** The route to an address. */
 export interface Route {
-  /** MAC of the interface. */
+  /** The index of the interface. */
   readonly index: number
   /** The source address if the sender does not choose one. */
   readonly source: Address
@@ -53,7 +54,7 @@ export class RouteQuery {
       ...(device === undefined ? [] : [[RTA_OIF, uint32(device)] as const]),
     ])
     const attributes = parseAttributes(answer, ROUTE_HEADER, LITTLE)
-    const index = new DataView(attributes.get(RTA_OIF)!.slice().buffer).getUint32(0, LITTLE)
+    const index = readUint32(attributes.get(RTA_OIF)!)
     const chosen = attributes.get(RTA_PREFSRC)
     return { index, source: source ?? addressFromBytes(chosen!)!, hasGateway: attributes.has(RTA_GATEWAY) }
   }
@@ -74,7 +75,7 @@ export class RouteQuery {
   }
 
   /** By index or by name. @throws SystemError ENODEV */
-  link(which: number | string): LinkRecord {
+  link(which: number | string): LinkRecord & { readonly mtu: number } {
     const header = new DataView(new ArrayBuffer(LINK_HEADER))
     if (typeof which === 'number') header.setInt32(4, which, LITTLE)
     const name = typeof which === 'string' ? [[IFLA_IFNAME, new TextEncoder().encode(`${which}\0`)] as const] : []
@@ -82,7 +83,7 @@ export class RouteQuery {
     const whole = new Uint8Array(answer.buffer, answer.byteOffset - HEADER, answer.byteLength + HEADER)
     const [message] = parseNetlink(whole, LITTLE)
     if (message?.kind !== 'link') throw new Error(`netlink: no link in the answer about ${which}`)
-    return message.link
+    return { ...message.link, mtu: readUint32(parseAttributes(answer, LINK_HEADER, LITTLE).get(IFLA_MTU)!) }
   }
 
   /** The neighbor's MAC; undefined if the kernel has not resolved it. */
@@ -120,6 +121,10 @@ export class RouteQuery {
     if (message.getUint16(4, LITTLE) === NLMSG_ERROR) throw new SystemError('netlink', -body.getInt32(0, LITTLE))
     return body
   }
+}
+
+function readUint32(bytes: Uint8Array): number {
+  return new DataView(bytes.buffer, bytes.byteOffset).getUint32(0, LITTLE)
 }
 
 function bits({ family }: Address): number {
