@@ -37,7 +37,7 @@ export const BGP: readonly Fault[] = [
   {
     name: 'the router does not listen on the port',
     provoke: scene => peer(scene, { peerPort: 1790, password: null }, { password: 'secret' }),
-    ...{ ...routed, says: /refused/ },
+    ...{ ...routed, says: /ECONNREFUSED/ },
   },
   {
     name: 'the router does not know the nodes',
@@ -59,12 +59,12 @@ export const BGP: readonly Fault[] = [
         await undo()
       }
     },
-    ...{ ...routed, says: /192\.168\.10\.91/ },
+    ...{ ...routed, status: 'warn', says: /on node1.*does not know this node/ },
   },
   {
     name: 'the router demands a TTL of 255',
     provoke: scene => scene.configureRouter(config => config.replace(/bfd on;/g, 'bfd on; ttl security on;')),
-    ...{ ...routed, says: /TTL|no answer|timed out/ },
+    ...{ ...routed, says: /no message within the hold time|did not answer/ },
   },
   {
     name: 'the router takes fewer routes than there are',
@@ -103,7 +103,7 @@ export const BGP: readonly Fault[] = [
     name: 'BFD packets are filtered',
     provoke: scene =>
       scene.nft('switch', 'bridge', ' chain forward {\n type filter hook forward priority 0\n udp dport 3784 drop\n }'),
-    ...{ ...routed, says: /BFD/ },
+    ...{ ...routed, status: 'warn', says: /BFD is down/ },
   },
   {
     name: 'the session of one peer, asked for by name',

@@ -33,6 +33,8 @@ export class Scene {
   readonly lab: Lab
   readonly router: Bird
   readonly addresses = new Map<string, string>()
+  /** The owners in the healthy lab, by Service. */
+  readonly #owners = new Map<string, string>()
 
   private constructor(lab: Lab, router: Bird) {
     this.lab = lab
@@ -49,6 +51,7 @@ export class Scene {
       await lab.apply(CONFIGURATION + pods)
       await scene.ready(...PODS)
       await Promise.all(SERVICES.map(service => scene.addressOf(service)))
+      for (const service of ['web', 'six']) scene.#owners.set(service, await scene.ownerOf(service))
       return scene
     } catch (error) {
       await scene.close()
@@ -71,10 +74,13 @@ export class Scene {
     return address
   }
 
-  /** The node that announces the Service by layer 2. */
+  /** The node that announces the Service by layer 2. Right after a repair, the address may not be back on it yet. */
   async ownerOf(service = 'web'): Promise<string> {
     const address = await this.addressOf(service)
-    return await waitFor(() => this.lab.owner(address), `an owner of ${address}`, 30_000)
+    return await waitFor(async () => {
+      const owner = await this.lab.owner(address)
+      return owner === (this.#owners.get(service) ?? owner) && owner
+    }, `the owner of ${address}`)
   }
 
   async othersThan(owner: string): Promise<string[]> {

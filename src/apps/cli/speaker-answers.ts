@@ -43,7 +43,13 @@ const serviceView: Check = fields<ServiceView>({
     }),
   ),
   sessions: list(
-    fields<ServiceView['sessions'][number]>({ peer: text, state: text, why: optional(text), notSent: texts }),
+    fields<ServiceView['sessions'][number]>({
+      peer: text,
+      state: text,
+      why: optional(text),
+      notSent: texts,
+      bfd: optional(text),
+    }),
   ),
 })
 

@@ -138,7 +138,7 @@ export class NativeSessions implements BgpBackend {
       const why = session.reasonNotSent(parsePrefix(text)!)
       return why === undefined ? [] : [`${text}: ${why}`]
     })
-    return { peer, state, notSent }
+    return { peer, state, notSent, ...(session.bfd && { bfd: session.bfd.state }) }
   }
 
   /** By name of the peer. */

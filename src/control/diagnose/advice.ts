@@ -21,6 +21,8 @@ const ADVICE: Readonly<Record<string, string>> = {
   noMatchingPeer: 'create a BGPPeer that selects the node, or let the BGPAdvertisement name other peers',
 }
 
+export const BFD_ADVICE = 'enable BFD on the router, and let UDP 3784 and 3785 pass, over several hops 4784'
+
 export function adviceAgainst(code: string): string {
   return ADVICE[code] ?? 'metallbctl explain service shows the decision of every node'
 }

@@ -1,12 +1,13 @@
 /** Whether BGP routers get the Service's routes. */
 import type { ServiceView, SessionView } from '../explain/index.ts'
+import { BFD_ADVICE } from './advice.ts'
 import { type Check, checksOf } from './check.ts'
 import { type Facts, HIDDEN, isHiddenFrom } from './facts.ts'
 
 const { pass, warn, fail, unknown, skipped } = checksOf('bgp-advertise')
 
 const fixOf = (peer = 'NAME') =>
-  `metallbctl diagnose peer ${peer} shows the session; compare AS numbers, password and port with the router`
+  `metallbctl diagnose peer ${peer} shows the session; compare AS numbers, password, port and TTL security with the router`
 
 export function checkBgp(facts: Facts): Check[] {
   const { explained, answers } = facts
@@ -27,7 +28,8 @@ export function checkBgp(facts: Facts): Check[] {
   }
   const problems = asked.flatMap(view => problemsOf(view))
   const advertising = asked.filter(view => view.sessions.some(session => whyNot(session, view) === undefined))
-  if (problems.length === 0) return [pass('sessions', `${advertising.length} nodes advertise it to their BGP peers`)]
+  if (problems.length === 0)
+    return [pass('sessions', `${advertising.length} nodes advertise it to their BGP peers`), ...asked.flatMap(checkBfd)]
   if (advertising.length === 0) {
     const [first, ...others] = problems.map(({ node, text }) => `${node}: ${text}`)
     const summary = `no router gets the route: ${first}`
@@ -38,6 +40,19 @@ export function checkBgp(facts: Facts): Check[] {
   return problems.map(({ node, text, peer }) =>
     warn('sessions', { node, summary: `on ${node}, ${text}`, fix: fixOf(peer) }),
   )
+}
+
+/** BGP comes up without BFD too, but then the router notices a dead node only after the hold time. */
+function checkBfd({ node, sessions }: ServiceView): Check[] {
+  return sessions
+    .filter(({ state, bfd = 'up' }) => state === 'established' && bfd !== 'up')
+    .map(({ peer, bfd }) =>
+      warn('bfd', {
+        node,
+        summary: `on ${node}, the session with peer ${peer} is up, but BFD is ${bfd}`,
+        fix: BFD_ADVICE,
+      }),
+    )
 }
 
 function problemsOf(view: ServiceView): { node: string; text: string; peer?: string }[] {

@@ -254,6 +254,14 @@ const faults: [name: string, found: Diagnosis, status: string, phase: string | u
     ...(['fail', 'bgp-advertise', /no router gets the route: n1: .*peer tor is active: unexpected AS number/] as const),
   ],
   [
+    'BFD is down',
+    diagnose(
+      withPeer,
+      answersOf(...NODES.map(name => view(name, { sessions: [{ ...session('established'), bfd: 'down' }] }, byBgp))),
+    ),
+    ...(['warn', 'bgp-advertise', /peer tor is up, but BFD is down/] as const),
+  ],
+  [
     'one of the BGP sessions is down',
     diagnose(
       withPeer,

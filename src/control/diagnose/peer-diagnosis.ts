@@ -1,6 +1,7 @@
 /** `metallbctl diagnose peer`: the sessions of one BGPPeer, on every node that should have one. */
 import { type NeighborState, stateWord } from '../bgp/index.ts'
 import type { Cluster } from '../explain/index.ts'
+import { BFD_ADVICE } from './advice.ts'
 import { type Check, checksOf } from './check.ts'
 import { type Diagnosis, diagnosisOf } from './diagnose.ts'
 
@@ -42,7 +43,7 @@ export function sessionCheck(node: string, one: NeighborState): Check {
       node,
       summary: `${who} is up, but BFD is ${bfd.state}`,
       evidence,
-      fix: 'let UDP 3784 and 3785 pass, over several hops 4784',
+      fix: BFD_ADVICE,
     })
   if (prefixesTold < prefixesWanted) {
     const missed = one.routes.flatMap(({ prefix, notSent }) => (notSent ? [`${prefix}: ${notSent}`] : []))

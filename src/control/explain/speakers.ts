@@ -23,6 +23,8 @@ export interface SessionView {
   readonly why?: string
   /** The Service's prefixes that the peer does not get, and why. */
   readonly notSent: readonly string[]
+  /** The state of BFD, if the peer has a BFD profile. */
+  readonly bfd?: string
 }
 
 export interface Answers {

@@ -188,12 +188,12 @@ export class FrrK8sSessions implements BgpBackend, Task {
   view(name: string, prefixes: readonly string[]): SessionView {
     const peer = this.#peers.peers.find(one => one.name === name)
     if (peer === undefined) return { peer: name, state: 'idle', notSent: [] }
-    const { state, why = state === 'established' ? undefined : REPORTED } = this.#sessionWith(peer)
+    const { state, bfd, why = state === 'established' ? undefined : REPORTED } = this.#sessionWith(peer)
     const notSent = prefixes.flatMap(text => {
       const reason = this.#whyNot(peer, parsePrefix(text)!)
       return reason === undefined ? [] : [`${text}: ${reason}`]
     })
-    return { peer: name, state, ...(why !== undefined && { why }), notSent }
+    return { peer: name, state, ...(why !== undefined && { why }), notSent, ...(peer.bfdProfile && bfd && { bfd }) }
   }
 
   #sessionWith(peer: Peer): { state: string; bfd?: 'up' | 'down'; why?: string } {

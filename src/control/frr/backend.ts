@@ -125,7 +125,8 @@ export class FrrBackend implements BgpBackend {
       const reason = whyNotSent({ prefix: parsePrefix(text)! }, peer)
       return reason === undefined ? [] : [`${text}: ${reason}`]
     })
-    return { peer: name, state, notSent }
+    const { bfd } = seenSession(peer, this.#sessions)
+    return { peer: name, state, notSent, ...(bfd && { bfd: bfd.state }) }
   }
 
   /** For BGPSessionStates. */
