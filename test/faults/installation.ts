@@ -1,4 +1,5 @@
 /** MetalLB itself does not work. */
+import { rootCertificates } from 'node:tls'
 import type { Fault } from './fault.ts'
 import type { Scene, Undo } from './scene.ts'
 
@@ -22,6 +23,23 @@ export const INSTALLATION: readonly Fault[] = [
         ' chain in {\n type filter hook input priority 0\n tcp dport 9443 reject with tcp reset\n }',
       ),
     ...{ phase: 'installation', says: /cannot reach the webhook/ },
+  },
+  {
+    // The controller would repair its own webhook configuration at once.
+    name: 'a leftover webhook configuration has a stale certificate authority',
+    provoke: scene =>
+      scene.create(`apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingWebhookConfiguration
+metadata: { name: leftover }
+webhooks:
+  - name: ipaddresspoolvalidationwebhook.metallb.io
+    admissionReviewVersions: [v1]
+    sideEffects: None
+    rules: [{ apiGroups: [metallb.io], apiVersions: [v1beta1], operations: [CREATE, UPDATE], resources: [ipaddresspools] }]
+    clientConfig:
+      caBundle: ${btoa(rootCertificates[0]!)}
+      service: { name: metallb-webhook-service, namespace: metallb-system, path: /validate-metallb-io-v1beta1-ipaddresspool }`),
+    ...{ phase: 'installation', says: /webhook.*certificate/ },
   },
   {
     name: 'MetalLB is installed twice',

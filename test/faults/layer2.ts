@@ -1,4 +1,6 @@
 /** Addresses that a node announces by layer 2, and that clients do not find. */
+import { waitFor } from '../../src/lab/index.ts'
+import { arp } from '../e2e/harness.ts'
 import type { Fault } from './fault.ts'
 import { all, type Scene } from './scene.ts'
 
@@ -71,7 +73,18 @@ export const LAYER2: readonly Fault[] = [
   },
   {
     name: 'the pool contains the address of the router',
-    provoke: scene => scene.create(served('gateway', '192.168.10.1/32')),
+    provoke: async scene => {
+      const remove = await scene.create(served('gateway', '192.168.10.1/32'))
+      return async () => {
+        await remove()
+        await waitFor(
+          async () => (await arp(scene.lab.client, '192.168.10.1')).join() === scene.lab.router.mac,
+          'the router alone to answer',
+        )
+        // Hosts would go on sending to the node, which forwards their packets and so confirms the wrong entry.
+        for (const machine of scene.lab.machines) await machine.exec(['ip', 'neigh', 'flush', '192.168.10.1'])
+      }
+    },
     ...{ service: 'gateway', phase: 'l2-answer', says: /a host outside the cluster \(02:00:00:00:00:01\) answers for/ },
   },
   {

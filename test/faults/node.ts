@@ -51,6 +51,15 @@ export const NODE: readonly Fault[] = [
     ...{ ask: behind, phase: 'node', says: /drops packets from 198\.51\.100\.7.*mgmt0.*rp_filter/ },
   },
   {
+    name: 'the connection table of the owner is full',
+    provoke: async scene => {
+      // The entries expire after 30 s, and reading the table removes those that have.
+      const expire = 'while grep -q "dport=9 " /proc/net/nf_conntrack; do sleep 1; done'
+      return scene.exec(await scene.ownerOf(), `${process.execPath} test/faults/fill-conntrack.ts`, expire)
+    },
+    ...{ phase: 'node', says: /connection.* full/ },
+  },
+  {
     name: 'there is no route back to the client',
     provoke: async scene =>
       scene.exec(
