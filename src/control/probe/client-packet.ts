@@ -1,9 +1,9 @@
 /** Sends the first packet of a client over the network to another node, which should forward it to the endpoints. */
 import { parseService } from '../../api/kubernetes/index.ts'
-import { type Address, formatAddress, isOnLink, type Mac, sameAddress } from '../../core/ip/index.ts'
+import { type Address, formatAddress, type Mac, sameAddress } from '../../core/ip/index.ts'
 import type { NetworkInterface } from '../../ports/index.ts'
 import type { ClientAttempt } from './answer.ts'
-import type { ProbeOptions, ProbeSubject } from './service-probe.ts'
+import { isInSubnet, type ProbeOptions, type ProbeSubject } from './service-probe.ts'
 
 /** The first of many tell enough. */
 const MOST_PORTS = 4
@@ -22,7 +22,7 @@ export async function tryAsClient(
   const tcp = ports.filter(({ protocol }) => protocol === 'TCP').slice(0, MOST_PORTS)
   const attempts: Promise<ClientAttempt>[] = []
   for (const hop of via) {
-    const on = options.interfaces.current().find(link => isOnLink(hop, link))
+    const on = options.interfaces.current().find(link => isInSubnet(hop, link))
     const [to] = on === undefined ? [] : await options.neighbors.whoHas(hop, on.name)
     if (on === undefined || to === undefined) continue
     const own = addresses.some(address => sameAddress(address, hop))
@@ -42,7 +42,7 @@ interface Way {
 }
 
 async function attempt({ on, to, hop, address, port }: Way, { client, network }: ProbeOptions): Promise<ClientAttempt> {
-  const source = on.addresses.find(own => isOnLink(hop, { ...on, addresses: [own] }))!.address
+  const source = on.addresses.find(own => isInSubnet(hop, { ...on, addresses: [own] }))!.address
   const question = { on, to, source, address, port }
   const answer = (await client.syn(question)) ?? 'none'
   const found: ClientAttempt = { via: formatAddress(hop), address: formatAddress(address), port, answer }

@@ -178,3 +178,16 @@ test('the same question gets the same answer for a while, and few are asked at a
   assert.equal(waiting.at(-1), undefined)
   assert.deepEqual(await Promise.all(waiting.slice(0, -1)), [3, 4, 5, 6])
 })
+
+test('a node that has the address on kube-ipvs0 asks for it on its network only', async () => {
+  const links = [link(1, 'kube-ipvs0', '192.0.2.10', 32), link(2, 'eth0', '192.0.2.1', 24)]
+  const { asked, options } = node({ interfaces: { current: () => links } })
+  const subject = { service, endpointSlices: [slice] }
+  const { interfaces } = await probeService(subject, options)
+  await tryAsClient(subject, [ip('192.0.2.10')], options)
+  assert.deepEqual(asked, Array(2).fill(`${ip('192.0.2.10').value} eth0`))
+  assert.deepEqual(
+    interfaces.map(({ name }) => name),
+    ['eth0'],
+  )
+})

@@ -109,10 +109,11 @@ export async function whoAnswers(
 ): Promise<NeighborAnswer[]> {
   const near = interfaces
     .current()
-    .filter(link => isOnLink(address, link))
+    .filter(link => isInSubnet(address, link))
     .map(({ name }) => name)
   const route = network.routeTo(address)
-  const on = only === undefined ? (near.length > 0 ? near : route === undefined ? [] : [route]) : [only]
+  const on =
+    only === undefined ? (near.length > 0 ? near : route === undefined || route === 'lo' ? [] : [route]) : [only]
   const answers: NeighborAnswer[] = []
   for (const name of on) {
     const macs = await neighbors.whoHas(address, name)
@@ -142,12 +143,18 @@ function reservedAs(address: Address, link: NetworkInterface | undefined): Neigh
   return ranges.some(({ first }) => first === address.value) ? 'network' : undefined
 }
 
+/** A host address does not count: kube-proxy in IPVS mode puts the address of every Service on kube-ipvs0. */
+export function isInSubnet(address: Address, link: NetworkInterface): boolean {
+  const hostLength = address.family === 'ipv4' ? 32 : 128
+  return isOnLink(address, { ...link, addresses: link.addresses.filter(({ length }) => length < hostLength) })
+}
+
 /** Where client traffic arrives: with layer 2 on interfaces whose subnet has the address, with BGP on those towards the routers. */
 function facingInterfaces(addresses: readonly Address[], options: ProbeOptions): NetworkInterface[] {
   const towards = new Set(options.routers().map(router => options.network.routeTo(router)))
   return options.interfaces
     .current()
-    .filter(link => towards.has(link.name) || addresses.some(address => isOnLink(address, link)))
+    .filter(link => towards.has(link.name) || addresses.some(address => isInSubnet(address, link)))
 }
 
 function describe(
