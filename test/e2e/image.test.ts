@@ -82,6 +82,7 @@ describe('the images', { skip: whyNoImages() ?? whyNotInstalled('buildah') }, ()
     assert.equal(stdout, '')
     const built = await configOf(join(dir, 'built'))
     assert.deepEqual([built.Entrypoint, built.Env, built.User], [Entrypoint, Env, User])
+    delete Labels['org.opencontainers.image.created'] // a Dockerfile cannot read the time of the commit
     for (const [name, value] of Object.entries(Labels)) assert.equal(built.Labels[name], value, name)
   })
 
