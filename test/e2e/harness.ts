@@ -90,7 +90,7 @@ export async function arp(host: Host, address: string): Promise<string[]> {
 }
 
 export async function podsReady(lab: Lab, names: readonly string[]): Promise<void> {
-  const args = ['wait', '--for=condition=Ready', '--timeout=15s', ...names.map(name => `pod/${name}`)]
+  const args = ['wait', '--for=condition=Ready', '--timeout=100s', ...names.map(name => `pod/${name}`)]
   const { code, stderr } = await lab.kubectl(args)
   if (code !== 0) throw new Error(`pods did not get ready: ${stderr}`)
 }

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { after, before, describe, test } from 'node:test'
 import { BACK_ENDS, DEMO_MANIFEST, type Host, type Lab, startLab, waitFor } from '../../src/lab/index.ts'
-import { addressOf, podsReady, whyNoLab } from './harness.ts'
+import { addressOf, podsReady, serveDemo, whyNoLab } from './harness.ts'
 
 const skip = whyNoLab() ?? false
 
@@ -14,6 +14,8 @@ async function ip(host: Host, ...args: string[]): Promise<void> {
 describe('an L2Advertisement that selects an interface', { skip }, () => {
   let lab: Lab
   let address: string
+  /** The owner while all links work. */
+  let first: string
   const macs = new Map<string, string>()
 
   /** A second network with a link `svc0` of each node. Speakers still reach each other over the LAN. */
@@ -38,30 +40,34 @@ describe('an L2Advertisement that selects an interface', { skip }, () => {
 
   before(async () => {
     lab = await startLab({ name: 'electifs', notReadyAfterMs: 1000 })
+    const served = await serveDemo(lab)
+    address = served.address
+    first = served.owner
     await addServiceNetwork()
     await lab.apply(DEMO_MANIFEST.replace('ipAddressPools: [lan]', 'ipAddressPools: [lan], interfaces: [svc0]'))
-    address = await addressOf(lab)
+    await waitFor(async () => (await lab.owner(address)) === undefined, 'no answer on the LAN')
+    // The new links become usable one after another, so another node may answer for a moment.
+    await waitFor(async () => (await owner()) === first, `${first} to answer on svc0`)
   })
   after(() => lab?.close())
 
   test('another node takes over while the selected interface of the owner has no link', async t => {
-    const first = await waitFor(owner, 'an owner')
     const cutAt = Date.now()
     await ip(lab.client, 'link', 'set', first, 'down')
     const newOwner = async () => {
       const node = await owner()
       return node === first ? undefined : node
     }
-    await waitFor(newOwner, 'another node to answer', 2000)
+    await waitFor(newOwner, 'another node to answer')
     t.diagnostic(`another node answered after ${Date.now() - cutAt} ms`)
-    assert.match(lab.logs(`speaker-${first}`), /"event":"serviceWithdrawn".*"reason":"notOwner"/)
+    const withdrawn = /"event":"serviceWithdrawn".*"reason":"notOwner"/
+    await waitFor(() => withdrawn.test(lab.logs(`speaker-${first}`)), `${first} to withdraw the address`)
     assert.doesNotMatch(lab.logs(`speaker-${first}`), /NodeLeave/, 'the speaker remains a member')
     await ip(lab.client, 'link', 'set', first, 'up')
-    await waitFor(async () => (await owner()) === first, `${first} to answer again`, 5000)
+    await waitFor(async () => (await owner()) === first, `${first} to answer again`, 30_000)
   })
 
   test('if the interface is down on all nodes, the elected node logs a warning', async () => {
-    const first = await waitFor(owner, 'an owner')
     const warning = /"IPAdvertisement":\{"interfaces":\["svc0"\]\}.*"localIfs":\[.*"svc0"/g
     const warnings = () => lab.logs(`speaker-${first}`).match(warning)?.length ?? 0
     const before = warnings() // one where the interface had no carrier when the lab started

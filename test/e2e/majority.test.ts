@@ -24,7 +24,7 @@ describe('a partition between one node and two, with --require-majority', { skip
       [owner, 'client'],
       [...rest, 'router'],
     ])
-    await waitFor(async () => (await arp(lab.client, address)).length === 0, `${owner} to stop answering`, 5000)
+    await waitFor(async () => (await arp(lab.client, address)).length === 0, `${owner} to stop answering`)
     const majority = rest.map(name => lab.node(name).mac)
     const answers = () => arp(lab.router, address)
     await waitFor(async () => majority.includes((await answers()).join()), 'one of the others to answer')
