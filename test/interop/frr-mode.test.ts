@@ -47,8 +47,9 @@ besideRouter('FRR mode', NETNS, () => {
         await router.json<{ paths: { community: { string: string } }[] }>('show bgp ipv4 unicast 203.0.113.8/32')
       ).paths
       assert.equal(path?.community.string, '64500:7')
-      assert.deepEqual(speaker.protocol.view('tor', [WEB]), { peer: 'tor', state: 'established', notSent: [] })
       await waitFor(() => speaker.backend.seen()[0]?.bfd?.state === 'up', 'BFD')
+      const view = speaker.protocol.view('tor', [WEB])
+      assert.deepEqual(view, { peer: 'tor', state: 'established', notSent: [], bfd: 'up' })
     })
 
     test(`${release} refuses broken extras: an event on the ConfigMap says so, and routes stay advertised`, async t => {
