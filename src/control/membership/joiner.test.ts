@@ -9,7 +9,7 @@ import { Joiner } from './joiner.ts'
 const OWN = '10.0.0.1'
 
 /** A joiner that knows these members. Reachable speakers become members when they are joined. */
-function subject(members: string[], reachable: string[] = []) {
+function subject(members: string[], reachable: string[] = [], refusing: string[] = []) {
   const clock = new FakeClock()
   const present = new Set([OWN, ...members])
   const log = new FakeLog()
@@ -26,6 +26,7 @@ function subject(members: string[], reachable: string[] = []) {
       const text = formatAddress(address)
       joins.push(text)
       if (reachable.includes(text)) present.add(text)
+      else if (refusing.includes(text)) throw new Error(`connect ECONNREFUSED ${text}:7946`)
       else if (!present.has(text)) throw new Error('connection timed out')
     },
   })
@@ -143,3 +144,17 @@ test('a speaker that reaches no other one at its start tries again, and is alone
   assert.equal(other.joined(), 1)
   other.joiner.stop()
 })
+
+for (const [who, refusing, afterMs] of [
+  ['every node refuses', ['10.0.0.2', '10.0.0.3'], 400],
+  ['one node refuses and another does not answer', ['10.0.0.2'], 2000],
+] as const)
+  test(`if ${who}, a speaker is alone after ${afterMs} ms`, async () => {
+    const { joiner, during, joined } = subject([], [], [...refusing])
+    joiner.discover(new Set(['10.0.0.2', '10.0.0.3']))
+    await during(afterMs - 100)
+    assert.equal(joined(), 0)
+    await during(300)
+    assert.equal(joined(), 1)
+    joiner.stop()
+  })

@@ -24,9 +24,11 @@ export interface JoinerOptions {
 const DISCOVERY_MS = 5000
 /**
  * Speakers that start together refuse connections until each of them listens. So a speaker that reaches no other one tries again every
- * `againMs`, and assumes that it is alone only after `afterMs`.
+ * `againMs`, and assumes that it is alone only after `afterMs`. A speaker that does not answer may still run, but a node that
+ * refuses the connection has none. So `refusedRounds` rounds in a row that every node refuses end the wait sooner.
  */
-const ALONE = { afterMs: 2000, againMs: 200 }
+const ALONE = { afterMs: 2000, againMs: 200, refusedRounds: 3 }
+const REFUSED = /ECONNREFUSED|connection refused/
 /** Time between rounds of joins. */
 const REJOIN_MS = { fast: 1000, usual: 5000 }
 /** Timeout of a fast join. It is short, so that a healed partition is noticed soon. */
@@ -50,6 +52,8 @@ export class Joiner {
   #loggedMs: number | undefined
   /** Addresses that could not be joined, and for how many rounds in a row. */
   #unreached = { addresses: '', rounds: 0 }
+  /** Rounds in a row in which every node refused the connection. */
+  #refusedRounds = 0
   #timer: Timer | undefined
   /** Ends the wait for the first join. */
   #limit: Timer
@@ -79,6 +83,7 @@ export class Joiner {
       this.#limit = this.#options.clock.after(ALONE.afterMs, () => this.#endWait())
     }
     const fresh = [...addresses].some(address => !before?.has(address))
+    if (fresh) this.#refusedRounds = 0
     if (before === undefined || fresh) void this.#round()
   }
 
@@ -114,10 +119,17 @@ export class Joiner {
     if (failures.length > 0) this.#options.failed(failures.length)
     if (targets.length > 0) this.#report(targets.length, failures)
     if (targets.length === 0 || this.#options.present().size > 1) this.#endWait()
+    else this.#countRefusals(targets, failures)
     const again = this.#again
     this.#again = false
     // While every speaker is a member, no timer runs.
     if (again || this.#hasChanged || targets.length > 0 || !this.#joined) this.#roundAfter(again ? 0 : this.#pauseMs)
+  }
+
+  #countRefusals(targets: readonly Address[], failures: readonly string[]): void {
+    const refused = failures.filter(failure => REFUSED.test(failure))
+    this.#refusedRounds = refused.length === targets.length ? this.#refusedRounds + 1 : 0
+    if (this.#refusedRounds >= ALONE.refusedRounds) this.#endWait()
   }
 
   #roundAfter(ms: number): void {
