@@ -17,6 +17,7 @@ const bundles: BuildOptions[] = [
   singleFileOptions(single),
 ]
 const built = await Promise.all(bundles.map(options => build({ ...options, metafile: true })))
+await writeFile(`${next}/daemons/package.json`, '{ "type": "commonjs" }\n')
 await chmod(single, 0o755)
 await writeFile(`${next}/LICENSES.txt`, licensesOf(built.map(({ metafile }) => metafile!)))
 

@@ -2,7 +2,8 @@
  * The bundles. `daemons` is what the images ship: it contains no part of the lab. `tools` is for people: metallbctl, and what the
  * lab runs. Bundles start in a third of the time, so a checkout runs them too where they are newer than the sources.
  */
-import type { BuildOptions } from 'esbuild'
+import { relative, resolve } from 'node:path'
+import type { BuildOptions, Plugin } from 'esbuild'
 import { buildPage } from '../src/apps/console/page-files.ts'
 import { readFlavours } from '../src/apps/operator/flavours.ts'
 import { buildInfo } from './build-info.ts'
@@ -21,6 +22,38 @@ const ENTRIES = {
     relay: 'src/lab/programs/relay.ts',
     probe: 'src/lab/programs/probe.ts',
     fetch: 'src/lab/programs/fetch.ts',
+  },
+}
+
+/**
+ * What the daemons load with `import()`, by the name of its file. V8 keeps the text of every loaded file in memory, so each is a
+ * bundle of its own. They share no module, and so no state.
+ */
+const ON_DEMAND = {
+  controller: 'src/apps/controller/main.ts',
+  speaker: 'src/apps/speaker/main.ts',
+  operator: 'src/apps/operator/main.ts',
+  'return-path': 'src/apps/return-path/main.ts',
+  'frr-metrics': 'src/apps/frr-metrics/main.ts',
+  vtysh: 'src/apps/vtysh/main.ts',
+  configmaptocrs: 'src/apps/cli/convert-configmap.ts',
+  x509: 'src/adapters/certificates/x509-library.ts',
+  yaml: 'yaml',
+  'socks-proxy-agent': 'socks-proxy-agent',
+  'https-proxy-agent': 'https-proxy-agent',
+  ws: 'ws',
+}
+
+/** Points the imports of ON_DEMAND to their files. */
+const onDemand: Plugin = {
+  name: 'on demand',
+  setup(build) {
+    const names = new Map(Object.entries(ON_DEMAND).map(([name, source]) => [source, name]))
+    build.onResolve({ filter: /./ }, ({ path, resolveDir, kind }) => {
+      const name = names.get(path.startsWith('.') ? relative('.', resolve(resolveDir, path)) : path)
+      if (name === undefined || kind === 'entry-point') return undefined
+      return { path: `./${name}.js`, external: true, sideEffects: false }
+    })
   },
 }
 
@@ -47,10 +80,39 @@ function commonOptions() {
   } satisfies BuildOptions
 }
 
+function commonJsOptions() {
+  const { define, ...options } = commonOptions()
+  return {
+    ...options,
+    format: 'cjs',
+    define: { ...define, 'import.meta.url': 'ownUrl', 'import.meta.dirname': '__dirname' },
+    banner: { js: "'use strict'; const ownUrl = require('node:url').pathToFileURL(__filename).href;" },
+  } satisfies BuildOptions
+}
+
 export function bundleOptions(name: BundleName, outdir: string) {
+  return name === 'daemons' ? daemonOptions(outdir) : toolOptions(outdir)
+}
+
+/**
+ * The daemons are CommonJS. An `import` of one of Node's modules reads every export, and so loads parts that no daemon uses, such as
+ * Web Crypto and the root certificates, in each thread.
+ */
+function daemonOptions(outdir: string) {
+  return {
+    ...commonJsOptions(),
+    entryPoints: { ...ENTRIES.daemons, ...ON_DEMAND },
+    outdir,
+    sourcemap: true,
+    supported: { 'dynamic-import': false },
+    plugins: [onDemand],
+  } satisfies BuildOptions
+}
+
+function toolOptions(outdir: string) {
   return {
     ...commonOptions(),
-    entryPoints: ENTRIES[name],
+    entryPoints: ENTRIES.tools,
     outdir,
     splitting: true,
     format: 'esm',
@@ -67,13 +129,11 @@ export function bundleOptions(name: BundleName, outdir: string) {
  * only that for a program whose name has no ending, and kubectl finds its plugins by such names.
  */
 export function singleFileOptions(outfile: string) {
-  const { define, ...options } = commonOptions()
+  const { banner, ...options } = commonJsOptions()
   return {
     ...options,
     entryPoints: [ENTRIES.tools.metallbctl],
     outfile,
-    format: 'cjs',
-    define: { ...define, 'import.meta.url': 'ownUrl' },
-    banner: { js: "#!/usr/bin/env node\nconst ownUrl = require('node:url').pathToFileURL(__filename).href;" },
+    banner: { js: `#!/usr/bin/env node\n${banner.js}` },
   } satisfies BuildOptions
 }

@@ -2,8 +2,9 @@ apiVersion: v1
 kind: ConfigMap
 metadata: { name: metallb-excludel2, namespace: metallb-system }
 data:
+  # Any YAML works. With JSON the speaker loads no YAML parser, which saves memory.
   excludel2.yaml: |
-    announcedInterfacesToExclude: ["^docker.*", "^cbr.*", "^dummy.*", "^virbr.*", "^lxcbr.*", "^veth.*", "^lo$", "^cali.*", "^tunl.*", "^flannel.*", "^kube-ipvs.*", "^cni.*", "^nodelocaldns.*", "^lxc.*"]
+    {"announcedInterfacesToExclude": ["^docker.*", "^cbr.*", "^dummy.*", "^virbr.*", "^lxcbr.*", "^veth.*", "^lo$", "^cali.*", "^tunl.*", "^flannel.*", "^kube-ipvs.*", "^cni.*", "^nodelocaldns.*", "^lxc.*"]}
 ---
 apiVersion: apps/v1
 kind: DaemonSet

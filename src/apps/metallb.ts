@@ -24,4 +24,4 @@ async function main([name, ...args]: string[]): Promise<number> {
   return isHelp ? 0 : 2
 }
 
-process.exit(await main(process.argv.slice(2)))
+void main(process.argv.slice(2)).then(code => process.exit(code))

@@ -2,11 +2,13 @@
  * The control plane of the lab: the embedded API server in its own process and namespace, a relay to it on 127.0.0.1,
  * the kubeconfigs, and the client that the lab uses.
  */
+
 import { randomBytes } from 'node:crypto'
 import { once } from 'node:events'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { type AddressInfo, createServer } from 'node:net'
 import { join } from 'node:path'
+import { parse } from 'yaml'
 import { Connection, Informers, KubeClient, loadAccess } from '../adapters/kube/index.ts'
 import { systemClock } from '../adapters/system/clock.ts'
 import { systemRandom } from '../adapters/system/random.ts'
@@ -127,12 +129,15 @@ async function startRelay(plan: Plan, processes: Processes): Promise<number> {
   return port
 }
 
-/** Copies the kubeconfigs that the server wrote. The one of `admin` gets the address of the relay. */
+/**
+ * Copies the kubeconfigs that the server wrote. The one of `admin` gets the address of the relay. The others become JSON, so that
+ * the daemons load no YAML parser, as in a Pod.
+ */
 function writeKubeconfigs(dir: string, relayPort: number): void {
   for (const [name, user] of Object.entries(USERS)) {
     const text = readFileSync(join(dir, 'users', `${user.replaceAll(':', '_')}.kubeconfig`), 'utf8')
     const inside = `https://${CONTROL_ADDRESS}:${PORT}`
-    const outside = name === 'admin' ? text.replace(inside, `https://127.0.0.1:${relayPort}`) : text
-    writeFileSync(kubeconfigPath(dir, name as UserName), outside, { mode: 0o600 })
+    const copy = name === 'admin' ? text.replace(inside, `https://127.0.0.1:${relayPort}`) : JSON.stringify(parse(text))
+    writeFileSync(kubeconfigPath(dir, name as UserName), copy, { mode: 0o600 })
   }
 }

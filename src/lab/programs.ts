@@ -15,20 +15,26 @@ const PROGRAMS = {
   fetch: 'src/lab/programs/fetch.ts',
 }
 
-/**
- * The flags of the images (tools/image/layers.ts). V8's helper threads are off, because they delay the threads that
- * answer ARP and BFD. The other flags save 20 MB of memory in each speaker.
- */
+/** The flags of the images (tools/image/layers.ts). */
 export const NODE_FLAGS = [
+  // V8's helper threads would delay the threads that answer ARP and BFD.
   '--single-threaded',
   '--max-semi-space-size=1',
   '--optimize-for-size',
+  // Otherwise V8 collects no young objects while it marks the old ones, and a burst of work doubles the heap.
+  '--no-separate-gc-phases',
+  // The snapshot comes with compiled code for all of Node's modules, which V8 refuses under other flags but which stays in memory.
+  '--no-node-snapshot',
+  // The optimizing compilers take several MB, so they run only for code that is really hot.
   '--invocation-count-for-maglev=20000',
   '--invocation-count-for-turbofan=200000',
 ]
 
-/** Node 20 has no threshold of its own for the last one, and refuses it. */
-const KNOWN_FLAGS = NODE_FLAGS.slice(0, process.version.startsWith('v20.') ? -1 : undefined)
+/** Node refuses flags that its V8 does not have. The npm package also runs on other versions than that of the images. */
+const MAJOR = Number.parseInt(process.versions.node, 10)
+const KNOWN_FLAGS = NODE_FLAGS.filter(
+  flag => !(MAJOR === 20 && flag.includes('turbofan')) && !(MAJOR > 24 && flag.includes('gc-phases')),
+)
 
 export function nodeCommand(program: keyof typeof PROGRAMS, args: readonly string[] = []): string[] {
   const source = ROOT + PROGRAMS[program]

@@ -1,6 +1,8 @@
 /** kubeconfig files: https://kubernetes.io/docs/concepts/configuration/organize-cluster-access-kubeconfig/ */
+
 import { existsSync } from 'node:fs'
 import { dirname, resolve } from 'node:path'
+import { parseYaml } from '../system/yaml.ts'
 import { CredentialsError } from './access.ts'
 import type { FollowedFiles } from './followed-files.ts'
 import { type Fields, isFields } from './json.ts'
@@ -123,10 +125,8 @@ export async function readKubeconfig(paths: readonly string[], files: FollowedFi
 }
 
 async function readRoot(path: string, files: FollowedFiles): Promise<Section> {
-  // In-cluster, the library is never loaded. `default` is needed because in a bundle a CommonJS module has no named exports.
-  const { parse } = (await import('yaml')).default
   try {
-    const root: unknown = parse(files.read(path), { version: '1.1', logLevel: 'error' })
+    const root = await parseYaml(files.read(path), { version: '1.1', logLevel: 'error' })
     if (isFields(root)) return new Section(files, path, '', root)
   } catch (error) {
     throw new CredentialsError(`kubeconfig ${path}: ${(error as Error).message.split('\n')[0]}`)

@@ -14,7 +14,11 @@ const MAX_CHOICES = 10
 
 /** @throws Error that names the entry and the problem */
 export function parseExclusions(yamlText: string): Exclusions {
-  const document: unknown = parse(yamlText)
+  return exclusionsOf(parse(yamlText))
+}
+
+/** The same for a file that is parsed already. */
+export function exclusionsOf(document: unknown): Exclusions {
   if (document === null || document === undefined) return NO_EXCLUSIONS
   if (typeof document !== 'object' || Array.isArray(document)) throw new Error(`expected a mapping with ${FIELD}`)
   const entries: unknown = (document as Record<string, unknown>)[FIELD] ?? []

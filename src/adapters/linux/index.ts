@@ -1,6 +1,6 @@
 export { LinuxLiveness, type LinuxLivenessOptions } from './bfd-liveness.ts'
 export { LinuxClientProbe } from './client-probe.ts'
-export { type Exclusions, NO_EXCLUSIONS, parseExclusions } from './exclusions.ts'
+export { type Exclusions, exclusionsOf, NO_EXCLUSIONS, parseExclusions } from './exclusions.ts'
 export { type LinuxHeartbeatOptions, LinuxHeartbeats } from './heartbeats.ts'
 export { type LinuxLayer2Options, LinuxLayer2Responder } from './layer2-responder.ts'
 export { LinuxNodeNetwork } from './node-network.ts'

@@ -2,14 +2,15 @@
 import { readFileSync } from 'node:fs'
 import {
   type Exclusions,
+  exclusionsOf,
   LinuxClientProbe,
   LinuxLayer2Responder,
   LinuxNodeNetwork,
   NO_EXCLUSIONS,
-  parseExclusions,
 } from '../../adapters/linux/index.ts'
 import { sha256 } from '../../adapters/system/hash.ts'
 import { systemStreams } from '../../adapters/system/tcp.ts'
+import { parseYaml } from '../../adapters/system/yaml.ts'
 import {
   CERTIFICATE_ANNOTATION,
   communities,
@@ -71,7 +72,7 @@ export const speaker: Daemon<typeof speakerFlags> = {
 async function compose(platform: Platform<SpeakerFlags>): Promise<Composition> {
   const { flags, log, metrics, kube, informers, recorder, namespace, pod, clock, random } = platform
   const node = flags['node-name']
-  const exclusions = readExclusions()
+  const exclusions = await readExclusions()
   const { membership, tasks: membershipTasks, heartbeatTask } = composeMembership(platform)
   const responder = new LinuxLayer2Responder({
     worker: responderWorkerUrl,
@@ -204,9 +205,9 @@ async function compose(platform: Platform<SpeakerFlags>): Promise<Composition> {
   }
 }
 
-function readExclusions(): Exclusions {
+async function readExclusions(): Promise<Exclusions> {
   try {
-    return parseExclusions(readFileSync(EXCLUSIONS, 'utf8'))
+    return exclusionsOf(await parseYaml(readFileSync(EXCLUSIONS, 'utf8')))
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === 'ENOENT') return NO_EXCLUSIONS
     throw new Fatal({ op: 'startup', error, msg: 'failed to parse announcedInterfacesToExclude from configMap' })
