@@ -93,12 +93,12 @@ test('each verb sends the request that the API expects', async t => {
 
 test('lists are read in pages, and their items get the kind', async t => {
   const { api, client } = await open(t)
-  for (let index = 0; index < 501; index++) api.put(`s${index}`)
+  for (let index = 0; index < 101; index++) api.put(`s${index}`)
   const list = await client.list(services, { namespace: 'shop', labelSelector: 'a=b,c', fieldSelector: 'x=y' })
-  assert.equal(list.length, 501)
-  assert.deepEqual([list[500]?.apiVersion, list[500]?.kind], ['v1', 'Service'])
-  const path = '/api/v1/namespaces/shop/services?labelSelector=a%3Db%2Cc&fieldSelector=x%3Dy&limit=500'
-  assert.deepEqual(api.requests, [`GET ${path}`, `GET ${path}&continue=500`])
+  assert.equal(list.length, 101)
+  assert.deepEqual([list[100]?.apiVersion, list[100]?.kind], ['v1', 'Service'])
+  const path = '/api/v1/namespaces/shop/services?labelSelector=a%3Db%2Cc&fieldSelector=x%3Dy&limit=100'
+  assert.deepEqual(api.requests, [`GET ${path}`, `GET ${path}&continue=100`])
 })
 
 test('a list whose continue token keeps expiring is read in one piece', async t => {

@@ -8,7 +8,7 @@ import { pause, repeatDelayMs } from './retry.ts'
 import { errorOfAnswer } from './status.ts'
 
 /** Objects per page. Pages keep memory use low and the event loop free. */
-export const PAGE_SIZE = 500
+export const PAGE_SIZE = 100
 const READ_ATTEMPTS = 4
 const LIST_ATTEMPTS = 3
 /** The time limits of one request, and of a call with all its retries. */

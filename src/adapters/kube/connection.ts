@@ -1,10 +1,11 @@
 /** Sends requests to one API server, with time-outs, size limits and current credentials. All errors are KubeErrors. */
-import type { IncomingHttpHeaders, OutgoingHttpHeaders } from 'node:http'
+import type { OutgoingHttpHeaders } from 'node:http'
 import type { Readable } from 'node:stream'
 import { type Clock, type Counter, KubeError, type Metrics } from '../../ports/index.ts'
 import { type Access, CredentialsError, type Identity } from './access.ts'
+import { readText } from './body.ts'
 import { errorOfAnswer } from './status.ts'
-import { type Reply, Transport } from './transport.ts'
+import { type Answer, type Message, type Reply, Transport } from './transport.ts'
 
 export interface ApiRequest {
   readonly method: 'GET' | 'POST' | 'PUT' | 'PATCH' | 'DELETE'
@@ -20,11 +21,9 @@ export interface ApiRequest {
   readonly signal?: AbortSignal
 }
 
-export interface ApiAnswer {
-  readonly status: number
-  readonly headers: IncomingHttpHeaders
-  readonly text: string
-}
+export type ApiAnswer = Answer
+
+type Exchange<T> = (identity: Identity, message: Message) => Promise<T>
 
 export interface ConnectionOptions {
   readonly access: Access
@@ -62,21 +61,20 @@ export class Connection {
   }
 
   /** Returns the complete answer, whatever its status. Rejects with NETWORK, or with MALFORMED if it is too long. */
-  async request(request: ApiRequest): Promise<ApiAnswer> {
-    return await this.#withinTime(request, async signal => {
-      const reply = await this.#send(request, signal)
-      const text = await readText(reply, this.#options.maxAnswerBytes ?? 64 << 20)
-      return { status: reply.status, headers: reply.headers, text }
-    })
+  request(request: ApiRequest): Promise<ApiAnswer> {
+    const { maxAnswerBytes = 64 << 20 } = this.#options
+    return this.#withinTime(request, signal =>
+      this.#send(request, (identity, message) => this.#transport.fetch(identity, message, signal, maxAnswerBytes)),
+    )
   }
 
   /** Returns an answer that is read in parts. An error status rejects with its KubeError. */
   async open(request: ApiRequest): Promise<Readable> {
     return await this.#withinTime(request, async signal => {
-      const reply = await this.#send(request, signal)
+      const reply = await this.#send(request, (identity, message) => this.#transport.send(identity, message, signal))
       const { status, headers, body } = reply
       if (status >= 200 && status < 300) return body
-      throw errorOfAnswer(describe(request), status, headers['retry-after'], await readText(reply, 1 << 20))
+      throw errorOfAnswer(describe(request), status, headers['retry-after'], await readText(body, 1 << 20))
     })
   }
 
@@ -110,11 +108,11 @@ export class Connection {
     }
   }
 
-  async #send(request: ApiRequest, signal: AbortSignal): Promise<Reply> {
-    let reply = await this.#sendOnce(request, signal)
+  async #send<T extends Reply | Answer>(request: ApiRequest, exchange: Exchange<T>): Promise<T> {
+    let reply = await this.#sendOnce(request, exchange)
     if (reply.status === 401 && this.access.renew()) {
-      reply.body.destroy()
-      reply = await this.#sendOnce(request, signal)
+      if ('body' in reply) reply.body.destroy()
+      reply = await this.#sendOnce(request, exchange)
     }
     if (reply.status === 401) this.#failed('it does not accept the credentials (401 Unauthorized)')
     else this.#outage = undefined
@@ -126,13 +124,13 @@ export class Connection {
     this.#outage = { firstMs: this.#outage?.firstMs ?? nowMs, lastMs: nowMs, why }
   }
 
-  async #sendOnce(request: ApiRequest, signal: AbortSignal): Promise<Reply> {
+  async #sendOnce<T extends Reply | Answer>(request: ApiRequest, exchange: Exchange<T>): Promise<T> {
     const identity = await this.access.identity()
     const { method, body } = request
     const path = this.access.server.pathname.replace(/\/$/, '') + request.path
     const headers = { ...headersOf(identity, this.#options.userAgent), ...contentHeaders(request) }
     try {
-      const reply = await this.#transport.send(identity, { method, path, headers, body }, signal)
+      const reply = await exchange(identity, { method, path, headers, body })
       this.#count(request, String(reply.status))
       return reply
     } catch (error) {
@@ -163,17 +161,6 @@ function contentHeaders({ accept = 'application/json', contentType, body }: ApiR
     'content-type': contentType ?? 'application/json',
     'content-length': Buffer.byteLength(body),
   }
-}
-
-async function readText({ body }: Reply, limit: number): Promise<string> {
-  const chunks: Buffer[] = []
-  let length = 0
-  for await (const chunk of body) {
-    length += chunk.length
-    if (length > limit) throw new KubeError('MALFORMED', `answer is longer than ${limit} bytes`)
-    chunks.push(chunk)
-  }
-  return Buffer.concat(chunks).toString('utf8')
 }
 
 /** `GET /api/v1/services`, without the query. */

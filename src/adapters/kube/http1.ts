@@ -3,7 +3,8 @@ import type { Agent, ClientRequest, IncomingMessage } from 'node:http'
 import type { RequestOptions } from 'node:https'
 import { http, https } from '../system/node-http.ts'
 import type { Access, Identity } from './access.ts'
-import { type Carrier, hostOf, type Message, type Reply, TCP_KEEPALIVE_MS } from './transport.ts'
+import { readText } from './body.ts'
+import { type Answer, type Carrier, hostOf, type Message, type Reply, TCP_KEEPALIVE_MS } from './transport.ts'
 
 export class Http1Connections implements Carrier {
   readonly usable = true
@@ -20,6 +21,11 @@ export class Http1Connections implements Carrier {
   async send({ method, path, headers, body }: Message, signal: AbortSignal): Promise<Reply> {
     const answer = await exchange(this.#request({ ...this.#target, method, path, headers, signal }), body)
     return { status: answer.statusCode ?? 0, headers: answer.headers, body: answer }
+  }
+
+  async fetch(message: Message, signal: AbortSignal, maxBytes: number): Promise<Answer> {
+    const { status, headers, body } = await this.send(message, signal)
+    return { status, headers, text: await readText(body, maxBytes) }
   }
 
   /** Closes idle connections, because they lead to the same server as the one that does not answer. */

@@ -3,12 +3,15 @@ import type { ClientHttp2Session, ClientHttp2Stream, IncomingHttpHeaders, Incomi
 import type { Socket } from 'node:net'
 import { PassThrough, type Readable } from 'node:stream'
 import { http2 } from '../system/node-http.ts'
-import type { Carrier, Message, Reply } from './transport.ts'
+import { collect } from './body.ts'
+import type { Answer, Carrier, Message, Reply } from './transport.ts'
 
 /** The ping interval and its time limit, as in client-go. */
 const PING_TIMES = { everyMs: 30_000, pongMs: 15_000 }
 /** A large window, so that long lists arrive without a pause every 64 KiB. */
 const WINDOW_BYTES = 1 << 20
+const CLOSED = 'the server closed the connection'
+const CUT_OFF = 'the connection ended within the answer'
 
 export class Http2Connection implements Carrier {
   readonly #session: ClientHttp2Session
@@ -32,18 +35,31 @@ export class Http2Connection implements Carrier {
     return !this.#suspected && !this.#session.closed && !this.#session.destroyed
   }
 
-  async send({ method, path, headers, body }: Message, signal: AbortSignal): Promise<Reply> {
-    const pseudo = { ':method': method, ':path': path }
-    const stream = this.#session.request({ ...headers, ...pseudo }, { signal, endStream: body === undefined })
-    this.#count(stream)
-    const answered = bodyOf(stream)
-    if (body !== undefined) stream.end(body)
-    return await new Promise((resolve, reject) => {
+  send(message: Message, signal: AbortSignal): Promise<Reply> {
+    return new Promise((resolve, reject) => {
+      const stream = this.#request(message, signal)
+      const body = bodyOf(stream)
       stream.on('error', reject)
-      stream.on('close', () => reject(new Error('the server closed the connection')))
-      stream.on('response', (answer: IncomingHttpHeaders & IncomingHttpStatusHeader) =>
-        resolve({ status: answer[':status'] ?? 0, headers: answer, body: answered }),
-      )
+      stream.on('close', () => reject(new Error(CLOSED)))
+      stream.on('response', headers => resolve({ status: headers[':status'] ?? 0, headers, body }))
+    })
+  }
+
+  /** Reads Node's stream directly: a second stream, as `send` returns it, doubles the cost of a short request. */
+  fetch(message: Message, signal: AbortSignal, maxBytes: number): Promise<Answer> {
+    return new Promise((resolve, reject) => {
+      const stream = this.#request(message, signal)
+      const text = collect(stream, maxBytes)
+      let headers: (IncomingHttpHeaders & IncomingHttpStatusHeader) | undefined
+      stream.on('error', reject)
+      stream.on('response', received => {
+        headers = received
+      })
+      stream.on('close', () => {
+        if (headers === undefined) reject(new Error(CLOSED))
+        else if (stream.rstCode !== 0) reject(new Error(CUT_OFF))
+        else resolve({ status: headers[':status'] ?? 0, headers, text: text() })
+      })
     })
   }
 
@@ -57,12 +73,19 @@ export class Http2Connection implements Carrier {
     this.#session.close()
   }
 
-  /** An idle connection does not keep the process running. */
-  #count(stream: ClientHttp2Stream): void {
+  #request({ method, path, headers, body }: Message, signal: AbortSignal): ClientHttp2Stream {
+    signal.throwIfAborted()
+    const all = { ':method': method, ':path': path, ...headers }
+    const stream = this.#session.request(all, { signal, endStream: body === undefined })
     if (this.#running++ === 0) this.#session.ref()
-    stream.on('close', () => {
-      if (--this.#running === 0) this.#session.unref()
-    })
+    stream.on('close', this.#requestEnded)
+    if (body !== undefined) stream.end(body)
+    return stream
+  }
+
+  /** An idle connection does not keep the process running. */
+  readonly #requestEnded = () => {
+    if (--this.#running === 0) this.#session.unref()
   }
 
   #ping(): void {
@@ -89,7 +112,7 @@ function bodyOf(stream: ClientHttp2Stream): Readable {
   stream.on('error', error => body.destroy(error))
   stream.on('close', () => {
     if (stream.rstCode === 0) body.end()
-    else body.destroy(new Error('the connection ended within the answer'))
+    else body.destroy(new Error(CUT_OFF))
   })
   return body
 }

@@ -22,7 +22,11 @@ export function parseJson(text: string): unknown {
 const { rawJSON } = JSON as unknown as { rawJSON(text: string): unknown }
 
 export function formatJson(value: unknown): string {
-  return JSON.stringify(value, (_key, inner) => (typeof inner === 'bigint' ? rawJSON(String(inner)) : inner))
+  try {
+    return JSON.stringify(value) // several times as fast as with a replacer, but it refuses bigints
+  } catch {
+    return JSON.stringify(value, (_key, inner) => (typeof inner === 'bigint' ? rawJSON(String(inner)) : inner))
+  }
 }
 
 export type Fields = Record<string, unknown>

@@ -40,7 +40,7 @@ async function open(t: TestContext, timing: Partial<ReflectorTiming> = {}, clock
   const names = () => reflector.list().map(({ metadata }) => metadata.name)
   const watching = () => until(() => api.watches.size === 1, 'a watch is open')
   const count = (pattern: RegExp) => api.requests.filter(line => pattern.test(line)).length
-  return { api, context, reflector, changes, names, watching, log, lists: () => count(/limit=500/), count }
+  return { api, context, reflector, changes, names, watching, log, lists: () => count(/limit=100/), count }
 }
 
 async function until(condition: () => boolean, what: string): Promise<void> {

@@ -237,9 +237,10 @@ export class Reflector<T extends KubeObject> implements Informer<T> {
 
   /** Removes unused fields, which are half of a typical object. */
   #reduce(object: T): T {
-    const metadata = object.metadata as T['metadata'] & { managedFields?: unknown }
-    delete metadata.managedFields
+    // A copy, because `delete` turns an object into a hash table of several times the size.
+    const { managedFields: _, ...metadata } = object.metadata as T['metadata'] & { managedFields?: unknown }
     if (this.#options.whole !== true) delete metadata.annotations?.[LAST_APPLIED]
+    object.metadata = metadata
     return this.#options.project === undefined ? object : this.#options.project(object)
   }
 

@@ -29,12 +29,20 @@ export interface Reply {
   readonly body: Readable
 }
 
+export interface Answer {
+  readonly status: number
+  readonly headers: IncomingHttpHeaders
+  readonly text: string
+}
+
 /** One or more connections with the same credentials. */
 export interface Carrier {
   /** False when it takes no more requests. */
   readonly usable: boolean
   /** The signal ends the request, even while the reply is read. */
   send(message: Message, signal: AbortSignal): Promise<Reply>
+  /** Reads the whole answer. Rejects with MALFORMED if it is longer than `maxBytes`. */
+  fetch(message: Message, signal: AbortSignal, maxBytes: number): Promise<Answer>
   /** To be called when a request had no answer in time, so that others do not wait too. */
   suspect(): void
   /** Closes idle connections now, and the others when their requests end. */
@@ -57,8 +65,11 @@ export class Transport {
   }
 
   async send(identity: Identity, message: Message, signal: AbortSignal): Promise<Reply> {
-    const carrier = await unlessAborted(this.#carrierFor(identity), signal)
-    return await carrier.send(message, signal)
+    return (await this.#opened(identity, signal)).send(message, signal)
+  }
+
+  async fetch(identity: Identity, message: Message, signal: AbortSignal, maxBytes: number): Promise<Answer> {
+    return (await this.#opened(identity, signal)).fetch(message, signal, maxBytes)
   }
 
   /** To be called when a request had no answer in time. */
@@ -78,12 +89,17 @@ export class Transport {
     )
   }
 
+  #opened(identity: Identity, signal: AbortSignal): Carrier | Promise<Carrier> {
+    const { carrier, opening } = this.#carrierFor(identity)
+    return carrier ?? unlessAborted(opening, signal)
+  }
+
   /** The client certificate belongs to the connection. A new one needs a new connection, and running watches keep theirs. */
-  #carrierFor(identity: Identity): Promise<Carrier> {
+  #carrierFor(identity: Identity): Current {
     const server = this.#access.server.href
     const current = this.#current
     const same = current?.server === server && sameCertificate(current.identity, identity)
-    if (same && current.carrier?.usable !== false) return current.opening
+    if (same && current.carrier?.usable !== false) return current
     this.close()
     const next: Current = { server, identity, opening: this.#open(identity) }
     this.#current = next
@@ -95,7 +111,7 @@ export class Transport {
         if (this.#current === next) this.#current = undefined
       },
     )
-    return next.opening
+    return next
   }
 
   async #open(identity: Identity): Promise<Carrier> {

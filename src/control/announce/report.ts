@@ -119,11 +119,14 @@ export class Report {
 
   #notAnnouncedByBgp(service: string, { code, reasons }: NotAnnounced): void {
     const { log } = this.#options
-    const [first] = reasons()
-    const event = 'skipping should announce bgp'
-    const line = { event, service, reason: BGP_WORDS[code] ?? first.message, reasons: reasons().map(one => one.code) }
-    if (code === 'conflictingAdvertisements') log.error({ ...line, event: code, error: first.message })
-    else if (code.startsWith('node')) log.warn(line)
+    const line = () => ({
+      event: 'skipping should announce bgp',
+      service,
+      reason: BGP_WORDS[code] ?? reasons()[0].message,
+      reasons: reasons().map(one => one.code),
+    })
+    if (code === 'conflictingAdvertisements') log.error({ ...line(), event: code, error: reasons()[0].message })
+    else if (code.startsWith('node')) log.warn(line())
     else log.debug(line)
   }
 

@@ -54,7 +54,7 @@ export interface ServiceStatusOptions {
 }
 
 /** The number of Services that are written at the same time. */
-const WRITERS = 4
+const WRITERS = 8
 
 /** Keeps one status object for each Service that this node announces, and deletes the others. */
 export class ServiceStatusController<State extends object> implements Task {
@@ -131,6 +131,7 @@ export class ServiceStatusController<State extends object> implements Task {
   }
 
   async #handle(service: string): Promise<'done' | 'retry'> {
+    if (this.#isUpToDate(service)) return 'done'
     const { log } = this.#options
     log.info({ controller: this.#kind.controller, 'start reconcile': service })
     try {
@@ -143,6 +144,14 @@ export class ServiceStatusController<State extends object> implements Task {
     } finally {
       log.info({ controller: this.#kind.controller, 'end reconcile': service })
     }
+  }
+
+  /** The watch often reports an own write before its answer arrives, which queues the Service once more. */
+  #isUpToDate(service: string): boolean {
+    const [only, ...others] = this.#existing.of(service)
+    if (only === undefined || others.length > 0 || this.#takenOver.has(service)) return false
+    const desired = this.#desired(service)
+    return desired !== undefined && hasMetadata(only, desired) && hasStatus(only, desired)
   }
 
   async #reconcile(service: string): Promise<void> {

@@ -20,13 +20,15 @@ export class ExistingStatuses {
   seen(service: string, object: ServiceStatusResource): boolean {
     const { metadata } = object
     if (this.#versions.isStale(objectKey(metadata), metadata.resourceVersion)) return false
-    const isKnown = this.of(service).some(known => isSameVersion(known, object))
+    const isKnown = this.#has(service, object)
     this.#set(service, object)
     return !isKnown
   }
 
   /** The answer to an own write. */
   written(service: string, object: ServiceStatusResource): void {
+    // The watch may be faster than the answer. The cache's object is smaller, and is in memory anyway.
+    if (this.#has(service, object)) return
     this.#versions.expect(objectKey(object.metadata), object.metadata.resourceVersion)
     this.#set(service, object)
   }
@@ -38,8 +40,12 @@ export class ExistingStatuses {
     else this.#byService.set(service, others)
   }
 
+  #has(service: string, object: ServiceStatusResource): boolean {
+    return this.of(service).some(known => isSameVersion(known, object))
+  }
+
   #set(service: string, object: ServiceStatusResource): void {
     const others = this.of(service).filter(({ metadata }) => metadata.name !== object.metadata.name)
-    this.#byService.set(service, [...others, object])
+    this.#byService.set(service, others.concat(object))
   }
 }

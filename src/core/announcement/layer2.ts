@@ -44,6 +44,7 @@ export class Layer2Planner {
   readonly #eligibilities = new Map<string, Eligibility>()
   readonly #elections = new Map<string, GroupElection>()
   #placement: Placement | undefined
+  #lastDecided: GroupElection | undefined
 
   constructor(state: ClusterState) {
     this.#state = state
@@ -53,6 +54,7 @@ export class Layer2Planner {
   decide(admitted: Admitted, node: string): Layer2Decision {
     const eligibility = this.#eligibilityOf(admitted)
     const election = this.#election(eligibility)
+    this.#moveOnTo(election)
     const wins = eligibility.candidates.has(node) && this.#wins(node, election)
     const minority = wins ? this.#state.minorities?.get(node) : undefined
     const announces = wins && minority === undefined
@@ -71,12 +73,23 @@ export class Layer2Planner {
 
   /** Candidates in order of the election; empty if no node can announce. */
   orderOf(admitted: Admitted): readonly string[] {
-    return this.#resultOf(this.#election(this.#eligibilityOf(admitted))).order
+    const election = this.#election(this.#eligibilityOf(admitted))
+    this.#moveOnTo(election)
+    return this.#resultOf(election).order
   }
 
   /** Sum of the preferences of all matching advertisements for a node. */
   scoreOf(admitted: Admitted, node: string): number {
     return scoresOf(this.#eligibilityOf(admitted).ads).get(node) ?? 0
+  }
+
+  /** Forgets the previous Service unless others share its election. Otherwise a pass would hold 2 KB for each Service. */
+  #moveOnTo(election: GroupElection): void {
+    const previous = this.#lastDecided
+    this.#lastDecided = election
+    if (previous === election || previous?.services.length !== 1) return
+    this.#eligibilities.delete(previous.services[0]!)
+    this.#elections.delete(previous.services[0]!)
   }
 
   #wins(node: string, election: GroupElection): boolean {

@@ -36,6 +36,7 @@ export class PreviousOwnerPlanner {
     const { members } = this.#state
     if (members === undefined) return undefined // without membership nobody knows which speakers run
     const others = new Set([...members].filter(name => name !== node))
+    if (others.size === 0) return undefined
     const planner = this.#plannersWithout.get(node) ?? new Layer2Planner({ ...this.#state, members: others })
     this.#plannersWithout.set(node, planner)
     return planner.orderOf(admitted)[0]

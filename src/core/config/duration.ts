@@ -10,7 +10,7 @@ const UNITS: Readonly<Record<string, bigint>> = {
   m: 60_000_000_000n,
   h: 3_600_000_000_000n,
 }
-const TERM = /([0-9]+)?(?:\.([0-9]*))?(ns|us|µs|μs|ms|s|m|h)/y
+const TERM = /([0-9]+)?(?:\.([0-9]*))?(ns|us|\u00b5s|\u03bcs|ms|s|m|h)/y
 const MAX = 2n ** 63n - 1n
 
 /** The nanoseconds of `90s`, `1m30s`, `-1.5h` or `0`. Undefined for other text and for values beyond 64 bits. */

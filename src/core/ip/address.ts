@@ -26,13 +26,14 @@ export function parseAddress(text: string): Address | undefined {
   return value >> 32n === MAPPED_PREFIX ? { family: 'ipv4', value: value & 0xffffffffn } : { family: 'ipv6', value }
 }
 
+const DOTTED_QUAD = /^(0|[1-9]\d{0,2})\.(0|[1-9]\d{0,2})\.(0|[1-9]\d{0,2})\.(0|[1-9]\d{0,2})$/
+
 function parseIPv4(text: string): bigint | undefined {
-  const parts = text.split('.')
-  if (parts.length !== 4) return undefined
+  const parts = DOTTED_QUAD.exec(text)
+  if (parts === null) return undefined
   let value = 0
-  for (const part of parts) {
-    if (!/^(0|[1-9][0-9]{0,2})$/.test(part)) return undefined
-    const octet = Number(part)
+  for (let index = 1; index <= 4; index++) {
+    const octet = Number(parts[index])
     if (octet > 255) return undefined
     value = value * 256 + octet
   }
