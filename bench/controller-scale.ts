@@ -2,7 +2,7 @@
 // address, API calls, events, CPU and memory, the time for one more Service, and a restart. Uses the embedded API
 // server in its own process, or any cluster. Run: node bench/controller-scale.ts [--counts 1000,10000] [--kubeconfig
 // FILE]
-import { type ChildProcess, fork, spawn } from 'node:child_process'
+import { type ChildProcess, execFileSync, fork, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { availableParallelism, tmpdir } from 'node:os'
@@ -13,6 +13,7 @@ import { Connection, Informers, KubeClient, loadAccess } from '../src/adapters/k
 import { systemClock as clock } from '../src/adapters/system/clock.ts'
 import { systemRandom as random } from '../src/adapters/system/random.ts'
 import { ipAddressPools, namespaces, pods, type ServiceResource, services } from '../src/api/index.ts'
+import { nodeCommand } from '../src/lab/index.ts'
 import { KubeError, silent } from '../src/ports/index.ts'
 
 const { values } = parseArgs({
@@ -28,8 +29,9 @@ const SAMPLES = 20
 
 const here = import.meta.dirname
 const work = mkdtempSync(join(tmpdir(), 'controller-scale-'))
+execFileSync(process.execPath, [join(here, '../tools/build.ts')], { stdio: 'ignore' })
 await build({
-  entryPoints: { metallb: join(here, '../src/apps/metallb.ts'), server: join(here, 'controller-scale-server.ts') },
+  entryPoints: { server: join(here, 'controller-scale-server.ts') },
   outdir: join(work, 'dist'),
   bundle: true,
   splitting: true,
@@ -166,8 +168,8 @@ async function ensure(creation: Promise<unknown>): Promise<void> {
 async function startController(kubeconfig: string): Promise<ChildProcess> {
   const flags = { kubeconfig, namespace: NAMESPACE, 'pod-name': POD, port: '0', 'health-probe-port': '17499' }
   const argv = Object.entries(flags).map(([name, value]) => `--${name}=${value}`)
-  const node = ['--single-threaded-gc', '--max-semi-space-size=8', join(work, 'dist/metallb.js')]
-  const child = spawn(process.execPath, [...node, 'controller', ...argv], { stdio: ['ignore', 'pipe', 'inherit'] })
+  const [node, ...args] = nodeCommand('metallb', ['controller', ...argv])
+  const child = spawn(node!, args, { stdio: ['ignore', 'pipe', 'inherit'] })
   const ready = new Promise<void>((resolve, reject) => {
     child.on('exit', code => reject(new Error(`the controller ended with ${code}`)))
     child.stdout!.on('data', chunk => {

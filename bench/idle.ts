@@ -22,7 +22,8 @@ const { values: given } = parseArgs({
     controller: { type: 'string', default: '' },
   },
 })
-const POOL = '10.96.0.0-10.96.63.255'
+/** Outside the range of the ClusterIPs, where each Service would get a warning. */
+const POOL = '10.200.0.0-10.200.63.255'
 const CREATORS = 4
 const TARGET_MS = 250
 /** Thousands of Services take minutes on a busy machine. */
@@ -67,7 +68,9 @@ async function startOf(lab: Lab) {
   const address = all.flatMap(({ status }) => status?.loadBalancer?.ingress?.[0]?.ip ?? [])[0]!
   const begun = performance.now()
   const starting = lab.restartSpeaker(first!)
-  await waitFor(() => lab.owner(address), 'an answer')
+  // Asks every 20 ms. `lab.owner` asks once a second, which would round the time up.
+  const arping = ['arping', '-C', '1', '-W', '0.02', '-w', '10', '-r', '-i', 'eth0', address]
+  await waitFor(async () => (await lab.client.exec(arping, { timeoutMs: MINUTE_MS })).stdout.includes(':'), 'an answer')
   const answerMs = performance.now() - begun
   await starting
   const pid = lab.pid(`speaker-${first}`)!
@@ -123,6 +126,8 @@ const pause = (ms: number) => new Promise(resolve => setTimeout(resolve, ms))
 const numbers = (text: string) => text.split(',').filter(Boolean).map(Number)
 const mib = (value: number) => value.toFixed(0)
 
+// The daemons inherit the environment. With this variable they would load certificates that a Pod does not have.
+delete process.env.NODE_EXTRA_CA_CERTS
 execFileSync(process.execPath, [new URL('../tools/build.ts', import.meta.url).pathname], { stdio: 'ignore' })
 const speakers = []
 for (const nodes of numbers(given.nodes))
