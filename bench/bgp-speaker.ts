@@ -1,5 +1,5 @@
 // Measures how long the BGP part of a speaker takes to announce 10,000 Services to four routers, and then a single one.
-// Everything runs in this process, over the loopback interface. Run: node --expose-gc bench/bgp-speaker.ts
+// Everything runs in this process, over the loopback interface. Run: node bench/run.ts bgp-speaker
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { availableParallelism } from 'node:os'
 import { linuxStreams } from '../src/adapters/linux/tcp.ts'

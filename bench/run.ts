@@ -2,6 +2,7 @@
 // bench/results/NAME.json.
 import { spawnSync } from 'node:child_process'
 import { existsSync } from 'node:fs'
+import { NODE_FLAGS } from '../src/lab/index.ts'
 
 const BENCHES: Readonly<Record<string, string>> = {
   allocator: 'assigning addresses to 1k, 10k and 60k Services, refusals, restarts, releases',
@@ -27,8 +28,8 @@ const BENCHES: Readonly<Record<string, string>> = {
   watch: 'list and watch of 10,000 Services: time, event loop delay, memory',
 }
 
-/** Node flags as in the image, so that the real-time threads do not wait for V8's helper threads. */
-const FLAGS: Readonly<Record<string, readonly string[]>> = { bfd: ['--single-threaded-gc'] }
+/** Node flags as in the image: real-time threads must not wait for V8's helper threads, and the flags decide the size of the heap. */
+const FLAGS: Readonly<Record<string, readonly string[]>> = { bfd: ['--single-threaded-gc'], 'bgp-speaker': NODE_FLAGS }
 
 const [first, ...rest] = process.argv.slice(2)
 const names = first === 'all' ? Object.keys(BENCHES) : first === undefined ? [] : [first]

@@ -23,6 +23,8 @@ export const NODE_FLAGS = [
   '--optimize-for-size',
   // Otherwise V8 collects no young objects while it marks the old ones, and a burst of work doubles the heap.
   '--no-separate-gc-phases',
+  // V8 lets even a small heap grow by 8 MB between full collections. This starts them halfway.
+  '--incremental-marking-soft-trigger=50',
   // The snapshot comes with compiled code for all of Node's modules, which V8 refuses under other flags but which stays in memory.
   '--no-node-snapshot',
   // The optimizing compilers take several MB, so they run only for code that is really hot.

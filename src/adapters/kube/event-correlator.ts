@@ -32,7 +32,7 @@ export interface Sighting {
 }
 
 interface Group {
-  readonly messages: Set<string>
+  messages: readonly string[]
   lastMs: number
 }
 
@@ -68,13 +68,13 @@ export class EventCorrelator {
 
   #isOneOfMany(key: string, message: string, nowMs: number): boolean {
     const known = this.#groups.get(key)
-    const group =
-      known !== undefined && nowMs - known.lastMs <= SIMILAR_MS ? known : { messages: new Set<string>(), lastMs: nowMs }
+    const group: Group =
+      known !== undefined && nowMs - known.lastMs <= SIMILAR_MS ? known : { messages: [], lastMs: nowMs }
     this.#groups.set(key, group)
     group.lastMs = nowMs
-    if (group.messages.has(message)) return false
-    if (group.messages.size >= SIMILAR_EVENTS - 1) return true
-    group.messages.add(message)
+    if (group.messages.includes(message)) return false
+    if (group.messages.length >= SIMILAR_EVENTS - 1) return true
+    group.messages = group.messages.concat(message)
     return false
   }
 

@@ -130,6 +130,15 @@ export function exitNow(status: number): void {
   libcExit(status)
 }
 
+/** Returns freed memory to the kernel. By itself glibc returns only what lies at the end of a heap. */
+export function trimHeap(): void {
+  try {
+    libc.func('int malloc_trim(size_t pad)')(0)
+  } catch {
+    // musl has no such function, and needs none
+  }
+}
+
 /** Requests real-time scheduling for the calling thread. Returns 0, or the error number. */
 export function becomeRealtime(priority: number): number {
   return schedule({ policy: SCHED_FIFO, priority })

@@ -1,6 +1,7 @@
 export { LinuxLiveness, type LinuxLivenessOptions } from './bfd-liveness.ts'
 export { LinuxClientProbe } from './client-probe.ts'
 export { type Exclusions, exclusionsOf, NO_EXCLUSIONS, parseExclusions } from './exclusions.ts'
+export { trimHeap } from './ffi.ts'
 export { type LinuxHeartbeatOptions, LinuxHeartbeats } from './heartbeats.ts'
 export { type LinuxLayer2Options, LinuxLayer2Responder } from './layer2-responder.ts'
 export { LinuxNodeNetwork } from './node-network.ts'

@@ -7,6 +7,7 @@ import {
   LinuxLayer2Responder,
   LinuxNodeNetwork,
   NO_EXCLUSIONS,
+  trimHeap,
 } from '../../adapters/linux/index.ts'
 import { sha256 } from '../../adapters/system/hash.ts'
 import { systemStreams } from '../../adapters/system/tcp.ts'
@@ -115,6 +116,8 @@ async function compose(platform: Platform<SpeakerFlags>): Promise<Composition> {
     metrics,
     recorder,
   })
+  // Compiling the program and reading the first lists leave several MB of freed memory behind.
+  void announcing.whenSettled().then(trimHeap)
   const setPeers = followPeers(bgp, announcing)
   const reporting = { recorder, metrics, clock, log }
   const conflicts = new ConflictWatch({

@@ -5,7 +5,7 @@ import type { Change } from '../../ports/index.ts'
 
 /** EndpointSlices by Service. One without the label belongs to none. */
 export class EndpointIndex {
-  readonly #slices = new Map<string, Map<string, EndpointSliceResource>>()
+  readonly #slices = new Map<string, readonly EndpointSliceResource[]>()
 
   /** Returns the Services whose endpoints changed. */
   apply(change: Change<EndpointSliceResource>): string[] {
@@ -14,26 +14,29 @@ export class EndpointIndex {
     for (const gone of change.kind === 'deleted' ? [change.object] : before ? [before] : []) {
       const service = serviceOf(gone)
       if (service === undefined) continue
-      this.#remove(service, objectKey(gone.metadata))
+      this.#remove(service, gone)
       affected.add(service)
     }
     const service = change.kind === 'deleted' ? undefined : serviceOf(change.object)
     if (service !== undefined) {
-      const slices = this.#slices.get(service) ?? new Map<string, EndpointSliceResource>()
-      this.#slices.set(service, slices.set(objectKey(change.object.metadata), change.object))
+      this.#slices.set(service, this.#others(service, change.object).concat(change.object))
       affected.add(service)
     }
     return [...affected]
   }
 
   endpointsOf(service: string): Endpoint[] {
-    return [...(this.#slices.get(service)?.values() ?? [])].flatMap(parseEndpoints)
+    return (this.#slices.get(service) ?? []).flatMap(parseEndpoints)
   }
 
-  #remove(service: string, slice: string): void {
-    const slices = this.#slices.get(service)
-    slices?.delete(slice)
-    if (slices?.size === 0) this.#slices.delete(service)
+  #remove(service: string, slice: EndpointSliceResource): void {
+    const others = this.#others(service, slice)
+    if (others.length === 0) this.#slices.delete(service)
+    else this.#slices.set(service, others)
+  }
+
+  #others(service: string, { metadata }: EndpointSliceResource): EndpointSliceResource[] {
+    return this.#slices.get(service)?.filter(slice => slice.metadata.name !== metadata.name) ?? []
   }
 }
 

@@ -5,7 +5,7 @@ import type { Counter, Metrics } from '../../ports/index.ts'
 /** Counts how often this node began or ended to answer for an address of a Service. The series end with the Service. */
 export class LeaderChanges {
   readonly #counter: Counter
-  readonly #counted = new Map<string, Set<string>>()
+  readonly #counted = new Map<string, readonly string[]>()
 
   constructor(metrics: Metrics) {
     this.#counter = metrics.counter({
@@ -20,7 +20,8 @@ export class LeaderChanges {
     for (const ip of [...old, ...now]) {
       if (old.has(ip) && now.has(ip)) continue
       this.#counter.inc({ service, ip })
-      this.#counted.set(service, (this.#counted.get(service) ?? new Set<string>()).add(ip))
+      const counted = this.#counted.get(service) ?? []
+      if (!counted.includes(ip)) this.#counted.set(service, counted.concat(ip))
     }
   }
 

@@ -7,7 +7,8 @@ import type { Change } from '../../ports/index.ts'
 /** Every Service, parsed once, and which of them hold an address. */
 export class ServiceIndex {
   readonly #services = new Map<string, Service>()
-  readonly #holders = new Map<string, Set<string>>()
+  /** Lists, because most have one entry, and a Set is four times as large. */
+  readonly #holders = new Map<string, readonly string[]>()
 
   /** Returns the Services to process again: this one, and those that shared an address with it before. */
   apply({ kind, object }: Change<ServiceResource>): string[] {
@@ -19,8 +20,8 @@ export class ServiceIndex {
     else {
       const service = parseService(object)
       this.#services.set(key, service)
-      for (const text of addressesOf(service))
-        this.#holders.set(text, (this.#holders.get(text) ?? new Set<string>()).add(key))
+      for (const text of new Set(addressesOf(service)))
+        this.#holders.set(text, (this.#holders.get(text) ?? []).concat(key))
     }
     return [...new Set(affected)]
   }
@@ -38,7 +39,7 @@ export class ServiceIndex {
   }
 
   holdersOf(address: Address): Service[] {
-    return [...(this.#holders.get(formatAddress(address)) ?? [])].map(key => this.#services.get(key)!)
+    return (this.#holders.get(formatAddress(address)) ?? []).map(key => this.#services.get(key)!)
   }
 
   /** The Service and all that share addresses with it, directly or through others. */
@@ -53,9 +54,9 @@ export class ServiceIndex {
   }
 
   #unhold(text: string, key: string): void {
-    const holders = this.#holders.get(text)
-    holders?.delete(key)
-    if (holders?.size === 0) this.#holders.delete(text)
+    const others = this.#holders.get(text)?.filter(holder => holder !== key) ?? []
+    if (others.length === 0) this.#holders.delete(text)
+    else this.#holders.set(text, others)
   }
 }
 
