@@ -34,6 +34,7 @@ export class SimulatedHeartbeats implements Heartbeats {
   readonly #endpoint: Endpoint
   #socket: DatagramSocket | undefined
   #tick: Timer | undefined
+  #tickMs = Number.NEGATIVE_INFINITY
   #unfollow = () => {}
   #watcher = () => {}
   #seen = 0
@@ -58,6 +59,7 @@ export class SimulatedHeartbeats implements Heartbeats {
     this.#socket.receive(({ data, from }) => {
       this.#endpoint.receive(data, from, clock.monotonic())
       this.#look()
+      if (this.#endpoint.nextMs < this.#tickMs) this.#schedule()
     })
     this.#turn()
     this.#unfollow = followSpeakers(peers, node, addresses => this.#endpoint.discover(addresses))
@@ -67,6 +69,7 @@ export class SimulatedHeartbeats implements Heartbeats {
     const socket = this.#socket
     if (socket === undefined) return
     this.#tick?.cancel()
+    this.#tickMs = Number.NEGATIVE_INFINITY
     this.#unfollow()
     for (let said = 0; said < LEAVES; said++) {
       if (said > 0) await new Promise<void>(resolve => void this.#options.clock.after(LEAVE_GAP_MS, resolve))
@@ -99,7 +102,14 @@ export class SimulatedHeartbeats implements Heartbeats {
     const { clock } = this.#options
     this.#endpoint.tick(clock.monotonic())
     this.#look()
-    this.#tick = clock.after(Math.max(0, this.#endpoint.nextMs - clock.monotonic()), () => this.#turn())
+    this.#schedule()
+  }
+
+  #schedule(): void {
+    const { clock } = this.#options
+    this.#tick?.cancel()
+    this.#tickMs = this.#endpoint.nextMs
+    this.#tick = clock.after(Math.max(0, this.#tickMs - clock.monotonic()), () => this.#turn())
   }
 
   #look(): void {

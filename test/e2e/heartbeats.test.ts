@@ -2,8 +2,10 @@
 import assert from 'node:assert/strict'
 import { type ChildProcess, execFileSync, spawn } from 'node:child_process'
 import { once } from 'node:events'
+import { readFileSync } from 'node:fs'
 import { createInterface } from 'node:readline'
 import { after, describe, test } from 'node:test'
+import { setTimeout as sleep } from 'node:timers/promises'
 import { fileURLToPath } from 'node:url'
 import { waitFor } from '../../src/lab/index.ts'
 import { whyNoLab } from './harness.ts'
@@ -131,6 +133,18 @@ describe('heartbeats between processes', { skip: whyNoLab() ?? false, timeout: 3
       seen.filter(event => event.startsWith('NodeLeave')),
       [],
     )
+  })
+
+  test('quiet speakers send only the packets of the ring', async () => {
+    const sent = () =>
+      Number(/^Udp: \d+ \d+ \d+ (\d+)/m.exec(readFileSync(`/proc/${a.child.pid}/net/snmp`, 'utf8'))![1])
+    const isRing = async () => {
+      const before = sent()
+      await sleep(1000)
+      return sent() - before < 40 // the mesh has 120 a second, the ring 18
+    }
+    await waitFor(isRing, 'a second with few packets', 120_000)
+    assert.deepEqual((await a.ask('members')).direct, ['b alive', 'c alive'])
   })
 
   test('a killed process is noticed by both, and one that stops at once', async () => {

@@ -1,6 +1,7 @@
 import { SourceLimit } from '../../core/source-limit.ts'
 import type { DirectEvidence, Hmac, SpeakerStatus } from '../../ports/index.ts'
-import { decodeHeartbeat, encodeHeartbeat, type Heartbeat, HeartbeatError, type HeartbeatErrorCode } from './packet.ts'
+import { Codec } from './codec.ts'
+import { type Heartbeat, HeartbeatError, type HeartbeatErrorCode } from './packet.ts'
 import { type Effect, PeerTable, type RefusalCode } from './peer-table.ts'
 
 /** Why a packet was refused. */
@@ -31,11 +32,11 @@ export class Endpoint {
   readonly #options: EndpointOptions
   readonly #peers: PeerTable
   readonly #limit = new SourceLimit(LIMIT)
-  #hmacs: readonly Hmac[]
+  #codec: Codec
 
   constructor(options: EndpointOptions, nowMs: number) {
     this.#options = options
-    this.#hmacs = options.hmacs
+    this.#codec = new Codec(options.hmacs)
     const { node, boot, hmacs } = options
     this.#peers = new PeerTable({ node, boot, authenticated: hmacs.length > 0 }, nowMs)
   }
@@ -56,7 +57,7 @@ export class Endpoint {
 
   /** Applies from the next packet on. */
   set hmacs(hmacs: readonly Hmac[]) {
-    this.#hmacs = hmacs
+    this.#codec = new Codec(hmacs)
   }
 
   receive(data: Uint8Array, from: string, nowMs: number): void {
@@ -95,7 +96,7 @@ export class Endpoint {
 
   #decode(data: Uint8Array, from: string): Heartbeat | undefined {
     try {
-      return decodeHeartbeat(data, ...this.#hmacs)
+      return this.#codec.decode(data)
     } catch (error) {
       if (!(error instanceof HeartbeatError)) throw error
       this.#refuse(error.code, from, error.message)
@@ -105,7 +106,7 @@ export class Endpoint {
 
   #perform(effects: readonly Effect[]): void {
     for (const effect of effects)
-      if (effect.kind === 'send') this.#options.send(encodeHeartbeat(effect.packet, this.#hmacs[0]), effect.to)
+      if (effect.kind === 'send') this.#options.send(this.#codec.encode(effect.packet), effect.to)
       else this.#refuse(effect.code, effect.from, `node ${effect.node}`)
   }
 

@@ -4,7 +4,7 @@
  *
  *     0  "MLHB"      4  version (3)       5  flags   6  length of the name   7  count of missing nodes
  *     8  boot        16 receiver's boot   24 sequence
- *     32 interval, milliseconds           34 count of interfaces             35 zero
+ *     32 interval, milliseconds           34 count of interfaces             35 checksum of the ring
  *     36 name        missing nodes        interfaces [HMAC]
  */
 import type { Hmac, SpeakerStatus } from '../../ports/index.ts'
@@ -23,10 +23,16 @@ export interface Heartbeat extends SpeakerStatus {
   readonly leaving: boolean
   /** The sender wants an answer at once. */
   readonly respond: boolean
-  /** Time until the sender's next packet, below 2^16. */
+  /** Time until the sender's next packet to this receiver, below 2^16. 0: none follows without a request or an alert. */
   readonly intervalMs: number
   /** Nodes whose heartbeats are missing at the sender. They confirm what the receiver misses. */
   readonly missing: readonly string[]
+  /** The checksum of the sender's ring. Absent if the sender only supports the mesh. */
+  readonly ring?: number
+  /** The sender saw a change, and wants all speakers to use the mesh. */
+  readonly alert?: boolean
+  /** The sender uses the ring, and the receiver is its successor. */
+  readonly toSuccessor?: boolean
 }
 
 export type HeartbeatErrorCode =
@@ -54,6 +60,9 @@ export class HeartbeatError extends Error {
 const MAGIC = 0x4d4c4842 // "MLHB"
 const VERSION = 3
 const HEADER = 36
+const SEQUENCE = 24
+const SEQUENCE_END = 32
+const RING = 35
 const HMAC_LENGTH = 32
 /** A node name: a DNS subdomain (RFC 1123). */
 const NAME = /^[a-z0-9]([a-z0-9.-]{0,251}[a-z0-9])?$/
@@ -69,10 +78,12 @@ const RESPOND = 4
 const AUTHENTICATED = 8
 const PUBLISHES = 16
 const HELD = 32
+const ALERT = 64
+const TO_SUCCESSOR = 128
 
 /** Names must be valid. Missing nodes that do not fit are left out. */
 export function encodeHeartbeat(heartbeat: Heartbeat, hmac?: Hmac): Uint8Array {
-  const { node, boot, receiverBoot, sequence, intervalMs, interfaces = [] } = heartbeat
+  const { node, boot, receiverBoot, intervalMs, interfaces = [] } = heartbeat
   const missing = fitting(heartbeat.missing, MAX_NAME_BYTES - lengthOf(interfaces))
   const names = [...missing, ...interfaces]
   const bytes = new Uint8Array(HEADER + node.length + lengthOf(names) + (hmac ? HMAC_LENGTH : 0))
@@ -84,7 +95,6 @@ export function encodeHeartbeat(heartbeat: Heartbeat, hmac?: Hmac): Uint8Array {
   view.setUint8(7, missing.length)
   view.setBigUint64(8, boot)
   view.setBigUint64(16, receiverBoot)
-  view.setBigUint64(24, BigInt(sequence))
   view.setUint16(32, intervalMs)
   view.setUint8(34, interfaces.length)
   let at = putText(bytes, HEADER, node)
@@ -92,6 +102,14 @@ export function encodeHeartbeat(heartbeat: Heartbeat, hmac?: Hmac): Uint8Array {
     bytes[at] = name.length
     at = putText(bytes, at + 1, name)
   }
+  return encodeRepeated(bytes, heartbeat, hmac)
+}
+
+/** Writes the sequence number, the checksum and the HMAC into a packet whose other bytes are right already. */
+export function encodeRepeated(bytes: Uint8Array, { sequence, ring = 0 }: Heartbeat, hmac?: Hmac): Uint8Array {
+  for (let at = SEQUENCE_END - 1, rest = sequence; at >= SEQUENCE; at--, rest = Math.floor(rest / 256))
+    bytes[at] = rest & 0xff
+  bytes[RING] = ring
   if (hmac) bytes.set(hmac(bytes.subarray(0, -HMAC_LENGTH)), bytes.length - HMAC_LENGTH)
   return bytes
 }
@@ -118,17 +136,39 @@ export function decodeHeartbeat(bytes: Uint8Array, ...hmacs: readonly Hmac[]): H
     intervalMs: view.getUint16(32),
     boot: view.getBigUint64(8),
     receiverBoot: view.getBigUint64(16),
-    sequence: sequenceOf(view.getBigUint64(24)),
+    sequence: sequenceOf(bytes),
     joining: (flags & JOINING) !== 0,
     ...((flags & HELD) !== 0 && { held: true }),
     leaving: (flags & LEAVING) !== 0,
     respond: (flags & RESPOND) !== 0,
+    ...(bytes[RING] !== 0 && { ring: bytes[RING]! }),
+    ...((flags & ALERT) !== 0 && { alert: true }),
+    ...((flags & TO_SUCCESSOR) !== 0 && { toSuccessor: true }),
   }
 }
 
-function flagsOf({ joining, held, leaving, respond, interfaces }: Heartbeat): number {
+/**
+ * Decodes a packet that differs from an accepted one only in what `encodeRepeated` writes. Returns undefined for any other.
+ * @throws HeartbeatError
+ */
+export function decodeRepeated(
+  bytes: Uint8Array,
+  accepted: Uint8Array,
+  decoded: Heartbeat,
+  hmacs: readonly Hmac[],
+): Heartbeat | undefined {
+  if (bytes.length !== accepted.length || bytes[RING] === 0) return undefined
+  const end = bytes.length - (hmacs.length > 0 ? HMAC_LENGTH : 0)
+  for (let at = 0; at < end; at++)
+    if (bytes[at] !== accepted[at] && at !== RING && (at < SEQUENCE || at >= SEQUENCE_END)) return undefined
+  checkHmac(bytes, hmacs.length > 0, hmacs)
+  return { ...decoded, sequence: sequenceOf(bytes), ring: bytes[RING]! }
+}
+
+function flagsOf({ joining, held, leaving, respond, interfaces, alert, toSuccessor }: Heartbeat): number {
   const flags = (joining ? JOINING : 0) | (leaving ? LEAVING : 0) | (respond ? RESPOND : 0)
-  return flags | (held ? HELD : 0) | (interfaces === undefined ? 0 : PUBLISHES)
+  const ringFlags = (alert ? ALERT : 0) | (toSuccessor ? TO_SUCCESSOR : 0)
+  return flags | ringFlags | (held ? HELD : 0) | (interfaces === undefined ? 0 : PUBLISHES)
 }
 
 /** A node without usable interfaces publishes an empty list; one that publishes none is undefined. */
@@ -150,9 +190,11 @@ function checkHmac(bytes: Uint8Array, authenticated: boolean, hmacs: readonly Hm
   if (!isValid) throw new HeartbeatError('BAD_HMAC', 'signed with another key, or changed on the way')
 }
 
-function sequenceOf(value: bigint): number {
+function sequenceOf(bytes: Uint8Array): number {
+  let value = 0
+  for (let at = SEQUENCE; at < SEQUENCE_END; at++) value = value * 256 + bytes[at]!
   if (value > Number.MAX_SAFE_INTEGER) throw new HeartbeatError('MALFORMED', `sequence ${value} is too large`)
-  return Number(value)
+  return value
 }
 
 /** Takes the same time wherever the bytes differ, so that it does not help to guess an HMAC. */

@@ -1,6 +1,16 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { blockedMs, type Effect, type Heartbeat, PeerTable, roundOf, silenceLimits, type Timing } from './index.ts'
+import {
+  blockedMs,
+  type Effect,
+  FAST_TIMING,
+  type Heartbeat,
+  PeerTable,
+  predecessorLimits,
+  roundOf,
+  silenceLimits,
+  type Timing,
+} from './index.ts'
 
 const A = '10.0.0.1'
 const B = '10.0.0.2'
@@ -318,4 +328,18 @@ test('the evidence changes only with the content of packets', () => {
   assert.equal(changes(), before)
   subject.receive(fromB({ sequence: 3, missing: ['c'] }), B, 20)
   assert.equal(changes(), before + 1)
+})
+
+test('a packet that waited while this node was blocked does not put off the detection of a crash', () => {
+  const subject = withB()
+  subject.receive(fromB({ sequence: 2 }), B, 5000)
+  subject.tick(5000)
+  assert.deepEqual(run(subject, 5000, 6000), ['6000 -b'])
+})
+
+test('a predecessor may be late by twice its longest recent delay before it is reported', () => {
+  const limits = [0, 50, 200].map(delayMs =>
+    Object.values(predecessorLimits(delayMs, FAST_TIMING)).map(Math.round).join(),
+  )
+  assert.deepEqual(limits, ['190,285,400', '190,285,400', '190,570,685'])
 })

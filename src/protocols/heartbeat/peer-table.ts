@@ -1,15 +1,18 @@
 import { type DirectEvidence, type SpeakerStatus, STARTING } from '../../ports/index.ts'
 import { evidenceOf } from './evidence.ts'
 import type { Heartbeat } from './packet.ts'
-import { afterPacket, afterSilence, changesEvidence, type Peer } from './peer.ts'
+import { afterPacket, afterSilence, changesEvidence, expectedFromNow, isGone, limitsOf, type Peer } from './peer.ts'
+import { ringChecksum } from './ring.ts'
+import { changesRoster, type Roster, rosterOf } from './roster.ts'
+import { Schedule } from './schedule.ts'
 import {
   blockedMs,
   decayed,
   FAST_TIMING,
   longestGap,
+  ringRequestMs,
   roundOf,
   type SilenceLimits,
-  silenceLimits,
   type Timing,
 } from './timing.ts'
 
@@ -35,27 +38,29 @@ export type RefusalCode = 'OWN_NAME' | 'UNKNOWN_SOURCE' | 'REPLAYED' | 'TOO_MANY
 export class PeerTable {
   readonly #options: Required<PeerTableOptions>
   readonly #peers = new Map<string, Peer>()
+  /** The peers that a tick looks at: all but the live ones from which nothing is expected. */
+  readonly #watched = new Map<string, Peer>()
+  readonly #schedule: Schedule
   #discovered: ReadonlySet<string> = new Set()
-  /** Discovered addresses and those of peers; undefined until it is computed again. */
-  #addresses: ReadonlySet<string> | undefined
+  /** Undefined until it is computed again. */
+  #cachedRoster: Roster | undefined
   #sequence = 0
   #status = STARTING
   #changes = 0
-  /** The current part of the round. In each round every peer gets a packet. */
-  #part = 0
-  #nextPartMs: number
+  /** Something has changed that every speaker must check or learn. */
+  #needsAlert = true
   #nextRequestMs = Number.POSITIVE_INFINITY
   /** When to report newly missing nodes to every peer: at most once in half an interval. */
   #reportDueMs = Number.POSITIVE_INFINITY
   #reportedMs = Number.NEGATIVE_INFINITY
-  #nextMs: number
+  /** When the next peer would reach a limit of silence. */
+  #checkMs = Number.POSITIVE_INFINITY
   /** The longest recent time that this node was blocked, and when. */
   #blocked = { ms: 0, atMs: 0 }
 
   constructor(options: PeerTableOptions, nowMs: number) {
     this.#options = { timing: FAST_TIMING, maxPeers: 1024, ...options }
-    this.#nextPartMs = nowMs
-    this.#nextMs = nowMs
+    this.#schedule = new Schedule(this.#options.timing, Number(BigInt.asUintN(32, options.boot)), nowMs)
   }
 
   evidence(): Map<string, DirectEvidence> {
@@ -69,25 +74,26 @@ export class PeerTable {
 
   /** When `tick` is due, monotonic milliseconds. */
   get nextMs(): number {
-    return Math.min(this.#nextMs, this.#reportDueMs)
+    return Math.min(this.#schedule.nextMs, this.#checkMs, this.#nextRequestMs, this.#reportDueMs)
   }
 
   /** Whether the address was discovered or is that of a peer. */
   knows(address: string): boolean {
-    return this.#known.has(address)
+    return this.#roster.boots.has(address)
   }
 
   /** Sets the addresses of the other speakers' nodes. New ones get a packet at once. */
   discover(addresses: ReadonlySet<string>): Effect[] {
     const fresh = [...addresses].filter(address => !this.#discovered.has(address))
     this.#discovered = addresses
-    this.#addresses = undefined
-    return fresh.map(address => this.#send(address, {}))
+    this.#cachedRoster = undefined
+    return fresh.map(address => this.#send(address, { receiverBoot: 0n }))
   }
 
   /** Sends the new status to every peer at once. */
   setStatus(status: SpeakerStatus): Effect[] {
     this.#status = status
+    this.#needsAlert = true
     return this.sendToAll()
   }
 
@@ -96,7 +102,7 @@ export class PeerTable {
   }
 
   sendToAll(flags: Partial<Heartbeat> = {}): Effect[] {
-    return this.#sendToEach([...this.#known], flags)
+    return [...this.#roster.boots.keys()].map(to => this.#send(to, flags))
   }
 
   receive(packet: Heartbeat, from: string, nowMs: number): Effect[] {
@@ -110,23 +116,49 @@ export class PeerTable {
     if (before === undefined && this.#isFull(from)) return [refused('TOO_MANY_PEERS', packet, from)]
     const after = afterPacket(before, packet, from, nowMs)
     if (after === undefined) return [refused('REPLAYED', packet, from)]
-    const answer = packet.respond ? [this.#send(from, { receiverBoot: packet.boot })] : []
     this.#replace(before, after)
-    return answer
+    this.#followRing(packet, nowMs)
+    return packet.respond ? [this.#send(from, { receiverBoot: packet.boot })] : []
   }
 
   tick(nowMs: number): Effect[] {
     this.#excludeBlockedTime(nowMs)
-    const checkMs = this.#checkSilence(nowMs)
-    const effects: Effect[] = []
-    if (nowMs >= this.#reportDueMs) {
-      this.#reportDueMs = Number.POSITIVE_INFINITY
-      this.#reportedMs = nowMs
-      effects.push(...this.sendToAll())
-    } else if (nowMs >= this.#nextPartMs) effects.push(...this.#sendToPart(nowMs))
-    effects.push(...this.#requestAnswers(nowMs))
-    this.#nextMs = Math.min(this.#nextPartMs, this.#nextRequestMs, checkMs)
-    return effects
+    this.#checkMs = this.#checkSilence(nowMs)
+    if (this.#needsAlert) this.#useMesh(nowMs)
+    const effects = this.#sendDue(nowMs)
+    return nowMs < this.#nextRequestMs ? effects : [...effects, ...this.#requestAnswers(nowMs)]
+  }
+
+  /** The ring is safe only while all speakers have the same one. */
+  #followRing({ ring, sequence, alert, missing, toSuccessor }: Heartbeat, nowMs: number): void {
+    this.#needsAlert ||= ring !== ringChecksum(this.#roster.ring, sequence)
+    if (this.#needsAlert || alert) {
+      this.#useMesh(nowMs)
+      for (const node of missing) this.#followReport(node, nowMs)
+    } else if (toSuccessor) {
+      this.#schedule.heardPredecessor(this.#roster, nowMs)
+      this.#checkMs = Math.min(this.#checkMs, nowMs) // a tick now cancels the wake-up for this packet's deadline
+    }
+  }
+
+  /** Expects packets from all peers, because a node may have failed together with its successor. */
+  #useMesh(nowMs: number): void {
+    const count = Math.max(this.#peers.size, this.#discovered.size)
+    if (this.#needsAlert) this.#schedule.alert(count, nowMs)
+    else this.#schedule.useMesh(count, nowMs)
+    this.#needsAlert = false
+    if (this.#watched.size === this.#peers.size) return
+    const { roundMs } = roundOf(count, this.#options.timing)
+    for (const peer of this.#peers.values())
+      if (!this.#watched.has(peer.node)) this.#store(expectedFromNow(peer, 'alerted', roundMs, nowMs))
+  }
+
+  /** A node that another speaker misses is asked at once, unless this speaker has been waiting for its packets anyway. */
+  #followReport(node: string, nowMs: number): void {
+    const peer = this.#peers.get(node)
+    if (peer?.expected !== 'alerted' || peer.state !== 'alive') return
+    this.#store(expectedFromNow(peer, 'reported', peer.intervalMs, nowMs))
+    this.#checkMs = Math.min(this.#checkMs, nowMs)
   }
 
   /** A late tick means that this node was blocked. That time does not count as silence of the peers. */
@@ -134,7 +166,8 @@ export class PeerTable {
     const blocked = blockedMs(nowMs - this.nextMs, this.#options.timing)
     if (blocked === 0) return
     this.#blocked = { ms: longestGap(this.#blockedMs(nowMs), blocked), atMs: nowMs }
-    for (const peer of this.#peers.values()) this.#peers.set(peer.node, { ...peer, heardMs: peer.heardMs + blocked })
+    for (const peer of this.#watched.values())
+      this.#store({ ...peer, heardMs: Math.min(nowMs, peer.heardMs + blocked) })
   }
 
   #blockedMs(nowMs: number): number {
@@ -144,17 +177,17 @@ export class PeerTable {
   /** Updates each peer's state. Returns when the next peer would reach a limit. */
   #checkSilence(nowMs: number): number {
     let checkMs = Number.POSITIVE_INFINITY
-    for (const peer of this.#peers.values()) {
+    for (const peer of this.#watched.values()) {
       if (isGone(peer)) {
         this.#forget(peer, nowMs)
         continue
       }
       const soonestMs = peer.heardMs + this.#options.timing.suspectAfterMs
-      if (peer.state === 'alive' && nowMs < soonestMs) {
+      if (peer.expected === 'mesh' && peer.state === 'alive' && nowMs < soonestMs) {
         checkMs = Math.min(checkMs, soonestMs) // no limit is shorter
         continue
       }
-      const limits = this.#limitsFor(peer, nowMs)
+      const limits = limitsOf(peer, this.#blockedMs(nowMs), nowMs, this.#options.timing)
       const after = afterSilence(peer, nowMs, limits)
       if (after !== peer) this.#changed(peer, after, nowMs)
       checkMs = Math.min(checkMs, Math.max(nowMs + 1, nextCheckMs(after, limits)))
@@ -172,71 +205,82 @@ export class PeerTable {
   #forget({ node, address, heardMs }: Peer, nowMs: number): void {
     if (this.#discovered.has(address) || nowMs - heardMs < this.#options.timing.forgetAfterMs) return
     this.#peers.delete(node)
-    this.#addresses = undefined
+    this.#watched.delete(node)
+    this.#cachedRoster = undefined
     this.#changes++
   }
 
-  #limitsFor({ intervalMs, gapMs, heardMs }: Peer, nowMs: number) {
-    const gap = Math.max(decayed(gapMs, nowMs - heardMs), this.#blockedMs(nowMs))
-    return silenceLimits(intervalMs, gap, this.#options.timing)
-  }
-
-  /** Asks suspects for an answer in each interval. */
+  /** Asks suspects for an answer, again and again. */
   #requestAnswers(nowMs: number): Effect[] {
-    if (nowMs < this.#nextRequestMs) return []
-    const suspects = [...this.#peers.values()].filter(({ state }) => state === 'suspect')
-    this.#nextRequestMs = suspects.length > 0 ? nowMs + this.#options.timing.intervalMs : Number.POSITIVE_INFINITY
+    const { timing } = this.#options
+    const suspects = this.#suspects()
+    const isInRing = suspects.some(({ expected }) => expected === 'predecessor' || expected === 'reported')
+    const againMs = nowMs + (isInRing ? ringRequestMs(timing) : timing.intervalMs)
+    this.#nextRequestMs = suspects.length > 0 ? againMs : Number.POSITIVE_INFINITY
     return suspects.map(({ address, boot }) => this.#send(address, { receiverBoot: boot, respond: true }))
   }
 
+  #suspects(): Peer[] {
+    return [...this.#watched.values()].filter(({ state }) => state === 'suspect')
+  }
+
   #replace(before: Peer | undefined, after: Peer): void {
-    this.#peers.set(after.node, after)
+    this.#store(after)
     if (changesEvidence(before, after)) this.#changes++
-    if (before?.address !== after.address) this.#addresses = undefined
+    if (!changesRoster(before, after)) return
+    this.#cachedRoster = undefined
+    this.#needsAlert = true
   }
 
-  get #known(): ReadonlySet<string> {
-    this.#addresses ??= new Set([...this.#discovered, ...[...this.#peers.values()].map(({ address }) => address)])
-    return this.#addresses
+  #store(peer: Peer): void {
+    this.#peers.set(peer.node, peer)
+    if (peer.expected === 'nothing' && !isGone(peer)) this.#watched.delete(peer.node)
+    else this.#watched.set(peer.node, peer)
   }
 
-  /** Sends to the peers of the round's next part. */
-  #sendToPart(nowMs: number): Effect[] {
-    const suspects = new Set(
-      [...this.#peers.values()].filter(({ state }) => state === 'suspect').map(({ address }) => address),
-    )
-    const addresses = [...this.#known].filter(address => !suspects.has(address)) // `#requestAnswers` sends to suspects
-    const { roundMs, parts, size } = roundOf(addresses.length, this.#options.timing)
-    this.#part = (this.#part + 1) % parts
-    this.#nextPartMs = Math.max(this.#nextPartMs + roundMs / parts, nowMs + roundMs / parts / 2)
-    return this.#sendToEach(addresses.slice(this.#part * size, (this.#part + 1) * size), {})
+  get #roster(): Roster {
+    this.#cachedRoster ??= rosterOf(this.#options.node, [...this.#peers.values()], this.#discovered)
+    return this.#cachedRoster
   }
 
-  #sendToEach(addresses: readonly string[], flags: Partial<Heartbeat>): Effect[] {
-    const peers = new Map([...this.#peers.values()].map(peer => [peer.address, peer]))
-    return addresses.map(to => this.#send(to, { receiverBoot: peers.get(to)?.boot ?? 0n, ...flags }))
+  #sendDue(nowMs: number): Effect[] {
+    if (nowMs >= this.#reportDueMs) {
+      this.#reportDueMs = Number.POSITIVE_INFINITY
+      this.#reportedMs = nowMs
+      return this.sendToAll()
+    }
+    if (nowMs < this.#schedule.nextMs) return []
+    const due = this.#schedule.take(this.#roster, nowMs)
+    if (this.#schedule.isRing) return due.map(to => this.#send(to))
+    const asked = new Set(this.#suspects().map(({ address }) => address)) // `#requestAnswers` sends to these
+    return due.filter(to => !asked.has(to)).map(to => this.#send(to))
   }
 
-  #send(to: string, flags: Partial<Heartbeat>): Effect {
-    const { node, boot, timing } = this.#options
-    this.#sequence++
-    const intervalMs = roundOf(Math.max(this.#peers.size, this.#discovered.size), timing).roundMs
-    const own = { ...this.#status, node, boot, sequence: this.#sequence, intervalMs, missing: this.#missing() }
-    return { kind: 'send', to, packet: { receiverBoot: 0n, leaving: false, respond: false, ...own, ...flags } }
-  }
-
-  /** Nodes whose heartbeats are missing, the most recent first. */
-  #missing(): string[] {
-    const missing = [...this.#peers.values()].filter(peer => peer.isMissing && peer.state !== 'left')
-    return missing.sort((a, b) => b.heardMs - a.heardMs).map(({ node }) => node)
+  #send(to: string, flags?: Partial<Heartbeat>): Effect {
+    const roster = this.#roster
+    const packet: Heartbeat = {
+      node: this.#options.node,
+      boot: this.#options.boot,
+      receiverBoot: roster.boots.get(to) ?? 0n,
+      sequence: ++this.#sequence,
+      joining: this.#status.joining,
+      held: this.#status.held === true,
+      interfaces: this.#status.interfaces,
+      leaving: false,
+      respond: false,
+      intervalMs: this.#schedule.intervalFor(to, roster),
+      missing: roster.missing,
+      ring: ringChecksum(roster.ring, this.#sequence),
+      alert: this.#schedule.isAlerting,
+      toSuccessor: this.#schedule.isRing && to === roster.successorAddress,
+    }
+    return { kind: 'send', to, packet: flags === undefined ? packet : { ...packet, ...flags } }
   }
 
   #isFull(from: string): boolean {
     return this.#peers.size >= this.#options.maxPeers && !this.#discovered.has(from)
   }
 }
-
-const isGone = ({ state }: Peer) => state === 'dead' || state === 'left'
 
 /** When the peer's silence would reach the next limit. */
 function nextCheckMs({ state, isMissing, heardMs }: Peer, { suspectMs, missingMs, deadMs }: SilenceLimits): number {

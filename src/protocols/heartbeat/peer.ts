@@ -1,6 +1,27 @@
 import type { SpeakerStatus } from '../../ports/index.ts'
 import type { Heartbeat } from './packet.ts'
-import { decayed, longestGap, type SilenceLimits } from './timing.ts'
+import {
+  decayed,
+  longestGap,
+  predecessorLimits,
+  reportedLimits,
+  type SilenceLimits,
+  silenceLimits,
+  type Timing,
+} from './timing.ts'
+
+/** Why this speaker expects a packet from a peer. */
+export type Expected =
+  /** The peer sends to all speakers. */
+  | 'mesh'
+  /** The peer is the predecessor in the ring. */
+  | 'predecessor'
+  /** Only the peer's successor expects packets. */
+  | 'nothing'
+  /** The same until an alert, and the peer has sent nothing since. */
+  | 'alerted'
+  /** As `alerted`, and another speaker reports the peer as missing. */
+  | 'reported'
 
 /** Another speaker, from its first accepted packet on. */
 export interface Peer extends SpeakerStatus {
@@ -14,13 +35,20 @@ export interface Peer extends SpeakerStatus {
   readonly state: 'alive' | 'suspect' | 'dead' | 'left'
   /** Silent for so long that this node reports it as missing to others. */
   readonly isMissing: boolean
+  /** Absent: `mesh`. */
+  readonly expected?: Expected
   /** The interval of its packets. */
   readonly intervalMs: number
-  /** The longest recent time between two of its packets. */
+  /** The longest recent time between two of its packets in the mesh. */
   readonly gapMs: number
+  /** The longest recent delay of one of its packets in the ring. */
+  readonly delayMs?: number
   /** The nodes that were missing for it, according to its last packet. */
   readonly missing: readonly string[]
-  /** Arrival of its last packet, monotonic milliseconds, plus the time that this node was blocked since. */
+  /**
+   * From when its silence counts, monotonic milliseconds: its last packet, or the alert or report after which one is expected. Time in which
+   * this node was blocked since is added.
+   */
   readonly heardMs: number
   /** Since when it has been present without being dead in between. */
   readonly presentMs: number
@@ -35,28 +63,67 @@ export function afterPacket(
   address: string,
   nowMs: number,
 ): Peer | undefined {
-  const { node, boot, sequence, joining, held, leaving, intervalMs, missing, interfaces } = packet
-  const fields = { node, address, boot, sequence, joining, intervalMs, missing, interfaces, ...(held && { held }) }
-  const next: Peer = {
-    ...fields,
-    earlierBoots: [],
-    state: leaving ? 'left' : 'alive',
+  const known = peer?.boot === packet.boot ? peer : undefined
+  if (known === undefined ? peer?.earlierBoots.includes(packet.boot) : isReplay(known, packet)) return undefined
+  // This runs for each packet, so it spreads no object: that takes longer than all the rest.
+  return {
+    node: packet.node,
+    address,
+    boot: packet.boot,
+    earlierBoots: known?.earlierBoots ?? bootsOf(peer),
+    sequence: packet.sequence,
+    joining: packet.joining,
+    held: packet.held === true,
+    interfaces: packet.interfaces,
+    missing: packet.missing,
+    state: packet.leaving ? 'left' : 'alive',
     isMissing: false,
-    gapMs: 0,
+    expected: expectedAfter(packet),
+    intervalMs: packet.intervalMs,
+    gapMs: known === undefined ? 0 : gapAfter(known, nowMs - known.heardMs),
+    delayMs: known === undefined ? 0 : delayAfter(known, nowMs - known.heardMs),
     heardMs: nowMs,
-    presentMs: nowMs,
+    presentMs: known === undefined || known.state === 'dead' ? nowMs : known.presentMs,
   }
-  if (peer === undefined) return next
-  if (peer.boot !== boot) {
-    if (peer.earlierBoots.includes(boot)) return undefined
-    return { ...next, earlierBoots: [...peer.earlierBoots, peer.boot].slice(-MAX_EARLIER_BOOTS) }
-  }
-  if (sequence <= peer.sequence || peer.state === 'left') return undefined // a boot that left sends nothing more
-  const elapsedMs = nowMs - peer.heardMs
-  // Silence that made the peer dead was an outage, and does not count as a gap.
-  const gapMs = peer.state === 'dead' ? decayed(peer.gapMs, elapsedMs) : longestGap(peer.gapMs, elapsedMs)
-  const presentMs = peer.state === 'dead' ? nowMs : peer.presentMs
-  return { ...next, earlierBoots: peer.earlierBoots, gapMs, presentMs }
+}
+
+/** A boot that left sends nothing more. */
+const isReplay = (peer: Peer, { sequence }: Heartbeat): boolean => sequence <= peer.sequence || peer.state === 'left'
+
+function bootsOf(peer: Peer | undefined): bigint[] {
+  return peer === undefined ? [] : [...peer.earlierBoots, peer.boot].slice(-MAX_EARLIER_BOOTS)
+}
+
+function expectedAfter({ toSuccessor, intervalMs }: Heartbeat): Expected {
+  if (toSuccessor) return 'predecessor'
+  return intervalMs === 0 ? 'nothing' : 'mesh'
+}
+
+/** Silence that made the peer dead was an outage, and does not count as a gap or a delay. */
+function gapAfter({ state, expected = 'mesh', gapMs }: Peer, silenceMs: number): number {
+  return expected === 'mesh' && state !== 'dead' ? longestGap(gapMs, silenceMs) : decayed(gapMs, silenceMs)
+}
+
+function delayAfter({ state, expected, delayMs = 0, intervalMs }: Peer, silenceMs: number): number {
+  const before = decayed(delayMs, silenceMs)
+  const isLate = expected === 'predecessor' && state !== 'dead' && silenceMs > intervalMs
+  return isLate ? longestGap(before, silenceMs - intervalMs) : before
+}
+
+export const isGone = ({ state }: Peer): boolean => state === 'dead' || state === 'left'
+
+/** Returns the peer after an alert or a report. It did not have to send before, so its silence counts from now. */
+export function expectedFromNow(peer: Peer, expected: Expected, intervalMs: number, nowMs: number): Peer {
+  const [gapMs, delayMs] = [decayed(peer.gapMs, nowMs - peer.heardMs), decayed(peer.delayMs ?? 0, nowMs - peer.heardMs)]
+  return { ...peer, expected, intervalMs, gapMs, delayMs, heardMs: nowMs }
+}
+
+/** How long the peer may be silent. `blockedMs`: the longest recent time that this node was blocked. */
+export function limitsOf(peer: Peer, blockedMs: number, nowMs: number, timing: Timing): SilenceLimits {
+  if (peer.expected === 'predecessor') return predecessorLimits(peer.delayMs ?? 0, timing)
+  if (peer.expected === 'reported') return reportedLimits(peer.intervalMs, timing)
+  const gapMs = decayed(Math.max(peer.gapMs, peer.delayMs ?? 0), nowMs - peer.heardMs)
+  return silenceLimits(peer.intervalMs, Math.max(gapMs, blockedMs), timing)
 }
 
 /** Returns the peer after the silence since its last packet. */
@@ -80,5 +147,6 @@ function sameInterfaces({ interfaces: before }: Peer, { interfaces: after }: Pee
 }
 
 function sameNames(before: readonly string[], after: readonly string[]): boolean {
+  if (before === after) return true
   return before.length === after.length && before.every((name, place) => name === after[place])
 }

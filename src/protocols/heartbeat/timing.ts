@@ -1,7 +1,7 @@
 /** Calculates when heartbeats are sent and how long a peer may be silent. Times in milliseconds. */
 
 export interface Timing {
-  /** Between two packets to the same peer, in a small cluster. */
+  /** Between two packets to the same peer, in the mesh of a small cluster. */
   readonly intervalMs: number
   /** After this silence a peer is asked for an answer in each interval. */
   readonly suspectAfterMs: number
@@ -17,7 +17,7 @@ export const FAST_TIMING: Timing = { intervalMs: 50, suspectAfterMs: 125, deadAf
 /** What a node sends, without requests and answers. With more than 16 peers, each gets fewer packets. */
 const MAX_PACKETS_PER_SECOND = 320
 /** Most packets sent at once, so that other work of the thread does not wait. */
-const MAX_BATCH = 8
+export const MAX_BATCH = 8
 /** The interval that a peer announces counts up to this factor. */
 const MAX_INTERVAL_FACTOR = 32
 /** Silence up to this many times the longest recent gap is normal. */
@@ -28,6 +28,14 @@ const GAP_HALF_LIFE_MS = 10_000
 const MAX_GAP_MS = 1000
 /** Other nodes learn that a peer is missing before it is dead here, so that none has to wait for a confirmation. */
 const CONFIRMATION_SHARE = 0.6
+/** An alert lasts this many rounds, so that lost packets do not matter, and at least this long. */
+const ALERT = { rounds: 4, ms: 1000 }
+/** Times of the ring, in intervals of the mesh: between heartbeats, between requests, and the wait for an answer. */
+const RING = { interval: 3.4, request: 0.4, answer: 2.3 }
+/** A slow node answers all its peers in this share of a round. */
+const ANSWER_SHARE = 0.1
+/** In the ring, a delay up to this many times the longest recent one is normal. */
+const NORMAL_DELAYS = 2
 
 /** Splits a round, in which each peer gets a packet, into parts. */
 export function roundOf(peers: number, { intervalMs }: Timing): { roundMs: number; parts: number; size: number } {
@@ -35,6 +43,16 @@ export function roundOf(peers: number, { intervalMs }: Timing): { roundMs: numbe
   const parts = Math.max(1, Math.ceil(peers / MAX_BATCH))
   return { roundMs, parts, size: Math.ceil(peers / parts) }
 }
+
+/** How long a speaker that saw a change tells the others to use the mesh. */
+export function alertMs(peers: number, timing: Timing): number {
+  return Math.max(ALERT.ms, ALERT.rounds * roundOf(peers, timing).roundMs)
+}
+
+export const ringIntervalMs = ({ intervalMs }: Timing): number => Math.round(RING.interval * intervalMs)
+
+/** A suspect in the ring is asked more often than one in the mesh, because it sends fewer packets by itself. */
+export const ringRequestMs = ({ intervalMs }: Timing): number => RING.request * intervalMs
 
 export interface SilenceLimits {
   readonly suspectMs: number
@@ -51,6 +69,23 @@ export function silenceLimits(peerIntervalMs: number, gapMs: number, timing: Tim
   const suspectMs = Math.max(timing.suspectAfterMs * factor, NORMAL_GAPS * gapMs)
   const requestsMs = timing.deadAfterMs - timing.suspectAfterMs
   return { suspectMs, missingMs: suspectMs + CONFIRMATION_SHARE * requestsMs, deadMs: suspectMs + requestsMs }
+}
+
+/** How long the predecessor in the ring may be silent. After it was reported as missing, the other speakers get time to ask it too. */
+export function predecessorLimits(delayMs: number, timing: Timing): SilenceLimits {
+  const dueMs = ringIntervalMs(timing)
+  const answerMs = RING.answer * timing.intervalMs
+  const missingMs = dueMs + Math.max(answerMs, NORMAL_DELAYS * delayMs)
+  return { suspectMs: dueMs + ringRequestMs(timing), missingMs, deadMs: missingMs + answerMs }
+}
+
+/**
+ * How long a peer may be silent after its successor reported it as missing. All speakers ask it at once, so it gets more time in a large
+ * cluster.
+ */
+export function reportedLimits(roundMs: number, { intervalMs }: Timing): SilenceLimits {
+  const deadMs = RING.answer * intervalMs + ANSWER_SHARE * (roundMs - intervalMs)
+  return { suspectMs: 0, missingMs: CONFIRMATION_SHARE * deadMs, deadMs }
 }
 
 /** What is left of the longest recent gap after `elapsedMs`. */

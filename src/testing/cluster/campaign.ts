@@ -1,16 +1,17 @@
 /**
  * Runs many scenarios (`node src/testing/cluster/campaign.ts --runs 1000 --from 1`) or repeats one (`--seed 7`). Prints
  * scenarios that violate an invariant, and exits with 1 if there are any. `--speakers 100` sets the size of the
- * clusters.
+ * clusters. `--pauses` lets the heartbeats return to the ring before each fault.
  */
 import { parseArgs } from 'node:util'
-import { play, scenarioOf, textOf } from './scenario.ts'
+import { play, scenarioOf, textOf, withPauses } from './scenario.ts'
 
 const { values } = parseArgs({
   options: {
     seed: { type: 'string' },
     from: { type: 'string', default: '1' },
     runs: { type: 'string', default: '100' },
+    pauses: { type: 'boolean' },
     speakers: { type: 'string' },
   },
 })
@@ -21,7 +22,7 @@ const speakers = values.speakers === undefined ? undefined : Number(values.speak
 let failed = 0
 const longest = { unanswered: 0, several: 0 }
 for (let seed = first; seed < first + runs; seed++) {
-  const scenario = scenarioOf(seed, speakers)
+  const scenario = values.pauses ? withPauses(scenarioOf(seed, speakers)) : scenarioOf(seed, speakers)
   const outcome = await play(scenario)
   longest.unanswered = Math.max(longest.unanswered, outcome.longest.unanswered)
   longest.several = Math.max(longest.several, outcome.longest.several)

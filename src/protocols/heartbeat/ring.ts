@@ -1,0 +1,34 @@
+/** The live speakers in the order of their names. Every crash and every partition separates some speaker from the one before it. */
+export interface Ring {
+  /** The node after this one. Undefined if this one is alone. */
+  readonly successor: string | undefined
+  readonly isFirst: boolean
+  /** A hash of all names. */
+  readonly hash: number
+}
+
+const FNV_OFFSET = 0x811c9dc5
+const FNV_PRIME = 0x01000193
+/** 2^32 divided by the golden ratio: a multiplication by it lets all bits affect the highest ones. */
+const GOLDEN = 0x9e3779b1
+
+export function ringOf(self: string, others: readonly string[]): Ring {
+  const names = [self, ...others].sort()
+  const place = names.indexOf(self)
+  const successor = others.length === 0 ? undefined : names[(place + 1) % names.length]
+  return { successor, isFirst: place === 0, hash: fnv1a(names.join()) }
+}
+
+/**
+ * 1 to 255, because a packet has one byte for it. It depends on the packet's sequence number, so different rings that match by chance
+ * do not match for long.
+ */
+export function ringChecksum({ hash }: Ring, sequence: number): number {
+  return 1 + ((Math.imul(hash ^ Math.imul(sequence, GOLDEN), GOLDEN) >>> 8) % 255)
+}
+
+function fnv1a(text: string): number {
+  let hash = FNV_OFFSET
+  for (let index = 0; index < text.length; index++) hash = Math.imul(hash ^ text.charCodeAt(index), FNV_PRIME)
+  return hash
+}

@@ -1,0 +1,38 @@
+import { isGone, type Peer } from './peer.ts'
+import { type Ring, ringOf } from './ring.ts'
+
+/** Lists that are made from all peers after a change, so that a heartbeat in the ring costs the same in a cluster of any size. */
+export interface Roster {
+  readonly ring: Ring
+  readonly successorAddress: string | undefined
+  /** The boot number at each address that was discovered or is that of a peer; 0 if it is not known. */
+  readonly boots: ReadonlyMap<string, bigint>
+  /** Addresses without a live peer. */
+  readonly silent: readonly string[]
+  /** Nodes whose heartbeats are missing, the most recent first. */
+  readonly missing: readonly string[]
+}
+
+export function rosterOf(self: string, peers: readonly Peer[], discovered: ReadonlySet<string>): Roster {
+  const live = peers.filter(peer => !isGone(peer))
+  const ring = ringOf(self, namesOf(live))
+  const boots = new Map<string, bigint>()
+  for (const address of discovered) boots.set(address, 0n)
+  for (const { address, boot } of peers) boots.set(address, boot)
+  const heard = new Set(live.map(({ address }) => address))
+  const missing = peers.filter(({ isMissing, state }) => isMissing && state !== 'left')
+  return {
+    ring,
+    successorAddress: live.find(({ node }) => node === ring.successor)?.address,
+    boots,
+    silent: [...boots.keys()].filter(address => !heard.has(address)),
+    missing: namesOf(missing.sort((a, b) => b.heardMs - a.heardMs)),
+  }
+}
+
+export function changesRoster(before: Peer | undefined, after: Peer): boolean {
+  if (before?.address !== after.address || before.boot !== after.boot) return true
+  return before.isMissing !== after.isMissing || isGone(before) !== isGone(after)
+}
+
+const namesOf = (peers: readonly Peer[]): string[] => peers.map(({ node }) => node)

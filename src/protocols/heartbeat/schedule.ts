@@ -1,0 +1,116 @@
+import type { Roster } from './roster.ts'
+import { alertMs, MAX_BATCH, ringIntervalMs, roundOf, type Timing } from './timing.ts'
+
+/**
+ * Timers in the ring expire early by up to this time. The earliest one sends a heartbeat around the ring. Its speaker wakes up twice, so
+ * the speakers take turns.
+ */
+export const JITTER_MS = 10
+/** Heartbeats that are closer than this belong to the same trip around the ring. */
+const SAME_ROUND_MS = 2 * JITTER_MS
+/** The time between ticks of a speaker that knows no other one. */
+const ALONE_MS = 1000
+
+/** Decides which addresses get a regular heartbeat, and when: all of them in the mesh, the successor in the ring. */
+export class Schedule {
+  readonly #timing: Timing
+  #isRing = false
+  #isAlerting = false
+  #alertUntilMs = Number.NEGATIVE_INFINITY
+  #meshUntilMs = Number.NEGATIVE_INFINITY
+  /** The current part of the round. In each round every address gets a packet. */
+  #part = 0
+  #nextMs: number
+  #seed: number
+  #ringSentMs = Number.NEGATIVE_INFINITY
+
+  /** `seed`: 32 random bits, for the jitter. */
+  constructor(timing: Timing, seed: number, nowMs: number) {
+    this.#seed = seed
+    this.#timing = timing
+    this.#nextMs = nowMs
+  }
+
+  /** When `take` is due. */
+  get nextMs(): number {
+    return this.#nextMs
+  }
+
+  get isRing(): boolean {
+    return this.#isRing
+  }
+
+  /** Whether packets tell their receivers to use the mesh. */
+  get isAlerting(): boolean {
+    return this.#isAlerting
+  }
+
+  /** This speaker saw a change. */
+  alert(addresses: number, nowMs: number): void {
+    this.#isAlerting = true
+    this.#alertUntilMs = nowMs + alertMs(addresses, this.#timing)
+    this.useMesh(addresses, nowMs)
+  }
+
+  /** The mesh outlasts the alert, so that no speaker returns to the ring while alerts are on their way. */
+  useMesh(addresses: number, nowMs: number): void {
+    this.#meshUntilMs = Math.max(nowMs, this.#alertUntilMs) + alertMs(addresses, this.#timing)
+    if (this.#isRing) this.#nextMs = Math.min(this.#nextMs, nowMs)
+    this.#isRing = false
+  }
+
+  /** The next heartbeat follows that of the predecessor at once, because waking up a second time costs more than sending. */
+  heardPredecessor({ ring }: Roster, nowMs: number): void {
+    // One node waits for about an interval. Otherwise a heartbeat could circle a large ring without a pause.
+    const pauseMs = ring.isFirst ? ringIntervalMs(this.#timing) - SAME_ROUND_MS : SAME_ROUND_MS
+    if (this.#isRing && nowMs - this.#ringSentMs >= pauseMs) this.#nextMs = Math.min(this.#nextMs, nowMs)
+  }
+
+  /** The time until the next regular packet to the address, or 0 if none follows. */
+  intervalFor(address: string, { boots, silent, successorAddress }: Roster): number {
+    if (!this.#isRing) return roundOf(boots.size, this.#timing).roundMs
+    if (address === successorAddress) return ringIntervalMs(this.#timing)
+    return silent.includes(address) ? ringIntervalMs(this.#timing) * Math.ceil(silent.length / MAX_BATCH) : 0
+  }
+
+  /** The addresses whose packet is due. */
+  take(roster: Roster, nowMs: number): readonly string[] {
+    if (this.#isRing) return this.#takeInRing(roster, nowMs)
+    this.#isAlerting = nowMs < this.#alertUntilMs
+    const all = [...roster.boots.keys()]
+    if (nowMs < this.#meshUntilMs) return this.#takeInMesh(all, nowMs)
+    this.#isRing = true
+    this.#sentInRing(roster, nowMs)
+    return all // each peer learns what it can expect from now on
+  }
+
+  #takeInMesh(addresses: readonly string[], nowMs: number): string[] {
+    const { roundMs, parts, size } = roundOf(addresses.length, this.#timing)
+    this.#nextMs = Math.max(this.#nextMs + roundMs / parts, nowMs + roundMs / parts / 2)
+    return this.#nextPart(addresses, parts, size)
+  }
+
+  /** Silent addresses get packets too, so that a partition heals. */
+  #takeInRing(roster: Roster, nowMs: number): string[] {
+    this.#sentInRing(roster, nowMs)
+    const { successorAddress, silent } = roster
+    const due = successorAddress === undefined ? [] : [successorAddress]
+    if (silent.length > 0) due.push(...this.#nextPart(silent, Math.ceil(silent.length / MAX_BATCH), MAX_BATCH))
+    return due
+  }
+
+  #sentInRing({ boots }: Roster, nowMs: number): void {
+    this.#seed = nextRandom(this.#seed)
+    const intervalMs = ringIntervalMs(this.#timing) - (JITTER_MS * this.#seed) / 2 ** 32
+    this.#ringSentMs = nowMs
+    this.#nextMs = nowMs + (boots.size === 0 ? ALONE_MS : intervalMs)
+  }
+
+  #nextPart(addresses: readonly string[], parts: number, size: number): string[] {
+    this.#part = (this.#part + 1) % parts
+    return addresses.slice(this.#part * size, (this.#part + 1) * size)
+  }
+}
+
+/** A linear congruential generator of 32 bits, with the constants of Numerical Recipes. */
+const nextRandom = (seed: number): number => (Math.imul(seed, 1_664_525) + 1_013_904_223) >>> 0
