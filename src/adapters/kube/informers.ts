@@ -40,6 +40,12 @@ export class Informers implements Task {
     return `waiting for ${missing.map(({ type, error }) => (error ? `${type} (${error})` : type)).join(', ')}`
   }
 
+  /** Whether a cache that was filled can no longer be updated. */
+  isCutOff(): boolean {
+    for (const reflector of this.#reflectors.values()) if (reflector.isCutOff) return true
+    return false
+  }
+
   status(): InformerStatus[] {
     return [...this.#reflectors.values()].map(reflector => reflector.status())
   }

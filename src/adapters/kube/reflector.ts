@@ -133,6 +133,10 @@ export class Reflector<T extends KubeObject> implements Informer<T> {
     await this.#running
   }
 
+  get isCutOff(): boolean {
+    return this.#synced && this.#error !== undefined
+  }
+
   status(): InformerStatus {
     const answeredAt = this.#answeredAt
     return {

@@ -8,6 +8,7 @@ import {
   type SpeakerStatus,
   STARTING,
   type Timer,
+  withinASecond,
 } from '../../ports/index.ts'
 import { AF_INET, AF_INET6, bind, close, eventfd, SOCK_DGRAM, setsockopt, socket, write } from './ffi.ts'
 import {
@@ -33,7 +34,6 @@ export interface LinuxHeartbeatOptions {
   readonly clock: Clock
 }
 
-const PULSE_MS = 1000
 /** The thread sends its leave packets within this time. */
 const LEAVE_MS = 500
 const RECEIVE_BUFFER = 1 << 20
@@ -161,7 +161,7 @@ export class LinuxHeartbeats implements Heartbeats {
   /** Shows the thread's watchdog that the main thread is running. */
   #beatOn(): void {
     Atomics.add(this.#pulse, 0, 1)
-    this.#beat = this.#options.clock.after(PULSE_MS, () => this.#beatOn())
+    this.#beat = withinASecond(this.#options.clock, () => this.#beatOn())
   }
 
   #receive(message: FromHeartbeats): void {

@@ -89,7 +89,7 @@ async function compose(platform: Platform<SpeakerFlags>): Promise<Composition> {
   })
   const excludes = (name: string) => exclusions.some(pattern => pattern.test(name))
   const takeovers = new Takeovers({ node, clock, metrics, log, quietMs: readDuration(flags, 'quiet-takeover') })
-  const isCutOff = () => informers.status().some(({ synced, error }) => synced && error !== undefined)
+  const isCutOff = () => informers.isCutOff()
   const outage = new OutageRule({ node, claims: responder, membership, isCutOff, clock, log })
   const layer2 = new Layer2Protocol({ node, responder, interfaces: responder, excludes, takeovers, membership, outage })
   const bgpSide = composeBgp(platform, responder, process.env.METALLB_BGP_TYPE)

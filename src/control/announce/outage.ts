@@ -1,7 +1,16 @@
 import { type Address, formatAddress, parseAddress } from '../../core/ip/index.ts'
 import { Listeners } from '../../core/listeners.ts'
 import type { Reason } from '../../core/reason.ts'
-import type { AddressClaim, AddressClaims, Clock, Logger, Membership, Task, Timer } from '../../ports/index.ts'
+import {
+  type AddressClaim,
+  type AddressClaims,
+  type Clock,
+  type Logger,
+  type Membership,
+  type Task,
+  type Timer,
+  withinASecond,
+} from '../../ports/index.ts'
 
 export interface OutageRuleOptions {
   readonly node: string
@@ -25,7 +34,8 @@ const ASK_AGAIN_MS = 500
 const PAUSE_MS = 200
 /** After so many addresses in a row that a node no longer answers for, it has probably given up all that were left to it. */
 const GIVEN_UP = 3
-const IDLE_MS = 1000
+/** Another node may take over from a failed owner within this time. */
+const NEW_OWNER_MS = 1000
 
 /** An address of this node that another speaker claimed. */
 interface Contested {
@@ -112,7 +122,9 @@ export class OutageRule implements Task {
     if (this.#isolated) void this.#askNext()
     else this.#forget()
     const isBusy = this.#isolated && this.#contested.size > 0
-    this.#timer = this.#options.clock.after(isBusy ? PAUSE_MS : IDLE_MS, () => this.#tick())
+    const { clock } = this.#options
+    const again = () => this.#tick()
+    this.#timer = isBusy ? clock.after(PAUSE_MS, again) : withinASecond(clock, again)
   }
 
   #checkApiServer(): void {
@@ -171,7 +183,7 @@ export class OutageRule implements Task {
     const nowMs = this.#options.clock.monotonic()
     const left = [...this.#contested].filter(([, { owner }]) => owner === node)
     for (const [ip, contested] of left) {
-      this.#contested.set(ip, { interface: contested.interface, claimedMs: nowMs, askMs: nowMs + IDLE_MS })
+      this.#contested.set(ip, { interface: contested.interface, claimedMs: nowMs, askMs: nowMs + NEW_OWNER_MS })
       this.#log(ip, undefined)
     }
     if (left.length > 0) this.#listeners.notify()

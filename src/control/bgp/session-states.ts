@@ -4,7 +4,15 @@ import type { Peer } from '../../core/config/index.ts'
 import { parseAddress } from '../../core/ip/index.ts'
 import { labelValue } from '../../core/labels.ts'
 import type { OwnerReference } from '../../core/object.ts'
-import { type Clock, type KubeApi, KubeError, type Logger, type Task, type Timer } from '../../ports/index.ts'
+import {
+  type Clock,
+  type KubeApi,
+  KubeError,
+  type Logger,
+  type Task,
+  type Timer,
+  withinASecond,
+} from '../../ports/index.ts'
 import type { PeerSession } from './peer-session.ts'
 import { peerText } from './settings.ts'
 import { stateWord } from './state.ts'
@@ -39,7 +47,6 @@ const VRF_LABEL = 'frrk8s.metallb.io/vrf'
 const WRITER_LABEL = 'app.kubernetes.io/managed-by'
 const WRITER = 'metallb-speaker'
 
-const LOOK_MS = 1000
 /** The shortest time between two writes for one session, for those that flap. */
 const PACE_MS = 5000
 /** How soon changes by others are corrected. */
@@ -86,11 +93,13 @@ export class SessionStateWriter implements Task {
   async #look(): Promise<void> {
     const pause = await this.#pass()
     if (this.#state !== 'running') return
-    this.#timer = this.#options.clock.after(pause, () => void this.#look())
+    const { clock } = this.#options
+    const again = () => void this.#look()
+    this.#timer = pause === undefined ? withinASecond(clock, again) : clock.after(pause, again)
   }
 
-  /** Returns how long to wait before the next pass. */
-  async #pass(): Promise<number> {
+  /** Returns how long to wait before the next pass, if that is longer than usual. */
+  async #pass(): Promise<number | undefined> {
     const desired = desiredStatuses(this.#options.sessions(), this.#options.node)
     try {
       const existing = await this.#known(desired)
@@ -98,7 +107,7 @@ export class SessionStateWriter implements Task {
       for (const [key, object] of [...existing]) if (!desired.has(key)) await this.#delete(key, object)
       for (const [key, status] of desired) await this.#write(key, status, existing.get(key))
       this.#absentMs = PACE_MS
-      return LOOK_MS
+      return undefined
     } catch (error) {
       if (!(error instanceof KubeError)) throw error
       this.#existing = undefined

@@ -1,7 +1,5 @@
-import type { Clock, Gauge, Metrics, Task, Timer } from '../../ports/index.ts'
+import { type Clock, type Gauge, type Metrics, type Task, type Timer, withinASecond } from '../../ports/index.ts'
 import type { MemberlistMembership } from './memberlist.ts'
-
-const COLLECT_MS = 1000
 
 /** Exports the state of memberlist as metrics. */
 export class MemberlistMetrics implements Task {
@@ -32,7 +30,7 @@ export class MemberlistMetrics implements Task {
     this.#members.set(members.length - suspect, { state: 'alive' })
     this.#members.set(suspect, { state: 'suspect' })
     this.#health.set(this.#memberlist.health)
-    this.#timer = this.#clock.after(COLLECT_MS, () => this.start())
+    this.#timer = withinASecond(this.#clock, () => this.start())
   }
 
   stop(): void {

@@ -254,7 +254,7 @@ test('after stop it sends nothing and suspects no node', () => {
   assert.deepEqual([kinds(), clock.armed, members.all().every(({ state: now }) => now === 'alive')], [[], 0, true])
 })
 
-test('while heartbeats arrive from all nodes, one is probed every 5 s', () => {
+test('while heartbeats arrive from all nodes, one is probed after 5 s, and then every 30 s', () => {
   for (const name of ['n2', 'n3', 'n4', 'n5']) heartbeats.add(name)
   prober.start()
   clock.advance(4999)
@@ -262,6 +262,11 @@ test('while heartbeats arrive from all nodes, one is probed every 5 s', () => {
   clock.advance(1)
   prober.ack(seqOf(0))
   assert.equal(take().length, 1)
+  clock.advance(29_999)
+  assert.deepEqual(kinds(), [])
+  clock.advance(1)
+  prober.ack(seqOf(0))
+  take()
   heartbeats.delete('n3')
   prober.heartbeatsChanged()
   assert.equal(take().length, 1, 'at once when a heartbeat is missing')

@@ -33,6 +33,8 @@ const MAX_PENDING = 4096
 const NACK_SHARE = 0.8
 /** The probe interval while heartbeats arrive from every node, because a failed probe has no effect then. */
 const CALM_MS = 5000
+/** The interval from the second such probe on, unless probes have a health score to restore or a dead node to forget. */
+const IDLE_MS = 30_000
 
 type Endpoint = Pick<Member, 'address' | 'port'>
 
@@ -117,10 +119,11 @@ export class Prober {
   }
 
   #scheduleTick(): void {
-    const { clock, config } = this.#options
+    const { clock, config, members } = this.#options
+    const calmMs = this.#isCalm && members.health === 0 && !members.all().some(isGone) ? IDLE_MS : CALM_MS
     const usualMs = config.fast?.probeIntervalMs ?? config.probeIntervalMs
     this.#isCalm = this.#allHaveHeartbeats()
-    this.#next = clock.after(this.#isCalm ? Math.max(CALM_MS, usualMs) : usualMs, () => {
+    this.#next = clock.after(this.#isCalm ? Math.max(calmMs, usualMs) : usualMs, () => {
       this.#scheduleTick()
       this.#tick()
     })
