@@ -1,7 +1,7 @@
 /** Runs the heartbeats in the layer 2 thread, so that the main thread never delays a packet. */
 import { writeSync } from 'node:fs'
 import { receiveMessageOnPort } from 'node:worker_threads'
-import { formatAddress, parseAddress } from '../../core/ip/index.ts'
+import { parseAddress } from '../../core/ip/index.ts'
 import type { DirectEvidence } from '../../ports/index.ts'
 import type { Speakers } from '../../protocols/ethernet/index.ts'
 import { Endpoint } from '../../protocols/heartbeat/index.ts'
@@ -94,7 +94,7 @@ export class HeartbeatThread implements CoScheduledTask {
     for (let count = 0; count < MAX_READS; count++) {
       const bytes = reader.read(options.fd)
       if (bytes === undefined) return
-      endpoint.receive(bytes, formatAddress(reader.source), nowMs)
+      endpoint.receive(bytes, reader.sourceText, nowMs)
     }
   }
 
@@ -134,7 +134,7 @@ export class HeartbeatThread implements CoScheduledTask {
 
   /**
    * Ignores errors of `sendto`. A packet that cannot be sent counts as lost, and the next one follows within an interval. Errors would
-   * otherwise be reported twenty times a second for each peer while a link is down.
+   * otherwise be reported many times a second for each peer while a link is down.
    */
   #send(data: Uint8Array, to: string): void {
     const destination = this.#destinations.get(to) ?? this.#destination(to)

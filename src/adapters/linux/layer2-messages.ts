@@ -33,7 +33,8 @@ export type FromWorker =
   | { readonly kind: 'claim'; readonly claim: AddressClaim }
   | Asked
   | Found
-  | { readonly kind: 'ignored'; readonly ignored: readonly Ignored[] }
+  /** The shared counters may have changed too. */
+  | { readonly kind: 'counted'; readonly ignored: readonly Ignored[] }
   /** Addresses are released to new owners from now on; later, that each was released. */
   | { readonly kind: 'releasing' | 'released' }
 

@@ -15,7 +15,6 @@ import type {
   PreviousOwner,
   RequestCounts,
   Task,
-  Timer,
 } from '../../ports/index.ts'
 import { COUNTERS, type Found, FRAMES_PER_SECOND, RECEIVED } from '../../protocols/ethernet/index.ts'
 import { type Exclusions, NO_EXCLUSIONS } from './exclusions.ts'
@@ -26,7 +25,6 @@ import { keyOf, Layer2Table } from './layer2-table.ts'
 import { SupervisedWorker } from './supervised-worker.ts'
 import type { Supervision } from './supervision.ts'
 
-const COLLECT_MS = 1000
 /** How often hosts are asked who has an address, and how long they have to answer each time. */
 const QUESTIONS = 3
 const ANSWER_MS = 150
@@ -93,7 +91,6 @@ export class LinuxLayer2Responder implements Layer2Responder, AddressClaims, Req
   /** The latest table to send. While the thread applies one update, all that follow become one. */
   #pending: Update | undefined
   #sent: SentUpdate | undefined
-  #collecting: Timer | undefined
   #releasing = new Deferred()
   #released = new Deferred()
   #asked = new Deferred()
@@ -116,7 +113,6 @@ export class LinuxLayer2Responder implements Layer2Responder, AddressClaims, Req
   async start(): Promise<void> {
     this.#thread.open()
     this.#thread.run()
-    this.#collectLater()
     await new Promise<void>(resolve => {
       const unsubscribe = this.subscribe(() => {
         unsubscribe()
@@ -127,7 +123,6 @@ export class LinuxLayer2Responder implements Layer2Responder, AddressClaims, Req
 
   /** When it resolves, nothing is answered or announced any more. */
   async stop(): Promise<void> {
-    this.#collecting?.cancel()
     await this.#thread.stop()
     this.#collect()
     for (const { resolve } of [...(this.#sent?.waiting ?? []), ...(this.#pending?.waiting ?? [])]) resolve()
@@ -249,7 +244,8 @@ export class LinuxLayer2Responder implements Layer2Responder, AddressClaims, Req
       case 'released':
         this.#released.resolve()
         break
-      case 'ignored':
+      case 'counted':
+        this.#collect()
         this.#ignored.add(message.ignored)
         break
       case 'claim':
@@ -287,12 +283,5 @@ export class LinuxLayer2Responder implements Layer2Responder, AddressClaims, Req
 
   #collect(): void {
     this.#counts.collect(this.#table.texts)
-  }
-
-  #collectLater(): void {
-    this.#collecting = this.#options.clock.after(COLLECT_MS, () => {
-      this.#collect()
-      this.#collectLater()
-    })
   }
 }

@@ -37,15 +37,17 @@ import { type Protocol, responderLogLine } from './responder-log.ts'
 import { SilentLinks } from './silent-links.ts'
 import { RUN } from './supervision.ts'
 
-const POLL_MS = 100
+const LONGEST_SLEEP_MS = 1000
+/** The longest sleep during a takeover or a release, whose time limits have no timers of their own. */
+const BUSY_SLEEP_MS = 50
 /** Positions in the poll set. */
 const WAKE = 0
 const NETLINK = 1
 const FIRST_SOCKET = 2
 /** Interfaces that could not be opened are tried again. */
 const RETRY_MS = 5000
-/** How often the main thread gets the counts of frames that were not answered. */
-const IGNORED_MS = 1000
+/** How long after a frame the main thread gets the counts. */
+const COUNT_MS = 1000
 /** How many frames of one interface are answered before those of the next. */
 const DRAIN = 64
 /** How many gratuitous packets are sent before requests are read again. */
@@ -95,7 +97,9 @@ class ResponderLoop {
   #sockets: Source[] = []
   #descriptors = new PollSet([])
   #retryAt = Infinity
-  #ignoredAt = 0
+  #countAt = Infinity
+  /** When the responders need their next turn if nothing arrives for them. */
+  #dueMs = 0
   #releasedAt = Infinity
   #releaseUntil = Infinity
 
@@ -141,32 +145,50 @@ class ResponderLoop {
   #turn(): void {
     const descriptors = this.#descriptors
     const taskPlace = FIRST_SOCKET + this.#sockets.length
-    const ready = descriptors.wait(this.#sleepMs())
-    if (ready > 0) {
-      for (let place = 0; place < this.#sockets.length; place++)
-        if (descriptors.isReady(FIRST_SOCKET + place)) this.#drain(this.#sockets[place]!)
-      if (descriptors.isReady(WAKE)) this.#readMessage()
+    const nextMs = Math.min(this.#dueMs, this.#task?.nextMs ?? Infinity)
+    descriptors.wait(Math.min(LONGEST_SLEEP_MS, Math.max(0, Math.ceil(nextMs - systemClock.monotonic()))))
+    let now = systemClock.monotonic()
+    // Most wake-ups of an idle speaker are for the task alone.
+    const hasInput = descriptors.isAnyReady(taskPlace)
+    if (hasInput) {
+      this.#readInput(now)
+      now = systemClock.monotonic()
     }
-    const now = systemClock.monotonic()
-    if ((ready > 0 && descriptors.isReady(NETLINK)) || now >= this.#netlink.readAt) this.#netlink.read(now)
+    if (hasInput || now >= this.#dueMs) this.#act(now)
+    this.#task?.turn(now, place => descriptors.isReady(taskPlace + place))
+    if (this.#task !== undefined && this.#task.fds !== this.#taskFds) this.#updateDescriptors()
+  }
+
+  #readInput(now: number): void {
+    const descriptors = this.#descriptors
+    this.#arp.setTime(now)
+    this.#ndp.setTime(now)
+    for (let place = 0; place < this.#sockets.length; place++)
+      if (descriptors.isReady(FIRST_SOCKET + place)) this.#drain(this.#sockets[place]!)
+    if (descriptors.isReady(WAKE)) this.#readMessage()
+  }
+
+  /** Does what is due for interfaces and responders. */
+  #act(now: number): void {
+    if (this.#descriptors.isReady(NETLINK) || now >= this.#netlink.readAt) this.#netlink.read(now)
     if (now >= this.#netlink.changesAt) this.#updateInterfaces(now)
     if (now >= this.#silent.nextMs) this.#unsentChanges = this.#unsentChanges.concat(this.#silent.over(now))
     if (this.#unsentChanges.length > 0) this.#sendInterfaces()
     if (now >= this.#retryAt) this.#retry(now)
     this.#arp.announce(now, ANNOUNCE)
     this.#ndp.announce(now, ANNOUNCE)
-    if (now >= this.#ignoredAt) this.#sendIgnored(now)
+    if (now >= this.#countAt) this.#sendCounts()
+    else this.#countAt = Math.min(this.#countAt, now + COUNT_MS)
     if (this.#releaseUntil < Infinity) this.#followRelease(now)
-    this.#task?.turn(now, place => descriptors.isReady(taskPlace + place))
-    if (this.#task !== undefined && this.#task.fds !== this.#taskFds) this.#updateDescriptors()
+    this.#dueMs = this.#nextDueMs(now)
   }
 
-  #sleepMs(): number {
+  #nextDueMs(now: number): number {
+    if (this.#unsentChanges.length > 0) return now
+    const isBusy = this.#arp.isAsking || this.#ndp.isAsking || this.#releaseUntil < Infinity
     const responders = Math.min(this.#arp.nextAt() ?? Infinity, this.#ndp.nextAt() ?? Infinity)
-    const interfaces =
-      this.#unsentChanges.length > 0 ? -Infinity : Math.min(this.#netlink.readAt, this.#netlink.changesAt)
-    const next = Math.min(responders, interfaces, this.#task?.nextMs ?? Infinity)
-    return Math.min(POLL_MS, Math.max(0, Math.ceil(next - systemClock.monotonic())))
+    const interfaces = Math.min(this.#netlink.readAt, this.#netlink.changesAt, this.#silent.nextMs, this.#retryAt)
+    return Math.min(responders, interfaces, this.#countAt, isBusy ? now + BUSY_SLEEP_MS : Infinity)
   }
 
   #drain({ responder, index, socket }: Source): void {
@@ -289,10 +311,9 @@ class ResponderLoop {
     }
   }
 
-  #sendIgnored(now: number): void {
-    this.#ignoredAt = now + IGNORED_MS
-    const ignored = this.#responders.flatMap(responder => responder.takeIgnored())
-    if (ignored.length > 0) this.#post({ kind: 'ignored', ignored })
+  #sendCounts(): void {
+    this.#countAt = Infinity
+    this.#post({ kind: 'counted', ignored: this.#responders.flatMap(responder => responder.takeIgnored()) })
   }
 
   #post(message: FromWorker): void {

@@ -35,6 +35,12 @@ export class PollSet {
     return checked('ppoll', ppoll(this.#bytes, this.#count, this.#timeoutBytes, null))
   }
 
+  /** Whether one of the first `count` descriptors is ready. */
+  isAnyReady(count: number): boolean {
+    for (let place = 0; place < count; place++) if (this.isReady(place)) return true
+    return false
+  }
+
   isReady(place: number): boolean {
     return this.#revents[4 * place + 3] !== 0
   }

@@ -1,6 +1,6 @@
 /** The structures of ip(7), ipv6(7) and recvmsg(2): socket addresses, and a datagram with its source, destination and TTL. */
 import { endianness } from 'node:os'
-import { type Address, addressBytes, addressFromBytes, type Family } from '../../core/ip/index.ts'
+import { type Address, addressBytes, addressFromBytes, type Family, formatAddress } from '../../core/ip/index.ts'
 import { AF_INET, AF_INET6, addressOf, MSG_DONTWAIT, recvmsg } from './ffi.ts'
 
 const LITTLE = endianness() === 'LE'
@@ -13,6 +13,9 @@ const IPV6_PKTINFO = 50
 const IPV6_HOPLIMIT = 52
 /** struct cmsghdr {size_t length; int level; int type} */
 const CMSG_HEADER = 16
+const MAX_TEXTS = 1024
+/** The lower half of the header's control length, which is read and written without a BigInt. */
+const CONTROL_LENGTH = LITTLE ? 40 : 44
 
 /** struct sockaddr_in or sockaddr_in6; without an address, any. */
 export function socketAddress(family: Family, address: Address | undefined, port: number): Uint8Array {
@@ -29,6 +32,8 @@ export class UdpReader {
   readonly #family: Family
   readonly #data: Uint8Array
   readonly #name = Buffer.allocUnsafeSlow(28)
+  readonly #nameView = viewOf(this.#name)
+  readonly #texts = new Map<number | string, string>()
   readonly #control = Buffer.allocUnsafeSlow(128)
   readonly #controlView = viewOf(this.#control)
   readonly #vector = Buffer.allocUnsafeSlow(16)
@@ -41,7 +46,7 @@ export class UdpReader {
 
   constructor(family: Family, capacity: number) {
     this.#family = family
-    this.#data = Buffer.allocUnsafeSlow(capacity)
+    this.#data = new Uint8Array(new ArrayBuffer(capacity))
     const vector = viewOf(this.#vector)
     vector.setBigUint64(0, addressOf(this.#data), LITTLE)
     vector.setBigUint64(8, BigInt(capacity), LITTLE)
@@ -54,16 +59,27 @@ export class UdpReader {
   /** The next datagram, valid until the next call. Undefined if there is none. */
   read(fd: number): Uint8Array | undefined {
     this.#headerView.setUint32(8, this.#name.length, LITTLE)
-    this.#headerView.setBigUint64(40, BigInt(this.#control.length), LITTLE)
+    this.#headerView.setUint32(CONTROL_LENGTH, this.#control.length, LITTLE)
     this.#length = recvmsg(fd, this.#header, MSG_DONTWAIT)
     if (this.#length < 0) return undefined
-    this.#readControl(Number(this.#headerView.getBigUint64(40, LITTLE)))
+    this.#readControl(this.#headerView.getUint32(CONTROL_LENGTH, LITTLE))
     return this.#data.subarray(0, this.#length)
   }
 
   get source(): Address {
     const at = this.#family === 'ipv4' ? 4 : 8
     return addressFromBytes(this.#name.subarray(at, at + this.#width))!
+  }
+
+  /** The source as text. It is remembered, because the same few peers send again and again. */
+  get sourceText(): string {
+    const key = this.#family === 'ipv4' ? this.#nameView.getInt32(4) : this.#name.toString('latin1', 8, 24)
+    const known = this.#texts.get(key)
+    if (known !== undefined) return known
+    if (this.#texts.size >= MAX_TEXTS) this.#texts.clear()
+    const text = formatAddress(this.source)
+    this.#texts.set(key, text)
+    return text
   }
 
   get destination(): Address {

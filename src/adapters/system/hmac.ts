@@ -22,7 +22,15 @@ export function hmacSha256(key: Uint8Array): Hmac {
       inner.set(pad)
     }
     inner.set(data, BLOCK)
-    outer.set(hash('sha256', inner.length === length ? inner : inner.subarray(0, length), 'buffer'), BLOCK)
-    return hash('sha256', outer, 'buffer')
+    putDigest(inner.length === length ? inner : inner.subarray(0, length), outer, BLOCK)
+    const result = new Uint8Array(DIGEST)
+    putDigest(outer, result, 0)
+    return result
   }
+}
+
+/** Takes the digest as a string, because a Buffer would be allocated outside the heap. */
+function putDigest(data: Uint8Array, target: Uint8Array, at: number): void {
+  const digest = hash('sha256', data, 'binary')
+  for (let index = 0; index < DIGEST; index++) target[at + index] = digest.charCodeAt(index)
 }

@@ -54,7 +54,7 @@ export class NeighborResponder<K, L extends Link> {
   /** The interface on which the question has not been sent yet. */
   #questionFor: string | undefined
   #failed = false
-  /** At the last call of `announce`. */
+  /** At the last call of `setTime`. */
   #nowMs = 0
 
   constructor(options: NeighborResponderOptions<K, L>) {
@@ -158,14 +158,19 @@ export class NeighborResponder<K, L extends Link> {
     return [...this.#open.values()].flatMap(on => on.takeIgnored() ?? [])
   }
 
-  /** Sends what is due, at most `limit` gratuitous packets, so that requests are answered in between. */
-  announce(nowMs: number, limit: number): void {
+  /** Call it before `receive` if the last `announce` was long ago. */
+  setTime(nowMs: number): void {
     this.#nowMs = nowMs
     this.#quota.setTime(nowMs)
+  }
+
+  /** Sends what is due, at most `limit` gratuitous packets, so that requests are answered in between. */
+  announce(nowMs: number, limit: number): void {
+    this.setTime(nowMs)
     if (this.takeovers.isActive) this.takeovers.act(nowMs, limit)
     if (this.#questionFor !== undefined) this.#sendQuestion(this.#questionFor, nowMs)
     for (let count = 0; count < limit; count++) {
-      const due = this.#outbox.take(nowMs, this.#isAsking)
+      const due = this.#outbox.take(nowMs, this.isAsking)
       if (due === undefined) return
       const on = this.#open.get(due.link)
       const address = this.#addresses.get(due.key)
@@ -175,15 +180,15 @@ export class NeighborResponder<K, L extends Link> {
 
   /** When `announce` has something to do next, undefined for never. */
   nextAt(): number | undefined {
-    const gratuitous = this.#outbox.nextAt(this.#isAsking)
+    const gratuitous = this.#outbox.nextAt(this.isAsking)
     const takeover = this.takeovers.nextAt()
     return gratuitous === undefined || takeover === undefined
       ? (gratuitous ?? takeover)
       : Math.min(gratuitous, takeover)
   }
 
-  /** Gratuitous packets leave room for questions to other hosts. */
-  get #isAsking(): boolean {
+  /** Whether it has questions for other hosts. Gratuitous packets then leave room, and `announce` needs regular calls. */
+  get isAsking(): boolean {
     return this.takeovers.isActive || this.#questionFor !== undefined
   }
 
