@@ -1,12 +1,17 @@
-// Measures the outage for a client when the node that announces an address fails, in lab clusters. Needs root. The
-// scenarios: kill all processes of the node get SIGKILL, and its links are cut. The client sends a request every 20 ms.
-// carrier the service interface of the node loses its carrier. The client sends a request every 20 ms. drain the
-// speaker gets SIGTERM, and the node fails a second later, as in a node shutdown. sigterm the speaker is restarted with
-// SIGTERM, at 1,000 requests/s. No request may be lost. Run: node bench/failover.ts [--runs=50] [--nodes=3]
-// [--nodes=10] [--scenario=kill] … By default `kill` runs with 3 and 10 nodes, and the other scenarios with 3.
-// --pause=SECONDS waits before each failure, so that it meets a quiet cluster.
+// Measures the outage for a client when the node that announces an address fails, in lab clusters. Needs root.
+// Run: node bench/failover.ts [--runs=50] [--nodes=3] [--nodes=10] [--scenario=kill] …
+//
+//   kill      all processes of the node get SIGKILL, and its links are cut; the client sends a request every 20 ms
+//   carrier   the service interface of the node loses its carrier
+//   drain     the speaker gets SIGTERM, and the node fails a second later, as in a node shutdown
+//   sigterm   the speaker is restarted with SIGTERM, at 1,000 requests/s; no request may be lost
+//
+// By default `kill` runs with 3 and 10 nodes, and the other scenarios with 3.
+// --pause=SECONDS waits before each failure, so that it meets a quiet cluster. The default is 4.
+// --stall=MS suspends the owner's speaker for this time before each failure, as a busy node does.
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { availableParallelism } from 'node:os'
+import { setTimeout as sleep } from 'node:timers/promises'
 import { parseArgs } from 'node:util'
 import { table } from '../src/adapters/system/terminal.ts'
 import { services } from '../src/api/kubernetes/index.ts'
@@ -34,6 +39,8 @@ const LATE_MS = 900
 const WARM_UP = 1000
 /** The time between the end of the speaker and the failure of its node. */
 const DRAIN_MS = 1000
+/** A random wait of up to this time spreads the failures over the interval between two heartbeats. */
+const PHASE_MS = 500
 
 interface Result {
   readonly scenario: Scenario
@@ -55,7 +62,8 @@ interface Result {
 const { values: given } = parseArgs({
   options: {
     runs: { type: 'string', default: '50' },
-    pause: { type: 'string', default: '0' },
+    pause: { type: 'string', default: '4' },
+    stall: { type: 'string' },
     nodes: { type: 'string', multiple: true },
     scenario: { type: 'string', multiple: true },
   },
@@ -92,7 +100,7 @@ async function failures(lab: Lab, address: string, owner: string, scenario: Excl
   const injectFault = async (node: string) => {
     if (scenario === 'drain') {
       await lab.stopSpeaker(node)
-      await new Promise(resolve => setTimeout(resolve, DRAIN_MS))
+      await sleep(DRAIN_MS)
     }
     failedAt = Date.now()
     await (scenario === 'carrier' ? lab.cut(node) : lab.kill(node))
@@ -100,7 +108,8 @@ async function failures(lab: Lab, address: string, owner: string, scenario: Excl
   const outages: number[] = []
   const arpUpdates: number[] = []
   for (let run = 0; run < runs; run++) {
-    await new Promise(resolve => setTimeout(resolve, Number(given.pause) * 1000))
+    await sleep(Number(given.pause) * 1000 + Math.random() * PHASE_MS)
+    if (given.stall !== undefined) await stall(lab.pid(`speaker-${owner}`)!, Number(given.stall))
     const failover = await measureFailover(lab, address, { injectFault })
     outages.push(failover.outageMs)
     arpUpdates.push(failover.arpUpdatedAt - failedAt)
@@ -108,6 +117,12 @@ async function failures(lab: Lab, address: string, owner: string, scenario: Excl
     await backAt(lab, lab.client, address, owner)
   }
   return { values: sorted(outages), secondary: sorted(arpUpdates) }
+}
+
+async function stall(pid: number, ms: number): Promise<void> {
+  process.kill(pid, 'SIGSTOP')
+  await sleep(ms)
+  process.kill(pid, 'SIGCONT')
 }
 
 /** Restarts the owner's speaker while the client sends requests. The address moves to another node and back. */

@@ -2,7 +2,8 @@
 // measures the start of a speaker, and with --controller the start of a controller that finds so many Services. Target:
 // 250 ms of CPU time in a minute. Needs root. Run: node bench/idle.ts [--nodes=3,10] [--services=20,1000]
 // [--seconds=30] [--start] [--controller=1000,5000] [--again=SECONDS]. With --again the speaker is measured a second
-// time after that pause, because gratuitous ARP for many new addresses goes on for minutes.
+// time after that pause, because gratuitous ARP for many new addresses goes on for minutes. With more than 10
+// nodes, three run a speaker, and one process plays the others.
 import { execFileSync } from 'node:child_process'
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { cpus, loadavg, totalmem } from 'node:os'
@@ -10,6 +11,7 @@ import { parseArgs } from 'node:util'
 import { table } from '../src/adapters/system/terminal.ts'
 import { services } from '../src/api/kubernetes/index.ts'
 import { DEMO_MANIFEST, type Lab, SERVICE_RANGE, startLab, waitFor } from '../src/lab/index.ts'
+import { addSpeakers } from './extra-speakers.ts'
 import { cpuMsOf, difference, memoryOf, quiet, threadsOf } from './usage.ts'
 
 const { values: given } = parseArgs({
@@ -24,6 +26,8 @@ const { values: given } = parseArgs({
 })
 /** Outside the range of the ClusterIPs, where each Service would get a warning. */
 const POOL = '10.200.0.0-10.200.63.255'
+/** More speakers on one machine would mostly measure each other. */
+const MOST_REAL_NODES = 10
 const CREATORS = 4
 const TARGET_MS = 250
 /** Thousands of Services take minutes on a busy machine. */
@@ -33,9 +37,11 @@ const seconds = Number(given.seconds)
 
 /** Measures the first speaker of a lab while nothing happens, and then its start. */
 async function speakerAt(nodes: number, count: number) {
-  const lab = await startLab({ name: 'benchidle', nodes, log: line => console.log(line) })
+  const real = nodes > MOST_REAL_NODES ? 3 : nodes
+  const lab = await startLab({ name: 'benchidle', nodes: real, log: line => console.log(line) })
   try {
     await prepare(lab)
+    const stopExtra = real < nodes ? await addSpeakers(lab, nodes - real) : undefined
     await createServices(lab, 0, count)
     const pid = lab.pid('speaker-node1')!
     await quiet(pid)
@@ -43,7 +49,7 @@ async function speakerAt(nodes: number, count: number) {
     const first = await usageOf(pid)
     const again =
       given.again === undefined ? undefined : await pause(Number(given.again) * 1000).then(() => usageOf(pid))
-    return { nodes, services: count, ...first, again, start: given.start ? await startOf(lab) : undefined }
+    return { nodes, services: count, ...first, again, start: given.start ? await startOf(lab, stopExtra) : undefined }
   } finally {
     await lab.close()
   }
@@ -61,9 +67,10 @@ async function usageOf(pid: number) {
 }
 
 /** Starts the first speaker again while all others are stopped, so that it announces every address. */
-async function startOf(lab: Lab) {
+async function startOf(lab: Lab, stopExtra?: () => void) {
   const [first, ...others] = lab.plan.nodes.map(({ name }) => name)
   await Promise.all([first!, ...others].map(name => lab.stopSpeaker(name)))
+  stopExtra?.()
   const all = await lab.kube.list(services, { namespace: 'default' })
   const address = all.flatMap(({ status }) => status?.loadBalancer?.ingress?.[0]?.ip ?? [])[0]!
   const begun = performance.now()

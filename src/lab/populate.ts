@@ -8,7 +8,7 @@ import { nodes, type PodResource, pods } from '../api/kubernetes/index.ts'
 import { Applier, readManifest } from './apply.ts'
 import { controllerObject, daemonStatus, nodeObject, nodeStatus, speakerObject } from './objects.ts'
 import { ROOT } from './programs.ts'
-import { CONTROL_ADDRESS, type Plan } from './topology.ts'
+import { CONTROL_ADDRESS, type NodePlan, type Plan } from './topology.ts'
 
 const CRDS = 'deploy/crds'
 const crds = () =>
@@ -29,13 +29,16 @@ export async function populate(kube: KubeClient, plan: Plan, { webhooks, manifes
   await apply('deploy/manifests/namespace.yaml', ...crds(), 'deploy/manifests/rbac.yaml')
   await apply(...manifests)
   await apply('deploy/manifests/controller.yaml')
-  for (const node of plan.nodes) {
-    const { metadata } = await kube.create(nodes, nodeObject(node))
-    await kube.patch(nodes, metadata, { type: 'merge', body: nodeStatus(node, true) }, 'status')
-    await createPod(kube, speakerObject(node), 'speaker', node.address)
-  }
+  for (const node of plan.nodes) await createNode(kube, node)
   await createPod(kube, controllerObject(), 'controller', CONTROL_ADDRESS)
   if (webhooks) await apply('deploy/manifests/webhooks.yaml')
+}
+
+/** Creates the Node and the Pod of its speaker. */
+export async function createNode(kube: KubeClient, node: NodePlan): Promise<void> {
+  const { metadata } = await kube.create(nodes, nodeObject(node))
+  await kube.patch(nodes, metadata, { type: 'merge', body: nodeStatus(node, true) }, 'status')
+  await createPod(kube, speakerObject(node), 'speaker', node.address)
 }
 
 async function createPod(kube: KubeClient, pod: PodResource, component: string, address: string): Promise<void> {
