@@ -12,7 +12,6 @@ import {
   type ResponderEvent,
 } from '../../protocols/ethernet/index.ts'
 import { NdpProtocol } from '../../protocols/ndp/index.ts'
-import { systemClock } from '../system/clock.ts'
 import { systemRandom } from '../system/random.ts'
 import type { CoScheduledTask } from './co-scheduled-task.ts'
 import { becomeRealtime, read, takeShortTurns } from './ffi.ts'
@@ -63,6 +62,10 @@ const LINES_PER_SECOND = 100
 const RELEASE_MS = 1000
 /** How long they have to ask on further interfaces, once each address was released on one. */
 const OTHER_INTERFACES_MS = 50
+
+const { uptime } = process
+/** Unlike `performance.now`, this runs no JavaScript of Node's, which is slow after a sleep. */
+const monotonicMs = (): number => uptime() * 1000
 
 /** `makeTask` makes the co-scheduled task from its part of the worker's data. */
 export function runLayer2Worker(makeTask: (data: unknown) => CoScheduledTask | undefined = () => undefined): void {
@@ -131,7 +134,7 @@ class ResponderLoop {
 
   run(): void {
     this.#schedule()
-    this.#updateInterfaces(systemClock.monotonic())
+    this.#updateInterfaces(monotonicMs())
     try {
       while (Atomics.load(this.#setup.stop, 0) === RUN) this.#turn()
     } finally {
@@ -146,13 +149,13 @@ class ResponderLoop {
     const descriptors = this.#descriptors
     const taskPlace = FIRST_SOCKET + this.#sockets.length
     const nextMs = Math.min(this.#dueMs, this.#task?.nextMs ?? Infinity)
-    descriptors.wait(Math.min(LONGEST_SLEEP_MS, Math.max(0, Math.ceil(nextMs - systemClock.monotonic()))))
-    let now = systemClock.monotonic()
+    descriptors.wait(Math.min(LONGEST_SLEEP_MS, Math.max(0, Math.ceil(nextMs - monotonicMs()))))
+    let now = monotonicMs()
     // Most wake-ups of an idle speaker are for the task alone.
     const hasInput = descriptors.isAnyReady(taskPlace)
     if (hasInput) {
       this.#readInput(now)
-      now = systemClock.monotonic()
+      now = monotonicMs()
     }
     if (hasInput || now >= this.#dueMs) this.#act(now)
     this.#task?.turn(now, place => descriptors.isReady(taskPlace + place))
@@ -206,7 +209,7 @@ class ResponderLoop {
     read(this.#setup.wakeFd, this.#wakeCount, this.#wakeCount.length)
     const received = receiveMessageOnPort(this.#port) as { message: ToWorker } | undefined
     if (received === undefined) return
-    const now = systemClock.monotonic()
+    const now = monotonicMs()
     if (received.message.kind === 'reannounce') {
       const { key } = received.message
       if (isIPv4(key)) this.#arp.reannounce(key, now)
@@ -284,7 +287,7 @@ class ResponderLoop {
 
   #noteFailures(): void {
     const failed = this.#responders.some(responder => responder.failed)
-    this.#retryAt = failed ? Math.min(this.#retryAt, systemClock.monotonic() + RETRY_MS) : Infinity
+    this.#retryAt = failed ? Math.min(this.#retryAt, monotonicMs() + RETRY_MS) : Infinity
   }
 
   #schedule(): void {
@@ -300,11 +303,11 @@ class ResponderLoop {
 
   #report(protocol: Protocol, event: ResponderEvent): void {
     if (event.kind === 'conflict') {
-      const claim = this.#claims.count(event.packet, systemClock.monotonic())
+      const claim = this.#claims.count(event.packet, monotonicMs())
       if (claim !== undefined) this.#post({ kind: 'claim', claim })
     } else if (event.kind === 'asked' || event.kind === 'found') this.#post(event)
     else {
-      const suppressed = this.#limit.pass(systemClock.monotonic())
+      const suppressed = this.#limit.pass(monotonicMs())
       if (suppressed === undefined) return
       const { level, fields } = responderLogLine(protocol, event)
       this.#post({ kind: 'log', level, fields: suppressed > 0 ? { ...fields, suppressed } : fields })

@@ -50,12 +50,12 @@ test('a repeated packet with any changed byte is refused', () => {
     assert.throws(() => codec.decode(bytes.with(at, byte ^ 1)), { name: 'HeartbeatError' }, `byte ${at}`)
 })
 
-test('later packets do not overwrite earlier ones', () => {
+test('packets of many series keep their sequence numbers', () => {
   const codec = new Codec([key])
   const sequences = Array.from({ length: 500 }, (_, n) => n)
   const packets = sequences.map(sequence => codec.encode({ ...FIRST, sequence }))
   assert.deepEqual(
-    packets.map(bytes => decodeHeartbeat(bytes, key).sequence),
-    sequences,
+    packets.map(bytes => [decodeHeartbeat(bytes, key).sequence, codec.decode(bytes).sequence]),
+    sequences.map(sequence => [sequence, sequence]),
   )
 })

@@ -1,24 +1,28 @@
 import type { Hmac } from '../../ports/index.ts'
-import { decodeHeartbeat, decodeRepeated, encodeHeartbeat, encodeRepeated, type Heartbeat } from './packet.ts'
+import {
+  decodeHeartbeat,
+  encodeHeartbeat,
+  encodeSeries,
+  type Heartbeat,
+  placeInSeries,
+  SERIES,
+  seriesOf,
+} from './packet.ts'
 
-interface Known {
+interface Series {
+  readonly number: number
   readonly packet: Heartbeat
   readonly bytes: Uint8Array
 }
 
-/** Packets are cut from buffers of this size, because a buffer costs more than the rest of a packet. */
-const BUFFER_BYTES = 8192
-
 /**
- * Encodes and decodes with a set of keys. A heartbeat in the ring repeats the one before it, apart from its sequence number, checksum and
- * HMAC, so only these are written and read again.
+ * Encodes and decodes with a set of keys. Heartbeats in the ring differ only in their sequence number, so those to send and those to expect
+ * are signed in advance, a series at a time. That is cheaper than one at each wake-up, when the processor's caches are cold.
  */
 export class Codec {
   readonly #hmacs: readonly Hmac[]
-  #sent: Known | undefined
-  #received: Known | undefined
-  #buffer = new Uint8Array(BUFFER_BYTES)
-  #used = 0
+  #toSend: Series | undefined
+  #expected: Series | undefined
 
   /** The first key signs. */
   constructor(hmacs: readonly Hmac[]) {
@@ -26,38 +30,35 @@ export class Codec {
   }
 
   encode(packet: Heartbeat): Uint8Array {
-    if (this.#sent !== undefined && repeats(this.#sent.packet, packet))
-      return encodeRepeated(this.#copy(this.#sent.bytes), packet, this.#hmacs[0])
-    const bytes = encodeHeartbeat(packet, this.#hmacs[0])
-    if (packet.toSuccessor) this.#sent = { packet, bytes }
-    return bytes
+    if (!packet.toSuccessor) return encodeHeartbeat(packet, this.#hmacs[0])
+    this.#toSend = this.#seriesFor(packet, this.#toSend)
+    if (!repeats(this.#toSend.packet, packet)) return encodeHeartbeat(packet, this.#hmacs[0])
+    const length = this.#toSend.bytes.length / SERIES
+    const start = (packet.sequence % SERIES) * length
+    return this.#toSend.bytes.subarray(start, start + length)
   }
 
   /** @throws HeartbeatError */
   decode(bytes: Uint8Array): Heartbeat {
-    const known = this.#received
-    const repeated = known && decodeRepeated(bytes, known.bytes, known.packet, this.#hmacs)
-    if (repeated !== undefined) return repeated
+    const expected = this.#expected
+    const place = expected && placeInSeries(bytes, expected.bytes)
+    if (place !== undefined) return { ...expected!.packet, sequence: expected!.number * SERIES + place }
     const packet = decodeHeartbeat(bytes, ...this.#hmacs)
-    if (packet.toSuccessor) this.#received = { packet, bytes: this.#copy(bytes) }
+    if (packet.toSuccessor) this.#expected = this.#seriesFor(packet, expected)
     return packet
   }
 
-  #copy(bytes: Uint8Array): Uint8Array {
-    if (this.#used + bytes.length > BUFFER_BYTES) {
-      this.#buffer = new Uint8Array(BUFFER_BYTES)
-      this.#used = 0
-    }
-    this.#buffer.set(bytes, this.#used)
-    this.#used += bytes.length
-    return this.#buffer.subarray(this.#used - bytes.length, this.#used)
+  /** A series is signed only once, also if its packets turn out to differ, as during a key change. */
+  #seriesFor(packet: Heartbeat, before: Series | undefined): Series {
+    const number = seriesOf(packet.sequence)
+    return before?.number === number ? before : { number, packet, bytes: encodeSeries(packet, this.#hmacs[0]) }
   }
 }
 
 /** Lists count as changed unless they are the same object. */
 function repeats(before: Heartbeat, after: Heartbeat): boolean {
   return (
-    before.toSuccessor === after.toSuccessor &&
+    before.ring === after.ring &&
     before.node === after.node &&
     before.boot === after.boot &&
     before.receiverBoot === after.receiverBoot &&

@@ -60,9 +60,7 @@ export class HeartbeatError extends Error {
 const MAGIC = 0x4d4c4842 // "MLHB"
 const VERSION = 3
 const HEADER = 36
-const SEQUENCE = 24
-const SEQUENCE_END = 32
-const RING = 35
+const SEQUENCE_LOW_BYTE = 31
 const HMAC_LENGTH = 32
 /** A node name: a DNS subdomain (RFC 1123). */
 const NAME = /^[a-z0-9]([a-z0-9.-]{0,251}[a-z0-9])?$/
@@ -81,9 +79,13 @@ const HELD = 32
 const ALERT = 64
 const TO_SUCCESSOR = 128
 
+/** This many consecutive sequence numbers form a series. It divides 256, so they differ in one byte. */
+export const SERIES = 32
+export const seriesOf = (sequence: number): number => Math.floor(sequence / SERIES)
+
 /** Names must be valid. Missing nodes that do not fit are left out. */
 export function encodeHeartbeat(heartbeat: Heartbeat, hmac?: Hmac): Uint8Array {
-  const { node, boot, receiverBoot, intervalMs, interfaces = [] } = heartbeat
+  const { node, boot, receiverBoot, sequence, intervalMs, interfaces = [], ring = 0 } = heartbeat
   const missing = fitting(heartbeat.missing, MAX_NAME_BYTES - lengthOf(interfaces))
   const names = [...missing, ...interfaces]
   const bytes = new Uint8Array(HEADER + node.length + lengthOf(names) + (hmac ? HMAC_LENGTH : 0))
@@ -95,23 +97,39 @@ export function encodeHeartbeat(heartbeat: Heartbeat, hmac?: Hmac): Uint8Array {
   view.setUint8(7, missing.length)
   view.setBigUint64(8, boot)
   view.setBigUint64(16, receiverBoot)
+  view.setBigUint64(24, BigInt(sequence))
   view.setUint16(32, intervalMs)
   view.setUint8(34, interfaces.length)
+  view.setUint8(35, ring)
   let at = putText(bytes, HEADER, node)
   for (const name of names) {
     bytes[at] = name.length
     at = putText(bytes, at + 1, name)
   }
-  return encodeRepeated(bytes, heartbeat, hmac)
+  if (hmac) sign(bytes, hmac)
+  return bytes
 }
 
-/** Writes the sequence number, the checksum and the HMAC into a packet whose other bytes are right already. */
-export function encodeRepeated(bytes: Uint8Array, { sequence, ring = 0 }: Heartbeat, hmac?: Hmac): Uint8Array {
-  for (let at = SEQUENCE_END - 1, rest = sequence; at >= SEQUENCE; at--, rest = Math.floor(rest / 256))
-    bytes[at] = rest & 0xff
-  bytes[RING] = ring
-  if (hmac) bytes.set(hmac(bytes.subarray(0, -HMAC_LENGTH)), bytes.length - HMAC_LENGTH)
-  return bytes
+/** Encodes the packet with each sequence number of its series, one after the other. */
+export function encodeSeries(heartbeat: Heartbeat, hmac?: Hmac): Uint8Array {
+  const bytes = encodeHeartbeat({ ...heartbeat, sequence: seriesOf(heartbeat.sequence) * SERIES }, hmac)
+  const all = new Uint8Array(SERIES * bytes.length)
+  for (let place = 0; place < SERIES; place++, bytes[SEQUENCE_LOW_BYTE]!++) {
+    if (hmac) sign(bytes, hmac)
+    all.set(bytes, place * bytes.length)
+  }
+  return all
+}
+
+/** The place of the packet in a result of `encodeSeries`; undefined if it is not there. */
+export function placeInSeries(bytes: Uint8Array, series: Uint8Array): number | undefined {
+  if (SERIES * bytes.length !== series.length) return undefined
+  const place = bytes[SEQUENCE_LOW_BYTE]! % SERIES
+  return isSame(bytes, series, place * bytes.length) ? place : undefined
+}
+
+function sign(bytes: Uint8Array, hmac: Hmac): void {
+  bytes.set(hmac(bytes.subarray(0, -HMAC_LENGTH)), bytes.length - HMAC_LENGTH)
 }
 
 /** With keys only packets signed by one of them are accepted, otherwise only unsigned ones. @throws HeartbeatError */
@@ -136,33 +154,15 @@ export function decodeHeartbeat(bytes: Uint8Array, ...hmacs: readonly Hmac[]): H
     intervalMs: view.getUint16(32),
     boot: view.getBigUint64(8),
     receiverBoot: view.getBigUint64(16),
-    sequence: sequenceOf(bytes),
+    sequence: sequenceOf(view.getBigUint64(24)),
     joining: (flags & JOINING) !== 0,
     ...((flags & HELD) !== 0 && { held: true }),
     leaving: (flags & LEAVING) !== 0,
     respond: (flags & RESPOND) !== 0,
-    ...(bytes[RING] !== 0 && { ring: bytes[RING]! }),
+    ...(view.getUint8(35) !== 0 && { ring: view.getUint8(35) }),
     ...((flags & ALERT) !== 0 && { alert: true }),
     ...((flags & TO_SUCCESSOR) !== 0 && { toSuccessor: true }),
   }
-}
-
-/**
- * Decodes a packet that differs from an accepted one only in what `encodeRepeated` writes. Returns undefined for any other.
- * @throws HeartbeatError
- */
-export function decodeRepeated(
-  bytes: Uint8Array,
-  accepted: Uint8Array,
-  decoded: Heartbeat,
-  hmacs: readonly Hmac[],
-): Heartbeat | undefined {
-  if (bytes.length !== accepted.length || bytes[RING] === 0) return undefined
-  const end = bytes.length - (hmacs.length > 0 ? HMAC_LENGTH : 0)
-  for (let at = 0; at < end; at++)
-    if (bytes[at] !== accepted[at] && at !== RING && (at < SEQUENCE || at >= SEQUENCE_END)) return undefined
-  checkHmac(bytes, hmacs.length > 0, hmacs)
-  return { ...decoded, sequence: sequenceOf(bytes), ring: bytes[RING]! }
 }
 
 function flagsOf({ joining, held, leaving, respond, interfaces, alert, toSuccessor }: Heartbeat): number {
@@ -186,21 +186,19 @@ function checkHmac(bytes: Uint8Array, authenticated: boolean, hmacs: readonly Hm
   if (!authenticated) throw new HeartbeatError('NOT_AUTHENTICATED', 'not signed, but a key is configured here')
   if (bytes.length < HEADER + HMAC_LENGTH) throw new HeartbeatError('TRUNCATED', 'too short for its HMAC')
   const given = bytes.subarray(-HMAC_LENGTH)
-  const isValid = hmacs.some(hmac => isSame(hmac(bytes.subarray(0, -HMAC_LENGTH)), given))
+  const isValid = hmacs.some(hmac => isSame(given, hmac(bytes.subarray(0, -HMAC_LENGTH))))
   if (!isValid) throw new HeartbeatError('BAD_HMAC', 'signed with another key, or changed on the way')
 }
 
-function sequenceOf(bytes: Uint8Array): number {
-  let value = 0
-  for (let at = SEQUENCE; at < SEQUENCE_END; at++) value = value * 256 + bytes[at]!
+function sequenceOf(value: bigint): number {
   if (value > Number.MAX_SAFE_INTEGER) throw new HeartbeatError('MALFORMED', `sequence ${value} is too large`)
-  return value
+  return Number(value)
 }
 
 /** Takes the same time wherever the bytes differ, so that it does not help to guess an HMAC. */
-function isSame(expected: Uint8Array, given: Uint8Array): boolean {
+function isSame(given: Uint8Array, expected: Uint8Array, from = 0): boolean {
   let difference = 0
-  for (let index = 0; index < HMAC_LENGTH; index++) difference |= expected[index]! ^ given[index]!
+  for (let index = given.length - 1; index >= 0; index--) difference |= given[index]! ^ expected[from + index]!
   return difference === 0
 }
 

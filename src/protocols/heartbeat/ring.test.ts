@@ -105,12 +105,12 @@ test('speakers with different rings stay in the mesh', () => {
   assert.deepEqual(speakers.deadAt('a'), ['b'])
 })
 
-test('different rings have the same checksum only for single packets', () => {
+test('different rings do not have the same checksum for long', () => {
   const own = ringOf('a', ['b'])
   for (let n = 0; n < 5000; n++) {
     const other = ringOf('a', ['b', `node${n}`])
     assert.ok(
-      [1, 2, 3, 4].some(sequence => ringChecksum(own, sequence) !== ringChecksum(other, sequence)),
+      [0, 32, 64].some(sequence => ringChecksum(own, sequence) !== ringChecksum(other, sequence)),
       `node${n}`,
     )
   }
