@@ -185,7 +185,7 @@ export class ServiceController implements Task, UsageSource {
     const [listed] = await Promise.all([listing, clusterUse?.whenKnown()])
     if (!this.#active || this.#restored || reconciler !== this.#reconciler) return 'done'
     const ours = listed.map(parseService).filter(service => handlesClass(service, this.#options.lbClass))
-    for (const { key, resourceVersion } of ours) this.#context.versions.expect(key, resourceVersion)
+    this.#awaitInCache(ours)
     const { held, refused } = restoreAllocations(this.allocator, ours)
     if (this.allocator.hasPools) this.#warnOfRefused(refused)
     this.#log.info({ event: 'addressesLearned', held, refused: refused.length, msg: 'restored the addresses in use' })
@@ -197,6 +197,13 @@ export class ServiceController implements Task, UsageSource {
     for (const { metadata } of this.#options.services.list())
       if (!known.has(objectKey(metadata))) this.#queue.add(objectKey(metadata))
     return 'done'
+  }
+
+  /** Services of which the cache has another version are processed only when it has caught up. */
+  #awaitInCache(list: readonly Service[]): void {
+    for (const service of list)
+      if (this.#options.services.get(service)?.metadata.resourceVersion !== service.resourceVersion)
+        this.#context.versions.expect(service.key, service.resourceVersion)
   }
 
   /** The object of the cache if it has this version already, so that no Service is in memory twice. */
