@@ -36,7 +36,7 @@ describe('the ARP responder', { skip: whyNoRoot() ?? false }, () => {
     await until('all rounds', () => client.gratuitous('10.77.0.240').length >= 2 * ROUNDS_MS.length)
     assert.deepEqual(client.gratuitous('10.77.0.240'), Array(2 * ROUNDS_MS.length).fill(a.mac()))
     assert.deepEqual(new Set(client.gratuitous('10.77.0.241')), new Set([b.mac()]))
-    assert.deepEqual(await counted(a, '10.77.0.240', 2 * ROUNDS_MS.length), {
+    assert.deepEqual(await counted(a, '10.77.0.240', 2 * ROUNDS_MS.length, 5), {
       requests_received: 5,
       responses_sent: 5,
       gratuitous_sent: 16,
@@ -44,13 +44,14 @@ describe('the ARP responder', { skip: whyNoRoot() ?? false }, () => {
     assert.ok(await a.line(({ fields }) => /sending response/.test(String((fields as { msg?: string })?.msg))))
   })
 
-  /** The counters of the address, as soon as they include this many gratuitous packets. */
-  async function counted(node: Node, ip: string, gratuitous: number): Promise<Record<string, number>> {
+  /** The counters of the address, as soon as they include this many gratuitous packets and responses. */
+  async function counted(node: Node, ip: string, gratuitous: number, responses = 0): Promise<Record<string, number>> {
     const key = (name: string) => `metallb_layer2_${name}{ip="${ip}"}`
     const line = await until(`${gratuitous} packets counted`, () => {
       node.send({ do: 'metrics' })
       const latest = node.lines.filter(({ metrics }) => metrics !== undefined).at(-1)?.metrics as Record<string, number>
-      return (latest?.[key('gratuitous_sent')] ?? 0) >= gratuitous && latest
+      const count = (name: string) => latest?.[key(name)] ?? 0
+      return count('gratuitous_sent') >= gratuitous && count('responses_sent') >= responses && latest
     })
     const names = ['requests_received', 'responses_sent', 'gratuitous_sent']
     return Object.fromEntries(names.map(name => [name, line[key(name)]!]))
