@@ -37,6 +37,7 @@ export class CountCollector {
 
   /** Adds the counts since the last call; `texts` are the addresses by slot. A number may have overflowed once. */
   collect(texts: readonly string[]): void {
+    // Most frames on a LAN are for other hosts and change no counter. One comparison then replaces the loop.
     const used = (counts: Uint32Array) => new Uint8Array(counts.buffer, 0, 4 * COUNTERS * texts.length)
     if (Buffer.compare(used(this.counts), used(this.#reported)) === 0) return
     for (let index = 0; index < COUNTERS * texts.length; index++) {

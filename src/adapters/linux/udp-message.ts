@@ -13,7 +13,7 @@ const IPV6_PKTINFO = 50
 const IPV6_HOPLIMIT = 52
 /** struct cmsghdr {size_t length; int level; int type} */
 const CMSG_HEADER = 16
-const MAX_TEXTS = 1024
+const MAX_SOURCES = 1024
 /** The lower half of the header's control length, which is read and written without a BigInt. */
 const CONTROL_LENGTH = LITTLE ? 40 : 44
 
@@ -33,7 +33,7 @@ export class UdpReader {
   readonly #data: Uint8Array
   readonly #name = Buffer.allocUnsafeSlow(28)
   readonly #nameView = viewOf(this.#name)
-  readonly #texts = new Map<number | string, string>()
+  readonly #sourceTexts = new Map<number | string, string>()
   readonly #control = Buffer.allocUnsafeSlow(128)
   readonly #controlView = viewOf(this.#control)
   readonly #vector = Buffer.allocUnsafeSlow(16)
@@ -74,11 +74,11 @@ export class UdpReader {
   /** The source as text. It is remembered, because the same few peers send again and again. */
   get sourceText(): string {
     const key = this.#family === 'ipv4' ? this.#nameView.getInt32(4) : this.#name.toString('latin1', 8, 24)
-    const known = this.#texts.get(key)
+    const known = this.#sourceTexts.get(key)
     if (known !== undefined) return known
-    if (this.#texts.size >= MAX_TEXTS) this.#texts.clear()
+    if (this.#sourceTexts.size >= MAX_SOURCES) this.#sourceTexts.clear()
     const text = formatAddress(this.source)
-    this.#texts.set(key, text)
+    this.#sourceTexts.set(key, text)
     return text
   }
 

@@ -117,7 +117,7 @@ export class PeerTable {
     const after = afterPacket(before, packet, from, nowMs)
     if (after === undefined) return [refused('REPLAYED', packet, from)]
     this.#replace(before, after)
-    this.#followRing(packet, nowMs)
+    this.#chooseRingOrMesh(packet, nowMs)
     return packet.respond ? [this.#send(from, { receiverBoot: packet.boot })] : []
   }
 
@@ -130,11 +130,11 @@ export class PeerTable {
   }
 
   /** The ring is safe only while all speakers have the same one. */
-  #followRing({ ring, sequence, alert, missing, toSuccessor }: Heartbeat, nowMs: number): void {
+  #chooseRingOrMesh({ ring, sequence, alert, missing, toSuccessor }: Heartbeat, nowMs: number): void {
     this.#needsAlert ||= ring !== ringChecksum(this.#roster.ring, sequence)
     if (this.#needsAlert || alert) {
       this.#useMesh(nowMs)
-      for (const node of missing) this.#followReport(node, nowMs)
+      for (const node of missing) this.#checkReported(node, nowMs)
     } else if (toSuccessor) {
       this.#schedule.heardPredecessor(this.#roster, nowMs)
       this.#checkMs = Math.min(this.#checkMs, nowMs) // a tick now cancels the wake-up for this packet's deadline
@@ -154,7 +154,7 @@ export class PeerTable {
   }
 
   /** A node that another speaker misses is asked at once, unless this speaker has been waiting for its packets anyway. */
-  #followReport(node: string, nowMs: number): void {
+  #checkReported(node: string, nowMs: number): void {
     const peer = this.#peers.get(node)
     if (peer?.expected !== 'alerted' || peer.state !== 'alive') return
     this.#store(expectedFromNow(peer, 'reported', peer.intervalMs, nowMs))

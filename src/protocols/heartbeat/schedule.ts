@@ -7,7 +7,7 @@ import { alertMs, MAX_BATCH, ringIntervalMs, roundOf, type Timing } from './timi
  */
 export const JITTER_MS = 10
 /** Heartbeats that are closer than this belong to the same trip around the ring. */
-const SAME_ROUND_MS = 2 * JITTER_MS
+const SAME_TRIP_MS = 2 * JITTER_MS
 /** The time between ticks of a speaker that knows no other one. */
 const ALONE_MS = 1000
 
@@ -46,15 +46,15 @@ export class Schedule {
   }
 
   /** This speaker saw a change. */
-  alert(addresses: number, nowMs: number): void {
+  alert(peerCount: number, nowMs: number): void {
     this.#isAlerting = true
-    this.#alertUntilMs = nowMs + alertMs(addresses, this.#timing)
-    this.useMesh(addresses, nowMs)
+    this.#alertUntilMs = nowMs + alertMs(peerCount, this.#timing)
+    this.useMesh(peerCount, nowMs)
   }
 
   /** The mesh outlasts the alert, so that no speaker returns to the ring while alerts are on their way. */
-  useMesh(addresses: number, nowMs: number): void {
-    this.#meshUntilMs = Math.max(nowMs, this.#alertUntilMs) + alertMs(addresses, this.#timing)
+  useMesh(peerCount: number, nowMs: number): void {
+    this.#meshUntilMs = Math.max(nowMs, this.#alertUntilMs) + alertMs(peerCount, this.#timing)
     if (this.#isRing) this.#nextMs = Math.min(this.#nextMs, nowMs)
     this.#isRing = false
   }
@@ -62,7 +62,7 @@ export class Schedule {
   /** The next heartbeat follows that of the predecessor at once, because waking up a second time costs more than sending. */
   heardPredecessor({ ring }: Roster, nowMs: number): void {
     // One node waits for about an interval. Otherwise a heartbeat could circle a large ring without a pause.
-    const pauseMs = ring.isFirst ? ringIntervalMs(this.#timing) - SAME_ROUND_MS : SAME_ROUND_MS
+    const pauseMs = ring.isFirst ? ringIntervalMs(this.#timing) - SAME_TRIP_MS : SAME_TRIP_MS
     if (this.#isRing && nowMs - this.#ringSentMs >= pauseMs) this.#nextMs = Math.min(this.#nextMs, nowMs)
   }
 
