@@ -13,3 +13,6 @@ export class Listeners<T = void> {
     for (const listener of [...this.#listeners]) if (this.#listeners.has(listener)) listener(value)
   }
 }
+
+/** Adds a listener for an event. Returns a function that removes it. */
+export type Subscribe = (listener: () => void) => () => void

@@ -1,3 +1,4 @@
+import type { Subscribe } from '../core/listeners.ts'
 import type { Clock, Timer } from './clock.ts'
 
 interface Shared {
@@ -18,6 +19,16 @@ export function withinASecond(clock: Clock, callback: () => void): Timer {
     shared.timer.cancel()
     timers.delete(clock)
   }
+  return { cancel }
+}
+
+/** Calls back once, at the next event, so that an idle process can sleep. Without an event to wait for, it calls back within a second. */
+export function atNextEvent(subscribe: Subscribe | undefined, clock: Clock, callback: () => void): Timer {
+  if (subscribe === undefined) return withinASecond(clock, callback)
+  const cancel = subscribe(() => {
+    cancel()
+    callback()
+  })
   return { cancel }
 }
 

@@ -1,5 +1,5 @@
 /** Reads tls.crt and tls.key from a directory, as Kubernetes mounts a Secret, and again whenever they change. */
-import { readFileSync } from 'node:fs'
+import { readFileSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { createSecureContext } from 'node:tls'
 import type { Clock, KeyPair, Logger, Timer } from '../../ports/index.ts'
@@ -28,10 +28,11 @@ export class CertificateDirectory {
   read(): KeyPair | undefined {
     const { dir, log, files = { cert: join(dir, 'tls.crt'), key: join(dir, 'tls.key') } } = this.#options
     try {
+      if (statSync(files.cert, { throwIfNoEntry: false }) === undefined) return undefined // cheaper than an exception
       const cert = readFileSync(files.cert, 'utf8')
       const key = readFileSync(files.key, 'utf8')
       if (cert === '' && key === '') return undefined // the Secret is empty after the installation
-      createSecureContext({ cert, key })
+      if (cert !== this.#last?.cert || key !== this.#last.key) createSecureContext({ cert, key })
       this.#problem = ''
       this.#last = { cert, key }
       return this.#last

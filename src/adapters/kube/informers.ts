@@ -1,3 +1,4 @@
+import { Listeners } from '../../core/listeners.ts'
 import { apiVersionOf, type KubeObject, type ResourceType } from '../../core/object.ts'
 import type { Informer, Task } from '../../ports/index.ts'
 import { type InformerOptions, type InformerStatus, Reflector, type ReflectorContext } from './reflector.ts'
@@ -7,10 +8,11 @@ export class Informers implements Task {
   readonly name = 'informers'
   readonly #context: ReflectorContext
   readonly #reflectors = new Map<string, Reflector<KubeObject>>()
+  readonly #failureListeners = new Listeners()
   #started = false
 
-  constructor(context: ReflectorContext) {
-    this.#context = context
+  constructor(context: Omit<ReflectorContext, 'failed'>) {
+    this.#context = { ...context, failed: () => this.#failureListeners.notify() }
   }
 
   /** Returns the same informer for the same kind and selection. `project` and `timing` of the first call are used. */
@@ -44,6 +46,11 @@ export class Informers implements Task {
   isCutOff(): boolean {
     for (const reflector of this.#reflectors.values()) if (reflector.isCutOff) return true
     return false
+  }
+
+  /** Calls the listener whenever a list or watch has failed. */
+  onFailure(listener: () => void): () => void {
+    return this.#failureListeners.add(listener)
   }
 
   status(): InformerStatus[] {

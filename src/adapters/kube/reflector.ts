@@ -58,6 +58,8 @@ export interface ReflectorContext {
   readonly clock: Clock
   readonly random: Random
   readonly log: Logger
+  /** Called when a list or watch has failed. */
+  readonly failed?: () => void
 }
 
 export interface InformerStatus {
@@ -272,6 +274,7 @@ export class Reflector<T extends KubeObject> implements Informer<T> {
     if (this.#error?.message !== failure.message)
       this.#context.log.warn({ op: 'watch', resource: this.type.plural, error: failure, msg: 'list or watch failed' })
     this.#error = failure
+    this.#context.failed?.()
     return failure
   }
 }

@@ -19,7 +19,7 @@ import {
 } from './heartbeat-messages.ts'
 import { isInspected } from './inspector.ts'
 import { socketAddress, UdpReader } from './udp-message.ts'
-import { mainThreadWaitedMs, Watchdog } from './watchdog.ts'
+import { mainThreadWaitedMs, PULSE_MS, Watchdog } from './watchdog.ts'
 
 /** Most packets read before the thread handles requests again. */
 const MAX_READS = 32
@@ -63,7 +63,7 @@ export class HeartbeatThread implements CoScheduledTask {
   constructor(setup: HeartbeatSetup) {
     this.#setup = setup
     this.#fds = [setup.wakeFd]
-    this.#watchdog = new Watchdog(() => Atomics.load(setup.pulse, 0), isInspected, mainThreadWaitedMs)
+    this.#watchdog = new Watchdog(() => Atomics.load(setup.pulse, 0), isInspected, mainThreadWaitedMs, PULSE_MS)
   }
 
   get fds(): readonly number[] {

@@ -8,7 +8,6 @@ import {
   type SpeakerStatus,
   STARTING,
   type Timer,
-  withinASecond,
 } from '../../ports/index.ts'
 import { AF_INET, AF_INET6, bind, close, eventfd, SOCK_DGRAM, setsockopt, socket, write } from './ffi.ts'
 import {
@@ -20,6 +19,7 @@ import {
 } from './heartbeat-messages.ts'
 import { int32 } from './socket-options.ts'
 import { socketAddress } from './udp-message.ts'
+import { PULSE_MS } from './watchdog.ts'
 
 export interface LinuxHeartbeatOptions {
   readonly node: string
@@ -161,7 +161,7 @@ export class LinuxHeartbeats implements Heartbeats {
   /** Shows the thread's watchdog that the main thread is running. */
   #beatOn(): void {
     Atomics.add(this.#pulse, 0, 1)
-    this.#beat = withinASecond(this.#options.clock, () => this.#beatOn())
+    this.#beat = this.#options.clock.after(PULSE_MS, () => this.#beatOn())
   }
 
   #receive(message: FromHeartbeats): void {

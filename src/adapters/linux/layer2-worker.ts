@@ -47,6 +47,8 @@ const FIRST_SOCKET = 2
 const RETRY_MS = 5000
 /** How long after a frame the main thread gets the counts. */
 const COUNT_MS = 1000
+/** It gets them this much earlier if the thread is awake anyway. */
+const COUNT_SLACK_MS = 250
 /** How many frames of one interface are answered before those of the next. */
 const DRAIN = 64
 /** How many gratuitous packets are sent before requests are read again. */
@@ -148,7 +150,7 @@ class ResponderLoop {
   #turn(): void {
     const descriptors = this.#descriptors
     const taskPlace = FIRST_SOCKET + this.#sockets.length
-    const nextMs = Math.min(this.#dueMs, this.#task?.nextMs ?? Infinity)
+    const nextMs = Math.min(this.#dueMs, this.#countAt, this.#task?.nextMs ?? Infinity)
     descriptors.wait(Math.min(LONGEST_SLEEP_MS, Math.max(0, Math.ceil(nextMs - monotonicMs()))))
     let now = monotonicMs()
     // Most wake-ups of an idle speaker are for the task alone.
@@ -158,6 +160,7 @@ class ResponderLoop {
       now = monotonicMs()
     }
     if (hasInput || now >= this.#dueMs) this.#act(now)
+    if (now >= this.#countAt - COUNT_SLACK_MS) this.#sendCounts()
     this.#task?.turn(now, place => descriptors.isReady(taskPlace + place))
     if (this.#task !== undefined && this.#task.fds !== this.#taskFds) this.#updateDescriptors()
   }
@@ -180,8 +183,7 @@ class ResponderLoop {
     if (now >= this.#retryAt) this.#retry(now)
     this.#arp.announce(now, ANNOUNCE)
     this.#ndp.announce(now, ANNOUNCE)
-    if (now >= this.#countAt) this.#sendCounts()
-    else this.#countAt = Math.min(this.#countAt, now + COUNT_MS)
+    this.#countAt = Math.min(this.#countAt, now + COUNT_MS)
     if (this.#releaseUntil < Infinity) this.#followRelease(now)
     this.#dueMs = this.#nextDueMs(now)
   }
@@ -191,7 +193,7 @@ class ResponderLoop {
     const isBusy = this.#arp.isAsking || this.#ndp.isAsking || this.#releaseUntil < Infinity
     const responders = Math.min(this.#arp.nextAt() ?? Infinity, this.#ndp.nextAt() ?? Infinity)
     const interfaces = Math.min(this.#netlink.readAt, this.#netlink.changesAt, this.#silent.nextMs, this.#retryAt)
-    return Math.min(responders, interfaces, this.#countAt, isBusy ? now + BUSY_SLEEP_MS : Infinity)
+    return Math.min(responders, interfaces, isBusy ? now + BUSY_SLEEP_MS : Infinity)
   }
 
   #drain({ responder, index, socket }: Source): void {

@@ -1,5 +1,7 @@
 import { readFileSync } from 'node:fs'
 
+/** How often the main thread increments the number. Each time wakes an idle process. */
+export const PULSE_MS = 4000
 /** Much longer than any reload or garbage collection, and shorter than kubelet's liveness probe allows (30 s). */
 const BLOCKED_MS = 10_000
 /** If this thread did not run either, because the process was suspended, only this much of the time counts. */
@@ -12,14 +14,19 @@ export class Watchdog {
   readonly #pulse: () => number
   readonly #isInspected: () => boolean
   readonly #waitedMs: () => number
+  readonly #pulseMs: number
   /** How long the main thread had waited for a processor when it was late. */
   #waitedBeforeMs: number | undefined
   #last: number | undefined
   #seenMs = 0
   #silentMs = 0
 
-  /** `waitedMs`: how long the main thread has waited for a processor since its start. On a busy machine it is slow, and not blocked. */
-  constructor(pulse: () => number, isInspected: () => boolean, waitedMs = () => 0) {
+  /**
+   * `waitedMs`: how long the main thread has waited for a processor since its start. On a busy machine it is slow, and not blocked.
+   * `pulseMs`: the regular time between two increments, which does not count as silence.
+   */
+  constructor(pulse: () => number, isInspected: () => boolean, waitedMs = () => 0, pulseMs = 0) {
+    this.#pulseMs = pulseMs
     this.#pulse = pulse
     this.#isInspected = isInspected
     this.#waitedMs = waitedMs
@@ -29,7 +36,7 @@ export class Watchdog {
     const pulse = this.#pulse()
     if (pulse !== this.#last) {
       this.#last = pulse
-      this.#silentMs = 0
+      this.#silentMs = -this.#pulseMs
       this.#waitedBeforeMs = undefined
     } else this.#silentMs += Math.min(nowMs - this.#seenMs, LONGEST_STEP_MS)
     this.#seenMs = nowMs

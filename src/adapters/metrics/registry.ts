@@ -3,6 +3,7 @@ import PromCounter from 'prom-client/lib/counter.js'
 import PromGauge from 'prom-client/lib/gauge.js'
 import PromHistogram from 'prom-client/lib/histogram.js'
 import PromRegistry from 'prom-client/lib/registry.js'
+import { Listeners } from '../../core/listeners.ts'
 import type { Counter, Gauge, Histogram, MetricDescription, Metrics } from '../../ports/index.ts'
 
 type Kind = 'gauge' | 'counter' | 'histogram'
@@ -11,6 +12,7 @@ type Labels = Partial<Record<string, string>>
 export class PrometheusMetrics implements Metrics {
   readonly #registry = new PromRegistry()
   readonly #known = new Map<string, { kind: Kind; metric: Gauge | Counter | Histogram }>()
+  readonly #scrapeListeners = new Listeners()
 
   get contentType(): string {
     return this.#registry.contentType
@@ -18,7 +20,13 @@ export class PrometheusMetrics implements Metrics {
 
   /** Text exposition format 0.0.4. */
   async text(): Promise<string> {
+    this.#scrapeListeners.notify()
     return await this.#registry.metrics()
+  }
+
+  /** The listener can update series just before they are read. */
+  onScrape(listener: () => void): () => void {
+    return this.#scrapeListeners.add(listener)
   }
 
   gauge(description: MetricDescription): Gauge {

@@ -89,8 +89,11 @@ async function compose(platform: Platform<SpeakerFlags>): Promise<Composition> {
   })
   const excludes = (name: string) => exclusions.some(pattern => pattern.test(name))
   const takeovers = new Takeovers({ node, clock, metrics, log, quietMs: readDuration(flags, 'quiet-takeover') })
-  const isCutOff = () => informers.isCutOff()
-  const outage = new OutageRule({ node, claims: responder, membership, isCutOff, clock, log })
+  const outage = new OutageRule({
+    ...{ node, claims: responder, membership, clock, log },
+    isCutOff: () => informers.isCutOff(),
+    onCutOff: listener => informers.onFailure(listener),
+  })
   const layer2 = new Layer2Protocol({ node, responder, interfaces: responder, excludes, takeovers, membership, outage })
   const bgpSide = composeBgp(platform, responder, process.env.METALLB_BGP_TYPE)
   const { bgp, sessions, parse } = bgpSide
@@ -161,6 +164,7 @@ async function compose(platform: Platform<SpeakerFlags>): Promise<Composition> {
     clock,
     log,
   }
+  const onPeersChange = (listener: () => void) => bgp.onPeersChange(listener)
   const statuses = [
     new ServiceStatusController(layer2Status(layer2), {
       ...statusOptions,
@@ -170,7 +174,7 @@ async function compose(platform: Platform<SpeakerFlags>): Promise<Composition> {
       ...statusOptions,
       statuses: informers.of(serviceBGPStatuses, { namespace, project: keepOf.status }),
     }),
-    ...(sessions ? [new SessionStateWriter({ ...statusOptions, sessions })] : []),
+    ...(sessions ? [new SessionStateWriter({ ...statusOptions, sessions, onPeersChange })] : []),
   ]
   const leaving: Task = {
     name: 'layer 2 release',

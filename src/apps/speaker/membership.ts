@@ -84,7 +84,7 @@ export function composeMembership(platform: Platform<SpeakerFlags>): ComposedMem
     memberlist.keyring = keyringOf(fresh, config)
     heartbeats.secrets = fresh
   })
-  const memberlistMetrics = new MemberlistMetrics(memberlist, metrics, clock)
+  const memberlistMetrics = new MemberlistMetrics(memberlist, metrics, clock, update => metrics.onScrape(update))
   return {
     membership,
     tasks: [memberlistMetrics, ...(secrets.length > 0 ? [reload] : []), orFatal(membership)],

@@ -1,9 +1,10 @@
 import { type Address, formatAddress, parseAddress } from '../../core/ip/index.ts'
-import { Listeners } from '../../core/listeners.ts'
+import { Listeners, type Subscribe } from '../../core/listeners.ts'
 import type { Reason } from '../../core/reason.ts'
 import {
   type AddressClaim,
   type AddressClaims,
+  atNextEvent,
   type Clock,
   type Logger,
   type Membership,
@@ -18,6 +19,8 @@ export interface OutageRuleOptions {
   readonly membership: Membership
   /** Whether requests to the API server fail at the moment. */
   readonly isCutOff: () => boolean
+  /** Reports that `isCutOff` may have become true. */
+  readonly onCutOff?: Subscribe
   readonly clock: Clock
   readonly log: Logger
 }
@@ -113,18 +116,30 @@ export class OutageRule implements Task {
     if (claimant === undefined || claimant === node) return
     const nowMs = clock.monotonic()
     const known = this.#contested.get(ip)
+    const wasIdle = this.#isIdle
     if (known !== undefined) known.claimedMs = nowMs
     else this.#contested.set(ip, { interface: name, claimedMs: nowMs, askMs: nowMs + PATIENCE_MS })
+    if (wasIdle) this.#scheduleTick()
+  }
+
+  get #isIdle(): boolean {
+    return !this.#cutOff && !this.#isolated && this.#contested.size === 0
   }
 
   #tick(): void {
     this.#checkApiServer()
     if (this.#isolated) void this.#askNext()
     else this.#forget()
-    const isBusy = this.#isolated && this.#contested.size > 0
-    const { clock } = this.#options
+    this.#scheduleTick()
+  }
+
+  #scheduleTick(): void {
+    const { clock, onCutOff } = this.#options
     const again = () => this.#tick()
-    this.#timer = isBusy ? clock.after(PAUSE_MS, again) : withinASecond(clock, again)
+    this.#timer?.cancel()
+    if (this.#isIdle) this.#timer = atNextEvent(onCutOff, clock, again)
+    else if (this.#isolated && this.#contested.size > 0) this.#timer = clock.after(PAUSE_MS, again)
+    else this.#timer = withinASecond(clock, again)
   }
 
   #checkApiServer(): void {

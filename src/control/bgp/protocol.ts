@@ -27,6 +27,7 @@ export class BgpProtocol implements AnnounceProtocol {
   readonly #options: BgpOptions
   readonly #rib: Rib
   readonly #backend: BgpBackend
+  readonly #peerListeners = new Listeners()
   readonly #listeners = new Listeners<string>()
   #peers: readonly string[] = []
   #reweighing: Timer | undefined
@@ -97,6 +98,11 @@ export class BgpProtocol implements AnnounceProtocol {
   setPeers(config: Peers): void {
     this.#peers = config.peers.map(({ name }) => name)
     this.#backend.setPeers(config)
+    this.#peerListeners.notify()
+  }
+
+  onPeersChange(listener: () => void): () => void {
+    return this.#peerListeners.add(listener)
   }
 
   /** Sorted names of the peers that the Service is to be announced to. */

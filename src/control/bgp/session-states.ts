@@ -3,8 +3,10 @@ import { type BGPSessionStateResource, bgpSessionStates } from '../../api/index.
 import type { Peer } from '../../core/config/index.ts'
 import { parseAddress } from '../../core/ip/index.ts'
 import { labelValue } from '../../core/labels.ts'
+import type { Subscribe } from '../../core/listeners.ts'
 import type { OwnerReference } from '../../core/object.ts'
 import {
+  atNextEvent,
   type Clock,
   type KubeApi,
   KubeError,
@@ -33,6 +35,8 @@ export interface SessionStatesOptions {
   /** Resolves when the peers are first known. Before that all existing objects would seem to be unneeded. */
   readonly settled: Promise<void>
   readonly sessions: () => Iterable<SeenSession>
+  /** Reports that peers may have been added. */
+  readonly onPeersChange?: Subscribe
   readonly kube: KubeApi
   readonly clock: Clock
   readonly log: Logger
@@ -54,7 +58,7 @@ const RELIST_MS = 60_000
 /** The longest pause where the kind is not installed, or may not be written, or frr-k8s writes it. */
 const ABSENT_MS = 300_000
 
-/** Keeps one object per session. It polls the sessions, so it never delays them. */
+/** Keeps one object per session. It polls the sessions while there are any, so it never delays them. */
 export class SessionStateWriter implements Task {
   readonly name = 'BGP session states'
   readonly #options: SessionStatesOptions
@@ -93,9 +97,11 @@ export class SessionStateWriter implements Task {
   async #look(): Promise<void> {
     const pause = await this.#pass()
     if (this.#state !== 'running') return
-    const { clock } = this.#options
+    const { clock, sessions, onPeersChange } = this.#options
     const again = () => void this.#look()
-    this.#timer = pause === undefined ? withinASecond(clock, again) : clock.after(pause, again)
+    const isIdle = this.#existing?.size === 0 && [...sessions()].length === 0
+    if (pause !== undefined) this.#timer = clock.after(pause, again)
+    else this.#timer = isIdle ? atNextEvent(onPeersChange, clock, again) : withinASecond(clock, again)
   }
 
   /** Returns how long to wait before the next pass, if that is longer than usual. */

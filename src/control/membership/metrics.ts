@@ -1,4 +1,5 @@
-import { type Clock, type Gauge, type Metrics, type Task, type Timer, withinASecond } from '../../ports/index.ts'
+import type { Subscribe } from '../../core/listeners.ts'
+import { atNextEvent, type Clock, type Gauge, type Metrics, type Task, type Timer } from '../../ports/index.ts'
 import type { MemberlistMembership } from './memberlist.ts'
 
 /** Exports the state of memberlist as metrics. */
@@ -6,13 +7,20 @@ export class MemberlistMetrics implements Task {
   readonly name = 'memberlist metrics'
   readonly #memberlist: Pick<MemberlistMembership, 'present' | 'health'>
   readonly #clock: Clock
+  readonly #onScrape: Subscribe | undefined
   readonly #members: Gauge
   readonly #health: Gauge
   #timer: Timer | undefined
 
-  constructor(memberlist: Pick<MemberlistMembership, 'present' | 'health'>, metrics: Metrics, clock: Clock) {
+  constructor(
+    memberlist: Pick<MemberlistMembership, 'present' | 'health'>,
+    metrics: Metrics,
+    clock: Clock,
+    onScrape?: Subscribe,
+  ) {
     this.#memberlist = memberlist
     this.#clock = clock
+    this.#onScrape = onScrape
     this.#members = metrics.gauge({
       name: 'metallb_memberlist_members',
       help: 'Number of speakers that memberlist knows, this one included, by state: alive or suspect',
@@ -30,7 +38,7 @@ export class MemberlistMetrics implements Task {
     this.#members.set(members.length - suspect, { state: 'alive' })
     this.#members.set(suspect, { state: 'suspect' })
     this.#health.set(this.#memberlist.health)
-    this.#timer = withinASecond(this.#clock, () => this.start())
+    this.#timer = atNextEvent(this.#onScrape, this.#clock, () => this.start())
   }
 
   stop(): void {

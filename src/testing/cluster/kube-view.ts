@@ -6,6 +6,7 @@ import type { FakeKube } from '../fake-kube.ts'
 /** One node's connection to the API server. While it is cut off, the node receives no changes. */
 export class KubeView {
   readonly api: FakeKube
+  readonly cutOffListeners = new Listeners()
   #isCutOff = false
   #missed: (() => void)[] = []
 
@@ -19,7 +20,8 @@ export class KubeView {
 
   set isCutOff(isCutOff: boolean) {
     this.#isCutOff = isCutOff
-    if (!isCutOff) for (const deliver of this.#missed.splice(0)) deliver()
+    if (isCutOff) this.cutOffListeners.notify()
+    else for (const deliver of this.#missed.splice(0)) deliver()
   }
 
   informer<T extends KubeObject>(type: ResourceType<T>): Informer<T> {

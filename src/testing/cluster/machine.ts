@@ -92,6 +92,8 @@ export class Machine {
       ...{ node: options.node, membership: this.#membership, clock: this.process, log: silent },
       claims: options.neighbors(this.process),
       isCutOff: () => options.kube.isCutOff,
+      // The timer does not run while the process is stopped or dead.
+      onCutOff: listener => options.kube.cutOffListeners.add(() => this.process.after(0, listener)),
     })
     this.#speaker = this.#composeSpeaker()
   }
