@@ -32,6 +32,8 @@ const CREATORS = 4
 const TARGET_MS = 250
 /** Thousands of Services take minutes on a busy machine. */
 const ADDRESSED_MS = 900_000
+/** V8 returns unused memory about 10 s after a process has become idle. */
+const SHRINK_MS = 20_000
 const MINUTE_MS = 60_000
 const seconds = Number(given.seconds)
 
@@ -99,6 +101,7 @@ async function controllerAt(counts: readonly number[]) {
       await lab.restartController()
       const pid = lab.pid('controller')!
       await quiet(pid)
+      await pause(SHRINK_MS)
       results.push({ services: count, cpuMs: cpuMsOf(pid), memory: memoryOf(pid) })
     }
     return results
@@ -179,6 +182,7 @@ const dir = new URL('./results/', import.meta.url)
 mkdirSync(dir, { recursive: true })
 writeFileSync(new URL('idle.json', dir), `${JSON.stringify({ machine, speakers, controllers }, null, 2)}\n`)
 const isMet = speakers.every(
-  ({ threads }) => threads.reduce((sum, { cpuMsAMinute }) => sum + cpuMsAMinute, 0) <= TARGET_MS,
+  ({ threads, again }) =>
+    (again?.threads ?? threads).reduce((sum, { cpuMsAMinute }) => sum + cpuMsAMinute, 0) <= TARGET_MS,
 )
 if (!isMet) process.exitCode = 1

@@ -51,7 +51,7 @@ export function handlesClass({ loadBalancerClass = '' }: Pick<Service, 'loadBala
 }
 
 /** Oldest first, then by key. If two Services want one address, the older one gets it. */
-export function byAge(a: Service, b: Service): number {
+export function byAge(a: Pick<Service, 'created' | 'key'>, b: Pick<Service, 'created' | 'key'>): number {
   if (a.created !== b.created) return a.created < b.created ? -1 : 1
   return a.key < b.key ? -1 : a.key > b.key ? 1 : 0
 }

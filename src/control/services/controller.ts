@@ -23,6 +23,7 @@ import { GracePeriods } from './grace-periods.ts'
 import { oldConfigurationHint } from './old-configuration.ts'
 import type { ServiceControllerOptions, UsageSource } from './options.ts'
 import { type ReconcilerContext, refOf, ServiceReconciler } from './reconciler.ts'
+import { restoreServices } from './restore.ts'
 import { ServiceWriter } from './writer.ts'
 
 /**
@@ -184,26 +185,28 @@ export class ServiceController implements Task, UsageSource {
     const listing = api.list(services, {}, object => this.#cached(object))
     const [listed] = await Promise.all([listing, clusterUse?.whenKnown()])
     if (!this.#active || this.#restored || reconciler !== this.#reconciler) return 'done'
-    const ours = listed.map(parseService).filter(service => handlesClass(service, this.#options.lbClass))
+    const ours = listed.filter(({ spec = {} }) => handlesClass(spec, this.#options.lbClass))
     this.#awaitInCache(ours)
-    const { held, refused } = restoreAllocations(this.allocator, ours)
+    const { holders, others, refused } = restoreServices(this.allocator, ours)
+    const held = holders.length
     if (this.allocator.hasPools) this.#warnOfRefused(refused)
     this.#log.info({ event: 'addressesLearned', held, refused: refused.length, msg: 'restored the addresses in use' })
     this.#restored = true
     this.#publish()
-    this.#keepUntilPoolsReturn(ours)
-    this.#enqueue(ours)
-    const known = new Set(ours.map(({ key }) => key))
+    for (const { metadata } of ours) this.#keepUntilPoolReturns(objectKey(metadata), metadata.annotations)
+    for (const key of holders) this.#queue.add(key)
+    this.#enqueue(others)
+    const known = new Set(holders.concat(others.map(({ key }) => key)))
     for (const { metadata } of this.#options.services.list())
       if (!known.has(objectKey(metadata))) this.#queue.add(objectKey(metadata))
     return 'done'
   }
 
   /** Services of which the cache has another version are processed only when it has caught up. */
-  #awaitInCache(list: readonly Service[]): void {
-    for (const service of list)
-      if (this.#options.services.get(service)?.metadata.resourceVersion !== service.resourceVersion)
-        this.#context.versions.expect(service.key, service.resourceVersion)
+  #awaitInCache(list: readonly ServiceResource[]): void {
+    for (const { metadata } of list)
+      if (this.#options.services.get(metadata)?.metadata.resourceVersion !== metadata.resourceVersion)
+        this.#context.versions.expect(objectKey(metadata), metadata.resourceVersion ?? '')
   }
 
   /** The object of the cache if it has this version already, so that no Service is in memory twice. */
@@ -217,12 +220,10 @@ export class ServiceController implements Task, UsageSource {
       this.#log.warn({ event: 'claimRefused', service: service.key, reason: reasons.map(formatReason).join('; ') })
   }
 
-  /** Services whose pool is not among the first ones keep their address for a while. */
-  #keepUntilPoolsReturn(list: readonly Service[]): void {
-    for (const { key, annotations } of list) {
-      const pool = annotations[POOL_ANNOTATION]
-      if (pool !== undefined && this.allocator.usage(pool) === undefined) this.#gracePeriods.wait(key)
-    }
+  /** A Service whose pool is not among the first ones keeps its address for a while. */
+  #keepUntilPoolReturns(key: string, annotations: Service['annotations'] = {}): void {
+    const pool = annotations[POOL_ANNOTATION]
+    if (pool !== undefined && this.allocator.usage(pool) === undefined) this.#gracePeriods.wait(key)
   }
 
   /** Without pools, Services with an address are processed a little later, because the pools may return at once. */
@@ -245,7 +246,7 @@ export class ServiceController implements Task, UsageSource {
       this.allocator,
       again.filter(({ key }) => withoutAddress.has(key)),
     )
-    if (first) this.#keepUntilPoolsReturn(again)
+    if (first) for (const { key, annotations } of again) this.#keepUntilPoolReturns(key, annotations)
     this.#publish()
     this.#enqueue(again)
   }
