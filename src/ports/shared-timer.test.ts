@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { Listeners } from '../core/listeners.ts'
 import { FakeClock } from '../testing/fake-clock.ts'
-import { withinASecond } from './index.ts'
+import { atNextEvent, withinASecond } from './index.ts'
 
 test('callers share one timer, and one that asks again from its callback waits a full second', () => {
   const clock = new FakeClock()
@@ -24,4 +25,17 @@ test('the timer ends only when every caller has cancelled', () => {
     return clock.armed
   })
   assert.deepEqual(armed, [1, 0])
+})
+
+test('waiting for an event needs no timer, and ends with the first event or when it is cancelled', t => {
+  const clock = new FakeClock()
+  const events = new Listeners()
+  const subscribe = (listener: () => void) => events.add(listener)
+  const callback = t.mock.fn()
+  atNextEvent(subscribe, clock, callback)
+  atNextEvent(subscribe, clock, () => assert.fail('cancelled')).cancel()
+  assert.equal(clock.armed, 0)
+  events.notify()
+  events.notify()
+  assert.equal(callback.mock.callCount(), 1)
 })

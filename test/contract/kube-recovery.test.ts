@@ -68,6 +68,12 @@ for (const [name, disturb] of disturbances)
       stored.map(({ metadata }) => metadata.name).sort(),
     )
     assert.equal(informers.ready(), true)
+    let isCutOff = false
+    informers.onFailure(() => {
+      isCutOff = informers.isCutOff()
+    })
+    await server.stop()
+    await until(() => isCutOff)
   })
 
 async function until(condition: () => boolean): Promise<void> {

@@ -62,3 +62,14 @@ test('time in which the main thread waits for a processor does not count', () =>
   assert.ok(dead >= 17_900 && dead <= 18_100, `${dead} ms`)
   assert.ok(mainThreadWaitedMs() > 0)
 })
+
+test('the regular time between two signs does not count', () => {
+  const watchdog = new Watchdog(
+    () => 0,
+    () => false,
+    () => 0,
+    4000,
+  )
+  for (let now = 0; now < 14_000; now += 50) assert.equal(watchdog.isDead(now), false)
+  assert.equal(watchdog.isDead(14_000), true)
+})

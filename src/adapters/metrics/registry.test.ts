@@ -54,3 +54,10 @@ test('process metrics are read at each scrape', async () => {
   while (process.cpuUsage().user + process.cpuUsage().system < before * 1e6 + 20_000) Math.random()
   assert.ok((await sampleOf('process_cpu_seconds_total')) > before)
 })
+
+test('a scrape shows what its listeners have just set', async () => {
+  const metrics = new PrometheusMetrics()
+  const scrapes = metrics.counter({ name: 'scrapes', help: 'x' })
+  metrics.onScrape(() => scrapes.inc())
+  assert.match(await metrics.text(), /^scrapes 1$/m)
+})

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { beforeEach, test } from 'node:test'
 import { type Mac, parseAddress } from '../../core/ip/index.ts'
+import { Listeners } from '../../core/listeners.ts'
 import { FakeClock } from '../../testing/fake-clock.ts'
 import { FakeLog } from '../../testing/fake-log.ts'
 import { FakeClaims, FakeMembership } from '../../testing/fake-speaker.ts'
@@ -36,6 +37,7 @@ let members: Members
 let log: FakeLog
 let rule: OutageRule
 let isCutOff: boolean
+let failures: Listeners
 
 beforeEach(() => {
   clock = new FakeClock()
@@ -43,7 +45,9 @@ beforeEach(() => {
   members = new Members(['node-a', 'node-b', 'node-c', 'node-d'], 'node-b')
   log = new FakeLog()
   isCutOff = false
-  rule = new OutageRule({ node: 'node-b', claims, membership: members, isCutOff: () => isCutOff, clock, log })
+  failures = new Listeners()
+  const onCutOff = (listener: () => void) => failures.add(listener)
+  rule = new OutageRule({ node: 'node-b', claims, membership: members, isCutOff: () => isCutOff, onCutOff, clock, log })
   rule.start()
 })
 
@@ -53,6 +57,10 @@ async function pass(ms: number): Promise<void> {
     clock.advance(100)
     await new Promise(resolve => setImmediate(resolve))
   }
+}
+function cutOff(): void {
+  isCutOff = true
+  failures.notify()
 }
 function answers(mac: Mac | undefined, ip = VIP): void {
   claims.owners.set(ip, mac === undefined ? [] : [mac])
@@ -65,7 +73,7 @@ test('an address that another speaker answers for is left to it only during an o
   answers(C)
   await pass(30_000)
   assert.equal(against(), undefined)
-  isCutOff = true
+  cutOff()
   await pass(4000)
   assert.deepEqual([against(), members.isolatedStates], [undefined, []], 'it may be a restart')
   await pass(3000)
@@ -78,7 +86,7 @@ test('an address that another speaker answers for is left to it only during an o
 })
 
 test('this node keeps the address if the other speaker no longer answers, or is not a speaker', async () => {
-  isCutOff = true
+  cutOff()
   await pass(7000)
   answers(C)
   await pass(5000)
@@ -89,7 +97,7 @@ test('this node keeps the address if the other speaker no longer answers, or is 
 })
 
 test('it answers again soon after the owner gives the address up, and at once when that node is gone', async () => {
-  isCutOff = true
+  cutOff()
   answers(C)
   answers(D, '192.168.1.241')
   await pass(15_000)
@@ -103,7 +111,7 @@ test('it answers again soon after the owner gives the address up, and at once wh
 
 test('an owner that gives three addresses up has given up all that were left to it', async () => {
   const ips = Array.from({ length: 40 }, (_, n) => `192.168.1.${n + 1}`)
-  isCutOff = true
+  cutOff()
   for (const ip of ips) answers(C, ip)
   await pass(30_000)
   assert.ok(ips.every(ip => against(ip) === leftTo('node-c', ip)))
@@ -116,7 +124,7 @@ test('an owner that gives three addresses up has given up all that were left to 
 })
 
 test('of two speakers without the API server the first by name keeps the address, unless it was left to the other before', async () => {
-  isCutOff = true
+  cutOff()
   members.withoutApiServer.add('node-a').add('node-c')
   answers(A)
   answers(C, '192.168.1.241')
@@ -127,4 +135,12 @@ test('of two speakers without the API server the first by name keeps the address
   members.withoutApiServer.add('node-d')
   await pass(15_000)
   assert.equal(against('192.168.1.242'), leftTo('node-d', '192.168.1.242'))
+})
+
+test('while the API server answers, a timer runs only until claims are forgotten', async () => {
+  assert.equal(clock.armed, 0)
+  answers(C)
+  assert.equal(clock.armed, 1)
+  await pass(122_000)
+  assert.equal(clock.armed, 0)
 })

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { bgpSessionStates } from '../../api/index.ts'
 import { parseAddress } from '../../core/ip/index.ts'
+import { Listeners } from '../../core/listeners.ts'
 import { KubeError, type LivenessState } from '../../ports/index.ts'
 import { FakeClock } from '../../testing/fake-clock.ts'
 import { FakeKube } from '../../testing/fake-kube.ts'
@@ -16,6 +17,7 @@ class Bench {
   readonly clock = new FakeClock()
   readonly log = new FakeLog()
   readonly sessions = new Map<string, { state: string; bfd?: LivenessState; vrf?: string; at?: string }>()
+  readonly peerListeners = new Listeners()
   writer = this.make('pod-1')
 
   make(uid: string): SessionStateWriter {
@@ -26,6 +28,7 @@ class Bench {
       owner: { apiVersion: 'v1', kind: 'Pod', name: uid, uid },
       settled: Promise.resolve(),
       sessions: () => this.seen(),
+      onPeersChange: listener => this.peerListeners.add(listener),
       ...{ kube, clock, log },
     })
   }
@@ -190,4 +193,17 @@ test('if one router has two sessions, one that is not established is shown', asy
   bench.sessions.set('c', { at: '192.0.2.1', state: 'established' })
   await bench.run()
   assert.deepEqual(bench.rows(), ['worker-a 192.0.2.1  Active N/A'])
+})
+
+test('a timer runs only while there are sessions or objects', async () => {
+  const bench = new Bench()
+  await bench.run()
+  assert.equal(bench.clock.armed, 0)
+  bench.sessions.set('eth1', { state: 'idle' })
+  bench.peerListeners.notify()
+  await bench.later(0)
+  assert.deepEqual([bench.objects().length, bench.clock.armed], [1, 1])
+  bench.sessions.clear()
+  await bench.later(1000)
+  assert.deepEqual([bench.objects().length, bench.clock.armed], [0, 0])
 })

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { Listeners } from '../../core/listeners.ts'
 import { FakeClock } from '../../testing/fake-clock.ts'
 import { FakeMetrics } from '../../testing/fake-metrics.ts'
 import { type ListedMember, MemberlistMetrics } from './index.ts'
@@ -28,5 +29,16 @@ test('members by state and the health score are updated every second', () => {
     const of = (name: string) => metrics.series.get(`metallb_memberlist_${name}`)
     const [alive, suspect] = ['alive', 'suspect'].map(state => of(`members{state="${state}"}`))
     return { alive, suspect, health: of('health_score') }
+  }
+})
+
+test('if scrapes are reported, each one updates the series, and no timer runs', () => {
+  const [clock, metrics, scrapes] = [new FakeClock(), new FakeMetrics(), new Listeners()]
+  const memberlist = { present: () => new Map(), health: 0 }
+  new MemberlistMetrics(memberlist, metrics, clock, listener => scrapes.add(listener)).start()
+  for (const health of [3, 1]) {
+    memberlist.health = health
+    scrapes.notify()
+    assert.deepEqual([metrics.series.get('metallb_memberlist_health_score'), clock.armed], [health, 0])
   }
 })
