@@ -56,6 +56,8 @@ export class Http2Connection implements Carrier {
         headers = received
       })
       stream.on('close', () => {
+        // The stream lives until the next full garbage collection, and its listeners would keep the answer for as long.
+        stream.removeAllListeners()
         if (headers === undefined) reject(new Error(CLOSED))
         else if (stream.rstCode !== 0) reject(new Error(CUT_OFF))
         else resolve({ status: headers[':status'] ?? 0, headers, text: text() })
