@@ -202,6 +202,8 @@ test('a timer runs only while there are sessions or objects', async () => {
   bench.sessions.set('eth1', { state: 'idle' })
   bench.peerListeners.notify()
   await bench.later(0)
+  assert.equal(bench.writes(), 0, 'the session may still come up')
+  await bench.later(1000)
   assert.deepEqual([bench.objects().length, bench.clock.armed], [1, 1])
   bench.sessions.clear()
   await bench.later(1000)

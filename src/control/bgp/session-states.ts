@@ -99,9 +99,14 @@ export class SessionStateWriter implements Task {
     if (this.#state !== 'running') return
     const { clock, sessions, onPeersChange } = this.#options
     const again = () => void this.#look()
+    // A new session gets a moment to come up, because its second write has to wait for PACE_MS.
+    const soon = () => {
+      this.#timer = withinASecond(clock, again)
+    }
     const isIdle = this.#existing?.size === 0 && [...sessions()].length === 0
     if (pause !== undefined) this.#timer = clock.after(pause, again)
-    else this.#timer = isIdle ? atNextEvent(onPeersChange, clock, again) : withinASecond(clock, again)
+    else if (isIdle && onPeersChange !== undefined) this.#timer = atNextEvent(onPeersChange, clock, soon)
+    else soon()
   }
 
   /** Returns how long to wait before the next pass, if that is longer than usual. */
