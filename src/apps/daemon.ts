@@ -214,7 +214,7 @@ async function connect(
   try {
     const complain = (error: Error) =>
       log.error({ op: 'credentials', error, msg: 'cannot read the credentials again, still using the previous ones' })
-    const access = await loadAccess({ kubeconfig, complain })
+    const access = await loadAccess({ kubeconfig, complain, checkEveryMs: 1000 })
     return new KubeClient(new Connection({ access, clock, metrics, userAgent }), random)
   } catch (error) {
     throw new Fatal({ op: 'startup', error, msg: 'failed to create k8s client' })

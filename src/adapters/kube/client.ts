@@ -122,7 +122,7 @@ export class KubeClient implements KubeApi {
   }
 
   async delete(type: ResourceType, ref: ObjectRef, preconditions?: { uid?: string; resourceVersion?: string }) {
-    const body = formatJson({ apiVersion: 'v1', kind: 'DeleteOptions', ...(preconditions && { preconditions }) })
+    const body = preconditions && formatJson({ apiVersion: 'v1', kind: 'DeleteOptions', preconditions })
     const request: ApiRequest = { method: 'DELETE', path: objectPath(type, ref), body }
     await this.#send(request)
   }

@@ -2,6 +2,7 @@
 import type { OutgoingHttpHeaders } from 'node:http'
 import type { Readable } from 'node:stream'
 import { type Clock, type Counter, KubeError, type Metrics } from '../../ports/index.ts'
+import { type RequestSignal, requestAborter } from './abort.ts'
 import { type Access, CredentialsError, type Identity } from './access.ts'
 import { readText } from './body.ts'
 import { errorOfAnswer } from './status.ts'
@@ -90,17 +91,19 @@ export class Connection {
   }
 
   /** Combines the caller's signal with the time-out, and says which of them ended the request. */
-  async #withinTime<T>(request: ApiRequest, work: (signal: AbortSignal) => Promise<T>): Promise<T> {
+  async #withinTime<T>(request: ApiRequest, work: (signal: RequestSignal) => Promise<T>): Promise<T> {
     const { timeoutMs = TIMEOUT_MS, signal } = request
-    const late = new AbortController()
+    const aborter = requestAborter(signal)
+    let late: Error | undefined
     const timer = this.clock.after(timeoutMs, () => {
-      late.abort(new Error(`no answer within ${timeoutMs} ms`))
+      late = new Error(`no answer within ${timeoutMs} ms`)
+      aborter.abort(late)
       this.#transport.suspect()
     })
     try {
-      return await work(signal === undefined ? late.signal : AbortSignal.any([late.signal, signal]))
+      return await work(aborter.signal)
     } catch (error) {
-      const failure = networkError(request, late.signal.aborted ? late.signal.reason : error)
+      const failure = networkError(request, late ?? error)
       if (failure.status === undefined && !signal?.aborted) this.#failed(failure.message)
       throw failure
     } finally {
@@ -128,7 +131,7 @@ export class Connection {
     const identity = await this.access.identity()
     const { method, body } = request
     const path = this.access.server.pathname.replace(/\/$/, '') + request.path
-    const headers = { ...headersOf(identity, this.#options.userAgent), ...contentHeaders(request) }
+    const headers = Object.assign(headersOf(identity, this.#options.userAgent), contentHeaders(request))
     try {
       const reply = await exchange(identity, { method, path, headers, body })
       this.#count(request, String(reply.status))

@@ -24,13 +24,15 @@ export interface CredentialOptions {
   readonly serviceAccountDir?: string
   /** Called when a file has changed but is invalid. The old credentials stay in use. */
   readonly complain?: (error: Error) => void
+  /** The least time between two checks of the files. A 401 always causes one. Default 0: before every request. */
+  readonly checkEveryMs?: number
 }
 
 const SERVICE_ACCOUNT_DIR = '/var/run/secrets/kubernetes.io/serviceaccount'
 
 /** Reads its files again when they change. Rejects with CredentialsError. */
 export async function loadAccess(options: CredentialOptions = {}): Promise<Access> {
-  const { env = process.env, serviceAccountDir = SERVICE_ACCOUNT_DIR, complain } = options
+  const { env = process.env, serviceAccountDir = SERVICE_ACCOUNT_DIR, complain, checkEveryMs } = options
   let { context } = options
   const paths = kubeconfigPaths(options, env)
   const read = async (files: FollowedFiles) => {
@@ -39,7 +41,7 @@ export async function loadAccess(options: CredentialOptions = {}): Promise<Acces
     context ??= config.currentContext // a later `kubectl config use-context` must not change the cluster
     return fromKubeconfig(config, context, env)
   }
-  return await FollowedAccess.open(read, complain)
+  return await FollowedAccess.open(read, complain, checkEveryMs)
 }
 
 /** Undefined: in-cluster. @throws CredentialsError */
@@ -71,7 +73,7 @@ function inCluster(env: Env, dir: string, files: FollowedFiles): Access {
     proxy: proxyFor(server, env),
     namespace: existsSync(namespace) ? readText(files, namespace) : undefined,
     identity: async () => ({ token }),
-    renew: () => false, // the file is checked before every request anyway
+    renew: () => false, // FollowedAccess checks the file
   }
 }
 

@@ -12,18 +12,21 @@ export class FollowedAccess implements Access {
   #reading: Promise<void> | undefined
   readonly #complain: Complain
   #lastProblem = ''
+  readonly #checkEveryMs: number
+  #nextCheckMs = 0
 
   /** Rejects with CredentialsError. */
-  static async open(read: Read, complain: Complain = () => {}): Promise<FollowedAccess> {
+  static async open(read: Read, complain: Complain = () => {}, checkEveryMs = 0): Promise<FollowedAccess> {
     const files = new FollowedFiles()
-    return new FollowedAccess(read, files, await read(files), complain)
+    return new FollowedAccess(read, files, await read(files), complain, checkEveryMs)
   }
 
-  private constructor(read: Read, files: FollowedFiles, access: Access, complain: Complain) {
+  private constructor(read: Read, files: FollowedFiles, access: Access, complain: Complain, checkEveryMs: number) {
     this.#read = read
     this.#files = files
     this.#access = access
     this.#complain = complain
+    this.#checkEveryMs = checkEveryMs
   }
 
   get source(): string {
@@ -47,13 +50,18 @@ export class FollowedAccess implements Access {
   }
 
   async identity(): Promise<Identity> {
-    if (this.#files.changed()) this.#reading ??= this.#readAgain()
+    const nowMs = performance.now()
+    if (nowMs >= this.#nextCheckMs) {
+      this.#nextCheckMs = nowMs + this.#checkEveryMs
+      if (this.#files.changed()) this.#reading ??= this.#readAgain()
+    }
     await this.#reading
     return await this.#access.identity()
   }
 
   renew(): boolean {
-    return this.#access.renew()
+    this.#nextCheckMs = 0
+    return this.#access.renew() || this.#files.changed()
   }
 
   /** Keeps the last valid credentials while files are missing or do not match, as in the middle of an update. */
@@ -66,7 +74,7 @@ export class FollowedAccess implements Access {
     } catch (error) {
       const { message } = error as Error
       if (message !== this.#lastProblem) this.#complain(error as Error)
-      this.#lastProblem = message // the next request tries again
+      this.#lastProblem = message // the next check tries again
     } finally {
       this.#reading = undefined
     }

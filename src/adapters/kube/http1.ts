@@ -2,6 +2,7 @@
 import type { Agent, ClientRequest, IncomingMessage } from 'node:http'
 import type { RequestOptions } from 'node:https'
 import { http, https } from '../system/node-http.ts'
+import { endOnAbort, type RequestSignal } from './abort.ts'
 import type { Access, Identity } from './access.ts'
 import { readText } from './body.ts'
 import { type Answer, type Carrier, hostOf, type Message, type Reply, TCP_KEEPALIVE_MS } from './transport.ts'
@@ -18,12 +19,15 @@ export class Http1Connections implements Carrier {
     this.#request = server.protocol === 'https:' ? https.request : http.request
   }
 
-  async send({ method, path, headers, body }: Message, signal: AbortSignal): Promise<Reply> {
-    const answer = await exchange(this.#request({ ...this.#target, method, path, headers, signal }), body)
+  async send({ method, path, headers, body }: Message, signal: RequestSignal): Promise<Reply> {
+    signal.throwIfAborted()
+    const outgoing = this.#request({ ...this.#target, method, path, headers })
+    endOnAbort(outgoing, signal, error => outgoing.destroy(error))
+    const answer = await exchange(outgoing, body)
     return { status: answer.statusCode ?? 0, headers: answer.headers, body: answer }
   }
 
-  async fetch(message: Message, signal: AbortSignal, maxBytes: number): Promise<Answer> {
+  async fetch(message: Message, signal: RequestSignal, maxBytes: number): Promise<Answer> {
     const { status, headers, body } = await this.send(message, signal)
     return { status, headers, text: await readText(body, maxBytes) }
   }

@@ -1,14 +1,19 @@
 import assert from 'node:assert/strict'
 import { once } from 'node:events'
-import { createServer, type ServerHttp2Stream } from 'node:http2'
+import { constants, createServer, type ServerHttp2Stream } from 'node:http2'
 import { type AddressInfo, connect, type Socket } from 'node:net'
 import { type TestContext, test } from 'node:test'
+import { requestAborter } from './abort.ts'
 import { Http2Connection } from './http2.ts'
 
 const LIMIT = 4 << 20
 
 /** Fetches from a server that sends the status 200, and leaves the body to `write`. */
-async function fetchFrom(t: TestContext, write: (stream: ServerHttp2Stream, client: Socket) => void) {
+async function fetchFrom(
+  t: TestContext,
+  write: (stream: ServerHttp2Stream, client: Socket) => void,
+  signal = requestAborter(undefined).signal,
+) {
   const server = createServer().listen(0, '127.0.0.1')
   await once(server, 'listening')
   const { port } = server.address() as AddressInfo
@@ -22,7 +27,7 @@ async function fetchFrom(t: TestContext, write: (stream: ServerHttp2Stream, clie
     server.close()
   })
   const carrier = new Http2Connection(new URL(`http://127.0.0.1:${port}`), socket)
-  return await carrier.fetch({ method: 'GET', path: '/', headers: {} }, new AbortController().signal, LIMIT)
+  return await carrier.fetch({ method: 'GET', path: '/', headers: {} }, signal, LIMIT)
 }
 
 test('an answer of many frames is read whole, also where a frame ends inside a character', async t => {
@@ -41,3 +46,22 @@ test('an answer is not taken as complete if the connection ends within it', asyn
   const fetching = fetchFrom(t, (stream, client) => stream.write('x'.repeat(LIMIT / 2), () => client.destroy()))
   await assert.rejects(fetching, /ended within the answer/)
 })
+
+for (const [how, caller] of [
+  ['without', undefined],
+  ['with', new AbortController().signal],
+] as const)
+  test(`an aborted request ${how} a signal of the caller is cancelled on the server`, async t => {
+    const aborter = requestAborter(caller)
+    let reset: Promise<number> | undefined
+    const abort = (stream: ServerHttp2Stream) => {
+      reset = new Promise(resolve => stream.on('close', () => resolve(stream.rstCode)))
+      aborter.abort(new Error('too late'))
+    }
+    await assert.rejects(fetchFrom(t, abort, aborter.signal), /aborted/)
+    assert.equal(await reset, constants.NGHTTP2_CANCEL)
+    await assert.rejects(
+      fetchFrom(t, stream => stream.end(), aborter.signal),
+      /too late/,
+    )
+  })

@@ -3,6 +3,7 @@ import type { ClientHttp2Session, ClientHttp2Stream, IncomingHttpHeaders, Incomi
 import type { Socket } from 'node:net'
 import { PassThrough, type Readable } from 'node:stream'
 import { http2 } from '../system/node-http.ts'
+import { endOnAbort, type RequestSignal } from './abort.ts'
 import { collect } from './body.ts'
 import type { Answer, Carrier, Message, Reply } from './transport.ts'
 
@@ -12,6 +13,8 @@ const PING_TIMES = { everyMs: 30_000, pongMs: 15_000 }
 const WINDOW_BYTES = 1 << 20
 const CLOSED = 'the server closed the connection'
 const CUT_OFF = 'the connection ended within the answer'
+
+type ResponseHeaders = IncomingHttpHeaders & IncomingHttpStatusHeader
 
 export class Http2Connection implements Carrier {
   readonly #session: ClientHttp2Session
@@ -35,7 +38,7 @@ export class Http2Connection implements Carrier {
     return !this.#suspected && !this.#session.closed && !this.#session.destroyed
   }
 
-  send(message: Message, signal: AbortSignal): Promise<Reply> {
+  send(message: Message, signal: RequestSignal): Promise<Reply> {
     return new Promise((resolve, reject) => {
       const stream = this.#request(message, signal)
       const body = bodyOf(stream)
@@ -46,23 +49,12 @@ export class Http2Connection implements Carrier {
   }
 
   /** Reads Node's stream directly: a second stream, as `send` returns it, doubles the cost of a short request. */
-  fetch(message: Message, signal: AbortSignal, maxBytes: number): Promise<Answer> {
-    return new Promise((resolve, reject) => {
-      const stream = this.#request(message, signal)
-      const text = collect(stream, maxBytes)
-      let headers: (IncomingHttpHeaders & IncomingHttpStatusHeader) | undefined
-      stream.on('error', reject)
-      stream.on('response', received => {
-        headers = received
-      })
-      stream.on('close', () => {
-        // The stream lives until the next full garbage collection, and its listeners would keep the answer for as long.
-        stream.removeAllListeners()
-        if (headers === undefined) reject(new Error(CLOSED))
-        else if (stream.rstCode !== 0) reject(new Error(CUT_OFF))
-        else resolve({ status: headers[':status'] ?? 0, headers, text: text() })
-      })
-    })
+  async fetch(message: Message, signal: RequestSignal, maxBytes: number): Promise<Answer> {
+    const stream = this.#request(message, signal)
+    const text = collect(stream, maxBytes)
+    // The text stays out of this promise, which the stream's listeners keep until the next full garbage collection.
+    const headers = await headersAtEnd(stream)
+    return { status: headers[':status'] ?? 0, headers, text: text() }
   }
 
   /** New requests use another connection until the server answers a ping. Without an answer, all running requests fail. */
@@ -75,10 +67,14 @@ export class Http2Connection implements Carrier {
     this.#session.close()
   }
 
-  #request({ method, path, headers, body }: Message, signal: AbortSignal): ClientHttp2Stream {
+  #request({ method, path, headers, body }: Message, signal: RequestSignal): ClientHttp2Stream {
     signal.throwIfAborted()
     const all = { ':method': method, ':path': path, ...headers }
-    const stream = this.#session.request(all, { signal, endStream: body === undefined })
+    const stream = this.#session.request(all, { endStream: body === undefined })
+    endOnAbort(stream, signal, error => {
+      stream.close(http2.constants.NGHTTP2_CANCEL)
+      stream.destroy(error)
+    })
     if (this.#running++ === 0) this.#session.ref()
     stream.on('close', this.#requestEnded)
     if (body !== undefined) stream.end(body)
@@ -100,6 +96,22 @@ export class Http2Connection implements Carrier {
       if (error === null) this.#suspected = false
     })
   }
+}
+
+/** Resolves when the answer is complete. */
+function headersAtEnd(stream: ClientHttp2Stream): Promise<ResponseHeaders> {
+  return new Promise((resolve, reject) => {
+    let headers: ResponseHeaders | undefined
+    stream.on('error', reject)
+    stream.on('response', received => {
+      headers = received
+    })
+    stream.on('close', () => {
+      if (headers === undefined) reject(new Error(CLOSED))
+      else if (stream.rstCode !== 0) reject(new Error(CUT_OFF))
+      else resolve(headers)
+    })
+  })
 }
 
 /**

@@ -230,3 +230,23 @@ test('a new CA is trusted once its file has it, and until then the connection is
   assert.equal((await connection.request(LIST)).status, 401)
   assert.match(String(connection.ready()), /does not accept the credentials/)
 })
+
+test('a new token is used at the next check of the files, or at once after a 401', async t => {
+  let nowMs = 0
+  t.mock.method(performance, 'now', () => nowMs)
+  const api = await start(t)
+  const dir = folder(t)
+  writeFileSync(join(dir, 'ca.crt'), api.caPem!)
+  writeFileSync(join(dir, 'token'), 'first')
+  const env = { KUBERNETES_SERVICE_HOST: '127.0.0.1', KUBERNETES_SERVICE_PORT: String(api.port) }
+  const access = await loadAccess({ env, home: dir, serviceAccountDir: dir, checkEveryMs: 1000 })
+  const connection = new Connection({ access, clock: new FakeClock() })
+  t.after(() => connection.close())
+  await access.identity()
+  writeFileSync(join(dir, 'token'), 'second')
+  assert.equal((await access.identity()).token, 'first')
+  nowMs = 1000
+  assert.equal((await access.identity()).token, 'second')
+  writeFileSync(join(dir, 'token'), 'admin-token')
+  assert.equal((await connection.request(LIST)).status, 200)
+})

@@ -5,6 +5,7 @@ import { isIP } from 'node:net'
 import type { Readable } from 'node:stream'
 import { type ConnectionOptions, connect, type TLSSocket } from 'node:tls'
 import { http, https } from '../system/node-http.ts'
+import { type RequestSignal, unlessAborted } from './abort.ts'
 import type { Access, Identity } from './access.ts'
 import { Http1Connections } from './http1.ts'
 import { Http2Connection } from './http2.ts'
@@ -40,9 +41,9 @@ export interface Carrier {
   /** False when it takes no more requests. */
   readonly usable: boolean
   /** The signal ends the request, even while the reply is read. */
-  send(message: Message, signal: AbortSignal): Promise<Reply>
+  send(message: Message, signal: RequestSignal): Promise<Reply>
   /** Reads the whole answer. Rejects with MALFORMED if it is longer than `maxBytes`. */
-  fetch(message: Message, signal: AbortSignal, maxBytes: number): Promise<Answer>
+  fetch(message: Message, signal: RequestSignal, maxBytes: number): Promise<Answer>
   /** To be called when a request had no answer in time, so that others do not wait too. */
   suspect(): void
   /** Closes idle connections now, and the others when their requests end. */
@@ -64,11 +65,11 @@ export class Transport {
     this.#access = access
   }
 
-  async send(identity: Identity, message: Message, signal: AbortSignal): Promise<Reply> {
+  async send(identity: Identity, message: Message, signal: RequestSignal): Promise<Reply> {
     return (await this.#opened(identity, signal)).send(message, signal)
   }
 
-  async fetch(identity: Identity, message: Message, signal: AbortSignal, maxBytes: number): Promise<Answer> {
+  async fetch(identity: Identity, message: Message, signal: RequestSignal, maxBytes: number): Promise<Answer> {
     return (await this.#opened(identity, signal)).fetch(message, signal, maxBytes)
   }
 
@@ -89,7 +90,7 @@ export class Transport {
     )
   }
 
-  #opened(identity: Identity, signal: AbortSignal): Carrier | Promise<Carrier> {
+  #opened(identity: Identity, signal: RequestSignal): Carrier | Promise<Carrier> {
     const { carrier, opening } = this.#carrierFor(identity)
     return carrier ?? unlessAborted(opening, signal)
   }
@@ -152,18 +153,4 @@ async function connectTls({ server, tls }: Access, { cert, key }: Identity): Pro
 
 function sameCertificate(a: Identity, b: Identity): boolean {
   return a.cert === b.cert && a.key === b.key
-}
-
-async function unlessAborted<T>(promise: Promise<T>, signal: AbortSignal): Promise<T> {
-  signal.throwIfAborted()
-  let abort = () => {}
-  const aborted = new Promise<never>((_, reject) => {
-    abort = () => reject(signal.reason)
-  })
-  signal.addEventListener('abort', abort)
-  try {
-    return await Promise.race([promise, aborted])
-  } finally {
-    signal.removeEventListener('abort', abort)
-  }
 }
