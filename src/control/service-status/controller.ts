@@ -131,7 +131,10 @@ export class ServiceStatusController<State extends object> implements Task {
   }
 
   async #handle(service: string): Promise<'done' | 'retry'> {
-    if (this.#isUpToDate(service)) return 'done'
+    if (this.#isUpToDate(service)) {
+      this.#takenOver.delete(service)
+      return 'done'
+    }
     const { log } = this.#options
     log.info({ controller: this.#kind.controller, 'start reconcile': service })
     try {
@@ -149,7 +152,7 @@ export class ServiceStatusController<State extends object> implements Task {
   /** The watch often reports an own write before its answer arrives, which queues the Service once more. */
   #isUpToDate(service: string): boolean {
     const [only, ...others] = this.#existing.of(service)
-    if (only === undefined || others.length > 0 || this.#takenOver.has(service)) return false
+    if (only === undefined || others.length > 0) return false
     const desired = this.#desired(service)
     return desired !== undefined && hasMetadata(only, desired) && hasStatus(only, desired)
   }

@@ -172,6 +172,18 @@ test('after a restart the old object is reused, and nothing is deleted before th
   )
 })
 
+test('an object that is correct after a restart is not reconciled, and ends the takeover', async () => {
+  const first = bench()
+  await first.announce('all')
+  await first.controller.stop()
+  const { kube, log, objects, announce } = bench({ kube: first.kube })
+  await announce('all')
+  assert.deepEqual(log.lines, [])
+  await kube.create(serviceL2Statuses, foreign('w2'))
+  await announce('all')
+  assert.equal(objects().length, 2)
+})
+
 test('a failed write is repeated', async () => {
   const { kube, objects, announce, settle, clock, log } = bench()
   kube.fail = verb => {
