@@ -304,3 +304,12 @@ test('a session that goes down is counted as a flap', async () => {
   router.stop({ kind: 'shutdown', text: 'maintenance' })
   setup.until(() => setup.metric('session_flaps_total') === 1)
 })
+
+test('listeners for the peers are called after the sessions have changed', () => {
+  const setup = new BgpSetup()
+  const sessions: number[] = []
+  setup.bgp.onPeersChange(() => sessions.push(setup.native.sessions.size))
+  setup.setPeers(aBgpPeer())
+  setup.setPeers()
+  assert.deepEqual(sessions, [1, 0])
+})
