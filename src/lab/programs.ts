@@ -43,7 +43,9 @@ export function nodeCommand(program: keyof typeof PROGRAMS, args: readonly strin
   const bundle = `${ROOT}dist/${program === 'metallb' ? 'daemons' : 'tools'}/${program}.js`
   const file = existsSync(source) && !isFresh(bundle) ? source : bundle // the npm package has no sources
   if (!existsSync(file)) throw new Error('the lab needs the npm package or a checkout: one file does not contain it')
-  return [process.execPath, ...KNOWN_FLAGS, file, ...args]
+  // The flags that save memory cost CPU time, so the lab's own programs run without them.
+  const flags = program === 'metallb' ? KNOWN_FLAGS : ['--single-threaded']
+  return [process.execPath, ...flags, file, ...args]
 }
 
 let sourcesChanged: number | undefined
