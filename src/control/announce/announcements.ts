@@ -17,6 +17,7 @@ import type { Report } from './report.ts'
 export class Announcements {
   readonly #protocols: readonly { protocol: AnnounceProtocol; current: Map<string, Announcement> }[]
   readonly #report: Report
+  readonly #unreported: Parameters<Report['announced']>[] = []
 
   constructor(protocols: readonly AnnounceProtocol[], report: Report) {
     this.#protocols = protocols.map(protocol => ({ protocol, current: new Map<string, Announcement>() }))
@@ -70,6 +71,11 @@ export class Announcements {
     this.#report.decided(service, outcomes)
   }
 
+  /** Reports the announcements that started or changed since the last call. */
+  reportAnnounced(): void {
+    for (const announced of this.#unreported.splice(0)) this.#report.announced(...announced)
+  }
+
   /** The Service has nothing to announce by any protocol. */
   refuse(service: string, reason: Reason): void {
     this.withdraw(service, reason)
@@ -92,7 +98,7 @@ export class Announcements {
     else {
       protocol.setBalancer(service.key, step.announcement)
       if (step.kind === 'change') this.#report.gone(service.key, protocol.name, step.before, step.announcement)
-      this.#report.announced(service, protocol.name, step)
+      this.#unreported.push([service, protocol.name, step])
     }
   }
 

@@ -140,6 +140,21 @@ test('an announcement: table, gauge, event and log line', async () => {
   })
 })
 
+test('the responder gets its table before gauge, event and log line are written', async t => {
+  const { speaker, responder, metrics, recorder, log, settle } = await bench()
+  const reports = () => [
+    metrics.series.has(GAUGE),
+    recorder.events.includes(ASSIGNED),
+    log.lines.some(({ fields }) => fields.event === 'serviceAnnounced'),
+  ]
+  const atUpdate: boolean[][] = []
+  t.mock.method(responder, 'update', async () => void atUpdate.push(reports()))
+  speaker.setConfig(config())
+  await settle()
+  assert.deepEqual(atUpdate, [[false, false, false]])
+  assert.deepEqual(reports(), [true, true, true])
+})
+
 test('nothing is announced before configuration, caches and membership are ready; then `activate` is called', async () => {
   const { speaker, membership, responder, settle } = await bench({ joined: false })
   assert.equal(speaker.ready(), 'waiting to join the other speakers')

@@ -179,15 +179,14 @@ export class SpeakerController implements Task {
   }
 
   async #handle(key: string): Promise<'done' | 'retry'> {
-    const { log, membership, protocols } = this.#options
+    const { log, membership } = this.#options
     if (key !== RELOAD) this.#updates.inc()
     if (this.#config === undefined) log.debug({ event: 'noConfig', msg: 'not processing, still waiting for config' })
     if (this.#config === undefined || !this.#synced || !membership.joined) return 'done' // each of these reloads everything when it is ready
     if (key !== RELOAD && !this.#loaded) return 'done'
     const controller = key === RELOAD ? 'ServiceReconciler - reprocessAll' : 'ServiceReconciler'
     log.info({ controller, 'start reconcile': key })
-    this.#pass(key === RELOAD ? this.#everything() : this.#services.sharers(key), this.#config)
-    const failed = await this.#commit(protocols)
+    const failed = await this.#apply(key === RELOAD ? this.#everything() : this.#services.sharers(key), this.#config)
     log.info({ controller, 'end reconcile': key })
     if (failed) {
       if (key !== RELOAD) this.#errors.inc()
@@ -199,6 +198,16 @@ export class SpeakerController implements Task {
 
   #everything(): Set<string> {
     return new Set([...this.#services.keys(), ...this.#announcements.keys()])
+  }
+
+  /** True if a protocol failed. Announcements are reported last, because that takes as long as the decisions while clients wait. */
+  async #apply(services: Iterable<string>, config: Config): Promise<boolean> {
+    try {
+      this.#pass(services, config)
+      return await this.#commit()
+    } finally {
+      this.#announcements.reportAnnounced()
+    }
   }
 
   #pass(services: Iterable<string>, config: Config): void {
@@ -246,9 +255,9 @@ export class SpeakerController implements Task {
   }
 
   /** True if a protocol failed. The others commit all the same. */
-  async #commit(protocols: readonly AnnounceProtocol[]): Promise<boolean> {
+  async #commit(): Promise<boolean> {
     let failed = false
-    for (const protocol of protocols) {
+    for (const protocol of this.#options.protocols) {
       try {
         await protocol.commit()
       } catch (error) {
