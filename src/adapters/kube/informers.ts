@@ -15,7 +15,7 @@ export class Informers implements Task {
     this.#context = { ...context, failed: () => this.#failureListeners.notify() }
   }
 
-  /** Returns the same informer for the same kind and selection. `project` and `timing` of the first call are used. */
+  /** Returns the same informer for the same kind and selection. The other options are those of the first call. */
   of<T extends KubeObject>(type: ResourceType<T>, options: InformerOptions<T> = {}): Informer<T> {
     const { namespace, labelSelector, fieldSelector } = options
     const key = [apiVersionOf(type), type.plural, namespace, labelSelector, fieldSelector].join('|')

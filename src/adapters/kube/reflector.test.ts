@@ -69,6 +69,21 @@ test('lists the objects, then applies additions, changes and deletions', async t
   assert.equal(reflector.get({ namespace: 'default', name: 'b' }), undefined)
 })
 
+test('the first list waits for `after`, and a stop does not', async t => {
+  const { context, reflector: urgent, lists } = await open(t)
+  const waiting = new Reflector(context, type, { after: urgent.whenSynced() })
+  const stopped = new Reflector(context, type, { after: new Promise(() => {}) })
+  t.after(() => waiting.stop())
+  waiting.start()
+  stopped.start()
+  await stopped.stop()
+  await context.client.page(type, {}, { limit: 1 }) // a list that had begun would be ahead of this request
+  assert.equal(lists(), 0)
+  urgent.start()
+  await waiting.whenSynced()
+  assert.equal(waiting.list().length, 2)
+})
+
 test('a late subscriber is notified of the existing objects', async t => {
   const { reflector } = await started(t)
   const late: string[] = []

@@ -10,6 +10,7 @@ import {
   MissingRight,
   type Random,
 } from '../../ports/index.ts'
+import { unlessAborted } from './abort.ts'
 import { ObjectCache } from './cache.ts'
 import { type KubeClient, PAGE_SIZE } from './client.ts'
 import { collectionPath, formatQuery } from './paths.ts'
@@ -27,6 +28,8 @@ export interface InformerOptions<T extends KubeObject = KubeObject> {
    * deleted. Managed fields are always removed, because the API keeps those that are not mentioned.
    */
   readonly whole?: boolean
+  /** The first list waits for this, so that more urgent lists are complete sooner. */
+  readonly after?: Promise<unknown>
   readonly timing?: Partial<ReflectorTiming>
 }
 
@@ -154,6 +157,8 @@ export class Reflector<T extends KubeObject> implements Informer<T> {
   async #run(): Promise<void> {
     const { clock, random } = this.#context
     const { signal } = this.#stopping
+    const { after } = this.#options
+    if (after !== undefined) await unlessAborted(after, signal).catch(() => {})
     let failures = 0
     while (!signal.aborted) {
       this.#openedAt = Number.POSITIVE_INFINITY

@@ -165,14 +165,16 @@ async function compose(platform: Platform<SpeakerFlags>): Promise<Composition> {
     log,
   }
   const onPeersChange = (listener: () => void) => bgp.onPeersChange(listener)
+  // Announcements do not need the status objects, which are as many as the Services.
+  const after = Promise.all([serviceInformer.whenSynced(), sliceInformer.whenSynced()])
   const statuses = [
     new ServiceStatusController(layer2Status(layer2), {
       ...statusOptions,
-      statuses: informers.of(serviceL2Statuses, { project: keepOf.status }),
+      statuses: informers.of(serviceL2Statuses, { project: keepOf.status, after }),
     }),
     new ServiceStatusController(bgpStatus(bgp), {
       ...statusOptions,
-      statuses: informers.of(serviceBGPStatuses, { namespace, project: keepOf.status }),
+      statuses: informers.of(serviceBGPStatuses, { namespace, project: keepOf.status, after }),
     }),
     ...(sessions ? [new SessionStateWriter({ ...statusOptions, sessions, onPeersChange })] : []),
   ]
