@@ -67,7 +67,7 @@ export class KubeClient implements KubeApi {
       try {
         const items: T[] = []
         for await (const page of this.pages(type, options, attempt < LIST_ATTEMPTS ? PAGE_SIZE : 0))
-          for (const object of page.items) items.push(keep(object))
+          for (const object of page.items.splice(0)) items.push(keep(object))
         return items
       } catch (error) {
         if (!(error instanceof KubeError && error.code === 'GONE') || attempt === LIST_ATTEMPTS) throw error
@@ -75,7 +75,10 @@ export class KubeClient implements KubeApi {
     }
   }
 
-  /** The pages of one list, each with at most `limit` objects. 0 requests all at once. */
+  /**
+   * The pages of one list, each with at most `limit` objects. 0 requests all at once. Callers should take the items out of a page: it
+   * stays referenced until the next one is parsed, and V8 would move its items to the old generation meanwhile.
+   */
   async *pages<T extends KubeObject>(
     type: ResourceType<T>,
     options: ListOptions,

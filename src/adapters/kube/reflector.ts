@@ -188,7 +188,7 @@ export class Reflector<T extends KubeObject> implements Informer<T> {
     const objects: T[] = []
     let version = ''
     for await (const page of client.pages(this.type, this.#options, PAGE_SIZE, this.#once)) {
-      for (const object of page.items) objects.push(this.#cache.same(this.#reduce(object)))
+      for (const object of page.items.splice(0)) objects.push(this.#cache.same(this.#reduce(object)))
       version = page.resourceVersion
       this.#apiAnswered()
     }
