@@ -286,12 +286,34 @@ test('bookmarks update the version, and keep a watch without changes open', asyn
   assert.equal(count(/watch=true/), 1)
 })
 
-test('a watch without data is opened again, and continues from its last version', async t => {
-  const { api, names, lists, count } = await started(t, { idleMs: 40 })
+test('a watch without data is no failure: it is opened again, and continues from its last version', async t => {
+  const { api, names, lists, count, log } = await started(t, { idleMs: 40 })
   await until(() => count(/watch=true/) >= 3, 'three watches')
   api.put('c')
   await until(() => names().includes('c'), 'c')
   assert.equal(lists(), 1)
+  assert.deepEqual(log.lines, [])
+})
+
+test('a watch without data from a server that no longer answers is a failure', async t => {
+  const clock = new FakeClock()
+  const { api, reflector, log } = await started(t, {}, clock)
+  api.once('any', () => {})
+  await until(() => {
+    clock.advance(1000)
+    return reflector.isCutOff
+  }, 'the failure')
+  assert.match(String(log.lines[0]?.fields.error), /no answer within/)
+})
+
+test('a version that the server has forgotten is no failure', async t => {
+  const { api, lists, log, watching } = await started(t)
+  api.once('watch', (_request, response) => answer(response, 410, status(410, 'Expired', 'too old')))
+  api.endWatches()
+  await until(() => lists() === 2, 'the second list')
+  await watching()
+  const levels = log.lines.map(({ level }) => level)
+  assert.deepEqual(levels, ['debug'])
 })
 
 test('a failed list is repeated with delays, and the informer is ready only after a successful one', async t => {

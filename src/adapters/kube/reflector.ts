@@ -36,7 +36,10 @@ export interface InformerOptions<T extends KubeObject = KubeObject> {
 export interface ReflectorTiming {
   /** The server is asked to end a watch after this time, plus up to a quarter at random. */
   readonly watchMs: number
-  /** A watch without data for this time is opened again. API servers send a bookmark every minute. */
+  /**
+   * A watch without data for this time is opened again. Either nothing has changed, or the connection is dead: the request for the
+   * server's version, which comes first, shows which.
+   */
   readonly idleMs: number
   /** All objects are listed again after this time, plus up to the same at random, in case changes were lost unnoticed. */
   readonly relistMs: number
@@ -54,6 +57,7 @@ const TIMING: ReflectorTiming = {
 }
 /** A watch that ends sooner counts as a failure, so that the next one is delayed. */
 const SETTLED_MS = 1_000
+const HTTP_GONE = 410
 const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration'
 
 export interface ReflectorContext {
@@ -171,7 +175,7 @@ export class Reflector<T extends KubeObject> implements Informer<T> {
     }
   }
 
-  /** Lists if necessary, then watches. Returns the error that ended the watch, or undefined if the server ended it normally. */
+  /** Lists if necessary, then watches. Returns the error that ended the watch, or undefined if it ended normally. */
   async #round(): Promise<KubeError | undefined> {
     try {
       if (this.#version === undefined || this.#context.clock.monotonic() >= this.#relistAt) await this.#list()
@@ -179,7 +183,9 @@ export class Reflector<T extends KubeObject> implements Informer<T> {
       await this.#watch()
       return undefined
     } catch (error) {
-      return this.#stopping.signal.aborted ? undefined : this.#failed(error)
+      if (this.#stopping.signal.aborted) return undefined
+      if (error instanceof KubeError && error.status === HTTP_GONE) return this.#expired(error)
+      return this.#failed(error)
     }
   }
 
@@ -272,7 +278,14 @@ export class Reflector<T extends KubeObject> implements Informer<T> {
     this.#openedAt = Number.NEGATIVE_INFINITY // not a failure, so no delay
   }
 
-  /** Lists again after errors that may mean lost changes: 410, invalid data, a refused version. */
+  /** Servers keep old versions for minutes only, so a healthy one forgets the version of a watch that got no bookmarks. */
+  #expired(error: KubeError): KubeError {
+    this.#version = undefined
+    this.#context.log.debug({ op: 'watch', resource: this.type.plural, error, msg: 'version expired, listing again' })
+    return error
+  }
+
+  /** Lists again after errors that may mean lost changes: invalid data, a refused version. */
   #failed(error: unknown): KubeError {
     const failure = error instanceof KubeError ? error : new KubeError('MALFORMED', (error as Error).message)
     if (!isTransient(failure)) this.#version = undefined

@@ -16,7 +16,7 @@ export type WatchEvent =
 export interface WatchOptions {
   /** The path with its query. */
   readonly path: string
-  /** Without data for this time, the connection counts as dead. */
+  /** Without data for this time, the watch is ended. That is no error: servers need not send bookmarks. */
   readonly idleMs: number
   readonly signal: AbortSignal
   /** Called when the server has accepted the watch. */
@@ -26,7 +26,7 @@ export interface WatchOptions {
 /** Large enough for an object of 1.5 MiB, etcd's limit, with JSON escapes. */
 const MAX_LINE_BYTES = 16 << 20
 
-/** Passes on the events in order. Resolves when the server ends the watch. Rejects with a KubeError. */
+/** Passes on the events in order. Resolves when the server ends the watch, or it is idle. Rejects with a KubeError. */
 export async function watch(connection: Connection, options: WatchOptions, handle: (event: WatchEvent) => void) {
   const { path, signal } = options
   const what = `WATCH ${path.split('?')[0]}`
@@ -40,6 +40,7 @@ export async function watch(connection: Connection, options: WatchOptions, handl
       for (const line of lines.push(chunk)) if (line !== '') handle(readEvent(what, line))
     }
   } catch (error) {
+    if (idle.hasExpired()) return
     if (error instanceof KubeError && error.message.startsWith(what)) throw error
     const code = error instanceof KubeError ? error.code : 'NETWORK'
     throw new KubeError(code, `${what}: ${(error as Error).message}`)
@@ -52,16 +53,19 @@ export async function watch(connection: Connection, options: WatchOptions, handl
 /** Closes the answer if there was no data for `idleMs`. Uses one timer, however much data arrives. */
 function watchIdle(clock: Clock, answer: Readable, idleMs: number) {
   let lastDataAt = clock.monotonic()
+  let hasExpired = false
   let timer = clock.after(idleMs, check)
   function check(): void {
     const left = lastDataAt + idleMs - clock.monotonic()
-    if (left > 0) timer = clock.after(left, check)
-    else answer.destroy(new Error(`no data for ${idleMs} ms`))
+    hasExpired = left <= 0
+    if (hasExpired) answer.destroy()
+    else timer = clock.after(left, check)
   }
   return {
     dataArrived: () => {
       lastDataAt = clock.monotonic()
     },
+    hasExpired: () => hasExpired,
     stop: () => timer.cancel(),
   }
 }
