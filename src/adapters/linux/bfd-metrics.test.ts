@@ -13,16 +13,28 @@ const to = (peer: string, more: Partial<LivenessTarget> = {}): LivenessTarget =>
 const counted = (session: LivenessTarget, controlInput: number): LivenessStatus =>
   ({ ...session, ...NO_COUNTS, controlInput }) as LivenessStatus
 
+const SERIES = [
+  'session_up',
+  'control_packet_input',
+  'control_packet_output',
+  'echo_packet_input',
+  'echo_packet_output',
+  'session_up_events',
+  'session_down_events',
+  'zebra_notifications',
+]
+
 const LABELS: [name: string, session: LivenessTarget, labels: string][] = [
   ['a peer', to('192.0.2.1'), 'peer="192.0.2.1"'],
   ['a peer in a VRF', to('192.0.2.1', { interface: 'red' }), 'peer="192.0.2.1",vrf="red"'],
   ['the router of a link', to('fe80::1', { interface: 'eth1' }), 'peer="fe80::1%eth1"'],
 ]
 for (const [name, session, labels] of LABELS)
-  test(`the labels of ${name}: ${labels}`, () => {
+  test(`every series of ${name} begins at 0, with the labels ${labels}`, () => {
     const metrics = new FakeMetrics()
     new BfdMetrics(metrics).begin(session)
-    assert.deepEqual([...metrics.series], [[`metallb_bfd_session_up{${labels}}`, 0]])
+    const expected = SERIES.map(series => [`metallb_bfd_${series}{${labels}}`, 0] as const)
+    assert.deepEqual(metrics.series, new Map(expected))
   })
 
 test('sessions with one peer are combined: up only if all are, with added counters, until the last one ends', () => {

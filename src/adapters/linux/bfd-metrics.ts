@@ -58,6 +58,7 @@ export class BfdMetrics {
 
   begin(session: LivenessTarget): void {
     this.#show(session, false)
+    for (const counter of [this.#notifications, ...this.#counters.values()]) counter.inc(labelsOf(session), 0)
   }
 
   changed(session: LivenessTarget, up: boolean): void {

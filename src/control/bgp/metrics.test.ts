@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import type { Peer } from '../../core/config/index.ts'
 import { parseAddress } from '../../core/ip/index.ts'
 import type { Stream } from '../../ports/index.ts'
 import { encodeMessage } from '../../protocols/bgp/index.ts'
@@ -24,7 +25,7 @@ test('UPDATEs with errors that RFC 7606 tolerates are counted and logged at debu
   router.write(encodeMessage(theirOpen()))
   router.write(encodeMessage({ kind: 'keepalive' }))
   setup.untilEstablished()
-  assert.equal(setup.metric('malformed_updates_total'), undefined, 'none yet')
+  assert.equal(setup.metric('malformed_updates_total'), 0)
   router.write(MALFORMED)
   router.write(MALFORMED)
   setup.until(() => setup.metric('malformed_updates_total') === 2)
@@ -32,4 +33,47 @@ test('UPDATEs with errors that RFC 7606 tolerates are counted and logged at debu
   assert.equal(setup.native.sessions.get('tor-a')?.status.establishedCount, 1)
   setup.setPeers()
   assert.deepEqual([...setup.metrics.series.keys()], [])
+})
+
+const FROM_THE_START = [
+  'announced_prefixes_total',
+  'keepalives_received',
+  'keepalives_sent',
+  'malformed_updates_total',
+  'notifications_sent',
+  'opens_received',
+  'opens_sent',
+  'pending_prefixes_total',
+  'received_prefixes_total',
+  'route_refresh_sent',
+  'session_flaps_total',
+  'session_up',
+  'total_received',
+  'total_sent',
+  'updates_total',
+  'updates_total_received',
+]
+
+const NEW_PEERS: [what: string, peer: Peer, label: string][] = [
+  ['a peer that has not answered', aBgpPeer(), '192.0.2.1:179'],
+  ['an unnumbered peer whose router is not found', { ...aBgpPeer(), endpoint: { interface: 'eth0' } }, 'eth0:179'],
+  ['a peer whose password cannot be used', aBgpPeer({ password: 'x'.repeat(81) }), '192.0.2.1:179'],
+]
+for (const [what, peer, label] of NEW_PEERS)
+  test(`${what} has every series at 0, until it is removed`, () => {
+    const setup = new BgpSetup()
+    setup.setPeers(peer)
+    const { series } = setup.metrics
+    for (const name of FROM_THE_START) assert.equal(series.get(`metallb_bgp_${name}{peer="${label}"}`), 0, name)
+    setup.setPeers()
+    assert.deepEqual([...series.keys()], [])
+  })
+
+test('a peer counts as up when it gets its session after all, also with a second BGPPeer for the same session', async () => {
+  const setup = new BgpSetup()
+  await setup.router()
+  setup.setPeers(aBgpPeer({ password: 'x'.repeat(81) }))
+  setup.setPeers(aBgpPeer(), aBgpPeer({ name: 'twin' }))
+  setup.untilEstablished()
+  assert.equal(setup.metric('session_up'), 1)
 })

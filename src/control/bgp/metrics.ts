@@ -76,13 +76,15 @@ export class SessionMetrics {
       const counter = metrics.counter({ name, help, labels: LABELS })
       return { counter, count, current: 0 }
     })
+    // Prometheus sees no increase in a series that begins with 1.
+    this.#flaps.inc(this.#labels, 0)
+    for (const { counter } of this.#counters) counter.inc(this.#labels, 0)
     this.#sharers = sharers
     this.#key = Object.values(this.#labels).join(' ')
     sharers.set(this.#key, (sharers.get(this.#key) ?? new Set()).add(this))
     this.#showAll()
   }
 
-  /** A counter appears with the first message. */
   show(status: SessionStatus): void {
     const { state, advertised, desired, prefixesReceived } = status
     this.#current = { state, advertised, desired, prefixesReceived }

@@ -7,6 +7,7 @@ import type { SessionView } from '../explain/index.ts'
 import type { BgpBackend, Peers, Routes } from './backend.ts'
 import { withGracefulShutdown } from './graceful-shutdown.ts'
 import { Listener } from './listener.ts'
+import { SessionMetrics } from './metrics.ts'
 import { Neighbors } from './neighbors.ts'
 import type { PeerContext } from './peer-context.ts'
 import { PeerSession } from './peer-session.ts'
@@ -28,6 +29,8 @@ export class NativeSessions implements BgpBackend {
   readonly #neighbors: Neighbors
   /** Peers without a session, with the reason. */
   readonly #missing = new Map<string, { readonly peer: Peer; readonly why: string }>()
+  /** Their metrics, so that an alert sees them as down. */
+  #missingMetrics: SessionMetrics[] = []
   #peers: Peers = { peers: [], bfdProfiles: [] }
   #complete = false
 
@@ -97,9 +100,22 @@ export class NativeSessions implements BgpBackend {
     }
     for (const name of this.#missing.keys()) if (!desired.has(name)) this.#missing.delete(name)
     for (const peer of peers) if (!this.#sessions.has(peer.name)) this.#open(peer)
+    this.#showMissing()
     this.#listener?.sync()
     const same = this.#sessions.size === before.size && [...this.#sessions.values()].every(one => before.has(one))
     if (!same) this.#listeners.notify()
+  }
+
+  #showMissing(): void {
+    const { metrics, sharers } = this.#context
+    for (const shown of this.#missingMetrics) shown.remove()
+    this.#missingMetrics = this.#idlePeers().map(peer => new SessionMetrics(metrics, peer, sharers))
+  }
+
+  /** Peers that cannot have a session, except those whose session another BGPPeer already has. */
+  #idlePeers(): Peer[] {
+    const missing = [...this.#missing.values()].map(({ peer }) => peer)
+    return missing.filter(peer => this.#duplicateProblem(peer) === undefined)
   }
 
   /** Changes the running session, or replaces it where the change needs a new one. */
@@ -146,10 +162,9 @@ export class NativeSessions implements BgpBackend {
     return this.#sessions
   }
 
-  /** All peers. Those that cannot have a session are idle, unless another BGPPeer already has the same session. */
+  /** All peers, with or without a session. */
   seen(): SeenSession[] {
-    const idle = [...this.#missing.values()].filter(({ peer }) => this.#duplicateProblem(peer) === undefined)
-    const unseen = idle.map(({ peer }): SeenSession => {
+    const unseen = this.#idlePeers().map((peer): SeenSession => {
       return { peer, status: { state: 'idle' }, bfd: peer.bfdProfile ? { state: 'down' } : undefined }
     })
     return [...this.#sessions.values(), ...unseen]

@@ -13,7 +13,7 @@ test('metrics follow the session, and end with it', async () => {
   const router = await setup.router()
   setup.setPeers(aBgpPeer())
   assert.deepEqual([setup.metric('session_up'), setup.metric('announced_prefixes_total')], [0, 0])
-  assert.equal(setup.metric('updates_total'), undefined)
+  assert.equal(setup.metric('updates_total'), 0)
   setup.bgp.complete()
   await setup.announce('default/web', ...[1, 2, 3, 4, 5].map(n => `203.0.113.${n}/32`))
   setup.untilEstablished()
