@@ -1,8 +1,14 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { x509Certificates } from '../../adapters/certificates/index.ts'
-import { bgpPeerCrd, customResourceDefinitions, secrets, validatingWebhookConfigurations } from '../../api/index.ts'
-import { type Certificates, type KeyPair, KubeError } from '../../ports/index.ts'
+import {
+  bgpPeerCrd,
+  customResourceDefinitions,
+  type SecretResource,
+  secrets,
+  validatingWebhookConfigurations,
+} from '../../api/index.ts'
+import { type Certificates, type Informer, type KeyPair, KubeError } from '../../ports/index.ts'
 import { foreignAuthority } from '../../testing/authority.ts'
 import { FakeClock } from '../../testing/fake-clock.ts'
 import { FakeKube } from '../../testing/fake-kube.ts'
@@ -30,6 +36,19 @@ function overwrite(kube: FakeKube): void {
   kube.put(validatingWebhookConfigurations, { metadata: { name: WEBHOOK_CONFIGURATION }, webhooks })
 }
 
+/** Like a real cache, it does not have all annotations. */
+function cacheOfSecrets(kube: FakeKube): Informer<SecretResource> {
+  const informer = kube.informer(secrets)
+  return {
+    ...informer,
+    get(ref) {
+      const secret = structuredClone(informer.get(ref))
+      delete secret?.metadata.annotations
+      return secret
+    },
+  }
+}
+
 function replica(kube: FakeKube, clock = new FakeClock(), certificates = x509Certificates) {
   const log = new FakeLog()
   const served: KeyPair[] = []
@@ -41,7 +60,7 @@ function replica(kube: FakeKube, clock = new FakeClock(), certificates = x509Cer
   const rotation = new CertificateRotation({
     ...{ kube, clock, log, serving, namespace, secretName: REF.name, host: HOST, certificates },
     sources: {
-      secrets: kube.informer(secrets),
+      secrets: cacheOfSecrets(kube),
       webhooks: kube.informer(validatingWebhookConfigurations),
       crds: kube.informer(customResourceDefinitions),
     },
@@ -87,6 +106,16 @@ test('an empty Secret is filled and the CA injected, then it is ready, and manua
   await until('another authority', () => rotation.ready() === true && served.length === 2)
   assert.notEqual(held(kube).authority.cert, first.authority.cert)
   assert.ok(!JSON.stringify(log.lines).includes('PRIVATE KEY'))
+  await rotation.stop()
+})
+
+test('a renewal keeps the annotation of kubectl apply, which caches leave out', async () => {
+  const kube = cluster()
+  const annotations = { 'kubectl.kubernetes.io/last-applied-configuration': '{}' }
+  kube.put(secrets, { metadata: { ...REF, annotations } })
+  const { rotation } = replica(kube)
+  await until('ready', () => rotation.ready() === true)
+  assert.deepEqual(kube.peek(secrets, REF)?.metadata.annotations, annotations)
   await rotation.stop()
 })
 

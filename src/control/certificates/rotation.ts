@@ -171,19 +171,23 @@ export class CertificateRotation implements Task {
 
   /** Reads or updates the Secret. Creates it if it is missing. Upstream only fills an existing one. */
   async #renew(secret: SecretResource | undefined): Promise<SecretResource> {
-    const { kube, clock, certificates, host } = this.#options
+    const { clock, certificates, host } = this.#options
     const held = keysOf(secret ?? { metadata: this.#secretRef })
     const decision = decideRenewal(held, host, clock.now(), certificates)
     if (secret !== undefined && decision.renew === 'nothing') return secret
-    const data = { ...secret?.data, ...(await this.#newData(held, decision)) }
-    const written =
-      secret === undefined
-        ? await kube.create(secrets, { metadata: this.#secretRef, type: 'Opaque', data })
-        : await kube.replace(secrets, { ...secret, data })
+    const written = await this.#write(secret, await this.#newData(held, decision))
     const reason = decision.reasons.map(formatReason).join('; ')
     const fields = decision.reasons.map(({ field }) => field).join(', ')
     this.#log.info({ op: 'certificate', renewed: decision.renew, fields, reason, msg: 'certificate renewed' })
     return written
+  }
+
+  /** Patches only the keys: the cached Secret lacks the annotation of `kubectl apply`, and writing it back would delete that. */
+  #write(secret: SecretResource | undefined, data: Record<string, string>): Promise<SecretResource> {
+    const { kube } = this.#options
+    if (secret === undefined) return kube.create(secrets, { metadata: this.#secretRef, type: 'Opaque', data })
+    const body = { metadata: { resourceVersion: secret.metadata.resourceVersion }, data }
+    return kube.patch(secrets, this.#secretRef, { type: 'merge', body, fieldManager: FIELD_MANAGER })
   }
 
   /** The values of the Secret in base64. A CA that is still valid stays trusted during a renewal. */
