@@ -2,7 +2,9 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import {
   bgpSessionStates,
+  type FRRConfigurationResource,
   type FRRNodeStateResource,
+  type FrrNeighbor,
   frrConfigurations,
   frrNodeStates,
   nodes,
@@ -390,4 +392,39 @@ test('a speaker in another mode removes the FRRConfiguration of frr-k8s mode as 
   clock.advance(5000)
   await settle()
   assert.equal(setup.spec, undefined)
+})
+
+/** An API server whose CRD of FRRConfiguration changes each neighbor that is written. */
+function withOtherCrd(change: (neighbor: FrrNeighbor) => void): FakeKube {
+  const kube = new FakeKube()
+  for (const verb of ['create', 'replace'] as const) {
+    const write = kube[verb].bind(kube)
+    kube[verb] = (type, object) => {
+      const stored = JSON.parse(JSON.stringify(object))
+      const routers = (stored as FRRConfigurationResource).spec?.bgp?.routers ?? []
+      for (const { neighbors = [] } of routers) neighbors.forEach(change)
+      return write(type, stored)
+    }
+  }
+  return kube
+}
+
+async function warningsAfterTwoWrites(kube: FakeKube) {
+  const setup = new Setup({ kube })
+  await setup.begin(aBgpPeer({ sourceAddress: parseAddress('192.0.2.10')! }))
+  await setup.announce('default/web', '203.0.113.7/32')
+  setup.clock.advance(1000)
+  await settle()
+  assert.equal(setup.writes.length, 2)
+  return setup.log.lines.filter(({ level }) => level === 'warn').map(({ fields }) => fields.fields)
+}
+
+test('a newer frr-k8s that adds defaults causes no warning', async () => {
+  const newer = withOtherCrd(neighbor => Object.assign(neighbor, { addressFamilies: ['unicast'] }))
+  assert.deepEqual(await warningsAfterTwoWrites(newer), [])
+})
+
+test('an older frr-k8s that drops a field causes one warning, which names the field', async () => {
+  const older = withOtherCrd(neighbor => Object.assign(neighbor, { sourceaddress: undefined }))
+  assert.deepEqual(await warningsAfterTwoWrites(older), [['sourceaddress']])
 })

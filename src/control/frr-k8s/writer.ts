@@ -40,10 +40,12 @@ export class ConfigurationWriter implements Task {
   readonly #options: WriterOptions
   readonly #queue: WorkQueue
   #writtenAt = Number.NEGATIVE_INFINITY
-  /** Our last write, as sent and as the API server answered: an older frr-k8s does not know every field. */
+  /** Our last write, as sent and as the API server answered: an older frr-k8s drops fields, a newer one adds defaults. */
   #last: { readonly sent: string; readonly kept: string } | undefined
   /** The answer to our last write, until the cache has it. */
   #ahead: FRRConfigurationResource | undefined
+  /** The fields that a warning has named. */
+  readonly #dropped = new Set<string>()
   #events = 0
   #unsubscribe = () => {}
 
@@ -115,13 +117,17 @@ export class ConfigurationWriter implements Task {
     this.#writtenAt = clock.monotonic()
     const isChanged = answer.metadata.resourceVersion !== current?.metadata.resourceVersion
     if (isChanged && this.#events === events) this.#ahead = answer
-    const kept = canonical(answer.spec)
-    if (kept !== sent && this.#last?.kept !== kept) {
-      const msg = 'the installed CRD of FRRConfiguration lacks fields that are written: frr-k8s may be too old'
-      log.warn({ op: 'frr-k8s', fields: missingFields(spec, answer.spec), msg })
-    }
-    this.#last = { sent, kept }
+    this.#last = { sent, kept: canonical(answer.spec) }
+    this.#warnOfDropped(missingFields(spec, answer.spec))
     log.info({ op: 'frr-k8s', event: 'configurationWritten', msg: 'wrote the FRRConfiguration of this node' })
+  }
+
+  /** Only fields that the API server dropped are a problem. Those that it added are defaults. */
+  #warnOfDropped(fields: readonly string[]): void {
+    if (fields.every(field => this.#dropped.has(field))) return
+    for (const field of fields) this.#dropped.add(field)
+    const msg = 'the installed CRD of FRRConfiguration lacks fields that are written: frr-k8s may be too old'
+    this.#options.log.warn({ op: 'frr-k8s', fields, msg })
   }
 
   #isSame({ spec }: FRRConfigurationResource, sent: string): boolean {
@@ -146,6 +152,7 @@ function missingFields(sent: unknown, kept: unknown): string[] {
     if (a === null || typeof a !== 'object') return
     const other = (b ?? {}) as Record<string, unknown>
     for (const [name, value] of Object.entries(a)) {
+      if (value === undefined) continue // not sent
       if (other[name] === undefined) missing.add(name)
       else compare(value, other[name])
     }
