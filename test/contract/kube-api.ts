@@ -1,14 +1,44 @@
 import assert from 'node:assert/strict'
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
 import { test } from 'node:test'
+import { Connection, Informers, KubeClient, loadAccess } from '../../src/adapters/kube/index.ts'
+import { systemClock } from '../../src/adapters/system/clock.ts'
+import { systemRandom } from '../../src/adapters/system/random.ts'
 import { type SecretResource, secrets, services } from '../../src/api/index.ts'
 import type { KubeObject, ResourceType } from '../../src/core/object.ts'
+import { startApiServer } from '../../src/lab/apiserver/index.ts'
 import type { Change, Informer, KubeApi, KubeError, ListOptions } from '../../src/ports/index.ts'
+import { silent } from '../../src/ports/index.ts'
 
 export interface KubeUnderTest {
   readonly api: KubeApi
   /** A running informer. */
   informer<T extends KubeObject>(type: ResourceType<T>, options?: ListOptions): Informer<T>
   close(): Promise<void>
+}
+
+/** The client with the embedded API server, over TLS and with credentials from a kubeconfig. */
+export async function clientAndServer(): Promise<KubeUnderTest> {
+  const server = await startApiServer()
+  const dir = mkdtempSync(join(tmpdir(), 'kube-contract-'))
+  writeFileSync(join(dir, 'config'), server.kubeconfig())
+  const access = await loadAccess({ kubeconfig: join(dir, 'config') })
+  const connection = new Connection({ access, clock: systemClock })
+  const api = new KubeClient(connection, systemRandom)
+  const informers = new Informers({ client: api, clock: systemClock, random: systemRandom, log: silent })
+  informers.start()
+  return {
+    api,
+    informer: (type, options) => informers.of(type, options),
+    close: async () => {
+      await informers.stop()
+      connection.close()
+      await server.stop()
+      rmSync(dir, { recursive: true })
+    },
+  }
 }
 
 const web = { namespace: 'default', name: 'web' }

@@ -399,33 +399,6 @@ test('a failed write of the status is repeated', async () => {
   assert.deepEqual(setup.verdict, VALID)
 })
 
-test('a condition that another client writes in between is kept', async () => {
-  const setup = await new Setup().start()
-  const foreign = {
-    type: 'otherReconcilerValid',
-    status: 'True' as const,
-    reason: 'Reconciled',
-    message: '',
-    lastTransitionTime: '2026-01-01T00:00:00Z',
-  }
-  setup.kube.fail = verb => {
-    if (verb !== 'patch/status') return
-    setup.kube.fail = () => {}
-    setup.kube.put(configurationStates, {
-      ...setup.state!,
-      status: { ...setup.state!.status, conditions: [...setup.state!.status!.conditions!, foreign] },
-    })
-  }
-  await setup.pool('web', ['x'])
-  setup.clock.advance(5)
-  await setup.settle()
-  const { conditions } = setup.state!.status!
-  assert.deepEqual(
-    conditions!.map(({ type, status }) => `${type} ${status}`),
-    ['otherReconcilerValid True', 'poolReconcilerValid False'],
-  )
-})
-
 test('the condition has the time of its last change', async () => {
   const setup = await new Setup().start()
   const time = () => setup.state!.status!.conditions![0]!.lastTransitionTime

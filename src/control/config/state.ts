@@ -6,7 +6,7 @@ import {
   MAX_CONDITION_MESSAGE,
 } from '../../api/index.ts'
 import { labelValue, shortenName } from '../../core/labels.ts'
-import type { ObjectMeta, OwnerReference } from '../../core/object.ts'
+import { apiVersionOf, type ObjectMeta, type OwnerReference } from '../../core/object.ts'
 import { formatTimestamp } from '../../core/timestamp.ts'
 import { type Clock, type Informer, type KubeApi, KubeError, type Logger } from '../../ports/index.ts'
 
@@ -35,15 +35,20 @@ export interface StateOptions {
 /** The longest name an object can have. */
 const MAX_NAME = 253
 
+type Status = NonNullable<ConfigurationStateResource['status']>
+
 /** Writes the last result to the object, and corrects changes by others. */
 export class StateReporter {
   readonly #options: StateOptions
-  readonly #condition: string
+  /** Upstream's name: the field manager of the status, and the beginning of the condition's type. */
+  readonly #reconciler: string
   #verdict: LoadResult | undefined
+  /** The status is applied once even if it is right, because an earlier release wrote it under another field manager. */
+  #hasApplied = false
 
   constructor(options: StateOptions) {
     this.#options = options
-    this.#condition = options.node === undefined ? 'poolReconcilerValid' : 'configReconcilerValid'
+    this.#reconciler = options.node === undefined ? 'poolReconciler' : 'configReconciler'
   }
 
   get object(): { namespace: string; name: string } {
@@ -99,36 +104,36 @@ export class StateReporter {
     this.#logged('updated')
   }
 
-  async #correctStatus({ metadata, status = {} }: ConfigurationStateResource): Promise<void> {
-    const desired = this.#status(status.conditions ?? [])
-    if (JSON.stringify(canonicalStatus(status)) === JSON.stringify(desired)) return
-    // The list of conditions is written as a whole, so a conflicting write must fail.
-    const body = { metadata: { resourceVersion: metadata.resourceVersion }, status: desired }
-    await this.#options.kube.patch(configurationStates, this.object, { type: 'merge', body }, 'status')
+  /** Server-side apply merges conditions by type, so those of others stay. */
+  async #correctStatus({ status = {} }: ConfigurationStateResource): Promise<void> {
+    const before = status.conditions?.find(({ type }) => type === this.#conditionType)
+    const desired = this.#status(before)
+    if (this.#hasApplied && isSameStatus(status, before, desired)) return
+    const { kind } = configurationStates
+    const body = { apiVersion: apiVersionOf(configurationStates), kind, metadata: this.object, status: desired }
+    const patch = { type: 'apply', body, fieldManager: this.#reconciler, force: true } as const
+    await this.#options.kube.patch(configurationStates, this.object, patch, 'status')
+    this.#hasApplied = true
     this.#logged('updatedStatus')
   }
 
-  #status(conditions: readonly Condition[]): Required<NonNullable<ConfigurationStateResource['status']>> {
-    const before = conditions.find(({ type }) => type === this.#condition)
-    const others = conditions.filter(({ type }) => type !== this.#condition)
-    const mine = this.#verdict && this.#conditionOf(this.#verdict, before)
-    return canonicalStatus({
-      result: this.#verdict === undefined ? 'Unknown' : RESULTS[this.#verdict.kind],
-      errorSummary: mine?.message ?? '',
-      conditions: mine === undefined ? others : [...others, mine],
-    })
+  get #conditionType(): string {
+    return `${this.#reconciler}Valid`
   }
 
-  #conditionOf(verdict: LoadResult, before: Condition | undefined): Condition {
-    const status = verdict.kind === 'valid' ? 'True' : 'False'
+  /**
+   * Before the first result, the condition of the previous process becomes Unknown. Leaving it out would not remove it where another
+   * field manager owns a part of it.
+   */
+  #status(before: Condition | undefined): Required<Status> {
+    const verdict = this.#verdict
+    const { result, status, reason } = OUTCOMES[verdict?.kind ?? 'pending']
+    if (verdict === undefined && before === undefined) return { result, errorSummary: '', conditions: [] }
+    const message = verdict === undefined || verdict.kind === 'valid' ? '' : truncate(verdict.message)
     const now = formatTimestamp(this.#options.clock.now())
-    return {
-      type: this.#condition,
-      status,
-      reason: REASONS[verdict.kind],
-      message: verdict.kind === 'valid' ? '' : truncate(verdict.message),
-      lastTransitionTime: before?.status === status ? before.lastTransitionTime : now,
-    }
+    const lastTransitionTime = before?.status === status ? before.lastTransitionTime : now
+    const condition = { type: this.#conditionType, status, reason, message, lastTransitionTime }
+    return { result, errorSummary: message, conditions: [condition] }
   }
 
   #labels(): Record<string, string> {
@@ -151,24 +156,28 @@ export class StateReporter {
   }
 }
 
-const RESULTS = { valid: 'Valid', invalid: 'Invalid', unreadable: 'Unknown' } as const
-const REASONS = { valid: 'Reconciled', invalid: 'ConfigurationError', unreadable: 'InfraError' } as const
+/** The result of the object, and status and reason of its condition. */
+const OUTCOMES = {
+  pending: { result: 'Unknown', status: 'Unknown', reason: 'NotLoadedYet' },
+  valid: { result: 'Valid', status: 'True', reason: 'Reconciled' },
+  invalid: { result: 'Invalid', status: 'False', reason: 'ConfigurationError' },
+  unreadable: { result: 'Unknown', status: 'False', reason: 'InfraError' },
+} as const
 
 function ownerOf({ name, uid }: { name: string; uid: string }): OwnerReference {
   return { apiVersion: 'v1', kind: 'Pod', name, uid }
 }
 
-/** All fields in a fixed order, to compare them as text. */
-function canonicalStatus(status: NonNullable<ConfigurationStateResource['status']>) {
-  const { result = 'Unknown', errorSummary = '', conditions = [] } = status
-  const ordered = conditions.map(({ type, status, reason, message, lastTransitionTime }) => ({
-    type,
-    status,
-    reason,
-    message,
-    lastTransitionTime,
-  }))
-  return { result, errorSummary, conditions: ordered.sort((a, b) => (a.type < b.type ? -1 : 1)) }
+/** `own` is our condition in `present`. Those of others do not count. */
+function isSameStatus(present: Status, own: Condition | undefined, desired: Required<Status>): boolean {
+  const [wanted] = desired.conditions
+  return (
+    present.result === desired.result &&
+    (present.errorSummary ?? '') === desired.errorSummary &&
+    own?.status === wanted?.status &&
+    own?.reason === wanted?.reason &&
+    own?.message === wanted?.message
+  )
 }
 
 function sameFields(a: Readonly<Record<string, string>>, b: Readonly<Record<string, string>>): boolean {
