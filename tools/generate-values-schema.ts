@@ -40,9 +40,15 @@ const SET_BY_CHART = new Set([
 
 const FLAG_TYPES = { string: 'string', int: 'integer', bool: 'boolean' }
 
+/** Takes `60s` and `60`, which YAML reads as a number. */
+const TEXT_OR_NUMBER = 'gratuitous-arp-interval'
+
 function flags(specs: FlagSpecs): Schema {
   const own = Object.entries(specs).filter(([name]) => !SET_BY_CHART.has(name))
-  const properties = own.map(([name, { type, help }]) => [name, { type: FLAG_TYPES[type], description: help }])
+  const properties = own.map(([name, { type, help }]) => [
+    name,
+    { type: name === TEXT_OR_NUMBER ? ['string', 'integer'] : FLAG_TYPES[type], description: help },
+  ])
   return record(Object.fromEntries(properties), { additionalProperties: false })
 }
 

@@ -8,13 +8,13 @@ interface FlagBase {
 
 export type FlagSpec =
   | (FlagBase & { readonly type: 'string'; readonly default: string })
-  | (FlagBase & { readonly type: 'int'; readonly default: number })
+  | (FlagBase & { readonly type: 'int'; readonly default: number | undefined })
   | (FlagBase & { readonly type: 'bool'; readonly default: boolean })
 
 export type FlagSpecs = Readonly<Record<string, FlagSpec>>
 
 export type FlagValues<S extends FlagSpecs> = {
-  [K in keyof S]: S[K]['type'] extends 'int' ? number : S[K]['type'] extends 'bool' ? boolean : string
+  [K in keyof S]: S[K]['type'] extends 'int' ? number | S[K]['default'] : S[K]['type'] extends 'bool' ? boolean : string
 }
 
 export type ParsedFlags<S extends FlagSpecs> =
@@ -38,6 +38,7 @@ export function parseFlags<S extends FlagSpecs>(
   const values: Record<string, Value> = {}
   for (const [name, spec] of Object.entries(specs)) {
     const given = (spec.env !== undefined && env[spec.env]) || undefined
+    if (given === undefined && spec.default === undefined) continue
     const value = given === undefined ? spec.default : readValue(spec, given)
     if (value === undefined) return failure(`invalid value "${given}" for ${spec.env}: parse error`)
     values[name] = value
@@ -100,7 +101,8 @@ export function usage(command: string, specs: FlagSpecs): string {
     const spec = specs[name]!
     lines.push(`  -${name}${spec.type === 'bool' ? '' : ` ${spec.type}`}`)
     const env = spec.env === undefined ? '' : ` [env ${spec.env}]`
-    const shown = spec.default === '' || spec.default === false ? '' : ` (default ${JSON.stringify(spec.default)})`
+    const hasDefault = spec.default !== undefined && spec.default !== '' && spec.default !== false
+    const shown = hasDefault ? ` (default ${JSON.stringify(spec.default)})` : ''
     lines.push(`    \t${spec.help}${env}${shown}`)
   }
   return `${lines.join('\n')}\n`

@@ -2,7 +2,7 @@
 export interface Link {
   /**
    * Sends a whole frame including its header. The buffer can be reused at once.
-   * @throws if the link is down or gone
+   * @throws if the link is down or gone, or its queue is full (`isQueueFull`)
    */
   send(frame: Uint8Array): void
   /**
@@ -14,4 +14,10 @@ export interface Link {
   dropped?(): number
   /** After this, no frames are received, and sending throws. */
   close(): void
+}
+
+/** Whether `send` failed only because earlier frames still wait: in the socket's buffer (EWOULDBLOCK), or in the interface's queue (ENOBUFS). */
+export function isQueueFull(error: unknown): boolean {
+  const { code } = error as { code?: string }
+  return code === 'EWOULDBLOCK' || code === 'ENOBUFS'
 }

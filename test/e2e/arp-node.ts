@@ -35,7 +35,6 @@ const responder = new LinuxLayer2Responder({
   clock: systemClock,
   exclusions: NO_EXCLUSIONS,
   debug: true,
-  arpFramesPerSecond: 0, // no rate limit, because tests wait for the announcements of many addresses
 })
 responder.subscribe(() => {
   const links = responder.current()

@@ -7,8 +7,8 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'n
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { after, before, describe, test } from 'node:test'
-import { type Mac, parseAddress } from '../../src/core/ip/index.ts'
-import { REPLY } from '../../src/protocols/arp/index.ts'
+import { formatAddress, type Mac, parseAddress } from '../../src/core/ip/index.ts'
+import { REPLY, REQUEST } from '../../src/protocols/arp/index.ts'
 import { ROUNDS_MS } from '../../src/protocols/ethernet/index.ts'
 import { backlogDrops } from '../contract/backlog.ts'
 import { whyNoRoot } from '../skip.ts'
@@ -56,6 +56,26 @@ describe('the ARP responder', { skip: whyNoRoot() ?? false }, () => {
     const names = ['requests_received', 'responses_sent', 'gratuitous_sent']
     return Object.fromEntries(names.map(name => [name, line[key(name)]!]))
   }
+
+  test('1,000 new addresses are all announced before any is repeated, also if the link is slower than the sender', async t => {
+    const addresses = Array.from({ length: 1000 }, (_, n) => `10.78.${n >> 8}.${n & 255}`)
+    const tc = (words: string) => execFileSync('tc', ['-n', a.namespace, 'qdisc', ...words.split(' ')])
+    tc('add dev eth0 root tbf rate 4mbit burst 2k limit 1m')
+    t.after(async () => {
+      await a.update()
+      tc('del dev eth0 root')
+    })
+    client.clear()
+    await a.update(...addresses.map((ip): [string, 'all'] => [ip, 'all']))
+    const announced = () =>
+      client
+        .listen()
+        .filter(({ operation }) => operation === REQUEST)
+        .map(({ senderIp }) => formatAddress(senderIp))
+        .filter(ip => ip.startsWith('10.78.'))
+    await until('the first announcements', () => announced().length >= addresses.length)
+    assert.equal(new Set(announced().slice(0, addresses.length)).size, addresses.length)
+  })
 
   test('an old owner no longer replies after the update that removes the address', async () => {
     await a.update(['10.77.0.250', 'all'])

@@ -12,7 +12,7 @@ export interface WorkerSetup extends Supervision {
   readonly exclusions: Exclusions
   readonly verbose: boolean
   readonly refreshMs: number
-  readonly arpFramesPerSecond: number
+  readonly arpFramesPerSecond: number | undefined
   readonly realtime: boolean
   /** For the task that runs in the same thread. */
   readonly coScheduledTask?: unknown

@@ -16,7 +16,7 @@ import type {
   RequestCounts,
   Task,
 } from '../../ports/index.ts'
-import { COUNTERS, type Found, FRAMES_PER_SECOND, RECEIVED } from '../../protocols/ethernet/index.ts'
+import { COUNTERS, type Found, RECEIVED } from '../../protocols/ethernet/index.ts'
 import { type Exclusions, NO_EXCLUSIONS } from './exclusions.ts'
 import { InterfaceTable } from './interface-table.ts'
 import { CountCollector, IgnoredCounter } from './layer2-counts.ts'
@@ -42,8 +42,11 @@ export interface LinuxLayer2Options {
   readonly debug?: boolean
   /** Milliseconds between refreshing announcements, 0 for none. */
   readonly refreshMs?: number
-  /** The most ARP frames that are not replies, on one interface in a second; 0 for any number. The default suits most switches. */
-  readonly arpFramesPerSecond?: number
+  /**
+   * The most ARP frames that are not replies, on one interface in a second; 0 for any number. By default gratuitous ARP leaves at
+   * once, and the other frames are limited to `FRAMES_PER_SECOND`.
+   */
+  readonly arpFramesPerSecond?: number | undefined
   /** Whether to ask for SCHED_FIFO, which needs CAP_SYS_NICE; default true. */
   readonly realtime?: boolean
   /** Data for the task that runs in the same thread; called at each start of the thread. */
@@ -189,7 +192,7 @@ export class LinuxLayer2Responder implements Layer2Responder, AddressClaims, Req
 
   #prepare(supervision: Supervision) {
     const { exclusions = NO_EXCLUSIONS, debug = false, refreshMs = 0, realtime = true, coScheduledTask } = this.#options
-    const { arpFramesPerSecond = FRAMES_PER_SECOND } = this.#options
+    const { arpFramesPerSecond } = this.#options
     const task = coScheduledTask?.()
     const announcing = { refreshMs, arpFramesPerSecond }
     const setup = { ...supervision, counts: this.#counts.counts, exclusions, verbose: debug, realtime, ...announcing }

@@ -8,6 +8,7 @@ import { ArpProtocol } from '../../protocols/arp/index.ts'
 import {
   type AnnouncedOn,
   ETHERTYPE_ARP,
+  FRAMES_PER_SECOND,
   NeighborResponder,
   type ResponderEvent,
 } from '../../protocols/ethernet/index.ts'
@@ -119,7 +120,8 @@ class ResponderLoop {
     this.#arp = new NeighborResponder({
       ...common,
       protocol: new ArpProtocol(),
-      framesPerSecond: arpFramesPerSecond,
+      framesPerSecond: arpFramesPerSecond ?? FRAMES_PER_SECOND,
+      limitsGratuitous: arpFramesPerSecond !== undefined,
       open: ({ index }) => new PacketSocket(index, ETHERTYPE_ARP, HOST_AND_BROADCAST),
       report: event => this.#report('ARP', event),
     })

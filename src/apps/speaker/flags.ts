@@ -63,13 +63,13 @@ export const speakerFlags = {
     type: 'string',
     default: '0',
     env: 'METALLB_GRATUITOUS_ARP_INTERVAL',
-    help: 'repeat gratuitous ARP at this interval, e.g. 30s; 0: do not repeat it',
+    help: 'repeat gratuitous ARP at this interval, e.g. 30s, or 30 for seconds; 0: do not repeat it',
   },
   'arp-frames-per-second': {
     type: 'int',
-    default: FRAMES_PER_SECOND,
+    default: undefined,
     env: 'METALLB_ARP_FRAMES_PER_SECOND',
-    help: 'limit of unsolicited ARP frames per second and interface, because switches with ARP inspection shut a port at 15; 0: no limit',
+    help: `limit of unsolicited ARP frames per second and interface; set it to ${FRAMES_PER_SECOND} for switches with ARP inspection, which shut a port at 15; 0: no limit; not set: gratuitous ARP leaves at once, and the other frames are limited to ${FRAMES_PER_SECOND}`,
   },
   'quiet-takeover': {
     type: 'string',
@@ -140,6 +140,7 @@ export const DURATIONS = ['gratuitous-arp-interval', 'quiet-takeover', 'hold-dow
 /** @throws Fatal */
 export function checkArpRate(flags: SpeakerFlags): void {
   const provided = flags['arp-frames-per-second']
+  if (provided === undefined) return
   const msg = `invalid --arp-frames-per-second, must be 0 to ${MAX_FRAMES_PER_SECOND}`
   if (provided < 0 || provided > MAX_FRAMES_PER_SECOND) throw new Fatal({ op: 'startup', msg, provided })
 }
@@ -147,7 +148,9 @@ export function checkArpRate(flags: SpeakerFlags): void {
 /** Returns milliseconds. @throws Fatal unless the value is a duration of 0 or more */
 export function readDuration(flags: SpeakerFlags, flag: (typeof DURATIONS)[number]): number {
   const provided = flags[flag]
-  const nanoseconds = parseDuration(provided)
+  // Upstream has this flag too, and takes a number of seconds.
+  const isSeconds = flag === 'gratuitous-arp-interval' && /^[0-9]+$/.test(provided)
+  const nanoseconds = parseDuration(isSeconds ? `${provided}s` : provided)
   if (nanoseconds !== undefined && nanoseconds >= 0n) return Number(nanoseconds / 1_000_000n)
   const msg = `invalid --${flag}, must be a duration such as 30s`
   throw new Fatal({ op: 'startup', msg, provided })

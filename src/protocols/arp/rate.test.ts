@@ -1,4 +1,5 @@
-// Switches with ARP inspection shut a port that sends 15 frames in a second. A speaker sends fewer than 10 that are not replies.
+// Switches with ARP inspection shut a port that sends 15 frames in a second. With the limit a speaker sends fewer than 10 that are not
+// replies. By default only gratuitous ARP is exempt from it.
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { type Mac, parseAddress } from '../../core/ip/index.ts'
@@ -18,7 +19,7 @@ import { ArpProtocol, decodeArp, encodeArp, REPLY, REQUEST } from './index.ts'
 const OWN = '02:42:ac:11:00:01' as Mac
 const middling: Random = { next: () => 0.5, bytes: length => new Uint8Array(length) }
 const number = (text: string) => Number(parseAddress(text)!.value) | 0
-const vip = (index: number) => number(`192.168.2.${index}`)
+const vip = (index: number) => number('192.168.2.0') + index
 const claims = (count: number, after: readonly string[] = []) =>
   Array.from({ length: count }, (_, index): [number, AnnouncedOn] => [
     vip(index),
@@ -36,11 +37,12 @@ interface Sent {
 }
 
 /** A responder on a segment where other nodes answer for their own addresses. */
-function aResponder(nodes: Record<string, Mac> = {}, heard = new Set<string>()) {
+function aResponder(nodes: Record<string, Mac> = {}, heard = new Set<string>(), limitsGratuitous = true) {
   const { left, right } = FakeLink.pair()
   const responder = new NeighborResponder<number, FakeLink>({
     ...{ protocol: new ArpProtocol(), open: () => left, excluded: () => false, report: () => {}, verbose: false },
     ...{ counts: new Uint32Array(COUNTERS), refreshMs: 0, random: middling, framesPerSecond: FRAMES_PER_SECOND },
+    limitsGratuitous,
     speakers: { hears: node => heard.has(node), count: () => 2 },
   })
   responder.setInterfaces([ETH0], 0)
@@ -66,11 +68,14 @@ function aResponder(nodes: Record<string, Mac> = {}, heard = new Set<string>()) 
   }
   const run = (fromMs: number, untilMs: number) => {
     for (let now = fromMs; now < untilMs; now = Math.max(now + 1, Math.ceil(responder.nextAt() ?? untilMs))) {
-      responder.announce(now, 8)
-      hear(now)
+      for (let before = -1; before < sent.length; ) {
+        before = sent.length
+        responder.announce(now, 8)
+        hear(now)
+      }
     }
   }
-  return { responder, sent, run }
+  return { responder, sent, run, link: left }
 }
 
 /** The most frames in any second. */
@@ -101,8 +106,8 @@ test('at most 9 frames in a second while a link flaps and another host claims an
 
 const NODES = { '192.168.1.2': '02:42:ac:11:00:02' as Mac, '192.168.1.3': '02:42:ac:11:00:03' as Mac }
 
-function takeOver(count: number, heard?: Set<string>) {
-  const taker = aResponder(NODES, heard)
+function takeOver(count: number, heard?: Set<string>, limitsGratuitous = true) {
+  const taker = aResponder(NODES, heard, limitsGratuitous)
   taker.responder.takeovers.setPreviousOwners(
     new Map([
       ['b', [number('192.168.1.2')]],
@@ -113,15 +118,16 @@ function takeOver(count: number, heard?: Set<string>) {
   return taker
 }
 
-test('at most 9 frames in a second while addresses are taken over and their former nodes are checked', () => {
-  const { sent, run } = takeOver(20)
-  run(0, 60_000)
-  assert.ok(peak(sent) <= 9, `${peak(sent)}`)
-  assert.ok(
-    sent.every(({ isGratuitous }) => !isGratuitous),
-    'both nodes forward all the time',
-  )
-})
+for (const limitsGratuitous of [true, false])
+  test(`at most 9 frames in a second while addresses are taken over and their former nodes are checked (limitsGratuitous: ${limitsGratuitous})`, () => {
+    const { sent, run } = takeOver(20, undefined, limitsGratuitous)
+    run(0, 60_000)
+    assert.ok(peak(sent) <= 9, `${peak(sent)}`)
+    assert.ok(
+      sent.every(({ isGratuitous }) => !isGratuitous),
+      'both nodes forward all the time',
+    )
+  })
 
 test('nodes whose heartbeats arrive are not checked; without heartbeats the death of a node is noticed within 0.5 s', () => {
   const heard = new Set(['b', 'c'])
@@ -147,3 +153,55 @@ test('a question who has an address goes before gratuitous packets, with at most
   assert.deepEqual([question, sent[question]!.ip], [9, '192.168.1.9'])
   assert.equal(peak(sent), 9)
 })
+
+const byDefault = () => aResponder({}, new Set(), false)
+const addressesIn = (sent: readonly Sent[]) => new Set(sent.map(({ ip }) => ip)).size
+
+test('by default 1,000 new addresses are announced at once', () => {
+  const { responder, sent, run } = byDefault()
+  responder.change(claims(1000), [], 0)
+  run(0, 1)
+  assert.equal(addressesIn(sent), 1000)
+})
+
+test('by default every address gets through a switch that passes only 100 frames in 0.1 s', () => {
+  const { responder, sent, run } = byDefault()
+  responder.change(claims(1000), [], 0)
+  run(0, 2000)
+  const inTenth = (tenth: number) => sent.filter(({ atMs }) => Math.floor(atMs / 100) === tenth)
+  const passed = Array.from({ length: 20 }, (_, tenth) => inTenth(tenth).slice(0, 100)).flat()
+  assert.equal(addressesIn(passed), 1000)
+})
+
+test('by default gratuitous packets do not use up the frames that takeovers and questions need', () => {
+  const { responder, sent, run } = byDefault()
+  responder.change(claims(1000), [], 0)
+  run(0, 100)
+  responder.ask('eth0', number('192.168.1.9'))
+  run(100, 101)
+  assert.ok(sent.some(({ ip }) => ip === '192.168.1.9'))
+})
+
+for (const code of ['EWOULDBLOCK', 'ENOBUFS']) {
+  const full = () => {
+    throw Object.assign(new Error(`send: ${code}`), { code })
+  }
+
+  test(`a first announcement that the kernel refuses with ${code} is sent as soon as there is room`, t => {
+    const { responder, sent, run, link } = byDefault()
+    responder.change(claims(100), [], 0)
+    const { mock } = t.mock.method(link, 'send', full)
+    run(0, 10)
+    mock.restore()
+    run(10, 11)
+    assert.equal(sent.length, 200, 'a request and a reply for each address')
+  })
+
+  test(`a link that refuses everything with ${code} is not tried for ever`, t => {
+    const { responder, run, link } = byDefault()
+    responder.change(claims(3), [], 0)
+    t.mock.method(link, 'send', full)
+    run(0, 5000)
+    assert.equal(responder.nextAt(), undefined)
+  })
+}

@@ -74,8 +74,10 @@ export class GratuitousSchedule<K> {
 
   /** All pairs of the interface start again, or that of one address: e.g. because its MAC changed or its carrier came back. */
   restart(link: number, nowMs: number, key?: K): void {
-    for (const pair of this.#pairs.get(link)?.values() ?? []) {
-      if (key !== undefined && pair.key !== key) continue
+    const pairs = this.#pairs.get(link)
+    if (pairs === undefined) return
+    for (const pair of key === undefined ? pairs.values() : [pairs.get(key)]) {
+      if (pair === undefined) continue
       pair.generation++
       pair.startMs = nowMs
       this.#enqueue(0, pair)
@@ -86,6 +88,12 @@ export class GratuitousSchedule<K> {
     for (const pair of this.#pairs.get(link)?.values() ?? []) pair.generation++
     this.#pairs.delete(link)
     this.#isNextKnown = false
+  }
+
+  /** Whether a packet of some pair's first round waits. `take` returns these before all others. */
+  get hasFirstAnnouncement(): boolean {
+    for (let frame = 0; frame < this.#refresh.length; frame++) if (this.#queues[frame]!.first !== undefined) return true
+    return false
   }
 
   /** What to send next, valid until the next call; undefined where nothing is due. */

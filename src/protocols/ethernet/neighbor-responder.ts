@@ -2,12 +2,13 @@
  * Answers ARP or NDP requests for the announced addresses, on all interfaces of a node, and sends gratuitous packets. It has no
  * loop, clock or socket: the caller brings interfaces, frames and the time.
  */
-import type { Link, NetworkInterface, Random } from '../../ports/index.ts'
+import { isQueueFull, type Link, type NetworkInterface, type Random } from '../../ports/index.ts'
 import { type AnnouncedOn, type InterfaceIdentity, matches } from './announced-address.ts'
 import type { Due } from './gratuitous-schedule.ts'
 import type { NeighborProtocol } from './neighbor-protocol.ts'
 import { OpenInterface } from './open-interface.ts'
 import { Outbox } from './outbox.ts'
+import { Question } from './question.ts'
 import { ReplyQuota } from './reply-quota.ts'
 import type { Failure, Ignored, ResponderEvent } from './responder-events.ts'
 import { type ForwardingCheckEnd, type Speakers, TakeoverCoordinator } from './takeover/index.ts'
@@ -35,6 +36,8 @@ export interface NeighborResponderOptions<K, L extends Link> {
   refreshMs: number
   /** The most frames that are not replies to requests, on one interface in a second; 0, the default, for any number. */
   framesPerSecond?: number
+  /** False if `framesPerSecond` applies only to takeovers and questions, and gratuitous packets leave at once. Default true. */
+  limitsGratuitous?: boolean
   /** What heartbeats tell of other speakers; by default nothing. */
   speakers?: Speakers
   random: Random
@@ -46,28 +49,28 @@ export class NeighborResponder<K, L extends Link> {
   readonly #options: NeighborResponderOptions<K, L>
   readonly #open = new Map<number, OpenInterface<L>>()
   readonly #outbox: Outbox<K>
+  readonly #question: Question<K>
   readonly #addresses = new Map<K, AnnouncedOn>()
   readonly #quota = new ReplyQuota()
   #interfaces: readonly NetworkInterface[] = []
-  /** The address that `ask` was last called with. */
-  #asked: K | undefined
-  /** The interface on which the question has not been sent yet. */
-  #questionFor: string | undefined
   #failed = false
   /** At the last call of `setTime`. */
   #nowMs = 0
 
   constructor(options: NeighborResponderOptions<K, L>) {
     this.#options = options
-    const { protocol, refreshMs, framesPerSecond = 0, random, speakers } = options
-    this.#outbox = new Outbox({ frames: protocol.frames, refreshMs, framesPerSecond, random })
+    const { protocol, refreshMs, framesPerSecond = 0, limitsGratuitous = true, random, speakers, report } = options
+    this.#outbox = new Outbox({ frames: protocol.frames, refreshMs, framesPerSecond, limitsGratuitous, random })
+    const mayAsk = (link: number) => this.#outbox.mayAsk(link, this.#nowMs)
+    const send = (link: number, frame: Uint8Array) => this.#trySend(link, frame)
+    this.#question = new Question({ protocol, interfaces: this.#open, mayAsk, send, report })
     this.takeovers = new TakeoverCoordinator({
       protocol,
       ...(speakers && { speakers }),
       addresses: this.#addresses,
-      mayAsk: link => this.#outbox.mayAsk(link, this.#nowMs),
+      mayAsk,
       interfaceOf: link => this.#open.get(link),
-      send: (link, frame) => this.#trySend(link, frame),
+      send,
       answer: (link, frame) => this.receive(link, frame, frame.length),
       suppressionEnded: (link, node, reason, nowMs) => this.#announceAfter(link, node, reason, nowMs),
       stopAnswering: key => {
@@ -130,8 +133,7 @@ export class NeighborResponder<K, L extends Link> {
 
   /** Asks on the interface who has the address, as soon as another frame may be sent. Each answer is reported as `found`. */
   ask(name: string, key: K): void {
-    this.#asked = key
-    this.#questionFor = name
+    this.#question.ask(name, key)
   }
 
   /** One frame that arrived on the interface. */
@@ -139,7 +141,7 @@ export class NeighborResponder<K, L extends Link> {
     const on = this.#open.get(index)
     if (on === undefined) return
     const { protocol } = this.#options
-    if (this.#asked !== undefined && isUnicast(frame)) this.#reportAnswer(frame, length)
+    if (isUnicast(frame)) this.#question.receive(frame, length)
     const { givenUp } = this.takeovers
     let verdict = protocol.answer(frame, length, on, this.#addresses)
     if (verdict === 'announceIP' && givenUp.size > 0) verdict = protocol.answer(frame, length, on, givenUp)
@@ -168,7 +170,7 @@ export class NeighborResponder<K, L extends Link> {
   announce(nowMs: number, limit: number): void {
     this.setTime(nowMs)
     if (this.takeovers.isActive) this.takeovers.act(nowMs, limit)
-    if (this.#questionFor !== undefined) this.#sendQuestion(this.#questionFor, nowMs)
+    this.#question.send()
     for (let count = 0; count < limit; count++) {
       const due = this.#outbox.take(nowMs, this.isAsking)
       if (due === undefined) return
@@ -189,7 +191,7 @@ export class NeighborResponder<K, L extends Link> {
 
   /** Whether it has questions for other hosts. Gratuitous packets then leave room, and `announce` needs regular calls. */
   get isAsking(): boolean {
-    return this.takeovers.isActive || this.#questionFor !== undefined
+    return this.takeovers.isActive || this.#question.isWaiting
   }
 
   close(): void {
@@ -290,14 +292,15 @@ export class NeighborResponder<K, L extends Link> {
     }
   }
 
-  #sendGratuitous(on: OpenInterface<L>, { link, key, frame }: Due<K>, { slot }: AnnouncedOn): void {
+  #sendGratuitous(on: OpenInterface<L>, due: Due<K>, { slot }: AnnouncedOn): void {
     const { protocol, counts } = this.#options
     try {
-      on.link.send(protocol.gratuitous(frame, key, on))
+      on.link.send(protocol.gratuitous(due.frame, due.key, on))
       counts[COUNTERS * slot + GRATUITOUS]!++
-      this.#outbox.count(link, this.#nowMs)
+      this.#outbox.count(due.link, this.#nowMs)
     } catch (error) {
-      if (frame === 0) this.#reportFailure('gratuitousFailed', on, key, error)
+      if (isQueueFull(error) && this.#outbox.putBack(due, this.#nowMs)) return
+      if (due.frame === 0) this.#reportFailure('gratuitousFailed', on, due.key, error)
     }
   }
 
@@ -323,22 +326,6 @@ export class NeighborResponder<K, L extends Link> {
 
   #reportFailure(kind: Failure['kind'], { name }: InterfaceIdentity, key: K, error: unknown): void {
     this.#options.report({ kind, interface: name, ip: this.#options.protocol.text(key), error: error as Error })
-  }
-
-  #sendQuestion(name: string, nowMs: number): void {
-    const [index, on] = [...this.#open].find(([, open]) => open.name === name) ?? []
-    if (index !== undefined && !this.#outbox.mayAsk(index, nowMs)) return
-    this.#questionFor = undefined
-    if (on === undefined) return
-    this.#trySend(index!, this.#options.protocol.request(this.#asked!, on))
-    this.#options.report({ kind: 'asked' })
-  }
-
-  /** If the frame answers the last question. */
-  #reportAnswer(frame: Uint8Array, length: number): void {
-    const { protocol, report } = this.#options
-    const reply = protocol.readReply(frame, length)
-    if (reply?.target === this.#asked) report({ kind: 'found', ip: protocol.text(reply!.target), mac: reply!.mac })
   }
 
   /** Interfaces of this node on one segment receive each other's frames: those are no conflict. */

@@ -1,4 +1,4 @@
-/** Frames that are not replies: for each interface the most urgent first, and no more than its switch port allows. */
+/** Frames that are not replies: for each interface the most urgent first, and no more than its switch port and its link can take. */
 import type { Random } from '../../ports/index.ts'
 import { FrameLimit } from './frame-limit.ts'
 import { type Due, GratuitousSchedule } from './gratuitous-schedule.ts'
@@ -6,17 +6,35 @@ import { type Due, GratuitousSchedule } from './gratuitous-schedule.ts'
 /** Frames that gratuitous packets leave for messages to other speakers during a takeover. */
 const SPARE = 2
 
+/**
+ * Repetitions leave at 1,000 frames a second. A switch or a router that drops the end of a burst would drop the same
+ * addresses in every round if each round were a burst too.
+ */
+const REPETITIONS = { frames: 20, windowMs: 20 }
+
+/** How long an interface rests when the kernel's queue for it is full. */
+const FULL_PAUSE_MS = 1
+/** A queue that takes no frame for so long is not waited for: the link is stuck, or a filter drops the frames. */
+const FULL_LIMIT_MS = 1000
+
 export interface OutboxOptions {
   /** Packets of one gratuitous announcement. */
   readonly frames: number
   readonly refreshMs: number
   readonly framesPerSecond: number
+  /** Whether gratuitous packets count against `framesPerSecond`. Questions to other hosts always do. */
+  readonly limitsGratuitous: boolean
   readonly random: Random
 }
 
 interface Port<K> {
   readonly schedule: GratuitousSchedule<K>
   readonly limit: FrameLimit
+  readonly repetitions: FrameLimit
+  /** The packet that the kernel had no room for, and when to try it again. */
+  retry?: { readonly due: Due<K>; readonly atMs: number } | undefined
+  /** Since when the kernel has had no room for any packet. */
+  fullSinceMs?: number | undefined
 }
 
 export class Outbox<K> {
@@ -32,7 +50,9 @@ export class Outbox<K> {
   }
 
   remove(link: number, key: K): void {
-    this.#ports.get(link)?.schedule.remove(link, key)
+    const port = this.#ports.get(link)
+    port?.schedule.remove(link, key)
+    if (port?.retry?.due.key === key) port.retry = undefined
   }
 
   restart(link: number, nowMs: number, key?: K): void {
@@ -45,9 +65,9 @@ export class Outbox<K> {
 
   /** The next gratuitous packet that may be sent now. Call `count` if it was sent. */
   take(nowMs: number, isTakingOver: boolean): Due<K> | undefined {
-    for (const { schedule, limit } of this.#ports.values()) {
-      if (limit.freeAt(isTakingOver ? SPARE : 0) > nowMs) continue
-      const due = schedule.take(nowMs)
+    for (const port of this.#ports.values()) {
+      if (this.#freeAt(port, isTakingOver) > nowMs) continue
+      const due = takeFrom(port, nowMs)
       if (due !== undefined) return due
     }
     return undefined
@@ -56,15 +76,26 @@ export class Outbox<K> {
   /** When `take` has something to send; undefined for never. */
   nextAt(isTakingOver: boolean): number | undefined {
     let next: number | undefined
-    for (const { schedule, limit } of this.#ports.values()) {
-      const due = schedule.nextAt()
-      if (due !== undefined) next = Math.min(next ?? Infinity, Math.max(due, limit.freeAt(isTakingOver ? SPARE : 0)))
+    for (const port of this.#ports.values()) {
+      const dueAt = port.retry?.atMs ?? port.schedule.nextAt()
+      if (dueAt !== undefined) next = Math.min(next ?? Infinity, Math.max(dueAt, this.#freeAt(port, isTakingOver)))
     }
     return next
   }
 
   count(link: number, nowMs: number): void {
-    this.#port(link).limit.count(nowMs)
+    const port = this.#port(link)
+    port.fullSinceMs = undefined
+    if (this.#options.limitsGratuitous) port.limit.count(nowMs)
+  }
+
+  /** The kernel had no room for the packet. Answers whether `take` will return it again. */
+  putBack(due: Due<K>, nowMs: number): boolean {
+    const port = this.#port(due.link)
+    port.fullSinceMs ??= nowMs
+    if (nowMs - port.fullSinceMs >= FULL_LIMIT_MS) return false
+    port.retry = { due, atMs: nowMs + FULL_PAUSE_MS }
+    return true
   }
 
   /** Whether a message to another speaker or its node may be sent now. It is then counted as sent. */
@@ -75,6 +106,13 @@ export class Outbox<K> {
     return true
   }
 
+  /** When the interface may send its next gratuitous packet. */
+  #freeAt({ schedule, limit, repetitions, retry }: Port<K>, isTakingOver: boolean): number {
+    const allowedAt = this.#options.limitsGratuitous ? limit.freeAt(isTakingOver ? SPARE : 0) : -Infinity
+    if (retry !== undefined) return Math.max(allowedAt, retry.atMs)
+    return schedule.hasFirstAnnouncement ? allowedAt : Math.max(allowedAt, repetitions.freeAt())
+  }
+
   #port(link: number): Port<K> {
     const known = this.#ports.get(link)
     if (known !== undefined) return known
@@ -82,8 +120,19 @@ export class Outbox<K> {
     const port = {
       schedule: new GratuitousSchedule<K>(refreshMs, random, frames),
       limit: new FrameLimit(framesPerSecond),
+      repetitions: new FrameLimit(REPETITIONS.frames, REPETITIONS.windowMs),
     }
     this.#ports.set(link, port)
     return port
   }
+}
+
+function takeFrom<K>(port: Port<K>, nowMs: number): Due<K> | undefined {
+  const { schedule, repetitions, retry } = port
+  port.retry = undefined
+  if (retry !== undefined) return retry.due
+  const isRepetition = !schedule.hasFirstAnnouncement
+  const due = schedule.take(nowMs)
+  if (due !== undefined && isRepetition) repetitions.count(nowMs)
+  return due
 }

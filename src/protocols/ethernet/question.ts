@@ -1,0 +1,56 @@
+import type { InterfaceIdentity } from './announced-address.ts'
+import type { NeighborProtocol } from './neighbor-protocol.ts'
+import type { Asked, Found } from './responder-events.ts'
+
+export interface QuestionOptions<K> {
+  readonly protocol: NeighborProtocol<K>
+  /** The open interfaces, by index. */
+  readonly interfaces: ReadonlyMap<number, InterfaceIdentity>
+  /** Whether the limit of frames allows the question on the interface now. It is then sent. */
+  readonly mayAsk: (link: number) => boolean
+  readonly send: (link: number, frame: Uint8Array) => void
+  readonly report: (event: Asked | Found) => void
+}
+
+/** Asks other hosts who has an address, and reports their answers. A new question replaces the one before. */
+export class Question<K> {
+  readonly #options: QuestionOptions<K>
+  #address: K | undefined
+  /** The name of the interface on which the question has not been sent yet. */
+  #waitsOn: string | undefined
+
+  constructor(options: QuestionOptions<K>) {
+    this.#options = options
+  }
+
+  get isWaiting(): boolean {
+    return this.#waitsOn !== undefined
+  }
+
+  ask(name: string, address: K): void {
+    this.#address = address
+    this.#waitsOn = name
+  }
+
+  /** Sends a waiting question if the limit of frames allows it. Forgets one whose interface is gone. */
+  send(): void {
+    if (this.#waitsOn === undefined) return
+    const { protocol, interfaces, mayAsk, send, report } = this.#options
+    const found = [...interfaces].find(([, { name }]) => name === this.#waitsOn)
+    if (found !== undefined) {
+      const [link, on] = found
+      if (!mayAsk(link)) return
+      send(link, protocol.request(this.#address!, on))
+      report({ kind: 'asked' })
+    }
+    this.#waitsOn = undefined
+  }
+
+  /** Reports the frame if it answers the last question. */
+  receive(frame: Uint8Array, length: number): void {
+    if (this.#address === undefined) return
+    const { protocol, report } = this.#options
+    const reply = protocol.readReply(frame, length)
+    if (reply?.target === this.#address) report({ kind: 'found', ip: protocol.text(reply.target), mac: reply.mac })
+  }
+}
