@@ -38,6 +38,10 @@ export interface Membership {
   isolated?(): ReadonlySet<string>
   /** The node whose speaker answers with the MAC, also for a while after the speaker failed. Undefined for other hosts. */
   speakerOf?(mac: Mac): string | undefined
+  /** The listener is called when another node may have announced addresses of this one, and no longer does. */
+  onAnnounceAgain?(listener: () => void): () => void
+  /** This speaker has announced an address of another node. Calls `onAnnounceAgain` on all speakers. */
+  askToAnnounceAgain?(): void
 }
 
 export interface MemberEvent {

@@ -2,8 +2,8 @@
 import assert from 'node:assert/strict'
 import { after, before, describe, test } from 'node:test'
 import { configurationStates, nodes } from '../../src/api/index.ts'
-import { type Lab, startLab, waitFor } from '../../src/lab/index.ts'
-import { addressOf, arp, podYaml, serviceYaml, whyNoLab } from './harness.ts'
+import { inside, type Lab, must, startLab, waitFor } from '../../src/lab/index.ts'
+import { addressOf, arp, isAnswered, podYaml, serviceYaml, whyNoLab } from './harness.ts'
 
 const skip = whyNoLab() ?? false
 const NAMESPACE = 'metallb-system'
@@ -122,6 +122,24 @@ describe('exactly one node answers', { skip }, () => {
     await lab.heal()
     await isAlone(owner)
     await expectConflictWithClientOnly()
+  })
+
+  test("when the owner's switch port forwards again, and the client learns it without asking", async () => {
+    const owner = await waitFor(() => lab.owner(address), 'an owner')
+    const setPort = (...words: string[]) => must([...inside(lab.plan.switch), 'ip', 'link', 'set', owner, ...words])
+    const clientUsesOwner = async () => {
+      const { stdout } = await lab.client.exec(['ip', 'neigh', 'show', address])
+      return stdout.includes(lab.node(owner).mac)
+    }
+    assert.ok(await isAnswered(lab.client, `http://${address}/`, 10_000))
+    await waitFor(clientUsesOwner, `the client to use ${owner}`)
+    const logged = lab.logs(`speaker-${owner}`).length
+    await setPort('nomaster') // the carrier stays up
+    await waitFor(async () => !(await clientUsesOwner()), 'the client to use another node')
+    const isAloneInItsView = () => lab.logs(`speaker-${owner}`).slice(logged).split('"NodeLeave"').length > 2
+    await waitFor(isAloneInItsView, `${owner} to drop both other nodes`, 30_000)
+    await setPort('master', 'br0')
+    await waitFor(clientUsesOwner, `the client to use ${owner} again`, 10_000)
   })
 
   test('when all speakers restart together, without reports of address conflicts between speakers', async () => {

@@ -22,6 +22,8 @@ let recorder: FakeRecorder
 let metrics: FakeMetrics
 let log: FakeLog
 let watch: ConflictWatch
+/** How often all speakers were asked to announce again. */
+let requests: number
 
 beforeEach(() => {
   const kube = new FakeKube()
@@ -31,6 +33,7 @@ beforeEach(() => {
   recorder = new FakeRecorder()
   metrics = new FakeMetrics()
   log = new FakeLog()
+  requests = 0
   layer2 = new Layer2Protocol({
     node: 'node-a',
     responder: new FakeResponder(),
@@ -38,7 +41,7 @@ beforeEach(() => {
   })
   watch = new ConflictWatch({
     ...{ node: 'node-a', layer2, claims, services: kube.informer(services), recorder, metrics, clock, log },
-    membership: { speakerOf: mac => (mac === SPEAKER ? 'node-b' : undefined) },
+    membership: { speakerOf: mac => (mac === SPEAKER ? 'node-b' : undefined), askToAnnounceAgain: () => requests++ },
   })
   watch.start()
 })
@@ -148,4 +151,18 @@ test('a claim by another speaker, e.g. after a partition, is answered by an anno
   clock.advance(TAKEOVER_MS)
   assert.deepEqual([recorder.events, log.lines, detected()], [[], [], undefined])
   assert.deepEqual(claims.reannounced, [VIP])
+})
+
+test('a speaker that gives up an address after both announced it asks the other to announce again, but not after a takeover', () => {
+  for (const [bothMs, expected] of [
+    [TAKEOVER_MS - 1, 0],
+    [TAKEOVER_MS, 1],
+  ] as const) {
+    announce('default/web', VIP)
+    clock.advance(TAKEOVER_MS)
+    hear(VIP, 1, SPEAKER)
+    clock.advance(bothMs)
+    layer2.deleteBalancer('default/web')
+    assert.equal(requests, expected)
+  }
 })

@@ -20,8 +20,8 @@ export interface ConflictWatchOptions {
   readonly node: string
   readonly layer2: Layer2Protocol
   readonly claims: AddressClaims
-  /** Tells whether a MAC belongs to another speaker. */
-  readonly membership?: Pick<Membership, 'speakerOf'>
+  /** Tells whether a MAC belongs to another speaker, and when another node may have announced addresses of this one. */
+  readonly membership?: Pick<Membership, 'speakerOf' | 'onAnnounceAgain' | 'askToAnnounceAgain'>
   readonly services: Informer<ServiceResource>
   readonly recorder: EventRecorder
   readonly metrics: Metrics
@@ -46,9 +46,14 @@ interface Conflict {
   claim: AddressClaim
   /** First waits for a possible takeover, then for the next report. */
   timer: Timer
+  /** The claim came from another speaker, and this one kept the address for longer than a takeover lasts. */
+  isContested?: boolean
 }
 
-/** Reports when another host claims an address that this node announces, and announces the address again. */
+/**
+ * Reports when another host claims an address that this node announces, and announces the address again. Announces all addresses again
+ * after a partition, in which such claims could not be heard.
+ */
 export class ConflictWatch implements Task {
   readonly name = 'address conflicts'
   readonly #options: ConflictWatchOptions
@@ -77,11 +82,13 @@ export class ConflictWatch implements Task {
   }
 
   start(): void {
-    const { layer2, claims } = this.#options
+    const { layer2, claims, membership } = this.#options
     this.#subscriptions = [
       layer2.onChange(service => this.#follow(service)),
       claims.onClaim(claim => this.#receive(claim)),
     ]
+    const unsubscribe = membership?.onAnnounceAgain?.(() => this.#announceAll())
+    if (unsubscribe !== undefined) this.#subscriptions.push(unsubscribe)
   }
 
   stop(): void {
@@ -92,6 +99,14 @@ export class ConflictWatch implements Task {
 
   ready(): true {
     return true
+  }
+
+  #announceAll(): void {
+    const { claims, log } = this.#options
+    if (this.#holders.size === 0) return
+    for (const ip of this.#holders.keys()) claims.reannounce(parseAddress(ip)!)
+    const msg = 'another node may have announced service IPs of this one, announcing them again'
+    log.info({ event: 'announcedAgain', addresses: this.#holders.size, msg })
   }
 
   #follow(service: string): void {
@@ -115,8 +130,10 @@ export class ConflictWatch implements Task {
     this.#holders.delete(ip)
     for (const mac of this.#claimants.get(ip) ?? []) this.#claims.remove({ ip, mac })
     this.#claimants.delete(ip)
-    for (const [key, { claim, timer }] of this.#conflicts) {
+    for (const [key, { claim, timer, isContested }] of this.#conflicts) {
       if (claim.ip !== ip) continue
+      // Clients may have heard this node last, and the other speaker does not learn that this one gives up.
+      if (isContested) this.#options.membership?.askToAnnounceAgain?.()
       timer.cancel()
       this.#conflicts.delete(key)
     }
@@ -149,7 +166,8 @@ export class ConflictWatch implements Task {
     conflict.claim = { ...claim, count: 0 }
     conflict.timer = this.#options.clock.after(REPEAT_MS, () => this.#timeout(key))
     // After a network partition two speakers may have announced it. Then announcing it again is enough.
-    if (this.#options.membership?.speakerOf?.(claim.mac) === undefined) this.#report(claim)
+    conflict.isContested = this.#options.membership?.speakerOf?.(claim.mac) !== undefined
+    if (!conflict.isContested) this.#report(claim)
     this.#options.claims.reannounce(parseAddress(claim.ip)!)
   }
 

@@ -12,6 +12,7 @@ import {
   type Task,
   type Timer,
 } from '../../ports/index.ts'
+import { AnnounceAgain, hasRequest, hasReunion } from './announce-again.ts'
 import { HoldDown } from './hold-down.ts'
 import type { Published } from './interfaces.ts'
 import type { Majority } from './majority.ts'
@@ -24,7 +25,7 @@ export interface CombinedOptions {
   readonly node: string
   readonly memberlist: MemberlistMembership
   /** Absent if heartbeats are off. */
-  readonly heartbeats?: Heartbeats
+  readonly heartbeats?: Heartbeats | undefined
   /** How long missing heartbeats count although memberlist still reaches the node: a few of its probes. */
   readonly trustMs: number
   /** How long a node whose speaker stopped gracefully is remembered; default 0, not at all. */
@@ -54,6 +55,7 @@ export class CombinedMembership implements Membership, Task {
   readonly #options: CombinedOptions
   readonly #listeners = new Listeners<MemberEvent>()
   readonly #holdDown: HoldDown | undefined
+  readonly #announceAgain: AnnounceAgain
   #view: View
   /** The input of the current view; undefined before the first. */
   #known: Known | undefined
@@ -80,6 +82,9 @@ export class CombinedMembership implements Membership, Task {
     this.#view = firstView(options.node)
     const { holdDownMs = 0, clock } = options
     if (holdDownMs > 0) this.#holdDown = new HoldDown(holdDownMs, clock, () => this.#notifyHold())
+    // The time, unlike a count, also differs from the requests before a restart.
+    const askOthers = () => this.#publishStatus({ announceRequest: Math.floor(clock.now()).toString(36) })
+    this.#announceAgain = new AnnounceAgain(clock, askOthers)
   }
 
   async start(): Promise<void> {
@@ -118,6 +123,7 @@ export class CombinedMembership implements Membership, Task {
     this.#stopping = true
     this.#unfollow()
     this.#holdDown?.stop()
+    this.#announceAgain.cancel()
     for (const timer of [this.#notifyTimer, this.#review, this.#releaseTimer]) timer?.cancel()
     await Promise.all([heartbeats?.stop(), memberlist.stop()])
   }
@@ -203,10 +209,18 @@ export class CombinedMembership implements Membership, Task {
     return this.#options.memberlist.speakerOf(mac)
   }
 
+  onAnnounceAgain(listener: () => void): () => void {
+    return this.#announceAgain.listeners.add(listener)
+  }
+
+  askToAnnounceAgain(): void {
+    if (!this.#stopping) this.#announceAgain.schedule('all speakers')
+  }
+
   #publishStatus(change: Partial<GossipedStatus>): void {
     const { memberlist, heartbeats } = this.#options
     this.#status = { ...this.#status, ...change }
-    const { macs: _, settled: __, isolated: ___, ...status } = this.#status
+    const { macs, settled, isolated, announceRequest, ...status } = this.#status
     memberlist.setStatus(this.#status)
     heartbeats?.setStatus(status)
   }
@@ -229,7 +243,15 @@ export class CombinedMembership implements Membership, Task {
     this.#view = viewOf(known, before)
     for (const event of changesOf(before, this.#view, known.self)) this.#changes.set(event.node, event)
     if (!sameMinority(before.minority, this.#view.minority)) this.#minorityChanged = true
+    this.#announceIfNeeded(before, this.#view)
     return this.#view
+  }
+
+  /** A speaker that is starting meets all others for the first time, and has announced nothing. */
+  #announceIfNeeded(before: View, after: View): void {
+    if (this.#status.joining) return
+    if (hasReunion(before, after)) this.#announceAgain.schedule('all speakers')
+    else if (hasRequest(before, after, this.#options.node)) this.#announceAgain.schedule('this speaker')
   }
 
   /** Schedules the next update for changes that depend only on time. */

@@ -51,6 +51,8 @@ export interface ListedMember extends SpeakerStatus {
   readonly settled: boolean
   /** It has lost the API server. */
   readonly isolated?: boolean
+  /** Changes when it asks all speakers to announce again. */
+  readonly announceRequest?: string
 }
 
 const LEAVE_MS = 1000

@@ -9,6 +9,8 @@ export interface GossipedStatus extends SpeakerStatus {
   readonly macs: readonly Mac[]
   /** It has lost the API server. Left out if there is no room. */
   readonly isolated?: boolean
+  /** Letters and digits that change when it asks all speakers to announce again. Left out if there is no room. */
+  readonly announceRequest?: string
 }
 
 /** The complete meta of a speaker of this project. Upstream's speakers have none, and pass it on unchanged. */
@@ -22,9 +24,8 @@ export interface SpeakerMeta extends GossipedStatus {
 const PREFIX = 'metallb.io/speaker;'
 const WORDS = ['fast', 'heartbeats', 'joining', 'held', 'settled'] as const
 const ISOLATED = 'isolated'
+const ANNOUNCE = 'announce-'
 const MAC = 'mac-'
-/** Including the comma before it. */
-const MAC_LENGTH = `,${MAC}`.length + 12
 const MAX_META = 512
 const ROOM = MAX_META - `${PREFIX}${WORDS.join(',')};`.length
 /** A printable ASCII interface name of Linux, which never contains a slash. */
@@ -37,12 +38,12 @@ const INTERFACE = /^[!-.0-~]{1,15}$/
 export function writeMeta(meta: SpeakerMeta): Uint8Array {
   const words = WORDS.filter(word => meta[word]).join(',')
   const names = meta.interfaces === undefined ? '' : `;${meta.interfaces.join('/')}`
-  const freeRoom = MAX_META - PREFIX.length - words.length - names.length
-  const isolated = meta.isolated && freeRoom > ISOLATED.length ? `,${ISOLATED}` : ''
-  const room = freeRoom - isolated.length
-  const macs = meta.macs.map(mac => `,${MAC}${mac.replaceAll(':', '')}`)
-  const text = `${PREFIX}${words}${isolated}${macs.slice(0, Math.floor(room / MAC_LENGTH)).join('')}${names}`
-  return Uint8Array.from(text, character => character.charCodeAt(0))
+  const optional = meta.isolated ? [ISOLATED] : []
+  if (meta.announceRequest !== undefined) optional.push(`${ANNOUNCE}${meta.announceRequest}`)
+  for (const mac of meta.macs) optional.push(`${MAC}${mac.replaceAll(':', '')}`)
+  let text = `${PREFIX}${words}`
+  for (const word of optional) if (`${text},${word}${names}`.length <= MAX_META) text += `,${word}`
+  return Uint8Array.from(`${text}${names}`, character => character.charCodeAt(0))
 }
 
 /** Returns the interfaces sorted and without duplicates; undefined if they do not fit or a name cannot be encoded. */
@@ -66,6 +67,7 @@ export function readMeta(meta: Uint8Array): SpeakerMeta {
     words.has(word),
   )
   const macs = [...words].flatMap(word => macIn(word) ?? [])
+  const announceRequest = [...words].find(word => word.startsWith(ANNOUNCE))?.slice(ANNOUNCE.length)
   const read = {
     fast,
     heartbeats,
@@ -75,6 +77,7 @@ export function readMeta(meta: Uint8Array): SpeakerMeta {
     interfaces: interfacesIn(names),
     macs,
     ...(words.has(ISOLATED) && { isolated: true }),
+    ...(announceRequest !== undefined && { announceRequest }),
   }
   decoded.set(meta, read)
   return read

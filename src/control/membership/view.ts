@@ -34,13 +34,15 @@ export interface View {
   readonly interfaces: Published
   readonly held: ReadonlySet<string>
   readonly gracefullyStopped: ReadonlyMap<string, number>
+  /** Nodes that do not count because their speaker stopped gracefully or is starting. Their return ends no partition. */
+  readonly expected: ReadonlySet<string>
   readonly minority?: Minority | undefined
 }
 
 export function firstView(self: string): View {
   const statuses = new Map<string, MemberStatus>([[self, 'listed']])
   const nothing = { listed: new Map(), interfaces: new Map(), held: new Set<string>(), gracefullyStopped: new Map() }
-  return { ...nothing, statuses, members: counted(statuses) }
+  return { ...nothing, statuses, members: counted(statuses), expected: new Set() }
 }
 
 export function viewOf(known: Known, before: View): View {
@@ -53,8 +55,17 @@ export function viewOf(known: Known, before: View): View {
     interfaces: published({ ...known, members }),
     held: heldOf(listed, direct),
     gracefullyStopped: gracefulStops({ ...stops, ...endsOf(known), nowMs, limitMs: gracefulStopMs }),
+    expected: expectedOf(known, members, before.expected),
     minority: majority?.minority(statuses),
   }
+}
+
+/** A node stays expected until it counts or is forgotten: heartbeats may say that it has started before memberlist lists it. */
+function expectedOf(known: Known, members: ReadonlySet<string>, before: ReadonlySet<string>): Set<string> {
+  const { listed, direct, gone } = known
+  const starting = [...listed, ...direct].filter(([, { joining }]) => joining).map(([node]) => node)
+  const remembered = [...before].filter(node => listed.has(node) || direct.has(node) || gone.has(node))
+  return new Set([...starting, ...endsOf(known).left, ...remembered].filter(node => !members.has(node)))
 }
 
 /** Milliseconds until the view may change without an event; undefined if it will not. */

@@ -39,6 +39,7 @@ export class Cluster {
   readonly kube = new FakeKube()
   readonly names: readonly string[]
   readonly ownership: Ownership
+  readonly neighbors: Neighbors
   readonly actual: ActualState
   readonly invariants: InvariantChecker
   /** Every time a speaker dropped a node. */
@@ -51,7 +52,6 @@ export class Cluster {
   readonly #options: ClusterOptions
   readonly #machines = new Map<string, Machine>()
   readonly #views = new Map<string, KubeView>()
-  readonly #neighbors: Neighbors
   readonly #config: Config
 
   constructor(options: ClusterOptions) {
@@ -68,7 +68,7 @@ export class Cluster {
       Array.from({ length: addresses }, (_, n) => serviceAddressOf(n)),
       now,
     )
-    this.#neighbors = new Neighbors(this.names, this.ownership, this.network.links)
+    this.neighbors = new Neighbors(this.names, this.ownership, this.network.links)
     this.actual = new ActualState(this.names, now)
     this.invariants = new InvariantChecker({
       ...{ nodes: this.names, actual: this.actual, ownership: this.ownership, now },
@@ -124,15 +124,15 @@ export class Cluster {
     const view = new KubeView(kube)
     this.#views.set(node, view)
     const machine = new Machine({
-      ...{ node, address, scheduler, network, random, kube: view, mac: this.#neighbors.macOf(node) },
-      neighbors: process => this.#neighbors.join(node, process),
+      ...{ node, address, scheduler, network, random, kube: view, mac: this.neighbors.macOf(node) },
+      neighbors: process => this.neighbors.join(node, process),
       config: this.#config,
       options: this.#options,
       upstream: this.isUpstream(node),
       announced: table => {
         const before = new Set(ownership.heldBy(node))
         ownership.update(node, table)
-        for (const one of table) if (!before.has(one)) this.#neighbors.claim(node, one)
+        for (const one of table) if (!before.has(one)) this.neighbors.claim(node, one)
       },
       activated: () => actual.setLife(node, 'announcing'),
       event: event => this.#onMemberEvent(node, event),

@@ -12,7 +12,7 @@ import {
   secrets,
 } from '../../api/index.ts'
 import { endpointSlices, nodes, pods, services } from '../../api/kubernetes/index.ts'
-import { Layer2Protocol, OutageRule, SpeakerController } from '../../control/announce/index.ts'
+import { ConflictWatch, Layer2Protocol, OutageRule, SpeakerController } from '../../control/announce/index.ts'
 import { ConfigLoader } from '../../control/config/index.ts'
 import { CombinedMembership, Majority, MemberlistMembership } from '../../control/membership/index.ts'
 import type { Config } from '../../core/config/index.ts'
@@ -52,7 +52,7 @@ export interface MachineOptions {
   readonly neighbors: (process: Process) => AddressClaims
   readonly mac: Mac
   readonly config: Config
-  readonly options: Pick<ClusterOptions, 'majority' | 'holdDownMs' | 'balanced' | 'interfaces' | 'loadsConfig'>
+  readonly options: ClusterOptions
   /** The node runs upstream's speaker. */
   readonly upstream: boolean
   /** Called when the addresses that the node announces change. */
@@ -74,6 +74,7 @@ export class Machine {
   readonly #speaker: SpeakerController
   readonly #interfaces: FakeInterfaces
   readonly #outage: OutageRule
+  readonly #conflicts: ConflictWatch
   #loader: ConfigLoader | undefined
 
   constructor(options: MachineOptions) {
@@ -88,14 +89,27 @@ export class Machine {
       activate()
       options.activated()
     }
+    const claims = options.neighbors(this.process)
     this.#outage = new OutageRule({
       ...{ node: options.node, membership: this.#membership, clock: this.process, log: silent },
-      claims: options.neighbors(this.process),
+      claims,
       isCutOff: () => options.kube.isCutOff,
       // The timer does not run while the process is stopped or dead.
       onCutOff: listener => options.kube.cutOffListeners.add(() => this.process.after(0, listener)),
     })
-    this.#speaker = this.#composeSpeaker()
+    const layer2 = this.#composeLayer2()
+    this.#speaker = this.#composeSpeaker(layer2)
+    this.#conflicts = new ConflictWatch({
+      node: options.node,
+      layer2,
+      claims,
+      membership: this.#membership,
+      services: options.kube.informer(services),
+      recorder: new FakeRecorder(),
+      metrics: new FakeMetrics(),
+      clock: this.process,
+      log: silent,
+    })
   }
 
   /** `configAfterMs`: the delay until the speaker has its configuration. */
@@ -103,6 +117,7 @@ export class Machine {
     this.#membership.subscribe(this.#options.event)
     this.#speaker.start()
     this.#outage.start()
+    if (!this.#options.upstream) this.#conflicts.start()
     const { config, options } = this.#options
     if (options.loadsConfig) this.#loader = this.#composeLoader()
     this.process.after(configAfterMs, () => (this.#loader ? this.#loader.start() : this.#speaker.setConfig(config)))
@@ -140,6 +155,7 @@ export class Machine {
     this.process.kill()
     void this.#loader?.stop()
     this.#outage.stop()
+    this.#conflicts.stop()
     void this.#speaker.stop()
   }
 
@@ -153,7 +169,7 @@ export class Machine {
 
   #composeMembership(): CombinedMembership {
     const { node, address: text, network, random, kube, options } = this.#options
-    const { holdDownMs = 0, majority } = options
+    const { holdDownMs = 0, majority, heartbeats: hasHeartbeats = true } = options
     const address = parseAddress(text)!
     const clock = this.process
     const own = new FakeRandom(Math.floor(random.next() * 2 ** 32))
@@ -165,7 +181,7 @@ export class Machine {
       peers: { pods: kube.informer(pods), family: address.family },
     }
     const memberlist = new MemberlistMembership({
-      ...{ ...common, address, port: MEMBERLIST_PORT, config: FAST_LAN, heartbeats: true },
+      ...{ ...common, address, port: MEMBERLIST_PORT, config: FAST_LAN, heartbeats: hasHeartbeats },
       streams: network.streams(clock, text),
       open: async () => network.open(clock, text, MEMBERLIST_PORT),
     })
@@ -174,7 +190,7 @@ export class Machine {
       open: async () => network.open(clock, text, HEARTBEAT_PORT),
     })
     const rule = majority ? { majority: new Majority(kube.informer(pods)) } : {}
-    const parts = { node, memberlist, heartbeats, clock, log: silent }
+    const parts = { node, memberlist, heartbeats: hasHeartbeats ? heartbeats : undefined, clock, log: silent }
     return new CombinedMembership({ ...parts, trustMs: TRUST_MS, holdDownMs, ...rule })
   }
 
@@ -199,21 +215,26 @@ export class Machine {
     })
   }
 
-  #composeSpeaker(): SpeakerController {
-    const { node, kube, announced, options } = this.#options
+  #composeLayer2(): Layer2Protocol {
+    const { node, announced } = this.#options
     const [interfaces, membership] = [this.#interfaces, this.#membership]
     const responder: Layer2Responder = {
       update: async table => {
         if (this.process.alive) announced(table.map(({ address }) => formatAddress(address)))
       },
     }
+    return new Layer2Protocol({ node, responder, interfaces, membership, outage: this.#outage })
+  }
+
+  #composeSpeaker(layer2: Layer2Protocol): SpeakerController {
+    const { node, kube, options } = this.#options
     return new SpeakerController({
       node,
       services: kube.informer(services),
       endpointSlices: kube.informer(endpointSlices),
       nodes: kube.informer(nodes),
-      membership,
-      protocols: [new Layer2Protocol({ node, responder, interfaces, membership, outage: this.#outage })],
+      membership: this.#membership,
+      protocols: [layer2],
       plan: { ignoreExcludeLb: false, lbClass: '', balanced: options.balanced ?? false },
       hash: sha256,
       recorder: new FakeRecorder(),

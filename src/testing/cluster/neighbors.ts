@@ -16,6 +16,10 @@ interface Neighbor {
 
 /** ARP between the speakers: gratuitous announcements, and replies to requests. */
 export class Neighbors {
+  /** How often a speaker announced an address that it had already. */
+  reannounced = 0
+  /** By node and address: whose announcement a client beside that node heard last. */
+  readonly #lastHeard = new Map<string, string>()
   readonly #names: readonly string[]
   readonly #ownership: Ownership
   readonly #links: Links
@@ -37,7 +41,10 @@ export class Neighbors {
     this.#neighbors.set(node, { process, claims })
     return {
       onClaim: listener => claims.add(listener),
-      reannounce: address => this.claim(node, formatAddress(address)),
+      reannounce: address => {
+        this.reannounced++
+        this.claim(node, formatAddress(address))
+      },
       whoHas: async address => {
         const macs = this.#othersWith(node, formatAddress(address)).map(other => this.macOf(other))
         await new Promise<void>(resolve => process.after(macs.length > 0 ? ANSWER_MS : SILENCE_MS, resolve))
@@ -46,8 +53,14 @@ export class Neighbors {
     }
   }
 
-  /** Delivers a gratuitous ARP packet of the node to other speakers that announce the address too. */
+  /** The node to which a client beside `observer` sends traffic for the address. */
+  lastHeard(observer: string, ip: string): string | undefined {
+    return this.#lastHeard.get(`${observer} ${ip}`)
+  }
+
+  /** Delivers a gratuitous ARP packet of the node to clients, and to other speakers that announce the address too. */
   claim(node: string, ip: string): void {
+    for (const observer of this.#names) if (this.#hears(observer, node)) this.#lastHeard.set(`${observer} ${ip}`, node)
     for (const other of this.#othersWith(node, ip)) {
       const { process, claims } = this.#neighbors.get(other)!
       process.arrive(() => claims.notify({ ip, mac: this.macOf(node), interface: 'eth0', count: 1 }))
@@ -58,12 +71,11 @@ export class Neighbors {
     return this.#names.filter(other => {
       const process = this.#neighbors.get(other)?.process
       if (other === node || !process?.alive || process.frozen) return false
-      return this.#ownership.heldBy(other).includes(ip) && this.#reach(node, other)
+      return this.#ownership.heldBy(other).includes(ip) && this.#hears(node, other) && this.#hears(other, node)
     })
   }
 
-  #reach(a: string, b: string): boolean {
-    const [from, to] = [a, b].map(node => addressOf(this.#names.indexOf(node))) as [string, string]
-    return !this.#links.isCut(from, to) && !this.#links.isCut(to, from)
+  #hears(receiver: string, sender: string): boolean {
+    return !this.#links.isCut(addressOf(this.#names.indexOf(sender)), addressOf(this.#names.indexOf(receiver)))
   }
 }

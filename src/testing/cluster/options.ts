@@ -5,6 +5,8 @@ export interface ClusterOptions {
   readonly addresses?: number
   /** How many of the speakers are upstream's: every second one, beginning with the first. Default 0. */
   readonly upstreamSpeakers?: number
+  /** False for `--heartbeat-port=0`. The invariants' time limits then do not hold. Default true. */
+  readonly heartbeats?: boolean
   /** Enables `--require-majority`. */
   readonly majority?: boolean
   /** The interfaces of every node, which the advertisement selects. Default: one interface, without a selection. */
