@@ -1,5 +1,7 @@
 /** Checks objects of our kinds like the API server. */
+
 import type { Finding } from '../core/config/index.ts'
+import { excerpt } from '../core/excerpt.ts'
 import { nearest } from '../core/nearest.ts'
 import type { KubeObject } from '../core/object.ts'
 import { crds } from './crds.ts'
@@ -77,13 +79,13 @@ function schemaOf({ apiVersion, kind = '' }: KubeObject): { schema: Schema } | F
       kind === 'AddressPool'
         ? 'AddressPool was removed in v0.14: use IPAddressPool and an advertisement'
         : nearKind(kind)
-    return { path: 'kind', message: `there is no kind "${kind}" in ${GROUP}`, hint }
+    return { path: 'kind', message: `there is no kind "${excerpt(kind)}" in ${GROUP}`, hint }
   }
   const names = crd.spec.versions.map(({ name }) => name)
   const version = crd.spec.versions.find(({ name }) => `${GROUP}/${name}` === apiVersion)
   const versions = names.map(name => `${GROUP}/${name}`).join(' or ')
   if (version !== undefined) return { schema: version.schema.openAPIV3Schema }
-  const message = apiVersion === undefined ? 'apiVersion is missing' : `${kind} has no version "${apiVersion}"`
+  const message = apiVersion === undefined ? 'apiVersion is missing' : `${kind} has no version "${excerpt(apiVersion)}"`
   return { path: apiVersion === undefined ? '' : 'apiVersion', message, hint: `write apiVersion: ${versions}` }
 }
 
@@ -96,7 +98,7 @@ function nearKind(kind: string): string {
 function checkName({ metadata: { name } }: KubeObject): Finding[] {
   if (name.length <= 253 && /^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$/.test(name)) return []
   const hint = "use lower-case letters, digits, '-' and '.', with a letter or digit at both ends"
-  return [{ path: '.metadata.name', message: `"${name}" cannot be the name of an object`, hint }]
+  return [{ path: '.metadata.name', message: `"${excerpt(name)}" cannot be the name of an object`, hint }]
 }
 
 /** Reports fields that are not in the schema. */
@@ -109,6 +111,6 @@ export function unknownFields(schema: Schema, value: unknown, path: string): Fin
     const at = `${path}.${name}`
     if (Object.hasOwn(properties, name)) return unknownFields(properties[name]!, field, at)
     const hint = nearest(name, Object.keys(properties))
-    return [{ path: at, message: `unknown field "${name}", which has no effect`, ...(hint ? { hint } : {}) }]
+    return [{ path: at, message: `unknown field "${excerpt(name)}", which has no effect`, ...(hint ? { hint } : {}) }]
   })
 }

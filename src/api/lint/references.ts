@@ -1,5 +1,7 @@
 /** Finds references that select nothing. */
+
 import type { Problem } from '../../core/config/index.ts'
+import { excerpt } from '../../core/excerpt.ts'
 import { formatSelector, type LabelSelector, selectorMatches } from '../../core/labels.ts'
 import { nearest } from '../../core/nearest.ts'
 import type { AdvertisementSelectors } from '../parse/advertisement-selectors.ts'
@@ -69,7 +71,7 @@ function checkName(name: string, path: string, [kind, objects]: Target, report: 
   if (objects === undefined || objects.some(object => object.name === name)) return
   const known = objects.map(object => object.name)
   const hint = nearest(name, known) ?? thereAre(known)
-  report.warning({ path, message: `there is no ${kind} "${name}"`, ...(hint && { hint }) })
+  report.warning({ path, message: `there is no ${kind} "${excerpt(name)}"`, ...(hint && { hint }) })
 }
 
 const MOST_NAMED = 5
@@ -86,7 +88,7 @@ function checkSelectors(selectors: readonly LabelSelector[] = [], path: string, 
 function checkSelector(selector: LabelSelector, path: string, [kind, objects]: Target, report: ObjectReport): void {
   if (objects === undefined || objects.some(({ labels }) => selectorMatches(selector, labels))) return
   const hint = labelHint(selector, objects)
-  report.warning({ path, message: `no ${kind} has ${formatSelector(selector)}`, ...(hint && { hint }) })
+  report.warning({ path, message: `no ${kind} has ${excerpt(formatSelector(selector))}`, ...(hint && { hint }) })
 }
 
 /** Suggests the value that was probably meant, or says that no object has the label. */

@@ -1,3 +1,4 @@
+import { excerpt } from '../../core/excerpt.ts'
 import type { ObjectReport } from './objects.ts'
 
 /** Whether the annotation is "true". An invalid value is reported to `on` and counts as false. */
@@ -6,7 +7,7 @@ export function flagOf(annotations: Readonly<Record<string, string>>, name: stri
   if (text !== 'true' && text !== 'false')
     on.error({
       path: `metadata.annotations[${name}]`,
-      message: `invalid value ${JSON.stringify(text)}, must be "true" or "false"`,
+      message: `invalid value ${JSON.stringify(excerpt(text))}, must be "true" or "false"`,
     })
   return text === 'true'
 }

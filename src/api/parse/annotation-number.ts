@@ -1,3 +1,4 @@
+import { excerpt } from '../../core/excerpt.ts'
 import type { ObjectReport } from './objects.ts'
 
 /** A whole number within the bounds, including both. An invalid value is reported to `on` and counts as absent. */
@@ -11,7 +12,7 @@ export function numberOf(
   if (text === undefined) return undefined
   const value = /^[0-9]{1,10}$/.test(text) ? Number(text) : -1
   if (value >= least && value <= most) return value
-  const message = `invalid number ${JSON.stringify(text)}, must be from ${least} to ${most}`
+  const message = `invalid number ${JSON.stringify(excerpt(text))}, must be from ${least} to ${most}`
   on.error({ path: `metadata.annotations[${name}]`, message })
   return undefined
 }

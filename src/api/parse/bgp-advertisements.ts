@@ -1,4 +1,5 @@
 /** Parses BGPAdvertisements and resolves their selectors and community aliases. */
+
 import {
   type BgpAdvertisement,
   type Community,
@@ -8,6 +9,7 @@ import {
   parseCommunity,
 } from '../../core/config/index.ts'
 import { aggregationConflicts, localPreferencesConflict } from '../../core/config/rules/index.ts'
+import { excerpt } from '../../core/excerpt.ts'
 import type { Family } from '../../core/ip/index.ts'
 import { type BGPAdvertisementResource, bgpAdvertisementCrd } from '../bgp-advertisement.ts'
 import { checkAdvertisementSelectors } from './advertisement-selectors.ts'
@@ -150,7 +152,7 @@ function communityOf(text: string, index: number, aliasesKnown: boolean, on: Obj
   if (unknownFormat && !aliasesKnown) return undefined // may be an alias
   on.error({
     path: `spec.communities[${index}]`,
-    message: `invalid community "${text}" in BGP advertisement: ${error}`,
+    message: `invalid community "${excerpt(text)}" in BGP advertisement: ${error}`,
     hint: 'write A:B or large:A:B:C, or define the alias in a Community',
     ...(unknownFormat ? { transient: true } : {}),
   })

@@ -1,5 +1,7 @@
 /** Additional options of BGPPeers and BGPAdvertisements. They are annotations, so that upstream can still read the objects. */
+
 import type { BgpAdvertisement, BgpRole, Peer } from '../../core/config/index.ts'
+import { excerpt } from '../../core/excerpt.ts'
 import { flagOf } from './annotation-flag.ts'
 import { numberOf } from './annotation-number.ts'
 import type { ObjectReport } from './objects.ts'
@@ -52,7 +54,7 @@ function roleOf(annotations: Annotations, { myAsn, localAsn = myAsn, remoteAs }:
   const path = `metadata.annotations[${ROLE}]`
   const role = ROLES.find(one => one === text)
   if (role === undefined)
-    on.error({ path, message: `invalid role ${JSON.stringify(text)}, must be one of ${ROLES.join(', ')}` })
+    on.error({ path, message: `invalid role ${JSON.stringify(excerpt(text))}, must be one of ${ROLES.join(', ')}` })
   if (remoteAs === 'internal' || remoteAs === localAsn)
     on.error({ path, message: 'has no meaning for a peer of the same AS' })
   return role

@@ -1,5 +1,7 @@
 /** Merges all Community objects into one table of aliases. */
+
 import { type Community, parseCommunity } from '../../core/config/index.ts'
+import { excerpt } from '../../core/excerpt.ts'
 import { type CommunityResource, communityCrd } from '../community.ts'
 import { type Reading, type Report, readObjects, reportOn, specSchema } from './objects.ts'
 
@@ -25,8 +27,9 @@ export function parseCommunities(
       const path = `spec.communities[${index}]`
       const parsed = parseCommunity(value)
       if ('error' in parsed)
-        on.error({ path: `${path}.value`, message: `parsing community "${name}": ${parsed.error}` })
-      if (aliases.has(name)) on.error({ path: `${path}.name`, message: `duplicate definition of community "${name}"` })
+        on.error({ path: `${path}.value`, message: `parsing community "${excerpt(name)}": ${parsed.error}` })
+      if (aliases.has(name))
+        on.error({ path: `${path}.name`, message: `duplicate definition of community "${excerpt(name)}"` })
       else aliases.set(name, 'community' in parsed ? parsed.community : undefined)
     }
   }

@@ -2,7 +2,9 @@
  * Refuses settings that upstream's native mode does not support, if the user asks for the same strictness. Our native mode
  * supports them.
  */
+
 import { type BgpAdvertisement, type Problem, parseCommunity, parseDuration } from '../../core/config/index.ts'
+import { excerpt } from '../../core/excerpt.ts'
 import { formatPrefix, rangePrefixes } from '../../core/ip/index.ts'
 import type { BFDProfileResource } from '../bfd-profile.ts'
 import type { BGPAdvertisementResource } from '../bgp-advertisement.ts'
@@ -83,7 +85,7 @@ function checkCommunities({ bgpAdvertisements, communities }: NativeInput, repor
     const { name } = advertisement.metadata
     for (const [index, text] of (advertisement.spec?.communities ?? []).entries()) {
       if (!isLarge(text)) continue
-      const message = `${only}, BGP advertisement "${name}" has non legacy community "${text}"`
+      const message = `${only}, BGP advertisement "${name}" has non legacy community "${excerpt(text)}"`
       reportOn('BGPAdvertisement', advertisement, report).error({ path: `spec.communities[${index}]`, message })
     }
   }
@@ -91,7 +93,7 @@ function checkCommunities({ bgpAdvertisements, communities }: NativeInput, repor
     const { name } = community.metadata
     for (const [index, { name: alias = '', value = '' }] of (community.spec?.communities ?? []).entries()) {
       if (!isLarge(value)) continue
-      const message = `${only}, BGP community CR "${name}" has non legacy community {"${alias}" "${value}"}`
+      const message = `${only}, BGP community CR "${name}" has non legacy community {"${excerpt(alias)}" "${excerpt(value)}"}`
       reportOn('Community', community, report).error({ path: `spec.communities[${index}].value`, message })
     }
   }

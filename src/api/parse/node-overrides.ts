@@ -2,7 +2,9 @@
  * Different settings of a BGPPeer on some nodes. Our annotation has a JSON list, and the first entry that selects the node
  * applies. Upstream ignores it and uses the spec as written.
  */
+
 import type { Finding } from '../../core/config/index.ts'
+import { excerpt } from '../../core/excerpt.ts'
 import { anySelectorMatches, type LabelSelector } from '../../core/labels.ts'
 import { type BGPPeerResource, bgpPeerCrd } from '../bgp-peer.ts'
 import { list, record, selectors } from '../schema.ts'
@@ -90,7 +92,8 @@ function readOverrides(name: string, text: string, on: ObjectReport): Override[]
   for (const [index, override] of overrides.entries()) {
     const path = `[${index}]`
     const unknown = Object.keys((value as object[])[index]!).filter(field => !Object.hasOwn(ENTRY, field))
-    if (unknown.length > 0) problem(`unknown field ${unknown.join(', ')}: ${FIELDS.join(', ')} can differ`, path)
+    if (unknown.length > 0)
+      problem(`unknown field ${excerpt(unknown.join(', '))}: ${FIELDS.join(', ')} can differ`, path)
     if (override.nodeSelectors.length === 0) problem('nodeSelectors must select nodes', path)
     const invalid = [`failed to convert peer ${name} node selector`] as const
     checkSelectors(

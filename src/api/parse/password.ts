@@ -1,5 +1,7 @@
 /** Reads the TCP MD5 password of a peer from the object or from a Secret. */
+
 import { keyProblem, type Peer } from '../../core/config/index.ts'
+import { excerpt } from '../../core/excerpt.ts'
 import type { BGPPeerResource } from '../bgp-peer.ts'
 import type { SecretResource } from '../kubernetes/index.ts'
 import { decodeBase64Text } from './base64.ts'
@@ -53,10 +55,10 @@ export function passwordOf(
   if (secret === undefined) {
     const elsewhere = reference.namespace && reference.namespace !== namespace
     const unread = elsewhere ? `, and those in the namespace ${reference.namespace} are not read` : ''
-    const why = `there is no Secret ${reference.name} in the namespace of the peer${unread}`
+    const why = `there is no Secret ${excerpt(reference.name)} in the namespace of the peer${unread}`
     return error(`${context}secret ref not found for peer config "${namespace}"/"${name}": ${why}`, true)
   }
-  const secretName = `"${secret.metadata.namespace ?? namespace}"/"${reference.name}"`
+  const secretName = `"${secret.metadata.namespace ?? namespace}"/"${excerpt(reference.name)}"`
   if (secret.type !== SECRET_TYPE)
     return error(`${context}secret type mismatch on ${secretName}, type "${SECRET_TYPE}" is expected`)
   const value = entryOf(secret, 'password')

@@ -2,6 +2,7 @@
 
 import { type Finding, type Peer, parseDuration } from '../../core/config/index.ts'
 import { completeTimers, selectorErrors, timersFinding } from '../../core/config/rules/index.ts'
+import { excerpt } from '../../core/excerpt.ts'
 import { isRouterId, parseAddress } from '../../core/ip/index.ts'
 import { anySelectorMatches, type LabelSelector } from '../../core/labels.ts'
 import { type BGPPeerResource, type BGPPeerV1Beta1Resource, bgpPeerCrd } from '../bgp-peer.ts'
@@ -114,7 +115,11 @@ function checkAsNumbers({ myASN, peerASN, dynamicASN, ebgpMultiHop }: Spec, on: 
   if (!peerASN && !dynamicASN) on.error({ path: 'spec.peerASN', message: 'missing peer ASN and dynamicASN' })
   if (peerASN && dynamicASN) on.error({ path: 'spec.dynamicASN', message: 'both peer ASN and dynamicASN specified' })
   if (dynamicASN && dynamicASN !== 'internal' && dynamicASN !== 'external')
-    on.error({ path: 'spec.dynamicASN', message: `invalid dynamicASN ${dynamicASN}`, hint: 'use internal or external' })
+    on.error({
+      path: 'spec.dynamicASN',
+      message: `invalid dynamicASN ${excerpt(dynamicASN ?? '')}`,
+      hint: 'use internal or external',
+    })
   if (!ebgpMultiHop) return
   const path = 'spec.ebgpMultiHop'
   if (peerASN && peerASN === myASN)
@@ -136,7 +141,7 @@ function endpointOf(spec: Spec, on: ObjectReport): Peer['endpoint'] {
 function addressOf(text: string | undefined, path: string, noun: string, on: ObjectReport) {
   if (!text) return undefined
   const address = parseAddress(text)
-  if (address === undefined) on.error({ path, message: `invalid ${noun} "${text}"` })
+  if (address === undefined) on.error({ path, message: `invalid ${noun} "${excerpt(text)}"` })
   return address
 }
 
@@ -148,7 +153,7 @@ function routerIdOf({ routerID }: Spec, on: ObjectReport) {
   const unusable =
     address.family === 'ipv6' ? 'is not an IPv4 address' : address.value === 0n ? 'means none' : undefined
   const why = unusable ? `${unusable} and is not used` : 'cannot be the address of a host: routers may refuse it'
-  on.warning({ path, message: `router ID "${routerID}" ${why}` })
+  on.warning({ path, message: `router ID "${excerpt(routerID)}" ${why}` })
   return unusable ? undefined : address
 }
 
@@ -168,7 +173,11 @@ function durationOf(text: string | undefined, path: string, on: ObjectReport): b
   if (text === undefined) return undefined
   const duration = parseDuration(text)
   if (duration === undefined)
-    on.error({ path, message: `invalid duration "${text}"`, hint: 'write a number and a unit, such as 90s or 1m30s' })
+    on.error({
+      path,
+      message: `invalid duration "${excerpt(text)}"`,
+      hint: 'write a number and a unit, such as 90s or 1m30s',
+    })
   return duration
 }
 

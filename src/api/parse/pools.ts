@@ -1,6 +1,8 @@
 /** Parses IPAddressPools. */
+
 import type { Pool, ServiceAllocation } from '../../core/config/index.ts'
 import { findOverlaps, type PoolEntry } from '../../core/config/rules/index.ts'
+import { excerpt } from '../../core/excerpt.ts'
 import { parseAddress, parseAddressEntry } from '../../core/ip/index.ts'
 import { anySelectorMatches } from '../../core/labels.ts'
 import { type IPAddressPoolResource, ipAddressPoolCrd } from '../ip-address-pool.ts'
@@ -70,7 +72,7 @@ function parseEntries(pool: string, addresses: readonly string[], on: ObjectRepo
       entries.push({ pool, index, text, range: parsed.range })
       continue
     }
-    const message = `parsing address pool ${pool}: invalid CIDR "${text}" in pool "${pool}": ${parsed.error}`
+    const message = `parsing address pool ${pool}: invalid CIDR "${excerpt(text)}" in pool "${pool}": ${parsed.error}`
     on.error({ path: `spec.addresses[${index}]`, message, hint: entryHint(text) })
   }
   return entries
@@ -78,7 +80,7 @@ function parseEntries(pool: string, addresses: readonly string[], on: ObjectRepo
 
 function entryHint(text: string): string {
   const bare = parseAddress(text)
-  if (bare !== undefined) return `write "${text}/${bare.family === 'ipv4' ? 32 : 128}" for a single address`
+  if (bare !== undefined) return `write "${excerpt(text)}/${bare.family === 'ipv4' ? 32 : 128}" for a single address`
   return 'write a CIDR such as 192.0.2.0/24 or a range such as 192.0.2.10-192.0.2.20'
 }
 
@@ -126,6 +128,6 @@ function reportOverlaps(pools: readonly LabelledPool[], report: Report): void {
     reportOn(READING.kind, { metadata: byName.get(entry.pool)! }, report).error({
       path: `spec.addresses[${entry.index}]`,
       message: `CIDR "${block}" in pool "${entry.pool}" overlaps with already defined CIDR "${earlierBlock}"`,
-      hint: `"${earlier.text}" of pool ${earlier.pool} has these addresses already`,
+      hint: `"${excerpt(earlier.text)}" of pool ${earlier.pool} has these addresses already`,
     })
 }

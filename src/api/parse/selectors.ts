@@ -1,5 +1,7 @@
 /** Reports what is wrong with the selector fields of one object. */
+
 import { firstDuplicate, selectorDuplicates, selectorErrors } from '../../core/config/rules/index.ts'
+import { excerpt } from '../../core/excerpt.ts'
 import { anySelectorMatches, formatSelector, type LabelSelector } from '../../core/labels.ts'
 import type { ObjectReport } from './objects.ts'
 import type { Labelled } from './snapshot.ts'
@@ -32,7 +34,7 @@ export function checkSelector(
 ): boolean {
   const errors = selectorErrors(selector)
   for (const { message, ...rest } of errors) {
-    const shown = `${before} "${formatSelector(selector)}"${after}: ${message}`
+    const shown = `${before} "${excerpt(formatSelector(selector))}"${after}: ${message}`
     on.error({ ...rest, message: context + shown, path: path + rest.path })
   }
   return errors.length === 0
@@ -42,7 +44,10 @@ export function checkSelector(
 export function checkUnique(list: readonly string[], path: string, field: string, on: ObjectReport): void {
   const duplicate = firstDuplicate(list)
   if (duplicate === undefined) return
-  on.error({ path: `${path}[${duplicate.index}]`, message: `duplicate definition of ${field} "${duplicate.value}"` })
+  on.error({
+    path: `${path}[${duplicate.index}]`,
+    message: `duplicate definition of ${field} "${excerpt(duplicate.value)}"`,
+  })
 }
 
 /** The names of all objects that a selector matches. Without selectors, all names. */

@@ -2,7 +2,9 @@
  * Reads JSON by a structural schema: types, bounds and required fields of nested objects. The API server has already checked
  * this, but files and tests may have any content. The result matches the resource's type and has no unknown fields.
  */
+
 import type { Finding } from '../../core/config/index.ts'
+import { excerpt } from '../../core/excerpt.ts'
 import type { Schema } from '../schema.ts'
 
 /** Returns the value without nulls and unknown fields. Mismatches are added to `findings`. */
@@ -40,7 +42,7 @@ function readObject(schema: Schema, value: unknown, path: string, findings: Find
 function readMap(schema: Schema, fields: [string, unknown][], path: string, findings: Finding[]): unknown {
   const sorted = fields.sort(([a], [b]) => (a < b ? -1 : 1))
   return Object.fromEntries(
-    sorted.map(([name, field]) => [name, readShape(schema, field, `${path}[${name}]`, findings)]),
+    sorted.map(([name, field]) => [name, readShape(schema, field, `${path}[${excerpt(name)}]`, findings)]),
   )
 }
 
@@ -68,8 +70,9 @@ function mismatch(expected: string, value: unknown, path: string, findings: Find
 /** The most likely correction. */
 function hintFor(expected: string, value: unknown): string | undefined {
   const isScalar = typeof value !== 'object'
-  if (expected === 'a list' && value !== null) return isScalar ? `write [${value}]` : 'begin it with "- "'
+  if (expected === 'a list' && value !== null)
+    return isScalar ? `write [${excerpt(String(value))}]` : 'begin it with "- "'
   if (expected === 'a string' && isScalar) return 'write it in quotes: YAML reads it as another type'
   const isQuoted = expected === 'a boolean' ? /^(true|false)$/ : /^-?\d+$/
-  return typeof value === 'string' && isQuoted.test(value) ? `write ${value} without quotes` : undefined
+  return typeof value === 'string' && isQuoted.test(value) ? `write ${excerpt(value)} without quotes` : undefined
 }

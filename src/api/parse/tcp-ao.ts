@@ -1,4 +1,5 @@
 /** Reads the TCP-AO keys of a peer from the Secret that our annotation names. */
+
 import {
   keyProblem,
   type Peer,
@@ -6,6 +7,7 @@ import {
   type TcpAoAlgorithm,
   type TcpAoKey,
 } from '../../core/config/index.ts'
+import { excerpt } from '../../core/excerpt.ts'
 import type { BGPPeerResource } from '../bgp-peer.ts'
 import type { ObjectReport } from './objects.ts'
 import { entryOf, type Secrets, type WrittenSecret, withoutFinalLineBreak } from './password.ts'
@@ -33,10 +35,10 @@ export function aoKeysOf(
   if (spec?.password || spec?.passwordSecret?.name) return error('TCP-AO and a password exclude each other')
   if (secrets === undefined) return { aoKeys: [] }
   const secret = secrets.get(name)
-  if (secret === undefined) return error(`secret "${name}" not found`, true)
-  if (secret.type !== TYPE) return error(`secret "${name}" must be of type "${TYPE}"`)
+  if (secret === undefined) return error(`secret "${excerpt(name)}" not found`, true)
+  if (secret.type !== TYPE) return error(`secret "${excerpt(name)}" must be of type "${TYPE}"`)
   const keys = keysOf(secret)
-  return typeof keys === 'string' ? error(`secret "${name}": ${keys}`) : { aoKeys: keys }
+  return typeof keys === 'string' ? error(`secret "${excerpt(name)}": ${keys}`) : { aoKeys: keys }
 }
 
 /** The key that signs comes first, the others by number. Or an error message, which never contains a secret. */
@@ -57,9 +59,10 @@ function keysOf(secret: WrittenSecret): TcpAoKey[] | string {
 function keyOf(name: string, secret: string | undefined, algorithm: TcpAoAlgorithm): TcpAoKey | string {
   const [, send, receive = send] = KEY.exec(name) ?? []
   const [sendId, receiveId] = [Number(send), Number(receive)]
-  if (send === undefined || sendId > 255 || receiveId > 255) return `entry ${name} must be key-NUMBER, of 0 to 255`
+  if (send === undefined || sendId > 255 || receiveId > 255)
+    return `entry ${excerpt(name)} must be key-NUMBER, of 0 to 255`
   const problem = secret === undefined ? 'is not text' : keyProblem(secret)
-  return problem === undefined ? { sendId, receiveId, algorithm, secret: secret! } : `entry ${name} ${problem}`
+  return problem === undefined ? { sendId, receiveId, algorithm, secret: secret! } : `entry ${excerpt(name)} ${problem}`
 }
 
 /** RFC 5925 section 3.1: each number identifies one key. */

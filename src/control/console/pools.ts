@@ -1,6 +1,8 @@
 /** What the page needs to draw the addresses of pools. It counts and groups them itself, because only a part of a large pool fits on it. */
+
 import { type IPAddressPoolResource, parseConfig } from '../../api/index.ts'
 import { formatProblem, type Pool, type Problem } from '../../core/config/index.ts'
+import { excerpt } from '../../core/excerpt.ts'
 import { formatAddress, parseAddressEntry, type Range, rangeContains } from '../../core/ip/index.ts'
 import { usedRanges } from '../cluster-use/index.ts'
 import type { Cluster } from '../explain/index.ts'
@@ -63,7 +65,7 @@ function spanOf({ family, first, last }: Range): Span {
 function reservedIn(pool: Pool | undefined): Kept[] {
   return (pool?.reservations ?? []).map(({ range, owner, note }) => {
     const whom = owner === undefined ? 'reserved' : `reserved for ${owner}`
-    return { ...spanOf(range), why: note === '' ? whom : `${whom}: ${note}` }
+    return { ...spanOf(range), why: note === '' ? whom : `${whom}: ${excerpt(note)}` }
   })
 }
 

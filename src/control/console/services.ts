@@ -1,5 +1,6 @@
 import type { ServiceBGPStatusResource, ServiceL2StatusResource, ServiceResource } from '../../api/index.ts'
 import { ALLOCATED_CONDITION } from '../../core/allocator/index.ts'
+import { excerpt } from '../../core/excerpt.ts'
 import { objectKey } from '../../core/object.ts'
 import { POOL_ANNOTATION } from '../../core/service.ts'
 import { lbClassOf, membersOf } from '../explain/index.ts'
@@ -38,7 +39,7 @@ function rowOf(
   for (const { ip } of service.status?.loadBalancer?.ingress ?? []) if (ip !== undefined) addresses.push(ip)
   const row: { -readonly [F in keyof ServiceRow]: ServiceRow[F] } = { id, addresses, layer2, bgp }
   const pool = service.metadata.annotations?.[POOL_ANNOTATION]
-  if (pool !== undefined) row.pool = pool
+  if (pool !== undefined) row.pool = excerpt(pool)
   const problem = problemOf(service, row, isKnown)
   if (problem !== undefined) row.problem = problem
   return row

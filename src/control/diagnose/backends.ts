@@ -1,4 +1,5 @@
 /** Why a Service has no endpoint that can serve: what its selector finds. */
+import { excerpt } from '../../core/excerpt.ts'
 import { formatReason } from '../../core/reason.ts'
 import { whyIdle } from '../explain/index.ts'
 import type { Finding } from './check.ts'
@@ -17,7 +18,7 @@ export function whyNoEndpoint(facts: Facts): Finding | undefined {
   if (backends === undefined) return undefined
   if (backends.length === 0)
     return {
-      summary: `no Pod has the labels that the Service selects: ${labels.join(', ')}`,
+      summary: `no Pod has the labels that the Service selects: ${excerpt(labels.join(', '))}`,
       fix: 'correct spec.selector of the Service or the labels of the Pods, and see that the Pods exist in its namespace',
     }
   const idle = backends.flatMap(pod => whyIdle(pod) ?? [])

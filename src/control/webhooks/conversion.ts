@@ -1,5 +1,7 @@
 /** Converts BGPPeers between their versions. */
+
 import { toV1Beta1, toV1Beta2 } from '../../api/index.ts'
+import { excerpt } from '../../core/excerpt.ts'
 import type { KubeObject } from '../../core/object.ts'
 import { answerReview, type Handler, isJson, type Json, type Reply, requestOf } from './review.ts'
 
@@ -55,5 +57,5 @@ function convert(object: unknown, desired: unknown): KubeObject | string {
 
 /** Without JSON, because integers may be bigints. */
 function quoted(value: unknown): string {
-  return typeof value === 'string' ? `"${value.slice(0, 100)}"` : `(a ${typeof value})`
+  return typeof value === 'string' ? `"${excerpt(value)}"` : `(a ${typeof value})`
 }

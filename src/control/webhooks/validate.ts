@@ -1,4 +1,5 @@
 /** Validates a changed object together with the stored ones. */
+
 import {
   type BGPAdvertisementResource,
   type BGPPeerResource,
@@ -8,6 +9,7 @@ import {
 } from '../../api/index.ts'
 import { clusterUseProblems, type UsedRange } from '../../core/allocator/index.ts'
 import { parseDuration } from '../../core/config/index.ts'
+import { excerpt } from '../../core/excerpt.ts'
 import type { KubeObject } from '../../core/object.ts'
 import type { Endpoint } from './endpoints.ts'
 import { refusalOf } from './message.ts'
@@ -37,7 +39,7 @@ function durationProblem({ kind, own }: Endpoint, { metadata }: KubeObject, spec
   for (const field of DURATIONS) {
     const value = spec[field]
     if (typeof value === 'string' && parseDuration(value) === undefined)
-      return `${kind} ${metadata.name} spec.${field}: time: invalid duration ${JSON.stringify(value)}`
+      return `${kind} ${metadata.name} spec.${field}: time: invalid duration ${JSON.stringify(excerpt(value))}`
   }
   return undefined
 }

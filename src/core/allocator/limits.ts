@@ -1,4 +1,5 @@
 /** Free addresses that a Service may still not have: reservations, quarantine and quotas. A pool has none of them by default. */
+import { excerpt } from '../excerpt.ts'
 import { type Address, formatAddress } from '../ip/index.ts'
 import type { Reason } from '../reason.ts'
 import type { Service } from '../service.ts'
@@ -13,8 +14,8 @@ export function withheld(place: Place, address: Address, key: string): Allocatio
   const text = quote(formatAddress(address))
   const reservation = space.reservationOf(rank)
   if (reservation !== undefined && reservation.owner !== key) {
-    const note = reservation.note === '' ? '' : ` (${reservation.note})`
-    const message = `${text} is reserved${reservation.owner === undefined ? '' : ` for ${reservation.owner}`}${note}`
+    const note = reservation.note === '' ? '' : ` (${excerpt(reservation.note)})`
+    const message = `${text} is reserved${reservation.owner === undefined ? '' : ` for ${excerpt(reservation.owner)}`}${note}`
     return refusal(state, 'reserved', message, 'metadata.annotations[metallb.io/reservations]')
   }
   const kept = space.quarantine.get(rank)

@@ -2,7 +2,7 @@
 import { type Address, type Family, parseAddress, sameAddress } from '../ip/index.ts'
 import { annotationOf, type Service } from '../service.ts'
 import { AllocationRefusal, refuse } from './refusal.ts'
-import { quoteList } from './text.ts'
+import { quote, quoteList } from './text.ts'
 
 export type Families = Family | 'dual'
 
@@ -75,7 +75,7 @@ export function requestedAddresses(service: Service): Address[] | AllocationRefu
   if (loadBalancerIP !== '') {
     const address = parseAddress(loadBalancerIP)
     if (address !== undefined) return [address]
-    return refuse('invalidRequest', `invalid spec.loadBalancerIP ${quoteList([loadBalancerIP]).slice(1, -1)}`)
+    return refuse('invalidRequest', `invalid spec.loadBalancerIP ${quote(loadBalancerIP)}`)
   }
   return annotation === '' ? [] : annotatedAddresses(annotation)
 }
@@ -83,7 +83,7 @@ export function requestedAddresses(service: Service): Address[] | AllocationRefu
 function annotatedAddresses(annotation: string): Address[] | AllocationRefusal {
   const entries = annotation.split(',').map(part => ({ text: part.trim(), address: parseAddress(part.trim()) }))
   if (entries.some(({ address }) => address === undefined))
-    return refuse('invalidRequest', `invalid metallb.io/loadBalancerIPs: ${quoteList([annotation]).slice(1, -1)}`)
+    return refuse('invalidRequest', `invalid metallb.io/loadBalancerIPs: ${quote(annotation)}`)
   const families = familiesOf(entries)
   return families instanceof AllocationRefusal ? families : entries.map(({ address }) => address!)
 }

@@ -1,3 +1,4 @@
+import { excerpt } from '../excerpt.ts'
 import type { Address } from '../ip/index.ts'
 import type { Service } from '../service.ts'
 import type { Allocator } from './allocator.ts'
@@ -26,6 +27,6 @@ export function selectAddresses(
   const found = allocator.check(service, requested)
   if (found instanceof AllocationRefusal) return found
   if (pool === undefined || pool === found.name) return requested
-  const message = `${shown} is not compatible with requested address pool ${pool}`
+  const message = `${shown} is not compatible with requested address pool ${excerpt(pool)}`
   return new AllocationRefusal(message, [poolReason(found, 'otherPoolRequested', `has ${quoteAddresses(requested)}`)])
 }

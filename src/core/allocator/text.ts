@@ -1,4 +1,5 @@
 /** Quotes text as upstream does in events and errors. */
+import { excerpt } from '../excerpt.ts'
 import { type Address, formatAddress } from '../ip/index.ts'
 
 const ESCAPES: Readonly<Record<string, string>> = {
@@ -13,11 +14,11 @@ const ESCAPES: Readonly<Record<string, string>> = {
   '\v': '\\v',
 }
 
-/** `"text"`, with everything unprintable escaped. */
+/** `"text"`, with everything unprintable escaped. A long text is cut. */
 export function quote(text: string): string {
   let quoted = ''
-  for (const char of text) quoted += ESCAPES[char] ?? (printable(char) ? char : escaped(char.codePointAt(0)!))
-  return `"${quoted}"`
+  for (const char of excerpt(text)) quoted += ESCAPES[char] ?? (printable(char) ? char : escaped(char.codePointAt(0)!))
+  return `"${excerpt(quoted)}"` // escapes make it longer
 }
 
 function printable(char: string): boolean {
@@ -31,7 +32,7 @@ function escaped(code: number): string {
 
 /** `["10.0.0.1" "fd00::1"]` */
 export function quoteList(texts: readonly string[]): string {
-  return `[${texts.map(quote).join(' ')}]`
+  return `[${excerpt(texts.map(quote).join(' '))}]`
 }
 
 /** An address list as in messages. A missing address is `"<nil>"`. */

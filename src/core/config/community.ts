@@ -1,4 +1,5 @@
 /** BGP communities: RFC 1997 (standard) and RFC 8092 (large). */
+import { excerpt } from '../excerpt.ts'
 
 export type Community =
   | { readonly kind: 'standard'; readonly parts: readonly [number, number] }
@@ -13,11 +14,11 @@ const MAX_LARGE = 0xffffffff
 export function parseCommunity(text: string): ParsedCommunity {
   const sections = text.split(':')
   if (sections.length === 2) return fromSections('standard', text, sections, MAX_STANDARD)
-  if (sections.length !== 4) return { error: `invalid community format: ${text}`, unknownFormat: true }
+  if (sections.length !== 4) return { error: `invalid community format: ${excerpt(text)}`, unknownFormat: true }
   if (sections[0] === 'large') return fromSections('large', text, sections.slice(1), MAX_LARGE)
   const format = 'expected community to be of format large:<uint32>:<uint32>:<uint32>'
   return {
-    error: `invalid community value: invalid marker for large community, ${format} but got "${text}" instead`,
+    error: `invalid community value: invalid marker for large community, ${format} but got "${excerpt(text)}" instead`,
     unknownFormat: false,
   }
 }
@@ -31,7 +32,7 @@ function fromSections(kind: Community['kind'], text: string, sections: string[],
       continue
     }
     const why = number === undefined ? 'invalid syntax' : 'value out of range'
-    const message = `invalid community value: invalid section "${section}" of community "${text}": ${why}`
+    const message = `invalid community value: invalid section "${excerpt(section)}" of community "${excerpt(text)}": ${why}`
     return { error: message, unknownFormat: false }
   }
   return { community: { kind, parts } as unknown as Community }

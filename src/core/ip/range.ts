@@ -1,4 +1,5 @@
 /** Address ranges and prefixes. Both ends belong to a range. */
+import { excerpt } from '../excerpt.ts'
 import { type Address, BITS, type Family, formatAddress, parseAddress } from './address.ts'
 
 export interface Range {
@@ -80,19 +81,20 @@ export function parseAddressEntry(text: string): ParsedEntry {
   const dash = text.indexOf('-')
   if (dash < 0) {
     const prefix = parsePrefix(text)
-    return prefix === undefined ? { error: `invalid CIDR "${text}"` } : { range: prefixRange(prefix) }
+    return prefix === undefined ? { error: `invalid CIDR "${excerpt(text)}"` } : { range: prefixRange(prefix) }
   }
   const startText = text.slice(0, dash)
   const endText = text.slice(dash + 1)
   const start = parseAddress(startText.trim())
-  if (start === undefined) return { error: `invalid IP range "${text}": invalid start IP "${startText}"` }
+  if (start === undefined)
+    return { error: `invalid IP range "${excerpt(text)}": invalid start IP "${excerpt(startText)}"` }
   const end = parseAddress(endText.trim())
-  if (end === undefined) return { error: `invalid IP range "${text}": invalid end IP "${endText}"` }
+  if (end === undefined) return { error: `invalid IP range "${excerpt(text)}": invalid end IP "${excerpt(endText)}"` }
   if (start.family !== end.family)
-    return { error: `invalid IP range "${text}": start IP is ${start.family} and end IP is ${end.family}` }
+    return { error: `invalid IP range "${excerpt(text)}": start IP is ${start.family} and end IP is ${end.family}` }
   if (start.value > end.value) {
     const ends = `start IP "${formatAddress(start)}" is after the end IP "${formatAddress(end)}"`
-    return { error: `invalid IP range "${text}": ${ends}` }
+    return { error: `invalid IP range "${excerpt(text)}": ${ends}` }
   }
   return { range: { family: start.family, first: start.value, last: end.value } }
 }

@@ -1,4 +1,5 @@
 /** Gateways that an administrator names in an annotation of the Node. */
+import { excerpt } from '../excerpt.ts'
 import { type Address, isOnLink, parseAddress, sameAddress } from '../ip/index.ts'
 import type { Reason } from '../reason.ts'
 import type { Link } from './model.ts'
@@ -18,7 +19,11 @@ export function parseGateways(text: string, links: readonly Link[]): { gateways:
   for (const entry of text.split(/[\s,]+/).filter(Boolean)) {
     const result = parseEntry(entry, links, gateways)
     if (typeof result !== 'string') gateways.push(result)
-    else problems.push({ code: 'invalidGateway', message: `annotation ${GATEWAYS_ANNOTATION}: "${entry}" ${result}` })
+    else
+      problems.push({
+        code: 'invalidGateway',
+        message: `annotation ${GATEWAYS_ANNOTATION}: "${excerpt(entry)}" ${result}`,
+      })
   }
   return { gateways, problems }
 }

@@ -1,4 +1,5 @@
 /** Finds duplicates in a list of selectors. */
+import { excerpt } from '../../excerpt.ts'
 import { formatRequirement, formatSelector, type LabelSelector, type SelectorRequirement } from '../../labels.ts'
 import type { Finding } from '../problems.ts'
 import { firstDuplicate } from './duplicates.ts'
@@ -10,13 +11,13 @@ export function selectorDuplicates(selectors: readonly LabelSelector[], field: s
     for (const [at, { values = [] }] of matchExpressions.entries()) {
       const value = firstDuplicate(values)?.value
       if (value === undefined) continue
-      const message = `duplicate definition of match expression value in label selector "${value}"`
+      const message = `duplicate definition of match expression value in label selector "${excerpt(value)}"`
       findings.push({ path: `[${index}].matchExpressions[${at}].values`, message })
     }
     const expressions = matchExpressions.map(sorted)
     const duplicate = firstDuplicate(expressions.map(requirement => JSON.stringify(requirement)))
     if (duplicate === undefined) continue
-    const message = `duplicate definition of match expressions "${formatRequirement(expressions[duplicate.index]!)}"`
+    const message = `duplicate definition of match expressions "${excerpt(formatRequirement(expressions[duplicate.index]!))}"`
     findings.push({ path: `[${index}].matchExpressions[${duplicate.index}]`, message })
   }
   const normal = selectors.map(selector => ({ ...selector, matchExpressions: selector.matchExpressions?.map(sorted) }))
@@ -24,7 +25,7 @@ export function selectorDuplicates(selectors: readonly LabelSelector[], field: s
   if (duplicate !== undefined)
     findings.push({
       path: `[${duplicate.index}]`,
-      message: `duplicate definition of ${field} "${formatSelector(normal[duplicate.index]!)}"`,
+      message: `duplicate definition of ${field} "${excerpt(formatSelector(normal[duplicate.index]!))}"`,
       hint: 'remove one of the two equal selectors',
     })
   return findings

@@ -1,4 +1,5 @@
 /** Checks the operators, keys and values of a label selector. */
+import { excerpt } from '../../excerpt.ts'
 import type { LabelSelector, SelectorRequirement } from '../../labels.ts'
 import type { Finding } from '../problems.ts'
 
@@ -11,7 +12,10 @@ const MAX_NAME = 63
 /** All errors in the selector. */
 export function selectorErrors(selector: LabelSelector): Finding[] {
   const labels = Object.entries(selector.matchLabels ?? {}).flatMap(([key, value]) =>
-    [...keyErrors(key), ...valueErrors(value, key, 0)].map(message => ({ path: `.matchLabels[${key}]`, message })),
+    [...keyErrors(key), ...valueErrors(value, key, 0)].map(message => ({
+      path: `.matchLabels[${excerpt(key)}]`,
+      message,
+    })),
   )
   const expressions = (selector.matchExpressions ?? []).flatMap((requirement, index) =>
     requirementErrors(requirement).map(({ path, message }) => ({
@@ -51,13 +55,13 @@ function operatorError(operator: string, values: readonly string[]): Finding | u
       }
     }
     default:
-      return { path: '.operator', message: `"${operator}" is not a valid label selector operator` }
+      return { path: '.operator', message: `"${excerpt(operator)}" is not a valid label selector operator` }
   }
 }
 
 /** A qualified name: an optional DNS subdomain and `/`, then the name. */
 function keyErrors(key: string): string[] {
-  const invalid = (why: string) => `key: Invalid value: "${key}": ${why}`
+  const invalid = (why: string) => `key: Invalid value: "${excerpt(key)}": ${why}`
   const parts = key.split('/')
   if (parts.length > 2) return [invalid("a qualified name has at most one '/' between its DNS subdomain and its name")]
   const errors: string[] = []
@@ -71,7 +75,7 @@ function keyErrors(key: string): string[] {
 }
 
 function valueErrors(value: string, key: string, index: number): string[] {
-  const invalid = (why: string) => `values[${index}][${key}]: Invalid value: "${value}": ${why}`
+  const invalid = (why: string) => `values[${index}][${excerpt(key)}]: Invalid value: "${excerpt(value)}": ${why}`
   if (value.length > MAX_NAME) return [invalid('must be no more than 63 characters')]
   return value === '' || isLabelName(value) ? [] : [invalid(`a valid label must be an empty string or ${NAME_TEXT}`)]
 }
