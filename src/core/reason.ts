@@ -7,6 +7,8 @@ export interface Reason {
   readonly code: string
   /** One sentence for people, without the object and field. */
   readonly message: string
+  /** Replaces `message` in the events and conditions of a Service, whose owner may have no right to read the object. */
+  readonly forTenant?: string
   /** The object that caused the decision. */
   readonly object?: { readonly kind: string; readonly namespace?: string; readonly name: string }
   /** The path of the field in that object, e.g. `spec.nodeSelectors`. */

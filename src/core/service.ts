@@ -43,6 +43,17 @@ export interface Service {
   /** `spec.loadBalancerIP` as written. Empty if absent. */
   readonly loadBalancerIP: string
   readonly ingress: readonly Ingress[]
+  /** By family: when the Service joined an address that another one had, as the number YYYYMMDDhhmmss (JOINED_CONDITIONS). */
+  readonly joined?: Readonly<Partial<Record<Family, number>>>
+}
+
+/**
+ * The conditions that record when a Service joined an address, so that the order survives a restart of the controller. They are
+ * in the status because tenants can write annotations, and could claim to have been first.
+ */
+export const JOINED_CONDITIONS: Readonly<Record<Family, string>> = {
+  ipv4: 'metallb.io/JoinedIPv4Address',
+  ipv6: 'metallb.io/JoinedIPv6Address',
 }
 
 /** `--lb-class`: empty for Services without a class, otherwise for Services of exactly that class. */

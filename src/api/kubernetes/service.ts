@@ -1,7 +1,7 @@
 /** core/v1 Service: the fields that this project reads or writes, and the parser for the core's Service type. */
 import { type Family, parseAddress } from '../../core/ip/index.ts'
 import { type KubeObject, objectKey, type ResourceType } from '../../core/object.ts'
-import type { IPFamilyPolicy, Service } from '../../core/service.ts'
+import { type IPFamilyPolicy, JOINED_CONDITIONS, type Service } from '../../core/service.ts'
 
 export interface IngressResource {
   ip?: string
@@ -44,6 +44,7 @@ const FAMILIES: Readonly<Record<string, Family>> = { IPv4: 'ipv4', IPv6: 'ipv6' 
 export function parseService(resource: ServiceResource): Service {
   const { metadata, spec = {}, status = {} } = resource
   const namespace = metadata.namespace ?? ''
+  const joined = joinedOf(resource)
   return {
     key: objectKey({ namespace, name: metadata.name }),
     namespace,
@@ -63,5 +64,15 @@ export function parseService(resource: ServiceResource): Service {
     selector: spec.selector ?? {},
     loadBalancerIP: spec.loadBalancerIP ?? '',
     ingress: (status.loadBalancer?.ingress ?? []).map(({ ip = '' }) => ({ text: ip, address: parseAddress(ip) })),
+    ...(joined && { joined }),
   }
+}
+
+/** Undefined if the Service has joined no address. */
+export function joinedOf({ status }: ServiceResource): Service['joined'] {
+  const times = Object.entries(JOINED_CONDITIONS).flatMap(([family, type]) => {
+    const condition = status?.conditions?.find(one => one.type === type)
+    return condition === undefined ? [] : [[family, Number(condition.lastTransitionTime.replace(/\D/g, ''))]]
+  })
+  return times.length === 0 ? undefined : Object.fromEntries(times)
 }

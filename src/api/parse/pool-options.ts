@@ -1,6 +1,8 @@
 /** Additional options of a pool. They are annotations, so that upstream can still read the object. Without them, all are off. */
+
 import { type Finding, type Pool, parseDuration, type Reservation } from '../../core/config/index.ts'
 import { findOverlaps } from '../../core/config/rules/index.ts'
+import { excerpt } from '../../core/excerpt.ts'
 import { parseAddress, parseAddressEntry, type Range, rangeSize } from '../../core/ip/index.ts'
 import { type Schema, texts } from '../schema.ts'
 import { flagOf } from './annotation-flag.ts'
@@ -11,8 +13,9 @@ const QUARANTINE = 'metallb.io/quarantine'
 const RESERVATIONS = 'metallb.io/reservations'
 const QUOTAS = 'metallb.io/quotas'
 const EXCLUSIVE = 'metallb.io/exclusive'
+const SHARE_WITHIN_NAMESPACE = 'metallb.io/share-within-namespace'
 
-type Options = Pick<Pool, 'quarantineMs' | 'reservations' | 'quotas' | 'exclusive'>
+type Options = Pick<Pool, 'quarantineMs' | 'reservations' | 'quotas' | 'exclusive' | 'shareWithinNamespace'>
 
 /** Reports errors to `on`, with the path of the annotation. Invalid options are left out. */
 export function parsePoolOptions(
@@ -28,6 +31,7 @@ export function parsePoolOptions(
     ...(reservations.length > 0 && { reservations }),
     ...(quotas.size > 0 && { quotas }),
     ...(flagOf(annotations, EXCLUSIVE, on) && { exclusive: true as const }),
+    ...(flagOf(annotations, SHARE_WITHIN_NAMESPACE, on) && { shareWithinNamespace: true as const }),
   }
 }
 
@@ -40,7 +44,7 @@ function parseQuarantine(text: string | undefined, on: ObjectReport): number | u
   const ms = duration === undefined ? -1 : Number(duration / 1_000_000n)
   if (ms > 0 && ms <= 7 * DAY_MS) return ms
   if (ms === 0) return undefined
-  const message = `invalid duration ${JSON.stringify(text)}, must be from 0 to 168h`
+  const message = `invalid duration ${JSON.stringify(excerpt(text))}, must be from 0 to 168h`
   on.error({ path: pathOf(QUARANTINE), message, hint: 'write 10m or 1h30m' })
   return undefined
 }
@@ -76,7 +80,10 @@ function parseReservations(text: string | undefined, ranges: readonly Range[], o
     ({ addresses, owner, note = '' }, index) => {
       const at = `${pathOf(RESERVATIONS)}[${index}]`
       if (owner !== undefined && !/^[^/]+\/[^/]+$/.test(owner))
-        on.error({ path: `${at}.owner`, message: `invalid owner ${JSON.stringify(owner)}, must be NAMESPACE/NAME` })
+        on.error({
+          path: `${at}.owner`,
+          message: `invalid owner ${JSON.stringify(excerpt(owner))}, must be NAMESPACE/NAME`,
+        })
       return addresses.flatMap((text, position) => {
         const path = `${at}.addresses[${position}]`
         const range = reservedRange(text, ranges, finding => on.error(finding), path)
@@ -87,7 +94,7 @@ function parseReservations(text: string | undefined, ranges: readonly Range[], o
   for (const { entry, earlier } of findOverlaps(read.map((one, index) => ({ ...one, pool: '', index }))))
     on.error({
       path: read[entry.index]!.path,
-      message: `${entry.text} overlaps with ${earlier.text}, which is reserved already`,
+      message: `${entry.text} overlaps with ${excerpt(earlier.text)}, which is reserved already`,
     })
   return read.map(({ text: _, path: __, ...reservation }) => reservation)
 }
@@ -99,17 +106,17 @@ function reservedRange(text: string, ranges: readonly Range[], error: (finding: 
   const single = parseAddress(text)
   const parsed = single ? { range: { ...single, first: single.value, last: single.value } } : parseAddressEntry(text)
   if ('error' in parsed) {
-    error({ path, message: `invalid address ${JSON.stringify(text)}: ${parsed.error}` })
+    error({ path, message: `invalid address ${JSON.stringify(excerpt(text))}: ${parsed.error}` })
     return undefined
   }
   const { family, first, last } = parsed.range
   const range: Range = { family, first, last }
   if (rangeSize(range) > MOST_RESERVED) {
-    error({ path, message: `${text} has more than ${MOST_RESERVED} addresses` })
+    error({ path, message: `${excerpt(text)} has more than ${MOST_RESERVED} addresses` })
     return undefined
   }
   if (ranges.some(pool => pool.family === family && pool.first <= first && last <= pool.last)) return range
-  error({ path, message: `${text} is not within one entry of spec.addresses` })
+  error({ path, message: `${excerpt(text)} is not within one entry of spec.addresses` })
   return undefined
 }
 

@@ -222,3 +222,21 @@ test('the load balancer class is read from the Pod of the controller', () => {
   const others = service('b', '2026-01-02')
   assert.deepEqual(addresses([pool(['10.0.0.0/32']), controller, others, ofClass]), { a: '10.0.0.0', b: '' })
 })
+
+test('a pool that limits sharing to one namespace says so, and the Service of another namespace moves', () => {
+  const annotated = (one: KubeObject, name: string, value: string, namespace = one.metadata.namespace) => ({
+    ...one,
+    metadata: { ...one.metadata, namespace, annotations: { [`metallb.io/${name}`]: value } },
+  })
+  const { services } = planned([
+    annotated(pool(['10.0.0.0/31']), 'share-within-namespace', 'true'),
+    annotated(service('first', '2026-01-01', '10.0.0.0'), 'allow-shared-ip', 'k', 'a'),
+    annotated(service('second', '2026-01-02', '10.0.0.0', { ports: [{ port: 81 }] }), 'allow-shared-ip', 'k', 'b'),
+  ])
+  assert.deepEqual(
+    services.map(({ addresses }) => addresses),
+    [['10.0.0.0'], ['10.0.0.1']],
+  )
+  for (const { reasons } of services)
+    assert.match(JSON.stringify(reasons), /shares an address only within one namespace/)
+})

@@ -711,6 +711,16 @@ const families5: Example[] = [
     },
   ],
   [
+    'PreferDualStack moves to a pool with both families when its own loses one',
+    [poolOf('a', ['10.0.0.0/24', 'fd00::/112']), poolOf('b', ['10.1.0.0/24', 'fd02::/112'])],
+    async setup => {
+      await setup.put('A', prefer2)
+      await setup.put('pinned', { ...prefer2, pool: 'a' })
+      await setup.setPools(poolOf('a', ['fd00::/112']), poolOf('b', ['10.1.0.0/24', 'fd02::/112']))
+      setup.expectAddresses({ A: '10.1.0.0 fd02::', pinned: 'fd00::1' })
+    },
+  ],
+  [
     'SingleStack, PreferDualStack and back keep the address',
     mixed,
     async setup => {

@@ -1,36 +1,58 @@
-/** The condition metallb.io/AddressAllocated of a Service. Conditions of others are kept. */
+/** The conditions that the controller writes to a Service. Conditions of others are kept. */
 import type { ServiceResource } from '../../api/index.ts'
-import { ALLOCATED_CONDITION, type AllocationCondition } from '../../core/allocator/index.ts'
+import { ALLOCATED_CONDITION, type AllocationResult } from '../../core/allocator/index.ts'
+import { formatAddress } from '../../core/ip/index.ts'
+import { JOINED_CONDITIONS } from '../../core/service.ts'
 import { formatTimestamp } from '../../core/timestamp.ts'
 
 export type Conditions = readonly NonNullable<NonNullable<ServiceResource['status']>['conditions']>[number][]
 
-/** The Service's conditions with ours replaced, or removed if it is undefined. `nowMs` is the wall clock. */
-export function withCondition(
-  { status }: ServiceResource,
-  condition: AllocationCondition | undefined,
-  nowMs: number,
-): Conditions {
+type Content = Omit<Conditions[number], 'lastTransitionTime'>
+type Outcome = Pick<AllocationResult, 'condition' | 'joined'>
+
+const OURS = [ALLOCATED_CONDITION, ...Object.values(JOINED_CONDITIONS)]
+
+/** The Service's conditions with ours replaced. `nowMs` is the wall clock. */
+export function withConditions({ status }: ServiceResource, outcome: Outcome, nowMs: number): Conditions {
   const conditions = status?.conditions ?? []
-  const others = conditions.filter(({ type }) => type !== ALLOCATED_CONDITION)
-  if (condition === undefined) return others
-  const before = conditions.find(({ type }) => type === ALLOCATED_CONDITION)
+  const ours = contentsOf(outcome).map(content => {
+    const before = conditions.find(old => isSameState(old, content))
+    return { ...content, lastTransitionTime: before?.lastTransitionTime ?? formatTimestamp(nowMs) }
+  })
+  return [...conditions.filter(({ type }) => !OURS.includes(type)), ...ours]
+}
+
+function contentsOf({ condition, joined }: Outcome): Content[] {
+  if (condition === undefined) return []
   const { allocated, reason, message } = condition
-  const value = allocated ? 'True' : 'False'
-  const lastTransitionTime = before?.status === value ? before.lastTransitionTime : formatTimestamp(nowMs)
-  return [...others, { type: ALLOCATED_CONDITION, status: value, reason, message, lastTransitionTime }]
+  const joins = joined.map(address => ({
+    type: JOINED_CONDITIONS[address.family],
+    status: 'True',
+    reason: 'Joined',
+    message: `another Service had ${formatAddress(address)} first`,
+  }))
+  return [{ type: ALLOCATED_CONDITION, status: allocated ? 'True' : 'False', reason, message }, ...joins]
+}
+
+/** To join another address is a transition too. The message names the address. */
+function isSameState(a: Content, b: Content): boolean {
+  if (a.type !== b.type || a.status !== b.status) return false
+  return a.type === ALLOCATED_CONDITION || a.message === b.message
 }
 
 /**
- * Whether to write the Service only for its condition. A Service that has its address but no condition is not written, so
+ * Whether to write the Service only for its conditions. A Service that has its address but no condition is not written, so
  * that a new controller does not write every Service of the cluster.
  */
-export function isWorthWriting({ status }: ServiceResource, condition: AllocationCondition | undefined): boolean {
-  const before = status?.conditions?.find(({ type }) => type === ALLOCATED_CONDITION)
-  if (before === undefined) return condition !== undefined && !condition.allocated
-  if (condition === undefined) return true
-  const same = before.status === (condition.allocated ? 'True' : 'False') && before.reason === condition.reason
-  return !same || before.message !== condition.message
+export function isWorthWriting({ status }: ServiceResource, outcome: Outcome): boolean {
+  const before = (status?.conditions ?? []).filter(({ type }) => OURS.includes(type))
+  if (before.length === 0 && outcome.condition?.allocated && outcome.joined.length === 0) return false
+  return textOf(before) !== textOf(contentsOf(outcome))
+}
+
+function textOf(conditions: readonly Content[]): string {
+  const lines = conditions.map(({ type, status, reason, message }) => `${type} ${status} ${reason} ${message}`)
+  return lines.sort().join('\n')
 }
 
 /** Whether two versions of a Service differ only in conditions. Most often this is the result of our own write. */

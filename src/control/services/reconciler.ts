@@ -10,7 +10,7 @@ import { type ObjectRef, objectKey } from '../../core/object.ts'
 import { handlesClass, POOL_ANNOTATION } from '../../core/service.ts'
 import { type Counter, eventTarget } from '../../ports/index.ts'
 import type { AwaitedVersions } from '../awaited-versions.ts'
-import { isWorthWriting, withCondition } from './conditions.ts'
+import { isWorthWriting, withConditions } from './conditions.ts'
 import type { ServiceControllerOptions } from './options.ts'
 import { conflictText, otherWriterOf } from './other-writer.ts'
 import { PendingServices } from './pending.ts'
@@ -118,7 +118,7 @@ export class ServiceReconciler {
     else this.withoutAddress.add(key)
     this.#reporter.announce(service, outcome)
     this.#pending.show(key, outcome.condition)
-    const changed = outcome.changed || (conditions !== false && isWorthWriting(resource, outcome.condition))
+    const changed = outcome.changed || (conditions !== false && isWorthWriting(resource, outcome))
     const written = changed ? this.#write(resource, outcome) : 'done'
     decided()
     if (outcome.result !== 'success' && own) {
@@ -143,7 +143,7 @@ export class ServiceReconciler {
     const clean = annotations[POOL_ANNOTATION] === undefined && (addresses.length > 0 || ingress.length === 0)
     const written = clean
       ? 'done'
-      : this.#write(resource, { addresses, pool: undefined, condition: undefined, changed: true })
+      : this.#write(resource, { addresses, joined: [], pool: undefined, condition: undefined, changed: true })
     decided()
     const result = await written
     if (result === 'done') this.#foreign.delete(key)
@@ -152,11 +152,11 @@ export class ServiceReconciler {
 
   async #write(
     resource: ServiceResource,
-    { addresses, pool, condition, changed }: Pick<AllocationResult, 'addresses' | 'pool' | 'condition' | 'changed'>,
+    outcome: Pick<AllocationResult, 'addresses' | 'joined' | 'pool' | 'condition' | 'changed'>,
   ): Promise<'done' | 'retry'> {
+    const { addresses, pool, changed } = outcome
     const { options, writer } = this.#context
-    const conditions =
-      options.conditions === false ? undefined : withCondition(resource, condition, options.clock.now())
+    const conditions = options.conditions === false ? undefined : withConditions(resource, outcome, options.clock.now())
     const result = await writer.write(resource, { addresses, pool, conditions }, () => !this.#isOver)
     const restored = changed ? addresses.map(formatAddress).join() : undefined
     if (result === 'done') this.#rewrites.wrote(objectKey(resource.metadata), requestOf(resource), restored)

@@ -31,8 +31,9 @@ export function admissionRefusal(pool: Pool, service: Service): Reason | undefin
   const { serviceSelectors } = allocation
   const required = shortList(serviceSelectors.map(formatSelector))
   const difference = `it needs ${required}, and has ${labelsOf(service, serviceSelectors)}`
-  const message = `no service selector matches the labels of the service: ${difference}`
-  return poolReason(pool, 'labelsNotAdmitted', message, 'spec.serviceAllocation.serviceSelectors')
+  const forTenant = 'no service selector matches the labels of the service'
+  const field = 'spec.serviceAllocation.serviceSelectors'
+  return { ...poolReason(pool, 'labelsNotAdmitted', `${forTenant}: ${difference}`, field), forTenant }
 }
 
 /** The labels that the selectors look at. */

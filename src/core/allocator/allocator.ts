@@ -4,7 +4,7 @@ import type { Reason } from '../reason.ts'
 import type { Service } from '../service.ts'
 import { admissionRefusal } from './admission.ts'
 import { clusterUseOf, type UsedRange, userOf } from './cluster-use.ts'
-import { holdingOf, sameHolding, useAt } from './holding.ts'
+import { conflictsAt, holdingOf, sameHolding, useAt } from './holding.ts'
 import { notInOnePool, objectionTo } from './objection.ts'
 import { endQuarantines, firstEnd, keepQuarantined } from './quarantine.ts'
 import { AllocationRefusal } from './refusal.ts'
@@ -22,6 +22,7 @@ import {
 } from './selection.ts'
 import type { Holding } from './space.ts'
 import { type Place, PoolState, PoolTable } from './table.ts'
+import { nextTurn, type Turns } from './turns.ts'
 import { type PoolUsage, usageOf } from './usage.ts'
 import { WaitingServices } from './waiting-services.ts'
 
@@ -38,6 +39,8 @@ interface Held extends Holding {
   places: readonly Place[]
   pool: string
   confirmed: boolean
+  /** It may have to give way to a Service that had the address earlier. The next `assign` decides. */
+  contested: boolean
 }
 
 /** The effect of a new set of pools. */
@@ -151,7 +154,9 @@ export class Allocator {
       this.#held.delete(held.key)
       return
     }
-    this.#record({ ...held, addresses, places: this.#table.placesOf(addresses)! })
+    const places = this.#table.placesOf(addresses)!
+    const contested = held.contested || places[0]!.state.pool.shareWithinNamespace === true
+    this.#record({ ...held, addresses, places, contested })
   }
 
   /**
@@ -175,17 +180,27 @@ export class Allocator {
     return objectionTo({ service, holding, addresses, places, restored, held }) ?? places
   }
 
-  /** Gives the Service exactly these addresses instead of its current ones. If that is refused, it keeps the current ones. */
+  /**
+   * Gives the Service exactly these addresses instead of its current ones. If that is refused, it keeps the current ones.
+   * Services that came later to an address and can share it no longer are the next in `waiting`, and lose it then.
+   */
   assign(service: Service, addresses: readonly Address[], restored = false): Allocation | AllocationRefusal {
     const holding = holdingOf(service)
     const before = this.#held.get(service.key)
-    if (before !== undefined && sameHolding(before, holding) && sameList(before.addresses, addresses)) {
+    if (before?.contested === false && sameHolding(before, holding) && sameList(before.addresses, addresses)) {
       if (admissionRefusal(before.places[0]!.state.pool, service) === undefined) return before
     }
     const places = this.#check(service, holding, addresses, restored)
     if (places instanceof AllocationRefusal) return places
+    const turns = turnsAt(places, before, restored ? (service.joined ?? {}) : undefined)
+    for (const place of places) for (const { key } of conflictsAt(place, holding, restored).later) this.#contest(key)
     if (before !== undefined) this.#forget(before)
-    return this.#record({ ...holding, addresses, places, pool: '', confirmed: false })
+    return this.#record({ ...holding, turns, addresses, places, pool: '', confirmed: false, contested: false })
+  }
+
+  #contest(key: string): void {
+    this.#held.get(key)!.contested = true
+    this.waiting.tryAgain(key)
   }
 
   /** The status now shows the addresses that the Service holds. */
@@ -269,6 +284,18 @@ export class Allocator {
     if (state.pool.quotas !== undefined) this.#openAny(state)
     this.#touched.add(held.pool)
   }
+}
+
+/** A Service keeps its turn on an address that it holds. `recorded` are the turns in its status, after a start. */
+function turnsAt(places: readonly Place[], before: Held | undefined, recorded: Turns | undefined): Turns | undefined {
+  const turnAt = (place: Place) => {
+    const use = useAt(place)
+    if (before !== undefined && use?.holders.has(before.key)) return before.turns?.[place.family]
+    if (recorded !== undefined) return recorded[place.family]
+    return use && nextTurn(use, place.family)
+  }
+  const turns = places.map(place => [place.family, turnAt(place)]).filter(([, turn]) => turn !== undefined)
+  return turns.length === 0 ? undefined : Object.fromEntries(turns)
 }
 
 /** Counts Services by namespace, in pools with quotas only. */

@@ -1,3 +1,4 @@
+import type { Pool } from '../config/index.ts'
 import { type Address, formatAddress } from '../ip/index.ts'
 import type { Reason } from '../reason.ts'
 import type { Service } from '../service.ts'
@@ -6,6 +7,7 @@ import type { Allocator } from './allocator.ts'
 import { AllocationRefusal, poolReason } from './refusal.ts'
 import { familyRequestOf, requestedAddresses, requestedPool } from './request.ts'
 import { selectAddresses } from './select-addresses.ts'
+import { WITHIN_NAMESPACE } from './share.ts'
 
 export interface AllocationExplained {
   /** The addresses that the Service holds. */
@@ -60,11 +62,15 @@ function why(service: Service): string {
   return requestedPool(service) === undefined ? 'chosen automatically' : 'the pool requested'
 }
 
+function servesText({ shareWithinNamespace }: Pool): string {
+  return shareWithinNamespace ? `serves this service, and ${WITHIN_NAMESPACE}` : 'serves this service'
+}
+
 /** The reason of each pool for or against the Service. */
 function poolReasons(allocator: Allocator, service: Service, taken: string | undefined): Reason[] {
   const request = familyRequestOf(service)
   return allocator.pools.map(pool => {
-    if (pool.name === taken) return poolReason(pool, 'poolChosen', 'serves this service')
+    if (pool.name === taken) return poolReason(pool, 'poolChosen', servesText(pool))
     if (request instanceof AllocationRefusal)
       return poolReason(pool, request.reasons[0]!.code, request.reasons[0]!.message)
     const free = allocator.choose(service, request, pool.name)

@@ -1,14 +1,26 @@
 /** Compares what a Service would hold with what others already hold on the same address. */
+import type { Pool } from '../config/index.ts'
 import type { Address } from '../ip/index.ts'
+import type { Reason } from '../reason.ts'
 import type { Service } from '../service.ts'
 import { AllocationRefusal } from './refusal.ts'
-import { portClashText, portNames, portReason, shareKeyOf, sharesWith, sharingReason } from './share.ts'
-import { clashingPort, type Holding, type Use } from './space.ts'
+import {
+  namespaceReason,
+  portClashText,
+  portNames,
+  portReason,
+  shareKeyOf,
+  sharesWith,
+  sharingReason,
+} from './share.ts'
+import type { Holding, Use } from './space.ts'
 import type { Place } from './table.ts'
 import { quote } from './text.ts'
+import { inTurn } from './turns.ts'
 
 export function holdingOf(service: Service): Holding {
-  return { key: service.key, ports: portNames(service), share: shareKeyOf(service) }
+  const { key, namespace, created } = service
+  return { key, namespace, created, ports: portNames(service), share: shareKeyOf(service) }
 }
 
 export function sameHolding(a: Holding, b: Holding): boolean {
@@ -20,32 +32,66 @@ export function useAt({ state, family, rank }: Place): Use | undefined {
   return state.spaces[family].uses.get(rank)
 }
 
-/** A different sharing key is reported before a port conflict. */
+/** The other Services on an address that cannot share it with a Service. */
+interface Conflicts {
+  /** The Service has to give way to these. */
+  readonly earlier: readonly Holding[]
+  /** These have to give way to the Service. */
+  readonly later: readonly Holding[]
+}
+
+/** `restored` is as in `sharesWith`. A Service that does not hold the address yet comes last. */
+export function conflictsAt(place: Place, holding: Holding, restored: boolean): Conflicts {
+  const use = useAt(place)
+  const { pool } = place.state
+  const inConflict = (a: Holding, b: Holding) => a.key !== b.key && !canShare(pool, a, b, restored)
+  const hasConflict = use !== undefined && [...use.holders.values()].some(other => inConflict(other, holding))
+  if (!hasConflict) return { earlier: [], later: [] }
+  const holders = inTurn(use, place.family)
+  const own = holders.findIndex(({ key }) => key === holding.key)
+  if (own < 0) return { earlier: holders.filter(other => inConflict(other, holding)), later: [] }
+  // A holder in conflict with the first one is about to leave, and pushes no other Service out.
+  const staying = holders.slice(0, own).filter(other => !inConflict(other, holders[0]!))
+  return {
+    earlier: staying.filter(other => inConflict(other, holding)),
+    later: holders.slice(own).filter(other => inConflict(other, holding)),
+  }
+}
+
+function canShare(pool: Pool, a: Holding, b: Holding, restored: boolean): boolean {
+  return !keepsApart(pool, a, b) && sharesWith(a.share, b.share, restored) && commonPort(a, b) === undefined
+}
+
+function keepsApart({ shareWithinNamespace }: Pool, a: Holding, b: Holding): boolean {
+  return shareWithinNamespace === true && a.namespace !== b.namespace
+}
+
+function commonPort(a: Holding, b: Holding): string | undefined {
+  return a.ports.find(port => b.ports.includes(port))
+}
+
+/** The pool's limit to one namespace is reported first, so that the answer does not tell whether a key is right. Ports are last. */
 export function sharingObjection(
   service: Service,
   holding: Holding,
   place: Place,
   address: Address,
   restored: boolean,
-) {
-  const use = useAt(place)
-  if (use === undefined) return undefined
+): AllocationRefusal | undefined {
+  const { earlier } = conflictsAt(place, holding, restored)
+  if (earlier.length === 0) return undefined
+  const { pool } = place.state
   const needs = [{ kind: 'address', ...address } as const]
-  const others = nonSharingHolders(use, holding, restored)
-  if (others.length > 0) {
-    const names = [...use.holders.keys()].filter(key => key !== service.key).sort()
+  const refusal = (reasons: readonly Reason[]) => {
+    const names = [...useAt(place)!.holders.keys()].filter(key => key !== service.key).sort()
     const message = `can't change sharing key for ${quote(service.key)}, address also in use by ${names.join(',')}`
-    const reasons = others.map(({ key, share }) => sharingReason(service, holding.share, key, share))
     return new AllocationRefusal(message, reasons, needs)
   }
-  const port = clashingPort(use, holding)
-  if (port === undefined) return undefined
-  const holder = [...use.holders.values()].find(({ key, ports }) => key !== service.key && ports.includes(port))!
+  if (earlier.some(other => keepsApart(pool, other, holding))) return refusal([namespaceReason(pool)])
+  const others = earlier.filter(({ share }) => !sharesWith(share, holding.share, restored))
+  if (others.length > 0)
+    return refusal(others.map(({ key, share }) => sharingReason(service, holding.share, key, share)))
+  const holder = earlier[0]!
+  const port = commonPort(holding, holder)!
   return new AllocationRefusal(portClashText(port, address), [portReason(port, holder.key)], needs)
-}
-
-/** Services on the address that this Service may not share with. */
-function nonSharingHolders(use: Use, { key, share }: Holding, restored: boolean): Holding[] {
-  if (share.group !== '' && use.group === share.group) return []
-  return [...use.holders.values()].filter(other => other.key !== key && !sharesWith(other.share, share, restored))
 }

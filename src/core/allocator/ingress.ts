@@ -8,6 +8,10 @@ export function shownIngress({ ingress }: Service): (Address | undefined)[] {
   return ingress.filter(({ text }) => text !== '').map(({ address }) => address)
 }
 
+export function hasBothFamilies(addresses: readonly (Address | undefined)[]): boolean {
+  return new Set(addresses.flatMap(address => address?.family ?? [])).size > 1
+}
+
 /** The current addresses of the families that the Service still requests. */
 export function inRequestedFamilies(
   current: readonly Address[],

@@ -32,6 +32,8 @@ const POOL_SETS = [[0, 1, 2, 3, 4], [5, 1, 2, 4], [6, 7, 2, 3], [0, 7], [], [8],
 class Simple {
   pools: readonly Pool[] = []
   readonly held = new Map<string, { service: Service; addresses: string[] }>()
+  /** By address: the keys of its Services, in the order in which they came. */
+  readonly arrivals = new Map<string, string[]>()
 
   addressesOf(pool: Pool, family: Family): string[] {
     const found: string[] = []
@@ -56,18 +58,29 @@ class Simple {
     return serviceSelectors.length === 0 || anySelectorMatches(serviceSelectors, labels)
   }
 
+  /** Whether the Service can share the address with all that came before it and stay. */
   usable(address: string, service: Service): boolean {
-    const others = [...this.held.values()].filter(
-      ({ service: { key }, addresses }) => key !== service.key && addresses.includes(address),
-    )
-    return others.every(({ service: other }) => {
-      const key = service.annotations['metallb.io/allow-shared-ip'] ?? ''
-      const backend = ({ localTrafficPolicy, selector, namespace }: Service) =>
-        localTrafficPolicy && selector.app ? `${namespace} ${selector.app}` : ''
-      const free = service.ports.every(({ port }) => other.ports.every(taken => taken.port !== port))
-      const same = key !== '' && other.annotations['metallb.io/allow-shared-ip'] === key
-      return same && free && backend(service) === backend(other)
-    })
+    const keys = this.arrivals.get(address) ?? []
+    const own = keys.indexOf(service.key)
+    const holders = keys.slice(0, own < 0 ? undefined : own).map(key => this.held.get(key)!.service)
+    const staying = holders.filter((other, index) => own < 0 || index === 0 || canShare(other, holders[0]!))
+    return staying.every(other => canShare(service, other))
+  }
+
+  /** Records the addresses of the Service. It keeps its place on those that it has already. */
+  hold(service: Service, addresses: string[]): string[] {
+    const { key } = service
+    for (const [address, keys] of this.arrivals)
+      if (!addresses.includes(address))
+        this.arrivals.set(
+          address,
+          keys.filter(other => other !== key),
+        )
+    for (const address of addresses)
+      this.arrivals.set(address, [...new Set([...(this.arrivals.get(address) ?? []), key])])
+    if (addresses.length > 0) this.held.set(key, { service, addresses })
+    else this.held.delete(key)
+    return addresses
   }
 
   valid(addresses: readonly string[], service: Service): boolean {
@@ -82,7 +95,9 @@ class Simple {
   }
 
   first(pool: Pool, family: Family, service: Service): string | undefined {
-    return this.addressesOf(pool, family).find(address => this.usable(address, service))
+    const shares = service.annotations['metallb.io/allow-shared-ip'] !== undefined
+    const own = shares ? [] : (this.held.get(service.key)?.addresses ?? [])
+    return this.addressesOf(pool, family).find(address => !own.includes(address) && this.usable(address, service))
   }
 
   choose(service: Service): string[] {
@@ -124,10 +139,7 @@ class Simple {
   /** The addresses that the Service should hold. `current` are those in its status, or assigned ones that it does not show yet. */
   settle(service: Service, current: readonly string[]): string[] {
     const before = this.held.get(service.key)?.addresses ?? []
-    this.held.delete(service.key)
-    const addresses = this.#settled(service, current, service.ingress.length > 0 ? before : [])
-    if (addresses.length > 0) this.held.set(service.key, { service, addresses })
-    return addresses
+    return this.hold(service, this.#settled(service, current, service.ingress.length > 0 ? before : []))
   }
 
   /** `before` are the held addresses, in case the status shows impossible ones. */
@@ -137,19 +149,32 @@ class Simple {
     const dual = clusterIPs.length === 2
     let keep = this.possible(service, current)
     if (!this.valid(keep, service)) keep = keep.filter(address => this.valid([address], service)).slice(0, 1)
+    this.hold(service, keep)
     const again = this.possible(service, before)
-    if (keep.length === 0 && again.length > 0 && this.valid(again, service)) keep = again
+    if (keep.length === 0 && again.length > 0 && this.valid(again, service)) keep = this.hold(service, again)
     const pool = keep.length === 0 ? undefined : this.poolOf(keep)
     const possible = service.annotations['metallb.io/address-pool']
-    if (possible !== undefined && pool?.name !== possible) keep = []
+    if (possible !== undefined && pool?.name !== possible) keep = this.hold(service, [])
     const exact = !dual || ipFamilyPolicy !== 'PreferDualStack'
     if (loadBalancerIP !== '' && (!keep.includes(loadBalancerIP) || (exact && (keep.length > 1 || dual)))) keep = []
-    if (keep.length === 0) keep = this.choose(service)
+    if (keep.length === 0) keep = this.hold(service, this.choose(service))
     if (keep.length !== 1 || !dual) return keep
     const other = this.first(this.poolOf(keep)!, familyOf(keep[0]!) === 'ipv4' ? 'ipv6' : 'ipv4', service)
     if (other !== undefined) return [...keep, other]
-    return ipFamilyPolicy === 'PreferDualStack' ? keep : this.choose(service)
+    if (ipFamilyPolicy !== 'PreferDualStack') this.hold(service, [])
+    const chosen = this.choose(service)
+    const movesWithBoth = service.ingress.length === 2 && chosen.length === 2
+    return ipFamilyPolicy !== 'PreferDualStack' || movesWithBoth ? chosen : keep
   }
+}
+
+function canShare(service: Service, other: Service): boolean {
+  const key = service.annotations['metallb.io/allow-shared-ip'] ?? ''
+  const backend = ({ localTrafficPolicy, selector, namespace }: Service) =>
+    localTrafficPolicy && selector.app ? `${namespace} ${selector.app}` : ''
+  const free = service.ports.every(({ port }) => other.ports.every(taken => taken.port !== port))
+  const same = key !== '' && other.annotations['metallb.io/allow-shared-ip'] === key
+  return same && free && backend(service) === backend(other)
 }
 
 function familyOf(text: string): Family {
@@ -197,8 +222,10 @@ class History {
   }
 
   remove(key: string): void {
-    if (!this.services.delete(key)) return
-    this.simple.held.delete(key)
+    const service = this.services.get(key)
+    if (service === undefined) return
+    this.services.delete(key)
+    this.simple.hold(service, [])
     this.allocator.release(key)
     this.allocator.waiting.forget(key)
     const next = this.allocator.waiting.next()
@@ -208,10 +235,9 @@ class History {
   setPools(pools: readonly Pool[]): void {
     this.simple.pools = pools
     const { changed, affected } = this.allocator.setPools(pools)
-    for (const [key, { service, addresses }] of [...this.simple.held]) {
+    for (const { service, addresses } of [...this.simple.held.values()]) {
       const kept = [addresses, ...addresses.map(address => [address])].find(some => this.simple.poolOf(some))
-      if (kept) this.simple.held.set(key, { service, addresses: kept })
-      else this.simple.held.delete(key)
+      this.simple.hold(service, kept ?? [])
     }
     if (!changed) return
     const again = [...this.services.values()].filter(
@@ -228,13 +254,14 @@ class History {
     this.allocator = new Allocator()
     this.allocator.setPools(this.simple.pools)
     this.simple.held.clear()
+    this.simple.arrivals.clear()
     restoreAllocations(this.allocator, [...this.services.values()])
     for (const service of [...this.services.values()].sort(byAge)) {
       const shown = service.ingress.map(({ text }) => text)
       const held = [shown, ...shown.map(address => [address])].find(
         some => some.length > 0 && this.simple.valid(some, service),
       )
-      if (held) this.simple.held.set(service.key, { service, addresses: held })
+      if (held) this.simple.hold(service, held)
     }
     this.runAll([...this.services.values()])
   }

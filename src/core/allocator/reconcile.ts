@@ -4,7 +4,7 @@ import type { Reason } from '../reason.ts'
 import { POOL_ANNOTATION, type Service } from '../service.ts'
 import type { Allocation, Allocator } from './allocator.ts'
 import { usedByCluster } from './cluster-use.ts'
-import { inRequestedFamilies, shownIngress } from './ingress.ts'
+import { hasBothFamilies, inRequestedFamilies, shownIngress } from './ingress.ts'
 import { failedPrecondition } from './preconditions.ts'
 import { AllocationRefusal } from './refusal.ts'
 import {
@@ -22,6 +22,7 @@ import type { AllocationResult } from './result.ts'
 import { ResultBuilder } from './result-builder.ts'
 import { selectAddresses } from './select-addresses.ts'
 import { quoteAddresses, quoteList } from './text.ts'
+import { joinedAmong } from './turns.ts'
 
 export interface ReconcileOptions {
   /** The Service keeps its address until the requested one is free. Default: it releases it first. */
@@ -143,9 +144,11 @@ class Reconciliation {
 
   /** Leaves the status as it is, without counting its addresses as assigned. */
   #unchanged(result: AllocationResult['result']): AllocationResult {
+    const addresses = shownIngress(this.#service).filter(address => address !== undefined)
     return {
       ...this.#outcome([], result),
-      addresses: shownIngress(this.#service).filter(address => address !== undefined),
+      addresses,
+      joined: joinedAmong(addresses, this.#service.joined),
       pool: this.#service.annotations[POOL_ANNOTATION],
       changed: false,
     }
@@ -197,7 +200,7 @@ class Reconciliation {
     if (requested instanceof AllocationRefusal) return this.#badRequest(requested)
     const otherAddress = requested.length > 0 && held !== undefined && !this.#meets(requested, held, request)
     if ((otherPool || otherAddress) && this.#options.keepUntilReplaced) return this.#replace(request, held)
-    if (otherAddress) this.#abandon('differentIPRequested', 'a different IP')
+    if (otherAddress && !this.#amend(requested, request)) this.#abandon('differentIPRequested', 'a different IP')
     return this.#allocator.allocationOf(key) === undefined ? this.#allocate(request) : this.#complete(request)
   }
 
@@ -206,6 +209,16 @@ class Reconciliation {
     const otherFamilyFree = dual && prefersDual(this.#service)
     if (dual && !otherFamilyFree && requested.length === 1) return false
     return requestMet(requested, held.addresses, otherFamilyFree)
+  }
+
+  /** Assigns requested addresses of which the Service holds one. If it released that first, it would lose its turn on it. */
+  #amend(requested: readonly Address[], request: FamilyRequest | AllocationRefusal): boolean {
+    const held = this.#allocator.allocationOf(this.#service.key)?.addresses ?? []
+    if (!held.some(address => requested.some(other => sameAddress(address, other)))) return false
+    const assigned = this.#chooseAndAssign(request)
+    if (assigned instanceof AllocationRefusal) return false
+    this.#assigned(assigned.addresses)
+    return true
   }
 
   #abandon(reason: string, what: string): void {
@@ -272,8 +285,8 @@ class Reconciliation {
   /** Adds an address of the second family if the Service has two cluster IPs. RequireDualStack gets both or none. */
   #complete(request: FamilyRequest | AllocationRefusal): AllocationResult {
     const held = this.#allocator.allocationOf(this.#service.key)!
-    const both = new Set(held.addresses.map(({ family }) => family)).size > 1
-    const single = request instanceof AllocationRefusal || request.families !== 'dual' || both
+    const single =
+      request instanceof AllocationRefusal || request.families !== 'dual' || hasBothFamilies(held.addresses)
     if (single || this.#service.ipFamilyPolicy === 'SingleStack') return this.#multiply(held)
     const other = this.#allocator.chooseOther(this.#service, held)
     const pair =
@@ -309,7 +322,20 @@ class Reconciliation {
       this.#allocator.release(this.#service.key) // this pool cannot give the missing family, but another may
       return this.#allocate(request)
     }
+    const moved = this.#moveWithBoth(request)
+    if (moved !== undefined) return this.#multiply(moved)
     return this.#short(held, 'cannot assign additional IP in PreferDualStack', refusal)
+  }
+
+  /** A Service that is losing one of two families moves to a pool that has both. One that only had one family stays. */
+  #moveWithBoth(request: FamilyRequest): Allocation | undefined {
+    if (!hasBothFamilies(shownIngress(this.#service))) return undefined
+    const chosen = selectAddresses(this.#allocator, this.#service, request)
+    if (chosen instanceof AllocationRefusal || !hasBothFamilies(chosen)) return undefined
+    const assigned = this.#allocator.assign(this.#service, chosen)
+    if (assigned instanceof AllocationRefusal) return undefined
+    this.#assigned(assigned.addresses)
+    return assigned
   }
 
   /** The Service keeps its addresses although it asks for more. */
@@ -337,6 +363,6 @@ class Reconciliation {
 
   #outcome(addresses: readonly Address[], result: AllocationResult['result']): AllocationResult {
     this.#warnOfClusterUse(addresses)
-    return this.#result.build(addresses, this.#allocator.allocationOf(this.#service.key)?.pool, result)
+    return this.#result.build(addresses, this.#allocator.allocationOf(this.#service.key), result)
   }
 }

@@ -35,7 +35,7 @@ export class AllocationRefusal {
   }
 
   #withDetails(limit: number): string {
-    const details = this.reasons.map(formatReason).filter(detail => detail !== this.message)
+    const details = this.reasons.map(tenantText).filter(detail => detail !== this.message)
     if (details.length === 0) return this.message
     let shown = ''
     for (const [index, detail] of details.entries()) {
@@ -45,6 +45,10 @@ export class AllocationRefusal {
     }
     return `${this.message} (${shown})`
   }
+}
+
+function tenantText(reason: Reason): string {
+  return formatReason({ ...reason, message: reason.forTenant ?? reason.message })
 }
 
 /** Event messages are limited to 1024 bytes, including the text before this one. */

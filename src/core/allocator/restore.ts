@@ -1,8 +1,9 @@
 import type { Address } from '../ip/index.ts'
 import type { Reason } from '../reason.ts'
-import { byAge, type Service } from '../service.ts'
+import type { Service } from '../service.ts'
 import type { Allocator } from './allocator.ts'
 import { AllocationRefusal } from './refusal.ts'
+import { byArrival } from './turns.ts'
 
 export interface RestoredAllocations {
   /** The number of Services that have their addresses again. */
@@ -16,7 +17,7 @@ export interface RestoredAllocations {
  * changes.
  */
 export function restoreAllocations(allocator: Allocator, services: readonly Service[]): RestoredAllocations {
-  const holders = services.filter(({ type, ingress }) => type === 'LoadBalancer' && ingress.length > 0).sort(byAge)
+  const holders = services.filter(({ type, ingress }) => type === 'LoadBalancer' && ingress.length > 0).sort(byArrival)
   const refused: RestoredAllocations['refused'][number][] = []
   let held = 0
   for (const service of holders) {

@@ -1,9 +1,12 @@
+import { excerpt } from '../excerpt.ts'
 import { type Address, formatAddress } from '../ip/index.ts'
 import type { Reason } from '../reason.ts'
 import { POOL_ANNOTATION, type Service } from '../service.ts'
+import type { Allocation } from './allocator.ts'
 import { shows } from './ingress.ts'
 import type { AllocationRefusal, Need } from './refusal.ts'
 import type { AllocationCondition, AllocationResult, ServiceEvent, ServiceLog } from './result.ts'
+import { joinedAmong } from './turns.ts'
 
 /** Collects what `reconcileService` decides for one Service, step by step. */
 export class ResultBuilder {
@@ -42,13 +45,19 @@ export class ResultBuilder {
     this.#needs.push(...needs)
   }
 
-  /** `addresses` from `pool` are what the Service should have. */
-  build(addresses: readonly Address[], pool: string | undefined, result: AllocationResult['result']): AllocationResult {
+  /** `addresses` from `held` are what the Service should have. */
+  build(
+    addresses: readonly Address[],
+    held: Allocation | undefined,
+    result: AllocationResult['result'],
+  ): AllocationResult {
+    const pool = held?.pool
     const changed = pool !== this.#service.annotations[POOL_ANNOTATION] || !shows(this.#service, addresses)
     if (changed) this.#warnDeprecated()
     const [events, logs, reasons, needs] = [this.#events, this.#logs, this.reasons, this.#needs]
     return {
       addresses,
+      joined: joinedAmong(addresses, held?.turns),
       pool,
       changed,
       condition: this.#verdictOn(addresses, pool),
@@ -72,7 +81,7 @@ export class ResultBuilder {
     for (const annotation of Object.keys(this.#service.annotations)) {
       if (!annotation.startsWith('metallb.universe.tf')) continue
       this.log('warn', { event: 'deprecatedAnnotation', annotation, msg })
-      const message = `Service uses deprecated annotation ${annotation}`
+      const message = `Service uses deprecated annotation ${excerpt(annotation)}`
       this.event({ type: 'Warning', reason: 'deprecatedAnnotation', message })
     }
   }

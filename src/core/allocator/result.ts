@@ -30,6 +30,8 @@ export interface AllocationCondition {
 export interface AllocationResult {
   /** The entries for `status.loadBalancer.ingress`, in order. */
   readonly addresses: readonly Address[]
+  /** Those of them that another Service had first, one of each family at most. */
+  readonly joined: readonly Address[]
   /** The value for POOL_ANNOTATION. Undefined: the annotation is removed. */
   readonly pool: string | undefined
   /** Undefined if the Service is not a LoadBalancer. */

@@ -14,8 +14,9 @@ function poolText({ namespace, ranges, autoAssign, avoidBuggyIPs, allocation, ..
   ]
   const spans = ranges.map(({ family, first, last }) => `${family} ${first}-${last}`)
   const reserved = limits.reservations?.map(({ range, owner, note }) => [`${range.first}-${range.last}`, owner, note])
-  const kept = [limits.quarantineMs, reserved, limits.quotas && [...limits.quotas].sort(), limits.exclusive]
-  return JSON.stringify([namespace, spans, autoAssign, avoidBuggyIPs, scope, kept])
+  const kept = [limits.quarantineMs, reserved, limits.quotas && [...limits.quotas].sort()]
+  const flags = [limits.exclusive, limits.shareWithinNamespace]
+  return JSON.stringify([namespace, spans, autoAssign, avoidBuggyIPs, scope, kept, flags])
 }
 
 export function sameUse(a: readonly UsedPart[], b: readonly UsedPart[]): boolean {

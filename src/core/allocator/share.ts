@@ -1,7 +1,10 @@
 /** Which Services may share an address. */
+import type { Pool } from '../config/index.ts'
+import { excerpt } from '../excerpt.ts'
 import { type Address, formatAddress } from '../ip/index.ts'
 import type { Reason } from '../reason.ts'
 import { annotationOf, type Service } from '../service.ts'
+import { poolReason } from './refusal.ts'
 import { quote } from './text.ts'
 
 /** What decides whether a Service may share an address. */
@@ -37,7 +40,14 @@ export function portNames({ ports }: Service): string[] {
   return ports.map(({ protocol, port }) => `${protocol}/${port}`)
 }
 
-/** The exact cause behind `can't change sharing key`. */
+export const WITHIN_NAMESPACE = 'shares an address only within one namespace'
+
+export function namespaceReason(pool: Pool): Reason {
+  const field = 'metadata.annotations[metallb.io/share-within-namespace]'
+  return poolReason(pool, 'namespacesDiffer', WITHIN_NAMESPACE, field)
+}
+
+/** The exact cause behind `can't change sharing key`. It shows no key or selector of another namespace: the key lets a Service join. */
 export function sharingReason(service: Service, mine: ShareKey, other: string, theirs: ShareKey): Reason {
   const field = 'metadata.annotations[metallb.io/allow-shared-ip]'
   const [namespace, name] = other.split('/') as [string, string]
@@ -48,8 +58,10 @@ export function sharingReason(service: Service, mine: ShareKey, other: string, t
     return because('noSharingKey', `holds the address and ${service.key} has no sharing key${hint}`)
   }
   if (theirs.sharing === '') return because('noSharingKey', 'holds the address and has no sharing key')
-  if (theirs.sharing !== mine.sharing)
+  if (theirs.sharing !== mine.sharing) {
+    if (namespace !== service.namespace) return because('sharingKeyDiffers', 'has another sharing key')
     return because('sharingKeyDiffers', `has sharing key ${quote(theirs.sharing)}, not ${quote(mine.sharing)}`)
+  }
   return because('backendsDiffer', backendDifference(service, mine, namespace, theirs), 'spec.externalTrafficPolicy')
 }
 
@@ -60,7 +72,7 @@ function backendDifference({ key, namespace }: Service, mine: ShareKey, other: s
     return `has externalTrafficPolicy ${policy(theirs)} and ${key} has ${policy(mine)}: to share, both need Cluster, or both Local with one selector`
   const both = 'with externalTrafficPolicy Local both need the same'
   if (namespace !== other) return `is in namespace ${other} and ${key} in ${namespace}: ${both} namespace`
-  return `selects ${theirs.backend} and ${key} selects ${mine.backend}: ${both} selector`
+  return `selects ${excerpt(theirs.backend)} and ${key} selects ${excerpt(mine.backend)}: ${both} selector`
 }
 
 function annotationInLabels({ labels }: Service): boolean {

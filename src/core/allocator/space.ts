@@ -6,12 +6,16 @@ import { QuarantinedAddresses } from './quarantined-addresses.ts'
 import { FreeRanks } from './ranks.ts'
 import { ReservedRanges } from './reserved-ranges.ts'
 import type { ShareKey } from './share.ts'
+import type { Turns } from './turns.ts'
 
 /** What one Service holds. */
 export interface Holding {
   readonly key: string
+  readonly namespace: string
+  readonly created: string
   readonly ports: readonly string[]
   readonly share: ShareKey
+  readonly turns?: Turns | undefined
 }
 
 /** An address in use. */
@@ -36,6 +40,7 @@ export class Space {
   readonly uses = new Map<bigint, Use>()
   readonly #ranges: { first: bigint; last: bigint; rank: bigint }[] = []
   readonly #avoidBuggyIPs: boolean
+  readonly #shareWithinNamespace: boolean
   readonly #free: FreeRanks
   readonly #reserved: ReservedRanges
   /** Reserved addresses in use or in quarantine. */
@@ -54,8 +59,10 @@ export class Space {
     avoidBuggyIPs: boolean,
     reservations: readonly Reservation[] = [],
     usedByCluster: readonly Range[] = [],
+    shareWithinNamespace = false,
   ) {
     this.family = family
+    this.#shareWithinNamespace = shareWithinNamespace
     this.#avoidBuggyIPs = avoidBuggyIPs && family === 'ipv4'
     this.#reserved = new ReservedRanges(reservations.filter(({ range }) => range.family === family))
     let rank = 0n
@@ -195,7 +202,9 @@ export class Space {
     for (const rank of this.#shared.get(holding.share.group) ?? []) {
       if (below !== undefined && rank > below) return undefined
       if (this.isUsedByCluster(rank)) continue
-      if (clashingPort(this.uses.get(rank)!, holding) === undefined) return rank
+      const use = this.uses.get(rank)!
+      if (this.#shareWithinNamespace && hasOtherNamespace(use, holding)) continue
+      if (clashingPort(use, holding) === undefined) return rank
     }
     return undefined
   }
@@ -250,6 +259,10 @@ export class Space {
 export function clashingPort(use: Use, holding: Holding): string | undefined {
   const ports = use.ports ?? portsOf(use)
   return holding.ports.find(port => (ports.get(port) ?? holding.key) !== holding.key)
+}
+
+function hasOtherNamespace({ holders }: Use, { namespace }: Holding): boolean {
+  return [...holders.values()].some(other => other.namespace !== namespace)
 }
 
 function portsOf({ holders }: Use): Map<string, string> {

@@ -18,7 +18,8 @@ export class PoolState {
     this.pool = pool
     this.clusterUse = clusterUse
     const used = clusterUse.map(({ range }) => range)
-    const space = (family: Family) => new Space(family, pool.ranges, pool.avoidBuggyIPs, pool.reservations, used)
+    const space = (family: Family) =>
+      new Space(family, pool.ranges, pool.avoidBuggyIPs, pool.reservations, used, pool.shareWithinNamespace)
     this.spaces = { ipv4: space('ipv4'), ipv6: space('ipv6') }
   }
 }

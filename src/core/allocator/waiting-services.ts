@@ -25,6 +25,7 @@ export class WaitingServices {
   /** The waiting Services of each token, in order. */
   readonly #queues = new Map<string, Waiter[]>()
   readonly #openings = new Map<string, { place: Place; tried?: Waiter }>()
+  readonly #again = new Set<string>()
 
   has(key: string): boolean {
     return this.#waiters.has(key)
@@ -63,8 +64,18 @@ export class WaitingServices {
     this.#openings.set(`${place.state.pool.name} ${place.family} ${place.rank}`, { place })
   }
 
+  /** Makes `next` return the Service before those that wait. */
+  tryAgain(key: string): void {
+    this.#again.add(key)
+  }
+
   /** The Service to try again next, if any. */
   next(): string | undefined {
+    const [again] = this.#again
+    if (again !== undefined) {
+      this.#again.delete(again)
+      return again
+    }
     for (const [id, opening] of this.#openings) {
       const waiter = this.#firstFor(opening.place, opening.tried)
       if (waiter !== undefined) {

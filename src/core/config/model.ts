@@ -40,6 +40,8 @@ export interface Pool {
   readonly quotas?: ReadonlyMap<string, number>
   /** For a pool with a serviceAllocation: its Services get no addresses from pools without one. Absent: they do. */
   readonly exclusive?: true
+  /** Only Services of one namespace may share an address. Absent: any with the same sharing key. */
+  readonly shareWithinNamespace?: true
 }
 
 /** An L2Advertisement with its node selectors resolved to names. */
