@@ -153,7 +153,7 @@ function routerIdOf({ routerID }: Spec, on: ObjectReport) {
   const unusable =
     address.family === 'ipv6' ? 'is not an IPv4 address' : address.value === 0n ? 'means none' : undefined
   const why = unusable ? `${unusable} and is not used` : 'cannot be the address of a host: routers may refuse it'
-  on.warning({ path, message: `router ID "${excerpt(routerID)}" ${why}` })
+  on.warning({ path, message: `router ID "${excerpt(routerID ?? '')}" ${why}` })
   return unusable ? undefined : address
 }
 

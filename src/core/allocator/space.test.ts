@@ -13,7 +13,13 @@ const RESERVED = [
   { range: range(11, 11), owner: 'n/b', note: '' },
 ]
 const SIZE = 16
-const holding = (key: string): Holding => ({ key, ports: [], share: { sharing: '', backend: '', group: '' } })
+const holding = (key: string): Holding => ({
+  key,
+  namespace: 'd',
+  created: '',
+  ports: [],
+  share: { sharing: '', backend: '', group: '' },
+})
 const isReserved = (rank: number) =>
   RESERVED.some(({ range }) => range.first <= first + BigInt(rank) && first + BigInt(rank) <= range.last)
 
