@@ -19,7 +19,8 @@ export async function serveRequests(dir: string, handle: (request: Request) => P
   rmSync(socketPath(dir), { force: true })
   const server = createServer(socket => {
     socket.on('error', () => socket.destroy())
-    createInterface({ input: socket }).once('line', async line => {
+    const lines = createInterface({ input: socket }).on('error', () => {}) // it repeats the errors of the socket
+    lines.once('line', async line => {
       socket.end(`${JSON.stringify(await replyTo(line, handle))}\n`)
     })
   })

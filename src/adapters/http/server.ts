@@ -1,4 +1,4 @@
-import type { RequestListener, Server } from 'node:http'
+import type { IncomingMessage, RequestListener, Server, ServerResponse } from 'node:http'
 import type { AddressInfo, Socket } from 'node:net'
 import type { KeyPair } from '../../ports/index.ts'
 import { http, https } from '../system/node-http.ts'
@@ -16,12 +16,24 @@ export const PLAIN_TEXT = 'text/plain; charset=utf-8'
 const LIMITS = { headersTimeout: 10_000, requestTimeout: 20_000, keepAliveTimeout: 60_000, maxHeaderSize: 16_384 }
 const MAX_CONNECTIONS = 128
 
+/**
+ * Node ends the process if a listener throws or rejects. With this one a failure ends only its request: with status 500, or by
+ * closing the connection if the answer has begun.
+ */
+export function guarded(serve: (request: IncomingMessage, response: ServerResponse) => Promise<void>): RequestListener {
+  return (request, response) =>
+    void serve(request, response).catch(() => {
+      if (response.headersSent || response.destroyed) response.destroy()
+      else response.writeHead(500, { 'content-type': PLAIN_TEXT }).end('Internal Server Error')
+    })
+}
+
 /** Answers GET and HEAD with one function. A rejection becomes status 500. */
 export function openServer(
   answer: (url: URL, token: string | undefined) => Promise<Answer>,
   tls?: TlsOptions & KeyPair,
 ) {
-  const listener: RequestListener = async (request, response) => {
+  const listener = guarded(async (request, response) => {
     request.resume()
     const { status = 200, type = PLAIN_TEXT, body } = await answerOf(answer, request)
     response.writeHead(status, {
@@ -30,7 +42,7 @@ export function openServer(
       'x-content-type-options': 'nosniff',
     })
     response.end(request.method === 'HEAD' ? undefined : body)
-  }
+  })
   const server: Server = tls ? https.createServer({ ...LIMITS, ...tls }, listener) : http.createServer(LIMITS, listener)
   server.maxConnections = MAX_CONNECTIONS
   return server
@@ -43,11 +55,7 @@ async function answerOf(
   const target = URL.parse(url ?? '', 'http://localhost')
   if (target === null) return { status: 400, body: 'Bad Request' }
   if (method !== 'GET' && method !== 'HEAD') return { status: 405, body: 'Method Not Allowed' }
-  try {
-    return await answer(target, /^bearer +(\S+)$/i.exec(headers.authorization ?? '')?.[1])
-  } catch {
-    return { status: 500, body: 'Internal Server Error' }
-  }
+  return await answer(target, /^bearer +(\S+)$/i.exec(headers.authorization ?? '')?.[1])
 }
 
 /** The open connections of each server. */

@@ -4,7 +4,7 @@ import type { Server as TlsServer } from 'node:https'
 import type { Clock, KeyPair, Logger, Task } from '../../ports/index.ts'
 import { formatJson, parseJson } from '../kube/json.ts'
 import { https } from '../system/node-http.ts'
-import { endConnections, listen, PLAIN_TEXT } from './server.ts'
+import { endConnections, guarded, listen, PLAIN_TEXT } from './server.ts'
 import type { TlsOptions } from './tls-options.ts'
 
 /** Text, or an object that is sent as JSON. */
@@ -96,7 +96,7 @@ export class WebhookServer implements Task {
 
   async #open(): Promise<TlsServer> {
     const { tls, http2 } = this.#options
-    const listener: RequestListener = (request, response) => void this.#serve(request, response)
+    const listener = guarded((request, response) => this.#serve(request, response))
     const server = http2 ? await openHttp2(tls, listener) : https.createServer({ ...LIMITS, ...tls }, listener)
     server.maxConnections = MAX_CONNECTIONS
     server.on('tlsClientError', () => {}) // port scanners, probes, and API servers that do not trust the certificate yet

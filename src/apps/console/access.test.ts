@@ -36,6 +36,8 @@ test('nobody gets in without the cookie, with another one, or outside of the fol
   assert.deepEqual(attempts.map(kindOf), ['refused', 'refused', 'refused', 'refused'])
 })
 
+test('a target that is no URL is refused', () => assert.equal(kindOf(get('//')), 'refused'))
+
 test('another host name and other sites are refused, whatever they know', () => {
   const { folder, cookie } = login()
   const refused = [

@@ -37,7 +37,9 @@ export class PageAccess {
     const origin = headers.origin ?? (method === 'GET' ? undefined : 'none')
     if (origin !== undefined && !hosts.some(host => origin === `http://${host}`))
       return refused('Pages of other sites may not use this server.')
-    const { pathname, searchParams } = new URL(url, 'http://localhost')
+    const target = URL.parse(url, 'http://localhost')
+    if (target === null) return refused(HOW)
+    const { pathname, searchParams } = target
     if (pathname === '/' && method === 'GET') return this.#login(searchParams.get('token') ?? '')
     const isOurs = pathname.startsWith(this.folder) && isSame(cookieIn(headers.cookie), this.#cookie)
     return isOurs ? { kind: 'page', file: pathname.slice(this.folder.length) } : refused(HOW)

@@ -1,7 +1,9 @@
 /** Serves the page and its data on the loopback address. */
+
 import { once } from 'node:events'
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http'
 import type { AddressInfo } from 'node:net'
+import { guarded } from '../../adapters/http/index.ts'
 import { PageAccess } from './access.ts'
 import { pageFiles } from './page-files.ts'
 
@@ -35,7 +37,7 @@ export interface PageServer {
 
 /** `port` 0 takes a free one. `onAddress` gets the first address, and the next one after each use. @throws Error if the port is taken */
 export async function servePage(port: number, routes: Routes, onAddress: (url: string) => void): Promise<PageServer> {
-  const server = createServer((request, response) => void handle(request, response))
+  const server = createServer(guarded(handle))
   const { html, script, style } = pageFiles()
   const files: Readonly<Record<string, readonly [type: string, text: string]>> = {
     '': ['text/html; charset=utf-8', html],

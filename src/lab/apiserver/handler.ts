@@ -77,6 +77,7 @@ export class Handler {
 
   /** Handles a protocol upgrade. Only `pods/portforward` has one. */
   async upgrade(request: IncomingMessage, socket: Socket): Promise<void> {
+    socket.on('error', () => socket.destroy()) // Node leaves the errors of an upgraded connection to us
     try {
       const { info, user } = this.#enter(request)
       const { namespace = '', name, resource, subresource } = info.target ?? { name: '', resource: '' }
