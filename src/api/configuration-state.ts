@@ -23,6 +23,9 @@ export interface ConfigurationStateResource extends KubeObject {
 /** Annotation: SHA-256 fingerprint of the certificate with which the component serves its metrics, as OpenSSL prints it. */
 export const CERTIFICATE_ANNOTATION = 'metallb.io/certificate-sha256'
 
+/** Followed by the UID of a Pod: the same for one of several controllers, which have one object together. */
+export const POD_CERTIFICATE_PREFIX = 'certificate-sha256.metallb.io/'
+
 export const configurationStates: ResourceType<ConfigurationStateResource> = {
   group: 'metallb.io',
   version: 'v1beta1',

@@ -67,8 +67,7 @@ describe('asking speakers', () => {
     rmSync(dir, { recursive: true })
   })
 
-  const publish = (fingerprint: string | undefined) => {
-    const annotations: Record<string, string> = {}
+  const publish = (fingerprint: string | undefined, annotations: Record<string, string> = {}) => {
     if (fingerprint !== undefined) annotations['metallb.io/certificate-sha256'] = fingerprint
     api.objects.put({
       ...{ apiVersion: 'metallb.io/v1beta1', kind: 'ConfigurationState' },
@@ -106,6 +105,11 @@ describe('asking speakers', () => {
     const { result, tokens } = await ask(t)
     assert.deepEqual(result, JSON.parse(SESSIONS))
     assert.deepEqual(tokens, ['Bearer admin-token'])
+  })
+
+  test('the certificate that a Pod has published under its UID comes first, as for a standby controller', async t => {
+    publish('AA:BB', { [`certificate-sha256.metallb.io/${pod.metadata.uid}`]: published })
+    assert.deepEqual((await ask(t)).result, JSON.parse(SESSIONS))
   })
 
   test('with a client certificate a token of the service account is sent', async t => {

@@ -7,9 +7,10 @@ import {
   CERTIFICATE_ANNOTATION,
   type ConfigurationStateResource,
   configurationStates,
+  POD_CERTIFICATE_PREFIX,
   type PodResource,
 } from '../../api/index.ts'
-import { speakerNodes } from '../../control/explain/index.ts'
+import { podsOf, speakerNodes } from '../../control/explain/index.ts'
 import { KubeError } from '../../ports/index.ts'
 import { STATE_PATH } from '../speaker/state.ts'
 import { listKnown } from './live.ts'
@@ -103,16 +104,16 @@ async function publishedStates(
 }
 
 /** The fingerprint of its certificate, from the ConfigurationState that its Pod owns. @throws KubeError */
-function fingerprintOf(
-  { metadata: { uid } }: PodResource,
-  states: readonly ConfigurationStateResource[] | undefined,
-): string {
+function fingerprintOf(pod: PodResource, states: readonly ConfigurationStateResource[] | undefined): string {
+  const { uid } = pod.metadata
+  const component = podsOf('controller', [pod]).length > 0 ? 'controller' : 'speaker'
   if (states === undefined)
-    throw untrusted("the speaker's certificate is in its ConfigurationState, which the user may not list")
+    throw untrusted(`the ${component}'s certificate is in its ConfigurationState, which the user may not list`)
   const own = states.find(({ metadata }) => metadata.ownerReferences?.some(owner => owner.uid === uid))
-  const fingerprint = own?.metadata.annotations?.[CERTIFICATE_ANNOTATION]
+  const { annotations = {} } = own?.metadata ?? {}
+  const fingerprint = annotations[POD_CERTIFICATE_PREFIX + uid] ?? annotations[CERTIFICATE_ANNOTATION]
   if (fingerprint !== undefined) return fingerprint
-  throw untrusted('the speaker has published no certificate in its ConfigurationState, as older versions do not')
+  throw untrusted(`the ${component} has published no certificate in its ConfigurationState`)
 }
 
 function refusal(error: Error): KubeError {

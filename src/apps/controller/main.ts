@@ -17,7 +17,7 @@ import {
   services,
 } from '../../api/index.ts'
 import { ClusterUse, onlyAddresses } from '../../control/cluster-use/index.ts'
-import { ConfigLoader, type ConfigLoaderOptions } from '../../control/config/index.ts'
+import { CertificateNote, ConfigLoader, type ConfigLoaderOptions } from '../../control/config/index.ts'
 import { Notices } from '../../control/notices/index.ts'
 import { PoolStatusController } from '../../control/pool-status/index.ts'
 import { ServiceController } from '../../control/services/index.ts'
@@ -48,16 +48,19 @@ async function compose(platform: Platform<ControllerFlags>): Promise<Composition
   await ensureMemberlistSecret(platform)
   const parse = parseOptions(platform.flags, process.env.METALLB_BGP_TYPE)
   const notes: StateNotes = { annotations: {}, changed: () => {} }
+  const { kube, informers, clock, log, namespace, pod } = platform
+  const note = new CertificateNote({ kube, states: informers.of(configurationStates), clock, log, namespace, pod })
   const serves = (fingerprint: string) => {
+    note.publish(fingerprint)
     notes.annotations[CERTIFICATE_ANNOTATION] = fingerprint
     notes.changed()
   }
   if (platform.flags['webhook-mode'] === 'onlywebhook')
-    return { serves, tasks: [...webhookTasks(platform, parse), configurationReport(platform, parse, notes)] }
+    return { serves, tasks: [note, ...webhookTasks(platform, parse), configurationReport(platform, parse, notes)] }
   const further = furtherCaches(platform)
   const clusterUse = clusterUseOf(platform, further)
   const webhooks = webhookTasks(platform, parse, () => clusterUse.ranges)
-  return { serves, tasks: [...webhooks, ...allocationTasks(platform, parse, notes, further, clusterUse)] }
+  return { serves, tasks: [note, ...webhooks, ...allocationTasks(platform, parse, notes, further, clusterUse)] }
 }
 
 /** What the ConfigurationState of the controller has beside its status. */

@@ -5,8 +5,9 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { type TestContext, test } from 'node:test'
 import { selfSigned } from '../../adapters/http/index.ts'
-import { crds, services } from '../../api/index.ts'
+import { configurationStates, crds, services } from '../../api/index.ts'
 import { startApiServer } from '../../lab/apiserver/index.ts'
+import { waitFor } from '../../lab/index.ts'
 import { NAMESPACE, startController } from '../../testing/controller-process.ts'
 import { freePort } from '../../testing/free-port.ts'
 
@@ -58,6 +59,26 @@ test('after SIGTERM a controller gives up leadership, is not ready, and still an
   assert.deepEqual([await a.probe('readyz'), await a.probe('healthz'), await ask(port)], [500, 200, 404])
   a.signal('SIGTERM')
   assert.equal(await a.ended(), 1, 'a second signal ends it at once')
+})
+
+test('the standby publishes its certificate too, and those of Pods that are gone are removed', async t => {
+  const server = await cluster(t)
+  const gone = 'certificate-sha256.metallb.io/gone'
+  server.objects.put({
+    apiVersion: 'metallb.io/v1beta1',
+    kind: 'ConfigurationState',
+    metadata: { namespace: NAMESPACE, name: 'controller', annotations: { [gone]: 'AA:BB' } },
+  })
+  for (const pod of ['a', 'b']) {
+    const flags = ['--webhook-mode=disabled', `--port=${await freePort()}`]
+    await startController(t, { kubeconfig: server.kubeconfig(), pod, flags })
+  }
+  const published = () => {
+    const { annotations = {} } = server.objects.list(configurationStates)[0]!.metadata
+    const names = Object.keys(annotations).filter(name => name.startsWith('certificate-sha256.metallb.io/'))
+    return !names.includes(gone) && new Set(names.map(name => annotations[name])).size === 2
+  }
+  await waitFor(published, 'the certificates of both controllers')
 })
 
 test('writes that a busy API server refused are repeated later, with at most one log line', async t => {

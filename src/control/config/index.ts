@@ -1,3 +1,4 @@
+export { CertificateNote } from './certificate-note.ts'
 export * from './loader.ts'
 export * from './metrics.ts'
 export { type ConfigSources, changeMatters, snapshotOf, sourcesOf } from './sources.ts'
