@@ -16,6 +16,18 @@ metadata: { name: ${name} }
 spec: { type: LoadBalancer, selector: { app: ${app} }, ports: [${ports}] }
 ---`
 
+const writtenByHand = (
+  name: string,
+  address: string,
+) => `${service(name, '{ port: 80, targetPort: 8080 }').replace('selector: { app: web }, ', '')}
+apiVersion: discovery.k8s.io/v1
+kind: EndpointSlice
+metadata: { name: ${name}-1, labels: { kubernetes.io/service-name: ${name} } }
+addressType: IPv4
+endpoints: [{ addresses: [${address}], conditions: { ready: true } }]
+ports: [{ port: 8080, protocol: TCP }]
+---`
+
 export const ENDPOINTS: readonly Fault[] = [
   {
     name: 'nobody listens on the target port',
@@ -64,16 +76,25 @@ export const ENDPOINTS: readonly Fault[] = [
   },
   {
     name: 'an endpoint that was written by hand does not exist',
-    provoke: scene =>
-      scene.create(`${service('manual', '{ port: 80, targetPort: 8080 }').replace('selector: { app: web }, ', '')}
-apiVersion: discovery.k8s.io/v1
-kind: EndpointSlice
-metadata: { name: manual-1, labels: { kubernetes.io/service-name: manual } }
-addressType: IPv4
-endpoints: [{ addresses: [10.244.1.250], conditions: { ready: true } }]
-ports: [{ port: 8080, protocol: TCP }]
----`),
+    provoke: scene => scene.create(writtenByHand('manual', '10.244.1.250')),
     ...{ service: 'manual', phase: 'endpoints', says: /10\.244\.1\.250 port 8080 accepts no connection/ },
+  },
+  {
+    name: 'an endpoint is neither a Pod nor a node',
+    provoke: scene => scene.create(writtenByHand('outside', scene.lab.plan.router.address)),
+    service: 'outside',
+    status: 'unknown',
+    phase: 'endpoints',
+    says: /not known as Pods or nodes were not tested/,
+    isInCi: true,
+  },
+  {
+    name: 'with --any-endpoint, such an endpoint refuses connections',
+    provoke: scene => scene.create(writtenByHand('asked', scene.lab.plan.router.address)),
+    ask: ['service', 'default/asked', '--any-endpoint'],
+    phase: 'endpoints',
+    says: /port 8080 accepts no connection/,
+    isInCi: true,
   },
   {
     name: 'large packets to and from a Pod are lost',

@@ -3,7 +3,7 @@ import type { Diagnosis, Scene, Undo } from './scene.ts'
 
 export interface Expected {
   /** Default: `fail`. */
-  readonly status?: 'fail' | 'warn' | 'pass'
+  readonly status?: 'fail' | 'unknown' | 'warn' | 'pass'
   readonly phase?: string
   /** The cause, in the sentence on top. */
   readonly says: RegExp

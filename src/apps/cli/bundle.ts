@@ -1,4 +1,5 @@
 /** `metallbctl bundle`: everything for a bug report in one file, without secrets. */
+
 import { stringify } from 'yaml'
 import { Connection, KubeClient } from '../../adapters/kube/index.ts'
 import { systemClock as clock } from '../../adapters/system/clock.ts'
@@ -30,6 +31,7 @@ import { Failed } from './failure.ts'
 import { gatherFacts } from './gather.ts'
 import { installationIn } from './installation.ts'
 import { openCluster } from './live.ts'
+import { podEndpoints } from './pod-endpoints.ts'
 import { probePath } from './probes.ts'
 import { runCommand } from './run-command.ts'
 import { subjectOf } from './service-name.ts'
@@ -164,6 +166,7 @@ async function diagnose(values: Values, key: string, namespace: string) {
     values,
     pods: cluster.pods ?? [],
     nodes: cluster.snapshot.nodes,
+    endpoints: await podEndpoints(key, cluster, live!.kube),
   })
   const diagnosis = diagnoseService({ cluster, answers, probes, isLive: true }, key, decisionOptions(values))
   if ('namesakes' in diagnosis) throw new Failed(`there is no Service ${key}`)

@@ -1,6 +1,8 @@
 /** `metallbctl diagnose`: names the first problem of a Service, a node, a peer or the configuration. */
+
 import { type Diagnosis, diagnoseService, type Gathered } from '../../control/diagnose/index.ts'
 import { controllerTrouble } from '../../control/explain/index.ts'
+import { ANY_ENDPOINT } from '../../control/probe/index.ts'
 import { parseAddress } from '../../core/ip/index.ts'
 import { type Command, EXIT, type Flags, type Given, UsageError } from './command.ts'
 import { DECISION_FLAGS, decisionOptions } from './decision-flags.ts'
@@ -10,6 +12,7 @@ import { watchService } from './diagnose-watch.ts'
 import { secondsOf } from './duration.ts'
 import { Failed } from './failure.ts'
 import { type Facts, gatherFacts } from './gather.ts'
+import { podEndpoints } from './pod-endpoints.ts'
 import { probePath } from './probes.ts'
 import { runCommand } from './run-command.ts'
 import { subjectOf } from './service-name.ts'
@@ -23,6 +26,11 @@ const FLAGS = {
     type: 'boolean',
     default: false,
     help: 'no active tests: no ARP requests, no connections, no dry run of the webhook',
+  },
+  'any-endpoint': {
+    type: 'boolean',
+    default: false,
+    help: 'let speakers also connect to endpoints that are neither Pods nor nodes',
   },
   watch: { type: 'boolean', short: 'w', default: false, help: 'print what changes about the Service, until Ctrl-C' },
   for: { type: 'string', value: 'DURATION', help: 'with --watch: end after this time, e.g. 10m' },
@@ -98,11 +106,13 @@ async function aboutService(words: readonly string[], values: Values): Promise<D
 async function runTests(
   key: string,
   { cluster, answers }: Facts,
-  { access, namespace }: NonNullable<Facts['live']>,
+  { access, kube, namespace }: NonNullable<Facts['live']>,
   values: Values,
 ): Promise<Pick<Gathered, 'cluster' | 'probes'>> {
+  const endpoints = values['any-endpoint'] ? [ANY_ENDPOINT] : await podEndpoints(key, cluster, kube)
+  const asking = { access, values, endpoints, pods: cluster.pods ?? [], nodes: cluster.snapshot.nodes }
   const [probes, webhookTrouble] = await Promise.all([
-    probePath(key, values.client, answers, { access, values, pods: cluster.pods ?? [], nodes: cluster.snapshot.nodes }),
+    probePath(key, values.client, answers, asking),
     controllerTrouble(cluster) === undefined ? webhookTroubleIn(access, namespace) : undefined,
   ])
   return { probes, cluster: { ...cluster, ...(webhookTrouble !== undefined && { webhookTrouble }) } }

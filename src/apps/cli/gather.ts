@@ -30,7 +30,7 @@ export interface Facts {
   /** The results of earlier probes, from a bug report. */
   readonly probes?: Probes
   /** Of the cluster, with the namespace of MetalLB. Absent if the facts are from files. */
-  readonly live?: { readonly access: Access; readonly namespace: string }
+  readonly live?: { readonly access: Access; readonly kube: KubeApi; readonly namespace: string }
 }
 
 /** `key` is the Service, `installation` the namespace of MetalLB if it was given. @throws KubeError, CredentialsError, UnreadableFile */
@@ -56,7 +56,7 @@ export async function gatherFacts(values: Sources, key: string, installation: st
     leaseTroubleIn(kube, namespace, isAlive),
     installationsBeside(namespace, kube),
   ])
-  return { live: { access, namespace }, cluster: { ...objects, ...leaseTrouble, otherInstallations }, answers }
+  return { live: { access, kube, namespace }, cluster: { ...objects, ...leaseTrouble, otherInstallations }, answers }
 }
 
 /** The Pods that the Service selects. Undefined if it has no selector, or if the user may not list them. @throws KubeError */

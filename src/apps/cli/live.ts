@@ -19,7 +19,7 @@ import {
 } from '../../api/index.ts'
 import type { Cluster } from '../../control/explain/index.ts'
 import type { KubeObject, ResourceType } from '../../core/object.ts'
-import { KubeError } from '../../ports/index.ts'
+import { type KubeApi, KubeError } from '../../ports/index.ts'
 
 /** The cluster, from the flags of the command. A string is the path of the kubeconfig. */
 export type ClusterChoice = string | undefined | { readonly kubeconfig?: string; readonly context?: string }
@@ -37,7 +37,7 @@ export async function connect(choice: ClusterChoice): Promise<KubeClient> {
 
 /** Returns undefined if the user may not list the kind, or the cluster does not have it. @throws KubeError */
 export async function listKnown<T extends KubeObject>(
-  kube: KubeClient,
+  kube: Pick<KubeApi, 'list'>,
   type: ResourceType<T>,
   namespace: string,
 ): Promise<T[] | undefined> {

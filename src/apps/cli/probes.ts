@@ -40,6 +40,7 @@ const clients = list(
 const tracked = fields<NonNullable<ProbeAnswer['tracked']>>({ count, most: count })
 const probeAnswer: Check = fields<ProbeAnswer>({
   tracked: optional(tracked),
+  untested: optional(list(text)),
   node: text,
   neighbors,
   requests: map(count),
@@ -71,16 +72,27 @@ interface Asking {
   readonly values: SpeakerTrust
 }
 
+interface AskingAboutPath extends Asking {
+  readonly nodes: readonly NodeResource[] | undefined
+  /** The endpoints that speakers may connect to, besides those on nodes and in their Pod ranges. */
+  readonly endpoints?: readonly string[]
+}
+
+function pathQuery(key: string, { endpoints = [] }: AskingAboutPath): URLSearchParams {
+  return new URLSearchParams({ service: key, ...(endpoints.length > 0 && { endpoints: endpoints.join(',') }) })
+}
+
 /** Speakers that did not answer before are not asked again. */
 export async function probePath(
   key: string,
   client: string | undefined,
   answers: Answers,
-  asking: Asking & { readonly nodes: readonly NodeResource[] | undefined },
+  asking: AskingAboutPath,
 ): Promise<Probes> {
   const chosen = new Set(probersFor(answers.views))
   const pods = asking.pods.filter(({ spec }) => chosen.has(spec?.nodeName ?? ''))
-  const query = new URLSearchParams({ service: key, ...(client !== undefined && { client }) })
+  const query = pathQuery(key, asking)
+  if (client !== undefined) query.set('client', client)
   const read = (value: unknown) => {
     probeAnswer(value, '')
     return value as ProbeAnswer
@@ -101,7 +113,7 @@ async function attemptsOf(
   key: string,
   { views }: Answers,
   answers: readonly ProbeAnswer[],
-  asking: Parameters<typeof probePath>[3],
+  asking: AskingAboutPath,
 ): Promise<Attempt[]> {
   const read = (value: unknown) => {
     clientAnswer(value, '')
@@ -109,7 +121,8 @@ async function attemptsOf(
   }
   const ask = async ([asker, routes]: [string, readonly ClientRoute[]]): Promise<Attempt[]> => {
     const pods = asking.pods.filter(({ spec }) => spec?.nodeName === asker)
-    const query = new URLSearchParams({ service: key, via: routes.map(({ via }) => via).join(',') })
+    const query = pathQuery(key, asking)
+    query.set('via', routes.map(({ via }) => via).join(','))
     const [reply] = await askSpeakers(pods, asking.access, asking.values, read, `${PROBE_PATH}?${query}`)
     if (reply === undefined || reply.state instanceof KubeError) return []
     return reply.state.attempts.map(one => ({

@@ -1,4 +1,5 @@
 /** The paths of the Services that open pages show. */
+
 import { setTimeout as pause } from 'node:timers/promises'
 import type { Access, KubeClient } from '../../adapters/kube/index.ts'
 import { pathOf } from '../../control/console/index.ts'
@@ -6,6 +7,7 @@ import type { Gathered, Probes } from '../../control/diagnose/index.ts'
 import type { Cluster, ExplainOptions } from '../../control/explain/index.ts'
 import { Failed } from '../cli/failure.ts'
 import { askAbout, backendsOf } from '../cli/gather.ts'
+import { podEndpoints } from '../cli/pod-endpoints.ts'
 import { probePath } from '../cli/probes.ts'
 import type { SpeakerAccess } from '../cli/speakers.ts'
 import type { Feed } from './feed.ts'
@@ -65,13 +67,15 @@ async function currentPath(key: string, sources: PathSources, probes?: Probes) {
 
 /** Lets nodes send ARP requests and connect to the endpoints, as `metallbctl diagnose` does. */
 export async function tryPath(key: string, sources: PathSources) {
-  const { access } = sources
-  const { pods = [], snapshot } = sources.cluster()
+  const { access, kube } = sources
+  const cluster = sources.cluster()
+  const { pods = [], snapshot } = cluster
   const { graceMs: _, ...speakers } = sources.speakers // probes take longer on some nodes
   const answers = await askAbout(key, pods, access, speakers)
+  const endpoints = await podEndpoints(key, cluster, kube)
   return await currentPath(
     key,
     sources,
-    await probePath(key, undefined, answers, { access, values: speakers, pods, nodes: snapshot.nodes }),
+    await probePath(key, undefined, answers, { access, values: speakers, pods, nodes: snapshot.nodes, endpoints }),
   )
 }

@@ -27,7 +27,7 @@ export const keepOf = {
 
   node: ({ metadata, spec, status }: NodeResource): NodeResource => ({
     metadata: { ...identityOf(metadata), labels: metadata.labels },
-    spec: { unschedulable: spec?.unschedulable, taints: spec?.taints },
+    spec: { unschedulable: spec?.unschedulable, taints: spec?.taints, podCIDRs: spec?.podCIDRs },
     status: {
       addresses: status?.addresses,
       conditions: status?.conditions?.map(({ type, status: value }) => ({ type, status: value })),

@@ -192,6 +192,7 @@ async function compose(platform: Platform<SpeakerFlags>): Promise<Composition> {
     routers: () => bgp.state().flatMap(({ address }) => parseAddress(address) ?? []),
     services: serviceInformer,
     endpointSlices: sliceInformer,
+    nodes: nodeInformer,
   })
   return {
     routes: { [STATE_PATH]: stateRoute({ node, announcing, config, bgp }), [PROBE_PATH]: probing },

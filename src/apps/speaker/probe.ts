@@ -1,7 +1,13 @@
 /** The route by which `metallbctl` asks this speaker to test the path to a Service: an authorized GET of the metrics server. */
 import type { Route } from '../../adapters/http/index.ts'
-import { type EndpointSliceResource, SERVICE_NAME_LABEL, type ServiceResource } from '../../api/index.ts'
 import {
+  type EndpointSliceResource,
+  type NodeResource,
+  SERVICE_NAME_LABEL,
+  type ServiceResource,
+} from '../../api/index.ts'
+import {
+  ANY_ENDPOINT,
   type ClientAnswer,
   type NeighborAnswer,
   nodeFacts,
@@ -11,6 +17,7 @@ import {
   probeService,
   requestsOf,
   tryAsClient,
+  unknownEndpoints,
   whoAnswers,
 } from '../../control/probe/index.ts'
 import { parseAddress } from '../../core/ip/index.ts'
@@ -29,11 +36,13 @@ export interface AddressProbe {
 export interface ProbeSources extends ProbeOptions {
   readonly services: Pick<Informer<ServiceResource>, 'get'>
   readonly endpointSlices: Pick<Informer<EndpointSliceResource>, 'list'>
+  readonly nodes: Pick<Informer<NodeResource>, 'list'>
   readonly log: Logger
 }
 
 /**
  * `?service=NAMESPACE/NAME[&client=ADDRESS]` tests the path to a Service, `?ip=ADDRESS[&interface=NAME]` asks who has an address.
+ * It connects only to endpoints on nodes and in their Pod ranges. `&endpoints=ADDRESS[,ADDRESS…]` allows more, `&endpoints=any` all.
  * With `&via=ADDRESS[,ADDRESS…]` it sends the first packet of a client to the Service, by the hosts with these addresses.
  * Without a query it returns what the kernel does with packets of clients.
  */
@@ -85,11 +94,15 @@ function serviceProbe(
     .filter(({ metadata }) => metadata.namespace === namespace && metadata.labels?.[SERVICE_NAME_LABEL] === name)
   const via = query.get('via')?.split(',').map(parseAddress)
   if (via?.includes(undefined)) return `via=${query.get('via')}: these are no IP addresses`
-  if (via === undefined) return () => probeService({ service, endpointSlices, ...(client && { client }) }, sources)
+  const allowed = query.get('endpoints') ?? ''
+  const forbidden =
+    allowed === ANY_ENDPOINT ? [] : unknownEndpoints(endpointSlices, sources.nodes.list(), allowed.split(','))
+  const subject = { service, endpointSlices, forbidden, ...(client && { client }) }
+  if (via === undefined) return () => probeService(subject, sources)
   return async () => ({
     node: sources.node,
     attempts: await tryAsClient(
-      { service, endpointSlices },
+      subject,
       via.flatMap(address => address ?? []),
       sources,
     ),

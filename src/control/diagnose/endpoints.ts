@@ -1,11 +1,14 @@
 /** Whether each endpoint answers, on its own node and from others. */
+
 import { type EndpointSliceResource, parseEndpoints, SERVICE_NAME_LABEL } from '../../api/index.ts'
+import { excerpt } from '../../core/excerpt.ts'
 import { objectKey } from '../../core/object.ts'
 import type { Connection } from '../probe/index.ts'
 import { type Check, checksOf } from './check.ts'
 import { announcingNodes, type Facts, resourceOf } from './facts.ts'
 import { notTried } from './layer2.ts'
 import { MTU_ADVICE } from './node.ts'
+import type { Probes } from './probers.ts'
 
 const { pass, warn, fail, unknown, skipped } = checksOf('endpoints')
 
@@ -28,12 +31,21 @@ export function checkEndpoints(facts: Facts): Check[] {
   }
   const portless = checkPorts(facts)
   if (portless.length > 0) return portless
-  if (endpoints.size === 0) return [skipped('answer', 'there is no endpoint to test')]
+  const untested = checkUntested(probes)
+  if (endpoints.size === 0) return untested.length > 0 ? untested : [skipped('answer', 'there is no endpoint to test')]
   const entries = announcingNodes(facts)
   const found = [...endpoints].flatMap(([name, tried]) => checkEndpoint(name, tried, entries) ?? [])
-  if (found.length > 0) return found
+  if (found.length > 0) return [...found, ...untested]
   const nodes = new Set(attempts.map(({ from }) => from))
-  return [pass('answer', `${endpoints.size} endpoints answer, tested from ${[...nodes].join(', ')}`)]
+  return [pass('answer', `${endpoints.size} endpoints answer, tested from ${[...nodes].join(', ')}`), ...untested]
+}
+
+function checkUntested({ answers }: Probes): Check[] {
+  const addresses = [...new Set(answers.flatMap(({ untested = [] }) => untested))]
+  if (addresses.length === 0) return []
+  const summary = `endpoints that are not known as Pods or nodes were not tested: ${excerpt(addresses.join(', '))}`
+  const fix = 'if the nodes may connect to these addresses, run metallbctl diagnose with --any-endpoint'
+  return [unknown('untested', { summary, fix })]
 }
 
 /** kube-proxy finds the port of an endpoint by the name of the Service's port. */
@@ -54,7 +66,7 @@ function checkPorts(facts: Facts): Check[] {
   })
 }
 
-function slicesOf({ key, cluster }: Facts): EndpointSliceResource[] {
+export function slicesOf({ key, cluster }: Pick<Facts, 'key' | 'cluster'>): EndpointSliceResource[] {
   return cluster.endpointSlices.filter(
     ({ metadata: { namespace, labels } }) => key === objectKey({ namespace, name: labels?.[SERVICE_NAME_LABEL] ?? '' }),
   )

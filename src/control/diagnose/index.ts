@@ -1,6 +1,7 @@
 export { type Check, PHASES, type Phase, type Status } from './check.ts'
 export { type ConfigSubject, diagnoseConfig } from './config-diagnosis.ts'
 export { type Diagnosis, diagnoseService, type Gathered, type Verdict } from './diagnose.ts'
+export { slicesOf } from './endpoints.ts'
 export { diagnoseNode, type NodeSubject } from './node-diagnosis.ts'
 export { diagnosePeer, type PeerSubject } from './peer-diagnosis.ts'
 export { type Attempt, type ClientRoute, clientRoutes, type Probes, probersFor, unansweredIn } from './probers.ts'

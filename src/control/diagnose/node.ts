@@ -104,7 +104,9 @@ function checkSymmetry({ node, clients, hasReturnPath }: NodeFacts, client: stri
 }
 
 /** kube-proxy, or its replacement in the CNI, forwards the Service's addresses to endpoints, also for connections from the node. */
-function checkProxy({ node, connections }: ProbeAnswer, facts: Facts): Check[] {
+function checkProxy({ node, connections, untested }: ProbeAnswer, facts: Facts): Check[] {
+  if (untested !== undefined)
+    return [skipped('kube-proxy', 'it might forward the test to an endpoint that is no Pod or node')]
   const to = (what: string) => connections.filter(one => one.to === what)
   if (!to('endpoint').some(({ protocol }) => protocol === undefined))
     return [skipped('kube-proxy', 'only TCP endpoints can be tested')]

@@ -261,3 +261,10 @@ test('another node plays the client: by layer 2 for the address itself, by BGP f
   const routes = clientRoutes([byBgp], answers.slice(1), [{ metadata: { name: 'n3' }, status }])
   assert.deepEqual([...routes], [['n2', [{ via: '192.0.2.3', through: 'n3' }]]])
 })
+
+test('endpoints that the speakers did not try are named, with the flag that tries them', () => {
+  const untested = { connections: [], untested: ['203.0.113.9'] }
+  const { verdict } = diagnose({ n1: untested, n2: untested, n3: untested })
+  assert.deepEqual([verdict.status, verdict.phase], ['unknown', 'endpoints'])
+  assert.match(`${verdict.summary} ${verdict.fix}`, /203\.0\.113\.9.*--any-endpoint/)
+})

@@ -86,6 +86,8 @@ export interface ProbeAnswer {
   /** `metallb return-path` has its rules on the node, so replies do not follow `back`. */
   readonly hasReturnPath?: true
   readonly connections: readonly Connection[]
+  /** Addresses of endpoints that the speaker may not connect to. If there are any, it has not tried the Service's addresses either. */
+  readonly untested?: readonly string[]
   /** Connections that the kernel tracks, and how many it can. New ones are dropped if the table is full. */
   readonly tracked?: { readonly count: number; readonly most: number }
 }

@@ -13,10 +13,11 @@ const MOST_PORTS = 4
  * of nodes that announce it by BGP. What is not on a network of this node, or does not answer ARP or NDP, is left out.
  */
 export async function tryAsClient(
-  { service }: ProbeSubject,
+  { service, forbidden = [] }: ProbeSubject,
   via: readonly Address[],
   options: ProbeOptions,
 ): Promise<ClientAttempt[]> {
+  if (forbidden.length > 0) return [] // the other node might forward the packet to such an endpoint
   const { ingress, ports } = parseService(service)
   const addresses = ingress.flatMap(({ address }) => address ?? [])
   const tcp = ports.filter(({ protocol }) => protocol === 'TCP').slice(0, MOST_PORTS)

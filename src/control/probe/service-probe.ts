@@ -40,6 +40,8 @@ export interface ProbeSubject {
   readonly endpointSlices: readonly EndpointSliceResource[]
   /** A client that cannot connect. If absent, an example address represents clients behind the default route. */
   readonly client?: Address
+  /** Addresses of endpoints that no packet may reach (`unknownEndpoints`). */
+  readonly forbidden?: readonly string[]
 }
 
 /** An address for documentation (RFC 5737, RFC 3849), which only the default route leads to. */
@@ -51,6 +53,7 @@ const MOST_CONNECTIONS = 64
 
 export async function probeService(subject: ProbeSubject, options: ProbeOptions): Promise<ProbeAnswer> {
   const { node, neighbors } = options
+  const { forbidden = [] } = subject
   const service = parseService(subject.service)
   const addresses = service.ingress.flatMap(({ address }) => address ?? [])
   const connecting = Promise.all(targetsOf(subject, service).map(target => tryTarget(target, options)))
@@ -66,6 +69,7 @@ export async function probeService(subject: ProbeSubject, options: ProbeOptions)
     interfaces: facing.map(one => describe(one, addresses, options)),
     clients: facing.flatMap(one => clientPaths(one, addresses, subject.client, options)),
     connections,
+    ...(forbidden.length > 0 && { untested: forbidden.slice(0, MOST_CONNECTIONS) }),
     ...connectionTable(options),
     ...(options.network.hasReturnPath?.() && { hasReturnPath: true }),
   }
@@ -208,8 +212,11 @@ async function tryTarget(target: Target, options: ProbeOptions): Promise<Connect
 }
 
 /** The endpoints, and the Service's addresses, which kube-proxy forwards to them: only TCP shows whether it does. */
-function targetsOf({ endpointSlices }: ProbeSubject, { clusterIPs, ingress, ports }: Service): Target[] {
-  const endpoints = endpointSlices.flatMap(slice =>
+function targetsOf(
+  { endpointSlices, forbidden = [] }: ProbeSubject,
+  { clusterIPs, ingress, ports }: Service,
+): Target[] {
+  const endpoints: Target[] = endpointSlices.flatMap(slice =>
     (slice.ports ?? []).flatMap(({ port, protocol = 'TCP' }) =>
       port === undefined || (protocol !== 'TCP' && protocol !== 'UDP')
         ? []
@@ -222,6 +229,9 @@ function targetsOf({ endpointSlices }: ProbeSubject, { clusterIPs, ingress, port
             })),
     ),
   )
+  // kube-proxy would forward a connection to the Service to a forbidden endpoint too.
+  if (forbidden.length > 0)
+    return endpoints.filter(({ address }) => !forbidden.includes(address)).slice(0, MOST_CONNECTIONS)
   const tcp = ports.filter(({ protocol }) => protocol === 'TCP')
   const through = (to: Target['to'], addresses: readonly string[]) =>
     addresses.flatMap(address => tcp.map(({ port }) => ({ address, port, to })))

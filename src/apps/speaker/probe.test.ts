@@ -1,0 +1,84 @@
+/** Which addresses a probe reaches. The network is a fake that records them. */
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import type { NodeResource, ServiceResource } from '../../api/index.ts'
+import { type Address, formatAddress, type Mac, parseAddress } from '../../core/ip/index.ts'
+import type { NetworkInterface, Stream } from '../../ports/index.ts'
+import { FakeClock } from '../../testing/fake-clock.ts'
+import { FakeLog } from '../../testing/fake-log.ts'
+import { keepOf } from './caches.ts'
+import { probeRoute } from './probe.ts'
+
+const [ADDRESS, CLUSTER_IP, POD, NODE, OUTSIDE] = ['192.0.2.10', '10.96.0.1', '10.244.0.5', '192.0.2.1', '203.0.113.9']
+
+const service: ServiceResource = {
+  metadata: { name: 'web', namespace: 'shop' },
+  spec: { type: 'LoadBalancer', clusterIPs: [CLUSTER_IP], ports: [{ port: 80 }] },
+  status: { loadBalancer: { ingress: [{ ip: ADDRESS }] } },
+}
+const node: NodeResource = {
+  metadata: { name: 'n1' },
+  spec: { podCIDRs: ['10.244.0.0/24'] },
+  status: { addresses: [{ type: 'InternalIP', address: NODE }] },
+}
+const link = { name: 'eth0', addresses: [{ address: parseAddress(NODE)!, length: 24 }] } as unknown as NetworkInterface
+
+/** Every endpoint claims to be a Pod on the node, as a tenant can write it. */
+async function probe(addresses: readonly string[], query = '') {
+  const reached = new Set<string>()
+  const reach = <T>(address: Address, result: T) => {
+    reached.add(formatAddress(address))
+    return result
+  }
+  const slice = {
+    metadata: { name: 'web-1', namespace: 'shop', labels: { 'kubernetes.io/service-name': 'web' } },
+    endpoints: addresses.map(one => ({ addresses: [one], nodeName: 'n1', targetRef: { kind: 'Pod', name: 'web' } })),
+    ports: [{ port: 8080 }, { port: 53, protocol: 'UDP' }],
+  }
+  const route = probeRoute({
+    node: 'n1',
+    clock: new FakeClock(),
+    log: new FakeLog(),
+    services: { get: () => service },
+    endpointSlices: { list: () => [slice] },
+    nodes: { list: () => [keepOf.node(node)] },
+    neighbors: { whoHas: async () => ['02:00:00:00:00:99' as Mac], requestsFor: () => undefined },
+    interfaces: { current: () => [link] },
+    membership: {},
+    routers: () => [],
+    network: {
+      setting: () => '0',
+      routeTo: () => 'eth0',
+      accepts: () => true,
+      mtuOf: () => 1500,
+      isDeafToBroadcasts: () => false,
+    },
+    streams: {
+      connect: ({ address }, events) => {
+        queueMicrotask(() => events.connected())
+        return reach(address, { destroy: () => {} } as Stream)
+      },
+    },
+    client: {
+      syn: async ({ address }) => reach(address, 'accepted' as const),
+      echo: async address => reach(address, true),
+      refusesDatagrams: async address => reach(address, false),
+    },
+  })
+  const { body } = await route(new URL(`https://localhost/?service=shop/web${query}`))
+  return { reached: [...reached], untested: JSON.parse(body).untested }
+}
+
+test('a probe reaches Pods and nodes, and the Service that leads to them', async () => {
+  assert.deepEqual(await probe([POD, NODE]), { reached: [ADDRESS, CLUSTER_IP, POD, NODE], untested: undefined })
+  assert.deepEqual((await probe([POD], `&via=${ADDRESS}`)).reached, [ADDRESS])
+})
+
+test('a probe reaches no other address, not even by way of the Service', async () => {
+  assert.deepEqual(await probe([POD, OUTSIDE]), { reached: [POD], untested: [OUTSIDE] })
+  assert.deepEqual((await probe([POD, OUTSIDE], `&via=${ADDRESS}`)).reached, [])
+})
+
+for (const allowed of [OUTSIDE, 'any'])
+  test(`endpoints=${allowed} allows more`, async () =>
+    assert.deepEqual((await probe([OUTSIDE], `&endpoints=${allowed}`)).reached, [ADDRESS, CLUSTER_IP, OUTSIDE]))
