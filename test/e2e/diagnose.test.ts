@@ -44,7 +44,7 @@ describe('metallbctl diagnose', { skip: whyNoLab() ?? whyNotInstalled(BIRD) ?? f
       await scene.create(`
 apiVersion: metallb.io/v1beta2
 kind: BGPPeer
-metadata: { name: spare, namespace: metallb-system }
+metadata: { name: spare, namespace: metallb-system, annotations: { example.com/copy: former-password } }
 spec: { myASN: 64512, peerASN: 64513, peerAddress: 192.168.10.2, password: ${password}, nodeSelectors: [{ matchLabels: { rack: z } }] }`),
     )
     t.after(await scene.service('orphan', 'nothing'))
@@ -56,7 +56,7 @@ spec: { myASN: 64512, peerASN: 64513, peerAddress: 192.168.10.2, password: ${pas
     const file = join(scene.lab.dir, 'bundle.tgz')
     await must(scene.command('bundle', '--service', 'default/orphan', '--output', file))
     const content = await must(['tar', '-xzOf', file])
-    assert.ok(content.includes('spare') && !content.includes(password))
+    assert.ok(content.includes('spare') && !content.includes(password) && !content.includes('former-password'))
     const { stdout } = await run([...METALLBCTL, 'diagnose', 'service', 'default/orphan', '-o', 'json', '-f', file])
     assert.deepEqual(JSON.parse(stdout).verdict, live.verdict)
   })

@@ -1,6 +1,8 @@
-/** The logs of MetalLB's containers, as `kubectl logs` reads them. */
+/** The logs of MetalLB's containers, as `kubectl logs` reads them, but masked. */
+
 import type { Connection } from '../../adapters/kube/index.ts'
 import type { PodResource } from '../../api/index.ts'
+import { isOwnContainer, redactLog } from '../../control/bundle/index.ts'
 
 /** The newest lines of each container; at some 300 bytes a line, 100 containers have less than 100 MiB. */
 const LINES = 3000
@@ -15,13 +17,14 @@ export interface Logs {
 export async function gatherLogs(connection: Connection, pods: readonly PodResource[], since: number): Promise<Logs> {
   const files = new Map<string, string>()
   const unread: string[] = []
-  const read = async ({ metadata: { namespace, name } }: PodResource, container: string, previous: boolean) => {
+  const read = async (pod: PodResource, container: string, previous: boolean) => {
+    const { namespace, name } = pod.metadata
     const query = `container=${encodeURIComponent(container)}&tailLines=${LINES}&timestamps=true`
     const times = previous ? '&previous=true' : `&sinceSeconds=${since}`
     const path = `/api/v1/namespaces/${namespace}/pods/${name}/log?${query}${times}`
     const { status, text } = await connection.request({ method: 'GET', path, accept: '*/*' })
     const file = `logs/${name}/${container}${previous ? '.previous' : ''}.log`
-    if (status === 200) files.set(file, text)
+    if (status === 200) files.set(file, redactLog(text, isOwnContainer(pod, container)))
     else if (!previous) unread.push(`the log of ${name} ${container}: HTTP status ${status}`)
   }
   const requests = pods.flatMap(pod =>

@@ -46,7 +46,7 @@ test('other files and archives are no bundles', () => {
 
 test('the logs of every container, also of its former life', async () => {
   const pod: PodResource = {
-    metadata: { namespace: 'lb', name: 'speaker-1' },
+    metadata: { namespace: 'lb', name: 'speaker-1', labels: { component: 'speaker' } },
     spec: { containers: [{ name: 'speaker' }, { name: 'frr' }] },
   }
   const request = async ({ path }: { path: string }) => {

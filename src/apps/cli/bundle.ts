@@ -10,7 +10,8 @@ import {
   knownSecrets,
   leaksIn,
   Pseudonyms,
-  redactObject,
+  redactJson,
+  redactObjects,
   redactText,
   withoutSecrets,
 } from '../../control/bundle/index.ts'
@@ -111,15 +112,21 @@ async function collect(values: Values, since: number, most: number) {
     connection.request({ method: 'GET', path: '/version' }),
   ])
   const facts: BundleFacts = { namespace, ...about?.facts }
+  const diagnosis = about && redactJson(diagnosisJson(about.diagnosis))
   const files = new Map<string, string>([
     [
       'summary.md',
-      summaryOf({ objects, unread: [...unread, ...logs.unread], version: version.text, diagnosis: about?.diagnosis }),
+      summaryOf({
+        objects,
+        unread: [...unread, ...logs.unread],
+        version: version.text,
+        diagnosis: diagnosis && JSON.parse(diagnosis),
+      }),
     ],
-    ...(about ? [['diagnose.json', diagnosisJson(about.diagnosis)] as const] : []),
-    [BUNDLE_FILE, `${JSON.stringify(facts, null, 2)}\n`],
+    ...(diagnosis ? [['diagnose.json', diagnosis] as const] : []),
+    [BUNDLE_FILE, redactJson(JSON.stringify(facts))],
     ...[...objects].map(([plural, list]) => [`objects/${plural}.yaml`, yamlOf(list)] as const),
-    ...states.map(({ node, state }) => [`speakers/${node}.json`, textOf(state)] as const),
+    ...states.map(({ node, state }) => [`speakers/${node}.json`, redactJson(textOf(state))] as const),
     ...metrics.map(({ node, state }) => [`metrics/${node}.txt`, textOf(state)] as const),
     ...controllerMetrics.map(({ pod, state }) => [`metrics/${pod.metadata.name}.txt`, textOf(state)] as const),
     ...logs.files,
@@ -182,7 +189,9 @@ async function diagnose(values: Values, key: string, namespace: string) {
 }
 
 function yamlOf(objects: readonly KubeObject[]): string {
-  return objects.map(object => stringify(redactObject(object), { aliasDuplicateObjects: false })).join('---\n')
+  return redactObjects(objects)
+    .map(object => stringify(object, { aliasDuplicateObjects: false }))
+    .join('---\n')
 }
 
 /** @throws Failed if a secret is left */

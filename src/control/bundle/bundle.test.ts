@@ -40,9 +40,12 @@ test('secrets leave objects, and what refers to them stays', () => {
 })
 
 test('the copy that kubectl keeps is dropped, because it holds what the object held before', () => {
-  const annotations = { 'kubectl.kubernetes.io/last-applied-configuration': '{"password":"old"}', mine: 'kept' }
+  const annotations = {
+    'kubectl.kubernetes.io/last-applied-configuration': '{"password":"old"}',
+    'metallb.io/med': '5',
+  }
   assert.deepEqual(redactObject(object('v1', 'Node', { name: 'n1', annotations })).metadata.annotations, {
-    mine: 'kept',
+    'metallb.io/med': '5',
   })
 })
 

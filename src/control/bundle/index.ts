@@ -1,4 +1,5 @@
+export { isOwnContainer } from './harmless.ts'
 export { type KnownSecrets, knownSecrets, leaksIn, withoutSecrets } from './known-secrets.ts'
 export { Pseudonyms } from './pseudonyms.ts'
-export { redactObject, redactText } from './redact.ts'
+export { redactJson, redactLog, redactObject, redactObjects, redactText } from './redact.ts'
 export { type Fitted, fitInto } from './size.ts'

@@ -1,6 +1,7 @@
 /** The secrets that a report must not contain, to remove them wherever they occur, and to check that none is left. */
 import type { KubeObject } from '../../core/object.ts'
-import { REDACTED } from './redact.ts'
+import { isHarmlessCommand } from './frr.ts'
+import { REDACTED } from './harmless.ts'
 
 /** Shorter texts occur by chance. */
 const SHORTEST = 4
@@ -48,7 +49,14 @@ function secretsOf(object: KubeObject, decode: (base64: string) => string): Foun
     return Object.entries(data)
       .filter(([key]) => !/\.crt$/.test(key)) // certificates are public
       .flatMap(([key, value]) => [value, decode(value).trim()].map(value => ({ value, where: `${where} ${key}` })))
-  return passwordsIn(spec).map(value => ({ value, where }))
+  const { rawConfig = data.extras ?? '' } = (spec.raw ?? {}) as { rawConfig?: string }
+  return [...passwordsIn(spec), ...unknownCommands(rawConfig)].map(value => ({ value, where }))
+}
+
+/** Lines of FRR's configuration that may hold a secret. Single words and short lines such as `key 1` occur by chance. */
+function unknownCommands(configuration: string): string[] {
+  const lines = configuration.split('\n').map(line => line.trim())
+  return lines.filter(line => line.includes(' ') && line.length >= 2 * SHORTEST && !isHarmlessCommand(line))
 }
 
 /** A variable such as METALLB_ML_SECRET_NAME only says where the secret is. */
