@@ -111,6 +111,8 @@ export interface StreamPort {
   connect(target: StreamTarget, events: StreamEvents): Stream
   /** Resolves when connections are accepted. Rejects if the address is not available. */
   listen(options: StreamListenOptions, accept: StreamAcceptor): Promise<StreamListener>
+  /** The source address that the system would choose for a connection. Undefined if it has no route, or no address yet. */
+  sourceFor?(target: StreamTarget): Address | undefined
   /** Absent: the implementation does not count them. */
   signatureFaults?(): SignatureFaults
 }

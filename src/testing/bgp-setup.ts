@@ -33,6 +33,8 @@ export class BgpSetup {
   readonly native: NativeSessions
   readonly bgp: BgpProtocol
   readonly sources: (Address | undefined)[] = []
+  /** The source address that the node's routes choose. */
+  systemSource: Address | undefined = OURS
   changeLiveness = (_change: LivenessChange) => {}
   /** The routers discovered on each interface, for BGP unnumbered. */
   readonly routers = new FakeRouters()
@@ -46,6 +48,7 @@ export class BgpSetup {
     const host = this.streams.host(OURS)
     const streams: typeof host = {
       ...host,
+      sourceFor: () => this.systemSource,
       connect: (target, events) => {
         this.sources.push(target.source)
         return host.connect(target, events)

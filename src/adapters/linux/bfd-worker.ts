@@ -3,7 +3,8 @@
  * never delays a packet. The sleep is limited because a thread that never returns would keep the process alive.
  */
 import { type MessagePort, parentPort, receiveMessageOnPort, workerData } from 'node:worker_threads'
-import type { LivenessChange } from '../../ports/index.ts'
+import { sameAddress } from '../../core/ip/index.ts'
+import type { LivenessChange, LivenessTarget } from '../../ports/index.ts'
 import { type Arrival, BfdError, decodeEcho, SessionTable } from '../../protocols/bfd/index.ts'
 import { systemClock } from '../system/clock.ts'
 import { systemRandom } from '../system/random.ts'
@@ -178,6 +179,9 @@ class BfdLoop implements BfdEntryHost {
   }
 
   #add({ id, target, profile }: Extract<ToBfdWorker, { kind: 'add' }>): void {
+    // The router would take the AdminDown packets of an ending session for those of the new one.
+    for (const old of [...this.#table.entries()])
+      if (old.session.state === 'adminDown' && isSamePath(old.target, target)) this.#forget(old)
     const entry = new BfdEntry(id, this.#newDiscriminator(), target, profile, this)
     this.#byId.set(id, entry)
     this.#table.add(entry)
@@ -250,4 +254,10 @@ class BfdLoop implements BfdEntryHost {
   #post(message: FromBfdWorker): void {
     this.#port.postMessage(message)
   }
+}
+
+/** A session without a source address may have any. */
+function isSamePath(a: LivenessTarget, b: LivenessTarget): boolean {
+  const isSameSource = a.local === undefined || b.local === undefined || sameAddress(a.local, b.local)
+  return isSameSource && sameAddress(a.peer, b.peer) && a.interface === b.interface && a.multihop === b.multihop
 }

@@ -3,7 +3,7 @@ import type { Address } from '../../core/ip/index.ts'
 import type { NodeNetwork } from '../../ports/index.ts'
 import { SystemError } from './ffi.ts'
 import { NETLINK_ROUTE, NetlinkClient } from './netlink-request.ts'
-import { RouteQuery } from './route-query.ts'
+import { askKernel } from './route-query.ts'
 import { listRules, OWN_PROTOCOL } from './routing-messages.ts'
 
 const IFF_PROMISC = 0x100
@@ -15,11 +15,11 @@ export class LinuxNodeNetwork implements NodeNetwork {
   }
 
   routeTo(address: Address): string | undefined {
-    return ask(query => query.link(query.route(address).index).name)
+    return askKernel(query => query.link(query.route(address).index).name)
   }
 
   accepts(client: Address, own: Address, interfaceIndex: number): boolean {
-    return ask(query => query.accepts(client, own, interfaceIndex)) ?? true
+    return askKernel(query => query.accepts(client, own, interfaceIndex)) ?? true
   }
 
   hasReturnPath(): boolean {
@@ -35,7 +35,7 @@ export class LinuxNodeNetwork implements NodeNetwork {
   }
 
   mtuOf(name: string): number | undefined {
-    return ask(query => query.link(name).mtu) // /sys may show the interfaces of another network namespace
+    return askKernel(query => query.link(name).mtu) // /sys may show the interfaces of another network namespace
   }
 
   isDeafToBroadcasts(name: string): boolean {
@@ -50,18 +50,5 @@ function read(path: string): string | undefined {
     return readFileSync(path, 'utf8').trim()
   } catch {
     return undefined
-  }
-}
-
-/** Undefined if the kernel has no answer. */
-function ask<T>(question: (query: RouteQuery) => T): T | undefined {
-  const query = new RouteQuery()
-  try {
-    return question(query)
-  } catch (error) {
-    if (error instanceof SystemError) return undefined
-    throw error
-  } finally {
-    query.close()
   }
 }

@@ -46,17 +46,16 @@ export class RouteQuery {
 
   /** The route for a socket with this source and device. @throws SystemError ENETUNREACH, also if the source is not an address of this host */
   route(to: Address, { source, device }: { source?: Address; device?: number } = {}): Route {
-    const header = new Uint8Array(ROUTE_HEADER)
-    header.set([domainOf(to.family), bits(to), source === undefined ? 0 : bits(source)])
-    const answer = this.#request(RTM_GETROUTE, header, [
-      [RTA_DST, addressBytes(to)],
-      ...(source === undefined ? [] : [[RTA_SRC, addressBytes(source)] as const]),
-      ...(device === undefined ? [] : [[RTA_OIF, uint32(device)] as const]),
-    ])
-    const attributes = parseAttributes(answer, ROUTE_HEADER, LITTLE)
+    const attributes = this.#routeAttributes(to, source, device)
     const index = readUint32(attributes.get(RTA_OIF)!)
     const chosen = attributes.get(RTA_PREFSRC)
     return { index, source: source ?? addressFromBytes(chosen!)!, hasGateway: attributes.has(RTA_GATEWAY) }
+  }
+
+  /** The source address of the route. Undefined if there is none yet, as during duplicate address detection. @throws SystemError */
+  source(to: Address, device?: number): Address | undefined {
+    const chosen = this.#routeAttributes(to, undefined, device).get(RTA_PREFSRC)
+    return chosen && addressFromBytes(chosen)
   }
 
   /** Whether the kernel takes a packet from one address to an own one that arrives on the interface: ip_route_input() of Linux decides. */
@@ -105,6 +104,17 @@ export class RouteQuery {
     close(this.#fd)
   }
 
+  #routeAttributes(to: Address, source: Address | undefined, device: number | undefined) {
+    const header = new Uint8Array(ROUTE_HEADER)
+    header.set([domainOf(to.family), bits(to), source === undefined ? 0 : bits(source)])
+    const answer = this.#request(RTM_GETROUTE, header, [
+      [RTA_DST, addressBytes(to)],
+      ...(source === undefined ? [] : [[RTA_SRC, addressBytes(source)] as const]),
+      ...(device === undefined ? [] : [[RTA_OIF, uint32(device)] as const]),
+    ])
+    return parseAttributes(answer, ROUTE_HEADER, LITTLE)
+  }
+
   /** Returns the body of the answer, valid until the next request. The kernel writes the answer before `send` returns. */
   #request(
     type: number,
@@ -120,6 +130,19 @@ export class RouteQuery {
     const body = new DataView(buffer, byteOffset + HEADER, message.getUint32(0, LITTLE) - HEADER)
     if (message.getUint16(4, LITTLE) === NLMSG_ERROR) throw new SystemError('netlink', -body.getInt32(0, LITTLE))
     return body
+  }
+}
+
+/** Undefined if the kernel has no answer. */
+export function askKernel<T>(question: (query: RouteQuery) => T): T | undefined {
+  const query = new RouteQuery()
+  try {
+    return question(query)
+  } catch (error) {
+    if (error instanceof SystemError) return undefined
+    throw error
+  } finally {
+    query.close()
   }
 }
 

@@ -6,9 +6,8 @@ import type { LivenessState, LivenessStatus, LivenessTarget } from '../../ports/
 /** What the BGP session knows about its BFD session. */
 export interface WatchedPeer {
   readonly profile: BfdProfile
-  /** `down` until the BGP session is first established: that starts BFD. */
   readonly state: LivenessState
-  /** Absent until then. */
+  /** Absent if this process runs no BFD. */
   readonly target?: LivenessTarget
 }
 

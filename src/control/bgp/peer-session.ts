@@ -1,5 +1,5 @@
 import type { BfdProfile } from '../../core/config/index.ts'
-import type { Prefix } from '../../core/ip/index.ts'
+import type { Address, Prefix } from '../../core/ip/index.ts'
 import type { NetworkInterface, StreamTarget, Timer } from '../../ports/index.ts'
 import {
   type Agreed,
@@ -41,6 +41,8 @@ export class PeerSession {
   readonly #watch: PeerWatch
   #showing: Timer | undefined
   #lost: string | undefined
+  /** Our address in the last session, if the router opened it. */
+  #dialledAt: Address | undefined
 
   constructor(peer: AddressedPeer, profile: BfdProfile | undefined, context: PeerContext, restarting: boolean) {
     this.#peer = peer
@@ -92,7 +94,7 @@ export class PeerSession {
     const refusal = isSame(before, after) ? undefined : this.bgp.reconfigure()
     if (refusal !== undefined) return [refusal]
     this.#watch.change(profile)
-    if (this.bgp.status.state === 'established') this.#watchPeer()
+    this.#watchPeer()
     return []
   }
 
@@ -145,10 +147,12 @@ export class PeerSession {
     return this.takes(prefix) ? this.bgp.reasonNotSent(prefix) : OTHER_FAMILY
   }
 
-  /** Message counters and our own addresses change without an event, so they are read from time to time. */
+  /** Message counters, our own addresses and routes change without an event, so they are read from time to time. */
   #show(): void {
     const { local } = this.bgp.status
     if (local !== undefined && interfaceOf(local.address, this.#interfaces()) !== undefined) this.bgp.relocate()
+    // A path that works stays as it is: replacing its BFD session could hide a failure.
+    if (this.bgp.status.state !== 'established' && this.bfd?.state !== 'up') this.#watchPeer()
     this.#report.lookAt(this.bgp.status)
     this.#showing = this.#context.clock.after(SHOW_MS, () => this.#show())
   }
@@ -198,6 +202,8 @@ export class PeerSession {
 
   #established(agreed: Agreed): void {
     this.#report.established(agreed, this.bgp.status)
+    const { local } = this.bgp.status
+    this.#dialledAt = local?.port === this.#context.listenAt?.port ? local?.address : undefined
     this.#watchPeer()
     this.#context.clock.after(0, () => this.#logUnsent())
   }
@@ -220,19 +226,32 @@ export class PeerSession {
     return name === undefined ? all : all.filter(one => one.name === name)
   }
 
+  /** BFD does not wait for BGP, because a router may wait for BFD (RFC 5882 section 4.1). */
   #watchPeer(): void {
-    const { local } = this.bgp.status
-    if (local === undefined) return
+    if (this.bfd === undefined) return
+    const local = this.#localAddress()
+    if (local === undefined && this.bfd.target !== undefined) return // the route is gone for now
     const { address, interface: device = this.#peer.vrf } = this.#peer.endpoint
-    const target = { peer: address, local: local.address, multihop: this.#isMultihop() }
+    const target = { peer: address, local, multihop: this.#isMultihop() }
     this.#watch.follow({ ...target, ...(device && { interface: device }) })
+  }
+
+  /** Routers expect BFD from the address of the BGP session. Without a session, this is the address that the next will have. */
+  #localAddress(): Address | undefined {
+    const { state, local } = this.bgp.status
+    if (state === 'established') return local?.address
+    const listensAt = this.#peer.passive ? this.#context.listenAt?.address : undefined
+    const candidates = [this.#dialledAt, listensAt, this.#peer.sourceAddress]
+    const isUsable = (address: Address | undefined) =>
+      address?.family === this.#peer.endpoint.address.family && interfaceOf(address, this.#interfaces()) !== undefined
+    return candidates.find(isUsable) ?? this.#context.streams.sourceFor?.(this.target)
   }
 
   /** Both ends must choose the same kind of BFD session, so this decides as routers do. */
   #isMultihop(): boolean {
-    const { endpoint, ebgpMultiHop, localAsn, myAsn } = this.#peer
+    const { endpoint, ebgpMultiHop, localAsn, myAsn, remoteAs } = this.#peer
     if (endpoint.interface !== undefined) return false
-    const external = this.bgp.status.agreed?.peerAsn !== (localAsn ?? myAsn)
+    const external = remoteAs !== 'internal' && remoteAs !== (localAsn ?? myAsn)
     return (ebgpMultiHop && external) || !isOnLink(endpoint.address, this.#interfaces())
   }
 }

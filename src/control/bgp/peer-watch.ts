@@ -9,7 +9,7 @@ export interface WatchEvents {
   lost(): void
 }
 
-/** The BFD session of a peer. It starts with the first BGP session and continues when that one flaps. */
+/** The BFD session of a peer. It starts with the peer's configuration, and continues when the BGP session flaps. */
 export class PeerWatch {
   readonly #liveness: Liveness | undefined
   readonly #events: WatchEvents
@@ -49,6 +49,7 @@ export class PeerWatch {
   close(): void {
     this.#watch?.close()
     this.#watch = undefined
+    this.#target = undefined
   }
 
   #changed({ before, state, cause }: LivenessChange): void {

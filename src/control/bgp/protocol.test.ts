@@ -185,6 +185,50 @@ test('BFD down ends the session at once, unless the neighbor has disabled BFD', 
   assert.deepEqual(setup.targets, [])
 })
 
+test('BFD starts with the configuration of the peer, and the same session continues when BGP is established', async () => {
+  const setup = new BgpSetup()
+  setup.setPeers(aBgpPeer({ bfdProfile: 'fast' }))
+  assert.deepEqual(setup.targets, [{ peer: ip('192.0.2.1'), local: OURS, multihop: false }])
+  const [first] = setup.targets
+  await setup.router()
+  setup.untilEstablished()
+  assert.equal(setup.targets[0], first)
+})
+
+test('before BGP is established, BFD follows the profile, the routes and the source address', () => {
+  const setup = new BgpSetup()
+  const sources = () => setup.targets.map(({ local }) => local)
+  setup.systemSource = undefined
+  setup.setPeers(aBgpPeer())
+  setup.setPeers(aBgpPeer({ bfdProfile: 'fast' }))
+  assert.deepEqual(sources(), [undefined])
+  setup.systemSource = ip('192.0.2.11')
+  setup.until(() => sources()[0] !== undefined)
+  assert.deepEqual(sources(), [ip('192.0.2.11')])
+  setup.setPeers(aBgpPeer({ bfdProfile: 'fast', sourceAddress: OURS }))
+  assert.deepEqual(sources(), [OURS])
+})
+
+test('after a session that the router opened, BFD stays on the address that it dialled', async () => {
+  const setup = new BgpSetup({ listens: true })
+  setup.systemSource = ip('192.0.2.11')
+  setup.setPeers(aBgpPeer({ bfdProfile: 'fast', passive: true }))
+  const router = await setup.router('192.0.2.1', { passive: false }, 179)
+  setup.untilEstablished()
+  router.stop({ kind: 'deconfigured' })
+  setup.clock.advance(60_000)
+  assert.deepEqual(setup.targets, [{ peer: ip('192.0.2.1'), local: OURS, multihop: false }])
+})
+
+test('a router that refuses the first attempt after BFD came up is dialled again at once', () => {
+  const setup = new BgpSetup()
+  setup.setPeers(aBgpPeer({ bfdProfile: 'fast' }))
+  setup.clock.advance(600_000)
+  const dials = setup.sources.length
+  setup.changeLiveness({ before: 'init', state: 'up', cause: 'handshake', diagnostic: 0, remoteDiagnostic: 0 })
+  setup.until(() => setup.sources.length >= dials + 2, 15_000)
+})
+
 test('BFD is multihop in the same cases as on routers: with ebgpMultiHop, or off the link', async () => {
   const setup = new BgpSetup()
   const peer = aBgpPeer({ bfdProfile: 'fast', ebgpMultiHop: true })

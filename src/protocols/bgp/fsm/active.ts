@@ -16,9 +16,8 @@ export function active(state: Active, event: Event, settings: Settings): Step {
       return [{ at: 'connect', failures: state.failures }, [{ kind: 'dial' }, retry]]
     }
     case 'reconfigured':
-      return begin(0, settings)
     case 'liveness found':
-      return begin(state.failures, settings)
+      return begin(0, settings)
     default:
       return withoutConnection(state, event, settings)
   }

@@ -13,9 +13,8 @@ export function connect(state: Connect, event: Event, settings: Settings): Step 
     case 'connect retry expired': // 9
       return redial(state, settings)
     case 'reconfigured': // the pending attempt uses the old keys
-      return dialAnew(0, settings)
     case 'liveness found': // the next SYN of the pending attempt may be a long time away
-      return dialAnew(state.failures, settings)
+      return dialAnew(settings)
     default:
       return withoutConnection(state, event, settings)
   }
@@ -38,8 +37,8 @@ export function withoutConnection(state: Connect | Active, event: Event, setting
   }
 }
 
-function dialAnew(failures: number, settings: Settings): Step {
-  const [next, effects] = begin(failures, settings)
+function dialAnew(settings: Settings): Step {
+  const [next, effects] = begin(0, settings)
   return [next, [{ kind: 'drop' }, ...effects]]
 }
 
