@@ -8,15 +8,23 @@ import { type LivenessChange, silent } from '../../src/ports/index.ts'
 import { FakeMetrics } from '../../src/testing/fake-metrics.ts'
 import { whyNoRoot } from '../skip.ts'
 import { addNamespace, becomeNode, cable, ip, router, tearDown, until } from './bfd-segment.ts'
+import { RELEASES } from './frr-releases.ts'
 
 const skip = whyNoRoot() ?? false
 
 const PROFILE = {
-  ...{ name: 'echo', receiveIntervalMs: 50, transmitIntervalMs: 50, passiveMode: false },
-  ...{ echoMode: true, echoIntervalMs: 20 },
+  name: 'echo',
+  receiveIntervalMs: 50,
+  transmitIntervalMs: 50,
+  passiveMode: false,
+  echoMode: true,
+  echoIntervalMs: 20,
 }
 const liveness = new LinuxLiveness({
-  ...{ worker: bfdWorkerUrl, log: silent, metrics: new FakeMetrics(), clock: systemClock },
+  worker: bfdWorkerUrl,
+  log: silent,
+  metrics: new FakeMetrics(),
+  clock: systemClock,
 })
 
 before(() => {
@@ -31,24 +39,27 @@ after(async () => {
   await tearDown()
 })
 
-test('echo packets work again after the link was replaced', { skip }, async () => {
-  const near = addNamespace('echo')
-  cable('eth0', near, 1)
-  ip('netns exec', near, 'sysctl -qw net.ipv4.ip_forward=1')
-  const frr = await router(near)
-  await frr.configure('profile fast', 'receive-interval 50', 'transmit-interval 50', 'exit')
-  await frr.configure('peer 10.77.1.1', 'profile fast', 'no shutdown')
-  const changes: LivenessChange[] = []
-  const target = { peer: parseAddress('10.77.1.2')!, multihop: false }
-  const watch = liveness.watch(target, PROFILE, change => void changes.push(change))
-  const states = () => changes.filter(({ state, before: was }) => state === 'up' || was === 'up').map(one => one.state)
-  const returned = () => liveness.sessions()[0]?.echoInput ?? 0
-  await until('echo packets to come back', () => returned() > 20)
-  ip('link del eth0')
-  await until('the session to end', () => states().at(-1) === 'down')
-  cable('eth0', near, 1)
-  await until('the session to come back', () => states().at(-1) === 'up')
-  const before = returned()
-  await until('echo packets to come back over the new link', () => returned() > before + 20)
-  watch.close()
-})
+for (const [index, [release, root]] of RELEASES.entries())
+  test(`${release}: echo packets work again after the link was replaced`, { skip }, async () => {
+    const near = addNamespace(`echo${index}`)
+    cable('eth0', near, 1)
+    ip('netns exec', near, 'sysctl -qw net.ipv4.ip_forward=1')
+    const frr = await router(near, root)
+    await frr.configure('profile fast', 'receive-interval 50', 'transmit-interval 50', 'exit')
+    await frr.configure('peer 10.77.1.1', 'profile fast', 'no shutdown')
+    const changes: LivenessChange[] = []
+    const target = { peer: parseAddress('10.77.1.2')!, multihop: false }
+    const watch = liveness.watch(target, PROFILE, change => void changes.push(change))
+    const states = () =>
+      changes.filter(({ state, before: was }) => state === 'up' || was === 'up').map(one => one.state)
+    const returned = () => liveness.sessions()[0]?.echoInput ?? 0
+    await until('echo packets to come back', () => returned() > 20)
+    ip('link del eth0')
+    await until('the session to end', () => states().at(-1) === 'down')
+    cable('eth0', near, 1)
+    await until('the session to come back', () => states().at(-1) === 'up')
+    const before = returned()
+    await until('echo packets to come back over the new link', () => returned() > before + 20)
+    watch.close()
+    ip('link del eth0')
+  })

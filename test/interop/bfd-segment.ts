@@ -5,10 +5,10 @@ import { mkdirSync, rmSync, writeFileSync } from 'node:fs'
 import { createInterface } from 'node:readline'
 import { enterFreshNetwork } from '../contract/fresh-network.ts'
 import type { Command, CommandResult } from './command-runner.ts'
+import { inRelease } from './frr-releases.ts'
 
 const GIVE_UP_MS = 30_000
 const made: string[] = []
-const running: ChildProcess[] = []
 
 let runner: ChildProcess | undefined
 let lastId = 0
@@ -99,14 +99,17 @@ export interface FrrCounters {
 export class Frr {
   readonly namespace: string
   readonly #directories: string[] = []
+  readonly #root: string
+  readonly #daemons: ChildProcess[] = []
   #bfdd: ChildProcess | undefined
 
-  private constructor(namespace: string) {
+  private constructor(namespace: string, root: string) {
+    this.#root = root
     this.namespace = namespace
   }
 
-  static async start(namespace: string): Promise<Frr> {
-    const frr = new Frr(namespace)
+  static async start(namespace: string, root: string): Promise<Frr> {
+    const frr = new Frr(namespace, root)
     for (const directory of [`/etc/frr/${namespace}`, `/run/frr/${namespace}`]) {
       mkdirSync(directory, { recursive: true })
       execFileSync('chown', ['frr:frr', directory])
@@ -136,7 +139,8 @@ export class Frr {
 
   async vtysh(...commands: string[]): Promise<string> {
     const words = commands.flatMap(command => ['-c', command])
-    return await run('ip', 'netns', 'exec', this.namespace, 'vtysh', '-N', this.namespace, ...words)
+    const vtysh = inRelease(this.#root, ['vtysh', '-N', this.namespace, ...words])
+    return await run('ip', 'netns', 'exec', this.namespace, ...vtysh)
   }
 
   async peer(address: string): Promise<FrrPeer | undefined> {
@@ -149,7 +153,10 @@ export class Frr {
     return peers.find(({ peer }) => peer === address)!
   }
 
-  removeFiles(): void {
+  async stop(): Promise<void> {
+    const alive = this.#daemons.filter(child => child.exitCode === null && child.signalCode === null)
+    for (const child of alive) child.kill('SIGKILL')
+    await Promise.all(alive.map(child => once(child, 'exit')))
     for (const directory of this.#directories) rmSync(directory, { recursive: true, force: true })
   }
 
@@ -169,8 +176,8 @@ export class Frr {
       '0',
     ]
     const stdio = process.env.FRR_DEBUG ? 'inherit' : 'ignore'
-    const child = spawn('ip', ['netns', 'exec', namespace, ...words], { stdio })
-    running.push(child)
+    const child = spawn('ip', ['netns', 'exec', namespace, ...inRelease(this.#root, words)], { stdio })
+    this.#daemons.push(child)
     return child
   }
 
@@ -186,18 +193,16 @@ export class Frr {
 
 const routers: Frr[] = []
 
-export async function router(namespace: string): Promise<Frr> {
-  const frr = await Frr.start(namespace)
+/** `root` is the directory of a release. Default: the installed FRR. */
+export async function router(namespace: string, root = '/'): Promise<Frr> {
+  const frr = await Frr.start(namespace, root)
   routers.push(frr)
   return frr
 }
 
 export async function tearDown(): Promise<void> {
-  const alive = running.filter(child => child.exitCode === null && child.signalCode === null)
-  for (const child of alive) child.kill('SIGKILL')
-  await Promise.all(alive.map(child => once(child, 'exit')))
+  for (const frr of routers) await frr.stop()
   runner?.disconnect()
-  for (const frr of routers) frr.removeFiles()
   for (const name of made.reverse()) ip('netns del', name)
 }
 

@@ -10,7 +10,7 @@ import { bfdWorkerUrl } from '../../src/apps/speaker/bfd-worker-url.ts'
 import { waitFor } from '../../src/lab/index.ts'
 import { silent } from '../../src/ports/index.ts'
 import { FakeMetrics } from '../../src/testing/fake-metrics.ts'
-import { besideRouter, has, plain, ROUTERS, running } from './bgp-scene.ts'
+import { BFD_ROUTERS, besideRouter, has, plain, running } from './bgp-scene.ts'
 import { OURS } from './router.ts'
 import { aPeer, FAST } from './speaker.ts'
 
@@ -28,7 +28,7 @@ besideRouter('BFD for multihop BGP', NETNS, () => {
   before(() => liveness.start())
   after(() => liveness.stop())
 
-  for (const [name, make] of ROUTERS.filter(([router]) => router !== 'GoBGP'))
+  for (const [name, make] of BFD_ROUTERS)
     test(`${name}: BFD comes up on the multihop port, and ends the BGP session when the router is frozen`, async t => {
       const { router, speaker } = await running(t, make(ROUTER), { liveness })
       await speaker.announce('web', PREFIX)

@@ -7,7 +7,8 @@ import { bfdWorkerUrl } from '../../src/apps/speaker/bfd-worker-url.ts'
 import { must, waitFor } from '../../src/lab/index.ts'
 import { silent } from '../../src/ports/index.ts'
 import { FakeMetrics } from '../../src/testing/fake-metrics.ts'
-import { besideRouter, has, plain, ROUTERS, running } from './bgp-scene.ts'
+import { BFD_ROUTERS, besideRouter, has, plain, running } from './bgp-scene.ts'
+import { birdRouter } from './bird.ts'
 import { aPeer, type BgpSpeaker } from './speaker.ts'
 
 const NETNS = `bgp-bfd-${process.pid}`
@@ -23,7 +24,7 @@ besideRouter('BFD for BGP', NETNS, () => {
   const bfdUp = () => waitFor(() => liveness.sessions()[0]?.detectionTimeMs === 150, 'BFD with the negotiated interval')
   const downs = (speaker: BgpSpeaker) => speaker.logged('BGP session down')
 
-  for (const [name, make] of ROUTERS.filter(([router]) => router !== 'GoBGP')) {
+  for (const [name, make] of BFD_ROUTERS) {
     test(`${name}: BFD ends the BGP session when the router is frozen, and it comes back when the router continues`, async t => {
       const { router, speaker } = await running(t, make({ ...plain(NETNS), bfd: true }), { liveness })
       await speaker.announce('web', PREFIX)
@@ -51,6 +52,16 @@ besideRouter('BFD for BGP', NETNS, () => {
       await has(router, 'ipv4', [PREFIX])
     })
   }
+
+  test('a router without BFD gets its session and the routes', async t => {
+    const { router, speaker } = await running(t, birdRouter(plain(NETNS)), { liveness })
+    await speaker.announce('web', PREFIX)
+    speaker.peer(PEER)
+    await has(router, 'ipv4', [PREFIX])
+    await waitFor(() => (liveness.sessions()[0]?.controlOutput ?? 0) > 0, 'BFD packets')
+    assert.equal(liveness.sessions()[0]?.state, 'down')
+    assert.deepEqual(downs(speaker), [])
+  })
 })
 
 /** Drops all packets that we send, until the returned function is called. */

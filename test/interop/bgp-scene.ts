@@ -5,15 +5,24 @@ import { enterFreshNetwork } from '../contract/fresh-network.ts'
 import { whyNoRoot, whyNotInstalled } from '../skip.ts'
 import { BIRD, birdRouter } from './bird.ts'
 import { BGPD, frrRouter } from './frr.ts'
+import { RELEASES } from './frr-releases.ts'
 import { GOBGPD, GoBgp } from './gobgp.ts'
 import { OPENBGPD } from './openbgpd.ts'
 import { linkTo, type Router, type RouterConfig, unlink } from './router.ts'
 import { BgpSpeaker, type SpeakerOptions } from './speaker.ts'
 
-export const ROUTERS: [name: string, make: (config: RouterConfig) => Router][] = [
+type NamedRouter = [name: string, make: (config: RouterConfig) => Router]
+
+export const ROUTERS: NamedRouter[] = [
   ['FRR', frrRouter],
   ['BIRD', birdRouter],
   ['GoBGP', config => new GoBgp(config)],
+]
+
+/** The releases of FRR differ: 10.3 opens no single-hop BGP session before BFD is up. */
+export const BFD_ROUTERS: NamedRouter[] = [
+  ...RELEASES.map(([name, root]): NamedRouter => [name, config => frrRouter(config, root)]),
+  ['BIRD', birdRouter],
 ]
 
 /** Runs the tests in a network namespace of their own, with a link to a router in the namespace `netns`. */

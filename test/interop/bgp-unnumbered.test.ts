@@ -66,6 +66,12 @@ besideRouter('BGP unnumbered with FRR', NETNS, () => {
 
   const sessions = () => speaker.logged('BGP session established').length
   const router = (...command: string[]) => must(['ip', '-n', NETNS, ...command])
+  /** Waits for FRR to see it. After a flap of milliseconds its bgpd can lose our address for good, while zebra still has it. */
+  const cutLink = async () => {
+    await router('link', 'set', 'eth0', 'down')
+    await waitFor(async () => (await frr.ask('show interface eth0')).includes('eth0 is down'), 'zebra to see it')
+    await waitFor(async () => (await frr.ask('show bgp neighbors')).includes('BGP state = Idle'), 'bgpd to see it')
+  }
   const kernelRoutes = async (family: '-4' | '-6') => {
     const { stdout } = await run(['ip', '-n', NETNS, family, 'route', 'show', 'proto', 'bgp'])
     return stdout
@@ -105,7 +111,7 @@ besideRouter('BGP unnumbered with FRR', NETNS, () => {
 
   test('after a link flap the session is established again, and the log has the reason', async () => {
     const before = sessions()
-    await router('link', 'set', 'eth0', 'down')
+    await cutLink()
     await waitFor(() => speaker.logged('BGP session down').includes('interface eth0 has no carrier'), 'the reason')
     await router('link', 'set', 'eth0', 'up')
     await untilWorking(before + 1)
@@ -131,7 +137,7 @@ besideRouter('BGP unnumbered with FRR', NETNS, () => {
   test('the session comes back if the router has a new MAC and link-local address after a link failure', async () => {
     const before = sessions()
     const old = linkLocal(NETNS)
-    await router('link', 'set', 'eth0', 'down')
+    await cutLink()
     await router('link', 'set', 'eth0', 'address', '02:00:00:00:99:01')
     await router('link', 'set', 'eth0', 'up')
     await untilWorking(before + 1)

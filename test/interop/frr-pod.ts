@@ -2,17 +2,15 @@
 import { type ChildProcess, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
-import { homedir } from 'node:os'
 import { join, resolve } from 'node:path'
 import { must, run } from '../../src/lab/command.ts'
 import { waitFor } from '../../src/lab/index.ts'
+import { inRelease, RELEASES } from './frr-releases.ts'
 
 const RELOADER = resolve(import.meta.dirname, '../../deploy/image/frr-reloader.sh')
 const PATH = 'PATH=/usr/sbin:/usr/bin'
 /** `mgmtd` came with FRR 9. */
 const DAEMONS = ['zebra', 'mgmtd', 'staticd', 'bfdd', 'bgpd']
-/** `tools/test.sh` puts the FRR of Debian 13 there. */
-const FRR_10 = join(homedir(), '.cache/metallb-tests/frr-10')
 /** As in a new pod. */
 const DIRECTORIES = `mount -t tmpfs tmpfs /run/frr
 mount -t tmpfs tmpfs /etc/frr
@@ -22,17 +20,6 @@ printf 'frr defaults traditional\\nlog stdout informational\\n' >/etc/frr/frr.co
 chown -R frr:frr /run/frr /etc/frr
 echo ready
 exec sleep infinity`
-
-/**
- * Where the releases of FRR are that a test runs with: the root directory of a Debian, and its name for the test. With the
- * environment variable FRR_ROOT every pod has the FRR of that directory.
- */
-export const RELEASES: readonly (readonly [name: string, root: string])[] = process.env.FRR_ROOT
-  ? [[process.env.FRR_ROOT, process.env.FRR_ROOT]]
-  : [
-      ['the installed FRR', '/'],
-      ['FRR 10', FRR_10],
-    ]
 
 export class FrrPod {
   /** That the speaker and the reloader share. */
@@ -52,11 +39,8 @@ export class FrrPod {
 
   async start(): Promise<void> {
     const own = ['setpriv', '--pdeathsig', 'KILL', 'unshare', '--mount', '--propagation', 'private']
-    // Programs of two releases of Debian do not mix: all of them come from there.
-    const script = `set -e\nmount --bind '${join(this.#root, 'usr')}' /usr\n${DIRECTORIES}`
-    const [program = '', ...args] = [...this.#network, ...own, 'sh', '-c', script]
-    if (!existsSync(join(this.#root, 'usr/lib/frr/bgpd')))
-      throw new Error(`no FRR in ${this.#root}: npm test installs it`)
+    const holder = inRelease(this.#root, ['sh', '-ec', DIRECTORIES])
+    const [program = '', ...args] = [...this.#network, ...own, ...holder]
     this.#holder = spawn(program, args, { stdio: ['ignore', 'pipe', 'inherit'] })
     await once(this.#holder.stdout!, 'data')
     await this.startDaemons()

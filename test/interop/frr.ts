@@ -3,6 +3,7 @@ import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { must, waitFor } from '../../src/lab/index.ts'
 import { Daemons } from './daemon.ts'
+import { inRelease } from './frr-releases.ts'
 import { OURS, type Router, type RouterConfig } from './router.ts'
 
 export const BGPD = '/usr/lib/frr/bgpd'
@@ -22,6 +23,8 @@ export interface FrrOptions {
   readonly bfdIntervalMs?: number
   /** Additional lines for zebra's configuration. */
   readonly zebra?: string
+  /** The root directory of a release. Default: the installed FRR. */
+  readonly root?: string
 }
 
 export interface FrrPath {
@@ -38,9 +41,11 @@ export class Frr extends Daemons implements Router {
   readonly #forwards: boolean
   readonly #bfd: string
   readonly #zebra: string
+  readonly #root: string
 
-  constructor({ netns, config, forwards = false, bfdIntervalMs = 50, zebra = '' }: FrrOptions) {
+  constructor({ netns, config, forwards = false, bfdIntervalMs = 50, zebra = '', root = '/' }: FrrOptions) {
     super(netns)
+    this.#root = root
     this.#config = config
     this.#forwards = forwards
     this.#bfd = fastProfile(bfdIntervalMs)
@@ -56,7 +61,9 @@ export class Frr extends Daemons implements Router {
     await must(['chown', '-R', 'frr:frr', dir]) // zebra does not keep running as root
     if (this.#forwards) {
       await this.#run(ZEBRA, 'zebra')
-      await this.#run(BFDD, 'bfdd', '--bfdctl', `${dir}/bfdd.sock`)
+      const help = await this.output(inRelease(this.#root, [BFDD, '--help']))
+      const controlSocket = help.includes('--bfdctl') ? ['--bfdctl', `${dir}/bfdd.sock`] : [] // FRR 10.3 has none
+      await this.#run(BFDD, 'bfdd', ...controlSocket)
     }
     await this.#run(BGPD, 'bgpd', ...(this.#forwards ? [] : ['-Z', '-n']))
   }
@@ -69,7 +76,7 @@ export class Frr extends Daemons implements Router {
   /** The output of vtysh for these commands. */
   ask(...commands: string[]): Promise<string> {
     const args = commands.flatMap(command => ['-c', command])
-    return this.output(['vtysh', '--vty_socket', this.dir, ...args])
+    return this.output(inRelease(this.#root, ['vtysh', '--vty_socket', this.dir, ...args]))
   }
 
   /** If bgpd is too busy, vtysh only prints a warning. In that case it is run again. */
@@ -96,13 +103,13 @@ export class Frr extends Daemons implements Router {
   async #run(program: string, name: string, ...flags: string[]): Promise<void> {
     const { dir } = this
     const files = ['-f', `${dir}/${name}.conf`, '-i', `${dir}/${name}.pid`, '--vty_socket', dir, '-z', `${dir}/zserv`]
-    this.spawn([program, ...files, '-P', '0', ...flags])
+    this.spawn(inRelease(this.#root, [program, ...files, '-P', '0', ...flags]))
     await waitFor(async () => (await this.ask('show daemons')).includes(name), `${name} to answer`)
   }
 }
 
 /** A configuration with one neighbor and both families. */
-export function frrRouter(router: RouterConfig): Frr {
+export function frrRouter(router: RouterConfig, root?: string): Frr {
   const { netns, over, ourAsn, asn, password, gtsm, hops = 1, dials, extendedNextHop, bfd = false } = router
   const us = router.between?.us ?? OURS[over]
   const families = ['ipv4', 'ipv6'].map(
@@ -120,5 +127,5 @@ ${gtsm ? ` neighbor ${us} ttl-security hops ${hops}` : hops > 1 ? ` neighbor ${u
 ${extendedNextHop ? ` neighbor ${us} capability extended-nexthop` : ''}
 ${families.join('\n')}
 `
-  return new Frr({ netns, config, forwards: bfd })
+  return new Frr({ netns, config, forwards: bfd, root })
 }
