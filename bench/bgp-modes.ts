@@ -16,10 +16,10 @@ import { services } from '../src/api/kubernetes/index.ts'
 import { type Lab, type LabOptions, netnsOf, startLab, waitFor } from '../src/lab/index.ts'
 import { silent } from '../src/ports/index.ts'
 import { BGP_GUIDE, birdConfig, prepareRouter, serveWeb } from '../test/e2e/bgp-router.ts'
-import { FrrK8sDaemon, frrK8sCrds } from '../test/e2e/frr-k8s-daemon.ts'
 import { addressOf } from '../test/e2e/harness.ts'
 import { Bird } from '../test/interop/bird.ts'
 import { FrrPod } from '../test/interop/frr-pod.ts'
+import { FrrK8sDaemon, frrK8sCrds } from './frr-k8s-daemon.ts'
 
 const NAME = 'benchmodes'
 const FRR_TARGET_MS = 300

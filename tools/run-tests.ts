@@ -1,22 +1,18 @@
-// Runs the tests of one kind with Node's own runner: `unit` (beside the code, contract and fuzz) or `e2e`.
+// Runs a suite of suites.ts, or the given files, with Node's own runner: run-tests.ts SUITE [FILE …]
 // With CI=true a skipped test fails the run, unless its reason says that this kernel lacks something.
 import { globSync } from 'node:fs'
 import { relative, resolve } from 'node:path'
 import { finished } from 'node:stream/promises'
 import { run } from 'node:test'
 import { spec } from 'node:test/reporters'
-
-const SUITES: Record<string, string[]> = {
-  unit: ['src/**/*.test.ts', 'test/contract/**/*.test.ts', 'test/fuzz/**/*.test.ts'],
-  e2e: ['test/e2e/**/*.test.ts', 'test/interop/**/*.test.ts'],
-}
+import { SUITES } from './suites.ts'
 
 /** Most files wait for timers of protocols, so they run side by side. */
 const CONCURRENCY = 2
 /** These run one after another at the end: they keep all cores busy, replace dist/, or count single packets. */
 const ALONE = globSync(['test/e2e/{handover,heartbeats,lab-command,package}.test.ts', 'test/interop/bfd*.test.ts'])
-/** A file that hangs must not take the suite with it. Building the images took 500 s on two processors with a load of 20. */
-const FILE_TIMEOUT_MS = 1_200_000
+/** A file that hangs must not take the suite with it. The longest one watches a cluster for 15 minutes. */
+const FILE_TIMEOUT_MS = 1_500_000
 
 /** Part of how the image starts Node (`--single-threaded`): real-time threads must not wait for helper threads of V8. */
 const EXEC_ARGV = ['--single-threaded-gc']
@@ -30,7 +26,7 @@ if (suite === undefined) {
   console.error(`no such suite: ${name} (there are ${Object.keys(SUITES).join(', ')})`)
   process.exit(2)
 }
-const files = globSync(patterns.length > 0 ? patterns : suite).sort()
+const files = patterns.length > 0 ? patterns.flatMap(pattern => globSync(pattern)) : suite
 if (files.length === 0) {
   console.error(`suite ${name} has no test files: a run without tests is a failure`)
   process.exit(1)
@@ -45,7 +41,13 @@ const forbidden: string[] = []
 
 async function runFiles(files: string[], concurrency: number): Promise<void> {
   if (files.length === 0) return
-  const stream = run({ files, concurrency, timeout: FILE_TIMEOUT_MS, execArgv: EXEC_ARGV })
+  const stream = run({
+    files,
+    concurrency,
+    timeout: FILE_TIMEOUT_MS,
+    execArgv: EXEC_ARGV,
+    forceExit: name === 'cluster',
+  })
   stream.on('test:pass', ({ name: test, skip, details, file }) => {
     if ((details.type === 'suite' && skip === undefined) || test === file) return
     if (skip === undefined) counts.passed++
@@ -76,10 +78,11 @@ async function runFiles(files: string[], concurrency: number): Promise<void> {
   await finished(stream)
 }
 
-const together = files.filter(file => !ALONE.includes(file))
-const alone = files.filter(file => ALONE.includes(file))
+// The scenarios of a cluster take turns with it.
+const alone = files.filter(file => name === 'cluster' || ALONE.includes(file))
+const together = files.filter(file => !alone.includes(file))
 await runFiles(together, CONCURRENCY)
-await runFiles(alone, 1)
+for (const file of alone) await runFiles([file], 1)
 for (const failure of failures) console.error(`\n✖ ${failure}`)
 const skipsFail = process.env.CI === 'true' && forbidden.length > 0
 if (skipsFail) console.error(`\nin CI nothing may be skipped, and these were: ${forbidden.join('; ')}`)

@@ -1,19 +1,55 @@
 #!/usr/bin/env bash
-# npm test: installs what the tests need, then runs every suite. With CI=true a skipped test is a failure.
+# Installs what the tests need and runs them. With CI=true a skipped test is a failure.
+#   test.sh quick                   npm test
+#   test.sh all [--without-quick]   npm run test:all
+#   test.sh cluster [ARGUMENTS]     npm run test:cluster; test/cluster/run.ts has the arguments
 source "$(dirname "$0")/setup.sh"
-install_packages
-if as_root; then
+
+install_for_lab() {
   install_debian ip=iproute2 nft=nftables arping=arping tcpdump=tcpdump unshare=util-linux nsenter=util-linux \
-    ndisc6=ndisc6 curl=curl iptables-nft=iptables ipvsadm=ipvsadm serf=serf chromium=chromium prometheus=prometheus openssl=openssl \
-    eu-strip=elfutils runc=runc skopeo=skopeo umoci=umoci buildah=buildah \
-    prometheus-alertmanager=prometheus-alertmanager vtysh=frr /usr/lib/frr/frr-reload.py=frr-pythontools birdc=bird2 gobgpd=gobgpd bgpctl=openbgpd
-  (install_frr_10) || stop "the FRR of Debian 13 could not be unpacked: see the message above"
+    ndisc6=ndisc6 curl=curl iptables-nft=iptables openssl=openssl vtysh=frr birdc=bird2
   install_kubectl || [ -z "${CI:-}" ] || stop "kubectl is missing and Debian's kubernetes-client could not be installed"
-  install_go_programs frr-k8s-controller=github.com/metallb/frr-k8s/cmd/frr-k8s-controller@v0.0.21 \
-    helm=helm.sh/helm/v4/cmd/helm@v4.3.2 || [ -z "${CI:-}" ] || stop "a program could not be built: see the message above"
-else
-  echo "metallb: not root: tests that need network namespaces will be skipped, and say so"
-fi
-node tools/run-tests.ts unit
-node tools/build.ts >/dev/null # the lab spawns the bundle: it starts in a third of the time
-node tools/run-tests.ts e2e
+}
+
+install_for_cluster() {
+  as_root || stop "these tests start containers and network namespaces: run them as root"
+  install_kubernetes
+  install_for_lab
+  install_debian eu-strip=elfutils runc=runc skopeo=skopeo umoci=umoci conntrack=conntrack
+  (install_container_runtime) || stop "containerd could not be unpacked: see the message above"
+  (install_frr_10) || stop "the FRR of Debian 13 could not be unpacked: see the message above"
+  # Only the cluster needs it, so other suites can run meanwhile.
+  (renice 19 "$BASHPID" >/dev/null && install_frr_k8s) &
+  frr_k8s_build=$!
+}
+
+run_cluster() {
+  wait "$frr_k8s_build" || stop "frr-k8s could not be built: see the message above"
+  node test/cluster/run.ts "$@"
+}
+
+run_suite() {
+  node tools/build.ts --if-stale >/dev/null # the lab spawns the bundle: it starts in a third of the time
+  node tools/run-tests.ts "$1"
+}
+
+install_packages
+case $1 in
+  quick)
+    if as_root; then install_for_lab; else echo "metallb: not root: tests that need network namespaces will be skipped, and say so"; fi
+    run_suite quick
+    ;;
+  cluster)
+    install_for_cluster
+    run_cluster "${@:2}"
+    ;;
+  all)
+    install_kubernetes
+    install_debian ipvsadm=ipvsadm serf=serf chromium=chromium prometheus=prometheus buildah=buildah \
+      prometheus-alertmanager=prometheus-alertmanager /usr/lib/frr/frr-reload.py=frr-pythontools gobgpd=gobgpd bgpctl=openbgpd
+    install_for_cluster
+    [ "${2:-}" = --without-quick ] || run_suite quick
+    run_suite long
+    run_cluster
+    ;;
+esac

@@ -10,7 +10,7 @@ import type { ControlPlane } from './control-plane.ts'
 import { inside } from './network.ts'
 import { CONTROLLER_POD, NAMESPACE, SPEAKER_LABELS, speakerPod } from './objects.ts'
 import type { Processes, ProcessSpec } from './processes.ts'
-import { NODE_FLAGS, nodeCommand } from './programs.ts'
+import { nodeCommand } from './programs.ts'
 import type { NodePlan, Plan } from './topology.ts'
 import { reportWaiting, waitFor } from './wait.ts'
 
@@ -27,20 +27,10 @@ export interface DaemonOptions {
   readonly controllerFlags: readonly string[]
 }
 
-/** Controller and speakers of another release than this checkout. */
-export interface Release {
-  /** Its bundle, `metallb.js`. */
-  readonly program: string
-  /** What its controller needs in a lab. */
-  readonly controllerFlags: readonly string[]
-}
-
 /** The delay would only slow down stops: no second controller exists. */
 const CONTROLLER_FLAGS = ['--webhook-shutdown-delay=0s']
 
 export class Daemons {
-  /** What daemons are started from; undefined: this checkout. */
-  release: Release | undefined
   readonly #options: DaemonOptions
 
   constructor(options: DaemonOptions) {
@@ -54,8 +44,7 @@ export class Daemons {
       ...{ namespace: NAMESPACE, 'pod-name': CONTROLLER_POD, kubeconfig: plane.kubeconfig('controller') },
       ...{ 'ml-secret-name': ML_SECRET, deployment: 'controller' },
     }
-    const { controllerFlags: own } = this.release ?? { controllerFlags: CONTROLLER_FLAGS }
-    const argv = this.#command(['controller', ...flagList(flags), ...own, ...controllerFlags])
+    const argv = nodeCommand('metallb', ['controller', ...flagList(flags), ...CONTROLLER_FLAGS, ...controllerFlags])
     await this.#start({ name: 'controller', netns: plan.control, argv, capabilities: [] })
   }
 
@@ -67,7 +56,7 @@ export class Daemons {
       ...{ 'node-name': node.name, 'ml-bindaddr': node.address, 'ml-labels': SPEAKER_LABELS },
       'ml-secret-key-path': await this.#mountSecret(),
     }
-    const argv = this.#command(['speaker', ...flagList(flags), ...speakerFlags])
+    const argv = nodeCommand('metallb', ['speaker', ...flagList(flags), ...speakerFlags])
     const place = { name: speakerPod(node.name), netns: node.netns, node: node.name }
     await this.#start({ ...place, argv, env, capabilities: ['+net_raw'] })
   }
@@ -75,11 +64,6 @@ export class Daemons {
   /** Like a kubelet: sends SIGTERM, then SIGKILL after the grace period. */
   async stop(name: string): Promise<void> {
     await this.#options.processes.stop(spec => spec.name === name, 5000)
-  }
-
-  #command(args: readonly string[]): string[] {
-    if (this.release === undefined) return nodeCommand('metallb', args)
-    return [process.execPath, ...NODE_FLAGS, this.release.program, ...args]
   }
 
   async #start(spec: ProcessSpec): Promise<void> {

@@ -2,7 +2,6 @@
 export { holderOf, LabInUse, labDirectory } from './claim.ts'
 export { must, type Output, run } from './command.ts'
 export { ask, type Request, serveRequests } from './control-socket.ts'
-export type { Release } from './daemons.ts'
 export { BACK_ENDS, DEMO_MANIFEST } from './demo/manifest.ts'
 export { runDemo } from './demo/steps.ts'
 export { type Failover, measureFailover } from './failover.ts'
@@ -10,7 +9,8 @@ export { NETWORKS, type Network } from './faults.ts'
 export { type Lab, startLab } from './lab.ts'
 export { type LaneEvent, type WatchedLab, watchLanes } from './lanes.ts'
 export { Host } from './machine.ts'
-export { addPod, inside, removePod } from './network.ts'
+export { buildNetwork, inside } from './network.ts'
+export { ownerOf } from './owner.ts'
 export type { LabOptions } from './parts.ts'
 export { inUserNamespace, withRightsForLab, withRightsForNewLab } from './privilege.ts'
 export { type Attempt, longestGap, Probe } from './probe.ts'
@@ -19,5 +19,14 @@ export { isRunning, readState, recordOf } from './state.ts'
 export { report, runLab, runSupervisor } from './supervisor.ts'
 export { tearDown } from './teardown.ts'
 export { isInstalled } from './tools.ts'
-export { netnsOf, planLab, SERVICE_RANGE, SERVICE_RANGE6 } from './topology.ts'
+export {
+  type NodePlan,
+  netnsOf,
+  type Plan,
+  POD_CIDR,
+  POD_CIDR6,
+  planLab,
+  SERVICE_RANGE,
+  SERVICE_RANGE6,
+} from './topology.ts'
 export { onWaiting, waitFor } from './wait.ts'

@@ -4,7 +4,6 @@ import { Applier, parseManifest } from './apply.ts'
 import { claimLab, labDirectory, releaseLab } from './claim.ts'
 import { type Output, type RunOptions, run } from './command.ts'
 import { ControlPlane } from './control-plane.ts'
-import type { Release } from './daemons.ts'
 import type { LanFaults } from './fault-rules.ts'
 import { Faults, type Network } from './faults.ts'
 import { Host } from './machine.ts'
@@ -239,11 +238,6 @@ export class Lab {
   /** Sends SIGTERM and waits until the speaker has ended. */
   stopSpeaker(node: string): Promise<void> {
     return this.#startedParts.daemons.stop(speakerPod(node))
-  }
-
-  /** Daemons that start from now on are of this release; undefined: of this checkout. Those that run go on. */
-  useRelease(release: Release | undefined): void {
-    this.#startedParts.daemons.release = release
   }
 
   async restartController(): Promise<void> {

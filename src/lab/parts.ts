@@ -1,7 +1,7 @@
 /** The components of a lab that act on API objects: kubelet, kube-proxy, node controller, and MetalLB's daemons. */
 import { endpointSlices, pods, services } from '../api/kubernetes/index.ts'
 import type { ControlPlane } from './control-plane.ts'
-import { Daemons, type Release } from './daemons.ts'
+import { Daemons } from './daemons.ts'
 import type { Faults } from './faults.ts'
 import { KubeProxy } from './kube-proxy.ts'
 import { Kubelet } from './kubelet.ts'
@@ -27,8 +27,6 @@ export interface LabOptions {
   /** Manifest files that are applied before the daemons start, such as CustomResourceDefinitions. */
   readonly manifests?: readonly string[]
   readonly controllerFlags?: readonly string[]
-  /** The release of the first daemons. Default: this checkout. */
-  readonly release?: Release
   /** Adds a direct link without addresses, `uplink`, from each node to the router, for BGP unnumbered. */
   readonly uplinks?: boolean
   /** Time until an unreachable node and its Pods are not ready. Default 5 s; a real cluster waits 40 to 50 s. */
@@ -63,7 +61,6 @@ export function startParts({ plan, dir, plane, processes, faults }: Environment,
   const proxy = new KubeProxy({ ...shared, services: informers.of(services), slices, reachable })
   const nodeController = new NodeController({ kube, kubelet, graceMs: notReadyAfterMs, log })
   const daemons = new Daemons({ plan, dir, plane, processes, speakerFlags, controllerFlags })
-  daemons.release = options.release
   kubelet.start()
   proxy.start()
   return { plane, kubelet, proxy, nodeController, daemons }

@@ -1,19 +1,19 @@
 /** Runs Helm on the chart, and shows what a value changes in its objects. */
 import assert from 'node:assert/strict'
 import { existsSync, readFileSync } from 'node:fs'
-import { homedir } from 'node:os'
 import { join } from 'node:path'
 import { parse } from 'yaml'
 import { type Output, run } from '../../src/lab/command.ts'
+import { KUBERNETES } from '../programs.ts'
 import { whyNotInstalled } from '../skip.ts'
 import { type Manifest, parseManifests } from './manifests.ts'
 
 export const CHART = 'deploy/helm/metallb'
 export const NAMESPACE = 'metallb-system'
 
-/** The one that tools/setup.sh builds, or that of the machine. */
-const BUILT = join(process.env.GOPATH ?? join(homedir(), 'go'), 'bin/helm')
-export const HELM = existsSync(BUILT) ? BUILT : 'helm'
+/** The one that tools/setup.sh installs, or that of the machine. */
+const INSTALLED = join(KUBERNETES, 'helm')
+export const HELM = existsSync(INSTALLED) ? INSTALLED : 'helm'
 
 /** The reason to skip tests with Helm, or false. */
 export const helmMissing = () => whyNotInstalled(HELM) ?? false

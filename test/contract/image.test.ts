@@ -1,4 +1,4 @@
-/** The images against the programs that they start. Whether these run there, test/e2e/container.test.ts shows. */
+/** The images against the programs that they start. Whether these run there, test/cluster/containers.test.ts shows. */
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { test } from 'node:test'

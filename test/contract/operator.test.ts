@@ -1,26 +1,12 @@
-/** `metallb operator` as deploy/operator installs it: what it makes of MetalLB resources, with the rights of its Role. */
+/** What `metallb operator` makes of MetalLB resources. */
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
-import { type TestContext, test } from 'node:test'
+import { test } from 'node:test'
 import { parseAllDocuments } from 'yaml'
-import {
-  type BgpBackend,
-  type DaemonSetResource,
-  type DeploymentResource,
-  daemonSets,
-  deployments,
-  type MetalLBResource,
-  type MetalLBSpec,
-  metalLBs,
-  namespaces,
-  type PodTemplate,
-  validatingWebhookConfigurations,
-} from '../../src/api/index.ts'
+import type { DeploymentResource, MetalLBSpec, PodTemplate } from '../../src/api/index.ts'
 import { readFlavours } from '../../src/apps/operator/flavours.ts'
 import { desiredObjects, type OperatorSettings } from '../../src/control/operator/index.ts'
 import type { KubeObject } from '../../src/core/object.ts'
-import { type ApiServer, type KubeJson, startApiServer } from '../../src/lab/apiserver/index.ts'
-import { startDaemon } from '../../src/testing/controller-process.ts'
 
 const NAMESPACE = 'metallb-system'
 const SETTINGS: OperatorSettings = {
@@ -153,118 +139,4 @@ test('in another namespace the webhooks are called there', () => {
   }
   for (const { clientConfig } of webhooks)
     assert.deepEqual([clientConfig.service.namespace, clientConfig.service.name], ['lb', 'metallb-webhook-service'])
-})
-
-/** A cluster on which deploy/operator was applied and the operator runs. */
-async function cluster(t: TestContext) {
-  const user = `system:serviceaccount:${NAMESPACE}:operator`
-  const server = await startApiServer({ plainHttp: true, tokens: [{ token: 'operator-token', user }] })
-  t.after(() => server.stop())
-  for (const object of manifest('operator')) server.objects.put(object as KubeJson)
-  server.objects.put({
-    ...{ apiVersion: 'v1', kind: 'Pod', metadata: { namespace: NAMESPACE, name: 'operator-0' } },
-    spec: { containers: [{ name: 'operator', image: 'x' }] },
-  })
-  const operator = await startDaemon(t, 'operator', { kubeconfig: server.kubeconfig(user) })
-  return { server, operator }
-}
-
-let generation = 1
-
-/** Creates the MetalLB resource or changes it. */
-function wish(server: ApiServer, spec: MetalLBSpec, name = 'metallb'): void {
-  const metadata = { namespace: NAMESPACE, name, generation: ++generation }
-  server.objects.put({ apiVersion: 'metallb.io/v1beta1', kind: 'MetalLB', metadata, spec } as KubeJson)
-}
-
-/** What the controllers of Kubernetes do with Deployments and DaemonSets. */
-function rollOut(server: ApiServer): void {
-  for (const object of server.objects.list(deployments)) {
-    const { replicas = 1 } = object.spec
-    const status = { replicas, updatedReplicas: replicas, availableReplicas: replicas }
-    setStatus(server, object, status)
-  }
-  for (const object of server.objects.list(daemonSets))
-    setStatus(server, object, { desiredNumberScheduled: 3, updatedNumberScheduled: 3, numberAvailable: 3 })
-}
-
-function setStatus(server: ApiServer, object: DeploymentResource | DaemonSetResource, status: object): void {
-  const { generation: observedGeneration } = object.metadata
-  server.objects.put({ ...object, status: { ...status, observedGeneration } } as KubeJson)
-}
-
-async function until(what: string, isSo: () => boolean): Promise<void> {
-  const end = Date.now() + 120_000
-  while (!isSo()) {
-    assert.ok(Date.now() < end, `waited two minutes for ${what}`)
-    await new Promise(resolve => setTimeout(resolve, 20))
-  }
-}
-
-/** `Available=True …` */
-function conditions(server: ApiServer, name = 'metallb'): string {
-  const resource = server.objects.list(metalLBs).find(({ metadata }) => metadata.name === name) as MetalLBResource
-  return (resource?.status?.conditions ?? []).map(({ type, status, reason }) => `${type}=${status}/${reason}`).join(' ')
-}
-
-const workloads = (server: ApiServer) =>
-  [...server.objects.list(deployments), ...server.objects.list(daemonSets)]
-    .map(({ metadata }) => metadata.name)
-    .filter(name => name !== 'operator')
-    .sort()
-
-test('the operator installs, changes the BGP mode without a gap, reports, and cleans up', async t => {
-  const { server, operator } = await cluster(t)
-  wish(server, {}, 'lb')
-  await until('the wrong name to be refused', () =>
-    conditions(server, 'lb').includes('Degraded=True/IncorrectMetalLBResourceName'),
-  )
-  assert.deepEqual(workloads(server), [])
-
-  wish(server, { bgpBackend: 'frr-k8s' })
-  await until('the rollout to begin', () => conditions(server).includes('Progressing=True/RollingOut'))
-  assert.match(conditions(server), /^Available=False/)
-  rollOut(server)
-  await until('MetalLB to be available', () => conditions(server).startsWith('Available=True/RolledOut'))
-  const withFrr = ['controller', 'frr-k8s-daemon', 'frr-k8s-statuscleaner', 'speaker']
-  assert.deepEqual(workloads(server), withFrr)
-
-  wish(server, { bgpBackend: 'native' })
-  await until('the next rollout', () => conditions(server).includes('Progressing=True'))
-  assert.deepEqual(workloads(server), withFrr, 'frr-k8s serves the old speakers')
-  rollOut(server)
-  await until('frr-k8s to go', () => workloads(server).join() === 'controller,speaker')
-
-  const tolerations = [{ key: 'a', effect: 'NoSchedule', tolerationSeconds: 5 }]
-  wish(server, { speakerTolerations: tolerations })
-  await until('the specification to be refused', () => conditions(server).includes('Degraded=True/InvalidSpec'))
-  assert.match(conditions(server), /^Available=True/, 'what was installed goes on')
-
-  server.objects.delete(metalLBs, { namespace: NAMESPACE, name: 'metallb' })
-  await until('everything to go', () => workloads(server).length === 0)
-  await until('the webhooks to go', () => server.objects.list(validatingWebhookConfigurations).length === 0)
-  assert.doesNotMatch(operator.log(), /forbidden|cannot (get|list|create|patch|delete)/)
-})
-
-test('a workload that somebody deletes or changes is put right', async t => {
-  const { server } = await cluster(t)
-  wish(server, {})
-  await until('the speakers', () => workloads(server).includes('speaker'))
-  server.objects.delete(daemonSets, { namespace: NAMESPACE, name: 'speaker' })
-  await until('the speakers again', () => workloads(server).includes('speaker'))
-  const controller = server.objects.list(deployments).find(({ metadata }) => metadata.name === 'controller')!
-  const metadata = { ...controller.metadata, generation: controller.metadata.generation! + 1 }
-  server.objects.put({ ...controller, metadata, spec: { ...controller.spec, replicas: 5 } } as KubeJson)
-  const replicas = () => server.objects.list(deployments).find(({ metadata }) => metadata.name === 'controller')!.spec
-  await until('two controllers again', () => replicas().replicas === 2)
-})
-
-test('without an operator the webhooks go with the namespace', async t => {
-  const { server, operator } = await cluster(t)
-  wish(server, { bgpBackend: 'frr-k8s' satisfies BgpBackend })
-  await until('the webhooks', () => server.objects.list(validatingWebhookConfigurations).length === 2)
-  operator.signal('SIGTERM')
-  assert.equal(await operator.ended(), 0)
-  server.objects.delete(namespaces, { name: NAMESPACE })
-  await until('the webhooks to go', () => server.objects.list(validatingWebhookConfigurations).length === 0)
 })

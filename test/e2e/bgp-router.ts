@@ -21,12 +21,12 @@ export function whyNoFrr(): string | undefined {
 }
 
 /** Makes the router choose paths by flow and send no ICMP redirects. */
-export async function prepareRouter({ router }: Lab): Promise<void> {
+export async function prepareRouter({ router }: Pick<Lab, 'router'>): Promise<void> {
   const noRedirects = ['net.ipv4.conf.all.send_redirects=0', 'net.ipv4.conf.eth0.send_redirects=0']
   await router.exec(['sysctl', '-qw', 'net.ipv4.fib_multipath_hash_policy=1', ...noRedirects])
 }
 
-export function frrConfig(lab: Lab): string {
+export function frrConfig(lab: Pick<Lab, 'plan'>): string {
   const neighbors = lab.plan.nodes.map(
     ({ address }) => ` neighbor ${address} remote-as 64512
  neighbor ${address} passive

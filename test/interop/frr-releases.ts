@@ -1,10 +1,7 @@
 /** The releases of FRR that tests run with. */
 import { existsSync } from 'node:fs'
-import { homedir } from 'node:os'
 import { join } from 'node:path'
-
-/** `tools/test.sh` puts the FRR of Debian 13 there. */
-const FRR_10 = join(homedir(), '.cache/metallb-tests/frr-10')
+import { FRR_10 } from '../programs.ts'
 
 /** The name for the test, and the root directory of a Debian. With the environment variable FRR_ROOT, only that directory. */
 export const RELEASES: readonly (readonly [name: string, root: string])[] = process.env.FRR_ROOT
@@ -17,7 +14,7 @@ export const RELEASES: readonly (readonly [name: string, root: string])[] = proc
 /** The command in a mount namespace with the programs and libraries of that Debian, which do not mix with those of another. */
 export function inRelease(root: string, argv: readonly string[]): string[] {
   if (root === '/') return [...argv]
-  if (!existsSync(join(root, 'usr/lib/frr/bgpd'))) throw new Error(`no FRR in ${root}: tools/test.sh installs it`)
+  if (!existsSync(join(root, 'usr/lib/frr/bgpd'))) throw new Error(`no FRR in ${root}: npm run test:all installs it`)
   const script = 'mount --bind "$0/usr" /usr && exec "$@"'
   return ['unshare', '--mount', '--propagation', 'private', 'sh', '-c', script, root, ...argv]
 }

@@ -1,6 +1,8 @@
 export type { TokenUser } from './auth.ts'
 export { parseJson, toJson } from './json.ts'
+export { kubeconfig } from './kubeconfig.ts'
 export type { KubeJson } from './object.ts'
+export { createPki, issueUser, type Pki } from './pki.ts'
 export { isAllowed } from './rbac.ts'
 export { type ApiServer, type Snapshot, startApiServer } from './server.ts'
 export { Store } from './store.ts'

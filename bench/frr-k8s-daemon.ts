@@ -1,31 +1,18 @@
 /** frr-k8s on a node of the lab: its controller, its reloader and FRR, with directories of their own as in its pod. */
 import { type ChildProcess, spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { existsSync, readdirSync } from 'node:fs'
-import { homedir } from 'node:os'
+import { existsSync, globSync } from 'node:fs'
 import { join } from 'node:path'
-import { must, run } from '../../src/lab/command.ts'
-import { type Lab, waitFor } from '../../src/lab/index.ts'
+import { must, run } from '../src/lab/command.ts'
+import { type Lab, waitFor } from '../src/lab/index.ts'
+import { FRR_K8S } from '../test/programs.ts'
 
-const VERSION = 'v0.0.21'
-const GO = process.env.GOPATH ?? join(homedir(), 'go')
-const PROGRAM = join(GO, 'bin/frr-k8s-controller')
-const SOURCE = join(GO, `pkg/mod/github.com/metallb/frr-k8s@${VERSION}`)
-
-const RELOADER = 'frr-tools/reloader/frr-reloader.sh'
-
-/** In CI that is an error: nothing is skipped there. */
-export function whyNoFrrK8s(): string | undefined {
-  if (existsSync(PROGRAM) && existsSync(SOURCE)) return undefined
-  const reason = `frr-k8s is missing: go install github.com/metallb/frr-k8s/cmd/frr-k8s-controller@${VERSION}`
-  if (process.env.CI) throw new Error(`in CI nothing is skipped: ${reason}`)
-  return reason
-}
+const PROGRAM = join(FRR_K8S, 'frr-k8s-controller')
+const RELOADER = join(FRR_K8S, 'frr-reloader.sh')
 
 /** Its CustomResourceDefinitions. */
 export function frrK8sCrds(): string[] {
-  const directory = join(SOURCE, 'config/crd/bases')
-  return readdirSync(directory).map(file => join(directory, file))
+  return globSync('deploy/frr-k8s/daemon/crds/frrk8s.*.yaml')
 }
 
 /** A copy of /etc that nobody else sees: frr-k8s has fixed paths below it. */
@@ -42,7 +29,6 @@ export class FrrK8sDaemon {
   #frr: ChildProcess[] = []
   #reloader: ChildProcess | undefined
   #controller: ChildProcess | undefined
-  #log = ''
 
   constructor(lab: Lab, node: string) {
     this.#lab = lab
@@ -50,6 +36,7 @@ export class FrrK8sDaemon {
   }
 
   async start(): Promise<void> {
+    if (!existsSync(PROGRAM)) throw new Error('frr-k8s is missing: npm run test:cluster builds it')
     const mounts = ['unshare', '--mount', '--propagation', 'private', 'sh', '-c', DIRECTORIES]
     const args = ['netns', 'exec', this.#lab.netns(this.#node), 'setpriv', '--pdeathsig', 'KILL', ...mounts]
     this.#holder = spawn('ip', args, { stdio: ['ignore', 'pipe', 'inherit'] })
@@ -59,7 +46,6 @@ export class FrrK8sDaemon {
     this.startController()
   }
 
-  /** It begins with what was saved, as in a restarted container. */
   async startFrr(): Promise<void> {
     for (const name of ['zebra', 'staticd', 'bfdd', 'bgpd']) {
       this.#frr.push(this.#spawn(`/usr/lib/frr/${name}`, '-A', '127.0.0.1', ...(name === 'bgpd' ? ['-p', '0'] : [])))
@@ -68,38 +54,20 @@ export class FrrK8sDaemon {
     await must(this.#inside('vtysh', '-b'))
   }
 
-  async killFrr(): Promise<void> {
-    await killed(this.#frr.splice(0))
-  }
-
   async startReloader(): Promise<void> {
     const pidFile = '/etc/frr_reloader/reloader.pid'
-    await run(this.#inside('rm', '-f', pidFile))
-    this.#reloader = this.#spawn('bash', join(SOURCE, RELOADER))
+    this.#reloader = this.#spawn('bash', RELOADER)
     await waitFor(async () => (await run(this.#inside('cat', pidFile))).code === 0, 'the reloader')
   }
 
-  async killReloader(): Promise<void> {
-    await killed([this.#reloader!])
-  }
-
   startController(): void {
-    const flags = [`--node-name=${this.#node}`, '--namespace=metallb-system', '--metrics-bind-address=127.0.0.1:7572']
+    const flags = [`--node-name=${this.#node}`, '--namespace=metallb-system']
     this.#controller = this.#spawn(
       'env',
       `KUBECONFIG=${join(this.#lab.dir, 'users/admin.kubeconfig')}`,
       PROGRAM,
       ...flags,
     )
-  }
-
-  async killController(): Promise<void> {
-    await killed([this.#controller!])
-  }
-
-  /** What all of them have printed. */
-  get log(): string {
-    return this.#log
   }
 
   /** Standard output; empty where it fails. */
@@ -118,12 +86,7 @@ export class FrrK8sDaemon {
 
   #spawn(...argv: string[]): ChildProcess {
     const [program = '', ...args] = this.#inside('setpriv', '--pdeathsig', 'KILL', ...argv)
-    const child = spawn(program, args, { stdio: ['ignore', 'pipe', 'pipe'] })
-    for (const stream of [child.stdout, child.stderr])
-      stream.on('data', chunk => {
-        this.#log += chunk
-      })
-    return child
+    return spawn(program, args, { stdio: 'ignore' })
   }
 }
 

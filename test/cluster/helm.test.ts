@@ -1,13 +1,16 @@
-/** Helm installs, upgrades and removes releases of the chart on the embedded API server. */
+/** Helm installs, upgrades and removes releases of the chart. The node takes no Pods: lifecycle.test.ts runs them. */
 import assert from 'node:assert/strict'
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterEach, beforeEach, describe, test } from 'node:test'
-import { type ApiServer, startApiServer } from '../../src/lab/apiserver/index.ts'
-import { CHART, helm, helmMissing, NAMESPACE, type Values } from '../contract/helm.ts'
-import { Kubectl, kubectlMissing } from './kubectl.ts'
+import { after, before, beforeEach, describe, test } from 'node:test'
+import { CHART, helm, type Values } from '../contract/helm.ts'
+import { configure, dir, emptyCluster, kubectl, NAMESPACE } from './cluster.ts'
+import { until } from './until.ts'
 import { writeUpstreamChart } from './upstream-release.ts'
+
+const KINDS = [
+  'deployments,daemonsets,poddisruptionbudgets,services,configmaps,secrets,serviceaccounts',
+  'roles,rolebindings,clusterroles,clusterrolebindings,crds,validatingwebhookconfigurations',
+].join()
 
 interface Stored {
   readonly uid: string
@@ -22,50 +25,38 @@ const POOL = {
   spec: { addresses: ['192.0.2.10-192.0.2.20'] },
 }
 
-describe('helm', { skip: helmMissing() || kubectlMissing() }, () => {
-  let directory: string
-  let upstream: string
-  let server: ApiServer
-  let kubectl: Kubectl
+describe('Helm', () => {
+  const upstream = join(dir, 'upstream')
+
+  before(async () => {
+    writeUpstreamChart(upstream)
+    await kubectl('taint', 'nodes', '--all', 'no-pods:NoSchedule')
+  })
+  after(() => kubectl('taint', 'nodes', '--all', 'no-pods-'))
 
   beforeEach(async () => {
-    directory = mkdtempSync(join(tmpdir(), 'helm-test-'))
-    upstream = join(directory, 'upstream')
-    writeUpstreamChart(upstream)
-    server = await startApiServer({})
-    kubectl = new Kubectl(server, ['admin'])
-    writeFileSync(join(directory, 'kubeconfig'), server.kubeconfig('admin'), { mode: 0o600 })
-    await kubectl.run('create', 'namespace', NAMESPACE)
-  })
-
-  afterEach(async () => {
-    kubectl.close()
-    await server.stop()
-    rmSync(directory, { recursive: true })
+    await emptyCluster()
+    await kubectl('create', 'namespace', NAMESPACE)
   })
 
   async function release(args: readonly string[], values?: Values): Promise<string> {
     const given = values === undefined ? [] : ['--values', '-']
-    const env = { KUBECONFIG: join(directory, 'kubeconfig'), HOME: directory, HELM_NAMESPACE: NAMESPACE }
-    const { code, stdout, stderr } = await helm([...args, ...given], values, env)
+    const { code, stdout, stderr } = await helm([...args, ...given], values, { HELM_NAMESPACE: NAMESPACE })
     assert.equal(code, 0, `helm ${args.join(' ')}: ${stderr}`)
     return stdout
   }
 
   /** Every object but Helm's own records and what each namespace has. */
-  function objects(): Map<string, Stored> {
-    const all = Object.values(server.snapshot().objects).flat()
-    const relevant = all.filter(({ type, metadata }) => {
-      const { name } = metadata as { name: string }
-      return type !== 'helm.sh/release.v1' && !['default', 'kube-root-ca.crt'].includes(name)
-    })
-    return new Map(
-      relevant.map(({ kind, metadata, spec, roleRef, type }) => {
-        const { name, uid } = metadata as { name: string; uid: string }
-        const { selector } = (spec ?? {}) as { selector?: unknown }
-        return [`${kind} ${name}`, { uid, fixed: kind === 'Service' ? undefined : { selector, roleRef, type } }]
-      }),
-    )
+  async function objects(): Promise<Map<string, Stored>> {
+    const pools = (await kubectl('get', 'crds', '-o', 'name')).includes('ipaddresspools') ? ',ipaddresspools' : ''
+    const stored = new Map<string, Stored>()
+    for (const { kind, metadata, spec, roleRef, type } of JSON.parse(await kubectl('get', KINDS + pools, '-o', 'json'))
+      .items) {
+      if (type === 'helm.sh/release.v1' || ['default', 'kube-root-ca.crt'].includes(metadata.name)) continue
+      const fixed = kind === 'Service' ? undefined : { selector: spec?.selector, roleRef, type }
+      stored.set(`${kind} ${metadata.name}`, { uid: metadata.uid, fixed })
+    }
+    return stored
   }
 
   const without = (stored: Map<string, Stored>, others: Map<string, Stored>) =>
@@ -73,19 +64,19 @@ describe('helm', { skip: helmMissing() || kubectlMissing() }, () => {
 
   test('an upgrade from upstream keeps every object, and a rollback brings upstream back', async () => {
     await release(['install', 'metallb', upstream])
-    await kubectl.apply(POOL)
+    await configure(JSON.stringify(POOL))
     // As the controller does: the certificate, and its authority at the webhooks.
-    await kubectl.run('patch', 'secret', '-n', NAMESPACE, 'metallb-webhook-cert', '-p', '{"data":{"ca.crt":"QQ=="}}')
+    await kubectl('patch', 'secret', 'metallb-webhook-cert', '-p', '{"data":{"ca.crt":"QQ=="}}')
     const authority = [{ op: 'add', path: '/webhooks/0/clientConfig/caBundle', value: 'QQ==' }]
     const webhooks = ['validatingwebhookconfiguration', 'metallb-webhook-configuration']
-    await kubectl.run('patch', ...webhooks, '--type=json', '-p', JSON.stringify(authority))
-    const before = objects()
+    await kubectl('patch', ...webhooks, '--type=json', '-p', JSON.stringify(authority))
+    const before = await objects()
 
     await release(['upgrade', 'metallb', CHART], { speaker: { logLevel: 'debug' } })
-    const after = objects()
+    const after = await objects()
     assert.deepEqual(without(before, after), [])
     for (const [name, stored] of before) assert.deepEqual(after.get(name), stored, name)
-    const read = (...args: string[]) => kubectl.run('get', '-n', NAMESPACE, ...args)
+    const read = (...args: string[]) => kubectl('get', ...args)
     const image = 'jsonpath={.spec.template.spec.containers[0].image}'
     assert.equal(await read('daemonset', 'metallb-speaker', '-o', image), 'metallb-ts/speaker:dev')
     assert.equal(await read('secret', 'metallb-webhook-cert', '-o', 'jsonpath={.data.ca\\.crt}'), 'QQ==')
@@ -94,54 +85,54 @@ describe('helm', { skip: helmMissing() || kubectlMissing() }, () => {
 
     await release(['rollback', 'metallb', '1'])
     assert.equal(await read('daemonset', 'metallb-speaker', '-o', image), 'quay.io/metallb/speaker:v0.16.1')
-    assert.deepEqual(objects(), before)
+    assert.deepEqual(await objects(), before)
   })
 
   test('an upgrade with --reuse-values does without the values that upstream lacks', async () => {
     await release(['install', 'metallb', upstream])
     await release(['upgrade', 'metallb', CHART, '--reuse-values', '--set', 'speaker.image.repository=own/speaker'])
-    const speaker = ['get', '-n', NAMESPACE, 'daemonset', 'metallb-speaker', '-o', 'jsonpath={..containers[0].image}']
-    assert.equal(await kubectl.run(...speaker), 'own/speaker:dev')
+    const speaker = ['get', 'daemonset', 'metallb-speaker', '-o', 'jsonpath={..containers[0].image}']
+    assert.equal(await kubectl(...speaker), 'own/speaker:dev')
   })
 
   test('two controllers become one when upstream comes back', async () => {
     await release(['install', 'metallb', upstream])
     await release(['upgrade', 'metallb', CHART], { controller: { replicas: 2 } })
-    const replicas = ['get', '-n', NAMESPACE, 'deployment', 'metallb-controller', '-o', 'jsonpath={.spec.replicas}']
-    assert.equal(await kubectl.run(...replicas), '2')
+    const replicas = ['get', 'deployment', 'metallb-controller', '-o', 'jsonpath={.spec.replicas}']
+    assert.equal(await kubectl(...replicas), '2')
     await release(['rollback', 'metallb', '1'])
-    assert.match(await kubectl.run(...replicas), /^1?$/)
-    assert.equal(objects().has('PodDisruptionBudget metallb-controller'), false)
+    assert.match(await kubectl(...replicas), /^1?$/)
+    assert.equal((await objects()).has('PodDisruptionBudget metallb-controller'), false)
   })
 
   test('in every mode it installs, changes to another one, and leaves nothing when it is removed', async () => {
-    const empty = objects()
+    const empty = await objects()
     const native = { frrk8s: { enabled: false } }
     await release(['install', 'metallb', CHART], {})
     await release(['upgrade', 'metallb', CHART], native)
-    assert.equal(objects().has('DaemonSet metallb-frr-k8s'), false)
-    assert.ok(objects().has('CustomResourceDefinition bgpsessionstates.frrk8s.metallb.io'))
+    assert.equal((await objects()).has('DaemonSet metallb-frr-k8s'), false)
+    assert.ok((await objects()).has('CustomResourceDefinition bgpsessionstates.frrk8s.metallb.io'))
     await release(['upgrade', 'metallb', CHART], { ...native, speaker: { frr: { enabled: true } } })
     await release(['upgrade', 'metallb', CHART], {})
     await release(['uninstall', 'metallb'])
-    assert.deepEqual(objects(), empty)
+    await until(async () => without(await objects(), empty).length === 0, 'all objects to go')
   })
 
   test('with crds.keep the pools outlive the release, and the next one takes them over', async () => {
     const values = { crds: { keep: true }, controller: { webhookMode: 'disabled' } }
     await release(['install', 'metallb', CHART], values)
-    await kubectl.apply(POOL)
-    const { uid } = objects().get('IPAddressPool first')!
+    await configure(JSON.stringify(POOL))
+    const { uid } = (await objects()).get('IPAddressPool first')!
     await release(['uninstall', 'metallb'])
     await release(['install', 'metallb', CHART], values)
-    assert.equal(objects().get('IPAddressPool first')?.uid, uid)
+    assert.equal((await objects()).get('IPAddressPool first')?.uid, uid)
   })
 
   test('definitions that a frr-k8s of its own has brought stay as they are', async () => {
-    await kubectl.run('apply', '-k', 'deploy/frr-k8s/daemon')
-    await kubectl.run('apply', '-f', 'deploy/crds/frrk8s.metallb.io_bgpsessionstates.yaml')
+    await kubectl('apply', '-k', 'deploy/frr-k8s/daemon')
+    await kubectl('apply', '-f', 'deploy/crds/frrk8s.metallb.io_bgpsessionstates.yaml')
     await release(['install', 'metallb', CHART], { frrk8s: { enabled: false } })
     await release(['uninstall', 'metallb'])
-    assert.ok(objects().has('CustomResourceDefinition bgpsessionstates.frrk8s.metallb.io'))
+    assert.ok((await objects()).has('CustomResourceDefinition bgpsessionstates.frrk8s.metallb.io'))
   })
 })

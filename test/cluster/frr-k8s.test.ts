@@ -1,0 +1,200 @@
+/** From a Service to a route at a router, through the Pods of frr-k8s. */
+import assert from 'node:assert/strict'
+import { after, before, describe, test } from 'node:test'
+import { frrConfigurations, frrNodeStates } from '../../src/api/index.ts'
+import { BFD_MS, BGP_GUIDE } from '../e2e/bgp-router.ts'
+import { serviceYaml } from '../e2e/harness.ts'
+import type { Frr } from '../interop/frr.ts'
+import {
+  addressesOf,
+  apply,
+  configure,
+  kube,
+  kubectl,
+  metallbctl,
+  NAMESPACE,
+  reach,
+  setServiceType,
+  shell,
+  signalOn,
+  webServers,
+} from './cluster.ts'
+import { hasRoutes, install, restartSpeaker, startRouter } from './installation.ts'
+import { until } from './until.ts'
+
+const USERS = { name: 'mine', namespace: NAMESPACE }
+const TOR = '192.168.10.1'
+
+/** A second link to the router without addresses, a Service with an IPv6 address, and a VRF, which needs no device here. */
+const FURTHER = `
+apiVersion: metallb.io/v1beta2
+kind: BGPPeer
+metadata: { name: cable, namespace: ${NAMESPACE} }
+spec: { myASN: 64512, peerASN: 64513, interface: uplink }
+---
+apiVersion: metallb.io/v1beta2
+kind: BGPPeer
+metadata: { name: red, namespace: ${NAMESPACE} }
+spec: { myASN: 64512, peerASN: 64513, peerAddress: ${TOR}, vrf: red }
+---
+apiVersion: metallb.io/v1beta1
+kind: IPAddressPool
+metadata: { name: six, namespace: ${NAMESPACE} }
+spec: { addresses: ["2001:db8:7::7/128"] }
+---
+apiVersion: metallb.io/v1beta1
+kind: BGPAdvertisement
+metadata: { name: six, namespace: ${NAMESPACE} }
+spec: { ipAddressPools: [six] }
+---${serviceYaml('six', 'web', 'ipFamilies: [IPv6], ipFamilyPolicy: SingleStack')}`
+/** For the other end of that link. */
+const CABLE = `router bgp 64513
+ neighbor node1 interface remote-as 64512
+ neighbor node1 timers connect 1
+ address-family ipv6 unicast
+  neighbor node1 activate
+ exit-address-family
+`
+
+const events = () => kubectl('get', 'events', '-o', 'jsonpath={.items[*].message}')
+const vtysh = (command: string) =>
+  kubectl('exec', 'daemonset/frr-k8s-daemon', '-c', 'frr', '--', 'vtysh', '-c', command)
+const generation = async () =>
+  (await kube.get(frrConfigurations, { namespace: NAMESPACE, name: 'metallb-node1' })).metadata.generation!
+
+describe('frr-k8s mode', () => {
+  let router: Frr
+  let prefix = ''
+
+  before(async () => {
+    await install('frr-k8s')
+    router = await startRouter(CABLE)
+    await configure(BGP_GUIDE + webServers('web') + serviceYaml('web', 'web'))
+    prefix = `${(await addressesOf('web'))[0]}/32`
+  })
+  after(() => router?.stop())
+
+  /** Withdraws the address and announces it again. Only these two writes may have followed the given generation. */
+  async function withdrawAndAnnounce(since: number): Promise<void> {
+    await setServiceType('web', 'ClusterIP')
+    await hasRoutes(router)
+    await setServiceType('web', 'LoadBalancer')
+    await hasRoutes(router, prefix)
+    assert.equal(await generation(), since + 2)
+  }
+
+  test('the router learns the address of a Service, with its community, over a session with a password', async () => {
+    await hasRoutes(router, prefix)
+    await reach(prefix.replace('/32', ''))
+    assert.match(await router.ask(`show bgp ipv4 unicast ${prefix}`), /Community: 64512:7/)
+    await until(async () => /Status: up/.test(await vtysh('show bfd peers')), 'BFD to be up')
+    assert.doesNotMatch(await kubectl('logs', 'daemonset/speaker'), /too old/)
+  })
+
+  test('an unnumbered peer gets IPv6 routes too, and a VRF has a router of its own', async () => {
+    await apply(FURTHER)
+    await until(async () => (await router.prefixes('ipv6')).join() === '2001:db8:7::7/128', 'the IPv6 route')
+    const running = await vtysh('show running-config')
+    assert.match(running, /^router bgp 64512 vrf red\n(?: .*\n)* neighbor 192\.168\.10\.1 remote-as 64513$/m)
+    await kubectl('delete', 'bgppeer', 'cable', 'red')
+    await until(async () => (await router.prefixes('ipv6')).length === 0, 'the peers to be gone')
+  })
+
+  test('metallbctl shows the session that frr-k8s reports', async () => {
+    const summary = /192\.168\.10\.1 +4 +64513 .* 1 +tor/
+    await until(
+      async () => summary.test((await metallbctl('show', 'bgp', 'summary')).stdout),
+      'the session to be shown',
+    )
+  })
+
+  test("a user's own FRRConfiguration is merged with it", async () => {
+    const neighbor = {
+      address: TOR,
+      asn: 64513,
+      port: 179,
+      toAdvertise: { allowed: { prefixes: ['198.51.100.0/24'] } },
+    }
+    const same = { holdTime: '9s', keepaliveTime: '3s', passwordSecret: { name: 'tor-password' }, bfdProfile: 'fast' }
+    const bfdProfiles = [
+      {
+        name: 'fast',
+        receiveInterval: BFD_MS,
+        transmitInterval: BFD_MS,
+        detectMultiplier: 3,
+        echoMode: false,
+        passiveMode: false,
+      },
+    ]
+    const routers = [{ asn: 64512, prefixes: ['198.51.100.0/24'], neighbors: [{ ...neighbor, ...same }] }]
+    await kube.create(frrConfigurations, { metadata: USERS, spec: { bgp: { routers, bfdProfiles } } })
+    await hasRoutes(router, prefix, '198.51.100.0/24')
+  })
+
+  test('a configuration that frr-k8s refuses leaves the routes, and is reported on the FRRConfiguration', async () => {
+    const body = { spec: { bgp: { routers: [{ asn: 64999 }] } } }
+    // The webhook of frr-k8s would refuse it at once.
+    await kubectl('delete', 'validatingwebhookconfiguration', 'frr-k8s-validating-webhook-configuration')
+    await until(
+      () => kube.patch(frrConfigurations, USERS, { type: 'merge', body }).catch(() => undefined),
+      'the webhook to go',
+    )
+    await until(async () => /different asns/.test(await events()), 'the event')
+    assert.match((await metallbctl('explain', 'service', 'default/web')).stdout, /different asns/)
+    await hasRoutes(router, prefix, '198.51.100.0/24')
+    await kube.delete(frrConfigurations, USERS)
+    const accepted = async () =>
+      (await kube.get(frrNodeStates, { name: 'node1' })).status?.lastConversionResult === 'success'
+    await until(accepted, 'the configuration to be accepted again')
+    await hasRoutes(router, prefix)
+  })
+
+  test('a configuration that FRR refuses is reported, and the route stays', async () => {
+    await kube.create(frrConfigurations, { metadata: USERS, spec: { raw: { rawConfig: 'no such command' } } })
+    await until(async () => /FRR has not taken the configuration/.test(await events()), 'the event')
+    assert.deepEqual(await router.prefixes('ipv4'), [prefix])
+    await kube.delete(frrConfigurations, USERS)
+  })
+
+  test('a speaker that starts without the Secret of a peer leaves the FRRConfiguration as it is', async () => {
+    const before = await generation()
+    await kubectl('delete', 'secret', 'tor-password')
+    await restartSpeaker('node1')
+    const states = () => kubectl('get', 'configurationstates', '-o', 'yaml')
+    await until(async () => /secret ref not found/.test(await states()), 'the speaker to miss the Secret')
+    await apply(BGP_GUIDE)
+    await withdrawAndAnnounce(before)
+  })
+
+  test('no change is lost while the controller or the reloader of frr-k8s restarts', async () => {
+    await signalOn('node1', /^\/frr-k8s /, 'SIGKILL')
+    await setServiceType('web', 'ClusterIP')
+    await hasRoutes(router)
+    await signalOn('node1', /frr-reloader\.sh/, 'SIGKILL')
+    await setServiceType('web', 'LoadBalancer')
+    await hasRoutes(router, prefix)
+  })
+
+  test('the route comes back after a crash of FRR', async () => {
+    await signalOn('node1', /^\/usr\/lib\/frr\//, 'SIGKILL')
+    await hasRoutes(router)
+    await hasRoutes(router, prefix)
+  })
+
+  test("with the Roles of upstream's manifests it works too, without knowing how the sessions are", async () => {
+    await shell('kubectl apply -f test/contract/upstream-rbac.yaml')
+    const verbs = ['get', 'list', 'watch', 'create', 'update', 'delete']
+    const value = { apiGroups: ['frrk8s.metallb.io'], resources: ['frrconfigurations'], verbs } // in those for frr-k8s mode
+    const patch = JSON.stringify([{ op: 'add', path: '/rules/-', value }])
+    await kubectl('patch', 'clusterrole', 'metallb-system:speaker', '--type=json', '-p', patch)
+    const before = await generation()
+    await restartSpeaker('node1')
+    await withdrawAndAnnounce(before)
+    assert.match(await kubectl('logs', 'daemonset/speaker'), /bgpsessionstates.* is forbidden/)
+  })
+
+  test('a speaker in native mode removes the FRRConfiguration', async () => {
+    await kubectl('set', 'env', 'daemonset/speaker', 'METALLB_BGP_TYPE=native')
+    await kubectl('wait', '--for=delete', '--timeout=4m', 'frrconfiguration/metallb-node1')
+  })
+})

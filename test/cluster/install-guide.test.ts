@@ -1,0 +1,52 @@
+/** The commands of docs/guide/install.md, run as they stand there. */
+import assert from 'node:assert/strict'
+import { mkdtempSync, readFileSync, symlinkSync } from 'node:fs'
+import { join, resolve } from 'node:path'
+import { before, describe, test } from 'node:test'
+import { dir, emptyCluster, shell } from './cluster.ts'
+import { commandsOf } from './installation.ts'
+import { writeUpstreamChart } from './upstream-release.ts'
+
+const GUIDE = 'docs/guide/install.md'
+
+const BY_HELM = 'kubectl create namespace metallb-system; helm install -n metallb-system metallb'
+
+/** What each section starts from. */
+const SECTIONS: Readonly<Record<string, string>> = {
+  'Install with Helm': '',
+  'Install with kustomize': '',
+  'Install from one file': '',
+  'What is installed': 'kubectl apply -k deploy',
+  "Switch from upstream's Helm chart": `${BY_HELM} upstream`,
+  "Switch from upstream's manifests": 'kubectl apply -k deploy',
+  'Upgrade, and roll back': `${BY_HELM} upstream; helm upgrade -n metallb-system metallb deploy/helm/metallb`,
+  'Remove, and install again': `${BY_HELM} deploy/helm/metallb`,
+}
+
+describe('the installation guide', () => {
+  const directory = mkdtempSync(join(dir, 'guide-'))
+
+  before(() => {
+    symlinkSync(resolve('deploy'), join(directory, 'deploy'))
+    symlinkSync(resolve('deploy/all-in-one/metallb-native.yaml'), join(directory, 'metallb-native.yaml'))
+    writeUpstreamChart(join(directory, 'upstream'))
+  })
+
+  for (const [title, start] of Object.entries(SECTIONS))
+    test(title, async () => {
+      const scripts = commandsOf(GUIDE, title)
+      assert.ok(scripts.length > 0, 'is not in the guide')
+      await emptyCluster()
+      for (const script of [start, ...scripts]) await shell(`cd ${directory}\n${script}`)
+    })
+
+  // image.test.ts builds the images, and package.test.ts installs metallbctl.
+  test('has no other section with commands, except for images and metallbctl', () => {
+    const titles = readFileSync(GUIDE, 'utf8')
+      .split('\n## ')
+      .filter(section => section.includes('```sh'))
+      .map(section => section.split('\n')[0])
+    const others = titles.filter(title => !Object.hasOwn(SECTIONS, title!))
+    assert.deepEqual(others, ['Images', 'metallbctl'])
+  })
+})

@@ -1,0 +1,67 @@
+/** Installations and configurations that several scenarios start from. */
+import { readFileSync } from 'node:fs'
+import { SERVICE_RANGE } from '../../src/lab/index.ts'
+import { frrConfig, prepareRouter } from '../e2e/bgp-router.ts'
+import { Frr } from '../interop/frr.ts'
+import { emptyCluster, kubectl, NAMESPACE, plan, rolledOut, router, shell } from './cluster.ts'
+import { until } from './until.ts'
+
+export const LAYER_2 = `
+apiVersion: metallb.io/v1beta1
+kind: IPAddressPool
+metadata: { name: lan, namespace: ${NAMESPACE} }
+spec: { addresses: [${SERVICE_RANGE}] }
+---
+apiVersion: metallb.io/v1beta1
+kind: L2Advertisement
+metadata: { name: lan, namespace: ${NAMESPACE} }
+spec: { ipAddressPools: [lan] }
+---`
+
+/** The resource that makes the operator install MetalLB. */
+export function metallbResource(spec: object = {}, name = 'metallb'): string {
+  const metadata = { name, namespace: NAMESPACE }
+  return JSON.stringify({ apiVersion: 'metallb.io/v1beta1', kind: 'MetalLB', metadata, spec })
+}
+
+/** Installs a file of deploy/all-in-one on the empty cluster. */
+export async function install(flavour: string): Promise<void> {
+  await emptyCluster()
+  await kubectl('apply', '-f', `deploy/all-in-one/metallb-${flavour}.yaml`)
+  await rolledOut()
+}
+
+/** The shell examples in a section of a page. */
+export function commandsOf(page: string, title: string): string[] {
+  const section = readFileSync(page, 'utf8').split(`\n## ${title}\n`)[1]?.split('\n## ')[0] ?? ''
+  return [...section.matchAll(/```sh\n(.*?)```/gs)].map(([, script]) => script!)
+}
+
+/** Runs the README's commands. The images are on the nodes already, so `docker` has nothing to do. */
+export async function installAsReadmeSays(): Promise<void> {
+  await emptyCluster()
+  const [commands] = commandsOf('README.md', 'Use it on a cluster')
+  await shell(`docker() { :; }\n${commands}`)
+  await rolledOut()
+}
+
+/** Starts FRR on the router, with a session to each node as in the BGP guide. */
+export async function startRouter(moreConfig = ''): Promise<Frr> {
+  await prepareRouter({ router })
+  const frr = new Frr({ netns: router.netns, config: frrConfig({ plan }) + moreConfig, forwards: true })
+  await frr.start()
+  return frr
+}
+
+/** Waits until the router has exactly these IPv4 routes. */
+export async function hasRoutes(frr: Frr, ...prefixes: string[]): Promise<void> {
+  const wanted = prefixes.toSorted().join()
+  await until(async () => (await frr.prefixes('ipv4')).sort().join() === wanted, `the router to have [${wanted}]`)
+}
+
+/** Deletes the speaker's Pod, and waits until the next one is ready. */
+export async function restartSpeaker(node: string): Promise<void> {
+  await kubectl('delete', 'pod', '--selector=component=speaker', `--field-selector=spec.nodeName=${node}`)
+  await kubectl('wait', '--for=create', 'pod', '--selector=component=speaker', `--field-selector=spec.nodeName=${node}`)
+  await kubectl('wait', '--for=condition=Ready', '--timeout=4m', 'pod', '--selector=component=speaker')
+}

@@ -1,0 +1,58 @@
+/**
+ * From each earlier release to this one and back, under load. In between, speakers of both releases work together: one
+ * node answers for each address, and another takes over when it is cut off.
+ */
+import { existsSync } from 'node:fs'
+import { before, describe, test } from 'node:test'
+import { emptyCluster, kubectl, reach, rolledOut, setPort, shell } from './cluster.ts'
+import { restartSpeaker } from './installation.ts'
+import { answersAlone, Load, successorOf } from './load.ts'
+import { folderOf, RELEASES, type Release } from './setup/releases.ts'
+
+for (const release of RELEASES) {
+  if (existsSync(folderOf(release))) describe(`release ${release.commit} and this one`, () => tests(release))
+  // A clone without history cannot know the release. That is no fault of the product, so it fails no run.
+  else console.log(`not tested: the upgrade from ${release.commit}. This clone lacks the commit: git fetch --unshallow`)
+}
+
+function tests(release: Release): void {
+  const { commit } = release
+  const applyRelease = () =>
+    shell(`kubectl kustomize '${folderOf(release)}/deploy' | sed 's/:dev$/:${commit}/' | kubectl apply -f -`)
+  let load: Load
+
+  before(async () => {
+    await emptyCluster()
+    await applyRelease()
+    await rolledOut()
+    load = await Load.start()
+  })
+
+  test(`an upgrade from ${commit} moves no address and fails no request`, () =>
+    load.isUndisturbedBy(async () => {
+      await kubectl('apply', '-k', 'deploy')
+      await rolledOut()
+    }))
+
+  test(`a rollback to ${commit} moves no address and fails no request`, () =>
+    load.isUndisturbedBy(async () => {
+      await kubectl('patch', 'daemonset', 'speaker', '--patch={"spec": {"updateStrategy": {"type": "OnDelete"}}}')
+      await applyRelease()
+      for (const node of ['node1', 'node2']) await restartSpeaker(node)
+      await kubectl('rollout', 'status', 'deployment/controller')
+    }))
+
+  // node3 has a speaker of this release now, the others of the earlier one.
+  for (const node of ['node3', 'node2'])
+    test(`when ${node} is cut off, speakers of ${commit} and of this release agree on its successor`, async () => {
+      const address = load.addressOn(node)
+      await setPort(node, 'down')
+      try {
+        await answersAlone(await successorOf(node, address), address)
+        await reach(address)
+      } finally {
+        await setPort(node, 'up')
+      }
+      await load.ownersAreTheSame()
+    })
+}

@@ -1,0 +1,95 @@
+/**
+ * Builds the images, starts the clusters side by side, and runs the scenarios of each one after another.
+ *
+ *   node test/cluster/run.ts [--keep] [SCENARIO …]
+ *   node test/cluster/run.ts --remove
+ */
+import { spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { parseArgs } from 'node:util'
+import { labDirectory } from '../../src/lab/index.ts'
+import { frrArchive, metallbArchive } from './setup/images.ts'
+import { type ClusterOptions, onClient, planOf, removeCluster, startCluster } from './setup/start.ts'
+
+interface TestCluster extends ClusterOptions {
+  readonly hasFrr?: boolean
+  readonly scenarios: readonly string[]
+}
+
+/** Most of the time is spent waiting for Kubernetes. The lists take about as long as each other. */
+const CLUSTERS: readonly TestCluster[] = [
+  { name: 'main', nodes: 3, proxy: 'nftables', scenarios: ['return-path', 'releases', 'containers', 'traffic'] },
+  { name: 'iptables', nodes: 2, proxy: 'iptables', scenarios: ['return-path', 'lifecycle'] },
+  { name: 'install', nodes: 1, proxy: 'nftables', scenarios: ['helm', 'install-guide', 'removal'] },
+  { name: 'frr', nodes: 1, proxy: 'nftables', hasFrr: true, scenarios: ['frr', 'frr-k8s', 'operator', 'all-in-one'] },
+  { name: 'quiet', nodes: 1, proxy: 'nftables', scenarios: ['quiet'] },
+]
+
+const { values, positionals: wanted } = parseArgs({
+  options: { keep: { type: 'boolean' }, remove: { type: 'boolean' } },
+  allowPositionals: true,
+})
+const known = new Set(CLUSTERS.flatMap(({ scenarios }) => scenarios))
+const unknown = wanted.find(name => !known.has(name))
+if (unknown !== undefined) {
+  console.error(`metallb: there is no scenario '${unknown}', only ${[...known].join(', ')}`)
+  process.exit(2)
+}
+const clusters = CLUSTERS.map(cluster => ({
+  ...cluster,
+  scenarios: cluster.scenarios.filter(name => wanted.length === 0 || wanted.includes(name)),
+})).filter(({ scenarios }) => scenarios.length > 0)
+const kept = values.keep ? clusters[0] : undefined
+const removals = new Map<TestCluster, Promise<void>>()
+const removeAll = () => Promise.all(clusters.map(remove))
+
+if (values.remove) await removeAll()
+else {
+  for (const signal of ['SIGINT', 'SIGTERM']) process.once(signal, () => removeAll().finally(() => process.exit(1)))
+  console.log('metallb: building the images')
+  const [metallb, frr] = await Promise.all([
+    metallbArchive(),
+    clusters.some(({ hasFrr }) => hasFrr) ? frrArchive() : '',
+  ])
+  const results = await Promise.all(
+    clusters.map(cluster => runOn(cluster, cluster.hasFrr ? [metallb, frr] : [metallb])),
+  )
+  if (kept !== undefined) explainKept(kept)
+  process.exitCode = results.every(Boolean) ? 0 : 1
+}
+
+/** True if all scenarios pass. */
+async function runOn(cluster: TestCluster, archives: readonly string[]): Promise<boolean> {
+  try {
+    await startCluster(cluster, archives)
+    console.log(`metallb: the cluster '${cluster.name}' is up and runs ${cluster.scenarios.join(', ')}`)
+    const files = cluster.scenarios.map(name => `test/cluster/${name}.test.ts`)
+    const [program = '', ...args] = [...onClient(cluster), process.execPath, 'tools/run-tests.ts', 'cluster', ...files]
+    const [code] = await once(spawn(program, args, { stdio: 'inherit' }), 'exit')
+    return code === 0
+  } catch (error) {
+    console.error(`metallb: the cluster '${cluster.name}' did not start: ${(error as Error).message}`)
+    return false
+  } finally {
+    if (cluster !== kept) await remove(cluster)
+  }
+}
+
+/** Only once: after a signal, its handler and the end of the scenarios both ask for it. */
+function remove(cluster: TestCluster): Promise<void> {
+  if (!removals.has(cluster)) removals.set(cluster, removeCluster(cluster))
+  return removals.get(cluster)!
+}
+
+function explainKept(cluster: TestCluster): void {
+  const dir = labDirectory(planOf(cluster).name)
+  const enter = join(dir, 'enter')
+  const prefix = onClient(cluster).map(word => `'${word}'`)
+  writeFileSync(enter, `#!/bin/sh\nexec ${prefix.join(' ')} "$@"\n`, { mode: 0o755 })
+  console.log(`metallb: the cluster '${cluster.name}' is still running, as its last scenario left it
+  ${enter} kubectl get pods -A      runs a command on its client
+  ${dir}/node1/log      has the logs of a node
+  npm run test:cluster -- --remove      removes it`)
+}

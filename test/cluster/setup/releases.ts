@@ -1,0 +1,45 @@
+/** Earlier releases of ours, built from this repository's history once and kept in build/releases. */
+import { cpSync, existsSync, mkdirSync, renameSync, rmSync } from 'node:fs'
+import { join, resolve } from 'node:path'
+import { must, run } from '../../../src/lab/index.ts'
+
+export interface Release {
+  readonly commit: string
+  /** Where its build puts the daemons. */
+  readonly bundle: string
+}
+
+/** The newest last. A new release is added here. */
+export const RELEASES: readonly Release[] = [
+  { commit: 'afd9adb', bundle: 'dist/metallb.js' },
+  { commit: '910fd07', bundle: 'dist/daemons/metallb.js' },
+]
+
+/** What a build needs; a configuration of the linter, for one, would count for this checkout as well. */
+const SOURCES = ['deploy', 'src', 'tools', 'package.json', 'package-lock.json']
+/** What the daemons need to run. */
+const PRODUCTS = ['dist', 'package.json', 'node_modules/koffi', 'node_modules/@koromix']
+const INSTALL = ['npm', 'ci', '--ignore-scripts', '--no-audit', '--no-fund', '--loglevel=error', '--prefer-offline']
+const INSTALL_MS = 400_000
+
+/** The folder with its sources. It does not exist if the clone lacks the commit. */
+export function folderOf({ commit }: Release): string {
+  return resolve('build/releases', commit)
+}
+
+/** Returns the folder with the files for its images; undefined where the clone has no such commit. */
+export async function buildRelease(release: Release): Promise<string | undefined> {
+  const { commit } = release
+  if ((await run(['git', 'cat-file', '-e', `${commit}^{commit}`])).code !== 0) return undefined
+  const folder = folderOf(release)
+  if (existsSync(join(folder, 'image'))) return join(folder, 'image')
+  const unfinished = `${folder}.unfinished`
+  for (const old of [folder, unfinished]) rmSync(old, { recursive: true, force: true })
+  mkdirSync(unfinished, { recursive: true })
+  await must(['sh', '-c', 'git archive "$0" -- $2 | tar -x -C "$1"', commit, unfinished, SOURCES.join(' ')])
+  await must([...INSTALL, '--prefix', unfinished], { timeoutMs: INSTALL_MS })
+  await must(['env', `--chdir=${unfinished}`, process.execPath, 'tools/build.ts'])
+  for (const path of PRODUCTS) cpSync(join(unfinished, path), join(unfinished, 'image', path), { recursive: true })
+  renameSync(unfinished, folder)
+  return join(folder, 'image')
+}

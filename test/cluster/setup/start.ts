@@ -1,0 +1,72 @@
+/** Starts and removes a Kubernetes cluster in the network of a lab. */
+import { mkdirSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { buildNetwork, inside, labDirectory, type Plan, planLab, run, tearDown } from '../../../src/lab/index.ts'
+import { PATH } from '../../programs.ts'
+import { until } from '../until.ts'
+import { removeCgroup } from './cgroups.ts'
+import { Components, type ProxyMode, startContainerd } from './components.ts'
+import { Node } from './node.ts'
+
+export interface ClusterOptions {
+  readonly name: string
+  readonly nodes: number
+  readonly proxy: ProxyMode
+}
+
+export const planOf = ({ name, nodes }: ClusterOptions): Plan => planLab(`k8s-${name}`, nodes)
+
+/** The command prefix that runs a program on the client, with kubectl and Helm set up for the cluster. */
+export function onClient(options: ClusterOptions): string[] {
+  const { name, client } = planOf(options)
+  const variables = {
+    PATH,
+    KUBECONFIG: join(labDirectory(name), 'admin.kubeconfig'),
+    KUBECACHEDIR: join(labDirectory(name), 'kubectl-cache'),
+    TEST_CLUSTER: JSON.stringify(options),
+    GOGC: '400', // kubectl and Helm take less processor time
+    NO_PROXY: '*',
+    no_proxy: '*',
+  }
+  return [...inside(client.netns), 'env', ...Object.entries(variables).map(pair => pair.join('='))]
+}
+
+/** Replaces a cluster of the same name. `archives` have the images, since the nodes reach no registry. */
+export async function startCluster(options: ClusterOptions, archives: readonly string[]): Promise<void> {
+  await removeCluster(options)
+  const plan = planOf(options)
+  const dir = labDirectory(plan.name)
+  const kubectl = (what: string, ...args: string[]) =>
+    until(async () => (await run([...onClient(options), 'kubectl', ...args])).code === 0, `${what} (logs: ${dir})`)
+  mkdirSync(dir, { mode: 0o700 })
+  await buildNetwork(plan, { uplinks: true })
+  const components = await Components.create(plan.nodes[0]!.address)
+  writeFileSync(join(dir, 'admin.kubeconfig'), await components.kubeconfig('admin', ['system:masters']), {
+    mode: 0o600,
+  })
+
+  const nodes = await Promise.all(plan.nodes.map(node => Node.boot(node, join(dir, node.name))))
+  await components.startApiServer(nodes[0]!)
+  await Promise.all(nodes.map(node => startRuntime(node, archives)))
+  await kubectl('the API server to be ready', 'get', '--raw=/readyz')
+  await components.startControllers(nodes[0]!)
+  for (const node of nodes) await components.startKubelet(node)
+  for (const node of nodes) {
+    await kubectl(`${node.plan.name} to be ready`, 'wait', '--for=condition=Ready', `node/${node.plan.name}`)
+    await components.startProxy(node, options.proxy)
+  }
+  await kubectl('the default service account', 'get', 'serviceaccount', 'default')
+}
+
+async function startRuntime(node: Node, archives: readonly string[]): Promise<void> {
+  startContainerd(node)
+  await until(() => node.must(['ctr', 'version']).catch(() => undefined), `containerd to answer (logs: ${node.dir})`)
+  for (const archive of archives) await node.must(['ctr', '--namespace=k8s.io', 'images', 'import', archive])
+}
+
+/** Does nothing if there is no such cluster. */
+export async function removeCluster(options: ClusterOptions): Promise<void> {
+  const { name, nodes } = planOf(options)
+  await tearDown(name)
+  for (const { netns } of nodes) await removeCgroup(netns)
+}

@@ -1,0 +1,129 @@
+/** MetalLB as the README installs it: a client reaches Services by layer 2 and by BGP, also after a node has failed. */
+import assert from 'node:assert/strict'
+import { after, before, describe, test } from 'node:test'
+import { leases } from '../../src/api/index.ts'
+import { BGP_GUIDE } from '../e2e/bgp-router.ts'
+import { POOL_SIX, serviceYaml } from '../e2e/harness.ts'
+import type { Frr } from '../interop/frr.ts'
+import {
+  addressesOf,
+  apply,
+  client,
+  kube,
+  kubectl,
+  metallbctl,
+  NAMESPACE,
+  node,
+  owner,
+  podsOf,
+  reach,
+  setPort,
+  shell,
+} from './cluster.ts'
+import { installAsReadmeSays, startRouter } from './installation.ts'
+import { Load, successorOf } from './load.ts'
+import { until } from './until.ts'
+
+const ROUTED = '203.0.113.1'
+const ROUTED_SERVICE = serviceYaml('routed', 'web', `loadBalancerIP: ${ROUTED}, externalTrafficPolicy: Local`)
+
+describe('an installation as in the README', () => {
+  let load: Load
+  let frr: Frr
+
+  before(async () => {
+    // Controllers stay off the node of the API server, which no test can cut off.
+    await kubectl('cordon', 'node1')
+    await installAsReadmeSays().finally(() => kubectl('uncordon', 'node1'))
+    frr = await startRouter()
+  })
+  after(() => frr?.stop())
+
+  const nextHops = async () => ((await frr.table('ipv4'))[`${ROUTED}/32`] ?? []).map(({ peerId }) => peerId)
+
+  /** Waits until the client's own ARP table leads to the node. The client is idle, so only an announcement changes it. */
+  function clientFollows(address: string, name: string): Promise<boolean> {
+    const follows = async () => (await client.exec(['ip', 'neigh', 'show', address])).stdout.includes(node(name).mac)
+    return until(follows, `the client to send ${address} to ${name}`)
+  }
+
+  async function nodeOfActiveController(): Promise<string | undefined> {
+    const { spec } = await kube.get(leases, { namespace: NAMESPACE, name: 'metallb-controller' })
+    const controllers = await podsOf('controller')
+    return controllers.find(({ metadata }) => spec?.holderIdentity?.startsWith(`${metadata.name}_`))?.spec?.nodeName
+  }
+
+  test("a Service gets an address of the README's pool", async () => {
+    await apply(serviceYaml('first', 'web'))
+    assert.deepEqual(await addressesOf('first'), ['192.0.2.10'])
+    await kubectl('delete', 'service', 'first', '--namespace=default')
+    await kubectl('delete', 'ipaddresspool/first', 'l2advertisement/first')
+  })
+
+  test('a client reaches Services by layer 2, with IPv4 and IPv6', async () => {
+    load = await Load.start()
+    await apply(POOL_SIX + serviceYaml('six', 'web', 'ipFamilies: [IPv6], externalTrafficPolicy: Local'))
+    const [six = ''] = await addressesOf('six')
+    assert.equal(await reach(six), `node=${await owner(six)} client=fd00:192:168:10::2`)
+  })
+
+  test('a client reaches a Service by BGP, and every node has a session with BFD', async () => {
+    await apply(BGP_GUIDE + ROUTED_SERVICE)
+    await until(async () => (await nextHops()).length === 3, 'a route from each node')
+    assert.match(await reach(ROUTED), /client=192\.168\.10\.2$/)
+    await until(async () => (await frr.ask('show bfd peers')).match(/Status: up/g)?.length === 3, 'BFD to be up')
+  })
+
+  test('metallbctl asks the speakers through port-forward, and finds no problem', async () => {
+    const { stdout } = await metallbctl('show', 'bgp', 'summary')
+    assert.equal(stdout.match(/^ +192\.168\.10\.1 .* tor$/gm)?.length, 3, stdout)
+    for (const name of ['web', 'routed']) {
+      const { code, stdout, stderr } = await metallbctl('diagnose', 'service', `default/${name}`)
+      assert.equal(code, 0, stdout + stderr)
+    }
+  })
+
+  test('a user who may not forward ports is told so', async () => {
+    await shell(`kubectl create serviceaccount reader
+      kubectl create clusterrole metallb-reader --verb=get,list --resource=pods,nodes,configurationstates
+      kubectl create clusterrolebinding metallb-reader --clusterrole=metallb-reader --serviceaccount=default:reader`)
+    const output = await shell(`cp "$KUBECONFIG" "$KUBECONFIG.reader"
+      token=$(kubectl create token reader)
+      export KUBECONFIG=$KUBECONFIG.reader
+      kubectl config set-credentials reader --token="$token"
+      kubectl config set-context --current --user=reader
+      '${process.execPath}' bin/metallbctl.js show bgp summary 2>&1 || true`)
+    assert.match(output, /cannot \w+ resource "pods\/portforward"/)
+  })
+
+  test('after a partition in which the carrier stayed, the owner announces its address again', async () => {
+    const address = load.addressOn('node3')
+    await setPort('node3', 'nomaster')
+    try {
+      await clientFollows(address, await successorOf('node3', address))
+      await until(async () => (await nextHops()).length === 2, 'the router to notice')
+    } finally {
+      await setPort('node3', 'master', 'br0')
+    }
+    await clientFollows(address, 'node3')
+    await until(async () => (await nextHops()).length === 3, 'the route from node3 to be back')
+  })
+
+  test('when the node of the active controller is cut off, others take its addresses, routes and work', async () => {
+    const lost = await until(nodeOfActiveController, 'an active controller')
+    const address = load.addressOn(lost)
+    await setPort(lost, 'down')
+    try {
+      await clientFollows(address, await successorOf(lost, address))
+      await reach(address)
+      await until(async () => !(await nextHops()).includes(node(lost).address), `the route from ${lost} to go`)
+      assert.doesNotMatch(await reach(ROUTED), new RegExp(lost))
+      await apply(serviceYaml('late', 'web'))
+      await addressesOf('late')
+      assert.notEqual(await nodeOfActiveController(), lost)
+    } finally {
+      await setPort(lost, 'up')
+    }
+    await load.ownersAreTheSame()
+  })
+})

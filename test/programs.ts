@@ -1,0 +1,15 @@
+/** Where tools/setup.sh puts the programs that only tests need. */
+import { homedir } from 'node:os'
+import { join } from 'node:path'
+
+export const CACHE = join(homedir(), '.cache/metallb-tests')
+/** Kubernetes, etcd and Helm from conda-forge. */
+export const KUBERNETES = join(CACHE, 'kubernetes/bin')
+/** The files of Debian's containerd, CNI plugins, busybox and tini. */
+export const CONTAINER_PACKAGES = join(CACHE, 'containers')
+/** The files of Debian 13's FRR, with all that it needs. */
+export const FRR_10 = join(CACHE, 'frr-10')
+/** The programs of frr-k8s and its reloader script. */
+export const FRR_K8S = join(CACHE, 'frr-k8s')
+
+export const PATH = [KUBERNETES, join(CONTAINER_PACKAGES, 'usr/bin'), process.env.PATH, '/usr/sbin', '/sbin'].join(':')
