@@ -44,7 +44,10 @@ async function open(access: Access, path: string, protocol: string): Promise<Web
     })
     opening.on('error', reject)
     opening.on('unexpected-response', (_request: ClientRequest, answer: IncomingMessage) => {
-      refusalOf(path, answer).then(reject, reject)
+      // The server keeps the connection open, and that would keep this process running.
+      refusalOf(path, answer)
+        .then(reject, reject)
+        .finally(() => opening.terminate())
     })
   })
 }
