@@ -2024,6 +2024,7 @@ spec:
     rollingUpdate:
       maxSurge: 0
       maxUnavailable: 1
+    type: RollingUpdate
   template:
     metadata:
       annotations:

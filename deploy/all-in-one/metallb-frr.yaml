@@ -1913,6 +1913,7 @@ spec:
     rollingUpdate:
       maxSurge: 0
       maxUnavailable: 1
+    type: RollingUpdate
   template:
     metadata:
       annotations:

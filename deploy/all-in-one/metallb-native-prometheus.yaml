@@ -1986,6 +1986,7 @@ spec:
     rollingUpdate:
       maxSurge: 0
       maxUnavailable: 1
+    type: RollingUpdate
   template:
     metadata:
       annotations:

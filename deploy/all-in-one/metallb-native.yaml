@@ -1878,6 +1878,7 @@ spec:
     rollingUpdate:
       maxSurge: 0
       maxUnavailable: 1
+    type: RollingUpdate
   template:
     metadata:
       annotations:

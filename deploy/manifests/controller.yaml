@@ -5,7 +5,7 @@ spec:
   # One decides, the other takes over within 20 s when its node dies. Both answer webhooks.
   replicas: 2
   # An old Pod goes before a new one comes: the new one then finds a node without a controller.
-  strategy: { rollingUpdate: { maxSurge: 0, maxUnavailable: 1 } }
+  strategy: { type: RollingUpdate, rollingUpdate: { maxSurge: 0, maxUnavailable: 1 } }
   revisionHistoryLimit: 3
   selector: { matchLabels: { app: metallb, component: controller } }
   template:

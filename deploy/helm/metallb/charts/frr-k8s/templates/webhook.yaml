@@ -12,7 +12,8 @@ metadata:
     {{- include "frrk8s.texts" . | nindent 4 }}
     {{- end }}
 spec:
-  strategy: { type: Recreate } # the port is that of the node
+  # The old Pod goes first, because its port is that of the node. With `Recreate`, an upgrade from upstream would be refused.
+  strategy: { type: RollingUpdate, rollingUpdate: { maxSurge: 0, maxUnavailable: 1 } }
   selector: { matchLabels: { app.kubernetes.io/component: statuscleaner } }
   template:
     metadata:
