@@ -17,8 +17,9 @@ test('a healthy cluster logs no warning in 15 minutes, and its watches still wor
   await reach((await addressesOf('late'))[0]!)
   const lines = (await kubectl('logs', '--tail=-1', '--prefix', '--selector=app=metallb')).split('\n')
   assert.ok(lines.length > 10)
+  // Until the first pool exists, the installation is not complete, and the controller says so.
   assert.deepEqual(
-    lines.filter(line => !line.includes('"level":"info"')),
+    lines.filter(line => !/"level":"info"|"event":"noPools"/.test(line)),
     [],
   )
 })

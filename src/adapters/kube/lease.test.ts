@@ -330,3 +330,20 @@ test('without the permission for leases it does not try to release one', async (
   await a.election.stop()
   assert.deepEqual([a.turns, api.calls.length], ['+-', asked])
 })
+
+test('the process that loses the race for the lease logs no warning', async () => {
+  const { candidate, pass } = cluster()
+  const log = new FakeLog()
+  const both = [candidate('a', { log }), candidate('b', { log })]
+  for (const { election } of both) election.start()
+  await pass(5_000)
+  assert.deepEqual(
+    both.map(({ turns }) => turns),
+    ['+', ''],
+  )
+  assert.deepEqual(
+    log.lines.filter(({ level }) => level === 'warn'),
+    [],
+  )
+  await Promise.all(both.map(({ election }) => election.stop()))
+})

@@ -103,6 +103,9 @@ export class LeaderElection implements Task {
 
   async #failed(error: unknown): Promise<void> {
     if (this.#unguarded) return
+    // Processes that find the Lease free at the same time all write it, and only one succeeds.
+    const wasSlower = error instanceof KubeError && ['ALREADY_EXISTS', 'CONFLICT'].includes(error.code)
+    if (wasSlower && !this.#leading) return
     if (await this.#right.explains(error)) this.#leadUnguarded(error)
     else this.#options.log.warn({ op: 'leaderElection', error, msg: 'failed to acquire or renew the lease' })
   }
