@@ -2632,6 +2632,7 @@ metadata:
   name: controller
   namespace: metallb-system
 spec:
+  minReadySeconds: 2
   replicas: 2
   revisionHistoryLimit: 3
   selector:

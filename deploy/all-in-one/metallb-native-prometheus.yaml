@@ -1976,6 +1976,7 @@ metadata:
   name: controller
   namespace: metallb-system
 spec:
+  minReadySeconds: 2
   replicas: 2
   revisionHistoryLimit: 3
   selector:

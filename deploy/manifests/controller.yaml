@@ -6,6 +6,8 @@ spec:
   replicas: 2
   # An old Pod goes before a new one comes: the new one then finds a node without a controller.
   strategy: { type: RollingUpdate, rollingUpdate: { maxSurge: 0, maxUnavailable: 1 } }
+  # A rollout ends only after kube-proxy has learnt of the Pods, so that the webhook answers then.
+  minReadySeconds: 2
   revisionHistoryLimit: 3
   selector: { matchLabels: { app: metallb, component: controller } }
   template:

@@ -17,6 +17,8 @@ metadata:
     {{- end }}
 spec:
   replicas: {{ $replicas }}
+  # A rollout ends only after kube-proxy has learnt of the Pods, so that the webhook answers then.
+  minReadySeconds: 2
   revisionHistoryLimit: 3
   strategy:
     {{- toYaml .strategy | nindent 4 }}
