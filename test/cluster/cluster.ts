@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs'
 import { Connection, KubeClient, loadAccess } from '../../src/adapters/kube/index.ts'
 import { systemClock } from '../../src/adapters/system/clock.ts'
 import { systemRandom } from '../../src/adapters/system/random.ts'
-import { daemonSets, deployments, type PodResource, pods, services } from '../../src/api/index.ts'
+import { type PodResource, pods, services } from '../../src/api/index.ts'
 import { Host, labDirectory, must, type Output, ownerOf, run } from '../../src/lab/index.ts'
 import { BUSYBOX_IMAGE } from './setup/components.ts'
 import { planOf } from './setup/start.ts'
@@ -111,15 +111,7 @@ export async function podOn(nodeName: string, component: string): Promise<string
 
 /** Waits until every workload of MetalLB has only Pods of its present template, and all of them are ready. */
 export async function rolledOut(): Promise<void> {
-  const lists = await Promise.all([
-    kube.list(deployments, { namespace: NAMESPACE }),
-    kube.list(daemonSets, { namespace: NAMESPACE }),
-  ])
-  const names = [
-    ...lists[0].map(({ metadata }) => `deployment/${metadata.name}`),
-    ...lists[1].map(({ metadata }) => `daemonset/${metadata.name}`),
-  ]
-  for (const name of names)
+  for (const name of (await kubectl('get', 'deployments,daemonsets', '--output=name')).split('\n'))
     await kubectl('rollout', 'status', '--timeout=5m', name).catch(async error => {
       throw new Error(`${error.message}\n${await kubectl('get', 'pods,events')}`)
     })

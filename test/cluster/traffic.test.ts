@@ -3,6 +3,7 @@ import assert from 'node:assert/strict'
 import { after, before, describe, test } from 'node:test'
 import { leases } from '../../src/api/index.ts'
 import { BGP_GUIDE } from '../e2e/bgp-router.ts'
+import { eventually } from '../e2e/eventually.ts'
 import { POOL_SIX, serviceYaml } from '../e2e/harness.ts'
 import type { Frr } from '../interop/frr.ts'
 import {
@@ -77,10 +78,12 @@ describe('an installation as in the README', () => {
   test('metallbctl asks the speakers through port-forward, and finds no problem', async () => {
     const { stdout } = await metallbctl('show', 'bgp', 'summary')
     assert.equal(stdout.match(/^ +192\.168\.10\.1 .* tor$/gm)?.length, 3, stdout)
-    for (const name of ['web', 'routed']) {
-      const { code, stdout, stderr } = await metallbctl('diagnose', 'service', `default/${name}`)
-      assert.equal(code, 0, stdout + stderr)
-    }
+    // The status objects follow the announcements after a moment.
+    for (const name of ['web', 'routed'])
+      await eventually(async () => {
+        const { code, stdout, stderr } = await metallbctl('diagnose', 'service', `default/${name}`)
+        assert.equal(code, 0, stdout + stderr)
+      })
   })
 
   test('a user who may not forward ports is told so', async () => {
