@@ -1787,7 +1787,6 @@ spec:
                 properties:
                   affinity:
                     description: Affinity of the Pods, in place of the default one.
-                    properties: {}
                     type: object
                     x-kubernetes-preserve-unknown-fields: true
                   annotations:
@@ -1800,7 +1799,6 @@ spec:
                     type: string
                   resources:
                     description: Requests and limits of the container controller.
-                    properties: {}
                     type: object
                     x-kubernetes-preserve-unknown-fields: true
                   runtimeClassName:
@@ -1883,7 +1881,6 @@ spec:
                 properties:
                   affinity:
                     description: Affinity of the Pods, in place of the default one.
-                    properties: {}
                     type: object
                     x-kubernetes-preserve-unknown-fields: true
                   annotations:
@@ -1896,7 +1893,6 @@ spec:
                     type: string
                   resources:
                     description: Requests and limits of the container speaker.
-                    properties: {}
                     type: object
                     x-kubernetes-preserve-unknown-fields: true
                   runtimeClassName:

@@ -46,7 +46,11 @@ export const metalLBs: ResourceType<MetalLBResource> = {
 const TEXT: Schema = { type: 'string' }
 const labels = (description: string): Schema => ({ type: 'object', additionalProperties: TEXT, description })
 /** A field whose content the API server checks in the Pods. */
-const open = (description: string): Schema => record({}, description, { 'x-kubernetes-preserve-unknown-fields': true })
+const open = (description: string): Schema => ({
+  type: 'object',
+  description,
+  'x-kubernetes-preserve-unknown-fields': true,
+})
 
 const toleration = record(
   {

@@ -56,7 +56,6 @@ spec:
                   properties:
                     affinity:
                       type: object
-                      properties: {}
                       description: Affinity of the Pods, in place of the default one.
                       x-kubernetes-preserve-unknown-fields: true
                     annotations:
@@ -69,7 +68,6 @@ spec:
                       description: PriorityClass of the Pods.
                     resources:
                       type: object
-                      properties: {}
                       description: Requests and limits of the container controller.
                       x-kubernetes-preserve-unknown-fields: true
                     runtimeClassName:
@@ -144,7 +142,6 @@ spec:
                   properties:
                     affinity:
                       type: object
-                      properties: {}
                       description: Affinity of the Pods, in place of the default one.
                       x-kubernetes-preserve-unknown-fields: true
                     annotations:
@@ -156,7 +153,6 @@ spec:
                       description: PriorityClass of the Pods.
                     resources:
                       type: object
-                      properties: {}
                       description: Requests and limits of the container speaker.
                       x-kubernetes-preserve-unknown-fields: true
                     runtimeClassName:
