@@ -124,7 +124,13 @@ export class Cluster {
     const view = new KubeView(kube)
     this.#views.set(node, view)
     const machine = new Machine({
-      ...{ node, address, scheduler, network, random, kube: view, mac: this.neighbors.macOf(node) },
+      node,
+      address,
+      scheduler,
+      network,
+      random,
+      kube: view,
+      mac: this.neighbors.macOf(node),
       neighbors: process => this.neighbors.join(node, process),
       config: this.#config,
       options: this.#options,

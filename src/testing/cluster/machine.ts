@@ -181,7 +181,11 @@ export class Machine {
       peers: { pods: kube.informer(pods), family: address.family },
     }
     const memberlist = new MemberlistMembership({
-      ...{ ...common, address, port: MEMBERLIST_PORT, config: FAST_LAN, heartbeats: hasHeartbeats },
+      ...common,
+      address,
+      port: MEMBERLIST_PORT,
+      config: FAST_LAN,
+      heartbeats: hasHeartbeats,
       streams: network.streams(clock, text),
       open: async () => network.open(clock, text, MEMBERLIST_PORT),
     })
