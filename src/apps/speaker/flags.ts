@@ -38,6 +38,16 @@ export const speakerFlags = {
     env: 'METALLB_HEARTBEAT_PORT',
     help: 'UDP port of the heartbeats; empty: the port after ml-bindport; 0 turns them off',
   },
+  'fast-failover': {
+    type: 'bool',
+    default: false,
+    help: 'layer 2: send heartbeats more often, so that a crash is detected within 100 ms; for quiet nodes, and speakers with SYS_NICE',
+  },
+  'kube-proxy-health-address': {
+    type: 'string',
+    default: '127.0.0.1:10256',
+    help: "kube-proxy's health port, which shows whether this node forwards Service traffic; empty: do not check it",
+  },
   'ml-wan-config': { type: 'bool', default: false, help: 'timing for wide-area networks' },
   'ignore-exclude-lb': {
     type: 'bool',
@@ -99,7 +109,7 @@ export const speakerFlags = {
     type: 'bool',
     default: false,
     env: 'METALLB_DRAIN_CORDONED',
-    help: 'treat a cordoned node as if labelled metallb.io/drain: BGP peers are asked to prefer other nodes (RFC 8326)',
+    help: 'treat a cordoned node as if labelled metallb.io/drain: layer 2 addresses leave it, and BGP peers are asked to prefer other nodes (RFC 8326)',
   },
   'frrk8s-metric-names': {
     type: 'bool',
