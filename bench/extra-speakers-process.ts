@@ -11,14 +11,14 @@ import { writeMeta } from '../src/control/membership/meta.ts'
 import { parseAddress } from '../src/core/ip/index.ts'
 import { silent } from '../src/ports/index.ts'
 import {
+  DEFAULT_TIMING,
   decodeHeartbeat,
   encodeHeartbeat,
-  FAST_TIMING,
   ringChecksum,
   ringIntervalMs,
+  ringJitterMs,
   ringOf,
 } from '../src/protocols/heartbeat/index.ts'
-import { JITTER_MS } from '../src/protocols/heartbeat/schedule.ts'
 import { FAST_LAN, keyOf, Memberlist } from '../src/protocols/memberlist/index.ts'
 
 interface Speaker {
@@ -50,7 +50,7 @@ async function startHeartbeats({ name: node, address }: Speaker): Promise<void> 
     names.filter(name => name !== node),
   )
   const successor = real.find(({ name }) => name === ring.successor)?.address
-  const intervalMs = ringIntervalMs(FAST_TIMING)
+  const intervalMs = ringIntervalMs(DEFAULT_TIMING)
   const own = { ...STATUS, node, boot: 1n, leaving: false, respond: false, missing: [] }
   let sequence = 0
   const send = (to: string, receiverBoot: bigint): void => {
@@ -62,7 +62,7 @@ async function startHeartbeats({ name: node, address }: Speaker): Promise<void> 
     const { boot, toSuccessor } = decodeHeartbeat(data, hmac)
     if (!toSuccessor) send(from, boot)
   })
-  if (successor !== undefined) setInterval(() => send(successor, 0n), intervalMs - JITTER_MS)
+  if (successor !== undefined) setInterval(() => send(successor, 0n), intervalMs - ringJitterMs(DEFAULT_TIMING))
 }
 
 async function startMemberlist({ name, address: text }: Speaker): Promise<Memberlist> {

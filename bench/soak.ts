@@ -1,6 +1,7 @@
 // Counts false failovers in a lab cluster without failures, while every core is busy and the LAN interface of every
 // node loses packets. Target: none in 10 minutes. Needs root. Run: node bench/soak.ts [--minutes=10] [--nodes=3]
-// [--loss=1] [--busy=CORES]. The loss is in percent, for each direction.
+// [--loss=1] [--busy=CORES]. The loss is in percent, for each direction. --fast-failover gives the speakers that flag,
+// and --sys-nice that capability.
 import { type ChildProcess, spawn } from 'node:child_process'
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { availableParallelism } from 'node:os'
@@ -8,6 +9,7 @@ import { parseArgs } from 'node:util'
 import { table } from '../src/adapters/system/terminal.ts'
 import { services } from '../src/api/kubernetes/index.ts'
 import { DEMO_MANIFEST, type Lab, startLab, waitFor } from '../src/lab/index.ts'
+import { schedulingOf } from './scheduling.ts'
 
 const { values: given } = parseArgs({
   options: {
@@ -15,6 +17,8 @@ const { values: given } = parseArgs({
     nodes: { type: 'string', default: '3' },
     loss: { type: 'string', default: '1' },
     busy: { type: 'string', default: String(availableParallelism()) },
+    'fast-failover': { type: 'boolean', default: false },
+    'sys-nice': { type: 'boolean', default: false },
   },
 })
 const [minutes, nodes, loss, busy] = [given.minutes, given.nodes, given.loss, given.busy].map(Number) as [
@@ -30,10 +34,13 @@ const COUNTED = {
 }
 type Counts = Record<keyof typeof COUNTED, number>
 
-const lab = await startLab({ name: 'benchsoak', nodes, log: line => console.log(line) })
+const speakerFlags = given['fast-failover'] ? ['--fast-failover'] : []
+const sysNice = given['sys-nice']
+const lab = await startLab({ name: 'benchsoak', nodes, speakerFlags, sysNice, log: line => console.log(line) })
 const burners: ChildProcess[] = []
 let seen: Counts = { left: 0, announced: 0, withdrawn: 0 }
 try {
+  console.log(schedulingOf(lab))
   await lab.apply(DEMO_MANIFEST + manyServices())
   await waitFor(async () => (await addressed(lab)) === SERVICES + 1, 'every Service to have an address')
   await waitFor(() => count(lab).announced - count(lab).withdrawn === SERVICES + 1, 'every Service to have an owner')
@@ -64,7 +71,8 @@ console.log(
 )
 const dir = new URL('./results/', import.meta.url)
 mkdirSync(dir, { recursive: true })
-writeFileSync(new URL('soak.json', dir), `${JSON.stringify({ met, minutes, nodes, loss, busy, seen }, null, 2)}\n`)
+const result = { met, minutes, nodes, loss, busy, speakerFlags, sysNice, seen }
+writeFileSync(new URL('soak.json', dir), `${JSON.stringify(result, null, 2)}\n`)
 if (!met) process.exitCode = 1
 
 function manyServices(): string {

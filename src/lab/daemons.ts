@@ -25,6 +25,7 @@ export interface DaemonOptions {
   /** Flags in addition to those of the manifests. */
   readonly speakerFlags: readonly string[]
   readonly controllerFlags: readonly string[]
+  readonly sysNice: boolean
 }
 
 /** The delay would only slow down stops: no second controller exists. */
@@ -48,9 +49,9 @@ export class Daemons {
     await this.#start({ name: 'controller', netns: plan.control, argv, capabilities: [] })
   }
 
-  /** Like the DaemonSet: with the capability NET_RAW only, and the memberlist key from a mounted Secret. */
+  /** Like the DaemonSet: with the capability NET_RAW, and the memberlist key from a mounted Secret. */
   async startSpeaker(node: NodePlan, env: Readonly<Record<string, string>> = {}): Promise<void> {
-    const { plane, speakerFlags } = this.#options
+    const { plane, speakerFlags, sysNice } = this.#options
     const flags = {
       ...{ namespace: NAMESPACE, 'pod-name': speakerPod(node.name), kubeconfig: plane.kubeconfig('speaker') },
       ...{ 'node-name': node.name, 'ml-bindaddr': node.address, 'ml-labels': SPEAKER_LABELS },
@@ -58,7 +59,8 @@ export class Daemons {
     }
     const argv = nodeCommand('metallb', ['speaker', ...flagList(flags), ...speakerFlags])
     const place = { name: speakerPod(node.name), netns: node.netns, node: node.name }
-    await this.#start({ ...place, argv, env, capabilities: ['+net_raw'] })
+    const capabilities = sysNice ? ['+net_raw', '+sys_nice'] : ['+net_raw']
+    await this.#start({ ...place, argv, env, capabilities })
   }
 
   /** Like a kubelet: sends SIGTERM, then SIGKILL after the grace period. */

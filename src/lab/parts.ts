@@ -22,6 +22,8 @@ export interface LabOptions {
   /** False starts the cluster without controller and speakers. */
   readonly metallb?: boolean
   readonly speakerFlags?: readonly string[]
+  /** Gives the speakers the capability SYS_NICE, for real-time scheduling. */
+  readonly sysNice?: boolean
   /** Environment variables of the speakers. */
   readonly speakerEnv?: Readonly<Record<string, string>>
   /** Manifest files that are applied before the daemons start, such as CustomResourceDefinitions. */
@@ -51,7 +53,7 @@ interface Environment {
 
 /** Starts kubelet and kube-proxy. The caller starts the daemons. */
 export function startParts({ plan, dir, plane, processes, faults }: Environment, options: LabOptions): Parts {
-  const { speakerFlags = [], controllerFlags = [], notReadyAfterMs = 5000, log = () => {} } = options
+  const { speakerFlags = [], controllerFlags = [], sysNice = false, notReadyAfterMs = 5000, log = () => {} } = options
   const { kube, informers } = plane
   const shared = { nodes: plan.nodes, log }
   const reachable = (node: NodePlan) => faults.reachesApi(node)
@@ -60,7 +62,7 @@ export function startParts({ plan, dir, plane, processes, faults }: Environment,
   const slices = informers.of(endpointSlices)
   const proxy = new KubeProxy({ ...shared, services: informers.of(services), slices, reachable })
   const nodeController = new NodeController({ kube, kubelet, graceMs: notReadyAfterMs, log })
-  const daemons = new Daemons({ plan, dir, plane, processes, speakerFlags, controllerFlags })
+  const daemons = new Daemons({ plan, dir, plane, processes, speakerFlags, controllerFlags, sysNice })
   kubelet.start()
   proxy.start()
   return { plane, kubelet, proxy, nodeController, daemons }

@@ -20,6 +20,7 @@ export interface SimulatedHeartbeatOptions {
   readonly random: Random
   /** The own first; without any only discovered addresses are believed. */
   readonly hmacs: readonly Hmac[]
+  readonly fastFailover?: boolean
   readonly peers: Peers
   readonly refused?: (code: RefusedPacket) => void
 }
@@ -42,11 +43,15 @@ export class SimulatedHeartbeats implements Heartbeats {
 
   constructor(options: SimulatedHeartbeatOptions) {
     this.#options = options
-    const { node, random, clock, hmacs, port, refused } = options
+    const { node, random, clock, hmacs, port, refused, fastFailover = false } = options
     const boot = new DataView(random.bytes(8).buffer).getBigUint64(0) | 1n // never 0
     this.#endpoint = new Endpoint(
       {
-        ...{ node, boot, hmacs, ...(refused && { refused }) },
+        node,
+        boot,
+        hmacs,
+        fastFailover,
+        ...(refused && { refused }),
         send: (data, to) => this.#socket?.send(data, to, port),
       },
       clock.monotonic(),

@@ -27,6 +27,7 @@ export interface OpenOptions {
   readonly fd: number
   /** The port of the peers. */
   readonly port: number
+  readonly fastFailover: boolean
   readonly secrets: readonly Uint8Array[]
   readonly addresses: readonly string[]
   readonly status: SpeakerStatus

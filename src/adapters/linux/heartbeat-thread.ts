@@ -120,7 +120,10 @@ export class HeartbeatThread implements CoScheduledTask {
     const boot = new DataView(systemRandom.bytes(8).buffer).getBigUint64(0) | 1n // never 0
     const endpoint = new Endpoint(
       {
-        ...{ node: options.node, boot, hmacs: options.secrets.map(hmacSha256) },
+        node: options.node,
+        boot,
+        hmacs: options.secrets.map(hmacSha256),
+        fastFailover: options.fastFailover,
         send: (data, to) => this.#send(data, to),
         refused: (code, from, detail) => this.#note({ code, from, detail, times: 1 }),
       },

@@ -26,6 +26,8 @@ export interface LinuxHeartbeatOptions {
   /** The local address. The peers use the same port. */
   readonly address: Address
   readonly port: number
+  /** Default false. */
+  readonly fastFailover?: boolean
   /** The first key signs. Without keys only packets from known addresses are accepted. */
   readonly secrets: readonly Uint8Array[]
   /** Calls `found` with the addresses of the other speakers, now and after each change. The result ends that. */
@@ -152,10 +154,18 @@ export class LinuxHeartbeats implements Heartbeats {
   }
 
   #open(): void {
-    const { node, address, port } = this.#options
-    const socket = { node, family: address.family, fd: this.#fd, port }
-    const known = { addresses: this.#addresses, status: this.#status }
-    this.#post({ kind: 'open', options: { ...socket, ...known, secrets: this.#secrets } })
+    const { node, address, port, fastFailover = false } = this.#options
+    const options = {
+      node,
+      family: address.family,
+      fd: this.#fd,
+      port,
+      fastFailover,
+      secrets: this.#secrets,
+      addresses: this.#addresses,
+      status: this.#status,
+    }
+    this.#post({ kind: 'open', options })
   }
 
   /** Shows the thread's watchdog that the main thread is running. */

@@ -41,7 +41,7 @@ export const speakerFlags = {
   'fast-failover': {
     type: 'bool',
     default: false,
-    help: 'layer 2: send heartbeats more often, so that a crash is detected within 100 ms; for quiet nodes, and speakers with SYS_NICE',
+    help: 'layer 2: send heartbeats five times as often, so that 3 to 16 speakers detect a crash in 80 ms; a stall of 50 ms can then move addresses, so use it on quiet nodes, with SYS_NICE',
   },
   'kube-proxy-health-address': {
     type: 'string',

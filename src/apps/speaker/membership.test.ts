@@ -14,7 +14,7 @@ import { checkMembership, composeMembership } from './membership.ts'
 
 const MEMBERLIST = ['--ml-bindaddr=192.0.2.1', '--ml-labels=app=metallb']
 
-for (const flag of ['--require-majority', '--hold-down=30s'])
+for (const flag of ['--require-majority', '--hold-down=30s', '--fast-failover'])
   test(`${flag} is refused without memberlist`, () => {
     const check = (...flags: string[]) => checkMembership(parse([flag, ...flags]))
     const name = /[a-z-]+[a-z]/.exec(flag)![0].replace(/^--/, '')
@@ -25,6 +25,15 @@ for (const flag of ['--require-majority', '--hold-down=30s'])
       )
     check(...MEMBERLIST)
   })
+
+test('--fast-failover is refused without heartbeats', () => {
+  const flags = [...MEMBERLIST, '--heartbeat-port=0']
+  assert.throws(
+    () => checkMembership(parse([...flags, '--fast-failover'])),
+    (error: Fatal) => error instanceof Fatal && error.fields.error === 'fast-failover needs heartbeats',
+  )
+  checkMembership(parse(flags))
+})
 
 test('without these flags, memberlist may be off', () => checkMembership(parse(['--hold-down=0'])))
 

@@ -36,16 +36,24 @@ export interface ComposedMembership {
 
 const hasMembership = (flags: SpeakerFlags) => flags['ml-bindaddr'] !== '' && flags['ml-labels'] !== ''
 
-/** @throws Fatal for an invalid address or port, and for flags that need memberlist if it is off */
+/** @throws Fatal for an invalid address or port, and for flags that need memberlist or heartbeats if these are off */
 export function checkMembership(flags: SpeakerFlags): void {
   if (hasMembership(flags)) {
-    readEndpoint(flags)
-    return
+    const { heartbeatPort } = readEndpoint(flags)
+    if (heartbeatPort > 0 || !flags['fast-failover']) return
+    const error = 'fast-failover needs heartbeats'
+    throw new Fatal({ op: 'startup', error, msg: 'heartbeat-port=0 turns heartbeats off' })
   }
-  const flag = flags['require-majority'] ? 'require-majority' : readDuration(flags, 'hold-down') > 0 && 'hold-down'
-  if (!flag) return
+  const flag = flagThatNeedsMemberlist(flags)
+  if (flag === undefined) return
   const error = `${flag} needs ml-bindaddr and ml-labels`
   throw new Fatal({ op: 'startup', error, msg: 'speakers cannot see each other without memberlist' })
+}
+
+function flagThatNeedsMemberlist(flags: SpeakerFlags): string | undefined {
+  if (flags['require-majority']) return 'require-majority'
+  if (flags['fast-failover']) return 'fast-failover'
+  return readDuration(flags, 'hold-down') > 0 ? 'hold-down' : undefined
 }
 
 /** @throws Fatal if flags, key or file are invalid */
@@ -68,7 +76,12 @@ export function composeMembership(platform: Platform<SpeakerFlags>): ComposedMem
   })
   const refused = new RefusedPackets('heartbeat', { clock, log, metrics })
   const heartbeats = new LinuxHeartbeats({
-    ...{ node: common.node, address, port: heartbeatPort, secrets, clock },
+    node: common.node,
+    address,
+    port: heartbeatPort,
+    fastFailover: flags['fast-failover'],
+    secrets,
+    clock,
     follow: found => followSpeakers(peers, common.node, found),
     refused: packets => refused.note(packets),
   })

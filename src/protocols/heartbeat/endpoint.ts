@@ -3,6 +3,7 @@ import type { DirectEvidence, Hmac, SpeakerStatus } from '../../ports/index.ts'
 import { Codec } from './codec.ts'
 import { type Heartbeat, HeartbeatError, type HeartbeatErrorCode } from './packet.ts'
 import { type Effect, PeerTable, type RefusalCode } from './peer-table.ts'
+import { DEFAULT_TIMING, FAST_FAILOVER_TIMING } from './timing.ts'
 
 /** Why a packet was refused. */
 export type RefusedPacket = HeartbeatErrorCode | RefusalCode | 'RATE_LIMITED'
@@ -16,13 +17,15 @@ export interface EndpointOptions {
    * accepted.
    */
   readonly hmacs: readonly Hmac[]
+  /** Default false. */
+  readonly fastFailover?: boolean
   readonly send: (data: Uint8Array, to: string) => void
   readonly refused?: (code: RefusedPacket, from: string, detail: string) => void
 }
 
 /**
- * Each known address may send ten times as much as a peer does. All unknown addresses share one such limit. Further packets are dropped
- * before their HMAC is checked.
+ * Each known address may send twice as much as a peer with fast failover does in the mesh. All unknown addresses share one such limit.
+ * Further packets are dropped before their HMAC is checked.
  */
 const LIMIT = { perSecond: 200, burst: 200, most: 4096 }
 const UNKNOWN = ''
@@ -37,8 +40,9 @@ export class Endpoint {
   constructor(options: EndpointOptions, nowMs: number) {
     this.#options = options
     this.#codec = new Codec(options.hmacs)
-    const { node, boot, hmacs } = options
-    this.#peers = new PeerTable({ node, boot, authenticated: hmacs.length > 0 }, nowMs)
+    const { node, boot, hmacs, fastFailover } = options
+    const timing = fastFailover ? FAST_FAILOVER_TIMING : DEFAULT_TIMING
+    this.#peers = new PeerTable({ node, boot, authenticated: hmacs.length > 0, timing }, nowMs)
   }
 
   evidence(): ReadonlyMap<string, DirectEvidence> {

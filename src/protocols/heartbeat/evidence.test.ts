@@ -5,6 +5,7 @@ import { afterPacket, type Peer } from './peer.ts'
 
 const peer = (node: string, state: Peer['state'], ...missing: string[]): Peer => ({
   ...{ node, state, missing, address: '', boot: 1n, earlierBoots: [], sequence: 1, joining: false },
+  isFast: false,
   isMissing: state === 'dead',
   ...{ intervalMs: 50, gapMs: 0, interfaces: undefined, heardMs: 0, presentMs: -1000 },
 })

@@ -2,8 +2,8 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import {
   blockedMs,
+  DEFAULT_TIMING,
   type Effect,
-  FAST_TIMING,
   type Heartbeat,
   PeerTable,
   predecessorLimits,
@@ -339,7 +339,7 @@ test('a packet that waited while this node was blocked does not put off the dete
 
 test('a predecessor may be late by twice its longest recent delay before it is reported', () => {
   const limits = [0, 50, 200].map(delayMs =>
-    Object.values(predecessorLimits(delayMs, FAST_TIMING)).map(Math.round).join(),
+    Object.values(predecessorLimits(delayMs, DEFAULT_TIMING)).map(Math.round).join(),
   )
   assert.deepEqual(limits, ['190,285,400', '190,285,400', '190,570,685'])
 })

@@ -1,20 +1,22 @@
 import { type DirectEvidence, type SpeakerStatus, STARTING } from '../../ports/index.ts'
 import { evidenceOf } from './evidence.ts'
 import type { Heartbeat } from './packet.ts'
-import { afterPacket, afterSilence, changesEvidence, expectedFromNow, isGone, limitsOf, type Peer } from './peer.ts'
+import {
+  afterPacket,
+  afterSilence,
+  changesEvidence,
+  expectedFromNow,
+  isGone,
+  limitsOf,
+  nextCheckMs,
+  type Peer,
+  requestMs,
+  timingFor,
+} from './peer.ts'
 import { ringChecksum } from './ring.ts'
 import { changesRoster, type Roster, rosterOf } from './roster.ts'
 import { Schedule } from './schedule.ts'
-import {
-  blockedMs,
-  decayed,
-  FAST_TIMING,
-  longestGap,
-  ringRequestMs,
-  roundOf,
-  type SilenceLimits,
-  type Timing,
-} from './timing.ts'
+import { blockedMs, DEFAULT_TIMING, decayed, longestGap, roundOf, type Timing } from './timing.ts'
 
 export interface PeerTableOptions {
   readonly node: string
@@ -59,7 +61,7 @@ export class PeerTable {
   #blocked = { ms: 0, atMs: 0 }
 
   constructor(options: PeerTableOptions, nowMs: number) {
-    this.#options = { timing: FAST_TIMING, maxPeers: 1024, ...options }
+    this.#options = { timing: DEFAULT_TIMING, maxPeers: 1024, ...options }
     this.#schedule = new Schedule(this.#options.timing, Number(BigInt.asUintN(32, options.boot)), nowMs)
   }
 
@@ -130,13 +132,13 @@ export class PeerTable {
   }
 
   /** The ring is safe only while all speakers have the same one. */
-  #chooseRingOrMesh({ ring, sequence, alert, missing, toSuccessor }: Heartbeat, nowMs: number): void {
+  #chooseRingOrMesh({ ring, sequence, alert, missing, toSuccessor, intervalMs }: Heartbeat, nowMs: number): void {
     this.#needsAlert ||= ring !== ringChecksum(this.#roster.ring, sequence)
     if (this.#needsAlert || alert) {
       this.#useMesh(nowMs)
       for (const node of missing) this.#checkReported(node, nowMs)
     } else if (toSuccessor) {
-      this.#schedule.heardPredecessor(this.#roster, nowMs)
+      this.#schedule.heardPredecessor(this.#roster, intervalMs, nowMs)
       this.#checkMs = Math.min(this.#checkMs, nowMs) // a tick now cancels the wake-up for this packet's deadline
     }
   }
@@ -182,12 +184,13 @@ export class PeerTable {
         this.#forget(peer, nowMs)
         continue
       }
-      const soonestMs = peer.heardMs + this.#options.timing.suspectAfterMs
+      const timing = timingFor(peer, this.#options.timing)
+      const soonestMs = peer.heardMs + timing.suspectAfterMs
       if (peer.expected === 'mesh' && peer.state === 'alive' && nowMs < soonestMs) {
         checkMs = Math.min(checkMs, soonestMs) // no limit is shorter
         continue
       }
-      const limits = limitsOf(peer, this.#blockedMs(nowMs), nowMs, this.#options.timing)
+      const limits = limitsOf(peer, this.#blockedMs(nowMs), nowMs, timing)
       const after = afterSilence(peer, nowMs, limits)
       if (after !== peer) this.#changed(peer, after, nowMs)
       checkMs = Math.min(checkMs, Math.max(nowMs + 1, nextCheckMs(after, limits)))
@@ -214,9 +217,7 @@ export class PeerTable {
   #requestAnswers(nowMs: number): Effect[] {
     const { timing } = this.#options
     const suspects = this.#suspects()
-    const isInRing = suspects.some(({ expected }) => expected === 'predecessor' || expected === 'reported')
-    const againMs = nowMs + (isInRing ? ringRequestMs(timing) : timing.intervalMs)
-    this.#nextRequestMs = suspects.length > 0 ? againMs : Number.POSITIVE_INFINITY
+    this.#nextRequestMs = nowMs + Math.min(...suspects.map(peer => requestMs(peer, timing))) // never, without suspects
     return suspects.map(({ address, boot }) => this.#send(address, { receiverBoot: boot, respond: true }))
   }
 
@@ -280,12 +281,6 @@ export class PeerTable {
   #isFull(from: string): boolean {
     return this.#peers.size >= this.#options.maxPeers && !this.#discovered.has(from)
   }
-}
-
-/** When the peer's silence would reach the next limit. */
-function nextCheckMs({ state, isMissing, heardMs }: Peer, { suspectMs, missingMs, deadMs }: SilenceLimits): number {
-  if (state === 'dead') return Number.POSITIVE_INFINITY
-  return heardMs + (state === 'alive' ? suspectMs : isMissing ? deadMs : missingMs)
 }
 
 function refused(code: RefusalCode, { node }: Heartbeat, from: string): Effect {

@@ -1,10 +1,14 @@
 import type { SpeakerStatus } from '../../ports/index.ts'
 import type { Heartbeat } from './packet.ts'
 import {
+  DEFAULT_TIMING,
   decayed,
+  FAST_FAILOVER_TIMING,
+  isFastInterval,
   longestGap,
   predecessorLimits,
   reportedLimits,
+  ringRequestMs,
   type SilenceLimits,
   silenceLimits,
   type Timing,
@@ -39,6 +43,8 @@ export interface Peer extends SpeakerStatus {
   readonly expected?: Expected
   /** The interval of its packets. */
   readonly intervalMs: number
+  /** The last interval that it announced was one of fast failover. */
+  readonly isFast: boolean
   /** The longest recent time between two of its packets in the mesh. */
   readonly gapMs: number
   /** The longest recent delay of one of its packets in the ring. */
@@ -80,6 +86,7 @@ export function afterPacket(
     isMissing: false,
     expected: expectedAfter(packet),
     intervalMs: packet.intervalMs,
+    isFast: packet.intervalMs === 0 ? known?.isFast === true : isFastInterval(packet.intervalMs),
     gapMs: known === undefined ? 0 : gapAfter(known, nowMs - known.heardMs),
     delayMs: known === undefined ? 0 : delayAfter(known, nowMs - known.heardMs),
     heardMs: nowMs,
@@ -118,6 +125,17 @@ export function expectedFromNow(peer: Peer, expected: Expected, intervalMs: numb
   return { ...peer, expected, intervalMs, gapMs, delayMs, heardMs: nowMs }
 }
 
+/** Fast failover applies only if both speakers use it: the node of a speaker without it may be busy. */
+export function timingFor({ isFast }: Peer, own: Timing): Timing {
+  return own === FAST_FAILOVER_TIMING && !isFast ? DEFAULT_TIMING : own
+}
+
+/** The time between two requests to a suspect. */
+export function requestMs(peer: Peer, own: Timing): number {
+  const timing = timingFor(peer, own)
+  return peer.expected === 'predecessor' || peer.expected === 'reported' ? ringRequestMs(timing) : timing.intervalMs
+}
+
 /** How long the peer may be silent. `blockedMs`: the longest recent time that this node was blocked. */
 export function limitsOf(peer: Peer, blockedMs: number, nowMs: number, timing: Timing): SilenceLimits {
   if (peer.expected === 'predecessor') return predecessorLimits(peer.delayMs ?? 0, timing)
@@ -131,6 +149,15 @@ export function afterSilence(peer: Peer, nowMs: number, { suspectMs, missingMs, 
   const silence = nowMs - peer.heardMs
   if (silence >= deadMs) return { ...peer, state: 'dead', isMissing: true }
   return silence >= suspectMs ? { ...peer, state: 'suspect', isMissing: silence >= missingMs } : peer
+}
+
+/** When the peer's silence would reach the next limit. */
+export function nextCheckMs(
+  { state, isMissing, heardMs }: Peer,
+  { suspectMs, missingMs, deadMs }: SilenceLimits,
+): number {
+  if (state === 'dead') return Number.POSITIVE_INFINITY
+  return heardMs + (state === 'alive' ? suspectMs : isMissing ? deadMs : missingMs)
 }
 
 /** Whether the change affects the evidence. */

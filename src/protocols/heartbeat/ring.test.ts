@@ -1,7 +1,15 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { Scheduler } from '../../testing/cluster/scheduler.ts'
-import { type Effect, type Heartbeat, PeerTable, ringChecksum, ringOf } from './index.ts'
+import {
+  DEFAULT_TIMING,
+  type Effect,
+  FAST_FAILOVER_TIMING,
+  type Heartbeat,
+  PeerTable,
+  ringChecksum,
+  ringOf,
+} from './index.ts'
 
 /** Longer than the mesh lasts in a small cluster. */
 const QUIET_MS = 4000
@@ -19,10 +27,13 @@ class Speakers {
   /** The speaker of each timer that expired in it. */
   timers: string[] = []
 
-  constructor(names: Iterable<string>, delayMs = 0.3) {
+  /** `fast`: the speakers with fast failover. */
+  constructor(names: Iterable<string>, delayMs = 0.3, fast: Iterable<string> = []) {
     this.#delayMs = delayMs
     for (const node of names) {
-      const table = new PeerTable({ node, boot: BigInt(this.tables.size + 1) * 0x1234567n, authenticated: true }, 0)
+      const boot = BigInt(this.tables.size + 1) * 0x1234567n
+      const timing = [...fast].includes(node) ? FAST_FAILOVER_TIMING : DEFAULT_TIMING
+      const table = new PeerTable({ node, boot, authenticated: true, timing }, 0)
       this.tables.set(node, table)
       this.perform(node, table.discover(new Set([...names].filter(name => name !== node))))
     }
@@ -150,4 +161,56 @@ test('each of 250 speakers sends as much as one of three, and all find a crash w
   speakers.tables.delete('node7')
   assert.deepEqual(speakers.run(225).deadAt('node7'), [])
   assert.equal(speakers.run(275).deadAt('node7').length, 249)
+})
+
+const withFast = (names: Iterable<string>, fast: Iterable<string>) => new Speakers(names, 0.3, fast).run(QUIET_MS)
+
+/** Ends a speaker right after its heartbeat, and returns when it is dead at each of the others, rounded to 10 ms. */
+function detectionMs(speakers: Speakers, node: string): Record<string, number> {
+  while (!speakers.run(0.5).sent.some(packet => packet.startsWith(`${node}>`)));
+  speakers.tables.delete(node)
+  const times: Record<string, number> = {}
+  for (let ms = 0; ms <= 500; ms += 10)
+    for (const name of speakers.run(ms === 0 ? 5 : 10).deadAt(node)) times[name] ??= ms
+  return times
+}
+
+test('fast failover: the ring finds a crash after 80 ms', () => {
+  assert.deepEqual(detectionMs(withFast('abcd', 'abcd'), 'b'), { a: 80, c: 80, d: 80 })
+})
+
+test('fast failover: a speaker without it gets the default time from all others', () => {
+  assert.deepEqual(detectionMs(withFast('abcd', 'acd'), 'b'), { a: 400, c: 400, d: 400 })
+})
+
+test('fast failover: a speaker without it gives all others the default time', () => {
+  assert.deepEqual(detectionMs(withFast('abcd', 'abc'), 'b'), { a: 80, c: 80, d: 170 })
+  assert.deepEqual(detectionMs(withFast('abcd', 'abd'), 'b'), { a: 310, c: 400, d: 310 })
+})
+
+test('fast failover: a speaker of a release without the ring gets the default time in the mesh', () => {
+  const speakers = withFast('abc', 'ac')
+  speakers.carry = ({ ring, alert, ...packet }) => (packet.node === 'b' ? packet : { ...packet, ring, alert })
+  assert.equal(speakers.pattern(), MESH)
+  assert.ok(Math.min(...Object.values(detectionMs(speakers, 'b'))) >= DEFAULT_TIMING.deadAfterMs)
+})
+
+test('fast failover: speakers with and without it form one ring, in which each keeps its pace', () => {
+  const speakers = withFast('abcd', 'ab')
+  assert.equal(speakers.pattern(), 'a>b b>c c>d d>a')
+  const { sent } = speakers.run(10_000)
+  const perSecond = (node: string) => sent.filter(packet => packet[0] === node).length / 10
+  for (const node of 'ab') assert.ok(perSecond(node) > 29 && perSecond(node) < 32, `${node}: ${perSecond(node)}`)
+  for (const node of 'cd') assert.ok(perSecond(node) > 5 && perSecond(node) < 7, `${node}: ${perSecond(node)}`)
+})
+
+test('fast failover: with more than 16 speakers, only the successor uses the short times', () => {
+  for (const [count, slowestMs] of [
+    [16, 80],
+    [17, 170],
+  ] as const) {
+    const names = [...'abcdefghijklmnopq'].slice(0, count)
+    const times = detectionMs(withFast(names, names), 'b')
+    assert.deepEqual([times.c, Math.max(...Object.values(times))], [80, slowestMs])
+  }
 })

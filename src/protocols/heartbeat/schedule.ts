@@ -1,13 +1,8 @@
 import type { Roster } from './roster.ts'
-import { alertMs, MAX_BATCH, ringIntervalMs, roundOf, type Timing } from './timing.ts'
+import { alertMs, MAX_BATCH, ringIntervalMs, ringJitterMs, roundOf, type Timing } from './timing.ts'
 
-/**
- * Timers in the ring expire early by up to this time. The earliest one sends a heartbeat around the ring. Its speaker wakes up twice, so
- * the speakers take turns.
- */
-export const JITTER_MS = 10
-/** Heartbeats that are closer than this belong to the same trip around the ring. */
-const SAME_TRIP_MS = 2 * JITTER_MS
+/** Heartbeats that are closer than this many times the jitter belong to the same trip around the ring. */
+const SAME_TRIP = 2
 /** The time between ticks of a speaker that knows no other one. */
 const ALONE_MS = 1000
 
@@ -60,9 +55,13 @@ export class Schedule {
   }
 
   /** The next heartbeat follows that of the predecessor at once, because waking up a second time costs more than sending. */
-  heardPredecessor({ ring }: Roster, nowMs: number): void {
+  heardPredecessor({ ring }: Roster, itsIntervalMs: number, nowMs: number): void {
+    const intervalMs = ringIntervalMs(this.#timing)
+    // Otherwise one speaker with fast failover would set the pace of the whole ring.
+    if (itsIntervalMs !== intervalMs) return
+    const sameTripMs = SAME_TRIP * ringJitterMs(this.#timing)
     // One node waits for about an interval. Otherwise a heartbeat could circle a large ring without a pause.
-    const pauseMs = ring.isFirst ? ringIntervalMs(this.#timing) - SAME_TRIP_MS : SAME_TRIP_MS
+    const pauseMs = ring.isFirst ? intervalMs - sameTripMs : sameTripMs
     if (this.#isRing && nowMs - this.#ringSentMs >= pauseMs) this.#nextMs = Math.min(this.#nextMs, nowMs)
   }
 
@@ -101,7 +100,7 @@ export class Schedule {
 
   #sentInRing({ boots }: Roster, nowMs: number): void {
     this.#seed = nextRandom(this.#seed)
-    const intervalMs = ringIntervalMs(this.#timing) - (JITTER_MS * this.#seed) / 2 ** 32
+    const intervalMs = ringIntervalMs(this.#timing) - (ringJitterMs(this.#timing) * this.#seed) / 2 ** 32
     this.#ringSentMs = nowMs
     this.#nextMs = nowMs + (boots.size === 0 ? ALONE_MS : intervalMs)
   }

@@ -12,7 +12,18 @@ export interface Timing {
 }
 
 /** A peer is suspect after two and a half missing packets, and dead after four unanswered requests. */
-export const FAST_TIMING: Timing = { intervalMs: 50, suspectAfterMs: 125, deadAfterMs: 300, forgetAfterMs: 60_000 }
+export const DEFAULT_TIMING: Timing = { intervalMs: 50, suspectAfterMs: 125, deadAfterMs: 300, forgetAfterMs: 60_000 }
+
+/** `--fast-failover`: a fifth of the default times. */
+export const FAST_FAILOVER_TIMING: Timing = {
+  intervalMs: 10,
+  suspectAfterMs: 25,
+  deadAfterMs: 60,
+  forgetAfterMs: DEFAULT_TIMING.forgetAfterMs,
+}
+
+/** Packets have no flag for fast failover, but no other speaker of any release announces so short an interval. */
+export const isFastInterval = (intervalMs: number): boolean => intervalMs < DEFAULT_TIMING.intervalMs
 
 /** What a node sends, without requests and answers. With more than 16 peers, each gets fewer packets. */
 const MAX_PACKETS_PER_SECOND = 320
@@ -30,8 +41,8 @@ const MAX_GAP_MS = 1000
 const CONFIRMATION_SHARE = 0.6
 /** An alert lasts this many rounds, so that lost packets do not matter, and at least this long. */
 const ALERT = { rounds: 4, ms: 1000 }
-/** Times of the ring, in intervals of the mesh: between heartbeats, between requests, and the wait for an answer. */
-const RING = { interval: 3.4, request: 0.4, answer: 2.3 }
+/** Times of the ring, in intervals of the mesh: between heartbeats, between requests, the wait for an answer, and the jitter. */
+const RING = { interval: 3.4, request: 0.4, answer: 2.3, jitter: 0.2 }
 /** A slow node answers all its peers in this share of a round. */
 const ANSWER_SHARE = 0.1
 /** In the ring, a delay up to this many times the longest recent one is normal. */
@@ -53,6 +64,12 @@ export const ringIntervalMs = ({ intervalMs }: Timing): number => Math.round(RIN
 
 /** A suspect in the ring is asked more often than one in the mesh, because it sends fewer packets by itself. */
 export const ringRequestMs = ({ intervalMs }: Timing): number => RING.request * intervalMs
+
+/**
+ * Timers in the ring expire early by up to this time. The earliest one sends a heartbeat around the ring. Its speaker wakes up twice, so
+ * the speakers take turns.
+ */
+export const ringJitterMs = ({ intervalMs }: Timing): number => RING.jitter * intervalMs
 
 export interface SilenceLimits {
   readonly suspectMs: number

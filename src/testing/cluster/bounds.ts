@@ -1,5 +1,5 @@
 /** Upper limits of takeover times, calculated from the timing of heartbeats and memberlist. */
-import { FAST_TIMING, roundOf, silenceLimits } from '../../protocols/heartbeat/index.ts'
+import { DEFAULT_TIMING, roundOf, silenceLimits } from '../../protocols/heartbeat/index.ts'
 import { FAST_LAN } from '../../protocols/memberlist/index.ts'
 import { TOLERATED } from './actual-state.ts'
 
@@ -16,9 +16,9 @@ const SLACK_MS = 150
  * decide. A single survivor waits for memberlist: slow probes of all dead nodes, and a suspicion without confirmation.
  */
 export function takeoverBoundMs(survivors: number, cluster: number, learnedMs: number): number {
-  const { roundMs } = roundOf(cluster - 1, FAST_TIMING)
+  const { roundMs } = roundOf(cluster - 1, DEFAULT_TIMING)
   const gapMs = Math.max(learnedMs, 2 * roundMs) // if a packet was lost recently
-  if (survivors >= 2) return silenceLimits(roundMs, gapMs, FAST_TIMING).deadMs + roundMs + SLACK_MS
+  if (survivors >= 2) return silenceLimits(roundMs, gapMs, DEFAULT_TIMING).deadMs + roundMs + SLACK_MS
   const { probeIntervalMs, suspicionMult } = FAST_LAN.fast!
   const probes = (cluster - 1) * probeIntervalMs * FAST_LAN.awarenessMaxMultiplier
   const scale = Math.max(1, Math.log10(cluster))

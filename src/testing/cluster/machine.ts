@@ -190,7 +190,10 @@ export class Machine {
       open: async () => network.open(clock, text, MEMBERLIST_PORT),
     })
     const heartbeats = new SimulatedHeartbeats({
-      ...{ ...common, port: HEARTBEAT_PORT, hmacs: [sum] },
+      ...common,
+      port: HEARTBEAT_PORT,
+      hmacs: [sum],
+      fastFailover: options.fastFailover?.(node) ?? false,
       open: async () => network.open(clock, text, HEARTBEAT_PORT),
     })
     const rule = majority ? { majority: new Majority(kube.informer(pods)) } : {}

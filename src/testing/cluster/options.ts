@@ -7,6 +7,8 @@ export interface ClusterOptions {
   readonly upstreamSpeakers?: number
   /** False for `--heartbeat-port=0`. The invariants' time limits then do not hold. Default true. */
   readonly heartbeats?: boolean
+  /** Whether the speaker of a node has `--fast-failover`, asked at each of its starts. Default: none has. */
+  readonly fastFailover?: (node: string) => boolean
   /** Enables `--require-majority`. */
   readonly majority?: boolean
   /** The interfaces of every node, which the advertisement selects. Default: one interface, without a selection. */
