@@ -38,6 +38,8 @@ export interface Service {
   readonly primaryFamily?: Family
   readonly ports: readonly ServicePort[]
   readonly localTrafficPolicy: boolean
+  /** With policy Local: the port on which kube-proxy says whether its node has a ready endpoint. */
+  readonly healthCheckNodePort?: number
   /** `spec.selector`. */
   readonly selector: Labels
   /** `spec.loadBalancerIP` as written. Empty if absent. */
@@ -74,6 +76,8 @@ export interface Endpoint {
   readonly nodeName?: string
   /** `ready` is absent or true, or `serving` is true. A terminating endpoint that still serves counts. */
   readonly canServe: boolean
+  /** It can serve but is not ready, because its Pod is being deleted. */
+  readonly terminating?: boolean
 }
 
 export interface Node {
@@ -83,7 +87,7 @@ export interface Node {
   readonly networkUnavailable: boolean
   /** The condition Ready is True. Not used in elections. */
   readonly ready: boolean
-  /** `spec.unschedulable`. Not used in elections. */
+  /** `spec.unschedulable`. */
   readonly unschedulable: boolean
   /** A taint says that the machine is off: SHUTDOWN_TAINTS. */
   readonly shutDown?: boolean
@@ -95,6 +99,9 @@ export const EXCLUDE_LABEL = 'node.kubernetes.io/exclude-from-external-load-bala
 
 /** On a Node, with any value but `false`: traffic should move to other nodes, because this one will be taken out of service. */
 export const DRAIN_LABEL = 'metallb.io/drain'
+
+/** On a Service: the node that announces it by layer 2, as long as that node is a candidate. */
+export const PREFERRED_NODE_ANNOTATION = 'metallb.io/preferred-node'
 
 export const POOL_ANNOTATION = 'metallb.io/ip-allocated-from-pool'
 

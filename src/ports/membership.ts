@@ -1,3 +1,4 @@
+import type { NodeReport } from '../core/announcement/index.ts'
 import type { Mac } from '../core/ip/index.ts'
 
 /** Which nodes have a live speaker. */
@@ -30,6 +31,12 @@ export interface Membership {
   interfaces(): ReadonlyMap<string, ReadonlySet<string>>
   /** Publishes the usable interfaces among those that advertisements name. The other speakers learn a change at once. */
   publish(interfaces: readonly string[]): void
+  /** What each member says about its node, with this one. Members that say nothing are absent. A change causes a NodeUpdate. */
+  reports(): ReadonlyMap<string, NodeReport>
+  /** Publishes this node's report, together with its interfaces. */
+  report(report: NodeReport): void
+  /** Whether this speaker misses at least as many speakers as it reaches. A change causes a NodeUpdate of this node. */
+  isCutOff(): boolean
   /** Publishes the MACs with which this node answers, the important ones first. */
   identify?(macs: readonly Mac[]): void
   /** Publishes whether this speaker has lost the API server. */

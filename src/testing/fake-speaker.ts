@@ -1,4 +1,5 @@
 /** Fakes for tests of one speaker: layer 2 responder, membership, network interfaces and ARP. */
+import type { NodeReport } from '../core/announcement/index.ts'
 import { type Address, formatAddress, type Mac } from '../core/ip/index.ts'
 import { Listeners } from '../core/listeners.ts'
 import type {
@@ -48,7 +49,8 @@ export class FakeMembership implements Membership {
   readonly #listeners = new Listeners<MemberEvent>()
   #waiting: (() => void)[] = []
   #interfaces = new Map<string, ReadonlySet<string>>()
-
+  readonly #reports = new Map<string, NodeReport>()
+  #isCutOff = false
   readonly #self: string
 
   constructor(members: string[] | undefined, self = 'node-a') {
@@ -100,6 +102,26 @@ export class FakeMembership implements Membership {
   publish(interfaces: readonly string[]): void {
     this.published = interfaces
     this.#interfaces.set(this.#self, new Set(interfaces))
+  }
+
+  reports(): ReadonlyMap<string, NodeReport> {
+    return this.#reports
+  }
+
+  /** Sets the report of this speaker, or of another member. */
+  report(report: NodeReport, node = this.#self): void {
+    if (JSON.stringify(report) === JSON.stringify(this.#reports.get(node))) return
+    this.#reports.set(node, report)
+    this.#listeners.notify({ kind: 'NodeUpdate', node, address: '' })
+  }
+
+  isCutOff(): boolean {
+    return this.#isCutOff
+  }
+
+  setCutOff(isCutOff: boolean): void {
+    this.#isCutOff = isCutOff
+    this.#listeners.notify({ kind: 'NodeUpdate', node: this.#self, address: '' })
   }
 
   /** Sets the interfaces that a member publishes; undefined if it publishes none. */

@@ -30,5 +30,6 @@ export function parseEndpoints(slice: EndpointSliceResource): Endpoint[] {
     addresses,
     nodeName,
     canServe: addresses.length > 0 && (conditions.ready !== false || conditions.serving === true),
+    ...(conditions.ready === false && conditions.serving === true && { terminating: true }),
   }))
 }

@@ -23,6 +23,7 @@ export interface ServiceResource extends KubeObject {
     ports?: { name?: string; protocol?: string; port: number; targetPort?: number | string; nodePort?: number }[]
     selector?: Record<string, string>
     externalTrafficPolicy?: string
+    healthCheckNodePort?: number
     publishNotReadyAddresses?: boolean
   }
   status?: {
@@ -64,6 +65,7 @@ export function parseService(resource: ServiceResource): Service {
     selector: spec.selector ?? {},
     loadBalancerIP: spec.loadBalancerIP ?? '',
     ingress: (status.loadBalancer?.ingress ?? []).map(({ ip = '' }) => ({ text: ip, address: parseAddress(ip) })),
+    ...(spec.healthCheckNodePort && { healthCheckNodePort: spec.healthCheckNodePort }),
     ...(joined && { joined }),
   }
 }

@@ -2,19 +2,19 @@
 import type { SpeakerVerdict } from '../../control/announce/index.ts'
 import type { BfdState, NeighborState } from '../../control/bgp/index.ts'
 import type { ServiceView } from '../../control/explain/index.ts'
+import type { NodeReport } from '../../core/announcement/index.ts'
 import type { Reason } from '../../core/reason.ts'
 import type { SpeakerSessions, SpeakerState } from '../speaker/state.ts'
 import { type Check, count, fields, flag, list, map, optional, text, wordOr } from './shape.ts'
 
 const texts = list(text)
-const reasons = list(
-  fields<Reason>({
-    code: text,
-    message: text,
-    object: optional(fields<NonNullable<Reason['object']>>({ kind: text, name: text, namespace: optional(text) })),
-    field: optional(text),
-  }),
-)
+const reason = fields<Reason>({
+  code: text,
+  message: text,
+  object: optional(fields<NonNullable<Reason['object']>>({ kind: text, name: text, namespace: optional(text) })),
+  field: optional(text),
+})
+const reasons = list(reason)
 const decision = { node: text, announces: flag, reasons }
 
 const speaker = fields<SpeakerState['speaker']>({
@@ -24,6 +24,8 @@ const speaker = fields<SpeakerState['speaker']>({
   held: texts,
   minority: optional(fields<NonNullable<SpeakerState['speaker']['minority']>>({ seen: count, expected: count })),
   interfaces: map(texts),
+  reports: optional(map(fields<NodeReport>({ forwarding: text, failingPorts: list(count), drainCordoned: flag }))),
+  notForwarding: optional(reason),
 })
 const configuration = fields<SpeakerState['configuration']>({
   since: optional(text),

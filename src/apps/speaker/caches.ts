@@ -14,6 +14,7 @@ export const keepOf = {
       ipFamilies: spec?.ipFamilies,
       ports: spec?.ports?.map(({ protocol, port }) => ({ protocol, port })),
       externalTrafficPolicy: spec?.externalTrafficPolicy,
+      healthCheckNodePort: spec?.healthCheckNodePort,
       selector: spec?.selector,
     },
     status: { loadBalancer: status?.loadBalancer },

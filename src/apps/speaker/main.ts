@@ -41,6 +41,7 @@ import { type Composition, type Daemon, Fatal, type Platform, runDaemon } from '
 import { checkBgpType, composeBgp, followPeers } from './bgp.ts'
 import { keepOf } from './caches.ts'
 import { checkArpRate, DURATIONS, readDuration, type SpeakerFlags, speakerFlags } from './flags.ts'
+import { composeForwardingCheck, readHealthAddress } from './forwarding.ts'
 import { checkMembership, composeMembership } from './membership.ts'
 import { PROBE_PATH, probeRoute } from './probe.ts'
 import { responderWorkerUrl } from './responder-worker-url.ts'
@@ -65,6 +66,7 @@ export const speaker: Daemon<typeof speakerFlags> = {
     for (const flag of DURATIONS) readDuration(flags, flag)
     checkArpRate(flags)
     checkMembership(flags)
+    readHealthAddress(flags)
     checkBgpType(flags, process.env.METALLB_BGP_TYPE)
   },
   compose,
@@ -100,12 +102,14 @@ async function compose(platform: Platform<SpeakerFlags>): Promise<Composition> {
   const nodeInformer = informers.of(nodes, { project: keepOf.node })
   const serviceInformer = informers.of(services, { project: keepOf.service })
   const sliceInformer = informers.of(endpointSlices, { project: keepOf.endpointSlice })
+  const forwarding = composeForwardingCheck(platform, { membership, services: serviceInformer, nodes: nodeInformer })
   const announcing = new SpeakerController({
     node,
     services: serviceInformer,
     endpointSlices: sliceInformer,
     nodes: nodeInformer,
     membership,
+    forwarding,
     protocols: [bgp, layer2],
     plan: {
       ignoreExcludeLb: flags['ignore-exclude-lb'],
@@ -204,6 +208,7 @@ async function compose(platform: Platform<SpeakerFlags>): Promise<Composition> {
     tasks: [
       responder,
       ...bgpSide.tasks,
+      forwarding,
       announcing,
       conflicts,
       outage,

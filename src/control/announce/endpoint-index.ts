@@ -40,7 +40,8 @@ export class EndpointIndex {
   }
 }
 
-function serviceOf({ metadata }: EndpointSliceResource): string | undefined {
+/** The key of the slice's Service. */
+export function serviceOf({ metadata }: EndpointSliceResource): string | undefined {
   const name = metadata.labels?.[SERVICE_NAME_LABEL]
   return name ? objectKey({ namespace: metadata.namespace, name }) : undefined
 }

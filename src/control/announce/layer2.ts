@@ -70,6 +70,7 @@ export class Layer2Protocol implements AnnounceProtocol {
         return {
           pool: pool.name,
           addresses: outage === undefined ? announced : announced.map(one => unlessYielded(one, outage)),
+          ...(decision.warnings.length > 0 && { warnings: decision.warnings }),
         }
       },
     }

@@ -126,7 +126,8 @@ export class Report {
       reasons: reasons().map(one => one.code),
     })
     if (code === 'conflictingAdvertisements') log.error({ ...line(), event: code, error: reasons()[0].message })
-    else if (code.startsWith('node')) log.warn(line())
+    // The health check logs its result once, not for each Service.
+    else if (code.startsWith('node') && code !== 'nodeNotForwarding') log.warn(line())
     else log.debug(line)
   }
 

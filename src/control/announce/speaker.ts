@@ -10,14 +10,16 @@ import { type Config, sameConfig } from '../../core/config/index.ts'
 import type { Hash } from '../../core/election/index.ts'
 import type { Reason } from '../../core/reason.ts'
 import { handlesClass } from '../../core/service.ts'
-import type { Clock, Counter, Informer, Logger, Membership, Task } from '../../ports/index.ts'
+import type { Change, Clock, Counter, Informer, Logger, Membership, Task } from '../../ports/index.ts'
 import { clientMetrics } from '../config/index.ts'
+import type { ForwardingCheck } from '../forwarding/index.ts'
 import { WorkQueue } from '../queue.ts'
 import type { SyncResult } from '../sync.ts'
 import { Announcements } from './announcements.ts'
-import { EndpointIndex } from './endpoint-index.ts'
+import { EndpointIndex, serviceOf } from './endpoint-index.ts'
 import { NodeIndex } from './node-index.ts'
 import type { AnnouncePlanner, AnnounceProtocol } from './protocol.ts'
+import { RecentChanges } from './recent-changes.ts'
 import { Report, type ReportOptions } from './report.ts'
 import { ServiceIndex } from './service-index.ts'
 import { type SpeakerVerdict, type SpeakerView, speakerView, verdictOf } from './view.ts'
@@ -27,6 +29,8 @@ export interface SpeakerOptions extends ReportOptions {
   readonly endpointSlices: Informer<EndpointSliceResource>
   readonly nodes: Informer<NodeResource>
   readonly membership: Membership
+  /** Absent if the node is not checked. It must have been started before. */
+  readonly forwarding?: Pick<ForwardingCheck, 'whenChecked' | 'checkService' | 'problem'>
   /** In order: bgp, then layer2. */
   readonly protocols: readonly AnnounceProtocol[]
   readonly plan: AnnouncementOptions
@@ -53,6 +57,7 @@ export class SpeakerController implements Task {
   readonly #services = new ServiceIndex()
   readonly #endpoints = new EndpointIndex()
   readonly #nodes = new NodeIndex()
+  readonly #recentChanges: RecentChanges
   readonly #announcements: Announcements
   readonly #report: Report
   readonly #queue: WorkQueue
@@ -71,6 +76,7 @@ export class SpeakerController implements Task {
     const { protocols, clock, log, metrics } = options
     this.#report = new Report(options)
     this.#announcements = new Announcements(protocols, this.#report)
+    this.#recentChanges = new RecentChanges(clock, key => this.#enqueue([key]))
     this.#queue = new WorkQueue({ name: 'services', clock, log, handle: key => this.#handle(key) })
     this.#loadedOnce = new Promise(resolve => {
       this.#resolveLoaded = resolve
@@ -81,10 +87,10 @@ export class SpeakerController implements Task {
   }
 
   start(): void {
-    const { services, endpointSlices, nodes, membership, protocols } = this.#options
+    const { services, endpointSlices, nodes, membership, forwarding, protocols } = this.#options
     this.#subscriptions = [
       services.subscribe(change => this.#enqueue(this.#services.apply(change))),
-      endpointSlices.subscribe(change => this.#enqueue(this.#endpoints.apply(change))),
+      endpointSlices.subscribe(change => this.#endpointsChanged(change)),
       nodes.subscribe(change => {
         const moves = this.#nodes.apply(change)
         if (change.object.metadata.name === this.#options.node && change.kind !== 'deleted') membership.rejoin()
@@ -93,7 +99,8 @@ export class SpeakerController implements Task {
       membership.subscribe(() => this.reprocessAll()),
       ...protocols.map(protocol => protocol.subscribe(() => this.reprocessAll())),
     ]
-    void Promise.all([services, endpointSlices, nodes].map(informer => informer.whenSynced())).then(() => {
+    const lists = [services, endpointSlices, nodes].map(informer => informer.whenSynced())
+    void Promise.all([...lists, forwarding?.whenChecked()]).then(() => {
       this.#synced = true
       this.reprocessAll()
     })
@@ -104,6 +111,7 @@ export class SpeakerController implements Task {
   /** Withdraws every announcement. The membership must leave before, so that other nodes can take over first. */
   async stop(): Promise<void> {
     for (const unsubscribe of this.#subscriptions.splice(0)) unsubscribe()
+    this.#recentChanges.stop()
     await this.#queue.stop()
     for (const protocol of this.#options.protocols) await protocol.stop()
   }
@@ -149,8 +157,8 @@ export class SpeakerController implements Task {
 
   /** What this speaker knows about the others, and the flags that change its decisions. */
   view(): SpeakerView {
-    const { membership, plan } = this.#options
-    return speakerView(membership, plan, this.#waiting())
+    const { membership, plan, forwarding } = this.#options
+    return speakerView(membership, plan, this.#waiting(), forwarding?.problem)
   }
 
   /** What this speaker decides for a Service, and why; undefined if there is no such Service. */
@@ -165,6 +173,20 @@ export class SpeakerController implements Task {
     const ready = this.ready()
     if (ready !== true) return ready
     return this.#config === undefined ? 'waiting for a valid configuration' : undefined
+  }
+
+  /** Endpoints in the first list are not new: their age is not known. */
+  #endpointsChanged(change: Change<EndpointSliceResource>): void {
+    const { node, forwarding } = this.#options
+    const service = this.#synced ? this.#services.get(serviceOf(change.object) ?? '') : undefined
+    const isLocal = service?.localTrafficPolicy === true
+    const before = isLocal ? this.#endpoints.endpointsOf(service.key) : []
+    const affected = this.#endpoints.apply(change)
+    if (isLocal) {
+      const gained = this.#recentChanges.note(service.key, before, this.#endpoints.endpointsOf(service.key))
+      if (gained.includes(node)) forwarding?.checkService(service)
+    }
+    this.#enqueue(affected)
   }
 
   #nodeChanged(): void {
@@ -243,10 +265,12 @@ export class SpeakerController implements Task {
       nodes: this.#nodes.nodes,
       members: this.#options.membership.members(),
       interfaces: this.#options.membership.interfaces(),
+      reports: this.#options.membership.reports(),
       held: this.#options.membership.held?.() ?? new Set(),
       gracefullyStopped: this.#options.membership.gracefullyStopped?.(),
       ...(minority && { minorities: new Map([[this.#options.node, minority]]) }),
       endpointsOf: service => this.#endpoints.endpointsOf(service),
+      recentChanges: service => this.#recentChanges.of(service),
       holdersOf: address => this.#services.holdersOf(address),
       services: () => this.#services.values(),
       hash: this.#options.hash,

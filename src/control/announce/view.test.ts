@@ -101,6 +101,7 @@ test('the view has the state of other speakers, and the flags', async () => {
     held: ['node-b'],
     minority: { seen: 1, expected: 3 },
     interfaces: { 'node-a': ['eth0'], 'node-c': [] },
+    reports: {},
   })
 })
 

@@ -7,6 +7,7 @@ import {
   explainLayer2,
   type Minority,
   type NodeExplanation,
+  type NodeReport,
 } from '../../core/announcement/index.ts'
 import type { Reason } from '../../core/reason.ts'
 import type { Service } from '../../core/service.ts'
@@ -27,6 +28,10 @@ export interface SpeakerView {
   readonly minority?: Minority
   /** Usable interfaces that members publish. */
   readonly interfaces: Readonly<Record<string, readonly string[]>>
+  /** What members say about their nodes. Absent in earlier releases. */
+  readonly reports?: Readonly<Record<string, NodeReport>>
+  /** Present if its own node fails kube-proxy's health check. */
+  readonly notForwarding?: Reason
 }
 
 /** What the node decides for one Service, and what it announces. */
@@ -41,6 +46,7 @@ export function speakerView(
   membership: Membership,
   options: AnnouncementOptions,
   waiting: string | undefined,
+  notForwarding?: Reason,
 ): SpeakerView {
   const members = membership.members()
   const minority = membership.minority?.()
@@ -52,6 +58,8 @@ export function speakerView(
     held: [...(membership.held?.() ?? [])].sort(),
     ...(minority && { minority }),
     interfaces: Object.fromEntries(interfaces),
+    reports: Object.fromEntries(membership.reports()),
+    ...(notForwarding && { notForwarding }),
   }
 }
 

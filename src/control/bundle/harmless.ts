@@ -5,7 +5,7 @@ export const REDACTED = '<redacted>'
 
 /** Without `allow-shared-ip`: whoever knows the key can join the address. */
 const OUR_ANNOTATIONS = [
-  'address-pool|loadBalancerIPs|addresses-per-family|ip-allocated-from-pool',
+  'address-pool|loadBalancerIPs|addresses-per-family|ip-allocated-from-pool|preferred-node',
   'quarantine|reservations|quotas|exclusive|share-within-namespace',
   'ttl-security|passive|long-lived-graceful-restart|bgp-role|add-path|node-overrides|tcp-ao-secret',
   'as-path-prepend|med|link-bandwidth|return-path-gateways|certificate-sha256',

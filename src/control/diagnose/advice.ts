@@ -1,3 +1,6 @@
+const KUBE_PROXY_ADVICE =
+  "read kube-proxy's log; if the node is meant to run without it, start its speaker with --kube-proxy-health-address=''"
+
 /** What to do about a reason why no node announces a Service. */
 const ADVICE: Readonly<Record<string, string>> = {
   noMatchingAdvertisement:
@@ -8,6 +11,8 @@ const ADVICE: Readonly<Record<string, string>> = {
     'remove the label node.kubernetes.io/exclude-from-external-load-balancers, or start the speakers with --ignore-exclude-lb',
   nodeNetworkUnavailable: "repair the node's network: its CNI reports NetworkUnavailable",
   nodeDrained: 'uncordon a node, or remove its label metallb.io/drain',
+  nodeNotForwarding: KUBE_PROXY_ADVICE,
+  noNodeForwards: KUBE_PROXY_ADVICE,
   nodeShutDown: 'start a node, or remove its shutdown taint',
   memberMissing: 'see that all speakers run, and let TCP and UDP 7946 and UDP 7947 pass between the nodes',
   minorityPartition:

@@ -22,7 +22,7 @@ export function checkAnnouncement(facts: Facts): Check[] {
     return [skipped('announced', 'there is no address to announce')]
   if (isHiddenFrom(facts)) return [byStatus(facts)]
   const split = checkOwners(facts, rows.layer2)
-  const others = [...checkViews(answers.views), ...checkStatus(facts)]
+  const others = [...checkViews(answers.views), ...checkKubeProxy(answers.views), ...checkStatus(facts)]
   if (split !== undefined) return [split, ...others]
   return [anyAnnounces(rows) ? announced(facts, rows) : notAnnounced(rows, facts), ...others]
 }
@@ -147,6 +147,14 @@ function checkViews(views: readonly ServiceView[]): Check[] {
     if (unseen.length === 0) return []
     const summary = `the speaker on ${node} does not see those on ${unseen.join(', ')}`
     return warn('members', { node, summary, fix: adviceAgainst('memberMissing') })
+  })
+}
+
+function checkKubeProxy(views: readonly ServiceView[]): Check[] {
+  return views.flatMap(({ node, speaker: { notForwarding } }) => {
+    if (notForwarding === undefined) return []
+    const { code, message } = notForwarding
+    return warn('kube-proxy', { node, summary: message, reason: code, fix: adviceAgainst(code) })
   })
 }
 

@@ -1,7 +1,8 @@
 /** `metallbctl diagnose node`: what keeps one node from announcing and forwarding. */
 import { parseNode } from '../../api/index.ts'
+import { drainReason } from '../../core/announcement/index.ts'
 import { formatReason } from '../../core/reason.ts'
-import { DRAIN_LABEL, EXCLUDE_LABEL } from '../../core/service.ts'
+import { EXCLUDE_LABEL } from '../../core/service.ts'
 import type { SpeakerView } from '../announce/index.ts'
 import type { NeighborState } from '../bgp/index.ts'
 import type { ConfigStatus } from '../config/index.ts'
@@ -81,15 +82,16 @@ function checkEligible({ name, cluster, state }: NodeSubject): Check[] {
   const excluded = (code: string, summary: string) =>
     found.push(announcement.fail('eligible', { summary, reason: code, fix: adviceAgainst(code) }))
   if (resource !== undefined) {
-    const { labels, networkUnavailable, unschedulable } = parseNode(resource)
+    const parsed = parseNode(resource)
+    const { labels, networkUnavailable } = parsed
     if (labels[EXCLUDE_LABEL] !== undefined && !view?.options.ignoreExcludeLb)
       excluded('nodeLabeledExcludeBalancers', `it announces nothing, because it has the label ${EXCLUDE_LABEL}`)
     if (networkUnavailable)
       excluded('nodeNetworkUnavailable', 'it announces nothing, because its condition NetworkUnavailable is true')
-    const isDrained = (labels[DRAIN_LABEL] ?? 'false') !== 'false' || (unschedulable && view?.options.drainCordoned)
-    if (isDrained)
+    if (drainReason(parsed, view?.options ?? {}) !== undefined)
       found.push(announcement.warn('eligible', 'it is drained, so it announces only what no other node can'))
   }
+  if (view?.notForwarding) excluded(view.notForwarding.code, view.notForwarding.message)
   if (view?.minority)
     excluded(
       'minorityPartition',

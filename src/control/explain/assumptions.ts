@@ -29,4 +29,4 @@ function runTimeAssumptions({ views, silent }: Answers): string[] {
 }
 
 const RUN_TIME =
-  'the run-time state of speakers; assumed: flags as given here, no node held down or in a minority, all interfaces usable'
+  'the run-time state of speakers; assumed: flags as given here, no node held down or in a minority, all interfaces usable, kube-proxy healthy'

@@ -17,7 +17,7 @@ import {
 const options = { hash: sha256, lbClass: '', ignoreExcludeLb: false }
 
 const RUN_TIME =
-  'the run-time state of speakers; assumed: flags as given here, no node held down or in a minority, all interfaces usable'
+  'the run-time state of speakers; assumed: flags as given here, no node held down or in a minority, all interfaces usable, kube-proxy healthy'
 
 function explain(objects: KubeObject[], key: string, answers?: Answers) {
   return explainService(clusterOf(objects, 'metallb-system'), key, options, answers)

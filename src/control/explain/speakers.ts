@@ -49,7 +49,7 @@ export function withViews(state: ClusterState, views: readonly ServiceView[]): C
   const deciding = views.filter(({ speaker }) => speaker.waiting === undefined)
   const [best] = [...deciding].sort((a, b) => seen(b) - seen(a))
   if (best === undefined) return state
-  const { members, held, interfaces, options } = best.speaker
+  const { members, held, interfaces, reports = {}, options } = best.speaker
   const minorities = deciding.flatMap(({ node, speaker: { minority } }) =>
     minority ? [[node, minority] as const] : [],
   )
@@ -59,6 +59,7 @@ export function withViews(state: ClusterState, views: readonly ServiceView[]): C
     members: members && new Set(members),
     held: new Set(held),
     interfaces: new Map(Object.entries(interfaces).map(([node, names]) => [node, new Set(names)])),
+    reports: new Map(Object.entries(reports)),
     minorities: new Map(minorities),
   }
 }

@@ -1,24 +1,23 @@
-import type { Minority } from '../../core/announcement/index.ts'
+import type { Minority, NodeReport } from '../../core/announcement/index.ts'
 import type { Mac } from '../../core/ip/index.ts'
 import { Listeners } from '../../core/listeners.ts'
-import {
-  type Clock,
-  type DirectEvidence,
-  type Heartbeats,
-  type Logger,
-  type MemberEvent,
-  type Membership,
-  STARTING,
-  type Task,
-  type Timer,
+import type {
+  Clock,
+  DirectEvidence,
+  Heartbeats,
+  Logger,
+  MemberEvent,
+  Membership,
+  Task,
+  Timer,
 } from '../../ports/index.ts'
 import { AnnounceAgain, hasRequest, hasReunion } from './announce-again.ts'
 import { HoldDown } from './hold-down.ts'
 import type { Published } from './interfaces.ts'
-import type { Majority } from './majority.ts'
+import { logMinority, type Majority, sameMinority } from './majority.ts'
 import type { MemberStatus } from './member-status.ts'
 import type { MemberlistMembership } from './memberlist.ts'
-import { type GossipedStatus, publishable } from './meta.ts'
+import { OwnStatus } from './own-status.ts'
 import { changesOf, firstView, type Known, nextReviewMs, type View, viewOf } from './view.ts'
 
 export interface CombinedOptions {
@@ -56,6 +55,7 @@ export class CombinedMembership implements Membership, Task {
   readonly #listeners = new Listeners<MemberEvent>()
   readonly #holdDown: HoldDown | undefined
   readonly #announceAgain: AnnounceAgain
+  readonly #own: OwnStatus
   #view: View
   /** The input of the current view; undefined before the first. */
   #known: Known | undefined
@@ -71,8 +71,6 @@ export class CombinedMembership implements Membership, Task {
   #releaseTimer: Timer | undefined
   /** Nodes whose change memberlist has logged itself. */
   readonly #reported = new Set<string>()
-  /** What this speaker says about itself. */
-  #status: GossipedStatus = { ...STARTING, settled: false, macs: [] }
   #rejoinedMs = Number.NEGATIVE_INFINITY
   #unfollow = () => {}
   #stopping = false
@@ -80,10 +78,11 @@ export class CombinedMembership implements Membership, Task {
   constructor(options: CombinedOptions) {
     this.#options = options
     this.#view = firstView(options.node)
+    this.#own = new OwnStatus(options.memberlist, options.heartbeats)
     const { holdDownMs = 0, clock } = options
     if (holdDownMs > 0) this.#holdDown = new HoldDown(holdDownMs, clock, () => this.#notifyHold())
     // The time, unlike a count, also differs from the requests before a restart.
-    const askOthers = () => this.#publishStatus({ announceRequest: Math.floor(clock.now()).toString(36) })
+    const askOthers = () => this.#own.change({ announceRequest: Math.floor(clock.now()).toString(36) })
     this.#announceAgain = new AnnounceAgain(clock, askOthers)
   }
 
@@ -180,24 +179,35 @@ export class CombinedMembership implements Membership, Task {
   }
 
   activate(): void {
-    this.#publishStatus({ joining: false })
+    this.#own.change({ joining: false })
   }
 
   publish(interfaces: readonly string[]): void {
-    const own = publishable(interfaces)
-    const before = this.#status.interfaces
-    if (own?.join('/') === before?.join('/') && (own === undefined) === (before === undefined)) return
-    this.#publishStatus({ interfaces: own })
+    if (!this.#own.setInterfaces(interfaces)) return
     this.#holdDown?.setUsableInterfaces(interfaces)
     this.#changed()
   }
 
+  reports(): ReadonlyMap<string, NodeReport> {
+    return this.#current().reports
+  }
+
+  report(report: NodeReport): void {
+    if (!this.#own.setReport(report)) return
+    this.#noteOwnChange()
+    this.#changed()
+  }
+
+  isCutOff(): boolean {
+    return this.#current().isCutOff
+  }
+
   identify(macs: readonly Mac[]): void {
-    if (macs.join() !== this.#status.macs.join()) this.#publishStatus({ macs })
+    if (macs.join() !== this.#own.current.macs.join()) this.#own.change({ macs })
   }
 
   setIsolated(isolated: boolean): void {
-    this.#publishStatus({ isolated })
+    this.#own.change({ isolated })
   }
 
   isolated(): ReadonlySet<string> {
@@ -215,14 +225,6 @@ export class CombinedMembership implements Membership, Task {
 
   askToAnnounceAgain(): void {
     if (!this.#stopping) this.#announceAgain.schedule('all speakers')
-  }
-
-  #publishStatus(change: Partial<GossipedStatus>): void {
-    const { memberlist, heartbeats } = this.#options
-    this.#status = { ...this.#status, ...change }
-    const { macs, settled, isolated, announceRequest, ...status } = this.#status
-    memberlist.setStatus(this.#status)
-    heartbeats?.setStatus(status)
   }
 
   /** Listeners are notified once per turn of the event loop, however many packets arrive. */
@@ -243,13 +245,19 @@ export class CombinedMembership implements Membership, Task {
     this.#view = viewOf(known, before)
     for (const event of changesOf(before, this.#view, known.self)) this.#changes.set(event.node, event)
     if (!sameMinority(before.minority, this.#view.minority)) this.#minorityChanged = true
+    if (before.isCutOff !== this.#view.isCutOff) this.#noteOwnChange()
     this.#announceIfNeeded(before, this.#view)
     return this.#view
   }
 
+  #noteOwnChange(): void {
+    const { node } = this.#options
+    this.#changes.set(node, { kind: 'NodeUpdate', node, address: '' })
+  }
+
   /** A speaker that is starting meets all others for the first time, and has announced nothing. */
   #announceIfNeeded(before: View, after: View): void {
-    if (this.#status.joining) return
+    if (this.#own.current.joining) return
     if (hasReunion(before, after)) this.#announceAgain.schedule('all speakers')
     else if (hasRequest(before, after, this.#options.node)) this.#announceAgain.schedule('this speaker')
   }
@@ -272,7 +280,7 @@ export class CombinedMembership implements Membership, Task {
     }
     return {
       self,
-      own: this.#status.interfaces,
+      own: this.#own.current.interfaces,
       ...heard,
       majority,
       nowMs: clock.monotonic(),
@@ -320,8 +328,8 @@ export class CombinedMembership implements Membership, Task {
     const { node, log, clock } = this.#options
     const { hold } = this.#holdDown!
     this.#releaseTimer?.cancel()
-    if (hold.held) this.#publishStatus(hold)
-    else this.#releaseTimer = clock.after(RELEASE_DELAY_MS, () => this.#publishStatus(hold))
+    if (hold.held) this.#own.change(hold)
+    else this.#releaseTimer = clock.after(RELEASE_DELAY_MS, () => this.#own.change(hold))
     const msg = hold.held
       ? 'hold-down: this node leaves its addresses to others for now'
       : 'hold-down has ended: this node takes part in elections'
@@ -331,28 +339,11 @@ export class CombinedMembership implements Membership, Task {
 
   /** Before the first join no other speaker is known, so the majority rule does not apply. */
   #notifyMinority(): void {
-    const { memberlist, node } = this.#options
+    const { memberlist, node, log } = this.#options
     if (!memberlist.joined || !this.#minorityChanged) return
     this.#minorityChanged = false
-    this.#logMinority(this.#view.minority)
+    if (!sameMinority(this.#view.minority, this.#loggedMinority)) logMinority(log, this.#view.minority)
+    this.#loggedMinority = this.#view.minority
     this.#listeners.notify({ kind: 'NodeUpdate', node, address: '' })
   }
-
-  #logMinority(minority: Minority | undefined): void {
-    const { log } = this.#options
-    if (sameMinority(minority, this.#loggedMinority)) return
-    this.#loggedMinority = minority
-    const op = 'majority'
-    if (minority !== undefined)
-      log.warn({
-        op,
-        ...minority,
-        msg: 'this node reaches only a minority of the speakers, layer 2 announcements stopped',
-      })
-    else log.info({ op, msg: 'this node reaches a majority of the speakers again' })
-  }
-}
-
-function sameMinority(left: Minority | undefined, right: Minority | undefined): boolean {
-  return left?.seen === right?.seen && left?.expected === right?.expected
 }

@@ -14,5 +14,8 @@ export function disabledMembership(log: Logger): Membership {
     activate: () => {},
     interfaces: () => new Map(), // others do not know this node's interfaces, so elections must not use them
     publish: () => {},
+    reports: () => new Map(),
+    report: () => {},
+    isCutOff: () => false,
   }
 }

@@ -1,7 +1,7 @@
 /** The majority rule: a node that reaches only a minority of the speakers announces nothing by layer 2. */
 import type { PodResource } from '../../api/kubernetes/index.ts'
 import type { Minority } from '../../core/announcement/index.ts'
-import type { Informer } from '../../ports/index.ts'
+import type { Informer, Logger } from '../../ports/index.ts'
 import type { MemberStatus } from './member-status.ts'
 
 /**
@@ -45,4 +45,15 @@ function expectedOf(pods: readonly PodResource[]): string[] {
     const ended = status?.phase === 'Succeeded' || status?.phase === 'Failed'
     return ended || !spec?.nodeName ? [] : [spec.nodeName]
   })
+}
+
+export function sameMinority(left: Minority | undefined, right: Minority | undefined): boolean {
+  return left?.seen === right?.seen && left?.expected === right?.expected
+}
+
+export function logMinority(log: Logger, minority: Minority | undefined): void {
+  const op = 'majority'
+  const msg = 'this node reaches only a minority of the speakers, layer 2 announcements stopped'
+  if (minority !== undefined) log.warn({ op, ...minority, msg })
+  else log.info({ op, msg: 'this node reaches a majority of the speakers again' })
 }

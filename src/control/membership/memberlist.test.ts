@@ -167,7 +167,7 @@ test('a dead node does not become a member again when the speaker that confirmed
   await net.clock.advanceAsync(400, 10)
   void c!.speaker.stop()
   await net.clock.advanceAsync(1500, 10)
-  assert.deepEqual(a!.events, ['NodeLeave d', 'NodeLeave c'])
+  assert.deepEqual(a!.events, ['NodeLeave d', 'NodeLeave c', 'NodeUpdate a'], 'and it is alone')
 })
 
 test('a reader that saw a state between two notifications is notified when it has changed back', async () => {

@@ -1,5 +1,5 @@
 /** The state of all speakers as this one sees it. Each rule is a function in a file of its own. */
-import type { Minority } from '../../core/announcement/index.ts'
+import type { Minority, NodeReport } from '../../core/announcement/index.ts'
 import type { DirectEvidence, MemberEvent } from '../../ports/index.ts'
 import { endsOf, gracefulStops } from './graceful-stops.ts'
 import { heldOf } from './hold-down.ts'
@@ -7,10 +7,11 @@ import { changedInterfaces, type Published, published } from './interfaces.ts'
 import type { Majority } from './majority.ts'
 import { combine, counted, type MemberStatus, reviewMs } from './member-status.ts'
 import type { ListedMember } from './memberlist.ts'
+import { interfacesIn, reportsIn } from './node-reports.ts'
 
 export interface Known {
   readonly self: string
-  /** Interfaces that this node publishes. */
+  /** The interfaces and the report that this node publishes. */
   readonly own: readonly string[] | undefined
   /** Nodes that memberlist lists as alive or suspect, and those that it dropped. */
   readonly listed: ReadonlyMap<string, ListedMember>
@@ -31,18 +32,33 @@ export interface View {
   readonly statuses: ReadonlyMap<string, MemberStatus>
   /** Nodes that count in elections. */
   readonly members: ReadonlySet<string>
+  /** The lists that members publish, which have both their interfaces and their report. */
+  readonly lists: Published
   readonly interfaces: Published
+  readonly reports: ReadonlyMap<string, NodeReport>
   readonly held: ReadonlySet<string>
   readonly gracefullyStopped: ReadonlyMap<string, number>
   /** Nodes that do not count because their speaker stopped gracefully or is starting. Their return ends no partition. */
   readonly expected: ReadonlySet<string>
   readonly minority?: Minority | undefined
+  /** This speaker misses at least as many speakers as it reaches, itself included. */
+  readonly isCutOff: boolean
 }
 
 export function firstView(self: string): View {
   const statuses = new Map<string, MemberStatus>([[self, 'listed']])
-  const nothing = { listed: new Map(), interfaces: new Map(), held: new Set<string>(), gracefullyStopped: new Map() }
-  return { ...nothing, statuses, members: counted(statuses), expected: new Set() }
+  return {
+    listed: new Map(),
+    statuses,
+    members: counted(statuses),
+    lists: new Map(),
+    interfaces: new Map(),
+    reports: new Map(),
+    held: new Set(),
+    gracefullyStopped: new Map(),
+    expected: new Set(),
+    isCutOff: false,
+  }
 }
 
 export function viewOf(known: Known, before: View): View {
@@ -50,13 +66,20 @@ export function viewOf(known: Known, before: View): View {
   const statuses = combine(known)
   const members = counted(statuses)
   const stops = { before: before.gracefullyStopped, membersBefore: before.members, members }
+  const lists = published({ ...known, members })
+  const ends = endsOf(known)
   return {
-    ...{ listed, statuses, members },
-    interfaces: published({ ...known, members }),
+    listed,
+    statuses,
+    members,
+    lists,
+    interfaces: interfacesIn(lists),
+    reports: reportsIn(lists),
     held: heldOf(listed, direct),
-    gracefullyStopped: gracefulStops({ ...stops, ...endsOf(known), nowMs, limitMs: gracefulStopMs }),
+    gracefullyStopped: gracefulStops({ ...stops, ...ends, nowMs, limitMs: gracefulStopMs }),
     expected: expectedOf(known, members, before.expected),
     minority: majority?.minority(statuses),
+    isCutOff: ends.dead.size >= [...members].filter(node => !ends.dead.has(node)).length,
   }
 }
 
@@ -85,7 +108,7 @@ export function changesOf(before: View, after: View, self: string): MemberEvent[
   const joined = [...after.members].filter(node => !before.members.has(node))
   const left = [...before.members].filter(node => !after.members.has(node))
   const updated = new Set([
-    ...changedInterfaces(before.interfaces, after.interfaces),
+    ...changedInterfaces(before.lists, after.lists),
     ...inOneOnly(before.held, after.held),
     ...inOneOnly(new Set(before.gracefullyStopped.keys()), new Set(after.gracefullyStopped.keys())),
   ])

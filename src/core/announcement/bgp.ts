@@ -6,8 +6,9 @@ import { anySelectorMatches } from '../labels.ts'
 import type { Reason } from '../reason.ts'
 import type { Endpoint } from '../service.ts'
 import { type Admitted, objectOf } from './admission.ts'
+import { bgpPreference } from './bgp-preference.ts'
 import type { ClusterState } from './cluster-state.ts'
-import { drainReason, leastPreferred } from './drain.ts'
+import { leastPreferred } from './drain.ts'
 import { objections } from './eligibility.ts'
 import { servingEndpoints } from './endpoints.ts'
 import { isExclusion, skippedByLabel } from './skipped.ts'
@@ -49,26 +50,30 @@ export function decideBgp(admitted: Admitted, node: string, state: ClusterState)
   const matches = ({ serviceSelectors }: BgpAdvertisement) =>
     serviceSelectors.length === 0 || anySelectorMatches(serviceSelectors, admitted.service.labels)
   const ads = ofNode.filter(matches)
+  const everywhere = ofPool.filter(matches)
   const [first, ...others] = reasonsAgainst(admitted, node, state, ofNode, ads)
   if (first !== undefined) {
-    const elsewhere = () => ofPool.filter(matches)
-    const reasons = () => [first, ...others, ...skipped([first, ...others], node, elsewhere(), state)] as const
-    const cause = () => (elsewhere().length === 0 ? 'notAdvertised' : first.code)
-    return { announces: false, code: first.code, reasons, cause, routes: [], warnings: [] }
+    const reasons = () => [first, ...others, ...skipped([first, ...others], node, everywhere, state)] as const
+    return refusal(first.code, reasons, everywhere.length === 0 ? 'notAdvertised' : first.code)
   }
+  const { withdrawn, lowered, warnings } = bgpPreference(admitted, node, everywhere, state)
+  if (withdrawn !== undefined) return refusal(withdrawn.code, () => [withdrawn])
   const behind = endpointsBehind(admitted, node, state)
-  const drained = drainReason(state.nodes.get(node), state.options)
   const copies = weighsByCopies(admitted, state)
   const made = admitted.addresses.flatMap(address => ads.map(ad => routeOf(address, ad, behind, copies)))
-  const routes = drained === undefined ? made : made.map(leastPreferred)
+  const routes = lowered.length === 0 ? made : made.map(leastPreferred)
   return {
     announces: true,
     code: 'owner',
     cause: () => 'owner',
-    reasons: () => (drained === undefined ? [announces(routes)] : [announces(routes), drained]),
+    reasons: () => [announces(routes), ...lowered],
     routes,
-    warnings: warningsOf(routes, admitted.pool, state),
+    warnings: [...warnings, ...warningsOf(routes, admitted.pool, state)],
   }
+}
+
+function refusal(code: string, reasons: BgpDecision['reasons'], cause = code): BgpDecision {
+  return { announces: false, code, reasons, cause: () => cause, routes: [], warnings: [] }
 }
 
 /** In upstream's order; logs use the code of the first. */

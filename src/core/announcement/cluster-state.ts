@@ -3,6 +3,7 @@ import type { Hash } from '../election/index.ts'
 import type { Address } from '../ip/index.ts'
 import type { Endpoint, Node, Service } from '../service.ts'
 import type { Minority } from './majority.ts'
+import type { NodeReport } from './node-report.ts'
 
 /** The state of the cluster: everything that decisions depend on. Speakers with the same state decide the same. */
 export interface ClusterState {
@@ -15,18 +16,33 @@ export interface ClusterState {
   readonly gracefullyStopped?: ReadonlyMap<string, number>
   /** Usable interfaces by node. Nodes whose speaker does not publish them are absent. */
   readonly interfaces?: ReadonlyMap<string, ReadonlySet<string>>
+  /**
+   * What each member says about its node. Speakers of upstream and of earlier releases are absent. Undefined if no speaker was
+   * asked: all are then taken to be of this release, and all nodes to forward.
+   */
+  readonly reports?: ReadonlyMap<string, NodeReport>
   /** Nodes that see too few speakers to announce by layer 2; absent without `--require-majority`. */
   readonly minorities?: ReadonlyMap<string, Minority>
   /** Members in hold-down: candidates only if there is no other. */
   readonly held?: ReadonlySet<string>
   /** Endpoints of a Service (`namespace/name`) over all its slices. */
   readonly endpointsOf: (service: string) => readonly Endpoint[]
+  /** For a Service with policy Local; undefined if nothing has changed lately. */
+  readonly recentChanges?: (service: string) => RecentChange | undefined
   /** Every Service whose status holds the address. */
   readonly holdersOf: (address: Address) => Iterable<Service>
   /** Every Service; only balanced placement asks. */
   readonly services?: () => Iterable<Service>
   readonly hash: Hash
   readonly options: AnnouncementOptions
+}
+
+/** Nodes whose endpoints of one Service changed a moment ago. */
+export interface RecentChange {
+  /** They have got their first endpoint. */
+  readonly gained: ReadonlySet<string>
+  /** They have only terminating endpoints, while another node has a ready one. */
+  readonly leaving: ReadonlySet<string>
 }
 
 /** Flags of the speaker that change decisions. */

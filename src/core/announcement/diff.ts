@@ -51,7 +51,8 @@ export function diffAnnouncement(current: Announcement | undefined, desired: Ann
   const steps: Step[] = newFailures(current, desired)
   if (before.length === 0) return after.length === 0 ? steps : [...steps, { kind: 'start', announcement: desired }]
   if (after.length === 0) return [...steps, { kind: 'stop', before: current!, reason: desired.addresses[0]!.failure! }]
-  if (current!.pool !== desired.pool || !sameAnnounced(before, after) || !sameRoutes(current!, desired))
+  const isSame = current!.pool === desired.pool && sameAnnounced(before, after) && sameRoutes(current!, desired)
+  if (!isSame || hasNewWarning(current!, desired))
     steps.push({ kind: 'change', announcement: desired, before: current! })
   return steps
 }
@@ -79,6 +80,10 @@ function sameRoutes({ routes: a = [] }: Announcement, { routes: b = [] }: Announ
   if (a.length !== b.length) return false
   const known = new Set(a.map(routeKey))
   return b.every(route => known.has(routeKey(route)))
+}
+
+function hasNewWarning({ warnings: before = [] }: Announcement, { warnings: after = [] }: Announcement): boolean {
+  return after.some(({ code }) => !before.some(known => known.code === code))
 }
 
 function sameNames(a: ReadonlySet<string> | 'all', b: ReadonlySet<string> | 'all'): boolean {

@@ -19,14 +19,15 @@ export function leastPreferred<T extends Preference>(route: T): T {
 }
 
 /** A cordon alone drains only with `--drain-cordoned`, because a cordoned node may serve for a long time. */
-export function drainReason(node: Node | undefined, { drainCordoned }: AnnouncementOptions): Reason | undefined {
+export function drainReason(
+  node: Node | undefined,
+  { drainCordoned }: Pick<AnnouncementOptions, 'drainCordoned'>,
+): Reason | undefined {
   if (node === undefined) return undefined
   const { name, labels, unschedulable } = node
   const object = { kind: 'Node', name }
-  const effect = 'routers should prefer other nodes (GRACEFUL_SHUTDOWN)'
   if (Object.hasOwn(labels, DRAIN_LABEL) && labels[DRAIN_LABEL] !== 'false')
-    return { code: 'nodeDrained', message: `node ${name} is labelled ${DRAIN_LABEL}: ${effect}`, object }
-  if (drainCordoned && unschedulable)
-    return { code: 'nodeDrained', message: `node ${name} is cordoned: ${effect}`, object }
+    return { code: 'nodeDrained', message: `node ${name} is labelled ${DRAIN_LABEL}`, object }
+  if (drainCordoned && unschedulable) return { code: 'nodeDrained', message: `node ${name} is cordoned`, object }
   return undefined
 }

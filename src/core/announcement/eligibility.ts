@@ -15,6 +15,7 @@ export interface Eligibility extends Admitted {
   readonly localNodes: ReadonlySet<string> | undefined
   /** The advertisement that forbids sharing an address. */
   readonly conflict: L2Advertisement | undefined
+  /** Nodes that can announce it. Some may be passed over for others (`preferences.ts`). */
   readonly candidates: ReadonlySet<string>
   /** Nodes that would be candidates if they had a usable interface. */
   readonly withoutInterface: ReadonlySet<string>
@@ -37,19 +38,14 @@ export function eligibilityOf(admitted: Admitted, state: ClusterState, eligible:
     : eligible.filter(node => ads.some(ad => ad.nodes.has(node)) && (local === undefined || local.has(node)))
   const lacking = new Set(withoutInterface(candidates, ads, state.interfaces))
   return {
-    ...{ ...admitted, ads, localNodes: local, conflict, withoutInterface: lacking },
+    ...admitted,
+    ads,
     hasEndpoints: serving.length > 0,
-    candidates: withLastResorts(
-      candidates.filter(node => !lacking.has(node)),
-      state,
-    ),
+    localNodes: local,
+    conflict,
+    candidates: new Set(candidates.filter(node => !lacking.has(node))),
+    withoutInterface: lacking,
   }
-}
-
-/** Nodes in hold-down or without a Node object are candidates only if there is no other. */
-function withLastResorts(candidates: readonly string[], { held, nodes }: ClusterState): ReadonlySet<string> {
-  const others = candidates.filter(node => held?.has(node) !== true && nodes.has(node))
-  return new Set(others.length > 0 ? others : candidates)
 }
 
 /**

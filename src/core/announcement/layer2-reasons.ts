@@ -37,17 +37,18 @@ export function reasonsAgainst(
   result: ElectionResult,
   node: string,
   state: ClusterState,
+  passedOver: Reason | undefined,
 ): [Reason, ...Reason[]] {
   const skipped = result.order.length === 0 ? skippedByLabel(labelledNodes(eligibility, state), node) : []
-  const [first = lost(result, node), ...others] = [...objectionsTo(eligibility, node, state), ...skipped]
+  const [first = passedOver ?? lost(result, node), ...others] = [...objectionsTo(eligibility, node, state), ...skipped]
   if (first.code === refusalCode(eligibility, node)) return [first, ...others]
   return [{ code: 'notOwner', message: `node ${node} does not answer for the service` }, first, ...others]
 }
 
-/** The code of the first reason; `electionLost` if the node is a candidate. */
-export function causeAgainst(eligibility: Eligibility, node: string, state: ClusterState): string {
+/** The code of the first reason why the node is no candidate; undefined if it is one. */
+export function causeAgainst(eligibility: Eligibility, node: string, state: ClusterState): string | undefined {
   if (eligibility.ads.length === 0) return 'notAdvertised'
-  return objectionsTo(eligibility, node, state)[0]?.code ?? 'electionLost'
+  return objectionsTo(eligibility, node, state)[0]?.code
 }
 
 /** Why the node is no candidate. */
@@ -67,10 +68,6 @@ function objectionsTo(eligibility: Eligibility, node: string, state: ClusterStat
       field: 'spec.externalTrafficPolicy',
     })
   if (eligibility.withoutInterface.has(node)) reasons.push(noInterface(ads, node))
-  if (!eligibility.candidates.has(node) && state.members?.has(node)) {
-    if (state.held?.has(node)) reasons.push(heldDown(node))
-    if (!state.nodes.has(node)) reasons.push(withoutObject(node))
-  }
   return reasons
 }
 
@@ -114,16 +111,6 @@ function sharedWithSelector({ name }: L2Advertisement): Reason {
     object: { kind: 'L2Advertisement', name },
     field: 'spec.serviceSelectors',
   }
-}
-
-function heldDown(node: string): Reason {
-  const message = `node ${node} came back a short time ago and does not take addresses back yet (--hold-down)`
-  return { code: 'heldDown', message, object: { kind: 'Node', name: node } }
-}
-
-function withoutObject(node: string): Reason {
-  const message = `node ${node} has no Node object, and another node can announce the service`
-  return { code: 'nodeMissing', message, object: { kind: 'Node', name: node } }
 }
 
 function noInterface(ads: readonly L2Advertisement[], node: string): Reason {

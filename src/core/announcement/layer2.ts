@@ -13,8 +13,10 @@ import { byAge, handlesClass } from '../service.ts'
 import { type Admitted, admit } from './admission.ts'
 import type { ClusterState } from './cluster-state.ts'
 import { type Eligibility, eligibilityOf, eligibleNodes, scoresOf, selectedInterfaces } from './eligibility.ts'
+import { Layer2Candidates } from './layer2-candidates.ts'
 import { type Balance, causeAgainst, type ElectionResult, owns, reasonsAgainst, refusalCode } from './layer2-reasons.ts'
 import { inMinority } from './majority.ts'
+import type { Choice } from './preferences.ts'
 
 export interface Layer2Decision {
   readonly announces: boolean
@@ -24,12 +26,16 @@ export interface Layer2Decision {
   readonly reasons: () => readonly [Reason, ...Reason[]]
   /** As in `NotAnnounced`. */
   readonly cause: () => string
+  /** Problems that do not keep the node from announcing. */
+  readonly warnings: readonly Reason[]
   /** Interfaces that the advertisements select on this node; meaningless if it does not announce. */
   readonly interfaces: ReadonlySet<string> | 'all'
 }
 
-interface GroupElection extends Election {
+interface GroupElection extends Election, Choice {
   readonly services: readonly string[]
+  /** Those of the Services that have candidates, the oldest first. */
+  readonly announceable: readonly Eligibility[]
 }
 
 interface Placement extends Balance {
@@ -41,6 +47,7 @@ interface Placement extends Balance {
 export class Layer2Planner {
   readonly #state: ClusterState
   readonly #eligible: readonly string[]
+  readonly #candidates: Layer2Candidates
   readonly #eligibilities = new Map<string, Eligibility>()
   readonly #elections = new Map<string, GroupElection>()
   #placement: Placement | undefined
@@ -49,6 +56,7 @@ export class Layer2Planner {
   constructor(state: ClusterState) {
     this.#state = state
     this.#eligible = eligibleNodes(state)
+    this.#candidates = new Layer2Candidates(state)
   }
 
   decide(admitted: Admitted, node: string): Layer2Decision {
@@ -58,15 +66,21 @@ export class Layer2Planner {
     const wins = eligibility.candidates.has(node) && this.#wins(node, election)
     const minority = wins ? this.#state.minorities?.get(node) : undefined
     const announces = wins && minority === undefined
+    const passedOver = election.passedOver.get(node)
     return {
       announces,
       code: announces ? 'owner' : minority ? 'minorityPartition' : refusalCode(eligibility, node),
       reasons: () => {
         if (minority !== undefined) return [inMinority(node, minority)]
         const result = this.#resultOf(election)
-        return announces ? [owns(result)] : reasonsAgainst(eligibility, result, node, this.#state)
+        if (announces) return [owns(result), ...this.#candidates.objectionsTo(node, election.announceable)]
+        return reasonsAgainst(eligibility, result, node, this.#state, passedOver)
       },
-      cause: () => (minority ? 'minorityPartition' : causeAgainst(eligibility, node, this.#state)),
+      cause: () => {
+        if (minority !== undefined) return 'minorityPartition'
+        return causeAgainst(eligibility, node, this.#state) ?? passedOver?.code ?? 'electionLost'
+      },
+      warnings: announces ? this.#candidates.warningsFor(node) : [],
       interfaces: selectedInterfaces(eligibility.ads, node),
     }
   }
@@ -147,8 +161,7 @@ export class Layer2Planner {
   }
 
   /**
-   * One election for all Services that share addresses, directly or through others, so that no address ever has two owners. Its
-   * candidates are the nodes that can serve all of these Services, or if there is none, the nodes that can serve any. If the
+   * One election for all Services that share addresses, directly or through others, so that no address ever has two owners. If the
    * Services have the same candidates and first address, the result is upstream's.
    */
   #election(eligibility: Eligibility): GroupElection {
@@ -160,8 +173,9 @@ export class Layer2Planner {
       .sort((a, b) => byAge(a.service, b.service)) // so that a Service that joins an address does not move it
     const lead = announceable[0] ?? eligibility
     const services = group.map(({ service }) => service.key)
-    const candidates = commonCandidates(announceable)
-    const election = { candidates, address: lead.addresses[0]!, scores: scoresOf(lead.ads), services }
+    const { candidates, passedOver } = this.#candidates.choose(announceable)
+    const address = lead.addresses[0]!
+    const election = { candidates, passedOver, address, scores: scoresOf(lead.ads), services, announceable }
     for (const key of services) this.#elections.set(key, election)
     return election
   }
@@ -190,11 +204,4 @@ export class Layer2Planner {
       if ('pool' in admission) yield this.#eligibilityOf(admission)
     }
   }
-}
-
-function commonCandidates(announceable: readonly Eligibility[]): ReadonlySet<string> {
-  const [first, ...others] = announceable.map(({ candidates }) => candidates)
-  if (first === undefined || others.length === 0) return first ?? new Set()
-  const common = [...first].filter(node => others.every(candidates => candidates.has(node)))
-  return new Set(common.length > 0 ? common : announceable.flatMap(({ candidates }) => [...candidates]))
 }

@@ -97,6 +97,16 @@ export class UpstreamMembership implements Membership, Task {
 
   publish(): void {}
 
+  reports(): ReadonlyMap<string, never> {
+    return new Map<string, never>()
+  }
+
+  report(): void {}
+
+  isCutOff(): boolean {
+    return false
+  }
+
   /** Joins all other speakers, one after the other. */
   async #join(): Promise<void> {
     const { node, port, process } = this.#options

@@ -1,0 +1,52 @@
+/** Whether a node that can announce a Service by BGP leaves its traffic to better nodes. */
+import type { BgpAdvertisement } from '../config/index.ts'
+import type { Reason } from '../reason.ts'
+import type { Admitted } from './admission.ts'
+import type { ClusterState } from './cluster-state.ts'
+import { drainReason } from './drain.ts'
+import { eligibleNodes } from './eligibility.ts'
+import { servingEndpoints } from './endpoints.ts'
+import { choose, noCandidateForwards, Preferences } from './preferences.ts'
+
+export interface BgpPreference {
+  /** Why the node sends no route. */
+  readonly withdrawn?: Reason
+  /** Why it asks routers to prefer other nodes (RFC 8326). */
+  readonly lowered: readonly Reason[]
+  readonly warnings: readonly Reason[]
+}
+
+/** One for each state, because a pass decides on every Service with the same state. */
+const cached = new WeakMap<ClusterState, Preferences>()
+
+/** `ads`: the advertisements that match the Service, on any node. */
+export function bgpPreference(
+  admitted: Admitted,
+  node: string,
+  ads: readonly BgpAdvertisement[],
+  state: ClusterState,
+): BgpPreference {
+  const preferences = cached.get(state) ?? new Preferences(state)
+  cached.set(state, preferences)
+  const rules = [...preferences.forwarding, ...preferences.newEndpoints(admitted), ...preferences.terminating(admitted)]
+  const isObjectedTo = rules.some(rule => rule(node))
+  const passedOver = isObjectedTo ? choose(candidatesOf(admitted, ads, state), rules).passedOver.get(node) : undefined
+  // Routers that honour the community move the traffic first, so that the withdrawal loses no packet.
+  const isLeaving =
+    passedOver?.code === 'localEndpointsTerminating' && state.recentChanges?.(admitted.service.key)?.leaving.has(node)
+  if (passedOver !== undefined && !isLeaving) return { withdrawn: passedOver, lowered: [], warnings: [] }
+  const lowered = [passedOver, drainReason(state.nodes.get(node), state.options)].filter(one => one !== undefined)
+  return {
+    lowered: lowered.map(one => ({ ...one, message: `${one.message}: ${EFFECT}` })),
+    warnings: preferences.forwarding.some(rule => rule(node)) ? [noCandidateForwards(node)] : [],
+  }
+}
+
+const EFFECT = 'routers should prefer other nodes (GRACEFUL_SHUTDOWN)'
+
+function candidatesOf(admitted: Admitted, ads: readonly BgpAdvertisement[], state: ClusterState): Set<string> {
+  const local = new Set(servingEndpoints(admitted, state).map(({ nodeName }) => nodeName))
+  const canAnnounce = (node: string) =>
+    ads.some(({ nodes }) => nodes.has(node)) && (!admitted.service.localTrafficPolicy || local.has(node))
+  return new Set(eligibleNodes(state).filter(canAnnounce))
+}

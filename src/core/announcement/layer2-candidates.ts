@@ -1,0 +1,71 @@
+/** The candidates of one election, which all Services that share an address have in common. */
+import type { Reason } from '../reason.ts'
+import type { ClusterState } from './cluster-state.ts'
+import type { Eligibility } from './eligibility.ts'
+import { type Choice, choose, noCandidateForwards, Preferences, type Rule } from './preferences.ts'
+
+/** For one state of the cluster. A group is a list of Services that share addresses, the oldest first. */
+export class Layer2Candidates {
+  readonly #preferences: Preferences
+  /** Why only the rules of earlier releases apply; undefined if all apply. */
+  readonly #limitation: string | undefined
+
+  constructor(state: ClusterState) {
+    this.#preferences = new Preferences(state)
+    this.#limitation = limitationOf(state)
+  }
+
+  choose(group: readonly Eligibility[]): Choice {
+    const { lastResort } = this.#preferences
+    if (this.#limitation === undefined) {
+      const preferred = group.flatMap(one => this.#preferences.preferredNode(one))
+      const common = commonOf(group.map(({ candidates }) => candidates))
+      return choose(common, [...this.#healthAndDrain(group), ...lastResort, ...preferred])
+    }
+    // Earlier releases apply this rule to each Service by itself.
+    const choices = group.map(({ candidates }) => choose(candidates, lastResort))
+    const candidates = commonOf(choices.map(choice => choice.candidates))
+    const passedOver = choices.flatMap(choice => [...choice.passedOver]).filter(([node]) => !candidates.has(node))
+    return { candidates, passedOver: new Map(passedOver) }
+  }
+
+  /** The rules that object to the owner, each with the reason why it stays the owner. */
+  objectionsTo(owner: string, group: readonly Eligibility[]): Reason[] {
+    const why = this.#limitation ?? 'no other candidate is better'
+    const reasons = this.#healthAndDrain(group).flatMap(rule => rule(owner) ?? [])
+    return reasons.map(reason => ({ ...reason, message: `${reason.message}; it still announces, because ${why}` }))
+  }
+
+  warningsFor(owner: string): Reason[] {
+    const fails = this.#limitation === undefined && this.#preferences.forwarding.some(rule => rule(owner))
+    return fails ? [noCandidateForwards(owner)] : []
+  }
+
+  #healthAndDrain(group: readonly Eligibility[]): Rule[] {
+    const preferences = this.#preferences
+    return [
+      ...preferences.forwarding,
+      // A terminating endpoint still serves, while a new one may not get traffic yet.
+      ...group.flatMap(one => preferences.newEndpoints(one)),
+      ...group.flatMap(one => preferences.terminating(one)),
+      ...preferences.drain,
+    ]
+  }
+}
+
+/** Speakers that publish no report do not know the rules. If the others applied them, an address would have two owners or none. */
+function limitationOf({ members, reports, gracefullyStopped }: ClusterState): string | undefined {
+  if (reports === undefined) return undefined
+  if (members === undefined) return 'speakers without memberlist cannot agree on another node'
+  const older = [...members].filter(node => !reports.has(node) && !gracefullyStopped?.has(node))
+  if (older.length === 0) return undefined
+  return `the speakers on ${older.sort().join(', ')} are upstream's or of an earlier release, and elect without this rule`
+}
+
+/** The nodes that can serve all Services, or if there is none, the nodes that can serve any. */
+function commonOf(sets: readonly ReadonlySet<string>[]): ReadonlySet<string> {
+  const [first, ...others] = sets
+  if (first === undefined || others.length === 0) return first ?? new Set()
+  const common = [...first].filter(node => others.every(candidates => candidates.has(node)))
+  return new Set(common.length > 0 ? common : sets.flatMap(candidates => [...candidates]))
+}

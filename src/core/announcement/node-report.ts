@@ -1,0 +1,31 @@
+/** What a speaker tells the others about its node, so that all of them decide the same. */
+
+/**
+ * Whether the node forwards Service traffic, by kube-proxy's health port.
+ *
+ * - `confirmed`: kube-proxy has written its rules, and is healthy.
+ * - `assumed`: it was confirmed a short time ago. The rules keep working while kube-proxy restarts.
+ * - `unknown`: it was confirmed, but now kube-proxy answers on no node. Or the check is turned off.
+ * - `failed`: it was never confirmed, or not for too long. This is normal in a cluster without kube-proxy.
+ */
+export type Forwarding = (typeof FORWARDING)[number]
+
+export const FORWARDING = ['confirmed', 'assumed', 'unknown', 'failed'] as const
+
+export interface NodeReport {
+  readonly forwarding: Forwarding
+  /** The `healthCheckNodePort` of each Service whose new endpoint on this node kube-proxy does not use yet. */
+  readonly failingPorts: readonly number[]
+  /** Its speaker has `--drain-cordoned`. */
+  readonly drainCordoned: boolean
+}
+
+export function passesCheck(report: NodeReport | undefined): boolean {
+  return report?.forwarding === 'confirmed' || report?.forwarding === 'assumed'
+}
+
+/** Nodes that fail the check while another one passes it. Without such a node, the cluster may have no kube-proxy at all. */
+export function nodesNotForwarding(reports: ReadonlyMap<string, NodeReport>): Set<string> {
+  if (![...reports.values()].some(passesCheck)) return new Set()
+  return new Set([...reports].flatMap(([node, { forwarding }]) => (forwarding === 'failed' ? node : [])))
+}

@@ -1,0 +1,145 @@
+/** Rules that pass a candidate over for a better one. No rule removes the last candidate. */
+import type { Reason } from '../reason.ts'
+import { PREFERRED_NODE_ANNOTATION, type Service } from '../service.ts'
+import { type Admitted, objectOf } from './admission.ts'
+import type { ClusterState } from './cluster-state.ts'
+import { drainReason } from './drain.ts'
+import { servingEndpoints } from './endpoints.ts'
+import { nodesNotForwarding, passesCheck } from './node-report.ts'
+
+/** Returns why the node should be passed over; undefined if it should not. */
+export type Rule = (node: string) => Reason | undefined
+
+export interface Choice {
+  readonly candidates: ReadonlySet<string>
+  readonly passedOver: ReadonlyMap<string, Reason>
+}
+
+const NOBODY: Choice['passedOver'] = new Map()
+
+/** Applies the rules, the most important one first. A rule that objects to all remaining candidates has no effect. */
+export function choose(all: ReadonlySet<string>, rules: readonly Rule[]): Choice {
+  let choice: Choice = { candidates: all, passedOver: NOBODY }
+  for (const rule of rules) {
+    const objections = new Map<string, Reason>()
+    for (const node of choice.candidates) {
+      const reason = rule(node)
+      if (reason !== undefined) objections.set(node, reason)
+    }
+    if (objections.size === 0 || objections.size === choice.candidates.size) continue
+    choice = {
+      candidates: new Set([...choice.candidates].filter(node => !objections.has(node))),
+      passedOver: new Map([...choice.passedOver, ...objections]),
+    }
+  }
+  return choice
+}
+
+/** The rules for one state of the cluster. Each list is empty if it would object to no node, because most decisions need no rule. */
+export class Preferences {
+  /** Against nodes on which kube-proxy is not healthy. */
+  readonly forwarding: readonly Rule[]
+  /** Against nodes in maintenance. */
+  readonly drain: readonly Rule[]
+  /** Against nodes in hold-down or without a Node object. */
+  readonly lastResort: readonly Rule[]
+  readonly #state: ClusterState
+
+  constructor(state: ClusterState) {
+    this.#state = state
+    const { members, nodes, reports = new Map(), options } = state
+    const names = [...(members ?? nodes.keys())]
+    this.forwarding = ruleOf([...nodesNotForwarding(reports)], notForwarding)
+    // Each node's own flag counts, so that speakers agree while a rollout changes it.
+    this.drain = ruleOf(names, name => drainReason(nodes.get(name), reports.get(name) ?? options))
+    this.lastResort = ruleOf(names, name => lastResortReason(name, state))
+  }
+
+  /** With policy Local: against nodes whose kube-proxy may not use their new endpoint yet. */
+  newEndpoints({ service }: Admitted): Rule[] {
+    const { reports, recentChanges } = this.#state
+    if (!service.localTrafficPolicy || reports === undefined) return []
+    const gained = recentChanges?.(service.key)?.gained
+    const port = service.healthCheckNodePort
+    const isPending = (node: string) => {
+      const report = reports.get(node)
+      if (port === undefined || !passesCheck(report)) return false
+      return gained?.has(node) || report!.failingPorts.includes(port)
+    }
+    return [node => (isPending(node) ? endpointNotForwarded(service, node) : undefined)]
+  }
+
+  /** With policy Local: against nodes whose endpoints are all terminating. */
+  terminating(admitted: Admitted): Rule[] {
+    if (!admitted.service.localTrafficPolicy) return []
+    const serving = servingEndpoints(admitted, this.#state)
+    if (!serving.some(({ terminating }) => terminating)) return []
+    const ready = new Set(serving.flatMap(({ terminating, nodeName }) => (terminating ? [] : nodeName)))
+    return [node => (ready.has(node) ? undefined : onlyTerminating(admitted.service, node))]
+  }
+
+  /** Against all nodes but the one that the Service's annotation names. */
+  preferredNode({ service }: Admitted): Rule[] {
+    const preferred = service.annotations[PREFERRED_NODE_ANNOTATION]
+    if (preferred === undefined) return []
+    const reason = {
+      code: 'electionLost',
+      message: `node ${preferred} is preferred (${PREFERRED_NODE_ANNOTATION})`,
+      object: objectOf(service),
+      field: 'metadata.annotations',
+    }
+    return [node => (node === preferred ? undefined : reason)]
+  }
+}
+
+/** A rule that does not depend on the Service. */
+function ruleOf(nodes: readonly string[], rule: Rule): Rule[] {
+  const reasons = new Map(nodes.map(node => [node, rule(node)]))
+  return [...reasons.values()].some(reason => reason !== undefined) ? [node => reasons.get(node)] : []
+}
+
+export function notForwarding(node: string): Reason {
+  return {
+    code: 'nodeNotForwarding',
+    message: `kube-proxy on node ${node} fails its health check, so the node may not forward Service traffic`,
+    object: { kind: 'Node', name: node },
+  }
+}
+
+/** The warning for a node that announces although it fails the check. */
+export function noCandidateForwards(node: string): Reason {
+  return {
+    code: 'noCandidateForwards',
+    message: `node ${node} announces the service although its kube-proxy fails the health check, because no other node that can announce it passes`,
+    object: { kind: 'Node', name: node },
+  }
+}
+
+function endpointNotForwarded(service: Service, node: string): Reason {
+  return {
+    code: 'endpointNotForwarded',
+    message: `the endpoint on node ${node} is new, and kube-proxy there has not confirmed that it forwards to it`,
+    object: objectOf(service),
+    field: 'spec.healthCheckNodePort',
+  }
+}
+
+function onlyTerminating(service: Service, node: string): Reason {
+  return {
+    code: 'localEndpointsTerminating',
+    message: `externalTrafficPolicy is Local and every endpoint on node ${node} is terminating`,
+    object: objectOf(service),
+    field: 'spec.externalTrafficPolicy',
+  }
+}
+
+function lastResortReason(node: string, { held, nodes }: ClusterState): Reason | undefined {
+  const object = { kind: 'Node', name: node }
+  if (held?.has(node)) {
+    const message = `node ${node} came back a short time ago and does not take addresses back yet (--hold-down)`
+    return { code: 'heldDown', message, object }
+  }
+  if (nodes.has(node)) return undefined
+  const message = `node ${node} has no Node object, and another node can announce the service`
+  return { code: 'nodeMissing', message, object }
+}
