@@ -36,6 +36,7 @@ const SET_BY_CHART = new Set([
   ],
   ...['node-name', 'host', 'ml-bindaddr', 'ml-bindport', 'ml-labels', 'ml-secret-key-path', 'ml-wan-config'],
   ...['ignore-exclude-lb', 'bgp-debounce-timeout', 'frrk8s-namespace', 'frrk8s-secret-passthrough'],
+  'fast-endpoint-removal',
 ])
 
 const FLAG_TYPES = { string: 'string', int: 'integer', bool: 'boolean' }
@@ -146,6 +147,7 @@ const schema = {
       ...{ enabled: flag, markMask: { ...text, pattern: '^0x[0-9a-fA-F]{1,8}$' }, firstTable: count },
       ...{ rulePriority: count, metricsPort: port, probePort: port, resources: any },
     }),
+    fastEndpointRemoval: record({ enabled: flag }),
     crds: record({ ...crds, keep: flag }),
     frrk8s: record({ enabled: flag, external: flag, namespace: text, secretPassthrough: flag }),
     'frr-k8s': frrK8s,

@@ -1836,6 +1836,10 @@ spec:
                       type: string
                   type: object
                 type: array
+              fastEndpointRemoval:
+                description: Mark the Pods behind load balancers as not ready as soon
+                  as their node is dead.
+                type: boolean
               frrk8sConfig:
                 description: Settings of frr-k8s.
                 properties:
@@ -2647,6 +2651,33 @@ kind: ClusterRole
 metadata:
   labels:
     app: metallb
+  name: metallb-system:fast-endpoint-removal
+rules:
+- apiGroups:
+  - discovery.k8s.io
+  resources:
+  - endpointslices
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - ""
+  resources:
+  - pods
+  verbs:
+  - get
+- apiGroups:
+  - ""
+  resources:
+  - pods/status
+  verbs:
+  - patch
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  labels:
+    app: metallb
   name: metallb-system:operator
 rules:
 - apiGroups:
@@ -2675,6 +2706,30 @@ rules:
   - delete
   - get
   - patch
+- apiGroups:
+  - rbac.authorization.k8s.io
+  resources:
+  - clusterrolebindings
+  verbs:
+  - list
+- apiGroups:
+  - rbac.authorization.k8s.io
+  resourceNames:
+  - metallb-system:fast-endpoint-removal
+  resources:
+  - clusterrolebindings
+  verbs:
+  - create
+  - delete
+  - patch
+- apiGroups:
+  - rbac.authorization.k8s.io
+  resourceNames:
+  - metallb-system:fast-endpoint-removal
+  resources:
+  - clusterroles
+  verbs:
+  - bind
 - apiGroups:
   - authentication.k8s.io
   resources:

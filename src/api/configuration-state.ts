@@ -26,6 +26,12 @@ export const CERTIFICATE_ANNOTATION = 'metallb.io/certificate-sha256'
 /** Followed by the UID of a Pod: the same for one of several controllers, which have one object together. */
 export const POD_CERTIFICATE_PREFIX = 'certificate-sha256.metallb.io/'
 
+/** Annotation of the controller's object: `true` asks the speakers to report unreachable nodes. */
+export const FAST_ENDPOINT_REMOVAL_ANNOTATION = 'metallb.io/fast-endpoint-removal'
+
+/** Annotation of a speaker's object: the nodes from which it gets no heartbeat and no answer. */
+export const UNREACHABLE_NODES_ANNOTATION = 'metallb.io/unreachable-nodes'
+
 export const configurationStates: ResourceType<ConfigurationStateResource> = {
   group: 'metallb.io',
   version: 'v1beta1',

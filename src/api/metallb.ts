@@ -21,6 +21,7 @@ export interface MetalLBSpec {
   logLevel?: string
   bgpBackend?: BgpBackend
   loadBalancerClass?: string
+  fastEndpointRemoval?: boolean
   nodeSelector?: Record<string, string>
   speakerTolerations?: Toleration[]
   speakerConfig?: PodSettings
@@ -94,6 +95,7 @@ const spec = record(
     controllerConfig: podSettings('controller'),
     controllerNodeSelector: labels('Labels of the nodes that may run the controller.'),
     controllerTolerations: list(toleration, 'Taints that the controller tolerates.'),
+    fastEndpointRemoval: flag('Mark the Pods behind load balancers as not ready as soon as their node is dead.'),
     frrk8sConfig,
     image: text('Not used. The operator knows the images.'),
     loadBalancerClass: text('Handle only Services of this load balancer class; empty: only Services without one.', {

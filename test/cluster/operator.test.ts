@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict'
 import { before, describe, test } from 'node:test'
 import { daemonSets, deployments, metalLBs, validatingWebhookConfigurations } from '../../src/api/index.ts'
+import { run } from '../../src/lab/index.ts'
 import { apply, kube, kubectl, NAMESPACE as namespace } from './cluster.ts'
 import { install, metallbResource } from './installation.ts'
 import { until } from './until.ts'
@@ -63,6 +64,23 @@ describe('the operator', () => {
     const replicas = async () => (await kube.get(deployments, { namespace, name: 'controller' })).spec.replicas
     await until(async () => (await replicas()) === 2, 'two controllers again')
     await kubectl('rollout', 'status', 'daemonset/speaker')
+    await reports('Available=True')
+  })
+
+  test('gives the controller rights on Pods only while fast endpoint removal is on', async () => {
+    const question = [
+      'patch',
+      'pods',
+      '--subresource=status',
+      '-A',
+      `--as=system:serviceaccount:${namespace}:controller`,
+    ]
+    const mayPatch = async () => (await run(['kubectl', 'auth', 'can-i', ...question])).stdout.trim()
+    assert.equal(await mayPatch(), 'no')
+    await apply(metallbResource({ bgpBackend: 'native', fastEndpointRemoval: true }))
+    await until(async () => (await mayPatch()) === 'yes', 'the right to be granted')
+    await apply(metallbResource({ bgpBackend: 'native' }))
+    await until(async () => (await mayPatch()) === 'no', 'the right to be revoked')
     await reports('Available=True')
   })
 

@@ -24,6 +24,7 @@ const CLUSTERS: readonly TestCluster[] = [
   { name: 'iptables', nodes: 2, proxy: 'iptables', scenarios: ['return-path', 'lifecycle'] },
   { name: 'install', nodes: 1, proxy: 'nftables', scenarios: ['helm', 'install-guide', 'removal'] },
   { name: 'frr', nodes: 1, proxy: 'nftables', hasFrr: true, scenarios: ['frr', 'frr-k8s', 'operator', 'all-in-one'] },
+  { name: 'endpoints', nodes: 3, proxy: 'nftables', scenarios: ['dead-node'] },
   { name: 'quiet', nodes: 1, proxy: 'nftables', scenarios: ['quiet'] },
 ]
 

@@ -141,6 +141,8 @@ export const METALLB_VALUES: Effects = {
     resources: [RESOURCES, 'containers[return-path].resources.limits.memory: 77Mi', RETURN_PATH],
   }),
 
+  'fastEndpointRemoval.enabled': [true, 'args[]: --fast-endpoint-removal=true'],
+
   'crds.enabled': [true, 'CustomResourceDefinition ipaddresspools.metallb.io kind: '],
   'crds.keep': [
     true,

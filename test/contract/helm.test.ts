@@ -71,6 +71,10 @@ describe('conflicting values are refused', { skip, concurrency: 2 }, () => {
       /nodeSelector must be empty when memberlist is disabled/,
     ],
     [{ frrk8s: { enabled: false, external: true } }, /namespace is required when frrk8s is external/],
+    [
+      { fastEndpointRemoval: { enabled: true }, speaker: { memberlist: { enabled: false } } },
+      /fastEndpointRemoval\.enabled requires/,
+    ],
     [{ configInline: { peers: [] } }, /not supported since v0\.13\.0/],
     [
       { prometheus: { ...PROMETHEUS, serviceMonitor: { enabled: true }, podMonitor: { enabled: true } } },
@@ -175,6 +179,18 @@ describe('the objects of the chart', { skip }, () => {
       essence(chart, 'metallb-return-path', 'metallb-return-path'),
       essence(manifests, 'return-path', 'metallb-system:return-path'),
     )
+  })
+
+  test('fast endpoint removal binds the role of deploy/fast-endpoint-removal to the controller', async () => {
+    const name = 'metallb:fast-endpoint-removal'
+    const chart = await render({ ...NATIVE, fastEndpointRemoval: { enabled: true } })
+    const [role] = read('deploy/fast-endpoint-removal/role/role.yaml')
+    assert.deepEqual(contentOf(find(chart, 'ClusterRole', name)), contentOf(role!))
+    assert.partialDeepStrictEqual(find(chart, 'ClusterRoleBinding', name), {
+      subjects: [{ name: 'metallb-controller' }],
+      roleRef: { name },
+    })
+    assert.doesNotMatch(JSON.stringify(await render(NATIVE)), /fast-endpoint-removal|pods\/status/)
   })
 
   test('monitors select pods that have their ports, in every mode', async () => {

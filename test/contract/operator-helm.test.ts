@@ -29,6 +29,10 @@ const WISHES: Readonly<Record<string, Wish>> = {
     spec: { loadBalancerClass: 'example.com/metal' },
     values: { loadBalancerClass: 'example.com/metal' },
   },
+  'fast endpoint removal': {
+    spec: { fastEndpointRemoval: true },
+    values: { fastEndpointRemoval: { enabled: true } },
+  },
   TLS: { spec: {}, values: { tls: { minVersion: 'VersionTLS12' } }, tls: { 'tls-min-version': 'VersionTLS12' } },
   'nodes of the speakers': {
     spec: { nodeSelector: { edge: 'true' }, speakerTolerations: tolerations },

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { test } from 'node:test'
-import { parseAllDocuments } from 'yaml'
+import { parse, parseAllDocuments } from 'yaml'
 import type { DeploymentResource, MetalLBSpec, PodTemplate } from '../../src/api/index.ts'
 import { readFlavours } from '../../src/apps/operator/flavours.ts'
 import { desiredObjects, type OperatorSettings } from '../../src/control/operator/index.ts'
@@ -61,6 +61,16 @@ for (const flavour of ['native', 'frr', 'frr-k8s'] as const)
 const withLabels = (object: KubeObject) => ({
   ...object,
   metadata: { ...object.metadata, labels: object.metadata.labels ?? {} },
+})
+
+test('fast endpoint removal adds the binding of deploy/fast-endpoint-removal, whose role comes with the operator', () => {
+  const binding = parse(readFileSync('deploy/fast-endpoint-removal/binding.yaml', 'utf8'))
+  const [first, ...others] = unmarked(desired({ fastEndpointRemoval: true }))
+  assert.deepEqual(first, binding)
+  assert.deepEqual(others.map(nameOf), desired({}).map(nameOf))
+  const installed = manifest('operator').map(nameOf)
+  assert.ok(installed.includes(`ClusterRole ${binding.roleRef.name}`))
+  assert.ok(!installed.includes(nameOf(binding)))
 })
 
 test('a frr-k8s that was installed apart is found, and no other one is installed', () => {

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { globSync, readFileSync } from 'node:fs'
 import { test } from 'node:test'
-import { parseAllDocuments } from 'yaml'
+import { parse, parseAllDocuments } from 'yaml'
 import * as api from '../../src/api/index.ts'
 import { TYPES } from '../../src/control/webhooks/endpoints.ts'
 import type { ResourceType } from '../../src/core/object.ts'
@@ -21,8 +21,15 @@ const CODE: Readonly<Record<Daemon, readonly string[]>> = {
     ...['src/apps/controller/*.ts', 'src/adapters/kube/lease.ts', 'src/control/{services,pool-status}/*.ts'],
     'src/control/{certificates,cluster-use,webhooks}/*.ts',
   ],
-  speaker: ['src/apps/speaker/*.ts', 'src/control/{announce,bgp,frr,frr-k8s,membership,service-status}/*.ts'],
+  speaker: [
+    'src/apps/speaker/*.ts',
+    'src/control/{announce,bgp,frr,frr-k8s,membership,service-status}/*.ts',
+    'src/control/dead-nodes/reporter.ts',
+  ],
 }
+
+/** The files whose requests the controller makes only with `--fast-endpoint-removal`. */
+const REMOVAL = ['src/apps/controller/dead-nodes.ts', 'src/control/dead-nodes/not-ready.ts']
 
 const named = (type: object) => type as ResourceType
 const ofGroup = (group: string, plural: string) => ({ group, plural, namespaced: false }) as ResourceType
@@ -68,8 +75,8 @@ const filesOf = (...patterns: string[]) =>
     .filter(file => !file.endsWith('.test.ts'))
     .sort()
 
-function requestsOf(daemon: Daemon): Request[] {
-  return filesOf(...BOTH, ...CODE[daemon]).flatMap(file => {
+function requestsIn(files: readonly string[]): Request[] {
+  return files.flatMap(file => {
     const text = readFileSync(file, 'utf8')
     const cached = [...text.matchAll(INFORMERS)].flatMap(([, type = '', inNamespace]) =>
       ['list', 'watch'].flatMap(verb => requestsFor(file, verb, type, inNamespace !== undefined)),
@@ -115,21 +122,25 @@ function storeOf(file: string): Store {
   const objects = [OURS, file].flatMap(path =>
     parseAllDocuments(readFileSync(path, 'utf8')).map(document => [path, document.toJS() as KubeJson] as const),
   )
-  for (const [path, object] of objects)
-    if (path === file || String(object.kind).endsWith('Binding'))
-      store.put(`rbac.authorization.k8s.io/${String(object.kind).toLowerCase()}s`, object)
+  for (const [path, object] of objects) if (path === file || String(object.kind).endsWith('Binding')) put(store, object)
   return store
+}
+
+function put(store: Store, object: KubeJson): void {
+  store.put(`rbac.authorization.k8s.io/${String(object.kind).toLowerCase()}s`, object)
+}
+
+function textOf({ verb, type: { plural }, subresource }: Request): string {
+  return `${verb} ${plural}${subresource === undefined ? '' : `/${subresource}`}`
 }
 
 /** The requests of the daemon that the roles of the file do not permit, without duplicates. */
 function refusedBy(file: string, daemon: Daemon): string[] {
-  const requests = requestsOf(daemon)
+  const requests = requestsIn(filesOf(...BOTH, ...CODE[daemon]).filter(path => !REMOVAL.includes(path)))
   assert.ok(requests.length > 25, `only ${requests.length} requests found`)
   const store = storeOf(file)
   const refused = requests.filter(request => !isGranted(store, daemon, request))
-  const text = ({ verb, type: { plural }, subresource }: Request) =>
-    `${verb} ${plural}${subresource === undefined ? '' : `/${subresource}`}`
-  return [...new Set(refused.map(text))].sort()
+  return [...new Set(refused.map(textOf))].sort()
 }
 
 const REVIEWS = ['create subjectaccessreviews', 'create tokenreviews'] // without them nobody can read the metrics
@@ -160,8 +171,24 @@ for (const daemon of ['controller', 'speaker'] as const) {
     assert.deepEqual(refusedBy('test/contract/upstream-rbac.yaml', daemon), [...NOT_PERMITTED_UPSTREAM[daemon]].sort()))
 }
 
+test('the addition for fast endpoint removal permits its requests in all namespaces, and nothing else does', () => {
+  const requests = requestsIn(REMOVAL).map(request => ({ ...request, inNamespace: false }))
+  const store = storeOf(OURS)
+  const refused = (daemon: Daemon) => requests.filter(request => !isGranted(store, daemon, request)).map(textOf)
+  assert.deepEqual(refused('controller'), [
+    'list endpointslices',
+    'watch endpointslices',
+    'get pods',
+    'patch pods/status',
+  ])
+  for (const file of ['role/role.yaml', 'binding.yaml'])
+    put(store, parse(readFileSync(`deploy/fast-endpoint-removal/${file}`, 'utf8')))
+  assert.deepEqual(refused('controller'), [])
+  assert.deepEqual(refused('speaker'), ['get pods', 'patch pods/status'])
+})
+
 test('BOTH and CODE include every file with API requests', () => {
-  const checked = filesOf(...BOTH, ...CODE.controller, ...CODE.speaker)
+  const checked = filesOf(...BOTH, ...CODE.controller, ...CODE.speaker, ...REMOVAL)
   // operator.test.ts runs the operator with its Role.
   const withRequests = filesOf(
     'src/{control,adapters}/**/!(operator).ts',

@@ -265,6 +265,11 @@ returnPath:
   probePort: 17474
   resources: {}
 
+# The controller marks the Pods behind load balancers as not ready as soon as the speakers find their node dead. It gets the right
+# to read all Pods and to patch their status. Not in upstream's chart.
+fastEndpointRemoval:
+  enabled: false
+
 crds:
   enabled: true
   # What the API server does with MetalLB's objects while no controller answers: Fail or Ignore.

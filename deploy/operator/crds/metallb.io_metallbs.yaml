@@ -101,6 +101,9 @@ spec:
                         description: How long the Pod stays on a node with this taint; only with the effect NoExecute.
                     description: A taint of nodes that the Pods tolerate.
                   description: Taints that the controller tolerates.
+                fastEndpointRemoval:
+                  type: boolean
+                  description: Mark the Pods behind load balancers as not ready as soon as their node is dead.
                 frrk8sConfig:
                   type: object
                   properties:

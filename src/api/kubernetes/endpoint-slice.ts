@@ -8,7 +8,7 @@ export interface EndpointSliceResource extends KubeObject {
     addresses?: string[]
     conditions?: { ready?: boolean; serving?: boolean; terminating?: boolean }
     nodeName?: string
-    targetRef?: { kind?: string; namespace?: string; name?: string }
+    targetRef?: { kind?: string; namespace?: string; name?: string; uid?: string }
   }[]
   ports?: { name?: string; port?: number; protocol?: string }[]
 }

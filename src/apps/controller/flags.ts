@@ -22,6 +22,11 @@ export const controllerFlags = {
     default: false,
     help: 'a Service that requests another address keeps its current one until the requested one is free',
   },
+  'fast-endpoint-removal': {
+    type: 'bool',
+    default: false,
+    help: 'mark the Pods behind our Services as not ready when most speakers find their node dead; needs further rights',
+  },
   'no-pools-grace': {
     type: 'string',
     default: 'unlimited',

@@ -9,6 +9,7 @@ import {
   communities,
   configMaps,
   configurationStates,
+  FAST_ENDPOINT_REMOVAL_ANNOTATION,
   ipAddressPools,
   l2Advertisements,
   namespaces,
@@ -24,6 +25,7 @@ import { ServiceController } from '../../control/services/index.ts'
 import type { Task } from '../../ports/index.ts'
 import type { Composition, Daemon, Platform } from '../daemon.ts'
 import { Fatal, runDaemon } from '../daemon.ts'
+import { composeEndpointRemover } from './dead-nodes.ts'
 import { type ControllerFlags, controllerFlags, readDuration } from './flags.ts'
 import { ensureMemberlistSecret } from './memberlist-secret.ts'
 import { webhookTasks } from './webhooks.ts'
@@ -60,12 +62,16 @@ async function compose(platform: Platform<ControllerFlags>): Promise<Composition
   const further = furtherCaches(platform)
   const clusterUse = clusterUseOf(platform, further)
   const webhooks = webhookTasks(platform, parse, () => clusterUse.ranges)
-  return { serves, tasks: [note, ...webhooks, ...allocationTasks(platform, parse, notes, further, clusterUse)] }
+  const removesEndpoints = platform.flags['fast-endpoint-removal']
+  notes.annotations[FAST_ENDPOINT_REMOVAL_ANNOTATION] = removesEndpoints ? 'true' : undefined
+  const removal = removesEndpoints ? [composeEndpointRemover(platform, further)] : []
+  const allocation = allocationTasks(platform, parse, notes, further, clusterUse)
+  return { serves, tasks: [note, ...webhooks, ...removal, ...allocation] }
 }
 
 /** What the ConfigurationState of the controller has beside its status. */
 interface StateNotes {
-  readonly annotations: Record<string, string>
+  readonly annotations: Record<string, string | undefined>
   changed: () => void
 }
 

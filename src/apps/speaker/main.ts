@@ -40,6 +40,7 @@ import type { Task } from '../../ports/index.ts'
 import { type Composition, type Daemon, Fatal, type Platform, runDaemon } from '../daemon.ts'
 import { checkBgpType, composeBgp, followPeers } from './bgp.ts'
 import { keepOf } from './caches.ts'
+import { composeNodeReporter } from './dead-nodes.ts'
 import { checkArpRate, DURATIONS, readDuration, type SpeakerFlags, speakerFlags } from './flags.ts'
 import { composeForwardingCheck, readHealthAddress } from './forwarding.ts'
 import { checkMembership, composeMembership } from './membership.ts'
@@ -214,6 +215,7 @@ async function compose(platform: Platform<SpeakerFlags>): Promise<Composition> {
       outage,
       config,
       ...statuses,
+      composeNodeReporter(platform, membership),
       ...membershipTasks,
       leaving,
     ],

@@ -9,6 +9,7 @@ const OUR_ANNOTATIONS = [
   'quarantine|reservations|quotas|exclusive|share-within-namespace',
   'ttl-security|passive|long-lived-graceful-restart|bgp-role|add-path|node-overrides|tcp-ao-secret',
   'as-path-prepend|med|link-bandwidth|return-path-gateways|certificate-sha256',
+  'fast-endpoint-removal|unreachable-nodes',
 ].join('|')
 
 const ANNOTATIONS = [

@@ -31,7 +31,7 @@ export interface ConfigLoaderOptions {
   readonly parse?: Omit<ParseOptions, 'node'>
   readonly states: Informer<ConfigurationStateResource>
   /** Annotations of the ConfigurationState. Call `annotationsChanged` when they change. */
-  readonly annotations?: () => Readonly<Record<string, string>>
+  readonly annotations?: () => Readonly<Record<string, string | undefined>>
   /** Applies the new configuration, or keeps the old one. A rejection counts as `error`. */
   readonly apply: (config: Config) => SyncResult | Promise<SyncResult>
   /** Called when every Service has to be processed again. */

@@ -28,12 +28,23 @@ export interface StateOptions {
   readonly node?: string
   /** This process's Pod. The object is deleted with it. Absent outside a cluster. */
   readonly pod?: { readonly name: string; readonly uid: string }
-  /** Annotations that tell other components about this one. */
-  readonly annotations?: () => Readonly<Record<string, string>>
+  /** Annotations that tell other components about this one. An undefined one is removed. */
+  readonly annotations?: () => Readonly<Record<string, string | undefined>>
 }
 
 /** The longest name an object can have. */
 const MAX_NAME = 253
+
+const TYPE_LABEL = 'metallb.io/component-type'
+
+/** The object of the speaker on the node; without a node, that of the controllers. */
+export function stateOf(namespace: string, node?: string): { namespace: string; name: string } {
+  return { namespace, name: node === undefined ? 'controller' : shortenName(`speaker-${node}`, MAX_NAME) }
+}
+
+export function isSpeakerState({ metadata }: ConfigurationStateResource): boolean {
+  return metadata.labels?.[TYPE_LABEL] === 'speaker'
+}
 
 type Status = NonNullable<ConfigurationStateResource['status']>
 
@@ -52,8 +63,7 @@ export class StateReporter {
   }
 
   get object(): { namespace: string; name: string } {
-    const { node, namespace } = this.#options
-    return { namespace, name: node === undefined ? 'controller' : shortenName(`speaker-${node}`, MAX_NAME) }
+    return stateOf(this.#options.namespace, this.#options.node)
   }
 
   /** Stores the result. `reconcile` writes it. */
@@ -92,12 +102,12 @@ export class StateReporter {
     const owners = metadata.ownerReferences ?? []
     const owned = pod === undefined || owners.some(({ uid }) => uid === pod.uid)
     const labels = this.#labels()
-    const annotations = this.#annotations()
+    const annotations = this.#options.annotations?.() ?? {}
     const annotated = Object.entries(annotations).every(([name, text]) => metadata.annotations?.[name] === text)
     if (owned && annotated && sameFields(metadata.labels ?? {}, labels)) return
     const body: Partial<ObjectMeta> = {
       labels: { ...absent(metadata.labels ?? {}), ...labels },
-      annotations,
+      annotations: { ...absent(annotations), ...this.#annotations() },
       ...(owned ? {} : { ownerReferences: [...owners, ownerOf(pod)] }),
     }
     await kube.patch(configurationStates, this.object, { type: 'merge', body: { metadata: body } })
@@ -138,12 +148,13 @@ export class StateReporter {
 
   #labels(): Record<string, string> {
     const { node } = this.#options
-    if (node === undefined) return { 'metallb.io/component-type': 'controller' }
-    return { 'metallb.io/component-type': 'speaker', 'metallb.io/node-name': labelValue(node) }
+    if (node === undefined) return { [TYPE_LABEL]: 'controller' }
+    return { [TYPE_LABEL]: 'speaker', 'metallb.io/node-name': labelValue(node) }
   }
 
   #annotations(): Record<string, string> {
-    return { ...this.#options.annotations?.() }
+    const entries = Object.entries(this.#options.annotations?.() ?? {})
+    return Object.fromEntries(entries.filter((entry): entry is [string, string] => entry[1] !== undefined))
   }
 
   #logged(what: string): void {
@@ -185,9 +196,9 @@ function sameFields(a: Readonly<Record<string, string>>, b: Readonly<Record<stri
   return names.length === Object.keys(b).length && names.every(name => a[name] === b[name])
 }
 
-/** Removes the labels in a merge patch (RFC 7396). */
-function absent(labels: Readonly<Record<string, string>>): Record<string, string> {
-  return Object.fromEntries(Object.keys(labels).map(name => [name, null])) as unknown as Record<string, string>
+/** Removes these labels or annotations in a merge patch (RFC 7396). */
+function absent(fields: object): Record<string, string> {
+  return Object.fromEntries(Object.keys(fields).map(name => [name, null])) as unknown as Record<string, string>
 }
 
 function truncate(message: string): string {

@@ -1,6 +1,7 @@
 /** The objects that a MetalLB resource asks for: those of the manifests in deploy, with its settings. */
 import type { BgpBackend, MetalLBSpec, PodTemplate } from '../../api/index.ts'
 import type { KubeObject } from '../../core/object.ts'
+import { removalBinding } from './fast-endpoint-removal.ts'
 import { APPLIED, appliedType } from './kinds.ts'
 import { mapContainers, onNodes, withFlag, withSettings, withVariable } from './pods.ts'
 
@@ -28,7 +29,8 @@ export function desiredObjects(spec: MetalLBSpec, flavours: Flavours, settings: 
   const backend = spec.bgpBackend ?? settings.bgpBackend
   const objects = backend === 'frr-k8s-external' ? flavours['frr-k8s'].filter(isOfMetalLB) : flavours[backend]
   const order = (object: KubeObject) => APPLIED.indexOf(appliedType(object)!)
-  return objects
+  const rights = spec.fastEndpointRemoval ? [removalBinding(settings.namespace)] : []
+  return [...objects, ...rights]
     .filter(object => appliedType(object) !== undefined)
     .map(object =>
       inNamespace(
@@ -68,7 +70,10 @@ function imageOf(image: string, images: OperatorSettings['images']): string {
 
 function controllerPod(pod: PodTemplate, spec: MetalLBSpec, settings: OperatorSettings): PodTemplate {
   const placed = onNodes(pod, spec.controllerNodeSelector, spec.controllerTolerations)
-  return withSettings(withDaemonFlags(placed, 'controller', spec, settings), 'controller', spec.controllerConfig)
+  const flagged = mapContainers(withDaemonFlags(placed, 'controller', spec, settings), container =>
+    withFlag(container, 'fast-endpoint-removal', spec.fastEndpointRemoval ? 'true' : undefined),
+  )
+  return withSettings(flagged, 'controller', spec.controllerConfig)
 }
 
 function speakerPod(pod: PodTemplate, spec: MetalLBSpec, settings: OperatorSettings): PodTemplate {

@@ -8,6 +8,7 @@ import {
   validatingWebhookConfigurations,
 } from '../../api/index.ts'
 import { apiVersionOf, type KubeObject, type ResourceType } from '../../core/object.ts'
+import { clusterRoleBindings, isRemovalBinding } from './fast-endpoint-removal.ts'
 
 const podDisruptionBudgets: ResourceType = {
   group: 'policy',
@@ -17,8 +18,9 @@ const podDisruptionBudgets: ResourceType = {
   namespaced: true,
 }
 
-/** In the order in which they are applied: what Pods mount comes before the Pods. */
+/** In the order in which they are applied: what Pods need comes before the Pods. */
 export const APPLIED: readonly ResourceType[] = [
+  clusterRoleBindings,
   configMaps,
   secrets,
   services as ResourceType,
@@ -38,8 +40,9 @@ const INSTALLED_BEFORE: ReadonlySet<string> = new Set([
 ])
 
 /** Undefined for what is installed with the operator. Throws for a kind that the operator does not know. */
-export function appliedType({ apiVersion, kind = '' }: KubeObject): ResourceType | undefined {
-  if (INSTALLED_BEFORE.has(kind)) return undefined
+export function appliedType(object: KubeObject): ResourceType | undefined {
+  const { apiVersion, kind = '' } = object
+  if (INSTALLED_BEFORE.has(kind) && !isRemovalBinding(object)) return undefined
   const type = APPLIED.find(candidate => candidate.kind === kind && apiVersionOf(candidate) === apiVersion)
   if (type === undefined) throw new RangeError(`the operator cannot install the kind ${kind} of ${apiVersion}`)
   return type

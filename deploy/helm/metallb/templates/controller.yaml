@@ -51,6 +51,9 @@ spec:
         - name: controller
           {{- include "metallb.program" $me | nindent 10 }}
             - --webhook-mode={{ .webhookMode }}
+            {{- if $.Values.fastEndpointRemoval.enabled }}
+            - --fast-endpoint-removal=true
+            {{- end }}
           env:
             - { name: METALLB_POD_NAME, valueFrom: { fieldRef: { fieldPath: metadata.name } } }
             {{- if and $.Values.speaker.enabled $.Values.speaker.memberlist.enabled }}

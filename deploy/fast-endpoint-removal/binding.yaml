@@ -1,0 +1,5 @@
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRoleBinding
+metadata: { name: 'metallb-system:fast-endpoint-removal', labels: { app: metallb } }
+subjects: [{ kind: ServiceAccount, name: controller, namespace: metallb-system }]
+roleRef: { apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: 'metallb-system:fast-endpoint-removal' }

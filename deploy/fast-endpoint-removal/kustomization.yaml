@@ -1,0 +1,10 @@
+# An addition to any flavour: list it under `components` of your kustomization. See docs/guide/dead-nodes.md.
+apiVersion: kustomize.config.k8s.io/v1alpha1
+kind: Component
+resources:
+  - role
+  - binding.yaml
+patches:
+  - target: { kind: Deployment, labelSelector: 'app=metallb,component=controller' }
+    patch: |
+      - { op: add, path: /spec/template/spec/containers/0/args/-, value: --fast-endpoint-removal=true }

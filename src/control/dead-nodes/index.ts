@@ -1,0 +1,3 @@
+export { onlyEndpoints } from './endpoints.ts'
+export { EndpointRemover } from './remover.ts'
+export { NodeReporter } from './reporter.ts'
