@@ -59,6 +59,27 @@ test('the first process leads at once, and the second waits while the first rene
   await Promise.all([a.election.stop(), b.election.stop()])
 })
 
+test('a renewal is one request, and the Lease is read again only after another client has changed or deleted it', async () => {
+  const { api, candidate, pass, spec } = cluster()
+  const a = candidate('a')
+  const verbsOfRenewal = async () => {
+    api.calls.length = 0
+    await pass(2_000)
+    return api.calls.map(call => call.split(' ')[0])
+  }
+  a.election.start()
+  await pass(100)
+  assert.deepEqual(await verbsOfRenewal(), ['replace'])
+  api.put(leases, { metadata: { ...lease, labels: { team: 'network' } }, spec: spec()! })
+  assert.deepEqual(await verbsOfRenewal(), ['replace', 'get', 'replace'])
+  assert.deepEqual(await verbsOfRenewal(), ['replace'])
+  assert.deepEqual(api.peek(leases, lease)?.metadata.labels, { team: 'network' })
+  api.remove(leases, lease)
+  assert.deepEqual(await verbsOfRenewal(), ['replace', 'get', 'create'])
+  assert.equal(a.turns, '+')
+  await a.election.stop()
+})
+
 test('a clean stop releases the lease after the work has ended, and the other process takes over', async () => {
   const { candidate, pass, spec } = cluster()
   let ended = () => {}
@@ -226,14 +247,17 @@ test('there are never two leaders, whatever fails', async () => {
 test('one request without an answer does not end the leadership', async () => {
   const { api, candidate, pass, clock } = cluster()
   const get = api.get.bind(api)
+  const replace = api.replace.bind(api)
   let silent = 0
   const within = (callMs: number) => {
-    api.get = async (type, ref) => {
-      if (silent === 0) return await get(type, ref)
+    const unlessSilent = async <T>(request: () => Promise<T>) => {
+      if (silent === 0) return await request()
       silent--
       await new Promise<void>(resolve => clock.after(callMs, resolve))
       throw new KubeError('NETWORK', `no answer within ${callMs} ms`)
     }
+    api.get = (type, ref) => unlessSilent(() => get(type, ref))
+    api.replace = (type, object) => unlessSilent(() => replace(type, object))
     return api
   }
   const a = candidate('a', { api: { within } })

@@ -50,6 +50,8 @@ export class LeaderElection implements Task {
   #running: Promise<void> | undefined
   /** The last known record, and the monotonic time at which we saw it change. */
   #seen: { text: string; atMs: number } | undefined
+  /** The Lease as our last request left it, if that was an accepted write. */
+  #written: LeaseResource | undefined
   #leading = false
   #deadlineMs = 0
   #deadline: Timer | undefined
@@ -113,9 +115,10 @@ export class LeaderElection implements Task {
   /** True if we hold the Lease, false if another process does. Rejects if this is unknown. */
   async #acquireOrRenew(): Promise<boolean> {
     const { lease, identity } = this.#options
+    if (await this.#renewUnread()) return true
     const current = await this.#get()
     if (current === undefined) {
-      await this.#api.create(leases, { metadata: { ...lease }, spec: this.#record({}) })
+      this.#written = await this.#api.create(leases, { metadata: { ...lease }, spec: this.#record({}) })
       return true
     }
     const spec = current.spec ?? {}
@@ -123,8 +126,26 @@ export class LeaderElection implements Task {
       await this.#stopLeading(`the lease is held by ${spec.holderIdentity}`)
       return false
     }
-    await this.#api.replace(leases, { ...current, spec: this.#record(spec) })
+    await this.#write(current)
     return true
+  }
+
+  /** Saves the read, as client-go does: the server refuses the write if the Lease has changed since our last one. */
+  async #renewUnread(): Promise<boolean> {
+    const written = this.#written
+    if (written === undefined) return false
+    this.#written = undefined
+    try {
+      await this.#write(written)
+      return true
+    } catch (error) {
+      if (error instanceof KubeError && ['CONFLICT', 'NOT_FOUND'].includes(error.code)) return false
+      throw error
+    }
+  }
+
+  async #write(before: LeaseResource): Promise<void> {
+    this.#written = await this.#api.replace(leases, { ...before, spec: this.#record(before.spec ?? {}) })
   }
 
   async #get(): Promise<LeaseResource | undefined> {
