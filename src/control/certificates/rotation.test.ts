@@ -209,6 +209,27 @@ test('a certificate for the wrong name is reported, and not ready if no API serv
   await rotation.stop()
 })
 
+test('readiness probes verify an accepted certificate once a minute, and a refused one each time', async () => {
+  let verified = 0
+  const refusal: Certificates['refusal'] = (chain, caller) => {
+    verified++
+    return x509Certificates.refusal(chain, caller)
+  }
+  const { rotation, clock } = replica(cluster(), new FakeClock(), { ...x509Certificates, refusal })
+  await until('ready', () => rotation.ready() === true)
+  verified = 0
+  for (let second = 0; second < 120; second++) {
+    clock.advance(1000)
+    assert.equal(rotation.ready(), true)
+  }
+  assert.equal(verified, 2)
+  clock.jump(-DAY_MS)
+  assert.match(String(rotation.ready()), /it is valid only from/)
+  assert.match(String(rotation.ready()), /it is valid only from/)
+  assert.equal(verified, 4)
+  await rotation.stop()
+})
+
 test('three replicas that start together agree on one certificate', async () => {
   const kube = cluster()
   const replicas = [replica(kube), replica(kube), replica(kube)]

@@ -58,6 +58,8 @@ export interface RotationSources {
 
 /** How often certificates are checked for expiry. */
 export const CHECK_MS = 12 * 3_600_000
+/** Verifying the certificate costs more than all the rest of a readiness probe, so a success holds for up to this time. */
+const ACCEPTED_MS = 60_000
 const KEY = 'certificate'
 const FIELD_MANAGER = 'MetalLB'
 /** Another client has written the object in the meantime, so it is read again. */
@@ -72,6 +74,8 @@ export class CertificateRotation implements Task {
   #problem = ''
   /** Why API servers refuse the certificate, as last logged. */
   #refused = ''
+  /** What was last verified with success, and in which period of ACCEPTED_MS. */
+  #accepted = ''
 
   constructor(options: RotationOptions) {
     this.#options = options
@@ -120,8 +124,12 @@ export class CertificateRotation implements Task {
     const configuration = sources.webhooks.get({ name: WEBHOOK_CONFIGURATION }) ?? {}
     const called = calledNames(configuration, sources.crds.get({ name: CONVERTED_CRD }) ?? {}, namespace)
     const names = called.size > 0 ? [...called] : [host]
-    const caller = { caBundle: decodeBase64Text(caBundle) ?? '', nowMs: clock.now() }
+    const nowMs = clock.now()
+    const question = [cert, caBundle, ...names, Math.floor(nowMs / ACCEPTED_MS)].join(' ')
+    if (question === this.#accepted) return { accepted: true, refused: [] }
+    const caller = { caBundle: decodeBase64Text(caBundle) ?? '', nowMs }
     const refused = names.flatMap(name => certificates.refusal(cert, { ...caller, name })?.message ?? [])
+    if (refused.length === 0) this.#accepted = question
     return { accepted: refused.length < names.length, refused }
   }
 
