@@ -143,6 +143,17 @@ test('nodes whose heartbeats arrive are not checked; without heartbeats the deat
   assert.ok(announced[2]! <= 10_500, `${announced[2]} ms`)
 })
 
+test('nothing is due while heartbeats of the former owners arrive, and a check is due as soon as they stop', () => {
+  const heard = new Set(['b', 'c'])
+  const { responder, sent, run } = takeOver(3, heard)
+  run(0, 10_000)
+  assert.equal(responder.nextAt(), undefined)
+  heard.delete('c')
+  assert.ok(responder.nextAt()! <= 10_000)
+  run(10_000, 10_001)
+  assert.deepEqual(sent.at(-1), { atMs: 10_000, ip: '192.168.1.3', isGratuitous: false })
+})
+
 test('a question who has an address goes before gratuitous packets, with at most 9 frames in a second', () => {
   const { responder, sent, run } = aResponder()
   responder.change(claims(30), [], 0)

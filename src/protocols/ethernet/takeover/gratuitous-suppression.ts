@@ -15,7 +15,7 @@ export interface Speakers {
   count(): number
 }
 
-/** When to look again whether heartbeats still arrive, or whether a request may be sent. */
+/** When to look again whether a request may be sent. */
 const LOOK_MS = 50
 
 const NO_HEARTBEATS: Speakers = { hears: () => false, count: () => 1 }
@@ -37,7 +37,7 @@ export class GratuitousSuppression<K> {
   readonly #checks = new Map<number, Map<string, ForwardingCheck<K> | 'ended'>>()
   readonly #speakers: Speakers
   readonly #mayAsk: (link: number) => boolean
-  #nextMs: number | undefined
+  #isActive = false
 
   constructor({ speakers = NO_HEARTBEATS, mayAsk = () => true }: SuppressionOptions = {}) {
     this.#speakers = speakers
@@ -49,7 +49,7 @@ export class GratuitousSuppression<K> {
     this.#previousOwners = nodes
     for (const checks of this.#checks.values())
       for (const node of checks.keys()) if (!nodes.has(node)) checks.delete(node)
-    this.#plan()
+    this.#updateActive()
   }
 
   /** Whether gratuitous packets for the address are suppressed on the interface. Starts the checks that this needs. */
@@ -59,7 +59,7 @@ export class GratuitousSuppression<K> {
     this.#checks.set(link, checks)
     const fresh = previousOwners.filter(node => !checks.has(node))
     for (const node of fresh) checks.set(node, forwardingCheck(this.#previousOwners.get(node) ?? [], nowMs))
-    if (fresh.length > 0) this.#plan()
+    if (fresh.length > 0) this.#updateActive()
     return previousOwners.every(node => checks.get(node) !== 'ended')
   }
 
@@ -67,24 +67,28 @@ export class GratuitousSuppression<K> {
   take(nowMs: number): SuppressionStep<K>[] {
     const steps: SuppressionStep<K>[] = []
     for (const [link, node, check] of this.#running()) {
-      if (check.askAtMs > nowMs) continue
-      const next = this.#next(link, node, check, nowMs)
+      if (check.askAtMs > nowMs || this.#isHeard(node, check)) continue
+      const next = this.#next(link, check, nowMs)
       this.#checks.get(link)!.set(node, typeof next === 'string' ? 'ended' : next)
       if (typeof next === 'string') steps.push({ kind: 'end', link, node, reason: next })
       else if (next.askedMs !== nowMs) continue
       else if (next.at === 'watching') steps.push({ kind: 'ask', link, target: next.target, mac: next.mac })
       else for (const target of next.targets) if (this.#mayAsk(link)) steps.push({ kind: 'ask', link, target })
     }
-    this.#plan()
+    this.#updateActive()
     return steps
   }
 
-  /** A node that was found is not asked while its heartbeats arrive, nor while no request may be sent. */
-  #next(link: number, node: string, check: ForwardingCheck<K>, nowMs: number): ForwardingCheck<K> | ForwardingCheckEnd {
-    const isHeard = check.at === 'watching' && check.unanswered === 0 && this.#speakers.hears(node)
-    const next = isHeard ? check : ask(check, nowMs)
+  /** A node that was found is not asked while its heartbeats arrive. */
+  #isHeard(node: string, check: ForwardingCheck<K>): boolean {
+    return check.at === 'watching' && check.unanswered === 0 && this.#speakers.hears(node)
+  }
+
+  /** The request to a node that was found waits while none may be sent. */
+  #next(link: number, check: ForwardingCheck<K>, nowMs: number): ForwardingCheck<K> | ForwardingCheckEnd {
+    const next = ask(check, nowMs)
     if (typeof next === 'string' || next.at === 'seeking') return next
-    return !isHeard && this.#mayAsk(link) ? next : { ...check, askAtMs: nowMs + LOOK_MS }
+    return this.#mayAsk(link) ? next : { ...check, askAtMs: nowMs + LOOK_MS }
   }
 
   /** A host on the interface said that it has the address. */
@@ -92,7 +96,6 @@ export class GratuitousSuppression<K> {
     const checks = this.#checks.get(link)
     for (const [node, check] of checks ?? [])
       if (check !== 'ended') checks!.set(node, answered(check, target, mac, this.#speakers.count()))
-    this.#plan()
   }
 
   locate(link: number, node: string): Location {
@@ -102,7 +105,7 @@ export class GratuitousSuppression<K> {
   }
 
   get isActive(): boolean {
-    return this.#nextMs !== undefined
+    return this.#isActive
   }
 
   /** Ends suppression on the interface, e.g. because its MAC changed. Returns whether gratuitous ARP was suppressed. */
@@ -110,23 +113,26 @@ export class GratuitousSuppression<K> {
     const checks = this.#checks.get(link)
     const running = [...(checks ?? [])].filter(([, check]) => check !== 'ended')
     for (const [node] of running) checks!.set(node, 'ended')
-    this.#plan()
+    this.#updateActive()
     return running.length > 0
   }
 
   removeInterface(link: number): void {
     this.#checks.delete(link)
-    this.#plan()
+    this.#updateActive()
   }
 
-  /** When `take` has something to do; undefined for never. */
+  /** When `take` has something to do; undefined for never. Ask again when heartbeats of a node have stopped. */
   nextAt(): number | undefined {
-    return this.#nextMs
+    if (!this.#isActive) return undefined
+    let next: number | undefined
+    for (const [, node, check] of this.#running())
+      if (!this.#isHeard(node, check)) next = Math.min(next ?? Infinity, check.askAtMs)
+    return next
   }
 
-  #plan(): void {
-    this.#nextMs = undefined
-    for (const [, , { askAtMs }] of this.#running()) this.#nextMs = Math.min(this.#nextMs ?? Infinity, askAtMs)
+  #updateActive(): void {
+    this.#isActive = !this.#running().next().done
   }
 
   *#running(): Generator<[link: number, node: string, check: ForwardingCheck<K>]> {
