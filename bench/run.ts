@@ -21,6 +21,7 @@ const BENCHES: Readonly<Record<string, string>> = {
   daemons: 'start time of the controller, memory of controller and speakers (root)',
   failover: 'outage for a client when the announcing node fails, loses its carrier or restarts its speaker (root)',
   idle: 'CPU time, wake-ups and memory of an idle speaker, and the cost of a start (root)',
+  'idle-cluster': 'the same for idle speakers and controllers on real Kubernetes with 1,000 Services (root)',
   'return-path': 'the return path: time per packet, and installing 10,000 addresses (root, iputils-ping)',
   soak: 'false failovers in 10 minutes with every core busy and 1 % packet loss (root)',
   interfaces: 'how soon the responder reacts to a changed interface (root)',

@@ -1,0 +1,150 @@
+// Measures what idle speakers and controllers cost on real Kubernetes: three nodes, deploy/all-in-one/metallb-native.yaml
+// as it is, and many layer 2 Services. The first minute begins half a minute after the last change. Target: less than 230 ms
+// of CPU time for every speaker in every minute. Needs root, and the programs that `npm run test:cluster` installs.
+// Run: node bench/idle-cluster.ts [--services=1000] [--minutes=3] [--restart] [--threads]. With --restart the last change is
+// a rolling restart of the speakers.
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { loadavg } from 'node:os'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { parseArgs } from 'node:util'
+import { table } from '../src/adapters/system/terminal.ts'
+import { must, run } from '../src/lab/index.ts'
+import { BUSYBOX_IMAGE } from '../test/cluster/setup/components.ts'
+import { metallbArchive } from '../test/cluster/setup/images.ts'
+import { type ClusterOptions, onClient, planOf, removeCluster, startCluster } from '../test/cluster/setup/start.ts'
+import { until } from '../test/cluster/until.ts'
+import { serviceYaml } from '../test/e2e/harness.ts'
+import { difference, memoryOf, type ThreadUsage, threadsOf } from './usage.ts'
+
+const { values: given } = parseArgs({
+  options: {
+    services: { type: 'string', default: '1000' },
+    minutes: { type: 'string', default: '3' },
+    restart: { type: 'boolean', default: false },
+    threads: { type: 'boolean', default: false },
+  },
+})
+const CLUSTER: ClusterOptions = { name: 'idle', nodes: 3, proxy: 'nftables' }
+const TARGET_MS = 230
+const SETTLE_MS = 30_000
+const MINUTE_MS = 60_000
+const SLOW_MS = 600_000
+const count = Number(given.services)
+
+const CONFIGURATION = `
+apiVersion: metallb.io/v1beta1
+kind: IPAddressPool
+metadata: { name: lan, namespace: metallb-system }
+spec: { addresses: [10.200.0.0/18] }
+---
+apiVersion: metallb.io/v1beta1
+kind: L2Advertisement
+metadata: { name: lan, namespace: metallb-system }
+---
+apiVersion: apps/v1
+kind: DaemonSet
+metadata: { name: web }
+spec:
+  selector: { matchLabels: { app: web } }
+  template:
+    metadata: { labels: { app: web } }
+    spec: { containers: [{ name: web, image: '${BUSYBOX_IMAGE}' }] }`
+
+const kubectlCommand = (args: string) => [...onClient(CLUSTER), 'kubectl', ...args.split(' ')]
+const kubectl = (args: string, input = '') => must(kubectlCommand(args), { input, timeoutMs: SLOW_MS })
+
+async function install(): Promise<void> {
+  await kubectl('apply -f deploy/all-in-one/metallb-native.yaml')
+  await kubectl('rollout status --namespace=metallb-system deployment/controller daemonset/speaker')
+  const isConfigured = async () => (await run(kubectlCommand('apply -f -'), { input: CONFIGURATION })).code === 0
+  await until(isConfigured, 'the webhook to answer')
+  await kubectl('rollout status daemonset/web')
+}
+
+/** The last change is the last status object that a speaker writes. */
+async function createServices(): Promise<void> {
+  await kubectl('create -f -', Array.from({ length: count }, (_, n) => serviceYaml(`idle-${n}`, 'web')).join(''))
+  const statuses = () => kubectl('get servicel2statuses --namespace=metallb-system --output=name')
+  await until(async () => (await statuses()).trim().split('\n').length >= count, `${count} Services to be announced`)
+}
+
+/** As in an upgrade. For the next five minutes each speaker follows the nodes that answered for its addresses meanwhile. */
+async function restartSpeakers(): Promise<void> {
+  await kubectl('rollout restart --namespace=metallb-system daemonset/speaker')
+  await kubectl('rollout status --namespace=metallb-system daemonset/speaker')
+}
+
+const isSpeaker = ({ name }: { name: string }) => name.startsWith('speaker')
+
+/** The processes of MetalLB, found by the control groups of the nodes. */
+function daemons(): { name: string; pid: number }[] {
+  const found = readdirSync('/proc').flatMap(pid => {
+    const program = /metallb\.js\0(speaker|controller)\0/.exec(procFile(pid, 'cmdline'))?.[1]
+    const node = program && planOf(CLUSTER).nodes.find(({ netns }) => procFile(pid, 'cgroup').includes(`/${netns}/`))
+    return node ? [{ name: `${program} on ${node.name}`, pid: Number(pid) }] : []
+  })
+  const speakers = found.filter(isSpeaker).length
+  if (speakers !== CLUSTER.nodes) throw new Error(`${speakers} speakers run on ${CLUSTER.nodes} nodes`)
+  return found.sort((a, b) => a.name.localeCompare(b.name))
+}
+
+function procFile(pid: string, name: string): string {
+  try {
+    return readFileSync(`/proc/${pid}/${name}`, 'utf8')
+  } catch {
+    return '' // not a process, or it has ended
+  }
+}
+
+async function measureMinute() {
+  const before = daemons().map(daemon => ({ ...daemon, threads: threadsOf(daemon.pid) }))
+  await sleep(MINUTE_MS)
+  const used = before.map(({ name, pid, threads }) => ({
+    name,
+    threads: difference(threads, threadsOf(pid)),
+    memory: memoryOf(pid),
+  }))
+  return { load: loadavg()[0]!, daemons: used }
+}
+
+const total = (threads: readonly ThreadUsage[], key: 'cpuMs' | 'wakeUps') =>
+  threads.reduce((sum, thread) => sum + thread[key], 0)
+
+function rowOf(title: string, threads: readonly ThreadUsage[], memory = ''): string[] {
+  return [title, total(threads, 'cpuMs').toFixed(0), (total(threads, 'wakeUps') / 60).toFixed(1), memory]
+}
+
+function print(number: number, { load, daemons }: Awaited<ReturnType<typeof measureMinute>>): void {
+  const rows = daemons.flatMap(({ name, threads, memory }) => {
+    const shown = given.threads ? threads.filter(({ wakeUps }) => wakeUps > 0) : []
+    return [
+      rowOf(`  ${name}`, threads, `${memory.rssMiB.toFixed(0)} / ${memory.peakMiB.toFixed(0)}`),
+      ...shown.map(thread => rowOf(`    thread ${thread.name}`, [thread])),
+    ]
+  })
+  const header = [`minute ${number}, load ${load.toFixed(1)}`, 'CPU, ms', 'wake-ups a second', 'MiB: now / peak']
+  console.log(table([header, ...rows]))
+}
+
+for (const signal of ['SIGINT', 'SIGTERM'])
+  process.once(signal, () => removeCluster(CLUSTER).finally(() => process.exit(1)))
+const minutes = []
+try {
+  console.log(`building the images, starting a cluster and creating ${count} Services`)
+  await startCluster(CLUSTER, [await metallbArchive()])
+  await install()
+  await createServices()
+  if (given.restart) await restartSpeakers()
+  await sleep(SETTLE_MS)
+  while (minutes.length < Number(given.minutes)) {
+    minutes.push(await measureMinute())
+    print(minutes.length, minutes.at(-1)!)
+  }
+} finally {
+  await removeCluster(CLUSTER)
+}
+const dir = new URL('./results/', import.meta.url)
+mkdirSync(dir, { recursive: true })
+writeFileSync(new URL('idle-cluster.json', dir), `${JSON.stringify({ services: count, minutes }, null, 2)}\n`)
+const speakers = minutes.flatMap(({ daemons }) => daemons).filter(isSpeaker)
+if (speakers.some(({ threads }) => total(threads, 'cpuMs') >= TARGET_MS)) process.exitCode = 1
