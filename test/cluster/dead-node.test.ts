@@ -30,6 +30,7 @@ import {
   webServers,
 } from './cluster.ts'
 import { LAYER_2, startRouter } from './installation.ts'
+import { answersAlone, successorOf } from './load.ts'
 import { until } from './until.ts'
 
 const TARGET_MS = 3000
@@ -40,6 +41,7 @@ const REQUEST_TIMEOUT_MS = 5000
 /** A request whose first packet was lost takes a second. */
 const SLOW_MS = 1000
 const SPEAKER = /metallb\.js speaker/
+const KUBELET = /kubelet --config/
 
 /** With so many, each of three nodes has an address. */
 const ON_LAN = ['lan-1', 'lan-2', 'lan-3', 'lan-4', 'lan-5', 'lan-6']
@@ -191,26 +193,36 @@ describe('fast endpoint removal', () => {
     await allRoutes()
   })
 
-  for (const [what, signal] of [
-    ['frozen', 'SIGSTOP'],
-    ['killed', 'SIGKILL'],
-  ] as const)
-    test(`a speaker that is ${what} on a living node causes no report, and no Pod is touched`, async () => {
-      const conditions = async () => (await webPods()).map(readiness)
-      const atStart = await conditions()
-      await until(async () => (await owner(announced[0]!)) === lost, `${lost} to announce`)
-      await signalOn(lost, SPEAKER, signal)
-      try {
-        await until(
-          async () => ![undefined, lost].includes(await owner(announced[0]!)) || signal === 'SIGKILL',
-          'a failover',
-        )
-        for (const endMs = Date.now() + TARGET_MS; Date.now() < endMs; await sleep(100))
-          assert.deepEqual(await reports(), [])
-      } finally {
-        if (signal === 'SIGSTOP') await signalOn(lost, SPEAKER, 'SIGCONT')
-      }
-      assert.deepEqual(await conditions(), atStart)
-      await rolledOut()
-    })
+  /** Checks that the speaker's absence, which the other speakers have noticed, has no consequence for Pods. */
+  async function isHarmless(stop: () => Promise<void>, resume: () => Promise<void>): Promise<void> {
+    const conditions = async () => (await webPods()).map(readiness)
+    const atStart = await conditions()
+    const address = announced[0]!
+    await answersAlone(lost, address)
+    try {
+      await stop()
+      await successorOf(lost, address)
+      for (const endMs = Date.now() + TARGET_MS; Date.now() < endMs; await sleep(100))
+        assert.deepEqual(await reports(), [])
+    } finally {
+      await resume()
+    }
+    await answersAlone(lost, address)
+    assert.deepEqual(await conditions(), atStart)
+  }
+
+  test('a frozen speaker on a living node causes no report, and no Pod is touched', () =>
+    isHarmless(
+      () => signalOn(lost, SPEAKER, 'SIGSTOP'),
+      () => signalOn(lost, SPEAKER, 'SIGCONT'),
+    ))
+
+  test('a killed speaker on a living node causes no report, and no Pod is touched', () =>
+    isHarmless(
+      async () => {
+        await signalOn(lost, KUBELET, 'SIGSTOP') // or it would restart the speaker at once
+        await signalOn(lost, SPEAKER, 'SIGKILL')
+      },
+      () => signalOn(lost, KUBELET, 'SIGCONT'),
+    ))
 })

@@ -208,6 +208,7 @@ async function compose(platform: Platform<SpeakerFlags>): Promise<Composition> {
     // Stopped in reverse order: prepare to release the addresses, tell the other speakers, then answer until each address is taken over.
     tasks: [
       responder,
+      composeNodeReporter(platform, membership), // stops late, because it may wait for a probe
       ...bgpSide.tasks,
       forwarding,
       announcing,
@@ -215,7 +216,6 @@ async function compose(platform: Platform<SpeakerFlags>): Promise<Composition> {
       outage,
       config,
       ...statuses,
-      composeNodeReporter(platform, membership),
       ...membershipTasks,
       leaving,
     ],

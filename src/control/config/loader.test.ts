@@ -35,7 +35,7 @@ class Setup {
   readonly log = new FakeLog()
   readonly metrics = new FakeMetrics()
   readonly applied: Config[] = []
-  readonly annotations: Record<string, string> = {}
+  readonly annotations: Record<string, string | undefined> = {}
   readonly loader: ConfigLoader
   readonly stateName: string
   reprocessed = 0
@@ -383,6 +383,10 @@ test('the ConfigurationState gets the annotations of its component, and keeps ot
   setup.loader.annotationsChanged()
   await setup.settle()
   assert.deepEqual(setup.state?.metadata.annotations, { own: 'second', foreign: 'x' })
+  setup.annotations.own = undefined
+  setup.loader.annotationsChanged()
+  await setup.settle()
+  assert.deepEqual(setup.state?.metadata.annotations, { foreign: 'x' })
 })
 
 test('a failed write of the status is repeated', async () => {

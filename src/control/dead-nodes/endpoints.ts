@@ -13,6 +13,7 @@ export interface PodDecision {
 }
 
 export interface EndpointFacts {
+  /** Of the nodes that most speakers report. */
   readonly verdicts: ReadonlyMap<string, NodeVerdict>
   readonly slices: readonly EndpointSliceResource[]
   readonly serviceOf: (ref: ObjectRef) => ServiceResource | undefined
@@ -24,7 +25,7 @@ type SliceEndpoint = NonNullable<EndpointSliceResource['endpoints']>[number]
 /** A ready endpoint of one Service on a reported node. */
 interface Use extends Pick<PodDecision, 'pod' | 'node'> {
   readonly service: ServiceResource
-  /** The Service has no ready endpoint of this address family on a node that nobody reports. */
+  /** The Service has no ready endpoint of this address family on a node without a verdict. */
   readonly isLast: boolean
 }
 

@@ -38,10 +38,8 @@ export interface EndpointRemoverOptions {
   readonly log: Logger
 }
 
-/** What has been done about a node since it was first reported. */
+/** What has been done about a node since most speakers report it. */
 interface Outage {
-  /** Codes of the verdicts that were logged. */
-  readonly logged: Set<string>
   /** UIDs of Pods that were not ready at some time. If one is ready again, its kubelet lives, and is not overruled. */
   readonly removed: Set<string>
   /** UIDs of Pods with an event that says why they stay. */
@@ -63,6 +61,8 @@ export class EndpointRemover implements Task {
   readonly #queue: WorkQueue
   readonly #decisions: Counter
   readonly #outages = new Map<string, Outage>()
+  /** The verdict that was logged last, by node. */
+  readonly #logged = new Map<string, NodeVerdict['code']>()
   #unsubscribe: readonly (() => void)[] = []
 
   constructor(options: EndpointRemoverOptions) {
@@ -113,29 +113,38 @@ export class EndpointRemover implements Task {
   #decide(): PodDecision[] {
     const { states, services, slices, namespace, lbClass, clock } = this.#options
     const speakers = states.list().filter(state => state.metadata.namespace === namespace && isSpeakerState(state))
-    const verdicts = judgeNodes(speakers.map(reportOf), clock.now())
+    const all = judgeNodes(speakers.map(reportOf), clock.now())
+    this.#logVerdicts(all)
+    // The report of a speaker that has died since may stay for long. It must not make two outages look like one.
+    const verdicts = new Map([...all].filter(([, { code }]) => code !== 'tooFewReports'))
     this.#followOutages(verdicts)
-    const mayAct = [...verdicts.values()].some(({ code }) => code === 'nodeUnreachable' || code === 'tooManyNodes')
-    if (!mayAct || !services.synced || !slices.synced) return []
+    if (verdicts.size === 0 || !services.synced || !slices.synced) return []
     const decisions = decidePods({ verdicts, slices: slices.list(), serviceOf: ref => services.get(ref), lbClass })
     return decisions.filter(({ pod, node }) => !this.#outages.get(node)?.removed.has(pod.uid))
   }
 
   #followOutages(verdicts: ReadonlyMap<string, NodeVerdict>): void {
     for (const node of this.#outages.keys()) if (!verdicts.has(node)) this.#outages.delete(node)
+    for (const node of verdicts.keys())
+      if (!this.#outages.has(node)) this.#outages.set(node, { removed: new Set(), kept: new Set() })
+  }
+
+  #logVerdicts(verdicts: ReadonlyMap<string, NodeVerdict>): void {
+    for (const node of this.#logged.keys()) if (!verdicts.has(node)) this.#logged.delete(node)
     for (const [node, { code, message }] of verdicts) {
-      const outage = this.#outages.get(node) ?? { logged: new Set(), removed: new Set(), kept: new Set() }
-      this.#outages.set(node, outage)
-      if (!outage.logged.has(code)) this.#options.log.info({ op: OP, node, reason: code, msg: message })
-      outage.logged.add(code)
+      const before = this.#logged.get(node)
+      const awaitsRenewal = code === 'staleReports' && before === 'nodeUnreachable'
+      if (code === before || awaitsRenewal) continue
+      this.#logged.set(node, code)
+      this.#options.log.info({ op: OP, node, reason: code, msg: message })
     }
   }
 
   #keep(decision: PodDecision): void {
     const { pod, node, reason } = decision
     const { kept } = this.#outages.get(node)!
-    // Every outage has these verdicts for a moment.
-    if (kept.has(pod.uid) || reason.code === 'tooFewReports' || reason.code === 'staleReports') return
+    // Stale reports are no news about a Pod: a controller that was cut off reads those of an outage that is over.
+    if (kept.has(pod.uid) || reason.code === 'staleReports') return
     kept.add(pod.uid)
     this.#options.recorder.event(eventTarget(pods, pod), 'Warning', 'EndpointKept', reason.message)
     this.#record('kept', decision)

@@ -1,0 +1,57 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { type Report, reportOf } from './report.ts'
+import { judgeNodes } from './verdicts.ts'
+
+const NOW = 1_000_000
+
+/** `count` speakers that reported these nodes `ageMs` ago. */
+function reporting(count: number, nodes: readonly string[] = [], ageMs = 0): Report[] {
+  return Array.from({ length: count }, () => new Map(nodes.map(node => [node, NOW - ageMs])))
+}
+
+const CASES: readonly [name: string, reports: Report[][], codes: Record<string, string>][] = [
+  ['nobody reports', [reporting(3)], {}],
+  ['two of three agree', [reporting(2, ['a']), reporting(1)], { a: 'nodeUnreachable' }],
+  ['one of three', [reporting(1, ['a']), reporting(2)], { a: 'tooFewReports' }],
+  ['one of two', [reporting(1, ['a']), reporting(1)], { a: 'tooFewReports' }],
+  ['the only speaker', [reporting(1, ['a'])], { a: 'tooFewReports' }],
+  ['exactly half', [reporting(3, ['a']), reporting(3)], { a: 'tooFewReports' }],
+  [
+    'both sides of a partition reach the API server',
+    [reporting(2, ['a']), reporting(1, ['b', 'c'])],
+    { a: 'nodeUnreachable', b: 'tooFewReports', c: 'tooFewReports' },
+  ],
+  ['two of six nodes', [reporting(4, ['a', 'b']), reporting(2)], { a: 'nodeUnreachable', b: 'nodeUnreachable' }],
+  ['two of five nodes', [reporting(3, ['a', 'b']), reporting(2)], { a: 'tooManyNodes', b: 'tooManyNodes' }],
+  ['reports of 3 s ago', [reporting(2, ['a'], 3000), reporting(1)], { a: 'nodeUnreachable' }],
+  ['older reports', [reporting(2, ['a'], 3001), reporting(1)], { a: 'staleReports' }],
+  ['one report is old', [reporting(1, ['a']), reporting(1, ['a'], 4000), reporting(1)], { a: 'staleReports' }],
+  ['reports from the future', [reporting(2, ['a'], -3001), reporting(1)], { a: 'staleReports' }],
+]
+
+for (const [name, reports, codes] of CASES)
+  test(`verdicts: ${name}`, () => {
+    const verdicts = [...judgeNodes(reports.flat(), NOW)]
+    assert.deepEqual(Object.fromEntries(verdicts.map(([node, { code }]) => [node, code])), codes)
+  })
+
+test('a node whose reports wait for their renewal counts towards the limit', () => {
+  const report = new Map([
+    ['earlier', NOW - 4000],
+    ['later', NOW],
+  ])
+  assert.deepEqual(judgeNodes([report, report, report, ...reporting(2)], NOW).get('later'), {
+    code: 'tooManyNodes',
+    message:
+      '3 of 5 speakers get no heartbeat and no answer from node later, but 2 nodes are unreachable and the limit is 1',
+  })
+})
+
+test('an invalid annotation reports nothing', () => {
+  const read = (text: string) => [
+    ...reportOf({ metadata: { name: 'speaker-a', annotations: { 'metallb.io/unreachable-nodes': text } } }),
+  ]
+  for (const text of ['', '{', 'null', '7', '"ab"', '{"b":"now"}']) assert.deepEqual(read(text), [], text)
+  assert.deepEqual(read('{"b":7}'), [['b', 7]])
+})
