@@ -32,6 +32,10 @@ const PROGRAMS: Readonly<Record<CommandName, () => Promise<Program>>> = {
     const { DIAGNOSE, diagnoseCommand } = await import('./cli/diagnose.ts')
     return { description: DIAGNOSE, main: diagnoseCommand }
   },
+  async drain() {
+    const { DRAIN, drainCommand } = await import('./cli/drain.ts')
+    return { description: DRAIN, main: drainCommand }
+  },
   async explain() {
     const { EXPLAIN, explainCommand } = await import('./cli/explain.ts')
     return { description: EXPLAIN, main: explainCommand }
@@ -39,6 +43,10 @@ const PROGRAMS: Readonly<Record<CommandName, () => Promise<Program>>> = {
   async lab() {
     const { LAB, labCommand } = await import('./cli/lab.ts')
     return { description: LAB, main: labCommand }
+  },
+  async move() {
+    const { MOVE, moveCommand } = await import('./cli/move.ts')
+    return { description: MOVE, main: moveCommand }
   },
   async plan() {
     const { PLAN, planCommand } = await import('./cli/plan.ts')
@@ -55,6 +63,10 @@ const PROGRAMS: Readonly<Record<CommandName, () => Promise<Program>>> = {
   async ui() {
     const { UI, uiCommand } = await import('./cli/ui.ts')
     return { description: UI, main: uiCommand }
+  },
+  async undrain() {
+    const { UNDRAIN, undrainCommand } = await import('./cli/drain.ts')
+    return { description: UNDRAIN, main: undrainCommand }
   },
   async validate() {
     const { VALIDATE, validateCommand } = await import('./cli/validate.ts')

@@ -1,7 +1,7 @@
-/** Layer 2 with selected interfaces that fail, and with `--hold-down`. */
+/** Layer 2 with selected interfaces that fail, with `--hold-down`, and with the commands that move addresses. */
 import assert from 'node:assert/strict'
 import { after, before, describe, test } from 'node:test'
-import { BACK_ENDS, DEMO_MANIFEST, type Host, type Lab, startLab, waitFor } from '../../src/lab/index.ts'
+import { BACK_ENDS, DEMO_MANIFEST, type Host, type Lab, run, startLab, waitFor } from '../../src/lab/index.ts'
 import { addressOf, podsReady, serveDemo, whyNoLab } from './harness.ts'
 
 const skip = whyNoLab() ?? false
@@ -113,3 +113,38 @@ for (const holdDown of ['0', '4s'])
       assert.equal(/"held":true/.test(log()), holdDown !== '0')
     })
   })
+
+describe('metallbctl drain, undrain and move', { skip }, () => {
+  let lab: Lab
+  before(async () => {
+    lab = await startLab({ name: 'electdrain', notReadyAfterMs: 1000 })
+  })
+  after(() => lab?.close())
+
+  async function metallbctl(...args: string[]) {
+    const flags = ['--kubeconfig', lab.kubeconfig, '--timeout', '30s']
+    const { code, stdout, stderr } = await run([process.execPath, 'src/apps/metallbctl.ts', ...args, ...flags])
+    return { code, text: stdout + stderr }
+  }
+
+  test('when a command returns, the node that it names answers', async () => {
+    const { address, owner: first } = await serveDemo(lab)
+    /** Returns the node to which the command says the address moves. */
+    const moved = async (...args: string[]) => {
+      const { code, text } = await metallbctl(...args)
+      assert.equal(code, 0, text)
+      assert.doesNotMatch(text, /warning/)
+      const [, target] = /default\/web .* -> (\S+)/.exec(text) ?? assert.fail(text)
+      assert.equal(await lab.owner(address), target, text)
+      return target!
+    }
+    const second = await moved('drain', first)
+    assert.notEqual(second, first)
+    const refused = await metallbctl('move', 'service', 'default/web', '--to', first)
+    assert.equal(refused.code, 1)
+    assert.match(refused.text, /cannot announce it: .* is labelled metallb.io\/drain/)
+    assert.equal(await moved('undrain', first), first)
+    assert.equal(await moved('move', 'service', 'default/web', '--to', second), second)
+    assert.equal(await moved('move', 'service', 'default/web', '--clear'), first)
+  })
+})

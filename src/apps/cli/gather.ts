@@ -2,7 +2,14 @@
 import type { Access } from '../../adapters/kube/index.ts'
 import { type PodResource, pods } from '../../api/index.ts'
 import type { Probes } from '../../control/diagnose/index.ts'
-import { type Answers, type Cluster, clusterOf, NOT_ASKED, type ServiceView } from '../../control/explain/index.ts'
+import {
+  type Answers,
+  type Cluster,
+  clusterOf,
+  NOT_ASKED,
+  type ServiceView,
+  type Silent,
+} from '../../control/explain/index.ts'
 import { objectKey } from '../../core/object.ts'
 import { type KubeApi, KubeError } from '../../ports/index.ts'
 import { STATE_PATH } from '../speaker/state.ts'
@@ -89,10 +96,14 @@ export async function askAbout(
 
 function sorted(replies: readonly SpeakerAnswer<ServiceView>[]): Answers {
   const views = replies.flatMap(({ state }) => (state instanceof KubeError ? [] : state))
-  const silent = replies.flatMap(({ node, state }) =>
+  return { views, silent: silentAmong(replies) }
+}
+
+/** The speakers that did not answer, and why. */
+export function silentAmong(replies: readonly SpeakerAnswer<unknown>[]): Silent[] {
+  return replies.flatMap(({ node, state }) =>
     state instanceof KubeError
       ? { node, error: state.message, ...(state.code === 'NETWORK' && { isUnreachable: true as const }) }
       : [],
   )
-  return { views, silent }
 }

@@ -5,12 +5,15 @@ export const SUMMARIES = {
   convert: 'converts BGPPeers between their versions, and the configuration of MetalLB before 0.13 to objects',
   demo: 'shows a Service, its address, and a failover in a cluster on this machine',
   diagnose: 'finds the first problem that keeps clients from reaching a Service, and suggests a remedy',
+  drain: 'moves addresses and routes away from a node, and waits until they have moved',
   explain: 'shows why a Service has an address or none, and why each node announces it or not',
   lab: 'runs a bare-metal cluster in network namespaces on this machine',
+  move: 'moves the layer 2 address of a Service to a node, and waits until it has moved',
   plan: 'shows what a configuration change would do to addresses and announcements',
   probe: 'asks from the nodes who answers ARP or NDP for an address',
   show: 'shows BGP and BFD sessions, and the routes that speakers advertise',
   ui: 'opens a page that shows the cluster, the way to each Service, and what changes',
+  undrain: 'lets a drained node announce again, and waits until it does',
   validate: 'checks a configuration, and shows what applying files would change',
 } as const
 

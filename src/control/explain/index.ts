@@ -12,4 +12,13 @@ export {
 } from './explain.ts'
 export { type Members, membersOf } from './members.ts'
 export { lbClassOf, podsOf, speakerNodes, whyIdle } from './processes.ts'
-export { type Answers, hasRouter, NOT_ASKED, type ServiceView, type SessionView, type WithSource } from './speakers.ts'
+export {
+  type Answers,
+  hasRouter,
+  NOT_ASKED,
+  type ServiceView,
+  type SessionView,
+  type Silent,
+  type WithSource,
+  withViews,
+} from './speakers.ts'

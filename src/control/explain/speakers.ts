@@ -44,8 +44,8 @@ export interface Silent {
 export const NOT_ASKED: Answers = { views: [], silent: [] }
 
 /** Adds the speakers' view of each other. If views differ, that of the speaker that sees most others is used. */
-export function withViews(state: ClusterState, views: readonly ServiceView[]): ClusterState {
-  const seen = (view: ServiceView) => view.speaker.members?.length ?? 0
+export function withViews(state: ClusterState, views: readonly Pick<ServiceView, 'node' | 'speaker'>[]): ClusterState {
+  const seen = (view: Pick<ServiceView, 'speaker'>) => view.speaker.members?.length ?? 0
   const deciding = views.filter(({ speaker }) => speaker.waiting === undefined)
   const [best] = [...deciding].sort((a, b) => seen(b) - seen(a))
   if (best === undefined) return state

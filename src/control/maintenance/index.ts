@@ -1,0 +1,6 @@
+export { drainProgress } from './drain.ts'
+export { moveProgress, whyNotMovable } from './move.ts'
+export type { Move, Outcome, Progress, Route, Stay } from './progress.ts'
+export { type Facts, Situation, type SpeakerFacts } from './situation.ts'
+export { undrainProgress } from './undrain.ts'
+export { counted, shortList } from './words.ts'

@@ -1,0 +1,48 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { aSituation, type Sketch } from '../../testing/maintenance.ts'
+import { moveProgress, whyNotMovable } from './index.ts'
+
+const KEY = 'default/web'
+const WEB = { name: 'web', ip: '10.0.0.1', prefers: 'n3' }
+const OLDER = { name: 'dns', ip: '10.0.0.1', created: '2025-01-01T00:00:00Z' }
+
+const refusals: [Partial<Sketch>, RegExp][] = [
+  [{ services: [] }, /^there is no Service default\/web$/],
+  [{ services: [{ ...WEB, ip: '192.0.2.9' }] }, /no single pool contains 192.0.2.9/],
+  [{ mode: 'bgp' }, /announced by BGP only/],
+  [{ services: [{ ...WEB, localOn: ['n1'] }] }, /node n3 cannot announce it: .* no endpoint on node n3 can serve$/],
+  [{ drained: ['n3'] }, /node n3 cannot announce it: .* is labelled metallb.io\/drain$/],
+  [{ view: { members: ['n1', 'n2'] } }, /node n3 cannot announce it: Node n3: no live speaker/],
+  [{ services: [WEB, { ...OLDER, prefers: 'n2' }] }, /with an older Service: Service default\/dns .* n2 is preferred/],
+]
+for (const [sketch, why] of refusals)
+  test(`a move is refused: ${why.source}`, () =>
+    assert.match(whyNotMovable(KEY, 'n3', aSituation({ services: [WEB], ...sketch })) ?? 'allowed', why))
+
+test('beside older speakers a move is refused, unless the node is the owner anyway', () => {
+  const refusals = ['n1', 'n2', 'n3'].flatMap(prefers => {
+    return whyNotMovable(KEY, prefers, aSituation({ services: [{ ...WEB, prefers }], view: { reports: {} } })) ?? []
+  })
+  assert.equal(refusals.length, 2)
+  for (const refusal of refusals) assert.match(refusal, /^the speakers ignore a preferred node/)
+})
+
+test('a move takes the Services with the same address along, and waits for all of them', () => {
+  const services = [WEB, OLDER]
+  const before = aSituation({ services, announces: { n1: ['web', 'dns'] } })
+  const progress = (announces: Sketch['announces']) =>
+    moveProgress(KEY, 'n3', before, aSituation({ services, announces }))
+  const half = progress({ n1: ['dns'], n3: ['web'] })
+  assert.deepEqual(
+    half.moves.map(({ service, from, to }) => `${service} ${from} ${to}`),
+    ['default/dns n1 n3', 'default/web n1 n3'],
+  )
+  assert.deepEqual(half.outcome, { kind: 'waiting', message: '1 Service to move: default/dns (on n1)' })
+  assert.equal(progress({ n3: ['web', 'dns'] }).outcome.kind, 'done')
+})
+
+test('a move fails if the node fails meanwhile', () => {
+  const now = aSituation({ services: [WEB], view: { members: ['n1', 'n2'] } })
+  assert.equal(moveProgress(KEY, 'n3', aSituation({ services: [WEB] }), now).outcome.kind, 'blocked')
+})

@@ -1,0 +1,68 @@
+/** How far a change has come. The JSON output has the same field names. */
+import { formatAddress } from '../../core/ip/index.ts'
+import type { Situation } from './situation.ts'
+import { counted, shortList } from './words.ts'
+
+/** A Service that gets another layer 2 owner. */
+export interface Move {
+  readonly service: string
+  readonly addresses: readonly string[]
+  /** The nodes that announced it before the change. */
+  readonly from: readonly string[]
+  readonly to: string
+}
+
+/** A Service that a drained node goes on announcing by layer 2. */
+export interface Stay {
+  readonly service: string
+  readonly addresses: readonly string[]
+  readonly why: string
+}
+
+/** A BGP route that gets or loses the community GRACEFUL_SHUTDOWN. */
+export interface Route {
+  readonly prefix: string
+  readonly gracefulShutdown: boolean
+  /** No other node sends a preferred route, so routers go on using this one. */
+  readonly staysInUse: boolean
+}
+
+export interface Outcome {
+  /** `blocked`: waiting would not help. `unknown`: it cannot be found out whether it is done. */
+  readonly kind: 'done' | 'waiting' | 'blocked' | 'unknown'
+  /** With `waiting`: what for. */
+  readonly message: string
+}
+
+export interface Progress {
+  readonly moves: readonly Move[]
+  readonly stays: readonly Stay[]
+  readonly routes: readonly Route[]
+  readonly outcome: Outcome
+}
+
+export function nothingMoves(outcome: Outcome): Progress {
+  return { moves: [], stays: [], routes: [], outcome }
+}
+
+/** The Services, among `keys`, that had another announcer than the owner that they should have now. */
+export function movesOf(keys: readonly string[], before: Situation, now: Situation): Move[] {
+  return keys.flatMap(service => {
+    const from = before.announcersOf(service)
+    const to = now.ownerOf(service)
+    if (to === undefined || from.join() === to) return []
+    return { service, addresses: addressesOf(service, now), from, to }
+  })
+}
+
+export function addressesOf(key: string, { services }: Situation): string[] {
+  return services.get(key)?.addresses.map(formatAddress) ?? []
+}
+
+/** Undefined if each of the Services is announced by its owner and by no other node. */
+export function pendingMoves(keys: readonly string[], now: Situation): Outcome | undefined {
+  const pending = keys.filter(key => now.announcersOf(key).join() !== (now.ownerOf(key) ?? ''))
+  if (pending.length === 0) return undefined
+  const places = pending.map(key => `${key} (on ${now.announcersOf(key).join(' and ') || 'no node'})`)
+  return { kind: 'waiting', message: `${counted(pending.length, 'Service')} to move: ${shortList(places)}` }
+}

@@ -1,0 +1,66 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { anObject, aSession, aSituation, HEALTHY, type Sketch } from '../../testing/maintenance.ts'
+import { undrainProgress } from './index.ts'
+
+const BEFORE: Sketch = { services: [{ name: 'web', ip: '10.0.0.1', prefers: 'n1' }], announces: { n2: ['web'] } }
+const UNREACHABLE = [{ node: 'n1', error: 'connection refused', isUnreachable: true as const }]
+
+/** Of undraining n1. */
+function progress(now: Partial<Sketch>) {
+  return undrainProgress('n1', aSituation({ ...BEFORE, drained: ['n1'] }), aSituation({ ...BEFORE, ...now }))
+}
+
+function speakerPod(nodeName: string, phase: string) {
+  const metadata = { namespace: 'metallb-system', labels: { component: 'speaker' } }
+  return anObject('v1', 'Pod', `speaker-${nodeName}`, { spec: { nodeName }, status: { phase } }, metadata)
+}
+
+const withReport = (change: object) => ({ reports: { n1: { ...HEALTHY, ...change }, n2: HEALTHY, n3: HEALTHY } })
+
+const afterReboot: [Partial<Sketch>, waitsFor: string][] = [
+  [{ silent: UNREACHABLE, objects: [speakerPod('n2', 'Running')] }, 'the speaker on n1: the node has no speaker Pod'],
+  [
+    { silent: UNREACHABLE, objects: [speakerPod('n1', 'Pending')] },
+    'the speaker on n1: Pod metallb-system/speaker-n1: is Pending',
+  ],
+  [{ silent: UNREACHABLE }, 'the speaker on n1 to answer: connection refused'],
+  [{ view: { waiting: 'waiting to join' } }, 'the speaker on n1, which is waiting to join'],
+  [{ view: { members: ['n2', 'n3'] } }, 'the speakers on n1, n2, n3 to see the one on n1'],
+  [{ view: withReport({ forwarding: 'failed' }) }, 'kube-proxy on n1 to pass its health check'],
+  [{ view: { held: ['n1'] } }, 'the hold-down period of n1 to end (--hold-down)'],
+  [{}, '1 Service to move: default/web (on n2)'],
+  [{ mode: 'bgp', sessions: { n1: [aSession({ '10.0.0.1/32': [] }, 'connect')] } }, 'a BGP session of n1 with tor'],
+  [
+    { mode: 'bgp', sessions: { n1: [aSession({ '10.0.0.1/32': ['65535:0'] })] } },
+    '1 BGP route to be sent without GRACEFUL_SHUTDOWN: 10.0.0.1/32',
+  ],
+]
+for (const [now, message] of afterReboot)
+  test(`undrain waits for ${message}`, () => assert.deepEqual(progress(now).outcome, { kind: 'waiting', message }))
+
+test('undrain is done when the node has its addresses back', () => {
+  const { moves, outcome } = progress({ announces: { n1: ['web'] } })
+  assert.deepEqual(moves, [{ service: 'default/web', addresses: ['10.0.0.1'], from: ['n2'], to: 'n1' }])
+  assert.deepEqual(outcome, { kind: 'done', message: 'node n1 is in service' })
+})
+
+test('undrain does not wait for kube-proxy in a cluster that has none', () => {
+  const failed = { ...HEALTHY, forwarding: 'failed' as const }
+  const view = { reports: { n1: failed, n2: failed, n3: failed } }
+  assert.equal(progress({ view, announces: { n1: ['web'] } }).outcome.kind, 'done')
+})
+
+test('one BGP session that has the routes is enough', () => {
+  const sessions = { n1: [aSession({ '10.0.0.1/32': [] }), aSession({ '10.0.0.1/32': [] }, 'connect')] }
+  const { routes, outcome } = progress({ mode: 'bgp', sessions })
+  assert.deepEqual(routes, [{ prefix: '10.0.0.1/32', gracefulShutdown: false, staysInUse: false }])
+  assert.equal(outcome.kind, 'done')
+})
+
+test('a cordoned node stays drained only if its speaker has --drain-cordoned', () => {
+  assert.equal(progress({ cordoned: ['n1'], announces: { n1: ['web'] } }).outcome.kind, 'done')
+  const { outcome } = progress({ cordoned: ['n1'], view: withReport({ drainCordoned: true }) })
+  assert.equal(outcome.kind, 'blocked')
+  assert.match(outcome.message, /stays drained, because it is cordoned .* kubectl uncordon n1$/)
+})

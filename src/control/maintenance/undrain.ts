@@ -1,0 +1,78 @@
+/** Does a node that lost the drain label take traffic again? */
+import { drainReason, nodesNotForwarding } from '../../core/announcement/index.ts'
+import { formatReason } from '../../core/reason.ts'
+import { membersOf } from '../explain/index.ts'
+import { movesOf, nothingMoves, type Outcome, type Progress, pendingMoves } from './progress.ts'
+import { pendingRoutes, type Routes, sentRoutes, stateOf, unconfirmedRoutes, wantedRoutes } from './routes.ts'
+import type { Situation } from './situation.ts'
+import { shortList } from './words.ts'
+
+export function undrainProgress(node: string, before: Situation, now: Situation): Progress {
+  // A node that cannot announce yet should own nothing, so without this it would be done at once.
+  const obstacle = stillDrained(node, now) ?? waitingFor(speakerTrouble(node, now) ?? nodeTrouble(node, now))
+  if (obstacle !== undefined) return nothingMoves(obstacle)
+  const keys = [...now.services.keys()].filter(key => now.ownerOf(key) === node)
+  const wanted = wantedRoutes(node, now)
+  const restored = [...wanted].flatMap(([prefix, isLowered]) => (isLowered ? [] : prefix))
+  const done: Outcome = { kind: 'done', message: `node ${node} is in service` }
+  return {
+    moves: movesOf(keys, before, now),
+    stays: [],
+    routes: restored.map(prefix => ({ prefix, gracefulShutdown: false, staysInUse: false })),
+    outcome: pendingMoves(keys, now) ?? routesNotSent(wanted, node, now) ?? done,
+  }
+}
+
+function waitingFor(message: string | undefined): Outcome | undefined {
+  return message === undefined ? undefined : { kind: 'waiting', message }
+}
+
+function stillDrained(node: string, now: Situation): Outcome | undefined {
+  const { nodes, reports, options } = stateOf(node, now)
+  const reason = drainReason(nodes.get(node), reports?.get(node) ?? options)
+  if (reason === undefined) return undefined
+  const isLabelled = drainReason(nodes.get(node), { drainCordoned: false }) !== undefined
+  const message = isLabelled
+    ? `${reason.message} again`
+    : `node ${node} stays drained, because it is cordoned and its speaker has --drain-cordoned: run kubectl uncordon ${node}`
+  return { kind: 'blocked', message }
+}
+
+/** Right after a reboot the Pod and the Node may still be shown as ready, so the speaker's own answer counts most. */
+function speakerTrouble(node: string, now: Situation): string | undefined {
+  const speaker = `the speaker on ${node}`
+  const answer = now.answerOf(node)
+  if (answer !== undefined) return answer.speaker.waiting && `${speaker}, which is ${answer.speaker.waiting}`
+  const { nodes, absent } = membersOf(now.facts.cluster)
+  const reason = absent.get(node)
+  if (reason !== undefined) return `${speaker}: ${formatReason(reason)}`
+  if (nodes?.has(node) === false) return `${speaker}: the node has no speaker Pod`
+  const silence = now.silenceOf(node)
+  return silence?.isUnreachable && `${speaker} to answer: ${silence.error}`
+}
+
+function nodeTrouble(node: string, { facts, state }: Situation): string | undefined {
+  const deciding = facts.speakers.filter(({ speaker }) => speaker.waiting === undefined)
+  const unaware = deciding.filter(({ speaker }) => speaker.members?.includes(node) === false).map(one => one.node)
+  if (unaware.length > 0) return `the speakers on ${shortList(unaware)} to see the one on ${node}`
+  if (nodesNotForwarding(state.reports ?? new Map()).has(node)) return `kube-proxy on ${node} to pass its health check`
+  if (state.held?.has(node)) return `the hold-down period of ${node} to end (--hold-down)`
+  return undefined
+}
+
+/** One session is enough for a route, because a peer that is down for good must not keep the node out of service. */
+function routesNotSent(wanted: Routes, node: string, now: Situation): Outcome | undefined {
+  if (wanted.size === 0) return undefined
+  const sent = sentRoutes(node, now)
+  if (sent === undefined) return unconfirmedRoutes(node, now)
+  const { neighbors } = now.answerOf(node)!
+  const down = neighbors.filter(({ state }) => state !== 'established' && state !== 'unknown')
+  const missing = [...wanted.keys()].filter(prefix => !sent.has(prefix))
+  // Such as an IPv6 route for peers that take only IPv4.
+  const refused = new Set(neighbors.flatMap(({ routes }) => routes.flatMap(one => (one.notSent ? one.prefix : []))))
+  const lowered = [...sent].flatMap(([prefix, isLowered]) => (isLowered && wanted.get(prefix) === false ? prefix : []))
+  if (missing.length > 0 && down.length > 0)
+    return waitingFor(`a BGP session of ${node} with ${shortList(down.map(({ name }) => name))}`)
+  const unsent = missing.filter(prefix => !refused.has(prefix))
+  return pendingRoutes([...unsent, ...lowered], 'to be sent without GRACEFUL_SHUTDOWN')
+}
