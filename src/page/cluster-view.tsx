@@ -75,7 +75,7 @@ interface CardProps {
 }
 
 function NodeCard({ node, owned, model: { sessions } }: CardProps) {
-  const { id, address, problem, cordoned, layer2, bgp } = node
+  const { id, address, problem, cordoned, drained, layer2, bgp } = node
   const own = sessions.filter(one => one.node === id)
   const down = own.filter(({ state }) => state === 'down')
   const isCutOff = down.length > 0 && down.length === own.length
@@ -87,6 +87,7 @@ function NodeCard({ node, owned, model: { sessions } }: CardProps) {
       </h3>
       {problem !== undefined && <p class="bad">{problem}</p>}
       {cordoned && <p>cordoned</p>}
+      {drained && <p>drained: the last choice for every Service</p>}
       <ul class="addresses" aria-label={`Addresses that ${id} answers for`}>
         {owned.slice(0, ADDRESSES_SHOWN).map(({ id: service, addresses }) => (
           <li key={service} data-moves={service}>

@@ -27,6 +27,17 @@ function model(...objects: KubeObject[]): Model {
 const base = [pool('blue', ['192.0.2.10/31']), advertisement, node('n1'), node('n2')]
 const speakers = [speakerPod('n1'), speakerPod('n2')]
 
+test('a node with the drain label is shown as drained, and that is why it does not announce', () => {
+  const drained = { ...node('n1'), metadata: { name: 'n1', labels: { 'metallb.io/drain': '' } } }
+  const objects = [base[0]!, advertisement, drained, node('n2'), service('web', '192.0.2.10'), slice('web', 'n1')]
+  assert.deepEqual(
+    model(...objects).nodes.map(({ drained }) => drained),
+    [true, false],
+  )
+  const [decision] = path(...objects).decisions
+  assert.match(decision!.why, /node n1 is labelled metallb.io\/drain/)
+})
+
 test('a Service has its addresses and the node that answers; a dead node does not count', () => {
   const ready = [{ type: 'Ready', status: 'False', message: 'gone' }]
   const dead = { ...node('n1'), status: { conditions: ready } } as KubeObject

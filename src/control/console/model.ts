@@ -44,6 +44,8 @@ export interface NodeRow {
   /** Why it cannot announce. */
   readonly problem?: string
   readonly cordoned: boolean
+  /** By its label. Whether a cordon drains too is a flag of its speaker. */
+  readonly drained: boolean
   /** The number of Services that it announces by each protocol. */
   readonly layer2: number
   readonly bgp: number

@@ -1,3 +1,5 @@
+import { parseNode } from '../../api/index.ts'
+import { drainReason } from '../../core/announcement/index.ts'
 import { formatReason } from '../../core/reason.ts'
 import { type Cluster, membersOf } from '../explain/index.ts'
 import type { NodeRow, ServiceRow } from './model.ts'
@@ -7,7 +9,9 @@ export function nodeRows(cluster: Cluster, services: readonly ServiceRow[]): Nod
   const { absent, nodes: members } = membersOf(cluster)
   const [layer2, bgp] = [countsOf(services, 'layer2'), countsOf(services, 'bgp')]
   return (cluster.snapshot.nodes ?? [])
-    .map(({ metadata: { name }, spec, status }) => {
+    .map(node => {
+      const { metadata, spec, status } = node
+      const { name } = metadata
       const reason = absent.get(name)
       const missing = members?.has(name) === false ? 'no speaker runs on it' : undefined
       const own = reason?.object?.kind === 'Node' ? reason.message : reason && formatReason(reason)
@@ -17,6 +21,7 @@ export function nodeRows(cluster: Cluster, services: readonly ServiceRow[]): Nod
         address: status?.addresses?.find(({ type }) => type === 'InternalIP')?.address ?? '',
         ...(problem !== undefined && { problem }),
         cordoned: spec?.unschedulable === true,
+        drained: drainReason(parseNode(node), { drainCordoned: false }) !== undefined,
         layer2: layer2.get(name) ?? 0,
         bgp: bgp.get(name) ?? 0,
       }

@@ -9,6 +9,7 @@ export function planAssumptions({ pods }: Cluster, services: readonly PlannedSer
   const selected = layer2.some(one => one.protocol === 'layer2' && one.interfaces !== 'all')
   return [
     ...(announcements.length > 0 && speakerNodes(pods) === undefined ? ['a speaker runs on every node'] : []),
+    ...(announcements.length > 0 ? ['kube-proxy is healthy on every node, and all speakers are of this release'] : []),
     ...(layer2.length > 0
       ? ['layer 2: speakers see one another (--require-majority), none is held down (--hold-down)']
       : []),

@@ -46,6 +46,7 @@ function valuesOf(service: Compared | undefined, what: PlannedChange['what']): s
 
 function placeOf(announcement: PlannedAnnouncement): string {
   const { node } = announcement
+  // A drained node that keeps its layer 2 address changes nothing for clients.
   if (announcement.protocol === 'layer2') return `${announcement.address}@${node}`
   return `${announcement.prefix}@${node}${announcement.drained ? ' drained' : ''}`
 }

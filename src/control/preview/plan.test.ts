@@ -143,6 +143,18 @@ test('with --drain-cordoned a cordoned node is drained, and the change shows tha
   assert.deepEqual(comparePlans(now, without), [], 'without the flag a cordon has no effect')
 })
 
+test('a layer 2 address leaves a drained node, and is marked if it cannot', () => {
+  const rest = [pool(['10.0.0.0/24']), ours('L2Advertisement', 'l2', {}), ...bgp.slice(3)]
+  const drained = (name: string) => object('v1', 'Node', name, {}, { labels: { 'metallb.io/drain': '' } })
+  const ownerAmong = (...all: KubeObject[]) => {
+    const [owner] = planned([...rest, ...all]).services[0]!.announcements
+    return [owner!.node, owner!.drained]
+  }
+  assert.deepEqual(ownerAmong(drained('n1'), nodes[1]!), ['n2', undefined])
+  assert.deepEqual(ownerAmong(nodes[0]!, drained('n2')), ['n1', undefined])
+  assert.deepEqual(ownerAmong(drained('n2')), ['n2', true])
+})
+
 test('if the speaker Pods are known, only their nodes announce', () => {
   const l2 = ours('L2Advertisement', 'l2', {})
   const { announcements } = planned([...bgp, l2, ...nodes, speakerOn('n1')]).services[0]!
@@ -158,8 +170,10 @@ test('a plan lists the assumptions that matter for it', () => {
     return planAssumptions(cluster, services)
   }
   const majority = 'layer 2: speakers see one another (--require-majority), none is held down (--hold-down)'
+  const healthy = 'kube-proxy is healthy on every node, and all speakers are of this release'
   assert.deepEqual(assumptionsOf([]), [])
   assert.deepEqual(assumptionsOf([...bgp, ...nodes, speakerOn('n1')]), [
+    healthy,
     'BGP: the sessions with the peers are established',
   ])
   assert.deepEqual(
@@ -171,6 +185,7 @@ test('a plan lists the assumptions that matter for it', () => {
     ]),
     [
       'a speaker runs on every node',
+      healthy,
       majority,
       'layer 2: the interfaces that advertisements select exist and can be used',
     ],

@@ -11,7 +11,14 @@ import { type Prediction, predict } from './predict.ts'
 
 /** One address announced by one node. The JSON output has the same field names. */
 export type PlannedAnnouncement =
-  | { protocol: 'layer2'; node: string; address: string; interfaces: readonly string[] | 'all' }
+  | {
+      protocol: 'layer2'
+      node: string
+      address: string
+      interfaces: readonly string[] | 'all'
+      /** The node is drained, and no other one is better. */
+      drained?: true
+    }
   | {
       protocol: 'bgp'
       node: string
@@ -86,10 +93,12 @@ function planService(service: Service, { allocator, outcomes }: Prediction, stat
 
 function announcementsOf(service: Service, layer2: ReturnType<typeof explainLayer2>, state: ClusterState) {
   const announcements: PlannedAnnouncement[] = []
-  for (const { node, announces, interfaces } of layer2.nodes)
-    if (announces)
-      for (const address of layer2.addresses)
-        announcements.push({ protocol: 'layer2', node, address: formatAddress(address), interfaces })
+  for (const { node, announces, interfaces, reasons } of layer2.nodes) {
+    if (!announces) continue
+    const drained = reasons.some(({ code }) => code === 'nodeDrained')
+    for (const address of layer2.addresses.map(formatAddress))
+      announcements.push({ protocol: 'layer2', node, address, interfaces, ...(drained && { drained }) })
+  }
   const admission = admit(service, state.config)
   if (!('pool' in admission) || !handlesClass(service, state.options.lbClass)) return announcements
   const bgp = bgpAnnouncements(admission, state).map(({ node, address, ...rest }): PlannedAnnouncement => {
