@@ -34,7 +34,7 @@ test('a node with the drain label is shown as drained, and that is why it does n
     model(...objects).nodes.map(({ drained }) => drained),
     [true, false],
   )
-  const [decision] = path(...objects).decisions
+  const [decision] = path(...objects)!.decisions
   assert.match(decision!.why, /node n1 is labelled metallb.io\/drain/)
 })
 
