@@ -25,6 +25,7 @@ const CLUSTERS: readonly TestCluster[] = [
   { name: 'install', nodes: 1, proxy: 'nftables', scenarios: ['helm', 'install-guide', 'removal'] },
   { name: 'frr', nodes: 1, proxy: 'nftables', hasFrr: true, scenarios: ['frr', 'frr-k8s', 'operator', 'all-in-one'] },
   { name: 'endpoints', nodes: 3, proxy: 'nftables', scenarios: ['dead-node'] },
+  { name: 'health', nodes: 3, proxy: 'nftables', scenarios: ['node-health'] },
   { name: 'quiet', nodes: 1, proxy: 'nftables', scenarios: ['quiet'] },
 ]
 

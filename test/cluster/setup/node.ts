@@ -1,6 +1,6 @@
 /** A node: namespaces of its own for processes, mounts and host name, around a network namespace of the lab. */
 import { spawn } from 'node:child_process'
-import { existsSync, mkdirSync, openSync, readFileSync } from 'node:fs'
+import { existsSync, mkdirSync, openSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { inside, must, type NodePlan, waitFor } from '../../../src/lab/index.ts'
 import { PATH } from '../../programs.ts'
@@ -56,6 +56,13 @@ function startDetached([program = '', ...args]: readonly string[], log: string):
   return child.pid!
 }
 
+const commandFile = (dir: string, program: string) => join(dir, `${program}.command`)
+
+/** Starts a daemon as `Node.start` did, also from another process. `dir` is the node's folder. */
+export function startAgain(dir: string, program: string): void {
+  startDetached(JSON.parse(readFileSync(commandFile(dir, program), 'utf8')), join(dir, 'log', `${program}.log`))
+}
+
 export class Node {
   readonly plan: NodePlan
   /** Has the configuration files, and `log`, which is the node's /var/log. */
@@ -85,7 +92,8 @@ export class Node {
   /** Starts a daemon. Its output goes to log/PROGRAM.log. */
   start(program: string, flags: Readonly<Record<string, string | number | boolean>>): void {
     const args = Object.entries(flags).map(([name, value]) => `--${name}=${value}`)
-    startDetached([...this.#enter, program, ...args], join(this.dir, 'log', `${program}.log`))
+    writeFileSync(commandFile(this.dir, program), JSON.stringify([...this.#enter, program, ...args]))
+    startAgain(this.dir, program)
   }
 
   must(argv: readonly string[]): Promise<string> {

@@ -1,0 +1,54 @@
+/** Pools with IPv4 and IPv6 for layer 2 and for BGP, and a router that has a session with BFD to each node. */
+import { SERVICE_RANGE, SERVICE_RANGE6 } from '../../src/lab/index.ts'
+import { bgpGuide } from '../e2e/bgp-router.ts'
+import { serviceYaml } from '../e2e/harness.ts'
+import type { Frr } from '../interop/frr.ts'
+import { addressesOf, client, node, owner, plan, router } from './cluster.ts'
+import { LAYER_2, startRouter } from './installation.ts'
+import { until } from './until.ts'
+
+const BFD_MS = 400
+
+export const DUAL_STACK_POOLS = [
+  LAYER_2.replace(SERVICE_RANGE, `${SERVICE_RANGE}, '${SERVICE_RANGE6}'`),
+  bgpGuide(BFD_MS)
+    .replace('[203.0.113.0/24]', `[203.0.113.0/24, '2001:db8:113::/120'], autoAssign: false`)
+    .replace('  bfdProfile:', '  dualStackAddressFamily: true\n  bfdProfile:'),
+].join('\n')
+
+export function dualStackService(name: string, app: string, pool: 'lan' | 'bgp', policy = 'Cluster'): string {
+  const yaml = serviceYaml(name, app, `ipFamilyPolicy: RequireDualStack, externalTrafficPolicy: ${policy}`)
+  return yaml.replace(`name: ${name}`, `name: ${name}, annotations: { metallb.io/address-pool: ${pool} }`)
+}
+
+/** With so many, each of three nodes has an address. */
+export const ON_LAN = ['lan-1', 'lan-2', 'lan-3', 'lan-4', 'lan-5', 'lan-6']
+
+/** Waits until the node announces one of `ON_LAN`, and returns its name. */
+export function serviceOn(nodeName: string): Promise<string> {
+  return until(async () => {
+    for (const name of ON_LAN) if ((await owner((await addressesOf(name))[0]!)) === nodeName) return name
+  }, `an address on ${nodeName}`)
+}
+
+export async function startDualStackRouter(): Promise<Frr> {
+  const neighbors = plan.nodes.map(({ address }) => `  neighbor ${address} activate\n`).join('')
+  await router.exec(['sysctl', '-qw', 'net.ipv6.fib_multipath_hash_policy=1'])
+  // Client and nodes share a link, so the router would redirect the client to one of the nodes.
+  await client.exec(['sysctl', '-qw', 'net.ipv6.conf.eth0.accept_redirects=0'])
+  return startRouter(` address-family ipv6 unicast\n${neighbors}  maximum-paths 16\n exit-address-family\n`)
+}
+
+/** Waits until the router has routes to both addresses of the Service from exactly these nodes, and BFD is up with all nodes. */
+export async function isRoutedTo(frr: Frr, service: string, nodeNames: readonly string[]): Promise<void> {
+  const [ipv4, ipv6] = await addressesOf(service)
+  const wanted = nodeNames.map(name => node(name).address).sort()
+  const hasPaths = async (family: 'ipv4' | 'ipv6', prefix: string) => {
+    const peers = ((await frr.table(family))[prefix] ?? []).map(({ peerId }) => peerId)
+    return peers.sort().join() === wanted.join()
+  }
+  const hasRoutes = async () => (await hasPaths('ipv4', `${ipv4}/32`)) && (await hasPaths('ipv6', `${ipv6}/128`))
+  await until(hasRoutes, `routes to ${service} from ${nodeNames.join(', ')}`)
+  const isUp = async () => (await frr.ask('show bfd peers')).match(/Status: up/g)?.length === plan.nodes.length
+  await until(isUp, 'BFD to be up')
+}

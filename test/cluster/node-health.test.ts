@@ -1,0 +1,212 @@
+/** A node announces only what it can serve: no request fails, by layer 2 and by BGP, with IPv4 and IPv6. */
+import assert from 'node:assert/strict'
+import { after, before, describe, test } from 'node:test'
+import { events, pods } from '../../src/api/index.ts'
+import { eventually } from '../e2e/eventually.ts'
+import type { Frr } from '../interop/frr.ts'
+import {
+  addressesOf,
+  apply,
+  configure,
+  kube,
+  kubectl,
+  metallbctl,
+  node,
+  owner,
+  plan,
+  reach,
+  setPort,
+} from './cluster.ts'
+import { deleteRules, reboot, startKubeProxy, stopKubeProxy } from './daemons.ts'
+import {
+  DUAL_STACK_POOLS,
+  dualStackService,
+  isRoutedTo,
+  ON_LAN,
+  serviceOn,
+  startDualStackRouter,
+} from './dual-stack.ts'
+import { install } from './installation.ts'
+import { answersAlone, successorOf } from './load.ts'
+import { noRequestFails } from './requests.ts'
+import { BUSYBOX_IMAGE } from './setup/components.ts'
+import { until } from './until.ts'
+
+const NODES = plan.nodes.map(({ name }) => name)
+
+/** Web servers on different nodes, which keep serving for some seconds while they terminate. */
+function deployment(app: string, replicas: number): string {
+  return `
+apiVersion: apps/v1
+kind: Deployment
+metadata: { name: ${app} }
+spec:
+  replicas: ${replicas}
+  selector: { matchLabels: { app: ${app} } }
+  template:
+    metadata: { labels: { app: ${app} } }
+    spec:
+      terminationGracePeriodSeconds: 5
+      affinity:
+        podAntiAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+            - { topologyKey: kubernetes.io/hostname, labelSelector: { matchLabels: { app: ${app} } } }
+      containers:
+        - name: web
+          image: ${BUSYBOX_IMAGE}
+          command: [httpd, -f, -p, '8080', -h, /www]
+          readinessProbe: { tcpSocket: { port: 8080 }, periodSeconds: 1, timeoutSeconds: 5 }
+          lifecycle: { preStop: { sleep: { seconds: 4 } } }
+---`
+}
+
+const SERVICES = [
+  ...ON_LAN.map(name => dualStackService(name, 'web', 'lan')),
+  dualStackService('routed', 'web', 'bgp'),
+  dualStackService('lan-local', 'web', 'lan', 'Local'),
+  dualStackService('routed-local', 'web', 'bgp', 'Local'),
+]
+
+const webPods = () => kube.list(pods, { namespace: 'default', labelSelector: 'app=web' })
+const nodesWithPods = async () => (await webPods()).map(({ spec }) => spec?.nodeName ?? '')
+
+/** Waits until the Deployment is complete, and its old Pods have ended. */
+async function webIsRolledOut(): Promise<void> {
+  await kubectl('rollout', 'status', '--namespace=default', 'deployment/web')
+  await until(async () => (await webPods()).every(({ metadata }) => !metadata.deletionTimestamp), 'old Pods to end')
+}
+
+/** The addresses of the Services, once all of them respond. */
+async function reachable(...services: string[]): Promise<string[]> {
+  const addresses = (await Promise.all(services.map(addressesOf))).flat()
+  for (const address of addresses) await reach(address)
+  return addresses
+}
+
+async function nodesWithEvent(reason: string): Promise<string[]> {
+  const found = await kube.list(events, { namespace: 'default', fieldSelector: `reason=${reason}` })
+  return [...new Set(found.map(({ involvedObject }) => involvedObject.name ?? ''))].sort()
+}
+
+async function mustSucceed(...args: string[]): Promise<string> {
+  const { code, stdout, stderr } = await metallbctl(...args)
+  assert.equal(code, 0, stdout + stderr)
+  return stdout
+}
+
+describe('the health of nodes', () => {
+  let frr: Frr
+  /** A Service that each node announces by layer 2 while all are healthy. */
+  const serviceOf = new Map<string, string>()
+  const addressOn = async (name: string) => (await addressesOf(serviceOf.get(name)!))[0]!
+
+  before(async () => {
+    // node3 gets no Pods at first, so that only its announcements matter when it is cut off.
+    await kubectl('cordon', 'node3')
+    try {
+      await install('native')
+      frr = await startDualStackRouter()
+      await configure(DUAL_STACK_POOLS + deployment('web', 2))
+      for (const service of SERVICES) await apply(service)
+      await webIsRolledOut()
+    } finally {
+      await kubectl('uncordon', 'node3')
+    }
+    for (const name of NODES) serviceOf.set(name, await serviceOn(name))
+    await isRoutedTo(frr, 'routed', NODES)
+  })
+  after(async () => {
+    await frr?.stop()
+    await kubectl('delete', 'deployment/web', '--namespace=default', '--ignore-not-found')
+  })
+
+  test('a node whose link is back takes nothing before kube-proxy has written its rules', async t => {
+    const address = await addressOn('node3')
+    await setPort('node3', 'down')
+    await successorOf('node3', address)
+    await until(async () => !(await frr.ask('show ip route')).includes(node('node3').address), 'the routes to go')
+    await stopKubeProxy('node3')
+    await deleteRules('node3')
+    const summary = await noRequestFails(await reachable(...serviceOf.values(), 'routed'), async () => {
+      try {
+        await setPort('node3', 'up')
+        await isRoutedTo(frr, 'routed', ['node1', 'node2'])
+        await eventually(async () => {
+          const { stdout } = await metallbctl('explain', 'service', `default/${serviceOf.get('node3')}`)
+          assert.match(stdout, /kube-proxy on node node3 fails its health check/)
+        })
+        assert.notEqual(await owner(address), 'node3')
+      } finally {
+        startKubeProxy('node3')
+      }
+      await answersAlone('node3', address)
+      await isRoutedTo(frr, 'routed', NODES)
+    })
+    t.diagnostic(summary)
+  })
+
+  test('with policy Local no request fails during a rolling update that moves every Pod to another node', async t => {
+    const summary = await noRequestFails(await reachable('lan-local', 'routed-local'), async () => {
+      await kubectl('rollout', 'restart', '--namespace=default', 'deployment/web')
+      await webIsRolledOut()
+      await isRoutedTo(frr, 'routed-local', await nodesWithPods())
+    })
+    t.diagnostic(summary)
+  })
+
+  test('a Service moves to the node that is preferred, and back', async t => {
+    const [service, address] = [serviceOf.get('node1')!, await addressOn('node1')]
+    const summary = await noRequestFails(await reachable(service), async () => {
+      await mustSucceed('move', 'service', `default/${service}`, '--to', 'node2')
+      assert.equal(await owner(address), 'node2')
+      await mustSucceed('move', 'service', `default/${service}`, '--clear')
+      assert.equal(await owner(address), 'node1')
+    })
+    t.diagnostic(summary)
+  })
+
+  test('no request fails while all nodes are drained and rebooted, one after the other', async t => {
+    const addresses = await reachable(...serviceOf.values(), 'routed', 'lan-local', 'routed-local')
+    const summary = await noRequestFails(addresses, async () => {
+      for (const name of NODES) {
+        const address = await addressOn(name)
+        await mustSucceed('drain', name)
+        assert.notEqual(await owner(address), name)
+        await kubectl('drain', name, '--ignore-daemonsets')
+        const isOff = async () => !(await frr.ask('show bgp ipv4 unicast')).includes(node(name).address)
+        await reboot(name, () => until(isOff, `the router to lose ${name}`))
+        await kubectl('uncordon', name)
+        await mustSucceed('undrain', name)
+        assert.equal(await owner(address), name)
+        await webIsRolledOut()
+      }
+    })
+    t.diagnostic(summary)
+  })
+
+  test('nothing is withdrawn while kube-proxy is stopped on all nodes; a node that stays without it gives way', async t => {
+    await isRoutedTo(frr, 'routed', NODES)
+    const since = `--since-time=${new Date().toISOString()}`
+    const summary = await noRequestFails(await reachable(serviceOf.get('node3')!, 'routed'), async () => {
+      for (const name of NODES) await stopKubeProxy(name)
+      try {
+        await until(async () => (await nodesWithEvent('noNodeForwards')).length === 3, 'an event on each Node')
+      } finally {
+        for (const name of ['node1', 'node2']) startKubeProxy(name)
+      }
+      try {
+        await until(async () => (await nodesWithEvent('nodeForwarding')).includes('node1'), 'node1 to pass')
+        const log = await kubectl('logs', '--selector=component=speaker', '--tail=-1', since)
+        assert.match(log, /noNodeForwards/)
+        assert.doesNotMatch(log, /serviceWithdrawn/)
+        await successorOf('node3', await addressOn('node3'))
+        await isRoutedTo(frr, 'routed', ['node1', 'node2'])
+        assert.match((await metallbctl('diagnose', 'node', 'node3')).stdout, /health port does not answer/)
+      } finally {
+        startKubeProxy('node3')
+      }
+      await isRoutedTo(frr, 'routed', NODES)
+    })
+    t.diagnostic(summary)
+  })
+})

@@ -1,0 +1,58 @@
+/** A client that opens ten connections a second to each address, and tells new connections that fail from open ones that break. */
+import assert from 'node:assert/strict'
+import { connect } from 'node:net'
+import { until } from './until.ts'
+
+const INTERVAL_MS = 100
+/** Less than the second after which TCP repeats a lost SYN. The kernels make a connection, however busy the web server is. */
+const CONNECT_MS = 900
+const RESPONSE_MS = 10_000
+/** A connection that is open while its address moves breaks. That is at most a few of them. */
+const MAX_BROKEN_SHARE = 0.01
+
+interface Result {
+  readonly address: string
+  readonly sent: string
+  readonly outcome: 'answered' | 'failed' | 'broken'
+}
+
+function request(address: string): Promise<Result> {
+  const sent = new Date().toISOString()
+  return new Promise(resolve => {
+    let outcome: Result['outcome'] = 'failed'
+    const socket = connect({ host: address, port: 80, timeout: RESPONSE_MS }, () => {
+      outcome = 'broken'
+      socket.write('GET /static HTTP/1.0\r\n\r\n')
+    })
+    // If this process was stalled, the event of the connection comes before the immediate.
+    setTimeout(() => setImmediate(() => socket.connecting && socket.destroy()), CONNECT_MS)
+    socket.once('data', () => {
+      outcome = 'answered'
+      socket.resetAndDestroy()
+    })
+    socket.on('timeout', () => socket.destroy())
+    socket.on('error', () => {})
+    socket.on('close', () => resolve({ address, sent, outcome }))
+  })
+}
+
+/** Rejects if a new connection fails during the change, or in the two seconds after it. Returns a summary. */
+export async function noRequestFails(addresses: readonly string[], change: () => Promise<void>): Promise<string> {
+  const requests: Promise<Result>[] = []
+  const timer = setInterval(() => requests.push(...addresses.map(request)), INTERVAL_MS)
+  try {
+    await change()
+    const wanted = requests.length + 20 * addresses.length
+    await until(() => requests.length >= wanted, 'more requests')
+  } finally {
+    clearInterval(timer)
+  }
+  const results = await Promise.all(requests)
+  const failed = results.filter(({ outcome }) => outcome === 'failed')
+  const broken = results.filter(({ outcome }) => outcome === 'broken')
+  const summary = `${results.length} requests, ${failed.length} failed, ${broken.length} broke while open`
+  const details = [...failed, ...broken].map(result => Object.values(result).join(' '))
+  const isFine = failed.length === 0 && broken.length <= MAX_BROKEN_SHARE * results.length
+  assert.ok(isFine, [summary, ...details.slice(0, 40)].join('\n'))
+  return summary
+}
