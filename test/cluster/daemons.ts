@@ -1,4 +1,5 @@
 /** Stops and starts the daemons of a node. */
+import { globSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { dir, node, setPort, signalOn } from './cluster.ts'
 import { startAgain } from './setup/node.ts'
@@ -9,6 +10,12 @@ export function stopKubeProxy(name: string): Promise<void> {
 
 export function startKubeProxy(name: string): void {
   startAgain(join(dir, name), 'kube-proxy')
+}
+
+/** The lines of the speaker's log, from the node's disk: the node may be cut off. */
+export function speakerLog(name: string): string[] {
+  const files = globSync(join(dir, name, 'log/pods/*/speaker/*.log'))
+  return files.flatMap(file => readFileSync(file, 'utf8').split('\n'))
 }
 
 /** Removes kube-proxy's rules, and the connections that they have translated. */

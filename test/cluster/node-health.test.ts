@@ -17,7 +17,7 @@ import {
   reach,
   setPort,
 } from './cluster.ts'
-import { deleteRules, reboot, startKubeProxy, stopKubeProxy } from './daemons.ts'
+import { deleteRules, reboot, speakerLog, startKubeProxy, stopKubeProxy } from './daemons.ts'
 import {
   DUAL_STACK_POOLS,
   dualStackService,
@@ -99,6 +99,8 @@ describe('the health of nodes', () => {
   /** A Service that each node announces by layer 2 while all are healthy. */
   const serviceOf = new Map<string, string>()
   const addressOn = async (name: string) => (await addressesOf(serviceOf.get(name)!))[0]!
+  const routerLoses = (name: string) =>
+    until(async () => !(await frr.ask('show bgp ipv4 unicast')).includes(node(name).address), `${name}'s routes to go`)
 
   before(async () => {
     // node3 gets no Pods at first, so that only its announcements matter when it is cut off.
@@ -122,9 +124,12 @@ describe('the health of nodes', () => {
 
   test('a node whose link is back takes nothing before kube-proxy has written its rules', async t => {
     const address = await addressOn('node3')
+    const othersAddress = await addressOn('node1')
     await setPort('node3', 'down')
     await successorOf('node3', address)
-    await until(async () => !(await frr.ask('show ip route')).includes(node('node3').address), 'the routes to go')
+    await routerLoses('node3')
+    const announcesForOthers = (line: string) => line.includes('serviceAnnounced') && line.includes(othersAddress)
+    await until(() => speakerLog('node3').some(announcesForOthers), 'node3 to take itself for the only node')
     await stopKubeProxy('node3')
     await deleteRules('node3')
     const summary = await noRequestFails(await reachable(...serviceOf.values(), 'routed'), async () => {
@@ -173,8 +178,7 @@ describe('the health of nodes', () => {
         await mustSucceed('drain', name)
         assert.notEqual(await owner(address), name)
         await kubectl('drain', name, '--ignore-daemonsets')
-        const isOff = async () => !(await frr.ask('show bgp ipv4 unicast')).includes(node(name).address)
-        await reboot(name, () => until(isOff, `the router to lose ${name}`))
+        await reboot(name, () => routerLoses(name))
         await kubectl('uncordon', name)
         await mustSucceed('undrain', name)
         assert.equal(await owner(address), name)
