@@ -29,6 +29,7 @@ import {
   ConflictWatch,
   Layer2Protocol,
   OutageRule,
+  ReturningLinks,
   SpeakerController,
   Takeovers,
 } from '../../control/announce/index.ts'
@@ -97,7 +98,16 @@ async function compose(platform: Platform<SpeakerFlags>): Promise<Composition> {
     isCutOff: () => informers.isCutOff(),
     onCutOff: listener => informers.onFailure(listener),
   })
-  const layer2 = new Layer2Protocol({ node, responder, interfaces: responder, excludes, takeovers, membership, outage })
+  const layer2 = new Layer2Protocol({
+    node,
+    responder,
+    interfaces: responder,
+    excludes,
+    takeovers,
+    membership,
+    outage,
+    returningLinks: new ReturningLinks({ interfaces: responder, membership, clock }),
+  })
   const bgpSide = composeBgp(platform, responder, process.env.METALLB_BGP_TYPE)
   const { bgp, sessions, parse } = bgpSide
   const nodeInformer = informers.of(nodes, { project: keepOf.node })

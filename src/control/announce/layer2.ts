@@ -16,6 +16,7 @@ import type { AnnouncedAddress, Interfaces, Layer2Responder, Membership, Network
 import { arpIneligible, linkLocal } from '../../protocols/ethernet/index.ts'
 import type { OutageRule } from './outage.ts'
 import type { AnnouncePlanner, AnnounceProtocol } from './protocol.ts'
+import type { ReturningLinks } from './returning-links.ts'
 import type { Takeovers } from './takeover/index.ts'
 
 export interface Layer2Options {
@@ -30,6 +31,8 @@ export interface Layer2Options {
   readonly takeovers?: Takeovers
   /** Leaves addresses to other speakers while the API server is away. */
   readonly outage?: Pick<OutageRule, 'reasonAgainst' | 'subscribe'>
+  /** Without it, a link is used as soon as its carrier is back. */
+  readonly returningLinks?: ReturningLinks
 }
 
 /** Layer 2: turns Services into the responder's table. Several Services may share an address. */
@@ -106,6 +109,12 @@ export class Layer2Protocol implements AnnounceProtocol {
   subscribe(listener: () => void): () => void {
     let known = JSON.stringify(this.#local())
     const subscriptions = [this.#options.takeovers, this.#options.outage].map(one => one?.subscribe(listener))
+    subscriptions.push(
+      this.#options.returningLinks?.subscribe(() => {
+        this.#dirty = true
+        listener()
+      }),
+    )
     const unfollow = this.#options.interfaces.subscribe(() => {
       const now = JSON.stringify(this.#local())
       if (now === known) return
@@ -161,7 +170,17 @@ export class Layer2Protocol implements AnnounceProtocol {
         rows.set(text, merge({ address, interfaces, previousOwners }, rows.get(text)))
       }
     }
-    return [...rows.values()].sort((a, b) => compareAddresses(a.address, b.address))
+    return this.#withoutPausedLinks([...rows.values()]).sort((a, b) => compareAddresses(a.address, b.address))
+  }
+
+  #withoutPausedLinks(rows: AnnouncedAddress[]): AnnouncedAddress[] {
+    const paused = this.#options.returningLinks?.paused
+    if (paused === undefined || paused.size === 0) return rows
+    const open = new Set(this.#local().flatMap(({ name }) => (paused.has(name) ? [] : name)))
+    return rows.map(({ interfaces, ...row }) => ({
+      ...row,
+      interfaces: interfaces === 'all' ? open : new Set([...interfaces].filter(name => open.has(name))),
+    }))
   }
 
   #publish(): void {

@@ -79,8 +79,17 @@ export function viewOf(known: Known, before: View): View {
     gracefullyStopped: gracefulStops({ ...stops, ...ends, nowMs, limitMs: gracefulStopMs }),
     expected: expectedOf(known, members, before.expected),
     minority: majority?.minority(statuses),
-    isCutOff: ends.dead.size >= [...members].filter(node => !ends.dead.has(node)).length,
+    isCutOff: isCutOff(known, members, ends.dead),
   }
+}
+
+/** After a partition, heartbeats arrive before memberlist lists the nodes again. Until then they count as missed. */
+function isCutOff({ direct, listed }: Known, members: ReadonlySet<string>, dead: ReadonlySet<string>): boolean {
+  const unlisted = [...direct].filter(
+    ([node, { state, joining }]) => state === 'alive' && !joining && !listed.has(node),
+  )
+  const missed = new Set([...dead, ...unlisted.map(([node]) => node)])
+  return missed.size >= [...members].filter(node => !missed.has(node)).length
 }
 
 /** A node stays expected until it counts or is forgotten: heartbeats may say that it has started before memberlist lists it. */

@@ -1,0 +1,188 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { aClusterState, aNode, anEndpoint, aService, NODES, type Scenario } from '../../testing/cluster-state.ts'
+import { formatCommunity } from '../config/index.ts'
+import { DRAIN_LABEL, PREFERRED_NODE_ANNOTATION } from '../service.ts'
+import {
+  type Admitted,
+  admit,
+  type ClusterState,
+  decideBgp,
+  explainLayer2,
+  type Forwarding,
+  Layer2Planner,
+  type NodeReport,
+} from './index.ts'
+
+const PORT = 31000
+const LOCAL = aService({ localTrafficPolicy: true, healthCheckNodePort: PORT })
+const READY = NODES.map(node => anEndpoint(node))
+
+interface Given extends Scenario {
+  /** What differs from a node that passes the check. Null: its speaker publishes no report. */
+  reports?: Record<string, Partial<NodeReport> | null>
+  gained?: string[]
+  leaving?: string[]
+}
+
+function stateOf({ reports = {}, gained, leaving, ...scenario }: Given) {
+  const state = aClusterState({ endpoints: READY, ...scenario })
+  const healthy: NodeReport = { forwarding: 'confirmed', failingPorts: [], drainCordoned: false }
+  const advertisement = {
+    name: 'bgp',
+    pools: new Set(['p']),
+    nodes: new Set(NODES),
+    peers: 'all',
+    serviceSelectors: [],
+    aggregationLength: { ipv4: 32, ipv6: 128 },
+    communities: [],
+  }
+  const publishing = [...(state.members ?? [])].filter(node => reports[node] !== null)
+  return {
+    ...state,
+    config: { ...state.config, bgp: { peers: [], advertisements: [advertisement] } },
+    reports: new Map(publishing.map(node => [node, { ...healthy, ...reports[node] }])),
+    recentChanges: () => ({ gained: new Set(gained), leaving: new Set(leaving) }),
+  } as unknown as ClusterState & { service: typeof LOCAL }
+}
+
+const orderOf = (given: Given) => {
+  const state = stateOf(given)
+  return explainLayer2(state.service, state).order
+}
+const [FIRST, SECOND, THIRD] = orderOf({}) as [string, string, string]
+
+function decisions(given: Given, node = FIRST) {
+  const state = stateOf(given)
+  const admitted = admit(state.service, state.config) as Admitted
+  return { layer2: new Layer2Planner(state).decide(admitted, node), bgp: decideBgp(admitted, node, state) }
+}
+
+const all = (forwarding: Forwarding) => Object.fromEntries(NODES.map(node => [node, { forwarding }]))
+const failed = { forwarding: 'failed' } as const
+const drained = (...names: string[]) =>
+  NODES.map(name => aNode(name, { labels: names.includes(name) ? { [DRAIN_LABEL]: '' } : {} }))
+const terminating = (...names: string[]) =>
+  NODES.map(name => ({ ...anEndpoint(name), terminating: names.includes(name) }))
+const preferring = (node: string) => aService({ annotations: { [PREFERRED_NODE_ANNOTATION]: node } })
+const cordoned = NODES.map(name => aNode(name, { unschedulable: name === FIRST }))
+
+/** What FIRST, which wins the plain election, does: the cause in layer 2 and in BGP. */
+const CASES: [name: string, given: Given, layer2: string, bgp: string][] = [
+  ['it fails the check', { reports: { [FIRST]: failed } }, 'nodeNotForwarding', 'nodeNotForwarding'],
+  ['its kube-proxy restarts', { reports: { [FIRST]: { forwarding: 'assumed' } } }, 'owner', 'owner'],
+  ['its check is turned off', { reports: { [FIRST]: { forwarding: 'unknown' } } }, 'owner', 'owner'],
+  [
+    'it fails the check, and kube-proxy restarts on the others',
+    { reports: { ...all('assumed'), [FIRST]: failed } },
+    'nodeNotForwarding',
+    'nodeNotForwarding',
+  ],
+  ['no node has kube-proxy', { reports: all('failed') }, 'owner', 'owner'],
+  [
+    'it starts after kube-proxy has been removed',
+    { reports: { ...all('unknown'), [FIRST]: failed } },
+    'owner',
+    'owner',
+  ],
+  ['its endpoint is new', { service: LOCAL, gained: [FIRST] }, 'endpointNotForwarded', 'endpointNotForwarded'],
+  [
+    "the Service's port fails on it",
+    { service: LOCAL, reports: { [FIRST]: { failingPorts: [PORT] } } },
+    'endpointNotForwarded',
+    'endpointNotForwarded',
+  ],
+  ["another Service's port fails", { service: LOCAL, reports: { [FIRST]: { failingPorts: [1] } } }, 'owner', 'owner'],
+  [
+    'its endpoint is new, without kube-proxy',
+    { service: LOCAL, gained: [FIRST], reports: all('failed') },
+    'owner',
+    'owner',
+  ],
+  [
+    'its endpoint is terminating',
+    { service: LOCAL, endpoints: terminating(FIRST) },
+    'localEndpointsTerminating',
+    'localEndpointsTerminating',
+  ],
+  ['the same with policy Cluster', { endpoints: terminating(FIRST) }, 'owner', 'owner'],
+  ['all endpoints are terminating', { service: LOCAL, endpoints: terminating(...NODES) }, 'owner', 'owner'],
+  [
+    'its endpoint is terminating, and the ready one is new',
+    { service: LOCAL, endpoints: terminating(FIRST, SECOND), gained: [THIRD] },
+    'owner',
+    'owner',
+  ],
+  [
+    'its endpoint is terminating, and no speaker runs beside the ready one',
+    { service: LOCAL, endpoints: terminating(FIRST, SECOND), members: [FIRST, SECOND] },
+    'owner',
+    'owner',
+  ],
+  ['it is drained', { nodes: drained(FIRST) }, 'nodeDrained', 'owner'],
+  ['all are drained', { nodes: drained(...NODES) }, 'owner', 'owner'],
+  ['it is drained, and the others are held', { nodes: drained(FIRST), held: [SECOND, THIRD] }, 'nodeDrained', 'owner'],
+  [
+    'it is drained, and the others fail the check',
+    { nodes: drained(FIRST), reports: { [SECOND]: failed, [THIRD]: failed } },
+    'owner',
+    'owner',
+  ],
+  [
+    'it is cordoned, and has the flag',
+    { nodes: cordoned, reports: { [FIRST]: { drainCordoned: true } } },
+    'nodeDrained',
+    'owner',
+  ],
+  ['it is cordoned, and only another speaker has the flag', { nodes: cordoned, drainCordoned: true }, 'owner', 'owner'],
+  ['another node is preferred', { service: preferring(THIRD) }, 'electionLost', 'owner'],
+  ['the preferred node is drained', { service: preferring(THIRD), nodes: drained(THIRD) }, 'owner', 'owner'],
+  ['the preferred node is dead', { service: preferring(THIRD), members: [FIRST, SECOND] }, 'owner', 'owner'],
+  [
+    'it fails the check beside an older speaker',
+    { reports: { [FIRST]: failed, [THIRD]: null } },
+    'owner',
+    'nodeNotForwarding',
+  ],
+  ['it is drained beside an older speaker', { nodes: drained(FIRST), reports: { [THIRD]: null } }, 'owner', 'owner'],
+  ['it is drained without memberlist', { nodes: drained(FIRST), members: undefined }, 'owner', 'owner'],
+]
+for (const [name, given, layer2, bgp] of CASES)
+  test(`the first node, if ${name}: ${layer2} in layer 2, ${bgp} in BGP`, () => {
+    const decided = decisions(given)
+    assert.deepEqual([decided.layer2.announces ? 'owner' : decided.layer2.cause(), decided.bgp.cause()], [layer2, bgp])
+    assert.ok(decided.layer2.reasons().some(({ code }) => code === layer2))
+    assert.equal(NODES.filter(node => decisions(given, node).layer2.announces).length, 1)
+  })
+
+test('the preferred node owns the address', () => {
+  assert.deepEqual(orderOf({ service: preferring(THIRD) }), [THIRD])
+})
+
+test('the only candidate announces although it fails the check, with a warning', () => {
+  const given = { service: LOCAL, endpoints: [anEndpoint(FIRST)], reports: { [FIRST]: failed } }
+  for (const { announces, warnings } of Object.values(decisions(given)))
+    assert.deepEqual([announces, warnings[0]?.code], [true, 'noCandidateForwards'])
+})
+
+test('without kube-proxy nothing warns', () => {
+  const { layer2, bgp } = decisions({ reports: all('failed') })
+  assert.deepEqual([...layer2.warnings, ...bgp.warnings.filter(({ code }) => code !== 'noMatchingPeer')], [])
+})
+
+test('a drained owner says which speakers keep it from giving way', () => {
+  const [, reason] = decisions({ nodes: drained(FIRST), reports: { [THIRD]: null } }).layer2.reasons()
+  assert.match(reason!.message, new RegExp(`still announces, because the speakers on ${THIRD} are upstream's`))
+})
+
+test('a route to terminating endpoints has the graceful shutdown community before it is withdrawn', () => {
+  const { bgp } = decisions({ service: LOCAL, endpoints: terminating(FIRST), leaving: [FIRST] })
+  assert.deepEqual(bgp.routes[0]?.communities.map(formatCommunity), ['65535:0'])
+  assert.equal(bgp.reasons()[1]?.code, 'localEndpointsTerminating')
+})
+
+test('a shared address stays on the only node that serves both Services, although its endpoint of one is terminating', () => {
+  const other = { ...LOCAL, key: 'default/other', name: 'other' }
+  const endpoints = { 'default/web': terminating(THIRD), 'default/other': [anEndpoint(THIRD)] }
+  assert.deepEqual(orderOf({ service: LOCAL, others: [other], endpoints }), [THIRD])
+})
