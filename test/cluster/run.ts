@@ -1,8 +1,10 @@
 /**
  * Builds the images, starts the clusters side by side, and runs the scenarios of each one after another.
  *
- *   node test/cluster/run.ts [--keep] [SCENARIO …]
- *   node test/cluster/run.ts --remove
+ *   node test/cluster/run.ts [--keep] [--prefix TEXT] [SCENARIO …]
+ *   node test/cluster/run.ts --remove [--prefix TEXT]
+ *
+ * The names of clusters count for the whole machine. A prefix lets several checkouts run them at the same time.
  */
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
@@ -16,6 +18,8 @@ import { type ClusterOptions, onClient, planOf, removeCluster, startCluster } fr
 interface TestCluster extends ClusterOptions {
   readonly hasFrr?: boolean
   readonly scenarios: readonly string[]
+  /** Its scenarios take too long for CI, and run only when they are named. */
+  readonly isOnRequest?: boolean
 }
 
 /** Most of the time is spent waiting for Kubernetes. The lists take about as long as each other. */
@@ -30,7 +34,7 @@ const CLUSTERS: readonly TestCluster[] = [
 ]
 
 const { values, positionals: wanted } = parseArgs({
-  options: { keep: { type: 'boolean' }, remove: { type: 'boolean' } },
+  options: { keep: { type: 'boolean' }, remove: { type: 'boolean' }, prefix: { type: 'string', default: '' } },
   allowPositionals: true,
 })
 const known = new Set(CLUSTERS.flatMap(({ scenarios }) => scenarios))
@@ -41,7 +45,10 @@ if (unknown !== undefined) {
 }
 const clusters = CLUSTERS.map(cluster => ({
   ...cluster,
-  scenarios: cluster.scenarios.filter(name => wanted.length === 0 || wanted.includes(name)),
+  name: values.prefix + cluster.name,
+  scenarios: cluster.scenarios.filter(name =>
+    wanted.length === 0 ? values.remove || !cluster.isOnRequest : wanted.includes(name),
+  ),
 })).filter(({ scenarios }) => scenarios.length > 0)
 const kept = values.keep ? clusters[0] : undefined
 const removals = new Map<TestCluster, Promise<void>>()
