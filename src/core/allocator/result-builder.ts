@@ -2,10 +2,12 @@ import { excerpt } from '../excerpt.ts'
 import { type Address, formatAddress } from '../ip/index.ts'
 import type { Reason } from '../reason.ts'
 import { POOL_ANNOTATION, type Service } from '../service.ts'
-import type { Allocation } from './allocator.ts'
+import type { Allocator } from './allocator.ts'
+import { usedByCluster } from './cluster-use.ts'
 import { shows } from './ingress.ts'
 import type { AllocationRefusal, Need } from './refusal.ts'
 import type { AllocationCondition, AllocationResult, ServiceEvent, ServiceLog } from './result.ts'
+import { quoteAddresses } from './text.ts'
 import { joinedAmong } from './turns.ts'
 
 /** Collects what `reconcileService` decides for one Service, step by step. */
@@ -13,13 +15,15 @@ export class ResultBuilder {
   /** Replaces the default condition, which says that the Service has its address. */
   condition: Omit<AllocationCondition, 'allocated'> | undefined
   readonly reasons: Reason[] = []
+  readonly #allocator: Allocator
   readonly #service: Service
   readonly #events: ServiceEvent[] = []
   readonly #logs: ServiceLog[] = []
   readonly #needs: Need[] = []
   readonly #warnings: string[] = []
 
-  constructor(service: Service) {
+  constructor(allocator: Allocator, service: Service) {
+    this.#allocator = allocator
     this.#service = service
   }
 
@@ -31,11 +35,10 @@ export class ResultBuilder {
     this.#logs.push({ level, fields })
   }
 
-  /** Warns about an address that the Service has. */
-  warn(reason: Reason): void {
-    this.reasons.push(reason)
-    this.#warnings.push(reason.message)
-    this.event({ type: 'Warning', reason: 'AddressInUse', message: reason.message, lasts: true })
+  assigned(addresses: readonly Address[]): void {
+    this.event({ type: 'Normal', reason: 'IPAllocated', message: `Assigned IP ${quoteAddresses(addresses)}` })
+    const ip = addresses.map(formatAddress)
+    this.log('info', { event: 'ipAllocated', ip, msg: 'IP address assigned by controller' })
   }
 
   /** The Service lacks an address. Records why, for the condition, and what it waits for. */
@@ -45,12 +48,10 @@ export class ResultBuilder {
     this.#needs.push(...needs)
   }
 
-  /** `addresses` from `held` are what the Service should have. */
-  build(
-    addresses: readonly Address[],
-    held: Allocation | undefined,
-    result: AllocationResult['result'],
-  ): AllocationResult {
+  /** `addresses` are what the Service should have. */
+  build(addresses: readonly Address[], result: AllocationResult['result']): AllocationResult {
+    this.#warnOfClusterUse(addresses)
+    const held = this.#allocator.allocationOf(this.#service.key)
     const pool = held?.pool
     const changed = pool !== this.#service.annotations[POOL_ANNOTATION] || !shows(this.#service, addresses)
     if (changed) this.#warnDeprecated()
@@ -67,6 +68,21 @@ export class ResultBuilder {
       needs,
       result,
     }
+  }
+
+  /** Warns about addresses that the cluster itself uses. Services get them on request, and keep those that they have. */
+  #warnOfClusterUse(addresses: readonly Address[]): void {
+    for (const address of addresses) {
+      const user = this.#allocator.clusterUserOf(address)
+      if (user !== undefined) this.#warn(usedByCluster(address, user))
+    }
+  }
+
+  /** Warns about an address that the Service has. */
+  #warn(reason: Reason): void {
+    this.reasons.push(reason)
+    this.#warnings.push(reason.message)
+    this.event({ type: 'Warning', reason: 'AddressInUse', message: reason.message, lasts: true })
   }
 
   #verdictOn(addresses: readonly Address[], pool: string | undefined): AllocationCondition | undefined {

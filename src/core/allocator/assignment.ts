@@ -1,0 +1,136 @@
+import { type Address, formatAddress, sameAddress } from '../ip/index.ts'
+import type { Service } from '../service.ts'
+import type { Allocation, Allocator } from './allocator.ts'
+import { hasBothFamilies, shownIngress } from './ingress.ts'
+import { AllocationRefusal } from './refusal.ts'
+import { addressesPerFamily, type FamilyRequest, prefersDual } from './request.ts'
+import type { AllocationResult } from './result.ts'
+import type { ResultBuilder } from './result-builder.ts'
+import { selectAddresses } from './select-addresses.ts'
+import { quoteAddresses } from './text.ts'
+
+/** Gives one Service the addresses that it lacks: the first, one of the other family, and further ones. */
+export class Assignment {
+  readonly #allocator: Allocator
+  readonly #service: Service
+  readonly #result: ResultBuilder
+
+  constructor(allocator: Allocator, service: Service, result: ResultBuilder) {
+    this.#allocator = allocator
+    this.#service = service
+    this.#result = result
+  }
+
+  allocate(request: FamilyRequest | AllocationRefusal): AllocationResult {
+    const assigned = this.#chooseAndAssign(request)
+    if (assigned instanceof AllocationRefusal) return this.#failed(assigned)
+    this.#result.assigned(assigned.addresses)
+    return this.complete(request)
+  }
+
+  /** Replaces the address in one step, or keeps it. */
+  replace(request: FamilyRequest | AllocationRefusal, held: Allocation): AllocationResult {
+    const assigned = this.#chooseAndAssign(request)
+    if (assigned instanceof AllocationRefusal) {
+      this.#refused(assigned)
+      return this.#result.build(held.addresses, 'error, no retry')
+    }
+    this.#result.assigned(assigned.addresses)
+    return this.complete(request)
+  }
+
+  /** Assigns requested addresses of which the Service holds one. If it released that first, it would lose its turn on it. */
+  amend(requested: readonly Address[], request: FamilyRequest | AllocationRefusal): boolean {
+    const held = this.#allocator.allocationOf(this.#service.key)?.addresses ?? []
+    if (!held.some(address => requested.some(other => sameAddress(address, other)))) return false
+    const assigned = this.#chooseAndAssign(request)
+    if (assigned instanceof AllocationRefusal) return false
+    this.#result.assigned(assigned.addresses)
+    return true
+  }
+
+  /** Adds an address of the second family if the Service has two cluster IPs. RequireDualStack gets both or none. */
+  complete(request: FamilyRequest | AllocationRefusal): AllocationResult {
+    const held = this.#allocator.allocationOf(this.#service.key)!
+    const single =
+      request instanceof AllocationRefusal || request.families !== 'dual' || hasBothFamilies(held.addresses)
+    if (single || this.#service.ipFamilyPolicy === 'SingleStack') return this.#multiply(held)
+    const other = this.#allocator.chooseOther(this.#service, held)
+    const pair =
+      other instanceof AllocationRefusal ? other : this.#allocator.assign(this.#service, [...held.addresses, other])
+    if (pair instanceof AllocationRefusal) return this.#incomplete(request, held, pair)
+    const added = quoteAddresses(pair.addresses.slice(1)).slice(1, -1)
+    this.#result.event({ type: 'Normal', reason: 'IPAllocated', message: `Assigned additional IP ${added}` })
+    const ip = pair.addresses.map(formatAddress)
+    this.#result.log('info', { event: 'ipAllocated', ip, msg: 'Additional IP address assigned by controller' })
+    return this.#multiply(pair)
+  }
+
+  /** Chooses and assigns free addresses. */
+  #chooseAndAssign(request: FamilyRequest | AllocationRefusal): Allocation | AllocationRefusal {
+    const addresses =
+      request instanceof AllocationRefusal ? request : selectAddresses(this.#allocator, this.#service, request)
+    return addresses instanceof AllocationRefusal ? addresses : this.#allocator.assign(this.#service, addresses)
+  }
+
+  #failed(refusal: AllocationRefusal): AllocationResult {
+    this.#refused(refusal)
+    this.#allocator.release(this.#service.key)
+    return this.#result.build([], 'error, no retry')
+  }
+
+  #refused(refusal: AllocationRefusal): void {
+    const message = `Failed to allocate IP for "${this.#service.key}": ${refusal.text}`
+    this.#result.event({ type: 'Warning', reason: 'AllocationFailed', message, lasts: true })
+    this.#result.log('error', { op: 'allocateIPs', error: refusal.wholeText, msg: 'IP allocation failed' })
+    this.#result.refused('AllocationFailed', refusal)
+  }
+
+  /** Adds addresses of each family until the Service has as many as it asks for or the pool has no more. */
+  #multiply(held: Allocation): AllocationResult {
+    const count = addressesPerFamily(this.#service)
+    let all = held
+    for (const family of new Set(held.addresses.map(address => address.family)))
+      while (all.addresses.filter(address => address.family === family).length < count) {
+        const more = this.#allocator.chooseMore(all, family)
+        const assigned =
+          more instanceof AllocationRefusal ? more : this.#allocator.assign(this.#service, [...all.addresses, more])
+        if (assigned instanceof AllocationRefusal)
+          return this.#short(all, 'cannot assign as many addresses as asked for', assigned)
+        all = assigned
+        const [added] = quoteAddresses(assigned.addresses.slice(-1)).slice(1, -1).split(' ')
+        this.#result.event({ type: 'Normal', reason: 'IPAllocated', message: `Assigned additional IP ${added}` })
+      }
+    return this.#result.build(all.addresses, 'success')
+  }
+
+  #incomplete(request: FamilyRequest, held: Allocation, refusal: AllocationRefusal): AllocationResult {
+    if (!prefersDual(this.#service)) {
+      this.#allocator.release(this.#service.key) // this pool cannot give the missing family, but another may
+      return this.allocate(request)
+    }
+    const moved = this.#moveWithBoth(request)
+    if (moved !== undefined) return this.#multiply(moved)
+    return this.#short(held, 'cannot assign additional IP in PreferDualStack', refusal)
+  }
+
+  /** A Service that is losing one of two families moves to a pool that has both. One that only had one family stays. */
+  #moveWithBoth(request: FamilyRequest): Allocation | undefined {
+    if (!hasBothFamilies(shownIngress(this.#service))) return undefined
+    const chosen = selectAddresses(this.#allocator, this.#service, request)
+    if (chosen instanceof AllocationRefusal || !hasBothFamilies(chosen)) return undefined
+    const assigned = this.#allocator.assign(this.#service, chosen)
+    if (assigned instanceof AllocationRefusal) return undefined
+    this.#result.assigned(assigned.addresses)
+    return assigned
+  }
+
+  /** The Service keeps its addresses although it asks for more. */
+  #short(held: Allocation, what: string, refusal: AllocationRefusal): AllocationResult {
+    const message = `${what}: ${refusal.text}`
+    this.#result.event({ type: 'Normal', reason: 'AdditionalAssignFailed', message, lasts: true })
+    this.#result.log('info', { event: 'tryAssignAdditionalIP', error: refusal.wholeText, msg: message })
+    this.#result.refused('AdditionalAssignFailed', refusal)
+    return this.#result.build(held.addresses, 'success')
+  }
+}
