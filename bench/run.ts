@@ -19,7 +19,7 @@ const BENCHES: Readonly<Record<string, string>> = {
   'bgp-speaker': 'announcing 10,000 Services to four routers over loopback, and one more',
   config: 'parsing and comparing configurations',
   daemons: 'start time of the controller, memory of controller and speakers (root)',
-  failover: 'outage for a client when the announcing node fails, loses its carrier or restarts its speaker (root)',
+  failover: 'failed requests when a node fails or restarts its speaker, compared with keepalived (root, keepalived)',
   idle: 'CPU time, wake-ups and memory of an idle speaker, and the cost of a start (root)',
   'idle-cluster': 'the same for idle speakers and controllers on real Kubernetes with 1,000 Services (root)',
   'return-path': 'the return path: time per packet, and installing 10,000 addresses (root, iputils-ping)',

@@ -1,0 +1,111 @@
+/** The lab of a case: a Pod on every node, a Service for each address, and the load balancer. */
+import { services } from '../../src/api/kubernetes/index.ts'
+import { type Lab, startLab, waitFor } from '../../src/lab/index.ts'
+import { schedulingOf } from '../scheduling.ts'
+import { type Case, isKeepalived } from './cases.ts'
+import { Keepalived } from './keepalived.ts'
+
+/** The default of `--node-monitor-grace-period` since Kubernetes 1.32. */
+export const NOT_READY_MS = 50_000
+/** The LAN's own prefix is too small, so the client gets a route that puts this one on its link. */
+const POOL = '10.200.0.0/20'
+/** A thousand Services take minutes on a busy machine. */
+const SETUP_MS = 900_000
+
+/** What the benchmark needs of a load balancer. */
+export interface Balancer {
+  /** The processes that it runs on the node. */
+  pids(node: string): number[]
+  /** Kills them and all others of the node, and cuts its links. */
+  kill(node: string): Promise<void>
+  /** Repairs the node. */
+  heal(): Promise<void>
+  close(): void
+}
+
+export interface Cluster {
+  readonly lab: Lab
+  readonly balancer: Balancer
+  readonly addresses: readonly string[]
+}
+
+export async function withCluster<T>(one: Case, use: (cluster: Cluster) => Promise<T>): Promise<T> {
+  const isFast = one.balancer === 'metallb-fast'
+  const lab = await startLab({
+    name: 'benchfailover',
+    nodes: one.nodes,
+    metallb: !isKeepalived(one),
+    speakerFlags: isFast ? ['--fast-failover'] : [],
+    sysNice: isFast,
+    notReadyAfterMs: NOT_READY_MS,
+    log: line => console.log(`  ${line}`),
+  })
+  let balancer: Balancer | undefined
+  try {
+    if (isFast) console.log(`  ${schedulingOf(lab)}`)
+    const addresses = Array.from({ length: one.addresses }, (_, n) => `10.200.${(n + 1) >> 8}.${(n + 1) & 255}`)
+    await lab.client.exec(['ip', 'route', 'add', POOL, 'dev', 'eth0'])
+    await lab.apply(manifestOf(lab))
+    await createServices(lab, one, addresses)
+    const intervalMs = one.balancer === 'keepalived-20ms' ? 20 : 1000
+    balancer = isKeepalived(one) ? new Keepalived(lab, addresses, POOL, intervalMs) : speakersOf(lab)
+    await balancer.heal()
+    return await use({ lab, balancer, addresses })
+  } finally {
+    balancer?.close()
+    await lab.close()
+  }
+}
+
+function speakersOf(lab: Lab): Balancer {
+  return {
+    pids: node => [lab.pid(`speaker-${node}`)!],
+    kill: node => lab.kill(node),
+    heal: () => lab.heal(),
+    close: () => {}, // they end with the lab
+  }
+}
+
+function manifestOf({ plan }: Lab): string {
+  const pods = plan.nodes.map(
+    ({ name }) => `---
+apiVersion: v1
+kind: Pod
+metadata: { name: web-${name}, namespace: default, labels: { app: web } }
+spec: { nodeName: ${name}, containers: [{ name: web, image: lab/web, ports: [{ containerPort: 8080 }] }] }
+`,
+  )
+  return `
+apiVersion: metallb.io/v1beta1
+kind: IPAddressPool
+metadata: { name: lan, namespace: metallb-system }
+spec: { addresses: [${POOL}] }
+---
+apiVersion: metallb.io/v1beta1
+kind: L2Advertisement
+metadata: { name: lan, namespace: metallb-system }
+spec: { ipAddressPools: [lan] }
+${pods.join('')}`
+}
+
+async function createServices({ kube }: Lab, one: Case, addresses: readonly string[]): Promise<void> {
+  for (const [n, ip] of addresses.entries()) {
+    const metadata = { name: `web-${n}`, namespace: 'default' }
+    const spec = {
+      type: 'LoadBalancer',
+      loadBalancerIP: ip,
+      externalTrafficPolicy: one.policy,
+      selector: { app: 'web' },
+      ports: [{ port: 80, targetPort: 8080 }],
+    }
+    await kube.create(services, { metadata, spec })
+    // kube-proxy takes the address from the status, and no controller runs beside keepalived.
+    const body = { status: { loadBalancer: { ingress: [{ ip }] } } }
+    if (isKeepalived(one)) await kube.patch(services, metadata, { type: 'merge', body }, 'status')
+  }
+  const haveAddresses = async () => {
+    const all = await kube.list(services, { namespace: 'default' })
+    return all.filter(({ status }) => status?.loadBalancer?.ingress?.[0]?.ip).length === addresses.length
+  }
+  await waitFor(haveAddresses, 'every Service to have its address', SETUP_MS)
+}
