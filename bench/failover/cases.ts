@@ -3,7 +3,7 @@ import { parseArgs } from 'node:util'
 
 const SCENARIOS = ['kill', 'carrier', 'drain', 'sigterm'] as const
 const POLICIES = ['Local', 'Cluster'] as const
-const BALANCERS = ['metallb', 'metallb-fast', 'keepalived', 'keepalived-20ms'] as const
+const BALANCERS = ['metallb', 'metallb-fast', 'metallb-removal', 'keepalived', 'keepalived-20ms'] as const
 /** The size of the pool. */
 const MAX_ADDRESSES = 4000
 
@@ -31,8 +31,8 @@ export interface Settings {
 export const isKeepalived = ({ balancer }: Case): boolean => balancer.startsWith('keepalived')
 
 /** Whether requests go to the Pod of the failed node until Kubernetes reports the node as not ready. */
-export const waitsForKubernetes = ({ policy, scenario }: Case): boolean =>
-  policy === 'Cluster' && scenario !== 'sigterm'
+export const waitsForKubernetes = ({ balancer, policy, scenario }: Case): boolean =>
+  policy === 'Cluster' && scenario !== 'sigterm' && balancer !== 'metallb-removal'
 
 /** @throws RangeError, TypeError for invalid arguments */
 export function readArguments(args: string[]): { cases: Case[]; settings: Settings } {

@@ -9,6 +9,7 @@ import { Keepalived } from './keepalived.ts'
 export const NOT_READY_MS = 50_000
 /** The LAN's own prefix is too small, so the client gets a route that puts this one on its link. */
 const POOL = '10.200.0.0/20'
+const REMOVAL_RIGHTS = ['deploy/fast-endpoint-removal/role/role.yaml', 'deploy/fast-endpoint-removal/binding.yaml']
 /** A thousand Services take minutes on a busy machine. */
 const SETUP_MS = 900_000
 
@@ -31,12 +32,15 @@ export interface Cluster {
 
 export async function withCluster<T>(one: Case, use: (cluster: Cluster) => Promise<T>): Promise<T> {
   const isFast = one.balancer === 'metallb-fast'
+  const removesEndpoints = one.balancer === 'metallb-removal'
   const lab = await startLab({
     name: 'benchfailover',
     nodes: one.nodes,
     metallb: !isKeepalived(one),
     speakerFlags: isFast ? ['--fast-failover'] : [],
     sysNice: isFast,
+    controllerFlags: removesEndpoints ? ['--fast-endpoint-removal'] : [],
+    manifests: removesEndpoints ? REMOVAL_RIGHTS : [],
     notReadyAfterMs: NOT_READY_MS,
     log: line => console.log(`  ${line}`),
   })

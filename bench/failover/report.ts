@@ -5,6 +5,7 @@ import { type Result, TIMEOUT_MS } from './measure.ts'
 
 /** Limits for the time of the last failure. */
 const LIMITS_MS = { kill: 700, carrier: 500, drain: 700 } as const
+const REMOVAL_LIMIT_MS = 3000
 const FAST_LIMITS_MS = { median: 100, max: 150 } as const
 /** A client that sent nothing for longer than this has missed too much. */
 const CLIENT_PAUSE_MS = 50
@@ -16,10 +17,11 @@ interface Verdict {
 
 /** Undefined for a case without a target. */
 export function verdictOf(result: Result): Verdict | undefined {
-  const { balancer, scenario, nodes, addresses, runs } = result
+  const { balancer, scenario, nodes, addresses, policy, runs } = result
   if (scenario === 'sigterm') return { target: 'none fails', met: runs.every(({ failed }) => failed === 0) }
   if (isKeepalived(result) || waitsForKubernetes(result)) return undefined
   const { median, max } = summaryOf(runs.map(({ lastFailureMs }) => lastFailureMs))
+  if (policy === 'Cluster') return { target: `< ${REMOVAL_LIMIT_MS}`, met: max < REMOVAL_LIMIT_MS }
   if (balancer !== 'metallb-fast' || scenario !== 'kill' || nodes < 3 || addresses > 1)
     return { target: `< ${LIMITS_MS[scenario]}`, met: max < LIMITS_MS[scenario] }
   return {
