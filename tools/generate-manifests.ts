@@ -1,12 +1,15 @@
-// Writes deploy/all-in-one: each flavour as one file, for `kubectl apply -f`. With --check it writes nothing and fails where the
-// files differ from the flavours.
-import { spawnSync } from 'node:child_process'
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
+// Writes the manifests of deploy/ from the chart, the version of package.json into them, and each flavour as one file into
+// deploy/all-in-one. With --check it writes nothing and fails where a file differs. It needs Helm and kubectl.
+import { execFileSync } from 'node:child_process'
+import { existsSync, readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
-import { parseAllDocuments } from 'yaml'
+import { parseAllDocuments, stringify } from 'yaml'
+import { filesOfChart } from './manifests/files.ts'
+import { chartWithVersion, VERSION, withImages } from './manifests/version.ts'
 
 /** Names of files, most of them upstream's, and the folder that each is made of. */
-const FILES = {
+const ALL_IN_ONE = {
   'metallb-native.yaml': 'native',
   'metallb-native-prometheus.yaml': 'prometheus-native',
   'metallb-frr.yaml': 'frr',
@@ -27,21 +30,32 @@ function isSame(one: string, other: string): boolean {
   return isDeepStrictEqual(left, right)
 }
 
-const deploy = new URL('../deploy/', import.meta.url)
-const isCheck = process.argv.includes('--check')
-mkdirSync(new URL('all-in-one/', deploy), { recursive: true })
-for (const [file, flavour] of Object.entries(FILES)) {
-  const folder = new URL(flavour, deploy).pathname
-  const { status, stdout, stderr, error } = spawnSync('kubectl', ['kustomize', folder], { encoding: 'utf8' })
-  if (status !== 0) throw new Error(`kubectl kustomize ${folder}: ${error?.message ?? stderr}`)
-  const wanted = `# Written by tools/generate-manifests.ts from deploy/${flavour}; change it there.\n${stdout}`
-  const path = new URL(`all-in-one/${file}`, deploy)
-  if (existsSync(path) && isSame(readFileSync(path, 'utf8'), wanted)) continue
-  if (isCheck) {
-    console.error(`deploy/all-in-one/${file} differs from deploy/${flavour}: run node tools/generate-manifests.ts`)
+const pathOf = (file: string) => join(import.meta.dirname, '../deploy', file)
+const read = (file: string) => (existsSync(pathOf(file)) ? readFileSync(pathOf(file), 'utf8') : '')
+const note = (source: string) => `# Written by tools/generate-manifests.ts from deploy/${source}; change it there.\n`
+
+function update(file: string, wanted: string, isUpToDate = read(file) === wanted): void {
+  if (isUpToDate) return
+  if (process.argv.includes('--check')) {
+    console.error(`deploy/${file} is out of date: run node tools/generate-manifests.ts`)
     process.exitCode = 1
   } else {
-    writeFileSync(path, wanted)
-    console.log(`deploy/all-in-one/${file} written`)
+    writeFileSync(pathOf(file), wanted)
+    console.log(`deploy/${file} written`)
   }
+}
+
+update('helm/metallb/Chart.yaml', chartWithVersion(read('helm/metallb/Chart.yaml'), VERSION))
+update('operator/operator.yaml', withImages(read('operator/operator.yaml'), VERSION))
+
+for (const [file, objects] of Object.entries(filesOfChart())) {
+  // Kubernetes reads YAML 1.1, in which `yes` and `on` need quotes.
+  const documents = objects.map(object => stringify(object, { lineWidth: 0, singleQuote: true, version: '1.1' }))
+  update(file, note('helm/metallb') + documents.join('---\n'))
+}
+
+for (const [name, flavour] of Object.entries(ALL_IN_ONE)) {
+  const file = `all-in-one/${name}`
+  const wanted = note(flavour) + execFileSync('kubectl', ['kustomize', pathOf(flavour)], { encoding: 'utf8' })
+  update(file, wanted, isSame(read(file), wanted))
 }

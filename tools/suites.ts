@@ -7,7 +7,7 @@ const unit = files('src/**/*.test.ts', 'test/contract/**/*.test.ts', 'test/fuzz/
 const e2e = files('test/e2e/**/*.test.ts', 'test/interop/**/*.test.ts')
 
 /** These simulate large clusters, or need Helm or Prometheus. */
-const slowUnit = files('src/testing/cluster/hundred*.test.ts', 'test/contract/{helm,operator-helm,monitoring}.test.ts')
+const slowUnit = files('src/testing/cluster/hundred*.test.ts', 'test/contract/{helm*,operator-helm,monitoring}.test.ts')
 const mainScenarios = files('test/e2e/{allocation,bgp,explain,ipv6,kubectl,plan,service,webhooks}.test.ts')
 const quick = [...mainScenarios, ...unit.filter(file => !slowUnit.includes(file))]
 

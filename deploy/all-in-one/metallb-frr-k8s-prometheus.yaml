@@ -1888,6 +1888,7 @@ kind: ServiceAccount
 metadata:
   labels:
     app: metallb
+    component: controller
   name: controller
   namespace: metallb-system
 ---
@@ -1904,6 +1905,7 @@ kind: ServiceAccount
 metadata:
   labels:
     app: metallb
+    component: speaker
   name: speaker
   namespace: metallb-system
 ---
@@ -2626,6 +2628,8 @@ data:
     {"announcedInterfacesToExclude": ["^docker.*", "^cbr.*", "^dummy.*", "^virbr.*", "^lxcbr.*", "^veth.*", "^lo$", "^cali.*", "^tunl.*", "^flannel.*", "^kube-ipvs.*", "^cni.*", "^nodelocaldns.*", "^lxc.*"]}
 kind: ConfigMap
 metadata:
+  labels:
+    app: metallb
   name: metallb-excludel2
   namespace: metallb-system
 ---
@@ -2787,13 +2791,16 @@ spec:
           value: memberlist
         - name: METALLB_DEPLOYMENT
           value: controller
-        image: metallb-ts/controller:dev
+        image: metallb-ts/controller:0.1.0
         livenessProbe:
+          failureThreshold: 3
           httpGet:
             path: /healthz
             port: 17472
           initialDelaySeconds: 10
           periodSeconds: 10
+          successThreshold: 1
+          timeoutSeconds: 1
         name: controller
         ports:
         - containerPort: 9120
@@ -2801,16 +2808,18 @@ spec:
         - containerPort: 9443
           name: webhook-server
         readinessProbe:
+          failureThreshold: 3
           httpGet:
             path: /readyz
             port: 17472
           periodSeconds: 1
+          successThreshold: 1
           timeoutSeconds: 5
         securityContext:
           allowPrivilegeEscalation: false
           capabilities:
             drop:
-            - all
+            - ALL
           readOnlyRootFilesystem: true
         volumeMounts:
         - mountPath: /tmp/k8s-webhook-server/serving-certs
@@ -2920,6 +2929,7 @@ kind: PodDisruptionBudget
 metadata:
   labels:
     app: metallb
+    component: controller
   name: controller
   namespace: metallb-system
 spec:
@@ -3238,18 +3248,23 @@ spec:
           valueFrom:
             fieldRef:
               fieldPath: status.podIP
+        - name: METALLB_ML_BIND_PORT
+          value: "7946"
         - name: METALLB_ML_LABELS
           value: app=metallb,component=speaker
         - name: METALLB_ML_SECRET_KEY_PATH
           value: /etc/ml_secret_key
-        image: metallb-ts/speaker:dev
+        image: metallb-ts/speaker:0.1.0
         livenessProbe:
+          failureThreshold: 3
           httpGet:
             host: 127.0.0.1
             path: /healthz
             port: 17472
           initialDelaySeconds: 10
           periodSeconds: 10
+          successThreshold: 1
+          timeoutSeconds: 1
         name: speaker
         ports:
         - containerPort: 9120
@@ -3263,11 +3278,14 @@ spec:
           name: heartbeat
           protocol: UDP
         readinessProbe:
+          failureThreshold: 3
           httpGet:
             host: 127.0.0.1
             path: /readyz
             port: 17472
           periodSeconds: 10
+          successThreshold: 1
+          timeoutSeconds: 1
         securityContext:
           allowPrivilegeEscalation: false
           capabilities:
@@ -3300,6 +3318,7 @@ spec:
       volumes:
       - name: memberlist
         secret:
+          defaultMode: 420
           secretName: memberlist
       - configMap:
           defaultMode: 256
@@ -3309,6 +3328,8 @@ spec:
           name: metallb-memberlist-config
           optional: true
         name: memberlist-config
+  updateStrategy:
+    type: RollingUpdate
 ---
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule

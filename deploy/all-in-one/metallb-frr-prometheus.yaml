@@ -1426,6 +1426,7 @@ kind: ServiceAccount
 metadata:
   labels:
     app: metallb
+    component: controller
   name: controller
   namespace: metallb-system
 ---
@@ -1434,6 +1435,7 @@ kind: ServiceAccount
 metadata:
   labels:
     app: metallb
+    component: speaker
   name: speaker
   namespace: metallb-system
 ---
@@ -1929,6 +1931,9 @@ data:
     service integrated-vtysh-config
 kind: ConfigMap
 metadata:
+  labels:
+    app: metallb
+    component: speaker
   name: frr-startup
   namespace: metallb-system
 ---
@@ -1938,6 +1943,8 @@ data:
     {"announcedInterfacesToExclude": ["^docker.*", "^cbr.*", "^dummy.*", "^virbr.*", "^lxcbr.*", "^veth.*", "^lo$", "^cali.*", "^tunl.*", "^flannel.*", "^kube-ipvs.*", "^cni.*", "^nodelocaldns.*", "^lxc.*"]}
 kind: ConfigMap
 metadata:
+  labels:
+    app: metallb
   name: metallb-excludel2
   namespace: metallb-system
 ---
@@ -1997,7 +2004,7 @@ spec:
   ports:
   - name: frrmetricshttps
     port: 9121
-    targetPort: 9121
+    targetPort: frrmetricshttps
   - name: metricshttps
     port: 9120
     targetPort: metricshttps
@@ -2061,13 +2068,16 @@ spec:
           value: memberlist
         - name: METALLB_DEPLOYMENT
           value: controller
-        image: metallb-ts/controller:dev
+        image: metallb-ts/controller:0.1.0
         livenessProbe:
+          failureThreshold: 3
           httpGet:
             path: /healthz
             port: 17472
           initialDelaySeconds: 10
           periodSeconds: 10
+          successThreshold: 1
+          timeoutSeconds: 1
         name: controller
         ports:
         - containerPort: 9120
@@ -2075,16 +2085,18 @@ spec:
         - containerPort: 9443
           name: webhook-server
         readinessProbe:
+          failureThreshold: 3
           httpGet:
             path: /readyz
             port: 17472
           periodSeconds: 1
+          successThreshold: 1
           timeoutSeconds: 5
         securityContext:
           allowPrivilegeEscalation: false
           capabilities:
             drop:
-            - all
+            - ALL
           readOnlyRootFilesystem: true
         volumeMounts:
         - mountPath: /tmp/k8s-webhook-server/serving-certs
@@ -2109,6 +2121,7 @@ kind: PodDisruptionBudget
 metadata:
   labels:
     app: metallb
+    component: controller
   name: controller
   namespace: metallb-system
 spec:
@@ -2168,18 +2181,23 @@ spec:
           valueFrom:
             fieldRef:
               fieldPath: status.podIP
+        - name: METALLB_ML_BIND_PORT
+          value: "7946"
         - name: METALLB_ML_LABELS
           value: app=metallb,component=speaker
         - name: METALLB_ML_SECRET_KEY_PATH
           value: /etc/ml_secret_key
-        image: metallb-ts/speaker:dev
+        image: metallb-ts/speaker:0.1.0
         livenessProbe:
+          failureThreshold: 3
           httpGet:
             host: 127.0.0.1
             path: /healthz
             port: 17472
           initialDelaySeconds: 10
           periodSeconds: 10
+          successThreshold: 1
+          timeoutSeconds: 1
         name: speaker
         ports:
         - containerPort: 9120
@@ -2193,11 +2211,14 @@ spec:
           name: heartbeat
           protocol: UDP
         readinessProbe:
+          failureThreshold: 3
           httpGet:
             host: 127.0.0.1
             path: /readyz
             port: 17472
           periodSeconds: 10
+          successThreshold: 1
+          timeoutSeconds: 1
         securityContext:
           allowPrivilegeEscalation: false
           capabilities:
@@ -2231,7 +2252,10 @@ spec:
             path: /livez
             port: 9121
             scheme: HTTPS
-          periodSeconds: 5
+          initialDelaySeconds: 10
+          periodSeconds: 10
+          successThreshold: 1
+          timeoutSeconds: 1
         name: frr
         securityContext:
           allowPrivilegeEscalation: false
@@ -2316,7 +2340,7 @@ spec:
         - /cp-tool
         - /frr-reloader.sh
         - /etc/frr_reloader/frr-reloader.sh
-        image: metallb-ts/speaker:dev
+        image: metallb-ts/speaker:0.1.0
         name: cp-reloader
         volumeMounts:
         - mountPath: /etc/frr_reloader
@@ -2325,7 +2349,7 @@ spec:
         - /cp-tool
         - /frr-metrics
         - /etc/frr_metrics/frr-metrics
-        image: metallb-ts/speaker:dev
+        image: metallb-ts/speaker:0.1.0
         name: cp-metrics
         volumeMounts:
         - mountPath: /etc/frr_metrics
@@ -2343,11 +2367,11 @@ spec:
         key: node-role.kubernetes.io/control-plane
         operator: Exists
       volumes:
-      - emptyDir: {}
-        name: frr-sockets
       - configMap:
           name: frr-startup
         name: frr-startup
+      - emptyDir: {}
+        name: frr-sockets
       - emptyDir: {}
         name: frr-conf
       - emptyDir: {}
@@ -2362,6 +2386,7 @@ spec:
         name: frr-log
       - name: memberlist
         secret:
+          defaultMode: 420
           secretName: memberlist
       - configMap:
           defaultMode: 256
@@ -2371,6 +2396,8 @@ spec:
           name: metallb-memberlist-config
           optional: true
         name: memberlist-config
+  updateStrategy:
+    type: RollingUpdate
 ---
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule

@@ -1426,6 +1426,7 @@ kind: ServiceAccount
 metadata:
   labels:
     app: metallb
+    component: controller
   name: controller
   namespace: metallb-system
 ---
@@ -1434,6 +1435,7 @@ kind: ServiceAccount
 metadata:
   labels:
     app: metallb
+    component: speaker
   name: speaker
   namespace: metallb-system
 ---
@@ -1859,6 +1861,9 @@ data:
     service integrated-vtysh-config
 kind: ConfigMap
 metadata:
+  labels:
+    app: metallb
+    component: speaker
   name: frr-startup
   namespace: metallb-system
 ---
@@ -1868,6 +1873,8 @@ data:
     {"announcedInterfacesToExclude": ["^docker.*", "^cbr.*", "^dummy.*", "^virbr.*", "^lxcbr.*", "^veth.*", "^lo$", "^cali.*", "^tunl.*", "^flannel.*", "^kube-ipvs.*", "^cni.*", "^nodelocaldns.*", "^lxc.*"]}
 kind: ConfigMap
 metadata:
+  labels:
+    app: metallb
   name: metallb-excludel2
   namespace: metallb-system
 ---
@@ -1950,13 +1957,16 @@ spec:
           value: memberlist
         - name: METALLB_DEPLOYMENT
           value: controller
-        image: metallb-ts/controller:dev
+        image: metallb-ts/controller:0.1.0
         livenessProbe:
+          failureThreshold: 3
           httpGet:
             path: /healthz
             port: 17472
           initialDelaySeconds: 10
           periodSeconds: 10
+          successThreshold: 1
+          timeoutSeconds: 1
         name: controller
         ports:
         - containerPort: 9120
@@ -1964,16 +1974,18 @@ spec:
         - containerPort: 9443
           name: webhook-server
         readinessProbe:
+          failureThreshold: 3
           httpGet:
             path: /readyz
             port: 17472
           periodSeconds: 1
+          successThreshold: 1
           timeoutSeconds: 5
         securityContext:
           allowPrivilegeEscalation: false
           capabilities:
             drop:
-            - all
+            - ALL
           readOnlyRootFilesystem: true
         volumeMounts:
         - mountPath: /tmp/k8s-webhook-server/serving-certs
@@ -1998,6 +2010,7 @@ kind: PodDisruptionBudget
 metadata:
   labels:
     app: metallb
+    component: controller
   name: controller
   namespace: metallb-system
 spec:
@@ -2057,18 +2070,23 @@ spec:
           valueFrom:
             fieldRef:
               fieldPath: status.podIP
+        - name: METALLB_ML_BIND_PORT
+          value: "7946"
         - name: METALLB_ML_LABELS
           value: app=metallb,component=speaker
         - name: METALLB_ML_SECRET_KEY_PATH
           value: /etc/ml_secret_key
-        image: metallb-ts/speaker:dev
+        image: metallb-ts/speaker:0.1.0
         livenessProbe:
+          failureThreshold: 3
           httpGet:
             host: 127.0.0.1
             path: /healthz
             port: 17472
           initialDelaySeconds: 10
           periodSeconds: 10
+          successThreshold: 1
+          timeoutSeconds: 1
         name: speaker
         ports:
         - containerPort: 9120
@@ -2082,11 +2100,14 @@ spec:
           name: heartbeat
           protocol: UDP
         readinessProbe:
+          failureThreshold: 3
           httpGet:
             host: 127.0.0.1
             path: /readyz
             port: 17472
           periodSeconds: 10
+          successThreshold: 1
+          timeoutSeconds: 1
         securityContext:
           allowPrivilegeEscalation: false
           capabilities:
@@ -2120,7 +2141,10 @@ spec:
             path: /livez
             port: 9121
             scheme: HTTPS
-          periodSeconds: 5
+          initialDelaySeconds: 10
+          periodSeconds: 10
+          successThreshold: 1
+          timeoutSeconds: 1
         name: frr
         securityContext:
           allowPrivilegeEscalation: false
@@ -2205,7 +2229,7 @@ spec:
         - /cp-tool
         - /frr-reloader.sh
         - /etc/frr_reloader/frr-reloader.sh
-        image: metallb-ts/speaker:dev
+        image: metallb-ts/speaker:0.1.0
         name: cp-reloader
         volumeMounts:
         - mountPath: /etc/frr_reloader
@@ -2214,7 +2238,7 @@ spec:
         - /cp-tool
         - /frr-metrics
         - /etc/frr_metrics/frr-metrics
-        image: metallb-ts/speaker:dev
+        image: metallb-ts/speaker:0.1.0
         name: cp-metrics
         volumeMounts:
         - mountPath: /etc/frr_metrics
@@ -2232,11 +2256,11 @@ spec:
         key: node-role.kubernetes.io/control-plane
         operator: Exists
       volumes:
-      - emptyDir: {}
-        name: frr-sockets
       - configMap:
           name: frr-startup
         name: frr-startup
+      - emptyDir: {}
+        name: frr-sockets
       - emptyDir: {}
         name: frr-conf
       - emptyDir: {}
@@ -2251,6 +2275,7 @@ spec:
         name: frr-log
       - name: memberlist
         secret:
+          defaultMode: 420
           secretName: memberlist
       - configMap:
           defaultMode: 256
@@ -2260,6 +2285,8 @@ spec:
           name: metallb-memberlist-config
           optional: true
         name: memberlist-config
+  updateStrategy:
+    type: RollingUpdate
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingWebhookConfiguration

@@ -2144,6 +2144,7 @@ kind: ServiceAccount
 metadata:
   labels:
     app: metallb
+    component: controller
   name: controller
   namespace: metallb-system
 ---
@@ -2168,6 +2169,7 @@ kind: ServiceAccount
 metadata:
   labels:
     app: metallb
+    component: speaker
   name: speaker
   namespace: metallb-system
 ---
@@ -3013,10 +3015,10 @@ spec:
             fieldRef:
               fieldPath: metadata.namespace
         - name: CONTROLLER_IMAGE
-          value: metallb-ts/controller:dev
+          value: metallb-ts/controller:0.1.0
         - name: SPEAKER_IMAGE
-          value: metallb-ts/speaker:dev
-        image: metallb-ts/controller:dev
+          value: metallb-ts/speaker:0.1.0
+        image: metallb-ts/controller:0.1.0
         livenessProbe:
           httpGet:
             path: /healthz

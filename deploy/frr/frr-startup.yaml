@@ -1,7 +1,12 @@
-# What FRR starts with. The reloader replaces frr.conf by what the speaker writes.
+# Written by tools/generate-manifests.ts from deploy/helm/metallb; change it there.
 apiVersion: v1
 kind: ConfigMap
-metadata: { name: frr-startup, namespace: metallb-system }
+metadata:
+  name: frr-startup
+  namespace: metallb-system
+  labels:
+    app: metallb
+    component: speaker
 data:
   daemons: |
     bgpd=yes

@@ -1,5 +1,5 @@
 # for image in controller speaker; do
-#   docker build -f deploy/image/Dockerfile --target $image --build-arg METALLB_BUILD_COMMIT=$(git rev-parse HEAD) -t metallb-ts/$image:dev .
+#   docker build -f deploy/image/Dockerfile --target $image --build-arg METALLB_BUILD_COMMIT=$(git rev-parse HEAD) -t metallb-ts/$image:0.1.0 .
 # done
 # `npm run image` builds the same without a builder, and reads here what the images start.
 FROM node:24-bookworm-slim AS build

@@ -1,30 +1,89 @@
-# What each process may do, and no more. Beyond MetalLB's own manifests: `leases` (one controller decides at a time), `watch`
-# on nodes and `list` on servicecidrs (no Service gets an address that the cluster uses itself) for the controller, `watch` on
-# pods for the speaker, and token and subject-access reviews (who may read the metrics) for both.
+# Written by tools/generate-manifests.ts from deploy/helm/metallb; change it there.
 apiVersion: v1
 kind: ServiceAccount
-metadata: { name: controller, namespace: metallb-system, labels: { app: metallb } }
+metadata:
+  name: controller
+  namespace: metallb-system
+  labels:
+    app: metallb
+    component: controller
 ---
 apiVersion: v1
 kind: ServiceAccount
-metadata: { name: speaker, namespace: metallb-system, labels: { app: metallb } }
+metadata:
+  name: speaker
+  namespace: metallb-system
+  labels:
+    app: metallb
+    component: speaker
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
-metadata: { name: 'metallb-system:controller', labels: { app: metallb } }
+metadata:
+  name: metallb-system:controller
+  labels:
+    app: metallb
 rules:
-  - { apiGroups: [''], resources: [services, namespaces], verbs: [get, list, watch] }
-  - { apiGroups: [''], resources: [nodes], verbs: [list, watch] }
-  - { apiGroups: [networking.k8s.io], resources: [servicecidrs], verbs: [list] }
-  - { apiGroups: [''], resources: [services/status], verbs: [update] }
-  - { apiGroups: [''], resources: [events], verbs: [create, patch] }
-  - apiGroups: [admissionregistration.k8s.io]
-    resources: [validatingwebhookconfigurations]
-    resourceNames: [metallb-webhook-configuration]
-    verbs: [create, delete, get, list, patch, update, watch]
-  - { apiGroups: [admissionregistration.k8s.io], resources: [validatingwebhookconfigurations], verbs: [list, watch] }
-  - apiGroups: [apiextensions.k8s.io]
-    resources: [customresourcedefinitions]
+  - apiGroups:
+      - ''
+    resources:
+      - services
+      - namespaces
+    verbs:
+      - get
+      - list
+      - watch
+  - apiGroups:
+      - ''
+    resources:
+      - nodes
+    verbs:
+      - list
+      - watch
+  - apiGroups:
+      - networking.k8s.io
+    resources:
+      - servicecidrs
+    verbs:
+      - list
+  - apiGroups:
+      - ''
+    resources:
+      - services/status
+    verbs:
+      - update
+  - apiGroups:
+      - ''
+    resources:
+      - events
+    verbs:
+      - create
+      - patch
+  - apiGroups:
+      - admissionregistration.k8s.io
+    resources:
+      - validatingwebhookconfigurations
+    resourceNames:
+      - metallb-webhook-configuration
+    verbs:
+      - create
+      - delete
+      - get
+      - list
+      - patch
+      - update
+      - watch
+  - apiGroups:
+      - admissionregistration.k8s.io
+    resources:
+      - validatingwebhookconfigurations
+    verbs:
+      - list
+      - watch
+  - apiGroups:
+      - apiextensions.k8s.io
+    resources:
+      - customresourcedefinitions
     resourceNames:
       - bfdprofiles.metallb.io
       - bgpadvertisements.metallb.io
@@ -33,83 +92,317 @@ rules:
       - l2advertisements.metallb.io
       - communities.metallb.io
       - configurationstates.metallb.io
-    verbs: [create, delete, get, list, patch, update, watch]
-  - { apiGroups: [apiextensions.k8s.io], resources: [customresourcedefinitions], verbs: [list, watch] }
-  - apiGroups: [metallb.io]
-    resources: [configurationstates]
-    verbs: [create, delete, get, list, patch, update, watch]
-  - { apiGroups: [metallb.io], resources: [configurationstates/status], verbs: [get, patch, update] }
-  - { apiGroups: [authentication.k8s.io], resources: [tokenreviews], verbs: [create] }
-  - { apiGroups: [authorization.k8s.io], resources: [subjectaccessreviews], verbs: [create] }
+    verbs:
+      - create
+      - delete
+      - get
+      - list
+      - patch
+      - update
+      - watch
+  - apiGroups:
+      - apiextensions.k8s.io
+    resources:
+      - customresourcedefinitions
+    verbs:
+      - list
+      - watch
+  - apiGroups:
+      - metallb.io
+    resources:
+      - configurationstates
+    verbs:
+      - create
+      - delete
+      - get
+      - list
+      - patch
+      - update
+      - watch
+  - apiGroups:
+      - metallb.io
+    resources:
+      - configurationstates/status
+    verbs:
+      - get
+      - patch
+      - update
+  - apiGroups:
+      - authentication.k8s.io
+    resources:
+      - tokenreviews
+    verbs:
+      - create
+  - apiGroups:
+      - authorization.k8s.io
+    resources:
+      - subjectaccessreviews
+    verbs:
+      - create
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
-metadata: { name: 'metallb-system:speaker', labels: { app: metallb } }
+metadata:
+  name: metallb-system:speaker
+  labels:
+    app: metallb
 rules:
-  - apiGroups: [metallb.io]
-    resources: [servicel2statuses, servicel2statuses/status, configurationstates, configurationstates/status]
-    verbs: ['*']
-  - { apiGroups: [''], resources: [services, endpoints, nodes, namespaces], verbs: [get, list, watch] }
-  - { apiGroups: [discovery.k8s.io], resources: [endpointslices], verbs: [get, list, watch] }
-  - { apiGroups: [''], resources: [events], verbs: [create, patch] }
-  - { apiGroups: [authentication.k8s.io], resources: [tokenreviews], verbs: [create] }
-  - { apiGroups: [authorization.k8s.io], resources: [subjectaccessreviews], verbs: [create] }
-  # For METALLB_BGP_TYPE=frr-k8s. In other modes the speaker removes what that mode left.
-  - apiGroups: [frrk8s.metallb.io]
-    resources: [frrconfigurations]
-    verbs: [create, delete, get, list, update, watch]
-  - { apiGroups: [frrk8s.metallb.io], resources: [bgpsessionstates, frrnodestates], verbs: [get, list, watch] }
----
-apiVersion: rbac.authorization.k8s.io/v1
-kind: Role
-metadata: { name: pod-lister, namespace: metallb-system, labels: { app: metallb } }
-rules:
-  - { apiGroups: [''], resources: [pods], verbs: [list, get, watch] }
-  - { apiGroups: [''], resources: [secrets, configmaps], verbs: [get, list, watch] }
-  - apiGroups: [metallb.io]
-    resources: [bfdprofiles, bgppeers, l2advertisements, bgpadvertisements, ipaddresspools, communities]
-    verbs: [get, list, watch]
-  - { apiGroups: [metallb.io], resources: [servicebgpstatuses, servicebgpstatuses/status], verbs: ['*'] }
-  - apiGroups: [frrk8s.metallb.io]
-    resources: [bgpsessionstates, bgpsessionstates/status]
-    verbs: [create, delete, get, list, patch]
----
-apiVersion: rbac.authorization.k8s.io/v1
-kind: Role
-metadata: { name: controller, namespace: metallb-system, labels: { app: metallb } }
-rules:
-  - { apiGroups: [''], resources: [secrets], verbs: [create, delete, get, list, patch, update, watch] }
-  - { apiGroups: [''], resources: [secrets], resourceNames: [memberlist], verbs: [list] }
-  - { apiGroups: [apps], resources: [deployments], resourceNames: [controller], verbs: [get] }
-  - { apiGroups: [metallb.io], resources: [bgppeers], verbs: [get, list] }
-  - apiGroups: [metallb.io]
-    resources: [bfdprofiles, ipaddresspools, bgpadvertisements, l2advertisements, communities]
-    verbs: [get, list, watch]
-  - { apiGroups: [metallb.io], resources: [ipaddresspools/status], verbs: [update] }
-  - { apiGroups: [coordination.k8s.io], resources: [leases], verbs: [create, get, update] }
+  - apiGroups:
+      - metallb.io
+    resources:
+      - servicel2statuses
+      - servicel2statuses/status
+      - configurationstates
+      - configurationstates/status
+    verbs:
+      - '*'
+  - apiGroups:
+      - ''
+    resources:
+      - services
+      - endpoints
+      - nodes
+      - namespaces
+    verbs:
+      - get
+      - list
+      - watch
+  - apiGroups:
+      - discovery.k8s.io
+    resources:
+      - endpointslices
+    verbs:
+      - get
+      - list
+      - watch
+  - apiGroups:
+      - ''
+    resources:
+      - events
+    verbs:
+      - create
+      - patch
+  - apiGroups:
+      - authentication.k8s.io
+    resources:
+      - tokenreviews
+    verbs:
+      - create
+  - apiGroups:
+      - authorization.k8s.io
+    resources:
+      - subjectaccessreviews
+    verbs:
+      - create
+  - apiGroups:
+      - frrk8s.metallb.io
+    resources:
+      - frrconfigurations
+    verbs:
+      - create
+      - delete
+      - get
+      - list
+      - update
+      - watch
+  - apiGroups:
+      - frrk8s.metallb.io
+    resources:
+      - bgpsessionstates
+      - frrnodestates
+    verbs:
+      - get
+      - list
+      - watch
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
-metadata: { name: 'metallb-system:controller', labels: { app: metallb } }
-subjects: [{ kind: ServiceAccount, name: controller, namespace: metallb-system }]
-roleRef: { apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: 'metallb-system:controller' }
----
-apiVersion: rbac.authorization.k8s.io/v1
-kind: ClusterRoleBinding
-metadata: { name: 'metallb-system:speaker', labels: { app: metallb } }
-subjects: [{ kind: ServiceAccount, name: speaker, namespace: metallb-system }]
-roleRef: { apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: 'metallb-system:speaker' }
----
-apiVersion: rbac.authorization.k8s.io/v1
-kind: RoleBinding
-metadata: { name: pod-lister, namespace: metallb-system, labels: { app: metallb } }
+metadata:
+  name: metallb-system:controller
+  labels:
+    app: metallb
 subjects:
-  - { kind: ServiceAccount, name: controller, namespace: metallb-system }
-  - { kind: ServiceAccount, name: speaker, namespace: metallb-system }
-roleRef: { apiGroup: rbac.authorization.k8s.io, kind: Role, name: pod-lister }
+  - kind: ServiceAccount
+    name: controller
+    namespace: metallb-system
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: ClusterRole
+  name: metallb-system:controller
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRoleBinding
+metadata:
+  name: metallb-system:speaker
+  labels:
+    app: metallb
+subjects:
+  - kind: ServiceAccount
+    name: speaker
+    namespace: metallb-system
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: ClusterRole
+  name: metallb-system:speaker
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  name: controller
+  namespace: metallb-system
+  labels:
+    app: metallb
+rules:
+  - apiGroups:
+      - ''
+    resources:
+      - secrets
+    verbs:
+      - create
+      - delete
+      - get
+      - list
+      - patch
+      - update
+      - watch
+  - apiGroups:
+      - ''
+    resources:
+      - secrets
+    resourceNames:
+      - memberlist
+    verbs:
+      - list
+  - apiGroups:
+      - apps
+    resources:
+      - deployments
+    resourceNames:
+      - controller
+    verbs:
+      - get
+  - apiGroups:
+      - metallb.io
+    resources:
+      - bgppeers
+    verbs:
+      - get
+      - list
+  - apiGroups:
+      - metallb.io
+    resources:
+      - bfdprofiles
+      - ipaddresspools
+      - bgpadvertisements
+      - l2advertisements
+      - communities
+    verbs:
+      - get
+      - list
+      - watch
+  - apiGroups:
+      - metallb.io
+    resources:
+      - ipaddresspools/status
+    verbs:
+      - update
+  - apiGroups:
+      - coordination.k8s.io
+    resources:
+      - leases
+    verbs:
+      - create
+      - get
+      - update
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  name: pod-lister
+  namespace: metallb-system
+  labels:
+    app: metallb
+rules:
+  - apiGroups:
+      - ''
+    resources:
+      - pods
+    verbs:
+      - list
+      - get
+      - watch
+  - apiGroups:
+      - ''
+    resources:
+      - secrets
+      - configmaps
+    verbs:
+      - get
+      - list
+      - watch
+  - apiGroups:
+      - metallb.io
+    resources:
+      - bfdprofiles
+      - bgppeers
+      - l2advertisements
+      - bgpadvertisements
+      - ipaddresspools
+      - communities
+    verbs:
+      - get
+      - list
+      - watch
+  - apiGroups:
+      - metallb.io
+    resources:
+      - servicebgpstatuses
+      - servicebgpstatuses/status
+    verbs:
+      - '*'
+  - apiGroups:
+      - frrk8s.metallb.io
+    resources:
+      - bgpsessionstates
+      - bgpsessionstates/status
+    verbs:
+      - create
+      - delete
+      - get
+      - list
+      - patch
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: { name: controller, namespace: metallb-system, labels: { app: metallb } }
-subjects: [{ kind: ServiceAccount, name: controller, namespace: metallb-system }]
-roleRef: { apiGroup: rbac.authorization.k8s.io, kind: Role, name: controller }
+metadata:
+  name: controller
+  namespace: metallb-system
+  labels:
+    app: metallb
+subjects:
+  - kind: ServiceAccount
+    name: controller
+    namespace: metallb-system
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: Role
+  name: controller
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  name: pod-lister
+  namespace: metallb-system
+  labels:
+    app: metallb
+subjects:
+  - kind: ServiceAccount
+    name: controller
+    namespace: metallb-system
+  - kind: ServiceAccount
+    name: speaker
+    namespace: metallb-system
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: Role
+  name: pod-lister

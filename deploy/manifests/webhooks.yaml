@@ -1,48 +1,95 @@
-# Who validates and converts our objects: the controller. It fills the Secret with its certificate, and puts the authority of
-# that into every caBundle, here and in the CRD bgppeers.metallb.io.
+# Written by tools/generate-manifests.ts from deploy/helm/metallb; change it there.
 apiVersion: v1
 kind: Secret
-metadata: { name: metallb-webhook-cert, namespace: metallb-system, labels: { app: metallb } }
+metadata:
+  name: metallb-webhook-cert
+  namespace: metallb-system
+  labels:
+    app: metallb
 ---
 apiVersion: v1
 kind: Service
-metadata: { name: metallb-webhook-service, namespace: metallb-system, labels: { app: metallb } }
+metadata:
+  name: metallb-webhook-service
+  namespace: metallb-system
+  labels:
+    app: metallb
 spec:
-  selector: { app: metallb, component: controller }
-  ports: [{ port: 443, targetPort: 9443 }]
+  selector:
+    app: metallb
+    component: controller
+  ports:
+    - port: 443
+      targetPort: 9443
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingWebhookConfiguration
-metadata: { name: metallb-webhook-configuration, labels: { app: metallb } }
+metadata:
+  name: metallb-webhook-configuration
+  labels:
+    app: metallb
 webhooks:
   - name: bgppeersvalidationwebhook.metallb.io
-    admissionReviewVersions: [v1]
+    admissionReviewVersions:
+      - v1
     clientConfig:
       service:
-        { name: metallb-webhook-service, namespace: metallb-system, path: /validate-metallb-io-v1beta2-bgppeer }
+        name: metallb-webhook-service
+        namespace: metallb-system
+        path: /validate-metallb-io-v1beta2-bgppeer
     failurePolicy: Fail
-    rules: [{ apiGroups: [metallb.io], apiVersions: [v1beta2], operations: [CREATE, UPDATE], resources: [bgppeers] }]
+    rules:
+      - apiGroups:
+          - metallb.io
+        apiVersions:
+          - v1beta2
+        operations:
+          - CREATE
+          - UPDATE
+        resources:
+          - bgppeers
     sideEffects: None
   - name: bfdprofilevalidationwebhook.metallb.io
-    admissionReviewVersions: [v1]
+    admissionReviewVersions:
+      - v1
     clientConfig:
       service:
-        { name: metallb-webhook-service, namespace: metallb-system, path: /validate-metallb-io-v1beta1-bfdprofile }
+        name: metallb-webhook-service
+        namespace: metallb-system
+        path: /validate-metallb-io-v1beta1-bfdprofile
     failurePolicy: Fail
-    rules: [{ apiGroups: [metallb.io], apiVersions: [v1beta1], operations: [CREATE], resources: [bfdprofiles] }]
+    rules:
+      - apiGroups:
+          - metallb.io
+        apiVersions:
+          - v1beta1
+        operations:
+          - CREATE
+        resources:
+          - bfdprofiles
     sideEffects: None
-  # Keeps a profile that a BGPPeer names. Without a controller every profile can be deleted: whoever deletes the namespace
-  # deletes the controller with it, and a profile that nobody can be asked about would keep the namespace Terminating.
   - name: bfdprofiledeletionwebhook.metallb.io
-    admissionReviewVersions: [v1]
+    admissionReviewVersions:
+      - v1
     clientConfig:
       service:
-        { name: metallb-webhook-service, namespace: metallb-system, path: /validate-metallb-io-v1beta1-bfdprofile }
+        name: metallb-webhook-service
+        namespace: metallb-system
+        path: /validate-metallb-io-v1beta1-bfdprofile
     failurePolicy: Ignore
-    rules: [{ apiGroups: [metallb.io], apiVersions: [v1beta1], operations: [DELETE], resources: [bfdprofiles] }]
+    rules:
+      - apiGroups:
+          - metallb.io
+        apiVersions:
+          - v1beta1
+        operations:
+          - DELETE
+        resources:
+          - bfdprofiles
     sideEffects: None
   - name: bgpadvertisementvalidationwebhook.metallb.io
-    admissionReviewVersions: [v1]
+    admissionReviewVersions:
+      - v1
     clientConfig:
       service:
         name: metallb-webhook-service
@@ -50,31 +97,73 @@ webhooks:
         path: /validate-metallb-io-v1beta1-bgpadvertisement
     failurePolicy: Fail
     rules:
-      - { apiGroups: [metallb.io], apiVersions: [v1beta1], operations: [CREATE, UPDATE], resources: [bgpadvertisements] }
+      - apiGroups:
+          - metallb.io
+        apiVersions:
+          - v1beta1
+        operations:
+          - CREATE
+          - UPDATE
+        resources:
+          - bgpadvertisements
     sideEffects: None
   - name: communityvalidationwebhook.metallb.io
-    admissionReviewVersions: [v1]
+    admissionReviewVersions:
+      - v1
     clientConfig:
       service:
-        { name: metallb-webhook-service, namespace: metallb-system, path: /validate-metallb-io-v1beta1-community }
+        name: metallb-webhook-service
+        namespace: metallb-system
+        path: /validate-metallb-io-v1beta1-community
     failurePolicy: Fail
-    rules: [{ apiGroups: [metallb.io], apiVersions: [v1beta1], operations: [CREATE, UPDATE], resources: [communities] }]
+    rules:
+      - apiGroups:
+          - metallb.io
+        apiVersions:
+          - v1beta1
+        operations:
+          - CREATE
+          - UPDATE
+        resources:
+          - communities
     sideEffects: None
   - name: ipaddresspoolvalidationwebhook.metallb.io
-    admissionReviewVersions: [v1]
+    admissionReviewVersions:
+      - v1
     clientConfig:
       service:
-        { name: metallb-webhook-service, namespace: metallb-system, path: /validate-metallb-io-v1beta1-ipaddresspool }
+        name: metallb-webhook-service
+        namespace: metallb-system
+        path: /validate-metallb-io-v1beta1-ipaddresspool
     failurePolicy: Fail
     rules:
-      - { apiGroups: [metallb.io], apiVersions: [v1beta1], operations: [CREATE, UPDATE], resources: [ipaddresspools] }
+      - apiGroups:
+          - metallb.io
+        apiVersions:
+          - v1beta1
+        operations:
+          - CREATE
+          - UPDATE
+        resources:
+          - ipaddresspools
     sideEffects: None
   - name: l2advertisementvalidationwebhook.metallb.io
-    admissionReviewVersions: [v1]
+    admissionReviewVersions:
+      - v1
     clientConfig:
       service:
-        { name: metallb-webhook-service, namespace: metallb-system, path: /validate-metallb-io-v1beta1-l2advertisement }
+        name: metallb-webhook-service
+        namespace: metallb-system
+        path: /validate-metallb-io-v1beta1-l2advertisement
     failurePolicy: Fail
     rules:
-      - { apiGroups: [metallb.io], apiVersions: [v1beta1], operations: [CREATE, UPDATE], resources: [l2advertisements] }
+      - apiGroups:
+          - metallb.io
+        apiVersions:
+          - v1beta1
+        operations:
+          - CREATE
+          - UPDATE
+        resources:
+          - l2advertisements
     sideEffects: None

@@ -7,14 +7,3 @@ resources:
   - ../prometheus/service-monitors
 patches:
   - path: frr-metrics.yaml
-  - target: { kind: ServiceMonitor, name: speaker-monitor }
-    patch: |
-      - op: add
-        path: /spec/endpoints/-
-        value:
-          port: frrmetricshttps
-          scheme: https
-          interval: 30s
-          honorLabels: true
-          bearerTokenFile: /var/run/secrets/kubernetes.io/serviceaccount/token
-          tlsConfig: { insecureSkipVerify: true }

@@ -1,31 +1,101 @@
+# Written by tools/generate-manifests.ts from deploy/helm/metallb; change it there.
 apiVersion: v1
 kind: ServiceAccount
-metadata: { name: return-path, namespace: metallb-system, labels: { app: metallb } }
+metadata:
+  name: return-path
+  namespace: metallb-system
+  labels:
+    app: metallb
+    component: return-path
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
-metadata: { name: 'metallb-system:return-path', labels: { app: metallb } }
+metadata:
+  name: metallb-system:return-path
+  labels:
+    app: metallb
+    component: return-path
 rules:
-  - { apiGroups: [''], resources: [services, nodes], verbs: [list, watch] }
-  - { apiGroups: [''], resources: [events], verbs: [create, patch] }
-  - { apiGroups: [authentication.k8s.io], resources: [tokenreviews], verbs: [create] }
-  - { apiGroups: [authorization.k8s.io], resources: [subjectaccessreviews], verbs: [create] }
----
-apiVersion: rbac.authorization.k8s.io/v1
-kind: Role
-metadata: { name: return-path, namespace: metallb-system, labels: { app: metallb } }
-rules:
-  - { apiGroups: [''], resources: [pods], verbs: [get] }
-  - { apiGroups: [metallb.io], resources: [bgppeers], verbs: [list, watch] }
+  - apiGroups:
+      - ''
+    resources:
+      - services
+      - nodes
+    verbs:
+      - list
+      - watch
+  - apiGroups:
+      - ''
+    resources:
+      - events
+    verbs:
+      - create
+      - patch
+  - apiGroups:
+      - authentication.k8s.io
+    resources:
+      - tokenreviews
+    verbs:
+      - create
+  - apiGroups:
+      - authorization.k8s.io
+    resources:
+      - subjectaccessreviews
+    verbs:
+      - create
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
-metadata: { name: 'metallb-system:return-path', labels: { app: metallb } }
-subjects: [{ kind: ServiceAccount, name: return-path, namespace: metallb-system }]
-roleRef: { apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: 'metallb-system:return-path' }
+metadata:
+  name: metallb-system:return-path
+  labels:
+    app: metallb
+    component: return-path
+subjects:
+  - kind: ServiceAccount
+    name: return-path
+    namespace: metallb-system
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: ClusterRole
+  name: metallb-system:return-path
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  name: return-path
+  namespace: metallb-system
+  labels:
+    app: metallb
+    component: return-path
+rules:
+  - apiGroups:
+      - ''
+    resources:
+      - pods
+    verbs:
+      - get
+  - apiGroups:
+      - metallb.io
+    resources:
+      - bgppeers
+    verbs:
+      - list
+      - watch
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: { name: return-path, namespace: metallb-system, labels: { app: metallb } }
-subjects: [{ kind: ServiceAccount, name: return-path, namespace: metallb-system }]
-roleRef: { apiGroup: rbac.authorization.k8s.io, kind: Role, name: return-path }
+metadata:
+  name: return-path
+  namespace: metallb-system
+  labels:
+    app: metallb
+    component: return-path
+subjects:
+  - kind: ServiceAccount
+    name: return-path
+    namespace: metallb-system
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: Role
+  name: return-path

@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict'
 import { join } from 'node:path'
 import { after, before, beforeEach, describe, test } from 'node:test'
+import { VERSION } from '../../tools/manifests/version.ts'
 import { CHART, helm, type Values } from '../contract/helm.ts'
 import { configure, dir, emptyCluster, kubectl, NAMESPACE } from './cluster.ts'
 import { until } from './until.ts'
@@ -78,7 +79,7 @@ describe('Helm', () => {
     for (const [name, stored] of before) assert.deepEqual(after.get(name), stored, name)
     const read = (...args: string[]) => kubectl('get', ...args)
     const image = 'jsonpath={.spec.template.spec.containers[0].image}'
-    assert.equal(await read('daemonset', 'metallb-speaker', '-o', image), 'metallb-ts/speaker:dev')
+    assert.equal(await read('daemonset', 'metallb-speaker', '-o', image), `metallb-ts/speaker:${VERSION}`)
     assert.equal(await read('secret', 'metallb-webhook-cert', '-o', 'jsonpath={.data.ca\\.crt}'), 'QQ==')
     const bundle = 'jsonpath={.webhooks[?(@.name=="ipaddresspoolvalidationwebhook.metallb.io")].clientConfig.caBundle}'
     assert.equal(await read(...webhooks, '-o', bundle), 'QQ==')
@@ -92,7 +93,7 @@ describe('Helm', () => {
     await release(['install', 'metallb', upstream])
     await release(['upgrade', 'metallb', CHART, '--reuse-values', '--set', 'speaker.image.repository=own/speaker'])
     const speaker = ['get', 'daemonset', 'metallb-speaker', '-o', 'jsonpath={..containers[0].image}']
-    assert.equal(await kubectl(...speaker), 'own/speaker:dev')
+    assert.equal(await kubectl(...speaker), `own/speaker:${VERSION}`)
   })
 
   test('two controllers become one when upstream comes back', async () => {

@@ -7,6 +7,7 @@ import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { before, describe, test } from 'node:test'
 import { daemonSets, deployments } from '../../src/api/index.ts'
+import { VERSION } from '../../tools/manifests/version.ts'
 import { dir, emptyCluster, globalObjects, kube, NAMESPACE, rolledOut, shell } from './cluster.ts'
 import { metallbResource } from './installation.ts'
 import { Load } from './load.ts'
@@ -16,7 +17,7 @@ import { upstreamManifest, withNamesOfChart, writeUpstreamChart } from './upstre
 /** Shell commands for each step. $UPSTREAM_MANIFEST and $UPSTREAM_CHART are upstream's objects with our images. */
 interface Commands {
   readonly installUpstream: string
-  /** Installs the tag `dev`, over upstream or on an empty cluster. */
+  /** Installs the tag of this version, over upstream or on an empty cluster. */
   readonly install: string
   /** Installs the tag `next`. */
   readonly upgrade: string
@@ -34,7 +35,7 @@ const TOOLS: Readonly<Record<string, Commands>> = {
   kubectl: {
     installUpstream: 'kubectl apply -f "$UPSTREAM_MANIFEST"',
     install: 'kubectl apply -k deploy',
-    upgrade: "sed 's/:dev/:next/' deploy/all-in-one/metallb-native.yaml | kubectl apply -f -",
+    upgrade: `sed 's/:${VERSION}/:next/' deploy/all-in-one/metallb-native.yaml | kubectl apply -f -`,
     rollBack: 'kubectl apply -k deploy',
     backToUpstream: `
       kubectl -n metallb-system patch deployment controller --patch '{"spec": {"replicas": 1}}'
@@ -44,7 +45,7 @@ const TOOLS: Readonly<Record<string, Commands>> = {
   },
   Helm: {
     installUpstream: 'helm install --create-namespace metallb "$UPSTREAM_CHART"',
-    install: helmRelease('dev'),
+    install: helmRelease(VERSION),
     upgrade: helmRelease('next'),
     rollBack: 'helm rollback metallb',
     backToUpstream: 'helm rollback metallb 1',
@@ -56,7 +57,7 @@ const TOOLS: Readonly<Record<string, Commands>> = {
       kubectl apply -k deploy/operator
       echo '${metallbResource()}' | kubectl apply -f -
       kubectl -n metallb-system wait --for=condition=Available metallb/metallb --timeout=5m`,
-    upgrade: "sed 's/:dev/:next/' deploy/all-in-one/metallb-operator.yaml | kubectl apply -f -",
+    upgrade: `sed 's/:${VERSION}/:next/' deploy/all-in-one/metallb-operator.yaml | kubectl apply -f -`,
     rollBack: 'kubectl apply -k deploy/operator',
     remove: 'kubectl -n metallb-system delete metallb metallb; kubectl delete --ignore-not-found -k deploy/operator',
   },
@@ -97,14 +98,14 @@ for (const [tool, commands] of Object.entries(TOOLS))
 
     before(async () => {
       await emptyCluster()
-      if (upstream === undefined) await rollOut(commands.install, 'dev')
+      if (upstream === undefined) await rollOut(commands.install, VERSION)
       else await rollOut(commands.installUpstream, 'upstream')
       load = await Load.start()
     })
 
-    if (upstream !== undefined) underLoad('the switch from upstream', commands.install, 'dev')
+    if (upstream !== undefined) underLoad('the switch from upstream', commands.install, VERSION)
     underLoad('an upgrade', commands.upgrade, 'next')
-    underLoad('a rollback', commands.rollBack, 'dev')
+    underLoad('a rollback', commands.rollBack, VERSION)
     if (upstream !== undefined && commands.backToUpstream !== undefined)
       underLoad('the return to upstream', commands.backToUpstream, 'upstream')
 
@@ -114,7 +115,7 @@ for (const [tool, commands] of Object.entries(TOOLS))
     })
 
     test(`after a new installation by ${tool} the Services respond on the same addresses`, async () => {
-      await rollOut(commands.install, 'dev')
+      await rollOut(commands.install, VERSION)
       assert.deepEqual((await Load.start()).addresses, load.addresses)
       await load.ownersAreTheSame()
     })

@@ -1,6 +1,5 @@
 /** The objects that `kubectl apply -k` installs for each kustomize flavour. */
 import assert from 'node:assert/strict'
-import { spawnSync } from 'node:child_process'
 import { globSync } from 'node:fs'
 import { dirname } from 'node:path'
 import { before, test } from 'node:test'
@@ -62,9 +61,4 @@ test('every monitor selects pods that have its port', { skip }, () => {
   assert.equal(portsOf('deploy/prometheus-frr'), 3)
   assert.equal(portsOf('deploy/prometheus-frr-k8s'), 4)
   assert.equal(portsOf('deploy/native', 'deploy/prometheus/pod-monitors'), 2)
-})
-
-test('the files in deploy/all-in-one are up to date', { skip }, () => {
-  const { status, stderr } = spawnSync(process.execPath, ['tools/generate-manifests.ts', '--check'])
-  assert.equal(status, 0, String(stderr))
 })

@@ -1,7 +1,6 @@
 /** The Helm chart, rendered by Helm. */
 import assert from 'node:assert/strict'
 import { spawnSync } from 'node:child_process'
-import { readFileSync } from 'node:fs'
 import { before, describe, test } from 'node:test'
 import { controllerFlags } from '../../src/apps/controller/flags.ts'
 import { parseFlags } from '../../src/apps/flags.ts'
@@ -10,7 +9,7 @@ import { speakerFlags } from '../../src/apps/speaker/flags.ts'
 import { CHART, helm, helmMissing, linesOf, merged, render, template, type Values, valueAt, valuesOf } from './helm.ts'
 import { FRR_K8S_VALUES } from './helm-frr-k8s-values.ts'
 import { METALLB_VALUES } from './helm-metallb-values.ts'
-import { checkMonitors, containerOf, type Manifest, parseManifests } from './manifests.ts'
+import { checkMonitors, containerOf, type Manifest } from './manifests.ts'
 
 const skip = helmMissing()
 
@@ -144,48 +143,15 @@ describe('the objects of the chart', { skip }, () => {
     }
   })
 
-  test('roles, webhooks and ConfigMaps are the same as in deploy/manifests', () => {
-    const manifests = ['rbac', 'webhooks', 'speaker'].flatMap(name => read(`deploy/manifests/${name}.yaml`))
-    const same = (mode: string, kind: string, name: string, others: readonly Manifest[], other = name) => {
-      const [ours, theirs] = [find(objects.get(mode)!, kind, name), find(others, kind, other)]
-      assert.deepEqual(contentOf(ours), contentOf(theirs), name)
-    }
-    for (const [name, other] of [
-      ['metallb:controller', 'metallb-system:controller'],
-      ['metallb:speaker', 'metallb-system:speaker'],
-    ] as const)
-      same('native', 'ClusterRole', name, manifests, other)
-    for (const [name, other] of [
-      ['metallb-controller', 'controller'],
-      ['metallb-pod-lister', 'pod-lister'],
-    ] as const)
-      same('native', 'Role', name, manifests, other)
-    same('native', 'ValidatingWebhookConfiguration', 'metallb-webhook-configuration', manifests)
-    same('native', 'ConfigMap', 'metallb-excludel2', manifests)
-    same('frr', 'ConfigMap', 'metallb-frr-startup', read('deploy/frr/frr-startup.yaml'), 'frr-startup')
-    const startup = read('deploy/frr-k8s/daemon/frr-startup.yaml')
-    same('frr-k8s', 'ConfigMap', 'metallb-frr-k8s-frr-startup', startup, 'frr-k8s-frr-startup')
-  })
-
-  test('the return path has the roles, flags and capabilities of deploy/return-path', async () => {
+  test('the arguments of the return path are valid', async () => {
     const chart = await render({ ...NATIVE, returnPath: { enabled: true } })
-    const manifests = ['rbac', 'return-path'].flatMap(name => read(`deploy/return-path/${name}.yaml`))
-    const essence = (all: Manifest[], name: string, clusterRole: string) => {
-      const { args = [], ...container } = containerOf(all, name, 'return-path')
-      const roles = [find(all, 'Role', name), find(all, 'ClusterRole', clusterRole)].map(contentOf)
-      return { ...container, image: '', resources: {}, roles, flags: parseFlags(returnPathFlags, args, {}) }
-    }
-    assert.deepEqual(
-      essence(chart, 'metallb-return-path', 'metallb-return-path'),
-      essence(manifests, 'return-path', 'metallb-system:return-path'),
-    )
+    const { args = [] } = containerOf(chart, 'metallb-return-path', 'return-path')
+    assert.equal(parseFlags(returnPathFlags, args, {}).kind, 'run')
   })
 
-  test('fast endpoint removal binds the role of deploy/fast-endpoint-removal to the controller', async () => {
+  test('fast endpoint removal binds its role to the controller', async () => {
     const name = 'metallb:fast-endpoint-removal'
     const chart = await render({ ...NATIVE, fastEndpointRemoval: { enabled: true } })
-    const [role] = read('deploy/fast-endpoint-removal/role/role.yaml')
-    assert.deepEqual(contentOf(find(chart, 'ClusterRole', name)), contentOf(role!))
     assert.partialDeepStrictEqual(find(chart, 'ClusterRoleBinding', name), {
       subjects: [{ name: 'metallb-controller' }],
       roleRef: { name },
@@ -213,23 +179,8 @@ describe('the objects of the chart', { skip }, () => {
   })
 })
 
-function read(file: string): Manifest[] {
-  return parseManifests(readFileSync(file, 'utf8'))
-}
-
 function find(objects: readonly Manifest[], kind: string, name: string): Manifest {
   const found = objects.find(object => object.kind === kind && object.metadata.name === name)
   assert.ok(found, `${kind} ${name}`)
   return found
-}
-
-/** The content of the object without names that differ between chart and manifests. */
-function contentOf({ apiVersion, kind, metadata, ...content }: Manifest): unknown {
-  const text = JSON.stringify({ apiVersion, kind, ...content })
-  return JSON.parse(
-    text
-      .replaceAll('metallb-memberlist', 'memberlist')
-      .replaceAll('["metallb-controller"]', '["controller"]')
-      .replaceAll('bgppeersvalidationwebhook', 'bgppeervalidationwebhook'),
-  )
 }

@@ -1,7 +1,11 @@
-# What FRR starts with. The reloader replaces frr.conf by what frr-k8s writes.
+# Written by tools/generate-manifests.ts from deploy/helm/metallb; change it there.
 apiVersion: v1
 kind: ConfigMap
-metadata: { name: frr-k8s-frr-startup, namespace: metallb-system, labels: { app: frr-k8s } }
+metadata:
+  name: frr-k8s-frr-startup
+  namespace: metallb-system
+  labels:
+    app: frr-k8s
 data:
   daemons: |
     bgpd=yes

@@ -3,7 +3,7 @@ name: metallb
 description: Load balancer addresses for Kubernetes clusters that have no cloud around them, announced by ARP, NDP and BGP
 type: application
 version: 0.1.0
-appVersion: dev
+appVersion: 0.1.0
 kubeVersion: '>= 1.21.0-0'
 dependencies:
   - { name: crds, version: 0.1.0, condition: crds.enabled }

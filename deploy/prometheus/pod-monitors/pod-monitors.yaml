@@ -1,7 +1,11 @@
-# PodMonitors send a token from a Secret, and not that of Prometheus: this account may only read the metrics.
+# Written by tools/generate-manifests.ts from deploy/helm/metallb; change it there.
 apiVersion: v1
 kind: ServiceAccount
-metadata: { name: metrics-reader, namespace: metallb-system, labels: { app: metallb } }
+metadata:
+  name: metrics-reader
+  namespace: metallb-system
+  labels:
+    app: metallb
 ---
 apiVersion: v1
 kind: Secret
@@ -9,41 +13,80 @@ type: kubernetes.io/service-account-token
 metadata:
   name: metrics-token
   namespace: metallb-system
-  annotations: { kubernetes.io/service-account.name: metrics-reader }
-  labels: { app: metallb }
+  labels:
+    app: metallb
+  annotations:
+    kubernetes.io/service-account.name: metrics-reader
+---
+apiVersion: monitoring.coreos.com/v1
+kind: PodMonitor
+metadata:
+  name: controller
+  namespace: metallb-system
+  labels:
+    app: metallb
+    component: controller
+spec:
+  jobLabel: component
+  namespaceSelector:
+    matchNames:
+      - metallb-system
+  selector:
+    matchLabels:
+      app: metallb
+      component: controller
+  podMetricsEndpoints:
+    - authorization:
+        credentials:
+          name: metrics-token
+          key: token
+      port: metricshttps
+      scheme: https
+      honorLabels: true
+      interval: 30s
+      tlsConfig:
+        insecureSkipVerify: true
+---
+apiVersion: monitoring.coreos.com/v1
+kind: PodMonitor
+metadata:
+  name: speaker
+  namespace: metallb-system
+  labels:
+    app: metallb
+    component: speaker
+spec:
+  jobLabel: component
+  namespaceSelector:
+    matchNames:
+      - metallb-system
+  selector:
+    matchLabels:
+      app: metallb
+      component: speaker
+  podMetricsEndpoints:
+    - authorization:
+        credentials:
+          name: metrics-token
+          key: token
+      port: metricshttps
+      scheme: https
+      honorLabels: true
+      interval: 30s
+      tlsConfig:
+        insecureSkipVerify: true
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
-metadata: { name: 'metallb-system:metrics-token', labels: { app: metallb } }
-subjects: [{ kind: ServiceAccount, name: metrics-reader, namespace: metallb-system }]
-roleRef: { apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: 'metallb-system:metrics-reader' }
----
-apiVersion: monitoring.coreos.com/v1
-kind: PodMonitor
-metadata: { name: controller, namespace: metallb-system, labels: { app: metallb, component: controller } }
-spec:
-  jobLabel: component
-  namespaceSelector: { matchNames: [metallb-system] }
-  selector: { matchLabels: { app: metallb, component: controller } }
-  podMetricsEndpoints:
-    - port: metricshttps
-      scheme: https
-      interval: 30s
-      honorLabels: true
-      authorization: { credentials: { name: metrics-token, key: token } }
-      tlsConfig: { insecureSkipVerify: true }
----
-apiVersion: monitoring.coreos.com/v1
-kind: PodMonitor
-metadata: { name: speaker, namespace: metallb-system, labels: { app: metallb, component: speaker } }
-spec:
-  jobLabel: component
-  namespaceSelector: { matchNames: [metallb-system] }
-  selector: { matchLabels: { app: metallb, component: speaker } }
-  podMetricsEndpoints:
-    - port: metricshttps
-      scheme: https
-      interval: 30s
-      honorLabels: true
-      authorization: { credentials: { name: metrics-token, key: token } }
-      tlsConfig: { insecureSkipVerify: true }
+metadata:
+  name: metallb-system:metrics-token
+  labels:
+    app: metallb
+subjects:
+  - kind: ServiceAccount
+    name: metrics-reader
+    namespace: metallb-system
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: ClusterRole
+  name: metallb-system:metrics-reader

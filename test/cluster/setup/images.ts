@@ -2,6 +2,7 @@
 import { cpSync, globSync, mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
 import { must, NODE_FLAGS } from '../../../src/lab/index.ts'
+import { VERSION } from '../../../tools/manifests/version.ts'
 import { IMAGES, OWN } from '../../e2e/image-root.ts'
 import { CONTAINER_PACKAGES, FRR_10, FRR_K8S } from '../../programs.ts'
 import { BUSYBOX_IMAGE } from './components.ts'
@@ -31,8 +32,8 @@ export async function metallbArchive(): Promise<string> {
   cpSync(IMAGES, layout, { recursive: true })
   for (const daemon of DAEMONS) {
     // `next` and `upstream` stand for another version where only the rollout matters.
-    const names = ['dev', 'next', 'upstream'].map(tag => `docker.io/metallb-ts/${daemon}:${tag}`)
-    await addNames(`${layout}:${daemon}`, [...names, `${REGISTRY}/metallb-ts/${daemon}:dev`])
+    const names = [VERSION, 'next', 'upstream'].map(tag => `docker.io/metallb-ts/${daemon}:${tag}`)
+    await addNames(`${layout}:${daemon}`, [...names, `${REGISTRY}/metallb-ts/${daemon}:${VERSION}`])
   }
   for (const release of RELEASES) {
     const files = await buildRelease(release)

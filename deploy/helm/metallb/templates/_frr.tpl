@@ -39,8 +39,7 @@ initContainers:
   {{- if .livenessProbe.enabled }}
   livenessProbe:
     httpGet: { path: /livez, port: {{ $port }}, scheme: HTTPS }
-    periodSeconds: {{ .livenessProbe.periodSeconds }}
-    failureThreshold: {{ .livenessProbe.failureThreshold }}
+    {{- toYaml (omit .livenessProbe "enabled" "port") | nindent 4 }}
   {{- end }}
   {{- if .startupProbe.enabled }}
   startupProbe:
@@ -50,18 +49,24 @@ initContainers:
   {{- end }}
   resources: {{ toJson .frr.resources }}
   securityContext:
+    allowPrivilegeEscalation: false
     capabilities: { add: [NET_ADMIN, NET_RAW, SYS_ADMIN, NET_BIND_SERVICE] }
+    readOnlyRootFilesystem: true
   volumeMounts:
     - { name: frr-sockets, mountPath: /var/run/frr }
     - { name: frr-conf, mountPath: /etc/frr }
+    - { name: frr-tmp, mountPath: /var/tmp/frr }
+    - { name: frr-lib, mountPath: /var/lib/frr }
 - name: reloader
   {{- $image | nindent 2 }}
   command: [/etc/frr_reloader/frr-reloader.sh]
   resources: {{ toJson .reloader.resources }}
+  securityContext: { allowPrivilegeEscalation: false, readOnlyRootFilesystem: true }
   volumeMounts:
     - { name: frr-sockets, mountPath: /var/run/frr }
     - { name: frr-conf, mountPath: /etc/frr }
     - { name: reloader, mountPath: /etc/frr_reloader }
+    - { name: frr-log, mountPath: /var/log/frr }
 - name: frr-metrics
   {{- $image | nindent 2 }}
   command: [/etc/frr_metrics/frr-metrics]
@@ -71,6 +76,7 @@ initContainers:
   ports:
     - { name: frrmetricshttps, containerPort: {{ $port }} }
   resources: {{ toJson .frrMetrics.resources }}
+  securityContext: { allowPrivilegeEscalation: false, readOnlyRootFilesystem: true }
   volumeMounts:
     - { name: frr-sockets, mountPath: /var/run/frr }
     - { name: frr-conf, mountPath: /etc/frr }
@@ -84,4 +90,7 @@ initContainers:
 - { name: frr-conf, emptyDir: {} }
 - { name: reloader, emptyDir: {} }
 - { name: metrics, emptyDir: {} }
+- { name: frr-tmp, emptyDir: {} }
+- { name: frr-lib, emptyDir: {} }
+- { name: frr-log, emptyDir: {} }
 {{- end }}

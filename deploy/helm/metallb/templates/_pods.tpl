@@ -63,7 +63,9 @@ command: [{{ . | quote }}]
 args:
   - --port={{ $root.Values.prometheus.metricsPort }}
   - --log-level={{ $values.logLevel }}
+  {{- if ne (int $values.livenessProbe.port) 17472 }}
   - --health-probe-port={{ $values.livenessProbe.port }}
+  {{- end }}
   {{- with include "metallb.sharedFlags" $root }}{{ trim . | nindent 2 }}{{ end }}
   {{- if include "metallb.metricsSecret" . }}
   - --metrics-cert-dir=/etc/metrics

@@ -1,6 +1,7 @@
 {{- if .Values.controller.enabled }}
 {{- $me := list . "controller" }}
 {{- with .Values.controller }}
+{{- $webhookMode := .webhookMode | default "enabled" }}
 {{- $replicas := .replicas }}
 {{- if kindIs "invalid" $replicas }}
 {{- $replicas = and $.Values.rbac.create (ne .image.repository "quay.io/metallb/controller") | ternary 2 1 }}
@@ -38,6 +39,7 @@ spec:
       {{- if .affinity }}
       affinity: {{- toYaml .affinity | nindent 8 }}
       {{- else if gt (int $replicas) 1 }}
+      # Preferred, not required: on a cluster of one node all run there.
       affinity:
         podAntiAffinity:
           preferredDuringSchedulingIgnoredDuringExecution:
@@ -50,7 +52,9 @@ spec:
       containers:
         - name: controller
           {{- include "metallb.program" $me | nindent 10 }}
-            - --webhook-mode={{ .webhookMode }}
+            {{- if ne $webhookMode "enabled" }}
+            - --webhook-mode={{ $webhookMode }}
+            {{- end }}
             {{- if $.Values.fastEndpointRemoval.enabled }}
             - --fast-endpoint-removal=true
             {{- end }}
@@ -65,7 +69,7 @@ spec:
             {{- end }}
           ports:
             - { name: metricshttps, containerPort: {{ $.Values.prometheus.metricsPort }} }
-            {{- if ne .webhookMode "disabled" }}
+            {{- if ne $webhookMode "disabled" }}
             - { name: webhook-server, containerPort: 9443 }
             {{- end }}
           {{- include "metallb.probes" $me | trim | nindent 10 }}

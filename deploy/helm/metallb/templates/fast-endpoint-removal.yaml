@@ -1,5 +1,5 @@
 {{- if and .Values.fastEndpointRemoval.enabled .Values.rbac.create }}
-# The rules are those of deploy/fast-endpoint-removal/role/role.yaml, where their reasons are.
+# The controller finds the Pods of a dead node in EndpointSlices, reads each one, and sets its condition Ready to False.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:

@@ -1,5 +1,7 @@
 {{- if .Values.rbac.create }}
-# The rules are those of deploy/manifests/rbac.yaml, where their reasons are.
+# What each process may do, and no more. Beyond upstream's Roles: `leases` (one controller decides at a time), `watch` on nodes
+# and `list` on servicecidrs (no Service gets an address that the cluster uses itself) for the controller, `watch` on pods for
+# the speaker, and token and subject-access reviews (who may read the metrics) for both.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:

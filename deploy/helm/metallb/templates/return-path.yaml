@@ -4,6 +4,7 @@
 {{- $labels := include "metallb.component.labels" $me }}
 {{- $speaker := .Values.speaker }}
 {{- with .Values.returnPath }}
+# Not a container of the speaker's pod, so that the rules stay while a speaker is replaced.
 apiVersion: apps/v1
 kind: DaemonSet
 metadata:

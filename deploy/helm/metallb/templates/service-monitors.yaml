@@ -34,7 +34,7 @@ spec:
   selector: {{- include "metallb.component.selector" $me | nindent 4 }}
   ports:
     {{- range $port, $number := $ports }}
-    - { name: {{ $port }}, port: {{ $number }}, targetPort: {{ $number }} }
+    - { name: {{ $port }}, port: {{ $number }}, targetPort: {{ $port }} }
     {{- end }}
 {{- end }}
 {{- end }}

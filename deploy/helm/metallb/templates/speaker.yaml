@@ -39,11 +39,8 @@ spec:
             {{- if not (kindIs "invalid" .bgpDebounceTimeout) }}
             - --bgp-debounce-timeout={{ int64 .bgpDebounceTimeout }}
             {{- end }}
-            {{- if $.Values.frrk8s.external }}
-            - --frrk8s-namespace={{ $.Values.frrk8s.namespace }}
-            {{- if $.Values.frrk8s.secretPassthrough }}
+            {{- if and $.Values.frrk8s.external $.Values.frrk8s.secretPassthrough }}
             - --frrk8s-secret-passthrough
-            {{- end }}
             {{- end }}
           env:
             - { name: METALLB_NODE_NAME, valueFrom: { fieldRef: { fieldPath: spec.nodeName } } }
@@ -64,6 +61,9 @@ spec:
             {{- with include "metallb.bgpType" $ }}
             - { name: METALLB_BGP_TYPE, value: {{ . }} }
             {{- end }}
+            {{- if $.Values.frrk8s.external }}
+            - { name: FRRK8S_NAMESPACE, value: {{ $.Values.frrk8s.namespace | quote }} }
+            {{- end }}
             {{- if .frr.enabled }}
             - { name: FRR_CONFIG_FILE, value: /etc/frr_reloader/frr.conf }
             - { name: FRR_RELOADER_PID_FILE, value: /etc/frr_reloader/reloader.pid }
@@ -73,6 +73,9 @@ spec:
             {{- if $memberlist.enabled }}
             - { name: memberlist-tcp, containerPort: {{ $memberlist.mlBindPort }} }
             - { name: memberlist-udp, containerPort: {{ $memberlist.mlBindPort }}, protocol: UDP }
+            {{- with get (.flags | default dict) "heartbeat-port" | default (add1 $memberlist.mlBindPort) | int }}
+            - { name: heartbeat, containerPort: {{ . }}, protocol: UDP }
+            {{- end }}
             {{- end }}
           {{- include "metallb.probes" $me | trim | nindent 10 }}
           resources: {{ toJson .resources }}
@@ -123,6 +126,7 @@ metadata:
   namespace: {{ $.Release.Namespace }}
   labels: {{- include "metallb.labels" $ | nindent 4 }}
 data:
+  # Any YAML works. With JSON the speaker loads no YAML parser, which saves memory.
   excludel2.yaml: |
     {"announcedInterfacesToExclude": ["^docker.*", "^cbr.*", "^dummy.*", "^virbr.*", "^lxcbr.*", "^veth.*", "^lo$", "^cali.*", "^tunl.*", "^flannel.*", "^kube-ipvs.*", "^cni.*", "^nodelocaldns.*", "^lxc.*"]}
 {{- end }}

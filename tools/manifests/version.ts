@@ -1,0 +1,14 @@
+/** The version of package.json, which is that of the chart and the tag of the images. */
+import { readFileSync } from 'node:fs'
+
+export const VERSION: string = JSON.parse(readFileSync(new URL('../../package.json', import.meta.url), 'utf8')).version
+
+/** Sets the version in the text of Chart.yaml. */
+export function chartWithVersion(text: string, version: string): string {
+  return text.replace(/^(version|appVersion): .*$/gm, `$1: ${version}`)
+}
+
+/** Replaces the names of our images in the text of a manifest. */
+export function withImages(text: string, version: string, registry = 'metallb-ts'): string {
+  return text.replace(/metallb-ts\/(controller|speaker):[\w.-]+/g, `${registry}/$1:${version}`)
+}
