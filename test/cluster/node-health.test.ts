@@ -29,12 +29,14 @@ import {
 import { install } from './installation.ts'
 import { answersAlone, successorOf } from './load.ts'
 import { noRequestFails } from './requests.ts'
-import { BUSYBOX_IMAGE } from './setup/components.ts'
 import { until } from './until.ts'
 
 const NODES = plan.nodes.map(({ name }) => name)
 
-/** Web servers on different nodes, which keep serving for some seconds while they terminate. */
+/**
+ * Web servers on different nodes, which keep serving for some seconds while they terminate. They use Node.js, because the listen
+ * queue of busybox's server overflows on a busy machine.
+ */
 function deployment(app: string, replicas: number): string {
   return `
 apiVersion: apps/v1
@@ -53,8 +55,8 @@ spec:
             - { topologyKey: kubernetes.io/hostname, labelSelector: { matchLabels: { app: ${app} } } }
       containers:
         - name: web
-          image: ${BUSYBOX_IMAGE}
-          command: [httpd, -f, -p, '8080', -h, /www]
+          image: docker.io/metallb-ts/speaker:next
+          command: [node, -e, "http.createServer((_, response) => response.end('ok')).listen(8080)"]
           readinessProbe: { tcpSocket: { port: 8080 }, periodSeconds: 1, timeoutSeconds: 5 }
           lifecycle: { preStop: { sleep: { seconds: 4 } } }
 ---`
@@ -86,6 +88,15 @@ async function reachable(...services: string[]): Promise<string[]> {
 async function nodesWithEvent(reason: string): Promise<string[]> {
   const found = await kube.list(events, { namespace: 'default', fieldSelector: `reason=${reason}` })
   return [...new Set(found.map(({ involvedObject }) => involvedObject.name ?? ''))].sort()
+}
+
+/** A kube-proxy that starts meanwhile may not list EndpointSlices. Those that run keep their watches. */
+async function withoutFirstSync(work: () => Promise<void>): Promise<void> {
+  const role = 'clusterrole/system:node-proxier'
+  const rules = await kubectl('get', role, '--output=jsonpath={.rules}')
+  const setRules = (json: string) => kubectl('patch', role, '--type=merge', `--patch={"rules":${json}}`)
+  await setRules(rules.replace('endpointslices', 'none'))
+  await work().finally(() => setRules(rules))
 }
 
 async function mustSucceed(...args: string[]): Promise<string> {
@@ -133,17 +144,18 @@ describe('the health of nodes', () => {
     await stopKubeProxy('node3')
     await deleteRules('node3')
     const summary = await noRequestFails(await reachable(...serviceOf.values(), 'routed'), async () => {
-      try {
-        await setPort('node3', 'up')
+      const staysAway = async (why: RegExp) => {
+        await eventually(async () => assert.match((await metallbctl('diagnose', 'node', 'node3')).stdout, why))
         await isRoutedTo(frr, 'routed', ['node1', 'node2'])
-        await eventually(async () => {
-          const { stdout } = await metallbctl('explain', 'service', `default/${serviceOf.get('node3')}`)
-          assert.match(stdout, /kube-proxy on node node3 fails its health check/)
-        })
         assert.notEqual(await owner(address), 'node3')
-      } finally {
-        startKubeProxy('node3')
       }
+      await withoutFirstSync(async () => {
+        await setPort('node3', 'up')
+        await staysAway(/health port does not answer/).finally(() => startKubeProxy('node3'))
+        await staysAway(/has not written its rules yet/)
+        const { stdout } = await metallbctl('explain', 'service', `default/${serviceOf.get('node3')}`)
+        assert.match(stdout, /kube-proxy on node node3 fails its health check/)
+      })
       await answersAlone('node3', address)
       await isRoutedTo(frr, 'routed', NODES)
     })
@@ -205,7 +217,6 @@ describe('the health of nodes', () => {
         assert.doesNotMatch(log, /serviceWithdrawn/)
         await successorOf('node3', await addressOn('node3'))
         await isRoutedTo(frr, 'routed', ['node1', 'node2'])
-        assert.match((await metallbctl('diagnose', 'node', 'node3')).stdout, /health port does not answer/)
       } finally {
         startKubeProxy('node3')
       }

@@ -12,6 +12,8 @@ import { FakeMembership } from '../../testing/fake-speaker.ts'
 import { ForwardingCheck, GRACE_MS } from './index.ts'
 
 const HEALTH = '127.0.0.1 10256'
+/** If it answers, it says that nothing is synced. */
+const METRICS = '127.0.0.1 10249'
 const SERVICE = aService({ ips: ['192.0.2.1', '2001:db8::1'], localTrafficPolicy: true, healthCheckNodePort: 31000 })
 const SERVICE_PORTS = ['10.0.0.1 31000', 'fd00::1 31000']
 
@@ -30,7 +32,7 @@ async function open(passing: Set<string>, other: Forwarding) {
     target: { address: parseAddress('127.0.0.1')!, port: 10256 },
     drainCordoned: false,
     get: async ({ address, port }) =>
-      passing.has(`${formatAddress(address)} ${port}`) ? { status: 200, body: '' } : { error: 'refused' },
+      passing.has(`${formatAddress(address)} ${port}`) ? { status: 200, body: 'kubeproxy_' } : { error: 'refused' },
     membership,
     services: kube.informer(services),
     nodes: kube.informer(nodes),
@@ -49,7 +51,7 @@ async function open(passing: Set<string>, other: Forwarding) {
   return { check, membership, metrics, events, setOther, after, verdictAfter }
 }
 
-test('a starting node fails until kube-proxy answers, and says so once', async () => {
+test('a starting node fails until kube-proxy has synced, and says so once', async () => {
   const passing = new Set<string>()
   const { verdictAfter, events, metrics, check } = await open(passing, 'confirmed')
   assert.equal(await verdictAfter(2000), 'failed')
@@ -58,7 +60,9 @@ test('a starting node fails until kube-proxy answers, and says so once', async (
     [...metrics.series.keys()],
     ['metallb_speaker_node_not_forwarding{node="node-a",reason="nodeNotForwarding"}'],
   )
-  passing.add(HEALTH)
+  passing.add(HEALTH).add(METRICS)
+  assert.equal(await verdictAfter(2000), 'failed')
+  passing.delete(METRICS)
   assert.equal(await verdictAfter(500), 'confirmed')
   assert.deepEqual(
     [events, metrics.series.size, check.problem],

@@ -5,8 +5,8 @@ import { type Family, parseAddress } from '../../core/ip/index.ts'
 import type { Reason } from '../../core/reason.ts'
 import type { Service } from '../../core/service.ts'
 import type { Clock, Informer, Membership, StreamTarget, Task, Timer } from '../../ports/index.ts'
-import { problemIn } from './health-answer.ts'
 import type { HttpGet } from './http-get.ts'
+import { firstSyncProblem, healthProblem } from './kube-proxy.ts'
 import { ForwardingReport, type ForwardingReportOptions } from './report.ts'
 import { ServiceChecks } from './service-checks.ts'
 import { AT_START, nextVerdict, type Verdict } from './verdict.ts'
@@ -101,10 +101,10 @@ export class ForwardingCheck implements Task {
   }
 
   async #check(target: StreamTarget): Promise<void> {
-    const { get, membership, clock } = this.#options
+    const { membership, clock } = this.#options
     this.#timer = undefined
     const isCutOff = membership.isCutOff()
-    const problem = problemIn(await get(target, '/healthz'), family => this.#isUsed(family))
+    const problem = await this.#askKubeProxy(target)
     if (this.#isStopped) return
     const others = this.#otherReports()
     this.#verdict = nextVerdict(this.#verdict, {
@@ -119,6 +119,14 @@ export class ForwardingCheck implements Task {
     this.#timer = clock.after(this.#isUrgent() ? SHORT_INTERVAL_MS : INTERVAL_MS, () => void this.#check(target))
   }
 
+  /** The metrics are large, and are read only while kube-proxy may be starting. */
+  async #askKubeProxy(target: StreamTarget): Promise<string | undefined> {
+    const { get } = this.#options
+    const problem = await healthProblem(get, target)
+    if (problem !== undefined || this.#verdict.forwarding === 'confirmed') return problem
+    return firstSyncProblem(get, target, this.#familiesInUse())
+  }
+
   #isUrgent(): boolean {
     const { forwarding } = this.#verdict
     if (forwarding === 'confirmed') return this.#wasCutOff
@@ -130,9 +138,9 @@ export class ForwardingCheck implements Task {
     return [...membership.reports()].flatMap(([name, report]) => (name === node ? [] : report))
   }
 
-  #isUsed(family: Family): boolean {
+  #familiesInUse(): Family[] {
     const ingress = this.#options.services.list().flatMap(({ status }) => status?.loadBalancer?.ingress ?? [])
-    return ingress.some(({ ip = '' }) => parseAddress(ip)?.family === family)
+    return [...new Set(ingress.flatMap(({ ip = '' }) => parseAddress(ip)?.family ?? []))]
   }
 
   #publish(): void {
