@@ -17,7 +17,7 @@ import {
   reach,
   setPort,
 } from './cluster.ts'
-import { deleteRules, reboot, speakerLog, startKubeProxy, stopKubeProxy } from './daemons.ts'
+import { answersHealthy, deleteRules, reboot, speakerLog, startKubeProxy, stopKubeProxy } from './daemons.ts'
 import {
   DUAL_STACK_POOLS,
   dualStackService,
@@ -144,17 +144,19 @@ describe('the health of nodes', () => {
     await stopKubeProxy('node3')
     await deleteRules('node3')
     const summary = await noRequestFails(await reachable(...serviceOf.values(), 'routed'), async () => {
-      const staysAway = async (why: RegExp) => {
-        await eventually(async () => assert.match((await metallbctl('diagnose', 'node', 'node3')).stdout, why))
+      const staysAway = async (command: string) => {
+        await eventually(async () => {
+          const { stdout } = await metallbctl(command, 'service', `default/${serviceOf.get('node3')}`)
+          assert.match(stdout, /kube-proxy on node node3 fails its health check/)
+        })
         await isRoutedTo(frr, 'routed', ['node1', 'node2'])
         assert.notEqual(await owner(address), 'node3')
       }
       await withoutFirstSync(async () => {
         await setPort('node3', 'up')
-        await staysAway(/health port does not answer/).finally(() => startKubeProxy('node3'))
-        await staysAway(/has not written its rules yet/)
-        const { stdout } = await metallbctl('explain', 'service', `default/${serviceOf.get('node3')}`)
-        assert.match(stdout, /kube-proxy on node node3 fails its health check/)
+        await staysAway('explain').finally(() => startKubeProxy('node3'))
+        await until(() => answersHealthy('node3'), "kube-proxy's health port to answer 200")
+        await staysAway('diagnose')
       })
       await answersAlone('node3', address)
       await isRoutedTo(frr, 'routed', NODES)
@@ -217,6 +219,7 @@ describe('the health of nodes', () => {
         assert.doesNotMatch(log, /serviceWithdrawn/)
         await successorOf('node3', await addressOn('node3'))
         await isRoutedTo(frr, 'routed', ['node1', 'node2'])
+        assert.match((await metallbctl('diagnose', 'node', 'node3')).stdout, /health port does not answer/)
       } finally {
         startKubeProxy('node3')
       }

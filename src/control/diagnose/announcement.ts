@@ -1,4 +1,5 @@
 /** Whether a node announces the Service, and whether the speakers and the ServiceL2Status agree on which. */
+import { nodesNotForwarding, notForwarding } from '../../core/announcement/index.ts'
 import { formatReason, type Reason } from '../../core/reason.ts'
 import type { ServiceView } from '../explain/index.ts'
 import { adviceAgainst } from './advice.ts'
@@ -150,12 +151,16 @@ function checkViews(views: readonly ServiceView[]): Check[] {
   })
 }
 
+/** Without kube-proxy's rules a speaker may lose the API server, and then cannot be asked. The other speakers still know its report. */
 function checkKubeProxy(views: readonly ServiceView[]): Check[] {
-  return views.flatMap(({ node, speaker: { notForwarding } }) => {
-    if (notForwarding === undefined) return []
-    const { code, message } = notForwarding
-    return warn('kube-proxy', { node, summary: message, reason: code, fix: adviceAgainst(code) })
-  })
+  const reasons = new Map<string, Reason>()
+  for (const { speaker } of views)
+    for (const node of nodesNotForwarding(new Map(Object.entries(speaker.reports ?? {}))))
+      reasons.set(node, notForwarding(node))
+  for (const { node, speaker } of views) if (speaker.notForwarding) reasons.set(node, speaker.notForwarding)
+  return [...reasons].map(([node, { code, message }]) =>
+    warn('kube-proxy', { node, summary: message, reason: code, fix: adviceAgainst(code) }),
+  )
 }
 
 /** The status may be a moment behind, so a contradiction is only a warning. */

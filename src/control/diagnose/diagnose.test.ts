@@ -323,3 +323,14 @@ test('what the user may not read is listed, and the Service itself still tells i
     found.checks.some(({ check, status, summary }) => check === 'address' && status === 'pass' && summary.includes(IP)),
   )
 })
+
+test("a node that fails kube-proxy's check is named, also if only other speakers answer", () => {
+  const passing = { forwarding: 'confirmed', failingPorts: [], drainCordoned: false } as const
+  const reports = { n1: passing, n3: { ...passing, forwarding: 'failed' } } as const
+  const { checks } = diagnose({}, answersOf(view('n1', { speaker: { ...view('n1').speaker, reports } })))
+  const found = checks.filter(({ check }) => check === 'kube-proxy')
+  assert.deepEqual(
+    found.map(({ node, status, reason }) => [node, status, reason]),
+    [['n3', 'warn', 'nodeNotForwarding']],
+  )
+})
