@@ -5,11 +5,12 @@ import { cpus } from 'node:os'
 import { join, relative } from 'node:path'
 import { after, before, describe, test } from 'node:test'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { configurationStates, events, leases, type PodResource, pods } from '../../src/api/index.ts'
+import { configurationStates, events, type PodResource, pods } from '../../src/api/index.ts'
 import { type Attempt, Probe, SERVICE_RANGE, SERVICE_RANGE6 } from '../../src/lab/index.ts'
 import { bgpGuide } from '../e2e/bgp-router.ts'
 import { serviceYaml } from '../e2e/harness.ts'
 import type { Frr } from '../interop/frr.ts'
+import { nodeOfActiveController } from './active-controller.ts'
 import {
   addressesOf,
   client,
@@ -21,7 +22,6 @@ import {
   NAMESPACE,
   owner,
   plan,
-  podsOf,
   reach,
   rolledOut,
   router,
@@ -92,12 +92,6 @@ async function webPodOn(node: string): Promise<PodResource> {
 async function reports(): Promise<string[]> {
   const states = await kube.list(configurationStates, { namespace: NAMESPACE })
   return states.flatMap(({ metadata }) => metadata.annotations?.['metallb.io/unreachable-nodes'] ?? [])
-}
-
-async function nodeOfActiveController(): Promise<string | undefined> {
-  const { spec } = await kube.get(leases, { namespace: NAMESPACE, name: 'metallb-controller' })
-  const controllers = await podsOf('controller')
-  return controllers.find(({ metadata }) => spec?.holderIdentity?.startsWith(`${metadata.name}_`))?.spec?.nodeName
 }
 
 /** The IPv4 and the IPv6 address of a Service that the node announces by layer 2. */

@@ -1,26 +1,12 @@
 /** MetalLB as the README installs it: a client reaches Services by layer 2 and by BGP, also after a node has failed. */
 import assert from 'node:assert/strict'
 import { after, before, describe, test } from 'node:test'
-import { leases } from '../../src/api/index.ts'
 import { BGP_GUIDE } from '../e2e/bgp-router.ts'
 import { eventually } from '../e2e/eventually.ts'
 import { POOL_SIX, serviceYaml } from '../e2e/harness.ts'
 import type { Frr } from '../interop/frr.ts'
-import {
-  addressesOf,
-  apply,
-  client,
-  kube,
-  kubectl,
-  metallbctl,
-  NAMESPACE,
-  node,
-  owner,
-  podsOf,
-  reach,
-  setPort,
-  shell,
-} from './cluster.ts'
+import { nodeOfActiveController } from './active-controller.ts'
+import { addressesOf, apply, client, kubectl, metallbctl, node, owner, reach, setPort, shell } from './cluster.ts'
 import { installAsReadmeSays, startRouter } from './installation.ts'
 import { Load, successorOf } from './load.ts'
 import { until } from './until.ts'
@@ -46,12 +32,6 @@ describe('an installation as in the README', () => {
   function clientFollows(address: string, name: string): Promise<boolean> {
     const follows = async () => (await client.exec(['ip', 'neigh', 'show', address])).stdout.includes(node(name).mac)
     return until(follows, `the client to send ${address} to ${name}`)
-  }
-
-  async function nodeOfActiveController(): Promise<string | undefined> {
-    const { spec } = await kube.get(leases, { namespace: NAMESPACE, name: 'metallb-controller' })
-    const controllers = await podsOf('controller')
-    return controllers.find(({ metadata }) => spec?.holderIdentity?.startsWith(`${metadata.name}_`))?.spec?.nodeName
   }
 
   test("a Service gets an address of the README's pool", async () => {
