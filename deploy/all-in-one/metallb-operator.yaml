@@ -2187,20 +2187,8 @@ rules:
   - secrets
   verbs:
   - create
-  - delete
-  - get
-  - list
   - patch
   - update
-  - watch
-- apiGroups:
-  - ""
-  resourceNames:
-  - memberlist
-  resources:
-  - secrets
-  verbs:
-  - list
 - apiGroups:
   - apps
   resourceNames:
@@ -2209,25 +2197,6 @@ rules:
   - deployments
   verbs:
   - get
-- apiGroups:
-  - metallb.io
-  resources:
-  - bgppeers
-  verbs:
-  - get
-  - list
-- apiGroups:
-  - metallb.io
-  resources:
-  - bfdprofiles
-  - ipaddresspools
-  - bgpadvertisements
-  - l2advertisements
-  - communities
-  verbs:
-  - get
-  - list
-  - watch
 - apiGroups:
   - metallb.io
   resources:
@@ -2408,19 +2377,32 @@ rules:
   - metallb.io
   resources:
   - servicebgpstatuses
-  - servicebgpstatuses/status
-  verbs:
-  - '*'
-- apiGroups:
-  - frrk8s.metallb.io
-  resources:
-  - bgpsessionstates
-  - bgpsessionstates/status
   verbs:
   - create
   - delete
   - get
   - list
+  - patch
+  - watch
+- apiGroups:
+  - metallb.io
+  resources:
+  - servicebgpstatuses/status
+  verbs:
+  - patch
+- apiGroups:
+  - frrk8s.metallb.io
+  resources:
+  - bgpsessionstates
+  verbs:
+  - create
+  - delete
+  - patch
+- apiGroups:
+  - frrk8s.metallb.io
+  resources:
+  - bgpsessionstates/status
+  verbs:
   - patch
 ---
 apiVersion: rbac.authorization.k8s.io/v1
@@ -2569,52 +2551,38 @@ rules:
   - patch
 - apiGroups:
   - admissionregistration.k8s.io
+  resources:
+  - validatingwebhookconfigurations
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - apiextensions.k8s.io
+  resources:
+  - customresourcedefinitions
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - admissionregistration.k8s.io
   resourceNames:
   - metallb-webhook-configuration
   resources:
   - validatingwebhookconfigurations
   verbs:
-  - create
-  - delete
   - get
-  - list
   - patch
   - update
-  - watch
-- apiGroups:
-  - admissionregistration.k8s.io
-  resources:
-  - validatingwebhookconfigurations
-  verbs:
-  - list
-  - watch
 - apiGroups:
   - apiextensions.k8s.io
   resourceNames:
-  - bfdprofiles.metallb.io
-  - bgpadvertisements.metallb.io
   - bgppeers.metallb.io
-  - ipaddresspools.metallb.io
-  - l2advertisements.metallb.io
-  - communities.metallb.io
-  - configurationstates.metallb.io
   resources:
   - customresourcedefinitions
   verbs:
-  - create
-  - delete
   - get
-  - list
   - patch
   - update
-  - watch
-- apiGroups:
-  - apiextensions.k8s.io
-  resources:
-  - customresourcedefinitions
-  verbs:
-  - list
-  - watch
 - apiGroups:
   - metallb.io
   resources:
@@ -2625,16 +2593,13 @@ rules:
   - get
   - list
   - patch
-  - update
   - watch
 - apiGroups:
   - metallb.io
   resources:
   - configurationstates/status
   verbs:
-  - get
   - patch
-  - update
 - apiGroups:
   - authentication.k8s.io
   resources:
@@ -2756,16 +2721,25 @@ rules:
   - metallb.io
   resources:
   - servicel2statuses
-  - servicel2statuses/status
   - configurationstates
+  verbs:
+  - create
+  - delete
+  - get
+  - list
+  - patch
+  - watch
+- apiGroups:
+  - metallb.io
+  resources:
+  - servicel2statuses/status
   - configurationstates/status
   verbs:
-  - '*'
+  - patch
 - apiGroups:
   - ""
   resources:
   - services
-  - endpoints
   - nodes
   - namespaces
   verbs:

@@ -63,50 +63,36 @@ rules:
       - admissionregistration.k8s.io
     resources:
       - validatingwebhookconfigurations
-    resourceNames:
-      - metallb-webhook-configuration
     verbs:
-      - create
-      - delete
-      - get
       - list
-      - patch
-      - update
+      - watch
+  - apiGroups:
+      - apiextensions.k8s.io
+    resources:
+      - customresourcedefinitions
+    verbs:
+      - list
       - watch
   - apiGroups:
       - admissionregistration.k8s.io
     resources:
       - validatingwebhookconfigurations
+    resourceNames:
+      - metallb-webhook-configuration
     verbs:
-      - list
-      - watch
+      - get
+      - patch
+      - update
   - apiGroups:
       - apiextensions.k8s.io
     resources:
       - customresourcedefinitions
     resourceNames:
-      - bfdprofiles.metallb.io
-      - bgpadvertisements.metallb.io
       - bgppeers.metallb.io
-      - ipaddresspools.metallb.io
-      - l2advertisements.metallb.io
-      - communities.metallb.io
-      - configurationstates.metallb.io
     verbs:
-      - create
-      - delete
       - get
-      - list
       - patch
       - update
-      - watch
-  - apiGroups:
-      - apiextensions.k8s.io
-    resources:
-      - customresourcedefinitions
-    verbs:
-      - list
-      - watch
   - apiGroups:
       - metallb.io
     resources:
@@ -117,16 +103,13 @@ rules:
       - get
       - list
       - patch
-      - update
       - watch
   - apiGroups:
       - metallb.io
     resources:
       - configurationstates/status
     verbs:
-      - get
       - patch
-      - update
   - apiGroups:
       - authentication.k8s.io
     resources:
@@ -151,16 +134,25 @@ rules:
       - metallb.io
     resources:
       - servicel2statuses
-      - servicel2statuses/status
       - configurationstates
+    verbs:
+      - create
+      - delete
+      - get
+      - list
+      - patch
+      - watch
+  - apiGroups:
+      - metallb.io
+    resources:
+      - servicel2statuses/status
       - configurationstates/status
     verbs:
-      - '*'
+      - patch
   - apiGroups:
       - ''
     resources:
       - services
-      - endpoints
       - nodes
       - namespaces
     verbs:
@@ -259,20 +251,8 @@ rules:
       - secrets
     verbs:
       - create
-      - delete
-      - get
-      - list
       - patch
       - update
-      - watch
-  - apiGroups:
-      - ''
-    resources:
-      - secrets
-    resourceNames:
-      - memberlist
-    verbs:
-      - list
   - apiGroups:
       - apps
     resources:
@@ -281,25 +261,6 @@ rules:
       - controller
     verbs:
       - get
-  - apiGroups:
-      - metallb.io
-    resources:
-      - bgppeers
-    verbs:
-      - get
-      - list
-  - apiGroups:
-      - metallb.io
-    resources:
-      - bfdprofiles
-      - ipaddresspools
-      - bgpadvertisements
-      - l2advertisements
-      - communities
-    verbs:
-      - get
-      - list
-      - watch
   - apiGroups:
       - metallb.io
     resources:
@@ -357,19 +318,32 @@ rules:
       - metallb.io
     resources:
       - servicebgpstatuses
-      - servicebgpstatuses/status
-    verbs:
-      - '*'
-  - apiGroups:
-      - frrk8s.metallb.io
-    resources:
-      - bgpsessionstates
-      - bgpsessionstates/status
     verbs:
       - create
       - delete
       - get
       - list
+      - patch
+      - watch
+  - apiGroups:
+      - metallb.io
+    resources:
+      - servicebgpstatuses/status
+    verbs:
+      - patch
+  - apiGroups:
+      - frrk8s.metallb.io
+    resources:
+      - bgpsessionstates
+    verbs:
+      - create
+      - delete
+      - patch
+  - apiGroups:
+      - frrk8s.metallb.io
+    resources:
+      - bgpsessionstates/status
+    verbs:
       - patch
 ---
 apiVersion: rbac.authorization.k8s.io/v1

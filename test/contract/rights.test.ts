@@ -8,11 +8,10 @@ import { TYPES } from '../../src/control/webhooks/endpoints.ts'
 import type { ResourceType } from '../../src/core/object.ts'
 import type { KubeJson } from '../../src/lab/apiserver/index.ts'
 import { isAllowed, Store } from '../../src/lab/apiserver/index.ts'
+import { type Daemon, needlessRights } from './granted.ts'
 
 const NAMESPACE = 'metallb-system'
 const VERBS: Readonly<Record<string, string>> = { replace: 'update' }
-
-type Daemon = 'controller' | 'speaker'
 
 /** The files with API requests of both daemons, and of each. */
 const BOTH = ['src/apps/daemon.ts', 'src/adapters/kube/events.ts', 'src/adapters/http/*.ts', 'src/control/config/*.ts']
@@ -170,6 +169,14 @@ for (const daemon of ['controller', 'speaker'] as const) {
   test(`the Roles of MetalLB's own manifests permit every API request that the ${daemon} needs`, () =>
     assert.deepEqual(refusedBy('test/contract/upstream-rbac.yaml', daemon), [...NOT_PERMITTED_UPSTREAM[daemon]].sort()))
 }
+
+test('the Roles grant nothing that the code does not use, except with a reason', () => {
+  const usedBy = (daemon: Daemon) => requestsIn(filesOf(...BOTH, ...CODE[daemon])).map(textOf)
+  // The code has this subresource in a variable.
+  const statuses = SERVICE_STATUSES.map(({ plural }) => `patch ${plural}/status`)
+  const used = { controller: new Set(usedBy('controller')), speaker: new Set([...usedBy('speaker'), ...statuses]) }
+  assert.deepEqual(needlessRights(used), [])
+})
 
 test('the addition for fast endpoint removal permits its requests in all namespaces, and nothing else does', () => {
   const requests = requestsIn(REMOVAL).map(request => ({ ...request, inNamespace: false }))

@@ -14,6 +14,15 @@ const SERVICE_CIDRS = '10.96.0.0/16,fd00:10:96::/112'
 const API_SERVICE = '10.96.0.1'
 const ETCD = 'http://127.0.0.1:2379'
 
+/** The file in the first node's folder with the API requests of MetalLB's accounts. */
+export const AUDIT_LOG = 'audit.log'
+const AUDIT_POLICY = {
+  apiVersion: 'audit.k8s.io/v1',
+  kind: 'Policy',
+  omitStages: ['RequestReceived'],
+  rules: [{ level: 'Metadata', userGroups: ['system:serviceaccounts:metallb-system'] }],
+}
+
 /** Writes a file in the node's folder and returns its path. JSON is YAML too. */
 function write(node: Node, name: string, content: string | object): string {
   const file = join(node.dir, name)
@@ -54,6 +63,8 @@ export class Components {
       'allow-privileged': true,
       'authorization-mode': 'Node,RBAC',
       'enable-admission-plugins': 'NodeRestriction',
+      'audit-policy-file': write(node, 'audit-policy.json', AUDIT_POLICY),
+      'audit-log-path': join(node.dir, AUDIT_LOG),
       'client-ca-file': this.#authority(node),
       'tls-cert-file': write(node, 'serving.crt', this.#pki.serving.certPem),
       'tls-private-key-file': write(node, 'serving.key', this.#pki.serving.keyPem),

@@ -2,6 +2,7 @@
 # What each process may do, and no more. Beyond upstream's Roles: `leases` (one controller decides at a time), `watch` on nodes
 # and `list` on servicecidrs (no Service gets an address that the cluster uses itself) for the controller, `watch` on pods for
 # the speaker, and token and subject-access reviews (who may read the metrics) for both.
+# docs/COMPATIBILITY.md has the reasons for the few verbs that these programs do not use.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -13,27 +14,19 @@ rules:
   - { apiGroups: [networking.k8s.io], resources: [servicecidrs], verbs: [list] }
   - { apiGroups: [''], resources: [services/status], verbs: [update] }
   - { apiGroups: [''], resources: [events], verbs: [create, patch] }
+  - { apiGroups: [admissionregistration.k8s.io], resources: [validatingwebhookconfigurations], verbs: [list, watch] }
+  - { apiGroups: [apiextensions.k8s.io], resources: [customresourcedefinitions], verbs: [list, watch] }
+  # For the caBundle.
   - apiGroups: [admissionregistration.k8s.io]
     resources: [validatingwebhookconfigurations]
     resourceNames: [metallb-webhook-configuration]
-    verbs: [create, delete, get, list, patch, update, watch]
-  - { apiGroups: [admissionregistration.k8s.io], resources: [validatingwebhookconfigurations], verbs: [list, watch] }
+    verbs: [get, patch, update]
   - apiGroups: [apiextensions.k8s.io]
     resources: [customresourcedefinitions]
-    resourceNames:
-      - bfdprofiles.metallb.io
-      - bgpadvertisements.metallb.io
-      - bgppeers.metallb.io
-      - ipaddresspools.metallb.io
-      - l2advertisements.metallb.io
-      - communities.metallb.io
-      - configurationstates.metallb.io
-    verbs: [create, delete, get, list, patch, update, watch]
-  - { apiGroups: [apiextensions.k8s.io], resources: [customresourcedefinitions], verbs: [list, watch] }
-  - apiGroups: [metallb.io]
-    resources: [configurationstates]
-    verbs: [create, delete, get, list, patch, update, watch]
-  - { apiGroups: [metallb.io], resources: [configurationstates/status], verbs: [get, patch, update] }
+    resourceNames: [bgppeers.metallb.io]
+    verbs: [get, patch, update]
+  - { apiGroups: [metallb.io], resources: [configurationstates], verbs: [create, delete, get, list, patch, watch] }
+  - { apiGroups: [metallb.io], resources: [configurationstates/status], verbs: [patch] }
   - { apiGroups: [authentication.k8s.io], resources: [tokenreviews], verbs: [create] }
   - { apiGroups: [authorization.k8s.io], resources: [subjectaccessreviews], verbs: [create] }
 ---
@@ -53,13 +46,8 @@ metadata:
   namespace: {{ .Release.Namespace }}
   labels: {{- include "metallb.labels" . | nindent 4 }}
 rules:
-  - { apiGroups: [''], resources: [secrets], verbs: [create, delete, get, list, patch, update, watch] }
-  - { apiGroups: [''], resources: [secrets], resourceNames: [{{ include "metallb.memberlist" . }}], verbs: [list] }
+  - { apiGroups: [''], resources: [secrets], verbs: [create, patch, update] }
   - { apiGroups: [apps], resources: [deployments], resourceNames: [{{ include "metallb.component.fullname" (list . "controller") }}], verbs: [get] }
-  - { apiGroups: [metallb.io], resources: [bgppeers], verbs: [get, list] }
-  - apiGroups: [metallb.io]
-    resources: [bfdprofiles, ipaddresspools, bgpadvertisements, l2advertisements, communities]
-    verbs: [get, list, watch]
   - { apiGroups: [metallb.io], resources: [ipaddresspools/status], verbs: [update] }
   - { apiGroups: [coordination.k8s.io], resources: [leases], verbs: [create, get, update] }
 ---
@@ -81,9 +69,10 @@ metadata:
   labels: {{- include "metallb.labels" . | nindent 4 }}
 rules:
   - apiGroups: [metallb.io]
-    resources: [servicel2statuses, servicel2statuses/status, configurationstates, configurationstates/status]
-    verbs: ['*']
-  - { apiGroups: [''], resources: [services, endpoints, nodes, namespaces], verbs: [get, list, watch] }
+    resources: [servicel2statuses, configurationstates]
+    verbs: [create, delete, get, list, patch, watch]
+  - { apiGroups: [metallb.io], resources: [servicel2statuses/status, configurationstates/status], verbs: [patch] }
+  - { apiGroups: [''], resources: [services, nodes, namespaces], verbs: [get, list, watch] }
   - { apiGroups: [discovery.k8s.io], resources: [endpointslices], verbs: [get, list, watch] }
   - { apiGroups: [''], resources: [events], verbs: [create, patch] }
   - { apiGroups: [authentication.k8s.io], resources: [tokenreviews], verbs: [create] }
@@ -102,7 +91,9 @@ metadata:
 subjects:
   - { kind: ServiceAccount, name: {{ include "metallb.component.account" (list . "speaker") }}, namespace: {{ .Release.Namespace }} }
 roleRef: { apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: '{{ include "metallb.fullname" . }}:speaker' }
+{{- end }}
 ---
+# The controller reads the configuration by this Role too.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:
@@ -115,10 +106,12 @@ rules:
   - apiGroups: [metallb.io]
     resources: [bfdprofiles, bgppeers, l2advertisements, bgpadvertisements, ipaddresspools, communities]
     verbs: [get, list, watch]
-  - { apiGroups: [metallb.io], resources: [servicebgpstatuses, servicebgpstatuses/status], verbs: ['*'] }
-  - apiGroups: [frrk8s.metallb.io]
-    resources: [bgpsessionstates, bgpsessionstates/status]
-    verbs: [create, delete, get, list, patch]
+  {{- if .Values.speaker.enabled }}
+  - { apiGroups: [metallb.io], resources: [servicebgpstatuses], verbs: [create, delete, get, list, patch, watch] }
+  - { apiGroups: [metallb.io], resources: [servicebgpstatuses/status], verbs: [patch] }
+  - { apiGroups: [frrk8s.metallb.io], resources: [bgpsessionstates], verbs: [create, delete, patch] }
+  - { apiGroups: [frrk8s.metallb.io], resources: [bgpsessionstates/status], verbs: [patch] }
+  {{- end }}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
@@ -128,7 +121,8 @@ metadata:
   labels: {{- include "metallb.labels" . | nindent 4 }}
 subjects:
   - { kind: ServiceAccount, name: {{ include "metallb.component.account" (list . "controller") }}, namespace: {{ .Release.Namespace }} }
+  {{- if .Values.speaker.enabled }}
   - { kind: ServiceAccount, name: {{ include "metallb.component.account" (list . "speaker") }}, namespace: {{ .Release.Namespace }} }
+  {{- end }}
 roleRef: { apiGroup: rbac.authorization.k8s.io, kind: Role, name: '{{ include "metallb.fullname" . }}-pod-lister' }
-{{- end }}
 {{- end }}
