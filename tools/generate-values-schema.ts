@@ -1,7 +1,6 @@
-// Writes deploy/helm/metallb/values.schema.json: the types of the chart's values. With --check it writes nothing and fails where
-// the file differs.
+// Writes deploy/helm/metallb/values.schema.json: the types of the chart's values, and files/values.json: their names, for the
+// chart's notes. With --check it writes nothing and fails where a file differs.
 import { readFileSync, writeFileSync } from 'node:fs'
-import { isDeepStrictEqual } from 'node:util'
 import { controllerFlags } from '../src/apps/controller/flags.ts'
 import type { FlagSpecs } from '../src/apps/flags.ts'
 import { speakerFlags } from '../src/apps/speaker/flags.ts'
@@ -66,7 +65,7 @@ const imagePullSecrets = { type: 'array', items: record({ name: text }, { requir
 
 /** What controller, speaker and frr-k8s have. */
 const workload = {
-  ...{ logLevel: oneOf('all', 'debug', 'info', 'warn', 'error', 'none'), image },
+  ...{ logLevel: oneOf('all', 'debug', 'info', 'warn', 'error', 'none', null), image },
   ...{ livenessProbe: probe, readinessProbe: probe, resources: any, affinity: any, tolerations: list },
   serviceAccount: record({ create: flag, name: text, annotations: texts }),
   ...{ priorityClassName: text, runtimeClassName: text, nodeSelector: texts, podAnnotations: texts, labels: texts },
@@ -130,13 +129,14 @@ const schema = {
     }),
     controller: record({
       ...daemon,
-      ...{ replicas: orNone(count), strategy: any, flags: flags(controllerFlags) },
-      webhookMode: oneOf('enabled', 'disabled', 'onlywebhook'),
+      ...{ replicas: orNone(count), strategy: orNone(any), flags: flags(controllerFlags) },
+      webhookMode: oneOf('enabled', 'disabled', 'onlywebhook', null),
     }),
     speaker: record({
       ...daemon,
       ...{ updateStrategy: any, flags: flags(speakerFlags), startupProbe: probe, secretName: orNone(text) },
       ...{ tolerateMaster: flag, ignoreExcludeLB: flag, wanConfig: orNone(flag), bgpDebounceTimeout: orNone(count) },
+      gratuitousARPInterval: { type: ['integer', 'string', 'null'], minimum: 0 },
       memberlist: record({ enabled: flag, mlBindPort: port, mlBindAddrOverride: text, mlSecretKeyPath: text }),
       ...{ excludeInterfaces: record({ enabled: flag }), capabilities: { type: 'array', items: text } },
       frr: record({ enabled: flag, image, metricsPort: port, resources: any }),
@@ -155,9 +155,18 @@ const schema = {
   }),
 }
 
-const file = new URL('../deploy/helm/metallb/values.schema.json', import.meta.url)
-if (!process.argv.includes('--check')) writeFileSync(file, `${JSON.stringify(schema, null, 1)}\n`)
-else if (!isDeepStrictEqual(JSON.parse(readFileSync(file, 'utf8')), JSON.parse(JSON.stringify(schema)))) {
-  console.error('deploy/helm/metallb/values.schema.json differs: run node tools/generate-values-schema.ts')
-  process.exitCode = 1
+/** The paths of the values that hold no further ones. */
+function pathsOf({ properties }: Schema, path: readonly string[] = []): string[] {
+  if (properties === undefined) return [path.join('.')]
+  return Object.entries(properties as Record<string, Schema>).flatMap(([key, inner]) => pathsOf(inner, [...path, key]))
+}
+
+for (const [name, content] of Object.entries({ 'values.schema.json': schema, 'files/values.json': pathsOf(schema) })) {
+  const file = new URL(`../deploy/helm/metallb/${name}`, import.meta.url)
+  const wanted = `${JSON.stringify(content, null, 1)}\n`
+  if (!process.argv.includes('--check')) writeFileSync(file, wanted)
+  else if (readFileSync(file, 'utf8') !== wanted) {
+    console.error(`deploy/helm/metallb/${name} differs: run node tools/generate-values-schema.ts`)
+    process.exitCode = 1
+  }
 }

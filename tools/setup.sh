@@ -63,6 +63,14 @@ install_kubernetes() {
     kubernetes-{server,node,client}=1.34 etcd kubernetes-helm=4 >/dev/null || stop "micromamba failed: see its message above"
 }
 
+# Helm 3 patches objects, where Helm 4 applies them on the server.
+install_helm_3() {
+  [ ! -x "$CACHE/helm-3/bin/helm" ] || return 0
+  echo "metallb: installing Helm 3 into $CACHE/helm-3 (micromamba)"
+  micromamba create --quiet --yes --prefix "$CACHE/helm-3" --channel conda-forge kubernetes-helm=3 >/dev/null ||
+    stop "micromamba failed: see its message above"
+}
+
 # Unpacked and not installed: Debian's containerd would start as a service, and replace the one of Docker.
 install_container_runtime() {
   local root="$CACHE/containers" package

@@ -14,6 +14,7 @@ install_for_lab() {
 install_for_cluster() {
   as_root || stop "these tests start containers and network namespaces: run them as root"
   install_kubernetes
+  install_helm_3
   install_for_lab
   install_debian eu-strip=elfutils runc=runc skopeo=skopeo umoci=umoci conntrack=conntrack
   (install_container_runtime) || stop "containerd could not be unpacked: see the message above"

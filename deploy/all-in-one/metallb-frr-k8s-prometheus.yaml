@@ -2828,7 +2828,7 @@ spec:
   template:
     metadata:
       annotations:
-        kubectl.kubernetes.io/default-container: frr-k8s-statuscleaner
+        kubectl.kubernetes.io/default-container: frr-k8s-webhook-server
       labels:
         app: frr-k8s-webhook-server
         app.kubernetes.io/component: statuscleaner
@@ -2846,6 +2846,7 @@ spec:
             fieldRef:
               fieldPath: metadata.namespace
         image: quay.io/metallb/frr-k8s:v0.0.25
+        imagePullPolicy: IfNotPresent
         livenessProbe:
           httpGet:
             path: /healthz
@@ -2882,8 +2883,6 @@ spec:
           name: cert
           readOnly: true
       hostNetwork: true
-      nodeSelector:
-        kubernetes.io/os: linux
       serviceAccountName: frr-k8s-daemon
       terminationGracePeriodSeconds: 10
       tolerations:
@@ -2896,6 +2895,7 @@ spec:
       volumes:
       - name: cert
         secret:
+          defaultMode: 420
           secretName: frr-k8s-webhook-server-cert
 ---
 apiVersion: policy/v1
@@ -2928,7 +2928,7 @@ spec:
   template:
     metadata:
       annotations:
-        kubectl.kubernetes.io/default-container: controller
+        kubectl.kubernetes.io/default-container: frr-k8s
       labels:
         app: frr-k8s
         app.kubernetes.io/component: frr-k8s
@@ -2946,6 +2946,10 @@ spec:
                 - arm64
                 - ppc64le
                 - s390x
+              - key: kubernetes.io/os
+                operator: In
+                values:
+                - linux
       containers:
       - args:
         - --metrics-bind-address=0.0.0.0:9140
@@ -2968,6 +2972,7 @@ spec:
             fieldRef:
               fieldPath: metadata.namespace
         image: quay.io/metallb/frr-k8s:v0.0.25
+        imagePullPolicy: IfNotPresent
         livenessProbe:
           httpGet:
             host: 127.0.0.1
@@ -3003,9 +3008,9 @@ spec:
         - mountPath: /etc/frr_reloader
           name: reloader
       - command:
-        - /sbin/tini
-        - --
-        - /usr/lib/frr/docker-start
+        - /bin/sh
+        - -c
+        - /sbin/tini -- /usr/lib/frr/docker-start
         env:
         - name: TINI_SUBREAPER
           value: "true"
@@ -3045,17 +3050,6 @@ spec:
           name: frr-lib
         - mountPath: /var/tmp/frr
           name: frr-tmp
-      - command:
-        - /etc/frr_reloader/frr-reloader.sh
-        image: quay.io/frrouting/frr:10.4.3
-        name: reloader
-        volumeMounts:
-        - mountPath: /var/run/frr
-          name: frr-sockets
-        - mountPath: /etc/frr
-          name: frr-conf
-        - mountPath: /etc/frr_reloader
-          name: reloader
       - args:
         - --metrics-port=9141
         - --metrics-bind-address=0.0.0.0
@@ -3066,6 +3060,8 @@ spec:
         ports:
         - containerPort: 9141
           name: frrmetricshttps
+        - containerPort: 7573
+          name: frr-metrics
         volumeMounts:
         - mountPath: /var/run/frr
           name: frr-sockets
@@ -3102,6 +3098,17 @@ spec:
           name: frr-conf
         - mountPath: /etc/frr_status
           name: frr-status
+      - command:
+        - /etc/frr_reloader/frr-reloader.sh
+        image: quay.io/frrouting/frr:10.4.3
+        name: reloader
+        volumeMounts:
+        - mountPath: /var/run/frr
+          name: frr-sockets
+        - mountPath: /etc/frr
+          name: frr-conf
+        - mountPath: /etc/frr_reloader
+          name: reloader
       hostNetwork: true
       initContainers:
       - command:
@@ -3145,8 +3152,6 @@ spec:
         volumeMounts:
         - mountPath: /etc/frr_status
           name: frr-status
-      nodeSelector:
-        kubernetes.io/os: linux
       serviceAccountName: frr-k8s-daemon
       shareProcessNamespace: true
       terminationGracePeriodSeconds: 10
@@ -3158,23 +3163,23 @@ spec:
         key: node-role.kubernetes.io/control-plane
         operator: Exists
       volumes:
+      - emptyDir: {}
+        name: frr-sockets
       - configMap:
           name: frr-k8s-frr-startup
         name: frr-startup
       - emptyDir: {}
         name: frr-conf
       - emptyDir: {}
-        name: frr-lib
-      - emptyDir: {}
-        name: frr-sockets
-      - emptyDir: {}
-        name: frr-status
-      - emptyDir: {}
-        name: frr-tmp
+        name: reloader
       - emptyDir: {}
         name: metrics
       - emptyDir: {}
-        name: reloader
+        name: frr-status
+      - emptyDir: {}
+        name: frr-lib
+      - emptyDir: {}
+        name: frr-tmp
 ---
 apiVersion: apps/v1
 kind: DaemonSet
@@ -3320,6 +3325,8 @@ spec:
       annotations:
         description: '{{ $labels.pod }} goes on with the configuration before it.
           `kubectl -n metallb-system get configurationstates` says what is wrong.'
+        message: '{{ $labels.pod }} goes on with the configuration before it. `kubectl
+          -n metallb-system get configurationstates` says what is wrong.'
         summary: '{{ $labels.pod }} has refused the newest MetalLB configuration'
       expr: metallb_k8s_client_config_stale_bool == 1
       for: 1m
@@ -3329,6 +3336,8 @@ spec:
       annotations:
         description: '{{ $labels.pod }} has accepted none since it started. `kubectl
           -n metallb-system get configurationstates` says what is wrong.'
+        message: '{{ $labels.pod }} has accepted none since it started. `kubectl -n
+          metallb-system get configurationstates` says what is wrong.'
         summary: '{{ $labels.pod }} has no MetalLB configuration'
       expr: metallb_k8s_client_config_loaded_bool == 0
       for: 1m
@@ -3337,6 +3346,7 @@ spec:
     - alert: MetalLBAddressPoolExhausted
       annotations:
         description: New Services get no address from the pool {{ $labels.pool }}.
+        message: New Services get no address from the pool {{ $labels.pool }}.
         summary: The MetalLB pool {{ $labels.pool }} has no free address
       expr: metallb_allocator_addresses_in_use_total >= metallb_allocator_addresses_total
       for: 1m

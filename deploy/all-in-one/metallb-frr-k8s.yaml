@@ -2720,7 +2720,7 @@ spec:
   template:
     metadata:
       annotations:
-        kubectl.kubernetes.io/default-container: frr-k8s-statuscleaner
+        kubectl.kubernetes.io/default-container: frr-k8s-webhook-server
       labels:
         app: frr-k8s-webhook-server
         app.kubernetes.io/component: statuscleaner
@@ -2738,6 +2738,7 @@ spec:
             fieldRef:
               fieldPath: metadata.namespace
         image: quay.io/metallb/frr-k8s:v0.0.25
+        imagePullPolicy: IfNotPresent
         livenessProbe:
           httpGet:
             path: /healthz
@@ -2774,8 +2775,6 @@ spec:
           name: cert
           readOnly: true
       hostNetwork: true
-      nodeSelector:
-        kubernetes.io/os: linux
       serviceAccountName: frr-k8s-daemon
       terminationGracePeriodSeconds: 10
       tolerations:
@@ -2788,6 +2787,7 @@ spec:
       volumes:
       - name: cert
         secret:
+          defaultMode: 420
           secretName: frr-k8s-webhook-server-cert
 ---
 apiVersion: policy/v1
@@ -2820,7 +2820,7 @@ spec:
   template:
     metadata:
       annotations:
-        kubectl.kubernetes.io/default-container: controller
+        kubectl.kubernetes.io/default-container: frr-k8s
       labels:
         app: frr-k8s
         app.kubernetes.io/component: frr-k8s
@@ -2838,6 +2838,10 @@ spec:
                 - arm64
                 - ppc64le
                 - s390x
+              - key: kubernetes.io/os
+                operator: In
+                values:
+                - linux
       containers:
       - args:
         - --metrics-bind-address=0.0.0.0:9140
@@ -2860,6 +2864,7 @@ spec:
             fieldRef:
               fieldPath: metadata.namespace
         image: quay.io/metallb/frr-k8s:v0.0.25
+        imagePullPolicy: IfNotPresent
         livenessProbe:
           httpGet:
             host: 127.0.0.1
@@ -2895,9 +2900,9 @@ spec:
         - mountPath: /etc/frr_reloader
           name: reloader
       - command:
-        - /sbin/tini
-        - --
-        - /usr/lib/frr/docker-start
+        - /bin/sh
+        - -c
+        - /sbin/tini -- /usr/lib/frr/docker-start
         env:
         - name: TINI_SUBREAPER
           value: "true"
@@ -2937,17 +2942,6 @@ spec:
           name: frr-lib
         - mountPath: /var/tmp/frr
           name: frr-tmp
-      - command:
-        - /etc/frr_reloader/frr-reloader.sh
-        image: quay.io/frrouting/frr:10.4.3
-        name: reloader
-        volumeMounts:
-        - mountPath: /var/run/frr
-          name: frr-sockets
-        - mountPath: /etc/frr
-          name: frr-conf
-        - mountPath: /etc/frr_reloader
-          name: reloader
       - args:
         - --metrics-port=9141
         - --metrics-bind-address=0.0.0.0
@@ -2958,6 +2952,8 @@ spec:
         ports:
         - containerPort: 9141
           name: frrmetricshttps
+        - containerPort: 7573
+          name: frr-metrics
         volumeMounts:
         - mountPath: /var/run/frr
           name: frr-sockets
@@ -2994,6 +2990,17 @@ spec:
           name: frr-conf
         - mountPath: /etc/frr_status
           name: frr-status
+      - command:
+        - /etc/frr_reloader/frr-reloader.sh
+        image: quay.io/frrouting/frr:10.4.3
+        name: reloader
+        volumeMounts:
+        - mountPath: /var/run/frr
+          name: frr-sockets
+        - mountPath: /etc/frr
+          name: frr-conf
+        - mountPath: /etc/frr_reloader
+          name: reloader
       hostNetwork: true
       initContainers:
       - command:
@@ -3037,8 +3044,6 @@ spec:
         volumeMounts:
         - mountPath: /etc/frr_status
           name: frr-status
-      nodeSelector:
-        kubernetes.io/os: linux
       serviceAccountName: frr-k8s-daemon
       shareProcessNamespace: true
       terminationGracePeriodSeconds: 10
@@ -3050,23 +3055,23 @@ spec:
         key: node-role.kubernetes.io/control-plane
         operator: Exists
       volumes:
+      - emptyDir: {}
+        name: frr-sockets
       - configMap:
           name: frr-k8s-frr-startup
         name: frr-startup
       - emptyDir: {}
         name: frr-conf
       - emptyDir: {}
-        name: frr-lib
-      - emptyDir: {}
-        name: frr-sockets
-      - emptyDir: {}
-        name: frr-status
-      - emptyDir: {}
-        name: frr-tmp
+        name: reloader
       - emptyDir: {}
         name: metrics
       - emptyDir: {}
-        name: reloader
+        name: frr-status
+      - emptyDir: {}
+        name: frr-lib
+      - emptyDir: {}
+        name: frr-tmp
 ---
 apiVersion: apps/v1
 kind: DaemonSet

@@ -2204,6 +2204,8 @@ spec:
       annotations:
         description: '{{ $labels.pod }} goes on with the configuration before it.
           `kubectl -n metallb-system get configurationstates` says what is wrong.'
+        message: '{{ $labels.pod }} goes on with the configuration before it. `kubectl
+          -n metallb-system get configurationstates` says what is wrong.'
         summary: '{{ $labels.pod }} has refused the newest MetalLB configuration'
       expr: metallb_k8s_client_config_stale_bool == 1
       for: 1m
@@ -2213,6 +2215,8 @@ spec:
       annotations:
         description: '{{ $labels.pod }} has accepted none since it started. `kubectl
           -n metallb-system get configurationstates` says what is wrong.'
+        message: '{{ $labels.pod }} has accepted none since it started. `kubectl -n
+          metallb-system get configurationstates` says what is wrong.'
         summary: '{{ $labels.pod }} has no MetalLB configuration'
       expr: metallb_k8s_client_config_loaded_bool == 0
       for: 1m
@@ -2221,6 +2225,7 @@ spec:
     - alert: MetalLBAddressPoolExhausted
       annotations:
         description: New Services get no address from the pool {{ $labels.pool }}.
+        message: New Services get no address from the pool {{ $labels.pool }}.
         summary: The MetalLB pool {{ $labels.pool }} has no free address
       expr: metallb_allocator_addresses_in_use_total >= metallb_allocator_addresses_total
       for: 1m

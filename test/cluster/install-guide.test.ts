@@ -3,6 +3,7 @@ import assert from 'node:assert/strict'
 import { mkdtempSync, readFileSync, symlinkSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { before, describe, test } from 'node:test'
+import { canTestUpstream, hasUpstream } from '../upstream.ts'
 import { dir, emptyCluster, shell } from './cluster.ts'
 import { commandsOf } from './installation.ts'
 import { writeUpstreamChart } from './upstream-release.ts'
@@ -19,7 +20,7 @@ const SECTIONS: Readonly<Record<string, string>> = {
   'What is installed': 'kubectl apply -k deploy',
   "Switch from upstream's Helm chart": `${BY_HELM} upstream`,
   "Switch from upstream's manifests": 'kubectl apply -k deploy',
-  'Upgrade, and roll back': `${BY_HELM} upstream; helm upgrade -n metallb-system metallb deploy/helm/metallb`,
+  'Upgrade, and roll back': `${BY_HELM} deploy/helm/metallb; helm upgrade -n metallb-system metallb deploy/helm/metallb`,
   'Remove, and install again': `${BY_HELM} deploy/helm/metallb`,
 }
 
@@ -29,10 +30,13 @@ describe('the installation guide', () => {
   before(() => {
     symlinkSync(resolve('deploy'), join(directory, 'deploy'))
     symlinkSync(resolve('deploy/all-in-one/metallb-native.yaml'), join(directory, 'metallb-native.yaml'))
-    writeUpstreamChart(join(directory, 'upstream'))
+    if (hasUpstream) writeUpstreamChart(join(directory, 'upstream'), '0.16.1')
   })
 
-  for (const [title, start] of Object.entries(SECTIONS))
+  const possible = Object.entries(SECTIONS).filter(
+    ([title, start]) => !start.endsWith(' upstream') || canTestUpstream(title),
+  )
+  for (const [title, start] of possible)
     test(title, async () => {
       const scripts = commandsOf(GUIDE, title)
       assert.ok(scripts.length > 0, 'is not in the guide')

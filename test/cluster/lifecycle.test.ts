@@ -8,11 +8,12 @@ import { join } from 'node:path'
 import { before, describe, test } from 'node:test'
 import { daemonSets, deployments } from '../../src/api/index.ts'
 import { VERSION } from '../../tools/manifests/version.ts'
+import { canTestUpstream, hasUpstream, readUpstream } from '../upstream.ts'
 import { dir, emptyCluster, globalObjects, kube, NAMESPACE, rolledOut, shell } from './cluster.ts'
 import { metallbResource } from './installation.ts'
 import { Load } from './load.ts'
 import { until } from './until.ts'
-import { upstreamManifest, withNamesOfChart, writeUpstreamChart } from './upstream-release.ts'
+import { inNativeMode, withOurImages, writeUpstreamChart } from './upstream-release.ts'
 
 /** Shell commands for each step. $UPSTREAM_MANIFEST and $UPSTREAM_CHART are upstream's objects with our images. */
 interface Commands {
@@ -69,12 +70,9 @@ const ENV = {
   UPSTREAM_CHART: join(dir, 'upstream-with-our-images'),
 }
 
-const upstream = upstreamManifest()
-if (upstream === undefined)
-  console.log('not tested: the switch from upstream. Set UPSTREAM_MANIFESTS to a folder with its metallb-native.yaml')
-else {
-  writeFileSync(ENV.UPSTREAM_MANIFEST, upstream)
-  writeUpstreamChart(ENV.UPSTREAM_CHART, withNamesOfChart(upstream))
+if (canTestUpstream('the switch from upstream')) {
+  writeFileSync(ENV.UPSTREAM_MANIFEST, withOurImages(readUpstream('metallb-native.yaml')))
+  writeUpstreamChart(ENV.UPSTREAM_CHART, '0.16.1', inNativeMode)
 }
 
 /** Runs the commands, and waits until the rollout of this tag is complete. */
@@ -98,15 +96,15 @@ for (const [tool, commands] of Object.entries(TOOLS))
 
     before(async () => {
       await emptyCluster()
-      if (upstream === undefined) await rollOut(commands.install, VERSION)
+      if (!hasUpstream) await rollOut(commands.install, VERSION)
       else await rollOut(commands.installUpstream, 'upstream')
       load = await Load.start()
     })
 
-    if (upstream !== undefined) underLoad('the switch from upstream', commands.install, VERSION)
+    if (hasUpstream) underLoad('the switch from upstream', commands.install, VERSION)
     underLoad('an upgrade', commands.upgrade, 'next')
     underLoad('a rollback', commands.rollBack, VERSION)
-    if (upstream !== undefined && commands.backToUpstream !== undefined)
+    if (hasUpstream && commands.backToUpstream !== undefined)
       underLoad('the return to upstream', commands.backToUpstream, 'upstream')
 
     test(`the removal by ${tool} leaves nothing behind`, async () => {

@@ -30,6 +30,7 @@ const CLUSTERS: readonly TestCluster[] = [
   { name: 'frr', nodes: 1, proxy: 'nftables', hasFrr: true, scenarios: ['frr', 'frr-k8s', 'operator', 'all-in-one'] },
   { name: 'endpoints', nodes: 3, proxy: 'nftables', scenarios: ['dead-node'] },
   { name: 'health', nodes: 3, proxy: 'nftables', scenarios: ['node-health'] },
+  { name: 'versions', nodes: 1, proxy: 'nftables', scenarios: ['helm-versions', 'rights'], isOnRequest: true },
   { name: 'quiet', nodes: 1, proxy: 'nftables', scenarios: ['quiet'] },
 ]
 

@@ -108,6 +108,7 @@ export const METALLB_VALUES: Effects = {
     'memberlist.mlBindAddrOverride': ['192.0.2.1', `${speaker}.env[METALLB_ML_BIND_ADDR].value: 192.0.2.1`],
     'memberlist.mlSecretKeyPath': ['/key', `${speaker}.volumeMounts[memberlist].mountPath: /key`],
     secretName: ['other', `${controllerPod}.containers[controller].env[METALLB_ML_SECRET_NAME].value: other`],
+    gratuitousARPInterval: [30, `${speaker}.args[]: --gratuitous-arp-interval=30`],
     wanConfig: [true, `${speaker}.args[]: --ml-wan-config`],
     'excludeInterfaces.enabled': [false, '-ConfigMap metallb-excludel2 kind: '],
     ignoreExcludeLB: [true, `${speaker}.args[]: --ignore-exclude-lb`],

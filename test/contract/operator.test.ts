@@ -118,7 +118,7 @@ test('Pods run on the nodes, with the tolerations, resources and classes that th
     [resources, 'system-node-critical'],
   )
   assert.equal(speaker.metadata.annotations?.a, 'b')
-  assert.deepEqual(podsOf('DaemonSet frr-k8s-daemon', spec).spec.nodeSelector, { ...os, edge: 'true' })
+  assert.deepEqual(podsOf('DaemonSet frr-k8s-daemon', spec).spec.nodeSelector, { edge: 'true' }) // Linux by affinity
   const controller = podsOf('Deployment controller', spec).spec
   assert.deepEqual(controller.nodeSelector, { ...os, infra: 'true' })
   assert.deepEqual([controller.tolerations, controller.affinity], [[toleration], affinity])

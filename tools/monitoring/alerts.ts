@@ -56,7 +56,7 @@ export const KUSTOMIZE: Installation = {
 export function alertsOf(installation: Installation): Alert[] {
   const scope = `namespace="${installation.namespace}"`
   return [
-    ...upstreamAlerts(installation),
+    ...upstreamAlerts(installation).map((alert): Alert => ({ ...alert, hasMessage: true })),
     ...serviceAlerts(scope),
     ...layer2Alerts(scope),
     ...bgpAlerts(scope),
@@ -106,7 +106,6 @@ function upstreamAlerts({ namespace, upstreamScope, pools, thresholds }: Install
         firesWhen: `more than ${percent} % of a pool is in use`,
         summary: `More than ${percent} % of the MetalLB pool {{ $labels.pool }} is used`,
         description: '{{ $value | printf "%.0f" }} % of its addresses are in use.',
-        hasMessage: true,
       }),
     ),
     {
@@ -118,7 +117,6 @@ function upstreamAlerts({ namespace, upstreamScope, pools, thresholds }: Install
       firesWhen: 'a BGP session is not established',
       summary: '{{ $labels.pod }} has no BGP session with {{ $labels.peer }}',
       description: 'The router {{ $labels.peer }} does not know the addresses that this node announces.',
-      hasMessage: true,
     },
   ]
 }

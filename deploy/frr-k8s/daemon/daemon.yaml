@@ -1,3 +1,5 @@
+# The Pod template is that of upstream's metallb-frr-k8s.yaml, down to the order of lists, and so not that of the chart. Any
+# difference would replace the Pods at a switch from upstream, and so reset every BGP session.
 apiVersion: apps/v1
 kind: DaemonSet
 metadata: { name: frr-k8s-daemon, namespace: metallb-system, labels: { app: frr-k8s, control-plane: frr-k8s } }
@@ -5,20 +7,20 @@ spec:
   selector: { matchLabels: { control-plane: frr-k8s } }
   template:
     metadata:
-      annotations: { kubectl.kubernetes.io/default-container: controller }
+      annotations: { kubectl.kubernetes.io/default-container: frr-k8s }
       labels: { app: frr-k8s, app.kubernetes.io/component: frr-k8s, control-plane: frr-k8s }
     spec:
       serviceAccountName: frr-k8s-daemon
       hostNetwork: true
       shareProcessNamespace: true # frr-k8s signals the reloader
       terminationGracePeriodSeconds: 10
-      nodeSelector: { kubernetes.io/os: linux }
       affinity:
         nodeAffinity:
           requiredDuringSchedulingIgnoredDuringExecution:
             nodeSelectorTerms:
               - matchExpressions:
                   - { key: kubernetes.io/arch, operator: In, values: [amd64, arm64, ppc64le, s390x] }
+                  - { key: kubernetes.io/os, operator: In, values: [linux] }
       tolerations:
         - { key: node-role.kubernetes.io/master, operator: Exists, effect: NoSchedule }
         - { key: node-role.kubernetes.io/control-plane, operator: Exists, effect: NoSchedule }
@@ -48,6 +50,7 @@ spec:
       containers:
         - name: controller
           image: quay.io/metallb/frr-k8s:v0.0.25
+          imagePullPolicy: IfNotPresent
           command: [/frr-k8s]
           args:
             - --metrics-bind-address=0.0.0.0:9140
@@ -80,7 +83,7 @@ spec:
             - { name: reloader, mountPath: /etc/frr_reloader }
         - name: frr
           image: quay.io/frrouting/frr:10.4.3
-          command: [/sbin/tini, --, /usr/lib/frr/docker-start]
+          command: [/bin/sh, -c, /sbin/tini -- /usr/lib/frr/docker-start]
           env:
             - { name: TINI_SUBREAPER, value: 'true' }
           livenessProbe:
@@ -100,19 +103,13 @@ spec:
             - { name: frr-conf, mountPath: /etc/frr }
             - { name: frr-lib, mountPath: /var/lib/frr }
             - { name: frr-tmp, mountPath: /var/tmp/frr }
-        - name: reloader
-          image: quay.io/frrouting/frr:10.4.3
-          command: [/etc/frr_reloader/frr-reloader.sh]
-          volumeMounts:
-            - { name: frr-sockets, mountPath: /var/run/frr }
-            - { name: frr-conf, mountPath: /etc/frr }
-            - { name: reloader, mountPath: /etc/frr_reloader }
         - name: frr-metrics
           image: quay.io/frrouting/frr:10.4.3
           command: [/etc/frr_metrics/frr-metrics]
           args: [--metrics-port=9141, --metrics-bind-address=0.0.0.0]
           ports:
             - { name: frrmetricshttps, containerPort: 9141 }
+            - { name: frr-metrics, containerPort: 7573 }
           volumeMounts:
             - { name: frr-sockets, mountPath: /var/run/frr }
             - { name: frr-conf, mountPath: /etc/frr }
@@ -133,15 +130,22 @@ spec:
             - { name: frr-sockets, mountPath: /var/run/frr }
             - { name: frr-conf, mountPath: /etc/frr }
             - { name: frr-status, mountPath: /etc/frr_status }
+        - name: reloader
+          image: quay.io/frrouting/frr:10.4.3
+          command: [/etc/frr_reloader/frr-reloader.sh]
+          volumeMounts:
+            - { name: frr-sockets, mountPath: /var/run/frr }
+            - { name: frr-conf, mountPath: /etc/frr }
+            - { name: reloader, mountPath: /etc/frr_reloader }
       volumes:
+        - { name: frr-sockets, emptyDir: {} }
         - { name: frr-startup, configMap: { name: frr-k8s-frr-startup } }
         - { name: frr-conf, emptyDir: {} }
-        - { name: frr-lib, emptyDir: {} }
-        - { name: frr-sockets, emptyDir: {} }
-        - { name: frr-status, emptyDir: {} }
-        - { name: frr-tmp, emptyDir: {} }
-        - { name: metrics, emptyDir: {} }
         - { name: reloader, emptyDir: {} }
+        - { name: metrics, emptyDir: {} }
+        - { name: frr-status, emptyDir: {} }
+        - { name: frr-lib, emptyDir: {} }
+        - { name: frr-tmp, emptyDir: {} }
 ---
 apiVersion: v1
 kind: Service

@@ -7,20 +7,20 @@ spec:
   selector: { matchLabels: { control-plane: statuscleaner } }
   template:
     metadata:
-      annotations: { kubectl.kubernetes.io/default-container: frr-k8s-statuscleaner }
+      annotations: { kubectl.kubernetes.io/default-container: frr-k8s-webhook-server }
       labels:
         { app: frr-k8s-webhook-server, app.kubernetes.io/component: statuscleaner, control-plane: statuscleaner }
     spec:
       serviceAccountName: frr-k8s-daemon
       hostNetwork: true
       terminationGracePeriodSeconds: 10
-      nodeSelector: { kubernetes.io/os: linux }
       tolerations:
         - { key: node-role.kubernetes.io/master, operator: Exists, effect: NoSchedule }
         - { key: node-role.kubernetes.io/control-plane, operator: Exists, effect: NoSchedule }
       containers:
         - name: frr-k8s-statuscleaner
           image: quay.io/metallb/frr-k8s:v0.0.25
+          imagePullPolicy: IfNotPresent
           command: [/statuscleaner]
           args: [--log-level=info, --namespace=$(NAMESPACE)]
           env:
@@ -45,7 +45,7 @@ spec:
           volumeMounts:
             - { name: cert, mountPath: /tmp/k8s-webhook-server/serving-certs, readOnly: true }
       volumes:
-        - { name: cert, secret: { secretName: frr-k8s-webhook-server-cert } }
+        - { name: cert, secret: { secretName: frr-k8s-webhook-server-cert, defaultMode: 420 } }
 ---
 apiVersion: v1
 kind: Secret

@@ -187,6 +187,7 @@ speaker:
     enabled: true
   # Announce from nodes labelled node.kubernetes.io/exclude-from-external-load-balancers too.
   ignoreExcludeLB: false
+  gratuitousARPInterval: 0 # seconds between repeated gratuitous ARP and NDP announcements. 0: they are not repeated
   bgpDebounceTimeout: # FRR mode: milliseconds between reloads. Default: 3000
   image:
     repository: metallb-ts/speaker

@@ -16,6 +16,7 @@ spec:
           annotations:
             summary: '{{ $labels.pod }} has refused the newest MetalLB configuration'
             description: '{{ $labels.pod }} goes on with the configuration before it. `kubectl -n metallb-system get configurationstates` says what is wrong.'
+            message: '{{ $labels.pod }} goes on with the configuration before it. `kubectl -n metallb-system get configurationstates` says what is wrong.'
           labels:
             severity: warning
         - alert: MetalLBConfigNotLoaded
@@ -24,6 +25,7 @@ spec:
           annotations:
             summary: '{{ $labels.pod }} has no MetalLB configuration'
             description: '{{ $labels.pod }} has accepted none since it started. `kubectl -n metallb-system get configurationstates` says what is wrong.'
+            message: '{{ $labels.pod }} has accepted none since it started. `kubectl -n metallb-system get configurationstates` says what is wrong.'
           labels:
             severity: warning
         - alert: MetalLBAddressPoolExhausted
@@ -32,6 +34,7 @@ spec:
           annotations:
             summary: The MetalLB pool {{ $labels.pool }} has no free address
             description: New Services get no address from the pool {{ $labels.pool }}.
+            message: New Services get no address from the pool {{ $labels.pool }}.
           labels:
             severity: critical
         - alert: MetalLBAddressPoolUsage75Percent

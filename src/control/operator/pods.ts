@@ -34,12 +34,13 @@ export function onNodes(
   tolerations: readonly Toleration[] = [],
 ): PodTemplate {
   const { spec } = pod
+  const labels = { ...spec.nodeSelector, ...nodeSelector }
   const tolerated = [...(spec.tolerations ?? []), ...tolerations]
   return {
     ...pod,
     spec: {
       ...spec,
-      nodeSelector: { ...spec.nodeSelector, ...nodeSelector },
+      ...(Object.keys(labels).length > 0 && { nodeSelector: labels }),
       ...(tolerated.length > 0 && { tolerations: tolerated }),
     },
   }

@@ -9,6 +9,7 @@
   annotations:
     summary: '{{ `{{ $labels.pod }}` }} has refused the newest MetalLB configuration'
     description: '{{ `{{ $labels.pod }}` }} goes on with the configuration before it. `kubectl -n {{ $.Release.Namespace }} get configurationstates` says what is wrong.'
+    message: '{{ `{{ $labels.pod }}` }} goes on with the configuration before it. `kubectl -n {{ $.Release.Namespace }} get configurationstates` says what is wrong.'
   {{- include "metallb.alert.labels" . | nindent 2 }}
 {{- end }}{{- end }}
 {{- with $alert := .Values.prometheus.prometheusRule.configNotLoaded }}
@@ -19,6 +20,7 @@
   annotations:
     summary: '{{ `{{ $labels.pod }}` }} has no MetalLB configuration'
     description: '{{ `{{ $labels.pod }}` }} has accepted none since it started. `kubectl -n {{ $.Release.Namespace }} get configurationstates` says what is wrong.'
+    message: '{{ `{{ $labels.pod }}` }} has accepted none since it started. `kubectl -n {{ $.Release.Namespace }} get configurationstates` says what is wrong.'
   {{- include "metallb.alert.labels" . | nindent 2 }}
 {{- end }}{{- end }}
 {{- with $alert := .Values.prometheus.prometheusRule.addressPoolExhausted }}
@@ -29,6 +31,7 @@
   annotations:
     summary: The MetalLB pool {{ `{{ $labels.pool }}` }} has no free address
     description: New Services get no address from the pool {{ `{{ $labels.pool }}` }}.
+    message: New Services get no address from the pool {{ `{{ $labels.pool }}` }}.
   {{- include "metallb.alert.labels" . | nindent 2 }}
 {{- end }}{{- end }}
 {{- with $alert := .Values.prometheus.prometheusRule.addressPoolUsage }}

@@ -30,6 +30,7 @@ initContainers:
 {{- define "metallb.frr.containers" -}}
 {{- $image := include "metallb.image" (list . .Values.speaker.frr.image) -}}
 {{- $port := .Values.speaker.frr.metricsPort -}}
+{{- $tls := .Values.tls -}}
 {{- with .Values.speaker -}}
 - name: frr
   {{- $image | nindent 2 }}
@@ -70,7 +71,13 @@ initContainers:
 - name: frr-metrics
   {{- $image | nindent 2 }}
   command: [/etc/frr_metrics/frr-metrics]
-  args: [--metrics-port={{ $port }}]
+  args:
+    - --metrics-port={{ $port }}
+    {{- with include "metallb.tlsFlags" $tls }}{{ trim . | nindent 4 }}{{ end }}
+    {{- if $tls.speakerMetricsTLSSecret }}
+    - --tls-cert-file=/etc/metrics/tls.crt
+    - --tls-private-key-file=/etc/metrics/tls.key
+    {{- end }}
   env:
     - { name: VTYSH_HISTFILE, value: /dev/null }
   ports:
@@ -81,6 +88,9 @@ initContainers:
     - { name: frr-sockets, mountPath: /var/run/frr }
     - { name: frr-conf, mountPath: /etc/frr }
     - { name: metrics, mountPath: /etc/frr_metrics }
+    {{- if $tls.speakerMetricsTLSSecret }}
+    - { name: metrics-certs, mountPath: /etc/metrics, readOnly: true }
+    {{- end }}
 {{- end }}
 {{- end }}
 

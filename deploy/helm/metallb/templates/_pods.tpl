@@ -62,7 +62,7 @@ command: [{{ . | quote }}]
 {{- end }}
 args:
   - --port={{ $root.Values.prometheus.metricsPort }}
-  - --log-level={{ $values.logLevel }}
+  - --log-level={{ $values.logLevel | default "info" }}
   {{- if ne (int $values.livenessProbe.port) 17472 }}
   - --health-probe-port={{ $values.livenessProbe.port }}
   {{- end }}
@@ -101,12 +101,17 @@ readinessProbe:
 
 {{/* Arguments that every daemon gets. Takes the root. */}}
 {{- define "metallb.sharedFlags" -}}
-{{- $tls := .Values.tls }}
-{{- $given := dict "lb-class" .Values.loadBalancerClass "tls-cipher-suites" $tls.cipherSuites }}
-{{- $given = merge $given (dict "tls-curve-preferences" $tls.curvePreferences "tls-min-version" $tls.minVersion) }}
-{{- range $flag, $value := $given }}
+{{- with .Values.loadBalancerClass }}
+- {{ printf "--lb-class=%s" . | quote }}
+{{- end }}
+{{- include "metallb.tlsFlags" .Values.tls }}
+{{- end }}
+
+{{/* Takes .Values.tls. */}}
+{{- define "metallb.tlsFlags" -}}
+{{- range $flag, $value := dict "cipher-suites" .cipherSuites "curve-preferences" .curvePreferences "min-version" .minVersion }}
 {{- with $value }}
-- {{ printf "--%s=%s" $flag . | quote }}
+- {{ printf "--tls-%s=%s" $flag . | quote }}
 {{- end }}
 {{- end }}
 {{- end }}

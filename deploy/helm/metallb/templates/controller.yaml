@@ -2,6 +2,7 @@
 {{- $me := list . "controller" }}
 {{- with .Values.controller }}
 {{- $webhookMode := .webhookMode | default "enabled" }}
+{{- $strategy := .strategy | default (dict "type" "RollingUpdate") }}
 {{- $replicas := .replicas }}
 {{- if kindIs "invalid" $replicas }}
 {{- $replicas = and $.Values.rbac.create (ne .image.repository "quay.io/metallb/controller") | ternary 2 1 }}
@@ -22,8 +23,8 @@ spec:
   minReadySeconds: 2
   revisionHistoryLimit: 3
   strategy:
-    {{- toYaml .strategy | nindent 4 }}
-    {{- if and (gt (int $replicas) 1) (eq (toString .strategy.type) "RollingUpdate") (not .strategy.rollingUpdate) }}
+    {{- toYaml $strategy | nindent 4 }}
+    {{- if and (gt (int $replicas) 1) (eq (toString $strategy.type) "RollingUpdate") (not $strategy.rollingUpdate) }}
     # An old Pod goes before a new one comes: the new one then finds a node without a controller.
     rollingUpdate: { maxSurge: 0, maxUnavailable: 1 }
     {{- end }}
@@ -55,7 +56,7 @@ spec:
             {{- if ne $webhookMode "enabled" }}
             - --webhook-mode={{ $webhookMode }}
             {{- end }}
-            {{- if $.Values.fastEndpointRemoval.enabled }}
+            {{- if ($.Values.fastEndpointRemoval).enabled }}
             - --fast-endpoint-removal=true
             {{- end }}
           env:

@@ -13,7 +13,7 @@ spec:
   ingress:
     - ports:
         - { protocol: TCP, port: metricshttps }
-        {{- if ne .Values.controller.webhookMode "disabled" }}
+        {{- if ne (toString .Values.controller.webhookMode) "disabled" }}
         - { protocol: TCP, port: webhook-server }
         {{- end }}
   egress:

@@ -18,7 +18,7 @@
 {{- fail "prometheus.serviceMonitor.enabled and prometheus.podMonitor.enabled cannot both be set" }}
 {{- end }}
 {{- end }}
-{{- if and .Values.fastEndpointRemoval.enabled (not (and .Values.speaker.enabled .Values.speaker.memberlist.enabled)) }}
+{{- if and (.Values.fastEndpointRemoval).enabled (not (and .Values.speaker.enabled .Values.speaker.memberlist.enabled)) }}
 {{- fail "fastEndpointRemoval.enabled requires speaker.enabled and speaker.memberlist.enabled" }}
 {{- end }}
 {{- if .Values.configInline }}

@@ -32,7 +32,7 @@ spec:
           command: [/return-path]
           args:
             - --port={{ .metricsPort }}
-            - --log-level={{ $speaker.logLevel }}
+            - --log-level={{ $speaker.logLevel | default "info" }}
             - --health-probe-port={{ .probePort }}
             - --mark-mask={{ .markMask }}
             - --first-table={{ int64 .firstTable }}

@@ -33,6 +33,9 @@ spec:
             {{- if .ignoreExcludeLB }}
             - --ignore-exclude-lb
             {{- end }}
+            {{- with .gratuitousARPInterval }}
+            - --gratuitous-arp-interval={{ include "metallb.text" . }}
+            {{- end }}
             {{- if .wanConfig }}
             - --ml-wan-config
             {{- end }}

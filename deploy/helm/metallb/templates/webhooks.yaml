@@ -15,7 +15,7 @@ metadata:
 spec:
   selector: {{- include "metallb.component.selector" (list . "controller") | nindent 4 }}
   ports: [{ port: 443, targetPort: 9443 }]
-{{- if ne .Values.controller.webhookMode "disabled" }}
+{{- if ne (toString .Values.controller.webhookMode) "disabled" }}
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingWebhookConfiguration

@@ -12,7 +12,6 @@ imagePullPolicy: {{ . }}
 {{- with .Values.frrk8s -}}
 serviceAccountName: {{ include "frrk8s.account" $ }}
 hostNetwork: true
-terminationGracePeriodSeconds: 10
 {{- with $.Values.imagePullSecrets }}
 imagePullSecrets: {{- toYaml . | nindent 2 }}
 {{- end }}

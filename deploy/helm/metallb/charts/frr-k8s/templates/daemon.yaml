@@ -2,6 +2,8 @@
 {{- $frrK8s := include "frrk8s.image" (list . .Values.frrk8s.image) }}
 {{- $certificate := .Values.tls.metricsTLSSecret }}
 {{- with .Values.frrk8s }}
+# The Pod template is that of frr-k8s' own chart, down to the order of lists. Any difference would replace the Pods at a switch from
+# upstream, and so reset every BGP session.
 apiVersion: apps/v1
 kind: DaemonSet
 metadata:
@@ -21,8 +23,8 @@ spec:
       app.kubernetes.io/component: frr-k8s
   template:
     metadata:
+      {{- if or $.Values.prometheus.scrapeAnnotations .podAnnotations }}
       annotations:
-        kubectl.kubernetes.io/default-container: controller
         {{- if $.Values.prometheus.scrapeAnnotations }}
         prometheus.io/scrape: 'true'
         prometheus.io/scheme: https
@@ -31,6 +33,7 @@ spec:
         {{- with .podAnnotations }}
         {{- include "frrk8s.texts" . | nindent 8 }}
         {{- end }}
+      {{- end }}
       labels:
         {{- include "frrk8s.selector" $ | nindent 8 }}
         app.kubernetes.io/component: frr-k8s
@@ -39,6 +42,7 @@ spec:
         {{- end }}
     spec:
       {{- include "frrk8s.pod" $ | nindent 6 }}
+      terminationGracePeriodSeconds: 0
       shareProcessNamespace: true # frr-k8s signals the reloader
       nodeSelector:
         kubernetes.io/os: linux
@@ -77,10 +81,10 @@ spec:
           {{- $frrK8s | nindent 10 }}
           command: [/frr-k8s]
           args:
-            - --metrics-bind-address=0.0.0.0:{{ $.Values.prometheus.secureMetricsPort }}
             - --node-name=$(NODE_NAME)
             - --namespace=$(NAMESPACE)
-            - --log-level={{ .logLevel }}
+            - --metrics-bind-address=0.0.0.0:{{ $.Values.prometheus.secureMetricsPort }}
+            - --log-level={{ .logLevel | default "info" }}
             {{- with .alwaysBlock }}
             - --always-block={{ . }}
             {{- end }}
@@ -113,7 +117,7 @@ spec:
           resources: {{ toJson .resources }}
           securityContext:
             allowPrivilegeEscalation: false
-            capabilities: { drop: [ALL] }
+            capabilities: { drop: [ALL], add: [NET_RAW] }
             readOnlyRootFilesystem: true
           volumeMounts:
             - { name: reloader, mountPath: /etc/frr_reloader }
@@ -122,14 +126,14 @@ spec:
             {{- end }}
         - name: frr
           {{- $frr | nindent 10 }}
-          command: [/sbin/tini, --, /usr/lib/frr/docker-start]
+          command: [/bin/sh, -c, /sbin/tini -- /usr/lib/frr/docker-start]
           env:
             - { name: TINI_SUBREAPER, value: 'true' }
           {{- range $name := list "livenessProbe" "startupProbe" }}
           {{- with get $.Values.frrk8s $name }}
           {{- if .enabled }}
           {{ $name }}:
-            httpGet: { host: 127.0.0.1, path: /livez, port: {{ $.Values.frrk8s.frr.secureMetricsPort }}, scheme: HTTPS }
+            httpGet: { path: /livez, port: {{ $.Values.frrk8s.frr.secureMetricsPort }}, scheme: HTTPS }
             {{- toYaml (pick . "periodSeconds" "failureThreshold") | nindent 12 }}
           {{- end }}
           {{- end }}
@@ -182,7 +186,7 @@ spec:
             - --node-name=$(NODE_NAME)
             - --namespace=$(NAMESPACE)
             - --pod-name=$(POD_NAME)
-            - --log-level={{ .logLevel }}
+            - --log-level={{ .logLevel | default "info" }}
             - --poll-interval={{ .frrStatus.pollInterval }}
           env:
             - { name: NODE_NAME, valueFrom: { fieldRef: { fieldPath: spec.nodeName } } }
@@ -194,14 +198,14 @@ spec:
             - { name: frr-conf, mountPath: /etc/frr }
             - { name: frr-status, mountPath: /etc/frr_status }
       volumes:
+        - { name: frr-sockets, emptyDir: {} }
         - { name: frr-startup, configMap: { name: {{ include "frrk8s.fullname" $ }}-frr-startup } }
         - { name: frr-conf, emptyDir: {} }
-        - { name: frr-lib, emptyDir: {} }
-        - { name: frr-sockets, emptyDir: {} }
-        - { name: frr-status, emptyDir: {} }
-        - { name: frr-tmp, emptyDir: {} }
-        - { name: metrics, emptyDir: {} }
         - { name: reloader, emptyDir: {} }
+        - { name: metrics, emptyDir: {} }
+        - { name: frr-status, emptyDir: {} }
+        - { name: frr-lib, emptyDir: {} }
+        - { name: frr-tmp, emptyDir: {} }
         {{- with $certificate }}
         - { name: metrics-certs, secret: { secretName: {{ . }} } }
         {{- end }}

@@ -26,13 +26,12 @@ rules:
     resourceNames: [frr-k8s-validating-webhook-configuration]
     verbs: [update]
   - apiGroups: [frrk8s.metallb.io]
-    resources: [bgpsessionstates, frrconfigurations, frrnodestates]
+    resources: [bgpsessionstates, frrnodestates]
     verbs: [create, delete, get, list, patch, update, watch]
   - apiGroups: [frrk8s.metallb.io]
-    resources: [bgpsessionstates/status, frrconfigurations/status, frrnodestates/status]
+    resources: [bgpsessionstates/status, frrnodestates/status]
     verbs: [get, patch, update]
-  - { apiGroups: [frrk8s.metallb.io], resources: [frrconfigurations/finalizers], verbs: [update] }
-  - { apiGroups: [frrk8s.metallb.io], resources: [frrk8sconfigurations], verbs: [get, list, watch] }
+  - { apiGroups: [frrk8s.metallb.io], resources: [frrconfigurations, frrk8sconfigurations], verbs: [get, list, watch] }
   - { apiGroups: [authentication.k8s.io], resources: [tokenreviews], verbs: [create] }
   - { apiGroups: [authorization.k8s.io], resources: [subjectaccessreviews], verbs: [create] }
 ---
@@ -44,25 +43,30 @@ metadata:
 subjects:
   - { kind: ServiceAccount, name: {{ include "frrk8s.account" . }}, namespace: {{ .Release.Namespace }} }
 roleRef: { apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: {{ include "frrk8s.fullname" . }}-controller }
+{{- range $role := list "controller" "nodestate-cleaner" }}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:
-  name: {{ include "frrk8s.fullname" . }}-controller
-  namespace: {{ .Release.Namespace }}
-  labels: {{- include "frrk8s.labels" . | nindent 4 }}
+  name: {{ include "frrk8s.fullname" $ }}-{{ $role }}
+  namespace: {{ $.Release.Namespace }}
+  labels: {{- include "frrk8s.labels" $ | nindent 4 }}
 rules:
-  - { apiGroups: [''], resources: [secrets], verbs: [get, list, watch, update] }
   - { apiGroups: [''], resources: [pods], verbs: [get, list, watch] }
+  {{- if eq $role "controller" }}
+  - { apiGroups: [''], resources: [secrets], verbs: [get, list, watch, update] }
+  {{- else }}
   - { apiGroups: [frrk8s.metallb.io], resources: [frrnodestates], verbs: [get, list, watch, delete] }
+  {{- end }}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata:
-  name: {{ include "frrk8s.fullname" . }}-controller
-  namespace: {{ .Release.Namespace }}
-  labels: {{- include "frrk8s.labels" . | nindent 4 }}
+  name: {{ include "frrk8s.fullname" $ }}-{{ $role }}
+  namespace: {{ $.Release.Namespace }}
+  labels: {{- include "frrk8s.labels" $ | nindent 4 }}
 subjects:
-  - { kind: ServiceAccount, name: {{ include "frrk8s.account" . }}, namespace: {{ .Release.Namespace }} }
-roleRef: { apiGroup: rbac.authorization.k8s.io, kind: Role, name: {{ include "frrk8s.fullname" . }}-controller }
+  - { kind: ServiceAccount, name: {{ include "frrk8s.account" $ }}, namespace: {{ $.Release.Namespace }} }
+roleRef: { apiGroup: rbac.authorization.k8s.io, kind: Role, name: {{ include "frrk8s.fullname" $ }}-{{ $role }} }
+{{- end }}
 {{- end }}

@@ -21,15 +21,15 @@ spec:
       labels: { app.kubernetes.io/component: statuscleaner }
     spec:
       {{- include "frrk8s.pod" $ | nindent 6 }}
-      nodeSelector: { kubernetes.io/os: linux }
+      terminationGracePeriodSeconds: 10
       containers:
         - name: frr-k8s-statuscleaner
           {{- include "frrk8s.image" (list $ .image) | nindent 10 }}
           command: [/statuscleaner]
           args:
-            - --log-level={{ .logLevel }}
-            - --namespace=$(NAMESPACE)
             - --webhook-port={{ .webhookPort }}
+            - --log-level={{ .logLevel | default "info" }}
+            - --namespace=$(NAMESPACE)
             {{- if .disableCertRotation }}
             - --disable-cert-rotation=true
             {{- end }}
@@ -78,7 +78,7 @@ metadata:
   labels: {{- include "frrk8s.labels" . | nindent 4 }}
 spec:
   selector: { app.kubernetes.io/component: statuscleaner }
-  ports: [{ port: 443, targetPort: {{ .Values.frrk8s.webhookPort }} }]
+  ports: [{ port: 443, targetPort: webhook }]
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingWebhookConfiguration
