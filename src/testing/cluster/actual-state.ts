@@ -95,6 +95,11 @@ export class ActualState {
     this.#record(true)
   }
 
+  /** An event that may move addresses, but must leave none unanswered. */
+  changed(): void {
+    this.#record(false)
+  }
+
   hadFault(key: string, withinMs: number): boolean {
     return (this.#faults.get(key) ?? Number.NEGATIVE_INFINITY) > this.#now() - withinMs
   }

@@ -10,16 +10,14 @@ const AFTERWARDS_MS = 4000
 async function booted(heartbeats: boolean, speakers = 3): Promise<Cluster> {
   const cluster = new Cluster({ seed: 1, speakers, heartbeats })
   await cluster.boot()
-  await cluster.run(3000)
-  // At a common start each speaker briefly announces every address. The owners' repetitions, which are not simulated, correct that.
-  for (const node of cluster.names) for (const ip of cluster.ownership.heldBy(node)) cluster.neighbors.claim(node, ip)
+  await cluster.run(5000) // until the repetitions of the first announcements have ended
   return cluster
 }
 
 /** Addresses for which a client beside the last node has learned another node than the owner. */
 function misled(cluster: Cluster): string[] {
   const { ownership, neighbors, names } = cluster
-  return ownership.addresses.filter(ip => neighbors.lastHeard(names.at(-1)!, ip) !== ownership.owners(ip).join())
+  return ownership.addresses.filter(ip => neighbors.clients.entryOf(names.at(-1)!, ip) !== ownership.owners(ip).join())
 }
 
 const FAULTS: Record<string, (cluster: Cluster, node: string, ms: number) => void> = {

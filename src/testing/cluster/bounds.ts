@@ -1,4 +1,5 @@
 /** Upper limits of takeover times, calculated from the timing of heartbeats and memberlist. */
+import { GRACE_MS } from '../../control/forwarding/index.ts'
 import { DEFAULT_TIMING, roundOf, silenceLimits } from '../../protocols/heartbeat/index.ts'
 import { FAST_LAN } from '../../protocols/memberlist/index.ts'
 import { TOLERATED } from './actual-state.ts'
@@ -27,6 +28,15 @@ export function takeoverBoundMs(survivors: number, cluster: number, learnedMs: n
 
 /** After a partition heals, each address has a single owner within this time. */
 export const HEALED_MS = 2000
+
+/** A speaker gives its addresses up this long after kube-proxy has stopped: until its next check, the grace period, and one more check. */
+export const NOTICE_MS = 5000 + GRACE_MS + 500
+
+/** A node that passes its check again and the interim owner act on the same report, each at its next notification, 5 ms apart at most. */
+export const HANDOVER_MS = 10
+
+/** Clients follow within this time after the owners are as expected: speakers may ask each other to announce again. */
+export const FOLLOW_MS = 4000
 
 /**
  * The longest time until a failed node is detected among up to six speakers, some of them upstream's. Its probe begins

@@ -3,11 +3,13 @@ import { minorityOf } from '../../control/membership/index.ts'
 import { placeBalanced, placementLimits } from '../../core/election/index.ts'
 import type { ActualState } from './actual-state.ts'
 import type { InvariantChecker } from './invariant-checker.ts'
+import type { NodeHealth } from './node-health.ts'
 import type { Audience, Ownership } from './ownership.ts'
 
 export interface ExpectationOptions {
   readonly names: readonly string[]
   readonly actual: ActualState
+  readonly health: NodeHealth
   readonly ownership: Ownership
   readonly invariants: InvariantChecker
   readonly majority: boolean
@@ -73,9 +75,10 @@ export class Expectation {
   }
 
   #winners(live: readonly string[]): (address: string) => string | undefined {
-    const { actual, invariants, balanced } = this.#options
+    const { actual, health, invariants, balanced } = this.#options
     if (!this.#mayAnnounce(live)) return () => undefined
-    const able = live.filter(node => actual.isAble(node))
+    const plugged = live.filter(node => actual.isAble(node))
+    const able = health.appliesTo(live) ? health.best(plugged) : plugged
     if (!balanced) return address => invariants.winner(address, able)
     const owners = placeBalanced(this.#items(able), sha256)
     return address => owners.get(address)

@@ -2,11 +2,14 @@ import { sha256 } from '../../adapters/system/hash.ts'
 import { electionOrder } from '../../core/election/index.ts'
 import { parseAddress } from '../../core/ip/index.ts'
 import { type ActualState, pairOf } from './actual-state.ts'
+import { HANDOVER_MS } from './bounds.ts'
+import type { NodeHealth } from './node-health.ts'
 import type { Change, Ownership, OwnershipInterval } from './ownership.ts'
 
 export interface InvariantOptions {
   readonly nodes: readonly string[]
   readonly actual: ActualState
+  readonly health: NodeHealth
   readonly ownership: Ownership
   /** The longest time until a speaker knows of an event. */
   readonly knownWithinMs: () => number
@@ -24,8 +27,9 @@ export interface InvariantOptions {
 /**
  * The invariants. They are checked when an owner changes, and when an interval with no owner or several ends:
  *
- * - a node takes an address over only if every node before it in the election has failed;
- * - a node gives an address up only to a node before it, or because it stops;
+ * - a node takes an address over only if every node before it in the election has failed or is drained;
+ * - a node takes no address while it must know that its kube-proxy is down, if it reaches a healthy one;
+ * - a node gives an address up only to a node before it, or because it stops, is drained, or has lost its kube-proxy;
  * - an address is unanswered only after a crash, freeze or cut, and no longer than the bound;
  * - several nodes answer for an address for at most two seconds after the last event.
  */
@@ -75,15 +79,25 @@ export class InvariantChecker {
   }
 
   #gains({ node, address }: Change): void {
-    if (this.#options.balanced) return
-    const passedOver = this.#before(node, address).filter(other => !this.#isExcused(other, node))
+    const { health, balanced, knownWithinMs } = this.#options
+    const better = this.#healthierThan(node)
+    if (better !== undefined) this.#violated(`${node} took ${address} without kube-proxy, although ${better} has one`)
+    if (balanced) return
+    const mayLose = (other: string) => this.#isExcused(other, node) || health.mayBePassedOver(other, knownWithinMs())
+    const passedOver = this.#before(node, address).filter(other => !mayLose(other))
     if (passedOver.length > 0)
       this.#violated(`${node} took ${address} over although ${passedOver} work, are reachable and come first`)
   }
 
+  #healthierThan(node: string): string | undefined {
+    const { actual, health, knownWithinMs } = this.#options
+    if (!health.isKnownToFail(node) || !health.appliesTo(actual.running)) return undefined
+    return actual.able.find(other => health.wasHealthy(other, knownWithinMs()) && !this.#isExcused(other, node))
+  }
+
   #loses({ node, address }: Change): void {
-    const { actual, knownWithinMs, balanced } = this.#options
-    if (balanced || !actual.isAble(node)) return
+    const { actual, health, knownWithinMs, balanced } = this.#options
+    if (balanced || !actual.isAble(node) || health.mayBePassedOver(node, knownWithinMs())) return
     if (actual.life(node) === 'leaving' || actual.life(node) === 'down') return
     if (this.#options.majority && actual.brokenPaths(node, knownWithinMs()) > 0) return
     const lives = (other: string) => actual.wasRunning(other, knownWithinMs())
@@ -103,8 +117,10 @@ export class InvariantChecker {
   }
 
   #unanswered({ address, fromMs, toMs }: OwnershipInterval): void {
-    const { actual, now, takeoverMs, knownWithinMs } = this.#options
-    if (fromMs - actual.lastHardMs > knownWithinMs())
+    const { nodes, actual, health, now, takeoverMs, knownWithinMs } = this.#options
+    const hasRecovered = (node: string) => health.wasHealthy(node) && !health.wasHealthy(node, knownWithinMs())
+    const isHandover = (toMs ?? now()) - fromMs <= HANDOVER_MS && nodes.some(hasRecovered)
+    if (fromMs - actual.lastHardMs > knownWithinMs() && !isHandover)
       this.#violated(`no node answered for ${address} from ${at(fromMs)} on, without a fault`)
     const lasted = (toMs ?? now()) - Math.max(fromMs, actual.lastHardMs)
     this.longest.unanswered = Math.max(this.longest.unanswered, lasted)

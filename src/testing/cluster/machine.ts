@@ -14,6 +14,7 @@ import {
 import { endpointSlices, nodes, pods, services } from '../../api/kubernetes/index.ts'
 import { ConflictWatch, Layer2Protocol, OutageRule, SpeakerController } from '../../control/announce/index.ts'
 import { ConfigLoader } from '../../control/config/index.ts'
+import type { ForwardingCheck } from '../../control/forwarding/index.ts'
 import { CombinedMembership, Majority, MemberlistMembership } from '../../control/membership/index.ts'
 import type { Config } from '../../core/config/index.ts'
 import { formatAddress, type Mac, parseAddress } from '../../core/ip/index.ts'
@@ -33,6 +34,8 @@ import { FakeMetrics } from '../fake-metrics.ts'
 import { FakeRandom } from '../fake-random.ts'
 import { anInterface, FakeInterfaces } from '../fake-speaker.ts'
 import { SimulatedHeartbeats } from '../simulated-heartbeats.ts'
+import { composeForwarding } from './forwarding.ts'
+import type { HealthAnswer } from './kube-proxy.ts'
 import type { KubeView } from './kube-view.ts'
 import type { Network } from './network.ts'
 import { NAMESPACE } from './objects.ts'
@@ -55,6 +58,10 @@ export interface MachineOptions {
   readonly options: ClusterOptions
   /** The node runs upstream's speaker. */
   readonly upstream: boolean
+  /** What kube-proxy's health port answers now. Undefined for a speaker that does not ask it. */
+  readonly health: (() => HealthAnswer) | undefined
+  /** Called when the speaker stops counting on the rules of kube-proxy. */
+  readonly failed: () => void
   /** Called when the addresses that the node announces change. */
   readonly announced: (table: readonly string[]) => void
   /** Called when the speaker can begin to announce. */
@@ -75,6 +82,7 @@ export class Machine {
   readonly #interfaces: FakeInterfaces
   readonly #outage: OutageRule
   readonly #conflicts: ConflictWatch
+  readonly #forwarding: ForwardingCheck | undefined
   #loader: ConfigLoader | undefined
 
   constructor(options: MachineOptions) {
@@ -97,6 +105,7 @@ export class Machine {
       // The timer does not run while the process is stopped or dead.
       onCutOff: listener => options.kube.cutOffListeners.add(() => this.process.after(0, listener)),
     })
+    this.#forwarding = options.health && composeForwarding(options, options.health, this.#membership, this.process)
     const layer2 = this.#composeLayer2()
     this.#speaker = this.#composeSpeaker(layer2)
     this.#conflicts = new ConflictWatch({
@@ -115,6 +124,7 @@ export class Machine {
   /** `configAfterMs`: the delay until the speaker has its configuration. */
   async start(configAfterMs: number): Promise<void> {
     this.#membership.subscribe(this.#options.event)
+    this.#forwarding?.start()
     this.#speaker.start()
     this.#outage.start()
     if (!this.#options.upstream) this.#conflicts.start()
@@ -154,6 +164,7 @@ export class Machine {
     if (!this.process.alive) return
     this.process.kill()
     void this.#loader?.stop()
+    this.#forwarding?.stop()
     this.#outage.stop()
     this.#conflicts.stop()
     void this.#speaker.stop()
@@ -241,6 +252,7 @@ export class Machine {
       endpointSlices: kube.informer(endpointSlices),
       nodes: kube.informer(nodes),
       membership: this.#membership,
+      forwarding: this.#forwarding,
       protocols: [layer2],
       plan: { ignoreExcludeLb: false, lbClass: '', balanced: options.balanced ?? false },
       hash: sha256,

@@ -1,10 +1,13 @@
 import { formatAddress, type Mac } from '../../core/ip/index.ts'
 import { Listeners } from '../../core/listeners.ts'
-import type { AddressClaim, AddressClaims } from '../../ports/index.ts'
+import type { AddressClaim, AddressClaims, Timer } from '../../ports/index.ts'
+import { ROUNDS_MS } from '../../protocols/ethernet/index.ts'
+import { Clients } from './clients.ts'
 import type { Links } from './links.ts'
 import { addressOf } from './objects.ts'
 import type { Ownership } from './ownership.ts'
 import type { Process } from './process.ts'
+import type { Scheduler } from './scheduler.ts'
 
 const ANSWER_MS = 150
 const SILENCE_MS = 450
@@ -14,21 +17,24 @@ interface Neighbor {
   readonly claims: Listeners<AddressClaim>
 }
 
-/** ARP between the speakers: gratuitous announcements, and replies to requests. */
+/** ARP on the network: gratuitous announcements, replies to the requests of speakers, and the tables of clients. */
 export class Neighbors {
   /** How often a speaker announced an address that it had already. */
   reannounced = 0
-  /** By node and address: whose announcement a client beside that node heard last. */
-  readonly #lastHeard = new Map<string, string>()
+  readonly clients: Clients
+  /** By node and address: the next repetition of an announcement. */
+  readonly #repetitions = new Map<string, Timer>()
   readonly #names: readonly string[]
   readonly #ownership: Ownership
   readonly #links: Links
   readonly #neighbors = new Map<string, Neighbor>()
 
-  constructor(names: readonly string[], ownership: Ownership, links: Links) {
+  constructor(names: readonly string[], ownership: Ownership, links: Links, scheduler: Scheduler) {
     this.#names = names
     this.#ownership = ownership
     this.#links = links
+    const hears = (receiver: string, sender: string) => this.#hears(receiver, sender)
+    this.clients = new Clients({ names, scheduler, ownership, hears })
   }
 
   macOf(node: string): Mac {
@@ -43,7 +49,7 @@ export class Neighbors {
       onClaim: listener => claims.add(listener),
       reannounce: address => {
         this.reannounced++
-        this.claim(node, formatAddress(address))
+        this.announce(node, formatAddress(address))
       },
       whoHas: async address => {
         const macs = this.#othersWith(node, formatAddress(address)).map(other => this.macOf(other))
@@ -53,14 +59,22 @@ export class Neighbors {
     }
   }
 
-  /** The node to which a client beside `observer` sends traffic for the address. */
-  lastHeard(observer: string, ip: string): string | undefined {
-    return this.#lastHeard.get(`${observer} ${ip}`)
+  /** Sends gratuitous ARP now, and repeats it as the responder does while the node has the address. */
+  announce(node: string, ip: string, round = 0): void {
+    const key = `${node} ${ip}`
+    this.#repetitions.get(key)?.cancel()
+    if (!this.#ownership.heldBy(node).includes(ip)) return
+    this.#claim(node, ip)
+    const nextMs = ROUNDS_MS[round + 1]
+    if (nextMs === undefined) return
+    const { process } = this.#neighbors.get(node)!
+    const timer = process.after(nextMs - ROUNDS_MS[round]!, () => this.announce(node, ip, round + 1))
+    this.#repetitions.set(key, timer)
   }
 
   /** Delivers a gratuitous ARP packet of the node to clients, and to other speakers that announce the address too. */
-  claim(node: string, ip: string): void {
-    for (const observer of this.#names) if (this.#hears(observer, node)) this.#lastHeard.set(`${observer} ${ip}`, node)
+  #claim(node: string, ip: string): void {
+    this.clients.announced(node, ip)
     for (const other of this.#othersWith(node, ip)) {
       const { process, claims } = this.#neighbors.get(other)!
       process.arrive(() => claims.notify({ ip, mac: this.macOf(node), interface: 'eth0', count: 1 }))

@@ -2,6 +2,7 @@
 import { ipAddressPools, l2Advertisements } from '../../api/index.ts'
 import { endpointSlices, nodes, pods, services } from '../../api/kubernetes/index.ts'
 import type { Config } from '../../core/config/index.ts'
+import { DRAIN_LABEL } from '../../core/service.ts'
 import { anAdvertisement, aPool } from '../cluster-state.ts'
 import type { FakeKube } from '../fake-kube.ts'
 
@@ -33,10 +34,15 @@ export function putConfig(kube: FakeKube, ...names: readonly string[]): void {
 
 export function putNode(kube: FakeKube, n: number): void {
   const name = nameOf(n)
-  kube.put(nodes, { metadata: { name, labels: { [HOSTNAME]: name } } })
+  labelNode(kube, name, false)
   const metadata = { name: `speaker-${name}`, namespace: NAMESPACE }
   const status = { phase: 'Running', podIP: addressOf(n), podIPs: [{ ip: addressOf(n) }] }
   kube.put(pods, { metadata, spec: { nodeName: name }, status })
+}
+
+export function labelNode(kube: FakeKube, name: string, isDrained: boolean): void {
+  const labels = { [HOSTNAME]: name, ...(isDrained && { [DRAIN_LABEL]: '' }) }
+  kube.put(nodes, { metadata: { name, labels } })
 }
 
 export function putService(kube: FakeKube, n: number): void {

@@ -86,8 +86,12 @@ export class Ownership {
   /** The nodes that answer for the address to clients on one side of a partition. */
   owners(address: string, audience = 0): string[] {
     const side = this.#audiences[audience]
-    const answers = ([node, table]: [string, ReadonlySet<string>]) =>
-      table.has(address) && !this.#mute.has(node) && (side?.nodes.includes(node) ?? true)
+    return this.answering(address).filter(node => side?.nodes.includes(node) ?? true)
+  }
+
+  /** The nodes that answer for the address, to whoever reaches them. */
+  answering(address: string): string[] {
+    const answers = ([node, table]: [string, ReadonlySet<string>]) => table.has(address) && !this.#mute.has(node)
     return [...this.#tables].filter(answers).map(([node]) => node)
   }
 

@@ -1,28 +1,11 @@
 /** Scenarios of a simulation: generates them from a seed, prints and runs them. */
-import type { Random } from '../../ports/index.ts'
 import { FakeRandom } from '../fake-random.ts'
 import { TOLERATED } from './actual-state.ts'
 import { LEARNED_MS } from './bounds.ts'
 import { Cluster } from './cluster.ts'
 import type { Conditions } from './links.ts'
-
-export type Step =
-  /** `kill` powers the machine off, `crash` kills the speaker, `leave` stops it with SIGTERM. */
-  | { readonly do: 'start' | 'kill' | 'crash' | 'leave'; readonly node: number }
-  /** `freeze` stops the process for this time, `jump` changes its wall clock. */
-  | { readonly do: 'freeze' | 'jump'; readonly node: number; readonly ms: number }
-  /** Separates these nodes from all others. */
-  | { readonly do: 'partition'; readonly side: readonly number[] }
-  /** Cuts one direction of a node's link. */
-  | { readonly do: 'receivesNothing' | 'sendsNothing'; readonly node: number }
-  /** Cuts the path between two nodes, in one direction or both. */
-  | { readonly do: 'cut'; readonly from: number; readonly to: number; readonly both: boolean }
-  | { readonly do: 'heal' }
-  | { readonly do: 'run'; readonly ms: number }
-  /** Runs until owners and members are as expected. */
-  | { readonly do: 'settle' }
-  /** Runs for this time, in which no owner or member may change. */
-  | { readonly do: 'expectNoChange'; readonly ms: number }
+import { perform, type Step } from './step.ts'
+import { StepWriter } from './step-writer.ts'
 
 export interface Scenario {
   readonly seed: number
@@ -54,35 +37,6 @@ export async function play({ seed, speakers, conditions, steps }: Scenario): Pro
   return { violations, longest, lastedMs: cluster.now, packets: cluster.network.sent }
 }
 
-async function perform(cluster: Cluster, step: Step): Promise<unknown> {
-  const name = (n: number) => cluster.names[n]!
-  switch (step.do) {
-    case 'start':
-      return cluster.start(name(step.node))
-    case 'kill':
-    case 'crash':
-    case 'leave':
-      return cluster[step.do](name(step.node))
-    case 'freeze':
-    case 'jump':
-      return cluster[step.do](name(step.node), step.ms)
-    case 'partition':
-      return cluster.partition(step.side.map(name))
-    case 'receivesNothing':
-    case 'sendsNothing':
-      return cluster.oneWay(name(step.node), step.do)
-    case 'cut':
-      return cluster.cut([name(step.from)], [name(step.to)], step.both)
-    case 'heal':
-      return cluster.heal()
-    case 'run':
-    case 'expectNoChange':
-      return cluster[step.do](step.ms)
-    case 'settle':
-      return cluster.settle()
-  }
-}
-
 /** Generates a scenario of a few faults and repairs, which may overlap. */
 export function scenarioOf(seed: number, speakers?: number): Scenario {
   const random = new FakeRandom(seed)
@@ -92,14 +46,16 @@ export function scenarioOf(seed: number, speakers?: number): Scenario {
     ...{ delayMs: 0.1 + random.next() * 3, jitterMs: random.next() * 10 },
     ...{ reorder: 0.05 * random.next(), duplicate: 0.02 * random.next() },
   }
-  const writer = new Writer(random, count)
+  const writer = new StepWriter(random, count)
   for (let round = 0; round < 3; round++) {
     writer.calm()
     writer.trouble()
+    writer.healthTrouble()
     if (random.next() < 0.4) writer.trouble(random.next() * 800)
     writer.steps.push({ do: 'settle' })
     writer.mend()
-    writer.steps.push({ do: 'settle' })
+    writer.steps.push({ do: 'settle' }, { do: 'expectClientsServed' })
+    writer.mendHealth()
   }
   return { seed, speakers: count, conditions, steps: writer.steps }
 }
@@ -110,87 +66,6 @@ export function withPauses(scenario: Scenario): Scenario {
   return {
     ...scenario,
     steps: [pause, ...scenario.steps.flatMap<Step>(step => (step.do === 'settle' ? [step, pause, step] : step))],
-  }
-}
-
-/** Generates a valid sequence of steps. */
-class Writer {
-  readonly steps: Step[] = []
-  readonly #random: Random
-  readonly #count: number
-  readonly #down = new Set<number>()
-  #cut = false
-  #frozen = 0
-
-  constructor(random: Random, count: number) {
-    this.#random = random
-    this.#count = count
-  }
-
-  /** Short stalls and changes of wall clocks, which must not move any address. */
-  calm(): void {
-    for (let n = this.#below(3); n > 0; n--) {
-      const node = this.#running()
-      this.steps.push({ do: 'freeze', node, ms: this.#below(TOLERATED.stallMs) })
-      this.steps.push({ do: 'jump', node: this.#running(), ms: (this.#random.next() - 0.5) * 1e8 })
-      this.steps.push({ do: 'expectNoChange', ms: 200 + this.#below(1000) })
-    }
-  }
-
-  trouble(afterMs = 0): void {
-    if (afterMs > 0) this.steps.push({ do: 'run', ms: Math.round(afterMs) })
-    const node = this.#running()
-    const kind = this.#below(this.#cut ? 4 : 8)
-    // Keeps at least three working nodes on a side. Smaller clusters have their own tests.
-    if (kind <= 3 && this.#count - this.#down.size - this.#frozen < 4) return
-    if (kind < 3) this.#ends(node, (['kill', 'crash', 'leave'] as const)[kind]!)
-    else if (kind === 3) this.#freezes(node)
-    else this.#cuts(node, kind)
-  }
-
-  mend(): void {
-    if (this.#cut) this.steps.push({ do: 'heal' })
-    this.#cut = false
-    this.#frozen = 0
-    for (const node of this.#down) {
-      if (this.#random.next() < 0.3) continue
-      this.steps.push({ do: 'start', node }, { do: 'run', ms: this.#below(500) })
-      this.#down.delete(node)
-    }
-  }
-
-  #freezes(node: number): void {
-    this.#frozen++
-    this.steps.push({ do: 'freeze', node, ms: 200 + this.#below(4800) })
-  }
-
-  #ends(node: number, how: 'kill' | 'crash' | 'leave'): void {
-    this.#down.add(node)
-    this.steps.push({ do: how, node })
-    if (how === 'leave') this.steps.push({ do: 'run', ms: 1200 }) // a graceful stop takes up to 1 s
-  }
-
-  #cuts(node: number, kind: number): void {
-    this.#cut = true
-    const others = this.#others(node)
-    if (kind === 4)
-      this.steps.push({ do: 'partition', side: [node, ...others.filter(() => this.#random.next() < 0.5)] })
-    else if (kind === 7)
-      this.steps.push({ do: 'cut', from: node, to: others[this.#below(others.length)]!, both: this.#below(2) === 0 })
-    else this.steps.push({ do: kind === 5 ? 'receivesNothing' : 'sendsNothing', node })
-  }
-
-  #running(): number {
-    const running = Array.from({ length: this.#count }, (_, n) => n).filter(n => !this.#down.has(n))
-    return running[this.#below(running.length)]!
-  }
-
-  #others(node: number): number[] {
-    return Array.from({ length: this.#count }, (_, n) => n).filter(n => n !== node)
-  }
-
-  #below(limit: number): number {
-    return Math.floor(this.#random.next() * limit)
   }
 }
 

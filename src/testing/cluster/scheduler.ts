@@ -16,6 +16,11 @@ export class Scheduler {
     return this.#now
   }
 
+  /** When the next callback is due, unless it was cancelled; Infinity if there is none. */
+  get nextMs(): number {
+    return this.#heap[0]?.atMs ?? Number.POSITIVE_INFINITY
+  }
+
   /** Schedules a callback. Returns a function that cancels it. */
   after(ms: number, run: () => void): () => void {
     const entry: Entry = { atMs: this.#now + Math.max(0, ms), order: this.#order++, run }
