@@ -1,4 +1,4 @@
-/** The ARP tables of clients. There is one client beside each node, with the same links as that node, and it uses every address. */
+/** The ARP tables of clients. There is one client beside each node, on its side of a partition, and it uses every address. */
 import type { NodeHealth } from './node-health.ts'
 import type { Ownership } from './ownership.ts'
 import type { Scheduler } from './scheduler.ts'
@@ -28,7 +28,7 @@ export class Clients {
   constructor(options: ClientsOptions) {
     this.#options = options
     this.#tables = new Map(options.names.map(name => [name, new Map()]))
-    this.#resolveAll()
+    options.scheduler.after(RETRY_MS, () => this.#resolveAll())
   }
 
   /** The node to which the client sends traffic for the address; undefined if no node has answered. */

@@ -66,7 +66,8 @@ export class ClusterParts {
       Array.from({ length: addresses }, (_, n) => serviceAddressOf(n)),
       now,
     )
-    this.neighbors = new Neighbors(this.names, this.ownership, this.network.links, this.scheduler)
+    const isDivided = () => this.expectation.sides.length > 0
+    this.neighbors = new Neighbors(this.names, this.ownership, this.network.links, this.scheduler, isDivided)
     this.actual = new ActualState(this.names, now)
     const { names, scheduler, actual, kube, ownership } = this
     this.health = new NodeHealth({

@@ -29,11 +29,18 @@ export class Neighbors {
   readonly #links: Links
   readonly #neighbors = new Map<string, Neighbor>()
 
-  constructor(names: readonly string[], ownership: Ownership, links: Links, scheduler: Scheduler) {
+  /** `isDivided`: whether the cuts are a partition or a node's link. A cut between just two nodes does not affect clients. */
+  constructor(
+    names: readonly string[],
+    ownership: Ownership,
+    links: Links,
+    scheduler: Scheduler,
+    isDivided: () => boolean,
+  ) {
     this.#names = names
     this.#ownership = ownership
     this.#links = links
-    const hears = (receiver: string, sender: string) => this.#hears(receiver, sender)
+    const hears = (receiver: string, sender: string) => !isDivided() || this.#hears(receiver, sender)
     this.clients = new Clients({ names, scheduler, ownership, hears })
   }
 
