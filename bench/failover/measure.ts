@@ -48,7 +48,7 @@ export interface Result extends Case {
 export async function measure(cluster: Cluster, one: Case, settings: Settings): Promise<Result> {
   const { lab, balancer, addresses } = cluster
   await withClient(cluster, settings.rate, TIMEOUT_MS, async () => {})
-  for (const { name } of lab.plan.nodes) await quiet(balancer.pids(name)[0]!)
+  await Promise.all(lab.plan.nodes.map(({ name }) => quiet(balancer.pids(name)[0]!)))
   const owner = await waitFor(() => lab.owner(addresses[0]!), 'an owner')
   const idleCpuMs = settings.idleMs > 0 ? await idleCpuOf(balancer.pids(owner), settings.idleMs) : undefined
   const runs: Run[] = []
