@@ -50,7 +50,11 @@ export async function withCluster<T>(one: Case, use: (cluster: Cluster) => Promi
     const addresses = Array.from({ length: one.addresses }, (_, n) => `10.200.${(n + 1) >> 8}.${(n + 1) & 255}`)
     await lab.client.exec(['ip', 'route', 'add', POOL, 'dev', 'eth0'])
     await lab.apply(manifestOf(lab))
-    await createServices(lab, one, addresses)
+    // Speakers learn many Services much faster at their start than one by one.
+    const speakers = isKeepalived(one) || addresses.length === 1 ? [] : lab.plan.nodes.map(({ name }) => name)
+    await Promise.all(speakers.map(node => lab.stopSpeaker(node)))
+    await lab.inBulk(() => createServices(lab, one, addresses))
+    await Promise.all(speakers.map(node => lab.restartSpeaker(node)))
     const intervalMs = one.balancer === 'keepalived-20ms' ? 20 : 1000
     balancer = isKeepalived(one) ? new Keepalived(lab, addresses, POOL, intervalMs) : speakersOf(lab)
     await balancer.heal()

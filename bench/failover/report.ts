@@ -1,7 +1,7 @@
 /** Compares the results with their targets, and prints them. */
 import { table } from '../../src/adapters/system/terminal.ts'
 import { type Case, isKeepalived, waitsForKubernetes } from './cases.ts'
-import { type Result, TIMEOUT_MS } from './measure.ts'
+import { type Result, type Run, TIMEOUT_MS } from './measure.ts'
 
 /** Limits for the time of the last failure. */
 const LIMITS_MS = { kill: 700, carrier: 500, drain: 700 } as const
@@ -12,11 +12,19 @@ const CLIENT_PAUSE_MS = 50
 
 interface Verdict {
   readonly target: string
-  readonly met: boolean
+  /** Undefined if it is not known. */
+  readonly met: boolean | undefined
 }
 
 /** Undefined for a case without a target. */
 export function verdictOf(result: Result): Verdict | undefined {
+  const verdict = compare(result)
+  return verdict?.met && result.runs.some(hasPaused) ? { target: verdict.target, met: undefined } : verdict
+}
+
+const hasPaused = ({ clientPauseMs }: Run): boolean => clientPauseMs > CLIENT_PAUSE_MS
+
+function compare(result: Result): Verdict | undefined {
   const { balancer, scenario, nodes, addresses, policy, runs } = result
   if (scenario === 'sigterm') return { target: 'none fails', met: runs.every(({ failed }) => failed === 0) }
   if (isKeepalived(result) || waitsForKubernetes(result)) return undefined
@@ -60,15 +68,20 @@ function rowOf(result: Result): string[] {
     cellOf(runs.map(({ failed }) => failed)),
     cellOf(runs.map(({ lastFailureMs }) => lastFailureMs)),
     moved.length === runs.length ? cellOf(moved) : '',
-    ...(verdict === undefined ? [] : [verdict.target, verdict.met ? 'met' : 'MISSED']),
+    ...(verdict === undefined ? [] : [verdict.target, wordOf(verdict)]),
   ]
+}
+
+function wordOf({ met }: Verdict): string {
+  if (met === undefined) return 'not known'
+  return met ? 'met' : 'MISSED'
 }
 
 function notesOf({ scenario, runs, idleCpuMs }: Result): string[] {
   const notes: string[] = []
   const unrecovered = runs.filter(({ recovered }) => !recovered).length
   const late = runs.reduce((sum, run) => sum + run.late, 0)
-  const paused = runs.filter(({ clientPauseMs }) => clientPauseMs > CLIENT_PAUSE_MS).length
+  const paused = runs.filter(hasPaused).length
   if (paused > 0)
     notes.push(`the machine is busy: in ${paused} runs the client paused for more than ${CLIENT_PAUSE_MS} ms`)
   if (unrecovered > 0) notes.push(`requests still failed at the end of ${unrecovered} runs`)

@@ -23,6 +23,7 @@ export class KubeProxy {
   readonly #written = new Map<string, string>()
   readonly #subscriptions: (() => void)[] = []
   #timer: NodeJS.Timeout | undefined
+  #isPaused = false
   #work: Promise<void> = Promise.resolve()
   /** The next update, until it begins. */
   #next: Promise<void> | undefined
@@ -45,6 +46,17 @@ export class KubeProxy {
     await this.#work
   }
 
+  /** Updates the rules once after the work, not after each of its changes. */
+  async syncAfter(work: () => Promise<void>): Promise<void> {
+    this.#isPaused = true
+    try {
+      await work()
+    } finally {
+      this.#isPaused = false
+    }
+    await this.sync()
+  }
+
   /** Updates the rules of all reachable nodes. Resolves when they are in effect. */
   sync(): Promise<void> {
     this.#next ??= this.#work.then(() => {
@@ -56,6 +68,7 @@ export class KubeProxy {
   }
 
   #scheduleSync(): void {
+    if (this.#isPaused) return
     this.#timer ??= setTimeout(() => {
       this.#timer = undefined
       void this.sync()

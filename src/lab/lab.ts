@@ -182,6 +182,11 @@ export class Lab {
     await new Applier(this.kube).apply(parseManifest(yaml, 'the manifest'))
   }
 
+  /** kube-proxy waits until the work is done. With hundreds of Services, each of its updates takes seconds. */
+  inBulk(work: () => Promise<void>): Promise<void> {
+    return this.#startedParts.proxy.syncAfter(work)
+  }
+
   // ── faults and restarts ──
 
   /** Simulates a power failure: kills all processes of a node and takes its links down. */
