@@ -11,6 +11,8 @@ export interface CoScheduledTask {
   readonly nextMs: number
   /** Which other speakers are alive. */
   readonly speakers: Speakers
+  /** Increases whenever `speakers` may answer otherwise. */
+  readonly speakerChanges: number
   /** Called after each sleep. */
   turn(nowMs: number, isReady: (place: number) => boolean): void
   close(): void

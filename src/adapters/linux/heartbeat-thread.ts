@@ -74,6 +74,10 @@ export class HeartbeatThread implements CoScheduledTask {
     return Math.min(this.#open?.endpoint.nextMs ?? Number.POSITIVE_INFINITY, this.#nextLeaveMs)
   }
 
+  get speakerChanges(): number {
+    return this.#seen
+  }
+
   turn(nowMs: number, isReady: (place: number) => boolean): void {
     if (isReady(1)) this.#receive(nowMs)
     if (isReady(0)) this.#readMessage(nowMs)

@@ -89,6 +89,7 @@ class ResponderLoop {
   readonly #port: MessagePort
   readonly #task: CoScheduledTask | undefined
   #taskFds: readonly number[] = []
+  #speakerChanges = 0
   readonly #netlink = new NetlinkReader()
   readonly #arp: NeighborResponder<number, PacketSocket>
   readonly #ndp: NeighborResponder<bigint, NdpSocket>
@@ -164,7 +165,14 @@ class ResponderLoop {
     if (hasInput || now >= this.#dueMs) this.#act(now)
     if (now >= this.#countAt - COUNT_SLACK_MS) this.#sendCounts()
     this.#task?.turn(now, place => descriptors.isReady(taskPlace + place))
-    if (this.#task !== undefined && this.#task.fds !== this.#taskFds) this.#updateDescriptors()
+    if (this.#task !== undefined) this.#followTask(this.#task, now)
+  }
+
+  #followTask({ fds, speakerChanges }: CoScheduledTask, now: number): void {
+    if (fds !== this.#taskFds) this.#updateDescriptors()
+    if (speakerChanges === this.#speakerChanges) return
+    this.#speakerChanges = speakerChanges
+    this.#dueMs = this.#nextDueMs(now) // a former owner is checked as soon as its heartbeats stop
   }
 
   #readInput(now: number): void {
@@ -192,7 +200,7 @@ class ResponderLoop {
 
   #nextDueMs(now: number): number {
     if (this.#unsentChanges.length > 0) return now
-    const isBusy = this.#arp.isAsking || this.#ndp.isAsking || this.#releaseUntil < Infinity
+    const isBusy = this.#arp.needsPolling || this.#ndp.needsPolling || this.#releaseUntil < Infinity
     const responders = Math.min(this.#arp.nextAt() ?? Infinity, this.#ndp.nextAt() ?? Infinity)
     const interfaces = Math.min(this.#netlink.readAt, this.#netlink.changesAt, this.#silent.nextMs, this.#retryAt)
     return Math.min(responders, interfaces, isBusy ? now + BUSY_SLEEP_MS : Infinity)

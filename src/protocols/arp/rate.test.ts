@@ -146,8 +146,9 @@ test('nodes whose heartbeats arrive are not checked; without heartbeats the deat
 test('nothing is due while heartbeats of the former owners arrive, and a check is due as soon as they stop', () => {
   const heard = new Set(['b', 'c'])
   const { responder, sent, run } = takeOver(3, heard)
+  assert.equal(responder.needsPolling, true)
   run(0, 10_000)
-  assert.equal(responder.nextAt(), undefined)
+  assert.deepEqual([responder.nextAt(), responder.needsPolling], [undefined, false])
   heard.delete('c')
   assert.ok(responder.nextAt()! <= 10_000)
   run(10_000, 10_001)

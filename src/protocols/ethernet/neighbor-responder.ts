@@ -172,7 +172,7 @@ export class NeighborResponder<K, L extends Link> {
     if (this.takeovers.isActive) this.takeovers.act(nowMs, limit)
     this.#question.send()
     for (let count = 0; count < limit; count++) {
-      const due = this.#outbox.take(nowMs, this.isAsking)
+      const due = this.#outbox.take(nowMs, this.#isAsking)
       if (due === undefined) return
       const on = this.#open.get(due.link)
       const address = this.#addresses.get(due.key)
@@ -182,15 +182,20 @@ export class NeighborResponder<K, L extends Link> {
 
   /** When `announce` has something to do next, undefined for never. */
   nextAt(): number | undefined {
-    const gratuitous = this.#outbox.nextAt(this.isAsking)
+    const gratuitous = this.#outbox.nextAt(this.#isAsking)
     const takeover = this.takeovers.nextAt()
     return gratuitous === undefined || takeover === undefined
       ? (gratuitous ?? takeover)
       : Math.min(gratuitous, takeover)
   }
 
-  /** Whether it has questions for other hosts. Gratuitous packets then leave room, and `announce` needs regular calls. */
-  get isAsking(): boolean {
+  /** Whether `announce` needs regular calls, because `nextAt` does not know all that may become due. */
+  get needsPolling(): boolean {
+    return this.takeovers.isMoving || this.#question.isWaiting
+  }
+
+  /** Whether it has questions for other hosts. Gratuitous packets then leave room. */
+  get #isAsking(): boolean {
     return this.takeovers.isActive || this.#question.isWaiting
   }
 

@@ -60,7 +60,12 @@ export class TakeoverCoordinator<K> {
 
   /** Whether there is something to `act` on, or every frame received matters. Asked once a packet. */
   get isActive(): boolean {
-    return this.#suppression.isActive || this.#takeover.isActive || this.#release.isActive
+    return this.#suppression.isActive || this.isMoving
+  }
+
+  /** Whether an address is being taken over or released. That takes a moment, while suppression lasts for minutes. */
+  get isMoving(): boolean {
+    return this.#takeover.isActive || this.#release.isActive
   }
 
   /** Addresses that another node owns now, and that are answered until it asks for them. */
