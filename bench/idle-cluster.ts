@@ -1,8 +1,8 @@
-// Measures what idle speakers and controllers cost on real Kubernetes: three nodes, deploy/all-in-one/metallb-native.yaml
-// as it is, and many layer 2 Services. The first minute begins half a minute after the last change. Target: less than 230 ms
-// of CPU time for every speaker in every minute. Needs root, and the programs that `npm run test:cluster` installs.
-// Run: node bench/idle-cluster.ts [--services=1000] [--minutes=3] [--restart] [--threads]. With --restart the last change is
-// a rolling restart of the speakers.
+// Measures what idle speakers and controllers cost on real Kubernetes: three nodes, deploy/all-in-one/metallb-native.yaml as
+// it is, and many layer 2 Services. It measures after the Services were created, and again after a rolling restart of the
+// speakers, each time from half a minute after the last change. Target: less than 230 ms of CPU time for every speaker in
+// every minute. Needs root, and the programs that `npm run test:cluster` installs.
+// Run: node bench/idle-cluster.ts [--services=1000] [--minutes=1] [--threads]
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { loadavg } from 'node:os'
 import { setTimeout as sleep } from 'node:timers/promises'
@@ -19,8 +19,7 @@ import { difference, memoryOf, type ThreadUsage, threadsOf } from './usage.ts'
 const { values: given } = parseArgs({
   options: {
     services: { type: 'string', default: '1000' },
-    minutes: { type: 'string', default: '3' },
-    restart: { type: 'boolean', default: false },
+    minutes: { type: 'string', default: '1' },
     threads: { type: 'boolean', default: false },
   },
 })
@@ -96,7 +95,7 @@ function procFile(pid: string, name: string): string {
   }
 }
 
-async function measureMinute() {
+async function measureMinute(title: string) {
   const before = daemons().map(daemon => ({ ...daemon, threads: threadsOf(daemon.pid) }))
   await sleep(MINUTE_MS)
   const used = before.map(({ name, pid, threads }) => ({
@@ -104,7 +103,7 @@ async function measureMinute() {
     threads: difference(threads, threadsOf(pid)),
     memory: memoryOf(pid),
   }))
-  return { load: loadavg()[0]!, daemons: used }
+  return { title, load: loadavg()[0]!, daemons: used }
 }
 
 const total = (threads: readonly ThreadUsage[], key: 'cpuMs' | 'wakeUps') =>
@@ -114,7 +113,7 @@ function rowOf(title: string, threads: readonly ThreadUsage[], memory = ''): str
   return [title, total(threads, 'cpuMs').toFixed(0), (total(threads, 'wakeUps') / 60).toFixed(1), memory]
 }
 
-function print(number: number, { load, daemons }: Awaited<ReturnType<typeof measureMinute>>): void {
+function print({ title, load, daemons }: Awaited<ReturnType<typeof measureMinute>>): void {
   const rows = daemons.flatMap(({ name, threads, memory }) => {
     const shown = given.threads ? threads.filter(({ wakeUps }) => wakeUps > 0) : []
     return [
@@ -122,7 +121,7 @@ function print(number: number, { load, daemons }: Awaited<ReturnType<typeof meas
       ...shown.map(thread => rowOf(`    thread ${thread.name}`, [thread])),
     ]
   })
-  const header = [`minute ${number}, load ${load.toFixed(1)}`, 'CPU, ms', 'wake-ups a second', 'MiB: now / peak']
+  const header = [`${title}, load ${load.toFixed(1)}`, 'CPU, ms', 'wake-ups a second', 'MiB: now / peak']
   console.log(table([header, ...rows]))
 }
 
@@ -133,12 +132,13 @@ try {
   console.log(`building the images, starting a cluster and creating ${count} Services`)
   await startCluster(CLUSTER, [await metallbArchive()])
   await install()
-  await createServices()
-  if (given.restart) await restartSpeakers()
-  await sleep(SETTLE_MS)
-  while (minutes.length < Number(given.minutes)) {
-    minutes.push(await measureMinute())
-    print(minutes.length, minutes.at(-1)!)
+  for (const [name, change] of Object.entries({ 'new Services': createServices, 'a restart': restartSpeakers })) {
+    await change()
+    await sleep(SETTLE_MS)
+    for (let minute = 1; minute <= Number(given.minutes); minute++) {
+      minutes.push(await measureMinute(`minute ${minute} after ${name}`))
+      print(minutes.at(-1)!)
+    }
   }
 } finally {
   await removeCluster(CLUSTER)
