@@ -1952,7 +1952,7 @@ spec:
           httpGet:
             path: /readyz
             port: 17472
-          periodSeconds: 1
+          periodSeconds: 5
           successThreshold: 1
           timeoutSeconds: 5
         securityContext:

@@ -97,7 +97,7 @@ spec:
               path: /readyz
               port: 17472
             failureThreshold: 3
-            periodSeconds: 1
+            periodSeconds: 5
             successThreshold: 1
             timeoutSeconds: 5
           securityContext:
