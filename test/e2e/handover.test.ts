@@ -169,27 +169,23 @@ describe('a graceful restart of the owner', { skip }, () => {
       assert.match(lab.logs(`speaker-${from}`), new RegExp(`took back from ${interim}, gratuitous ARP suppressed`))
     })
 
+  /** Waits until the new owner checks by unicast ARP requests whether the node still forwards. */
+  const isChecked = async (node: string, by?: string) => {
+    const sender = by === undefined ? '' : ` and ether src ${lab.node(by).mac}`
+    const filter = `arp[6:2] = 1 and ether dst ${lab.node(node).mac}${sender}`
+    const { code, stderr } = await lab.node(node).exec(['timeout', '20', 'tcpdump', '-i', 'eth0', '-c', '3', filter])
+    assert.equal(code, 0, stderr)
+  }
+
   test('after its return the owner checks the interim owner as soon as the heartbeats of that node stop', async () => {
     await lab.stopSpeaker(owner)
     const interim = await otherOwner(owner, address)
     await lab.restartSpeaker(owner)
     await ownerIsBack()
-    const filter = `arp[6:2] = 1 and ether src ${lab.node(owner).mac} and ether dst ${lab.node(interim).mac}`
-    const tcpdump = lab.node(interim).start(['timeout', '5', 'tcpdump', '-n', '-i', 'eth0', '-c', '1', filter])
-    const text = output(tcpdump)
-    await waitFor(() => text().includes('listening'), 'tcpdump to listen')
-    lab.freeze(`speaker-${interim}`)
-    const [code] = await once(tcpdump, 'exit')
-    await lab.heal()
-    assert.equal(code, 0, text())
+    await lab.stopSpeaker(interim)
+    await isChecked(interim, owner)
+    await lab.restartSpeaker(interim)
   })
-
-  /** Waits until the new owner checks by unicast ARP requests whether the node still forwards. */
-  const isChecked = async (node: string) => {
-    const filter = `arp[6:2] = 1 and ether dst ${lab.node(node).mac}`
-    const { code, stderr } = await lab.node(node).exec(['timeout', '20', 'tcpdump', '-i', 'eth0', '-c', '3', filter])
-    assert.equal(code, 0, stderr)
-  }
 
   test('if the node fails after its speaker has stopped, gratuitous ARP is sent at once', async () => {
     const failover = await measureFailover(lab, address, {
