@@ -100,6 +100,7 @@ export function switchTests(version: string, major: 3 | 4): void {
   /** Before 0.16 the default is FRR mode: the chart refuses, and names the option that keeps it. */
   async function advice(): Promise<string[]> {
     if (version >= '0.16') return []
+    assert.match(await refusal(...upgrade, '--set=frrk8s.enabled=false'), /would change it to native mode/)
     const [, values] = /To keep frr mode, add: --set (\S+)/.exec(await refusal(...upgrade)) ?? assert.fail('no advice')
     return ['--set', values!]
   }

@@ -8,18 +8,24 @@
 {{- /* Until 0.15 the default was FRR mode, without frr-k8s. Values that do not name a mode would now mean another one. */}}
 {{- $running := lookup "apps/v1" "DaemonSet" .Release.Namespace (include "metallb.component.fullname" (list . "speaker")) }}
 {{- $isOld := dig "metadata" "labels" "helm.sh/chart" "" $running | regexMatch `^metallb-0\.1[345]\.` }}
-{{- if and $isOld .Values.frrk8s.enabled }}
-{{- $mode := "native" }}
+{{- if and $isOld .Values.speaker.enabled }}
+{{- $old := "native" }}
 {{- range $running.spec.template.spec.containers }}
 {{- range .env }}
 {{- if eq .name "METALLB_BGP_TYPE" }}
-{{- $mode = .value }}
+{{- $old = .value }}
 {{- end }}
 {{- end }}
 {{- end }}
-{{- if ne $mode "frr-k8s" }}
-{{- fail (printf `this release runs in %[1]s mode, and these values would change it to frr-k8s mode.
-To keep %[1]s mode, add: --set speaker.frr.enabled=%[2]t,frrk8s.enabled=false
-To change to frr-k8s mode, first switch with that option, and then upgrade again with: --set speaker.frr.enabled=false,frrk8s.enabled=true` $mode (eq $mode "frr")) }}
+{{- $new := include "metallb.bgpType" . | default "native" }}
+{{- if ne $old $new }}
+{{- fail (printf `this release runs in %[1]s mode, and these values would change it to %[2]s mode.
+To keep %[1]s mode, add: %[3]s
+To change to %[2]s mode, first switch with that option, and then upgrade again with: %[4]s`
+  $old $new (include "metallb.modeOption" $old) (include "metallb.modeOption" $new)) }}
 {{- end }}
+{{- end }}
+
+{{- define "metallb.modeOption" -}}
+--set speaker.frr.enabled={{ eq . "frr" }},frrk8s.enabled={{ eq . "frr-k8s" }}
 {{- end }}
