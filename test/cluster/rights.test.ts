@@ -32,7 +32,7 @@ interface AuditEvent {
 
 const DAEMONS = ['controller', 'speaker'] as const
 const STATUSES = 'configurationstates,servicel2statuses,servicebgpstatuses,bgpsessionstates'
-const BOTH_PROTOCOLS = `${LAYER_2}${BGP_GUIDE.replace('[bgp]', '[lan, bgp]').replace('/24]', '/24], autoAssign: false')}`
+const BOTH_PROTOCOLS = `${LAYER_2}\n${BGP_GUIDE.replace('[bgp]', '[lan, bgp]').replace('/24]', '/24], autoAssign: false')}`
 
 /** The last line may be unfinished. */
 const auditLines = () =>
@@ -106,10 +106,11 @@ describe('the Roles', () => {
     await install('native')
     await announceTwice()
     await restart()
-    await askForMetrics()
-    await visitFrrK8sMode()
     await kubectl('delete', 'bgppeer', 'tor')
     await uses('speaker', 'delete bgpsessionstates')
+    await configure(BOTH_PROTOCOLS)
+    await askForMetrics()
+    await visitFrrK8sMode()
   })
   after(() => frr.stop())
 
