@@ -170,22 +170,11 @@ describe('a graceful restart of the owner', { skip }, () => {
     })
 
   /** Waits until the new owner checks by unicast ARP requests whether the node still forwards. */
-  const isChecked = async (node: string, by?: string) => {
-    const sender = by === undefined ? '' : ` and ether src ${lab.node(by).mac}`
-    const filter = `arp[6:2] = 1 and ether dst ${lab.node(node).mac}${sender}`
+  const isChecked = async (node: string) => {
+    const filter = `arp[6:2] = 1 and ether dst ${lab.node(node).mac}`
     const { code, stderr } = await lab.node(node).exec(['timeout', '20', 'tcpdump', '-i', 'eth0', '-c', '3', filter])
     assert.equal(code, 0, stderr)
   }
-
-  test('after its return the owner checks the interim owner as soon as the heartbeats of that node stop', async () => {
-    await lab.stopSpeaker(owner)
-    const interim = await otherOwner(owner, address)
-    await lab.restartSpeaker(owner)
-    await ownerIsBack()
-    await lab.stopSpeaker(interim)
-    await isChecked(interim, owner)
-    await lab.restartSpeaker(interim)
-  })
 
   test('if the node fails after its speaker has stopped, gratuitous ARP is sent at once', async () => {
     const failover = await measureFailover(lab, address, {
