@@ -7,7 +7,10 @@ import { addressesOf, client, node, owner, plan, router } from './cluster.ts'
 import { LAYER_2, startRouter } from './installation.ts'
 import { until } from './until.ts'
 
+/** Long enough for a busy machine. */
 const BFD_MS = 400
+
+export const NODES = plan.nodes.map(({ name }) => name)
 
 export const DUAL_STACK_POOLS = [
   LAYER_2.replace(SERVICE_RANGE, `${SERVICE_RANGE}, '${SERVICE_RANGE6}'`),

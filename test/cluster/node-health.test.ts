@@ -4,24 +4,13 @@ import { after, before, describe, test } from 'node:test'
 import { events, pods } from '../../src/api/index.ts'
 import { eventually } from '../e2e/eventually.ts'
 import type { Frr } from '../interop/frr.ts'
-import {
-  addressesOf,
-  apply,
-  configure,
-  kube,
-  kubectl,
-  metallbctl,
-  node,
-  owner,
-  plan,
-  reach,
-  setPort,
-} from './cluster.ts'
+import { addressesOf, apply, configure, kube, kubectl, metallbctl, node, owner, reach, setPort } from './cluster.ts'
 import { answersHealthy, deleteRules, reboot, speakerLog, startKubeProxy, stopKubeProxy } from './daemons.ts'
 import {
   DUAL_STACK_POOLS,
   dualStackService,
   isRoutedTo,
+  NODES,
   ON_LAN,
   serviceOn,
   startDualStackRouter,
@@ -30,8 +19,6 @@ import { install } from './installation.ts'
 import { answersAlone, successorOf } from './load.ts'
 import { noRequestFails } from './requests.ts'
 import { until } from './until.ts'
-
-const NODES = plan.nodes.map(({ name }) => name)
 
 /**
  * Web servers on different nodes, which keep serving for some seconds while they terminate. They use Node.js, because the listen

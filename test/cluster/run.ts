@@ -28,8 +28,7 @@ const CLUSTERS: readonly TestCluster[] = [
   { name: 'iptables', nodes: 2, proxy: 'iptables', scenarios: ['return-path', 'lifecycle'] },
   { name: 'install', nodes: 1, proxy: 'nftables', scenarios: ['helm', 'install-guide', 'removal'] },
   { name: 'frr', nodes: 1, proxy: 'nftables', hasFrr: true, scenarios: ['frr', 'frr-k8s', 'operator', 'all-in-one'] },
-  { name: 'endpoints', nodes: 3, proxy: 'nftables', scenarios: ['dead-node'] },
-  { name: 'health', nodes: 3, proxy: 'nftables', scenarios: ['node-health'] },
+  { name: 'health', nodes: 3, proxy: 'nftables', scenarios: ['node-health', 'dead-node'] },
   { name: 'versions', nodes: 1, proxy: 'nftables', scenarios: ['helm-versions', 'rights'], isOnRequest: true },
   { name: 'quiet', nodes: 1, proxy: 'nftables', scenarios: ['quiet'] },
 ]
