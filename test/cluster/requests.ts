@@ -8,7 +8,7 @@ const INTERVAL_MS = 100
 const CONNECT_MS = 900
 const RESPONSE_MS = 10_000
 /** A connection that is open while its address moves breaks. That is at most a few of them. */
-const MAX_BROKEN_SHARE = 0.01
+const MAX_BROKEN_PER_ADDRESS = 4
 
 interface Result {
   readonly address: string
@@ -52,7 +52,7 @@ export async function noRequestFails(addresses: readonly string[], change: () =>
   const broken = results.filter(({ outcome }) => outcome === 'broken')
   const summary = `${results.length} requests, ${failed.length} failed, ${broken.length} broke while open`
   const details = [...failed, ...broken].map(result => Object.values(result).join(' '))
-  const isFine = failed.length === 0 && broken.length <= MAX_BROKEN_SHARE * results.length
+  const isFine = failed.length === 0 && broken.length <= MAX_BROKEN_PER_ADDRESS * addresses.length
   assert.ok(isFine, [summary, ...details.slice(0, 40)].join('\n'))
   return summary
 }
