@@ -2,7 +2,7 @@
 // they are (type stripping); an older Node starts the pinned one for it.
 import { spawn } from 'node:child_process'
 import { existsSync } from 'node:fs'
-import { fileURLToPath } from 'node:url'
+import { fileURLToPath, pathToFileURL } from 'node:url'
 
 const PROGRAMS = {
   metallb: { source: 'src/apps/metallb.ts', bundle: 'dist/daemons/metallb.js' },
@@ -18,10 +18,10 @@ export async function launch(name) {
   process.env.METALLBCTL_SCRIPT ??= process.argv[1] // what the user has started (src/apps/cli/own-command.ts)
   if (!isCheckout || Number(process.versions.node.split('.')[0]) >= 24) {
     process.argv[1] = program
-    await import(program)
+    await import(pathToFileURL(program).href) // as a URL, `C:\…` has an unknown scheme, and a path ends at `#`
     return
   }
-  const pinned = `${root}node_modules/node/bin/node`
+  const pinned = `${root}node_modules/node/bin/node${process.platform === 'win32' ? '.exe' : ''}`
   if (!existsSync(pinned)) {
     console.error(
       `${name} needs Node 24 and this is Node ${process.versions.node}: run 'npm ci' in ${root} to get the pinned one`,

@@ -7,6 +7,7 @@ import { once } from 'node:events'
 import { readFileSync } from 'node:fs'
 import { holderOf } from './claim.ts'
 import { run } from './command.ts'
+import { useSystemTools } from './tools.ts'
 
 const PREPARE = 'mount -t tmpfs -o mode=755 tmpfs /run && ip link set lo up'
 const UNSHARE = ['unshare', '--user', '--map-root-user', '--net', '--mount']
@@ -16,6 +17,7 @@ const UNSHARE = ['unshare', '--user', '--map-root-user', '--net', '--mount']
  * command in a user namespace and returns its exit code. Rejects if the kernel does not allow that.
  */
 export async function withRightsForNewLab(): Promise<number | undefined> {
+  useSystemTools()
   if (await mayMakeNamespaces()) return undefined
   const { code, stderr } = await run([...UNSHARE, 'sh', '-ec', PREPARE])
   const why = stderr.trim().split('\n').at(-1)
@@ -26,6 +28,7 @@ export async function withRightsForNewLab(): Promise<number | undefined> {
 
 /** The same for commands on a running lab. */
 export async function withRightsForLab(name: string): Promise<number | undefined> {
+  useSystemTools()
   const supervisor = holderOf(name)
   if (supervisor === undefined || process.getuid?.() === 0) return undefined
   return await again(['nsenter', `--target=${supervisor.pid}`, '--user', '--preserve-credentials', '--mount', '--net'])

@@ -15,8 +15,19 @@ const TOOLS: Readonly<Record<string, string>> = {
   arping: 'arping',
 }
 
+/** Debian has nft and arping here, and these folders only in the PATH of root. */
+const SYSTEM_FOLDERS = ['/usr/local/sbin', '/usr/sbin', '/sbin']
+
+/** Adds the system's folders to the PATH of this process, and so of all that it starts. Throws where there is no Linux. */
+export function useSystemTools(): void {
+  if (process.platform !== 'linux') throw new Error('the lab needs Linux: it is made of network namespaces')
+  const folders = process.env.PATH?.split(delimiter) ?? []
+  process.env.PATH = [...new Set([...folders, ...SYSTEM_FOLDERS])].join(delimiter)
+}
+
 /** Rejects with the names of missing programs and their packages. */
 export async function ensureTools(): Promise<void> {
+  useSystemTools()
   nodeCommand('apiserver')
   const missing = Object.keys(TOOLS).filter(tool => !isInstalled(tool))
   const packages = [...new Set(missing.map(tool => TOOLS[tool]))].join(' ')

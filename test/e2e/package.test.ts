@@ -34,9 +34,9 @@ describe('the npm package', { skip: whyNoLab() }, () => {
   const elsewhere = join(dir, 'elsewhere')
   const bin = join(dir, 'node_modules/.bin')
 
-  /** Runs a program as a shell in another folder does that has this Node and the package's programs on its PATH. */
+  /** Runs a program in another folder. The PATH has this Node and the package's programs, and like a user's no /usr/sbin. */
   const use = (node: string, argv: readonly string[]): Promise<Output> => {
-    const PATH = [NODES[node], bin, '/usr/local/bin', '/usr/sbin', '/usr/bin', '/sbin', '/bin'].join(delimiter)
+    const PATH = [NODES[node], bin, '/usr/local/bin', '/usr/bin', '/bin'].join(delimiter)
     return run(['env', `--chdir=${elsewhere}`, ...argv], { env: { PATH } })
   }
 
@@ -79,6 +79,16 @@ describe('the npm package', { skip: whyNoLab() }, () => {
       assert.match((await lab('status')).stdout, /node1 .* speaker pid \d+ +ok$/m)
       assert.equal((await lab('down')).code, 0)
     })
+
+  test('the oldest Node installs the last commit globally from git', async () => {
+    const prefix = join(dir, 'global#1') // as a Windows path, this one is no URL
+    const env = { PATH: [NODES[20], process.env.PATH].join(delimiter) }
+    const install = ['npm', 'install', '--global', `--prefix=${prefix}`, '--prefer-offline', `git+file://${resolve()}`]
+    await must(['env', `--chdir=${elsewhere}`, ...install], { env, timeoutMs: 900_000 })
+    const { stdout, stderr } = await use('20', [join(prefix, 'bin/metallbctl'), 'version'])
+    assert.ok(stdout.includes(`(commit ${(await must(['git', 'rev-parse', 'HEAD'])).trim()}`), stdout + stderr)
+    assert.equal(globSync('lib/node_modules/metallb/node_modules/@koromix/*', { cwd: prefix }).length, 1)
+  })
 
   test('metallbctl is also a single file, which works under any name', async () => {
     const copy = join(elsewhere, 'kubectl-metallb')
