@@ -13,5 +13,9 @@ export const CONTAINER_PACKAGES = join(CACHE, 'containers')
 export const FRR_10 = join(CACHE, 'frr-10')
 /** The programs of frr-k8s and its reloader script. */
 export const FRR_K8S = join(CACHE, 'frr-k8s')
+/** cosign and actionlint from conda-forge. */
+export const RELEASE_TOOLS = join(CACHE, 'release/bin')
+/** Debian's registry for images. */
+export const DOCKER_REGISTRY = join(CACHE, 'registry/usr/bin/docker-registry')
 
 export const PATH = [KUBERNETES, join(CONTAINER_PACKAGES, 'usr/bin'), process.env.PATH, '/usr/sbin', '/sbin'].join(':')

@@ -4,7 +4,7 @@ import { type BuildOptions, build } from 'esbuild'
 import { pageOptions } from '../src/apps/console/page-files.ts'
 import { isFresh } from '../src/lab/index.ts'
 import { BUNDLES, bundleOptions, singleFileOptions } from './bundles.ts'
-import { licensesOf } from './licenses.ts'
+import { licensesOf, packagesOf } from './licenses.ts'
 
 if (process.argv.includes('--if-stale') && isFresh('dist/daemons/metallb.js')) process.exit()
 
@@ -19,7 +19,11 @@ const bundles: BuildOptions[] = [
 const built = await Promise.all(bundles.map(options => build({ ...options, metafile: true })))
 await writeFile(`${next}/daemons/package.json`, '{ "type": "commonjs" }\n')
 await chmod(single, 0o755)
-await writeFile(`${next}/LICENSES.txt`, licensesOf(built.map(({ metafile }) => metafile!)))
+const metafiles = built.map(({ metafile }) => metafile!)
+await writeFile(`${next}/LICENSES.txt`, licensesOf(metafiles))
+// For the SBOMs of a release: no scanner finds a package inside a bundle.
+const daemons = metafiles.filter(({ outputs }) => `${next}/daemons/metallb.js` in outputs)
+await writeFile(`${next}/packages.json`, JSON.stringify({ daemons: packagesOf(daemons), all: packagesOf(metafiles) }))
 
 await rename('dist', old).catch(() => {}) // there is none yet
 await rename(next, 'dist').catch(() => {}) // another build was as fast

@@ -1,4 +1,4 @@
-# Sourced by demo.sh and test.sh: installs what this checkout needs, says so, stops with one sentence where it cannot.
+# Sourced by demo.sh, release.sh and test.sh: installs what this checkout needs, says so, stops with one sentence where it cannot.
 # shellcheck shell=bash
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
@@ -53,14 +53,34 @@ install_kubectl() {
   return 1
 }
 
-# Kubernetes, etcd and Helm, from conda-forge.
-install_kubernetes() {
-  [ ! -x "$CACHE/kubernetes/bin/kubelet" ] || return 0
+# Programs from conda-forge: install_conda FOLDER PROGRAM PACKAGE ... does nothing if the folder has the program.
+install_conda() {
+  local root="$CACHE/$1" program=$2
+  shift 2
+  [ ! -x "$root/bin/$program" ] || return 0
   command -v micromamba >/dev/null ||
-    stop "micromamba is missing, which installs Kubernetes and Helm for these tests: get it from https://mamba.readthedocs.io"
-  echo "metallb: installing Kubernetes, etcd and Helm into $CACHE/kubernetes (micromamba)"
-  micromamba create --quiet --yes --prefix "$CACHE/kubernetes" --channel conda-forge \
-    kubernetes-{server,node,client}=1.34 etcd kubernetes-helm=4 >/dev/null || stop "micromamba failed: see its message above"
+    stop "micromamba is missing, which installs $* for these tests: get it from https://mamba.readthedocs.io"
+  echo "metallb: installing $* into $root (micromamba)"
+  micromamba create --quiet --yes --prefix "$root" --channel conda-forge "$@" >/dev/null ||
+    stop "micromamba failed: see its message above"
+}
+
+install_kubernetes() {
+  install_conda kubernetes kubelet kubernetes-{server,node,client}=1.34 etcd kubernetes-helm=4
+}
+
+install_release_tools() {
+  install_conda release cosign cosign=3.0 actionlint
+}
+
+# Unpacked and not installed: Debian's registry would start as a service, open to the network.
+install_registry() {
+  local root="$CACHE/registry"
+  [ ! -d "$root" ] || return 0
+  echo "metallb: unpacking docker-registry into $root (apt-get)"
+  rm -rf "$root.new" && mkdir -p "$root.new" && cd "$root.new" || return 1
+  apt-get update -qq && apt-get download -qq -o APT::Sandbox::User=root docker-registry || return 1
+  dpkg-deb --extract ./*.deb . && rm ./*.deb && mv "$root.new" "$root"
 }
 
 # Helm 3 patches objects, where Helm 4 applies them on the server.

@@ -18,6 +18,7 @@ install_for_cluster() {
   install_for_lab
   install_debian eu-strip=elfutils runc=runc skopeo=skopeo umoci=umoci conntrack=conntrack
   (install_container_runtime) || stop "containerd could not be unpacked: see the message above"
+  (install_registry) || stop "docker-registry could not be unpacked: see the message above"
   (install_frr_10) || stop "the FRR of Debian 13 could not be unpacked: see the message above"
   # Only the cluster needs it, so other suites can run meanwhile.
   (renice 19 "$BASHPID" >/dev/null && install_frr_k8s) &
@@ -46,7 +47,8 @@ case $1 in
     ;;
   all)
     install_kubernetes
-    install_debian ipvsadm=ipvsadm serf=serf chromium=chromium prometheus=prometheus buildah=buildah \
+    install_release_tools
+    install_debian ipvsadm=ipvsadm serf=serf chromium=chromium prometheus=prometheus buildah=buildah qemu-aarch64=qemu-user \
       prometheus-alertmanager=prometheus-alertmanager /usr/lib/frr/frr-reload.py=frr-pythontools gobgpd=gobgpd bgpctl=openbgpd
     install_for_cluster
     [ "${2:-}" = --without-quick ] || run_suite quick

@@ -1,6 +1,4 @@
-# for image in controller speaker; do
-#   docker build -f deploy/image/Dockerfile --target $image --build-arg METALLB_BUILD_COMMIT=$(git rev-parse HEAD) -t metallb-ts/$image:0.1.0 .
-# done
+# docs/guide/install.md, "Images", has the command.
 # `npm run image` builds the same without a builder, and reads here what the images start.
 FROM node:24-bookworm-slim AS build
 RUN apt-get update && apt-get install -y --no-install-recommends elfutils
@@ -19,8 +17,8 @@ FROM scratch AS files
 COPY --from=build /layers/runtime /
 COPY --from=build /layers/program /
 ENV PATH="/usr/bin"
-# A builder cannot read labels from files: this is the version of package.json, and the commit has to be given.
-ARG METALLB_BUILD_VERSION=0.1.0
+# A builder cannot read labels from files: version and commit have to be given.
+ARG METALLB_BUILD_VERSION=unknown
 ARG METALLB_BUILD_COMMIT=unknown
 LABEL org.opencontainers.image.licenses="Apache-2.0"
 LABEL org.opencontainers.image.version="$METALLB_BUILD_VERSION"

@@ -24,11 +24,6 @@ test('the images start what upstream has at the same path, the controller not as
   }
 })
 
-test('without build arguments the images are labelled with the version of package.json', () => {
-  const [, version] = readFileSync('deploy/image/Dockerfile', 'utf8').match(/^ARG METALLB_BUILD_VERSION=(.*)$/m)!
-  assert.equal(version, read('package.json').version)
-})
-
 test('the images have the Node and the native library that the tests run with', () => {
   const { devDependencies, optionalDependencies } = read('package.json')
   const wanted = read('deploy/image/runtime/package.json').optionalDependencies

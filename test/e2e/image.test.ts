@@ -1,4 +1,4 @@
-/** The images as people build them: by one command for both architectures, and by the Dockerfile. */
+/** The images as people build them: by one command, and by the Dockerfile. release.test.ts has both architectures. */
 import assert from 'node:assert/strict'
 import { mkdirSync, readFileSync, rmSync, symlinkSync } from 'node:fs'
 import { join, resolve } from 'node:path'
@@ -6,11 +6,9 @@ import { after, before, describe, test } from 'node:test'
 import { parseAllDocuments } from 'yaml'
 import { must, run } from '../../src/lab/index.ts'
 import { whyNotInstalled } from '../skip.ts'
-import { IMAGES, imageRoot, OWN, whyNoImages } from './image-root.ts'
+import { IMAGES, imageRoot, whyNoImages } from './image-root.ts'
 
 const SLOW = { timeoutMs: 900_000 }
-/** Number of the architecture in the header of a Linux program. */
-const MACHINES = { amd64: 0x3e, arm64: 0xb7 }
 
 describe('the images', { skip: whyNoImages() ?? whyNotInstalled('buildah') }, () => {
   const dir = resolve('build/image-test')
@@ -24,18 +22,6 @@ describe('the images', { skip: whyNoImages() ?? whyNotInstalled('buildah') }, ()
   })
 
   after(() => rmSync(dir, { recursive: true, force: true }))
-
-  test('the same commit gives the same image again, and one for the other architecture', async () => {
-    const layout = join(dir, 'layout')
-    await must([process.execPath, 'tools/image.ts', `--out=${layout}`], SLOW)
-    assert.equal(await digestOf(layout, OWN), await digestOf(IMAGES, OWN))
-
-    for (const [architecture, machine] of Object.entries(MACHINES)) {
-      const { layers } = JSON.parse(readFileSync(blob(layout, await digestOf(layout, architecture)), 'utf8'))
-      const header = `tar -xzOf ${blob(layout, layers[0].digest)} ./usr/bin/node | od -An -tu2 -j18 -N2`
-      assert.equal(Number(await must(['sh', '-c', header])), machine, architecture)
-    }
-  })
 
   test('the programs start that manifests name', async () => {
     const { Env } = await configOf(IMAGES)
@@ -66,8 +52,11 @@ describe('the images', { skip: whyNoImages() ?? whyNotInstalled('buildah') }, ()
     await makeBaseImage(store)
     const machine = ['/usr', '/etc', '/var', '/root'].map(path => `--volume=${path}:${path}:O`)
     const node = `--volume=${process.execPath}:/usr/bin/node:ro`
-    const commit = `--build-arg=METALLB_BUILD_COMMIT=${Labels['org.opencontainers.image.revision']}`
-    const options = ['--isolation=chroot', '--network=host', ...machine, node, commit, '--target=controller']
+    const args = [
+      `--build-arg=METALLB_BUILD_VERSION=${Labels['org.opencontainers.image.version']}`,
+      `--build-arg=METALLB_BUILD_COMMIT=${Labels['org.opencontainers.image.revision']}`,
+    ]
+    const options = ['--isolation=chroot', '--network=host', ...machine, node, ...args, '--target=controller']
     await must([...store, 'build', ...options, '--file=deploy/image/Dockerfile', '--tag=built', '.'], SLOW)
     await must([...store, 'push', 'built', `oci:${dir}/built:controller`])
     await must(['umoci', 'unpack', `--image=${dir}/built:controller`, join(dir, 'unpacked')])
@@ -100,16 +89,4 @@ describe('the images', { skip: whyNoImages() ?? whyNotInstalled('buildah') }, ()
 
 async function configOf(layout: string) {
   return JSON.parse(await must(['skopeo', 'inspect', '--config', `oci:${layout}:controller`])).config
-}
-
-/** The digest of one architecture's image. */
-async function digestOf(layout: string, architecture: string): Promise<string> {
-  const { manifests } = JSON.parse(await must(['skopeo', 'inspect', '--raw', `oci:${layout}:controller`]))
-  return manifests.find(
-    ({ platform }: { platform: { architecture: string } }) => platform.architecture === architecture,
-  ).digest
-}
-
-function blob(layout: string, digest: string): string {
-  return join(layout, 'blobs', digest.replace(':', '/'))
 }

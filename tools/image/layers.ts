@@ -23,6 +23,8 @@ export const ARCHITECTURES = { amd64: 'x64', arm64: 'arm64' } as const
 export type Architecture = keyof typeof ARCHITECTURES
 
 const DEBIAN_PACKAGES = ['libc6', 'libgcc-s1', 'libstdc++6']
+/** Scanners look here for the packages of an image without dpkg. */
+export const DEBIAN_STATUS = 'var/lib/dpkg/status.d'
 /** Paths in the image, where manifests and run-books look for them, and what `metallb` calls these programs. */
 const PROGRAMS = {
   controller: 'controller',
@@ -84,8 +86,7 @@ async function debianPackages(architecture: Architecture, dir: string): Promise<
   await unpack()
   await apt('download', readlinkSync(join(root, 'usr/share/doc/libgcc-s1'))) // has the licence of both GCC libraries
   await unpack()
-  // Scanners look here for the packages of an image without dpkg.
-  const status = join(root, 'var/lib/dpkg/status.d')
+  const status = join(root, DEBIAN_STATUS)
   mkdirSync(status, { recursive: true })
   for (const file of globSync(`${dir}/*.deb`))
     writeFileSync(join(status, basename(file).split('_')[0]!), await must(['dpkg-deb', '--field', file]))

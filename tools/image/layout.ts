@@ -3,18 +3,20 @@ import { spawn } from 'node:child_process'
 import { createHash } from 'node:crypto'
 import { once } from 'node:events'
 import { createWriteStream, mkdirSync, renameSync, rmSync, writeFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { basename, dirname, join } from 'node:path'
 import { Transform } from 'node:stream'
 import { pipeline } from 'node:stream/promises'
 import { createGzip } from 'node:zlib'
 import type { ImageConfig } from './dockerfile.ts'
 
 const TYPE = 'application/vnd.oci.image'
+const HELM_TYPE = 'application/vnd.cncf.helm'
 
 interface Descriptor {
   readonly mediaType: string
   readonly digest: string
   readonly size: number
+  readonly annotations?: Readonly<Record<string, string>>
 }
 
 /** A layer, and the digest of its files before they were compressed. */
@@ -24,6 +26,8 @@ export interface Layer {
 }
 
 export class ImageLayout {
+  /** Of each image and chart, by its name. */
+  readonly digests = new Map<string, string>()
   readonly #dir: string
   readonly #images: Descriptor[] = []
   readonly #created: Date
@@ -36,10 +40,10 @@ export class ImageLayout {
   }
 
   /** The files of a folder, all of root and as old as the image. */
-  async addLayer(folder: string): Promise<Layer> {
+  async addLayer(folder: string, entries: readonly string[] = ['.']): Promise<Layer> {
     const same = ['--sort=name', '--format=gnu', '--owner=0', '--group=0', '--numeric-owner', '--mode=u=rwX,go=rX']
     const time = `--mtime=@${this.#created.getTime() / 1000}`
-    const tar = spawn('tar', ['-c', '-C', folder, ...same, time, '.'], { stdio: ['ignore', 'pipe', 'inherit'] })
+    const tar = spawn('tar', ['-c', '-C', folder, ...same, time, ...entries], { stdio: ['ignore', 'pipe', 'inherit'] })
     const ended = once(tar, 'close')
     const [files, compressed] = [new Digest(), new Digest()]
     const file = `${folder}.tar.gz`
@@ -62,8 +66,21 @@ export class ImageLayout {
       mediaType: `${TYPE}.index.v1+json`,
       manifests,
     })
-    const annotations = { 'org.opencontainers.image.ref.name': name }
-    this.#images.push({ ...index, ...{ annotations } })
+    this.#name(index, name)
+  }
+
+  /** A chart as `helm push` stores it. `metadata` is its Chart.yaml. Returns the file that `helm package` would make. */
+  async addChart(name: string, folder: string, metadata: object): Promise<string> {
+    const { blob } = await this.addLayer(dirname(folder), [basename(folder)])
+    const mediaType = `${TYPE}.manifest.v1+json`
+    const manifest = this.#addJson(mediaType, {
+      schemaVersion: 2,
+      mediaType,
+      config: this.#addJson(`${HELM_TYPE}.config.v1+json`, metadata),
+      layers: [{ ...blob, mediaType: `${HELM_TYPE}.chart.content.v1.tar+gzip` }],
+    })
+    this.#name(manifest, name)
+    return this.#pathOf(blob.digest)
   }
 
   /** Makes the layout complete. */
@@ -72,10 +89,17 @@ export class ImageLayout {
     writeFileSync(join(this.#dir, 'index.json'), JSON.stringify({ schemaVersion: 2, manifests: this.#images }))
   }
 
+  #name(descriptor: Descriptor, name: string): void {
+    this.#images.push({ ...descriptor, annotations: { 'org.opencontainers.image.ref.name': name } })
+    this.digests.set(name, descriptor.digest)
+  }
+
   #addManifest(config: ImageConfig, architecture: string, layers: readonly Layer[]): Descriptor {
     const created = this.#created.toISOString()
     const content = {
-      ...{ created, architecture, os: 'linux' },
+      created,
+      architecture,
+      os: 'linux',
       config: { ...config, Labels: { ...config.Labels, 'org.opencontainers.image.created': created } },
       rootfs: { type: 'layers', diff_ids: layers.map(({ diffId }) => diffId) },
     }

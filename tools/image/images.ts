@@ -1,0 +1,47 @@
+/** Builds the bundles, and of them the images that the Dockerfile describes. */
+import { spawnSync } from 'node:child_process'
+import { globSync, readFileSync, rmSync } from 'node:fs'
+import { must } from '../../src/lab/index.ts'
+import { buildInfo } from '../build-info.ts'
+import { readImages } from './dockerfile.ts'
+import { type Architecture, DEBIAN_STATUS, writeLayers } from './layers.ts'
+import { ImageLayout, type Layer } from './layout.ts'
+
+export interface Images {
+  readonly layout: ImageLayout
+  /** Ends with `-dirty` if there are changes that are not committed. */
+  readonly commit: string
+  /** For each architecture, the control file of each Debian package in the images. */
+  readonly debianPackages: ReadonlyMap<Architecture, readonly string[]>
+}
+
+export async function writeImages(dir: string, architectures: readonly Architecture[]): Promise<Images> {
+  const { version, commit: head } = buildInfo('.')
+  const commit = git('status', '--porcelain', '--untracked-files=no') === '' ? head : `${head}-dirty`
+  const args = { METALLB_BUILD_VERSION: version, METALLB_BUILD_COMMIT: commit }
+  await buildBundles(args)
+  const seconds = Number(process.env.SOURCE_DATE_EPOCH || git('log', '-1', '--format=%ct'))
+  const layout = new ImageLayout(dir, new Date(seconds * 1000))
+  const debianPackages = new Map<Architecture, string[]>()
+  const layersOf = async (architecture: Architecture): Promise<[Architecture, Layer[]]> => {
+    const folder = `${dir}.${architecture}`
+    const layers = await Promise.all((await writeLayers(architecture, folder)).map(part => layout.addLayer(part)))
+    const controlFiles = globSync(`${folder}/runtime/${DEBIAN_STATUS}/*`).map(file => readFileSync(file, 'utf8'))
+    debianPackages.set(architecture, controlFiles.sort())
+    rmSync(folder, { recursive: true })
+    return [architecture, layers]
+  }
+  const layers = new Map(await Promise.all(architectures.map(layersOf)))
+  for (const [name, config] of readImages(args)) layout.addImage(name, config, layers)
+  layout.finish()
+  return { layout, commit, debianPackages }
+}
+
+export async function buildBundles(env: Readonly<Record<string, string>> = {}): Promise<void> {
+  await must([process.execPath, 'tools/build.ts'], { env, timeoutMs: 600_000 })
+}
+
+/** Empty where this is no clone, or git is missing. */
+function git(...args: string[]): string {
+  return spawnSync('git', args, { encoding: 'utf8' }).stdout?.trim() ?? ''
+}

@@ -1,0 +1,125 @@
+/** `npm run release`: docs/guide/release.md says what it makes. It writes to the given registry and folder, and nowhere else. */
+import { copyFileSync, cpSync, mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
+import { join, relative, resolve } from 'node:path'
+import { pathToFileURL } from 'node:url'
+import { parse } from 'yaml'
+import { buildInfo } from './build-info.ts'
+import { type Images, writeImages } from './image/images.ts'
+import { ARCHITECTURES, type Architecture } from './image/layers.ts'
+import { writeRelease } from './manifests/release.ts'
+import {
+  CHECKSUMS,
+  DIGESTS,
+  removeRelease,
+  SIGNATURE,
+  writeChecksums,
+  writeKrewPlugin,
+  writePrograms,
+} from './release/files.ts'
+import { type Options, parseOptions, USAGE } from './release/options.ts'
+import { Registry } from './release/registry.ts'
+import { writeSboms } from './release/sbom.ts'
+import { checkKey, signFile, signImages } from './release/sign.ts'
+
+const CHART = 'charts/metallb'
+/** npm runs scripts in the root of the checkout. */
+const USER_FOLDER = process.env.INIT_CWD ?? process.cwd()
+const { version } = buildInfo('.')
+
+async function release(options: Options, work: string): Promise<void> {
+  const { key, out } = options
+  const [layout, files] = [join(work, 'layout'), join(work, 'files')]
+  const registry = new Registry(options, version)
+  await step(`asking ${options.registry}`, () => registry.digestOf('controller'))
+  if (key !== undefined) await step('opening the key', () => checkKey(key))
+
+  const architectures = Object.keys(ARCHITECTURES) as Architecture[]
+  const images = await step(`building images for ${architectures.join(' and ')}`, () =>
+    writeImages(layout, architectures),
+  )
+  await step('writing chart and manifests', () => writeManifests(files, options, images))
+  await step('packing metallbctl', async () => {
+    await writePrograms(files)
+    await writeKrewPlugin(files, version, options.url ?? pathToFileURL(out).href)
+  })
+  const { digests } = images.layout
+  const pinned = [...digests].map(([name, digest]) => `${registry.reference(name)}@${digest}`)
+  await step('writing SBOMs and checksums', async () => {
+    writeSboms(files, version, images)
+    writeFileSync(join(files, DIGESTS), `${pinned.join('\n')}\n`)
+    writeChecksums(files)
+  })
+
+  await registry.refuseChanges(digests)
+  for (const name of digests.keys())
+    await step(`pushing ${registry.reference(name)}`, () => registry.push(layout, name))
+  if (key !== undefined)
+    await step('signing', async () => {
+      await signImages(key, pinned, options.isPlainHttp)
+      await signFile(key, join(files, CHECKSUMS), join(files, SIGNATURE))
+    })
+  removeRelease(out)
+  cpSync(files, out, { recursive: true })
+  console.log(summary(options, images))
+}
+
+async function writeManifests(files: string, { registry }: Options, { layout }: Images): Promise<void> {
+  writeRelease({ registry, version, folder: files })
+  const unpacked = `${files}.chart`
+  renameSync(join(files, 'chart'), unpacked)
+  const chart = join(unpacked, 'metallb')
+  const packed = await layout.addChart(CHART, chart, parse(readFileSync(join(chart, 'Chart.yaml'), 'utf8')))
+  layout.finish()
+  copyFileSync(packed, join(files, `metallb-chart-${version}.tgz`))
+}
+
+function summary({ registry, url, out, isPlainHttp }: Options, { commit }: Images): string {
+  const near = relative(USER_FOLDER, out) || '.'
+  const folder = near.startsWith('..') ? out : near
+  const file = `${url ?? folder}/metallb-native.yaml`
+  const helm = `helm upgrade --install metallb oci://${registry}/${CHART} --version ${version}`
+  return `
+Version ${version} (commit ${commit}) is in ${registry}, and its files are in ${folder}.${url ? `\nPut them at ${url}.` : ''}
+To install or upgrade with Helm:
+  ${helm} --namespace metallb-system --create-namespace${isPlainHttp ? ' --plain-http' : ''}
+With kubectl:
+  kubectl apply -f ${/^[\w@%+=:,./-]+$/.test(file) ? file : JSON.stringify(file)}`
+}
+
+async function step<T>(what: string, work: () => Promise<T>): Promise<T> {
+  const start = performance.now()
+  process.stdout.write(`${what} … `)
+  const result = await work().catch(error => {
+    console.log('failed')
+    throw error
+  })
+  console.log(`${Math.round((performance.now() - start) / 1000)} s`)
+  return result
+}
+
+async function main(args: string[]): Promise<number> {
+  if (args.includes('--help')) {
+    console.log(USAGE)
+    return 0
+  }
+  let options: Options
+  try {
+    options = parseOptions(args, USER_FOLDER)
+  } catch (error) {
+    console.error(`metallb: ${(error as Error).message}\n\n${USAGE}`)
+    return 2
+  }
+  mkdirSync('build', { recursive: true })
+  const work = mkdtempSync(resolve('build/release-'))
+  try {
+    await release(options, work)
+    return 0
+  } catch (error) {
+    console.error(`metallb: ${(error as Error).message}`)
+    return 1
+  } finally {
+    rmSync(work, { recursive: true, force: true })
+  }
+}
+
+process.exitCode = await main(process.argv.slice(2))

@@ -1,0 +1,64 @@
+/** The files of a release that carry metallbctl, and the checksums of all. They need the bundles in dist/. */
+import { createHash } from 'node:crypto'
+import { copyFileSync, existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { join, resolve } from 'node:path'
+import { stringify } from 'yaml'
+import { must } from '../../src/lab/index.ts'
+
+export const CHECKSUMS = 'SHA256SUMS'
+export const SIGNATURE = `${CHECKSUMS}.sigstore.json`
+export const DIGESTS = 'digests.txt'
+const SINGLE_FILE = 'metallbctl.cjs'
+
+export function sha256(content: string | Buffer): string {
+  return createHash('sha256').update(content).digest('hex')
+}
+
+/** The npm package and the single file. */
+export async function writePrograms(folder: string): Promise<void> {
+  await must(['npm', 'pack', '--ignore-scripts', '--silent', `--pack-destination=${folder}`])
+  copyFileSync(`dist/${SINGLE_FILE}`, join(folder, SINGLE_FILE))
+}
+
+/** The manifest for krew, kubectl's plugin manager, and the archive that it names. `url` is that of the folder. */
+export async function writeKrewPlugin(folder: string, version: string, url: string): Promise<void> {
+  const archive = `kubectl-metallb-${version}.tar.gz`
+  const same = ['--owner=0', '--group=0', '--numeric-owner', '--mtime=@0']
+  const files = ['LICENSE', '-C', resolve('dist'), 'LICENSES.txt', SINGLE_FILE]
+  await must(['tar', '-czf', join(folder, archive), ...same, ...files])
+  const platform = {
+    // Windows does not start a script by its first line.
+    selector: { matchExpressions: [{ key: 'os', operator: 'In', values: ['linux', 'darwin'] }] },
+    uri: `${url}/${archive}`,
+    sha256: sha256(readFileSync(join(folder, archive))),
+    bin: SINGLE_FILE,
+  }
+  const plugin = {
+    apiVersion: 'krew.googlecontainertools.github.com/v1alpha2',
+    kind: 'Plugin',
+    metadata: { name: 'metallb' },
+    spec: {
+      version: `v${version}`,
+      shortDescription: 'Examine and test MetalLB',
+      description: 'Says why a Service has no address or is out of reach, and what a change would do.',
+      caveats: 'Needs Node.js 20 or newer.',
+      platforms: [platform],
+    },
+  }
+  writeFileSync(join(folder, 'krew-metallb.yaml'), stringify(plugin))
+}
+
+/** As `sha256sum --check` reads them. */
+export function writeChecksums(folder: string): void {
+  const lines = readdirSync(folder)
+    .sort()
+    .map(file => `${sha256(readFileSync(join(folder, file)))}  ${file}\n`)
+  writeFileSync(join(folder, CHECKSUMS), lines.join(''))
+}
+
+/** Removes the files of an earlier release from the folder, and leaves all others. */
+export function removeRelease(folder: string): void {
+  if (!existsSync(join(folder, DIGESTS)) || !existsSync(join(folder, CHECKSUMS))) return
+  const listed = readFileSync(join(folder, CHECKSUMS), 'utf8').match(/(?<= {2})[\w.-]+$/gm) ?? []
+  for (const file of [...listed, CHECKSUMS, SIGNATURE]) rmSync(join(folder, file), { force: true })
+}

@@ -1,0 +1,60 @@
+/** The command line of `npm run release`. */
+import { existsSync } from 'node:fs'
+import { resolve } from 'node:path'
+import { parseArgs } from 'node:util'
+
+export const USAGE = `usage: npm run release -- --registry HOST/PATH [--url URL] [--key KEY] [--out FOLDER] [--plain-http]
+
+Builds the version of package.json, pushes its images and its chart, and writes its files.
+
+  --registry HOST/PATH  where images and chart go, such as registry.example.com/metallb-ts
+  --url URL             where you will put the files: the krew manifest and the line that installs name it
+  --key KEY             signs images, chart and checksums with cosign: a file, or what else its --key takes
+  --out FOLDER          where the files go (default: build/release)
+  --plain-http          for a registry without TLS, or with a certificate that cannot be verified`
+
+export interface Options {
+  readonly registry: string
+  readonly url: string | undefined
+  readonly key: string | undefined
+  /** An absolute path. */
+  readonly out: string
+  readonly isPlainHttp: boolean
+}
+
+/** Container tools take a name without a dot or a port for a user of Docker Hub. */
+const HOST = /localhost(:\d+)?|[a-z0-9-]+(\.[a-z0-9-]+)+(:\d+)?|[a-z0-9-]+:\d+/
+const REGISTRY = new RegExp(`^(${HOST.source})(/[a-z0-9]+([._-]+[a-z0-9]+)*)*$`)
+
+/** Throws what is wrong. Relative paths count from `folder`, where the user is. */
+export function parseOptions(args: string[], folder: string): Options {
+  const { values } = parseArgs({
+    args,
+    options: {
+      registry: { type: 'string' },
+      url: { type: 'string' },
+      key: { type: 'string' },
+      out: { type: 'string' },
+      'plain-http': { type: 'boolean', default: false },
+    },
+  })
+  const [registry, url] = [values.registry, values.url].map(text => text?.replace(/\/+$/, ''))
+  if (!registry) throw new Error('--registry is missing')
+  if (!REGISTRY.test(registry))
+    throw new Error(`--registry ${registry}: write a host and a path in lower case, without a scheme or a tag`)
+  if (url !== undefined && !/^https?:\/\/\S+$/.test(url)) throw new Error(`--url ${url}: must begin with https://`)
+  return {
+    registry,
+    url,
+    key: values.key === undefined ? undefined : keyOf(values.key, folder),
+    out: values.out === undefined ? resolve('build/release') : resolve(folder, values.out),
+    isPlainHttp: values['plain-http'],
+  }
+}
+
+function keyOf(key: string, folder: string): string {
+  if (/^\w+:/.test(key)) return key
+  const file = resolve(folder, key)
+  if (key === '' || !existsSync(file)) throw new Error(`--key ${key}: there is no such file`)
+  return file
+}

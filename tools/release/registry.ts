@@ -1,0 +1,47 @@
+/** Pushes to one registry with skopeo, which uses the credentials of `docker login` or `skopeo login`. */
+import { must, run } from '../../src/lab/index.ts'
+import { sha256 } from './files.ts'
+import type { Options } from './options.ts'
+
+export class Registry {
+  readonly #prefix: string
+  readonly #version: string
+  readonly #verifiesTls: boolean
+
+  constructor({ registry, isPlainHttp }: Options, version: string) {
+    this.#prefix = registry
+    this.#version = version
+    this.#verifiesTls = !isPlainHttp
+  }
+
+  reference(name: string): string {
+    return `${this.#prefix}/${name}:${this.#version}`
+  }
+
+  /** The digest that this version of the image has there, if any. Rejects if the registry does not answer. */
+  async digestOf(name: string): Promise<string | undefined> {
+    const inspect = ['skopeo', 'inspect', '--raw', `--tls-verify=${this.#verifiesTls}`]
+    const { code, stdout, stderr } = await run([...inspect, `docker://${this.reference(name)}`])
+    if (code === 0) return `sha256:${sha256(stdout)}`
+    // Some registries deny access to a repository that does not exist yet. A wrong password then fails the push.
+    if (/(manifest|name) unknown|not found|denied|unauthorized/i.test(stderr)) return undefined
+    const hint = /HTTP response to HTTPS|x509/.test(stderr) ? '\nIf you trust the way to it, add --plain-http.' : ''
+    throw new Error(`cannot read from ${this.#prefix}: ${stderr.trim()}${hint}`)
+  }
+
+  /** Nodes keep an image by its tag, and Kubernetes replaces no Pod whose tag stays. So a version must never change. */
+  async refuseChanges(digests: ReadonlyMap<string, string>): Promise<void> {
+    for (const [name, digest] of digests) {
+      const present = await this.digestOf(name)
+      if (present !== undefined && present !== digest)
+        throw new Error(
+          `${this.reference(name)} exists with other contents, so nothing was pushed. Make a new version: npm version patch`,
+        )
+    }
+  }
+
+  async push(layout: string, name: string): Promise<void> {
+    const copy = ['skopeo', 'copy', '--all', '--preserve-digests', `--dest-tls-verify=${this.#verifiesTls}`]
+    await must([...copy, `oci:${layout}:${name}`, `docker://${this.reference(name)}`], { timeoutMs: 3_600_000 })
+  }
+}
