@@ -6,8 +6,11 @@ const files = (...patterns: string[]) => globSync(patterns).sort()
 const unit = files('src/**/*.test.ts', 'test/contract/**/*.test.ts', 'test/fuzz/**/*.test.ts')
 const e2e = files('test/e2e/**/*.test.ts', 'test/interop/**/*.test.ts')
 
-/** These simulate large clusters, or need Helm or Prometheus. */
-const slowUnit = files('src/testing/cluster/hundred*.test.ts', 'test/contract/{helm*,operator-helm,monitoring}.test.ts')
+/** These simulate large clusters, or need Helm, Prometheus or actionlint. */
+const slowUnit = files(
+  'src/testing/cluster/hundred*.test.ts',
+  'test/contract/{helm*,operator-helm,monitoring,workflows}.test.ts',
+)
 const mainScenarios = files('test/e2e/{allocation,bgp,explain,ipv6,kubectl,plan,service,webhooks}.test.ts')
 const quick = [...mainScenarios, ...unit.filter(file => !slowUnit.includes(file))]
 

@@ -1,9 +1,12 @@
 /** Installations and configurations that several scenarios start from. */
 import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { SERVICE_RANGE } from '../../src/lab/index.ts'
+import { writeRelease } from '../../tools/manifests/release.ts'
+import { VERSION } from '../../tools/manifests/version.ts'
 import { frrConfig, prepareRouter } from '../e2e/bgp-router.ts'
 import { Frr } from '../interop/frr.ts'
-import { emptyCluster, kubectl, NAMESPACE, plan, rolledOut, router, shell } from './cluster.ts'
+import { dir, emptyCluster, kubectl, NAMESPACE, plan, rolledOut, router, shell } from './cluster.ts'
 import { until } from './until.ts'
 
 export const LAYER_2 = `
@@ -37,11 +40,13 @@ export function commandsOf(page: string, title: string): string[] {
   return [...section.matchAll(/```sh\n(.*?)```/gs)].map(([, script]) => script!)
 }
 
-/** Runs the README's commands. The images are on the nodes already, so `docker` has nothing to do. */
+/** Runs the README's commands. The images are on the nodes already, so of a release only the manifests are made. */
 export async function installAsReadmeSays(): Promise<void> {
   await emptyCluster()
-  const [commands] = commandsOf('README.md', 'Use it on a cluster')
-  await shell(`docker() { :; }\n${commands}`)
+  const [commands = ''] = commandsOf('README.md', 'Use it on a cluster')
+  const [, registry = ''] = commands.match(/--registry (\S+)/) ?? []
+  writeRelease({ registry, version: VERSION, folder: join(dir, 'build/release') })
+  await shell(`cd ${dir}; npm() { :; }\n${commands}`)
   await rolledOut()
 }
 

@@ -9,7 +9,7 @@ import { crds, type Schema } from '../../src/api/index.ts'
 import { controllerFlags } from '../../src/apps/controller/flags.ts'
 import { speakerFlags } from '../../src/apps/speaker/flags.ts'
 
-const PAGES = ['README.md', ...globSync('docs/**/*.md')]
+const PAGES = ['README.md', 'CONTRIBUTING.md', 'SECURITY.md', ...globSync('docs/**/*.md')]
 const METALLBCTL = resolve('src/apps/metallbctl.ts')
 const FLAGS: ReadonlySet<string> = new Set([...Object.keys(controllerFlags), ...Object.keys(speakerFlags)])
 

@@ -1,0 +1,70 @@
+# For a tag that `npm version` has made: images and chart go to the repository's registry, the files to a release of the forge.
+# With the secrets COSIGN_KEY and COSIGN_PASSWORD they are signed.
+name: Release
+
+on:
+  push:
+    tags: ['v*']
+
+permissions:
+  contents: read
+
+jobs:
+  test:
+    uses: ./.github/workflows/ci.yaml
+
+  build:
+    needs: test
+    runs-on: ubuntu-24.04
+    container: node:24-bookworm # the images take their libraries from the Debian that builds them
+    defaults:
+      run:
+        shell: bash
+    permissions:
+      contents: read
+      packages: write
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          persist-credentials: false
+      - name: Compare the tag with package.json
+        run: test "$GITHUB_REF_NAME" = "v$(node --print 'require("./package.json").version')"
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          micromamba-binary-path: /usr/local/bin/micromamba
+          init-shell: none
+      - name: Install cosign, skopeo and the npm packages
+        run: |
+          git config --global --add safe.directory "$GITHUB_WORKSPACE"
+          source tools/setup.sh
+          install_packages
+          install_debian skopeo=skopeo
+          install_release_tools
+          echo "$CACHE/release/bin" >>"$GITHUB_PATH"
+      - name: Build and push
+        env:
+          TOKEN: ${{ github.token }}
+          COSIGN_KEY: ${{ secrets.COSIGN_KEY }}
+          COSIGN_PASSWORD: ${{ secrets.COSIGN_PASSWORD }}
+        run: |
+          # skopeo and cosign both read this file.
+          skopeo login ghcr.io --authfile ~/.docker/config.json --username "$GITHUB_ACTOR" --password-stdin <<<"$TOKEN"
+          npm run release -- --registry "ghcr.io/${GITHUB_REPOSITORY,,}" ${COSIGN_KEY:+--key env://COSIGN_KEY} \
+            --url "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY/releases/download/$GITHUB_REF_NAME"
+      - uses: actions/upload-artifact@v4
+        with:
+          name: release
+          path: build/release
+
+  publish:
+    needs: build
+    runs-on: ubuntu-24.04
+    permissions:
+      contents: write
+    steps:
+      - uses: actions/download-artifact@v4
+        with:
+          name: release
+      - run: gh release create "$GITHUB_REF_NAME" --repo "$GITHUB_REPOSITORY" --verify-tag --generate-notes ./*
+        env:
+          GH_TOKEN: ${{ github.token }}
