@@ -111,14 +111,14 @@ async function main(args: string[]): Promise<number> {
   }
   mkdirSync('build', { recursive: true })
   const work = mkdtempSync(resolve('build/release-'))
+  process.once('exit', () => rmSync(work, { recursive: true, force: true }))
+  process.once('SIGINT', () => process.exit(130))
   try {
     await release(options, work)
     return 0
   } catch (error) {
     console.error(`metallb: ${(error as Error).message}`)
     return 1
-  } finally {
-    rmSync(work, { recursive: true, force: true })
   }
 }
 
