@@ -1,4 +1,4 @@
-/** `npm run release` against a registry, read back with the programs that people use. A cluster installs it in test/cluster/registry.test.ts. */
+/** `npm run release` against a registry, read back with the programs that people use. */
 import assert from 'node:assert/strict'
 import { globSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
