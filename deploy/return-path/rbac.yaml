@@ -76,6 +76,20 @@ rules:
     verbs:
       - get
   - apiGroups:
+      - apps
+    resources:
+      - daemonsets
+    resourceNames:
+      - return-path
+    verbs:
+      - get
+  - apiGroups:
+      - ''
+    resources:
+      - namespaces
+    verbs:
+      - get
+  - apiGroups:
       - metallb.io
     resources:
       - bgppeers

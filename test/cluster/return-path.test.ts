@@ -1,7 +1,8 @@
 /** The return path beside kube-proxy, in a cluster with an asymmetric path. */
 import assert from 'node:assert/strict'
+import { text } from 'node:stream/consumers'
 import { after, before, describe, test } from 'node:test'
-import type { Host } from '../../src/lab/index.ts'
+import { type Host, Probe } from '../../src/lab/index.ts'
 import { Bird } from '../interop/bird.ts'
 import {
   apply,
@@ -32,6 +33,7 @@ const SERVICES = {
   local: ['172.16.0.201', 'fd00:16::201'],
   routed: ['172.16.9.1'],
 }
+const CILIUM_RULE = '-m mark --mark 0xa00/0xfffffeff -j ACCEPT'
 const ALL = Object.values(SERVICES).flat()
 
 const resource = (kind: string, name: string, spec: string): string => `
@@ -116,7 +118,8 @@ describe('an asymmetric path', () => {
     await until(async () => finding.test(await diagnose()), 'diagnose to name the asymmetric path')
   })
 
-  test('with the return path, both families and both policies work, by layer 2 and by BGP', async () => {
+  test('with the return path, beside a rule of Cilium, both families and both policies work, by layer 2 and by BGP', async () => {
+    await sh(NODES[0]!, `iptables-nft -t raw -A OUTPUT ${CILIUM_RULE}`)
     original = await snapshots()
     await kubectl('apply', '-k', 'deploy/return-path')
     await rolledOut()
@@ -146,10 +149,21 @@ describe('an asymmetric path', () => {
     await kubectl('annotate', 'node', 'node1', 'metallb.io/return-path-gateways-')
   })
 
-  test('after a rolling restart', async () => {
+  test('a rolling restart deletes no routing rule and fails no request', async t => {
+    const monitors = NODES.map(host => host.start(['ip', 'monitor', 'rule']))
+    const changes = Promise.all(monitors.map(({ stdout }) => text(stdout!)))
+    const probe = new Probe(outside, `http://${SERVICES.cluster[0]}/static`, 100, 15_000)
+    t.after(() => probe.stop())
+    await until(() => probe.responsesSince(0).length > 0, 'the first response')
     await kubectl('rollout', 'restart', 'daemonset/return-path')
     await rolledOut()
     await reachAll()
+    for (const monitor of monitors) monitor.kill()
+    assert.doesNotMatch((await changes).join(), /Deleted/)
+    assert.deepEqual(
+      probe.attempts.filter(({ error }) => error !== undefined),
+      [],
+    )
   })
 
   const containerOnNode1 = async () =>
@@ -170,7 +184,8 @@ describe('an asymmetric path', () => {
   })
 
   test('after its removal, rules, routes and tables are as before, and so is the fault', async () => {
-    await kubectl('delete', '--cascade=foreground', 'daemonset/return-path')
+    await kubectl('delete', '-k', 'deploy/return-path')
+    await until(async () => (await podsOf('return-path')).length === 0, 'its Pods to end')
     assert.deepEqual(await snapshots(), original)
     await assertUnreachable()
   })

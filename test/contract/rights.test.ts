@@ -196,9 +196,10 @@ test('the addition for fast endpoint removal permits its requests in all namespa
 
 test('BOTH and CODE include every file with API requests', () => {
   const checked = filesOf(...BOTH, ...CODE.controller, ...CODE.speaker, ...REMOVAL)
-  // operator.test.ts runs the operator with its Role.
+  // test/cluster runs the operator and the return path with their Roles.
   const withRequests = filesOf(
-    'src/{control,adapters}/**/!(operator).ts',
+    'src/{control,adapters}/*.ts',
+    'src/{control,adapters}/!(operator|return-path)/**/*.ts',
     'src/apps/{controller,speaker}/*.ts',
     'src/apps/*.ts',
   ).filter(file => [INFORMERS, CALLS].some(pattern => readFileSync(file, 'utf8').search(pattern) >= 0))

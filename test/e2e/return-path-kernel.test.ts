@@ -33,6 +33,7 @@ describe('the return path on one node', {
   let clock: FakeClock
   let recorder: FakeRecorder
   let controller: ReturnPathController | undefined
+  let kernel: LinuxReturnPath | undefined
 
   before(async () => {
     node = becomeNode()
@@ -49,7 +50,7 @@ describe('the return path on one node', {
   })
   afterEach(() => {
     controller?.stop()
-    controller = undefined
+    kernel?.remove()
     node.sh('nft flush ruleset')
   })
 
@@ -66,6 +67,7 @@ describe('the return path on one node', {
   function start(reservation = DEFAULTS): void {
     clock = new FakeClock()
     recorder = new FakeRecorder()
+    kernel = new LinuxReturnPath(reservation, network)
     controller = new ReturnPathController({
       ...{
         node: 'n1',
@@ -78,7 +80,7 @@ describe('the return path on one node', {
         reservation,
       },
       ...{ services: kube.informer(services), nodes: kube.informer(nodes), peers: kube.informer(bgpPeers) },
-      kernel: new LinuxReturnPath(reservation, network),
+      kernel,
     })
     controller.start()
     assert.equal(controller.ready(), true)
@@ -243,7 +245,7 @@ describe('the return path on one node', {
     await works()
     assert.doesNotMatch(node.sh(SNAPSHOT), /0x0*7c|table 79/)
     assert.equal(network.hasReturnPath(), true)
-    controller!.stop()
+    kernel!.remove()
     assert.equal(node.sh(SNAPSHOT), original)
     assert.equal(network.hasReturnPath(), false)
   })
@@ -279,7 +281,12 @@ describe('the return path on one node', {
   for (const [script, expected] of [
     [nft('meta mark set 0x10'), /chain inet cni marks uses the mark bits 0x10:/],
     [nft('ct mark set ct mark or 0x4'), /bits 0x4:/],
-    [nft('meta mark and 0xff == 1'), /bits 0xff:/],
+    [nft('meta mark and 0xff == 1'), /^$/],
+    [nft('meta mark and 0xff == 0x11'), /bits 0x11:/],
+    [nft('meta mark and 0xf0 != 0'), /bits 0xf0:/],
+    [iptables('-m mark --mark 0xa00/0xfffffeff -j ACCEPT'), /^$/], // Cilium's
+    [iptables('-m mark --mark 0xa00/0xfffffeff -j MARK --set-xmark 0/0xff'), /bits 0xaff:/],
+    ['ip rule add priority 7 fwmark 0x200/0xfff lookup 5', /^$/],
     [nft('ct mark 0x20'), /bits 0x20:/],
     [nft('meta mark set ct mark and 0xf0'), /bits 0xf0:/],
     [iptables('-j MARK --set-xmark 0x1/0xf'), /chain ip mangle PREROUTING uses the mark bits 0xf:/],

@@ -1,4 +1,5 @@
 /** apps/v1 Deployment and DaemonSet: the fields that this project reads or writes. */
+import type { LabelSelector } from '../../core/labels.ts'
 import type { KubeObject, ResourceType } from '../../core/object.ts'
 
 export interface Container {
@@ -16,10 +17,14 @@ export interface PodTemplate {
     containers: Container[]
     nodeSelector?: Record<string, string>
     tolerations?: Toleration[]
-    affinity?: object
+    affinity?: Affinity
     priorityClassName?: string
     runtimeClassName?: string
   }
+}
+
+export interface Affinity {
+  nodeAffinity?: { requiredDuringSchedulingIgnoredDuringExecution?: { nodeSelectorTerms: LabelSelector[] } }
 }
 
 export interface Toleration {
@@ -44,7 +49,7 @@ export const deployments: ResourceType<DeploymentResource> = {
 }
 
 export interface DaemonSetResource extends KubeObject {
-  spec: { template: PodTemplate }
+  spec: { selector?: LabelSelector; minReadySeconds?: number; template: PodTemplate }
   status?: {
     observedGeneration?: number
     desiredNumberScheduled?: number

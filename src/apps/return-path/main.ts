@@ -2,7 +2,7 @@
 import { LinuxNodeNetwork } from '../../adapters/linux/index.ts'
 import { LinuxReturnPath } from '../../adapters/linux/return-path/index.ts'
 import { bgpPeers, nodes, type ServiceResource, services } from '../../api/index.ts'
-import { ReturnPathController } from '../../control/return-path/index.ts'
+import { ReturnPathController, RuleRemoval } from '../../control/return-path/index.ts'
 import { findClashes, parseReservation, type Reservation } from '../../core/return-path/index.ts'
 import { type Composition, type Daemon, Fatal, type Platform, runDaemon } from '../daemon.ts'
 import { type ReturnPathFlags, returnPathFlags } from './flags.ts'
@@ -27,26 +27,30 @@ function reservationOf(flags: ReturnPathFlags): Reservation {
   }
 }
 
-function compose({
-  flags,
-  log,
-  metrics,
-  recorder,
-  informers,
-  namespace,
-  clock,
-}: Platform<ReturnPathFlags>): Composition {
+function compose(platform: Platform<ReturnPathFlags>): Composition {
+  const { flags, log, metrics, recorder, informers, namespace, kube, clock } = platform
   const { 'node-name': node, 'lb-class': lbClass } = flags
   const reservation = reservationOf(flags)
   const network = new LinuxNodeNetwork()
+  const kernel = openKernel(reservation, network)
+  const ownNode = informers.of(nodes, { fieldSelector: `metadata.name=${node}` })
   const controller = new ReturnPathController({
-    ...{ node, lbClass, log, metrics, recorder, clock, reservation, network },
-    kernel: openKernel(reservation, network),
+    node,
+    lbClass,
+    log,
+    metrics,
+    recorder,
+    clock,
+    reservation,
+    network,
+    kernel,
     services: informers.of(services, { project: addressFields }),
-    nodes: informers.of(nodes, { fieldSelector: `metadata.name=${node}` }),
+    nodes: ownNode,
     peers: informers.of(bgpPeers, { namespace }),
   })
-  return { tasks: [controller] }
+  const pod = { namespace, name: platform.pod.name }
+  const removal = new RuleRemoval({ node, pod, nodes: ownNode, kernel, kube, clock, log })
+  return { tasks: [removal, controller] }
 }
 
 /** @throws Fatal if another program uses a part of the reservation */
@@ -56,7 +60,7 @@ function openKernel(reservation: Reservation, network: LinuxNodeNetwork): LinuxR
     const kernel = new LinuxReturnPath(reservation, network)
     clashes = findClashes(reservation, kernel.foreignUses()).map(({ message }) => message)
     if (clashes.length === 0) return kernel
-    kernel.remove() // the rules of a killed process would otherwise stay for good
+    kernel.remove() // the rules of the previous process would otherwise stay for good
   } catch (error) {
     throw new Fatal({
       op: 'startup',

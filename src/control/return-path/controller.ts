@@ -82,7 +82,6 @@ export class ReturnPathController implements Task {
   stop(): void {
     for (const unsubscribe of this.#subscriptions) unsubscribe()
     this.#alarm.set(undefined)
-    this.#options.kernel.remove()
   }
 
   ready(): true | string {
@@ -102,7 +101,7 @@ export class ReturnPathController implements Task {
     const { kernel, clock, services, nodes, peers } = this.#options
     const now = clock.monotonic()
     this.#alarm.set(now + POLL_MS)
-    // The rules of a killed process keep working until the caches are complete.
+    // The rules of the previous process keep working until the caches are complete.
     if (![services, nodes, peers].every(({ synced }) => synced)) return
     try {
       if (now >= this.#resyncAt || kernel.hasChanged()) this.#resync(now)

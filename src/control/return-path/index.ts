@@ -1,1 +1,2 @@
 export { ReturnPathController, type ReturnPathOptions } from './controller.ts'
+export { RuleRemoval } from './removal.ts'

@@ -1,5 +1,5 @@
 /** Finds the mark bits that other nftables tables use, including those that iptables-nft wrote. */
-import { type ForeignUse, usedBits } from '../../../core/return-path/index.ts'
+import { comparedBits, type ForeignUse, writtenBits } from '../../../core/return-path/index.ts'
 import { attributesOf, type NetlinkClient, readText, readUint32, recordsOf } from '../netlink-request.ts'
 import { be32, EXPRESSION, FIELDS, KEY_MARK, NFTA_DATA_VALUE } from './nft-expressions.ts'
 import { GETRULE, RULE, TABLE } from './nft-table.ts'
@@ -41,10 +41,10 @@ function bitsAt([first, second, third]: readonly Expression[]): number {
   if (second?.name === 'cmp') return constant(second, FIELDS.cmp.data)
   if (second?.name !== 'bitwise' || !second.values.has(FIELDS.bitwise.mask)) return 0
   const [mask, xor] = [constant(second, FIELDS.bitwise.mask), constant(second, FIELDS.bitwise.xor)]
-  if (third?.name === 'cmp') return usedBits(constant(third, FIELDS.cmp.data), mask)
+  if (third?.name === 'cmp') return comparedBits(constant(third, FIELDS.cmp.data), mask)
   // A statement that sets bits keeps those of its mask. One that copies between the two marks uses those of its mask.
   const isSetting = isMark(third, 'sreg') && (third?.name === first?.name || xor !== 0)
-  return usedBits(xor, isSetting ? mask ^ ALL_BITS : mask)
+  return writtenBits(xor, isSetting ? mask ^ ALL_BITS : mask)
 }
 
 /** Whether the expression reads a mark into a register (`dreg`) or writes it from one (`sreg`). */
@@ -59,8 +59,9 @@ function constant({ values }: Expression, field: number): number {
 }
 
 /** The options of `-m mark`, `-m connmark`, `-j MARK` and `-j CONNMARK` all begin with a value and a mask. */
-function xtablesBits({ values }: Expression): number {
+function xtablesBits({ name, values }: Expression): number {
   if (!/^(conn)?mark$/i.test(readText(values.get(XTABLES.name)))) return 0
   const info = values.get(XTABLES.info)
-  return usedBits(readUint32(info), readUint32(info, 4))
+  const bitsOf = name === 'match' ? comparedBits : writtenBits
+  return bitsOf(readUint32(info), readUint32(info, 4))
 }

@@ -1,13 +1,13 @@
 import { isDeepStrictEqual } from 'node:util'
 import type { Address } from '../../../core/ip/index.ts'
 import {
+  comparedBits,
   type DefaultRoute,
   type ForeignUse,
   type NetworkState,
   type Reservation,
   type ReturnPaths,
   type Sender,
-  usedBits,
 } from '../../../core/return-path/index.ts'
 import type { NodeNetwork, ReturnPathKernel } from '../../../ports/index.ts'
 import { NetlinkReader } from '../netlink.ts'
@@ -45,7 +45,7 @@ export class LinuxReturnPath implements ReturnPathKernel {
     const routes = listRoutes(this.#routing).filter(isForeign)
     return [
       ...foreignMarks(this.#netfilter),
-      ...rules.map(rule => ({ ...rule, name: describeRule(rule), markBits: usedBits(rule.mark, rule.mask) })),
+      ...rules.map(rule => ({ ...rule, name: describeRule(rule), markBits: comparedBits(rule.mark, rule.mask) })),
       ...routes.map(({ family, protocol, table }) => ({ name: `an ${family} route of proto ${protocol}`, table })),
     ]
   }
