@@ -30,6 +30,8 @@ export interface DaemonOptions {
 
 /** The delay would only slow down stops: no second controller exists. */
 const CONTROLLER_FLAGS = ['--webhook-shutdown-delay=0s']
+/** The wait would only slow down starts while a router is off: the lab has no rollouts. */
+const SPEAKER_FLAGS = ['--bgp-ready-timeout=0s']
 
 export class Daemons {
   readonly #options: DaemonOptions
@@ -57,7 +59,7 @@ export class Daemons {
       ...{ 'node-name': node.name, 'ml-bindaddr': node.address, 'ml-labels': SPEAKER_LABELS },
       'ml-secret-key-path': await this.#mountSecret(),
     }
-    const argv = nodeCommand('metallb', ['speaker', ...flagList(flags), ...speakerFlags])
+    const argv = nodeCommand('metallb', ['speaker', ...flagList(flags), ...SPEAKER_FLAGS, ...speakerFlags])
     const place = { name: speakerPod(node.name), netns: node.netns, node: node.name }
     const capabilities = sysNice ? ['+net_raw', '+sys_nice'] : ['+net_raw']
     await this.#start({ ...place, argv, env, capabilities })

@@ -2,12 +2,20 @@
 import { bfdProfiles, bgpAdvertisements, bgpPeers, configMaps, secrets } from '../../api/index.ts'
 import type { BgpMode, ParseOptions } from '../../api/parse/index.ts'
 import type { SpeakerController } from '../../control/announce/index.ts'
-import { type BgpBackend, BgpProtocol, Rib, type Routes, type SeenSession } from '../../control/bgp/index.ts'
+import {
+  type BgpBackend,
+  BgpProtocol,
+  FirstRoutes,
+  Rib,
+  type Routes,
+  type SeenSession,
+  type SeparateDaemon,
+} from '../../control/bgp/index.ts'
 import { FormerConfiguration } from '../../control/frr-k8s/index.ts'
 import type { BgpConfig } from '../../core/config/index.ts'
 import type { Interfaces, Task } from '../../ports/index.ts'
 import { Fatal, type Platform } from '../daemon.ts'
-import type { SpeakerFlags } from './flags.ts'
+import { readDuration, type SpeakerFlags } from './flags.ts'
 import { composeFrr } from './frr.ts'
 import { composeFrrK8s } from './frr-k8s.ts'
 import { composeNative, listenAt } from './native.ts'
@@ -20,6 +28,7 @@ export interface BackendComposition {
   readonly tasks: readonly Task[]
   /** The sessions that the speaker writes BGPSessionStates for. Absent if another process writes them. */
   readonly sessions?: () => Iterable<SeenSession>
+  readonly daemon?: SeparateDaemon
   /** Calls the listener when a routing daemon refuses its configuration, and with undefined when it accepts it again. */
   readonly onRefusal?: (listener: (why: string | undefined) => void) => void
 }
@@ -57,8 +66,10 @@ export function composeBgp(platform: Platform<SpeakerFlags>, interfaces: Interfa
   const { flags, kube, log, informers, namespace, clock } = platform
   const node = flags['node-name']
   const rib = new Rib()
-  const { backend, tasks, ...composition } = BACKENDS[type as BgpMode](platform, rib, interfaces)
+  const { backend, tasks, daemon, ...composition } = BACKENDS[type as BgpMode](platform, rib, interfaces)
   const bgp = new BgpProtocol({ node, clock, log, rib, backend })
+  const timeoutMs = readDuration(flags, 'bgp-ready-timeout')
+  const firstRoutes = new FirstRoutes({ timeoutMs, routes: rib, backend, daemon, clock, log })
   const frrNamespace = flags['frrk8s-namespace'] || namespace
   const former = type === 'frr-k8s' ? [] : [new FormerConfiguration({ node, frrNamespace, kube, clock, log })]
   const sources = {
@@ -68,7 +79,7 @@ export function composeBgp(platform: Platform<SpeakerFlags>, interfaces: Interfa
     secrets: informers.of(secrets, { namespace }),
     configMaps: informers.of(configMaps, { namespace }),
   }
-  return { ...composition, bgp, sources, tasks: [...former, ...tasks] }
+  return { ...composition, bgp, firstRoutes, sources, tasks: [...former, ...tasks, firstRoutes] }
 }
 
 /**
@@ -76,7 +87,7 @@ export function composeBgp(platform: Platform<SpeakerFlags>, interfaces: Interfa
  * configuration. That may be late, because a speaker starts without one while a peer's password Secret is missing.
  */
 export function followPeers(
-  bgp: Pick<BgpProtocol, 'setPeers' | 'complete'>,
+  { bgp, firstRoutes }: { bgp: BgpProtocol; firstRoutes: FirstRoutes },
   announcing: Pick<SpeakerController, 'whenSettled' | 'whenIdle'>,
 ): (config: BgpConfig) => void {
   let isSettled = false
@@ -88,6 +99,8 @@ export function followPeers(
     bgp.setPeers(config)
     if (isCompleting) return
     isCompleting = true
-    void (isSettled ? announcing.whenIdle() : announcing.whenSettled()).then(() => bgp.complete())
+    const complete = (isSettled ? announcing.whenIdle() : announcing.whenSettled()).then(() => bgp.complete())
+    // A speaker that has settled without peers has been ready already.
+    if (!isSettled && config.peers.length > 0) firstRoutes.expect(complete)
   }
 }

@@ -99,6 +99,12 @@ export const speakerFlags = {
     env: 'METALLB_BGP_LISTEN_ADDRESS',
     help: 'local address of bgp-listen-port; empty: all',
   },
+  'bgp-ready-timeout': {
+    type: 'string',
+    default: '60s',
+    env: 'METALLB_BGP_READY_TIMEOUT',
+    help: 'how long a starting speaker stays unready while a BGP peer does not have its routes; 0s: not at all',
+  },
   'bgp-shutdown-grace': {
     type: 'string',
     default: '0s',
@@ -145,7 +151,13 @@ const MAX_FRAMES_PER_SECOND = 10_000
 export type SpeakerFlags = FlagValues<typeof speakerFlags>
 
 /** Flags that are durations. */
-export const DURATIONS = ['gratuitous-arp-interval', 'quiet-takeover', 'hold-down', 'bgp-shutdown-grace'] as const
+export const DURATIONS = [
+  'gratuitous-arp-interval',
+  'quiet-takeover',
+  'hold-down',
+  'bgp-ready-timeout',
+  'bgp-shutdown-grace',
+] as const
 
 /** @throws Fatal */
 export function checkArpRate(flags: SpeakerFlags): void {

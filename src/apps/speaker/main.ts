@@ -136,7 +136,7 @@ async function compose(platform: Platform<SpeakerFlags>): Promise<Composition> {
   })
   // Compiling the program and reading the first lists leave several MB of freed memory behind.
   void announcing.whenSettled().then(trimHeap)
-  const setPeers = followPeers(bgp, announcing)
+  const setPeers = followPeers(bgpSide, announcing)
   const reporting = { recorder, metrics, clock, log }
   const conflicts = new ConflictWatch({
     ...{ ...reporting, node, layer2, membership, claims: responder, services: serviceInformer },

@@ -1,5 +1,6 @@
 export type { BgpBackend, Peers, Routes } from './backend.ts'
 export type { BfdState } from './bfd-state.ts'
+export { FirstRoutes, type SeparateDaemon } from './first-routes.ts'
 export { withFrrK8sNames } from './frrk8s-metrics.ts'
 export type { ListenAt } from './listener.ts'
 export { NativeSessions } from './native.ts'

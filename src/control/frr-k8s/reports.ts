@@ -46,11 +46,16 @@ export class FrrK8sReports {
     return this.#sources.sessions.synced
   }
 
-  sessionWith({ endpoint, vrf = '' }: Peer): ReportedSession | undefined {
+  /** Those of this node. */
+  sessions(): BGPSessionStateResource[] {
     const { node, sessions } = this.#sources
+    return sessions.list().filter(one => isOf(one, node))
+  }
+
+  sessionWith({ endpoint, vrf = '' }: Peer): ReportedSession | undefined {
     const name = peerStatusName(endpoint)
     const isMeant = ({ status = {} }: BGPSessionStateResource) => status.peer === name && (status.vrf ?? '') === vrf
-    const found = sessions.list().find(one => isOf(one, node) && isMeant(one))?.status
+    const found = this.sessions().find(isMeant)?.status
     if (!found?.bgpStatus) return undefined
     const bfd = found.bfdStatus?.toLowerCase()
     return {
