@@ -1903,6 +1903,11 @@ spec:
                     description: RuntimeClass of the Pods.
                     type: string
                 type: object
+              speakerGratuitousARPInterval:
+                description: How often gratuitous ARP and NDP are repeated, such as
+                  30s; default never.
+                pattern: ^(0|([0-9]+([.][0-9]+)?(ns|us|ms|s|m|h))*)$
+                type: string
               speakerTolerations:
                 description: Taints that the speakers tolerate, besides those of control
                   plane nodes.
@@ -2286,6 +2291,12 @@ rules:
   - metallbs/status
   verbs:
   - patch
+- apiGroups:
+  - metallb.io
+  resources:
+  - bgppeers
+  verbs:
+  - list
 - apiGroups:
   - apps
   resources:

@@ -1,7 +1,8 @@
 # kubectl apply -k deploy/networkpolicies
-# For the controller. Speakers are in the network of their node, where no policy applies.
+# For controller and operator. Speakers are in the network of their node, where no policy applies.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:
   - controller.yaml
   - default-deny.yaml
+  - operator.yaml

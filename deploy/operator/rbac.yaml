@@ -8,6 +8,7 @@ metadata: { name: operator, namespace: metallb-system, labels: { app: metallb } 
 rules:
   - { apiGroups: [metallb.io], resources: [metallbs], verbs: [get, list, watch] }
   - { apiGroups: [metallb.io], resources: [metallbs/status], verbs: [patch] }
+  - { apiGroups: [metallb.io], resources: [bgppeers], verbs: [list] }
   - { apiGroups: [apps], resources: [deployments, daemonsets], verbs: [create, delete, get, list, patch, watch] }
   - { apiGroups: [''], resources: [configmaps, secrets, services], verbs: [create, delete, get, list, patch] }
   - { apiGroups: [policy], resources: [poddisruptionbudgets], verbs: [create, delete, get, list, patch] }

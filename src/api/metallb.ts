@@ -25,6 +25,7 @@ export interface MetalLBSpec {
   nodeSelector?: Record<string, string>
   speakerTolerations?: Toleration[]
   speakerConfig?: PodSettings
+  speakerGratuitousARPInterval?: string
   controllerNodeSelector?: Record<string, string>
   controllerTolerations?: Toleration[]
   controllerConfig?: PodSettings
@@ -106,6 +107,9 @@ const spec = record(
     }),
     nodeSelector: labels('Labels of the nodes that run a speaker.'),
     speakerConfig: podSettings('speaker'),
+    speakerGratuitousARPInterval: text('How often gratuitous ARP and NDP are repeated, such as 30s; default never.', {
+      pattern: '^(0|([0-9]+([.][0-9]+)?(ns|us|ms|s|m|h))*)$',
+    }),
     speakerTolerations: list(toleration, 'Taints that the speakers tolerate, besides those of control plane nodes.'),
   },
   'What to install.',

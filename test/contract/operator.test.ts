@@ -96,6 +96,11 @@ test('the log level, the load balancer class and TLS reach all processes that ha
   assert.ok(containerOf('DaemonSet frr-k8s-daemon', 'controller', spec).args?.includes('--log-level=debug'))
 })
 
+test('the gratuitous ARP interval reaches the speaker', () => {
+  const { args } = containerOf('DaemonSet speaker', 'speaker', { speakerGratuitousARPInterval: '1m' })
+  assert.ok(args?.includes('--gratuitous-arp-interval=1m'))
+})
+
 test('Pods run on the nodes, with the tolerations, resources and classes that the resource names', () => {
   const toleration = { key: 'edge', operator: 'Exists' }
   const resources = { limits: { memory: '256Mi' } }
@@ -118,7 +123,11 @@ test('Pods run on the nodes, with the tolerations, resources and classes that th
     [resources, 'system-node-critical'],
   )
   assert.equal(speaker.metadata.annotations?.a, 'b')
-  assert.deepEqual(podsOf('DaemonSet frr-k8s-daemon', spec).spec.nodeSelector, { edge: 'true' }) // Linux by affinity
+  const frrK8s = podsOf('DaemonSet frr-k8s-daemon', spec)
+  assert.deepEqual(frrK8s.spec.nodeSelector, { edge: 'true' }) // Linux by affinity
+  const withAffinity = podsOf('DaemonSet frr-k8s-daemon', { ...spec, speakerConfig: { affinity } }).spec
+  assert.deepEqual([withAffinity.affinity, withAffinity.nodeSelector], [affinity, { ...os, edge: 'true' }])
+  assert.deepEqual([frrK8s.spec.priorityClassName, frrK8s.metadata.annotations?.a], ['system-node-critical', 'b'])
   const controller = podsOf('Deployment controller', spec).spec
   assert.deepEqual(controller.nodeSelector, { ...os, infra: 'true' })
   assert.deepEqual([controller.tolerations, controller.affinity], [[toleration], affinity])

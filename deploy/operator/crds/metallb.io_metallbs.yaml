@@ -162,6 +162,10 @@ spec:
                       type: string
                       description: RuntimeClass of the Pods.
                   description: How the Pods of the speaker run.
+                speakerGratuitousARPInterval:
+                  type: string
+                  description: How often gratuitous ARP and NDP are repeated, such as 30s; default never.
+                  pattern: ^(0|([0-9]+([.][0-9]+)?(ns|us|ms|s|m|h))*)$
                 speakerTolerations:
                   type: array
                   items: *a2

@@ -24,6 +24,9 @@ export interface OperatorSettings {
 /** Marks what the operator may delete again. */
 export const MANAGED_BY = { 'app.kubernetes.io/managed-by': 'metallb-operator' }
 
+/** The name of its DaemonSet. */
+export const FRR_K8S = 'frr-k8s-daemon'
+
 /** In the order in which to apply them. */
 export function desiredObjects(spec: MetalLBSpec, flavours: Flavours, settings: OperatorSettings): KubeObject[] {
   const backend = spec.bgpBackend ?? settings.bgpBackend
@@ -59,7 +62,7 @@ function adapt(given: PodTemplate, workload: string, spec: MetalLBSpec, settings
   })
   if (workload === 'controller') return controllerPod(pod, spec, settings)
   if (workload === 'speaker') return speakerPod(pod, spec, settings)
-  if (workload === 'frr-k8s-daemon') return frrK8sPod(pod, spec)
+  if (workload === FRR_K8S) return frrK8sPod(pod, spec)
   return pod
 }
 
@@ -78,7 +81,11 @@ function controllerPod(pod: PodTemplate, spec: MetalLBSpec, settings: OperatorSe
 
 function speakerPod(pod: PodTemplate, spec: MetalLBSpec, settings: OperatorSettings): PodTemplate {
   const placed = onNodes(pod, spec.nodeSelector, spec.speakerTolerations)
-  const configured = withSettings(withDaemonFlags(placed, 'speaker', spec, settings), 'speaker', spec.speakerConfig)
+  const interval = spec.speakerGratuitousARPInterval || undefined
+  const flagged = mapContainers(withDaemonFlags(placed, 'speaker', spec, settings), container =>
+    container.name === 'speaker' ? withFlag(container, 'gratuitous-arp-interval', interval) : container,
+  )
+  const configured = withSettings(flagged, 'speaker', spec.speakerConfig)
   if ((spec.bgpBackend ?? settings.bgpBackend) !== 'frr-k8s-external') return configured
   const { namespace, secretPassthrough } = spec.frrk8sConfig ?? {}
   return mapContainers(configured, container => {
@@ -98,9 +105,14 @@ function withDaemonFlags(pod: PodTemplate, name: string, spec: MetalLBSpec, sett
   )
 }
 
-function frrK8sPod(pod: PodTemplate, { nodeSelector, speakerTolerations, frrk8sConfig }: MetalLBSpec): PodTemplate {
+/** It must run wherever a speaker does. The resources of `speakerConfig` are for the speaker's own container. */
+function frrK8sPod(pod: PodTemplate, spec: MetalLBSpec): PodTemplate {
+  const { nodeSelector, speakerTolerations, speakerConfig, frrk8sConfig } = spec
   const blocked = [...(frrk8sConfig?.alwaysBlock ?? [])].sort().join(',')
-  return mapContainers(onNodes(pod, nodeSelector, speakerTolerations), container =>
+  // Its own affinity, which the speaker's replaces, is what keeps it to Linux.
+  const labels = speakerConfig?.affinity ? { 'kubernetes.io/os': 'linux', ...nodeSelector } : nodeSelector
+  const placed = withSettings(onNodes(pod, labels, speakerTolerations), 'speaker', speakerConfig)
+  return mapContainers(placed, container =>
     container.name === 'controller' ? withFlag(container, 'always-block', blocked || undefined) : container,
   )
 }

@@ -9,7 +9,7 @@ import {
   namespaces,
 } from '../../api/index.ts'
 import { apiVersionOf, type KubeObject, type OwnerReference, objectKey, type ResourceType } from '../../core/object.ts'
-import { type Clock, type Informer, type KubeApi, KubeError, type Logger, type Task } from '../../ports/index.ts'
+import type { Clock, Informer, KubeApi, Logger, Task } from '../../ports/index.ts'
 import { WorkQueue } from '../queue.ts'
 import {
   conditionsOf,
@@ -21,7 +21,10 @@ import {
 } from './conditions.ts'
 import { desiredObjects, type Flavours, MANAGED_BY, type OperatorSettings } from './desired.ts'
 import { APPLIED, appliedType } from './kinds.ts'
+import { bfdProblem, speakerAfterFrrK8s } from './mode-change.ts'
 import { problemsOf } from './problems.ts'
+import { orUndefined } from './requests.ts'
+import { FIELD_MANAGER, takeOver, takeOverFields } from './upstream.ts'
 
 export interface OperatorOptions {
   readonly kube: KubeApi
@@ -36,13 +39,17 @@ export interface OperatorOptions {
   }
 }
 
-/** The same as upstream's, so that server-side apply also removes fields that only upstream's operator sets. */
-const FIELD_MANAGER = 'metallb-operator'
 const NAME = 'metallb'
 /** Everything is applied again at this interval, because others may change objects of kinds that are not watched. */
 const REPEAT_MS = 10 * 60_000
+const PEERS_POLL_MS = 10_000
 
 type Key = 'install' | 'report'
+
+interface Owners {
+  readonly namespaced: OwnerReference
+  readonly cluster: OwnerReference
+}
 
 export class Operator implements Task {
   readonly name = 'operator'
@@ -51,10 +58,12 @@ export class Operator implements Task {
   readonly #ends: (() => void)[] = []
   #active = false
   #refusal: InstallProblem | undefined
-  /** Generations of the workloads that were applied last, by kind and name. */
+  /** Generations of the objects that were applied last, by kind and name. */
   #applied: Map<string, number> | undefined
   /** Whether leftover objects, e.g. of another BGP mode, are deleted. They stay until the new Pods run, as the old Pods need them. */
   #isPruned = false
+  /** Whether the speakers keep their old mode, because frr-k8s does not run on every node yet. */
+  #holdsSpeakers = false
 
   constructor(options: OperatorOptions) {
     this.#options = options
@@ -120,15 +129,17 @@ export class Operator implements Task {
       const resource = await this.#resource()
       if (resource === undefined) {
         this.#applied = undefined
+        this.#holdsSpeakers = false
         this.#refusal = undefined
-        await this.#prune([])
+        await this.#prune(new Map())
         return 'done'
       }
       const problems = problemsOf(resource.spec ?? {})
-      this.#refusal = problems.length > 0 ? { reason: 'InvalidSpec', message: problems.join('; ') } : undefined
-      if (this.#refusal === undefined) await this.#apply(resource)
-      else log.error({ op: 'install', error: this.#refusal.message, msg: 'the MetalLB resource is invalid' })
-      this.#queue.addAfter('install', REPEAT_MS)
+      this.#refusal =
+        problems.length > 0 ? { reason: 'InvalidSpec', message: problems.join('; ') } : await this.#apply(resource)
+      if (this.#refusal !== undefined)
+        log.error({ op: 'install', error: this.#refusal.message, msg: 'the MetalLB resource cannot be installed' })
+      this.#queue.addAfter('install', this.#refusal?.reason === 'BFDInUse' ? PEERS_POLL_MS : REPEAT_MS)
       return 'done'
     } catch (error) {
       const message = error instanceof Error ? error.message : String(error)
@@ -149,43 +160,56 @@ export class Operator implements Task {
     return resource?.metadata.deletionTimestamp === undefined ? resource : undefined
   }
 
-  async #apply(resource: MetalLBResource): Promise<void> {
-    const { kube, flavours, settings, log } = this.#options
+  /** Returns why nothing was applied. */
+  async #apply(resource: MetalLBResource): Promise<InstallProblem | undefined> {
+    const { kube, flavours, settings, sources, log } = this.#options
     const owners = await this.#owners(resource)
+    const desired = desiredObjects(resource.spec ?? {}, flavours, settings)
+    const running = sources.daemonSets.get({ namespace: settings.namespace, name: 'speaker' })
+    const last = speakerAfterFrrK8s(desired, running)
+    const problem = last && (await bfdProblem(kube, settings.namespace))
+    if (problem !== undefined) return problem
     const applied = new Map<string, number>()
-    for (const object of desiredObjects(resource.spec ?? {}, flavours, settings)) {
-      const type = appliedType(object)!
-      const ownerReferences = [type.namespaced ? owners.namespaced : owners.cluster]
-      const body = { ...object, metadata: { ...object.metadata, ownerReferences } }
-      const patch = { type: 'apply', body, fieldManager: FIELD_MANAGER, force: true } as const
-      const { metadata } = await kube.patch(type, object.metadata, patch)
-      applied.set(keyOf(object), metadata.generation ?? 0)
-    }
+    for (const object of await takeOver(kube, settings.namespace, desired))
+      if (object !== last) applied.set(keyOf(object), await this.#applyOne(object, owners))
     this.#applied = applied
+    this.#holdsSpeakers = last !== undefined && this.#waiting()?.length !== 0
+    if (last !== undefined && !this.#holdsSpeakers) applied.set(keyOf(last), await this.#applyOne(last, owners))
     this.#isPruned = false
     log.info({ op: 'install', objects: applied.size, msg: 'MetalLB applied' })
+    return undefined
+  }
+
+  /** Returns the object's generation. */
+  async #applyOne(object: KubeObject, owners: Owners): Promise<number> {
+    const { kube } = this.#options
+    const type = appliedType(object)!
+    if (type.namespaced) await takeOverFields(kube, type, object.metadata)
+    const ownerReferences = [type.namespaced ? owners.namespaced : owners.cluster]
+    const body = { ...object, metadata: { ...object.metadata, ownerReferences } }
+    const patch = { type: 'apply', body, fieldManager: FIELD_MANAGER, force: true } as const
+    return (await kube.patch(type, object.metadata, patch)).metadata.generation ?? 0
   }
 
   /**
    * With these owners Kubernetes deletes the objects even if the operator is removed before the MetalLB resource. A
    * cluster-scoped object cannot have an owner in a namespace, so the namespace itself owns it.
    */
-  async #owners(resource: MetalLBResource): Promise<{ namespaced: OwnerReference; cluster: OwnerReference }> {
+  async #owners(resource: MetalLBResource): Promise<Owners> {
     const { kube, settings } = this.#options
     const namespace = await kube.get(namespaces, { name: settings.namespace })
     return { namespaced: ownerOf(metalLBs, resource), cluster: ownerOf(namespaces, namespace) }
   }
 
-  /** Deletes every object that an operator applied, except these. */
-  async #prune(kept: readonly KubeObject[]): Promise<void> {
+  /** Deletes every object that an operator applied, except those with these keys. */
+  async #prune(kept: ReadonlyMap<string, unknown>): Promise<void> {
     const { kube, settings, log } = this.#options
-    const names = new Set(kept.map(keyOf))
     const labelSelector = Object.entries(MANAGED_BY).map(pair => pair.join('='))[0]!
     // Webhooks go first: without the controller they would refuse every change.
     for (const type of APPLIED.toReversed()) {
       const namespace = type.namespaced ? settings.namespace : undefined
       for (const object of await kube.list(type, { namespace, labelSelector })) {
-        if (names.has(keyOf(object))) continue
+        if (kept.has(keyOf(object))) continue
         await orUndefined(kube.delete(type, object.metadata))
         log.info({ op: 'prune', kind: type.kind, name: object.metadata.name, msg: 'deleted' })
       }
@@ -194,7 +218,7 @@ export class Operator implements Task {
   }
 
   async #report(): Promise<void> {
-    const { settings, sources, flavours } = this.#options
+    const { settings, sources } = this.#options
     for (const resource of sources.metalLBs.list()) {
       if (resource.metadata.name === NAME) continue
       const message = `the MetalLB resource must be named ${NAME}`
@@ -203,9 +227,10 @@ export class Operator implements Task {
     const resource = sources.metalLBs.get({ namespace: settings.namespace, name: NAME })
     if (resource === undefined) return
     const waiting = this.#waiting()
+    if (this.#holdsSpeakers && waiting?.length === 0 && this.#refusal === undefined) return this.#queue.add('install')
     await this.#write(resource, { refusal: this.#refusal, waiting })
-    if (waiting?.length === 0 && !this.#isPruned && this.#refusal === undefined)
-      await this.#prune(desiredObjects(resource.spec ?? {}, flavours, settings))
+    if (waiting?.length === 0 && !this.#isPruned && this.#refusal === undefined && this.#applied !== undefined)
+      await this.#prune(this.#applied)
   }
 
   /** Undefined if nothing is installed. */
@@ -248,14 +273,4 @@ const keyOf = ({ kind, metadata }: KubeObject) => `${kind} ${metadata.name}`
 
 function ownerOf(type: ResourceType, { metadata }: KubeObject): OwnerReference {
   return { apiVersion: apiVersionOf(type), kind: type.kind, name: metadata.name, uid: metadata.uid ?? '' }
-}
-
-/** Undefined for an object that is gone. */
-async function orUndefined<T>(request: Promise<T>): Promise<T | undefined> {
-  try {
-    return await request
-  } catch (error) {
-    if (error instanceof KubeError && error.code === 'NOT_FOUND') return undefined
-    throw error
-  }
 }
