@@ -149,7 +149,7 @@ const schema = {
     }),
     fastEndpointRemoval: record({ enabled: flag }),
     crds: record({ ...crds, keep: flag }),
-    frrk8s: record({ enabled: flag, external: flag, namespace: text, secretPassthrough: flag }),
+    frrk8s: record({ enabled: flag, standby: flag, external: flag, namespace: text, secretPassthrough: flag }),
     'frr-k8s': frrK8s,
     networkpolicies: record({ enabled: flag, defaultDeny: flag, apiPort: port }),
   }),

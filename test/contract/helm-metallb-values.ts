@@ -155,6 +155,7 @@ export const METALLB_VALUES: Effects = {
     'webhooks[ipaddresspoolvalidationwebhook.metallb.io].failurePolicy: Ignore',
   ],
   'frrk8s.enabled': [false, `-${speaker}.env[METALLB_BGP_TYPE].value: frr-k8s`],
+  'frrk8s.standby': [true, `-${speaker}.env[METALLB_BGP_TYPE].value: frr-k8s`],
   'frrk8s.external': [
     true,
     `${speaker}.env[FRRK8S_NAMESPACE].value: x`,

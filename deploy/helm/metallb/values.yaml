@@ -281,6 +281,7 @@ crds:
 # frr-k8s has the BGP sessions. With enabled: false the speakers have them.
 frrk8s:
   enabled: true # install it with MetalLB
+  standby: false # the speakers do not use it: the first step of a change to another BGP mode
   external: false # it runs already, in this namespace
   namespace: ''
   secretPassthrough: false # the passwords of peers are in Secrets of that namespace

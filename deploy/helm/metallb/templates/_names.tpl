@@ -49,7 +49,7 @@ app.kubernetes.io/component: {{ last . }}
 {{- end }}
 
 {{- define "metallb.bgpType" -}}
-{{- if or .Values.frrk8s.enabled .Values.frrk8s.external }}frr-k8s
+{{- if or (and .Values.frrk8s.enabled (not .Values.frrk8s.standby)) .Values.frrk8s.external }}frr-k8s
 {{- else if and .Values.speaker.enabled .Values.speaker.frr.enabled }}frr
 {{- end }}
 {{- end }}

@@ -1,6 +1,6 @@
 {{- /* Values that contradict each other. What is mistyped, values.schema.json refuses. */}}
 {{- with .Values.frrk8s }}
-{{- if and $.Values.speaker.frr.enabled (or .enabled .external) }}
+{{- if and $.Values.speaker.frr.enabled (or (and .enabled (not .standby)) .external) }}
 {{- fail "speaker.frr.enabled and frrk8s.enabled / external are mutually exclusive!" }}
 {{- end }}
 {{- if and .enabled .external }}
