@@ -30,6 +30,14 @@ const CLUSTERS: readonly TestCluster[] = [
   { name: 'frr', nodes: 1, proxy: 'nftables', hasFrr: true, scenarios: ['frr', 'frr-k8s', 'operator', 'all-in-one'] },
   { name: 'health', nodes: 3, proxy: 'nftables', scenarios: ['node-health', 'dead-node'] },
   { name: 'versions', nodes: 1, proxy: 'nftables', scenarios: ['helm-versions', 'rights'], isOnRequest: true },
+  {
+    name: 'modes',
+    nodes: 2,
+    proxy: 'nftables',
+    hasFrr: true,
+    isOnRequest: true,
+    scenarios: ['operator-modes', 'helm-modes', 'upstream-operator'],
+  },
   { name: 'quiet', nodes: 1, proxy: 'nftables', scenarios: ['quiet'] },
 ]
 

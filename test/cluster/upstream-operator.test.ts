@@ -1,0 +1,111 @@
+/** The guide's commands replace upstream's operator. Upstream's operator does not run: its objects are written as it writes them. */
+import assert from 'node:assert/strict'
+import { existsSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { after, before, describe, test } from 'node:test'
+import { parseAllDocuments, stringify } from 'yaml'
+import { daemonSets, secrets } from '../../src/api/index.ts'
+import { must } from '../../src/lab/index.ts'
+import type { Frr } from '../interop/frr.ts'
+import { apply, configure, emptyCluster, kube, kubectl, NAMESPACE as namespace, rolledOut, shell } from './cluster.ts'
+import { commandsOf, LAYER_2, metallbResource, startRouter } from './installation.ts'
+import { serveByBgp } from './modes.ts'
+import { allows } from './network-policies.ts'
+import { keepsRoute } from './route-watch.ts'
+import { until } from './until.ts'
+
+const FOLDER = join(process.env.UPSTREAM_MANIFESTS ?? '.', 'operator')
+const skip = !existsSync(FOLDER) && "set UPSTREAM_MANIFESTS to a folder with upstream's operator/"
+const [REPLACE = '', ISOLATE = ''] = commandsOf('docs/guide/operator.md', "Replace upstream's operator")
+
+const read = (file: string) => readFileSync(join(FOLDER, file), 'utf8')
+const namesOf = async (kinds: string) =>
+  (await kubectl('get', kinds, '-o', 'jsonpath={.items[*].metadata.name}')).split(' ')
+const podOf = async (name: string) => (await kube.get(daemonSets, { namespace, name })).spec.template.spec
+
+/** Its webhooks come after `meanwhile`, because nothing answers them. */
+async function installOperator(version: string, spec: object, meanwhile: () => Promise<unknown>): Promise<void> {
+  await emptyCluster()
+  const manifest = read(`${version}-operator.yaml`)
+  const objects = parseAllDocuments(manifest).map(document => document.toJS())
+  const others = objects.filter(object => object?.kind !== 'ValidatingWebhookConfiguration')
+  await apply(others.map(object => stringify(object)).join('---\n'))
+  await kubectl('wait', '--for=condition=Established', 'crd', '--all')
+  await apply(metallbResource(spec))
+  await meanwhile()
+  await apply(manifest)
+}
+
+async function replaceOperator(workloads: readonly string[]): Promise<void> {
+  await shell(REPLACE)
+  await kubectl('wait', '--for=condition=Available', '--timeout=5m', 'metallb/metallb')
+  const hasOnlyThese = async () => (await namesOf('deployments,daemonsets')).sort().join() === workloads.join()
+  await until(hasOnlyThese, `the workloads ${workloads}`)
+  await rolledOut()
+}
+
+describe("in place of upstream's operator of August 2026, with frr-k8s", { skip }, () => {
+  let router: Frr
+  let address = ''
+
+  before(async () => {
+    const spec = { bgpBackend: 'frr-k8s', speakerConfig: { priorityClassName: 'system-node-critical' } }
+    await installOperator('2026-08', spec, async () => {
+      const images = /quay.io\/metallb\/(controller|speaker):\S+/g
+      const input = read('2026-08-installed-frr-k8s.yaml').replaceAll(images, 'metallb-ts/$1:upstream')
+      await must(['kubectl', 'apply', '--server-side', '--field-manager=metallb-operator', '-f', '-'], { input })
+      router = await startRouter()
+      address = await serveByBgp()
+    })
+  })
+  after(() => router?.stop())
+
+  test('the router keeps a route, and no workload of upstream stays beside ours', () =>
+    keepsRoute(address, () =>
+      replaceOperator(['controller', 'frr-k8s', 'frr-k8s-statuscleaner', 'operator', 'speaker']),
+    ))
+
+  test('frr-k8s has the speakerConfig, and the speakers have kept their memberlist key', async () => {
+    assert.equal((await podOf('frr-k8s')).priorityClassName, 'system-node-critical')
+    const keyOf = async (name: string) => (await kube.get(secrets, { namespace, name })).data
+    assert.deepEqual(await keyOf('memberlist'), await keyOf('metallb-memberlist'))
+  })
+
+  test('neither the policies that are left nor ours cut off the operator or the webhook', async () => {
+    const needed = () =>
+      Promise.all([
+        allows('operator', 'Egress', 6443),
+        allows('operator', 'Ingress', 9120),
+        allows('controller', 'Egress', 6443),
+        allows('controller', 'Ingress', 9443),
+      ])
+    assert.deepEqual(await needed(), [true, true, true, true])
+    await shell(ISOLATE)
+    assert.deepEqual(await needed(), [true, true, true, true])
+    assert.equal(await allows('operator', 'Egress', 80), false)
+  })
+})
+
+describe("in place of upstream's operator v0.14.2, with FRR", { skip }, () => {
+  // Its Pods do not start, because the nodes lack their images.
+  before(() =>
+    installOperator('v0.14.2', {}, () =>
+      must(['kubectl', 'create', '--field-manager=manager', '-f', join(FOLDER, 'v0.14.2-installed-frr.yaml')]),
+    ),
+  )
+
+  test('nothing of FRR mode stays in the Pods, and the webhook answers', async () => {
+    await replaceOperator(['controller', 'operator', 'speaker'])
+    const { containers, initContainers = [] } = await podOf('speaker')
+    assert.deepEqual(
+      [...initContainers, ...containers].map(({ name }) => name),
+      ['speaker'],
+    )
+    assert.doesNotMatch(
+      await kubectl('get', 'deployment/controller', 'daemonset/speaker', '-o', 'yaml'),
+      /METALLB_BGP_TYPE|frr-sockets|name: monitoring/,
+    )
+    await configure(LAYER_2)
+    await assert.rejects(apply(LAYER_2.replaceAll('name: lan', 'name: twin')), /overlaps/)
+  })
+})
