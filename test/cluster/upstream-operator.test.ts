@@ -1,12 +1,11 @@
 /** The guide's commands replace upstream's operator. Upstream's operator does not run: its objects are written as it writes them. */
 import assert from 'node:assert/strict'
-import { existsSync, readFileSync } from 'node:fs'
-import { join } from 'node:path'
 import { after, before, describe, test } from 'node:test'
 import { parseAllDocuments, stringify } from 'yaml'
 import { daemonSets, secrets } from '../../src/api/index.ts'
 import { must } from '../../src/lab/index.ts'
 import type { Frr } from '../interop/frr.ts'
+import { hasUpstream, readUpstream } from '../upstream.ts'
 import { apply, configure, emptyCluster, kube, kubectl, NAMESPACE as namespace, rolledOut, shell } from './cluster.ts'
 import { commandsOf, LAYER_2, metallbResource, startRouter } from './installation.ts'
 import { serveByBgp } from './modes.ts'
@@ -14,11 +13,10 @@ import { allows } from './network-policies.ts'
 import { keepsRoute } from './route-watch.ts'
 import { until } from './until.ts'
 
-const FOLDER = join(process.env.UPSTREAM_MANIFESTS ?? '.', 'operator')
-const skip = !existsSync(FOLDER) && "set UPSTREAM_MANIFESTS to a folder with upstream's operator/"
+const skip = !hasUpstream && "set UPSTREAM_MANIFESTS to a folder with upstream's operator/"
 const [REPLACE = '', ISOLATE = ''] = commandsOf('docs/guide/operator.md', "Replace upstream's operator")
 
-const read = (file: string) => readFileSync(join(FOLDER, file), 'utf8')
+const read = (file: string) => readUpstream(`operator/${file}`)
 const namesOf = async (kinds: string) =>
   (await kubectl('get', kinds, '-o', 'jsonpath={.items[*].metadata.name}')).split(' ')
 const podOf = async (name: string) => (await kube.get(daemonSets, { namespace, name })).spec.template.spec
@@ -90,7 +88,7 @@ describe("in place of upstream's operator v0.14.2, with FRR", { skip }, () => {
   // Its Pods do not start, because the nodes lack their images.
   before(() =>
     installOperator('v0.14.2', {}, () =>
-      must(['kubectl', 'create', '--field-manager=manager', '-f', join(FOLDER, 'v0.14.2-installed-frr.yaml')]),
+      must(['kubectl', 'create', '--field-manager=manager', '-f', '-'], { input: read('v0.14.2-installed-frr.yaml') }),
     ),
   )
 
