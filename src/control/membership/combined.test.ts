@@ -60,7 +60,7 @@ const CASES: readonly Case[] = [
     name: 'silent before it could announce',
     listed: { joining: true },
     evidence: direct('dead', 500, 'c'),
-    status: 'joining',
+    status: 'silent',
     counts: false,
   },
   { name: 'it never sent a heartbeat', status: 'listed', counts: true },

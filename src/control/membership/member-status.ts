@@ -46,9 +46,11 @@ export function combine({ self, listed, direct, nowMs, trustMs }: CombineInput):
     // Heartbeats come first: gossip may miss this node, and then the speaker would not count until the next push/pull.
     const isHeard = evidence?.state === 'alive' || evidence?.state === 'suspect'
     const joining = isHeard ? evidence.joining : member.joining
-    if (joining) statuses.set(node, 'joining')
-    else if (evidence === undefined) statuses.set(node, 'listed')
-    else statuses.set(node, statusOf(evidence, member.suspect, node, { listed, direct, nowMs, trustMs }))
+    const status = evidence ? statusOf(evidence, member.suspect, node, { listed, direct, nowMs, trustMs }) : 'listed'
+    // The majority rule counts a joining node as reached, so outdated gossip must not hide a silence.
+    const isMissed = status === 'silent' || status === 'unconfirmed'
+    if (joining) statuses.set(node, isMissed ? 'silent' : 'joining')
+    else statuses.set(node, status)
   }
   return statuses
 }
