@@ -152,9 +152,9 @@ describe('metallbctl demo', { skip }, () => {
   })
 
   test('the demo names missing programs', async t => {
-    const { code, stderr } = await ctl(['demo', '--name', 'labdemo'], { PATH: pathWithout(t, 'kubectl', 'arping') })
+    const { code, stderr } = await ctl(['demo', '--name', 'labdemo'], { PATH: pathWithout(t, 'kubectl', 'setpriv') })
     assert.equal(code, 1)
-    assert.equal(stderr, 'failed: the lab needs arping: install the Debian packages arping\n')
+    assert.equal(stderr, 'failed: the lab needs setpriv: install the Debian packages util-linux\n')
   })
 
   test('a second demo uses another name, and Ctrl-C removes each lab', async () => {
