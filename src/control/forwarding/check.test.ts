@@ -9,6 +9,7 @@ import { FakeKube } from '../../testing/fake-kube.ts'
 import { FakeLog } from '../../testing/fake-log.ts'
 import { FakeMetrics } from '../../testing/fake-metrics.ts'
 import { FakeMembership } from '../../testing/fake-speaker.ts'
+import { NEW_ENDPOINT_MS } from '../announce/recent-changes.ts'
 import { ForwardingCheck, GRACE_MS } from './index.ts'
 
 const HEALTH = '127.0.0.1 10256'
@@ -17,8 +18,8 @@ const METRICS = '127.0.0.1 10249'
 const SERVICE = aService({ ips: ['192.0.2.1', '2001:db8::1'], localTrafficPolicy: true, healthCheckNodePort: 31000 })
 const SERVICE_PORTS = ['10.0.0.1 31000', 'fd00::1 31000']
 
-/** The check of node-a. `passing` has the ports that answer 200; `other` is what node-b reports. */
-async function open(passing: Set<string>, other: Forwarding) {
+/** The check of node-a. `passing` has the ports that answer 200, `hanging` those that never answer; `other` is what node-b reports. */
+async function open(passing: Set<string>, other: Forwarding, hanging = new Set<string>()) {
   const [clock, kube, metrics] = [new FakeClock(), new FakeKube(), new FakeMetrics()]
   const addresses = ['10.0.0.1', 'fd00::1', '10.0.0.2'].map(address => ({ type: 'InternalIP', address }))
   kube.put(nodes, { metadata: { name: 'node-a' }, status: { addresses } })
@@ -31,8 +32,11 @@ async function open(passing: Set<string>, other: Forwarding) {
     node: 'node-a',
     target: { address: parseAddress('127.0.0.1')!, port: 10256 },
     drainCordoned: false,
-    get: async ({ address, port }) =>
-      passing.has(`${formatAddress(address)} ${port}`) ? { status: 200, body: 'kubeproxy_' } : { error: 'refused' },
+    get: async ({ address, port }) => {
+      const target = `${formatAddress(address)} ${port}`
+      if (hanging.has(target)) return new Promise(() => {})
+      return passing.has(target) ? { status: 200, body: 'kubeproxy_' } : { error: 'refused' }
+    },
     membership,
     services: kube.informer(services),
     nodes: kube.informer(nodes),
@@ -126,9 +130,21 @@ test("a Service's port is published while it fails in any address family", async
   const passing = new Set([HEALTH, SERVICE_PORTS[0]!])
   const { check, after } = await open(passing, 'confirmed')
   check.checkService(SERVICE)
-  assert.deepEqual((await after(200)).failingPorts, [31000])
+  assert.deepEqual((await after(300)).failingPorts, [31000])
   passing.add(SERVICE_PORTS[1]!)
   assert.deepEqual((await after(200)).failingPorts, [])
+})
+
+test("a Service's port is published before the other speakers stop waiting, also if kube-proxy is too busy to answer", async () => {
+  const { check, after } = await open(new Set([HEALTH, ...SERVICE_PORTS]), 'confirmed', new Set([SERVICE_PORTS[1]!]))
+  check.checkService(SERVICE)
+  assert.deepEqual((await after(NEW_ENDPOINT_MS - 100)).failingPorts, [31000])
+})
+
+test("a Service's port that passes at once is never published", async () => {
+  const { check, after } = await open(new Set([HEALTH, ...SERVICE_PORTS]), 'confirmed')
+  check.checkService(SERVICE)
+  for (let step = 0; step < 20; step++) assert.deepEqual((await after(50)).failingPorts, [])
 })
 
 test('a port that never answers is given up, but not while kube-proxy is away', async () => {

@@ -4,8 +4,10 @@ import type { Clock, Timer } from '../../ports/index.ts'
 import type { HttpGet } from './http-get.ts'
 import { GRACE_MS } from './verdict.ts'
 
-/** kube-proxy mostly needs less. The result must reach the other speakers while they still wait (`NEW_ENDPOINT_MS`). */
+/** kube-proxy mostly needs less. */
 const FIRST_CHECK_MS = 150
+/** A port that has not passed by then is published as failing. That must reach the other speakers while they still wait (`NEW_ENDPOINT_MS`). */
+const DEADLINE_MS = 250
 const MAX_INTERVAL_MS = 1000
 
 export interface ServiceChecksOptions {
@@ -22,7 +24,8 @@ interface Check {
   /** kube-proxy writes the rules of each address family by themselves, and has a listener for each. */
   readonly addresses: readonly Address[]
   readonly sinceMs: number
-  timer?: Timer
+  readonly deadline: Timer
+  next?: Timer
 }
 
 export class ServiceChecks {
@@ -39,19 +42,20 @@ export class ServiceChecks {
   }
 
   begin(port: number, addresses: readonly Address[]): void {
-    this.#running.get(port)?.timer?.cancel()
-    const check = { port, addresses, sinceMs: this.#options.clock.monotonic() }
+    const { clock } = this.#options
+    this.#end(port)
+    const deadline = clock.after(DEADLINE_MS, () => this.#markFailing(port))
+    const check = { port, addresses, sinceMs: clock.monotonic(), deadline }
     this.#running.set(port, check)
     this.#schedule(check, FIRST_CHECK_MS)
   }
 
   stop(): void {
-    for (const { timer } of this.#running.values()) timer?.cancel()
-    this.#running.clear()
+    for (const port of this.#running.keys()) this.#end(port)
   }
 
   #schedule(check: Check, inMs: number): void {
-    check.timer = this.#options.clock.after(inMs, () => void this.#run(check))
+    check.next = this.#options.clock.after(inMs, () => void this.#run(check))
   }
 
   async #run(check: Check): Promise<void> {
@@ -62,13 +66,21 @@ export class ServiceChecks {
     const elapsedMs = clock.monotonic() - sinceMs
     const passes = results.every(result => 'status' in result && result.status === 200)
     if (passes || (elapsedMs >= GRACE_MS && isConfirmed())) {
-      this.#running.delete(port)
+      this.#end(port)
       if (this.#failing.delete(port)) changed()
-      return
-    }
-    this.#schedule(check, Math.min(elapsedMs / 2, MAX_INTERVAL_MS))
+    } else this.#schedule(check, Math.min(elapsedMs / 2, MAX_INTERVAL_MS))
+  }
+
+  #markFailing(port: number): void {
     if (this.#failing.has(port)) return
     this.#failing.add(port)
-    changed()
+    this.#options.changed()
+  }
+
+  #end(port: number): void {
+    const check = this.#running.get(port)
+    check?.deadline.cancel()
+    check?.next?.cancel()
+    this.#running.delete(port)
   }
 }
