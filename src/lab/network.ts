@@ -111,7 +111,8 @@ function nodeLinks(node: NodePlan, { nodes, router }: Plan): string[] {
   return [
     `addr add ${node.mgmt}/24 dev mgmt0`,
     'link set dev mgmt0 up',
-    `link add cni0 ${BRIDGE}`,
+    // Without an address of its own a bridge takes that of a port, and Pods lose their gateway when another Pod ends.
+    `link add cni0 address ${node.mac.replace('02', '06')} ${BRIDGE}`,
     `addr add ${node.podGateway}/24 dev cni0`,
     `addr add ${node.podGateway6}/64 dev cni0 nodad`,
     'link set dev cni0 up',
