@@ -18,6 +18,8 @@ export class Announcements {
   readonly #protocols: readonly { protocol: AnnounceProtocol; current: Map<string, Announcement> }[]
   readonly #report: Report
   readonly #unreported: Parameters<Report['announced']>[] = []
+  /** The owner of each Service for which this node is the next in the election. */
+  readonly #standbyFor = new Map<string, string>()
 
   constructor(protocols: readonly AnnounceProtocol[], report: Report) {
     this.#protocols = protocols.map(protocol => ({ protocol, current: new Map<string, Announcement>() }))
@@ -27,6 +29,11 @@ export class Announcements {
   /** Services that any protocol announces, or should announce and cannot. */
   keys(): Set<string> {
     return new Set(this.#protocols.flatMap(({ current }) => [...current.keys()]))
+  }
+
+  /** Services for which this node is the next in the election, and whose owner is no longer a member. */
+  orphans(members: ReadonlySet<string> | undefined): string[] {
+    return [...this.#standbyFor.keys()].filter(service => members?.has(this.#standbyFor.get(service)!) === false)
   }
 
   /** The addresses announced for a Service; empty if it is not announced. */
@@ -56,6 +63,7 @@ export class Announcements {
       this.withdraw(service.key, { code: 'loadBalancerIPChanged', message: 'the addresses of the service changed' })
       break
     }
+    this.#standbyFor.delete(service.key)
     const outcomes: [string, Announcement | NotAnnounced][] = []
     for (const { protocol, current } of this.#protocols) {
       const desired = planners.get(protocol)!.shouldAnnounce(admitted)
@@ -64,6 +72,7 @@ export class Announcements {
       if ('addresses' in desired) current.set(service.key, desired)
       else {
         current.delete(service.key)
+        if (desired.standbyFor !== undefined) this.#standbyFor.set(service.key, desired.standbyFor)
         this.#report.notAnnounced(service.key, protocol.name, desired)
       }
       for (const step of steps) this.#perform(service, protocol, step)
@@ -79,6 +88,7 @@ export class Announcements {
   /** The Service has nothing to announce by any protocol. */
   refuse(service: string, reason: Reason): void {
     this.withdraw(service, reason)
+    this.#standbyFor.delete(service)
     const protocols = this.#protocols.map(({ protocol }) => protocol.name)
     this.#report.nothingToAnnounce(service, protocols, reason)
   }

@@ -155,6 +155,22 @@ test('the responder gets its table before gauge, event and log line are written'
   assert.deepEqual(reports(), [true, true, true])
 })
 
+test("a dead owner's addresses are announced before the other Services are looked at", async t => {
+  const { kube, membership, responder, log, settle } = await announcing()
+  kube.put(services, service('second', ['192.168.1.241'])) // node-c is first for it, and node-a second
+  kube.put(endpointSlices, slice('second', ['node-b']))
+  await settle()
+  log.lines.length = 0
+  const decided = () => log.lines.flatMap(({ fields }) => (fields.event === 'startUpdate' ? fields.service : []))
+  const atUpdate: unknown[][] = []
+  const update = t.mock.method(responder, 'update', async () => void atUpdate.push(decided()))
+  membership.set('node-a', 'node-b')
+  await settle()
+  assert.deepEqual(atUpdate, [['default/second']])
+  assert.equal(update.mock.calls[0]?.arguments[0]?.length, 2)
+  assert.ok(decided().includes('default/web'))
+})
+
 test('nothing is announced before configuration, caches and membership are ready; then `activate` is called', async () => {
   const { speaker, membership, responder, settle } = await bench({ joined: false })
   assert.equal(speaker.ready(), 'waiting to join the other speakers')

@@ -208,6 +208,7 @@ export class SpeakerController implements Task {
     if (key !== RELOAD && !this.#loaded) return 'done'
     const controller = key === RELOAD ? 'ServiceReconciler - reprocessAll' : 'ServiceReconciler'
     log.info({ controller, 'start reconcile': key })
+    if (key === RELOAD) await this.#takeOverOrphans(this.#config)
     const failed = await this.#apply(key === RELOAD ? this.#everything() : this.#services.sharers(key), this.#config)
     log.info({ controller, 'end reconcile': key })
     if (failed) {
@@ -216,6 +217,12 @@ export class SpeakerController implements Task {
     }
     if (key === RELOAD) this.#loadedAll(this.#config)
     return 'done'
+  }
+
+  /** Their clients wait, and deciding on all Services takes a tenth of a second for every thousand. That pass repeats what fails here. */
+  async #takeOverOrphans(config: Config): Promise<void> {
+    const orphans = this.#announcements.orphans(this.#options.membership.members())
+    if (orphans.length > 0) await this.#apply(orphans, config)
   }
 
   #everything(): Set<string> {

@@ -28,6 +28,8 @@ export interface NotAnnounced {
   readonly reasons: () => readonly [Reason, ...Reason[]]
   /** For metrics: the code of the most specific reason, without computing all reasons. `notAdvertised`: no advertisement selects it. */
   readonly cause: () => string
+  /** The owner, if this node is the next in the election. */
+  readonly standbyFor?: string | undefined
 }
 
 export type Step =

@@ -1,11 +1,11 @@
 /** Which node announces a Service by layer 2. */
 import {
+  betterCandidates,
   type Election,
   electionOrder,
   placeBalanced,
   placementLimits,
   preferredCandidates,
-  winsElection,
 } from '../election/index.ts'
 import { type Address, formatAddress } from '../ip/index.ts'
 import type { Reason } from '../reason.ts'
@@ -26,6 +26,8 @@ export interface Layer2Decision {
   readonly reasons: () => readonly [Reason, ...Reason[]]
   /** As in `NotAnnounced`. */
   readonly cause: () => string
+  /** As in `NotAnnounced`. */
+  readonly standbyFor: string | undefined
   /** Problems that do not keep the node from announcing. */
   readonly warnings: readonly Reason[]
   /** Interfaces that the advertisements select on this node; meaningless if it does not announce. */
@@ -42,6 +44,13 @@ interface Placement extends Balance {
   /** Owners by address. */
   readonly owners: ReadonlyMap<string, string>
 }
+
+interface Rank {
+  readonly wins: boolean
+  readonly standbyFor?: string
+}
+
+const NO_CANDIDATE: Rank = { wins: false }
 
 /** Decides for one state of the cluster. Services that share an address share one election. */
 export class Layer2Planner {
@@ -63,7 +72,7 @@ export class Layer2Planner {
     const eligibility = this.#eligibilityOf(admitted)
     const election = this.#election(eligibility)
     this.#moveOnTo(election)
-    const wins = eligibility.candidates.has(node) && this.#wins(node, election)
+    const { wins, standbyFor } = eligibility.candidates.has(node) ? this.#rankOf(node, election) : NO_CANDIDATE
     const minority = wins ? this.#state.minorities?.get(node) : undefined
     const announces = wins && minority === undefined
     const passedOver = election.passedOver.get(node)
@@ -80,6 +89,7 @@ export class Layer2Planner {
         if (minority !== undefined) return 'minorityPartition'
         return causeAgainst(eligibility, node, this.#state) ?? passedOver?.code ?? 'electionLost'
       },
+      standbyFor,
       warnings: announces ? this.#candidates.warningsFor(node) : [],
       interfaces: selectedInterfaces(eligibility.ads, node),
     }
@@ -106,9 +116,12 @@ export class Layer2Planner {
     this.#elections.delete(previous.services[0]!)
   }
 
-  #wins(node: string, election: GroupElection): boolean {
+  #rankOf(node: string, election: GroupElection): Rank {
     const { hash, options } = this.#state
-    return options.balanced ? this.#placedOwner(election) === node : winsElection(node, election, hash)
+    if (options.balanced) return { wins: this.#placedOwner(election) === node }
+    if (!election.candidates.has(node)) return NO_CANDIDATE
+    const better = betterCandidates(node, election, hash)
+    return better.length === 1 ? { wins: false, standbyFor: better[0]! } : { wins: better.length === 0 }
   }
 
   #resultOf(election: GroupElection): ElectionResult {

@@ -3,7 +3,7 @@ import { test } from 'node:test'
 import fc from 'fast-check'
 import { sha256 } from '../../adapters/system/hash.ts'
 import { parseAddress } from '../ip/index.ts'
-import { electionOrder, type Hash, winsElection } from './index.ts'
+import { betterCandidates, electionOrder, type Hash } from './index.ts'
 
 const NODES = ['node-a', 'node-b', 'node-c', 'worker-1', 'worker-2']
 
@@ -98,13 +98,15 @@ test('when a node leaves, only its own addresses move', () => {
   )
 })
 
-test('the first in order wins, and no other node', () => {
+test('the better candidates show who is first and who is second', () => {
   fc.assert(
     fc.property(someNodes, fc.array(fc.integer({ min: 1, max: 3 })), (nodes, numbers) => {
       const scores = new Map(numbers.map((score, index) => [nodes[index] ?? '', score]))
       const election = { candidates: new Set(nodes), address: parseAddress('10.0.0.5')!, scores }
-      const winners = [...nodes, 'somebody else'].filter(node => winsElection(node, election, sha256))
-      assert.deepEqual(winners, electionOrder(election, sha256).slice(0, 1))
+      const [owner, successor, ...others] = electionOrder(election, sha256)
+      assert.deepEqual(betterCandidates(owner!, election, sha256), [])
+      assert.deepEqual(betterCandidates(successor!, election, sha256), [owner])
+      for (const node of others) assert.equal(betterCandidates(node, election, sha256).length, 2)
     }),
   )
 })

@@ -32,15 +32,17 @@ export function electionOrder(election: Election, hash: Hash): string[] {
 }
 
 /**
- * Whether the node is the first in that order. Each speaker asks this for every address after every membership event, so it stops
- * at the first better candidate: among many nodes it hashes only a few.
+ * Up to two candidates that come before the node in that order: none if it is the owner, one if it is the owner's successor. Each
+ * speaker asks this for every address after every membership event. Among many nodes it hashes only a few.
  */
-export function winsElection(node: string, election: Election, hash: Hash): boolean {
-  if (!election.candidates.has(node)) return false
+export function betterCandidates(node: string, election: Election, hash: Hash): string[] {
   const own = candidateOf(node, election, hash)
-  for (const other of election.candidates)
-    if (other !== node && compareCandidates(candidateOf(other, election, hash), own) < 0) return false
-  return true
+  const better: string[] = []
+  for (const other of election.candidates) {
+    if (other !== node && compareCandidates(candidateOf(other, election, hash), own) < 0) better.push(other)
+    if (better.length === 2) break
+  }
+  return better
 }
 
 function candidateOf(node: string, { address, scores }: Election, hash: Hash): Candidate {
