@@ -1,10 +1,9 @@
 /** Pools with IPv4 and IPv6 for layer 2 and for BGP, and a router that has a session with BFD to each node. */
 import { SERVICE_RANGE, SERVICE_RANGE6 } from '../../src/lab/index.ts'
-import { bgpGuide } from '../e2e/bgp-router.ts'
 import { serviceYaml } from '../e2e/harness.ts'
 import type { Frr } from '../interop/frr.ts'
-import { addressesOf, client, node, owner, plan, router } from './cluster.ts'
-import { LAYER_2, startRouter } from './installation.ts'
+import { addressesOf, client, NAMESPACE, node, owner, plan, router } from './cluster.ts'
+import { startRouter } from './installation.ts'
 import { until } from './until.ts'
 
 /** Long enough for a busy machine. */
@@ -12,12 +11,44 @@ const BFD_MS = 400
 
 export const NODES = plan.nodes.map(({ name }) => name)
 
-export const DUAL_STACK_POOLS = [
-  LAYER_2.replace(SERVICE_RANGE, `${SERVICE_RANGE}, '${SERVICE_RANGE6}'`),
-  bgpGuide(BFD_MS)
-    .replace('[203.0.113.0/24]', `[203.0.113.0/24, '2001:db8:113::/120'], autoAssign: false`)
-    .replace('  bfdProfile:', '  dualStackAddressFamily: true\n  bfdProfile:'),
-].join('\n')
+export const DUAL_STACK_POOLS = `
+apiVersion: metallb.io/v1beta1
+kind: IPAddressPool
+metadata: { name: lan, namespace: ${NAMESPACE} }
+spec: { addresses: [${SERVICE_RANGE}, '${SERVICE_RANGE6}'] }
+---
+apiVersion: metallb.io/v1beta1
+kind: L2Advertisement
+metadata: { name: lan, namespace: ${NAMESPACE} }
+spec: { ipAddressPools: [lan] }
+---
+apiVersion: metallb.io/v1beta1
+kind: IPAddressPool
+metadata: { name: bgp, namespace: ${NAMESPACE} }
+spec: { addresses: [203.0.113.0/24, '2001:db8:113::/120'], autoAssign: false }
+---
+apiVersion: metallb.io/v1beta1
+kind: BGPAdvertisement
+metadata: { name: bgp, namespace: ${NAMESPACE} }
+spec: { ipAddressPools: [bgp] }
+---
+apiVersion: metallb.io/v1beta1
+kind: BFDProfile
+metadata: { name: fast, namespace: ${NAMESPACE} }
+spec: { receiveInterval: ${BFD_MS}, transmitInterval: ${BFD_MS}, detectMultiplier: 3 }
+---
+apiVersion: metallb.io/v1beta2
+kind: BGPPeer
+metadata: { name: tor, namespace: ${NAMESPACE} }
+spec:
+  myASN: 64512
+  peerASN: 64513
+  peerAddress: ${plan.router.address}
+  holdTime: 9s
+  password: secret
+  dualStackAddressFamily: true
+  bfdProfile: fast
+---`
 
 export function dualStackService(name: string, app: string, pool: 'lan' | 'bgp', policy = 'Cluster'): string {
   const yaml = serviceYaml(name, app, `ipFamilyPolicy: RequireDualStack, externalTrafficPolicy: ${policy}`)

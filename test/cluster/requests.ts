@@ -1,6 +1,8 @@
 /** A client that opens ten connections a second to each address, and tells new connections that fail from open ones that break. */
 import assert from 'node:assert/strict'
 import { connect } from 'node:net'
+import { plan } from './cluster.ts'
+import { speakerLog } from './daemons.ts'
 import { until } from './until.ts'
 
 const INTERVAL_MS = 100
@@ -53,6 +55,13 @@ export async function noRequestFails(addresses: readonly string[], change: () =>
   const summary = `${results.length} requests, ${failed.length} failed, ${broken.length} broke while open`
   const details = [...failed, ...broken].map(result => Object.values(result).join(' '))
   const isFine = failed.length === 0 && broken.length <= MAX_BROKEN_PER_ADDRESS * addresses.length
-  assert.ok(isFine, [summary, ...details.slice(0, 40)].join('\n'))
+  if (!isFine) assert.fail([summary, ...details.slice(0, 40), ...logsAround((failed[0] ?? broken[0])!.sent)].join('\n'))
   return summary
+}
+
+/** What the speakers logged in the seconds around a time. The container runtime begins each line with its time. */
+function logsAround(time: string): string[] {
+  const isNear = (line: string) => Math.abs(Date.parse(line.split(' ', 1)[0]!) - Date.parse(time)) < 4000
+  const matters = (line: string) => isNear(line) && !line.includes(' reconcile"')
+  return plan.nodes.flatMap(({ name }) => [`speaker on ${name}:`, ...speakerLog(name).filter(matters).slice(0, 30)])
 }
