@@ -5,7 +5,7 @@ import { execFileSync, fork, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { Connection, KubeClient, loadAccess } from '../src/adapters/kube/index.ts'
-import { linuxStreams } from '../src/adapters/linux/tcp.ts'
+import { linuxStreams } from '../src/adapters/linux/sockets/tcp.ts'
 import { systemClock as clock } from '../src/adapters/system/clock.ts'
 import { systemRandom as random } from '../src/adapters/system/random.ts'
 import {

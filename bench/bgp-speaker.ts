@@ -2,10 +2,10 @@
 // Everything runs in this process, over the loopback interface. Run: node bench/run.ts bgp-speaker
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { availableParallelism } from 'node:os'
-import { linuxStreams } from '../src/adapters/linux/tcp.ts'
+import { linuxStreams } from '../src/adapters/linux/sockets/tcp.ts'
 import { systemClock as clock } from '../src/adapters/system/clock.ts'
 import { systemRandom as random } from '../src/adapters/system/random.ts'
-import { BgpProtocol, NativeSessions, Rib } from '../src/control/bgp/index.ts'
+import { BgpProtocol, NativeSessions, Rib } from '../src/control/speaker/bgp/index.ts'
 import { type Prefix, parseAddress } from '../src/core/ip/index.ts'
 import { silent } from '../src/ports/index.ts'
 import { Session } from '../src/protocols/bgp/index.ts'

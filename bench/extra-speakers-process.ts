@@ -7,7 +7,7 @@ import { systemRandom as random } from '../src/adapters/system/random.ts'
 import { systemStreams } from '../src/adapters/system/tcp.ts'
 import { openUdp } from '../src/adapters/system/udp.ts'
 import { readSecrets } from '../src/apps/speaker/memberlist-keys.ts'
-import { writeMeta } from '../src/control/membership/meta.ts'
+import { writeMeta } from '../src/control/speaker/membership/meta.ts'
 import { parseAddress } from '../src/core/ip/index.ts'
 import { silent } from '../src/ports/index.ts'
 import {

@@ -1,6 +1,6 @@
 /** Nodes and routers, with the state of each session between them. */
 import { useEffect, useState } from 'preact/hooks'
-import type { Model, SessionRow } from '../control/console/index.ts'
+import type { Model, SessionRow } from '../inspect/console/index.ts'
 import { count, duration } from './text.ts'
 
 export function BgpView({ model: { nodes, routers, sessions, cluster } }: { readonly model: Model }) {

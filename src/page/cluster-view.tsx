@@ -1,6 +1,6 @@
 /** The routers, the nodes, and the addresses at the nodes that answer for them. */
 import { useLayoutEffect, useRef } from 'preact/hooks'
-import type { Entry, Model, NodeRow, ServiceRow } from '../control/console/index.ts'
+import type { Entry, Model, NodeRow, ServiceRow } from '../inspect/console/index.ts'
 import { Links } from './links.tsx'
 import { count } from './text.ts'
 import { EntryList } from './timeline-view.tsx'

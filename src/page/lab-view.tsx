@@ -1,6 +1,6 @@
 /** Faults of a lab by the press of a button, and the failover that follows. */
 import { useEffect, useLayoutEffect, useState } from 'preact/hooks'
-import type { Model, ServiceRow } from '../control/console/index.ts'
+import type { Model, ServiceRow } from '../inspect/console/index.ts'
 import { type Fault, Lanes } from './lanes.tsx'
 import { ask, type Lab, useLanes } from './live.tsx'
 import { type LaneEvent, type Outage, outageSince } from './outage.ts'

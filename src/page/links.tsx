@@ -1,5 +1,5 @@
 /** Lines from the network and the routers to the nodes. The cards of the nodes say the same in words. */
-import type { Model, NodeRow, SessionRow } from '../control/console/index.ts'
+import type { Model, NodeRow, SessionRow } from '../inspect/console/index.ts'
 
 /** With more nodes the cards need several rows, and lines would cross them. */
 export const MOST_IN_A_ROW = 6

@@ -1,6 +1,6 @@
 /** Receives data from the server, as long as the page can be seen. */
 import { useEffect, useState } from 'preact/hooks'
-import type { Changes, Entry, Model, ServicePath } from '../control/console/index.ts'
+import type { Changes, Entry, Model, ServicePath } from '../inspect/console/index.ts'
 import { withChanges } from './model.ts'
 import type { LaneEvent } from './outage.ts'
 

@@ -1,5 +1,5 @@
 /** The page's copy of what the server sends. */
-import type { Changes, Model, Rows } from '../control/console/index.ts'
+import type { Changes, Model, Rows } from '../inspect/console/index.ts'
 
 type Row = Rows[keyof Rows]
 

@@ -1,6 +1,6 @@
 /** The way of clients to one Service, link by link. */
 import { useEffect, useState } from 'preact/hooks'
-import type { Link, ServicePath } from '../control/console/index.ts'
+import type { Link, ServicePath } from '../inspect/console/index.ts'
 import { ask, usePath } from './live.tsx'
 
 const TITLES: Readonly<Record<Link['link'], string>> = {

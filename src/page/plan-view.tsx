@@ -1,6 +1,6 @@
 /** A change before it is applied: which addresses and owners would move. */
 import { useState } from 'preact/hooks'
-import type { PlannedChange, ShownPreview } from '../control/preview/index.ts'
+import type { PlannedChange, ShownPreview } from '../inspect/plan/index.ts'
 import { ask } from './live.tsx'
 import { count } from './text.ts'
 

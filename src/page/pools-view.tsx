@@ -1,7 +1,7 @@
 /** The addresses of each pool, and who has them. */
 import { useMemo, useRef, useState } from 'preact/hooks'
-import type { Kept, Model, PoolRow, RestingRow } from '../control/console/index.ts'
 import { formatAddress, parseAddress, type Range, rangeContains, rangeSize } from '../core/ip/index.ts'
+import type { Kept, Model, PoolRow, RestingRow } from '../inspect/console/index.ts'
 import { type Cell, cellSize, cellsOf, closerLook, type Held, partsIn, rangeText } from './blocks.ts'
 import { clock, count } from './text.ts'
 

@@ -1,5 +1,5 @@
 import { useState } from 'preact/hooks'
-import type { ServiceRow } from '../control/console/index.ts'
+import type { ServiceRow } from '../inspect/console/index.ts'
 import { LongTable } from './long-table.tsx'
 import { count } from './text.ts'
 

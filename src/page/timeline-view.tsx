@@ -1,4 +1,4 @@
-import type { Entry } from '../control/console/index.ts'
+import type { Entry } from '../inspect/console/index.ts'
 import { clock } from './text.ts'
 
 export function TimelineView({ entries }: { readonly entries: readonly Entry[] }) {

@@ -1,6 +1,6 @@
 /** The BGP part of a speaker on a fake network, with routers as its neighbors. */
 import assert from 'node:assert/strict'
-import { BgpProtocol, type KnownRouters, NativeSessions, Rib, type Routers } from '../control/bgp/index.ts'
+import { BgpProtocol, type KnownRouters, NativeSessions, Rib, type Routers } from '../control/speaker/bgp/index.ts'
 import type { ServiceRoute } from '../core/announcement/index.ts'
 import type { BfdProfile, Peer } from '../core/config/index.ts'
 import { type Address, formatPrefix, parseAddress, parsePrefix } from '../core/ip/index.ts'

@@ -1,4 +1,4 @@
-/** Kubernetes objects of a small cluster, as input for `clusterOf` in control/explain. */
+/** Kubernetes objects of a small cluster, as input for `clusterOf` in inspect/explain. */
 import type { KubeObject } from '../core/object.ts'
 
 export const object = (

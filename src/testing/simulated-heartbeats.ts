@@ -1,4 +1,4 @@
-import { followSpeakers, type Peers } from '../control/membership/index.ts'
+import { followSpeakers, type Peers } from '../control/speaker/membership/index.ts'
 import type {
   Clock,
   DatagramSocket,
@@ -25,11 +25,11 @@ export interface SimulatedHeartbeatOptions {
   readonly refused?: (code: RefusedPacket) => void
 }
 
-/** As `adapters/linux/heartbeat-thread.ts`. */
+/** As `adapters/linux/heartbeat/thread.ts`. */
 const LEAVES = 3
 const LEAVE_GAP_MS = 20
 
-/** What `adapters/linux/heartbeats.ts` and its thread do in a speaker, over any socket and clock. */
+/** What `adapters/linux/heartbeat/heartbeats.ts` and its thread do in a speaker, over any socket and clock. */
 export class SimulatedHeartbeats implements Heartbeats {
   readonly #options: SimulatedHeartbeatOptions
   readonly #endpoint: Endpoint

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import { createSocket, type Socket } from 'node:dgram'
 import { once } from 'node:events'
 import { type TestContext, test } from 'node:test'
-import { BfdReceivers } from '../../src/adapters/linux/bfd-receivers.ts'
+import { BfdReceivers } from '../../src/adapters/linux/bfd/receivers.ts'
 import { parseAddress } from '../../src/core/ip/index.ts'
 import { isolateLoopback } from './loopback.ts'
 

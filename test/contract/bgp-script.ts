@@ -1,7 +1,7 @@
 /** Our session with a scripted router, over real TCP. The test controls the time. */
 import assert from 'node:assert/strict'
 import { createServer, type Server, type Socket } from 'node:net'
-import { linuxStreams } from '../../src/adapters/linux/tcp.ts'
+import { linuxStreams } from '../../src/adapters/linux/sockets/tcp.ts'
 import { parseAddress } from '../../src/core/ip/index.ts'
 import {
   decodeMessage,

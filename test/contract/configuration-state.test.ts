@@ -8,7 +8,7 @@ import {
   configurationStates,
   customResourceDefinitions,
 } from '../../src/api/index.ts'
-import { type LoadResult, StateReporter } from '../../src/control/config/state.ts'
+import { type LoadResult, StateReporter } from '../../src/control/shared/config/state.ts'
 import { FakeKube } from '../../src/testing/fake-kube.ts'
 import { FakeLog } from '../../src/testing/fake-log.ts'
 import { clientAndServer } from './kube-api.ts'

@@ -96,10 +96,10 @@ test('the files named in ARCHITECTURE exist', () => {
 
 test('ARCHITECTURE lists exactly the folders of the sources', () => {
   const map = readFileSync('docs/ARCHITECTURE.md', 'utf8')
-  const listed = [...map.matchAll(/^\| `(src\/[a-z]+)` \| (.*) \|$/gm)].flatMap(([, folder, parts]) =>
+  const listed = [...map.matchAll(/^\| `(src\/[a-z/]+)` \| (.*) \|$/gm)].flatMap(([, folder, parts]) =>
     (parts!.replace(/\([^)]*\)/g, '').match(/(?<=`)[a-z0-9-]+(?=`)/g) ?? []).map(part => `${folder}/${part}`),
   )
-  const present = new Set(globSync('src/*/*/*.ts').map(dirname))
+  const present = new Set(globSync(['src/*/*/', 'src/control/{controller,speaker,shared}/*/']))
   assert.deepEqual(listed.sort(), [...present].sort())
 })
 

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { execFileSync } from 'node:child_process'
 import { test } from 'node:test'
-import { NetlinkReader } from '../../src/adapters/linux/netlink.ts'
-import { RoutingNetlink } from '../../src/adapters/linux/netlink-socket.ts'
+import { NetlinkReader } from '../../src/adapters/linux/netlink/reader.ts'
+import { RoutingNetlink } from '../../src/adapters/linux/netlink/socket.ts'
 import { whyNoRoot } from '../skip.ts'
 import { enterFreshNetwork } from './fresh-network.ts'
 

@@ -4,7 +4,7 @@ import { globSync, readFileSync } from 'node:fs'
 import { test } from 'node:test'
 import { parse, parseAllDocuments } from 'yaml'
 import * as api from '../../src/api/index.ts'
-import { TYPES } from '../../src/control/webhooks/endpoints.ts'
+import { TYPES } from '../../src/control/controller/webhooks/endpoints.ts'
 import type { ResourceType } from '../../src/core/object.ts'
 import type { KubeJson } from '../../src/lab/apiserver/index.ts'
 import { isAllowed, Store } from '../../src/lab/apiserver/index.ts'
@@ -14,21 +14,26 @@ const NAMESPACE = 'metallb-system'
 const VERBS: Readonly<Record<string, string>> = { replace: 'update' }
 
 /** The files with API requests of both daemons, and of each. */
-const BOTH = ['src/apps/daemon.ts', 'src/adapters/kube/events.ts', 'src/adapters/http/*.ts', 'src/control/config/*.ts']
+const BOTH = [
+  'src/apps/daemon.ts',
+  'src/adapters/kube/events.ts',
+  'src/adapters/http/*.ts',
+  'src/control/shared/config/*.ts',
+]
 const CODE: Readonly<Record<Daemon, readonly string[]>> = {
   controller: [
-    ...['src/apps/controller/*.ts', 'src/adapters/kube/lease.ts', 'src/control/{services,pool-status}/*.ts'],
-    'src/control/{certificates,cluster-use,webhooks}/*.ts',
+    ...['src/apps/controller/*.ts', 'src/adapters/kube/lease.ts', 'src/control/controller/{services,pool-status}/*.ts'],
+    'src/control/{controller/certificates,controller/webhooks,shared/cluster-use}/*.ts',
   ],
   speaker: [
     'src/apps/speaker/*.ts',
-    'src/control/{announce,bgp,frr,frr-k8s,membership,service-status}/*.ts',
-    'src/control/dead-nodes/reporter.ts',
+    'src/control/speaker/{announce,bgp,frr,frr-k8s,membership,service-status}/*.ts',
+    'src/control/shared/dead-nodes/reporter.ts',
   ],
 }
 
 /** The files whose requests the controller makes only with `--fast-endpoint-removal`. */
-const REMOVAL = ['src/apps/controller/dead-nodes.ts', 'src/control/dead-nodes/not-ready.ts']
+const REMOVAL = ['src/apps/controller/dead-nodes.ts', 'src/control/shared/dead-nodes/not-ready.ts']
 
 const named = (type: object) => type as ResourceType
 const ofGroup = (group: string, plural: string) => ({ group, plural, namespaced: false }) as ResourceType
@@ -36,14 +41,15 @@ const SERVICE_STATUSES = [api.serviceL2Statuses, api.serviceBGPStatuses].map(nam
 
 /** The resource types for expressions that are not the name of an export of src/api, by file and expression. */
 const ALIASES: Readonly<Record<string, readonly ResourceType[]>> = {
-  'src/control/service-status/controller.ts this.#kind.type': SERVICE_STATUSES,
-  'src/control/service-status/controller.ts type': SERVICE_STATUSES,
-  'src/control/webhooks/admission.ts type': Object.values(TYPES).map(named),
-  'src/control/certificates/rotation.ts type': [api.validatingWebhookConfigurations, api.customResourceDefinitions].map(
-    named,
-  ),
+  'src/control/speaker/service-status/controller.ts this.#kind.type': SERVICE_STATUSES,
+  'src/control/speaker/service-status/controller.ts type': SERVICE_STATUSES,
+  'src/control/controller/webhooks/admission.ts type': Object.values(TYPES).map(named),
+  'src/control/controller/certificates/rotation.ts type': [
+    api.validatingWebhookConfigurations,
+    api.customResourceDefinitions,
+  ].map(named),
   'src/apps/controller/memberlist-secret.ts deployments': [{ ...ofGroup('apps', 'deployments'), namespaced: true }],
-  'src/control/cluster-use/cluster-use.ts serviceCidrs': [ofGroup('networking.k8s.io', 'servicecidrs')],
+  'src/control/shared/cluster-use/cluster-use.ts serviceCidrs': [ofGroup('networking.k8s.io', 'servicecidrs')],
   'src/adapters/http/access-review.ts type': [
     ofGroup('authentication.k8s.io', 'tokenreviews'),
     ofGroup('authorization.k8s.io', 'subjectaccessreviews'),

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { beforeEach, test } from 'node:test'
-import { linuxStreams } from '../../src/adapters/linux/tcp.ts'
+import { linuxStreams } from '../../src/adapters/linux/sockets/tcp.ts'
 import type { TcpAoKey } from '../../src/core/config/index.ts'
 import { type Address, parseAddress } from '../../src/core/ip/index.ts'
 import type { Stream, StreamAdjustment, StreamEvents } from '../../src/ports/index.ts'

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { createServer, type Socket } from 'node:net'
 import { test } from 'node:test'
-import { linuxStreams } from '../../src/adapters/linux/tcp.ts'
+import { linuxStreams } from '../../src/adapters/linux/sockets/tcp.ts'
 import { systemStreams } from '../../src/adapters/system/tcp.ts'
 import { parseAddress } from '../../src/core/ip/index.ts'
 import type { StreamEvents } from '../../src/ports/index.ts'

@@ -1,7 +1,8 @@
 // Sends one unsolicited neighbor advertisement for an IPv6 address. Run in a namespace with eth0: claimant.ts MAC
 // ADDRESS
-import { NdpSocket } from '../../src/adapters/linux/ndp-socket.ts'
-import { NetlinkReader } from '../../src/adapters/linux/netlink.ts'
+
+import { NetlinkReader } from '../../src/adapters/linux/netlink/reader.ts'
+import { NdpSocket } from '../../src/adapters/linux/sockets/ndp-socket.ts'
 import { type Mac, parseAddress } from '../../src/core/ip/index.ts'
 import { ETHERTYPE_IPV6, encodeFrame } from '../../src/protocols/ethernet/index.ts'
 import { ALL_NODES, encodePacket, groupMac } from '../../src/protocols/ndp/index.ts'

@@ -1,7 +1,7 @@
 // A worker that crashes at its start while the directory DYING_WORKER has files, and deletes one of them each time.
 import { readdirSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
-import { runLayer2Worker } from '../../src/adapters/linux/layer2-worker.ts'
+import { runLayer2Worker } from '../../src/adapters/linux/layer2/worker.ts'
 
 const directory = process.env.DYING_WORKER!
 const [file] = readdirSync(directory)

@@ -12,7 +12,7 @@ import {
   followSpeakers,
   MemberlistMembership,
   RefusedPackets,
-} from '../../src/control/membership/index.ts'
+} from '../../src/control/speaker/membership/index.ts'
 import { parseAddress } from '../../src/core/ip/index.ts'
 import { silent } from '../../src/ports/index.ts'
 import { FAST_LAN } from '../../src/protocols/memberlist/index.ts'

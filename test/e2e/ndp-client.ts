@@ -1,6 +1,7 @@
 // The NDP side of the client on the segment of arp-segment.ts.
-import { NdpSocket } from '../../src/adapters/linux/ndp-socket.ts'
-import { NetlinkReader } from '../../src/adapters/linux/netlink.ts'
+
+import { NetlinkReader } from '../../src/adapters/linux/netlink/reader.ts'
+import { NdpSocket } from '../../src/adapters/linux/sockets/ndp-socket.ts'
 import { type Mac, parseAddress } from '../../src/core/ip/index.ts'
 import { ETHERTYPE_IPV6, encodeFrame, linkLocal } from '../../src/protocols/ethernet/index.ts'
 import {

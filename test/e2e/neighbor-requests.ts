@@ -1,8 +1,8 @@
 // Sends an ARP or NDP request for an address every millisecond until SIGTERM, each from a different sender address.
 // Prints statistics after every 100 replies and at the end. Run in a namespace: neighbor-requests.ts INTERFACE_INDEX
 // MAC ADDRESS
-import { NdpSocket } from '../../src/adapters/linux/ndp-socket.ts'
-import { HOST_AND_BROADCAST, PacketSocket } from '../../src/adapters/linux/packet-socket.ts'
+import { NdpSocket } from '../../src/adapters/linux/sockets/ndp-socket.ts'
+import { HOST_AND_BROADCAST, PacketSocket } from '../../src/adapters/linux/sockets/packet-socket.ts'
 import { type Mac, parseAddress } from '../../src/core/ip/index.ts'
 import { decodeArp, encodeArp, REPLY, REQUEST } from '../../src/protocols/arp/index.ts'
 import { decodeFrame, ETHERTYPE_ARP, ETHERTYPE_IPV6, encodeFrame } from '../../src/protocols/ethernet/index.ts'

@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { after, before, describe, test } from 'node:test'
 import { type ServiceResource, services } from '../../src/api/kubernetes/index.ts'
-import type { PlannedService } from '../../src/control/preview/index.ts'
+import type { PlannedService } from '../../src/inspect/plan/index.ts'
 import { type Lab, startLab, waitFor } from '../../src/lab/index.ts'
 import { podsReady, podYaml, serviceYaml, whyNoLab } from './harness.ts'
 

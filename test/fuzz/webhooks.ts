@@ -1,7 +1,7 @@
 // Fuzz test: arbitrary JSON, and reviews with arbitrary parts, for every webhook handler.
 import assert from 'node:assert/strict'
 import fc from 'fast-check'
-import { ENDPOINTS, webhookHandlers } from '../../src/control/webhooks/index.ts'
+import { ENDPOINTS, webhookHandlers } from '../../src/control/controller/webhooks/index.ts'
 import { silent } from '../../src/ports/index.ts'
 import { FakeKube } from '../../src/testing/fake-kube.ts'
 

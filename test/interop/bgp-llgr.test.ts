@@ -4,10 +4,10 @@
  */
 import assert from 'node:assert/strict'
 import { after, before, describe, test } from 'node:test'
-import { linuxStreams } from '../../src/adapters/linux/tcp.ts'
+import { linuxStreams } from '../../src/adapters/linux/sockets/tcp.ts'
 import { systemClock as clock } from '../../src/adapters/system/clock.ts'
 import { systemRandom as random } from '../../src/adapters/system/random.ts'
-import { type AddressedPeer, settingsOf, targetOf } from '../../src/control/bgp/settings.ts'
+import { type AddressedPeer, settingsOf, targetOf } from '../../src/control/speaker/bgp/settings.ts'
 import { parseAddress, parsePrefix } from '../../src/core/ip/index.ts'
 import { waitFor } from '../../src/lab/index.ts'
 import { Session } from '../../src/protocols/bgp/index.ts'

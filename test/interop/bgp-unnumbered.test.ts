@@ -10,7 +10,7 @@ import { LinuxLayer2Responder, LinuxLiveness, openRouterLink } from '../../src/a
 import { systemClock as clock } from '../../src/adapters/system/clock.ts'
 import { bfdWorkerUrl } from '../../src/apps/speaker/bfd-worker-url.ts'
 import { responderWorkerUrl } from '../../src/apps/speaker/responder-worker-url.ts'
-import { LinkRouters } from '../../src/control/bgp/index.ts'
+import { LinkRouters } from '../../src/control/speaker/bgp/index.ts'
 import { must, run, waitFor } from '../../src/lab/index.ts'
 import { silent } from '../../src/ports/index.ts'
 import { FakeMetrics } from '../../src/testing/fake-metrics.ts'

@@ -2,7 +2,7 @@
 // file.
 import { readdirSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
-import { runBfdWorker } from '../../src/adapters/linux/bfd-worker.ts'
+import { runBfdWorker } from '../../src/adapters/linux/bfd/worker.ts'
 
 const directory = process.env.DYING_WORKER!
 const [death] = readdirSync(directory)

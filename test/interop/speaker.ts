@@ -1,8 +1,8 @@
 /** The BGP part of a speaker in this process, with real sockets and clock. */
-import { linuxStreams } from '../../src/adapters/linux/tcp.ts'
+import { linuxStreams } from '../../src/adapters/linux/sockets/tcp.ts'
 import { systemClock as clock } from '../../src/adapters/system/clock.ts'
 import { systemRandom as random } from '../../src/adapters/system/random.ts'
-import { BgpProtocol, NativeSessions, Rib, type Routers } from '../../src/control/bgp/index.ts'
+import { BgpProtocol, NativeSessions, Rib, type Routers } from '../../src/control/speaker/bgp/index.ts'
 import type { ServiceRoute } from '../../src/core/announcement/index.ts'
 import type { BfdProfile, Peer } from '../../src/core/config/index.ts'
 import { parseAddress, parsePrefix } from '../../src/core/ip/index.ts'

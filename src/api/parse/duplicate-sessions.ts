@@ -1,4 +1,4 @@
-/** Finds BGPPeers that would have the same session on a node. Only one of them gets it (see control/bgp). */
+/** Finds BGPPeers that would have the same session on a node. Only one of them gets it (see control/speaker/bgp). */
 import { type BGPPeerResource, bgpPeers } from '../bgp-peer.ts'
 import { NODE_OVERRIDES } from './node-overrides.ts'
 import { type Report, reportOn } from './objects.ts'

@@ -2,7 +2,7 @@
 
 import type { Connection } from '../../adapters/kube/index.ts'
 import type { PodResource } from '../../api/index.ts'
-import { isOwnContainer, redactLog } from '../../control/bundle/index.ts'
+import { isOwnContainer, redactLog } from '../../inspect/bundle/index.ts'
 
 /** The newest lines of each container; at some 300 bytes a line, 100 containers have less than 100 MiB. */
 const LINES = 3000

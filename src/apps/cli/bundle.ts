@@ -5,6 +5,7 @@ import { Connection, KubeClient } from '../../adapters/kube/index.ts'
 import { systemClock as clock } from '../../adapters/system/clock.ts'
 import { systemRandom as random } from '../../adapters/system/random.ts'
 import type { PodResource } from '../../api/index.ts'
+import type { KubeObject } from '../../core/object.ts'
 import {
   fitInto,
   knownSecrets,
@@ -14,10 +15,9 @@ import {
   redactObjects,
   redactText,
   withoutSecrets,
-} from '../../control/bundle/index.ts'
-import { type Diagnosis, diagnoseService } from '../../control/diagnose/index.ts'
-import { podsOf } from '../../control/explain/index.ts'
-import type { KubeObject } from '../../core/object.ts'
+} from '../../inspect/bundle/index.ts'
+import { type Diagnosis, diagnoseService } from '../../inspect/diagnose/index.ts'
+import { podsOf } from '../../inspect/explain/index.ts'
 import { KubeError } from '../../ports/index.ts'
 import { STATE_PATH } from '../speaker/state.ts'
 import { BUNDLE_FILE, type BundleFacts, writeBundle } from './bundle-file.ts'

@@ -1,6 +1,6 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import { type LeaseResource, leases } from '../../api/index.ts'
-import type { Cluster } from '../../control/explain/index.ts'
+import type { Cluster } from '../../inspect/explain/index.ts'
 import { type KubeApi, KubeError } from '../../ports/index.ts'
 
 /** The controller renews its Lease every 2 to 2.4 seconds. */

@@ -3,7 +3,7 @@
  * are missing: their effect depends on the current state of the speakers, so it is listed under "Not known".
  */
 import { sha256 } from '../../adapters/system/hash.ts'
-import type { ExplainOptions } from '../../control/explain/index.ts'
+import type { ExplainOptions } from '../../inspect/explain/index.ts'
 import type { Flags } from './command.ts'
 
 export const DECISION_FLAGS = {

@@ -1,6 +1,6 @@
 /** What `metallbctl diagnose` prints: the verdict in one sentence, then each phase with its checks. */
 import { type Style, style } from '../../adapters/system/terminal.ts'
-import type { Check, Diagnosis, Status } from '../../control/diagnose/index.ts'
+import type { Check, Diagnosis, Status } from '../../inspect/diagnose/index.ts'
 
 const WORDS: Readonly<Record<Status, readonly [word: string, as: Style]>> = {
   pass: ['ok', 'green'],

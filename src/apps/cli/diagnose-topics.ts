@@ -1,8 +1,8 @@
 /** `metallbctl diagnose node|peer|config`: asks the cluster and the speakers that the question is about. */
 import type { Access } from '../../adapters/kube/index.ts'
 import type { PodResource } from '../../api/index.ts'
-import { type Diagnosis, diagnoseConfig, diagnoseNode, diagnosePeer } from '../../control/diagnose/index.ts'
-import type { Cluster } from '../../control/explain/index.ts'
+import { type Diagnosis, diagnoseConfig, diagnoseNode, diagnosePeer } from '../../inspect/diagnose/index.ts'
+import type { Cluster } from '../../inspect/explain/index.ts'
 import { KubeError } from '../../ports/index.ts'
 import type { SpeakerState } from '../speaker/state.ts'
 import { UsageError } from './command.ts'

@@ -7,7 +7,7 @@ import {
   type Observation,
   observe,
   summaryOfChanges,
-} from '../../control/diagnose/index.ts'
+} from '../../inspect/diagnose/index.ts'
 import { type KubeApi, KubeError } from '../../ports/index.ts'
 import { askAbout, type Sources } from './gather.ts'
 import { installationIn } from './installation.ts'

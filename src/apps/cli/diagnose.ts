@@ -1,9 +1,9 @@
 /** `metallbctl diagnose`: names the first problem of a Service, a node, a peer or the configuration. */
 
-import { type Diagnosis, diagnoseService, type Gathered } from '../../control/diagnose/index.ts'
-import { controllerTrouble } from '../../control/explain/index.ts'
-import { ANY_ENDPOINT } from '../../control/probe/index.ts'
+import { ANY_ENDPOINT } from '../../control/speaker/probe/index.ts'
 import { parseAddress } from '../../core/ip/index.ts'
+import { type Diagnosis, diagnoseService, type Gathered } from '../../inspect/diagnose/index.ts'
+import { controllerTrouble } from '../../inspect/explain/index.ts'
 import { type Command, EXIT, type Flags, type Given, UsageError } from './command.ts'
 import { DECISION_FLAGS, decisionOptions } from './decision-flags.ts'
 import { diagnosisJson, diagnosisText } from './diagnose-text.ts'

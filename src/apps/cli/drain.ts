@@ -1,7 +1,7 @@
 /** `metallbctl drain NODE` and `undrain NODE`: set and remove the drain label, and wait until the traffic has moved. */
 import { nodes } from '../../api/index.ts'
-import { drainProgress, undrainProgress } from '../../control/maintenance/index.ts'
 import { DRAIN_LABEL } from '../../core/service.ts'
+import { drainProgress, undrainProgress } from '../../inspect/maintenance/index.ts'
 import { type Command, type Flags, UsageError } from './command.ts'
 import { type Change, changeAndWait, MAINTENANCE_FLAGS, requireNode } from './maintenance.ts'
 import { runCommand } from './run-command.ts'

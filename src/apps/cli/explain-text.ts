@@ -1,6 +1,10 @@
 /** What `metallbctl explain` prints. */
 
 import { style, table } from '../../adapters/system/terminal.ts'
+import type { BgpNodeExplanation, NodeExplanation } from '../../core/announcement/index.ts'
+import { formatProblem } from '../../core/config/index.ts'
+import { formatAddress } from '../../core/ip/index.ts'
+import { formatReason, type Reason } from '../../core/reason.ts'
 import {
   announcedFrom,
   type Explained,
@@ -9,11 +13,7 @@ import {
   type ServiceView,
   type StaleProcess,
   type WithSource,
-} from '../../control/explain/index.ts'
-import type { BgpNodeExplanation, NodeExplanation } from '../../core/announcement/index.ts'
-import { formatProblem } from '../../core/config/index.ts'
-import { formatAddress } from '../../core/ip/index.ts'
-import { formatReason, type Reason } from '../../core/reason.ts'
+} from '../../inspect/explain/index.ts'
 
 export function explanationText(explanation: Explanation, key: string): string {
   switch (explanation.kind) {

@@ -1,5 +1,5 @@
 /** `metallbctl explain service NS/NAME`: the decisions of controller and speakers, with their reasons. */
-import { type Explanation, explainService, hasRouter } from '../../control/explain/index.ts'
+import { type Explanation, explainService, hasRouter } from '../../inspect/explain/index.ts'
 import { type Command, EXIT, type Flags } from './command.ts'
 import { DECISION_FLAGS, decisionOptions } from './decision-flags.ts'
 import { explanationJson, explanationText } from './explain-text.ts'

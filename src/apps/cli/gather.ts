@@ -1,7 +1,8 @@
 /** Gathers what `explain` and `diagnose` say about a Service: objects from the API or from files, and the answers of speakers. */
 import type { Access } from '../../adapters/kube/index.ts'
 import { type PodResource, pods } from '../../api/index.ts'
-import type { Probes } from '../../control/diagnose/index.ts'
+import { objectKey } from '../../core/object.ts'
+import type { Probes } from '../../inspect/diagnose/index.ts'
 import {
   type Answers,
   type Cluster,
@@ -9,8 +10,7 @@ import {
   NOT_ASKED,
   type ServiceView,
   type Silent,
-} from '../../control/explain/index.ts'
-import { objectKey } from '../../core/object.ts'
+} from '../../inspect/explain/index.ts'
 import { type KubeApi, KubeError } from '../../ports/index.ts'
 import { STATE_PATH } from '../speaker/state.ts'
 import { openBundle } from './bundle-file.ts'

@@ -1,6 +1,6 @@
 /** Finds the namespace in which MetalLB is installed. */
 import { type PodResource, pods } from '../../api/index.ts'
-import { lbClassOf } from '../../control/explain/index.ts'
+import { lbClassOf } from '../../inspect/explain/index.ts'
 import { type KubeApi, KubeError } from '../../ports/index.ts'
 
 const USUAL = 'metallb-system'

@@ -17,8 +17,8 @@ import {
   serviceL2Statuses,
   services,
 } from '../../api/index.ts'
-import type { Cluster } from '../../control/explain/index.ts'
 import type { KubeObject, ResourceType } from '../../core/object.ts'
+import type { Cluster } from '../../inspect/explain/index.ts'
 import { type KubeApi, KubeError } from '../../ports/index.ts'
 
 /** The cluster, from the flags of the command. A string is the path of the kubeconfig. */

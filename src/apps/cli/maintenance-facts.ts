@@ -1,6 +1,6 @@
 /** Reads what `drain`, `undrain` and `move` need. The number of requests does not depend on the number of Services. */
 import type { Access, KubeClient } from '../../adapters/kube/index.ts'
-import type { Facts } from '../../control/maintenance/index.ts'
+import type { Facts } from '../../inspect/maintenance/index.ts'
 import { KubeError } from '../../ports/index.ts'
 import { silentAmong } from './gather.ts'
 import { readPermitted } from './live.ts'

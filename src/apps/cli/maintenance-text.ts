@@ -1,6 +1,6 @@
 /** Prints what `drain`, `undrain` and `move` change. */
 import { style, table } from '../../adapters/system/terminal.ts'
-import { counted, type Move, type Progress, type Route, shortList } from '../../control/maintenance/index.ts'
+import { counted, type Move, type Progress, type Route, shortList } from '../../inspect/maintenance/index.ts'
 
 const MOST_ROWS = 10
 

@@ -1,5 +1,5 @@
 /** Looks at the cluster again and again until a change has taken effect. */
-import type { Outcome, Progress } from '../../control/maintenance/index.ts'
+import type { Outcome, Progress } from '../../inspect/maintenance/index.ts'
 import { type Clock, isTransient } from '../../ports/index.ts'
 import { changesText, plain } from './maintenance-text.ts'
 

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { drainProgress, type Outcome, type Progress } from '../../control/maintenance/index.ts'
+import { drainProgress, type Outcome, type Progress } from '../../inspect/maintenance/index.ts'
 import { type Clock, KubeError } from '../../ports/index.ts'
 import { FakeClock } from '../../testing/fake-clock.ts'
 import { aSituation } from '../../testing/maintenance.ts'

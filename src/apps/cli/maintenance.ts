@@ -1,7 +1,7 @@
 /** What `drain`, `undrain` and `move` have in common: their flags, and how they wait and end. */
 import { systemClock as clock } from '../../adapters/system/clock.ts'
-import { type Facts, type Progress, Situation, shortList } from '../../control/maintenance/index.ts'
 import { formatProblem } from '../../core/config/index.ts'
+import { type Facts, type Progress, Situation, shortList } from '../../inspect/maintenance/index.ts'
 import { EXIT, type Flags, type Given } from './command.ts'
 import { DECISION_FLAGS, decisionOptions } from './decision-flags.ts'
 import { secondsOf } from './duration.ts'

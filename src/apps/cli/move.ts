@@ -1,8 +1,8 @@
 /** `metallbctl move service NS/NAME --to NODE`: names the preferred layer 2 owner, and waits until the address has moved. */
 import { services } from '../../api/index.ts'
-import { type Facts, moveProgress, whyNotMovable } from '../../control/maintenance/index.ts'
 import { objectKey } from '../../core/object.ts'
 import { PREFERRED_NODE_ANNOTATION } from '../../core/service.ts'
+import { type Facts, moveProgress, whyNotMovable } from '../../inspect/maintenance/index.ts'
 import { type Command, type Flags, type Given, UsageError } from './command.ts'
 import { Failed } from './failure.ts'
 import { type Change, changeAndWait, MAINTENANCE_FLAGS, requireNode, situationOf } from './maintenance.ts'

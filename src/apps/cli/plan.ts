@@ -1,7 +1,9 @@
 /** `metallbctl plan`: predicts addresses and announcements from files or a cluster, before and after a change. */
 
 import { style, table } from '../../adapters/system/terminal.ts'
-import { type Cluster, clusterOf } from '../../control/explain/index.ts'
+import { formatProblem, type Problem } from '../../core/config/index.ts'
+import { formatReason } from '../../core/reason.ts'
+import { type Cluster, clusterOf } from '../../inspect/explain/index.ts'
 import {
   comparePlans,
   type Plan,
@@ -11,9 +13,7 @@ import {
   planCluster,
   previewChange,
   withAssumedFields,
-} from '../../control/preview/index.ts'
-import { formatProblem, type Problem } from '../../core/config/index.ts'
-import { formatReason } from '../../core/reason.ts'
+} from '../../inspect/plan/index.ts'
 import { type Command, EXIT, type Flags, type Given, UsageError } from './command.ts'
 import { DECISION_FLAGS, decisionOptions } from './decision-flags.ts'
 import { Failed } from './failure.ts'

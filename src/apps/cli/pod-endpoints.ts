@@ -1,8 +1,8 @@
 /** Speakers may not read the Pods of Services, and many network plugins ignore the Pod ranges of Nodes. The user's rights fill the gap. */
 import { type PodResource, pods } from '../../api/index.ts'
-import { slicesOf } from '../../control/diagnose/index.ts'
-import type { Cluster } from '../../control/explain/index.ts'
-import { unknownEndpoints } from '../../control/probe/index.ts'
+import { unknownEndpoints } from '../../control/speaker/probe/index.ts'
+import { slicesOf } from '../../inspect/diagnose/index.ts'
+import type { Cluster } from '../../inspect/explain/index.ts'
 import type { KubeApi } from '../../ports/index.ts'
 import { listKnown } from './live.ts'
 

@@ -1,6 +1,7 @@
 /** Asks speakers to test the path to a Service, or to find out who has an address. */
 import type { Access } from '../../adapters/kube/index.ts'
 import type { NodeResource, PodResource } from '../../api/index.ts'
+import type { ClientAnswer, NeighborAnswer, NodeFacts, ProbeAnswer } from '../../control/speaker/probe/index.ts'
 import {
   type Attempt,
   type ClientRoute,
@@ -8,9 +9,8 @@ import {
   type Probes,
   probersFor,
   unansweredIn,
-} from '../../control/diagnose/index.ts'
-import type { Answers } from '../../control/explain/index.ts'
-import type { ClientAnswer, NeighborAnswer, NodeFacts, ProbeAnswer } from '../../control/probe/index.ts'
+} from '../../inspect/diagnose/index.ts'
+import type { Answers } from '../../inspect/explain/index.ts'
 import { KubeError } from '../../ports/index.ts'
 import { type AddressProbe, PROBE_PATH } from '../speaker/probe.ts'
 import { type Check, count, fields, flag, list, map, optional, text } from './shape.ts'

@@ -1,7 +1,7 @@
 /** Prints the BFD sessions of a speaker like FRR's `show bfd peers`. */
 
 import { style } from '../../adapters/system/terminal.ts'
-import type { BfdState, NeighborState } from '../../control/bgp/index.ts'
+import type { BfdState, NeighborState } from '../../control/speaker/bgp/index.ts'
 import { describeDiagnostic } from '../../protocols/bfd/index.ts'
 import type { SpeakerSessions } from '../speaker/state.ts'
 

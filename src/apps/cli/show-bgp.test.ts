@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import type { NeighborState } from '../../control/bgp/index.ts'
+import type { NeighborState } from '../../control/speaker/bgp/index.ts'
 import { bfdText } from './show-bfd.ts'
 import { duration, neighborText, routesText, summaryText } from './show-bgp.ts'
 import { runningText } from './show-running.ts'

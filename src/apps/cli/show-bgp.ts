@@ -1,7 +1,7 @@
 /** Prints the BGP sessions and routes of a speaker as routers do. */
 
 import { style, table } from '../../adapters/system/terminal.ts'
-import { type NeighborState, stateWord } from '../../control/bgp/index.ts'
+import { type NeighborState, stateWord } from '../../control/speaker/bgp/index.ts'
 import type { SpeakerSessions } from '../speaker/state.ts'
 
 const REPORTED = 'those that frr-k8s reports: it asks FRR every 2 minutes, and after changes of its configuration'

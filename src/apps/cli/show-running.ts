@@ -1,5 +1,5 @@
 /** Prints the sessions of a speaker as an FRR configuration, to compare it with the configuration of the router. */
-import type { NeighborConfig, NeighborState, RouteState } from '../../control/bgp/index.ts'
+import type { NeighborConfig, NeighborState, RouteState } from '../../control/speaker/bgp/index.ts'
 import type { SpeakerSessions } from '../speaker/state.ts'
 
 export function runningText({ node, bgp }: SpeakerSessions): string {

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import type { NeighborState } from '../../control/bgp/index.ts'
+import type { NeighborState } from '../../control/speaker/bgp/index.ts'
 import { neighborText } from './show-bgp.ts'
 import { knownNeighbors, ofNeighbor, viewJson, viewNamed, viewText } from './show-views.ts'
 

@@ -1,5 +1,5 @@
 /** The views of `metallbctl show bgp`, as text and as JSON. */
-import type { NeighborState } from '../../control/bgp/index.ts'
+import type { NeighborState } from '../../control/speaker/bgp/index.ts'
 import { parseAddress, sameAddress } from '../../core/ip/index.ts'
 import type { SpeakerSessions } from '../speaker/state.ts'
 import { bfdText } from './show-bfd.ts'

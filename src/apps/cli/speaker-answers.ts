@@ -1,9 +1,9 @@
 /** Checks the answers of speakers, which may be of another version, or another program. */
-import type { SpeakerVerdict } from '../../control/announce/index.ts'
-import type { BfdState, NeighborState } from '../../control/bgp/index.ts'
-import type { ServiceView } from '../../control/explain/index.ts'
+import type { SpeakerVerdict } from '../../control/speaker/announce/index.ts'
+import type { BfdState, NeighborState } from '../../control/speaker/bgp/index.ts'
 import type { NodeReport } from '../../core/announcement/index.ts'
 import type { Reason } from '../../core/reason.ts'
+import type { ServiceView } from '../../inspect/explain/index.ts'
 import type { SpeakerSessions, SpeakerState } from '../speaker/state.ts'
 import { type Check, count, fields, flag, list, map, optional, text, wordOr } from './shape.ts'
 

@@ -10,7 +10,7 @@ import {
   POD_CERTIFICATE_PREFIX,
   type PodResource,
 } from '../../api/index.ts'
-import { podsOf, speakerNodes } from '../../control/explain/index.ts'
+import { podsOf, speakerNodes } from '../../inspect/explain/index.ts'
 import { KubeError } from '../../ports/index.ts'
 import { STATE_PATH } from '../speaker/state.ts'
 import { listKnown } from './live.ts'

@@ -9,7 +9,7 @@ import {
   parseConfig,
   toV1Beta2,
 } from '../../api/index.ts'
-import { usedRanges } from '../../control/cluster-use/index.ts'
+import { usedRanges } from '../../control/shared/cluster-use/index.ts'
 import { clusterUseProblems } from '../../core/allocator/index.ts'
 import type { Config, Problem } from '../../core/config/index.ts'
 import type { KubeObject } from '../../core/object.ts'

@@ -12,7 +12,7 @@ import {
   secrets,
   services,
 } from '../../api/index.ts'
-import { serviceCidrs } from '../../control/cluster-use/index.ts'
+import { serviceCidrs } from '../../control/shared/cluster-use/index.ts'
 import { apiVersionOf, type KubeObject, type ResourceType } from '../../core/object.ts'
 import { type KubeApi, KubeError } from '../../ports/index.ts'
 

@@ -1,7 +1,8 @@
 /** What the page shows of a change before it is applied. Computes the same as `metallbctl plan --live --with`. */
-import type { Cluster, ExplainOptions } from '../../control/explain/index.ts'
-import { previewChange, type ShownPreview } from '../../control/preview/index.ts'
+
 import { formatProblem } from '../../core/config/index.ts'
+import type { Cluster, ExplainOptions } from '../../inspect/explain/index.ts'
+import { previewChange, type ShownPreview } from '../../inspect/plan/index.ts'
 import { Failed } from '../cli/failure.ts'
 import { parseObjects, usable } from '../cli/files.ts'
 

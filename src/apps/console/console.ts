@@ -1,8 +1,8 @@
 /** Wires the parts of the console: watches, speakers, the model, and the server of the page. */
 import { setTimeout as pause } from 'node:timers/promises'
 import type { Access, KubeClient } from '../../adapters/kube/index.ts'
-import type { RouterSessions } from '../../control/console/index.ts'
-import type { ExplainOptions } from '../../control/explain/index.ts'
+import type { RouterSessions } from '../../inspect/console/index.ts'
+import type { ExplainOptions } from '../../inspect/explain/index.ts'
 import type { SpeakerAccess } from '../cli/speakers.ts'
 import { previewText } from './change-preview.ts'
 import { Feed } from './feed.ts'

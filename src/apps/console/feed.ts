@@ -8,7 +8,7 @@ import {
   modelOf,
   type Observed,
   Quarantine,
-} from '../../control/console/index.ts'
+} from '../../inspect/console/index.ts'
 import type { Send } from './server.ts'
 
 /** Changes within this time reach the page together. */

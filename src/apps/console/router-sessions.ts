@@ -1,7 +1,7 @@
 /** Asks the speakers for their BGP sessions while a page is open. */
 import type { Access } from '../../adapters/kube/index.ts'
 import type { PodResource } from '../../api/index.ts'
-import type { RouterSessions } from '../../control/console/index.ts'
+import type { RouterSessions } from '../../inspect/console/index.ts'
 import { readSessions } from '../cli/speaker-answers.ts'
 import { askSpeakers, type SpeakerAccess } from '../cli/speakers.ts'
 

@@ -2,9 +2,9 @@
 
 import { setTimeout as pause } from 'node:timers/promises'
 import type { Access, KubeClient } from '../../adapters/kube/index.ts'
-import { pathOf } from '../../control/console/index.ts'
-import type { Gathered, Probes } from '../../control/diagnose/index.ts'
-import type { Cluster, ExplainOptions } from '../../control/explain/index.ts'
+import { pathOf } from '../../inspect/console/index.ts'
+import type { Gathered, Probes } from '../../inspect/diagnose/index.ts'
+import type { Cluster, ExplainOptions } from '../../inspect/explain/index.ts'
 import { Failed } from '../cli/failure.ts'
 import { askAbout, backendsOf } from '../cli/gather.ts'
 import { podEndpoints } from '../cli/pod-endpoints.ts'

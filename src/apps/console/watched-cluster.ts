@@ -19,8 +19,8 @@ import {
   serviceL2Statuses,
   services,
 } from '../../api/index.ts'
-import type { Observed } from '../../control/console/index.ts'
 import type { KubeObject, ResourceType } from '../../core/object.ts'
+import type { Observed } from '../../inspect/console/index.ts'
 import { type Informer, KubeError, silent } from '../../ports/index.ts'
 
 /** Kinds of the whole cluster. If that is not permitted, those of one namespace are read. */

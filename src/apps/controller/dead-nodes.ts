@@ -1,7 +1,7 @@
 /** Builds the controller's part of `--fast-endpoint-removal`. */
 import type { Informers } from '../../adapters/kube/index.ts'
 import { configurationStates, endpointSlices, services } from '../../api/index.ts'
-import { EndpointRemover, onlyEndpoints } from '../../control/dead-nodes/index.ts'
+import { EndpointRemover, onlyEndpoints } from '../../control/shared/dead-nodes/index.ts'
 import type { Task } from '../../ports/index.ts'
 import type { Platform } from '../daemon.ts'
 import type { ControllerFlags } from './flags.ts'

@@ -17,11 +17,11 @@ import {
   type ParseOptions,
   services,
 } from '../../api/index.ts'
-import { ClusterUse, onlyAddresses } from '../../control/cluster-use/index.ts'
-import { CertificateNote, ConfigLoader, type ConfigLoaderOptions } from '../../control/config/index.ts'
-import { Notices } from '../../control/notices/index.ts'
-import { PoolStatusController } from '../../control/pool-status/index.ts'
-import { ServiceController } from '../../control/services/index.ts'
+import { Notices } from '../../control/controller/notices/index.ts'
+import { PoolStatusController } from '../../control/controller/pool-status/index.ts'
+import { ServiceController } from '../../control/controller/services/index.ts'
+import { ClusterUse, onlyAddresses } from '../../control/shared/cluster-use/index.ts'
+import { CertificateNote, ConfigLoader, type ConfigLoaderOptions } from '../../control/shared/config/index.ts'
 import type { Task } from '../../ports/index.ts'
 import type { Composition, Daemon, Platform } from '../daemon.ts'
 import { Fatal, runDaemon } from '../daemon.ts'

@@ -12,8 +12,8 @@ import {
   CONVERTED_CRD,
   ServingPair,
   WEBHOOK_CONFIGURATION,
-} from '../../control/certificates/index.ts'
-import { webhookHandlers } from '../../control/webhooks/index.ts'
+} from '../../control/controller/certificates/index.ts'
+import { webhookHandlers } from '../../control/controller/webhooks/index.ts'
 import type { UsedRange } from '../../core/allocator/index.ts'
 import type { Task } from '../../ports/index.ts'
 import type { Platform } from '../daemon.ts'

@@ -10,7 +10,7 @@ import {
   readBfdCounters,
   readBfdPeers,
   readNeighbors,
-} from '../../control/frr/index.ts'
+} from '../../control/speaker/frr/index.ts'
 import type { Logger } from '../../ports/index.ts'
 
 /** Runs a command and returns its output. */

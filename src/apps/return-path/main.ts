@@ -2,7 +2,7 @@
 import { LinuxNodeNetwork } from '../../adapters/linux/index.ts'
 import { LinuxReturnPath } from '../../adapters/linux/return-path/index.ts'
 import { bgpPeers, nodes, type ServiceResource, services } from '../../api/index.ts'
-import { ReturnPathController, RuleRemoval } from '../../control/return-path/index.ts'
+import { ReturnPathController, RuleRemoval } from '../../control/speaker/return-path/index.ts'
 import { findClashes, parseReservation, type Reservation } from '../../core/return-path/index.ts'
 import { type Composition, type Daemon, Fatal, type Platform, runDaemon } from '../daemon.ts'
 import { type ReturnPathFlags, returnPathFlags } from './flags.ts'

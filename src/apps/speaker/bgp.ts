@@ -1,7 +1,7 @@
 /** The speaker's BGP part: the back end that METALLB_BGP_TYPE selects, and the configuration objects that BGP needs. */
 import { bfdProfiles, bgpAdvertisements, bgpPeers, configMaps, secrets } from '../../api/index.ts'
 import type { BgpMode, ParseOptions } from '../../api/parse/index.ts'
-import type { SpeakerController } from '../../control/announce/index.ts'
+import type { SpeakerController } from '../../control/speaker/announce/index.ts'
 import {
   type BgpBackend,
   BgpProtocol,
@@ -10,8 +10,8 @@ import {
   type Routes,
   type SeenSession,
   type SeparateDaemon,
-} from '../../control/bgp/index.ts'
-import { FormerConfiguration } from '../../control/frr-k8s/index.ts'
+} from '../../control/speaker/bgp/index.ts'
+import { FormerConfiguration } from '../../control/speaker/frr-k8s/index.ts'
 import type { BgpConfig } from '../../core/config/index.ts'
 import type { Interfaces, Task } from '../../ports/index.ts'
 import { Fatal, type Platform } from '../daemon.ts'

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { parseEndpoints, parseNode, parseService } from '../../api/index.ts'
-import { speakerAddresses } from '../../control/membership/discovery.ts'
+import { speakerAddresses } from '../../control/speaker/membership/discovery.ts'
 import { keepOf } from './caches.ts'
 
 const metadata = {

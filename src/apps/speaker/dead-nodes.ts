@@ -1,7 +1,7 @@
 /** Builds the speaker's part of the controller's `--fast-endpoint-removal`. */
 import { systemStreams } from '../../adapters/system/tcp.ts'
 import { configurationStates, nodes } from '../../api/index.ts'
-import { NodeReporter } from '../../control/dead-nodes/index.ts'
+import { NodeReporter } from '../../control/shared/dead-nodes/index.ts'
 import type { Membership, Task } from '../../ports/index.ts'
 import type { Platform } from '../daemon.ts'
 import { keepOf } from './caches.ts'

@@ -1,6 +1,6 @@
 /** Builds the check of kube-proxy's health port from the flags. */
 import { systemStreams } from '../../adapters/system/tcp.ts'
-import { ForwardingCheck, type ForwardingCheckOptions, httpGet } from '../../control/forwarding/index.ts'
+import { ForwardingCheck, type ForwardingCheckOptions, httpGet } from '../../control/speaker/forwarding/index.ts'
 import { parseAddress } from '../../core/ip/index.ts'
 import type { Membership, StreamTarget } from '../../ports/index.ts'
 import { Fatal, type Platform } from '../daemon.ts'

@@ -1,7 +1,7 @@
 /** METALLB_BGP_TYPE=frr-k8s: frr-k8s has the BGP sessions, and the speaker writes the FRRConfiguration of its node. */
 import { Informers } from '../../adapters/kube/index.ts'
 import { bgpSessionStates, frrConfigurations, frrNodeStates, nodes } from '../../api/index.ts'
-import { configurationName, FrrK8sDaemon, FrrK8sReports, FrrK8sSessions } from '../../control/frr-k8s/index.ts'
+import { configurationName, FrrK8sDaemon, FrrK8sReports, FrrK8sSessions } from '../../control/speaker/frr-k8s/index.ts'
 import { labelValue } from '../../core/labels.ts'
 import type { Task } from '../../ports/index.ts'
 import type { ComposeBackend } from './bgp.ts'

@@ -1,7 +1,7 @@
 /** METALLB_BGP_TYPE=frr: an FRR in the speaker's pod has the BGP and BFD sessions. */
 import { hostname } from 'node:os'
 import { FrrFiles } from '../../adapters/system/frr-files.ts'
-import { FrrBackend } from '../../control/frr/index.ts'
+import { FrrBackend } from '../../control/speaker/frr/index.ts'
 import type { ComposeBackend } from './bgp.ts'
 import { warnWithoutEffect } from './without-effect.ts'
 

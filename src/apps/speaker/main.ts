@@ -25,6 +25,7 @@ import {
   serviceL2Statuses,
   services,
 } from '../../api/index.ts'
+import { ConfigLoader } from '../../control/shared/config/index.ts'
 import {
   ConflictWatch,
   Layer2Protocol,
@@ -32,10 +33,9 @@ import {
   ReturningLinks,
   SpeakerController,
   Takeovers,
-} from '../../control/announce/index.ts'
-import { SessionStateWriter } from '../../control/bgp/index.ts'
-import { ConfigLoader } from '../../control/config/index.ts'
-import { bgpStatus, layer2Status, ServiceStatusController } from '../../control/service-status/index.ts'
+} from '../../control/speaker/announce/index.ts'
+import { SessionStateWriter } from '../../control/speaker/bgp/index.ts'
+import { bgpStatus, layer2Status, ServiceStatusController } from '../../control/speaker/service-status/index.ts'
 import { parseAddress } from '../../core/ip/index.ts'
 import type { Task } from '../../ports/index.ts'
 import { type Composition, type Daemon, Fatal, type Platform, runDaemon } from '../daemon.ts'

@@ -1,6 +1,6 @@
 /** Selects memberlist's configuration: a preset, or a file from the administrator. */
 import { readFileSync } from 'node:fs'
-import { parseMemberlistFile } from '../../control/membership/index.ts'
+import { parseMemberlistFile } from '../../control/speaker/membership/index.ts'
 import type { Logger } from '../../ports/index.ts'
 import { FAST_LAN, LAN, type MemberlistConfig, WAN } from '../../protocols/memberlist/index.ts'
 import { Fatal } from '../daemon.ts'

@@ -12,7 +12,7 @@ import {
   MemberlistMembership,
   MemberlistMetrics,
   RefusedPackets,
-} from '../../control/membership/index.ts'
+} from '../../control/speaker/membership/index.ts'
 import { type Address, parseAddress } from '../../core/ip/index.ts'
 import type { Membership, Task } from '../../ports/index.ts'
 import { type Keyring, keyOf, type MemberlistConfig } from '../../protocols/memberlist/index.ts'

@@ -1,7 +1,7 @@
 /** METALLB_BGP_TYPE=native: the speaker itself runs the BGP and BFD sessions. */
 import { LinuxLiveness, openRouterLink } from '../../adapters/linux/index.ts'
-import { linuxStreams } from '../../adapters/linux/tcp.ts'
-import { LinkRouters, type ListenAt, NativeSessions, withFrrK8sNames } from '../../control/bgp/index.ts'
+import { linuxStreams } from '../../adapters/linux/sockets/tcp.ts'
+import { LinkRouters, type ListenAt, NativeSessions, withFrrK8sNames } from '../../control/speaker/bgp/index.ts'
 import { parseAddress } from '../../core/ip/index.ts'
 import { Fatal } from '../daemon.ts'
 import { bfdWorkerUrl } from './bfd-worker-url.ts'

@@ -19,7 +19,7 @@ import {
   tryAsClient,
   unknownEndpoints,
   whoAnswers,
-} from '../../control/probe/index.ts'
+} from '../../control/speaker/probe/index.ts'
 import { parseAddress } from '../../core/ip/index.ts'
 import type { Informer, Logger } from '../../ports/index.ts'
 

@@ -1,9 +1,9 @@
 /** The state of a speaker for `metallbctl show` and `explain`, served with authorization by the metrics server. */
 import type { Route } from '../../adapters/http/index.ts'
-import type { SpeakerController, SpeakerView } from '../../control/announce/index.ts'
-import type { BgpProtocol, NeighborState } from '../../control/bgp/index.ts'
-import type { ConfigLoader, ConfigStatus } from '../../control/config/index.ts'
-import type { ServiceView } from '../../control/explain/index.ts'
+import type { ConfigLoader, ConfigStatus } from '../../control/shared/config/index.ts'
+import type { SpeakerController, SpeakerView } from '../../control/speaker/announce/index.ts'
+import type { BgpProtocol, NeighborState } from '../../control/speaker/bgp/index.ts'
+import type { ServiceView } from '../../control/speaker/service-view.ts'
 
 export const STATE_PATH = '/debug/v1/state'
 

@@ -10,7 +10,7 @@ import {
 } from '../../api/index.ts'
 import { apiVersionOf, type KubeObject, type OwnerReference, objectKey, type ResourceType } from '../../core/object.ts'
 import type { Clock, Informer, KubeApi, Logger, Task } from '../../ports/index.ts'
-import { WorkQueue } from '../queue.ts'
+import { WorkQueue } from '../shared/queue.ts'
 import {
   conditionsOf,
   daemonSetWaits,

@@ -1,5 +1,5 @@
 /** Upper limits of takeover times, calculated from the timing of heartbeats and memberlist. */
-import { GRACE_MS } from '../../control/forwarding/index.ts'
+import { GRACE_MS } from '../../control/speaker/forwarding/index.ts'
 import { DEFAULT_TIMING, roundOf, silenceLimits } from '../../protocols/heartbeat/index.ts'
 import { FAST_LAN } from '../../protocols/memberlist/index.ts'
 import { TOLERATED } from './actual-state.ts'

@@ -1,5 +1,5 @@
 import { sha256 } from '../../adapters/system/hash.ts'
-import { minorityOf } from '../../control/membership/index.ts'
+import { minorityOf } from '../../control/speaker/membership/index.ts'
 import { placeBalanced, placementLimits } from '../../core/election/index.ts'
 import type { ActualState } from './actual-state.ts'
 import type { InvariantChecker } from './invariant-checker.ts'

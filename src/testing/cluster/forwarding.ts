@@ -1,6 +1,6 @@
 /** The speaker's real check of kube-proxy, on a simulated machine. */
 import { nodes, services } from '../../api/kubernetes/index.ts'
-import { ForwardingCheck } from '../../control/forwarding/index.ts'
+import { ForwardingCheck } from '../../control/speaker/forwarding/index.ts'
 import type { NodeReport } from '../../core/announcement/index.ts'
 import { parseAddress } from '../../core/ip/index.ts'
 import { type Membership, silent } from '../../ports/index.ts'

@@ -1,4 +1,4 @@
-import type { HttpGet } from '../../control/forwarding/index.ts'
+import type { HttpGet } from '../../control/speaker/forwarding/index.ts'
 import type { Scheduler } from './scheduler.ts'
 
 export type HealthAnswer = Awaited<ReturnType<HttpGet>>

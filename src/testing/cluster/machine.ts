@@ -12,10 +12,10 @@ import {
   secrets,
 } from '../../api/index.ts'
 import { endpointSlices, nodes, pods, services } from '../../api/kubernetes/index.ts'
-import { ConflictWatch, Layer2Protocol, OutageRule, SpeakerController } from '../../control/announce/index.ts'
-import { ConfigLoader } from '../../control/config/index.ts'
-import type { ForwardingCheck } from '../../control/forwarding/index.ts'
-import { CombinedMembership, Majority, MemberlistMembership } from '../../control/membership/index.ts'
+import { ConfigLoader } from '../../control/shared/config/index.ts'
+import { ConflictWatch, Layer2Protocol, OutageRule, SpeakerController } from '../../control/speaker/announce/index.ts'
+import type { ForwardingCheck } from '../../control/speaker/forwarding/index.ts'
+import { CombinedMembership, Majority, MemberlistMembership } from '../../control/speaker/membership/index.ts'
 import type { Config } from '../../core/config/index.ts'
 import { formatAddress, type Mac, parseAddress } from '../../core/ip/index.ts'
 import {

@@ -1,7 +1,7 @@
 /** kube-proxy fails and nodes are drained: each address keeps one owner, and clients follow it. */
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { GRACE_MS } from '../../control/forwarding/index.ts'
+import { GRACE_MS } from '../../control/speaker/forwarding/index.ts'
 import { NOTICE_MS } from './bounds.ts'
 import { ENTRY_MS } from './clients.ts'
 import { Cluster, type ClusterOptions } from './index.ts'

@@ -1,5 +1,5 @@
 /** Which nodes forward Service traffic and which are drained: the faults that change this, and what speakers should make of it. */
-import { GRACE_MS } from '../../control/forwarding/index.ts'
+import { GRACE_MS } from '../../control/speaker/forwarding/index.ts'
 import type { FakeKube } from '../fake-kube.ts'
 import type { ActualState } from './actual-state.ts'
 import { NOTICE_MS } from './bounds.ts'

@@ -1,5 +1,5 @@
 import { type PodResource, pods } from '../../api/kubernetes/index.ts'
-import { speakerAddresses } from '../../control/membership/index.ts'
+import { speakerAddresses } from '../../control/speaker/membership/index.ts'
 import { formatAddress, parseAddress } from '../../core/ip/index.ts'
 import { Listeners } from '../../core/listeners.ts'
 import type { Clock, Informer, MemberEvent, Membership, Random, Task, Timer } from '../../ports/index.ts'

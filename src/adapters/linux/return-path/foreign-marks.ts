@@ -1,6 +1,6 @@
 /** Finds the mark bits that other nftables tables use, including those that iptables-nft wrote. */
 import { comparedBits, type ForeignUse, writtenBits } from '../../../core/return-path/index.ts'
-import { attributesOf, type NetlinkClient, readText, readUint32, recordsOf } from '../netlink-request.ts'
+import { attributesOf, type NetlinkClient, readText, readUint32, recordsOf } from '../netlink/request.ts'
 import { be32, EXPRESSION, FIELDS, KEY_MARK, NFTA_DATA_VALUE } from './nft-expressions.ts'
 import { GETRULE, RULE, TABLE } from './nft-table.ts'
 

@@ -10,9 +10,16 @@ import {
   type Sender,
 } from '../../../core/return-path/index.ts'
 import type { NodeNetwork, ReturnPathKernel } from '../../../ports/index.ts'
-import { NetlinkReader } from '../netlink.ts'
-import { NETLINK_NETFILTER, NETLINK_ROUTE, NetlinkClient } from '../netlink-request.ts'
-import { type Listed, listNeighbors, listRoutes, listRules, MAIN_TABLE, OWN_PROTOCOL } from '../routing-messages.ts'
+import { NetlinkReader } from '../netlink/reader.ts'
+import { NETLINK_NETFILTER, NETLINK_ROUTE, NetlinkClient } from '../netlink/request.ts'
+import {
+  type Listed,
+  listNeighbors,
+  listRoutes,
+  listRules,
+  MAIN_TABLE,
+  OWN_PROTOCOL,
+} from '../netlink/routing-messages.ts'
 import { foreignMarks } from './foreign-marks.ts'
 import { NftTable } from './nft-table.ts'
 import { describeRule, routingOf, syncRouting } from './policy-routing.ts'

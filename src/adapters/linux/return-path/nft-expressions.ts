@@ -8,7 +8,7 @@ import {
   type Prefix,
   prefixRange,
 } from '../../../core/ip/index.ts'
-import { type Attribute, uint32 } from '../netlink-request.ts'
+import { type Attribute, uint32 } from '../netlink/request.ts'
 
 /** A match or an action: one or more expressions of the kernel. */
 export type Statement = readonly Attribute[]

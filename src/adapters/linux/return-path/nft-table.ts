@@ -13,8 +13,8 @@ import {
   readUint32,
   recordsOf,
   uint32,
-} from '../netlink-request.ts'
-import { domainOf } from '../socket-options.ts'
+} from '../netlink/request.ts'
+import { domainOf } from '../sockets/socket-options.ts'
 import { be32, data, fields, NFTA_DATA_VALUE, NFTA_LIST_ELEM } from './nft-expressions.ts'
 import { ADDRESSES, type Chain, ROUTERS, TUNNELS } from './ruleset.ts'
 

@@ -2,7 +2,7 @@
 import { type Address, formatAddress, parseAddress } from '../../../core/ip/index.ts'
 import { markOf, type Neighbor, type NextHop, type Reservation, tableOf } from '../../../core/return-path/index.ts'
 import { SystemError } from '../ffi.ts'
-import type { NetlinkClient } from '../netlink-request.ts'
+import type { NetlinkClient } from '../netlink/request.ts'
 import {
   addNeighbor,
   addRoute,
@@ -17,7 +17,7 @@ import {
   OWN_PROTOCOL,
   type Route,
   type Rule,
-} from '../routing-messages.ts'
+} from '../netlink/routing-messages.ts'
 
 export interface Routing {
   readonly neighbors: Neighbor[]

@@ -1,0 +1,204 @@
+/** Runs the heartbeats in the layer 2 thread, so that the main thread never delays a packet. */
+import { writeSync } from 'node:fs'
+import { receiveMessageOnPort } from 'node:worker_threads'
+import { parseAddress } from '../../../core/ip/index.ts'
+import type { DirectEvidence } from '../../../ports/index.ts'
+import type { Speakers } from '../../../protocols/ethernet/index.ts'
+import { Endpoint } from '../../../protocols/heartbeat/index.ts'
+import { hmacSha256 } from '../../system/hmac.ts'
+import { systemRandom } from '../../system/random.ts'
+import { exitNow, MSG_DONTWAIT, read, sendto } from '../ffi.ts'
+import type { CoScheduledTask } from '../layer2/co-scheduled-task.ts'
+import { socketAddress, UdpReader } from '../sockets/udp-message.ts'
+import { isInspected } from './inspector.ts'
+import {
+  type FromHeartbeats,
+  type HeartbeatSetup,
+  type OpenOptions,
+  type RefusedHeartbeats,
+  sharedMs,
+  type ToHeartbeats,
+} from './messages.ts'
+import { mainThreadWaitedMs, PULSE_MS, Watchdog } from './watchdog.ts'
+
+/** Most packets read before the thread handles requests again. */
+const MAX_READS = 32
+const LARGEST = 1500
+/** A leave is sent several times, because UDP loses packets. */
+const LEAVES = 3
+const LEAVE_GAP_MS = 20
+const REPORT_MS = 1000
+const DESTINATIONS = 4096
+
+interface Open {
+  readonly options: OpenOptions
+  readonly endpoint: Endpoint
+  readonly reader: UdpReader
+}
+
+/** The assumed number of speakers while no heartbeats arrive. */
+const UNKNOWN_SPEAKERS = 8
+
+export class HeartbeatThread implements CoScheduledTask {
+  readonly speakers: Speakers = {
+    hears: node => this.#evidence.get(node)?.state === 'alive',
+    count: () =>
+      this.#evidence.size === 0
+        ? UNKNOWN_SPEAKERS
+        : 1 + [...this.#evidence.values()].filter(({ state }) => state === 'alive').length,
+  }
+  readonly #setup: HeartbeatSetup
+  readonly #watchdog: Watchdog
+  readonly #wakeCount = new Uint8Array(8)
+  readonly #destinations = new Map<string, Uint8Array>()
+  readonly #refused = new Map<string, RefusedHeartbeats>()
+  #open: Open | undefined
+  #fds: readonly number[]
+  #seen = 0
+  #evidence: ReadonlyMap<string, DirectEvidence> = new Map()
+  #nextReportMs = 0
+  #leaves = 0
+  #nextLeaveMs = Number.POSITIVE_INFINITY
+
+  constructor(setup: HeartbeatSetup) {
+    this.#setup = setup
+    this.#fds = [setup.wakeFd]
+    this.#watchdog = new Watchdog(() => Atomics.load(setup.pulse, 0), isInspected, mainThreadWaitedMs, PULSE_MS)
+  }
+
+  get fds(): readonly number[] {
+    return this.#fds
+  }
+
+  get nextMs(): number {
+    return Math.min(this.#open?.endpoint.nextMs ?? Number.POSITIVE_INFINITY, this.#nextLeaveMs)
+  }
+
+  get speakerChanges(): number {
+    return this.#seen
+  }
+
+  turn(nowMs: number, isReady: (place: number) => boolean): void {
+    if (isReady(1)) this.#receive(nowMs)
+    if (isReady(0)) this.#readMessage(nowMs)
+    if (this.#open === undefined) return
+    if (nowMs >= this.#open.endpoint.nextMs) this.#open.endpoint.tick(nowMs)
+    if (nowMs >= this.#nextLeaveMs) this.#leave(nowMs)
+    this.#report(nowMs)
+    if (this.#watchdog.isDead(nowMs)) this.#end()
+  }
+
+  close(): void {
+    this.#setup.port.close()
+  }
+
+  #receive(nowMs: number): void {
+    if (this.#open === undefined) return
+    const { options, endpoint, reader } = this.#open
+    for (let count = 0; count < MAX_READS; count++) {
+      const bytes = reader.read(options.fd)
+      if (bytes === undefined) return
+      endpoint.receive(bytes, reader.sourceText, nowMs)
+    }
+  }
+
+  /** Reads one message. The eventfd stays readable while there are more. */
+  #readMessage(nowMs: number): void {
+    read(this.#setup.wakeFd, this.#wakeCount, this.#wakeCount.length)
+    const received = receiveMessageOnPort(this.#setup.port) as { message: ToHeartbeats } | undefined
+    if (received !== undefined) this.#handle(received.message, nowMs)
+  }
+
+  #handle(message: ToHeartbeats, nowMs: number): void {
+    if (message.kind === 'open') this.#start(message.options, nowMs)
+    const endpoint = this.#open?.endpoint
+    if (endpoint === undefined) return
+    if (message.kind === 'peers') endpoint.discover(new Set(message.addresses))
+    else if (message.kind === 'keys') endpoint.hmacs = message.secrets.map(hmacSha256)
+    else if (message.kind === 'status') endpoint.setStatus(message.status)
+    else if (message.kind === 'sendToAll') endpoint.sendToAll()
+    else if (message.kind === 'leave') this.#leave(nowMs)
+  }
+
+  #start(options: OpenOptions, nowMs: number): void {
+    const boot = new DataView(systemRandom.bytes(8).buffer).getBigUint64(0) | 1n // never 0
+    const endpoint = new Endpoint(
+      {
+        node: options.node,
+        boot,
+        hmacs: options.secrets.map(hmacSha256),
+        fastFailover: options.fastFailover,
+        send: (data, to) => this.#send(data, to),
+        refused: (code, from, detail) => this.#note({ code, from, detail, times: 1 }),
+      },
+      nowMs,
+    )
+    this.#open = { options, endpoint, reader: new UdpReader(options.family, LARGEST) }
+    this.#fds = [this.#setup.wakeFd, options.fd]
+    endpoint.setStatus(options.status)
+    endpoint.discover(new Set(options.addresses))
+  }
+
+  /**
+   * Ignores errors of `sendto`. A packet that cannot be sent counts as lost, and the next one follows within an interval. Errors would
+   * otherwise be reported many times a second for each peer while a link is down.
+   */
+  #send(data: Uint8Array, to: string): void {
+    const destination = this.#destinations.get(to) ?? this.#destination(to)
+    sendto(this.#open!.options.fd, data, data.length, MSG_DONTWAIT, destination, destination.length)
+  }
+
+  #destination(to: string): Uint8Array {
+    const { family, port } = this.#open!.options
+    if (this.#destinations.size >= DESTINATIONS) this.#destinations.clear()
+    const destination = socketAddress(family, parseAddress(to), port)
+    this.#destinations.set(to, destination)
+    return destination
+  }
+
+  #leave(nowMs: number): void {
+    if (this.#leaves === LEAVES) {
+      this.#open = undefined
+      this.#fds = [this.#setup.wakeFd]
+      this.#nextLeaveMs = Number.POSITIVE_INFINITY
+      this.#post({ kind: 'left' })
+      return
+    }
+    this.#leaves++
+    this.#open?.endpoint.leave()
+    this.#nextLeaveMs = nowMs + LEAVE_GAP_MS
+  }
+
+  #note({ code, from, detail }: RefusedHeartbeats): void {
+    this.#refused.set(code, { code, from, detail, times: (this.#refused.get(code)?.times ?? 0) + 1 })
+  }
+
+  #report(nowMs: number): void {
+    const endpoint = this.#open?.endpoint
+    if (endpoint !== undefined && endpoint.changes !== this.#seen) {
+      this.#seen = endpoint.changes
+      this.#evidence = endpoint.evidence()
+      const shift = sharedMs() - nowMs
+      const evidence = [...this.#evidence].map(
+        ([node, one]) => [node, { ...one, heardMs: one.heardMs + shift }] as const,
+      )
+      this.#post({ kind: 'evidence', evidence: new Map(evidence) })
+    }
+    if (this.#refused.size === 0 || nowMs < this.#nextReportMs) return
+    this.#nextReportMs = nowMs + REPORT_MS
+    this.#post({ kind: 'refused', refused: [...this.#refused.values()] })
+    this.#refused.clear()
+  }
+
+  /** Ends the process, because a speaker with a blocked main thread must not go on answering. */
+  #end(): void {
+    for (let sent = 0; sent < LEAVES; sent++) this.#open?.endpoint.leave()
+    const msg = 'the main thread is blocked, ending the speaker'
+    writeSync(2, `${JSON.stringify({ level: 'error', op: 'watchdog', msg, ts: new Date().toISOString() })}\n`)
+    exitNow(1)
+  }
+
+  #post(message: FromHeartbeats): void {
+    this.#setup.port.postMessage(message)
+  }
+}

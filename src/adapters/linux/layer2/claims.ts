@@ -1,0 +1,38 @@
+import type { AddressClaim } from '../../../ports/index.ts'
+import type { PacketDetails } from '../../../protocols/ethernet/index.ts'
+import { LineLimit } from './line-limit.ts'
+
+/** Claims of one address by one MAC are reported no more often than this. */
+const REPORT_MS = 1000
+/** Pairs of address and MAC that are remembered. MACs can be made up, so there may be any number. */
+const MOST_CLAIMANTS = 1000
+
+/** Counts how often other hosts claim announced addresses, and limits how often that is reported. */
+export class ClaimCounter {
+  readonly #limit: LineLimit
+  readonly #claimants = new Map<string, { count: number; reportedMs: number }>()
+
+  constructor(reportsPerSecond: number) {
+    this.#limit = new LineLimit(reportsPerSecond)
+  }
+
+  /** The report that is due now, if any. */
+  count({ ip, senderMAC: mac, interface: name }: PacketDetails, nowMs: number): AddressClaim | undefined {
+    const claimant = this.#claimant(`${ip} ${mac}`)
+    claimant.count++
+    if (nowMs - claimant.reportedMs < REPORT_MS || this.#limit.pass(nowMs) === undefined) return undefined
+    const claim = { ip, mac, interface: name, count: claimant.count }
+    claimant.count = 0
+    claimant.reportedMs = nowMs
+    return claim
+  }
+
+  #claimant(key: string): { count: number; reportedMs: number } {
+    const known = this.#claimants.get(key)
+    if (known !== undefined) return known
+    if (this.#claimants.size >= MOST_CLAIMANTS) this.#claimants.clear()
+    const fresh = { count: 0, reportedMs: -Infinity }
+    this.#claimants.set(key, fresh)
+    return fresh
+  }
+}

@@ -1,0 +1,73 @@
+/** Messages between the main thread and the layer 2 thread. */
+import type { AddressClaim, LogFields } from '../../../ports/index.ts'
+import type { AnnouncedOn, Asked, Found, Ignored } from '../../../protocols/ethernet/index.ts'
+import type { InterfaceChange } from '../netlink/message.ts'
+import type { Supervision } from '../threads/supervision.ts'
+import type { Exclusions } from './exclusions.ts'
+
+/** Given to the worker at its start. */
+export interface WorkerSetup extends Supervision {
+  /** COUNTERS numbers for each slot, in shared memory: written by the worker, read by the main thread. */
+  readonly counts: Uint32Array
+  readonly exclusions: Exclusions
+  readonly verbose: boolean
+  readonly refreshMs: number
+  readonly arpFramesPerSecond: number | undefined
+  readonly realtime: boolean
+  /** For the task that runs in the same thread. */
+  readonly coScheduledTask?: unknown
+}
+
+export type ToWorker =
+  /** With an id on the last part of an update, which is then confirmed. */
+  | { readonly kind: 'change'; readonly change: TableChange; readonly id?: number }
+  | { readonly kind: 'reannounce'; readonly key: Key }
+  | { readonly kind: 'ask'; readonly key: Key; readonly interface: string }
+  | { readonly kind: 'release' }
+
+export type FromWorker =
+  /** Changes of interfaces; the first time, all interfaces. They are complete with the last part. */
+  | { readonly kind: 'interfaces'; readonly changes: readonly InterfaceChange[]; readonly isLast: boolean }
+  | { readonly kind: 'applied'; readonly id: number }
+  | { readonly kind: 'log'; readonly level: 'debug' | 'info' | 'warn' | 'error'; readonly fields: LogFields }
+  | { readonly kind: 'claim'; readonly claim: AddressClaim }
+  | Asked
+  | Found
+  /** The shared counters may have changed too. */
+  | { readonly kind: 'counted'; readonly ignored: readonly Ignored[] }
+  /** Addresses are released to new owners from now on; later, that each was released. */
+  | { readonly kind: 'releasing' | 'released' }
+
+/** An IPv4 address as a signed 32-bit number, an IPv6 address as a bigint: the two never meet. */
+export type Key = number | bigint
+
+/** Part of a change of the table, in few objects: copying it between threads costs microseconds. */
+export interface TableChange {
+  /** Addresses that are new or answered on other interfaces than before. */
+  readonly set: readonly Key[]
+  /** For each of them its slot, and its index in `interfaceSets`. */
+  readonly slots: readonly number[]
+  readonly interfacesOf: readonly number[]
+  readonly interfaceSets: readonly AnnouncedOn['interfaces'][]
+  /** For each of them its index in `previousOwnerLists`. */
+  readonly previousOwnersOf: readonly number[]
+  readonly previousOwnerLists: readonly (readonly string[])[]
+  /** Addresses no longer announced. */
+  readonly removed: readonly Key[]
+  /** Own addresses of all previous owners in the whole table. */
+  readonly previousOwners: readonly (readonly [node: string, addresses: readonly Key[]])[]
+}
+
+export function announcedAddressesOf(change: TableChange): [key: Key, address: AnnouncedOn][] {
+  return change.set.map((key, index) => [
+    key,
+    {
+      interfaces: change.interfaceSets[change.interfacesOf[index]!]!,
+      slot: change.slots[index]!,
+      previousOwners: change.previousOwnerLists[change.previousOwnersOf[index]!]!,
+    },
+  ])
+}
+
+export const isIPv4 = (key: Key): key is number => typeof key === 'number'
+export const isIPv6 = (key: Key): key is bigint => typeof key === 'bigint'

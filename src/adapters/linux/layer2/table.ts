@@ -1,0 +1,123 @@
+/** The main thread's copy of the table that the layer 2 thread has. It finds what changed, and gives each address a slot for its counters. */
+import { type Address, formatAddress } from '../../../core/ip/index.ts'
+import type { AnnouncedAddress, PreviousOwner } from '../../../ports/index.ts'
+import type { AnnouncedOn } from '../../../protocols/ethernet/index.ts'
+import { isIPv4, type Key, type TableChange } from './messages.ts'
+
+/** Shared memory is reserved for the counters of all slots; pages that are never used cost nothing. */
+export const MAX_ADDRESSES = 1 << 20
+
+/** The most changes in one message: the thread answers requests between two messages. */
+const PART = 500
+
+export interface Difference {
+  readonly parts: readonly TableChange[]
+  /** Slots to `release` once the thread has confirmed the change. Until then it still counts in them. */
+  readonly freed: readonly number[]
+}
+
+export class Layer2Table {
+  readonly #rows = new Map<Key, AnnouncedOn>()
+  /** Addresses as text, by slot. A free slot still has its last address. */
+  readonly texts: string[] = []
+  readonly #free: number[] = []
+  #previousOwners: TableChange['previousOwners'] = []
+
+  /** One row for each address. @throws RangeError for more than MAX_ADDRESSES addresses */
+  replace(rows: readonly AnnouncedAddress[], previousOwners: readonly PreviousOwner[] = []): Difference {
+    const desired = new Map(rows.map(row => [keyOf(row.address), row]))
+    if (desired.size > MAX_ADDRESSES) throw new RangeError(`more than ${MAX_ADDRESSES} addresses to announce`)
+    this.#previousOwners = previousOwners.map(({ node, addresses }) => [node, addresses.map(keyOf)])
+    const removed = [...this.#rows.keys()].filter(key => !desired.has(key))
+    const freed = removed.map(key => this.#rows.get(key)!.slot)
+    for (const key of removed) this.#rows.delete(key)
+    const set: Key[] = []
+    for (const [key, row] of desired) {
+      const before = this.#rows.get(key)
+      if (before !== undefined && sameRow(before, row)) continue
+      const { interfaces, previousOwners = [] } = row
+      this.#rows.set(key, { interfaces, previousOwners, slot: before?.slot ?? this.#takeSlot(key) })
+      set.push(key)
+    }
+    return { parts: this.#parts(set, removed), freed }
+  }
+
+  /** For a thread that has just started. */
+  everything(): readonly TableChange[] {
+    return this.#parts([...this.#rows.keys()], [])
+  }
+
+  slotOf(address: Address): number | undefined {
+    return this.#rows.get(keyOf(address))?.slot
+  }
+
+  release(slots: readonly number[]): void {
+    this.#free.push(...slots)
+  }
+
+  #takeSlot(key: Key): number {
+    const slot = this.#free.pop() ?? this.texts.length
+    this.texts[slot] = formatAddress(addressOf(key))
+    return slot
+  }
+
+  /** At least one part, so that the thread has something to confirm. */
+  #parts(set: readonly Key[], removed: readonly Key[]): TableChange[] {
+    const parts: TableChange[] = []
+    for (let at = 0; at === 0 || at < Math.max(set.length, removed.length); at += PART)
+      parts.push(this.#part(set.slice(at, at + PART), removed.slice(at, at + PART)))
+    return parts
+  }
+
+  #part(set: readonly Key[], removed: readonly Key[]): TableChange {
+    const rows = set.map(key => this.#rows.get(key)!)
+    const interfaceSets = new Distinct<AnnouncedOn['interfaces']>(interfaces =>
+      interfaces === 'all' ? '' : JSON.stringify([...interfaces].sort()),
+    )
+    const previousOwnerLists = new Distinct<readonly string[]>(nodes => nodes.join()) // the order matters
+    return {
+      set,
+      slots: rows.map(({ slot }) => slot),
+      interfacesOf: rows.map(({ interfaces }) => interfaceSets.of(interfaces)),
+      interfaceSets: interfaceSets.all,
+      previousOwnersOf: rows.map(({ previousOwners = [] }) => previousOwnerLists.of(previousOwners)),
+      previousOwnerLists: previousOwnerLists.all,
+      removed,
+      previousOwners: this.#previousOwners,
+    }
+  }
+}
+
+/** A list of distinct values. */
+class Distinct<T> {
+  readonly all: T[] = []
+  readonly #indexes = new Map<string, number>()
+  readonly #nameOf: (value: T) => string
+
+  constructor(nameOf: (value: T) => string) {
+    this.#nameOf = nameOf
+  }
+
+  of(value: T): number {
+    const name = this.#nameOf(value)
+    if (!this.#indexes.has(name)) this.#indexes.set(name, this.all.push(value) - 1)
+    return this.#indexes.get(name)!
+  }
+}
+
+export function keyOf({ family, value }: Address): Key {
+  return family === 'ipv4' ? Number(value) | 0 : value
+}
+
+function addressOf(key: Key): Address {
+  return isIPv4(key) ? { family: 'ipv4', value: BigInt(key >>> 0) } : { family: 'ipv6', value: key }
+}
+
+function sameRow(a: AnnouncedOn, b: AnnouncedAddress): boolean {
+  return sameSet(a.interfaces, b.interfaces) && (a.previousOwners ?? []).join() === (b.previousOwners ?? []).join()
+}
+
+function sameSet(a: AnnouncedOn['interfaces'], b: AnnouncedOn['interfaces']): boolean {
+  if (a === b) return true
+  return a !== 'all' && b !== 'all' && a.size === b.size && [...a].every(name => b.has(name))
+}

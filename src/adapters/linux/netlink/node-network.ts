@@ -1,0 +1,54 @@
+import { existsSync, readFileSync } from 'node:fs'
+import type { Address } from '../../../core/ip/index.ts'
+import type { NodeNetwork } from '../../../ports/index.ts'
+import { SystemError } from '../ffi.ts'
+import { NETLINK_ROUTE, NetlinkClient } from './request.ts'
+import { askKernel } from './route-query.ts'
+import { listRules, OWN_PROTOCOL } from './routing-messages.ts'
+
+const IFF_PROMISC = 0x100
+
+/** Reads /proc/sys, /sys/class/net and routing netlink, which needs no privilege. */
+export class LinuxNodeNetwork implements NodeNetwork {
+  setting(path: string): string | undefined {
+    return read(`/proc/sys/${path}`)
+  }
+
+  routeTo(address: Address): string | undefined {
+    return askKernel(query => query.link(query.route(address).index).name)
+  }
+
+  accepts(client: Address, own: Address, interfaceIndex: number): boolean {
+    return askKernel(query => query.accepts(client, own, interfaceIndex)) ?? true
+  }
+
+  hasReturnPath(): boolean {
+    const netlink = new NetlinkClient(NETLINK_ROUTE)
+    try {
+      return listRules(netlink).some(({ protocol }) => protocol === OWN_PROTOCOL)
+    } catch (error) {
+      if (error instanceof SystemError) return false // the kernel has no policy routing
+      throw error
+    } finally {
+      netlink.close()
+    }
+  }
+
+  mtuOf(name: string): number | undefined {
+    return askKernel(query => query.link(name).mtu) // /sys may show the interfaces of another network namespace
+  }
+
+  isDeafToBroadcasts(name: string): boolean {
+    const directory = `/sys/class/net/${name}`
+    if (!['wireless', 'phy80211'].some(entry => existsSync(`${directory}/${entry}`))) return false
+    return (Number(read(`${directory}/flags`)) & IFF_PROMISC) === 0
+  }
+}
+
+function read(path: string): string | undefined {
+  try {
+    return readFileSync(path, 'utf8').trim()
+  } catch {
+    return undefined
+  }
+}

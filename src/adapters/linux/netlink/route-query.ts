@@ -1,0 +1,155 @@
+/**
+ * Reads single routes, links and neighbors from routing netlink (rtnetlink(7)), without listing all of them. `NetlinkReader` reads all.
+ */
+import { endianness } from 'node:os'
+import { type Address, addressBytes, addressFromBytes, type Mac, macFromBytes } from '../../../core/ip/index.ts'
+import { AF_NETLINK, close, errno, MSG_DONTWAIT, recv, SOCK_RAW, SystemError, send, socket } from '../ffi.ts'
+import { domainOf } from '../sockets/socket-options.ts'
+import { type LinkRecord, parseAttributes, parseNetlink } from './message.ts'
+import { encodeRequest, NETLINK_ROUTE, uint32 } from './request.ts'
+
+const NLMSG_ERROR = 2
+const RTM_GETLINK = 18
+const RTM_GETROUTE = 26
+const RTM_GETNEIGH = 30
+
+const HEADER = 16
+const LINK_HEADER = 16
+const ROUTE_HEADER = 12
+const NEIGHBOR_HEADER = 12
+const IFLA_IFNAME = 3
+const IFLA_MTU = 4
+const RTA_DST = 1
+const RTA_SRC = 2
+const RTA_IIF = 3
+const RTA_OIF = 4
+const RTA_GATEWAY = 5
+const RTA_PREFSRC = 7
+const NDA_DST = 1
+const NDA_LLADDR = 2
+
+const LITTLE = endianness() === 'LE'
+
+/** The route to an address. */
+export interface Route {
+  /** The index of the interface. */
+  readonly index: number
+  /** The source address if the sender does not choose one. */
+  readonly source: Address
+  /** Whether the route uses a router. */
+  readonly hasGateway: boolean
+}
+
+export class RouteQuery {
+  readonly #fd = socket(AF_NETLINK, SOCK_RAW, NETLINK_ROUTE)
+  readonly #buffer = Buffer.allocUnsafeSlow(65536)
+
+  /** The route for a socket with this source and device. @throws SystemError ENETUNREACH, also if the source is not an address of this host */
+  route(to: Address, { source, device }: { source?: Address; device?: number } = {}): Route {
+    const attributes = this.#routeAttributes(to, source, device)
+    const index = readUint32(attributes.get(RTA_OIF)!)
+    const chosen = attributes.get(RTA_PREFSRC)
+    return { index, source: source ?? addressFromBytes(chosen!)!, hasGateway: attributes.has(RTA_GATEWAY) }
+  }
+
+  /** The source address of the route. Undefined if there is none yet, as during duplicate address detection. @throws SystemError */
+  source(to: Address, device?: number): Address | undefined {
+    const chosen = this.#routeAttributes(to, undefined, device).get(RTA_PREFSRC)
+    return chosen && addressFromBytes(chosen)
+  }
+
+  /** Whether the kernel takes a packet from one address to an own one that arrives on the interface: ip_route_input() of Linux decides. */
+  accepts(from: Address, own: Address, arrivesOn: number): boolean {
+    const header = new Uint8Array(ROUTE_HEADER)
+    header.set([domainOf(own.family), bits(own), bits(from)])
+    const places = [[RTA_DST, addressBytes(own)] as const, [RTA_SRC, addressBytes(from)] as const]
+    try {
+      this.#request(RTM_GETROUTE, header, [...places, [RTA_IIF, uint32(arrivesOn)]])
+      return true
+    } catch (error) {
+      // Reverse-path filtering: EXDEV, and since Linux 6.14 EINVAL, as for every packet that the kernel drops here.
+      if (error instanceof SystemError && (error.code === 'EXDEV' || error.code === 'EINVAL')) return false
+      throw error
+    }
+  }
+
+  /** By index or by name. @throws SystemError ENODEV */
+  link(which: number | string): LinkRecord & { readonly mtu: number } {
+    const header = new DataView(new ArrayBuffer(LINK_HEADER))
+    if (typeof which === 'number') header.setInt32(4, which, LITTLE)
+    const name = typeof which === 'string' ? [[IFLA_IFNAME, new TextEncoder().encode(`${which}\0`)] as const] : []
+    const answer = this.#request(RTM_GETLINK, new Uint8Array(header.buffer), name)
+    const whole = new Uint8Array(answer.buffer, answer.byteOffset - HEADER, answer.byteLength + HEADER)
+    const [message] = parseNetlink(whole, LITTLE)
+    if (message?.kind !== 'link') throw new Error(`netlink: no link in the answer about ${which}`)
+    return { ...message.link, mtu: readUint32(parseAttributes(answer, LINK_HEADER, LITTLE).get(IFLA_MTU)!) }
+  }
+
+  /** The neighbor's MAC; undefined if the kernel has not resolved it. */
+  neighborMac(index: number, address: Address): Mac | undefined {
+    const header = new DataView(new ArrayBuffer(NEIGHBOR_HEADER))
+    header.setUint8(0, domainOf(address.family))
+    header.setInt32(4, index, LITTLE)
+    try {
+      const answer = this.#request(RTM_GETNEIGH, new Uint8Array(header.buffer), [[NDA_DST, addressBytes(address)]])
+      const mac = parseAttributes(answer, NEIGHBOR_HEADER, LITTLE).get(NDA_LLADDR)
+      return mac?.length === 6 ? macFromBytes(mac) : undefined
+    } catch (error) {
+      if (error instanceof SystemError && error.code === 'ENOENT') return undefined
+      throw error
+    }
+  }
+
+  close(): void {
+    close(this.#fd)
+  }
+
+  #routeAttributes(to: Address, source: Address | undefined, device: number | undefined) {
+    const header = new Uint8Array(ROUTE_HEADER)
+    header.set([domainOf(to.family), bits(to), source === undefined ? 0 : bits(source)])
+    const answer = this.#request(RTM_GETROUTE, header, [
+      [RTA_DST, addressBytes(to)],
+      ...(source === undefined ? [] : [[RTA_SRC, addressBytes(source)] as const]),
+      ...(device === undefined ? [] : [[RTA_OIF, uint32(device)] as const]),
+    ])
+    return parseAttributes(answer, ROUTE_HEADER, LITTLE)
+  }
+
+  /** Returns the body of the answer, valid until the next request. The kernel writes the answer before `send` returns. */
+  #request(
+    type: number,
+    header: Uint8Array,
+    attributes: readonly (readonly [type: number, value: Uint8Array])[],
+  ): DataView {
+    const request = encodeRequest(type, header, attributes)
+    if (send(this.#fd, request, request.length, 0) < 0) throw new SystemError('netlink send', errno())
+    const length = recv(this.#fd, this.#buffer, this.#buffer.length, MSG_DONTWAIT)
+    if (length < HEADER) throw new SystemError('netlink recv', errno())
+    const { buffer, byteOffset } = this.#buffer
+    const message = new DataView(buffer, byteOffset, length)
+    const body = new DataView(buffer, byteOffset + HEADER, message.getUint32(0, LITTLE) - HEADER)
+    if (message.getUint16(4, LITTLE) === NLMSG_ERROR) throw new SystemError('netlink', -body.getInt32(0, LITTLE))
+    return body
+  }
+}
+
+/** Undefined if the kernel has no answer. */
+export function askKernel<T>(question: (query: RouteQuery) => T): T | undefined {
+  const query = new RouteQuery()
+  try {
+    return question(query)
+  } catch (error) {
+    if (error instanceof SystemError) return undefined
+    throw error
+  } finally {
+    query.close()
+  }
+}
+
+function readUint32(bytes: Uint8Array): number {
+  return new DataView(bytes.buffer, bytes.byteOffset).getUint32(0, LITTLE)
+}
+
+function bits({ family }: Address): number {
+  return family === 'ipv4' ? 32 : 128
+}

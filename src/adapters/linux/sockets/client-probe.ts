@@ -1,0 +1,138 @@
+/** Packets of `metallbctl diagnose`, by packet and raw sockets, which need CAP_NET_RAW only: packet(7), raw(7). */
+import { createSocket } from 'node:dgram'
+import { type Address, formatAddress } from '../../../core/ip/index.ts'
+import type { ClientProbe, ClientSyn, Clock, Random } from '../../../ports/index.ts'
+import { internetChecksum } from '../../../protocols/bytes/index.ts'
+import { answerIn, synFrame } from '../../../protocols/tcp/index.ts'
+import { close, MSG_DONTWAIT, recv, SOCK_NONBLOCK, SOCK_RAW, sendto, socket } from '../ffi.ts'
+import { type Instruction, PACKET_TYPE, PacketSocket } from './packet-socket.ts'
+import { domainOf, socketAddress } from './socket-options.ts'
+
+const ETHERTYPE = { ipv4: 0x0800, ipv6: 0x86dd } as const
+const ICMP = { ipv4: 1, ipv6: 58 } as const
+const ECHO = { ipv4: { request: 8, reply: 0 }, ipv6: { request: 128, reply: 129 } } as const
+const HEADER = { ipv4: 20, ipv6: 40 } as const
+/** Above the ports that Linux gives to connections by itself (net.ipv4.ip_local_port_range). */
+const FIRST_PORT = 61000
+const PORTS = 4000
+const LOOK_MS = 10
+/** A packet is sent this often, because one may be lost or wait for ARP. */
+const ATTEMPTS = 3
+const ANSWER_MS = 400
+
+/** TCP frames for this host, with the first 128 bytes. */
+function tcpFrames(family: Address['family']): readonly Instruction[] {
+  return [
+    PACKET_TYPE,
+    [0x15, 0, 3, 0], // jump if equal
+    [0x30, 0, 0, 14 + (family === 'ipv4' ? 9 : 6)], // load the byte with the protocol
+    [0x15, 0, 1, 6],
+    [0x06, 0, 0, 128],
+    [0x06, 0, 0, 0],
+  ]
+}
+
+export class LinuxClientProbe implements ClientProbe {
+  readonly #clock: Clock
+  readonly #random: Random
+
+  constructor(clock: Clock, random: Random) {
+    this.#clock = clock
+    this.#random = random
+  }
+
+  async syn({ on, to, source, address, port, length }: ClientSyn): Promise<'accepted' | 'refused' | undefined> {
+    if (on.mac === undefined) return undefined
+    const link = new PacketSocket(on.index, ETHERTYPE[address.family], tcpFrames(address.family))
+    const packet = {
+      ...{ macs: { source: on.mac, destination: to }, source, destination: address, port },
+      sourcePort: FIRST_PORT + this.#below(PORTS),
+      sequence: 1 + this.#below(0x7fffffff),
+      ...(length !== undefined && { length }),
+    }
+    const frame = synFrame(packet)
+    const buffer = new Uint8Array(128)
+    try {
+      return await this.#ask(
+        () => link.send(frame),
+        () => {
+          const received = link.receive(buffer)
+          return received <= 0 ? 'nothing' : answerIn(buffer.subarray(0, received), packet)
+        },
+      )
+    } finally {
+      link.close()
+    }
+  }
+
+  async echo(address: Address, length: number): Promise<boolean> {
+    const { family } = address
+    const fd = socket(domainOf(family), SOCK_RAW | SOCK_NONBLOCK, ICMP[family])
+    const identifier = this.#below(0xffff)
+    const message = echoRequest(family, identifier, length - HEADER[family])
+    const to = socketAddress(address, 0)
+    const buffer = new Uint8Array(length + HEADER[family])
+    try {
+      const answer = await this.#ask(
+        () => void sendto(fd, message, message.length, MSG_DONTWAIT, to, to.length),
+        () => {
+          const received = recv(fd, buffer, buffer.length, MSG_DONTWAIT)
+          if (received <= 0) return 'nothing'
+          const at = family === 'ipv4' ? (buffer[0]! & 15) * 4 : 0 // only IPv4 has its header here
+          const isOwn = ((buffer[at + 4]! << 8) | buffer[at + 5]!) === identifier
+          return buffer[at] === ECHO[family].reply && isOwn ? true : undefined
+        },
+      )
+      return answer === true
+    } finally {
+      close(fd)
+    }
+  }
+
+  refusesDatagrams(address: Address, port: number): Promise<boolean> {
+    return new Promise(resolve => {
+      const udp = createSocket(address.family === 'ipv4' ? 'udp4' : 'udp6')
+      const end = (isRefused: boolean) => {
+        timer.cancel()
+        udp.removeAllListeners('error').on('error', () => {})
+        udp.close(() => resolve(isRefused))
+      }
+      const timer = this.#clock.after(ANSWER_MS, () => end(false))
+      udp.once('error', error => end((error as NodeJS.ErrnoException).code === 'ECONNREFUSED'))
+      udp.connect(port, formatAddress(address), () => udp.send(new Uint8Array()))
+    })
+  }
+
+  /** Sends, and looks for the answer among whatever else arrives. */
+  async #ask<T>(send: () => void, next: () => T | 'nothing' | undefined): Promise<T | undefined> {
+    for (let attempt = 0; attempt < ATTEMPTS; attempt++) {
+      send()
+      const end = this.#clock.monotonic() + ANSWER_MS
+      while (this.#clock.monotonic() < end) {
+        const found = next()
+        if (found === 'nothing') await this.#pause()
+        else if (found !== undefined) return found as T
+      }
+    }
+    return undefined
+  }
+
+  #pause(): Promise<void> {
+    return new Promise(resolve => this.#clock.after(LOOK_MS, resolve))
+  }
+
+  #below(limit: number): number {
+    return Math.floor(this.#random.next() * limit)
+  }
+}
+
+/** RFC 792, RFC 4443 section 4.1. The kernel fills in the checksum of ICMPv6. */
+function echoRequest(family: Address['family'], identifier: number, length: number): Uint8Array {
+  const message = new Uint8Array(length)
+  message.set([ECHO[family].request, 0, 0, 0, identifier >> 8, identifier & 255, 0, 1])
+  if (family === 'ipv4') {
+    const checksum = internetChecksum(message)
+    message.set([checksum >> 8, checksum & 255], 2)
+  }
+  return message
+}

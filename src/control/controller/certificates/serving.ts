@@ -1,0 +1,45 @@
+/** Chooses the served key pair from those in the Secret and in the mounted files. */
+import type { Certificates, Gauge, KeyPair, Metrics } from '../../../ports/index.ts'
+
+/** Where the pair comes from. If both are equally new, the Secret's is served, because the files are copies of it. */
+export type Source = 'secret' | 'files'
+const SOURCES: readonly Source[] = ['secret', 'files']
+
+export interface ServingPairOptions {
+  readonly certificates: Certificates
+  readonly metrics: Metrics
+  /** Called with each new pair to serve. */
+  readonly use: (pair: KeyPair) => void
+}
+
+export class ServingPair {
+  readonly #options: ServingPairOptions
+  readonly #offers = new Map<Source, { pair: KeyPair; notBeforeMs: number; notAfterMs: number }>()
+  readonly #expiry: Gauge
+  #served: KeyPair | undefined
+
+  constructor(options: ServingPairOptions) {
+    this.#options = options
+    this.#expiry = options.metrics.gauge({
+      name: 'metallb_webhook_certificate_expiry_timestamp_seconds',
+      help: 'When the certificate of the webhook server expires, in seconds since 1970.',
+    })
+  }
+
+  get served(): KeyPair | undefined {
+    return this.#served
+  }
+
+  /** Replaces the source's previous pair. An invalid pair is ignored. */
+  offer(source: Source, pair: KeyPair): void {
+    const facts = this.#options.certificates.inspect(pair)
+    if (facts === undefined) return
+    this.#offers.set(source, { pair, ...facts })
+    const offers = SOURCES.map(name => this.#offers.get(name)).filter(offer => offer !== undefined)
+    const newest = offers.reduce((best, other) => (other.notBeforeMs > best.notBeforeMs ? other : best))
+    this.#expiry.set(Math.floor(newest.notAfterMs / 1000))
+    if (newest.pair.cert === this.#served?.cert && newest.pair.key === this.#served.key) return
+    this.#served = newest.pair
+    this.#options.use(newest.pair)
+  }
+}

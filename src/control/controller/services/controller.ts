@@ -1,0 +1,303 @@
+import { parseService, type ServiceResource, services } from '../../../api/index.ts'
+import {
+  type Allocator,
+  allocationOrder,
+  type PoolUsage,
+  type ReconcileOptions,
+  type RestoredAllocations,
+  restoreAllocations,
+} from '../../../core/allocator/index.ts'
+import type { Pool } from '../../../core/config/index.ts'
+import { Listeners } from '../../../core/listeners.ts'
+import { isSameVersion, objectKey } from '../../../core/object.ts'
+import { formatReason } from '../../../core/reason.ts'
+import { handlesClass, POOL_ANNOTATION, type Service } from '../../../core/service.ts'
+import type { Change, Counter, Logger, Task } from '../../../ports/index.ts'
+import { Alarm } from '../../shared/alarm.ts'
+import { AwaitedVersions } from '../../shared/awaited-versions.ts'
+import { clientMetrics } from '../../shared/config/index.ts'
+import { WorkQueue } from '../../shared/queue.ts'
+import type { SyncResult } from '../../shared/sync.ts'
+import { differInConditionsOnly } from './conditions.ts'
+import { GracePeriods } from './grace-periods.ts'
+import { oldConfigurationHint } from './old-configuration.ts'
+import type { ServiceControllerOptions, UsageSource } from './options.ts'
+import { type ReconcilerContext, refOf, ServiceReconciler } from './reconciler.ts'
+import { restoreServices } from './restore.ts'
+import { ServiceWriter } from './writer.ts'
+
+/**
+ * Decides which Services to process, and when. `ServiceReconciler` processes one at a time, and several are written at the same
+ * time. Nothing is processed before pools are in force and each Service has the valid addresses of its status back. Then all
+ * Services are queued, first those that show an address.
+ */
+export class ServiceController implements Task, UsageSource {
+  readonly name = 'services'
+  readonly #options: ServiceControllerOptions
+  readonly #log: Logger
+  readonly #queue: WorkQueue
+  /** Its one key restores the addresses in use. It retries until the API answers. */
+  readonly #restoring: WorkQueue
+  readonly #context: ReconcilerContext
+  readonly #updates: Counter
+  readonly #usageListeners = new Listeners<readonly string[]>()
+  /** Keys of Services that changed themselves since they were last processed. */
+  readonly #changed = new Set<string>()
+  /** Replaced whenever this process starts or stops to lead. */
+  #reconciler: ServiceReconciler
+  /** Set to the end of the next quarantine. */
+  readonly #expiry: Alarm
+  readonly #gracePeriods: GracePeriods
+  #pools: readonly Pool[] | undefined
+  #active: boolean
+  #restored = false
+  #unsubscribe = () => {}
+
+  constructor(options: ServiceControllerOptions) {
+    const { clock, api, log, metrics, writers = 8, active = true } = options
+    const { updates, updateErrors } = clientMetrics(metrics)
+    const versions = new AwaitedVersions(clock)
+    this.#options = options
+    this.#log = log
+    this.#active = active
+    this.#updates = updates
+    this.#context = {
+      ...{ options, versions, errors: updateErrors },
+      writer: new ServiceWriter(api, log, versions),
+      decided: () => this.#decided(),
+      optionsFor: key => this.#optionsFor(key),
+      requeue: (key, afterMs) => this.#queue.addAfter(key, afterMs),
+    }
+    this.#reconciler = new ServiceReconciler(this.#context)
+    this.#expiry = new Alarm(clock, () => {
+      this.allocator.expire()
+      this.#decided()
+    })
+    const { noPoolsGraceMs: noPoolsMs = 0, poolReturnGraceMs: returnMs = 0 } = options
+    this.#gracePeriods = new GracePeriods({ clock, log, noPoolsMs, returnMs, ended: () => this.#reconsider([]) })
+    this.#queue = new WorkQueue({ name: this.name, clock, log, workers: writers, handle: key => this.#handle(key) })
+    this.#restoring = new WorkQueue({ name: 'restoring addresses', clock, log, handle: () => this.#restore() })
+  }
+
+  start(): void {
+    this.#queue.start()
+    this.#restoring.start()
+    const { services, clusterUse, configMaps } = this.#options
+    const ends = [
+      services.subscribe(change => this.#onChange(change)),
+      clusterUse?.onChange(() => this.#updatePools()),
+      configMaps?.subscribe(() => void (this.allocator.hasPools || this.#reconsider([]))),
+    ]
+    this.#unsubscribe = () => {
+      for (const end of ends) end?.()
+    }
+  }
+
+  async stop(): Promise<void> {
+    this.#unsubscribe()
+    this.#gracePeriods.stop()
+    this.#active = false
+    await Promise.all([this.#restoring.stop(), this.#queue.stop()])
+    this.#expiry.set(undefined) // the last Service may have set it
+  }
+
+  ready(): true | string {
+    if (!this.#options.services.synced) return 'waiting for the Services'
+    return !this.#active || this.#pools === undefined || this.#restored ? true : 'restoring the addresses in use'
+  }
+
+  /** The assigned addresses. Replaced whenever this process starts or stops to lead. */
+  get allocator(): Allocator {
+    return this.#reconciler.allocator
+  }
+
+  get isKnown(): boolean {
+    return this.#restored
+  }
+
+  usage(pool: string): PoolUsage | undefined {
+    return this.#restored ? this.allocator.usage(pool) : undefined
+  }
+
+  onUsage(listener: (pools: readonly string[]) => void): () => void {
+    return this.#usageListeners.add(listener)
+  }
+
+  /** Resolves when no Service is processed or written. Does not wait for those delayed after a failure. */
+  async whenIdle(): Promise<void> {
+    await this.#restoring.whenIdle()
+    await this.#queue.whenIdle()
+  }
+
+  /** Applies the pools of a valid configuration. The first ones start the processing. */
+  setPools(pools: readonly Pool[]): SyncResult {
+    this.#pools = pools
+    const first = this.#gracePeriods.setPoolCount(pools.length)
+    this.#updatePools(first)
+    if (!this.#restored) this.#restoreSoon()
+    return 'success'
+  }
+
+  /** Passes the current pools and the addresses that the cluster itself uses to the allocator. */
+  #updatePools(first = false): void {
+    const { changed, affected } = this.allocator.setPools(this.#pools ?? [], this.#options.clusterUse?.ranges)
+    if (!this.#restored || !changed) return
+    if (this.#gracePeriods.withoutPools) for (const key of affected) this.#reconciler.withoutAddress.add(key)
+    this.#reconsider(affected, first)
+  }
+
+  #optionsFor(key: string): ReconcileOptions {
+    const { keepUntilReplaced, configMaps } = this.#options
+    const noPoolsHint = this.allocator.hasPools ? undefined : oldConfigurationHint(configMaps?.list() ?? [])
+    return { keepUntilReplaced, keepWithoutPool: this.#gracePeriods.keepsAddress(key), noPoolsHint }
+  }
+
+  /** Whether this process leads. While it does not, it follows the Services but writes nothing. */
+  setActive(active: boolean): void {
+    if (active === this.#active) return
+    this.#active = active
+    if (active) this.#restoreSoon()
+    else this.#forgetEverything()
+  }
+
+  /** Another process leads now, so the assigned addresses here are no longer valid. */
+  #forgetEverything(): void {
+    this.#restored = false
+    this.#reconciler.end()
+    this.#reconciler = new ServiceReconciler(this.#context)
+    this.#updatePools()
+    this.#context.versions.clear()
+    this.#changed.clear()
+    this.#notify((this.#pools ?? []).map(({ name }) => name))
+  }
+
+  #restoreSoon(): void {
+    const { services } = this.#options
+    if (!this.#active || this.#pools === undefined) return
+    if (services.synced) this.#restoring.add('restore')
+    else void services.whenSynced().then(() => this.#restoreSoon())
+  }
+
+  /** Reads the Services from the API, since the cache may lag behind the process that led before, and assigns their addresses again. */
+  async #restore(): Promise<'done'> {
+    const reconciler = this.#reconciler
+    const { api, clusterUse } = this.#options
+    const listing = api.list(services, {}, object => this.#cached(object))
+    const [listed] = await Promise.all([listing, clusterUse?.whenKnown()])
+    if (!this.#active || this.#restored || reconciler !== this.#reconciler) return 'done'
+    const ours = listed.filter(({ spec = {} }) => handlesClass(spec, this.#options.lbClass))
+    this.#awaitInCache(ours)
+    const { holders, others, refused } = restoreServices(this.allocator, ours)
+    const held = holders.length
+    if (this.allocator.hasPools) this.#warnOfRefused(refused)
+    this.#log.info({ event: 'addressesLearned', held, refused: refused.length, msg: 'restored the addresses in use' })
+    this.#restored = true
+    this.#publish()
+    for (const { metadata } of ours) this.#keepUntilPoolReturns(objectKey(metadata), metadata.annotations)
+    for (const key of holders) this.#queue.add(key)
+    this.#enqueue(others)
+    const known = new Set(holders.concat(others.map(({ key }) => key)))
+    for (const { metadata } of this.#options.services.list())
+      if (!known.has(objectKey(metadata))) this.#queue.add(objectKey(metadata))
+    return 'done'
+  }
+
+  /** Services of which the cache has another version are processed only when it has caught up. */
+  #awaitInCache(list: readonly ServiceResource[]): void {
+    for (const { metadata } of list)
+      if (this.#options.services.get(metadata)?.metadata.resourceVersion !== metadata.resourceVersion)
+        this.#context.versions.expect(objectKey(metadata), metadata.resourceVersion ?? '')
+  }
+
+  /** The object of the cache if it has this version already, so that no Service is in memory twice. */
+  #cached(object: ServiceResource): ServiceResource {
+    const known = this.#options.services.get(object.metadata)
+    return known !== undefined && isSameVersion(known, object) ? known : object
+  }
+
+  #warnOfRefused(refused: RestoredAllocations['refused']): void {
+    for (const { service, reasons } of refused)
+      this.#log.warn({ event: 'claimRefused', service: service.key, reason: reasons.map(formatReason).join('; ') })
+  }
+
+  /** A Service whose pool is not among the first ones keeps its address for a while. */
+  #keepUntilPoolReturns(key: string, annotations: Service['annotations'] = {}): void {
+    const pool = annotations[POOL_ANNOTATION]
+    if (pool !== undefined && this.allocator.usage(pool) === undefined) this.#gracePeriods.wait(key)
+  }
+
+  /** Without pools, Services with an address are processed a little later, because the pools may return at once. */
+  #enqueue(list: readonly Service[]): void {
+    for (const { key, ingress } of allocationOrder(this.allocator, list))
+      if (this.#gracePeriods.withoutPools && ingress.length > 0) this.#queue.addAfter(key, BRIEFLY_MS)
+      else this.#queue.add(key)
+  }
+
+  /**
+   * After a change of pools, processes the Services of changed pools and all that lack an address. They first get back the
+   * addresses in their status that no other Service holds.
+   */
+  #reconsider(affected: Iterable<string>, first = false): void {
+    if (!this.#restored) return
+    const { withoutAddress } = this.#reconciler
+    const again = [...new Set([...affected, ...withoutAddress])].flatMap(key => this.#ownService(key) ?? [])
+    this.#log.info({ event: 'force service reload', services: again.length })
+    restoreAllocations(
+      this.allocator,
+      again.filter(({ key }) => withoutAddress.has(key)),
+    )
+    if (first) for (const { key, annotations } of again) this.#keepUntilPoolReturns(key, annotations)
+    this.#publish()
+    this.#enqueue(again)
+  }
+
+  #ownService(key: string): Service | undefined {
+    const resource = this.#options.services.get(refOf(key))
+    if (resource === undefined || !handlesClass(resource.spec ?? {}, this.#options.lbClass)) return undefined
+    return parseService(resource)
+  }
+
+  #onChange(change: Change<ServiceResource>): void {
+    const { object } = change
+    this.#updates.inc()
+    const key = objectKey(object.metadata)
+    if (!this.#restored) {
+      const msg = 'filtered service, still waiting for the initial load to be performed'
+      this.#log.debug({ controller: 'ServiceReconciler', service: key, msg })
+      return
+    }
+    const echo = change.kind === 'updated' && differInConditionsOnly(change.before, object)
+    if (!echo) this.#changed.add(key)
+    this.#queue.add(key)
+  }
+
+  async #handle(key: string): Promise<'done' | 'retry'> {
+    if (!this.#restored) return 'done'
+    const own = this.#changed.delete(key)
+    if (own) this.#log.info({ controller: 'ServiceReconciler', 'start reconcile': key })
+    const result = await this.#reconciler.reconcile(key, own)
+    if (own) this.#log.info({ controller: 'ServiceReconciler', 'end reconcile': key })
+    if (result === 'retry' && own) this.#context.errors.inc()
+    return result
+  }
+
+  /** Called after each decision, when its write has started. Publishes the counters, and queues a Service that waited for the address. */
+  #decided(): void {
+    this.#publish()
+    const next = this.allocator.waiting.next()
+    if (next !== undefined) this.#queue.add(next)
+    this.#expiry.set(this.allocator.nextExpiry)
+  }
+
+  #publish(): void {
+    const touched = this.allocator.takeTouched()
+    if (this.#restored && touched.length > 0) this.#notify(touched)
+  }
+
+  #notify(pools: readonly string[]): void {
+    this.#usageListeners.notify(pools)
+  }
+}
+
+/** The delay for Services with an address when the last pool was removed. */
+const BRIEFLY_MS = 5000

@@ -1,0 +1,122 @@
+/** When a Service keeps an address that it could not get again. */
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { poolOf, ServiceSetup } from '../../../testing/service-setup.ts'
+
+const p = poolOf('p', ['10.0.0.0/30'])
+const q = poolOf('q', ['10.1.0.0/32'])
+
+test('by default a Service whose new request cannot be met loses its address', async () => {
+  const setup = await ServiceSetup.of([p])
+  await setup.put('B', { lbIP: '10.0.0.3' })
+  await setup.put('A')
+  await setup.put('A', { lbIP: '10.0.0.3' })
+  setup.expectAddresses({ A: '' })
+})
+
+test('with the option the Service keeps its address until the requested one is free', async () => {
+  const setup = await ServiceSetup.of([p, q], { keepUntilReplaced: true })
+  await setup.put('B', { lbIP: '10.0.0.3' })
+  await setup.put('A')
+  await setup.put('A', { lbIP: '10.0.0.3' })
+  setup.expectAddresses({ A: '10.0.0.0', B: '10.0.0.3' })
+  setup.expectEvents('A', 'Normal IPAllocated', 'Warning AllocationFailed')
+  await setup.remove('B')
+  setup.expectAddresses({ A: '10.0.0.3' })
+  await setup.put('A', { lbIP: '', pool: 'nosuch' })
+  setup.expectAddresses({ A: '10.0.0.3' })
+  await setup.put('A', { pool: 'q' })
+  setup.expectAddresses({ A: '10.1.0.0' })
+})
+
+const forever = { noPoolsGraceMs: Number.POSITIVE_INFINITY, poolReturnGraceMs: 60_000 }
+const NO_POOL = 'Warning WaitingForPool no pool has 10.0.0.1: the service keeps it until there are pools again'
+
+test('without pools Services keep their addresses, also when the pools return', async () => {
+  const setup = await ServiceSetup.of([p], forever)
+  for (const name of ['gone', 'B']) await setup.put(name)
+  await setup.remove('gone')
+  setup.expectEvents('B', 'Normal IPAllocated')
+  await setup.setPools()
+  await setup.clock.advanceAsync(24 * 3_600_000)
+  await setup.settle()
+  await setup.put('new')
+  setup.expectAddresses({ B: '10.0.0.1', new: '' })
+  setup.expectEvents('B', NO_POOL)
+  const condition = setup.resource('B').status!.conditions![0]!
+  assert.deepEqual([condition.status, condition.reason], ['False', 'WaitingForPool'])
+  await setup.setPools(p)
+  setup.expectAddresses({ B: '10.0.0.1', new: '10.0.0.0' })
+  assert.equal(setup.resource('B').status!.conditions![0]!.status, 'True')
+})
+
+test('pools that return at once cause no event and no write', async () => {
+  const setup = await ServiceSetup.of([p], forever)
+  await setup.put('gone')
+  await setup.put('B')
+  await setup.remove('gone')
+  const { writes } = setup
+  await setup.setPools()
+  await setup.clock.advanceAsync(4000)
+  await setup.setPools(p)
+  await setup.put('new')
+  setup.expectAddresses({ B: '10.0.0.1', new: '10.0.0.0' })
+  setup.expectEvents('B', 'Normal IPAllocated')
+  assert.equal(setup.writes, writes + 1)
+})
+
+test('a newly installed controller waits for pools, and then for the pool of each Service', async () => {
+  const before = await ServiceSetup.of([p, q])
+  await before.put('gone')
+  await before.put('B')
+  await before.put('Q', { pool: 'q' })
+  await before.put('Q', { pool: '' })
+  await before.remove('gone')
+  await before.controller.stop()
+
+  const setup = await ServiceSetup.of([], { ...forever, kube: before.kube })
+  await setup.clock.advanceAsync(3_600_000)
+  await setup.setPools(q)
+  await setup.put('new')
+  setup.expectAddresses({ B: '10.0.0.1', Q: '10.1.0.0', new: '' })
+  await setup.clock.advanceAsync(59_000)
+  await setup.setPools(q, p)
+  setup.expectAddresses({ B: '10.0.0.1', Q: '10.1.0.0', new: '10.0.0.0' })
+})
+
+test('an address whose pool does not return is replaced after the grace period', async () => {
+  const setup = await ServiceSetup.of([p], forever)
+  await setup.put('B')
+  await setup.setPools()
+  await setup.setPools(q)
+  setup.expectAddresses({ B: '10.0.0.0' })
+  await setup.clock.advanceAsync(60_000)
+  await setup.settle()
+  setup.expectAddresses({ B: '10.1.0.0' })
+})
+
+test('there is no grace period while other pools exist or if a pool changed its addresses', async () => {
+  const setup = await ServiceSetup.of([p, q], forever)
+  await setup.put('B')
+  await setup.setPools(q)
+  setup.expectAddresses({ B: '10.1.0.0' })
+  await setup.setPools()
+  await setup.setPools(poolOf('q', ['10.2.0.0/32']))
+  setup.expectAddresses({ B: '10.2.0.0' })
+})
+
+test('the grace period without pools can be limited, and can be 0', async () => {
+  for (const noPoolsGraceMs of [60_000, 0]) {
+    const setup = await ServiceSetup.of([p], { noPoolsGraceMs })
+    await setup.put('A')
+    await setup.setPools()
+    if (noPoolsGraceMs > 0) {
+      await setup.clock.advanceAsync(59_999)
+      await setup.settle()
+      setup.expectAddresses({ A: '10.0.0.0' })
+      await setup.clock.advanceAsync(1)
+      await setup.settle()
+    }
+    setup.expectAddresses({ A: '' })
+  }
+})

@@ -1,0 +1,28 @@
+/** Finds the other controller that wrote the addresses of a Service. */
+import { type ServiceResource, services } from '../../../api/index.ts'
+import type { KubeApi } from '../../../ports/index.ts'
+
+interface ManagedFields {
+  readonly manager?: string
+  readonly subresource?: string
+  readonly fieldsV1?: { 'f:status'?: { 'f:loadBalancer'?: { 'f:ingress'?: unknown } } }
+}
+
+/** Reads `metadata.managedFields`, which the cache does not keep. Undefined if no other controller is in it. */
+export async function otherWriterOf(
+  api: Pick<KubeApi, 'get'>,
+  { metadata }: ServiceResource,
+): Promise<string | undefined> {
+  const { metadata: current } = await api.get(services, { namespace: metadata.namespace, name: metadata.name })
+  const { managedFields = [] } = current as { managedFields?: ManagedFields[] }
+  const writes = ({ fieldsV1 }: ManagedFields) =>
+    fieldsV1?.['f:status']?.['f:loadBalancer']?.['f:ingress'] !== undefined
+  return managedFields.find(fields => fields.manager !== 'metallb' && writes(fields))?.manager
+}
+
+export function conflictText(manager: string | undefined): string {
+  const who = manager === undefined ? 'another controller' : `another controller (${manager})`
+  const remedy =
+    'turn it off (k3s: --disable=servicelb), or give the service a loadBalancerClass that only MetalLB serves'
+  return `${who} keeps replacing the addresses in the status of this service: ${remedy}`
+}

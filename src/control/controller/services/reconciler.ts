@@ -1,0 +1,187 @@
+import { parseService, type ServiceResource, services } from '../../../api/index.ts'
+import {
+  type AllocationResult,
+  Allocator,
+  type ReconcileOptions,
+  reconcileService,
+} from '../../../core/allocator/index.ts'
+import { formatAddress } from '../../../core/ip/index.ts'
+import { type ObjectRef, objectKey } from '../../../core/object.ts'
+import { handlesClass, POOL_ANNOTATION } from '../../../core/service.ts'
+import { type Counter, eventTarget } from '../../../ports/index.ts'
+import type { AwaitedVersions } from '../../shared/awaited-versions.ts'
+import { isWorthWriting, withConditions } from './conditions.ts'
+import type { ServiceControllerOptions } from './options.ts'
+import { conflictText, otherWriterOf } from './other-writer.ts'
+import { PendingServices } from './pending.ts'
+import { ServiceReporter } from './reporter.ts'
+import { RewriteLimiter } from './rewrite-limiter.ts'
+import type { ServiceWriter } from './writer.ts'
+
+/** The parts that stay the same when leadership changes. */
+export interface ReconcilerContext {
+  readonly options: ServiceControllerOptions
+  readonly versions: AwaitedVersions
+  readonly writer: ServiceWriter
+  readonly errors: Counter
+  /** Called after each decision, when its write has started. */
+  readonly decided: () => void
+  /** The options for the decision on the Service. */
+  readonly optionsFor: (key: string) => ReconcileOptions
+  /** Processes the key again after so many milliseconds. */
+  readonly requeue: (key: string, afterMs: number) => void
+}
+
+/** Assigns addresses and writes the Services, while this process leads. A new leader starts with a new one. */
+export class ServiceReconciler {
+  readonly allocator: Allocator
+  /** LoadBalancer Services without an address. They are processed again after each change of pools. */
+  readonly withoutAddress = new Set<string>()
+  /** Services of another class now, whose annotation still has to be removed. */
+  readonly #foreign = new Set<string>()
+  readonly #reporter: ServiceReporter
+  readonly #pending: PendingServices
+  readonly #rewrites: RewriteLimiter
+  readonly #context: ReconcilerContext
+  #ended = false
+
+  constructor(context: ReconcilerContext) {
+    const { clock, recorder, log, metrics } = context.options
+    this.#context = context
+    this.#reporter = new ServiceReporter(recorder, log)
+    this.#pending = new PendingServices(metrics)
+    this.#rewrites = new RewriteLimiter(clock)
+    this.allocator = new Allocator(() => clock.monotonic())
+  }
+
+  /** Another process leads now. Started decisions are not written. */
+  end(): void {
+    this.#ended = true
+    this.#pending.clear()
+  }
+
+  /** A process that was suspended finds out by the clock that it no longer leads. */
+  get #isOver(): boolean {
+    return this.#ended || this.#context.options.leads?.() === false
+  }
+
+  /** `own`: the Service itself changed, not only its surroundings. */
+  async reconcile(key: string, own: boolean): Promise<'done' | 'retry'> {
+    if (this.#isOver) return 'done'
+    const { options, versions, requeue } = this.#context
+    const resource = options.services.get(refOf(key))
+    if (resource === undefined) return this.#gone(key)
+    if (versions.isStale(key, resource.metadata.resourceVersion)) {
+      requeue(key, STALE_MS)
+      return 'done'
+    }
+    const waitMs = this.#rewrites.waitMs(key, () => requestOf(resource))
+    if (waitMs > 0) {
+      options.log.warn({ event: 'rewriteLimited', service: key, waitMs, msg: 'written too often, waiting' })
+      requeue(key, waitMs)
+      if (this.#rewrites.isNewConflict(key)) await this.#reportConflict(resource)
+      return 'done'
+    }
+    return handlesClass(resource.spec ?? {}, options.lbClass)
+      ? this.#decide(resource, own)
+      : this.#releaseForeign(resource)
+  }
+
+  async #reportConflict(resource: ServiceResource): Promise<void> {
+    const { api, log, recorder } = this.#context.options
+    const message = conflictText(await otherWriterOf(api, resource).catch(() => undefined))
+    const service = parseService(resource)
+    log.warn({ event: 'statusContested', service: service.key, msg: message })
+    recorder.event(eventTarget(services, service), 'Warning', 'StatusContested', message)
+  }
+
+  #gone(key: string): 'done' {
+    const { options, versions, decided } = this.#context
+    this.#forget(key)
+    this.#foreign.delete(key)
+    versions.forget(key)
+    this.#rewrites.forget(key)
+    if (this.allocator.release(key)) options.log.info({ event: 'serviceDeleted', service: key, msg: 'service deleted' })
+    decided()
+    return 'done'
+  }
+
+  async #decide(resource: ServiceResource, own: boolean): Promise<'done' | 'retry'> {
+    const { options, errors, decided } = this.#context
+    const { log, conditions } = options
+    const service = parseService(resource)
+    const outcome = reconcileService(this.allocator, service, this.#context.optionsFor(service.key))
+    this.allocator.wait(service, outcome.needs)
+    const { key, type } = service
+    const served = outcome.condition?.allocated === true && !this.allocator.waiting.has(key)
+    if (served || type !== 'LoadBalancer') this.withoutAddress.delete(key)
+    else this.withoutAddress.add(key)
+    this.#reporter.announce(service, outcome)
+    this.#pending.show(key, outcome.condition)
+    const changed = outcome.changed || (conditions !== false && isWorthWriting(resource, outcome))
+    const written = changed ? this.#write(resource, outcome) : 'done'
+    decided()
+    if (outcome.result !== 'success' && own) {
+      errors.inc()
+      log.error({ controller: 'ServiceReconciler', service: key, event: 'failed to handle service' })
+    }
+    if (!changed) log.debug({ event: 'noChange', service: key, msg: UNCHANGED })
+    return written
+  }
+
+  /** The Service has another class now. Its status is kept, because another implementation may have written it. */
+  async #releaseForeign(resource: ServiceResource): Promise<'done' | 'retry'> {
+    const { key, type, ingress, annotations } = parseService(resource)
+    const { options, decided } = this.#context
+    this.#forget(key)
+    if (this.allocator.release(key)) this.#foreign.add(key)
+    if (!this.#foreign.has(key)) {
+      options.log.debug({ event: 'filtered', service: key, msg: 'filtered service' })
+      return 'done'
+    }
+    const addresses = type === 'LoadBalancer' ? ingress.flatMap(({ address }) => address ?? []) : []
+    const clean = annotations[POOL_ANNOTATION] === undefined && (addresses.length > 0 || ingress.length === 0)
+    const written = clean
+      ? 'done'
+      : this.#write(resource, { addresses, joined: [], pool: undefined, condition: undefined, changed: true })
+    decided()
+    const result = await written
+    if (result === 'done') this.#foreign.delete(key)
+    return result
+  }
+
+  async #write(
+    resource: ServiceResource,
+    outcome: Pick<AllocationResult, 'addresses' | 'joined' | 'pool' | 'condition' | 'changed'>,
+  ): Promise<'done' | 'retry'> {
+    const { addresses, pool, changed } = outcome
+    const { options, writer } = this.#context
+    const conditions = options.conditions === false ? undefined : withConditions(resource, outcome, options.clock.now())
+    const result = await writer.write(resource, { addresses, pool, conditions }, () => !this.#isOver)
+    const restored = changed ? addresses.map(formatAddress).join() : undefined
+    if (result === 'done') this.#rewrites.wrote(objectKey(resource.metadata), requestOf(resource), restored)
+    return result
+  }
+
+  #forget(key: string): void {
+    this.#reporter.forget(key)
+    this.#pending.forget(key)
+    this.allocator.waiting.forget(key)
+    this.withoutAddress.delete(key)
+  }
+}
+
+/** The fields that users write. */
+function requestOf({ metadata: { annotations }, spec }: ServiceResource): string {
+  return JSON.stringify([spec, { ...annotations, [POOL_ANNOTATION]: undefined }])
+}
+
+export function refOf(key: string): ObjectRef {
+  const [namespace = '', name = ''] = key.split('/')
+  return { namespace, name }
+}
+
+const UNCHANGED = 'service converged, no change'
+
+/** When to check again whether the cache has the newest version of the Service. */
+const STALE_MS = 1000

@@ -1,0 +1,68 @@
+/** Another controller keeps writing its own addresses into the status of a Service. */
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { services } from '../../../api/index.ts'
+import { poolOf, ServiceSetup } from '../../../testing/service-setup.ts'
+
+const lan = poolOf('lan', ['10.0.0.0/24'])
+
+/** The returned function ends the conflict. */
+function fight(setup: ServiceSetup, name: string, ...ips: string[]): () => void {
+  return setup.kube.informer(services).subscribe(({ kind, object }) => {
+    if (kind !== 'updated' || object.metadata.name !== name) return
+    if (object.status?.loadBalancer?.ingress?.[0]?.ip !== ips[0]) setup.write(name, { status: ips.map(ip => ({ ip })) })
+  })
+}
+
+test('one event reports the conflict, writes become rare, and the address stays the same', async () => {
+  const setup = await ServiceSetup.of([lan])
+  for (const name of ['gone', 'A', 'calm']) await setup.put(name)
+  await setup.remove('gone')
+  const end = fight(setup, 'A', '192.0.2.11', '192.0.2.12', '192.0.2.13')
+  await setup.put('A', { app: 'edited', status: [{ ip: '192.0.2.11' }] })
+  const before = setup.writes
+  await setup.clock.advanceAsync(3_600_000, 10_000)
+  await setup.settle()
+  assert.ok(setup.writes - before < 20, `${setup.writes - before} writes in an hour`)
+  const events = setup.eventsOf('A').filter(event => event.startsWith('Warning StatusContested another controller'))
+  assert.equal(events.length, 1)
+  end()
+  await setup.clock.advanceAsync(600_000, 10_000)
+  await setup.settle()
+  setup.expectAddresses({ A: '10.0.0.1', calm: '10.0.0.2' })
+})
+
+test('a new request of the user is handled without a delay', async () => {
+  const setup = await ServiceSetup.of([lan])
+  const end = fight(setup, 'A', '192.0.2.11')
+  await setup.put('A')
+  await setup.clock.advanceAsync(600_000, 10_000)
+  end()
+  await setup.put('A', { status: [{ ip: '192.0.2.11' }] })
+  assert.equal(setup.ips('A'), '192.0.2.11')
+  await setup.put('A', { ips: '10.0.0.7' })
+  setup.expectAddresses({ A: '10.0.0.7' })
+})
+
+test('the event names the other controller if the API knows it', async () => {
+  const setup = await ServiceSetup.of([lan])
+  const get = setup.kube.get.bind(setup.kube)
+  const fieldsV1 = { 'f:status': { 'f:loadBalancer': { 'f:ingress': {} } } }
+  const managedFields = [{ manager: 'metallb' }, { manager: 'k3s', subresource: 'status', fieldsV1 }]
+  setup.kube.get = async (type, ref) => {
+    const object = await get(type, ref)
+    return { ...object, metadata: { ...object.metadata, managedFields } }
+  }
+  fight(setup, 'A', '192.0.2.11')
+  await setup.put('A')
+  await setup.settle()
+  assert.ok(setup.eventsOf('A').some(event => event.startsWith('Warning StatusContested another controller (k3s)')))
+})
+
+test('a pending Service is written whenever its reasons change', async () => {
+  const setup = await ServiceSetup.of([poolOf('lan', ['10.0.0.0/32'])])
+  await setup.put('holder')
+  for (const pool of 'abcdef') await setup.put('A', { pool })
+  assert.match(setup.resource('A').status!.conditions![0]!.message, /unknown pool "f"/)
+  assert.ok(!setup.eventsOf('A').some(event => event.includes('StatusContested')))
+})

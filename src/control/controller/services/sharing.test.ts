@@ -1,0 +1,156 @@
+/** Sharing between tenants: what a refusal tells, and who keeps an address when sharing ends. */
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import type { Pool } from '../../../core/config/index.ts'
+import { MAX_QUOTED } from '../../../core/excerpt.ts'
+import { DUAL, pin, poolOf, type ServiceFields, ServiceSetup } from '../../../testing/service-setup.ts'
+
+const pool = poolOf('p', ['10.0.0.1-10.0.0.9', 'fd00::1-fd00::9'])
+const limited: Pool = { ...pool, shareWithinNamespace: true }
+
+/** All that the owner of the Service can read about it. */
+function toldTo(setup: ServiceSetup, name: string): string {
+  return JSON.stringify([setup.eventsOf(name), setup.resource(name).status])
+}
+
+/** The guest is the older Service, and joins the address after the owner has got it. */
+async function shared(options: { conditions?: boolean } = {}): Promise<ServiceSetup> {
+  const setup = await ServiceSetup.of([pool], options)
+  await setup.put('other/guest', { type: 'ClusterIP', key: 'k', ports: ['TCP/443'] })
+  await setup.put('owner', { key: 'k' })
+  await setup.put('other/guest', { type: 'LoadBalancer' })
+  setup.expectAddresses({ owner: '10.0.0.1', 'other/guest': '10.0.0.1' })
+  return setup
+}
+
+/** The controller forgets everything, and reads the Services again. */
+async function restart(setup: ServiceSetup, meanwhile = () => {}): Promise<void> {
+  setup.controller.setActive(false)
+  meanwhile()
+  setup.controller.setActive(true)
+  await setup.settle()
+}
+
+test('a refusal shows no sharing key or selector of another namespace', async () => {
+  const setup = await ServiceSetup.of([pool])
+  await setup.put('owner', { key: 'hidden-key', local: 'hidden-app' })
+  await setup.put('other/guest', { key: 'guess', lbIP: '10.0.0.1', local: 'own' })
+  assert.match(toldTo(setup, 'other/guest'), /has another sharing key/)
+  await setup.put('other/guest', { key: 'hidden-key' })
+  assert.doesNotMatch(toldTo(setup, 'other/guest'), /hidden/)
+})
+
+test('a refusal does not show which labels a pool asks for', async () => {
+  const setup = await ServiceSetup.of([{ ...pool, ...pin({ app: ['hidden'] }) }])
+  await setup.put('A')
+  assert.match(toldTo(setup, 'A'), /no service selector matches/)
+  assert.doesNotMatch(toldTo(setup, 'A'), /hidden/)
+})
+
+const endings: [string, ServiceFields][] = [
+  ['changes its key', { key: 'new' }],
+  ['removes its key', { key: undefined }],
+  ['changes its traffic policy', { local: 'web' }],
+  ['takes the port of the other', { ports: ['TCP/80', 'TCP/443'] }],
+]
+for (const [what, change] of endings) {
+  const expected = { owner: '10.0.0.1', 'other/guest': '10.0.0.2' }
+
+  for (const conditions of [true, false])
+    test(`the first Service keeps the address when it ${what}, conditions ${conditions ? 'on' : 'off'}`, async () => {
+      const setup = await shared({ conditions })
+      await setup.put('owner', change)
+      setup.expectAddresses(expected)
+    })
+
+  test(`the first Service keeps the address when it ${what} after a restart`, async () => {
+    const setup = await shared()
+    await restart(setup)
+    await setup.put('owner', change)
+    setup.expectAddresses(expected)
+  })
+
+  test(`the first Service keeps the address when it ${what} while no controller runs`, async () => {
+    const setup = await shared()
+    await restart(setup, () => setup.write('owner', change))
+    setup.expectAddresses(expected)
+  })
+}
+
+test('the first Service keeps the address when it changes its key and requests a second one', async () => {
+  const setup = await shared()
+  await setup.put('owner', { key: 'new', cluster: DUAL, policy: 'RequireDualStack', ips: '10.0.0.1,fd00::5' })
+  setup.expectAddresses({ owner: '10.0.0.1 fd00::5', 'other/guest': '10.0.0.2' })
+})
+
+test('the other Service stays if the first one changes its key and leaves', async () => {
+  const setup = await shared()
+  await setup.put('owner', { key: 'new', lbIP: '10.0.0.7' })
+  setup.expectAddresses({ owner: '10.0.0.7', 'other/guest': '10.0.0.1' })
+})
+
+test('when the first Service is gone, the second comes before the third', async () => {
+  const setup = await ServiceSetup.of([pool])
+  await setup.put('third', { type: 'ClusterIP', key: 'k', ports: ['TCP/3'] })
+  await setup.put('first', { key: 'k' })
+  await setup.put('second', { key: 'k', ports: ['TCP/2'] })
+  setup.clock.advance(1000)
+  await setup.put('third', { type: 'LoadBalancer' })
+  await setup.remove('first')
+  await restart(setup)
+  await setup.put('second', { key: 'new' })
+  setup.expectAddresses({ second: '10.0.0.1', third: '10.0.0.2' })
+})
+
+test('only a Service that has joined an address has the condition that says so', async () => {
+  const setup = await shared()
+  const types = (name: string) => setup.resource(name).status!.conditions!.map(({ type }) => type)
+  assert.deepEqual(types('owner'), ['metallb.io/AddressAllocated'])
+  assert.deepEqual(types('other/guest'), ['metallb.io/AddressAllocated', 'metallb.io/JoinedIPv4Address'])
+  await setup.put('other/guest', { key: 'own' })
+  assert.deepEqual(types('other/guest'), ['metallb.io/AddressAllocated'])
+})
+
+test('share-within-namespace: other namespaces cannot join, and do not learn whether their key is right', async () => {
+  const setup = await ServiceSetup.of([limited])
+  await setup.put('owner', { key: 'k' })
+  await setup.put('mate', { key: 'k', ports: ['TCP/2'] })
+  await setup.put('other/any', { key: 'k', ports: ['TCP/3'] })
+  await setup.put('other/guest', { key: 'wrong', ports: ['TCP/4'], lbIP: '10.0.0.1' })
+  const told = toldTo(setup, 'other/guest')
+  assert.match(told, /share-within-namespace.*shares an address only within one namespace/)
+  await setup.put('other/guest', { key: 'k' })
+  assert.equal(toldTo(setup, 'other/guest'), told)
+  setup.expectAddresses({ mate: '10.0.0.1', 'other/any': '10.0.0.2', 'other/guest': '' })
+})
+
+test('share-within-namespace: when it is turned on, the namespace of the first Service keeps the address', async () => {
+  const setup = await ServiceSetup.of([pool])
+  await setup.put('mate', { type: 'ClusterIP', key: 'k', ports: ['TCP/2'] })
+  await setup.put('owner', { key: 'k' })
+  await setup.put('other/guest', { key: 'k', ports: ['TCP/3'] })
+  await setup.put('mate', { type: 'LoadBalancer' })
+  await setup.setPools(limited)
+  setup.expectAddresses({ owner: '10.0.0.1', mate: '10.0.0.1', 'other/guest': '10.0.0.2' })
+})
+
+const long = 'x'.repeat(250_000)
+const requests: [string, ServiceFields][] = [
+  ['pool', { pool: long }],
+  ['address', { lbIP: long }],
+  ['annotation of addresses', { ips: long }],
+  ['list of addresses', { ips: Array(25_000).fill('10.0.0.1').join() }],
+  ['sharing key', { key: long, lbIP: '10.0.0.1' }],
+  ['text that must be escaped', { pool: '\u200b'.repeat(80_000) }],
+  ['selector', { key: 'k', local: long, lbIP: '10.0.0.1' }],
+]
+for (const [what, request] of requests)
+  test(`events and conditions quote only the start of a long ${what}`, async () => {
+    const setup = await ServiceSetup.of([pool])
+    await setup.put('owner', { key: 'k', local: 'web' })
+    await setup.put('A', request)
+    for (const text of [...setup.eventsOf('A'), setup.resource('A').status!.conditions![0]!.message]) {
+      assert.match(text, /…/)
+      assert.ok(text.length < 3 * MAX_QUOTED, `${text.length} characters`)
+    }
+  })

@@ -1,0 +1,61 @@
+import { type ServiceResource, services } from '../../../api/index.ts'
+import { type Address, formatAddress, parseAddress } from '../../../core/ip/index.ts'
+import { objectKey } from '../../../core/object.ts'
+import { type KubeApi, KubeError, type Logger } from '../../../ports/index.ts'
+import type { AwaitedVersions } from '../../shared/awaited-versions.ts'
+import { type Written, withResult } from './write-back.ts'
+
+/**
+ * Writes status and annotation. If a Service gets an address from another one, its write waits until the other Service no longer
+ * shows the address. So two Services never show an address that they do not share.
+ */
+export class ServiceWriter {
+  readonly #api: KubeApi
+  readonly #log: Logger
+  readonly #versions: AwaitedVersions
+  /** By address: the write that removes it from its old Service. */
+  readonly #leaving = new Map<string, Promise<unknown>>()
+
+  constructor(api: KubeApi, log: Logger, versions: AwaitedVersions) {
+    this.#api = api
+    this.#log = log
+    this.#versions = versions
+  }
+
+  /** Calls `mayWrite` right before the request, because this process may no longer lead. */
+  async write(resource: ServiceResource, outcome: Written, mayWrite: () => boolean): Promise<'done' | 'retry'> {
+    const { leaving, coming } = difference(resource, outcome.addresses)
+    const before = coming.flatMap(address => this.#leaving.get(address) ?? [])
+    const writing = this.#replace(withResult(resource, outcome), before, mayWrite)
+    for (const address of leaving) this.#leaving.set(address, writing)
+    const result = await writing
+    for (const address of leaving) if (this.#leaving.get(address) === writing) this.#leaving.delete(address)
+    return result
+  }
+
+  async #replace(updated: ServiceResource, before: Promise<unknown>[], mayWrite: () => boolean) {
+    await Promise.all(before)
+    if (!mayWrite()) return 'done'
+    const key = objectKey(updated.metadata)
+    try {
+      const written = await this.#api.replace(services, updated, 'status')
+      this.#versions.expect(key, written.metadata.resourceVersion)
+      this.#log.info({ event: 'serviceUpdated', service: key, msg: 'updated service object' })
+      return 'done'
+    } catch (error) {
+      if (error instanceof KubeError && error.code === 'NOT_FOUND') return 'done' // the cache will learn of the deletion
+      this.#log.error({ op: 'updateServiceStatus', service: key, error, msg: 'failed to update service' })
+      return 'retry'
+    }
+  }
+}
+
+function difference({ status }: ServiceResource, addresses: readonly Address[]) {
+  const shown = (status?.loadBalancer?.ingress ?? []).flatMap(({ ip = '' }) => parseAddress(ip) ?? [])
+  const before = new Set(shown.map(formatAddress))
+  const after = new Set(addresses.map(formatAddress))
+  return {
+    leaving: [...before].filter(address => !after.has(address)),
+    coming: [...after].filter(address => !before.has(address)),
+  }
+}

@@ -1,0 +1,97 @@
+/** Validates a changed object together with the stored ones. */
+
+import {
+  type BGPAdvertisementResource,
+  type BGPPeerResource,
+  type ConfigSnapshot,
+  type ParseOptions,
+  parseConfig,
+} from '../../../api/index.ts'
+import { clusterUseProblems, type UsedRange } from '../../../core/allocator/index.ts'
+import { parseDuration } from '../../../core/config/index.ts'
+import { excerpt } from '../../../core/excerpt.ts'
+import type { KubeObject } from '../../../core/object.ts'
+import type { Endpoint } from './endpoints.ts'
+import { refusalOf } from './message.ts'
+import { isJson, type Json, type ReviewResult, textOf } from './review.ts'
+
+export const ALLOWED: ReviewResult = { allowed: true, code: 200 }
+
+export function denied(message: string, warnings: readonly string[] = []): ReviewResult {
+  return { allowed: false, code: 403, message, warnings }
+}
+
+/** The request's object. If it has no name, the request's name is used. Or a text that says what is wrong. */
+export function decode(endpoint: Endpoint, request: Json): KubeObject | string {
+  const given = request.operation === 'DELETE' ? request.oldObject : request.object
+  if (!isJson(given) || !isJson(given.metadata)) return `the request has no ${endpoint.kind}`
+  const { metadata, spec } = given
+  const name = textOf(metadata.name) ?? textOf(request.name) ?? textOf(metadata.generateName) ?? ''
+  const object = { ...given, metadata: { ...metadata, name } } as KubeObject
+  return durationProblem(endpoint, object, spec) ?? object
+}
+
+const DURATIONS = ['holdTime', 'keepaliveTime', 'connectTime']
+
+/** Types that Go cannot decode. The API server has checked the others. */
+function durationProblem({ kind, own }: Endpoint, { metadata }: KubeObject, spec: unknown): string | undefined {
+  if (own !== 'peers' || !isJson(spec)) return undefined
+  for (const field of DURATIONS) {
+    const value = spec[field]
+    if (typeof value === 'string' && parseDuration(value) === undefined)
+      return `${kind} ${metadata.name} spec.${field}: time: invalid duration ${JSON.stringify(excerpt(value))}`
+  }
+  return undefined
+}
+
+/** Validates the object among the stored ones, with the rules that controller and speakers use. */
+export function validate(
+  { kind, own }: Endpoint,
+  object: KubeObject,
+  stored: ConfigSnapshot,
+  {
+    parse,
+    used = () => [],
+  }: { readonly parse: ParseOptions; readonly used?: (() => readonly UsedRange[]) | undefined },
+): ReviewResult {
+  const changed = own === undefined ? stored : { ...stored, [own]: replaced(stored[own] ?? [], object) }
+  const parsed = parseConfig(withoutTransient(changed), parse)
+  const found =
+    'problems' in parsed ? parsed.problems : [...parsed.warnings, ...clusterUseProblems(parsed.config.pools, used())]
+  const errors = found.filter(({ severity }) => severity === 'error')
+  const warnings = found
+    .filter(problem => problem.severity === 'warning' && problem.kind === kind && problem.name === object.metadata.name)
+    .map(({ message }) => message)
+  return errors.length > 0 ? denied(refusalOf(errors), warnings) : { ...ALLOWED, warnings }
+}
+
+/** Replaces the stored object with the same name, whatever its namespace, or adds the object at the end. */
+function replaced(stored: readonly KubeObject[], object: KubeObject): KubeObject[] {
+  const { name } = object.metadata
+  const known = stored.some(({ metadata }) => metadata.name === name)
+  return known ? stored.map(other => (other.metadata.name === name ? object : other)) : [...stored, object]
+}
+
+/** References to missing objects are allowed, because these may be created later. */
+function withoutTransient(snapshot: ConfigSnapshot): ConfigSnapshot {
+  const { peers, bgpAdvertisements } = snapshot
+  return {
+    ...snapshot,
+    ...(peers && { peers: peers.map(withoutReferences) }),
+    // No alias is known, so the remaining communities must be literal values.
+    ...(bgpAdvertisements && { bgpAdvertisements: bgpAdvertisements.map(withoutAliases), communities: [] }),
+  }
+}
+
+function withoutReferences(peer: BGPPeerResource): BGPPeerResource {
+  if (!isJson(peer.spec)) return peer
+  const { bfdProfile: _, passwordSecret: __, ...spec } = peer.spec
+  return { ...peer, spec }
+}
+
+function withoutAliases(advertisement: BGPAdvertisementResource): BGPAdvertisementResource {
+  const { spec } = advertisement
+  if (!isJson(spec) || !Array.isArray(spec.communities)) return advertisement
+  const communities = spec.communities.filter(text => typeof text !== 'string' || text.includes(':'))
+  return { ...advertisement, spec: { ...spec, communities } }
+}

@@ -1,0 +1,97 @@
+import type { NodeResource, ServiceResource } from '../../../api/index.ts'
+import type { UsedRange } from '../../../core/allocator/index.ts'
+import { Listeners } from '../../../core/listeners.ts'
+import type { Change, Clock, Informer, KubeApi, Logger, Task } from '../../../ports/index.ts'
+import { Alarm } from '../alarm.ts'
+import { type ServiceCidrResource, serviceCidrs, usedRanges } from './used-ranges.ts'
+
+export interface ClusterUseOptions {
+  readonly nodes: Informer<NodeResource>
+  readonly services: Informer<ServiceResource>
+  readonly api: Pick<KubeApi, 'list'>
+  readonly clock: Clock
+  readonly log: Logger
+}
+
+/** Address allocation starts without the Nodes if they cannot be read within this time. */
+const PATIENCE_MS = 5000
+/** Changes of Nodes within this time are processed together. */
+const GATHER_MS = 1000
+
+/** Keeps track of the addresses that the cluster itself uses. */
+export class ClusterUse implements Task {
+  readonly name = 'cluster use'
+  readonly #options: ClusterUseOptions
+  readonly #listeners = new Listeners<readonly UsedRange[]>()
+  readonly #change: Alarm
+  #networks: readonly ServiceCidrResource[] = []
+  #known: Promise<void> | undefined
+  #ranges: readonly UsedRange[] = []
+  #unsubscribe = () => {}
+
+  constructor(options: ClusterUseOptions) {
+    this.#options = options
+    this.#change = new Alarm(options.clock, () => this.#look())
+  }
+
+  start(): void {
+    this.#unsubscribe = this.#options.nodes.subscribe(change => {
+      if (matters(change) && !this.#change.armed) this.#change.set(this.#options.clock.monotonic() + GATHER_MS)
+    })
+  }
+
+  stop(): void {
+    this.#unsubscribe()
+    this.#change.set(undefined)
+  }
+
+  ready(): true {
+    return true
+  }
+
+  get ranges(): readonly UsedRange[] {
+    return this.#ranges
+  }
+
+  /** Calls the listener with the ranges when they may have changed. Returns a function that ends the subscription. */
+  onChange(listener: (ranges: readonly UsedRange[]) => void): () => void {
+    return this.#listeners.add(listener)
+  }
+
+  /** Resolves when everything that can be read has been read, after a few seconds at the latest. Never rejects. */
+  async whenKnown(): Promise<void> {
+    this.#known ??= this.#read()
+    await this.#known
+    this.#look()
+  }
+
+  async #read(): Promise<void> {
+    const { nodes, clock, log } = this.#options
+    this.#networks = await this.#options.api.list(serviceCidrs).catch(() => []) // fails before Kubernetes 1.33, or without the right
+    await new Promise<void>(resolve => {
+      const timer = clock.after(PATIENCE_MS, resolve)
+      void nodes.whenSynced().then(() => {
+        timer.cancel()
+        resolve()
+      })
+    })
+    if (nodes.synced) return
+    const msg = 'cannot list Nodes, the right may be missing: no warning if a pool contains addresses of Nodes'
+    log.warn({ op: 'clusterUse', msg })
+  }
+
+  #look(): void {
+    const { nodes, services } = this.#options
+    this.#ranges = usedRanges({ nodes: nodes.list(), serviceCidrs: this.#networks, services: services.list() })
+    this.#listeners.notify(this.#ranges)
+  }
+}
+
+/** Ignores heartbeats, which are most of a Node's updates. */
+function matters(change: Change<NodeResource>): boolean {
+  return change.kind !== 'updated' || addressText(change.before) !== addressText(change.object)
+}
+
+function addressText({ spec, status }: NodeResource): string {
+  return JSON.stringify([spec?.podCIDRs, status?.addresses])
+}

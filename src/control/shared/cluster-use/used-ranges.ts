@@ -1,0 +1,63 @@
+/** Finds the addresses that the cluster itself uses, from Nodes, ServiceCIDRs and Services. */
+import { type NodeResource, parseNode, type ServiceResource } from '../../../api/index.ts'
+import type { UsedRange } from '../../../core/allocator/index.ts'
+import { type Address, parseAddress, parsePrefix, prefixRange, rangeContains } from '../../../core/ip/index.ts'
+import { type KubeObject, objectKey, type ResourceType } from '../../../core/object.ts'
+
+/** networking.k8s.io/v1 ServiceCIDR: the ranges of cluster IPs, in Kubernetes 1.33 and later. */
+export interface ServiceCidrResource extends KubeObject {
+  spec?: { cidrs?: string[] }
+}
+
+export const serviceCidrs: ResourceType<ServiceCidrResource> = {
+  group: 'networking.k8s.io',
+  version: 'v1',
+  kind: 'ServiceCIDR',
+  plural: 'servicecidrs',
+  namespaced: false,
+}
+
+/** Unknown objects may be left out. */
+export interface ClusterObjects {
+  readonly nodes?: readonly NodeResource[]
+  readonly serviceCidrs?: readonly ServiceCidrResource[]
+  /** Their cluster IPs count if no ServiceCIDR contains them. */
+  readonly services?: readonly ServiceResource[]
+}
+
+export function usedRanges({ nodes = [], serviceCidrs = [], services = [] }: ClusterObjects): UsedRange[] {
+  const networks = serviceCidrs.flatMap(({ metadata, spec }) =>
+    networksOf(spec?.cidrs, `cluster IPs, ServiceCIDR ${metadata.name}`),
+  )
+  const outside = services.flatMap(({ metadata, spec }) =>
+    (spec?.clusterIPs ?? [spec?.clusterIP ?? '']).flatMap(text => {
+      const address = parseAddress(text)
+      if (address === undefined || networks.some(({ range }) => rangeContains(range, address))) return []
+      return single(address, `cluster IP of Service ${objectKey(metadata)}`)
+    }),
+  )
+  return [...nodes.flatMap(ofNode), ...networks, ...outside]
+}
+
+/** The fields that `usedRanges` reads, to keep the cache of thousands of Nodes small. */
+export function onlyAddresses({ metadata: { name, uid, resourceVersion }, spec, status }: NodeResource): NodeResource {
+  const metadata = { name, uid, resourceVersion }
+  return { metadata, spec: { podCIDRs: spec?.podCIDRs }, status: { addresses: status?.addresses } }
+}
+
+function ofNode(node: NodeResource): UsedRange[] {
+  const { name, addresses } = parseNode(node)
+  const own = addresses.map(address => single(address, `node ${name}`))
+  return [...own, ...networksOf(node.spec?.podCIDRs, `pods of node ${name}`)]
+}
+
+function single({ family, value }: Address, by: string): UsedRange {
+  return { range: { family, first: value, last: value }, by }
+}
+
+function networksOf(cidrs: readonly string[] = [], by: string): UsedRange[] {
+  return cidrs.flatMap(cidr => {
+    const prefix = parsePrefix(cidr)
+    return prefix === undefined ? [] : { range: prefixRange(prefix), by }
+  })
+}

@@ -1,0 +1,332 @@
+/** Applies the cluster's configuration as long as it is valid. */
+import type { ConfigSnapshot, ConfigurationStateResource, ParseOptions } from '../../../api/index.ts'
+import { type Config, formatProblem, type Problem, sameConfig } from '../../../core/config/index.ts'
+import { objectKey } from '../../../core/object.ts'
+import { formatTimestamp } from '../../../core/timestamp.ts'
+import type { Clock, Informer, KubeApi, Logger, Metrics, Task } from '../../../ports/index.ts'
+import { Alarm } from '../alarm.ts'
+import { WorkQueue } from '../queue.ts'
+import type { SyncResult } from '../sync.ts'
+import { dumpOf } from './dump.ts'
+import { KnownNodes } from './known-nodes.ts'
+import { type ClientMetrics, clientMetrics, type OutcomeTimes, outcomeTimes } from './metrics.ts'
+import { parseValidParts, type ValidParts } from './parts.ts'
+import { type ConfigSources, changeMatters, snapshotOf, sourcesOf } from './sources.ts'
+import { StateReporter } from './state.ts'
+import { type ConfigStatus, differences, type Generations, generationsOf, partlyNew } from './status.ts'
+
+export interface ConfigLoaderOptions {
+  readonly kube: KubeApi
+  readonly clock: Clock
+  readonly log: Logger
+  readonly metrics: Metrics
+  /** The MetalLB namespace. */
+  readonly namespace: string
+  /** The node of a speaker. Absent in the controller. */
+  readonly node?: string
+  /** This process's Pod, which owns the ConfigurationState. Absent outside a cluster. */
+  readonly pod?: { readonly name: string; readonly uid: string }
+  readonly sources: ConfigSources
+  /** The rules of the BGP mode, and whether Secrets are passed on. */
+  readonly parse?: Omit<ParseOptions, 'node'>
+  readonly states: Informer<ConfigurationStateResource>
+  /** Annotations of the ConfigurationState. Call `annotationsChanged` when they change. */
+  readonly annotations?: () => Readonly<Record<string, string | undefined>>
+  /** Applies the new configuration, or keeps the old one. A rejection counts as `error`. */
+  readonly apply: (config: Config) => SyncResult | Promise<SyncResult>
+  /** Called when every Service has to be processed again. */
+  readonly reprocessAll: () => void
+}
+
+/** How many errors of one configuration are logged. The others are only counted. */
+const LOGGED_PROBLEMS = 20
+
+/**
+ * When MetalLB is removed, Kubernetes deletes the pools one after another. The controller waits this long after each, or it would move
+ * Services to the pools that are deleted next.
+ */
+const NEXT_DELETION_MS = 1000
+
+/** The queue keys: load the configuration, write the ConfigurationState. */
+const CONFIG = 'config'
+const STATE = 'state'
+
+export class ConfigLoader implements Task {
+  readonly name: string
+  readonly #options: ConfigLoaderOptions
+  readonly #log: Logger
+  readonly #metrics: ClientMetrics
+  readonly #times: OutcomeTimes
+  readonly #queue: WorkQueue
+  readonly #state: StateReporter
+  /** While it is armed, changes wait. */
+  readonly #deletions: Alarm
+  readonly #nodes: KnownNodes | undefined
+  readonly #ends: (() => void)[] = []
+  /** The last configuration passed to `apply`. Undefined after a temporary failure. */
+  #last: { config: Config; applied: boolean } | undefined
+  #reporting = true
+  /** The last configuration ever passed to `apply`. A speaker uses parts even of those that it answers with `error`. */
+  #given: Config | undefined
+  #attempted = false
+  #trigger = ''
+  /** The configuration in force, the objects that it comes from, and since when it is in force. */
+  #inForce: { readonly config: Config; readonly generations: Generations; readonly sinceMs: number } | undefined
+  #refused: string | undefined
+  #daemonRefusal: string | undefined
+
+  constructor(options: ConfigLoaderOptions) {
+    const { clock, metrics, log } = options
+    this.#options = options
+    this.name = options.node === undefined ? 'PoolReconciler' : 'ConfigReconciler'
+    this.#log = log.with({ controller: this.name })
+    this.#metrics = clientMetrics(metrics)
+    this.#times = outcomeTimes(metrics)
+    this.#metrics.configLoaded.set(0)
+    this.#metrics.configStale.set(0)
+    this.#state = new StateReporter({ ...options, log: this.#log })
+    this.#deletions = new Alarm(clock, () => this.#queue.add(CONFIG))
+    this.#nodes = options.sources.nodes && new KnownNodes(options.sources.nodes)
+    const handle = (key: string) => (key === CONFIG ? this.#reconcile() : this.#report())
+    this.#queue = new WorkQueue({ name: this.name, clock, log: this.#log, handle })
+  }
+
+  /** Waits until every cache is complete, because half a configuration would remove addresses. */
+  start(): void {
+    const { sources, states, node, clock } = this.#options
+    if (this.#nodes !== undefined) this.#ends.push(this.#nodes.follow())
+    for (const [source, informer] of sourcesOf(sources)) {
+      const end = informer.subscribe(change => {
+        if (node === undefined && source === 'pools' && change.kind === 'deleted')
+          this.#deletions.set(clock.monotonic() + NEXT_DELETION_MS)
+        if (changeMatters(sources, source, change)) this.#enqueue(objectKey(change.object.metadata))
+      })
+      this.#ends.push(end)
+    }
+    this.#ends.push(
+      states.subscribe(({ object }) => {
+        if (objectKey(object.metadata) === objectKey(this.#state.object)) this.#queue.add(STATE)
+      }),
+    )
+    this.#enqueue('start')
+    void states.whenSynced().then(() => this.#queue.add(STATE))
+    void Promise.all(sourcesOf(sources).map(([, informer]) => informer.whenSynced())).then(() => this.#queue.start())
+  }
+
+  async stop(): Promise<void> {
+    for (const end of this.#ends.splice(0)) end()
+    this.#deletions.set(undefined)
+    await this.#queue.stop()
+  }
+
+  ready(): true | string {
+    if (this.#attempted) return true
+    const missing = sourcesOf(this.#options.sources).filter(([, informer]) => !informer.synced)
+    if (missing.length === 0) return 'the configuration has not been loaded yet'
+    return `waiting for the first list of ${missing.map(([source]) => source).join(', ')}`
+  }
+
+  /**
+   * Controllers share one ConfigurationState, and only the leader writes it. Two releases may word a problem differently and
+   * would overwrite each other forever.
+   */
+  setReporting(reporting: boolean): void {
+    this.#reporting = reporting
+    if (reporting) this.#queue.add(STATE)
+  }
+
+  /** Sets why the routing daemon refuses the configuration in force. Undefined if it accepts it. */
+  setRefusal(why: string | undefined): void {
+    this.#daemonRefusal = why
+    this.#enqueue('routing daemon')
+  }
+
+  annotationsChanged(): void {
+    this.#queue.add(STATE)
+  }
+
+  /** Says which configuration is in force, and why the newest is not. */
+  status(): ConfigStatus {
+    const { sources, namespace } = this.#options
+    if (this.#inForce === undefined) return { differs: [], ...(this.#refused && { refused: this.#refused }) }
+    const { generations, sinceMs } = this.#inForce
+    const since = formatTimestamp(sinceMs)
+    if (this.#refused === undefined) return { since, differs: [] }
+    return {
+      since,
+      refused: this.#refused,
+      differs: differences(generations, generationsOf(snapshotOf(sources, namespace))),
+    }
+  }
+
+  #enqueue(trigger: string): void {
+    this.#trigger = trigger
+    if (!this.#deletions.armed) this.#queue.add(CONFIG)
+  }
+
+  async #report(): Promise<'done' | 'retry'> {
+    return this.#reporting ? await this.#state.reconcile() : 'done'
+  }
+
+  async #reconcile(): Promise<'done' | 'retry'> {
+    const trigger = this.#trigger
+    this.#log.info({ 'start reconcile': trigger })
+    this.#metrics.updates.inc()
+    const outcome = await this.#load()
+    this.#attempted = true
+    if (this.#options.states.synced) this.#queue.add(STATE)
+    this.#log.info({ 'end reconcile': trigger })
+    return outcome
+  }
+
+  async #load(): Promise<'done' | 'retry'> {
+    const { node, parse } = this.#options
+    const snapshot = this.#snapshot()
+    this.#log.debug(() => ({ [node === undefined ? 'metallb CRs' : 'metallb CRs and Secrets']: dumpOf(snapshot) }))
+    if (node !== undefined && !snapshot.nodes?.some(({ metadata }) => metadata.name === node))
+      return this.#missing(node)
+    const options = { ...parse, ...(node === undefined ? {} : { node }) }
+    const parsed = parseValidParts(snapshot, options, this.#given)
+    this.#logProblems(parsed.problems)
+    if (!('config' in parsed)) {
+      this.#refuse(parsed.problems)
+      return 'done' // any change of a watched object starts the next attempt
+    }
+    this.#log.debug(() => ({ 'rendered config': dumpOf(parsed.config) }))
+    if (this.#last === undefined || !sameConfig(this.#last.config, parsed.config)) {
+      for (const warning of parsed.warnings) this.#logProblem(warning)
+      return this.#apply(parsed, snapshot)
+    }
+    this.#log.debug({ event: 'configuration did not change, ignoring' })
+    // A configuration that was not applied stays stale until something changes.
+    if (this.#last.applied) this.#settle(parsed, snapshot)
+    else this.#fail()
+    return 'done'
+  }
+
+  /** The objects in the caches, including deleted Nodes whose speakers may still run. */
+  #snapshot(): ConfigSnapshot {
+    const { sources, namespace } = this.#options
+    const snapshot = snapshotOf(sources, namespace)
+    return this.#nodes === undefined ? snapshot : { ...snapshot, nodes: this.#nodes.list() }
+  }
+
+  /** The Node object is missing, so it is unknown which peers and advertisements are for this node. Its creation starts the next attempt. */
+  #missing(node: string): 'done' {
+    const message = `failed to get node for ${node}`
+    this.#log.error({ message, error: `node "${node}" not found` })
+    this.#refuseFor(message)
+    this.#state.report({ kind: 'unreadable', message })
+    return 'done'
+  }
+
+  /** The configuration is invalid, as a whole or for one protocol. */
+  #refuse(problems: readonly Problem[]): void {
+    const why = errorsOf(problems).map(formatProblem).join('\n')
+    this.#metrics.configStale.set(1)
+    this.#refuseFor(why)
+    this.#state.report({ kind: 'invalid', message: `configuration error: ${why}` })
+  }
+
+  async #apply(parsed: ValidParts, snapshot: ConfigSnapshot): Promise<'done' | 'retry'> {
+    const { config } = parsed
+    const result = await this.#attempt(config)
+    switch (result) {
+      case 'success':
+      case 'reprocess all':
+        this.#last = { config, applied: true }
+        this.#settle(parsed, snapshot)
+        if (result === 'reprocess all') {
+          this.#log.info({ event: 'force service reload' })
+          this.#options.reprocessAll()
+        }
+        this.#log.info({ event: 'config reloaded', ...(parsed.kept.length > 0 && { unchanged: parsed.kept }) })
+        return 'done'
+      case 'error':
+      case 'error, no retry': {
+        const retry = result === 'error'
+        this.#last = retry ? undefined : { config, applied: false }
+        this.#metrics.updateErrors.inc()
+        this.#fail()
+        const event = retry ? 'reload failed, retry' : 'reload failed, no retry'
+        this.#log.error({ event, 'metallb CRs and Secrets': dumpOf(snapshot) })
+        return retry ? 'retry' : 'done'
+      }
+    }
+  }
+
+  async #attempt(config: Config): Promise<SyncResult> {
+    this.#given = config
+    try {
+      return await this.#options.apply(config)
+    } catch (error) {
+      this.#log.error({ error, msg: 'applying the configuration failed' })
+      return 'error'
+    }
+  }
+
+  /** If the objects changed but mean the same, the configuration in force keeps its age. */
+  #settle({ config, kept, problems }: ValidParts, snapshot: ConfigSnapshot): void {
+    const before = this.#inForce
+    const isSame = before !== undefined && sameConfig(before.config, config)
+    const sinceMs = isSame ? before.sinceMs : this.#options.clock.now()
+    const generations = partlyNew(before?.generations, generationsOf(snapshot), kept)
+    this.#inForce = { config, generations, sinceMs }
+    if (kept.length > 0) this.#refuse(problems)
+    else this.#succeed()
+  }
+
+  #succeed(): void {
+    const { node, sources } = this.#options
+    this.#metrics.configLoaded.set(1)
+    this.#metrics.configStale.set(0)
+    // A node without an object keeps its last labels.
+    if (node !== undefined && sources.nodes?.get({ name: node }) === undefined) {
+      this.#missing(node)
+      return
+    }
+    if (this.#daemonRefusal !== undefined) {
+      this.#metrics.configStale.set(1)
+      this.#refuseFor(this.#daemonRefusal)
+      this.#state.report({ kind: 'invalid', message: `configuration error: ${this.#daemonRefusal}` })
+      return
+    }
+    this.#refused = undefined
+    this.#times.success.set(this.#seconds())
+    this.#state.report({ kind: 'valid' })
+  }
+
+  #fail(): void {
+    this.#metrics.configStale.set(1)
+    const message = 'configuration error: general handler sync state error'
+    this.#refuseFor('it could not be applied: the log says why')
+    this.#state.report({ kind: 'invalid', message })
+  }
+
+  #refuseFor(why: string): void {
+    this.#refused = why
+    this.#times.error.set(this.#seconds())
+  }
+
+  #seconds(): number {
+    return Math.floor(this.#options.clock.now() / 1000)
+  }
+
+  #logProblems(problems: readonly Problem[]): void {
+    const errors = errorsOf(problems)
+    for (const problem of errors.slice(0, LOGGED_PROBLEMS)) this.#logProblem(problem)
+    if (errors.length > LOGGED_PROBLEMS)
+      this.#log.error({ msg: 'failed to parse the configuration', error: `${errors.length} problems in total` })
+  }
+
+  #logProblem({ kind, namespace, name, path, message, hint, severity }: Problem): void {
+    const where = { kind, name, ...(namespace ? { namespace } : {}), ...(path ? { field: path } : {}) }
+    const fields = { ...where, ...(hint ? { hint } : {}), error: message }
+    if (severity === 'error') this.#log.error({ ...fields, msg: 'failed to parse the configuration' })
+    else this.#log.warn({ ...fields, msg: 'configuration warning' })
+  }
+}
+
+function errorsOf(problems: readonly Problem[]): Problem[] {
+  return problems.filter(({ severity }) => severity === 'error')
+}

@@ -1,0 +1,51 @@
+/** Which configuration is in force, as a JSON value for `metallbctl`. */
+import type { ConfigSnapshot } from '../../../api/index.ts'
+import type { KubeObject } from '../../../core/object.ts'
+import { objectKey } from '../../../core/object.ts'
+
+export interface ConfigStatus {
+  /** When the configuration in force was applied, in RFC 3339. Absent if there is none. */
+  readonly since?: string
+  /** Why the newest configuration is not in force. Absent if it is. */
+  readonly refused?: string
+  /** MetalLB objects that differ between the configuration in force and the cluster, e.g. `IPAddressPool blue changed`, sorted. */
+  readonly differs: readonly string[]
+}
+
+/** The generation of each MetalLB object, by kind and name. Nodes and namespaces are not included. */
+export type Generations = ReadonlyMap<string, string>
+
+const KINDS = {
+  pools: 'IPAddressPool',
+  communities: 'Community',
+  l2Advertisements: 'L2Advertisement',
+  peers: 'BGPPeer',
+  bgpAdvertisements: 'BGPAdvertisement',
+  bfdProfiles: 'BFDProfile',
+} as const satisfies Partial<Record<keyof ConfigSnapshot, string>>
+
+export function generationsOf(snapshot: ConfigSnapshot): Generations {
+  const generations = new Map<string, string>()
+  for (const [list, kind] of Object.entries(KINDS) as [keyof typeof KINDS, string][])
+    for (const { metadata } of (snapshot[list] ?? []) as readonly KubeObject[])
+      generations.set(`${kind} ${objectKey(metadata)}`, String(metadata.generation ?? metadata.resourceVersion))
+  return generations
+}
+
+/** `now`, but with the old generations for lists that are still in force as before. */
+export function partlyNew(
+  before: Generations = new Map(),
+  now: Generations,
+  kept: readonly (keyof ConfigSnapshot)[],
+): Generations {
+  const keptKinds = Object.entries(KINDS).flatMap(([list, kind]) => (kept.some(other => other === list) ? kind : []))
+  const isKept = ([name]: [string, string]) => keptKinds.includes(name.split(' ', 1)[0] as (typeof keptKinds)[number])
+  return new Map([...[...before].filter(isKept), ...[...now].filter(entry => !isKept(entry))])
+}
+
+export function differences(inForce: Generations, now: Generations): string[] {
+  const added = [...now.keys()].filter(name => !inForce.has(name)).map(name => `${name} added`)
+  const removed = [...inForce.keys()].filter(name => !now.has(name)).map(name => `${name} removed`)
+  const changed = [...now].filter(([name, generation]) => (inForce.get(name) ?? generation) !== generation)
+  return [...added, ...removed, ...changed.map(([name]) => `${name} changed`)].sort()
+}

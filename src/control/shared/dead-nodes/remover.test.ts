@@ -1,0 +1,254 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import {
+  configurationStates,
+  type EndpointSliceResource,
+  endpointSlices,
+  type PodResource,
+  pods,
+  type ServiceResource,
+  services,
+} from '../../../api/index.ts'
+import { KubeError } from '../../../ports/index.ts'
+import { FakeClock } from '../../../testing/fake-clock.ts'
+import { FakeKube, FakeRecorder } from '../../../testing/fake-kube.ts'
+import { FakeLog } from '../../../testing/fake-log.ts'
+import { FakeMetrics } from '../../../testing/fake-metrics.ts'
+import { onlyEndpoints } from './endpoints.ts'
+import { EndpointRemover } from './remover.ts'
+
+const NAMESPACE = 'metallb-system'
+const FINDING = '2 of 3 speakers get no heartbeat and no answer from node c'
+const READY = { type: 'Ready', status: 'True' }
+const GATE = { type: 'example.com/gate', status: 'True' }
+
+/** Speakers on the nodes a, b and c, and a load balancer `web` with a Pod on each. A Pod's name begins with its node. */
+class Setup {
+  readonly kube = new FakeKube()
+  readonly clock = new FakeClock()
+  readonly log = new FakeLog()
+  readonly metrics = new FakeMetrics()
+  readonly recorder = new FakeRecorder()
+
+  constructor() {
+    for (const node of ['a', 'b', 'c']) this.report(node, [])
+    this.service('web', ['a1', 'b1', 'c1'])
+    this.addReplica()
+  }
+
+  addReplica(slices = this.kube.informer(endpointSlices)): void {
+    const { kube, clock, log, metrics, recorder } = this
+    const sources = { states: kube.informer(configurationStates), services: kube.informer(services), slices }
+    new EndpointRemover({ ...sources, kube, namespace: NAMESPACE, lbClass: '', recorder, metrics, clock, log }).start()
+  }
+
+  report(speaker: string, nodes: readonly string[], { ageMs = 0, namespace = NAMESPACE } = {}): void {
+    const text = JSON.stringify(Object.fromEntries(nodes.map(node => [node, this.clock.now() - ageMs])))
+    const metadata = {
+      namespace,
+      name: `speaker-${speaker}`,
+      labels: { 'metallb.io/component-type': 'speaker' },
+      annotations: { 'metallb.io/unreachable-nodes': text },
+    }
+    this.kube.put(configurationStates, { metadata })
+  }
+
+  /** The speakers on a and b report these nodes. */
+  async agreeOn(...nodes: string[]): Promise<void> {
+    for (const speaker of ['a', 'b']) this.report(speaker, nodes)
+    await this.clock.advanceAsync(1)
+  }
+
+  service(name: string, podNames: readonly string[], spec: ServiceResource['spec'] = {}, ip = '192.0.2.1'): void {
+    const metadata = { namespace: 'default', name }
+    const status = { loadBalancer: { ingress: ip ? [{ ip }] : [] } }
+    this.kube.put(services, { metadata, spec: { type: 'LoadBalancer', ...spec }, status })
+    for (const pod of podNames) this.pod(pod)
+    this.slice(name, podNames)
+  }
+
+  /** Pods whose name ends with `-` are not ready. */
+  slice(service: string, podNames: readonly string[], addressType = 'IPv4', suffix = ''): void {
+    const slice: EndpointSliceResource = {
+      metadata: {
+        namespace: 'default',
+        name: `${service}-${addressType}${suffix}`,
+        labels: { 'kubernetes.io/service-name': service },
+      },
+      addressType,
+      endpoints: podNames.map(name => ({
+        nodeName: name[0],
+        conditions: { ready: !name.endsWith('-') },
+        targetRef: { kind: 'Pod', name, uid: `uid-${name}` },
+      })),
+    }
+    this.kube.put(endpointSlices, onlyEndpoints(slice))
+  }
+
+  pod(name: string, { uid = `uid-${name}`, nodeName = name[0] } = {}): void {
+    const metadata = { namespace: 'default', name, uid }
+    this.kube.put(pods, { metadata, spec: { nodeName }, status: { conditions: [GATE, READY] } })
+  }
+
+  get notReady(): string[] {
+    const isMarked = ({ status }: PodResource) => status?.conditions?.some(one => one.status === 'False')
+    return this.kube
+      .informer(pods)
+      .list()
+      .filter(isMarked)
+      .map(({ metadata }) => metadata.name)
+  }
+}
+
+test('the Pod of a dead node is marked, with an event and a metric, and its other conditions stay', async () => {
+  const setup = new Setup()
+  await setup.agreeOn('c')
+  assert.deepEqual(setup.notReady, ['c1'])
+  assert.deepEqual(setup.kube.peek(pods, { namespace: 'default', name: 'c1' })?.status?.conditions, [
+    GATE,
+    {
+      type: 'Ready',
+      status: 'False',
+      reason: 'NodeUnreachable',
+      message: `MetalLB: ${FINDING}`,
+      lastTransitionTime: '2026-01-01T00:00:00Z',
+    },
+  ])
+  assert.deepEqual(setup.recorder.events, [`Warning EndpointRemoved marked as not ready: ${FINDING}`])
+  const series = 'metallb_controller_dead_node_pods_total{action="removed",reason="nodeUnreachable"}'
+  assert.deepEqual([...setup.metrics.series], [[series, 1]])
+})
+
+test('one speaker, stale reports and speakers of another installation cause no request', async () => {
+  const setup = new Setup()
+  setup.report('a', ['c'])
+  await setup.clock.advanceAsync(1)
+  for (const speaker of ['x', 'y', 'z']) setup.report(speaker, ['c'], { namespace: 'other' })
+  await setup.clock.advanceAsync(1)
+  setup.report('b', ['c'], { ageMs: 4000 })
+  await setup.clock.advanceAsync(1)
+  assert.deepEqual([setup.kube.calls, setup.recorder.events], [[], []])
+  assert.deepEqual(
+    setup.log.lines.map(({ fields }) => fields.reason),
+    ['tooFewReports', 'staleReports'],
+  )
+  await setup.agreeOn('c')
+  assert.deepEqual(setup.notReady, ['c1'])
+})
+
+test('only Pods behind load balancers that we serve are marked', async () => {
+  const setup = new Setup()
+  setup.service('internal', ['a2', 'c2'], { type: 'ClusterIP' })
+  setup.service('foreign', ['a3', 'c3'], { loadBalancerClass: 'example.com/other' })
+  setup.service('pending', ['a4', 'c4'], {}, '')
+  setup.service('always', ['a5', 'c5'], { publishNotReadyAddresses: true })
+  await setup.agreeOn('c')
+  assert.deepEqual(setup.notReady, ['c1'])
+})
+
+const LAST_ENDPOINTS: Readonly<Record<string, (setup: Setup) => void>> = {
+  'the other Pods are not ready': setup => setup.slice('web', ['a1-', 'c1']),
+  'all Pods are on the dead node': setup => setup.service('web', ['c1', 'c2']),
+  'only it has an IPv6 address': setup => setup.slice('web', ['c1'], 'IPv6'),
+  'another Service has only this Pod': setup => setup.service('one', ['c1'], { type: 'ClusterIP' }),
+}
+
+for (const [name, prepare] of Object.entries(LAST_ENDPOINTS))
+  test(`the last ready endpoint stays: ${name}`, async () => {
+    const setup = new Setup()
+    prepare(setup)
+    await setup.agreeOn('c')
+    assert.deepEqual(setup.notReady, [])
+    assert.match(setup.recorder.events[0]!, /^Warning EndpointKept .*, but the Service \w+ has no ready endpoint on/)
+  })
+
+test('a Pod that stays has one event, and is marked when its Service gets an endpoint in another slice', async () => {
+  const setup = new Setup()
+  setup.slice('web', ['c1'])
+  await setup.agreeOn('c')
+  await setup.agreeOn('c')
+  assert.equal(setup.recorder.events.length, 1)
+  setup.slice('web', ['a1'], 'IPv4', '-2')
+  await setup.clock.advanceAsync(1)
+  assert.deepEqual(setup.notReady, ['c1'])
+})
+
+test('with too many dead nodes every Pod stays, and an event says why', async () => {
+  const setup = new Setup()
+  await setup.agreeOn('c', 'd')
+  assert.deepEqual(setup.notReady, [])
+  assert.deepEqual(setup.recorder.events, [
+    `Warning EndpointKept ${FINDING}, but 2 nodes are unreachable and the limit is 1`,
+  ])
+})
+
+test('Pods that were replaced, run elsewhere or are gone are left alone, whatever the slice says', async () => {
+  const setup = new Setup()
+  setup.slice('web', ['a1', 'c1', 'c2', 'c3'])
+  setup.pod('c1', { uid: 'new' })
+  setup.pod('c2', { nodeName: 'a' })
+  await setup.agreeOn('c')
+  assert.deepEqual([setup.notReady, setup.recorder.events, setup.clock.armed], [[], [], 0])
+})
+
+test('of two replicas only one writes', async () => {
+  const setup = new Setup()
+  setup.addReplica()
+  await setup.agreeOn('c')
+  await setup.clock.advanceAsync(1000, 100)
+  assert.deepEqual([setup.notReady, setup.recorder.events.length], [['c1'], 1])
+  assert.ok(setup.log.lines.every(({ level }) => level !== 'error'))
+})
+
+test('a replica that has not read all slices does nothing', async () => {
+  const setup = new Setup()
+  setup.addReplica({ ...setup.kube.informer(endpointSlices), synced: false })
+  await setup.agreeOn('c')
+  assert.deepEqual(setup.kube.calls, ['get pods default/c1', 'patch/status pods default/c1'])
+})
+
+test('a Pod that its kubelet sets ready again is marked only in the next outage', async () => {
+  const setup = new Setup()
+  setup.report('c', ['c'], { ageMs: 60_000 }) // left behind, and never withdrawn
+  await setup.agreeOn('c')
+  setup.pod('c1')
+  await setup.agreeOn('c')
+  assert.deepEqual(setup.notReady, [])
+  await setup.agreeOn()
+  await setup.agreeOn('c')
+  assert.deepEqual(setup.notReady, ['c1'])
+})
+
+for (const [outageMs, notReady] of [
+  [1000, ['c1']],
+  [4000, []],
+] as const)
+  test(`after ${outageMs} ms without the API server, ${notReady.length} Pods are marked`, async () => {
+    const setup = new Setup()
+    setup.kube.fail = () => {
+      if (setup.clock.monotonic() < outageMs) throw new KubeError('NETWORK', 'no answer')
+    }
+    await setup.agreeOn('c')
+    await setup.clock.advanceAsync(10_000, 100)
+    assert.deepEqual(setup.notReady, notReady)
+  })
+
+const MANY = Array.from({ length: 110 }, (_, i) => `c${i}`)
+
+test('all Pods of a full node are marked without a pause, even if one is refused', async () => {
+  const setup = new Setup()
+  setup.service('web', ['a1', ...MANY])
+  setup.kube.fail = (_verb, _type, { name }) => {
+    if (name === 'c0') throw new KubeError('FORBIDDEN', 'denied by a webhook')
+  }
+  await setup.agreeOn('c')
+  assert.equal(setup.notReady.length, 109)
+})
+
+test('a withdrawn report stops the marking after the current batch', async () => {
+  const setup = new Setup()
+  setup.service('web', ['a1', ...MANY])
+  setup.kube.fail = () => setup.report('a', [])
+  await setup.agreeOn('c')
+  assert.equal(setup.notReady.length, 32)
+})

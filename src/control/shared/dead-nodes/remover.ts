@@ -1,0 +1,175 @@
+/** The controller's part: marks the Pods of dead nodes as not ready, so that Kubernetes removes their endpoints. */
+import {
+  type ConfigurationStateResource,
+  type EndpointSliceResource,
+  pods,
+  type ServiceResource,
+} from '../../../api/index.ts'
+import { objectKey } from '../../../core/object.ts'
+import {
+  type Clock,
+  type Counter,
+  type EventRecorder,
+  eventTarget,
+  type Informer,
+  type KubeApi,
+  KubeError,
+  type Logger,
+  type Metrics,
+  type Task,
+} from '../../../ports/index.ts'
+import { isSpeakerState } from '../config/index.ts'
+import { WorkQueue } from '../queue.ts'
+import { decidePods, type PodDecision } from './endpoints.ts'
+import { markNotReady } from './not-ready.ts'
+import { reportOf } from './report.ts'
+import { judgeNodes, type NodeVerdict } from './verdicts.ts'
+
+export interface EndpointRemoverOptions {
+  readonly kube: KubeApi
+  readonly states: Informer<ConfigurationStateResource>
+  readonly services: Informer<ServiceResource>
+  readonly slices: Informer<EndpointSliceResource>
+  readonly namespace: string
+  readonly lbClass: string
+  readonly recorder: EventRecorder
+  readonly metrics: Metrics
+  readonly clock: Clock
+  readonly log: Logger
+}
+
+/** What has been done about a node since most speakers report it. */
+interface Outage {
+  /** UIDs of Pods that were not ready at some time. If one is ready again, its kubelet lives, and is not overruled. */
+  readonly removed: Set<string>
+  /** UIDs of Pods with an event that says why they stay. */
+  readonly kept: Set<string>
+}
+
+/** Pods are written in batches of this size. Each batch is decided anew, so that a withdrawn report stops the rest. */
+const BATCH = 32
+const RETRY_MS = 200
+const OP = 'fastEndpointRemoval'
+
+/**
+ * Runs in every replica, because the leader may be on the dead node, and its Lease lasts much longer than this may take. If two
+ * replicas write the same Pod, the resource version lets only one succeed.
+ */
+export class EndpointRemover implements Task {
+  readonly name = 'fast endpoint removal'
+  readonly #options: EndpointRemoverOptions
+  readonly #queue: WorkQueue
+  readonly #decisions: Counter
+  readonly #outages = new Map<string, Outage>()
+  /** The verdict that was logged last, by node. */
+  readonly #logged = new Map<string, NodeVerdict['code']>()
+  #unsubscribe: readonly (() => void)[] = []
+
+  constructor(options: EndpointRemoverOptions) {
+    const { clock, log, metrics } = options
+    this.#options = options
+    const backoffMs = (failures: number) => Math.min(failures, 5) * RETRY_MS
+    this.#queue = new WorkQueue({ name: this.name, clock, log, backoffMs, handle: () => this.#reconcile() })
+    this.#decisions = metrics.counter({
+      name: 'metallb_controller_dead_node_pods_total',
+      help: 'Pods on unreachable nodes that were removed from their Services or kept, by reason',
+      labels: ['action', 'reason'],
+    })
+  }
+
+  start(): void {
+    const { states, slices } = this.#options
+    const review = () => this.#queue.add(this.name)
+    this.#unsubscribe = [
+      states.subscribe(review),
+      slices.subscribe(() => {
+        if (this.#outages.size > 0) review()
+      }),
+    ]
+    this.#queue.start()
+  }
+
+  async stop(): Promise<void> {
+    for (const unsubscribe of this.#unsubscribe) unsubscribe()
+    await this.#queue.stop()
+  }
+
+  ready(): true {
+    return true
+  }
+
+  async #reconcile(): Promise<'done' | 'retry'> {
+    await null // a list notifies once for each object, and all of them must be in the cache
+    const decisions = this.#decide()
+    for (const decision of decisions.filter(({ remove }) => !remove)) this.#keep(decision)
+    const due = decisions.filter(({ remove }) => remove)
+    const written = await Promise.all(due.slice(0, BATCH).map(decision => this.#remove(decision)))
+    const goesOn = due.length > BATCH && written.includes(true)
+    if (goesOn) this.#queue.add(this.name)
+    return goesOn || written.every(Boolean) ? 'done' : 'retry'
+  }
+
+  /** Without the Pods that were removed already. */
+  #decide(): PodDecision[] {
+    const { states, services, slices, namespace, lbClass, clock } = this.#options
+    const speakers = states.list().filter(state => state.metadata.namespace === namespace && isSpeakerState(state))
+    const all = judgeNodes(speakers.map(reportOf), clock.now())
+    this.#logVerdicts(all)
+    // The report of a speaker that has died since may stay for long. It must not make two outages look like one.
+    const verdicts = new Map([...all].filter(([, { code }]) => code !== 'tooFewReports'))
+    this.#followOutages(verdicts)
+    if (verdicts.size === 0 || !services.synced || !slices.synced) return []
+    const decisions = decidePods({ verdicts, slices: slices.list(), serviceOf: ref => services.get(ref), lbClass })
+    return decisions.filter(({ pod, node }) => !this.#outages.get(node)?.removed.has(pod.uid))
+  }
+
+  #followOutages(verdicts: ReadonlyMap<string, NodeVerdict>): void {
+    for (const node of this.#outages.keys()) if (!verdicts.has(node)) this.#outages.delete(node)
+    for (const node of verdicts.keys())
+      if (!this.#outages.has(node)) this.#outages.set(node, { removed: new Set(), kept: new Set() })
+  }
+
+  #logVerdicts(verdicts: ReadonlyMap<string, NodeVerdict>): void {
+    for (const node of this.#logged.keys()) if (!verdicts.has(node)) this.#logged.delete(node)
+    for (const [node, { code, message }] of verdicts) {
+      const before = this.#logged.get(node)
+      const awaitsRenewal = code === 'staleReports' && before === 'nodeUnreachable'
+      if (code === before || awaitsRenewal) continue
+      this.#logged.set(node, code)
+      this.#options.log.info({ op: OP, node, reason: code, msg: message })
+    }
+  }
+
+  #keep(decision: PodDecision): void {
+    const { pod, node, reason } = decision
+    const { kept } = this.#outages.get(node)!
+    // Stale reports are no news about a Pod: a controller that was cut off reads those of an outage that is over.
+    if (kept.has(pod.uid) || reason.code === 'staleReports') return
+    kept.add(pod.uid)
+    this.#options.recorder.event(eventTarget(pods, pod), 'Warning', 'EndpointKept', reason.message)
+    this.#record('kept', decision)
+  }
+
+  /** False if it has to be tried again. */
+  async #remove(decision: PodDecision): Promise<boolean> {
+    const { kube, recorder, clock, log } = this.#options
+    const { pod, node, reason } = decision
+    try {
+      if (await markNotReady(decision, kube, clock)) {
+        recorder.event(eventTarget(pods, pod), 'Warning', 'EndpointRemoved', `marked as not ready: ${reason.message}`)
+        this.#record('removed', decision)
+      }
+      this.#outages.get(node)?.removed.add(pod.uid)
+      return true
+    } catch (error) {
+      const isRace = error instanceof KubeError && error.code === 'CONFLICT'
+      if (!isRace) log.error({ op: OP, pod: objectKey(pod), node, error, msg: 'failed to mark the Pod as not ready' })
+      return false
+    }
+  }
+
+  #record(action: 'removed' | 'kept', { pod, node, reason }: PodDecision): void {
+    this.#decisions.inc({ action, reason: reason.code })
+    this.#options.log.warn({ op: OP, pod: objectKey(pod), node, action, reason: reason.code, msg: reason.message })
+  }
+}

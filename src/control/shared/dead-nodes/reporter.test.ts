@@ -1,0 +1,229 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { configurationStates, nodes } from '../../../api/index.ts'
+import { formatAddress } from '../../../core/ip/index.ts'
+import { Listeners } from '../../../core/listeners.ts'
+import { KubeError, type MemberEvent, type Stream, type StreamPort } from '../../../ports/index.ts'
+import { FakeClock } from '../../../testing/fake-clock.ts'
+import { FakeKube } from '../../../testing/fake-kube.ts'
+import { FakeLog } from '../../../testing/fake-log.ts'
+import { reportOf } from './report.ts'
+import { NodeReporter } from './reporter.ts'
+
+const namespace = 'metallb-system'
+const OWN = { namespace, name: 'speaker-a' }
+const ADDRESSES = [
+  { type: 'InternalIP', address: '192.0.2.2' },
+  { type: 'InternalIP', address: '2001:db8::2' },
+  { type: 'ExternalIP', address: '198.51.100.2' },
+]
+
+type Answer = 'accepted' | 'ECONNREFUSED' | 'EHOSTUNREACH' | undefined
+
+/** The speaker on node a, which watches node b. */
+class Setup {
+  readonly kube = new FakeKube()
+  readonly clock = new FakeClock()
+  readonly log = new FakeLog()
+  readonly members = new Set(['a', 'b'])
+  readonly listeners = new Listeners<MemberEvent>()
+  /** Connection attempts as `address port`. */
+  readonly probes: string[] = []
+  open = 0
+  answer: (target: string) => Answer = () => 'accepted'
+
+  readonly streams: StreamPort = {
+    listen: () => assert.fail('nothing listens'),
+    connect: ({ address, port }, events) => {
+      const target = `${formatAddress(address)} ${port}`
+      const answer = this.answer(target)
+      this.probes.push(target)
+      this.open++
+      const timer = this.clock.after(1, () => {
+        if (answer === 'accepted') events.connected()
+        else if (answer !== undefined) events.closed(`connect ${answer} ${target}`)
+      })
+      const destroy = () => {
+        this.open--
+        timer.cancel()
+      }
+      return { destroy } as Stream
+    },
+  }
+
+  async start(enabled = true): Promise<this> {
+    const { kube, clock, log, streams } = this
+    if (kube.peek(configurationStates, OWN) === undefined) kube.put(configurationStates, { metadata: OWN })
+    this.setNode('True')
+    this.setOption(enabled)
+    new NodeReporter({
+      node: 'a',
+      namespace,
+      membership: { members: () => this.members, subscribe: listener => this.listeners.add(listener) },
+      nodes: kube.informer(nodes),
+      states: kube.informer(configurationStates),
+      kube,
+      streams,
+      clock,
+      log,
+    }).start()
+    await this.wait(1000)
+    return this
+  }
+
+  setNode(ready: string): void {
+    const status = { addresses: ADDRESSES, conditions: [{ type: 'Ready', status: ready }] }
+    this.kube.put(nodes, { metadata: { name: 'b' }, status })
+  }
+
+  setOption(enabled: boolean): void {
+    const annotations: Record<string, string> = enabled ? { 'metallb.io/fast-endpoint-removal': 'true' } : {}
+    this.kube.put(configurationStates, { metadata: { namespace, name: 'controller', annotations } })
+  }
+
+  setMember(isMember: boolean): void {
+    if (isMember) this.members.add('b')
+    else this.members.delete('b')
+    this.listeners.notify({ kind: isMember ? 'NodeJoin' : 'NodeLeave', node: 'b', address: '' })
+  }
+
+  async die(): Promise<void> {
+    this.answer = () => undefined
+    this.setMember(false)
+    await this.wait(500)
+  }
+
+  wait(ms: number): Promise<void> {
+    return this.clock.advanceAsync(ms, 50)
+  }
+
+  get reported(): string[] {
+    return [...reportOf(this.kube.peek(configurationStates, OWN)!).keys()]
+  }
+}
+
+test('with the option off, a dead node causes no probe, no request and no timer', async () => {
+  const setup = await new Setup().start(false)
+  await setup.die()
+  assert.deepEqual([setup.probes, setup.kube.calls, setup.clock.armed], [[], [], 0])
+})
+
+test('a member is probed once, on its internal addresses', async () => {
+  const setup = await new Setup().start()
+  setup.setNode('True')
+  await setup.wait(1000)
+  assert.deepEqual(setup.probes, ['192.0.2.2 10256', '2001:db8::2 10256'])
+  assert.deepEqual([setup.kube.calls, setup.clock.armed, setup.open], [[], 0, 0])
+})
+
+for (const answer of [undefined, 'EHOSTUNREACH'] as const)
+  test(`a node that gives ${answer ?? 'no answer'} is reported after half a second`, async () => {
+    const setup = await new Setup().start()
+    setup.answer = () => answer
+    setup.setMember(false)
+    await setup.wait(450)
+    assert.deepEqual(setup.reported, [])
+    await setup.wait(50)
+    assert.deepEqual([setup.reported, setup.open], [['b'], 0])
+  })
+
+test('a report is renewed when the time of day reaches a multiple of 5 s', async () => {
+  const setup = await new Setup().start()
+  const times: number[] = []
+  setup.kube.informer(configurationStates).subscribe(({ object }) => times.push(...reportOf(object).values()))
+  await setup.die()
+  await setup.wait(10_000)
+  assert.deepEqual(
+    times.map(time => time % 60_000),
+    [1000, 5000, 10_000],
+  )
+})
+
+const ALIVE: Readonly<Record<string, Setup['answer']>> = {
+  'accepts connections': () => 'accepted',
+  'refuses connections': () => 'ECONNREFUSED',
+  "answers only on kubelet's port": target => (target.endsWith(' 10250') ? 'accepted' : undefined),
+  'answers only by IPv6': target => (target.includes(':') ? 'ECONNREFUSED' : 'EHOSTUNREACH'),
+}
+
+for (const [name, answer] of Object.entries(ALIVE))
+  test(`a node without a speaker that ${name} is reported only when it dies later`, async () => {
+    const setup = await new Setup().start()
+    setup.answer = answer
+    setup.setMember(false)
+    await setup.wait(5000)
+    assert.deepEqual(setup.kube.calls, [])
+    setup.answer = () => undefined
+    await setup.wait(1100)
+    assert.deepEqual(setup.reported, ['b'])
+  })
+
+test('lost packets at the start of a probe cause no report', async () => {
+  const setup = await new Setup().start()
+  setup.answer = () => (setup.clock.monotonic() < 1250 ? undefined : 'accepted')
+  setup.setMember(false)
+  await setup.wait(2000)
+  assert.deepEqual(setup.kube.calls, [])
+})
+
+test('a node behind a firewall is never reported, and the log says so once', async () => {
+  const setup = new Setup()
+  setup.answer = () => undefined
+  await setup.start()
+  await setup.wait(62_000)
+  await setup.die()
+  await setup.wait(2000)
+  assert.deepEqual(setup.kube.calls, [])
+  assert.equal(setup.log.lines.length, 1)
+  assert.match(String(setup.log.lines[0]?.fields.msg), /answers no probe/)
+})
+
+test('a node whose speaker returns during the probe is not reported', async () => {
+  const setup = await new Setup().start()
+  setup.answer = () => undefined
+  setup.setMember(false)
+  await setup.wait(300)
+  setup.setMember(true)
+  await setup.wait(2000)
+  assert.deepEqual(setup.kube.calls, [])
+})
+
+const ENDS: Readonly<Record<string, (setup: Setup) => void>> = {
+  'the kernel answers': setup => {
+    setup.answer = () => 'ECONNREFUSED'
+  },
+  'the speaker is back': setup => setup.setMember(true),
+  'Kubernetes has noticed': setup => setup.setNode('Unknown'),
+  'the Node is deleted': setup => setup.kube.remove(nodes, { name: 'b' }),
+  'the option is turned off': setup => setup.setOption(false),
+}
+
+for (const [name, end] of Object.entries(ENDS))
+  test(`the report is withdrawn when ${name}`, async () => {
+    const setup = await new Setup().start()
+    await setup.die()
+    assert.deepEqual(setup.reported, ['b'])
+    end(setup)
+    await setup.wait(600)
+    assert.deepEqual(setup.kube.peek(configurationStates, OWN)?.metadata.annotations, {})
+  })
+
+test('probes end ten minutes after the speaker has gone', async () => {
+  const setup = await new Setup().start()
+  setup.setMember(false)
+  await setup.clock.advanceAsync(599_000, 500)
+  assert.notEqual(setup.clock.armed, 0)
+  await setup.wait(2000)
+  assert.equal(setup.clock.armed, 0)
+})
+
+test('a report of the previous process is removed, also after a failed write', async () => {
+  const setup = new Setup()
+  const annotations = { 'metallb.io/unreachable-nodes': '{"b":1}' }
+  setup.kube.put(configurationStates, { metadata: { ...OWN, annotations } })
+  setup.kube.fail = () => {
+    if (setup.clock.monotonic() < 100) throw new KubeError('NETWORK', 'no answer')
+  }
+  await setup.start(false)
+  assert.deepEqual(setup.reported, [])
+})

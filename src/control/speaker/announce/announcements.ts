@@ -1,0 +1,129 @@
+import {
+  type Admitted,
+  type Announcement,
+  diffAnnouncement,
+  liveAddresses,
+  type NotAnnounced,
+  type Step,
+  sameAddresses,
+} from '../../../core/announcement/index.ts'
+import { type Address, formatAddress } from '../../../core/ip/index.ts'
+import type { Reason } from '../../../core/reason.ts'
+import type { Service } from '../../../core/service.ts'
+import type { AnnouncePlanner, AnnounceProtocol } from './protocol.ts'
+import type { Report } from './report.ts'
+
+/** What this node announces now, by protocol and Service. Performs the steps to what it should announce. */
+export class Announcements {
+  readonly #protocols: readonly { protocol: AnnounceProtocol; current: Map<string, Announcement> }[]
+  readonly #report: Report
+  readonly #unreported: Parameters<Report['announced']>[] = []
+  /** The owner of each Service for which this node is the next in the election. */
+  readonly #standbyFor = new Map<string, string>()
+
+  constructor(protocols: readonly AnnounceProtocol[], report: Report) {
+    this.#protocols = protocols.map(protocol => ({ protocol, current: new Map<string, Announcement>() }))
+    this.#report = report
+  }
+
+  /** Services that any protocol announces, or should announce and cannot. */
+  keys(): Set<string> {
+    return new Set(this.#protocols.flatMap(({ current }) => [...current.keys()]))
+  }
+
+  /** Services for which this node is the next in the election, and whose owner is no longer a member. */
+  orphans(members: ReadonlySet<string> | undefined): string[] {
+    return [...this.#standbyFor.keys()].filter(service => members?.has(this.#standbyFor.get(service)!) === false)
+  }
+
+  /** The addresses announced for a Service; empty if it is not announced. */
+  addressesOf(service: string): Address[] {
+    for (const { current } of this.#protocols) {
+      const live = liveAddresses(current.get(service))
+      if (live.length > 0) return live.map(({ address }) => address)
+    }
+    return []
+  }
+
+  /** Addresses that the protocol announces for a Service, as text. */
+  liveBy(name: AnnounceProtocol['name'], service: string): string[] {
+    return liveAddresses(this.#currentOf(name, service)).map(({ address }) => formatAddress(address))
+  }
+
+  /** Why addresses of a Service are not announced although this node was elected. */
+  failuresBy(name: AnnounceProtocol['name'], service: string): Reason[] {
+    const addresses = this.#currentOf(name, service)?.addresses ?? []
+    return addresses.flatMap(({ failure }) => failure ?? [])
+  }
+
+  announce(admitted: Admitted, planners: ReadonlyMap<AnnounceProtocol, AnnouncePlanner>): void {
+    const { service, addresses } = admitted
+    for (const known of this.#knownAddresses(service.key)) {
+      if (sameAddresses(known, addresses)) continue
+      this.withdraw(service.key, { code: 'loadBalancerIPChanged', message: 'the addresses of the service changed' })
+      break
+    }
+    this.#standbyFor.delete(service.key)
+    const outcomes: [string, Announcement | NotAnnounced][] = []
+    for (const { protocol, current } of this.#protocols) {
+      const desired = planners.get(protocol)!.shouldAnnounce(admitted)
+      outcomes.push([protocol.name, desired])
+      const steps = diffAnnouncement(current.get(service.key), desired)
+      if ('addresses' in desired) current.set(service.key, desired)
+      else {
+        current.delete(service.key)
+        if (desired.standbyFor !== undefined) this.#standbyFor.set(service.key, desired.standbyFor)
+        this.#report.notAnnounced(service.key, protocol.name, desired)
+      }
+      for (const step of steps) this.#perform(service, protocol, step)
+    }
+    this.#report.decided(service, outcomes)
+  }
+
+  /** Reports the announcements that started or changed since the last call. */
+  reportAnnounced(): void {
+    for (const announced of this.#unreported.splice(0)) this.#report.announced(...announced)
+  }
+
+  /** The Service has nothing to announce by any protocol. */
+  refuse(service: string, reason: Reason): void {
+    this.withdraw(service, reason)
+    this.#standbyFor.delete(service)
+    const protocols = this.#protocols.map(({ protocol }) => protocol.name)
+    this.#report.nothingToAnnounce(service, protocols, reason)
+  }
+
+  /** Ends the announcement by every protocol. */
+  withdraw(service: string, reason: Reason): void {
+    for (const { protocol, current } of this.#protocols) {
+      const before = current.get(service)
+      current.delete(service)
+      if (liveAddresses(before).length > 0) this.#stop(service, protocol, before!, reason)
+    }
+  }
+
+  #perform(service: Service, protocol: AnnounceProtocol, step: Step): void {
+    if (step.kind === 'fail') this.#report.failed(service, protocol.name, step)
+    else if (step.kind === 'stop') this.#stop(service.key, protocol, step.before, step.reason)
+    else {
+      protocol.setBalancer(service.key, step.announcement)
+      if (step.kind === 'change') this.#report.gone(service.key, protocol.name, step.before, step.announcement)
+      this.#unreported.push([service, protocol.name, step])
+    }
+  }
+
+  #stop(service: string, protocol: AnnounceProtocol, before: Announcement, reason: Reason): void {
+    protocol.deleteBalancer(service)
+    this.#report.gone(service, protocol.name, before)
+    if (this.addressesOf(service).length === 0) this.#report.withdrawn(service, protocol.name, before, reason)
+  }
+
+  #currentOf(name: AnnounceProtocol['name'], service: string): Announcement | undefined {
+    return this.#protocols.find(({ protocol }) => protocol.name === name)?.current.get(service)
+  }
+
+  #knownAddresses(service: string): Address[][] {
+    const known = this.#protocols.flatMap(({ current }) => current.get(service) ?? [])
+    return known.map(({ addresses }) => addresses.map(({ address }) => address))
+  }
+}

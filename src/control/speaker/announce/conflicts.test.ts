@@ -1,0 +1,168 @@
+import assert from 'node:assert/strict'
+import { beforeEach, test } from 'node:test'
+import { services } from '../../../api/kubernetes/index.ts'
+import { type Mac, parseAddress } from '../../../core/ip/index.ts'
+import { FakeClock } from '../../../testing/fake-clock.ts'
+import { FakeKube, FakeRecorder } from '../../../testing/fake-kube.ts'
+import { FakeLog } from '../../../testing/fake-log.ts'
+import { FakeMetrics } from '../../../testing/fake-metrics.ts'
+import { FakeClaims, FakeInterfaces, FakeResponder } from '../../../testing/fake-speaker.ts'
+import { ConflictWatch, Layer2Protocol, REPEAT_MS, TAKEOVER_MS } from './index.ts'
+
+const VIP = '192.168.1.240'
+const MAC = '02:00:00:00:00:09' as Mac
+/** Of another node's speaker. */
+const SPEAKER = '02:00:00:00:00:0b' as Mac
+const EVENT = `Warning addressConflict another host, ${MAC}, claims ${VIP} on interface "eth0" of node "node-a", which announces it`
+
+let clock: FakeClock
+let claims: FakeClaims
+let layer2: Layer2Protocol
+let recorder: FakeRecorder
+let metrics: FakeMetrics
+let log: FakeLog
+let watch: ConflictWatch
+/** How often all speakers were asked to announce again. */
+let requests: number
+
+beforeEach(() => {
+  const kube = new FakeKube()
+  for (const name of ['web', 'dns']) kube.put(services, { metadata: { name, namespace: 'default' } })
+  clock = new FakeClock()
+  claims = new FakeClaims()
+  recorder = new FakeRecorder()
+  metrics = new FakeMetrics()
+  log = new FakeLog()
+  requests = 0
+  layer2 = new Layer2Protocol({
+    node: 'node-a',
+    responder: new FakeResponder(),
+    interfaces: new FakeInterfaces('eth0'),
+  })
+  watch = new ConflictWatch({
+    ...{ node: 'node-a', layer2, claims, services: kube.informer(services), recorder, metrics, clock, log },
+    membership: { speakerOf: mac => (mac === SPEAKER ? 'node-b' : undefined), askToAnnounceAgain: () => requests++ },
+  })
+  watch.start()
+})
+
+function announce(service: string, ...ips: string[]): void {
+  const addresses = ips.map(ip => ({ address: parseAddress(ip)!, interfaces: 'all' as const }))
+  layer2.setBalancer(service, { pool: 'p', addresses })
+}
+const hear = (ip = VIP, count = 1, mac = MAC) => claims.receive({ ip, mac, interface: 'eth0', count })
+const detected = () => metrics.series.get(`metallb_layer2_conflicts_detected{ip="${VIP}"}`)
+
+test('a claim by another host causes an event, a log line, a count and a new announcement', () => {
+  announce('default/web', VIP)
+  clock.advance(TAKEOVER_MS)
+  hear()
+  assert.deepEqual(recorder.events, [])
+  clock.advance(TAKEOVER_MS)
+  assert.deepEqual(recorder.events, [EVENT])
+  assert.deepEqual(claims.reannounced, [VIP])
+  assert.equal(detected(), 1)
+  const { level, fields } = log.lines[0]!
+  assert.equal(level, 'warn')
+  const { event, ip, senderMAC, interface: name, count, services: keys } = fields
+  const expected = ['addressConflict', VIP, MAC, 'eth0', 1, ['default/web']]
+  assert.deepEqual([event, ip, senderMAC, name, count, keys], expected)
+})
+
+test('a lasting conflict is reported once a minute with the number of claims, for each MAC', () => {
+  announce('default/web', VIP)
+  clock.advance(TAKEOVER_MS)
+  hear()
+  hear(VIP, 4)
+  clock.advance(TAKEOVER_MS)
+  assert.equal(detected(), 5)
+  hear(VIP, 3)
+  clock.advance(REPEAT_MS - 1)
+  assert.equal(recorder.events.length, 1)
+  clock.advance(1)
+  assert.deepEqual([recorder.events.length, detected()], [2, 8])
+  clock.advance(REPEAT_MS)
+  assert.deepEqual([recorder.events.length, clock.armed], [2, 0], 'it ends when the claims stop')
+  hear()
+  hear(VIP, 1, '02:00:00:00:00:0a' as Mac)
+  clock.advance(TAKEOVER_MS)
+  assert.equal(recorder.events.length, 4)
+})
+
+test('a claim by the former owner just after a takeover is no conflict', () => {
+  announce('default/web', VIP)
+  clock.advance(TAKEOVER_MS - 1)
+  hear()
+  clock.advance(2 * REPEAT_MS)
+  assert.deepEqual([recorder.events, detected(), claims.reannounced], [[], undefined, []])
+})
+
+test('a claim by the next owner just before a takeover is no conflict, also if the address comes back soon', () => {
+  announce('default/web', VIP)
+  clock.advance(TAKEOVER_MS)
+  hear()
+  clock.advance(TAKEOVER_MS - 1)
+  layer2.deleteBalancer('default/web')
+  hear()
+  announce('default/web', VIP)
+  clock.advance(REPEAT_MS)
+  assert.deepEqual([recorder.events, detected(), clock.armed], [[], undefined, 0])
+})
+
+test('a conflict about a shared address is an event on each Service, as long as one of them is announced', () => {
+  announce('default/dns', VIP)
+  clock.advance(TAKEOVER_MS)
+  announce('default/web', VIP, '2001:db8::1')
+  hear()
+  layer2.deleteBalancer('default/web')
+  announce('default/web', VIP)
+  clock.advance(TAKEOVER_MS)
+  assert.deepEqual(recorder.events, [EVENT, EVENT])
+})
+
+test('claims of a flood of MACs arm no more than a thousand timers, and stop() leaves none', () => {
+  announce('default/web', VIP)
+  clock.advance(TAKEOVER_MS)
+  for (let i = 0; i < 5000; i++) hear(VIP, 1, `02:00:00:00:${(i >> 8).toString(16)}:${(i & 255).toString(16)}` as Mac)
+  assert.equal(clock.armed, 1000)
+  watch.stop()
+  assert.equal(clock.armed, 0)
+  hear()
+  assert.equal(clock.armed, 0)
+})
+
+test('claims are counted by MAC, in a limited number of series that end with the address', () => {
+  const series = () => [...metrics.series].filter(([key]) => key.startsWith('metallb_layer2_conflicts_total'))
+  announce('default/web', VIP)
+  clock.advance(TAKEOVER_MS)
+  for (let index = 0; index < 20; index++) hear(VIP, 2, `02:00:00:00:01:${String(index).padStart(2, '0')}` as Mac)
+  clock.advance(TAKEOVER_MS)
+  assert.equal(series().length, 17)
+  assert.deepEqual(series()[0], [`metallb_layer2_conflicts_total{ip="${VIP}",mac="02:00:00:00:01:00"}`, 2])
+  assert.deepEqual(series().at(-1), [`metallb_layer2_conflicts_total{ip="${VIP}",mac="other"}`, 8])
+  layer2.deleteBalancer('default/web')
+  assert.deepEqual(series(), [])
+})
+
+test('a claim by another speaker, e.g. after a partition, is answered by an announcement and not reported', () => {
+  announce('default/web', VIP)
+  clock.advance(TAKEOVER_MS)
+  hear(VIP, 1, SPEAKER)
+  clock.advance(TAKEOVER_MS)
+  assert.deepEqual([recorder.events, log.lines, detected()], [[], [], undefined])
+  assert.deepEqual(claims.reannounced, [VIP])
+})
+
+test('a speaker that gives up an address after both announced it asks the other to announce again, but not after a takeover', () => {
+  for (const [bothMs, expected] of [
+    [TAKEOVER_MS - 1, 0],
+    [TAKEOVER_MS, 1],
+  ] as const) {
+    announce('default/web', VIP)
+    clock.advance(TAKEOVER_MS)
+    hear(VIP, 1, SPEAKER)
+    clock.advance(bothMs)
+    layer2.deleteBalancer('default/web')
+    assert.equal(requests, expected)
+  }
+})

@@ -1,0 +1,200 @@
+import { type ServiceResource, services as serviceType } from '../../../api/kubernetes/index.ts'
+import { formatAddress, parseAddress } from '../../../core/ip/index.ts'
+import {
+  type AddressClaim,
+  type AddressClaims,
+  type Clock,
+  type Counter,
+  type EventRecorder,
+  eventTarget,
+  type Informer,
+  type Logger,
+  type Membership,
+  type Metrics,
+  type Task,
+  type Timer,
+} from '../../../ports/index.ts'
+import type { Layer2Protocol } from './layer2.ts'
+
+export interface ConflictWatchOptions {
+  readonly node: string
+  readonly layer2: Layer2Protocol
+  readonly claims: AddressClaims
+  /** Tells whether a MAC belongs to another speaker, and when another node may have announced addresses of this one. */
+  readonly membership?: Pick<Membership, 'speakerOf' | 'onAnnounceAgain' | 'askToAnnounceAgain'>
+  readonly services: Informer<ServiceResource>
+  readonly recorder: EventRecorder
+  readonly metrics: Metrics
+  readonly clock: Clock
+  readonly log: Logger
+}
+
+/**
+ * During a takeover both speakers claim the address, for up to a second. So a claim is no conflict if this node got the address less
+ * than this time ago, or loses it within this time.
+ */
+export const TAKEOVER_MS = 2000
+/** A lasting conflict is reported and answered once in this time. RFC 5227 section 2.4 allows every 10 s. */
+export const REPEAT_MS = 60_000
+/** The most pairs of address and MAC that are tracked at a time. */
+const MAX_CONFLICTS = 1000
+/** The most MACs of one address with a series of their own. */
+const MAX_CLAIMANTS = 16
+
+interface Conflict {
+  /** The latest claim, with the count of all since the last report. */
+  claim: AddressClaim
+  /** First waits for a possible takeover, then for the next report. */
+  timer: Timer
+  /** The claim came from another speaker, and this one kept the address for longer than a takeover lasts. */
+  isContested?: boolean
+}
+
+/**
+ * Reports when another host claims an address that this node announces, and announces the address again. Announces all addresses again
+ * after a partition, in which such claims could not be heard.
+ */
+export class ConflictWatch implements Task {
+  readonly name = 'address conflicts'
+  readonly #options: ConflictWatchOptions
+  readonly #detected: Counter
+  readonly #claims: Counter
+  /** MACs that have a series, by address. */
+  readonly #claimants = new Map<string, Set<string>>()
+  /** By address: since when each Service is announced with it. */
+  readonly #holders = new Map<string, Map<string, number>>()
+  readonly #addresses = new Map<string, readonly string[]>()
+  readonly #conflicts = new Map<string, Conflict>()
+  #subscriptions: (() => void)[] = []
+
+  constructor(options: ConflictWatchOptions) {
+    this.#options = options
+    this.#detected = options.metrics.counter({
+      name: 'metallb_layer2_conflicts_detected',
+      help: 'Number of times another host was seen claiming a service IP announced by this node',
+      labels: ['ip'],
+    })
+    this.#claims = options.metrics.counter({
+      name: 'metallb_layer2_conflicts_total',
+      help: 'Number of foreign claims of a service IP announced by this node, by the MAC that claims it',
+      labels: ['ip', 'mac'],
+    })
+  }
+
+  start(): void {
+    const { layer2, claims, membership } = this.#options
+    this.#subscriptions = [
+      layer2.onChange(service => this.#follow(service)),
+      claims.onClaim(claim => this.#receive(claim)),
+    ]
+    const unsubscribe = membership?.onAnnounceAgain?.(() => this.#announceAll())
+    if (unsubscribe !== undefined) this.#subscriptions.push(unsubscribe)
+  }
+
+  stop(): void {
+    for (const unsubscribe of this.#subscriptions.splice(0)) unsubscribe()
+    for (const { timer } of this.#conflicts.values()) timer.cancel()
+    this.#conflicts.clear()
+  }
+
+  ready(): true {
+    return true
+  }
+
+  #announceAll(): void {
+    const { claims, log } = this.#options
+    if (this.#holders.size === 0) return
+    for (const ip of this.#holders.keys()) claims.reannounce(parseAddress(ip)!)
+    const msg = 'another node may have announced service IPs of this one, announcing them again'
+    log.info({ event: 'announcedAgain', addresses: this.#holders.size, msg })
+  }
+
+  #follow(service: string): void {
+    const { layer2, clock } = this.#options
+    const before = this.#addresses.get(service) ?? []
+    const after = layer2.addressesOf(service).map(formatAddress)
+    for (const ip of before) if (!after.includes(ip)) this.#release(ip, service)
+    for (const ip of after) {
+      const holders = this.#holders.get(ip) ?? new Map<string, number>()
+      this.#holders.set(ip, holders)
+      if (!holders.has(service)) holders.set(service, clock.monotonic())
+    }
+    if (after.length === 0) this.#addresses.delete(service)
+    else this.#addresses.set(service, after)
+  }
+
+  #release(ip: string, service: string): void {
+    const holders = this.#holders.get(ip)
+    holders?.delete(service)
+    if (holders?.size !== 0) return
+    this.#holders.delete(ip)
+    for (const mac of this.#claimants.get(ip) ?? []) this.#claims.remove({ ip, mac })
+    this.#claimants.delete(ip)
+    for (const [key, { claim, timer, isContested }] of this.#conflicts) {
+      if (claim.ip !== ip) continue
+      // Clients may have heard this node last, and the other speaker does not learn that this one gives up.
+      if (isContested) this.#options.membership?.askToAnnounceAgain?.()
+      timer.cancel()
+      this.#conflicts.delete(key)
+    }
+  }
+
+  /** For how long this node has announced the address; undefined if it does not. */
+  #heldMs(ip: string): number | undefined {
+    const holders = this.#holders.get(ip)
+    return holders && this.#options.clock.monotonic() - Math.min(...holders.values())
+  }
+
+  #receive(claim: AddressClaim): void {
+    const heldMs = this.#heldMs(claim.ip)
+    if (heldMs === undefined || heldMs < TAKEOVER_MS) return
+    const key = `${claim.ip} ${claim.mac}`
+    const known = this.#conflicts.get(key)
+    if (known !== undefined) known.claim = { ...claim, count: known.claim.count + claim.count }
+    else if (this.#conflicts.size < MAX_CONFLICTS)
+      this.#conflicts.set(key, { claim, timer: this.#options.clock.after(TAKEOVER_MS, () => this.#timeout(key)) })
+  }
+
+  /** The time for a takeover is over, or the pause after a report. */
+  #timeout(key: string): void {
+    const conflict = this.#conflicts.get(key)!
+    const { claim } = conflict
+    if (claim.count === 0) {
+      this.#conflicts.delete(key)
+      return
+    }
+    conflict.claim = { ...claim, count: 0 }
+    conflict.timer = this.#options.clock.after(REPEAT_MS, () => this.#timeout(key))
+    // After a network partition two speakers may have announced it. Then announcing it again is enough.
+    conflict.isContested = this.#options.membership?.speakerOf?.(claim.mac) !== undefined
+    if (!conflict.isContested) this.#report(claim)
+    this.#options.claims.reannounce(parseAddress(claim.ip)!)
+  }
+
+  #report({ ip, mac, interface: name, count }: AddressClaim): void {
+    const { node, log } = this.#options
+    const services = [...this.#holders.get(ip)!.keys()]
+    this.#detected.inc({ ip }, count)
+    this.#claims.inc({ ip, mac: this.#claimant(ip, mac) }, count)
+    const msg = 'another host claims a service IP that this node announces'
+    log.warn({ event: 'addressConflict', ip, interface: name, senderMAC: mac, count, services, msg })
+    const message = `another host, ${mac}, claims ${ip} on interface "${name}" of node "${node}", which announces it`
+    for (const key of services) this.#event(key, message)
+  }
+
+  /** MACs can be made up, so only the first ones of an address have their own series. */
+  #claimant(ip: string, mac: string): string {
+    const known = this.#claimants.get(ip) ?? new Set<string>()
+    this.#claimants.set(ip, known)
+    const shown = known.has(mac) || known.size < MAX_CLAIMANTS ? mac : 'other'
+    known.add(shown)
+    return shown
+  }
+
+  #event(key: string, message: string): void {
+    const [namespace, name] = key.split('/') as [string, string]
+    const service = this.#options.services.get({ namespace, name })
+    if (service === undefined) return
+    this.#options.recorder.event(eventTarget(serviceType, service.metadata), 'Warning', 'addressConflict', message)
+  }
+}

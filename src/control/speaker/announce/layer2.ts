@@ -1,0 +1,236 @@
+import {
+  type AnnouncedAs,
+  type Announcement,
+  announceOn,
+  type ClusterState,
+  Layer2Planner,
+  type LocalInterface,
+  liveAddresses,
+  namedInterfaces,
+  presentInterfaces,
+} from '../../../core/announcement/index.ts'
+import type { Config } from '../../../core/config/index.ts'
+import { type Address, compareAddresses, formatAddress, type Mac } from '../../../core/ip/index.ts'
+import { Listeners } from '../../../core/listeners.ts'
+import type {
+  AnnouncedAddress,
+  Interfaces,
+  Layer2Responder,
+  Membership,
+  NetworkInterface,
+} from '../../../ports/index.ts'
+import { arpIneligible, linkLocal } from '../../../protocols/ethernet/index.ts'
+import type { OutageRule } from './outage.ts'
+import type { AnnouncePlanner, AnnounceProtocol } from './protocol.ts'
+import type { ReturningLinks } from './returning-links.ts'
+import type { Takeovers } from './takeover/index.ts'
+
+export interface Layer2Options {
+  readonly node: string
+  readonly responder: Layer2Responder
+  readonly interfaces: Interfaces
+  /** Interfaces on which nothing is announced (`excludel2.yaml`). Default none. */
+  readonly excludes?: (name: string) => boolean
+  /** Gets the selected interfaces that can be used on this node. */
+  readonly membership?: Pick<Membership, 'publish' | 'identify'>
+  /** Suppresses gratuitous ARP while the former node forwards. Without it, gratuitous ARP is sent at every takeover. */
+  readonly takeovers?: Takeovers
+  /** Leaves addresses to other speakers while the API server is away. */
+  readonly outage?: Pick<OutageRule, 'reasonAgainst' | 'subscribe'>
+  /** Without it, a link is used as soon as its carrier is back. */
+  readonly returningLinks?: ReturningLinks
+}
+
+/** Layer 2: turns Services into the responder's table. Several Services may share an address. */
+export class Layer2Protocol implements AnnounceProtocol {
+  readonly name = 'layer2'
+  readonly #options: Layer2Options
+  readonly #announced = new Map<string, Announcement>()
+  readonly #listeners = new Listeners<string>()
+  /** Interfaces that advertisements select, on any node. */
+  #named: readonly string[] = []
+  #dirty = false
+  #released: Promise<void> | undefined
+
+  constructor(options: Layer2Options) {
+    this.#options = options
+  }
+
+  prepare({ l2Advertisements }: Config): void {
+    this.#named = namedInterfaces(l2Advertisements)
+    this.#publish()
+  }
+
+  planner(state: ClusterState): AnnouncePlanner {
+    const planner = new Layer2Planner(state)
+    const local = this.#local()
+    const { node, takeovers, outage } = this.#options
+    const review = takeovers?.review(state)
+    return {
+      shouldAnnounce: admitted => {
+        const decision = planner.decide(admitted, node)
+        const { addresses, pool, service } = admitted
+        if (!decision.announces) {
+          review?.refuses(service.key)
+          return decision
+        }
+        if (review?.announces(admitted, !this.#announced.has(service.key))) this.#dirty = true
+        const announced = announceOn(addresses, decision.interfaces, local, node)
+        return {
+          pool: pool.name,
+          addresses: outage === undefined ? announced : announced.map(one => unlessYielded(one, outage)),
+          ...(decision.warnings.length > 0 && { warnings: decision.warnings }),
+        }
+      },
+    }
+  }
+
+  setBalancer(service: string, announcement: Announcement): void {
+    this.#announced.set(service, announcement)
+    this.#dirty = true
+    this.#listeners.notify(service)
+  }
+
+  deleteBalancer(service: string): void {
+    this.#options.takeovers?.forget(service)
+    if (!this.#announced.delete(service)) return
+    this.#dirty = true
+    this.#listeners.notify(service)
+  }
+
+  async commit(): Promise<void> {
+    if (!this.#dirty) return
+    this.#dirty = false
+    try {
+      const { responder, takeovers } = this.#options
+      await responder.update(this.#table(), takeovers?.previousOwners())
+      takeovers?.report()
+    } catch (error) {
+      this.#dirty = true
+      throw error
+    }
+  }
+
+  /** Called when interfaces changed and announcements may depend on them, and when a takeover is to be reviewed. */
+  subscribe(listener: () => void): () => void {
+    let known = JSON.stringify(this.#local())
+    const subscriptions = [this.#options.takeovers, this.#options.outage].map(one => one?.subscribe(listener))
+    subscriptions.push(
+      this.#options.returningLinks?.subscribe(() => {
+        this.#dirty = true
+        listener()
+      }),
+    )
+    const unfollow = this.#options.interfaces.subscribe(() => {
+      const now = JSON.stringify(this.#local())
+      if (now === known) return
+      known = now
+      this.#publish() // first, so that other nodes can take over before this one decides
+      listener()
+      for (const [service, announcement] of this.#announced)
+        if (announcement.addresses.some(({ interfaces }) => interfaces !== 'all')) this.#listeners.notify(service)
+    })
+    return () => {
+      unfollow()
+      for (const unsubscribe of subscriptions) unsubscribe?.()
+    }
+  }
+
+  /** The first step of a planned stop: each address is answered until a new owner asks for it. Then tell the other speakers. */
+  async releaseAddresses(): Promise<void> {
+    const { released } = (await this.#options.responder.releaseAddresses?.()) ?? {}
+    this.#released = released
+  }
+
+  async stop(): Promise<void> {
+    await this.#released
+    this.#announced.clear()
+    await this.#options.responder.update([])
+  }
+
+  /** Names of the interfaces on which the Service is announced, sorted; undefined if it is not announced. */
+  announcedOn(service: string): readonly string[] | 'all' | undefined {
+    const [first] = liveAddresses(this.#announced.get(service))
+    if (first === undefined) return undefined
+    return first.interfaces === 'all' ? 'all' : presentInterfaces(first.interfaces, this.#local())
+  }
+
+  /** Addresses the Service is announced with. */
+  addressesOf(service: string): Address[] {
+    return liveAddresses(this.#announced.get(service)).map(({ address }) => address)
+  }
+
+  /** Called now with each Service that is announced, and later with each whose announcement changes. */
+  onChange(listener: (service: string) => void): () => void {
+    for (const service of this.#announced.keys()) listener(service)
+    return this.#listeners.add(listener)
+  }
+
+  /** One row an address, with the interfaces of every Service that holds it. */
+  #table(): AnnouncedAddress[] {
+    const rows = new Map<string, AnnouncedAddress>()
+    for (const [service, announcement] of this.#announced) {
+      const previousOwners = this.#options.takeovers?.previousOwnersOf(service) ?? []
+      for (const { address, interfaces } of liveAddresses(announcement)) {
+        const text = formatAddress(address)
+        rows.set(text, merge({ address, interfaces, previousOwners }, rows.get(text)))
+      }
+    }
+    return this.#withoutPausedLinks([...rows.values()]).sort((a, b) => compareAddresses(a.address, b.address))
+  }
+
+  #withoutPausedLinks(rows: AnnouncedAddress[]): AnnouncedAddress[] {
+    const paused = this.#options.returningLinks?.paused
+    if (paused === undefined || paused.size === 0) return rows
+    const open = new Set(this.#local().flatMap(({ name }) => (paused.has(name) ? [] : name)))
+    return rows.map(({ interfaces, ...row }) => ({
+      ...row,
+      interfaces: interfaces === 'all' ? open : new Set([...interfaces].filter(name => open.has(name))),
+    }))
+  }
+
+  #publish(): void {
+    const usable = new Set(this.#local().flatMap(({ name, usable }) => (usable ? name : [])))
+    this.#options.membership?.publish(this.#named.filter(name => usable.has(name)))
+    this.#options.membership?.identify?.(this.#macs())
+  }
+
+  /** Without the interfaces of pods, of which there may be hundreds. Those have only a link-local address. */
+  #macs(): Mac[] {
+    const { interfaces, excludes = () => false } = this.#options
+    const isUplink = (link: NetworkInterface) =>
+      this.#named.includes(link.name) || link.addresses.length > (linkLocal(link) === undefined ? 0 : 1)
+    const answering = interfaces.current().filter(link => arpIneligible(link, excludes) === undefined && isUplink(link))
+    return [...new Set(answering.flatMap(({ mac }) => mac ?? []))]
+  }
+
+  #local(): LocalInterface[] {
+    const { interfaces, excludes = () => false } = this.#options
+    return interfaces
+      .current()
+      .filter(({ name }) => !excludes(name))
+      .map(one => ({ name: one.name, usable: isUsable(one) }))
+  }
+}
+
+/** Marks the address as not announced if this node leaves it to another speaker. */
+function unlessYielded(announced: AnnouncedAs, outage: Pick<OutageRule, 'reasonAgainst'>): AnnouncedAs {
+  const failure = announced.failure ?? outage.reasonAgainst(announced.address)
+  return failure === undefined ? announced : { ...announced, failure }
+}
+
+/** Whether the responder answers on the interface, and it can carry packets now. */
+function isUsable(link: NetworkInterface): boolean {
+  return link.carrier && !link.isSilent && arpIneligible(link, () => false) === undefined
+}
+
+/** Answered on the interfaces of both. Gratuitous ARP is suppressed only for previous owners of both. */
+function merge(row: AnnouncedAddress, other: AnnouncedAddress | undefined): AnnouncedAddress {
+  if (other === undefined) return row
+  const all = row.interfaces === 'all' || other.interfaces === 'all'
+  return {
+    address: row.address,
+    interfaces: all ? 'all' : new Set([...row.interfaces, ...other.interfaces]),
+    previousOwners: (row.previousOwners ?? []).filter(node => other.previousOwners?.includes(node)),
+  }
+}

@@ -1,0 +1,36 @@
+import { type Announcement, liveAddresses } from '../../../core/announcement/index.ts'
+import { formatAddress } from '../../../core/ip/index.ts'
+import type { Counter, Metrics } from '../../../ports/index.ts'
+
+/** Counts how often this node began or ended to answer for an address of a Service. The series end with the Service. */
+export class LeaderChanges {
+  readonly #counter: Counter
+  readonly #counted = new Map<string, readonly string[]>()
+
+  constructor(metrics: Metrics) {
+    this.#counter = metrics.counter({
+      name: 'metallb_layer2_leader_changes_total',
+      help: 'Number of times this node began or ended to announce a service IP by layer 2',
+      labels: ['service', 'ip'],
+    })
+  }
+
+  count(service: string, before: Announcement | undefined, after: Announcement | undefined): void {
+    const [old, now] = [textsOf(before), textsOf(after)]
+    for (const ip of [...old, ...now]) {
+      if (old.has(ip) && now.has(ip)) continue
+      this.#counter.inc({ service, ip })
+      const counted = this.#counted.get(service) ?? []
+      if (!counted.includes(ip)) this.#counted.set(service, counted.concat(ip))
+    }
+  }
+
+  forget(service: string): void {
+    for (const ip of this.#counted.get(service) ?? []) this.#counter.remove({ service, ip })
+    this.#counted.delete(service)
+  }
+}
+
+function textsOf(announcement: Announcement | undefined): Set<string> {
+  return new Set(liveAddresses(announcement).map(({ address }) => formatAddress(address)))
+}

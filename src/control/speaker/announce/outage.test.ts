@@ -1,0 +1,146 @@
+import assert from 'node:assert/strict'
+import { beforeEach, test } from 'node:test'
+import { type Mac, parseAddress } from '../../../core/ip/index.ts'
+import { Listeners } from '../../../core/listeners.ts'
+import { FakeClock } from '../../../testing/fake-clock.ts'
+import { FakeLog } from '../../../testing/fake-log.ts'
+import { FakeClaims, FakeMembership } from '../../../testing/fake-speaker.ts'
+import { OutageRule } from './index.ts'
+
+const VIP = '192.168.1.240'
+/** MACs of speakers. The rule under test runs on node-b. */
+const [A, C, D] = ['02:00:00:00:00:0a', '02:00:00:00:00:0c', '02:00:00:00:00:0d'] as Mac[] as [Mac, Mac, Mac]
+const STRANGER = '02:00:00:00:00:99' as Mac
+const NODES = new Map([
+  [A, 'node-a'],
+  [C, 'node-c'],
+  [D, 'node-d'],
+])
+
+class Members extends FakeMembership {
+  readonly isolatedStates: boolean[] = []
+  readonly withoutApiServer = new Set<string>()
+  setIsolated(isolated: boolean): void {
+    this.isolatedStates.push(isolated)
+  }
+  isolated(): ReadonlySet<string> {
+    return this.withoutApiServer
+  }
+  speakerOf(mac: Mac): string | undefined {
+    return NODES.get(mac)
+  }
+}
+
+let clock: FakeClock
+let claims: FakeClaims
+let members: Members
+let log: FakeLog
+let rule: OutageRule
+let isCutOff: boolean
+let failures: Listeners
+
+beforeEach(() => {
+  clock = new FakeClock()
+  claims = new FakeClaims()
+  members = new Members(['node-a', 'node-b', 'node-c', 'node-d'], 'node-b')
+  log = new FakeLog()
+  isCutOff = false
+  failures = new Listeners()
+  const onCutOff = (listener: () => void) => failures.add(listener)
+  rule = new OutageRule({ node: 'node-b', claims, membership: members, isCutOff: () => isCutOff, onCutOff, clock, log })
+  rule.start()
+})
+
+/** In steps, so that questions are answered in between. */
+async function pass(ms: number): Promise<void> {
+  for (let passed = 0; passed < ms; passed += 100) {
+    clock.advance(100)
+    await new Promise(resolve => setImmediate(resolve))
+  }
+}
+function cutOff(): void {
+  isCutOff = true
+  failures.notify()
+}
+function answers(mac: Mac | undefined, ip = VIP): void {
+  claims.owners.set(ip, mac === undefined ? [] : [mac])
+  if (mac !== undefined) claims.receive({ ip, mac, interface: 'eth0', count: 1 })
+}
+const against = (ip = VIP) => rule.reasonAgainst(parseAddress(ip)!)?.message.split(',')[0]
+const leftTo = (node: string, ip = VIP) => `node ${node} answers for ${ip}`
+
+test('an address that another speaker answers for is left to it only during an outage, and the log says so', async () => {
+  answers(C)
+  await pass(30_000)
+  assert.equal(against(), undefined)
+  cutOff()
+  await pass(4000)
+  assert.deepEqual([against(), members.isolatedStates], [undefined, []], 'it may be a restart')
+  await pass(3000)
+  assert.deepEqual([against(), members.isolatedStates], [leftTo('node-c'), [true]])
+  const { event, ip, owner } = log.lines.at(-1)!.fields
+  assert.deepEqual([event, ip, owner], ['apiServerLost', VIP, 'node-c'])
+  isCutOff = false
+  await pass(7000)
+  assert.deepEqual([against(), members.isolatedStates], [undefined, [true, false]])
+})
+
+test('this node keeps the address if the other speaker no longer answers, or is not a speaker', async () => {
+  cutOff()
+  await pass(7000)
+  answers(C)
+  await pass(5000)
+  answers(undefined)
+  answers(STRANGER, '192.168.1.241')
+  await pass(30_000)
+  assert.deepEqual([against(), against('192.168.1.241'), log.lines], [undefined, undefined, []])
+})
+
+test('it answers again soon after the owner gives the address up, and at once when that node is gone', async () => {
+  cutOff()
+  answers(C)
+  answers(D, '192.168.1.241')
+  await pass(15_000)
+  assert.deepEqual([against(), against('192.168.1.241')], [leftTo('node-c'), leftTo('node-d', '192.168.1.241')])
+  answers(undefined)
+  await pass(1500)
+  assert.equal(against(), undefined)
+  members.set('node-a', 'node-b', 'node-c')
+  assert.equal(against('192.168.1.241'), undefined)
+})
+
+test('an owner that gives three addresses up has given up all that were left to it', async () => {
+  const ips = Array.from({ length: 40 }, (_, n) => `192.168.1.${n + 1}`)
+  cutOff()
+  for (const ip of ips) answers(C, ip)
+  await pass(30_000)
+  assert.ok(ips.every(ip => against(ip) === leftTo('node-c', ip)))
+  for (const ip of ips) answers(undefined, ip)
+  await pass(2000)
+  assert.deepEqual(
+    ips.filter(ip => against(ip) !== undefined),
+    [],
+  )
+})
+
+test('of two speakers without the API server the first by name keeps the address, unless it was left to the other before', async () => {
+  cutOff()
+  members.withoutApiServer.add('node-a').add('node-c')
+  answers(A)
+  answers(C, '192.168.1.241')
+  answers(D, '192.168.1.242')
+  await pass(15_000)
+  assert.equal(against(), leftTo('node-a'))
+  assert.equal(against('192.168.1.241'), undefined)
+  members.withoutApiServer.add('node-d')
+  await pass(15_000)
+  assert.equal(against('192.168.1.242'), leftTo('node-d', '192.168.1.242'))
+})
+
+test('while the API server answers, a timer runs only until claims are forgotten', async () => {
+  assert.equal(clock.armed, 0)
+  answers(C)
+  assert.equal(clock.armed, 1)
+  await pass(122_000)
+  assert.equal(clock.armed, 0)
+})

@@ -1,0 +1,25 @@
+import type { Admitted, Announcement, ClusterState, NotAnnounced } from '../../../core/announcement/index.ts'
+import type { Config } from '../../../core/config/index.ts'
+
+/** A way to announce addresses to the network: BGP or layer 2. */
+export interface AnnounceProtocol {
+  readonly name: 'bgp' | 'layer2'
+  /** Called before each pass, to publish what other speakers need to know. */
+  prepare?(config: Config): void
+  /** Decisions for one state of the cluster. */
+  planner(state: ClusterState): AnnouncePlanner
+  /** Takes effect with the next commit. */
+  setBalancer(service: string, announcement: Announcement): void
+  deleteBalancer(service: string): void
+  /** Applies the changes. If it rejects, the next commit tries again. */
+  commit(): Promise<void>
+  /** The listener is called when every Service must be processed again, e.g. because interfaces changed. */
+  subscribe(listener: () => void): () => void
+  /** Withdraws everything and resolves when it is withdrawn. */
+  stop(): Promise<void>
+}
+
+export interface AnnouncePlanner {
+  /** How this node announces the Service, or why it does not. */
+  shouldAnnounce(admitted: Admitted): Announcement | NotAnnounced
+}

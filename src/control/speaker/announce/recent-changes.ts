@@ -1,0 +1,72 @@
+/** Changes of local endpoints that decisions treat specially for a moment. Every speaker sees them at about the same time. */
+import type { RecentChange } from '../../../core/announcement/index.ts'
+import type { Endpoint } from '../../../core/service.ts'
+import type { Clock, Timer } from '../../../ports/index.ts'
+
+/** The time in which a node with a new endpoint asks kube-proxy, and tells the others if it does not forward to it yet. */
+export const NEW_ENDPOINT_MS = 500
+/** How long a route has the graceful shutdown community before it is withdrawn. */
+export const LEAVING_MS = 2000
+
+interface Timers {
+  readonly gained: Map<string, Timer>
+  readonly leaving: Map<string, Timer>
+}
+
+export class RecentChanges {
+  readonly #clock: Clock
+  readonly #expired: (service: string) => void
+  /** By Service, then by node. */
+  readonly #timers = new Map<string, Timers>()
+
+  /** `expired` is called when a change of the Service is no longer recent. */
+  constructor(clock: Clock, expired: (service: string) => void) {
+    this.#clock = clock
+    this.#expired = expired
+  }
+
+  of(service: string): RecentChange | undefined {
+    const timers = this.#timers.get(service)
+    return timers && { gained: new Set(timers.gained.keys()), leaving: new Set(timers.leaving.keys()) }
+  }
+
+  /** Returns the nodes that have got their first endpoint of the Service. */
+  note(service: string, before: readonly Endpoint[], after: readonly Endpoint[]): string[] {
+    const gained = added(servingNodes(before), servingNodes(after))
+    for (const node of gained) this.#remember(service, 'gained', node, NEW_ENDPOINT_MS)
+    for (const node of added(leavingNodes(before), leavingNodes(after)))
+      this.#remember(service, 'leaving', node, LEAVING_MS)
+    return gained
+  }
+
+  stop(): void {
+    for (const { gained, leaving } of this.#timers.values())
+      for (const timer of [...gained.values(), ...leaving.values()]) timer.cancel()
+  }
+
+  #remember(service: string, kind: keyof Timers, node: string, ms: number): void {
+    const timers = this.#timers.get(service) ?? { gained: new Map(), leaving: new Map() }
+    this.#timers.set(service, timers)
+    const forget = () => {
+      timers[kind].delete(node)
+      if (timers.gained.size + timers.leaving.size === 0) this.#timers.delete(service)
+      this.#expired(service)
+    }
+    timers[kind].get(node)?.cancel()
+    timers[kind].set(node, this.#clock.after(ms, forget))
+  }
+}
+
+function servingNodes(endpoints: readonly Endpoint[]): Set<string> {
+  return new Set(endpoints.flatMap(({ canServe, nodeName }) => (canServe && nodeName !== undefined ? nodeName : [])))
+}
+
+/** Nodes whose endpoints are all terminating, while another node has a ready one. */
+function leavingNodes(endpoints: readonly Endpoint[]): Set<string> {
+  const ready = servingNodes(endpoints.filter(({ terminating }) => !terminating))
+  return new Set(ready.size === 0 ? [] : added(ready, servingNodes(endpoints)))
+}
+
+function added(before: ReadonlySet<string>, after: ReadonlySet<string>): string[] {
+  return [...after].filter(node => !before.has(node))
+}

@@ -1,0 +1,46 @@
+import type { Clock, Timer } from '../../../../ports/index.ts'
+
+/**
+ * The time after this speaker has started and taken its addresses back. Meanwhile clients may go on using the interim owners, which
+ * answered for the addresses while the speaker was away.
+ */
+export class ReturnPeriod {
+  readonly #node: string
+  readonly #clock: Clock
+  readonly #durationMs: number
+  #hasReturned = false
+  #untilMs = 0
+  #timer: Timer | undefined
+  #listener = () => {}
+
+  /** A duration of 0 means that there is no such time. */
+  constructor(node: string, clock: Clock, durationMs: number) {
+    this.#node = node
+    this.#clock = clock
+    this.#durationMs = durationMs
+  }
+
+  /** Whether this node takes its addresses back now. Call it once for each state of the cluster. */
+  returnsNow(held: ReadonlySet<string> | undefined): boolean {
+    const returns = !this.#hasReturned && this.#durationMs > 0
+    this.#hasReturned ||= held?.has(this.#node) !== true // with --hold-down it returns later
+    return returns
+  }
+
+  /** The first address was taken back. */
+  start(): void {
+    if (this.#timer !== undefined) return
+    this.#untilMs = this.#clock.monotonic() + this.#durationMs
+    this.#timer = this.#clock.after(this.#durationMs, () => this.#listener())
+  }
+
+  get isRunning(): boolean {
+    return this.#clock.monotonic() < this.#untilMs
+  }
+
+  /** Called when the time is over. */
+  subscribe(listener: () => void): () => void {
+    this.#listener = listener
+    return () => this.#timer?.cancel()
+  }
+}

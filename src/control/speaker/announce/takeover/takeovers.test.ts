@@ -1,0 +1,282 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { admit } from '../../../../core/announcement/index.ts'
+import { parseAddress } from '../../../../core/ip/index.ts'
+import type { Node, Service } from '../../../../core/service.ts'
+import { EXCLUDE_LABEL } from '../../../../core/service.ts'
+import {
+  aClusterState,
+  aNode,
+  anAdvertisement,
+  aService,
+  NODES,
+  type Scenario,
+} from '../../../../testing/cluster-state.ts'
+import { FakeClock } from '../../../../testing/fake-clock.ts'
+import { FakeLog } from '../../../../testing/fake-log.ts'
+import { FakeMetrics } from '../../../../testing/fake-metrics.ts'
+import { FakeInterfaces, FakeResponder } from '../../../../testing/fake-speaker.ts'
+import { Layer2Protocol, Takeovers } from '../index.ts'
+
+// The order for 192.168.1.240 is node-a, node-c, node-b; this is node-c.
+const ADDRESS = parseAddress('192.168.1.10')!
+const others = ['node-b', 'node-c']
+
+function speaker(quietMs = 0) {
+  const [clock, log, metrics, responder] = [new FakeClock(), new FakeLog(), new FakeMetrics(), new FakeResponder()]
+  const takeovers = new Takeovers({ node: 'node-c', clock, metrics, log, quietMs })
+  const interfaces = new FakeInterfaces('eth0')
+  const layer2 = new Layer2Protocol({ node: 'node-c', responder, interfaces, takeovers })
+  /** One pass over `default/web` as the speaker controller does it. */
+  const pass = async (scenario: Scenario, stopped: Record<string, number> = {}, change: Partial<Node> = {}) => {
+    const nodes = NODES.map(name => aNode(name, name === 'node-a' ? { addresses: [ADDRESS], ...change } : {}))
+    const state = { ...aClusterState({ nodes, ...scenario }), gracefullyStopped: new Map(Object.entries(stopped)) }
+    const admission = admit(state.service, state.config)
+    assert.ok('pool' in admission)
+    const desired = layer2.planner(state).shouldAnnounce(admission)
+    if ('addresses' in desired) layer2.setBalancer(state.service.key, desired)
+    else layer2.deleteBalancer(state.service.key)
+    await layer2.commit()
+    return responder.table
+  }
+  const logged = () => log.lines.map(({ fields }) => String(fields.msg))
+  return { takeovers, clock, metrics, log, responder, layer2, pass, logged }
+}
+
+test('addresses of a node whose speaker stopped gracefully are taken over without gratuitous ARP', async () => {
+  const { pass, responder, logged, metrics } = speaker()
+  assert.deepEqual(await pass({}), [])
+  assert.deepEqual(await pass({ members: others }, { 'node-a': 0 }), ['192.168.1.240 after node-a'])
+  assert.deepEqual(responder.previousOwners, ['node-a 192.168.1.10'])
+  assert.deepEqual(logged(), ['took over from node-a, gratuitous ARP suppressed'])
+  assert.equal(metrics.series.get('metallb_layer2_quiet_takeovers_total'), 1)
+})
+
+test('addresses of a dead node are announced at once', async () => {
+  const { pass } = speaker()
+  await pass({})
+  assert.deepEqual(await pass({ members: others }), ['192.168.1.240'])
+})
+
+test('an address that the stopped speaker never owned is announced at once', async () => {
+  const { pass } = speaker()
+  const service = aService({ ips: ['192.168.1.241'] }) // order c, a, b
+  assert.deepEqual(await pass({ service, members: others }, { 'node-a': 0 }), ['192.168.1.241'])
+})
+
+test('what counts is the time since the speaker stopped', async () => {
+  for (const [leftMs, row] of [
+    [3001, '192.168.1.240 after node-a'],
+    [3000, '192.168.1.240'],
+  ] as const) {
+    const { pass, clock } = speaker()
+    clock.advance(5000)
+    assert.deepEqual(await pass({ members: others }, { 'node-a': leftMs }), [row])
+  }
+})
+
+test('a Service that starts more than 2 s after the stop is announced at once', async () => {
+  const { pass, clock } = speaker()
+  clock.advance(2000)
+  assert.deepEqual(await pass({ members: others }, { 'node-a': 0 }), ['192.168.1.240'])
+})
+
+test('the forwarding check uses the current addresses of the Node object', async () => {
+  const { pass, takeovers } = speaker()
+  const now = parseAddress('192.168.1.11')!
+  await pass({ members: others }, { 'node-a': 0 })
+  await pass({ members: others }, { 'node-a': 0 }, { addresses: [now] })
+  assert.deepEqual(takeovers.previousOwners(), [{ node: 'node-a', addresses: [now] }])
+})
+
+const ENDS: [why: string, stopped: Record<string, number>, change: Partial<Node>, scenario?: Scenario][] = [
+  ['--quiet-takeover has passed, or its next speaker died', {}, {}],
+  ['the node is not ready', { 'node-a': 0 }, { ready: false }],
+  ['the node is tainted as shut down', { 'node-a': 0 }, { shutDown: true }],
+  ['no such node', { 'node-a': 0 }, {}, { nodes: others.map(name => aNode(name)) }],
+  ['the node can no longer announce the service', { 'node-a': 0 }, { labels: { [EXCLUDE_LABEL]: '' } }],
+  ['the node can no longer announce the service', { 'node-a': 0 }, { networkUnavailable: true }],
+]
+for (const [why, stopped, change, scenario = {}] of ENDS)
+  test(`suppression ends and does not start again: ${why} (${JSON.stringify(change)})`, async () => {
+    const { pass, logged } = speaker()
+    await pass({ members: others }, { 'node-a': 0 })
+    assert.deepEqual(await pass({ members: others, ...scenario }, stopped, change), ['192.168.1.240'])
+    assert.equal(logged().at(-1), `gratuitous ARP no longer suppressed for node-a: ${why}`)
+    assert.deepEqual(await pass({ members: others }, { 'node-a': 0 }), ['192.168.1.240'])
+    assert.equal(
+      logged().filter(line => line.startsWith('gratuitous ARP no longer suppressed')).length,
+      1,
+      'logged once',
+    )
+  })
+
+test('the speaker of the former node comes back: it owns the address again', async () => {
+  const { pass, logged, responder } = speaker()
+  await pass({ members: others }, { 'node-a': 0 })
+  assert.deepEqual(await pass({ members: NODES }), [])
+  assert.deepEqual(responder.previousOwners, [])
+  assert.equal(logged().at(-1), 'gratuitous ARP no longer suppressed for node-a: its speaker is back')
+})
+
+test('only stopped nodes that come earlier in the election count, the last one to stop first', async () => {
+  const clusterStateOf = (ip: string) => ({ service: aService({ ips: [ip] }), members: ['node-c'] })
+  const first = speaker() // node-a, node-c, node-b
+  assert.deepEqual(await first.pass(clusterStateOf('192.168.1.240'), { 'node-a': 0, 'node-b': 1 }), [
+    '192.168.1.240 after node-a',
+  ])
+  const last = speaker() // node-b, node-a, node-c
+  const ads = [anAdvertisement({ preferredNodes: new Map([['node-b', 10]]) })]
+  const scenario = { ...clusterStateOf('192.168.1.240'), ads }
+  assert.deepEqual(await last.pass(scenario, { 'node-a': 1, 'node-b': 0 }), ['192.168.1.240 after node-a,node-b'])
+})
+
+// The order for 192.168.1.241 is node-c, node-a, node-b: while this one was away node-a had it.
+const QUIET_MS = 300_000
+const mine = { service: aService({ ips: ['192.168.1.241'] }) }
+
+test('a speaker that starts takes its addresses back from the interim owner without gratuitous ARP', async () => {
+  const { pass, responder, logged, metrics } = speaker(QUIET_MS)
+  assert.deepEqual(await pass(mine), ['192.168.1.241 after node-a'])
+  assert.deepEqual(responder.previousOwners, ['node-a 192.168.1.10'])
+  assert.deepEqual(logged(), ['took back from node-a, gratuitous ARP suppressed'])
+  assert.equal(metrics.series.get('metallb_layer2_quiet_takeovers_total'), 1)
+  assert.deepEqual(await pass(mine), ['192.168.1.241 after node-a'])
+  assert.equal(logged().length, 1)
+})
+
+test('with --quiet-takeover=0, or without an interim owner, a speaker that starts announces at once', async () => {
+  const unsuppressed = speaker(0)
+  let calls = 0
+  unsuppressed.layer2.subscribe(() => calls++)
+  assert.deepEqual(await unsuppressed.pass(mine), ['192.168.1.241'])
+  unsuppressed.clock.advance(1)
+  assert.equal(calls, 0)
+  assert.deepEqual(await speaker(QUIET_MS).pass({ ...mine, members: ['node-c'] }), ['192.168.1.241'])
+  assert.deepEqual(await speaker(QUIET_MS).pass({ ...mine, members: undefined }), ['192.168.1.241'])
+})
+
+test('an address that it gets later is announced at once', async () => {
+  const { pass } = speaker(QUIET_MS)
+  await pass({})
+  assert.deepEqual(await pass(mine), ['192.168.1.241'])
+})
+
+test('an address that it gets later is announced at once, also beside one that it took back', async () => {
+  const { pass } = speaker(QUIET_MS)
+  await pass(mine)
+  const service = aService({ name: 'later', ips: ['10.0.0.9'] })
+  const ads = [anAdvertisement({ preferredNodes: new Map([['node-c', 10]]) })]
+  assert.deepEqual(await pass({ service, ads }), ['10.0.0.9', '192.168.1.241 after node-a'])
+})
+
+test('with --hold-down it takes addresses back without gratuitous ARP when that time is over', async () => {
+  const { pass } = speaker(QUIET_MS)
+  assert.deepEqual(await pass({ ...mine, held: ['node-c'] }), [])
+  assert.deepEqual(await pass(mine), ['192.168.1.241 after node-a'])
+})
+
+const INTERIM_ENDS: [why: string, stopped: Record<string, number>, change: Partial<Node>, scenario?: Scenario][] = [
+  ['its speaker died', {}, {}, { members: others }],
+  ['the node is not ready', {}, { ready: false }],
+  ['the node can no longer announce the service', {}, { labels: { [EXCLUDE_LABEL]: '' } }],
+]
+for (const [why, stopped, change, scenario = {}] of INTERIM_ENDS)
+  test(`suppression for an interim owner ends: ${why}`, async () => {
+    const { pass, logged } = speaker(QUIET_MS)
+    await pass(mine)
+    assert.deepEqual(await pass({ ...mine, ...scenario }, stopped, change), ['192.168.1.241'])
+    assert.equal(logged().at(-1), `gratuitous ARP no longer suppressed for node-a: ${why}`)
+    assert.deepEqual(await pass(mine), ['192.168.1.241'])
+  })
+
+test('suppression goes on when the speaker of the interim owner stops gracefully', async () => {
+  const { pass } = speaker(QUIET_MS)
+  await pass(mine)
+  assert.deepEqual(await pass({ ...mine, members: others }, { 'node-a': 0 }), ['192.168.1.241 after node-a'])
+})
+
+test('when --quiet-takeover has passed, the address is announced', async () => {
+  const { clock, layer2, pass, logged } = speaker(QUIET_MS)
+  let calls = 0
+  const unsubscribe = layer2.subscribe(() => calls++)
+  await pass(mine)
+  clock.advance(QUIET_MS - 1)
+  assert.deepEqual([calls, await pass(mine)], [0, ['192.168.1.241 after node-a']])
+  clock.advance(1)
+  assert.deepEqual([calls, await pass(mine)], [1, ['192.168.1.241']])
+  assert.equal(logged().at(-1), 'gratuitous ARP no longer suppressed for node-a: --quiet-takeover has passed')
+  unsubscribe()
+})
+
+test('suppression ends when this node no longer announces the address', async () => {
+  const { pass, logged, responder } = speaker(QUIET_MS)
+  await pass(mine)
+  assert.deepEqual(await pass({ ...mine, nodes: [aNode('node-a'), aNode('node-c', { networkUnavailable: true })] }), [])
+  assert.deepEqual(responder.previousOwners, [])
+  assert.equal(
+    logged().at(-1),
+    'gratuitous ARP no longer suppressed for node-a: this node no longer announces the service',
+  )
+})
+
+/** One review of Services, as the planner does it. */
+function look({ takeovers }: ReturnType<typeof speaker>, scenario: Scenario, stopped: Record<string, number> = {}) {
+  const nodes = NODES.map(name => aNode(name, { addresses: [ADDRESS] }))
+  const state = { ...aClusterState({ nodes, ...scenario }), gracefullyStopped: new Map(Object.entries(stopped)) }
+  const review = takeovers.review(state)
+  return {
+    announces: (service: Service, isNew: boolean) => {
+      const admitted = admit(service, state.config)
+      assert.ok('pool' in admitted)
+      return review.announces(admitted, isNew)
+    },
+    refuses: (service: Service) => review.refuses(service.key),
+  }
+}
+const web = aService({ ips: ['192.168.1.241'] })
+const other = aService({ name: 'other', ips: ['192.168.1.243'] })
+
+test('a review answers whether previous owners changed, so that the table is sent only then', () => {
+  const one = speaker(QUIET_MS)
+  const first = look(one, {})
+  assert.deepEqual([first.announces(web, true), first.announces(web, false)], [true, false])
+  assert.equal(look(one, {}).announces(web, false), false)
+  assert.equal(look(one, { members: others }).announces(web, false), true)
+  assert.equal(look(one, { members: others }).announces(web, false), false)
+  assert.equal(look(one, {}).announces(other, true), false)
+})
+
+test('one of two stopped speakers comes back: that is a change', () => {
+  const one = speaker()
+  const ads = [anAdvertisement({ preferredNodes: new Map([['node-b', 10]]) })]
+  const vip = aService()
+  assert.equal(look(one, { ads, members: ['node-c'] }, { 'node-a': 1, 'node-b': 0 }).announces(vip, true), true)
+  assert.deepEqual(one.takeovers.previousOwnersOf('default/web'), ['node-a', 'node-b'])
+  assert.equal(look(one, { ads, members: ['node-c'] }, { 'node-a': 1 }).announces(vip, false), true)
+  assert.deepEqual(one.takeovers.previousOwnersOf('default/web'), ['node-a'])
+})
+
+test('there is one log line for each node, with the number of its Services', () => {
+  const one = speaker(QUIET_MS)
+  let calls = 0
+  one.layer2.subscribe(() => calls++)
+  const twin = aService({ name: 'twin', ips: ['192.168.1.241'] })
+  const first = look(one, {})
+  for (const service of [web, twin]) first.announces(service, true)
+  one.takeovers.report()
+  const later = look(one, {})
+  for (const service of [web, twin, web]) later.refuses(service)
+  one.takeovers.report()
+  one.takeovers.report()
+  assert.deepEqual(
+    one.log.lines.map(({ fields }) => [fields.event, fields.node, fields.services]),
+    [
+      ['quietTakeover', 'node-a', 2],
+      ['quietTakeoverEnded', 'node-a', 2],
+    ],
+  )
+  assert.equal(one.metrics.series.get('metallb_layer2_quiet_takeovers_total'), 2)
+  one.clock.advance(2 * QUIET_MS)
+  assert.equal(calls, 1)
+})

@@ -1,0 +1,100 @@
+/** The state and the decisions of a speaker as JSON values, for `metallbctl explain`. */
+import {
+  type AnnouncementOptions,
+  type BgpNodeExplanation,
+  type ClusterState,
+  explainBgp,
+  explainLayer2,
+  type Minority,
+  type NodeExplanation,
+  type NodeReport,
+} from '../../../core/announcement/index.ts'
+import type { Reason } from '../../../core/reason.ts'
+import type { Service } from '../../../core/service.ts'
+import type { Membership } from '../../../ports/index.ts'
+import type { Announcements } from './announcements.ts'
+
+/** What the API server does not know. */
+export interface SpeakerView {
+  /** Flags that change decisions. */
+  readonly options: AnnouncementOptions
+  /** Why it decides nothing yet; absent if it does. */
+  readonly waiting?: string
+  /** Nodes whose speaker runs; absent if membership is off and every Node counts. */
+  readonly members?: readonly string[]
+  /** Members in hold-down. */
+  readonly held: readonly string[]
+  /** Present if it sees too few speakers to announce by layer 2. */
+  readonly minority?: Minority
+  /** Usable interfaces that members publish. */
+  readonly interfaces: Readonly<Record<string, readonly string[]>>
+  /** What members say about their nodes. Absent in earlier releases. */
+  readonly reports?: Readonly<Record<string, NodeReport>>
+  /** Present if its own node fails kube-proxy's health check. */
+  readonly notForwarding?: Reason
+}
+
+/** What the node decides for one Service, and what it announces. */
+export interface SpeakerVerdict {
+  readonly layer2: NodeExplanation
+  readonly bgp: BgpNodeExplanation
+  /** Addresses announced now. */
+  readonly announced: Readonly<Record<'bgp' | 'layer2', readonly string[]>>
+}
+
+export function speakerView(
+  membership: Membership,
+  options: AnnouncementOptions,
+  waiting: string | undefined,
+  notForwarding?: Reason,
+): SpeakerView {
+  const members = membership.members()
+  const minority = membership.minority?.()
+  const interfaces = [...membership.interfaces()].map(([node, names]) => [node, [...names].sort()])
+  return {
+    options,
+    ...(waiting !== undefined && { waiting }),
+    ...(members && { members: [...members].sort() }),
+    held: [...(membership.held?.() ?? [])].sort(),
+    ...(minority && { minority }),
+    interfaces: Object.fromEntries(interfaces),
+    reports: Object.fromEntries(membership.reports()),
+    ...(notForwarding && { notForwarding }),
+  }
+}
+
+/** `state` is a string while the speaker cannot decide yet; it says what the speaker waits for. */
+export function verdictOf(
+  service: Service,
+  node: string,
+  state: ClusterState | string,
+  announcements: Announcements,
+): SpeakerVerdict {
+  const announced = {
+    bgp: announcements.liveBy('bgp', service.key),
+    layer2: announcements.liveBy('layer2', service.key),
+  }
+  const failures = announcements.failuresBy('layer2', service.key)
+  if (typeof state === 'string') {
+    const no = { node, announces: false, reasons: [{ code: 'speakerWaits', message: state }] }
+    return {
+      layer2: { ...no, interfaces: [], score: 0 },
+      bgp: { ...no, warnings: [], prefixes: [], peers: [] },
+      announced,
+    }
+  }
+  const [layer2] = explainLayer2(service, state, [node]).nodes
+  const [bgp = noBgp(node)] = explainBgp(service, state, [node]).nodes
+  return { layer2: withFailures(layer2!, failures), bgp, announced }
+}
+
+/** An elected node without a usable interface does not announce. */
+function withFailures(elected: NodeExplanation, failures: readonly Reason[]): NodeExplanation {
+  if (!elected.announces || failures.length === 0) return elected
+  return { ...elected, announces: false, interfaces: [], reasons: [...failures, ...elected.reasons] }
+}
+
+function noBgp(node: string): BgpNodeExplanation {
+  const reasons = [{ code: 'notOwner', message: 'neither peers nor advertisements of BGP are configured' }]
+  return { node, announces: false, reasons, warnings: [], prefixes: [], peers: [] }
+}

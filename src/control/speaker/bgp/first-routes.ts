@@ -1,0 +1,97 @@
+/**
+ * Keeps a speaker that has just started unready until its peers have its routes, so that a rollout does not take the next node
+ * before. Once ready it stays so: a session that drops later is no reason to replace the Pod.
+ */
+import type { Prefix } from '../../../core/ip/index.ts'
+import type { Clock, Logger, Task } from '../../../ports/index.ts'
+import { Alarm } from '../../shared/alarm.ts'
+import type { BgpBackend, Routes } from './backend.ts'
+import type { NeighborState } from './state.ts'
+
+/** A routing daemon that starts independently of the speaker's Pod. */
+export interface SeparateDaemon {
+  /** Why it cannot announce any of the prefixes yet. */
+  whyNotRunning(prefixes: readonly Prefix[]): string | undefined
+  /** Asks for the current state of the sessions. */
+  refresh(): void
+}
+
+export interface FirstRoutesOptions {
+  /** How long to wait for peers, which may be down. 0 turns all waiting off. */
+  readonly timeoutMs: number
+  readonly routes: Routes
+  readonly backend: Pick<BgpBackend, 'state'>
+  readonly daemon?: SeparateDaemon
+  readonly clock: Clock
+  readonly log: Logger
+}
+
+/** Also the time that peers get to install the routes: a speaker is ready at the second look that finds them sent. */
+const LOOK_MS = 1000
+
+export class FirstRoutes implements Task {
+  readonly name = 'first routes'
+  readonly #options: FirstRoutesOptions
+  readonly #alarm: Alarm
+  #readiness: true | string = true
+  #deadline = Infinity
+  #wereSent = false
+
+  constructor(options: FirstRoutesOptions) {
+    this.#options = options
+    this.#alarm = new Alarm(options.clock, () => this.#look())
+  }
+
+  start(): void {}
+
+  stop(): void {
+    this.#alarm.set(undefined)
+  }
+
+  ready(): true | string {
+    return this.#readiness
+  }
+
+  /** To be called once, if the speaker starts with peers. `complete` resolves when all Services have their routes. */
+  expect(complete: Promise<void>): void {
+    const { timeoutMs, clock } = this.#options
+    if (timeoutMs === 0) return
+    this.#readiness = 'waiting for the routes of all Services'
+    void complete.then(() => {
+      this.#deadline = clock.monotonic() + timeoutMs
+      this.#look()
+    })
+  }
+
+  #look(): void {
+    this.#readiness = this.#check()
+    if (this.#readiness !== true) this.#alarm.set(this.#options.clock.monotonic() + LOOK_MS)
+  }
+
+  #check(): true | string {
+    const { routes, backend, daemon, timeoutMs, clock, log } = this.#options
+    const prefixesFor = ({ name }: NeighborState) => Array.from(routes.routesFor(name), ({ prefix }) => prefix)
+    const sessions = backend.state().filter(session => prefixesFor(session).length > 0)
+    if (sessions.length === 0) return true
+    const notRunning = daemon?.whyNotRunning(sessions.flatMap(prefixesFor))
+    if (notRunning !== undefined) {
+      // The fault is on this side. Going on with the rollout would take the routes of every node.
+      this.#deadline = clock.monotonic() + timeoutMs
+      return notRunning
+    }
+    const peers = sessions.filter(session => !hasSent(session)).map(({ name }) => name)
+    const wereSent = this.#wereSent
+    this.#wereSent = peers.length === 0
+    if (peers.length === 0) return wereSent || 'waiting for the peers to install the routes'
+    if (clock.monotonic() >= this.#deadline) {
+      log.warn({ op: 'startup', peers, msg: 'ready although BGP peers do not have the routes yet' })
+      return true
+    }
+    daemon?.refresh()
+    return `waiting to send the routes to ${peers.join(', ')}`
+  }
+}
+
+function hasSent({ state, routes, prefixesTold }: NeighborState): boolean {
+  return state === 'established' && prefixesTold >= routes.filter(({ notSent }) => notSent === undefined).length
+}

@@ -1,0 +1,257 @@
+import type { BfdProfile } from '../../../core/config/index.ts'
+import type { Address, Prefix } from '../../../core/ip/index.ts'
+import type { NetworkInterface, StreamTarget, Timer } from '../../../ports/index.ts'
+import {
+  type Agreed,
+  type Route,
+  Session,
+  type SessionOptions,
+  type SessionStatus,
+  type StopReason,
+} from '../../../protocols/bgp/index.ts'
+import type { WatchedPeer } from './bfd-state.ts'
+import { isSame, restartReasons, type SessionNeeds } from './changes.ts'
+import { interfaceOf, isOnLink, localAddresses } from './own-addresses.ts'
+import type { PeerContext } from './peer-context.ts'
+import { PeerWatch } from './peer-watch.ts'
+import { identify } from './router-id.ts'
+import { SessionReport, type Unsent } from './session-report.ts'
+import {
+  type AddressedPeer,
+  DEFAULT_LOCAL_PREF,
+  familiesOf,
+  OTHER_FAMILY,
+  passwordProblem,
+  settingsOf,
+  targetOf,
+} from './settings.ts'
+import { dialFrom } from './source.ts'
+
+/** How often the message counters are read. */
+const SHOW_MS = 5000
+
+/** The BGP session of one BGPPeer, with its settings and its BFD session. */
+export class PeerSession {
+  readonly #context: PeerContext
+  /** Takes the connections that the router opens, and has the routes. */
+  readonly bgp: Session
+  readonly #report: SessionReport
+  readonly #restarting: boolean
+  #peer: AddressedPeer
+  readonly #watch: PeerWatch
+  #showing: Timer | undefined
+  #lost: string | undefined
+  /** Our address in the last session, if the router opened it. */
+  #dialledAt: Address | undefined
+
+  constructor(peer: AddressedPeer, profile: BfdProfile | undefined, context: PeerContext, restarting: boolean) {
+    this.#peer = peer
+    this.#context = context
+    this.#restarting = restarting
+    this.#report = new SessionReport(peer, context)
+    this.bgp = this.#make()
+    this.#watch = new PeerWatch(context.liveness, profile, {
+      found: () => this.bgp.livenessFound(),
+      lost: () => this.bgp.livenessLost(),
+    })
+  }
+
+  get peer(): AddressedPeer {
+    return this.#peer
+  }
+
+  get status(): SessionStatus {
+    return this.bgp.status
+  }
+
+  /** Why the last attempt or session ended, as text. */
+  get closedFor(): string | undefined {
+    return this.#report.closedFor
+  }
+
+  start(routes: readonly Route[]): void {
+    this.bgp.replace(routes)
+    this.bgp.start()
+    this.#show()
+  }
+
+  stop(stopReason: StopReason): void {
+    this.#watch.close()
+    this.bgp.stop(stopReason)
+    this.#showing?.cancel()
+    this.#report.remove()
+  }
+
+  /** Applies the changes to the running session. Returns why it needs a new session instead; empty if it does not. */
+  change(peer: AddressedPeer, profile: BfdProfile | undefined): string[] {
+    const [before, after] = [this.#needs(this.#peer), this.#needs(peer)]
+    const problem = passwordProblem(peer)
+    if (problem !== undefined) return [problem]
+    const reasons = restartReasons(before, after, this.bgp.status)
+    if (reasons.length > 0) return reasons
+    this.#peer = peer
+    this.#report.changed(peer)
+    const refusal = isSame(before, after) ? undefined : this.bgp.reconfigure()
+    if (refusal !== undefined) return [refusal]
+    this.#watch.change(profile)
+    this.#watchPeer()
+    return []
+  }
+
+  /** The link of an unnumbered peer, or the router on it, is gone. `why` is shown as the reason. */
+  lost(why: string): void {
+    const known = this.#lost !== undefined
+    this.#lost = why
+    if (!known) this.bgp.livenessLost(why)
+  }
+
+  /** The link and the router are back. */
+  found(): void {
+    if (this.#lost !== undefined) this.bgp.livenessFound()
+    this.#lost = undefined
+  }
+
+  /** Why there can be no session while the link or the router is gone. */
+  get lostFor(): string | undefined {
+    return this.#lost
+  }
+
+  /** The router that we dial, or that may dial us. */
+  get target(): StreamTarget {
+    return targetOf(this.#peer)
+  }
+
+  announce(routes: readonly Route[]): void {
+    this.bgp.announce(routes)
+    this.#logUnsent(routes)
+    this.#report.counts(this.bgp.status)
+  }
+
+  withdraw(prefixes: readonly Prefix[]): void {
+    this.bgp.withdraw(prefixes)
+    this.#report.counts(this.bgp.status)
+  }
+
+  /** Undefined if the peer has no BFD profile. */
+  get bfd(): WatchedPeer | undefined {
+    return this.#watch.watched
+  }
+
+  /** Whether the address family of the prefix is enabled for the peer. */
+  takes({ family }: Prefix): boolean {
+    return familiesOf(this.#peer).includes(family)
+  }
+
+  /** Why the peer does not get the prefix. Undefined if it does, or will. */
+  reasonNotSent(prefix: Prefix): string | undefined {
+    return this.takes(prefix) ? this.bgp.reasonNotSent(prefix) : OTHER_FAMILY
+  }
+
+  /** Message counters, our own addresses and routes change without an event, so they are read from time to time. */
+  #show(): void {
+    const { local } = this.bgp.status
+    if (local !== undefined && interfaceOf(local.address, this.#interfaces()) !== undefined) this.bgp.relocate()
+    // A path that works stays as it is: replacing its BFD session could hide a failure.
+    if (this.bgp.status.state !== 'established' && this.bfd?.state !== 'up') this.#watchPeer()
+    this.#report.lookAt(this.bgp.status)
+    this.#showing = this.#context.clock.after(SHOW_MS, () => this.#show())
+  }
+
+  #needs(peer: AddressedPeer): SessionNeeds {
+    const { node, listenAt } = this.#context
+    const settings = settingsOf(peer, node, this.#restarting, listenAt !== undefined)
+    return { settings, target: targetOf(peer), sourceAddress: peer.sourceAddress }
+  }
+
+  #make(): Session {
+    const { node, clock, random, streams, interfaces } = this.#context
+    const { address } = this.#peer.endpoint
+    const needs = () => this.#needs(this.#peer)
+    const options: SessionOptions = {
+      get settings() {
+        return needs().settings
+      },
+      get target() {
+        return needs().target
+      },
+      defaultLocalPref: DEFAULT_LOCAL_PREF,
+      localAddresses: connection => localAddresses(connection, address, this.#interfaces()),
+      identify: connection => this.#peer.routerId ?? identify(connection, node, this.#interfaces()),
+    }
+    return new Session(
+      options,
+      {
+        clock,
+        random,
+        streams: dialFrom(
+          () => this.#peer.sourceAddress,
+          streams,
+          interfaces,
+          error => this.#report.noSource(error),
+        ),
+      },
+      {
+        established: agreed => this.#established(agreed),
+        closed: (reason, established) => this.#report.closed(reason, established, this.bgp.status),
+        notified: (direction, notification) => this.#report.notified(direction, notification),
+        advertised: () => this.#report.counts(this.bgp.status),
+        faults: faults => this.#report.malformed(faults),
+      },
+    )
+  }
+
+  #established(agreed: Agreed): void {
+    this.#report.established(agreed, this.bgp.status)
+    const { local } = this.bgp.status
+    this.#dialledAt = local?.port === this.#context.listenAt?.port ? local?.address : undefined
+    this.#watchPeer()
+    this.#context.clock.after(0, () => this.#logUnsent())
+  }
+
+  /** Logs the prefixes that cannot be sent, among these routes or among all. */
+  #logUnsent(routes?: readonly Route[]): void {
+    if (this.bgp.status.state !== 'established') return
+    const unsent: Unsent[] = []
+    for (const { prefix } of routes ?? this.bgp.desiredRoutes()) {
+      const why = this.takes(prefix) ? this.bgp.reasonNotSent(prefix) : undefined
+      if (why !== undefined) unsent.push({ prefix, why })
+    }
+    this.#report.unsent(unsent)
+  }
+
+  /** A link-local address is valid on one link only: for an unnumbered peer on its interface. */
+  #interfaces(): readonly NetworkInterface[] {
+    const all = this.#context.interfaces.current()
+    const { interface: name } = this.#peer.endpoint
+    return name === undefined ? all : all.filter(one => one.name === name)
+  }
+
+  /** BFD does not wait for BGP, because a router may wait for BFD (RFC 5882 section 4.1). */
+  #watchPeer(): void {
+    if (this.bfd === undefined) return
+    const local = this.#localAddress()
+    if (local === undefined && this.bfd.target !== undefined) return // the route is gone for now
+    const { address, interface: device = this.#peer.vrf } = this.#peer.endpoint
+    const target = { peer: address, local, multihop: this.#isMultihop() }
+    this.#watch.follow({ ...target, ...(device && { interface: device }) })
+  }
+
+  /** Routers expect BFD from the address of the BGP session. Without a session, this is the address that the next will have. */
+  #localAddress(): Address | undefined {
+    const { state, local } = this.bgp.status
+    if (state === 'established') return local?.address
+    const listensAt = this.#peer.passive ? this.#context.listenAt?.address : undefined
+    const candidates = [this.#dialledAt, listensAt, this.#peer.sourceAddress]
+    const isUsable = (address: Address | undefined) =>
+      address?.family === this.#peer.endpoint.address.family && interfaceOf(address, this.#interfaces()) !== undefined
+    return candidates.find(isUsable) ?? this.#context.streams.sourceFor?.(this.target)
+  }
+
+  /** Both ends must choose the same kind of BFD session, so this decides as routers do. */
+  #isMultihop(): boolean {
+    const { endpoint, ebgpMultiHop, localAsn, myAsn, remoteAs } = this.#peer
+    if (endpoint.interface !== undefined) return false
+    const external = remoteAs !== 'internal' && remoteAs !== (localAsn ?? myAsn)
+    return (ebgpMultiHop && external) || !isOnLink(endpoint.address, this.#interfaces())
+  }
+}

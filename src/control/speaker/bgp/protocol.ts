@@ -1,0 +1,135 @@
+/** Connects the speaker to BGP: decides which routes a Service has, and passes them to the back end. */
+
+import { type Announcement, type ClusterState, decideBgp } from '../../../core/announcement/index.ts'
+import type { Prefix } from '../../../core/ip/index.ts'
+import { Listeners } from '../../../core/listeners.ts'
+import type { Clock, Logger, Timer } from '../../../ports/index.ts'
+import type { AnnouncePlanner, AnnounceProtocol } from '../announce/index.ts'
+import type { SessionView } from '../service-view.ts'
+import type { BgpBackend, Peers } from './backend.ts'
+import { goesTo, type Rib } from './rib.ts'
+import type { NeighborState } from './state.ts'
+
+/** How often changed weights are sent: a rollout changes the number of endpoints many times in a row. */
+const REWEIGH_MS = 1000
+
+export interface BgpOptions {
+  readonly node: string
+  readonly clock: Clock
+  readonly log: Logger
+  /** Empty; the back end reads from it. */
+  readonly rib: Rib
+  readonly backend: BgpBackend
+}
+
+export class BgpProtocol implements AnnounceProtocol {
+  readonly name = 'bgp'
+  readonly #options: BgpOptions
+  readonly #rib: Rib
+  readonly #backend: BgpBackend
+  readonly #peerListeners = new Listeners()
+  readonly #listeners = new Listeners<string>()
+  #peers: readonly string[] = []
+  #reweighing: Timer | undefined
+
+  constructor(options: BgpOptions) {
+    this.#options = options
+    this.#rib = options.rib
+    this.#backend = options.backend
+    this.#backend.subscribe(() => {
+      for (const service of this.#rib.services()) this.#notify(service)
+    })
+  }
+
+  planner(state: ClusterState): AnnouncePlanner {
+    const { node } = this.#options
+    return {
+      shouldAnnounce: admitted => {
+        const decision = decideBgp(admitted, node, state)
+        if (!decision.announces) return decision
+        const { routes, warnings } = decision
+        const addresses = admitted.addresses.map(address => ({ address, interfaces: 'all' as const }))
+        return { pool: admitted.pool.name, addresses, routes, warnings }
+      },
+    }
+  }
+
+  setBalancer(service: string, { routes = [] }: Announcement): void {
+    this.#rib.set(service, routes)
+    const msg = 'making advertisements using BGP'
+    this.#options.log.info({ event: 'updatedAdvertisements', service, numAds: routes.length, msg })
+    this.#notify(service)
+  }
+
+  deleteBalancer(service: string): void {
+    this.#rib.delete(service)
+    this.#notify(service)
+  }
+
+  /** Never blocks and never fails: a session sends later what it cannot send now. */
+  async commit(): Promise<void> {
+    this.#send(this.#rib.takeChanged())
+    if (this.#rib.isReweighed) this.#reweighing ??= this.#options.clock.after(REWEIGH_MS, () => this.#reweigh())
+  }
+
+  #reweigh(): void {
+    this.#reweighing = undefined
+    this.#send(this.#rib.takeReweighed())
+  }
+
+  #send(changed: readonly Prefix[]): void {
+    if (changed.length > 0) this.#backend.routesChanged(changed)
+  }
+
+  subscribe(): () => void {
+    return () => {}
+  }
+
+  async stop(): Promise<void> {
+    this.#reweighing?.cancel()
+    await this.#backend.stop()
+  }
+
+  /** All Services have been processed once. */
+  complete(): void {
+    this.#backend.complete()
+  }
+
+  setPeers(config: Peers): void {
+    this.#peers = config.peers.map(({ name }) => name)
+    this.#backend.setPeers(config)
+    this.#peerListeners.notify()
+  }
+
+  onPeersChange(listener: () => void): () => void {
+    return this.#peerListeners.add(listener)
+  }
+
+  /** Sorted names of the peers that the Service is to be announced to. */
+  peersOf(service: string): string[] {
+    const routes = this.#rib.routesOf(service)
+    const isAdvertisedTo = (name: string) =>
+      routes.some(route => goesTo(route, name) && this.#backend.takes(name, route.prefix))
+    return this.#peers.filter(isAdvertisedTo).sort()
+  }
+
+  /** Calls the listener for each announced Service, and again whenever its peers may have changed. */
+  onChange(listener: (service: string) => void): () => void {
+    for (const service of this.#rib.services()) listener(service)
+    return this.#listeners.add(listener)
+  }
+
+  /** All sessions with their routes as a JSON value, sorted by name. */
+  state(): NeighborState[] {
+    return this.#backend.state()
+  }
+
+  /** The session with the peer, and which of the prefixes it does not get. */
+  view(peer: string, prefixes: readonly string[]): SessionView {
+    return this.#backend.view(peer, prefixes)
+  }
+
+  #notify(service: string): void {
+    this.#listeners.notify(service)
+  }
+}

@@ -1,0 +1,155 @@
+import { formatPrefix, type Prefix } from '../../../core/ip/index.ts'
+import type { Logger } from '../../../ports/index.ts'
+import {
+  type Agreed,
+  type CloseReason,
+  type Direction,
+  describeClose,
+  type Notification,
+  type SessionStatus,
+} from '../../../protocols/bgp/index.ts'
+import { SessionMetrics } from './metrics.ts'
+import type { PeerContext } from './peer-context.ts'
+import { type AddressedPeer, peerText, targetOf } from './settings.ts'
+import { SignatureWatch, signatureNote } from './signatures.ts'
+
+/** At most so many prefixes that cannot be sent are logged by name. */
+const LOGGED_PREFIXES = 10
+
+export interface Unsent {
+  readonly prefix: Prefix
+  readonly why: string
+}
+
+/** Reports on the session of one BGPPeer: log lines, events, metrics, and why it last ended. */
+export class SessionReport {
+  readonly #context: PeerContext
+  readonly #metrics: SessionMetrics
+  readonly #signatures: SignatureWatch
+  #peer: AddressedPeer
+  #log: Logger
+  #closedFor: string | undefined
+  /** The last NOTIFICATION since the session was established. Routers close new connections for a while after one. */
+  #notification: string | undefined
+
+  constructor(peer: AddressedPeer, context: PeerContext) {
+    this.#context = context
+    this.#peer = peer
+    this.#log = this.#logOf(peer)
+    this.#signatures = new SignatureWatch(context.streams)
+    this.#metrics = new SessionMetrics(context.metrics, peer, context.sharers)
+  }
+
+  /** Why the last attempt or session ended, as text. */
+  get closedFor(): string | undefined {
+    return this.#closedFor
+  }
+
+  /** The BGPPeer has changed and the session continues. */
+  changed(peer: AddressedPeer): void {
+    this.#peer = peer
+    this.#log = this.#logOf(peer)
+  }
+
+  /** The session is removed for good. */
+  remove(): void {
+    this.#metrics.remove()
+  }
+
+  counts(status: SessionStatus): void {
+    this.#metrics.show(status)
+  }
+
+  /** To be called from time to time: message counters change without an event. */
+  lookAt(status: SessionStatus): void {
+    this.#metrics.show(status)
+    this.#signatures.received(Object.values(status.received).reduce((sum, count) => sum + count, 0))
+    if (this.#peer.passive && status.state === 'active') this.#logRejectedSignatures()
+  }
+
+  established({ holdMs, families, peerAsn, longLived, wire }: Agreed, status: SessionStatus): void {
+    const { local } = status
+    this.#notification = undefined
+    this.#log.info({
+      event: 'sessionUp',
+      msg: 'BGP session established',
+      holdTime: holdMs / 1000,
+      families,
+      peerASN: peerAsn,
+      ...(this.#peer.longLivedStaleSeconds !== undefined && { longLived: longLived !== undefined }),
+      ...(this.#peer.maxPaths !== undefined && { addPath: wire.addPath }),
+      ...(local && { localAddress: peerText({ address: local.address }) }),
+    })
+    this.#event('Normal', 'bgpSessionUp', `BGP session of node "${this.#context.node}" established`)
+    this.#metrics.established(this.#context.clock.now())
+    this.#metrics.show(status)
+  }
+
+  closed(reason: CloseReason, established: boolean, status: SessionStatus): void {
+    this.#metrics.show(status)
+    const why = this.#describe(reason)
+    this.#closedFor = why
+    if (reason.kind === 'error' || reason.kind === 'notification received') this.#notification = why
+    if (reason.kind === 'notification received')
+      this.#log.error({ event: 'peerNotification', error: why, msg: 'peer sent notification, closing session' })
+    if (established) {
+      this.#metrics.flapped()
+      this.#log.warn({ event: 'sessionDown', reason: why, msg: 'BGP session down' })
+      if (reason.kind !== 'stopped')
+        this.#event('Warning', 'bgpSessionDown', `BGP session of node "${this.#context.node}" is down: ${why}`)
+    } else if (reason.kind !== 'stopped' && reason.kind !== 'collision lost')
+      this.#log.error({ op: 'connect', error: why, msg: 'failed to connect to peer' })
+  }
+
+  notified(direction: Direction, notification: Notification): void {
+    this.#metrics.notified(direction, notification)
+  }
+
+  /** Malformed UPDATEs that did not end the session (RFC 7606). */
+  malformed(faults: readonly { readonly message: string }[]): void {
+    this.#log.debug(() => ({ event: 'malformedUpdate', faults: faults.map(one => one.message) }))
+  }
+
+  noSource(error: string): void {
+    this.#log.warn({ op: 'connect', error, msg: 'configured source address is not on this node, using the default' })
+  }
+
+  /** Logs prefixes that the peer should get but that cannot be sent in this session. */
+  unsent(all: readonly Unsent[]): void {
+    const msg = 'failed to send BGP update'
+    for (const { prefix, why } of all.slice(0, LOGGED_PREFIXES))
+      this.#log.error({ op: 'sendUpdate', prefix: formatPrefix(prefix), error: why, msg })
+    if (all.length > LOGGED_PREFIXES)
+      this.#log.error({ op: 'sendUpdate', error: `${all.length} prefixes in total`, msg })
+  }
+
+  /**
+   * While we only listen, a router with another password never causes a failed attempt, so rejected signatures are logged
+   * here.
+   */
+  #logRejectedSignatures(): void {
+    const rejected = this.#signatures.take(targetOf(this.#peer))
+    if (rejected === undefined) return
+    this.#closedFor = rejected
+    this.#log.error({ op: 'accept', error: rejected, msg: 'failed to connect to peer' })
+  }
+
+  #describe(reason: CloseReason): string {
+    const text = describeClose(reason)
+    const note = signatureNote(reason, targetOf(this.#peer), this.#signatures)
+    if (note !== undefined) return `${text}: ${note}`
+    const earlier = reason.kind === 'transport' ? this.#notification : undefined
+    return earlier === undefined ? text : `${text}; before that: ${earlier}`
+  }
+
+  #logOf({ myAsn, localAsn = myAsn, remoteAs, endpoint, name }: AddressedPeer): Logger {
+    const who = { peer: peerText(endpoint), bgpPeer: name, localASN: localAsn, peerASN: remoteAs }
+    return this.#context.log.with(who)
+  }
+
+  #event(type: 'Normal' | 'Warning', reason: string, message: string): void {
+    const { recorder, namespace } = this.#context
+    const target = { apiVersion: 'metallb.io/v1beta2', kind: 'BGPPeer', namespace, name: this.#peer.name }
+    recorder.event(target, type, reason, message)
+  }
+}

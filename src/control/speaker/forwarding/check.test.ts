@@ -1,0 +1,158 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { nodes, services } from '../../../api/kubernetes/index.ts'
+import type { Forwarding } from '../../../core/announcement/index.ts'
+import { formatAddress, parseAddress } from '../../../core/ip/index.ts'
+import { aService, NODES } from '../../../testing/cluster-state.ts'
+import { FakeClock } from '../../../testing/fake-clock.ts'
+import { FakeKube } from '../../../testing/fake-kube.ts'
+import { FakeLog } from '../../../testing/fake-log.ts'
+import { FakeMetrics } from '../../../testing/fake-metrics.ts'
+import { FakeMembership } from '../../../testing/fake-speaker.ts'
+import { NEW_ENDPOINT_MS } from '../announce/recent-changes.ts'
+import { ForwardingCheck, GRACE_MS } from './index.ts'
+
+const HEALTH = '127.0.0.1 10256'
+/** If it answers, it says that nothing is synced. */
+const METRICS = '127.0.0.1 10249'
+const SERVICE = aService({ ips: ['192.0.2.1', '2001:db8::1'], localTrafficPolicy: true, healthCheckNodePort: 31000 })
+const SERVICE_PORTS = ['10.0.0.1 31000', 'fd00::1 31000']
+
+/** The check of node-a. `passing` has the ports that answer 200, `hanging` those that never answer; `other` is what node-b reports. */
+async function open(passing: Set<string>, other: Forwarding, hanging = new Set<string>()) {
+  const [clock, kube, metrics] = [new FakeClock(), new FakeKube(), new FakeMetrics()]
+  const addresses = ['10.0.0.1', 'fd00::1', '10.0.0.2'].map(address => ({ type: 'InternalIP', address }))
+  kube.put(nodes, { metadata: { name: 'node-a' }, status: { addresses } })
+  const membership = new FakeMembership(NODES)
+  const setOther = (forwarding: Forwarding) =>
+    membership.report({ forwarding, failingPorts: [], drainCordoned: false }, 'node-b')
+  setOther(other)
+  const events: string[] = []
+  const check = new ForwardingCheck({
+    node: 'node-a',
+    target: { address: parseAddress('127.0.0.1')!, port: 10256 },
+    drainCordoned: false,
+    get: async ({ address, port }) => {
+      const target = `${formatAddress(address)} ${port}`
+      if (hanging.has(target)) return new Promise(() => {})
+      return passing.has(target) ? { status: 200, body: 'kubeproxy_' } : { error: 'refused' }
+    },
+    membership,
+    services: kube.informer(services),
+    nodes: kube.informer(nodes),
+    recorder: { event: (_on, _type, reason) => void events.push(reason) },
+    metrics,
+    log: new FakeLog(),
+    clock,
+  })
+  check.start()
+  await check.whenChecked()
+  const after = async (ms: number) => {
+    await clock.advanceAsync(ms, 50)
+    return membership.reports().get('node-a')!
+  }
+  const verdictAfter = async (ms: number) => (await after(ms)).forwarding
+  return { check, membership, metrics, events, setOther, after, verdictAfter }
+}
+
+test('a starting node fails until kube-proxy has synced, and says so once', async () => {
+  const passing = new Set<string>()
+  const { verdictAfter, events, metrics, check } = await open(passing, 'confirmed')
+  assert.equal(await verdictAfter(2000), 'failed')
+  assert.match(check.problem!.message, /health port does not answer: refused/)
+  assert.deepEqual(
+    [...metrics.series.keys()],
+    ['metallb_speaker_node_not_forwarding{node="node-a",reason="nodeNotForwarding"}'],
+  )
+  passing.add(HEALTH).add(METRICS)
+  assert.equal(await verdictAfter(2000), 'failed')
+  passing.delete(METRICS)
+  assert.equal(await verdictAfter(500), 'confirmed')
+  assert.deepEqual(
+    [events, metrics.series.size, check.problem],
+    [['nodeNotForwarding', 'nodeForwarding'], 0, undefined],
+  )
+})
+
+test('a cluster without kube-proxy gets no event and no series', async () => {
+  const { verdictAfter, events, metrics } = await open(new Set(), 'failed')
+  assert.equal(await verdictAfter(2 * GRACE_MS), 'failed')
+  assert.deepEqual([events, metrics.series.size], [[], 0])
+})
+
+test('the rules are trusted for a while without kube-proxy', async () => {
+  const passing = new Set([HEALTH])
+  const { verdictAfter, events } = await open(passing, 'confirmed')
+  passing.clear()
+  assert.equal(await verdictAfter(GRACE_MS), 'assumed')
+  assert.deepEqual(events, [])
+  assert.equal(await verdictAfter(6000), 'failed')
+})
+
+test('with kube-proxy down everywhere the node does not fail, and has the whole time again when it is back elsewhere', async () => {
+  const passing = new Set([HEALTH])
+  const { verdictAfter, events, setOther } = await open(passing, 'assumed')
+  passing.clear()
+  assert.equal(await verdictAfter(2 * GRACE_MS), 'unknown')
+  assert.deepEqual(events, ['noNodeForwards'])
+  setOther('confirmed')
+  assert.equal(await verdictAfter(GRACE_MS - 1000), 'assumed')
+  assert.equal(await verdictAfter(2000), 'failed')
+})
+
+test('a node that is cut off fails at once', async () => {
+  const passing = new Set([HEALTH])
+  const { verdictAfter, membership } = await open(passing, 'confirmed')
+  membership.setCutOff(true)
+  assert.equal(await verdictAfter(1000), 'confirmed')
+  passing.clear()
+  assert.equal(await verdictAfter(500), 'failed')
+})
+
+test('after a return one check must pass before the rules are trusted again', async () => {
+  for (const [passesOnce, verdict] of [
+    [false, 'failed'],
+    [true, 'assumed'],
+  ] as const) {
+    const passing = new Set([HEALTH])
+    const { verdictAfter, membership } = await open(passing, 'confirmed')
+    membership.setCutOff(true)
+    await verdictAfter(100)
+    if (!passesOnce) passing.clear()
+    membership.setCutOff(false)
+    await verdictAfter(100)
+    passing.clear()
+    assert.equal(await verdictAfter(6000), verdict)
+  }
+})
+
+test("a Service's port is published while it fails in any address family", async () => {
+  const passing = new Set([HEALTH, SERVICE_PORTS[0]!])
+  const { check, after } = await open(passing, 'confirmed')
+  check.checkService(SERVICE)
+  assert.deepEqual((await after(300)).failingPorts, [31000])
+  passing.add(SERVICE_PORTS[1]!)
+  assert.deepEqual((await after(200)).failingPorts, [])
+})
+
+test("a Service's port is published before the other speakers stop waiting, also if kube-proxy is too busy to answer", async () => {
+  const { check, after } = await open(new Set([HEALTH, ...SERVICE_PORTS]), 'confirmed', new Set([SERVICE_PORTS[1]!]))
+  check.checkService(SERVICE)
+  assert.deepEqual((await after(NEW_ENDPOINT_MS - 100)).failingPorts, [31000])
+})
+
+test("a Service's port that passes at once is never published", async () => {
+  const { check, after } = await open(new Set([HEALTH, ...SERVICE_PORTS]), 'confirmed')
+  check.checkService(SERVICE)
+  for (let step = 0; step < 20; step++) assert.deepEqual((await after(50)).failingPorts, [])
+})
+
+test('a port that never answers is given up, but not while kube-proxy is away', async () => {
+  const passing = new Set([HEALTH])
+  const { check, after } = await open(passing, 'assumed')
+  check.checkService(SERVICE)
+  passing.clear()
+  assert.deepEqual((await after(2 * GRACE_MS)).failingPorts, [31000])
+  passing.add(HEALTH)
+  assert.deepEqual((await after(7000)).failingPorts, [])
+})

@@ -1,0 +1,38 @@
+/** Asks kube-proxy whether it has written its rules and keeps them up to date. Each function returns a problem, or undefined. */
+import type { Family } from '../../../core/ip/index.ts'
+import type { StreamTarget } from '../../../ports/index.ts'
+import type { HttpGet } from './http-get.ts'
+
+const METRICS_PORT = 10_249
+/** It has a series for each address family, from the first sync on. Older releases have one without labels, which is 0 until then. */
+const LAST_SYNC = /^kubeproxy_sync_proxy_rules_last_timestamp_seconds(?:\{ip_family="(\w+)"\})? [1-9]/gm
+const NOT_SYNCED = 'kube-proxy has not written its rules yet'
+
+/** Replacements of kube-proxy may answer with any body. */
+export async function healthProblem(get: HttpGet, target: StreamTarget): Promise<string | undefined> {
+  const result = await get(target, '/healthz')
+  if ('error' in result) return `kube-proxy's health port does not answer: ${result.error}`
+  if (/"nodeEligible": ?false/.test(result.body)) return 'kube-proxy says that the node is being deleted'
+  if (result.status !== 200) return `kube-proxy's health port answers with status ${result.status}`
+  // Go's zero time: kube-proxy is starting, and its metrics port may not be open yet.
+  return /"lastUpdated": ?"0001-/.test(result.body) ? NOT_SYNCED : undefined
+}
+
+/**
+ * The health port answers 200, with a time of the last update, before the first sync. Only the metrics show the difference. If
+ * they are not served at the same address, the health port has to be believed.
+ */
+export async function firstSyncProblem(
+  get: HttpGet,
+  { address }: StreamTarget,
+  families: readonly Family[],
+): Promise<string | undefined> {
+  const result = await get({ address, port: METRICS_PORT }, '/metrics')
+  if ('error' in result)
+    return /refused/i.test(result.error) ? undefined : `kube-proxy's metrics port does not answer: ${result.error}`
+  if (!result.body.includes('kubeproxy_')) return undefined
+  const synced = [...result.body.matchAll(LAST_SYNC)].map(([, family = 'any']) => family.toLowerCase())
+  // A family without Services is synced at once, long before the other.
+  const isComplete = synced.includes('any') || (synced.length > 0 && families.every(family => synced.includes(family)))
+  return isComplete ? undefined : NOT_SYNCED
+}

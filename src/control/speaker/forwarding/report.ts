@@ -1,0 +1,70 @@
+/** Log lines, events on the Node and a gauge about the health check. */
+import { nodes } from '../../../api/kubernetes/index.ts'
+import { type Forwarding, notForwarding } from '../../../core/announcement/index.ts'
+import type { Reason } from '../../../core/reason.ts'
+import { type EventRecorder, eventTarget, type Gauge, type Logger, type Metrics } from '../../../ports/index.ts'
+
+export interface ForwardingReportOptions {
+  readonly node: string
+  readonly recorder: EventRecorder
+  readonly metrics: Metrics
+  readonly log: Logger
+}
+
+export interface Finding {
+  readonly forwarding: Forwarding
+  /** Why the last check failed; undefined if it passed. */
+  readonly problem: string | undefined
+  /** Whether another node passes the check. If none ever does, the cluster has no kube-proxy, and nothing is wrong. */
+  readonly hasKubeProxy: boolean
+}
+
+export class ForwardingReport {
+  readonly #options: ForwardingReportOptions
+  readonly #gauge: Gauge
+  #reason: Reason | undefined
+
+  constructor(options: ForwardingReportOptions) {
+    this.#options = options
+    this.#gauge = options.metrics.gauge({
+      name: 'metallb_speaker_node_not_forwarding',
+      help: "1 while this node fails kube-proxy's health check for the reason",
+      labels: ['node', 'reason'],
+    })
+  }
+
+  /** What is wrong now; undefined if nothing is. */
+  get reason(): Reason | undefined {
+    return this.#reason
+  }
+
+  show(finding: Finding): void {
+    const { node } = this.#options
+    const before = this.#reason
+    const reason = reasonOf(node, finding)
+    // The end of a problem is reported only when a check has passed.
+    if (reason === undefined && finding.problem !== undefined) return
+    this.#reason = reason
+    if (reason?.code === before?.code) return
+    if (before !== undefined) this.#gauge.remove({ node, reason: before.code })
+    if (reason !== undefined) this.#gauge.set(1, { node, reason: reason.code })
+    const healthy = { code: 'nodeForwarding', message: `kube-proxy on node ${node} passes its health check` }
+    this.#tell(reason === undefined ? 'Normal' : 'Warning', reason ?? healthy)
+  }
+
+  #tell(type: 'Normal' | 'Warning', { code, message }: Reason): void {
+    const { node, recorder, log } = this.#options
+    log[type === 'Warning' ? 'warn' : 'info']({ event: code, msg: message })
+    // `kubectl describe node` looks for events with the name in place of the UID, as the kubelet writes them.
+    recorder.event(eventTarget(nodes, { name: node, uid: node }), type, code, message)
+  }
+}
+
+function reasonOf(node: string, { forwarding, problem, hasKubeProxy }: Finding): Reason | undefined {
+  if (problem === undefined) return undefined
+  const reason = notForwarding(node)
+  if (forwarding === 'failed' && hasKubeProxy) return { ...reason, message: `${reason.message} (${problem})` }
+  if (forwarding !== 'unknown') return undefined
+  const message = `kube-proxy fails its health check on every node, so all of them keep announcing (${problem})`
+  return { ...reason, code: 'noNodeForwards', message }
+}

@@ -1,0 +1,44 @@
+/** The frr-k8s of this node, for a speaker that waits for its first routes. */
+import { bgpSessionStates } from '../../../api/index.ts'
+import type { Prefix } from '../../../core/ip/index.ts'
+import type { Clock, KubeApi, Logger } from '../../../ports/index.ts'
+import type { SeparateDaemon } from '../bgp/index.ts'
+import type { FrrK8sReports } from './reports.ts'
+
+export interface DaemonOptions {
+  readonly reports: FrrK8sReports
+  readonly kube: KubeApi
+  readonly clock: Clock
+  readonly log: Logger
+}
+
+const REFRESH_ANNOTATION = 'metallb.io/refresh-requested'
+/** Each refresh makes frr-k8s run vtysh. */
+const REFRESH_MS = 3000
+
+export class FrrK8sDaemon implements SeparateDaemon {
+  readonly #options: DaemonOptions
+  #refreshedAt = -Infinity
+
+  constructor(options: DaemonOptions) {
+    this.#options = options
+  }
+
+  whyNotRunning(prefixes: readonly Prefix[]): string | undefined {
+    const { reports } = this.#options
+    if (!reports.known || prefixes.some(prefix => reports.runs(prefix))) return undefined
+    return reports.problem ?? 'waiting for frr-k8s to configure FRR on this node'
+  }
+
+  /** frr-k8s asks FRR only every 2 minutes, and whenever one of its BGPSessionStates changes. */
+  refresh(): void {
+    const { reports, kube, clock, log } = this.#options
+    const [state] = reports.sessions()
+    if (state === undefined || clock.monotonic() < this.#refreshedAt + REFRESH_MS) return
+    this.#refreshedAt = clock.monotonic()
+    const body = { metadata: { annotations: { [REFRESH_ANNOTATION]: String(clock.now()) } } }
+    kube
+      .patch(bgpSessionStates, state.metadata, { type: 'merge', body })
+      .catch(error => log.debug({ op: 'frr-k8s', error, msg: 'cannot ask frr-k8s for the state of the sessions' }))
+  }
+}

@@ -1,0 +1,88 @@
+/** What frr-k8s reports about this node: its BGPSessionStates, and its FRRNodeState. */
+import type { BGPSessionStateResource, FRRNodeStateResource } from '../../../api/index.ts'
+import type { Peer } from '../../../core/config/index.ts'
+import { formatPrefix, type Prefix } from '../../../core/ip/index.ts'
+import { labelValue } from '../../../core/labels.ts'
+import type { Informer } from '../../../ports/index.ts'
+import { peerStatusName } from '../bgp/index.ts'
+
+export interface ReportedSession {
+  /** As in `NeighborState`: `established`, `open sent`. */
+  readonly state: string
+  /** Absent if the peer has no BFD profile. */
+  readonly bfd?: 'up' | 'down'
+}
+
+export interface ReportSources {
+  readonly node: string
+  /** Has at least those of this node. Never synced if the speaker has no right to read them. */
+  readonly sessions: Informer<BGPSessionStateResource>
+  readonly nodeStates: Informer<FRRNodeStateResource>
+}
+
+const SUCCESS = 'success'
+
+export class FrrK8sReports {
+  readonly #sources: ReportSources
+
+  constructor(sources: ReportSources) {
+    this.#sources = sources
+  }
+
+  /** Calls the listener whenever any of the answers may have changed. */
+  subscribe(listener: () => void): () => void {
+    const { node, sessions, nodeStates } = this.#sources
+    const ends = [
+      sessions.subscribe(({ object }) => void (isOf(object, node) && listener())),
+      nodeStates.subscribe(({ object }) => void (object.metadata.name === node && listener())),
+    ]
+    return () => {
+      for (const end of ends) end()
+    }
+  }
+
+  /** Whether the sessions can be read at all. */
+  get known(): boolean {
+    return this.#sources.sessions.synced
+  }
+
+  /** Those of this node. */
+  sessions(): BGPSessionStateResource[] {
+    const { node, sessions } = this.#sources
+    return sessions.list().filter(one => isOf(one, node))
+  }
+
+  sessionWith({ endpoint, vrf = '' }: Peer): ReportedSession | undefined {
+    const name = peerStatusName(endpoint)
+    const isMeant = ({ status = {} }: BGPSessionStateResource) => status.peer === name && (status.vrf ?? '') === vrf
+    const found = this.sessions().find(isMeant)?.status
+    if (!found?.bgpStatus) return undefined
+    const bfd = found.bfdStatus?.toLowerCase()
+    return {
+      state: found.bgpStatus.replace(/(?<=.)[A-Z]/g, ' $&').toLowerCase(),
+      ...((bfd === 'up' || bfd === 'down') && { bfd }),
+    }
+  }
+
+  /** Why FRR does not use the current FRRConfigurations of the node. Undefined if it does, or if it is not known. */
+  get problem(): string | undefined {
+    const { lastConversionResult: converted, lastReloadResult: reloaded } = this.#status
+    if (converted && converted !== SUCCESS) return `frr-k8s refuses the configuration of the node: ${converted}`
+    if (reloaded && reloaded !== SUCCESS) return `FRR has not taken the configuration of the node: ${reloaded.trim()}`
+    return undefined
+  }
+
+  /** Whether the configuration that FRR runs has the prefix. */
+  runs(prefix: Prefix): boolean {
+    const text = this.#status.runningConfig ?? ''
+    return new RegExp(`^ *network ${formatPrefix(prefix).replaceAll('.', '\\.')}\\s*$`, 'm').test(text)
+  }
+
+  get #status(): NonNullable<FRRNodeStateResource['status']> {
+    return this.#sources.nodeStates.get({ name: this.#sources.node })?.status ?? {}
+  }
+}
+
+function isOf({ metadata: { labels = {} } }: BGPSessionStateResource, node: string): boolean {
+  return labels['frrk8s.metallb.io/node'] === labelValue(node)
+}

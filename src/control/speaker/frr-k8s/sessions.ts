@@ -1,0 +1,297 @@
+/** BGP sessions in frr-k8s mode: the speaker writes an FRRConfiguration, and frr-k8s reports the states of the sessions. */
+import { type FRRConfigurationResource, frrConfigurations, type NodeResource } from '../../../api/index.ts'
+import type { Peer } from '../../../core/config/index.ts'
+import { formatPrefix, type Prefix, parsePrefix } from '../../../core/ip/index.ts'
+import { Listeners } from '../../../core/listeners.ts'
+import { apiVersionOf, type OwnerReference } from '../../../core/object.ts'
+import {
+  type Clock,
+  type EventRecorder,
+  type EventTarget,
+  type Informer,
+  isTransient,
+  type KubeApi,
+  type Logger,
+  type Task,
+} from '../../../ports/index.ts'
+import {
+  type BgpBackend,
+  familiesOf,
+  missingState,
+  type NeighborState,
+  OTHER_FAMILY,
+  type Peers,
+  passwordProblem,
+  peerText,
+  type Routes,
+  routeState,
+} from '../bgp/index.ts'
+import type { SessionView } from '../service-view.ts'
+import type { FrrK8sReports } from './reports.ts'
+import { specOf } from './spec.ts'
+import { ConfigurationWriter, type Desired } from './writer.ts'
+
+export interface FrrK8sOptions {
+  readonly node: string
+  /** MetalLB's own namespace, where the BGPPeers are. */
+  readonly namespace: string
+  /** Where frr-k8s reads its configurations and Secrets. */
+  readonly frrNamespace: string
+  /** Passes `passwordSecret` on by name even if frr-k8s reads Secrets of another namespace. */
+  readonly secretPassThrough: boolean
+  readonly routes: Routes
+  readonly nodes: Informer<NodeResource>
+  readonly configurations: Informer<FRRConfigurationResource>
+  readonly reports: FrrK8sReports
+  readonly kube: KubeApi
+  readonly recorder: EventRecorder
+  readonly clock: Clock
+  readonly log: Logger
+}
+
+const REPORTED = 'as frr-k8s reported within the last 2 minutes'
+
+/** The name is the same as upstream's. */
+export function configurationName(node: string): string {
+  return `metallb-${node}`
+}
+
+export class FrrK8sSessions implements BgpBackend, Task {
+  readonly name = 'frr-k8s'
+  readonly #options: FrrK8sOptions
+  readonly #writer: ConfigurationWriter
+  readonly #listeners = new Listeners<void>()
+  readonly #refusals = new Listeners<string | undefined>()
+  #peers: Peers = { peers: [], bfdProfiles: [] }
+  /** Peers that frr-k8s cannot have a session with, with the reason. */
+  #missing: ReadonlyMap<string, string> = new Map()
+  /** The routes in the FRRConfiguration as `PEER PREFIX`: as last written, and as being written. */
+  #written: ReadonlySet<string> = new Set()
+  #writing: ReadonlySet<string> = new Set()
+  #hostname: string | undefined
+  #complete = false
+  /** Why the FRRConfiguration could not be written. */
+  #unwritten: string | undefined
+  /** Whether the write was refused, which retries alone do not cure. */
+  #isRefused = false
+  #problem: string | undefined
+  #states = new Map<string, string>()
+  #ends: (() => void)[] = []
+
+  constructor(options: FrrK8sOptions) {
+    this.#options = options
+    const { node, frrNamespace, kube, configurations, clock, log } = options
+    this.#writer = new ConfigurationWriter({
+      ...{ kube, configurations, clock, log },
+      ref: { name: configurationName(node), namespace: frrNamespace },
+      desired: () => this.#desired(),
+      onResult: error => {
+        if (error === undefined) this.#written = this.#writing
+        this.#unwritten = error && `the FRRConfiguration cannot be written: ${error.message}`
+        this.#isRefused = error !== undefined && !isTransient(error)
+        this.#look()
+      },
+    })
+  }
+
+  start(): void {
+    const { nodes, node, reports } = this.#options
+    this.#ends = [
+      nodes.subscribe(({ kind, object: { metadata } }) => {
+        if (metadata.name !== node || kind === 'deleted') return
+        const hostname = metadata.labels?.['kubernetes.io/hostname'] ?? node
+        if (hostname === this.#hostname) return
+        this.#hostname = hostname
+        this.#writer.changed(true)
+      }),
+      reports.subscribe(() => this.#look()),
+    ]
+    this.#writer.start()
+  }
+
+  /** The configuration and its routes stay, and the next speaker process takes them over. */
+  async stop(): Promise<void> {
+    for (const end of this.#ends.splice(0)) end()
+    await this.#writer.stop()
+  }
+
+  ready(): true {
+    return true
+  }
+
+  setPeers(config: Peers): void {
+    this.#peers = config
+    const { log } = this.#options
+    const before = this.#missing
+    const problems = config.peers.map(peer => [peer.name, problemOf(peer)] as const)
+    this.#missing = new Map(problems.flatMap(([name, problem]) => (problem === undefined ? [] : [[name, problem]])))
+    for (const [bgpPeer, error] of this.#missing)
+      if (before.get(bgpPeer) !== error)
+        log.error({ op: 'syncPeers', bgpPeer, error, msg: 'failed to create BGP session' })
+    for (const name of this.#states.keys())
+      if (!config.peers.some(peer => peer.name === name)) this.#states.delete(name)
+    this.#writer.changed(true)
+    this.#listeners.notify()
+  }
+
+  routesChanged(prefixes: readonly Prefix[]): void {
+    this.#writer.changed(prefixes.some(prefix => this.#isWithdrawn(prefix)))
+  }
+
+  #isWithdrawn(prefix: Prefix): boolean {
+    const text = formatPrefix(prefix)
+    const { routes } = this.#options
+    return this.#peers.peers.some(
+      ({ name }) => this.#writing.has(`${name} ${text}`) && routes.routeFor(name, prefix) === undefined,
+    )
+  }
+
+  complete(): void {
+    this.#complete = true
+    this.#writer.changed(true)
+  }
+
+  takes(name: string, prefix: Prefix): boolean {
+    const peer = this.#peers.peers.find(one => one.name === name)
+    return peer !== undefined && this.#whyNot(peer, prefix) === undefined
+  }
+
+  subscribe(listener: () => void): () => void {
+    return this.#listeners.add(listener)
+  }
+
+  /** Calls the listener when the configuration is refused, and with undefined when it is used again. */
+  onRefusal(listener: (why: string | undefined) => void): () => void {
+    return this.#refusals.add(listener)
+  }
+
+  state(): NeighborState[] {
+    const states = this.#peers.peers.map((peer): NeighborState => {
+      const { state, bfd, why } = this.#sessionWith(peer)
+      const routes = [...this.#options.routes.routesFor(peer.name)].map(({ prefix, attributes }) => {
+        const { communities, localPref } = attributes // the others have no field in an FRRConfiguration
+        const written = { prefix, attributes: { communities, ...(localPref && { localPref }) } }
+        return routeState(written, this.#whyNot(peer, prefix))
+      })
+      const profile = this.#peers.bfdProfiles.find(({ name }) => name === peer.bfdProfile)
+      return {
+        ...missingState(peer, why),
+        ...{ state, by: 'frr-k8s', sent: {}, received: {}, routes },
+        ...(bfd && profile && { bfd: { profile, state: bfd } }),
+        prefixesWanted: routes.length,
+        prefixesTold: state === 'established' ? routes.filter(({ notSent }) => notSent === undefined).length : 0,
+      }
+    })
+    return states.sort((a, b) => (a.name < b.name ? -1 : 1))
+  }
+
+  view(name: string, prefixes: readonly string[]): SessionView {
+    const peer = this.#peers.peers.find(one => one.name === name)
+    if (peer === undefined) return { peer: name, state: 'idle', notSent: [] }
+    const { state, bfd, why = state === 'established' ? undefined : REPORTED } = this.#sessionWith(peer)
+    const notSent = prefixes.flatMap(text => {
+      const reason = this.#whyNot(peer, parsePrefix(text)!)
+      return reason === undefined ? [] : [`${text}: ${reason}`]
+    })
+    return { peer: name, state, ...(why !== undefined && { why }), notSent, ...(peer.bfdProfile && bfd && { bfd }) }
+  }
+
+  #sessionWith(peer: Peer): { state: string; bfd?: 'up' | 'down'; why?: string } {
+    const missing = this.#missing.get(peer.name)
+    if (missing !== undefined) return { state: 'idle', why: missing }
+    const { reports } = this.#options
+    const session = reports.sessionWith(peer)
+    if (session?.state === 'established') return session
+    if (session !== undefined) return { ...session, ...(this.#problem && { why: this.#problem }) }
+    const unread = 'the speaker cannot read the BGPSessionStates of frr-k8s'
+    return { state: 'unknown', why: this.#problem ?? (reports.known ? 'frr-k8s has not reported the session' : unread) }
+  }
+
+  /** Why the prefix is not advertised to the peer. Until frr-k8s reports, what is written counts as advertised. */
+  #whyNot(peer: Peer, prefix: Prefix): string | undefined {
+    const missing = this.#missing.get(peer.name)
+    if (missing !== undefined) return missing
+    if (!familiesOf(peer).includes(prefix.family)) return OTHER_FAMILY
+    if (this.#unwritten !== undefined)
+      return this.#written.has(`${peer.name} ${formatPrefix(prefix)}`) ? undefined : this.#unwritten
+    return this.#problem === undefined || this.#options.reports.runs(prefix) ? undefined : this.#problem
+  }
+
+  #desired(): Desired | undefined {
+    const { node, nodes, routes, frrNamespace, namespace, secretPassThrough } = this.#options
+    if (!this.#complete || this.#hostname === undefined) return undefined
+    const peers = this.#peers.peers.filter(({ name }) => !this.#missing.has(name))
+    const advertised = peers.flatMap(({ name }) =>
+      [...routes.routesFor(name)].map(({ prefix }) => `${name} ${formatPrefix(prefix)}`),
+    )
+    this.#writing = new Set(advertised)
+    const uid = nodes.get({ name: node })?.metadata.uid
+    const owner: OwnerReference | undefined = uid ? { apiVersion: 'v1', kind: 'Node', name: node, uid } : undefined
+    const options = { hostname: this.#hostname, secretsByName: secretPassThrough || frrNamespace === namespace }
+    return { spec: specOf({ ...this.#peers, peers }, routes, options), ...(owner && { owner }) }
+  }
+
+  /** Logs, records and passes on what has changed in the reports. */
+  #look(): void {
+    const problem = this.#isRefused ? this.#unwritten : this.#options.reports.problem
+    if (problem !== this.#problem) {
+      this.#problem = problem
+      this.#reportProblem(problem)
+      this.#refusals.notify(problem)
+      this.#listeners.notify()
+    }
+    for (const peer of this.#peers.peers) this.#lookAt(peer)
+  }
+
+  #reportProblem(problem: string | undefined): void {
+    const { log, recorder, node, frrNamespace: namespace } = this.#options
+    if (problem === undefined) {
+      log.info({ op: 'frr-k8s', event: 'configurationAccepted', msg: 'frr-k8s uses the configuration again' })
+      return
+    }
+    log.error({
+      op: 'frr-k8s',
+      error: problem,
+      msg: 'frr-k8s does not use the new configuration and keeps the last good one',
+    })
+    const apiVersion = apiVersionOf(frrConfigurations)
+    const targets: EventTarget[] = [{ apiVersion, kind: 'FRRConfiguration', namespace, name: configurationName(node) }]
+    const named = this.#peers.peers.filter(({ endpoint }) => problem.includes(peerText(endpoint)))
+    for (const target of [...targets, ...named.map(peer => this.#target(peer))])
+      recorder.event(target, 'Warning', 'frrConfigurationRefused', `Node "${node}": ${problem}`)
+  }
+
+  #lookAt(peer: Peer): void {
+    const { log, recorder, node, reports } = this.#options
+    const state = reports.sessionWith(peer)?.state
+    const before = this.#states.get(peer.name)
+    if (state === undefined || state === before) return
+    this.#states.set(peer.name, state)
+    const [up, was] = [state === 'established', before === 'established']
+    if (up === was) return
+    const who = { peer: peerText(peer.endpoint), bgpPeer: peer.name }
+    if (up) {
+      log.info({ ...who, event: 'sessionUp', msg: 'BGP session established' })
+      recorder.event(this.#target(peer), 'Normal', 'bgpSessionUp', `BGP session of node "${node}" established`)
+    } else {
+      log.warn({ ...who, event: 'sessionDown', state, msg: 'BGP session down' })
+      recorder.event(
+        this.#target(peer),
+        'Warning',
+        'bgpSessionDown',
+        `BGP session of node "${node}" is down: it is ${state}`,
+      )
+    }
+  }
+
+  #target({ name }: Peer): EventTarget {
+    return { apiVersion: 'metallb.io/v1beta2', kind: 'BGPPeer', namespace: this.#options.namespace, name }
+  }
+}
+
+/** A peer whose protection frr-k8s does not support gets no session, rather than an unprotected one. */
+function problemOf(peer: Peer): string | undefined {
+  if (peer.aoKeys) return 'frr-k8s mode has no TCP-AO'
+  if (peer.ttlSecurityHops) return 'frr-k8s mode has no TTL security'
+  return passwordProblem(peer)
+}

@@ -1,0 +1,149 @@
+/** The FRRConfiguration of a node: its peers, and which of them gets which routes. */
+import type { FRRConfigurationResource, FrrBfdProfile, FrrNeighbor, FrrRouter } from '../../../api/index.ts'
+import {
+  type BfdProfile,
+  type Community,
+  formatCommunity,
+  formatDuration,
+  type Peer,
+} from '../../../core/config/index.ts'
+import { formatAddress, formatPrefix } from '../../../core/ip/index.ts'
+import type { Route } from '../../../protocols/bgp/index.ts'
+import { familiesOf, type Peers, type Routes } from '../bgp/index.ts'
+
+export type FrrSpec = Required<NonNullable<FRRConfigurationResource['spec']>>
+
+export interface SpecOptions {
+  /** The value of the label `kubernetes.io/hostname` of the Node. */
+  readonly hostname: string
+  /** The Secrets of peers are in the namespace of frr-k8s, which reads them itself. Otherwise the passwords are written. */
+  readonly secretsByName: boolean
+}
+
+interface RouterParts extends Omit<FrrRouter, 'neighbors' | 'prefixes'> {
+  readonly neighbors: Map<string, FrrNeighbor>
+  /** Of all neighbors. */
+  readonly all: Set<string>
+}
+
+/** Fields with defaults are written out: otherwise the object that the API server returns would seem to differ. */
+export function specOf(config: Peers, routes: Routes, options: SpecOptions): FrrSpec {
+  const routers = new Map<string, RouterParts>()
+  for (const peer of config.peers) {
+    const { myAsn, routerId, vrf } = peer
+    const id = routerId && formatAddress(routerId)
+    const key = `${myAsn}@${id ?? ''}@${vrf ?? ''}`
+    const router: RouterParts = routers.get(key) ?? {
+      asn: myAsn,
+      ...(id && { id }),
+      ...(vrf && { vrf }),
+      neighbors: new Map(),
+      all: new Set(),
+    }
+    routers.set(key, router)
+    const advertised = [...routes.routesFor(peer.name)].filter(({ prefix }) => familiesOf(peer).includes(prefix.family))
+    for (const { prefix } of advertised) router.all.add(formatPrefix(prefix))
+    const { address, interface: name } = endpointOf(peer)
+    router.neighbors.set(`${peer.remoteAs}@${name ?? address}`, neighborOf(peer, advertised, options))
+  }
+  return {
+    bgp: {
+      ...(routers.size > 0 && {
+        routers: inOrder(routers).map(({ neighbors, all, ...router }) => ({
+          ...router,
+          neighbors: inOrder(neighbors),
+          ...(all.size > 0 && { prefixes: [...all].sort() }),
+        })),
+      }),
+      ...(config.bfdProfiles.length > 0 && { bfdProfiles: config.bfdProfiles.map(profileOf) }),
+    },
+    raw: {},
+    nodeSelector: { matchLabels: { 'kubernetes.io/hostname': options.hostname } },
+  }
+}
+
+function neighborOf(peer: Peer, advertised: readonly Route[], { secretsByName }: SpecOptions): FrrNeighbor {
+  const { remoteAs, localAsn, sourceAddress, holdMs, keepaliveMs, connectMs, password, passwordSecret } = peer
+  const reference = secretsByName ? passwordSecret : undefined
+  return {
+    ...endpointOf(peer),
+    ...(typeof remoteAs === 'number' ? { asn: remoteAs } : { dynamicASN: remoteAs }),
+    ...(localAsn !== undefined && isExternal(peer) && { localASN: localAsn }),
+    ...(sourceAddress && { sourceaddress: formatAddress(sourceAddress) }),
+    port: peer.port,
+    ...(holdMs !== undefined && { holdTime: durationText(holdMs) }),
+    ...(keepaliveMs !== undefined && { keepaliveTime: durationText(keepaliveMs) }),
+    ...(connectMs !== undefined && { connectTime: durationText(connectMs) }),
+    ...(peer.ebgpMultiHop && { ebgpMultiHop: true }),
+    ...(peer.bfdProfile && { bfdProfile: peer.bfdProfile }),
+    ...(peer.gracefulRestart && { enableGracefulRestart: true }),
+    dualStackAddressFamily: peer.dualStackAddressFamily,
+    disableMP: peer.disableMP,
+    ...(reference === undefined && password !== undefined && { password }),
+    passwordSecret: reference ?? {},
+    toAdvertise: advertiseOf(advertised),
+    toReceive: { allowed: { mode: 'filtered' } },
+  }
+}
+
+function endpointOf({ endpoint }: Peer): Pick<FrrNeighbor, 'address' | 'interface'> {
+  return 'interface' in endpoint ? { interface: endpoint.interface } : { address: formatAddress(endpoint.address) }
+}
+
+/** The AS of a session can only be replaced towards another AS. */
+export function isExternal({ remoteAs, myAsn }: Peer): boolean {
+  return remoteAs !== 'internal' && remoteAs !== myAsn
+}
+
+function advertiseOf(advertised: readonly Route[]): NonNullable<FrrNeighbor['toAdvertise']> {
+  const byCommunity = new Map<string, string[]>()
+  const byLocalPref = new Map<number, string[]>()
+  const put = <Key>(map: Map<Key, string[]>, key: Key, prefix: string) => {
+    const prefixes = map.get(key)
+    if (prefixes === undefined) map.set(key, [prefix])
+    else prefixes.push(prefix)
+  }
+  const routes = advertised.map(({ prefix, attributes }) => ({ prefix: formatPrefix(prefix), ...attributes }))
+  routes.sort((a, b) => (a.prefix < b.prefix ? -1 : 1))
+  for (const { prefix, communities, localPref } of routes) {
+    for (const community of communities) put(byCommunity, communityText(community), prefix)
+    if (localPref) put(byLocalPref, localPref, prefix) // upstream's FRR modes treat 0 as not set
+  }
+  const withCommunity = [...byCommunity].sort(([a], [b]) => (a < b ? -1 : 1))
+  const withLocalPref = [...byLocalPref].sort(([a], [b]) => a - b)
+  return {
+    allowed: { mode: 'filtered', ...(routes.length > 0 && { prefixes: routes.map(({ prefix }) => prefix) }) },
+    ...(withCommunity.length > 0 && {
+      withCommunity: withCommunity.map(([community, prefixes]) => ({ community, prefixes })),
+    }),
+    ...(withLocalPref.length > 0 && {
+      withLocalPref: withLocalPref.map(([localPref, prefixes]) => ({ localPref, prefixes })),
+    }),
+  }
+}
+
+function communityText(community: Community): string {
+  return community.kind === 'large' ? `large:${formatCommunity(community)}` : formatCommunity(community)
+}
+
+function durationText(ms: number): string {
+  return formatDuration(BigInt(Math.round(ms * 1e6)))
+}
+
+function profileOf(profile: BfdProfile): FrrBfdProfile {
+  const { name, receiveIntervalMs, transmitIntervalMs, detectMultiplier, echoIntervalMs, minimumTtl } = profile
+  return {
+    name,
+    ...(receiveIntervalMs !== undefined && { receiveInterval: receiveIntervalMs }),
+    ...(transmitIntervalMs !== undefined && { transmitInterval: transmitIntervalMs }),
+    ...(detectMultiplier !== undefined && { detectMultiplier }),
+    ...(echoIntervalMs !== undefined && { echoInterval: echoIntervalMs }),
+    echoMode: profile.echoMode,
+    passiveMode: profile.passiveMode,
+    ...(minimumTtl !== undefined && { minimumTtl }),
+  }
+}
+
+function inOrder<Value>(map: ReadonlyMap<string, Value>): Value[] {
+  return [...map].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, value]) => value)
+}

@@ -1,0 +1,123 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import type { Peer } from '../../../core/config/index.ts'
+import { parsePrefix } from '../../../core/ip/index.ts'
+import type { EventTarget } from '../../../ports/index.ts'
+import { aBgpPeer } from '../../../testing/bgp-peer.ts'
+import { FakeClock } from '../../../testing/fake-clock.ts'
+import { FakeFrr } from '../../../testing/fake-frr.ts'
+import { FakeLog } from '../../../testing/fake-log.ts'
+import { BgpProtocol, Rib } from '../bgp/index.ts'
+import { FrrBackend } from './backend.ts'
+
+class Setup {
+  readonly clock = new FakeClock()
+  readonly log = new FakeLog()
+  readonly frr = new FakeFrr()
+  /** `Kind/name reason`. */
+  readonly events: string[] = []
+  readonly backend: FrrBackend
+  readonly bgp: BgpProtocol
+
+  constructor() {
+    const { clock, log, frr: reloader } = this
+    const rib = new Rib()
+    const recorder = {
+      event: ({ kind, name }: EventTarget, _type: string, reason: string) =>
+        void this.events.push(`${kind}/${name} ${reason}`),
+    }
+    const names = { node: 'worker-a', namespace: 'm', hostname: 'worker-a', logLevel: 'informational' }
+    this.backend = new FrrBackend({ ...names, debounceMs: 3000, reloader, clock, log, recorder }, rib)
+    this.bgp = new BgpProtocol({ node: 'worker-a', clock, log, rib, backend: this.backend })
+  }
+
+  async follow(extras: string, ...peers: Peer[]): Promise<void> {
+    this.bgp.setPeers({ peers, bfdProfiles: [], extras })
+    await this.clock.advanceAsync(4000, 20)
+  }
+
+  async announce(service: string, text: string): Promise<void> {
+    const routes = [{ advertisement: 'ad', peers: 'all' as const, communities: [], prefix: parsePrefix(text)! }]
+    this.bgp.setBalancer(service, { pool: 'p', addresses: [], routes })
+    await this.bgp.commit()
+    await this.clock.advanceAsync(100, 5)
+  }
+}
+
+const neighbors = (state: string) =>
+  `${JSON.stringify({ default: { '192.0.2.1': { bgpState: state, lastResetDueTo: 'Hold Timer Expired' } } })}\n[]`
+
+test('nothing is written before all Services are known: FRR may have routes of the previous speaker process', async () => {
+  const setup = new Setup()
+  await setup.follow('', aBgpPeer())
+  await setup.announce('web', '203.0.113.7/32')
+  assert.equal(setup.frr.config, '')
+  setup.bgp.complete()
+  await setup.clock.advanceAsync(100, 5)
+  assert.match(setup.frr.config, /network 203.0.113.7\/32/)
+})
+
+test('a peer goes to FRR with the routes of its family, and the status says so', async () => {
+  const setup = new Setup()
+  setup.bgp.complete()
+  await setup.follow('', aBgpPeer())
+  await setup.announce('web', '203.0.113.7/32')
+  await setup.announce('six', '2001:db8::7/128')
+  assert.deepEqual([setup.bgp.peersOf('web'), setup.bgp.peersOf('six')], [['tor-a'], []])
+  const { routes } = setup.bgp.state()[0]!
+  assert.deepEqual(
+    routes.map(({ notSent }) => notSent),
+    [undefined, 'this address family is not enabled for the peer'],
+  )
+})
+
+test('events, state and explanation show the state of the session in FRR', async () => {
+  const setup = new Setup()
+  setup.bgp.complete()
+  await setup.follow('', aBgpPeer())
+  setup.frr.output = neighbors('Established')
+  await setup.clock.advanceAsync(3000, 100)
+  assert.equal(setup.bgp.state()[0]?.state, 'established')
+  assert.equal(setup.backend.seen()[0]?.status.state, 'established')
+  setup.frr.output = neighbors('Active')
+  await setup.clock.advanceAsync(3000, 100)
+  assert.deepEqual(setup.bgp.view('tor-a', []), {
+    peer: 'tor-a',
+    state: 'active',
+    why: 'Hold Timer Expired',
+    notSent: [],
+  })
+  assert.deepEqual(setup.events, ['BGPPeer/tor-a bgpSessionUp', 'BGPPeer/tor-a bgpSessionDown'])
+})
+
+test('a peer that FRR does not support does not affect the others', async () => {
+  const setup = new Setup()
+  setup.bgp.complete()
+  const duplicate = aBgpPeer({ name: 'tor-b' })
+  await setup.follow('', aBgpPeer(), duplicate, aBgpPeer({ name: 'other', vrf: 'red', password: 'a\nb' }))
+  assert.ok(!setup.frr.config.includes('vrf red'))
+  assert.match(setup.bgp.view('tor-b', []).why ?? '', /BGPPeer tor-a already has this neighbor/)
+  assert.match(setup.bgp.view('other', []).why ?? '', /line break/)
+  assert.equal(setup.log.lines.filter(({ level }) => level === 'error').length, 2)
+  assert.deepEqual(
+    setup.bgp.state().map(({ name, missing }) => [name, missing !== undefined]),
+    [
+      ['other', true],
+      ['tor-a', false],
+      ['tor-b', true],
+    ],
+  )
+})
+
+for (const [refuses, extras, peer, on] of [
+  [/no such/, 'no such command', {}, 'ConfigMap/bgpextras'],
+  [/local-role/, '', { role: 'customer' }, 'BGPPeer/tor-a'],
+] as const)
+  test(`an event on the object at fault names what FRR refuses: ${on}`, async () => {
+    const setup = new Setup()
+    setup.frr.refuses = refuses
+    setup.bgp.complete()
+    await setup.follow(extras, aBgpPeer(peer))
+    assert.deepEqual(setup.events, [`${on} frrConfigurationRefused`])
+    assert.match(setup.bgp.view('tor-a', []).why ?? '', refuses)
+  })

@@ -1,0 +1,214 @@
+/** METALLB_BGP_TYPE=frr: an FRR beside the speaker has the BGP sessions. */
+import type { Peer } from '../../../core/config/index.ts'
+import { type Prefix, parsePrefix } from '../../../core/ip/index.ts'
+import { Listeners } from '../../../core/listeners.ts'
+import type { Clock, EventRecorder, FrrReloader, Logger, Timer } from '../../../ports/index.ts'
+import type { BgpBackend, NeighborState, Peers, Routes, SeenSession } from '../bgp/index.ts'
+import type { SessionView } from '../service-view.ts'
+import { type FrrSettings, frrConfig } from './config.ts'
+import { familiesOf, neighborId, neighborName, neighborProblem } from './neighbor.ts'
+import { neighborOf, neighborState, seenSession, sessionState, whyNotSent } from './neighbor-state.ts'
+import { SequenceNumbers } from './sequence.ts'
+import { type FrrSessions, NO_SESSIONS, readSessions } from './vtysh.ts'
+import { FrrWriter } from './writer.ts'
+
+/** The reloader asks FRR for its sessions at the same interval. */
+const LOOK_MS = 3000
+
+export interface FrrOptions {
+  readonly node: string
+  /** MetalLB's own namespace, for events. */
+  readonly namespace: string
+  readonly hostname: string
+  /** As FRR names it. */
+  readonly logLevel: string
+  readonly debounceMs: number
+  readonly reloader: FrrReloader
+  readonly clock: Clock
+  readonly log: Logger
+  readonly recorder: EventRecorder
+}
+
+export class FrrBackend implements BgpBackend {
+  readonly #options: FrrOptions
+  readonly #routes: Routes
+  readonly #writer: FrrWriter
+  readonly #listeners = new Listeners()
+  /** The peers that FRR supports, by name. */
+  #peers: ReadonlyMap<string, Peer> = new Map()
+  /** The others, with the reason. */
+  #missing: ReadonlyMap<string, { readonly peer: Peer; readonly why: string }> = new Map()
+  #settings: FrrSettings | undefined
+  #sessions: FrrSessions = NO_SESSIONS
+  #established = new Set<string>()
+  #look: Timer | undefined
+  #complete = false
+  #stopped = false
+
+  constructor(options: FrrOptions, routes: Routes) {
+    this.#options = options
+    this.#routes = routes
+    const numbers = new SequenceNumbers()
+    const { reloader, clock, log, debounceMs } = options
+    const render = (settings: FrrSettings) => frrConfig(settings, ({ name }) => routes.routesFor(name), numbers)
+    this.#writer = new FrrWriter({ reloader, clock, log, debounceMs, render })
+    this.#writer.onRefusal(why => this.#reportRefusal(why))
+    this.#look = clock.after(LOOK_MS, () => void this.#readSessions())
+  }
+
+  /** Calls the listener with the reason when FRR refuses the configuration, and with undefined when FRR accepts it again. */
+  onRefusal(listener: (why: string | undefined) => void): () => void {
+    return this.#writer.onRefusal(listener)
+  }
+
+  setPeers({ peers, bfdProfiles, extras = '' }: Peers): void {
+    const { hostname, logLevel, log } = this.#options
+    const before = this.#missing
+    const taken = new Map<string, Peer>()
+    const missing = new Map<string, { peer: Peer; why: string }>()
+    for (const peer of peers) {
+      const duplicate = taken.get(neighborId(peer))
+      const why = neighborProblem(peer) ?? (duplicate && `BGPPeer ${duplicate.name} already has this neighbor`)
+      if (why === undefined) taken.set(neighborId(peer), peer)
+      else missing.set(peer.name, { peer, why })
+      if (why !== undefined && before.get(peer.name)?.why !== why)
+        log.error({
+          op: 'syncPeers',
+          peer: neighborName(peer),
+          bgpPeer: peer.name,
+          error: why,
+          msg: 'failed to create BGP session',
+        })
+    }
+    this.#missing = missing
+    this.#peers = new Map([...taken.values()].map(peer => [peer.name, peer]))
+    this.#settings = { peers: [...taken.values()], bfdProfiles, extras, hostname, logLevel }
+    if (this.#complete) this.#writer.follow(this.#settings)
+    this.#listeners.notify()
+  }
+
+  routesChanged(): void {
+    if (this.#complete) this.#writer.routesChanged()
+  }
+
+  /** Until now FRR keeps the routes that it had before the speaker restarted. */
+  complete(): void {
+    this.#complete = true
+    if (this.#settings) this.#writer.follow(this.#settings)
+  }
+
+  takes(name: string, { family }: Prefix): boolean {
+    const peer = this.#peers.get(name)
+    return peer !== undefined && familiesOf(peer).includes(family)
+  }
+
+  subscribe(listener: () => void): () => void {
+    return this.#listeners.add(listener)
+  }
+
+  state(): NeighborState[] {
+    const states = [...this.#everyPeer()].map(([peer, why]) => {
+      const routes = [...this.#routes.routesFor(peer.name)]
+      return neighborState(peer, why === undefined ? this.#sessions : NO_SESSIONS, routes, why ?? this.#writer.refusal)
+    })
+    return states.sort((a, b) => (a.name < b.name ? -1 : 1))
+  }
+
+  view(name: string, prefixes: readonly string[]): SessionView {
+    const peer = this.#peers.get(name)
+    if (peer === undefined) return { peer: name, state: 'idle', why: this.#missing.get(name)?.why, notSent: [] }
+    const neighbor = neighborOf(this.#sessions, peer)
+    const state = sessionState(neighbor)
+    const why = this.#writer.refusal ?? neighbor?.lastResetDueTo
+    if (state !== 'established') return { peer: name, state, ...(why && { why }), notSent: [] }
+    const notSent = prefixes.flatMap(text => {
+      const reason = whyNotSent({ prefix: parsePrefix(text)! }, peer)
+      return reason === undefined ? [] : [`${text}: ${reason}`]
+    })
+    const { bfd } = seenSession(peer, this.#sessions)
+    return { peer: name, state, notSent, ...(bfd && { bfd: bfd.state }) }
+  }
+
+  /** For BGPSessionStates. */
+  seen(): SeenSession[] {
+    return [...this.#everyPeer()].map(([peer, why]) =>
+      seenSession(peer, why === undefined ? this.#sessions : NO_SESSIONS),
+    )
+  }
+
+  /** FRR keeps running until the pod ends, so a restart of the speaker alone interrupts no session. */
+  async stop(): Promise<void> {
+    this.#stopped = true
+    this.#look?.cancel()
+    this.#writer.stop()
+  }
+
+  *#everyPeer(): Iterable<[Peer, string | undefined]> {
+    for (const peer of this.#peers.values()) yield [peer, undefined]
+    for (const { peer, why } of this.#missing.values()) yield [peer, why]
+  }
+
+  async #readSessions(): Promise<void> {
+    const { reloader, clock, log } = this.#options
+    try {
+      const text = await reloader.sessions()
+      this.#sessions = text === undefined ? NO_SESSIONS : readSessions(text)
+      this.#reportChanges()
+    } catch (error) {
+      log.debug({ op: 'frrSessions', error, msg: 'cannot read the sessions of FRR' })
+    }
+    if (!this.#stopped) this.#look = clock.after(LOOK_MS, () => void this.#readSessions())
+  }
+
+  #reportChanges(): void {
+    const { node } = this.#options
+    const up = new Set<string>()
+    for (const peer of this.#peers.values()) {
+      const neighbor = neighborOf(this.#sessions, peer)
+      const [was, is] = [this.#established.has(peer.name), sessionState(neighbor) === 'established']
+      if (is) up.add(peer.name)
+      if (is === was) continue
+      const why = neighbor?.lastResetDueTo ?? 'FRR does not have the neighbor'
+      if (is) this.#report(peer, 'Normal', 'bgpSessionUp', `BGP session of node "${node}" established`)
+      else this.#report(peer, 'Warning', 'bgpSessionDown', `BGP session of node "${node}" is down: ${why}`)
+    }
+    this.#established = up
+  }
+
+  #report(peer: Peer, type: 'Normal' | 'Warning', reason: string, message: string): void {
+    const { log, namespace, recorder } = this.#options
+    const event = type === 'Normal' ? 'sessionUp' : 'sessionDown'
+    log.info({ event, peer: neighborName(peer), bgpPeer: peer.name, msg: message })
+    recorder.event(
+      { apiVersion: 'metallb.io/v1beta2', kind: 'BGPPeer', namespace, name: peer.name },
+      type,
+      reason,
+      message,
+    )
+  }
+
+  /** Writes an event on the object that FRR's message names, if there is one. */
+  #reportRefusal(why: string | undefined): void {
+    if (why === undefined || this.#settings === undefined) return
+    const { namespace, recorder, node } = this.#options
+    const { peers, extras } = this.#settings
+    const words = new Set(why.split(/\s+/))
+    const peer = peers.find(one => words.has(neighborName(one)))
+    const message = `node "${node}": ${why}`
+    const isOfExtras = extras.split('\n').some(line => line.trim() !== '' && why.includes(line.trim()))
+    if (isOfExtras)
+      recorder.event(
+        { apiVersion: 'v1', kind: 'ConfigMap', namespace, name: 'bgpextras' },
+        'Warning',
+        'frrConfigurationRefused',
+        message,
+      )
+    else if (peer)
+      recorder.event(
+        { apiVersion: 'metallb.io/v1beta2', kind: 'BGPPeer', namespace, name: peer.name },
+        'Warning',
+        'frrConfigurationRefused',
+        message,
+      )
+  }
+}

@@ -1,0 +1,96 @@
+/** Converts FRR's session states to what `metallbctl show bgp` prints in every mode. */
+import type { Peer } from '../../../core/config/index.ts'
+import type { MessageCounts, Route } from '../../../protocols/bgp/index.ts'
+import { missingState, type NeighborState, OTHER_FAMILY, routeState, type SeenSession } from '../bgp/index.ts'
+import { familiesOf, neighborName } from './neighbor.ts'
+import { type FrrBfdPeer, type FrrNeighbor, type FrrSessions, prefixCount } from './vtysh.ts'
+
+export type SessionState = SeenSession['status']['state']
+
+const STATES: Readonly<Record<string, SessionState>> = {
+  Connect: 'connect',
+  Active: 'active',
+  OpenSent: 'open sent',
+  OpenConfirm: 'open confirm',
+  Established: 'established',
+}
+
+/** FRR's further states, such as `Clearing`, count as idle. */
+export function sessionState(neighbor: FrrNeighbor | undefined): SessionState {
+  return STATES[neighbor?.bgpState ?? ''] ?? 'idle'
+}
+
+export function neighborOf({ neighbors }: FrrSessions, peer: Peer): FrrNeighbor | undefined {
+  return neighbors.get(peer.vrf ?? 'default')?.get(neighborName(peer))
+}
+
+/** The BFD session of an unnumbered peer is the one on its interface. */
+export function bfdPeerOf({ bfdPeers }: FrrSessions, peer: Peer): FrrBfdPeer | undefined {
+  const [name, vrf] = [neighborName(peer), peer.vrf ?? 'default']
+  const isSame = (one: FrrBfdPeer) => ('interface' in peer.endpoint ? one.interface : one.peer) === name
+  return bfdPeers.find(one => isSame(one) && (one.vrf ?? 'default') === vrf)
+}
+
+export function seenSession(peer: Peer, sessions: FrrSessions): SeenSession {
+  const isUp = bfdPeerOf(sessions, peer)?.status === 'up'
+  const bfd = peer.bfdProfile === undefined ? undefined : { state: isUp ? ('up' as const) : ('down' as const) }
+  return { peer, status: { state: sessionState(neighborOf(sessions, peer)) }, bfd }
+}
+
+export function neighborState(
+  peer: Peer,
+  sessions: FrrSessions,
+  routes: readonly Route[],
+  whyNot: string | undefined,
+): NeighborState {
+  const neighbor = neighborOf(sessions, peer)
+  const state = {
+    ...missingState(peer, whyNot),
+    prefixesWanted: routes.length,
+    routes: routes.map(route => routeState(route, whyNotSent(route, peer))),
+  }
+  if (neighbor === undefined) return state
+  const isUp = sessionState(neighbor) === 'established'
+  const { messageStats = {}, lastResetDueTo, lastResetTimerMsecs: agoMs } = neighbor
+  return {
+    ...state,
+    state: sessionState(neighbor),
+    remoteAs: neighbor.remoteAs || peer.remoteAs,
+    establishedCount: neighbor.connectionsEstablished ?? 0,
+    ...(isUp && establishedFields(neighbor)),
+    ...(lastResetDueTo && agoMs !== undefined && { lastClose: { reason: lastResetDueTo, agoMs } }),
+    sent: messageCounts(messageStats, 'Sent'),
+    received: messageCounts(messageStats, 'Recv'),
+    prefixesTold: isUp ? prefixCount(neighbor, 'sentPrefixCounter') : 0,
+    prefixesReceived: prefixCount(neighbor, 'acceptedPrefixCounter'),
+  }
+}
+
+function establishedFields(neighbor: FrrNeighbor): Partial<NeighborState> {
+  const { bgpTimerUpMsec: upMs, hostLocal, remoteRouterId, hostname } = neighbor
+  const { bgpTimerHoldTimeMsecs: holdMs, bgpTimerKeepAliveIntervalMsecs: keepaliveMs } = neighbor
+  return {
+    ...(upMs !== undefined && { upMs }),
+    ...(hostLocal && { localAddress: hostLocal }),
+    ...(remoteRouterId && { peerRouterId: remoteRouterId }),
+    ...(hostname && { peerHostname: hostname }),
+    ...(holdMs !== undefined && { holdMs }),
+    ...(keepaliveMs !== undefined && { keepaliveMs }),
+  }
+}
+
+function messageCounts(stats: Readonly<Record<string, number>>, direction: 'Sent' | 'Recv'): MessageCounts {
+  const count = (kind: string) => stats[`${kind}${direction}`] ?? 0
+  return {
+    open: count('opens'),
+    update: count('updates'),
+    notification: count('notifications'),
+    keepalive: count('keepalives'),
+    'route refresh': count('routeRefresh'),
+  }
+}
+
+/** Why FRR does not advertise the route to the peer. Undefined if it does. */
+export function whyNotSent({ prefix }: Pick<Route, 'prefix'>, peer: Peer): string | undefined {
+  return familiesOf(peer).includes(prefix.family) ? undefined : OTHER_FAMILY
+}

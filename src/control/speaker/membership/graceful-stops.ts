@@ -1,0 +1,50 @@
+/** Nodes whose speaker stopped gracefully: their kernels may still forward traffic. */
+import type { DirectEvidence } from '../../../ports/index.ts'
+
+export interface GracefulStopsInput {
+  /** Nodes known so far, with the monotonic milliseconds at which each stopped. */
+  readonly before: ReadonlyMap<string, number>
+  readonly membersBefore: ReadonlySet<string>
+  readonly members: ReadonlySet<string>
+  /** Nodes whose speaker announced that it stops, and dead ones. */
+  readonly left: ReadonlySet<string>
+  readonly dead: ReadonlySet<string>
+  readonly nowMs: number
+  /** A node is forgotten after this time. With 0 none is remembered. */
+  readonly limitMs: number
+}
+
+/**
+ * Adds members that stopped gracefully. Removes nodes that are members again, whose next speaker died, or whose time is over.
+ */
+export function gracefulStops({
+  before,
+  membersBefore,
+  members,
+  left,
+  dead,
+  nowMs,
+  limitMs,
+}: GracefulStopsInput): Map<string, number> {
+  const stopped = new Map(
+    [...before].filter(([node, since]) => !members.has(node) && !dead.has(node) && nowMs - since < limitMs),
+  )
+  if (limitMs === 0) return stopped
+  for (const node of membersBefore)
+    if (!members.has(node) && left.has(node) && !dead.has(node)) stopped.set(node, nowMs)
+  return stopped
+}
+
+/** Nodes that left and nodes that are dead. Heartbeats take precedence over memberlist. */
+export function endsOf({
+  gone,
+  direct,
+}: {
+  readonly gone: ReadonlyMap<string, 'left' | 'dead'>
+  readonly direct: ReadonlyMap<string, DirectEvidence>
+}): Pick<GracefulStopsInput, 'left' | 'dead'> {
+  const ends = new Map<string, string>(gone)
+  for (const [node, { state }] of direct) if (state === 'left' || state === 'dead') ends.set(node, state)
+  const nodesIn = (state: string) => new Set([...ends].filter(([, end]) => end === state).map(([node]) => node))
+  return { left: nodesIn('left'), dead: nodesIn('dead') }
+}

@@ -1,0 +1,110 @@
+import type { Clock, DirectEvidence, Timer } from '../../../ports/index.ts'
+import type { ListedMember } from './memberlist.ts'
+
+/** The hold-down state that a speaker publishes. */
+export interface Hold {
+  /** It leaves addresses to other nodes for now, if one of them can announce them. */
+  readonly held: boolean
+  /** It has been stable for the whole period: nodes that join later are held. */
+  readonly settled: boolean
+}
+
+/** Each further disturbance doubles the period, up to this factor. After that many stable periods the factor is 1 again. */
+const MAX_FACTOR = 8
+
+/**
+ * Keeps addresses where they are when a node returns. A node that joins stable ones, or that was cut off, is held: it announces only
+ * what no other node can. If all nodes start together, none is held. After the period the node is stable and takes part in
+ * elections. Repeated disturbances lengthen the period.
+ */
+export class HoldDown {
+  readonly #periodMs: number
+  readonly #clock: Clock
+  readonly #changed: () => void
+  #hold: Hold = { held: false, settled: false }
+  #timer: Timer | undefined
+  #factor = 1
+  #settledMs = Number.NEGATIVE_INFINITY
+  #seen = 1
+  #alone = false
+  #usable: ReadonlySet<string> = new Set()
+  readonly #lost = new Set<string>()
+
+  /** `changed` is called when `hold` changes. */
+  constructor(periodMs: number, clock: Clock, changed: () => void) {
+    this.#periodMs = periodMs
+    this.#clock = clock
+    this.#changed = changed
+  }
+
+  get hold(): Hold {
+    return this.#hold
+  }
+
+  /** Whether the node is held, or will be once `setSpeakerCount` gets this count. */
+  isHeldWith(count: number): boolean {
+    return this.#hold.held || (this.#alone && count > 1)
+  }
+
+  /** This speaker has joined others, which may be stable. */
+  joined(othersSettled: boolean): void {
+    if (this.#timer === undefined && !this.#hold.settled) this.#begin(othersSettled)
+  }
+
+  /** How many speakers this node sees, itself included. One that saw none and sees others again was cut off. */
+  setSpeakerCount(count: number): void {
+    if (count === 1 && this.#seen > 1) this.#alone = true
+    this.#seen = count
+    if (!this.#alone || count === 1) return
+    this.#alone = false
+    this.#disturbed()
+  }
+
+  /** The usable interfaces. A node that regains one could not announce on it for a while. */
+  setUsableInterfaces(interfaces: readonly string[]): void {
+    for (const name of this.#usable) if (!interfaces.includes(name)) this.#lost.add(name)
+    this.#usable = new Set(interfaces)
+    const regained = interfaces.filter(name => this.#lost.delete(name))
+    if (regained.length > 0) this.#disturbed()
+  }
+
+  /** Other nodes have taken over the addresses of this one. */
+  #disturbed(): void {
+    const stableMs = this.#clock.monotonic() - this.#settledMs
+    if (this.#hold.held || stableMs < MAX_FACTOR * this.#periodMs) this.#factor = Math.min(2 * this.#factor, MAX_FACTOR)
+    else this.#factor = 1
+    this.#begin(true)
+  }
+
+  stop(): void {
+    this.#timer?.cancel()
+  }
+
+  #begin(held: boolean): void {
+    this.#timer?.cancel()
+    this.#timer = this.#clock.after(this.#factor * this.#periodMs, () => {
+      this.#settledMs = this.#clock.monotonic()
+      this.#set({ held: false, settled: true })
+    })
+    this.#set({ held, settled: false })
+  }
+
+  #set(hold: Hold): void {
+    const { held, settled } = this.#hold
+    this.#hold = hold
+    if (hold.held !== held || hold.settled !== settled) this.#changed()
+  }
+}
+
+/** Nodes that are held. Heartbeats take precedence over gossip. */
+export function heldOf(
+  listed: ReadonlyMap<string, Pick<ListedMember, 'heartbeats' | 'held'>>,
+  direct: ReadonlyMap<string, DirectEvidence>,
+): ReadonlySet<string> {
+  const isHeld = ([node, member]: [string, Pick<ListedMember, 'heartbeats' | 'held'>]) => {
+    const evidence = member.heartbeats ? direct.get(node) : undefined
+    const isHeard = evidence?.state === 'alive' || evidence?.state === 'suspect'
+    return isHeard ? evidence.held === true : member.held
+  }
+  return new Set([...listed].filter(isHeld).map(([node]) => node))
+}

@@ -1,0 +1,209 @@
+import { type Address, formatAddress, parseAddress } from '../../../core/ip/index.ts'
+import type { Clock, Logger, Random, Timer } from '../../../ports/index.ts'
+
+export interface JoinerOptions {
+  readonly own: Address
+  /** Whether joins take only milliseconds, as between speakers of this project. */
+  readonly fast: boolean
+  /** Timeout of a join, unless `fast` is set. */
+  readonly timeoutMs: number
+  /** Addresses of members. */
+  readonly present: () => ReadonlySet<string>
+  /** Exchanges the full state with the node at this address. Rejects if that fails. */
+  readonly join: (address: Address, withinMs: number) => Promise<void>
+  /** Called when another speaker is known, when there is none, or after the time limit. */
+  readonly joined: () => void
+  /** Called with the number of failed joins in a round. */
+  readonly failed: (count: number) => void
+  readonly clock: Clock
+  readonly random: Random
+  readonly log: Logger
+}
+
+/** The start of the speaker waits this long for the first discovery. */
+const DISCOVERY_MS = 5000
+/**
+ * Speakers that start together refuse connections until each of them listens. So a speaker that reaches no other one tries again every
+ * `againMs`, and assumes that it is alone only after `afterMs`. A speaker that does not answer may still run, but a node that
+ * refuses the connection has none. So `refusedRounds` rounds in a row that every node refuses end the wait sooner.
+ */
+const ALONE = { afterMs: 2000, againMs: 200, refusedRounds: 3 }
+const REFUSED = /ECONNREFUSED|connection refused/
+/** Time between rounds of joins. */
+const REJOIN_MS = { fast: 1000, usual: 5000 }
+/** Timeout of a fast join. It is short, so that a healed partition is noticed soon. */
+const FAST_JOIN_MS = 1500
+/** Failed joins are logged as errors this often. */
+const LOG_INTERVAL_MS = 60_000
+/** Number of joins at the same time. */
+const PARALLEL_JOINS = 8
+/** For an unreachable speaker another member is asked in each of the first ten rounds, then in every tenth. */
+const ASK_ROUNDS = 10
+
+/** Joins every speaker that is not a member, again and again, so that the cluster recovers from partitions. */
+export class Joiner {
+  readonly #options: JoinerOptions
+  /** Addresses of the other speakers; undefined before the first discovery. */
+  #addresses: ReadonlySet<string> | undefined
+  #busy = false
+  #again = false
+  /** Members changed since the round began. */
+  #hasChanged = false
+  #loggedMs: number | undefined
+  /** Addresses that could not be joined, and for how many rounds in a row. */
+  #unreached = { addresses: '', rounds: 0 }
+  /** Rounds in a row in which every node refused the connection. */
+  #refusedRounds = 0
+  #timer: Timer | undefined
+  /** Ends the wait for the first join. */
+  #limit: Timer
+  #joined = false
+  #stopped = false
+
+  constructor(options: JoinerOptions) {
+    this.#options = options
+    this.#limit = options.clock.after(DISCOVERY_MS, () => this.#endWait())
+  }
+
+  stop(): void {
+    this.#stopped = true
+    for (const timer of [this.#timer, this.#limit]) timer?.cancel()
+  }
+
+  /** Whether a speaker should be at the address. */
+  expects(address: string): boolean {
+    return this.#addresses?.has(address) ?? false
+  }
+
+  discover(addresses: ReadonlySet<string>): void {
+    const before = this.#addresses
+    this.#addresses = addresses
+    if (before === undefined && !this.#joined) {
+      this.#limit.cancel()
+      this.#limit = this.#options.clock.after(ALONE.afterMs, () => this.#endWait())
+    }
+    const fresh = [...addresses].some(address => !before?.has(address))
+    if (fresh) this.#refusedRounds = 0
+    if (before === undefined || fresh) void this.#round()
+  }
+
+  /** Call it after each change of the members: a speaker may be missing now. */
+  membersChanged(): void {
+    this.#hasChanged = true
+    if (!this.#busy && this.#timer === undefined && !this.#stopped && this.#addresses !== undefined)
+      this.#roundAfter(this.#pauseMs)
+  }
+
+  rejoin(): void {
+    const msg = this.#busy ? 'previous discovery in progress - doing nothing' : 'triggering discovery'
+    this.#options.log.debug({ op: 'memberDiscovery', msg })
+    void this.#round()
+  }
+
+  /** Runs one round of joins. Only one runs at a time. */
+  async #round(): Promise<void> {
+    if (this.#addresses === undefined || this.#stopped) return
+    if (this.#busy) {
+      this.#again = true
+      return
+    }
+    this.#busy = true
+    this.#hasChanged = false
+    this.#timer?.cancel()
+    this.#timer = undefined
+    const targets = this.#missing()
+    const failures = await this.#joinAll(targets)
+    await this.#askAnotherMember(targets)
+    this.#busy = false
+    if (this.#stopped) return
+    if (failures.length > 0) this.#options.failed(failures.length)
+    if (targets.length > 0) this.#report(targets.length, failures)
+    if (targets.length === 0 || this.#options.present().size > 1) this.#endWait()
+    else this.#countRefusals(targets, failures)
+    const again = this.#again
+    this.#again = false
+    // While every speaker is a member, no timer runs.
+    if (again || this.#hasChanged || targets.length > 0 || !this.#joined) this.#roundAfter(again ? 0 : this.#pauseMs)
+  }
+
+  #countRefusals(targets: readonly Address[], failures: readonly string[]): void {
+    const refused = failures.filter(failure => REFUSED.test(failure))
+    this.#refusedRounds = refused.length === targets.length ? this.#refusedRounds + 1 : 0
+    if (this.#refusedRounds >= ALONE.refusedRounds) this.#endWait()
+  }
+
+  #roundAfter(ms: number): void {
+    this.#timer = this.#options.clock.after(ms, () => void this.#round())
+  }
+
+  get #pauseMs(): number {
+    if (!this.#joined) return ALONE.againMs
+    return this.#options.fast ? REJOIN_MS.fast : REJOIN_MS.usual
+  }
+
+  #endWait(): void {
+    this.#limit.cancel()
+    if (this.#joined) return
+    this.#joined = true
+    this.#options.joined()
+  }
+
+  #missing(): Address[] {
+    const own = formatAddress(this.#options.own)
+    const present = this.#options.present()
+    const missing = [...(this.#addresses ?? [])].filter(address => address !== own && !present.has(address))
+    return missing.map(parseAddress).filter(address => address !== undefined)
+  }
+
+  async #joinAll(targets: readonly Address[]): Promise<string[]> {
+    const { present, join, fast, timeoutMs } = this.#options
+    const failures: string[] = []
+    const waiting = [...targets]
+    const worker = async () => {
+      for (let target = waiting.shift(); target !== undefined && !this.#stopped; target = waiting.shift()) {
+        const text = formatAddress(target)
+        if (present().has(text)) continue // learned from the state of another speaker
+        const failed = (error: unknown) => void failures.push(`${text}: ${(error as Error).message}`)
+        await join(target, fast ? FAST_JOIN_MS : timeoutMs).catch(failed)
+      }
+    }
+    await Promise.all(Array.from({ length: PARALLEL_JOINS }, worker))
+    return failures
+  }
+
+  /**
+   * Exchanges state with another member if a speaker cannot be reached. If only the path to that speaker is broken, other members know
+   * it. Gossip may have missed this node, and the next regular push/pull is up to 30 s away.
+   */
+  async #askAnotherMember(targets: readonly Address[]): Promise<void> {
+    const { present, own, random, join, fast, timeoutMs } = this.#options
+    const unreached = targets.map(formatAddress).filter(address => !present().has(address))
+    const addresses = unreached.join()
+    const rounds = addresses === this.#unreached.addresses ? this.#unreached.rounds + 1 : 1
+    this.#unreached = { addresses, rounds }
+    const others = [...present()].filter(address => address !== formatAddress(own))
+    if (this.#stopped || unreached.length === 0 || others.length === 0) return
+    if (rounds > ASK_ROUNDS && rounds % ASK_ROUNDS !== 0) return
+    const address = parseAddress(others[Math.floor(random.next() * others.length)]!)!
+    await join(address, fast ? FAST_JOIN_MS : timeoutMs).catch(() => {})
+  }
+
+  #report(expected: number, failures: readonly string[]): void {
+    const { log, clock, present } = this.#options
+    if (failures.length === 0) {
+      this.#loggedMs = undefined
+      const others = Math.max(0, present().size - 1)
+      log.info({ op: 'Member detection', msg: 'memberlist join successfully', 'number of other nodes': others })
+      return
+    }
+    const joined = expected - failures.length
+    const fields = { op: 'memberDiscovery', msg: 'partial join', joined, expected, error: failures.join('; ') }
+    const now = clock.monotonic()
+    if (this.#loggedMs !== undefined && now - this.#loggedMs < LOG_INTERVAL_MS) {
+      log.debug(fields)
+      return
+    }
+    this.#loggedMs = now
+    log.error(fields)
+  }
+}

@@ -1,0 +1,59 @@
+/** The majority rule: a node that reaches only a minority of the speakers announces nothing by layer 2. */
+import type { PodResource } from '../../../api/kubernetes/index.ts'
+import type { Minority } from '../../../core/announcement/index.ts'
+import type { Informer, Logger } from '../../../ports/index.ts'
+import type { MemberStatus } from './member-status.ts'
+
+/**
+ * Returns undefined if this node reaches a majority. On an even split, the half with the lowest node name continues. Names are compared
+ * as strings.
+ */
+export function minorityOf(expected: Iterable<string>, seen: ReadonlySet<string>): Minority | undefined {
+  const all = [...new Set([...expected, ...seen])].sort()
+  const twice = 2 * seen.size
+  if (twice > all.length || (twice === all.length && seen.has(all[0]!))) return undefined
+  return { seen: seen.size, expected: all.length }
+}
+
+/** Nodes that this one reaches, itself included. A silent node does not count even if nobody confirms that, so in doubt this node stops announcing. */
+export function seenOf(statuses: ReadonlyMap<string, MemberStatus>): Set<string> {
+  const isSeen = (status: MemberStatus) => status === 'listed' || status === 'joining' || status === 'contradicted'
+  return new Set([...statuses].filter(([, status]) => isSeen(status)).map(([node]) => node))
+}
+
+/** Nodes that should have a speaker, by its pods. While the API server is away the last known pods count. */
+export class Majority {
+  readonly #pods: Informer<PodResource>
+
+  constructor(pods: Informer<PodResource>) {
+    this.#pods = pods
+  }
+
+  minority(statuses: ReadonlyMap<string, MemberStatus>): Minority | undefined {
+    return minorityOf(expectedOf(this.#pods.list()), seenOf(statuses))
+  }
+
+  /** Called when the set of these nodes may have changed. */
+  subscribe(listener: () => void): () => void {
+    return this.#pods.subscribe(listener)
+  }
+}
+
+/** An ended Pod does not count: either a new one follows on the same node, or the node is gone. */
+function expectedOf(pods: readonly PodResource[]): string[] {
+  return pods.flatMap(({ spec, status }) => {
+    const ended = status?.phase === 'Succeeded' || status?.phase === 'Failed'
+    return ended || !spec?.nodeName ? [] : [spec.nodeName]
+  })
+}
+
+export function sameMinority(left: Minority | undefined, right: Minority | undefined): boolean {
+  return left?.seen === right?.seen && left?.expected === right?.expected
+}
+
+export function logMinority(log: Logger, minority: Minority | undefined): void {
+  const op = 'majority'
+  const msg = 'this node reaches only a minority of the speakers, layer 2 announcements stopped'
+  if (minority !== undefined) log.warn({ op, ...minority, msg })
+  else log.info({ op, msg: 'this node reaches a majority of the speakers again' })
+}

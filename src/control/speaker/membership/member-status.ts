@@ -1,0 +1,89 @@
+import type { DirectEvidence } from '../../../ports/index.ts'
+import type { ListedMember } from './memberlist.ts'
+
+/** Why a node counts as a member, or does not. */
+export type MemberStatus =
+  /** Memberlist lists it as alive or suspect, and nothing contradicts that. */
+  | 'listed'
+  /** Its speaker cannot announce yet. */
+  | 'joining'
+  /** Its last heartbeat announced that it stops. */
+  | 'leaving'
+  /** This node and another one miss its heartbeats. With two speakers: memberlist's probe fails too, or the silence lasts. */
+  | 'silent'
+  /** Only this node misses its heartbeats: the path between the two may be broken. */
+  | 'unconfirmed'
+  /** Its heartbeats stopped long ago, but memberlist's probes are answered: its heartbeat port may be filtered. */
+  | 'contradicted'
+
+export interface CombineInput {
+  readonly self: string
+  /** Alive and suspect nodes of memberlist. */
+  readonly listed: ReadonlyMap<string, Pick<ListedMember, 'suspect' | 'joining' | 'heartbeats'>>
+  readonly direct: ReadonlyMap<string, DirectEvidence>
+  readonly nowMs: number
+  /** How long missing heartbeats count although memberlist still reaches the node. */
+  readonly trustMs: number
+}
+
+/**
+ * With two speakers no third one can confirm a silence. Missing heartbeats count there when memberlist's probe fails too, or
+ * after this time, in which twenty requests stay unanswered.
+ */
+const TWO_SPEAKERS_MS = 1000
+/** A node that is heard but not listed is checked again after this time. */
+const REVIEW_MS = 500
+
+/**
+ * The status of each node. Memberlist lists the nodes, and it alone decides about those that send no heartbeats, as upstream's
+ * speakers. A node that sends them is dropped early when this node and another one miss them.
+ */
+export function combine({ self, listed, direct, nowMs, trustMs }: CombineInput): ReadonlyMap<string, MemberStatus> {
+  const statuses = new Map<string, MemberStatus>([[self, 'listed']])
+  for (const [node, member] of listed) {
+    if (node === self) continue
+    const evidence = member.heartbeats ? direct.get(node) : undefined
+    // Heartbeats come first: gossip may miss this node, and then the speaker would not count until the next push/pull.
+    const isHeard = evidence?.state === 'alive' || evidence?.state === 'suspect'
+    const joining = isHeard ? evidence.joining : member.joining
+    const status = evidence ? statusOf(evidence, member.suspect, node, { listed, direct, nowMs, trustMs }) : 'listed'
+    // The majority rule counts a joining node as reached, so outdated gossip must not hide a silence.
+    const isMissed = status === 'silent' || status === 'unconfirmed'
+    if (joining) statuses.set(node, isMissed ? 'silent' : 'joining')
+    else statuses.set(node, status)
+  }
+  return statuses
+}
+
+function statusOf(
+  { state, heardMs, confirmedBy }: DirectEvidence,
+  suspect: boolean,
+  node: string,
+  { listed, direct, nowMs, trustMs }: Omit<CombineInput, 'self'>,
+): MemberStatus {
+  const silentMs = nowMs - heardMs
+  if (state === 'alive' || state === 'suspect') return 'listed'
+  if (silentMs > trustMs && !suspect) return 'contradicted'
+  if (state === 'left') return 'leaving'
+  // A node that stopped gracefully still confirms: the silent node must not count again because the confirming one stops.
+  const isGood = (other: string) => listed.has(other) || direct.get(other)?.state === 'left'
+  if (confirmedBy.some(other => other !== node && isGood(other))) return 'silent'
+  const isOneOfTwo = listed.size === 2
+  return isOneOfTwo && (suspect || silentMs >= TWO_SPEAKERS_MS) ? 'silent' : 'unconfirmed'
+}
+
+/** Nodes that count in elections. */
+export function counted(statuses: ReadonlyMap<string, MemberStatus>): Set<string> {
+  const counts = (status: MemberStatus) => status === 'listed' || status === 'unconfirmed' || status === 'contradicted'
+  return new Set([...statuses].filter(([, status]) => counts(status)).map(([node]) => node))
+}
+
+/** Milliseconds until a status may change without an event; undefined if it will not. */
+export function reviewMs({ listed, direct, nowMs, trustMs }: Omit<CombineInput, 'self'>): number | undefined {
+  const times = [...direct].flatMap(([node, { state, heardMs }]) => {
+    if (state === 'alive') return listed.has(node) ? [] : [REVIEW_MS]
+    const ends = state === 'suspect' || !listed.has(node) ? [] : [heardMs + TWO_SPEAKERS_MS, heardMs + trustMs + 1]
+    return ends.map(end => end - nowMs).filter(ms => ms > 0)
+  })
+  return times.length === 0 ? undefined : Math.min(...times)
+}

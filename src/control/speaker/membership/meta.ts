@@ -1,0 +1,100 @@
+import { type Mac, parseMac } from '../../../core/ip/index.ts'
+import type { SpeakerStatus } from '../../../ports/index.ts'
+
+/** The status that a speaker publishes through memberlist. Heartbeats carry a part of it. */
+export interface GossipedStatus extends SpeakerStatus {
+  /** It has been stable for the whole hold-down period. */
+  readonly settled: boolean
+  /** The MACs that it answers with, as many as fit. */
+  readonly macs: readonly Mac[]
+  /** It has lost the API server. Left out if there is no room. */
+  readonly isolated?: boolean
+  /** Letters and digits that change when it asks all speakers to announce again. Left out if there is no room. */
+  readonly announceRequest?: string
+}
+
+/** The complete meta of a speaker of this project. Upstream's speakers have none, and pass it on unchanged. */
+export interface SpeakerMeta extends GossipedStatus {
+  /** It uses the fast timing, which others should apply to it. */
+  readonly fast: boolean
+  /** It sends heartbeats, so missing ones mean something. */
+  readonly heartbeats: boolean
+}
+
+const PREFIX = 'metallb.io/speaker;'
+const WORDS = ['fast', 'heartbeats', 'joining', 'held', 'settled'] as const
+const ISOLATED = 'isolated'
+const ANNOUNCE = 'announce-'
+const MAC = 'mac-'
+const MAX_META = 512
+const ROOM = MAX_META - `${PREFIX}${WORDS.join(',')};`.length
+/** A printable ASCII interface name of Linux, which never contains a slash. */
+const INTERFACE = /^[!-.0-~]{1,15}$/
+
+/**
+ * Example: `metallb.io/speaker;fast,heartbeats,mac-020000000001;eth0/eth1`. Without the second semicolon no interfaces are published.
+ * Speakers ignore unknown words.
+ */
+export function writeMeta(meta: SpeakerMeta): Uint8Array {
+  const words = WORDS.filter(word => meta[word]).join(',')
+  const names = meta.interfaces === undefined ? '' : `;${meta.interfaces.join('/')}`
+  const optional = meta.isolated ? [ISOLATED] : []
+  if (meta.announceRequest !== undefined) optional.push(`${ANNOUNCE}${meta.announceRequest}`)
+  for (const mac of meta.macs) optional.push(`${MAC}${mac.replaceAll(':', '')}`)
+  let text = `${PREFIX}${words}`
+  for (const word of optional) if (`${text},${word}${names}`.length <= MAX_META) text += `,${word}`
+  return Uint8Array.from(`${text}${names}`, character => character.charCodeAt(0))
+}
+
+/** Returns the interfaces sorted and without duplicates; undefined if they do not fit or a name cannot be encoded. */
+export function publishable(interfaces: readonly string[] | undefined): readonly string[] | undefined {
+  if (interfaces === undefined || !interfaces.every(name => INTERFACE.test(name))) return undefined
+  const names = [...new Set(interfaces)].sort()
+  return names.join('/').length <= ROOM ? names : undefined
+}
+
+/** Decoded meta, because every packet needs that of every member. */
+const decoded = new WeakMap<Uint8Array, SpeakerMeta>()
+
+/** Ignores unknown words, which later versions may add. Any other meta means a full member with the usual timing. */
+export function readMeta(meta: Uint8Array): SpeakerMeta {
+  const cached = decoded.get(meta)
+  if (cached !== undefined) return cached
+  const text = String.fromCharCode(...meta.subarray(0, MAX_META))
+  const [list = '', names] = text.startsWith(PREFIX) ? halves(text.slice(PREFIX.length)) : []
+  const words = new Set(list.split(','))
+  const [fast = false, heartbeats = false, joining = false, held = false, settled = false] = WORDS.map(word =>
+    words.has(word),
+  )
+  const macs = [...words].flatMap(word => macIn(word) ?? [])
+  const announceRequest = [...words].find(word => word.startsWith(ANNOUNCE))?.slice(ANNOUNCE.length)
+  const read = {
+    fast,
+    heartbeats,
+    joining,
+    held,
+    settled,
+    interfaces: interfacesIn(names),
+    macs,
+    ...(words.has(ISOLATED) && { isolated: true }),
+    ...(announceRequest !== undefined && { announceRequest }),
+  }
+  decoded.set(meta, read)
+  return read
+}
+
+function macIn(word: string): Mac | undefined {
+  if (!word.startsWith(MAC)) return undefined
+  return parseMac(word.slice(MAC.length).replace(/..(?=.)/g, '$&:'))
+}
+
+/** Splits at the first semicolon. Further ones may be part of interface names. */
+function halves(text: string): [string, string?] {
+  const at = text.indexOf(';')
+  return at < 0 ? [text] : [text.slice(0, at), text.slice(at + 1)]
+}
+
+function interfacesIn(names: string | undefined): readonly string[] | undefined {
+  if (names === undefined) return undefined
+  return publishable(names === '' ? [] : names.split('/'))
+}

@@ -1,0 +1,60 @@
+import type { Clock, Counter, Logger, Metrics } from '../../../ports/index.ts'
+
+export interface Refused {
+  /** The protocol's error code, in capitals. */
+  readonly code: string
+  /** Source of the last packet. */
+  readonly from: string
+  readonly detail: string
+  readonly times: number
+}
+
+const METRICS = {
+  heartbeat: 'metallb_heartbeat_packets_refused_total',
+  memberlist: 'metallb_memberlist_packets_refused_total',
+} as const
+
+const LOG_INTERVAL_MS = 60_000
+/** Not logged, because networks repeat and reorder packets. */
+const HARMLESS = new Set(['REPLAYED'])
+
+/** Counts refused packets by reason, and logs a warning for each reason once a minute. */
+export class RefusedPackets {
+  readonly #protocol: 'heartbeat' | 'memberlist'
+  readonly #clock: Clock
+  readonly #log: Logger
+  readonly #counter: Counter | undefined
+  readonly #loggedMs = new Map<string, number>()
+
+  constructor(
+    protocol: 'heartbeat' | 'memberlist',
+    { clock, log, metrics }: { readonly clock: Clock; readonly log: Logger; readonly metrics?: Metrics },
+  ) {
+    this.#protocol = protocol
+    this.#clock = clock
+    this.#log = log
+    this.#counter = metrics?.counter({
+      name: METRICS[protocol],
+      help: `Number of refused ${protocol} packets, by reason`,
+      labels: ['reason'],
+    })
+  }
+
+  /** Counts packets without logging them. */
+  count(code: string, times = 1): void {
+    this.#counter?.inc({ reason: camelCase(code) }, times)
+  }
+
+  note({ code, from, detail, times }: Refused): void {
+    this.count(code, times)
+    const now = this.#clock.monotonic()
+    const last = this.#loggedMs.get(code)
+    if (HARMLESS.has(code) || (last !== undefined && now - last < LOG_INTERVAL_MS)) return
+    this.#loggedMs.set(code, now)
+    this.#log.warn({ op: 'memberDiscovery', msg: `${this.#protocol} packets refused`, code, from, error: detail })
+  }
+}
+
+function camelCase(code: string): string {
+  return code.toLowerCase().replace(/_([a-z])/g, (_, letter: string) => letter.toUpperCase())
+}

@@ -1,0 +1,134 @@
+/** The state of all speakers as this one sees it. Each rule is a function in a file of its own. */
+import type { Minority, NodeReport } from '../../../core/announcement/index.ts'
+import type { DirectEvidence, MemberEvent } from '../../../ports/index.ts'
+import { endsOf, gracefulStops } from './graceful-stops.ts'
+import { heldOf } from './hold-down.ts'
+import { changedInterfaces, type Published, published } from './interfaces.ts'
+import type { Majority } from './majority.ts'
+import { combine, counted, type MemberStatus, reviewMs } from './member-status.ts'
+import type { ListedMember } from './memberlist.ts'
+import { interfacesIn, reportsIn } from './node-reports.ts'
+
+export interface Known {
+  readonly self: string
+  /** The interfaces and the report that this node publishes. */
+  readonly own: readonly string[] | undefined
+  /** Nodes that memberlist lists as alive or suspect, and those that it dropped. */
+  readonly listed: ReadonlyMap<string, ListedMember>
+  readonly gone: ReadonlyMap<string, 'left' | 'dead'>
+  readonly direct: ReadonlyMap<string, DirectEvidence>
+  /** Monotonic. */
+  readonly nowMs: number
+  /** How long missing heartbeats count although memberlist still reaches the node. */
+  readonly trustMs: number
+  /** How long nodes whose speaker stopped gracefully are remembered. */
+  readonly gracefulStopMs: number
+  /** Absent where the majority rule is off. */
+  readonly majority?: Pick<Majority, 'minority'> | undefined
+}
+
+export interface View {
+  readonly listed: ReadonlyMap<string, ListedMember>
+  readonly statuses: ReadonlyMap<string, MemberStatus>
+  /** Nodes that count in elections. */
+  readonly members: ReadonlySet<string>
+  /** The lists that members publish, which have both their interfaces and their report. */
+  readonly lists: Published
+  readonly interfaces: Published
+  readonly reports: ReadonlyMap<string, NodeReport>
+  readonly held: ReadonlySet<string>
+  readonly gracefullyStopped: ReadonlyMap<string, number>
+  /** Nodes that do not count because their speaker stopped gracefully or is starting. Their return ends no partition. */
+  readonly expected: ReadonlySet<string>
+  readonly minority?: Minority | undefined
+  /** This speaker misses at least as many speakers as it reaches, itself included. */
+  readonly isCutOff: boolean
+}
+
+export function firstView(self: string): View {
+  const statuses = new Map<string, MemberStatus>([[self, 'listed']])
+  return {
+    listed: new Map(),
+    statuses,
+    members: counted(statuses),
+    lists: new Map(),
+    interfaces: new Map(),
+    reports: new Map(),
+    held: new Set(),
+    gracefullyStopped: new Map(),
+    expected: new Set(),
+    isCutOff: false,
+  }
+}
+
+export function viewOf(known: Known, before: View): View {
+  const { listed, direct, nowMs, gracefulStopMs, majority } = known
+  const statuses = combine(known)
+  const members = counted(statuses)
+  const stops = { before: before.gracefullyStopped, membersBefore: before.members, members }
+  const lists = published({ ...known, members })
+  const ends = endsOf(known)
+  return {
+    listed,
+    statuses,
+    members,
+    lists,
+    interfaces: interfacesIn(lists),
+    reports: reportsIn(lists),
+    held: heldOf(listed, direct),
+    gracefullyStopped: gracefulStops({ ...stops, ...ends, nowMs, limitMs: gracefulStopMs }),
+    expected: expectedOf(known, members, before.expected),
+    minority: majority?.minority(statuses),
+    isCutOff: isCutOff(known, members, ends.dead),
+  }
+}
+
+/** After a partition, heartbeats arrive before memberlist lists the nodes again. Until then they count as missed. */
+function isCutOff({ direct, listed }: Known, members: ReadonlySet<string>, dead: ReadonlySet<string>): boolean {
+  const unlisted = [...direct].filter(
+    ([node, { state, joining }]) => state === 'alive' && !joining && !listed.has(node),
+  )
+  const missed = new Set([...dead, ...unlisted.map(([node]) => node)])
+  return missed.size >= [...members].filter(node => !missed.has(node)).length
+}
+
+/** A node stays expected until it counts or is forgotten: heartbeats may say that it has started before memberlist lists it. */
+function expectedOf(known: Known, members: ReadonlySet<string>, before: ReadonlySet<string>): Set<string> {
+  const { listed, direct, gone } = known
+  const starting = [...listed, ...direct].filter(([, { joining }]) => joining).map(([node]) => node)
+  const remembered = [...before].filter(node => listed.has(node) || direct.has(node) || gone.has(node))
+  return new Set([...starting, ...endsOf(known).left, ...remembered].filter(node => !members.has(node)))
+}
+
+/** Milliseconds until the view may change without an event; undefined if it will not. */
+export function nextReviewMs(known: Known, { gracefullyStopped }: View): number | undefined {
+  const ends = [...gracefullyStopped.values()].map(since => since + known.gracefulStopMs - known.nowMs)
+  const review = reviewMs(known)
+  if (review !== undefined) ends.push(review)
+  return ends.length === 0 ? undefined : Math.min(...ends)
+}
+
+/** Changes that may affect elections, one event per node. Changes of this node itself are notified elsewhere. */
+export function changesOf(before: View, after: View, self: string): MemberEvent[] {
+  const eventOf = (kind: MemberEvent['kind']) => (node: string) => {
+    const { address = '' } = after.listed.get(node) ?? before.listed.get(node) ?? {}
+    return { kind, node, address }
+  }
+  const joined = [...after.members].filter(node => !before.members.has(node))
+  const left = [...before.members].filter(node => !after.members.has(node))
+  const updated = new Set([
+    ...changedInterfaces(before.lists, after.lists),
+    ...inOneOnly(before.held, after.held),
+    ...inOneOnly(new Set(before.gracefullyStopped.keys()), new Set(after.gracefullyStopped.keys())),
+  ])
+  for (const node of [...joined, ...left, self]) updated.delete(node)
+  return [
+    ...joined.map(eventOf('NodeJoin')),
+    ...left.map(eventOf('NodeLeave')),
+    ...[...updated].map(eventOf('NodeUpdate')),
+  ]
+}
+
+function inOneOnly(a: ReadonlySet<string>, b: ReadonlySet<string>): string[] {
+  return [...new Set([...a, ...b])].filter(node => a.has(node) !== b.has(node))
+}

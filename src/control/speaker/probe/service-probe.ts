@@ -1,0 +1,241 @@
+/** Tests the path to a Service from this node, for `metallbctl diagnose`. Sends only ARP and NDP requests, and opens TCP connections. */
+import {
+  type EndpointSliceResource,
+  parseEndpoints,
+  parseService,
+  type ServiceResource,
+} from '../../../api/kubernetes/index.ts'
+import { type Address, formatAddress, isOnLink, parseAddress, prefixOf, prefixRange } from '../../../core/ip/index.ts'
+import type { Service } from '../../../core/service.ts'
+import type {
+  AddressClaims,
+  ClientProbe,
+  Clock,
+  Interfaces,
+  Membership,
+  NetworkInterface,
+  NodeNetwork,
+  RequestCounts,
+  StreamPort,
+} from '../../../ports/index.ts'
+import { rpFilterOf } from '../../../ports/index.ts'
+import type { ClientPath, Connection, FacingInterface, NeighborAnswer, NodeFacts, ProbeAnswer } from './answer.ts'
+import { tryConnection } from './connection.ts'
+
+export interface ProbeOptions {
+  readonly node: string
+  readonly neighbors: Pick<AddressClaims, 'whoHas'> & RequestCounts
+  readonly interfaces: Pick<Interfaces, 'current'>
+  readonly membership: Pick<Membership, 'speakerOf'>
+  readonly network: NodeNetwork
+  readonly streams: Pick<StreamPort, 'connect'>
+  readonly client: ClientProbe
+  readonly clock: Clock
+  /** Addresses of the BGP routers of this node. */
+  readonly routers: () => readonly Address[]
+}
+
+export interface ProbeSubject {
+  readonly service: ServiceResource
+  readonly endpointSlices: readonly EndpointSliceResource[]
+  /** A client that cannot connect. If absent, an example address represents clients behind the default route. */
+  readonly client?: Address
+  /** Addresses of endpoints that no packet may reach (`unknownEndpoints`). */
+  readonly forbidden?: readonly string[]
+}
+
+/** An address for documentation (RFC 5737, RFC 3849), which only the default route leads to. */
+const EXAMPLES = [parseAddress('198.51.100.1')!, parseAddress('2001:db8:ffff::1')!]
+/** Jumbo frames. The loopback interface takes longer packets, which say nothing about a network. */
+const LONGEST = 9216
+/** The most connections of one probe. */
+const MOST_CONNECTIONS = 64
+
+export async function probeService(subject: ProbeSubject, options: ProbeOptions): Promise<ProbeAnswer> {
+  const { node, neighbors } = options
+  const { forbidden = [] } = subject
+  const service = parseService(subject.service)
+  const addresses = service.ingress.flatMap(({ address }) => address ?? [])
+  const connecting = Promise.all(targetsOf(subject, service).map(target => tryTarget(target, options)))
+  const answers: NeighborAnswer[] = []
+  // One after the other, because the responder sends one request at a time.
+  for (const address of addresses) answers.push(...(await whoAnswers(address, options)))
+  const connections = await connecting
+  const facing = facingInterfaces(addresses, options)
+  return {
+    node,
+    neighbors: answers,
+    requests: requestsOf(addresses, neighbors),
+    interfaces: facing.map(one => describe(one, addresses, options)),
+    clients: facing.flatMap(one => clientPaths(one, addresses, subject.client, options)),
+    connections,
+    ...(forbidden.length > 0 && { untested: forbidden.slice(0, MOST_CONNECTIONS) }),
+    ...connectionTable(options),
+    ...(options.network.hasReturnPath?.() && { hasReturnPath: true }),
+  }
+}
+
+/** How full the table of connection tracking is. Absent if the kernel does not track connections. */
+function connectionTable({ network }: ProbeOptions): Pick<ProbeAnswer, 'tracked'> {
+  const [count, most] = ['count', 'max'].map(what => Number(network.setting(`net/netfilter/nf_conntrack_${what}`)))
+  return count && most ? { tracked: { count, most } } : {}
+}
+
+/** What the kernel does with packets of clients, on every interface that has an address and is not part of a bridge or bond. */
+export function nodeFacts(options: ProbeOptions): NodeFacts {
+  const links = options.interfaces
+    .current()
+    .filter(
+      ({ mac, master, addresses }) =>
+        mac !== undefined && master === undefined && addresses.some(({ address }) => address.family === 'ipv4'),
+    )
+  return {
+    node: options.node,
+    interfaces: links.map(link => describe(link, EXAMPLES.slice(0, 1), options)),
+    clients: links.flatMap(link => clientPaths(link, EXAMPLES.slice(0, 1), undefined, options)),
+    ...(options.network.hasReturnPath?.() && { hasReturnPath: true }),
+  }
+}
+
+export function requestsOf(addresses: readonly Address[], neighbors: RequestCounts): Record<string, number> {
+  const known = addresses.flatMap(address => {
+    const count = neighbors.requestsFor(address)
+    return count === undefined ? [] : [[formatAddress(address), count] as const]
+  })
+  return Object.fromEntries(known)
+}
+
+/** Asks on the interfaces whose subnet has the address. If there is none, on the interface of the node's route to it. */
+export async function whoAnswers(
+  address: Address,
+  { neighbors, membership, interfaces, network }: ProbeOptions,
+  only?: string,
+): Promise<NeighborAnswer[]> {
+  const near = interfaces
+    .current()
+    .filter(link => isInSubnet(address, link))
+    .map(({ name }) => name)
+  const route = network.routeTo(address)
+  const on =
+    only === undefined ? (near.length > 0 ? near : route === undefined || route === 'lo' ? [] : [route]) : [only]
+  const answers: NeighborAnswer[] = []
+  for (const name of on) {
+    const macs = await neighbors.whoHas(address, name)
+    const found = macs.map(mac => {
+      const node = membership.speakerOf?.(mac)
+      return { mac, ...(node !== undefined && { node }) }
+    })
+    const reserved = reservedAs(
+      address,
+      interfaces.current().find(link => link.name === name),
+    )
+    answers.push({
+      ...{ ip: formatAddress(address), interface: name, onLink: near.includes(name), answers: found },
+      ...(reserved && { reserved }),
+    })
+  }
+  return answers
+}
+
+/** IPv6 has no broadcast address, and subnets of one or two addresses have none to spare (RFC 3021). */
+function reservedAs(address: Address, link: NetworkInterface | undefined): NeighborAnswer['reserved'] {
+  if (link === undefined || address.family === 'ipv6') return undefined
+  const ranges = link.addresses
+    .filter(own => own.length < 31 && isOnLink(address, { ...link, addresses: [own] }))
+    .map(({ address: own, length }) => prefixRange(prefixOf(own, length)))
+  if (ranges.some(({ last }) => last === address.value)) return 'broadcast'
+  return ranges.some(({ first }) => first === address.value) ? 'network' : undefined
+}
+
+/** A host address does not count: kube-proxy in IPVS mode puts the address of every Service on kube-ipvs0. */
+export function isInSubnet(address: Address, link: NetworkInterface): boolean {
+  const hostLength = address.family === 'ipv4' ? 32 : 128
+  return isOnLink(address, { ...link, addresses: link.addresses.filter(({ length }) => length < hostLength) })
+}
+
+/** Where client traffic arrives: with layer 2 on interfaces whose subnet has the address, with BGP on those towards the routers. */
+function facingInterfaces(addresses: readonly Address[], options: ProbeOptions): NetworkInterface[] {
+  const towards = new Set(options.routers().map(router => options.network.routeTo(router)))
+  return options.interfaces
+    .current()
+    .filter(link => towards.has(link.name) || addresses.some(address => isInSubnet(address, link)))
+}
+
+function describe(
+  { name, mac, carrier }: NetworkInterface,
+  addresses: readonly Address[],
+  { network }: ProbeOptions,
+): FacingInterface {
+  const number = (path: string) => Number(network.setting(path) ?? 0)
+  const rpFilter = rpFilterOf(name, network)
+  const isForwarding = addresses.every(({ family }) => number(`net/${family}/conf/${name}/forwarding`) === 1)
+  const mtu = network.mtuOf(name)
+  const link = { name, ...(mac && { mac }), ...(mtu !== undefined && { mtu }), carrier }
+  return { ...link, rpFilter, isForwarding, isDeaf: network.isDeafToBroadcasts(name) }
+}
+
+function clientPaths(
+  { name, index, addresses: own }: NetworkInterface,
+  addresses: readonly Address[],
+  client: Address | undefined,
+  { network }: ProbeOptions,
+): ClientPath[] {
+  const clients = client === undefined ? EXAMPLES : [client]
+  return clients.flatMap(client => {
+    const to = own.find(({ address }) => address.family === client.family)?.address
+    if (to === undefined || !addresses.some(({ family }) => family === client.family)) return []
+    const back = network.routeTo(client)
+    const isFiltered = client.family === 'ipv4' && rpFilterOf(name, network) > 0 // Linux has no such filter for IPv6
+    const isAccepted = !isFiltered || network.accepts(client, to, index)
+    return { client: formatAddress(client), interface: name, isAccepted, ...(back !== undefined && { back }) }
+  })
+}
+
+type Target = Omit<Connection, 'isOpen' | 'why'>
+
+/** Shorter than what any network passes (RFC 791). */
+const SHORT = 100
+
+async function tryTarget(target: Target, options: ProbeOptions): Promise<Connection> {
+  const { client, network } = options
+  const address = parseAddress(target.address)
+  if (target.protocol === 'UDP') {
+    const isRefused = address !== undefined && (await client.refusesDatagrams(address, target.port))
+    return { ...target, isOpen: !isRefused, ...(isRefused && { why: 'nobody listens on this UDP port' }) }
+  }
+  const connection = await tryConnection(target, options)
+  if (!connection.isOpen || target.to !== 'endpoint' || address === undefined) return connection
+  const length = network.mtuOf(network.routeTo(address) ?? '')
+  if (length === undefined || length > LONGEST) return connection
+  const isLost = (await client.echo(address, SHORT)) && !(await client.echo(address, length))
+  return isLost ? { ...connection, loses: length } : connection
+}
+
+/** The endpoints, and the Service's addresses, which kube-proxy forwards to them: only TCP shows whether it does. */
+function targetsOf(
+  { endpointSlices, forbidden = [] }: ProbeSubject,
+  { clusterIPs, ingress, ports }: Service,
+): Target[] {
+  const endpoints: Target[] = endpointSlices.flatMap(slice =>
+    (slice.ports ?? []).flatMap(({ port, protocol = 'TCP' }) =>
+      port === undefined || (protocol !== 'TCP' && protocol !== 'UDP')
+        ? []
+        : parseEndpoints(slice)
+            .filter(({ canServe }) => canServe)
+            .map(({ addresses, nodeName }) => ({
+              ...{ address: addresses[0]!, port, to: 'endpoint' as const },
+              ...(protocol === 'UDP' && { protocol }),
+              ...(nodeName && { on: nodeName }),
+            })),
+    ),
+  )
+  // kube-proxy would forward a connection to the Service to a forbidden endpoint too.
+  if (forbidden.length > 0)
+    return endpoints.filter(({ address }) => !forbidden.includes(address)).slice(0, MOST_CONNECTIONS)
+  const tcp = ports.filter(({ protocol }) => protocol === 'TCP')
+  const through = (to: Target['to'], addresses: readonly string[]) =>
+    addresses.flatMap(address => tcp.map(({ port }) => ({ address, port, to })))
+  const known = clusterIPs.filter(address => parseAddress(address) !== undefined)
+  const given = ingress.map(({ text }) => text)
+  return [...through('address', given), ...through('clusterIP', known), ...endpoints].slice(0, MOST_CONNECTIONS)
+}

@@ -1,0 +1,147 @@
+/** Keeps the return path of a node in step with Services, BGP peers and the routers that send requests. */
+import { type BGPPeerResource, type NodeResource, parseService, type ServiceResource } from '../../../api/index.ts'
+import { type Address, parseAddress } from '../../../core/ip/index.ts'
+import type { Reason } from '../../../core/reason.ts'
+import {
+  findClashes,
+  GATEWAYS_ANNOTATION,
+  type NextHop,
+  planReturnPaths,
+  type Reservation,
+  slotCount,
+} from '../../../core/return-path/index.ts'
+import { handlesClass } from '../../../core/service.ts'
+import {
+  type Change,
+  type Clock,
+  type Informer,
+  type NodeNetwork,
+  type ReturnPathKernel,
+  rpFilterOf,
+  type Task,
+} from '../../../ports/index.ts'
+import { Alarm } from '../../shared/alarm.ts'
+import { type ReportOptions, ReturnPathReport } from './report.ts'
+
+export interface ReturnPathOptions extends ReportOptions {
+  readonly kernel: ReturnPathKernel
+  readonly network: Pick<NodeNetwork, 'setting'>
+  readonly clock: Clock
+  readonly reservation: Reservation
+  readonly lbClass: string
+  readonly services: Informer<ServiceResource>
+  readonly nodes: Informer<NodeResource>
+  readonly peers: Informer<BGPPeerResource>
+}
+
+/** The kernel does not notify of a new sender. It is found before TCP repeats its SYN after one second (RFC 6298 section 2.1). */
+const POLL_MS = 400
+/** Repairs what others have removed, and finds changed routes and neighbors. */
+const RESYNC_MS = 10_000
+const CLASH_CHECK_MS = 600_000
+const RETRY_MS = 2000
+
+export class ReturnPathController implements Task {
+  readonly name = 'return path'
+  readonly #options: ReturnPathOptions
+  readonly #report: ReturnPathReport
+  readonly #alarm: Alarm
+  /**
+   * By Service. Every node has all addresses, not only those that it announces: the rules must be there before a failover, which needs no
+   * API server, and must stay while the speaker restarts.
+   */
+  readonly #addresses = new Map<string, readonly Address[]>()
+  #hasNewAddresses = false
+  #nextHops: readonly NextHop[] = []
+  #clashes: readonly Reason[] = []
+  #resyncAt = -Infinity
+  #clashCheckAt = Infinity
+  #readiness: true | string = 'the rules are not installed yet'
+  #subscriptions: (() => void)[] = []
+
+  constructor(options: ReturnPathOptions) {
+    this.#options = options
+    this.#report = new ReturnPathReport(options)
+    this.#alarm = new Alarm(options.clock, () => this.#poll())
+  }
+
+  start(): void {
+    const { services, nodes, peers, clock } = this.#options
+    const resync = () => {
+      this.#resyncAt = -Infinity
+    }
+    this.#subscriptions = [
+      services.subscribe(change => this.#follow(change)),
+      nodes.subscribe(resync),
+      peers.subscribe(resync),
+    ]
+    this.#clashCheckAt = clock.monotonic() + CLASH_CHECK_MS
+    this.#poll()
+  }
+
+  stop(): void {
+    for (const unsubscribe of this.#subscriptions) unsubscribe()
+    this.#alarm.set(undefined)
+  }
+
+  ready(): true | string {
+    return this.#readiness
+  }
+
+  #follow({ kind, object }: Change<ServiceResource>): void {
+    const service = parseService(object)
+    if (kind !== 'deleted' && service.type === 'LoadBalancer' && handlesClass(service, this.#options.lbClass)) {
+      const addresses = service.ingress.flatMap(({ address }) => address ?? [])
+      this.#addresses.set(service.key, addresses)
+    } else if (!this.#addresses.delete(service.key)) return
+    this.#hasNewAddresses = true
+  }
+
+  #poll(): void {
+    const { kernel, clock, services, nodes, peers } = this.#options
+    const now = clock.monotonic()
+    this.#alarm.set(now + POLL_MS)
+    // The rules of the previous process keep working until the caches are complete.
+    if (![services, nodes, peers].every(({ synced }) => synced)) return
+    try {
+      if (now >= this.#resyncAt || kernel.hasChanged()) this.#resync(now)
+      else if (this.#hasNewAddresses) kernel.setAddresses(this.#takeAddresses())
+    } catch (error) {
+      this.#readiness = `cannot install the rules: ${(error as Error).message}`
+      this.#report.problems([{ code: 'kernelError', message: this.#readiness }])
+      this.#resyncAt = -Infinity
+      this.#alarm.set(now + RETRY_MS)
+    }
+  }
+
+  #resync(now: number): void {
+    const { kernel, network, reservation, nodes, node, peers } = this.#options
+    if (now >= this.#clashCheckAt) {
+      this.#clashCheckAt = now + CLASH_CHECK_MS
+      this.#clashes = findClashes(reservation, kernel.foreignUses())
+    }
+    const plan = planReturnPaths({
+      ...kernel.read(),
+      annotation: nodes.get({ name: node })?.metadata.annotations?.[GATEWAYS_ANNOTATION] ?? '',
+      peers: peers
+        .list()
+        .map(({ spec }) => ({ address: parseAddress(spec?.peerAddress ?? ''), interface: spec?.interface })),
+      slots: slotCount(reservation),
+      previous: this.#nextHops,
+      rpFilter: name => rpFilterOf(name, network),
+    })
+    const refusals = kernel.install(plan, this.#takeAddresses()).map(message => ({ code: 'kernelError', message }))
+    this.#nextHops = plan.nextHops
+    this.#resyncAt = now + RESYNC_MS
+    this.#readiness = true
+    this.#report.nextHops(plan.nextHops)
+    this.#report.problems([...this.#clashes, ...plan.problems, ...refusals])
+  }
+
+  #takeAddresses(): Address[] {
+    const addresses = [...this.#addresses.values()].flat()
+    this.#hasNewAddresses = false
+    this.#report.addresses(addresses.length)
+    return addresses
+  }
+}

@@ -1,0 +1,64 @@
+/** Log lines, events and metrics of the return path. A lasting problem is logged once. */
+import { nodes } from '../../../api/index.ts'
+import { formatAddress } from '../../../core/ip/index.ts'
+import { LastingProblems } from '../../../core/lasting-problems.ts'
+import type { Reason } from '../../../core/reason.ts'
+import type { NextHop } from '../../../core/return-path/index.ts'
+import { type EventRecorder, eventTarget, type Logger, type Metrics } from '../../../ports/index.ts'
+
+export interface ReportOptions {
+  readonly node: string
+  readonly log: Logger
+  readonly metrics: Metrics
+  readonly recorder: EventRecorder
+}
+
+const ADDRESSES = {
+  name: 'metallb_return_path_addresses',
+  help: 'Service addresses whose replies take the return path',
+}
+const NEXT_HOPS = { name: 'metallb_return_path_next_hops', help: 'Routers to which this node returns replies' }
+const PROBLEMS = {
+  name: 'metallb_return_path_problems',
+  help: 'Current problems of the return path; the log names them',
+}
+const op = 'returnPath'
+
+export class ReturnPathReport {
+  readonly #options: ReportOptions
+  readonly #lasting = new LastingProblems()
+  #nextHops: readonly string[] = []
+
+  constructor(options: ReportOptions) {
+    this.#options = options
+  }
+
+  addresses(count: number): void {
+    this.#options.metrics.gauge(ADDRESSES).set(count)
+  }
+
+  nextHops(hops: readonly NextHop[]): void {
+    const { log, metrics } = this.#options
+    const [before, now] = [this.#nextHops, hops.map(describe)]
+    for (const nextHop of before) if (!now.includes(nextHop)) log.info({ op, nextHop, msg: 'next hop removed' })
+    for (const nextHop of now) if (!before.includes(nextHop)) log.info({ op, nextHop, msg: 'next hop added' })
+    this.#nextHops = now
+    metrics.gauge(NEXT_HOPS).set(hops.length)
+  }
+
+  problems(problems: readonly Reason[]): void {
+    const { log, metrics, recorder, node } = this.#options
+    // `kubectl describe node` looks for events whose uid is the node's name, as the kubelet writes them.
+    const target = eventTarget(nodes, { name: node, uid: node })
+    const codes = new Map(problems.map(({ message, code }) => [message, code]))
+    for (const message of this.#lasting.update(node, [...codes.keys()])) {
+      log.warn({ op, reason: codes.get(message), msg: message })
+      recorder.event(target, 'Warning', 'ReturnPathProblem', message)
+    }
+    metrics.gauge(PROBLEMS).set(codes.size)
+  }
+}
+
+function describe({ family, link, mac, gateway, source }: NextHop): string {
+  return `${gateway ? formatAddress(gateway) : mac} on ${link.name} (${family}, from ${source})`
+}

@@ -1,0 +1,238 @@
+import type { Hash } from '../../../core/election/index.ts'
+import { type ObjectRef, type OwnerReference, objectKey, type ResourceType } from '../../../core/object.ts'
+import {
+  type Change,
+  type Clock,
+  type Informer,
+  type KubeApi,
+  KubeError,
+  type Logger,
+  type Task,
+} from '../../../ports/index.ts'
+import { WorkQueue } from '../../shared/queue.ts'
+import {
+  canBecome,
+  type Desired,
+  hasMetadata,
+  hasStatus,
+  NAME_LABEL,
+  NAMESPACE_LABEL,
+  NODE_LABEL,
+  nodeLabel,
+  type ServiceStatusResource,
+} from './desired.ts'
+import { ExistingStatuses } from './existing.ts'
+
+/** The status of one Service. `state` has the fields of this kind, with null for absent ones. */
+export interface StatusKind<State extends object> {
+  readonly type: ResourceType<ServiceStatusResource>
+  readonly generateName: string
+  /** The name in log lines. */
+  readonly controller: string
+  readonly noun: string
+  /** Only one node at a time announces a Service. It removes the objects of the previous owner, which may be dead. */
+  readonly exclusive: boolean
+  /** Undefined if the Service is not announced. */
+  stateOf(service: string): State | undefined
+  /** Calls the listener at once for each Service that is announced now. */
+  onChange(listener: (service: string) => void): () => void
+}
+
+export interface ServiceStatusOptions {
+  readonly node: string
+  /** MetalLB's own namespace, where the objects are. */
+  readonly namespace: string
+  /** The speaker's Pod. The objects are deleted with it. */
+  readonly owner: OwnerReference
+  /** Resolves when all Services were processed once. Before that, none would seem to be announced. */
+  readonly settled: Promise<void>
+  readonly kube: KubeApi
+  readonly statuses: Informer<ServiceStatusResource>
+  readonly hash: Hash
+  readonly clock: Clock
+  readonly log: Logger
+}
+
+/** The number of Services that are written at the same time. */
+const WRITERS = 8
+
+/** Keeps one status object for each Service that this node announces, and deletes the others. */
+export class ServiceStatusController<State extends object> implements Task {
+  readonly name: string
+  readonly #options: ServiceStatusOptions
+  readonly #kind: StatusKind<State>
+  readonly #label: string
+  readonly #queue: WorkQueue
+  readonly #existing: ExistingStatuses
+  /** Services whose last creation failed, perhaps only its answer. */
+  readonly #uncertain = new Set<string>()
+  readonly #announced = new Set<string>()
+  /** Services announced since the last write. Objects of the previous owner are removed once only: two nodes that both
+   *  announce would otherwise delete each other's objects forever. */
+  readonly #takenOver = new Set<string>()
+  #subscriptions: (() => void)[] = []
+
+  constructor(kind: StatusKind<State>, options: ServiceStatusOptions) {
+    this.name = kind.noun
+    this.#kind = kind
+    this.#options = options
+    this.#label = nodeLabel(options.node, options.hash)
+    const { clock, log } = options
+    this.#existing = new ExistingStatuses(clock)
+    this.#queue = new WorkQueue({ name: kind.noun, clock, log, workers: WRITERS, handle: key => this.#handle(key) })
+  }
+
+  start(): void {
+    const { statuses, settled } = this.#options
+    this.#subscriptions = [
+      this.#kind.onChange(service => this.#follow(service)),
+      statuses.subscribe(change => this.#observe(change)),
+    ]
+    void Promise.all([settled, statuses.whenSynced()]).then(() => this.#queue.start())
+  }
+
+  async stop(): Promise<void> {
+    for (const unsubscribe of this.#subscriptions.splice(0)) unsubscribe()
+    await this.#queue.stop()
+  }
+
+  ready(): true {
+    return true
+  }
+
+  whenIdle(): Promise<void> {
+    return this.#queue.whenIdle()
+  }
+
+  #follow(service: string): void {
+    const announced = this.#kind.stateOf(service) !== undefined
+    if (this.#kind.exclusive && announced && !this.#announced.has(service)) this.#takenOver.add(service)
+    if (announced) this.#announced.add(service)
+    else this.#announced.delete(service)
+    this.#queue.add(service)
+  }
+
+  #observe({ kind, object }: Change<ServiceStatusResource>): void {
+    const { [NODE_LABEL]: node, [NAME_LABEL]: name, [NAMESPACE_LABEL]: namespace } = object.metadata.labels ?? {}
+    const key = objectKey(object.metadata)
+    if (!node || !name || !namespace) {
+      this.#options.log.error({
+        controller: this.#kind.controller,
+        status: key,
+        error: 'object lacks a label',
+        msg: 'ignored',
+      })
+      return
+    }
+    const service = objectKey({ namespace, name })
+    if (kind === 'deleted') this.#existing.deleted(service, object.metadata)
+    else if (!this.#existing.seen(service, object)) return
+    if (node === this.#label) this.#queue.add(service)
+  }
+
+  async #handle(service: string): Promise<'done' | 'retry'> {
+    if (this.#isUpToDate(service)) {
+      this.#takenOver.delete(service)
+      return 'done'
+    }
+    const { log } = this.#options
+    log.info({ controller: this.#kind.controller, 'start reconcile': service })
+    try {
+      await this.#reconcile(service)
+      return 'done'
+    } catch (error) {
+      if (!(error instanceof KubeError)) throw error
+      log.error({ controller: this.#kind.controller, service, error, msg: `failed to write the ${this.#kind.noun}` })
+      return 'retry'
+    } finally {
+      log.info({ controller: this.#kind.controller, 'end reconcile': service })
+    }
+  }
+
+  /** The watch often reports an own write before its answer arrives, which queues the Service once more. */
+  #isUpToDate(service: string): boolean {
+    const [only, ...others] = this.#existing.of(service)
+    if (only === undefined || others.length > 0) return false
+    const desired = this.#desired(service)
+    return desired !== undefined && hasMetadata(only, desired) && hasStatus(only, desired)
+  }
+
+  async #reconcile(service: string): Promise<void> {
+    const desired = this.#desired(service)
+    const existing = this.#existing.of(service)
+    const own = existing.filter(({ metadata }) => metadata.labels?.[NODE_LABEL] === this.#label)
+    if (desired === undefined) return this.#deleteAll(service, own)
+    const kept = own.find(object => canBecome(object, desired))
+    const superfluous = this.#takenOver.has(service) ? existing : own
+    await this.#deleteAll(
+      service,
+      superfluous.filter(object => object !== kept),
+    )
+    this.#takenOver.delete(service)
+    if (kept !== undefined) await this.#update(service, kept, desired)
+    else await this.#create(service, desired)
+  }
+
+  #desired(service: string): Desired | undefined {
+    const { node, owner } = this.#options
+    const state = this.#kind.stateOf(service)
+    if (state === undefined) return undefined
+    const [serviceNamespace, serviceName] = service.split('/') as [string, string]
+    const labels = { [NODE_LABEL]: this.#label, [NAME_LABEL]: serviceName, [NAMESPACE_LABEL]: serviceNamespace }
+    return { labels, owner, status: { node, serviceName, serviceNamespace, ...state } }
+  }
+
+  /** Writes only what differs. */
+  async #update(service: string, current: ServiceStatusResource, desired: Desired): Promise<void> {
+    const { labels, owner, status } = desired
+    const { name, namespace } = current.metadata
+    if (!hasMetadata(current, desired))
+      await this.#patch(service, { name, namespace }, { metadata: { labels, ownerReferences: [owner] } })
+    if (!hasStatus(current, desired)) await this.#patch(service, { name, namespace }, { status }, 'status')
+  }
+
+  async #patch(service: string, ref: ObjectRef, body: object, subresource?: 'status'): Promise<void> {
+    try {
+      const written = await this.#options.kube.patch(this.#kind.type, ref, { type: 'merge', body }, subresource)
+      this.#existing.written(service, written)
+    } catch (error) {
+      if (error instanceof KubeError && error.code === 'NOT_FOUND') this.#existing.deleted(service, ref)
+      throw error
+    }
+  }
+
+  async #create(service: string, desired: Desired): Promise<void> {
+    const { kube, namespace } = this.#options
+    const { labels, owner, status } = desired
+    const known = this.#uncertain.has(service) ? await this.#find(labels) : undefined
+    if (known !== undefined) return this.#update(service, known, desired)
+    const { type, generateName } = this.#kind
+    const metadata = { name: '', generateName, namespace, labels: { ...labels }, ownerReferences: [owner] }
+    this.#uncertain.add(service)
+    const created = await kube.create(type, { metadata, spec: {} })
+    this.#uncertain.delete(service)
+    this.#existing.written(service, created)
+    await this.#patch(service, { name: created.metadata.name, namespace }, { status }, 'status')
+  }
+
+  async #find(labels: Desired['labels']): Promise<ServiceStatusResource | undefined> {
+    const { kube, namespace } = this.#options
+    const labelSelector = Object.entries(labels)
+      .map(([key, value]) => `${key}=${value}`)
+      .join(',')
+    const [found] = await kube.list(this.#kind.type, { namespace, labelSelector })
+    return found
+  }
+
+  async #deleteAll(service: string, objects: readonly ServiceStatusResource[]): Promise<void> {
+    for (const { metadata } of objects) {
+      const ref = { name: metadata.name, namespace: metadata.namespace }
+      try {
+        await this.#options.kube.delete(this.#kind.type, ref)
+      } catch (error) {
+        if (!(error instanceof KubeError && error.code === 'NOT_FOUND')) throw error
+      }
+      this.#existing.deleted(service, ref)
+    }
+  }
+}

@@ -1,0 +1,51 @@
+/** The desired content of a ServiceL2Status or ServiceBGPStatus. */
+import type { Hash } from '../../../core/election/index.ts'
+import type { KubeObject, ObjectMeta, OwnerReference } from '../../../core/object.ts'
+
+export const NODE_LABEL = 'metallb.io/node'
+export const NAME_LABEL = 'metallb.io/service-name'
+export const NAMESPACE_LABEL = 'metallb.io/service-namespace'
+
+/** The common fields of both kinds. */
+export interface ServiceStatusResource extends KubeObject {
+  spec?: Record<string, never>
+  status?: { node?: string; serviceName?: string; serviceNamespace?: string }
+}
+
+export interface Desired {
+  readonly labels: Readonly<Record<string, string>>
+  readonly owner: OwnerReference
+  readonly status: Required<NonNullable<ServiceStatusResource['status']>>
+}
+
+const LONGEST_LABEL = 63
+
+/** The node name, or its beginning and a hash if it is too long for a label value. */
+export function nodeLabel(node: string, hash: Hash): string {
+  if (node.length <= LONGEST_LABEL) return node
+  const digest = [...hash(node).subarray(0, 5)].map(byte => byte.toString(16).padStart(2, '0')).join('')
+  return `${node.slice(0, LONGEST_LABEL - 11)}-${digest}`
+}
+
+export function hasMetadata({ metadata }: ServiceStatusResource, { labels, owner }: Desired): boolean {
+  return ownedBy(metadata, owner) && Object.entries(labels).every(([key, value]) => metadata.labels?.[key] === value)
+}
+
+/** Null in the desired fields means absent. */
+export function hasStatus({ status = {} }: ServiceStatusResource, desired: Desired): boolean {
+  const known: Readonly<Record<string, unknown>> = { ...status }
+  return Object.entries(desired.status).every(
+    ([key, value]) => JSON.stringify(known[key] ?? null) === JSON.stringify(value),
+  )
+}
+
+/** The three names in the status cannot be changed once they are set. */
+export function canBecome({ status = {} }: ServiceStatusResource, { status: desired }: Desired): boolean {
+  return (['node', 'serviceName', 'serviceNamespace'] as const).every(
+    field => status[field] === undefined || status[field] === desired[field],
+  )
+}
+
+function ownedBy({ ownerReferences = [] }: ObjectMeta, owner: OwnerReference): boolean {
+  return ownerReferences.length === 1 && ownerReferences[0]!.uid === owner.uid
+}

@@ -1,0 +1,55 @@
+/** BGP routers and the sessions with them, as the speakers describe them. */
+import { type NeighborState, stateWord } from '../../control/speaker/bgp/index.ts'
+import type { Cluster } from '../explain/index.ts'
+import type { RouterRow, SessionRow } from './model.ts'
+import { byNumber } from './nodes.ts'
+
+/** The sessions of one node, or why they are not known. */
+export interface RouterSessions {
+  readonly node: string
+  readonly neighbors: readonly NeighborState[] | Error
+  /** When the speaker answered, in milliseconds since 1970. */
+  readonly at: number
+}
+
+export function routerRows({ snapshot: { peers = [] } }: Cluster): RouterRow[] {
+  return peers
+    .map(({ metadata, spec }) => ({
+      id: metadata.name,
+      address: spec?.peerAddress ?? spec?.interface ?? '',
+      asn: String(spec?.peerASN ?? spec?.dynamicASN ?? ''),
+    }))
+    .sort((a, b) => byNumber(a.id, b.id))
+}
+
+export function silentIn(sessions: readonly RouterSessions[]): string[] {
+  return sessions.flatMap(({ node, neighbors }) => (neighbors instanceof Error ? `${node}: ${neighbors.message}` : []))
+}
+
+export function sessionRows(sessions: readonly RouterSessions[]): SessionRow[] {
+  return sessions
+    .flatMap(({ node, neighbors, at }) =>
+      neighbors instanceof Error ? [] : neighbors.map(one => rowOf(node, one, at)),
+    )
+    .sort((a, b) => byNumber(a.id, b.id))
+}
+
+function rowOf(node: string, one: NeighborState, at: number): SessionRow {
+  const { name, address, port, vrf = '', state, upMs, lastClose, missing, prefixesTold, prefixesWanted } = one
+  const isUp = state === 'established'
+  const ago = isUp ? upMs : lastClose?.agoMs
+  const why = isUp ? lastClose?.reason : (missing ?? lastClose?.reason)
+  return {
+    id: [node, name, address, port, vrf].join(' '),
+    ...{ node, router: name, address },
+    state: isUp ? 'up' : state === 'unknown' ? 'unknown' : 'down',
+    ...{ word: stateWord(state), sent: prefixesTold, wanted: prefixesWanted },
+    ...(ago !== undefined && { since: toSeconds(at - ago) }),
+    ...(why !== undefined && { why }),
+  }
+}
+
+/** An answer takes a moment, so two of them differ by some milliseconds about the same event. */
+function toSeconds(ms: number): number {
+  return Math.round(ms / 2000) * 2000
+}
