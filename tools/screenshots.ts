@@ -1,6 +1,6 @@
 // Makes the pictures of docs/images from a lab: npm run screenshots
 import { mkdirSync } from 'node:fs'
-import { answerRequest } from '../src/apps/cli/lab-requests.ts'
+import { answerRequest } from '../src/apps/cli/lab/requests.ts'
 import { serveRequests, startLab } from '../src/lab/index.ts'
 import { openConsole } from '../test/e2e/browser.ts'
 import { serveDemo, serviceYaml } from '../test/e2e/harness.ts'

@@ -13,7 +13,7 @@ interface Program {
 
 const PROGRAMS: Readonly<Record<CommandName, () => Promise<Program>>> = {
   async bundle() {
-    const { BUNDLE, bundleCommand } = await import('./cli/bundle.ts')
+    const { BUNDLE, bundleCommand } = await import('./cli/bundle/command.ts')
     return { description: BUNDLE, main: bundleCommand }
   },
   async completion() {
@@ -21,7 +21,7 @@ const PROGRAMS: Readonly<Record<CommandName, () => Promise<Program>>> = {
     return { description: COMPLETION, main: completionCommand }
   },
   async convert() {
-    const { CONVERT, convertCommand } = await import('./cli/convert.ts')
+    const { CONVERT, convertCommand } = await import('./cli/convert/command.ts')
     return { description: CONVERT, main: convertCommand }
   },
   async demo() {
@@ -29,23 +29,23 @@ const PROGRAMS: Readonly<Record<CommandName, () => Promise<Program>>> = {
     return { description: DEMO, main: demoCommand }
   },
   async diagnose() {
-    const { DIAGNOSE, diagnoseCommand } = await import('./cli/diagnose.ts')
+    const { DIAGNOSE, diagnoseCommand } = await import('./cli/diagnose/command.ts')
     return { description: DIAGNOSE, main: diagnoseCommand }
   },
   async drain() {
-    const { DRAIN, drainCommand } = await import('./cli/drain.ts')
+    const { DRAIN, drainCommand } = await import('./cli/maintenance/drain.ts')
     return { description: DRAIN, main: drainCommand }
   },
   async explain() {
-    const { EXPLAIN, explainCommand } = await import('./cli/explain.ts')
+    const { EXPLAIN, explainCommand } = await import('./cli/explain/command.ts')
     return { description: EXPLAIN, main: explainCommand }
   },
   async lab() {
-    const { LAB, labCommand } = await import('./cli/lab.ts')
+    const { LAB, labCommand } = await import('./cli/lab/command.ts')
     return { description: LAB, main: labCommand }
   },
   async move() {
-    const { MOVE, moveCommand } = await import('./cli/move.ts')
+    const { MOVE, moveCommand } = await import('./cli/maintenance/move.ts')
     return { description: MOVE, main: moveCommand }
   },
   async plan() {
@@ -57,7 +57,7 @@ const PROGRAMS: Readonly<Record<CommandName, () => Promise<Program>>> = {
     return { description: PROBE, main: probeCommand }
   },
   async show() {
-    const { SHOW, showCommand } = await import('./cli/show.ts')
+    const { SHOW, showCommand } = await import('./cli/show/command.ts')
     return { description: SHOW, main: showCommand }
   },
   async ui() {
@@ -65,11 +65,11 @@ const PROGRAMS: Readonly<Record<CommandName, () => Promise<Program>>> = {
     return { description: UI, main: uiCommand }
   },
   async undrain() {
-    const { UNDRAIN, undrainCommand } = await import('./cli/drain.ts')
+    const { UNDRAIN, undrainCommand } = await import('./cli/maintenance/drain.ts')
     return { description: UNDRAIN, main: undrainCommand }
   },
   async validate() {
-    const { VALIDATE, validateCommand } = await import('./cli/validate.ts')
+    const { VALIDATE, validateCommand } = await import('./cli/validate/command.ts')
     return { description: VALIDATE, main: validateCommand }
   },
 }

@@ -204,8 +204,9 @@ test('BOTH and CODE include every file with API requests', () => {
   const checked = filesOf(...BOTH, ...CODE.controller, ...CODE.speaker, ...REMOVAL)
   // test/cluster runs the operator and the return path with their Roles.
   const withRequests = filesOf(
-    'src/{control,adapters}/*.ts',
-    'src/{control,adapters}/!(operator|return-path)/**/*.ts',
+    'src/adapters/**/*.ts',
+    'src/control/{controller,shared}/**/*.ts',
+    'src/control/speaker/{*.ts,!(return-path)/**/*.ts}',
     'src/apps/{controller,speaker}/*.ts',
     'src/apps/*.ts',
   ).filter(file => [INFORMERS, CALLS].some(pattern => readFileSync(file, 'utf8').search(pattern) >= 0))

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { request } from 'node:http'
 import { after, before, describe, test } from 'node:test'
-import { answerRequest } from '../../src/apps/cli/lab-requests.ts'
+import { answerRequest } from '../../src/apps/cli/lab/requests.ts'
 import { type Lab, serveRequests, startLab } from '../../src/lab/index.ts'
 import { BIRD, Bird } from '../interop/bird.ts'
 import { whyNotInstalled } from '../skip.ts'

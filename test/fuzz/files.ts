@@ -3,8 +3,8 @@ import assert from 'node:assert/strict'
 import fc from 'fast-check'
 import { UnreadableFile } from '../../src/apps/cli/file-text.ts'
 import { parseObjects } from '../../src/apps/cli/files.ts'
-import { check } from '../../src/apps/cli/validate-check.ts'
-import { verdictJson, verdictText } from '../../src/apps/cli/validate-print.ts'
+import { check } from '../../src/apps/cli/validate/check.ts'
+import { verdictJson, verdictText } from '../../src/apps/cli/validate/print.ts'
 
 const token = fc.constantFrom(
   ...[

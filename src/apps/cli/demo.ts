@@ -12,9 +12,9 @@ import {
   withRightsForNewLab,
 } from '../../lab/index.ts'
 import { type Description, EXIT, type Flags, parseCommand, UsageError, usageOf } from './command.ts'
-import { parseNodes } from './lab.ts'
-import { ensureReachable, openPage } from './lab-page.ts'
-import { answerRequest, kubectlHint } from './lab-requests.ts'
+import { parseNodes } from './lab/command.ts'
+import { ensureReachable, openPage } from './lab/page.ts'
+import { answerRequest, kubectlHint } from './lab/requests.ts'
 import { ownCommand } from './own-command.ts'
 
 const NAME = 'demo'

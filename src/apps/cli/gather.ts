@@ -13,7 +13,7 @@ import {
 } from '../../inspect/explain/index.ts'
 import { type KubeApi, KubeError } from '../../ports/index.ts'
 import { STATE_PATH } from '../speaker/state.ts'
-import { openBundle } from './bundle-file.ts'
+import { openBundle } from './bundle/file.ts'
 import { leaseTroubleIn } from './controller-lease.ts'
 import { readObjectFiles } from './files.ts'
 import { installationIn, installationsBeside } from './installation.ts'

@@ -6,9 +6,9 @@ import { join } from 'node:path'
 import { after, test } from 'node:test'
 import { parseAllDocuments, stringify } from 'yaml'
 import { captureOutput } from '../../testing/captured-output.ts'
-import { convertCommand } from './convert.ts'
+import { convertCommand } from './convert/command.ts'
 import { planCommand } from './plan.ts'
-import { validateCommand } from './validate.ts'
+import { validateCommand } from './validate/command.ts'
 
 const directory = mkdtempSync(join(tmpdir(), 'saved-files-'))
 after(() => rmSync(directory, { recursive: true }))

@@ -1,6 +1,6 @@
 /** The words of FRR's vtysh that make sense for a speaker with BGP sessions of its own. Each may be shortened, as in vtysh. */
 
-import { knownNeighbors, ofNeighbor, type View, viewJson, viewNamed, viewText } from '../cli/show-views.ts'
+import { knownNeighbors, ofNeighbor, type View, viewJson, viewNamed, viewText } from '../cli/show/views.ts'
 import type { SpeakerSessions } from '../speaker/state.ts'
 
 /** Returns the output. @throws Unknown */

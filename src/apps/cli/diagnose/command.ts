@@ -1,0 +1,124 @@
+/** `metallbctl diagnose`: names the first problem of a Service, a node, a peer or the configuration. */
+
+import { ANY_ENDPOINT } from '../../../control/speaker/probe/index.ts'
+import { parseAddress } from '../../../core/ip/index.ts'
+import { type Diagnosis, diagnoseService, type Gathered } from '../../../inspect/diagnose/index.ts'
+import { controllerTrouble } from '../../../inspect/explain/index.ts'
+import { type Command, EXIT, type Flags, type Given, UsageError } from '../command.ts'
+import { DECISION_FLAGS, decisionOptions } from '../decision-flags.ts'
+import { secondsOf } from '../duration.ts'
+import { Failed } from '../failure.ts'
+import { type Facts, gatherFacts } from '../gather.ts'
+import { podEndpoints } from '../pod-endpoints.ts'
+import { probePath } from '../probes.ts'
+import { runCommand } from '../run-command.ts'
+import { subjectOf } from '../service-name.ts'
+import { CLUSTER, FILES, INSTALLATION, OUTPUT, SPEAKERS } from '../shared-flags.ts'
+import { webhookTroubleIn } from '../webhook-check.ts'
+import { diagnosisJson, diagnosisText } from './text.ts'
+import { TOPICS } from './topics.ts'
+import { watchService } from './watch.ts'
+
+const FLAGS = {
+  namespace: { type: 'string', short: 'n', value: 'NAME', help: 'namespace of the Service; otherwise that of MetalLB' },
+  client: { type: 'string', value: 'ADDRESS', help: 'a client that cannot connect: checks the route back to it' },
+  passive: {
+    type: 'boolean',
+    default: false,
+    help: 'no active tests: no ARP requests, no connections, no dry run of the webhook',
+  },
+  'any-endpoint': {
+    type: 'boolean',
+    default: false,
+    help: 'let speakers also connect to endpoints that are neither Pods nor nodes',
+  },
+  watch: { type: 'boolean', short: 'w', default: false, help: 'print what changes about the Service, until Ctrl-C' },
+  for: { type: 'string', value: 'DURATION', help: 'with --watch: end after this time, e.g. 10m' },
+  ...FILES,
+  ...INSTALLATION,
+  ...CLUSTER,
+  ...SPEAKERS,
+  ...DECISION_FLAGS,
+  ...OUTPUT,
+} as const satisfies Flags
+
+type Values = Given<typeof FLAGS>['values']
+
+/** 0: nothing fails; 1: something does, or it does not exist; 2: something could not be found out; 3: usage; 4: no cluster. */
+export const DIAGNOSE: Command<typeof FLAGS> = {
+  name: 'diagnose',
+  forms: [
+    'service NAMESPACE/NAME [--client ADDRESS]',
+    'service NAMESPACE/NAME --watch [--for DURATION]',
+    'service NAMESPACE/NAME -f FILE|DIR|-…',
+    'node NAME',
+    'peer NAME',
+    'config',
+  ],
+  words: ['service', ...Object.keys(TOPICS)],
+  flags: FLAGS,
+  async run({ values, positionals }) {
+    if (values.watch) return await watch(positionals, values)
+    const diagnosis = await diagnose(positionals, values)
+    process.stdout.write(values.output === 'json' ? diagnosisJson(diagnosis) : diagnosisText(diagnosis))
+    return exitCodeOf(diagnosis)
+  },
+}
+
+export const diagnoseCommand = (args: readonly string[]) => runCommand(DIAGNOSE, args)
+
+/** For intermittent problems. 0: nothing changed; 1: something did. */
+async function watch(words: readonly string[], values: Values): Promise<number> {
+  if (values.file !== undefined) throw new UsageError('--watch needs a running cluster, and takes no files')
+  const { key, installation } = subjectOf(words, values)
+  const end = new AbortController()
+  process.once('SIGINT', () => end.abort())
+  const signal =
+    values.for === undefined
+      ? end.signal
+      : AbortSignal.any([end.signal, AbortSignal.timeout(secondsOf('for', values.for) * 1000)])
+  return (await watchService(values, key, installation, signal)) === 0 ? EXIT.ok : EXIT.failed
+}
+
+async function diagnose(words: readonly string[], values: Values): Promise<Diagnosis> {
+  const [topic = '', name, ...more] = words
+  if (!Object.hasOwn(TOPICS, topic)) return await aboutService(words, values)
+  if (more.length > 0) throw new UsageError(`diagnose ${words.join(' ')}: one name at a time`)
+  if (values.file !== undefined) throw new UsageError(`diagnose ${topic} asks a running cluster, and takes no files`)
+  return await TOPICS[topic as keyof typeof TOPICS](name, values)
+}
+
+async function aboutService(words: readonly string[], values: Values): Promise<Diagnosis> {
+  const { key, installation } = subjectOf(words, values)
+  const { client, passive } = values
+  if (client !== undefined && parseAddress(client) === undefined)
+    throw new UsageError(`--client ${client}: not an IP address`)
+  const { live, ...facts } = await gatherFacts(values, key, installation)
+  const tested = live && !passive ? await runTests(key, facts, live, values) : {}
+  const gathered = { ...facts, ...tested, isLive: live !== undefined, ...(client && { client }) }
+  const diagnosis = diagnoseService(gathered, key, decisionOptions(values))
+  if (!('namesakes' in diagnosis)) return diagnosis
+  const others = diagnosis.namesakes.length === 0 ? '' : `, but ${diagnosis.namesakes.join(', ')}`
+  throw new Failed(`there is no Service ${key}${others}`)
+}
+
+/** Runs active tests: probes by the speakers, and a dry run that calls the webhook. */
+async function runTests(
+  key: string,
+  { cluster, answers }: Facts,
+  { access, kube, namespace }: NonNullable<Facts['live']>,
+  values: Values,
+): Promise<Pick<Gathered, 'cluster' | 'probes'>> {
+  const endpoints = values['any-endpoint'] ? [ANY_ENDPOINT] : await podEndpoints(key, cluster, kube)
+  const asking = { access, values, endpoints, pods: cluster.pods ?? [], nodes: cluster.snapshot.nodes }
+  const [probes, webhookTrouble] = await Promise.all([
+    probePath(key, values.client, answers, asking),
+    controllerTrouble(cluster) === undefined ? webhookTroubleIn(access, namespace) : undefined,
+  ])
+  return { probes, cluster: { ...cluster, ...(webhookTrouble !== undefined && { webhookTrouble }) } }
+}
+
+function exitCodeOf({ verdict: { status } }: Diagnosis): number {
+  if (status === 'fail') return EXIT.failed
+  return status === 'unknown' ? EXIT.unknown : EXIT.ok
+}

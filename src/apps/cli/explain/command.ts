@@ -1,0 +1,43 @@
+/** `metallbctl explain service NS/NAME`: the decisions of controller and speakers, with their reasons. */
+import { type Explanation, explainService, hasRouter } from '../../../inspect/explain/index.ts'
+import { type Command, EXIT, type Flags } from '../command.ts'
+import { DECISION_FLAGS, decisionOptions } from '../decision-flags.ts'
+import { gatherFacts } from '../gather.ts'
+import { runCommand } from '../run-command.ts'
+import { subjectOf } from '../service-name.ts'
+import { CLUSTER, FILES, INSTALLATION, OUTPUT, SPEAKERS } from '../shared-flags.ts'
+import { explanationJson, explanationText } from './text.ts'
+
+const FLAGS = {
+  namespace: { type: 'string', short: 'n', value: 'NAME', help: 'namespace of the Service' },
+  ...FILES,
+  ...INSTALLATION,
+  ...CLUSTER,
+  ...SPEAKERS,
+  ...DECISION_FLAGS,
+  ...OUTPUT,
+} as const satisfies Flags
+
+/** Exit codes: 0 the Service has an address and is announced; 1 it is not; 2 a file is not readable; 3 usage; 4 no cluster. */
+export const EXPLAIN: Command<typeof FLAGS> = {
+  name: 'explain',
+  forms: ['service NAMESPACE/NAME', 'service NAME -n NAMESPACE', 'service NAMESPACE/NAME -f FILE|DIR|-…'],
+  words: ['service'],
+  flags: FLAGS,
+  async run({ values, positionals }) {
+    const { key, installation } = subjectOf(positionals, values)
+    const { cluster, answers } = await gatherFacts(values, key, installation)
+    const explanation = explainService(cluster, key, decisionOptions(values), answers)
+    process.stdout.write(values.output === 'json' ? explanationJson(explanation) : explanationText(explanation, key))
+    return works(explanation) ? EXIT.ok : EXIT.failed
+  },
+}
+
+export const explainCommand = (args: readonly string[]) => runCommand(EXPLAIN, args)
+
+function works(explanation: Explanation): boolean {
+  if (explanation.kind !== 'explained') return false
+  const { allocation, layer2, bgp, views } = explanation
+  const announced = layer2.announcers.nodes.length > 0 || bgp.nodes.some(row => hasRouter(row, views))
+  return allocation.addresses.length > 0 && announced
+}

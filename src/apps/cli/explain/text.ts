@@ -1,0 +1,154 @@
+/** What `metallbctl explain` prints. */
+
+import { style, table } from '../../../adapters/system/terminal.ts'
+import type { BgpNodeExplanation, NodeExplanation } from '../../../core/announcement/index.ts'
+import { formatProblem } from '../../../core/config/index.ts'
+import { formatAddress } from '../../../core/ip/index.ts'
+import { formatReason, type Reason } from '../../../core/reason.ts'
+import {
+  announcedFrom,
+  type Explained,
+  type Explanation,
+  hasRouter,
+  type ServiceView,
+  type StaleProcess,
+  type WithSource,
+} from '../../../inspect/explain/index.ts'
+
+export function explanationText(explanation: Explanation, key: string): string {
+  switch (explanation.kind) {
+    case 'no such service':
+      return `Service ${key}: there is no such Service${othersText(explanation.namesakes)}\n`
+    case 'invalid configuration': {
+      const { problems, views, stale } = explanation
+      const first = `Service ${key}: the configuration is not valid, so the last valid one stays in force:`
+      const lines = [
+        first,
+        ...problems.map(problem => `  ${formatProblem(problem)}`),
+        ...staleLines(views, stale),
+        ...speakerLines(views),
+      ]
+      return `${lines.join('\n')}\n`
+    }
+    case 'explained':
+      return explainedText(explanation)
+  }
+}
+
+function othersText(namesakes: readonly string[]): string {
+  return namesakes.length === 0 ? '' : `, but ${namesakes.join(', ')}`
+}
+
+function explainedText(explained: Explained): string {
+  const { service, allocation, controller, layer2, bgp, reported, views, stale, assumptions } = explained
+  const lines = [style(`Service ${service.key}`, 'bold'), '', `Address: ${allocation.summary}`]
+  lines.push(...allocation.reasons.map(reason => `  ${formatReason(reason)}`))
+  if (allocation.sharedWith.length > 0) lines.push(`  shared with ${allocation.sharedWith.join(', ')}`)
+  if (controller) lines.push('', `Controller: not working: ${formatReason(controller)}`)
+  lines.push('', `Layer 2: ${layer2.announcers.summary}`, ...reasonsOrRows(layer2.refused, layer2.nodes, nodeRow))
+  lines.push(`  ServiceL2Status: ${reported.length === 0 ? 'no node reports it' : `${reported.join(', ')} reports it`}`)
+  if (bgp.configured) {
+    const rowOf = (row: WithSource<BgpNodeExplanation>) => bgpRow(row, views)
+    lines.push('', `BGP: ${bgpHeadline(bgp.nodes, views)}`, ...reasonsOrRows(bgp.refused, bgp.nodes, rowOf))
+  }
+  lines.push(...staleLines(views, stale))
+  if (assumptions.length > 0) lines.push('', 'Not known:', ...assumptions.map(assumption => `  ${assumption}`))
+  return `${lines.join('\n')}\n`
+}
+
+/** Without a valid configuration only the speakers know what is announced. */
+function speakerLines(views: readonly ServiceView[]): string[] {
+  const verdicts = views.flatMap(({ verdict }) => verdict ?? [])
+  const layer2 = verdicts.map(({ layer2 }): WithSource<NodeExplanation> => ({ ...layer2, by: 'speaker' }))
+  const bgp = verdicts.map(({ bgp }): WithSource<BgpNodeExplanation> => ({ ...bgp, by: 'speaker' }))
+  if (verdicts.length === 0) return ['', 'Not known: what the speakers announce, because none answered']
+  return [
+    ...['', `Layer 2: ${headline(layer2)}`, ...reasonsOrRows([], layer2, nodeRow)],
+    ...['', `BGP: ${bgpHeadline(bgp, views)}`, ...reasonsOrRows([], bgp, row => bgpRow(row, views))],
+  ]
+}
+
+/** If no node announces for a common reason, that reason replaces the table of nodes. */
+function reasonsOrRows<R extends { announces: boolean }>(
+  refused: readonly Reason[],
+  rows: readonly R[],
+  rowOf: (row: R) => string[],
+): string[] {
+  const isRefused = refused.length > 0 && !rows.some(({ announces }) => announces)
+  if (isRefused) return refused.map(reason => `  ${formatReason(reason)}`)
+  return rows.length === 0 ? [] : [table(rows.map(rowOf), '  ')]
+}
+
+function headline(rows: readonly { node: string; announces: boolean }[]): string {
+  const owners = rows.filter(({ announces }) => announces).map(({ node }) => node)
+  return announcedFrom(owners)
+}
+
+/** Without a BGP session a node announces to nobody, so it does not count. */
+function bgpHeadline(rows: readonly WithSource<BgpNodeExplanation>[], views: readonly ServiceView[]): string {
+  const advertising = rows.filter(row => hasRouter(row, views))
+  return advertising.length === 0 && rows.some(({ announces }) => announces)
+    ? 'not advertised to any BGP peer'
+    : headline(advertising)
+}
+
+function nodeRow({
+  node,
+  announces,
+  reasons,
+}: WithSource<Pick<NodeExplanation, 'node' | 'announces' | 'reasons'>>): string[] {
+  const decision = announces ? style('announces', 'green') : style('does not', 'red')
+  return [node, decision, reasons.map(reasonText).join('; ')]
+}
+
+function bgpRow(row: WithSource<BgpNodeExplanation>, views: readonly ServiceView[]): string[] {
+  const [node, decision, why] = nodeRow(row) as [string, string, string]
+  const sessions = views.find(view => view.node === row.node)?.sessions ?? []
+  const peers = row.announces ? [`to ${row.peers.map(peer => peerText(peer, sessions)).join(', ') || 'nobody'}`] : []
+  return [node, decision, [why, ...peers, ...row.warnings.map(reasonText)].join('; ')]
+}
+
+/** The peer, with the reasons why it does not get all routes. */
+function peerText(name: string, sessions: ServiceView['sessions']): string {
+  const session = sessions.find(({ peer }) => peer === name)
+  if (session === undefined) return name
+  const { state, why, notSent } = session
+  const down = state === 'established' ? [] : [`session is ${state}${why === undefined ? '' : `: ${why}`}`]
+  const problems = [...down, ...notSent]
+  return problems.length === 0 ? name : `${name} (${problems.join('; ')})`
+}
+
+/** Processes that use an older configuration than the cluster has. Those with the same one share a paragraph. */
+function staleLines(views: readonly ServiceView[], stale: readonly StaleProcess[]): string[] {
+  const groups = new Map<string, string[]>()
+  const add = (process: string, ...lines: string[]) =>
+    void groups.set(lines.join('\n'), [...(groups.get(lines.join('\n')) ?? []), process])
+  const refusals = (text: string) => text.split('\n').map(why => `  refused: ${why}`)
+  for (const { node, configuration } of views) {
+    const { since, refused, differs } = configuration
+    if (refused === undefined) continue
+    const current = since === undefined ? 'none is valid yet' : `the last valid one is of ${since}`
+    add(`speaker-${node}`, current, ...differs.map(change => `  changed since: ${change}`), ...refusals(refused))
+  }
+  for (const { process, since, refused } of stale)
+    add(process, `not the newest one${since === undefined ? '' : `, since ${since}`}`, ...refusals(refused))
+  return [...groups].flatMap(([text, names]) => ['', ...`Configuration of ${names.join(', ')}: ${text}`.split('\n')])
+}
+
+function reasonText(reason: Reason): string {
+  return `${reason.code}: ${formatReason(reason)}`
+}
+
+/** Addresses become text. Everything else is printed as the decisions return it. */
+export function explanationJson(explanation: Explanation): string {
+  if (explanation.kind !== 'explained') return `${JSON.stringify(explanation, null, 2)}\n`
+  const { service, allocation, layer2 } = explanation
+  const addresses = (list: Explained['allocation']['addresses']) => list.map(formatAddress)
+  const body = {
+    ...explanation,
+    service: service.key,
+    allocation: { ...allocation, addresses: addresses(allocation.addresses), next: addresses(allocation.next) },
+    layer2: { ...layer2, addresses: addresses(layer2.addresses) },
+  }
+  return `${JSON.stringify(body, null, 2)}\n`
+}

@@ -1,0 +1,74 @@
+/** Lets the page of `metallbctl ui` use a lab: of this process, or of another one. */
+import { sha256 } from '../../../adapters/system/hash.ts'
+import { nodes } from '../../../api/index.ts'
+import {
+  ask,
+  Host,
+  holderOf,
+  inUserNamespace,
+  type Lab,
+  labDirectory,
+  planLab,
+  report,
+  watchLanes,
+} from '../../../lab/index.ts'
+import type { KubeApi } from '../../../ports/index.ts'
+import { runConsole } from '../../console/console.ts'
+import type { LabControls } from '../../console/lab-routes.ts'
+import { UsageError } from '../command.ts'
+import { Failed } from '../failure.ts'
+import { openCluster } from '../live.ts'
+import { SPEAKERS } from '../shared-flags.ts'
+import { answerRequest } from './requests.ts'
+
+export function controlsOf(lab: Lab): LabControls {
+  return {
+    nodes: lab.plan.nodes.map(({ name }) => name),
+    request: (verb, args) => answerRequest(lab, { verb, args }),
+    watch: (address, send) => watchLanes(lab, address, send),
+  }
+}
+
+/** Of a lab that `metallbctl lab up` has started. */
+export async function controlsOfRunning(name: string, kube: Pick<KubeApi, 'list'>): Promise<LabControls> {
+  const { length } = await kube.list(nodes)
+  const [plan, dir] = [planLab(name, length), labDirectory(name)]
+  const client = new Host(plan.client)
+  return {
+    nodes: plan.nodes.map(({ name }) => name),
+    request: (verb, args) => ask(dir, { verb, args }),
+    watch: (address, send) => watchLanes({ plan, dir, client }, address, send),
+  }
+}
+
+/** The kubeconfig of a running lab. @throws UsageError, Failed */
+export function kubeconfigOf(name: string): string {
+  planLab(name, 1)
+  if (holderOf(name) === undefined)
+    throw new UsageError(`no lab '${name}' is running: start one with 'metallbctl lab up --name ${name}'`)
+  ensureReachable()
+  return `${labDirectory(name)}/kubeconfig`
+}
+
+/** A browser of this machine is outside of the namespace. @throws Failed */
+export function ensureReachable(): void {
+  if (process.getuid?.() !== 0 || inUserNamespace())
+    throw new Failed(
+      'only root can open the page of a lab: other users have the lab in a network that browsers do not reach',
+    )
+}
+
+/** Shows a lab of this process until the signal. Resolves when the page can be opened. */
+export async function openPage(lab: Lab, signal: AbortSignal): Promise<void> {
+  const { access, kube } = await openCluster(lab.kubeconfig)
+  const speakers = { port: SPEAKERS.port.default, 'insecure-skip-speaker-tls-verify': false }
+  const options = { hash: sha256, lbClass: '', ignoreExcludeLb: false }
+  await new Promise<void>((resolve, reject) => {
+    const onAddress = (url: string) => {
+      void report(`\nOpen ${url}`)
+      resolve()
+    }
+    const given = { kube, access, speakers, options, namespace: 'metallb-system', lab: controlsOf(lab), port: 0 }
+    runConsole({ ...given, onAddress }, signal).catch(reject)
+  })
+}

@@ -1,0 +1,43 @@
+/** Prints what `drain`, `undrain` and `move` change. */
+import { style, table } from '../../../adapters/system/terminal.ts'
+import { counted, type Move, type Progress, type Route, shortList } from '../../../inspect/maintenance/index.ts'
+
+const MOST_ROWS = 10
+
+/** Reasons quote annotations and the answers of speakers, whose control characters must not reach the terminal. */
+export function plain(text: string): string {
+  return text.replace(/[\p{Cc}\p{Cf}]/gu, '?')
+}
+
+/** Empty if nothing changes. */
+export function changesText({ moves, stays, routes }: Omit<Progress, 'outcome'>): string {
+  const moving = moves.map(({ service, addresses, from, to }) => {
+    return [service, addresses.join(', '), `${from.join(', ') || 'no node'} -> ${to}`]
+  })
+  const staying = stays.map(({ service, addresses, why }) => [service, addresses.join(', '), why])
+  const rowsOf = (wanted: (route: Route) => boolean) => routes.filter(wanted).map(({ prefix }) => [prefix])
+  const lowered = rowsOf(route => route.gracefulShutdown)
+  const inUse = rowsOf(route => route.staysInUse)
+  const restored = rowsOf(route => !route.gracefulShutdown)
+  return [
+    section(`Layer 2, moving: ${targetsOf(moves)}`, moving),
+    section(`Layer 2, staying because no other node can take over: ${counted(stays.length, 'Service')}`, staying),
+    section(`BGP, with GRACEFUL_SHUTDOWN: ${counted(lowered.length, 'route')}`, lowered),
+    section(`BGP, still in use because no other node has a better one: ${counted(inUse.length, 'route')}`, inUse),
+    section(`BGP, without GRACEFUL_SHUTDOWN: ${counted(restored.length, 'route')}`, restored),
+  ].join('')
+}
+
+/** `2 Services to node2, 1 Service to node3`. */
+function targetsOf(moves: readonly Move[]): string {
+  const targets = [...new Set(moves.map(({ to }) => to))].sort()
+  const countOf = (node: string) => moves.filter(({ to }) => to === node).length
+  return shortList(targets.map(node => `${counted(countOf(node), 'Service')} to ${node}`))
+}
+
+function section(title: string, rows: readonly (readonly string[])[]): string {
+  if (rows.length === 0) return ''
+  const shown = rows.slice(0, MOST_ROWS).map(row => row.map(plain))
+  const more = rows.length > MOST_ROWS ? `  and ${rows.length - MOST_ROWS} more (-o json lists all)\n` : ''
+  return `${style(plain(title), 'bold')}\n${table(shown, '  ')}\n${more}`
+}

@@ -1,0 +1,69 @@
+/** `metallbctl show bgp`: asks each speaker for its BGP and BFD sessions. */
+import { pods } from '../../../api/index.ts'
+import { KubeError } from '../../../ports/index.ts'
+import type { SpeakerSessions } from '../../speaker/state.ts'
+import { type Command, EXIT, type Flags, type Given, UsageError } from '../command.ts'
+import { Failed } from '../failure.ts'
+import { installationIn } from '../installation.ts'
+import { openCluster } from '../live.ts'
+import { runCommand } from '../run-command.ts'
+import { CLUSTER, INSTALLATION_ONLY, OUTPUT, SPEAKERS } from '../shared-flags.ts'
+import { readSessions } from '../speaker-answers.ts'
+import { askSpeakers } from '../speakers.ts'
+import { knownNeighbors, ofNeighbor, type View, viewJson, viewNamed, viewText } from './views.ts'
+
+const FLAGS = {
+  node: { type: 'string', value: 'NAME', help: 'ask only the speaker on this node' },
+  ...INSTALLATION_ONLY,
+  ...CLUSTER,
+  ...SPEAKERS,
+  ...OUTPUT,
+} as const satisfies Flags
+
+type Values = Given<typeof FLAGS>['values']
+
+/**
+ * Exit codes: 0 shown; 1 no such neighbor or node; 3 usage; 4 the cluster or one of the speakers does not answer. The answers of the
+ * other speakers are shown.
+ */
+export const SHOW: Command<typeof FLAGS> = {
+  name: 'show',
+  forms: ['bgp summary|neighbor [ADDRESS]|ipv4|ipv6|running-config|bfd'],
+  words: ['bgp', 'summary', 'neighbor', 'ipv4', 'ipv6', 'running-config', 'bfd'],
+  flags: FLAGS,
+  async run({ values, positionals: words }) {
+    if (words.length === 0) throw new UsageError('give the topic bgp and at most one view')
+    // Also without `bgp`, and `bfd peers`, as people type them for FRR.
+    const [what = 'summary', ...rest] = words[0] === 'bgp' ? words.slice(1) : words
+    const view = viewNamed(what)
+    if (typeof view === 'string') throw new UsageError(view)
+    const [neighbor, ...more] = view.name === 'bfd' && 'peers'.startsWith(rest[0] ?? '') ? rest.slice(1) : rest
+    if (more.length > 0) throw new UsageError('give the topic bgp and at most one view')
+    if (neighbor !== undefined && view.name !== 'neighbors') throw new UsageError(`bgp ${what} ${neighbor}: unknown`)
+    return show(view, neighbor, values)
+  },
+}
+
+export const showCommand = (args: readonly string[]) => runCommand(SHOW, args)
+
+async function show(view: View, neighbor: string | undefined, values: Values): Promise<number> {
+  const { node, output } = values
+  const { access, kube } = await openCluster(values)
+  const namespace = await installationIn(values['metallb-namespace'] ?? values.namespace, kube)
+  const speakers = (await kube.list(pods, { namespace })).filter(
+    ({ spec }) => node === undefined || spec?.nodeName === node,
+  )
+  const answers = await askSpeakers(speakers, access, values, readSessions)
+  const on = node === undefined ? '' : ` on node ${node}`
+  if (answers.length === 0) throw new Failed(`no speaker pod in namespace ${namespace}${on}`)
+  const silent = answers.flatMap(({ node: name, state }) =>
+    state instanceof KubeError ? `speaker on node ${name}: ${state.message}` : [],
+  )
+  const states = answers.flatMap(({ state }): SpeakerSessions[] => (state instanceof KubeError ? [] : [state]))
+  const shown = ofNeighbor(states, neighbor)
+  if (shown.length === 0 && silent.length > 0) throw new KubeError('NETWORK', silent.join('\n'))
+  if (shown.length === 0) throw new Failed(`no neighbor ${neighbor}${on}, only ${knownNeighbors(states)}`)
+  process.stdout.write(output === 'json' ? viewJson(view, shown) : viewText(view, shown))
+  if (silent.length > 0) process.stderr.write(`metallbctl show: ${silent.join('\n')}\n`)
+  return silent.length > 0 ? EXIT.unreachable : EXIT.ok
+}

@@ -1,0 +1,193 @@
+/** Checks a set of objects. Returns all problems with their places, and the resulting configuration. */
+import {
+  type BGPPeerV1Beta1Resource,
+  checkSchema,
+  groupObjects,
+  isOurs,
+  lintConfig,
+  type ParseOptions,
+  parseConfig,
+  toV1Beta2,
+} from '../../../api/index.ts'
+import { usedRanges } from '../../../control/shared/cluster-use/index.ts'
+import { clusterUseProblems } from '../../../core/allocator/index.ts'
+import type { Config, Problem } from '../../../core/config/index.ts'
+import type { KubeObject } from '../../../core/object.ts'
+import type { FileObject } from '../files.ts'
+import { causeIn } from '../line-causes.ts'
+import type { Part, Place } from '../places.ts'
+
+/** An object of a file, or of a cluster. Only those of files have places. */
+export type Checked = Pick<FileObject, 'object'> & Partial<FileObject>
+
+export interface PlacedProblem extends Problem {
+  readonly place?: Place
+}
+
+export interface Verdict {
+  readonly valid: boolean
+  /** In the order of files and lines. Problems without a place come last. */
+  readonly problems: readonly PlacedProblem[]
+  /** Present when valid. */
+  readonly config?: Config
+  /** Parts that could not be checked. */
+  readonly notes: readonly string[]
+}
+
+export interface CheckOptions extends Pick<ParseOptions, 'mode' | 'strictNative'> {
+  /** The namespace of MetalLB, and of objects without a namespace. */
+  readonly namespace: string
+  /** Kinds that could not be read and are not checked. */
+  readonly unread?: readonly string[]
+}
+
+const OTHER_KINDS = new Set(['Secret', 'ConfigMap', 'Node', 'Namespace'])
+const CLUSTER_SCOPED = new Set(['Node', 'Namespace'])
+
+export function check(given: readonly Checked[], options: CheckOptions): Verdict {
+  const { namespace, unread = [] } = options
+  const relevant = given.filter(({ object }) => isRelevant(object)).map(item => located(item, namespace))
+  const { inPlace, misplaced } = byNamespace(relevant, namespace)
+  const { unique, duplicates } = withoutDuplicates(inPlace)
+  const schema = [...inPlace, ...misplaced].flatMap(schemaProblems)
+  const notes = [...unread.map(kind => `${kind} objects could not be read, references to them are not checked`)]
+  const parsed = parse(unique, schema, options, notes)
+  const used = 'config' in parsed ? clusterUseProblems(parsed.config.pools, usedBy(given)) : []
+  const parsedProblems = [...parsed.found, ...used].map(problem => placed(problem, unique))
+  const problems = [
+    ...given.flatMap(misreadProblems),
+    ...misplaced.filter(({ object }) => isOurs(object)).map(item => namespaceProblem(item, namespace)),
+    ...duplicates,
+    ...schema.filter(finding => !parsedProblems.some(problem => repeats(problem, finding))),
+    ...parsedProblems,
+  ].sort(byPlace)
+  const valid = problems.every(({ severity }) => severity !== 'error')
+  return { valid, problems, ...(valid && 'config' in parsed ? { config: parsed.config } : {}), notes }
+}
+
+/** Addresses that the cluster itself uses, according to the objects. */
+function usedBy(given: readonly Checked[]) {
+  const ofKind = <T extends KubeObject>(kind: string) =>
+    given.flatMap(({ object }) => (object.kind === kind ? (object as T) : []))
+  return usedRanges({ nodes: ofKind('Node'), services: ofKind('Service'), serviceCidrs: ofKind('ServiceCIDR') })
+}
+
+function isRelevant(object: KubeObject): boolean {
+  return isOurs(object) || (OTHER_KINDS.has(object.kind ?? '') && (object.apiVersion ?? 'v1') === 'v1')
+}
+
+function located({ object, place }: Checked, namespace: string): Checked {
+  const { metadata, kind = '' } = object
+  if (metadata.namespace !== undefined || CLUSTER_SCOPED.has(kind)) return { object, place }
+  return { object: { ...object, metadata: { ...metadata, namespace } }, place }
+}
+
+function byNamespace(items: readonly Checked[], namespace: string) {
+  const here = ({ object: { kind = '', metadata } }: Checked) =>
+    CLUSTER_SCOPED.has(kind) || metadata.namespace === namespace
+  return { inPlace: items.filter(here), misplaced: items.filter(item => !here(item)) }
+}
+
+function identity({ kind = '', metadata: { namespace, name } }: KubeObject) {
+  return { kind, name, ...(typeof namespace === 'string' ? { namespace } : {}) }
+}
+
+function keyOf({ kind, name }: { kind?: string; name: string }): string {
+  return `${kind}/${name}`
+}
+
+/** Returns the first object of each kind and name, and a problem for each further one. */
+function withoutDuplicates(items: readonly Checked[]): { unique: Checked[]; duplicates: PlacedProblem[] } {
+  const first = new Map<string, Checked>()
+  const duplicates: PlacedProblem[] = []
+  for (const item of items) {
+    const self = identity(item.object)
+    const earlier = first.get(keyOf(self))
+    if (earlier === undefined) first.set(keyOf(self), item)
+    else {
+      const { file, line, column } = earlier.place?.('metadata.name') ?? { file: 'the cluster', line: 0, column: 0 }
+      const message = `duplicate definition of ${self.kind} "${self.name}", which is defined at ${file}:${line}:${column} already`
+      const hint = 'applied in this order the later one replaces the earlier one: keep one, or rename one'
+      duplicates.push({ ...problemAt(item, 'metadata.name'), message, hint, severity: 'error' })
+    }
+  }
+  return { unique: [...first.values()], duplicates }
+}
+
+function misreadProblems(item: Checked): PlacedProblem[] {
+  const { misread = [] } = item
+  return misread.map(finding => ({ ...problemAt(item, finding.path), ...finding, severity: 'error' }))
+}
+
+function problemAt({ object, place }: Checked, path: string, part: Part = 'value') {
+  return { ...identity(object), path, place: place?.(path, part) }
+}
+
+/** The message is that of the webhook. */
+function namespaceProblem(item: Checked, namespace: string): PlacedProblem {
+  return {
+    ...problemAt(item, 'metadata.namespace'),
+    message: `resource must be created in ${namespace} namespace`,
+    hint: 'MetalLB reads only objects in its own namespace, which -n sets',
+    severity: 'error',
+  }
+}
+
+function schemaProblems(item: Checked): PlacedProblem[] {
+  if (!isOurs(item.object)) return []
+  return checkSchema(item.object).map(({ unknown, ...finding }) => {
+    const at = problemAt(item, finding.path, unknown ? 'key' : 'value')
+    const problem = { ...at, ...finding }
+    return { ...problem, ...hintOf(problem, at.place) }
+  })
+}
+
+/** Applies the rules to the objects in their stored version. Kinds that could not be read are left out. */
+function parse(items: readonly Checked[], schema: readonly PlacedProblem[], options: CheckOptions, notes: string[]) {
+  const broken = new Set(schema.filter(({ severity }) => severity === 'error').map(keyOf))
+  const objects = items.map(({ object }) => {
+    const old = object.kind === 'BGPPeer' && object.apiVersion === 'metallb.io/v1beta1'
+    return old && !broken.has(keyOf(identity(object))) ? toV1Beta2(object as BGPPeerV1Beta1Resource) : object
+  })
+  const all = groupObjects(objects)
+  const known = Object.fromEntries(
+    Object.entries(all).filter(([list]) => !options.unread?.some(kind => LISTS[kind] === list)),
+  ) as typeof all
+  const { secrets, ...others } = known
+  const { mode, strictNative } = options
+  const noSecrets = secrets === undefined || secrets.length === 0
+  if (noSecrets && secrets !== undefined && all.peers?.some(peer => peer?.spec?.passwordSecret?.name))
+    notes.push('no Secret is among the objects, so the password Secrets of peers are not checked')
+  const parsed = parseConfig(noSecrets ? others : { ...others, secrets }, { mode, strictNative })
+  return { ...parsed, found: [...('problems' in parsed ? parsed.problems : parsed.warnings), ...lintConfig(others)] }
+}
+
+const LISTS: Readonly<Record<string, string>> = {
+  BGPPeer: 'peers',
+  BGPAdvertisement: 'bgpAdvertisements',
+  BFDProfile: 'bfdProfiles',
+  Secret: 'secrets',
+  ConfigMap: 'configMaps',
+}
+
+function placed(problem: Problem, items: readonly Checked[]): PlacedProblem {
+  const item = items.find(({ object }) => keyOf(identity(object)) === keyOf(problem))
+  const place = item?.place?.(problem.path)
+  return { ...problem, place, ...hintOf(problem, place) }
+}
+
+/** A hint about a lookalike character replaces any other hint. */
+function hintOf({ hint }: Problem, place: Place | undefined): { hint?: string } {
+  const cause = (place && causeIn(place.text)) ?? hint
+  return cause === undefined ? {} : { hint: cause }
+}
+
+/** Whether the rules have reported the same problem as the schema. */
+function repeats(problem: Problem, { severity, path, ...finding }: Problem): boolean {
+  return keyOf(problem) === keyOf(finding) && problem.severity === severity && problem.path.startsWith(path)
+}
+
+function byPlace({ place: a }: PlacedProblem, { place: b }: PlacedProblem): number {
+  if (a === undefined || b === undefined) return Number(a === undefined) - Number(b === undefined)
+  return a.file === b.file ? a.line - b.line || a.column - b.column : a.file < b.file ? -1 : 1
+}

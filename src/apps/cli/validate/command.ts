@@ -1,0 +1,94 @@
+/** `metallbctl validate`: finds problems in files, in a cluster, or in a cluster after applying files. */
+import { type BgpMode, isOldConfigMap, isOurs } from '../../../api/index.ts'
+import { type Command, EXIT, type Flags, type Given, UsageError } from '../command.ts'
+import { UnreadableFile } from '../file-text.ts'
+import { type Reading, readFiles } from '../files.ts'
+import { installationIn } from '../installation.ts'
+import { connect } from '../live.ts'
+import { runCommand } from '../run-command.ts'
+import { CLUSTER, FILES, INSTALLATION_ONLY, OUTPUT } from '../shared-flags.ts'
+import { type CheckOptions, check, type Verdict } from './check.ts'
+import { difference, differenceText } from './diff.ts'
+import { readLive } from './live.ts'
+import { verdictJson, verdictText } from './print.ts'
+
+const FLAGS = {
+  ...FILES,
+  live: { type: 'boolean', help: 'check the configuration of the cluster' },
+  diff: { type: 'boolean', help: 'show what applying the files would change in the cluster' },
+  'bgp-mode': {
+    type: 'string',
+    default: 'native',
+    choices: ['native', 'frr', 'frr-k8s'],
+    help: 'also check the rules of this BGP mode',
+  },
+  'strict-native': { type: 'boolean', help: "reject what upstream's native BGP mode rejects" },
+  ...INSTALLATION_ONLY,
+  ...CLUSTER,
+  ...OUTPUT,
+} as const satisfies Flags
+
+type Values = Given<typeof FLAGS>['values']
+
+/** Exit codes: 0 valid; 1 not valid; 2 a file is not readable; 3 usage; 4 the cluster does not answer. */
+export const VALIDATE: Command<typeof FLAGS> = {
+  name: 'validate',
+  forms: ['-f FILE|DIR|-…', '--live', '--diff -f FILE|DIR|-…'],
+  flags: FLAGS,
+  async run({ values, positionals }) {
+    const file = [...(values.file ?? []), ...positionals]
+    if (values.diff ? values.live || file.length === 0 : Boolean(values.live) === file.length > 0)
+      throw new UsageError('give files (-f), --live, or --diff with files')
+    return (await validate({ ...values, file })).valid ? EXIT.ok : EXIT.failed
+  },
+}
+
+export const validateCommand = (args: readonly string[]) => runCommand(VALIDATE, args)
+
+async function validate(values: Values & { file: string[] }): Promise<Verdict> {
+  const { file } = values
+  const kube = values.live || values.diff ? await connect(values) : undefined
+  const namespace = await installationIn(values['metallb-namespace'] ?? values.namespace, kube)
+  const mode = values['bgp-mode'] as BgpMode
+  const options: CheckOptions = { mode, strictNative: values['strict-native'], namespace }
+  const { written, notes } = readFiles(file)
+  if (!values.live) requireObjects(written, notes)
+  if (kube === undefined) return print(withNotes(check(written, options), notes), values)
+  const live = await readLive(kube, namespace)
+  if (values.diff) return printDifference(difference(live, written, options), values)
+  return print(
+    check(
+      live.objects.map(object => ({ object })),
+      { ...options, unread: live.unread },
+    ),
+    values,
+  )
+}
+
+/** A wrong path must not count as a valid configuration. */
+function requireObjects(written: Reading['written'], notes: readonly string[]): void {
+  if (written.some(({ object }) => isOurs(object) || isOldConfigMap(object))) return
+  const kinds = [...new Set(written.map(({ object }) => object.kind))].slice(0, 5).join(', ')
+  const there = kinds === '' ? 'no Kubernetes objects' : `no MetalLB objects, only ${kinds}`
+  throw new UnreadableFile([`the files contain ${there}, so nothing was checked`, ...notes].join('\n'))
+}
+
+function withNotes(verdict: Verdict, notes: readonly string[]): Verdict {
+  return { ...verdict, notes: [...notes, ...verdict.notes] }
+}
+
+function print(verdict: Verdict, { output }: Values): Verdict {
+  process.stdout.write(output === 'json' ? json(verdictJson(verdict)) : verdictText(verdict))
+  return verdict
+}
+
+function printDifference(found: ReturnType<typeof difference>, { output }: Values): Verdict {
+  const { before, after, changes, config } = found
+  const body = { ...verdictJson(after), validBefore: before.valid, changes, configDiff: config }
+  process.stdout.write(output === 'json' ? json(body) : differenceText(found) + verdictText(after))
+  return after
+}
+
+function json(body: object): string {
+  return `${JSON.stringify(body, null, 2)}\n`
+}
