@@ -1,12 +1,13 @@
 /** `npm run release`: docs/guide/release.md says what it makes. It writes to the given registry and folder, and nowhere else. */
-import { copyFileSync, cpSync, mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
+import { copyFileSync, cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join, relative, resolve } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { parse } from 'yaml'
 import { buildInfo } from './build-info.ts'
 import { type Images, writeImages } from './image/images.ts'
 import { ARCHITECTURES, type Architecture } from './image/layers.ts'
-import { writeRelease } from './manifests/release.ts'
+import type { ImageLayout } from './image/layout.ts'
+import { writeAllInOne, writeChart } from './manifests/release.ts'
 import {
   CHECKSUMS,
   DIGESTS,
@@ -37,7 +38,11 @@ async function release(options: Options, work: string): Promise<void> {
   const images = await step(`building images for ${architectures.join(' and ')}`, () =>
     writeImages(layout, architectures),
   )
-  await step('writing chart and manifests', () => writeManifests(files, options, images))
+  await step('writing chart and manifests', async () => {
+    writeAllInOne(files, { registry: options.registry, version })
+    const chart = await packChart(join(work, 'metallb'), images.layout, options.registry)
+    copyFileSync(chart, join(files, `metallb-chart-${version}.tgz`))
+  })
   await step('packing metallbctl', async () => {
     await writePrograms(files)
     await writeKrewPlugin(files, version, options.url ?? pathToFileURL(out).href)
@@ -63,14 +68,12 @@ async function release(options: Options, work: string): Promise<void> {
   console.log(summary(options, images))
 }
 
-async function writeManifests(files: string, { registry }: Options, { layout }: Images): Promise<void> {
-  writeRelease({ registry, version, folder: files })
-  const unpacked = `${files}.chart`
-  renameSync(join(files, 'chart'), unpacked)
-  const chart = join(unpacked, 'metallb')
-  const packed = await layout.addChart(CHART, chart, parse(readFileSync(join(chart, 'Chart.yaml'), 'utf8')))
+/** Adds the chart to the layout, and returns the file that has it packed. */
+async function packChart(folder: string, layout: ImageLayout, registry: string): Promise<string> {
+  writeChart(folder, { registry, version })
+  const packed = await layout.addChart(CHART, folder, parse(readFileSync(join(folder, 'Chart.yaml'), 'utf8')))
   layout.finish()
-  copyFileSync(packed, join(files, `metallb-chart-${version}.tgz`))
+  return packed
 }
 
 function summary({ registry, url, out, isPlainHttp }: Options, { commit }: Images): string {

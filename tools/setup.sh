@@ -85,10 +85,7 @@ install_registry() {
 
 # Helm 3 patches objects, where Helm 4 applies them on the server.
 install_helm_3() {
-  [ ! -x "$CACHE/helm-3/bin/helm" ] || return 0
-  echo "metallb: installing Helm 3 into $CACHE/helm-3 (micromamba)"
-  micromamba create --quiet --yes --prefix "$CACHE/helm-3" --channel conda-forge kubernetes-helm=3 >/dev/null ||
-    stop "micromamba failed: see its message above"
+  install_conda helm-3 helm kubernetes-helm=3
 }
 
 # Unpacked and not installed: Debian's containerd would start as a service, and replace the one of Docker.

@@ -1959,20 +1959,20 @@ rules:
 - apiGroups:
   - ""
   resources:
+  - pods
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - ""
+  resources:
   - secrets
   verbs:
   - get
   - list
   - watch
   - update
-- apiGroups:
-  - ""
-  resources:
-  - pods
-  verbs:
-  - get
-  - list
-  - watch
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
@@ -2132,7 +2132,6 @@ rules:
   - frrk8s.metallb.io
   resources:
   - bgpsessionstates
-  - frrconfigurations
   - frrnodestates
   verbs:
   - create
@@ -2146,7 +2145,6 @@ rules:
   - frrk8s.metallb.io
   resources:
   - bgpsessionstates/status
-  - frrconfigurations/status
   - frrnodestates/status
   verbs:
   - get
@@ -2155,12 +2153,7 @@ rules:
 - apiGroups:
   - frrk8s.metallb.io
   resources:
-  - frrconfigurations/finalizers
-  verbs:
-  - update
-- apiGroups:
-  - frrk8s.metallb.io
-  resources:
+  - frrconfigurations
   - frrk8sconfigurations
   verbs:
   - get
@@ -2652,12 +2645,12 @@ metadata:
   namespace: metallb-system
 spec:
   ports:
-  - name: metricshttps
-    port: 9140
-    targetPort: metricshttps
   - name: frrmetricshttps
     port: 9141
-    targetPort: frrmetricshttps
+    targetPort: 9141
+  - name: metricshttps
+    port: 9140
+    targetPort: 9140
   selector:
     control-plane: frr-k8s
 ---
@@ -2825,6 +2818,11 @@ spec:
   selector:
     matchLabels:
       control-plane: statuscleaner
+  strategy:
+    rollingUpdate:
+      maxSurge: 0
+      maxUnavailable: 1
+    type: RollingUpdate
   template:
     metadata:
       annotations:
@@ -3180,6 +3178,8 @@ spec:
         name: frr-lib
       - emptyDir: {}
         name: frr-tmp
+  updateStrategy:
+    type: RollingUpdate
 ---
 apiVersion: apps/v1
 kind: DaemonSet
@@ -3546,6 +3546,17 @@ spec:
   - bearerTokenFile: /var/run/secrets/kubernetes.io/serviceaccount/token
     honorLabels: true
     interval: 30s
+    metricRelabelings:
+    - regex: frrk8s_bgp_(.*)
+      replacement: metallb_bgp_$1
+      sourceLabels:
+      - __name__
+      targetLabel: __name__
+    - regex: frrk8s_bfd_(.*)
+      replacement: metallb_bfd_$1
+      sourceLabels:
+      - __name__
+      targetLabel: __name__
     port: metricshttps
     scheme: https
     tlsConfig:

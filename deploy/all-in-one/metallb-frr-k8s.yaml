@@ -1959,20 +1959,20 @@ rules:
 - apiGroups:
   - ""
   resources:
+  - pods
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - ""
+  resources:
   - secrets
   verbs:
   - get
   - list
   - watch
   - update
-- apiGroups:
-  - ""
-  resources:
-  - pods
-  verbs:
-  - get
-  - list
-  - watch
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
@@ -2105,7 +2105,6 @@ rules:
   - frrk8s.metallb.io
   resources:
   - bgpsessionstates
-  - frrconfigurations
   - frrnodestates
   verbs:
   - create
@@ -2119,7 +2118,6 @@ rules:
   - frrk8s.metallb.io
   resources:
   - bgpsessionstates/status
-  - frrconfigurations/status
   - frrnodestates/status
   verbs:
   - get
@@ -2128,12 +2126,7 @@ rules:
 - apiGroups:
   - frrk8s.metallb.io
   resources:
-  - frrconfigurations/finalizers
-  verbs:
-  - update
-- apiGroups:
-  - frrk8s.metallb.io
-  resources:
+  - frrconfigurations
   - frrk8sconfigurations
   verbs:
   - get
@@ -2563,12 +2556,12 @@ metadata:
   namespace: metallb-system
 spec:
   ports:
-  - name: metricshttps
-    port: 9140
-    targetPort: metricshttps
   - name: frrmetricshttps
     port: 9141
-    targetPort: frrmetricshttps
+    targetPort: 9141
+  - name: metricshttps
+    port: 9140
+    targetPort: 9140
   selector:
     control-plane: frr-k8s
 ---
@@ -2717,6 +2710,11 @@ spec:
   selector:
     matchLabels:
       control-plane: statuscleaner
+  strategy:
+    rollingUpdate:
+      maxSurge: 0
+      maxUnavailable: 1
+    type: RollingUpdate
   template:
     metadata:
       annotations:
@@ -3072,6 +3070,8 @@ spec:
         name: frr-lib
       - emptyDir: {}
         name: frr-tmp
+  updateStrategy:
+    type: RollingUpdate
 ---
 apiVersion: apps/v1
 kind: DaemonSet

@@ -2228,20 +2228,20 @@ rules:
 - apiGroups:
   - ""
   resources:
+  - pods
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - ""
+  resources:
   - secrets
   verbs:
   - get
   - list
   - watch
   - update
-- apiGroups:
-  - ""
-  resources:
-  - pods
-  verbs:
-  - get
-  - list
-  - watch
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
@@ -2451,7 +2451,6 @@ rules:
   - frrk8s.metallb.io
   resources:
   - bgpsessionstates
-  - frrconfigurations
   - frrnodestates
   verbs:
   - create
@@ -2465,7 +2464,6 @@ rules:
   - frrk8s.metallb.io
   resources:
   - bgpsessionstates/status
-  - frrconfigurations/status
   - frrnodestates/status
   verbs:
   - get
@@ -2474,12 +2472,7 @@ rules:
 - apiGroups:
   - frrk8s.metallb.io
   resources:
-  - frrconfigurations/finalizers
-  verbs:
-  - update
-- apiGroups:
-  - frrk8s.metallb.io
-  resources:
+  - frrconfigurations
   - frrk8sconfigurations
   verbs:
   - get

@@ -6,5 +6,4 @@ resources:
   - binding.yaml
 patches:
   - target: { kind: Deployment, labelSelector: 'app=metallb,component=controller' }
-    patch: |
-      - { op: add, path: /spec/template/spec/containers/0/args/-, value: --fast-endpoint-removal=true }
+    path: controller.yaml

@@ -4,17 +4,9 @@
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:
-  - ../frr-k8s-external
+  - ../crds
+  - ../manifests
   - daemon
 patches:
-  - patch: |
-      apiVersion: apps/v1
-      kind: DaemonSet
-      metadata: { name: speaker, namespace: metallb-system }
-      spec:
-        template:
-          spec:
-            containers:
-              - name: speaker
-                env:
-                  - { name: FRRK8S_NAMESPACE, $patch: delete }
+  - path: controller.yaml
+  - path: speaker.yaml

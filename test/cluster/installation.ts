@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { SERVICE_RANGE } from '../../src/lab/index.ts'
-import { writeRelease } from '../../tools/manifests/release.ts'
+import { writeAllInOne } from '../../tools/manifests/release.ts'
 import { VERSION } from '../../tools/manifests/version.ts'
 import { frrConfig, prepareRouter } from '../e2e/bgp-router.ts'
 import { Frr } from '../interop/frr.ts'
@@ -45,7 +45,7 @@ export async function installAsReadmeSays(): Promise<void> {
   await emptyCluster()
   const [commands = ''] = commandsOf('README.md', 'Use it on a cluster')
   const [, registry = ''] = commands.match(/--registry (\S+)/) ?? []
-  writeRelease({ registry, version: VERSION, folder: join(dir, 'build/release') })
+  writeAllInOne(join(dir, 'build/release'), { registry, version: VERSION })
   await shell(`cd ${dir}; npm() { :; }\n${commands}`)
   await rolledOut()
 }

@@ -1,6 +1,7 @@
 /** Computes the patches with which kustomize makes one flavour of another. */
 import { isDeepStrictEqual } from 'node:util'
-import { type Fields, isFields, type Rendered } from './chart.ts'
+import type { PodTemplate } from '../../src/api/index.ts'
+import { type Fields, isFields, type Rendered } from './helm.ts'
 
 /** A strategic merge patch for each object that differs. They only add and replace: no flavour removes anything. */
 export function patches(before: readonly Rendered[], after: readonly Rendered[]): Fields[] {
@@ -11,6 +12,19 @@ export function patches(before: readonly Rendered[], after: readonly Rendered[])
     const { spec } = difference(old, object) as Fields
     return { apiVersion, kind, metadata: { name: metadata.name, namespace: metadata.namespace }, spec }
   })
+}
+
+/** A JSON patch that adds the new arguments of the Deployment. A merge patch would replace those that a user has added. */
+export function addedArguments(before: readonly Rendered[], after: readonly Rendered[]): Fields[] {
+  const old = argumentsOf(before)
+  return argumentsOf(after)
+    .filter(value => !old.includes(value))
+    .map(value => ({ op: 'add', path: '/spec/template/spec/containers/0/args/-', value }))
+}
+
+function argumentsOf(objects: readonly Rendered[]): string[] {
+  const spec = objects.find(({ kind }) => kind === 'Deployment')!.spec as { template: PodTemplate }
+  return spec.template.spec.containers[0]!.args ?? []
 }
 
 function difference(before: unknown, after: unknown): unknown {

@@ -1,5 +1,5 @@
 /** The chart and the all-in-one files of a release: those of deploy/, with its registry and version. */
-import { cpSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { cpSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { chartWithVersion, withImages } from './version.ts'
 
@@ -9,15 +9,16 @@ interface Release {
   /** What stands before `/controller` and `/speaker` in the names of the images. */
   readonly registry: string
   readonly version: string
-  readonly folder: string
 }
 
-/** Writes `chart/metallb` and `metallb-*.yaml` into the folder. */
-export function writeRelease({ registry, version, folder }: Release): void {
-  const chart = join(folder, 'chart/metallb')
-  cpSync(join(DEPLOY, 'helm/metallb'), chart, { recursive: true })
-  rewrite(join(chart, 'Chart.yaml'), text => chartWithVersion(text, version))
-  rewrite(join(chart, 'values.yaml'), text => text.replaceAll('repository: metallb-ts/', `repository: ${registry}/`))
+export function writeChart(folder: string, { registry, version }: Release): void {
+  cpSync(join(DEPLOY, 'helm/metallb'), folder, { recursive: true })
+  rewrite(join(folder, 'Chart.yaml'), text => chartWithVersion(text, version))
+  rewrite(join(folder, 'values.yaml'), text => text.replaceAll('repository: metallb-ts/', `repository: ${registry}/`))
+}
+
+export function writeAllInOne(folder: string, { registry, version }: Release): void {
+  mkdirSync(folder, { recursive: true })
   for (const file of readdirSync(join(DEPLOY, 'all-in-one'))) {
     const text = readFileSync(join(DEPLOY, 'all-in-one', file), 'utf8')
     writeFileSync(join(folder, file), withImages(text, version, registry))

@@ -42,7 +42,8 @@ export function parseOptions(args: string[], folder: string): Options {
   if (!registry) throw new Error('--registry is missing')
   if (!REGISTRY.test(registry))
     throw new Error(`--registry ${registry}: write a host and a path in lower case, without a scheme or a tag`)
-  if (url !== undefined && !/^https?:\/\/\S+$/.test(url)) throw new Error(`--url ${url}: must begin with https://`)
+  if (url !== undefined && !/^https?:\/\/\S+$/.test(url))
+    throw new Error(`--url ${url}: must begin with https:// or http://`)
   return {
     registry,
     url,

@@ -1,0 +1,14 @@
+# Written by tools/generate-manifests.ts from deploy/helm/metallb; change it there.
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: controller
+  namespace: metallb-system
+spec:
+  template:
+    spec:
+      containers:
+        - name: controller
+          env:
+            - name: METALLB_BGP_TYPE
+              value: frr-k8s

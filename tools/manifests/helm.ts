@@ -1,0 +1,31 @@
+/** Runs `helm template` on the chart. */
+import { execFileSync } from 'node:child_process'
+import { join } from 'node:path'
+import { parseAllDocuments } from 'yaml'
+import { PATH } from '../../test/programs.ts'
+
+export type Fields = Record<string, unknown>
+
+export interface Rendered extends Fields {
+  kind: string
+  metadata: { name: string; namespace?: string; labels?: Record<string, string> }
+}
+
+export const NAMESPACE = 'metallb-system'
+const CHART = join(import.meta.dirname, '../../deploy/helm/metallb')
+
+/** The objects of a template, whose path counts from the chart's folder. `flags` give the values. */
+export function helmTemplate(template: string, flags: readonly string[]): Rendered[] {
+  const args = ['template', 'metallb', CHART, `--namespace=${NAMESPACE}`, `--show-only=${template}`, ...flags]
+  const text = execFileSync('helm', args, { encoding: 'utf8', env: { ...process.env, PATH } })
+  return parseAllDocuments(text)
+    .map(document => JSON.parse(JSON.stringify(document), withoutEmptyResources))
+    .filter(object => object !== null)
+}
+
+function withoutEmptyResources(key: string, value: unknown): unknown {
+  return key === 'resources' && isFields(value) && Object.keys(value).length === 0 ? undefined : value
+}
+
+export const isFields = (value: unknown): value is Fields =>
+  typeof value === 'object' && value !== null && !Array.isArray(value)
