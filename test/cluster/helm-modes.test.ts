@@ -2,17 +2,21 @@
 import assert from 'node:assert/strict'
 import { after, before, describe, test } from 'node:test'
 import type { Frr } from '../interop/frr.ts'
-import { emptyCluster, NAMESPACE, shell } from './cluster.ts'
+import { emptyCluster, kubectl, NAMESPACE, shell } from './cluster.ts'
 import { startRouter } from './installation.ts'
-import { BFD_REFUSAL, CHANGES, type Mode, runsMode, serveByBgp, withoutBfd } from './modes.ts'
+import { CHANGES, hasBfdWithEveryNode, type Mode, runsMode, serveByBgp } from './modes.ts'
 import { keepsRoute } from './route-watch.ts'
 
 const CHART = 'deploy/helm/metallb'
+
+let router: Frr
 
 function upgrade(mode: Mode): Promise<string> {
   return shell(`helm upgrade --install metallb ${CHART} --namespace ${NAMESPACE} --create-namespace \
     --reset-then-reuse-values --set frrk8s.enabled=${mode === 'frr-k8s'},speaker.frr.enabled=${mode === 'frr'}`)
 }
+
+const podsOfFrrK8s = () => kubectl('get', 'pods', '--selector=app.kubernetes.io/component=frr-k8s', '--output=name')
 
 async function followRefusal(mode: Mode): Promise<void> {
   const refusal = await upgrade(mode).then(
@@ -21,21 +25,21 @@ async function followRefusal(mode: Mode): Promise<void> {
   )
   const commands = refusal.match(/^ +helm upgrade metallb CHART .*/gm) ?? []
   assert.equal(commands.length, 2, refusal)
-  for (const command of commands) await shell(command.replace('CHART', CHART))
+  const [moveSpeakers = '', removeFrrK8s = ''] = commands.map(command => command.replace('CHART', CHART))
+  const before = await podsOfFrrK8s()
+  await shell(moveSpeakers)
+  assert.equal(await podsOfFrrK8s(), before)
+  await hasBfdWithEveryNode(router) // although the bfdd of frr-k8s still runs
+  await shell(removeFrrK8s)
 }
 
 async function change(from: Mode, to: Mode): Promise<void> {
-  const rollOut = async () => {
-    await (from === 'frr-k8s' ? followRefusal(to) : upgrade(to))
-    await runsMode(to)
-  }
-  if (to !== 'frr-k8s') return await rollOut()
-  await assert.rejects(upgrade(to), BFD_REFUSAL)
-  await withoutBfd(rollOut)
+  await (from === 'frr-k8s' ? followRefusal(to) : upgrade(to))
+  await runsMode(to)
+  await hasBfdWithEveryNode(router)
 }
 
 describe('a change of the BGP mode by Helm', () => {
-  let router: Frr
   let address = ''
 
   before(async () => {

@@ -1,8 +1,9 @@
 /** What the scenarios that change the BGP mode have in common. */
 import { daemonSets } from '../../src/api/index.ts'
-import { BGP_GUIDE } from '../e2e/bgp-router.ts'
+import { bgpGuide } from '../e2e/bgp-router.ts'
 import { serviceYaml } from '../e2e/harness.ts'
-import { addressesOf, configure, kube, kubectl, NAMESPACE, rolledOut, webServers } from './cluster.ts'
+import type { Frr } from '../interop/frr.ts'
+import { addressesOf, configure, kube, NAMESPACE, plan, rolledOut, webServers } from './cluster.ts'
 import { until } from './until.ts'
 
 export type Mode = 'native' | 'frr' | 'frr-k8s'
@@ -17,19 +18,20 @@ export const CHANGES: readonly (readonly [from: Mode, to: Mode])[] = [
   ['frr', 'native'],
 ]
 
+/** While the containers of FRR start, a busy machine can hold up the other node for seconds. */
+const BFD_MS = 2500
+
 /** Applies the BGP guide's configuration and a Service, and returns its address. */
 export async function serveByBgp(): Promise<string> {
-  await configure(BGP_GUIDE + webServers('web') + serviceYaml('web', 'web'))
+  await configure(bgpGuide(BFD_MS) + webServers('web') + serviceYaml('web', 'web'))
   return (await addressesOf('web'))[0]!
 }
 
-export const BFD_REFUSAL = /BGPPeer tor uses BFD.*remove bfdProfile/
-
-/** Follows that advice. */
-export async function withoutBfd(change: () => Promise<void>): Promise<void> {
-  await kubectl('patch', 'bgppeer/tor', '--type=merge', '--patch={"spec": {"bfdProfile": null}}')
-  await change()
-  await configure(BGP_GUIDE)
+export async function hasBfdWithEveryNode(router: Frr): Promise<void> {
+  await until(async () => {
+    const sessions = await router.json<{ peer: string; status: string }[]>('show bfd peers')
+    return plan.nodes.every(({ address }) => sessions.some(({ peer, status }) => peer === address && status === 'up'))
+  }, 'a BFD session with every node')
 }
 
 /** Waits until all speakers have this mode, and frr-k8s runs only if they use it. */

@@ -13,9 +13,9 @@ const PORT = 3784
 const ANY_DEVICE = { peer: parseAddress('127.0.0.1')!, multihop: false }
 const ON_LOOPBACK = { ...ANY_DEVICE, interface: 'lo' }
 
-function receivers(t: TestContext) {
+function receivers(t: TestContext, takesPorts = false) {
   const refused: string[] = []
-  const open = new BfdReceivers((_, error) => void refused.push(error.code))
+  const open = new BfdReceivers((_, error) => void refused.push(error.code), takesPorts)
   t.after(() => open.close())
   return { open, refused }
 }
@@ -29,6 +29,24 @@ async function daemon(t: TestContext, options: { reusePort?: boolean } = {}): Pr
   await once(socket, 'listening')
   return socket
 }
+
+async function sendPacket(t: TestContext): Promise<void> {
+  const sender = createSocket('udp4')
+  t.after(() => sender.close())
+  sender.bind(0)
+  await once(sender, 'listening')
+  sender.setTTL(255)
+  await new Promise(resolve => sender.send(Uint8Array.of(1), PORT, '127.0.0.1', resolve))
+}
+
+test('the port can be taken from a daemon, and is not shared with a later one', async t => {
+  await daemon(t)
+  const { open } = receivers(t, true)
+  assert.equal(open.provide([ANY_DEVICE]), true)
+  await assert.rejects(daemon(t), { code: 'EADDRINUSE' })
+  await sendPacket(t)
+  assert.deepEqual(open.list()[0]!.receive()?.bytes[0], 1)
+})
 
 test('a BFD daemon that starts later does not get the port', async t => {
   const { open, refused } = receivers(t)
@@ -53,12 +71,7 @@ test('a BFD daemon that was started first keeps the port, and the conflict is re
 test('a packet is delivered to our socket for its interface, not to the one for any interface', async t => {
   const { open } = receivers(t)
   open.provide([ON_LOOPBACK, ANY_DEVICE])
-  const sender = createSocket('udp4')
-  t.after(() => sender.close())
-  sender.bind(0)
-  await once(sender, 'listening')
-  sender.setTTL(255)
-  await new Promise(resolve => sender.send(Uint8Array.of(1), PORT, '127.0.0.1', resolve))
+  await sendPacket(t)
   const [device, any] = open.list()
   assert.deepEqual([device!.receive()?.interface, any!.receive()], ['lo', undefined])
 })

@@ -3,9 +3,9 @@ import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { test } from 'node:test'
 import { parse, parseAllDocuments } from 'yaml'
-import type { DeploymentResource, MetalLBSpec, PodTemplate } from '../../src/api/index.ts'
+import type { DaemonSetResource, DeploymentResource, MetalLBSpec, PodTemplate } from '../../src/api/index.ts'
 import { readFlavours } from '../../src/apps/operator/flavours.ts'
-import { desiredObjects, type OperatorSettings } from '../../src/control/operator/index.ts'
+import { desiredObjects, type OperatorSettings, withModeChange } from '../../src/control/operator/index.ts'
 import type { KubeObject } from '../../src/core/object.ts'
 
 const NAMESPACE = 'metallb-system'
@@ -158,4 +158,24 @@ test('in another namespace the webhooks are called there', () => {
   }
   for (const { clientConfig } of webhooks)
     assert.deepEqual([clientConfig.service.namespace, clientConfig.service.name], ['lb', 'metallb-webhook-service'])
+})
+
+test('in a change to frr-k8s mode, frr-k8s keeps away from the old speakers, and is not replaced afterwards', () => {
+  const daemonSetsOf = (bgpBackend: MetalLBSpec['bgpBackend'], running: DaemonSetResource[]) =>
+    desired({ bgpBackend })
+      .filter(({ kind }) => kind === 'DaemonSet')
+      .map(object => withModeChange(object, running) as DaemonSetResource)
+  const avoided = ({ spec }: DaemonSetResource) =>
+    spec.template.spec.affinity?.podAntiAffinity?.requiredDuringSchedulingIgnoredDuringExecution
+  const old = daemonSetsOf('frr', [])[0]!
+  const annotations = { 'deprecated.daemonset.template.generation': '2' }
+  const changed = daemonSetsOf('frr-k8s', [{ ...old, metadata: { ...old.metadata, annotations } }])
+  assert.deepEqual(changed.map(nameOf), ['DaemonSet frr-k8s-daemon', 'DaemonSet speaker'])
+  const labelSelector = {
+    matchLabels: { app: 'metallb', component: 'speaker' },
+    matchExpressions: [{ key: 'pod-template-generation', operator: 'In', values: ['1', '2'] }],
+  }
+  assert.deepEqual(changed.map(avoided), [[{ topologyKey: 'kubernetes.io/hostname', labelSelector }], undefined])
+  assert.deepEqual(daemonSetsOf('frr-k8s', changed), changed)
+  assert.deepEqual(daemonSetsOf('frr-k8s', []).map(avoided), [undefined, undefined])
 })

@@ -25,6 +25,12 @@ export interface PodTemplate {
 
 export interface Affinity {
   nodeAffinity?: { requiredDuringSchedulingIgnoredDuringExecution?: { nodeSelectorTerms: LabelSelector[] } }
+  podAntiAffinity?: { requiredDuringSchedulingIgnoredDuringExecution?: PodAffinityTerm[] }
+}
+
+export interface PodAffinityTerm {
+  topologyKey: string
+  labelSelector?: LabelSelector
 }
 
 export interface Toleration {

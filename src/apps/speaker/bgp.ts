@@ -37,6 +37,7 @@ export type ComposeBackend = (
   platform: Platform<SpeakerFlags>,
   routes: Routes,
   interfaces: Interfaces,
+  former?: FormerConfiguration,
 ) => BackendComposition
 
 const BACKENDS: Readonly<Record<BgpMode, ComposeBackend>> = {
@@ -66,12 +67,12 @@ export function composeBgp(platform: Platform<SpeakerFlags>, interfaces: Interfa
   const { flags, kube, log, informers, namespace, clock } = platform
   const node = flags['node-name']
   const rib = new Rib()
-  const { backend, tasks, daemon, ...composition } = BACKENDS[type as BgpMode](platform, rib, interfaces)
+  const frrNamespace = flags['frrk8s-namespace'] || namespace
+  const former = type === 'frr-k8s' ? undefined : new FormerConfiguration({ node, frrNamespace, kube, clock, log })
+  const { backend, tasks, daemon, ...composition } = BACKENDS[type as BgpMode](platform, rib, interfaces, former)
   const bgp = new BgpProtocol({ node, clock, log, rib, backend })
   const timeoutMs = readDuration(flags, 'bgp-ready-timeout')
   const firstRoutes = new FirstRoutes({ timeoutMs, routes: rib, backend, daemon, clock, log })
-  const frrNamespace = flags['frrk8s-namespace'] || namespace
-  const former = type === 'frr-k8s' ? [] : [new FormerConfiguration({ node, frrNamespace, kube, clock, log })]
   const sources = {
     peers: informers.of(bgpPeers, { namespace }),
     bgpAdvertisements: informers.of(bgpAdvertisements, { namespace }),
@@ -79,7 +80,14 @@ export function composeBgp(platform: Platform<SpeakerFlags>, interfaces: Interfa
     secrets: informers.of(secrets, { namespace }),
     configMaps: informers.of(configMaps, { namespace }),
   }
-  return { ...composition, bgp, firstRoutes, sources, tasks: [...former, ...tasks, firstRoutes] }
+  return {
+    ...composition,
+    bgp,
+    firstRoutes,
+    former,
+    sources,
+    tasks: [...(former ? [former] : []), ...tasks, firstRoutes],
+  }
 }
 
 /**
@@ -87,19 +95,21 @@ export function composeBgp(platform: Platform<SpeakerFlags>, interfaces: Interfa
  * configuration. That may be late, because a speaker starts without one while a peer's password Secret is missing.
  */
 export function followPeers(
-  { bgp, firstRoutes }: { bgp: BgpProtocol; firstRoutes: FirstRoutes },
+  { bgp, firstRoutes, former }: { bgp: BgpProtocol; firstRoutes: FirstRoutes; former?: FormerConfiguration },
   announcing: Pick<SpeakerController, 'whenSettled' | 'whenIdle'>,
 ): (config: BgpConfig) => void {
   let isSettled = false
-  let isCompleting = false
+  let released: Promise<void> | undefined
   void announcing.whenSettled().then(() => {
     isSettled = true
   })
   return config => {
-    bgp.setPeers(config)
-    if (isCompleting) return
-    isCompleting = true
-    const complete = (isSettled ? announcing.whenIdle() : announcing.whenSettled()).then(() => bgp.complete())
+    const isFirst = released === undefined
+    released ??= former?.whenReleased(config.peers) ?? Promise.resolve()
+    const applied = released.then(() => bgp.setPeers(config))
+    if (!isFirst) return
+    const processed = isSettled ? announcing.whenIdle() : announcing.whenSettled()
+    const complete = Promise.all([applied, processed]).then(() => bgp.complete())
     // A speaker that has settled without peers has been ready already.
     if (!isSettled && config.peers.length > 0) firstRoutes.expect(complete)
   }

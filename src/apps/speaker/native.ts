@@ -17,12 +17,13 @@ export function listenAt(flags: SpeakerFlags): ListenAt | undefined {
   return port === 0 ? undefined : { port, ...(address && { address }) }
 }
 
-export const composeNative: ComposeBackend = (platform, routes, interfaces) => {
+export const composeNative: ComposeBackend = (platform, routes, interfaces, former) => {
   const { flags, log, recorder, namespace, clock, random } = platform
   const node = flags['node-name']
   const metrics = flags['frrk8s-metric-names'] ? withFrrK8sNames(platform.metrics) : platform.metrics
   const shutdownGraceMs = readDuration(flags, 'bgp-shutdown-grace')
-  const liveness = new LinuxLiveness({ worker: bfdWorkerUrl, log, metrics, clock })
+  const takesPorts = () => former?.leftBfdUnused ?? false
+  const liveness = new LinuxLiveness({ worker: bfdWorkerUrl, takesPorts, log, metrics, clock })
   const routers = new LinkRouters({ interfaces, clock, open: openRouterLink })
   const ports = { clock, random, streams: linuxStreams, interfaces, metrics, recorder, log, liveness, routers }
   const context = { node, namespace, listenAt: listenAt(flags), shutdownGraceMs, ...ports }

@@ -27,7 +27,7 @@ export const MANAGED_BY = { 'app.kubernetes.io/managed-by': 'metallb-operator' }
 /** The name of its DaemonSet. */
 export const FRR_K8S = 'frr-k8s-daemon'
 
-/** In the order in which to apply them. */
+/** In the order in which to apply them. frr-k8s is before the speaker, whose old mode decides where it may start. */
 export function desiredObjects(spec: MetalLBSpec, flavours: Flavours, settings: OperatorSettings): KubeObject[] {
   const backend = spec.bgpBackend ?? settings.bgpBackend
   const objects = backend === 'frr-k8s-external' ? flavours['frr-k8s'].filter(isOfMetalLB) : flavours[backend]
@@ -41,7 +41,7 @@ export function desiredObjects(spec: MetalLBSpec, flavours: Flavours, settings: 
         settings,
       ),
     )
-    .sort((a, b) => order(a) - order(b))
+    .sort((a, b) => order(a) - order(b) || Number(isOfMetalLB(a)) - Number(isOfMetalLB(b)))
 }
 
 /** Excludes the objects of frr-k8s, which the flavour includes. */

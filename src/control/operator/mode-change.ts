@@ -1,27 +1,54 @@
-/** What a change to frr-k8s mode has to wait for. */
-import { bgpPeers, type DaemonSetResource } from '../../api/index.ts'
+/**
+ * In a change to frr-k8s mode, frr-k8s starts on a node only when the old speaker has left it. Its bfdd opens the BFD ports as it
+ * starts, and would end the sessions of all nodes at once.
+ */
+import type { DaemonSetResource, PodAffinityTerm } from '../../api/index.ts'
 import type { KubeObject } from '../../core/object.ts'
-import type { KubeApi } from '../../ports/index.ts'
-import type { InstallProblem } from './conditions.ts'
-import { FRR_K8S } from './desired.ts'
 
-/** The desired speaker, if it changes to frr-k8s mode: its node would have no routes until frr-k8s has started there. */
-export function speakerAfterFrrK8s(
-  desired: readonly KubeObject[],
-  running?: DaemonSetResource,
-): KubeObject | undefined {
-  const named = (name: string) => desired.find(({ kind, metadata }) => kind === 'DaemonSet' && metadata.name === name)
-  if (running === undefined || named(FRR_K8S) === undefined) return undefined
-  const variables = running.spec.template.spec.containers.flatMap(({ env = [] }) => env)
-  const usesIt = variables.some(({ name, value }) => name === 'METALLB_BGP_TYPE' && value === 'frr-k8s')
-  return usesIt ? undefined : named('speaker')
+/** Kubernetes counts the Pod templates of a DaemonSet in this annotation, and gives each Pod its number in this label. */
+const GENERATION_ANNOTATION = 'deprecated.daemonset.template.generation'
+const GENERATION_LABEL = 'pod-template-generation'
+
+/** The object as it is to be applied beside the running DaemonSets. Only that of frr-k8s changes. */
+export function withModeChange(object: KubeObject, running: readonly DaemonSetResource[]): KubeObject {
+  const named = (name: string) => running.find(({ metadata }) => metadata.name === name)
+  const speaker = named('speaker')
+  if (speaker === undefined || object.kind !== 'DaemonSet' || object.metadata.name === 'speaker') return object
+  const present = named(object.metadata.name)
+  // The term selects no later speaker. It stays, because its removal would replace the Pods of frr-k8s.
+  const term = present === undefined ? oldPodsOf(speaker) : termsOf(present).find(selectsGenerations)
+  return term === undefined ? object : withTerm(object as DaemonSetResource, term)
 }
 
-/** The bfdd of frr-k8s opens the BFD ports as it starts. It takes them from FRR mode, and fails beside native mode. */
-export async function bfdProblem(kube: KubeApi, namespace: string): Promise<InstallProblem | undefined> {
-  const peer = (await kube.list(bgpPeers, { namespace })).find(({ spec }) => spec?.bfdProfile)
-  if (peer === undefined) return undefined
-  const remedy = 'remove bfdProfile from the BGPPeers until the mode has changed'
-  const message = `BGPPeer ${peer.metadata.name} uses BFD, whose ports frr-k8s needs on all nodes at once: ${remedy}`
-  return { reason: 'BFDInUse', message }
+/** Undefined if the speakers are in frr-k8s mode already. */
+function oldPodsOf({ metadata, spec }: DaemonSetResource): PodAffinityTerm | undefined {
+  const variables = spec.template.spec.containers.flatMap(({ env = [] }) => env)
+  if (variables.some(({ name, value }) => name === 'METALLB_BGP_TYPE' && value === 'frr-k8s')) return undefined
+  const length = Number(metadata.annotations?.[GENERATION_ANNOTATION] ?? 1)
+  const values = Array.from({ length }, (_, index) => String(index + 1))
+  return {
+    topologyKey: 'kubernetes.io/hostname',
+    labelSelector: {
+      matchLabels: spec.selector?.matchLabels,
+      matchExpressions: [{ key: GENERATION_LABEL, operator: 'In', values }],
+    },
+  }
+}
+
+function selectsGenerations({ labelSelector }: PodAffinityTerm): boolean {
+  return labelSelector?.matchExpressions?.[0]?.key === GENERATION_LABEL
+}
+
+function termsOf({ spec }: DaemonSetResource): PodAffinityTerm[] {
+  return spec.template.spec.affinity?.podAntiAffinity?.requiredDuringSchedulingIgnoredDuringExecution ?? []
+}
+
+function withTerm(daemonSet: DaemonSetResource, term: PodAffinityTerm): DaemonSetResource {
+  const { template } = daemonSet.spec
+  const podAntiAffinity = {
+    ...template.spec.affinity?.podAntiAffinity,
+    requiredDuringSchedulingIgnoredDuringExecution: [...termsOf(daemonSet), term],
+  }
+  const spec = { ...template.spec, affinity: { ...template.spec.affinity, podAntiAffinity } }
+  return { ...daemonSet, spec: { ...daemonSet.spec, template: { ...template, spec } } }
 }

@@ -21,7 +21,7 @@ import {
 } from './conditions.ts'
 import { desiredObjects, type Flavours, MANAGED_BY, type OperatorSettings } from './desired.ts'
 import { APPLIED, appliedType } from './kinds.ts'
-import { bfdProblem, speakerAfterFrrK8s } from './mode-change.ts'
+import { withModeChange } from './mode-change.ts'
 import { problemsOf } from './problems.ts'
 import { orUndefined } from './requests.ts'
 import { FIELD_MANAGER, takeOver, takeOverFields } from './upstream.ts'
@@ -42,7 +42,6 @@ export interface OperatorOptions {
 const NAME = 'metallb'
 /** Everything is applied again at this interval, because others may change objects of kinds that are not watched. */
 const REPEAT_MS = 10 * 60_000
-const PEERS_POLL_MS = 10_000
 
 type Key = 'install' | 'report'
 
@@ -62,8 +61,6 @@ export class Operator implements Task {
   #applied: Map<string, number> | undefined
   /** Whether leftover objects, e.g. of another BGP mode, are deleted. They stay until the new Pods run, as the old Pods need them. */
   #isPruned = false
-  /** Whether the speakers keep their old mode, because frr-k8s does not run on every node yet. */
-  #holdsSpeakers = false
 
   constructor(options: OperatorOptions) {
     this.#options = options
@@ -129,17 +126,15 @@ export class Operator implements Task {
       const resource = await this.#resource()
       if (resource === undefined) {
         this.#applied = undefined
-        this.#holdsSpeakers = false
         this.#refusal = undefined
         await this.#prune(new Map())
         return 'done'
       }
       const problems = problemsOf(resource.spec ?? {})
-      this.#refusal =
-        problems.length > 0 ? { reason: 'InvalidSpec', message: problems.join('; ') } : await this.#apply(resource)
-      if (this.#refusal !== undefined)
-        log.error({ op: 'install', error: this.#refusal.message, msg: 'the MetalLB resource cannot be installed' })
-      this.#queue.addAfter('install', this.#refusal?.reason === 'BFDInUse' ? PEERS_POLL_MS : REPEAT_MS)
+      this.#refusal = problems.length > 0 ? { reason: 'InvalidSpec', message: problems.join('; ') } : undefined
+      if (this.#refusal === undefined) await this.#apply(resource)
+      else log.error({ op: 'install', error: this.#refusal.message, msg: 'the MetalLB resource cannot be installed' })
+      this.#queue.addAfter('install', REPEAT_MS)
       return 'done'
     } catch (error) {
       const message = error instanceof Error ? error.message : String(error)
@@ -160,24 +155,17 @@ export class Operator implements Task {
     return resource?.metadata.deletionTimestamp === undefined ? resource : undefined
   }
 
-  /** Returns why nothing was applied. */
-  async #apply(resource: MetalLBResource): Promise<InstallProblem | undefined> {
-    const { kube, flavours, settings, sources, log } = this.#options
+  async #apply(resource: MetalLBResource): Promise<void> {
+    const { kube, flavours, settings, log } = this.#options
     const owners = await this.#owners(resource)
     const desired = desiredObjects(resource.spec ?? {}, flavours, settings)
-    const running = sources.daemonSets.get({ namespace: settings.namespace, name: 'speaker' })
-    const last = speakerAfterFrrK8s(desired, running)
-    const problem = last && (await bfdProblem(kube, settings.namespace))
-    if (problem !== undefined) return problem
+    const running = await kube.list(daemonSets, { namespace: settings.namespace })
     const applied = new Map<string, number>()
     for (const object of await takeOver(kube, settings.namespace, desired))
-      if (object !== last) applied.set(keyOf(object), await this.#applyOne(object, owners))
+      applied.set(keyOf(object), await this.#applyOne(withModeChange(object, running), owners))
     this.#applied = applied
-    this.#holdsSpeakers = last !== undefined && this.#waiting()?.length !== 0
-    if (last !== undefined && !this.#holdsSpeakers) applied.set(keyOf(last), await this.#applyOne(last, owners))
     this.#isPruned = false
     log.info({ op: 'install', objects: applied.size, msg: 'MetalLB applied' })
-    return undefined
   }
 
   /** Returns the object's generation. */
@@ -227,7 +215,6 @@ export class Operator implements Task {
     const resource = sources.metalLBs.get({ namespace: settings.namespace, name: NAME })
     if (resource === undefined) return
     const waiting = this.#waiting()
-    if (this.#holdsSpeakers && waiting?.length === 0 && this.#refusal === undefined) return this.#queue.add('install')
     await this.#write(resource, { refusal: this.#refusal, waiting })
     if (waiting?.length === 0 && !this.#isPruned && this.#refusal === undefined && this.#applied !== undefined)
       await this.#prune(this.#applied)

@@ -30,6 +30,8 @@ export interface LinuxLivenessOptions {
   readonly clock: Clock
   /** Use real-time scheduling (SCHED_FIFO) if CAP_SYS_NICE allows it. Default: true. */
   readonly realtime?: boolean
+  /** Whether to take the ports from another BFD daemon that has no sessions. Asked when the thread starts. */
+  readonly takesPorts?: () => boolean
 }
 
 interface Watched {
@@ -54,10 +56,12 @@ export class LinuxLiveness implements Liveness, Task {
   constructor(options: LinuxLivenessOptions) {
     this.#options = options
     this.#metrics = new BfdMetrics(options.metrics)
-    const { worker: url, log, clock, realtime = true } = options
+    const { worker: url, log, clock, realtime = true, takesPorts = () => false } = options
     this.#thread = new SupervisedWorker({
       ...{ url, log, clock, name: 'bfd', op: 'bfd', title: 'BFD thread' },
-      prepare: supervision => ({ data: { ...supervision, realtime } satisfies BfdWorkerSetup }),
+      prepare: supervision => ({
+        data: { ...supervision, realtime, takesPorts: takesPorts() } satisfies BfdWorkerSetup,
+      }),
       started: () => this.#sendAll(),
       received: message => this.#receive(message),
       died: () => this.#noteDeath(),

@@ -6,6 +6,7 @@ import type { Supervision } from '../threads/supervision.ts'
 /** Given to the worker at its start. */
 export interface BfdWorkerSetup extends Supervision {
   readonly realtime: boolean
+  readonly takesPorts: boolean
 }
 
 /** In addition to RUN and END: send AdminDown on every session, then end. */

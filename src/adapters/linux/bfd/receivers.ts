@@ -6,8 +6,10 @@ import { BfdReceiver, type ReceiveKey } from './sockets.ts'
 export class BfdReceivers {
   readonly #open = new Map<string, BfdReceiver>()
   readonly #failed: (key: ReceiveKey, error: SystemError) => void
+  readonly #takesPorts: boolean
 
-  constructor(failed: (key: ReceiveKey, error: SystemError) => void) {
+  constructor(failed: (key: ReceiveKey, error: SystemError) => void, takesPorts = false) {
+    this.#takesPorts = takesPorts
     this.#failed = failed
   }
 
@@ -40,7 +42,7 @@ export class BfdReceivers {
     )
     try {
       for (const other of others) other.sharePort(true)
-      this.#open.set(name, new BfdReceiver(key))
+      this.#open.set(name, new BfdReceiver(key, this.#takesPorts))
       return true
     } catch (error) {
       if (!(error instanceof SystemError)) throw error

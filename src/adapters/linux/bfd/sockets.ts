@@ -32,6 +32,7 @@ const RECEIVE_BUFFER = 1 << 20
 const LARGEST = 256
 
 const SOL_SOCKET = 1
+const SO_REUSEADDR = 2
 const SO_RCVBUF = 8
 const SO_PRIORITY = 12
 const SO_REUSEPORT = 15
@@ -67,8 +68,11 @@ export class BfdReceiver {
   readonly key: ReceiveKey
   readonly #reader: UdpReader
 
-  /** @throws SystemError EADDRINUSE if another process has the port, or a socket of ours that does not share it */
-  constructor(key: ReceiveKey) {
+  /**
+   * `takesPort`: binds beside a daemon that has set SO_REUSEADDR, as bfdd does. Linux gives the packets to the newer socket.
+   * @throws SystemError EADDRINUSE if another process has the port, or a socket of ours that does not share it
+   */
+  constructor(key: ReceiveKey, takesPort = false) {
     const { family, multihop, device } = key
     this.key = key
     this.#reader = new UdpReader(family, LARGEST)
@@ -81,7 +85,9 @@ export class BfdReceiver {
       setNumber(this.fd, SOL_SOCKET, SO_RCVBUF, RECEIVE_BUFFER)
       bindToDevice(this.fd, device)
       this.sharePort(true)
+      setNumber(this.fd, SOL_SOCKET, SO_REUSEADDR, takesPort ? 1 : 0)
       bind(this.fd, socketAddress(family, undefined, multihop ? MULTIHOP_PORT : SINGLE_HOP_PORT))
+      setNumber(this.fd, SOL_SOCKET, SO_REUSEADDR, 0)
       this.sharePort(false)
     } catch (error) {
       close(this.fd)

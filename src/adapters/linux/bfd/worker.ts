@@ -56,7 +56,7 @@ class BfdLoop implements BfdEntryHost {
       const where = `UDP port ${port}, ${family}${device === undefined ? '' : `, device ${device}`}`
       const hint = error.code === 'EADDRINUSE' ? ': another BFD daemon runs in this network namespace' : ''
       this.#warnOnce({ op: 'bfdListen', error: error.message, msg: `BFD cannot receive on ${where}${hint}` })
-    })
+    }, setup.takesPorts)
   }
 
   run(): void {

@@ -1,5 +1,5 @@
 /** The frr-k8s of this node, for a speaker that waits for its first routes. */
-import { bgpSessionStates } from '../../../api/index.ts'
+import { type BGPSessionStateResource, bgpSessionStates } from '../../../api/index.ts'
 import type { Prefix } from '../../../core/ip/index.ts'
 import type { Clock, KubeApi, Logger } from '../../../ports/index.ts'
 import type { SeparateDaemon } from '../bgp/index.ts'
@@ -14,7 +14,7 @@ export interface DaemonOptions {
 
 const REFRESH_ANNOTATION = 'metallb.io/refresh-requested'
 /** Each refresh makes frr-k8s run vtysh. */
-const REFRESH_MS = 3000
+export const REFRESH_MS = 3000
 
 export class FrrK8sDaemon implements SeparateDaemon {
   readonly #options: DaemonOptions
@@ -30,15 +30,22 @@ export class FrrK8sDaemon implements SeparateDaemon {
     return reports.problem ?? 'waiting for frr-k8s to configure FRR on this node'
   }
 
-  /** frr-k8s asks FRR only every 2 minutes, and whenever one of its BGPSessionStates changes. */
   refresh(): void {
-    const { reports, kube, clock, log } = this.#options
+    const { reports, clock } = this.#options
     const [state] = reports.sessions()
     if (state === undefined || clock.monotonic() < this.#refreshedAt + REFRESH_MS) return
     this.#refreshedAt = clock.monotonic()
-    const body = { metadata: { annotations: { [REFRESH_ANNOTATION]: String(clock.now()) } } }
-    kube
-      .patch(bgpSessionStates, state.metadata, { type: 'merge', body })
-      .catch(error => log.debug({ op: 'frr-k8s', error, msg: 'cannot ask frr-k8s for the state of the sessions' }))
+    requestRefresh(state, this.#options)
   }
+}
+
+/** frr-k8s asks FRR only every 2 minutes, and whenever one of its BGPSessionStates changes. */
+export function requestRefresh(
+  state: BGPSessionStateResource,
+  { kube, clock, log }: Omit<DaemonOptions, 'reports'>,
+): void {
+  const body = { metadata: { annotations: { [REFRESH_ANNOTATION]: String(clock.now()) } } }
+  kube
+    .patch(bgpSessionStates, state.metadata, { type: 'merge', body })
+    .catch(error => log.debug({ op: 'frr-k8s', error, msg: 'cannot ask frr-k8s for the state of the sessions' }))
 }

@@ -52,10 +52,8 @@ export class FrrK8sReports {
     return sessions.list().filter(one => isOf(one, node))
   }
 
-  sessionWith({ endpoint, vrf = '' }: Peer): ReportedSession | undefined {
-    const name = peerStatusName(endpoint)
-    const isMeant = ({ status = {} }: BGPSessionStateResource) => status.peer === name && (status.vrf ?? '') === vrf
-    const found = this.sessions().find(isMeant)?.status
+  sessionWith(peer: Peer): ReportedSession | undefined {
+    const found = this.sessions().find(state => isSessionWith(state, peer))?.status
     if (!found?.bgpStatus) return undefined
     const bfd = found.bfdStatus?.toLowerCase()
     return {
@@ -81,6 +79,10 @@ export class FrrK8sReports {
   get #status(): NonNullable<FRRNodeStateResource['status']> {
     return this.#sources.nodeStates.get({ name: this.#sources.node })?.status ?? {}
   }
+}
+
+export function isSessionWith({ status = {} }: BGPSessionStateResource, { endpoint, vrf = '' }: Peer): boolean {
+  return status.peer === peerStatusName(endpoint) && (status.vrf ?? '') === vrf
 }
 
 function isOf({ metadata: { labels = {} } }: BGPSessionStateResource, node: string): boolean {

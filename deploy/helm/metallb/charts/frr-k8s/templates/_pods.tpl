@@ -15,7 +15,7 @@ hostNetwork: true
 {{- with $.Values.imagePullSecrets }}
 imagePullSecrets: {{- toYaml . | nindent 2 }}
 {{- end }}
-{{- range $field := list "affinity" "priorityClassName" "runtimeClassName" }}
+{{- range $field := list "priorityClassName" "runtimeClassName" }}
 {{- with get $.Values.frrk8s $field }}
 {{ $field }}: {{- toYaml . | nindent 2 }}
 {{- end }}
@@ -31,6 +31,21 @@ tolerations:
   {{- end }}
 {{- end }}
 {{- end }}
+{{- end }}
+
+{{/*
+The affinity of the daemon. In a change to frr-k8s mode it starts on a node only when the old speaker has left it: its bfdd opens the
+BFD ports as it starts, and would end the sessions of all nodes at once.
+*/}}
+{{- define "frrk8s.affinity" -}}
+{{- $affinity := deepCopy (.Values.frrk8s.affinity | default dict) }}
+{{- with include "metallb.oldSpeakers" . }}
+{{- $required := "requiredDuringSchedulingIgnoredDuringExecution" }}
+{{- $anti := $affinity.podAntiAffinity | default dict }}
+{{- $_ := set $anti $required (append (get $anti $required | default list) (fromYaml .)) }}
+{{- $_ = set $affinity "podAntiAffinity" $anti }}
+{{- end }}
+{{- with $affinity }}{{ toYaml . }}{{ end }}
 {{- end }}
 
 {{- define "frrk8s.tls" -}}

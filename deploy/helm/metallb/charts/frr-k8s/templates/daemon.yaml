@@ -42,6 +42,9 @@ spec:
         {{- end }}
     spec:
       {{- include "frrk8s.pod" $ | nindent 6 }}
+      {{- with include "frrk8s.affinity" $ }}
+      affinity: {{- . | nindent 8 }}
+      {{- end }}
       terminationGracePeriodSeconds: 0
       shareProcessNamespace: true # frr-k8s signals the reloader
       nodeSelector:

@@ -21,6 +21,9 @@ spec:
       labels: { app.kubernetes.io/component: statuscleaner }
     spec:
       {{- include "frrk8s.pod" $ | nindent 6 }}
+      {{- with $.Values.frrk8s.affinity }}
+      affinity: {{- toYaml . | nindent 8 }}
+      {{- end }}
       terminationGracePeriodSeconds: 10
       containers:
         - name: frr-k8s-statuscleaner
