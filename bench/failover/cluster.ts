@@ -2,6 +2,7 @@
 import { services } from '../../src/api/kubernetes/index.ts'
 import { type Lab, startLab, waitFor } from '../../src/lab/index.ts'
 import { schedulingOf } from '../scheduling.ts'
+import type { Balancer } from './balancer.ts'
 import { type Case, isKeepalived } from './cases.ts'
 import { Keepalived } from './keepalived.ts'
 
@@ -12,17 +13,6 @@ const POOL = '10.200.0.0/20'
 const REMOVAL_RIGHTS = ['deploy/fast-endpoint-removal/role/role.yaml', 'deploy/fast-endpoint-removal/binding.yaml']
 /** A thousand Services take minutes on a busy machine. */
 const SETUP_MS = 900_000
-
-/** What the benchmark needs of a load balancer. */
-export interface Balancer {
-  /** The processes that it runs on the node. */
-  pids(node: string): number[]
-  /** Kills them and all others of the node, and cuts its links. */
-  kill(node: string): Promise<void>
-  /** Repairs the node. */
-  heal(): Promise<void>
-  close(): void
-}
 
 export interface Cluster {
   readonly lab: Lab

@@ -2,7 +2,7 @@
 import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { type Lab, waitFor } from '../../src/lab/index.ts'
-import type { Balancer } from './cluster.ts'
+import type { Balancer } from './balancer.ts'
 
 /** A backup waits the shorter, the higher its priority is (RFC 5798 section 6.1). */
 const MASTER_PRIORITY = 250

@@ -19,13 +19,16 @@ import { ensureTools } from './tools.ts'
 import { CONTROL_ADDRESS, type NodePlan, netnsOf, type Plan, planLab } from './topology.ts'
 import { waitFor } from './wait.ts'
 
-/** Rejects with LabInUse if a lab of this name is running. After any failure it removes what it had built. */
-export async function startLab(options: LabOptions = {}): Promise<Lab> {
+/**
+ * Rejects with LabInUse if a lab of this name is running. After any failure it removes what it had built.
+ * `onClaimed` is called after the name is claimed and before anything is built.
+ */
+export async function startLab(options: LabOptions = {}, onClaimed?: (lab: Lab) => void): Promise<Lab> {
   const plan = planLab(options.name ?? 'lab', options.nodes ?? 3)
   await ensureTools()
   await claimLab(plan.name, labDirectory(plan.name))
   const lab = new Lab(plan, options)
-  options.onClaimed?.(lab)
+  onClaimed?.(lab)
   try {
     await lab.start()
     return lab

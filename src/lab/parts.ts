@@ -5,7 +5,6 @@ import { Daemons } from './daemons.ts'
 import type { Faults } from './faults.ts'
 import { KubeProxy } from './kube-proxy.ts'
 import { Kubelet } from './kubelet.ts'
-import type { Lab } from './lab.ts'
 import { NodeController } from './node-controller.ts'
 import type { Processes } from './processes.ts'
 import type { NodePlan, Plan } from './topology.ts'
@@ -17,8 +16,6 @@ export interface LabOptions {
   readonly name?: string
   /** Receives progress and error messages, one line each. */
   readonly log?: (line: string) => void
-  /** Called after the name is claimed and before anything is built. */
-  readonly onClaimed?: (lab: Lab) => void
   /** False starts the cluster without controller and speakers. */
   readonly metallb?: boolean
   readonly speakerFlags?: readonly string[]

@@ -63,7 +63,7 @@ export async function runLab(options: LabOptions, { work, serve }: LabUse): Prom
   }
   const signal = nextSignal()
   const stopReporting = onWaiting(({ what, seconds }) => report(`  … waiting for ${what} (${seconds} s)`))
-  const working = startLab({ log: report, ...options, onClaimed })
+  const working = startLab({ log: report, ...options }, onClaimed)
     .then(work)
     .then(() => undefined)
   let interrupted: number | undefined

@@ -5,8 +5,9 @@ import { type Clock, type Counter, KubeError, type Metrics } from '../../ports/i
 import { type RequestSignal, requestAborter } from './abort.ts'
 import { type Access, CredentialsError, type Identity } from './access.ts'
 import { readText } from './body.ts'
+import type { Answer, Message, Reply } from './carrier.ts'
 import { errorOfAnswer } from './status.ts'
-import { type Answer, type Message, type Reply, Transport } from './transport.ts'
+import { Transport } from './transport.ts'
 
 export interface ApiRequest {
   readonly method: 'GET' | 'POST' | 'PUT' | 'PATCH' | 'DELETE'

@@ -5,7 +5,7 @@ import { http, https } from '../system/node-http.ts'
 import { endOnAbort, type RequestSignal } from './abort.ts'
 import type { Access, Identity } from './access.ts'
 import { readText } from './body.ts'
-import { type Answer, type Carrier, hostOf, type Message, type Reply, TCP_KEEPALIVE_MS } from './transport.ts'
+import { type Answer, type Carrier, hostOf, type Message, type Reply, TCP_KEEPALIVE_MS } from './carrier.ts'
 
 export class Http1Connections implements Carrier {
   readonly usable = true

@@ -5,7 +5,7 @@ import { PassThrough, type Readable } from 'node:stream'
 import { http2 } from '../system/node-http.ts'
 import { endOnAbort, type RequestSignal } from './abort.ts'
 import { collect } from './body.ts'
-import type { Answer, Carrier, Message, Reply } from './transport.ts'
+import type { Answer, Carrier, Message, Reply } from './carrier.ts'
 
 /** The ping interval and its time limit, as in client-go. */
 const PING_TIMES = { everyMs: 30_000, pongMs: 15_000 }

@@ -1,54 +1,18 @@
 /** Connections to the API server: one with HTTP/2 if the server supports it, otherwise several. */
 import { once } from 'node:events'
-import type { IncomingHttpHeaders, OutgoingHttpHeaders } from 'node:http'
 import { isIP } from 'node:net'
-import type { Readable } from 'node:stream'
 import { type ConnectionOptions, connect, type TLSSocket } from 'node:tls'
 import { http, https } from '../system/node-http.ts'
 import { type RequestSignal, unlessAborted } from './abort.ts'
 import type { Access, Identity } from './access.ts'
+import { type Answer, type Carrier, hostOf, type Message, type Reply, TCP_KEEPALIVE_MS } from './carrier.ts'
 import { Http1Connections } from './http1.ts'
 import { Http2Connection } from './http2.ts'
 import { proxyAgent } from './proxy.ts'
 
 /** The time limit for a connection attempt. */
 const CONNECT_MS = 10_000
-/** TCP detects a dead peer after this time and ten probes, one per second (libuv). */
-export const TCP_KEEPALIVE_MS = 15_000
 const POOL = { keepAlive: true, keepAliveMsecs: TCP_KEEPALIVE_MS, scheduling: 'lifo' } as const
-
-export interface Message {
-  readonly method: string
-  readonly path: string
-  readonly headers: OutgoingHttpHeaders
-  readonly body?: string
-}
-
-export interface Reply {
-  readonly status: number
-  readonly headers: IncomingHttpHeaders
-  readonly body: Readable
-}
-
-export interface Answer {
-  readonly status: number
-  readonly headers: IncomingHttpHeaders
-  readonly text: string
-}
-
-/** One or more connections with the same credentials. */
-export interface Carrier {
-  /** False when it takes no more requests. */
-  readonly usable: boolean
-  /** The signal ends the request, even while the reply is read. */
-  send(message: Message, signal: RequestSignal): Promise<Reply>
-  /** Reads the whole answer. Rejects with MALFORMED if it is longer than `maxBytes`. */
-  fetch(message: Message, signal: RequestSignal, maxBytes: number): Promise<Answer>
-  /** To be called when a request had no answer in time, so that others do not wait too. */
-  suspect(): void
-  /** Closes idle connections now, and the others when their requests end. */
-  close(): void
-}
 
 interface Current {
   readonly server: string
@@ -125,11 +89,6 @@ export class Transport {
     socket.destroy()
     return new Http1Connections(access, identity, new https.Agent(POOL))
   }
-}
-
-/** Without the brackets around IPv6 addresses. */
-export function hostOf({ hostname }: URL): string {
-  return hostname.replace(/^\[|\]$/g, '')
 }
 
 /** The server chooses HTTP/2 by ALPN. */

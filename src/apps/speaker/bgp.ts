@@ -1,44 +1,17 @@
 /** The speaker's BGP part: the back end that METALLB_BGP_TYPE selects, and the configuration objects that BGP needs. */
 import { bfdProfiles, bgpAdvertisements, bgpPeers, configMaps, secrets } from '../../api/index.ts'
-import type { BgpMode, ParseOptions } from '../../api/parse/index.ts'
+import type { BgpMode } from '../../api/parse/index.ts'
 import type { SpeakerController } from '../../control/speaker/announce/index.ts'
-import {
-  type BgpBackend,
-  BgpProtocol,
-  FirstRoutes,
-  Rib,
-  type Routes,
-  type SeenSession,
-  type SeparateDaemon,
-} from '../../control/speaker/bgp/index.ts'
+import { BgpProtocol, FirstRoutes, Rib } from '../../control/speaker/bgp/index.ts'
 import { FormerConfiguration } from '../../control/speaker/frr-k8s/index.ts'
 import type { BgpConfig } from '../../core/config/index.ts'
-import type { Interfaces, Task } from '../../ports/index.ts'
+import type { Interfaces } from '../../ports/index.ts'
 import { Fatal, type Platform } from '../daemon.ts'
+import type { ComposeBackend } from './bgp-backend.ts'
 import { readDuration, type SpeakerFlags } from './flags.ts'
 import { composeFrr } from './frr.ts'
 import { composeFrrK8s } from './frr-k8s.ts'
 import { composeNative, listenAt } from './native.ts'
-
-export interface BackendComposition {
-  readonly backend: BgpBackend
-  /** Options for reading the configuration, such as the mode whose rules apply. */
-  readonly parse: ParseOptions
-  /** Started before the first announcement, and stopped after the last one is withdrawn. */
-  readonly tasks: readonly Task[]
-  /** The sessions that the speaker writes BGPSessionStates for. Absent if another process writes them. */
-  readonly sessions?: () => Iterable<SeenSession>
-  readonly daemon?: SeparateDaemon
-  /** Calls the listener when a routing daemon refuses its configuration, and with undefined when it accepts it again. */
-  readonly onRefusal?: (listener: (why: string | undefined) => void) => void
-}
-
-export type ComposeBackend = (
-  platform: Platform<SpeakerFlags>,
-  routes: Routes,
-  interfaces: Interfaces,
-  former?: FormerConfiguration,
-) => BackendComposition
 
 const BACKENDS: Readonly<Record<BgpMode, ComposeBackend>> = {
   native: composeNative,

@@ -4,7 +4,7 @@ import { bgpSessionStates, frrConfigurations, frrNodeStates, nodes } from '../..
 import { configurationName, FrrK8sDaemon, FrrK8sReports, FrrK8sSessions } from '../../control/speaker/frr-k8s/index.ts'
 import { labelValue } from '../../core/labels.ts'
 import type { Task } from '../../ports/index.ts'
-import type { ComposeBackend } from './bgp.ts'
+import type { ComposeBackend } from './bgp-backend.ts'
 import { keepOf } from './caches.ts'
 import { warnWithoutEffect } from './without-effect.ts'
 

@@ -2,7 +2,7 @@
 import { hostname } from 'node:os'
 import { FrrFiles } from '../../adapters/system/frr-files.ts'
 import { FrrBackend } from '../../control/speaker/frr/index.ts'
-import type { ComposeBackend } from './bgp.ts'
+import type { ComposeBackend } from './bgp-backend.ts'
 import { warnWithoutEffect } from './without-effect.ts'
 
 const WITHOUT_EFFECT = {

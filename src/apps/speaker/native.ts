@@ -5,7 +5,7 @@ import { LinkRouters, type ListenAt, NativeSessions, withFrrK8sNames } from '../
 import { parseAddress } from '../../core/ip/index.ts'
 import { Fatal } from '../daemon.ts'
 import { bfdWorkerUrl } from './bfd-worker-url.ts'
-import type { ComposeBackend } from './bgp.ts'
+import type { ComposeBackend } from './bgp-backend.ts'
 import { readDuration, type SpeakerFlags } from './flags.ts'
 
 /** Address and port for incoming BGP sessions; undefined if there are none. @throws Fatal */

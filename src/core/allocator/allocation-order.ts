@@ -1,13 +1,6 @@
 import { byAge, type Service } from '../service.ts'
 import type { Allocator } from './allocator.ts'
-import { requestedAddresses, requestedPool } from './request.ts'
-
-/** 0 for a Service that requests addresses, 1 for one that requests a pool, 2 for others. */
-export function choiceOf(service: Service): number {
-  const requested = requestedAddresses(service)
-  if (!Array.isArray(requested) || requested.length > 0) return 0
-  return requestedPool(service) === undefined ? 2 : 1
-}
+import { choiceOf } from './request.ts'
 
 /**
  * The order in which Services are reconciled after a start or a change of pools. First come those that hold an address, then those

@@ -20,9 +20,9 @@ import {
   passedOver,
   unknownPool,
 } from './selection.ts'
-import type { Holding } from './space.ts'
+import type { Holding, Turns } from './space.ts'
 import { type Place, PoolState, PoolTable } from './table.ts'
-import { nextTurn, type Turns } from './turns.ts'
+import { nextTurn } from './turns.ts'
 import { type PoolUsage, usageOf } from './usage.ts'
 import { WaitingServices } from './waiting-services.ts'
 

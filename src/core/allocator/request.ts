@@ -96,3 +96,10 @@ export function requestMet(requested: readonly Address[], held: readonly Address
   const has = requested.every(one => held.some(address => sameAddress(one, address)))
   return has && (otherFamilyFree || held.length === requested.length)
 }
+
+/** 0 for a Service that requests addresses, 1 for one that requests a pool, 2 for others. */
+export function choiceOf(service: Service): number {
+  const requested = requestedAddresses(service)
+  if (!Array.isArray(requested) || requested.length > 0) return 0
+  return requestedPool(service) === undefined ? 2 : 1
+}

@@ -6,7 +6,9 @@ import { QuarantinedAddresses } from './quarantined-addresses.ts'
 import { FreeRanks } from './ranks.ts'
 import { ReservedRanges } from './reserved-ranges.ts'
 import type { ShareKey } from './share.ts'
-import type { Turns } from './turns.ts'
+
+/** By family: a Service that came later has a higher number. Absent: the address was free when the Service got it. */
+export type Turns = Readonly<Partial<Record<Family, number>>>
 
 /** What one Service holds. */
 export interface Holding {

@@ -2,10 +2,7 @@
 import type { Address, Family } from '../ip/index.ts'
 import { byAge, type Service } from '../service.ts'
 import { firstOfEachFamily } from './request.ts'
-import type { Holding, Use } from './space.ts'
-
-/** By family: a Service that came later has a higher number. Absent: the address was free when the Service got it. */
-export type Turns = Readonly<Partial<Record<Family, number>>>
+import type { Holding, Turns, Use } from './space.ts'
 
 /** The turn of a Service that comes to the address now. */
 export function nextTurn({ holders }: Use, family: Family): number {

@@ -1,8 +1,8 @@
 import type { Family } from '../ip/index.ts'
 import { byAge, type Service } from '../service.ts'
 import { admits } from './admission.ts'
-import { choiceOf } from './allocation-order.ts'
 import type { Need } from './refusal.ts'
+import { choiceOf } from './request.ts'
 import { clashingPort, type Holding } from './space.ts'
 import type { Place } from './table.ts'
 

@@ -1,10 +1,9 @@
 /** Which node answers for an address. Every speaker computes the same result. */
 import { type Address, formatAddress } from '../ip/index.ts'
+import type { Hash } from './hash.ts'
 
 export { placeBalanced, placementLimits } from './placement.ts'
-
-/** SHA-256 of the UTF-8 text, 32 bytes. */
-export type Hash = (text: string) => Uint8Array
+export type { Hash }
 
 export interface Election {
   readonly candidates: ReadonlySet<string>

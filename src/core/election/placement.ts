@@ -1,5 +1,5 @@
 /** Places many addresses at once, so that no node has more than its share. Every speaker computes the same result. */
-import type { Hash } from './index.ts'
+import type { Hash } from './hash.ts'
 
 /** One address, or several that always have the same owner. */
 export interface Placeable {

@@ -1,5 +1,6 @@
 /** Smooths the moment in which an address has no owner in the API, though a node answers for it. */
-import type { Model, ServiceRow } from './model.ts'
+import type { Model } from './model.ts'
+import type { ServiceRow } from './services.ts'
 
 /** A new owner deletes the status of the former one, and then writes its own. */
 const HANDOVER_MS = 2000

@@ -4,15 +4,13 @@ export {
   type ClusterRow,
   type Model,
   modelOf,
-  type NodeRow,
   type Observed,
-  type RouterRow,
   type Rows,
-  type ServiceRow,
-  type SessionRow,
 } from './model.ts'
+export type { NodeRow } from './nodes.ts'
 export { type Link, pathOf, type ServicePath } from './path.ts'
 export type { NodeDecision } from './path-names.ts'
 export { type Kept, type PoolRow, Quarantine, type RestingRow, type Span } from './pools.ts'
-export type { RouterSessions } from './routers.ts'
+export type { RouterRow, RouterSessions, SessionRow } from './routers.ts'
+export type { ServiceRow } from './services.ts'
 export { type Entry, type Happening, happeningsBetween } from './timeline.ts'

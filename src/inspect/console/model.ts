@@ -1,11 +1,10 @@
 /** What the console shows of a cluster: tables of small rows, which the page receives as they change. */
-import type { ServiceBGPStatusResource, ServiceL2StatusResource } from '../../api/index.ts'
-import { type Cluster, controllerTrouble } from '../explain/index.ts'
+import { controllerTrouble } from '../explain/index.ts'
 import { reasonsOf } from './installation.ts'
-import { nodeRows } from './nodes.ts'
+import { type NodeRow, nodeRows } from './nodes.ts'
 import { type PoolRow, poolRows, type RestingRow } from './pools.ts'
-import { type RouterSessions, routerRows, sessionRows, silentIn } from './routers.ts'
-import { serviceRows } from './services.ts'
+import { type RouterRow, type RouterSessions, routerRows, type SessionRow, sessionRows, silentIn } from './routers.ts'
+import { type ClusterWithStatuses, type ServiceRow, serviceRows } from './services.ts'
 
 /** Every row has an `id`, unique in its table. */
 export interface Rows {
@@ -38,63 +37,9 @@ export interface ClusterRow {
   readonly lost?: string
 }
 
-export interface NodeRow {
-  readonly id: string
-  readonly address: string
-  /** Why it cannot announce. */
-  readonly problem?: string
-  readonly cordoned: boolean
-  /** By its label. Whether a cordon drains too is a flag of its speaker. */
-  readonly drained: boolean
-  /** The number of Services that it announces by each protocol. */
-  readonly layer2: number
-  readonly bgp: number
-}
-
-/** A BGPPeer. */
-export interface RouterRow {
-  readonly id: string
-  readonly address: string
-  readonly asn: string
-}
-
-export interface SessionRow {
-  readonly id: string
-  readonly node: string
-  /** The name of the BGPPeer. */
-  readonly router: string
-  readonly address: string
-  readonly state: 'up' | 'down' | 'unknown'
-  /** As `metallbctl show bgp` prints it. */
-  readonly word: string
-  readonly sent: number
-  readonly wanted: number
-  /** When it came up or was closed last, in milliseconds since 1970. */
-  readonly since?: number
-  /** Why it was closed last, or why there is none. */
-  readonly why?: string
-}
-
-export interface ServiceRow {
-  /** `namespace/name`. */
-  readonly id: string
-  readonly addresses: readonly string[]
-  readonly pool?: string
-  /** Nodes that announce it by layer 2. */
-  readonly layer2: readonly string[]
-  /** Nodes that announce it by BGP. */
-  readonly bgp: readonly string[]
-  /** Why clients cannot reach it, as far as its status says. */
-  readonly problem?: string
-}
-
-export interface Observed {
+export interface Observed extends ClusterWithStatuses {
   readonly server: string
   readonly namespace: string
-  readonly cluster: Cluster
-  /** Absent if they cannot be read. */
-  readonly l2Statuses?: readonly ServiceL2StatusResource[]
-  readonly bgpStatuses?: readonly ServiceBGPStatusResource[]
   readonly sessions: readonly RouterSessions[]
   /** Why the API server does not answer. */
   readonly lost?: string

@@ -2,7 +2,20 @@ import { parseNode } from '../../api/index.ts'
 import { drainReason } from '../../core/announcement/index.ts'
 import { formatReason } from '../../core/reason.ts'
 import { type Cluster, membersOf } from '../explain/index.ts'
-import type { NodeRow, ServiceRow } from './model.ts'
+import type { ServiceRow } from './services.ts'
+
+export interface NodeRow {
+  readonly id: string
+  readonly address: string
+  /** Why it cannot announce. */
+  readonly problem?: string
+  readonly cordoned: boolean
+  /** By its label. Whether a cordon drains too is a flag of its speaker. */
+  readonly drained: boolean
+  /** The number of Services that it announces by each protocol. */
+  readonly layer2: number
+  readonly bgp: number
+}
 
 /** Sorted by name, with numbers in their order: node2 before node10. */
 export function nodeRows(cluster: Cluster, services: readonly ServiceRow[]): NodeRow[] {

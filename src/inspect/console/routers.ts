@@ -1,8 +1,31 @@
 /** BGP routers and the sessions with them, as the speakers describe them. */
 import { type NeighborState, stateWord } from '../../control/speaker/bgp/index.ts'
 import type { Cluster } from '../explain/index.ts'
-import type { RouterRow, SessionRow } from './model.ts'
 import { byNumber } from './nodes.ts'
+
+/** A BGPPeer. */
+export interface RouterRow {
+  readonly id: string
+  readonly address: string
+  readonly asn: string
+}
+
+export interface SessionRow {
+  readonly id: string
+  readonly node: string
+  /** The name of the BGPPeer. */
+  readonly router: string
+  readonly address: string
+  readonly state: 'up' | 'down' | 'unknown'
+  /** As `metallbctl show bgp` prints it. */
+  readonly word: string
+  readonly sent: number
+  readonly wanted: number
+  /** When it came up or was closed last, in milliseconds since 1970. */
+  readonly since?: number
+  /** Why it was closed last, or why there is none. */
+  readonly why?: string
+}
 
 /** The sessions of one node, or why they are not known. */
 export interface RouterSessions {

@@ -3,14 +3,33 @@ import { ALLOCATED_CONDITION } from '../../core/allocator/index.ts'
 import { excerpt } from '../../core/excerpt.ts'
 import { objectKey } from '../../core/object.ts'
 import { POOL_ANNOTATION } from '../../core/service.ts'
-import { lbClassOf, membersOf } from '../explain/index.ts'
-import type { Observed, ServiceRow } from './model.ts'
+import { type Cluster, lbClassOf, membersOf } from '../explain/index.ts'
+
+export interface ServiceRow {
+  /** `namespace/name`. */
+  readonly id: string
+  readonly addresses: readonly string[]
+  readonly pool?: string
+  /** Nodes that announce it by layer 2. */
+  readonly layer2: readonly string[]
+  /** Nodes that announce it by BGP. */
+  readonly bgp: readonly string[]
+  /** Why clients cannot reach it, as far as its status says. */
+  readonly problem?: string
+}
+
+export interface ClusterWithStatuses {
+  readonly cluster: Cluster
+  /** Absent if they cannot be read. */
+  readonly l2Statuses?: readonly ServiceL2StatusResource[]
+  readonly bgpStatuses?: readonly ServiceBGPStatusResource[]
+}
 
 /** Every new Service has this problem for a moment. */
 export const NOT_YET = 'the controller has assigned no address yet'
 
 /** The Services of type LoadBalancer that this installation handles, sorted by name. */
-export function serviceRows(observed: Observed, lbClass: string): ServiceRow[] {
+export function serviceRows(observed: ClusterWithStatuses, lbClass: string): ServiceRow[] {
   const { cluster, l2Statuses, bgpStatuses } = observed
   const handled = lbClassOf('controller', cluster.pods) ?? lbClass
   const { nodes: members } = membersOf(cluster)

@@ -1,5 +1,8 @@
 /** What happened between two models, in sentences. */
-import type { Model, NodeRow, ServiceRow, SessionRow } from './model.ts'
+import type { Model } from './model.ts'
+import type { NodeRow } from './nodes.ts'
+import type { SessionRow } from './routers.ts'
+import type { ServiceRow } from './services.ts'
 import { NOT_YET } from './services.ts'
 
 export interface Happening {

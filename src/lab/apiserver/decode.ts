@@ -63,7 +63,7 @@ export function admit(resource: Resource, object: KubeJson, before: KubeJson | u
     if (causes.length === 0) causes.push(...checkRules(object, before, resource.schema))
   }
   if (causes.length === 0)
-    causes.push(...metadataCauses(object, before), ...(resource.admit?.(object, before, cluster) ?? []))
+    causes.push(...metadataCauses(object, before), ...(resource.admit?.(object, before, cluster.allocations) ?? []))
   if (causes.length > 0) throw invalid(resource, name, causes)
 }
 

@@ -1,5 +1,5 @@
 /** Errors as Kubernetes returns them: a Status object with reason, details and causes. */
-import type { Resource } from './resources.ts'
+import type { ResourceType } from '../../core/object.ts'
 
 /** One validation error of a field; messages show it as `field: message` (apimachinery field.Error). */
 export interface Cause {
@@ -43,11 +43,11 @@ export function qualified({ plural, group }: { plural: string; group: string }):
   return group === '' ? plural : `${plural}.${group}`
 }
 
-function about({ group, plural }: Resource, name: string) {
+function about({ group, plural }: ResourceType, name: string) {
   return { name, group: group || undefined, kind: plural }
 }
 
-export function notFound(resource: Resource, name: string): ApiError {
+export function notFound(resource: ResourceType, name: string): ApiError {
   return new ApiError(404, 'NotFound', `${qualified(resource)} "${name}" not found`, about(resource, name))
 }
 
@@ -55,11 +55,11 @@ export function unknownPath(): ApiError {
   return new ApiError(404, 'NotFound', 'the server could not find the requested resource', {})
 }
 
-export function alreadyExists(resource: Resource, name: string): ApiError {
+export function alreadyExists(resource: ResourceType, name: string): ApiError {
   return new ApiError(409, 'AlreadyExists', `${qualified(resource)} "${name}" already exists`, about(resource, name))
 }
 
-export function conflict(resource: Resource, name: string, why: string): ApiError {
+export function conflict(resource: ResourceType, name: string, why: string): ApiError {
   const message = `Operation cannot be fulfilled on ${qualified(resource)} "${name}": ${why}`
   return new ApiError(409, 'Conflict', message, about(resource, name))
 }
@@ -88,7 +88,7 @@ export function forbidden(resource: { plural: string; group: string }, name: str
   return new ApiError(403, 'Forbidden', `${subject}: ${why}`, details)
 }
 
-export function invalid(resource: Resource, name: string, causes: Cause[]): ApiError {
+export function invalid(resource: ResourceType, name: string, causes: Cause[]): ApiError {
   const texts = causes.map(({ field, message }) => `${field}: ${message}`)
   const list = texts.length === 1 ? texts[0] : `[${texts.join(', ')}]`
   const kind = resource.group === '' ? resource.kind : `${resource.kind}.${resource.group}`

@@ -1,6 +1,6 @@
 /** The definition of a resource: names, verbs, and the rules for writing it. */
 import type { ResourceType } from '../../core/object.ts'
-import type { Cluster } from './cluster.ts'
+import type { ServiceAllocations } from './allocations.ts'
 import type { Cause } from './errors.ts'
 import type { Fields, KubeJson } from './object.ts'
 import type { MergeKeys } from './patch.ts'
@@ -8,7 +8,7 @@ import type { Schema } from './schema.ts'
 import type { Column } from './table.ts'
 
 /** Completes an object in place before it is stored, and returns the validation errors. */
-export type Admit = (object: KubeJson, before: KubeJson | undefined, cluster: Cluster) => Cause[]
+export type Admit = (object: KubeJson, before: KubeJson | undefined, allocations: ServiceAllocations) => Cause[]
 
 export interface Resource extends ResourceType {
   /** `group/plural`: the key in the store. */

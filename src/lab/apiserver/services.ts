@@ -1,8 +1,7 @@
 /** Service writes in the API server: defaults, validation, cluster IPs and node ports (core/v1 strategy). */
 import { isDeepStrictEqual } from 'node:util'
 import { objectKey } from '../../core/object.ts'
-import type { IpFamily } from './allocations.ts'
-import type { Cluster } from './cluster.ts'
+import type { IpFamily, ServiceAllocations } from './allocations.ts'
 import { type Cause, duplicateValue, forbiddenField, invalidValue, required, unsupportedValue } from './errors.ts'
 import { type Fields, fieldsAt, isFields, type KubeJson, listAt } from './object.ts'
 
@@ -10,7 +9,11 @@ const TYPES = ['ClusterIP', 'ExternalName', 'LoadBalancer', 'NodePort']
 const PROTOCOLS = ['SCTP', 'TCP', 'UDP']
 const POLICIES = ['PreferDualStack', 'RequireDualStack', 'SingleStack']
 
-export function admitService(service: KubeJson, before: KubeJson | undefined, cluster: Cluster): Cause[] {
+export function admitService(
+  service: KubeJson,
+  before: KubeJson | undefined,
+  allocations: ServiceAllocations,
+): Cause[] {
   const spec = { ...fieldsAt(service, 'spec') }
   const old = before === undefined ? undefined : fieldsAt(before, 'spec')
   service.spec = spec
@@ -19,7 +22,7 @@ export function admitService(service: KubeJson, before: KubeJson | undefined, cl
   const causes = [...checkSpec(spec), ...(old === undefined ? [] : checkUnchanged(spec, old))]
   if (causes.length > 0) return causes
   const key = objectKey(service.metadata)
-  causes.push(...assignClusterIps(spec, key, cluster), ...assignNodePorts(spec, key, cluster))
+  causes.push(...assignClusterIps(spec, key, allocations), ...assignNodePorts(spec, key, allocations))
   defaultIngress(service, spec)
   return causes
 }
@@ -143,7 +146,7 @@ function checkUnchanged(spec: Fields, old: Fields): Cause[] {
   return causes
 }
 
-function assignClusterIps(spec: Fields, key: string, { allocations }: Cluster): Cause[] {
+function assignClusterIps(spec: Fields, key: string, allocations: ServiceAllocations): Cause[] {
   if (spec.type === 'ExternalName') {
     for (const field of ['clusterIP', 'clusterIPs', 'ipFamilies', 'ipFamilyPolicy']) delete spec[field]
     return []
@@ -188,7 +191,7 @@ function chooseFamilies(spec: Fields, given: string[], has: readonly IpFamily[])
   return families.slice(0, 1)
 }
 
-function assignNodePorts(spec: Fields, key: string, { allocations }: Cluster): Cause[] {
+function assignNodePorts(spec: Fields, key: string, allocations: ServiceAllocations): Cause[] {
   const ports = listAt({ spec }, 'spec.ports')
   const allocates = spec.type === 'NodePort' || (spec.type === 'LoadBalancer' && spec.allocateLoadBalancerNodePorts)
   const taken = new Set(ports.map(port => Number(port.nodePort ?? 0)))

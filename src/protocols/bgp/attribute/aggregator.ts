@@ -20,7 +20,7 @@ export interface As4Aggregator {
   readonly identifier: Address
 }
 
-export const atomicAggregate: AttributeCodec<'atomic aggregate'> = {
+export const atomicAggregate: AttributeCodec<AtomicAggregate> = {
   type: 6,
   flags: WELL_KNOWN,
   onFault: 'attribute discard', // RFC 7606 section 7.6
@@ -31,7 +31,7 @@ export const atomicAggregate: AttributeCodec<'atomic aggregate'> = {
   encode: () => {},
 }
 
-export const aggregator: AttributeCodec<'aggregator'> = {
+export const aggregator: AttributeCodec<Aggregator> = {
   type: 7,
   flags: OPTIONAL_TRANSITIVE,
   onFault: 'attribute discard', // RFC 7606 section 7.7
@@ -44,7 +44,7 @@ export const aggregator: AttributeCodec<'aggregator'> = {
     void (asnBytes === 4 ? value.u32(asn) : value.u16(asn)).put(addressBytes(identifier)),
 }
 
-export const as4Aggregator: AttributeCodec<'as4 aggregator'> = {
+export const as4Aggregator: AttributeCodec<As4Aggregator> = {
   type: 18,
   flags: OPTIONAL_TRANSITIVE,
   onFault: 'attribute discard', // RFC 6793 section 6

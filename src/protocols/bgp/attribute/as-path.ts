@@ -25,7 +25,7 @@ type SegmentKind = 'set' | 'sequence' | 'confederation sequence' | 'confederatio
 
 const SEGMENT_KINDS: readonly SegmentKind[] = ['set', 'sequence', 'confederation sequence', 'confederation set']
 
-export const asPath: AttributeCodec<'as path'> = {
+export const asPath: AttributeCodec<AsPath> = {
   type: 2,
   flags: WELL_KNOWN,
   onFault: 'treat as withdraw', // RFC 7606 section 7.2
@@ -33,7 +33,7 @@ export const asPath: AttributeCodec<'as path'> = {
   encode: ({ segments }, value, { asnBytes }) => encodeSegments(segments, value, asnBytes),
 }
 
-export const as4Path: AttributeCodec<'as4 path'> = {
+export const as4Path: AttributeCodec<As4Path> = {
   type: 17,
   flags: OPTIONAL_TRANSITIVE,
   onFault: 'attribute discard', // RFC 6793 section 6

@@ -12,7 +12,7 @@ export interface LargeCommunities {
   readonly values: readonly (readonly [number, number, number])[]
 }
 
-export const communities: AttributeCodec<'communities'> = {
+export const communities: AttributeCodec<Communities> = {
   type: 8,
   flags: OPTIONAL_TRANSITIVE,
   onFault: 'treat as withdraw', // RFC 7606 section 7.8
@@ -22,7 +22,7 @@ export const communities: AttributeCodec<'communities'> = {
   },
 }
 
-export const largeCommunities: AttributeCodec<'large communities'> = {
+export const largeCommunities: AttributeCodec<LargeCommunities> = {
   type: 32,
   flags: OPTIONAL_TRANSITIVE,
   onFault: 'treat as withdraw', // RFC 8092 section 6

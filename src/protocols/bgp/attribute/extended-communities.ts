@@ -24,7 +24,7 @@ export interface LinkBandwidth {
 /** AS-specific with two bytes, non-transitive; link bandwidth. */
 const LINK_BANDWIDTH = 0x4004
 
-export const extendedCommunities: AttributeCodec<'extended communities'> = {
+export const extendedCommunities: AttributeCodec<ExtendedCommunities> = {
   type: 16,
   flags: OPTIONAL_TRANSITIVE,
   onFault: 'treat as withdraw', // RFC 7606 section 7.14

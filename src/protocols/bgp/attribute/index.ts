@@ -13,15 +13,7 @@ import {
 import { type As4Path, type AsPath, as4Path, asPath } from './as-path.ts'
 import { type Communities, communities, type LargeCommunities, largeCommunities } from './communities.ts'
 import { type ExtendedCommunities, extendedCommunities } from './extended-communities.ts'
-import {
-  type AttributeCodec,
-  type AttributeKind,
-  type AttributeOf,
-  EXTENDED_LENGTH,
-  type FaultApproach,
-  OPTIONAL,
-  OPTIONAL_TRANSITIVE,
-} from './kind.ts'
+import { type AttributeCodec, EXTENDED_LENGTH, type FaultApproach, OPTIONAL, OPTIONAL_TRANSITIVE } from './kind.ts'
 import { type MpReach, type MpUnreach, mpReach, mpUnreach } from './multiprotocol.ts'
 import { type NextHop, nextHop } from './next-hop.ts'
 import { type OnlyToCustomer, onlyToCustomer } from './only-to-customer.ts'
@@ -31,7 +23,7 @@ import { type ClusterList, clusterList, type OriginatorId, originatorId } from '
 
 export type { AsSegment } from './as-path.ts'
 export type { ExtendedCommunity, LinkBandwidth } from './extended-communities.ts'
-export type { AttributeKind, FaultApproach } from './kind.ts'
+export type { FaultApproach } from './kind.ts'
 export type { MpReach, MpUnreach } from './multiprotocol.ts'
 
 export type Attribute =
@@ -72,7 +64,11 @@ export interface UpdateFault {
   readonly message: string
 }
 
-const CODECS: { readonly [K in Exclude<AttributeKind, 'unknown'>]: AttributeCodec<K> } = {
+export type AttributeKind = Attribute['kind']
+
+type AttributeOf<K extends AttributeKind> = Extract<Attribute, { kind: K }>
+
+const CODECS: { readonly [K in Exclude<AttributeKind, 'unknown'>]: AttributeCodec<AttributeOf<K>> } = {
   origin,
   'as path': asPath,
   'next hop': nextHop,
@@ -207,6 +203,6 @@ function encodeValue<K extends Exclude<AttributeKind, 'unknown'>>(
   value: Writer,
   wire: Wire,
 ): void {
-  const codec: AttributeCodec<K> = CODECS[kind]
+  const codec: AttributeCodec<AttributeOf<K>> = CODECS[kind]
   codec.encode(attribute, value, wire)
 }

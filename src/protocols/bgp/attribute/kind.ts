@@ -1,17 +1,12 @@
 import { Reader, type Writer } from '../../bytes/index.ts'
 import { BgpError } from '../errors.ts'
 import type { Wire } from '../wire.ts'
-import type { Attribute } from './index.ts'
-
-export type AttributeKind = Attribute['kind']
-
-export type AttributeOf<K extends AttributeKind> = Extract<Attribute, { kind: K }>
 
 /** The reactions to an error (RFC 7606 section 2), the most severe last. Disabling an address family is not used. */
 export type FaultApproach = 'attribute discard' | 'treat as withdraw' | 'session reset'
 
 /** Reads and writes the value of one kind of attribute. */
-export interface AttributeCodec<K extends AttributeKind> {
+export interface AttributeCodec<T> {
   readonly type: number
   /** The optional and the transitive bit (RFC 4271 section 4.3). */
   readonly flags: number
@@ -21,8 +16,8 @@ export interface AttributeCodec<K extends AttributeKind> {
    * Returns undefined for a value of an unknown address family.
    * @throws BgpError, DecodeError
    */
-  decode(value: Uint8Array, wire: Wire): AttributeOf<K> | undefined
-  encode(attribute: AttributeOf<K>, value: Writer, wire: Wire): void
+  decode(value: Uint8Array, wire: Wire): T | undefined
+  encode(attribute: T, value: Writer, wire: Wire): void
 }
 
 export const OPTIONAL = 0x80

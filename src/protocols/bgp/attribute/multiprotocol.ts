@@ -26,7 +26,7 @@ export interface MpUnreach {
 /** Lengths of next hops by the family of the prefixes (RFC 2545 section 3, RFC 8950 section 3). */
 const NEXT_HOP_LENGTHS: Readonly<Record<Family, readonly number[]>> = { ipv4: [4, 16, 32], ipv6: [16, 32] }
 
-export const mpReach: AttributeCodec<'mp reach'> = {
+export const mpReach: AttributeCodec<MpReach> = {
   type: 14,
   flags: OPTIONAL,
   onFault: 'session reset', // RFC 7606 section 7.11
@@ -62,7 +62,7 @@ export const mpReach: AttributeCodec<'mp reach'> = {
   },
 }
 
-export const mpUnreach: AttributeCodec<'mp unreach'> = {
+export const mpUnreach: AttributeCodec<MpUnreach> = {
   type: 15,
   flags: OPTIONAL,
   onFault: 'session reset', // RFC 7606 section 7.12

@@ -7,7 +7,7 @@ export interface NextHop {
   readonly address: Address
 }
 
-export const nextHop: AttributeCodec<'next hop'> = {
+export const nextHop: AttributeCodec<NextHop> = {
   type: 3,
   flags: WELL_KNOWN,
   onFault: 'treat as withdraw', // RFC 7606 section 7.3

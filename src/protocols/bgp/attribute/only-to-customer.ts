@@ -6,7 +6,7 @@ export interface OnlyToCustomer {
   readonly asn: number
 }
 
-export const onlyToCustomer: AttributeCodec<'only to customer'> = {
+export const onlyToCustomer: AttributeCodec<OnlyToCustomer> = {
   type: 35,
   flags: OPTIONAL_TRANSITIVE,
   onFault: 'treat as withdraw', // RFC 9234 section 5

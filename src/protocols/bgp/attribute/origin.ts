@@ -9,7 +9,7 @@ export interface Origin {
 
 const ORIGINS = ['igp', 'egp', 'incomplete'] as const
 
-export const origin: AttributeCodec<'origin'> = {
+export const origin: AttributeCodec<Origin> = {
   type: 1,
   flags: WELL_KNOWN,
   onFault: 'treat as withdraw', // RFC 7606 section 7.1

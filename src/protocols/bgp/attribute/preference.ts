@@ -12,7 +12,7 @@ export interface LocalPref {
   readonly value: number
 }
 
-export const med: AttributeCodec<'med'> = {
+export const med: AttributeCodec<Med> = {
   type: 4,
   flags: OPTIONAL,
   onFault: 'treat as withdraw', // RFC 7606 section 7.4
@@ -20,7 +20,7 @@ export const med: AttributeCodec<'med'> = {
   encode: (attribute, value) => void value.u32(attribute.value),
 }
 
-export const localPref: AttributeCodec<'local pref'> = {
+export const localPref: AttributeCodec<LocalPref> = {
   type: 5,
   flags: WELL_KNOWN,
   onFault: 'treat as withdraw', // RFC 7606 section 7.5

@@ -13,7 +13,7 @@ export interface ClusterList {
   readonly clusters: readonly Address[]
 }
 
-export const originatorId: AttributeCodec<'originator id'> = {
+export const originatorId: AttributeCodec<OriginatorId> = {
   type: 9,
   flags: OPTIONAL,
   onFault: 'treat as withdraw', // RFC 7606 section 7.9
@@ -21,7 +21,7 @@ export const originatorId: AttributeCodec<'originator id'> = {
   encode: ({ identifier }, value) => void value.put(addressBytes(identifier)),
 }
 
-export const clusterList: AttributeCodec<'cluster list'> = {
+export const clusterList: AttributeCodec<ClusterList> = {
   type: 10,
   flags: OPTIONAL,
   onFault: 'treat as withdraw', // RFC 7606 section 7.10

@@ -1,11 +1,10 @@
 import { dialMs } from '../damping.ts'
 import type { Settings } from '../negotiation.ts'
 import { withoutConnection } from './connect.ts'
-import { arm } from './effect.ts'
+import { arm, type Step } from './effect.ts'
 import type { Event } from './event.ts'
 import { begin } from './idle.ts'
 import type { Active } from './state.ts'
-import type { Step } from './step.ts'
 
 /** RFC 4271 section 8.2.2, Active: the peer may connect, or the timer makes us dial. */
 export function active(state: Active, event: Event, settings: Settings): Step {

@@ -1,11 +1,10 @@
 import { dialMs, idleHoldMs, OPEN_HOLD_MS } from '../damping.ts'
 import { offeredOpen, type Settings } from '../negotiation.ts'
-import { arm, type CloseReason, send } from './effect.ts'
+import { arm, type CloseReason, type Step, send } from './effect.ts'
 import { rest, stopSilently } from './ending.ts'
 import type { Event } from './event.ts'
 import { begin } from './idle.ts'
 import type { Active, Connect, State } from './state.ts'
-import type { Step } from './step.ts'
 
 /** RFC 4271 section 8.2.2, Connect: we are dialling. */
 export function connect(state: Connect, event: Event, settings: Settings): Step {

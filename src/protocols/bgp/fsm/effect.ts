@@ -2,6 +2,9 @@ import type { BgpError } from '../errors.ts'
 import type { Message, Notification, RouteRefresh } from '../message/index.ts'
 import type { Agreed } from '../negotiation.ts'
 import { describeNotification } from '../notification.ts'
+import type { State } from './state.ts'
+
+export type Step = [next: State, effects: readonly Effect[]]
 
 export type TimerName = 'connect retry' | 'hold' | 'keepalive' | 'idle hold' | 'stable'
 

@@ -4,10 +4,9 @@ import { BgpError } from '../errors.ts'
 import type { Message, Notification } from '../message/index.ts'
 import type { Settings } from '../negotiation.ts'
 import { cease } from '../notification.ts'
-import { arm, type CloseReason, type Effect, send } from './effect.ts'
+import { arm, type CloseReason, type Effect, type Step, send } from './effect.ts'
 import type { Event } from './event.ts'
 import { STOPPED, type State } from './state.ts'
-import type { Step } from './step.ts'
 
 /**
  * Ends a failed attempt. The wait before the next one grows with the number of failures

@@ -1,10 +1,10 @@
 import { BgpError } from '../errors.ts'
 import type { Settings } from '../negotiation.ts'
+import type { Step } from './effect.ts'
 import { commonEnding, refuse, rest } from './ending.ts'
 import type { Event } from './event.ts'
 import { readjust, restartHold, sendKeepalive } from './open-confirm.ts'
 import type { Established } from './state.ts'
-import type { Step } from './step.ts'
 
 /** RFC 4271 section 8.2.2, Established: both sides exchange routes. */
 export function established(state: Established, event: Event, settings: Settings): Step {

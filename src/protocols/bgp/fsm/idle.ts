@@ -1,9 +1,8 @@
 import { dialMs } from '../damping.ts'
 import type { Settings } from '../negotiation.ts'
-import { arm } from './effect.ts'
+import { arm, type Step } from './effect.ts'
 import type { Event } from './event.ts'
 import { type Idle, STOPPED } from './state.ts'
-import type { Step } from './step.ts'
 
 /** RFC 4271 section 8.2.2, Idle: no connection is made or accepted. */
 export function idle(state: Idle, event: Event, settings: Settings): Step {

@@ -1,11 +1,10 @@
 import { keepaliveMs, STABLE_MS } from '../damping.ts'
 import { BgpError } from '../errors.ts'
 import type { Agreed, Settings } from '../negotiation.ts'
-import { arm, type Effect, send } from './effect.ts'
+import { arm, type Effect, type Step, send } from './effect.ts'
 import { commonEnding, refuse, rest } from './ending.ts'
 import type { Event } from './event.ts'
 import type { Established, OpenConfirm } from './state.ts'
-import type { Step } from './step.ts'
 
 /** RFC 4271 section 8.2.2, OpenConfirm: both sides have sent OPEN, and we wait for the peer's KEEPALIVE. */
 export function openConfirm(state: OpenConfirm, event: Event, settings: Settings): Step {

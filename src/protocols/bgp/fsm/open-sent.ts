@@ -2,11 +2,10 @@ import { BgpError } from '../errors.ts'
 import type { Open } from '../message/index.ts'
 import { type Agreed, agree, type Settings } from '../negotiation.ts'
 import { listenOrRest } from './connect.ts'
-import { arm, type Effect, send } from './effect.ts'
+import { arm, type Effect, type Step, send } from './effect.ts'
 import { commonEnding, refuse } from './ending.ts'
 import type { Event } from './event.ts'
 import type { OpenSent } from './state.ts'
-import type { Step } from './step.ts'
 
 /** RFC 4271 section 8.2.2, OpenSent: we wait for the peer's OPEN. */
 export function openSent(state: OpenSent, event: Event, settings: Settings): Step {

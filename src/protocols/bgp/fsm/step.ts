@@ -1,15 +1,13 @@
 import type { Settings } from '../negotiation.ts'
 import { active } from './active.ts'
 import { connect } from './connect.ts'
-import type { Effect } from './effect.ts'
+import type { Step } from './effect.ts'
 import { established } from './established.ts'
 import type { Event } from './event.ts'
 import { idle } from './idle.ts'
 import { openConfirm } from './open-confirm.ts'
 import { openSent } from './open-sent.ts'
 import type { State } from './state.ts'
-
-export type Step = [next: State, effects: readonly Effect[]]
 
 /** The state machine of one connection (RFC 4271 section 8). It uses no clock and no socket, and sees no other connection. */
 export function step(state: State, event: Event, settings: Settings): Step {

@@ -3,7 +3,7 @@ import { Writer } from '../../bytes/index.ts'
 import { BgpError } from '../errors.ts'
 import { PLAIN_WIRE, type Wire } from '../wire.ts'
 import { type Keepalive, keepalive } from './keepalive.ts'
-import { HEADER_LENGTH, type MessageCodec, type MessageKind, type MessageOf } from './kind.ts'
+import { HEADER_LENGTH, type MessageCodec } from './kind.ts'
 import { type Notification, notification } from './notification.ts'
 import { type Open, open } from './open.ts'
 import { type RouteRefresh, routeRefresh } from './route-refresh.ts'
@@ -12,13 +12,17 @@ import { type Update, update } from './update.ts'
 export type Message = Open | Update | Notification | Keepalive | RouteRefresh
 
 export * from './keepalive.ts'
-export { EXTENDED_MAX_LENGTH, HEADER_LENGTH, MAX_LENGTH, type MessageKind } from './kind.ts'
+export { EXTENDED_MAX_LENGTH, HEADER_LENGTH, MAX_LENGTH } from './kind.ts'
 export type { Notification } from './notification.ts'
 export { AS_TRANS, asnOf, MOST_SHORT_CAPABILITIES, type Open, VERSION } from './open.ts'
 export { BEGIN_OF_REFRESH, END_OF_REFRESH, REFRESH_REQUEST, type RouteRefresh } from './route-refresh.ts'
 export { endOfRibUpdate, prefixCount, type Update } from './update.ts'
 
-const CODECS: { readonly [K in MessageKind]: MessageCodec<K> } = {
+export type MessageKind = Message['kind']
+
+type MessageOf<K extends MessageKind> = Extract<Message, { kind: K }>
+
+const CODECS: { readonly [K in MessageKind]: MessageCodec<MessageOf<K>> } = {
   open,
   update,
   notification,
@@ -66,7 +70,7 @@ export function encodeMessage(message: Message, wire: Wire = PLAIN_WIRE): Uint8A
 }
 
 function encodeBody<K extends MessageKind>(kind: K, message: MessageOf<K>, body: Writer, wire: Wire): void {
-  const codec: MessageCodec<K> = CODECS[kind]
+  const codec: MessageCodec<MessageOf<K>> = CODECS[kind]
   codec.encode(message, body, wire)
 }
 

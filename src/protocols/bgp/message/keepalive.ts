@@ -5,7 +5,7 @@ export interface Keepalive {
   readonly kind: 'keepalive'
 }
 
-export const keepalive: MessageCodec<'keepalive'> = {
+export const keepalive: MessageCodec<Keepalive> = {
   type: 4,
   minLength: HEADER_LENGTH,
   maxLength: HEADER_LENGTH,

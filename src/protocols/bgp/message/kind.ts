@@ -1,13 +1,8 @@
 import type { Writer } from '../../bytes/index.ts'
 import type { Wire } from '../wire.ts'
-import type { Message } from './index.ts'
-
-export type MessageKind = Message['kind']
-
-export type MessageOf<K extends MessageKind> = Extract<Message, { kind: K }>
 
 /** Reads and writes one kind of message, without the header. */
-export interface MessageCodec<K extends MessageKind> {
+export interface MessageCodec<T> {
   readonly type: number
   /** Checks the length of the whole message. `extended`: RFC 8654 was negotiated. */
   readonly minLength: number
@@ -16,8 +11,8 @@ export interface MessageCodec<K extends MessageKind> {
   /**
    * @throws BgpError
    */
-  decode(body: Uint8Array, wire: Wire): MessageOf<K>
-  encode(message: MessageOf<K>, body: Writer, wire: Wire): void
+  decode(body: Uint8Array, wire: Wire): T
+  encode(message: T, body: Writer, wire: Wire): void
 }
 
 export const HEADER_LENGTH = 19

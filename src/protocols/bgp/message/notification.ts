@@ -9,7 +9,7 @@ export interface Notification {
   readonly data: Uint8Array
 }
 
-export const notification: MessageCodec<'notification'> = {
+export const notification: MessageCodec<Notification> = {
   type: 3,
   minLength: 21,
   maxLength: MAX_LENGTH,

@@ -25,7 +25,7 @@ const EXTENDED = 255
 /** The most bytes of capabilities in the format of RFC 4271. Routers without RFC 9072 read only that format. */
 export const MOST_SHORT_CAPABILITIES = EXTENDED - 3
 
-export const open: MessageCodec<'open'> = {
+export const open: MessageCodec<Open> = {
   type: 1,
   minLength: 29,
   maxLength: MAX_LENGTH, // RFC 8654 section 4: never longer

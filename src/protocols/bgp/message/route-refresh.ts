@@ -14,7 +14,7 @@ export const BEGIN_OF_REFRESH = 1
 export const END_OF_REFRESH = 2
 
 /** A longer message has a filter (RFC 5291). We do not offer that capability, so it is a request for all routes. */
-export const routeRefresh: MessageCodec<'route refresh'> = {
+export const routeRefresh: MessageCodec<RouteRefresh> = {
   type: 5,
   minLength: 23,
   maxLength: MAX_LENGTH,

@@ -23,7 +23,7 @@ export interface Update {
   readonly faults?: readonly UpdateFault[]
 }
 
-export const update: MessageCodec<'update'> = {
+export const update: MessageCodec<Update> = {
   type: 2,
   minLength: 23,
   maxLength: MAX_LENGTH,
