@@ -10,7 +10,7 @@ import { SUITES } from './suites.ts'
 /** Most files wait for timers of protocols, so they run side by side. */
 const CONCURRENCY = 2
 /** These run one after another at the end: they keep all cores busy, replace dist/, or count single packets. */
-const ALONE = globSync(['test/e2e/{handover,heartbeats,lab-command,package}.test.ts', 'test/interop/bfd*.test.ts'])
+const ALONE = globSync(['test/e2e/{heartbeats,lab-command,package,takeover}.test.ts', 'test/interop/bfd*.test.ts'])
 /** A file that hangs must not take the suite with it. The longest one watches a cluster for 15 minutes. */
 const FILE_TIMEOUT_MS = 1_500_000
 

@@ -2,13 +2,11 @@ import { type Mac, macBytes, parseAddress } from '../core/ip/index.ts'
 import type { NetworkInterface, Random } from '../ports/index.ts'
 import { ArpProtocol, decodeArp, encodeArp, REPLY, REQUEST } from '../protocols/arp/index.ts'
 import {
-  COUNTERS,
   decodeFrame,
   ETHERTYPE_ARP,
   ETHERTYPE_IPV6,
   encodeFrame,
   type NeighborProtocol,
-  NeighborResponder,
 } from '../protocols/ethernet/index.ts'
 import {
   encodePacket,
@@ -18,6 +16,8 @@ import {
   readFrame,
   solicitedNode,
 } from '../protocols/ndp/index.ts'
+import { COUNTERS, NeighborResponder } from '../protocols/responder/index.ts'
+import { arpTakeoverMessages, ndpTakeoverMessages, type TakeoverMessages } from '../protocols/takeover/index.ts'
 import { FakeLink } from './fake-link.ts'
 
 interface Host {
@@ -46,6 +46,7 @@ export interface Dialect<K> {
   readonly vip: string
   readonly old: Host
   readonly new: Host
+  readonly takeoverMessages: TakeoverMessages<K>
   protocol(): NeighborProtocol<K>
   key(ip: string): K
   /** The request of a client for the Service address. */
@@ -67,6 +68,7 @@ export const ARP: Dialect<number> = {
   ...{ name: 'ARP', vip: '192.168.1.240' },
   ...{ old: { mac: OLD, ip: '192.168.1.10' }, new: { mac: NEW, ip: '192.168.1.11' } },
   protocol: () => new ArpProtocol(),
+  takeoverMessages: arpTakeoverMessages,
   key: ip => Number(numberOf(ip)) | 0,
   ask: client => arp(REQUEST, { mac: clientMac(client), ip: '192.168.1.35' }, ARP.vip, BROADCAST),
   own: (host, to) => arp(REPLY, host, '192.168.1.11', to),
@@ -88,6 +90,7 @@ export const NDP: Dialect<bigint> = {
   ...{ name: 'NDP', vip: '2001:db8::f' },
   ...{ old: { mac: OLD, ip: '2001:db8::a' }, new: { mac: NEW, ip: '2001:db8::b' } },
   protocol: () => new NdpProtocol(),
+  takeoverMessages: ndpTakeoverMessages,
   key: numberOf,
   ask: client => {
     const message = { kind: 'solicitation', target: numberOf(NDP.vip), linkLayer: clientMac(client) } as const
@@ -168,6 +171,7 @@ export class TakeoverSegment<K> {
     const responder = new NeighborResponder<K, FakeLink>({
       ...{
         protocol: this.dialect.protocol(),
+        takeoverMessages: this.dialect.takeoverMessages,
         open: () => left,
         excluded: () => false,
         report: () => {},

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict'
 import { after, before, describe, test } from 'node:test'
 import type { Mac } from '../../src/core/ip/index.ts'
-import { ROUNDS_MS } from '../../src/protocols/ethernet/index.ts'
+import { ROUNDS_MS } from '../../src/protocols/responder/index.ts'
 import { whyNoRoot } from '../skip.ts'
 import type { TestLink } from './arp-node.ts'
 import { BRIDGE, buildSegment, Client, ip, Node, tearDown, until } from './arp-segment.ts'

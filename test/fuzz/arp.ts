@@ -4,7 +4,9 @@ import { fileURLToPath } from 'node:url'
 import type { Mac } from '../../src/core/ip/index.ts'
 import { ArpProtocol, decodeArp, encodeArp } from '../../src/protocols/arp/index.ts'
 import { DecodeError } from '../../src/protocols/bytes/index.ts'
-import { COUNTERS, decodeFrame, NeighborResponder } from '../../src/protocols/ethernet/index.ts'
+import { decodeFrame } from '../../src/protocols/ethernet/index.ts'
+import { COUNTERS, NeighborResponder } from '../../src/protocols/responder/index.ts'
+import { arpTakeoverMessages } from '../../src/protocols/takeover/index.ts'
 import { FakeLink } from '../../src/testing/fake-link.ts'
 import { FakeRandom } from '../../src/testing/fake-random.ts'
 import { hex } from '../../src/testing/hex.ts'
@@ -21,9 +23,9 @@ const SEEDS = [
 export function fuzzArp(seed: number, runs: number): { answered: number; refused: number; takeovers: number } {
   const random = new FakeRandom(seed)
   const { left, right } = FakeLink.pair()
-  const protocol = new ArpProtocol()
   const responder = new NeighborResponder({
-    protocol,
+    protocol: new ArpProtocol(),
+    takeoverMessages: arpTakeoverMessages,
     open: () => left,
     excluded: () => false,
     report: () => {},
@@ -42,7 +44,7 @@ export function fuzzArp(seed: number, runs: number): { answered: number; refused
     responder.receive(1, frame, frame.length)
     outcome.answered += checkReply(right)
     outcome.refused += decodes(frame) ? 0 : 1
-    outcome.takeovers += readsTakeover(protocol, frame) ? 1 : 0
+    outcome.takeovers += readsTakeover(frame) ? 1 : 0
   }
   return outcome
 }
@@ -59,8 +61,9 @@ function checkReply(link: FakeLink): number {
 }
 
 /** Whether the frame is a takeover message. Throws if its id or fingerprint is out of range. */
-function readsTakeover({ takeover }: ArpProtocol, frame: Uint8Array): boolean {
-  const [request, release] = [takeover.readRequest(frame, frame.length), takeover.readRelease(frame, frame.length)]
+function readsTakeover(frame: Uint8Array): boolean {
+  const request = arpTakeoverMessages.readRequest(frame, frame.length)
+  const release = arpTakeoverMessages.readRelease(frame, frame.length)
   const { id = 0, last = 0 } = { ...request, ...release }
   if (id < 0 || id > 255 || last < 0 || last > 0xffffff) throw new Error(`id ${id}, fingerprint ${last}`)
   return request !== undefined || release !== undefined

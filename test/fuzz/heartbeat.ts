@@ -1,14 +1,14 @@
-// Random bytes, and good heartbeats with random damage, into the reader and the roster. Run for long: node test/fuzz/heartbeat.ts 10000000
+// Random bytes, and good heartbeats with random damage, into the reader and the peer table. Run for long: node test/fuzz/heartbeat.ts 10000000
 import { fileURLToPath } from 'node:url'
 import { decodeHeartbeat, encodeHeartbeat, HeartbeatError, PeerTable } from '../../src/protocols/heartbeat/index.ts'
 import { FakeRandom } from '../../src/testing/fake-random.ts'
 
 const MAX_PEERS = 50
 
-/** Throws where something else than a HeartbeatError escapes, a packet reads as another, or the roster grows. */
+/** Throws where something else than a HeartbeatError escapes, a packet reads as another, or the peer table grows. */
 export function fuzzHeartbeat(seed: number, runs: number): { read: number; refused: number; peers: number } {
   const random = new FakeRandom(seed)
-  const roster = new PeerTable({ node: 'self', boot: 1n, authenticated: true, maxPeers: MAX_PEERS }, 0)
+  const table = new PeerTable({ node: 'self', boot: 1n, authenticated: true, maxPeers: MAX_PEERS }, 0)
   const outcome = { read: 0, refused: 0, peers: 0 }
   for (let run = 0; run < runs; run++) {
     const bytes = damage(goodPacket(random), random)
@@ -17,14 +17,14 @@ export function fuzzHeartbeat(seed: number, runs: number): { read: number; refus
       const again = encodeHeartbeat(packet)
       const changed = again.findIndex((byte, at) => at !== 5 && at !== 35 && byte !== bytes[at]) // 5: unknown flags, 35: unused
       if (changed >= 0) throw new Error(`byte ${changed} changed: ${Buffer.from(bytes).toString('hex')}`)
-      roster.receive(packet, `10.0.0.${Math.floor(random.next() * 256)}`, run)
+      table.receive(packet, `10.0.0.${Math.floor(random.next() * 256)}`, run)
       outcome.read++
     } catch (error) {
       if (!(error instanceof HeartbeatError)) throw error
       outcome.refused++
     }
-    outcome.peers = Math.max(outcome.peers, roster.evidence().size)
-    if (run % 200 === 0) roster.tick(run)
+    outcome.peers = Math.max(outcome.peers, table.evidence().size)
+    if (run % 200 === 0) table.tick(run)
   }
   if (outcome.peers > MAX_PEERS) throw new Error(`${outcome.peers} peers`)
   return outcome

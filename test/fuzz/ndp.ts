@@ -14,6 +14,7 @@ import {
   RouterDiscovery,
   sealPacket,
 } from '../../src/protocols/ndp/index.ts'
+import { ndpTakeoverMessages } from '../../src/protocols/takeover/index.ts'
 import { FakeRandom } from '../../src/testing/fake-random.ts'
 
 const ip = (text: string) => parseAddress(text)!.value
@@ -72,8 +73,8 @@ function readAll(protocol: NdpProtocol, payload: Uint8Array): void {
   protocol.answer(frame, frame.length, on, new Map())
   protocol.claimed(frame, frame.length, on, new Map())
   protocol.readReply(frame, frame.length)
-  protocol.takeover.readRequest(frame, frame.length)
-  const release = protocol.takeover.readRelease(frame, frame.length)
+  ndpTakeoverMessages.readRequest(frame, frame.length)
+  const release = ndpTakeoverMessages.readRelease(frame, frame.length)
   if (release !== undefined && release.last > 0xffffff) throw new Error(`fingerprint out of range: ${release.last}`)
 }
 

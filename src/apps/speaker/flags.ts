@@ -1,5 +1,5 @@
 import { parseDuration } from '../../core/config/index.ts'
-import { FRAMES_PER_SECOND } from '../../protocols/ethernet/index.ts'
+import { FRAMES_PER_SECOND } from '../../protocols/responder/index.ts'
 import { commonFlags } from '../common-flags.ts'
 import { Fatal } from '../daemon.ts'
 import type { FlagSpecs, FlagValues } from '../flags.ts'

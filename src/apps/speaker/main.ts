@@ -32,10 +32,10 @@ import {
   OutageRule,
   ReturningLinks,
   SpeakerController,
-  Takeovers,
 } from '../../control/speaker/announce/index.ts'
 import { SessionStateWriter } from '../../control/speaker/bgp/index.ts'
 import { bgpStatus, layer2Status, ServiceStatusController } from '../../control/speaker/service-status/index.ts'
+import { Takeovers } from '../../control/speaker/takeover/index.ts'
 import { parseAddress } from '../../core/ip/index.ts'
 import type { Task } from '../../ports/index.ts'
 import { type Composition, type Daemon, Fatal, type Platform, runDaemon } from '../daemon.ts'

@@ -1,4 +1,4 @@
-/** From which nodes a node takes addresses over, if their kernels may still forward. `control/speaker/announce/takeover` asks. */
+/** From which nodes a node takes addresses over, if their kernels may still forward. `control/speaker/takeover` asks. */
 import type { Reason } from '../reason.ts'
 import type { Node } from '../service.ts'
 import type { Admitted } from './admission.ts'

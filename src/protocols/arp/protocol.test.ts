@@ -3,12 +3,9 @@ import { beforeEach, test } from 'node:test'
 import { formatAddress, type Mac, parseAddress } from '../../core/ip/index.ts'
 import type { NetworkInterface, Random } from '../../ports/index.ts'
 import { FakeLink, QUEUE_LENGTH } from '../../testing/fake-link.ts'
+import { type AnnouncedOn, decodeFrame, ETHERTYPE_ARP, encodeFrame } from '../ethernet/index.ts'
 import {
-  type AnnouncedOn,
   COUNTERS,
-  decodeFrame,
-  ETHERTYPE_ARP,
-  encodeFrame,
   GRATUITOUS,
   NeighborResponder,
   RECEIVED,
@@ -16,7 +13,8 @@ import {
   type ResponderEvent,
   ROUNDS_MS,
   SENT,
-} from '../ethernet/index.ts'
+} from '../responder/index.ts'
+import { arpTakeoverMessages } from '../takeover/index.ts'
 import { ArpProtocol, decodeArp, encodeArp, REPLY, REQUEST } from './index.ts'
 
 const CLIENT = '02:00:00:00:00:01' as Mac
@@ -38,6 +36,7 @@ beforeEach(() => {
   claimed = new Set()
   responder = new NeighborResponder<number, FakeLink>({
     protocol: new ArpProtocol(),
+    takeoverMessages: arpTakeoverMessages,
     open: ({ name }) => {
       if (refuse.has(name)) throw new Error(`${name} is busy`)
       const { left, right } = FakeLink.pair()
@@ -312,6 +311,7 @@ test('addresses are watched on their interfaces as long as they are announced th
   const { left } = FakeLink.pair()
   const watching = new NeighborResponder<number, FakeLink>({
     protocol: new ArpProtocol(),
+    takeoverMessages: arpTakeoverMessages,
     open: () => left,
     watch: (_, key) => {
       if (broken) throw new Error('no memory')

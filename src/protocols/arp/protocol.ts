@@ -19,7 +19,6 @@ import {
   requestedAddress,
   writeGratuitous,
 } from './responder.ts'
-import { takeoverMessages } from './takeover-messages.ts'
 
 export class ArpProtocol implements NeighborProtocol<number> {
   readonly ineligible = arpIneligible
@@ -68,8 +67,6 @@ export class ArpProtocol implements NeighborProtocol<number> {
   readReply(frame: Uint8Array, length: number): { target: number; mac: Mac } | undefined {
     return readReply(frame, length)
   }
-
-  readonly takeover = takeoverMessages
 
   text(key: number): string {
     return formatAddress(addressOf(key))

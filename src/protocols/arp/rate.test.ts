@@ -5,15 +5,9 @@ import { test } from 'node:test'
 import { type Mac, parseAddress } from '../../core/ip/index.ts'
 import type { NetworkInterface, Random } from '../../ports/index.ts'
 import { FakeLink } from '../../testing/fake-link.ts'
-import {
-  type AnnouncedOn,
-  COUNTERS,
-  decodeFrame,
-  ETHERTYPE_ARP,
-  encodeFrame,
-  FRAMES_PER_SECOND,
-  NeighborResponder,
-} from '../ethernet/index.ts'
+import { type AnnouncedOn, decodeFrame, ETHERTYPE_ARP, encodeFrame } from '../ethernet/index.ts'
+import { COUNTERS, FRAMES_PER_SECOND, NeighborResponder } from '../responder/index.ts'
+import { arpTakeoverMessages } from '../takeover/index.ts'
 import { ArpProtocol, decodeArp, encodeArp, REPLY, REQUEST } from './index.ts'
 
 const OWN = '02:42:ac:11:00:01' as Mac
@@ -40,7 +34,14 @@ interface Sent {
 function aResponder(nodes: Record<string, Mac> = {}, heard = new Set<string>(), limitsGratuitous = true) {
   const { left, right } = FakeLink.pair()
   const responder = new NeighborResponder<number, FakeLink>({
-    ...{ protocol: new ArpProtocol(), open: () => left, excluded: () => false, report: () => {}, verbose: false },
+    ...{
+      protocol: new ArpProtocol(),
+      takeoverMessages: arpTakeoverMessages,
+      open: () => left,
+      excluded: () => false,
+      report: () => {},
+      verbose: false,
+    },
     ...{ counts: new Uint32Array(COUNTERS), refreshMs: 0, random: middling, framesPerSecond: FRAMES_PER_SECOND },
     limitsGratuitous,
     speakers: { hears: node => heard.has(node), count: () => 2 },

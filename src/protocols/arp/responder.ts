@@ -31,10 +31,10 @@ export type DropReason =
   | 'notMatchInterface'
 
 const FIXED = Uint8Array.of(8, 6, 0, 1, 8, 0, 6, 4)
-const SENDER_MAC = 8
-const SENDER_IP = 14
-const TARGET_MAC = 18
-const TARGET_IP = 24
+export const SENDER_MAC = 8
+export const SENDER_IP = 14
+export const TARGET_MAC = 18
+export const TARGET_IP = 24
 
 /** Writes `reply` (60 bytes) if the verdict is 'answer'. Bytes of `frame` after `length` are ignored. */
 export function answer(
@@ -93,48 +93,6 @@ export function writeGratuitous(operation: number, mac: Uint8Array, ip: number, 
   writeInt32(into, HEADER_LENGTH + TARGET_IP, ip)
 }
 
-/** "MH", the first two bytes of the target's hardware address in takeover messages. Four bytes of data follow. */
-const MARK = 0x4d48
-
-/** A takeover message to one host. Writes 60 bytes. */
-export function writeMarked(
-  operation: number,
-  to: Uint8Array,
-  mac: Uint8Array,
-  sender: number,
-  target: number,
-  mark: number,
-  into: Uint8Array,
-): void {
-  into.set(to)
-  writeHeader(mac, operation, into)
-  writeInt32(into, HEADER_LENGTH + SENDER_IP, sender)
-  into[HEADER_LENGTH + TARGET_MAC] = MARK >> 8
-  into[HEADER_LENGTH + TARGET_MAC + 1] = MARK & 255
-  writeInt32(into, HEADER_LENGTH + TARGET_MAC + 2, mark)
-  writeInt32(into, HEADER_LENGTH + TARGET_IP, target)
-}
-
-/** The data of a takeover message, and the offset of its sender's hardware address; undefined for other frames. */
-export function readMarked(
-  frame: Uint8Array,
-  length: number,
-  operation: number,
-): { mark: number; target: number; at: number } | undefined {
-  const at = arpOffset(frame, length)
-  if (at < 0 || frame[at + 7] !== operation || frame[at + 6] !== 0) return undefined
-  if (((frame[at + TARGET_MAC]! << 8) | frame[at + TARGET_MAC + 1]!) !== MARK) return undefined
-  return { mark: int32(frame, at + TARGET_MAC + 2), target: int32(frame, at + TARGET_IP), at: at + SENDER_MAC }
-}
-
-/** A hash (FNV-1a) of the sender's addresses, 1 to 2^24 - 1. */
-export function fingerprint(frame: Uint8Array, length: number): number {
-  const at = arpOffset(frame, length)
-  let hash = 0x811c9dc5
-  for (let index = at + SENDER_MAC; index < at + TARGET_MAC; index++) hash = Math.imul(hash ^ frame[index]!, 0x01000193)
-  return ((hash >>> 8) ^ (hash & 0xff)) & 0xffffff || 1
-}
-
 /** The reply goes to the hardware address in the ARP packet, which may differ from the frame's source. */
 function writeReply(frame: Uint8Array, at: number, mac: Uint8Array, reply: Uint8Array): void {
   for (let index = 0; index < 6; index++) reply[index] = frame[at + SENDER_MAC + index]!
@@ -144,7 +102,7 @@ function writeReply(frame: Uint8Array, at: number, mac: Uint8Array, reply: Uint8
 }
 
 /** Source, type, fixed fields, operation, sender MAC and the padding. */
-function writeHeader(mac: Uint8Array, operation: number, into: Uint8Array): void {
+export function writeHeader(mac: Uint8Array, operation: number, into: Uint8Array): void {
   for (let index = 0; index < 6; index++) into[6 + index] = into[HEADER_LENGTH + SENDER_MAC + index] = mac[index]!
   for (let index = 0; index < 8; index++) into[12 + index] = FIXED[index]!
   into[20] = 0
@@ -153,7 +111,7 @@ function writeHeader(mac: Uint8Array, operation: number, into: Uint8Array): void
 }
 
 /** Where the ARP packet begins; -1 if the frame has none for IPv4 over Ethernet. */
-function arpOffset(frame: Uint8Array, length: number): number {
+export function arpOffset(frame: Uint8Array, length: number): number {
   const at = payloadOffset(frame, length, ETHERTYPE_ARP)
   if (at < 0 || length < at + PACKET_LENGTH) return -1
   const hardware = frame[at + 1]
@@ -171,10 +129,10 @@ function sameMac(frame: Uint8Array, at: number, mac: Uint8Array): boolean {
   return true
 }
 
-function int32(bytes: Uint8Array, at: number): number {
+export function int32(bytes: Uint8Array, at: number): number {
   return (bytes[at]! << 24) | (bytes[at + 1]! << 16) | (bytes[at + 2]! << 8) | bytes[at + 3]!
 }
 
-function writeInt32(bytes: Uint8Array, at: number, value: number): void {
+export function writeInt32(bytes: Uint8Array, at: number, value: number): void {
   for (let index = 0; index < 4; index++) bytes[at + index] = value >>> (24 - 8 * index)
 }

@@ -2,8 +2,6 @@ import type { Mac } from '../../core/ip/index.ts'
 import type { NetworkInterface } from '../../ports/index.ts'
 import type { AnnouncedOn, InterfaceIdentity } from './announced-address.ts'
 import type { Ineligible } from './eligibility.ts'
-import type { PacketDetails } from './responder-events.ts'
-import type { TakeoverMessages } from './takeover/index.ts'
 
 /** What ARP and NDP provide to a `NeighborResponder`, over addresses of type K. Called for each packet: it may reuse its buffers. */
 export interface NeighborProtocol<K> {
@@ -30,7 +28,14 @@ export interface NeighborProtocol<K> {
   request(target: K, from: InterfaceIdentity, to?: Mac): Uint8Array
   /** Which address the sender of a reply says it has; undefined for other frames. */
   readReply(frame: Uint8Array, length: number): { readonly target: K; readonly mac: Mac } | undefined
-  /** Absent if the protocol has no messages to take over single addresses. */
-  readonly takeover?: TakeoverMessages<K>
   text(key: K): string
+}
+
+export interface PacketDetails {
+  readonly interface: string
+  /** The announced address. */
+  readonly ip: string
+  readonly senderIP: string
+  readonly senderMAC: Mac
+  readonly responseMAC: Mac
 }

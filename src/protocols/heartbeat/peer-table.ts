@@ -13,8 +13,8 @@ import {
   requestMs,
   timingFor,
 } from './peer.ts'
+import { changesIndex, indexPeers, type PeerIndex } from './peer-index.ts'
 import { ringChecksum } from './ring.ts'
-import { changesRoster, type Roster, rosterOf } from './roster.ts'
 import { Schedule } from './schedule.ts'
 import { blockedMs, DEFAULT_TIMING, decayed, longestGap, roundOf, type Timing } from './timing.ts'
 
@@ -45,7 +45,7 @@ export class PeerTable {
   readonly #schedule: Schedule
   #discovered: ReadonlySet<string> = new Set()
   /** Undefined until it is computed again. */
-  #cachedRoster: Roster | undefined
+  #cachedIndex: PeerIndex | undefined
   #sequence = 0
   #status = STARTING
   #changes = 0
@@ -81,14 +81,14 @@ export class PeerTable {
 
   /** Whether the address was discovered or is that of a peer. */
   knows(address: string): boolean {
-    return this.#roster.boots.has(address)
+    return this.#index.boots.has(address)
   }
 
   /** Sets the addresses of the other speakers' nodes. New ones get a packet at once. */
   discover(addresses: ReadonlySet<string>): Effect[] {
     const fresh = [...addresses].filter(address => !this.#discovered.has(address))
     this.#discovered = addresses
-    this.#cachedRoster = undefined
+    this.#cachedIndex = undefined
     return fresh.map(address => this.#send(address, { receiverBoot: 0n }))
   }
 
@@ -104,7 +104,7 @@ export class PeerTable {
   }
 
   sendToAll(flags: Partial<Heartbeat> = {}): Effect[] {
-    return [...this.#roster.boots.keys()].map(to => this.#send(to, flags))
+    return [...this.#index.boots.keys()].map(to => this.#send(to, flags))
   }
 
   receive(packet: Heartbeat, from: string, nowMs: number): Effect[] {
@@ -133,12 +133,12 @@ export class PeerTable {
 
   /** The ring is safe only while all speakers have the same one. */
   #chooseRingOrMesh({ ring, sequence, alert, missing, toSuccessor, intervalMs }: Heartbeat, nowMs: number): void {
-    this.#needsAlert ||= ring !== ringChecksum(this.#roster.ring, sequence)
+    this.#needsAlert ||= ring !== ringChecksum(this.#index.ring, sequence)
     if (this.#needsAlert || alert) {
       this.#useMesh(nowMs)
       for (const node of missing) this.#checkReported(node, nowMs)
     } else if (toSuccessor) {
-      this.#schedule.heardPredecessor(this.#roster, intervalMs, nowMs)
+      this.#schedule.heardPredecessor(this.#index, intervalMs, nowMs)
       this.#checkMs = Math.min(this.#checkMs, nowMs) // a tick now cancels the wake-up for this packet's deadline
     }
   }
@@ -209,7 +209,7 @@ export class PeerTable {
     if (this.#discovered.has(address) || nowMs - heardMs < this.#options.timing.forgetAfterMs) return
     this.#peers.delete(node)
     this.#watched.delete(node)
-    this.#cachedRoster = undefined
+    this.#cachedIndex = undefined
     this.#changes++
   }
 
@@ -228,8 +228,8 @@ export class PeerTable {
   #replace(before: Peer | undefined, after: Peer): void {
     this.#store(after)
     if (changesEvidence(before, after)) this.#changes++
-    if (!changesRoster(before, after)) return
-    this.#cachedRoster = undefined
+    if (!changesIndex(before, after)) return
+    this.#cachedIndex = undefined
     this.#needsAlert = true
   }
 
@@ -239,9 +239,9 @@ export class PeerTable {
     else this.#watched.set(peer.node, peer)
   }
 
-  get #roster(): Roster {
-    this.#cachedRoster ??= rosterOf(this.#options.node, [...this.#peers.values()], this.#discovered)
-    return this.#cachedRoster
+  get #index(): PeerIndex {
+    this.#cachedIndex ??= indexPeers(this.#options.node, [...this.#peers.values()], this.#discovered)
+    return this.#cachedIndex
   }
 
   #sendDue(nowMs: number): Effect[] {
@@ -251,29 +251,29 @@ export class PeerTable {
       return this.sendToAll()
     }
     if (nowMs < this.#schedule.nextMs) return []
-    const due = this.#schedule.take(this.#roster, nowMs)
+    const due = this.#schedule.take(this.#index, nowMs)
     if (this.#schedule.isRing) return due.map(to => this.#send(to))
     const asked = new Set(this.#suspects().map(({ address }) => address)) // `#requestAnswers` sends to these
     return due.filter(to => !asked.has(to)).map(to => this.#send(to))
   }
 
   #send(to: string, flags?: Partial<Heartbeat>): Effect {
-    const roster = this.#roster
+    const index = this.#index
     const packet: Heartbeat = {
       node: this.#options.node,
       boot: this.#options.boot,
-      receiverBoot: roster.boots.get(to) ?? 0n,
+      receiverBoot: index.boots.get(to) ?? 0n,
       sequence: ++this.#sequence,
       joining: this.#status.joining,
       held: this.#status.held === true,
       interfaces: this.#status.interfaces,
       leaving: false,
       respond: false,
-      intervalMs: this.#schedule.intervalFor(to, roster),
-      missing: roster.missing,
-      ring: ringChecksum(roster.ring, this.#sequence),
+      intervalMs: this.#schedule.intervalFor(to, index),
+      missing: index.missing,
+      ring: ringChecksum(index.ring, this.#sequence),
       alert: this.#schedule.isAlerting,
-      toSuccessor: this.#schedule.isRing && to === roster.successorAddress,
+      toSuccessor: this.#schedule.isRing && to === index.successorAddress,
     }
     return { kind: 'send', to, packet: flags === undefined ? packet : { ...packet, ...flags } }
   }

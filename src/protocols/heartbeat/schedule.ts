@@ -1,4 +1,4 @@
-import type { Roster } from './roster.ts'
+import type { PeerIndex } from './peer-index.ts'
 import { alertMs, MAX_BATCH, ringIntervalMs, ringJitterMs, roundOf, type Timing } from './timing.ts'
 
 /** Heartbeats that are closer than this many times the jitter belong to the same trip around the ring. */
@@ -55,7 +55,7 @@ export class Schedule {
   }
 
   /** The next heartbeat follows that of the predecessor at once, because waking up a second time costs more than sending. */
-  heardPredecessor({ ring }: Roster, itsIntervalMs: number, nowMs: number): void {
+  heardPredecessor({ ring }: PeerIndex, itsIntervalMs: number, nowMs: number): void {
     const intervalMs = ringIntervalMs(this.#timing)
     // Otherwise one speaker with fast failover would set the pace of the whole ring.
     if (itsIntervalMs !== intervalMs) return
@@ -66,20 +66,20 @@ export class Schedule {
   }
 
   /** The time until the next regular packet to the address, or 0 if none follows. */
-  intervalFor(address: string, { boots, silent, successorAddress }: Roster): number {
+  intervalFor(address: string, { boots, silent, successorAddress }: PeerIndex): number {
     if (!this.#isRing) return roundOf(boots.size, this.#timing).roundMs
     if (address === successorAddress) return ringIntervalMs(this.#timing)
     return silent.includes(address) ? ringIntervalMs(this.#timing) * Math.ceil(silent.length / MAX_BATCH) : 0
   }
 
   /** The addresses whose packet is due. */
-  take(roster: Roster, nowMs: number): readonly string[] {
-    if (this.#isRing) return this.#takeInRing(roster, nowMs)
+  take(index: PeerIndex, nowMs: number): readonly string[] {
+    if (this.#isRing) return this.#takeInRing(index, nowMs)
     this.#isAlerting = nowMs < this.#alertUntilMs
-    const all = [...roster.boots.keys()]
+    const all = [...index.boots.keys()]
     if (nowMs < this.#meshUntilMs) return this.#takeInMesh(all, nowMs)
     this.#isRing = true
-    this.#sentInRing(roster, nowMs)
+    this.#sentInRing(index, nowMs)
     return all // each peer learns what it can expect from now on
   }
 
@@ -90,15 +90,15 @@ export class Schedule {
   }
 
   /** Silent addresses get packets too, so that a partition heals. */
-  #takeInRing(roster: Roster, nowMs: number): string[] {
-    this.#sentInRing(roster, nowMs)
-    const { successorAddress, silent } = roster
+  #takeInRing(index: PeerIndex, nowMs: number): string[] {
+    this.#sentInRing(index, nowMs)
+    const { successorAddress, silent } = index
     const due = successorAddress === undefined ? [] : [successorAddress]
     if (silent.length > 0) due.push(...this.#nextPart(silent, Math.ceil(silent.length / MAX_BATCH), MAX_BATCH))
     return due
   }
 
-  #sentInRing({ boots }: Roster, nowMs: number): void {
+  #sentInRing({ boots }: PeerIndex, nowMs: number): void {
     this.#seed = nextRandom(this.#seed)
     const intervalMs = ringIntervalMs(this.#timing) - (ringJitterMs(this.#timing) * this.#seed) / 2 ** 32
     this.#ringSentMs = nowMs

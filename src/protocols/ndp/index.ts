@@ -1,5 +1,6 @@
 export * from './address.ts'
 export * from './errors.ts'
+export { mayBe } from './in-place.ts'
 export * from './message.ts'
 export * from './packet.ts'
 export * from './protocol.ts'

@@ -3,15 +3,9 @@ import { test } from 'node:test'
 import { type Mac, parseAddress } from '../../core/ip/index.ts'
 import type { NetworkInterface, Random } from '../../ports/index.ts'
 import { FakeLink } from '../../testing/fake-link.ts'
-import {
-  COUNTERS,
-  ETHERTYPE_IPV6,
-  encodeFrame,
-  NeighborResponder,
-  RECEIVED,
-  type ResponderEvent,
-  SENT,
-} from '../ethernet/index.ts'
+import { ETHERTYPE_IPV6, encodeFrame } from '../ethernet/index.ts'
+import { COUNTERS, NeighborResponder, RECEIVED, type ResponderEvent, SENT } from '../responder/index.ts'
+import { ndpTakeoverMessages } from '../takeover/index.ts'
 import {
   ALL_NODES,
   encodeNdp,
@@ -42,6 +36,7 @@ function responder() {
   const answering = new NeighborResponder<bigint, FakeLink>({
     ...{
       protocol: new NdpProtocol(),
+      takeoverMessages: ndpTakeoverMessages,
       open: () => left,
       excluded: () => false,
       report: event => events.push(event),

@@ -12,7 +12,6 @@ import {
   requestNdp,
   senderMac,
 } from './responder.ts'
-import { takeoverMessages } from './takeover-messages.ts'
 
 export class NdpProtocol implements NeighborProtocol<bigint> {
   readonly ineligible = ndpIneligible
@@ -71,8 +70,6 @@ export class NdpProtocol implements NeighborProtocol<bigint> {
     if (received?.packet.message.kind !== 'advertisement') return undefined
     return { target: received.packet.message.target, mac: senderMac(received) }
   }
-
-  readonly takeover = takeoverMessages
 
   text(key: bigint): string {
     return textOf(key)

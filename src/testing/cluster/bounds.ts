@@ -33,7 +33,7 @@ export const HEALED_MS = 2000
 export const NOTICE_MS = 5000 + GRACE_MS + 500
 
 /** A node that passes its check again and the interim owner act on the same report, each at its next notification, 5 ms apart at most. */
-export const HANDOVER_MS = 10
+export const OWNER_CHANGE_MS = 10
 
 /** Clients follow within this time after the owners are as expected: speakers may ask each other to announce again. */
 export const FOLLOW_MS = 4000

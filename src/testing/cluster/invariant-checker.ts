@@ -2,7 +2,7 @@ import { sha256 } from '../../adapters/system/hash.ts'
 import { electionOrder } from '../../core/election/index.ts'
 import { parseAddress } from '../../core/ip/index.ts'
 import { type ActualState, pairOf } from './actual-state.ts'
-import { HANDOVER_MS } from './bounds.ts'
+import { OWNER_CHANGE_MS } from './bounds.ts'
 import type { NodeHealth } from './node-health.ts'
 import type { Change, Ownership, OwnershipInterval } from './ownership.ts'
 
@@ -119,8 +119,8 @@ export class InvariantChecker {
   #unanswered({ address, fromMs, toMs }: OwnershipInterval): void {
     const { nodes, actual, health, now, takeoverMs, knownWithinMs } = this.#options
     const hasRecovered = (node: string) => health.wasHealthy(node) && !health.wasHealthy(node, knownWithinMs())
-    const isHandover = (toMs ?? now()) - fromMs <= HANDOVER_MS && nodes.some(hasRecovered)
-    if (fromMs - actual.lastHardMs > knownWithinMs() && !isHandover)
+    const isOwnerChange = (toMs ?? now()) - fromMs <= OWNER_CHANGE_MS && nodes.some(hasRecovered)
+    if (fromMs - actual.lastHardMs > knownWithinMs() && !isOwnerChange)
       this.#violated(`no node answered for ${address} from ${at(fromMs)} on, without a fault`)
     const lasted = (toMs ?? now()) - Math.max(fromMs, actual.lastHardMs)
     this.longest.unanswered = Math.max(this.longest.unanswered, lasted)

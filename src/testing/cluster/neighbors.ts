@@ -1,7 +1,7 @@
 import { formatAddress, type Mac } from '../../core/ip/index.ts'
 import { Listeners } from '../../core/listeners.ts'
 import type { AddressClaim, AddressClaims, Timer } from '../../ports/index.ts'
-import { ROUNDS_MS } from '../../protocols/ethernet/index.ts'
+import { ROUNDS_MS } from '../../protocols/responder/index.ts'
 import { Clients } from './clients.ts'
 import type { Links } from './links.ts'
 import { addressOf } from './objects.ts'

@@ -1,6 +1,6 @@
 /** Copies the counts of the layer 2 thread into the metrics. */
 import type { Counter, Gauge, Metrics } from '../../../ports/index.ts'
-import { COUNTERS, GRATUITOUS, type Ignored, RECEIVED, SENT } from '../../../protocols/ethernet/index.ts'
+import { COUNTERS, GRATUITOUS, type Ignored, RECEIVED, SENT } from '../../../protocols/responder/index.ts'
 import { MAX_ADDRESSES } from './table.ts'
 
 export class CountCollector {

@@ -1,6 +1,7 @@
 /** Messages between the main thread and the layer 2 thread. */
 import type { AddressClaim, LogFields } from '../../../ports/index.ts'
-import type { AnnouncedOn, Asked, Found, Ignored } from '../../../protocols/ethernet/index.ts'
+import type { AnnouncedOn } from '../../../protocols/ethernet/index.ts'
+import type { Asked, Found, Ignored } from '../../../protocols/responder/index.ts'
 import type { InterfaceChange } from '../netlink/message.ts'
 import type { Supervision } from '../threads/supervision.ts'
 import type { Exclusions } from './exclusions.ts'

@@ -1,13 +1,7 @@
 /** The log lines for events of the responder's thread. */
 import type { LogFields } from '../../../ports/index.ts'
-import type {
-  Asked,
-  Conflict,
-  Failure,
-  Found,
-  PacketDetails,
-  ResponderEvent,
-} from '../../../protocols/ethernet/index.ts'
+import type { PacketDetails } from '../../../protocols/ethernet/index.ts'
+import type { Asked, Conflict, Failure, Found, ResponderEvent } from '../../../protocols/responder/index.ts'
 
 export interface LogLine {
   readonly level: 'debug' | 'info' | 'warn' | 'error'

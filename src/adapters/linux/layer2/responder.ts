@@ -16,7 +16,7 @@ import type {
   RequestCounts,
   Task,
 } from '../../../ports/index.ts'
-import { COUNTERS, type Found, RECEIVED } from '../../../protocols/ethernet/index.ts'
+import { COUNTERS, type Found, RECEIVED } from '../../../protocols/responder/index.ts'
 import { InterfaceTable } from '../netlink/interface-table.ts'
 import { SupervisedWorker } from '../threads/supervised-worker.ts'
 import type { Supervision } from '../threads/supervision.ts'

@@ -5,14 +5,10 @@
  */
 import { type MessagePort, parentPort, receiveMessageOnPort, workerData } from 'node:worker_threads'
 import { ArpProtocol } from '../../../protocols/arp/index.ts'
-import {
-  type AnnouncedOn,
-  ETHERTYPE_ARP,
-  FRAMES_PER_SECOND,
-  NeighborResponder,
-  type ResponderEvent,
-} from '../../../protocols/ethernet/index.ts'
+import { type AnnouncedOn, ETHERTYPE_ARP } from '../../../protocols/ethernet/index.ts'
 import { NdpProtocol } from '../../../protocols/ndp/index.ts'
+import { FRAMES_PER_SECOND, NeighborResponder, type ResponderEvent } from '../../../protocols/responder/index.ts'
+import { arpTakeoverMessages, ndpTakeoverMessages } from '../../../protocols/takeover/index.ts'
 import { systemRandom } from '../../system/random.ts'
 import { becomeRealtime, read, takeShortTurns } from '../ffi.ts'
 import type { InterfaceChange } from '../netlink/message.ts'
@@ -121,6 +117,7 @@ class ResponderLoop {
     this.#arp = new NeighborResponder({
       ...common,
       protocol: new ArpProtocol(),
+      takeoverMessages: arpTakeoverMessages,
       framesPerSecond: arpFramesPerSecond ?? FRAMES_PER_SECOND,
       limitsGratuitous: arpFramesPerSecond !== undefined,
       open: ({ index }) => new PacketSocket(index, ETHERTYPE_ARP, HOST_AND_BROADCAST),
@@ -129,6 +126,7 @@ class ResponderLoop {
     this.#ndp = new NeighborResponder({
       ...common,
       protocol: new NdpProtocol(),
+      takeoverMessages: ndpTakeoverMessages,
       open: ({ index }) => new NdpSocket(index),
       watch: (socket, address) => socket.watch(address),
       unwatch: (socket, address) => socket.unwatch(address),

@@ -20,10 +20,10 @@ import type {
   NetworkInterface,
 } from '../../../ports/index.ts'
 import { arpIneligible, linkLocal } from '../../../protocols/ethernet/index.ts'
+import type { Takeovers } from '../takeover/index.ts'
 import type { OutageRule } from './outage.ts'
 import type { AnnouncePlanner, AnnounceProtocol } from './protocol.ts'
 import type { ReturningLinks } from './returning-links.ts'
-import type { Takeovers } from './takeover/index.ts'
 
 export interface Layer2Options {
   readonly node: string

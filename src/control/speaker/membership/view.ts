@@ -1,7 +1,7 @@
 /** The state of all speakers as this one sees it. Each rule is a function in a file of its own. */
 import type { Minority, NodeReport } from '../../../core/announcement/index.ts'
 import type { DirectEvidence, MemberEvent } from '../../../ports/index.ts'
-import { endsOf, gracefulStops } from './graceful-stops.ts'
+import { endsOf, gracefulStops } from '../takeover/index.ts'
 import { heldOf } from './hold-down.ts'
 import { changedInterfaces, type Published, published } from './interfaces.ts'
 import type { Majority } from './majority.ts'

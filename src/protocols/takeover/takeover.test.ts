@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import type { Mac } from '../../../core/ip/index.ts'
+import type { Mac } from '../../core/ip/index.ts'
 import { AddressTakeover } from './takeover.ts'
 
 const MAC = '02:00:00:00:00:0a' as Mac

@@ -5,19 +5,21 @@
  */
 import { type Mac, macFromBytes } from '../../core/ip/index.ts'
 import { Writer } from '../bytes/index.ts'
+import { ETHERTYPE_IPV6, encodeFrame, type InterfaceIdentity, payloadOffset } from '../ethernet/index.ts'
 import {
-  ETHERTYPE_IPV6,
-  encodeFrame,
-  type InterfaceIdentity,
-  payloadOffset,
-  type Release,
-  type TakeoverMessages,
-} from '../ethernet/index.ts'
-import { addressAt, bytesOf, solicitedNode } from './address.ts'
-import { mayBe } from './in-place.ts'
-import { ADVERTISEMENT, encodeNdp, type NdpMessage, SOLICITATION } from './message.ts'
-import { sealPacket } from './packet.ts'
-import { readFrame, senderMac } from './responder.ts'
+  ADVERTISEMENT,
+  addressAt,
+  bytesOf,
+  encodeNdp,
+  mayBe,
+  type NdpMessage,
+  readFrame,
+  SOLICITATION,
+  sealPacket,
+  senderMac,
+  solicitedNode,
+} from '../ndp/index.ts'
+import type { Release, TakeoverMessages } from './messages.ts'
 
 const EXPERIMENT = 253
 /** "MH", as in ARP. */
@@ -30,12 +32,12 @@ const RELEASE_UNITS = 3
 /** Takes the place of the fingerprint in an early request. */
 const EARLY = 1
 
-export const takeoverMessages: TakeoverMessages<bigint> = {
+export const ndpTakeoverMessages: TakeoverMessages<bigint> = {
   /**
    * A switch with MLD snooping forwards packets for a group only after the new member's report, which Linux sends after two
    * timer ticks.
    */
-  settleMs: 50,
+  earlyMs: 50,
   request: (key, to, { id, isEarly }, on) => {
     const message = { kind: 'solicitation', target: key, linkLayer: macFromBytes(on.mac) } as const
     return marked(message, solicitedNode(key), to, option(REQUEST_UNITS, { id, last: isEarly ? EARLY : 0 }), on)

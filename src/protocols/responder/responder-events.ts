@@ -1,6 +1,7 @@
 /** What a `NeighborResponder` reports. */
 import type { Mac } from '../../core/ip/index.ts'
-import type { ForwardingCheckEnd } from './takeover/index.ts'
+import type { PacketDetails } from '../ethernet/index.ts'
+import type { ForwardingCheckEnd } from '../takeover/index.ts'
 
 export type ResponderEvent =
   | { readonly kind: 'created' | 'deleted'; readonly interface: string }
@@ -44,15 +45,6 @@ export interface Found {
   readonly kind: 'found'
   readonly ip: string
   readonly mac: Mac
-}
-
-export interface PacketDetails {
-  readonly interface: string
-  /** The announced address. */
-  readonly ip: string
-  readonly senderIP: string
-  readonly senderMAC: Mac
-  readonly responseMAC: Mac
 }
 
 /** How many frames were not answered on an interface, by reason. */

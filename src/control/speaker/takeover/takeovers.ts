@@ -3,8 +3,8 @@ import {
   type ClusterState,
   PreviousOwnerPlanner,
   whyNotForwarding,
-} from '../../../../core/announcement/index.ts'
-import type { Clock, Counter, Logger, Metrics, PreviousOwner } from '../../../../ports/index.ts'
+} from '../../../core/announcement/index.ts'
+import type { Clock, Counter, Logger, Metrics, PreviousOwner } from '../../../ports/index.ts'
 import { ReturnPeriod } from './return-period.ts'
 
 export interface TakeoverOptions {

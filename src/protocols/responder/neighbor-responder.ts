@@ -3,15 +3,20 @@
  * loop, clock or socket: the caller brings interfaces, frames and the time.
  */
 import { isQueueFull, type Link, type NetworkInterface, type Random } from '../../ports/index.ts'
-import { type AnnouncedOn, type InterfaceIdentity, matches } from './announced-address.ts'
+import type { NeighborProtocol } from '../ethernet/index.ts'
+import { type AnnouncedOn, type InterfaceIdentity, matches } from '../ethernet/index.ts'
+import {
+  type ForwardingCheckEnd,
+  type Speakers,
+  TakeoverCoordinator,
+  type TakeoverMessages,
+} from '../takeover/index.ts'
 import type { Due } from './gratuitous-schedule.ts'
-import type { NeighborProtocol } from './neighbor-protocol.ts'
 import { OpenInterface } from './open-interface.ts'
 import { Outbox } from './outbox.ts'
 import { Question } from './question.ts'
 import { ReplyQuota } from './reply-quota.ts'
 import type { Failure, Ignored, ResponderEvent } from './responder-events.ts'
-import { type ForwardingCheckEnd, type Speakers, TakeoverCoordinator } from './takeover/index.ts'
 
 /** Counters of one address, side by side at `slot * COUNTERS`. */
 export const RECEIVED = 0
@@ -21,6 +26,7 @@ export const COUNTERS = 3
 
 export interface NeighborResponderOptions<K, L extends Link> {
   protocol: NeighborProtocol<K>
+  takeoverMessages: TakeoverMessages<K>
   /** @throws if the interface cannot be opened; it is tried again at the next `retry`. */
   open(link: NetworkInterface): L
   /** Makes requests for the address reach the link, e.g. by joining a multicast group. Harmless when repeated. @throws */
@@ -66,6 +72,7 @@ export class NeighborResponder<K, L extends Link> {
     this.#question = new Question({ protocol, interfaces: this.#open, mayAsk, send, report })
     this.takeovers = new TakeoverCoordinator({
       protocol,
+      messages: options.takeoverMessages,
       ...(speakers && { speakers }),
       addresses: this.#addresses,
       mayAsk,

@@ -30,7 +30,7 @@ describe('a graceful restart of the owner', { skip }, () => {
   let owner: string
 
   before(async () => {
-    lab = await startLab({ name: 'handover' })
+    lab = await startLab({ name: 'takeover' })
     await lab.apply(DEMO_MANIFEST + SIX)
     address = await addressOf('web')
     owner = await ownerOf(address)

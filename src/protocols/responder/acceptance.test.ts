@@ -6,17 +6,10 @@ import type { NetworkInterface, Random } from '../../ports/index.ts'
 import { FakeLink } from '../../testing/fake-link.ts'
 import { hex } from '../../testing/hex.ts'
 import { ArpProtocol } from '../arp/index.ts'
+import type { AnnouncedOn, NeighborProtocol } from '../ethernet/index.ts'
 import { NdpProtocol } from '../ndp/index.ts'
-import {
-  type AnnouncedOn,
-  COUNTERS,
-  GRATUITOUS,
-  type NeighborProtocol,
-  NeighborResponder,
-  RECEIVED,
-  type ResponderEvent,
-  SENT,
-} from './index.ts'
+import { arpTakeoverMessages, ndpTakeoverMessages, type TakeoverMessages } from '../takeover/index.ts'
+import { COUNTERS, GRATUITOUS, NeighborResponder, RECEIVED, type ResponderEvent, SENT } from './index.ts'
 
 const middling: Random = { next: () => 0.5, bytes: length => new Uint8Array(length) }
 
@@ -30,7 +23,11 @@ function anInterface(index: number, change: Partial<NetworkInterface> = {}): Net
 }
 
 /** A node with eth0 and eth1, and the frames that it sends on each. */
-function aNode<K>(protocol: NeighborProtocol<K>, interfaces = [anInterface(0), anInterface(1)]) {
+function aNode<K>(
+  protocol: NeighborProtocol<K>,
+  takeoverMessages: TakeoverMessages<K>,
+  interfaces = [anInterface(0), anInterface(1)],
+) {
   const wires = new Map<number, FakeLink>()
   const events: ResponderEvent[] = []
   const joined = new Map<number, Set<K>>()
@@ -38,6 +35,7 @@ function aNode<K>(protocol: NeighborProtocol<K>, interfaces = [anInterface(0), a
   const indices = new Map<FakeLink, number>()
   const responder = new NeighborResponder<K, FakeLink>({
     ...{ protocol, excluded: () => false, verbose: true, counts, refreshMs: 0, random: middling },
+    takeoverMessages,
     report: event => events.push(event),
     open: ({ index }) => {
       const { left, right } = FakeLink.pair()
@@ -81,7 +79,7 @@ const ETH1: AnnouncedOn = { interfaces: new Set(['eth1']), slot: 0 }
 const ROUNDS = [0, 1100, 2200, 3300, 4400]
 
 function announcing(claim: AnnouncedOn = ALL) {
-  const node = aNode(new ArpProtocol())
+  const node = aNode(new ArpProtocol(), arpTakeoverMessages)
   node.responder.change([[VIP, claim]], [], 0)
   return node
 }
@@ -105,7 +103,7 @@ test('a broadcast request has exactly one reply, unicast, 60 bytes', () => {
 })
 
 test('a node that does not announce the address neither replies nor logs', () => {
-  const node = aNode(new ArpProtocol())
+  const node = aNode(new ArpProtocol(), arpTakeoverMessages)
   const before = node.events.length
   assert.deepEqual(node.ask(request), [])
   assert.equal(node.events.length, before)
@@ -185,7 +183,7 @@ function vlan(index: number, name: string, addresses?: []): NetworkInterface {
 }
 for (const [what, interfaces, open] of INTERFACES)
   test(`${what}: responders on ${open.join(' and ') || 'none'}`, () => {
-    const { events } = aNode(new ArpProtocol(), interfaces)
+    const { events } = aNode(new ArpProtocol(), arpTakeoverMessages, interfaces)
     assert.deepEqual(
       events.flatMap(event => (event.kind === 'created' ? event.interface : [])),
       open,
@@ -193,7 +191,7 @@ for (const [what, interfaces, open] of INTERFACES)
   })
 
 test('an interface that is set up, or added, answers as soon as that is known', () => {
-  const node = aNode(new ArpProtocol(), [anInterface(0, { up: false })])
+  const node = aNode(new ArpProtocol(), arpTakeoverMessages, [anInterface(0, { up: false })])
   node.responder.change([[VIP, ALL]], [], 0)
   node.responder.setInterfaces([anInterface(0), anInterface(9)], 1000)
   for (const index of [0, 9]) assert.equal(node.ask(request, index).length, 1)
@@ -213,7 +211,7 @@ const unsolicited = hex`333300000001 0242ac110002 86dd ${header(NODE6, NODES6)} 
 const probe = hex`3333ff00000f 020000000001 86dd ${header('00'.repeat(16), GROUP6, '0018')} 87004cd10000000020010db800000000000000000000000f`
 
 function announcing6(claims: [bigint, AnnouncedOn][] = [[VIP6, ALL]]) {
-  const node = aNode(new NdpProtocol())
+  const node = aNode(new NdpProtocol(), ndpTakeoverMessages)
   node.responder.change(claims, [], 0)
   return node
 }
@@ -259,7 +257,7 @@ test('unsolicited advertisements to all nodes, in every round of upstream', () =
 })
 
 test('an interface that gets its link-local address after the address was announced answers', () => {
-  const node = aNode(new NdpProtocol(), [anInterface(0, { addresses: [] })])
+  const node = aNode(new NdpProtocol(), ndpTakeoverMessages, [anInterface(0, { addresses: [] })])
   node.responder.change([[VIP6, ALL]], [], 0)
   node.responder.setInterfaces([anInterface(0)], 1000)
   assert.deepEqual([...node.joined.get(0)!], [VIP6])

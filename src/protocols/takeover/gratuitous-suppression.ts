@@ -2,8 +2,8 @@
  * On which interfaces gratuitous packets for an address are suppressed: where each of its previous owners is seen to forward.
  * Holds one forwarding check for each previous owner and interface.
  */
-import type { Mac } from '../../../core/ip/index.ts'
-import type { AnnouncedOn } from '../announced-address.ts'
+import type { Mac } from '../../core/ip/index.ts'
+import type { AnnouncedOn } from '../ethernet/index.ts'
 import { answered, ask, type ForwardingCheck, type ForwardingCheckEnd, forwardingCheck } from './forwarding-check.ts'
 import type { Location } from './takeover.ts'
 

@@ -1,4 +1,4 @@
-import type { Clock, Timer } from '../../../../ports/index.ts'
+import type { Clock, Timer } from '../../../ports/index.ts'
 
 /**
  * The time after this speaker has started and taken its addresses back. Meanwhile clients may go on using the interim owners, which

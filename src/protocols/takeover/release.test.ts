@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import type { AnnouncedOn } from '../announced-address.ts'
+import type { AnnouncedOn } from '../ethernet/index.ts'
 import { AddressRelease } from './release.ts'
 
 const VIP: AnnouncedOn = { interfaces: 'all', slot: 0 }

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict'
 import { beforeEach, describe, test } from 'node:test'
-import { ARP, type Dialect, NDP, TakeoverSegment } from '../../../testing/takeover-segment.ts'
+import { ARP, type Dialect, NDP, TakeoverSegment } from '../../testing/takeover-segment.ts'
 
-/** `settleMs`: when the first takeover request comes that is not early. */
-function takesOver<K>(dialect: Dialect<K>, settleMs: number): void {
+/** `earlyMs`: when the first takeover request comes that is not early. */
+function takesOver<K>(dialect: Dialect<K>, earlyMs: number): void {
   let segment: TakeoverSegment<K>
   beforeEach(() => {
     segment = new TakeoverSegment(dialect)
@@ -22,7 +22,7 @@ function takesOver<K>(dialect: Dialect<K>, settleMs: number): void {
     segment.stream(20)
     assert.equal(segment.by('new'), 0)
     segment.takeOver()
-    segment.stream(40 + settleMs)
+    segment.stream(40 + earlyMs)
     segment.oldSpeaks = false
     segment.stream(40)
     everyoneOnce()
@@ -43,7 +43,7 @@ function takesOver<K>(dialect: Dialect<K>, settleMs: number): void {
 
   test('the death of the former owner is noticed within 0.14 s, and requests since then are answered', () => {
     segment.takeOver()
-    segment.stream(30 + settleMs)
+    segment.stream(30 + earlyMs)
     segment.oldSpeaks = false
     segment.stream(150)
     assert.ok(segment.by('new') >= 145, `${segment.by('new')}`)
@@ -55,7 +55,7 @@ function takesOver<K>(dialect: Dialect<K>, settleMs: number): void {
     let lost = 3
     segment.drops = ({ isRelease = false }) => isRelease && lost-- > 0
     segment.takeOver()
-    segment.stream(120 + settleMs)
+    segment.stream(120 + earlyMs)
     assert.ok(lost <= 0)
     everyoneOnce()
   })
@@ -65,7 +65,7 @@ function takesOver<K>(dialect: Dialect<K>, settleMs: number): void {
     let lost = 3
     segment.drops = ({ isRequest = false }) => isRequest && lost-- > 0
     segment.takeOver()
-    segment.stream(120 + settleMs)
+    segment.stream(120 + earlyMs)
     assert.ok(lost <= 0)
     everyoneOnce()
   })
@@ -103,7 +103,7 @@ function takesOver<K>(dialect: Dialect<K>, settleMs: number): void {
     segment.run(100)
     const { requests } = segment
     segment.run(1000)
-    assert.deepEqual([requests, segment.requests], [settleMs > 0 ? 3 : 1, requests])
+    assert.deepEqual([requests, segment.requests], [earlyMs > 0 ? 3 : 1, requests])
   })
 
   test('takeovers on an interface end when it is removed', () => {

@@ -3,7 +3,7 @@
  * stops, or because another node was elected. In the second case it answers for the address until the new owner asks again,
  * so that the address is answered at every moment.
  */
-import type { AnnouncedOn } from '../announced-address.ts'
+import type { AnnouncedOn } from '../ethernet/index.ts'
 import type { Release } from './messages.ts'
 
 /** A new owner repeats its request every 90 ms or more often. After this time without one it has gone away. */

@@ -1,10 +1,10 @@
-import type { Mac } from '../../../core/ip/index.ts'
-import type { InterfaceIdentity } from '../announced-address.ts'
+import type { Mac } from '../../core/ip/index.ts'
+import type { InterfaceIdentity } from '../ethernet/index.ts'
 
 /** What the new and the former owner of an address send each other. Other hosts take both messages for ordinary ARP or NDP. */
 export interface TakeoverMessages<K> {
   /** For this long after a node begins to listen for an address, requests for it may not reach the node. */
-  readonly settleMs: number
+  readonly earlyMs: number
   /** The new owner asks the host at `to` for the address. A speaker that keeps the address replies as to any other host. */
   request(key: K, to: Mac, request: TakeoverRequest, from: InterfaceIdentity): Uint8Array
   readRequest(frame: Uint8Array, length: number): (TakeoverRequest & { readonly from: Mac }) | undefined

@@ -1,4 +1,6 @@
+export { arpTakeoverMessages } from './arp-messages.ts'
 export { TakeoverCoordinator } from './coordinator.ts'
 export type { ForwardingCheckEnd } from './forwarding-check.ts'
 export type { Speakers } from './gratuitous-suppression.ts'
-export type { Release, TakeoverMessages, TakeoverRequest } from './messages.ts'
+export type { TakeoverMessages } from './messages.ts'
+export { ndpTakeoverMessages } from './ndp-messages.ts'

@@ -1,10 +1,6 @@
-/**
- * Takeovers without a lost request, for one responder: the only part of this folder that others use. It puts what the three
- * parts decide into frames: `takeover.ts`, `release.ts` and `gratuitous-suppression.ts`.
- */
-import type { Mac } from '../../../core/ip/index.ts'
-import type { AnnouncedOn, InterfaceIdentity } from '../announced-address.ts'
-import type { NeighborProtocol } from '../neighbor-protocol.ts'
+/** Takeovers for one responder (README.md). Turns what the other files decide into frames. */
+import type { Mac } from '../../core/ip/index.ts'
+import type { AnnouncedOn, InterfaceIdentity, NeighborProtocol } from '../ethernet/index.ts'
 import type { ForwardingCheckEnd } from './forwarding-check.ts'
 import { GratuitousSuppression, type Speakers } from './gratuitous-suppression.ts'
 import type { TakeoverMessages } from './messages.ts'
@@ -13,6 +9,7 @@ import { AddressTakeover, type TakeoverStep } from './takeover.ts'
 
 export interface TakeoverOptions<K> {
   readonly protocol: NeighborProtocol<K>
+  readonly messages: TakeoverMessages<K>
   readonly speakers?: Speakers
   /** The responder's table. */
   readonly addresses: ReadonlyMap<K, AnnouncedOn>
@@ -40,7 +37,7 @@ export class TakeoverCoordinator<K> {
     this.#options = options
     this.#suppression = new GratuitousSuppression(options)
     const locate = (link: number, node: string) => this.#suppression.locate(link, node)
-    this.#takeover = new AddressTakeover<K>(locate, options.protocol.takeover?.settleMs, options.mayAsk)
+    this.#takeover = new AddressTakeover<K>(locate, options.messages.earlyMs, options.mayAsk)
   }
 
   /** The own addresses of all previous owners that the table names, for the next change of the table and those after it. */
@@ -55,7 +52,7 @@ export class TakeoverCoordinator<K> {
 
   /** Whether each address has a new owner, as far as this node can know. */
   get hasReleasedAll(): boolean {
-    return this.#options.protocol.takeover === undefined || this.#release.hasReleased(this.#options.addresses.keys())
+    return this.#release.hasReleased(this.#options.addresses.keys())
   }
 
   /** Whether there is something to `act` on, or every frame received matters. Asked once a packet. */
@@ -88,7 +85,7 @@ export class TakeoverCoordinator<K> {
     const isSuppressed = this.#suppression.suppresses(link, address, nowMs)
     const [formerOwner] = address.previousOwners ?? []
     if (formerOwner === undefined) this.#takeover.finish(link, key)
-    else if (isNew && this.#options.protocol.takeover !== undefined) this.#takeover.start(link, key, formerOwner, nowMs)
+    else if (isNew) this.#takeover.start(link, key, formerOwner, nowMs)
     return isSuppressed
   }
 
@@ -112,9 +109,12 @@ export class TakeoverCoordinator<K> {
    * request, the address is not taken over yet, or it was released.
    */
   receive(link: number, frame: Uint8Array, length: number, isAnswered: boolean): boolean {
-    const { takeover: messages, requested } = this.#options.protocol
-    if (!isAnswered) this.#readReply(link, frame, length)
-    if (!isAnswered || messages === undefined) return false
+    if (!isAnswered) {
+      this.#readReply(link, frame, length)
+      return false
+    }
+    const { messages } = this.#options
+    const { requested } = this.#options.protocol
     const isKept =
       this.#takeover.isActive &&
       this.#takeover.keep(link, requested, frame.subarray(0, length), messages.fingerprint(frame, length))
@@ -139,8 +139,8 @@ export class TakeoverCoordinator<K> {
   /** The frame may be the reply to a request of this node. */
   #readReply(link: number, frame: Uint8Array, length: number): void {
     if (!this.#suppression.isActive) return
-    const { protocol } = this.#options
-    const release = protocol.takeover?.readRelease(frame, length)
+    const { protocol, messages } = this.#options
+    const release = messages.readRelease(frame, length)
     if (release !== undefined) this.#takeover.released(link, release.key, release.from, release)
     const reply = release === undefined ? protocol.readReply(frame, length) : undefined
     if (reply === undefined) return
@@ -168,9 +168,9 @@ export class TakeoverCoordinator<K> {
   }
 
   #takeOver(step: TakeoverStep<K>): void {
-    const { protocol, answer } = this.#options
+    const { messages, answer } = this.#options
     if (step.kind === 'own') for (const frame of step.requests) answer(step.link, frame)
-    else this.#send(step.link, from => protocol.takeover!.request(step.key, step.to, step, from))
+    else this.#send(step.link, from => messages.request(step.key, step.to, step, from))
   }
 
   #send(link: number, frame: (from: InterfaceIdentity) => Uint8Array): void {

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { admit } from '../../../../core/announcement/index.ts'
-import { parseAddress } from '../../../../core/ip/index.ts'
-import type { Node, Service } from '../../../../core/service.ts'
-import { EXCLUDE_LABEL } from '../../../../core/service.ts'
+import { admit } from '../../../core/announcement/index.ts'
+import { parseAddress } from '../../../core/ip/index.ts'
+import type { Node, Service } from '../../../core/service.ts'
+import { EXCLUDE_LABEL } from '../../../core/service.ts'
 import {
   aClusterState,
   aNode,
@@ -11,12 +11,13 @@ import {
   aService,
   NODES,
   type Scenario,
-} from '../../../../testing/cluster-state.ts'
-import { FakeClock } from '../../../../testing/fake-clock.ts'
-import { FakeLog } from '../../../../testing/fake-log.ts'
-import { FakeMetrics } from '../../../../testing/fake-metrics.ts'
-import { FakeInterfaces, FakeResponder } from '../../../../testing/fake-speaker.ts'
-import { Layer2Protocol, Takeovers } from '../index.ts'
+} from '../../../testing/cluster-state.ts'
+import { FakeClock } from '../../../testing/fake-clock.ts'
+import { FakeLog } from '../../../testing/fake-log.ts'
+import { FakeMetrics } from '../../../testing/fake-metrics.ts'
+import { FakeInterfaces, FakeResponder } from '../../../testing/fake-speaker.ts'
+import { Layer2Protocol } from '../announce/index.ts'
+import { Takeovers } from './index.ts'
 
 // The order for 192.168.1.240 is node-a, node-c, node-b; this is node-c.
 const ADDRESS = parseAddress('192.168.1.10')!

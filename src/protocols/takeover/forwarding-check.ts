@@ -2,7 +2,7 @@
  * Whether a node whose speaker stopped gracefully still forwards: its kernel then answers for the node's own address. As long as
  * it does, clients that send to this node lose nothing, and gratuitous packets of the new owner can wait.
  */
-import type { Mac } from '../../../core/ip/index.ts'
+import type { Mac } from '../../core/ip/index.ts'
 
 interface Timing {
   /** When the last request was sent. */

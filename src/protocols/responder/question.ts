@@ -1,5 +1,4 @@
-import type { InterfaceIdentity } from './announced-address.ts'
-import type { NeighborProtocol } from './neighbor-protocol.ts'
+import type { InterfaceIdentity, NeighborProtocol } from '../ethernet/index.ts'
 import type { Asked, Found } from './responder-events.ts'
 
 export interface QuestionOptions<K> {

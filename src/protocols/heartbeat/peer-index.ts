@@ -2,7 +2,7 @@ import { isGone, type Peer } from './peer.ts'
 import { type Ring, ringOf } from './ring.ts'
 
 /** Lists that are made from all peers after a change, so that a heartbeat in the ring costs the same in a cluster of any size. */
-export interface Roster {
+export interface PeerIndex {
   readonly ring: Ring
   readonly successorAddress: string | undefined
   /** The boot number at each address that was discovered or is that of a peer; 0 if it is not known. */
@@ -13,7 +13,7 @@ export interface Roster {
   readonly missing: readonly string[]
 }
 
-export function rosterOf(self: string, peers: readonly Peer[], discovered: ReadonlySet<string>): Roster {
+export function indexPeers(self: string, peers: readonly Peer[], discovered: ReadonlySet<string>): PeerIndex {
   const live = peers.filter(peer => !isGone(peer))
   const ring = ringOf(self, namesOf(live))
   const boots = new Map<string, bigint>()
@@ -30,7 +30,7 @@ export function rosterOf(self: string, peers: readonly Peer[], discovered: Reado
   }
 }
 
-export function changesRoster(before: Peer | undefined, after: Peer): boolean {
+export function changesIndex(before: Peer | undefined, after: Peer): boolean {
   if (before?.address !== after.address || before.boot !== after.boot) return true
   return before.isMissing !== after.isMissing || isGone(before) !== isGone(after)
 }

@@ -3,7 +3,7 @@
  * former owner releases the address. The former owner answers what it read before the takeover request, the new owner answers the
  * rest. Requests may cross the takeover request on the wire, so the release names the last requester that was answered.
  */
-import type { Mac } from '../../../core/ip/index.ts'
+import type { Mac } from '../../core/ip/index.ts'
 import type { Release, TakeoverRequest } from './messages.ts'
 
 /** The MAC of a node on a segment; 'seeking' while it is not known yet, 'gone' if the node is not there. */
@@ -51,19 +51,19 @@ interface Pending {
 
 export class AddressTakeover<K> {
   readonly #locate: (link: number, node: string) => Location
-  readonly #settleMs: number
+  readonly #earlyMs: number
   readonly #mayAsk: (link: number) => boolean
   /** By interface and address. */
   readonly #pending = new Map<number, Map<K, Pending>>()
 
-  /** Takeover requests are early for the first `settleMs`: until then ordinary requests may not reach this node. */
+  /** Takeover requests are early for the first `earlyMs`: until then ordinary requests may not reach this node. */
   constructor(
     locate: (link: number, node: string) => Location,
-    settleMs = 0,
+    earlyMs = 0,
     mayAsk: (link: number) => boolean = () => true,
   ) {
     this.#locate = locate
-    this.#settleMs = settleMs
+    this.#earlyMs = earlyMs
     this.#mayAsk = mayAsk
   }
 
@@ -165,7 +165,7 @@ export class AddressTakeover<K> {
     pending.askedMs = nowMs
     pending.unanswered++
     const id = requestsBefore.push(pending.dropped + requests.length) - 1
-    return { kind: 'request', link, key, to, isEarly: nowMs - startMs < this.#settleMs, id }
+    return { kind: 'request', link, key, to, isEarly: nowMs - startMs < this.#earlyMs, id }
   }
 }
 

@@ -2,8 +2,8 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { type Mac, macBytes, parseAddress } from '../../core/ip/index.ts'
 import { hex } from '../../testing/hex.ts'
-import { NdpProtocol, readFrame, textOf } from './index.ts'
-import { takeoverMessages } from './takeover-messages.ts'
+import { NdpProtocol, readFrame, textOf } from '../ndp/index.ts'
+import { ndpTakeoverMessages } from './ndp-messages.ts'
 
 const VIP = parseAddress('2001:db8::f')!.value
 const OLD = '02:00:00:00:00:0a' as Mac
@@ -35,18 +35,18 @@ const release = hex`
   20010db800000000000000000000000f           # 2001:db8::f is yours`
 
 test('a takeover request: bytes and values, both ways; other hosts see a solicitation', () => {
-  assert.deepEqual(takeoverMessages.request(VIP, OLD, { id: 7, isEarly: false }, on(NEW)), request)
-  assert.deepEqual(takeoverMessages.readRequest(request, request.length), { id: 7, isEarly: false, from: NEW })
-  const early = takeoverMessages.request(VIP, OLD, { id: 8, isEarly: true }, on(NEW))
+  assert.deepEqual(ndpTakeoverMessages.request(VIP, OLD, { id: 7, isEarly: false }, on(NEW)), request)
+  assert.deepEqual(ndpTakeoverMessages.readRequest(request, request.length), { id: 7, isEarly: false, from: NEW })
+  const early = ndpTakeoverMessages.request(VIP, OLD, { id: 8, isEarly: true }, on(NEW))
   assert.deepEqual(early.subarray(88), hex`4d48 08 000001`)
-  assert.deepEqual(takeoverMessages.readRequest(early, early.length), { id: 8, isEarly: true, from: NEW })
+  assert.deepEqual(ndpTakeoverMessages.readRequest(early, early.length), { id: 8, isEarly: true, from: NEW })
   const claims = new Map([[VIP, { interfaces: 'all', slot: 0 } as const]])
   assert.equal(new NdpProtocol().answer(request, request.length, on(OLD), claims), 'answer')
 })
 
 test('a release: bytes and values, both ways; other hosts see that the sender advertises its own address', () => {
-  assert.deepEqual(takeoverMessages.release(VIP, NEW, { id: 7, last: 0x123456 }, on(OLD)), release)
-  assert.deepEqual(takeoverMessages.readRelease(release, release.length), {
+  assert.deepEqual(ndpTakeoverMessages.release(VIP, NEW, { id: 7, last: 0x123456 }, on(OLD)), release)
+  assert.deepEqual(ndpTakeoverMessages.readRelease(release, release.length), {
     key: VIP,
     from: OLD,
     id: 7,
@@ -59,8 +59,8 @@ test('a release: bytes and values, both ways; other hosts see that the sender ad
 
 test('the highest numbers are kept', () => {
   const highest = { id: 255, last: 0xffffff }
-  const frame = takeoverMessages.release(VIP, NEW, highest, on(OLD))
-  assert.deepEqual(takeoverMessages.readRelease(frame, frame.length), { key: VIP, from: OLD, ...highest })
+  const frame = ndpTakeoverMessages.release(VIP, NEW, highest, on(OLD))
+  assert.deepEqual(ndpTakeoverMessages.readRelease(frame, frame.length), { key: VIP, from: OLD, ...highest })
 })
 
 const OPTION = 86
@@ -73,24 +73,24 @@ const others: [what: string, change: (frame: Uint8Array) => Uint8Array][] = [
 ]
 for (const [what, change] of others)
   test(`${what} is no takeover message`, () => {
-    assert.equal(takeoverMessages.readRequest(change(request), request.length), undefined)
-    assert.equal(takeoverMessages.readRelease(change(release), release.length), undefined)
+    assert.equal(ndpTakeoverMessages.readRequest(change(request), request.length), undefined)
+    assert.equal(ndpTakeoverMessages.readRelease(change(release), release.length), undefined)
   })
 
 test('a request is no release, and a message that is cut is neither', () => {
-  assert.equal(takeoverMessages.readRelease(request, request.length), undefined)
-  assert.equal(takeoverMessages.readRequest(release, release.length), undefined)
-  for (let cut = 0; cut < release.length; cut++) assert.equal(takeoverMessages.readRelease(release, cut), undefined)
-  for (let cut = 0; cut < request.length; cut++) assert.equal(takeoverMessages.readRequest(request, cut), undefined)
+  assert.equal(ndpTakeoverMessages.readRelease(request, request.length), undefined)
+  assert.equal(ndpTakeoverMessages.readRequest(release, release.length), undefined)
+  for (let cut = 0; cut < release.length; cut++) assert.equal(ndpTakeoverMessages.readRelease(release, cut), undefined)
+  for (let cut = 0; cut < request.length; cut++) assert.equal(ndpTakeoverMessages.readRequest(request, cut), undefined)
 })
 
 test('a release with a wrong checksum, or forwarded by a router, is ignored', () => {
-  assert.equal(takeoverMessages.readRelease(release.with(109, 0), release.length), undefined)
-  assert.equal(takeoverMessages.readRelease(release.with(21, 254), release.length), undefined)
+  assert.equal(ndpTakeoverMessages.readRelease(release.with(109, 0), release.length), undefined)
+  assert.equal(ndpTakeoverMessages.readRelease(release.with(21, 254), release.length), undefined)
 })
 
 test('the fingerprint depends on the MAC and address of the requester, and on nothing else', () => {
-  const print = (frame: Uint8Array) => takeoverMessages.fingerprint(frame, frame.length)
+  const print = (frame: Uint8Array) => ndpTakeoverMessages.fingerprint(frame, frame.length)
   for (const place of [6, 11, 22, 37]) assert.notEqual(print(request.with(place, 0x77)), print(request))
   for (const place of [0, 38, 60, 80]) assert.equal(print(request.with(place, 0x77)), print(request))
   assert.ok(print(request) > 0 && print(request) <= 0xffffff)

@@ -1,1 +1,0 @@
-export { Takeovers } from './takeovers.ts'

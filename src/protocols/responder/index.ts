@@ -1,0 +1,5 @@
+export { FRAMES_PER_SECOND } from './frame-limit.ts'
+export * from './gratuitous-schedule.ts'
+export * from './neighbor-responder.ts'
+export { REPLIES_PER_SECOND } from './reply-quota.ts'
+export * from './responder-events.ts'
