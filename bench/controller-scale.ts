@@ -109,7 +109,7 @@ async function run(count: number) {
   await untilIdle(controller.pid!)
   const after = server && (await requestsOf(server))
   const one = await sample(kube, waiters, count)
-  const settled = usageOf(controller.pid!)
+  const atRest = usageOf(controller.pid!)
   await end(controller)
   const restartFrom = performance.now()
   controller = await startController(kubeconfig)
@@ -122,7 +122,7 @@ async function run(count: number) {
   server?.disconnect()
   if (server !== undefined) await once(server, 'exit')
   const calls = before && after && callsOf(before, after, count)
-  return { count, createdMs, addressedMs, usage, settled, calls, oneMs: one, restartMs, restart }
+  return { count, createdMs, addressedMs, usage, atRest, calls, oneMs: one, restartMs, restart }
 }
 
 function slim({ annotations: _, ...metadata }: ServiceResource['metadata']): ServiceResource['metadata'] {
@@ -233,13 +233,13 @@ rmSync(work, { recursive: true })
 
 const seconds = (ms: number) => Math.round(ms / 10) / 100
 console.table(
-  results.map(({ count, createdMs, addressedMs, usage, settled, oneMs, restartMs, restart, calls }) => ({
+  results.map(({ count, createdMs, addressedMs, usage, atRest, oneMs, restartMs, restart, calls }) => ({
     Services: count,
     'created, s': seconds(createdMs),
     'all addressed, s': seconds(addressedMs),
     'CPU, s': seconds(usage.cpuMs),
-    'RSS, MiB': settled.rssMiB,
-    'peak, MiB': settled.peakMiB,
+    'RSS, MiB': atRest.rssMiB,
+    'peak, MiB': atRest.peakMiB,
     'API calls': calls && Object.values(calls).reduce((sum, value) => sum + value, 0),
     events: calls?.['create events'],
     'one more, ms': Math.round(oneMs * 10) / 10,
@@ -248,7 +248,7 @@ console.table(
   })),
 )
 const missed = results.filter(
-  ({ count, addressedMs, settled }) => count === 10_000 && (addressedMs > 20_000 || settled.rssMiB > 300),
+  ({ count, addressedMs, atRest }) => count === 10_000 && (addressedMs > 20_000 || atRest.rssMiB > 300),
 )
 mkdirSync(join(here, 'results'), { recursive: true })
 const report = { node: process.version, cores: availableParallelism(), targets: '10k: < 20 s, < 300 MiB', results }

@@ -68,7 +68,7 @@ async function startHeartbeats({ name: node, address }: Speaker): Promise<void> 
 async function startMemberlist({ name, address: text }: Speaker): Promise<Memberlist> {
   const local = { address: parseAddress(text)!, port: MEMBERLIST_PORT }
   const socket = await openUdp({ ...local, address: text })
-  const meta = writeMeta({ ...STATUS, fast: true, heartbeats: true, settled: true, macs: [] })
+  const meta = writeMeta({ ...STATUS, fast: true, heartbeats: true, stable: true, macs: [] })
   // These speakers learn all members by joining, so they need not gossip.
   const config = { ...FAST_LAN, retransmitMult: 0 }
   const system = { clock, random, log: silent, socket, connect: systemStreams.connect }

@@ -7,7 +7,7 @@ import type { Host } from '../../src/lab/index.ts'
 
 const PROGRAM = fileURLToPath(new URL('./client-process.ts', import.meta.url))
 /** Failures have ended after so many successes in a row. That does not happen by chance while one Pod in ten is dead. */
-const SETTLED_REQUESTS = 150
+const STEADY_REQUESTS = 150
 const NEIGHBOR = /^(\S+) .*lladdr (\S+)/
 
 export interface Request {
@@ -52,7 +52,7 @@ export class Client {
   isServedSince(time: number): boolean {
     const since = Math.max(time, this.#lastFailure)
     const hasAnswered = (address: string) => (this.#lastSuccess.get(address) ?? 0) > since
-    return this.completeUntil > since + SETTLED_REQUESTS * this.#intervalMs && this.#addresses.every(hasAnswered)
+    return this.completeUntil > since + STEADY_REQUESTS * this.#intervalMs && this.#addresses.every(hasAnswered)
   }
 
   async stop(): Promise<void> {

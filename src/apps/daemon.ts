@@ -1,10 +1,10 @@
 /** Common parts of the daemons: flags, log, credentials, probes, metrics, start, signals and stop. */
 import { readFileSync } from 'node:fs'
 import {
+  type HttpHandler,
   MetricsServer,
   ProbeServer,
   parseTlsFlags,
-  type Route,
   reviewAccess,
   type TlsOptions,
 } from '../adapters/http/index.ts'
@@ -81,7 +81,7 @@ export interface Daemon<S extends FlagSpecs> {
 export interface Composition {
   readonly tasks: readonly Task[]
   /** Further GET handlers of the metrics server. */
-  readonly routes?: Readonly<Record<string, Route>>
+  readonly routes?: Readonly<Record<string, HttpHandler>>
   /** Called with the fingerprint of the metrics server's certificate after each change. */
   readonly serves?: (fingerprint: string) => void
 }
@@ -246,7 +246,7 @@ function metricsServer(
     log,
     self: `system:serviceaccount:${namespace}:${pod.account}`,
   })
-  const exposition: Route = async () => ({ body: await metrics.text(), type: metrics.contentType })
+  const exposition: HttpHandler = async () => ({ body: await metrics.text(), type: metrics.contentType })
   const certDir = common['metrics-cert-dir']
   return [
     new MetricsServer({

@@ -1,10 +1,9 @@
+import type { HealthCheck } from '../adapters/http/index.ts'
 import type { Task } from '../ports/index.ts'
-
-type Check = () => true | string
 
 /** The checks of `/readyz`, by name, from the start of a daemon to its end. */
 export class Readiness {
-  readonly checks: Record<string, Check> = {}
+  readonly checks: Record<string, HealthCheck> = {}
 
   constructor(ending: AbortSignal) {
     this.checks.startup = () => 'waiting for the API server'

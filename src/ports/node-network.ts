@@ -15,8 +15,8 @@ export interface NodeNetwork {
   hasReturnPath?(): boolean
   /** The largest packet that the interface sends, in bytes. */
   mtuOf(name: string): number | undefined
-  /** What hides broadcasts on Wi-Fi: a wireless interface that is not promiscuous drops them. */
-  isDeafToBroadcasts(name: string): boolean
+  /** A wireless interface that is not promiscuous drops broadcasts. */
+  dropsBroadcasts(name: string): boolean
 }
 
 /** The larger of `all` and the interface's own value counts. */

@@ -74,7 +74,7 @@ test('a speaker lists its status objects once, writes several at a time, and non
   // The API server ignores the status of a new object, so it takes a second request.
   for (const writes of [{ 'create servicel2statuses': COUNT, 'patch servicel2statuses/status': COUNT }, {}]) {
     const statuses = new Reflector({ client: kube, clock, random, log }, serviceL2Statuses)
-    const options = { node: 'n', namespace, owner, settled: Promise.resolve(), hash: sha256 }
+    const options = { node: 'n', namespace, owner, loaded: Promise.resolve(), hash: sha256 }
     const writer = new ServiceStatusController(kind, { ...options, kube, statuses, clock, log })
     const stop = () => Promise.all([writer.stop(), statuses.stop()])
     t.after(stop)

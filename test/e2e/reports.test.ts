@@ -84,8 +84,8 @@ describe('events and commands', { skip }, () => {
 
   test('explain shows that a returning node is held down', async () => {
     const owner = await waitFor(() => lab.owner(address), 'an owner')
-    const isSettled = ({ name }: { name: string }) => /"settled":true/.test(lab.logs(`speaker-${name}`))
-    await waitFor(() => lab.plan.nodes.every(isSettled), 'the hold-down period after the start to end', 30_000)
+    const isStable = ({ name }: { name: string }) => /"settled":true/.test(lab.logs(`speaker-${name}`))
+    await waitFor(() => lab.plan.nodes.every(isStable), 'the hold-down period after the start to end', 30_000)
     await lab.restartSpeaker(owner)
     const newOwners = await waitFor(async () => {
       const all = await rows()

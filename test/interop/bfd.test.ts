@@ -155,11 +155,11 @@ for (const [release, root] of RELEASES)
 
     test('changed intervals are negotiated by a poll sequence while the session stays up', async () => {
       await withSession({}, async session => {
-        const settled = (ms: number) =>
+        const untilInterval = (ms: number) =>
           until(`an interval of ${ms} ms`, () => session.status().transmitIntervalMs === ms)
-        await settled(50)
+        await untilInterval(50)
         session.watch.change({ ...FAST, transmitIntervalMs: 200, receiveIntervalMs: 120 })
-        await settled(200) // an increase is applied when FRR has answered with the final bit
+        await untilInterval(200) // an increase is applied when FRR has answered with the final bit
         const seen = (await frr.peer('10.77.1.1'))!
         assert.equal(seen['remote-transmit-interval'], 200)
         assert.equal(seen['remote-receive-interval'], 120)

@@ -11,7 +11,7 @@ import { selfSigned } from './self-signed.ts'
 import { type Answer, close, listen, openServer } from './server.ts'
 import type { TlsOptions } from './tls-options.ts'
 
-export type Route = (url: URL) => Answer | Promise<Answer>
+export type HttpHandler = (url: URL) => Answer | Promise<Answer>
 
 export interface MetricsServerOptions {
   readonly clock: Clock
@@ -26,7 +26,7 @@ export interface MetricsServerOptions {
   readonly certFiles?: { readonly cert: string; readonly key: string }
   readonly authorize: Authorize
   /** GET handlers by path, e.g. `/metrics`. */
-  readonly routes: Readonly<Record<string, Route>>
+  readonly routes: Readonly<Record<string, HttpHandler>>
   /** Called at the start and after each change with the SHA-256 fingerprint of the served certificate. */
   readonly serves?: (fingerprint: string) => void
 }

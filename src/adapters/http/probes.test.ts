@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict'
 import { type TestContext, test } from 'node:test'
 import { FakeLog } from '../../testing/fake-log.ts'
-import { type Checks, ProbeServer } from './probes.ts'
+import { type HealthChecks, ProbeServer } from './probes.ts'
 
-async function open(t: TestContext, readyz: Checks = {}) {
+async function open(t: TestContext, readyz: HealthChecks = {}) {
   const log = new FakeLog()
   const server = new ProbeServer({ port: 0, host: '127.0.0.1', log, readyz })
   await server.start()
@@ -15,10 +15,10 @@ async function open(t: TestContext, readyz: Checks = {}) {
   return { get, log }
 }
 
-const waiting: Checks = { caches: () => 'waiting for services', webhook: () => true }
-const passing: Checks = { caches: () => true, webhook: () => true }
+const waiting: HealthChecks = { caches: () => 'waiting for services', webhook: () => true }
+const passing: HealthChecks = { caches: () => true, webhook: () => true }
 
-const cases: [string, Checks, string, number, string][] = [
+const cases: [string, HealthChecks, string, number, string][] = [
   ['alive, though not ready', waiting, '/healthz', 200, 'ok'],
   ['trailing slash', {}, '/healthz/', 200, 'ok'],
   ['verbose', {}, '/healthz?verbose', 200, '[+]healthz ok\nhealthz check passed\n'],

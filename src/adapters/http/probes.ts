@@ -4,8 +4,8 @@ import type { Logger, Task } from '../../ports/index.ts'
 import { type Answer, close, listen, openServer } from './server.ts'
 
 /** True, or a sentence that says what is missing. The sentence is logged, but not sent to clients. */
-export type Check = () => true | string
-export type Checks = Readonly<Record<string, Check>>
+export type HealthCheck = () => true | string
+export type HealthChecks = Readonly<Record<string, HealthCheck>>
 
 export interface ProbeOptions {
   readonly port: number
@@ -13,7 +13,7 @@ export interface ProbeOptions {
   readonly host?: string
   readonly log: Logger
   /** The checks of `/readyz`, by name. `/healthz` only shows that the process answers. */
-  readonly readyz: Checks
+  readonly readyz: HealthChecks
 }
 
 interface Line {
@@ -59,7 +59,7 @@ export class ProbeServer implements Task {
     return checks[check]!() === true ? { body: 'ok' } : { status: 500, body: 'internal server error: reason withheld' }
   }
 
-  #aggregate(probe: string, checks: Checks, query: URLSearchParams): Answer {
+  #aggregate(probe: string, checks: HealthChecks, query: URLSearchParams): Answer {
     const exclude = new Set(query.getAll('exclude').filter(Boolean))
     const problems = problemsOf(checks, exclude)
     this.#report(probe, problems)
@@ -85,7 +85,7 @@ export class ProbeServer implements Task {
   }
 }
 
-function problemsOf(checks: Checks, exclude: ReadonlySet<string>): Map<string, string> {
+function problemsOf(checks: HealthChecks, exclude: ReadonlySet<string>): Map<string, string> {
   const problems = new Map<string, string>()
   for (const [name, check] of Object.entries(checks)) {
     const answer = exclude.has(name) || check()
@@ -95,7 +95,12 @@ function problemsOf(checks: Checks, exclude: ReadonlySet<string>): Map<string, s
 }
 
 /** Successful checks are summarised in the probe's own line. Excluded and failed ones have a line each. */
-function linesOf(probe: string, checks: Checks, exclude: ReadonlySet<string>, problems: ReadonlyMap<string, string>) {
+function linesOf(
+  probe: string,
+  checks: HealthChecks,
+  exclude: ReadonlySet<string>,
+  problems: ReadonlyMap<string, string>,
+) {
   const own: Line = { name: probe, state: exclude.has(probe) ? 'excluded' : problems.size > 0 ? 'failed' : 'ok' }
   const named = Object.keys(checks)
     .filter(name => exclude.has(name) || problems.has(name))

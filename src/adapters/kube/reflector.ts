@@ -56,7 +56,7 @@ const TIMING: ReflectorTiming = {
   backoffMs,
 }
 /** A watch that ends sooner counts as a failure, so that the next one is delayed. */
-const SETTLED_MS = 1_000
+const SHORT_WATCH_MS = 1_000
 const HTTP_GONE = 410
 const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration'
 
@@ -168,9 +168,9 @@ export class Reflector<T extends KubeObject> implements Informer<T> {
       this.#openedAt = Number.POSITIVE_INFINITY
       const error = await this.#round()
       if (signal.aborted) return
-      const settled = clock.monotonic() - this.#openedAt >= SETTLED_MS
-      if (settled) failures = 0
-      if (error === undefined && settled) continue
+      const hasLasted = clock.monotonic() - this.#openedAt >= SHORT_WATCH_MS
+      if (hasLasted) failures = 0
+      if (error === undefined && hasLasted) continue
       await pause(clock, this.#timing.backoffMs(++failures, random, error?.retryAfterMs), signal)
     }
   }

@@ -1,5 +1,5 @@
 /** Creates the answers of `metallb frr-metrics` from the output of vtysh. */
-import type { Route } from '../../adapters/http/index.ts'
+import type { HttpHandler } from '../../adapters/http/index.ts'
 import { PrometheusMetrics } from '../../adapters/metrics/index.ts'
 import {
   countBfdPackets,
@@ -39,7 +39,7 @@ export async function frrSeries(vtysh: Vtysh, log: Logger): Promise<string> {
 }
 
 /** Whether all daemons that FRR needs here are running. */
-export function liveness(vtysh: Vtysh): Route {
+export function liveness(vtysh: Vtysh): HttpHandler {
   return async () => {
     let shown: string
     try {

@@ -1,7 +1,7 @@
 /** `metallb frr-metrics`: metrics and liveness of the FRR that the speaker uses in FRR mode. Runs in FRR's image. */
 import { execFile } from 'node:child_process'
 import { promisify } from 'node:util'
-import { MetricsServer, parseTlsFlags, type Route, reviewAccess } from '../../adapters/http/index.ts'
+import { type HttpHandler, MetricsServer, parseTlsFlags, reviewAccess } from '../../adapters/http/index.ts'
 import { Connection, KubeClient, loadAccess } from '../../adapters/kube/index.ts'
 import { JsonLogger } from '../../adapters/log/index.ts'
 import { addProcessMetrics, PrometheusMetrics } from '../../adapters/metrics/index.ts'
@@ -65,7 +65,7 @@ async function openServer(flags: Flags, log: Logger): Promise<MetricsServer> {
   const access = await loadAccess({ kubeconfig: flags.kubeconfig, complain })
   const api = new KubeClient(new Connection({ access, clock, metrics, userAgent: 'metallb-frr-metrics' }), random)
   const review = reviewAccess({ api, clock, random, log })
-  const exposition: Route = async () => ({
+  const exposition: HttpHandler = async () => ({
     body: `${await metrics.text()}${await frrSeries(vtysh, log)}`,
     type: metrics.contentType,
   })

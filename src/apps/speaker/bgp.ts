@@ -69,21 +69,21 @@ export function composeBgp(platform: Platform<SpeakerFlags>, interfaces: Interfa
  */
 export function followPeers(
   { bgp, firstRoutes, former }: { bgp: BgpProtocol; firstRoutes: FirstRoutes; former?: FormerConfiguration },
-  announcing: Pick<SpeakerController, 'whenSettled' | 'whenIdle'>,
+  announcing: Pick<SpeakerController, 'whenLoaded' | 'whenIdle'>,
 ): (config: BgpConfig) => void {
-  let isSettled = false
+  let isLoaded = false
   let released: Promise<void> | undefined
-  void announcing.whenSettled().then(() => {
-    isSettled = true
+  void announcing.whenLoaded().then(() => {
+    isLoaded = true
   })
   return config => {
     const isFirst = released === undefined
     released ??= former?.whenReleased(config.peers) ?? Promise.resolve()
     const applied = released.then(() => bgp.setPeers(config))
     if (!isFirst) return
-    const processed = isSettled ? announcing.whenIdle() : announcing.whenSettled()
+    const processed = isLoaded ? announcing.whenIdle() : announcing.whenLoaded()
     const complete = Promise.all([applied, processed]).then(() => bgp.complete())
-    // A speaker that has settled without peers has been ready already.
-    if (!isSettled && config.peers.length > 0) firstRoutes.expect(complete)
+    // A speaker that has processed all Services without peers has been ready already.
+    if (!isLoaded && config.peers.length > 0) firstRoutes.expect(complete)
   }
 }

@@ -135,7 +135,7 @@ async function compose(platform: Platform<SpeakerFlags>): Promise<Composition> {
     recorder,
   })
   // Compiling the program and reading the first lists leave several MB of freed memory behind.
-  void announcing.whenSettled().then(trimHeap)
+  void announcing.whenLoaded().then(trimHeap)
   const setPeers = followPeers(bgpSide, announcing)
   const reporting = { recorder, metrics, clock, log }
   const conflicts = new ConflictWatch({
@@ -173,7 +173,7 @@ async function compose(platform: Platform<SpeakerFlags>): Promise<Composition> {
     node,
     namespace,
     owner: { apiVersion: 'v1', kind: 'Pod', name: pod.name, uid: pod.uid },
-    settled: announcing.whenSettled(),
+    loaded: announcing.whenLoaded(),
     kube,
     hash: sha256,
     clock,

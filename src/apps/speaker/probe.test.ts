@@ -51,7 +51,7 @@ async function probe(addresses: readonly string[], query = '') {
       routeTo: () => 'eth0',
       accepts: () => true,
       mtuOf: () => 1500,
-      isDeafToBroadcasts: () => false,
+      dropsBroadcasts: () => false,
     },
     streams: {
       connect: ({ address }, events) => {

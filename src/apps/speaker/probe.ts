@@ -1,5 +1,5 @@
 /** The route by which `metallbctl` asks this speaker to test the path to a Service: an authorized GET of the metrics server. */
-import type { Route } from '../../adapters/http/index.ts'
+import type { HttpHandler } from '../../adapters/http/index.ts'
 import {
   type EndpointSliceResource,
   type NodeResource,
@@ -46,7 +46,7 @@ export interface ProbeSources extends ProbeOptions {
  * With `&via=ADDRESS[,ADDRESS…]` it sends the first packet of a client to the Service, by the hosts with these addresses.
  * Without a query it returns what the kernel does with packets of clients.
  */
-export function probeRoute(sources: ProbeSources): Route {
+export function probeRoute(sources: ProbeSources): HttpHandler {
   const limit = new ProbeLimit<ProbeAnswer | AddressProbe | ClientAnswer>(sources.clock)
   return async ({ searchParams: query, search }) => {
     if (search === '') return json(nodeFacts(sources))

@@ -1,5 +1,5 @@
 /** The state of a speaker for `metallbctl show` and `explain`, served with authorization by the metrics server. */
-import type { Route } from '../../adapters/http/index.ts'
+import type { HttpHandler } from '../../adapters/http/index.ts'
 import type { ConfigLoader, ConfigStatus } from '../../control/shared/config/index.ts'
 import type { SpeakerController, SpeakerView } from '../../control/speaker/announce/index.ts'
 import type { BgpProtocol, NeighborState } from '../../control/speaker/bgp/index.ts'
@@ -26,7 +26,7 @@ export interface StateSources {
 }
 
 /** With `?service=NAMESPACE/NAME` the answer has the decision about that Service instead of all BGP sessions. */
-export function stateRoute(sources: StateSources): Route {
+export function stateRoute(sources: StateSources): HttpHandler {
   const { node, announcing, config, bgp } = sources
   return url => {
     const service = url.searchParams.get('service')

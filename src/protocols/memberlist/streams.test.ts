@@ -78,7 +78,7 @@ const accept = () => {
   const end = new FakeConnection()
   return { end, events: streams.accept(end) }
 }
-const settled = async (promise: Promise<void>) => {
+const outcomeOf = async (promise: Promise<void>) => {
   let text = 'waiting'
   promise.then(
     () => {
@@ -106,7 +106,7 @@ for (const [name, message, outcome, times] of ANSWERS)
     events.connected()
     assert.deepEqual(end.written, ['pushPull true'])
     for (const byte of bytesOf(message)) events.data(Uint8Array.of(byte))
-    assert.deepEqual([await settled(asked), merged, end.state], [outcome, times, 'destroyed'])
+    assert.deepEqual([await outcomeOf(asked), merged, end.state], [outcome, times, 'destroyed'])
     clock.advance(2000)
     assert.equal(clock.armed, 0)
   })
@@ -126,7 +126,7 @@ test('push/pull fails if the remote state cannot be merged', async () => {
   const asked = streams.pushPull(PEER, 7946, false, 1000)
   dialled!.events.connected()
   dialled!.events.data(bytesOf(state(false)))
-  assert.equal(await settled(asked), 'not these')
+  assert.equal(await outcomeOf(asked), 'not these')
 })
 
 test('push/pull without an answer times out, and a later answer is ignored', async () => {
@@ -136,7 +136,7 @@ test('push/pull without an answer times out, and a later answer is ignored', asy
   clock.advance(999)
   assert.equal(dialled!.end.state, 'open')
   clock.advance(1)
-  assert.deepEqual([await settled(asked), dialled!.end.state], ['i/o timeout', 'destroyed'])
+  assert.deepEqual([await outcomeOf(asked), dialled!.end.state], ['i/o timeout', 'destroyed'])
   dialled!.events.data(bytesOf(state(false)))
   assert.equal(merged, 0)
 })
@@ -144,7 +144,7 @@ test('push/pull without an answer times out, and a later answer is ignored', asy
 test('push/pull fails with the reason why the connection closed', async () => {
   const asked = streams.pushPull(PEER, 7946, true, 1000)
   dialled!.events.closed('connection refused')
-  assert.equal(await settled(asked), 'connection refused')
+  assert.equal(await outcomeOf(asked), 'connection refused')
 })
 
 const PONGS: [name: string, answer: Message | undefined, answered: boolean][] = [
@@ -275,5 +275,5 @@ test('stop ends all exchanges', async () => {
   const asked = streams.pushPull(PEER, 7946, true, 1000)
   const { end } = accept()
   streams.stop()
-  assert.deepEqual([await settled(asked), end.state, clock.armed], ['shutting down', 'destroyed', 0])
+  assert.deepEqual([await outcomeOf(asked), end.state, clock.armed], ['shutting down', 'destroyed', 0])
 })

@@ -5,7 +5,7 @@ import { Cluster } from './index.ts'
 
 const HOLD_MS = 10_000
 
-async function settled(seed = 1): Promise<Cluster> {
+async function stableCluster(seed = 1): Promise<Cluster> {
   const cluster = new Cluster({ seed, speakers: 8, holdDownMs: HOLD_MS })
   cluster.conditions = { loss: 0.005, jitterMs: 2 }
   await cluster.boot()
@@ -27,7 +27,7 @@ const ownerOfFirst = (cluster: Cluster) => cluster.ownership.owners(cluster.owne
 for (const end of ['kill', 'crash', 'leave'] as const)
   test(`a node that returns after a ${end} takes its addresses back after the hold-down period`, async () => {
     for (const seed of [1, 2, 3]) {
-      const cluster = await settled(seed)
+      const cluster = await stableCluster(seed)
       const before = ownersOf(cluster)
       const node = ownerOfFirst(cluster)
       cluster[end](node)
@@ -50,7 +50,7 @@ for (const end of ['kill', 'crash', 'leave'] as const)
   })
 
 test('repeated restarts move each address once, and back after the last one', async () => {
-  const cluster = await settled()
+  const cluster = await stableCluster()
   const node = ownerOfFirst(cluster)
   for (let round = 0; round < 5; round++) {
     cluster.crash(node)
@@ -70,7 +70,7 @@ test('repeated restarts move each address once, and back after the last one', as
 })
 
 test('after a common restart no node is held', async () => {
-  const cluster = await settled()
+  const cluster = await stableCluster()
   const before = ownersOf(cluster)
   for (const node of cluster.names) cluster.kill(node)
   await cluster.run(15_000)

@@ -16,7 +16,7 @@ async function running(options: Partial<ClusterOptions> = {}): Promise<Cluster> 
   return cluster
 }
 
-async function settled(cluster: Cluster): Promise<void> {
+async function expectRecovery(cluster: Cluster): Promise<void> {
   await cluster.settle()
   await cluster.expectClientsServed()
   assert.deepEqual(cluster.invariants.violations, [])
@@ -35,10 +35,10 @@ test('addresses and clients leave a drained node and return, and each address is
   const own = cluster.ownership.heldBy(NODE)
   cluster.invariants.longest.unanswered = 0
   cluster.health.drain(NODE)
-  await settled(cluster)
+  await expectRecovery(cluster)
   assert.deepEqual(cluster.ownership.heldBy(NODE), [])
   cluster.health.drain(NODE, false)
-  await settled(cluster)
+  await expectRecovery(cluster)
   for (const address of own) assert.equal(cluster.neighbors.clients.entryOf('node-000', address), NODE)
   assert.equal(cluster.invariants.longest.unanswered, 0)
 })
@@ -49,7 +49,7 @@ test('a node whose kube-proxy is down keeps its addresses for the grace period, 
   await withoutMoves(cluster, () => cluster.run(GRACE_MS))
   assert.match(cluster.neighbors.clients.misled(cluster.health, cluster.names) ?? '', /node-001, which cannot serve/)
   await cluster.settle(NOTICE_MS - GRACE_MS)
-  await settled(cluster)
+  await expectRecovery(cluster)
   assert.deepEqual(cluster.ownership.heldBy(NODE), [])
 })
 
@@ -60,7 +60,7 @@ test('a node that lost kube-proxy while it was cut off takes no address back', a
   cluster.health.stopProxy(NODE, 'rules are gone')
   const before = cluster.ownership.changes.length
   cluster.heal()
-  await settled(cluster)
+  await expectRecovery(cluster)
   assert.deepEqual(cluster.ownership.heldBy(NODE), [])
   const elsewhere = cluster.ownership.changes.slice(before).filter(({ node }) => node !== NODE)
   assert.deepEqual(elsewhere, [])
@@ -69,12 +69,12 @@ test('a node that lost kube-proxy while it was cut off takes no address back', a
 test('after a reboot a node takes no address until kube-proxy has synced, although its health port answers 200', async () => {
   const cluster = await running()
   cluster.kill(NODE)
-  await settled(cluster)
+  await expectRecovery(cluster)
   await withoutMoves(cluster, async () => {
     await cluster.start(NODE, undefined, 4000)
     await cluster.run(3999)
   })
-  await settled(cluster)
+  await expectRecovery(cluster)
   assert.notDeepEqual(cluster.ownership.heldBy(NODE), [])
 })
 
@@ -99,7 +99,7 @@ test('a cluster without kube-proxy elects as one with it, and as quickly', async
   await plain.settle(700)
   await plain.start(NODE)
   await plain.settle(700)
-  await settled(plain)
+  await expectRecovery(plain)
   assert.deepEqual(ownersIn(plain), ownersIn(usual))
 })
 
@@ -117,7 +117,7 @@ for (const [older, options] of Object.entries(OLDER))
       await cluster.run(NOTICE_MS)
     })
     cluster.kill('node-000')
-    await settled(cluster)
+    await expectRecovery(cluster)
     assert.equal(cluster.ownership.heldBy('node-003').length, 16, 'without it the rules apply')
     await cluster.start('node-000')
     await cluster.settle()

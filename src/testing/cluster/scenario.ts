@@ -60,7 +60,7 @@ export function scenarioOf(seed: number, speakers?: number): Scenario {
   return { seed, speakers: count, conditions, steps: writer.steps }
 }
 
-/** The same scenario with a pause whenever the cluster has settled, so that faults and repairs meet heartbeats in the ring. */
+/** The same scenario with a pause whenever the cluster has converged, so that faults and repairs meet heartbeats in the ring. */
 export function withPauses(scenario: Scenario): Scenario {
   const pause: Step = { do: 'run', ms: 7000 }
   return {

@@ -38,7 +38,7 @@ export class LinuxNodeNetwork implements NodeNetwork {
     return askKernel(query => query.link(name).mtu) // /sys may show the interfaces of another network namespace
   }
 
-  isDeafToBroadcasts(name: string): boolean {
+  dropsBroadcasts(name: string): boolean {
     const directory = `/sys/class/net/${name}`
     if (!['wireless', 'phy80211'].some(entry => existsSync(`${directory}/${entry}`))) return false
     return (Number(read(`${directory}/flags`)) & IFF_PROMISC) === 0

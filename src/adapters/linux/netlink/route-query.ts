@@ -31,7 +31,7 @@ const NDA_LLADDR = 2
 const LITTLE = endianness() === 'LE'
 
 /** The route to an address. */
-export interface Route {
+export interface RouteLookup {
   /** The index of the interface. */
   readonly index: number
   /** The source address if the sender does not choose one. */
@@ -45,7 +45,7 @@ export class RouteQuery {
   readonly #buffer = Buffer.allocUnsafeSlow(65536)
 
   /** The route for a socket with this source and device. @throws SystemError ENETUNREACH, also if the source is not an address of this host */
-  route(to: Address, { source, device }: { source?: Address; device?: number } = {}): Route {
+  route(to: Address, { source, device }: { source?: Address; device?: number } = {}): RouteLookup {
     const attributes = this.#routeAttributes(to, source, device)
     const index = readUint32(attributes.get(RTA_OIF)!)
     const chosen = attributes.get(RTA_PREFSRC)

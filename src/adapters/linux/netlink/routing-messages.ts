@@ -40,7 +40,7 @@ export interface Rule {
   readonly skipsDefault?: boolean
 }
 
-export interface Route {
+export interface KernelRoute {
   readonly family: Family
   readonly table: number
   readonly via: readonly { readonly index: number; readonly gateway?: Address }[]
@@ -86,7 +86,7 @@ export function listRules(netlink: NetlinkClient): Listed<Rule>[] {
   }))
 }
 
-export type ListedRoute = Listed<Route> & { readonly isDefault: boolean; readonly metric: number }
+export type ListedRoute = Listed<KernelRoute> & { readonly isDefault: boolean; readonly metric: number }
 
 /** Leaves out the specific routes of the main table, which may be very many. */
 export function listRoutes(netlink: NetlinkClient): ListedRoute[] {
@@ -109,7 +109,7 @@ export function listRoutes(netlink: NetlinkClient): ListedRoute[] {
   return routes
 }
 
-function nextHopsOf(route: ReadonlyMap<number, Uint8Array>): Route['via'] {
+function nextHopsOf(route: ReadonlyMap<number, Uint8Array>): KernelRoute['via'] {
   const hop = (index: number, gateway?: Uint8Array) => ({ index, gateway: gateway && addressFromBytes(gateway) })
   if (!route.has(RTA.multipath)) return [hop(readUint32(route.get(RTA.oif)), route.get(RTA.gateway))]
   // struct rtnexthop {u16 length; u8 flags; u8 hops; int index}, then attributes
@@ -151,7 +151,7 @@ export function addRule({ family, priority, mark, mask, table, iif, skipsDefault
 }
 
 /** A default route with one gateway. It is `onlink`, because the interface need not have an address in the gateway's subnet. */
-export function addRoute({ family, table, via: [hop] }: Route): Buffer {
+export function addRoute({ family, table, via: [hop] }: KernelRoute): Buffer {
   const header = Uint8Array.of(domainOf(family), 0, 0, 0, 0, OWN_PROTOCOL, 0, RTN_UNICAST, ...uint32(RTNH_F_ONLINK))
   const attributes: Attribute[] = [
     [RTA.table, uint32(table)],

@@ -8,6 +8,7 @@ import {
   addRoute,
   addRule,
   deletion,
+  type KernelRoute,
   type Kind,
   type Listed,
   listNeighbors,
@@ -15,13 +16,12 @@ import {
   listRules,
   MAIN_TABLE,
   OWN_PROTOCOL,
-  type Route,
   type Rule,
 } from '../netlink/routing-messages.ts'
 
 export interface Routing {
   readonly neighbors: Neighbor[]
-  readonly routes: Route[]
+  readonly routes: KernelRoute[]
   readonly rules: Rule[]
 }
 
@@ -92,7 +92,7 @@ export function describeRule({ family, priority, mark, mask, table, iif }: Rule)
   return `${family} rule ${priority} (${parts.filter(Boolean).join(' ')})`
 }
 
-function describeRoute({ family, table, via }: Route): string {
+function describeRoute({ family, table, via }: KernelRoute): string {
   const hops = via.map(
     ({ index, gateway }) => `${gateway ? `via ${formatAddress(gateway)} ` : ''}on interface ${index}`,
   )

@@ -254,7 +254,7 @@ test('a speaker that owns no address sends its responder no table', async () => 
   setup.kube.put(services, service('web', ['192.168.1.241']))
   setup.speaker.setConfig(config())
   await setup.settle()
-  await setup.speaker.whenSettled()
+  await setup.speaker.whenLoaded()
   assert.equal(setup.responder.updates, 0)
   assert.deepEqual(setup.recorder.events, [])
 })

@@ -122,7 +122,7 @@ export class SpeakerController implements Task {
   }
 
   /** Resolves after the first complete run over all Services. */
-  whenSettled(): Promise<void> {
+  whenLoaded(): Promise<void> {
     return this.#loadedOnce
   }
 

@@ -26,7 +26,7 @@ class Bench {
       node: 'worker-a',
       namespace,
       owner: { apiVersion: 'v1', kind: 'Pod', name: uid, uid },
-      settled: Promise.resolve(),
+      loaded: Promise.resolve(),
       sessions: () => this.seen(),
       onPeersChange: listener => this.peerListeners.add(listener),
       ...{ kube, clock, log },

@@ -33,7 +33,7 @@ export interface SessionStatesOptions {
   /** The speaker's pod. Kubernetes deletes the objects together with it. */
   readonly owner: OwnerReference
   /** Resolves when the peers are first known. Before that all existing objects would seem to be unneeded. */
-  readonly settled: Promise<void>
+  readonly loaded: Promise<void>
   readonly sessions: () => Iterable<SeenSession>
   /** Reports that peers may have been added. */
   readonly onPeersChange?: Subscribe
@@ -78,7 +78,7 @@ export class SessionStateWriter implements Task {
   }
 
   start(): void {
-    void this.#options.settled.then(() => {
+    void this.#options.loaded.then(() => {
       if (this.#state === 'stopped') return
       this.#state = 'running'
       void this.#look()

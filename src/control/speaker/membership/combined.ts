@@ -100,7 +100,7 @@ export class CombinedMembership implements Membership, Task {
     }
     this.#unfollow = majority?.subscribe(() => this.#changed()) ?? (() => {})
     void memberlist.whenJoined().then(() => {
-      this.#holdDown?.joined([...memberlist.present().values()].some(({ settled }) => settled))
+      this.#holdDown?.joined([...memberlist.present().values()].some(({ stable }) => stable))
       this.#changed()
     })
     await memberlist.start()
@@ -333,7 +333,7 @@ export class CombinedMembership implements Membership, Task {
     const msg = hold.held
       ? 'hold-down: this node leaves its addresses to others for now'
       : 'hold-down has ended: this node takes part in elections'
-    log.info({ op: 'holdDown', ...hold, msg })
+    log.info({ op: 'holdDown', held: hold.held, settled: hold.stable, msg })
     this.#listeners.notify({ kind: 'NodeUpdate', node, address: '' })
   }
 

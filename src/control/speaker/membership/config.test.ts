@@ -65,18 +65,24 @@ test('the meta of a speaker is the same after encoding and decoding, and unknown
           heartbeats: !fast,
           joining,
           held: !fast,
-          settled: joining,
+          stable: joining,
           interfaces: interfaces?.sort(),
           macs,
           ...(fast && { isolated: true }),
         }
         assert.deepEqual(readMeta(writeMeta(meta)), meta)
       }
-  const words = { fast: false, heartbeats: false, joining: false, held: false, settled: false }
+  const words = { fast: false, heartbeats: false, joining: false, held: false, stable: false }
   const nothing = { ...words, interfaces: undefined, macs: [] }
   const bytes = (text: string) => new TextEncoder().encode(text)
   for (const meta of ['', 'role=fast', 'metallb.io/speaker;', 'metallb.io/speaker;later,mac-x'])
     assert.deepEqual(readMeta(bytes(meta)), nothing)
+})
+
+test('the meta has the words that speakers of earlier releases read', () => {
+  const meta = { fast: true, heartbeats: true, joining: true, held: true, stable: true, interfaces: ['eth0'], macs: [] }
+  const text = new TextDecoder().decode(writeMeta(meta))
+  assert.equal(text, 'metallb.io/speaker;fast,heartbeats,joining,held,settled;eth0')
 })
 
 const PUBLISHABLE: [given: readonly string[] | undefined, published: readonly string[] | undefined][] = [
@@ -104,7 +110,7 @@ test('interfaces that do not fit into 512 bytes of meta are not published at all
     heartbeats: true,
     joining: true,
     held: true,
-    settled: true,
+    stable: true,
     interfaces: publishable(names.slice(0, most))!,
     macs: [],
   }

@@ -34,7 +34,7 @@ test('if all nodes start together none is held, and all are stable after the per
   clock.advance(PERIOD_MS - 1)
   assert.deepEqual([state(), changes()], ['', 0])
   clock.advance(1)
-  assert.deepEqual([state(), changes()], ['settled', 1])
+  assert.deepEqual([state(), changes()], ['stable', 1])
 })
 
 test('a node that joins stable ones is held for the period', () => {
@@ -45,9 +45,9 @@ test('a node that joins stable ones is held for the period', () => {
   holdDown.joined(true) // a second join, for example after a partition, does not restart the period
   assert.equal(state(), 'held')
   clock.advance(1)
-  assert.deepEqual([state(), changes()], ['settled', 2])
+  assert.deepEqual([state(), changes()], ['stable', 2])
   holdDown.joined(true)
-  assert.equal(state(), 'settled')
+  assert.equal(state(), 'stable')
 })
 
 test('a disturbance soon after another one doubles the period, up to eight times', () => {
@@ -97,16 +97,16 @@ test('disturbances are seeing other nodes again, and a lost interface that is ba
   clock.advance(PERIOD_MS)
   for (const count of [1, 3, 2, 3]) holdDown.setSpeakerCount(count)
   for (const names of [['eth0'], ['eth0', 'eth1'], ['eth0']]) holdDown.setUsableInterfaces(names)
-  assert.equal(state(), 'settled')
+  assert.equal(state(), 'stable')
   holdDown.setUsableInterfaces(['eth0', 'eth2'])
-  assert.equal(state(), 'settled')
+  assert.equal(state(), 'stable')
   holdDown.setUsableInterfaces(['eth0', 'eth1', 'eth2'])
   assert.equal(state(), 'held')
   clock.advance(PERIOD_MS)
   clock.advance(PERIOD_MS)
-  assert.equal(state(), 'settled')
+  assert.equal(state(), 'stable')
   holdDown.setSpeakerCount(1)
-  assert.equal(state(), 'settled', 'a node that sees no other one continues')
+  assert.equal(state(), 'stable', 'a node that sees no other one continues')
   holdDown.setSpeakerCount(2)
   assert.equal(state(), 'held')
 })

@@ -6,7 +6,7 @@ export interface Hold {
   /** It leaves addresses to other nodes for now, if one of them can announce them. */
   readonly held: boolean
   /** It has been stable for the whole period: nodes that join later are held. */
-  readonly settled: boolean
+  readonly stable: boolean
 }
 
 /** Each further disturbance doubles the period, up to this factor. After that many stable periods the factor is 1 again. */
@@ -21,10 +21,10 @@ export class HoldDown {
   readonly #periodMs: number
   readonly #clock: Clock
   readonly #changed: () => void
-  #hold: Hold = { held: false, settled: false }
+  #hold: Hold = { held: false, stable: false }
   #timer: Timer | undefined
   #factor = 1
-  #settledMs = Number.NEGATIVE_INFINITY
+  #stableSinceMs = Number.NEGATIVE_INFINITY
   #seen = 1
   #alone = false
   #usable: ReadonlySet<string> = new Set()
@@ -47,8 +47,8 @@ export class HoldDown {
   }
 
   /** This speaker has joined others, which may be stable. */
-  joined(othersSettled: boolean): void {
-    if (this.#timer === undefined && !this.#hold.settled) this.#begin(othersSettled)
+  joined(othersStable: boolean): void {
+    if (this.#timer === undefined && !this.#hold.stable) this.#begin(othersStable)
   }
 
   /** How many speakers this node sees, itself included. One that saw none and sees others again was cut off. */
@@ -70,7 +70,7 @@ export class HoldDown {
 
   /** Other nodes have taken over the addresses of this one. */
   #disturbed(): void {
-    const stableMs = this.#clock.monotonic() - this.#settledMs
+    const stableMs = this.#clock.monotonic() - this.#stableSinceMs
     if (this.#hold.held || stableMs < MAX_FACTOR * this.#periodMs) this.#factor = Math.min(2 * this.#factor, MAX_FACTOR)
     else this.#factor = 1
     this.#begin(true)
@@ -83,16 +83,16 @@ export class HoldDown {
   #begin(held: boolean): void {
     this.#timer?.cancel()
     this.#timer = this.#clock.after(this.#factor * this.#periodMs, () => {
-      this.#settledMs = this.#clock.monotonic()
-      this.#set({ held: false, settled: true })
+      this.#stableSinceMs = this.#clock.monotonic()
+      this.#set({ held: false, stable: true })
     })
-    this.#set({ held, settled: false })
+    this.#set({ held, stable: false })
   }
 
   #set(hold: Hold): void {
-    const { held, settled } = this.#hold
+    const { held, stable } = this.#hold
     this.#hold = hold
-    if (hold.held !== held || hold.settled !== settled) this.#changed()
+    if (hold.held !== held || hold.stable !== stable) this.#changed()
   }
 }
 

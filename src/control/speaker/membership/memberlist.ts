@@ -48,7 +48,7 @@ export interface ListedMember extends SpeakerStatus {
   /** Its speaker sends heartbeats. */
   readonly heartbeats: boolean
   /** It has been stable for the whole hold-down period. */
-  readonly settled: boolean
+  readonly stable: boolean
   /** It has lost the API server. */
   readonly isolated?: boolean
   /** Changes when it asks all speakers to announce again. */
@@ -67,7 +67,7 @@ export class MemberlistMembership implements Task {
   readonly #whenJoined: Promise<void>
   #resolveJoined = () => {}
   #joined = false
-  #status: GossipedStatus = { ...STARTING, settled: false, macs: [] }
+  #status: GossipedStatus = { ...STARTING, stable: false, macs: [] }
   #hasHeartbeat: (node: string) => boolean = () => false
   #watcher = () => {}
   #list: Memberlist | undefined

@@ -4,7 +4,7 @@ import type { SpeakerStatus } from '../../../ports/index.ts'
 /** The status that a speaker publishes through memberlist. Heartbeats carry a part of it. */
 export interface GossipedStatus extends SpeakerStatus {
   /** It has been stable for the whole hold-down period. */
-  readonly settled: boolean
+  readonly stable: boolean
   /** The MACs that it answers with, as many as fit. */
   readonly macs: readonly Mac[]
   /** It has lost the API server. Left out if there is no room. */
@@ -22,12 +22,14 @@ export interface SpeakerMeta extends GossipedStatus {
 }
 
 const PREFIX = 'metallb.io/speaker;'
-const WORDS = ['fast', 'heartbeats', 'joining', 'held', 'settled'] as const
+/** The word on the wire for each flag. */
+const WORDS = { fast: 'fast', heartbeats: 'heartbeats', joining: 'joining', held: 'held', stable: 'settled' } as const
+const FLAGS = Object.keys(WORDS) as (keyof typeof WORDS)[]
 const ISOLATED = 'isolated'
 const ANNOUNCE = 'announce-'
 const MAC = 'mac-'
 const MAX_META = 512
-const ROOM = MAX_META - `${PREFIX}${WORDS.join(',')};`.length
+const ROOM = MAX_META - `${PREFIX}${Object.values(WORDS).join(',')};`.length
 /** A printable ASCII interface name of Linux, which never contains a slash. */
 const INTERFACE = /^[!-.0-~]{1,15}$/
 
@@ -36,7 +38,7 @@ const INTERFACE = /^[!-.0-~]{1,15}$/
  * Speakers ignore unknown words.
  */
 export function writeMeta(meta: SpeakerMeta): Uint8Array {
-  const words = WORDS.filter(word => meta[word]).join(',')
+  const words = FLAGS.flatMap(flag => (meta[flag] ? WORDS[flag] : [])).join(',')
   const names = meta.interfaces === undefined ? '' : `;${meta.interfaces.join('/')}`
   const optional = meta.isolated ? [ISOLATED] : []
   if (meta.announceRequest !== undefined) optional.push(`${ANNOUNCE}${meta.announceRequest}`)
@@ -63,17 +65,14 @@ export function readMeta(meta: Uint8Array): SpeakerMeta {
   const text = String.fromCharCode(...meta.subarray(0, MAX_META))
   const [list = '', names] = text.startsWith(PREFIX) ? halves(text.slice(PREFIX.length)) : []
   const words = new Set(list.split(','))
-  const [fast = false, heartbeats = false, joining = false, held = false, settled = false] = WORDS.map(word =>
-    words.has(word),
-  )
   const macs = [...words].flatMap(word => macIn(word) ?? [])
   const announceRequest = [...words].find(word => word.startsWith(ANNOUNCE))?.slice(ANNOUNCE.length)
   const read = {
-    fast,
-    heartbeats,
-    joining,
-    held,
-    settled,
+    fast: words.has(WORDS.fast),
+    heartbeats: words.has(WORDS.heartbeats),
+    joining: words.has(WORDS.joining),
+    held: words.has(WORDS.held),
+    stable: words.has(WORDS.stable),
     interfaces: interfacesIn(names),
     macs,
     ...(words.has(ISOLATED) && { isolated: true }),

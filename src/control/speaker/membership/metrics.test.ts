@@ -6,7 +6,7 @@ import { FakeMetrics } from '../../../testing/fake-metrics.ts'
 import { type ListedMember, MemberlistMetrics } from './index.ts'
 
 const member = (suspect: boolean): ListedMember => {
-  const status = { joining: false, heartbeats: true, held: false, settled: false, interfaces: undefined }
+  const status = { joining: false, heartbeats: true, held: false, stable: false, interfaces: undefined }
   return { address: '10.0.0.1', suspect, ...status }
 }
 

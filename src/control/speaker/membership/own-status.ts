@@ -8,7 +8,7 @@ import { withReport } from './node-reports.ts'
 export class OwnStatus {
   readonly #memberlist: MemberlistMembership
   readonly #heartbeats: Heartbeats | undefined
-  #status: GossipedStatus = { ...STARTING, settled: false, macs: [] }
+  #status: GossipedStatus = { ...STARTING, stable: false, macs: [] }
   #interfaces: readonly string[] | undefined
   #report: NodeReport | undefined
 
@@ -23,7 +23,7 @@ export class OwnStatus {
 
   change(change: Partial<GossipedStatus>): void {
     this.#status = { ...this.#status, ...change }
-    const { macs, settled, isolated, announceRequest, ...status } = this.#status
+    const { macs, stable, isolated, announceRequest, ...status } = this.#status
     this.#memberlist.setStatus(this.#status)
     this.#heartbeats?.setStatus(status)
   }

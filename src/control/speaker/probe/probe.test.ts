@@ -53,7 +53,7 @@ function node(changes: Partial<ProbeOptions> = {}) {
       routeTo: address => (address.value === ip('203.0.113.9').value ? 'eth1' : 'eth0'),
       accepts: (_client, _own, index) => index === 1,
       mtuOf: () => 1500,
-      isDeafToBroadcasts: () => false,
+      dropsBroadcasts: () => false,
     },
     streams: {
       connect: ({ address }, events) => {

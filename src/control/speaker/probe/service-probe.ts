@@ -171,7 +171,7 @@ function describe(
   const isForwarding = addresses.every(({ family }) => number(`net/${family}/conf/${name}/forwarding`) === 1)
   const mtu = network.mtuOf(name)
   const link = { name, ...(mac && { mac }), ...(mtu !== undefined && { mtu }), carrier }
-  return { ...link, rpFilter, isForwarding, isDeaf: network.isDeafToBroadcasts(name) }
+  return { ...link, rpFilter, isForwarding, isDeaf: network.dropsBroadcasts(name) }
 }
 
 function clientPaths(

@@ -21,7 +21,7 @@ function bench(node: string, kube = new FakeKube()) {
     node,
     namespace: 'metallb-system',
     owner: { apiVersion: 'v1', kind: 'Pod', name: `speaker-${node}`, uid: node },
-    settled: Promise.resolve(),
+    loaded: Promise.resolve(),
     kube,
     statuses: kube.informer(serviceBGPStatuses),
     hash: sha256,

@@ -45,7 +45,7 @@ export interface ServiceStatusOptions {
   /** The speaker's Pod. The objects are deleted with it. */
   readonly owner: OwnerReference
   /** Resolves when all Services were processed once. Before that, none would seem to be announced. */
-  readonly settled: Promise<void>
+  readonly loaded: Promise<void>
   readonly kube: KubeApi
   readonly statuses: Informer<ServiceStatusResource>
   readonly hash: Hash
@@ -83,12 +83,12 @@ export class ServiceStatusController<State extends object> implements Task {
   }
 
   start(): void {
-    const { statuses, settled } = this.#options
+    const { statuses, loaded } = this.#options
     this.#subscriptions = [
       this.#kind.onChange(service => this.#follow(service)),
       statuses.subscribe(change => this.#observe(change)),
     ]
-    void Promise.all([settled, statuses.whenSynced()]).then(() => this.#queue.start())
+    void Promise.all([loaded, statuses.whenSynced()]).then(() => this.#queue.start())
   }
 
   async stop(): Promise<void> {

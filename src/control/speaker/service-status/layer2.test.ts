@@ -33,7 +33,7 @@ class FakeAnnouncements implements Layer2Announcements {
   }
 }
 
-function bench({ kube = new FakeKube(), node = 'w1', settled = Promise.resolve() } = {}) {
+function bench({ kube = new FakeKube(), node = 'w1', loaded = Promise.resolve() } = {}) {
   const announcements = new FakeAnnouncements()
   const clock = new FakeClock()
   const log = new FakeLog()
@@ -41,7 +41,7 @@ function bench({ kube = new FakeKube(), node = 'w1', settled = Promise.resolve()
     node,
     namespace: 'metallb-system',
     owner: { ...owner, name: `speaker-${node}`, uid: `pod-${node}` },
-    settled,
+    loaded,
     kube,
     statuses: kube.informer(serviceL2Statuses),
     hash: sha256,
@@ -157,14 +157,14 @@ test('an object whose immutable names are wrong is replaced', async () => {
 test('after a restart the old object is reused, and nothing is deleted before the announcements are complete', async () => {
   const kube = new FakeKube()
   kube.put(serviceL2Statuses, foreign('w1'))
-  let settledNow = () => {}
-  const settled = new Promise<void>(resolve => {
-    settledNow = resolve
+  let finishLoading = () => {}
+  const loaded = new Promise<void>(resolve => {
+    finishLoading = resolve
   })
-  const { objects, announce, settle } = bench({ kube, settled })
+  const { objects, announce, settle } = bench({ kube, loaded })
   await announce('all')
   assert.deepEqual(kube.calls, [])
-  settledNow()
+  finishLoading()
   await settle()
   assert.deepEqual(
     objects().map(({ metadata }) => [metadata.name, metadata.ownerReferences]),
