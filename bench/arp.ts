@@ -12,7 +12,7 @@ import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { fileURLToPath } from 'node:url'
 import { type BuildOptions, build } from 'esbuild'
-import { NODE_FLAGS } from '../src/lab/index.ts'
+import { NODE_FLAGS } from '../src/adapters/system/node-flags.ts'
 
 const BASES = { ARP: '10.77.0.0', NDP: '2001:db8:77::' } as const
 const COUNT = 10_000

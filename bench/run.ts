@@ -2,7 +2,7 @@
 // bench/results/NAME.json.
 import { spawnSync } from 'node:child_process'
 import { existsSync } from 'node:fs'
-import { NODE_FLAGS } from '../src/lab/index.ts'
+import { NODE_FLAGS } from '../src/adapters/system/node-flags.ts'
 
 const BENCHES: Readonly<Record<string, string>> = {
   allocator: 'assigning addresses to 1k, 10k and 60k Services, refusals, restarts, releases',

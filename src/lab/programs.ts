@@ -2,6 +2,7 @@
 import { existsSync, readdirSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
+import { KNOWN_NODE_FLAGS } from '../adapters/system/node-flags.ts'
 
 export const ROOT = fileURLToPath(new URL('../../', import.meta.url))
 
@@ -15,36 +16,13 @@ const PROGRAMS = {
   fetch: 'src/lab/programs/fetch.ts',
 }
 
-/** The flags of the images (tools/image/layers.ts). */
-export const NODE_FLAGS = [
-  // V8's helper threads would delay the threads that answer ARP and BFD.
-  '--single-threaded',
-  '--max-semi-space-size=1',
-  '--optimize-for-size',
-  // Otherwise V8 collects no young objects while it marks the old ones, and a burst of work doubles the heap.
-  '--no-separate-gc-phases',
-  // V8 lets even a small heap grow by 8 MB between full collections. This starts them halfway.
-  '--incremental-marking-soft-trigger=50',
-  // The snapshot comes with compiled code for all of Node's modules, which V8 refuses under other flags but which stays in memory.
-  '--no-node-snapshot',
-  // The optimizing compilers take several MB, so they run only for code that is really hot.
-  '--invocation-count-for-maglev=20000',
-  '--invocation-count-for-turbofan=200000',
-]
-
-/** Node refuses flags that its V8 does not have. The npm package also runs on other versions than that of the images. */
-const MAJOR = Number.parseInt(process.versions.node, 10)
-const KNOWN_FLAGS = NODE_FLAGS.filter(
-  flag => !(MAJOR === 20 && flag.includes('turbofan')) && !(MAJOR > 24 && flag.includes('gc-phases')),
-)
-
 export function nodeCommand(program: keyof typeof PROGRAMS, args: readonly string[] = []): string[] {
   const source = ROOT + PROGRAMS[program]
   const bundle = `${ROOT}dist/${program === 'metallb' ? 'daemons' : 'tools'}/${program}.js`
   const file = existsSync(source) && !isFresh(bundle) ? source : bundle // the npm package has no sources
   if (!existsSync(file)) throw new Error('the lab needs the npm package or a checkout: one file does not contain it')
   // The flags that save memory cost CPU time, so the lab's own programs run without them.
-  const flags = program === 'metallb' ? KNOWN_FLAGS : ['--single-threaded']
+  const flags = program === 'metallb' ? KNOWN_NODE_FLAGS : ['--single-threaded']
   return [process.execPath, ...flags, file, ...args]
 }
 

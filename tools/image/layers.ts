@@ -16,7 +16,8 @@ import {
   writeFileSync,
 } from 'node:fs'
 import { basename, dirname, join, resolve } from 'node:path'
-import { must, NODE_FLAGS, run } from '../../src/lab/index.ts'
+import { NODE_FLAGS } from '../../src/adapters/system/node-flags.ts'
+import { must, run } from '../../src/lab/index.ts'
 
 /** Architectures by the name that images and Debian have for them, with Node's. */
 export const ARCHITECTURES = { amd64: 'x64', arm64: 'arm64' } as const

@@ -1,7 +1,8 @@
 /** Builds the images of the scenarios, as archives that containerd imports. */
 import { cpSync, globSync, mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
-import { must, NODE_FLAGS } from '../../../src/lab/index.ts'
+import { NODE_FLAGS } from '../../../src/adapters/system/node-flags.ts'
+import { must } from '../../../src/lab/index.ts'
 import { VERSION } from '../../../tools/manifests/version.ts'
 import { IMAGES, OWN } from '../../e2e/image-root.ts'
 import { CONTAINER_PACKAGES, FRR_10, FRR_K8S } from '../../programs.ts'
