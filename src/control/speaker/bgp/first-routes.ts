@@ -26,8 +26,10 @@ export interface FirstRoutesOptions {
   readonly log: Logger
 }
 
-/** Also the time that peers get to install the routes: a speaker is ready at the second look that finds them sent. */
+/** Also the time that peers get to install the routes. */
 const LOOK_MS = 1000
+/** A router that still has the BFD session of the last speaker resets BGP at our first BFD packet. One without BFD never answers. */
+const BFD_MS = 5000
 
 export class FirstRoutes implements Task {
   readonly name = 'first routes'
@@ -35,7 +37,8 @@ export class FirstRoutes implements Task {
   readonly #alarm: Alarm
   #readiness: true | string = true
   #deadline = Infinity
-  #wereSent = false
+  /** Since when all peers have the routes. */
+  #sentAt: number | undefined
 
   constructor(options: FirstRoutesOptions) {
     this.#options = options
@@ -80,15 +83,21 @@ export class FirstRoutes implements Task {
       return notRunning
     }
     const peers = sessions.filter(session => !hasSent(session)).map(({ name }) => name)
-    const wereSent = this.#wereSent
-    this.#wereSent = peers.length === 0
-    if (peers.length === 0) return wereSent || 'waiting for the peers to install the routes'
+    if (peers.length === 0) return this.#settle(sessions)
+    this.#sentAt = undefined
     if (clock.monotonic() >= this.#deadline) {
       log.warn({ op: 'startup', peers, msg: 'ready although BGP peers do not have the routes yet' })
       return true
     }
     daemon?.refresh()
     return `waiting to send the routes to ${peers.join(', ')}`
+  }
+
+  #settle(sessions: readonly NeighborState[]): true | string {
+    const now = this.#options.clock.monotonic()
+    this.#sentAt ??= now
+    if (now < this.#sentAt + BFD_MS && sessions.some(({ bfd }) => bfd && bfd.state !== 'up')) return 'waiting for BFD'
+    return now > this.#sentAt || 'waiting for the peers to install the routes'
   }
 }
 
