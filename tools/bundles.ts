@@ -36,7 +36,7 @@ const ON_DEMAND = {
   'return-path': 'src/apps/return-path/main.ts',
   'frr-metrics': 'src/apps/frr-metrics/main.ts',
   vtysh: 'src/apps/vtysh/main.ts',
-  configmaptocrs: 'src/apps/cli/convert/configmap.ts',
+  configmaptocrs: 'src/apps/configmaptocrs/main.ts',
   x509: 'src/adapters/certificates/x509-library.ts',
   yaml: 'yaml',
   'socks-proxy-agent': 'socks-proxy-agent',

@@ -8,7 +8,7 @@ const DAEMONS: Readonly<Record<string, (args: readonly string[]) => Promise<numb
   'return-path': async args => (await import('./return-path/main.ts')).main(args),
   'frr-metrics': async args => (await import('./frr-metrics/main.ts')).main(args),
   vtysh: async args => (await import('./vtysh/main.ts')).main(args),
-  configmaptocrs: async args => (await import('./cli/convert/configmap.ts')).configMapToCrs(args),
+  configmaptocrs: async args => (await import('./configmaptocrs/main.ts')).main(args),
 }
 
 async function main([name, ...args]: string[]): Promise<number> {

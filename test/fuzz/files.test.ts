@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import fc from 'fast-check'
-import { UnreadableFile } from '../../src/apps/cli/file-text.ts'
-import { parseObjects } from '../../src/apps/cli/files.ts'
+import { parseObjects } from '../../src/inspect/files/index.ts'
+import { UnreadableFile } from '../../src/ports/index.ts'
 import { property } from './files.ts'
 
 test('arbitrary text is parsed or fails with UnreadableFile', () => {

@@ -1,10 +1,11 @@
 // Fuzz test: arbitrary text, and YAML with arbitrary parts, for `parseObjects` and `metallbctl validate`.
+
 import assert from 'node:assert/strict'
 import fc from 'fast-check'
-import { UnreadableFile } from '../../src/apps/cli/file-text.ts'
-import { parseObjects } from '../../src/apps/cli/files.ts'
-import { check } from '../../src/apps/cli/validate/check.ts'
 import { verdictJson, verdictText } from '../../src/apps/cli/validate/print.ts'
+import { parseObjects } from '../../src/inspect/files/index.ts'
+import { check } from '../../src/inspect/validate/index.ts'
+import { UnreadableFile } from '../../src/ports/index.ts'
 
 const token = fc.constantFrom(
   ...[

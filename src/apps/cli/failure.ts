@@ -1,8 +1,8 @@
 /** Reports why a command failed: as text, and with `-o json` also as JSON. */
 import { CredentialsError } from '../../adapters/kube/index.ts'
-import { KubeError } from '../../ports/index.ts'
+import { readable } from '../../adapters/system/text-file.ts'
+import { KubeError, UnreadableFile } from '../../ports/index.ts'
 import { type Description, EXIT, parseCommand, UsageError, usageOf } from './command.ts'
-import { readable, UnreadableFile } from './file-text.ts'
 
 /** The command failed. The message says why. */
 export class Failed extends Error {

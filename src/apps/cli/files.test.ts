@@ -3,8 +3,9 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { test } from 'node:test'
-import { UnreadableFile } from './file-text.ts'
-import { parseObjects, readFiles, readObjectFiles } from './files.ts'
+import { parseObjects } from '../../inspect/files/index.ts'
+import { UnreadableFile } from '../../ports/index.ts'
+import { readFiles, readObjectFiles } from './files.ts'
 
 const names = (text: string) =>
   parseObjects(text, 'x.yaml').map(({ object: { kind, metadata } }) => `${kind} ${metadata.name}`)

@@ -2,9 +2,9 @@
 
 import { formatProblem } from '../../core/config/index.ts'
 import type { Cluster, ExplainOptions } from '../../inspect/explain/index.ts'
+import { parseObjects, usable } from '../../inspect/files/index.ts'
 import { previewChange, type ShownPreview } from '../../inspect/plan/index.ts'
 import { Failed } from '../cli/failure.ts'
-import { parseObjects, usable } from '../cli/files.ts'
 
 /** `text` is YAML or JSON. @throws UnreadableFile, Failed */
 export function previewText(text: string, cluster: Cluster, namespace: string, options: ExplainOptions): ShownPreview {

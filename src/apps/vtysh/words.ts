@@ -1,7 +1,7 @@
 /** The words of FRR's vtysh that make sense for a speaker with BGP sessions of its own. Each may be shortened, as in vtysh. */
 
-import { knownNeighbors, ofNeighbor, type View, viewJson, viewNamed, viewText } from '../cli/show/views.ts'
 import type { SpeakerSessions } from '../speaker/state.ts'
+import { knownNeighbors, ofNeighbor, type View, viewJson, viewNamed, viewText } from './show/views.ts'
 
 /** Returns the output. @throws Unknown */
 export type Command = (state: SpeakerSessions) => string

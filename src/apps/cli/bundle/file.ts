@@ -1,12 +1,13 @@
 /** The file that `metallbctl bundle` writes, and that `explain` and `diagnose` open: a directory in a compressed tar archive. */
+
 import { spawnSync } from 'node:child_process'
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join, resolve } from 'node:path'
 import type { Probes } from '../../../inspect/diagnose/index.ts'
 import { type Answers, type Cluster, clusterOf, NOT_ASKED } from '../../../inspect/explain/index.ts'
+import { UnreadableFile } from '../../../ports/index.ts'
 import { Failed } from '../failure.ts'
-import { UnreadableFile } from '../file-text.ts'
 import { readObjectFiles } from '../files.ts'
 
 /** The file with the facts that are not in any object. */

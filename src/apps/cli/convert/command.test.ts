@@ -5,10 +5,10 @@ import { join } from 'node:path'
 import { after, test } from 'node:test'
 import fc from 'fast-check'
 import { stringify } from 'yaml'
+import { parseObjects } from '../../../inspect/files/index.ts'
 import { captureOutput } from '../../../testing/captured-output.ts'
-import { parseObjects } from '../files.ts'
+import { main as configMapToCrs } from '../../configmaptocrs/main.ts'
 import { convertCommand } from './command.ts'
-import { configMapToCrs } from './configmap.ts'
 
 const directory = mkdtempSync(join(tmpdir(), 'convert-'))
 after(() => rmSync(directory, { recursive: true }))

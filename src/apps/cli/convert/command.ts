@@ -1,4 +1,6 @@
 /** `metallbctl convert`: BGPPeers between their versions, and the pre-0.13 ConfigMap to objects. */
+
+import { textOf, writeAtomically } from '../../../adapters/system/text-file.ts'
 import {
   type BGPPeerResource,
   type BGPPeerV1Beta1Resource,
@@ -9,13 +11,14 @@ import {
 } from '../../../api/index.ts'
 import { formatProblem } from '../../../core/config/index.ts'
 import { type KubeObject, objectKey } from '../../../core/object.ts'
+import { type FileObject, misreadLines } from '../../../inspect/files/index.ts'
+import { convertSource, documents } from '../../configmaptocrs/convert.ts'
+import { BadSource } from '../../configmaptocrs/old-config.ts'
 import { type Command, EXIT, type Flags, type Given, UsageError } from '../command.ts'
-import { textOf } from '../file-text.ts'
-import { type FileObject, misreadLines, readFiles } from '../files.ts'
+import { Failed } from '../failure.ts'
+import { readFiles } from '../files.ts'
 import { runCommand } from '../run-command.ts'
 import { FILES } from '../shared-flags.ts'
-import { convertSource, documents, writeAtomically } from './configmap.ts'
-import { BadSource } from './old-config.ts'
 
 const FLAGS = {
   ...FILES,
@@ -55,13 +58,13 @@ function convertOld(file: string, { namespace, 'only-data': onlyData = false }: 
     return convertSource(textOf(file), { namespace, onlyData }, note)
   } catch (error) {
     if (!(error instanceof BadSource)) throw error
-    throw new BadSource(`failed to generate resources: ${error.message}`, {}, { cause: error })
+    throw new Failed(`failed to generate resources: ${error.message}`, {}, { cause: error })
   }
 }
 
 function convertPeers(written: readonly FileObject[], to: string): string {
   const problems = written.flatMap(one => [...misreadLines(one), ...problemsOf(one)])
-  if (problems.length > 0) throw new BadSource(problems.join('\n'))
+  if (problems.length > 0) throw new Failed(problems.join('\n'))
   return documents(written.map(({ object }) => (isPeer(object) ? convertPeer(object, to) : object)))
 }
 

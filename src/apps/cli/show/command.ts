@@ -2,6 +2,7 @@
 import { pods } from '../../../api/index.ts'
 import { KubeError } from '../../../ports/index.ts'
 import type { SpeakerSessions } from '../../speaker/state.ts'
+import { knownNeighbors, ofNeighbor, type View, viewJson, viewNamed, viewText } from '../../vtysh/show/views.ts'
 import { type Command, EXIT, type Flags, type Given, UsageError } from '../command.ts'
 import { Failed } from '../failure.ts'
 import { installationIn } from '../installation.ts'
@@ -10,7 +11,6 @@ import { runCommand } from '../run-command.ts'
 import { CLUSTER, INSTALLATION_ONLY, OUTPUT, SPEAKERS } from '../shared-flags.ts'
 import { readSessions } from '../speaker-answers.ts'
 import { askSpeakers } from '../speakers.ts'
-import { knownNeighbors, ofNeighbor, type View, viewJson, viewNamed, viewText } from './views.ts'
 
 const FLAGS = {
   node: { type: 'string', value: 'NAME', help: 'ask only the speaker on this node' },

@@ -5,15 +5,14 @@ import { join } from 'node:path'
 import { after, test } from 'node:test'
 import { crds, customResourceDefinitions } from '../../../api/index.ts'
 import type { KubeObject } from '../../../core/object.ts'
+import { parseObjects } from '../../../inspect/files/index.ts'
+import { type CheckOptions, check, difference } from '../../../inspect/validate/index.ts'
 import { startApiServer } from '../../../lab/apiserver/index.ts'
 import { KubeError } from '../../../ports/index.ts'
 import { captureOutput } from '../../../testing/captured-output.ts'
-import { parseObjects } from '../files.ts'
-import { type CheckOptions, check } from './check.ts'
 import { validateCommand } from './command.ts'
-import { difference, differenceText } from './diff.ts'
 import { readLive } from './live.ts'
-import { verdictJson, verdictText } from './print.ts'
+import { differenceText, verdictJson, verdictText } from './print.ts'
 
 const options: CheckOptions = { namespace: 'metallb-system', mode: 'native' }
 const lint = (yaml: string, more: Partial<CheckOptions> = {}) =>

@@ -1,16 +1,23 @@
 /** `metallbctl validate`: finds problems in files, in a cluster, or in a cluster after applying files. */
-import { type BgpMode, isOldConfigMap, isOurs } from '../../../api/index.ts'
+
+import type { BgpMode } from '../../../api/index.ts'
+import {
+  type CheckOptions,
+  check,
+  checkCluster,
+  type Difference,
+  difference,
+  requireObjects,
+  type Verdict,
+} from '../../../inspect/validate/index.ts'
 import { type Command, EXIT, type Flags, type Given, UsageError } from '../command.ts'
-import { UnreadableFile } from '../file-text.ts'
-import { type Reading, readFiles } from '../files.ts'
+import { readFiles } from '../files.ts'
 import { installationIn } from '../installation.ts'
 import { connect } from '../live.ts'
 import { runCommand } from '../run-command.ts'
 import { CLUSTER, FILES, INSTALLATION_ONLY, OUTPUT } from '../shared-flags.ts'
-import { type CheckOptions, check, type Verdict } from './check.ts'
-import { difference, differenceText } from './diff.ts'
 import { readLive } from './live.ts'
-import { verdictJson, verdictText } from './print.ts'
+import { differenceText, verdictJson, verdictText } from './print.ts'
 
 const FLAGS = {
   ...FILES,
@@ -56,21 +63,7 @@ async function validate(values: Values & { file: string[] }): Promise<Verdict> {
   if (kube === undefined) return print(withNotes(check(written, options), notes), values)
   const live = await readLive(kube, namespace)
   if (values.diff) return printDifference(difference(live, written, options), values)
-  return print(
-    check(
-      live.objects.map(object => ({ object })),
-      { ...options, unread: live.unread },
-    ),
-    values,
-  )
-}
-
-/** A wrong path must not count as a valid configuration. */
-function requireObjects(written: Reading['written'], notes: readonly string[]): void {
-  if (written.some(({ object }) => isOurs(object) || isOldConfigMap(object))) return
-  const kinds = [...new Set(written.map(({ object }) => object.kind))].slice(0, 5).join(', ')
-  const there = kinds === '' ? 'no Kubernetes objects' : `no MetalLB objects, only ${kinds}`
-  throw new UnreadableFile([`the files contain ${there}, so nothing was checked`, ...notes].join('\n'))
+  return print(checkCluster(live, options), values)
 }
 
 function withNotes(verdict: Verdict, notes: readonly string[]): Verdict {
@@ -82,7 +75,7 @@ function print(verdict: Verdict, { output }: Values): Verdict {
   return verdict
 }
 
-function printDifference(found: ReturnType<typeof difference>, { output }: Values): Verdict {
+function printDifference(found: Difference, { output }: Values): Verdict {
   const { before, after, changes, config } = found
   const body = { ...verdictJson(after), validBefore: before.valid, changes, configDiff: config }
   process.stdout.write(output === 'json' ? json(body) : differenceText(found) + verdictText(after))

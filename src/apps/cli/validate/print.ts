@@ -1,9 +1,8 @@
 /** Prints a verdict as text and as JSON (docs/guide/validate.md). */
 
 import { style } from '../../../adapters/system/terminal.ts'
-import { type Config, formatCommunity, formatDuration, formatProblem, type Peer } from '../../../core/config/index.ts'
-import { formatAddress, type Range } from '../../../core/ip/index.ts'
-import type { PlacedProblem, Verdict } from './check.ts'
+import { type Config, formatProblem } from '../../../core/config/index.ts'
+import { configJson, type Difference, type PlacedProblem, type Verdict } from '../../../inspect/validate/index.ts'
 
 export function verdictText({ valid, problems, config, notes }: Verdict): string {
   const errors = problems.filter(({ severity }) => severity === 'error').length
@@ -57,7 +56,13 @@ export function verdictJson({ valid, problems, config, notes }: Verdict) {
   return {
     valid,
     problems: problems.map(({ severity, kind, name, namespace, path, message, hint, place }) => ({
-      ...{ severity, kind, name, namespace: namespace ?? '', path, message, hint: hint ?? '' },
+      severity,
+      kind,
+      name,
+      namespace: namespace ?? '',
+      path,
+      message,
+      hint: hint ?? '',
       ...(place === undefined ? {} : { file: place.file, line: place.line, column: place.column }),
     })),
     notes,
@@ -65,66 +70,23 @@ export function verdictJson({ valid, problems, config, notes }: Verdict) {
   }
 }
 
-/** Addresses and durations become text, and sets sorted lists. Passwords are left out. */
-export function configJson({ pools, l2Advertisements, bgp }: Config) {
-  return {
-    pools: pools.map(({ ranges, allocation, ...pool }) => ({
-      ...pool,
-      ranges: ranges.map(rangeText),
-      ...(allocation === undefined
-        ? {}
-        : {
-            allocation: {
-              ...allocation,
-              ...(allocation.namespaces ? { namespaces: sorted(allocation.namespaces) } : {}),
-            },
-          }),
-    })),
-    l2Advertisements: l2Advertisements.map(({ nodes, pools, interfaces, preferredNodes, ...rest }) => ({
-      ...rest,
-      nodes: sorted(nodes),
-      pools: sorted(pools),
-      interfaces: sorted(interfaces),
-      preferredNodes: Object.fromEntries([...preferredNodes].sort(([a], [b]) => (a < b ? -1 : 1))),
-    })),
-    ...(bgp === undefined
-      ? {}
-      : {
-          bgp: {
-            ...bgp,
-            peers: bgp.peers.map(peerJson),
-            advertisements: bgp.advertisements.map(({ nodes, pools, peers, communities, ...rest }) => ({
-              ...rest,
-              nodes: sorted(nodes),
-              pools: sorted(pools),
-              peers: sorted(peers),
-              communities: communities.map(formatCommunity),
-            })),
-          },
-        }),
-  }
+export function differenceText({ before, after, changes, config }: Difference): string {
+  const lines = changes.flatMap(({ action, kind, namespace, name, diff }) => [
+    style(`${action} ${kind} ${namespace}/${name}`, 'bold'),
+    ...diff.map(colored),
+  ])
+  if (changes.length === 0) lines.push('applying the files changes nothing')
+  if (config.length > 0) lines.push(style('resolved configuration', 'bold'), ...config.map(colored))
+  if (!before.valid)
+    lines.push(
+      after.valid
+        ? 'the configuration of the cluster becomes valid'
+        : 'the configuration of the cluster is not valid before the change either',
+    )
+  else if (!after.valid) lines.push(style('the configuration becomes invalid', 'red'))
+  return `${lines.join('\n')}\n`
 }
 
-function peerJson({ endpoint, sourceAddress, routerId, password, holdMs, keepaliveMs, connectMs, ...rest }: Peer) {
-  return {
-    ...rest,
-    endpoint: 'address' in endpoint ? { address: formatAddress(endpoint.address) } : endpoint,
-    ...(sourceAddress === undefined ? {} : { sourceAddress: formatAddress(sourceAddress) }),
-    ...(routerId === undefined ? {} : { routerId: formatAddress(routerId) }),
-    ...durations({ holdTime: holdMs, keepaliveTime: keepaliveMs, connectTime: connectMs }),
-    ...(password === undefined ? {} : { password: '(redacted)' }),
-  }
-}
-
-function durations(times: Record<string, number | undefined>): Record<string, string> {
-  const given = Object.entries(times).filter((entry): entry is [string, number] => entry[1] !== undefined)
-  return Object.fromEntries(given.map(([name, ms]) => [name, formatDuration(BigInt(Math.round(ms * 1e6)))]))
-}
-
-function rangeText({ family, first, last }: Range): string {
-  return `${formatAddress({ family, value: first })}-${formatAddress({ family, value: last })}`
-}
-
-function sorted(names: ReadonlySet<string> | 'all'): string[] | 'all' {
-  return names === 'all' ? 'all' : [...names].sort()
+function colored(line: string): string {
+  return line.startsWith('+') ? style(line, 'green') : line.startsWith('-') ? style(line, 'red') : line
 }

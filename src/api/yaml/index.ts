@@ -1,6 +1,30 @@
-/** Explains invalid YAML lines that come from copying, templates or git. */
-import type { ErrorCode, YAMLError } from 'yaml'
+/** Reads YAML as Kubernetes does, and explains invalid lines that come from copying, templates or git. */
+import {
+  type Document,
+  type ErrorCode,
+  type LineCounter,
+  parseAllDocuments,
+  type TagId,
+  type Tags,
+  type YAMLError,
+} from 'yaml'
 import { findLookalike } from '../../core/lookalikes.ts'
+
+/** Errors of syntax are in the documents. Throws only if the text exceeds a limit of the library. */
+export function parseYaml(text: string, lineCounter?: LineCounter): Document.Parsed[] {
+  return parseAllDocuments(text, { lineCounter, version: '1.1', merge: true, customTags: goTags, logLevel: 'error' })
+}
+
+/**
+ * Kubernetes uses Go's YAML 1.1, which has no base-60 numbers and no timestamps: `64512:10` is a community
+ * and `2026-01-02` a label value.
+ */
+function goTags(tags: Tags): Tags {
+  return tags.filter((tag: Tags[number] | TagId) => {
+    if (typeof tag === 'string') return !['intTime', 'floatTime', 'timestamp'].includes(tag)
+    return tag.tag !== 'tag:yaml.org,2002:timestamp' && !('format' in tag && tag.format === 'TIME')
+  })
+}
 
 const CAUSES: readonly (readonly [RegExp, string])[] = [
   [/^\s*(```|~~~)/, 'this line is a Markdown fence: remove it'],

@@ -1,13 +1,12 @@
 /** Finds the configuration of MetalLB before 0.13, in a ConfigMap or in the values of a Helm chart. */
-import { type Document, isPair, isScalar, parseAllDocuments, visit, YAMLError } from 'yaml'
-import { TYPED_FIELDS } from '../../../api/index.ts'
-import { nearest } from '../../../core/nearest.ts'
-import { Failed } from '../failure.ts'
-import { goTags } from '../files.ts'
-import { causeIn, yamlWords } from '../line-causes.ts'
+
+import { type Document, isPair, isScalar, visit, YAMLError } from 'yaml'
+import { TYPED_FIELDS } from '../../api/index.ts'
+import { causeIn, parseYaml, yamlWords } from '../../api/yaml/index.ts'
+import { nearest } from '../../core/nearest.ts'
 
 /** The source cannot be converted. The message says why. */
-export class BadSource extends Failed {}
+export class BadSource extends Error {}
 
 export interface OldConfig {
   readonly config: unknown
@@ -84,19 +83,18 @@ function isObject(value: unknown): value is Fields {
 }
 
 function parseDocuments(text: string): unknown[] {
-  const options = { version: '1.1', merge: true, customTags: goTags, logLevel: 'error' } as const
   try {
-    return [...parseAllDocuments(text, options)].flatMap(document => {
+    return parseYaml(text).flatMap(document => {
       const [error] = document.errors
       if (error !== undefined) throw error
       readAsText(document)
       return document.toJS({ maxAliasCount: 100 }) ?? []
     })
   } catch (error) {
-    if (!(error instanceof YAMLError)) throw new BadSource((error as Error).message, {}, { cause: error })
+    if (!(error instanceof YAMLError)) throw new BadSource((error as Error).message, { cause: error })
     const line = error.linePos?.[0].line ?? 1
     const cause = causeIn(text.split('\n')[line - 1] ?? '') ?? yamlWords(error)
-    throw new BadSource(`line ${line}: ${cause}`, {}, { cause: error })
+    throw new BadSource(`line ${line}: ${cause}`, { cause: error })
   }
 }
 

@@ -1,8 +1,8 @@
-/** Reads text files in the usual encodings. */
-import { readFileSync } from 'node:fs'
+/** Reads text files in the usual encodings, and replaces them. */
 
-/** A file cannot be read or holds no valid objects. The message names file, line and column. */
-export class UnreadableFile extends Error {}
+import { mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
+import { dirname, join } from 'node:path'
+import { UnreadableFile } from '../../ports/index.ts'
 
 /** The text of a file, or of standard input for `-`. @throws UnreadableFile */
 export function textOf(file: string): string {
@@ -26,6 +26,21 @@ export function textOf(file: string): string {
 
 export function nameOf(file: string): string {
   return file === '-' ? 'standard input' : file
+}
+
+/** Replaces the file in one step: readers never see half a file, and a failure leaves the old one. */
+export function writeAtomically(file: string, text: string): void {
+  let directory: string | undefined
+  try {
+    directory = mkdtempSync(join(dirname(file), '.metallb-'))
+    const temporary = join(directory, 'new')
+    writeFileSync(temporary, text)
+    renameSync(temporary, file)
+  } catch (error) {
+    throw unreadable(directory === undefined ? dirname(file) : file, error)
+  } finally {
+    if (directory !== undefined) rmSync(directory, { recursive: true, force: true })
+  }
 }
 
 /** PowerShell's `>` writes UTF-16 with a byte-order mark. Without the mark, every other byte of ASCII text is zero. */

@@ -1,13 +1,12 @@
 /** What applying files to a cluster would change: objects, the resulting configuration, and whether it is valid. */
+
 import { stringify } from 'yaml'
-import { style } from '../../../adapters/system/terminal.ts'
-import { type BGPPeerV1Beta1Resource, isOurs, toV1Beta2 } from '../../../api/index.ts'
-import type { KubeObject, ObjectMeta } from '../../../core/object.ts'
-import type { FileObject } from '../files.ts'
-import { type CheckOptions, check, type Verdict } from './check.ts'
+import { type BGPPeerV1Beta1Resource, isOurs, toV1Beta2 } from '../../api/index.ts'
+import type { KubeObject, ObjectMeta } from '../../core/object.ts'
+import type { FileObject } from '../files/index.ts'
+import { type CheckOptions, CLUSTER_SCOPED, type ClusterObjects, check, checkCluster, type Verdict } from './check.ts'
+import { configJson } from './config-json.ts'
 import { lineDiff } from './line-diff.ts'
-import type { Live } from './live.ts'
-import { configJson } from './print.ts'
 
 export interface ObjectChange {
   readonly action: 'create' | 'change'
@@ -27,16 +26,12 @@ export interface Difference {
 }
 
 /** As in `kubectl apply`, labels and annotations are added to those in the cluster. Everything else is replaced. */
-export function difference(live: Live, files: readonly FileObject[], options: CheckOptions): Difference {
+export function difference(live: ClusterObjects, files: readonly FileObject[], options: CheckOptions): Difference {
   const current = new Map(live.objects.map(object => [keyOf(object, options.namespace), object]))
   const applied = new Map(files.map(file => [keyOf(file.object, options.namespace), file]))
   const rest = live.objects.filter(object => !applied.has(keyOf(object, options.namespace)))
-  const whole = { ...options, unread: live.unread }
-  const before = check(
-    live.objects.map(object => ({ object })),
-    whole,
-  )
-  const after = check([...files, ...rest.map(object => ({ object }))], whole)
+  const before = checkCluster(live, options)
+  const after = check([...files, ...rest.map(object => ({ object }))], { ...options, unread: live.unread })
   const changes = [...applied].flatMap(
     ([key, { object }]) => changeOf(object, current.get(key), options.namespace) ?? [],
   )
@@ -45,8 +40,6 @@ export function difference(live: Live, files: readonly FileObject[], options: Ch
   return { before, after, changes, config }
 }
 
-const CLUSTER_SCOPED = new Set(['Node', 'Namespace'])
-
 function keyOf({ kind = '', metadata }: KubeObject, namespace: string): string {
   return `${kind}/${CLUSTER_SCOPED.has(kind) ? '' : (metadata.namespace ?? namespace)}/${metadata.name}`
 }
@@ -54,8 +47,8 @@ function keyOf({ kind = '', metadata }: KubeObject, namespace: string): string {
 function changeOf(object: KubeObject, live: KubeObject | undefined, namespace: string): ObjectChange | undefined {
   const { kind = '', metadata } = object
   if (!isOurs(object) && !['Secret', 'ConfigMap'].includes(kind)) return undefined
-  const [old, now] = redacted(live && normalized(live, namespace), normalized(object, namespace, live?.metadata))
-  const diff = lineDiff(old === undefined ? '' : yaml(old), yaml(now))
+  const [old, now] = [live && normalized(live, namespace), normalized(object, namespace, live?.metadata)]
+  const diff = lineDiff(old === undefined ? '' : yaml(redacted(old, now, 'before')), yaml(redacted(now, old, 'after')))
   if (live !== undefined && diff.length === 0) return undefined
   const action = live === undefined ? 'create' : 'change'
   return { action, kind, namespace: metadata.namespace ?? namespace, name: metadata.name, diff }
@@ -98,44 +91,21 @@ function withoutEmpty(fields: Fields): Fields {
   return Object.fromEntries(Object.entries(fields).filter(([, value]) => !isEmpty(value)))
 }
 
-/** Hides secret values, but shows whether they change, as `kubectl diff` does. */
-function redacted(before: Fields | undefined, after: Fields): [Fields | undefined, Fields] {
-  const [old, now] = [structuredClone(before), structuredClone(after)]
-  const places = after.kind === 'Secret' ? ['data', 'stringData'] : ['spec']
-  for (const place of places) {
-    const [was, is] = [old?.[place] as Fields | undefined, now[place] as Fields | undefined]
-    const names = new Set([...Object.keys(was ?? {}), ...Object.keys(is ?? {})])
-    for (const name of names) {
-      if (place === 'spec' && name !== 'password') continue
-      const equal = was?.[name] === is?.[name]
-      if (was?.[name] !== undefined) was[name] = equal ? '***' : '*** (before)'
-      if (is?.[name] !== undefined) is[name] = equal ? '***' : '*** (after)'
-    }
+/** Hides secret values, but shows whether they differ from the other object's, as `kubectl diff` does. */
+function redacted(object: Fields, other: Fields | undefined, when: 'before' | 'after'): Fields {
+  const shown = { ...object }
+  for (const place of object.kind === 'Secret' ? ['data', 'stringData'] : ['spec']) {
+    if (!object[place]) continue
+    const others = other?.[place] as Fields | undefined
+    const entries = Object.entries(object[place]).map(([name, value]) => {
+      if (place === 'spec' && name !== 'password') return [name, value]
+      return [name, value === others?.[name] ? '***' : `*** (${when})`]
+    })
+    shown[place] = Object.fromEntries(entries)
   }
-  return [old, now]
+  return shown
 }
 
 function yaml(value: unknown): string {
   return stringify(value, { sortMapEntries: true, aliasDuplicateObjects: false, lineWidth: 0 }).trimEnd()
-}
-
-export function differenceText({ before, after, changes, config }: Difference): string {
-  const lines = changes.flatMap(({ action, kind, namespace, name, diff }) => [
-    style(`${action} ${kind} ${namespace}/${name}`, 'bold'),
-    ...diff.map(colored),
-  ])
-  if (changes.length === 0) lines.push('applying the files changes nothing')
-  if (config.length > 0) lines.push(style('resolved configuration', 'bold'), ...config.map(colored))
-  if (!before.valid)
-    lines.push(
-      after.valid
-        ? 'the configuration of the cluster becomes valid'
-        : 'the configuration of the cluster is not valid before the change either',
-    )
-  else if (!after.valid) lines.push(style('the configuration becomes invalid', 'red'))
-  return `${lines.join('\n')}\n`
-}
-
-function colored(line: string): string {
-  return line.startsWith('+') ? style(line, 'green') : line.startsWith('-') ? style(line, 'red') : line
 }

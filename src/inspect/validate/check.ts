@@ -1,21 +1,23 @@
 /** Checks a set of objects. Returns all problems with their places, and the resulting configuration. */
+
 import {
   type BGPPeerV1Beta1Resource,
   checkSchema,
   groupObjects,
+  isOldConfigMap,
   isOurs,
   lintConfig,
   type ParseOptions,
   parseConfig,
   toV1Beta2,
-} from '../../../api/index.ts'
-import { usedRanges } from '../../../control/shared/cluster-use/index.ts'
-import { clusterUseProblems } from '../../../core/allocator/index.ts'
-import type { Config, Problem } from '../../../core/config/index.ts'
-import type { KubeObject } from '../../../core/object.ts'
-import type { FileObject } from '../files.ts'
-import { causeIn } from '../line-causes.ts'
-import type { Part, Place } from '../places.ts'
+} from '../../api/index.ts'
+import { causeIn } from '../../api/yaml/index.ts'
+import { usedRanges } from '../../control/shared/cluster-use/index.ts'
+import { clusterUseProblems } from '../../core/allocator/index.ts'
+import type { Config, Problem } from '../../core/config/index.ts'
+import type { KubeObject } from '../../core/object.ts'
+import { UnreadableFile } from '../../ports/index.ts'
+import type { FileObject, Part, Place } from '../files/index.ts'
 
 /** An object of a file, or of a cluster. Only those of files have places. */
 export type Checked = Pick<FileObject, 'object'> & Partial<FileObject>
@@ -42,7 +44,28 @@ export interface CheckOptions extends Pick<ParseOptions, 'mode' | 'strictNative'
 }
 
 const OTHER_KINDS = new Set(['Secret', 'ConfigMap', 'Node', 'Namespace'])
-const CLUSTER_SCOPED = new Set(['Node', 'Namespace'])
+export const CLUSTER_SCOPED = new Set(['Node', 'Namespace'])
+
+export interface ClusterObjects {
+  readonly objects: readonly KubeObject[]
+  /** Kinds that the user may not list, or the cluster does not have. */
+  readonly unread: readonly string[]
+}
+
+export function checkCluster({ objects, unread }: ClusterObjects, options: CheckOptions): Verdict {
+  return check(
+    objects.map(object => ({ object })),
+    { ...options, unread },
+  )
+}
+
+/** A wrong path must not count as a valid configuration. @throws UnreadableFile */
+export function requireObjects(written: readonly FileObject[], notes: readonly string[]): void {
+  if (written.some(({ object }) => isOurs(object) || isOldConfigMap(object))) return
+  const kinds = [...new Set(written.map(({ object }) => object.kind))].slice(0, 5).join(', ')
+  const there = kinds === '' ? 'no Kubernetes objects' : `no MetalLB objects, only ${kinds}`
+  throw new UnreadableFile([`the files contain ${there}, so nothing was checked`, ...notes].join('\n'))
+}
 
 export function check(given: readonly Checked[], options: CheckOptions): Verdict {
   const { namespace, unread = [] } = options

@@ -1,0 +1,3 @@
+export { type FileObject, parseObjects } from './objects.ts'
+export type { Part, Place } from './places.ts'
+export { misreadLines, usable } from './usable.ts'

@@ -1,0 +1,35 @@
+/** Refuses objects that the API server would refuse, for commands that do not check the whole configuration. */
+import { checkSchema, isOurs, type SchemaFinding } from '../../api/index.ts'
+import { type Finding, formatProblem } from '../../core/config/index.ts'
+import type { KubeObject } from '../../core/object.ts'
+import { UnreadableFile } from '../../ports/index.ts'
+import type { FileObject } from './objects.ts'
+
+/**
+ * The objects, and a line for each field that the API server would drop.
+ * @throws UnreadableFile for a field that it would refuse, or a kind or version that does not exist
+ */
+export function usable(written: readonly FileObject[]): { objects: KubeObject[]; dropped: string[] } {
+  const findings = written.flatMap(one => schemaFindings(one).map(finding => ({ one, finding })))
+  const dropped = findings.filter(({ finding }) => finding.unknown).map(({ one, finding }) => lineFor(one, finding))
+  const unknown = findings.filter(({ finding: { path } }) => path === 'kind' || path === 'apiVersion')
+  const misread = [...written.flatMap(misreadLines), ...unknown.map(({ one, finding }) => lineFor(one, finding))]
+  if (misread.length > 0) throw new UnreadableFile(misread.join('\n'))
+  return { objects: written.map(({ object }) => object), dropped }
+}
+
+/** `$patch: delete` is an instruction for `plan --with`, not a field. */
+function schemaFindings({ object }: FileObject): SchemaFinding[] {
+  return isOurs(object) ? checkSchema(object).filter(({ path }) => path !== '$patch') : []
+}
+
+/** A line for each misread field. */
+export function misreadLines(written: FileObject): string[] {
+  return written.misread.map(finding => lineFor(written, finding))
+}
+
+function lineFor({ object: { kind = '', metadata }, place }: FileObject, finding: Finding): string {
+  const { file, line, column } = place(finding.path)
+  const hint = finding.hint === undefined ? '' : `: ${finding.hint}`
+  return `${file}:${line}:${column}: ${formatProblem({ severity: 'error', kind, ...metadata, ...finding })}${hint}`
+}

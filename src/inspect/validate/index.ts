@@ -1,0 +1,3 @@
+export { type CheckOptions, check, checkCluster, type PlacedProblem, requireObjects, type Verdict } from './check.ts'
+export { configJson } from './config-json.ts'
+export { type Difference, difference } from './diff.ts'
