@@ -57,7 +57,7 @@ const PROGRAMS: Readonly<Record<CommandName, () => Promise<Program>>> = {
     return { description: PROBE, main: probeCommand }
   },
   async show() {
-    const { SHOW, showCommand } = await import('./cli/show/command.ts')
+    const { SHOW, showCommand } = await import('./cli/show.ts')
     return { description: SHOW, main: showCommand }
   },
   async ui() {

@@ -1,12 +1,13 @@
 /** Builds the situations that `metallbctl drain`, `undrain` and `move` see. */
+
 import assert from 'node:assert/strict'
 import { sha256 } from '../adapters/system/hash.ts'
-import type { SpeakerView } from '../control/speaker/announce/index.ts'
-import { missingState, type NeighborState } from '../control/speaker/bgp/index.ts'
+import { missingState } from '../control/speaker/bgp/index.ts'
 import type { NodeReport } from '../core/announcement/index.ts'
 import type { KubeObject } from '../core/object.ts'
 import { clusterOf, type Silent } from '../inspect/explain/index.ts'
 import { Situation } from '../inspect/maintenance/index.ts'
+import type { NeighborState, SpeakerView } from '../speaker-api/index.ts'
 import { aBgpPeer } from './bgp-peer.ts'
 
 const NODES = ['n1', 'n2', 'n3']

@@ -5,7 +5,13 @@ export interface PodResource extends KubeObject {
   spec?: {
     nodeName?: string
     serviceAccountName?: string
-    containers?: { name?: string; image?: string; args?: string[] }[]
+    containers?: {
+      name?: string
+      image?: string
+      command?: string[]
+      args?: string[]
+      env?: { name: string; value?: string }[]
+    }[]
     nodeSelector?: Record<string, string>
     tolerations?: { key?: string; operator?: string; value?: string; effect?: string }[]
     affinity?: { nodeAffinity?: object }

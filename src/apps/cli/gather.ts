@@ -1,29 +1,20 @@
 /** Gathers what `explain` and `diagnose` say about a Service: objects from the API or from files, and the answers of speakers. */
+
 import type { Access } from '../../adapters/kube/index.ts'
 import { type PodResource, pods } from '../../api/index.ts'
 import { objectKey } from '../../core/object.ts'
 import type { Probes } from '../../inspect/diagnose/index.ts'
-import {
-  type Answers,
-  type Cluster,
-  clusterOf,
-  NOT_ASKED,
-  type ServiceView,
-  type Silent,
-} from '../../inspect/explain/index.ts'
+import { type Answers, type Cluster, clusterOf, NOT_ASKED } from '../../inspect/explain/index.ts'
 import { type KubeApi, KubeError } from '../../ports/index.ts'
-import { STATE_PATH } from '../speaker/state.ts'
 import { openBundle } from './bundle/file.ts'
 import { leaseTroubleIn } from './controller-lease.ts'
 import { readObjectFiles } from './files.ts'
 import { installationIn, installationsBeside } from './installation.ts'
 import { openCluster, readPermitted } from './live.ts'
-import { readServiceView } from './speaker-answers.ts'
-import type { SpeakerTrust } from './speaker-request.ts'
-import { askSpeakers, type SpeakerAccess, type SpeakerAnswer } from './speakers.ts'
+import { type SpeakerFlags, speakerClient } from './speakers.ts'
 import { webhookTroubleIn } from './webhook-check.ts'
 
-export interface Sources extends SpeakerTrust {
+export interface Sources extends SpeakerFlags {
   readonly file?: string[]
   readonly kubeconfig?: string
   readonly context?: string
@@ -54,7 +45,7 @@ export async function gatherFacts(values: Sources, key: string, installation: st
     const objects = await readPermitted(kube, namespace, key.split('/')[0]!)
     const [backends, answers] = await Promise.all([
       backendsOf(key, objects, kube),
-      askAbout(key, objects.pods ?? [], access, values),
+      speakerClient(access, values).aboutService(key, objects.pods ?? []),
     ])
     return { objects: { ...objects, ...(backends && { backends }) }, answers }
   }
@@ -81,29 +72,4 @@ export async function backendsOf(
     if (error instanceof KubeError && error.code === 'FORBIDDEN') return undefined
     throw error
   }
-}
-
-/** What the speakers decide for the Service. @throws CredentialsError */
-export async function askAbout(
-  key: string,
-  pods: readonly PodResource[],
-  access: Access,
-  values: SpeakerAccess,
-): Promise<Answers> {
-  const path = `${STATE_PATH}?service=${encodeURIComponent(key)}`
-  return sorted(await askSpeakers(pods, access, values, readServiceView, path))
-}
-
-function sorted(replies: readonly SpeakerAnswer<ServiceView>[]): Answers {
-  const views = replies.flatMap(({ state }) => (state instanceof KubeError ? [] : state))
-  return { views, silent: silentAmong(replies) }
-}
-
-/** The speakers that did not answer, and why. */
-export function silentAmong(replies: readonly SpeakerAnswer<unknown>[]): Silent[] {
-  return replies.flatMap(({ node, state }) =>
-    state instanceof KubeError
-      ? { node, error: state.message, ...(state.code === 'NETWORK' && { isUnreachable: true as const }) }
-      : [],
-  )
 }

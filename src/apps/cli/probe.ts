@@ -1,16 +1,15 @@
 /** `metallbctl probe arp|ndp ADDRESS`: who answers for an address on the nodes' networks. */
+
 import { table } from '../../adapters/system/terminal.ts'
-import { pods } from '../../api/index.ts'
 import { type Family, formatAddress, parseAddress } from '../../core/ip/index.ts'
+import { answeredAmong } from '../../inspect/source/speakers.ts'
 import { KubeError } from '../../ports/index.ts'
-import type { AddressProbe } from '../speaker/probe.ts'
+import type { AddressProbe } from '../../speaker-api/index.ts'
 import { type Command, EXIT, type Flags, UsageError } from './command.ts'
 import { Failed } from './failure.ts'
-import { installationIn } from './installation.ts'
-import { openCluster } from './live.ts'
-import { probeAddress } from './probes.ts'
 import { runCommand } from './run-command.ts'
 import { CLUSTER, INSTALLATION_ONLY, OUTPUT, SPEAKERS } from './shared-flags.ts'
+import { openSpeakers, silenceText } from './speakers.ts'
 
 const FLAGS = {
   'from-node': { type: 'string', value: 'NAME', help: 'ask only from this node (default: from every node)' },
@@ -38,23 +37,15 @@ export const PROBE: Command<typeof FLAGS> = {
     if (!Object.hasOwn(FAMILIES, protocol) || more.length > 0) throw new UsageError('probe arp or ndp?')
     if (address === undefined || address.family !== FAMILIES[protocol])
       throw new UsageError(`${protocol} ${text}: ${protocol === 'arp' ? 'an IPv4' : 'an IPv6'} address is needed`)
-    const { access, kube } = await openCluster(values)
-    const namespace = await installationIn(values['metallb-namespace'] ?? values.namespace, kube)
     const node = values['from-node']
-    const speakers = (await kube.list(pods, { namespace })).filter(
-      ({ spec }) => node === undefined || spec?.nodeName === node,
-    )
-    const question = { ip: formatAddress(address), ...(values.interface && { interface: values.interface }) }
-    const replies = await probeAddress(question, { pods: speakers, access, values })
+    const { speakers, pods, namespace } = await openSpeakers(values, node)
+    const replies = await speakers.probeAddress(pods, { ip: formatAddress(address), interface: values.interface })
     if (replies.length === 0)
       throw new Failed(`no speaker runs in namespace ${namespace}${node ? ` on node ${node}` : ''}`)
-    const probes = replies.flatMap(({ state }) => (state instanceof KubeError ? [] : state))
-    const silent = replies.flatMap(({ node, state }) =>
-      state instanceof KubeError ? `speaker on node ${node}: ${state.message}` : [],
-    )
-    if (probes.length === 0) throw new KubeError('NETWORK', silent.join('\n'))
+    const [probes, silent] = [answeredAmong(replies), silenceText(replies)]
+    if (probes.length === 0) throw new KubeError('NETWORK', silent)
     process.stdout.write(values.output === 'json' ? `${JSON.stringify(probes, null, 2)}\n` : probesText(probes))
-    if (silent.length > 0) process.stderr.write(`metallbctl probe: ${silent.join('\n')}\n`)
+    if (silent.length > 0) process.stderr.write(`metallbctl probe: ${silent}\n`)
     return probes.some(({ neighbors }) => neighbors.some(({ answers }) => answers.length > 0)) ? EXIT.ok : EXIT.failed
   },
 }

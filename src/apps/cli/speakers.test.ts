@@ -13,8 +13,7 @@ import { loadAccess } from '../../adapters/kube/index.ts'
 import { configurationStateCrd, type PodResource } from '../../api/index.ts'
 import { type ApiServer, startApiServer } from '../../lab/apiserver/index.ts'
 import { KubeError } from '../../ports/index.ts'
-import { readSessions } from './speaker-answers.ts'
-import { askSpeakers } from './speakers.ts'
+import { speakerClient } from './speakers.ts'
 
 const NAMESPACE = 'metallb-system'
 const SESSIONS = '{"node":"n1","bgp":{"neighbors":[]}}'
@@ -94,7 +93,7 @@ describe('asking speakers', () => {
     const file = join(dir, 'config')
     writeFileSync(file, given.kubeconfig ?? api.kubeconfig())
     const values = { port, 'insecure-skip-speaker-tls-verify': false, ...given.flags }
-    const [result, ...more] = await askSpeakers([pod], await loadAccess({ kubeconfig: file }), values, readSessions)
+    const [result, ...more] = await speakerClient(await loadAccess({ kubeconfig: file }), values).sessions([pod])
     assert.deepEqual([result?.node, more], ['n1', []])
     const { state } = result!
     return { result: state instanceof KubeError ? `${state.code} ${state.message}` : state, tokens }

@@ -1,9 +1,10 @@
 /** Wires the parts of the console: watches, speakers, the model, and the server of the page. */
+
 import { setTimeout as pause } from 'node:timers/promises'
 import type { Access, KubeClient } from '../../adapters/kube/index.ts'
 import type { RouterSessions } from '../../inspect/console/index.ts'
 import type { ExplainOptions } from '../../inspect/explain/index.ts'
-import type { SpeakerAccess } from '../cli/speakers.ts'
+import { type SpeakerFlags, speakerClient } from '../cli/speakers.ts'
 import { previewText } from './change-preview.ts'
 import { Feed } from './feed.ts'
 import { type LabControls, labRoutes } from './lab-routes.ts'
@@ -15,7 +16,7 @@ import { WatchedCluster, type WatchOptions } from './watched-cluster.ts'
 export interface ConsoleOptions extends WatchOptions {
   readonly kube: KubeClient
   readonly access: Access
-  readonly speakers: SpeakerAccess
+  readonly speakers: SpeakerFlags
   readonly options: ExplainOptions
   /** Absent for a real cluster. */
   readonly lab?: LabControls
@@ -32,13 +33,14 @@ const GRACE_MS = 3000
 /** Serves the console until the signal. @throws KubeError */
 export async function runConsole(given: ConsoleOptions, signal: AbortSignal): Promise<void> {
   const { kube, access, options, port, onAddress } = given
-  const speakers = { ...given.speakers, graceMs: GRACE_MS }
+  const speakers = speakerClient(access, { ...given.speakers, graceMs: GRACE_MS })
+  const probers = speakerClient(access, given.speakers) // probes take longer on some nodes
   const watched = await WatchedCluster.open(kube, given)
   let sessions: readonly RouterSessions[] = []
   const feed = new Feed(() => ({ ...watched.read(), server: access.server.host, sessions }), options.lbClass)
   watched.onChange(() => feed.touch())
   const cluster = () => watched.read().cluster
-  const sources = { feed, cluster, kube, access, speakers, options }
+  const sources = { feed, cluster, kube, speakers, options }
   const addressesOf = () =>
     cluster().services.flatMap(({ status }) => (status?.loadBalancer?.ingress ?? []).flatMap(({ ip }) => ip ?? []))
   const ofLab = labRoutes(given.lab, addressesOf)
@@ -54,7 +56,7 @@ export async function runConsole(given: ConsoleOptions, signal: AbortSignal): Pr
         ...ofLab.streams,
       },
       actions: {
-        try: (_body, query) => tryPath(query.get('service') ?? '', sources),
+        try: (_body, query) => tryPath(query.get('service') ?? '', { ...sources, speakers: probers }),
         plan: async text => previewText(text, cluster(), watched.namespace, options),
         ...ofLab.actions,
       },
@@ -64,7 +66,7 @@ export async function runConsole(given: ConsoleOptions, signal: AbortSignal): Pr
   while (!signal.aborted) {
     const { snapshot, pods = [] } = cluster()
     if ((snapshot.peers ?? []).length === 0) sessions = []
-    else if (feed.isWatched) sessions = await readRouterSessions({ pods: () => pods, access, speakers })
+    else if (feed.isWatched) sessions = await readRouterSessions(speakers, pods)
     feed.touch() // also notices that the API server is silent
     await pause(SESSIONS_EVERY_MS, undefined, { signal }).catch(() => {})
   }

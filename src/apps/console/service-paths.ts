@@ -1,15 +1,13 @@
 /** The paths of the Services that open pages show. */
 
 import { setTimeout as pause } from 'node:timers/promises'
-import type { Access, KubeClient } from '../../adapters/kube/index.ts'
+import type { KubeClient } from '../../adapters/kube/index.ts'
 import { pathOf } from '../../inspect/console/index.ts'
-import type { Gathered, Probes } from '../../inspect/diagnose/index.ts'
+import { type Gathered, type Probes, podEndpoints, probePath } from '../../inspect/diagnose/index.ts'
 import type { Cluster, ExplainOptions } from '../../inspect/explain/index.ts'
+import type { SpeakerClient } from '../../inspect/source/speakers.ts'
 import { Failed } from '../cli/failure.ts'
-import { askAbout, backendsOf } from '../cli/gather.ts'
-import { podEndpoints } from '../cli/pod-endpoints.ts'
-import { probePath } from '../cli/probes.ts'
-import type { SpeakerAccess } from '../cli/speakers.ts'
+import { backendsOf } from '../cli/gather.ts'
 import type { Feed } from './feed.ts'
 import type { Send } from './server.ts'
 
@@ -20,8 +18,7 @@ export interface PathSources {
   readonly feed: Feed
   readonly cluster: () => Cluster
   readonly kube: KubeClient
-  readonly access: Access
-  readonly speakers: SpeakerAccess
+  readonly speakers: SpeakerClient
   readonly options: ExplainOptions
 }
 
@@ -51,7 +48,7 @@ export function followPath(key: string, send: Send, sources: PathSources): () =>
 async function currentPath(key: string, sources: PathSources, probes?: Probes) {
   const cluster = sources.cluster()
   const [answers, backends] = await Promise.all([
-    askAbout(key, cluster.pods ?? [], sources.access, sources.speakers),
+    sources.speakers.aboutService(key, cluster.pods ?? []),
     backendsOf(key, cluster, sources.kube),
   ])
   const gathered: Gathered = {
@@ -67,15 +64,14 @@ async function currentPath(key: string, sources: PathSources, probes?: Probes) {
 
 /** Lets nodes send ARP requests and connect to the endpoints, as `metallbctl diagnose` does. */
 export async function tryPath(key: string, sources: PathSources) {
-  const { access, kube } = sources
+  const { speakers, kube } = sources
   const cluster = sources.cluster()
   const { pods = [], snapshot } = cluster
-  const { graceMs: _, ...speakers } = sources.speakers // probes take longer on some nodes
-  const answers = await askAbout(key, pods, access, speakers)
+  const answers = await speakers.aboutService(key, pods)
   const endpoints = await podEndpoints(key, cluster, kube)
   return await currentPath(
     key,
     sources,
-    await probePath(key, undefined, answers, { access, values: speakers, pods, nodes: snapshot.nodes, endpoints }),
+    await probePath(key, undefined, answers, { speakers, pods, nodes: snapshot.nodes, endpoints }),
   )
 }

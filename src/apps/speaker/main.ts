@@ -1,4 +1,5 @@
 /** `metallb speaker`: announces Service addresses from this node, with ARP and NDP or with BGP. */
+
 import { readFileSync } from 'node:fs'
 import {
   type Exclusions,
@@ -38,6 +39,7 @@ import { bgpStatus, layer2Status, ServiceStatusController } from '../../control/
 import { Takeovers } from '../../control/speaker/takeover/index.ts'
 import { parseAddress } from '../../core/ip/index.ts'
 import type { Task } from '../../ports/index.ts'
+import { PROBE_PATH, STATE_PATH } from '../../speaker-api/index.ts'
 import { type Composition, type Daemon, Fatal, type Platform, runDaemon } from '../daemon.ts'
 import { checkBgpType, composeBgp, followPeers } from './bgp.ts'
 import { keepOf } from './caches.ts'
@@ -45,9 +47,9 @@ import { composeNodeReporter } from './dead-nodes.ts'
 import { checkArpRate, DURATIONS, readDuration, type SpeakerFlags, speakerFlags } from './flags.ts'
 import { composeForwardingCheck, readHealthAddress } from './forwarding.ts'
 import { checkMembership, composeMembership } from './membership.ts'
-import { PROBE_PATH, probeRoute } from './probe.ts'
+import { probeRoute } from './probe.ts'
 import { responderWorkerUrl } from './responder-worker-url.ts'
-import { STATE_PATH, stateRoute } from './state.ts'
+import { stateRoute } from './state.ts'
 
 const EXCLUSIONS = '/etc/metallb/excludel2.yaml'
 

@@ -1,4 +1,5 @@
 /** The route by which `metallbctl` asks this speaker to test the path to a Service: an authorized GET of the metrics server. */
+
 import type { HttpHandler } from '../../adapters/http/index.ts'
 import {
   type EndpointSliceResource,
@@ -8,10 +9,7 @@ import {
 } from '../../api/index.ts'
 import {
   ANY_ENDPOINT,
-  type ClientAnswer,
-  type NeighborAnswer,
   nodeFacts,
-  type ProbeAnswer,
   ProbeLimit,
   type ProbeOptions,
   probeService,
@@ -22,16 +20,7 @@ import {
 } from '../../control/speaker/probe/index.ts'
 import { parseAddress } from '../../core/ip/index.ts'
 import type { Informer, Logger } from '../../ports/index.ts'
-
-export const PROBE_PATH = '/debug/v1/probe'
-
-/** The answer to `?ip=ADDRESS`. */
-export interface AddressProbe {
-  readonly node: string
-  readonly neighbors: readonly NeighborAnswer[]
-  /** As in ProbeAnswer. */
-  readonly requests: ProbeAnswer['requests']
-}
+import type { AddressProbe, ClientAnswer, NodeFacts, ProbeAnswer } from '../../speaker-api/index.ts'
 
 export interface ProbeSources extends ProbeOptions {
   readonly services: Pick<Informer<ServiceResource>, 'get'>
@@ -49,7 +38,7 @@ export interface ProbeSources extends ProbeOptions {
 export function probeRoute(sources: ProbeSources): HttpHandler {
   const limit = new ProbeLimit<ProbeAnswer | AddressProbe | ClientAnswer>(sources.clock)
   return async ({ searchParams: query, search }) => {
-    if (search === '') return json(nodeFacts(sources))
+    if (search === '') return json(withFormerName(nodeFacts(sources)))
     const probe = query.has('ip') ? addressProbe(query, sources) : serviceProbe(query, sources)
     if (typeof probe === 'string') return { status: 400, body: `${probe}\n` }
     const answer = limit.run(search, () => {
@@ -59,6 +48,11 @@ export function probeRoute(sources: ProbeSources): HttpHandler {
     if (answer === undefined) return { status: 429, body: 'too many probes at a time, ask again\n' }
     return json(await answer)
   }
+}
+
+/** Earlier releases of metallbctl refuse an interface without `isDeaf`. */
+function withFormerName<T extends NodeFacts>(facts: T): T {
+  return { ...facts, interfaces: facts.interfaces.map(one => ({ ...one, isDeaf: one.dropsBroadcasts })) }
 }
 
 function json(value: object) {
@@ -98,7 +92,7 @@ function serviceProbe(
   const forbidden =
     allowed === ANY_ENDPOINT ? [] : unknownEndpoints(endpointSlices, sources.nodes.list(), allowed.split(','))
   const subject = { service, endpointSlices, forbidden, ...(client && { client }) }
-  if (via === undefined) return () => probeService(subject, sources)
+  if (via === undefined) return async () => withFormerName(await probeService(subject, sources))
   return async () => ({
     node: sources.node,
     attempts: await tryAsClient(

@@ -1,10 +1,11 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import type { ConfigLoader } from '../../control/shared/config/index.ts'
-import type { SpeakerController, SpeakerVerdict } from '../../control/speaker/announce/index.ts'
+import type { SpeakerController } from '../../control/speaker/announce/index.ts'
+import type { SpeakerVerdict } from '../../speaker-api/index.ts'
+import { readServiceView, readSessions } from '../../speaker-api/read.ts'
 import { aBgpPeer } from '../../testing/bgp-peer.ts'
 import { BgpSetup } from '../../testing/bgp-setup.ts'
-import { readServiceView, readSessions } from '../cli/speaker-answers.ts'
 import { stateRoute } from './state.ts'
 
 const VIEW = { options: { ignoreExcludeLb: false, lbClass: '' }, held: ['node-b'], interfaces: {} }

@@ -1,22 +1,10 @@
 /** The state of a speaker for `metallbctl show` and `explain`, served with authorization by the metrics server. */
+
 import type { HttpHandler } from '../../adapters/http/index.ts'
-import type { ConfigLoader, ConfigStatus } from '../../control/shared/config/index.ts'
-import type { SpeakerController, SpeakerView } from '../../control/speaker/announce/index.ts'
-import type { BgpProtocol, NeighborState } from '../../control/speaker/bgp/index.ts'
-import type { ServiceView } from '../../control/speaker/service-view.ts'
-
-export const STATE_PATH = '/debug/v1/state'
-
-export interface SpeakerSessions {
-  readonly node: string
-  readonly bgp: { readonly neighbors: readonly NeighborState[] }
-}
-
-/** The answer without a query. */
-export interface SpeakerState extends SpeakerSessions {
-  readonly speaker: SpeakerView
-  readonly configuration: ConfigStatus
-}
+import type { ConfigLoader } from '../../control/shared/config/index.ts'
+import type { SpeakerController } from '../../control/speaker/announce/index.ts'
+import type { BgpProtocol } from '../../control/speaker/bgp/index.ts'
+import type { NeighborState, ServiceView, SpeakerState } from '../../speaker-api/index.ts'
 
 export interface StateSources {
   readonly node: string
@@ -33,10 +21,15 @@ export function stateRoute(sources: StateSources): HttpHandler {
     const common = { node, speaker: announcing.view(), configuration: config.status() }
     const state: SpeakerState | ServiceView =
       service === null
-        ? { ...common, bgp: { neighbors: bgp.state() } }
+        ? { ...common, bgp: { neighbors: bgp.state().map(withFormerName) } }
         : { ...common, ...serviceView(service, sources) }
     return { status: 200, body: `${JSON.stringify(state)}\n`, type: 'application/json' }
   }
+}
+
+/** Scripts and earlier releases of metallbctl read `prefixesTold`. */
+function withFormerName(neighbor: NeighborState) {
+  return { ...neighbor, prefixesTold: neighbor.prefixesSent }
 }
 
 function serviceView(key: string, { announcing, bgp }: StateSources): Pick<ServiceView, 'verdict' | 'sessions'> {

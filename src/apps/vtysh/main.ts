@@ -1,8 +1,9 @@
 /** `vtysh -c "show …"` in the speaker's container, for run-books made for FRR. It asks the speaker beside it. */
+
 import { readFileSync } from 'node:fs'
 import { request } from 'node:https'
+import { type SpeakerSessions, STATE_PATH } from '../../speaker-api/index.ts'
 import { commonFlags } from '../common-flags.ts'
-import { type SpeakerSessions, STATE_PATH } from '../speaker/state.ts'
 import { versionText } from '../version.ts'
 import { commandOf, Unknown } from './words.ts'
 

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import type { NeighborState } from '../../control/speaker/bgp/index.ts'
+import type { NeighborState } from '../../speaker-api/index.ts'
 import { portOf } from './main.ts'
 import { commandOf, Unknown } from './words.ts'
 
@@ -14,7 +14,7 @@ const neighbor = {
     state: 'established',
     upMs: 1000,
   },
-  ...{ establishedCount: 1, sent: {}, received: {}, prefixesWanted: 1, prefixesTold: 1, prefixesReceived: 0 },
+  ...{ establishedCount: 1, sent: {}, received: {}, prefixesWanted: 1, prefixesSent: 1, prefixesReceived: 0 },
   config: {
     myAsn: 64512,
     remoteAs: 64513,

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { sha256 } from '../../adapters/system/hash.ts'
-import type { NeighborState } from '../../control/speaker/bgp/index.ts'
 import { ALLOCATED_CONDITION } from '../../core/allocator/index.ts'
 import type { KubeObject } from '../../core/object.ts'
+import type { NeighborState } from '../../speaker-api/index.ts'
 import { advertisement, node, object, pod, pool, service, slice, speakerPod } from '../../testing/cluster-objects.ts'
 import { clusterOf, NOT_ASKED } from '../explain/index.ts'
 import { changesBetween, Handover, happeningsBetween, type Model, modelOf, pathOf, Quarantine } from './index.ts'
@@ -163,7 +163,7 @@ test('a released address is in quarantine if its pool has one, until it ends or 
 })
 
 test('a session shows its state, its routes and its last reset; a silent speaker is named', () => {
-  const neighbor = { name: 'tor', address: '192.0.2.1', port: 179, state: 'idle', prefixesTold: 0, prefixesWanted: 2 }
+  const neighbor = { name: 'tor', address: '192.0.2.1', port: 179, state: 'idle', prefixesSent: 0, prefixesWanted: 2 }
   const lastClose = { reason: 'hold timer expired', agoMs: 4000 }
   const neighbors = [{ ...neighbor, lastClose }] as unknown as NeighborState[]
   const sessions = [

@@ -1,5 +1,7 @@
 /** BGP routers and the sessions with them, as the speakers describe them. */
-import { type NeighborState, stateWord } from '../../control/speaker/bgp/index.ts'
+
+import { stateWord } from '../../control/speaker/bgp/index.ts'
+import type { NeighborState } from '../../speaker-api/index.ts'
 import type { Cluster } from '../explain/index.ts'
 import { byNumber } from './nodes.ts'
 
@@ -58,7 +60,7 @@ export function sessionRows(sessions: readonly RouterSessions[]): SessionRow[] {
 }
 
 function rowOf(node: string, one: NeighborState, at: number): SessionRow {
-  const { name, address, port, vrf = '', state, upMs, lastClose, missing, prefixesTold, prefixesWanted } = one
+  const { name, address, port, vrf = '', state, upMs, lastClose, missing, prefixesSent, prefixesWanted } = one
   const isUp = state === 'established'
   const ago = isUp ? upMs : lastClose?.agoMs
   const why = isUp ? lastClose?.reason : (missing ?? lastClose?.reason)
@@ -66,7 +68,7 @@ function rowOf(node: string, one: NeighborState, at: number): SessionRow {
     id: [node, name, address, port, vrf].join(' '),
     ...{ node, router: name, address },
     state: isUp ? 'up' : state === 'unknown' ? 'unknown' : 'down',
-    ...{ word: stateWord(state), sent: prefixesTold, wanted: prefixesWanted },
+    ...{ word: stateWord(state), sent: prefixesSent, wanted: prefixesWanted },
     ...(ago !== undefined && { since: toSeconds(at - ago) }),
     ...(why !== undefined && { why }),
   }

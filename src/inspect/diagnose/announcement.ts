@@ -1,7 +1,8 @@
 /** Whether a node announces the Service, and whether the speakers and the ServiceL2Status agree on which. */
+
 import { nodesNotForwarding, notForwarding } from '../../core/announcement/index.ts'
 import { formatReason, type Reason } from '../../core/reason.ts'
-import type { ServiceView } from '../explain/index.ts'
+import type { ServiceView } from '../../speaker-api/index.ts'
 import { adviceAgainst } from './advice.ts'
 import { whyNoEndpoint } from './backends.ts'
 import { type Check, checksOf } from './check.ts'

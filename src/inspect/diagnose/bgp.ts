@@ -1,5 +1,5 @@
 /** Whether BGP routers get the Service's routes. */
-import type { ServiceView, SessionView } from '../explain/index.ts'
+import type { ServiceView, SessionView } from '../../speaker-api/index.ts'
 import { BFD_ADVICE } from './advice.ts'
 import { type Check, checksOf } from './check.ts'
 import { type Facts, HIDDEN, isHiddenFrom } from './facts.ts'

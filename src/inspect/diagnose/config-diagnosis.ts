@@ -1,7 +1,8 @@
 /** `metallbctl diagnose config`: what is wrong with the configuration, and which process uses an older one. */
+
 import { lintConfig, parseConfig } from '../../api/index.ts'
-import type { ConfigStatus } from '../../control/shared/config/index.ts'
 import { formatProblem } from '../../core/config/index.ts'
+import type { ConfigStatus } from '../../speaker-api/index.ts'
 import type { Cluster } from '../explain/index.ts'
 import { type Check, checksOf } from './check.ts'
 import { type Diagnosis, diagnosisOf } from './diagnose.ts'

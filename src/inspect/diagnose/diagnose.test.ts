@@ -1,10 +1,12 @@
 /** Faults, and the phase, check and sentence that a diagnosis names first. */
+
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { sha256 } from '../../adapters/system/hash.ts'
 import type { KubeObject } from '../../core/object.ts'
+import type { ServiceView } from '../../speaker-api/index.ts'
 import { advertisement, node, object, pod, pool, service, slice, speakerPod } from '../../testing/cluster-objects.ts'
-import { type Answers, type Cluster, clusterOf, NOT_ASKED, type ServiceView } from '../explain/index.ts'
+import { type Answers, type Cluster, clusterOf, NOT_ASKED } from '../explain/index.ts'
 import { type Diagnosis, diagnoseService, type Probes } from './index.ts'
 
 const options = { hash: sha256, lbClass: '', ignoreExcludeLb: false }

@@ -1,9 +1,9 @@
 /** Whether each endpoint answers, on its own node and from others. */
 
 import { type EndpointSliceResource, parseEndpoints, SERVICE_NAME_LABEL } from '../../api/index.ts'
-import type { Connection } from '../../control/speaker/probe/index.ts'
 import { excerpt } from '../../core/excerpt.ts'
 import { objectKey } from '../../core/object.ts'
+import type { Connection } from '../../speaker-api/index.ts'
 import { type Check, checksOf } from './check.ts'
 import { announcingNodes, type Facts, resourceOf } from './facts.ts'
 import { notTried } from './layer2.ts'

@@ -1,5 +1,5 @@
 /** Whether the announcing node answers ARP and NDP requests, and nobody else does. Other nodes have asked. */
-import type { NeighborAnswer, ProbeAnswer } from '../../control/speaker/probe/index.ts'
+import type { NeighborAnswer, ProbeAnswer } from '../../speaker-api/index.ts'
 import { type Check, checksOf } from './check.ts'
 import { type Facts, HIDDEN, isHiddenFrom, layer2Nodes } from './facts.ts'
 import type { Probes } from './probers.ts'
@@ -33,7 +33,7 @@ function checkInterfaces(owners: readonly string[], { answers }: Probes): Check[
   return answers
     .filter(({ node }) => owners.includes(node))
     .flatMap(({ node, interfaces }) =>
-      interfaces.flatMap(({ name, carrier, isDeaf }) => {
+      interfaces.flatMap(({ name, carrier, dropsBroadcasts }) => {
         if (!carrier) {
           const fix = 'repair the link: cable, switch port, virtual network'
           return fail('interface', {
@@ -42,7 +42,7 @@ function checkInterfaces(owners: readonly string[], { answers }: Probes): Check[
             fix,
           })
         }
-        if (!isDeaf) return []
+        if (!dropsBroadcasts) return []
         const summary = `interface ${name} of ${node} is wireless and may miss ARP requests, which are broadcasts`
         return warn('interface', { node, summary, fix: `ip link set ${name} promisc on` })
       }),

@@ -1,12 +1,10 @@
 /** `metallbctl diagnose node`: what keeps one node from announcing and forwarding. */
+
 import { parseNode } from '../../api/index.ts'
-import type { ConfigStatus } from '../../control/shared/config/index.ts'
-import type { SpeakerView } from '../../control/speaker/announce/index.ts'
-import type { NeighborState } from '../../control/speaker/bgp/index.ts'
-import type { NodeFacts } from '../../control/speaker/probe/index.ts'
 import { drainReason } from '../../core/announcement/index.ts'
 import { formatReason } from '../../core/reason.ts'
 import { EXCLUDE_LABEL } from '../../core/service.ts'
+import type { ConfigStatus, NeighborState, NodeFacts, SpeakerView } from '../../speaker-api/index.ts'
 import { type Cluster, membersOf, podsOf } from '../explain/index.ts'
 import { adviceAgainst } from './advice.ts'
 import { type Check, checksOf } from './check.ts'

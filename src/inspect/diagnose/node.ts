@@ -1,5 +1,5 @@
 /** Whether the nodes that announce the Service accept packets of clients and forward them. */
-import type { Connection, NodeFacts, ProbeAnswer } from '../../control/speaker/probe/index.ts'
+import type { Connection, NodeFacts, ProbeAnswer } from '../../speaker-api/index.ts'
 import { type Check, checksOf, type Finding } from './check.ts'
 import { announcingNodes, type Facts, HIDDEN, isHiddenFrom, resourceOf } from './facts.ts'
 import { notTried } from './layer2.ts'

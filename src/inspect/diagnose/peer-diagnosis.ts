@@ -1,5 +1,7 @@
 /** `metallbctl diagnose peer`: the sessions of one BGPPeer, on every node that should have one. */
-import { type NeighborState, stateWord } from '../../control/speaker/bgp/index.ts'
+
+import { stateWord } from '../../control/speaker/bgp/index.ts'
+import type { NeighborState } from '../../speaker-api/index.ts'
 import type { Cluster } from '../explain/index.ts'
 import { BFD_ADVICE } from './advice.ts'
 import { type Check, checksOf } from './check.ts'
@@ -28,7 +30,7 @@ export function diagnosePeer({ name, cluster, nodes }: PeerSubject): Diagnosis {
 }
 
 export function sessionCheck(node: string, one: NeighborState): Check {
-  const { name, address, port, state, missing, lastClose, prefixesTold, prefixesWanted, bfd } = one
+  const { name, address, port, state, missing, lastClose, prefixesSent, prefixesWanted, bfd } = one
   const who = `${node}: the session with ${name} (${address} port ${port})`
   const evidence = evidenceOf(one)
   if (state === 'unknown')
@@ -45,15 +47,15 @@ export function sessionCheck(node: string, one: NeighborState): Check {
       evidence,
       fix: BFD_ADVICE,
     })
-  if (prefixesTold < prefixesWanted) {
+  if (prefixesSent < prefixesWanted) {
     const missed = one.routes.flatMap(({ prefix, notSent }) => (notSent ? [`${prefix}: ${notSent}`] : []))
     return warn('session', {
       node,
-      summary: `${who} is up, but the peer gets ${prefixesTold} of ${prefixesWanted} routes`,
+      summary: `${who} is up, but the peer gets ${prefixesSent} of ${prefixesWanted} routes`,
       evidence: missed,
     })
   }
-  return pass('session', { node, summary: `${who} is up, and the peer gets ${prefixesTold} routes` })
+  return pass('session', { node, summary: `${who} is up, and the peer gets ${prefixesSent} routes` })
 }
 
 function evidenceOf({ localAsn, remoteAs, config, establishedCount, lastClose }: NeighborState): string[] {

@@ -1,6 +1,5 @@
 import type { NodeResource } from '../../api/index.ts'
-import type { ClientAttempt, NeighborAnswer, ProbeAnswer } from '../../control/speaker/probe/index.ts'
-import type { ServiceView } from '../explain/index.ts'
+import type { ClientAttempt, NeighborAnswer, ProbeAnswer, ServiceView } from '../../speaker-api/index.ts'
 
 /** The results of the speakers' probes. */
 export interface Probes {

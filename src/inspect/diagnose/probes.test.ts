@@ -1,11 +1,13 @@
 /** What speakers found out by trying, and the phase and sentence that follow from it. */
+
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { sha256 } from '../../adapters/system/hash.ts'
-import type { Connection, ProbeAnswer } from '../../control/speaker/probe/index.ts'
+import type { Connection, ProbeAnswer, ServiceView } from '../../speaker-api/index.ts'
 import { advertisement, node, pod, pool, service, slice, speakerPod } from '../../testing/cluster-objects.ts'
-import { clusterOf, type ServiceView } from '../explain/index.ts'
-import { type Attempt, clientRoutes, type Diagnosis, diagnoseService, type Probes, unansweredIn } from './index.ts'
+import { clusterOf } from '../explain/index.ts'
+import { type Diagnosis, diagnoseService, type Probes } from './index.ts'
+import { type Attempt, clientRoutes, unansweredIn } from './probers.ts'
 
 const IP = '192.0.2.10'
 const NODES = ['n1', 'n2', 'n3']
@@ -17,7 +19,9 @@ function answer(node: string, changes: Partial<ProbeAnswer> = {}): ProbeAnswer {
     node,
     neighbors: [asked(node === 'n1' ? [] : ['n1'])],
     requests: node === 'n1' ? { [IP]: 3 } : {},
-    interfaces: [{ name: 'eth0', mac: mac(node), carrier: true, rpFilter: 0, isForwarding: true, isDeaf: false }],
+    interfaces: [
+      { name: 'eth0', mac: mac(node), carrier: true, rpFilter: 0, isForwarding: true, dropsBroadcasts: false },
+    ],
     clients: [{ client: '198.51.100.1', interface: 'eth0', isAccepted: true, back: 'eth0' }],
     connections: [open('address'), open('clusterIP'), open('endpoint')],
     ...changes,
@@ -123,7 +127,7 @@ const faults: [name: string, found: Diagnosis, status: string, phase: string | u
   ],
   [
     'Wi-Fi drops broadcasts',
-    diagnose({ n1: { interfaces: [{ ...eth0, isDeaf: true }] } }),
+    diagnose({ n1: { interfaces: [{ ...eth0, dropsBroadcasts: true }] } }),
     'warn',
     'l2-answer',
     /wireless/,

@@ -1,7 +1,8 @@
 /** `diagnose node`, `peer` and `config`. */
+
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import type { NeighborState } from '../../control/speaker/bgp/index.ts'
+import type { NeighborState } from '../../speaker-api/index.ts'
 import { node, object, pool, speakerPod } from '../../testing/cluster-objects.ts'
 import { clusterOf } from '../explain/index.ts'
 import { diagnoseConfig, diagnoseNode, diagnosePeer, type NodeSubject } from './index.ts'
@@ -13,7 +14,7 @@ const neighbor = (changes: Partial<NeighborState> = {}): NeighborState => ({
     sent: {},
     received: {},
     prefixesWanted: 1,
-    prefixesTold: 1,
+    prefixesSent: 1,
     prefixesReceived: 0,
     routes: [],
   },
@@ -63,7 +64,7 @@ const sessions: [name: string, changes: Partial<NeighborState>, status: string, 
     /let the router listen on 192.0.2.1 port 179/,
   ],
   ['gets no answer', closed('connection timed out'), 'fail', /timed out/, /whether the password is the same/],
-  ['misses a route', { prefixesTold: 0 }, 'warn', /gets 0 of 1 routes/],
+  ['misses a route', { prefixesSent: 0 }, 'warn', /gets 0 of 1 routes/],
   ['has BFD down', { bfd: { state: 'down' } as NeighborState['bfd'] }, 'warn', /is up, but BFD is down/],
 ]
 for (const [name, changes, status, says, fix] of sessions)

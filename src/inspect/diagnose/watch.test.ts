@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import type { EndpointSliceResource, PodResource, ServiceResource } from '../../api/index.ts'
+import type { ServiceView } from '../../speaker-api/index.ts'
 import { pod, service, slice } from '../../testing/cluster-objects.ts'
-import type { ServiceView } from '../explain/index.ts'
 import { changesBetween, observe, summaryOfChanges } from './index.ts'
 
 const view = (node: string, layer2: boolean, state = 'established'): ServiceView => {

@@ -2,17 +2,9 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { sha256 } from '../../adapters/system/hash.ts'
 import type { KubeObject } from '../../core/object.ts'
+import type { ServiceView, SessionView } from '../../speaker-api/index.ts'
 import { advertisement, node, object, pool, service, slice, speakerPod } from '../../testing/cluster-objects.ts'
-import {
-  type Answers,
-  clusterOf,
-  type Explanation,
-  explainService,
-  hasRouter,
-  type ServiceView,
-  type SessionView,
-  speakerNodes,
-} from './index.ts'
+import { type Answers, clusterOf, type Explanation, explainService, hasRouter, speakerNodes } from './index.ts'
 
 const options = { hash: sha256, lbClass: '', ignoreExcludeLb: false }
 

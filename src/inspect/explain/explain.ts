@@ -15,6 +15,7 @@ import type { Hash } from '../../core/election/index.ts'
 import { objectKey } from '../../core/object.ts'
 import type { Reason } from '../../core/reason.ts'
 import type { Endpoint, Service } from '../../core/service.ts'
+import type { ServiceView } from '../../speaker-api/index.ts'
 import { controllerTrouble, explainAddresses } from './allocation.ts'
 import { type Announcers, announcersByStatus, announcersOf, isHidden, reportedNodes } from './announcers.ts'
 import { withAssumedFields } from './assumed-fields.ts'
@@ -22,15 +23,7 @@ import { assumptionsOf } from './assumptions.ts'
 import type { Cluster } from './cluster.ts'
 import { type Members, membersOf, withMissingSpeakers } from './members.ts'
 import { lbClassOf } from './processes.ts'
-import {
-  type Answers,
-  NOT_ASKED,
-  type ServiceView,
-  type WithSource,
-  withUnansweredNotes,
-  withVerdicts,
-  withViews,
-} from './speakers.ts'
+import { type Answers, NOT_ASKED, type WithSource, withUnansweredNotes, withVerdicts, withViews } from './speakers.ts'
 
 export interface ExplainOptions {
   readonly hash: Hash

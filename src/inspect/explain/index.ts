@@ -16,8 +16,6 @@ export {
   type Answers,
   hasRouter,
   NOT_ASKED,
-  type ServiceView,
-  type SessionView,
   type Silent,
   type WithSource,
   withViews,

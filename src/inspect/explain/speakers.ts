@@ -1,11 +1,8 @@
 /** Uses the answers of running speakers. Their decisions take precedence over calculated ones, and their view helps with the others. */
 
-import type { SpeakerVerdict } from '../../control/speaker/announce/index.ts'
-import type { ServiceView } from '../../control/speaker/service-view.ts'
 import type { BgpNodeExplanation, ClusterState } from '../../core/announcement/index.ts'
 import type { Reason } from '../../core/reason.ts'
-
-export type { ServiceView, SessionView } from '../../control/speaker/service-view.ts'
+import type { ServiceView, SpeakerVerdict } from '../../speaker-api/index.ts'
 
 export interface Answers {
   /** Sorted by node name. */

@@ -1,7 +1,6 @@
 /** The cluster at one moment: which node should announce a Service by layer 2, and which nodes do. */
+
 import { parseConfig, parseService } from '../../api/index.ts'
-import type { SpeakerView } from '../../control/speaker/announce/index.ts'
-import type { NeighborState } from '../../control/speaker/bgp/index.ts'
 import {
   type Admitted,
   admit,
@@ -12,6 +11,7 @@ import {
 import type { Problem } from '../../core/config/index.ts'
 import type { Reason } from '../../core/reason.ts'
 import { handlesClass } from '../../core/service.ts'
+import type { NeighborState, SpeakerView } from '../../speaker-api/index.ts'
 import { type Cluster, clusterStateOf, type ExplainOptions, type Silent, withViews } from '../explain/index.ts'
 
 /** A speaker's answer. */

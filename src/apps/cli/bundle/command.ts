@@ -16,10 +16,10 @@ import {
   redactText,
   withoutSecrets,
 } from '../../../inspect/bundle/index.ts'
-import { type Diagnosis, diagnoseService } from '../../../inspect/diagnose/index.ts'
+import { type Diagnosis, diagnoseService, podEndpoints, probePath } from '../../../inspect/diagnose/index.ts'
 import { podsOf } from '../../../inspect/explain/index.ts'
 import { KubeError } from '../../../ports/index.ts'
-import { STATE_PATH } from '../../speaker/state.ts'
+import { STATE_PATH } from '../../../speaker-api/index.ts'
 import { type Command, EXIT, type Flags, type Given, UsageError } from '../command.ts'
 import { DECISION_FLAGS, decisionOptions } from '../decision-flags.ts'
 import { diagnosisJson } from '../diagnose/text.ts'
@@ -28,12 +28,10 @@ import { Failed } from '../failure.ts'
 import { gatherFacts } from '../gather.ts'
 import { installationIn } from '../installation.ts'
 import { openCluster } from '../live.ts'
-import { podEndpoints } from '../pod-endpoints.ts'
-import { probePath } from '../probes.ts'
 import { runCommand } from '../run-command.ts'
 import { subjectOf } from '../service-name.ts'
 import { CLUSTER, INSTALLATION, SPEAKERS } from '../shared-flags.ts'
-import { askEach, askForText } from '../speakers.ts'
+import { speakerClient } from '../speakers.ts'
 import { BUNDLE_FILE, type BundleFacts, writeBundle } from './file.ts'
 import { gatherLogs } from './logs.ts'
 import { gatherObjects } from './objects.ts'
@@ -103,11 +101,12 @@ async function collect(values: Values, since: number, most: number) {
   const { objects, unread } = await gatherObjects(new KubeClient(connection, random), namespace, key?.split('/')[0])
   const pods = ((objects.get('pods') ?? []) as PodResource[]).filter(({ metadata }) => metadata.namespace === namespace)
   const controllers = podsOf('controller', pods)
+  const speakers = speakerClient(access, values)
   const [logs, states, metrics, controllerMetrics, about, version] = await Promise.all([
     gatherLogs(connection, pods, since),
-    askForText(pods, access, values, STATE_PATH, text => text),
-    askForText(pods, access, values, '/metrics', text => text),
-    askEach(controllers, access, values, '/metrics', text => text),
+    speakers.texts(pods, STATE_PATH),
+    speakers.texts(pods, '/metrics'),
+    speakers.askEach(controllers, '/metrics', text => text),
     key === undefined ? undefined : diagnose(values, key, namespace),
     connection.request({ method: 'GET', path: '/version' }),
   ])
@@ -169,8 +168,7 @@ function anonymous(files: ReadonlyMap<string, string>, objects: readonly KubeObj
 async function diagnose(values: Values, key: string, namespace: string) {
   const { live, cluster, answers } = await gatherFacts(values, key, namespace)
   const probes = await probePath(key, undefined, answers, {
-    access: live!.access,
-    values,
+    speakers: speakerClient(live!.access, values),
     pods: cluster.pods ?? [],
     nodes: cluster.snapshot.nodes,
     endpoints: await podEndpoints(key, cluster, live!.kube),

@@ -2,18 +2,23 @@
 
 import { ANY_ENDPOINT } from '../../../control/speaker/probe/index.ts'
 import { parseAddress } from '../../../core/ip/index.ts'
-import { type Diagnosis, diagnoseService, type Gathered } from '../../../inspect/diagnose/index.ts'
+import {
+  type Diagnosis,
+  diagnoseService,
+  type Gathered,
+  podEndpoints,
+  probePath,
+} from '../../../inspect/diagnose/index.ts'
 import { controllerTrouble } from '../../../inspect/explain/index.ts'
 import { type Command, EXIT, type Flags, type Given, UsageError } from '../command.ts'
 import { DECISION_FLAGS, decisionOptions } from '../decision-flags.ts'
 import { secondsOf } from '../duration.ts'
 import { Failed } from '../failure.ts'
 import { type Facts, gatherFacts } from '../gather.ts'
-import { podEndpoints } from '../pod-endpoints.ts'
-import { probePath } from '../probes.ts'
 import { runCommand } from '../run-command.ts'
 import { subjectOf } from '../service-name.ts'
 import { CLUSTER, FILES, INSTALLATION, OUTPUT, SPEAKERS } from '../shared-flags.ts'
+import { speakerClient } from '../speakers.ts'
 import { webhookTroubleIn } from '../webhook-check.ts'
 import { diagnosisJson, diagnosisText } from './text.ts'
 import { TOPICS } from './topics.ts'
@@ -110,7 +115,12 @@ async function runTests(
   values: Values,
 ): Promise<Pick<Gathered, 'cluster' | 'probes'>> {
   const endpoints = values['any-endpoint'] ? [ANY_ENDPOINT] : await podEndpoints(key, cluster, kube)
-  const asking = { access, values, endpoints, pods: cluster.pods ?? [], nodes: cluster.snapshot.nodes }
+  const asking = {
+    speakers: speakerClient(access, values),
+    endpoints,
+    pods: cluster.pods ?? [],
+    nodes: cluster.snapshot.nodes,
+  }
   const [probes, webhookTrouble] = await Promise.all([
     probePath(key, values.client, answers, asking),
     controllerTrouble(cluster) === undefined ? webhookTroubleIn(access, namespace) : undefined,

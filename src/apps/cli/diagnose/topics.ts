@@ -1,20 +1,16 @@
 /** `metallbctl diagnose node|peer|config`: asks the cluster and the speakers that the question is about. */
-import type { Access } from '../../../adapters/kube/index.ts'
-import type { PodResource } from '../../../api/index.ts'
+
 import { type Diagnosis, diagnoseConfig, diagnoseNode, diagnosePeer } from '../../../inspect/diagnose/index.ts'
 import type { Cluster } from '../../../inspect/explain/index.ts'
+import type { SpeakerClient } from '../../../inspect/source/speakers.ts'
 import { KubeError } from '../../../ports/index.ts'
-import type { SpeakerState } from '../../speaker/state.ts'
 import { UsageError } from '../command.ts'
 import { Failed } from '../failure.ts'
 import { installationIn } from '../installation.ts'
 import { openCluster, readPermitted } from '../live.ts'
-import { readNodeFacts } from '../probes.ts'
-import { readSpeakerState } from '../speaker-answers.ts'
-import type { SpeakerTrust } from '../speaker-request.ts'
-import { askSpeakers, type SpeakerAnswer } from '../speakers.ts'
+import { type SpeakerFlags, speakerClient } from '../speakers.ts'
 
-export interface TopicValues extends SpeakerTrust {
+export interface TopicValues extends SpeakerFlags {
   readonly kubeconfig?: string
   readonly context?: string
   readonly namespace?: string
@@ -24,7 +20,7 @@ export interface TopicValues extends SpeakerTrust {
 
 interface Installation {
   readonly cluster: Cluster
-  readonly access: Access
+  readonly speakers: SpeakerClient
   readonly values: TopicValues
 }
 
@@ -45,14 +41,7 @@ function named(topic: string, name: string | undefined): string {
 async function open(values: TopicValues): Promise<Installation> {
   const { access, kube } = await openCluster(values)
   const namespace = await installationIn(values['metallb-namespace'] ?? values.namespace, kube)
-  return { access, values, cluster: await readPermitted(kube, namespace, namespace) }
-}
-
-function ask(
-  { access, values }: Installation,
-  pods: readonly PodResource[] = [],
-): Promise<SpeakerAnswer<SpeakerState>[]> {
-  return askSpeakers(pods, access, values, readSpeakerState)
+  return { speakers: speakerClient(access, values), values, cluster: await readPermitted(kube, namespace, namespace) }
 }
 
 async function aboutNode(name: string, installation: Installation): Promise<Diagnosis> {
@@ -61,9 +50,9 @@ async function aboutNode(name: string, installation: Installation): Promise<Diag
   if (cluster.snapshot.nodes !== undefined && !known.includes(name))
     throw new Failed(`there is no node ${name}; there are: ${known.join(', ')}`)
   const pods = (cluster.pods ?? []).filter(({ spec }) => spec?.nodeName === name)
-  const [state] = await ask(installation, pods)
+  const [state] = await installation.speakers.states(pods)
   const isSilent = state === undefined || state.state instanceof KubeError
-  const [facts] = isSilent || values.passive ? [] : await readNodeFacts({ ...installation, pods })
+  const [facts] = isSilent || values.passive ? [] : await installation.speakers.nodeFacts(pods)
   return diagnoseNode({ name, cluster, ...(state && { state: state.state }), ...(facts && { facts: facts.state }) })
 }
 
@@ -72,7 +61,7 @@ async function aboutPeer(name: string, installation: Installation): Promise<Diag
   const known = (cluster.snapshot.peers ?? []).map(({ metadata }) => metadata.name)
   if (cluster.snapshot.peers !== undefined && !known.includes(name))
     throw new Failed(`there is no BGPPeer ${name}; there are: ${known.join(', ') || 'none'}`)
-  const nodes = (await ask(installation, cluster.pods)).map(({ node, state }) => ({
+  const nodes = (await installation.speakers.states(cluster.pods ?? [])).map(({ node, state }) => ({
     node,
     neighbors: state instanceof KubeError ? state : state.bgp.neighbors,
   }))
@@ -81,7 +70,7 @@ async function aboutPeer(name: string, installation: Installation): Promise<Diag
 
 async function aboutConfig(installation: Installation): Promise<Diagnosis> {
   const { cluster } = installation
-  const speakers = (await ask(installation, cluster.pods)).map(({ node, state }) => ({
+  const speakers = (await installation.speakers.states(cluster.pods ?? [])).map(({ node, state }) => ({
     node,
     status: state instanceof KubeError ? state : state.configuration,
   }))

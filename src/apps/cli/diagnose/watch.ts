@@ -1,4 +1,5 @@
 /** `metallbctl diagnose service NS/NAME --watch`: prints what changes, and a summary at the end. */
+
 import { setTimeout as pause } from 'node:timers/promises'
 import { endpointSlices, type PodResource, pods, SERVICE_NAME_LABEL, services } from '../../../api/index.ts'
 import {
@@ -9,9 +10,10 @@ import {
   summaryOfChanges,
 } from '../../../inspect/diagnose/index.ts'
 import { type KubeApi, KubeError } from '../../../ports/index.ts'
-import { askAbout, type Sources } from '../gather.ts'
+import type { Sources } from '../gather.ts'
 import { installationIn } from '../installation.ts'
 import { openCluster } from '../live.ts'
+import { speakerClient } from '../speakers.ts'
 
 const EVERY_MS = 1000
 
@@ -23,6 +25,7 @@ export async function watchService(
   signal: AbortSignal,
 ): Promise<number> {
   const { access, kube } = await openCluster(values)
+  const speakers = speakerClient(access, values)
   const within = await installationIn(installation, kube)
   const [namespace, name] = key.split('/') as [string, string]
   const look = async (): Promise<Observation> => {
@@ -35,7 +38,7 @@ export async function watchService(
       service,
       endpointSlices: slices,
       pods: found,
-      answers: await askAbout(key, found, access, values),
+      answers: await speakers.aboutService(key, found),
     })
   }
   const print = (text: string) => process.stdout.write(`${new Date().toISOString().slice(11, 19)}  ${text}\n`)

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import type { ServiceView } from '../../../inspect/explain/index.ts'
+import type { ServiceView } from '../../../speaker-api/index.ts'
 import { explanationText } from './text.ts'
 
 const REASON = { code: 'owner', message: 'first of 2' }

@@ -10,10 +10,10 @@ import {
   type Explained,
   type Explanation,
   hasRouter,
-  type ServiceView,
   type StaleProcess,
   type WithSource,
 } from '../../../inspect/explain/index.ts'
+import type { ServiceView } from '../../../speaker-api/index.ts'
 
 export function explanationText(explanation: Explanation, key: string): string {
   switch (explanation.kind) {

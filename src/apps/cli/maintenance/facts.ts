@@ -1,12 +1,11 @@
 /** Reads what `drain`, `undrain` and `move` need. The number of requests does not depend on the number of Services. */
+
 import type { Access, KubeClient } from '../../../adapters/kube/index.ts'
 import type { Facts } from '../../../inspect/maintenance/index.ts'
+import { silentAmong } from '../../../inspect/source/speakers.ts'
 import { KubeError } from '../../../ports/index.ts'
-import { silentAmong } from '../gather.ts'
 import { readPermitted } from '../live.ts'
-import { readSpeakerState } from '../speaker-answers.ts'
-import type { SpeakerTrust } from '../speaker-request.ts'
-import { askForText, askSpeakers } from '../speakers.ts'
+import { type SpeakerFlags, speakerClient } from '../speakers.ts'
 
 /** So that a node that is down does not delay every round by 10 s. */
 const GRACE_MS = 2000
@@ -23,14 +22,11 @@ export interface Installation {
 }
 
 /** @throws KubeError, CredentialsError */
-export async function readFacts({ access, kube, namespace }: Installation, trust: SpeakerTrust): Promise<Facts> {
+export async function readFacts({ access, kube, namespace }: Installation, trust: SpeakerFlags): Promise<Facts> {
   const cluster = await readPermitted(kube, namespace, namespace)
   const { pods = [], unread = [] } = cluster
-  const values = { ...trust, graceMs: GRACE_MS }
-  const [states, metrics] = await Promise.all([
-    askSpeakers(pods, access, values, readSpeakerState),
-    askForText(pods, access, values, '/metrics', layer2ServicesIn),
-  ])
+  const client = speakerClient(access, { ...trust, graceMs: GRACE_MS })
+  const [states, metrics] = await Promise.all([client.states(pods), client.ask(pods, '/metrics', layer2ServicesIn)])
   const announced = new Map(metrics.flatMap(({ node, state }) => (state instanceof KubeError ? [] : [[node, state]])))
   const optional = announced.size > 0 ? [...FOR_ASKING, STATUSES] : FOR_ASKING
   const needed = unread.filter(kind => !optional.includes(kind))

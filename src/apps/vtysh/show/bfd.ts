@@ -1,9 +1,8 @@
 /** Prints the BFD sessions of a speaker like FRR's `show bfd peers`. */
 
 import { style } from '../../../adapters/system/terminal.ts'
-import type { BfdState, NeighborState } from '../../../control/speaker/bgp/index.ts'
 import { describeDiagnostic } from '../../../protocols/bfd/index.ts'
-import type { SpeakerSessions } from '../../speaker/state.ts'
+import type { BfdState, NeighborState, SpeakerSessions } from '../../../speaker-api/index.ts'
 
 export function bfdText({ node, bgp }: SpeakerSessions): string {
   const title = style(`Node ${node}`, 'bold')

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import type { NeighborState } from '../../../control/speaker/bgp/index.ts'
+import type { NeighborState } from '../../../speaker-api/index.ts'
 import { bfdText } from './bfd.ts'
 import { duration, neighborText, routesText, summaryText } from './bgp.ts'
 import { runningText } from './running.ts'
@@ -25,7 +25,7 @@ const up: NeighborState = {
   sent: counts,
   received: counts,
   prefixesWanted: 2,
-  prefixesTold: 1,
+  prefixesSent: 1,
   prefixesReceived: 7,
   bfd: {
     profile: { name: 'fast', receiveIntervalMs: 50, detectMultiplier: 3, echoMode: false, passiveMode: false },
@@ -53,7 +53,7 @@ const never: NeighborState = {
   name: 'tor-b',
   address: '192.0.2.2',
   state: 'open sent',
-  prefixesTold: 0,
+  prefixesSent: 0,
   port: 1179,
   vrf: 'red',
   config: {

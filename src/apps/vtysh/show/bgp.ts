@@ -1,8 +1,8 @@
 /** Prints the BGP sessions and routes of a speaker as routers do. */
 
 import { style, table } from '../../../adapters/system/terminal.ts'
-import { type NeighborState, stateWord } from '../../../control/speaker/bgp/index.ts'
-import type { SpeakerSessions } from '../../speaker/state.ts'
+import { stateWord } from '../../../control/speaker/bgp/index.ts'
+import type { NeighborState, SpeakerSessions } from '../../../speaker-api/index.ts'
 
 const REPORTED = 'those that frr-k8s reports: it asks FRR every 2 minutes, and after changes of its configuration'
 
@@ -19,13 +19,13 @@ function summaryRow(one: NeighborState): string[] {
   const up = one.state === 'established'
   if (one.by !== undefined) {
     const state = up ? '-' : stateWord(one.state)
-    return [one.address, '4', String(one.remoteAs), '-', '-', '-', state, String(one.prefixesTold), one.name]
+    return [one.address, '4', String(one.remoteAs), '-', '-', '-', state, String(one.prefixesSent), one.name]
   }
   return [
     ...[one.address, '4', String(one.remoteAs), messages(one.received), messages(one.sent)],
     up ? duration(one.upMs ?? 0) : one.lastClose === undefined ? 'never' : duration(one.lastClose.agoMs),
     up ? String(one.prefixesReceived) : stateWord(one.state),
-    ...[String(one.prefixesTold), one.name],
+    ...[String(one.prefixesSent), one.name],
   ]
 }
 
@@ -44,7 +44,7 @@ export function neighborText(one: NeighborState, node: string): string {
     ...(one.families ? [`  Address families: ${one.families.join(', ')}`] : []),
     ...(one.addPath ? [`  Add-path: ${addPathText(one.addPath, one.config.maxPaths)}`] : []),
     ...(one.by === undefined ? statistics(one) : [`  State and BFD are ${REPORTED}`]),
-    `  Prefixes: ${one.prefixesTold} sent of ${one.prefixesWanted}${one.by === undefined ? `, ${one.prefixesReceived} received (not used)` : ''}`,
+    `  Prefixes: ${one.prefixesSent} sent of ${one.prefixesWanted}${one.by === undefined ? `, ${one.prefixesReceived} received (not used)` : ''}`,
     ...one.routes.flatMap(({ prefix, notSent }) => (notSent ? [`    ${prefix} is not sent: ${notSent}`] : [])),
     ...(one.by === undefined ? history(one) : []),
   ]
@@ -52,7 +52,7 @@ export function neighborText(one: NeighborState, node: string): string {
 }
 
 function statistics({ sent, received }: NeighborState): string[] {
-  const rows = kinds(sent).map(kind => [stateWord(kind), String(sent[kind]), String(received[kind])])
+  const rows = Object.keys(sent).map(kind => [stateWord(kind), String(sent[kind]), String(received[kind])])
   return ['  Message statistics:', table([['', 'Sent', 'Rcvd'], ...rows], '    ')]
 }
 
@@ -92,8 +92,4 @@ export function duration(ms: number): string {
   ]
   if (days > 0) return `${days}d${two(hours)}h${two(minutes)}m`
   return `${two(hours)}:${two(minutes)}:${two(seconds % 60)}`
-}
-
-function kinds(counts: NeighborState['sent']): (keyof NeighborState['sent'])[] {
-  return Object.keys(counts) as (keyof NeighborState['sent'])[]
 }

@@ -1,6 +1,5 @@
 /** Prints the sessions of a speaker as an FRR configuration, to compare it with the configuration of the router. */
-import type { NeighborConfig, NeighborState, RouteState } from '../../../control/speaker/bgp/index.ts'
-import type { SpeakerSessions } from '../../speaker/state.ts'
+import type { NeighborConfig, NeighborState, RouteState, SpeakerSessions } from '../../../speaker-api/index.ts'
 
 export function runningText({ node, bgp }: SpeakerSessions): string {
   const routers = groupBy(bgp.neighbors, ({ vrf = '', config: { myAsn } }) => `${myAsn}${vrf && ` vrf ${vrf}`}`)

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import type { NeighborState } from '../../../control/speaker/bgp/index.ts'
+import type { NeighborState } from '../../../speaker-api/index.ts'
 import { neighborText } from './bgp.ts'
 import { knownNeighbors, ofNeighbor, viewJson, viewNamed, viewText } from './views.ts'
 
@@ -8,7 +8,7 @@ const counts = { open: 1, update: 2, notification: 0, keepalive: 30, 'route refr
 const never: NeighborState = {
   ...{ name: 'tor-b', address: '192.0.2.2', port: 179, localAsn: 64500, remoteAs: 64501, state: 'idle' },
   ...{ establishedCount: 0, sent: counts, received: counts },
-  ...{ prefixesWanted: 2, prefixesTold: 0, prefixesReceived: 0, routes: [] },
+  ...{ prefixesWanted: 2, prefixesSent: 0, prefixesReceived: 0, routes: [] },
   config: {
     ...{ myAsn: 64500, remoteAs: 64501, families: ['ipv4'] },
     ...{ passive: false, ebgpMultiHop: false, gracefulRestart: false },
@@ -16,7 +16,7 @@ const never: NeighborState = {
 }
 const up: NeighborState = {
   ...never,
-  ...{ name: 'tor-a', address: '192.0.2.1', state: 'established', prefixesTold: 1 },
+  ...{ name: 'tor-a', address: '192.0.2.1', state: 'established', prefixesSent: 1 },
   bfd: { profile: { name: 'fast', echoMode: false, passiveMode: false }, state: 'up' },
   routes: [
     { prefix: '203.0.113.7/32', communities: [] },
@@ -60,8 +60,8 @@ test('JSON has the fields of the view for each neighbor', () => {
   assert.deepEqual(shown('ipv4')[0], { ...who, routes: [up.routes[0]] })
   assert.deepEqual(shown('bfd'), [{ ...who, bfd: up.bfd }])
   assert.deepEqual(shown('running-config')[0], { ...who, config: up.config, routes: up.routes })
-  const [{ state: how, prefixesTold, routes, config }] = shown('summary')
-  assert.deepEqual([how, prefixesTold, routes, config], ['established', 1, undefined, undefined])
+  const [{ state: how, prefixesSent, routes, config }] = shown('summary')
+  assert.deepEqual([how, prefixesSent, routes, config], ['established', 1, undefined, undefined])
 })
 
 test('a neighbor is found by any form of its address, or by its BGPPeer', () => {

@@ -1,7 +1,7 @@
 /** The views of `metallbctl show bgp`, as text and as JSON. */
-import type { NeighborState } from '../../../control/speaker/bgp/index.ts'
+
 import { parseAddress, sameAddress } from '../../../core/ip/index.ts'
-import type { SpeakerSessions } from '../../speaker/state.ts'
+import type { NeighborState, SpeakerSessions } from '../../../speaker-api/index.ts'
 import { bfdText } from './bfd.ts'
 import { neighborText, routesText, summaryText } from './bgp.ts'
 import { runningText } from './running.ts'

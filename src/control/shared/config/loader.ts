@@ -1,9 +1,11 @@
 /** Applies the cluster's configuration as long as it is valid. */
+
 import type { ConfigSnapshot, ConfigurationStateResource, ParseOptions } from '../../../api/index.ts'
 import { type Config, formatProblem, type Problem, sameConfig } from '../../../core/config/index.ts'
 import { objectKey } from '../../../core/object.ts'
 import { formatTimestamp } from '../../../core/timestamp.ts'
 import type { Clock, Informer, KubeApi, Logger, Metrics, Task } from '../../../ports/index.ts'
+import type { ConfigStatus } from '../../../speaker-api/index.ts'
 import { Alarm } from '../alarm.ts'
 import { WorkQueue } from '../queue.ts'
 import type { SyncResult } from '../sync.ts'
@@ -13,7 +15,7 @@ import { type ClientMetrics, clientMetrics, type OutcomeTimes, outcomeTimes } fr
 import { parseValidParts, type ValidParts } from './parts.ts'
 import { type ConfigSources, changeMatters, snapshotOf, sourcesOf } from './sources.ts'
 import { StateReporter } from './state.ts'
-import { type ConfigStatus, differences, type Generations, generationsOf, partlyNew } from './status.ts'
+import { differences, type Generations, generationsOf, partlyNew } from './status.ts'
 
 export interface ConfigLoaderOptions {
   readonly kube: KubeApi

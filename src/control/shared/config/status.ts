@@ -3,15 +3,6 @@ import type { ConfigSnapshot } from '../../../api/index.ts'
 import type { KubeObject } from '../../../core/object.ts'
 import { objectKey } from '../../../core/object.ts'
 
-export interface ConfigStatus {
-  /** When the configuration in force was applied, in RFC 3339. Absent if there is none. */
-  readonly since?: string
-  /** Why the newest configuration is not in force. Absent if it is. */
-  readonly refused?: string
-  /** MetalLB objects that differ between the configuration in force and the cluster, e.g. `IPAddressPool blue changed`, sorted. */
-  readonly differs: readonly string[]
-}
-
 /** The generation of each MetalLB object, by kind and name. Nodes and namespaces are not included. */
 export type Generations = ReadonlyMap<string, string>
 

@@ -11,6 +11,7 @@ import type { Hash } from '../../../core/election/index.ts'
 import type { Reason } from '../../../core/reason.ts'
 import { handlesClass } from '../../../core/service.ts'
 import type { Change, Clock, Counter, Informer, Logger, Membership, Task } from '../../../ports/index.ts'
+import type { SpeakerVerdict, SpeakerView } from '../../../speaker-api/index.ts'
 import { clientMetrics } from '../../shared/config/index.ts'
 import { WorkQueue } from '../../shared/queue.ts'
 import type { SyncResult } from '../../shared/sync.ts'
@@ -22,7 +23,7 @@ import type { AnnouncePlanner, AnnounceProtocol } from './protocol.ts'
 import { RecentChanges } from './recent-changes.ts'
 import { Report, type ReportOptions } from './report.ts'
 import { ServiceIndex } from './service-index.ts'
-import { type SpeakerVerdict, type SpeakerView, speakerView, verdictOf } from './view.ts'
+import { speakerView, verdictOf } from './view.ts'
 
 export interface SpeakerOptions extends ReportOptions {
   readonly services: Informer<ServiceResource>

@@ -1,46 +1,18 @@
 /** The state and the decisions of a speaker as JSON values, for `metallbctl explain`. */
+
 import {
   type AnnouncementOptions,
   type BgpNodeExplanation,
   type ClusterState,
   explainBgp,
   explainLayer2,
-  type Minority,
   type NodeExplanation,
-  type NodeReport,
 } from '../../../core/announcement/index.ts'
 import type { Reason } from '../../../core/reason.ts'
 import type { Service } from '../../../core/service.ts'
 import type { Membership } from '../../../ports/index.ts'
+import type { SpeakerVerdict, SpeakerView } from '../../../speaker-api/index.ts'
 import type { Announcements } from './announcements.ts'
-
-/** What the API server does not know. */
-export interface SpeakerView {
-  /** Flags that change decisions. */
-  readonly options: AnnouncementOptions
-  /** Why it decides nothing yet; absent if it does. */
-  readonly waiting?: string
-  /** Nodes whose speaker runs; absent if membership is off and every Node counts. */
-  readonly members?: readonly string[]
-  /** Members in hold-down. */
-  readonly held: readonly string[]
-  /** Present if it sees too few speakers to announce by layer 2. */
-  readonly minority?: Minority
-  /** Usable interfaces that members publish. */
-  readonly interfaces: Readonly<Record<string, readonly string[]>>
-  /** What members say about their nodes. Absent in earlier releases. */
-  readonly reports?: Readonly<Record<string, NodeReport>>
-  /** Present if its own node fails kube-proxy's health check. */
-  readonly notForwarding?: Reason
-}
-
-/** What the node decides for one Service, and what it announces. */
-export interface SpeakerVerdict {
-  readonly layer2: NodeExplanation
-  readonly bgp: BgpNodeExplanation
-  /** Addresses announced now. */
-  readonly announced: Readonly<Record<'bgp' | 'layer2', readonly string[]>>
-}
 
 export function speakerView(
   membership: Membership,

@@ -1,9 +1,9 @@
 /** Sends routes to routers: the sessions of this process, or a routing daemon that the speaker configures. */
+
 import type { BgpConfig } from '../../../core/config/index.ts'
 import type { Prefix } from '../../../core/ip/index.ts'
 import type { Route } from '../../../protocols/bgp/index.ts'
-import type { SessionView } from '../service-view.ts'
-import type { NeighborState } from './state.ts'
+import type { NeighborState, SessionView } from '../../../speaker-api/index.ts'
 
 /** The sessions to have. `extras` are for FRR only. */
 export type Peers = Pick<BgpConfig, 'peers' | 'bfdProfiles'> & Partial<Pick<BgpConfig, 'extras'>>

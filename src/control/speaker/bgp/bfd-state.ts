@@ -1,7 +1,9 @@
 /** The state of a peer's BFD session as a JSON value, for `metallbctl show bgp bfd`. */
+
 import type { BfdProfile } from '../../../core/config/index.ts'
 import { formatAddress } from '../../../core/ip/index.ts'
 import type { LivenessState, LivenessStatus, LivenessTarget } from '../../../ports/index.ts'
+import type { BfdState } from '../../../speaker-api/index.ts'
 
 /** What the BGP session knows about its BFD session. */
 export interface WatchedPeer {
@@ -9,32 +11,6 @@ export interface WatchedPeer {
   readonly state: LivenessState
   /** Absent if this process runs no BFD. */
   readonly target?: LivenessTarget
-}
-
-type SessionFacts = Pick<
-  LivenessStatus,
-  | 'multihop'
-  | 'remoteState'
-  | 'diagnostic'
-  | 'remoteDiagnostic'
-  | 'discriminator'
-  | 'remoteDiscriminator'
-  | 'transmitIntervalMs'
-  | 'detectionTimeMs'
-  | 'echoIntervalMs'
-  | 'controlInput'
-  | 'controlOutput'
-  | 'echoInput'
-  | 'echoOutput'
-  | 'upEvents'
-  | 'downEvents'
->
-
-export interface BfdState {
-  readonly profile: BfdProfile
-  readonly state: LivenessState
-  /** Absent before the session has begun. Times in milliseconds, diagnostics as in RFC 5880 section 4.1. */
-  readonly session?: SessionFacts
 }
 
 export function bfdState(watched: WatchedPeer | undefined, sessions: readonly LivenessStatus[]): BfdState | undefined {
@@ -50,7 +26,7 @@ function isFor(session: LivenessTarget, target: LivenessTarget): boolean {
   return text(session) === text(target)
 }
 
-function factsOf(status: LivenessStatus): SessionFacts {
+function factsOf(status: LivenessStatus): BfdState['session'] {
   const { peer: _peer, local: _local, interface: _device, profile: _profile, state: _state, ...facts } = status
   return facts
 }

@@ -1,17 +1,17 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { parsePrefix } from '../../../core/ip/index.ts'
+import type { NeighborState } from '../../../speaker-api/index.ts'
 import { FakeClock } from '../../../testing/fake-clock.ts'
 import { FakeLog } from '../../../testing/fake-log.ts'
 import { FirstRoutes, type SeparateDaemon } from './first-routes.ts'
-import type { NeighborState } from './state.ts'
 
 const ROUTE = { prefix: parsePrefix('192.0.2.1/32')!, attributes: { communities: [] } }
 const TIMEOUT_MS = 60_000
 
 async function started({ routes = [ROUTE], daemon }: { routes?: (typeof ROUTE)[]; daemon?: SeparateDaemon } = {}) {
   const clock = new FakeClock()
-  const session = { name: 'tor', state: 'active', prefixesTold: 0, routes: routes.map(() => ({})) }
+  const session = { name: 'tor', state: 'active', prefixesSent: 0, routes: routes.map(() => ({})) }
   const task = new FirstRoutes({
     timeoutMs: TIMEOUT_MS,
     routes: { routeFor: () => undefined, routesFor: () => routes },
@@ -32,7 +32,7 @@ test('a speaker is ready a second after its routes are sent, and stays so when t
   session.state = 'established'
   clock.advance(5000)
   assert.equal(task.ready(), 'waiting to send the routes to tor')
-  session.prefixesTold = 1
+  session.prefixesSent = 1
   clock.advance(1000)
   assert.equal(task.ready(), 'waiting for the peers to install the routes')
   clock.advance(1000)

@@ -2,11 +2,12 @@
  * Keeps a speaker that has just started unready until its peers have its routes, so that a rollout does not take the next node
  * before. Once ready it stays so: a session that drops later is no reason to replace the Pod.
  */
+
 import type { Prefix } from '../../../core/ip/index.ts'
 import type { Clock, Logger, Task } from '../../../ports/index.ts'
+import type { NeighborState } from '../../../speaker-api/index.ts'
 import { Alarm } from '../../shared/alarm.ts'
 import type { BgpBackend, Routes } from './backend.ts'
-import type { NeighborState } from './state.ts'
 
 /** A routing daemon that starts independently of the speaker's Pod. */
 export interface SeparateDaemon {
@@ -101,6 +102,6 @@ export class FirstRoutes implements Task {
   }
 }
 
-function hasSent({ state, routes, prefixesTold }: NeighborState): boolean {
-  return state === 'established' && prefixesTold >= routes.filter(({ notSent }) => notSent === undefined).length
+function hasSent({ state, routes, prefixesSent }: NeighborState): boolean {
+  return state === 'established' && prefixesSent >= routes.filter(({ notSent }) => notSent === undefined).length
 }

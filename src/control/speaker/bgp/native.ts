@@ -1,9 +1,10 @@
 /** The sessions of this process with BGPPeers. */
+
 import type { BfdProfile, Peer } from '../../../core/config/index.ts'
 import { formatAddress, type Prefix, parsePrefix } from '../../../core/ip/index.ts'
 import { Listeners } from '../../../core/listeners.ts'
 import type { Route, StopReason } from '../../../protocols/bgp/index.ts'
-import type { SessionView } from '../service-view.ts'
+import type { NeighborState, SessionView } from '../../../speaker-api/index.ts'
 import type { BgpBackend, Peers, Routes } from './backend.ts'
 import { withGracefulShutdown } from './graceful-shutdown.ts'
 import { Listener } from './listener.ts'
@@ -13,7 +14,7 @@ import type { PeerContext } from './peer-context.ts'
 import { PeerSession } from './peer-session.ts'
 import type { SeenSession } from './session-states.ts'
 import { interfaceNameOf, passwordProblem, peerText } from './settings.ts'
-import { missingState, type NeighborState, neighborState } from './state.ts'
+import { missingState, neighborState } from './state.ts'
 
 /** Time for the last messages to be sent before the process ends. */
 const LAST_NOTIFICATION_MS = 200

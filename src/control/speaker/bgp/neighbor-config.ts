@@ -1,31 +1,9 @@
 /** The configured settings of a session as a JSON value, for `metallbctl show bgp running-config`. Contains no secrets. */
-import type { BgpRole, Peer } from '../../../core/config/index.ts'
-import { type Family, formatAddress } from '../../../core/ip/index.ts'
-import { familiesOf } from './settings.ts'
 
-export interface NeighborConfig {
-  readonly myAsn: number
-  readonly localAsn?: number
-  readonly remoteAs: number | 'internal' | 'external'
-  readonly families: readonly Family[]
-  /** Set for unnumbered peers. */
-  readonly interface?: string
-  readonly sourceAddress?: string
-  readonly routerId?: string
-  readonly holdMs?: number
-  readonly keepaliveMs?: number
-  readonly connectMs?: number
-  /** The kind of signature, never the key. */
-  readonly signed?: 'md5' | 'tcp-ao'
-  readonly passive: boolean
-  readonly role?: BgpRole
-  readonly ebgpMultiHop: boolean
-  readonly ttlSecurityHops?: number
-  readonly gracefulRestart: boolean
-  readonly longLivedStaleSeconds?: number
-  readonly maxPaths?: number
-  readonly bfdProfile?: string
-}
+import type { Peer } from '../../../core/config/index.ts'
+import { formatAddress } from '../../../core/ip/index.ts'
+import type { NeighborConfig } from '../../../speaker-api/index.ts'
+import { familiesOf } from './settings.ts'
 
 export function neighborConfig(peer: Peer): NeighborConfig {
   const { myAsn, localAsn, remoteAs, sourceAddress, routerId, holdMs, keepaliveMs, connectMs } = peer

@@ -4,11 +4,10 @@ import { type Announcement, type ClusterState, decideBgp } from '../../../core/a
 import type { Prefix } from '../../../core/ip/index.ts'
 import { Listeners } from '../../../core/listeners.ts'
 import type { Clock, Logger, Timer } from '../../../ports/index.ts'
+import type { NeighborState, SessionView } from '../../../speaker-api/index.ts'
 import type { AnnouncePlanner, AnnounceProtocol } from '../announce/index.ts'
-import type { SessionView } from '../service-view.ts'
 import type { BgpBackend, Peers } from './backend.ts'
 import { goesTo, type Rib } from './rib.ts'
-import type { NeighborState } from './state.ts'
 
 /** How often changed weights are sent: a rollout changes the number of endpoints many times in a row. */
 const REWEIGH_MS = 1000

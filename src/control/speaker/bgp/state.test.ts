@@ -16,7 +16,7 @@ test('the state contains the status and configuration of a session, but no secre
   assert.deepEqual([before?.bfd?.state, before?.bfd?.session], ['down', undefined])
   setup.untilEstablished()
   const [after] = setup.bgp.state()
-  assert.deepEqual([after?.state, after?.prefixesTold, after?.bfd?.profile.name], ['established', 1, 'fast'])
+  assert.deepEqual([after?.state, after?.prefixesSent, after?.bfd?.profile.name], ['established', 1, 'fast'])
   assert.deepEqual(after?.config, {
     ...{ myAsn: 64500, remoteAs: 64501, families: ['ipv4'], sourceAddress: '192.0.2.10', holdMs: 9000 },
     ...{ signed: 'md5', passive: false, ebgpMultiHop: false, gracefulRestart: false, ttlSecurityHops: 1 },

@@ -1,70 +1,14 @@
 /** The current state of the sessions as a JSON value, for `metallbctl show bgp`. Contains no secrets. */
+
 import { formatCommunity, type Peer } from '../../../core/config/index.ts'
 import { formatAddress, formatPrefix, type Prefix } from '../../../core/ip/index.ts'
 import type { LivenessStatus } from '../../../ports/index.ts'
-import { describeClose, type MessageCounts, type Route } from '../../../protocols/bgp/index.ts'
-import { type BfdState, bfdState } from './bfd-state.ts'
-import { type NeighborConfig, neighborConfig } from './neighbor-config.ts'
+import { describeClose, type Route } from '../../../protocols/bgp/index.ts'
+import type { NeighborState, RouteState } from '../../../speaker-api/index.ts'
+import { bfdState } from './bfd-state.ts'
+import { neighborConfig } from './neighbor-config.ts'
 import type { PeerSession } from './peer-session.ts'
 import { peerText } from './settings.ts'
-
-export interface RouteState {
-  readonly prefix: string
-  readonly localPref?: number
-  readonly med?: number
-  readonly prepend?: number
-  /** Bytes per second. */
-  readonly linkBandwidth?: number
-  /** The number of copies that the peer gets (RFC 7911), if more than one. */
-  readonly paths?: number
-  /** `A:B`, or `A:B:C`. */
-  readonly communities: readonly string[]
-  /** Why the route is not advertised. Absent if it is, or will be. */
-  readonly notSent?: string
-}
-
-export interface NeighborState {
-  /** The name of the BGPPeer. */
-  readonly name: string
-  readonly address: string
-  /** The address of an unnumbered peer, once it is found. */
-  readonly linkLocal?: string
-  readonly port: number
-  readonly vrf?: string
-  readonly localAsn: number
-  /** `internal` or `external` until the peer has sent its AS number. */
-  readonly remoteAs: number | 'internal' | 'external'
-  /** As in RFC 4271 section 8.2.2; or `unknown`, if frr-k8s has the session and does not report it. */
-  readonly state: string
-  /** Set while the session is established. */
-  readonly upMs?: number
-  readonly localAddress?: string
-  readonly peerRouterId?: string
-  readonly peerHostname?: string
-  readonly holdMs?: number
-  readonly keepaliveMs?: number
-  /** Negotiated with the peer. */
-  readonly families?: readonly string[]
-  /** Families whose routes have path identifiers (RFC 7911). Absent if we do not offer them. */
-  readonly addPath?: readonly string[]
-  /** What has the session, if not the speaker. Then counts and times are not known. */
-  readonly by?: 'frr-k8s'
-  readonly establishedCount: number
-  /** Why there is no session. */
-  readonly missing?: string
-  readonly lastClose?: { readonly reason: string; readonly agoMs: number }
-  /** Empty if not known, as `received`. */
-  readonly sent: Partial<MessageCounts>
-  readonly received: Partial<MessageCounts>
-  readonly prefixesWanted: number
-  readonly prefixesTold: number
-  readonly prefixesReceived: number
-  /** Absent if the peer has no BFD profile. */
-  readonly bfd?: BfdState
-  /** As configured. */
-  readonly config: NeighborConfig
-  readonly routes: readonly RouteState[]
-}
 
 /** `nowMs` is on the monotonic clock; `liveness` are the BFD sessions of the node. */
 export function neighborState(
@@ -102,7 +46,7 @@ export function neighborState(
     sent: status.sent,
     received: status.received,
     prefixesWanted: status.desired,
-    prefixesTold: status.advertised,
+    prefixesSent: status.advertised,
     prefixesReceived: status.prefixesReceived,
     ...(bfd && { bfd }),
     config: neighborConfig(peer),
@@ -127,7 +71,9 @@ export function missingState(peer: Peer, why?: string): NeighborState {
     ...(why !== undefined && { missing: why }),
     sent: counts,
     received: counts,
-    ...{ prefixesWanted: 0, prefixesTold: 0, prefixesReceived: 0 },
+    prefixesWanted: 0,
+    prefixesSent: 0,
+    prefixesReceived: 0,
     config: neighborConfig(peer),
     routes: [],
   }

@@ -318,7 +318,7 @@ test('the sessions that frr-k8s reports are shown and written as events', async 
   assert.deepEqual([view().state, view().why], ['unknown', 'frr-k8s has not reported the session'])
   await setup.report('Established')
   const [neighbor] = setup.bgp.state()
-  assert.deepEqual([view().state, neighbor?.by, neighbor?.prefixesTold], ['established', 'frr-k8s', 1])
+  assert.deepEqual([view().state, neighbor?.by, neighbor?.prefixesSent], ['established', 'frr-k8s', 1])
   await setup.report('OpenSent')
   assert.deepEqual([view().state, view().why], ['open sent', 'as frr-k8s reported within the last 2 minutes'])
   assert.deepEqual(

@@ -1,4 +1,5 @@
 /** BGP sessions in frr-k8s mode: the speaker writes an FRRConfiguration, and frr-k8s reports the states of the sessions. */
+
 import { type FRRConfigurationResource, frrConfigurations, type NodeResource } from '../../../api/index.ts'
 import type { Peer } from '../../../core/config/index.ts'
 import { formatPrefix, type Prefix, parsePrefix } from '../../../core/ip/index.ts'
@@ -14,11 +15,11 @@ import {
   type Logger,
   type Task,
 } from '../../../ports/index.ts'
+import type { NeighborState, SessionView } from '../../../speaker-api/index.ts'
 import {
   type BgpBackend,
   familiesOf,
   missingState,
-  type NeighborState,
   OTHER_FAMILY,
   type Peers,
   passwordProblem,
@@ -26,7 +27,6 @@ import {
   type Routes,
   routeState,
 } from '../bgp/index.ts'
-import type { SessionView } from '../service-view.ts'
 import type { FrrK8sReports } from './reports.ts'
 import { specOf } from './spec.ts'
 import { ConfigurationWriter, type Desired } from './writer.ts'
@@ -179,7 +179,7 @@ export class FrrK8sSessions implements BgpBackend, Task {
         ...{ state, by: 'frr-k8s', sent: {}, received: {}, routes },
         ...(bfd && profile && { bfd: { profile, state: bfd } }),
         prefixesWanted: routes.length,
-        prefixesTold: state === 'established' ? routes.filter(({ notSent }) => notSent === undefined).length : 0,
+        prefixesSent: state === 'established' ? routes.filter(({ notSent }) => notSent === undefined).length : 0,
       }
     })
     return states.sort((a, b) => (a.name < b.name ? -1 : 1))

@@ -1,7 +1,9 @@
 /** Converts FRR's session states to what `metallbctl show bgp` prints in every mode. */
+
 import type { Peer } from '../../../core/config/index.ts'
 import type { MessageCounts, Route } from '../../../protocols/bgp/index.ts'
-import { missingState, type NeighborState, OTHER_FAMILY, routeState, type SeenSession } from '../bgp/index.ts'
+import type { NeighborState } from '../../../speaker-api/index.ts'
+import { missingState, OTHER_FAMILY, routeState, type SeenSession } from '../bgp/index.ts'
 import { familiesOf, neighborName } from './neighbor.ts'
 import { type FrrBfdPeer, type FrrNeighbor, type FrrSessions, prefixCount } from './vtysh.ts'
 
@@ -61,7 +63,7 @@ export function neighborState(
     ...(lastResetDueTo && agoMs !== undefined && { lastClose: { reason: lastResetDueTo, agoMs } }),
     sent: messageCounts(messageStats, 'Sent'),
     received: messageCounts(messageStats, 'Recv'),
-    prefixesTold: isUp ? prefixCount(neighbor, 'sentPrefixCounter') : 0,
+    prefixesSent: isUp ? prefixCount(neighbor, 'sentPrefixCounter') : 0,
     prefixesReceived: prefixCount(neighbor, 'acceptedPrefixCounter'),
   }
 }

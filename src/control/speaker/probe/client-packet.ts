@@ -1,8 +1,9 @@
 /** Sends the first packet of a client over the network to another node, which should forward it to the endpoints. */
+
 import { parseService } from '../../../api/kubernetes/index.ts'
 import { type Address, formatAddress, type Mac, sameAddress } from '../../../core/ip/index.ts'
 import type { NetworkInterface } from '../../../ports/index.ts'
-import type { ClientAttempt } from './answer.ts'
+import type { ClientAttempt } from '../../../speaker-api/index.ts'
 import { isInSubnet, type ProbeOptions, type ProbeSubject } from './service-probe.ts'
 
 /** The first of many tell enough. */

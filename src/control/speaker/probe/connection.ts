@@ -1,6 +1,6 @@
 import { parseAddress } from '../../../core/ip/index.ts'
 import type { Clock, StreamPort } from '../../../ports/index.ts'
-import type { Connection } from './answer.ts'
+import type { Connection } from '../../../speaker-api/index.ts'
 
 /** A SYN that is lost is sent again after a second, so this is enough for two. */
 const ANSWER_MS = 1500

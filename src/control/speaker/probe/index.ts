@@ -1,5 +1,4 @@
 export { ANY_ENDPOINT, unknownEndpoints } from './allowed.ts'
-export * from './answer.ts'
 export { tryAsClient } from './client-packet.ts'
 export { ProbeLimit } from './limit.ts'
 export {

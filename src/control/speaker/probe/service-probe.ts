@@ -1,4 +1,5 @@
 /** Tests the path to a Service from this node, for `metallbctl diagnose`. Sends only ARP and NDP requests, and opens TCP connections. */
+
 import {
   type EndpointSliceResource,
   parseEndpoints,
@@ -19,7 +20,14 @@ import type {
   StreamPort,
 } from '../../../ports/index.ts'
 import { rpFilterOf } from '../../../ports/index.ts'
-import type { ClientPath, Connection, FacingInterface, NeighborAnswer, NodeFacts, ProbeAnswer } from './answer.ts'
+import type {
+  ClientPath,
+  Connection,
+  FacingInterface,
+  NeighborAnswer,
+  NodeFacts,
+  ProbeAnswer,
+} from '../../../speaker-api/index.ts'
 import { tryConnection } from './connection.ts'
 
 export interface ProbeOptions {
@@ -171,7 +179,7 @@ function describe(
   const isForwarding = addresses.every(({ family }) => number(`net/${family}/conf/${name}/forwarding`) === 1)
   const mtu = network.mtuOf(name)
   const link = { name, ...(mac && { mac }), ...(mtu !== undefined && { mtu }), carrier }
-  return { ...link, rpFilter, isForwarding, isDeaf: network.dropsBroadcasts(name) }
+  return { ...link, rpFilter, isForwarding, dropsBroadcasts: network.dropsBroadcasts(name) }
 }
 
 function clientPaths(

@@ -1,10 +1,10 @@
 /** Speakers may not read the Pods of Services, and many network plugins ignore the Pod ranges of Nodes. The user's rights fill the gap. */
 import { type PodResource, pods } from '../../api/index.ts'
 import { unknownEndpoints } from '../../control/speaker/probe/index.ts'
-import { slicesOf } from '../../inspect/diagnose/index.ts'
-import type { Cluster } from '../../inspect/explain/index.ts'
 import type { KubeApi } from '../../ports/index.ts'
-import { listKnown } from './live.ts'
+import type { Cluster } from '../explain/index.ts'
+import { ifReadable } from '../source/fact.ts'
+import { slicesOf } from './endpoints.ts'
 
 /** So many IPv6 addresses fit into the 16 KiB that a speaker takes as the head of a request. */
 const MOST = 200
@@ -15,7 +15,7 @@ export async function podEndpoints(key: string, cluster: Cluster, kube: Pick<Kub
   const { nodes = [] } = cluster.snapshot
   const unknown = unknownEndpoints(slices, nodes)
   if (unknown.length === 0) return []
-  const found = (await listKnown(kube, pods, key.split('/')[0]!)) ?? []
+  const found = (await ifReadable(kube.list(pods, { namespace: key.split('/')[0]! }))) ?? []
   const strangers = new Set(unknownEndpoints(slices, nodes, found.flatMap(addressesOf)))
   return unknown.filter(address => !strangers.has(address)).slice(0, MOST)
 }

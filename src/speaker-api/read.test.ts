@@ -1,7 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { ShapeError } from './shape.ts'
-import { readServiceView, readSessions } from './speaker-answers.ts'
+import { readServiceView, readSessions, ShapeError } from './read.ts'
 
 const row = { node: 'n1', announces: true, reasons: [{ code: 'owner', message: 'first of 2' }] }
 const view = {
@@ -37,7 +36,9 @@ test('optional fields may be absent, and unknown fields of newer speakers are ke
     verdict: undefined,
     weather: 'fine',
   })
-  assert.deepEqual(readSessions({ ...sessions, speaker: 'anything' }), { ...sessions, speaker: 'anything' })
+  const newer = { ...neighbor, prefixesSent: 0, remoteAs: 'auto', weather: 'fine' }
+  const answer = { node: 'n1', bgp: { neighbors: [newer] }, speaker: 'anything' }
+  assert.deepEqual(readSessions(answer), answer)
 })
 
 const { interfaces: _interfaces, ...withoutInterfaces } = view.speaker

@@ -1,16 +1,12 @@
 /** `metallbctl show bgp`: asks each speaker for its BGP and BFD sessions. */
-import { pods } from '../../../api/index.ts'
-import { KubeError } from '../../../ports/index.ts'
-import type { SpeakerSessions } from '../../speaker/state.ts'
-import { knownNeighbors, ofNeighbor, type View, viewJson, viewNamed, viewText } from '../../vtysh/show/views.ts'
-import { type Command, EXIT, type Flags, type Given, UsageError } from '../command.ts'
-import { Failed } from '../failure.ts'
-import { installationIn } from '../installation.ts'
-import { openCluster } from '../live.ts'
-import { runCommand } from '../run-command.ts'
-import { CLUSTER, INSTALLATION_ONLY, OUTPUT, SPEAKERS } from '../shared-flags.ts'
-import { readSessions } from '../speaker-answers.ts'
-import { askSpeakers } from '../speakers.ts'
+import { answeredAmong } from '../../inspect/source/speakers.ts'
+import { KubeError } from '../../ports/index.ts'
+import { knownNeighbors, ofNeighbor, type View, viewJson, viewNamed, viewText } from '../vtysh/show/views.ts'
+import { type Command, EXIT, type Flags, type Given, UsageError } from './command.ts'
+import { Failed } from './failure.ts'
+import { runCommand } from './run-command.ts'
+import { CLUSTER, INSTALLATION_ONLY, OUTPUT, SPEAKERS } from './shared-flags.ts'
+import { openSpeakers, silenceText } from './speakers.ts'
 
 const FLAGS = {
   node: { type: 'string', value: 'NAME', help: 'ask only the speaker on this node' },
@@ -48,22 +44,15 @@ export const showCommand = (args: readonly string[]) => runCommand(SHOW, args)
 
 async function show(view: View, neighbor: string | undefined, values: Values): Promise<number> {
   const { node, output } = values
-  const { access, kube } = await openCluster(values)
-  const namespace = await installationIn(values['metallb-namespace'] ?? values.namespace, kube)
-  const speakers = (await kube.list(pods, { namespace })).filter(
-    ({ spec }) => node === undefined || spec?.nodeName === node,
-  )
-  const answers = await askSpeakers(speakers, access, values, readSessions)
+  const { speakers, pods, namespace } = await openSpeakers(values, node)
+  const answers = await speakers.sessions(pods)
   const on = node === undefined ? '' : ` on node ${node}`
   if (answers.length === 0) throw new Failed(`no speaker pod in namespace ${namespace}${on}`)
-  const silent = answers.flatMap(({ node: name, state }) =>
-    state instanceof KubeError ? `speaker on node ${name}: ${state.message}` : [],
-  )
-  const states = answers.flatMap(({ state }): SpeakerSessions[] => (state instanceof KubeError ? [] : [state]))
+  const [states, silent] = [answeredAmong(answers), silenceText(answers)]
   const shown = ofNeighbor(states, neighbor)
-  if (shown.length === 0 && silent.length > 0) throw new KubeError('NETWORK', silent.join('\n'))
+  if (shown.length === 0 && silent.length > 0) throw new KubeError('NETWORK', silent)
   if (shown.length === 0) throw new Failed(`no neighbor ${neighbor}${on}, only ${knownNeighbors(states)}`)
   process.stdout.write(output === 'json' ? viewJson(view, shown) : viewText(view, shown))
-  if (silent.length > 0) process.stderr.write(`metallbctl show: ${silent.join('\n')}\n`)
+  if (silent.length > 0) process.stderr.write(`metallbctl show: ${silent}\n`)
   return silent.length > 0 ? EXIT.unreachable : EXIT.ok
 }

@@ -1,35 +1,38 @@
-/** Sends a GET to a speaker through the API server's port-forward. The token is sent only after the certificate was checked. */
-import { readFileSync } from 'node:fs'
-import { type IncomingMessage, request } from 'node:http'
+/** Sends a GET to a Pod by the API server's port-forward. The token is sent only after the certificate was checked. */
+import type { IncomingMessage } from 'node:http'
 import type { Duplex } from 'node:stream'
 import { type ConnectionOptions, checkServerIdentity, connect, type TLSSocket } from 'node:tls'
-import { CredentialsError } from '../../adapters/kube/index.ts'
-import { KubeError } from '../../ports/index.ts'
+import { KubeError, type MetricsServer, type MetricsServers } from '../../ports/index.ts'
+import { http } from '../system/node-http.ts'
+import type { Connection } from './connection.ts'
+import { podTokens } from './pod-token.ts'
+import { forwardPort } from './port-forward.ts'
 
 const ANSWER_MS = 10_000
 const FLAGS = '--speaker-ca FILE, or --insecure-skip-speaker-tls-verify'
 
-export interface SpeakerTrust {
-  readonly port: string
-  readonly 'speaker-ca'?: string
-  readonly 'insecure-skip-speaker-tls-verify': boolean
-}
-
 /** Accepted certificates: those signed by the CA, any, or the one with this SHA-256 fingerprint. */
 export type Trust = { readonly ca: string } | 'any' | { readonly fingerprint: string }
 
-/** The trust that the flags set; undefined for the certificate that the speaker published. @throws CredentialsError */
-export function trustOf(values: SpeakerTrust): Trust | undefined {
-  const file = values['speaker-ca']
-  if (file === undefined) return values['insecure-skip-speaker-tls-verify'] ? 'any' : undefined
-  try {
-    return { ca: readFileSync(file, 'utf8') }
-  } catch (error) {
-    throw new CredentialsError(`--speaker-ca ${file}: ${(error as Error).message}`)
+/** Without `given`, only the certificate that a server has published is accepted. */
+export function forwardedMetricsServers(connection: Connection, given: Trust | undefined): MetricsServers {
+  const tokenOf = podTokens(connection)
+  return {
+    async get(server, path) {
+      const trust = given ?? published(server)
+      const token = await tokenOf(server)
+      const stream = await forwardPort(connection, server, server.port)
+      return requestOver(stream, { path, token, trust, address: server.address })
+    },
   }
 }
 
-export interface SpeakerRequest {
+function published({ certificate }: MetricsServer): Trust {
+  if ('whyUnknown' in certificate) throw untrusted(certificate.whyUnknown)
+  return certificate
+}
+
+interface Question {
   readonly path: string
   readonly token: string
   readonly trust: Trust
@@ -38,7 +41,7 @@ export interface SpeakerRequest {
 }
 
 /** Returns the body of the answer, and ends the stream. */
-export async function requestOver(stream: Duplex, question: SpeakerRequest): Promise<string> {
+async function requestOver(stream: Duplex, question: Question): Promise<string> {
   const late = setTimeout(() => stream.destroy(new Error(`no answer within ${ANSWER_MS} ms`)), ANSWER_MS)
   try {
     const socket = await secure(stream, question)
@@ -52,11 +55,11 @@ export async function requestOver(stream: Duplex, question: SpeakerRequest): Pro
   }
 }
 
-export function untrusted(why: string): KubeError {
+function untrusted(why: string): KubeError {
   return new KubeError('UNAUTHORIZED', `${why}: to trust it, use ${FLAGS}`)
 }
 
-async function secure(stream: Duplex, { trust, address }: SpeakerRequest): Promise<TLSSocket> {
+async function secure(stream: Duplex, { trust, address }: Question): Promise<TLSSocket> {
   const socket = connect({ socket: stream, ...tlsOptions(trust, address) })
   await new Promise((resolve, reject) => {
     stream.on('error', reject)
@@ -79,10 +82,10 @@ function tlsOptions(trust: Trust, address = ''): ConnectionOptions {
   return { ca: trust.ca, checkServerIdentity: identify }
 }
 
-function get(socket: TLSSocket, { path, token }: SpeakerRequest): Promise<IncomingMessage> {
+function get(socket: TLSSocket, { path, token }: Question): Promise<IncomingMessage> {
   return new Promise((resolve, reject) => {
     const headers = { authorization: `Bearer ${token}`, accept: 'application/json' }
-    const asking = request({ createConnection: () => socket, host: 'localhost', path, headers })
+    const asking = http.request({ createConnection: () => socket, host: 'localhost', path, headers })
     asking.on('response', resolve)
     asking.on('error', reject)
     asking.end()
@@ -99,9 +102,7 @@ function refusal(status: number, path: string, text: string): KubeError {
       return new KubeError(
         'NOT_FOUND',
         `the speaker does not serve ${path}: 404, it may be another version or another program`,
-        {
-          status,
-        },
+        { status },
       )
     default:
       return new KubeError('SERVER', `HTTP status ${status}: ${text.slice(0, 200)}`, { status })

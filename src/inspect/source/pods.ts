@@ -1,0 +1,73 @@
+/** Finds MetalLB's processes by their Pods, and reads the flags that they run with. */
+import type { PodResource } from '../../api/index.ts'
+import type { AnnouncementOptions } from '../../core/announcement/index.ts'
+
+export type Component = 'controller' | 'speaker'
+
+/** The label of the manifests, and that of the Helm chart. */
+export const COMPONENT_LABELS = ['component', 'app.kubernetes.io/component']
+
+const DEFAULT_PORT = 9120
+
+export function podsOf(component: Component, pods: readonly PodResource[] = []): PodResource[] {
+  return pods.filter(({ metadata }) => COMPONENT_LABELS.some(label => metadata.labels?.[label] === component))
+}
+
+/** Nodes with a speaker, ready or not. Undefined if no such Pod is known. */
+export function speakerNodes(pods: readonly PodResource[] | undefined): ReadonlySet<string> | undefined {
+  const nodes = podsOf('speaker', pods)
+    .filter(({ status }) => status?.phase === undefined || status.phase === 'Running')
+    .flatMap(({ spec }) => spec?.nodeName ?? [])
+  return nodes.length === 0 ? undefined : new Set(nodes)
+}
+
+/** `--lb-class` of the component. Undefined if its Pods do not show their arguments. */
+export function lbClassOf(component: Component, pods: readonly PodResource[] | undefined): string | undefined {
+  const container = containerOf(podsOf(component, pods)[0])
+  return container && (flagOf(container, 'lb-class') ?? '')
+}
+
+/** The flags that change the decisions of speakers: those that are given, or else those of the first speaker's Pod. */
+export function speakerOptions(
+  pods: readonly PodResource[] | undefined,
+  given: Partial<AnnouncementOptions> = {},
+): AnnouncementOptions {
+  const container = containerOf(podsOf('speaker', pods)[0]) ?? {}
+  const isOn = (name: string, variable?: string) =>
+    /^(1|t|true)$/i.test(flagOf(container, name, 'true') ?? variableOf(container, variable) ?? '')
+  return {
+    lbClass: given.lbClass ?? lbClassOf('speaker', pods) ?? '',
+    ignoreExcludeLb: given.ignoreExcludeLb ?? isOn('ignore-exclude-lb'),
+    balanced: given.balanced ?? isOn('balanced-placement'),
+    drainCordoned: given.drainCordoned ?? isOn('drain-cordoned', 'METALLB_DRAIN_CORDONED'),
+  }
+}
+
+/** `--port` of a speaker or controller, at which it serves its metrics and its state. */
+export function metricsPortOf(pod: PodResource): number {
+  return Number(flagOf(containerOf(pod) ?? {}, 'port')) || DEFAULT_PORT
+}
+
+type Container = NonNullable<NonNullable<PodResource['spec']>['containers']>[number]
+
+/** Beside it there may be those of FRR, or a proxy. */
+function containerOf(pod: PodResource | undefined): Container | undefined {
+  const containers = pod?.spec?.containers ?? []
+  return containers.find(({ name }) => name === 'speaker' || name === 'controller') ?? containers[0]
+}
+
+/** In the syntax of Go's flags: the last one counts. Without `=` the value is `bare`, or else the next argument. */
+function flagOf(container: Container, name: string, bare?: string): string | undefined {
+  const words = [...(container.command ?? []), ...(container.args ?? [])]
+  const flag = new RegExp(`^--?${name}(?:=(.*))?$`, 's')
+  const index = words.findLastIndex(word => flag.test(word))
+  if (index < 0) return undefined
+  const value = flag.exec(words[index]!)![1] ?? bare ?? words[index + 1]
+  // The kubelet replaces $(NAME) by the container's variable.
+  return value?.replace(/\$\((\w+)\)/g, (reference, variable) => variableOf(container, variable) ?? reference)
+}
+
+/** Undefined also if it comes from a ConfigMap or Secret. */
+function variableOf({ env = [] }: Container, variable: string | undefined): string | undefined {
+  return env.findLast(({ name }) => name === variable)?.value
+}

@@ -1,0 +1,187 @@
+/** Asks the running speakers, with the rights of the user. */
+import {
+  CERTIFICATE_ANNOTATION,
+  type ConfigurationStateResource,
+  configurationStates,
+  POD_CERTIFICATE_PREFIX,
+  type PodResource,
+} from '../../api/index.ts'
+import { type Clock, type KubeApi, KubeError, type MetricsServer, type MetricsServers } from '../../ports/index.ts'
+import { PROBE_PATH, STATE_PATH } from '../../speaker-api/index.ts'
+import {
+  readAddressProbe,
+  readClientAnswer,
+  readNodeFacts,
+  readProbeAnswer,
+  readServiceView,
+  readSessions,
+  readSpeakerState,
+  ShapeError,
+} from '../../speaker-api/read.ts'
+import type { Answers, Silent } from '../explain/speakers.ts'
+import { ifReadable } from './fact.ts'
+import { metricsPortOf, podsOf, speakerNodes } from './pods.ts'
+
+export interface SpeakerClientOptions {
+  readonly kube: Pick<KubeApi, 'list'>
+  readonly servers: MetricsServers
+  readonly clock: Clock
+  /** Replaces the `--port` in the arguments of the Pods. */
+  readonly port?: number
+  /** How much later than the first answer the others may come. Otherwise a dead node delays them all by 10 s. */
+  readonly graceMs?: number
+}
+
+export interface SpeakerAnswer<T> {
+  readonly node: string
+  readonly state: T | KubeError
+}
+
+/** The question about the path to a Service. Lists of addresses are separated by commas. */
+type PathQuestion = { readonly service: string; readonly endpoints?: string }
+
+type Pods = readonly PodResource[]
+
+/** Each method asks the running speakers among `pods`, and returns their answers in the order of the nodes' names. */
+export class SpeakerClient {
+  readonly #options: SpeakerClientOptions
+
+  constructor(options: SpeakerClientOptions) {
+    this.#options = options
+  }
+
+  states(pods: Pods) {
+    return this.#askForJson(pods, STATE_PATH, readSpeakerState)
+  }
+
+  sessions(pods: Pods) {
+    return this.#askForJson(pods, STATE_PATH, readSessions)
+  }
+
+  /** What the speakers decide for the Service. */
+  async aboutService(service: string, pods: Pods): Promise<Answers> {
+    const replies = await this.#askForJson(pods, withQuery(STATE_PATH, { service }), readServiceView)
+    return { views: answeredAmong(replies), silent: silentAmong(replies) }
+  }
+
+  /** What the kernels of the nodes do with packets of clients. */
+  nodeFacts(pods: Pods) {
+    return this.#askForJson(pods, PROBE_PATH, readNodeFacts)
+  }
+
+  /** Who answers ARP or NDP for an address. */
+  probeAddress(pods: Pods, question: { readonly ip: string; readonly interface?: string }) {
+    return this.#askForJson(pods, withQuery(PROBE_PATH, question), readAddressProbe)
+  }
+
+  probeService(pods: Pods, question: PathQuestion & { readonly client?: string }) {
+    return this.#askForJson(pods, withQuery(PROBE_PATH, question), readProbeAnswer)
+  }
+
+  /** Lets the nodes send the first packet of a client, by the hosts with the addresses `via`. */
+  tryAsClient(pods: Pods, question: PathQuestion & { readonly via: string }) {
+    return this.#askForJson(pods, withQuery(PROBE_PATH, question), readClientAnswer)
+  }
+
+  texts(pods: Pods, path: string) {
+    return this.ask(pods, path, text => text)
+  }
+
+  async ask<T>(pods: Pods, path: string, read: (text: string) => T): Promise<SpeakerAnswer<T>[]> {
+    const speakers = pods
+      .filter(pod => speakerNodes([pod]) !== undefined)
+      .sort((a, b) => (a.spec!.nodeName! < b.spec!.nodeName! ? -1 : 1))
+    const answers = await this.askEach(speakers, path, read)
+    return answers.map(({ pod, state }) => ({ node: pod.spec!.nodeName!, state }))
+  }
+
+  /** Asks all of the Pods, which may also be controllers. @throws KubeError, CredentialsError */
+  async askEach<T>(pods: Pods, path: string, read: (text: string) => T) {
+    const { kube, servers, clock, port, graceMs } = this.#options
+    const namespace = pods[0]?.metadata.namespace
+    const states = namespace === undefined ? [] : await ifReadable(kube.list(configurationStates, { namespace }))
+    const asked = pods.map(async pod => read(await servers.get(serverOf(pod, states, port), path)))
+    const answers = graceMs === undefined ? asked : together(asked, graceMs, clock)
+    return Promise.all(pods.map(async (pod, index) => ({ pod, state: await answers[index]!.catch(refusal) })))
+  }
+
+  #askForJson<T>(pods: Pods, path: string, read: (answer: unknown) => T) {
+    return this.ask(pods, path, text => read(JSON.parse(text)))
+  }
+}
+
+export function answeredAmong<T>(replies: readonly SpeakerAnswer<T>[]): T[] {
+  return replies.flatMap(({ state }) => (state instanceof KubeError ? [] : [state]))
+}
+
+/** The speakers that did not answer, and why. */
+export function silentAmong(replies: readonly SpeakerAnswer<unknown>[]): Silent[] {
+  return replies.flatMap(({ node, state }) =>
+    state instanceof KubeError
+      ? { node, error: state.message, ...(state.code === 'NETWORK' && { isUnreachable: true as const }) }
+      : [],
+  )
+}
+
+/** Leaves out empty values. */
+function withQuery(path: string, question: Readonly<Record<string, string | undefined>>): string {
+  const given = Object.entries(question).flatMap(([name, value]) =>
+    value ? `${name}=${encodeURIComponent(value)}` : [],
+  )
+  return `${path}?${given.join('&')}`
+}
+
+/** The same promises, but those that are `graceMs` behind the first answer reject. */
+function together<T>(answers: readonly Promise<T>[], graceMs: number, clock: Clock): Promise<T>[] {
+  const late = new Promise<never>((_, reject) => {
+    const giveUp = () => reject(new KubeError('NETWORK', `no answer within ${graceMs} ms after the first speaker`))
+    const wait = async () => {
+      await Promise.any(answers)
+      const timer = clock.after(graceMs, giveUp)
+      await Promise.allSettled(answers)
+      timer.cancel()
+    }
+    wait().catch(() => {}) // every answer has failed
+  })
+  return answers.map(answer => Promise.race([answer, late]))
+}
+
+/** Undefined if the user may not list them. */
+type Published = readonly ConfigurationStateResource[] | undefined
+
+function serverOf(pod: PodResource, states: Published, port: number | undefined): MetricsServer {
+  const { name, namespace = '' } = pod.metadata
+  return {
+    namespace,
+    name,
+    serviceAccount: pod.spec?.serviceAccountName ?? 'default',
+    address: pod.status?.podIP,
+    port: port ?? metricsPortOf(pod),
+    certificate: certificateOf(pod, states),
+  }
+}
+
+/** From the ConfigurationState that the Pod owns. */
+function certificateOf(pod: PodResource, states: Published): MetricsServer['certificate'] {
+  const { uid } = pod.metadata
+  const component = podsOf('controller', [pod]).length > 0 ? 'controller' : 'speaker'
+  if (states === undefined)
+    return { whyUnknown: `the ${component}'s certificate is in its ConfigurationState, which the user may not list` }
+  const own = states.find(({ metadata }) => metadata.ownerReferences?.some(owner => owner.uid === uid))
+  const { annotations = {} } = own?.metadata ?? {}
+  const fingerprint = annotations[POD_CERTIFICATE_PREFIX + uid] ?? annotations[CERTIFICATE_ANNOTATION]
+  if (fingerprint !== undefined) return { fingerprint }
+  return { whyUnknown: `the ${component} has published no certificate in its ConfigurationState` }
+}
+
+function refusal(error: Error): KubeError {
+  if (error instanceof KubeError) return error
+  const isAnswer = error instanceof ShapeError || error instanceof SyntaxError
+  return new KubeError(isAnswer ? 'MALFORMED' : 'NETWORK', messageOf(error))
+}
+
+function messageOf(error: Error): string {
+  if (error instanceof ShapeError) return `this version cannot read the answer of the speaker: ${error.message}`
+  if (error instanceof SyntaxError) return `the answer of the speaker is not JSON: ${error.message}`
+  return error.message
+}

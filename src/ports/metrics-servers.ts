@@ -1,0 +1,16 @@
+/** The HTTPS server of a speaker or a controller, which serves /metrics and /debug/v1. */
+export interface MetricsServer {
+  readonly namespace: string
+  /** Of the Pod. */
+  readonly name: string
+  readonly serviceAccount: string
+  readonly address: string | undefined
+  readonly port: number
+  /** The SHA-256 fingerprint that it has published, or why none is known. */
+  readonly certificate: { readonly fingerprint: string } | { readonly whyUnknown: string }
+}
+
+export interface MetricsServers {
+  /** The body of the answer. Rejects with a KubeError, or with the error of the connection. */
+  get(server: MetricsServer, path: string): Promise<string>
+}

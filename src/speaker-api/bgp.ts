@@ -1,0 +1,134 @@
+/** The BGP and BFD sessions of a speaker. They contain no secrets. */
+import * as z from 'zod/mini'
+import type { BgpRole } from '../core/config/index.ts'
+import type { Family } from '../core/ip/index.ts'
+import type { LivenessState } from '../ports/index.ts'
+import { count, fields, flag, renamed, type TypeOf, text, texts, word } from './fields.ts'
+
+const remoteAs = z.union([count, word<'internal' | 'external'>()])
+
+const neighborConfig = fields({
+  myAsn: count,
+  localAsn: z.optional(count),
+  remoteAs,
+  families: z.array(word<Family>()),
+  /** Set for unnumbered peers. */
+  interface: z.optional(text),
+  sourceAddress: z.optional(text),
+  routerId: z.optional(text),
+  holdMs: z.optional(count),
+  keepaliveMs: z.optional(count),
+  connectMs: z.optional(count),
+  /** The kind of signature, never the key. */
+  signed: z.optional(word<'md5' | 'tcp-ao'>()),
+  passive: flag,
+  role: z.optional(word<BgpRole>()),
+  ebgpMultiHop: flag,
+  ttlSecurityHops: z.optional(count),
+  gracefulRestart: flag,
+  longLivedStaleSeconds: z.optional(count),
+  maxPaths: z.optional(count),
+  bfdProfile: z.optional(text),
+})
+export type NeighborConfig = TypeOf<typeof neighborConfig>
+
+const routeState = fields({
+  prefix: text,
+  localPref: z.optional(count),
+  med: z.optional(count),
+  prepend: z.optional(count),
+  /** Bytes per second. */
+  linkBandwidth: z.optional(count),
+  /** The number of copies that the peer gets (RFC 7911), if more than one. */
+  paths: z.optional(count),
+  /** `A:B`, or `A:B:C`. */
+  communities: texts,
+  /** Why the route is not advertised. Absent if it is, or will be. */
+  notSent: z.optional(text),
+})
+export type RouteState = TypeOf<typeof routeState>
+
+const bfdProfile = fields({
+  name: text,
+  receiveIntervalMs: z.optional(count),
+  transmitIntervalMs: z.optional(count),
+  detectMultiplier: z.optional(count),
+  echoIntervalMs: z.optional(count),
+  echoMode: flag,
+  passiveMode: flag,
+  minimumTtl: z.optional(count),
+})
+
+/** Diagnostics are as in RFC 5880 section 4.1. */
+const bfdSession = fields({
+  multihop: flag,
+  remoteState: word<LivenessState>(),
+  diagnostic: count,
+  remoteDiagnostic: count,
+  discriminator: count,
+  remoteDiscriminator: count,
+  transmitIntervalMs: count,
+  detectionTimeMs: count,
+  echoIntervalMs: z.union([count, word<'off'>()]),
+  controlInput: count,
+  controlOutput: count,
+  echoInput: count,
+  echoOutput: count,
+  upEvents: count,
+  downEvents: count,
+})
+
+const bfdState = fields({
+  profile: bfdProfile,
+  state: word<LivenessState>(),
+  /** Absent before the session has begun. */
+  session: z.optional(bfdSession),
+})
+export type BfdState = TypeOf<typeof bfdState>
+
+const neighbor = fields({
+  /** The name of the BGPPeer. */
+  name: text,
+  address: text,
+  /** The address of an unnumbered peer, once it is found. */
+  linkLocal: z.optional(text),
+  port: count,
+  vrf: z.optional(text),
+  localAsn: count,
+  /** `internal` or `external` until the peer has sent its AS number. */
+  remoteAs,
+  /** As in RFC 4271 section 8.2.2; or `unknown`, if frr-k8s has the session and does not report it. */
+  state: text,
+  /** Set while the session is established. */
+  upMs: z.optional(count),
+  localAddress: z.optional(text),
+  peerRouterId: z.optional(text),
+  peerHostname: z.optional(text),
+  holdMs: z.optional(count),
+  keepaliveMs: z.optional(count),
+  /** Negotiated with the peer. */
+  families: z.optional(texts),
+  /** Families whose routes have path identifiers (RFC 7911). Absent if we do not offer them. */
+  addPath: z.optional(texts),
+  /** The component that runs BGP, if not the speaker. Then counts and times are not known. */
+  by: z.optional(word<'frr-k8s'>()),
+  establishedCount: count,
+  /** Why there is no session. */
+  missing: z.optional(text),
+  lastClose: z.optional(fields({ reason: text, agoMs: count })),
+  /** Messages by their kind. Empty if not known, as `received`. */
+  sent: z.record(text, count),
+  received: z.record(text, count),
+  prefixesWanted: count,
+  /** Also served as `prefixesTold`. */
+  prefixesSent: count,
+  prefixesReceived: count,
+  /** Absent if the peer has no BFD profile. */
+  bfd: z.optional(bfdState),
+  /** As configured. */
+  config: neighborConfig,
+  routes: z.array(routeState),
+})
+export type NeighborState = TypeOf<typeof neighbor>
+
+export const bgpSessions = fields({ neighbors: z.array(renamed('prefixesSent', 'prefixesTold', neighbor)) })

@@ -1,0 +1,104 @@
+/** The answers at /debug/v1/probe. */
+import * as z from 'zod/mini'
+import { count, fields, flag, renamed, type TypeOf, text, texts, word } from './fields.ts'
+
+/** Who answered for an address on one interface. */
+const neighborAnswer = fields({
+  ip: text,
+  interface: text,
+  /** Whether the address lies in a subnet of the interface. */
+  onLink: flag,
+  /** If it is the last or the first address of that subnet, to which hosts open no connections. */
+  reserved: z.optional(word<'broadcast' | 'network'>()),
+  /** Every other host that answered, with its node if the MAC is that of a speaker. */
+  answers: z.array(fields({ mac: text, node: z.optional(text) })),
+})
+export type NeighborAnswer = TypeOf<typeof neighborAnswer>
+
+/** A connection that was tried from the node. */
+const connection = fields({
+  address: text,
+  port: count,
+  to: word<'endpoint' | 'clusterIP' | 'address'>(),
+  /** Absent: TCP. An endpoint counts as open to UDP unless its host says that nobody listens. */
+  protocol: z.optional(word<'UDP'>()),
+  /** The node of the endpoint. */
+  on: z.optional(text),
+  isOpen: flag,
+  /** Why there was no connection. */
+  why: z.optional(text),
+  /** Packets of this length to the endpoint, or the answers to them, are lost, and short ones are not. */
+  loses: z.optional(count),
+})
+export type Connection = TypeOf<typeof connection>
+
+/** What became of a client's first packet, which another node should forward to the endpoints. */
+const clientAttempt = fields({
+  /** The address for whose MAC the node asked: the Service's own by layer 2, that of the announcing node by BGP. */
+  via: text,
+  address: text,
+  port: count,
+  answer: word<'accepted' | 'refused' | 'none'>(),
+  /** Packets of this length are lost, and short ones are not. */
+  loses: z.optional(count),
+})
+export type ClientAttempt = TypeOf<typeof clientAttempt>
+
+/** An interface by which clients reach the node. */
+const facingInterface = fields({
+  name: text,
+  mac: z.optional(text),
+  carrier: flag,
+  mtu: z.optional(count),
+  /** The larger of `all` and of the interface's own: 1 strict, 2 loose. */
+  rpFilter: count,
+  isForwarding: flag,
+  /** Some Wi-Fi drivers do. Also served as `isDeaf`. */
+  dropsBroadcasts: flag,
+})
+export type FacingInterface = TypeOf<typeof facingInterface>
+
+/** Whether packets of a client that come in by the interface are accepted. */
+const clientPath = fields({
+  client: text,
+  interface: text,
+  isAccepted: flag,
+  /** The interface by which replies would leave. Absent if there is no route. */
+  back: z.optional(text),
+})
+export type ClientPath = TypeOf<typeof clientPath>
+
+/** The answer without a query: what the kernel does with packets of clients. */
+export const nodeFacts = fields({
+  node: text,
+  interfaces: z.array(renamed('dropsBroadcasts', 'isDeaf', facingInterface)),
+  clients: z.array(clientPath),
+  /** `metallb return-path` has its rules on the node, so replies do not follow `back`. */
+  hasReturnPath: z.optional(flag),
+})
+export type NodeFacts = TypeOf<typeof nodeFacts>
+
+/** The answer to `?ip=ADDRESS`. */
+export const addressProbe = fields({
+  node: text,
+  neighbors: z.array(neighborAnswer),
+  /** By address that the node announces by layer 2: how many requests have arrived since. */
+  requests: z.record(text, count),
+})
+export type AddressProbe = TypeOf<typeof addressProbe>
+
+/** The answer to `?service=NAMESPACE/NAME`. */
+export const probeAnswer = fields({
+  ...addressProbe.shape,
+  ...nodeFacts.shape,
+  connections: z.array(connection),
+  /** Endpoints that the speaker may not connect to. If there are any, it has not tried the Service's addresses either. */
+  untested: z.optional(texts),
+  /** Connections that the kernel tracks, and how many it can. New ones are dropped if the table is full. */
+  tracked: z.optional(fields({ count, most: count })),
+})
+export type ProbeAnswer = TypeOf<typeof probeAnswer>
+
+/** The answer to `?service=NAMESPACE/NAME&via=ADDRESS`. */
+export const clientAnswer = fields({ node: text, attempts: z.array(clientAttempt) })
+export type ClientAnswer = TypeOf<typeof clientAnswer>

@@ -1,0 +1,96 @@
+/** The answers at /debug/v1/state. */
+import * as z from 'zod/mini'
+import type { Forwarding } from '../core/announcement/index.ts'
+import type { Reason } from '../core/reason.ts'
+import { bgpSessions } from './bgp.ts'
+import { count, fields, flag, type TypeOf, text, texts, word } from './fields.ts'
+
+const reason = fields({
+  code: word<Reason['code']>(),
+  message: text,
+  object: z.optional(fields({ kind: text, name: text, namespace: z.optional(text) })),
+  field: z.optional(text),
+})
+const reasons = z.array(reason)
+
+/** What the API server does not know. */
+const speakerView = fields({
+  /** Flags that change decisions. */
+  options: fields({
+    ignoreExcludeLb: flag,
+    lbClass: text,
+    drainCordoned: z.optional(flag),
+    balanced: z.optional(flag),
+  }),
+  /** Why it decides nothing yet; absent if it does. */
+  waiting: z.optional(text),
+  /** Nodes whose speaker runs; absent if membership is off and every Node counts. */
+  members: z.optional(texts),
+  /** Members in hold-down. */
+  held: texts,
+  /** Present if it sees too few speakers to announce by layer 2. */
+  minority: z.optional(fields({ seen: count, expected: count })),
+  /** Usable interfaces that members publish. */
+  interfaces: z.record(text, texts),
+  /** What members say about their nodes. Absent in earlier releases. */
+  reports: z.optional(
+    z.record(text, fields({ forwarding: word<Forwarding>(), failingPorts: z.array(count), drainCordoned: flag })),
+  ),
+  /** Present if its own node fails kube-proxy's health check. */
+  notForwarding: z.optional(reason),
+})
+export type SpeakerView = TypeOf<typeof speakerView>
+
+const configStatus = fields({
+  /** When the configuration in force was applied, in RFC 3339. Absent if there is none. */
+  since: z.optional(text),
+  /** Why the newest configuration is not in force. Absent if it is. */
+  refused: z.optional(text),
+  /** Objects that differ between the configuration in force and the cluster, as `IPAddressPool blue changed`. Sorted. */
+  differs: texts,
+})
+export type ConfigStatus = TypeOf<typeof configStatus>
+
+const decision = { node: text, announces: flag, reasons }
+
+/** What the node decides for one Service (`explainLayer2` and `explainBgp` of core), and what it announces. */
+const speakerVerdict = fields({
+  layer2: fields({ ...decision, interfaces: z.union([texts, z.literal('all')]), score: count }),
+  bgp: fields({ ...decision, warnings: reasons, prefixes: texts, peers: texts }),
+  /** Addresses announced now. */
+  announced: fields({ bgp: texts, layer2: texts }),
+})
+export type SpeakerVerdict = TypeOf<typeof speakerVerdict>
+
+const sessionView = fields({
+  peer: text,
+  /** As in RFC 4271 section 8.2.2, or `unknown` if frr-k8s has the session and does not report it. */
+  state: text,
+  /** Why it is not established. */
+  why: z.optional(text),
+  /** The Service's prefixes that the peer does not get, and why. */
+  notSent: texts,
+  /** The state of BFD, if the peer has a BFD profile. */
+  bfd: z.optional(text),
+})
+export type SessionView = TypeOf<typeof sessionView>
+
+const common = { node: text, speaker: speakerView, configuration: configStatus }
+
+/** The answer to `?service=NAMESPACE/NAME`. */
+export const serviceView = fields({
+  ...common,
+  /** Absent if the speaker does not know the Service. */
+  verdict: z.optional(speakerVerdict),
+  /** Includes the peers that get the Service's prefixes. */
+  sessions: z.array(sessionView),
+})
+export type ServiceView = TypeOf<typeof serviceView>
+
+/** The answer without a query. */
+export const speakerState = fields({ ...common, bgp: bgpSessions })
+export type SpeakerState = TypeOf<typeof speakerState>
+
+/** The part of that answer that `show bgp` needs. */
+export const speakerSessions = fields({ node: text, bgp: bgpSessions })
+export type SpeakerSessions = TypeOf<typeof speakerSessions>
