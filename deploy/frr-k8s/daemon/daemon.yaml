@@ -24,6 +24,13 @@ spec:
     spec:
       serviceAccountName: frr-k8s-daemon
       hostNetwork: true
+      tolerations:
+        - key: node-role.kubernetes.io/master
+          operator: Exists
+          effect: NoSchedule
+        - key: node-role.kubernetes.io/control-plane
+          operator: Exists
+          effect: NoSchedule
       affinity:
         nodeAffinity:
           requiredDuringSchedulingIgnoredDuringExecution:
@@ -40,13 +47,6 @@ spec:
                     operator: In
                     values:
                       - linux
-      tolerations:
-        - key: node-role.kubernetes.io/master
-          operator: Exists
-          effect: NoSchedule
-        - key: node-role.kubernetes.io/control-plane
-          operator: Exists
-          effect: NoSchedule
       terminationGracePeriodSeconds: 10
       shareProcessNamespace: true
       initContainers:
