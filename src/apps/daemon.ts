@@ -21,7 +21,7 @@ import { addProcessMetrics, PrometheusMetrics } from '../adapters/metrics/index.
 import { systemClock as clock } from '../adapters/system/clock.ts'
 import { systemRandom as random } from '../adapters/system/random.ts'
 import { type PodResource, pods } from '../api/index.ts'
-import type { Task } from '../ports/index.ts'
+import { PROCESS_METRICS, type Task } from '../ports/index.ts'
 import type { commonFlags } from './common-flags.ts'
 import { endingSignal, whenAborted } from './ending.ts'
 import { type FlagSpecs, type FlagValues, parseFlags, usage } from './flags.ts'
@@ -175,9 +175,7 @@ async function assemble<S extends FlagSpecs>(
 
 function addBuildInfo(metrics: PrometheusMetrics): void {
   const { version, commit, branch } = BUILD
-  const help = 'Build information of this process; the value is always 1'
-  const gauge = metrics.gauge({ name: 'metallb_build_info', help, labels: ['version', 'commit', 'branch'] })
-  gauge.set(1, { version, commit, branch })
+  metrics.gauge(PROCESS_METRICS.buildInfo).set(1, { version, commit, branch })
 }
 
 function readTlsFlags(name: Daemon<FlagSpecs>['name'], common: CommonFlags, log: JsonLogger): TlsOptions {

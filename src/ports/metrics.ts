@@ -1,7 +1,9 @@
-/** Prometheus series. Names and help texts are upstream's. */
+/** Prometheus series. `metric-table.ts` describes them. */
 export type MetricLabels = Readonly<Record<string, string>>
 
-export interface MetricDescription {
+export interface MetricDescription<Type = 'gauge' | 'counter'> {
+  /** Keeps a gauge of the table from being registered as a counter, and the reverse. */
+  readonly type?: Type
   readonly name: string
   readonly help: string
   readonly labels?: readonly string[]
@@ -25,7 +27,7 @@ export interface Histogram {
 
 /** A second call with the same name returns the same metric. */
 export interface Metrics {
-  gauge(description: MetricDescription): Gauge
-  counter(description: MetricDescription): Counter
+  gauge(description: MetricDescription<'gauge'>): Gauge
+  counter(description: MetricDescription<'counter'>): Counter
   histogram(description: MetricDescription & { buckets: readonly number[] }): Histogram
 }

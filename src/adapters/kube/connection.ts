@@ -1,7 +1,7 @@
 /** Sends requests to one API server, with time-outs, size limits and current credentials. All errors are KubeErrors. */
 import type { OutgoingHttpHeaders } from 'node:http'
 import type { Readable } from 'node:stream'
-import { type Clock, type Counter, KubeError, type Metrics } from '../../ports/index.ts'
+import { type Clock, type Counter, KubeError, type Metrics, PROCESS_METRICS } from '../../ports/index.ts'
 import { type RequestSignal, requestAborter } from './abort.ts'
 import { type Access, CredentialsError, type Identity } from './access.ts'
 import { readText } from './body.ts'
@@ -55,11 +55,7 @@ export class Connection {
     this.access = options.access
     this.clock = options.clock
     this.#transport = new Transport(options.access)
-    this.#requests = options.metrics?.counter({
-      name: 'rest_client_requests_total',
-      help: 'Number of HTTP requests, partitioned by status code, method, and host.',
-      labels: ['code', 'method', 'host'],
-    })
+    this.#requests = options.metrics?.counter(PROCESS_METRICS.apiRequests)
   }
 
   /** Returns the complete answer, whatever its status. Rejects with NETWORK, or with MALFORMED if it is too long. */

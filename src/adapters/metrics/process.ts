@@ -1,23 +1,18 @@
 /** The metrics process_*, which dashboards use, and those of the runtime. */
 import { readdirSync, readFileSync } from 'node:fs'
+import { PROCESS_METRICS } from '../../ports/index.ts'
 import type { PrometheusMetrics } from './registry.ts'
 
 export function addProcessMetrics(metrics: PrometheusMetrics): void {
   const startSeconds = Math.floor(Date.now() / 1000 - process.uptime())
-  const gauge = (name: string, help: string, sample: () => number) => metrics.sampled('gauge', { name, help }, sample)
-  metrics.sampled(
-    'counter',
-    { name: 'process_cpu_seconds_total', help: 'Total user and system CPU time spent in seconds.' },
-    cpuSeconds,
-  )
-  gauge('process_start_time_seconds', 'Start time of the process since unix epoch in seconds.', () => startSeconds)
-  gauge('process_resident_memory_bytes', 'Resident memory size in bytes.', () => process.memoryUsage.rss())
-  gauge('process_open_fds', 'Number of open file descriptors.', () => entries('/proc/self/fd'))
-  gauge('process_max_fds', 'Maximum number of open file descriptors.', maxDescriptors)
-  gauge('nodejs_heap_size_used_bytes', 'Bytes of the heap in use.', () => process.memoryUsage().heapUsed)
-  gauge('nodejs_heap_size_total_bytes', 'Bytes of the heap.', () => process.memoryUsage().heapTotal)
-  const version = { name: 'nodejs_version_info', help: 'Node.js version.', labels: ['version'] }
-  metrics.gauge(version).set(1, { version: process.version })
+  metrics.sampled('counter', PROCESS_METRICS.cpu, cpuSeconds)
+  metrics.sampled('gauge', PROCESS_METRICS.startTime, () => startSeconds)
+  metrics.sampled('gauge', PROCESS_METRICS.residentMemory, () => process.memoryUsage.rss())
+  metrics.sampled('gauge', PROCESS_METRICS.openFds, () => entries('/proc/self/fd'))
+  metrics.sampled('gauge', PROCESS_METRICS.maxFds, maxDescriptors)
+  metrics.sampled('gauge', PROCESS_METRICS.heapUsed, () => process.memoryUsage().heapUsed)
+  metrics.sampled('gauge', PROCESS_METRICS.heapTotal, () => process.memoryUsage().heapTotal)
+  metrics.gauge(PROCESS_METRICS.nodeVersion).set(1, { version: process.version })
 }
 
 function cpuSeconds(): number {

@@ -1,18 +1,19 @@
 /** The metrics of BFD sessions, from the counters that the BFD thread reports. */
-import type { Counter, Gauge, LivenessStatus, LivenessTarget, MetricLabels, Metrics } from '../../../ports/index.ts'
+import {
+  BFD_METRICS,
+  type Counter,
+  type Gauge,
+  type LivenessStatus,
+  type LivenessTarget,
+  type MetricLabels,
+  type Metrics,
+  NATIVE_BFD_METRICS,
+} from '../../../ports/index.ts'
 import { peerName } from './entry.ts'
 
-const COUNTED = {
-  controlInput: ['control_packet_input', 'Number of received BFD control packets'],
-  controlOutput: ['control_packet_output', 'Number of sent BFD control packets'],
-  echoInput: ['echo_packet_input', 'Number of received BFD echo packets'],
-  echoOutput: ['echo_packet_output', 'Number of sent BFD echo packets'],
-  upEvents: ['session_up_events', 'Number of BFD session up events'],
-  downEvents: ['session_down_events', 'Number of BFD session down events'],
-} as const
+const COUNTED = ['controlInput', 'controlOutput', 'echoInput', 'echoOutput', 'upEvents', 'downEvents'] as const
 
-type Counted = keyof typeof COUNTED
-const NAMES = Object.keys(COUNTED) as Counted[]
+type Counted = (typeof COUNTED)[number]
 export type Counts = Readonly<Record<Counted, number>>
 
 export const NO_COUNTS: Counts = {
@@ -23,8 +24,6 @@ export const NO_COUNTS: Counts = {
   upEvents: 0,
   downEvents: 0,
 }
-
-const LABELS = ['peer', 'vrf']
 
 /** Sessions with one peer from several source addresses have the same labels, so their values are combined. */
 export class BfdMetrics {
@@ -39,21 +38,11 @@ export class BfdMetrics {
   readonly #sharers = new Map<string, Map<LivenessTarget, boolean>>()
 
   constructor(metrics: Metrics) {
-    const up = 'BFD session state (1 is up, 0 is down)'
-    this.#up = metrics.gauge({ name: 'metallb_bfd_session_up', help: up, labels: LABELS })
-    const counter = ([name, help]: readonly [string, string]) =>
-      metrics.counter({ name: `metallb_bfd_${name}`, help, labels: LABELS })
-    this.#counters = new Map(NAMES.map(field => [field, counter(COUNTED[field])]))
-    this.#notifications = counter(['zebra_notifications', 'Number of BFD zebra notifications'])
-    this.late = metrics.counter({
-      name: 'metallb_bfd_scheduler_late_total',
-      help: 'Number of times the BFD thread ran later than one transmit interval',
-    })
-    this.discarded = metrics.counter({
-      name: 'metallb_bfd_packets_discarded_total',
-      help: 'Number of BFD packets discarded, by reason',
-      labels: ['reason'],
-    })
+    this.#up = metrics.gauge(BFD_METRICS.up)
+    this.#counters = new Map(COUNTED.map(field => [field, metrics.counter(BFD_METRICS[field])]))
+    this.#notifications = metrics.counter(BFD_METRICS.notifications)
+    this.late = metrics.counter(NATIVE_BFD_METRICS.late)
+    this.discarded = metrics.counter(NATIVE_BFD_METRICS.discarded)
   }
 
   begin(session: LivenessTarget): void {

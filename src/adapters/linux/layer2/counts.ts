@@ -1,5 +1,5 @@
 /** Copies the counts of the layer 2 thread into the metrics. */
-import type { Counter, Gauge, Metrics } from '../../../ports/index.ts'
+import { type Counter, type Gauge, LAYER2_METRICS, type Metrics } from '../../../ports/index.ts'
 import { COUNTERS, GRATUITOUS, type Ignored, RECEIVED, SENT } from '../../../protocols/responder/index.ts'
 import { MAX_ADDRESSES } from './table.ts'
 
@@ -15,24 +15,10 @@ export class CountCollector {
   /** `now` is in milliseconds since 1970. */
   constructor(metrics: Metrics, now: () => number) {
     this.#now = now
-    const counter = (name: string, help: string) => metrics.counter({ name, help, labels: ['ip'] })
-    this.#counters[RECEIVED] = counter(
-      'metallb_layer2_requests_received',
-      'Number of layer2 requests received for owned IPs',
-    )
-    this.#counters[SENT] = counter(
-      'metallb_layer2_responses_sent',
-      'Number of layer2 responses sent for owned IPs in response to requests',
-    )
-    this.#counters[GRATUITOUS] = counter(
-      'metallb_layer2_gratuitous_sent',
-      'Number of gratuitous layer2 packets sent for owned IPs as a result of failovers',
-    )
-    this.#lastGratuitous = metrics.gauge({
-      name: 'metallb_layer2_last_gratuitous_timestamp_seconds',
-      help: 'When the last gratuitous layer2 packet was sent for the IP, to within a second',
-      labels: ['ip'],
-    })
+    this.#counters[RECEIVED] = metrics.counter(LAYER2_METRICS.requests)
+    this.#counters[SENT] = metrics.counter(LAYER2_METRICS.responses)
+    this.#counters[GRATUITOUS] = metrics.counter(LAYER2_METRICS.gratuitous)
+    this.#lastGratuitous = metrics.gauge(LAYER2_METRICS.lastGratuitous)
   }
 
   /** Adds the counts since the last call; `texts` are the addresses by slot. A number may have overflowed once. */
@@ -58,11 +44,7 @@ export class IgnoredCounter {
   readonly #reasons = new Map<string, Set<string>>()
 
   constructor(metrics: Metrics) {
-    this.#counter = metrics.counter({
-      name: 'metallb_layer2_requests_ignored_total',
-      help: 'Number of layer2 packets that were not answered, by the reason why',
-      labels: ['interface', 'reason'],
-    })
+    this.#counter = metrics.counter(LAYER2_METRICS.ignored)
   }
 
   add(ignored: readonly Ignored[]): void {

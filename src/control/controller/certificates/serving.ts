@@ -1,5 +1,5 @@
 /** Chooses the served key pair from those in the Secret and in the mounted files. */
-import type { Certificates, Gauge, KeyPair, Metrics } from '../../../ports/index.ts'
+import { type Certificates, CONTROLLER_METRICS, type Gauge, type KeyPair, type Metrics } from '../../../ports/index.ts'
 
 /** Where the pair comes from. If both are equally new, the Secret's is served, because the files are copies of it. */
 export type Source = 'secret' | 'files'
@@ -20,10 +20,7 @@ export class ServingPair {
 
   constructor(options: ServingPairOptions) {
     this.#options = options
-    this.#expiry = options.metrics.gauge({
-      name: 'metallb_webhook_certificate_expiry_timestamp_seconds',
-      help: 'When the certificate of the webhook server expires, in seconds since 1970.',
-    })
+    this.#expiry = options.metrics.gauge(CONTROLLER_METRICS.certificateExpiry)
   }
 
   get served(): KeyPair | undefined {

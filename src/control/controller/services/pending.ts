@@ -1,5 +1,5 @@
 import type { AllocationCondition } from '../../../core/allocator/index.ts'
-import type { Gauge, Metrics } from '../../../ports/index.ts'
+import { CONTROLLER_METRICS, type Gauge, type Metrics } from '../../../ports/index.ts'
 
 /** The gauge of LoadBalancer Services without an address. Its label `reason` is that of the Service's condition. */
 export class PendingServices {
@@ -8,11 +8,7 @@ export class PendingServices {
   readonly #reasons = new Map<string, string>()
 
   constructor(metrics: Metrics) {
-    this.#gauge = metrics.gauge({
-      name: 'metallb_allocator_service_pending',
-      help: '1 while a service of type LoadBalancer has no address for the reason',
-      labels: ['service', 'reason'],
-    })
+    this.#gauge = metrics.gauge(CONTROLLER_METRICS.pending)
   }
 
   show(service: string, condition: AllocationCondition | undefined): void {

@@ -8,6 +8,7 @@ import {
 import { objectKey } from '../../../core/object.ts'
 import {
   type Clock,
+  CONTROLLER_METRICS,
   type Counter,
   type EventRecorder,
   eventTarget,
@@ -70,11 +71,7 @@ export class EndpointRemover implements Task {
     this.#options = options
     const backoffMs = (failures: number) => Math.min(failures, 5) * RETRY_MS
     this.#queue = new WorkQueue({ name: this.name, clock, log, backoffMs, handle: () => this.#reconcile() })
-    this.#decisions = metrics.counter({
-      name: 'metallb_controller_dead_node_pods_total',
-      help: 'Pods on unreachable nodes that were removed from their Services or kept, by reason',
-      labels: ['action', 'reason'],
-    })
+    this.#decisions = metrics.counter(CONTROLLER_METRICS.deadNodePods)
   }
 
   start(): void {

@@ -8,6 +8,7 @@ import {
   type EventRecorder,
   eventTarget,
   type Informer,
+  LAYER2_METRICS,
   type Logger,
   type Membership,
   type Metrics,
@@ -69,16 +70,8 @@ export class ConflictWatch implements Task {
 
   constructor(options: ConflictWatchOptions) {
     this.#options = options
-    this.#detected = options.metrics.counter({
-      name: 'metallb_layer2_conflicts_detected',
-      help: 'Number of times another host was seen claiming a service IP announced by this node',
-      labels: ['ip'],
-    })
-    this.#claims = options.metrics.counter({
-      name: 'metallb_layer2_conflicts_total',
-      help: 'Number of foreign claims of a service IP announced by this node, by the MAC that claims it',
-      labels: ['ip', 'mac'],
-    })
+    this.#detected = options.metrics.counter(LAYER2_METRICS.conflictsDetected)
+    this.#claims = options.metrics.counter(LAYER2_METRICS.conflicts)
   }
 
   start(): void {

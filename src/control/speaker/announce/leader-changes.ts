@@ -1,6 +1,6 @@
 import { type Announcement, liveAddresses } from '../../../core/announcement/index.ts'
 import { formatAddress } from '../../../core/ip/index.ts'
-import type { Counter, Metrics } from '../../../ports/index.ts'
+import { type Counter, LAYER2_METRICS, type Metrics } from '../../../ports/index.ts'
 
 /** Counts how often this node began or ended to answer for an address of a Service. The series end with the Service. */
 export class LeaderChanges {
@@ -8,11 +8,7 @@ export class LeaderChanges {
   readonly #counted = new Map<string, readonly string[]>()
 
   constructor(metrics: Metrics) {
-    this.#counter = metrics.counter({
-      name: 'metallb_layer2_leader_changes_total',
-      help: 'Number of times this node began or ended to announce a service IP by layer 2',
-      labels: ['service', 'ip'],
-    })
+    this.#counter = metrics.counter(LAYER2_METRICS.leaderChanges)
   }
 
   count(service: string, before: Announcement | undefined, after: Announcement | undefined): void {

@@ -5,7 +5,14 @@ import { type Announcement, liveAddresses, type NotAnnounced, type Step } from '
 import { formatAddress } from '../../../core/ip/index.ts'
 import type { Reason } from '../../../core/reason.ts'
 import type { Service } from '../../../core/service.ts'
-import { type EventRecorder, eventTarget, type Gauge, type Logger, type Metrics } from '../../../ports/index.ts'
+import {
+  type EventRecorder,
+  eventTarget,
+  type Gauge,
+  type Logger,
+  type Metrics,
+  SPEAKER_METRICS,
+} from '../../../ports/index.ts'
 import { LeaderChanges } from './leader-changes.ts'
 import { type Outcomes, Unannounced } from './unannounced.ts'
 
@@ -26,11 +33,7 @@ export class Report {
     this.#options = options
     this.#unannounced = new Unannounced(options.metrics, options.node)
     this.#leaderChanges = new LeaderChanges(options.metrics)
-    this.#announced = options.metrics.gauge({
-      name: 'metallb_speaker_announced',
-      help: 'Services being announced from this node. This is desired state, it does not guarantee that the routing protocols have converged.',
-      labels: ['service', 'protocol', 'node', 'ip'],
-    })
+    this.#announced = options.metrics.gauge(SPEAKER_METRICS.announced)
   }
 
   /** Called each time a Service was processed. */

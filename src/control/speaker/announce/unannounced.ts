@@ -2,7 +2,7 @@
 import type { Announcement, NotAnnounced } from '../../../core/announcement/index.ts'
 import { LastingProblems } from '../../../core/lasting-problems.ts'
 import type { Reason } from '../../../core/reason.ts'
-import type { Gauge, Metrics } from '../../../ports/index.ts'
+import { type Gauge, type Metrics, SPEAKER_METRICS } from '../../../ports/index.ts'
 
 /** What each protocol decided for a Service. */
 export type Outcomes = readonly (readonly [protocol: string, outcome: Announcement | NotAnnounced])[]
@@ -24,11 +24,7 @@ export class Unannounced {
 
   constructor(metrics: Metrics, node: string) {
     this.#node = node
-    this.#gauge = metrics.gauge({
-      name: 'metallb_speaker_service_not_announced',
-      help: '1 while a service that has an address is not announced from this node for the reason',
-      labels: ['service', 'protocol', 'node', 'reason'],
-    })
+    this.#gauge = metrics.gauge(SPEAKER_METRICS.notAnnounced)
   }
 
   /**

@@ -35,7 +35,7 @@ class DoubleGauge implements Gauge {
   /** Our values, by the labels of frr-k8s and then by ours. */
   readonly #values = new Map<string, Map<string, number>>()
 
-  constructor(metrics: Metrics, description: MetricDescription) {
+  constructor(metrics: Metrics, description: MetricDescription<'gauge'>) {
     this.#name = description
     this.#ours = metrics.gauge(description)
     this.#theirs = metrics.gauge(frrK8s(description))
@@ -73,7 +73,7 @@ function together({ name }: MetricDescription, values: readonly number[]): numbe
   return name.endsWith('_up') ? Math.min(...values) : Math.max(...values)
 }
 
-function frrK8s(description: MetricDescription): MetricDescription {
+function frrK8s<Type>(description: MetricDescription<Type>): MetricDescription<Type> {
   return { ...description, name: description.name.replace(/^metallb_/, 'frrk8s_') }
 }
 

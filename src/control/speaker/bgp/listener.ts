@@ -2,18 +2,19 @@
 import { type Address, formatAddress } from '../../../core/ip/index.ts'
 import { LastingProblems } from '../../../core/lasting-problems.ts'
 import { SourceLimit } from '../../../core/source-limit.ts'
-import type {
-  Clock,
-  Counter,
-  Logger,
-  Metrics,
-  PeerSecrets,
-  Stream,
-  StreamEvents,
-  StreamListener,
-  StreamPort,
-  StreamTarget,
-  Timer,
+import {
+  type Clock,
+  type Counter,
+  type Logger,
+  type Metrics,
+  NATIVE_BGP_METRICS,
+  type PeerSecrets,
+  type Stream,
+  type StreamEvents,
+  type StreamListener,
+  type StreamPort,
+  type StreamTarget,
+  type Timer,
 } from '../../../ports/index.ts'
 import { cease, encodeMessage, type Session } from '../../../protocols/bgp/index.ts'
 import { TRAFFIC_CLASS } from './settings.ts'
@@ -84,11 +85,7 @@ export class Listener {
     this.#at = at
     this.#peers = peers
     this.#context = context
-    this.#refused = context.metrics.counter({
-      name: 'metallb_bgp_connections_refused_total',
-      help: 'Number of incoming BGP connections that were closed at once',
-      labels: ['reason'],
-    })
+    this.#refused = context.metrics.counter(NATIVE_BGP_METRICS.connectionsRefused)
   }
 
   /** To be called when peers, their keys or their socket options have changed. */

@@ -1,35 +1,33 @@
 /** The metrics of BGP sessions: upstream's names, and some of ours. */
 import type { Peer } from '../../../core/config/index.ts'
-import type { Counter, Gauge, MetricLabels, Metrics } from '../../../ports/index.ts'
+import {
+  BGP_METRICS,
+  type Counter,
+  type Gauge,
+  type MetricDescription,
+  type MetricLabels,
+  type Metrics,
+  NATIVE_BGP_METRICS,
+} from '../../../ports/index.ts'
 import type { Direction, MessageCounts, Notification, SessionStatus } from '../../../protocols/bgp/index.ts'
 import { NotificationCounts } from './notification-counts.ts'
 import { peerLabel } from './settings.ts'
 
-const LABELS = ['peer', 'vrf']
-
 type Counted = Pick<SessionStatus, 'sent' | 'received' | 'malformedUpdates'>
 
-/** Name, help text and value. */
-const COUNTERS: readonly [name: string, help: string, count: (status: Counted) => number][] = [
-  ['metallb_bgp_updates_total', 'Number of BGP UPDATE messages sent', ({ sent }) => sent.update],
-  ['metallb_bgp_updates_total_received', 'Number of BGP UPDATE messages received', ({ received }) => received.update],
-  ['metallb_bgp_opens_sent', 'Number of BGP open messages sent', ({ sent }) => sent.open],
-  ['metallb_bgp_opens_received', 'Number of BGP open messages received', ({ received }) => received.open],
-  ['metallb_bgp_notifications_sent', 'Number of BGP notification messages sent', ({ sent }) => sent.notification],
-  ['metallb_bgp_keepalives_sent', 'Number of BGP keepalive messages sent', ({ sent }) => sent.keepalive],
-  [
-    'metallb_bgp_keepalives_received',
-    'Number of BGP keepalive messages received',
-    ({ received }) => received.keepalive,
-  ],
-  ['metallb_bgp_route_refresh_sent', 'Number of BGP route refresh messages sent', ({ sent }) => sent['route refresh']],
-  ['metallb_bgp_total_sent', 'Number of total BGP messages sent', ({ sent }) => total(sent)],
-  ['metallb_bgp_total_received', 'Number of total BGP messages received', ({ received }) => total(received)],
-  [
-    'metallb_bgp_malformed_updates_total',
-    'Number of BGP UPDATE messages received with faults that cost routes and not the session (RFC 7606)',
-    ({ malformedUpdates }) => malformedUpdates,
-  ],
+/** A function, so that bundles without native BGP leave its metrics out. */
+const counted = (): [metric: MetricDescription<'counter'>, count: (status: Counted) => number][] => [
+  [BGP_METRICS.updatesSent, ({ sent }) => sent.update],
+  [BGP_METRICS.updatesReceived, ({ received }) => received.update],
+  [BGP_METRICS.opensSent, ({ sent }) => sent.open],
+  [BGP_METRICS.opensReceived, ({ received }) => received.open],
+  [BGP_METRICS.notificationsSent, ({ sent }) => sent.notification],
+  [BGP_METRICS.keepalivesSent, ({ sent }) => sent.keepalive],
+  [BGP_METRICS.keepalivesReceived, ({ received }) => received.keepalive],
+  [BGP_METRICS.routeRefreshSent, ({ sent }) => sent['route refresh']],
+  [BGP_METRICS.totalSent, ({ sent }) => total(sent)],
+  [BGP_METRICS.totalReceived, ({ received }) => total(received)],
+  [NATIVE_BGP_METRICS.malformedUpdates, ({ malformedUpdates }) => malformedUpdates],
 ]
 
 const STATES = ['idle', 'connect', 'active', 'open sent', 'open confirm', 'established'] as const
@@ -56,26 +54,16 @@ export class SessionMetrics {
   #current: Current = { state: 'idle', advertised: 0, desired: 0, prefixesReceived: 0 }
 
   constructor(metrics: Metrics, peer: Peer, sharers: Sharers = new Map()) {
-    const gauge = (name: string, help: string) => metrics.gauge({ name, help, labels: LABELS })
     this.#labels = { peer: peerLabel(peer), ...(peer.vrf && { vrf: peer.vrf }) }
-    this.#up = gauge('metallb_bgp_session_up', 'BGP session state (1 is up, 0 is down)')
-    const state = 'Number of BGP sessions with the peer that are in the state'
-    this.#state = metrics.gauge({ name: 'metallb_bgp_session_state', help: state, labels: [...LABELS, 'state'] })
-    const announced = 'Number of prefixes currently being advertised on the BGP session'
-    this.#announced = gauge('metallb_bgp_announced_prefixes_total', announced)
-    const pending = 'Number of prefixes that should be advertised on the BGP session'
-    this.#pending = gauge('metallb_bgp_pending_prefixes_total', pending)
-    const received = 'Number of prefixes that the peer has sent on the BGP session; none is used'
-    this.#prefixesReceived = gauge('metallb_bgp_received_prefixes_total', received)
-    const since = 'Unix time at which the BGP session was established; absent while it is not'
-    this.#since = gauge('metallb_bgp_session_established_timestamp_seconds', since)
+    this.#up = metrics.gauge(BGP_METRICS.up)
+    this.#state = metrics.gauge(NATIVE_BGP_METRICS.state)
+    this.#announced = metrics.gauge(BGP_METRICS.announced)
+    this.#pending = metrics.gauge(NATIVE_BGP_METRICS.pending)
+    this.#prefixesReceived = metrics.gauge(NATIVE_BGP_METRICS.received)
+    this.#since = metrics.gauge(NATIVE_BGP_METRICS.established)
     this.#notifications = new NotificationCounts(metrics, this.#labels)
-    const flaps = 'Number of times that an established BGP session went down'
-    this.#flaps = metrics.counter({ name: 'metallb_bgp_session_flaps_total', help: flaps, labels: LABELS })
-    this.#counters = COUNTERS.map(([name, help, count]) => {
-      const counter = metrics.counter({ name, help, labels: LABELS })
-      return { counter, count, current: 0 }
-    })
+    this.#flaps = metrics.counter(NATIVE_BGP_METRICS.flaps)
+    this.#counters = counted().map(([metric, count]) => ({ counter: metrics.counter(metric), count, current: 0 }))
     // Prometheus sees no increase in a series that begins with 1.
     this.#flaps.inc(this.#labels, 0)
     for (const { counter } of this.#counters) counter.inc(this.#labels, 0)

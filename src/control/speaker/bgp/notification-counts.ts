@@ -1,5 +1,5 @@
 /** Counts a peer's NOTIFICATIONs by code and subcode. */
-import type { Counter, Gauge, MetricLabels, Metrics } from '../../../ports/index.ts'
+import { type Counter, type Gauge, type MetricLabels, type Metrics, NATIVE_BGP_METRICS } from '../../../ports/index.ts'
 import type { Direction, Notification } from '../../../protocols/bgp/index.ts'
 
 /** A peer can send 65,536 different codes. Beyond this number they are counted together as `other`. */
@@ -13,16 +13,8 @@ export class NotificationCounts {
 
   constructor(metrics: Metrics, peer: MetricLabels) {
     this.#peer = peer
-    this.#counter = metrics.counter({
-      name: 'metallb_bgp_notifications_total',
-      help: 'Number of BGP notification messages by direction, code and subcode (RFC 4271 section 6)',
-      labels: ['peer', 'vrf', 'direction', 'code', 'subcode'],
-    })
-    this.#last = metrics.gauge({
-      name: 'metallb_bgp_session_last_error_code',
-      help: 'Code times 256 plus subcode of the last BGP notification message, sent or received; absent before the first',
-      labels: ['peer', 'vrf'],
-    })
+    this.#counter = metrics.counter(NATIVE_BGP_METRICS.notifications)
+    this.#last = metrics.gauge(NATIVE_BGP_METRICS.lastError)
   }
 
   count(direction: Direction, { code, subcode }: Notification): void {

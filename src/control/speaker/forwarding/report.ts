@@ -2,7 +2,14 @@
 import { nodes } from '../../../api/kubernetes/index.ts'
 import { type Forwarding, notForwarding } from '../../../core/announcement/index.ts'
 import type { Reason } from '../../../core/reason.ts'
-import { type EventRecorder, eventTarget, type Gauge, type Logger, type Metrics } from '../../../ports/index.ts'
+import {
+  type EventRecorder,
+  eventTarget,
+  type Gauge,
+  type Logger,
+  type Metrics,
+  SPEAKER_METRICS,
+} from '../../../ports/index.ts'
 
 export interface ForwardingReportOptions {
   readonly node: string
@@ -26,11 +33,7 @@ export class ForwardingReport {
 
   constructor(options: ForwardingReportOptions) {
     this.#options = options
-    this.#gauge = options.metrics.gauge({
-      name: 'metallb_speaker_node_not_forwarding',
-      help: "1 while this node fails kube-proxy's health check for the reason",
-      labels: ['node', 'reason'],
-    })
+    this.#gauge = options.metrics.gauge(SPEAKER_METRICS.notForwarding)
   }
 
   /** What is wrong now; undefined if nothing is. */

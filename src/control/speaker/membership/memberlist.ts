@@ -7,6 +7,7 @@ import {
   type MemberEvent,
   type Metrics,
   type Random,
+  SPEAKER_METRICS,
   type SpeakerStatus,
   STARTING,
   type StreamPort,
@@ -124,10 +125,7 @@ export class MemberlistMembership implements Task {
 
   #composeJoiner(list: Memberlist): Joiner {
     const { address: own, port, config, clock, random, log, metrics } = this.#options
-    const failures = metrics?.counter({
-      name: 'metallb_memberlist_join_failures_total',
-      help: 'Number of times a speaker could not be joined',
-    })
+    const failures = metrics?.counter(SPEAKER_METRICS.joinFailures)
     return new Joiner({
       ...{ own, clock, random, log, fast: config.fast !== undefined, timeoutMs: config.tcpTimeoutMs },
       present: () => this.#readRecords().addresses,

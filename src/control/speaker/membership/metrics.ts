@@ -1,5 +1,13 @@
 import type { Subscribe } from '../../../core/listeners.ts'
-import { atNextEvent, type Clock, type Gauge, type Metrics, type Task, type Timer } from '../../../ports/index.ts'
+import {
+  atNextEvent,
+  type Clock,
+  type Gauge,
+  type Metrics,
+  SPEAKER_METRICS,
+  type Task,
+  type Timer,
+} from '../../../ports/index.ts'
 import type { MemberlistMembership } from './memberlist.ts'
 
 /** Exports the state of memberlist as metrics. */
@@ -21,15 +29,8 @@ export class MemberlistMetrics implements Task {
     this.#memberlist = memberlist
     this.#clock = clock
     this.#onScrape = onScrape
-    this.#members = metrics.gauge({
-      name: 'metallb_memberlist_members',
-      help: 'Number of speakers that memberlist knows, this one included, by state: alive or suspect',
-      labels: ['state'],
-    })
-    this.#health = metrics.gauge({
-      name: 'metallb_memberlist_health_score',
-      help: "Memberlist's health score of this node: 0 is healthy, higher means that it gets answers too late",
-    })
+    this.#members = metrics.gauge(SPEAKER_METRICS.members)
+    this.#health = metrics.gauge(SPEAKER_METRICS.healthScore)
   }
 
   start(): void {

@@ -1,4 +1,4 @@
-import type { Clock, Counter, Logger, Metrics } from '../../../ports/index.ts'
+import { type Clock, type Counter, type Logger, type Metrics, SPEAKER_METRICS } from '../../../ports/index.ts'
 
 export interface Refused {
   /** The protocol's error code, in capitals. */
@@ -8,11 +8,6 @@ export interface Refused {
   readonly detail: string
   readonly times: number
 }
-
-const METRICS = {
-  heartbeat: 'metallb_heartbeat_packets_refused_total',
-  memberlist: 'metallb_memberlist_packets_refused_total',
-} as const
 
 const LOG_INTERVAL_MS = 60_000
 /** Not logged, because networks repeat and reorder packets. */
@@ -33,11 +28,7 @@ export class RefusedPackets {
     this.#protocol = protocol
     this.#clock = clock
     this.#log = log
-    this.#counter = metrics?.counter({
-      name: METRICS[protocol],
-      help: `Number of refused ${protocol} packets, by reason`,
-      labels: ['reason'],
-    })
+    this.#counter = metrics?.counter(SPEAKER_METRICS[`${protocol}Refused`])
   }
 
   /** Counts packets without logging them. */

@@ -4,7 +4,13 @@ import { formatAddress } from '../../../core/ip/index.ts'
 import { LastingProblems } from '../../../core/lasting-problems.ts'
 import type { Reason } from '../../../core/reason.ts'
 import type { NextHop } from '../../../core/return-path/index.ts'
-import { type EventRecorder, eventTarget, type Logger, type Metrics } from '../../../ports/index.ts'
+import {
+  type EventRecorder,
+  eventTarget,
+  type Logger,
+  type Metrics,
+  RETURN_PATH_METRICS,
+} from '../../../ports/index.ts'
 
 export interface ReportOptions {
   readonly node: string
@@ -13,15 +19,6 @@ export interface ReportOptions {
   readonly recorder: EventRecorder
 }
 
-const ADDRESSES = {
-  name: 'metallb_return_path_addresses',
-  help: 'Service addresses whose replies take the return path',
-}
-const NEXT_HOPS = { name: 'metallb_return_path_next_hops', help: 'Routers to which this node returns replies' }
-const PROBLEMS = {
-  name: 'metallb_return_path_problems',
-  help: 'Current problems of the return path; the log names them',
-}
 const op = 'returnPath'
 
 export class ReturnPathReport {
@@ -34,7 +31,7 @@ export class ReturnPathReport {
   }
 
   addresses(count: number): void {
-    this.#options.metrics.gauge(ADDRESSES).set(count)
+    this.#options.metrics.gauge(RETURN_PATH_METRICS.addresses).set(count)
   }
 
   nextHops(hops: readonly NextHop[]): void {
@@ -43,7 +40,7 @@ export class ReturnPathReport {
     for (const nextHop of before) if (!now.includes(nextHop)) log.info({ op, nextHop, msg: 'next hop removed' })
     for (const nextHop of now) if (!before.includes(nextHop)) log.info({ op, nextHop, msg: 'next hop added' })
     this.#nextHops = now
-    metrics.gauge(NEXT_HOPS).set(hops.length)
+    metrics.gauge(RETURN_PATH_METRICS.nextHops).set(hops.length)
   }
 
   problems(problems: readonly Reason[]): void {
@@ -55,7 +52,7 @@ export class ReturnPathReport {
       log.warn({ op, reason: codes.get(message), msg: message })
       recorder.event(target, 'Warning', 'ReturnPathProblem', message)
     }
-    metrics.gauge(PROBLEMS).set(codes.size)
+    metrics.gauge(RETURN_PATH_METRICS.problems).set(codes.size)
   }
 }
 

@@ -4,7 +4,14 @@ import {
   PreviousOwnerPlanner,
   whyNotForwarding,
 } from '../../../core/announcement/index.ts'
-import type { Clock, Counter, Logger, Metrics, PreviousOwner } from '../../../ports/index.ts'
+import {
+  type Clock,
+  type Counter,
+  LAYER2_METRICS,
+  type Logger,
+  type Metrics,
+  type PreviousOwner,
+} from '../../../ports/index.ts'
 import { ReturnPeriod } from './return-period.ts'
 
 export interface TakeoverOptions {
@@ -58,10 +65,7 @@ export class Takeovers {
     this.#options = options
     const { node, clock, quietMs = 0 } = options
     this.#returnPeriod = new ReturnPeriod(node, clock, quietMs)
-    this.#counter = options.metrics.counter({
-      name: 'metallb_layer2_quiet_takeovers_total',
-      help: 'Services taken over without a gratuitous packet, because their former node went on forwarding',
-    })
+    this.#counter = options.metrics.counter(LAYER2_METRICS.quietTakeovers)
   }
 
   /** For one state of the cluster. */
