@@ -1,5 +1,5 @@
 # kubectl apply -k deploy/frr
-# An FRR in each speaker's pod has the BGP sessions: METALLB_BGP_TYPE=frr.
+# An FRR in each speaker's pod runs BGP: METALLB_BGP_TYPE=frr.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:

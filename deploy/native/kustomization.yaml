@@ -1,5 +1,5 @@
 # kubectl apply -k deploy/native
-# The speakers have the BGP sessions themselves.
+# The speakers run BGP themselves.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:

@@ -83,7 +83,7 @@ export function LabView({ lab, model }: { readonly lab: Lab; readonly model: Mod
         </button>
         <output>{answer}</output>
       </p>
-      <h3>A client’s way to a Service</h3>
+      <h3>A client’s path to a Service</h3>
       {service === undefined ? (
         <p>No node answers for an address yet.</p>
       ) : (

@@ -74,26 +74,26 @@ export function usePath(service: string): ServicePath | { readonly error: string
 /** As much as is drawn after a fault, and a little before. */
 const KEPT_MS = 30_000
 
-export interface Way {
+export interface PathEvents {
   readonly events: readonly LaneEvent[]
   /** The node to which the client's ARP table leads. */
   readonly next?: string
 }
 
-/** What happens on the way to an address, in the last seconds. */
-export function useLanes(address: string): Way {
-  const [way, setWay] = useState<Way>({ events: [] })
+/** What happens on the path to an address, in the last seconds. */
+export function useLanes(address: string): PathEvents {
+  const [path, setPath] = useState<PathEvents>({ events: [] })
   useEffect(() => {
-    setWay({ events: [] })
+    setPath({ events: [] })
     if (address === '') return
     const add = (news: LaneEvent[]) =>
-      setWay(({ events, next }) => ({
+      setPath(({ events, next }) => ({
         events: [...events.filter(({ at }) => at > Date.now() - KEPT_MS), ...news],
         next: news.findLast(({ lane }) => lane === 'arp')?.node ?? next,
       }))
     return follow(`lanes?address=${encodeURIComponent(address)}`, { lanes: add })
   }, [address])
-  return way
+  return path
 }
 
 /** @throws Error with the server's words */

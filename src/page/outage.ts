@@ -1,6 +1,6 @@
 /** What a fault meant for the client, in figures. */
 
-/** Something that happened on the way of a client. `at` is in milliseconds since 1970. */
+/** Something that happened on a client's path. `at` is in milliseconds since 1970. */
 export interface LaneEvent {
   readonly lane: 'heartbeat' | 'election' | 'arp' | 'request'
   readonly at: number

@@ -1,4 +1,4 @@
-/** The way of clients to one Service, link by link. */
+/** The path from clients to one Service, link by link. */
 import { useEffect, useState } from 'preact/hooks'
 import type { Link, ServicePath } from '../inspect/console/index.ts'
 import { ask, usePath } from './live.tsx'

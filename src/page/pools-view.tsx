@@ -1,14 +1,14 @@
 /** The addresses of each pool, and who has them. */
 import { useMemo, useRef, useState } from 'preact/hooks'
 import { formatAddress, parseAddress, type Range, rangeContains, rangeSize } from '../core/ip/index.ts'
-import type { Kept, Model, PoolRow, RestingRow } from '../inspect/console/index.ts'
+import type { Kept, Model, PoolRow, QuarantinedRow } from '../inspect/console/index.ts'
 import { type Cell, cellSize, cellsOf, closerLook, type Held, partsIn, rangeText } from './blocks.ts'
 import { clock, count } from './text.ts'
 
 /** More pools than these are closed at first. */
 const OPEN_AT_FIRST = 4
 
-export function PoolsView({ model: { pools, services, resting } }: { readonly model: Model }) {
+export function PoolsView({ model: { pools, services, quarantined } }: { readonly model: Model }) {
   const held = useMemo(
     () => services.flatMap(({ id, addresses }) => addresses.flatMap(text => heldOf(text, id))),
     [services],
@@ -19,11 +19,11 @@ export function PoolsView({ model: { pools, services, resting } }: { readonly mo
       {pools.length === 0 && <p>There is no IPAddressPool.</p>}
       <p class="legend">
         <span class="cell used">10</span> a Service has it <span class="cell free">11</span> free{' '}
-        <span class="cell kept">12</span> reserved, or used by the cluster itself <span class="cell resting">13</span>{' '}
-        in quarantine
+        <span class="cell kept">12</span> reserved, or used by the cluster itself{' '}
+        <span class="cell quarantined">13</span> in quarantine
       </p>
       {pools.map(pool => (
-        <Pool key={pool.id} pool={pool} held={held} resting={resting} isOpen={pools.length <= OPEN_AT_FIRST} />
+        <Pool key={pool.id} pool={pool} held={held} quarantined={quarantined} isOpen={pools.length <= OPEN_AT_FIRST} />
       ))}
     </section>
   )
@@ -37,11 +37,11 @@ function heldOf(text: string, by: string): Held[] {
 interface PoolProps {
   readonly pool: PoolRow
   readonly held: readonly Held[]
-  readonly resting: readonly RestingRow[]
+  readonly quarantined: readonly QuarantinedRow[]
   readonly isOpen: boolean
 }
 
-function Pool({ pool, held, resting, isOpen }: PoolProps) {
+function Pool({ pool, held, quarantined, isOpen }: PoolProps) {
   const [isShown, setShown] = useState(isOpen)
   const ranges = pool.ranges.flatMap(span => rangeOf(span))
   const own = held.filter(one => ranges.some(range => rangeContains(range, one)))
@@ -60,7 +60,7 @@ function Pool({ pool, held, resting, isOpen }: PoolProps) {
       ))}
       {isShown &&
         ranges.map(range => (
-          <Addresses key={rangeText(range)} range={range} held={own} kept={pool.kept} resting={resting} />
+          <Addresses key={rangeText(range)} range={range} held={own} kept={pool.kept} quarantined={quarantined} />
         ))}
     </details>
   )
@@ -82,13 +82,16 @@ interface AddressesProps {
   readonly range: Range
   readonly held: readonly Held[]
   readonly kept: readonly Kept[]
-  readonly resting: readonly RestingRow[]
+  readonly quarantined: readonly QuarantinedRow[]
 }
 
-function Addresses({ range, held, kept, resting }: AddressesProps) {
+function Addresses({ range, held, kept, quarantined }: AddressesProps) {
   const [part, setPart] = useState<Range>()
   const shown = part ?? range
-  const marks = { kept: kept.flatMap(rangeOf), resting: resting.flatMap(({ id }) => rangeOf({ from: id, to: id })) }
+  const marks = {
+    kept: kept.flatMap(rangeOf),
+    quarantined: quarantined.flatMap(({ id }) => rangeOf({ from: id, to: id })),
+  }
   const heading = useRef<HTMLParagraphElement>(null)
   const show = (next?: Range) => {
     setPart(next)
@@ -112,7 +115,7 @@ function Addresses({ range, held, kept, resting }: AddressesProps) {
       <div class="cells">
         {cellsOf(shown, held).map(cell =>
           cell.range.first === cell.range.last ? (
-            <AddressCell key={cell.range.first} cell={cell} kept={kept} resting={resting} />
+            <AddressCell key={cell.range.first} cell={cell} kept={kept} quarantined={quarantined} />
           ) : (
             <BlockCell key={cell.range.first} cell={cell} {...marks} onOpen={show} />
           ),
@@ -125,7 +128,7 @@ function Addresses({ range, held, kept, resting }: AddressesProps) {
 function AddressCell({
   cell: { range, held },
   kept,
-  resting,
+  quarantined,
 }: Omit<AddressesProps, 'held' | 'range'> & { cell: Cell }) {
   const address = { family: range.family, value: range.first }
   const text = formatAddress(address)
@@ -139,11 +142,13 @@ function AddressCell({
       </a>
     )
   }
-  const rest = resting.find(({ id }) => id === text)
+  const quarantine = quarantined.find(({ id }) => id === text)
   const reason = kept.find(span => rangeOf(span).some(other => rangeContains(other, address)))?.why
-  const state = rest === undefined ? (reason === undefined ? 'free' : 'kept') : 'resting'
+  const state = quarantine === undefined ? (reason === undefined ? 'free' : 'kept') : 'quarantined'
   const title =
-    rest === undefined ? (reason ?? 'free') : `in quarantine until ${clock(rest.until)}, released by ${rest.by}`
+    quarantine === undefined
+      ? (reason ?? 'free')
+      : `in quarantine until ${clock(quarantine.until)}, released by ${quarantine.by}`
   return (
     <span class={`cell ${state}`} role="img" title={`${text}: ${title}`} aria-hidden={state === 'free'}>
       {short}
@@ -154,19 +159,19 @@ function AddressCell({
 interface BlockProps {
   readonly cell: Cell
   readonly kept: readonly Range[]
-  readonly resting: readonly Range[]
+  readonly quarantined: readonly Range[]
   readonly onOpen: (part: Range) => void
 }
 
 function BlockCell({ cell, onOpen, ...all }: BlockProps) {
   const { range, held } = cell
-  const [kept, resting] = [partsIn(range, all.kept), partsIn(range, all.resting)]
+  const [kept, quarantined] = [partsIn(range, all.kept), partsIn(range, all.quarantined)]
   const title = [
     `${rangeText(range)}: ${count(held.length, 'address', 'addresses')} used of ${sizeText(rangeSize(range))}`,
     ...(kept.length > 0 ? ['some reserved'] : []),
-    ...(resting.length > 0 ? [`${resting.length} in quarantine`] : []),
+    ...(quarantined.length > 0 ? [`${quarantined.length} in quarantine`] : []),
   ].join(', ')
-  const state = held.length > 0 ? 'block' : resting.length > 0 ? 'resting' : kept.length > 0 ? 'kept' : 'free'
+  const state = held.length > 0 ? 'block' : quarantined.length > 0 ? 'quarantined' : kept.length > 0 ? 'kept' : 'free'
   if (state === 'free') return <span class="cell free" title={title} aria-hidden="true" />
   const share = 0.2 + (0.8 * held.length) / Number(rangeSize(range))
   return (
@@ -176,7 +181,7 @@ function BlockCell({ cell, onOpen, ...all }: BlockProps) {
       style={{ '--share': `${Math.round(share * 100)}%` }}
       title={title}
       aria-label={title}
-      onClick={() => onOpen(closerLook(cell, [...kept, ...resting]))}
+      onClick={() => onOpen(closerLook(cell, [...kept, ...quarantined]))}
     >
       {held.length || ''}
     </button>

@@ -1,4 +1,4 @@
-/** What a node's kernel says about the way of packets. Nothing here changes it. */
+/** What a node's kernel says about the path of packets. Nothing here changes it. */
 import type { Address } from '../core/ip/index.ts'
 
 export interface NodeNetwork {

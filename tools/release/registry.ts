@@ -25,7 +25,9 @@ export class Registry {
     if (code === 0) return `sha256:${sha256(stdout)}`
     // Some registries deny access to a repository that does not exist yet. A wrong password then fails the push.
     if (/(manifest|name) unknown|not found|denied|unauthorized/i.test(stderr)) return undefined
-    const hint = /HTTP response to HTTPS|x509/.test(stderr) ? '\nIf you trust the way to it, add --plain-http.' : ''
+    const hint = /HTTP response to HTTPS|x509/.test(stderr)
+      ? '\nIf you trust the network path to it, add --plain-http.'
+      : ''
     throw new Error(`cannot read from ${this.#prefix}: ${stderr.trim()}${hint}`)
   }
 

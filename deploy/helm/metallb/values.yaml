@@ -233,7 +233,7 @@ speaker:
     enabled: true
     failureThreshold: 30
     periodSeconds: 5
-  # FRR mode: an FRR in each speaker's pod has the BGP sessions. Needs frrk8s.enabled: false.
+  # FRR mode: an FRR in each speaker's pod runs BGP. Needs frrk8s.enabled: false.
   frr:
     enabled: false
     image:
@@ -278,7 +278,7 @@ crds:
   # Keep the definitions, and with them all pools, peers and advertisements, when the release is removed. Not in upstream's chart.
   keep: false
 
-# frr-k8s has the BGP sessions. With enabled: false the speakers have them.
+# frr-k8s runs BGP. With enabled: false the speakers do.
 frrk8s:
   enabled: true # install it with MetalLB
   standby: false # the speakers do not use it: the first step of a change to another BGP mode

@@ -80,7 +80,7 @@ export function warnFrr(peers: readonly BGPPeerResource[], parsed: readonly Peer
     if (/\s/.test(parsed.find(({ name }) => name === peer.metadata.name)?.password ?? ''))
       reportOn('BGPPeer', peer, report).warning({
         path: peer.spec?.password ? 'spec.password' : 'spec.passwordSecret',
-        message: 'FRR does not accept a password with a blank: in FRR mode there will be no session',
+        message: 'FRR does not accept a password with a space: in FRR mode there will be no session',
       })
     const single = 'has no effect in FRR mode: FRR sends one path for each address'
     warnAnnotations('BGPPeer', peer, ['add-path'], single, report)

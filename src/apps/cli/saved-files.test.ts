@@ -88,7 +88,7 @@ const savings: [how: string, save: (text: string) => string | Buffer][] = [
   ['with the line ends of Windows', text => text.replaceAll('\n', '\r\n')],
   ['with line ends of carriage returns alone', text => text.replaceAll('\n', '\r')],
   ['without an end of the last line', text => text.trimEnd()],
-  ['with blanks at the ends of lines', text => text.replaceAll('\n', '  \n')],
+  ['with spaces at the ends of lines', text => text.replaceAll('\n', '  \n')],
   ['with empty lines around', text => `\n\n${text}\n\n`],
 ]
 

@@ -12,7 +12,7 @@ export const SUMMARIES = {
   plan: 'shows what a configuration change would do to addresses and announcements',
   probe: 'asks from the nodes who answers ARP or NDP for an address',
   show: 'shows BGP and BFD sessions, and the routes that speakers advertise',
-  ui: 'opens a page that shows the cluster, the way to each Service, and what changes',
+  ui: 'opens a page that shows the cluster, the path to each Service, and what changes',
   undrain: 'lets a drained node announce again, and waits until it does',
   validate: 'checks a configuration, and shows what applying files would change',
 } as const

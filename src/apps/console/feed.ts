@@ -50,8 +50,8 @@ export class Feed {
     const began = performance.now()
     const [before, observed, at] = [this.#model, this.#observe(), Date.now()]
     const smooth = this.#handover.smooth(before, modelOf(observed, this.#lbClass), performance.now())
-    const resting = this.#quarantine.update(before.services, smooth.services, observed.cluster, at)
-    const after = { ...smooth, resting }
+    const quarantined = this.#quarantine.update(before.services, smooth.services, observed.cluster, at)
+    const after = { ...smooth, quarantined }
     const changes = changesBetween(before, after)
     if (changes !== undefined) this.#send('changes', changes)
     const entries = happeningsBetween(before, after).map(one => ({ ...one, id: ++this.#count, at }))

@@ -7,7 +7,7 @@ export interface LabControls {
   readonly nodes: readonly string[]
   /** As `metallbctl lab VERB …`. Resolves with the answer. */
   request(verb: string, args: readonly string[]): Promise<string>
-  /** Watches the way to an address until the returned function is called. */
+  /** Watches the path to an address until the returned function is called. */
   watch(address: string, send: (events: LaneEvent[]) => void): () => void
 }
 

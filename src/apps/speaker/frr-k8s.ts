@@ -1,4 +1,4 @@
-/** METALLB_BGP_TYPE=frr-k8s: frr-k8s has the BGP sessions, and the speaker writes the FRRConfiguration of its node. */
+/** METALLB_BGP_TYPE=frr-k8s: frr-k8s runs BGP, and the speaker writes the FRRConfiguration of its node. */
 import { Informers } from '../../adapters/kube/index.ts'
 import { bgpSessionStates, frrConfigurations, frrNodeStates, nodes } from '../../api/index.ts'
 import { configurationName, FrrK8sDaemon, FrrK8sReports, FrrK8sSessions } from '../../control/speaker/frr-k8s/index.ts'
@@ -9,7 +9,7 @@ import { keepOf } from './caches.ts'
 import { warnWithoutEffect } from './without-effect.ts'
 
 const WITHOUT_EFFECT = {
-  'bgp-listen-port': 'frr-k8s has the sessions',
+  'bgp-listen-port': 'frr-k8s runs BGP',
   'bgp-shutdown-grace': 'frr-k8s continues to announce when the speaker stops',
   'frrk8s-metric-names': 'frr-k8s exports these metrics',
 }

@@ -111,9 +111,10 @@ class History {
       if (this.#before.get(key)?.includes(address)) continue
       const owner = pool.reservations === undefined ? undefined : RESERVED[address]
       assert.ok(owner === undefined || owner === key, `${key} was given ${address} of ${owner}`)
-      const rest = this.released.get(address)
-      const resting = rest !== undefined && rest.key !== key && this.now < rest.at + (pool.quarantineMs ?? 0)
-      assert.ok(!resting, `${key} was given ${address}, released by ${rest?.key}`)
+      const release = this.released.get(address)
+      const quarantined =
+        release !== undefined && release.key !== key && this.now < release.at + (pool.quarantineMs ?? 0)
+      assert.ok(!quarantined, `${key} was given ${address}, released by ${release?.key}`)
     }
   }
 

@@ -23,19 +23,23 @@ const holding = (key: string): Holding => ({
 const isReserved = (rank: number) =>
   RESERVED.some(({ range }) => range.first <= first + BigInt(rank) && first + BigInt(rank) <= range.last)
 
-const step = fc.record({ rank: fc.nat(SIZE - 1), key: fc.constantFrom('n/a', 'n/b', 'n/c'), rests: fc.boolean() })
+const step = fc.record({
+  rank: fc.nat(SIZE - 1),
+  key: fc.constantFrom('n/a', 'n/b', 'n/c'),
+  isQuarantined: fc.boolean(),
+})
 
 test('the number of reserved and quarantined addresses is that of a scan over all addresses', () => {
   fc.assert(
     fc.property(fc.array(step, { minLength: 100, maxLength: 200 }), steps => {
       const space = new Space('ipv4', [range(0, SIZE - 1)], false, RESERVED)
-      for (const [time, { rank: place, key, rests }] of steps.entries()) {
+      for (const [time, { rank: place, key, isQuarantined }] of steps.entries()) {
         const rank = BigInt(place)
         const [holder] = space.uses.get(rank)?.holders.keys() ?? []
         if (holder !== undefined) {
           space.remove(rank, holding(holder))
-          if (rests) space.keep(rank, holder, time)
-        } else if (space.quarantine.has(rank) && rests) space.expire(rank)
+          if (isQuarantined) space.keep(rank, holder, time)
+        } else if (space.quarantine.has(rank) && isQuarantined) space.expire(rank)
         else space.add(rank, holding(key))
         const ranks = Array.from({ length: SIZE }, (_, one) => one).filter(one => !space.uses.has(BigInt(one)))
         const kept = ranks.filter(one => isReserved(one) || space.quarantine.has(BigInt(one)))

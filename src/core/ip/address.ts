@@ -14,7 +14,7 @@ const MAPPED_PREFIX = 0xffffn
 
 /**
  * Reads dotted-quad IPv4 without leading zeros or any RFC 4291 section 2.2 IPv6 form.
- * Returns undefined for everything else: zones, prefix lengths, blanks, `10.1`, `0x7f.1`.
+ * Returns undefined for everything else: zones, prefix lengths, spaces, `10.1`, `0x7f.1`.
  */
 export function parseAddress(text: string): Address | undefined {
   if (!text.includes(':')) {

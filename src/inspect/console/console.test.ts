@@ -149,8 +149,8 @@ test('a pool has its ranges, what the cluster uses of it, and what is wrong with
 })
 
 test('a released address is in quarantine if its pool has one, until it ends or the Service is back', () => {
-  const resting = { ...base[0]!, metadata: { name: 'blue', annotations: { 'metallb.io/quarantine': '1m' } } }
-  const cluster = clusterOf([resting], namespace)
+  const withQuarantine = { ...base[0]!, metadata: { name: 'blue', annotations: { 'metallb.io/quarantine': '1m' } } }
+  const cluster = clusterOf([withQuarantine], namespace)
   const [web, none] = [[{ id: 'default/web', addresses: ['192.0.2.10'] }], []]
   const quarantine = new Quarantine()
   const row = { id: '192.0.2.10', by: 'default/web', until: 61_000 }

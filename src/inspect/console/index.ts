@@ -10,7 +10,7 @@ export {
 export type { NodeRow } from './nodes.ts'
 export { type Link, pathOf, type ServicePath } from './path.ts'
 export type { NodeDecision } from './path-names.ts'
-export { type Kept, type PoolRow, Quarantine, type RestingRow, type Span } from './pools.ts'
+export { type Kept, type PoolRow, Quarantine, type QuarantinedRow, type Span } from './pools.ts'
 export type { RouterRow, RouterSessions, SessionRow } from './routers.ts'
 export type { ServiceRow } from './services.ts'
 export { type Entry, type Happening, happeningsBetween } from './timeline.ts'

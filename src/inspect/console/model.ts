@@ -2,7 +2,7 @@
 import { controllerTrouble } from '../explain/index.ts'
 import { reasonsOf } from './installation.ts'
 import { type NodeRow, nodeRows } from './nodes.ts'
-import { type PoolRow, poolRows, type RestingRow } from './pools.ts'
+import { type PoolRow, poolRows, type QuarantinedRow } from './pools.ts'
 import { type RouterRow, type RouterSessions, routerRows, type SessionRow, sessionRows, silentIn } from './routers.ts'
 import { type ClusterWithStatuses, type ServiceRow, serviceRows } from './services.ts'
 
@@ -16,7 +16,7 @@ export interface Rows {
   readonly services: ServiceRow
   readonly pools: PoolRow
   /** Addresses in quarantine. */
-  readonly resting: RestingRow
+  readonly quarantined: QuarantinedRow
 }
 
 export type Model = { readonly [T in keyof Rows]: readonly Rows[T][] }
@@ -67,6 +67,6 @@ export function modelOf(observed: Observed, lbClass: string): Model {
     sessions: sessionRows(sessions),
     services,
     pools: poolRows(cluster),
-    resting: [],
+    quarantined: [],
   }
 }

@@ -1,4 +1,4 @@
-/** The way of clients to a Service, from its pool to its endpoints, with the checks of `diagnose` at the link that they are about. */
+/** The path from clients to a Service, from its pool to its endpoints, with the checks of `diagnose` at the link that they are about. */
 import { type Check, type Diagnosis, diagnoseService, type Gathered, type Status } from '../diagnose/index.ts'
 import { type ExplainOptions, explainService } from '../explain/index.ts'
 import { decisionsIn, type NodeDecision, namesOnPath } from './path-names.ts'

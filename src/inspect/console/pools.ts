@@ -74,7 +74,7 @@ function isAbout({ kind, name }: Problem, pool: string): boolean {
 }
 
 /** An address that a Service gave back, while no other Service can get it. */
-export interface RestingRow {
+export interface QuarantinedRow {
   /** The address. */
   readonly id: string
   readonly by: string
@@ -89,31 +89,31 @@ interface Holder {
 
 /** Addresses in quarantine, as far as their release was seen: only the controller knows those of before. `now` is in milliseconds since 1970. */
 export class Quarantine {
-  #resting: readonly RestingRow[] = []
+  #quarantined: readonly QuarantinedRow[] = []
 
   update(
     before: readonly Holder[],
     after: readonly Holder[],
     { snapshot }: Cluster,
     now: number,
-  ): readonly RestingRow[] {
+  ): readonly QuarantinedRow[] {
     const held = new Set(after.flatMap(({ addresses }) => addresses))
     const released = before.flatMap(({ id: by, addresses }) =>
       addresses.filter(address => !held.has(address)).map(id => ({ id, by })),
     )
-    const fresh = released.length === 0 ? [] : restingOf(released, snapshot, now)
+    const fresh = released.length === 0 ? [] : quarantinedOf(released, snapshot, now)
     const known = new Set(fresh.map(({ id }) => id))
-    const others = this.#resting.filter(({ id, until }) => until > now && !held.has(id) && !known.has(id))
-    this.#resting = [...others, ...fresh]
-    return this.#resting
+    const others = this.#quarantined.filter(({ id, until }) => until > now && !held.has(id) && !known.has(id))
+    this.#quarantined = [...others, ...fresh]
+    return this.#quarantined
   }
 }
 
-function restingOf(
+function quarantinedOf(
   released: readonly { id: string; by: string }[],
   snapshot: Cluster['snapshot'],
   now: number,
-): RestingRow[] {
+): QuarantinedRow[] {
   const parsed = parseConfig(snapshot)
   if (!('config' in parsed)) return []
   return released.flatMap(({ id, by }) => {

@@ -82,7 +82,7 @@ function checkSpeakers({ cluster, members, answers }: Facts): Check[] {
         node,
         summary: `the speaker on ${node} cannot be asked: ${error}`,
         reason: 'speakerSilent',
-        fix: 'read its log; docs/guide/troubleshooting.md lists the rights that you need to ask it',
+        fix: 'read its log; docs/guide/troubleshooting.md has the RBAC for querying speakers',
       }),
     )
   const found = [...idle, ...missing, ...silent]

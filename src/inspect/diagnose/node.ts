@@ -153,7 +153,7 @@ function checkClientPath({ node, connections }: ProbeAnswer, facts: Facts): Chec
 }
 
 export const MTU_ADVICE =
-  'give every interface on the way the same MTU: nodes, switch, tunnel of the CNI, Pods; and let ICMP "fragmentation needed" pass'
+  'give every interface on the path the same MTU: nodes, switch, tunnel of the CNI, Pods; and let ICMP "fragmentation needed" pass'
 
 function notForwarded(node: string, closed: readonly Connection[]): Finding {
   const places = closed.map(({ address, port }) => `${address} port ${port}`)

@@ -12,7 +12,7 @@ const SPARE = 2
  */
 const REPETITIONS = { frames: 20, windowMs: 20 }
 
-/** How long an interface rests when the kernel's queue for it is full. */
+/** How long sending on an interface pauses when the kernel's queue for it is full. */
 const FULL_PAUSE_MS = 1
 /** A queue that takes no frame for so long is not waited for: the link is stuck, or a filter drops the frames. */
 const FULL_LIMIT_MS = 1000

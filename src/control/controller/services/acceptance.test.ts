@@ -183,7 +183,7 @@ const requested: Example[] = [
     refuses({ ips: '10.0.0.1,foo' }, 'invalid metallb.io/loadBalancerIPs: "10.0.0.1,foo"'),
   ],
   ['an empty element', two, refuses({ ips: '10.0.0.5,' }, 'invalid metallb.io/loadBalancerIPs: "10.0.0.5,"')],
-  ['blanks only', two, refuses({ ips: ' ' }, 'invalid metallb.io/loadBalancerIPs: " "')],
+  ['spaces only', two, refuses({ ips: ' ' }, 'invalid metallb.io/loadBalancerIPs: " "')],
   [
     'two of one family',
     two,
@@ -247,8 +247,8 @@ const requested: Example[] = [
     },
   ],
   ['leading zeros', p24, refuses({ lbIP: '010.000.000.001' }, 'invalid spec.loadBalancerIP "010.000.000.001"')],
-  ['a leading blank', p24, refuses({ lbIP: ' 10.0.0.9' }, 'invalid spec.loadBalancerIP " 10.0.0.9"')],
-  ['blanks around', mixed, grants({ ...require2, ips: ' 10.0.0.1 ,\tfd00::1 ' }, '10.0.0.1 fd00::1')],
+  ['a leading space', p24, refuses({ lbIP: ' 10.0.0.9' }, 'invalid spec.loadBalancerIP " 10.0.0.9"')],
+  ['spaces around', mixed, grants({ ...require2, ips: ' 10.0.0.1 ,\tfd00::1 ' }, '10.0.0.1 fd00::1')],
   ['an IPv4-mapped address', p24, grants({ lbIP: '::ffff:10.0.0.3' }, '10.0.0.3')],
   ['IPv6 in long form', mixed, grants({ cluster: V6, lbIP: 'FD00:0:0::000A' }, 'fd00::a')],
   [

@@ -1,4 +1,4 @@
-/** METALLB_BGP_TYPE=frr: an FRR beside the speaker has the BGP sessions. */
+/** METALLB_BGP_TYPE=frr: an FRR beside the speaker runs BGP. */
 import type { Peer } from '../../../core/config/index.ts'
 import { type Prefix, parsePrefix } from '../../../core/ip/index.ts'
 import { Listeners } from '../../../core/listeners.ts'

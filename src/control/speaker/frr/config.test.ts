@@ -207,7 +207,7 @@ test('extras come last, as written', () => {
 
 for (const [peer, why] of [
   [{ password: 'a\nrouter bgp 1' }, /line break/],
-  [{ password: 'a b' }, /blank/],
+  [{ password: 'a b' }, /space/],
   [{ endpoint: { interface: 'eth1 remote-as 1' } }, /interface "eth1 remote-as 1"/],
   [{ vrf: 'red\nend' }, /vrf/],
   [{ aoKeys: [] }, /TCP-AO/],

@@ -34,7 +34,7 @@ function passwordProblem(password: string | undefined): string | undefined {
   if (password === undefined) return undefined
   const problem = keyProblem(password)
   if (problem !== undefined) return `the password ${problem}`
-  return /\s/.test(password) ? 'the password contains a blank, which FRR does not accept' : undefined
+  return /\s/.test(password) ? 'the password contains a space, which FRR does not accept' : undefined
 }
 
 export function sessionLines(peer: Peer): Block[] {

@@ -35,7 +35,7 @@ export async function tryAsClient(
   return await Promise.all(attempts)
 }
 
-interface Way {
+interface ClientPath {
   readonly on: NetworkInterface
   readonly to: Mac
   readonly hop: Address
@@ -43,13 +43,16 @@ interface Way {
   readonly port: number
 }
 
-async function attempt({ on, to, hop, address, port }: Way, { client, network }: ProbeOptions): Promise<ClientAttempt> {
+async function attempt(
+  { on, to, hop, address, port }: ClientPath,
+  { client, network }: ProbeOptions,
+): Promise<ClientAttempt> {
   const source = on.addresses.find(own => isInSubnet(hop, { ...on, addresses: [own] }))!.address
   const question = { on, to, source, address, port }
   const answer = (await client.syn(question)) ?? 'none'
   const found: ClientAttempt = { via: formatAddress(hop), address: formatAddress(address), port, answer }
   const length = network.mtuOf(on.name)
-  // Routers do not fragment IPv6: a lost packet may only have been too long for the way behind the node.
+  // Routers do not fragment IPv6: a lost packet may only have been too long for the path behind the node.
   if (answer !== 'accepted' || length === undefined || address.family === 'ipv6') return found
   return (await client.syn({ ...question, length })) === undefined ? { ...found, loses: length } : found
 }

@@ -21,7 +21,7 @@ const broken: [string, LabelSelector, path: string, message: RegExp][] = [
   ['upper case in the prefix', { matchLabels: { 'A/c': '' } }, '.matchLabels[A/c]', /prefix part/],
   ['a key that ends with a dash', { matchLabels: { 'c-': '' } }, '.matchLabels[c-]', /name part must consist/],
   ['a long value', { matchLabels: { a: 'v'.repeat(64) } }, '.matchLabels[a]', /no more than 63/],
-  ['a blank in a value', { matchLabels: { a: 'b c' } }, '.matchLabels[a]', /a valid label must be an empty string or/],
+  ['a space in a value', { matchLabels: { a: 'b c' } }, '.matchLabels[a]', /a valid label must be an empty string or/],
   [
     'a bad value in an expression',
     { matchExpressions: [{ key: 'a', operator: 'In', values: ['b', '-'] }] },
