@@ -51,7 +51,8 @@ spec:
             description: Timers and modes of the BFD session.
             properties:
               detectMultiplier:
-                description: Packets that may be lost before the session is down.
+                description: Packets that may be lost before the session is down;
+                  3 if not set.
                 format: int32
                 maximum: 255
                 minimum: 2
@@ -77,13 +78,14 @@ spec:
                 type: boolean
               receiveInterval:
                 description: Shortest interval between packets that can be received,
-                  milliseconds.
+                  milliseconds; 300 if not set.
                 format: int32
                 maximum: 60000
                 minimum: 10
                 type: integer
               transmitInterval:
-                description: Shortest interval between packets that are sent, milliseconds.
+                description: Shortest interval between packets that are sent, milliseconds;
+                  300 if not set.
                 format: int32
                 maximum: 60000
                 minimum: 10
@@ -897,7 +899,7 @@ spec:
                       properties:
                         detectMultiplier:
                           description: Packets that may be lost before the session
-                            is down.
+                            is down; 3 if not set.
                           format: int32
                           maximum: 255
                           minimum: 2
@@ -927,14 +929,14 @@ spec:
                           type: boolean
                         receiveInterval:
                           description: Shortest interval between packets that can
-                            be received, milliseconds.
+                            be received, milliseconds; 300 if not set.
                           format: int32
                           maximum: 60000
                           minimum: 10
                           type: integer
                         transmitInterval:
                           description: Shortest interval between packets that are
-                            sent, milliseconds.
+                            sent, milliseconds; 300 if not set.
                           format: int32
                           maximum: 60000
                           minimum: 10

@@ -28,9 +28,12 @@ const interval = (description: string) => int32(description, { minimum: 10, maxi
 
 export const bfdProfileSpec = record(
   {
-    detectMultiplier: int32('Packets that may be lost before the session is down.', { minimum: 2, maximum: 255 }),
-    receiveInterval: interval('Shortest interval between packets that can be received, milliseconds.'),
-    transmitInterval: interval('Shortest interval between packets that are sent, milliseconds.'),
+    detectMultiplier: int32('Packets that may be lost before the session is down; 3 if not set.', {
+      minimum: 2,
+      maximum: 255,
+    }),
+    receiveInterval: interval('Shortest interval between packets that can be received, milliseconds; 300 if not set.'),
+    transmitInterval: interval('Shortest interval between packets that are sent, milliseconds; 300 if not set.'),
     minimumTtl: int32('Multihop sessions only: lowest TTL that is accepted.', { minimum: 1, maximum: 254 }),
     echoInterval: interval('Shortest interval between echo packets that can be handled, milliseconds.'),
     echoMode: flag('Send echo packets; not possible with IPv6.'),

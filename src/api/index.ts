@@ -1,3 +1,4 @@
+export * from './annotations.ts'
 export * from './bfd-profile.ts'
 export * from './bgp-advertisement.ts'
 export * from './bgp-peer.ts'

@@ -92,7 +92,7 @@ const frrk8sConfig = record(
 
 const spec = record(
   {
-    bgpBackend: text("What has the BGP sessions. Empty: the operator's default.", { enum: [...BGP_BACKENDS] }),
+    bgpBackend: text("Which component runs BGP. Empty: the operator's default.", { enum: [...BGP_BACKENDS] }),
     controllerConfig: podSettings('controller'),
     controllerNodeSelector: labels('Labels of the nodes that may run the controller.'),
     controllerTolerations: list(toleration, 'Taints that the controller tolerates.'),

@@ -12,7 +12,7 @@ export const commonFlags = {
   'log-level': { type: 'string', default: 'info', help: 'all, debug, info, warn, error or none' },
   'pod-name': { type: 'string', default: '', env: 'METALLB_POD_NAME', help: 'name of this pod' },
   'health-probe-port': { type: 'int', default: 17472, help: 'port of /healthz and /readyz' },
-  'pprof-bind-address': { type: 'string', default: '', help: 'host:port of the profiling server; empty: none' },
+  'pprof-bind-address': { type: 'string', default: '', help: 'accepted and ignored' },
   'lb-class': {
     type: 'string',
     default: '',

@@ -1,32 +1,41 @@
 /** Compares the README and the pages under docs/ with the code: examples are run, tables are compared. */
 import assert from 'node:assert/strict'
 import { spawnSync } from 'node:child_process'
-import { existsSync, globSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { existsSync, globSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join, resolve } from 'node:path'
 import { after, test } from 'node:test'
-import { crds, type Schema } from '../../src/api/index.ts'
-import { controllerFlags } from '../../src/apps/controller/flags.ts'
-import { speakerFlags } from '../../src/apps/speaker/flags.ts'
 
 const PAGES = ['README.md', 'CONTRIBUTING.md', 'SECURITY.md', ...globSync('docs/**/*.md')]
 const METALLBCTL = resolve('src/apps/metallbctl.ts')
-const FLAGS: ReadonlySet<string> = new Set([...Object.keys(controllerFlags), ...Object.keys(speakerFlags)])
 
 const directory = mkdtempSync(join(tmpdir(), 'docs-'))
 after(() => rmSync(directory, { recursive: true }))
 
-const troubleshooting = readFileSync('docs/guide/troubleshooting.md', 'utf8')
-for (const [, name, text] of troubleshooting.matchAll(/```yaml file=(\S+)\n(.*?)```/gs))
-  writeFileSync(join(directory, name!), text!)
+for (const guide of ['first-steps', 'troubleshooting']) {
+  const page = readFileSync(`docs/guide/${guide}.md`, 'utf8')
+  const folder = join(directory, guide)
+  mkdirSync(folder)
+  for (const [, name, text] of page.matchAll(/```yaml file=(\S+)\n(.*?)```/gs))
+    writeFileSync(join(folder, name!), text!)
 
-const examples = [...troubleshooting.matchAll(/```console\n\$ metallbctl (.*?)\n(.*?)```/gs)]
-test('the troubleshooting guide has examples', () => assert.equal(examples.length, 3))
-for (const [, command, output] of examples)
-  test(`metallbctl ${command}`, () => {
-    const { stdout, stderr } = metallbctl(command!.split(' '))
-    assert.deepEqual([stderr, stdout], ['', output])
-  })
+  const examples = [...page.matchAll(/```console\n\$ metallbctl (.*?)\n(.*?)```/gs)]
+  test(`${guide}.md has examples`, () => assert.equal(examples.length, 3))
+  for (const [, command, output] of examples)
+    test(`metallbctl ${command}`, () => {
+      const { stdout, stderr } = metallbctl(command!.split(' '), folder)
+      assert.deepEqual([stderr, stdout], ['', output])
+    })
+}
+
+test('the Services of first-steps.md get the addresses that it says', () => {
+  const { stdout } = metallbctl(['plan', '-f', 'first-steps', '-o', 'json'])
+  const services: { name: string; addresses: string[] }[] = JSON.parse(stdout).services
+  assert.deepEqual(
+    services.map(({ name, addresses }) => `${name} ${addresses}`),
+    ['dns 192.0.2.250', 'shop 203.0.113.8', 'web 192.0.2.200'],
+  )
+})
 
 test('the metallbctl commands in shell examples exist', () => {
   const { stdout } = metallbctl(['help'])
@@ -56,10 +65,13 @@ test('`kubectl apply -k deploy`, as in the installation guide, applies every man
   }
 })
 
-test('links between pages are not broken', () => {
-  for (const page of PAGES)
-    for (const [, target] of readFileSync(page, 'utf8').matchAll(/\]\((?!https?:|#)([^)#]+)/g))
-      assert.ok(existsSync(join(dirname(page), target!)), `${page}: ${target}`)
+test('links lead to files and headings that exist', () => {
+  for (const page of [...PAGES, ...globSync('{src,test}/**/README.md')])
+    for (const [link, target, anchor] of readFileSync(page, 'utf8').matchAll(/\]\((?!https?:)([^)#]*)#?([^)]*)\)/g)) {
+      const file = target ? join(dirname(page), target) : page
+      assert.ok(existsSync(file), `${page}: ${link}`)
+      assert.ok(!anchor || anchorsOf(file).includes(anchor), `${page}: ${link}`)
+    }
 })
 
 test('every dependency is explained in docs/decisions', () => {
@@ -113,20 +125,6 @@ const sources = globSync('src/**/*.ts', { exclude: path => /\.test\.ts$|^src.tes
   .map(path => readFileSync(path, 'utf8').replaceAll("\\'", "'"))
   .join('\n')
 
-test('COMPATIBILITY lists exactly the flags of the daemons', () => {
-  const rows = tables.get('Flags')!
-  const named = new Set(rows.flatMap(flagsIn))
-  for (const flag of FLAGS) assert.ok(named.has(flag), `--${flag} is missing`)
-  for (const flag of named) assert.ok(FLAGS.has(flag), `--${flag} does not exist`)
-})
-
-test('every annotation, label and condition under metallb.io is documented', () => {
-  const keys = new Set(sources.match(/(?<=['`])metallb\.io\/[A-Za-z-]+(?=['`])/g))
-  assert.ok(keys.size > 15)
-  const text = PAGES.map(page => readFileSync(page, 'utf8')).join()
-  for (const key of keys) assert.match(text, new RegExp(`[^A-Za-z/-]${key}[^A-Za-z-]`), key)
-})
-
 test('COMPATIBILITY lists every event of the sources', () => {
   const events = [...tables.get('Kubernetes events')!].flatMap(([cell]) => cell!.match(/(?<=`)[^`]+(?=`)/g) ?? [])
   const made = /(?:type: '(?:Normal|Warning)', reason: |event\([^()]*?'(?:Normal|Warning)',\s*)'([^']+)'/g
@@ -135,34 +133,22 @@ test('COMPATIBILITY lists every event of the sources', () => {
   for (const reason of reasons) assert.ok(events.includes(reason), reason)
 })
 
-test('COMPATIBILITY lists every field of every custom resource', () => {
-  const fields = new Map<string, string>()
-  let kind = ''
-  for (const [cell, names] of tables.get('Custom resources')!) {
-    kind = cell?.split(' ')[0] || kind // only the first row of a kind names it
-    fields.set(kind, `${fields.get(kind) ?? ''}${names}`)
-  }
-  for (const { spec } of crds)
-    for (const { schema } of spec.versions)
-      for (const field of fieldsOf(schema.openAPIV3Schema))
-        assert.ok(fields.get(spec.names.kind)?.includes(`\`${field}\``), `${spec.names.kind} ${field}`)
-})
-
-test('the metrics, events and log lines that COMPATIBILITY calls done exist in the sources', () => {
-  const rows = ['Metrics', 'Kubernetes events', 'Log lines'].flatMap(heading => tables.get(heading)!)
+test('the events and log lines that COMPATIBILITY calls done exist in the sources', () => {
+  const rows = ['Kubernetes events', 'Log lines'].flatMap(heading => tables.get(heading)!)
   const names = rows.filter(isDone).flatMap(([cell]) => [...cell!.matchAll(/`([^`…*]+)`/g)].map(([, name]) => name!))
   assert.ok(names.length > 60)
   for (const name of names) assert.ok(isInSources(name), name)
 })
 
-test('COMPATIBILITY lists every metric of the sources', () => {
-  const metrics = new Set(sources.match(/(?<=')(?:metallb|nodejs|rest_client)_[a-z0-9_]+(?=')/g))
-  assert.ok(metrics.size > 8)
-  for (const metric of metrics) assert.ok(compatibility.includes(`\`${metric}\``), metric)
+test('the metrics that pages name exist', () => {
+  const reference = readFileSync('docs/reference/metrics.md', 'utf8')
+  const named = PAGES.flatMap(page => readFileSync(page, 'utf8').match(/\bmetallb_[a-z0-9_]+/g) ?? [])
+  assert.ok(named.length > 80)
+  for (const metric of named) assert.ok(reference.includes(`\`${metric}\``), metric)
 })
 
-function metallbctl(args: readonly string[]) {
-  return spawnSync(process.execPath, [METALLBCTL, ...args], { cwd: directory, encoding: 'utf8' })
+function metallbctl(args: readonly string[], cwd = directory) {
+  return spawnSync(process.execPath, [METALLBCTL, ...args], { cwd, encoding: 'utf8' })
 }
 
 /** The shell examples of a page. */
@@ -180,21 +166,18 @@ function rowsOf(section: string): string[][] {
   )
 }
 
-function flagsIn([cell]: readonly string[]): string[] {
-  return cell!.match(/(?<=`--)[a-z0-9-]+/g) ?? []
-}
-
-/** The fields `spec.x` and `status.x`, without nested ones. */
-function fieldsOf({ properties = {} }: Schema): string[] {
-  return ['spec', 'status'].flatMap(part =>
-    Object.keys(properties[part]?.properties ?? {}).map(field => `${part}.${field}`),
+/** As GitHub makes them from headings. */
+function anchorsOf(page: string): string[] {
+  const headings = readFileSync(page, 'utf8').match(/(?<=^#+ ).*/gm) ?? []
+  return headings.map(heading =>
+    heading
+      .toLowerCase()
+      .replace(/[^\w -]/g, '')
+      .replaceAll(' ', '-'),
   )
 }
 
-/**
- * Some names are built at run time: from the protocol in `created ARP responder for interface`, or a metric's prefix.
- */
+/** Some lines are built at run time, such as `created ARP responder for interface`. */
 function isInSources(name: string): boolean {
-  const pieces = name.replace(/^metallb_(allocator|k8s_client|bfd)_/, '').split(/\b(?:ARP|NDP)\b/)
-  return sources.includes(name) || pieces.every(piece => sources.includes(piece))
+  return name.split(/\b(?:ARP|NDP)\b/).every(piece => sources.includes(piece))
 }

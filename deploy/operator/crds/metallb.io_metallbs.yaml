@@ -45,7 +45,7 @@ spec:
               properties:
                 bgpBackend:
                   type: string
-                  description: "What has the BGP sessions. Empty: the operator's default."
+                  description: "Which component runs BGP. Empty: the operator's default."
                   enum:
                     - native
                     - frr

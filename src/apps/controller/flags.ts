@@ -11,7 +11,12 @@ export const controllerFlags = {
     env: 'METALLB_ML_SECRET_NAME',
     help: 'name of the memberlist Secret to create; empty: none',
   },
-  deployment: { type: 'string', default: '', env: 'METALLB_DEPLOYMENT', help: 'Deployment that owns this Secret' },
+  deployment: {
+    type: 'string',
+    default: '',
+    env: 'METALLB_DEPLOYMENT',
+    help: 'Deployment that owns the memberlist Secret',
+  },
   'service-conditions': {
     type: 'bool',
     default: true,
@@ -25,7 +30,7 @@ export const controllerFlags = {
   'fast-endpoint-removal': {
     type: 'bool',
     default: false,
-    help: 'mark the Pods behind our Services as not ready when most speakers find their node dead; needs further rights',
+    help: 'mark the Pods behind our Services as not ready when most speakers find their node dead; needs further permissions',
   },
   'no-pools-grace': {
     type: 'string',

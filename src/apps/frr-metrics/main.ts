@@ -12,19 +12,19 @@ import { endingSignal, whenAborted } from '../ending.ts'
 import { type FlagSpecs, type FlagValues, parseFlags, usage } from '../flags.ts'
 import { frrSeries, liveness, type Vtysh } from './answers.ts'
 
-const flagSpecs = {
+export const frrMetricsFlags = {
   'metrics-port': { type: 'int', default: 9121, help: 'HTTPS port of the metrics' },
   'metrics-bind-address': { type: 'string', default: '0.0.0.0', help: 'address to listen on' },
   'metrics-path': { type: 'string', default: '/metrics', help: 'path of the metrics' },
   'tls-cert-file': { type: 'string', default: '', help: 'certificate; empty: self-signed' },
-  'tls-private-key-file': { type: 'string', default: '', help: 'its key' },
+  'tls-private-key-file': { type: 'string', default: '', help: 'key of that certificate' },
   'tls-min-version': { type: 'string', default: '', help: 'VersionTLS12 or VersionTLS13, empty for 1.3' },
   'tls-cipher-suites': { type: 'string', default: '', help: 'comma-separated cipher suites, not with TLS 1.3' },
   'tls-curve-preferences': { type: 'string', default: '', help: 'comma-separated numeric curve ids' },
   kubeconfig: { type: 'string', default: '', help: 'kubeconfig file, empty for KUBECONFIG or the service account' },
 } as const satisfies FlagSpecs
 
-type Flags = FlagValues<typeof flagSpecs>
+type Flags = FlagValues<typeof frrMetricsFlags>
 
 const run = promisify(execFile)
 /** Every neighbor takes about 3 kB. */
@@ -32,10 +32,10 @@ const vtysh: Vtysh = async command =>
   (await run('vtysh', ['-c', command], { maxBuffer: 64 * 1024 * 1024, timeout: 10_000 })).stdout
 
 export async function main(args: readonly string[]): Promise<number> {
-  const parsed = parseFlags(flagSpecs, args, {})
+  const parsed = parseFlags(frrMetricsFlags, args, {})
   if (parsed.kind !== 'run') {
     if (parsed.kind === 'error') process.stderr.write(`${parsed.message}\n`)
-    process.stderr.write(usage('frr-metrics', flagSpecs))
+    process.stderr.write(usage('frr-metrics', frrMetricsFlags))
     return parsed.kind === 'help' ? 0 : 2
   }
   const log = JsonLogger.open({ level: 'error', now: clock.now })

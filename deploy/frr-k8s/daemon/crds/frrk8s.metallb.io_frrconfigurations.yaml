@@ -44,19 +44,19 @@ spec:
                           detectMultiplier:
                             type: integer
                             format: int32
-                            description: Packets that may be lost before the session is down.
+                            description: Packets that may be lost before the session is down; 3 if not set.
                             minimum: 2
                             maximum: 255
                           receiveInterval:
                             type: integer
                             format: int32
-                            description: Shortest interval between packets that can be received, milliseconds.
+                            description: Shortest interval between packets that can be received, milliseconds; 300 if not set.
                             minimum: 10
                             maximum: 60000
                           transmitInterval:
                             type: integer
                             format: int32
-                            description: Shortest interval between packets that are sent, milliseconds.
+                            description: Shortest interval between packets that are sent, milliseconds; 300 if not set.
                             minimum: 10
                             maximum: 60000
                           minimumTtl:

@@ -1,0 +1,229 @@
+/**
+ * Every annotation, label and condition under metallb.io. docs/reference/annotations.md is generated from here, and
+ * test/contract/reference.test.ts compares keys and ranges with the code that reads them.
+ */
+
+export interface Annotation {
+  /** Without `metallb.io/`. */
+  readonly name: string
+  readonly on: string
+  /** A description, or the lowest and the highest whole number. */
+  readonly value: string | readonly [number, number]
+  readonly help: string
+  readonly type?: 'label' | 'condition'
+  /** The page of docs/guide that explains it. */
+  readonly guide?: string
+}
+
+const BOOLEAN = '`true` or `false`'
+
+export const USER_ANNOTATIONS: readonly Annotation[] = [
+  {
+    name: 'address-pool',
+    on: 'Service',
+    value: 'name of a pool',
+    help: 'Requests an address from this pool.',
+    guide: 'first-steps.md#choosing-the-address',
+  },
+  {
+    name: 'loadBalancerIPs',
+    on: 'Service',
+    value: 'an address, or one of each family with a comma',
+    help: 'Requests these addresses. Not together with `spec.loadBalancerIP`.',
+    guide: 'first-steps.md#choosing-the-address',
+  },
+  {
+    name: 'allow-shared-ip',
+    on: 'Service',
+    value: 'any text',
+    help: 'Services with the same text and different ports may share an address.',
+    guide: 'pools.md#sharing-an-address',
+  },
+  {
+    name: 'addresses-per-family',
+    on: 'Service',
+    value: [1, 8],
+    help: 'Requests several addresses of each family.',
+    guide: 'pools.md#several-addresses-of-one-family',
+  },
+  {
+    name: 'preferred-node',
+    on: 'Service',
+    value: 'name of a node',
+    help: 'This node announces the Service by layer 2 whenever it can.',
+    guide: 'layer2.md#moving-one-service',
+  },
+  {
+    name: 'quarantine',
+    on: 'IPAddressPool',
+    value: 'a duration up to `168h`',
+    help: 'No other Service gets a released address for this time.',
+    guide: 'pools.md#quarantine-reservations-and-quotas',
+  },
+  {
+    name: 'reservations',
+    on: 'IPAddressPool',
+    value: 'JSON list of `{"addresses": [...], "owner": "NAMESPACE/NAME", "note": "..."}`',
+    help: 'Only the owner gets these addresses. Without an owner, no Service does.',
+    guide: 'pools.md#quarantine-reservations-and-quotas',
+  },
+  {
+    name: 'quotas',
+    on: 'IPAddressPool',
+    value: 'JSON object of namespace to number; `*` for all others',
+    help: 'Limits how many Services of a namespace have addresses of the pool.',
+    guide: 'pools.md#quarantine-reservations-and-quotas',
+  },
+  {
+    name: 'exclusive',
+    on: 'IPAddressPool',
+    value: BOOLEAN,
+    help: 'The Services that `serviceAllocation` selects get no address from unrestricted pools when this one is full.',
+  },
+  {
+    name: 'share-within-namespace',
+    on: 'IPAddressPool',
+    value: BOOLEAN,
+    help: 'Only Services of one namespace may share an address.',
+    guide: 'pools.md#sharing-an-address',
+  },
+  {
+    name: 'passive',
+    on: 'BGPPeer',
+    value: BOOLEAN,
+    help: 'Only the router opens the session. Needs `--bgp-listen-port`.',
+    guide: 'bgp.md#sessions',
+  },
+  {
+    name: 'ttl-security',
+    on: 'BGPPeer',
+    value: [1, 254],
+    help: 'TTL security (GTSM, RFC 5082): the largest number of hops to the router.',
+    guide: 'bgp.md#security',
+  },
+  {
+    name: 'tcp-ao-secret',
+    on: 'BGPPeer',
+    value: 'name of a Secret of type `metallb.io/tcp-ao`',
+    help: 'Signs the session with TCP-AO (RFC 5925) instead of a password.',
+    guide: 'bgp.md#security',
+  },
+  {
+    name: 'bgp-role',
+    on: 'BGPPeer',
+    value: '`customer`, `provider`, `peer`, `rs` or `rs-client`',
+    help: 'The local role (RFC 9234) towards a router of another AS.',
+    guide: 'bgp.md#security',
+  },
+  {
+    name: 'add-path',
+    on: 'BGPPeer',
+    value: [1, 64],
+    help: 'Sends a copy of the path (RFC 7911) for each ready endpoint of the node, up to this number.',
+    guide: 'bgp.md#preference-and-weights',
+  },
+  {
+    name: 'long-lived-graceful-restart',
+    on: 'BGPPeer',
+    value: [1, 16_777_215],
+    help: 'Seconds for which the router keeps stale routes (RFC 9494). Needs `enableGracefulRestart`.',
+    guide: 'bgp.md#restarts-and-maintenance',
+  },
+  {
+    name: 'node-overrides',
+    on: 'BGPPeer',
+    value: 'JSON list',
+    help: 'Other AS numbers, source address or router ID on some nodes.',
+    guide: 'bgp.md#one-peer-several-ases',
+  },
+  {
+    name: 'as-path-prepend',
+    on: 'BGPAdvertisement',
+    value: [0, 10],
+    help: 'Prepends the local AS this many more times, which makes the path less preferred.',
+  },
+  { name: 'med', on: 'BGPAdvertisement', value: [0, 4_294_967_295], help: 'The MULTI_EXIT_DISC of the routes.' },
+  {
+    name: 'link-bandwidth',
+    on: 'BGPAdvertisement',
+    value: [1, 1_000_000],
+    help: 'Sends the link-bandwidth community with this many Mbit/s for each ready endpoint.',
+    guide: 'bgp.md#preference-and-weights',
+  },
+  {
+    name: 'drain',
+    on: 'Node',
+    type: 'label',
+    value: 'anything but `false`',
+    help: 'Layer 2 addresses leave the node, and routers are asked to prefer other nodes.',
+    guide: 'layer2.md#rebooting-a-node',
+  },
+  {
+    name: 'return-path-gateways',
+    on: 'Node',
+    value: 'addresses with commas',
+    help: 'The gateways to which the return path sends replies.',
+    guide: 'return-path.md#next-hops',
+  },
+]
+
+const SERVICE_STATUS = 'ServiceL2Status, ServiceBGPStatus'
+
+export const WRITTEN_ANNOTATIONS: readonly Annotation[] = [
+  { name: 'ip-allocated-from-pool', on: 'Service', value: 'name of a pool', help: 'Where the addresses come from.' },
+  {
+    name: 'AddressAllocated',
+    on: 'Service',
+    type: 'condition',
+    value: '`True` or `False`',
+    help: 'Whether the Service has an address, and if not, why.',
+    guide: 'pools.md#the-condition-of-a-service',
+  },
+  {
+    name: 'JoinedIPv4Address',
+    on: 'Service',
+    type: 'condition',
+    value: '`True`',
+    help: 'Since when it shares an IPv4 address that another Service had first.',
+    guide: 'pools.md#sharing-an-address',
+  },
+  { name: 'JoinedIPv6Address', on: 'Service', type: 'condition', value: '`True`', help: 'The same for IPv6.' },
+  { name: 'node', on: SERVICE_STATUS, type: 'label', value: 'name of a node', help: 'The announcing node.' },
+  { name: 'service-name', on: SERVICE_STATUS, type: 'label', value: 'name', help: 'The announced Service.' },
+  { name: 'service-namespace', on: SERVICE_STATUS, type: 'label', value: 'namespace', help: 'Its namespace.' },
+  {
+    name: 'component-type',
+    on: 'ConfigurationState',
+    type: 'label',
+    value: '`controller` or `speaker`',
+    help: 'Whose state it is.',
+  },
+  { name: 'node-name', on: 'ConfigurationState', type: 'label', value: 'name of a node', help: "A speaker's node." },
+  {
+    name: 'certificate-sha256',
+    on: 'ConfigurationState',
+    value: 'fingerprint',
+    help: 'The certificate of the metrics port. Each controller has its own in `certificate-sha256.metallb.io/POD-UID`.',
+    guide: 'troubleshooting.md#rbac-for-querying-speakers',
+  },
+  {
+    name: 'fast-endpoint-removal',
+    on: 'ConfigurationState',
+    value: '`true`',
+    help: 'The controller asks the speakers to report unreachable nodes.',
+    guide: 'dead-nodes.md#what-happens',
+  },
+  {
+    name: 'unreachable-nodes',
+    on: 'ConfigurationState',
+    value: 'JSON',
+    help: "A speaker's report of such nodes.",
+    guide: 'dead-nodes.md#what-happens',
+  },
+  {
+    name: 'refresh-requested',
+    on: 'BGPSessionState',
+    value: 'time',
+    help: 'A starting speaker makes frr-k8s report its sessions sooner.',
+  },
+]
