@@ -13,6 +13,7 @@ import { join } from 'node:path'
 import { parseArgs } from 'node:util'
 import { labDirectory } from '../../src/lab/index.ts'
 import { frrArchive, metallbArchive } from './setup/images.ts'
+import { publishReleases } from './setup/published.ts'
 import { type ClusterOptions, onClient, planOf, removeCluster, startCluster } from './setup/start.ts'
 
 interface TestCluster extends ClusterOptions {
@@ -29,7 +30,8 @@ const CLUSTERS: readonly TestCluster[] = [
   { name: 'install', nodes: 1, proxy: 'nftables', scenarios: ['helm', 'install-guide', 'removal'] },
   { name: 'frr', nodes: 1, proxy: 'nftables', hasFrr: true, scenarios: ['frr', 'frr-k8s', 'operator', 'all-in-one'] },
   { name: 'health', nodes: 3, proxy: 'nftables', scenarios: ['node-health', 'dead-node'] },
-  { name: 'versions', nodes: 1, proxy: 'nftables', scenarios: ['helm-versions', 'rights'], isOnRequest: true },
+  { name: 'versions', nodes: 1, proxy: 'nftables', scenarios: ['helm-versions'], isOnRequest: true },
+  { name: 'release', nodes: 3, proxy: 'nftables', hasFrr: true, scenarios: ['registry', 'rights'], isOnRequest: true },
   {
     name: 'modes',
     nodes: 2,
@@ -69,6 +71,7 @@ else {
   const [metallb, frr] = await Promise.all([
     metallbArchive(),
     clusters.some(({ hasFrr }) => hasFrr) ? frrArchive() : '',
+    wanted.includes('registry') && publishReleases(),
   ])
   const results = await Promise.all(
     clusters.map(cluster => runOn(cluster, cluster.hasFrr ? [metallb, frr] : [metallb])),
