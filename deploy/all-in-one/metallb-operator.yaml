@@ -2294,12 +2294,6 @@ rules:
   verbs:
   - patch
 - apiGroups:
-  - metallb.io
-  resources:
-  - bgppeers
-  verbs:
-  - list
-- apiGroups:
   - apps
   resources:
   - deployments
@@ -2677,7 +2671,6 @@ rules:
   - validatingwebhookconfigurations
   verbs:
   - delete
-  - get
   - patch
 - apiGroups:
   - rbac.authorization.k8s.io

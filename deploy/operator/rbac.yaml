@@ -8,7 +8,6 @@ metadata: { name: operator, namespace: metallb-system, labels: { app: metallb } 
 rules:
   - { apiGroups: [metallb.io], resources: [metallbs], verbs: [get, list, watch] }
   - { apiGroups: [metallb.io], resources: [metallbs/status], verbs: [patch] }
-  - { apiGroups: [metallb.io], resources: [bgppeers], verbs: [list] }
   - { apiGroups: [apps], resources: [deployments, daemonsets], verbs: [create, delete, get, list, patch, watch] }
   - { apiGroups: [''], resources: [configmaps, secrets, services], verbs: [create, delete, get, list, patch] }
   - { apiGroups: [policy], resources: [poddisruptionbudgets], verbs: [create, delete, get, list, patch] }
@@ -24,7 +23,7 @@ rules:
   - apiGroups: [admissionregistration.k8s.io]
     resources: [validatingwebhookconfigurations]
     resourceNames: [metallb-webhook-configuration, frr-k8s-validating-webhook-configuration]
-    verbs: [delete, get, patch]
+    verbs: [delete, patch]
   # For spec.fastEndpointRemoval. Kubernetes lets an account bind only roles that it may `bind`, or whose rights it has itself.
   - { apiGroups: [rbac.authorization.k8s.io], resources: [clusterrolebindings], verbs: [list] }
   - apiGroups: [rbac.authorization.k8s.io]

@@ -1,64 +1,59 @@
-/** Compares the Roles of controller and speaker with the API server's audit log. */
+/** Makes each of our accounts do all that it can, and compares its Roles with the API server's audit log. */
 import assert from 'node:assert/strict'
-import { readFileSync } from 'node:fs'
-import { join } from 'node:path'
 import { after, before, describe, test } from 'node:test'
-import { type Daemon, needlessRights } from '../contract/granted.ts'
+import { setTimeout as sleep } from 'node:timers/promises'
+import type { MetalLBSpec } from '../../src/api/index.ts'
+import { type Account, needlessRights } from '../contract/granted.ts'
 import { BGP_GUIDE } from '../e2e/bgp-router.ts'
 import { serviceYaml } from '../e2e/harness.ts'
 import type { Frr } from '../interop/frr.ts'
+import { Audit } from './audit.ts'
 import {
+  apply,
   configure,
-  dir,
   emptyCluster,
   kubectl,
   node,
   podsOf,
   rolledOut,
+  setPort,
   setServiceType,
   webServers,
 } from './cluster.ts'
-import { install, LAYER_2, startRouter } from './installation.ts'
-import { AUDIT_LOG } from './setup/components.ts'
+import { install, LAYER_2, metallbResource, startRouter } from './installation.ts'
 import { until } from './until.ts'
 
-interface AuditEvent {
-  readonly verb: string
-  readonly requestURI: string
-  readonly user: { readonly username: string }
-  readonly objectRef?: { readonly resource: string; readonly subresource?: string }
-  readonly annotations?: Readonly<Record<string, string>>
-}
-
-const DAEMONS = ['controller', 'speaker'] as const
+const ACCOUNTS: readonly Account[] = ['controller', 'speaker', 'operator', 'return-path']
+const ROLES = [
+  'deploy/manifests/rbac.yaml',
+  'deploy/operator/rbac.yaml',
+  'deploy/return-path/rbac.yaml',
+  'deploy/fast-endpoint-removal/role/role.yaml',
+  'deploy/fast-endpoint-removal/binding.yaml',
+]
 const STATUSES = 'configurationstates,servicel2statuses,servicebgpstatuses,bgpsessionstates'
+/** Long enough for the return path to see a change of its Node. */
+const RETURN_PATH_PASS_MS = 1000
 const BOTH_PROTOCOLS = `${LAYER_2}\n${BGP_GUIDE.replace('[bgp]', '[lan, bgp]').replace('/24]', '/24], autoAssign: false')}`
 
-/** The last line may be unfinished. */
-const auditLines = () =>
-  readFileSync(join(dir, 'node1', AUDIT_LOG), 'utf8')
-    .split('\n')
-    .slice(0, -1)
-
 describe('the Roles', () => {
-  let start = 0
+  let audit: Audit
   let frr: Frr
-  const events = (): AuditEvent[] =>
-    auditLines()
-      .slice(start)
-      .map(line => JSON.parse(line))
 
-  function usedBy(daemon: Daemon): Set<string> {
-    const own = events().filter(({ user, objectRef }) => user.username.endsWith(`:${daemon}`) && objectRef)
-    return new Set(
-      own.map(
-        ({ verb, objectRef }) => `${verb} ${[objectRef!.resource, objectRef!.subresource].filter(Boolean).join('/')}`,
-      ),
-    )
+  function uses(account: Account, ...rights: string[]): Promise<boolean> {
+    const hasUsedAll = () => rights.every(right => audit.usedBy(account).has(right))
+    return until(hasUsedAll, `the ${account} to ${rights.join(', ')}`)
   }
 
-  const uses = (daemon: Daemon, ...rights: string[]) =>
-    until(() => rights.every(right => usedBy(daemon).has(right)), `the ${daemon} to ${rights.join(', ')}`)
+  const specify = (spec: MetalLBSpec) => apply(metallbResource({ ...spec, fastEndpointRemoval: true }))
+
+  async function installEverything(): Promise<void> {
+    await install('operator')
+    await specify({ bgpBackend: 'native' })
+    await uses('operator', 'create daemonsets')
+    await kubectl('apply', '-k', 'deploy/return-path')
+    await rolledOut()
+  }
 
   /** Status objects come and go with the address, and the second time repeats the events. */
   async function announceTwice(): Promise<void> {
@@ -67,8 +62,21 @@ describe('the Roles', () => {
     await setServiceType('web', 'ClusterIP')
     await uses('speaker', 'delete servicel2statuses', 'delete servicebgpstatuses')
     await setServiceType('web', 'LoadBalancer')
-    for (const daemon of DAEMONS) await uses(daemon, 'patch events')
+    await uses('controller', 'patch events')
+    await uses('speaker', 'patch events')
     for (const kind of STATUSES.split(',')) await until(async () => (await kubectl('get', kind)) !== '', kind)
+  }
+
+  /** The return path reports a wrong annotation as an event, and counts it up when the mistake is repeated. */
+  async function misconfigureReturnPath(): Promise<void> {
+    const gateways = 'metallb.io/return-path-gateways'
+    await until(async () => {
+      await kubectl('annotate', 'node', 'node1', `${gateways}=172.17.0.1`)
+      await sleep(RETURN_PATH_PASS_MS)
+      await kubectl('annotate', 'node', 'node1', `${gateways}-`)
+      await sleep(RETURN_PATH_PASS_MS)
+      return audit.usedBy('return-path').has('patch events')
+    }, 'the return path to repeat an event')
   }
 
   /** Without an owner the status objects outlive their Pods, and the next Pods take them over. */
@@ -80,49 +88,70 @@ describe('the Roles', () => {
     await uses('speaker', 'patch bgpsessionstates')
   }
 
+  async function replacePeer(): Promise<void> {
+    await kubectl('delete', 'bgppeer', 'tor')
+    await uses('speaker', 'delete bgpsessionstates')
+    await configure(BOTH_PROTOCOLS)
+  }
+
   async function askForMetrics(): Promise<void> {
     const token = await kubectl('create', 'token', 'default', '--namespace=default')
-    for (const daemon of DAEMONS) {
-      const url = `https://${(await podsOf(daemon))[0]!.status!.podIP}:9120/metrics`
+    for (const account of ACCOUNTS) {
+      const [pod] = await podsOf(account)
+      const port = 'jsonpath={.spec.containers[0].ports[?(@.name=="metricshttps")].containerPort}'
+      const url = `https://${pod!.status!.podIP}:${await kubectl('get', 'pod', pod!.metadata.name, '-o', port)}/metrics`
       await node('node1').exec(['curl', '-sk', '--noproxy', '*', '--header', `Authorization: Bearer ${token}`, url])
     }
   }
 
-  /** The speaker only needs the definitions of frr-k8s for it. */
+  async function loseNode(): Promise<void> {
+    await setPort('node3', 'down')
+    await uses('controller', 'patch pods/status').finally(() => setPort('node3', 'up'))
+    await kubectl('wait', '--for=condition=Ready', '--timeout=4m', 'nodes', '--all')
+    await rolledOut()
+  }
+
   async function visitFrrK8sMode(): Promise<void> {
-    await kubectl('apply', '-k', 'deploy/frr-k8s/daemon/crds')
-    await kubectl('set', 'env', 'daemonset/speaker', 'METALLB_BGP_TYPE=frr-k8s')
+    await specify({ bgpBackend: 'frr-k8s' })
     await uses('speaker', 'create frrconfigurations')
+    await rolledOut()
     await kubectl('patch', 'bgppeer', 'tor', '--type=merge', '-p', '{"spec":{"holdTime":"30s"}}')
     await uses('speaker', 'update frrconfigurations')
-    await kubectl('set', 'env', 'daemonset/speaker', 'METALLB_BGP_TYPE-')
+    await specify({ bgpBackend: 'native' })
     await uses('speaker', 'delete frrconfigurations')
+    await uses('operator', 'delete configmaps')
+    await rolledOut()
+  }
+
+  async function uninstall(): Promise<void> {
+    // Otherwise Kubernetes may delete the objects before the operator does.
+    await kubectl('delete', 'metallb', 'metallb', '--cascade=orphan')
+    await uses('operator', 'delete clusterrolebindings')
+    await until(async () => (await podsOf('controller')).length === 0, 'the controllers to end')
   }
 
   before(async () => {
     frr = await startRouter()
     await emptyCluster()
-    start = auditLines().length
-    await install('native')
+    audit = new Audit()
+    await installEverything()
     await announceTwice()
+    await misconfigureReturnPath()
     await restart()
-    await kubectl('delete', 'bgppeer', 'tor')
-    await uses('speaker', 'delete bgpsessionstates')
-    await configure(BOTH_PROTOCOLS)
+    await replacePeer()
     await askForMetrics()
+    await loseNode()
     await visitFrrK8sMode()
+    await uninstall()
   })
   after(() => frr.stop())
 
-  test('deny no request', () => {
-    const denied = events().filter(({ annotations }) => annotations?.['authorization.k8s.io/decision'] !== 'allow')
-    assert.deepEqual(
-      denied.map(({ user, verb, requestURI }) => `${user.username} ${verb} ${requestURI}`),
-      [],
-    )
-  })
+  test('deny no request', () => assert.deepEqual(audit.denied(), []))
 
   test('grant no verb that is not used, except with a reason', () => {
-    assert.deepEqual(needlessRights({ controller: usedBy('controller'), speaker: usedBy('speaker') }), [])
+    assert.deepEqual(
+      needlessRights(ROLES, account => audit.usedBy(account)),
+      [],
+    )
   })
 })

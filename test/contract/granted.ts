@@ -1,43 +1,47 @@
-/** What the Roles grant to controller and speaker, and why they grant some verbs that these do not use. */
+/** What our Roles grant to which accounts, and why they grant some verbs that these do not use. */
 import { readFileSync } from 'node:fs'
-import { parseManifests } from './manifests.ts'
+import { type Manifest, parseManifests } from './manifests.ts'
 
 export type Daemon = 'controller' | 'speaker'
+export type Account = Daemon | 'operator' | 'return-path'
 
-interface Rule {
-  readonly resources: readonly string[]
-  readonly verbs: readonly string[]
+/** A Role, a ClusterRole or a binding of one. */
+interface RbacObject extends Manifest {
+  readonly rules?: readonly { readonly resources: readonly string[]; readonly verbs: readonly string[] }[]
+  readonly roleRef?: { readonly kind: string; readonly name: string }
+  readonly subjects?: readonly { readonly name: Account }[]
 }
 
-/** The Role pod-lister is bound to both, as upstream's is. */
-const ROLES: Readonly<Record<string, readonly Daemon[]>> = {
-  'metallb-system:controller': ['controller'],
-  controller: ['controller'],
-  'metallb-system:speaker': ['speaker'],
-  'pod-lister': ['controller', 'speaker'],
-}
-
-/** docs/COMPATIBILITY.md has the same list. */
+/** By Role and right. docs/COMPATIBILITY.md has the same list. */
 const REASONS: Readonly<Record<string, string>> = {
-  'update secrets': 'earlier releases and upstream write the certificate with it, also during an upgrade or a rollback',
-  'update validatingwebhookconfigurations': "upstream's controller writes the caBundle with it",
-  'update customresourcedefinitions': "upstream's controller writes the caBundle with it",
-  'delete configurationstates': 'with OwnerReferencesPermissionEnforcement, changing the owner of an object needs it',
+  'controller: update secrets': 'earlier releases and upstream write the certificate with it, also during an upgrade',
+  'metallb-system:controller: update validatingwebhookconfigurations': 'upstream writes the caBundle with it',
+  'metallb-system:controller: update customresourcedefinitions': 'upstream writes the caBundle with it',
+  'metallb-system:controller: delete configurationstates':
+    'OwnerReferencesPermissionEnforcement needs it for a new owner',
+  'metallb-system:speaker: delete configurationstates': 'OwnerReferencesPermissionEnforcement needs it for a new owner',
+  'metallb-system:operator: bind clusterroles': 'no request has this verb: Kubernetes checks it for a new binding',
 }
 
-/** The granted verbs that are neither used nor have a reason. `used` has texts such as `patch services/status`. */
-export function needlessRights(used: Readonly<Record<Daemon, ReadonlySet<string>>>): string[] {
-  const objects = parseManifests(readFileSync('deploy/manifests/rbac.yaml', 'utf8'))
-  return objects
-    .filter(({ kind }) => kind.endsWith('Role'))
-    .flatMap(role => {
-      const { name } = role.metadata
-      const isUsed = (right: string) => ROLES[name]!.some(daemon => used[daemon].has(right))
-      // `get` shows nothing that `list` does not show, and upstream's programs use it.
-      const isNeeded = (right: string) => isUsed(right) || isUsed(right.replace(/^get /, 'list ')) || right in REASONS
-      return (role as unknown as { rules: Rule[] }).rules
-        .flatMap(({ resources, verbs }) => resources.flatMap(resource => verbs.map(verb => `${verb} ${resource}`)))
-        .filter(right => !isNeeded(right))
-        .map(right => `${name}: ${right}`)
-    })
+/** The Roles that upstream's programs run with after a rollback. They use `get`, which shows nothing that `list` does not. */
+const SHARED_WITH_UPSTREAM = ['metallb-system:controller', 'controller', 'metallb-system:speaker', 'pod-lister']
+
+/**
+ * The rights in these files that have no reason, and that no account with their Role uses. `usedBy` returns texts such as
+ * `patch services/status`.
+ */
+export function needlessRights(files: readonly string[], usedBy: (account: Account) => ReadonlySet<string>): string[] {
+  const objects: RbacObject[] = files.flatMap(file => parseManifests(readFileSync(file, 'utf8')))
+  return objects.flatMap(({ kind, metadata: { name }, rules = [] }) => {
+    const bindings = objects.filter(({ roleRef }) => roleRef?.kind === kind && roleRef.name === name)
+    const accounts = bindings.flatMap(({ subjects = [] }) => subjects)
+    const used = new Set(accounts.flatMap(account => [...usedBy(account.name)]))
+    const isForUpstream = (right: string) =>
+      SHARED_WITH_UPSTREAM.includes(name) && used.has(right.replace(/^get /, 'list '))
+    return rules
+      .flatMap(({ resources, verbs }) => resources.flatMap(resource => verbs.map(verb => `${verb} ${resource}`)))
+      .filter(right => !used.has(right) && !isForUpstream(right))
+      .map(right => `${name}: ${right}`)
+      .filter(right => !(right in REASONS))
+  })
 }

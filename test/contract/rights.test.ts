@@ -181,7 +181,10 @@ test('the Roles grant nothing that the code does not use, except with a reason',
   // The code has this subresource in a variable.
   const statuses = SERVICE_STATUSES.map(({ plural }) => `patch ${plural}/status`)
   const used = { controller: new Set(usedBy('controller')), speaker: new Set([...usedBy('speaker'), ...statuses]) }
-  assert.deepEqual(needlessRights(used), [])
+  assert.deepEqual(
+    needlessRights([OURS], account => used[account as Daemon]),
+    [],
+  )
 })
 
 test('the addition for fast endpoint removal permits its requests in all namespaces, and nothing else does', () => {
@@ -202,7 +205,7 @@ test('the addition for fast endpoint removal permits its requests in all namespa
 
 test('BOTH and CODE include every file with API requests', () => {
   const checked = filesOf(...BOTH, ...CODE.controller, ...CODE.speaker, ...REMOVAL)
-  // test/cluster runs the operator and the return path with their Roles.
+  // test/cluster/rights.test.ts checks the Roles of the operator and the return path.
   const withRequests = filesOf(
     'src/adapters/**/*.ts',
     'src/control/{controller,shared}/**/*.ts',
