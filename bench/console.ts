@@ -1,13 +1,14 @@
 // Measures the page of `metallbctl ui` with many Services in Chromium: the first view, frames while it scrolls, and frames while 100
 // Services move to another node 10 times a second. Run: node bench/console.ts [SERVICES, 10000]
 import { mkdirSync, writeFileSync } from 'node:fs'
+import { systemClock } from '../src/adapters/system/clock.ts'
 import { table } from '../src/adapters/system/terminal.ts'
 import type { ServiceL2StatusResource, ServiceResource } from '../src/api/index.ts'
-import { Feed } from '../src/apps/console/feed.ts'
 import { servePage } from '../src/apps/console/server.ts'
 import type { Observed } from '../src/inspect/console/index.ts'
+import { Feed } from '../src/inspect/console/index.ts'
 import { clusterOf } from '../src/inspect/explain/index.ts'
-import { advertisement, node, pool, service, speakerPod } from '../src/testing/cluster-objects.ts'
+import { advertisement, node, pod, pool, service, speakerPod } from '../src/testing/cluster-objects.ts'
 import { openPage } from '../test/e2e/browser.ts'
 
 const count = Number(process.argv[2] ?? 10_000)
@@ -21,6 +22,7 @@ const cluster = clusterOf(
     advertisement,
     ...nodes.map(node),
     ...nodes.map(name => speakerPod(name)),
+    pod('controller', 'controller'),
     ...services,
   ],
   'metallb-system',
@@ -31,10 +33,10 @@ function observe(): Observed {
     const status = { node, serviceName: `web-${index}`, serviceNamespace: 'default' }
     return { metadata: { name: `l2-${index}` }, status }
   })
-  return { server: 'bench', namespace: 'metallb-system', cluster, l2Statuses, bgpStatuses: [], sessions: [] }
+  return { server: 'bench', namespace: 'metallb-system', cluster: { ...cluster, l2Statuses }, sessions: [] }
 }
 
-const feed = new Feed(observe, '')
+const feed = new Feed(observe, systemClock)
 let url = ''
 const server = await servePage(0, { streams: { events: (_, send) => feed.open(send) }, actions: {} }, next => {
   url = next

@@ -21,7 +21,7 @@ import type { ConfigSnapshot, Labelled, ParseOptions } from './snapshot.ts'
 export { decodeBase64Text, encodeBase64Ascii } from './base64.ts'
 export { isBeingDeleted } from './deleted.ts'
 export { BGP_EXTRAS } from './extras.ts'
-export { groupObjects } from './group.ts'
+export { groupObjects, LISTS } from './group.ts'
 export type { BgpMode, ConfigSnapshot, ParseOptions } from './snapshot.ts'
 
 export type ParsedConfig = { config: Config; warnings: Problem[] } | { problems: Problem[] }

@@ -4,28 +4,20 @@
  */
 import { sha256 } from '../../adapters/system/hash.ts'
 import type { ExplainOptions } from '../../inspect/explain/index.ts'
-import type { Flags } from './command.ts'
+import type { Flags, Given } from './command.ts'
 
 export const DECISION_FLAGS = {
   'lb-class': {
     type: 'string',
-    default: '',
     value: 'CLASS',
-    help: 'value of the flag --lb-class of controller and speakers',
+    help: 'class of controller and speakers (default: --lb-class of their Pods)',
   },
-  'ignore-exclude-lb': { type: 'boolean', default: false, help: 'the speakers have this flag' },
-  'balanced-placement': { type: 'boolean', default: false, help: 'the speakers have this flag' },
-  'drain-cordoned': { type: 'boolean', default: false, help: 'the speakers have this flag' },
+  'ignore-exclude-lb': { type: 'boolean', help: 'as if the speakers had this flag (default: as in their Pods)' },
+  'balanced-placement': { type: 'boolean', help: 'as if the speakers had this flag (default: as in their Pods)' },
+  'drain-cordoned': { type: 'boolean', help: 'as if the speakers had this flag (default: as in their Pods)' },
 } as const satisfies Flags
 
-export interface DecisionValues {
-  readonly 'lb-class': string
-  readonly 'ignore-exclude-lb': boolean
-  readonly 'balanced-placement': boolean
-  readonly 'drain-cordoned': boolean
-}
-
-export function decisionOptions(values: DecisionValues): ExplainOptions {
+export function decisionOptions(values: Given<typeof DECISION_FLAGS>['values']): ExplainOptions {
   return {
     hash: sha256,
     lbClass: values['lb-class'],

@@ -1,19 +1,9 @@
 /** Reports why a command failed: as text, and with `-o json` also as JSON. */
 import { CredentialsError } from '../../adapters/kube/index.ts'
 import { readable } from '../../adapters/system/text-file.ts'
+import { Failed } from '../../inspect/failed.ts'
 import { KubeError, UnreadableFile } from '../../ports/index.ts'
 import { type Description, EXIT, parseCommand, UsageError, usageOf } from './command.ts'
-
-/** The command failed. The message says why. */
-export class Failed extends Error {
-  /** Further fields of the JSON output. */
-  readonly details: object
-
-  constructor(message: string, details: object = {}, options: ErrorOptions = {}) {
-    super(message, options)
-    this.details = details
-  }
-}
 
 /** Returns the exit code. Errors of other kinds are bugs, and are thrown again. */
 export function reportFailure(command: Description, error: unknown, args: readonly string[]): number {

@@ -1,41 +1,23 @@
-/** Finds the namespace in which MetalLB is installed. */
-import { type PodResource, pods } from '../../api/index.ts'
-import { lbClassOf } from '../../inspect/explain/index.ts'
-import { type KubeApi, KubeError } from '../../ports/index.ts'
+/** Connects the ports of `src/inspect/source` to a running cluster. */
+import type { Access, KubeClient } from '../../adapters/kube/index.ts'
+import { systemClock as clock } from '../../adapters/system/clock.ts'
+import { installationIn, type LiveCluster } from '../../inspect/source/index.ts'
+import { openCluster } from './live.ts'
+import { type SpeakerFlags, speakerClient } from './speakers.ts'
 
-const USUAL = 'metallb-system'
-
-/** Labels of the manifests and of the Helm chart. */
-const SPEAKERS = ['component=speaker', 'app.kubernetes.io/component=speaker']
-
-/** Returns `given`, or else the namespace with speaker Pods, or else `metallb-system`. @throws KubeError */
-export async function installationIn(given: string | undefined, kube?: Pick<KubeApi, 'list'>): Promise<string> {
-  if (given !== undefined || kube === undefined) return given ?? USUAL
-  const namespaces = new Set((await allSpeakers(kube)).map(({ metadata }) => metadata.namespace ?? USUAL))
-  return namespaces.size === 0 || namespaces.has(USUAL) ? USUAL : [...namespaces].sort()[0]!
+export interface Installation extends LiveCluster {
+  readonly access: Access
+  readonly kube: KubeClient
 }
 
-/** Other namespaces with MetalLB speakers that handle the same class of Services. Empty if the user may not list Pods. @throws KubeError */
-export async function installationsBeside(namespace: string, kube: Pick<KubeApi, 'list'>): Promise<string[]> {
-  const speakers = (await allSpeakers(kube)).filter(
-    ({ metadata: { labels = {} } }) => labels.app === 'metallb' || labels['app.kubernetes.io/name'] === 'metallb',
-  )
-  const within = (name: string) => speakers.filter(({ metadata }) => metadata.namespace === name)
-  const own = lbClassOf('speaker', within(namespace))
-  const others = new Set(speakers.map(({ metadata }) => metadata.namespace ?? USUAL))
-  others.delete(namespace)
-  return [...others].filter(name => lbClassOf('speaker', within(name)) === own).sort()
+export interface InstallationFlags extends SpeakerFlags {
+  readonly kubeconfig?: string
+  readonly context?: string
 }
 
-async function allSpeakers(kube: Pick<KubeApi, 'list'>): Promise<PodResource[]> {
-  return (await Promise.all(SPEAKERS.map(labelSelector => listIfAllowed(kube, labelSelector)))).flat()
-}
-
-async function listIfAllowed(kube: Pick<KubeApi, 'list'>, labelSelector: string): Promise<PodResource[]> {
-  try {
-    return await kube.list(pods, { labelSelector })
-  } catch (error) {
-    if (error instanceof KubeError && error.code === 'FORBIDDEN') return []
-    throw error
-  }
+/** `given` is the namespace of MetalLB, if the user named it. @throws CredentialsError, KubeError */
+export async function openInstallation(values: InstallationFlags, given: string | undefined): Promise<Installation> {
+  const { access, kube } = await openCluster(values)
+  const namespace = await installationIn(given, kube)
+  return { access, kube, http: kube.connection, speakers: speakerClient(access, values), clock, namespace }
 }

@@ -3,23 +3,14 @@
 import { style, table } from '../../adapters/system/terminal.ts'
 import { formatProblem, type Problem } from '../../core/config/index.ts'
 import { formatReason } from '../../core/reason.ts'
-import { type Cluster, clusterOf } from '../../inspect/explain/index.ts'
-import {
-  comparePlans,
-  type Plan,
-  type PlannedChange,
-  type PlannedService,
-  planAssumptions,
-  planCluster,
-  previewChange,
-  withAssumedFields,
-} from '../../inspect/plan/index.ts'
+import { clusterOf } from '../../inspect/explain/index.ts'
+import { Failed } from '../../inspect/failed.ts'
+import { type Plan, type PlannedChange, type PlannedService, previewChange } from '../../inspect/plan/index.ts'
+import { ESSENTIAL, installationIn, listCluster } from '../../inspect/source/index.ts'
 import { type Command, EXIT, type Flags, type Given, UsageError } from './command.ts'
 import { DECISION_FLAGS, decisionOptions } from './decision-flags.ts'
-import { Failed } from './failure.ts'
 import { readObjectFiles } from './files.ts'
-import { installationIn } from './installation.ts'
-import { connect, readCluster } from './live.ts'
+import { openCluster } from './live.ts'
 import { runCommand } from './run-command.ts'
 import { CLUSTER, FILES, INSTALLATION_ONLY, OUTPUT } from './shared-flags.ts'
 
@@ -53,35 +44,20 @@ export const planCommand = (args: readonly string[]) => runCommand(PLAN, args)
 async function plan(values: Values): Promise<number> {
   const options = decisionOptions(values)
   const change = readObjectFiles(values.with ?? [])
-  const kube = values.live ? await connect(values) : undefined
+  const kube = values.live ? (await openCluster(values)).kube : undefined
   const namespace = await installationIn(values['metallb-namespace'] ?? values.namespace, kube)
-  const given = kube ? await readCluster(kube, namespace) : clusterOf(readObjectFiles(values.file), namespace)
-  const { cluster, assumptions } = withAssumedFields(given)
-  const today = planCluster(cluster, options)
-  if (today.kind !== 'plan') throw invalid(today.problems, 'the configuration')
-  if (change.length === 0)
-    return print(values, today, comparePlans(currentState(cluster, today), today.services), [
-      ...assumptions,
-      ...planAssumptions(today.cluster, today.services),
-    ])
+  const given = kube
+    ? await listCluster(kube, { namespace }, [...ESSENTIAL, 'services', 'endpointSlices'])
+    : clusterOf(readObjectFiles(values.file), namespace)
   const preview = previewChange(given, change, namespace, options)
-  if (preview.kind !== 'preview') throw invalid(preview.problems, 'with the change the configuration')
+  if (preview.kind !== 'preview')
+    throw invalid(preview.problems, preview.before ? 'the configuration' : 'with the change the configuration')
   return print(values, preview.plan, preview.changes, preview.assumptions)
 }
 
 function invalid(problems: readonly Problem[], what: string): Failed {
   const lines = problems.map(problem => `\n  ${formatProblem(problem)}`)
   return new Failed(`${what} is not valid, so the last valid one stays in force:${lines.join('')}`, { problems })
-}
-
-/** The state to compare with if there is no change: the addresses in the statuses. The current announcers are not known. */
-function currentState({ services }: Cluster, { services: planned }: Planned) {
-  return planned.map(service => {
-    const { namespace, name } = service
-    const resource = services.find(({ metadata }) => metadata.namespace === namespace && metadata.name === name)
-    const ingress = resource?.status?.loadBalancer?.ingress ?? []
-    return { ...service, addresses: ingress.flatMap(({ ip }) => ip ?? []) }
-  })
 }
 
 function print(

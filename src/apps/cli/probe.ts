@@ -2,11 +2,11 @@
 
 import { table } from '../../adapters/system/terminal.ts'
 import { type Family, formatAddress, parseAddress } from '../../core/ip/index.ts'
-import { answeredAmong } from '../../inspect/source/speakers.ts'
+import { Failed } from '../../inspect/failed.ts'
+import { answeredAmong } from '../../inspect/source/index.ts'
 import { KubeError } from '../../ports/index.ts'
 import type { AddressProbe } from '../../speaker-api/index.ts'
 import { type Command, EXIT, type Flags, UsageError } from './command.ts'
-import { Failed } from './failure.ts'
 import { runCommand } from './run-command.ts'
 import { CLUSTER, INSTALLATION_ONLY, OUTPUT, SPEAKERS } from './shared-flags.ts'
 import { openSpeakers, silenceText } from './speakers.ts'

@@ -41,7 +41,7 @@ export const INSTALLATION_ONLY = {
 } as const satisfies Flags
 
 export const SPEAKERS = {
-  port: { type: 'string', default: '9120', value: 'NUMBER', help: 'metrics port of the speakers (their flag --port)' },
+  port: { type: 'string', value: 'NUMBER', help: 'metrics port of the speakers (default: --port of their Pods)' },
   'speaker-ca': {
     type: 'string',
     value: 'FILE',

@@ -1,9 +1,10 @@
 /** `metallbctl show bgp`: asks each speaker for its BGP and BFD sessions. */
-import { answeredAmong } from '../../inspect/source/speakers.ts'
+
+import { Failed } from '../../inspect/failed.ts'
+import { answeredAmong } from '../../inspect/source/index.ts'
 import { KubeError } from '../../ports/index.ts'
 import { knownNeighbors, ofNeighbor, type View, viewJson, viewNamed, viewText } from '../vtysh/show/views.ts'
 import { type Command, EXIT, type Flags, type Given, UsageError } from './command.ts'
-import { Failed } from './failure.ts'
 import { runCommand } from './run-command.ts'
 import { CLUSTER, INSTALLATION_ONLY, OUTPUT, SPEAKERS } from './shared-flags.ts'
 import { openSpeakers, silenceText } from './speakers.ts'

@@ -12,16 +12,13 @@ import {
 import { systemClock as clock } from '../../adapters/system/clock.ts'
 import { systemRandom as random } from '../../adapters/system/random.ts'
 import { pods } from '../../api/index.ts'
-import { type SpeakerAnswer, SpeakerClient, silentAmong } from '../../inspect/source/speakers.ts'
-import { installationIn } from './installation.ts'
+import { installationIn, type SpeakerAnswer, SpeakerClient, silentAmong } from '../../inspect/source/index.ts'
 import { type ClusterChoice, openCluster } from './live.ts'
 
 export interface SpeakerFlags {
   readonly port?: string
   readonly 'speaker-ca'?: string
   readonly 'insecure-skip-speaker-tls-verify'?: boolean
-  /** As in SpeakerClientOptions. */
-  readonly graceMs?: number
 }
 
 /** @throws CredentialsError */
@@ -32,7 +29,6 @@ export function speakerClient(access: Access, values: SpeakerFlags): SpeakerClie
     servers: forwardedMetricsServers(connection, trustOf(values)),
     clock,
     port: values.port === undefined ? undefined : Number(values.port),
-    graceMs: values.graceMs,
   })
 }
 

@@ -2,9 +2,8 @@
 import { runConsole } from '../console/console.ts'
 import { type Command, EXIT, type Flags, UsageError } from './command.ts'
 import { DECISION_FLAGS, decisionOptions } from './decision-flags.ts'
-import { installationIn } from './installation.ts'
+import { openInstallation } from './installation.ts'
 import { controlsOfRunning, kubeconfigOf } from './lab/page.ts'
-import { openCluster } from './live.ts'
 import { runCommand } from './run-command.ts'
 import { CLUSTER, INSTALLATION, SPEAKERS } from './shared-flags.ts'
 
@@ -32,13 +31,14 @@ export const UI: Command<typeof FLAGS> = {
     if (positionals.length > 0) throw new UsageError(`unexpected argument "${positionals[0]}"`)
     const port = portOf(values.listen)
     const name = values.lab
-    const { access, kube } = await openCluster(name === undefined ? values : kubeconfigOf(name))
-    const lab = name === undefined ? {} : { lab: await controlsOfRunning(name, kube) }
-    const namespace = await installationIn(values['metallb-namespace'], kube)
+    const live = await openInstallation(
+      name === undefined ? values : { ...values, kubeconfig: kubeconfigOf(name), context: undefined },
+      values['metallb-namespace'],
+    )
+    const lab = name === undefined ? undefined : await controlsOfRunning(name, live.kube)
     const end = new AbortController()
     for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, () => end.abort())
-    const own = values.namespace === undefined ? {} : { own: values.namespace }
-    const options = { kube, access, namespace, ...own, ...lab, speakers: values, options: decisionOptions(values) }
+    const options = { live, own: values.namespace, lab, options: decisionOptions(values) }
     await runConsole({ ...options, port, onAddress: announcer() }, end.signal)
     return EXIT.ok
   },

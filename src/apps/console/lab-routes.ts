@@ -1,7 +1,9 @@
 /** What the page can do with a lab: cause faults, and watch a failover. */
+
+import type { Send } from '../../inspect/console/index.ts'
+import { Failed } from '../../inspect/failed.ts'
 import type { LaneEvent } from '../../lab/index.ts'
-import { Failed } from '../cli/failure.ts'
-import type { Routes, Send } from './server.ts'
+import type { Routes } from './server.ts'
 
 export interface LabControls {
   readonly nodes: readonly string[]

@@ -4,11 +4,9 @@ import { once } from 'node:events'
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { guarded } from '../../adapters/http/index.ts'
+import type { Send } from '../../inspect/console/index.ts'
 import { PageAccess } from './access.ts'
 import { pageFiles } from './page-files.ts'
-
-/** Sends one value to the page. */
-export type Send = (event: string, value: unknown) => void
 
 export interface Routes {
   /** Streams by path. The function that they return is called when the page has closed the stream. */

@@ -1,5 +1,8 @@
+export { collectBundle } from './collect.ts'
 export { isOwnContainer } from './harmless.ts'
 export { type KnownSecrets, knownSecrets, leaksIn, withoutSecrets } from './known-secrets.ts'
+export { gatherLogs } from './logs.ts'
+export { BUNDLE_FILE, type BundleFacts, gatherObjects, recordedIn } from './objects.ts'
 export { Pseudonyms } from './pseudonyms.ts'
 export { redactJson, redactLog, redactObject, redactObjects, redactText } from './redact.ts'
 export { type Fitted, fitInto } from './size.ts'

@@ -6,7 +6,7 @@ import type { KubeObject } from '../../core/object.ts'
 import type { NeighborState } from '../../speaker-api/index.ts'
 import { advertisement, node, object, pod, pool, service, slice, speakerPod } from '../../testing/cluster-objects.ts'
 import { clusterOf, NOT_ASKED } from '../explain/index.ts'
-import { changesBetween, Handover, happeningsBetween, type Model, modelOf, pathOf, Quarantine } from './index.ts'
+import { changesBetween, GracePeriod, happeningsBetween, type Model, modelOf, pathOf, Quarantine } from './index.ts'
 
 const namespace = 'metallb-system'
 
@@ -20,8 +20,7 @@ const l2Status = (name: string, node: string) =>
 
 function model(...objects: KubeObject[]): Model {
   const cluster = clusterOf(objects, namespace)
-  const { l2Statuses } = cluster
-  return modelOf({ server: 'api', namespace, cluster, l2Statuses, bgpStatuses: [], sessions: [] }, '')
+  return modelOf({ server: 'api', namespace, cluster, sessions: [] })
 }
 
 const base = [pool('blue', ['192.0.2.10/31']), advertisement, node('n1'), node('n2')]
@@ -91,7 +90,7 @@ test('the timeline tells who answers for an address, and why a Service has none'
 function path(...objects: KubeObject[]) {
   const installed = [pod('controller', 'controller'), ...speakers]
   const gathered = { cluster: clusterOf([...objects, ...installed], namespace), answers: NOT_ASKED, isLive: true }
-  return pathOf(gathered, 'default/web', { hash: sha256, lbClass: '', ignoreExcludeLb: false })
+  return pathOf(gathered, 'default/web', { hash: sha256 })
 }
 
 const statuses = (found: ReturnType<typeof path>) => found!.links.map(({ link, status }) => `${link} ${status}`)
@@ -131,8 +130,9 @@ test('there is no path of a Service that does not exist', () => assert.equal(pat
 test('an address keeps its owner while the next one writes its status, but not for long', () => {
   const web = service('web', '192.0.2.10')
   const [before, between] = [model(...base, web, l2Status('web', 'n1')), model(...base, web)]
-  const handover = new Handover()
-  const ownersAt = (now: number) => handover.smooth(before, between, now).services.map(row => [row.layer2, row.problem])
+  const gracePeriod = new GracePeriod()
+  const ownersAt = (now: number) =>
+    gracePeriod.smooth(before, between, now).services.map(row => [row.layer2, row.problem])
   assert.deepEqual(ownersAt(0), [[['n1'], undefined]])
   assert.deepEqual(ownersAt(1999), [[['n1'], undefined]])
   assert.deepEqual(ownersAt(2000), [[[], 'no node announces it']])

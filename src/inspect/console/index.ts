@@ -1,5 +1,6 @@
 export { type Changes, changesBetween } from './changes.ts'
-export { Handover } from './handover.ts'
+export { Feed, type Send } from './feed.ts'
+export { GracePeriod } from './grace-period.ts'
 export {
   type ClusterRow,
   type Model,
@@ -8,6 +9,7 @@ export {
   type Rows,
 } from './model.ts'
 export type { NodeRow } from './nodes.ts'
+export { type ConsoleSources, openConsole } from './open.ts'
 export { type Link, pathOf, type ServicePath } from './path.ts'
 export type { NodeDecision } from './path-names.ts'
 export { type Kept, type PoolRow, Quarantine, type QuarantinedRow, type Span } from './pools.ts'

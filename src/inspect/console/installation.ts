@@ -1,15 +1,26 @@
 import { parseConfig } from '../../api/index.ts'
 import { formatProblem } from '../../core/config/index.ts'
-import { formatReason, type Reason } from '../../core/reason.ts'
-import type { Cluster } from '../explain/index.ts'
+import { checkInstallation } from '../diagnose/index.ts'
+import { controllerTrouble, membersOf, NOT_ASKED } from '../explain/index.ts'
+import type { Cluster } from '../source/index.ts'
 
 /** What concerns every Service. */
-export function reasonsOf({ snapshot, configurationStates = [] }: Cluster, controller: Reason | undefined): string[] {
+export function reasonsOf(cluster: Cluster): string[] {
+  const { snapshot, configurationStates = [] } = cluster
+  const checks = checkInstallation({
+    cluster,
+    controller: controllerTrouble(cluster),
+    members: membersOf(cluster),
+    answers: NOT_ASKED,
+    isLive: true,
+  })
   const parsed = parseConfig(snapshot)
   const invalid = 'problems' in parsed ? parsed.problems.filter(({ severity }) => severity === 'error') : []
   const refusing = configurationStates.filter(({ status }) => status?.result === 'Invalid')
   return [
-    ...(controller === undefined ? [] : [`The controller is not working: ${formatReason(controller)}`]),
+    ...checks
+      .filter(({ status }) => status === 'fail')
+      .map(({ summary }) => summary.replace(/^./, first => first.toUpperCase())),
     ...invalid.map(
       problem => `The configuration is not valid, so the last valid one stays in force: ${formatProblem(problem)}`,
     ),

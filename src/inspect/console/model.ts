@@ -1,10 +1,10 @@
 /** What the console shows of a cluster: tables of small rows, which the page receives as they change. */
-import { controllerTrouble } from '../explain/index.ts'
+import type { Cluster } from '../source/index.ts'
 import { reasonsOf } from './installation.ts'
 import { type NodeRow, nodeRows } from './nodes.ts'
 import { type PoolRow, poolRows, type QuarantinedRow } from './pools.ts'
 import { type RouterRow, type RouterSessions, routerRows, type SessionRow, sessionRows, silentIn } from './routers.ts'
-import { type ClusterWithStatuses, type ServiceRow, serviceRows } from './services.ts'
+import { type ServiceRow, serviceRows } from './services.ts'
 
 /** Every row has an `id`, unique in its table. */
 export interface Rows {
@@ -37,29 +37,27 @@ export interface ClusterRow {
   readonly lost?: string
 }
 
-export interface Observed extends ClusterWithStatuses {
+export interface Observed {
   readonly server: string
   readonly namespace: string
+  readonly cluster: Cluster
   readonly sessions: readonly RouterSessions[]
-  /** Why the API server does not answer. */
-  readonly lost?: string
 }
 
-/** `lbClass`: the flag of the controller, where its Pod does not show it. */
-export function modelOf(observed: Observed, lbClass: string): Model {
-  const { server, namespace, cluster, sessions, lost } = observed
-  const services = serviceRows(observed, lbClass)
-  const controller = controllerTrouble(cluster)
+/** `lbClass`: the flag of the controller, if it was given. */
+export function modelOf(observed: Observed, lbClass?: string): Model {
+  const { server, namespace, cluster, sessions } = observed
+  const services = serviceRows(cluster, lbClass)
   return {
     cluster: [
       {
         id: 'cluster',
         server,
         namespace,
-        problems: reasonsOf(cluster, controller),
+        problems: reasonsOf(cluster),
         unread: cluster.unread ?? [],
         silent: silentIn(sessions),
-        ...(lost !== undefined && { lost }),
+        ...(cluster.unreachable !== undefined && { lost: cluster.unreachable }),
       },
     ],
     nodes: nodeRows(cluster, services),

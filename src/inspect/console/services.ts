@@ -1,4 +1,9 @@
-import type { ServiceBGPStatusResource, ServiceL2StatusResource, ServiceResource } from '../../api/index.ts'
+import {
+  type ServiceBGPStatusResource,
+  type ServiceL2StatusResource,
+  type ServiceResource,
+  serviceL2Statuses,
+} from '../../api/index.ts'
 import { ALLOCATED_CONDITION } from '../../core/allocator/index.ts'
 import { excerpt } from '../../core/excerpt.ts'
 import { objectKey } from '../../core/object.ts'
@@ -18,24 +23,17 @@ export interface ServiceRow {
   readonly problem?: string
 }
 
-export interface ClusterWithStatuses {
-  readonly cluster: Cluster
-  /** Absent if they cannot be read. */
-  readonly l2Statuses?: readonly ServiceL2StatusResource[]
-  readonly bgpStatuses?: readonly ServiceBGPStatusResource[]
-}
-
 /** Every new Service has this problem for a moment. */
 export const NOT_YET = 'the controller has assigned no address yet'
 
 /** The Services of type LoadBalancer that this installation handles, sorted by name. */
-export function serviceRows(observed: ClusterWithStatuses, lbClass: string): ServiceRow[] {
-  const { cluster, l2Statuses, bgpStatuses } = observed
-  const handled = lbClassOf('controller', cluster.pods) ?? lbClass
+export function serviceRows(cluster: Cluster, lbClass: string | undefined): ServiceRow[] {
+  const { l2Statuses, bgpStatuses, unread = [], missing = [] } = cluster
+  const handled = lbClass ?? lbClassOf('controller', cluster.pods) ?? ''
   const { nodes: members } = membersOf(cluster)
   const isWorking = (node: string) => members?.has(node) ?? true
   const [layer2, bgp] = [announcersIn(l2Statuses, isWorking), announcersIn(bgpStatuses, isWorking)]
-  const isKnown = l2Statuses !== undefined && bgpStatuses !== undefined
+  const isKnown = bgpStatuses !== undefined && ![...unread, ...missing].includes(serviceL2Statuses.plural)
   const rows: ServiceRow[] = []
   for (const service of cluster.services) {
     const { type, loadBalancerClass = '' } = service.spec ?? {}

@@ -9,7 +9,7 @@ import { advertisement, node, object, pod, pool, service, slice, speakerPod } fr
 import { type Answers, type Cluster, clusterOf, NOT_ASKED } from '../explain/index.ts'
 import { type Diagnosis, diagnoseService, type Probes } from './index.ts'
 
-const options = { hash: sha256, lbClass: '', ignoreExcludeLb: false }
+const options = { hash: sha256 }
 const IP = '192.0.2.10'
 const NODES = ['n1', 'n2', 'n3']
 

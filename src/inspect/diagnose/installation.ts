@@ -8,7 +8,10 @@ import { expectedOn } from './placement.ts'
 
 const { pass, warn, fail, unknown, skipped } = checksOf('installation')
 
-export function checkInstallation(facts: Facts): Check[] {
+/** The facts that do not depend on a Service. */
+type Installation = Pick<Facts, 'cluster' | 'isLive' | 'controller' | 'members' | 'answers'>
+
+export function checkInstallation(facts: Installation): Check[] {
   const { cluster, isLive } = facts
   if (cluster.pods === undefined) {
     const summary = isLive ? 'the Pods of MetalLB cannot be read' : 'the files contain no Pods of MetalLB'
@@ -18,7 +21,7 @@ export function checkInstallation(facts: Facts): Check[] {
     ...checkKinds(cluster),
     checkController(facts),
     ...checkSpeakers(facts),
-    ...checkWebhook(cluster),
+    ...checkWebhook(facts),
     ...checkVersions(cluster),
     ...checkOthers(facts),
   ]
@@ -34,7 +37,7 @@ function checkKinds({ missing = [] }: Cluster): Check[] {
   return [fail('crds', { summary, fix: 'apply the CustomResourceDefinitions of the installed version: deploy/crds' })]
 }
 
-function checkController({ cluster, controller }: Facts): Check {
+function checkController({ cluster, controller }: Installation): Check {
   const fix = `kubectl -n ${namespaceOf(cluster)} describe pods -l component=controller, and read its log`
   if (podsOf('controller', cluster.pods).length === 0)
     return fail('controller', { summary: 'no controller runs, so no Service gets an address', fix })
@@ -50,7 +53,7 @@ function late({ spec: { renewTime } = {} }: LeaseResource): Check {
 }
 
 /** A missing speaker is only a warning. Later phases check whether it affects the Service. */
-function checkSpeakers({ cluster, members, answers }: Facts): Check[] {
+function checkSpeakers({ cluster, members, answers }: Installation): Check[] {
   const speakers = podsOf('speaker', cluster.pods)
   const fix = `kubectl -n ${namespaceOf(cluster)} get pods -o wide, and read the logs of the speakers`
   const working = speakers.filter(pod => whyIdle(pod) === undefined && !members.absent.has(pod.spec?.nodeName ?? ''))
@@ -89,8 +92,9 @@ function checkSpeakers({ cluster, members, answers }: Facts): Check[] {
   return found.length > 0 ? found : [pass('speakers', `speakers run on ${working.length} nodes`)]
 }
 
-function checkWebhook({ webhookTrouble }: Cluster): Check[] {
-  if (webhookTrouble === undefined) return []
+/** The controller serves the webhook, so its failure explains this one. */
+function checkWebhook({ cluster: { webhookTrouble }, controller }: Installation): Check[] {
+  if (webhookTrouble === undefined || controller !== undefined) return []
   const summary = `the configuration cannot be changed, because the API server cannot reach the webhook: ${webhookTrouble}`
   const fix = 'restart the controller, which renews caBundle and certificate; let the API server reach its port 9443'
   return [fail('webhook', { summary, fix })]
@@ -110,7 +114,7 @@ function checkVersions({ pods }: Cluster): Check[] {
 }
 
 /** Two installations that handle the same class both give the Service an address, and both announce it. */
-function checkOthers({ cluster }: Facts): Check[] {
+function checkOthers({ cluster }: Installation): Check[] {
   const { otherInstallations = [] } = cluster
   if (otherInstallations.length === 0) return []
   const summary = `MetalLB is installed a second time, in namespace ${otherInstallations.join(', ')}, for the same Services`

@@ -2,7 +2,7 @@
 import type { NodeResource, PodResource } from '../../api/index.ts'
 import type { ProbeAnswer } from '../../speaker-api/index.ts'
 import type { Answers } from '../explain/index.ts'
-import { answeredAmong, type SpeakerClient, silentAmong } from '../source/speakers.ts'
+import { answeredAmong, type SpeakerClient, silentAmong } from '../source/index.ts'
 import { type Attempt, type ClientRoute, clientRoutes, type Probes, probersFor, unansweredIn } from './probers.ts'
 
 interface Asking {

@@ -75,7 +75,7 @@ function diagnose(
   const changed = probes as Record<string, Partial<ProbeAnswer>>
   const tried = given ?? { answers: NODES.map(name => answer(name, changed[name])), silent: [] }
   const facts = { cluster: clusterOf(objects, 'metallb-system'), answers: { views: NODES.map(view), silent: [] } }
-  const options = { hash: sha256, lbClass: '', ignoreExcludeLb: false }
+  const options = { hash: sha256 }
   const found = diagnoseService(
     { ...facts, isLive: true, probes: tried, ...(client && { client }) },
     'default/web',

@@ -14,8 +14,8 @@ import { formatAddress } from '../../core/ip/index.ts'
 import { objectKey } from '../../core/object.ts'
 import type { Reason } from '../../core/reason.ts'
 import { handlesClass, type Service } from '../../core/service.ts'
-import { addressesInUse, type Cluster } from './cluster.ts'
-import { podsOf, whyIdle } from './processes.ts'
+import { addressesInUse, type Cluster, podsOf } from '../source/index.ts'
+import { whyIdle } from './processes.ts'
 
 /** Why the controller cannot be working, from its Pods and its Lease. Undefined if there is no such sign. */
 export function controllerTrouble({ pods, abandonedLease }: Cluster): Reason | undefined {

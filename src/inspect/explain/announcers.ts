@@ -1,8 +1,8 @@
 /** Says which nodes announce a Service by layer 2, and how this is known: from the speaker, a ServiceL2Status, or a calculation. */
 import type { NodeExplanation } from '../../core/announcement/index.ts'
 import type { Service } from '../../core/service.ts'
-import type { Cluster } from './cluster.ts'
-import type { Answers, WithSource } from './speakers.ts'
+import type { Answers, Cluster } from '../source/index.ts'
+import type { WithSource } from './speakers.ts'
 
 export interface Announcers {
   readonly nodes: readonly string[]

@@ -1,6 +1,6 @@
 /** Adds the API server's defaults to Services from files. */
 import { objectKey } from '../../core/object.ts'
-import type { Cluster } from './cluster.ts'
+import type { Cluster } from '../source/index.ts'
 
 const YOUNGEST = '9999-12-31T23:59:59Z'
 const UNKNOWN_IP: Readonly<Record<string, string>> = { IPv4: '0.0.0.0', IPv6: '::' }

@@ -1,9 +1,8 @@
 /** Lists the assumptions of an explanation, for facts that neither objects nor speakers provide. */
 import { SERVICE_NAME_LABEL } from '../../api/index.ts'
 import type { Service } from '../../core/service.ts'
-import type { Cluster } from './cluster.ts'
-import { speakerNodes } from './processes.ts'
-import type { Answers } from './speakers.ts'
+import type { Answers, Cluster } from '../source/index.ts'
+import { speakerNodes } from '../source/index.ts'
 
 /** One sentence each. */
 export function assumptionsOf(cluster: Cluster, { namespace, name }: Service, answers: Answers): string[] {

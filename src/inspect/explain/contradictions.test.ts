@@ -21,7 +21,7 @@ function explain(objects: KubeObject[], answers?: Answers, more: Partial<Cluster
     ...clusterOf([pool('lan', ['192.0.2.10-192.0.2.12']), advertisement, ...objects], 'metallb-system'),
     ...more,
   }
-  const options = { hash: sha256, lbClass: '', ignoreExcludeLb: false }
+  const options = { hash: sha256 }
   const explanation = explainService(cluster, 'default/web', options, answers)
   assert.ok(explanation.kind === 'explained')
   return explanation
@@ -123,7 +123,7 @@ test('a class counts that no controller here handles, as its Pod says', () => {
 test('a Service that is not there: others of that name are named', () => {
   const elsewhere = object('v1', 'Service', { name: 'web', namespace: 'shop' })
   const cluster = clusterOf([elsewhere, service('api')], 'metallb-system')
-  const options = { hash: sha256, lbClass: '', ignoreExcludeLb: false }
+  const options = { hash: sha256 }
   assert.deepEqual(explainService(cluster, 'default/web', options), {
     kind: 'no such service',
     namesakes: ['shop/web'],

@@ -6,7 +6,7 @@ import type { ServiceView, SessionView } from '../../speaker-api/index.ts'
 import { advertisement, node, object, pool, service, slice, speakerPod } from '../../testing/cluster-objects.ts'
 import { type Answers, clusterOf, type Explanation, explainService, hasRouter, speakerNodes } from './index.ts'
 
-const options = { hash: sha256, lbClass: '', ignoreExcludeLb: false }
+const options = { hash: sha256 }
 
 const RUN_TIME =
   'the run-time state of speakers; assumed: flags as given here, no node held down or in a minority, all interfaces usable, kube-proxy healthy'

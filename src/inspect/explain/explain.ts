@@ -1,6 +1,7 @@
 import { parseConfig, parseEndpoints, parseNode, parseService, SERVICE_NAME_LABEL } from '../../api/index.ts'
 import type { AllocationExplained } from '../../core/allocator/index.ts'
 import {
+  type AnnouncementOptions,
   type BgpExplanation,
   type BgpNodeExplanation,
   type ClusterState,
@@ -16,24 +17,17 @@ import { objectKey } from '../../core/object.ts'
 import type { Reason } from '../../core/reason.ts'
 import type { Endpoint, Service } from '../../core/service.ts'
 import type { ServiceView } from '../../speaker-api/index.ts'
+import { type Answers, type Cluster, lbClassOf, NOT_ASKED, speakerOptions } from '../source/index.ts'
 import { controllerTrouble, explainAddresses } from './allocation.ts'
 import { type Announcers, announcersByStatus, announcersOf, isHidden, reportedNodes } from './announcers.ts'
 import { withAssumedFields } from './assumed-fields.ts'
 import { assumptionsOf } from './assumptions.ts'
-import type { Cluster } from './cluster.ts'
 import { type Members, membersOf, withMissingSpeakers } from './members.ts'
-import { lbClassOf } from './processes.ts'
-import { type Answers, NOT_ASKED, type WithSource, withUnansweredNotes, withVerdicts, withViews } from './speakers.ts'
+import { type WithSource, withUnansweredNotes, withVerdicts, withViews } from './speakers.ts'
 
-export interface ExplainOptions {
+/** Flags that are given win over those in the Pods. `lbClass` is that of the controller too. */
+export interface ExplainOptions extends Partial<AnnouncementOptions> {
   readonly hash: Hash
-  /** `--lb-class` of controller and speakers. */
-  readonly lbClass: string
-  readonly ignoreExcludeLb: boolean
-  /** `--balanced-placement` of the speakers. */
-  readonly balanced?: boolean
-  /** `--drain-cordoned` of the speakers. */
-  readonly drainCordoned?: boolean
 }
 
 /** A process that does not use the cluster's newest configuration, according to its ConfigurationState. */
@@ -107,7 +101,7 @@ export function explainService(
   const bgpRows = withMissingSpeakers(withoutMissingSpeakers(bgp.nodes, members), members)
   const bgpNodes = withVerdicts(bgpRows, bgp.configured ? views : [], verdict => verdict.bgp)
   const reported = reportedNodes(cluster, service)
-  const lbClass = lbClassOf('controller', cluster.pods) ?? state.options.lbClass
+  const lbClass = options.lbClass ?? lbClassOf('controller', cluster.pods) ?? state.options.lbClass
   const controller = controllerTrouble(cluster)
   return {
     kind: 'explained',
@@ -146,7 +140,7 @@ export function clusterStateOf(
     holdersOf: holdersIn(services),
     services: () => services,
     hash: options.hash,
-    options: { ...options, lbClass: lbClassOf('speaker', cluster.pods) ?? options.lbClass },
+    options: speakerOptions(cluster.pods, options),
   }
 }
 

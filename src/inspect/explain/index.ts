@@ -1,7 +1,19 @@
+export {
+  type Answers,
+  addressesInUse,
+  type Cluster,
+  clusterOf,
+  lbClassOf,
+  locate,
+  NOT_ASKED,
+  objectsOf,
+  podsOf,
+  type Silent,
+  speakerNodes,
+} from '../source/index.ts'
 export { controllerTrouble } from './allocation.ts'
 export { announcedFrom, isHidden } from './announcers.ts'
 export { withAssumedFields } from './assumed-fields.ts'
-export { addressesInUse, type Cluster, clusterOf, locate, objectsOf } from './cluster.ts'
 export {
   clusterStateOf,
   type Explained,
@@ -11,12 +23,9 @@ export {
   type StaleProcess,
 } from './explain.ts'
 export { type Members, membersOf } from './members.ts'
-export { lbClassOf, podsOf, speakerNodes, whyIdle } from './processes.ts'
+export { whyIdle } from './processes.ts'
 export {
-  type Answers,
   hasRouter,
-  NOT_ASKED,
-  type Silent,
   type WithSource,
   withViews,
 } from './speakers.ts'

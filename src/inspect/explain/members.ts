@@ -1,8 +1,9 @@
 /** Finds the nodes whose speaker can be working, from Pods and Nodes. */
 import type { NodeResource } from '../../api/index.ts'
 import type { Reason } from '../../core/reason.ts'
-import type { Cluster } from './cluster.ts'
-import { podsOf, whyIdle } from './processes.ts'
+import type { Cluster } from '../source/index.ts'
+import { podsOf } from '../source/index.ts'
+import { whyIdle } from './processes.ts'
 
 export interface Members {
   /** Undefined if no speaker Pod is known and no Node is down. Then every Node counts. */

@@ -3,22 +3,7 @@
 import type { BgpNodeExplanation, ClusterState } from '../../core/announcement/index.ts'
 import type { Reason } from '../../core/reason.ts'
 import type { ServiceView, SpeakerVerdict } from '../../speaker-api/index.ts'
-
-export interface Answers {
-  /** Sorted by node name. */
-  readonly views: readonly ServiceView[]
-  /** Speakers that did not answer. */
-  readonly silent: readonly Silent[]
-}
-
-export interface Silent {
-  readonly node: string
-  readonly error: string
-  /** Nothing came back from it at all. Absent if the user may not ask it, or its answer cannot be read. */
-  readonly isUnreachable?: true
-}
-
-export const NOT_ASKED: Answers = { views: [], silent: [] }
+import type { Answers } from '../source/index.ts'
 
 /** Adds the speakers' view of each other. If views differ, that of the speaker that sees most others is used. */
 export function withViews(state: ClusterState, views: readonly Pick<ServiceView, 'node' | 'speaker'>[]): ClusterState {

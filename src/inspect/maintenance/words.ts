@@ -12,3 +12,8 @@ export function shortList(names: readonly string[]): string {
   const shown = names.slice(0, MOST_NAMES).join(', ')
   return names.length > MOST_NAMES ? `${shown} and ${names.length - MOST_NAMES} more` : shown
 }
+
+/** Reasons quote annotations and the answers of speakers, whose control characters must not reach the terminal. */
+export function plain(text: string): string {
+  return text.replace(/[\p{Cc}\p{Cf}]/gu, '?')
+}

@@ -5,7 +5,7 @@ import type { KubeObject } from '../../core/object.ts'
 import { clusterOf, locate, withAssumedFields } from '../explain/index.ts'
 import { comparePlans, planAssumptions, planCluster, withChange } from './index.ts'
 
-const options = { hash: sha256, lbClass: '', ignoreExcludeLb: false }
+const options = { hash: sha256 }
 const object = (apiVersion: string, kind: string, name: string, rest: object = {}, metadata: object = {}): KubeObject =>
   locate({ apiVersion, kind, metadata: { name, ...metadata }, ...rest } as KubeObject, 'metallb-system')
 const ours = (kind: string, name: string, spec: object) => object('metallb.io/v1beta1', kind, name, { spec })

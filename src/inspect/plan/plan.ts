@@ -60,7 +60,7 @@ export function planCluster(cluster: Cluster, options: ExplainOptions): Plan {
   const parsed = parseConfig(cluster.snapshot)
   if ('problems' in parsed) return { kind: 'invalid configuration', problems: parsed.problems }
   const before = cluster.services.map(parseService)
-  const lbClass = lbClassOf('controller', cluster.pods) ?? options.lbClass
+  const lbClass = options.lbClass ?? lbClassOf('controller', cluster.pods) ?? lbClassOf('speaker', cluster.pods) ?? ''
   const used = addressesInUse(cluster)
   const prediction = predict(parsed.config.pools, used, before, lbClass)
   const state = clusterStateOf(cluster, parsed.config, prediction.services, options)

@@ -5,14 +5,16 @@ import { type Cluster, clusterOf, type ExplainOptions, locate, objectsOf, withAs
 import { planAssumptions } from './assumptions.ts'
 import { withChange } from './change.ts'
 import { comparePlans, type PlannedChange } from './compare.ts'
-import { type Plan, planCluster } from './plan.ts'
+import { type Plan, type PlannedService, planCluster } from './plan.ts'
+
+type Planned = Extract<Plan, { kind: 'plan' }>
 
 export type Preview =
   /** `before`: the configuration is not valid without the change either. */
   | { readonly kind: 'invalid configuration'; readonly before: boolean; readonly problems: readonly Problem[] }
   | {
       readonly kind: 'preview'
-      readonly plan: Extract<Plan, { kind: 'plan' }>
+      readonly plan: Planned
       readonly changes: readonly PlannedChange[]
       readonly assumptions: readonly string[]
     }
@@ -26,33 +28,44 @@ export interface ShownPreview {
   readonly assumptions: readonly string[]
 }
 
-/** `namespace` is that of MetalLB. */
+/** Without a change, the plan is compared with the statuses. `namespace` is that of MetalLB. */
 export function previewChange(
   given: Cluster,
   change: readonly KubeObject[],
   namespace: string,
   options: ExplainOptions,
 ): Preview {
-  const today = planCluster(withAssumedFields(given).cluster, options)
+  const assumed = withAssumedFields(given)
+  const today = planCluster(assumed.cluster, options)
   if (today.kind !== 'plan') return { ...today, before: true }
+  if (change.length === 0) return previewOf(currentState(given, today), today, assumed.assumptions)
   const located = change.map(object => locate(object, namespace))
-  const changed = sameUnknowns(given, clusterOf(withChange(objectsOf(today.cluster), located), namespace))
+  const changed = sameUnknowns(given, clusterOf(withChange(objectsOf(today.cluster, namespace), located), namespace))
   const { cluster, assumptions } = withAssumedFields(changed)
   const plan = planCluster(cluster, options)
   if (plan.kind !== 'plan') return { ...plan, before: false }
-  const changes = comparePlans(today.services, plan.services)
-  return {
-    kind: 'preview',
-    plan,
-    changes,
-    assumptions: [...assumptions, ...planAssumptions(plan.cluster, plan.services)],
-  }
+  return previewOf(today.services, plan, assumptions)
+}
+
+function previewOf(before: readonly PlannedService[], plan: Planned, assumed: readonly string[]): Preview {
+  const assumptions = [...assumed, ...planAssumptions(plan.cluster, plan.services)]
+  return { kind: 'preview', plan, changes: comparePlans(before, plan.services), assumptions }
+}
+
+/** The addresses in the statuses. The current announcers are not known. */
+function currentState({ services }: Cluster, { services: planned }: Planned) {
+  return planned.map(service => {
+    const { namespace, name } = service
+    const resource = services.find(({ metadata }) => metadata.namespace === namespace && metadata.name === name)
+    const ingress = resource?.status?.loadBalancer?.ingress ?? []
+    return { ...service, addresses: ingress.flatMap(({ ip }) => ip ?? []) }
+  })
 }
 
 /** Kinds that could not be read from the cluster stay unknown, unless the change contains them. */
-function sameUnknowns({ snapshot: before }: Cluster, { snapshot, ...cluster }: Cluster): Cluster {
+function sameUnknowns({ snapshot: before, unread }: Cluster, { snapshot, ...cluster }: Cluster): Cluster {
   const known = Object.entries(snapshot).filter(([list, objects]: [string, readonly unknown[] | undefined]) => {
     return (objects?.length ?? 0) > 0 || before[list as keyof typeof before] !== undefined
   })
-  return { ...cluster, snapshot: Object.fromEntries(known) }
+  return { ...cluster, unread, snapshot: Object.fromEntries(known) }
 }

@@ -18,7 +18,7 @@ import {
   readSpeakerState,
   ShapeError,
 } from '../../speaker-api/read.ts'
-import type { Answers, Silent } from '../explain/speakers.ts'
+import type { Answers, Silent } from './answers.ts'
 import { ifReadable } from './fact.ts'
 import { metricsPortOf, podsOf, speakerNodes } from './pods.ts'
 
@@ -48,6 +48,11 @@ export class SpeakerClient {
 
   constructor(options: SpeakerClientOptions) {
     this.#options = options
+  }
+
+  /** A client that waits only this long for the others once the first has answered. */
+  withGrace(graceMs: number): SpeakerClient {
+    return new SpeakerClient({ ...this.#options, graceMs })
   }
 
   states(pods: Pods) {

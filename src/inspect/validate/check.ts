@@ -6,6 +6,7 @@ import {
   groupObjects,
   isOldConfigMap,
   isOurs,
+  LISTS,
   lintConfig,
   type ParseOptions,
   parseConfig,
@@ -18,6 +19,7 @@ import type { Config, Problem } from '../../core/config/index.ts'
 import type { KubeObject } from '../../core/object.ts'
 import { UnreadableFile } from '../../ports/index.ts'
 import type { FileObject, Part, Place } from '../files/index.ts'
+import type { ClusterObjects } from '../source/index.ts'
 
 /** An object of a file, or of a cluster. Only those of files have places. */
 export type Checked = Pick<FileObject, 'object'> & Partial<FileObject>
@@ -45,12 +47,6 @@ export interface CheckOptions extends Pick<ParseOptions, 'mode' | 'strictNative'
 
 const OTHER_KINDS = new Set(['Secret', 'ConfigMap', 'Node', 'Namespace'])
 export const CLUSTER_SCOPED = new Set(['Node', 'Namespace'])
-
-export interface ClusterObjects {
-  readonly objects: readonly KubeObject[]
-  /** Kinds that the user may not list, or the cluster does not have. */
-  readonly unread: readonly string[]
-}
 
 export function checkCluster({ objects, unread }: ClusterObjects, options: CheckOptions): Verdict {
   return check(
@@ -183,14 +179,6 @@ function parse(items: readonly Checked[], schema: readonly PlacedProblem[], opti
     notes.push('no Secret is among the objects, so the password Secrets of peers are not checked')
   const parsed = parseConfig(noSecrets ? others : { ...others, secrets }, { mode, strictNative })
   return { ...parsed, found: [...('problems' in parsed ? parsed.problems : parsed.warnings), ...lintConfig(others)] }
-}
-
-const LISTS: Readonly<Record<string, string>> = {
-  BGPPeer: 'peers',
-  BGPAdvertisement: 'bgpAdvertisements',
-  BFDProfile: 'bfdProfiles',
-  Secret: 'secrets',
-  ConfigMap: 'configMaps',
 }
 
 function placed(problem: Problem, items: readonly Checked[]): PlacedProblem {

@@ -5,14 +5,12 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { after, test } from 'node:test'
 import { stringify } from 'yaml'
-import type { Connection } from '../../../adapters/kube/index.ts'
 import type { PodResource } from '../../../api/index.ts'
 import type { ResourceType } from '../../../core/object.ts'
+import { BUNDLE_FILE, gatherLogs, gatherObjects } from '../../../inspect/bundle/index.ts'
 import { type KubeApi, KubeError } from '../../../ports/index.ts'
 import { node, pool, service } from '../../../testing/cluster-objects.ts'
-import { BUNDLE_FILE, openBundle, writeBundle } from './file.ts'
-import { gatherLogs } from './logs.ts'
-import { gatherObjects } from './objects.ts'
+import { openBundle, writeBundle } from './file.ts'
 
 const directory = mkdtempSync(join(tmpdir(), 'bundle-test-'))
 after(() => rmSync(directory, { recursive: true }))
@@ -53,7 +51,7 @@ test('the logs of every container, also of its former life', async () => {
     const isThere = path.includes('container=speaker')
     return { status: isThere ? 200 : 403, headers: {}, text: path }
   }
-  const { files, unread } = await gatherLogs({ request } as unknown as Connection, [pod], 60)
+  const { files, unread } = await gatherLogs({ request }, [pod], 60)
   assert.deepEqual([...files.keys()].sort(), ['logs/speaker-1/speaker.log', 'logs/speaker-1/speaker.previous.log'])
   assert.match(
     files.get('logs/speaker-1/speaker.log')!,
@@ -67,9 +65,7 @@ test('objects that may not be listed everywhere are those of the Service’s nam
     if (plural === 'secrets' || (plural === 'services' && namespace === '')) throw new KubeError('FORBIDDEN', 'no')
     return plural === 'services' ? [{ metadata: { name: 'web', namespace } }] : [{ kind, metadata: { name: plural } }]
   }
-  const { objects, unread } = await gatherObjects({ list } as unknown as KubeApi, 'lb', 'shop')
-  assert.deepEqual(objects.get('services'), [
-    { apiVersion: 'v1', kind: 'Service', metadata: { name: 'web', namespace: 'shop' } },
-  ])
+  const { objects, unread } = await gatherObjects({ list } as unknown as KubeApi, { namespace: 'lb', own: 'shop' })
+  assert.deepEqual(objects.get('services'), [{ metadata: { name: 'web', namespace: 'shop' } }])
   assert.deepEqual(unread, ['secrets in lb', 'services'])
 })

@@ -4,25 +4,12 @@ import { spawnSync } from 'node:child_process'
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join, resolve } from 'node:path'
-import type { Probes } from '../../../inspect/diagnose/index.ts'
-import { type Answers, type Cluster, clusterOf, NOT_ASKED } from '../../../inspect/explain/index.ts'
+import { BUNDLE_FILE, type BundleFacts, recordedIn } from '../../../inspect/bundle/index.ts'
+import { Failed } from '../../../inspect/failed.ts'
 import { UnreadableFile } from '../../../ports/index.ts'
-import { Failed } from '../failure.ts'
 import { readObjectFiles } from '../files.ts'
 
-/** The file with the facts that are not in any object. */
-export const BUNDLE_FILE = 'bundle.json'
 const ROOT = 'metallb-bundle'
-
-export interface BundleFacts
-  extends Partial<Pick<Cluster, 'abandonedLease' | 'lateLease' | 'otherInstallations' | 'unread'>> {
-  /** Of MetalLB. */
-  readonly namespace: string
-  /** The Service that speakers were asked about. */
-  readonly service?: string
-  readonly answers?: Answers
-  readonly probes?: Probes
-}
 
 /** Readable by the user alone. @throws Failed */
 export function writeBundle(file: string, files: ReadonlyMap<string, string>): void {
@@ -43,10 +30,7 @@ export function writeBundle(file: string, files: ReadonlyMap<string, string>): v
 }
 
 /** Undefined if the path is not a bundle. @throws UnreadableFile */
-export function openBundle(
-  path: string,
-  key: string,
-): { cluster: Cluster; answers: Answers; probes?: Probes } | undefined {
+export function openBundle(path: string, key: string): ReturnType<typeof recordedIn> | undefined {
   if (existsSync(join(path, BUNDLE_FILE))) return read(path, key)
   if (!/\.(tgz|tar\.gz)$/.test(path)) return undefined
   return withDirectory(directory => {
@@ -58,12 +42,9 @@ export function openBundle(
   })
 }
 
-/** The bundle has the speakers' answers about one Service. For others, the decisions are calculated. */
 function read(directory: string, key: string) {
   const facts = JSON.parse(readFileSync(join(directory, BUNDLE_FILE), 'utf8')) as BundleFacts
-  const { namespace, service, answers = NOT_ASKED, probes, ...more } = facts
-  const cluster = { ...clusterOf(readObjectFiles([join(directory, 'objects')]), namespace), ...more }
-  return service === key ? { cluster, answers, ...(probes && { probes }) } : { cluster, answers: NOT_ASKED }
+  return recordedIn(readObjectFiles([join(directory, 'objects')]), facts, key)
 }
 
 function withDirectory<T>(work: (directory: string) => T): T {

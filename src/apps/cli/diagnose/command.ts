@@ -1,28 +1,29 @@
 /** `metallbctl diagnose`: names the first problem of a Service, a node, a peer or the configuration. */
 
-import { ANY_ENDPOINT } from '../../../control/speaker/probe/index.ts'
+import { setTimeout as pause } from 'node:timers/promises'
 import { parseAddress } from '../../../core/ip/index.ts'
 import {
+  aboutConfig,
+  aboutNode,
+  aboutPeer,
   type Diagnosis,
   diagnoseService,
-  type Gathered,
-  podEndpoints,
-  probePath,
+  summaryOfChanges,
+  watchService,
 } from '../../../inspect/diagnose/index.ts'
-import { controllerTrouble } from '../../../inspect/explain/index.ts'
+import { Failed } from '../../../inspect/failed.ts'
 import { type Command, EXIT, type Flags, type Given, UsageError } from '../command.ts'
 import { DECISION_FLAGS, decisionOptions } from '../decision-flags.ts'
 import { secondsOf } from '../duration.ts'
-import { Failed } from '../failure.ts'
-import { type Facts, gatherFacts } from '../gather.ts'
+import { gatherFacts } from '../gather.ts'
+import { openInstallation } from '../installation.ts'
 import { runCommand } from '../run-command.ts'
 import { subjectOf } from '../service-name.ts'
 import { CLUSTER, FILES, INSTALLATION, OUTPUT, SPEAKERS } from '../shared-flags.ts'
-import { speakerClient } from '../speakers.ts'
-import { webhookTroubleIn } from '../webhook-check.ts'
 import { diagnosisJson, diagnosisText } from './text.ts'
-import { TOPICS } from './topics.ts'
-import { watchService } from './watch.ts'
+
+const TOPICS = ['node', 'peer', 'config']
+const WATCH_EVERY_MS = 1000
 
 const FLAGS = {
   namespace: { type: 'string', short: 'n', value: 'NAME', help: 'namespace of the Service; otherwise that of MetalLB' },
@@ -60,7 +61,7 @@ export const DIAGNOSE: Command<typeof FLAGS> = {
     'peer NAME',
     'config',
   ],
-  words: ['service', ...Object.keys(TOPICS)],
+  words: ['service', ...TOPICS],
   flags: FLAGS,
   async run({ values, positionals }) {
     if (values.watch) return await watch(positionals, values)
@@ -82,15 +83,24 @@ async function watch(words: readonly string[], values: Values): Promise<number> 
     values.for === undefined
       ? end.signal
       : AbortSignal.any([end.signal, AbortSignal.timeout(secondsOf('for', values.for) * 1000)])
-  return (await watchService(values, key, installation, signal)) === 0 ? EXIT.ok : EXIT.failed
+  const say = (text: string) => process.stdout.write(`${new Date().toISOString().slice(11, 19)}  ${text}\n`)
+  const next = () => pause(WATCH_EVERY_MS, true, { signal }).catch(() => false)
+  const changes = await watchService(await openInstallation(values, installation), key, say, next)
+  const summary = changes.length === 0 ? ['nothing changed'] : summaryOfChanges(changes)
+  process.stdout.write(`\nSummary\n${summary.map(line => `  ${line}\n`).join('')}`)
+  return changes.length === 0 ? EXIT.ok : EXIT.failed
 }
 
 async function diagnose(words: readonly string[], values: Values): Promise<Diagnosis> {
   const [topic = '', name, ...more] = words
-  if (!Object.hasOwn(TOPICS, topic)) return await aboutService(words, values)
+  if (!TOPICS.includes(topic)) return await aboutService(words, values)
   if (more.length > 0) throw new UsageError(`diagnose ${words.join(' ')}: one name at a time`)
   if (values.file !== undefined) throw new UsageError(`diagnose ${topic} asks a running cluster, and takes no files`)
-  return await TOPICS[topic as keyof typeof TOPICS](name, values)
+  if (topic === 'config' && name !== undefined) throw new UsageError(`diagnose config ${name}: it takes no name`)
+  if (topic !== 'config' && name === undefined) throw new UsageError(`which ${topic}?`)
+  const live = await openInstallation(values, values['metallb-namespace'] ?? values.namespace)
+  if (name === undefined) return await aboutConfig(live)
+  return await (topic === 'node' ? aboutNode(live, name, values.passive) : aboutPeer(live, name))
 }
 
 async function aboutService(words: readonly string[], values: Values): Promise<Diagnosis> {
@@ -98,34 +108,12 @@ async function aboutService(words: readonly string[], values: Values): Promise<D
   const { client, passive } = values
   if (client !== undefined && parseAddress(client) === undefined)
     throw new UsageError(`--client ${client}: not an IP address`)
-  const { live, ...facts } = await gatherFacts(values, key, installation)
-  const tested = live && !passive ? await runTests(key, facts, live, values) : {}
-  const gathered = { ...facts, ...tested, isLive: live !== undefined, ...(client && { client }) }
-  const diagnosis = diagnoseService(gathered, key, decisionOptions(values))
+  const probe = passive ? undefined : { client, anyEndpoint: values['any-endpoint'] }
+  const gathered = await gatherFacts(values, { key, installation }, passive ? 'never' : 'always', probe)
+  const diagnosis = diagnoseService({ ...gathered, client }, key, decisionOptions(values))
   if (!('namesakes' in diagnosis)) return diagnosis
   const others = diagnosis.namesakes.length === 0 ? '' : `, but ${diagnosis.namesakes.join(', ')}`
   throw new Failed(`there is no Service ${key}${others}`)
-}
-
-/** Runs active tests: probes by the speakers, and a dry run that calls the webhook. */
-async function runTests(
-  key: string,
-  { cluster, answers }: Facts,
-  { access, kube, namespace }: NonNullable<Facts['live']>,
-  values: Values,
-): Promise<Pick<Gathered, 'cluster' | 'probes'>> {
-  const endpoints = values['any-endpoint'] ? [ANY_ENDPOINT] : await podEndpoints(key, cluster, kube)
-  const asking = {
-    speakers: speakerClient(access, values),
-    endpoints,
-    pods: cluster.pods ?? [],
-    nodes: cluster.snapshot.nodes,
-  }
-  const [probes, webhookTrouble] = await Promise.all([
-    probePath(key, values.client, answers, asking),
-    controllerTrouble(cluster) === undefined ? webhookTroubleIn(access, namespace) : undefined,
-  ])
-  return { probes, cluster: { ...cluster, ...(webhookTrouble !== undefined && { webhookTrouble }) } }
 }
 
 function exitCodeOf({ verdict: { status } }: Diagnosis): number {

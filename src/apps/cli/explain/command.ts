@@ -26,7 +26,7 @@ export const EXPLAIN: Command<typeof FLAGS> = {
   flags: FLAGS,
   async run({ values, positionals }) {
     const { key, installation } = subjectOf(positionals, values)
-    const { cluster, answers } = await gatherFacts(values, key, installation)
+    const { cluster, answers } = await gatherFacts(values, { key, installation }, 'if late')
     const explanation = explainService(cluster, key, decisionOptions(values), answers)
     process.stdout.write(values.output === 'json' ? explanationJson(explanation) : explanationText(explanation, key))
     return works(explanation) ? EXIT.ok : EXIT.failed

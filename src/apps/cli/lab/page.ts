@@ -1,6 +1,7 @@
 /** Lets the page of `metallbctl ui` use a lab: of this process, or of another one. */
 import { sha256 } from '../../../adapters/system/hash.ts'
 import { nodes } from '../../../api/index.ts'
+import { Failed } from '../../../inspect/failed.ts'
 import {
   ask,
   Host,
@@ -16,9 +17,7 @@ import type { KubeApi } from '../../../ports/index.ts'
 import { runConsole } from '../../console/console.ts'
 import type { LabControls } from '../../console/lab-routes.ts'
 import { UsageError } from '../command.ts'
-import { Failed } from '../failure.ts'
-import { openCluster } from '../live.ts'
-import { SPEAKERS } from '../shared-flags.ts'
+import { openInstallation } from '../installation.ts'
 import { answerRequest } from './requests.ts'
 
 export function controlsOf(lab: Lab): LabControls {
@@ -60,15 +59,14 @@ export function ensureReachable(): void {
 
 /** Shows a lab of this process until the signal. Resolves when the page can be opened. */
 export async function openPage(lab: Lab, signal: AbortSignal): Promise<void> {
-  const { access, kube } = await openCluster(lab.kubeconfig)
-  const speakers = { port: SPEAKERS.port.default, 'insecure-skip-speaker-tls-verify': false }
-  const options = { hash: sha256, lbClass: '', ignoreExcludeLb: false }
+  const live = await openInstallation({ kubeconfig: lab.kubeconfig }, 'metallb-system')
+  const options = { hash: sha256 }
   await new Promise<void>((resolve, reject) => {
     const onAddress = (url: string) => {
       void report(`\nOpen ${url}`)
       resolve()
     }
-    const given = { kube, access, speakers, options, namespace: 'metallb-system', lab: controlsOf(lab), port: 0 }
+    const given = { live, options, lab: controlsOf(lab), port: 0 }
     runConsole({ ...given, onAddress }, signal).catch(reject)
   })
 }

@@ -1,12 +1,11 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { drainProgress, type Outcome, type Progress } from '../../../inspect/maintenance/index.ts'
+import { layer2ServicesIn } from '../../../inspect/maintenance/facts.ts'
+import { drainProgress, type Outcome, type Progress, waitForChange } from '../../../inspect/maintenance/index.ts'
 import { type Clock, KubeError } from '../../../ports/index.ts'
 import { FakeClock } from '../../../testing/fake-clock.ts'
 import { aSituation } from '../../../testing/maintenance.ts'
-import { layer2ServicesIn } from './facts.ts'
-import { changesText } from './text.ts'
-import { waitForChange } from './wait.ts'
+import { changesText, progressPrinter } from './text.ts'
 
 const MOVE = { service: 'default/web', addresses: ['10.0.0.1'], from: ['n1'], to: 'n2' }
 const step = (kind: Outcome['kind'], message = ''): Progress => ({
@@ -36,9 +35,9 @@ async function waitThrough(steps: readonly (Progress | Error)[]) {
       return next
     },
     timeoutMs: 10_000,
-    print: more => {
+    onProgress: progressPrinter(more => {
       text += more
-    },
+    }),
     clock,
   })
   return { kind: outcome.kind, text, looks, elapsedMs: time.monotonic() }

@@ -1,11 +1,9 @@
 /** `metallbctl drain NODE` and `undrain NODE`: set and remove the drain label, and wait until the traffic has moved. */
-import { nodes } from '../../../api/index.ts'
-import { DRAIN_LABEL } from '../../../core/service.ts'
-import { drainProgress, undrainProgress } from '../../../inspect/maintenance/index.ts'
+import { labelChange } from '../../../inspect/maintenance/index.ts'
 import { type Command, type Flags, UsageError } from '../command.ts'
 import { runCommand } from '../run-command.ts'
 import { INSTALLATION_ONLY } from '../shared-flags.ts'
-import { type Change, changeAndWait, MAINTENANCE_FLAGS, requireNode } from './command.ts'
+import { changeAndWait, MAINTENANCE_FLAGS } from './command.ts'
 
 const FLAGS = {
   ...INSTALLATION_ONLY,
@@ -35,16 +33,4 @@ function nodeOf([word = '', ...more]: readonly string[]): string {
   const node = word.replace(/^nodes?\//, '')
   if (node === '' || more.length > 0) throw new UsageError('give the name of one node')
   return node
-}
-
-function labelChange(node: string, drains: boolean): Change {
-  return {
-    check: before => requireNode(node, before),
-    async apply(kube) {
-      const labels = { [DRAIN_LABEL]: drains ? '' : null }
-      await kube.patch(nodes, { name: node }, { type: 'merge', body: { metadata: { labels } } })
-      return `node ${node}: label ${DRAIN_LABEL} ${drains ? 'set' : 'removed'}`
-    },
-    progress: (before, now) => (drains ? drainProgress : undrainProgress)(node, before, now),
-  }
 }

@@ -1,12 +1,21 @@
 /** Prints what `drain`, `undrain` and `move` change. */
 import { style, table } from '../../../adapters/system/terminal.ts'
-import { counted, type Move, type Progress, type Route, shortList } from '../../../inspect/maintenance/index.ts'
+import { counted, type Move, type Progress, plain, type Route, shortList } from '../../../inspect/maintenance/index.ts'
 
 const MOST_ROWS = 10
 
-/** Reasons quote annotations and the answers of speakers, whose control characters must not reach the terminal. */
-export function plain(text: string): string {
-  return text.replace(/[\p{Cc}\p{Cf}]/gu, '?')
+/** Prints what moves once, and each new thing that is waited for. */
+export function progressPrinter(print: (text: string) => void): (progress: Progress, isLast: boolean) => void {
+  let hasShownChanges = false
+  let previous: string | undefined
+  return (progress, isLast) => {
+    const changes = hasShownChanges ? '' : changesText(progress)
+    print(changes)
+    hasShownChanges ||= changes !== ''
+    const { kind, message } = progress.outcome
+    if (!isLast && kind === 'waiting' && message !== previous) print(`waiting for ${plain(message)}\n`)
+    previous = message
+  }
 }
 
 /** Empty if nothing changes. */

@@ -6,12 +6,12 @@ import { after, test } from 'node:test'
 import { crds, customResourceDefinitions } from '../../../api/index.ts'
 import type { KubeObject } from '../../../core/object.ts'
 import { parseObjects } from '../../../inspect/files/index.ts'
+import { readLive } from '../../../inspect/source/index.ts'
 import { type CheckOptions, check, difference } from '../../../inspect/validate/index.ts'
 import { startApiServer } from '../../../lab/apiserver/index.ts'
 import { KubeError } from '../../../ports/index.ts'
 import { captureOutput } from '../../../testing/captured-output.ts'
 import { validateCommand } from './command.ts'
-import { readLive } from './live.ts'
 import { differenceText, verdictJson, verdictText } from './print.ts'
 
 const options: CheckOptions = { namespace: 'metallb-system', mode: 'native' }

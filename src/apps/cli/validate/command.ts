@@ -1,6 +1,7 @@
 /** `metallbctl validate`: finds problems in files, in a cluster, or in a cluster after applying files. */
 
 import type { BgpMode } from '../../../api/index.ts'
+import { installationIn, readLive } from '../../../inspect/source/index.ts'
 import {
   type CheckOptions,
   check,
@@ -12,11 +13,9 @@ import {
 } from '../../../inspect/validate/index.ts'
 import { type Command, EXIT, type Flags, type Given, UsageError } from '../command.ts'
 import { readFiles } from '../files.ts'
-import { installationIn } from '../installation.ts'
-import { connect } from '../live.ts'
+import { openCluster } from '../live.ts'
 import { runCommand } from '../run-command.ts'
 import { CLUSTER, FILES, INSTALLATION_ONLY, OUTPUT } from '../shared-flags.ts'
-import { readLive } from './live.ts'
 import { differenceText, verdictJson, verdictText } from './print.ts'
 
 const FLAGS = {
@@ -54,7 +53,7 @@ export const validateCommand = (args: readonly string[]) => runCommand(VALIDATE,
 
 async function validate(values: Values & { file: string[] }): Promise<Verdict> {
   const { file } = values
-  const kube = values.live || values.diff ? await connect(values) : undefined
+  const kube = values.live || values.diff ? (await openCluster(values)).kube : undefined
   const namespace = await installationIn(values['metallb-namespace'] ?? values.namespace, kube)
   const mode = values['bgp-mode'] as BgpMode
   const options: CheckOptions = { mode, strictNative: values['strict-native'], namespace }

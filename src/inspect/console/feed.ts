@@ -1,15 +1,13 @@
 /** Keeps the model of the console up to date, and tells every open page what changes. */
-import {
-  changesBetween,
-  type Entry,
-  Handover,
-  happeningsBetween,
-  type Model,
-  modelOf,
-  type Observed,
-  Quarantine,
-} from '../../inspect/console/index.ts'
-import type { Send } from './server.ts'
+import type { Clock, Timer } from '../../ports/index.ts'
+import { changesBetween } from './changes.ts'
+import { GracePeriod } from './grace-period.ts'
+import { type Model, modelOf, type Observed } from './model.ts'
+import { Quarantine } from './pools.ts'
+import { type Entry, happeningsBetween } from './timeline.ts'
+
+/** Sends an event to one open page. */
+export type Send = (event: string, value: unknown) => void
 
 /** Changes within this time reach the page together. */
 const GATHER_MS = 50
@@ -17,19 +15,21 @@ const LONGEST_TIMELINE = 1000
 
 export class Feed {
   readonly #observe: () => Observed
-  readonly #lbClass: string
-  readonly #handover = new Handover()
+  readonly #clock: Clock
+  readonly #lbClass: string | undefined
+  readonly #gracePeriod = new GracePeriod()
   readonly #quarantine = new Quarantine()
   readonly #pages = new Set<Send>()
   readonly #listeners = new Set<() => void>()
   #model: Model
   #timeline: Entry[] = []
   #count = 0
-  #due: NodeJS.Timeout | undefined
+  #due: Timer | undefined
   /** With thousands of Services in motion, a refresh must not follow the other without a pause. */
   #tookMs = 0
 
-  constructor(observe: () => Observed, lbClass: string) {
+  constructor(observe: () => Observed, clock: Clock, lbClass?: string) {
+    this.#clock = clock
     this.#observe = observe
     this.#lbClass = lbClass
     this.#model = modelOf(observe(), lbClass)
@@ -42,14 +42,14 @@ export class Feed {
 
   /** Something changed. */
   touch(): void {
-    this.#due ??= setTimeout(() => this.#refresh(), Math.max(GATHER_MS, 2 * this.#tookMs))
+    this.#due ??= this.#clock.after(Math.max(GATHER_MS, 2 * this.#tookMs), () => this.#refresh())
   }
 
   #refresh(): void {
     this.#due = undefined
-    const began = performance.now()
-    const [before, observed, at] = [this.#model, this.#observe(), Date.now()]
-    const smooth = this.#handover.smooth(before, modelOf(observed, this.#lbClass), performance.now())
+    const began = this.#clock.monotonic()
+    const [before, observed, at] = [this.#model, this.#observe(), this.#clock.now()]
+    const smooth = this.#gracePeriod.smooth(before, modelOf(observed, this.#lbClass), this.#clock.monotonic())
     const quarantined = this.#quarantine.update(before.services, smooth.services, observed.cluster, at)
     const after = { ...smooth, quarantined }
     const changes = changesBetween(before, after)
@@ -59,7 +59,7 @@ export class Feed {
     this.#timeline = [...this.#timeline, ...entries].slice(-LONGEST_TIMELINE)
     this.#model = after
     for (const listener of this.#listeners) listener()
-    this.#tookMs = performance.now() - began
+    this.#tookMs = this.#clock.monotonic() - began
   }
 
   #send(event: string, value: unknown): void {
@@ -81,6 +81,6 @@ export class Feed {
   }
 
   stop(): void {
-    clearTimeout(this.#due)
+    this.#due?.cancel()
   }
 }

@@ -1,7 +1,7 @@
 /** The first page of a bug report. */
 
-import type { KubeObject } from '../../../core/object.ts'
-import type { Diagnosis } from '../../../inspect/diagnose/index.ts'
+import type { KubeObject } from '../../core/object.ts'
+import type { Diagnosis } from '../diagnose/index.ts'
 
 export interface Summarized {
   readonly objects: ReadonlyMap<string, readonly KubeObject[]>

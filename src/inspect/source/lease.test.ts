@@ -1,8 +1,9 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { systemClock } from '../../adapters/system/clock.ts'
 import type { LeaseResource } from '../../api/index.ts'
 import { type KubeApi, KubeError } from '../../ports/index.ts'
-import { leaseTroubleIn } from './controller-lease.ts'
+import { leaseTroubleIn } from './lease.ts'
 
 /** Each read returns a Lease with the next of these renewal times. */
 async function trouble(isAlive: boolean, ...renewed: string[]) {
@@ -12,7 +13,9 @@ async function trouble(isAlive: boolean, ...renewed: string[]) {
     const spec = { renewTime, leaseDurationSeconds: 15, holderIdentity: 'controller-0' }
     return { metadata: { name: 'metallb-controller' }, spec }
   }
-  const found = await leaseTroubleIn({ get } as Pick<KubeApi, 'get'>, 'metallb-system', async () => isAlive, 0)
+  const clock = { ...systemClock, after: (_ms: number, callback: () => void) => systemClock.after(0, callback) }
+  const kube = { get } as Pick<KubeApi, 'get'>
+  const found = await leaseTroubleIn({ kube, clock, namespace: 'metallb-system' }, async () => isAlive)
   return Object.keys(found)
 }
 

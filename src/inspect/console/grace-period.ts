@@ -3,9 +3,9 @@ import type { Model } from './model.ts'
 import type { ServiceRow } from './services.ts'
 
 /** A new owner deletes the status of the former one, and then writes its own. */
-const HANDOVER_MS = 2000
+const GRACE_MS = 2000
 
-export class Handover {
+export class GracePeriod {
   /** When each Service lost its announcing nodes, or got its address. */
   readonly #since = new Map<string, number>()
 
@@ -24,7 +24,7 @@ export class Handover {
     }
     const since = this.#since.get(row.id) ?? now
     this.#since.set(row.id, since)
-    if (now - since >= HANDOVER_MS) return row
+    if (now - since >= GRACE_MS) return row
     const { problem, ...rest } = row
     return before?.addresses.join() === row.addresses.join()
       ? { ...rest, layer2: before.layer2, bgp: before.bgp }

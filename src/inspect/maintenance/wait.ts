@@ -1,7 +1,6 @@
 /** Looks at the cluster again and again until a change has taken effect. */
-import type { Outcome, Progress } from '../../../inspect/maintenance/index.ts'
-import { type Clock, isTransient } from '../../../ports/index.ts'
-import { changesText, plain } from './text.ts'
+import { type Clock, isTransient } from '../../ports/index.ts'
+import type { Outcome, Progress } from './progress.ts'
 
 const FIRST_PAUSE_MS = 250
 /** Each round lists all Services and their endpoints. */
@@ -11,25 +10,20 @@ export interface Waiting {
   /** @throws KubeError */
   readonly look: () => Promise<Progress>
   readonly timeoutMs: number
-  readonly print: (text: string) => void
+  readonly onProgress: (progress: Progress, isLast: boolean) => void
   readonly clock: Clock
 }
 
-/** Prints what moves, and what it waits for. The outcome is `waiting` if the time is over. @throws KubeError */
-export async function waitForChange({ look, timeoutMs, print, clock }: Waiting): Promise<Progress> {
+/** The outcome is `waiting` if the time is over. @throws KubeError */
+export async function waitForChange({ look, timeoutMs, onProgress, clock }: Waiting): Promise<Progress> {
   const endMs = clock.monotonic() + timeoutMs
   let previous: Progress | undefined
-  let hasShownChanges = false
   for (let pauseMs = FIRST_PAUSE_MS; ; pauseMs = Math.min(2 * pauseMs, LONGEST_PAUSE_MS)) {
     const progress = await look().catch(error => withoutCluster(error, previous))
-    const changes: string = hasShownChanges ? '' : changesText(progress)
-    if (changes !== '') print(changes)
-    hasShownChanges ||= changes !== ''
-    const { outcome } = progress
     const leftMs = endMs - clock.monotonic()
-    if (isFinal(outcome, previous?.outcome) || leftMs <= 0) return progress
-    if (outcome.kind === 'waiting' && outcome.message !== previous?.outcome.message)
-      print(`waiting for ${plain(outcome.message)}\n`)
+    const isLast = isFinal(progress.outcome, previous?.outcome) || leftMs <= 0
+    onProgress(progress, isLast)
+    if (isLast) return progress
     previous = progress
     await new Promise<void>(resolve => clock.after(Math.min(pauseMs, leftMs), resolve))
   }

@@ -1,10 +1,10 @@
 /** What the page shows of a change before it is applied. Computes the same as `metallbctl plan --live --with`. */
 
 import { formatProblem } from '../../core/config/index.ts'
-import type { Cluster, ExplainOptions } from '../../inspect/explain/index.ts'
-import { parseObjects, usable } from '../../inspect/files/index.ts'
-import { previewChange, type ShownPreview } from '../../inspect/plan/index.ts'
-import { Failed } from '../cli/failure.ts'
+import type { Cluster, ExplainOptions } from '../explain/index.ts'
+import { Failed } from '../failed.ts'
+import { parseObjects, usable } from '../files/index.ts'
+import { previewChange, type ShownPreview } from '../plan/index.ts'
 
 /** `text` is YAML or JSON. @throws UnreadableFile, Failed */
 export function previewText(text: string, cluster: Cluster, namespace: string, options: ExplainOptions): ShownPreview {

@@ -1,0 +1,160 @@
+/** All commands, and the page, see the same cluster. */
+import assert from 'node:assert/strict'
+import { spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { createInterface } from 'node:readline'
+import { Readable } from 'node:stream'
+import { text } from 'node:stream/consumers'
+import { describe, type TestContext, test } from 'node:test'
+import type { KubeObject } from '../../core/object.ts'
+import type { Model, ServicePath } from '../../inspect/console/index.ts'
+import type { Diagnosis } from '../../inspect/diagnose/index.ts'
+import { locate } from '../../inspect/explain/index.ts'
+import type { PlannedService } from '../../inspect/plan/index.ts'
+import { advertisement, node, object, pool, service, slice } from '../../testing/cluster-objects.ts'
+import { serveObjects } from '../../testing/static-api.ts'
+
+const MAIN = join(import.meta.dirname, '..', 'metallbctl.ts')
+const NAMESPACE = 'metallb-system'
+
+function daemon(component: string, args: string[] = [], namespace = NAMESPACE): KubeObject {
+  const metadata = { name: component, namespace, labels: { app: 'metallb', component } }
+  const spec = { nodeName: 'n1', containers: [{ name: component, args }] }
+  return object('v1', 'Pod', metadata, { spec, status: { phase: 'Running' } })
+}
+
+const CONFIGURED = [pool('lan', ['192.0.2.0/24']), advertisement, slice('web', 'n1'), daemon('controller')]
+const WORKING = [...CONFIGURED, node('n1'), daemon('speaker'), service('web', '192.0.2.10')]
+
+async function clusterWith(t: TestContext, objects: KubeObject[], refusals?: Parameters<typeof serveObjects>[1]) {
+  const located = objects.map(one => locate(one, NAMESPACE))
+  const api = await serveObjects(located, refusals)
+  const directory = mkdtempSync(join(tmpdir(), 'live-'))
+  const kubeconfig = join(directory, 'kubeconfig')
+  const config = {
+    'current-context': 'test',
+    contexts: [{ name: 'test', context: { cluster: 'test', user: 'test' } }],
+    clusters: [{ name: 'test', cluster: { server: api.url } }],
+    users: [{ name: 'test', user: { token: 'token-of-the-test' } }],
+  }
+  writeFileSync(kubeconfig, JSON.stringify(config))
+  t.after(() => {
+    api.close()
+    rmSync(directory, { recursive: true })
+  })
+  const start = (...args: string[]) => {
+    const child = spawn(process.execPath, [MAIN, ...args, '--kubeconfig', kubeconfig])
+    t.after(() => child.kill('SIGKILL'))
+    return child
+  }
+  const json = async <T>(...args: string[]) => JSON.parse(await text(start(...args, '-o', 'json').stdout)) as T
+  const plan = (...args: string[]) =>
+    json<{ services: PlannedService[]; assumptions: string[] }>('plan', '--live', ...args)
+  return { api, directory, start, json, plan }
+}
+
+/** Logs in as a browser does. The result reads the first event of a name from a stream of the page. */
+async function pageOf(ui: { readonly stdout: Readable }) {
+  const [line] = await once(createInterface(ui.stdout), 'line')
+  const address = line.replace('Open ', '')
+  const { headers } = await fetch(address, { redirect: 'manual' })
+  const cookie = headers.get('set-cookie')!.split(';')[0]!
+  return async <T>(stream: string, event: string): Promise<T> => {
+    const { body } = await fetch(new URL(headers.get('location') + stream, address), { headers: { cookie } })
+    const input = Readable.fromWeb(body!)
+    let previous = ''
+    for await (const line of createInterface(input)) {
+      if (previous === `event: ${event}`) {
+        input.destroy()
+        return JSON.parse(line.replace('data: ', ''))
+      }
+      previous = line
+    }
+    throw new Error(`the stream ${stream} ended without the event ${event}`)
+  }
+}
+
+describe('plan --live', () => {
+  const serviceCidr = object(
+    'networking.k8s.io/v1',
+    'ServiceCIDR',
+    { name: 'all' },
+    { spec: { cidrs: ['192.0.2.0/25'] } },
+  )
+  const objects = [...CONFIGURED, node('n1'), serviceCidr, service('web')]
+
+  test('skips the addresses of a ServiceCIDR, as the controller does', async t => {
+    const { services } = await (await clusterWith(t, objects)).plan()
+    assert.deepEqual(services[0]!.addresses, ['192.0.2.128'])
+  })
+
+  test('says that it may not list ServiceCIDRs', async t => {
+    const { assumptions } = await (await clusterWith(t, objects, { 'GET servicecidrs': [403, 'no'] })).plan()
+    assert.match(assumptions.join('\n'), /may not list.*servicecidrs/)
+  })
+})
+
+describe("the speakers' flags", () => {
+  test('are read from their Pods', async t => {
+    const labels = { 'node.kubernetes.io/exclude-from-external-load-balancers': '' }
+    const excluded = object('v1', 'Node', { name: 'n1', labels }, { spec: { unschedulable: true } })
+    const speaker = daemon('speaker', ['--ignore-exclude-lb', '--drain-cordoned=true'])
+    const { plan } = await clusterWith(t, [...CONFIGURED, excluded, speaker, service('web')])
+    const [{ announcements }] = (await plan()).services as [PlannedService]
+    assert.deepEqual(
+      announcements.map(({ node, drained }) => [node, drained]),
+      [['n1', true]],
+    )
+  })
+
+  test('yield to a flag that is given', async t => {
+    const edge = service('web', undefined, { loadBalancerClass: 'edge' })
+    const { plan } = await clusterWith(t, [...CONFIGURED, node('n1'), daemon('speaker'), edge])
+    const [{ addresses, announcements }] = (await plan('--lb-class', 'edge')).services as [PlannedService]
+    assert.deepEqual([addresses, announcements.length], [['192.0.2.0'], 1])
+  })
+
+  test('name the port at which each is asked', async t => {
+    const { api, json } = await clusterWith(t, [...CONFIGURED, node('n1'), daemon('speaker', ['--port', '7472'])])
+    const portOf = async (...flags: string[]) => {
+      await json('diagnose', 'config', '--insecure-skip-speaker-tls-verify', ...flags)
+      return api.requests.findLast(request => request.includes('/portforward'))?.replace(/.*=/, '')
+    }
+    assert.deepEqual([await portOf(), await portOf('--port', '9120')], ['7472', '9120'])
+  })
+})
+
+describe('the page fails where diagnose does', { concurrency: true }, () => {
+  const lease = object(
+    'coordination.k8s.io/v1',
+    'Lease',
+    { name: 'metallb-controller', namespace: NAMESPACE },
+    { spec: { holderIdentity: 'controller', renewTime: '2020-01-01T00:00:00.000000Z' } },
+  )
+  const faults: [name: string, says: RegExp, objects: KubeObject[], refusals?: Record<string, [number, string]>][] = [
+    ['an abandoned Lease', /controller is not working.*has not renewed it/, [lease]],
+    ['a second installation', /installed a second time, in namespace old/, [daemon('speaker', [], 'old')]],
+    [
+      'a webhook that cannot be reached',
+      /cannot reach the webhook: connection refused/,
+      [],
+      { 'POST ipaddresspools': [500, 'failed calling webhook "pools.metallb.io": connection refused'] },
+    ],
+  ]
+  for (const [name, says, objects, refusals] of faults)
+    test(name, async t => {
+      const { start, json } = await clusterWith(t, [...WORKING, ...objects], refusals)
+      const [diagnosis, page] = await Promise.all([
+        json<Diagnosis>('diagnose', 'service', 'default/web'),
+        pageOf(start('ui')),
+      ])
+      assert.match(diagnosis.verdict.summary, says)
+      const path = await page<ServicePath>('path?service=default/web', 'path')
+      assert.deepEqual(path.verdict, diagnosis.verdict)
+      const model = await page<Model>('events', 'model')
+      assert.match(model.cluster[0]!.problems.join('\n'), says)
+    })
+})

@@ -1,0 +1,58 @@
+/** The objects of a bug report, and the way back from them to the cluster. */
+import type { KubeObject } from '../../core/object.ts'
+import type { KubeApi } from '../../ports/index.ts'
+import type { Probes } from '../diagnose/index.ts'
+import { type Answers, NOT_ASKED } from '../explain/index.ts'
+import {
+  type Cluster,
+  clusterIn,
+  type Health,
+  kindsFor,
+  listSnapshot,
+  type Scope,
+  savedCluster,
+  snapshotOf,
+} from '../source/index.ts'
+
+/** The file with the facts that are not in any object. */
+export const BUNDLE_FILE = 'bundle.json'
+
+export interface BundleFacts extends Health, Pick<Cluster, 'unread' | 'missing' | 'backends'> {
+  /** Of MetalLB. */
+  readonly namespace: string
+  /** The Service that speakers were asked about. */
+  readonly service?: string
+  readonly answers?: Answers
+  readonly probes?: Probes
+}
+
+/** Returns the objects by their plural names, and what could not be read. @throws KubeError without a connection */
+export async function gatherObjects(kube: Pick<KubeApi, 'list'>, scope: Scope) {
+  const snapshot = await listSnapshot(kube, 'bundle', scope)
+  const objects = new Map<string, KubeObject[]>()
+  const unread: string[] = []
+  for (const { type, namespace, state, value = [], error } of snapshot) {
+    if (error?.code === 'NETWORK') throw error
+    if (error && state !== 'missing') unread.push(namespace ? `${type.plural} in ${namespace}` : type.plural)
+    if (value.length > 0) objects.set(type.plural, [...(objects.get(type.plural) ?? []), ...value])
+  }
+  const explaining = kindsFor('explain', scope).map(({ name }) => name)
+  const cluster = clusterIn(snapshot.filter(({ name }) => explaining.includes(name)))
+  return { objects, unread: unread.sort(), cluster }
+}
+
+/**
+ * What `explain` and `diagnose` would have read from the cluster. The speakers were asked about one Service: for others
+ * the decisions are calculated.
+ */
+export function recordedIn(
+  objects: readonly KubeObject[],
+  facts: BundleFacts,
+  key: string,
+): { cluster: Cluster; answers: Answers; probes?: Probes } {
+  const { namespace, service, answers = NOT_ASKED, probes, backends, ...more } = facts
+  const unknown = [...(facts.unread ?? []), ...(facts.missing ?? [])]
+  const known = snapshotOf(objects, 'explain', namespace).filter(({ type }) => !unknown.includes(type.plural))
+  const cluster = { ...savedCluster(known), ...more }
+  return service === key ? { cluster: { ...cluster, backends }, answers, probes } : { cluster, answers: NOT_ASKED }
+}

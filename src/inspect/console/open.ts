@@ -1,0 +1,55 @@
+/** Keeps what the page shows up to date, and answers what it asks. */
+import type { ExplainOptions } from '../explain/index.ts'
+import { followCluster, type LiveCluster, type Watches } from '../source/index.ts'
+import { previewText } from './change-preview.ts'
+import { Feed, type Send } from './feed.ts'
+import type { RouterSessions } from './routers.ts'
+import { currentPath, followPath } from './service-paths.ts'
+
+const SESSIONS_EVERY_MS = 3000
+/** Each time costs a dry run, and a search of all namespaces for speakers. */
+const HEALTH_EVERY_MS = 15_000
+/** How much later than the first speaker the others may answer. */
+const GRACE_MS = 3000
+
+export interface ConsoleSources {
+  readonly live: LiveCluster
+  /** The address of the API server. */
+  readonly server: string
+  /** Whose Services are shown if the user may not list those of all namespaces. */
+  readonly own?: string
+  readonly options: ExplainOptions
+}
+
+/** Resolves when everything was read once. The caller repeats `polls`. @throws KubeError */
+export async function openConsole({ live, server, own, options }: ConsoleSources, watches: Watches) {
+  const { namespace, clock } = live
+  const { current: cluster, checkHealth } = await followCluster(live, watches, own)
+  const speakers = live.speakers.withGrace(GRACE_MS)
+  let sessions: readonly RouterSessions[] = []
+  const feed = new Feed(() => ({ server, namespace, cluster: cluster(), sessions }), clock, options.lbClass)
+  const askForSessions = async () => {
+    const { snapshot, pods = [] } = cluster()
+    if ((snapshot.peers ?? []).length === 0) sessions = []
+    else if (feed.isWatched)
+      sessions = (await speakers.sessions(pods)).map(({ node, state }) => ({
+        node,
+        at: clock.now(),
+        neighbors: state instanceof Error ? state : state.bgp.neighbors,
+      }))
+  }
+  return {
+    feed,
+    polls: [
+      { everyMs: SESSIONS_EVERY_MS, poll: askForSessions },
+      { everyMs: HEALTH_EVERY_MS, poll: () => feed.isWatched && checkHealth() },
+    ],
+    followPath: (key: string, send: Send) =>
+      followPath(key, send, feed, { live: { ...live, speakers }, cluster, options }),
+    // Without a grace period, because probes take longer on some nodes.
+    tryPath: (key: string) => currentPath(key, { live, cluster, options }, {}),
+    preview: (text: string) => previewText(text, cluster(), namespace, options),
+    addresses: () =>
+      cluster().services.flatMap(({ status }) => (status?.loadBalancer?.ingress ?? []).flatMap(({ ip }) => ip ?? [])),
+  }
+}

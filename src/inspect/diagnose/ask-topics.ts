@@ -1,0 +1,47 @@
+/** Asks a running cluster, and the speakers that it concerns, about a node, a peer or the configuration. */
+import type { KubeObject } from '../../core/object.ts'
+import { KubeError } from '../../ports/index.ts'
+import { Failed } from '../failed.ts'
+import { type LiveCluster, listCluster } from '../source/index.ts'
+import { diagnoseConfig } from './config-diagnosis.ts'
+import type { Diagnosis } from './diagnose.ts'
+import { diagnoseNode } from './node-diagnosis.ts'
+import { diagnosePeer } from './peer-diagnosis.ts'
+
+const read = ({ kube, namespace }: LiveCluster) => listCluster(kube, { namespace, own: namespace })
+
+/** @throws Failed if the objects are known, and none has the name */
+function requireAmong(objects: readonly KubeObject[] | undefined, what: string, name: string): void {
+  const known = objects?.map(({ metadata }) => metadata.name)
+  if (known?.includes(name) === false)
+    throw new Failed(`there is no ${what} ${name}; there are: ${known.join(', ') || 'none'}`)
+}
+
+export async function aboutNode(live: LiveCluster, name: string, isPassive: boolean): Promise<Diagnosis> {
+  const cluster = await read(live)
+  requireAmong(cluster.snapshot.nodes, 'node', name)
+  const pods = (cluster.pods ?? []).filter(({ spec }) => spec?.nodeName === name)
+  const [answer] = await live.speakers.states(pods)
+  const isSilent = answer === undefined || answer.state instanceof KubeError
+  const [facts] = isSilent || isPassive ? [] : await live.speakers.nodeFacts(pods)
+  return diagnoseNode({ name, cluster, state: answer?.state, facts: facts?.state })
+}
+
+export async function aboutPeer(live: LiveCluster, name: string): Promise<Diagnosis> {
+  const cluster = await read(live)
+  requireAmong(cluster.snapshot.peers, 'BGPPeer', name)
+  const nodes = (await live.speakers.states(cluster.pods ?? [])).map(({ node, state }) => ({
+    node,
+    neighbors: state instanceof KubeError ? state : state.bgp.neighbors,
+  }))
+  return diagnosePeer({ name, cluster, nodes })
+}
+
+export async function aboutConfig(live: LiveCluster): Promise<Diagnosis> {
+  const cluster = await read(live)
+  const speakers = (await live.speakers.states(cluster.pods ?? [])).map(({ node, state }) => ({
+    node,
+    status: state instanceof KubeError ? state : state.configuration,
+  }))
+  return diagnoseConfig({ cluster, speakers })
+}

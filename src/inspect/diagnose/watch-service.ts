@@ -1,0 +1,47 @@
+/** Looks at a Service again and again, and says what changes. */
+import { endpointSlices, pods, SERVICE_NAME_LABEL, services } from '../../api/index.ts'
+import { factOf, ifReadable, type LiveCluster } from '../source/index.ts'
+import { type Change, changesBetween, type Observation, observe } from './watch.ts'
+
+/** `next` pauses, and says whether to go on. Resolves with all changes. @throws KubeError if the first look fails */
+export async function watchService(
+  live: LiveCluster,
+  key: string,
+  say: (text: string) => void,
+  next: () => Promise<boolean>,
+): Promise<Change[]> {
+  let before = await lookAt(live, key)
+  say(`watching Service ${key}, until you press Ctrl-C`)
+  for (const [about, { kind, is }] of before) if (kind !== 'pods' && kind !== 'speakers') say(`${about} ${is}`)
+  const changes: Change[] = []
+  let isLost = false
+  while (await next()) {
+    const { value: after, error } = await factOf(lookAt(live, key))
+    if (isLost !== (error !== undefined))
+      say(error ? `the cluster cannot be asked: ${error.message}` : 'the cluster answers again')
+    isLost = error !== undefined
+    if (after === undefined) continue
+    const found = changesBetween(before, after)
+    for (const { text } of found) say(text)
+    changes.push(...found)
+    const lasting = [...before].filter(
+      ([about, { kind }]) => !['endpoints', 'pods'].includes(kind) && !after.has(about),
+    )
+    before = new Map([...lasting, ...after])
+  }
+  return changes
+}
+
+/** Reads only this Service's objects, because it does so every second. */
+async function lookAt(live: LiveCluster, key: string): Promise<Observation> {
+  const { kube, speakers } = live
+  const [namespace, name] = key.split('/') as [string, string]
+  const [service, slices, found = []] = await Promise.all([
+    factOf(kube.get(services, { namespace, name })),
+    kube.list(endpointSlices, { namespace, labelSelector: `${SERVICE_NAME_LABEL}=${name}` }),
+    ifReadable(kube.list(pods, { namespace: live.namespace })),
+  ])
+  if (service.error && service.state !== 'missing') throw service.error
+  const answers = await speakers.aboutService(key, found)
+  return observe({ service: service.value, endpointSlices: slices, pods: found, answers })
+}

@@ -1,0 +1,18 @@
+/** What the speakers said about a Service. */
+import type { ServiceView } from '../../speaker-api/index.ts'
+
+export interface Answers {
+  /** Sorted by node name. */
+  readonly views: readonly ServiceView[]
+  /** Speakers that did not answer. */
+  readonly silent: readonly Silent[]
+}
+
+export interface Silent {
+  readonly node: string
+  readonly error: string
+  /** Nothing came back from it at all. Absent if the user may not ask it, or its answer cannot be read. */
+  readonly isUnreachable?: true
+}
+
+export const NOT_ASKED: Answers = { views: [], silent: [] }

@@ -1,0 +1,95 @@
+/** A snapshot with a typed list for each kind: what decisions are made from. */
+import { type ConfigSnapshot, type LeaseResource, LISTS, type PodResource } from '../../api/index.ts'
+import { usedRanges } from '../../control/shared/cluster-use/index.ts'
+import type { UsedRange } from '../../core/allocator/index.ts'
+import type { KubeObject } from '../../core/object.ts'
+import type { KubeApi } from '../../ports/index.ts'
+import { type KindName, kindsFor, type Lists, type Scope } from './kinds.ts'
+import { demand, listSnapshot, type Snapshot, snapshotOf } from './snapshot.ts'
+
+/** What no list of objects shows. Each is absent if there is no sign of it. */
+export interface Health {
+  /** The controller's Lease, if its holder no longer renews it. */
+  readonly abandonedLease?: LeaseResource
+  /** The same, if the controller gives other signs of life and has renewed it not long ago. */
+  readonly lateLease?: LeaseResource
+  /** Other namespaces with speakers that handle the same Services. */
+  readonly otherInstallations?: readonly string[]
+  /** Why the API server cannot ask MetalLB's webhook, so that no configuration can be changed. */
+  readonly webhookTrouble?: string
+}
+
+/** These lists are empty if they are not known. */
+type Always = Required<Pick<Lists, 'services' | 'endpointSlices' | 'l2Statuses'>>
+
+export interface Cluster extends Omit<Lists, keyof ConfigSnapshot | keyof Always>, Always, Health {
+  /** The lists that the configuration is parsed from. */
+  readonly snapshot: ConfigSnapshot
+  /** Pods that the Service in question selects. Absent if unknown, or if it has no selector. */
+  readonly backends?: readonly PodResource[]
+  /** Kinds that the user may not list, by their plural names. */
+  readonly unread?: readonly string[]
+  /** Kinds that the API server does not know, by their plural names. */
+  readonly missing?: readonly string[]
+  /** Why the API server does not answer. The lists are then those that it gave last. */
+  readonly unreachable?: string
+}
+
+export function isConfiguration({ type }: Snapshot[number]): boolean {
+  return Object.hasOwn(LISTS, type.kind)
+}
+
+export function clusterIn(snapshot: Snapshot): Cluster {
+  const listsOf = (kinds: Snapshot): Lists => Object.fromEntries(kinds.map(({ name, value }) => [name, value]))
+  const {
+    services = [],
+    endpointSlices = [],
+    l2Statuses = [],
+    ...others
+  } = listsOf(snapshot.filter(kind => !isConfiguration(kind)))
+  const namesOf = (state: 'denied' | 'missing') =>
+    snapshot
+      .filter(kind => kind.state === state)
+      .map(({ type, value }) => (value === undefined ? type.plural : `${type.plural} of other namespaces`))
+      .sort()
+  return {
+    ...others,
+    snapshot: listsOf(snapshot.filter(isConfiguration)),
+    services,
+    endpointSlices,
+    l2Statuses,
+    unread: namesOf('denied'),
+    missing: namesOf('missing'),
+    unreachable: snapshot.find(({ state }) => state === 'unreachable')?.error?.message,
+  }
+}
+
+/** The cluster that files describe. `namespace` is that of MetalLB. */
+export function clusterOf(objects: readonly KubeObject[], namespace: string): Cluster {
+  return savedCluster(snapshotOf(objects, 'bundle', namespace))
+}
+
+/** Files without Pods do not say that none runs. */
+export function savedCluster(snapshot: Snapshot): Cluster {
+  return clusterIn(snapshot.filter(({ name, value }) => name !== 'pods' || value?.length !== 0))
+}
+
+/** The list of objects that the cluster was made from. */
+export function objectsOf(cluster: Cluster, namespace: string): KubeObject[] {
+  const lists: Lists = { ...cluster, ...cluster.snapshot }
+  return kindsFor('bundle', { namespace }).flatMap(({ name }): readonly KubeObject[] => lists[name] ?? [])
+}
+
+/** The addresses of nodes, pods and cluster IPs. Services get them only on request. */
+export function addressesInUse({ snapshot: { nodes }, serviceCidrs, services }: Cluster): UsedRange[] {
+  return usedRanges({ nodes, serviceCidrs, services })
+}
+
+/** What decisions are made from. `needed`: kinds that it is an error not to read. @throws KubeError */
+export async function listCluster(
+  kube: Pick<KubeApi, 'list'>,
+  scope: Scope,
+  needed?: readonly KindName[],
+): Promise<Cluster> {
+  return clusterIn(demand(await listSnapshot(kube, 'explain', scope), needed))
+}

@@ -1,0 +1,18 @@
+import type { KubeObject } from '../../core/object.ts'
+import type { KubeApi } from '../../ports/index.ts'
+import { isConfiguration } from './cluster.ts'
+import { demand, ESSENTIAL, listSnapshot } from './snapshot.ts'
+
+/** What `validate` checks in a cluster. */
+export interface ClusterObjects {
+  readonly objects: readonly KubeObject[]
+  /** Kinds of the configuration that the user may not list, or the cluster does not have. */
+  readonly unread: readonly string[]
+}
+
+/** @throws KubeError */
+export async function readLive(kube: Pick<KubeApi, 'list'>, namespace: string): Promise<ClusterObjects> {
+  const snapshot = demand(await listSnapshot(kube, 'validate', { namespace }), ESSENTIAL)
+  const unread = snapshot.filter(kind => kind.state !== 'read' && isConfiguration(kind))
+  return { objects: snapshot.flatMap(({ value = [] }) => value), unread: unread.map(({ type }) => type.kind).sort() }
+}

@@ -1,0 +1,22 @@
+export { type Answers, NOT_ASKED, type Silent } from './answers.ts'
+export {
+  addressesInUse,
+  type Cluster,
+  clusterIn,
+  clusterOf,
+  type Health,
+  isConfiguration,
+  listCluster,
+  objectsOf,
+  savedCluster,
+} from './cluster.ts'
+export { type ClusterObjects, readLive } from './configuration.ts'
+export { type Fact, factOf, ifReadable } from './fact.ts'
+export { followCluster } from './follow.ts'
+export { readHealth, type WebhookTest } from './health.ts'
+export { installationIn } from './installation.ts'
+export { type KindName, kindsFor, type Scope } from './kinds.ts'
+export type { ApiRequests, LiveCluster } from './live.ts'
+export { lbClassOf, metricsPortOf, podsOf, speakerNodes, speakerOptions } from './pods.ts'
+export { demand, ESSENTIAL, listSnapshot, locate, type Snapshot, snapshotOf, type Watches } from './snapshot.ts'
+export { answeredAmong, type SpeakerAnswer, SpeakerClient, silentAmong } from './speakers.ts'

@@ -1,0 +1,80 @@
+/** The kinds of objects that metallbctl and the page read. A row here is all that a new kind needs. */
+import * as api from '../../api/index.ts'
+import { serviceCidrs } from '../../control/shared/cluster-use/index.ts'
+import type { ResourceType } from '../../core/object.ts'
+
+/** `explain` stands for all commands that repeat decisions: also `diagnose`, `plan`, `drain` and `move`. */
+export type Reader = 'validate' | 'explain' | 'page' | 'bundle'
+
+interface Row {
+  readonly type: ResourceType
+  /** The namespace: MetalLB's, that of the Service in question, kube-system, or all. */
+  readonly in: 'metallb' | 'service' | 'kube-system' | 'all'
+  /** Absent: all read it. A bundle has every kind. */
+  readonly only?: readonly Reader[]
+}
+
+/** By the name of the list in a `Cluster`. */
+const ROWS = {
+  pools: { type: api.ipAddressPools, in: 'metallb' },
+  l2Advertisements: { type: api.l2Advertisements, in: 'metallb' },
+  bgpAdvertisements: { type: api.bgpAdvertisements, in: 'metallb' },
+  peers: { type: api.bgpPeers, in: 'metallb' },
+  bfdProfiles: { type: api.bfdProfiles, in: 'metallb' },
+  communities: { type: api.communities, in: 'metallb' },
+  nodes: { type: api.nodes, in: 'all' },
+  namespaces: { type: api.namespaces, in: 'all' },
+  services: { type: api.services, in: 'all' },
+  serviceCidrs: { type: serviceCidrs, in: 'all' },
+  secrets: { type: api.secrets, in: 'metallb', only: ['validate'] },
+  configMaps: { type: api.configMaps, in: 'metallb', only: ['validate'] },
+  endpointSlices: { type: api.endpointSlices, in: 'all', only: ['explain', 'page'] },
+  pods: { type: api.pods, in: 'metallb', only: ['explain', 'page'] },
+  configurationStates: { type: api.configurationStates, in: 'metallb', only: ['explain', 'page'] },
+  l2Statuses: { type: api.serviceL2Statuses, in: 'metallb', only: ['explain', 'page'] },
+  bgpStatuses: { type: api.serviceBGPStatuses, in: 'metallb', only: ['page'] },
+  sessionStates: { type: api.bgpSessionStates, in: 'metallb', only: ['bundle'] },
+  frrConfigurations: { type: api.frrConfigurations, in: 'metallb', only: ['bundle'] },
+  frrNodeStates: { type: api.frrNodeStates, in: 'all', only: ['bundle'] },
+  webhooks: { type: api.validatingWebhookConfigurations, in: 'all', only: ['bundle'] },
+  leases: { type: api.leases, in: 'metallb', only: ['bundle'] },
+  deployments: { type: api.deployments, in: 'metallb', only: ['bundle'] },
+  daemonSets: { type: api.daemonSets, in: 'metallb', only: ['bundle'] },
+  systemDaemonSets: { type: api.daemonSets, in: 'kube-system', only: ['bundle'] },
+  events: { type: api.events, in: 'metallb', only: ['bundle'] },
+  serviceEvents: { type: api.events, in: 'service', only: ['bundle'] },
+} as const satisfies Record<string, Row>
+
+export type KindName = keyof typeof ROWS
+
+/** The objects of each kind. A list is absent if it is not known. */
+export type Lists = { readonly [K in KindName]?: readonly NonNullable<(typeof ROWS)[K]['type']['reads']>[] }
+
+/** Where to read. */
+export interface Scope {
+  /** The namespace of MetalLB. */
+  readonly namespace: string
+  /** The namespace of the Service in question. If a kind may not be listed in all namespaces, this one is read. */
+  readonly own?: string
+}
+
+export interface Kind {
+  readonly name: KindName
+  readonly type: ResourceType
+  /** Absent: the whole cluster. */
+  readonly namespace?: string
+}
+
+export function kindsFor(reader: Reader, { namespace, own }: Scope): Kind[] {
+  const namespaces = { metallb: namespace, service: own ?? namespace, 'kube-system': 'kube-system', all: undefined }
+  const isRead = ({ only }: Row) => reader === 'bundle' || (only?.includes(reader) ?? true)
+  // Another row has these objects already.
+  const repeats = (row: Row) => row.in !== 'metallb' && namespaces[row.in] === namespace
+  return Object.entries<Row>(ROWS)
+    .filter(([, row]) => isRead(row) && !repeats(row))
+    .map(([name, row]) => ({ name: name as KindName, type: row.type, namespace: namespaces[row.in] }))
+}
+
+export function isClusterScoped(kind: string | undefined): boolean {
+  return Object.values<Row>(ROWS).some(({ type }) => type.kind === kind && !type.namespaced)
+}

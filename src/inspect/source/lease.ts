@@ -1,0 +1,35 @@
+import { type LeaseResource, leases } from '../../api/index.ts'
+import type { Clock, KubeApi } from '../../ports/index.ts'
+import type { Health } from './cluster.ts'
+import { ifReadable } from './fact.ts'
+
+/** The controller renews its Lease every 2 to 2.4 seconds. */
+const RENEWAL_MS = 5000
+/** On a busy machine, or with a slow API server, a living controller may be this much later than its Lease allows. */
+const LATE_MS = 45_000
+
+/**
+ * The controller's Lease if it has expired and is not renewed: `abandonedLease`, or `lateLease` while the controller
+ * gives other signs of life and has renewed it not long ago. This machine's clock may be wrong, so an expired Lease is
+ * read a second time. Empty too if the user may not read the Lease. @throws KubeError
+ */
+export async function leaseTroubleIn(
+  { kube, clock, namespace }: { kube: Pick<KubeApi, 'get'>; clock: Clock; namespace: string },
+  isAlive: () => Promise<boolean>,
+): Promise<Pick<Health, 'abandonedLease' | 'lateLease'>> {
+  const read = () => ifReadable(kube.get(leases, { namespace, name: 'metallb-controller' }))
+  const before = await read()
+  if (before === undefined || expiredFor(before, clock) < 0) return {}
+  const [answers] = await Promise.all([isAlive(), new Promise<void>(resolve => clock.after(RENEWAL_MS, resolve))])
+  const after = await read()
+  if (after === undefined || after.spec?.renewTime !== before.spec?.renewTime) return {}
+  const isHeld = (after.spec?.holderIdentity ?? '') !== ''
+  return answers && isHeld && expiredFor(after, clock) < LATE_MS ? { lateLease: after } : { abandonedLease: after }
+}
+
+/** In milliseconds; negative while it is valid. */
+function expiredFor({ spec: { renewTime = '', leaseDurationSeconds = 15 } = {} }: LeaseResource, clock: Clock): number {
+  // biome-ignore lint/style/noRestrictedGlobals: this parses a text, and does not read the time
+  const age = clock.now() - Date.parse(renewTime)
+  return Number.isNaN(age) ? Infinity : age - leaseDurationSeconds * 1000
+}

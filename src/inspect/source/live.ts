@@ -1,0 +1,23 @@
+import type { Clock, KubeApi } from '../../ports/index.ts'
+import type { SpeakerClient } from './speakers.ts'
+
+/** The ports to a running cluster, with the rights of the user. */
+export interface LiveCluster {
+  /** The namespace of MetalLB. */
+  readonly namespace: string
+  readonly kube: KubeApi
+  readonly http: ApiRequests
+  readonly speakers: SpeakerClient
+  readonly clock: Clock
+}
+
+/** Requests to the API server that are not about objects: logs, its version, dry runs. */
+export interface ApiRequests {
+  /** Resolves with any status. @throws KubeError if there is no answer */
+  request(request: {
+    method: 'GET' | 'POST'
+    path: string
+    body?: string
+    accept?: string
+  }): Promise<{ readonly status: number; readonly text: string }>
+}
