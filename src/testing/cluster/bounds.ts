@@ -1,5 +1,5 @@
 /** Upper limits of takeover times, calculated from the timing of heartbeats and memberlist. */
-import { GRACE_MS } from '../../control/speaker/forwarding/index.ts'
+import { CHECK_INTERVAL_MS, GRACE_MS } from '../../control/speaker/forwarding/index.ts'
 import { DEFAULT_TIMING, roundOf, silenceLimits } from '../../protocols/heartbeat/index.ts'
 import { FAST_LAN } from '../../protocols/memberlist/index.ts'
 import { TOLERATED } from './actual-state.ts'
@@ -30,7 +30,7 @@ export function takeoverBoundMs(survivors: number, cluster: number, learnedMs: n
 export const HEALED_MS = 2000
 
 /** A speaker gives its addresses up this long after kube-proxy has stopped: until its next check, the grace period, and one more check. */
-export const NOTICE_MS = 5000 + GRACE_MS + 500
+export const NOTICE_MS = CHECK_INTERVAL_MS + GRACE_MS + 500
 
 /** A node that passes its check again and the interim owner act on the same report, each at its next notification, 5 ms apart at most. */
 export const OWNER_CHANGE_MS = 10

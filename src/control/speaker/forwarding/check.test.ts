@@ -10,7 +10,7 @@ import { FakeLog } from '../../../testing/fake-log.ts'
 import { FakeMetrics } from '../../../testing/fake-metrics.ts'
 import { FakeMembership } from '../../../testing/fake-speaker.ts'
 import { NEW_ENDPOINT_MS } from '../announce/recent-changes.ts'
-import { ForwardingCheck, GRACE_MS } from './index.ts'
+import { CHECK_INTERVAL_MS, ForwardingCheck, GRACE_MS } from './index.ts'
 
 const HEALTH = '127.0.0.1 10256'
 /** If it answers, it says that nothing is synced. */
@@ -86,7 +86,7 @@ test('the rules are trusted for a while without kube-proxy', async () => {
   passing.clear()
   assert.equal(await verdictAfter(GRACE_MS), 'assumed')
   assert.deepEqual(events, [])
-  assert.equal(await verdictAfter(6000), 'failed')
+  assert.equal(await verdictAfter(CHECK_INTERVAL_MS + 1000), 'failed')
 })
 
 test('with kube-proxy down everywhere the node does not fail, and has the whole time again when it is back elsewhere', async () => {
@@ -122,7 +122,7 @@ test('after a return one check must pass before the rules are trusted again', as
     membership.setCutOff(false)
     await verdictAfter(100)
     passing.clear()
-    assert.equal(await verdictAfter(6000), verdict)
+    assert.equal(await verdictAfter(CHECK_INTERVAL_MS + 1000), verdict)
   }
 })
 
@@ -154,5 +154,5 @@ test('a port that never answers is given up, but not while kube-proxy is away', 
   passing.clear()
   assert.deepEqual((await after(2 * GRACE_MS)).failingPorts, [31000])
   passing.add(HEALTH)
-  assert.deepEqual((await after(7000)).failingPorts, [])
+  assert.deepEqual((await after(CHECK_INTERVAL_MS + 2000)).failingPorts, [])
 })

@@ -22,7 +22,8 @@ export interface ForwardingCheckOptions extends ForwardingReportOptions {
   readonly clock: Clock
 }
 
-const INTERVAL_MS = 5000
+/** A check costs more CPU time than a second of heartbeats, and one that fails changes nothing for `GRACE_MS`. */
+export const CHECK_INTERVAL_MS = 15_000
 /** While a result may move addresses at any moment. */
 const SHORT_INTERVAL_MS = 500
 
@@ -116,7 +117,7 @@ export class ForwardingCheck implements Task {
     if (problem === undefined) this.#wasCutOff = isCutOff || membership.isCutOff()
     this.#publish()
     this.#report.show({ forwarding: this.#verdict.forwarding, problem, hasKubeProxy: others.some(passesCheck) })
-    this.#timer = clock.after(this.#isUrgent() ? SHORT_INTERVAL_MS : INTERVAL_MS, () => void this.#check(target))
+    this.#timer = clock.after(this.#isUrgent() ? SHORT_INTERVAL_MS : CHECK_INTERVAL_MS, () => void this.#check(target))
   }
 
   /** The metrics are large, and are read only while kube-proxy may be starting. */

@@ -1,3 +1,3 @@
-export { ForwardingCheck, type ForwardingCheckOptions } from './check.ts'
+export { CHECK_INTERVAL_MS, ForwardingCheck, type ForwardingCheckOptions } from './check.ts'
 export { type HttpGet, httpGet } from './http-get.ts'
 export { GRACE_MS } from './verdict.ts'
