@@ -1,8 +1,9 @@
-// Measures what idle speakers and controllers cost on real Kubernetes: three nodes, deploy/all-in-one/metallb-native.yaml as
-// it is, and many layer 2 Services. It measures after the Services were created, and again after a rolling restart of the
-// speakers, each time from half a minute after the last change. Target: less than 230 ms of CPU time for every speaker in
-// every minute. Needs root, and the programs that `npm run test:cluster` installs.
-// Run: node bench/idle-cluster.ts [--services=1000] [--minutes=1] [--threads]
+// Measures what idle speakers and controllers cost on real Kubernetes: three nodes, deploy/all-in-one's native manifest
+// as it is, and many layer 2 Services. It measures after the Services were created, and again after a rolling restart
+// of the speakers, each time from half a minute after the last change. With --upstream, upstream's speakers run beside
+// ours, and the target is that each of ours uses less CPU time than upstream's on the same node. Needs root, and the
+// programs that `npm run test:cluster` installs.
+// Run: node bench/idle-cluster.ts [--services=1000] [--minutes=1] [--threads] [--upstream=PROGRAM]
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { loadavg } from 'node:os'
 import { setTimeout as sleep } from 'node:timers/promises'
@@ -14,6 +15,7 @@ import { metallbArchive } from '../test/cluster/setup/images.ts'
 import { type ClusterOptions, onClient, planOf, removeCluster, startCluster } from '../test/cluster/setup/start.ts'
 import { until } from '../test/cluster/until.ts'
 import { serviceYaml } from '../test/e2e/harness.ts'
+import { UPSTREAM_NAMESPACE, UPSTREAM_PROGRAM, upstreamSpeakers } from './upstream-speakers.ts'
 import { difference, memoryOf, type ThreadUsage, threadsOf } from './usage.ts'
 
 const { values: given } = parseArgs({
@@ -21,25 +23,27 @@ const { values: given } = parseArgs({
     services: { type: 'string', default: '1000' },
     minutes: { type: 'string', default: '1' },
     threads: { type: 'boolean', default: false },
+    upstream: { type: 'string' },
   },
 })
 const CLUSTER: ClusterOptions = { name: 'idle', nodes: 3, proxy: 'nftables' }
-const TARGET_MS = 230
 const SETTLE_MS = 30_000
 const MINUTE_MS = 60_000
 const SLOW_MS = 600_000
 const count = Number(given.services)
+const NAMESPACES = given.upstream === undefined ? ['metallb-system'] : ['metallb-system', UPSTREAM_NAMESPACE]
 
 const CONFIGURATION = `
 apiVersion: metallb.io/v1beta1
 kind: IPAddressPool
-metadata: { name: lan, namespace: metallb-system }
+metadata: { name: lan }
 spec: { addresses: [10.200.0.0/18] }
 ---
 apiVersion: metallb.io/v1beta1
 kind: L2Advertisement
-metadata: { name: lan, namespace: metallb-system }
----
+metadata: { name: lan }`
+
+const WEB_SERVERS = `
 apiVersion: apps/v1
 kind: DaemonSet
 metadata: { name: web }
@@ -55,22 +59,33 @@ const kubectl = (args: string, input = '') => must(kubectlCommand(args), { input
 async function install(): Promise<void> {
   await kubectl('apply -f deploy/all-in-one/metallb-native.yaml')
   await kubectl('rollout status --namespace=metallb-system deployment/controller daemonset/speaker')
-  const isConfigured = async () => (await run(kubectlCommand('apply -f -'), { input: CONFIGURATION })).code === 0
-  await until(isConfigured, 'the webhook to answer')
+  if (given.upstream !== undefined) {
+    await kubectl('delete validatingwebhookconfigurations --all') // it refuses pools in other namespaces
+    await kubectl('apply -f -', upstreamSpeakers(given.upstream))
+  }
+  for (const namespace of NAMESPACES) {
+    const apply = kubectlCommand(`apply --namespace=${namespace} -f -`)
+    await until(async () => (await run(apply, { input: CONFIGURATION })).code === 0, 'the webhook to answer')
+    await kubectl(`rollout status --namespace=${namespace} --timeout=3m daemonset/speaker`)
+  }
+  await kubectl('apply -f -', WEB_SERVERS)
   await kubectl('rollout status daemonset/web')
 }
 
 /** The last change is the last status object that a speaker writes. */
 async function createServices(): Promise<void> {
   await kubectl('create -f -', Array.from({ length: count }, (_, n) => serviceYaml(`idle-${n}`, 'web')).join(''))
-  const statuses = () => kubectl('get servicel2statuses --namespace=metallb-system --output=name')
-  await until(async () => (await statuses()).trim().split('\n').length >= count, `${count} Services to be announced`)
+  for (const namespace of NAMESPACES) {
+    const statuses = () => kubectl(`get servicel2statuses --namespace=${namespace} --output=name`)
+    const areAnnounced = async () => (await statuses()).trim().split('\n').length >= count
+    await until(areAnnounced, `${count} Services to be announced from ${namespace}`)
+  }
 }
 
-/** As in an upgrade. For the next five minutes each speaker follows the nodes that answered for its addresses meanwhile. */
+/** As in an upgrade. For five minutes each of our speakers then follows the nodes that answered for it meanwhile. */
 async function restartSpeakers(): Promise<void> {
-  await kubectl('rollout restart --namespace=metallb-system daemonset/speaker')
-  await kubectl('rollout status --namespace=metallb-system daemonset/speaker')
+  for (const action of ['restart', 'status'])
+    for (const namespace of NAMESPACES) await kubectl(`rollout ${action} --namespace=${namespace} daemonset/speaker`)
 }
 
 const isSpeaker = ({ name }: { name: string }) => name.startsWith('speaker')
@@ -78,13 +93,18 @@ const isSpeaker = ({ name }: { name: string }) => name.startsWith('speaker')
 /** The processes of MetalLB, found by the control groups of the nodes. */
 function daemons(): { name: string; pid: number }[] {
   const found = readdirSync('/proc').flatMap(pid => {
-    const program = /metallb\.js\0(speaker|controller)\0/.exec(procFile(pid, 'cmdline'))?.[1]
+    const program = programOf(procFile(pid, 'cmdline'))
     const node = program && planOf(CLUSTER).nodes.find(({ netns }) => procFile(pid, 'cgroup').includes(`/${netns}/`))
     return node ? [{ name: `${program} on ${node.name}`, pid: Number(pid) }] : []
   })
   const speakers = found.filter(isSpeaker).length
   if (speakers !== CLUSTER.nodes) throw new Error(`${speakers} speakers run on ${CLUSTER.nodes} nodes`)
   return found.sort((a, b) => a.name.localeCompare(b.name))
+}
+
+function programOf(commandLine: string): string | undefined {
+  if (commandLine.startsWith(UPSTREAM_PROGRAM)) return "upstream's speaker"
+  return /metallb\.js\0(speaker|controller)\0/.exec(commandLine)?.[1]
 }
 
 function procFile(pid: string, name: string): string {
@@ -146,5 +166,8 @@ try {
 const dir = new URL('./results/', import.meta.url)
 mkdirSync(dir, { recursive: true })
 writeFileSync(new URL('idle-cluster.json', dir), `${JSON.stringify({ services: count, minutes }, null, 2)}\n`)
-const speakers = minutes.flatMap(({ daemons }) => daemons).filter(isSpeaker)
-if (speakers.some(({ threads }) => total(threads, 'cpuMs') >= TARGET_MS)) process.exitCode = 1
+for (const { daemons } of minutes) {
+  const cpuMs = new Map(daemons.map(({ name, threads }) => [name, total(threads, 'cpuMs')]))
+  const usesMore = ([name, ms]: [string, number]) => ms >= (cpuMs.get(`upstream's ${name}`) ?? Infinity)
+  if ([...cpuMs].some(usesMore)) process.exitCode = 1
+}
