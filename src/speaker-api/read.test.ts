@@ -41,6 +41,11 @@ test('optional fields may be absent, and unknown fields of newer speakers are ke
   assert.deepEqual(readSessions(answer), answer)
 })
 
+test('speakers of earlier releases have only prefixesTold', () => {
+  const { bgp } = readSessions({ node: 'n1', bgp: { neighbors: [{ ...neighbor, prefixesTold: 7 }] } })
+  assert.deepEqual(bgp.neighbors, [{ ...neighbor, prefixesTold: 7, prefixesSent: 7 }])
+})
+
 const { interfaces: _interfaces, ...withoutInterfaces } = view.speaker
 const REFUSED: [what: string, read: (answer: unknown) => unknown, answer: unknown, why: string][] = [
   ['a list instead of an object', readServiceView, [], 'the answer: expected an object, found a list'],
@@ -64,6 +69,12 @@ const REFUSED: [what: string, read: (answer: unknown) => unknown, answer: unknow
     'verdict.layer2.reasons[0].message: expected a string, found nothing',
   ],
   ['sessions of null', readServiceView, { ...view, sessions: null }, 'sessions: expected a list, found null'],
+  [
+    'an AS number that is a list',
+    readSessions,
+    { node: 'n1', bgp: { neighbors: [{ ...neighbor, remoteAs: [] }] } },
+    'bgp.neighbors[0].remoteAs: expected a number or a string, found a list',
+  ],
   ['no sessions', readSessions, { node: 'n1' }, 'bgp: expected an object, found nothing'],
   [
     'a neighbor without its configuration',

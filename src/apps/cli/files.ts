@@ -36,6 +36,11 @@ export function readObjectFiles(paths: readonly string[]): KubeObject[] {
   const { written, notes } = readFiles(paths)
   if (paths.length > 0 && written.length === 0)
     throw new UnreadableFile([`${paths.map(nameOf).join(', ')}: no Kubernetes objects`, ...notes].join('\n'))
+  return usableObjects(written, notes)
+}
+
+/** Prints the notes, and one for each field that the API server would drop. @throws UnreadableFile */
+export function usableObjects(written: readonly FileObject[], notes: readonly string[] = []): KubeObject[] {
   const { objects, dropped } = usable(written)
   for (const note of [...notes, ...dropped]) process.stderr.write(`note: ${note}\n`)
   return objects

@@ -1,9 +1,11 @@
 /** Which addresses a probe reaches. The network is a fake that records them. */
+
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import type { NodeResource, ServiceResource } from '../../api/index.ts'
 import { type Address, formatAddress, type Mac, parseAddress } from '../../core/ip/index.ts'
 import type { NetworkInterface, Stream } from '../../ports/index.ts'
+import { readNodeFacts, readProbeAnswer } from '../../speaker-api/read.ts'
 import { FakeClock } from '../../testing/fake-clock.ts'
 import { FakeLog } from '../../testing/fake-log.ts'
 import { keepOf } from './caches.ts'
@@ -21,10 +23,15 @@ const node: NodeResource = {
   spec: { podCIDRs: ['10.244.0.0/24'] },
   status: { addresses: [{ type: 'InternalIP', address: NODE }] },
 }
-const link = { name: 'eth0', addresses: [{ address: parseAddress(NODE)!, length: 24 }] } as unknown as NetworkInterface
+const link = {
+  name: 'eth0',
+  mac: '02:00:00:00:00:01',
+  carrier: true,
+  addresses: [{ address: parseAddress(NODE)!, length: 24 }],
+} as unknown as NetworkInterface
 
 /** Every endpoint claims to be a Pod on the node, as a tenant can write it. */
-async function probe(addresses: readonly string[], query = '') {
+function speakerFor(addresses: readonly string[]) {
   const reached = new Set<string>()
   const reach = <T>(address: Address, result: T) => {
     reached.add(formatAddress(address))
@@ -65,9 +72,24 @@ async function probe(addresses: readonly string[], query = '') {
       refusesDatagrams: async address => reach(address, false),
     },
   })
-  const { body } = await route(new URL(`https://localhost/?service=shop/web${query}`))
-  return { reached: [...reached], untested: JSON.parse(body).untested }
+  return {
+    reached,
+    ask: async (query: string) => JSON.parse((await route(new URL(`https://localhost/${query}`))).body),
+  }
 }
+
+async function probe(addresses: readonly string[], query = '') {
+  const { reached, ask } = speakerFor(addresses)
+  const { untested } = await ask(`?service=shop/web${query}`)
+  return { reached: [...reached], untested }
+}
+
+for (const query of ['', '?service=shop/web'])
+  test(`the answer to "${query}" fits the schema, and has the field that earlier releases need`, async () => {
+    const answer = await speakerFor([POD]).ask(query)
+    const { interfaces } = query === '' ? readNodeFacts(answer) : readProbeAnswer(answer)
+    assert.deepEqual([interfaces[0]?.dropsBroadcasts, answer.interfaces[0].isDeaf], [false, false])
+  })
 
 test('a probe reaches Pods and nodes, and the Service that leads to them', async () => {
   assert.deepEqual(await probe([POD, NODE]), { reached: [ADDRESS, CLUSTER_IP, POD, NODE], untested: undefined })

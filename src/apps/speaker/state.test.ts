@@ -70,6 +70,16 @@ test('for a Service the answer has the decision, and why some peers do not get i
   assert.match(down.why, /reset/i)
 })
 
+test('the number of sent prefixes is also served under its former name', async () => {
+  const setup = new BgpSetup()
+  await setup.router()
+  setup.setPeers(aBgpPeer())
+  await setup.announce('default/web', '203.0.113.7/32')
+  setup.until(() => setup.bgp.state()[0]?.prefixesSent === 1)
+  const [{ prefixesSent, prefixesTold }] = (await route(setup, [], [])('')).bgp.neighbors
+  assert.deepEqual([prefixesSent, prefixesTold], [1, 1])
+})
+
 test('for an unknown Service the answer has no decision', async () => {
   const answer = await route(new BgpSetup(), [], [])('?service=default/other')
   assert.deepEqual(answer, { node: 'worker-a', speaker: VIEW, configuration: CONFIGURATION, sessions: [] })

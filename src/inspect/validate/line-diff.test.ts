@@ -24,3 +24,12 @@ test('a diff contains both the old and the new text', () => {
     }),
   )
 })
+
+test('thousands of changed lines are shown as one replacement', () => {
+  const lines = (word: string) => ['same', ...Array.from({ length: 3000 }, (_, index) => `${word} ${index}`)]
+  const [before, after] = [lines('old'), lines('new')]
+  assert.deepEqual(lineDiff(before.join('\n'), after.join('\n')), [
+    ...before.map(line => `-${line}`),
+    ...after.map(line => `+${line}`),
+  ])
+})

@@ -1,21 +1,21 @@
 import assert from 'node:assert/strict'
 import { spawnSync } from 'node:child_process'
-import { mkdtempSync, rmSync, statSync, writeFileSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { join } from 'node:path'
+import { dirname, join } from 'node:path'
 import { after, test } from 'node:test'
 import { stringify } from 'yaml'
 import type { PodResource } from '../../../api/index.ts'
 import type { ResourceType } from '../../../core/object.ts'
 import { BUNDLE_FILE, gatherLogs, gatherObjects } from '../../../inspect/bundle/index.ts'
-import { type KubeApi, KubeError } from '../../../ports/index.ts'
+import { type KubeApi, KubeError, UnreadableFile } from '../../../ports/index.ts'
 import { node, pool, service } from '../../../testing/cluster-objects.ts'
 import { openBundle, writeBundle } from './file.ts'
 
 const directory = mkdtempSync(join(tmpdir(), 'bundle-test-'))
 after(() => rmSync(directory, { recursive: true }))
 
-test('a bundle opens without the cluster, with the answers about its Service', () => {
+test('a bundle opens without the cluster, with the answers about its Service', async () => {
   const file = join(directory, 'report.tgz')
   const answers = { views: [], silent: [{ node: 'n1', error: 'no answer' }] }
   const facts = { namespace: 'lb', service: 'default/web', answers, unread: ['secrets'] }
@@ -24,22 +24,72 @@ test('a bundle opens without the cluster, with the answers about its Service', (
     [BUNDLE_FILE, JSON.stringify(facts)],
     ['objects/all.yaml', objects.map(one => stringify(one)).join('---\n')],
   ])
-  writeBundle(file, files)
+  await writeBundle(file, files)
   assert.equal(statSync(file).mode & 0o777, 0o600)
-  const opened = openBundle(file, 'default/web')!
+  const opened = (await openBundle(file, 'default/web'))!
   assert.deepEqual([opened.answers, opened.cluster.unread], [answers, ['secrets']])
   assert.deepEqual([opened.cluster.services.length, opened.cluster.snapshot.pools?.[0]?.metadata.namespace], [1, 'lb'])
-  assert.deepEqual(openBundle(file, 'default/other')!.answers, { views: [], silent: [] })
+  assert.deepEqual((await openBundle(file, 'default/other'))!.answers, { views: [], silent: [] })
 })
 
-test('other files and archives are no bundles', () => {
-  assert.equal(openBundle(join(directory, 'objects.yaml'), 'default/web'), undefined)
+/** Longer than the 100 characters of a tar header. */
+const LOG = `logs/${'speaker-'.repeat(15)}/speaker.log`
+
+test('tar unpacks a bundle, also long names and text that is not ASCII', async () => {
+  const file = join(directory, 'long.tgz')
+  await writeBundle(
+    file,
+    new Map([
+      [LOG, 'größer\n'],
+      ['empty', ''],
+    ]),
+  )
+  assert.equal(spawnSync('tar', ['-xzf', file, '-C', directory]).status, 0)
+  assert.equal(readFileSync(join(directory, 'metallb-bundle', LOG), 'utf8'), 'größer\n')
+})
+
+test('a bundle of an earlier release opens: packed by tar, with the former names of fields', async () => {
+  const eth0 = { name: 'eth0', carrier: true, rpFilter: 0, isForwarding: true, isDeaf: true }
+  const answer = { node: 'n1', neighbors: [], requests: {}, interfaces: [eth0], clients: [], connections: [] }
+  const facts = { namespace: 'lb', service: 'default/web', probes: { answers: [answer], silent: [] } }
+  const folder = join(directory, 'earlier/metallb-bundle')
+  for (const [name, text] of [
+    [BUNDLE_FILE, JSON.stringify(facts)],
+    [LOG, 'started\n'],
+    ['objects/services.yaml', stringify(service('web', '192.0.2.10'))],
+  ] as const) {
+    mkdirSync(dirname(join(folder, name)), { recursive: true })
+    writeFileSync(join(folder, name), text)
+  }
+  const file = join(directory, 'earlier.tgz')
+  spawnSync('tar', ['-czf', file, '-C', dirname(folder), 'metallb-bundle'])
+  for (const path of [file, folder]) {
+    const { cluster, probes } = (await openBundle(path, 'default/web'))!
+    assert.deepEqual([cluster.services.length, probes?.answers[0]?.interfaces[0]?.dropsBroadcasts], [1, true])
+  }
+})
+
+test('a damaged bundle is refused with its name', async () => {
+  const file = join(directory, 'damaged.tgz')
+  const refused = (message: RegExp) =>
+    assert.rejects(
+      openBundle(file, 'default/web'),
+      error => error instanceof UnreadableFile && message.test(error.message),
+    )
+  await writeBundle(file, new Map([[BUNDLE_FILE, '{"namespace":']]))
+  await refused(/damaged\.tgz\/bundle\.json: .*JSON/)
+  writeFileSync(file, readFileSync(file).subarray(0, 60))
+  await refused(/damaged\.tgz: unexpected end of file/)
+})
+
+test('other files and archives are no bundles', async () => {
+  assert.equal(await openBundle(join(directory, 'objects.yaml'), 'default/web'), undefined)
   const other = join(directory, 'other.tgz')
   writeFileSync(join(directory, 'a'), '')
   spawnSync('tar', ['-czf', other, '-C', directory, 'a'])
-  assert.throws(() => openBundle(other, 'default/web'), /not written by metallbctl bundle/)
+  await assert.rejects(openBundle(other, 'default/web'), /not written by metallbctl bundle/)
   writeFileSync(other, 'no archive')
-  assert.throws(() => openBundle(other, 'default/web'), /other\.tgz: /)
+  await assert.rejects(openBundle(other, 'default/web'), /other\.tgz: /)
 })
 
 test('the logs of every container, also of its former life', async () => {

@@ -50,7 +50,7 @@ export const BUNDLE: Command<typeof FLAGS> = {
       token: (await live.access.identity()).token ?? '',
       decodeBase64: text => Buffer.from(text, 'base64').toString(),
     })
-    writeBundle(values.output, files)
+    await writeBundle(values.output, files)
     const without = values.anonymize ? 'secrets, and with other names and addresses' : 'secrets'
     const lines = [
       `${values.output}: ${files.size} files, without ${without}. Look through it before you publish it.`,
