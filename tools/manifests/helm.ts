@@ -1,5 +1,5 @@
 /** Runs `helm template` on the chart. */
-import { execFileSync } from 'node:child_process'
+import { spawnSync } from 'node:child_process'
 import { join } from 'node:path'
 import { parseAllDocuments } from 'yaml'
 import { PATH } from '../../test/programs.ts'
@@ -17,8 +17,10 @@ const CHART = join(import.meta.dirname, '../../deploy/helm/metallb')
 /** The objects of a template, whose path counts from the chart's folder. `flags` give the values. */
 export function helmTemplate(template: string, flags: readonly string[]): Rendered[] {
   const args = ['template', 'metallb', CHART, `--namespace=${NAMESPACE}`, `--show-only=${template}`, ...flags]
-  const text = execFileSync('helm', args, { encoding: 'utf8', env: { ...process.env, PATH } })
-  return parseAllDocuments(text)
+  const { error, status, stdout, stderr } = spawnSync('helm', args, { encoding: 'utf8', env: { ...process.env, PATH } })
+  if (error !== undefined) throw new Error(`Helm is needed to generate the manifests: ${error.message}`)
+  if (status !== 0) throw new Error(`Helm could not render ${template}: ${stderr}`)
+  return parseAllDocuments(stdout)
     .map(document => JSON.parse(JSON.stringify(document), withoutEmptyResources))
     .filter(object => object !== null)
 }
