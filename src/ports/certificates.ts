@@ -1,5 +1,18 @@
 import type { Reason } from '../core/reason.ts'
 
+/** Why a certificate cannot be used, or not for long. */
+export type CertificateProblem = Reason<
+  | 'missing'
+  | 'unusable'
+  | 'notAnAuthority'
+  | 'otherAuthority'
+  | 'wrongName'
+  | 'wrongUsage'
+  | 'notYetValid'
+  | 'expires'
+  | 'expired'
+>
+
 /** X.509 certificates (RFC 5280). All text is PEM, all times are milliseconds since 1970. */
 export interface KeyPair {
   /** The certificate, or a chain that starts with it. */
@@ -29,7 +42,7 @@ export interface Certificates {
   /** Undefined if certificate or key are invalid or do not belong together. */
   inspect(pair: KeyPair): CertificateFacts | undefined
   /** Why an API server would refuse the certificate. Undefined if it accepts it. */
-  refusal(cert: string, caller: Caller): Reason | undefined
+  refusal(cert: string, caller: Caller): CertificateProblem | undefined
   /** The first certificate of a PEM text. */
   first(certs: string): string
   createAuthority(nowMs: number): Promise<KeyPair>

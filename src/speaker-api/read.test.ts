@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { readServiceView, readSessions, ShapeError } from './read.ts'
 
-const row = { node: 'n1', announces: true, reasons: [{ code: 'owner', message: 'first of 2' }] }
+const row = { node: 'n1', announces: true, reasons: [{ code: 'owner' as const, message: 'first of 2' }] }
 const view = {
   node: 'n1',
   speaker: {

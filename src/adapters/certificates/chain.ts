@@ -1,10 +1,9 @@
 /** Checks whether an API server accepts a certificate, with the rules of Go's crypto/x509 that matter for webhooks. */
 import { X509Certificate } from 'node:crypto'
-import type { Reason } from '../../core/reason.ts'
-import type { Caller } from '../../ports/index.ts'
+import type { Caller, CertificateProblem } from '../../ports/index.ts'
 
 /** `chain` starts with the served certificate. Undefined if the caller accepts it. */
-export function refusal(chain: string, { name, caBundle, nowMs }: Caller): Reason | undefined {
+export function refusal(chain: string, { name, caBundle, nowMs }: Caller): CertificateProblem | undefined {
   const [served, ...between] = certificatesIn(chain)
   if (served === undefined) return { code: 'unusable', message: 'it cannot be read' }
   if (nowMs < Date.parse(served.validFrom))

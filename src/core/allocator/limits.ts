@@ -1,7 +1,7 @@
 /** Free addresses that a Service may still not have: reservations, quarantine and quotas. A pool has none of them by default. */
 import { excerpt } from '../excerpt.ts'
 import { type Address, formatAddress } from '../ip/index.ts'
-import type { Reason } from '../reason.ts'
+import type { AllocationCode, Reason } from '../reason.ts'
 import type { Service } from '../service.ts'
 import { AllocationRefusal, type Need, poolReason } from './refusal.ts'
 import type { Place, PoolState } from './table.ts'
@@ -27,7 +27,7 @@ export function withheld(place: Place, address: Address, key: string): Allocatio
 
 function refusal(
   { pool }: PoolState,
-  code: string,
+  code: AllocationCode,
   message: string,
   field: string,
   needs: Need[] = [],

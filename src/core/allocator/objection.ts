@@ -1,5 +1,7 @@
 /** Checks whether a Service may hold certain addresses. */
+
 import { type Address, formatAddress } from '../ip/index.ts'
+import type { Reason } from '../reason.ts'
 import type { Service } from '../service.ts'
 import { admissionRefusal } from './admission.ts'
 import { sharingObjection, useAt } from './holding.ts'
@@ -34,7 +36,7 @@ export function objectionTo(assignment: Assignment): AllocationRefusal | undefin
 }
 
 export function notInOnePool(table: PoolTable, addresses: readonly Address[]): AllocationRefusal {
-  const reasons = addresses.map(address => {
+  const reasons = addresses.map((address): Reason => {
     const pool = table.find(address)?.state.pool
     const text = formatAddress(address)
     if (pool !== undefined) return poolReason(pool, 'inPool', `has ${text}`)

@@ -1,4 +1,4 @@
-import type { Reason } from '../reason.ts'
+import type { AllocationCode, Reason } from '../reason.ts'
 import type { Service } from '../service.ts'
 import type { AllocationResult } from './result.ts'
 import type { ResultBuilder } from './result-builder.ts'
@@ -15,7 +15,7 @@ export function failedPrecondition(
     const message = `is of type ${type}, not LoadBalancer`
     return { result: 'success', reason: { code: 'notLoadBalancer', message } }
   }
-  const refuse = (conditionReason: string, code: string, message: string, reason = message) => {
+  const refuse = (conditionReason: string, code: AllocationCode, message: string, reason = message) => {
     result.condition = { reason: conditionReason, message }
     return { result: 'error, no retry' as const, reason: { code, message: reason } }
   }

@@ -1,6 +1,6 @@
 /** Decides which addresses a Service should have, from its spec and status and from what is assigned already. */
 import { type Address, formatAddress } from '../ip/index.ts'
-import type { Reason } from '../reason.ts'
+import type { AllocationCode, Reason } from '../reason.ts'
 import { POOL_ANNOTATION, type Service } from '../service.ts'
 import { Adoption } from './adoption.ts'
 import type { Allocation, Allocator } from './allocator.ts'
@@ -136,7 +136,7 @@ class Reconciliation {
     return requestMet(requested, held.addresses, otherFamilyFree)
   }
 
-  #abandon(reason: string, what: string): void {
+  #abandon(reason: AllocationCode, what: string): void {
     if (!this.#allocator.release(this.#service.key)) return
     const msg = `user requested ${what} than the one currently assigned`
     this.#result.log('info', { event: 'clearAssignment', reason, msg })

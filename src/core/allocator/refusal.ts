@@ -1,6 +1,6 @@
 import type { Pool } from '../config/index.ts'
 import type { Family } from '../ip/index.ts'
-import { formatReason, type Reason } from '../reason.ts'
+import { type AllocationCode, formatReason, type Reason, type ReasonCode } from '../reason.ts'
 
 /**
  * What has to become free for the Service: an address of any pool, of one pool, or one certain address. `both`: only together
@@ -57,10 +57,10 @@ const EVENT_LENGTH = 600
 const CONDITION_LENGTH = 16_384
 
 /** A refusal whose only reason is its message. */
-export function refuse(code: string, message: string, needs: readonly Need[] = []): AllocationRefusal {
+export function refuse(code: AllocationCode, message: string, needs: readonly Need[] = []): AllocationRefusal {
   return new AllocationRefusal(message, [{ code, message }], needs)
 }
 
-export function poolReason(pool: Pool, code: string, message: string, field?: string): Reason {
+export function poolReason(pool: Pool, code: ReasonCode, message: string, field?: string): Reason {
   return { code, message, object: { kind: 'IPAddressPool', namespace: pool.namespace, name: pool.name }, field }
 }

@@ -1,7 +1,7 @@
 /** Chooses pool and addresses for a Service that holds none. */
 import type { Pool } from '../config/index.ts'
 import type { Address, Family } from '../ip/index.ts'
-import type { Reason } from '../reason.ts'
+import type { AllocationCode, Reason } from '../reason.ts'
 import type { Service } from '../service.ts'
 import { admissionRefusal, admits, compareNames, comparePinned } from './admission.ts'
 import { quotaReason } from './limits.ts'
@@ -100,7 +100,7 @@ export function chooseFrom(
 }
 
 export function unknownPool(name: string, known: readonly string[]): AllocationRefusal {
-  const reason = { code: 'unknownPool', message: `the pools are ${shortList(known)}` }
+  const reason: Reason = { code: 'unknownPool', message: `the pools are ${shortList(known)}` }
   return new AllocationRefusal(`unknown pool ${quote(name)}`, [reason])
 }
 
@@ -180,7 +180,7 @@ function unsuitable(state: PoolState, service: Service, holding: Holding, reques
   return poolReason(pool, ...lack(state, ...familiesIn(request).filter(family => offer[family] === undefined)))
 }
 
-function lack({ spaces, clusterUse }: PoolState, ...families: Family[]): [string, string] {
+function lack({ spaces, clusterUse }: PoolState, ...families: Family[]): [AllocationCode, string] {
   const none = families.filter(family => spaces[family].capacity === 0n)
   if (none.length > 0) return ['familyMissing', `has no ${none.join(' and no ')} addresses`]
   const counts = families.map(family => `${spaces[family].uses.size}/${spaces[family].capacity} ${family}`)

@@ -2,7 +2,7 @@
 import type { Pool } from '../config/index.ts'
 import { excerpt } from '../excerpt.ts'
 import { type Address, formatAddress } from '../ip/index.ts'
-import type { Reason } from '../reason.ts'
+import type { AllocationCode, Reason } from '../reason.ts'
 import { annotationOf, type Service } from '../service.ts'
 import { poolReason } from './refusal.ts'
 import { quote } from './text.ts'
@@ -52,7 +52,7 @@ export function sharingReason(service: Service, mine: ShareKey, other: string, t
   const field = 'metadata.annotations[metallb.io/allow-shared-ip]'
   const [namespace, name] = other.split('/') as [string, string]
   const object = { kind: 'Service', namespace, name }
-  const because = (code: string, message: string, at = field): Reason => ({ code, message, object, field: at })
+  const because = (code: AllocationCode, message: string, at = field): Reason => ({ code, message, object, field: at })
   if (mine.sharing === '') {
     const hint = annotationInLabels(service) ? ' (the key is among its labels, it must be an annotation)' : ''
     return because('noSharingKey', `holds the address and ${service.key} has no sharing key${hint}`)

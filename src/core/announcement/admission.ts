@@ -1,7 +1,7 @@
 /** Whether a Service has anything to announce at all, by any protocol. */
 import type { Config, Pool } from '../config/index.ts'
 import { type Address, formatAddress, rangeContains, sameAddress } from '../ip/index.ts'
-import type { Reason } from '../reason.ts'
+import type { AnnouncementCode, Reason } from '../reason.ts'
 import type { Service } from '../service.ts'
 
 /** A Service whose addresses are valid and lie in one pool. */
@@ -15,7 +15,7 @@ export interface Admitted {
 export type Admission = Admitted | { readonly reasons: readonly [Reason, ...Reason[]] }
 
 export function admit(service: Service, config: Config): Admission {
-  const refuse = (code: string, field: string, message: string): Admission => ({
+  const refuse = (code: AnnouncementCode, field: string, message: string): Admission => ({
     reasons: [{ code, message, object: objectOf(service), field }],
   })
   if (service.type !== 'LoadBalancer') return refuse('notLoadBalancer', 'spec.type', `type is ${service.type}`)

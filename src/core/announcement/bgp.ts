@@ -3,7 +3,7 @@ import { type BgpAdvertisement, type Community, formatCommunity, type Pool } fro
 import { localPreferencesConflict } from '../config/rules/index.ts'
 import { type Address, formatAddress, formatPrefix, type Prefix, prefixOf, prefixRange } from '../ip/index.ts'
 import { anySelectorMatches } from '../labels.ts'
-import type { Reason } from '../reason.ts'
+import type { Reason, ReasonCode } from '../reason.ts'
 import type { Endpoint } from '../service.ts'
 import { type Admitted, objectOf } from './admission.ts'
 import { bgpPreference } from './bgp-preference.ts'
@@ -33,10 +33,10 @@ export interface ServiceRoute {
 export interface BgpDecision {
   readonly announces: boolean
   /** `owner`, or the code of the first reason. */
-  readonly code: string
+  readonly code: ReasonCode
   readonly reasons: () => readonly [Reason, ...Reason[]]
   /** As in `NotAnnounced`. */
-  readonly cause: () => string
+  readonly cause: () => ReasonCode
   /** Empty if it does not announce. */
   readonly routes: readonly ServiceRoute[]
   /** Problems that do not keep the Service from being announced. */
@@ -72,7 +72,7 @@ export function decideBgp(admitted: Admitted, node: string, state: ClusterState)
   }
 }
 
-function refusal(code: string, reasons: BgpDecision['reasons'], cause = code): BgpDecision {
+function refusal(code: ReasonCode, reasons: BgpDecision['reasons'], cause = code): BgpDecision {
   return { announces: false, code, reasons, cause: () => cause, routes: [], warnings: [] }
 }
 

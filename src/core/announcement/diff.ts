@@ -1,6 +1,6 @@
 /** The steps from what one protocol announces for a Service to what it should announce. */
 import { type Address, sameAddress } from '../ip/index.ts'
-import type { Reason } from '../reason.ts'
+import type { Reason, ReasonCode } from '../reason.ts'
 import { routeKey, type ServiceRoute } from './bgp.ts'
 
 export interface AnnouncedAs {
@@ -24,10 +24,10 @@ export interface Announcement {
 /** Why a Service is not announced. */
 export interface NotAnnounced {
   /** For logs and events: the code of the first reason. */
-  readonly code: string
+  readonly code: ReasonCode
   readonly reasons: () => readonly [Reason, ...Reason[]]
   /** For metrics: the code of the most specific reason, without computing all reasons. `notAdvertised`: no advertisement selects it. */
-  readonly cause: () => string
+  readonly cause: () => ReasonCode
   /** The owner, if this node is the next in the election. */
   readonly standbyFor?: string | undefined
 }

@@ -1,6 +1,7 @@
 import type { L2Advertisement } from '../config/index.ts'
 import type { Address } from '../ip/index.ts'
 import { formatAddress } from '../ip/index.ts'
+import type { Reason } from '../reason.ts'
 import type { AnnouncedAs } from './diff.ts'
 
 export interface LocalInterface {
@@ -23,7 +24,7 @@ export function announceOn(
   return addresses.map(address => {
     if (problem === undefined) return { address, interfaces: selected }
     const text = `the interfaces specified by LB IP "${formatAddress(address)}" ${problem} in assigned node "${node}"`
-    const failure = { code: 'announceFailed', message: `${text} with protocol "layer2"` }
+    const failure: Reason = { code: 'announceFailed', message: `${text} with protocol "layer2"` }
     return { address, interfaces: selected, failure, localInterfaces: local.map(({ name }) => name).sort() }
   })
 }

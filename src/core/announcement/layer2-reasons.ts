@@ -1,7 +1,7 @@
 /** The reasons why a node announces a Service by layer 2, or does not. */
 import type { L2Advertisement } from '../config/index.ts'
 import { type Address, formatAddress } from '../ip/index.ts'
-import type { Reason } from '../reason.ts'
+import type { Reason, ReasonCode } from '../reason.ts'
 import { objectOf } from './admission.ts'
 import type { ClusterState } from './cluster-state.ts'
 import { type Eligibility, nodeReasons, selectedInterfaces } from './eligibility.ts'
@@ -25,7 +25,7 @@ export interface Balance {
 }
 
 /** Upstream's word for why the node does not announce. */
-export function refusalCode({ hasEndpoints, conflict, ads }: Eligibility, node: string): string {
+export function refusalCode({ hasEndpoints, conflict, ads }: Eligibility, node: string): ReasonCode {
   if (!hasEndpoints) return 'notOwner'
   if (conflict !== undefined) return 'sharedIPWithServiceSelector'
   return ads.some(ad => ad.nodes.has(node)) ? 'notOwner' : 'noMatchingAdvertisement'
@@ -46,7 +46,7 @@ export function reasonsAgainst(
 }
 
 /** The code of the first reason why the node is no candidate; undefined if it is one. */
-export function causeAgainst(eligibility: Eligibility, node: string, state: ClusterState): string | undefined {
+export function causeAgainst(eligibility: Eligibility, node: string, state: ClusterState): ReasonCode | undefined {
   if (eligibility.ads.length === 0) return 'notAdvertised'
   return objectionsTo(eligibility, node, state)[0]?.code
 }

@@ -8,7 +8,7 @@ import {
   preferredCandidates,
 } from '../election/index.ts'
 import { type Address, formatAddress } from '../ip/index.ts'
-import type { Reason } from '../reason.ts'
+import type { Reason, ReasonCode } from '../reason.ts'
 import { byAge, handlesClass } from '../service.ts'
 import { type Admitted, admit } from './admission.ts'
 import type { ClusterState } from './cluster-state.ts'
@@ -21,11 +21,11 @@ import type { Choice } from './preferences.ts'
 export interface Layer2Decision {
   readonly announces: boolean
   /** `owner`, or the code of the first reason. */
-  readonly code: string
+  readonly code: ReasonCode
   /** Every reason. Computed on demand, because it needs the order of all candidates, and the decision only the first. */
   readonly reasons: () => readonly [Reason, ...Reason[]]
   /** As in `NotAnnounced`. */
-  readonly cause: () => string
+  readonly cause: () => ReasonCode
   /** As in `NotAnnounced`. */
   readonly standbyFor: string | undefined
   /** Problems that do not keep the node from announcing. */

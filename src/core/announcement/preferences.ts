@@ -82,7 +82,7 @@ export class Preferences {
   preferredNode({ service }: Admitted): Rule[] {
     const preferred = service.annotations[PREFERRED_NODE_ANNOTATION]
     if (preferred === undefined) return []
-    const reason = {
+    const reason: Reason = {
       code: 'electionLost',
       message: `node ${preferred} is preferred (${PREFERRED_NODE_ANNOTATION})`,
       object: objectOf(service),

@@ -1,4 +1,4 @@
-import type { Reason } from '../reason.ts'
+import type { ReturnPathProblem } from './model.ts'
 import { type Reservation, slotCount, tableOf } from './reservation.ts'
 
 /** What a rule or route of another program uses. */
@@ -23,7 +23,7 @@ export function comparedBits(value: number, mask: number): number {
   return value === 0 ? writtenBits(value, mask) : value >>> 0
 }
 
-export function findClashes(reservation: Reservation, uses: readonly ForeignUse[]): Reason[] {
+export function findClashes(reservation: Reservation, uses: readonly ForeignUse[]): ReturnPathProblem[] {
   const lastTable = tableOf(reservation, slotCount(reservation))
   const messages = new Set<string>()
   for (const { name, markBits = 0, table = 0, priority } of uses) {

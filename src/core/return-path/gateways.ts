@@ -1,8 +1,7 @@
 /** Gateways that an administrator names in an annotation of the Node. */
 import { excerpt } from '../excerpt.ts'
 import { type Address, isOnLink, parseAddress, sameAddress } from '../ip/index.ts'
-import type { Reason } from '../reason.ts'
-import type { Link } from './model.ts'
+import type { Link, ReturnPathProblem } from './model.ts'
 
 /** Comma-separated addresses, each with an optional interface: `192.0.2.1, fe80::1%eth1`. */
 export const GATEWAYS_ANNOTATION = 'metallb.io/return-path-gateways'
@@ -13,9 +12,12 @@ export interface Gateway {
 }
 
 /** A wrong entry is reported, and the others still count. */
-export function parseGateways(text: string, links: readonly Link[]): { gateways: Gateway[]; problems: Reason[] } {
+export function parseGateways(
+  text: string,
+  links: readonly Link[],
+): { gateways: Gateway[]; problems: ReturnPathProblem[] } {
   const gateways: Gateway[] = []
-  const problems: Reason[] = []
+  const problems: ReturnPathProblem[] = []
   for (const entry of text.split(/[\s,]+/).filter(Boolean)) {
     const result = parseEntry(entry, links, gateways)
     if (typeof result !== 'string') gateways.push(result)

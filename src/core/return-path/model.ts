@@ -1,4 +1,9 @@
 import type { Address, Family, Mac, Prefix } from '../ip/index.ts'
+import type { Reason } from '../reason.ts'
+
+export type ReturnPathProblem = Reason<
+  'clash' | 'invalidGateway' | 'kernelError' | 'reversePathFilter' | 'tooManyRouters' | 'unknownRouter'
+>
 
 export interface Link {
   readonly index: number

@@ -1,8 +1,7 @@
 /** Decides to which next hops a node sends replies. */
 import { type Address, type Family, prefixOf, sameAddress } from '../ip/index.ts'
-import type { Reason } from '../reason.ts'
 import { GATEWAYS_ANNOTATION, parseGateways } from './gateways.ts'
-import type { Link, Neighbor, NetworkState, NextHop, ReturnPaths, Uplink } from './model.ts'
+import type { Link, Neighbor, NetworkState, NextHop, ReturnPathProblem, ReturnPaths, Uplink } from './model.ts'
 
 export interface PlanInput extends NetworkState {
   /** The value of GATEWAYS_ANNOTATION. */
@@ -17,7 +16,7 @@ export interface PlanInput extends NetworkState {
 
 type Candidate = Omit<NextHop, 'slot'>
 
-export function planReturnPaths(given: PlanInput): ReturnPaths & { readonly problems: Reason[] } {
+export function planReturnPaths(given: PlanInput): ReturnPaths & { readonly problems: ReturnPathProblem[] } {
   const input = { ...given, links: given.links.filter(({ up }) => up) }
   const { gateways, problems } = parseGateways(input.annotation, input.links)
   const candidates = new Map<string, Candidate>()
@@ -100,7 +99,7 @@ function uplinksOf({ links, defaultRoutes }: PlanInput): Uplink[] {
 }
 
 /** Linux filters only IPv4. On an interface without an address, its loose mode is as strict as the strict one. */
-function filteredLinks(nextHops: readonly NextHop[], { defaultRoutes, rpFilter }: PlanInput): Reason[] {
+function filteredLinks(nextHops: readonly NextHop[], { defaultRoutes, rpFilter }: PlanInput): ReturnPathProblem[] {
   const links = new Set(nextHops.filter(({ family }) => family === 'ipv4').map(({ link }) => link))
   return [...links].flatMap(({ index, name, addresses }) => {
     if (defaultRoutes.some(route => route.family === 'ipv4' && route.index === index && route.isPreferred)) return []
@@ -114,12 +113,12 @@ function filteredLinks(nextHops: readonly NextHop[], { defaultRoutes, rpFilter }
   })
 }
 
-function unknownRouter({ family, link }: Candidate): Reason {
+function unknownRouter({ family, link }: Candidate): ReturnPathProblem {
   const message = `the router of ${family} requests on ${link.name} is unknown, because the interface is not Ethernet: name it in the annotation ${GATEWAYS_ANNOTATION}`
   return { code: 'unknownRouter', message }
 }
 
-function tooManyRouters(family: Family, slots: number): Reason {
+function tooManyRouters(family: Family, slots: number): ReturnPathProblem {
   const message = `there are more than ${slots} ${family} routers, and the others get no return path: give --mark-mask more bits, or name a gateway in the annotation ${GATEWAYS_ANNOTATION}`
   return { code: 'tooManyRouters', message }
 }

@@ -63,7 +63,7 @@ function view(
   changes: Partial<ServiceView> = {},
   announces = { layer2: false, bgp: false },
 ): ServiceView {
-  const reasons = [{ code: 'owner', message: 'first' }]
+  const reasons = [{ code: 'owner' as const, message: 'first' }]
   return {
     node: name,
     speaker: { options: { ignoreExcludeLb: false, lbClass: '' }, members: NODES, held: [], interfaces: {} },

@@ -42,7 +42,7 @@ const closed = (to: Connection['to'], why = 'no answer'): Connection => ({ ...op
 const back = (changes: object) => [{ client: '198.51.100.1', interface: 'eth0', isAccepted: false, ...changes }]
 
 function view(name: string): ServiceView {
-  const row = { node: name, announces: name === 'n1', reasons: [{ code: 'owner', message: 'first' }] }
+  const row = { node: name, announces: name === 'n1', reasons: [{ code: 'owner' as const, message: 'first' }] }
   return {
     node: name,
     speaker: { options: { ignoreExcludeLb: false, lbClass: '' }, members: NODES, held: [], interfaces: {} },

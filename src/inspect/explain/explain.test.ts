@@ -201,7 +201,7 @@ test('a node tells nobody where no session of it takes a prefix of the Service',
 })
 
 test('what a speaker decides itself counts, whatever is worked out here', () => {
-  const reasons = [{ code: 'announceFailed', message: 'no such interface' }]
+  const reasons = [{ code: 'announceFailed' as const, message: 'no such interface' }]
   const layer2 = { node: winner!, announces: false, reasons, interfaces: [], score: 0 }
   const bgp = { node: winner!, announces: false, reasons, warnings: [], prefixes: [], peers: [] }
   const said = view(winner!, {}, { layer2, bgp, announced: { bgp: [], layer2: [] } })

@@ -159,7 +159,7 @@ function withoutMissingSpeakers(rows: readonly BgpNodeExplanation[], { nodes }: 
   return rows.map(row => {
     if (nodes?.has(row.node) ?? true) return row
     const object = { kind: 'Node', name: row.node }
-    const missing = { code: 'memberMissing', message: 'no speaker runs on this node', object }
+    const missing: Reason = { code: 'memberMissing', message: 'no speaker runs on this node', object }
     const reasons = [missing, ...(row.announces ? [] : row.reasons)]
     return { ...row, announces: false, reasons, warnings: [], prefixes: [], peers: [] }
   })

@@ -52,7 +52,7 @@ export function withUnansweredNotes<
   R extends WithSource<Row & { readonly announces: boolean; readonly reasons: readonly Reason[] }>,
 >(rows: readonly R[], { silent }: Answers): R[] {
   const unheard = new Set(silent.map(({ node }) => node))
-  const doubt = { code: 'speakerSilent', message: 'computed by metallbctl, because its speaker did not answer' }
+  const doubt: Reason = { code: 'speakerSilent', message: 'computed by metallbctl, because its speaker did not answer' }
   return rows.map(row =>
     row.announces && row.by === 'computed' && unheard.has(row.node)
       ? { ...row, reasons: [...row.reasons, doubt] }

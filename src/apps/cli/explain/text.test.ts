@@ -3,7 +3,7 @@ import { test } from 'node:test'
 import type { ServiceView } from '../../../speaker-api/index.ts'
 import { explanationText } from './text.ts'
 
-const REASON = { code: 'owner', message: 'first of 2' }
+const REASON = { code: 'owner' as const, message: 'first of 2' }
 
 function view(node: string, configuration: ServiceView['configuration'], announces = true): ServiceView {
   const row = { node, announces, reasons: [REASON] }

@@ -1,8 +1,7 @@
 /** Decides which certificates in the Secret have to be renewed. */
 import { decodeBase64Text, type SecretResource } from '../../../api/index.ts'
-import type { Reason } from '../../../core/reason.ts'
 import { formatTimestamp } from '../../../core/timestamp.ts'
-import type { CertificateFacts, Certificates, KeyPair } from '../../../ports/index.ts'
+import type { CertificateFacts, CertificateProblem, Certificates, KeyPair } from '../../../ports/index.ts'
 
 /** A certificate is renewed this long before it expires. */
 export const RENEW_BEFORE_MS = 90 * 86_400_000
@@ -17,7 +16,7 @@ export interface Decision {
   /** The CA, and therefore the serving certificate too. */
   readonly renew: 'nothing' | 'serving certificate' | 'everything'
   /** The reason. Empty if nothing is renewed. */
-  readonly reasons: readonly Reason[]
+  readonly reasons: readonly CertificateProblem[]
 }
 
 export function keysOf({ data = {} }: SecretResource): HeldKeys {
@@ -36,7 +35,7 @@ export function decideRenewal(keys: HeldKeys, name: string, nowMs: number, certi
   return { renew: serving.length > 0 ? 'serving certificate' : 'nothing', reasons: serving }
 }
 
-function authorityProblems({ authority }: HeldKeys, nowMs: number, certificates: Certificates): Reason[] {
+function authorityProblems({ authority }: HeldKeys, nowMs: number, certificates: Certificates): CertificateProblem[] {
   const facts = certificates.inspect(authority)
   if (facts === undefined) return [unusable('ca.crt', 'ca.key', authority)]
   if (!facts.authority) return [reason('notAnAuthority', 'ca.crt', 'it may not sign certificates')]
@@ -48,15 +47,19 @@ function servingProblems(
   name: string,
   nowMs: number,
   certificates: Certificates,
-): Reason[] {
+): CertificateProblem[] {
   const facts = certificates.inspect(serving)
   if (facts === undefined) return [unusable('tls.crt', 'tls.key', serving)]
   const refused = certificates.refusal(serving.cert, { name, caBundle: authority.cert, nowMs })
   return refused ? [{ ...refused, field: 'tls.crt' }] : timeProblems(facts, 'tls.crt', nowMs)
 }
 
-function timeProblems({ notBeforeMs, notAfterMs }: CertificateFacts, field: string, nowMs: number): Reason[] {
-  const problems: Reason[] = []
+function timeProblems(
+  { notBeforeMs, notAfterMs }: CertificateFacts,
+  field: string,
+  nowMs: number,
+): CertificateProblem[] {
+  const problems: CertificateProblem[] = []
   if (nowMs < notBeforeMs)
     problems.push(reason('notYetValid', field, `it is valid only from ${formatTimestamp(notBeforeMs)} on`))
   if (nowMs + RENEW_BEFORE_MS >= notAfterMs)
@@ -64,11 +67,11 @@ function timeProblems({ notBeforeMs, notAfterMs }: CertificateFacts, field: stri
   return problems
 }
 
-function unusable(certField: string, keyField: string, { cert, key }: KeyPair): Reason {
+function unusable(certField: string, keyField: string, { cert, key }: KeyPair): CertificateProblem {
   if (cert === '' && key === '') return reason('missing', certField, 'there is none yet')
   return reason('unusable', certField, `it cannot be read, or ${keyField} is not its key`)
 }
 
-function reason(code: string, field: string, message: string): Reason {
+function reason(code: CertificateProblem['code'], field: string, message: string): CertificateProblem {
   return { code, message, field }
 }

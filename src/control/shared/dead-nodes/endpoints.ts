@@ -14,7 +14,7 @@ export interface PodDecision {
   readonly pod: { readonly namespace: string; readonly name: string; readonly uid: string }
   readonly node: string
   readonly remove: boolean
-  readonly reason: Reason
+  readonly reason: NodeVerdict | Reason<'lastReadyEndpoint'>
 }
 
 export interface EndpointFacts {

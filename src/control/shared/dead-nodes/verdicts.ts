@@ -2,10 +2,8 @@
 import type { Reason } from '../../../core/reason.ts'
 import { FRESH_MS, isFresh, type Report } from './report.ts'
 
-export interface NodeVerdict extends Reason {
-  /** Only `nodeUnreachable` allows removing endpoints. */
-  readonly code: 'nodeUnreachable' | 'tooFewReports' | 'staleReports' | 'tooManyNodes'
-}
+/** Only `nodeUnreachable` allows removing endpoints. */
+export type NodeVerdict = Reason<'nodeUnreachable' | 'tooFewReports' | 'staleReports' | 'tooManyNodes'>
 
 const MIN_REPORTS = 2
 /** At most one of this many nodes is treated as dead. More at once is probably a fault of the network. */

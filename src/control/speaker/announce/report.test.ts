@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import type { ReasonCode } from '../../../core/reason.ts'
 import { aService } from '../../../testing/cluster-state.ts'
 import { FakeRecorder } from '../../../testing/fake-kube.ts'
 import { FakeLog } from '../../../testing/fake-log.ts'
@@ -11,7 +12,7 @@ function bench() {
   return { log, recorder, report: new Report({ node: 'n', log, recorder, metrics: new FakeMetrics() }) }
 }
 
-const REFUSALS: [code: string, message: string, level: string, fields: object][] = [
+const REFUSALS: [code: ReasonCode, message: string, level: string, fields: object][] = [
   ['notOwner', 'no BGPAdvertisement …', 'debug', { reason: 'pool not matching my node' }],
   ['noMatchingAdvertisement', '…', 'debug', { reason: 'no advertisement matching service' }],
   [
@@ -41,7 +42,7 @@ for (const [code, message, level, fields] of REFUSALS)
 
 test('a warning about an announcement is an event of its own', () => {
   const { recorder, report } = bench()
-  const warnings = [{ code: 'noMatchingPeer', message: 'not advertised' }]
+  const warnings = [{ code: 'noMatchingPeer' as const, message: 'not advertised' }]
   report.announced(aService(), 'bgp', { kind: 'start', announcement: { pool: 'p', addresses: [], warnings } })
   assert.deepEqual(recorder.events, [
     'Normal nodeAssigned announcing from node "n" with protocol "bgp"',

@@ -3,7 +3,7 @@
 import { services } from '../../../api/kubernetes/index.ts'
 import { type Announcement, liveAddresses, type NotAnnounced, type Step } from '../../../core/announcement/index.ts'
 import { formatAddress } from '../../../core/ip/index.ts'
-import type { Reason } from '../../../core/reason.ts'
+import type { Reason, ReasonCode } from '../../../core/reason.ts'
 import type { Service } from '../../../core/service.ts'
 import {
   type EventRecorder,
@@ -130,7 +130,7 @@ export class Report {
     })
     if (code === 'conflictingAdvertisements') log.error({ ...line(), event: code, error: reasons()[0].message })
     // The health check logs its result once, not for each Service.
-    else if (code.startsWith('node') && code !== 'nodeNotForwarding') log.warn(line())
+    else if (code === 'nodeNetworkUnavailable' || code === 'nodeLabeledExcludeBalancers') log.warn(line())
     else log.debug(line)
   }
 
@@ -172,7 +172,7 @@ export class Report {
 }
 
 /** Upstream's words, where they differ from ours: people search logs for them. */
-const BGP_WORDS: Readonly<Record<string, string>> = {
+const BGP_WORDS: Partial<Record<ReasonCode, string>> = {
   notOwner: 'pool not matching my node',
   noMatchingAdvertisement: 'no advertisement matching service',
 }

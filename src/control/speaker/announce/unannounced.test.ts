@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import type { Announcement, NotAnnounced } from '../../../core/announcement/index.ts'
 import { parseAddress } from '../../../core/ip/index.ts'
+import type { ReasonCode } from '../../../core/reason.ts'
 import { FakeMetrics } from '../../../testing/fake-metrics.ts'
 import { LeaderChanges } from './leader-changes.ts'
 import { Unannounced } from './unannounced.ts'
@@ -18,12 +19,12 @@ function open() {
     )
   return { metrics, unannounced, series }
 }
-const no = (cause: string, ...more: string[]): NotAnnounced => ({
+const no = (cause: ReasonCode, ...more: string[]): NotAnnounced => ({
   code: 'notOwner',
   cause: () => cause,
   reasons: () => [
     { code: 'notOwner', message: '' },
-    ...more.map(name => ({ code: 'announceSkipped', message: '', object: { kind: 'Node', name } })),
+    ...more.map(name => ({ code: 'announceSkipped' as const, message: '', object: { kind: 'Node', name } })),
   ],
 })
 const as = (...ips: string[]): Announcement => ({

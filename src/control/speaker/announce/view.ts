@@ -48,7 +48,7 @@ export function verdictOf(
   }
   const failures = announcements.failuresBy('layer2', service.key)
   if (typeof state === 'string') {
-    const no = { node, announces: false, reasons: [{ code: 'speakerWaits', message: state }] }
+    const no = { node, announces: false, reasons: [{ code: 'speakerWaits' as const, message: state }] }
     return {
       layer2: { ...no, interfaces: [], score: 0 },
       bgp: { ...no, warnings: [], prefixes: [], peers: [] },
@@ -67,6 +67,6 @@ function withFailures(elected: NodeExplanation, failures: readonly Reason[]): No
 }
 
 function noBgp(node: string): BgpNodeExplanation {
-  const reasons = [{ code: 'notOwner', message: 'neither peers nor advertisements of BGP are configured' }]
+  const reasons: Reason[] = [{ code: 'notOwner', message: 'neither peers nor advertisements of BGP are configured' }]
   return { node, announces: false, reasons, warnings: [], prefixes: [], peers: [] }
 }

@@ -55,7 +55,7 @@ export class ForwardingReport {
     this.#tell(reason === undefined ? 'Normal' : 'Warning', reason ?? healthy)
   }
 
-  #tell(type: 'Normal' | 'Warning', { code, message }: Reason): void {
+  #tell(type: 'Normal' | 'Warning', { code, message }: Reason<string>): void {
     const { node, recorder, log } = this.#options
     log[type === 'Warning' ? 'warn' : 'info']({ event: code, msg: message })
     // `kubectl describe node` looks for events with the name in place of the UID, as the kubelet writes them.

@@ -1,13 +1,13 @@
 /** Keeps the return path of a node in step with Services, BGP peers and the routers that send requests. */
 import { type BGPPeerResource, type NodeResource, parseService, type ServiceResource } from '../../../api/index.ts'
 import { type Address, parseAddress } from '../../../core/ip/index.ts'
-import type { Reason } from '../../../core/reason.ts'
 import {
   findClashes,
   GATEWAYS_ANNOTATION,
   type NextHop,
   planReturnPaths,
   type Reservation,
+  type ReturnPathProblem,
   slotCount,
 } from '../../../core/return-path/index.ts'
 import { handlesClass } from '../../../core/service.ts'
@@ -53,7 +53,7 @@ export class ReturnPathController implements Task {
   readonly #addresses = new Map<string, readonly Address[]>()
   #hasNewAddresses = false
   #nextHops: readonly NextHop[] = []
-  #clashes: readonly Reason[] = []
+  #clashes: readonly ReturnPathProblem[] = []
   #resyncAt = -Infinity
   #clashCheckAt = Infinity
   #readiness: true | string = 'the rules are not installed yet'
@@ -130,7 +130,9 @@ export class ReturnPathController implements Task {
       previous: this.#nextHops,
       rpFilter: name => rpFilterOf(name, network),
     })
-    const refusals = kernel.install(plan, this.#takeAddresses()).map(message => ({ code: 'kernelError', message }))
+    const refusals = kernel
+      .install(plan, this.#takeAddresses())
+      .map(message => ({ code: 'kernelError' as const, message }))
     this.#nextHops = plan.nextHops
     this.#resyncAt = now + RESYNC_MS
     this.#readiness = true

@@ -2,8 +2,7 @@
 import { nodes } from '../../../api/index.ts'
 import { formatAddress } from '../../../core/ip/index.ts'
 import { LastingProblems } from '../../../core/lasting-problems.ts'
-import type { Reason } from '../../../core/reason.ts'
-import type { NextHop } from '../../../core/return-path/index.ts'
+import type { NextHop, ReturnPathProblem } from '../../../core/return-path/index.ts'
 import {
   type EventRecorder,
   eventTarget,
@@ -43,7 +42,7 @@ export class ReturnPathReport {
     metrics.gauge(RETURN_PATH_METRICS.nextHops).set(hops.length)
   }
 
-  problems(problems: readonly Reason[]): void {
+  problems(problems: readonly ReturnPathProblem[]): void {
     const { log, metrics, recorder, node } = this.#options
     // `kubectl describe node` looks for events whose uid is the node's name, as the kubelet writes them.
     const target = eventTarget(nodes, { name: node, uid: node })
