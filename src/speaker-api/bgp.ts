@@ -5,6 +5,15 @@ import type { Family } from '../core/ip/index.ts'
 import type { LivenessState } from '../ports/index.ts'
 import { count, fields, flag, renamed, type TypeOf, text, texts, word } from './fields.ts'
 
+/**
+ * Why a session is not established, where one of these is known. Speakers of earlier releases send none.
+ *
+ * - `notStarted`: the node cannot use the BGPPeer, or its interface, and does not connect.
+ * - `configurationRefused`: by FRR, or by frr-k8s.
+ * - `badPeerAs`: one side expects another AS number (RFC 4271 section 6.2).
+ */
+export type SessionCause = 'notStarted' | 'configurationRefused' | 'connectionRefused' | 'badPeerAs'
+
 const remoteAs = z.union([count, word<'internal' | 'external'>()])
 
 const neighborConfig = fields({
@@ -115,6 +124,7 @@ const neighbor = fields({
   establishedCount: count,
   /** Why there is no session. */
   missing: z.optional(text),
+  cause: z.optional(word<SessionCause>()),
   lastClose: z.optional(fields({ reason: text, agoMs: count })),
   /** Messages by their kind. Empty if not known, as `received`. */
   sent: z.record(text, count),

@@ -2,7 +2,7 @@
 import * as z from 'zod/mini'
 import type { Forwarding } from '../core/announcement/index.ts'
 import type { Reason } from '../core/reason.ts'
-import { bgpSessions } from './bgp.ts'
+import { bgpSessions, type SessionCause } from './bgp.ts'
 import { count, fields, flag, type TypeOf, text, texts, word } from './fields.ts'
 
 const reason = fields({
@@ -68,6 +68,7 @@ const sessionView = fields({
   state: text,
   /** Why it is not established. */
   why: z.optional(text),
+  cause: z.optional(word<SessionCause>()),
   /** The Service's prefixes that the peer does not get, and why. */
   notSent: texts,
   /** The state of BFD, if the peer has a BFD profile. */

@@ -75,7 +75,8 @@ export class FakeStreams {
       const accepted = new Half(this, this.#clock, remote, dialled.local)
       accepted.join(dialled)
       const listener = accepting?.(accepted)
-      if (listener === undefined) return dialled.lose(accepting ? 'connection reset by peer' : 'connection refused')
+      if (accepting === undefined) return dialled.lose('connection refused', 'ECONNREFUSED')
+      if (listener === undefined) return dialled.lose('connection reset by peer')
       accepted.events = listener
       dialled.join(accepted)
       for (const half of [dialled, accepted]) if (!half.over) this.#open.add(half)
@@ -161,13 +162,13 @@ class Half implements Stream {
     return undefined
   }
 
-  lose(message: string): void {
+  lose(message: string, code?: string): void {
     if (this.over) return
     this.over = true
     this.#network.forget(this)
     const events = this.events
     this.events = undefined
-    if (message !== 'destroyed') events?.closed(message)
+    if (message !== 'destroyed') events?.closed(message, code)
   }
 
   #move(): void {

@@ -20,6 +20,7 @@ export interface StreamHosts {
 class RecordedEvents implements StreamEvents {
   readonly events: string[] = []
   readonly bytes: number[] = []
+  code: string | undefined
   connected(): void {
     this.events.push('connected')
   }
@@ -29,7 +30,8 @@ class RecordedEvents implements StreamEvents {
   drained(): void {
     this.events.push('drained')
   }
-  closed(message: string): void {
+  closed(message: string, code?: string): void {
+    this.code = code
     assert.ok(message.length > 0, 'the reason is missing')
     this.events.push('closed')
   }
@@ -121,7 +123,7 @@ export function streamContract(name: string, open: () => Promise<StreamHosts>): 
     left.connect({ address: at, port: closedPort }, recorded)
     assert.deepEqual(recorded.events, [])
     await until(() => recorded.events.length > 0)
-    assert.deepEqual(recorded.events, ['closed'])
+    assert.deepEqual([recorded.events, recorded.code], [['closed'], 'ECONNREFUSED'])
   })
 
   test(`${name}: the listener can refuse a connection`, async () => {

@@ -13,10 +13,10 @@ export function streamOf(
   adjust?: Stream['adjust'],
 ): Stream {
   let over = false
-  let message = 'connection closed by peer'
+  let failure: NodeJS.ErrnoException | undefined
   socket.setNoDelay(true)
   socket.on('error', error => {
-    message = error.message
+    failure = error
   })
   socket.on('end', () => socket.end())
   socket.on('data', data => {
@@ -26,7 +26,7 @@ export function streamOf(
     if (!over) events.drained()
   })
   socket.once('close', () => {
-    if (!over) events.closed(message)
+    if (!over) events.closed(failure?.message ?? 'connection closed by peer', failure?.code)
     over = true
   })
   return {
@@ -67,7 +67,7 @@ export function acceptOn(
       connected: () => {},
       data: bytes => events?.data(bytes),
       drained: () => events?.drained(),
-      closed: message => events?.closed(message),
+      closed: (message, code) => events?.closed(message, code),
     }
     const stream = streamOf(socket, remote, relay, adjusting?.(socket, remote))
     events = accept(stream)

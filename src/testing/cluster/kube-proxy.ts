@@ -43,7 +43,7 @@ export class KubeProxy {
 
   /** The answer of /healthz, which has status 200 before the first sync too. */
   answer(): HealthAnswer {
-    if (!this.#listens) return { error: 'connection refused' }
+    if (!this.#listens) return { error: 'connection refused', code: 'ECONNREFUSED' }
     const lastUpdated = this.isHealthy ? '2026-01-01T00:00:00Z' : GO_ZERO_TIME
     return { status: 200, body: JSON.stringify({ lastUpdated, nodeEligible: true }) }
   }

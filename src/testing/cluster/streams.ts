@@ -71,11 +71,11 @@ export class Streams {
     const dialled = new End(this, process, local, { address: target.address, port: target.port })
     dialled.events = events
     this.#ends.add(dialled)
-    const lost = (message: string) => () => dialled.lose(message)
+    const lost = (message: string, code?: string) => () => dialled.lose(message, code)
     const syn = () => {
       const listener = this.#listeners.get(`${to} ${target.port}`)
       if (listener === undefined || !listener.process.alive)
-        return this.transfer(to, from, lost('connection refused'), () => {})
+        return this.transfer(to, from, lost('connection refused', 'ECONNREFUSED'), () => {})
       const accepted = new End(this, listener.process, dialled.remote, local)
       this.#ends.add(accepted)
       accepted.peer = dialled
@@ -151,11 +151,11 @@ class End implements Stream {
     this.#tellPeer('connection reset by peer')
   }
 
-  lose(message: string): void {
+  lose(message: string, code?: string): void {
     if (this.#over) return
     const events = this.events
     this.#close()
-    this.process.arrive(() => events?.closed(message))
+    this.process.arrive(() => events?.closed(message, code))
   }
 
   #close(): void {

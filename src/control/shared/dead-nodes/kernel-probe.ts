@@ -33,8 +33,8 @@ export function kernelAnswers(addresses: readonly Address[], streams: StreamPort
       connected: () => end(true),
       data: () => {},
       drained: () => {},
-      closed: (message: string) => {
-        if (/refused/i.test(message)) end(true)
+      closed: (_message: string, code?: string) => {
+        if (code === 'ECONNREFUSED') end(true)
       },
     }
 

@@ -41,7 +41,7 @@ class Setup {
       this.open++
       const timer = this.clock.after(1, () => {
         if (answer === 'accepted') events.connected()
-        else if (answer !== undefined) events.closed(`connect ${answer} ${target}`)
+        else if (answer !== undefined) events.closed(`connect ${answer} ${target}`, answer)
       })
       const destroy = () => {
         this.open--

@@ -148,9 +148,11 @@ export class NativeSessions implements BgpBackend {
   /** Why the peer does not get some of the prefixes. Looks only at these, because there may be thousands of routes. */
   view(peer: string, prefixes: readonly string[]): SessionView {
     const session = this.#sessions.get(peer)
-    if (session === undefined) return { peer, state: 'idle', why: this.#missing.get(peer)?.why, notSent: [] }
+    if (session === undefined)
+      return { peer, state: 'idle', why: this.#missing.get(peer)?.why, cause: 'notStarted', notSent: [] }
     const { state } = session.status
-    if (state !== 'established') return { peer, state, why: session.lostFor ?? session.closedFor, notSent: [] }
+    if (state !== 'established')
+      return { peer, state, why: session.lostFor ?? session.closedFor, cause: session.cause, notSent: [] }
     const notSent = prefixes.flatMap(text => {
       const why = session.reasonNotSent(parsePrefix(text)!)
       return why === undefined ? [] : [`${text}: ${why}`]

@@ -9,6 +9,7 @@ import {
   type SessionStatus,
   type StopReason,
 } from '../../../protocols/bgp/index.ts'
+import type { SessionCause } from '../../../speaker-api/index.ts'
 import type { WatchedPeer } from './bfd-state.ts'
 import { isSame, restartReasons, type SessionNeeds } from './changes.ts'
 import { interfaceOf, isOnLink, localAddresses } from './own-addresses.ts'
@@ -67,6 +68,11 @@ export class PeerSession {
   /** Why the last attempt or session ended, as text. */
   get closedFor(): string | undefined {
     return this.#report.closedFor
+  }
+
+  /** Why the session is not established, if that is known. */
+  get cause(): SessionCause | undefined {
+    return this.#lost === undefined ? this.#report.cause : 'notStarted'
   }
 
   start(routes: readonly Route[]): void {

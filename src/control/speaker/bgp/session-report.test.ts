@@ -12,4 +12,29 @@ test('the reason keeps a refused OPEN while the router accepts no connections af
   router.accept = () => undefined
   setup.until(() => session.status.lastClose?.reason.kind === 'transport')
   assert.match(session.closedFor!, /^connection .*; before that: sent BGP notification .*64999/)
+  assert.deepEqual(causes(setup), ['badPeerAs', 'badPeerAs'])
 })
+
+test('a router that expects another AS number of us is the same cause', async () => {
+  const setup = new BgpSetup()
+  await setup.router('192.0.2.1', { remoteAs: 64999 })
+  setup.setPeers(aBgpPeer())
+  setup.until(() => setup.native.sessions.get('tor-a')!.status.lastClose?.reason.kind === 'notification received')
+  assert.deepEqual(causes(setup), ['badPeerAs', 'badPeerAs'])
+})
+
+test('a refused connection is the cause until the session is established', async () => {
+  const setup = new BgpSetup()
+  setup.setPeers(aBgpPeer())
+  const session = setup.native.sessions.get('tor-a')!
+  setup.until(() => session.closedFor !== undefined)
+  assert.deepEqual(causes(setup), ['connectionRefused', 'connectionRefused'])
+  await setup.router('192.0.2.1')
+  setup.until(() => session.status.state === 'established')
+  assert.deepEqual(causes(setup), [undefined, undefined])
+})
+
+/** As `diagnose service` and `diagnose peer` get it. */
+function causes({ native }: BgpSetup) {
+  return [native.view('tor-a', []).cause, native.state()[0]!.cause]
+}

@@ -8,6 +8,7 @@ import {
   type Notification,
   type SessionStatus,
 } from '../../../protocols/bgp/index.ts'
+import type { SessionCause } from '../../../speaker-api/index.ts'
 import { SessionMetrics } from './metrics.ts'
 import type { PeerContext } from './peer-context.ts'
 import { type AddressedPeer, peerText, targetOf } from './settings.ts'
@@ -31,6 +32,7 @@ export class SessionReport {
   #closedFor: string | undefined
   /** The last NOTIFICATION since the session was established. Routers close new connections for a while after one. */
   #notification: string | undefined
+  #cause: SessionCause | undefined
 
   constructor(peer: AddressedPeer, context: PeerContext) {
     this.#context = context
@@ -43,6 +45,10 @@ export class SessionReport {
   /** Why the last attempt or session ended, as text. */
   get closedFor(): string | undefined {
     return this.#closedFor
+  }
+
+  get cause(): SessionCause | undefined {
+    return this.#cause
   }
 
   /** The BGPPeer has changed and the session continues. */
@@ -70,6 +76,7 @@ export class SessionReport {
   established({ holdMs, families, peerAsn, longLived, wire }: Agreed, status: SessionStatus): void {
     const { local } = status
     this.#notification = undefined
+    this.#cause = undefined
     this.#log.info({
       event: 'sessionUp',
       msg: 'BGP session established',
@@ -89,6 +96,7 @@ export class SessionReport {
     this.#metrics.show(status)
     const why = this.#describe(reason)
     this.#closedFor = why
+    this.#cause = causeOf(reason, this.#cause)
     if (reason.kind === 'error' || reason.kind === 'notification received') this.#notification = why
     if (reason.kind === 'notification received')
       this.#log.error({ event: 'peerNotification', error: why, msg: 'peer sent notification, closing session' })
@@ -152,4 +160,13 @@ export class SessionReport {
     const target = { apiVersion: 'metallb.io/v1beta2', kind: 'BGPPeer', namespace, name: this.#peer.name }
     recorder.event(target, type, reason, message)
   }
+}
+
+/** A wrong AS number stays the cause while the router closes or refuses the connections after it. */
+function causeOf(reason: CloseReason, before: SessionCause | undefined): SessionCause | undefined {
+  if (reason.kind === 'error') return reason.error.code === 'BAD_PEER_AS' ? 'badPeerAs' : undefined
+  if (reason.kind === 'notification received')
+    return reason.notification.code === 2 && reason.notification.subcode === 2 ? 'badPeerAs' : undefined
+  if (before === 'badPeerAs') return before
+  return reason.kind === 'transport' && reason.code === 'ECONNREFUSED' ? 'connectionRefused' : undefined
 }

@@ -8,9 +8,9 @@ const GUESS =
   'maybe because the passwords differ, the router does not know this node, or the port is closed or filtered'
 const SIGNED = { md5Password: 'x' }
 const AO = { aoKeys: [{ sendId: 1, receiveId: 1, algorithm: 'hmac-sha-1-96', secret: 'x' }] } as const
-const SILENT: CloseReason = { kind: 'transport', message: 'the peer did not answer in time' }
-const TIMEOUT: CloseReason = { kind: 'transport', message: 'connect ETIMEDOUT 192.0.2.1:179' }
-const RESET: CloseReason = { kind: 'transport', message: 'read ECONNRESET' }
+const SILENT: CloseReason = { kind: 'transport', message: 'the peer did not answer in time', code: 'ETIMEDOUT' }
+const TIMEOUT: CloseReason = { kind: 'transport', message: 'connect ETIMEDOUT 192.0.2.1:179', code: 'ETIMEDOUT' }
+const RESET: CloseReason = { kind: 'transport', message: 'read ECONNRESET', code: 'ECONNRESET' }
 const EXPIRED: CloseReason = { kind: 'error', error: new BgpError('HOLD_TIMER_EXPIRED', 'nothing heard') }
 const ASN: CloseReason = { kind: 'error', error: new BgpError('BAD_PEER_AS', 'another') }
 

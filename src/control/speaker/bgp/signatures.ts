@@ -65,6 +65,6 @@ export function signatureNote(reason: CloseReason, target: Signed, watch: Signat
   const silent =
     reason.kind === 'transport' || (reason.kind === 'error' && reason.error.code.endsWith('HOLD_TIMER_EXPIRED'))
   if (!silent) return undefined
-  const unanswered = reason.kind === 'transport' && /did not answer|ETIMEDOUT/.test(reason.message)
+  const unanswered = reason.kind === 'transport' && reason.code === 'ETIMEDOUT'
   return rejected ?? (unanswered && isSigned(target) ? UNANSWERED : undefined)
 }

@@ -4,7 +4,7 @@ import { formatCommunity, type Peer } from '../../../core/config/index.ts'
 import { formatAddress, formatPrefix, type Prefix } from '../../../core/ip/index.ts'
 import type { LivenessStatus } from '../../../ports/index.ts'
 import { describeClose, type Route } from '../../../protocols/bgp/index.ts'
-import type { NeighborState, RouteState } from '../../../speaker-api/index.ts'
+import type { NeighborState, RouteState, SessionCause } from '../../../speaker-api/index.ts'
 import { bfdState } from './bfd-state.ts'
 import { neighborConfig } from './neighbor-config.ts'
 import type { PeerSession } from './peer-session.ts'
@@ -40,6 +40,7 @@ export function neighborState(
     }),
     establishedCount: status.establishedCount,
     ...(session.lostFor !== undefined && { missing: session.lostFor }),
+    ...(session.cause && { cause: session.cause }),
     ...(lastClose && {
       lastClose: { reason: session.closedFor ?? describeClose(lastClose.reason), agoMs: nowMs - lastClose.atMs },
     }),
@@ -57,7 +58,7 @@ export function neighborState(
 }
 
 /** A peer without a session. */
-export function missingState(peer: Peer, why?: string): NeighborState {
+export function missingState(peer: Peer, why?: string, cause: SessionCause = 'notStarted'): NeighborState {
   const counts = { open: 0, update: 0, notification: 0, keepalive: 0, 'route refresh': 0 }
   return {
     name: peer.name,
@@ -68,7 +69,7 @@ export function missingState(peer: Peer, why?: string): NeighborState {
     remoteAs: peer.remoteAs,
     state: 'idle',
     establishedCount: 0,
-    ...(why !== undefined && { missing: why }),
+    ...(why !== undefined && { missing: why, cause }),
     sent: counts,
     received: counts,
     prefixesWanted: 0,

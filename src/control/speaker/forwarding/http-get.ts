@@ -1,7 +1,9 @@
 /** A GET request to kube-proxy. Node's HTTP client would cost an idle speaker more CPU time and memory. */
 import type { Clock, StreamPort, StreamTarget } from '../../../ports/index.ts'
 
-export type HttpResult = { readonly status: number; readonly body: string } | { readonly error: string }
+export type HttpResult =
+  | { readonly status: number; readonly body: string }
+  | { readonly error: string; readonly code?: string }
 
 export type HttpGet = (target: StreamTarget, path: string) => Promise<HttpResult>
 
@@ -16,10 +18,10 @@ export function httpGet(streams: StreamPort, clock: Clock): HttpGet {
   return (target, path) =>
     new Promise(resolve => {
       let text = ''
-      const end = (error: string) => {
+      const end = (error: string, code?: string) => {
         timer.cancel()
         stream.destroy()
-        resolve(responseIn(text) ?? { error })
+        resolve(responseIn(text) ?? { error, ...(code && { code }) })
       }
       const timer = clock.after(TIMEOUT_MS, () => end(`no answer within ${TIMEOUT_MS / 1000} s`))
       const stream = streams.connect(target, {
@@ -30,7 +32,7 @@ export function httpGet(streams: StreamPort, clock: Clock): HttpGet {
           if (text.length >= MAX_BYTES) end('the answer is too long')
         },
         drained: () => {},
-        closed: message => end(text === '' ? message : 'the answer is not HTTP'),
+        closed: (message, code) => end(text === '' ? message : 'the answer is not HTTP', code),
       })
     })
 }

@@ -40,7 +40,7 @@ const METRICS: Case[] = [
   ['the family in use is synced', metrics('{ip_family="IPv4"} 1.7e+09'), NONE],
   ['an older release before its sync', metrics(' 0'), /not written its rules/],
   ['an older release after its sync', metrics(' 1.7e+09'), NONE],
-  ['nothing listens', { error: 'connect ECONNREFUSED' }, NONE],
+  ['nothing listens', { error: 'connect ECONNREFUSED', code: 'ECONNREFUSED' }, NONE],
   ['another program listens', { status: 404, body: 'not found' }, NONE],
   ['kube-proxy is too busy', { error: 'no answer within 2 s' }, /metrics port does not answer/],
 ]

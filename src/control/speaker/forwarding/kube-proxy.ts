@@ -29,7 +29,7 @@ export async function firstSyncProblem(
 ): Promise<string | undefined> {
   const result = await get({ address, port: METRICS_PORT }, '/metrics')
   if ('error' in result)
-    return /refused/i.test(result.error) ? undefined : `kube-proxy's metrics port does not answer: ${result.error}`
+    return result.code === 'ECONNREFUSED' ? undefined : `kube-proxy's metrics port does not answer: ${result.error}`
   if (!result.body.includes('kubeproxy_')) return undefined
   const synced = [...result.body.matchAll(LAST_SYNC)].map(([, family = 'any']) => family.toLowerCase())
   // A family without Services is synced at once, long before the other.

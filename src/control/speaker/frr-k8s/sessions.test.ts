@@ -350,6 +350,35 @@ test('while frr-k8s refuses the configuration, the status of a Service lists the
   assert.deepEqual(refusals.slice(1), [undefined])
 })
 
+for (const [problem, named] of [
+  ['multiple asns specified for 192.0.2.10', ['ten']],
+  ['neighbor 65000@192.0.2.1:179.', ['one']],
+  ['invalid neighbor fd00::1:5: no such profile', ['longer']],
+  ['invalid neighbor fd00::1: no such profile', ['short']],
+  ['line 7: neighbor eth1.100 interface', ['vlan']],
+] as const)
+  test(`the event is on the BGPPeer that frr-k8s names, and on no other: ${problem}`, async () => {
+    const setup = new Setup()
+    const at = (name: string, address: string) => aBgpPeer({ name, endpoint: { address: parseAddress(address)! } })
+    const on = (name: string, link: string) => ({ ...aBgpPeer({ name }), endpoint: { interface: link } })
+    await setup.begin(
+      at('one', '192.0.2.1'),
+      at('ten', '192.0.2.10'),
+      at('short', 'fd00::1'),
+      at('longer', 'fd00::1:5'),
+      on('link', 'eth1'),
+      on('vlan', 'eth1.100'),
+    )
+    const targets: string[] = []
+    setup.recorder.event = ({ kind, name }) => void (kind === 'BGPPeer' && targets.push(name))
+    await setup.reportNode({ lastConversionResult: `failed: ${problem}` })
+    assert.deepEqual(targets, named)
+    assert.deepEqual(
+      [setup.bgp.view('one', []).cause, setup.bgp.state()[0]!.cause],
+      ['configurationRefused', 'configurationRefused'],
+    )
+  })
+
 test('if the API server refuses a configuration, the last one stays and the reason is shown', async () => {
   const setup = new Setup()
   await setup.begin(aBgpPeer())

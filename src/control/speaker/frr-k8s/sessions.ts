@@ -15,7 +15,7 @@ import {
   type Logger,
   type Task,
 } from '../../../ports/index.ts'
-import type { NeighborState, SessionView } from '../../../speaker-api/index.ts'
+import type { NeighborState, SessionView, SessionCause } from '../../../speaker-api/index.ts'
 import {
   type BgpBackend,
   familiesOf,
@@ -167,7 +167,7 @@ export class FrrK8sSessions implements BgpBackend, Task {
 
   state(): NeighborState[] {
     const states = this.#peers.peers.map((peer): NeighborState => {
-      const { state, bfd, why } = this.#sessionWith(peer)
+      const { state, bfd, why, cause } = this.#sessionWith(peer)
       const routes = [...this.#options.routes.routesFor(peer.name)].map(({ prefix, attributes }) => {
         const { communities, localPref } = attributes // the others have no field in an FRRConfiguration
         const written = { prefix, attributes: { communities, ...(localPref && { localPref }) } }
@@ -176,6 +176,7 @@ export class FrrK8sSessions implements BgpBackend, Task {
       const profile = this.#peers.bfdProfiles.find(({ name }) => name === peer.bfdProfile)
       return {
         ...missingState(peer, why),
+        cause,
         ...{ state, by: 'frr-k8s', sent: {}, received: {}, routes },
         ...(bfd && profile && { bfd: { profile, state: bfd } }),
         prefixesWanted: routes.length,
@@ -188,23 +189,29 @@ export class FrrK8sSessions implements BgpBackend, Task {
   view(name: string, prefixes: readonly string[]): SessionView {
     const peer = this.#peers.peers.find(one => one.name === name)
     if (peer === undefined) return { peer: name, state: 'idle', notSent: [] }
-    const { state, bfd, why = state === 'established' ? undefined : REPORTED } = this.#sessionWith(peer)
+    const { state, bfd, cause, why = state === 'established' ? undefined : REPORTED } = this.#sessionWith(peer)
     const notSent = prefixes.flatMap(text => {
       const reason = this.#whyNot(peer, parsePrefix(text)!)
       return reason === undefined ? [] : [`${text}: ${reason}`]
     })
-    return { peer: name, state, ...(why !== undefined && { why }), notSent, ...(peer.bfdProfile && bfd && { bfd }) }
+    return {
+      peer: name,
+      state,
+      ...(why !== undefined && { why, cause }),
+      notSent,
+      ...(peer.bfdProfile && bfd && { bfd }),
+    }
   }
 
-  #sessionWith(peer: Peer): { state: string; bfd?: 'up' | 'down'; why?: string } {
+  #sessionWith(peer: Peer): { state: string; bfd?: 'up' | 'down'; why?: string; cause?: SessionCause } {
     const missing = this.#missing.get(peer.name)
-    if (missing !== undefined) return { state: 'idle', why: missing }
+    if (missing !== undefined) return { state: 'idle', why: missing, cause: 'notStarted' }
     const { reports } = this.#options
     const session = reports.sessionWith(peer)
     if (session?.state === 'established') return session
-    if (session !== undefined) return { ...session, ...(this.#problem && { why: this.#problem }) }
+    if (this.#problem) return { state: 'unknown', ...session, why: this.#problem, cause: 'configurationRefused' }
     const unread = 'the speaker cannot read the BGPSessionStates of frr-k8s'
-    return { state: 'unknown', why: this.#problem ?? (reports.known ? 'frr-k8s has not reported the session' : unread) }
+    return session ?? { state: 'unknown', why: reports.known ? 'frr-k8s has not reported the session' : unread }
   }
 
   /** Why the prefix is not advertised to the peer. Until frr-k8s reports, what is written counts as advertised. */
@@ -256,7 +263,7 @@ export class FrrK8sSessions implements BgpBackend, Task {
     })
     const apiVersion = apiVersionOf(frrConfigurations)
     const targets: EventTarget[] = [{ apiVersion, kind: 'FRRConfiguration', namespace, name: configurationName(node) }]
-    const named = this.#peers.peers.filter(({ endpoint }) => problem.includes(peerText(endpoint)))
+    const named = this.#peers.peers.filter(peer => isNamedIn(problem, peer))
     for (const target of [...targets, ...named.map(peer => this.#target(peer))])
       recorder.event(target, 'Warning', 'frrConfigurationRefused', `Node "${node}": ${problem}`)
   }
@@ -294,4 +301,13 @@ function problemOf(peer: Peer): string | undefined {
   if (peer.aoKeys) return 'frr-k8s mode has no TCP-AO'
   if (peer.ttlSecurityHops) return 'frr-k8s mode has no TTL security'
   return passwordProblem(peer)
+}
+
+/** Each finds whole names, so that 10.0.0.1 is not found in 10.0.0.10, nor eth1 in eth1.100. */
+const NAMES = { ipv4: /\d+(\.\d+){3}/g, ipv6: /\b[\da-f]+(::?[\da-f]+)+/g, interface: /\w+([.-]\w+)*/g }
+
+/** frr-k8s reports a problem only as text. */
+function isNamedIn(problem: string, { endpoint }: Peer): boolean {
+  const names = problem.match(NAMES['address' in endpoint ? endpoint.address.family : 'interface'])
+  return names?.includes(peerText(endpoint)) === true
 }

@@ -42,6 +42,11 @@ class Setup {
     await this.bgp.commit()
     await this.clock.advanceAsync(100, 5)
   }
+
+  /** As `diagnose service` and `diagnose peer` get it. */
+  causes(peer: string) {
+    return [this.bgp.view(peer, []).cause, this.bgp.state().find(({ name }) => name === peer)?.cause]
+  }
 }
 
 const neighbors = (state: string) =>
@@ -98,6 +103,7 @@ test('a peer that FRR does not support does not affect the others', async () => 
   assert.ok(!setup.frr.config.includes('vrf red'))
   assert.match(setup.bgp.view('tor-b', []).why ?? '', /BGPPeer tor-a already has this neighbor/)
   assert.match(setup.bgp.view('other', []).why ?? '', /line break/)
+  assert.deepEqual(setup.causes('other'), ['notStarted', 'notStarted'])
   assert.equal(setup.log.lines.filter(({ level }) => level === 'error').length, 2)
   assert.deepEqual(
     setup.bgp.state().map(({ name, missing }) => [name, missing !== undefined]),
@@ -120,4 +126,5 @@ for (const [refuses, extras, peer, on] of [
     await setup.follow(extras, aBgpPeer(peer))
     assert.deepEqual(setup.events, [`${on} frrConfigurationRefused`])
     assert.match(setup.bgp.view('tor-a', []).why ?? '', refuses)
+    assert.deepEqual(setup.causes('tor-a'), ['configurationRefused', 'configurationRefused'])
   })

@@ -7,7 +7,7 @@ import type { NeighborState, SessionView } from '../../../speaker-api/index.ts'
 import type { BgpBackend, Peers, Routes, SeenSession } from '../bgp/index.ts'
 import { type FrrSettings, frrConfig } from './config.ts'
 import { familiesOf, neighborId, neighborName, neighborProblem } from './neighbor.ts'
-import { neighborOf, neighborState, seenSession, sessionState, whyNotSent } from './neighbor-state.ts'
+import { causeOf, neighborOf, neighborState, seenSession, sessionState, whyNotSent } from './neighbor-state.ts'
 import { SequenceNumbers } from './sequence.ts'
 import { type FrrSessions, NO_SESSIONS, readSessions } from './vtysh.ts'
 import { FrrWriter } from './writer.ts'
@@ -109,18 +109,20 @@ export class FrrBackend implements BgpBackend {
   state(): NeighborState[] {
     const states = [...this.#everyPeer()].map(([peer, why]) => {
       const routes = [...this.#routes.routesFor(peer.name)]
-      return neighborState(peer, why === undefined ? this.#sessions : NO_SESSIONS, routes, why ?? this.#writer.refusal)
+      return neighborState(peer, why === undefined ? this.#sessions : NO_SESSIONS, routes, why, this.#writer.refusal)
     })
     return states.sort((a, b) => (a.name < b.name ? -1 : 1))
   }
 
   view(name: string, prefixes: readonly string[]): SessionView {
     const peer = this.#peers.get(name)
-    if (peer === undefined) return { peer: name, state: 'idle', why: this.#missing.get(name)?.why, notSent: [] }
+    if (peer === undefined)
+      return { peer: name, state: 'idle', why: this.#missing.get(name)?.why, cause: 'notStarted', notSent: [] }
     const neighbor = neighborOf(this.#sessions, peer)
     const state = sessionState(neighbor)
     const why = this.#writer.refusal ?? neighbor?.lastResetDueTo
-    if (state !== 'established') return { peer: name, state, ...(why && { why }), notSent: [] }
+    const cause = causeOf(neighbor, this.#writer.refusal)
+    if (state !== 'established') return { peer: name, state, ...(why && { why }), ...(cause && { cause }), notSent: [] }
     const notSent = prefixes.flatMap(text => {
       const reason = whyNotSent({ prefix: parsePrefix(text)! }, peer)
       return reason === undefined ? [] : [`${text}: ${reason}`]

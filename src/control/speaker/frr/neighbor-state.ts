@@ -2,7 +2,7 @@
 
 import type { Peer } from '../../../core/config/index.ts'
 import type { MessageCounts, Route } from '../../../protocols/bgp/index.ts'
-import type { NeighborState } from '../../../speaker-api/index.ts'
+import type { NeighborState, SessionCause } from '../../../speaker-api/index.ts'
 import { missingState, OTHER_FAMILY, routeState, type SeenSession } from '../bgp/index.ts'
 import { familiesOf, neighborName } from './neighbor.ts'
 import { type FrrBfdPeer, type FrrNeighbor, type FrrSessions, prefixCount } from './vtysh.ts'
@@ -43,11 +43,12 @@ export function neighborState(
   peer: Peer,
   sessions: FrrSessions,
   routes: readonly Route[],
-  whyNot: string | undefined,
+  unusable: string | undefined,
+  refusal: string | undefined,
 ): NeighborState {
   const neighbor = neighborOf(sessions, peer)
   const state = {
-    ...missingState(peer, whyNot),
+    ...missingState(peer, unusable ?? refusal, unusable === undefined ? 'configurationRefused' : 'notStarted'),
     prefixesWanted: routes.length,
     routes: routes.map(route => routeState(route, whyNotSent(route, peer))),
   }
@@ -57,6 +58,7 @@ export function neighborState(
   return {
     ...state,
     state: sessionState(neighbor),
+    cause: isUp ? undefined : causeOf(neighbor, refusal),
     remoteAs: neighbor.remoteAs || peer.remoteAs,
     establishedCount: neighbor.connectionsEstablished ?? 0,
     ...(isUp && establishedFields(neighbor)),
@@ -66,6 +68,12 @@ export function neighborState(
     prefixesSent: isUp ? prefixCount(neighbor, 'sentPrefixCounter') : 0,
     prefixesReceived: prefixCount(neighbor, 'acceptedPrefixCounter'),
   }
+}
+
+/** Why the session is not established. `refusal`: why FRR refused its configuration. */
+export function causeOf(neighbor: FrrNeighbor | undefined, refusal: string | undefined): SessionCause | undefined {
+  if (refusal !== undefined) return 'configurationRefused'
+  return neighbor?.lastErrorCodeSubcode === '0202' ? 'badPeerAs' : undefined
 }
 
 function establishedFields(neighbor: FrrNeighbor): Partial<NeighborState> {

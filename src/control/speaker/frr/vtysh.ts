@@ -16,6 +16,8 @@ export interface FrrNeighbor {
   readonly connectionsEstablished?: number
   readonly lastResetTimerMsecs?: number
   readonly lastResetDueTo?: string
+  /** Code and subcode of the NOTIFICATION that ended the last session, as `0202`. */
+  readonly lastErrorCodeSubcode?: string
   readonly messageStats?: Readonly<Record<string, number>>
   readonly addressFamilyInfo?: Readonly<
     Record<string, { readonly sentPrefixCounter?: number; readonly acceptedPrefixCounter?: number }>

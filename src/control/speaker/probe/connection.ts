@@ -26,7 +26,7 @@ export function tryConnection(
         },
         data: () => {},
         drained: () => {},
-        closed: message => end(wordsFor(message)),
+        closed: (message, code = '') => end(WORDS[code] ?? message),
       },
     )
     const timer = clock.after(ANSWER_MS, () => {
@@ -36,12 +36,7 @@ export function tryConnection(
   })
 }
 
-/** Node's messages contain a code and repeat the address. This text replaces them. */
-function wordsFor(message: string): string {
-  const [, code = ''] = /\b(E[A-Z]+)\b/.exec(message) ?? []
-  return WORDS[code] ?? message
-}
-
+/** Node's messages contain a code and repeat the address. These words replace them. */
 const WORDS: Readonly<Record<string, string>> = {
   ECONNREFUSED: 'connection refused',
   ECONNRESET: 'connection reset',

@@ -25,7 +25,7 @@ export function withoutConnection(state: Connect | Active, event: Event, setting
     case 'connected': // 16, 17
       return sendOpen(state, settings)
     case 'disconnected': // 18; with DelayOpenTimer not running
-      return listenOrRest(state, settings, { kind: 'transport', message: event.message })
+      return listenOrRest(state, settings, { ...event, kind: 'transport' })
     case 'stop': // 2, 8
       return stopSilently(state)
     case 'liveness lost': // there is no connection yet
@@ -49,7 +49,7 @@ function sendOpen({ failures }: State, settings: Settings): Step {
 
 function redial({ failures }: Connect, settings: Settings): Step {
   const retry = arm('connect retry', dialMs(settings.connectRetryMs))
-  const reason: CloseReason = { kind: 'transport', message: 'the peer did not answer in time' }
+  const reason: CloseReason = { kind: 'transport', message: 'the peer did not answer in time', code: 'ETIMEDOUT' }
   const timedOut = { kind: 'closed', reason, established: false } as const
   return [{ at: 'connect', failures: failures + 1 }, [{ kind: 'drop' }, timedOut, { kind: 'dial' }, retry]]
 }

@@ -32,7 +32,8 @@ export type CloseReason =
   | { readonly kind: 'notification received'; readonly notification: Notification }
   /** An error of the peer or an expired timer. The peer was notified. */
   | { readonly kind: 'error'; readonly error: BgpError }
-  | { readonly kind: 'transport'; readonly message: string }
+  /** `code`: as in `StreamEvents.closed`. */
+  | { readonly kind: 'transport'; readonly message: string; readonly code?: string }
   | { readonly kind: 'collision lost' }
   | { readonly kind: 'liveness lost'; readonly why?: string }
 

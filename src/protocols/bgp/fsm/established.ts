@@ -21,7 +21,7 @@ export function established(state: Established, event: Event, settings: Settings
     case 'reconfigured':
       return readjust(state, settings)
     case 'disconnected': // 18
-      return rest(state, settings, { kind: 'transport', message: event.message })
+      return rest(state, settings, { ...event, kind: 'transport' })
     case 'open': // 19, RFC 6608 section 3
       return refuse(state, settings, new BgpError('UNEXPECTED_MESSAGE_IN_ESTABLISHED', 'a second OPEN'))
     default: // ignores a start, and timers that this state does not have

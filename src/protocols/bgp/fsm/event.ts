@@ -22,7 +22,7 @@ export type Event =
   /** 16, 17: our connection or the peer's is open. */
   | { readonly kind: 'connected' }
   /** 18 */
-  | { readonly kind: 'disconnected'; readonly message: string }
+  | { readonly kind: 'disconnected'; readonly message: string; readonly code?: string }
   /** 19, or 22 if its contents are not acceptable. */
   | { readonly kind: 'open'; readonly open: Open }
   /** 21, 22, 28: an invalid message that ends the session. */

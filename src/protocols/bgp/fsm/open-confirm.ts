@@ -20,7 +20,7 @@ export function openConfirm(state: OpenConfirm, event: Event, settings: Settings
     case 'reconfigured':
       return readjust(state, settings)
     case 'disconnected': // 18
-      return rest(state, settings, { kind: 'transport', message: event.message })
+      return rest(state, settings, { ...event, kind: 'transport' })
     case 'open': // a second OPEN on the same connection
     case 'update':
     case 'route refresh': // 27: RFC 6608 section 3

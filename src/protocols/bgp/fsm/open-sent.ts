@@ -13,7 +13,7 @@ export function openSent(state: OpenSent, event: Event, settings: Settings): Ste
     case 'open': // 19, 22
       return answerOpen(state, event.open, settings)
     case 'disconnected': // 18: "restarts the ConnectRetryTimer, continues to listen ... changes its state to Active"
-      return listenOrRest(state, settings, { kind: 'transport', message: event.message })
+      return listenOrRest(state, settings, { ...event, kind: 'transport' })
     case 'keepalive':
     case 'update':
     case 'route refresh': // 26, 27: RFC 6608 section 3

@@ -181,7 +181,7 @@ export class Machine {
       connected: () => this.dispatch({ kind: 'connected' }),
       data: bytes => events?.data(bytes),
       drained: () => events?.drained(),
-      closed: message => events?.closed(message),
+      closed: (message, code) => events?.closed(message, code),
     }
     const stream = this.#context.dial(forward)
     events = this.#take(stream, 'local')
@@ -198,9 +198,9 @@ export class Machine {
       connected: () => {},
       data: bytes => this.#data(stream, bytes),
       drained: () => this.#drained(),
-      closed: message => {
+      closed: (message, code) => {
         this.#stream = undefined
-        this.dispatch({ kind: 'disconnected', message })
+        this.dispatch({ kind: 'disconnected', message, code })
       },
     }
   }
