@@ -3,8 +3,8 @@ import type { Pool, ServiceAllocation } from '../config/index.ts'
 import { anySelectorMatches, formatSelector, type LabelSelector } from '../labels.ts'
 import type { Reason } from '../reason.ts'
 import type { Service } from '../service.ts'
+import { shortList } from '../words.ts'
 import { poolReason } from './refusal.ts'
-import { shortList } from './text.ts'
 
 /** An open pool admits every Service. */
 export function admits({ allocation }: Pool, service: Service): boolean {

@@ -2,7 +2,7 @@
 import type { Pool, Problem } from '../config/index.ts'
 import { type Address, type Family, formatAddress, type Range, rangeContains } from '../ip/index.ts'
 import type { Reason } from '../reason.ts'
-import { shortList } from './text.ts'
+import { shortList } from '../words.ts'
 
 /** A range of node, pod or cluster IP addresses. */
 export interface UsedRange {

@@ -139,11 +139,11 @@ class Simple {
   /** The addresses that the Service should hold. `current` are those in its status, or assigned ones that it does not show yet. */
   settle(service: Service, current: readonly string[]): string[] {
     const before = this.held.get(service.key)?.addresses ?? []
-    return this.hold(service, this.#settled(service, current, service.ingress.length > 0 ? before : []))
+    return this.hold(service, this.#resulting(service, current, service.ingress.length > 0 ? before : []))
   }
 
   /** `before` are the held addresses, in case the status shows impossible ones. */
-  #settled(service: Service, current: readonly string[], before: readonly string[]): string[] {
+  #resulting(service: Service, current: readonly string[], before: readonly string[]): string[] {
     if (this.pools.length === 0) return []
     const { clusterIPs, loadBalancerIP, ipFamilyPolicy } = service
     const dual = clusterIPs.length === 2

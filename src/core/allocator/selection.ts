@@ -3,13 +3,14 @@ import type { Pool } from '../config/index.ts'
 import type { Address, Family } from '../ip/index.ts'
 import type { AllocationCode, Reason } from '../reason.ts'
 import type { Service } from '../service.ts'
+import { shortList } from '../words.ts'
 import { admissionRefusal, admits, compareNames, comparePinned } from './admission.ts'
 import { quotaReason } from './limits.ts'
 import { AllocationRefusal, type Need, poolReason } from './refusal.ts'
 import type { FamilyRequest } from './request.ts'
 import type { Holding, Space } from './space.ts'
 import type { PoolState } from './table.ts'
-import { quote, shortList } from './text.ts'
+import { quote } from './text.ts'
 
 /** The pools in the order in which they are tried: first those with a serviceAllocation, by priority, then the others. */
 export interface Candidates {

@@ -39,11 +39,3 @@ export function quoteList(texts: readonly string[]): string {
 export function quoteAddresses(addresses: readonly (Address | undefined)[]): string {
   return quoteList(addresses.map(address => (address === undefined ? '<nil>' : formatAddress(address))))
 }
-
-/** The first few texts, and the number of the others. */
-export function shortList(texts: readonly string[]): string {
-  const more = texts.length - SHORT
-  return more > 0 ? `${texts.slice(0, SHORT).join(', ')} and ${more} more` : texts.join(', ')
-}
-
-const SHORT = 3

@@ -2,7 +2,7 @@
 import { type Community, compareCommunities, formatCommunity } from '../config/index.ts'
 import type { Reason } from '../reason.ts'
 import { DRAIN_LABEL, type Node } from '../service.ts'
-import type { AnnouncementOptions } from './cluster-state.ts'
+import type { AnnouncementOptions, ClusterState } from './cluster-state.ts'
 
 /** "GRACEFUL_SHUTDOWN", RFC 8326 section 4.1. */
 const GRACEFUL_SHUTDOWN: Community = { kind: 'standard', parts: [65535, 0] }
@@ -30,4 +30,9 @@ export function drainReason(
     return { code: 'nodeDrained', message: `node ${name} is labelled ${DRAIN_LABEL}`, object }
   if (drainCordoned && unschedulable) return { code: 'nodeDrained', message: `node ${name} is cordoned`, object }
   return undefined
+}
+
+/** For elections. Each node's own flag counts, so that speakers agree while a rollout changes it. */
+export function drainOf(node: string, { nodes, reports, options }: ClusterState): Reason | undefined {
+  return drainReason(nodes.get(node), reports?.get(node) ?? options)
 }

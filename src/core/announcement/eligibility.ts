@@ -79,9 +79,11 @@ export function nodeReasons(name: string, { members, nodes, options }: ClusterSt
   return reasons
 }
 
+export type Exclusion = Reason<'nodeNetworkUnavailable' | 'nodeLabeledExcludeBalancers'>
+
 /** Why the node must not announce by any protocol, by its Node object. */
-export function objections({ name, networkUnavailable, labels }: Node, options: AnnouncementOptions): Reason[] {
-  const reasons: Reason[] = []
+export function objections({ name, networkUnavailable, labels }: Node, options: AnnouncementOptions): Exclusion[] {
+  const reasons: Exclusion[] = []
   const object = { kind: 'Node', name }
   if (networkUnavailable)
     reasons.push({

@@ -54,7 +54,11 @@ export class Layer2Candidates {
 }
 
 /** Speakers that publish no report do not know the rules. If the others applied them, an address would have two owners or none. */
-function limitationOf({ members, reports, gracefullyStopped }: ClusterState): string | undefined {
+export function limitationOf({
+  members,
+  reports,
+  gracefullyStopped,
+}: Pick<ClusterState, 'members' | 'reports' | 'gracefullyStopped'>): string | undefined {
   if (reports === undefined) return undefined
   if (members === undefined) return 'speakers without memberlist cannot agree on another node'
   const older = [...members].filter(node => !reports.has(node) && !gracefullyStopped?.has(node))

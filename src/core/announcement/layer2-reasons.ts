@@ -2,6 +2,7 @@
 import type { L2Advertisement } from '../config/index.ts'
 import { type Address, formatAddress } from '../ip/index.ts'
 import type { Reason, ReasonCode } from '../reason.ts'
+import { counted } from '../words.ts'
 import { objectOf } from './admission.ts'
 import type { ClusterState } from './cluster-state.ts'
 import { type Eligibility, nodeReasons, selectedInterfaces } from './eligibility.ts'
@@ -83,10 +84,11 @@ function labelledNodes(eligibility: Eligibility, state: ClusterState): string[] 
 export function owns({ order, address, services, balance }: ElectionResult): Reason {
   const shared = services.length > 1 ? `, shared by ${services.length} services` : ''
   if (balance) {
-    const message = `owns ${formatAddress(address)}${shared} by balanced placement on ${order.length} candidates`
+    const message = `owns ${formatAddress(address)}${shared} by balanced placement on ${counted(order.length, 'candidate')}`
     return { code: 'owner', message }
   }
-  return { code: 'owner', message: `first of ${order.length} candidates for ${formatAddress(address)}${shared}` }
+  const place = order.length === 1 ? 'the only candidate' : `first of ${order.length} candidates`
+  return { code: 'owner', message: `${place} for ${formatAddress(address)}${shared}` }
 }
 
 function lost(result: ElectionResult, node: string): Reason {
@@ -100,8 +102,8 @@ function lost(result: ElectionResult, node: string): Reason {
 function whyNotPlaced({ loads, limits, preferred }: NonNullable<ElectionResult['balance']>, node: string): string {
   if (!preferred.has(node)) return `${node} has a lower preference`
   const [load, limit] = [loads.get(node) ?? 0, limits.get(node) ?? 0]
-  if (load >= limit) return `${node} already has its share of ${load} addresses`
-  return `it comes first among the candidates below their share, and ${node} has ${load} of at most ${limit} addresses`
+  if (load >= limit) return `${node} already has its share of ${counted(load, 'address', 'addresses')}`
+  return `it comes first among the candidates below their share, and ${node} has ${load} of at most ${counted(limit, 'address', 'addresses')}`
 }
 
 function sharedWithSelector({ name }: L2Advertisement): Reason {

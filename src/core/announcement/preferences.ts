@@ -3,7 +3,7 @@ import type { Reason } from '../reason.ts'
 import { PREFERRED_NODE_ANNOTATION, type Service } from '../service.ts'
 import { type Admitted, objectOf } from './admission.ts'
 import type { ClusterState } from './cluster-state.ts'
-import { drainReason } from './drain.ts'
+import { drainOf } from './drain.ts'
 import { servingEndpoints } from './endpoints.ts'
 import { nodesNotForwarding, passesCheck } from './node-report.ts'
 
@@ -47,11 +47,10 @@ export class Preferences {
 
   constructor(state: ClusterState) {
     this.#state = state
-    const { members, nodes, reports = new Map(), options } = state
+    const { members, nodes, reports = new Map() } = state
     const names = [...(members ?? nodes.keys())]
     this.forwarding = ruleOf([...nodesNotForwarding(reports)], notForwarding)
-    // Each node's own flag counts, so that speakers agree while a rollout changes it.
-    this.drain = ruleOf(names, name => drainReason(nodes.get(name), reports.get(name) ?? options))
+    this.drain = ruleOf(names, name => drainOf(name, state))
     this.lastResort = ruleOf(names, name => lastResortReason(name, state))
   }
 

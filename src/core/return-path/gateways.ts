@@ -1,20 +1,20 @@
 /** Gateways that an administrator names in an annotation of the Node. */
 import { excerpt } from '../excerpt.ts'
 import { type Address, isOnLink, parseAddress, sameAddress } from '../ip/index.ts'
-import type { Link, ReturnPathProblem } from './model.ts'
+import type { KernelInterface, ReturnPathProblem } from './model.ts'
 
 /** Comma-separated addresses, each with an optional interface: `192.0.2.1, fe80::1%eth1`. */
 export const GATEWAYS_ANNOTATION = 'metallb.io/return-path-gateways'
 
 export interface Gateway {
-  readonly link: Link
+  readonly link: KernelInterface
   readonly address: Address
 }
 
 /** A wrong entry is reported, and the others still count. */
 export function parseGateways(
   text: string,
-  links: readonly Link[],
+  links: readonly KernelInterface[],
 ): { gateways: Gateway[]; problems: ReturnPathProblem[] } {
   const gateways: Gateway[] = []
   const problems: ReturnPathProblem[] = []
@@ -30,7 +30,7 @@ export function parseGateways(
   return { gateways, problems }
 }
 
-function parseEntry(entry: string, links: readonly Link[], earlier: readonly Gateway[]): Gateway | string {
+function parseEntry(entry: string, links: readonly KernelInterface[], earlier: readonly Gateway[]): Gateway | string {
   const [text = '', name] = entry.split(/%(.*)/)
   const address = parseAddress(text)
   if (address === undefined) return 'is not an IP address'

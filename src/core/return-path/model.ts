@@ -5,7 +5,7 @@ export type ReturnPathProblem = Reason<
   'clash' | 'invalidGateway' | 'kernelError' | 'reversePathFilter' | 'tooManyRouters' | 'unknownRouter'
 >
 
-export interface Link {
+export interface KernelInterface {
   readonly index: number
   readonly name: string
   readonly up: boolean
@@ -36,7 +36,7 @@ export interface Sender {
 }
 
 export interface NetworkState {
-  readonly links: readonly Link[]
+  readonly links: readonly KernelInterface[]
   readonly neighbors: readonly Neighbor[]
   readonly defaultRoutes: readonly DefaultRoute[]
   readonly senders: readonly Sender[]
@@ -44,7 +44,7 @@ export interface NetworkState {
 
 export interface NextHop {
   readonly family: Family
-  readonly link: Link
+  readonly link: KernelInterface
   /** The source MAC of the requests whose replies go here. Absent: all routed requests on the link. */
   readonly mac?: Mac
   /** Absent if only the MAC of the router is known. */

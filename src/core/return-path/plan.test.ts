@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { type Mac, parseAddress } from '../ip/index.ts'
-import { type Link, type PlanInput, parseReservation, planReturnPaths, type Sender } from './index.ts'
+import { type KernelInterface, type PlanInput, parseReservation, planReturnPaths, type Sender } from './index.ts'
 
-const link = (index: number, name: string, ...ips: string[]): Link => ({
+const link = (index: number, name: string, ...ips: string[]): KernelInterface => ({
   ...{ index, name, up: true },
   addresses: ips.map(ip => ({ address: parseAddress(ip)!, length: 24 })),
 })

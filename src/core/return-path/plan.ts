@@ -1,7 +1,15 @@
 /** Decides to which next hops a node sends replies. */
 import { type Address, type Family, prefixOf, sameAddress } from '../ip/index.ts'
 import { GATEWAYS_ANNOTATION, parseGateways } from './gateways.ts'
-import type { Link, Neighbor, NetworkState, NextHop, ReturnPathProblem, ReturnPaths, Uplink } from './model.ts'
+import type {
+  KernelInterface,
+  Neighbor,
+  NetworkState,
+  NextHop,
+  ReturnPathProblem,
+  ReturnPaths,
+  Uplink,
+} from './model.ts'
 
 export interface PlanInput extends NetworkState {
   /** The value of GATEWAYS_ANNOTATION. */
@@ -45,7 +53,7 @@ function keyOf({ family, link, mac }: Candidate): string {
 
 /** These are known before they forward a request, so the first reply already takes the right path. */
 function configuredRouters({ links, neighbors, peers, defaultRoutes }: PlanInput): Candidate[] {
-  const sourceOf = ({ address, index }: Neighbor, link: Link): Candidate['source'] | undefined => {
+  const sourceOf = ({ address, index }: Neighbor, link: KernelInterface): Candidate['source'] | undefined => {
     const isAt = (other?: Address) => other !== undefined && sameAddress(other, address)
     if (peers.some(peer => isAt(peer.address) || peer.interface === link.name)) return 'BGP peer'
     return defaultRoutes.some(route => route.index === index && isAt(route.gateway)) ? 'default route' : undefined

@@ -1,19 +1,13 @@
 import { parseConfig } from '../../api/index.ts'
 import { formatProblem } from '../../core/config/index.ts'
 import { checkInstallation } from '../diagnose/index.ts'
-import { controllerTrouble, membersOf, NOT_ASKED } from '../explain/index.ts'
+import { NOT_ASKED } from '../explain/index.ts'
 import type { Cluster } from '../source/index.ts'
 
 /** What concerns every Service. */
 export function reasonsOf(cluster: Cluster): string[] {
   const { snapshot, configurationStates = [] } = cluster
-  const checks = checkInstallation({
-    cluster,
-    controller: controllerTrouble(cluster),
-    members: membersOf(cluster),
-    answers: NOT_ASKED,
-    isLive: true,
-  })
+  const checks = checkInstallation({ cluster, answers: NOT_ASKED, isLive: true })
   const parsed = parseConfig(snapshot)
   const invalid = 'problems' in parsed ? parsed.problems.filter(({ severity }) => severity === 'error') : []
   const refusing = configurationStates.filter(({ status }) => status?.result === 'Invalid')

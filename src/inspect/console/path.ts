@@ -1,5 +1,12 @@
 /** The path from clients to a Service, from its pool to its endpoints, with the checks of `diagnose` at the link that they are about. */
-import { type Check, type Diagnosis, diagnoseService, type Gathered, type Status } from '../diagnose/index.ts'
+import {
+  type Check,
+  culpritOf,
+  type Diagnosis,
+  diagnoseService,
+  type Gathered,
+  type Status,
+} from '../diagnose/index.ts'
 import { type ExplainOptions, explainService } from '../explain/index.ts'
 import { decisionsIn, type NodeDecision, namesOnPath } from './path-names.ts'
 
@@ -20,15 +27,6 @@ export interface ServicePath {
   readonly links: readonly Link[]
   /** The decision of every node. */
   readonly decisions: readonly NodeDecision[]
-}
-
-/** Reasons for which no node announces a Service, where the node is not the cause. */
-const CAUSES: Readonly<Record<string, Link['link']>> = {
-  noMatchingAdvertisement: 'advertisement',
-  sharedIPWithServiceSelector: 'advertisement',
-  noMatchingPeer: 'router',
-  noEndpoints: 'endpoints',
-  noLocalEndpoints: 'endpoints',
 }
 
 const PLACES: Readonly<Record<Check['phase'], Link['link']>> = {
@@ -61,7 +59,7 @@ export function pathOf(gathered: Gathered, key: string, options: ExplainOptions)
 
 function placeOf({ phase, check, reason = '' }: Check): Link['link'] {
   if (phase === 'installation') return check === 'speakers' ? 'node' : 'pool'
-  return phase === 'announcement' ? (CAUSES[reason] ?? 'node') : PLACES[phase]
+  return phase === 'announcement' ? culpritOf(reason) : PLACES[phase]
 }
 
 const SEVERITY: readonly Status[] = ['fail', 'unknown', 'warn', 'pass']

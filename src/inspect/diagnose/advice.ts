@@ -1,33 +1,84 @@
-const KUBE_PROXY_ADVICE =
-  "read kube-proxy's log; if the node is meant to run without it, start its speaker with --kube-proxy-health-address=''"
+/** For each reason why a node does not announce a Service: what is at fault, and what to do about it. */
+import type { AnnouncementCode, ReasonCode } from '../../core/reason.ts'
 
-/** What to do about a reason why no node announces a Service. */
-const ADVICE: Readonly<Record<string, string>> = {
-  noMatchingAdvertisement:
-    'create an L2Advertisement or BGPAdvertisement that selects the pool, the Service and a node',
-  noEndpoints: "look at the Service's selector and its Pods: none is ready to serve",
-  noLocalEndpoints: 'run a Pod on a node that may announce, or set externalTrafficPolicy to Cluster',
-  nodeLabeledExcludeBalancers:
-    'remove the label node.kubernetes.io/exclude-from-external-load-balancers, or start the speakers with --ignore-exclude-lb',
-  nodeNetworkUnavailable: "repair the node's network: its CNI reports NetworkUnavailable",
-  nodeDrained: 'uncordon a node, or remove its label metallb.io/drain',
-  nodeNotForwarding: KUBE_PROXY_ADVICE,
-  noNodeForwards: KUBE_PROXY_ADVICE,
-  nodeShutDown: 'start a node, or remove its shutdown taint',
-  memberMissing: 'see that all speakers run, and let TCP and UDP 7946 and UDP 7947 pass between the nodes',
-  minorityPartition:
+type Culprit = 'advertisement' | 'node' | 'router' | 'endpoints'
+type Advice = readonly [culprit: Culprit, fix: string]
+
+/** For reasons that are no fault, or that never keep the last node from announcing. */
+const EXPLAIN: Advice = ['node', 'metallbctl explain service shows the decision of every node']
+const KUBE_PROXY: Advice = [
+  'node',
+  "read kube-proxy's log; if the node is meant to run without it, start its speaker with --kube-proxy-health-address=''",
+]
+const LABEL: Advice = [
+  'node',
+  'remove the label node.kubernetes.io/exclude-from-external-load-balancers, or start the speakers with --ignore-exclude-lb',
+]
+const INTERFACES: Advice = ['node', 'name interfaces that exist and are up in spec.interfaces of the L2Advertisement']
+const ADVERTISE: Advice = [
+  'advertisement',
+  'create an L2Advertisement or BGPAdvertisement that selects the pool, the Service and a node',
+]
+
+const ADVICE: Readonly<Record<string, Advice>> = {
+  aggregateLeavesPool: EXPLAIN,
+  announceFailed: INTERFACES,
+  announceSkipped: LABEL,
+  apiServerLost: ['node', 'let the speaker reach the API server again'],
+  conflictingAdvertisements: ['advertisement', 'give the BGPAdvertisements the same localPref, or different peers'],
+  electionLost: EXPLAIN,
+  endpointNotForwarded: EXPLAIN,
+  heldDown: EXPLAIN,
+  invalidIP: ['node', "see who else writes the Service's status.loadBalancer"],
+  ipNotAllowed: ['node', 'put the address into an IPAddressPool, or delete it from the Service to get another one'],
+  loadBalancerIPChanged: EXPLAIN,
+  localEndpointsTerminating: EXPLAIN,
+  memberMissing: ['node', 'see that all speakers run, and let TCP and UDP 7946 and UDP 7947 pass between the nodes'],
+  minorityPartition: [
+    'node',
     'connect the nodes again: a node that sees a minority of the speakers announces nothing (--require-majority)',
-  noUsableInterface: 'name interfaces that exist and are up in spec.interfaces of the L2Advertisement',
-  announceFailed: 'name interfaces that exist and are up in spec.interfaces of the L2Advertisement',
-  sharedIPWithServiceSelector:
+  ],
+  noCandidateForwards: KUBE_PROXY,
+  noEndpoints: ['endpoints', "look at the Service's selector and its Pods: none is ready to serve"],
+  noIPAllocated: ['node', 'kubectl describe service shows what the controller says'],
+  noLocalEndpoints: ['endpoints', 'run a Pod on a node that may announce, or set externalTrafficPolicy to Cluster'],
+  noMatchingAdvertisement: ADVERTISE,
+  noMatchingPeer: ['router', 'create a BGPPeer that selects the node, or let the BGPAdvertisement name other peers'],
+  noNodeForwards: KUBE_PROXY,
+  noUsableInterface: INTERFACES,
+  nodeDrained: ['node', 'uncordon a node, or remove its label metallb.io/drain'],
+  nodeLabeledExcludeBalancers: LABEL,
+  nodeMissing: EXPLAIN,
+  nodeNetworkUnavailable: ['node', "repair the node's network: its CNI reports NetworkUnavailable"],
+  nodeNotForwarding: KUBE_PROXY,
+  nodeNotReady: EXPLAIN,
+  nodeShutDown: ['node', 'start a node, or remove its shutdown taint'],
+  notAdvertised: ADVERTISE,
+  notLoadBalancer: ['node', 'set spec.type of the Service to LoadBalancer'],
+  notOwner: EXPLAIN,
+  otherLoadBalancerClass: ['node', 'compare spec.loadBalancerClass of the Service with --lb-class of the speakers'],
+  owner: EXPLAIN,
+  serviceDeleted: EXPLAIN,
+  sharedIPWithServiceSelector: [
+    'advertisement',
     'remove the serviceSelectors of the L2Advertisement, or let the Service have an address of its own',
-  otherLoadBalancerClass: 'compare spec.loadBalancerClass of the Service with --lb-class of the speakers',
-  ipNotAllowed: 'put the address into an IPAddressPool, or delete it from the Service to get another one',
-  noMatchingPeer: 'create a BGPPeer that selects the node, or let the BGPAdvertisement name other peers',
+  ],
+  speakerWaits: ['node', 'read the log of the speaker'],
+} satisfies Record<AnnouncementCode, Advice>
+
+/** A newer speaker may send a code that this release does not know. */
+function adviceOn(code: string): Advice {
+  return Object.hasOwn(ADVICE, code) ? ADVICE[code]! : EXPLAIN
 }
 
-export const BFD_ADVICE = 'enable BFD on the router, and let UDP 3784 and 3785 pass, over several hops 4784'
-
-export function adviceAgainst(code: string): string {
-  return ADVICE[code] ?? 'metallbctl explain service shows the decision of every node'
+export function adviceAgainst(code: ReasonCode): string {
+  return adviceOn(code)[1]
 }
+
+export function culpritOf(code: string): Culprit {
+  return adviceOn(code)[0]
+}
+
+export const LINK_ADVICE = 'repair the link: cable, switch port, virtual network'
+export const MTU_ADVICE =
+  'give every interface on the path the same MTU: nodes, switch, tunnel of the CNI, Pods; and let ICMP "fragmentation needed" pass'

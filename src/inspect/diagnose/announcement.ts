@@ -1,174 +1,236 @@
 /** Whether a node announces the Service, and whether the speakers and the ServiceL2Status agree on which. */
+import { parseNode } from '../../api/index.ts'
+import {
+  type AnnouncementOptions,
+  drainReason,
+  type Exclusion,
+  limitationOf,
+  nodesNotForwarding,
+  notForwarding,
+  objections,
+} from '../../core/announcement/index.ts'
+import { excerpt } from '../../core/excerpt.ts'
+import { formatReason, type Reason, type ReasonCode } from '../../core/reason.ts'
+import { EXCLUDE_LABEL, type Node } from '../../core/service.ts'
+import { groupBy } from '../../core/sets.ts'
+import { counted } from '../../core/words.ts'
+import type { ServiceView, SpeakerView } from '../../speaker-api/index.ts'
+import { isHidden, membersOf, whyIdle } from '../explain/index.ts'
+import { speakerOptions } from '../source/index.ts'
+import { adviceAgainst, LINK_ADVICE } from './advice.ts'
+import { type Finding, fail, orElse, pass, skipped, unknown, warn } from './check.ts'
+import {
+  announcersIn,
+  type Decision,
+  decisionsOf,
+  noAnnouncer,
+  type PhaseChecks,
+  type ServiceSubject,
+} from './facts.ts'
 
-import { nodesNotForwarding, notForwarding } from '../../core/announcement/index.ts'
-import { formatReason, type Reason } from '../../core/reason.ts'
-import type { ServiceView } from '../../speaker-api/index.ts'
-import { adviceAgainst } from './advice.ts'
-import { whyNoEndpoint } from './backends.ts'
-import { type Check, checksOf } from './check.ts'
-import { type Facts, HIDDEN, isHiddenFrom } from './facts.ts'
+export const announcementChecks: PhaseChecks = {
+  service(subject) {
+    const { cluster, explained, answers } = subject
+    const [layer2, bgp] = [decisionsOf(subject, 'layer2'), decisionsOf(subject, 'bgp')]
+    const isAnnounced = [...layer2, ...bgp].some(({ announces }) => announces)
+    if (explained?.allocation.addresses.length === 0 && !isAnnounced)
+      return skipped('announced', 'there is no address to announce')
+    if (isHidden(cluster, answers)) return byStatus(subject)
+    return [
+      checkOwners(subject, layer2) ?? (isAnnounced ? announced : notAnnounced)(subject, layer2, bgp),
+      ...checkViews(answers.views),
+      ...checkKubeProxy(answers.views),
+      ...checkStatus(subject),
+    ]
+  },
 
-const { pass, warn, fail, unknown, skipped } = checksOf('announcement')
-
-interface Row {
-  readonly node: string
-  readonly announces: boolean
-  readonly reasons: readonly Reason[]
-  readonly by: 'speaker' | 'computed'
+  node({ name, cluster, state }) {
+    const resource = cluster.snapshot.nodes?.find(({ metadata }) => metadata.name === name)
+    const view = state instanceof Error ? undefined : state?.speaker
+    const options = view?.options ?? speakerOptions(cluster.pods?.filter(({ spec }) => spec?.nodeName === name))
+    const found = [
+      ...(resource ? checkNodeObject(parseNode(resource), options, view) : []),
+      ...(view ? checkOwnView(name, view, [...(membersOf(cluster).nodes ?? [])]) : []),
+    ]
+    return orElse(found, pass('eligible', 'it may announce Services'))
+  },
 }
 
-export function checkAnnouncement(facts: Facts): Check[] {
-  const { explained, answers } = facts
-  const rows = rowsOf(facts)
-  if (explained !== undefined && explained.allocation.addresses.length === 0 && !anyAnnounces(rows))
-    return [skipped('announced', 'there is no address to announce')]
-  if (isHiddenFrom(facts)) return [byStatus(facts)]
-  const split = checkOwners(facts, rows.layer2)
-  const others = [...checkViews(answers.views), ...checkKubeProxy(answers.views), ...checkStatus(facts)]
-  if (split !== undefined) return [split, ...others]
-  return [anyAnnounces(rows) ? announced(facts, rows) : notAnnounced(rows, facts), ...others]
+function because(reason: ReasonCode) {
+  return { reason, fix: adviceAgainst(reason) }
 }
 
-interface Rows {
-  readonly layer2: readonly Row[]
-  readonly bgp: readonly Row[]
-}
-
-function rowsOf({ explained, answers: { views } }: Facts): Rows {
-  if (explained !== undefined) return { layer2: explained.layer2.nodes, bgp: explained.bgp.nodes }
-  const verdicts = views.flatMap(({ verdict }) => verdict ?? [])
-  return {
-    layer2: verdicts.map(({ layer2 }) => ({ ...layer2, by: 'speaker' })),
-    bgp: verdicts.map(({ bgp }) => ({ ...bgp, by: 'speaker' })),
-  }
-}
-
-function anyAnnounces({ layer2, bgp }: Rows): boolean {
-  return [...layer2, ...bgp].some(({ announces }) => announces)
-}
-
-function byStatus({ explanation }: Facts): Check {
-  const reported = explanation.kind === 'explained' ? explanation.reported : []
-  if (reported.length > 0) return pass('announced', `its ServiceL2Status says that ${reported.join(', ')} announces it`)
-  return unknown('announced', HIDDEN)
+function byStatus(subject: ServiceSubject): Finding {
+  const { reported = [] } = subject.explained ?? {}
+  if (reported.length === 0) return noAnnouncer('announced', subject)
+  return pass('announced', `its ServiceL2Status says that ${reported.join(', ')} announces it`)
 }
 
 /** Each speaker decides for itself. They agree as long as they see each other. */
-function checkOwners({ answers: { views }, probes }: Facts, rows: readonly Row[]): Check | undefined {
-  const owners = rows.filter(({ announces, by }) => announces && by === 'speaker').map(({ node }) => node)
+function checkOwners({ answers: { views }, probes }: ServiceSubject, layer2: readonly Decision[]): Finding | undefined {
+  const owners = announcersIn(layer2.filter(({ by }) => by === 'speaker'))
   if (owners.length < 2) return undefined
-  const seen = views
-    .filter(({ node }) => owners.includes(node))
-    .map(({ node, speaker }) => `${node} sees the speakers on ${speaker.members?.join(', ') ?? 'every node'}`)
   const unplugged = (probes?.answers ?? [])
     .filter(({ node }) => owners.includes(node))
     .flatMap(({ node, interfaces }) =>
       interfaces.flatMap(({ name, carrier }) => (carrier ? [] : `interface ${name} of ${node} has no carrier`)),
     )
-  const isUnplugged = unplugged.length > 0
-  const why = isUnplugged ? unplugged.join(', and ') : 'their speakers do not see each other'
-  return fail('owners', {
-    summary: `${owners.join(' and ')} both announce the address by layer 2, because ${why}`,
-    evidence: seen,
+  const who = `${owners.join(' and ')} ${owners.length > 2 ? 'all' : 'both'}`
+  const why = unplugged.join(', and ') || 'their speakers do not see each other'
+  return fail('owners', `${who} announce the address by layer 2, because ${why}`, {
+    evidence: views
+      .filter(({ node }) => owners.includes(node))
+      .map(({ node, speaker }) => `${node} sees the speakers on ${speaker.members?.join(', ') ?? 'every node'}`),
     reason: 'membershipSplit',
-    fix: isUnplugged ? 'repair the link: cable, switch port, virtual network' : adviceAgainst('memberMissing'),
+    fix: unplugged.length > 0 ? LINK_ADVICE : adviceAgainst('memberMissing'),
   })
 }
 
-function announced({ explained }: Facts, { layer2, bgp }: Rows): Check {
-  const names = (rows: readonly Row[]) => rows.filter(({ announces }) => announces).map(({ node }) => node)
-  const ways = [
-    ...(names(layer2).length > 0 ? [`by layer 2 from ${names(layer2).join(', ')}`] : []),
-    ...(names(bgp).length > 0 ? [`by BGP from ${names(bgp).length} of ${bgp.length} nodes`] : []),
+function announced({ explained }: ServiceSubject, layer2: readonly Decision[], bgp: readonly Decision[]): Finding {
+  const [owners, routed] = [announcersIn(layer2), announcersIn(bgp)]
+  const protocols = [
+    ...(owners.length > 0 ? [`by layer 2 from ${owners.join(', ')}`] : []),
+    ...(routed.length > 0 ? [`by BGP from ${routed.length} of ${counted(bgp.length, 'node')}`] : []),
   ]
-  const refused = bgp.filter(({ announces }) => !announces)
-  const evidence = names(bgp).length > 0 ? refused.map(row => `${row.node} does not: ${causeOf(row)}`) : []
-  const unconfirmed =
-    explained?.layer2.announcers.nodes.length && !layer2.some(row => row.announces && row.by === 'speaker')
-  const summary = `announced ${ways.join(', and ')}${unconfirmed ? ' (calculated, because its speaker did not answer)' : ''}`
-  return pass('announced', { summary, ...(evidence.length > 0 && { evidence }) })
+  const isCalculated =
+    explained?.layer2.announcers.nodes.length && !layer2.some(({ announces, by }) => announces && by === 'speaker')
+  const doubt = isCalculated ? ' (calculated, because its speaker did not answer)' : ''
+  const refusals = routed.length > 0 ? causesIn(bgp.filter(({ announces }) => !announces)) : []
+  return pass('announced', `announced ${protocols.join(', and ')}${doubt}`, {
+    evidence: refusals.map(({ node, text }) => `${node} does not: ${text}`),
+  })
 }
 
 /** No advertisement selects the node: the codes of layer 2 and of BGP. */
-const NOT_SELECTED = ['noMatchingAdvertisement', 'notOwner']
-/** Nodes have these reasons in a healthy cluster too. The cause is on the node that was elected, or has the endpoint. */
-const ORDINARY = [...NOT_SELECTED, 'noLocalEndpoints', 'electionLost']
+const NOT_SELECTED: readonly ReasonCode[] = ['noMatchingAdvertisement', 'notOwner']
+/** Nodes have these in a healthy cluster too. The cause is on the node that was elected, or has the endpoint. */
+const ORDINARY: readonly ReasonCode[] = [...NOT_SELECTED, 'noLocalEndpoints', 'electionLost']
 
-function notAnnounced({ layer2, bgp }: Rows, facts: Facts): Check {
-  const causes = new Map<string, { nodes: string[]; reason: Reason }>()
-  const inUse = [layer2, bgp].filter(rows => rows.some(row => !NOT_SELECTED.includes(specific(row)?.code ?? '')))
-  for (const row of inUse.length > 0 ? inUse.flat() : [...layer2, ...bgp]) {
-    const reason = specific(row)
-    if (reason === undefined) continue
-    const text = textOf(reason)
-    const cause = causes.get(text) ?? { nodes: [], reason }
-    if (!cause.nodes.includes(row.node)) cause.nodes.push(row.node)
-    causes.set(text, cause)
-  }
-  const rank = ({ code }: Reason) => ORDINARY.indexOf(code)
-  const [main] = [...causes.values()].sort((a, b) => rank(a.reason) - rank(b.reason) || b.nodes.length - a.nodes.length)
+function notAnnounced(subject: ServiceSubject, layer2: readonly Decision[], bgp: readonly Decision[]): Finding {
+  const all = [causesIn(layer2), causesIn(bgp)]
+  const inUse = all.filter(causes => causes.some(({ code }) => !NOT_SELECTED.includes(code)))
+  const groups = [...groupBy((inUse.length > 0 ? inUse : all).flat(), ({ text }) => text)].map(([text, causes]) => ({
+    text,
+    code: causes[0].code,
+    nodes: [...new Set(causes.map(({ node }) => node))],
+  }))
+  const [main] = groups.toSorted(
+    (a, b) => ORDINARY.indexOf(a.code) - ORDINARY.indexOf(b.code) || b.nodes.length - a.nodes.length,
+  )
   if (main === undefined) return unknown('announced', 'no node is known that could announce the Service')
-  const evidence = [...causes].map(([text, { nodes }]) => `${nodes.join(', ')}: ${text}`)
-  const without = main.reason.code === 'noEndpoints' ? whyNoEndpoint(facts) : undefined
-  if (without !== undefined)
-    return fail('announced', {
-      ...without,
-      summary: `no node announces the Service: ${without.summary}`,
-      reason: 'noEndpoints',
-    })
-  return fail('announced', {
-    summary: `no node announces the Service: ${textOf(main.reason)}`,
-    ...(evidence.length > 1 && { evidence }),
-    reason: main.reason.code,
-    fix: adviceAgainst(main.reason.code),
-  })
-}
-
-/** The Service need not be named again. */
-function textOf(reason: Reason): string {
-  return reason.object?.kind === 'Service' ? reason.message : formatReason(reason)
+  const { why, ...details } = (main.code === 'noEndpoints' ? whyNoEndpoint(subject) : undefined) ?? {
+    why: main.text,
+    evidence: groups.length > 1 ? groups.map(({ text, nodes }) => `${nodes.join(', ')}: ${text}`) : [],
+  }
+  return fail('announced', `no node announces the Service: ${why}`, { ...because(main.code), ...details })
 }
 
 /** `notOwner` only says that the node does not announce; the reason after it says why. */
-function specific({ reasons }: Row): Reason | undefined {
-  return reasons.find(({ code }) => code !== 'notOwner') ?? reasons[0]
-}
-
-function causeOf(row: Row): string {
-  const reason = specific(row)
-  return reason === undefined ? 'unknown' : textOf(reason)
-}
-
-/** Speakers that see fewer others than the rest, and those that decide nothing yet. */
-function checkViews(views: readonly ServiceView[]): Check[] {
-  const answering = views.map(({ node }) => node)
-  return views.flatMap(({ node, speaker: { waiting, members } }) => {
-    if (waiting !== undefined)
-      return warn('decides', { node, summary: `the speaker on ${node} announces nothing yet: ${waiting}` })
-    const unseen = answering.filter(other => members !== undefined && !members.includes(other))
-    if (unseen.length === 0) return []
-    const summary = `the speaker on ${node} does not see those on ${unseen.join(', ')}`
-    return warn('members', { node, summary, fix: adviceAgainst('memberMissing') })
+function causesIn(decisions: readonly Decision[]): { node: string; code: ReasonCode; text: string }[] {
+  return decisions.flatMap(({ node, reasons }) => {
+    const reason = reasons.find(({ code }) => code !== 'notOwner') ?? reasons[0]
+    if (reason === undefined) return []
+    // The Service need not be named again.
+    return { node, code: reason.code, text: reason.object?.kind === 'Service' ? reason.message : formatReason(reason) }
   })
 }
 
-/** Without kube-proxy's rules a speaker may lose the API server, and then cannot be asked. The other speakers still know its report. */
-function checkKubeProxy(views: readonly ServiceView[]): Check[] {
+/** What the Service's selector finds. Undefined if the Pods are not known, or one is ready. */
+function whyNoEndpoint({ service, cluster: { backends } }: ServiceSubject) {
+  const labels = Object.entries(service.spec?.selector ?? {}).map(([name, value]) => `${name}=${value}`)
+  if (labels.length === 0)
+    return {
+      why: 'the Service has no selector, and no EndpointSlice written for it has an endpoint that is ready',
+      fix: 'give the Service a selector, or write EndpointSlices with the label kubernetes.io/service-name',
+    }
+  if (backends === undefined || backends.some(pod => whyIdle(pod) === undefined)) return undefined
+  const [first, ...others] = backends.flatMap(pod => whyIdle(pod) ?? []).map(formatReason)
+  if (first === undefined)
+    return {
+      why: `no Pod has the labels that the Service selects: ${excerpt(labels.join(', '))}`,
+      fix: 'correct spec.selector of the Service or the labels of the Pods, and see that the Pods exist in its namespace',
+    }
+  return {
+    why:
+      others.length === 0
+        ? `the only Pod that the Service selects is not ready: ${first}`
+        : `none of the ${backends.length} Pods that the Service selects is ready: ${first}`,
+    evidence: others,
+    fix: 'kubectl describe pod shows the events and the readiness probe, kubectl logs what the container says',
+  }
+}
+
+/** Speakers that see fewer others than the rest, and those that decide nothing yet. */
+function checkViews(views: readonly ServiceView[]): Finding[] {
+  const answering = views.map(({ node }) => node)
+  return views.flatMap(({ node, speaker }) => {
+    if (speaker.waiting !== undefined)
+      return warn('decides', `the speaker on ${node} announces nothing yet: ${speaker.waiting}`, { node })
+    const unseen = unseenBy(speaker, answering)
+    const fix = adviceAgainst('memberMissing')
+    return unseen ? warn('members', `the speaker on ${node} does not see those on ${unseen}`, { node, fix }) : []
+  })
+}
+
+function unseenBy({ members }: SpeakerView, nodes: readonly string[]): string {
+  return nodes.filter(node => members?.includes(node) === false).join(', ')
+}
+
+/**
+ * Without kube-proxy's rules a speaker may lose the API server, and then cannot be asked. The other speakers still know
+ * its report.
+ */
+function checkKubeProxy(views: readonly ServiceView[]): Finding[] {
   const reasons = new Map<string, Reason>()
   for (const { speaker } of views)
     for (const node of nodesNotForwarding(new Map(Object.entries(speaker.reports ?? {}))))
       reasons.set(node, notForwarding(node))
   for (const { node, speaker } of views) if (speaker.notForwarding) reasons.set(node, speaker.notForwarding)
-  return [...reasons].map(([node, { code, message }]) =>
-    warn('kube-proxy', { node, summary: message, reason: code, fix: adviceAgainst(code) }),
-  )
+  return [...reasons].map(([node, { code, message }]) => warn('kube-proxy', message, { node, ...because(code) }))
 }
 
 /** The status may be a moment behind, so a contradiction is only a warning. */
-function checkStatus({ explained }: Facts): Check[] {
+function checkStatus({ explained }: ServiceSubject): Finding[] {
   if (explained === undefined) return []
   const { reported, layer2 } = explained
   const { nodes, summary } = layer2.announcers
   if (reported.length === 0 || reported.some(node => nodes.includes(node))) return []
   return [warn('status', `ServiceL2Status names ${reported.join(', ')}, but: ${summary}`)]
+}
+
+/** The messages of these reasons are upstream's, and speak of "speaker's node". */
+const EXCLUSIONS: Readonly<Record<Exclusion['code'], string>> = {
+  nodeLabeledExcludeBalancers: `it has the label ${EXCLUDE_LABEL}`,
+  nodeNetworkUnavailable: 'its condition NetworkUnavailable is true',
+}
+
+function checkNodeObject(node: Node, options: AnnouncementOptions, view: SpeakerView | undefined): Finding[] {
+  const { members, reports = {} } = view ?? {}
+  const excluded = objections(node, options).map(({ code }) =>
+    fail('eligible', `it announces nothing, because ${EXCLUSIONS[code]}`, because(code)),
+  )
+  if (drainReason(node, options) === undefined) return excluded
+  const limitation =
+    view && limitationOf({ members: members && new Set(members), reports: new Map(Object.entries(reports)) })
+  const effect = limitation
+    ? `but layer 2 ignores that, because ${limitation}`
+    : 'so it answers only for addresses that no other node can take, and asks routers to prefer other nodes'
+  return [...excluded, warn('eligible', `it is drained, ${effect}`, { reason: 'nodeDrained' })]
+}
+
+/** `expected`: the nodes whose speaker runs. */
+function checkOwnView(name: string, view: SpeakerView, expected: readonly string[]): Finding[] {
+  const { notForwarding, minority, held } = view
+  const unseen = unseenBy(view, expected)
+  return [
+    notForwarding && fail('eligible', notForwarding.message, because(notForwarding.code)),
+    minority &&
+      fail(
+        'eligible',
+        `its speaker sees ${minority.seen} of ${minority.expected} speakers, which is not a majority`,
+        because('minorityPartition'),
+      ),
+    held.includes(name) && warn('eligible', 'it came back a short time ago, and takes addresses later (--hold-down)'),
+    unseen && fail('members', `its speaker does not see those on ${unseen}`, { fix: adviceAgainst('memberMissing') }),
+  ].flatMap(finding => finding || [])
 }

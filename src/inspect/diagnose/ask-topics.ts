@@ -3,10 +3,7 @@ import type { KubeObject } from '../../core/object.ts'
 import { KubeError } from '../../ports/index.ts'
 import { Failed } from '../failed.ts'
 import { type LiveCluster, listCluster } from '../source/index.ts'
-import { diagnoseConfig } from './config-diagnosis.ts'
-import type { Diagnosis } from './diagnose.ts'
-import { diagnoseNode } from './node-diagnosis.ts'
-import { diagnosePeer } from './peer-diagnosis.ts'
+import { type Diagnosis, diagnoseConfig, diagnoseNode, diagnosePeer } from './diagnose.ts'
 
 const read = ({ kube, namespace }: LiveCluster) => listCluster(kube, { namespace, own: namespace })
 

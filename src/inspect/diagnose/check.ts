@@ -1,5 +1,4 @@
 /** What a diagnosis consists of: checks, grouped into the phases that a Service goes through. */
-import { formatReason, type Reason } from '../../core/reason.ts'
 
 /** In the order in which a Service goes through them. A later phase cannot work if an earlier one fails. */
 export const PHASES = [
@@ -18,48 +17,53 @@ export type Phase = (typeof PHASES)[number]
 /** `unknown`: it could not be found out. `skipped`: it does not apply, or nobody asked for it. */
 export type Status = 'pass' | 'warn' | 'fail' | 'unknown' | 'skipped'
 
-export interface Check {
-  readonly phase: Phase
-  /** A stable name for programs. */
-  readonly check: string
-  readonly status: Status
+interface Details {
   /** The node that it is about. */
   readonly node?: string
-  /** One sentence. */
-  readonly summary: string
   /** The facts behind it, a line each. */
   readonly evidence?: readonly string[]
-  /** The code of the reason, if a decision has one. */
+  /** For programs: the code of a decision's reason, or a word of the check's own. */
   readonly reason?: string
   /** What to do next. */
   readonly fix?: string
 }
 
-export type Finding = Omit<Check, 'phase' | 'check' | 'status'>
-
-/** Makes the checks of one phase. */
-export function checksOf(phase: Phase) {
-  const make = (status: Status) => (check: string, finding: Finding | string) => {
-    const { summary, ...rest } = typeof finding === 'string' ? { summary: finding } : finding
-    return { phase, check, status, summary, ...rest } satisfies Check
-  }
-  return {
-    pass: make('pass'),
-    warn: make('warn'),
-    fail: make('fail'),
-    unknown: make('unknown'),
-    skipped: make('skipped'),
-  }
+export interface Finding extends Details {
+  /** A stable name for programs. */
+  readonly check: string
+  readonly status: Status
+  /** One sentence. */
+  readonly summary: string
 }
 
-const SEVERITY: readonly Status[] = ['fail', 'unknown', 'warn', 'pass', 'skipped']
+export interface Check extends Finding {
+  readonly phase: Phase
+}
+
+function findingOf(status: Status) {
+  return (check: string, summary: string, { evidence, ...details }: Details = {}): Finding => ({
+    check,
+    status,
+    summary,
+    ...details,
+    ...(evidence?.length && { evidence }),
+  })
+}
+
+export const pass = findingOf('pass')
+export const warn = findingOf('warn')
+export const fail = findingOf('fail')
+export const unknown = findingOf('unknown')
+export const skipped = findingOf('skipped')
+
+/** The findings, or `otherwise` if there is none. */
+export function orElse(found: Finding[], otherwise: Finding): Finding[] {
+  return found.length > 0 ? found : [otherwise]
+}
+
+const SEVERITY: readonly Status[] = ['fail', 'unknown', 'warn', 'pass']
 
 /** The most serious status; `skipped` if there is none. */
 export function worstOf(checks: readonly Pick<Check, 'status'>[]): Status {
   return SEVERITY.find(status => checks.some(check => check.status === status)) ?? 'skipped'
-}
-
-/** `notOwner: …` as the speakers log it. */
-export function reasonText(reason: Reason): string {
-  return `${reason.code}: ${formatReason(reason)}`
 }

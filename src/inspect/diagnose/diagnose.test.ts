@@ -182,7 +182,7 @@ const faults: [name: string, found: Diagnosis, status: string, phase: string | u
     ...([
       'fail',
       'announcement',
-      /none of the 1 Pods .* is ready: Pod metallb-system\/web-1: is not ready: container web CrashLoopBackOff, exit code 1, restarted 7 times/,
+      /the only Pod that the Service selects is not ready: Pod metallb-system\/web-1: is not ready: container web CrashLoopBackOff, exit code 1, restarted 7 times/,
     ] as const),
   ],
   [

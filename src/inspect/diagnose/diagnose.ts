@@ -1,23 +1,25 @@
-/** Goes through the phases of a Service and names the first that fails. Makes no decision of its own: see `../explain`. */
-import {
-  type Answers,
-  type Cluster,
-  controllerTrouble,
-  type ExplainOptions,
-  explainService,
-  membersOf,
-} from '../explain/index.ts'
-import { checkAllocation } from './allocation.ts'
-import { checkAnnouncement } from './announcement.ts'
-import { checkBgp } from './bgp.ts'
+/** Goes through the phases and names the first that fails. Makes no decision of its own: see `../explain`. */
+import { objectKey } from '../../core/object.ts'
+import { type Cluster, type ExplainOptions, explainService } from '../explain/index.ts'
+import { allocationChecks } from './allocation.ts'
+import { announcementChecks } from './announcement.ts'
+import { bgpChecks } from './bgp.ts'
 import { type Check, PHASES, type Phase, type Status, worstOf } from './check.ts'
-import { checkConfiguration } from './configuration.ts'
-import { checkEndpoints } from './endpoints.ts'
-import { announcingNodes, type Facts, resourceOf } from './facts.ts'
-import { checkInstallation } from './installation.ts'
-import { checkLayer2 } from './layer2.ts'
-import { checkNode } from './node.ts'
-import type { Probes } from './probers.ts'
+import { configurationChecks } from './configuration.ts'
+import { endpointChecks } from './endpoints.ts'
+import {
+  announcingNodes,
+  type ConfigSubject,
+  type Findings,
+  type Gathered,
+  type NodeSubject,
+  type PeerSubject,
+  type PhaseChecks,
+  type ServiceSubject,
+} from './facts.ts'
+import { installationChecks } from './installation.ts'
+import { layer2Checks } from './layer2.ts'
+import { nodeChecks } from './node.ts'
 
 export interface Verdict {
   readonly status: Status
@@ -38,27 +40,16 @@ export interface Diagnosis {
   readonly unread: readonly string[]
 }
 
-/** What was gathered. */
-export interface Gathered {
-  readonly cluster: Cluster
-  readonly answers: Answers
-  /** Whether the cluster was asked, and not files. */
-  readonly isLive: boolean
-  readonly probes?: Probes
-  /** The client that cannot connect, if one was given. */
-  readonly client?: string
+const CHECKS: Readonly<Record<Phase, PhaseChecks>> = {
+  installation: installationChecks,
+  configuration: configurationChecks,
+  allocation: allocationChecks,
+  announcement: announcementChecks,
+  'l2-answer': layer2Checks,
+  'bgp-advertise': bgpChecks,
+  node: nodeChecks,
+  endpoints: endpointChecks,
 }
-
-const CHECKS: readonly ((facts: Facts) => Check[])[] = [
-  checkInstallation,
-  checkConfiguration,
-  checkAllocation,
-  checkAnnouncement,
-  checkLayer2,
-  checkBgp,
-  checkNode,
-  checkEndpoints,
-]
 
 /** If there is no such Service, returns those with the same name in other namespaces. */
 export function diagnoseService(
@@ -66,42 +57,59 @@ export function diagnoseService(
   key: string,
   options: ExplainOptions,
 ): Diagnosis | { readonly namesakes: readonly string[] } {
-  const { cluster, answers } = gathered
+  const { cluster, answers, probes } = gathered
   const explanation = explainService(cluster, key, options, answers)
   if (explanation.kind === 'no such service') return { namesakes: explanation.namesakes }
-  const controller = controllerTrouble(cluster)
-  const facts: Facts = {
+  const subject: ServiceSubject = {
     ...gathered,
-    ...{ key, explanation, members: membersOf(cluster) },
-    ...(explanation.kind === 'explained' && { explained: explanation }),
-    ...(controller && { controller }),
+    key,
+    service: cluster.services.find(({ metadata }) => objectKey(metadata) === key)!,
+    explanation,
+    explained: explanation.kind === 'explained' ? explanation : undefined,
   }
-  const checks = CHECKS.flatMap(check => check(facts))
-  const diagnosis = diagnosisOf(`Service ${key}`, checks, cluster.unread)
-  if (gathered.probes === undefined || diagnosis.verdict.status !== 'pass') return diagnosis
-  return { ...diagnosis, verdict: { ...diagnosis.verdict, fix: captureOn(facts) } }
+  const diagnosis = diagnosisOf(`Service ${key}`, cluster, checks => checks.service(subject))
+  if (probes === undefined || diagnosis.verdict.status !== 'pass') return diagnosis
+  return { ...diagnosis, verdict: { ...diagnosis.verdict, fix: captureOn(subject) } }
+}
+
+/** What keeps one node from announcing and forwarding. */
+export function diagnoseNode(subject: NodeSubject): Diagnosis {
+  return diagnosisOf(`Node ${subject.name}`, subject.cluster, checks => checks.node?.(subject))
+}
+
+/** The sessions of one BGPPeer, on every node that should have one. */
+export function diagnosePeer(subject: PeerSubject): Diagnosis {
+  return diagnosisOf(`BGPPeer ${subject.name}`, subject.cluster, checks => checks.peer?.(subject))
+}
+
+/** What is wrong with the configuration, and which process uses an older one. */
+export function diagnoseConfig(subject: ConfigSubject): Diagnosis {
+  return diagnosisOf('Configuration', subject.cluster, checks => checks.config?.(subject))
 }
 
 /** If every check passes, the problem is probably between the client and the node. */
-function captureOn(facts: Facts): string {
-  const [node = 'NODE'] = announcingNodes(facts)
-  const { spec, status } = resourceOf(facts) ?? {}
+function captureOn(subject: ServiceSubject): string {
+  const [node = 'NODE'] = announcingNodes(subject)
+  const { spec, status } = subject.service
   const [ip = 'ADDRESS'] = (status?.loadBalancer?.ingress ?? []).flatMap(({ ip }) => ip ?? [])
-  const port = spec?.ports?.[0]?.port ?? 'PORT'
-  return `if clients get no answer, see whether their packets arrive: on ${node}, tcpdump -n -i any host ${ip} and port ${port}`
+  const command = `tcpdump -n -i any host ${ip} and port ${spec?.ports?.[0]?.port ?? 'PORT'}`
+  return `if clients get no answer, see whether their packets arrive: on ${node}, ${command}`
 }
 
-export function diagnosisOf(subject: string, checks: readonly Check[], unread: readonly string[] = []): Diagnosis {
+function diagnosisOf(
+  subject: string,
+  { unread = [] }: Cluster,
+  run: (checks: PhaseChecks) => Findings | undefined,
+): Diagnosis {
+  const checks = PHASES.flatMap(phase => [run(CHECKS[phase]) ?? []].flat().map(finding => ({ phase, ...finding })))
   const phases = PHASES.map(phase => ({ phase, status: worstOf(checks.filter(check => check.phase === phase)) }))
   return { subject, verdict: verdictOf(checks), phases, checks, unread }
 }
 
 function verdictOf(checks: readonly Check[]): Verdict {
   const status = worstOf(checks)
-  const found = status === 'pass' || status === 'skipped' ? undefined : checks.find(check => check.status === status)
-  if (found === undefined) return { status: 'pass', summary: HEALTHY }
-  const { phase, summary, fix } = found
-  return { status, phase, summary, ...(fix && { fix }) }
+  if (status === 'pass' || status === 'skipped')
+    return { status: 'pass', summary: 'no problem was found in the cluster' }
+  const { phase, summary, fix } = checks.find(check => check.status === status)!
+  return { status, phase, summary, fix }
 }
-
-const HEALTHY = 'no problem was found in the cluster'

@@ -1,108 +1,95 @@
 /** Whether each endpoint answers, on its own node and from others. */
-
 import { type EndpointSliceResource, parseEndpoints, SERVICE_NAME_LABEL } from '../../api/index.ts'
 import { excerpt } from '../../core/excerpt.ts'
 import { objectKey } from '../../core/object.ts'
+import { groupBy } from '../../core/sets.ts'
 import type { Connection } from '../../speaker-api/index.ts'
-import { type Check, checksOf } from './check.ts'
-import { announcingNodes, type Facts, resourceOf } from './facts.ts'
-import { notTried } from './layer2.ts'
-import { MTU_ADVICE } from './node.ts'
+import { MTU_ADVICE } from './advice.ts'
+import { type Finding, fail, orElse, pass, skipped, unknown, warn } from './check.ts'
+import { announcingNodes, notProbed, type PhaseChecks, type ServiceSubject } from './facts.ts'
 import type { Probes } from './probers.ts'
 
-const { pass, warn, fail, unknown, skipped } = checksOf('endpoints')
-
-interface Attempt extends Connection {
+interface Tried extends Connection {
   readonly from: string
 }
 
-export function checkEndpoints(facts: Facts): Check[] {
-  const { probes } = facts
-  if (probes === undefined) return [skipped('answer', 'only the speakers of a running cluster can test it')]
-  if (probes.answers.length === 0) return [unknown('answer', notTried(probes))]
-  const isLocal = resourceOf(facts)?.spec?.externalTrafficPolicy === 'Local'
-  const attempts = probes.answers
-    .flatMap(({ node, connections }) => connections.map((one): Attempt => ({ ...one, from: node })))
-    .filter(({ to, on, from }) => to === 'endpoint' && (!isLocal || on === undefined || on === from))
-  const endpoints = new Map<string, Attempt[]>()
-  for (const attempt of attempts) {
-    const name = `${attempt.address} port ${attempt.port}`
-    endpoints.set(name, [...(endpoints.get(name) ?? []), attempt])
-  }
-  const portless = checkPorts(facts)
-  if (portless.length > 0) return portless
-  const untested = checkUntested(probes)
-  if (endpoints.size === 0) return untested.length > 0 ? untested : [skipped('answer', 'there is no endpoint to test')]
-  const entries = announcingNodes(facts)
-  const found = [...endpoints].flatMap(([name, tried]) => checkEndpoint(name, tried, entries) ?? [])
-  if (found.length > 0) return [...found, ...untested]
-  const nodes = new Set(attempts.map(({ from }) => from))
-  return [pass('answer', `${endpoints.size} endpoints answer, tested from ${[...nodes].join(', ')}`), ...untested]
+export const endpointChecks: PhaseChecks = {
+  service(subject) {
+    const { probes, service } = subject
+    if (!probes?.answers.length) return notProbed('answer', probes)
+    const portless = checkPorts(subject)
+    if (portless.length > 0) return portless
+    const isLocal = service.spec?.externalTrafficPolicy === 'Local'
+    const tried = probes.answers
+      .flatMap(({ node, connections }) => connections.map((one): Tried => ({ ...one, from: node })))
+      .filter(({ to, on, from }) => to === 'endpoint' && (!isLocal || on === undefined || on === from))
+    if (tried.length === 0) return orElse(checkUntested(probes), skipped('answer', 'there is no endpoint to test'))
+    const endpoints = groupBy(tried, ({ address, port }) => `${address} port ${port}`)
+    const entries = announcingNodes(subject)
+    const found = [...endpoints].flatMap(([name, own]) => checkEndpoint(name, own, entries) ?? [])
+    const answer = endpoints.size === 1 ? '1 endpoint answers' : `${endpoints.size} endpoints answer`
+    return [...orElse(found, pass('answer', `${answer}, tested from ${nodesOf(tried)}`)), ...checkUntested(probes)]
+  },
 }
 
-function checkUntested({ answers }: Probes): Check[] {
+function nodesOf(tried: readonly Tried[]): string {
+  return [...new Set(tried.map(({ from }) => from))].join(', ')
+}
+
+function checkUntested({ answers }: Probes): Finding[] {
   const addresses = [...new Set(answers.flatMap(({ untested = [] }) => untested))]
   if (addresses.length === 0) return []
   const summary = `endpoints that are not known as Pods or nodes were not tested: ${excerpt(addresses.join(', '))}`
   const fix = 'if the nodes may connect to these addresses, run metallbctl diagnose with --any-endpoint'
-  return [unknown('untested', { summary, fix })]
+  return [unknown('untested', summary, { fix })]
 }
 
 /** kube-proxy finds the port of an endpoint by the name of the Service's port. */
-function checkPorts(facts: Facts): Check[] {
-  const slices = slicesOf(facts)
+function checkPorts(subject: ServiceSubject): Finding[] {
+  const slices = slicesOf(subject)
   if (!slices.some(slice => parseEndpoints(slice).some(({ canServe }) => canServe))) return []
   const names = new Set(slices.flatMap(({ ports }) => (ports ?? []).map(({ name }) => name ?? '')))
-  return (resourceOf(facts)?.spec?.ports ?? []).flatMap(({ name = '', port, targetPort }) => {
+  return (subject.service.spec?.ports ?? []).flatMap(({ name = '', port, targetPort }) => {
     const isNamed = typeof targetPort === 'string'
     if (names.has(name) || (names.size === 0 && !isNamed)) return []
     const missing = isNamed
       ? `no ready Pod has a container port named ${targetPort}`
       : `no EndpointSlice has a port named ${JSON.stringify(name)}`
-    const summary = `port ${port} of the Service leads nowhere: ${missing}`
-    const fix =
-      'compare the ports of the Service, their names and targetPorts, with those of its Pods or EndpointSlices'
-    return fail('port', { summary, fix })
+    return fail('port', `port ${port} of the Service leads nowhere: ${missing}`, {
+      fix: 'compare the ports of the Service, their names and targetPorts, with those of its Pods or EndpointSlices',
+    })
   })
 }
 
-export function slicesOf({ key, cluster }: Pick<Facts, 'key' | 'cluster'>): EndpointSliceResource[] {
+export function slicesOf({ key, cluster }: Pick<ServiceSubject, 'key' | 'cluster'>): EndpointSliceResource[] {
   return cluster.endpointSlices.filter(
     ({ metadata: { namespace, labels } }) => key === objectKey({ namespace, name: labels?.[SERVICE_NAME_LABEL] ?? '' }),
   )
 }
 
-function checkEndpoint(name: string, tried: readonly Attempt[], entries: readonly string[]): Check | undefined {
+/** `entries`: the nodes that clients reach. */
+function checkEndpoint(name: string, tried: readonly Tried[], entries: readonly string[]): Finding | undefined {
   const closed = tried.filter(({ isOpen }) => !isOpen)
-  const [first] = closed
-  if (first === undefined) return checkSize(name, tried)
-  const node = first.on === undefined ? {} : { node: first.on }
-  const place = `the endpoint ${name}${first.on === undefined ? '' : ` on ${first.on}`}`
-  if (closed.length === tried.length) {
-    const fix =
-      "look at the Pod: does it listen on that port, and does a readiness probe test it? The Service's targetPort may be wrong"
-    return fail('answer', { ...node, summary: `${place} accepts no connection: ${first.why}`, fix })
-  }
-  const from = closed.map(one => one.from)
-  const isEntry = from.some(one => entries.includes(one))
-  const summary = `${place} answers ${answering(tried)}, but not ${from.join(', ')}: ${first.why}`
-  const fix = 'look at the network between the nodes: the CNI, its tunnels and MTU, firewall rules, a NetworkPolicy'
-  return (isEntry ? fail : warn)('answer', { ...node, summary, fix })
+  if (closed[0] === undefined) return checkSize(name, tried)
+  const { on: node, why } = closed[0]
+  const place = `the endpoint ${name}${node === undefined ? '' : ` on ${node}`}`
+  const answered = tried.filter(({ isOpen }) => isOpen).map(({ from }) => (from === node ? 'its own node' : from))
+  if (answered.length === 0)
+    return fail('answer', `${place} accepts no connection: ${why}`, {
+      node,
+      fix: "look at the Pod: does it listen on that port, and does a readiness probe test it? The Service's targetPort may be wrong",
+    })
+  const report = closed.some(({ from }) => entries.includes(from)) ? fail : warn
+  return report('answer', `${place} answers ${answered.join(', ')}, but not ${nodesOf(closed)}: ${why}`, {
+    node,
+    fix: 'look at the network between the nodes: the CNI, its tunnels and MTU, firewall rules, a NetworkPolicy',
+  })
 }
 
 /** Pages stop after the first bytes, and connections hang, if only short packets pass. */
-function checkSize(name: string, tried: readonly Attempt[]): Check | undefined {
+function checkSize(name: string, tried: readonly Tried[]): Finding | undefined {
   const cut = tried.filter(({ loses }) => loses !== undefined)
-  const [first] = cut
-  if (first === undefined) return undefined
-  const from = cut.map(one => one.from).join(', ')
-  const summary = `large packets are lost between ${from} and the endpoint ${name}: short ones pass, and those of ${first.loses} bytes do not`
-  return fail('large-packets', { ...(first.on && { node: first.on }), summary, fix: MTU_ADVICE })
-}
-
-function answering(tried: readonly Attempt[]): string {
-  return tried
-    .filter(({ isOpen }) => isOpen)
-    .map(({ from, on }) => (from === on ? 'its own node' : from))
-    .join(', ')
+  if (cut[0] === undefined) return undefined
+  const summary = `large packets are lost between ${nodesOf(cut)} and the endpoint ${name}: short ones pass, and those of ${cut[0].loses} bytes do not`
+  return fail('large-packets', summary, { node: cut[0].on, fix: MTU_ADVICE })
 }

@@ -10,7 +10,7 @@ import {
   readHealth,
   type WebhookTest,
 } from '../source/index.ts'
-import type { Gathered } from './diagnose.ts'
+import type { Gathered } from './facts.ts'
 import { podEndpoints } from './pod-endpoints.ts'
 import { probePath } from './probe-path.ts'
 

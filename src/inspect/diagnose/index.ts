@@ -1,11 +1,17 @@
+export { culpritOf } from './advice.ts'
 export { aboutConfig, aboutNode, aboutPeer } from './ask-topics.ts'
 export { type Check, PHASES, type Phase, type Status } from './check.ts'
-export { type ConfigSubject, diagnoseConfig } from './config-diagnosis.ts'
-export { type Diagnosis, diagnoseService, type Gathered, type Verdict } from './diagnose.ts'
+export {
+  type Diagnosis,
+  diagnoseConfig,
+  diagnoseNode,
+  diagnosePeer,
+  diagnoseService,
+  type Verdict,
+} from './diagnose.ts'
+export type { ConfigSubject, Gathered, NodeSubject, PeerSubject } from './facts.ts'
 export { askAbout, gatherAbout, type ProbeOptions } from './gather.ts'
 export { checkInstallation } from './installation.ts'
-export { diagnoseNode, type NodeSubject } from './node-diagnosis.ts'
-export { diagnosePeer, type PeerSubject } from './peer-diagnosis.ts'
 export type { Probes } from './probers.ts'
 export { type Change, changesBetween, type Observation, observe, summaryOfChanges } from './watch.ts'
 export { watchService } from './watch-service.ts'

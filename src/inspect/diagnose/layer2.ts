@@ -1,159 +1,127 @@
 /** Whether the announcing node answers ARP and NDP requests, and nobody else does. Other nodes have asked. */
-import type { NeighborAnswer, ProbeAnswer } from '../../speaker-api/index.ts'
-import { type Check, checksOf } from './check.ts'
-import { type Facts, HIDDEN, isHiddenFrom, layer2Nodes } from './facts.ts'
+import { groupBy } from '../../core/sets.ts'
+import type { NeighborAnswer } from '../../speaker-api/index.ts'
+import { LINK_ADVICE } from './advice.ts'
+import { type Finding, fail, pass, skipped, warn } from './check.ts'
+import { layer2Nodes, noAnnouncer, notProbed, type PhaseChecks } from './facts.ts'
 import type { Probes } from './probers.ts'
 
-const { pass, warn, fail, unknown, skipped } = checksOf('l2-answer')
+/** What a node found when it asked for an address. */
+interface Asked extends NeighborAnswer {
+  readonly node: string
+}
 
-export function checkLayer2(facts: Facts): Check[] {
-  const { probes } = facts
-  const owners = layer2Nodes(facts)
-  if (owners.length === 0)
+export const layer2Checks: PhaseChecks = {
+  service(subject) {
+    const { probes } = subject
+    const owners = layer2Nodes(subject)
+    if (owners.length === 0) return noAnnouncer('answers', subject, ' by layer 2')
+    if (!probes?.answers.length) return notProbed('answers', probes)
+    const asked = probes.answers.flatMap(({ node, neighbors }) => neighbors.map(found => ({ ...found, node })))
     return [
-      isHiddenFrom(facts) ? unknown('answers', HIDDEN) : skipped('answers', 'no node announces the Service by layer 2'),
+      ...checkInterfaces(owners, probes),
+      ...checkMtu(probes),
+      ...[...groupBy(asked, ({ ip }) => ip)].flatMap(
+        ([ip, all]) =>
+          checkOtherHosts(ip, all, owners, probes) ??
+          checkReserved(ip, all) ?? [...checkOnLink(ip, all), checkAnswers(ip, all, owners, probes)],
+      ),
     ]
-  if (probes === undefined) return [skipped('answers', 'only the speakers of a running cluster can test it')]
-  if (probes.answers.length === 0) return [unknown('answers', notTried(probes))]
-  const ips = new Set(probes.answers.flatMap(({ neighbors }) => neighbors.map(({ ip }) => ip)))
-  return [
-    ...checkInterfaces(owners, probes),
-    ...checkMtu(probes),
-    ...[...ips].flatMap(ip => checkAddress(ip, owners, probes)),
-  ]
+  },
 }
 
-export function notTried({ silent: [first] }: Probes): string {
-  return first === undefined
-    ? 'no speaker could be asked to test it'
-    : `the speaker on ${first.node} did not test it: ${first.error}`
-}
-
-function checkInterfaces(owners: readonly string[], { answers }: Probes): Check[] {
+function checkInterfaces(owners: readonly string[], { answers }: Probes): Finding[] {
   return answers
     .filter(({ node }) => owners.includes(node))
     .flatMap(({ node, interfaces }) =>
       interfaces.flatMap(({ name, carrier, dropsBroadcasts }) => {
-        if (!carrier) {
-          const fix = 'repair the link: cable, switch port, virtual network'
-          return fail('interface', {
-            node,
-            summary: `interface ${name} of ${node}, which announces the address, has no carrier`,
-            fix,
-          })
-        }
+        const which = `interface ${name} of ${node}`
+        if (!carrier)
+          return fail('interface', `${which}, which announces the address, has no carrier`, { node, fix: LINK_ADVICE })
         if (!dropsBroadcasts) return []
-        const summary = `interface ${name} of ${node} is wireless and may miss ARP requests, which are broadcasts`
-        return warn('interface', { node, summary, fix: `ip link set ${name} promisc on` })
+        return warn('interface', `${which} is wireless and may miss ARP requests, which are broadcasts`, {
+          node,
+          fix: `ip link set ${name} promisc on`,
+        })
       }),
     )
 }
 
-/** On one network, a node with a larger MTU sends packets that the others drop: small requests work, and large answers stop. */
-function checkMtu({ answers }: Probes): Check[] {
-  const nodes = new Map<number, string[]>()
-  for (const { node, neighbors, interfaces } of answers) {
+/** A node with a larger MTU sends packets that the others drop: small requests work, and large answers stop. */
+function checkMtu({ answers }: Probes): Finding[] {
+  const onLink = answers.flatMap(({ node, neighbors, interfaces }) => {
     const on = neighbors.find(({ onLink }) => onLink)?.interface
     const mtu = interfaces.find(({ name }) => name === on)?.mtu
-    if (mtu !== undefined) nodes.set(mtu, [...(nodes.get(mtu) ?? []), `${on} of ${node}`])
-  }
-  if (nodes.size < 2) return []
-  const differing = [...nodes].map(([mtu, names]) => `${mtu} on ${names.join(', ')}`)
+    return mtu === undefined ? [] : { mtu, name: `${on} of ${node}` }
+  })
+  const sizes = [...groupBy(onLink, ({ mtu }) => mtu)].map(
+    ([mtu, group]) => `${mtu} on ${group.map(({ name }) => name).join(', ')}`,
+  )
+  if (sizes.length < 2) return []
   return [
-    warn('mtu', {
-      summary: `interfaces of one network differ in their MTU: ${differing.join('; ')}`,
+    warn('mtu', `interfaces of one network differ in their MTU: ${sizes.join('; ')}`, {
       fix: 'give them the same MTU',
     }),
   ]
 }
 
-interface Asked {
-  readonly node: string
-  readonly found: NeighborAnswer
-}
-
-function checkAddress(ip: string, owners: readonly string[], probes: Probes): Check[] {
-  const all = probes.answers.flatMap(({ node, neighbors }) =>
-    neighbors.filter(found => found.ip === ip).map((found): Asked => ({ node, found })),
-  )
-  const asked = all.filter(({ node }) => !owners.includes(node))
-  const protocol = ip.includes(':') ? 'NDP' : 'ARP'
-  const other = checkOtherHosts(ip, owners, all, probes)
-  if (other !== undefined) return [other]
-  const reserved = all.find(({ found }) => found.reserved !== undefined)?.found.reserved
-  if (reserved !== undefined) return [reservedAddress(ip, reserved)]
-  const offLink = all.some(({ found }) => found.onLink) ? [] : [notOnLink(ip)]
-  if (asked.length === 0) {
-    const summary = `no other node could ask who has ${ip}: try arping from a client on the same network`
-    return [...offLink, skipped('answers', summary)]
-  }
-  const unanswered = asked.filter(({ found }) => found.answers.length === 0).map(({ node }) => node)
-  if (unanswered.length === 0) {
-    const mac = asked[0]!.found.answers[0]!.mac
-    return [...offLink, pass('answers', `${protocol} requests for ${ip} are answered by ${owners.join(', ')} (${mac})`)]
-  }
-  const from = unanswered.join(', ')
-  const summary = `${owners.join(', ')} should answer ${protocol} requests for ${ip}, but ${from} got no answer`
-  return [
-    ...offLink,
-    fail('answers', { summary: `${summary}${whichWay(ip, protocol, probes)}`, fix: adviceOn(ip, protocol, probes) }),
-  ]
-}
-
-function whichWay(ip: string, protocol: string, { arrived }: Probes): string {
-  const count = arrived?.[ip]
-  if (count === undefined) return ''
-  return count > 0 ? `: the requests arrive, and the replies are lost` : `: no ${protocol} request arrives`
-}
-
-function adviceOn(ip: string, protocol: string, { arrived }: Probes): string {
-  if ((arrived?.[ip] ?? 0) > 0)
-    return 'look for protection against MAC or ARP spoofing in the hypervisor, cloud or switch'
-  return `look for what filters ${protocol} between the nodes: VLANs, port isolation, firewall rules, a link that is down`
-}
-
 /** Fails if a host answers for the address although it does not announce it. */
 function checkOtherHosts(
   ip: string,
+  all: readonly Asked[],
   owners: readonly string[],
-  asked: readonly Asked[],
-  { answers }: Probes,
-): Check | undefined {
+  probes: Probes,
+): Finding | undefined {
+  const holderOf = (mac: string) => probes.answers.find(({ interfaces }) => interfaces.some(one => one.mac === mac))
   const others = new Map<string, string | undefined>()
-  for (const { found } of asked)
-    for (const { mac, node = holderOf(mac, answers) } of found.answers)
-      if (node === undefined || !owners.includes(node)) others.set(mac, node)
+  for (const { mac, node = holderOf(mac)?.node } of all.flatMap(({ answers }) => answers))
+    if (node === undefined || !owners.includes(node)) others.set(mac, node)
   if (others.size === 0) return undefined
-  const names = [...others].map(([mac, node]) =>
-    node === undefined ? `a host outside the cluster (${mac})` : `${node} (${mac})`,
-  )
-  const summary = `${names.join(' and ')} answers for ${ip}, which ${owners.join(', ')} announces`
-  const ofCluster = [...others.values()].some(node => node !== undefined)
-  const fix = ofCluster
-    ? 'look for what else answers there: kube-proxy in IPVS mode without strictARP, proxy_arp, the CNI, the address on an interface'
-    : 'give the other host another address, or take this one out of the IPAddressPool'
-  return fail('duplicate', { summary, reason: 'addressConflict', fix })
-}
-
-function holderOf(mac: string, answers: readonly ProbeAnswer[]): string | undefined {
-  return answers.find(({ interfaces }) => interfaces.some(one => one.mac === mac))?.node
-}
-
-function notOnLink(ip: string): Check {
-  const summary = `${ip} is not in a subnet of the nodes: clients reach it by layer 2 only if their router treats it as part of this network`
-  return warn('on-link', { summary, fix: "use addresses of the nodes' subnet, or announce them by BGP" })
+  const names = [...others].map(([mac, node = 'a host outside the cluster']) => `${node} (${mac})`)
+  const answer = `${names.join(' and ')} ${names.length === 1 ? 'answers' : 'answer'}`
+  return fail('duplicate', `${answer} for ${ip}, which ${owners.join(', ')} announces`, {
+    reason: 'addressConflict',
+    fix: [...others.values()].some(node => node !== undefined)
+      ? 'look for what else answers there: kube-proxy in IPVS mode without strictARP, proxy_arp, the CNI, the address on an interface'
+      : 'give the other host another address, or take this one out of the IPAddressPool',
+  })
 }
 
 /** Linux connects to the first address of a subnet since version 5.14, other systems may not. */
-function reservedAddress(ip: string, reserved: 'broadcast' | 'network'): Check {
+function checkReserved(ip: string, all: readonly Asked[]): Finding | undefined {
+  const reserved = all.find(({ reserved }) => reserved)?.reserved
+  if (reserved === undefined) return undefined
   const fix = 'take it out of the IPAddressPool, or set avoidBuggyIPs: true there, and delete it from the Service'
-  if (reserved === 'broadcast')
-    return fail('reserved', {
-      summary: `${ip} is the broadcast address of the nodes' subnet: no client opens a connection to it`,
-      fix,
+  return reserved === 'broadcast'
+    ? fail('reserved', `${ip} is the broadcast address of the nodes' subnet: no client opens a connection to it`, {
+        fix,
+      })
+    : warn('reserved', `${ip} is the first address of the nodes' subnet, to which some clients open no connection`, {
+        fix,
+      })
+}
+
+function checkOnLink(ip: string, all: readonly Asked[]): Finding[] {
+  if (all.some(({ onLink }) => onLink)) return []
+  const summary = `${ip} is not in a subnet of the nodes: clients reach it by layer 2 only if their router treats it as part of this network`
+  return [warn('on-link', summary, { fix: "use addresses of the nodes' subnet, or announce them by BGP" })]
+}
+
+function checkAnswers(ip: string, all: readonly Asked[], owners: readonly string[], { arrived }: Probes): Finding {
+  const asked = all.filter(({ node }) => !owners.includes(node))
+  if (asked[0] === undefined)
+    return skipped('answers', `no other node could ask who has ${ip}: try arping from a client on the same network`)
+  const protocol = ip.includes(':') ? 'NDP' : 'ARP'
+  const requests = `${protocol} requests for ${ip}`
+  const unanswered = asked.filter(({ answers }) => answers.length === 0).map(({ node }) => node)
+  if (unanswered.length === 0)
+    return pass('answers', `${requests} are answered by ${owners.join(', ')} (${asked[0].answers[0]!.mac})`)
+  const summary = `${owners.join(', ')} should answer ${requests}, but ${unanswered.join(', ')} got no answer`
+  if (arrived?.[ip])
+    return fail('answers', `${summary}: the requests arrive, and the replies are lost`, {
+      fix: 'look for protection against MAC or ARP spoofing in the hypervisor, cloud or switch',
     })
-  return warn('reserved', {
-    summary: `${ip} is the first address of the nodes' subnet, to which some clients open no connection`,
-    fix,
+  return fail('answers', arrived?.[ip] === 0 ? `${summary}: no ${protocol} request arrives` : summary, {
+    fix: `look for what filters ${protocol} between the nodes: VLANs, port isolation, firewall rules, a link that is down`,
   })
 }

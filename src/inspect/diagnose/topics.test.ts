@@ -1,5 +1,4 @@
 /** `diagnose node`, `peer` and `config`. */
-
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import type { NeighborState } from '../../speaker-api/index.ts'
@@ -46,25 +45,29 @@ test('a node: what keeps it from announcing', () => {
   assert.deepEqual([aboutNode({ state: idle }).phase, aboutNode({ state: idle }).status], ['bgp-advertise', 'fail'])
 })
 
-const closed = (reason: string) => ({ state: 'active', lastClose: { reason, agoMs: 2000 } })
+const closed = (reason: string, cause?: NeighborState['cause']) => ({
+  state: 'active',
+  cause,
+  lastClose: { reason, agoMs: 2000 },
+})
 const sessions: [name: string, changes: Partial<NeighborState>, status: string, says: RegExp, fix?: RegExp][] = [
   ['is up', {}, 'pass', /no problem was found/],
   [
     'has the wrong AS number',
-    closed('unexpected peer ASN 64999, want 64513'),
+    closed('unexpected peer ASN 64999, want 64513', 'badPeerAs'),
     'fail',
     /is Active: unexpected peer ASN 64999/,
     /compare spec.peerASN/,
   ],
   [
     'is refused',
-    closed('connect: connection refused'),
+    closed('connect: connection refused', 'connectionRefused'),
     'fail',
     /refused/,
     /let the router listen on 192.0.2.1 port 179/,
   ],
   ['gets no answer', closed('connection timed out'), 'fail', /timed out/, /whether the password is the same/],
-  ['misses a route', { prefixesSent: 0 }, 'warn', /gets 0 of 1 routes/],
+  ['misses a route', { prefixesSent: 0 }, 'warn', /gets 0 of 1 route$/],
   ['has BFD down', { bfd: { state: 'down' } as NeighborState['bfd'] }, 'warn', /is up, but BFD is down/],
 ]
 for (const [name, changes, status, says, fix] of sessions)

@@ -42,12 +42,12 @@ test('another node announces, a session flaps, a speaker restarts', () => {
     'n1, by layer 2, does not announce it',
     'n2, by layer 2, announces it',
     'the session of n2 with tor is idle',
-    's1 speaker was restarted 1 times',
+    's1 speaker was restarted once',
   ])
   assert.deepEqual(summaryOfChanges(changesBetween(before, after)), [
     '2 nodes that began or ceased to announce',
-    '1 changes of BGP sessions',
-    '1 restarts of MetalLB',
+    '1 change of a BGP session',
+    '1 restart of MetalLB',
   ])
 })
 

@@ -6,6 +6,8 @@ import {
   parseService,
   type ServiceResource,
 } from '../../api/index.ts'
+import { groupBy } from '../../core/sets.ts'
+import { counted, times } from '../../core/words.ts'
 import type { Answers } from '../explain/index.ts'
 
 /** The state of a Service at one moment: facts by subject, such as `endpoint 10.0.0.1 on n1`. */
@@ -17,13 +19,13 @@ interface Fact {
 }
 
 /** For the summary. */
-const KINDS: Readonly<Record<Fact['kind'], string>> = {
-  address: 'changes of the address',
-  announcing: 'nodes that began or ceased to announce',
-  endpoints: 'endpoints that came, went or changed',
-  sessions: 'changes of BGP sessions',
-  speakers: 'speakers lost or found again',
-  pods: 'restarts of MetalLB',
+const KINDS: Readonly<Record<Fact['kind'], readonly [one: string, many: string]>> = {
+  address: ['change of the address', 'changes of the address'],
+  announcing: ['node that began or ceased to announce', 'nodes that began or ceased to announce'],
+  endpoints: ['endpoint that came, went or changed', 'endpoints that came, went or changed'],
+  sessions: ['change of a BGP session', 'changes of BGP sessions'],
+  speakers: ['speaker lost or found again', 'speakers lost or found again'],
+  pods: ['restart of MetalLB', 'restarts of MetalLB'],
 }
 
 export interface Observed {
@@ -57,7 +59,7 @@ export function observe({ service, endpointSlices, pods, answers: { views, silen
   for (const { node, error } of silent) add(`the speaker on ${node}`, 'speakers', `does not answer: ${error}`)
   for (const { metadata, status } of pods)
     for (const { name, restartCount } of status?.containerStatuses ?? [])
-      add(`${metadata.name} ${name}`, 'pods', `was restarted ${restartCount} times`)
+      add(`${metadata.name} ${name}`, 'pods', `was ${times(restartCount, 'restarted')}`)
   return facts
 }
 
@@ -86,7 +88,7 @@ export function changesBetween(before: Observation, after: Observation): Change[
 
 /** A line for each kind of change, most frequent first, with what it concerned. */
 export function summaryOfChanges(changes: readonly Change[]): string[] {
-  const counts = new Map<Fact['kind'], number>()
-  for (const { kind } of changes) counts.set(kind, (counts.get(kind) ?? 0) + 1)
-  return [...counts].sort(([, a], [, b]) => b - a).map(([kind, count]) => `${count} ${KINDS[kind]}`)
+  return [...groupBy(changes, ({ kind }) => kind)]
+    .sort(([, a], [, b]) => b.length - a.length)
+    .map(([kind, { length }]) => counted(length, ...KINDS[kind]))
 }

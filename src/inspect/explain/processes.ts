@@ -1,6 +1,7 @@
 /** Says why a Pod of MetalLB is not working. */
 import type { PodResource } from '../../api/index.ts'
 import type { Reason } from '../../core/reason.ts'
+import { times } from '../../core/words.ts'
 
 /** Why the process in a Pod cannot be working. Undefined if there is no such sign. */
 export function whyIdle({ metadata, status = {} }: PodResource): Reason | undefined {
@@ -24,7 +25,7 @@ function causeIn({ containerStatuses = [], conditions = [] }: NonNullable<PodRes
     const [why, more] = [state?.waiting?.reason ?? ended?.reason, state?.waiting?.message]
     if (why === undefined || why === 'ContainerCreating') continue
     const exit = ended?.exitCode === undefined ? '' : `, exit code ${ended.exitCode}`
-    return `container ${name} ${why}${more ? ` (${more})` : ''}${exit}, restarted ${restartCount} times`
+    return `container ${name} ${why}${more ? ` (${more})` : ''}${exit}, ${times(restartCount, 'restarted')}`
   }
   const failed = conditions.find(({ status, message }) => status === 'False' && message)
   return failed?.message

@@ -1,5 +1,5 @@
 /** Has the traffic left a node that got the drain label? */
-import { type Admitted, drainReason } from '../../core/announcement/index.ts'
+import { type Admitted, drainOf } from '../../core/announcement/index.ts'
 import type { Reason } from '../../core/reason.ts'
 import { addressesOf, movesOf, type Outcome, type Progress, pendingMoves, type Stay } from './progress.ts'
 import { pendingRoutes, type Routes, sentRoutes, unconfirmedRoutes, wantedRoutes, withoutOtherRoute } from './routes.ts'
@@ -35,7 +35,7 @@ function stayOf(admitted: Admitted, node: string, now: Situation): Stay {
     const [first] = other.name === node ? [] : now.reasonsOf(admitted, other.name)
     if (first === undefined) continue
     // A candidate loses an election against a drained node only if it is drained too.
-    const reason = (first.code === 'electionLost' && drainReason(other, now.state.options)) || first
+    const reason = (first.code === 'electionLost' && drainOf(other.name, now.state)) || first
     const group = groups.get(reason.code) ?? { nodes: [], reason }
     group.nodes.push(other.name)
     groups.set(reason.code, group)

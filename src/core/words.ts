@@ -1,0 +1,19 @@
+/** Numbers and lists in sentences. */
+
+/** `1 Service`, `2 Services`. */
+export function counted(count: number, one: string, many = `${one}s`): string {
+  return `${count} ${count === 1 ? one : many}`
+}
+
+/** `never restarted`, `restarted once`, `restarted 2 times`. */
+export function times(count: number, participle: string): string {
+  return count === 0 ? `never ${participle}` : `${participle} ${count === 1 ? 'once' : `${count} times`}`
+}
+
+const MOST_SHOWN = 3
+
+/** `a, b, c and 7 more`. */
+export function shortList(texts: readonly string[], separator = ', '): string {
+  const shown = texts.slice(0, MOST_SHOWN).join(separator)
+  return texts.length > MOST_SHOWN ? `${shown} and ${texts.length - MOST_SHOWN} more` : shown
+}
