@@ -21,6 +21,8 @@ export interface AllocationExplained {
   readonly summary: string
   /** One reason for each pool that was considered, in the order in which they are tried. */
   readonly reasons: readonly Reason[]
+  /** Why no pool was considered, if the Service is not for this controller. */
+  readonly notHandled?: 'notLoadBalancer' | 'otherLoadBalancerClass'
 }
 
 /** Explains why a Service has its address or has none. Changes nothing. The allocator must know the other Services' addresses. */
@@ -39,7 +41,12 @@ export function explainAllocation(allocator: Allocator, service: Service): Alloc
     }
   }
   if (service.type !== 'LoadBalancer')
-    return { ...nothing, summary: `is of type ${service.type}, not LoadBalancer`, reasons: [] }
+    return {
+      ...nothing,
+      summary: `is of type ${service.type}, not LoadBalancer`,
+      reasons: [],
+      notHandled: 'notLoadBalancer',
+    }
   if (!allocator.hasPools) return { ...nothing, summary: withoutPools(service), reasons: [] }
   const request = familyRequestOf(service)
   const chosen = request instanceof AllocationRefusal ? request : selectAddresses(allocator, service, request)

@@ -3,20 +3,21 @@ import { parseService, type ServiceResource } from '../../api/index.ts'
 import { formatAddress } from '../../core/ip/index.ts'
 import { formatReason, type Reason } from '../../core/reason.ts'
 import { shortList } from '../../core/words.ts'
+import { adviceAgainst } from './advice.ts'
 import { type Finding, fail, pass, unknown } from './check.ts'
 import type { PhaseChecks } from './facts.ts'
 
 export const allocationChecks: PhaseChecks = {
   service({ service, explained }) {
     if (explained === undefined) return byStatus(service)
-    const { addresses, summary, reasons } = explained.allocation
+    const { addresses, summary, reasons, notHandled } = explained.allocation
     if (addresses.length > 0) return pass('address', summary)
     const considered = reasons.map(formatReason).filter(text => text !== summary)
     const why = considered.length === 0 ? '' : `: ${shortList(considered, '; ')}`
     return fail('address', `the Service has no address: ${summary}${why}`, {
       evidence: considered.length > 1 ? considered : [],
-      reason: reasons[0]?.code,
-      fix: adviceFor(reasons),
+      reason: notHandled ?? reasons[0]?.code,
+      fix: notHandled ? adviceAgainst(notHandled) : adviceFor(reasons),
     })
   },
 }

@@ -61,3 +61,19 @@ test('a speaker that does not answer says nothing about its decisions', () => {
   const [before, after] = [at([view('n1', true)]), at([], { silent: ['n1'] })]
   assert.deepEqual(texts(before, after), ['the speaker on n1 does not answer: no answer'])
 })
+
+test('the summary starts with the most frequent kind', () => {
+  const changes = (['address', 'speakers', 'speakers'] as const).map(kind => ({ kind, text: '' }))
+  assert.deepEqual(summaryOfChanges(changes), ['2 speakers lost or found again', '1 change of the address'])
+})
+
+test('the Service loses its address, and is deleted with the Pod of a speaker', () => {
+  const only = (resource?: object) =>
+    observe({ service: resource as ServiceResource, endpointSlices: [], pods: [], answers: { views: [], silent: [] } })
+  assert.deepEqual(texts(only(service('web')), at([], { slices: [] })), [
+    'the Service has 192.0.2.10',
+    's1 speaker was never restarted (new)',
+  ])
+  assert.deepEqual(texts(only(), only(service('web'))), ['the Service has no address'])
+  assert.deepEqual(texts(at([], { slices: [] }), only()), ['the Service does not exist', 's1 speaker is gone'])
+})

@@ -38,7 +38,14 @@ export function explainAddresses(
   lbClass: string,
 ): AllocationExplained {
   if (service.type === 'LoadBalancer' && !handlesClass(service, lbClass))
-    return { addresses: [], sharedWith: [], next: [], summary: otherClass(service, lbClass), reasons: [] }
+    return {
+      addresses: [],
+      sharedWith: [],
+      next: [],
+      summary: otherClass(service, lbClass),
+      reasons: [],
+      notHandled: 'otherLoadBalancerClass',
+    }
   if (cluster.unread?.includes('ipaddresspools')) return byStatus(service, cluster)
   const { allocator, refused } = before(
     service,

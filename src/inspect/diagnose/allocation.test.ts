@@ -1,0 +1,59 @@
+import { object, pool, service } from '../../testing/cluster-objects.ts'
+import { aboutService, HIDDEN, IP, OVERLAPPING, testPhase } from '../../testing/diagnosis.ts'
+
+const DESCRIBE = 'kubectl describe service shows what the controller says'
+const ANY_POOL = `next: change an IPAddressPool that may serve the Service; ${DESCRIBE}`
+const waiting = { service: service('web') }
+const manual = (name: string, index: number) =>
+  [
+    name,
+    object(
+      'metallb.io/v1beta1',
+      'IPAddressPool',
+      { name },
+      { spec: { addresses: [`10.1.${index}.0/24`], autoAssign: false } },
+    ),
+  ] as const
+
+testPhase('allocation', [
+  ['it has an address', aboutService(), /^pass address: .*192\.0\.2\.10.*blue/],
+  ['the pools are denied', aboutService(HIDDEN), 'pass address: its status shows 192.0.2.10'],
+  [
+    'the configuration is not valid',
+    aboutService({ objects: OVERLAPPING }),
+    'pass address: its status shows 192.0.2.10',
+  ],
+  [
+    'it waits, and the configuration is not valid',
+    aboutService({ objects: { ...OVERLAPPING, ...waiting } }),
+    'unknown address: the Service has no address, and no valid configuration says whether it could have one',
+  ],
+  [
+    'the pool is full',
+    aboutService({ objects: { ...waiting, pool: pool('blue', [`${IP}/32`]), older: service('old', IP) } }),
+    /^fail address #poolFull: the Service has no address: no available IPs: IPAddressPool \S+blue: exhausted \(.*\)$/,
+    ANY_POOL,
+  ],
+  [
+    'it is of another type',
+    aboutService({ objects: { service: service('web', undefined, { type: 'ClusterIP' }) } }),
+    'fail address #notLoadBalancer: the Service has no address: is of type ClusterIP, not LoadBalancer',
+    'next: set spec.type of the Service to LoadBalancer',
+  ],
+  [
+    'it is of another class',
+    aboutService({ objects: { service: service('web', undefined, { loadBalancerClass: 'other' }) } }),
+    /^fail address #otherLoadBalancerClass: .* no controller of this MetalLB handles class "other"/,
+    /^next: compare spec.loadBalancerClass/,
+  ],
+  [
+    'the sentence names three pools, the evidence all',
+    aboutService({ objects: { ...waiting, ...Object.fromEntries(['pool', 'q', 'r', 's'].map(manual)) } }),
+    /^fail address #autoAssignOff: the Service has no address: no available IPs: [^;]+; [^;]+; [^;]+ and 1 more$/,
+    /^- IPAddressPool \S+pool spec.autoAssign: not used/,
+    /^- IPAddressPool \S+q /,
+    /^- IPAddressPool \S+r /,
+    /^- IPAddressPool \S+s /,
+    `next: change one of these: IPAddressPool spec.autoAssign; ${DESCRIBE}`,
+  ],
+])

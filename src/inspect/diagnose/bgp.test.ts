@@ -1,0 +1,231 @@
+import type { NeighborState, SessionView } from '../../speaker-api/index.ts'
+import { aboutNode, aboutService, aCluster, aView, BY_BGP, HIDDEN, testPhase, VIEWS } from '../../testing/diagnosis.ts'
+import { diagnosePeer } from './index.ts'
+
+const SHOW = 'next: metallbctl diagnose peer tor shows the session'
+const COMPARE = `${SHOW}; compare AS numbers, password, port and TTL security with the router`
+const BFD = /^next: enable BFD on the router/
+const NO_ROUTER = 'fail sessions: no router gets the route'
+const WHO = 'session @n1: n1: the session with tor (192.0.2.1 port 179)'
+const EVIDENCE = '- AS 64512 here, AS 64513 there, signed by md5, established once'
+const SAME_PASSWORD =
+  'next: see whether TCP port 179 of 192.0.2.1 is reachable, and whether the password is the same on the router'
+const CORRECT_FRR = 'correct what FRR refuses, in the BGPPeer or in what you add to its configuration'
+
+/** For each node from n1 on: its sessions. The Service has two prefixes. */
+const withSessions = (...nodes: Partial<SessionView>[][]) =>
+  aboutService({
+    objects: BY_BGP,
+    views: nodes.map((sessions, index) =>
+      aView(`n${index + 1}`, {
+        bgp: true,
+        prefixes: ['a', 'b'],
+        sessions: sessions.map(one => ({ peer: 'tor', state: 'established', notSent: [], ...one })),
+      }),
+    ),
+  })
+
+const neighbor = (changes: Partial<NeighborState> = {}): NeighborState => ({
+  name: 'tor',
+  address: '192.0.2.1',
+  port: 179,
+  localAsn: 64512,
+  remoteAs: 64513,
+  state: 'established',
+  establishedCount: 1,
+  sent: {},
+  received: {},
+  prefixesWanted: 1,
+  prefixesSent: 1,
+  prefixesReceived: 0,
+  routes: [],
+  config: { signed: 'md5' } as NeighborState['config'],
+  ...changes,
+})
+const aboutPeer = (changes: Partial<NeighborState> | Error) =>
+  diagnosePeer({
+    name: 'tor',
+    cluster: aCluster(),
+    nodes: [{ node: 'n1', neighbors: changes instanceof Error ? changes : [neighbor(changes)] }],
+  })
+const closedFor = (reason: string, cause?: NeighborState['cause']) =>
+  aboutPeer({ state: 'active', lastClose: { reason, agoMs: 2400 }, cause })
+const bfd = (state: string) => ({ state }) as NeighborState['bfd']
+
+testPhase('bgp-advertise', [
+  [
+    'it is announced by layer 2',
+    aboutService({ views: VIEWS }),
+    'skipped sessions: no node announces the Service by BGP',
+  ],
+  ['it is denied', aboutService(HIDDEN), 'unknown sessions: you may not read which nodes announce the Service'],
+  [
+    'no speaker was asked',
+    aboutService({ objects: BY_BGP }),
+    'skipped sessions: only running speakers know their BGP sessions',
+  ],
+  [
+    'no speaker answers',
+    aboutService({ objects: BY_BGP, silent: [{ node: 'n1', error: '403' }] }),
+    'unknown sessions: no announcing speaker could be asked',
+  ],
+  ['one node advertises', withSessions([{ bfd: 'up' }]), 'pass sessions: 1 node advertises it to its BGP peers'],
+  [
+    'a session that frr-k8s does not report counts',
+    withSessions([{}], [{ state: 'unknown', bfd: 'down' }]),
+    'pass sessions: 2 nodes advertise it to their BGP peers',
+  ],
+  [
+    'BFD is down',
+    withSessions([{ bfd: 'down' }]),
+    /^pass sessions/,
+    'warn bfd @n1: on n1, the session with peer tor is up, but BFD is down',
+    BFD,
+  ],
+  [
+    'no session is up',
+    withSessions([{ state: 'active', why: 'no answer' }], [{ state: 'idle' }]),
+    `${NO_ROUTER}: n1: the session with peer tor is active: no answer`,
+    '- n2: the session with peer tor is idle',
+    COMPARE,
+  ],
+  [
+    'the session of one node is down',
+    withSessions([{}], [{ state: 'idle' }]),
+    'warn sessions @n2: on n2, the session with peer tor is idle',
+    COMPARE,
+  ],
+  [
+    'one of two peers is down',
+    withSessions([{ state: 'idle' }, { peer: 'other' }]),
+    /^warn sessions @n1: .* tor is idle$/,
+    COMPARE,
+  ],
+  [
+    'FRR refuses its configuration',
+    withSessions([{ state: 'idle', cause: 'configurationRefused' }]),
+    /^fail sessions/,
+    `${SHOW}; ${CORRECT_FRR}`,
+  ],
+  [
+    'the node has no peer',
+    withSessions([]),
+    `${NO_ROUTER}: n1: there is no BGPPeer for this node`,
+    /^next: create a BGPPeer that selects the node/,
+  ],
+  [
+    'no route is sent',
+    withSessions([{ notSent: ['a: no hop', 'b: no hop'] }]),
+    `${NO_ROUTER}: n1: peer tor does not get the route: a: no hop; b: no hop`,
+    COMPARE,
+  ],
+  [
+    'one route is not sent',
+    withSessions([{}], [{ notSent: ['b: no hop'] }]),
+    'warn sessions @n2: on n2, peer tor does not get a part of the routes: b: no hop',
+    COMPARE,
+  ],
+
+  ['the session is up', aboutPeer({ bfd: bfd('up') }), `pass ${WHO} is up, and the peer gets 1 route`],
+  [
+    'no node has it',
+    aboutPeer({ name: 'other' }),
+    'fail session: no node has a session with it',
+    /^next: see whether spec.nodeSelectors/,
+  ],
+  [
+    'the speaker is silent',
+    aboutPeer(new Error('no answer')),
+    'unknown session @n1: the speaker on n1 cannot be asked: no answer',
+  ],
+  [
+    'frr-k8s does not report it',
+    aboutPeer({ state: 'unknown' }),
+    `unknown ${WHO} belongs to frr-k8s, which does not report it`,
+    EVIDENCE,
+  ],
+  ['BFD is down', aboutPeer({ bfd: bfd('down') }), `warn ${WHO} is up, but BFD is down`, EVIDENCE, BFD],
+  [
+    'a route is not sent',
+    aboutPeer({
+      prefixesWanted: 2,
+      routes: [
+        { prefix: 'a', communities: [] },
+        { prefix: 'b', communities: [], notSent: 'no hop' },
+      ],
+    }),
+    `warn ${WHO} is up, but the peer gets 1 of 2 routes`,
+    '- b: no hop',
+  ],
+  [
+    'the router is silent',
+    closedFor('timed out'),
+    `fail ${WHO} is Active: timed out`,
+    EVIDENCE,
+    '- last closed 2 s ago: timed out',
+    SAME_PASSWORD,
+  ],
+  [
+    'there is no password',
+    aboutPeer({ state: 'open sent', establishedCount: 0, config: {} as NeighborState['config'] }),
+    `fail ${WHO} is OpenSent`,
+    '- AS 64512 here, AS 64513 there, no password, never established',
+    /reachable, and whether the router wants a password$/,
+  ],
+  [
+    'the port is closed',
+    closedFor('ECONNREFUSED', 'connectionRefused'),
+    /^fail/,
+    EVIDENCE,
+    /^- last/,
+    'next: let the router listen on 192.0.2.1 port 179, and configure this node as its neighbor',
+  ],
+  [
+    'the AS number is wrong',
+    closedFor('ECONNREFUSED; before that: Bad peer AS', 'badPeerAs'),
+    /^fail/,
+    EVIDENCE,
+    /^- last/,
+    'next: compare spec.peerASN and spec.myASN of the BGPPeer with the router',
+  ],
+  [
+    'FRR refuses its configuration',
+    aboutPeer({ state: 'idle', missing: 'FRR refused its configuration', cause: 'configurationRefused' }),
+    `fail ${WHO} is Idle: FRR refused its configuration`,
+    EVIDENCE,
+    `next: ${CORRECT_FRR}`,
+  ],
+  [
+    'the interface is gone',
+    aboutPeer({ state: 'idle', missing: 'no eth1', lastClose: { reason: 'reset', agoMs: 0 }, cause: 'notStarted' }),
+    `fail ${WHO} is Idle: no eth1`,
+    EVIDENCE,
+    /^- last/,
+    /^next: correct the BGPPeer, or the interface that it names/,
+  ],
+  [
+    'an older speaker sends only words',
+    closedFor('FRR refused its configuration'),
+    /^fail/,
+    EVIDENCE,
+    /^- last/,
+    SAME_PASSWORD,
+  ],
+  [
+    'a newer speaker sends another cause',
+    closedFor('new', 'toString' as never),
+    /^fail/,
+    EVIDENCE,
+    /^- last/,
+    SAME_PASSWORD,
+  ],
+
+  [
+    'every session is listed',
+    aboutNode({ neighbors: [neighbor(), neighbor({ name: 'spine', state: 'idle' })] }),
+    /^pass session @n1: n1: the session with tor /,
+    /^fail session @n1: n1: the session with spine .* is Idle$/,
+    EVIDENCE,
+    SAME_PASSWORD,
+  ],
+])

@@ -1,0 +1,42 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { answeredBy, aView, byNode, IP, probed, VIEWS } from '../../testing/diagnosis.ts'
+import { clientRoutes, probersFor, unansweredIn } from './probers.ts'
+
+const { answers } = probed().probes
+const unanswered = probed(byNode(() => ({ neighbors: [answeredBy()] }))).probes.answers
+
+test('twelve nodes probe, and those that announce are among them', () => {
+  const others = Array.from({ length: 20 }, (_, index) => aView(`other${index}`))
+  const probers = probersFor([...others, aView('n1', { layer2: true }), aView('n2', { bgp: true })])
+  assert.deepEqual([probers.slice(0, 3), probers.length], [['n1', 'n2', 'other0'], 12])
+})
+
+test('a request without an answer is repeated by the same node', () => {
+  assert.equal(unansweredIn(answers), undefined)
+  assert.deepEqual(unansweredIn(unanswered), { asker: 'n2', owner: 'n1', found: answeredBy() })
+})
+
+test('by layer 2 another node plays the client, if the address is answered', () => {
+  assert.deepEqual([...clientRoutes(VIEWS, answers)], [['n2', [{ via: IP, through: 'n1' }]]])
+  assert.deepEqual([...clientRoutes(VIEWS, unanswered)], [])
+  assert.deepEqual([...clientRoutes(VIEWS, answers.slice(0, 1))], [])
+})
+
+test('by BGP it sends to the internal address of each announcing node', () => {
+  const nodes = ['n1', 'n2', 'n3', 'n4'].map((name, index) => ({
+    metadata: { name },
+    status: {
+      addresses: [
+        { type: 'Hostname', address: name },
+        { type: 'InternalIP', address: `192.0.2.${index + 1}` },
+      ],
+    },
+  }))
+  const views = [aView('n1'), aView('n3', { bgp: true }), aView('n4', { bgp: true })]
+  const routes = [
+    { via: '192.0.2.3', through: 'n3' },
+    { via: '192.0.2.4', through: 'n4' },
+  ]
+  assert.deepEqual([...clientRoutes(views, answers.slice(1), nodes)], [['n2', routes]])
+})
