@@ -10,8 +10,8 @@ export interface Request {
   readonly args: readonly string[]
 }
 
-/** The text to print, or an error message. */
-export type Reply = { readonly text: string } | { readonly error: string }
+/** The text to print, or the message and code of an error. */
+export type Reply = { readonly text: string } | { readonly error: string; readonly code?: string }
 
 const socketPath = (dir: string) => join(dir, 'control.sock')
 
@@ -39,7 +39,7 @@ export async function ask(dir: string, request: Request): Promise<string> {
   })
   socket.write(`${JSON.stringify(request)}\n`)
   const reply = JSON.parse(await firstLine(socket)) as Reply
-  if ('error' in reply) throw new Error(reply.error)
+  if ('error' in reply) throw Object.assign(new Error(reply.error), { code: reply.code })
   return reply.text
 }
 
@@ -47,7 +47,8 @@ async function replyTo(line: string, handle: (request: Request) => Promise<strin
   try {
     return { text: await handle(JSON.parse(line) as Request) }
   } catch (error) {
-    return { error: (error as Error).message }
+    const { message, code } = error as NodeJS.ErrnoException
+    return { error: message, code }
   }
 }
 

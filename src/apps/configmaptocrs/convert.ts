@@ -12,13 +12,18 @@ export interface SourceOptions {
 }
 
 /** @throws BadSource */
-export function convertSource(text: string, options: SourceOptions, log: (line: string) => void): string {
+export function convertSource(
+  text: string,
+  options: SourceOptions,
+  log: (line: string) => void,
+  logRenaming = log,
+): string {
   log('Reading configmap')
   log('Decoding configmap')
   const { config, namespace }: OldConfig = options.onlyData ? { config: parseOldConfig(text) } : findOldConfig(text)
   log('Converting configmap resources to K8S-compliant names')
   const result = migrate(config, options.namespace ?? namespace ?? 'metallb-system')
-  for (const { kind, from, to } of result.renamed) log(`Changing ${kind} name from: ${from} to: ${to}`)
+  for (const { kind, from, to } of result.renamed) logRenaming(`Changing ${kind} name from: ${from} to: ${to}`)
   log('Creating custom resources')
   log('Checking the resources are parsed correctly')
   if ('error' in result) throw new BadSource(result.error)

@@ -1,6 +1,7 @@
 /** The first page of a bug report. */
 
 import type { KubeObject } from '../../core/object.ts'
+import { counted } from '../../core/words.ts'
 import type { Diagnosis } from '../diagnose/index.ts'
 
 export interface Summarized {
@@ -33,7 +34,7 @@ export function summaryOf({ objects, unread, version, diagnosis }: Summarized): 
     '',
     diagnosis === undefined ? 'No Service was named.' : verdictLine(diagnosis),
     '',
-    `- Kubernetes ${kubernetes}, ${nodes.length} nodes${systems.size === 0 ? '' : `: ${[...systems].join('; ')}`}`,
+    `- Kubernetes ${kubernetes}, ${counted(nodes.length, 'node')}${systems.size === 0 ? '' : `: ${[...systems].join('; ')}`}`,
     ...workloads.map(({ metadata: { namespace, name }, spec }) => {
       const images = (spec?.template?.spec?.containers ?? []).flatMap(({ image }) => image ?? [])
       return `- ${namespace}/${name}: ${images.join(', ')}`

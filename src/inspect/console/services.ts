@@ -21,10 +21,9 @@ export interface ServiceRow {
   readonly bgp: readonly string[]
   /** Why clients cannot reach it, as far as its status says. */
   readonly problem?: string
+  /** It has no address, and the controller has not said why. Every new Service is pending for a moment. */
+  readonly isPending?: true
 }
-
-/** Every new Service has this problem for a moment. */
-export const NOT_YET = 'the controller has assigned no address yet'
 
 /** The Services of type LoadBalancer that this installation handles, sorted by name. */
 export function serviceRows(cluster: Cluster, lbClass: string | undefined): ServiceRow[] {
@@ -57,8 +56,8 @@ function rowOf(
   const row: { -readonly [F in keyof ServiceRow]: ServiceRow[F] } = { id, addresses, layer2, bgp }
   const pool = service.metadata.annotations?.[POOL_ANNOTATION]
   if (pool !== undefined) row.pool = excerpt(pool)
-  const problem = problemOf(service, row, isKnown)
-  if (problem !== undefined) row.problem = problem
+  if (addresses.length === 0) return { ...row, ...withoutAddress(service) }
+  if (isKnown && layer2.length + bgp.length === 0) row.problem = 'no node announces it'
   return row
 }
 
@@ -78,12 +77,9 @@ function announcersIn(
   return nodes
 }
 
-function problemOf(
-  { status }: ServiceResource,
-  { addresses, layer2, bgp }: Omit<ServiceRow, 'problem'>,
-  isKnown: boolean,
-): string | undefined {
+function withoutAddress({ status }: ServiceResource): Pick<ServiceRow, 'problem' | 'isPending'> {
   const refusal = status?.conditions?.find(({ type, status }) => type === ALLOCATED_CONDITION && status === 'False')
-  if (addresses.length === 0) return refusal?.message ?? NOT_YET
-  return isKnown && layer2.length + bgp.length === 0 ? 'no node announces it' : undefined
+  return refusal?.message
+    ? { problem: refusal.message }
+    : { problem: 'the controller has assigned no address yet', isPending: true }
 }

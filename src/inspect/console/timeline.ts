@@ -3,7 +3,6 @@ import type { Model } from './model.ts'
 import type { NodeRow } from './nodes.ts'
 import type { SessionRow } from './routers.ts'
 import type { ServiceRow } from './services.ts'
-import { NOT_YET } from './services.ts'
 
 export interface Happening {
   readonly kind: 'address' | 'owner' | 'session' | 'node' | 'refusal'
@@ -88,7 +87,7 @@ function ofOwner(was: ServiceRow | undefined, { id: about, addresses, layer2 }: 
   return [{ kind: 'owner', isBad: false, about, text }]
 }
 
-function ofRefusal(was: ServiceRow | undefined, { id: about, addresses, problem }: ServiceRow): Happening[] {
-  if (addresses.length > 0 || problem === undefined || problem === NOT_YET || problem === was?.problem) return []
+function ofRefusal(was: ServiceRow | undefined, { id: about, addresses, problem, isPending }: ServiceRow): Happening[] {
+  if (addresses.length > 0 || problem === undefined || isPending || problem === was?.problem) return []
   return [{ kind: 'refusal', isBad: true, about, text: problem }]
 }

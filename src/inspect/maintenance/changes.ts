@@ -3,15 +3,16 @@ import { nodes, services } from '../../api/index.ts'
 import { formatProblem } from '../../core/config/index.ts'
 import { objectKey } from '../../core/object.ts'
 import { DRAIN_LABEL, PREFERRED_NODE_ANNOTATION } from '../../core/service.ts'
+import { shortList } from '../../core/words.ts'
 import type { KubeApi } from '../../ports/index.ts'
 import type { ExplainOptions } from '../explain/index.ts'
 import { Failed } from '../failed.ts'
 import { drainProgress } from './drain.ts'
 import { moveProgress, whyNotMovable } from './move.ts'
+import { plain } from './plain.ts'
 import type { Progress } from './progress.ts'
 import { type Facts, Situation } from './situation.ts'
 import { undrainProgress } from './undrain.ts'
-import { plain, shortList } from './words.ts'
 
 export interface Change {
   /** Throws Failed if the change must not be made. */

@@ -46,6 +46,11 @@ test('a Service that no other node can announce stays, with the reason', () => {
   })
 })
 
+test('whether a cordon drains the other candidate is a flag of its own speaker', () => {
+  const reports = { n1: HEALTHY, n2: { ...HEALTHY, drainCordoned: true }, n3: HEALTHY }
+  assert.match(progress({ cordoned: ['n2'], view: { reports } }).stays[0]!.why, /^n2: node n2 is cordoned; n3: /)
+})
+
 test('a Service stays if the other candidate is drained too', () => {
   assert.match(progress({ drained: ['n1', 'n2'] }).stays[0]!.why, /^n2: node n2 is labelled metallb.io\/drain; n3: /)
 })

@@ -1,10 +1,10 @@
 /** Has the traffic left a node that got the drain label? */
 import { type Admitted, drainOf } from '../../core/announcement/index.ts'
 import type { Reason } from '../../core/reason.ts'
+import { counted, shortList } from '../../core/words.ts'
 import { addressesOf, movesOf, type Outcome, type Progress, pendingMoves, type Stay } from './progress.ts'
 import { pendingRoutes, type Routes, sentRoutes, unconfirmedRoutes, wantedRoutes, withoutOtherRoute } from './routes.ts'
 import type { Situation } from './situation.ts'
-import { counted, shortList } from './words.ts'
 
 export function drainProgress(node: string, before: Situation, now: Situation): Progress {
   const isOn = (situation: Situation, key: string) =>

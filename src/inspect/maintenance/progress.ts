@@ -1,7 +1,7 @@
 /** How far a change has come. The JSON output has the same field names. */
 import { formatAddress } from '../../core/ip/index.ts'
+import { counted, shortList } from '../../core/words.ts'
 import type { Situation } from './situation.ts'
-import { counted, shortList } from './words.ts'
 
 /** A Service that gets another layer 2 owner. */
 export interface Move {

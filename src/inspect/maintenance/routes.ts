@@ -2,9 +2,9 @@
 import { asSeenBy, type ClusterState, decideBgp, leastPreferred } from '../../core/announcement/index.ts'
 import { formatCommunity } from '../../core/config/index.ts'
 import { formatPrefix } from '../../core/ip/index.ts'
+import { counted, shortList } from '../../core/words.ts'
 import type { Outcome } from './progress.ts'
 import type { Situation } from './situation.ts'
-import { counted, shortList } from './words.ts'
 
 const GRACEFUL_SHUTDOWN = formatCommunity(leastPreferred({ communities: [] }).communities[0]!)
 

@@ -1,11 +1,11 @@
 /** Does a node that lost the drain label take traffic again? */
 import { drainReason, nodesNotForwarding } from '../../core/announcement/index.ts'
 import { formatReason } from '../../core/reason.ts'
+import { shortList } from '../../core/words.ts'
 import { membersOf } from '../explain/index.ts'
 import { movesOf, nothingMoves, type Outcome, type Progress, pendingMoves } from './progress.ts'
 import { pendingRoutes, type Routes, sentRoutes, stateOf, unconfirmedRoutes, wantedRoutes } from './routes.ts'
 import type { Situation } from './situation.ts'
-import { shortList } from './words.ts'
 
 export function undrainProgress(node: string, before: Situation, now: Situation): Progress {
   // A node that cannot announce yet should own nothing, so without this it would be done at once.

@@ -53,9 +53,9 @@ export const CONVERT: Command<typeof FLAGS> = {
 export const convertCommand = (args: readonly string[]) => runCommand(CONVERT, args)
 
 function convertOld(file: string, { namespace, 'only-data': onlyData = false }: Values): string {
-  const note = (line: string) => void (line.startsWith('Changing ') && process.stderr.write(`${line}\n`))
+  const note = (line: string) => void process.stderr.write(`${line}\n`)
   try {
-    return convertSource(textOf(file), { namespace, onlyData }, note)
+    return convertSource(textOf(file), { namespace, onlyData }, () => {}, note)
   } catch (error) {
     if (!(error instanceof BadSource)) throw error
     throw new Failed(`failed to generate resources: ${error.message}`, {}, { cause: error })

@@ -46,7 +46,9 @@ function explainedText(explained: Explained): string {
   if (allocation.sharedWith.length > 0) lines.push(`  shared with ${allocation.sharedWith.join(', ')}`)
   if (controller) lines.push('', `Controller: not working: ${formatReason(controller)}`)
   lines.push('', `Layer 2: ${layer2.announcers.summary}`, ...reasonsOrRows(layer2.refused, layer2.nodes, nodeRow))
-  lines.push(`  ServiceL2Status: ${reported.length === 0 ? 'no node reports it' : `${reported.join(', ')} reports it`}`)
+  lines.push(
+    `  ServiceL2Status: ${reported.length === 0 ? 'no node reports it' : `${reported.join(', ')} report${reported.length === 1 ? 's' : ''} it`}`,
+  )
   if (bgp.configured) {
     const rowOf = (row: WithSource<BgpNodeExplanation>) => bgpRow(row, views)
     lines.push('', `BGP: ${bgpHeadline(bgp.nodes, views)}`, ...reasonsOrRows(bgp.refused, bgp.nodes, rowOf))

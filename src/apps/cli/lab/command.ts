@@ -21,7 +21,7 @@ import {
 } from '../../../lab/index.ts'
 import { type Description, EXIT, type Flags, parseCommand, UsageError } from '../command.ts'
 import { ownCommand } from '../own-command.ts'
-import { answerRequest, labStatus, VERBS } from './requests.ts'
+import { answerRequest, labStatus, Usage, VERBS } from './requests.ts'
 
 const OWN_VERBS = [
   ['up', '[--nodes N] [--bare] [--foreground]', 'start a cluster in the background; --bare: without MetalLB'],
@@ -56,10 +56,10 @@ export async function labCommand([verb = '', ...rest]: string[]): Promise<number
     if (verb === 'exec') return await exec(rest)
     if (verb === 'down') return await down(rest)
     if (Object.hasOwn(VERBS, verb)) return await request(verb, rest)
-    throw new UsageError(usage())
+    throw new Usage(usage())
   } catch (error) {
-    const { message } = error as Error
-    const isUsage = message.startsWith('usage:') // also for a message from the supervisor
+    const { message, code } = error as NodeJS.ErrnoException
+    const isUsage = code === 'USAGE'
     process.stderr.write(isUsage ? `${message.trimEnd()}\n` : `metallbctl lab: ${message}\n`)
     return isUsage || isParseError(error) ? EXIT.usage : EXIT.failed
   }
@@ -88,7 +88,7 @@ async function exec(args: string[]): Promise<number> {
   const named = args[0] === '--name' ? 2 : args[0]?.startsWith('--name=') ? 1 : 0
   const { name } = parse(args.slice(0, named))
   const [machine, ...command] = args.slice(named)
-  if (machine === undefined || command.length === 0) throw new UsageError(usage())
+  if (machine === undefined || command.length === 0) throw new Usage(usage())
   ensureRunning(name)
   const elsewhere = await withRightsForLab(name)
   if (elsewhere !== undefined) return elsewhere

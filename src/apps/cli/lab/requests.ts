@@ -84,12 +84,17 @@ export const VERBS: Readonly<Record<string, Verb>> = {
   },
 }
 
-/** Rejects with a UsageError if the arguments are wrong. */
+/** Its message is the usage, to be printed as it is. The code also arrives from the supervisor of a lab. */
+export class Usage extends UsageError {
+  readonly code = 'USAGE'
+}
+
+/** Rejects with Usage if the arguments are wrong. */
 export async function answerRequest(lab: Lab, { verb, args }: Request): Promise<string> {
   const known = Object.hasOwn(VERBS, verb) ? VERBS[verb]! : undefined
   if (known === undefined) throw new Error(`the lab does not know the request '${verb}'`)
   return await known.run(lab, args).catch(error => {
-    throw error instanceof UsageError ? new UsageError(`usage: metallbctl lab ${verb} ${known.usage}`) : error
+    throw error instanceof UsageError ? new Usage(`usage: metallbctl lab ${verb} ${known.usage}`) : error
   })
 }
 

@@ -1,6 +1,7 @@
 /** Prints what `drain`, `undrain` and `move` change. */
 import { style, table } from '../../../adapters/system/terminal.ts'
-import { counted, type Move, type Progress, plain, type Route, shortList } from '../../../inspect/maintenance/index.ts'
+import { counted, shortList } from '../../../core/words.ts'
+import { type Move, type Progress, plain, type Route } from '../../../inspect/maintenance/index.ts'
 
 const MOST_ROWS = 10
 

@@ -1,4 +1,5 @@
 /** Prints the sessions of a speaker as an FRR configuration, to compare it with the configuration of the router. */
+import { groupBy } from '../../../core/sets.ts'
 import type { NeighborConfig, NeighborState, RouteState, SpeakerSessions } from '../../../speaker-api/index.ts'
 
 export function runningText({ node, bgp }: SpeakerSessions): string {
@@ -140,17 +141,6 @@ function setLines({ localPref, med, prepend, linkBandwidth, communities }: Route
     ...(large.length > 0 ? [` set large-community ${large.join(' ')}`] : []),
     ...(linkBandwidth === undefined ? [] : [` set extcommunity bandwidth ${megabits(linkBandwidth)}`]),
   ]
-}
-
-function groupBy<T>(values: readonly T[], keyOf: (value: T) => string): Map<string, T[]> {
-  const groups = new Map<string, T[]>()
-  for (const value of values) {
-    const key = keyOf(value)
-    const group = groups.get(key)
-    if (group === undefined) groups.set(key, [value])
-    else group.push(value)
-  }
-  return groups
 }
 
 /** FRR's unit is Mbit/s. */
