@@ -38,7 +38,7 @@ const statusOn = (node: string) => ({
   status: object(
     'metallb.io/v1beta1',
     'ServiceL2Status',
-    { name: 'l2' },
+    { name: node },
     { status: { node, serviceNamespace: 'default', serviceName: 'web' } },
   ),
 })
@@ -250,6 +250,11 @@ testPhase('announcement', [
     FROM_N1,
     'warn kube-proxy @n1 #noNodeForwards: on no node',
     KUBE_PROXY,
+  ],
+  [
+    'the former owner has left its status',
+    aboutService({ objects: { ...statusOn('n1'), former: statusOn('n2').status }, views: VIEWS }),
+    FROM_N1,
   ],
   ['the status agrees', aboutService({ objects: statusOn('n1'), views: VIEWS }), FROM_N1],
   [

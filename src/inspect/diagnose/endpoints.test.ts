@@ -25,6 +25,11 @@ const withPorts = (port: object, names: string[], changes: object = {}) =>
     objects: {
       service: service('web', IP, { ports: [{ port: 80, ...port }] }),
       slice: { ...slice('web', 'n2'), ports: names.map(name => ({ name })), ...changes } as KubeObject,
+      empty: {
+        ...slice('web', 'n2'),
+        metadata: { ...slice('web', 'n2').metadata, name: 'web-2' },
+        endpoints: [],
+      } as KubeObject,
       foreign: { ...slice('other', 'n2'), ports: [port] } as KubeObject,
     },
   })
@@ -83,6 +88,14 @@ testPhase('endpoints', [
     aboutService(probed({ n1: { connections: [{ ...TO.endpoint, loses: 1450 }] } })),
     'fail large-packets @n2: large packets are lost between n1 and the endpoint 10.0.0.1 port 8080: short ones pass, and those of 1450 bytes do not',
     /^next: give every interface on the path the same MTU/,
+  ],
+  [
+    'one ready endpoint is enough to miss a port',
+    withPorts({ name: 'web' }, ['www'], {
+      endpoints: [{ addresses: ['10.0.0.1'] }, { addresses: ['10.0.0.2'], conditions: { ready: false } }],
+    }),
+    /^fail port/,
+    COMPARE,
   ],
   ['the port is found by its name', withPorts({ name: 'web', targetPort: 'http' }, ['web']), ANSWERS],
   [

@@ -5,7 +5,7 @@ const CONTROLLER = 'pass controller: the controller runs'
 const SPEAKERS = 'pass speakers: speakers run on 3 nodes'
 const DESCRIBE = 'next: kubectl -n metallb-system describe pods -l component=controller, and read its log'
 const GET_PODS = 'next: kubectl -n metallb-system get pods -o wide, and read the logs of the speakers'
-const READ_LOG = /^next: read its log; .* lists the rights/
+const READ_LOG = /^next: read its log; .* has the RBAC/
 const RUN_ALL = /^next: see that all speakers run/
 
 const lease = {

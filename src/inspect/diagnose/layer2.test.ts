@@ -85,7 +85,7 @@ testPhase('l2-answer', [
   ],
   [
     'a host and a node answer',
-    about(alsoFrom('aa', macOf('n3'))),
+    about({ ...alsoFrom('aa', 'bb'), n3: { interfaces: [ETH0, { ...ETH0, name: 'eth1', mac: 'bb' }] } }),
     /: a host outside the cluster \(aa\) and n3 \(\S+\) answer for /,
     STRICT_ARP,
   ],

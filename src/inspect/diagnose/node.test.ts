@@ -181,6 +181,17 @@ testPhase('node', [
     FIREWALL,
   ],
   ['a firewall rejects', sent({ answer: 'refused' }), /^fail client-path @n1: n1 refuses what clients send/, FIREWALL],
+  [
+    'only the TCP endpoints are tested',
+    about({ connections: [...noAddress.connections, { ...TO.endpoint, protocol: 'UDP' }] }),
+    /^fail kube-proxy/,
+    KUBE_PROXY,
+  ],
+  [
+    'with policy Local a node without an endpoint may drop',
+    sent({ answer: 'none' }, {}, withSpec({ externalTrafficPolicy: 'Local' })),
+    FORWARDS,
+  ],
   ['the packet went to another node', sent({ answer: 'none', through: 'n3' }), FORWARDS],
   ['a closed endpoint may have lost the packet', sent({ answer: 'none' }, oneClosed), FORWARDS],
   [
