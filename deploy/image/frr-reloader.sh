@@ -154,8 +154,37 @@ reload() {
   finish "$sum" success
 }
 
+# In a change from frr-k8s mode, its idle bfdd still has the BFD ports. Both daemons set SO_REUSEPORT, so Linux picks one of them for
+# each peer, and FRR starts no BGP session without BFD. This makes Linux pick the second socket of each port, which is ours.
+take_bfd_ports() {
+  python3 - <<'END'
+import ctypes, os, socket, struct
+SO_ATTACH_REUSEPORT_CBPF = 51
+second = ctypes.create_string_buffer(struct.pack('HBBI', 0x06, 0, 0, 1))  # ret #1
+for family, table in (socket.AF_INET, '/proc/net/udp'), (socket.AF_INET6, '/proc/net/udp6'):
+    rows = [line.split() for line in open(table)] if os.path.exists(table) else []
+    for port in 3784, 3785, 4784:
+        users = [int(row[7]) for row in rows if row[1].endswith(':%04X' % port)]
+        if len(users) < 2:
+            continue
+        with socket.socket(family, socket.SOCK_DGRAM) as member:  # the program stays with the group when this member leaves
+            os.fchown(member.fileno(), users[0], -1)
+            if family == socket.AF_INET6:
+                member.setsockopt(socket.IPPROTO_IPV6, socket.IPV6_V6ONLY, 1)
+            member.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
+            member.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEPORT, 1)
+            member.bind(('', port))
+            member.setsockopt(socket.SOL_SOCKET, SO_ATTACH_REUSEPORT_CBPF, struct.pack('HP', 1, ctypes.addressof(second)))
+END
+}
+
 watch_sessions() {
+  local has_ports=''
   while sleep 3 && kill -0 $$; do
+    if [ -z "$has_ports" ] && [ -S /var/run/frr/bfdd.vty ]; then
+      has_ports=1
+      take_bfd_ports
+    fi
     vtysh -c 'show bgp vrf all neighbors json' -c 'show bfd peers json' >"$volume/.sessions.new" 2>/dev/null
     publish .sessions
   done
