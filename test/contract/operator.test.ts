@@ -177,5 +177,8 @@ test('in a change to frr-k8s mode, frr-k8s keeps away from the old speakers, and
   }
   assert.deepEqual(changed.map(avoided), [[{ topologyKey: 'kubernetes.io/hostname', labelSelector }], undefined])
   assert.deepEqual(daemonSetsOf('frr-k8s', changed), changed)
-  assert.deepEqual(daemonSetsOf('frr-k8s', []).map(avoided), [undefined, undefined])
+  const [frrK8s, speaker] = changed as [DaemonSetResource, DaemonSetResource]
+  const installedAgain = { ...speaker, metadata: { ...speaker.metadata, creationTimestamp: '2026-01-01T00:00:00Z' } }
+  for (const running of [[], [frrK8s], [frrK8s, installedAgain]])
+    assert.deepEqual(daemonSetsOf('frr-k8s', running).map(avoided), [undefined, undefined])
 })

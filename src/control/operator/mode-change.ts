@@ -15,8 +15,7 @@ export function withModeChange(object: KubeObject, running: readonly DaemonSetRe
   const speaker = named('speaker')
   if (speaker === undefined || object.kind !== 'DaemonSet' || object.metadata.name === 'speaker') return object
   const present = named(object.metadata.name)
-  // The term selects no later speaker. It stays, because its removal would replace the Pods of frr-k8s.
-  const term = present === undefined ? oldPodsOf(speaker) : termsOf(present).find(selectsGenerations)
+  const term = present === undefined ? oldPodsOf(speaker) : keptTerm(present, speaker)
   return term === undefined ? object : withTerm(object as DaemonSetResource, term)
 }
 
@@ -33,6 +32,15 @@ function oldPodsOf({ metadata, spec }: DaemonSetResource): PodAffinityTerm | und
       matchExpressions: [{ key: GENERATION_LABEL, operator: 'In', values }],
     },
   }
+}
+
+/**
+ * The term selects no later speaker. It stays, because its removal would replace the Pods of frr-k8s. But speakers that were
+ * deleted and installed again count from 1, and would stay Pending.
+ */
+function keptTerm(frrK8s: DaemonSetResource, speaker: DaemonSetResource): PodAffinityTerm | undefined {
+  const createdAt = ({ metadata }: KubeObject) => metadata.creationTimestamp ?? ''
+  return createdAt(speaker) <= createdAt(frrK8s) ? termsOf(frrK8s).find(selectsGenerations) : undefined
 }
 
 function selectsGenerations({ labelSelector }: PodAffinityTerm): boolean {

@@ -4,8 +4,11 @@
 {{- $speaker := $running.speaker }}
 {{- if and $speaker (hasKey $running "frr-k8s") }}
 {{- /* It selects no later speaker. It stays, because its removal would replace the Pods of frr-k8s. */}}
-{{- range dig "frr-k8s" "spec" "template" "spec" "affinity" "podAntiAffinity" "requiredDuringSchedulingIgnoredDuringExecution" list $running }}
-{{- if contains "pod-template-generation" (toJson .) }}{{ toYaml . }}{{ end }}
+{{- $daemon := get $running "frr-k8s" }}
+{{- /* Speakers that were deleted and installed again count from 1, and would stay Pending. */}}
+{{- $isOlder := le $speaker.metadata.creationTimestamp $daemon.metadata.creationTimestamp }}
+{{- range dig "spec" "template" "spec" "affinity" "podAntiAffinity" "requiredDuringSchedulingIgnoredDuringExecution" list $daemon }}
+{{- if and $isOlder (contains "pod-template-generation" (toJson .)) }}{{ toYaml . }}{{ end }}
 {{- end }}
 {{- else if and $speaker (not (include "metallb.usesFrrK8s" $speaker)) }}
 {{- $generation := dig "metadata" "annotations" "deprecated.daemonset.template.generation" "1" $speaker }}
