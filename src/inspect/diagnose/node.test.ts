@@ -50,7 +50,7 @@ const withSpec = (spec: object) => ({ objects: { service: service('web', IP, spe
 const limited = withSpec({ loadBalancerSourceRanges: ['203.0.113.0/24'] })
 const proxied = {
   ...service('web'),
-  status: { loadBalancer: { ingress: [{ ip: IP, ipMode: 'Proxy' }] } },
+  status: { loadBalancer: { ingress: [{ ip: IP, ipMode: 'Proxy' }, { ip: '192.0.2.11' }] } },
 } as KubeObject
 /** What n2 sent as a client. */
 const sent = (changes: Partial<Attempt>, n1: Partial<ProbeAnswer> = {}, fault?: Fault) =>
@@ -146,7 +146,7 @@ testPhase('node', [
   ],
   [
     'no endpoint answers',
-    about({ connections: [closed(TO.address), closed(TO.endpoint)] }),
+    about({ connections: [TO.address, closed(TO.endpoint)] }),
     FORWARDS,
     /^skipped kube-proxy: no endpoint answers n1/,
   ],

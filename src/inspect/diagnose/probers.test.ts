@@ -19,6 +19,11 @@ test('a request without an answer is repeated by the same node', () => {
 
 test('by layer 2 another node plays the client, if the address is answered', () => {
   assert.deepEqual([...clientRoutes(VIEWS, answers)], [['n2', [{ via: IP, through: 'n1' }]]])
+  const dual = probed({
+    n2: { neighbors: [answeredBy('n1'), { ...answeredBy(), ip: 'fd00::1' }] },
+    n3: { neighbors: [answeredBy()] },
+  })
+  assert.deepEqual([...clientRoutes(VIEWS, dual.probes.answers)], [['n2', [{ via: IP, through: 'n1' }]]])
   assert.deepEqual([...clientRoutes(VIEWS, unanswered)], [])
   assert.deepEqual([...clientRoutes(VIEWS, answers.slice(0, 1))], [])
 })
