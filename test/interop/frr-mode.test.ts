@@ -150,6 +150,20 @@ besideRouter('FRR mode', NETNS, () => {
     await has(router, 'ipv4', [WEB, '203.0.113.8/32'])
   })
 
+  test('the log and an event say that a session came up, and why it went down', async t => {
+    const { router, speaker } = await scene(t)
+    const logged = (msg: string) => speaker.log.lines.find(({ fields }) => fields.msg === msg)
+    const hasEvent = (reason: string) => speaker.recorder.events.some(event => event.includes(reason))
+    speaker.protocol.complete()
+    await waitFor(() => hasEvent('bgpSessionUp'), 'the session')
+    await router.ask('configure terminal', 'router bgp', 'bgp shutdown')
+    await waitFor(() => hasEvent('bgpSessionDown'), 'its end')
+    const down = logged('BGP session down')
+    assert.deepEqual([down?.level, down?.fields.peer, down?.fields.bgpPeer], ['warn', '10.20.0.2', 'tor'])
+    assert.match(String(down?.fields.reason), /notification received/i)
+    assert.equal(logged('BGP session established')?.level, 'info')
+  })
+
   test('a restarted reloader applies what was written meanwhile', async t => {
     const { pod, router, speaker } = await scene(t)
     speaker.protocol.complete()

@@ -12,6 +12,7 @@ import { SessionMetrics } from './metrics.ts'
 import { Neighbors } from './neighbors.ts'
 import type { PeerContext } from './peer-context.ts'
 import { PeerSession } from './peer-session.ts'
+import { BgpReporter } from './reporter.ts'
 import type { SeenSession } from './session-states.ts'
 import { interfaceNameOf, passwordProblem, peerText } from './settings.ts'
 import { missingState, neighborState } from './state.ts'
@@ -23,6 +24,7 @@ const NOT_LISTENING = 'the peer is passive, and this speaker does not listen: se
 
 export class NativeSessions implements BgpBackend {
   readonly #context: PeerContext
+  readonly #reporter: BgpReporter
   readonly #routes: Routes
   readonly #sessions = new Map<string, PeerSession>()
   readonly #listeners = new Listeners<void>()
@@ -38,6 +40,7 @@ export class NativeSessions implements BgpBackend {
   constructor(context: PeerContext, routes: Routes) {
     this.#routes = routes
     this.#context = { sharers: new Map(), ...context }
+    this.#reporter = new BgpReporter(context)
     const { listenAt, routers } = context
     this.#neighbors = new Neighbors(routers, () => this.#sync())
     this.#listener = listenAt && new Listener(listenAt, () => this.#sessions.values(), context)
@@ -189,14 +192,14 @@ export class NativeSessions implements BgpBackend {
     const found = this.#neighbors.resolve(peer)
     const problem = typeof found === 'string' ? found : (passwordProblem(peer) ?? this.#duplicateProblem(peer))
     if (typeof found === 'string' || problem !== undefined) {
-      if (this.#missing.get(peer.name)?.why !== problem) this.#refuse(peer, problem!)
+      if (this.#missing.get(peer.name)?.why !== problem) this.#reporter.refused(peer, problem!)
       this.#missing.set(peer.name, { peer, why: problem! })
       return
     }
     this.#missing.delete(peer.name)
     const msg = 'peer configured, starting BGP session'
     log.info({ event: 'peerAdded', peer: peerText(peer.endpoint), bgpPeer: peer.name, msg })
-    if (peer.passive && this.#context.listenAt === undefined) this.#refuse(peer, NOT_LISTENING)
+    if (peer.passive && this.#context.listenAt === undefined) this.#reporter.refused(peer, NOT_LISTENING)
     const session = new PeerSession(found, this.#profileOf(peer), this.#context, !this.#complete)
     this.#sessions.set(peer.name, session)
     session.start(this.#routesFor(peer))
@@ -214,11 +217,6 @@ export class NativeSessions implements BgpBackend {
   #duplicateProblem(peer: Peer): string | undefined {
     const duplicate = [...this.#sessions.values()].find(session => isSameSession(session.peer, peer))
     return duplicate && `BGPPeer ${duplicate.peer.name} already has the session with this address, port, VRF and source`
-  }
-
-  #refuse({ name, endpoint }: Peer, error: string): void {
-    const who = { peer: peerText(endpoint), bgpPeer: name }
-    this.#context.log.error({ op: 'syncPeers', ...who, error, msg: 'failed to create BGP session' })
   }
 
   /** `why` is logged. */

@@ -11,6 +11,7 @@ import {
 import type { SessionCause } from '../../../speaker-api/index.ts'
 import { SessionMetrics } from './metrics.ts'
 import type { PeerContext } from './peer-context.ts'
+import { BgpReporter } from './reporter.ts'
 import { type AddressedPeer, peerText, targetOf } from './settings.ts'
 import { SignatureWatch, signatureNote } from './signatures.ts'
 
@@ -22,9 +23,10 @@ export interface Unsent {
   readonly why: string
 }
 
-/** Reports on the session of one BGPPeer: log lines, events, metrics, and why it last ended. */
+/** What only native mode knows of a session: its counters, failed attempts, and why it last ended. */
 export class SessionReport {
   readonly #context: PeerContext
+  readonly #reporter: BgpReporter
   readonly #metrics: SessionMetrics
   readonly #signatures: SignatureWatch
   #peer: AddressedPeer
@@ -36,8 +38,9 @@ export class SessionReport {
 
   constructor(peer: AddressedPeer, context: PeerContext) {
     this.#context = context
+    this.#reporter = new BgpReporter(context)
     this.#peer = peer
-    this.#log = this.#logOf(peer)
+    this.#log = this.#reporter.logOf(peer)
     this.#signatures = new SignatureWatch(context.streams)
     this.#metrics = new SessionMetrics(context.metrics, peer, context.sharers)
   }
@@ -54,7 +57,7 @@ export class SessionReport {
   /** The BGPPeer has changed and the session continues. */
   changed(peer: AddressedPeer): void {
     this.#peer = peer
-    this.#log = this.#logOf(peer)
+    this.#log = this.#reporter.logOf(peer)
   }
 
   /** The session is removed for good. */
@@ -77,9 +80,7 @@ export class SessionReport {
     const { local } = status
     this.#notification = undefined
     this.#cause = undefined
-    this.#log.info({
-      event: 'sessionUp',
-      msg: 'BGP session established',
+    this.#reporter.up(this.#peer, {
       holdTime: holdMs / 1000,
       families,
       peerASN: peerAsn,
@@ -87,7 +88,6 @@ export class SessionReport {
       ...(this.#peer.maxPaths !== undefined && { addPath: wire.addPath }),
       ...(local && { localAddress: peerText({ address: local.address }) }),
     })
-    this.#event('Normal', 'bgpSessionUp', `BGP session of node "${this.#context.node}" established`)
     this.#metrics.established(this.#context.clock.now())
     this.#metrics.show(status)
   }
@@ -102,9 +102,8 @@ export class SessionReport {
       this.#log.error({ event: 'peerNotification', error: why, msg: 'peer sent notification, closing session' })
     if (established) {
       this.#metrics.flapped()
-      this.#log.warn({ event: 'sessionDown', reason: why, msg: 'BGP session down' })
-      if (reason.kind !== 'stopped')
-        this.#event('Warning', 'bgpSessionDown', `BGP session of node "${this.#context.node}" is down: ${why}`)
+      if (reason.kind === 'stopped') this.#reporter.stopped(this.#peer, why)
+      else this.#reporter.down(this.#peer, why)
     } else if (reason.kind !== 'stopped' && reason.kind !== 'collision lost')
       this.#log.error({ op: 'connect', error: why, msg: 'failed to connect to peer' })
   }
@@ -148,17 +147,6 @@ export class SessionReport {
     if (note !== undefined) return `${text}: ${note}`
     const earlier = reason.kind === 'transport' ? this.#notification : undefined
     return earlier === undefined ? text : `${text}; before that: ${earlier}`
-  }
-
-  #logOf({ myAsn, localAsn = myAsn, remoteAs, endpoint, name }: AddressedPeer): Logger {
-    const who = { peer: peerText(endpoint), bgpPeer: name, localASN: localAsn, peerASN: remoteAs }
-    return this.#context.log.with(who)
-  }
-
-  #event(type: 'Normal' | 'Warning', reason: string, message: string): void {
-    const { recorder, namespace } = this.#context
-    const target = { apiVersion: 'metallb.io/v1beta2', kind: 'BGPPeer', namespace, name: this.#peer.name }
-    recorder.event(target, type, reason, message)
   }
 }
 

@@ -18,6 +18,7 @@ import {
 import type { NeighborState, SessionView, SessionCause } from '../../../speaker-api/index.ts'
 import {
   type BgpBackend,
+  BgpReporter,
   familiesOf,
   missingState,
   OTHER_FAMILY,
@@ -59,6 +60,7 @@ export function configurationName(node: string): string {
 export class FrrK8sSessions implements BgpBackend, Task {
   readonly name = 'frr-k8s'
   readonly #options: FrrK8sOptions
+  readonly #reporter: BgpReporter
   readonly #writer: ConfigurationWriter
   readonly #listeners = new Listeners<void>()
   readonly #refusals = new Listeners<string | undefined>()
@@ -75,11 +77,11 @@ export class FrrK8sSessions implements BgpBackend, Task {
   /** Whether the write was refused, which retries alone do not cure. */
   #isRefused = false
   #problem: string | undefined
-  #states = new Map<string, string>()
   #ends: (() => void)[] = []
 
   constructor(options: FrrK8sOptions) {
     this.#options = options
+    this.#reporter = new BgpReporter(options)
     const { node, frrNamespace, kube, configurations, clock, log } = options
     this.#writer = new ConfigurationWriter({
       ...{ kube, configurations, clock, log },
@@ -121,15 +123,15 @@ export class FrrK8sSessions implements BgpBackend, Task {
 
   setPeers(config: Peers): void {
     this.#peers = config
-    const { log } = this.#options
-    const before = this.#missing
-    const problems = config.peers.map(peer => [peer.name, problemOf(peer)] as const)
-    this.#missing = new Map(problems.flatMap(([name, problem]) => (problem === undefined ? [] : [[name, problem]])))
-    for (const [bgpPeer, error] of this.#missing)
-      if (before.get(bgpPeer) !== error)
-        log.error({ op: 'syncPeers', bgpPeer, error, msg: 'failed to create BGP session' })
-    for (const name of this.#states.keys())
-      if (!config.peers.some(peer => peer.name === name)) this.#states.delete(name)
+    const missing = new Map<string, string>()
+    for (const peer of config.peers) {
+      const why = problemOf(peer)
+      if (why === undefined) continue
+      missing.set(peer.name, why)
+      if (this.#missing.get(peer.name) !== why) this.#reporter.refused(peer, why)
+    }
+    this.#missing = missing
+    this.#reporter.keepOnly(config.peers)
     this.#writer.changed(true)
     this.#listeners.notify()
   }
@@ -247,7 +249,10 @@ export class FrrK8sSessions implements BgpBackend, Task {
       this.#refusals.notify(problem)
       this.#listeners.notify()
     }
-    for (const peer of this.#peers.peers) this.#lookAt(peer)
+    for (const peer of this.#peers.peers) {
+      const state = this.#options.reports.sessionWith(peer)?.state
+      if (state !== undefined) this.#reporter.observed(peer, state, `it is ${state}`)
+    }
   }
 
   #reportProblem(problem: string | undefined): void {
@@ -264,35 +269,8 @@ export class FrrK8sSessions implements BgpBackend, Task {
     const apiVersion = apiVersionOf(frrConfigurations)
     const targets: EventTarget[] = [{ apiVersion, kind: 'FRRConfiguration', namespace, name: configurationName(node) }]
     const named = this.#peers.peers.filter(peer => isNamedIn(problem, peer))
-    for (const target of [...targets, ...named.map(peer => this.#target(peer))])
+    for (const target of [...targets, ...named.map(peer => this.#reporter.targetOf(peer))])
       recorder.event(target, 'Warning', 'frrConfigurationRefused', `Node "${node}": ${problem}`)
-  }
-
-  #lookAt(peer: Peer): void {
-    const { log, recorder, node, reports } = this.#options
-    const state = reports.sessionWith(peer)?.state
-    const before = this.#states.get(peer.name)
-    if (state === undefined || state === before) return
-    this.#states.set(peer.name, state)
-    const [up, was] = [state === 'established', before === 'established']
-    if (up === was) return
-    const who = { peer: peerText(peer.endpoint), bgpPeer: peer.name }
-    if (up) {
-      log.info({ ...who, event: 'sessionUp', msg: 'BGP session established' })
-      recorder.event(this.#target(peer), 'Normal', 'bgpSessionUp', `BGP session of node "${node}" established`)
-    } else {
-      log.warn({ ...who, event: 'sessionDown', state, msg: 'BGP session down' })
-      recorder.event(
-        this.#target(peer),
-        'Warning',
-        'bgpSessionDown',
-        `BGP session of node "${node}" is down: it is ${state}`,
-      )
-    }
-  }
-
-  #target({ name }: Peer): EventTarget {
-    return { apiVersion: 'metallb.io/v1beta2', kind: 'BGPPeer', namespace: this.#options.namespace, name }
   }
 }
 

@@ -4,7 +4,7 @@ import { type Prefix, parsePrefix } from '../../../core/ip/index.ts'
 import { Listeners } from '../../../core/listeners.ts'
 import type { Clock, EventRecorder, FrrReloader, Logger, Timer } from '../../../ports/index.ts'
 import type { NeighborState, SessionView } from '../../../speaker-api/index.ts'
-import type { BgpBackend, Peers, Routes, SeenSession } from '../bgp/index.ts'
+import { type BgpBackend, BgpReporter, type Peers, type Routes, type SeenSession } from '../bgp/index.ts'
 import { type FrrSettings, frrConfig } from './config.ts'
 import { familiesOf, neighborId, neighborName, neighborProblem } from './neighbor.ts'
 import { causeOf, neighborOf, neighborState, seenSession, sessionState, whyNotSent } from './neighbor-state.ts'
@@ -32,6 +32,7 @@ export interface FrrOptions {
 export class FrrBackend implements BgpBackend {
   readonly #options: FrrOptions
   readonly #routes: Routes
+  readonly #reporter: BgpReporter
   readonly #writer: FrrWriter
   readonly #listeners = new Listeners()
   /** The peers that FRR supports, by name. */
@@ -40,7 +41,6 @@ export class FrrBackend implements BgpBackend {
   #missing: ReadonlyMap<string, { readonly peer: Peer; readonly why: string }> = new Map()
   #settings: FrrSettings | undefined
   #sessions: FrrSessions = NO_SESSIONS
-  #established = new Set<string>()
   #look: Timer | undefined
   #complete = false
   #stopped = false
@@ -48,6 +48,7 @@ export class FrrBackend implements BgpBackend {
   constructor(options: FrrOptions, routes: Routes) {
     this.#options = options
     this.#routes = routes
+    this.#reporter = new BgpReporter(options)
     const numbers = new SequenceNumbers()
     const { reloader, clock, log, debounceMs } = options
     const render = (settings: FrrSettings) => frrConfig(settings, ({ name }) => routes.routesFor(name), numbers)
@@ -62,7 +63,7 @@ export class FrrBackend implements BgpBackend {
   }
 
   setPeers({ peers, bfdProfiles, extras = '' }: Peers): void {
-    const { hostname, logLevel, log } = this.#options
+    const { hostname, logLevel } = this.#options
     const before = this.#missing
     const taken = new Map<string, Peer>()
     const missing = new Map<string, { peer: Peer; why: string }>()
@@ -71,18 +72,12 @@ export class FrrBackend implements BgpBackend {
       const why = neighborProblem(peer) ?? (duplicate && `BGPPeer ${duplicate.name} already has this neighbor`)
       if (why === undefined) taken.set(neighborId(peer), peer)
       else missing.set(peer.name, { peer, why })
-      if (why !== undefined && before.get(peer.name)?.why !== why)
-        log.error({
-          op: 'syncPeers',
-          peer: neighborName(peer),
-          bgpPeer: peer.name,
-          error: why,
-          msg: 'failed to create BGP session',
-        })
+      if (why !== undefined && before.get(peer.name)?.why !== why) this.#reporter.refused(peer, why)
     }
     this.#missing = missing
     this.#peers = new Map([...taken.values()].map(peer => [peer.name, peer]))
     this.#settings = { peers: [...taken.values()], bfdProfiles, extras, hostname, logLevel }
+    this.#reporter.keepOnly(this.#settings.peers)
     if (this.#complete) this.#writer.follow(this.#settings)
     this.#listeners.notify()
   }
@@ -155,38 +150,15 @@ export class FrrBackend implements BgpBackend {
     try {
       const text = await reloader.sessions()
       this.#sessions = text === undefined ? NO_SESSIONS : readSessions(text)
-      this.#reportChanges()
+      for (const peer of this.#peers.values()) {
+        const neighbor = neighborOf(this.#sessions, peer)
+        const why = neighbor?.lastResetDueTo ?? 'FRR does not have the neighbor'
+        this.#reporter.observed(peer, sessionState(neighbor), why)
+      }
     } catch (error) {
       log.debug({ op: 'frrSessions', error, msg: 'cannot read the sessions of FRR' })
     }
     if (!this.#stopped) this.#look = clock.after(LOOK_MS, () => void this.#readSessions())
-  }
-
-  #reportChanges(): void {
-    const { node } = this.#options
-    const up = new Set<string>()
-    for (const peer of this.#peers.values()) {
-      const neighbor = neighborOf(this.#sessions, peer)
-      const [was, is] = [this.#established.has(peer.name), sessionState(neighbor) === 'established']
-      if (is) up.add(peer.name)
-      if (is === was) continue
-      const why = neighbor?.lastResetDueTo ?? 'FRR does not have the neighbor'
-      if (is) this.#report(peer, 'Normal', 'bgpSessionUp', `BGP session of node "${node}" established`)
-      else this.#report(peer, 'Warning', 'bgpSessionDown', `BGP session of node "${node}" is down: ${why}`)
-    }
-    this.#established = up
-  }
-
-  #report(peer: Peer, type: 'Normal' | 'Warning', reason: string, message: string): void {
-    const { log, namespace, recorder } = this.#options
-    const event = type === 'Normal' ? 'sessionUp' : 'sessionDown'
-    log.info({ event, peer: neighborName(peer), bgpPeer: peer.name, msg: message })
-    recorder.event(
-      { apiVersion: 'metallb.io/v1beta2', kind: 'BGPPeer', namespace, name: peer.name },
-      type,
-      reason,
-      message,
-    )
   }
 
   /** Writes an event on the object that FRR's message names, if there is one. */
@@ -205,12 +177,6 @@ export class FrrBackend implements BgpBackend {
         'frrConfigurationRefused',
         message,
       )
-    else if (peer)
-      recorder.event(
-        { apiVersion: 'metallb.io/v1beta2', kind: 'BGPPeer', namespace, name: peer.name },
-        'Warning',
-        'frrConfigurationRefused',
-        message,
-      )
+    else if (peer) recorder.event(this.#reporter.targetOf(peer), 'Warning', 'frrConfigurationRefused', message)
   }
 }

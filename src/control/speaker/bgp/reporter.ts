@@ -1,0 +1,65 @@
+/** The log lines and events about BGP sessions. They are the same whether the speaker, FRR or frr-k8s runs BGP. */
+import type { Peer } from '../../../core/config/index.ts'
+import type { EventTarget, LogFields, Logger } from '../../../ports/index.ts'
+import type { PeerContext } from './peer-context.ts'
+import { peerText } from './settings.ts'
+
+type ReporterOptions = Pick<PeerContext, 'node' | 'namespace' | 'log' | 'recorder'>
+
+export class BgpReporter {
+  readonly #options: ReporterOptions
+  /** Names of the peers whose sessions `observed` last saw established. */
+  readonly #established = new Set<string>()
+
+  constructor(options: ReporterOptions) {
+    this.#options = options
+  }
+
+  /** The peer gets no session. */
+  refused({ name, endpoint }: Peer, error: string): void {
+    const msg = 'failed to create BGP session'
+    this.#options.log.error({ op: 'syncPeers', peer: peerText(endpoint), bgpPeer: name, error, msg })
+  }
+
+  up(peer: Peer, details?: LogFields): void {
+    const { recorder, node } = this.#options
+    this.logOf(peer).info({ event: 'sessionUp', msg: 'BGP session established', ...details })
+    recorder.event(this.targetOf(peer), 'Normal', 'bgpSessionUp', `BGP session of node "${node}" established`)
+  }
+
+  down(peer: Peer, reason: string, details?: LogFields): void {
+    const { recorder, node } = this.#options
+    this.stopped(peer, reason, details)
+    recorder.event(this.targetOf(peer), 'Warning', 'bgpSessionDown', `BGP session of node "${node}" is down: ${reason}`)
+  }
+
+  /** The speaker itself ended the session, so there is no event. */
+  stopped(peer: Peer, reason: string, details?: LogFields): void {
+    this.logOf(peer).warn({ event: 'sessionDown', reason, msg: 'BGP session down', ...details })
+  }
+
+  /** The latest state of a session that another process runs. Reports if it came up or went down. */
+  observed(peer: Peer, state: string, whyDown: string): void {
+    if (state !== 'established') {
+      if (this.#established.delete(peer.name)) this.down(peer, whyDown, { state })
+    } else if (!this.#established.has(peer.name)) {
+      this.#established.add(peer.name)
+      this.up(peer)
+    }
+  }
+
+  /** Forgets what was observed of all other peers. */
+  keepOnly(peers: readonly Peer[]): void {
+    for (const name of this.#established) if (!peers.some(peer => peer.name === name)) this.#established.delete(name)
+  }
+
+  /** Its lines name the peer. */
+  logOf({ myAsn, localAsn = myAsn, remoteAs, endpoint, name }: Peer): Logger {
+    return this.#options.log.with({ peer: peerText(endpoint), bgpPeer: name, localASN: localAsn, peerASN: remoteAs })
+  }
+
+  /** The BGPPeer, for events. */
+  targetOf({ name }: Peer): EventTarget {
+    return { apiVersion: 'metallb.io/v1beta2', kind: 'BGPPeer', namespace: this.#options.namespace, name }
+  }
+}
