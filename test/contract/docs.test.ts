@@ -76,14 +76,18 @@ test('links lead to files and headings that exist', () => {
 
 test('every dependency is explained in docs/decisions', () => {
   const { dependencies, devDependencies } = JSON.parse(readFileSync('package.json', 'utf8'))
-  const decisions = globSync('docs/decisions/*.md').map(page => readFileSync(page, 'utf8').toLowerCase())
-  for (const name of Object.keys({ ...dependencies, ...devDependencies })) {
-    const word = name.split('/').at(-1)!
-    assert.ok(
-      decisions.some(text => text.includes(word)),
-      name,
-    )
-  }
+  const text = globSync('docs/decisions/*.md')
+    .map(page => readFileSync(page, 'utf8'))
+    .join('\n')
+  // Many names are ordinary words or parts of them, so only code, bold text and the column "chosen" count.
+  const marked = [...text.matchAll(/(`|\*\*)([^`*\s]+)\1/g)].map(([, , name]) => name!.toLowerCase())
+  const rows = readFileSync('docs/decisions/libraries.md', 'utf8').matchAll(/^\|[^|]*\|([^|]*)\|/gm)
+  const explained = new Set([...marked, ...[...rows].flatMap(([, chosen]) => chosen!.split(/[\s,]+/))])
+  const packages = Object.keys({ ...dependencies, ...devDependencies }).map(name => name.replace('@types/', ''))
+  assert.deepEqual(
+    packages.filter(name => !explained.has(name)),
+    [],
+  )
 })
 
 test('every page under docs/ is mentioned in another page', () => {
