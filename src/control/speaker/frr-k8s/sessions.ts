@@ -15,7 +15,7 @@ import {
   type Logger,
   type Task,
 } from '../../../ports/index.ts'
-import type { NeighborState, SessionView, SessionCause } from '../../../speaker-api/index.ts'
+import type { NeighborState, SessionCause, SessionView } from '../../../speaker-api/index.ts'
 import {
   type BgpBackend,
   BgpReporter,
