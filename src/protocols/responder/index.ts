@@ -1,3 +1,4 @@
+export * from './counters.ts'
 export { FRAMES_PER_SECOND } from './frame-limit.ts'
 export * from './gratuitous-schedule.ts'
 export * from './neighbor-responder.ts'

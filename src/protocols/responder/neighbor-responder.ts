@@ -3,26 +3,20 @@
  * loop, clock or socket: the caller brings interfaces, frames and the time.
  */
 import { isQueueFull, type Link, type NetworkInterface, type Random } from '../../ports/index.ts'
-import type { NeighborProtocol } from '../ethernet/index.ts'
-import { type AnnouncedOn, type InterfaceIdentity, matches } from '../ethernet/index.ts'
+import { type AnnouncedOn, type InterfaceIdentity, matches, type NeighborProtocol } from '../ethernet/index.ts'
 import {
   type ForwardingCheckEnd,
   type Speakers,
   TakeoverCoordinator,
   type TakeoverMessages,
 } from '../takeover/index.ts'
+import { COUNTERS, GRATUITOUS, RECEIVED, SENT } from './counters.ts'
 import type { Due } from './gratuitous-schedule.ts'
 import { OpenInterface } from './open-interface.ts'
 import { Outbox } from './outbox.ts'
 import { Question } from './question.ts'
 import { ReplyQuota } from './reply-quota.ts'
 import type { Failure, Ignored, ResponderEvent } from './responder-events.ts'
-
-/** Counters of one address, side by side at `slot * COUNTERS`. */
-export const RECEIVED = 0
-export const SENT = 1
-export const GRATUITOUS = 2
-export const COUNTERS = 3
 
 export interface NeighborResponderOptions<K, L extends Link> {
   protocol: NeighborProtocol<K>

@@ -1,7 +1,6 @@
 import { macBytes } from '../../core/ip/index.ts'
 import type { Link, NetworkInterface } from '../../ports/index.ts'
-import type { InterfaceIdentity } from '../ethernet/index.ts'
-import { ipv4Of, linkLocal } from '../ethernet/index.ts'
+import { type InterfaceIdentity, ipv4Of, linkLocal } from '../ethernet/index.ts'
 import type { Ignored } from './responder-events.ts'
 
 /** An interface on which a responder answers. Its name, MAC, addresses and carrier may change. */
