@@ -1,11 +1,12 @@
 // Measures what idle speakers and controllers cost on real Kubernetes: three nodes, deploy/all-in-one's native manifest
 // as it is, and many layer 2 Services. It measures after the Services were created, and again after a rolling restart
-// of the speakers, each time from half a minute after the last change. With --upstream, upstream's speakers run beside
-// ours, and the target is that each of ours uses less CPU time than upstream's on the same node. Needs root, and the
-// programs that `npm run test:cluster` installs.
+// of the speakers, each time from half a minute after the last change. With --upstream, that program then replaces our
+// speakers, and the target is that each of ours has used less CPU time than any of these. Needs root, and the programs
+// that `npm run test:cluster` installs.
 // Run: node bench/idle-cluster.ts [--services=1000] [--minutes=1] [--threads] [--upstream=PROGRAM]
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { loadavg } from 'node:os'
+import { resolve } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { parseArgs } from 'node:util'
 import { table } from '../src/adapters/system/terminal.ts'
@@ -15,8 +16,7 @@ import { metallbArchive } from '../test/cluster/setup/images.ts'
 import { type ClusterOptions, onClient, planOf, removeCluster, startCluster } from '../test/cluster/setup/start.ts'
 import { until } from '../test/cluster/until.ts'
 import { serviceYaml } from '../test/e2e/harness.ts'
-import { UPSTREAM_NAMESPACE, UPSTREAM_PROGRAM, upstreamSpeakers } from './upstream-speakers.ts'
-import { difference, memoryOf, type ThreadUsage, threadsOf } from './usage.ts'
+import { difference, memoryOf, quiet, type ThreadUsage, threadsOf } from './usage.ts'
 
 const { values: given } = parseArgs({
   options: {
@@ -27,23 +27,22 @@ const { values: given } = parseArgs({
   },
 })
 const CLUSTER: ClusterOptions = { name: 'idle', nodes: 3, proxy: 'nftables' }
+const UPSTREAM_IN_POD = '/upstream-speaker'
 const SETTLE_MS = 30_000
 const MINUTE_MS = 60_000
 const SLOW_MS = 600_000
 const count = Number(given.services)
-const NAMESPACES = given.upstream === undefined ? ['metallb-system'] : ['metallb-system', UPSTREAM_NAMESPACE]
 
 const CONFIGURATION = `
 apiVersion: metallb.io/v1beta1
 kind: IPAddressPool
-metadata: { name: lan }
+metadata: { name: lan, namespace: metallb-system }
 spec: { addresses: [10.200.0.0/18] }
 ---
 apiVersion: metallb.io/v1beta1
 kind: L2Advertisement
-metadata: { name: lan }`
-
-const WEB_SERVERS = `
+metadata: { name: lan, namespace: metallb-system }
+---
 apiVersion: apps/v1
 kind: DaemonSet
 metadata: { name: web }
@@ -59,36 +58,42 @@ const kubectl = (args: string, input = '') => must(kubectlCommand(args), { input
 async function install(): Promise<void> {
   await kubectl('apply -f deploy/all-in-one/metallb-native.yaml')
   await kubectl('rollout status --namespace=metallb-system deployment/controller daemonset/speaker')
-  if (given.upstream !== undefined) {
-    await kubectl('delete validatingwebhookconfigurations --all') // it refuses pools in other namespaces
-    await kubectl('apply -f -', upstreamSpeakers(given.upstream))
-  }
-  for (const namespace of NAMESPACES) {
-    const apply = kubectlCommand(`apply --namespace=${namespace} -f -`)
-    await until(async () => (await run(apply, { input: CONFIGURATION })).code === 0, 'the webhook to answer')
-    await kubectl(`rollout status --namespace=${namespace} --timeout=3m daemonset/speaker`)
-  }
-  await kubectl('apply -f -', WEB_SERVERS)
+  const isConfigured = async () => (await run(kubectlCommand('apply -f -'), { input: CONFIGURATION })).code === 0
+  await until(isConfigured, 'the webhook to answer')
   await kubectl('rollout status daemonset/web')
 }
 
 /** The last change is the last status object that a speaker writes. */
 async function createServices(): Promise<void> {
   await kubectl('create -f -', Array.from({ length: count }, (_, n) => serviceYaml(`idle-${n}`, 'web')).join(''))
-  for (const namespace of NAMESPACES) {
-    const statuses = () => kubectl(`get servicel2statuses --namespace=${namespace} --output=name`)
-    const areAnnounced = async () => (await statuses()).trim().split('\n').length >= count
-    await until(areAnnounced, `${count} Services to be announced from ${namespace}`)
-  }
+  const statuses = () => kubectl('get servicel2statuses --namespace=metallb-system --output=name')
+  await until(async () => (await statuses()).trim().split('\n').length >= count, `${count} Services to be announced`)
 }
 
-/** As in an upgrade. For five minutes each of our speakers then follows the nodes that answered for it meanwhile. */
+/** As in an upgrade. For the next five minutes each speaker follows the nodes that answered for its addresses meanwhile. */
 async function restartSpeakers(): Promise<void> {
-  for (const action of ['restart', 'status'])
-    for (const namespace of NAMESPACES) await kubectl(`rollout ${action} --namespace=${namespace} daemonset/speaker`)
+  await kubectl('rollout restart --namespace=metallb-system daemonset/speaker')
+  await kubectl('rollout status --namespace=metallb-system daemonset/speaker')
 }
 
-const isSpeaker = ({ name }: { name: string }) => name.startsWith('speaker')
+/** The Pods stay as they are, but for the program. It needs permissions that ours does not have. */
+async function switchToUpstream(program: string): Promise<void> {
+  const mount = { name: 'program', mountPath: UPSTREAM_IN_POD }
+  const spec = {
+    containers: [{ name: 'speaker', command: [UPSTREAM_IN_POD], volumeMounts: [mount] }],
+    volumes: [{ name: 'program', hostPath: { path: resolve(program), type: 'File' } }],
+  }
+  const patch = JSON.stringify({ spec: { template: { spec } } })
+  await kubectl(
+    'create clusterrolebinding upstream --clusterrole=cluster-admin --serviceaccount=metallb-system:speaker',
+  )
+  await kubectl(`patch --namespace=metallb-system daemonset/speaker --patch=${patch}`)
+  await kubectl('rollout status --namespace=metallb-system daemonset/speaker')
+  // It writes its events and status objects at a limited rate.
+  for (const { pid } of daemons()) await quiet(pid)
+}
+
+const isSpeaker = ({ name }: { name: string }) => name.includes('speaker')
 
 /** The processes of MetalLB, found by the control groups of the nodes. */
 function daemons(): { name: string; pid: number }[] {
@@ -103,7 +108,7 @@ function daemons(): { name: string; pid: number }[] {
 }
 
 function programOf(commandLine: string): string | undefined {
-  if (commandLine.startsWith(UPSTREAM_PROGRAM)) return "upstream's speaker"
+  if (commandLine.startsWith(UPSTREAM_IN_POD)) return "upstream's speaker"
   return /metallb\.js\0(speaker|controller)\0/.exec(commandLine)?.[1]
 }
 
@@ -152,7 +157,9 @@ try {
   console.log(`building the images, starting a cluster and creating ${count} Services`)
   await startCluster(CLUSTER, [await metallbArchive()])
   await install()
-  for (const [name, change] of Object.entries({ 'new Services': createServices, 'a restart': restartSpeakers })) {
+  const changes: Record<string, () => Promise<void>> = { 'new Services': createServices, 'a restart': restartSpeakers }
+  if (given.upstream !== undefined) changes['the switch to upstream'] = () => switchToUpstream(given.upstream!)
+  for (const [name, change] of Object.entries(changes)) {
     await change()
     await sleep(SETTLE_MS)
     for (let minute = 1; minute <= Number(given.minutes); minute++) {
@@ -166,8 +173,7 @@ try {
 const dir = new URL('./results/', import.meta.url)
 mkdirSync(dir, { recursive: true })
 writeFileSync(new URL('idle-cluster.json', dir), `${JSON.stringify({ services: count, minutes }, null, 2)}\n`)
-for (const { daemons } of minutes) {
-  const cpuMs = new Map(daemons.map(({ name, threads }) => [name, total(threads, 'cpuMs')]))
-  const usesMore = ([name, ms]: [string, number]) => ms >= (cpuMs.get(`upstream's ${name}`) ?? Infinity)
-  if ([...cpuMs].some(usesMore)) process.exitCode = 1
-}
+const measured = minutes.flatMap(({ daemons }) => daemons)
+const cpuMsOf = (program: string) =>
+  measured.filter(({ name }) => name.startsWith(program)).map(({ threads }) => total(threads, 'cpuMs'))
+if (Math.max(...cpuMsOf('speaker')) >= Math.min(...cpuMsOf('upstream'))) process.exitCode = 1
