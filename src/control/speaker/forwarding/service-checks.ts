@@ -19,7 +19,7 @@ export interface ServiceChecksOptions {
   readonly changed: () => void
 }
 
-interface Check {
+interface PortCheck {
   readonly port: number
   /** kube-proxy writes the rules of each address family by themselves, and has a listener for each. */
   readonly addresses: readonly Address[]
@@ -30,7 +30,7 @@ interface Check {
 
 export class ServiceChecks {
   readonly #options: ServiceChecksOptions
-  readonly #running = new Map<number, Check>()
+  readonly #running = new Map<number, PortCheck>()
   readonly #failing = new Set<number>()
 
   constructor(options: ServiceChecksOptions) {
@@ -54,11 +54,11 @@ export class ServiceChecks {
     for (const port of this.#running.keys()) this.#end(port)
   }
 
-  #schedule(check: Check, inMs: number): void {
+  #schedule(check: PortCheck, inMs: number): void {
     check.next = this.#options.clock.after(inMs, () => void this.#run(check))
   }
 
-  async #run(check: Check): Promise<void> {
+  async #run(check: PortCheck): Promise<void> {
     const { get, clock, isConfirmed, changed } = this.#options
     const { port, addresses, sinceMs } = check
     const results = await Promise.all(addresses.map(address => get({ address, port }, '/healthz')))
