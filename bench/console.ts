@@ -1,5 +1,5 @@
-// Measures the page of `metallbctl ui` with many Services in Chromium: the first view, frames while it scrolls, and frames while 100
-// Services move to another node 10 times a second. Run: node bench/console.ts [SERVICES, 10000]
+// Measures the page of `metallbctl ui` with many Services in Chromium: the first view, frames while it scrolls, and
+// frames while 100 Services move to another node 10 times a second. Run: node bench/console.ts [SERVICES, 10000]
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { systemClock } from '../src/adapters/system/clock.ts'
 import { table } from '../src/adapters/system/terminal.ts'

@@ -1,5 +1,6 @@
 // Plays the membership of many speakers in one process, and prints a line when all have joined. Each runs memberlist.
-// Their heartbeats are scripted and go only to the speakers of the lab, because one process cannot run a mesh of hundreds.
+// Their heartbeats are scripted and go only to the speakers of the lab, because one process cannot run a mesh of
+// hundreds.
 import { aesGcm } from '../src/adapters/system/aead.ts'
 import { systemClock as clock } from '../src/adapters/system/clock.ts'
 import { hmacSha256 } from '../src/adapters/system/hmac.ts'

@@ -12,8 +12,8 @@
 // --addresses  default: 1
 // --policy     Local (default), Cluster (default for `sigterm`)
 //
-// Each of these takes a list. Without any of them it runs every scenario, and `kill` with every balancer, both policies,
-// and 1, 100 and 1,000 addresses. That takes about an hour.
+// Each of these takes a list. Without any of them it runs every scenario, and `kill` with every balancer, both
+// policies, and 1, 100 and 1,000 addresses. That takes about an hour.
 //
 // --slow-runs=N    replaces --runs where requests fail until the node is not ready. The default is 1.
 // --rate=N         requests per second, to all addresses together. The default is 500.

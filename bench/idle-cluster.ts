@@ -70,7 +70,9 @@ async function createServices(): Promise<void> {
   await until(async () => (await statuses()).trim().split('\n').length >= count, `${count} Services to be announced`)
 }
 
-/** As in an upgrade. For the next five minutes each speaker follows the nodes that answered for its addresses meanwhile. */
+/**
+ * As in an upgrade. For the next five minutes each speaker follows the nodes that answered for its addresses meanwhile.
+ */
 async function restartSpeakers(): Promise<void> {
   await kubectl('rollout restart --namespace=metallb-system daemonset/speaker')
   await kubectl('rollout status --namespace=metallb-system daemonset/speaker')

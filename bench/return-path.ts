@@ -1,4 +1,5 @@
-// The cost of the return path: time per forwarded packet, and time to install 10,000 addresses. Needs root, nft and iputils' ping.
+// The cost of the return path: time per forwarded packet, and time to install 10,000 addresses. Needs root, nft and
+// iputils' ping.
 // Run: npm run bench -- return-path
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { LinuxNodeNetwork } from '../src/adapters/linux/index.ts'

@@ -29,7 +29,10 @@ const BENCHES: Readonly<Record<string, string>> = {
   watch: 'list and watch of 10,000 Services: time, event loop delay, memory',
 }
 
-/** Node flags as in the image: real-time threads must not wait for V8's helper threads, and the flags decide the size of the heap. */
+/**
+ * Node flags as in the image: real-time threads must not wait for V8's helper threads, and the flags decide the size of
+ * the heap.
+ */
 const FLAGS: Readonly<Record<string, readonly string[]>> = { bfd: ['--single-threaded-gc'], 'bgp-speaker': NODE_FLAGS }
 
 const [first, ...rest] = process.argv.slice(2)

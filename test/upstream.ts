@@ -1,4 +1,6 @@
-/** What upstream installs, from the folder UPSTREAM_MANIFESTS: its manifests, and its charts as they render by default. */
+/**
+ * What upstream installs, from the folder UPSTREAM_MANIFESTS: its manifests, and its charts as they render by default.
+ */
 import { existsSync, readFileSync } from 'node:fs'
 import { resolve } from 'node:path'
 
@@ -6,7 +8,10 @@ const pathOf = (file: string) => resolve(process.env.UPSTREAM_MANIFESTS ?? '.', 
 
 export const hasUpstream = existsSync(pathOf('helm'))
 
-/** Returns whether the data is there, and says what is not tested without it. It is no part of a checkout, so CI may lack it too. */
+/**
+ * Returns whether the data is there, and says what is not tested without it. It is no part of a checkout, so CI may
+ * lack it too.
+ */
 export function canTestUpstream(what: string): boolean {
   if (!hasUpstream)
     console.log(`not tested: ${what}. Set UPSTREAM_MANIFESTS to a folder with upstream's manifests and charts`)

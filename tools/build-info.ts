@@ -9,8 +9,8 @@ export interface BuildInfo {
 }
 
 /**
- * The version of package.json and what is checked out; `METALLB_BUILD_VERSION`, `_COMMIT` and `_BRANCH` come first. The files
- * of `.git` are read directly, since the image that builds has no git.
+ * The version of package.json and what is checked out; `METALLB_BUILD_VERSION`, `_COMMIT` and `_BRANCH` come first. The
+ * files of `.git` are read directly, since the image that builds has no git.
  */
 export function buildInfo(root: string, env: NodeJS.ProcessEnv = process.env): BuildInfo {
   const { version } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'))

@@ -1,6 +1,7 @@
 /**
- * The bundles. `daemons` is what the images ship: it contains no part of the lab. `tools` is for people: metallbctl, and what the
- * lab runs. Bundles start in a third of the time, so a checkout runs them too where they are newer than the sources.
+ * The bundles. `daemons` is what the images ship: it contains no part of the lab. `tools` is for people: metallbctl,
+ * and what the lab runs. Bundles start in a third of the time, so a checkout runs them too where they are newer than
+ * the sources.
  */
 import { relative, resolve } from 'node:path'
 import type { BuildOptions, Plugin } from 'esbuild'
@@ -26,8 +27,8 @@ const ENTRIES = {
 }
 
 /**
- * What the daemons load with `import()`, by the name of its file. V8 keeps the text of every loaded file in memory, so each is a
- * bundle of its own. They share no module, and so no state.
+ * What the daemons load with `import()`, by the name of its file. V8 keeps the text of every loaded file in memory, so
+ * each is a bundle of its own. They share no module, and so no state.
  */
 const ON_DEMAND = {
   controller: 'src/apps/controller/main.ts',
@@ -95,8 +96,8 @@ export function bundleOptions(name: BundleName, outdir: string) {
 }
 
 /**
- * The daemons are CommonJS. An `import` of one of Node's modules reads every export, and so loads parts that no daemon uses, such as
- * Web Crypto and the root certificates, in each thread.
+ * The daemons are CommonJS. An `import` of one of Node's modules reads every export, and so loads parts that no daemon
+ * uses, such as Web Crypto and the root certificates, in each thread.
  */
 function daemonOptions(outdir: string) {
   return {
@@ -125,8 +126,8 @@ function toolOptions(outdir: string) {
 }
 
 /**
- * metallbctl without the lab, as one file to copy to a machine without npm. It is CommonJS: outside a package, Node 20 takes
- * only that for a program whose name has no ending, and kubectl finds its plugins by such names.
+ * metallbctl without the lab, as one file to copy to a machine without npm. It is CommonJS: outside a package, Node 20
+ * takes only that for a program whose name has no ending, and kubectl finds its plugins by such names.
  */
 export function singleFileOptions(outfile: string) {
   const { banner, ...options } = commonJsOptions()

@@ -1,5 +1,5 @@
-// Writes the CustomResourceDefinitions of src/api for kubectl and for the Helm chart. With --check it writes nothing and
-// fails where the files differ.
+// Writes the CustomResourceDefinitions of src/api for kubectl and for the Helm chart. With --check it writes nothing
+// and fails where the files differ.
 import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { stringify } from 'yaml'
 import { crds } from '../src/api/crds.ts'

@@ -1,5 +1,5 @@
-// Writes the manifests of deploy/ from the chart, the version of package.json into them, and each flavour as one file into
-// deploy/all-in-one. With --check it writes nothing and fails where a file differs. It needs Helm and kubectl.
+// Writes the manifests of deploy/ from the chart, the version of package.json into them, and each flavour as one file
+// into deploy/all-in-one. With --check it writes nothing and fails where a file differs. It needs Helm and kubectl.
 import { execFileSync } from 'node:child_process'
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'

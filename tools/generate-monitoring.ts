@@ -1,5 +1,5 @@
-// Writes the alerts and dashboards of tools/monitoring into deploy/ and the guide. With --check it writes nothing and fails where
-// a file differs.
+// Writes the alerts and dashboards of tools/monitoring into deploy/ and the guide. With --check it writes nothing and
+// fails where a file differs.
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { DASHBOARDS } from './monitoring/dashboards.ts'
 import { grafanaModel } from './monitoring/grafana.ts'

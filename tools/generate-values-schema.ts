@@ -1,5 +1,5 @@
-// Writes deploy/helm/metallb/values.schema.json: the types of the chart's values, and files/values.json: their names, for the
-// chart's notes. With --check it writes nothing and fails where a file differs.
+// Writes deploy/helm/metallb/values.schema.json: the types of the chart's values, and files/values.json: their names,
+// for the chart's notes. With --check it writes nothing and fails where a file differs.
 import { readFileSync, writeFileSync } from 'node:fs'
 import { controllerFlags } from '../src/apps/controller/flags.ts'
 import type { FlagSpecs } from '../src/apps/flags.ts'

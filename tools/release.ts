@@ -1,4 +1,7 @@
-/** `npm run release`: docs/guide/release.md says what it makes. It writes to the given registry and folder, and nowhere else. */
+/**
+ * `npm run release`: docs/guide/release.md says what it makes. It writes to the given registry and folder, and nowhere
+ * else.
+ */
 import { copyFileSync, cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join, relative, resolve } from 'node:path'
 import { pathToFileURL } from 'node:url'

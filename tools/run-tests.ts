@@ -14,7 +14,9 @@ const ALONE = globSync(['test/e2e/{heartbeats,lab-command,package,takeover}.test
 /** A file that hangs must not take the suite with it. The longest one watches a cluster for 15 minutes. */
 const FILE_TIMEOUT_MS = 1_500_000
 
-/** Part of how the image starts Node (`--single-threaded`): real-time threads must not wait for helper threads of V8. */
+/**
+ * Part of how the image starts Node (`--single-threaded`): real-time threads must not wait for helper threads of V8.
+ */
 const EXEC_ARGV = ['--single-threaded-gc']
 
 /** A file that takes this long is named when it ends, so that a long run shows its progress. */
@@ -32,7 +34,10 @@ if (files.length === 0) {
   process.exit(1)
 }
 
-/** Each file runs in a process of its own: most of its time would go into stripping types and compiling the same modules. */
+/**
+ * Each file runs in a process of its own: most of its time would go into stripping types and compiling the same
+ * modules.
+ */
 process.env.NODE_COMPILE_CACHE ??= resolve('build/compile-cache')
 
 const counts = { passed: 0, failed: 0, skipped: 0 }

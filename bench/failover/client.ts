@@ -6,7 +6,9 @@ import { fileURLToPath } from 'node:url'
 import type { Host } from '../../src/lab/index.ts'
 
 const PROGRAM = fileURLToPath(new URL('./client-process.ts', import.meta.url))
-/** Failures have ended after so many successes in a row. That does not happen by chance while one Pod in ten is dead. */
+/**
+ * Failures have ended after so many successes in a row. That does not happen by chance while one Pod in ten is dead.
+ */
 const STEADY_REQUESTS = 150
 const NEIGHBOR = /^(\S+) .*lladdr (\S+)/
 

@@ -1,4 +1,6 @@
-/** Runs keepalived on the nodes of a lab. Each node is the master of an equal share of the addresses, as with MetalLB. */
+/**
+ * Runs keepalived on the nodes of a lab. Each node is the master of an equal share of the addresses, as with MetalLB.
+ */
 import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { type Lab, waitFor } from '../../src/lab/index.ts'

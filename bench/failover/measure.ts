@@ -144,7 +144,10 @@ async function injectFault(cluster: Cluster, scenario: Case['scenario'], node: s
   return faultAt
 }
 
-/** Waits until only the owner answers ARP requests for the first address. After a fault two nodes may answer for a moment. */
+/**
+ * Waits until only the owner answers ARP requests for the first address. After a fault two nodes may answer for a
+ * moment.
+ */
 async function backAt({ lab, addresses }: Cluster, from: Host, owner: string): Promise<void> {
   const arping = ['arping', '-r', '-c', '1', '-w', '0.2', '-i', 'eth0', '-S', from.address, addresses[0]!]
   const isBack = async () => (await from.exec(arping)).stdout.trim() === lab.node(owner).mac

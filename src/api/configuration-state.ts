@@ -20,7 +20,9 @@ export interface ConfigurationStateResource extends KubeObject {
   }
 }
 
-/** Annotation: SHA-256 fingerprint of the certificate with which the component serves its metrics, as OpenSSL prints it. */
+/**
+ * Annotation: SHA-256 fingerprint of the certificate with which the component serves its metrics, as OpenSSL prints it.
+ */
 export const CERTIFICATE_ANNOTATION = 'metallb.io/certificate-sha256'
 
 /** Followed by the UID of a Pod: the same for one of several controllers, which have one object together. */

@@ -27,8 +27,8 @@ export function isOurs({ apiVersion = '', kind = '' }: KubeObject): boolean {
 }
 
 /**
- * Checks kind, version, name, types, required fields and bounds. Unknown fields are warnings, because the API server drops them.
- * The status is not checked.
+ * Checks kind, version, name, types, required fields and bounds. Unknown fields are warnings, because the API server
+ * drops them. The status is not checked.
  */
 export function checkSchema(object: KubeObject): SchemaFinding[] {
   const found = schemaOf(object)
@@ -57,10 +57,21 @@ const ANYTHING: Schema = { type: 'array', items: { type: 'object' } }
 /** meta/v1 ObjectMeta, including the fields that the server writes. */
 const METADATA = record(
   {
-    ...{ name: TEXT, generateName: TEXT, namespace: TEXT, labels: TEXTS, annotations: TEXTS, finalizers: texts('') },
-    ...{ uid: TEXT, resourceVersion: TEXT, selfLink: TEXT, creationTimestamp: TEXT, deletionTimestamp: TEXT },
-    ...{ generation: { type: 'integer' }, deletionGracePeriodSeconds: { type: 'integer' } },
-    ...{ ownerReferences: ANYTHING, managedFields: ANYTHING },
+    name: TEXT,
+    generateName: TEXT,
+    namespace: TEXT,
+    labels: TEXTS,
+    annotations: TEXTS,
+    finalizers: texts(''),
+    uid: TEXT,
+    resourceVersion: TEXT,
+    selfLink: TEXT,
+    creationTimestamp: TEXT,
+    deletionTimestamp: TEXT,
+    generation: { type: 'integer' },
+    deletionGracePeriodSeconds: { type: 'integer' },
+    ownerReferences: ANYTHING,
+    managedFields: ANYTHING,
   },
   '',
 )

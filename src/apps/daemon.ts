@@ -140,7 +140,8 @@ async function run<S extends FlagSpecs>(
   addProcessMetrics(metrics)
   addBuildInfo(metrics)
   const kube = await connect(common.kubeconfig, metrics, log, `metallb-${daemon.name}/${BUILD.version || BUILD.commit}`)
-  // Listens before the first request to the API server, because kubelet restarts a container whose probe port is closed.
+  // Listens before the first request to the API server, because kubelet restarts a container whose probe port is
+  // closed.
   const readiness = new Readiness(ending)
   const port = common['health-probe-port']
   const probes = new ProbeServer({ port, host: daemon.probeHost, log, readyz: readiness.checks })
@@ -248,7 +249,13 @@ function metricsServer(
   const certDir = common['metrics-cert-dir']
   return [
     new MetricsServer({
-      ...{ clock, log, port, tls, certDir, authorize, serves },
+      clock,
+      log,
+      port,
+      tls,
+      certDir,
+      authorize,
+      serves,
       routes: { '/metrics': exposition, ...routes },
     }),
   ]

@@ -25,8 +25,18 @@ export type ParsedFlags<S extends FlagSpecs> =
 type Value = string | number | boolean
 
 const BOOLS: Readonly<Record<string, boolean>> = {
-  ...{ '1': true, t: true, T: true, true: true, TRUE: true, True: true },
-  ...{ '0': false, f: false, F: false, false: false, FALSE: false, False: false },
+  '1': true,
+  t: true,
+  T: true,
+  true: true,
+  TRUE: true,
+  True: true,
+  '0': false,
+  f: false,
+  F: false,
+  false: false,
+  FALSE: false,
+  False: false,
 }
 
 /** A flag overrides its environment variable, which overrides the default. Of a repeated flag the last one counts. */

@@ -1,6 +1,6 @@
 /**
- * The most characters of a user's text that a message quotes. An annotation may have 256 KiB, and messages are copied into
- * conditions, events, logs and the page. Every name of a Kubernetes object fits.
+ * The most characters of a user's text that a message quotes. An annotation may have 256 KiB, and messages are copied
+ * into conditions, events, logs and the page. Every name of a Kubernetes object fits.
  */
 export const MAX_QUOTED = 256
 

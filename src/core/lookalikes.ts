@@ -1,4 +1,7 @@
-/** Finds characters that look like plain ones, but come from word processors or web pages and are invalid in YAML, addresses and names. */
+/**
+ * Finds characters that look like plain ones, but come from word processors or web pages and are invalid in YAML,
+ * addresses and names.
+ */
 
 const LOOKALIKES: Readonly<Record<string, readonly [name: string, instead: string]>> = {
   '\u00a0': ['a no-break space', 'a space'],

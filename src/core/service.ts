@@ -45,13 +45,16 @@ export interface Service {
   /** `spec.loadBalancerIP` as written. Empty if absent. */
   readonly loadBalancerIP: string
   readonly ingress: readonly Ingress[]
-  /** By family: when the Service joined an address that another one had, as the number YYYYMMDDhhmmss (JOINED_CONDITIONS). */
+  /**
+   * By family: when the Service joined an address that another one had, as the number YYYYMMDDhhmmss
+   * (JOINED_CONDITIONS).
+   */
   readonly joined?: Readonly<Partial<Record<Family, number>>>
 }
 
 /**
- * The conditions that record when a Service joined an address, so that the order survives a restart of the controller. They are
- * in the status because tenants can write annotations, and could claim to have been first.
+ * The conditions that record when a Service joined an address, so that the order survives a restart of the controller.
+ * They are in the status because tenants can write annotations, and could claim to have been first.
  */
 export const JOINED_CONDITIONS: Readonly<Record<Family, string>> = {
   ipv4: 'metallb.io/JoinedIPv4Address',
@@ -97,7 +100,10 @@ export interface Node {
 /** The label that excludes a node from load balancing, whatever its value. */
 export const EXCLUDE_LABEL = 'node.kubernetes.io/exclude-from-external-load-balancers'
 
-/** On a Node, with any value but `false`: traffic should move to other nodes, because this one will be taken out of service. */
+/**
+ * On a Node, with any value but `false`: traffic should move to other nodes, because this one will be taken out of
+ * service.
+ */
 export const DRAIN_LABEL = 'metallb.io/drain'
 
 /** On a Service: the node that announces it by layer 2, as long as that node is a candidate. */

@@ -107,8 +107,11 @@ function writeTokens(dir: string): void {
 
 async function startServer(plan: Plan, dir: string, processes: Processes): Promise<void> {
   const flags = {
-    ...{ host: CONTROL_ADDRESS, port: PORT, tokens: join(dir, 'tokens.json') },
-    ...{ snapshot: join(dir, 'apiserver.json'), 'kubeconfig-dir': join(dir, 'users') },
+    host: CONTROL_ADDRESS,
+    port: PORT,
+    tokens: join(dir, 'tokens.json'),
+    snapshot: join(dir, 'apiserver.json'),
+    'kubeconfig-dir': join(dir, 'users'),
   }
   const argv = nodeCommand(
     'apiserver',
@@ -130,8 +133,8 @@ async function startRelay(plan: Plan, processes: Processes): Promise<number> {
 }
 
 /**
- * Copies the kubeconfigs that the server wrote. The one of `admin` gets the address of the relay. The others become JSON, so that
- * the daemons load no YAML parser, as in a Pod.
+ * Copies the kubeconfigs that the server wrote. The one of `admin` gets the address of the relay. The others become
+ * JSON, so that the daemons load no YAML parser, as in a Pod.
  */
 function writeKubeconfigs(dir: string, relayPort: number): void {
   for (const [name, user] of Object.entries(USERS)) {

@@ -44,8 +44,11 @@ export class Daemons {
   async startController(): Promise<void> {
     const { plan, plane, controllerFlags } = this.#options
     const flags = {
-      ...{ namespace: NAMESPACE, 'pod-name': CONTROLLER_POD, kubeconfig: plane.kubeconfig('controller') },
-      ...{ 'ml-secret-name': ML_SECRET, deployment: 'controller' },
+      namespace: NAMESPACE,
+      'pod-name': CONTROLLER_POD,
+      kubeconfig: plane.kubeconfig('controller'),
+      'ml-secret-name': ML_SECRET,
+      deployment: 'controller',
     }
     const argv = nodeCommand('metallb', ['controller', ...flagList(flags), ...CONTROLLER_FLAGS, ...controllerFlags])
     await this.#start({ name: 'controller', netns: plan.control, argv, capabilities: [] })
@@ -55,8 +58,12 @@ export class Daemons {
   async startSpeaker(node: NodePlan, env: Readonly<Record<string, string>> = {}): Promise<void> {
     const { plane, speakerFlags, sysNice } = this.#options
     const flags = {
-      ...{ namespace: NAMESPACE, 'pod-name': speakerPod(node.name), kubeconfig: plane.kubeconfig('speaker') },
-      ...{ 'node-name': node.name, 'ml-bindaddr': node.address, 'ml-labels': SPEAKER_LABELS },
+      namespace: NAMESPACE,
+      'pod-name': speakerPod(node.name),
+      kubeconfig: plane.kubeconfig('speaker'),
+      'node-name': node.name,
+      'ml-bindaddr': node.address,
+      'ml-labels': SPEAKER_LABELS,
       'ml-secret-key-path': await this.#mountSecret(),
     }
     const argv = nodeCommand('metallb', ['speaker', ...flagList(flags), ...SPEAKER_FLAGS, ...speakerFlags])

@@ -1,4 +1,7 @@
-/** Watches a failover at every place where it happens: heartbeats on the wire, the election, the client's ARP table, and its requests. */
+/**
+ * Watches a failover at every place where it happens: heartbeats on the wire, the election, the client's ARP table, and
+ * its requests.
+ */
 import { closeSync, existsSync, openSync, readSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
@@ -28,7 +31,10 @@ const REQUEST_TIMEOUT_MS = 1000
 /** The parts of a lab that another process can know. */
 export type WatchedLab = Pick<Lab, 'client' | 'plan' | 'dir'>
 
-/** Sends what happened, several times a second, until the returned function is called. Without tcpdump there are no heartbeats. */
+/**
+ * Sends what happened, several times a second, until the returned function is called. Without tcpdump there are no
+ * heartbeats.
+ */
 export function watchLanes(lab: WatchedLab, address: string, send: (events: LaneEvent[]) => void): () => void {
   const events: LaneEvent[] = []
   const probe = new Probe(lab.client, `http://${address}/`, REQUEST_EVERY_MS, REQUEST_TIMEOUT_MS)

@@ -18,7 +18,9 @@ const TOOLS: Readonly<Record<string, string>> = {
 /** Debian has nft and arping here, and these folders only in the PATH of root. */
 const SYSTEM_FOLDERS = ['/usr/local/sbin', '/usr/sbin', '/sbin']
 
-/** Adds the system's folders to the PATH of this process, and so of all that it starts. Throws where there is no Linux. */
+/**
+ * Adds the system's folders to the PATH of this process, and so of all that it starts. Throws where there is no Linux.
+ */
 export function useSystemTools(): void {
   if (process.platform !== 'linux') throw new Error('the lab needs Linux: it is made of network namespaces')
   const folders = process.env.PATH?.split(delimiter) ?? []

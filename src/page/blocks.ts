@@ -43,7 +43,10 @@ export function partsIn({ family, first, last }: Range, others: readonly Range[]
     }))
 }
 
-/** What to show of a block: the smallest part that has every held and marked address. A /64 has 56 bits more than fit on the page. */
+/**
+ * What to show of a block: the smallest part that has every held and marked address. A /64 has 56 bits more than fit on
+ * the page.
+ */
 export function closerLook({ range, held }: Cell, marked: readonly Range[] = []): Range {
   const values = [...held.map(({ value }) => value), ...marked.flatMap(({ first, last }) => [first, last])]
   if (values.length === 0) return range

@@ -21,7 +21,8 @@ export interface Live {
 type Handlers = Readonly<Record<string, (value: never) => void>>
 
 /**
- * Opens a stream, and closes it while the page is hidden: browsers allow six of them for all pages of a server. The browser connects again by itself.
+ * Opens a stream, and closes it while the page is hidden: browsers allow six of them for all pages of a server. The
+ * browser connects again by itself.
  */
 function follow(url: string, handlers: Handlers, onState: (isOpen: boolean) => void = () => {}): () => void {
   let source: EventSource | undefined

@@ -1,9 +1,9 @@
 /** The path from clients to one Service, link by link. */
 import { useEffect, useState } from 'preact/hooks'
-import type { Link, ServicePath } from '../inspect/console/index.ts'
+import type { PathStep, ServicePath } from '../inspect/console/index.ts'
 import { ask, usePath } from './live.tsx'
 
-const TITLES: Readonly<Record<Link['link'], string>> = {
+const TITLES: Readonly<Record<PathStep['link'], string>> = {
   pool: 'Pool',
   advertisement: 'Advertisement',
   node: 'Node',
@@ -11,7 +11,7 @@ const TITLES: Readonly<Record<Link['link'], string>> = {
   endpoints: 'Endpoints',
 }
 
-const WORDS: Readonly<Record<Link['status'], string>> = {
+const WORDS: Readonly<Record<PathStep['status'], string>> = {
   pass: 'works',
   warn: 'warning',
   fail: 'broken',
@@ -96,7 +96,7 @@ function Path({ path }: { readonly path: ServicePath }) {
   )
 }
 
-function PathLink({ link, status, names, checks }: Link) {
+function PathLink({ link, status, names, checks }: PathStep) {
   const shown = checks.filter(check => check.status !== 'skipped' && check.status !== 'pass')
   return (
     <li class={status}>

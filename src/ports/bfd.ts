@@ -69,8 +69,8 @@ export interface LivenessWatch {
 
 export interface Liveness {
   /**
-   * Starts a session, or uses the existing one to the same target with the new profile. The listener is never called before this
-   * returns. If the session cannot be opened yet, it is tried again.
+   * Starts a session, or uses the existing one to the same target with the new profile. The listener is never called
+   * before this returns. If the session cannot be opened yet, it is tried again.
    */
   watch(target: LivenessTarget, profile: BfdProfile, listener: (change: LivenessChange) => void): LivenessWatch
   /** At most one second old. */

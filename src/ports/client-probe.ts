@@ -18,6 +18,9 @@ export interface ClientProbe {
   syn(question: ClientSyn): Promise<'accepted' | 'refused' | undefined>
   /** Whether an ICMP echo request of this length, headers included, is answered. */
   echo(address: Address, length: number): Promise<boolean>
-  /** Whether the host says that nobody listens on the UDP port, to which an empty datagram is sent. Silence says nothing. */
+  /**
+   * Whether the host says that nobody listens on the UDP port, to which an empty datagram is sent. Silence says
+   * nothing.
+   */
   refusesDatagrams(address: Address, port: number): Promise<boolean>
 }

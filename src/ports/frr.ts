@@ -26,6 +26,8 @@ export interface FrrReloader {
   wake(): Promise<void>
   /** Undefined before the first. */
   lastResult(): Promise<FrrResult | undefined>
-  /** What vtysh printed about BGP neighbors and then about BFD peers, as JSON. Undefined if it has printed nothing yet. */
+  /**
+   * What vtysh printed about BGP neighbors and then about BFD peers, as JSON. Undefined if it has printed nothing yet.
+   */
   sessions(): Promise<string | undefined>
 }

@@ -17,7 +17,9 @@ export interface DirectEvidence extends SpeakerStatus {
   readonly state: 'alive' | 'suspect' | 'dead' | 'left'
   /** Its packets arrive here, but it does not receive those of other live nodes. */
   readonly cannotHearOthers: boolean
-  /** Monotonic milliseconds of the last packet, or since when one is expected. May be outdated while the node is alive. */
+  /**
+   * Monotonic milliseconds of the last packet, or since when one is expected. May be outdated while the node is alive.
+   */
   readonly heardMs: number
   /** Other live nodes that do not receive its packets either. */
   readonly confirmedBy: readonly string[]

@@ -53,7 +53,10 @@ export type Patch =
 /** Every call rejects only with a KubeError. */
 export interface KubeApi {
   get<T extends KubeObject>(type: ResourceType<T>, ref: ObjectRef): Promise<T>
-  /** `keep` gets each object as it arrives, and returns what to keep of it: a long list need not be in memory as a whole. */
+  /**
+   * `keep` gets each object as it arrives, and returns what to keep of it: a long list need not be in memory as a
+   * whole.
+   */
   list<T extends KubeObject>(type: ResourceType<T>, options?: ListOptions, keep?: (object: T) => T): Promise<T[]>
   create<T extends KubeObject>(type: ResourceType<T>, object: T): Promise<T>
   /** Replaces the whole object (PUT). With a resourceVersion, a concurrent change gives CONFLICT. */
@@ -74,7 +77,10 @@ export interface Informer<T extends KubeObject> {
   whenSynced(): Promise<void>
   get(ref: ObjectRef): T | undefined
   list(): T[]
-  /** Calls the listener synchronously with `added` for each existing object. Returns a function that ends the subscription. */
+  /**
+   * Calls the listener synchronously with `added` for each existing object. Returns a function that ends the
+   * subscription.
+   */
   subscribe(listener: (change: Change<T>) => void): () => void
 }
 

@@ -6,8 +6,8 @@ export interface AnnouncedAddress {
   /** Names of the interfaces to answer on, or every usable one. */
   readonly interfaces: ReadonlySet<string> | 'all'
   /**
-   * Nodes that owned the address before, the last owner first. This node asks the last owner to release the address, and sends no
-   * gratuitous packets as long as each of them still forwards.
+   * Nodes that owned the address before, the last owner first. This node asks the last owner to release the address,
+   * and sends no gratuitous packets as long as each of them still forwards.
    */
   readonly previousOwners?: readonly string[]
 }
@@ -21,15 +21,15 @@ export interface PreviousOwner {
 
 export interface Layer2Responder {
   /**
-   * Replaces the whole table; it has one row for each address. Addresses that are new or gained an interface are announced by
-   * gratuitous packets, if necessary after one of their previous owners stops forwarding. Addresses that are gone are no longer
-   * answered once the promise resolves.
+   * Replaces the whole table; it has one row for each address. Addresses that are new or gained an interface are
+   * announced by gratuitous packets, if necessary after one of their previous owners stops forwarding. Addresses that
+   * are gone are no longer answered once the promise resolves.
    */
   update(table: readonly AnnouncedAddress[], previousOwners?: readonly PreviousOwner[]): Promise<void>
   /**
-   * This speaker stops. Resolves when the responder is ready to release addresses to new owners: now other speakers may learn that
-   * this one stops. `released` resolves when each address has a new owner, after a second at the latest. Until `update` or the end of
-   * the process, addresses without a new owner are still answered.
+   * This speaker stops. Resolves when the responder is ready to release addresses to new owners: now other speakers may
+   * learn that this one stops. `released` resolves when each address has a new owner, after a second at the latest.
+   * Until `update` or the end of the process, addresses without a new owner are still answered.
    */
   releaseAddresses?(): Promise<{ readonly released: Promise<void> }>
 }
@@ -80,7 +80,9 @@ export interface InterfaceAddress {
   readonly address: Address
   /** Prefix length in bits. */
   readonly length: number
-  /** Must not be the source of new connections (RFC 4862 section 5.5.4). keepalived marks its IPv6 addresses like this. */
+  /**
+   * Must not be the source of new connections (RFC 4862 section 5.5.4). keepalived marks its IPv6 addresses like this.
+   */
   readonly deprecated?: true
   /** Changes every few hours or days, for privacy (RFC 8981). */
   readonly temporary?: true

@@ -6,8 +6,8 @@ export interface Link {
    */
   send(frame: Uint8Array): void
   /**
-   * Copies the next received frame into the buffer, cut to the buffer's size, and returns its length. Returns -1 if there is
-   * no frame. Does not return frames that this socket sent.
+   * Copies the next received frame into the buffer, cut to the buffer's size, and returns its length. Returns -1 if
+   * there is no frame. Does not return frames that this socket sent.
    */
   receive(into: Uint8Array): number
   /** The number of frames dropped since the last call because they were not read in time. */
@@ -16,7 +16,10 @@ export interface Link {
   close(): void
 }
 
-/** Whether `send` failed only because earlier frames still wait: in the socket's buffer (EWOULDBLOCK), or in the interface's queue (ENOBUFS). */
+/**
+ * Whether `send` failed only because earlier frames still wait: in the socket's buffer (EWOULDBLOCK), or in the
+ * interface's queue (ENOBUFS).
+ */
 export function isQueueFull(error: unknown): boolean {
   const { code } = error as { code?: string }
   return code === 'EWOULDBLOCK' || code === 'ENOBUFS'

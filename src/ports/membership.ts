@@ -5,11 +5,14 @@ import type { Mac } from '../core/ip/index.ts'
 export interface Membership {
   /** Names of the nodes, with this one. Undefined if membership is off and every known Node counts. */
   members(): ReadonlySet<string> | undefined
-  /** Nodes whose speaker stopped gracefully and has not returned, and when: monotonic milliseconds. Absent if this is not known. */
+  /**
+   * Nodes whose speaker stopped gracefully and has not returned, and when: monotonic milliseconds. Absent if this is
+   * not known.
+   */
   gracefullyStopped?(): ReadonlyMap<string, number>
   /**
-   * The number of speakers that this one reaches, if the majority rule is on and they are too few. A change causes a NodeUpdate
-   * of this node.
+   * The number of speakers that this one reaches, if the majority rule is on and they are too few. A change causes a
+   * NodeUpdate of this node.
    */
   minority?(): { readonly seen: number; readonly expected: number } | undefined
   /** Members in hold-down. They get addresses only if no other node can have them. Absent: none. */
@@ -18,20 +21,28 @@ export interface Membership {
   subscribe(listener: (event: MemberEvent) => void): () => void
   /** Searches for speakers to join now, e.g. because nodes changed. */
   rejoin(): void
-  /** True after the first join ended or timed out. Before that, this speaker does not know the others and would win every election. */
+  /**
+   * True after the first join ended or timed out. Before that, this speaker does not know the others and would win
+   * every election.
+   */
   readonly joined: boolean
   /** Resolves when `joined` becomes true. */
   whenJoined(): Promise<void>
   /** This speaker can announce from now on, so the others include it in their elections. */
   activate(): void
   /**
-   * The usable interfaces of each member, with this one. Members that do not publish them are absent. A change of another member's
-   * interfaces causes a NodeUpdate.
+   * The usable interfaces of each member, with this one. Members that do not publish them are absent. A change of
+   * another member's interfaces causes a NodeUpdate.
    */
   interfaces(): ReadonlyMap<string, ReadonlySet<string>>
-  /** Publishes the usable interfaces among those that advertisements name. The other speakers learn a change at once. */
+  /**
+   * Publishes the usable interfaces among those that advertisements name. The other speakers learn a change at once.
+   */
   publish(interfaces: readonly string[]): void
-  /** What each member says about its node, with this one. Members that say nothing are absent. A change causes a NodeUpdate. */
+  /**
+   * What each member says about its node, with this one. Members that say nothing are absent. A change causes a
+   * NodeUpdate.
+   */
   reports(): ReadonlyMap<string, NodeReport>
   /** Publishes this node's report, together with its interfaces. */
   report(report: NodeReport): void
@@ -43,7 +54,9 @@ export interface Membership {
   setIsolated?(isolated: boolean): void
   /** Other members that have lost the API server. */
   isolated?(): ReadonlySet<string>
-  /** The node whose speaker answers with the MAC, also for a while after the speaker failed. Undefined for other hosts. */
+  /**
+   * The node whose speaker answers with the MAC, also for a while after the speaker failed. Undefined for other hosts.
+   */
   speakerOf?(mac: Mac): string | undefined
   /** The listener is called when another node may have announced addresses of this one, and no longer does. */
   onAnnounceAgain?(listener: () => void): () => void

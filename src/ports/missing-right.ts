@@ -27,9 +27,9 @@ const selfSubjectAccessReviews: ResourceType<SelfSubjectAccessReview> = {
 const FOR_GOOD_MS = 5_000
 
 /**
- * Distinguishes a missing permission from a temporary 403. A starting API server refuses everything until it has read all
- * roles and bindings, and its access reviews are wrong during this time too. So a permission counts as missing only after
- * access reviews have denied it for five seconds.
+ * Distinguishes a missing permission from a temporary 403. A starting API server refuses everything until it has read
+ * all roles and bindings, and its access reviews are wrong during this time too. So a permission counts as missing only
+ * after access reviews have denied it for five seconds.
  */
 export class MissingRight {
   readonly #kube: KubeApi

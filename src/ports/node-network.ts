@@ -7,8 +7,8 @@ export interface NodeNetwork {
   /** The name of the interface by which packets to the address leave. Undefined if there is no route. */
   routeTo(address: Address): string | undefined
   /**
-   * Whether the kernel accepts a packet from `client` to `own`, an address of this node, that arrives on the interface. It does not if
-   * reverse-path filtering drops it (RFC 3704).
+   * Whether the kernel accepts a packet from `client` to `own`, an address of this node, that arrives on the interface.
+   * It does not if reverse-path filtering drops it (RFC 3704).
    */
   accepts(client: Address, own: Address, interfaceIndex: number): boolean
   /** Whether `metallb return-path` has its rules on this node. */

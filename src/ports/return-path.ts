@@ -1,4 +1,6 @@
-/** The kernel's part of the return path: connection marks and policy routing. Every method throws if the kernel refuses. */
+/**
+ * The kernel's part of the return path: connection marks and policy routing. Every method throws if the kernel refuses.
+ */
 import type { Address } from '../core/ip/index.ts'
 import type { ForeignUse, NetworkState, ReturnPaths } from '../core/return-path/index.ts'
 
@@ -8,7 +10,9 @@ export interface ReturnPathKernel {
   read(): NetworkState
   /** Whether senders or interfaces have changed since `read`. Cheap. */
   hasChanged(): boolean
-  /** Replaces what is installed, also by an earlier process. Returns a sentence for each route or rule that was refused. */
+  /**
+   * Replaces what is installed, also by an earlier process. Returns a sentence for each route or rule that was refused.
+   */
   install(paths: ReturnPaths, addresses: readonly Address[]): string[]
   /** Changes only the addresses, after `install`. */
   setAddresses(addresses: readonly Address[]): void

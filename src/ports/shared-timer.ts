@@ -8,7 +8,10 @@ interface Shared {
 
 const timers = new WeakMap<Clock, Shared>()
 
-/** Calls back once, after at most a second. Regular checks share one timer in this way, because waking up costs more than they do. */
+/**
+ * Calls back once, after at most a second. Regular checks share one timer in this way, because waking up costs more
+ * than they do.
+ */
 export function withinASecond(clock: Clock, callback: () => void): Timer {
   const shared = timers.get(clock) ?? startTimer(clock)
   const entry = { callback }
@@ -22,7 +25,10 @@ export function withinASecond(clock: Clock, callback: () => void): Timer {
   return { cancel }
 }
 
-/** Calls back once, at the next event, so that an idle process can sleep. Without an event to wait for, it calls back within a second. */
+/**
+ * Calls back once, at the next event, so that an idle process can sleep. Without an event to wait for, it calls back
+ * within a second.
+ */
 export function atNextEvent(subscribe: Subscribe | undefined, clock: Clock, callback: () => void): Timer {
   if (subscribe === undefined) return withinASecond(clock, callback)
   const cancel = subscribe(() => {

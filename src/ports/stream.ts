@@ -66,8 +66,8 @@ export interface Stream {
   /** Closes at once. Buffered data is lost. */
   destroy(): void
   /**
-   * Changes the options as if `connect` had been called with these. Absent ones return to the system's default, and new keys
-   * apply from now on. Returns a sentence if a change is not possible. Absent: no option can be changed.
+   * Changes the options as if `connect` had been called with these. Absent ones return to the system's default, and new
+   * keys apply from now on. Returns a sentence if a change is not possible. Absent: no option can be changed.
    */
   adjust?(to: StreamAdjustment): string | undefined
 }
@@ -111,7 +111,9 @@ export interface StreamPort {
   connect(target: StreamTarget, events: StreamEvents): Stream
   /** Resolves when connections are accepted. Rejects if the address is not available. */
   listen(options: StreamListenOptions, accept: StreamAcceptor): Promise<StreamListener>
-  /** The source address that the system would choose for a connection. Undefined if it has no route, or no address yet. */
+  /**
+   * The source address that the system would choose for a connection. Undefined if it has no route, or no address yet.
+   */
   sourceFor?(target: StreamTarget): Address | undefined
   /** Absent: the implementation does not count them. */
   signatureFaults?(): SignatureFaults

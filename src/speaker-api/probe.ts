@@ -92,7 +92,9 @@ export const probeAnswer = fields({
   ...addressProbe.shape,
   ...nodeFacts.shape,
   connections: z.array(connection),
-  /** Endpoints that the speaker may not connect to. If there are any, it has not tried the Service's addresses either. */
+  /**
+   * Endpoints that the speaker may not connect to. If there are any, it has not tried the Service's addresses either.
+   */
   untested: z.optional(texts),
   /** Connections that the kernel tracks, and how many it can. New ones are dropped if the table is full. */
   tracked: z.optional(fields({ count, most: count })),

@@ -46,7 +46,9 @@ const configStatus = fields({
   since: z.optional(text),
   /** Why the newest configuration is not in force. Absent if it is. */
   refused: z.optional(text),
-  /** Objects that differ between the configuration in force and the cluster, as `IPAddressPool blue changed`. Sorted. */
+  /**
+   * Objects that differ between the configuration in force and the cluster, as `IPAddressPool blue changed`. Sorted.
+   */
   differs: texts,
 })
 export type ConfigStatus = TypeOf<typeof configStatus>

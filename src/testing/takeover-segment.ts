@@ -65,8 +65,10 @@ const NEW: Mac = '02:00:00:00:00:0b' as Mac
 const BROADCAST: Mac = 'ff:ff:ff:ff:ff:ff' as Mac
 
 export const ARP: Dialect<number> = {
-  ...{ name: 'ARP', vip: '192.168.1.240' },
-  ...{ old: { mac: OLD, ip: '192.168.1.10' }, new: { mac: NEW, ip: '192.168.1.11' } },
+  name: 'ARP',
+  vip: '192.168.1.240',
+  old: { mac: OLD, ip: '192.168.1.10' },
+  new: { mac: NEW, ip: '192.168.1.11' },
   protocol: () => new ArpProtocol(),
   takeoverMessages: arpTakeoverMessages,
   key: ip => Number(numberOf(ip)) | 0,
@@ -77,18 +79,22 @@ export const ARP: Dialect<number> = {
     const { operation, senderIp, targetIp, targetMac } = decodeArp(payload)
     const isMarked = targetMac.startsWith('4d:48')
     return {
-      ...{ destination, source },
+      destination,
+      source,
       ...(senderIp.value === numberOf(ARP.vip) && answered(destination)),
       isGratuitous: senderIp.value === numberOf(ARP.vip) && destination === BROADCAST,
-      ...{ isRequest: isMarked && operation === REQUEST, isRelease: isMarked && operation === REPLY },
+      isRequest: isMarked && operation === REQUEST,
+      isRelease: isMarked && operation === REPLY,
       ...(operation === REQUEST && { asksFor: targetIp.value }),
     }
   },
 }
 
 export const NDP: Dialect<bigint> = {
-  ...{ name: 'NDP', vip: '2001:db8::f' },
-  ...{ old: { mac: OLD, ip: '2001:db8::a' }, new: { mac: NEW, ip: '2001:db8::b' } },
+  name: 'NDP',
+  vip: '2001:db8::f',
+  old: { mac: OLD, ip: '2001:db8::a' },
+  new: { mac: NEW, ip: '2001:db8::b' },
   protocol: () => new NdpProtocol(),
   takeoverMessages: ndpTakeoverMessages,
   key: numberOf,
@@ -109,10 +115,12 @@ export const NDP: Dialect<bigint> = {
     const isAdvertised = message.kind === 'advertisement' && message.target === numberOf(NDP.vip)
     const hasOption = (units: number) => frame[86] === 253 && frame[87] === units
     return {
-      ...{ destination, source },
+      destination,
+      source,
       ...(isAdvertised && answered(destination)),
       isGratuitous: isAdvertised && destination === '33:33:00:00:00:01',
-      ...{ isRequest: hasOption(1), isRelease: hasOption(3) },
+      isRequest: hasOption(1),
+      isRelease: hasOption(3),
       ...(message.kind === 'solicitation' && { asksFor: message.target }),
     }
   },
@@ -169,15 +177,15 @@ export class TakeoverSegment<K> {
   node({ mac, ip }: Host) {
     const { left, right } = FakeLink.pair()
     const responder = new NeighborResponder<K, FakeLink>({
-      ...{
-        protocol: this.dialect.protocol(),
-        takeoverMessages: this.dialect.takeoverMessages,
-        open: () => left,
-        excluded: () => false,
-        report: () => {},
-        verbose: false,
-      },
-      ...{ counts: new Uint32Array(COUNTERS), refreshMs: 0, random: middling },
+      protocol: this.dialect.protocol(),
+      takeoverMessages: this.dialect.takeoverMessages,
+      open: () => left,
+      excluded: () => false,
+      report: () => {},
+      verbose: false,
+      counts: new Uint32Array(COUNTERS),
+      refreshMs: 0,
+      random: middling,
     })
     const addresses = [
       { address: parseAddress(ip)!, length: 24 },

@@ -1,4 +1,7 @@
-/** `--fast-endpoint-removal`: clients stop reaching the Pods of a dead node within seconds, and those of living nodes stay. */
+/**
+ * `--fast-endpoint-removal`: clients stop reaching the Pods of a dead node within seconds, and those of living nodes
+ * stay.
+ */
 import assert from 'node:assert/strict'
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join, relative } from 'node:path'
@@ -35,7 +38,9 @@ import {
 import { answersAlone, successorOf } from './load.ts'
 import { until } from './until.ts'
 
-/** Kubernetes alone needs at least 40 s. The usual time is a tenth of this, but other clusters use up the processors. */
+/**
+ * Kubernetes alone needs at least 40 s. The usual time is a tenth of this, but other clusters use up the processors.
+ */
 const LIMIT_MS = 20_000
 /** Speakers report a dead node in less than this. */
 const REPORT_MS = 3000
@@ -78,7 +83,10 @@ async function reports(): Promise<string[]> {
   return states.flatMap(({ metadata }) => metadata.annotations?.['metallb.io/unreachable-nodes'] ?? [])
 }
 
-/** Waits until 30 requests in a row have succeeded, with no earlier one still open. A third would fail with a dead endpoint. */
+/**
+ * Waits until 30 requests in a row have succeeded, with no earlier one still open. A third would fail with a dead
+ * endpoint.
+ */
 function succeedSince(probes: readonly Probe[], sinceMs: number): Promise<boolean> {
   const succeeds = ({ attempts }: Probe) => {
     const ended = attempts.filter(({ sent }) => sent > sinceMs && sent < Date.now() - REQUEST_TIMEOUT_MS - SLOW_MS)

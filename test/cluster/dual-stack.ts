@@ -73,7 +73,10 @@ export async function startDualStackRouter(): Promise<Frr> {
   return startRouter(` address-family ipv6 unicast\n${neighbors}  maximum-paths 16\n exit-address-family\n`)
 }
 
-/** Waits until the router has routes to both addresses of the Service from exactly these nodes, and BFD is up with all nodes. */
+/**
+ * Waits until the router has routes to both addresses of the Service from exactly these nodes, and BFD is up with all
+ * nodes.
+ */
 export async function isRoutedTo(frr: Frr, service: string, nodeNames: readonly string[]): Promise<void> {
   const [ipv4, ipv6] = await addressesOf(service)
   const wanted = nodeNames.map(name => node(name).address).sort()

@@ -25,7 +25,9 @@ import { until } from './until.ts'
 const USERS = { name: 'mine', namespace: NAMESPACE }
 const TOR = '192.168.10.1'
 
-/** A second link to the router without addresses, a Service with an IPv6 address, and a VRF, which needs no device here. */
+/**
+ * A second link to the router without addresses, a Service with an IPv6 address, and a VRF, which needs no device here.
+ */
 const FURTHER = `
 apiVersion: metallb.io/v1beta2
 kind: BGPPeer
@@ -184,7 +186,8 @@ describe('frr-k8s mode', () => {
   test("with the Roles of upstream's manifests it works too, without knowing how the sessions are", async () => {
     await shell('kubectl apply -f test/contract/upstream-rbac.yaml')
     const verbs = ['get', 'list', 'watch', 'create', 'update', 'delete']
-    const value = { apiGroups: ['frrk8s.metallb.io'], resources: ['frrconfigurations'], verbs } // in those for frr-k8s mode
+    // In those for frr-k8s mode.
+    const value = { apiGroups: ['frrk8s.metallb.io'], resources: ['frrconfigurations'], verbs }
     const patch = JSON.stringify([{ op: 'add', path: '/rules/-', value }])
     await kubectl('patch', 'clusterrole', 'metallb-system:speaker', '--type=json', '-p', patch)
     const before = await generation()

@@ -21,8 +21,8 @@ import { noRequestFails } from './requests.ts'
 import { until } from './until.ts'
 
 /**
- * Web servers on different nodes, which keep serving for some seconds while they terminate. They use Node.js, because the listen
- * queue of busybox's server overflows on a busy machine.
+ * Web servers on different nodes, which keep serving for some seconds while they terminate. They use Node.js, because
+ * the listen queue of busybox's server overflows on a busy machine.
  */
 function deployment(app: string, replicas: number): string {
   return `

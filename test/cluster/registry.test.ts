@@ -1,4 +1,6 @@
-/** The nodes pull a release from Debian's docker-registry, and then the next one, which `npm version patch` has made. */
+/**
+ * The nodes pull a release from Debian's docker-registry, and then the next one, which `npm version patch` has made.
+ */
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'

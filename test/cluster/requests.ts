@@ -1,4 +1,7 @@
-/** A client that opens ten connections a second to each address, and tells new connections that fail from open ones that break. */
+/**
+ * A client that opens ten connections a second to each address, and tells new connections that fail from open ones that
+ * break.
+ */
 import assert from 'node:assert/strict'
 import { connect } from 'node:net'
 import { plan } from './cluster.ts'
@@ -6,7 +9,10 @@ import { speakerLog } from './daemons.ts'
 import { until } from './until.ts'
 
 const INTERVAL_MS = 100
-/** Less than the second after which TCP repeats a lost SYN. The kernels make a connection, however busy the web server is. */
+/**
+ * Less than the second after which TCP repeats a lost SYN. The kernels make a connection, however busy the web server
+ * is.
+ */
 const CONNECT_MS = 900
 const RESPONSE_MS = 10_000
 /** A connection that is open while its address moves breaks. That is at most a few of them. */

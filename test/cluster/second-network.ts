@@ -1,5 +1,6 @@
 /**
- * Adds an asymmetric path to a cluster. Requests of `outside` pass `edge`, and the nodes' default route leads back through `router`:
+ * Adds an asymmetric path to a cluster. Requests of `outside` pass `edge`, and the nodes' default route leads back
+ * through `router`:
  *
  *   outside ── 172.16.1.0/24 ── edge ──── 172.16.0.0/24 ── eth1 ┐
  *      └────── 172.16.2.0/24 ── router ── the lab's LAN ── eth0 ┴ nodes

@@ -28,7 +28,9 @@ describe('an installation as in the README', () => {
 
   const nextHops = async () => ((await frr.table('ipv4'))[`${ROUTED}/32`] ?? []).map(({ peerId }) => peerId)
 
-  /** Waits until the client's own ARP table leads to the node. The client is idle, so only an announcement changes it. */
+  /**
+   * Waits until the client's own ARP table leads to the node. The client is idle, so only an announcement changes it.
+   */
   function clientFollows(address: string, name: string): Promise<boolean> {
     const follows = async () => (await client.exec(['ip', 'neigh', 'show', address])).stdout.includes(node(name).mac)
     return until(follows, `the client to send ${address} to ${name}`)

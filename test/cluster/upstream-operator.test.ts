@@ -1,4 +1,7 @@
-/** The guide's commands replace upstream's operator. Upstream's operator does not run: its objects are written as it writes them. */
+/**
+ * The guide's commands replace upstream's operator. Upstream's operator does not run: its objects are written as it
+ * writes them.
+ */
 import assert from 'node:assert/strict'
 import { after, before, describe, test } from 'node:test'
 import { parseAllDocuments, stringify } from 'yaml'

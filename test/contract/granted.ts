@@ -23,12 +23,15 @@ const REASONS: Readonly<Record<string, string>> = {
   'metallb-system:operator: bind clusterroles': 'no request has this verb: Kubernetes checks it for a new binding',
 }
 
-/** The Roles that upstream's programs run with after a rollback. They use `get`, which shows nothing that `list` does not. */
+/**
+ * The Roles that upstream's programs run with after a rollback. They use `get`, which shows nothing that `list` does
+ * not.
+ */
 const SHARED_WITH_UPSTREAM = ['metallb-system:controller', 'controller', 'metallb-system:speaker', 'pod-lister']
 
 /**
- * The rights in these files that have no reason, and that no account with their Role uses. `usedBy` returns texts such as
- * `patch services/status`.
+ * The rights in these files that have no reason, and that no account with their Role uses. `usedBy` returns texts such
+ * as `patch services/status`.
  */
 export function needlessRights(files: readonly string[], usedBy: (account: Account) => ReadonlySet<string>): string[] {
   const objects: RbacObject[] = files.flatMap(file => parseManifests(readFileSync(file, 'utf8')))

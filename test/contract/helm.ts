@@ -59,7 +59,10 @@ export function valuesOf(chart: string): string[] {
   return paths(parse(readFileSync(`${chart}/values.yaml`, 'utf8')), '')
 }
 
-/** Each field of each object as a line: `DaemonSet metallb-speaker spec.template.spec.containers[speaker].args[]: --port=9120`. */
+/**
+ * Each field of each object as a line: `DaemonSet metallb-speaker spec.template.spec.containers[speaker].args[]:
+ * --port=9120`.
+ */
 export function linesOf(objects: readonly Manifest[]): Set<string> {
   const lines = (value: unknown, path: string): string[] => {
     if (Array.isArray(value)) return value.flatMap(item => lines(item, `${path}[${item?.name ?? ''}]`))

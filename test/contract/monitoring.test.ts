@@ -1,4 +1,7 @@
-/** Alerts and dashboards without a lab: the generated files, the chart, and histories of an hour, which promtool simulates. */
+/**
+ * Alerts and dashboards without a lab: the generated files, the chart, and histories of an hour, which promtool
+ * simulates.
+ */
 import assert from 'node:assert/strict'
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'

@@ -104,7 +104,10 @@ function requestsFor(file: string, verb: string, name: string, inNamespace: bool
   const types = known === undefined ? ALIASES[`${file} ${name}`] : [known]
   assert.ok(types, `${file}: the type of ${name} is unknown, add it to ALIASES`)
   return types.map(type => ({
-    ...{ verb, type, from: file, inNamespace: inNamespace && type.namespaced },
+    verb,
+    type,
+    from: file,
+    inNamespace: inNamespace && type.namespaced,
     ...(subresource && { subresource }),
   }))
 }

@@ -178,7 +178,8 @@ describe('metallbctl ui', { skip: whyNoLab() ?? whyNotInstalled('chromium', BIRD
   test('a refused pool shows the reason', async () => {
     const { page } = opened
     await go('#cluster')
-    await lab.kubectl(['delete', 'validatingwebhookconfiguration', '--all']) // they would refuse it before anybody sees it
+    // They would refuse it before anybody sees it.
+    await lab.kubectl(['delete', 'validatingwebhookconfiguration', '--all'])
     await lab.apply(`
 apiVersion: metallb.io/v1beta1
 kind: IPAddressPool

@@ -1,6 +1,6 @@
 /**
- * `metallbctl diagnose` names the phase and the cause of real faults. These are the ones that each run provokes; `test/faults` has all of
- * them, and the command that provokes them.
+ * `metallbctl diagnose` names the phase and the cause of real faults. These are the ones that each run provokes;
+ * `test/faults` has all of them, and the command that provokes them.
  */
 import assert from 'node:assert/strict'
 import { spawn } from 'node:child_process'

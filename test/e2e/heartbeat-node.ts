@@ -1,4 +1,5 @@
-// A node of the heartbeat tests: membership as the speaker has it, told what to do by lines of JSON on its standard input.
+// A node of the heartbeat tests: membership as the speaker has it, told what to do by lines of JSON on its standard
+// input.
 // Run: node heartbeat-node.ts NAME ADDRESS PEER...
 import { createInterface } from 'node:readline'
 import { LinuxHeartbeats, LinuxLayer2Responder } from '../../src/adapters/linux/index.ts'
@@ -35,17 +36,34 @@ const clock = systemClock
 const secretsOf = (texts: readonly string[]) => texts.map(secret => new TextEncoder().encode(secret))
 const refused = new RefusedPackets('heartbeat', { clock, log: silent, metrics })
 const heartbeats = new LinuxHeartbeats({
-  ...{ node, address, port: HEARTBEAT_PORT, secrets: secretsOf([SECRET]), clock },
+  node,
+  address,
+  port: HEARTBEAT_PORT,
+  secrets: secretsOf([SECRET]),
+  clock,
   follow: found => followSpeakers(peers, node, found),
   refused: packets => refused.note(packets),
 })
 const responder = new LinuxLayer2Responder({
-  ...{ worker: responderWorkerUrl, log: silent, metrics, clock },
+  worker: responderWorkerUrl,
+  log: silent,
+  metrics,
+  clock,
   coScheduledTask: () => heartbeats.taskData(),
 })
 const memberlist = new MemberlistMembership({
-  ...{ node, address, peers, clock, metrics, log: silent, random: systemRandom, streams: systemStreams },
-  ...{ port: 7946, config: FAST_LAN, heartbeats: true, open: () => openUdp({ address: text, port: 7946 }) },
+  node,
+  address,
+  peers,
+  clock,
+  metrics,
+  log: silent,
+  random: systemRandom,
+  streams: systemStreams,
+  port: 7946,
+  config: FAST_LAN,
+  heartbeats: true,
+  open: () => openUdp({ address: text, port: 7946 }),
 })
 const membership = new CombinedMembership({ node, memberlist, heartbeats, trustMs: 10_000, clock, log: silent })
 membership.subscribe(({ kind, node: other }) => tell({ event: `${kind} ${other}` }))

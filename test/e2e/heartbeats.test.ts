@@ -1,4 +1,7 @@
-/** Three speakers' memberships on one loopback: what a blocked main thread, a killed process and a flood do to the others. */
+/**
+ * Three speakers' memberships on one loopback: what a blocked main thread, a killed process and a flood do to the
+ * others.
+ */
 import assert from 'node:assert/strict'
 import { type ChildProcess, execFileSync, spawn } from 'node:child_process'
 import { once } from 'node:events'

@@ -30,7 +30,10 @@ async function build(): Promise<void> {
 
 let building: Promise<unknown> | undefined
 
-/** The root folder for containers. All images have the same files. Test files run side by side, so the build takes a lock. */
+/**
+ * The root folder for containers. All images have the same files. Test files run side by side, so the build takes a
+ * lock.
+ */
 export async function imageRoot(): Promise<string> {
   building ??= must(['flock', import.meta.filename, process.execPath, import.meta.filename], SLOW)
   await building

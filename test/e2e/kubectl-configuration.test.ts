@@ -50,7 +50,9 @@ describe("kubectl with MetalLB's kinds", { skip: kubectlMissing() }, () => {
       return kubectl.as('admin', args, JSON.stringify(object('IPAddressPool', 'applied', { addresses })))
     }
     assert.deepEqual(await apply('one', ['192.0.2.0/24']), {
-      ...{ code: 0, out: 'ipaddresspool.metallb.io/applied serverside-applied\n', err: '' },
+      code: 0,
+      out: 'ipaddresspool.metallb.io/applied serverside-applied\n',
+      err: '',
     })
     assert.equal((await apply('one', ['192.0.2.0/25'])).code, 0)
     const { code, err } = await apply('two', ['198.51.100.0/24'])

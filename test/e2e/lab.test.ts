@@ -59,7 +59,8 @@ describe('a lab without MetalLB', { skip }, () => {
         const seen = await answers(lab.client, `http://${VIP}/`, 60)
         assert.deepEqual([...new Set(seen.map(({ pod }) => pod))].sort(), PODS)
         const sources = new Set(seen.map(({ client }) => client))
-        assert.deepEqual([...sources].sort(), ['10.244.1.1', lab.node(1).address]) // the Pod on the node itself sees the address of the bridge
+        // The Pod on the node itself sees the address of the bridge.
+        assert.deepEqual([...sources].sort(), ['10.244.1.1', lab.node(1).address])
       })
     })
 

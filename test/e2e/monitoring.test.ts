@@ -47,7 +47,10 @@ describe('alerts and dashboards', { skip }, () => {
   // Each test repairs its fault, and here its alerts must end.
   beforeEach(() => fires({}))
 
-  /** Waits until exactly these alerts fire, with these summaries, and no other is pending. `cause` is repeated meanwhile. */
+  /**
+   * Waits until exactly these alerts fire, with these summaries, and no other is pending. `cause` is repeated
+   * meanwhile.
+   */
   function fires(expected: Record<string, RegExp>, cause?: () => Promise<unknown>): Promise<void> {
     return eventually(async () => {
       await cause?.()

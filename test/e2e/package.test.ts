@@ -1,4 +1,7 @@
-/** The npm package, as people have it: packed, installed in an empty folder, used from another one, by each Node it supports. */
+/**
+ * The npm package, as people have it: packed, installed in an empty folder, used from another one, by each Node it
+ * supports.
+ */
 import assert from 'node:assert/strict'
 import { globSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { delimiter, dirname, join, resolve } from 'node:path'
@@ -34,7 +37,10 @@ describe('the npm package', { skip: whyNoLab() }, () => {
   const elsewhere = join(dir, 'elsewhere')
   const bin = join(dir, 'node_modules/.bin')
 
-  /** Runs a program in another folder. The PATH has this Node and the package's programs, and like a user's no /usr/sbin. */
+  /**
+   * Runs a program in another folder. The PATH has this Node and the package's programs, and like a user's no
+   * /usr/sbin.
+   */
   const use = (node: string, argv: readonly string[]): Promise<Output> => {
     const PATH = [NODES[node], bin, '/usr/local/bin', '/usr/bin', '/bin'].join(delimiter)
     return run(['env', `--chdir=${elsewhere}`, ...argv], { env: { PATH } })

@@ -1,4 +1,6 @@
-/** Prometheus on the control machine of a lab. It scrapes controller and speakers as the ServiceMonitors describe it. */
+/**
+ * Prometheus on the control machine of a lab. It scrapes controller and speakers as the ServiceMonitors describe it.
+ */
 import assert from 'node:assert/strict'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { type Lab, waitFor } from '../../src/lab/index.ts'

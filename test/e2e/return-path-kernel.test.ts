@@ -1,4 +1,7 @@
-/** The return path on one node, with real packets and a fake clock: kube-proxy's modes, sources of next hops, repairs and clashes. */
+/**
+ * The return path on one node, with real packets and a fake clock: kube-proxy's modes, sources of next hops, repairs
+ * and clashes.
+ */
 import assert from 'node:assert/strict'
 import type { ChildProcess } from 'node:child_process'
 import { existsSync } from 'node:fs'
@@ -69,17 +72,17 @@ describe('the return path on one node', {
     recorder = new FakeRecorder()
     kernel = new LinuxReturnPath(reservation, network)
     controller = new ReturnPathController({
-      ...{
-        node: 'n1',
-        lbClass: '',
-        log: new FakeLog(),
-        metrics: new FakeMetrics(),
-        recorder,
-        clock,
-        network,
-        reservation,
-      },
-      ...{ services: kube.informer(services), nodes: kube.informer(nodes), peers: kube.informer(bgpPeers) },
+      node: 'n1',
+      lbClass: '',
+      log: new FakeLog(),
+      metrics: new FakeMetrics(),
+      recorder,
+      clock,
+      network,
+      reservation,
+      services: kube.informer(services),
+      nodes: kube.informer(nodes),
+      peers: kube.informer(bgpPeers),
       kernel,
     })
     controller.start()

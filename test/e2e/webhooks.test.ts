@@ -73,8 +73,13 @@ describe('webhooks', () => {
 
   function start(more: Record<string, string> = {}): void {
     const flags = {
-      ...{ kubeconfig: join(dir, 'kubeconfig'), namespace: NAMESPACE, 'pod-name': 'c', port: 0 },
-      ...{ 'health-probe-port': ports.probes, 'webhook-port': ports.webhook, 'cert-dir': join(dir, 'none') },
+      kubeconfig: join(dir, 'kubeconfig'),
+      namespace: NAMESPACE,
+      'pod-name': 'c',
+      port: 0,
+      'health-probe-port': ports.probes,
+      'webhook-port': ports.webhook,
+      'cert-dir': join(dir, 'none'),
       ...more,
     }
     const [command, ...args] = nodeCommand('metallb', [

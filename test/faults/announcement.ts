@@ -37,7 +37,10 @@ export const ANNOUNCEMENT: readonly Fault[] = [
   {
     name: 'the selector matches no Pod',
     provoke: scene => scene.service('lonely', 'wbe'),
-    ...{ service: 'lonely', phase: 'announcement', says: /no Pod has the labels.*app=wbe/, isInCi: true },
+    service: 'lonely',
+    phase: 'announcement',
+    says: /no Pod has the labels.*app=wbe/,
+    isInCi: true,
   },
   {
     name: 'the only Pod is not ready',
@@ -52,32 +55,41 @@ export const ANNOUNCEMENT: readonly Fault[] = [
       await scene.patch('pod sick', unready, unready, '--subresource=status')
       return undo
     },
-    ...{ service: 'sick', phase: 'announcement', says: /sick.*not ready/ },
+    service: 'sick',
+    phase: 'announcement',
+    says: /sick.*not ready/,
   },
   {
     name: 'nothing advertises the pool',
     provoke: scene => scene.create(quietPool),
-    ...{ service: 'quiet', phase: 'announcement', says: /no L2Advertisement/, isInCi: true },
+    service: 'quiet',
+    phase: 'announcement',
+    says: /no L2Advertisement/,
+    isInCi: true,
   },
   {
     name: 'every node has the label that excludes it',
     provoke: scene => everyNode(scene, node => label(scene, node, EXCLUDE)),
-    ...{ phase: 'announcement', says: /exclude-from-external-load-balancers/ },
+    phase: 'announcement',
+    says: /exclude-from-external-load-balancers/,
   },
   {
     name: 'the advertisement selects no node',
     provoke: scene => advertise(scene, { nodeSelectors: [{ matchLabels: { rack: 'z' } }] }),
-    ...{ phase: 'announcement', says: /no advertisement matching|select/ },
+    phase: 'announcement',
+    says: /no advertisement matching|select/,
   },
   {
     name: 'the advertisement selects other Services',
     provoke: scene => advertise(scene, { serviceSelectors: [{ matchLabels: { tier: 'front' } }] }),
-    ...{ phase: 'announcement', says: /no L2Advertisement for pool lan matches the service/ },
+    phase: 'announcement',
+    says: /no L2Advertisement for pool lan matches the service/,
   },
   {
     name: 'the advertisement names an interface that no node has',
     provoke: scene => advertise(scene, { interfaces: ['eth9'] }),
-    ...{ phase: 'announcement', says: /interfaces .* doesn't exist/ },
+    phase: 'announcement',
+    says: /interfaces .* doesn't exist/,
   },
   {
     name: 'the network of every node is unavailable',
@@ -94,7 +106,8 @@ export const ANNOUNCEMENT: readonly Fault[] = [
         scene.patch(`node ${node}`, condition('True'), condition('False'), '--subresource=status'),
       )
     },
-    ...{ phase: 'announcement', says: /NetworkUnavailable|network/i },
+    phase: 'announcement',
+    says: /NetworkUnavailable|network/i,
   },
   {
     name: 'with policy Local, the node of the only Pod may not announce',
@@ -103,7 +116,9 @@ export const ANNOUNCEMENT: readonly Fault[] = [
       const undo = await scene.service('alone', 'alone', 'externalTrafficPolicy: Local', pod)
       return all(undo, await label(scene, 'node2', EXCLUDE))
     },
-    ...{ service: 'alone', phase: 'announcement', says: /node2.*exclude/ },
+    service: 'alone',
+    phase: 'announcement',
+    says: /node2.*exclude/,
   },
   {
     name: 'the network between the nodes is split',
@@ -112,11 +127,14 @@ export const ANNOUNCEMENT: readonly Fault[] = [
       await scene.lab.partition([[owner, 'client'], await scene.othersThan(owner)])
       return () => scene.lab.partition([])
     },
-    ...{ phase: 'announcement', says: /both announce the address by layer 2/, isInCi: true },
+    phase: 'announcement',
+    says: /both announce the address by layer 2/,
+    isInCi: true,
   },
   {
     name: 'the ports between the speakers are blocked',
     provoke: scene => scene.nft('switch', 'bridge', BETWEEN_SPEAKERS),
-    ...{ phase: 'announcement', says: /announce the address by layer 2.*do not see each other/ },
+    phase: 'announcement',
+    says: /announce the address by layer 2.*do not see each other/,
   },
 ]

@@ -16,34 +16,41 @@ export const BGP: readonly Fault[] = [
   {
     name: 'the AS number of the router is wrong',
     provoke: scene => peer(scene, { peerASN: 64999 }, { peerASN: 64513 }),
-    ...{ ...routed, says: /ASN 64513, want 64999/, isInCi: true },
+    ...routed,
+    says: /ASN 64513, want 64999/,
+    isInCi: true,
   },
   {
     name: 'the own AS number is wrong',
     provoke: scene => peer(scene, { myASN: 64999 }, { myASN: 64512 }),
-    ...{ ...routed, says: /AS/ },
+    ...routed,
+    says: /AS/,
   },
   {
     name: 'the password is wrong',
     provoke: scene => peer(scene, { password: 'other' }, { password: 'secret' }),
-    ...{ ...routed, says: /password/ },
+    ...routed,
+    says: /password/,
   },
   {
     name: 'TCP port 179 is filtered',
     provoke: scene =>
       scene.nft('switch', 'bridge', ' chain forward {\n type filter hook forward priority 0\n tcp dport 179 drop\n }'),
-    ...{ ...routed, says: /did not answer.*filtered/ },
+    ...routed,
+    says: /did not answer.*filtered/,
   },
   {
     name: 'the router does not listen on the port',
     provoke: scene => peer(scene, { peerPort: 1790, password: null }, { password: 'secret' }),
-    ...{ ...routed, says: /ECONNREFUSED/ },
+    ...routed,
+    says: /ECONNREFUSED/,
   },
   {
     name: 'the router does not know the nodes',
     provoke: scene =>
       scene.configureRouter(config => config.replace(/neighbor 192\.168\.10\.1(\d)/g, 'neighbor 192.168.10.9$1')),
-    ...{ ...routed, says: /does not know this node/ },
+    ...routed,
+    says: /does not know this node/,
   },
   {
     name: 'the router is reached from another address than it expects',
@@ -59,18 +66,22 @@ export const BGP: readonly Fault[] = [
         await undo()
       }
     },
-    ...{ ...routed, status: 'warn', says: /on node1.*does not know this node/ },
+    ...routed,
+    status: 'warn',
+    says: /on node1.*does not know this node/,
   },
   {
     name: 'the router demands a TTL of 255',
     provoke: scene => scene.configureRouter(config => config.replace(/bfd on;/g, 'bfd on; ttl security on;')),
-    ...{ ...routed, says: /no message within the hold time|did not answer/ },
+    ...routed,
+    says: /no message within the hold time|did not answer/,
   },
   {
     name: 'the router takes fewer routes than there are',
     provoke: scene =>
       scene.configureRouter(config => config.replace(/import all;/g, 'import all; import limit 1 action disable;')),
-    ...{ ...routed, says: /[Mm]aximum [Nn]umber of [Pp]refixes/ },
+    ...routed,
+    says: /[Mm]aximum [Nn]umber of [Pp]refixes/,
   },
   {
     name: 'the router has shut the sessions down',
@@ -78,18 +89,21 @@ export const BGP: readonly Fault[] = [
       await scene.router.ask('disable', '"node*"')
       return () => scene.router.ask('enable', '"node*"')
     },
-    ...{ ...routed, says: /[Aa]dministrative [Ss]hutdown/ },
+    ...routed,
+    says: /[Aa]dministrative [Ss]hutdown/,
   },
   {
     name: 'the BGPPeer selects no node',
     provoke: scene => peer(scene, { nodeSelectors: [{ matchLabels: { rack: 'z' } }] }),
-    ...{ ...routed, says: /no BGPPeer|selects/ },
+    ...routed,
+    says: /no BGPPeer|selects/,
   },
   {
     name: 'the router is in a network without a route',
     provoke: scene =>
       peer(scene, { peerAddress: '198.51.100.77', ebgpMultiHop: true }, { peerAddress: '192.168.10.1' }),
-    ...{ ...routed, says: /route|unreachable/ },
+    ...routed,
+    says: /route|unreachable/,
   },
   {
     name: 'the router does not speak IPv4 routes',
@@ -97,17 +111,22 @@ export const BGP: readonly Fault[] = [
       scene.configureRouter(config =>
         config.replace(/ipv4 \{ import all; export none; \};/g, 'ipv6 { import all; export none; };'),
       ),
-    ...{ ...routed, says: /IPv4/i },
+    ...routed,
+    says: /IPv4/i,
   },
   {
     name: 'BFD packets are filtered',
     provoke: scene =>
       scene.nft('switch', 'bridge', ' chain forward {\n type filter hook forward priority 0\n udp dport 3784 drop\n }'),
-    ...{ ...routed, status: 'warn', says: /BFD is down/ },
+    ...routed,
+    status: 'warn',
+    says: /BFD is down/,
   },
   {
     name: 'the session of one peer, asked for by name',
     provoke: scene => peer(scene, { peerASN: 64999 }, { peerASN: 64513 }),
-    ...{ ask: ['peer', 'tor'], phase: 'bgp-advertise', says: /64513/ },
+    ask: ['peer', 'tor'],
+    phase: 'bgp-advertise',
+    says: /64513/,
   },
 ]

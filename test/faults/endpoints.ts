@@ -32,22 +32,24 @@ export const ENDPOINTS: readonly Fault[] = [
   {
     name: 'nobody listens on the target port',
     provoke: scene => scene.create(service('wrong-port', '{ port: 80, targetPort: 9999 }')),
-    ...{
-      service: 'wrong-port',
-      phase: 'endpoints',
-      says: /port 9999.*accepts no connection: connection refused/,
-      isInCi: true,
-    },
+    service: 'wrong-port',
+    phase: 'endpoints',
+    says: /port 9999.*accepts no connection: connection refused/,
+    isInCi: true,
   },
   {
     name: 'no Pod has the named port',
     provoke: scene => scene.create(service('portless', '{ port: 80, targetPort: http }')),
-    ...{ service: 'portless', phase: 'endpoints', says: /no ready Pod has a container port named http/ },
+    service: 'portless',
+    phase: 'endpoints',
+    says: /no ready Pod has a container port named http/,
   },
   {
     name: 'the Service is for UDP, and the Pods listen on TCP',
     provoke: scene => scene.create(service('wrong-protocol', '{ port: 80, targetPort: 8080, protocol: UDP }')),
-    ...{ service: 'wrong-protocol', phase: 'endpoints', says: /UDP/ },
+    service: 'wrong-protocol',
+    phase: 'endpoints',
+    says: /UDP/,
   },
   {
     name: 'a Pod drops what it gets',
@@ -61,7 +63,9 @@ export const ENDPOINTS: readonly Fault[] = [
       )
       return undo
     },
-    ...{ service: 'deaf', phase: 'endpoints', says: /accepts no connection: no answer/ },
+    service: 'deaf',
+    phase: 'endpoints',
+    says: /accepts no connection: no answer/,
   },
   {
     name: 'a Pod answers its own node only',
@@ -72,12 +76,16 @@ export const ENDPOINTS: readonly Fault[] = [
       const rule = ` chain forward {\n type filter hook forward priority 0\n iifname "eth0" ip daddr ${address} drop\n }`
       return all(undo, await scene.nft('node1', 'inet', rule))
     },
-    ...{ service: 'shy', phase: 'endpoints', says: /answers its own node, but not/ },
+    service: 'shy',
+    phase: 'endpoints',
+    says: /answers its own node, but not/,
   },
   {
     name: 'an endpoint that was written by hand does not exist',
     provoke: scene => scene.create(writtenByHand('manual', '10.244.1.250')),
-    ...{ service: 'manual', phase: 'endpoints', says: /10\.244\.1\.250 port 8080 accepts no connection/ },
+    service: 'manual',
+    phase: 'endpoints',
+    says: /10\.244\.1\.250 port 8080 accepts no connection/,
   },
   {
     name: 'an endpoint is neither a Pod nor a node',
@@ -107,6 +115,8 @@ export const ENDPOINTS: readonly Fault[] = [
       const rule = ` chain forward {\n type filter hook forward priority 0\n ip saddr ${address} meta length > 1400 drop\n }`
       return all(undo, await scene.nft('node1', 'inet', rule))
     },
-    ...{ service: 'small', phase: 'endpoints', says: /large packets/ },
+    service: 'small',
+    phase: 'endpoints',
+    says: /large packets/,
   },
 ]

@@ -1,4 +1,7 @@
-/** Fills the connection table of its network namespace, with one datagram to each of as many loopback addresses as it holds. */
+/**
+ * Fills the connection table of its network namespace, with one datagram to each of as many loopback addresses as it
+ * holds.
+ */
 import { createSocket } from 'node:dgram'
 import { readFileSync } from 'node:fs'
 

@@ -22,7 +22,8 @@ export const INSTALLATION: readonly Fault[] = [
         'ip',
         ' chain in {\n type filter hook input priority 0\n tcp dport 9443 reject with tcp reset\n }',
       ),
-    ...{ phase: 'installation', says: /cannot reach the webhook/ },
+    phase: 'installation',
+    says: /cannot reach the webhook/,
   },
   {
     // The controller would repair its own webhook configuration at once.
@@ -39,7 +40,8 @@ webhooks:
     clientConfig:
       caBundle: ${btoa(rootCertificates[0]!)}
       service: { name: metallb-webhook-service, namespace: metallb-system, path: /validate-metallb-io-v1beta1-ipaddresspool }`),
-    ...{ phase: 'installation', says: /webhook.*certificate/ },
+    phase: 'installation',
+    says: /webhook.*certificate/,
   },
   {
     name: 'MetalLB is installed twice',
@@ -53,12 +55,14 @@ kind: Pod
 metadata: { name: speaker-x, namespace: old-metallb, labels: { app: metallb, component: speaker } }
 spec: { nodeName: node1, hostNetwork: true, containers: [{ name: speaker, image: metallb }] }
 ---`),
-    ...{ phase: 'installation', says: /a second time, in namespace old-metallb/ },
+    phase: 'installation',
+    says: /a second time, in namespace old-metallb/,
   },
   {
     name: 'the controller is frozen',
     provoke: scene => frozen(scene, ['controller']),
-    ...{ phase: 'installation', says: /controller is not working|does not answer/ },
+    phase: 'installation',
+    says: /controller is not working|does not answer/,
   },
   {
     name: 'a speaker has ended',
@@ -66,17 +70,22 @@ spec: { nodeName: node1, hostNetwork: true, containers: [{ name: speaker, image:
       await scene.lab.stopSpeaker('node2')
       return () => scene.lab.restartSpeaker('node2')
     },
-    ...{ status: 'warn', phase: 'installation', says: /the speaker on node2 cannot be asked/ },
+    status: 'warn',
+    phase: 'installation',
+    says: /the speaker on node2 cannot be asked/,
   },
   {
     name: 'the speaker of the owner is frozen',
     provoke: async scene => frozen(scene, [`speaker-${await scene.ownerOf()}`]),
-    ...{ status: 'warn', phase: 'installation', says: /cannot be asked/ },
+    status: 'warn',
+    phase: 'installation',
+    says: /cannot be asked/,
   },
   {
     name: 'every speaker is frozen',
     provoke: async scene => frozen(scene, speakers(scene)),
-    ...{ phase: 'installation', says: /no speaker answers/ },
+    phase: 'installation',
+    says: /no speaker answers/,
   },
   {
     name: 'a node is dead',
@@ -84,6 +93,8 @@ spec: { nodeName: node1, hostNetwork: true, containers: [{ name: speaker, image:
       await scene.lab.kill('node3')
       return () => scene.lab.heal()
     },
-    ...{ status: 'warn', phase: 'installation', says: /speaker on node3 is not working: Node node3: is not ready/ },
+    status: 'warn',
+    phase: 'installation',
+    says: /speaker on node3 is not working: Node node3: is not ready/,
   },
 ]

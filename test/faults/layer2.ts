@@ -30,17 +30,22 @@ export const LAYER2: readonly Fault[] = [
   {
     name: 'ARP replies are lost',
     provoke: async scene => lose(scene, `iifname "${await scene.ownerOf()}" ether type arp arp operation reply`),
-    ...{ phase: 'l2-answer', says: /the requests arrive, and the replies are lost/, isInCi: true },
+    phase: 'l2-answer',
+    says: /the requests arrive, and the replies are lost/,
+    isInCi: true,
   },
   {
     name: 'ARP requests are lost',
     provoke: async scene => lose(scene, `oifname "${await scene.ownerOf()}" ether type arp arp operation request`),
-    ...{ phase: 'l2-answer', says: /no ARP request arrives/ },
+    phase: 'l2-answer',
+    says: /no ARP request arrives/,
   },
   {
     name: 'IPv6 neighbour advertisements are lost',
     provoke: async scene => lose(scene, `iifname "${await scene.ownerOf('six')}" icmpv6 type nd-neighbor-advert`),
-    ...{ service: 'six', phase: 'l2-answer', says: /NDP.*got no answer/ },
+    service: 'six',
+    phase: 'l2-answer',
+    says: /NDP.*got no answer/,
   },
   {
     name: 'another host has the address',
@@ -48,7 +53,9 @@ export const LAYER2: readonly Fault[] = [
       const address = `${await scene.addressOf('web')}/32 dev eth0`
       return scene.exec('router', `ip address add ${address}`, `ip address del ${address}`)
     },
-    ...{ phase: 'l2-answer', says: /a host outside the cluster \(02:00:00:00:00:01\) answers for/, isInCi: true },
+    phase: 'l2-answer',
+    says: /a host outside the cluster \(02:00:00:00:00:01\) answers for/,
+    isInCi: true,
   },
   {
     name: 'another node has the address on its loopback interface',
@@ -57,7 +64,8 @@ export const LAYER2: readonly Fault[] = [
       const address = `${await scene.addressOf('web')}/32 dev lo`
       return scene.exec(other!, `ip address add ${address}`, `ip address del ${address}`)
     },
-    ...{ phase: 'l2-answer', says: /^node\d \(.*\) answers for/ },
+    phase: 'l2-answer',
+    says: /^node\d \(.*\) answers for/,
   },
   {
     name: 'the router answers for everybody: proxy ARP',
@@ -69,7 +77,8 @@ export const LAYER2: readonly Fault[] = [
         await scene.exec('router', `ip route add ${route}`, `ip route del ${route}`),
       )
     },
-    ...{ phase: 'l2-answer', says: /a host outside the cluster \(02:00:00:00:00:01\) answers for/ },
+    phase: 'l2-answer',
+    says: /a host outside the cluster \(02:00:00:00:00:01\) answers for/,
   },
   {
     name: 'the pool contains the address of the router',
@@ -85,22 +94,30 @@ export const LAYER2: readonly Fault[] = [
         for (const machine of scene.lab.machines) await machine.exec(['ip', 'neigh', 'flush', '192.168.10.1'])
       }
     },
-    ...{ service: 'gateway', phase: 'l2-answer', says: /a host outside the cluster \(02:00:00:00:00:01\) answers for/ },
+    service: 'gateway',
+    phase: 'l2-answer',
+    says: /a host outside the cluster \(02:00:00:00:00:01\) answers for/,
   },
   {
     name: 'the address is in no subnet of the nodes',
     provoke: scene => scene.create(served('afar', '198.51.100.20/32')),
-    ...{ service: 'afar', status: 'warn', phase: 'l2-answer', says: /is not in a subnet of the nodes/ },
+    service: 'afar',
+    status: 'warn',
+    phase: 'l2-answer',
+    says: /is not in a subnet of the nodes/,
   },
   {
     name: 'the address is the broadcast address of the subnet',
     provoke: scene => scene.create(served('broadcast', '192.168.10.255/32')),
-    ...{ service: 'broadcast', phase: 'l2-answer', says: /192\.168\.10\.255 is the broadcast address/ },
+    service: 'broadcast',
+    phase: 'l2-answer',
+    says: /192\.168\.10\.255 is the broadcast address/,
   },
   {
     name: 'the owner has another MTU than the other nodes',
     provoke: async scene => scene.exec(await scene.ownerOf(), 'ip link set eth0 mtu 1300', 'ip link set eth0 mtu 1500'),
-    ...{ phase: 'node', says: /large packets .* are lost/ },
+    phase: 'node',
+    says: /large packets .* are lost/,
   },
   {
     name: 'the owner drops its own ARP replies',
@@ -110,6 +127,7 @@ export const LAYER2: readonly Fault[] = [
         'netdev',
         ' chain out {\n type filter hook egress device "eth0" priority 0\n ether type arp arp operation reply drop\n }',
       ),
-    ...{ phase: 'l2-answer', says: /the requests arrive, and the replies are lost/ },
+    phase: 'l2-answer',
+    says: /the requests arrive, and the replies are lost/,
   },
 ]

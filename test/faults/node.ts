@@ -27,17 +27,22 @@ export const NODE: readonly Fault[] = [
   {
     name: 'kube-proxy has no rules',
     provoke: async scene => withoutRules(scene, await scene.ownerOf()),
-    ...{ phase: 'node', says: /connections to .* port 80 do not reach the endpoints/, isInCi: true },
+    phase: 'node',
+    says: /connections to .* port 80 do not reach the endpoints/,
+    isInCi: true,
   },
   {
     name: 'the owner does not forward packets',
     provoke: async scene => scene.sysctl(await scene.ownerOf(), 'net.ipv4.ip_forward', 0),
-    ...{ phase: 'node', says: /does not forward packets that arrive on eth0/ },
+    phase: 'node',
+    says: /does not forward packets that arrive on eth0/,
   },
   {
     name: 'the owner does not forward IPv6 packets',
     provoke: async scene => scene.sysctl(await scene.ownerOf('six'), 'net.ipv6.conf.all.forwarding', 0),
-    ...{ service: 'six', phase: 'node', says: /does not forward packets that arrive on eth0/ },
+    service: 'six',
+    phase: 'node',
+    says: /does not forward packets that arrive on eth0/,
   },
   {
     name: 'reverse-path filtering drops clients, whose replies would leave elsewhere',
@@ -48,7 +53,9 @@ export const NODE: readonly Fault[] = [
         await scene.exec(owner, 'ip route add 198.51.100.0/24 dev mgmt0', 'ip route del 198.51.100.0/24 dev mgmt0'),
       )
     },
-    ...{ ask: behind, phase: 'node', says: /drops packets from 198\.51\.100\.7.*mgmt0.*rp_filter/ },
+    ask: behind,
+    phase: 'node',
+    says: /drops packets from 198\.51\.100\.7.*mgmt0.*rp_filter/,
   },
   {
     name: 'the connection table of the owner is full',
@@ -57,7 +64,8 @@ export const NODE: readonly Fault[] = [
       const expire = 'while grep -q "dport=9 " /proc/net/nf_conntrack; do sleep 1; done'
       return scene.exec(await scene.ownerOf(), `${process.execPath} test/faults/fill-conntrack.ts`, expire)
     },
-    ...{ phase: 'node', says: /connection.* full/ },
+    phase: 'node',
+    says: /connection.* full/,
   },
   {
     name: 'there is no route back to the client',
@@ -67,22 +75,29 @@ export const NODE: readonly Fault[] = [
         'ip route add unreachable 198.51.100.0/24',
         'ip route del unreachable 198.51.100.0/24',
       ),
-    ...{ ask: behind, phase: 'node', says: /no route back to 198\.51\.100\.7/ },
+    ask: behind,
+    phase: 'node',
+    says: /no route back to 198\.51\.100\.7/,
   },
   {
     name: 'a firewall on the owner drops what it should forward',
     provoke: scene => drop(scene, 'forward', 'tcp dport 8080'),
-    ...{ phase: 'node', says: /drops|lost/, isInCi: true },
+    phase: 'node',
+    says: /drops|lost/,
+    isInCi: true,
   },
   {
     name: 'a firewall on the owner drops the port of the Service',
     provoke: scene => drop(scene, 'prerouting', 'tcp dport 80'),
-    ...{ phase: 'node', says: /drops|lost/ },
+    phase: 'node',
+    says: /drops|lost/,
   },
   {
     name: 'a firewall on a node drops what BGP routers send to it',
     provoke: scene => drop(scene, 'prerouting', 'ip daddr 203.0.113.0/28', 'node2'),
-    ...{ service: 'routed', phase: 'node', says: /node2/ },
+    service: 'routed',
+    phase: 'node',
+    says: /node2/,
   },
   {
     name: 'the owner has a route for the Pods of another node that leads nowhere',
@@ -91,6 +106,8 @@ export const NODE: readonly Fault[] = [
       const pods = scene.lab.plan.nodes.find(({ name }) => name === owner)!.podCidr.replace('.0/24', '.0/25')
       return scene.exec(owner, `ip route add blackhole ${pods}`, `ip route del blackhole ${pods}`)
     },
-    ...{ service: 'near', phase: 'endpoints', says: /accepts no connection|answers/ },
+    service: 'near',
+    phase: 'endpoints',
+    says: /accepts no connection|answers/,
   },
 ]

@@ -1,4 +1,7 @@
-/** Provokes every fault of the catalogue, or those whose names contain one of the given words, and prints what `diagnose` says. */
+/**
+ * Provokes every fault of the catalogue, or those whose names contain one of the given words, and prints what
+ * `diagnose` says.
+ */
 import { CATALOGUE } from './catalogue.ts'
 import { HEALTHY, namedRightly, type Outcome, tryFault } from './fault.ts'
 import { Scene, SERVICES } from './scene.ts'

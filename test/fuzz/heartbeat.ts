@@ -1,4 +1,5 @@
-// Random bytes, and good heartbeats with random damage, into the reader and the peer table. Run for long: node test/fuzz/heartbeat.ts 10000000
+// Random bytes, and good heartbeats with random damage, into the reader and the peer table. Run for long: node
+// test/fuzz/heartbeat.ts 10000000
 import { fileURLToPath } from 'node:url'
 import { decodeHeartbeat, encodeHeartbeat, HeartbeatError, PeerTable } from '../../src/protocols/heartbeat/index.ts'
 import { FakeRandom } from '../../src/testing/fake-random.ts'
@@ -15,7 +16,8 @@ export function fuzzHeartbeat(seed: number, runs: number): { read: number; refus
     try {
       const packet = decodeHeartbeat(bytes)
       const again = encodeHeartbeat(packet)
-      const changed = again.findIndex((byte, at) => at !== 5 && at !== 35 && byte !== bytes[at]) // 5: unknown flags, 35: unused
+      // 5: unknown flags, 35: unused.
+      const changed = again.findIndex((byte, at) => at !== 5 && at !== 35 && byte !== bytes[at])
       if (changed >= 0) throw new Error(`byte ${changed} changed: ${Buffer.from(bytes).toString('hex')}`)
       table.receive(packet, `10.0.0.${Math.floor(random.next() * 256)}`, run)
       outcome.read++

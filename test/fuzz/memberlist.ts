@@ -90,8 +90,12 @@ function someMessage(random: FakeRandom): Message {
 
 function someState(random: FakeRandom): Message {
   const nodes = Array.from({ length: some(random, 20) }, (_, index) => ({
-    ...{ name: `n${index}`, addr: random.bytes(4), port: 7946, incarnation: some(random, 5) },
-    ...{ state: STATES[some(random, 4)]!, vsn: Uint8Array.of(1, 5, 2, 0, 0, 0) },
+    name: `n${index}`,
+    addr: random.bytes(4),
+    port: 7946,
+    incarnation: some(random, 5),
+    state: STATES[some(random, 4)]!,
+    vsn: Uint8Array.of(1, 5, 2, 0, 0, 0),
   }))
   return { kind: 'pushPull', join: some(random, 2) === 0, nodes }
 }

@@ -6,7 +6,9 @@ import { silent } from '../../src/ports/index.ts'
 import { FakeKube } from '../../src/testing/fake-kube.ts'
 
 export const handlers = webhookHandlers({
-  ...{ kube: new FakeKube(), namespace: 'metallb-system', log: silent },
+  kube: new FakeKube(),
+  namespace: 'metallb-system',
+  log: silent,
   parse: { mode: 'frr' },
 })
 const FIELDS = [

@@ -66,7 +66,10 @@ besideRouter('BGP unnumbered with FRR', NETNS, () => {
 
   const sessions = () => speaker.logged('BGP session established').length
   const router = (...command: string[]) => must(['ip', '-n', NETNS, ...command])
-  /** Waits for FRR to see it. After a flap of milliseconds its bgpd can lose our address for good, while zebra still has it. */
+  /**
+   * Waits for FRR to see it. After a flap of milliseconds its bgpd can lose our address for good, while zebra still has
+   * it.
+   */
   const cutLink = async () => {
     await router('link', 'set', 'eth0', 'down')
     await waitFor(async () => (await frr.ask('show interface eth0')).includes('eth0 is down'), 'zebra to see it')

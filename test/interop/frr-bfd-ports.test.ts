@@ -14,7 +14,9 @@ isolateLoopback()
 const PORT = 3784
 const PEERS = 40
 
-/** Binds as bfdd does. The returned function sends a packet for each of many peers, and counts those that arrive here. */
+/**
+ * Binds as bfdd does. The returned function sends a packet for each of many peers, and counts those that arrive here.
+ */
 async function idleDaemon(t: TestContext, type: SocketType, address: string): Promise<() => Promise<number>> {
   const socket = createSocket({ type, reuseAddr: true, reusePort: true, ipv6Only: type === 'udp6' })
   t.after(() => socket.close())

@@ -1,4 +1,7 @@
-/** What a speaker in FRR mode writes for each kind of peer, profile and route, in the running configuration of the real FRR. */
+/**
+ * What a speaker in FRR mode writes for each kind of peer, profile and route, in the running configuration of the real
+ * FRR.
+ */
 import assert from 'node:assert/strict'
 import { after, before, describe, test } from 'node:test'
 import type { ServiceRoute } from '../../src/core/announcement/index.ts'

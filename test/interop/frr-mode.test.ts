@@ -74,7 +74,11 @@ besideRouter('FRR mode', NETNS, () => {
     test(`${release} takes every setting of a peer, a profile and a route`, async t => {
       const { pod, speaker } = await scene(t, root)
       const other = (name: string, address: string, change: Partial<Peer> = {}): Peer => ({
-        ...{ ...PEER, name, bfdProfile: 'slow', dualStackAddressFamily: false, routerId: parseAddress('10.20.0.1')! },
+        ...PEER,
+        name,
+        bfdProfile: 'slow',
+        dualStackAddressFamily: false,
+        routerId: parseAddress('10.20.0.1')!,
         endpoint: { address: parseAddress(address)! },
         ...change,
       })

@@ -1,4 +1,6 @@
-/** The FRR of a speaker's pod: the daemons and the reloader, with directories of their own where FRR's image has them. */
+/**
+ * The FRR of a speaker's pod: the daemons and the reloader, with directories of their own where FRR's image has them.
+ */
 import { type ChildProcess, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'

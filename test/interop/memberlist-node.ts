@@ -1,5 +1,6 @@
-// One memberlist node as a process, for the interop tests: told what to be by its first argument (JSON), what to do by lines
-// on stdin (`join ADDRESS PORT`, `members`, `meta TEXT`, `invent COUNT`, `leave`), it says what happens in JSON lines.
+// One memberlist node as a process, for the interop tests: told what to be by its first argument (JSON), what to do by
+// lines on stdin (`join ADDRESS PORT`, `members`, `meta TEXT`, `invent COUNT`, `leave`), it says what happens in JSON
+// lines.
 import { createInterface } from 'node:readline'
 import { aesGcm } from '../../src/adapters/system/aead.ts'
 import { systemClock as clock } from '../../src/adapters/system/clock.ts'

@@ -77,8 +77,8 @@ for (const [how, key] of [
 }
 
 /**
- * A crash: not before a suspicion can have ended, not later than a few probes and the suspicion take. That is 5 to 9 s; here it
- * may be 20, because a busy machine answers probes late, and speed is no matter of tests.
+ * A crash: not before a suspicion can have ended, not later than a few probes and the suspicion take. That is 5 to 9 s;
+ * here it may be 20, because a busy machine answers probes late, and speed is no matter of tests.
  */
 function soon(killedAt: number, { at, text }: { at: number; text: string }): void {
   assert.ok(at - killedAt > 4000 && at - killedAt < 20_000, `${text} after ${at - killedAt} ms`)

@@ -18,26 +18,53 @@ const VTYSH = '/usr/bin/vtysh'
 /** All options of a peer, except TCP-AO, which FRR does not have. */
 const PEERS: Peer[] = [
   aBgpPeer({
-    ...{ localAsn: 64999, holdMs: 10_000, connectMs: 5000, password: 'secret', passive: true, role: 'customer' },
-    ...{ routerId: parseAddress('10.0.0.1')!, sourceAddress: parseAddress('192.0.2.10')!, maxPaths: 4 },
-    ...{ ebgpMultiHop: true, gracefulRestart: true, longLivedStaleSeconds: 3600, bfdProfile: 'all' },
+    localAsn: 64999,
+    holdMs: 10_000,
+    connectMs: 5000,
+    password: 'secret',
+    passive: true,
+    role: 'customer',
+    routerId: parseAddress('10.0.0.1')!,
+    sourceAddress: parseAddress('192.0.2.10')!,
+    maxPaths: 4,
+    ebgpMultiHop: true,
+    gracefulRestart: true,
+    longLivedStaleSeconds: 3600,
+    bfdProfile: 'all',
   }),
   aBgpPeer({
-    ...{ name: 'six', endpoint: { address: parseAddress('2001:db8::1')! }, port: 1179, ttlSecurityHops: 2 },
-    ...{ dualStackAddressFamily: true, vrf: 'red', remoteAs: 'external', bfdProfile: 'defaults' },
+    name: 'six',
+    endpoint: { address: parseAddress('2001:db8::1')! },
+    port: 1179,
+    ttlSecurityHops: 2,
+    dualStackAddressFamily: true,
+    vrf: 'red',
+    remoteAs: 'external',
+    bfdProfile: 'defaults',
   }),
   { ...aBgpPeer({ name: 'link', remoteAs: 'internal' }), endpoint: { interface: 'eth1' } },
 ]
 const BFD: BfdProfile[] = [
   {
-    ...{ name: 'all', receiveIntervalMs: 50, transmitIntervalMs: 60, detectMultiplier: 4, minimumTtl: 250 },
-    ...{ echoIntervalMs: 70, echoMode: true, passiveMode: true },
+    name: 'all',
+    receiveIntervalMs: 50,
+    transmitIntervalMs: 60,
+    detectMultiplier: 4,
+    minimumTtl: 250,
+    echoIntervalMs: 70,
+    echoMode: true,
+    passiveMode: true,
   },
   { name: 'defaults', echoMode: false, passiveMode: false },
 ]
 const ROUTES = ['203.0.113.7/32', '203.0.113.0/24', '2001:db8::7/128'].map(
   (prefix, index): ServiceRoute => ({
-    ...{ prefix: parsePrefix(prefix)!, advertisement: 'A', peers: 'all', localPref: 100 + index, prepend: 2, med: 5 },
+    prefix: parsePrefix(prefix)!,
+    advertisement: 'A',
+    peers: 'all',
+    localPref: 100 + index,
+    prepend: 2,
+    med: 5,
     linkBandwidth: 1_250_000,
     communities: [
       { kind: 'standard', parts: [64500, 7] },

@@ -1,6 +1,6 @@
 /**
- * Finds what people with a screen reader, a keyboard or weak eyes would miss (WCAG 2.2, level AA). It runs inside of the page, so it
- * uses nothing from outside of itself.
+ * Finds what people with a screen reader, a keyboard or weak eyes would miss (WCAG 2.2, level AA). It runs inside of
+ * the page, so it uses nothing from outside of itself.
  */
 export function accessibilityProblems(): string[] {
   const all = [...document.querySelectorAll<HTMLElement>('body *')].filter(one => one.checkVisibility())

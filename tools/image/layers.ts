@@ -1,6 +1,6 @@
 /**
- * The files of the images, in two folders that are a layer each: `runtime` has Node and the libraries it needs, `program` the
- * bundle. All images have the same files, so a node of the cluster loads them once.
+ * The files of the images, in two folders that are a layer each: `runtime` has Node and the libraries it needs,
+ * `program` the bundle. All images have the same files, so a node of the cluster loads them once.
  *
  * Node and the native library of the bundle come from npm (deploy/image/runtime), the C and C++ libraries from Debian.
  */
@@ -65,7 +65,10 @@ async function npmPackages(architecture: Architecture, dir: string): Promise<str
   return packages
 }
 
-/** Downloads and unpacks them. With its own state folder, apt needs no root and also knows packages of other architectures. */
+/**
+ * Downloads and unpacks them. With its own state folder, apt needs no root and also knows packages of other
+ * architectures.
+ */
 async function debianPackages(architecture: Architecture, dir: string): Promise<string> {
   const [state, root] = [resolve(dir, 'state'), join(dir, 'root')]
   for (const folder of [`${state}/lists/partial`, `${dir}/cache/archives/partial`, root])

@@ -1,4 +1,7 @@
-/** Writes images as an OCI image layout: a folder that skopeo, buildah and others copy from. The same files give the same digests. */
+/**
+ * Writes images as an OCI image layout: a folder that skopeo, buildah and others copy from. The same files give the
+ * same digests.
+ */
 import { spawn } from 'node:child_process'
 import { createHash } from 'node:crypto'
 import { once } from 'node:events'
@@ -69,7 +72,9 @@ export class ImageLayout {
     this.#name(index, name)
   }
 
-  /** A chart as `helm push` stores it. `metadata` is its Chart.yaml. Returns the file that `helm package` would make. */
+  /**
+   * A chart as `helm push` stores it. `metadata` is its Chart.yaml. Returns the file that `helm package` would make.
+   */
   async addChart(name: string, folder: string, metadata: object): Promise<string> {
     const { blob } = await this.addLayer(dirname(folder), [basename(folder)])
     const mediaType = `${TYPE}.manifest.v1+json`

@@ -1,6 +1,7 @@
 /**
- * Renders the chart's frr-k8s as upstream's manifests have it. They differ from upstream's chart in names, labels and details of
- * the Pods. Ours follow each, because any change of a Pod template would reset every BGP session at a switch from upstream.
+ * Renders the chart's frr-k8s as upstream's manifests have it. They differ from upstream's chart in names, labels and
+ * details of the Pods. Ours follow each, because any change of a Pod template would reset every BGP session at a switch
+ * from upstream.
  */
 import { join } from 'node:path'
 import { type Fields, helmTemplate, isFields, type Rendered } from './helm.ts'

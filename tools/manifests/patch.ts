@@ -14,7 +14,9 @@ export function patches(before: readonly Rendered[], after: readonly Rendered[])
   })
 }
 
-/** A JSON patch that adds the new arguments of the Deployment. A merge patch would replace those that a user has added. */
+/**
+ * A JSON patch that adds the new arguments of the Deployment. A merge patch would replace those that a user has added.
+ */
 export function addedArguments(before: readonly Rendered[], after: readonly Rendered[]): Fields[] {
   const old = argumentsOf(before)
   return argumentsOf(after)

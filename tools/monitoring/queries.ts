@@ -1,8 +1,8 @@
 /** PromQL that alerts and panels share. `scope` is a label matcher that selects one installation. */
 
 /**
- * A query of BGP or BFD metrics under both their names. frr-k8s has a prefix of its own, and may run in another namespace.
- * A speaker with --frrk8s-metric-names has both names, and counts once.
+ * A query of BGP or BFD metrics under both their names. frr-k8s has a prefix of its own, and may run in another
+ * namespace. A speaker with --frrk8s-metric-names has both names, and counts once.
  */
 export function inEveryMode(metric: string, scope: string, query = (series: string) => series): string {
   return `${query(select(`metallb_${metric}`, scope))} or on (instance) ${query(`frrk8s_${metric}`)}`
@@ -17,8 +17,8 @@ export function pendingServices(scope: string): string {
 }
 
 /**
- * The Services against which every speaker has a reason. A speaker that only lost the election shows no reason, so an owner that
- * Prometheus cannot reach does not make its Services count.
+ * The Services against which every speaker has a reason. A speaker that only lost the election shows no reason, so an
+ * owner that Prometheus cannot reach does not make its Services count.
  */
 export function unannouncedServices(scope: string): string {
   const refusing = `group by (namespace, service, node) (metallb_speaker_service_not_announced{${scope}})`
@@ -37,8 +37,8 @@ export function contestedAddresses(scope: string): string {
 }
 
 /**
- * The growth of a counter whose series appears with its first event. increase() misses that event. So a series that a successful
- * scrape in the window lacked counts with its whole value.
+ * The growth of a counter whose series appears with its first event. increase() misses that event. So a series that a
+ * successful scrape in the window lacked counts with its whole value.
  */
 export function events(counter: string, scope: string, window: string): string {
   const series = `${counter}{${scope}}`

@@ -32,8 +32,9 @@ function reaches(served: X509Certificate, between: X509Certificate[], trusted: X
 }
 
 /**
- * X509Certificate.checkIssued does not work here: OpenSSL treats some names as equal that Go does not (other string types, other
- * case). It also refuses key identifiers of another kind, which Go accepts: RFC 5280 section 4.2.1.2 leaves the kind open.
+ * X509Certificate.checkIssued does not work here: OpenSSL treats some names as equal that Go does not (other string
+ * types, other case). It also refuses key identifiers of another kind, which Go accepts: RFC 5280 section 4.2.1.2
+ * leaves the kind open.
  */
 function isSignedBy(certificate: X509Certificate, issuer: X509Certificate, nowMs: number): boolean {
   if (!issuer.ca || nowMs < Date.parse(issuer.validFrom) || nowMs > Date.parse(issuer.validTo)) return false

@@ -1,6 +1,7 @@
 /**
- * Implements the port Certificates. node:crypto reads certificates, and @peculiar/x509 creates them. That library needs 22 MB, so it
- * is loaded only when a certificate is created, about once a year (docs/decisions/self-signed-certificate.md).
+ * Implements the port Certificates. node:crypto reads certificates, and @peculiar/x509 creates them. That library needs
+ * 22 MB, so it is loaded only when a certificate is created, about once a year
+ * (docs/decisions/self-signed-certificate.md).
  */
 import {
   createPrivateKey,
@@ -79,7 +80,8 @@ export const x509Certificates: Certificates = {
     const certificate = await x509.X509CertificateGenerator.create({
       ...period(nowMs, YEAR_MS),
       subject: [{ CN: [name] }],
-      issuer: issuer.subjectName, // the encoded name, because Go compares bytes and the text does not show the string types
+      // The encoded name, because Go compares bytes and the text does not show the string types.
+      issuer: issuer.subjectName,
       publicKey: await publicKeyOf(pair),
       signingKey: await signingKeyOf(authorityKey),
       signingAlgorithm: signingOf(authorityKey),

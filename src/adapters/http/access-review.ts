@@ -38,7 +38,9 @@ export interface AccessReviewOptions {
   readonly clock: Clock
   readonly random: Random
   readonly log: Logger
-  /** The name of our own service account. It needs no permission, because it can read the same data from the API server. */
+  /**
+   * The name of our own service account. It needs no permission, because it can read the same data from the API server.
+   */
   readonly self?: string
 }
 
@@ -100,7 +102,9 @@ async function mayDo(options: AccessReviewOptions, user: UserInfo, verb: string,
   return { value: allowed, forMs: allowed ? ALLOW_MS : DENY_MS }
 }
 
-/** Up to five attempts within ten seconds. The delay starts at 500 ms and grows by 1.5, with up to a fifth at random. */
+/**
+ * Up to five attempts within ten seconds. The delay starts at 500 ms and grows by 1.5, with up to a fifth at random.
+ */
 async function create(
   { api, clock, random }: AccessReviewOptions,
   type: ResourceType,

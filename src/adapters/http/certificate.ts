@@ -45,7 +45,10 @@ export class CertificateDirectory {
     }
   }
 
-  /** Calls the listener with each new key pair until `stop`. Polls, because file events miss the symlinks that kubelet replaces. */
+  /**
+   * Calls the listener with each new key pair until `stop`. Polls, because file events miss the symlinks that kubelet
+   * replaces.
+   */
   watch(changed: (pair: KeyPair) => void): void {
     this.#timer = this.#options.clock.after(POLL_MS, () => {
       const before = this.#last?.cert

@@ -17,8 +17,8 @@ const LIMITS = { headersTimeout: 10_000, requestTimeout: 20_000, keepAliveTimeou
 const MAX_CONNECTIONS = 128
 
 /**
- * Node ends the process if a listener throws or rejects. With this one a failure ends only its request: with status 500, or by
- * closing the connection if the answer has begun.
+ * Node ends the process if a listener throws or rejects. With this one a failure ends only its request: with status
+ * 500, or by closing the connection if the answer has begun.
  */
 export function guarded(serve: (request: IncomingMessage, response: ServerResponse) => Promise<void>): RequestListener {
   return (request, response) =>
@@ -79,7 +79,9 @@ export async function listen(server: Server, port: number, host?: string): Promi
   return (server.address() as AddressInfo).port
 }
 
-/** Node's closeAllConnections skips connections during the TLS handshake, and the server would wait 2 minutes for each. */
+/**
+ * Node's closeAllConnections skips connections during the TLS handshake, and the server would wait 2 minutes for each.
+ */
 export function endConnections(server: Server): void {
   for (const socket of connections.get(server) ?? []) socket.destroy()
 }

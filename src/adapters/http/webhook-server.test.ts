@@ -20,7 +20,12 @@ async function open(t: TestContext, given: Partial<WebhookServerOptions> = {}, p
   const log = new FakeLog()
   const clock = new FakeClock()
   const server = new WebhookServer({
-    ...{ clock, log, port: 0, host: '127.0.0.1', http2: false, tls: parseTlsFlags({}).options },
+    clock,
+    log,
+    port: 0,
+    host: '127.0.0.1',
+    http2: false,
+    tls: parseTlsFlags({}).options,
     handlers: {
       '/echo': async body => ({ status: 200, body: body as object }),
       '/broken': async () => {

@@ -99,7 +99,8 @@ export class WebhookServer implements Task {
     const listener = guarded((request, response) => this.#serve(request, response))
     const server = http2 ? await openHttp2(tls, listener) : https.createServer({ ...LIMITS, ...tls }, listener)
     server.maxConnections = MAX_CONNECTIONS
-    server.on('tlsClientError', () => {}) // port scanners, probes, and API servers that do not trust the certificate yet
+    // Port scanners, probes, and API servers that do not trust the certificate yet.
+    server.on('tlsClientError', () => {})
     return server
   }
 

@@ -1,4 +1,7 @@
-/** Aborts requests. Node's AbortSignal is an EventTarget, which is expensive to create and to listen to for each of thousands of writes. */
+/**
+ * Aborts requests. Node's AbortSignal is an EventTarget, which is expensive to create and to listen to for each of
+ * thousands of writes.
+ */
 
 /** The part of an AbortSignal that requests use. */
 export interface RequestSignal {

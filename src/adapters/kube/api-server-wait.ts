@@ -14,7 +14,9 @@ export interface ApiServerWaitOptions {
 const CALL_MS = 4_000
 /** After this time without an answer, a log line says what the process is waiting for. */
 const SILENT_MS = 2_000
-/** A starting API server refuses all requests until it has read the roles. For this time, a refusal may be temporary. */
+/**
+ * A starting API server refuses all requests until it has read the roles. For this time, a refusal may be temporary.
+ */
 const REFUSED_MS = 30_000
 const REMIND_MS = 60_000
 

@@ -76,8 +76,9 @@ export class KubeClient implements KubeApi {
   }
 
   /**
-   * The pages of one list, each with at most `limit` objects. 0 requests all at once. Callers should take the items out of a page: it
-   * stays referenced until the next one is parsed, and V8 would move its items to the old generation meanwhile.
+   * The pages of one list, each with at most `limit` objects. 0 requests all at once. Callers should take the items out
+   * of a page: it stays referenced until the next one is parsed, and V8 would move its items to the old generation
+   * meanwhile.
    */
   async *pages<T extends KubeObject>(
     type: ResourceType<T>,
@@ -136,8 +137,8 @@ export class KubeClient implements KubeApi {
   }
 
   /**
-   * Reads are repeated if that may help. Writes are repeated only if a busy server has not started them. If a write had no answer, the
-   * caller has to find out whether it succeeded.
+   * Reads are repeated if that may help. Writes are repeated only if a busy server has not started them. If a write had
+   * no answer, the caller has to find out whether it succeeded.
    */
   async #send(request: ApiRequest, attempts = 1): Promise<ApiAnswer> {
     const { clock } = this.connection

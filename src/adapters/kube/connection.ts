@@ -76,7 +76,9 @@ export class Connection {
     })
   }
 
-  /** True if the API server answers and accepts our credentials. Otherwise the reason, if it has lasted for a minute. */
+  /**
+   * True if the API server answers and accepts our credentials. Otherwise the reason, if it has lasted for a minute.
+   */
   ready(): true | string {
     const { firstMs, lastMs, why } = this.#outage ?? { firstMs: 0, lastMs: 0, why: '' }
     return lastMs - firstMs < OUTAGE_MS || `the API server is out of reach: ${why}`
@@ -176,7 +178,8 @@ export function networkError(request: ApiRequest, error: unknown): KubeError {
 }
 
 function messageOf(error: unknown): string {
-  if (error instanceof AggregateError) return error.errors.map(messageOf).join(', ') // one error for each address that was tried
+  // One error for each address that was tried.
+  if (error instanceof AggregateError) return error.errors.map(messageOf).join(', ')
   const { message, code } = error as NodeJS.ErrnoException
   return message || code || 'connection failed'
 }

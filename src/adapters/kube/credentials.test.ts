@@ -347,7 +347,9 @@ test('an exec plugin runs again only when its credential has expired or was refu
 test('an exec plugin gets the cluster in the form of the API type', async t => {
   const { write } = folder(t)
   const cluster = {
-    ...{ 'certificate-authority': write('ca.crt', pair.cert), 'tls-server-name': 'api', 'proxy-url': 'http://p' },
+    'certificate-authority': write('ca.crt', pair.cert),
+    'tls-server-name': 'api',
+    'proxy-url': 'http://p',
     extensions: [{ name: 'client.authentication.k8s.io/exec', extension: { audience: 'a' } }],
   }
   const infoFile = write('told', '')

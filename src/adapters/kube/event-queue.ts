@@ -9,8 +9,8 @@ export interface Pending extends Correlated {
 const CROWDED = 1000
 
 /**
- * Events that wait to be written, the oldest first. The last event of each reason is never dropped, because it shows the current
- * state. So the queue has at most one event per object and reason, in addition to the first thousand.
+ * Events that wait to be written, the oldest first. The last event of each reason is never dropped, because it shows
+ * the current state. So the queue has at most one event per object and reason, in addition to the first thousand.
  */
 export class EventQueue {
   readonly #waiting = new Map<Sighting, Pending>()

@@ -153,7 +153,9 @@ export class KubeEventRecorder implements EventRecorder, Task {
     return true
   }
 
-  /** Increases the counter of the stored event. Creates a new one if it has expired (after an hour) or was never stored. */
+  /**
+   * Increases the counter of the stored event. Creates a new one if it has expired (after an hour) or was never stored.
+   */
   async #write(event: Pending): Promise<void> {
     const { api } = this.#options
     const { message, sighting } = event

@@ -1,4 +1,7 @@
-/** Credential plugins: https://kubernetes.io/docs/reference/access-authn-authz/authentication/#client-go-credential-plugins */
+/**
+ * Credential plugins:
+ * https://kubernetes.io/docs/reference/access-authn-authz/authentication/#client-go-credential-plugins
+ */
 import { CredentialsError, type Identity } from './access.ts'
 import { type Fields, isFields } from './json.ts'
 

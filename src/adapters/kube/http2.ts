@@ -57,7 +57,9 @@ export class Http2Connection implements Carrier {
     return { status: headers[':status'] ?? 0, headers, text: text() }
   }
 
-  /** New requests use another connection until the server answers a ping. Without an answer, all running requests fail. */
+  /**
+   * New requests use another connection until the server answers a ping. Without an answer, all running requests fail.
+   */
   suspect(): void {
     this.#suspected = true
     this.#ping()
@@ -115,8 +117,8 @@ function headersAtEnd(stream: ClientHttp2Stream): Promise<ResponseHeaders> {
 }
 
 /**
- * Returns the stream's data, which can be read at any time. Node's own stream counts as closed while there is still data to
- * read, which `for await` treats as an error. And if the connection breaks, it ends like a complete answer.
+ * Returns the stream's data, which can be read at any time. Node's own stream counts as closed while there is still
+ * data to read, which `for await` treats as an error. And if the connection breaks, it ends like a complete answer.
  */
 function bodyOf(stream: ClientHttp2Stream): Readable {
   const body = new PassThrough()

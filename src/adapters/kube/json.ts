@@ -1,6 +1,6 @@
 /**
- * JSON for the Kubernetes API. Integers above 2^53 (int64 fields of custom resources) are bigints, so that an object that is
- * read and written keeps every digit. All others are plain numbers.
+ * JSON for the Kubernetes API. Integers above 2^53 (int64 fields of custom resources) are bigints, so that an object
+ * that is read and written keeps every digit. All others are plain numbers.
  */
 
 /** Sixteen digits in a row where a number may be. Only such texts need the slower parser. */

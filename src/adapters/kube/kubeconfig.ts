@@ -107,8 +107,8 @@ export interface Kubeconfig {
 }
 
 /**
- * Reads and merges the files. For each entry, and for the current context, the first file counts. Missing files are ignored if
- * at least one exists.
+ * Reads and merges the files. For each entry, and for the current context, the first file counts. Missing files are
+ * ignored if at least one exists.
  */
 export async function readKubeconfig(paths: readonly string[], files: FollowedFiles): Promise<Kubeconfig> {
   const present = paths.filter(path => existsSync(path))

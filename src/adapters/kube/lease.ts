@@ -1,8 +1,8 @@
 /**
- * Leader election with a coordination.k8s.io/v1 Lease. It does not depend on the clocks of other machines: a holder counts as
- * alive for its lease duration after WE last saw its record change. The holder gives up `renewDeadlineMs` after it SENT its
- * last accepted renewal, and others start `durationMs` after they saw it. So the old leader has stopped before a new one
- * starts, whatever happens to clocks and network.
+ * Leader election with a coordination.k8s.io/v1 Lease. It does not depend on the clocks of other machines: a holder
+ * counts as alive for its lease duration after WE last saw its record change. The holder gives up `renewDeadlineMs`
+ * after it SENT its last accepted renewal, and others start `durationMs` after they saw it. So the old leader has
+ * stopped before a new one starts, whatever happens to clocks and network.
  */
 import { type LeaseResource, leases } from '../../api/index.ts'
 import type { ObjectRef } from '../../core/object.ts'

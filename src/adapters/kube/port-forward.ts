@@ -1,9 +1,8 @@
 /**
  * Connects to a port of a Pod through the API server and the kubelet, like `kubectl port-forward`.
  *
- * It uses a WebSocket with the protocol v4.channel.k8s.io, which every API server forwards to the kubelet. Each message starts
- * with its channel: 0 for data, 1 for error messages. The first two bytes of each channel are
- * the port.
+ * It uses a WebSocket with the protocol v4.channel.k8s.io, which every API server forwards to the kubelet. Each message
+ * starts with its channel: 0 for data, 1 for error messages. The first two bytes of each channel are the port.
  */
 import { Duplex } from 'node:stream'
 import type { WebSocket } from 'ws'

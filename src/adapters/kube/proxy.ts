@@ -13,7 +13,10 @@ export function proxyFor(server: URL, env: Env): URL | undefined {
   return parseProxy(text, name)
 }
 
-/** `where` names the setting in errors. The value is not shown, because it may contain a password. @throws CredentialsError */
+/**
+ * `where` names the setting in errors. The value is not shown, because it may contain a password. @throws
+ * CredentialsError
+ */
 export function parseProxy(text: string, where: string): URL {
   const url = URL.parse(text.includes('://') ? text : `http://${text}`)
   if (url !== null && /^(https?|socks5h?):$/.test(url.protocol) && url.hostname !== '') return url

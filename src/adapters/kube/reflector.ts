@@ -1,4 +1,6 @@
-/** Implements the port Informer with list and watch. It recovers from every failure, as the table in README.md shows. */
+/**
+ * Implements the port Informer with list and watch. It recovers from every failure, as the table in README.md shows.
+ */
 import type { KubeObject, ObjectRef, ResourceType } from '../../core/object.ts'
 import {
   type Change,
@@ -24,8 +26,8 @@ export interface InformerOptions<T extends KubeObject = KubeObject> {
   /** Removes fields that are not needed. May change and return the given object. */
   readonly project?: (object: T) => T
   /**
-   * Also keeps `last-applied-configuration`. Needed for objects that are written as a whole, where a missing annotation would be
-   * deleted. Managed fields are always removed, because the API keeps those that are not mentioned.
+   * Also keeps `last-applied-configuration`. Needed for objects that are written as a whole, where a missing annotation
+   * would be deleted. Managed fields are always removed, because the API keeps those that are not mentioned.
    */
   readonly whole?: boolean
   /** The first list waits for this, so that more urgent lists are complete sooner. */
@@ -37,11 +39,13 @@ export interface ReflectorTiming {
   /** The server is asked to end a watch after this time, plus up to a quarter at random. */
   readonly watchMs: number
   /**
-   * A watch without data for this time is opened again. Either nothing has changed, or the connection is dead: the request for the
-   * server's version, which comes first, shows which.
+   * A watch without data for this time is opened again. Either nothing has changed, or the connection is dead: the
+   * request for the server's version, which comes first, shows which.
    */
   readonly idleMs: number
-  /** All objects are listed again after this time, plus up to the same at random, in case changes were lost unnoticed. */
+  /**
+   * All objects are listed again after this time, plus up to the same at random, in case changes were lost unnoticed.
+   */
   readonly relistMs: number
   /** The time between two lists if watching is not allowed. */
   readonly pollMs: number
@@ -206,8 +210,8 @@ export class Reflector<T extends KubeObject> implements Informer<T> {
   }
 
   /**
-   * Reads the server's version before the watch continues. A server that was restored from a backup may be behind us, and a watch
-   * from a future version would never return anything.
+   * Reads the server's version before the watch continues. A server that was restored from a backup may be behind us,
+   * and a watch from a future version would never return anything.
    */
   async #probe(version: string): Promise<void> {
     const { client } = this.#context
@@ -278,7 +282,9 @@ export class Reflector<T extends KubeObject> implements Informer<T> {
     this.#openedAt = Number.NEGATIVE_INFINITY // not a failure, so no delay
   }
 
-  /** Servers keep old versions for minutes only, so a healthy one forgets the version of a watch that got no bookmarks. */
+  /**
+   * Servers keep old versions for minutes only, so a healthy one forgets the version of a watch that got no bookmarks.
+   */
   #expired(error: KubeError): KubeError {
     this.#version = undefined
     this.#context.log.debug({ op: 'watch', resource: this.type.plural, error, msg: 'version expired, listing again' })

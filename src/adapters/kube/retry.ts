@@ -8,8 +8,8 @@ const LONGEST_RETRY_AFTER_MS = 60_000
 const READ_LONGEST_MS = 5_000
 
 /**
- * The delay after the n-th failure in a row (n from 1): 200 ms, doubling to 15 s. Half of it is random, so that many clients do
- * not return at the same time. It is at least Retry-After, up to a minute.
+ * The delay after the n-th failure in a row (n from 1): 200 ms, doubling to 15 s. Half of it is random, so that many
+ * clients do not return at the same time. It is at least Retry-After, up to a minute.
  */
 export function backoffMs(failures: number, random: Random, retryAfterMs = 0): number {
   const full = Math.min(LONGEST_MS, FIRST_MS * 2 ** (failures - 1))
@@ -24,9 +24,8 @@ export function readRetryDelayMs(error: unknown, attempt: number, random: Random
 }
 
 /**
- * The delay before any request is repeated. Undefined if it must not be, or if that cannot help. If a server answers 429 or 503
- * with Retry-After, it has not started the request. Then even writes are repeated, regardless of
- * `attempts`.
+ * The delay before any request is repeated. Undefined if it must not be, or if that cannot help. If a server answers
+ * 429 or 503 with Retry-After, it has not started the request. Then even writes are repeated, regardless of `attempts`.
  */
 export function repeatDelayMs(error: unknown, attempt: number, attempts: number, random: Random): number | undefined {
   if (!(error instanceof KubeError)) return undefined

@@ -59,7 +59,10 @@ export class Transport {
     return carrier ?? unlessAborted(opening, signal)
   }
 
-  /** The client certificate belongs to the connection. A new one needs a new connection, and running watches keep theirs. */
+  /**
+   * The client certificate belongs to the connection. A new one needs a new connection, and running watches keep
+   * theirs.
+   */
   #carrierFor(identity: Identity): Current {
     const server = this.#access.server.href
     const current = this.#current

@@ -18,7 +18,10 @@ export const POLLIN = 1
 export const ERRNO = { EPERM: 1, EINTR: 4, EAGAIN: 11, ENOMEM: 12, ENOSYS: 38, EADDRINUSE: 98, ENOBUFS: 105 } as const
 
 const SCHED_FIFO = 1
-/** Called by number, because the C library has no function for it, and musl's function for real-time scheduling always fails. */
+/**
+ * Called by number, because the C library has no function for it, and musl's function for real-time scheduling always
+ * fails.
+ */
 const SCHED_SETATTR: Readonly<Record<string, number>> = { x64: 314, arm64: 274 }
 const EFD_SEMAPHORE = 1
 
@@ -145,8 +148,8 @@ export function becomeRealtime(priority: number): number {
 }
 
 /**
- * Requests short time slices for the calling thread, so that it runs sooner after it wakes up (sched(7), EEVDF since Linux 6.12; earlier
- * versions ignore it). Needs no privilege.
+ * Requests short time slices for the calling thread, so that it runs sooner after it wakes up (sched(7), EEVDF since
+ * Linux 6.12; earlier versions ignore it). Needs no privilege.
  */
 export function takeShortTurns(nanoseconds: number): void {
   schedule({ nanoseconds })

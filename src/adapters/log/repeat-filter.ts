@@ -3,8 +3,8 @@ import { isTransient, KubeError, type LogFields } from '../../ports/index.ts'
 const PAUSE_MS = 60_000
 
 /**
- * Prevents an unavailable API server from filling the log. All waiting writes then fail repeatedly, but succeed in the end. So there
- * is only one line per minute for all objects together.
+ * Prevents an unavailable API server from filling the log. All waiting writes then fail repeatedly, but succeed in the
+ * end. So there is only one line per minute for all objects together.
  */
 export class RepeatFilter {
   readonly #logged = new Map<string, { atMs: number; leftOut: number }>()

@@ -2,7 +2,10 @@
 import { type Address, formatAddress } from '../../core/ip/index.ts'
 
 export const REDACTED = '<redacted>'
-/** Fields whose values are hidden. `passwordSecret`, `secretName` and similar fields only name a Secret, so they are shown. */
+/**
+ * Fields whose values are hidden. `passwordSecret`, `secretName` and similar fields only name a Secret, so they are
+ * shown.
+ */
 const SECRET_KEY =
   /^(password|.*[-_.]?passwd|token|.*token|secret|secret-?key|authorization|(client-?|private-?)key(-?data)?)$/i
 const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration'

@@ -1,5 +1,5 @@
-// The package's main module also loads a push gateway, clustering, zlib and OpenTelemetry, which need 9 MB and 20 ms. We import only
-// the parts that we need, with the types of the whole package.
+// The package's main module also loads a push gateway, clustering, zlib and OpenTelemetry, which need 9 MB and 20 ms.
+// We import only the parts that we need, with the types of the whole package.
 declare module 'prom-client/lib/registry.js' {
   export { Registry as default } from 'prom-client'
 }

@@ -5,8 +5,9 @@ const BLOCK = 64
 const DIGEST = 32
 
 /**
- * HMAC-SHA256 (RFC 2104), calculated with two plain hashes in buffers that are used again. Node's Hmac objects, and new buffers for
- * each packet, keep native memory until the next garbage collection: 8 MB in a thread that calculates a hundred per second.
+ * HMAC-SHA256 (RFC 2104), calculated with two plain hashes in buffers that are used again. Node's Hmac objects, and new
+ * buffers for each packet, keep native memory until the next garbage collection: 8 MB in a thread that calculates a
+ * hundred per second.
  */
 export function hmacSha256(key: Uint8Array): Hmac {
   const block = new Uint8Array(BLOCK)

@@ -50,8 +50,8 @@ export function streamOf(
 }
 
 /**
- * Passes each connection to the acceptor. Returns a function that closes the server and all its connections. `adjusting`
- * creates the function that changes the options of an accepted socket.
+ * Passes each connection to the acceptor. Returns a function that closes the server and all its connections.
+ * `adjusting` creates the function that changes the options of an accepted socket.
  */
 export function acceptOn(
   server: Server,

@@ -24,7 +24,11 @@ test('order, defaults, names', () => {
   )
   assert.deepEqual(result.renamed, [{ kind: 'IpAddressPool', from: 'My_Pool', to: 'my-pool' }])
   assert.deepEqual((result.objects[0] as { spec?: unknown }).spec, {
-    ...{ holdTime: '1m30s', myASN: 64600, peerASN: 64700, peerAddress: '192.0.2.1', passwordSecret: {} },
+    holdTime: '1m30s',
+    myASN: 64600,
+    peerASN: 64700,
+    peerAddress: '192.0.2.1',
+    passwordSecret: {},
   })
 })
 

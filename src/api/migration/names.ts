@@ -3,8 +3,8 @@
 const VALID = /^[a-z][-a-z0-9]{0,61}[a-z0-9]$/
 
 /**
- * Lower case, from the first letter on, shortened, with `-` for invalid characters. A name of digits stays. Undefined if
- * no valid character is left.
+ * Lower case, from the first letter on, shortened, with `-` for invalid characters. A name of digits stays. Undefined
+ * if no valid character is left.
  */
 export function objectName(name: string): string | undefined {
   if (VALID.test(name)) return name

@@ -1,4 +1,7 @@
-/** Additional options of BGPPeers and BGPAdvertisements. They are annotations, so that upstream can still read the objects. */
+/**
+ * Additional options of BGPPeers and BGPAdvertisements. They are annotations, so that upstream can still read the
+ * objects.
+ */
 
 import type { BgpAdvertisement, BgpRole, Peer } from '../../core/config/index.ts'
 import { excerpt } from '../../core/excerpt.ts'

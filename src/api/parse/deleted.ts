@@ -7,7 +7,9 @@ import type { ConfigSnapshot } from './snapshot.ts'
 
 type List = keyof ConfigSnapshot
 
-/** Pools and layer 2 are checked without BGP, because all speakers must get the same result whatever peers they have. */
+/**
+ * Pools and layer 2 are checked without BGP, because all speakers must get the same result whatever peers they have.
+ */
 const PARTS: readonly { readonly lists: readonly List[]; readonly among?: readonly List[] }[] = [
   { lists: ['pools', 'l2Advertisements'], among: ['pools', 'l2Advertisements', 'nodes', 'namespaces'] },
   { lists: ['peers', 'bgpAdvertisements', 'bfdProfiles', 'communities'] },

@@ -27,8 +27,8 @@ export type { BgpMode, ConfigSnapshot, ParseOptions } from './snapshot.ts'
 export type ParsedConfig = { config: Config; warnings: Problem[] } | { problems: Problem[] }
 
 /**
- * Reports every error at once, sorted by kind and name, regardless of the order of the lists. Never throws, even if objects
- * are malformed. Objects that are being deleted still count unless they conflict with others.
+ * Reports every error at once, sorted by kind and name, regardless of the order of the lists. Never throws, even if
+ * objects are malformed. Objects that are being deleted still count unless they conflict with others.
  */
 export function parseConfig(snapshot: ConfigSnapshot, options: ParseOptions = {}): ParsedConfig {
   const parsed = parseAll(snapshot, options)

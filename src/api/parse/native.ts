@@ -1,6 +1,6 @@
 /**
- * Refuses settings that upstream's native mode does not support, if the user asks for the same strictness. Our native mode
- * supports them.
+ * Refuses settings that upstream's native mode does not support, if the user asks for the same strictness. Our native
+ * mode supports them.
  */
 
 import { type BgpAdvertisement, type Problem, parseCommunity, parseDuration } from '../../core/config/index.ts'

@@ -1,6 +1,6 @@
 /**
- * Different settings of a BGPPeer on some nodes. Our annotation has a JSON list, and the first entry that selects the node
- * applies. Upstream ignores it and uses the spec as written.
+ * Different settings of a BGPPeer on some nodes. Our annotation has a JSON list, and the first entry that selects the
+ * node applies. Upstream ignores it and uses the spec as written.
  */
 
 import type { Finding } from '../../core/config/index.ts'

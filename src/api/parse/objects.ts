@@ -30,7 +30,10 @@ const METADATA = record(
   { required: ['name'] },
 )
 
-/** The schema of `spec` in the stored version. Required top-level fields are checked by the rules, with their own messages. */
+/**
+ * The schema of `spec` in the stored version. Required top-level fields are checked by the rules, with their own
+ * messages.
+ */
 export function specSchema(crd: CustomResourceDefinition): Schema {
   const { properties = {} } = crd.spec.versions.find(version => version.storage)!.schema.openAPIV3Schema
   const { required: _, ...spec } = properties.spec!

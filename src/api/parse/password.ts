@@ -67,7 +67,10 @@ export function passwordOf(
   return { passwordSecret: reference, ...usable(value.text, 'spec.passwordSecret', on) }
 }
 
-/** An empty password means none, as in upstream. A password that the kernel refuses is kept, so that only this peer has no session. */
+/**
+ * An empty password means none, as in upstream. A password that the kernel refuses is kept, so that only this peer has
+ * no session.
+ */
 function usable(text: string, path: string, on: ObjectReport): Pick<Peer, 'password'> {
   const password = withoutFinalLineBreak(text)
   if (password === '') {

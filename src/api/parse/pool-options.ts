@@ -1,4 +1,7 @@
-/** Additional options of a pool. They are annotations, so that upstream can still read the object. Without them, all are off. */
+/**
+ * Additional options of a pool. They are annotations, so that upstream can still read the object. Without them, all are
+ * off.
+ */
 
 import { type Finding, type Pool, parseDuration, type Reservation } from '../../core/config/index.ts'
 import { findOverlaps } from '../../core/config/rules/index.ts'

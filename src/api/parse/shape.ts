@@ -1,6 +1,7 @@
 /**
- * Reads JSON by a structural schema: types, bounds and required fields of nested objects. The API server has already checked
- * this, but files and tests may have any content. The result matches the resource's type and has no unknown fields.
+ * Reads JSON by a structural schema: types, bounds and required fields of nested objects. The API server has already
+ * checked this, but files and tests may have any content. The result matches the resource's type and has no unknown
+ * fields.
  */
 
 import type { Finding } from '../../core/config/index.ts'

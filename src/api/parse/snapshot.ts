@@ -8,8 +8,8 @@ import type { ConfigMapResource, NamespaceResource, NodeResource, SecretResource
 import type { L2AdvertisementResource } from '../l2-advertisement.ts'
 
 /**
- * The objects of the MetalLB namespace and of the cluster at one moment. A list is absent if the process does not load it, and
- * references to its objects are not checked. The order of the lists does not matter.
+ * The objects of the MetalLB namespace and of the cluster at one moment. A list is absent if the process does not load
+ * it, and references to its objects are not checked. The order of the lists does not matter.
  */
 export interface ConfigSnapshot {
   readonly pools?: readonly IPAddressPoolResource[]

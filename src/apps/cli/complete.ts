@@ -1,6 +1,6 @@
 /**
- * Prints completions for the word being typed: in each line a word, a tab and its description. The last line is a directive that
- * kubectl plugins use too: `:0` if the shell should also offer files, `:4` if not.
+ * Prints completions for the word being typed: in each line a word, a tab and its description. The last line is a
+ * directive that kubectl plugins use too: `:0` if the shell should also offer files, `:4` if not.
  */
 import { COMMON_FLAGS, type Description, type Flag } from './command.ts'
 import { SUMMARIES } from './summaries.ts'

@@ -1,6 +1,7 @@
 /**
- * Flags of controller and speakers that change their decisions, for commands that predict these. `--require-majority` and `--hold-down`
- * are missing: their effect depends on the current state of the speakers, so it is listed under "Not known".
+ * Flags of controller and speakers that change their decisions, for commands that predict these. `--require-majority`
+ * and `--hold-down` are missing: their effect depends on the current state of the speakers, so it is listed under "Not
+ * known".
  */
 import { sha256 } from '../../adapters/system/hash.ts'
 import type { ExplainOptions } from '../../inspect/explain/index.ts'

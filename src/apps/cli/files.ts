@@ -12,7 +12,10 @@ export interface Reading {
   readonly notes: readonly string[]
 }
 
-/** Reads all objects. A directory stands for its .yaml, .yml and .json files, `-` for standard input. @throws UnreadableFile */
+/**
+ * Reads all objects. A directory stands for its .yaml, .yml and .json files, `-` for standard input. @throws
+ * UnreadableFile
+ */
 export function readFiles(paths: readonly string[]): Reading {
   const written: FileObject[] = []
   const others: string[] = []
@@ -29,8 +32,8 @@ export function readFiles(paths: readonly string[]): Reading {
 }
 
 /**
- * Returns only the objects, and prints notes to standard error. @throws UnreadableFile also if there are no objects, or one has a field
- * that the API server would refuse, or a kind or version that does not exist
+ * Returns only the objects, and prints notes to standard error. @throws UnreadableFile also if there are no objects, or
+ * one has a field that the API server would refuse, or a kind or version that does not exist
  */
 export function readObjectFiles(paths: readonly string[]): KubeObject[] {
   const { written, notes } = readFiles(paths)

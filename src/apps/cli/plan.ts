@@ -27,7 +27,10 @@ const FLAGS = {
 type Planned = Extract<Plan, { kind: 'plan' }>
 type Values = Given<typeof FLAGS>['values'] & { readonly file: readonly string[] }
 
-/** Exit codes: 0 planned; 1 the configuration is not valid; 2 a file is not readable; 3 usage; 4 the cluster does not answer. */
+/**
+ * Exit codes: 0 planned; 1 the configuration is not valid; 2 a file is not readable; 3 usage; 4 the cluster does not
+ * answer.
+ */
 export const PLAN: Command<typeof FLAGS> = {
   name: 'plan',
   forms: ['-f FILE|DIR|-… [--with CHANGE.yaml]…', '--live [--with CHANGE.yaml]…'],

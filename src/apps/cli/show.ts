@@ -20,8 +20,8 @@ const FLAGS = {
 type Values = Given<typeof FLAGS>['values']
 
 /**
- * Exit codes: 0 shown; 1 no such neighbor or node; 3 usage; 4 the cluster or one of the speakers does not answer. The answers of the
- * other speakers are shown.
+ * Exit codes: 0 shown; 1 no such neighbor or node; 3 usage; 4 the cluster or one of the speakers does not answer. The
+ * answers of the other speakers are shown.
  */
 export const SHOW: Command<typeof FLAGS> = {
   name: 'show',

@@ -55,7 +55,8 @@ describe('asking speakers', () => {
     ])
       api.objects.put(object)
     pod = api.objects.put({
-      ...{ apiVersion: 'v1', kind: 'Pod' },
+      apiVersion: 'v1',
+      kind: 'Pod',
       metadata: { name: 'speaker-n1', namespace: NAMESPACE, labels: { component: 'speaker' } },
       spec: { nodeName: 'n1', serviceAccountName: 'speaker' },
       status: { phase: 'Running', podIP: '127.0.0.1' },
@@ -69,9 +70,11 @@ describe('asking speakers', () => {
   const publish = (fingerprint: string | undefined, annotations: Record<string, string> = {}) => {
     if (fingerprint !== undefined) annotations['metallb.io/certificate-sha256'] = fingerprint
     api.objects.put({
-      ...{ apiVersion: 'metallb.io/v1beta1', kind: 'ConfigurationState' },
+      apiVersion: 'metallb.io/v1beta1',
+      kind: 'ConfigurationState',
       metadata: {
-        ...{ name: 'speaker-n1', namespace: NAMESPACE },
+        name: 'speaker-n1',
+        namespace: NAMESPACE,
         ownerReferences: [{ apiVersion: 'v1', kind: 'Pod', name: 'speaker-n1', uid: pod.metadata.uid! }],
         annotations,
       },

@@ -59,7 +59,9 @@ function configsOf(document: Fields): OldConfig[] {
   return inlineConfigs(document).map(config => ({ config, ...namespaceOf(document) }))
 }
 
-/** Finds the chart's `configInline` at any depth, as in charts that include it, HelmRelease, HelmChart and Application. */
+/**
+ * Finds the chart's `configInline` at any depth, as in charts that include it, HelmRelease, HelmChart and Application.
+ */
 function inlineConfigs(value: unknown): unknown[] {
   if (typeof value === 'string')
     return /^\s*configInline\s*:/m.test(value) ? parseDocuments(value).flatMap(inlineConfigs) : []

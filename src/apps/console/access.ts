@@ -1,6 +1,7 @@
 /**
- * Decides who may use the page. Other users of the machine can open the port too, and pages of other sites can send requests to it, so the
- * address contains a token that works once. It is exchanged for a cookie that only this page gets.
+ * Decides who may use the page. Other users of the machine can open the port too, and pages of other sites can send
+ * requests to it, so the address contains a token that works once. It is exchanged for a cookie that only this page
+ * gets.
  */
 import { randomBytes, timingSafeEqual } from 'node:crypto'
 import type { IncomingMessage } from 'node:http'
@@ -13,7 +14,9 @@ export type Admission =
 const COOKIE = 'metallb-console'
 
 export class PageAccess {
-  /** Browsers send cookies to every port of a host. They send this one only to this folder, which others cannot guess. */
+  /**
+   * Browsers send cookies to every port of a host. They send this one only to this folder, which others cannot guess.
+   */
   readonly folder = `/${secret()}/`
   readonly #cookie = secret()
   readonly #onLogin: () => void

@@ -33,7 +33,10 @@ export interface PageServer {
   close(): void
 }
 
-/** `port` 0 takes a free one. `onAddress` gets the first address, and the next one after each use. @throws Error if the port is taken */
+/**
+ * `port` 0 takes a free one. `onAddress` gets the first address, and the next one after each use. @throws Error if the
+ * port is taken
+ */
 export async function servePage(port: number, routes: Routes, onAddress: (url: string) => void): Promise<PageServer> {
   const server = createServer(guarded(handle))
   const { html, script, style } = pageFiles()

@@ -11,7 +11,10 @@ const MANAGED_BY_KUBERNETES = 'endpointslice.kubernetes.io/managed-by=endpointsl
 /** A request that hangs must not take effect long after the reports that caused it. */
 const REQUEST_MS = 2500
 
-/** Readiness does not wait for the caches in `further`, so addresses are assigned even if the option's rights are missing. */
+/**
+ * Readiness does not wait for the caches in `further`, so addresses are assigned even if the option's rights are
+ * missing.
+ */
 export function composeEndpointRemover(platform: Platform<ControllerFlags>, further: Informers): Task {
   const { flags, kube, informers, namespace, recorder, metrics, clock, log } = platform
   return new EndpointRemover({

@@ -30,7 +30,10 @@ import { type ControllerFlags, controllerFlags, readDuration } from './flags.ts'
 import { ensureMemberlistSecret } from './memberlist-secret.ts'
 import { webhookTasks } from './webhooks.ts'
 
-/** Another controller takes over five seconds after this one stopped leading, at the earliest. Writes must end before that. */
+/**
+ * Another controller takes over five seconds after this one stopped leading, at the earliest. Writes must end before
+ * that.
+ */
 const WRITE_MS = 4_000
 const WEBHOOK_MODES = ['enabled', 'disabled', 'onlywebhook']
 
@@ -95,7 +98,14 @@ function configLoader(
   apply: ConfigLoaderOptions['apply'],
 ): ConfigLoader {
   const loader = new ConfigLoader({
-    ...{ kube, clock, log, metrics, namespace, pod, parse, apply },
+    kube,
+    clock,
+    log,
+    metrics,
+    namespace,
+    pod,
+    parse,
+    apply,
     sources: poolSources(informers, namespace),
     states: informers.of(configurationStates),
     annotations: () => notes.annotations,
@@ -115,8 +125,8 @@ function poolSources(informers: Informers, namespace: string) {
 }
 
 /**
- * Caches that readiness does not wait for. Old BGPPeers are converted by the webhook of a ready controller, so a controller that waited
- * for them would wait for itself. Listing Nodes may be forbidden.
+ * Caches that readiness does not wait for. Old BGPPeers are converted by the webhook of a ready controller, so a
+ * controller that waited for them would wait for itself. Listing Nodes may be forbidden.
  */
 function furtherCaches({ kube, clock, random, log }: Platform<ControllerFlags>): Informers {
   return new Informers({ client: kube, clock, random, log })

@@ -13,8 +13,8 @@ const deployments: ResourceType<KubeObject> = {
 }
 
 /**
- * Creates the Secret with the speakers' common key if a flag names it and it does not exist: 16 random bytes in unpadded base64, owned
- * by the controller's Deployment. @throws Fatal
+ * Creates the Secret with the speakers' common key if a flag names it and it does not exist: 16 random bytes in
+ * unpadded base64, owned by the controller's Deployment. @throws Fatal
  */
 export async function ensureMemberlistSecret(platform: Platform<ControllerFlags>): Promise<void> {
   if (platform.flags['ml-secret-name'] === '') return

@@ -19,7 +19,10 @@ import type { Task } from '../../ports/index.ts'
 import type { Platform } from '../daemon.ts'
 import { type ControllerFlags, readDuration } from './flags.ts'
 
-/** Returns the tasks in order of their start; empty if webhooks are disabled. `used` returns addresses that the cluster itself uses. */
+/**
+ * Returns the tasks in order of their start; empty if webhooks are disabled. `used` returns addresses that the cluster
+ * itself uses.
+ */
 export function webhookTasks(
   platform: Platform<ControllerFlags>,
   parse: ParseOptions,
@@ -28,7 +31,11 @@ export function webhookTasks(
   const { flags, log, kube, clock, metrics, namespace, tls } = platform
   if (flags['webhook-mode'] === 'disabled') return []
   const server = new WebhookServer({
-    ...{ clock, log, tls, port: flags['webhook-port'], http2: flags['webhook-http2'] },
+    clock,
+    log,
+    tls,
+    port: flags['webhook-port'],
+    http2: flags['webhook-http2'],
     handlers: webhookHandlers({ kube, namespace, parse, log, used }),
   })
   const serving = new ServingPair({ certificates: x509Certificates, metrics, use: pair => server.use(pair) })
@@ -39,8 +46,8 @@ export function webhookTasks(
 }
 
 /**
- * Delays the stop of the server. API servers send requests here until every node knows that this pod stops, and if the port were closed
- * then, users' writes would be refused.
+ * Delays the stop of the server. API servers send requests here until every node knows that this pod stops, and if the
+ * port were closed then, users' writes would be refused.
  */
 function lateRequests({ flags, clock }: Platform<ControllerFlags>, server: WebhookServer): Task {
   const delayMs = readDuration(flags, 'webhook-shutdown-delay')
@@ -70,7 +77,12 @@ function rotation(platform: Platform<ControllerFlags>, serving: ServingPair): Ce
   const secretName = flags['webhook-secret']
   const named = (name: string) => ({ fieldSelector: `metadata.name=${name}` })
   return new CertificateRotation({
-    ...{ kube, clock, log, namespace, secretName, serving },
+    kube,
+    clock,
+    log,
+    namespace,
+    secretName,
+    serving,
     certificates: x509Certificates,
     host: `${flags['cert-service-name']}.${namespace}.svc`,
     sources: {

@@ -70,7 +70,11 @@ async function openServer(flags: Flags, log: Logger): Promise<MetricsServer> {
     type: metrics.contentType,
   })
   return new MetricsServer({
-    ...{ clock, log, tls, port: flags['metrics-port'], host: flags['metrics-bind-address'] },
+    clock,
+    log,
+    tls,
+    port: flags['metrics-port'],
+    host: flags['metrics-bind-address'],
     ...(cert && key && { certFiles: { cert, key } }),
     // kubelet asks for the liveness, and has no token.
     authorize: async (token, verb, path) => (path === '/livez' ? 'ok' : review(token, verb, path)),

@@ -24,7 +24,11 @@ function backendOf({ 'bgp-type': provided }: OperatorFlags): BgpBackend {
 function compose(platform: Platform<OperatorFlags>): Composition {
   const { flags, log, kube, informers, namespace, pod, clock, random } = platform
   const installer = new Operator({
-    ...{ kube, clock, log, flavours: flavours(), settings: settingsOf(flags, namespace) },
+    kube,
+    clock,
+    log,
+    flavours: flavours(),
+    settings: settingsOf(flags, namespace),
     sources: {
       metalLBs: informers.of(metalLBs, { namespace }),
       deployments: informers.of(deployments, { namespace }),
@@ -32,7 +36,10 @@ function compose(platform: Platform<OperatorFlags>): Composition {
     },
   })
   const leadership = new LeaderElection({
-    ...{ api: kube, clock, random, log },
+    api: kube,
+    clock,
+    random,
+    log,
     lease: { namespace, name: 'metallb-operator' },
     identity: `${pod.name}_${pod.uid}`,
     onStarted: () => installer.setActive(true),

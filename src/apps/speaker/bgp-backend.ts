@@ -15,7 +15,9 @@ export interface BackendComposition {
   /** The sessions that the speaker writes BGPSessionStates for. Absent if another process writes them. */
   readonly sessions?: () => Iterable<SeenSession>
   readonly daemon?: SeparateDaemon
-  /** Calls the listener when a routing daemon refuses its configuration, and with undefined when it accepts it again. */
+  /**
+   * Calls the listener when a routing daemon refuses its configuration, and with undefined when it accepts it again.
+   */
   readonly onRefusal?: (listener: (why: string | undefined) => void) => void
 }
 

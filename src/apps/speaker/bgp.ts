@@ -64,8 +64,9 @@ export function composeBgp(platform: Platform<SpeakerFlags>, interfaces: Interfa
 }
 
 /**
- * Returns a function that applies the configured peers. The routes are complete when all Services have been processed with a BGP
- * configuration. That may be late, because a speaker starts without one while a peer's password Secret is missing.
+ * Returns a function that applies the configured peers. The routes are complete when all Services have been processed
+ * with a BGP configuration. That may be late, because a speaker starts without one while a peer's password Secret is
+ * missing.
  */
 export function followPeers(
   { bgp, firstRoutes, former }: { bgp: BgpProtocol; firstRoutes: FirstRoutes; former?: FormerConfiguration },

@@ -5,7 +5,11 @@ import { speakerAddresses } from '../../control/speaker/membership/discovery.ts'
 import { keepOf } from './caches.ts'
 
 const metadata = {
-  ...{ name: 'web', namespace: 'shop', uid: 'u1', resourceVersion: '7', creationTimestamp: '2026-01-01T00:00:00Z' },
+  name: 'web',
+  namespace: 'shop',
+  uid: 'u1',
+  resourceVersion: '7',
+  creationTimestamp: '2026-01-01T00:00:00Z',
   labels: { app: 'web' },
   annotations: { 'metallb.io/allow-shared-ip': 'a' },
 }
@@ -14,18 +18,16 @@ test('what the speaker keeps of an object is read like the whole object', () => 
   const service = {
     metadata,
     spec: {
-      ...{
-        type: 'LoadBalancer',
-        loadBalancerClass: 'metallb',
-        clusterIP: '10.0.0.7',
-        clusterIPs: ['10.0.0.7', 'fd00::7'],
-      },
-      ...{ ipFamilies: ['IPv6', 'IPv4'], ipFamilyPolicy: 'RequireDualStack', externalTrafficPolicy: 'Local' },
-      ...{
-        loadBalancerIP: '192.0.2.1',
-        selector: { app: 'web' },
-        ports: [{ port: 80, protocol: 'UDP', nodePort: 30000 }],
-      },
+      type: 'LoadBalancer',
+      loadBalancerClass: 'metallb',
+      clusterIP: '10.0.0.7',
+      clusterIPs: ['10.0.0.7', 'fd00::7'],
+      ipFamilies: ['IPv6', 'IPv4'],
+      ipFamilyPolicy: 'RequireDualStack',
+      externalTrafficPolicy: 'Local',
+      loadBalancerIP: '192.0.2.1',
+      selector: { app: 'web' },
+      ports: [{ port: 80, protocol: 'UDP', nodePort: 30000 }],
     },
     status: { loadBalancer: { ingress: [{ ip: '192.0.2.1', ipMode: 'VIP' }] } },
   }

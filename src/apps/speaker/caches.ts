@@ -1,4 +1,7 @@
-/** What the speaker's caches keep of the objects of others: only what is read. A Node's list of images alone may have 10 KB. */
+/**
+ * What the speaker's caches keep of the objects of others: only what is read. A Node's list of images alone may have 10
+ * KB.
+ */
 import type { EndpointSliceResource, NodeResource, PodResource, ServiceResource } from '../../api/index.ts'
 import type { KubeObject, ObjectMeta } from '../../core/object.ts'
 

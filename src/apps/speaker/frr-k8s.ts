@@ -20,7 +20,8 @@ export const composeFrrK8s: ComposeBackend = (platform, routes) => {
   const node = flags['node-name']
   const frrNamespace = flags['frrk8s-namespace'] || namespace
   const secretPassThrough = flags['frrk8s-secret-passthrough']
-  // Upstream's Role does not grant the right to read these. The speaker also works without them, so it does not wait for them.
+  // Upstream's Role does not grant the right to read these. The speaker also works without them, so it does not wait
+  // for them.
   const further = new Informers({ client: kube, clock, random, log })
   const reports = new FrrK8sReports({
     node,
@@ -37,7 +38,16 @@ export const composeFrrK8s: ComposeBackend = (platform, routes) => {
     ready: () => true,
   }
   const backend = new FrrK8sSessions({
-    ...{ node, namespace, frrNamespace, secretPassThrough, routes, reports, kube, recorder, clock, log },
+    node,
+    namespace,
+    frrNamespace,
+    secretPassThrough,
+    routes,
+    reports,
+    kube,
+    recorder,
+    clock,
+    log,
     nodes: informers.of(nodes, { project: keepOf.node }),
     configurations: informers.of(frrConfigurations, {
       namespace: frrNamespace,

@@ -28,7 +28,12 @@ export const composeFrr: ComposeBackend = ({ flags, log, recorder, namespace, cl
     pidFile: FRR_RELOADER_PID_FILE || '/etc/frr_reloader/reloader.pid',
   })
   const options = {
-    ...{ node: flags['node-name'], namespace, reloader, clock, log, recorder },
+    node: flags['node-name'],
+    namespace,
+    reloader,
+    clock,
+    log,
+    recorder,
     hostname: hostname(),
     logLevel: FRR_LOGGING_LEVEL || (LOG_LEVELS[flags['log-level']] ?? 'informational'),
     debounceMs: Number(flags['bgp-debounce-timeout']),

@@ -96,7 +96,11 @@ async function compose(platform: Platform<SpeakerFlags>): Promise<Composition> {
   const excludes = (name: string) => exclusions.some(pattern => pattern.test(name))
   const takeovers = new Takeovers({ node, clock, metrics, log, quietMs: readDuration(flags, 'quiet-takeover') })
   const outage = new OutageRule({
-    ...{ node, claims: responder, membership, clock, log },
+    node,
+    claims: responder,
+    membership,
+    clock,
+    log,
     isCutOff: () => informers.isCutOff(),
     onCutOff: listener => informers.onFailure(listener),
   })
@@ -141,7 +145,12 @@ async function compose(platform: Platform<SpeakerFlags>): Promise<Composition> {
   const setPeers = followPeers(bgpSide, announcing)
   const reporting = { recorder, metrics, clock, log }
   const conflicts = new ConflictWatch({
-    ...{ ...reporting, node, layer2, membership, claims: responder, services: serviceInformer },
+    ...reporting,
+    node,
+    layer2,
+    membership,
+    claims: responder,
+    services: serviceInformer,
   })
   const annotations: Record<string, string> = {}
   const config = new ConfigLoader({
@@ -202,7 +211,12 @@ async function compose(platform: Platform<SpeakerFlags>): Promise<Composition> {
     ready: () => true,
   }
   const probing = probeRoute({
-    ...{ node, clock, log, membership, neighbors: responder, interfaces: responder },
+    node,
+    clock,
+    log,
+    membership,
+    neighbors: responder,
+    interfaces: responder,
     network: new LinuxNodeNetwork(),
     client: new LinuxClientProbe(clock, random),
     streams: systemStreams,
@@ -217,7 +231,8 @@ async function compose(platform: Platform<SpeakerFlags>): Promise<Composition> {
       annotations[CERTIFICATE_ANNOTATION] = fingerprint
       config.annotationsChanged()
     },
-    // Stopped in reverse order: prepare to release the addresses, tell the other speakers, then answer until each address is taken over.
+    // Stopped in reverse order: prepare to release the addresses, tell the other speakers, then answer until each
+    // address is taken over.
     tasks: [
       responder,
       composeNodeReporter(platform, membership), // stops late, because it may wait for a probe

@@ -13,11 +13,25 @@ after(() => rmSync(directory, { recursive: true }))
 
 /** Upstream's LAN profile as a file, with another probe interval. */
 const FILE = {
-  ...{ TCPTimeout: '10s', IndirectChecks: 3, RetransmitMult: 4, SuspicionMult: 4, SuspicionMaxTimeoutMult: 6 },
-  ...{ PushPullInterval: '30s', ProbeInterval: '2s', ProbeTimeout: '500ms', DisableTcpPings: false },
-  ...{ AwarenessMaxMultiplier: 8, GossipInterval: '200ms', GossipNodes: 3, GossipToTheDeadTime: '30s' },
-  ...{ GossipVerifyIncoming: true, GossipVerifyOutgoing: true, EnableCompression: true },
-  ...{ HandoffQueueDepth: 1024, UDPBufferSize: 1400, QueueCheckInterval: '30s' },
+  TCPTimeout: '10s',
+  IndirectChecks: 3,
+  RetransmitMult: 4,
+  SuspicionMult: 4,
+  SuspicionMaxTimeoutMult: 6,
+  PushPullInterval: '30s',
+  ProbeInterval: '2s',
+  ProbeTimeout: '500ms',
+  DisableTcpPings: false,
+  AwarenessMaxMultiplier: 8,
+  GossipInterval: '200ms',
+  GossipNodes: 3,
+  GossipToTheDeadTime: '30s',
+  GossipVerifyIncoming: true,
+  GossipVerifyOutgoing: true,
+  EnableCompression: true,
+  HandoffQueueDepth: 1024,
+  UDPBufferSize: 1400,
+  QueueCheckInterval: '30s',
 }
 
 function read(wan: boolean, fast: boolean, content?: object) {

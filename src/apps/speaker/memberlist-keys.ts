@@ -7,8 +7,8 @@ import { Fatal } from '../daemon.ts'
 const SECRET = 'secretkey'
 
 /**
- * Returns the key to send with, then further accepted ones for key changes, from files named `secretkey-…`. Empty if nothing is to be
- * encrypted.
+ * Returns the key to send with, then further accepted ones for key changes, from files named `secretkey-…`. Empty if
+ * nothing is to be encrypted.
  */
 export function readSecrets(directory: string): Uint8Array[] {
   if (directory === '') return []

@@ -70,7 +70,14 @@ export function composeMembership(platform: Platform<SpeakerFlags>): ComposedMem
   const peers = { pods: informers.of(pods, { namespace, labelSelector, project: keepOf.pod }), family: address.family }
   const keyring = keyringOf(secrets, config)
   const memberlist = new MemberlistMembership({
-    ...{ ...common, address, port, config, peers, metrics, streams: systemStreams, heartbeats: heartbeatPort > 0 },
+    ...common,
+    address,
+    port,
+    config,
+    peers,
+    metrics,
+    streams: systemStreams,
+    heartbeats: heartbeatPort > 0,
     open: () => openUdp({ address: text, port }),
     ...(keyring && { keyring }),
   })
@@ -87,7 +94,11 @@ export function composeMembership(platform: Platform<SpeakerFlags>): ComposedMem
   })
   const trustMs = Math.max(TRUST_MS, 10 * config.probeIntervalMs)
   const membership = new CombinedMembership({
-    ...{ node: common.node, memberlist, trustMs, clock, log },
+    node: common.node,
+    memberlist,
+    trustMs,
+    clock,
+    log,
     gracefulStopMs: readDuration(flags, 'quiet-takeover'),
     holdDownMs: readDuration(flags, 'hold-down'),
     ...(flags['require-majority'] && { majority: new Majority(peers.pods) }),

@@ -1,4 +1,7 @@
-/** The route by which `metallbctl` asks this speaker to test the path to a Service: an authorized GET of the metrics server. */
+/**
+ * The route by which `metallbctl` asks this speaker to test the path to a Service: an authorized GET of the metrics
+ * server.
+ */
 
 import type { HttpHandler } from '../../adapters/http/index.ts'
 import {
@@ -30,10 +33,10 @@ export interface ProbeSources extends ProbeOptions {
 }
 
 /**
- * `?service=NAMESPACE/NAME[&client=ADDRESS]` tests the path to a Service, `?ip=ADDRESS[&interface=NAME]` asks who has an address.
- * It connects only to endpoints on nodes and in their Pod ranges. `&endpoints=ADDRESS[,ADDRESS…]` allows more, `&endpoints=any` all.
- * With `&via=ADDRESS[,ADDRESS…]` it sends the first packet of a client to the Service, by the hosts with these addresses.
- * Without a query it returns what the kernel does with packets of clients.
+ * `?service=NAMESPACE/NAME[&client=ADDRESS]` tests the path to a Service, `?ip=ADDRESS[&interface=NAME]` asks who has
+ * an address. It connects only to endpoints on nodes and in their Pod ranges. `&endpoints=ADDRESS[,ADDRESS…]` allows
+ * more, `&endpoints=any` all. With `&via=ADDRESS[,ADDRESS…]` it sends the first packet of a client to the Service, by
+ * the hosts with these addresses. Without a query it returns what the kernel does with packets of clients.
  */
 export function probeRoute(sources: ProbeSources): HttpHandler {
   const limit = new ProbeLimit<ProbeAnswer | AddressProbe | ClientAnswer>(sources.clock)

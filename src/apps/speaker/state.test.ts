@@ -58,7 +58,8 @@ test('for a Service the answer has the decision, and why some peers do not get i
   assert.equal(bgp, undefined)
   assert.equal(verdict.layer2.announces, true)
   assert.deepEqual(sessions[0], {
-    ...{ peer: 'tor-a', state: 'established' },
+    peer: 'tor-a',
+    state: 'established',
     notSent: ['2001:db8::7/128: this address family is not enabled for the peer'],
   })
   assert.deepEqual([sessions[1].state, sessions[1].notSent], ['idle', []])

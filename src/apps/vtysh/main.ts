@@ -38,7 +38,10 @@ function linesOf(args: readonly string[]): string[] {
   return args.filter((_, index) => args[index - 1] === '-c')
 }
 
-/** The speaker accepts the token of its own service account. Its certificate is not checked: on loopback no other process has its port. */
+/**
+ * The speaker accepts the token of its own service account. Its certificate is not checked: on loopback no other
+ * process has its port.
+ */
 function askSpeaker(): Promise<SpeakerSessions> {
   const token = readFileSync(TOKEN, 'utf8').trim()
   const headers = { authorization: `Bearer ${token}` }

@@ -5,16 +5,19 @@ import { portOf } from './main.ts'
 import { commandOf, Unknown } from './words.ts'
 
 const neighbor = {
-  ...{
-    name: 'tor',
-    address: '192.0.2.1',
-    port: 179,
-    localAsn: 64512,
-    remoteAs: 64513,
-    state: 'established',
-    upMs: 1000,
-  },
-  ...{ establishedCount: 1, sent: {}, received: {}, prefixesWanted: 1, prefixesSent: 1, prefixesReceived: 0 },
+  name: 'tor',
+  address: '192.0.2.1',
+  port: 179,
+  localAsn: 64512,
+  remoteAs: 64513,
+  state: 'established',
+  upMs: 1000,
+  establishedCount: 1,
+  sent: {},
+  received: {},
+  prefixesWanted: 1,
+  prefixesSent: 1,
+  prefixesReceived: 0,
   config: {
     myAsn: 64512,
     remoteAs: 64513,

@@ -1,4 +1,7 @@
-/** The words of FRR's vtysh that make sense for a speaker with BGP sessions of its own. Each may be shortened, as in vtysh. */
+/**
+ * The words of FRR's vtysh that make sense for a speaker with BGP sessions of its own. Each may be shortened, as in
+ * vtysh.
+ */
 
 import type { SpeakerSessions } from '../../speaker-api/index.ts'
 import { knownNeighbors, ofNeighbor, type View, viewJson, viewNamed, viewText } from './show/views.ts'

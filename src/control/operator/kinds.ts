@@ -31,8 +31,8 @@ export const APPLIED: readonly ResourceType[] = [
 ]
 
 /**
- * Installed with the operator. CustomResourceDefinitions, because pools and peers must outlive the MetalLB resource. Accounts and
- * Roles, because the operator may grant only rights that it has itself.
+ * Installed with the operator. CustomResourceDefinitions, because pools and peers must outlive the MetalLB resource.
+ * Accounts and Roles, because the operator may grant only rights that it has itself.
  */
 const INSTALLED_BEFORE: ReadonlySet<string> = new Set([
   ...['Namespace', 'CustomResourceDefinition', 'ServiceAccount'],

@@ -1,11 +1,13 @@
 /**
- * In a change to frr-k8s mode, frr-k8s starts on a node only when the old speaker has left it. Its bfdd opens the BFD ports as it
- * starts, and would end the sessions of all nodes at once.
+ * In a change to frr-k8s mode, frr-k8s starts on a node only when the old speaker has left it. Its bfdd opens the BFD
+ * ports as it starts, and would end the sessions of all nodes at once.
  */
 import type { DaemonSetResource, PodAffinityTerm } from '../../api/index.ts'
 import type { KubeObject } from '../../core/object.ts'
 
-/** Kubernetes counts the Pod templates of a DaemonSet in this annotation, and gives each Pod its number in this label. */
+/**
+ * Kubernetes counts the Pod templates of a DaemonSet in this annotation, and gives each Pod its number in this label.
+ */
 const GENERATION_ANNOTATION = 'deprecated.daemonset.template.generation'
 const GENERATION_LABEL = 'pod-template-generation'
 
@@ -35,8 +37,8 @@ function oldPodsOf({ metadata, spec }: DaemonSetResource): PodAffinityTerm | und
 }
 
 /**
- * The term selects no later speaker. It stays, because its removal would replace the Pods of frr-k8s. But speakers that were
- * deleted and installed again count from 1, and would stay Pending.
+ * The term selects no later speaker. It stays, because its removal would replace the Pods of frr-k8s. But speakers that
+ * were deleted and installed again count from 1, and would stay Pending.
  */
 function keptTerm(frrK8s: DaemonSetResource, speaker: DaemonSetResource): PodAffinityTerm | undefined {
   const createdAt = ({ metadata }: KubeObject) => metadata.creationTimestamp ?? ''

@@ -59,7 +59,10 @@ export class Operator implements Task {
   #refusal: InstallProblem | undefined
   /** Generations of the objects that were applied last, by kind and name. */
   #applied: Map<string, number> | undefined
-  /** Whether leftover objects, e.g. of another BGP mode, are deleted. They stay until the new Pods run, as the old Pods need them. */
+  /**
+   * Whether leftover objects, e.g. of another BGP mode, are deleted. They stay until the new Pods run, as the old Pods
+   * need them.
+   */
   #isPruned = false
 
   constructor(options: OperatorOptions) {
@@ -145,8 +148,8 @@ export class Operator implements Task {
   }
 
   /**
-   * Asks the API server if the cache has no resource, because without one the whole installation is deleted. A resource that
-   * waits for the deletion of its dependents counts as deleted.
+   * Asks the API server if the cache has no resource, because without one the whole installation is deleted. A resource
+   * that waits for the deletion of its dependents counts as deleted.
    */
   async #resource(): Promise<MetalLBResource | undefined> {
     const { kube, settings, sources } = this.#options

@@ -19,7 +19,10 @@ export class Adoption {
     this.#result = result
   }
 
-  /** Assigns the held addresses again if the status has never shown them: the cache is behind. Otherwise somebody emptied the status. */
+  /**
+   * Assigns the held addresses again if the status has never shown them: the cache is behind. Otherwise somebody
+   * emptied the status.
+   */
   retake(request: FamilyRequest | AllocationRefusal): boolean {
     const { key } = this.#service
     const held = this.#allocator.allocationOf(key)
@@ -54,7 +57,10 @@ export class Adoption {
     return []
   }
 
-  /** Several addresses of one family, if the Service asks for them or already held them. Returns as many as it now asks for. */
+  /**
+   * Several addresses of one family, if the Service asks for them or already held them. Returns as many as it now asks
+   * for.
+   */
   #several(shown: readonly (Address | undefined)[]): readonly Address[] | undefined {
     const addresses = shown.filter(address => address !== undefined)
     if (addresses.length < shown.length) return undefined

@@ -3,9 +3,9 @@ import type { Allocator } from './allocator.ts'
 import { choiceOf } from './request.ts'
 
 /**
- * The order in which Services are reconciled after a start or a change of pools. First come those that hold an address, then those
- * that request addresses, then those that request a pool, so that no other Service takes what they request. Among equals,
- * Services that lost their address come first, then the oldest.
+ * The order in which Services are reconciled after a start or a change of pools. First come those that hold an address,
+ * then those that request addresses, then those that request a pool, so that no other Service takes what they request.
+ * Among equals, Services that lost their address come first, then the oldest.
  */
 export function allocationOrder(allocator: Allocator, services: readonly Service[]): Service[] {
   const turns = services.map(service => {

@@ -30,7 +30,9 @@ import { WaitingServices } from './waiting-services.ts'
 export interface Allocation extends Holding {
   readonly addresses: readonly Address[]
   readonly pool: string
-  /** The Service's status has shown these addresses. Before that, an empty status only means that the cache is behind. */
+  /**
+   * The Service's status has shown these addresses. Before that, an empty status only means that the cache is behind.
+   */
   readonly confirmed: boolean
 }
 
@@ -111,9 +113,9 @@ export class Allocator {
   }
 
   /**
-   * Applies a new set of pools. A Service keeps its addresses if one pool still contains them. If a pool contains only one of
-   * two addresses, the Service keeps that one. Other addresses are released. Addresses that the cluster itself uses are given
-   * only to Services that request them.
+   * Applies a new set of pools. A Service keeps its addresses if one pool still contains them. If a pool contains only
+   * one of two addresses, the Service keeps that one. Other addresses are released. Addresses that the cluster itself
+   * uses are given only to Services that request them.
    */
   setPools(pools: readonly Pool[], clusterUse: readonly UsedRange[] = []): PoolsChange {
     const before = this.#states
@@ -181,8 +183,9 @@ export class Allocator {
   }
 
   /**
-   * Gives the Service exactly these addresses instead of its current ones. If that is refused, it keeps the current ones.
-   * Services that came later to an address and can share it no longer are the next in `waiting`, and lose it then.
+   * Gives the Service exactly these addresses instead of its current ones. If that is refused, it keeps the current
+   * ones. Services that came later to an address and can share it no longer are the next in `waiting`, and lose it
+   * then.
    */
   assign(service: Service, addresses: readonly Address[], restored = false): Allocation | AllocationRefusal {
     const holding = holdingOf(service)
@@ -277,7 +280,8 @@ export class Allocator {
       const { quarantineMs } = state.pool
       const isQuarantined = left === undefined && quarantineMs !== undefined
       if (isQuarantined) space.keep(place.rank, held.key, this.#now() + quarantineMs)
-      if (!isQuarantined || state.pool.quotas !== undefined) this.waiting.addressChanged(place) // a quota with new room counts as well
+      // A quota with new room counts as well.
+      if (!isQuarantined || state.pool.quotas !== undefined) this.waiting.addressChanged(place)
     }
     state.services--
     countNamespace(state, held.key, -1)

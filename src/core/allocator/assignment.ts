@@ -39,7 +39,10 @@ export class Assignment {
     return this.complete(request)
   }
 
-  /** Assigns requested addresses of which the Service holds one. If it released that first, it would lose its turn on it. */
+  /**
+   * Assigns requested addresses of which the Service holds one. If it released that first, it would lose its turn on
+   * it.
+   */
   amend(requested: readonly Address[], request: FamilyRequest | AllocationRefusal): boolean {
     const held = this.#allocator.allocationOf(this.#service.key)?.addresses ?? []
     if (!held.some(address => requested.some(other => sameAddress(address, other)))) return false

@@ -6,8 +6,12 @@ import { clusterUseProblems, type UsedRange } from './cluster-use.ts'
 
 const rangeOf = (text: string): Range => (parseAddressEntry(text) as { range: Range }).range
 const pool = (...entries: string[]): Pool => ({
-  ...{ name: 'lan', namespace: 'metallb-system', autoAssign: true, avoidBuggyIPs: false },
-  ...{ entries, ranges: entries.map(rangeOf) },
+  name: 'lan',
+  namespace: 'metallb-system',
+  autoAssign: true,
+  avoidBuggyIPs: false,
+  entries,
+  ranges: entries.map(rangeOf),
 })
 const used = (by: string, text: string): UsedRange => ({ by, range: rangeOf(text) })
 

@@ -1,4 +1,7 @@
-/** Addresses in pools that the cluster itself uses. A Service with such an address shares it with a node, a pod or a cluster IP. */
+/**
+ * Addresses in pools that the cluster itself uses. A Service with such an address shares it with a node, a pod or a
+ * cluster IP.
+ */
 import type { Pool, Problem } from '../config/index.ts'
 import { type Address, type Family, formatAddress, type Range, rangeContains } from '../ip/index.ts'
 import type { Reason } from '../reason.ts'

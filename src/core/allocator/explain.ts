@@ -25,7 +25,10 @@ export interface AllocationExplained {
   readonly notHandled?: 'notLoadBalancer' | 'otherLoadBalancerClass'
 }
 
-/** Explains why a Service has its address or has none. Changes nothing. The allocator must know the other Services' addresses. */
+/**
+ * Explains why a Service has its address or has none. Changes nothing. The allocator must know the other Services'
+ * addresses.
+ */
 export function explainAllocation(allocator: Allocator, service: Service): AllocationExplained {
   const held = allocator.allocationOf(service.key)
   const nothing = { addresses: [], sharedWith: [], next: [] }

@@ -70,7 +70,10 @@ function commonPort(a: Holding, b: Holding): string | undefined {
   return a.ports.find(port => b.ports.includes(port))
 }
 
-/** The pool's limit to one namespace is reported first, so that the answer does not tell whether a key is right. Ports are last. */
+/**
+ * The pool's limit to one namespace is reported first, so that the answer does not tell whether a key is right. Ports
+ * are last.
+ */
 export function sharingObjection(
   service: Service,
   holding: Holding,

@@ -150,7 +150,14 @@ function serviceOf(
 ): Service {
   const [namespace, name] = key.split('/') as [string, string]
   return {
-    ...{ key, namespace, name, uid: key, resourceVersion: '1', created, labels: {}, ingress },
+    key,
+    namespace,
+    name,
+    uid: key,
+    resourceVersion: '1',
+    created,
+    labels: {},
+    ingress,
     annotations: { 'metallb.io/addresses-per-family': count },
     type: 'LoadBalancer',
     clusterIPs: dual ? ['10.96.0.1', 'fd01::1'] : ['10.96.0.1'],

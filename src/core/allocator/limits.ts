@@ -1,4 +1,7 @@
-/** Free addresses that a Service may still not have: reservations, quarantine and quotas. A pool has none of them by default. */
+/**
+ * Free addresses that a Service may still not have: reservations, quarantine and quotas. A pool has none of them by
+ * default.
+ */
 import { excerpt } from '../excerpt.ts'
 import { type Address, formatAddress } from '../ip/index.ts'
 import type { AllocationCode, Reason } from '../reason.ts'

@@ -136,7 +136,10 @@ class Simple {
     return []
   }
 
-  /** The addresses that the Service should hold. `current` are those in its status, or assigned ones that it does not show yet. */
+  /**
+   * The addresses that the Service should hold. `current` are those in its status, or assigned ones that it does not
+   * show yet.
+   */
   settle(service: Service, current: readonly string[]): string[] {
     const before = this.held.get(service.key)?.addresses ?? []
     return this.hold(service, this.#resulting(service, current, service.ingress.length > 0 ? before : []))

@@ -26,7 +26,9 @@ export function endQuarantines(states: Iterable<PoolState>, now: number): Place[
   return ended
 }
 
-/** Moves the quarantined addresses of changed pools to their new pools. They stay no longer than the new pool asks for. */
+/**
+ * Moves the quarantined addresses of changed pools to their new pools. They stay no longer than the new pool asks for.
+ */
 export function keepQuarantined(changed: Iterable<PoolState>, table: PoolTable, now: number): void {
   const quarantined = [...spacesOf(changed)].flatMap(({ space, family }) =>
     [...space.quarantine].map(([rank, entry]) => ({ family, value: space.addressAt(rank), ...entry })),

@@ -39,9 +39,9 @@ class MinHeap {
 }
 
 /**
- * Finds the lowest rank from 0 to `size - 1` that is not blocked. Every rank below `#fresh` was blocked when it was tried, so
- * the lowest free one is the lowest released rank below `#fresh`, or else `#fresh` itself. Memory grows with the number of
- * assigned addresses, not with the size of the pool.
+ * Finds the lowest rank from 0 to `size - 1` that is not blocked. Every rank below `#fresh` was blocked when it was
+ * tried, so the lowest free one is the lowest released rank below `#fresh`, or else `#fresh` itself. Memory grows with
+ * the number of assigned addresses, not with the size of the pool.
  */
 export class FreeRanks {
   readonly #size: bigint

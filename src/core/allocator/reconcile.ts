@@ -30,7 +30,9 @@ export interface ReconcileOptions {
   readonly noPoolsHint?: string
 }
 
-/** Updates the allocator for one Service. The caller writes the result to the API and records the needs in `waiting`. */
+/**
+ * Updates the allocator for one Service. The caller writes the result to the API and records the needs in `waiting`.
+ */
 export function reconcileService(
   allocator: Allocator,
   service: Service,

@@ -3,8 +3,8 @@ import type { Family } from '../ip/index.ts'
 import { type AllocationCode, formatReason, type Reason, type ReasonCode } from '../reason.ts'
 
 /**
- * What has to become free for the Service: an address of any pool, of one pool, or one certain address. `both`: only together
- * with an address of the other family from the same pool.
+ * What has to become free for the Service: an address of any pool, of one pool, or one certain address. `both`: only
+ * together with an address of the other family from the same pool.
  */
 export type Need =
   | { readonly kind: 'auto'; readonly family: Family; readonly both?: boolean }

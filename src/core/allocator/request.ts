@@ -44,8 +44,8 @@ export function prefersDual(service: Service): boolean {
 const MOST_PER_FAMILY = 8
 
 /**
- * How many addresses of each family a Service asks for (`metallb.io/addresses-per-family`). 1 if the annotation is missing, is
- * not a number from 1 to 8, or if the Service requests certain addresses.
+ * How many addresses of each family a Service asks for (`metallb.io/addresses-per-family`). 1 if the annotation is
+ * missing, is not a number from 1 to 8, or if the Service requests certain addresses.
  */
 export function addressesPerFamily(service: Service): number {
   const text = service.annotations['metallb.io/addresses-per-family'] ?? '1'
@@ -89,8 +89,8 @@ function annotatedAddresses(annotation: string): Address[] | AllocationRefusal {
 }
 
 /**
- * Whether the Service holds the requested addresses, in any order. With `otherFamilyFree` it may also hold an address of the
- * other family.
+ * Whether the Service holds the requested addresses, in any order. With `otherFamilyFree` it may also hold an address
+ * of the other family.
  */
 export function requestMet(requested: readonly Address[], held: readonly Address[], otherFamilyFree: boolean): boolean {
   const has = requested.every(one => held.some(address => sameAddress(one, address)))

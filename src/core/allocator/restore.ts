@@ -13,8 +13,8 @@ export interface RestoredAllocations {
 }
 
 /**
- * After a start, each Service gets back the valid addresses in its status, before new addresses are assigned. Nothing else
- * changes.
+ * After a start, each Service gets back the valid addresses in its status, before new addresses are assigned. Nothing
+ * else changes.
  */
 export function restoreAllocations(allocator: Allocator, services: readonly Service[]): RestoredAllocations {
   const holders = services.filter(({ type, ingress }) => type === 'LoadBalancer' && ingress.length > 0).sort(byArrival)

@@ -70,7 +70,9 @@ export class ResultBuilder {
     }
   }
 
-  /** Warns about addresses that the cluster itself uses. Services get them on request, and keep those that they have. */
+  /**
+   * Warns about addresses that the cluster itself uses. Services get them on request, and keep those that they have.
+   */
   #warnOfClusterUse(addresses: readonly Address[]): void {
     for (const address of addresses) {
       const user = this.#allocator.clusterUserOf(address)

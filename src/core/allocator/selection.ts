@@ -12,7 +12,9 @@ import type { Holding, Space } from './space.ts'
 import type { PoolState } from './table.ts'
 import { quote } from './text.ts'
 
-/** The pools in the order in which they are tried: first those with a serviceAllocation, by priority, then the others. */
+/**
+ * The pools in the order in which they are tried: first those with a serviceAllocation, by priority, then the others.
+ */
 export interface Candidates {
   readonly pinned: readonly PoolState[]
   readonly open: readonly PoolState[]
@@ -77,7 +79,9 @@ function tryPools(states: readonly PoolState[], service: Service, holding: Holdi
   return primary ?? secondary
 }
 
-/** Chooses from one pool, regardless of its autoAssign. Whether the pool admits the Service is checked on assignment. */
+/**
+ * Chooses from one pool, regardless of its autoAssign. Whether the pool admits the Service is checked on assignment.
+ */
 export function chooseFrom(
   state: PoolState,
   service: Service,
@@ -154,7 +158,9 @@ function allowsDual({ ipFamilyPolicy }: Service, { families }: FamilyRequest): b
   return families !== 'dual' || ipFamilyPolicy !== 'SingleStack'
 }
 
-/** Why automatic choice took no address from the pool. autoAssign, selectors and quotas come before missing addresses. */
+/**
+ * Why automatic choice took no address from the pool. autoAssign, selectors and quotas come before missing addresses.
+ */
 export function passedOver(state: PoolState, service: Service, holding: Holding, request: FamilyRequest): Reason {
   const { pool } = state
   if (pool.autoAssign || !allowsDual(service, request) || !admits(pool, service))

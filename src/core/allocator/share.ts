@@ -29,7 +29,10 @@ function selectorText({ selector }: Service): string {
   return pairs.sort().join(',')
 }
 
-/** Whether two Services may share. `restored`: the status already shows the address, and the older rule without the namespace applies. */
+/**
+ * Whether two Services may share. `restored`: the status already shows the address, and the older rule without the
+ * namespace applies.
+ */
 export function sharesWith(a: ShareKey, b: ShareKey, restored: boolean): boolean {
   if (a.sharing === '' || a.sharing !== b.sharing) return false
   return restored ? a.backend === b.backend : a.group === b.group
@@ -47,7 +50,10 @@ export function namespaceReason(pool: Pool): Reason {
   return poolReason(pool, 'namespacesDiffer', WITHIN_NAMESPACE, field)
 }
 
-/** The exact cause behind `can't change sharing key`. It shows no key or selector of another namespace: the key lets a Service join. */
+/**
+ * The exact cause behind `can't change sharing key`. It shows no key or selector of another namespace: the key lets a
+ * Service join.
+ */
 export function sharingReason(service: Service, mine: ShareKey, other: string, theirs: ShareKey): Reason {
   const field = 'metadata.annotations[metallb.io/allow-shared-ip]'
   const [namespace, name] = other.split('/') as [string, string]

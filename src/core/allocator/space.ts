@@ -31,8 +31,8 @@ export interface Use {
 }
 
 /**
- * The addresses of one family in one pool, numbered in the order in which they are assigned: ranges as written, ascending
- * within a range. Addresses that can never be assigned have a number (rank) too, and are skipped.
+ * The addresses of one family in one pool, numbered in the order in which they are assigned: ranges as written,
+ * ascending within a range. Addresses that can never be assigned have a number (rank) too, and are skipped.
  */
 export class Space {
   readonly family: Family

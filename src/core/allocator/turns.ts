@@ -22,7 +22,10 @@ export function inTurn({ holders }: Use, family: Family): Holding[] {
   return [...holders.values()].sort((a, b) => turnOf(a) - turnOf(b) || byAge(a, b))
 }
 
-/** The order in which Services get their addresses back after a start: those that had them first, then those that joined. */
+/**
+ * The order in which Services get their addresses back after a start: those that had them first, then those that
+ * joined.
+ */
 export function byArrival(a: Arrived, b: Arrived): number {
   return lastJoined(a) - lastJoined(b) || byAge(a, b)
 }

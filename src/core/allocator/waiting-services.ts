@@ -16,9 +16,9 @@ interface Waiter {
 }
 
 /**
- * Services that wait for an address. When the use of an address changes, `next` returns the first waiting Service that might use
- * it, each Service at most once for one change. Services that request addresses come first, then those that request a pool, then
- * others. Among equals, the oldest comes first.
+ * Services that wait for an address. When the use of an address changes, `next` returns the first waiting Service that
+ * might use it, each Service at most once for one change. Services that request addresses come first, then those that
+ * request a pool, then others. Among equals, the oldest comes first.
  */
 export class WaitingServices {
   readonly #waiters = new Map<string, Waiter>()

@@ -145,7 +145,9 @@ function endpointsBehind(admitted: Admitted, node: string, state: ClusterState):
   return admitted.service.localTrafficPolicy ? serving.filter(({ nodeName }) => nodeName === node) : serving
 }
 
-/** Without policy Local every node reaches all endpoints. All nodes then have the same weight, and one path is enough. */
+/**
+ * Without policy Local every node reaches all endpoints. All nodes then have the same weight, and one path is enough.
+ */
 function weighsByCopies({ service }: Admitted, { config }: ClusterState): boolean {
   return service.localTrafficPolicy && (config.bgp?.peers ?? []).some(({ maxPaths }) => maxPaths !== undefined)
 }

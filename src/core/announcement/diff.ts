@@ -26,7 +26,10 @@ export interface NotAnnounced {
   /** For logs and events: the code of the first reason. */
   readonly code: ReasonCode
   readonly reasons: () => readonly [Reason, ...Reason[]]
-  /** For metrics: the code of the most specific reason, without computing all reasons. `notAdvertised`: no advertisement selects it. */
+  /**
+   * For metrics: the code of the most specific reason, without computing all reasons. `notAdvertised`: no advertisement
+   * selects it.
+   */
   readonly cause: () => ReasonCode
   /** The owner, if this node is the next in the election. */
   readonly standbyFor?: string | undefined

@@ -49,8 +49,8 @@ export function eligibilityOf(admitted: Admitted, state: ClusterState, eligible:
 }
 
 /**
- * Candidates that can use none of the selected interfaces. Empty if any candidate does not publish its interfaces, because such
- * speakers elect without this rule, or if no other candidate would remain.
+ * Candidates that can use none of the selected interfaces. Empty if any candidate does not publish its interfaces,
+ * because such speakers elect without this rule, or if no other candidate would remain.
  */
 function withoutInterface(
   candidates: readonly string[],

@@ -4,8 +4,8 @@ import type { Admitted } from './admission.ts'
 import type { ClusterState } from './cluster-state.ts'
 
 /**
- * Endpoints that can serve traffic of the Service's addresses, of an address family that these have. A pod may be in several
- * EndpointSlices, because its ports differ or it moves from one to another. It counts once.
+ * Endpoints that can serve traffic of the Service's addresses, of an address family that these have. A pod may be in
+ * several EndpointSlices, because its ports differ or it moves from one to another. It counts once.
  */
 export function servingEndpoints({ service, addresses }: Admitted, { endpointsOf }: ClusterState): Endpoint[] {
   const families = new Set(addresses.map(({ family }) => family))

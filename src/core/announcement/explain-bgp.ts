@@ -29,7 +29,10 @@ export interface BgpExplanation {
   readonly nodes: readonly BgpNodeExplanation[]
 }
 
-/** For each node, or for those in `names`: whether and why it announces the Service by BGP, and to which peers. Speakers decide the same. */
+/**
+ * For each node, or for those in `names`: whether and why it announces the Service by BGP, and to which peers. Speakers
+ * decide the same.
+ */
 export function explainBgp(service: Service, state: ClusterState, names = bgpNodeNames(state)): BgpExplanation {
   const { peers = [], advertisements = [] } = state.config.bgp ?? {}
   const configured = peers.length > 0 || advertisements.length > 0

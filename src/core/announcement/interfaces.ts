@@ -11,8 +11,8 @@ export interface LocalInterface {
 }
 
 /**
- * How each address is announced on this node. If none of the selected interfaces can be used, it is not announced, and `failure`
- * says why. Another node takes over if all speakers publish their interfaces.
+ * How each address is announced on this node. If none of the selected interfaces can be used, it is not announced, and
+ * `failure` says why. Another node takes over if all speakers publish their interfaces.
  */
 export function announceOn(
   addresses: readonly Address[],

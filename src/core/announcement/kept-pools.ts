@@ -23,8 +23,8 @@ export function strandedBy(
 }
 
 /**
- * The next configuration plus some pools of the one before. If a pool with the same name still exists, its new advertisements apply;
- * else the pool keeps its old ones.
+ * The next configuration plus some pools of the one before. If a pool with the same name still exists, its new
+ * advertisements apply; else the pool keeps its old ones.
  */
 export function keepPools(next: Config, before: Config, pools: ReadonlySet<Pool>): Config {
   if (pools.size === 0) return next

@@ -53,7 +53,10 @@ export class Layer2Candidates {
   }
 }
 
-/** Speakers that publish no report do not know the rules. If the others applied them, an address would have two owners or none. */
+/**
+ * Speakers that publish no report do not know the rules. If the others applied them, an address would have two owners
+ * or none.
+ */
 export function limitationOf({
   members,
   reports,

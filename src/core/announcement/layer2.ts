@@ -22,7 +22,9 @@ export interface Layer2Decision {
   readonly announces: boolean
   /** `owner`, or the code of the first reason. */
   readonly code: ReasonCode
-  /** Every reason. Computed on demand, because it needs the order of all candidates, and the decision only the first. */
+  /**
+   * Every reason. Computed on demand, because it needs the order of all candidates, and the decision only the first.
+   */
   readonly reasons: () => readonly [Reason, ...Reason[]]
   /** As in `NotAnnounced`. */
   readonly cause: () => ReasonCode
@@ -107,7 +109,9 @@ export class Layer2Planner {
     return scoresOf(this.#eligibilityOf(admitted).ads).get(node) ?? 0
   }
 
-  /** Forgets the previous Service unless others share its election. Otherwise a pass would hold 2 KB for each Service. */
+  /**
+   * Forgets the previous Service unless others share its election. Otherwise a pass would hold 2 KB for each Service.
+   */
   #moveOnTo(election: GroupElection): void {
     const previous = this.#lastDecided
     this.#lastDecided = election
@@ -174,8 +178,8 @@ export class Layer2Planner {
   }
 
   /**
-   * One election for all Services that share addresses, directly or through others, so that no address ever has two owners. If the
-   * Services have the same candidates and first address, the result is upstream's.
+   * One election for all Services that share addresses, directly or through others, so that no address ever has two
+   * owners. If the Services have the same candidates and first address, the result is upstream's.
    */
   #election(eligibility: Eligibility): GroupElection {
     const known = this.#elections.get(eligibility.service.key)

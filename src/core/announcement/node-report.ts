@@ -24,7 +24,10 @@ export function passesCheck(report: NodeReport | undefined): boolean {
   return report?.forwarding === 'confirmed' || report?.forwarding === 'assumed'
 }
 
-/** Nodes that fail the check while another one passes it. Without such a node, the cluster may have no kube-proxy at all. */
+/**
+ * Nodes that fail the check while another one passes it. Without such a node, the cluster may have no kube-proxy at
+ * all.
+ */
 export function nodesNotForwarding(reports: ReadonlyMap<string, NodeReport>): Set<string> {
   if (![...reports.values()].some(passesCheck)) return new Set()
   return new Set([...reports].flatMap(([node, { forwarding }]) => (forwarding === 'failed' ? node : [])))

@@ -35,7 +35,10 @@ export function choose(all: ReadonlySet<string>, rules: readonly Rule[]): Choice
   return choice
 }
 
-/** The rules for one state of the cluster. Each list is empty if it would object to no node, because most decisions need no rule. */
+/**
+ * The rules for one state of the cluster. Each list is empty if it would object to no node, because most decisions need
+ * no rule.
+ */
 export class Preferences {
   /** Against nodes on which kube-proxy is not healthy. */
   readonly forwarding: readonly Rule[]

@@ -1,4 +1,6 @@
-/** From which nodes a node takes addresses over, if their kernels may still forward. `control/speaker/takeover` asks. */
+/**
+ * From which nodes a node takes addresses over, if their kernels may still forward. `control/speaker/takeover` asks.
+ */
 import type { Reason } from '../reason.ts'
 import type { Node } from '../service.ts'
 import type { Admitted } from './admission.ts'
@@ -31,7 +33,9 @@ export class PreviousOwnerPlanner {
     return order.slice(0, own < 0 ? 0 : own).filter(name => this.#stopped.has(name))
   }
 
-  /** The node that owns the address while the given node's speaker is away; undefined if no other node can announce it. */
+  /**
+   * The node that owns the address while the given node's speaker is away; undefined if no other node can announce it.
+   */
   interimOwnerOf(node: string, admitted: Admitted): string | undefined {
     const { members } = this.#state
     if (members === undefined) return undefined // without membership nobody knows which speakers run

@@ -59,7 +59,12 @@ for (const [name, scenario, a, b] of CASES)
   })
 
 const bgpAd: BgpAdvertisement = {
-  ...{ name: 'A', nodes: new Set(NODES), pools: new Set(['p']), peers: 'all', communities: [], serviceSelectors: [] },
+  name: 'A',
+  nodes: new Set(NODES),
+  pools: new Set(['p']),
+  peers: 'all',
+  communities: [],
+  serviceSelectors: [],
   aggregationLength: { ipv4: 32, ipv6: 128 },
 }
 function bgp(scenario: Scenario, node: string, advertisements = [bgpAd]) {

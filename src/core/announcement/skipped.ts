@@ -7,8 +7,8 @@ export function isExclusion({ code }: Reason): boolean {
 }
 
 /**
- * The reason for a Service that is not announced only because of labels. `object` is the first of the labelled nodes; that
- * node writes the event. Empty if `node` is not labelled.
+ * The reason for a Service that is not announced only because of labels. `object` is the first of the labelled nodes;
+ * that node writes the event. Empty if `node` is not labelled.
  */
 export function skippedByLabel(labelled: readonly string[], node: string): Reason[] {
   const [first, ...others] = [...labelled].sort()

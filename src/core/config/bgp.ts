@@ -44,7 +44,10 @@ export interface Peer {
   /** The maximum number of copies of a path, which weight nodes by their endpoints (RFC 7911). Absent: no copies. */
   readonly maxPaths?: number
   readonly ebgpMultiHop: boolean
-  /** The number of routers between the peer and us, plus one. Packets from farther away are dropped (RFC 5082). Absent: off. */
+  /**
+   * The number of routers between the peer and us, plus one. Packets from farther away are dropped (RFC 5082). Absent:
+   * off.
+   */
   readonly ttlSecurityHops?: number
   readonly vrf?: string
   readonly disableMP: boolean

@@ -1,4 +1,7 @@
-/** An error in the configuration, and where it is. Logs, ConfigurationState, webhooks and the linter all show this value. */
+/**
+ * An error in the configuration, and where it is. Logs, ConfigurationState, webhooks and the linter all show this
+ * value.
+ */
 
 export interface Problem {
   readonly kind: string

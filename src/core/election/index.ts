@@ -20,8 +20,8 @@ interface Candidate {
 }
 
 /**
- * The candidates in order: highest score first, then the lowest SHA-256 of `node#address`, as unsigned bytes. The first is the
- * owner. If it fails the next takes over, and other addresses stay where they are.
+ * The candidates in order: highest score first, then the lowest SHA-256 of `node#address`, as unsigned bytes. The first
+ * is the owner. If it fails the next takes over, and other addresses stay where they are.
  */
 export function electionOrder(election: Election, hash: Hash): string[] {
   return [...election.candidates]
@@ -31,8 +31,9 @@ export function electionOrder(election: Election, hash: Hash): string[] {
 }
 
 /**
- * Up to two candidates that come before the node in that order: none if it is the owner, one if it is the owner's successor. Each
- * speaker asks this for every address after every membership event. Among many nodes it hashes only a few.
+ * Up to two candidates that come before the node in that order: none if it is the owner, one if it is the owner's
+ * successor. Each speaker asks this for every address after every membership event. Among many nodes it hashes only a
+ * few.
  */
 export function betterCandidates(node: string, election: Election, hash: Hash): string[] {
   const own = candidateOf(node, election, hash)

@@ -10,10 +10,11 @@ export interface Placeable {
 }
 
 /**
- * Rendezvous hashing with bounded loads. A node's share is the number of addresses it would get if each address were divided equally
- * among its candidates. No node gets more than its share, rounded down, plus one. Addresses are placed in the order of their
- * text, each on the candidate with the lowest hash that has room. If none has room, earlier addresses move. This always succeeds,
- * because the shares are a fractional solution, so there is a whole one too. An address without candidates has no owner.
+ * Rendezvous hashing with bounded loads. A node's share is the number of addresses it would get if each address were
+ * divided equally among its candidates. No node gets more than its share, rounded down, plus one. Addresses are placed
+ * in the order of their text, each on the candidate with the lowest hash that has room. If none has room, earlier
+ * addresses move. This always succeeds, because the shares are a fractional solution, so there is a whole one too. An
+ * address without candidates has no owner.
  */
 export function placeBalanced(items: readonly Placeable[], hash: Hash): ReadonlyMap<string, string> {
   return new Placement(items, hash).owners

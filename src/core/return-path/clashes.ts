@@ -10,14 +10,18 @@ export interface ForeignUse {
   readonly priority?: number
 }
 
-/** For a rule that writes a mark. A program that sets the whole mark has reserved no bits, so only the bits of its value count. */
+/**
+ * For a rule that writes a mark. A program that sets the whole mark has reserved no bits, so only the bits of its value
+ * count.
+ */
 export function writtenBits(value: number, mask: number): number {
   return (~mask === 0 ? value : value | mask) >>> 0
 }
 
 /**
- * For a rule that only compares a mark. Its mask reserves nothing: Cilium compares all bits but one. The bits of its value count,
- * because some program sets them. A comparison with 0 asks whether any bit of the mask is set, so all of these count.
+ * For a rule that only compares a mark. Its mask reserves nothing: Cilium compares all bits but one. The bits of its
+ * value count, because some program sets them. A comparison with 0 asks whether any bit of the mask is set, so all of
+ * these count.
  */
 export function comparedBits(value: number, mask: number): number {
   return value === 0 ? writtenBits(value, mask) : value >>> 0

@@ -54,7 +54,10 @@ export interface NextHop {
   readonly slot: number
 }
 
-/** A link with a default route. A reverse-path lookup passes every client there, so only the subnets show which are behind a router. */
+/**
+ * A link with a default route. A reverse-path lookup passes every client there, so only the subnets show which are
+ * behind a router.
+ */
 export interface Uplink {
   readonly family: Family
   readonly index: number

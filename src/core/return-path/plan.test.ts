@@ -4,7 +4,9 @@ import { type Mac, parseAddress } from '../ip/index.ts'
 import { type KernelInterface, type PlanInput, parseReservation, planReturnPaths, type Sender } from './index.ts'
 
 const link = (index: number, name: string, ...ips: string[]): KernelInterface => ({
-  ...{ index, name, up: true },
+  index,
+  name,
+  up: true,
   addresses: ips.map(ip => ({ address: parseAddress(ip)!, length: 24 })),
 })
 const LINKS = [link(2, 'eth0', '10.0.0.5', 'fe80::5'), link(3, 'eth1', '10.0.1.5', 'fe80::6'), link(4, 'bare')]

@@ -1,6 +1,6 @@
 /**
- * Masks FRR's configuration, and what FRR says about it. Its daemons have too many commands with keys to list them, so only the
- * lines listed here stay.
+ * Masks FRR's configuration, and what FRR says about it. Its daemons have too many commands with keys to list them, so
+ * only the lines listed here stay.
  */
 import { REDACTED } from './harmless.ts'
 

@@ -1,4 +1,7 @@
-/** What is known to hold no secret, among the fields in which users and tools can write anything. All else in them is masked. */
+/**
+ * What is known to hold no secret, among the fields in which users and tools can write anything. All else in them is
+ * masked.
+ */
 import type { KubeObject } from '../../core/object.ts'
 
 export const REDACTED = '<redacted>'
@@ -35,7 +38,10 @@ export function isHarmlessVariable(name: string): boolean {
 
 const COMPONENTS = ['controller', 'speaker', 'operator', 'return-path']
 
-/** Whether the container of a Pod or workload runs one of our programs. Their arguments and log lines have no secrets of their own. */
+/**
+ * Whether the container of a Pod or workload runs one of our programs. Their arguments and log lines have no secrets of
+ * their own.
+ */
 export function isOwnContainer({ metadata: { labels = {} } }: KubeObject, container: string): boolean {
   const component = labels.component ?? labels['app.kubernetes.io/component'] ?? ''
   return COMPONENTS.includes(component) && (container === component || container === 'frr-metrics')

@@ -9,7 +9,10 @@ const SHORTEST = 4
 export interface KnownSecrets {
   /** Longest first, so that none is cut by another one. */
   readonly values: readonly string[]
-  /** Where secrets are whose values cannot be searched for, because they are too short or also occur in names and labels. */
+  /**
+   * Where secrets are whose values cannot be searched for, because they are too short or also occur in names and
+   * labels.
+   */
   readonly unsearchable: readonly string[]
 }
 
@@ -53,7 +56,9 @@ function secretsOf(object: KubeObject, decode: (base64: string) => string): Foun
   return [...passwordsIn(spec), ...unknownCommands(rawConfig)].map(value => ({ value, where }))
 }
 
-/** Lines of FRR's configuration that may hold a secret. Single words and short lines such as `key 1` occur by chance. */
+/**
+ * Lines of FRR's configuration that may hold a secret. Single words and short lines such as `key 1` occur by chance.
+ */
 function unknownCommands(configuration: string): string[] {
   const lines = configuration.split('\n').map(line => line.trim())
   return lines.filter(line => line.includes(' ') && line.length >= 2 * SHORTEST && !isHarmlessCommand(line))

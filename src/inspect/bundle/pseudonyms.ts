@@ -1,4 +1,7 @@
-/** Other names and addresses for a bug report: equal ones stay equal, and an address stays in its subnet, pool and range. */
+/**
+ * Other names and addresses for a bug report: equal ones stay equal, and an address stays in its subnet, pool and
+ * range.
+ */
 import { type Address, formatAddress, isLoopback, parseAddress } from '../../core/ip/index.ts'
 import type { KubeObject } from '../../core/object.ts'
 

@@ -22,7 +22,9 @@ export function redactObjects<T extends KubeObject>(objects: readonly T[]): T[] 
   })
 }
 
-/** Masks secrets and all that may hold one. Removes the managed fields, and the copy of the object that kubectl keeps. */
+/**
+ * Masks secrets and all that may hold one. Removes the managed fields, and the copy of the object that kubectl keeps.
+ */
 export function redactObject<T extends KubeObject>(object: T): T {
   const { managedFields: _, ...metadata } = object.metadata as KubeObject['metadata'] & { managedFields?: unknown }
   const clean = redactValue({ ...object, metadata }, object) as T
@@ -90,10 +92,15 @@ export function redactJson(text: string): string {
   return value === undefined ? maskQuotation(text) : `${JSON.stringify(redactValue(value), null, 2)}\n`
 }
 
-/** The fields of a log line that stay if another program wrote it, such as frr-k8s, which can log whole configurations. */
+/**
+ * The fields of a log line that stay if another program wrote it, such as frr-k8s, which can log whole configurations.
+ */
 const COMMON_LOG_FIELDS = ['level', 'ts', 'caller', 'controller', 'op', 'event', 'msg']
 
-/** `isOwn`: one of our programs wrote the log. Others are treated like FRR's. Each line may begin with the kubelet's time. */
+/**
+ * `isOwn`: one of our programs wrote the log. Others are treated like FRR's. Each line may begin with the kubelet's
+ * time.
+ */
 export function redactLog(log: string, isOwn: boolean): string {
   const lines = log.split('\n').map(line => {
     const time = /^\d{4}-\d\d-\d\dT\S+ /.exec(line)?.[0] ?? ''

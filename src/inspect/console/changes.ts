@@ -23,7 +23,10 @@ export function changesBetween(before: Model, after: Model): Changes | undefined
   return changes.length === 0 ? undefined : (Object.fromEntries(changes) as Changes)
 }
 
-/** Rows consist of texts, numbers, and lists and records of them. Those of most Services are equal, which this finds quickly. */
+/**
+ * Rows consist of texts, numbers, and lists and records of them. Those of most Services are equal, which this finds
+ * quickly.
+ */
 function isSame(before: unknown, after: unknown): boolean {
   if (before === after) return true
   if (Array.isArray(before) && Array.isArray(after))

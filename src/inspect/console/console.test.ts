@@ -174,8 +174,16 @@ test('a session shows its state, its routes and its last reset; a silent speaker
   const shown = modelOf({ server: 'api', namespace, cluster, sessions }, '')
   assert.deepEqual(shown.sessions, [
     {
-      ...{ id: 'n1 tor 192.0.2.1 179 ', node: 'n1', router: 'tor', address: '192.0.2.1', state: 'down', word: 'Idle' },
-      ...{ sent: 0, wanted: 2, since: 6000, why: 'hold timer expired' },
+      id: 'n1 tor 192.0.2.1 179 ',
+      node: 'n1',
+      router: 'tor',
+      address: '192.0.2.1',
+      state: 'down',
+      word: 'Idle',
+      sent: 0,
+      wanted: 2,
+      since: 6000,
+      why: 'hold timer expired',
     },
   ])
   assert.deepEqual(shown.cluster[0]!.silent, ['n2: 403'])

@@ -10,7 +10,7 @@ export {
 } from './model.ts'
 export type { NodeRow } from './nodes.ts'
 export { type ConsoleSources, openConsole } from './open.ts'
-export { type Link, pathOf, type ServicePath } from './path.ts'
+export { type PathStep, pathOf, type ServicePath } from './path.ts'
 export type { NodeDecision } from './path-names.ts'
 export { type Kept, type PoolRow, Quarantine, type QuarantinedRow, type Span } from './pools.ts'
 export type { RouterRow, RouterSessions, SessionRow } from './routers.ts'

@@ -1,4 +1,7 @@
-/** The path from clients to a Service, from its pool to its endpoints, with the checks of `diagnose` at the link that they are about. */
+/**
+ * The path from clients to a Service, from its pool to its endpoints, with the checks of `diagnose` at the link that
+ * they are about.
+ */
 import {
   type Check,
   culpritOf,
@@ -12,7 +15,7 @@ import { decisionsIn, type NodeDecision, namesOnPath } from './path-names.ts'
 
 export const LINKS = ['pool', 'advertisement', 'node', 'router', 'endpoints'] as const
 
-export interface Link {
+export interface PathStep {
   readonly link: (typeof LINKS)[number]
   /** The worst of its checks; `skipped` without any; `unreached` behind the link that is broken. */
   readonly status: Status | 'unreached'
@@ -24,12 +27,12 @@ export interface Link {
 export interface ServicePath {
   readonly service: string
   readonly verdict: Diagnosis['verdict']
-  readonly links: readonly Link[]
+  readonly links: readonly PathStep[]
   /** The decision of every node. */
   readonly decisions: readonly NodeDecision[]
 }
 
-const PLACES: Readonly<Record<Check['phase'], Link['link']>> = {
+const PLACES: Readonly<Record<Check['phase'], PathStep['link']>> = {
   installation: 'pool',
   configuration: 'pool',
   allocation: 'pool',
@@ -49,7 +52,7 @@ export function pathOf(gathered: Gathered, key: string, options: ExplainOptions)
   const { checks, verdict } = diagnosis
   const names = namesOnPath(cluster, key, explanation)
   const broken = LINKS.findIndex(link => checks.some(check => check.status === 'fail' && placeOf(check) === link))
-  const links = LINKS.map((link, index): Link => {
+  const links = LINKS.map((link, index): PathStep => {
     const own = checks.filter(check => placeOf(check) === link)
     const status = broken >= 0 && index > broken ? 'unreached' : statusOf(link, own, names[link])
     return { link, status, names: names[link], checks: own }
@@ -57,15 +60,16 @@ export function pathOf(gathered: Gathered, key: string, options: ExplainOptions)
   return { service: key, verdict, links, decisions: decisionsIn(explanation) }
 }
 
-function placeOf({ phase, check, reason = '' }: Check): Link['link'] {
+function placeOf({ phase, check, reason = '' }: Check): PathStep['link'] {
   if (phase === 'installation') return check === 'speakers' ? 'node' : 'pool'
   return phase === 'announcement' ? culpritOf(reason) : PLACES[phase]
 }
 
 const SEVERITY: readonly Status[] = ['fail', 'unknown', 'warn', 'pass']
 
-function statusOf(link: Link['link'], checks: readonly Check[], names: readonly string[]): Status {
+function statusOf(link: PathStep['link'], checks: readonly Check[], names: readonly string[]): Status {
   const found = SEVERITY.find(status => checks.some(check => check.status === status))
-  // An advertisement that selects the Service works, and Kubernetes knows whether endpoints are ready. Neither has a check of its own.
+  // An advertisement that selects the Service works, and Kubernetes knows whether endpoints are ready. Neither has a
+  // check of its own.
   return found ?? (names.length > 0 && link !== 'router' ? 'pass' : 'skipped')
 }

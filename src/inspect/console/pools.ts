@@ -1,4 +1,7 @@
-/** What the page needs to draw the addresses of pools. It counts and groups them itself, because only a part of a large pool fits on it. */
+/**
+ * What the page needs to draw the addresses of pools. It counts and groups them itself, because only a part of a large
+ * pool fits on it.
+ */
 
 import { type IPAddressPoolResource, parseConfig } from '../../api/index.ts'
 import { usedRanges } from '../../control/shared/cluster-use/index.ts'
@@ -87,7 +90,10 @@ interface Holder {
   readonly addresses: readonly string[]
 }
 
-/** Addresses in quarantine, as far as their release was seen: only the controller knows those of before. `now` is in milliseconds since 1970. */
+/**
+ * Addresses in quarantine, as far as their release was seen: only the controller knows those of before. `now` is in
+ * milliseconds since 1970.
+ */
 export class Quarantine {
   #quarantined: readonly QuarantinedRow[] = []
 

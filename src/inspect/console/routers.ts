@@ -66,9 +66,13 @@ function rowOf(node: string, one: NeighborState, at: number): SessionRow {
   const why = isUp ? lastClose?.reason : (missing ?? lastClose?.reason)
   return {
     id: [node, name, address, port, vrf].join(' '),
-    ...{ node, router: name, address },
+    node,
+    router: name,
+    address,
     state: isUp ? 'up' : state === 'unknown' ? 'unknown' : 'down',
-    ...{ word: stateWord(state), sent: prefixesSent, wanted: prefixesWanted },
+    word: stateWord(state),
+    sent: prefixesSent,
+    wanted: prefixesWanted,
     ...(ago !== undefined && { since: toSeconds(at - ago) }),
     ...(why !== undefined && { why }),
   }

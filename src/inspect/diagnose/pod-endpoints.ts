@@ -1,4 +1,7 @@
-/** Speakers may not read the Pods of Services, and many network plugins ignore the Pod ranges of Nodes. The user's rights fill the gap. */
+/**
+ * Speakers may not read the Pods of Services, and many network plugins ignore the Pod ranges of Nodes. The user's
+ * rights fill the gap.
+ */
 import { type PodResource, pods } from '../../api/index.ts'
 import { unknownEndpoints } from '../../control/speaker/probe/index.ts'
 import type { KubeApi } from '../../ports/index.ts'
@@ -9,7 +12,10 @@ import { slicesOf } from './endpoints.ts'
 /** So many IPv6 addresses fit into the 16 KiB that a speaker takes as the head of a request. */
 const MOST = 200
 
-/** The endpoints of the Service that speakers do not know by themselves, but that Pods of its namespace have. @throws KubeError */
+/**
+ * The endpoints of the Service that speakers do not know by themselves, but that Pods of its namespace have. @throws
+ * KubeError
+ */
 export async function podEndpoints(key: string, cluster: Cluster, kube: Pick<KubeApi, 'list'>): Promise<string[]> {
   const slices = slicesOf({ key, cluster })
   const { nodes = [] } = cluster.snapshot

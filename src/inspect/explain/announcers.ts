@@ -1,4 +1,7 @@
-/** Says which nodes announce a Service by layer 2, and how this is known: from the speaker, a ServiceL2Status, or a calculation. */
+/**
+ * Says which nodes announce a Service by layer 2, and how this is known: from the speaker, a ServiceL2Status, or a
+ * calculation.
+ */
 import type { NodeExplanation } from '../../core/announcement/index.ts'
 import type { Service } from '../../core/service.ts'
 import type { Answers, Cluster } from '../source/index.ts'

@@ -6,8 +6,8 @@ const YOUNGEST = '9999-12-31T23:59:59Z'
 const UNKNOWN_IP: Readonly<Record<string, string>> = { IPv4: '0.0.0.0', IPv6: '::' }
 
 /**
- * Adds cluster IPs and a creation time. The cluster IP is IPv4 unless the Service names its families, and the Service is newer than
- * all others. `about` limits the assumptions to the Service with this key.
+ * Adds cluster IPs and a creation time. The cluster IP is IPv4 unless the Service names its families, and the Service
+ * is newer than all others. `about` limits the assumptions to the Service with this key.
  */
 export function withAssumedFields(cluster: Cluster, about?: string): { cluster: Cluster; assumptions: string[] } {
   const assumptions: string[] = []

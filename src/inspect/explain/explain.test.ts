@@ -97,7 +97,9 @@ test('BGP: each node with its reasons, prefixes and the peers that it has', () =
       { name },
       {
         spec: {
-          ...{ myASN: 64500, peerASN: 64501, peerAddress: '192.0.2.1' },
+          myASN: 64500,
+          peerASN: 64501,
+          peerAddress: '192.0.2.1',
           ...(rack && { nodeSelectors: [{ matchLabels: { rack } }] }),
         },
       },
@@ -219,7 +221,8 @@ test('a process that refuses the configuration is reported, unless its speaker a
     object('metallb.io/v1beta1', 'ConfigurationState', { name }, { status })
   const lastTransitionTime = '2026-07-01T00:00:00Z'
   const invalid = {
-    ...{ result: 'Invalid', errorSummary: 'configuration error: x' },
+    result: 'Invalid',
+    errorSummary: 'configuration error: x',
     conditions: [{ type: 'configReconcilerValid', status: 'False', reason: 'x', message: 'x', lastTransitionTime }],
   }
   const states = [

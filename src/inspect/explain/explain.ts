@@ -73,8 +73,8 @@ export type Explanation =
   | Explained
 
 /**
- * Explains why the Service has its address or none, and why each node announces it or not. Uses the answers of speakers, and
- * repeats the decisions for nodes without an answer.
+ * Explains why the Service has its address or none, and why each node announces it or not. Uses the answers of
+ * speakers, and repeats the decisions for nodes without an answer.
  */
 export function explainService(
   given: Cluster,

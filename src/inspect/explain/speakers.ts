@@ -1,4 +1,7 @@
-/** Uses the answers of running speakers. Their decisions take precedence over calculated ones, and their view helps with the others. */
+/**
+ * Uses the answers of running speakers. Their decisions take precedence over calculated ones, and their view helps with
+ * the others.
+ */
 
 import type { BgpNodeExplanation, ClusterState } from '../../core/announcement/index.ts'
 import type { Reason } from '../../core/reason.ts'
@@ -33,7 +36,9 @@ interface Row {
   readonly node: string
 }
 
-/** Uses the row of each speaker that answered. The others are calculated, and marked as such if any speaker answered. */
+/**
+ * Uses the row of each speaker that answered. The others are calculated, and marked as such if any speaker answered.
+ */
 export function withVerdicts<R extends Row>(
   rows: readonly R[],
   views: readonly ServiceView[],

@@ -6,7 +6,13 @@ import type { KubeObject } from '../../core/object.ts'
 /** The kinds that commands read, with their API groups. */
 const KINDS: Readonly<Record<string, string>> = {
   ...Object.fromEntries(crds.map(({ spec: { names, group } }) => [names.kind, group])),
-  ...{ Service: '', Node: '', Namespace: '', Secret: '', ConfigMap: '', Pod: '', EndpointSlice: 'discovery.k8s.io' },
+  Service: '',
+  Node: '',
+  Namespace: '',
+  Secret: '',
+  ConfigMap: '',
+  Pod: '',
+  EndpointSlice: 'discovery.k8s.io',
 }
 
 const CHOICES: Readonly<Record<string, readonly string[]>> = {

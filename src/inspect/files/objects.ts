@@ -17,7 +17,8 @@ export interface FileObject {
 }
 
 /**
- * Returns the items of a `kind: List`. Ignores empty documents, and with `lenient` those that are no Kubernetes objects.
+ * Returns the items of a `kind: List`. Ignores empty documents, and with `lenient` those that are no Kubernetes
+ * objects.
  * @throws UnreadableFile
  */
 export function parseObjects(text: string, file: string, lenient = false): FileObject[] {

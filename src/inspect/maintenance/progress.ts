@@ -20,7 +20,7 @@ export interface Stay {
 }
 
 /** A BGP route that gets or loses the community GRACEFUL_SHUTDOWN. */
-export interface Route {
+export interface RouteChange {
   readonly prefix: string
   readonly gracefulShutdown: boolean
   /** No other node sends a preferred route, so routers go on using this one. */
@@ -37,7 +37,7 @@ export interface Outcome {
 export interface Progress {
   readonly moves: readonly Move[]
   readonly stays: readonly Stay[]
-  readonly routes: readonly Route[]
+  readonly routes: readonly RouteChange[]
   readonly outcome: Outcome
 }
 

@@ -32,7 +32,10 @@ export function stateOf(node: string, now: Situation): ClusterState {
   return asSeenBy(node, { ...now.state, options })
 }
 
-/** The routes in sessions that are up, or whose state frr-k8s does not report. Undefined if the speaker has not answered. */
+/**
+ * The routes in sessions that are up, or whose state frr-k8s does not report. Undefined if the speaker has not
+ * answered.
+ */
 export function sentRoutes(node: string, now: Situation): Routes | undefined {
   const sessions = now.answerOf(node)?.neighbors.filter(({ state }) => state === 'established' || state === 'unknown')
   const routes = sessions?.flatMap(({ routes }) => routes).filter(({ notSent }) => notSent === undefined)

@@ -101,7 +101,10 @@ function admittedIn({ services = () => [], config, options }: ClusterState): Map
   return new Map(admissions.flatMap(one => ('pool' in one ? [[one.service.key, one] as const] : [])))
 }
 
-/** A ServiceL2Status counts only for a speaker that runs and has not answered, because a crashed one leaves its objects behind. */
+/**
+ * A ServiceL2Status counts only for a speaker that runs and has not answered, because a crashed one leaves its objects
+ * behind.
+ */
 function announcersIn({ cluster, speakers }: Facts, { members }: ClusterState): Map<string, string[]> {
   const announcers = new Map<string, string[]>()
   const add = (key: string, node: string) =>

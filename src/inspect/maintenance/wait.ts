@@ -29,7 +29,9 @@ export async function waitForChange({ look, timeoutMs, onProgress, clock }: Wait
   }
 }
 
-/** A failure must show twice, because a speaker that is just starting or stopping looks like one of an earlier release. */
+/**
+ * A failure must show twice, because a speaker that is just starting or stopping looks like one of an earlier release.
+ */
 function isFinal({ kind }: Outcome, previous: Outcome | undefined): boolean {
   return kind === 'done' || (kind !== 'waiting' && kind === previous?.kind)
 }

@@ -1,4 +1,6 @@
-/** Calculates which nodes announce an address by BGP, with which prefix and to which peers, with `core/announcement`. */
+/**
+ * Calculates which nodes announce an address by BGP, with which prefix and to which peers, with `core/announcement`.
+ */
 
 import { type Admitted, asSeenBy, type ClusterState, decideBgp } from '../../core/announcement/index.ts'
 import { type Address, formatPrefix } from '../../core/ip/index.ts'

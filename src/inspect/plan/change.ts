@@ -3,8 +3,8 @@ import type { ServiceResource } from '../../api/index.ts'
 import { type KubeObject, objectKey } from '../../core/object.ts'
 
 /**
- * Replaces objects with those of the change. `$patch: delete` deletes an object. Fields that only the cluster knows (status, uid, age,
- * cluster IPs) are kept.
+ * Replaces objects with those of the change. `$patch: delete` deletes an object. Fields that only the cluster knows
+ * (status, uid, age, cluster IPs) are kept.
  */
 export function withChange(objects: readonly KubeObject[], change: readonly KubeObject[]): KubeObject[] {
   const result = new Map(objects.map(object => [identityOf(object), object]))

@@ -134,7 +134,10 @@ test('with --drain-cordoned a cordoned node is drained, and the change shows tha
   const then = planned([...bgp, nodes[0]!, cordoned], { drainCordoned: true }).services
   assert.deepEqual(comparePlans(now, then), [
     {
-      ...{ namespace: 'default', name: 'web', what: 'bgp', kind: 'moves' },
+      namespace: 'default',
+      name: 'web',
+      what: 'bgp',
+      kind: 'moves',
       before: ['10.0.0.0/32@n1', '10.0.0.0/32@n2'],
       after: ['10.0.0.0/32@n1', '10.0.0.0/32@n2 drained'],
     },

@@ -263,7 +263,9 @@ test('a webhook behind a Service is called at its endpoints or at the URL of the
   const server = await startApiServer({ plainHttp: true, webhookService, endpointSlices: false })
   t.after(() => server.stop())
   server.objects.put({
-    ...{ apiVersion: 'v1', kind: 'Service', metadata: { name: 'hook', namespace: 'default' } },
+    apiVersion: 'v1',
+    kind: 'Service',
+    metadata: { name: 'hook', namespace: 'default' },
     spec: { ports: [{ name: 'https', port: 443, targetPort: 9443 }] },
   } as never)
   const config = (name: string) => ({
@@ -287,7 +289,9 @@ test('a webhook behind a Service is called at its endpoints or at the URL of the
   const none = await call(server, 'POST', MAPS, { body: { metadata: { name: 'none' } } })
   assert.match(String(none.body.message), /no endpoints available for service "hook"/)
   server.objects.put({
-    ...{ apiVersion: 'discovery.k8s.io/v1', kind: 'EndpointSlice', addressType: 'IPv4' },
+    apiVersion: 'discovery.k8s.io/v1',
+    kind: 'EndpointSlice',
+    addressType: 'IPv4',
     metadata: { name: 'hook-1', namespace: 'default', labels: { 'kubernetes.io/service-name': 'hook' } },
     endpoints: [
       { addresses: ['127.0.0.9'], conditions: { ready: false } },

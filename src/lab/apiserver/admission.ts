@@ -108,12 +108,20 @@ export class Admission {
     const { group, kind, plural } = resource
     const { name, namespace } = (object ?? before)!.metadata
     return {
-      ...{ uid, kind: { group, version, kind }, resource: { group, version, resource: plural } },
+      uid,
+      kind: { group, version, kind },
+      resource: { group, version, resource: plural },
       requestKind: { group, version: resource.version, kind },
       requestResource: { group, version: resource.version, resource: plural },
       ...(subresource === '' ? {} : { subResource: subresource, requestSubResource: subresource }),
-      ...{ name, namespace, operation, dryRun, userInfo: { username: user.name, groups: user.groups } },
-      ...{ object: await inVersion(object), oldObject: await inVersion(before), options: null },
+      name,
+      namespace,
+      operation,
+      dryRun,
+      userInfo: { username: user.name, groups: user.groups },
+      object: await inVersion(object),
+      oldObject: await inVersion(before),
+      options: null,
     }
   }
 }

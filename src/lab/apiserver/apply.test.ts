@@ -24,10 +24,16 @@ describe('server-side apply', () => {
   const apply = (path: string, manager: string, body: Fields, query = ''): Promise<Reply> =>
     call(server, 'PATCH', `${path}/x?fieldManager=${manager}${query}`, { body, contentType: APPLY })
   const map = (data: Fields, metadata: Fields = {}): Fields => ({
-    ...{ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'x', ...metadata }, data },
+    apiVersion: 'v1',
+    kind: 'ConfigMap',
+    metadata: { name: 'x', ...metadata },
+    data,
   })
   const pool = (spec: Fields, metadata: Fields = {}): Fields => ({
-    ...{ apiVersion: 'metallb.io/v1beta1', kind: 'IPAddressPool', metadata: { name: 'x', ...metadata }, spec },
+    apiVersion: 'metallb.io/v1beta1',
+    kind: 'IPAddressPool',
+    metadata: { name: 'x', ...metadata },
+    spec,
   })
   const service = (...ports: Fields[]): Fields => ({
     apiVersion: 'v1',
@@ -36,7 +42,9 @@ describe('server-side apply', () => {
     spec: { ports },
   })
   const state = (...conditions: Fields[]): Fields => ({
-    ...{ apiVersion: 'metallb.io/v1beta1', kind: 'ConfigurationState', metadata: { name: 'x' } },
+    apiVersion: 'metallb.io/v1beta1',
+    kind: 'ConfigurationState',
+    metadata: { name: 'x' },
     status: { conditions },
   })
   const read = async (path: string) => (await call(server, 'GET', `${path}/x`)).body
@@ -169,7 +177,11 @@ describe('server-side apply', () => {
 
   test('the status is applied separately, and conditions merge by their type', async () => {
     const condition = (type: string, status = 'True') => ({
-      ...{ type, status, reason: 'R', message: '', lastTransitionTime: '2026-01-01T00:00:00Z' },
+      type,
+      status,
+      reason: 'R',
+      message: '',
+      lastTransitionTime: '2026-01-01T00:00:00Z',
     })
     await apply(STATES, 'a', state(condition('One')))
     assert.equal((await read(STATES)).status, undefined)

@@ -87,7 +87,10 @@ function ownersOf(live: KubeJson, schema: MergeSchema, resource: Resource): Owne
   const known = ownerships(live)
   if (known.length > 0) return known
   const manager: Manager = {
-    ...{ name: 'before-first-apply', operation: 'Update', apiVersion: apiVersionOf(resource), subresource: '' },
+    name: 'before-first-apply',
+    operation: 'Update',
+    apiVersion: apiVersionOf(resource),
+    subresource: '',
   }
   return [{ manager, fields: fieldsOf(live, schema) }]
 }
@@ -135,7 +138,9 @@ function refuseConflicts(owners: readonly Ownership[], manager: Manager, taken: 
     .flatMap(owner => [...owner.fields.and(taken)].map(path => ({ owner: printed(owner), path })))
   if (conflicts.every(({ path }) => allowed.has(path))) return
   const causes = conflicts.map(({ owner, path }) => ({
-    ...{ reason: 'FieldManagerConflict', message: `conflict with ${owner}`, field: formatPath(path) },
+    reason: 'FieldManagerConflict',
+    message: `conflict with ${owner}`,
+    field: formatPath(path),
   }))
   throw new ApiError(409, 'Conflict', conflictText(conflicts), { causes })
 }

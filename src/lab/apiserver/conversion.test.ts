@@ -6,7 +6,10 @@ import { type ApiServer, startApiServer } from './server.ts'
 import { converting, WebhookStub } from './webhook-stub.ts'
 
 const version = (name: string, field: string, storage: boolean) => ({
-  ...{ name, storage, served: true, subresources: { status: {} } },
+  name,
+  storage,
+  served: true,
+  subresources: { status: {} },
   schema: {
     openAPIV3Schema: {
       type: 'object',
@@ -217,11 +220,14 @@ describe('conversion by webhook', () => {
     const review = await WebhookStub.start()
     t.after(() => review.stop())
     const configure = (matchPolicy: string) => ({
-      ...{ apiVersion: 'admissionregistration.k8s.io/v1', kind: 'ValidatingWebhookConfiguration' },
+      apiVersion: 'admissionregistration.k8s.io/v1',
+      kind: 'ValidatingWebhookConfiguration',
       metadata: { name: matchPolicy.toLowerCase() },
       webhooks: [
         {
-          ...{ name: 'v.example.com', matchPolicy, clientConfig: { url: review.url, caBundle: review.caBundle } },
+          name: 'v.example.com',
+          matchPolicy,
+          clientConfig: { url: review.url, caBundle: review.caBundle },
           rules: [{ apiGroups: ['example.com'], apiVersions: ['v2'], operations: ['CREATE'], resources: ['widgets'] }],
         },
       ],

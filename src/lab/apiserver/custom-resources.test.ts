@@ -34,7 +34,10 @@ const crd = {
 const CRDS = '/apis/apiextensions.k8s.io/v1/customresourcedefinitions'
 const WIDGETS = '/apis/example.com/v1/namespaces/default/widgets'
 const widget = (name: string, fields: Fields, version = 'v1') => ({
-  ...{ apiVersion: `example.com/${version}`, kind: 'Widget', metadata: { name }, spec: fields },
+  apiVersion: `example.com/${version}`,
+  kind: 'Widget',
+  metadata: { name },
+  spec: fields,
 })
 
 describe('custom resources', () => {
@@ -86,7 +89,8 @@ describe('custom resources', () => {
     const versions = crd.spec.versions.map(version => ({ ...version, storage: version.name === 'v1beta1' }))
     const body = { spec: { versions } }
     const { body: now } = await call(server, 'PATCH', `${CRDS}/widgets.example.com`, {
-      ...{ body, contentType: 'application/merge-patch+json' },
+      body,
+      contentType: 'application/merge-patch+json',
     })
     assert.deepEqual(valueAt(now, 'status.storedVersions'), ['v1', 'v1beta1'])
   })

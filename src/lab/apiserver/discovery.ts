@@ -15,8 +15,16 @@ type Discovered = Pick<
 
 function discovered(registry: Registry): Discovered[] {
   const reviews = REVIEWS.map(({ group, kind, plural, namespaced = false }) => ({
-    ...{ group, version: 'v1', kind, plural, namespaced, verbs: ['create'], statusSubresource: false },
-    ...{ singular: kind.toLowerCase(), shortNames: [], categories: [] },
+    group,
+    version: 'v1',
+    kind,
+    plural,
+    namespaced,
+    verbs: ['create'],
+    statusSubresource: false,
+    singular: kind.toLowerCase(),
+    shortNames: [],
+    categories: [],
   }))
   return [...registry.all(), ...reviews]
 }
@@ -70,7 +78,12 @@ function aggregatedResource(resource: Discovered): Fields {
   const responseKind = { group, version, kind }
   const status = { subresource: 'status', responseKind, verbs: STATUS_VERBS }
   return {
-    ...{ resource: plural, responseKind, singularResource: singular, verbs, shortNames, categories },
+    resource: plural,
+    responseKind,
+    singularResource: singular,
+    verbs,
+    shortNames,
+    categories,
     scope: namespaced ? 'Namespaced' : 'Cluster',
     subresources: resource.statusSubresource ? [status] : undefined,
   }
@@ -115,7 +128,14 @@ function resourceList(registry: Registry, group: string, version: string): Field
 
 export function versionInfo(): Fields {
   return {
-    ...{ major: '1', minor: '32', gitVersion: 'v1.32.0+metallb-testbed', gitCommit: '', gitTreeState: 'clean' },
-    ...{ buildDate: '1970-01-01T00:00:00Z', goVersion: 'none', compiler: 'node', platform: 'linux/amd64' },
+    major: '1',
+    minor: '32',
+    gitVersion: 'v1.32.0+metallb-testbed',
+    gitCommit: '',
+    gitTreeState: 'clean',
+    buildDate: '1970-01-01T00:00:00Z',
+    goVersion: 'none',
+    compiler: 'node',
+    platform: 'linux/amd64',
   }
 }

@@ -190,7 +190,11 @@ function newSlice({ metadata }: KubeJson, desired: Fields): KubeJson {
     apiVersion: 'discovery.k8s.io/v1',
     kind: 'EndpointSlice',
     metadata: {
-      ...{ name: `${name}-${nameSuffix()}`, generateName: `${name}-`, namespace, uid: newUid(), generation: 1 },
+      name: `${name}-${nameSuffix()}`,
+      generateName: `${name}-`,
+      namespace,
+      uid: newUid(),
+      generation: 1,
       creationTimestamp: timestamp(),
       labels: {
         ...(isFields(metadata.labels) ? metadata.labels : {}),

@@ -15,8 +15,14 @@ const schema: Schema = {
   },
 }
 const object = {
-  ...{ apiVersion: 'v1', kind: 'X', metadata: { name: 'n', uid: 'u', labels: { a: 'b' } } },
-  ...{ atomicList: [1, { x: 1 }], atomicMap: { a: 1 }, set: ['p', 'q'], plain: {}, scalar: 7 },
+  apiVersion: 'v1',
+  kind: 'X',
+  metadata: { name: 'n', uid: 'u', labels: { a: 'b' } },
+  atomicList: [1, { x: 1 }],
+  atomicMap: { a: 1 },
+  set: ['p', 'q'],
+  plain: {},
+  scalar: 7,
   map: [{ port: 80, name: 'web' }],
 }
 
@@ -33,7 +39,10 @@ test('field sets convert to FieldsV1 and back', () => {
   const set = fieldsOf(object, schema)
   assert.deepEqual(toFieldsV1(set), {
     'f:metadata': { 'f:labels': { 'f:a': {} } },
-    ...{ 'f:atomicList': {}, 'f:atomicMap': {}, 'f:plain': {}, 'f:scalar': {} },
+    'f:atomicList': {},
+    'f:atomicMap': {},
+    'f:plain': {},
+    'f:scalar': {},
     'f:set': { 'v:"p"': {}, 'v:"q"': {} },
     'f:map': { 'k:{"port":80,"protocol":"TCP"}': { '.': {}, 'f:port': {}, 'f:name': {} } },
   })

@@ -200,8 +200,15 @@ export class Handler {
     const body = await readBody(request)
     const { 'user-agent': userAgent = '' } = request.headers
     const write = {
-      ...{ verb: info.verb, resource, ref, subresource: target.subresource, query: info.query, userAgent },
-      ...{ mediaType: mediaType(request), body, options },
+      verb: info.verb,
+      resource,
+      ref,
+      subresource: target.subresource,
+      query: info.query,
+      userAgent,
+      mediaType: mediaType(request),
+      body,
+      options,
     }
     let created = false
     const entry = await writer.write(writeRequest(call, ref), found => {

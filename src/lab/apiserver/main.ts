@@ -66,9 +66,15 @@ async function main(): Promise<void> {
   const tokens = flags.tokens === undefined ? [] : readTokens(flags.tokens)
   const { snapshot: file } = flags
   const server = await startApiServer({
-    ...{ port: Number(flags.port), host: flags.host, advertise: flags.advertise, names: flags.name, tokens },
-    ...{ plainHttp: flags['plain-http'], serviceCidrs: flags['service-cidr'] },
-    ...{ rbac: !flags['no-rbac'], endpointSlices: !flags['no-endpoint-slices'] },
+    port: Number(flags.port),
+    host: flags.host,
+    advertise: flags.advertise,
+    names: flags.name,
+    tokens,
+    plainHttp: flags['plain-http'],
+    serviceCidrs: flags['service-cidr'],
+    rbac: !flags['no-rbac'],
+    endpointSlices: !flags['no-endpoint-slices'],
     snapshot: file !== undefined && existsSync(file) ? (parseJson(readFileSync(file, 'utf8')) as Snapshot) : undefined,
   })
   for (const path of flags.load) for (const object of readObjects(path)) server.objects.ensure(object)

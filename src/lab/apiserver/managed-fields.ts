@@ -38,8 +38,12 @@ export function withOwnerships(object: KubeJson, list: readonly Ownership[]): Ku
   const managedFields = list
     .filter(({ fields }) => fields.size > 0)
     .map(({ manager, fields, time }) => ({
-      ...{ manager: manager.name, operation: manager.operation, apiVersion: manager.apiVersion, time },
-      ...{ fieldsType: 'FieldsV1', fieldsV1: toFieldsV1(fields) },
+      manager: manager.name,
+      operation: manager.operation,
+      apiVersion: manager.apiVersion,
+      time,
+      fieldsType: 'FieldsV1',
+      fieldsV1: toFieldsV1(fields),
       ...(manager.subresource === '' ? {} : { subresource: manager.subresource }),
     }))
   const { managedFields: _old, ...metadata } = object.metadata as typeof object.metadata & Fields

@@ -59,8 +59,10 @@ test('the data of a Secret is decoded as base64', () => {
 test('the options of a deletion are decoded', () => {
   const options = message(field(2, text(1, 'a-b')), text(4, 'Background'))
   assert.deepEqual(decodeProtobuf(envelope('DeleteOptions', options)), {
-    ...{ apiVersion: 'v1', kind: 'DeleteOptions' },
-    ...{ preconditions: { uid: 'a-b' }, propagationPolicy: 'Background' },
+    apiVersion: 'v1',
+    kind: 'DeleteOptions',
+    preconditions: { uid: 'a-b' },
+    propagationPolicy: 'Background',
   })
 })
 

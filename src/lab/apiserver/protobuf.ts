@@ -1,6 +1,6 @@
 /**
- * Decodes the protobuf that kubectl's typed commands (`kubectl create namespace`, `auth can-i`) and Helm send: the envelope
- * runtime.Unknown and the kinds below. The field numbers are those of Kubernetes' generated.proto files.
+ * Decodes the protobuf that kubectl's typed commands (`kubectl create namespace`, `auth can-i`) and Helm send: the
+ * envelope runtime.Unknown and the kinds below. The field numbers are those of Kubernetes' generated.proto files.
  */
 import { unsupportedMediaType } from './errors.ts'
 import type { Fields } from './object.ts'

@@ -36,9 +36,14 @@ export class WebhookClient {
     const { host = target.url.hostname.replace(/^\[|\]$/g, ''), servername } = target
     const headers = { 'content-type': 'application/json', accept: 'application/json', 'content-length': body.length }
     const options: RequestOptions = {
-      ...{ host, port: target.port ?? (target.url.port || 443), path: `${target.url.pathname}${target.url.search}` },
-      ...{ method: 'POST', headers: { ...headers, host: target.url.host }, agent: false },
-      ...{ ca: ca || undefined, servername: servername ?? (/^[\d.]+$|:/.test(host) ? '' : host) },
+      host,
+      port: target.port ?? (target.url.port || 443),
+      path: `${target.url.pathname}${target.url.search}`,
+      method: 'POST',
+      headers: { ...headers, host: target.url.host },
+      agent: false,
+      ca: ca || undefined,
+      servername: servername ?? (/^[\d.]+$|:/.test(host) ? '' : host),
       signal: AbortSignal.timeout(timeoutSeconds * 1000),
     }
     return answerOf(await post(options, body, target.url))

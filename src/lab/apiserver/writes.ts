@@ -252,8 +252,15 @@ function fixedMetadata(old: Meta): Partial<Meta> {
   const { name, namespace, uid, creationTimestamp, deletionTimestamp, deletionGracePeriodSeconds, generation } = old
   const { resourceVersion, generateName } = old
   return {
-    ...{ name, namespace, uid, creationTimestamp, deletionTimestamp, deletionGracePeriodSeconds, generation },
-    ...{ resourceVersion, generateName },
+    name,
+    namespace,
+    uid,
+    creationTimestamp,
+    deletionTimestamp,
+    deletionGracePeriodSeconds,
+    generation,
+    resourceVersion,
+    generateName,
   }
 }
 

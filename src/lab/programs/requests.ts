@@ -49,7 +49,10 @@ function resultOf(response: string, error: string | undefined): { body: string; 
   return status === '200' ? { body } : { body, error: `status ${status}` }
 }
 
-/** Calls `send` now and in each interval. After a late timer it makes all calls that are due, which keeps the average rate. */
+/**
+ * Calls `send` now and in each interval. After a late timer it makes all calls that are due, which keeps the average
+ * rate.
+ */
 export function pace(intervalMs: number, send: () => void): void {
   let next = performance.now()
   const sendDue = () => {

@@ -20,7 +20,9 @@ export interface ArpPacket {
   readonly targetIp: Address
 }
 
-/** Bytes behind the packet are padding. @throws DecodeError TRUNCATED, or MALFORMED where it is not IPv4 over Ethernet */
+/**
+ * Bytes behind the packet are padding. @throws DecodeError TRUNCATED, or MALFORMED where it is not IPv4 over Ethernet
+ */
 export function decodeArp(bytes: Uint8Array): ArpPacket {
   const reader = new Reader(bytes)
   const hardware = reader.u16()

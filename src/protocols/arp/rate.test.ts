@@ -1,5 +1,5 @@
-// Switches with ARP inspection shut a port that sends 15 frames in a second. With the limit a speaker sends fewer than 10 that are not
-// replies. By default only gratuitous ARP is exempt from it.
+// Switches with ARP inspection shut a port that sends 15 frames in a second. With the limit a speaker sends fewer than
+// 10 that are not replies. By default only gratuitous ARP is exempt from it.
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { type Mac, parseAddress } from '../../core/ip/index.ts'
@@ -20,7 +20,13 @@ const claims = (count: number, after: readonly string[] = []) =>
     { interfaces: 'all', slot: 0, previousOwners: after },
   ])
 const ETH0: NetworkInterface = {
-  ...{ index: 1, name: 'eth0', mac: OWN, up: true, carrier: true, broadcast: true, noArp: false },
+  index: 1,
+  name: 'eth0',
+  mac: OWN,
+  up: true,
+  carrier: true,
+  broadcast: true,
+  noArp: false,
   addresses: [{ address: parseAddress('192.168.1.1')!, length: 16 }],
 }
 
@@ -34,15 +40,16 @@ interface Sent {
 function aResponder(nodes: Record<string, Mac> = {}, heard = new Set<string>(), limitsGratuitous = true) {
   const { left, right } = FakeLink.pair()
   const responder = new NeighborResponder<number, FakeLink>({
-    ...{
-      protocol: new ArpProtocol(),
-      takeoverMessages: arpTakeoverMessages,
-      open: () => left,
-      excluded: () => false,
-      report: () => {},
-      verbose: false,
-    },
-    ...{ counts: new Uint32Array(COUNTERS), refreshMs: 0, random: middling, framesPerSecond: FRAMES_PER_SECOND },
+    protocol: new ArpProtocol(),
+    takeoverMessages: arpTakeoverMessages,
+    open: () => left,
+    excluded: () => false,
+    report: () => {},
+    verbose: false,
+    counts: new Uint32Array(COUNTERS),
+    refreshMs: 0,
+    random: middling,
+    framesPerSecond: FRAMES_PER_SECOND,
     limitsGratuitous,
     speakers: { hears: node => heard.has(node), count: () => 2 },
   })

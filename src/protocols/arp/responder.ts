@@ -1,7 +1,7 @@
 /**
  * Whether a received frame is answered, and with what. Runs once a packet, so it reads and writes bytes in place and
- * allocates nothing. The test compares it with the codec of `packet.ts`. The kernel filter of the packet socket has already
- * dropped frames that are neither for this host nor broadcast.
+ * allocates nothing. The test compares it with the codec of `packet.ts`. The kernel filter of the packet socket has
+ * already dropped frames that are neither for this host nor broadcast.
  */
 import { type Mac, macFromBytes } from '../../core/ip/index.ts'
 import {
@@ -56,8 +56,8 @@ export function answer(
 }
 
 /**
- * The address announced on this interface that the sender of the frame claims as its own (RFC 5227 section 2.4). The caller
- * checks whether the sender is another interface of this node.
+ * The address announced on this interface that the sender of the frame claims as its own (RFC 5227 section 2.4). The
+ * caller checks whether the sender is another interface of this node.
  */
 export function claimedAddress(
   frame: Uint8Array,

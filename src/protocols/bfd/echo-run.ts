@@ -1,4 +1,7 @@
-/** Sends the echo packets of one session while it is up, and detects when too many are lost (RFC 5880 sections 6.4, 6.8.9). */
+/**
+ * Sends the echo packets of one session while it is up, and detects when too many are lost (RFC 5880 sections 6.4,
+ * 6.8.9).
+ */
 import type { Random } from '../../ports/index.ts'
 import { jitter } from './timing.ts'
 

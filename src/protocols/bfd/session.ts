@@ -1,6 +1,7 @@
 /**
- * One BFD session: the variables of RFC 5880 section 6.8.1 and the transmit timer. The caller passes packets in and calls
- * `tick` at `nextAt`. Times are monotonic milliseconds. Demand mode is respected if the peer uses it, but never requested.
+ * One BFD session: the variables of RFC 5880 section 6.8.1 and the transmit timer. The caller passes packets in and
+ * calls `tick` at `nextAt`. Times are monotonic milliseconds. Demand mode is respected if the peer uses it, but never
+ * requested.
  */
 import type { LivenessChange, LivenessState, Random } from '../../ports/index.ts'
 import { ADMINISTRATIVELY_DOWN, NO_DIAGNOSTIC } from './diagnostic.ts'
@@ -158,7 +159,8 @@ export class Session {
     this.#settings = settings
     if (this.#state !== 'up') this.#apply()
     else {
-      if (settings.transmitMs < before.transmitMs) this.#transmitMs = settings.transmitMs // an increase waits for the final bit
+      // An increase waits for the final bit.
+      if (settings.transmitMs < before.transmitMs) this.#transmitMs = settings.transmitMs
       if (settings.receiveMs > before.receiveMs) this.#receiveMs = settings.receiveMs // a decrease waits for it
       this.#startPoll()
       this.#send(now, false)
@@ -194,7 +196,8 @@ export class Session {
   }
 
   #expire(now: number): void {
-    this.#remote = { ...UNKNOWN, diagnostic: this.#remote.diagnostic } // section 6.8.1: a detection time without a packet
+    // Section 6.8.1: a detection time without a packet.
+    this.#remote = { ...UNKNOWN, diagnostic: this.#remote.diagnostic }
     this.#happen('detection time expired', now)
   }
 
@@ -204,7 +207,8 @@ export class Session {
   }
 
   #startPoll(): void {
-    this.#poll = this.#poll === 'none' ? 'polling' : 'polling, then again' // the next final bit may belong to the older values
+    // The next final bit may belong to the older values.
+    this.#poll = this.#poll === 'none' ? 'polling' : 'polling, then again'
   }
 
   #endPoll(): void {

@@ -3,7 +3,9 @@ import { test } from 'node:test'
 import type { LivenessState } from '../../ports/index.ts'
 import { step } from './index.ts'
 
-/** RFC 5880 section 6.8.6: what a local state becomes, with the diagnostic where it is set; `-` where nothing changes. */
+/**
+ * RFC 5880 section 6.8.6: what a local state becomes, with the diagnostic where it is set; `-` where nothing changes.
+ */
 const table: Record<LivenessState, Record<LivenessState | 'expired' | 'echo', string>> = {
   adminDown: { adminDown: '-', down: '-', init: '-', up: '-', expired: '-', echo: '-' },
   down: { adminDown: '-', down: 'init', init: 'up 0', up: '-', expired: '-', echo: '-' },

@@ -12,8 +12,8 @@ export const STABLE_MS = 30_000
 export const DEFAULT_CONNECT_RETRY_MS = 120_000
 
 /**
- * The longest time for one connection attempt. TCP waits ever longer between SYNs, so a new attempt finds a returning peer
- * sooner.
+ * The longest time for one connection attempt. TCP waits ever longer between SYNs, so a new attempt finds a returning
+ * peer sooner.
  */
 const DIAL_MS = 10_000
 

@@ -28,7 +28,8 @@ export class Framer {
 
   /**
    * The next complete message, or undefined if it has not fully arrived. An invalid header is reported at once.
-   * @throws BgpError CONNECTION_NOT_SYNCHRONIZED, BAD_MESSAGE_LENGTH or BAD_MESSAGE_TYPE; the rest of the stream is unusable
+   * @throws BgpError CONNECTION_NOT_SYNCHRONIZED, BAD_MESSAGE_LENGTH or BAD_MESSAGE_TYPE; the rest of the stream is
+   * unusable
    */
   next(): Frame | undefined {
     if (this.waiting < HEADER_LENGTH) return undefined

@@ -57,7 +57,9 @@ export interface Agreed {
   readonly families: readonly Family[]
   /** The format of our messages. */
   readonly wire: Wire
-  /** The format of the peer's messages. They have no path identifiers, since we never request them (RFC 7911 section 4). */
+  /**
+   * The format of the peer's messages. They have no path identifiers, since we never request them (RFC 7911 section 4).
+   */
   readonly peerWire: Wire
   readonly extendedNextHop: boolean
   /** Whether our messages can have up to 65535 bytes. */

@@ -88,8 +88,8 @@ export function cease(reason: CeaseReason, text = ''): Notification {
 }
 
 /**
- * Makes it a hard reset, so that a peer removes our routes even if it keeps them after other NOTIFICATIONs (RFC 8538 section
- * 3.1).
+ * Makes it a hard reset, so that a peer removes our routes even if it keeps them after other NOTIFICATIONs (RFC 8538
+ * section 3.1).
  */
 export function hardReset({ code, subcode, data }: Notification): Notification {
   return { kind: 'notification', code: CEASE, subcode: HARD_RESET, data: Uint8Array.of(code, subcode, ...data) }

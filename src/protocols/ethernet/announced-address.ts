@@ -5,8 +5,8 @@ export interface AnnouncedOn {
   /** The caller's own number for the address. */
   readonly slot: number
   /**
-   * Nodes that owned the address before and may still forward. Gratuitous packets are suppressed until one of them no longer
-   * does. The first was the last owner, and is asked to release the address.
+   * Nodes that owned the address before and may still forward. Gratuitous packets are suppressed until one of them no
+   * longer does. The first was the last owner, and is asked to release the address.
    */
   readonly previousOwners?: readonly string[]
 }

@@ -3,7 +3,10 @@ import type { NetworkInterface } from '../../ports/index.ts'
 import type { AnnouncedOn, InterfaceIdentity } from './announced-address.ts'
 import type { Ineligible } from './eligibility.ts'
 
-/** What ARP and NDP provide to a `NeighborResponder`, over addresses of type K. Called for each packet: it may reuse its buffers. */
+/**
+ * What ARP and NDP provide to a `NeighborResponder`, over addresses of type K. Called for each packet: it may reuse its
+ * buffers.
+ */
 export interface NeighborProtocol<K> {
   ineligible(link: NetworkInterface, excluded: (name: string) => boolean): Ineligible | undefined
   /** Writes `reply` and sets `requested` if the verdict is 'answer'. Other verdicts are reasons not to answer. */

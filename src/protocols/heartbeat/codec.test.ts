@@ -6,20 +6,34 @@ import { decodeHeartbeat, encodeHeartbeat, type Heartbeat } from './index.ts'
 
 const key = hmacSha256(new TextEncoder().encode('secret'))
 const FIRST: Heartbeat = {
-  ...{ node: 'a', boot: 1n, receiverBoot: 2n, sequence: 1, intervalMs: 170, missing: [], interfaces: ['eth0'] },
-  ...{ joining: false, leaving: false, respond: false, ring: 7, toSuccessor: true },
+  node: 'a',
+  boot: 1n,
+  receiverBoot: 2n,
+  sequence: 1,
+  intervalMs: 170,
+  missing: [],
+  interfaces: ['eth0'],
+  joining: false,
+  leaving: false,
+  respond: false,
+  ring: 7,
+  toSuccessor: true,
 }
 const OTHER: Required<Heartbeat> = {
-  ...{
-    node: 'b',
-    boot: 3n,
-    receiverBoot: 4n,
-    sequence: 2 ** 53 - 1,
-    intervalMs: 0,
-    missing: ['c'],
-    interfaces: ['eth1'],
-  },
-  ...{ joining: true, leaving: true, respond: true, ring: 255, toSuccessor: false, held: true, alert: true },
+  node: 'b',
+  boot: 3n,
+  receiverBoot: 4n,
+  sequence: 2 ** 53 - 1,
+  intervalMs: 0,
+  missing: ['c'],
+  interfaces: ['eth1'],
+  joining: true,
+  leaving: true,
+  respond: true,
+  ring: 255,
+  toSuccessor: false,
+  held: true,
+  alert: true,
 }
 
 test('the fields of the ring use only bits that speakers without it ignore', () => {

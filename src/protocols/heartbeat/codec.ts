@@ -16,8 +16,9 @@ interface Series {
 }
 
 /**
- * Encodes and decodes with a set of keys. Heartbeats in the ring differ only in their sequence number, so those to send and those to expect
- * are signed in advance, a series at a time. That is cheaper than one at each wake-up, when the processor's caches are cold.
+ * Encodes and decodes with a set of keys. Heartbeats in the ring differ only in their sequence number, so those to send
+ * and those to expect are signed in advance, a series at a time. That is cheaper than one at each wake-up, when the
+ * processor's caches are cold.
  */
 export class Codec {
   readonly #hmacs: readonly Hmac[]

@@ -23,7 +23,11 @@ class Net {
   async speaker(node: Name, hmac = key) {
     const refusals: RefusedPacket[] = []
     const speaker = new SimulatedHeartbeats({
-      ...{ node, port: PORT, clock: this.clock, random: new FakeRandom(this.#seed++), hmacs: [hmac] },
+      node,
+      port: PORT,
+      clock: this.clock,
+      random: new FakeRandom(this.#seed++),
+      hmacs: [hmac],
       open: async () => this.network.open(ADDRESSES[node], PORT),
       peers: Object.values(ADDRESSES).filter(address => address !== ADDRESSES[node]),
       refused: code => refusals.push(code),

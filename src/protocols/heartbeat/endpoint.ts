@@ -13,8 +13,8 @@ export interface EndpointOptions {
   /** Random 64 bits, not 0. */
   readonly boot: bigint
   /**
-   * The first key signs; the others are accepted too, for key changes. Without keys only packets from discovered addresses are
-   * accepted.
+   * The first key signs; the others are accepted too, for key changes. Without keys only packets from discovered
+   * addresses are accepted.
    */
   readonly hmacs: readonly Hmac[]
   /** Default false. */
@@ -24,8 +24,8 @@ export interface EndpointOptions {
 }
 
 /**
- * Each known address may send twice as much as a peer with fast failover does in the mesh. All unknown addresses share one such limit.
- * Further packets are dropped before their HMAC is checked.
+ * Each known address may send twice as much as a peer with fast failover does in the mesh. All unknown addresses share
+ * one such limit. Further packets are dropped before their HMAC is checked.
  */
 const LIMIT = { perSecond: 200, burst: 200, most: 4096 }
 const UNKNOWN = ''

@@ -4,10 +4,21 @@ import { evidenceOf } from './evidence.ts'
 import { afterPacket, type Peer } from './peer.ts'
 
 const peer = (node: string, state: Peer['state'], ...missing: string[]): Peer => ({
-  ...{ node, state, missing, address: '', boot: 1n, earlierBoots: [], sequence: 1, joining: false },
+  node,
+  state,
+  missing,
+  address: '',
+  boot: 1n,
+  earlierBoots: [],
+  sequence: 1,
+  joining: false,
   isFast: false,
   isMissing: state === 'dead',
-  ...{ intervalMs: 50, gapMs: 0, interfaces: undefined, heardMs: 0, presentMs: -1000 },
+  intervalMs: 50,
+  gapMs: 0,
+  interfaces: undefined,
+  heardMs: 0,
+  presentMs: -1000,
 })
 const returned = (node: string, presentMs: number): Peer => ({ ...peer(node, 'alive'), presentMs })
 
@@ -68,8 +79,16 @@ for (const [name, peers, confirmedBy, cannotHear] of CASES)
 
 test('silence after which a peer was dead does not count as a gap, shorter silence does', () => {
   const packet = {
-    ...{ node: 'x', boot: 1n, receiverBoot: 0n, sequence: 2, joining: false, leaving: false, respond: false },
-    ...{ intervalMs: 50, missing: [], interfaces: undefined },
+    node: 'x',
+    boot: 1n,
+    receiverBoot: 0n,
+    sequence: 2,
+    joining: false,
+    leaving: false,
+    respond: false,
+    intervalMs: 50,
+    missing: [],
+    interfaces: undefined,
   }
   const gapAfter = (state: Peer['state']) => afterPacket({ ...peer('x', state), gapMs: 60 }, packet, '', 400)!.gapMs
   const presentAfter = (state: Peer['state']) => afterPacket(peer('x', state), packet, '', 400)!.presentMs

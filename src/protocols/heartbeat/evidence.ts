@@ -17,7 +17,11 @@ export function evidenceOf(peers: ReadonlyMap<string, Peer>, self: string): Map<
   const evidence = new Map<string, DirectEvidence>()
   for (const [node, { state, joining, held, heardMs, interfaces }] of peers) {
     evidence.set(node, {
-      ...{ state, joining, heardMs, interfaces, ...(held && { held }) },
+      state,
+      joining,
+      heardMs,
+      interfaces,
+      ...(held && { held }),
       cannotHearOthers: withoutReception.has(node),
       confirmedBy: confirmedBy.get(node) ?? [],
     })
@@ -39,7 +43,10 @@ function append(lists: Map<string, string[]>, key: string, value: string): void 
 /** A node that returns, for example after a partition, is heard by every peer after this many intervals. */
 const RETURN_INTERVALS = 2
 
-/** A peer that misses two nodes that this node hears has a problem of its own. Its reports do not count as confirmations. */
+/**
+ * A peer that misses two nodes that this node hears has a problem of its own. Its reports do not count as
+ * confirmations.
+ */
 function cannotHear({ missing, heardMs, intervalMs }: Peer, present: ReadonlyMap<string, number>): boolean {
   const since = heardMs - RETURN_INTERVALS * intervalMs
   const wrong = missing.filter(node => (present.get(node) ?? Number.POSITIVE_INFINITY) <= since)

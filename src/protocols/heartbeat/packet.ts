@@ -1,6 +1,6 @@
 /**
- * The packet format: 36 bytes, the node name, the names of missing nodes and of usable interfaces, each after its length. With a key, an
- * HMAC-SHA256 of everything before it follows.
+ * The packet format: 36 bytes, the node name, the names of missing nodes and of usable interfaces, each after its
+ * length. With a key, an HMAC-SHA256 of everything before it follows.
  *
  *     0  "MLHB"      4  version (3)       5  flags   6  length of the name   7  count of missing nodes
  *     8  boot        16 receiver's boot   24 sequence
@@ -23,7 +23,9 @@ export interface Heartbeat extends SpeakerStatus {
   readonly leaving: boolean
   /** The sender wants an answer at once. */
   readonly respond: boolean
-  /** Time until the sender's next packet to this receiver, below 2^16. 0: none follows without a request or an alert. */
+  /**
+   * Time until the sender's next packet to this receiver, below 2^16. 0: none follows without a request or an alert.
+   */
   readonly intervalMs: number
   /** Nodes whose heartbeats are missing at the sender. They confirm what the receiver misses. */
   readonly missing: readonly string[]
@@ -66,7 +68,10 @@ const HMAC_LENGTH = 32
 const NAME = /^[a-z0-9]([a-z0-9.-]{0,251}[a-z0-9])?$/
 /** An interface name that Linux accepts, in printable ASCII. */
 const INTERFACE = /^[!-.0-~]{1,15}$/
-/** Keeps the packet below any MTU. Missing nodes that do not fit follow in later packets, when the first ones are forgotten. */
+/**
+ * Keeps the packet below any MTU. Missing nodes that do not fit follow in later packets, when the first ones are
+ * forgotten.
+ */
 const MAX_NAME_BYTES = 900
 const LARGEST = HEADER + 253 + MAX_NAME_BYTES + HMAC_LENGTH
 

@@ -1,7 +1,10 @@
 import { isGone, type Peer } from './peer.ts'
 import { type Ring, ringOf } from './ring.ts'
 
-/** Lists that are made from all peers after a change, so that a heartbeat in the ring costs the same in a cluster of any size. */
+/**
+ * Lists that are made from all peers after a change, so that a heartbeat in the ring costs the same in a cluster of any
+ * size.
+ */
 export interface PeerIndex {
   readonly ring: Ring
   readonly successorAddress: string | undefined

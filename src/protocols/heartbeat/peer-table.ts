@@ -155,7 +155,9 @@ export class PeerTable {
       if (!this.#watched.has(peer.node)) this.#store(expectedFromNow(peer, 'alerted', roundMs, nowMs))
   }
 
-  /** A node that another speaker misses is asked at once, unless this speaker has been waiting for its packets anyway. */
+  /**
+   * A node that another speaker misses is asked at once, unless this speaker has been waiting for its packets anyway.
+   */
   #checkReported(node: string, nowMs: number): void {
     const peer = this.#peers.get(node)
     if (peer?.expected !== 'alerted' || peer.state !== 'alive') return

@@ -52,8 +52,8 @@ export interface Peer extends SpeakerStatus {
   /** The nodes that were missing for it, according to its last packet. */
   readonly missing: readonly string[]
   /**
-   * From when its silence counts, monotonic milliseconds: its last packet, or the alert or report after which one is expected. Time in which
-   * this node was blocked since is added.
+   * From when its silence counts, monotonic milliseconds: its last packet, or the alert or report after which one is
+   * expected. Time in which this node was blocked since is added.
    */
   readonly heardMs: number
   /** Since when it has been present without being dead in between. */

@@ -1,6 +1,9 @@
 import { seriesOf } from './packet.ts'
 
-/** The live speakers in the order of their names. Every crash and every partition separates some speaker from the one before it. */
+/**
+ * The live speakers in the order of their names. Every crash and every partition separates some speaker from the one
+ * before it.
+ */
 export interface Ring {
   /** The node after this one. Undefined if this one is alone. */
   readonly successor: string | undefined
@@ -22,8 +25,8 @@ export function ringOf(self: string, others: readonly string[]): Ring {
 }
 
 /**
- * 1 to 255, because a packet has one byte for it. It changes with each series of packets, so different rings that match by chance
- * do not match for long.
+ * 1 to 255, because a packet has one byte for it. It changes with each series of packets, so different rings that match
+ * by chance do not match for long.
  */
 export function ringChecksum({ hash }: Ring, sequence: number): number {
   return 1 + ((Math.imul(hash ^ Math.imul(seriesOf(sequence), GOLDEN), GOLDEN) >>> 8) % 255)

@@ -54,7 +54,10 @@ export class Schedule {
     this.#isRing = false
   }
 
-  /** The next heartbeat follows that of the predecessor at once, because waking up a second time costs more than sending. */
+  /**
+   * The next heartbeat follows that of the predecessor at once, because waking up a second time costs more than
+   * sending.
+   */
   heardPredecessor({ ring }: PeerIndex, itsIntervalMs: number, nowMs: number): void {
     const intervalMs = ringIntervalMs(this.#timing)
     // Otherwise one speaker with fast failover would set the pace of the whole ring.

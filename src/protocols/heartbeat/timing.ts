@@ -41,7 +41,10 @@ const MAX_GAP_MS = 1000
 const CONFIRMATION_SHARE = 0.6
 /** An alert lasts this many rounds, so that lost packets do not matter, and at least this long. */
 const ALERT = { rounds: 4, ms: 1000 }
-/** Times of the ring, in intervals of the mesh: between heartbeats, between requests, the wait for an answer, and the jitter. */
+/**
+ * Times of the ring, in intervals of the mesh: between heartbeats, between requests, the wait for an answer, and the
+ * jitter.
+ */
 const RING = { interval: 3.4, request: 0.4, answer: 2.3, jitter: 0.2 }
 /** A slow node answers all its peers in this share of a round. */
 const ANSWER_SHARE = 0.1
@@ -66,8 +69,8 @@ export const ringIntervalMs = ({ intervalMs }: Timing): number => Math.round(RIN
 export const ringRequestMs = ({ intervalMs }: Timing): number => RING.request * intervalMs
 
 /**
- * Timers in the ring expire early by up to this time. The earliest one sends a heartbeat around the ring. Its speaker wakes up twice, so
- * the speakers take turns.
+ * Timers in the ring expire early by up to this time. The earliest one sends a heartbeat around the ring. Its speaker
+ * wakes up twice, so the speakers take turns.
  */
 export const ringJitterMs = ({ intervalMs }: Timing): number => RING.jitter * intervalMs
 
@@ -78,8 +81,8 @@ export interface SilenceLimits {
 }
 
 /**
- * How long a peer that sends every `peerIntervalMs` may be silent. The longest recent gap shows the packet loss and how busy both nodes
- * are, so silence up to three times as long is normal.
+ * How long a peer that sends every `peerIntervalMs` may be silent. The longest recent gap shows the packet loss and how
+ * busy both nodes are, so silence up to three times as long is normal.
  */
 export function silenceLimits(peerIntervalMs: number, gapMs: number, timing: Timing): SilenceLimits {
   const factor = Math.min(Math.max(1, peerIntervalMs / timing.intervalMs), MAX_INTERVAL_FACTOR)
@@ -88,7 +91,10 @@ export function silenceLimits(peerIntervalMs: number, gapMs: number, timing: Tim
   return { suspectMs, missingMs: suspectMs + CONFIRMATION_SHARE * requestsMs, deadMs: suspectMs + requestsMs }
 }
 
-/** How long the predecessor in the ring may be silent. After it was reported as missing, the other speakers get time to ask it too. */
+/**
+ * How long the predecessor in the ring may be silent. After it was reported as missing, the other speakers get time to
+ * ask it too.
+ */
 export function predecessorLimits(delayMs: number, timing: Timing): SilenceLimits {
   const dueMs = ringIntervalMs(timing)
   const answerMs = RING.answer * timing.intervalMs
@@ -97,8 +103,8 @@ export function predecessorLimits(delayMs: number, timing: Timing): SilenceLimit
 }
 
 /**
- * How long a peer may be silent after its successor reported it as missing. All speakers ask it at once, so it gets more time in a large
- * cluster.
+ * How long a peer may be silent after its successor reported it as missing. All speakers ask it at once, so it gets
+ * more time in a large cluster.
  */
 export function reportedLimits(roundMs: number, { intervalMs }: Timing): SilenceLimits {
   const deadMs = RING.answer * intervalMs + ANSWER_SHARE * (roundMs - intervalMs)
@@ -115,7 +121,7 @@ export function longestGap(gapMs: number, newGapMs: number): number {
 }
 
 /**
- * How long this node was blocked, from the delay of a tick. Packets of peers may wait unread in that time, so it does not count as their
- * silence. A delay up to one interval is normal.
+ * How long this node was blocked, from the delay of a tick. Packets of peers may wait unread in that time, so it does
+ * not count as their silence. A delay up to one interval is normal.
  */
 export const blockedMs = (lateMs: number, { intervalMs }: Timing): number => (lateMs > intervalMs ? lateMs : 0)

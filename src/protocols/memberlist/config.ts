@@ -17,8 +17,8 @@ export interface MemberlistConfig extends ProbeTiming {
   /** Largest UDP payload, in bytes. */
   readonly udpBufferSize: number
   /**
-   * For peers whose meta says that they use it. All others get the timing above: a Go peer has slower timers, and needs that time
-   * to refute a suspicion.
+   * For peers whose meta says that they use it. All others get the timing above: a Go peer has slower timers, and needs
+   * that time to refute a suspicion.
    */
   readonly fast?: ProbeTiming
 }

@@ -5,8 +5,8 @@ const LATE_MS = 20
 const MAX_EXTENSION_MS = 1000
 
 /**
- * Runs the callback after `ms`. If the timer fires late, the thread was blocked, and answers may wait unread. The callback is then
- * delayed once more by the same time, so that a blocked thread suspects no other node.
+ * Runs the callback after `ms`. If the timer fires late, the thread was blocked, and answers may wait unread. The
+ * callback is then delayed once more by the same time, so that a blocked thread suspects no other node.
  */
 export function deadline(clock: Clock, ms: number, callback: () => void): Timer {
   const due = clock.monotonic() + ms

@@ -13,8 +13,16 @@ const VSN = Uint8Array.from([1, 5, 2, 0, 0, 0])
 function subject(others: number, change: Partial<MemberlistConfig> = {}, random = new FakeRandom(3)) {
   const [clock, log, config] = [new FakeClock(), new FakeLog(), { ...LAN, ...change }]
   const members = new Members({
-    ...{ name: 'self', clock, log, config, port: 7946, timingOf: () => config },
-    ...{ acceptsName: () => true, hasHeartbeat: () => false, broadcast: () => {}, event: () => {} },
+    name: 'self',
+    clock,
+    log,
+    config,
+    port: 7946,
+    timingOf: () => config,
+    acceptsName: () => true,
+    hasHeartbeat: () => false,
+    broadcast: () => {},
+    event: () => {},
   })
   members.announce({ addr: Uint8Array.of(10, 0, 0, 1), port: 7946, vsn: VSN })
   for (let at = 1; at <= others; at++) {
@@ -26,7 +34,12 @@ function subject(others: number, change: Partial<MemberlistConfig> = {}, random 
   const [sentTo, exchanged]: [string[], string[]] = [[], []]
   let failure: Error | undefined
   const gossip = new Gossip({
-    ...{ name: 'self', clock, random, log, config, members },
+    name: 'self',
+    clock,
+    random,
+    log,
+    config,
+    members,
     hasUpdates: () => pending > 0,
     sendUpdates: ({ name }) => {
       if (pending === 0) return false

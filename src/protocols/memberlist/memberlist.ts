@@ -45,7 +45,9 @@ export interface MemberlistOptions {
   /** Whether a node's meta says that it uses the fast timing. */
   readonly isFast?: (meta: Uint8Array) => boolean
   readonly acceptsName?: (name: string) => boolean
-  /** Whether heartbeats arrive from the node. Such a node is neither suspected nor declared dead for missing answers. */
+  /**
+   * Whether heartbeats arrive from the node. Such a node is neither suspected nor declared dead for missing answers.
+   */
   readonly hasHeartbeat?: (name: string) => boolean
   readonly label?: string
   /** [DMin, DMax, DCur]: the versions of the application's own protocol. */
@@ -84,7 +86,13 @@ export class Memberlist {
     const { name, port, config, clock, random, log, socket, hasHeartbeat = () => false } = options
     const timingOf = (member: Member) => this.#timingOf(member)
     this.#members = new Members({
-      ...{ name, port, config, clock, log, timingOf, hasHeartbeat },
+      name,
+      port,
+      config,
+      clock,
+      log,
+      timingOf,
+      hasHeartbeat,
       acceptsName: options.acceptsName ?? (text => PRINTABLE.test(text)),
       broadcast: (subject, message, finished) => {
         this.#broadcasts.add(subject, encodeMessage(message), finished)
@@ -94,25 +102,47 @@ export class Memberlist {
       event: (kind, { name: node, address }) => options.event?.({ kind, node, address: formatAddress(address) }),
     })
     this.#packets = new Packets({
-      ...{ socket, clock, log, config, broadcasts: this.#broadcasts, size: () => this.#members.size },
+      socket,
+      clock,
+      log,
+      config,
+      broadcasts: this.#broadcasts,
+      size: () => this.#members.size,
       envelope: () => this.#envelope,
       handle: (message, from, fromPort) => this.#handle(message, from, fromPort),
       ...(options.refused && { refused: options.refused }),
     })
     this.#prober = new Prober({
-      ...{ clock, random, log, config, timingOf, hasHeartbeat, members: this.#members, source: this.#source },
+      clock,
+      random,
+      log,
+      config,
+      timingOf,
+      hasHeartbeat,
+      members: this.#members,
+      source: this.#source,
       send: (to, messages) => this.#packets.send(to, messages),
       pingStream: ({ address, port: to }, ping, within, done) => this.#streams.ping(address, to, ping, within, done),
     })
     this.#streams = new Streams({
-      ...{ clock, log, connect: options.connect, source: options.address, timeoutMs: config.tcpTimeoutMs },
+      clock,
+      log,
+      connect: options.connect,
+      source: options.address,
+      timeoutMs: config.tcpTimeoutMs,
       envelope: () => this.#envelope,
       state: join => ({ kind: 'pushPull', join, nodes: this.#members.state() }),
       merge: remote => this.#merge(remote),
       isForMe: ({ node }) => node === '' || node === name,
     })
     this.#gossip = new Gossip({
-      ...{ name, clock, random, log, config, members: this.#members, hasUpdates: () => this.#broadcasts.size > 0 },
+      name,
+      clock,
+      random,
+      log,
+      config,
+      members: this.#members,
+      hasUpdates: () => this.#broadcasts.size > 0,
       sendUpdates: to => this.#packets.sendUpdates(to),
       pushPull: peer => this.#streams.pushPull(peer.address, peer.port, false, config.tcpTimeoutMs),
     })
@@ -136,7 +166,10 @@ export class Memberlist {
     return this.#stopped ? undefined : this.#streams.accept(stream)
   }
 
-  /** Broadcasts that this node leaves. Resolves when that is done, or after `withinMs`. Until `shutdown` the node still answers. */
+  /**
+   * Broadcasts that this node leaves. Resolves when that is done, or after `withinMs`. Until `shutdown` the node still
+   * answers.
+   */
   leave(withinMs: number): Promise<void> {
     const { clock } = this.#options
     return new Promise(resolve => {

@@ -45,7 +45,12 @@ beforeEach(() => {
   broadcasts = []
   heartbeats = new Set()
   members = new Members({
-    ...{ name: 'self', clock, log, config: FAST_LAN, port: 7946, timingOf: () => FAST_LAN.fast! },
+    name: 'self',
+    clock,
+    log,
+    config: FAST_LAN,
+    port: 7946,
+    timingOf: () => FAST_LAN.fast!,
     acceptsName: name => name !== 'Refused',
     hasHeartbeat: name => heartbeats.has(name),
     broadcast: (_subject, message) => broadcasts.push(textOf(message)),
@@ -196,7 +201,12 @@ test('messages about a dead node are ignored, until it is alive with a higher in
 
 test('merging a remote state: its alive nodes join, its left nodes leave, its suspect and dead nodes become suspects', () => {
   const record = (name: string, state: 'alive' | 'suspect' | 'dead' | 'left') => ({
-    ...{ name, state, addr: addr(name.charCodeAt(0) - 95), port: 7946, incarnation: 1, vsn: VSN },
+    name,
+    state,
+    addr: addr(name.charCodeAt(0) - 95),
+    port: 7946,
+    incarnation: 1,
+    vsn: VSN,
   })
   members.merge([record('b', 'left'), record('c', 'dead'), record('d', 'suspect'), record('e', 'alive')])
   assert.deepEqual(['b', 'c', 'd', 'e'].map(stateOf), ['left', 'suspect', 'suspect', 'alive'])

@@ -52,7 +52,10 @@ export class Members {
     return this.#version
   }
 
-  /** Lifeguard's awareness score: 0 is healthy. With each point this node waits one interval longer for answers to its probes. */
+  /**
+   * Lifeguard's awareness score: 0 is healthy. With each point this node waits one interval longer for answers to its
+   * probes.
+   */
   get health(): number {
     return this.#health
   }
@@ -120,7 +123,8 @@ export class Members {
   dead(message: Dead, finished?: () => void): void {
     const known = this.#records.get(message.node)
     if (known === undefined || this.#isOld(message, known)) return
-    // The sender cannot reach the node, for example after a partition. Its heartbeats arrive here, so it can still refute.
+    // The sender cannot reach the node, for example after a partition. Its heartbeats arrive here, so it can still
+    // refute.
     if (message.node !== message.from && !isGone(known) && this.#options.hasHeartbeat(message.node)) {
       this.suspect({ ...message, kind: 'suspect' })
       return
@@ -156,7 +160,12 @@ export class Members {
 
   state(): NodeState[] {
     return this.all().map(({ name, addr, port, incarnation, meta, state, vsn }) => ({
-      ...{ name, addr, port, incarnation, state, vsn },
+      name,
+      addr,
+      port,
+      incarnation,
+      state,
+      vsn,
       ...(meta.length > 0 ? { meta } : {}),
     }))
   }
@@ -234,7 +243,8 @@ export class Members {
     const fire = (confirmations: number) => {
       const current = this.#records.get(member.name)
       if (current?.state !== 'suspect' || current.sinceMs !== suspectSinceMs) return
-      if (hasHeartbeat(member.name)) return this.#startSuspicion(current, from) // its heartbeats arrive, so it can still refute
+      // Its heartbeats arrive, so it can still refute.
+      if (hasHeartbeat(member.name)) return this.#startSuspicion(current, from)
       this.#options.log.info({
         msg: `memberlist: Marking ${member.name} as failed, suspect timeout reached (${confirmations} peer confirmations)`,
       })
@@ -254,8 +264,8 @@ export class Members {
   }
 
   /**
-   * Whether the accusation was refuted before. If it accuses this node, the refutation was lost, and is sent again: otherwise the
-   * suspicion would end with this node declared dead.
+   * Whether the accusation was refuted before. If it accuses this node, the refutation was lost, and is sent again:
+   * otherwise the suspicion would end with this node declared dead.
    */
   #isOld({ node, incarnation }: Suspect | Dead, known: Member): boolean {
     if (incarnation >= known.incarnation) return false

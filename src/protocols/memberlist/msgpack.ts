@@ -1,6 +1,6 @@
 /**
- * MessagePack as Go's memberlist uses it. Output has Go's exact form: "raw" strings, keys in alphabetical order, signed integers.
- * Input may have any valid form. Lengths are checked against the input before anything is allocated.
+ * MessagePack as Go's memberlist uses it. Output has Go's exact form: "raw" strings, keys in alphabetical order, signed
+ * integers. Input may have any valid form. Lengths are checked against the input before anything is allocated.
  */
 import { DecodeError, type Reader, type Writer } from '../bytes/index.ts'
 import { PacketError } from './errors.ts'
@@ -184,7 +184,9 @@ export class Fields {
     return decodeUtf8(this.bytes(name) ?? new Uint8Array())
   }
 
-  /** Returns a copy, so that the packet's memory can be freed. Go writes some byte arrays (Vsn) as arrays of numbers. */
+  /**
+   * Returns a copy, so that the packet's memory can be freed. Go writes some byte arrays (Vsn) as arrays of numbers.
+   */
   bytes(name: string): Uint8Array | undefined {
     const value = this.#map.get(name) ?? null
     if (value === null) return undefined

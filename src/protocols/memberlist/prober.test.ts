@@ -31,7 +31,14 @@ function setUp(others: number, config = FAST_LAN): void {
   const hasHeartbeat = (name: string) => heartbeats.has(name)
   const timingOf = () => config.fast ?? config
   members = new Members({
-    ...{ name: 'n1', clock, log: silent, config, port: 7946, timingOf, hasHeartbeat, acceptsName: () => true },
+    name: 'n1',
+    clock,
+    log: silent,
+    config,
+    port: 7946,
+    timingOf,
+    hasHeartbeat,
+    acceptsName: () => true,
     broadcast: () => {},
     event: () => {},
   })
@@ -40,7 +47,13 @@ function setUp(others: number, config = FAST_LAN): void {
   for (let last = 2; last < 2 + others; last++)
     members.alive({ kind: 'alive', node: `n${last}`, incarnation: 1, addr: addr(last), port: 7946, vsn })
   prober = new Prober({
-    ...{ clock, random: new FakeRandom(1), log: silent, config, members, timingOf, hasHeartbeat },
+    clock,
+    random: new FakeRandom(1),
+    log: silent,
+    config,
+    members,
+    timingOf,
+    hasHeartbeat,
     source: { sourceAddr: addr(1), sourcePort: 7946, sourceNode: 'n1' },
     send: ({ address }, messages) => void sent.push({ to: lastOf(address.value), messages }),
     pingStream: ({ name }, _ping, withinMs, done) => void streams.push({ name, withinMs, done }),
@@ -91,8 +104,15 @@ test('without an answer it tries indirect pings and TCP until the interval ends,
   )
   const [request] = sent[0]!.messages
   assert.deepEqual(request, {
-    ...{ kind: 'indirectPing', seqNo: 1, target: addr(to), port: 7946, node: `n${to}`, nack: true },
-    ...{ sourceAddr: addr(1), sourcePort: 7946, sourceNode: 'n1' },
+    kind: 'indirectPing',
+    seqNo: 1,
+    target: addr(to),
+    port: 7946,
+    node: `n${to}`,
+    nack: true,
+    sourceAddr: addr(1),
+    sourcePort: 7946,
+    sourceNode: 'n1',
   })
   assert.deepEqual(
     streams.map(({ name, withinMs }) => [name, withinMs]),

@@ -33,7 +33,9 @@ const MAX_PENDING = 4096
 const NACK_SHARE = 0.8
 /** The probe interval while heartbeats arrive from every node, because a failed probe has no effect then. */
 const CALM_MS = 5000
-/** The interval from the second such probe on, unless probes have a health score to restore or a dead node to forget. */
+/**
+ * The interval from the second such probe on, unless probes have a health score to restore or a dead node to forget.
+ */
 const IDLE_MS = 30_000
 
 type Endpoint = Pick<Member, 'address' | 'port'>
@@ -59,7 +61,10 @@ export class Prober {
     this.#scheduleTick()
   }
 
-  /** Call it when `hasHeartbeat` may return something else. Once the heartbeats of a node are missing, probes go on at once. */
+  /**
+   * Call it when `hasHeartbeat` may return something else. Once the heartbeats of a node are missing, probes go on at
+   * once.
+   */
   heartbeatsChanged(): void {
     if (!this.#isCalm || this.#allHaveHeartbeats()) return
     this.#next?.cancel()
@@ -138,7 +143,9 @@ export class Prober {
     if (target !== undefined) this.#probe(target)
   }
 
-  /** The next node of a shuffled list. After the last one, old dead nodes are forgotten and the list is shuffled again. */
+  /**
+   * The next node of a shuffled list. After the last one, old dead nodes are forgotten and the list is shuffled again.
+   */
   #nextTarget(): Member | undefined {
     const { members, random } = this.#options
     for (let round = 0; round < 2; round++) {
@@ -219,7 +226,10 @@ export class Prober {
       .length
   }
 
-  /** A Go peer sends its nack after the whole timeout. With the default timing that is too late, so its nack is not expected. */
+  /**
+   * A Go peer sends its nack after the whole timeout. With the default timing that is too late, so its nack is not
+   * expected.
+   */
   #nackDelayMs(helper: Member): number {
     const { config, timingOf } = this.#options
     const { probeTimeoutMs } = timingOf(helper)

@@ -38,7 +38,12 @@ class Cluster {
     const { connect, listen } = this.streams.host(address)
     const reach = (to: string) => this.nodes.has(nameOf(to))
     const node: Memberlist = new Memberlist({
-      ...{ name, address, port: PORT, config, clock: this.clock, log: silent },
+      name,
+      address,
+      port: PORT,
+      config,
+      clock: this.clock,
+      log: silent,
       random: new FakeRandom(++this.#seed),
       socket: this.network.open(text, PORT),
       connect: (target, events) => {

@@ -54,14 +54,12 @@ beforeEach(() => {
   mergeFails = false
   dialled = undefined
   streams = new Streams({
-    ...{
-      clock,
-      log,
-      source: OWN,
-      state: join => ({ ...state(join), nodes }),
-      timeoutMs: 10_000,
-      envelope: () => ENVELOPE,
-    },
+    clock,
+    log,
+    source: OWN,
+    state: join => ({ ...state(join), nodes }),
+    timeoutMs: 10_000,
+    envelope: () => ENVELOPE,
     connect: (target, events) => {
       dialled = { end: new FakeConnection(), events, target }
       return dialled.end
@@ -220,7 +218,8 @@ const MIB = 1 << 20
 
 for (const [name, head] of [
   ['an encrypted frame', ENDLESS],
-  ['a plain message', Uint8Array.of(6, 0x81, 0xdb, 0xff, 0xff, 0xff, 0xff)], // a push/pull whose first key is 4 GiB long
+  // A push/pull whose first key is 4 GiB long.
+  ['a plain message', Uint8Array.of(6, 0x81, 0xdb, 0xff, 0xff, 0xff, 0xff)],
 ] as const)
   test(`${name} that does not end is refused after 20 MiB, or a quarter more if data arrives without a pause`, () => {
     const { end, events } = accept()
@@ -256,7 +255,11 @@ test('unfinished messages take at most 64 MiB: the largest connection is closed,
 
 test('a large message is decoded when it has grown by a quarter, or when no data arrives for 50 ms', () => {
   const nodes = Array.from({ length: 3000 }, (_, n) => ({
-    ...{ name: `node-${n}`, addr: Uint8Array.of(10, 0, n >> 8, n & 255), port: 7946, incarnation: 1, state: 'alive' },
+    name: `node-${n}`,
+    addr: Uint8Array.of(10, 0, n >> 8, n & 255),
+    port: 7946,
+    incarnation: 1,
+    state: 'alive',
     vsn: Uint8Array.of(1, 5, 2, 0, 0, 0),
   }))
   const bytes = bytesOf({ kind: 'pushPull', join: false, nodes } as PushPull)

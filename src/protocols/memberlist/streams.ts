@@ -24,8 +24,8 @@ const MAX_INBOUND = 128
 /** Bytes of unfinished messages on all connections together. The buffers are at most twice as large. */
 const MAX_BUFFERED = 64 * 1024 * 1024
 /**
- * When to try to decode unfinished input: after each piece up to 64 KiB, then each time it has grown by a quarter, or when nothing has
- * arrived for 50 ms. Trying each time would take quadratic time.
+ * When to try to decode unfinished input: after each piece up to 64 KiB, then each time it has grown by a quarter, or
+ * when nothing has arrived for 50 ms. Trying each time would take quadratic time.
  */
 const SMALL = 64 * 1024
 const GROWTH = 1.25
@@ -130,7 +130,9 @@ export class Streams {
     stream.write(wrapStream(encodeMessage(message), this.#options.envelope()))
   }
 
-  /** The request is built when the connection is established, which may take long: an older state would be out of date. */
+  /**
+   * The request is built when the connection is established, which may take long: an older state would be out of date.
+   */
   #request(
     address: Address,
     port: number,

@@ -4,7 +4,12 @@ import type { NodeState } from './message/index.ts'
 import { incompatibility } from './versions.ts'
 
 const node = (state: NodeState['state'], ...vsn: number[]): NodeState => ({
-  ...{ name: 'n', addr: Uint8Array.of(10, 0, 0, 1), port: 7946, incarnation: 1, state, vsn: Uint8Array.from(vsn) },
+  name: 'n',
+  addr: Uint8Array.of(10, 0, 0, 1),
+  port: 7946,
+  incarnation: 1,
+  state,
+  vsn: Uint8Array.from(vsn),
 })
 const OWN = node('alive', 1, 5, 2, 0, 0, 0)
 

@@ -1,6 +1,6 @@
 /**
- * A fast path for ordinary solicitations and for gratuitous advertisements: it allocates nothing but the numbers of addresses.
- * `responder.ts` handles every other packet, and the test compares the two.
+ * A fast path for ordinary solicitations and for gratuitous advertisements: it allocates nothing but the numbers of
+ * addresses. `responder.ts` handles every other packet, and the test compares the two.
  */
 import {
   type AnnouncedOn,

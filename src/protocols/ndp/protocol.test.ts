@@ -23,8 +23,13 @@ const GROUP = solicitedNode(VIP)
 const CLIENT = '02:00:00:00:00:01' as Mac
 const middling: Random = { next: () => 0.5, bytes: length => new Uint8Array(length) }
 const link: NetworkInterface = {
-  ...{ index: 1, name: 'eth0', mac: '02:42:ac:11:00:02' as Mac },
-  ...{ up: true, carrier: true, broadcast: true, noArp: false },
+  index: 1,
+  name: 'eth0',
+  mac: '02:42:ac:11:00:02' as Mac,
+  up: true,
+  carrier: true,
+  broadcast: true,
+  noArp: false,
   addresses: [{ address: parseAddress('fe80::42:acff:fe11:2')!, length: 64 }],
 }
 
@@ -34,15 +39,15 @@ function responder() {
   const { left, right } = FakeLink.pair()
   const events: ResponderEvent[] = []
   const answering = new NeighborResponder<bigint, FakeLink>({
-    ...{
-      protocol: new NdpProtocol(),
-      takeoverMessages: ndpTakeoverMessages,
-      open: () => left,
-      excluded: () => false,
-      report: event => events.push(event),
-      verbose: false,
-    },
-    ...{ counts, refreshMs: 0, random: middling },
+    protocol: new NdpProtocol(),
+    takeoverMessages: ndpTakeoverMessages,
+    open: () => left,
+    excluded: () => false,
+    report: event => events.push(event),
+    verbose: false,
+    counts,
+    refreshMs: 0,
+    random: middling,
   })
   answering.setInterfaces([link], 0)
   answering.change(

@@ -160,7 +160,8 @@ test('a node is asked for its own address, first by multicast, then by unicast, 
   const everybody = sent()
   assert.equal(everybody.frame.destination, '33:33:ff:00:00:10')
   assert.deepEqual(everybody.packet, {
-    ...{ source: eth0.linkLocal, destination: solicitedNode(target) },
+    source: eth0.linkLocal,
+    destination: solicitedNode(target),
     message: { kind: 'solicitation', target, linkLayer: MAC },
   })
   const alone = sent(CLIENT)

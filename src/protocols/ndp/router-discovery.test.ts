@@ -126,7 +126,8 @@ function followed(seconds: number, hears: (second: number, asked: boolean) => [a
   return { known, asked }
 }
 const advertised = (address: string, lifetime: number): RouterPacket => ({
-  ...{ source: ip(address), destination: ALL },
+  source: ip(address),
+  destination: ALL,
   message: { kind: 'router advertisement', hopLimit: 64, lifetime },
 })
 

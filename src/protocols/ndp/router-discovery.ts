@@ -1,4 +1,6 @@
-/** Sends Router Advertisements on a link and finds other routers there. Unnumbered BGP peers find each other like this. */
+/**
+ * Sends Router Advertisements on a link and finds other routers there. Unnumbered BGP peers find each other like this.
+ */
 import type { Mac } from '../../core/ip/index.ts'
 import { DecodeError } from '../bytes/index.ts'
 import { decodeFrame, ETHERTYPE_IPV6, encodeFrame } from '../ethernet/index.ts'
@@ -16,9 +18,15 @@ const SOLICITATIONS = 3
 const SOLICIT_EVERY_MS = 4000
 /** Later interval of solicitations while no router is known. A router that starts advertises itself. */
 const SEEK_EVERY_MS = 60_000
-/** How long a router without a lifetime is remembered, such as one that only speaks BGP: a little more than three intervals of FRR. */
+/**
+ * How long a router without a lifetime is remembered, such as one that only speaks BGP: a little more than three
+ * intervals of FRR.
+ */
 const SHORTEST_LIFETIME_MS = 35_000
-/** If several routers are known, one that sent nothing for this long is solicited: it may have come back with another address. */
+/**
+ * If several routers are known, one that sent nothing for this long is solicited: it may have come back with another
+ * address.
+ */
 const SILENT_MS = 12_000
 /** The most routers that are remembered. Two are already an error. */
 const MOST = 8

@@ -15,8 +15,13 @@ const middling: Random = { next: () => 0.5, bytes: length => new Uint8Array(leng
 
 function anInterface(index: number, change: Partial<NetworkInterface> = {}): NetworkInterface {
   return {
-    ...{ index, name: `eth${index}`, mac: `02:42:ac:11:00:0${2 + index}` as Mac },
-    ...{ up: true, carrier: true, broadcast: true, noArp: false },
+    index,
+    name: `eth${index}`,
+    mac: `02:42:ac:11:00:0${2 + index}` as Mac,
+    up: true,
+    carrier: true,
+    broadcast: true,
+    noArp: false,
     addresses: [{ address: parseAddress('fe80::42:acff:fe11:2')!, length: 64 }],
     ...change,
   }
@@ -34,7 +39,12 @@ function aNode<K>(
   const counts = new Uint32Array(8 * COUNTERS)
   const indices = new Map<FakeLink, number>()
   const responder = new NeighborResponder<K, FakeLink>({
-    ...{ protocol, excluded: () => false, verbose: true, counts, refreshMs: 0, random: middling },
+    protocol,
+    excluded: () => false,
+    verbose: true,
+    counts,
+    refreshMs: 0,
+    random: middling,
     takeoverMessages,
     report: event => events.push(event),
     open: ({ index }) => {

@@ -1,4 +1,7 @@
-/** Switches with ARP inspection shut a port that sends more than a number of frames in a second, 15 by default. Nine leave room for replies. */
+/**
+ * Switches with ARP inspection shut a port that sends more than a number of frames in a second, 15 by default. Nine
+ * leave room for replies.
+ */
 export const FRAMES_PER_SECOND = 9
 
 /** A little longer than a second, because the time is that of the last turn. */

@@ -1,13 +1,14 @@
 /**
- * When to send gratuitous packets. Each pair of interface and address is announced in rounds after it was added. If more is due
- * than can be sent, the first frame of every address goes first, then the second, then the next round. All pairs follow
- * the same offsets, so each step is a queue in order of time, and nothing is ever sorted.
+ * When to send gratuitous packets. Each pair of interface and address is announced in rounds after it was added. If
+ * more is due than can be sent, the first frame of every address goes first, then the second, then the next round. All
+ * pairs follow the same offsets, so each step is a queue in order of time, and nothing is ever sorted.
  */
 import type { Random } from '../../ports/index.ts'
 
 /**
- * Milliseconds after the start. Upstream sends at 0, 1.1, … 4.4 s. The three others are for a lost first packet: the kernel reports
- * the carrier 0.2 to 0.6 ms before a bridge at the other end forwards, and clients should follow within 100 ms all the same.
+ * Milliseconds after the start. Upstream sends at 0, 1.1, … 4.4 s. The three others are for a lost first packet: the
+ * kernel reports the carrier 0.2 to 0.6 ms before a bridge at the other end forwards, and clients should follow within
+ * 100 ms all the same.
  */
 export const ROUNDS_MS = [0, 50, 150, 500, 1100, 2200, 3300, 4400] as const
 
@@ -43,7 +44,10 @@ export class GratuitousSchedule<K> {
   #next: number | undefined
   #isNextKnown = true
 
-  /** `frames`: packets of one announcement. With `refreshMs` above 0 every pair is also announced once in about that time. */
+  /**
+   * `frames`: packets of one announcement. With `refreshMs` above 0 every pair is also announced once in about that
+   * time.
+   */
   constructor(refreshMs: number, random: Random, frames = 1) {
     this.#refreshMs = refreshMs
     this.#random = random
@@ -72,7 +76,10 @@ export class GratuitousSchedule<K> {
     this.#isNextKnown = false
   }
 
-  /** All pairs of the interface start again, or that of one address: e.g. because its MAC changed or its carrier came back. */
+  /**
+   * All pairs of the interface start again, or that of one address: e.g. because its MAC changed or its carrier came
+   * back.
+   */
   restart(link: number, nowMs: number, key?: K): void {
     const pairs = this.#pairs.get(link)
     if (pairs === undefined) return
@@ -166,8 +173,8 @@ function at<K>(pair: Pair<K>, frame: number): Due<K> {
 }
 
 /**
- * Pairs in order of time. Two arrays instead of an object for each entry: with 10,000 addresses the heap stays half as large, and
- * garbage collection delays requests less.
+ * Pairs in order of time. Two arrays instead of an object for each entry: with 10,000 addresses the heap stays half as
+ * large, and garbage collection delays requests less.
  */
 class Queue<K> {
   readonly #pairs: Pair<K>[] = []

@@ -1,47 +1,18 @@
 /**
- * Answers ARP or NDP requests for the announced addresses, on all interfaces of a node, and sends gratuitous packets. It has no
- * loop, clock or socket: the caller brings interfaces, frames and the time.
+ * Answers ARP or NDP requests for the announced addresses, on all interfaces of a node, and sends gratuitous packets.
+ * It has no loop, clock or socket: the caller brings interfaces, frames and the time.
  */
-import { isQueueFull, type Link, type NetworkInterface, type Random } from '../../ports/index.ts'
-import { type AnnouncedOn, type InterfaceIdentity, matches, type NeighborProtocol } from '../ethernet/index.ts'
-import {
-  type ForwardingCheckEnd,
-  type Speakers,
-  TakeoverCoordinator,
-  type TakeoverMessages,
-} from '../takeover/index.ts'
+import { isQueueFull, type Link, type NetworkInterface } from '../../ports/index.ts'
+import { type AnnouncedOn, type InterfaceIdentity, matches } from '../ethernet/index.ts'
+import { type ForwardingCheckEnd, TakeoverCoordinator } from '../takeover/index.ts'
 import { COUNTERS, GRATUITOUS, RECEIVED, SENT } from './counters.ts'
 import type { Due } from './gratuitous-schedule.ts'
 import { OpenInterface } from './open-interface.ts'
+import type { NeighborResponderOptions } from './options.ts'
 import { Outbox } from './outbox.ts'
 import { Question } from './question.ts'
 import { ReplyQuota } from './reply-quota.ts'
-import type { Failure, Ignored, ResponderEvent } from './responder-events.ts'
-
-export interface NeighborResponderOptions<K, L extends Link> {
-  protocol: NeighborProtocol<K>
-  takeoverMessages: TakeoverMessages<K>
-  /** @throws if the interface cannot be opened; it is tried again at the next `retry`. */
-  open(link: NetworkInterface): L
-  /** Makes requests for the address reach the link, e.g. by joining a multicast group. Harmless when repeated. @throws */
-  watch?(link: L, key: K): void
-  unwatch?(link: L, key: K): void
-  excluded(name: string): boolean
-  report(event: ResponderEvent): void
-  /** COUNTERS numbers for each slot, only ever added to. */
-  counts: Uint32Array
-  /** Whether answered and ignored requests are reported too. */
-  verbose: boolean
-  /** Milliseconds between periodic announcements, 0 for none. */
-  refreshMs: number
-  /** The most frames that are not replies to requests, on one interface in a second; 0, the default, for any number. */
-  framesPerSecond?: number
-  /** False if `framesPerSecond` applies only to takeovers and questions, and gratuitous packets leave at once. Default true. */
-  limitsGratuitous?: boolean
-  /** What heartbeats tell of other speakers; by default nothing. */
-  speakers?: Speakers
-  random: Random
-}
+import type { Failure, Ignored } from './responder-events.ts'
 
 export class NeighborResponder<K, L extends Link> {
   /** Takes addresses over from other speakers, and releases them to others. */
@@ -111,7 +82,9 @@ export class NeighborResponder<K, L extends Link> {
     }
   }
 
-  /** `set`: addresses that are new or answered on other interfaces than before. `removed`: those no longer announced. */
+  /**
+   * `set`: addresses that are new or answered on other interfaces than before. `removed`: those no longer announced.
+   */
   change(set: Iterable<readonly [key: K, address: AnnouncedOn]>, removed: Iterable<K>, nowMs: number): void {
     for (const key of removed) this.#giveUp(key)
     for (const [key, address] of set) {
@@ -122,7 +95,10 @@ export class NeighborResponder<K, L extends Link> {
     }
   }
 
-  /** Sends gratuitous packets for the address again, also if they are suppressed: other hosts may have believed another one. */
+  /**
+   * Sends gratuitous packets for the address again, also if they are suppressed: other hosts may have believed another
+   * one.
+   */
   reannounce(key: K, nowMs: number): void {
     const address = this.#addresses.get(key)
     for (const [index, { name }] of this.#open) {
@@ -132,7 +108,10 @@ export class NeighborResponder<K, L extends Link> {
     }
   }
 
-  /** Asks on the interface who has the address, as soon as another frame may be sent. Each answer is reported as `found`. */
+  /**
+   * Asks on the interface who has the address, as soon as another frame may be sent. Each answer is reported as
+   * `found`.
+   */
   ask(name: string, key: K): void {
     this.#question.ask(name, key)
   }

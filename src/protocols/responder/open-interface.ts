@@ -24,7 +24,9 @@ export class OpenInterface<L extends Link> implements InterfaceIdentity {
     this.hasCarrier = state.carrier
   }
 
-  /** `isToBeLearned`: other hosts have to learn the interface again, because its MAC changed or its carrier came back. */
+  /**
+   * `isToBeLearned`: other hosts have to learn the interface again, because its MAC changed or its carrier came back.
+   */
   update(state: NetworkInterface): { readonly isRenamed: boolean; readonly isToBeLearned: boolean } {
     const mac = macBytes(state.mac!)
     const isRenamed = this.name !== state.name

@@ -1,4 +1,7 @@
-/** Frames that are not replies: for each interface the most urgent first, and no more than its switch port and its link can take. */
+/**
+ * Frames that are not replies: for each interface the most urgent first, and no more than its switch port and its link
+ * can take.
+ */
 import type { Random } from '../../ports/index.ts'
 import { FrameLimit } from './frame-limit.ts'
 import { type Due, GratuitousSchedule } from './gratuitous-schedule.ts'

@@ -1,7 +1,7 @@
 /**
- * How many replies one host gets in a second. This is enough for a router that restarts and asks for 10,000 addresses several
- * times, and a quarter of what one core can answer. The key is a hash of the source MAC, so that the table never grows: two
- * hosts may share one quota.
+ * How many replies one host gets in a second. This is enough for a router that restarts and asks for 10,000 addresses
+ * several times, and a quarter of what one core can answer. The key is a hash of the source MAC, so that the table
+ * never grows: two hosts may share one quota.
  */
 export const REPLIES_PER_SECOND = 50_000
 

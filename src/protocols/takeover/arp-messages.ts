@@ -1,7 +1,7 @@
 /**
- * Takeover messages in ARP. The target's hardware address has no meaning in a request (RFC 826). Here it holds a mark, the
- * number of the request and, in a release, the fingerprint of the last requester that was answered. Senders give their own IP
- * address and never the one that is taken over, so other hosts learn nothing wrong.
+ * Takeover messages in ARP. The target's hardware address has no meaning in a request (RFC 826). Here it holds a mark,
+ * the number of the request and, in a release, the fingerprint of the last requester that was answered. Senders give
+ * their own IP address and never the one that is taken over, so other hosts learn nothing wrong.
  */
 import { type Mac, macBytes, macFromBytes } from '../../core/ip/index.ts'
 import {

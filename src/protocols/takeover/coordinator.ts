@@ -40,7 +40,9 @@ export class TakeoverCoordinator<K> {
     this.#takeover = new AddressTakeover<K>(locate, options.messages.earlyMs, options.mayAsk)
   }
 
-  /** The own addresses of all previous owners that the table names, for the next change of the table and those after it. */
+  /**
+   * The own addresses of all previous owners that the table names, for the next change of the table and those after it.
+   */
   setPreviousOwners(nodes: ReadonlyMap<string, readonly K[]>): void {
     this.#suppression.setPreviousOwners(nodes)
   }
@@ -80,7 +82,10 @@ export class TakeoverCoordinator<K> {
     return this.#release.giveUp(key, address, link => this.#options.interfaceOf(link)?.name ?? '')
   }
 
-  /** Whether gratuitous packets for the address are suppressed on the interface. A new address is requested from its former owner. */
+  /**
+   * Whether gratuitous packets for the address are suppressed on the interface. A new address is requested from its
+   * former owner.
+   */
   suppresses(link: number, key: K, address: AnnouncedOn, isNew: boolean, nowMs: number): boolean {
     const isSuppressed = this.#suppression.suppresses(link, address, nowMs)
     const [formerOwner] = address.previousOwners ?? []
@@ -105,8 +110,8 @@ export class TakeoverCoordinator<K> {
   }
 
   /**
-   * Reads a frame that the protocol would answer if `isAnswered`. Answers whether this node must not answer it: it is a takeover
-   * request, the address is not taken over yet, or it was released.
+   * Reads a frame that the protocol would answer if `isAnswered`. Answers whether this node must not answer it: it is a
+   * takeover request, the address is not taken over yet, or it was released.
    */
   receive(link: number, frame: Uint8Array, length: number, isAnswered: boolean): boolean {
     if (!isAnswered) {

@@ -1,6 +1,6 @@
 /**
- * Whether a node whose speaker stopped gracefully still forwards: its kernel then answers for the node's own address. As long as
- * it does, clients that send to this node lose nothing, and gratuitous packets of the new owner can wait.
+ * Whether a node whose speaker stopped gracefully still forwards: its kernel then answers for the node's own address.
+ * As long as it does, clients that send to this node lose nothing, and gratuitous packets of the new owner can wait.
  */
 import type { Mac } from '../../core/ip/index.ts'
 
@@ -25,14 +25,17 @@ export const SEEK_MS = 1500
 /** Between the first two broadcasts. Each further pause is twice as long. */
 const SEEK_AGAIN_MS = 100
 /**
- * Between requests that are answered. Switches with ARP inspection count answers too, and every speaker may ask the same node, so
- * each speaker asks less often the more there are.
+ * Between requests that are answered. Switches with ARP inspection count answers too, and every speaker may ask the
+ * same node, so each speaker asks less often the more there are.
  */
 const ASK_MS = 300
 const ASK_MS_PER_SPEAKER = 125
 /** After a request that was not answered. */
 const RETRY_MS = 60
-/** After so many requests without an answer the node is taken to be dead: 180 to 480 ms after its death with up to three speakers. */
+/**
+ * After so many requests without an answer the node is taken to be dead: 180 to 480 ms after its death with up to three
+ * speakers.
+ */
 const MISSES = 3
 
 export function forwardingCheck<K>(targets: readonly K[], nowMs: number): ForwardingCheck<K> {

@@ -1,6 +1,6 @@
 /**
- * On which interfaces gratuitous packets for an address are suppressed: where each of its previous owners is seen to forward.
- * Holds one forwarding check for each previous owner and interface.
+ * On which interfaces gratuitous packets for an address are suppressed: where each of its previous owners is seen to
+ * forward. Holds one forwarding check for each previous owner and interface.
  */
 import type { Mac } from '../../core/ip/index.ts'
 import type { AnnouncedOn } from '../ethernet/index.ts'

@@ -1,11 +1,16 @@
 import type { Mac } from '../../core/ip/index.ts'
 import type { InterfaceIdentity } from '../ethernet/index.ts'
 
-/** What the new and the former owner of an address send each other. Other hosts take both messages for ordinary ARP or NDP. */
+/**
+ * What the new and the former owner of an address send each other. Other hosts take both messages for ordinary ARP or
+ * NDP.
+ */
 export interface TakeoverMessages<K> {
   /** For this long after a node begins to listen for an address, requests for it may not reach the node. */
   readonly earlyMs: number
-  /** The new owner asks the host at `to` for the address. A speaker that keeps the address replies as to any other host. */
+  /**
+   * The new owner asks the host at `to` for the address. A speaker that keeps the address replies as to any other host.
+   */
   request(key: K, to: Mac, request: TakeoverRequest, from: InterfaceIdentity): Uint8Array
   readRequest(frame: Uint8Array, length: number): (TakeoverRequest & { readonly from: Mac }) | undefined
   /** The former owner has not answered for the address since it read the request. */
@@ -25,6 +30,9 @@ export interface TakeoverRequest {
 export interface Release {
   /** Of the request. */
   readonly id: number
-  /** Fingerprint of the last ordinary request that the former owner answered; 0 if it answered none since the first takeover request. */
+  /**
+   * Fingerprint of the last ordinary request that the former owner answered; 0 if it answered none since the first
+   * takeover request.
+   */
   readonly last: number
 }

@@ -1,7 +1,8 @@
 /**
- * Takeover messages in NDP: ordinary messages with an option of experimental type (RFC 4727 section 5.3), which other hosts skip
- * like every option they do not know (RFC 4861 section 4.6). A request is a solicitation for the address, sent to one host. A release
- * advertises the sender's own link-local address, and the option names the released address. So other hosts learn nothing wrong.
+ * Takeover messages in NDP: ordinary messages with an option of experimental type (RFC 4727 section 5.3), which other
+ * hosts skip like every option they do not know (RFC 4861 section 4.6). A request is a solicitation for the address,
+ * sent to one host. A release advertises the sender's own link-local address, and the option names the released
+ * address. So other hosts learn nothing wrong.
  */
 import { type Mac, macFromBytes } from '../../core/ip/index.ts'
 import { Writer } from '../bytes/index.ts'
@@ -34,8 +35,8 @@ const EARLY = 1
 
 export const ndpTakeoverMessages: TakeoverMessages<bigint> = {
   /**
-   * A switch with MLD snooping forwards packets for a group only after the new member's report, which Linux sends after two
-   * timer ticks.
+   * A switch with MLD snooping forwards packets for a group only after the new member's report, which Linux sends after
+   * two timer ticks.
    */
   earlyMs: 50,
   request: (key, to, { id, isEarly }, on) => {
@@ -62,8 +63,8 @@ export const ndpTakeoverMessages: TakeoverMessages<bigint> = {
 }
 
 /**
- * The IPv6 destination is the solicited-node group of the address, which both nodes are members of, and the frame goes to one
- * node. If the destination was the address itself, the receiving kernel would forward the packet.
+ * The IPv6 destination is the solicited-node group of the address, which both nodes are members of, and the frame goes
+ * to one node. If the destination was the address itself, the receiving kernel would forward the packet.
  */
 function marked(
   message: NdpMessage,

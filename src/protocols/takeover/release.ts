@@ -1,7 +1,7 @@
 /**
- * The former owner's side of a takeover. It releases an address to the new owner that asks for it, either because this speaker
- * stops, or because another node was elected. In the second case it answers for the address until the new owner asks again,
- * so that the address is answered at every moment.
+ * The former owner's side of a takeover. It releases an address to the new owner that asks for it, either because this
+ * speaker stops, or because another node was elected. In the second case it answers for the address until the new owner
+ * asks again, so that the address is answered at every moment.
  */
 import type { AnnouncedOn } from '../ethernet/index.ts'
 import type { Release } from './messages.ts'
@@ -34,7 +34,9 @@ export class AddressRelease<K> {
     return this.#isStopping || this.#states.size > 0
   }
 
-  /** Whether each of the addresses was released on at least one interface. Not every interface leads to its new owner. */
+  /**
+   * Whether each of the addresses was released on at least one interface. Not every interface leads to its new owner.
+   */
   hasReleased(keys: Iterable<K>): boolean {
     for (const key of keys)
       if (![...(this.#states.get(key)?.values() ?? [])].some(({ release }) => release !== undefined)) return false
@@ -64,7 +66,10 @@ export class AddressRelease<K> {
     return state.release
   }
 
-  /** Another node owns the address now. Answers on which interfaces it has asked for it, and this node goes on answering. */
+  /**
+   * Another node owns the address now. Answers on which interfaces it has asked for it, and this node goes on
+   * answering.
+   */
   giveUp(key: K, address: AnnouncedOn, nameOf: (link: number) => string): ReadonlySet<number> {
     const states = this.#isStopping ? [] : [...(this.#states.get(key) ?? [])]
     const links = states.filter(([, { requestedMs }]) => requestedMs !== undefined).map(([link]) => link)
@@ -78,7 +83,9 @@ export class AddressRelease<K> {
     this.givenUp.delete(key)
   }
 
-  /** Forgets requests that were not repeated. Answers which of the addresses that were given up need no more answers. */
+  /**
+   * Forgets requests that were not repeated. Answers which of the addresses that were given up need no more answers.
+   */
   expire(nowMs: number): K[] {
     const over: K[] = []
     for (const [key, links] of this.#states) {

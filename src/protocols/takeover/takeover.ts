@@ -1,7 +1,8 @@
 /**
- * The new owner's side of a takeover. It asks the former owner for each address, and keeps requests unanswered until the
- * former owner releases the address. The former owner answers what it read before the takeover request, the new owner answers the
- * rest. Requests may cross the takeover request on the wire, so the release names the last requester that was answered.
+ * The new owner's side of a takeover. It asks the former owner for each address, and keeps requests unanswered until
+ * the former owner releases the address. The former owner answers what it read before the takeover request, the new
+ * owner answers the rest. Requests may cross the takeover request on the wire, so the release names the last requester
+ * that was answered.
  */
 import type { Mac } from '../../core/ip/index.ts'
 import type { Release, TakeoverRequest } from './messages.ts'
@@ -15,13 +16,19 @@ export type TakeoverStep<K> =
   | { readonly kind: 'own'; readonly link: number; readonly key: K; readonly requests: readonly Uint8Array[] }
 
 const REQUEST_MS = 20
-/** While the former owner replies, each pause is twice as long as the one before, up to this: switches with ARP inspection count frames. */
+/**
+ * While the former owner replies, each pause is twice as long as the one before, up to this: switches with ARP
+ * inspection count frames.
+ */
 const LONGEST_REQUEST_MS = 90
 /** After so many takeover requests without a reply the former owner's speaker is taken to be dead. */
 const MISSES = 4
 /** A node that is not found by then is taken to be on another segment. */
 const SEEK_MS = 100
-/** If the limit of frames allows no takeover request for so long, this node answers: two answers are better than a late one. */
+/**
+ * If the limit of frames allows no takeover request for so long, this node answers: two answers are better than a late
+ * one.
+ */
 const BLOCKED_MS = 100
 /** A former owner that keeps the address is not waited for longer. */
 const LIMIT_MS = 1000
@@ -175,8 +182,8 @@ function placeOf({ requestsBefore, dropped }: Pending, id: number): number {
 }
 
 /**
- * The kept requests after the last one that the former owner answered. If that requester asked more than once, the request
- * nearest to the takeover request counts. If it is not among them, none of them was answered.
+ * The kept requests after the last one that the former owner answered. If that requester asked more than once, the
+ * request nearest to the takeover request counts. If it is not among them, none of them was answered.
  */
 function unanswered(pending: Pending, { id, last }: Release): KeptRequest[] {
   const cut = placeOf(pending, id)

@@ -18,7 +18,10 @@ export interface SynPacket {
   readonly sourcePort: number
   readonly port: number
   readonly sequence: number
-  /** Length of the IP packet. What exceeds the headers is zeros, which the receiver ignores until the connection is open. */
+  /**
+   * Length of the IP packet. What exceeds the headers is zeros, which the receiver ignores until the connection is
+   * open.
+   */
   readonly length?: number
 }
 

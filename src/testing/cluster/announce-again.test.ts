@@ -1,4 +1,7 @@
-/** After a fault has ended, clients send to the owner of each address again, also if the owner never lost it in its own view. */
+/**
+ * After a fault has ended, clients send to the owner of each address again, also if the owner never lost it in its own
+ * view.
+ */
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { Cluster } from './index.ts'

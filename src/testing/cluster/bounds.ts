@@ -29,10 +29,16 @@ export function takeoverBoundMs(survivors: number, cluster: number, learnedMs: n
 /** After a partition heals, each address has a single owner within this time. */
 export const HEALED_MS = 2000
 
-/** A speaker gives its addresses up this long after kube-proxy has stopped: until its next check, the grace period, and one more check. */
+/**
+ * A speaker gives its addresses up this long after kube-proxy has stopped: until its next check, the grace period, and
+ * one more check.
+ */
 export const NOTICE_MS = CHECK_INTERVAL_MS + GRACE_MS + 500
 
-/** A node that passes its check again and the interim owner act on the same report, each at its next notification, 5 ms apart at most. */
+/**
+ * A node that passes its check again and the interim owner act on the same report, each at its next notification, 5 ms
+ * apart at most.
+ */
 export const OWNER_CHANGE_MS = 10
 
 /** Clients follow within this time after the owners are as expected: speakers may ask each other to announce again. */

@@ -1,9 +1,15 @@
-/** The ARP tables of clients. There is one client beside each node, on its side of a partition, and it uses every address. */
+/**
+ * The ARP tables of clients. There is one client beside each node, on its side of a partition, and it uses every
+ * address.
+ */
 import type { NodeHealth } from './node-health.ts'
 import type { Ownership } from './ownership.ts'
 import type { Scheduler } from './scheduler.ts'
 
-/** Linux checks an entry that is in use after 15 to 45 s, and routers much later. The longer it lasts, the more depends on announcements. */
+/**
+ * Linux checks an entry that is in use after 15 to 45 s, and routers much later. The longer it lasts, the more depends
+ * on announcements.
+ */
 export const ENTRY_MS = 60_000
 /** A client without an entry asks this often. */
 const RETRY_MS = 1000
@@ -43,8 +49,8 @@ export class Clients {
   }
 
   /**
-   * The first entry that leads nowhere although a node can serve, or to a drained node that has given the address up. Undefined if
-   * there is none. For a network without cuts.
+   * The first entry that leads nowhere although a node can serve, or to a drained node that has given the address up.
+   * Undefined if there is none. For a network without cuts.
    */
   misled(health: NodeHealth, candidates: readonly string[]): string | undefined {
     if (!candidates.some(node => health.canServe(node))) return undefined

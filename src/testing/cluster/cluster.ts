@@ -33,7 +33,9 @@ export class Cluster extends ClusterParts {
     return this.#until(() => this.wrong(), withinMs)
   }
 
-  /** Runs until the entry of each client leads to a node that can serve. Call it after `settle`, when nothing is cut. */
+  /**
+   * Runs until the entry of each client leads to a node that can serve. Call it after `settle`, when nothing is cut.
+   */
   async expectClientsServed(): Promise<void> {
     await this.#until(() => this.neighbors.clients.misled(this.health, this.actual.able), FOLLOW_MS)
   }

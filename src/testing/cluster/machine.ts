@@ -99,7 +99,10 @@ export class Machine {
     }
     const claims = options.neighbors(this.process)
     this.#outage = new OutageRule({
-      ...{ node: options.node, membership: this.#membership, clock: this.process, log: silent },
+      node: options.node,
+      membership: this.#membership,
+      clock: this.process,
+      log: silent,
       claims,
       isCutOff: () => options.kube.isCutOff,
       // The timer does not run while the process is stopped or dead.
@@ -174,7 +177,13 @@ export class Machine {
     const { node, address, network, random, kube } = this.#options
     const own = new FakeRandom(Math.floor(random.next() * 2 ** 32))
     return new UpstreamMembership({
-      ...{ node, address, network, kube: kube.api, random: own, port: MEMBERLIST_PORT, process: this.process },
+      node,
+      address,
+      network,
+      kube: kube.api,
+      random: own,
+      port: MEMBERLIST_PORT,
+      process: this.process,
     })
   }
 
@@ -215,7 +224,12 @@ export class Machine {
   #composeLoader(): ConfigLoader {
     const { node, kube } = this.#options
     return new ConfigLoader({
-      ...{ kube: kube.api, node, namespace: NAMESPACE, clock: this.process, log: silent, metrics: new FakeMetrics() },
+      kube: kube.api,
+      node,
+      namespace: NAMESPACE,
+      clock: this.process,
+      log: silent,
+      metrics: new FakeMetrics(),
       states: kube.informer(configurationStates),
       sources: {
         pools: kube.informer(ipAddressPools),

@@ -29,7 +29,10 @@ export class Neighbors {
   readonly #links: Links
   readonly #neighbors = new Map<string, Neighbor>()
 
-  /** `isDivided`: whether the cuts are a partition or a node's link. A cut between just two nodes does not affect clients. */
+  /**
+   * `isDivided`: whether the cuts are a partition or a node's link. A cut between just two nodes does not affect
+   * clients.
+   */
   constructor(
     names: readonly string[],
     ownership: Ownership,

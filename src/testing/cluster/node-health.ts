@@ -1,4 +1,7 @@
-/** Which nodes forward Service traffic and which are drained: the faults that change this, and what speakers should make of it. */
+/**
+ * Which nodes forward Service traffic and which are drained: the faults that change this, and what speakers should make
+ * of it.
+ */
 import { GRACE_MS } from '../../control/speaker/forwarding/index.ts'
 import type { FakeKube } from '../fake-kube.ts'
 import type { ActualState } from './actual-state.ts'

@@ -5,7 +5,9 @@ export interface ClusterOptions {
   readonly addresses?: number
   /** How many of the speakers are upstream's: every second one, beginning with the first. Default 0. */
   readonly upstreamSpeakers?: number
-  /** Whether the speaker of a node is of an earlier release, which publishes no report about its node. Default: none is. */
+  /**
+   * Whether the speaker of a node is of an earlier release, which publishes no report about its node. Default: none is.
+   */
   readonly earlierRelease?: (node: string) => boolean
   /** False for a cluster that forwards without kube-proxy. Default true. */
   readonly kubeProxy?: boolean

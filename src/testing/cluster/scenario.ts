@@ -43,8 +43,10 @@ export function scenarioOf(seed: number, speakers?: number): Scenario {
   const count = speakers ?? 4 + Math.floor(random.next() * 8)
   const conditions = {
     loss: TOLERATED.loss * random.next(),
-    ...{ delayMs: 0.1 + random.next() * 3, jitterMs: random.next() * 10 },
-    ...{ reorder: 0.05 * random.next(), duplicate: 0.02 * random.next() },
+    delayMs: 0.1 + random.next() * 3,
+    jitterMs: random.next() * 10,
+    reorder: 0.05 * random.next(),
+    duplicate: 0.02 * random.next(),
   }
   const writer = new StepWriter(random, count)
   for (let round = 0; round < 3; round++) {
@@ -60,7 +62,10 @@ export function scenarioOf(seed: number, speakers?: number): Scenario {
   return { seed, speakers: count, conditions, steps: writer.steps }
 }
 
-/** The same scenario with a pause whenever the cluster has converged, so that faults and repairs meet heartbeats in the ring. */
+/**
+ * The same scenario with a pause whenever the cluster has converged, so that faults and repairs meet heartbeats in the
+ * ring.
+ */
 export function withPauses(scenario: Scenario): Scenario {
   const pause: Step = { do: 'run', ms: 7000 }
   return {

@@ -4,7 +4,9 @@ import type { Cluster } from './cluster.ts'
 export type Step =
   /** `kill` powers the machine off, `crash` kills the speaker, `leave` stops it with SIGTERM. */
   | { readonly do: 'kill' | 'crash' | 'leave'; readonly node: number }
-  /** Starts the speaker, or starts or restarts kube-proxy. Where kube-proxy starts, it writes its rules after this time. */
+  /**
+   * Starts the speaker, or starts or restarts kube-proxy. Where kube-proxy starts, it writes its rules after this time.
+   */
   | { readonly do: 'start' | 'startProxy'; readonly node: number; readonly syncMs: number }
   /** `breakProxy` stops kube-proxy and deletes its rules. */
   | { readonly do: 'breakProxy' | 'drain' | 'undrain'; readonly node: number }

@@ -52,7 +52,15 @@ export class UpstreamMembership implements Membership, Task {
     const own = parseAddress(address)!
     const clock: Clock = process
     this.#list = new Memberlist({
-      ...{ name, address: own, port, config: LAN, clock, random, log: silent, socket, connect: streams.connect },
+      name,
+      address: own,
+      port,
+      config: LAN,
+      clock,
+      random,
+      log: silent,
+      socket,
+      connect: streams.connect,
       event: event => this.#listeners.notify(event),
     })
     await streams.listen({ address: own, port }, stream => this.#list?.accept(stream))

@@ -44,7 +44,9 @@ export interface EchoPath {
   readonly local: Address
 }
 
-/** The same path as for control packets. Undefined if there is no route, a router in between, or no Ethernet interface. */
+/**
+ * The same path as for control packets. Undefined if there is no route, a router in between, or no Ethernet interface.
+ */
 export function echoPath(query: RouteQuery, { peer, local, interface: name }: LivenessTarget): EchoPath | undefined {
   try {
     const device = name === undefined ? undefined : query.link(name).index

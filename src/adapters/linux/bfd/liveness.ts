@@ -58,7 +58,12 @@ export class LinuxLiveness implements Liveness, Task {
     this.#metrics = new BfdMetrics(options.metrics)
     const { worker: url, log, clock, realtime = true, takesPorts = () => false } = options
     this.#thread = new SupervisedWorker({
-      ...{ url, log, clock, name: 'bfd', op: 'bfd', title: 'BFD thread' },
+      url,
+      log,
+      clock,
+      name: 'bfd',
+      op: 'bfd',
+      title: 'BFD thread',
       prepare: supervision => ({
         data: { ...supervision, realtime, takesPorts: takesPorts() } satisfies BfdWorkerSetup,
       }),
@@ -68,7 +73,10 @@ export class LinuxLiveness implements Liveness, Task {
     })
   }
 
-  /** The thread itself starts with the first session, since it takes 10 MB and most speakers need none. @throws SystemError */
+  /**
+   * The thread itself starts with the first session, since it takes 10 MB and most speakers need none. @throws
+   * SystemError
+   */
   start(): void {
     this.#thread.open()
     if (this.#byId.size > 0) this.#thread.run()

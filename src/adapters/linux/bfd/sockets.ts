@@ -1,4 +1,6 @@
-/** UDP sockets for BFD: one per family, port and device to receive, and one per session to send (RFC 5881 section 4). */
+/**
+ * UDP sockets for BFD: one per family, port and device to receive, and one per session to send (RFC 5881 section 4).
+ */
 import { endianness } from 'node:os'
 import type { Address, Family } from '../../../core/ip/index.ts'
 import type { LivenessTarget, Random } from '../../../ports/index.ts'
@@ -69,7 +71,8 @@ export class BfdReceiver {
   readonly #reader: UdpReader
 
   /**
-   * `takesPort`: binds beside a daemon that has set SO_REUSEADDR, as bfdd does. Linux gives the packets to the newer socket.
+   * `takesPort`: binds beside a daemon that has set SO_REUSEADDR, as bfdd does. Linux gives the packets to the newer
+   * socket.
    * @throws SystemError EADDRINUSE if another process has the port, or a socket of ours that does not share it
    */
   constructor(key: ReceiveKey, takesPort = false) {
@@ -168,7 +171,9 @@ export class BfdSender {
     }
   }
 
-  /** RFC 5881 section 4: a port of this range that no other session uses, and the same for all packets of the session. */
+  /**
+   * RFC 5881 section 4: a port of this range that no other session uses, and the same for all packets of the session.
+   */
   #bind(fd: number, local: Address | undefined): number {
     const { family } = this.#target.peer
     for (let attempt = 0; ; attempt++) {

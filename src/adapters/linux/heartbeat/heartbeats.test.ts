@@ -13,7 +13,11 @@ const address = parseAddress('127.0.0.1')!
 async function started(t: TestContext) {
   const clock = new FakeClock()
   const heartbeats = new LinuxHeartbeats({
-    ...{ node: 'a', address, port: 0, secrets: [], clock },
+    node: 'a',
+    address,
+    port: 0,
+    secrets: [],
+    clock,
     follow: found => {
       found(new Set(['127.0.0.2']))
       return () => {}
@@ -104,8 +108,13 @@ test('a thread that needs longer keeps the socket, because its number must not b
 test('start fails if the address is not available, and leaves no timers', async () => {
   const clock = new FakeClock()
   const heartbeats = new LinuxHeartbeats({
-    ...{ node: 'a', address: parseAddress('192.0.2.1')!, port: 0, secrets: [], clock },
-    ...{ follow: () => assert.fail('it has not started'), refused: () => {} },
+    node: 'a',
+    address: parseAddress('192.0.2.1')!,
+    port: 0,
+    secrets: [],
+    clock,
+    follow: () => assert.fail('it has not started'),
+    refused: () => {},
   })
   await assert.rejects(heartbeats.start(), /heartbeats: UDP port 0: bind: EADDRNOTAVAIL/)
   await heartbeats.stop()

@@ -99,8 +99,8 @@ export class LinuxHeartbeats implements Heartbeats {
   }
 
   /**
-   * Tells the others that this speaker leaves. A thread that is restarted afterwards sends nothing. The socket is closed when no thread uses
-   * it any more, because its number may be reused.
+   * Tells the others that this speaker leaves. A thread that is restarted afterwards sends nothing. The socket is
+   * closed when no thread uses it any more, because its number may be reused.
    */
   async stop(): Promise<void> {
     if (this.#fd < 0) return

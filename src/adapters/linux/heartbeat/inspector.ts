@@ -4,8 +4,8 @@ import { readdirSync, readFileSync } from 'node:fs'
 const THREAD = 'InspectorIo'
 
 /**
- * Whether the process can be debugged, so that its main thread may be at a breakpoint. Works in every thread, unlike `inspector.url()`, which
- * also needs 2.5 MB.
+ * Whether the process can be debugged, so that its main thread may be at a breakpoint. Works in every thread, unlike
+ * `inspector.url()`, which also needs 2.5 MB.
  */
 export function isInspected(): boolean {
   return readdirSync('/proc/self/task').some(id => nameOf(id) === THREAD)

@@ -140,8 +140,8 @@ export class HeartbeatThread implements CoScheduledTask {
   }
 
   /**
-   * Ignores errors of `sendto`. A packet that cannot be sent counts as lost, and the next one follows within an interval. Errors would
-   * otherwise be reported many times a second for each peer while a link is down.
+   * Ignores errors of `sendto`. A packet that cannot be sent counts as lost, and the next one follows within an
+   * interval. Errors would otherwise be reported many times a second for each peer while a link is down.
    */
   #send(data: Uint8Array, to: string): void {
     const destination = this.#destinations.get(to) ?? this.#destination(to)

@@ -9,7 +9,10 @@ const LONGEST_STEP_MS = 1000
 /** After this silence the time counts in which the main thread waits for a processor. */
 const LATE_MS = 2000
 
-/** Detects a blocked main thread by a shared number that it increments. A thread that may be at a breakpoint does not count. */
+/**
+ * Detects a blocked main thread by a shared number that it increments. A thread that may be at a breakpoint does not
+ * count.
+ */
 export class Watchdog {
   readonly #pulse: () => number
   readonly #isInspected: () => boolean
@@ -22,8 +25,8 @@ export class Watchdog {
   #silentMs = 0
 
   /**
-   * `waitedMs`: how long the main thread has waited for a processor since its start. On a busy machine it is slow, and not blocked.
-   * `pulseMs`: the regular time between two increments, which does not count as silence.
+   * `waitedMs`: how long the main thread has waited for a processor since its start. On a busy machine it is slow, and
+   * not blocked. `pulseMs`: the regular time between two increments, which does not count as silence.
    */
   constructor(pulse: () => number, isInspected: () => boolean, waitedMs = () => 0, pulseMs = 0) {
     this.#pulseMs = pulseMs

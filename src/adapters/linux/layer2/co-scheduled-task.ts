@@ -1,8 +1,8 @@
 import type { Speakers } from '../../../protocols/takeover/index.ts'
 
 /**
- * A task in the layer 2 thread, next to the responder. A separate thread would need at least 11 MB (Node 24). It sleeps together with the
- * responder, and must return within a millisecond, because requests wait.
+ * A task in the layer 2 thread, next to the responder. A separate thread would need at least 11 MB (Node 24). It sleeps
+ * together with the responder, and must return within a millisecond, because requests wait.
  */
 export interface CoScheduledTask {
   /** File descriptors that wake the thread. Read before each sleep. */

@@ -72,8 +72,8 @@ function refuseUnsupported(pattern: string): void {
 const TOKEN = /\\[\s\S]|\[\^?\]?(?:\\[\s\S]|[^\]])*\]|\(|\)|\||[*+?]\??|\{[0-9]+(?:,[0-9]*)?\}\??|[\s\S]/g
 
 /**
- * JavaScript's engine tries all ways to match, which can take exponential time with nested choices. So a repeated group that contains a
- * choice is refused, and so is a long row of choices.
+ * JavaScript's engine tries all ways to match, which can take exponential time with nested choices. So a repeated group
+ * that contains a choice is refused, and so is a long row of choices.
  */
 function refuseCatastrophic(pattern: string): void {
   const open: { choices: number }[] = [{ choices: 0 }]

@@ -27,7 +27,10 @@ test('a responder whose thread was restarted still waits for new owners when it 
   let life = 0
   const lives = new EventTarget()
   const responder = new LinuxLayer2Responder({
-    ...{ worker: thread, log: new FakeLog(), metrics: new FakeMetrics(), clock: systemClock },
+    worker: thread,
+    log: new FakeLog(),
+    metrics: new FakeMetrics(),
+    clock: systemClock,
     coScheduledTask: () => ({ data: ++life, transfer: [] }),
   })
   t.after(() => responder.stop())

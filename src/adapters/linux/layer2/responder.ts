@@ -1,4 +1,7 @@
-/** The main thread's side of the layer 2 responder: it starts the thread, sends it tables, and receives what the thread reports. */
+/**
+ * The main thread's side of the layer 2 responder: it starts the thread, sends it tables, and receives what the thread
+ * reports.
+ */
 import type { Transferable } from 'node:worker_threads'
 import { type Address, formatAddress, type Mac } from '../../../core/ip/index.ts'
 import { Listeners } from '../../../core/listeners.ts'
@@ -43,8 +46,8 @@ export interface LinuxLayer2Options {
   /** Milliseconds between refreshing announcements, 0 for none. */
   readonly refreshMs?: number
   /**
-   * The most ARP frames that are not replies, on one interface in a second; 0 for any number. By default gratuitous ARP leaves at
-   * once, and the other frames are limited to `FRAMES_PER_SECOND`.
+   * The most ARP frames that are not replies, on one interface in a second; 0 for any number. By default gratuitous ARP
+   * leaves at once, and the other frames are limited to `FRAMES_PER_SECOND`.
    */
   readonly arpFramesPerSecond?: number | undefined
   /** Whether to ask for SCHED_FIFO, which needs CAP_SYS_NICE; default true. */
@@ -104,7 +107,12 @@ export class LinuxLayer2Responder implements Layer2Responder, AddressClaims, Req
     this.#ignored = new IgnoredCounter(options.metrics)
     const { worker: url, log, clock } = options
     this.#thread = new SupervisedWorker({
-      ...{ url, log, clock, name: 'layer2', op: 'layer2Responder', title: 'layer 2 responder' },
+      url,
+      log,
+      clock,
+      name: 'layer2',
+      op: 'layer2Responder',
+      title: 'layer 2 responder',
       prepare: supervision => this.#prepare(supervision),
       started: () => this.#sendEverything(),
       received: message => this.#receive(message),
@@ -207,7 +215,8 @@ export class LinuxLayer2Responder implements Layer2Responder, AddressClaims, Req
   }
 
   #threadDied(): void {
-    for (const promise of [this.#releasing, this.#released]) promise.resolve() // a restarted thread does not know what was released
+    // A restarted thread does not know what was released.
+    for (const promise of [this.#releasing, this.#released]) promise.resolve()
     this.#collect()
   }
 

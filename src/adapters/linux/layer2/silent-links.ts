@@ -12,8 +12,9 @@ interface Silent {
 }
 
 /**
- * Links whose carrier came back, but that have received no frame since. A switch port may have carrier and still not forward, because
- * of spanning tree or 802.1X. On a segment without other hosts there are no frames, so after a while the link counts as working.
+ * Links whose carrier came back, but that have received no frame since. A switch port may have carrier and still not
+ * forward, because of spanning tree or 802.1X. On a segment without other hosts there are no frames, so after a while
+ * the link counts as working.
  */
 export class SilentLinks {
   readonly #hasCarrier = new Map<number, boolean>()

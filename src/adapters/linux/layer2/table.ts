@@ -1,4 +1,7 @@
-/** The main thread's copy of the table that the layer 2 thread has. It finds what changed, and gives each address a slot for its counters. */
+/**
+ * The main thread's copy of the table that the layer 2 thread has. It finds what changed, and gives each address a slot
+ * for its counters.
+ */
 import { type Address, formatAddress } from '../../../core/ip/index.ts'
 import type { AnnouncedAddress, PreviousOwner } from '../../../ports/index.ts'
 import type { AnnouncedOn } from '../../../protocols/ethernet/index.ts'

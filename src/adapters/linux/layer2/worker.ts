@@ -1,7 +1,7 @@
 /**
- * The layer 2 thread: one loop that sleeps in `poll` until a frame, a netlink message or the main thread wakes it. It answers also
- * while the main thread is blocked. The sleep is finite, because a thread that never returns from `poll` keeps the process
- * from ending.
+ * The layer 2 thread: one loop that sleeps in `poll` until a frame, a netlink message or the main thread wakes it. It
+ * answers also while the main thread is blocked. The sleep is finite, because a thread that never returns from `poll`
+ * keeps the process from ending.
  */
 import { type MessagePort, parentPort, receiveMessageOnPort, workerData } from 'node:worker_threads'
 import { ArpProtocol } from '../../../protocols/arp/index.ts'

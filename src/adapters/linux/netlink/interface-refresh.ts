@@ -7,8 +7,8 @@ import type { Netlink, NetlinkSocket } from './socket.ts'
 const LITTLE = endianness() === 'LE'
 
 /**
- * Updates a table from the kernel's dumps of links and addresses, a part at a time. Notifications that come after the dump began are
- * at least as new as the dump, and take precedence.
+ * Updates a table from the kernel's dumps of links and addresses, a part at a time. Notifications that come after the
+ * dump began are at least as new as the dump, and take precedence.
  */
 export class InterfaceRefresh {
   readonly #netlink: Netlink

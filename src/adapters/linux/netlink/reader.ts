@@ -8,7 +8,10 @@ import { type Netlink, type NetlinkSocket, RoutingNetlink } from './socket.ts'
 
 /** How many notifications are read before requests are answered again. */
 const DRAIN = 64
-/** Constant changes interrupt each dump. After so many attempts nearly everything is known, and notifications bring the rest. */
+/**
+ * Constant changes interrupt each dump. After so many attempts nearly everything is known, and notifications bring the
+ * rest.
+ */
 const FIRST_ATTEMPTS = 10
 const AGAIN_MS = 100
 /** Changes of addresses are reported no more often than this, because thousands may come in a burst. */
@@ -56,7 +59,8 @@ export class NetlinkReader {
   read(nowMs: number): void {
     const isDrained = this.#readNotifications(nowMs)
     if (this.#refresh !== undefined) this.#continue(nowMs)
-    // Waiting notifications are older than the lost ones. They must be read before a dump begins, or they would seem newer than it.
+    // Waiting notifications are older than the lost ones. They must be read before a dump begins, or they would seem
+    // newer than it.
     else if (isDrained && nowMs >= this.#refreshAt) this.#begin()
   }
 

@@ -1,4 +1,6 @@
-/** Synchronous netlink requests (netlink(7)). The kernel handles a request before `send` returns, so nothing here waits. */
+/**
+ * Synchronous netlink requests (netlink(7)). The kernel handles a request before `send` returns, so nothing here waits.
+ */
 import { endianness } from 'node:os'
 import { AF_NETLINK, close, ERRNO, errno, MSG_DONTWAIT, recv, SOCK_RAW, SystemError, send, socket } from '../ffi.ts'
 import { growSendBuffer } from '../sockets/socket-options.ts'
@@ -56,7 +58,9 @@ export function attributesOf(bytes: Uint8Array = new Uint8Array(), start = 0): M
   return parseAttributes(viewOf(bytes), start, LITTLE)
 }
 
-/** Splits records that begin with a 16-bit length: attributes of a list, or next hops of a route. Each keeps its header. */
+/**
+ * Splits records that begin with a 16-bit length: attributes of a list, or next hops of a route. Each keeps its header.
+ */
 export function recordsOf(bytes: Uint8Array = new Uint8Array()): Uint8Array[] {
   const records: Uint8Array[] = []
   for (let at = 0; at + 4 <= bytes.length; ) {

@@ -1,5 +1,6 @@
 /**
- * Reads single routes, links and neighbors from routing netlink (rtnetlink(7)), without listing all of them. `NetlinkReader` reads all.
+ * Reads single routes, links and neighbors from routing netlink (rtnetlink(7)), without listing all of them.
+ * `NetlinkReader` reads all.
  */
 import { endianness } from 'node:os'
 import { type Address, addressBytes, addressFromBytes, type Mac, macFromBytes } from '../../../core/ip/index.ts'
@@ -44,7 +45,10 @@ export class RouteQuery {
   readonly #fd = socket(AF_NETLINK, SOCK_RAW, NETLINK_ROUTE)
   readonly #buffer = Buffer.allocUnsafeSlow(65536)
 
-  /** The route for a socket with this source and device. @throws SystemError ENETUNREACH, also if the source is not an address of this host */
+  /**
+   * The route for a socket with this source and device. @throws SystemError ENETUNREACH, also if the source is not an
+   * address of this host
+   */
   route(to: Address, { source, device }: { source?: Address; device?: number } = {}): RouteLookup {
     const attributes = this.#routeAttributes(to, source, device)
     const index = readUint32(attributes.get(RTA_OIF)!)
@@ -52,13 +56,19 @@ export class RouteQuery {
     return { index, source: source ?? addressFromBytes(chosen!)!, hasGateway: attributes.has(RTA_GATEWAY) }
   }
 
-  /** The source address of the route. Undefined if there is none yet, as during duplicate address detection. @throws SystemError */
+  /**
+   * The source address of the route. Undefined if there is none yet, as during duplicate address detection. @throws
+   * SystemError
+   */
   source(to: Address, device?: number): Address | undefined {
     const chosen = this.#routeAttributes(to, undefined, device).get(RTA_PREFSRC)
     return chosen && addressFromBytes(chosen)
   }
 
-  /** Whether the kernel takes a packet from one address to an own one that arrives on the interface: ip_route_input() of Linux decides. */
+  /**
+   * Whether the kernel takes a packet from one address to an own one that arrives on the interface: ip_route_input() of
+   * Linux decides.
+   */
   accepts(from: Address, own: Address, arrivesOn: number): boolean {
     const header = new Uint8Array(ROUTE_HEADER)
     header.set([domainOf(own.family), bits(own), bits(from)])
@@ -115,7 +125,9 @@ export class RouteQuery {
     return parseAttributes(answer, ROUTE_HEADER, LITTLE)
   }
 
-  /** Returns the body of the answer, valid until the next request. The kernel writes the answer before `send` returns. */
+  /**
+   * Returns the body of the answer, valid until the next request. The kernel writes the answer before `send` returns.
+   */
   #request(
     type: number,
     header: Uint8Array,

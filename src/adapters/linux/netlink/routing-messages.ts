@@ -150,7 +150,10 @@ export function addRule({ family, priority, mark, mask, table, iif, skipsDefault
   return encodeRequest(TYPES.rule.add, header, attributes, NLM_F_CREATE)
 }
 
-/** A default route with one gateway. It is `onlink`, because the interface need not have an address in the gateway's subnet. */
+/**
+ * A default route with one gateway. It is `onlink`, because the interface need not have an address in the gateway's
+ * subnet.
+ */
 export function addRoute({ family, table, via: [hop] }: KernelRoute): Buffer {
   const header = Uint8Array.of(domainOf(family), 0, 0, 0, 0, OWN_PROTOCOL, 0, RTN_UNICAST, ...uint32(RTNH_F_ONLINK))
   const attributes: Attribute[] = [

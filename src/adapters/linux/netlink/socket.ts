@@ -1,4 +1,7 @@
-/** Sockets for routing netlink (netlink(7), rtnetlink(7)): notifications of changes, and dumps of all links or addresses. */
+/**
+ * Sockets for routing netlink (netlink(7), rtnetlink(7)): notifications of changes, and dumps of all links or
+ * addresses.
+ */
 import { endianness } from 'node:os'
 import {
   AF_NETLINK,
@@ -31,7 +34,9 @@ const LITTLE = endianness() === 'LE'
 
 export interface NetlinkSocket {
   readonly fd: number
-  /** The next datagram, valid until the next call. 'lost' once after messages were dropped because the buffer was full. */
+  /**
+   * The next datagram, valid until the next call. 'lost' once after messages were dropped because the buffer was full.
+   */
   receive(): Uint8Array | 'none' | 'lost'
   close(): void
 }

@@ -25,7 +25,9 @@ import { NftTable } from './nft-table.ts'
 import { describeRule, routingOf, syncRouting } from './policy-routing.ts'
 import { chainsOf } from './ruleset.ts'
 
-/** A NetlinkReader reads only a few dozen messages in one call, and kube-proxy may add thousands of addresses at once. */
+/**
+ * A NetlinkReader reads only a few dozen messages in one call, and kube-proxy may add thousands of addresses at once.
+ */
 const READS_PER_POLL = 32
 
 const isForeign = ({ protocol }: Listed<unknown>): boolean => protocol !== OWN_PROTOCOL

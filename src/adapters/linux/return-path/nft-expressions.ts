@@ -1,4 +1,6 @@
-/** Expressions of nftables rules, as in linux/netfilter/nf_tables.h. Each export has its `nft` syntax in the comment. */
+/**
+ * Expressions of nftables rules, as in linux/netfilter/nf_tables.h. Each export has its `nft` syntax in the comment.
+ */
 import {
   addressBytes,
   BITS,

@@ -1,4 +1,7 @@
-/** The nftables table of one IP family, written by netlink because the images have no `nft`. Each change is one transaction. */
+/**
+ * The nftables table of one IP family, written by netlink because the images have no `nft`. Each change is one
+ * transaction.
+ */
 import { isDeepStrictEqual } from 'node:util'
 import { type Address, addressBytes, BITS, type Family, macFromBytes } from '../../../core/ip/index.ts'
 import type { Sender } from '../../../core/return-path/index.ts'

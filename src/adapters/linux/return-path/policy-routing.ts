@@ -26,15 +26,16 @@ export interface Routing {
 }
 
 /**
- * A route needs an address as its gateway. If only the router's MAC is known, a permanent neighbor entry maps a placeholder to it.
- * Hosts do not choose addresses from this IPv4 range (RFC 3927 section 2.1).
+ * A route needs an address as its gateway. If only the router's MAC is known, a permanent neighbor entry maps a
+ * placeholder to it. Hosts do not choose addresses from this IPv4 range (RFC 3927 section 2.1).
  */
 const PLACEHOLDERS = { ipv4: parseAddress('169.254.255.0')!, ipv6: parseAddress('fe80::6d6c:6200')! }
 
 /** `validatesMarks`: the sysctl `src_valid_mark` is set, as some CNIs and VPNs do. */
 export function routingOf(nextHops: readonly NextHop[], reservation: Reservation, validatesMarks: boolean): Routing {
   const { mask, priority } = reservation
-  // This rule does nothing. It shows the mask in `ip rule`, and tells the speaker, which cannot read nftables, that the return path is on.
+  // This rule does nothing. It shows the mask in `ip rule`, and tells the speaker, which cannot read nftables, that the
+  // return path is on.
   const sign: Rule = { family: 'ipv4', priority, mark: mask, mask, table: 0, iif: '' }
   const routing: Routing = { neighbors: [], routes: [], rules: [sign] }
   for (const { family, link, mac, gateway, slot } of nextHops) {
@@ -43,7 +44,8 @@ export function routingOf(nextHops: readonly NextHop[], reservation: Reservation
     const marked = { family, mark: markOf(reservation, slot), mask }
     if (gateway === undefined) routing.neighbors.push({ index: link.index, address, mac: mac! })
     routing.routes.push({ family, table, via: [{ index: link.index, gateway: address }] })
-    // rp_filter then looks up the source of a reply with its mark, as if a packet came from the router. It must find the Pod's route.
+    // rp_filter then looks up the source of a reply with its mark, as if a packet came from the router. It must find
+    // the Pod's route.
     if (validatesMarks && family === 'ipv4')
       routing.rules.push({ ...marked, priority, table: MAIN_TABLE, iif: link.name, skipsDefault: true })
     routing.rules.push({ ...marked, priority: priority + 1, table, iif: '' })

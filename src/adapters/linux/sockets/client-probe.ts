@@ -45,7 +45,10 @@ export class LinuxClientProbe implements ClientProbe {
     if (on.mac === undefined) return undefined
     const link = new PacketSocket(on.index, ETHERTYPE[address.family], tcpFrames(address.family))
     const packet = {
-      ...{ macs: { source: on.mac, destination: to }, source, destination: address, port },
+      macs: { source: on.mac, destination: to },
+      source,
+      destination: address,
+      port,
       sourcePort: FIRST_PORT + this.#below(PORTS),
       sequence: 1 + this.#below(0x7fffffff),
       ...(length !== undefined && { length }),

@@ -1,4 +1,7 @@
-/** Receives neighbor messages on one interface, and joins the multicast groups to which solicitations for announced addresses are sent. */
+/**
+ * Receives neighbor messages on one interface, and joins the multicast groups to which solicitations for announced
+ * addresses are sent.
+ */
 import { endianness } from 'node:os'
 import { ETHERTYPE_IPV6 } from '../../../protocols/ethernet/index.ts'
 import { ADVERTISEMENT, bytesOf, SOLICITATION, solicitedNode } from '../../../protocols/ndp/index.ts'

@@ -24,8 +24,9 @@ const SOL_PACKET = 263
 const PACKET_STATISTICS = 6
 
 /**
- * Room for a burst of 10,000 requests while this thread does not run. The kernel doubles the number, and counts 768 bytes for a short
- * frame from a veth and about 2300 for one from a network card. The memory is used only while frames wait.
+ * Room for a burst of 10,000 requests while this thread does not run. The kernel doubles the number, and counts 768
+ * bytes for a short frame from a veth and about 2300 for one from a network card. The memory is used only while frames
+ * wait.
  */
 const RECEIVE_BUFFER = 8 << 20
 
@@ -43,8 +44,8 @@ const LOAD_BYTE = 0x30
 const ICMPV6 = 58
 
 /**
- * Frames for this host (0) and broadcasts (1), the first 128 bytes of each. An interface also receives frames of VLANs that have no
- * interface here. The kernel marks these as frames for another host.
+ * Frames for this host (0) and broadcasts (1), the first 128 bytes of each. An interface also receives frames of VLANs
+ * that have no interface here. The kernel marks these as frames for another host.
  */
 export const HOST_AND_BROADCAST: readonly Instruction[] = [
   PACKET_TYPE,
@@ -53,7 +54,10 @@ export const HOST_AND_BROADCAST: readonly Instruction[] = [
   [RETURN, 0, 0, 0],
 ]
 
-/** The first `bytes` of frames for this host, broadcasts and groups (0 to 2) with ICMPv6 of one of two types right behind IPv6. */
+/**
+ * The first `bytes` of frames for this host, broadcasts and groups (0 to 2) with ICMPv6 of one of two types right
+ * behind IPv6.
+ */
 export function icmpv6Frames(types: readonly [number, number], bytes: number): readonly Instruction[] {
   return [
     PACKET_TYPE,
@@ -68,7 +72,9 @@ export function icmpv6Frames(types: readonly [number, number], bytes: number): r
   ]
 }
 
-/** An interface also receives the frames of VLANs and macvlans on top of it, without their tags. They are dropped here. */
+/**
+ * An interface also receives the frames of VLANs and macvlans on top of it, without their tags. They are dropped here.
+ */
 function framesOf(interfaceIndex: number): readonly Instruction[] {
   return [INTERFACE, [JUMP_EQUAL, 1, 0, interfaceIndex], [RETURN, 0, 0, 0]]
 }
@@ -99,7 +105,8 @@ export class PacketSocket implements Link {
   }
 
   receive(into: Uint8Array): number {
-    return recv(this.#fd, into, into.length, MSG_DONTWAIT) // also reports once that the interface went down, which counts as no frame
+    // Also reports once that the interface went down, which counts as no frame.
+    return recv(this.#fd, into, into.length, MSG_DONTWAIT)
   }
 
   dropped(): number {
@@ -115,7 +122,10 @@ export class PacketSocket implements Link {
   }
 }
 
-/** Packets that the filter rejects never reach the socket, socket(7). struct sock_fprog {u16 len; struct sock_filter *}, each instruction {u16 code; u8 jt; u8 jf; u32 k}. */
+/**
+ * Packets that the filter rejects never reach the socket, socket(7). struct sock_fprog {u16 len; struct sock_filter *},
+ * each instruction {u16 code; u8 jt; u8 jf; u32 k}.
+ */
 export function attachFilter(fd: number, filter: readonly Instruction[]): void {
   const program = Buffer.allocUnsafeSlow(8 * filter.length)
   const view = new DataView(program.buffer)

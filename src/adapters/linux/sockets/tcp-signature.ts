@@ -60,7 +60,8 @@ export class Signatures {
   /** @throws SystemError EINVAL for an empty key or one of more than 80 bytes; Error if the kernel lacks support */
   change({ address, md5Password, aoKeys = [] }: PeerSecrets): void {
     const steps = [() => this.#setMd5(address, md5Password), () => this.#setAo(address, aoKeys)]
-    if (md5Password !== undefined) steps.reverse() // the kernel accepts one kind of key only when the other kind is removed
+    // The kernel accepts one kind of key only when the other kind is removed.
+    if (md5Password !== undefined) steps.reverse()
     for (const step of steps) step()
   }
 
@@ -71,7 +72,10 @@ export class Signatures {
     this.#remember(address, { md5Password })
   }
 
-  /** Two keys of a peer cannot share a SendID or RecvID. In that case the old key is removed before the new one is added. */
+  /**
+   * Two keys of a peer cannot share a SendID or RecvID. In that case the old key is removed before the new one is
+   * added.
+   */
   #setAo(address: Address, desired: readonly TcpAoKey[]): void {
     const before = this.#aoKeysOf(address)
     const old = without(before, desired)
@@ -166,8 +170,8 @@ export function encodeAoAdd(peer: Address, key: TcpAoKey, current: boolean): Uin
 }
 
 /**
- * struct tcp_ao_del. `successor` becomes the current key: the kernel does not remove a key in use, and the peer can request
- * any key at any time.
+ * struct tcp_ao_del. `successor` becomes the current key: the kernel does not remove a key in use, and the peer can
+ * request any key at any time.
  */
 export function encodeAoDelete(peer: Address, { sendId, receiveId }: TcpAoKey, successor?: TcpAoKey): Uint8Array {
   const { bytes, view } = structFor(144, peer)

@@ -1,6 +1,6 @@
 /**
- * TCP with the options that BGP needs: signatures, TTLs, devices. The socket is created and prepared through libc, then Node
- * connects, reads and writes.
+ * TCP with the options that BGP needs: signatures, TTLs, devices. The socket is created and prepared through libc, then
+ * Node connects, reads and writes.
  */
 import { Server, Socket, type SocketConstructorOpts } from 'node:net'
 import { type Address, formatAddress } from '../../../core/ip/index.ts'

@@ -1,4 +1,7 @@
-/** The structures of ip(7), ipv6(7) and recvmsg(2): socket addresses, and a datagram with its source, destination and TTL. */
+/**
+ * The structures of ip(7), ipv6(7) and recvmsg(2): socket addresses, and a datagram with its source, destination and
+ * TTL.
+ */
 import { endianness } from 'node:os'
 import { type Address, addressBytes, addressFromBytes, type Family, formatAddress } from '../../../core/ip/index.ts'
 import { AF_INET, AF_INET6, addressOf, MSG_DONTWAIT, recvmsg } from '../ffi.ts'
@@ -107,7 +110,8 @@ export class UdpReader {
   #note(level: number, type: number, at: number): void {
     if ((level === IPPROTO_IP && type === IP_TTL) || (level === IPPROTO_IPV6 && type === IPV6_HOPLIMIT))
       this.ttl = this.#controlView.getInt32(at, LITTLE)
-    if (level === IPPROTO_IP && type === IP_PKTINFO) this.#destinationAt = at + 8 // {int ifindex; in_addr local; in_addr to}
+    // {int ifindex; in_addr local; in_addr to}.
+    if (level === IPPROTO_IP && type === IP_PKTINFO) this.#destinationAt = at + 8
     if (level === IPPROTO_IPV6 && type === IPV6_PKTINFO) this.#destinationAt = at
   }
 }

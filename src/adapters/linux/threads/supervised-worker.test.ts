@@ -46,7 +46,12 @@ function open(t: TestContext, source: string) {
   t.after(() => port1.close())
   let moves = true
   const worker: SupervisedWorker<string, string> = new SupervisedWorker({
-    ...{ url: urlOf(source), name: 'test', op: 'test', title: 'test thread', log, clock },
+    url: urlOf(source),
+    name: 'test',
+    op: 'test',
+    title: 'test thread',
+    log,
+    clock,
     prepare: supervision => {
       const data = moves ? { ...supervision, port: port2 } : supervision
       const transfer = moves ? [port2] : undefined

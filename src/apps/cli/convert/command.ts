@@ -30,7 +30,10 @@ const FLAGS = {
 
 type Values = Given<typeof FLAGS>['values']
 
-/** Exit codes: 0 converted; 1 cannot be converted, and nothing is written; 2 a file is not readable or writable; 3 usage. */
+/**
+ * Exit codes: 0 converted; 1 cannot be converted, and nothing is written; 2 a file is not readable or writable; 3
+ * usage.
+ */
 export const CONVERT: Command<typeof FLAGS> = {
   name: 'convert',
   forms: ['-f FILE|DIR|-… --to v1beta1|v1beta2 [-o FILE]', 'configmap -f FILE|- [-o FILE]'],

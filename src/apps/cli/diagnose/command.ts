@@ -50,7 +50,10 @@ const FLAGS = {
 
 type Values = Given<typeof FLAGS>['values']
 
-/** 0: nothing fails; 1: something does, or it does not exist; 2: something could not be found out; 3: usage; 4: no cluster. */
+/**
+ * 0: nothing fails; 1: something does, or it does not exist; 2: something could not be found out; 3: usage; 4: no
+ * cluster.
+ */
 export const DIAGNOSE: Command<typeof FLAGS> = {
   name: 'diagnose',
   forms: [

@@ -18,7 +18,10 @@ const FLAGS = {
   ...OUTPUT,
 } as const satisfies Flags
 
-/** Exit codes: 0 the Service has an address and is announced; 1 it is not; 2 a file is not readable; 3 usage; 4 no cluster. */
+/**
+ * Exit codes: 0 the Service has an address and is announced; 1 it is not; 2 a file is not readable; 3 usage; 4 no
+ * cluster.
+ */
 export const EXPLAIN: Command<typeof FLAGS> = {
   name: 'explain',
   forms: ['service NAMESPACE/NAME', 'service NAME -n NAMESPACE', 'service NAMESPACE/NAME -f FILE|DIR|-…'],

@@ -33,8 +33,8 @@ const EXIT_CODES = {
 } as const
 
 /**
- * Makes the change and waits. `given` is the namespace of MetalLB. Exit codes: 0 done; 1 refused, or not done in time; 2 not known
- * whether it is done; 3 usage; 4 no cluster, or a right is missing.
+ * Makes the change and waits. `given` is the namespace of MetalLB. Exit codes: 0 done; 1 refused, or not done in time;
+ * 2 not known whether it is done; 3 usage; 4 no cluster, or a right is missing.
  */
 export async function changeAndWait(
   command: CommandName,

@@ -1,4 +1,7 @@
-/** `metallbctl move service NS/NAME --to NODE`: names the preferred layer 2 owner, and waits until the address has moved. */
+/**
+ * `metallbctl move service NS/NAME --to NODE`: names the preferred layer 2 owner, and waits until the address has
+ * moved.
+ */
 import { annotationChange } from '../../../inspect/maintenance/index.ts'
 import { type Command, type Flags, UsageError } from '../command.ts'
 import { decisionOptions } from '../decision-flags.ts'

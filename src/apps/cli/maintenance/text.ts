@@ -1,7 +1,7 @@
 /** Prints what `drain`, `undrain` and `move` change. */
 import { style, table } from '../../../adapters/system/terminal.ts'
 import { counted, shortList } from '../../../core/words.ts'
-import { type Move, type Progress, plain, type Route } from '../../../inspect/maintenance/index.ts'
+import { type Move, type Progress, plain, type RouteChange } from '../../../inspect/maintenance/index.ts'
 
 const MOST_ROWS = 10
 
@@ -25,7 +25,7 @@ export function changesText({ moves, stays, routes }: Omit<Progress, 'outcome'>)
     return [service, addresses.join(', '), `${from.join(', ') || 'no node'} -> ${to}`]
   })
   const staying = stays.map(({ service, addresses, why }) => [service, addresses.join(', '), why])
-  const rowsOf = (wanted: (route: Route) => boolean) => routes.filter(wanted).map(({ prefix }) => [prefix])
+  const rowsOf = (wanted: (route: RouteChange) => boolean) => routes.filter(wanted).map(({ prefix }) => [prefix])
   const lowered = rowsOf(route => route.gracefulShutdown)
   const inUse = rowsOf(route => route.staysInUse)
   const restored = rowsOf(route => !route.gracefulShutdown)

@@ -6,17 +6,34 @@ import { knownNeighbors, ofNeighbor, viewJson, viewNamed, viewText } from './vie
 
 const counts = { open: 1, update: 2, notification: 0, keepalive: 30, 'route refresh': 0 }
 const never: NeighborState = {
-  ...{ name: 'tor-b', address: '192.0.2.2', port: 179, localAsn: 64500, remoteAs: 64501, state: 'idle' },
-  ...{ establishedCount: 0, sent: counts, received: counts },
-  ...{ prefixesWanted: 2, prefixesSent: 0, prefixesReceived: 0, routes: [] },
+  name: 'tor-b',
+  address: '192.0.2.2',
+  port: 179,
+  localAsn: 64500,
+  remoteAs: 64501,
+  state: 'idle',
+  establishedCount: 0,
+  sent: counts,
+  received: counts,
+  prefixesWanted: 2,
+  prefixesSent: 0,
+  prefixesReceived: 0,
+  routes: [],
   config: {
-    ...{ myAsn: 64500, remoteAs: 64501, families: ['ipv4'] },
-    ...{ passive: false, ebgpMultiHop: false, gracefulRestart: false },
+    myAsn: 64500,
+    remoteAs: 64501,
+    families: ['ipv4'],
+    passive: false,
+    ebgpMultiHop: false,
+    gracefulRestart: false,
   },
 }
 const up: NeighborState = {
   ...never,
-  ...{ name: 'tor-a', address: '192.0.2.1', state: 'established', prefixesSent: 1 },
+  name: 'tor-a',
+  address: '192.0.2.1',
+  state: 'established',
+  prefixesSent: 1,
   bfd: { profile: { name: 'fast', echoMode: false, passiveMode: false }, state: 'up' },
   routes: [
     { prefix: '203.0.113.7/32', communities: [] },

@@ -31,7 +31,10 @@ export function patchConversion(
   return { metadata: { resourceVersion: metadata.resourceVersion }, spec: { conversion } } as BundlePatch
 }
 
-/** The names by which API servers call Services of this namespace, without duplicates. The certificate must contain them. */
+/**
+ * The names by which API servers call Services of this namespace, without duplicates. The certificate must contain
+ * them.
+ */
 export function calledNames(
   { webhooks = [] }: Partial<ValidatingWebhookConfigurationResource>,
   { spec }: Partial<CustomResourceDefinition>,

@@ -58,7 +58,14 @@ function replica(kube: FakeKube, clock = new FakeClock(), certificates = x509Cer
     use: pair => void served.push(pair),
   })
   const rotation = new CertificateRotation({
-    ...{ kube, clock, log, serving, namespace, secretName: REF.name, host: HOST, certificates },
+    kube,
+    clock,
+    log,
+    serving,
+    namespace,
+    secretName: REF.name,
+    host: HOST,
+    certificates,
     sources: {
       secrets: cacheOfSecrets(kube),
       webhooks: kube.informer(validatingWebhookConfigurations),

@@ -1,6 +1,7 @@
 /**
- * Keeps a valid certificate in the Secret, and its CA in the objects that make API servers trust it. Every replica of the
- * controller runs this. The first one to write the Secret succeeds, by its resourceVersion, and the others use the result.
+ * Keeps a valid certificate in the Secret, and its CA in the objects that make API servers trust it. Every replica of
+ * the controller runs this. The first one to write the Secret succeeds, by its resourceVersion, and the others use the
+ * result.
  */
 import {
   type CustomResourceDefinition,
@@ -58,7 +59,9 @@ export interface RotationSources {
 
 /** How often certificates are checked for expiry. */
 export const CHECK_MS = 12 * 3_600_000
-/** Verifying the certificate costs more than all the rest of a readiness probe, so a success holds for up to this time. */
+/**
+ * Verifying the certificate costs more than all the rest of a readiness probe, so a success holds for up to this time.
+ */
 const ACCEPTED_MS = 60_000
 const KEY = 'certificate'
 const FIELD_MANAGER = 'MetalLB'
@@ -190,7 +193,10 @@ export class CertificateRotation implements Task {
     return written
   }
 
-  /** Patches only the keys: the cached Secret lacks the annotation of `kubectl apply`, and writing it back would delete that. */
+  /**
+   * Patches only the keys: the cached Secret lacks the annotation of `kubectl apply`, and writing it back would delete
+   * that.
+   */
   #write(secret: SecretResource | undefined, data: Record<string, string>): Promise<SecretResource> {
     const { kube } = this.#options
     if (secret === undefined) return kube.create(secrets, { metadata: this.#secretRef, type: 'Opaque', data })

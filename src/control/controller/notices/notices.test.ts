@@ -32,11 +32,20 @@ function open({ active = true } = {}) {
   }
   const informer = kube.informer(services)
   const clusterUse = new ClusterUse({
-    ...{ nodes: kube.informer(nodes), services: informer, api: kube, clock, log: new FakeLog() },
+    nodes: kube.informer(nodes),
+    services: informer,
+    api: kube,
+    clock,
+    log: new FakeLog(),
   })
   clusterUse.start()
   const notices = new Notices({
-    ...{ recorder, clock, namespace, lbClass: '', services: informer, clusterUse },
+    recorder,
+    clock,
+    namespace,
+    lbClass: '',
+    services: informer,
+    clusterUse,
     sources: {
       pools: kube.informer(ipAddressPools),
       communities: kube.informer(communities),

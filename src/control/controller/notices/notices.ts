@@ -41,9 +41,9 @@ export interface NoticesOptions {
 }
 
 /**
- * Writes events that only the controller can write, because it sees all Services: on a Service and its pool if no advertisement
- * selects the address, and on configuration objects that keep the newest configuration from being applied. Only the leading
- * controller writes them.
+ * Writes events that only the controller can write, because it sees all Services: on a Service and its pool if no
+ * advertisement selects the address, and on configuration objects that keep the newest configuration from being
+ * applied. Only the leading controller writes them.
  */
 export class Notices implements Task {
   readonly name = 'notices'

@@ -9,7 +9,9 @@ export interface Notice {
 
 /** A problem is reported after this time, because objects are applied one after the other. */
 export const GRACE_MS = 5000
-/** The maximum number of events at once. Others follow later, so that a missing advertisement does not flood the API. */
+/**
+ * The maximum number of events at once. Others follow later, so that a missing advertisement does not flood the API.
+ */
 export const AT_ONCE = 100
 
 /** Remembers which problems were reported, as long as they last. */

@@ -947,7 +947,7 @@ const lifecycle: Example[] = [
       const annotations = { 'metallb.io/ip-allocated-from-pool': 'p' }
       await setup.put('A', { status: [{ ip: '10.0.0.3', ipMode: 'VIP' }], annotations })
       assert.equal(setup.writes, 0)
-      await setup.put('A', { ...prefer2, ...{ annotations } })
+      await setup.put('A', { ...prefer2, annotations })
       await setup.setPools(...mixed)
       const ingress = [{ ip: '10.0.0.3', ipMode: 'VIP' }, { ip: 'fd00::' }]
       assert.deepEqual(setup.resource('A').status?.loadBalancer?.ingress, ingress)

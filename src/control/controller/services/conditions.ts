@@ -41,8 +41,8 @@ function isSameState(a: Content, b: Content): boolean {
 }
 
 /**
- * Whether to write the Service only for its conditions. A Service that has its address but no condition is not written, so
- * that a new controller does not write every Service of the cluster.
+ * Whether to write the Service only for its conditions. A Service that has its address but no condition is not written,
+ * so that a new controller does not write every Service of the cluster.
  */
 export function isWorthWriting({ status }: ServiceResource, outcome: Outcome): boolean {
   const before = (status?.conditions ?? []).filter(({ type }) => OURS.includes(type))

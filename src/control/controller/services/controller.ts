@@ -27,9 +27,9 @@ import { restoreServices } from './restore.ts'
 import { ServiceWriter } from './writer.ts'
 
 /**
- * Decides which Services to process, and when. `ServiceReconciler` processes one at a time, and several are written at the same
- * time. Nothing is processed before pools are in force and each Service has the valid addresses of its status back. Then all
- * Services are queued, first those that show an address.
+ * Decides which Services to process, and when. `ServiceReconciler` processes one at a time, and several are written at
+ * the same time. Nothing is processed before pools are in force and each Service has the valid addresses of its status
+ * back. Then all Services are queued, first those that show an address.
  */
 export class ServiceController implements Task, UsageSource {
   readonly name = 'services'
@@ -62,7 +62,9 @@ export class ServiceController implements Task, UsageSource {
     this.#active = active
     this.#updates = updates
     this.#context = {
-      ...{ options, versions, errors: updateErrors },
+      options,
+      versions,
+      errors: updateErrors,
       writer: new ServiceWriter(api, log, versions),
       decided: () => this.#decided(),
       optionsFor: key => this.#optionsFor(key),
@@ -178,7 +180,10 @@ export class ServiceController implements Task, UsageSource {
     else void services.whenSynced().then(() => this.#restoreSoon())
   }
 
-  /** Reads the Services from the API, since the cache may lag behind the process that led before, and assigns their addresses again. */
+  /**
+   * Reads the Services from the API, since the cache may lag behind the process that led before, and assigns their
+   * addresses again.
+   */
   async #restore(): Promise<'done'> {
     const reconciler = this.#reconciler
     const { api, clusterUse } = this.#options
@@ -234,8 +239,8 @@ export class ServiceController implements Task, UsageSource {
   }
 
   /**
-   * After a change of pools, processes the Services of changed pools and all that lack an address. They first get back the
-   * addresses in their status that no other Service holds.
+   * After a change of pools, processes the Services of changed pools and all that lack an address. They first get back
+   * the addresses in their status that no other Service holds.
    */
   #reconsider(affected: Iterable<string>, first = false): void {
     if (!this.#restored) return
@@ -281,7 +286,10 @@ export class ServiceController implements Task, UsageSource {
     return result
   }
 
-  /** Called after each decision, when its write has started. Publishes the counters, and queues a Service that waited for the address. */
+  /**
+   * Called after each decision, when its write has started. Publishes the counters, and queues a Service that waited
+   * for the address.
+   */
   #decided(): void {
     this.#publish()
     const next = this.allocator.waiting.next()

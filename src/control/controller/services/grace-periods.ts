@@ -14,8 +14,9 @@ export interface GracePeriodOptions {
 }
 
 /**
- * Decides which Services keep an address that is in no pool. After a new installation of MetalLB or its CRDs there are no pools at
- * first, and then they appear one after the other. If only some pools are removed, there is no grace period.
+ * Decides which Services keep an address that is in no pool. After a new installation of MetalLB or its CRDs there are
+ * no pools at first, and then they appear one after the other. If only some pools are removed, there is no grace
+ * period.
  */
 export class GracePeriods {
   readonly #options: GracePeriodOptions

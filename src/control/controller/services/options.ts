@@ -14,15 +14,22 @@ export interface ServiceControllerOptions {
   readonly lbClass: string
   /** Whether this process leads from the start. False if it first has to get the Lease. Default true. */
   readonly active?: boolean
-  /** Whether the Lease is still valid by the clock. Checked before each decision and each write. Absent: there is no Lease. */
+  /**
+   * Whether the Lease is still valid by the clock. Checked before each decision and each write. Absent: there is no
+   * Lease.
+   */
   readonly leads?: () => boolean
   /** Whether Services get the condition metallb.io/AddressAllocated. Default true. */
   readonly conditions?: boolean
   /** A Service keeps its address until the requested one is free. Default false. */
   readonly keepUntilReplaced?: boolean
-  /** How long Services keep their addresses while there are no pools. Infinity: until there are pools again. Default 0. */
+  /**
+   * How long Services keep their addresses while there are no pools. Infinity: until there are pools again. Default 0.
+   */
   readonly noPoolsGraceMs?: number
-  /** How long Services keep their addresses after the first pools appeared, if their own is still missing. Default 0. */
+  /**
+   * How long Services keep their addresses after the first pools appeared, if their own is still missing. Default 0.
+   */
   readonly poolReturnGraceMs?: number
   /** ConfigMaps in the MetalLB namespace, to find a configuration from before 0.13. */
   readonly configMaps?: Informer<ConfigMapResource>

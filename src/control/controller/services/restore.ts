@@ -16,8 +16,8 @@ export interface RestoredServices {
 }
 
 /**
- * Gives each Service the valid addresses of its status back. It parses one Service at a time, because thousands of parsed
- * ones would be the peak of the controller's memory.
+ * Gives each Service the valid addresses of its status back. It parses one Service at a time, because thousands of
+ * parsed ones would be the peak of the controller's memory.
  */
 export function restoreServices(allocator: Allocator, resources: readonly ServiceResource[]): RestoredServices {
   const restored: RestoredServices = { holders: [], others: [], refused: [] }

@@ -48,7 +48,10 @@ export class RewriteLimiter {
     })
   }
 
-  /** Milliseconds until the Service may be written again, or 0. There is no long delay if the user has changed the request. */
+  /**
+   * Milliseconds until the Service may be written again, or 0. There is no long delay if the user has changed the
+   * request.
+   */
   waitMs(key: string, request: () => string): number {
     const entry = this.#entries.get(key)
     if (entry === undefined) return 0

@@ -6,8 +6,8 @@ import type { AwaitedVersions } from '../../shared/awaited-versions.ts'
 import { type Written, withResult } from './write-back.ts'
 
 /**
- * Writes status and annotation. If a Service gets an address from another one, its write waits until the other Service no longer
- * shows the address. So two Services never show an address that they do not share.
+ * Writes status and annotation. If a Service gets an address from another one, its write waits until the other Service
+ * no longer shows the address. So two Services never show an address that they do not share.
  */
 export class ServiceWriter {
   readonly #api: KubeApi
@@ -43,7 +43,8 @@ export class ServiceWriter {
       this.#log.info({ event: 'serviceUpdated', service: key, msg: 'updated service object' })
       return 'done'
     } catch (error) {
-      if (error instanceof KubeError && error.code === 'NOT_FOUND') return 'done' // the cache will learn of the deletion
+      // The cache will learn of the deletion.
+      if (error instanceof KubeError && error.code === 'NOT_FOUND') return 'done'
       this.#log.error({ op: 'updateServiceStatus', service: key, error, msg: 'failed to update service' })
       return 'retry'
     }

@@ -12,7 +12,9 @@ const finalizers = ['example.org/backup']
 const deletionTimestamp = '2026-01-01T00:00:00Z'
 
 const pool = (name: string, address: string, metadata: Partial<ObjectMeta> = {}) => ({
-  ...{ apiVersion: 'metallb.io/v1beta1', kind: 'IPAddressPool', metadata: { namespace, name, ...metadata } },
+  apiVersion: 'metallb.io/v1beta1',
+  kind: 'IPAddressPool',
+  metadata: { namespace, name, ...metadata },
   spec: { addresses: [address] },
 })
 

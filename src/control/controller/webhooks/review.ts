@@ -1,4 +1,6 @@
-/** The requests and answers of API servers (admission.k8s.io/v1 AdmissionReview, apiextensions.k8s.io ConversionReview). */
+/**
+ * The requests and answers of API servers (admission.k8s.io/v1 AdmissionReview, apiextensions.k8s.io ConversionReview).
+ */
 export type Json = Readonly<Record<string, unknown>>
 
 /** An HTTP answer: text, or an object that is sent as JSON. */

@@ -1,6 +1,7 @@
 /**
- * Publishes the certificate of one controller, so that `metallbctl bundle` can read its metrics. All controllers have one
- * ConfigurationState, which only the leader writes otherwise. Each adds an annotation of its own, and its Pod as an owner.
+ * Publishes the certificate of one controller, so that `metallbctl bundle` can read its metrics. All controllers have
+ * one ConfigurationState, which only the leader writes otherwise. Each adds an annotation of its own, and its Pod as an
+ * owner.
  */
 import { type ConfigurationStateResource, configurationStates, POD_CERTIFICATE_PREFIX } from '../../../api/index.ts'
 import { KubeError, type Task } from '../../../ports/index.ts'
@@ -70,7 +71,10 @@ export class CertificateNote implements Task {
   }
 }
 
-/** Kubernetes removes Pods that are gone from the owners. Their annotations become null, which deletes them in a merge patch. */
+/**
+ * Kubernetes removes Pods that are gone from the owners. Their annotations become null, which deletes them in a merge
+ * patch.
+ */
 function outdated({ metadata }: ConfigurationStateResource): Record<string, null> {
   const current = (metadata.ownerReferences ?? []).map(({ uid }) => POD_CERTIFICATE_PREFIX + uid)
   const names = Object.keys(metadata.annotations ?? {}).filter(name => name.startsWith(POD_CERTIFICATE_PREFIX))

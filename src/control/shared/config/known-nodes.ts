@@ -5,8 +5,8 @@ import type { Informer } from '../../../ports/index.ts'
 const MOST = 1000
 
 /**
- * Nodes, including deleted ones. A Node object may be deleted while the machine and its speaker still run. Selectors then use
- * its last labels, and the election prefers other nodes.
+ * Nodes, including deleted ones. A Node object may be deleted while the machine and its speaker still run. Selectors
+ * then use its last labels, and the election prefers other nodes.
  */
 export class KnownNodes {
   readonly #nodes: Informer<NodeResource>

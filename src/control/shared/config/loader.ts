@@ -44,8 +44,8 @@ export interface ConfigLoaderOptions {
 const LOGGED_PROBLEMS = 20
 
 /**
- * When MetalLB is removed, Kubernetes deletes the pools one after another. The controller waits this long after each, or it would move
- * Services to the pools that are deleted next.
+ * When MetalLB is removed, Kubernetes deletes the pools one after another. The controller waits this long after each,
+ * or it would move Services to the pools that are deleted next.
  */
 const NEXT_DELETION_MS = 1000
 
@@ -129,8 +129,8 @@ export class ConfigLoader implements Task {
   }
 
   /**
-   * Controllers share one ConfigurationState, and only the leader writes it. Two releases may word a problem differently and
-   * would overwrite each other forever.
+   * Controllers share one ConfigurationState, and only the leader writes it. Two releases may word a problem
+   * differently and would overwrite each other forever.
    */
   setReporting(reporting: boolean): void {
     this.#reporting = reporting
@@ -213,7 +213,10 @@ export class ConfigLoader implements Task {
     return this.#nodes === undefined ? snapshot : { ...snapshot, nodes: this.#nodes.list() }
   }
 
-  /** The Node object is missing, so it is unknown which peers and advertisements are for this node. Its creation starts the next attempt. */
+  /**
+   * The Node object is missing, so it is unknown which peers and advertisements are for this node. Its creation starts
+   * the next attempt.
+   */
   #missing(node: string): 'done' {
     const message = `failed to get node for ${node}`
     this.#log.error({ message, error: `node "${node}" not found` })

@@ -1,4 +1,7 @@
-/** An error in the objects of one protocol keeps the old configuration of that protocol. Pools and the other protocol are updated. */
+/**
+ * An error in the objects of one protocol keeps the old configuration of that protocol. Pools and the other protocol
+ * are updated.
+ */
 import { type ConfigSnapshot, type ParseOptions, parseConfig } from '../../../api/index.ts'
 import type { Config, Problem } from '../../../core/config/index.ts'
 

@@ -54,7 +54,9 @@ export class StateReporter {
   /** Upstream's name: the field manager of the status, and the beginning of the condition's type. */
   readonly #reconciler: string
   #verdict: LoadResult | undefined
-  /** The status is applied once even if it is right, because an earlier release wrote it under another field manager. */
+  /**
+   * The status is applied once even if it is right, because an earlier release wrote it under another field manager.
+   */
   #hasApplied = false
 
   constructor(options: StateOptions) {
@@ -132,8 +134,8 @@ export class StateReporter {
   }
 
   /**
-   * Before the first result, the condition of the previous process becomes Unknown. Leaving it out would not remove it where another
-   * field manager owns a part of it.
+   * Before the first result, the condition of the previous process becomes Unknown. Leaving it out would not remove it
+   * where another field manager owns a part of it.
    */
   #status(before: Condition | undefined): Required<Status> {
     const verdict = this.#verdict

@@ -1,18 +1,21 @@
-/** Finds out whether the kernel of another node answers. An accepted and a refused TCP connection both show that it does. */
+/**
+ * Finds out whether the kernel of another node answers. An accepted and a refused TCP connection both show that it
+ * does.
+ */
 import type { Address } from '../../../core/ip/index.ts'
 import type { Clock, Stream, StreamPort } from '../../../ports/index.ts'
 
 /**
- * Firewalls of clusters usually leave these ports open. Those of the speaker would not do: the listen queue of a frozen speaker
- * fills up, and the kernel then drops connection requests.
+ * Firewalls of clusters usually leave these ports open. Those of the speaker would not do: the listen queue of a frozen
+ * speaker fills up, and the kernel then drops connection requests.
  */
 const KUBE_PROXY_PORT = 10_256
 const KUBELET_PORT = 10_250
 export const PROBED_PORTS = [KUBE_PROXY_PORT, KUBELET_PORT]
 
 /**
- * The ports of each step. TCP repeats a lost request only after a second, so each step opens new connections. Kubelet comes second,
- * because it logs every connection without a TLS handshake. The last step only waits.
+ * The ports of each step. TCP repeats a lost request only after a second, so each step opens new connections. Kubelet
+ * comes second, because it logs every connection without a TLS handshake. The last step only waits.
  */
 const STEPS = [[KUBE_PROXY_PORT], PROBED_PORTS, PROBED_PORTS, PROBED_PORTS, []]
 const STEP_MS = 100
@@ -38,7 +41,8 @@ export function kernelAnswers(addresses: readonly Address[], streams: StreamPort
       },
     }
 
-    // Each step has its own timer. After a stall of this process, answers that wait are thus read before the time is over.
+    // Each step has its own timer. After a stall of this process, answers that wait are thus read before the time is
+    // over.
     function step(index: number): void {
       const ports = STEPS[index]
       if (ports === undefined) {

@@ -25,8 +25,8 @@ const PARALLEL_PROBES = 64
 const OP = 'fastEndpointRemoval'
 
 /**
- * Every node is probed once when its speaker joins. Only a node that answered then is ever reported: behind a firewall that
- * drops the probes, a stopped speaker would look like a dead node.
+ * Every node is probed once when its speaker joins. Only a node that answered then is ever reported: behind a firewall
+ * that drops the probes, a stopped speaker would look like a dead node.
  */
 export class NodeWatch {
   readonly #options: NodeWatchOptions

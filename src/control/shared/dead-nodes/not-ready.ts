@@ -19,7 +19,8 @@ export async function markNotReady({ pod, node, reason }: PodDecision, kube: Kub
       lastTransitionTime: formatTimestamp(clock.now()),
     }
     const body = {
-      metadata: { resourceVersion: metadata.resourceVersion }, // the list is written as a whole, so a conflicting write must fail
+      // The list is written as a whole, so a conflicting write must fail.
+      metadata: { resourceVersion: metadata.resourceVersion },
       status: { conditions: before.map(condition => (condition.type === 'Ready' ? notReady : condition)) },
     }
     await kube.patch(pods, pod, { type: 'merge', body }, 'status')

@@ -22,7 +22,9 @@ const FINDING = '2 of 3 speakers get no heartbeat and no answer from node c'
 const READY = { type: 'Ready', status: 'True' }
 const GATE = { type: 'example.com/gate', status: 'True' }
 
-/** Speakers on the nodes a, b and c, and a load balancer `web` with a Pod on each. A Pod's name begins with its node. */
+/**
+ * Speakers on the nodes a, b and c, and a load balancer `web` with a Pod on each. A Pod's name begins with its node.
+ */
 class Setup {
   readonly kube = new FakeKube()
   readonly clock = new FakeClock()

@@ -53,8 +53,8 @@ const RETRY_MS = 200
 const OP = 'fastEndpointRemoval'
 
 /**
- * Runs in every replica, because the leader may be on the dead node, and its Lease lasts much longer than this may take. If two
- * replicas write the same Pod, the resource version lets only one succeed.
+ * Runs in every replica, because the leader may be on the dead node, and its Lease lasts much longer than this may
+ * take. If two replicas write the same Pod, the resource version lets only one succeed.
  */
 export class EndpointRemover implements Task {
   readonly name = 'fast endpoint removal'

@@ -10,8 +10,8 @@ const MIN_REPORTS = 2
 const NODES_PER_DEAD_NODE = 3
 
 /**
- * A verdict for each reported node. `reports` has one entry for every speaker, also for those that report nothing. More than half
- * of them must agree, which the smaller side of a partition cannot achieve.
+ * A verdict for each reported node. `reports` has one entry for every speaker, also for those that report nothing. More
+ * than half of them must agree, which the smaller side of a partition cannot achieve.
  */
 export function judgeNodes(reports: readonly Report[], nowMs: number): Map<string, NodeVerdict> {
   const speakers = reports.length

@@ -40,7 +40,14 @@ beforeEach(() => {
     interfaces: new FakeInterfaces('eth0'),
   })
   watch = new ConflictWatch({
-    ...{ node: 'node-a', layer2, claims, services: kube.informer(services), recorder, metrics, clock, log },
+    node: 'node-a',
+    layer2,
+    claims,
+    services: kube.informer(services),
+    recorder,
+    metrics,
+    clock,
+    log,
     membership: { speakerOf: mac => (mac === SPEAKER ? 'node-b' : undefined), askToAnnounceAgain: () => requests++ },
   })
   watch.start()

@@ -31,8 +31,8 @@ export interface ConflictWatchOptions {
 }
 
 /**
- * During a takeover both speakers claim the address, for up to a second. So a claim is no conflict if this node got the address less
- * than this time ago, or loses it within this time.
+ * During a takeover both speakers claim the address, for up to a second. So a claim is no conflict if this node got the
+ * address less than this time ago, or loses it within this time.
  */
 export const TAKEOVER_MS = 2000
 /** A lasting conflict is reported and answered once in this time. RFC 5227 section 2.4 allows every 10 s. */
@@ -52,8 +52,8 @@ interface Conflict {
 }
 
 /**
- * Reports when another host claims an address that this node announces, and announces the address again. Announces all addresses again
- * after a partition, in which such claims could not be heard.
+ * Reports when another host claims an address that this node announces, and announces the address again. Announces all
+ * addresses again after a partition, in which such claims could not be heard.
  */
 export class ConflictWatch implements Task {
   readonly name = 'address conflicts'

@@ -136,7 +136,10 @@ export class Layer2Protocol implements AnnounceProtocol {
     }
   }
 
-  /** The first step of a planned stop: each address is answered until a new owner asks for it. Then tell the other speakers. */
+  /**
+   * The first step of a planned stop: each address is answered until a new owner asks for it. Then tell the other
+   * speakers.
+   */
   async releaseAddresses(): Promise<void> {
     const { released } = (await this.#options.responder.releaseAddresses?.()) ?? {}
     this.#released = released

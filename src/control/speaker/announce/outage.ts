@@ -35,7 +35,10 @@ const REMEMBER_MS = 120_000
 const ASK_AGAIN_MS = 500
 /** Between questions about different addresses. Each is a broadcast, and switches limit ARP frames. */
 const PAUSE_MS = 200
-/** After so many addresses in a row that a node no longer answers for, it has probably given up all that were left to it. */
+/**
+ * After so many addresses in a row that a node no longer answers for, it has probably given up all that were left to
+ * it.
+ */
 const GIVEN_UP = 3
 /** Another node may take over from a failed owner within this time. */
 const NEW_OWNER_MS = 1000
@@ -52,9 +55,9 @@ interface Contested {
 }
 
 /**
- * A speaker that has lost the API server decides by old rules. If another speaker answers for one of its addresses too, it leaves the
- * address to that speaker, and asks regularly whether that one still answers. Of two speakers without the API server, the one
- * whose node name comes first keeps the address.
+ * A speaker that has lost the API server decides by old rules. If another speaker answers for one of its addresses too,
+ * it leaves the address to that speaker, and asks regularly whether that one still answers. Of two speakers without the
+ * API server, the one whose node name comes first keeps the address.
  */
 export class OutageRule implements Task {
   readonly name = 'API server outage'
@@ -193,7 +196,10 @@ export class OutageRule implements Task {
     return other === owner || !membership.isolated?.().has(other) || other < node
   }
 
-  /** Answers at once for all addresses left to the node. Soon after, this speaker asks whether another one answers for them. */
+  /**
+   * Answers at once for all addresses left to the node. Soon after, this speaker asks whether another one answers for
+   * them.
+   */
   #resume(node: string): void {
     const nowMs = this.#options.clock.monotonic()
     const left = [...this.#contested].filter(([, { owner }]) => owner === node)

@@ -1,6 +1,7 @@
 /**
- * A speaker that is cut off takes every address for its own. If it announced them as soon as its link is back, it would take all
- * clients from the real owners for a moment, even if its node cannot forward. So it first looks for the other speakers.
+ * A speaker that is cut off takes every address for its own. If it announced them as soon as its link is back, it would
+ * take all clients from the real owners for a moment, even if its node cannot forward. So it first looks for the other
+ * speakers.
  */
 import { Listeners } from '../../../core/listeners.ts'
 import type { Clock, Interfaces, Membership, Timer } from '../../../ports/index.ts'

@@ -63,7 +63,9 @@ interface Bench {
   settle: () => Promise<void>
 }
 
-/** A running speaker on node-a; the cluster has three nodes and `default/web` with an endpoint, no configuration yet. */
+/**
+ * A running speaker on node-a; the cluster has three nodes and `default/web` with an endpoint, no configuration yet.
+ */
 async function bench(change: Partial<SpeakerOptions> & { members?: string[] | undefined; joined?: boolean } = {}) {
   const kube = new FakeKube()
   for (const name of NODES) kube.put(nodes, node(name))

@@ -49,8 +49,9 @@ const OTHER_CLASS: Reason = { code: 'otherLoadBalancerClass', message: 'the serv
 type Planners = ReadonlyMap<AnnounceProtocol, AnnouncePlanner>
 
 /**
- * Announces what this node should announce, from the whole state of the cluster. Nothing is announced before the caches are filled, a
- * configuration is in force and the membership has joined. While the API server is away, the last known state counts.
+ * Announces what this node should announce, from the whole state of the cluster. Nothing is announced before the caches
+ * are filled, a configuration is in force and the membership has joined. While the API server is away, the last known
+ * state counts.
  */
 export class SpeakerController implements Task {
   readonly name = 'speaker controller'
@@ -128,8 +129,9 @@ export class SpeakerController implements Task {
   }
 
   /**
-   * Applies a new configuration. An address that has no pool in it is announced as before until the Service has another one. Then the
-   * result is 'error', so that the caller tries again. All speakers do this for all Services, so that they elect the same.
+   * Applies a new configuration. An address that has no pool in it is announced as before until the Service has another
+   * one. Then the result is 'error', so that the caller tries again. All speakers do this for all Services, so that
+   * they elect the same.
    */
   setConfig(next: Config | undefined): SyncResult {
     if (next === undefined) {
@@ -205,7 +207,8 @@ export class SpeakerController implements Task {
     const { log, membership } = this.#options
     if (key !== RELOAD) this.#updates.inc()
     if (this.#config === undefined) log.debug({ event: 'noConfig', msg: 'not processing, still waiting for config' })
-    if (this.#config === undefined || !this.#synced || !membership.joined) return 'done' // each of these reloads everything when it is ready
+    // Each of these reloads everything when it is ready.
+    if (this.#config === undefined || !this.#synced || !membership.joined) return 'done'
     if (key !== RELOAD && !this.#loaded) return 'done'
     const controller = key === RELOAD ? 'ServiceReconciler - reprocessAll' : 'ServiceReconciler'
     log.info({ controller, 'start reconcile': key })
@@ -220,7 +223,10 @@ export class SpeakerController implements Task {
     return 'done'
   }
 
-  /** Their clients wait, and deciding on all Services takes a tenth of a second for every thousand. That pass repeats what fails here. */
+  /**
+   * Their clients wait, and deciding on all Services takes a tenth of a second for every thousand. That pass repeats
+   * what fails here.
+   */
   async #takeOverOrphans(config: Config): Promise<void> {
     const orphans = this.#announcements.orphans(this.#options.membership.members())
     if (orphans.length > 0) await this.#apply(orphans, config)
@@ -230,7 +236,10 @@ export class SpeakerController implements Task {
     return new Set([...this.#services.keys(), ...this.#announcements.keys()])
   }
 
-  /** True if a protocol failed. Announcements are reported last, because that takes as long as the decisions while clients wait. */
+  /**
+   * True if a protocol failed. Announcements are reported last, because that takes as long as the decisions while
+   * clients wait.
+   */
   async #apply(services: Iterable<string>, config: Config): Promise<boolean> {
     try {
       this.#pass(services, config)
@@ -302,8 +311,9 @@ export class SpeakerController implements Task {
   }
 
   /**
-   * From now on other speakers count on this one. Until then they keep answering for the addresses that it will own. Without any
-   * pool this speaker can't answer, while others may still answer for addresses that Services have kept. So it waits.
+   * From now on other speakers count on this one. Until then they keep answering for the addresses that it will own.
+   * Without any pool this speaker can't answer, while others may still answer for addresses that Services have kept. So
+   * it waits.
    */
   #loadedAll({ pools }: Config): void {
     this.#loaded = true

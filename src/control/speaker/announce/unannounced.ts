@@ -11,8 +11,8 @@ export type Outcomes = readonly (readonly [protocol: string, outcome: Announceme
 const NORMAL = 'electionLost'
 
 /**
- * The gauge `metallb_speaker_service_not_announced`: at most one series for each Service and protocol. A protocol without an
- * advertisement for the Service is left out, unless both have none.
+ * The gauge `metallb_speaker_service_not_announced`: at most one series for each Service and protocol. A protocol
+ * without an advertisement for the Service is left out, unless both have none.
  */
 export class Unannounced {
   readonly #gauge: Gauge
@@ -28,8 +28,8 @@ export class Unannounced {
   }
 
   /**
-   * Returns a reason for a new event, if any: that labels keep every node from announcing the Service. This may begin without a
-   * change of this node, when another node gets the label.
+   * Returns a reason for a new event, if any: that labels keep every node from announcing the Service. This may begin
+   * without a change of this node, when another node gets the label.
    */
   show(service: string, outcomes: Outcomes): Reason | undefined {
     const causes = new Map(outcomes.map(([protocol, outcome]) => [protocol, causeOf(outcome)]))

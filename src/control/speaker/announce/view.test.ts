@@ -44,11 +44,18 @@ async function open(interfaces: readonly string[] | 'all' = 'all') {
   const changes = new Listeners()
   let left: Reason | undefined
   const layer2 = new Layer2Protocol({
-    ...{ node: 'node-a', membership, responder: new FakeResponder(), interfaces: new FakeInterfaces('eth0') },
+    node: 'node-a',
+    membership,
+    responder: new FakeResponder(),
+    interfaces: new FakeInterfaces('eth0'),
     outage: { reasonAgainst: () => left, subscribe: listener => changes.add(listener) },
   })
   const speaker = new SpeakerController({
-    ...{ ...fakes, node: 'node-a', recorder: new FakeRecorder(), protocols: [layer2], hash: sha256 },
+    ...fakes,
+    node: 'node-a',
+    recorder: new FakeRecorder(),
+    protocols: [layer2],
+    hash: sha256,
     services: kube.informer(services),
     endpointSlices: kube.informer(endpointSlices),
     nodes: kube.informer(nodes),

@@ -9,7 +9,10 @@ import { BgpSetup } from '../../../testing/bgp-setup.ts'
 
 const ip = (text: string) => parseAddress(text)!
 const routeTo = (prefix: string, change: Partial<ServiceRoute> = {}): ServiceRoute => ({
-  ...{ prefix: parsePrefix(prefix)!, advertisement: 'A', peers: 'all', communities: [] },
+  prefix: parsePrefix(prefix)!,
+  advertisement: 'A',
+  peers: 'all',
+  communities: [],
   ...change,
 })
 const communities = (count: number) =>
@@ -68,7 +71,8 @@ for (const [name, gracefulRestart, words] of STOPS)
 
 test('a router that accepts OPEN and then refuses never counts as up, and is dialled less and less often', async () => {
   const setup = new BgpSetup()
-  const router = await setup.router('192.0.2.1', { remoteAs: 64999 }) // our KEEPALIVE is already sent when its 2/2 arrives
+  // Our KEEPALIVE is already sent when its 2/2 arrives.
+  const router = await setup.router('192.0.2.1', { remoteAs: 64999 })
   setup.setPeers(aBgpPeer())
   setup.clock.advance(60_000)
   assert.equal(setup.logLines('BGP session established').length, 0)
@@ -118,7 +122,8 @@ test('two Services in one aggregate list their own peers each', async () => {
     ['default/b', 'tor-b'],
   ] as const) // prettier-ignore
     setup.bgp.setBalancer(service, {
-      ...{ pool: 'p', addresses: [] },
+      pool: 'p',
+      addresses: [],
       routes: [routeTo('203.0.113.0/24', { peers: new Set([peer]) })],
     })
   assert.deepEqual([setup.bgp.peersOf('default/a'), setup.bgp.peersOf('default/b')], [['tor-a'], ['tor-b']])

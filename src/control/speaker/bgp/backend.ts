@@ -17,9 +17,14 @@ export interface Routes {
 
 /** Reads its routes from the same `Routes` that `BgpProtocol` fills. */
 export interface BgpBackend {
-  /** Starts, changes and ends sessions until they match the peers. Sessions without a relevant change are not touched. */
+  /**
+   * Starts, changes and ends sessions until they match the peers. Sessions without a relevant change are not touched.
+   */
   setPeers(config: Peers): void
-  /** The routes for these prefixes may have changed. Never blocks and never fails: what cannot be sent now is sent later. */
+  /**
+   * The routes for these prefixes may have changed. Never blocks and never fails: what cannot be sent now is sent
+   * later.
+   */
   routesChanged(prefixes: readonly Prefix[]): void
   /** All Services have been processed once. Before that, a missing route does not mean that it is to be withdrawn. */
   complete(): void

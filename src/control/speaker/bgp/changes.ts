@@ -20,8 +20,8 @@ interface Fixed {
 }
 
 /**
- * The connection's endpoints and the contents of OPEN. Everything else is applied to the running session, or at the next
- * attempt.
+ * The connection's endpoints and the contents of OPEN. Everything else is applied to the running session, or at the
+ * next attempt.
  */
 const FIXED: readonly Fixed[] = [
   { name: 'address', of: ({ target }) => target.address },

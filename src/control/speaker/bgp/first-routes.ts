@@ -1,6 +1,6 @@
 /**
- * Keeps a speaker that has just started unready until its peers have its routes, so that a rollout does not take the next node
- * before. Once ready it stays so: a session that drops later is no reason to replace the Pod.
+ * Keeps a speaker that has just started unready until its peers have its routes, so that a rollout does not take the
+ * next node before. Once ready it stays so: a session that drops later is no reason to replace the Pod.
  */
 
 import type { Prefix } from '../../../core/ip/index.ts'
@@ -29,7 +29,10 @@ export interface FirstRoutesOptions {
 
 /** Also the time that peers get to install the routes. */
 const LOOK_MS = 1000
-/** A router that still has the BFD session of the last speaker resets BGP at our first BFD packet. One without BFD never answers. */
+/**
+ * A router that still has the BFD session of the last speaker resets BGP at our first BFD packet. One without BFD never
+ * answers.
+ */
 const BFD_MS = 5000
 
 export class FirstRoutes implements Task {

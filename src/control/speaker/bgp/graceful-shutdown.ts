@@ -6,8 +6,8 @@ import type { PeerSession } from './peer-session.ts'
 type Leaving = Pick<PeerSession, 'peer' | 'status' | 'bgp' | 'announce'>
 
 /**
- * Resolves after the grace period, or at once if there is no peer to inform. Peers that keep our routes over a restart are
- * not informed.
+ * Resolves after the grace period, or at once if there is no peer to inform. Peers that keep our routes over a restart
+ * are not informed.
  */
 export async function withGracefulShutdown(sessions: Iterable<Leaving>, clock: Clock, graceMs: number): Promise<void> {
   const informed = [...sessions].filter(

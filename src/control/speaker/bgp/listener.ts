@@ -28,7 +28,9 @@ export interface ListenAt {
 
 /** The session of a peer that may connect. */
 export interface ListeningPeer {
-  /** The target that we dial. The peer's own connections must match its address, device, interface, signature and TTL. */
+  /**
+   * The target that we dial. The peer's own connections must match its address, device, interface, signature and TTL.
+   */
   readonly target: StreamTarget
   readonly bgp: Pick<Session, 'accept' | 'refusal' | 'turnedAway'>
 }
@@ -52,8 +54,8 @@ const RETRY_MS = 5000
 const LOG_INTERVAL_MS = 10_000
 
 /**
- * So many refused connections of one peer, or of all unknown hosts together, get a NOTIFICATION. Each may stay open for some
- * seconds to read it.
+ * So many refused connections of one peer, or of all unknown hosts together, get a NOTIFICATION. Each may stay open for
+ * some seconds to read it.
  */
 const ANSWERED = { perSecond: 1, burst: 8, most: 256 }
 const UNKNOWN_HOSTS = ''
@@ -181,7 +183,8 @@ export class Listener {
     const notification = cease(peer?.bgp.refusal ?? 'connection rejected')
     stream.write(encodeMessage(notification))
     stream.end()
-    peer?.bgp.turnedAway(notification) // unknown hosts have no metrics of their own: anybody could create any number of them
+    // Unknown hosts have no metrics of their own: anybody could create any number of them.
+    peer?.bgp.turnedAway(notification)
     return IGNORE_EVENTS
   }
 

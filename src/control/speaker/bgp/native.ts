@@ -86,7 +86,9 @@ export class NativeSessions implements BgpBackend {
     for (const { bgp } of this.#sessions.values()) bgp.complete()
   }
 
-  /** Starts, changes and ends sessions until they match the peers. Sessions without a relevant change are not touched. */
+  /**
+   * Starts, changes and ends sessions until they match the peers. Sessions without a relevant change are not touched.
+   */
   setPeers(config: Peers): void {
     this.#peers = config
     this.#neighbors.follow(config.peers)

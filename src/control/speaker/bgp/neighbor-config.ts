@@ -1,4 +1,6 @@
-/** The configured settings of a session as a JSON value, for `metallbctl show bgp running-config`. Contains no secrets. */
+/**
+ * The configured settings of a session as a JSON value, for `metallbctl show bgp running-config`. Contains no secrets.
+ */
 
 import type { Peer } from '../../../core/config/index.ts'
 import { formatAddress } from '../../../core/ip/index.ts'
@@ -30,7 +32,9 @@ export function neighborConfig(peer: Peer): NeighborConfig {
     ...(keepaliveMs !== undefined && { keepaliveMs }),
     ...(connectMs !== undefined && { connectMs }),
     ...(signed && { signed }),
-    ...{ passive, ebgpMultiHop, gracefulRestart },
+    passive,
+    ebgpMultiHop,
+    gracefulRestart,
     ...(role && { role }),
     ...(ttlSecurityHops && { ttlSecurityHops }),
     ...(longLivedStaleSeconds !== undefined && { longLivedStaleSeconds }),

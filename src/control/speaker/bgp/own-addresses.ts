@@ -47,7 +47,9 @@ function bestOf(addresses: readonly InterfaceAddress[], family: Family): Address
   return best?.address
 }
 
-/** RFC 6724 section 5, rules 3 and 7. Host addresses (/32, /128) come last: keepalived may move them to another host. */
+/**
+ * RFC 6724 section 5, rules 3 and 7. Host addresses (/32, /128) come last: keepalived may move them to another host.
+ */
 function cost({ address, length, deprecated, temporary }: InterfaceAddress): number {
   return (deprecated ? 4 : 0) + (temporary ? 2 : 0) + (length === BITS[address.family] ? 1 : 0)
 }

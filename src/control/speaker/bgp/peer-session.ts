@@ -242,7 +242,10 @@ export class PeerSession {
     this.#watch.follow({ ...target, ...(device && { interface: device }) })
   }
 
-  /** Routers expect BFD from the address of the BGP session. Without a session, this is the address that the next will have. */
+  /**
+   * Routers expect BFD from the address of the BGP session. Without a session, this is the address that the next will
+   * have.
+   */
   #localAddress(): Address | undefined {
     const { state, local } = this.bgp.status
     if (state === 'established') return local?.address

@@ -131,8 +131,8 @@ export class SessionReport {
   }
 
   /**
-   * While we only listen, a router with another password never causes a failed attempt, so rejected signatures are logged
-   * here.
+   * While we only listen, a router with another password never causes a failed attempt, so rejected signatures are
+   * logged here.
    */
   #logRejectedSignatures(): void {
     const rejected = this.#signatures.take(targetOf(this.#peer))

@@ -29,7 +29,9 @@ class Bench {
       loaded: Promise.resolve(),
       sessions: () => this.seen(),
       onPeersChange: listener => this.peerListeners.add(listener),
-      ...{ kube, clock, log },
+      kube,
+      clock,
+      log,
     })
   }
 

@@ -74,7 +74,9 @@ export function familiesOf({ endpoint, dualStackAddressFamily }: Peer): Family[]
   return [endpoint.address.family]
 }
 
-/** Without the source address, which is checked at each attempt. The system chooses the TTL, except with TTL security. */
+/**
+ * Without the source address, which is checked at each attempt. The system chooses the TTL, except with TTL security.
+ */
 export function targetOf(peer: AddressedPeer): StreamTarget {
   const { endpoint, port, vrf, password, aoKeys, ttlSecurityHops, holdMs = DEFAULT_HOLD_MS } = peer
   return {

@@ -2,7 +2,10 @@
 import type { SignatureFaults, StreamPort, StreamTarget } from '../../../ports/index.ts'
 import type { CloseReason } from '../../../protocols/bgp/index.ts'
 
-/** A router drops a signed SYN in silence if it has another key, or none for this address and port (RFC 2385 section 2.0). */
+/**
+ * A router drops a signed SYN in silence if it has another key, or none for this address and port (RFC 2385 section
+ * 2.0).
+ */
 const UNANSWERED =
   'maybe because the passwords differ, the router does not know this node, or the port is closed or filtered'
 
@@ -10,7 +13,9 @@ type Signed = Pick<StreamTarget, 'md5Password' | 'aoKeys'>
 
 const NONE: SignatureFaults = { missing: 0, unexpected: 0, wrong: 0 }
 
-/** Segments that the kernel has rejected since the peer's last message. The kernel counts them per node, not per peer. */
+/**
+ * Segments that the kernel has rejected since the peer's last message. The kernel counts them per node, not per peer.
+ */
 export class SignatureWatch {
   readonly #read: () => SignatureFaults
   #before: SignatureFaults
@@ -22,7 +27,8 @@ export class SignatureWatch {
   }
 
   /**
-   * `messages` is the number received from the peer. Segments rejected before the last one are not the cause of its silence.
+   * `messages` is the number received from the peer. Segments rejected before the last one are not the cause of its
+   * silence.
    */
   received(messages: number): void {
     if (messages === this.#receivedMessages) return

@@ -31,6 +31,7 @@ function problemOf(source: Address, peer: Address, interfaces: Interfaces): stri
   const text = `address "${formatAddress(source)}"`
   if (source.family !== peer.family) return `${text} is of a different address family than the peer`
   const known = interfaces.current()
-  if (known.length === 0 || interfaceOf(source, known) !== undefined) return undefined // interfaces may not be known yet: try it
+  // Interfaces may not be known yet: try it.
+  if (known.length === 0 || interfaceOf(source, known) !== undefined) return undefined
   return `${text} doesn't exist on this host`
 }

@@ -18,8 +18,16 @@ test('the state contains the status and configuration of a session, but no secre
   const [after] = setup.bgp.state()
   assert.deepEqual([after?.state, after?.prefixesSent, after?.bfd?.profile.name], ['established', 1, 'fast'])
   assert.deepEqual(after?.config, {
-    ...{ myAsn: 64500, remoteAs: 64501, families: ['ipv4'], sourceAddress: '192.0.2.10', holdMs: 9000 },
-    ...{ signed: 'md5', passive: false, ebgpMultiHop: false, gracefulRestart: false, ttlSecurityHops: 1 },
+    myAsn: 64500,
+    remoteAs: 64501,
+    families: ['ipv4'],
+    sourceAddress: '192.0.2.10',
+    holdMs: 9000,
+    signed: 'md5',
+    passive: false,
+    ebgpMultiHop: false,
+    gracefulRestart: false,
+    ttlSecurityHops: 1,
     bfdProfile: 'fast',
   })
   assert.doesNotMatch(JSON.stringify(setup.bgp.state()), /hunter2/)

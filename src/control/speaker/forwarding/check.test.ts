@@ -18,7 +18,10 @@ const METRICS = '127.0.0.1 10249'
 const SERVICE = aService({ ips: ['192.0.2.1', '2001:db8::1'], localTrafficPolicy: true, healthCheckNodePort: 31000 })
 const SERVICE_PORTS = ['10.0.0.1 31000', 'fd00::1 31000']
 
-/** The check of node-a. `passing` has the ports that answer 200, `hanging` those that never answer; `other` is what node-b reports. */
+/**
+ * The check of node-a. `passing` has the ports that answer 200, `hanging` those that never answer; `other` is what
+ * node-b reports.
+ */
 async function open(passing: Set<string>, other: Forwarding, hanging = new Set<string>()) {
   const [clock, kube, metrics] = [new FakeClock(), new FakeKube(), new FakeMetrics()]
   const addresses = ['10.0.0.1', 'fd00::1', '10.0.0.2'].map(address => ({ type: 'InternalIP', address }))

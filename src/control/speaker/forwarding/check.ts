@@ -93,7 +93,10 @@ export class ForwardingCheck implements Task {
     this.#serviceChecks.begin(healthCheckNodePort, addresses)
   }
 
-  /** A node that is cut off or returns must not wait for the next regular check. Nor must one that learns of kube-proxy elsewhere. */
+  /**
+   * A node that is cut off or returns must not wait for the next regular check. Nor must one that learns of kube-proxy
+   * elsewhere.
+   */
   #membershipChanged(target: StreamTarget): void {
     this.#wasCutOff ||= this.#options.membership.isCutOff()
     if (this.#timer === undefined || !this.#isUrgent()) return

@@ -1,10 +1,16 @@
-/** Asks kube-proxy whether it has written its rules and keeps them up to date. Each function returns a problem, or undefined. */
+/**
+ * Asks kube-proxy whether it has written its rules and keeps them up to date. Each function returns a problem, or
+ * undefined.
+ */
 import type { Family } from '../../../core/ip/index.ts'
 import type { StreamTarget } from '../../../ports/index.ts'
 import type { HttpGet } from './http-get.ts'
 
 const METRICS_PORT = 10_249
-/** It has a series for each address family, from the first sync on. Older releases have one without labels, which is 0 until then. */
+/**
+ * It has a series for each address family, from the first sync on. Older releases have one without labels, which is 0
+ * until then.
+ */
 const LAST_SYNC = /^kubeproxy_sync_proxy_rules_last_timestamp_seconds(?:\{ip_family="(\w+)"\})? [1-9]/gm
 const NOT_SYNCED = 'kube-proxy has not written its rules yet'
 
@@ -19,8 +25,8 @@ export async function healthProblem(get: HttpGet, target: StreamTarget): Promise
 }
 
 /**
- * The health port answers 200, with a time of the last update, before the first sync. Only the metrics show the difference. If
- * they are not served at the same address, the health port has to be believed.
+ * The health port answers 200, with a time of the last update, before the first sync. Only the metrics show the
+ * difference. If they are not served at the same address, the health port has to be believed.
  */
 export async function firstSyncProblem(
   get: HttpGet,

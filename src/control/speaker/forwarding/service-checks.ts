@@ -6,14 +6,19 @@ import { GRACE_MS } from './verdict.ts'
 
 /** kube-proxy mostly needs less. */
 const FIRST_CHECK_MS = 150
-/** A port that has not passed by then is published as failing. That must reach the other speakers while they still wait (`NEW_ENDPOINT_MS`). */
+/**
+ * A port that has not passed by then is published as failing. That must reach the other speakers while they still wait
+ * (`NEW_ENDPOINT_MS`).
+ */
 const DEADLINE_MS = 250
 const MAX_INTERVAL_MS = 1000
 
 export interface ServiceChecksOptions {
   readonly get: HttpGet
   readonly clock: Clock
-  /** Whether kube-proxy is healthy. If it is and a port keeps failing, the port is probably not open on this address. */
+  /**
+   * Whether kube-proxy is healthy. If it is and a port keeps failing, the port is probably not open on this address.
+   */
   readonly isConfirmed: () => boolean
   /** Called when `failingPorts` has changed. */
   readonly changed: () => void

@@ -1,4 +1,6 @@
-/** Whether this node forwards Service traffic, from the results of the health check and the state of the other nodes. */
+/**
+ * Whether this node forwards Service traffic, from the results of the health check and the state of the other nodes.
+ */
 import type { Forwarding } from '../../../core/announcement/index.ts'
 
 /** How long the rules are trusted without kube-proxy. A restart or a rollout of kube-proxy takes less. */

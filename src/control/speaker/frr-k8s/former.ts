@@ -1,6 +1,6 @@
 /**
- * Takes a node over from frr-k8s mode. It removes the FRRConfiguration that the last speaker left behind, and waits until frr-k8s has
- * ended its sessions.
+ * Takes a node over from frr-k8s mode. It removes the FRRConfiguration that the last speaker left behind, and waits
+ * until frr-k8s has ended its sessions.
  */
 import { type BGPSessionStateResource, bgpSessionStates, frrConfigurations } from '../../../api/index.ts'
 import type { Peer } from '../../../core/config/index.ts'
@@ -54,8 +54,8 @@ export class FormerConfiguration implements Task {
   }
 
   /**
-   * Resolves when frr-k8s has no session with these peers any more. A router takes one session for each address: it would refuse
-   * ours, or end it together with the old one.
+   * Resolves when frr-k8s has no session with these peers any more. A router takes one session for each address: it
+   * would refuse ours, or end it together with the old one.
    */
   async whenReleased(peers: readonly Peer[]): Promise<void> {
     if (!(await this.#wasFound)) return

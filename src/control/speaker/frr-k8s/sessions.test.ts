@@ -47,8 +47,16 @@ class Setup {
     })
     const rib = new Rib()
     this.sessions = new FrrK8sSessions({
-      ...{ node: NODE, namespace: NAMESPACE, frrNamespace, secretPassThrough, routes: rib },
-      ...{ reports, kube, recorder, clock, log },
+      node: NODE,
+      namespace: NAMESPACE,
+      frrNamespace,
+      secretPassThrough,
+      routes: rib,
+      reports,
+      kube,
+      recorder,
+      clock,
+      log,
       nodes: kube.informer(nodes),
       configurations: kube.informer(frrConfigurations),
     })

@@ -1,4 +1,6 @@
-/** BGP sessions in frr-k8s mode: the speaker writes an FRRConfiguration, and frr-k8s reports the states of the sessions. */
+/**
+ * BGP sessions in frr-k8s mode: the speaker writes an FRRConfiguration, and frr-k8s reports the states of the sessions.
+ */
 
 import { type FRRConfigurationResource, frrConfigurations, type NodeResource } from '../../../api/index.ts'
 import type { Peer } from '../../../core/config/index.ts'
@@ -84,7 +86,10 @@ export class FrrK8sSessions implements BgpBackend, Task {
     this.#reporter = new BgpReporter(options)
     const { node, frrNamespace, kube, configurations, clock, log } = options
     this.#writer = new ConfigurationWriter({
-      ...{ kube, configurations, clock, log },
+      kube,
+      configurations,
+      clock,
+      log,
       ref: { name: configurationName(node), namespace: frrNamespace },
       desired: () => this.#desired(),
       onResult: error => {
@@ -179,7 +184,11 @@ export class FrrK8sSessions implements BgpBackend, Task {
       return {
         ...missingState(peer, why),
         cause,
-        ...{ state, by: 'frr-k8s', sent: {}, received: {}, routes },
+        state,
+        by: 'frr-k8s',
+        sent: {},
+        received: {},
+        routes,
         ...(bfd && profile && { bfd: { profile, state: bfd } }),
         prefixesWanted: routes.length,
         prefixesSent: state === 'established' ? routes.filter(({ notSent }) => notSent === undefined).length : 0,

@@ -16,7 +16,9 @@ export type FrrSpec = Required<NonNullable<FRRConfigurationResource['spec']>>
 export interface SpecOptions {
   /** The value of the label `kubernetes.io/hostname` of the Node. */
   readonly hostname: string
-  /** The Secrets of peers are in the namespace of frr-k8s, which reads them itself. Otherwise the passwords are written. */
+  /**
+   * The Secrets of peers are in the namespace of frr-k8s, which reads them itself. Otherwise the passwords are written.
+   */
   readonly secretsByName: boolean
 }
 

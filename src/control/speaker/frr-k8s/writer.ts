@@ -40,7 +40,9 @@ export class ConfigurationWriter implements Task {
   readonly #options: WriterOptions
   readonly #queue: WorkQueue
   #writtenAt = Number.NEGATIVE_INFINITY
-  /** Our last write, as sent and as the API server answered: an older frr-k8s drops fields, a newer one adds defaults. */
+  /**
+   * Our last write, as sent and as the API server answered: an older frr-k8s drops fields, a newer one adds defaults.
+   */
   #last: { readonly sent: string; readonly kept: string } | undefined
   /** The answer to our last write, until the cache has it. */
   #ahead: FRRConfigurationResource | undefined

@@ -57,7 +57,10 @@ export class FrrBackend implements BgpBackend {
     this.#look = clock.after(LOOK_MS, () => void this.#readSessions())
   }
 
-  /** Calls the listener with the reason when FRR refuses the configuration, and with undefined when FRR accepts it again. */
+  /**
+   * Calls the listener with the reason when FRR refuses the configuration, and with undefined when FRR accepts it
+   * again.
+   */
   onRefusal(listener: (why: string | undefined) => void): () => void {
     return this.#writer.onRefusal(listener)
   }

@@ -33,7 +33,10 @@ export function withdraws(before: readonly Block[], after: readonly Block[]): bo
   return [...linesOf(before)].some(([key, { block }]) => block.line.startsWith('network ') && !now.has(key))
 }
 
-/** Lines by their text and position. An entry of a route map counts as one line, as a part of it would mean something else. */
+/**
+ * Lines by their text and position. An entry of a route map counts as one line, as a part of it would mean something
+ * else.
+ */
 function linesOf(blocks: readonly Block[], inside: readonly string[] = []): Map<string, Line> {
   return new Map(
     blocks.flatMap(block => {

@@ -9,8 +9,12 @@ import { type FrrSettings, frrConfig } from './config.ts'
 import { neighborProblem } from './neighbor.ts'
 
 const FAST: BfdProfile = {
-  ...{ name: 'fast', receiveIntervalMs: 100, transmitIntervalMs: 100, detectMultiplier: 4 },
-  ...{ echoMode: false, passiveMode: false },
+  name: 'fast',
+  receiveIntervalMs: 100,
+  transmitIntervalMs: 100,
+  detectMultiplier: 4,
+  echoMode: false,
+  passiveMode: false,
 }
 const GLOBAL = [
   'log stdout informational',

@@ -1,4 +1,7 @@
-/** Which prefixes a neighbor gets, and with which attributes: its prefix lists and route maps. Routes from the neighbor are refused. */
+/**
+ * Which prefixes a neighbor gets, and with which attributes: its prefix lists and route maps. Routes from the neighbor
+ * are refused.
+ */
 import type { Community, Peer } from '../../../core/config/index.ts'
 import { type Family, formatPrefix } from '../../../core/ip/index.ts'
 import type { Route } from '../../../protocols/bgp/index.ts'

@@ -1,6 +1,6 @@
 /**
- * Sequence numbers of prefix lists. An entry keeps its number as long as it exists, and a new entry gets the lowest free
- * one. So a change of one route changes one line, however many there are.
+ * Sequence numbers of prefix lists. An entry keeps its number as long as it exists, and a new entry gets the lowest
+ * free one. So a change of one route changes one line, however many there are.
  */
 export class SequenceNumbers {
   readonly #lists = new Map<string, ReadonlyMap<string, number>>()

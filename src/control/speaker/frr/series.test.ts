@@ -8,7 +8,9 @@ import { readBfdCounters, readBfdPeers, readNeighbors, readSessions } from './vt
 const stats = { opensSent: 1, opensRecv: 2, notificationsSent: 3, updatesSent: 4, updatesRecv: 5, keepalivesSent: 6 }
 const further = { keepalivesRecv: 7, routeRefreshSent: 8, totalSent: 9, totalRecv: 10 }
 const up = {
-  ...{ bgpState: 'Established', portForeign: 179, messageStats: { ...stats, ...further } },
+  bgpState: 'Established',
+  portForeign: 179,
+  messageStats: { ...stats, ...further },
   addressFamilyInfo: { ipv4Unicast: { sentPrefixCounter: 2 }, ipv6Unicast: { sentPrefixCounter: 3 } },
 }
 const BGP = JSON.stringify({

@@ -193,8 +193,8 @@ export class FrrWriter {
   }
 
   /**
-   * The desired settings are tried again even if others work: FRR may only have been starting. Each failed reload leaves
-   * part of them in force until the next reload, so after a second failure the attempts become rare.
+   * The desired settings are tried again even if others work: FRR may only have been starting. Each failed reload
+   * leaves part of them in force until the next reload, so after a second failure the attempts become rare.
    */
   #delay({ outcome }: FrrResult): number {
     const ms = this.#retryMs

@@ -1,8 +1,8 @@
 /**
- * When speakers announce their addresses again. While two speakers do not count each other, each may announce addresses of the other.
- * Afterwards clients stay with the one that they heard last. The owner may not have noticed anything: the others drop a node after half a
- * second, but a node that is alone, frozen or only unable to send drops them much later, or never. So a speaker that finds another one
- * again asks all speakers to announce, through memberlist's meta.
+ * When speakers announce their addresses again. While two speakers do not count each other, each may announce addresses
+ * of the other. Afterwards clients stay with the one that they heard last. The owner may not have noticed anything: the
+ * others drop a node after half a second, but a node that is alone, frozen or only unable to send drops them much
+ * later, or never. So a speaker that finds another one again asks all speakers to announce, through memberlist's meta.
  */
 import { Listeners } from '../../../core/listeners.ts'
 import type { Clock, Timer } from '../../../ports/index.ts'

@@ -40,14 +40,14 @@ export interface CombinedOptions {
 const REJOIN_EVERY_MS = 500
 /** Time between notifications, because a partition among a hundred nodes changes the evidence every millisecond. */
 const NOTIFY_INTERVAL_MS = 5
-/** This node takes its addresses back before it tells the others to release them: a decision takes some milliseconds. */
+/** This node takes its addresses back, which needs some milliseconds, before it tells the others to release them. */
 const RELEASE_DELAY_MS = 50
 const NO_EVIDENCE: ReadonlyMap<string, DirectEvidence> = new Map()
 
 /**
- * Combines memberlist with the direct heartbeats, which detect a crash within half a second. A packet marks the view as outdated,
- * and the next reader makes a new one (`view.ts`). Listeners are notified once per turn of the event loop of every node that
- * changed. That includes nodes that changed back: a reader may have decided by the state in between.
+ * Combines memberlist with the direct heartbeats, which detect a crash within half a second. A packet marks the view as
+ * outdated, and the next reader makes a new one (`view.ts`). Listeners are notified once per turn of the event loop of
+ * every node that changed. That includes nodes that changed back: a reader may have decided by the state in between.
  */
 export class CombinedMembership implements Membership, Task {
   readonly name = 'membership'
@@ -113,8 +113,8 @@ export class CombinedMembership implements Membership, Task {
   }
 
   /**
-   * Heartbeats announce the stop at once; memberlist informs upstream's speakers. The view is frozen: a speaker that stops
-   * listening must not consider the others dead and announce their addresses in its last moments.
+   * Heartbeats announce the stop at once; memberlist informs upstream's speakers. The view is frozen: a speaker that
+   * stops listening must not consider the others dead and announce their addresses in its last moments.
    */
   async stop(): Promise<void> {
     const { memberlist, heartbeats } = this.#options

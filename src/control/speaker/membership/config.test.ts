@@ -6,20 +6,47 @@ import { parseMemberlistFile } from './config.ts'
 import { publishable, readMeta, writeMeta } from './meta.ts'
 
 const FILE = {
-  ...{ TCPTimeout: '5s', IndirectChecks: 2, RetransmitMult: 3, SuspicionMult: 5, SuspicionMaxTimeoutMult: 7 },
-  ...{ PushPullInterval: '1m30s', ProbeInterval: '2s', ProbeTimeout: '700ms', DisableTcpPings: true },
-  ...{ AwarenessMaxMultiplier: 6, GossipInterval: '100ms', GossipNodes: 4, GossipToTheDeadTime: '40s' },
-  ...{ GossipVerifyIncoming: false, GossipVerifyOutgoing: false, EnableCompression: false },
-  ...{ HandoffQueueDepth: 512, UDPBufferSize: 1200, QueueCheckInterval: '20s' },
+  TCPTimeout: '5s',
+  IndirectChecks: 2,
+  RetransmitMult: 3,
+  SuspicionMult: 5,
+  SuspicionMaxTimeoutMult: 7,
+  PushPullInterval: '1m30s',
+  ProbeInterval: '2s',
+  ProbeTimeout: '700ms',
+  DisableTcpPings: true,
+  AwarenessMaxMultiplier: 6,
+  GossipInterval: '100ms',
+  GossipNodes: 4,
+  GossipToTheDeadTime: '40s',
+  GossipVerifyIncoming: false,
+  GossipVerifyOutgoing: false,
+  EnableCompression: false,
+  HandoffQueueDepth: 512,
+  UDPBufferSize: 1200,
+  QueueCheckInterval: '20s',
 }
 const read = (change: object) => parseMemberlistFile(JSON.stringify({ ...FILE, ...change }))
 
 test('all 19 keys are read, whatever their case', () => {
   const expected = {
-    ...{ tcpTimeoutMs: 5000, indirectChecks: 2, retransmitMult: 3, suspicionMult: 5, suspicionMaxTimeoutMult: 7 },
-    ...{ pushPullIntervalMs: 90_000, probeIntervalMs: 2000, probeTimeoutMs: 700, disableTcpPings: true },
-    ...{ awarenessMaxMultiplier: 6, gossipIntervalMs: 100, gossipNodes: 4, gossipToTheDeadMs: 40_000 },
-    ...{ verifyIncoming: false, sealOutgoing: false, enableCompression: false, udpBufferSize: 1200 },
+    tcpTimeoutMs: 5000,
+    indirectChecks: 2,
+    retransmitMult: 3,
+    suspicionMult: 5,
+    suspicionMaxTimeoutMult: 7,
+    pushPullIntervalMs: 90_000,
+    probeIntervalMs: 2000,
+    probeTimeoutMs: 700,
+    disableTcpPings: true,
+    awarenessMaxMultiplier: 6,
+    gossipIntervalMs: 100,
+    gossipNodes: 4,
+    gossipToTheDeadMs: 40_000,
+    verifyIncoming: false,
+    sealOutgoing: false,
+    enableCompression: false,
+    udpBufferSize: 1200,
   }
   assert.equal(Object.keys(FILE).length, 19)
   assert.deepEqual(read({}), expected)

@@ -9,13 +9,15 @@ export interface Hold {
   readonly stable: boolean
 }
 
-/** Each further disturbance doubles the period, up to this factor. After that many stable periods the factor is 1 again. */
+/**
+ * Each further disturbance doubles the period, up to this factor. After that many stable periods the factor is 1 again.
+ */
 const MAX_FACTOR = 8
 
 /**
- * Keeps addresses where they are when a node returns. A node that joins stable ones, or that was cut off, is held: it announces only
- * what no other node can. If all nodes start together, none is held. After the period the node is stable and takes part in
- * elections. Repeated disturbances lengthen the period.
+ * Keeps addresses where they are when a node returns. A node that joins stable ones, or that was cut off, is held: it
+ * announces only what no other node can. If all nodes start together, none is held. After the period the node is stable
+ * and takes part in elections. Repeated disturbances lengthen the period.
  */
 export class HoldDown {
   readonly #periodMs: number

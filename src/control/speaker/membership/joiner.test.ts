@@ -16,7 +16,12 @@ function subject(members: string[], reachable: string[] = [], refusing: string[]
   const joins: string[] = []
   let [joined, failures] = [0, 0]
   const joiner = new Joiner({
-    ...{ own: parseAddress(OWN)!, clock, random: new FakeRandom(1), log, fast: true, timeoutMs: 10_000 },
+    own: parseAddress(OWN)!,
+    clock,
+    random: new FakeRandom(1),
+    log,
+    fast: true,
+    timeoutMs: 10_000,
     present: () => present,
     joined: () => joined++,
     failed: count => {

@@ -23,9 +23,10 @@ export interface JoinerOptions {
 /** The start of the speaker waits this long for the first discovery. */
 const DISCOVERY_MS = 5000
 /**
- * Speakers that start together refuse connections until each of them listens. So a speaker that reaches no other one tries again every
- * `againMs`, and assumes that it is alone only after `afterMs`. A speaker that does not answer may still run, but a node that
- * refuses the connection has none. So `refusedRounds` rounds in a row that every node refuses end the wait sooner.
+ * Speakers that start together refuse connections until each of them listens. So a speaker that reaches no other one
+ * tries again every `againMs`, and assumes that it is alone only after `afterMs`. A speaker that does not answer may
+ * still run, but a node that refuses the connection has none. So `refusedRounds` rounds in a row that every node
+ * refuses end the wait sooner.
  */
 const ALONE = { afterMs: 2000, againMs: 200, refusedRounds: 3 }
 const REFUSED = /ECONNREFUSED|connection refused/
@@ -172,8 +173,8 @@ export class Joiner {
   }
 
   /**
-   * Exchanges state with another member if a speaker cannot be reached. If only the path to that speaker is broken, other members know
-   * it. Gossip may have missed this node, and the next regular push/pull is up to 30 s away.
+   * Exchanges state with another member if a speaker cannot be reached. If only the path to that speaker is broken,
+   * other members know it. Gossip may have missed this node, and the next regular push/pull is up to 30 s away.
    */
   async #askAnotherMember(targets: readonly Address[]): Promise<void> {
     const { present, own, random, join, fast, timeoutMs } = this.#options

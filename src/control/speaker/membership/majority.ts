@@ -5,8 +5,8 @@ import type { Informer, Logger } from '../../../ports/index.ts'
 import type { MemberStatus } from './member-status.ts'
 
 /**
- * Returns undefined if this node reaches a majority. On an even split, the half with the lowest node name continues. Names are compared
- * as strings.
+ * Returns undefined if this node reaches a majority. On an even split, the half with the lowest node name continues.
+ * Names are compared as strings.
  */
 export function minorityOf(expected: Iterable<string>, seen: ReadonlySet<string>): Minority | undefined {
   const all = [...new Set([...expected, ...seen])].sort()
@@ -15,7 +15,10 @@ export function minorityOf(expected: Iterable<string>, seen: ReadonlySet<string>
   return { seen: seen.size, expected: all.length }
 }
 
-/** Nodes that this one reaches, itself included. A silent node does not count even if nobody confirms that, so in doubt this node stops announcing. */
+/**
+ * Nodes that this one reaches, itself included. A silent node does not count even if nobody confirms that, so in doubt
+ * this node stops announcing.
+ */
 export function seenOf(statuses: ReadonlyMap<string, MemberStatus>): Set<string> {
   const isSeen = (status: MemberStatus) => status === 'listed' || status === 'joining' || status === 'contradicted'
   return new Set([...statuses].filter(([, status]) => isSeen(status)).map(([node]) => node))

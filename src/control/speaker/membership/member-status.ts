@@ -9,7 +9,10 @@ export type MemberStatus =
   | 'joining'
   /** Its last heartbeat announced that it stops. */
   | 'leaving'
-  /** This node and another one miss its heartbeats. With two speakers: memberlist's probe fails too, or the silence lasts. */
+  /**
+   * This node and another one miss its heartbeats. With two speakers: memberlist's probe fails too, or the silence
+   * lasts.
+   */
   | 'silent'
   /** Only this node misses its heartbeats: the path between the two may be broken. */
   | 'unconfirmed'
@@ -27,16 +30,16 @@ export interface CombineInput {
 }
 
 /**
- * With two speakers no third one can confirm a silence. Missing heartbeats count there when memberlist's probe fails too, or
- * after this time, in which twenty requests stay unanswered.
+ * With two speakers no third one can confirm a silence. Missing heartbeats count there when memberlist's probe fails
+ * too, or after this time, in which twenty requests stay unanswered.
  */
 const TWO_SPEAKERS_MS = 1000
 /** A node that is heard but not listed is checked again after this time. */
 const REVIEW_MS = 500
 
 /**
- * The status of each node. Memberlist lists the nodes, and it alone decides about those that send no heartbeats, as upstream's
- * speakers. A node that sends them is dropped early when this node and another one miss them.
+ * The status of each node. Memberlist lists the nodes, and it alone decides about those that send no heartbeats, as
+ * upstream's speakers. A node that sends them is dropped early when this node and another one miss them.
  */
 export function combine({ self, listed, direct, nowMs, trustMs }: CombineInput): ReadonlyMap<string, MemberStatus> {
   const statuses = new Map<string, MemberStatus>([[self, 'listed']])
@@ -65,7 +68,8 @@ function statusOf(
   if (state === 'alive' || state === 'suspect') return 'listed'
   if (silentMs > trustMs && !suspect) return 'contradicted'
   if (state === 'left') return 'leaving'
-  // A node that stopped gracefully still confirms: the silent node must not count again because the confirming one stops.
+  // A node that stopped gracefully still confirms: the silent node must not count again because the confirming one
+  // stops.
   const isGood = (other: string) => listed.has(other) || direct.get(other)?.state === 'left'
   if (confirmedBy.some(other => other !== node && isGood(other))) return 'silent'
   const isOneOfTwo = listed.size === 2

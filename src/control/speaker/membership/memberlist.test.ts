@@ -65,14 +65,21 @@ class Net {
     const peers = found ?? Object.values(ADDRESSES).filter(text => text !== ADDRESSES[node])
     const common = { node, clock, log, peers, random: new FakeRandom(this.#seed++) }
     const memberlist = new MemberlistMembership({
-      ...{ ...common, address, port: 7946, config: FAST_LAN, streams: this.streams.host(address), heartbeats },
+      ...common,
+      address,
+      port: 7946,
+      config: FAST_LAN,
+      streams: this.streams.host(address),
+      heartbeats,
       open: async () => {
         const socket = this.network.open(ADDRESSES[node], 7946)
         return { ...socket, receive: listener => socket.receive(packet => this.blocked === node || listener(packet)) }
       },
     })
     const usual = new SimulatedHeartbeats({
-      ...{ ...common, port: 7947, hmacs: [hmacSha256(new Uint8Array(16))] },
+      ...common,
+      port: 7947,
+      hmacs: [hmacSha256(new Uint8Array(16))],
       open: async () => this.network.open(ADDRESSES[node], 7947),
     })
     const options = { node, memberlist, trustMs: 10_000, clock, log, ...change }

@@ -127,7 +127,12 @@ export class MemberlistMembership implements Task {
     const { address: own, port, config, clock, random, log, metrics } = this.#options
     const failures = metrics?.counter(SPEAKER_METRICS.joinFailures)
     return new Joiner({
-      ...{ own, clock, random, log, fast: config.fast !== undefined, timeoutMs: config.tcpTimeoutMs },
+      own,
+      clock,
+      random,
+      log,
+      fast: config.fast !== undefined,
+      timeoutMs: config.tcpTimeoutMs,
       present: () => this.#readRecords().addresses,
       join: (address, withinMs) => list.join(address, port, withinMs),
       joined: () => this.#setJoined(),
@@ -182,7 +187,10 @@ export class MemberlistMembership implements Task {
     return this.#listeners.add(listener)
   }
 
-  /** The watcher is called after each change of `present` or `gone`, also for changes without an event, such as a suspicion. */
+  /**
+   * The watcher is called after each change of `present` or `gone`, also for changes without an event, such as a
+   * suspicion.
+   */
   watch(watcher: () => void): void {
     this.#watcher = watcher
   }
@@ -256,7 +264,11 @@ interface Records {
 }
 
 const NO_RECORDS: Records = {
-  ...{ version: 0, present: new Map(), gone: new Map(), addresses: new Set(), speakers: new Map() },
+  version: 0,
+  present: new Map(),
+  gone: new Map(),
+  addresses: new Set(),
+  speakers: new Map(),
 }
 
 function recordsOf(list: Memberlist): Records {

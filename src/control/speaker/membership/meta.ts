@@ -34,8 +34,8 @@ const ROOM = MAX_META - `${PREFIX}${Object.values(WORDS).join(',')};`.length
 const INTERFACE = /^[!-.0-~]{1,15}$/
 
 /**
- * Example: `metallb.io/speaker;fast,heartbeats,mac-020000000001;eth0/eth1`. Without the second semicolon no interfaces are published.
- * Speakers ignore unknown words.
+ * Example: `metallb.io/speaker;fast,heartbeats,mac-020000000001;eth0/eth1`. Without the second semicolon no interfaces
+ * are published. Speakers ignore unknown words.
  */
 export function writeMeta(meta: SpeakerMeta): Uint8Array {
   const words = FLAGS.flatMap(flag => (meta[flag] ? WORDS[flag] : [])).join(',')

@@ -1,16 +1,22 @@
 /**
- * A node's report travels as further entries in its list of usable interfaces, such as `:confirmed`, `:cordon` and `:31234`.
- * Heartbeats have no other room that earlier releases accept, and Linux allows no colon in the name of an interface.
+ * A node's report travels as further entries in its list of usable interfaces, such as `:confirmed`, `:cordon` and
+ * `:31234`. Heartbeats have no other room that earlier releases accept, and Linux allows no colon in the name of an
+ * interface.
  */
 import { FORWARDING, type NodeReport } from '../../../core/announcement/index.ts'
 import type { Published } from './interfaces.ts'
 import { publishable } from './meta.ts'
 
 const CORDON = ':cordon'
-/** Leaves room for the node's MACs in memberlist's meta. Further Services are announced without waiting for kube-proxy. */
+/**
+ * Leaves room for the node's MACs in memberlist's meta. Further Services are announced without waiting for kube-proxy.
+ */
 const MAX_PORTS = 16
 
-/** The list to publish; undefined if the interfaces cannot be published. Ports are left out first, then the whole report. */
+/**
+ * The list to publish; undefined if the interfaces cannot be published. Ports are left out first, then the whole
+ * report.
+ */
 export function withReport(
   interfaces: readonly string[] | undefined,
   report: NodeReport | undefined,

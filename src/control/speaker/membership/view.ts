@@ -38,7 +38,9 @@ export interface View {
   readonly reports: ReadonlyMap<string, NodeReport>
   readonly held: ReadonlySet<string>
   readonly gracefullyStopped: ReadonlyMap<string, number>
-  /** Nodes that do not count because their speaker stopped gracefully or is starting. Their return ends no partition. */
+  /**
+   * Nodes that do not count because their speaker stopped gracefully or is starting. Their return ends no partition.
+   */
   readonly expected: ReadonlySet<string>
   readonly minority?: Minority | undefined
   /** This speaker misses at least as many speakers as it reaches, itself included. */
@@ -92,7 +94,10 @@ function isCutOff({ direct, listed }: Known, members: ReadonlySet<string>, dead:
   return missed.size >= [...members].filter(node => !missed.has(node)).length
 }
 
-/** A node stays expected until it counts or is forgotten: heartbeats may say that it has started before memberlist lists it. */
+/**
+ * A node stays expected until it counts or is forgotten: heartbeats may say that it has started before memberlist lists
+ * it.
+ */
 function expectedOf(known: Known, members: ReadonlySet<string>, before: ReadonlySet<string>): Set<string> {
   const { listed, direct, gone } = known
   const starting = [...listed, ...direct].filter(([, { joining }]) => joining).map(([node]) => node)

@@ -1,6 +1,6 @@
 /**
- * Which endpoints a probe may connect to. Tenants write EndpointSlices, with any address, node name and target, and a speaker
- * connects from the network of its node. So nothing that a slice says about an address counts.
+ * Which endpoints a probe may connect to. Tenants write EndpointSlices, with any address, node name and target, and a
+ * speaker connects from the network of its node. So nothing that a slice says about an address counts.
  */
 import { type EndpointSliceResource, type NodeResource, parseEndpoints } from '../../../api/index.ts'
 import { formatAddress, parseAddress, rangeContains } from '../../../core/ip/index.ts'
@@ -9,7 +9,9 @@ import { usedRanges } from '../../shared/cluster-use/index.ts'
 /** The value of `endpoints=` with which the administrator allows every address. */
 export const ANY_ENDPOINT = 'any'
 
-/** The addresses of serving endpoints that are neither a node's, nor in the Pod range of a node, nor among `allowed`. */
+/**
+ * The addresses of serving endpoints that are neither a node's, nor in the Pod range of a node, nor among `allowed`.
+ */
 export function unknownEndpoints(
   slices: readonly EndpointSliceResource[],
   nodes: readonly NodeResource[],

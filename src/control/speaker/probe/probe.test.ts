@@ -11,7 +11,13 @@ import { MOST_AT_A_TIME, REPEAT_MS } from './limit.ts'
 const clock = new FakeClock()
 const ip = (text: string) => parseAddress(text)!
 const link = (index: number, name: string, address: string, length: number): NetworkInterface => ({
-  ...{ index, name, mac: `02:00:00:00:00:0${index}` as Mac, up: true, carrier: true, broadcast: true, noArp: false },
+  index,
+  name,
+  mac: `02:00:00:00:00:0${index}` as Mac,
+  up: true,
+  carrier: true,
+  broadcast: true,
+  noArp: false,
   addresses: [{ address: ip(address), length }],
 })
 const service: ServiceResource = {
@@ -80,8 +86,13 @@ test('a speaker asks where the address is on-link, and connects only to what bel
     { address: '10.96.0.1', port: 80, to: 'clusterIP', isOpen: false, why: 'refused' },
     { address: '10.0.0.1', port: 8080, to: 'endpoint', on: 'n2', isOpen: true },
     {
-      ...{ address: '10.0.0.1', port: 5353, to: 'endpoint', protocol: 'UDP', on: 'n2' },
-      ...{ isOpen: false, why: 'nobody listens on this UDP port' },
+      address: '10.0.0.1',
+      port: 5353,
+      to: 'endpoint',
+      protocol: 'UDP',
+      on: 'n2',
+      isOpen: false,
+      why: 'nobody listens on this UDP port',
     },
   ])
 })

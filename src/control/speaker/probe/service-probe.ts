@@ -1,4 +1,7 @@
-/** Tests the path to a Service from this node, for `metallbctl diagnose`. Sends only ARP and NDP requests, and opens TCP connections. */
+/**
+ * Tests the path to a Service from this node, for `metallbctl diagnose`. Sends only ARP and NDP requests, and opens TCP
+ * connections.
+ */
 
 import {
   type EndpointSliceResource,
@@ -89,7 +92,10 @@ function connectionTable({ network }: ProbeOptions): Pick<ProbeAnswer, 'tracked'
   return count && most ? { tracked: { count, most } } : {}
 }
 
-/** What the kernel does with packets of clients, on every interface that has an address and is not part of a bridge or bond. */
+/**
+ * What the kernel does with packets of clients, on every interface that has an address and is not part of a bridge or
+ * bond.
+ */
 export function nodeFacts(options: ProbeOptions): NodeFacts {
   const links = options.interfaces
     .current()
@@ -113,7 +119,9 @@ export function requestsOf(addresses: readonly Address[], neighbors: RequestCoun
   return Object.fromEntries(known)
 }
 
-/** Asks on the interfaces whose subnet has the address. If there is none, on the interface of the node's route to it. */
+/**
+ * Asks on the interfaces whose subnet has the address. If there is none, on the interface of the node's route to it.
+ */
 export async function whoAnswers(
   address: Address,
   { neighbors, membership, interfaces, network }: ProbeOptions,
@@ -138,7 +146,10 @@ export async function whoAnswers(
       interfaces.current().find(link => link.name === name),
     )
     answers.push({
-      ...{ ip: formatAddress(address), interface: name, onLink: near.includes(name), answers: found },
+      ip: formatAddress(address),
+      interface: name,
+      onLink: near.includes(name),
+      answers: found,
       ...(reserved && { reserved }),
     })
   }
@@ -161,7 +172,10 @@ export function isInSubnet(address: Address, link: NetworkInterface): boolean {
   return isOnLink(address, { ...link, addresses: link.addresses.filter(({ length }) => length < hostLength) })
 }
 
-/** Where client traffic arrives: with layer 2 on interfaces whose subnet has the address, with BGP on those towards the routers. */
+/**
+ * Where client traffic arrives: with layer 2 on interfaces whose subnet has the address, with BGP on those towards the
+ * routers.
+ */
 function facingInterfaces(addresses: readonly Address[], options: ProbeOptions): NetworkInterface[] {
   const towards = new Set(options.routers().map(router => options.network.routeTo(router)))
   return options.interfaces
@@ -231,7 +245,9 @@ function targetsOf(
         : parseEndpoints(slice)
             .filter(({ canServe }) => canServe)
             .map(({ addresses, nodeName }) => ({
-              ...{ address: addresses[0]!, port, to: 'endpoint' as const },
+              address: addresses[0]!,
+              port,
+              to: 'endpoint' as const,
               ...(protocol === 'UDP' && { protocol }),
               ...(nodeName && { on: nodeName }),
             })),

@@ -34,7 +34,10 @@ export interface ReturnPathOptions extends ReportOptions {
   readonly peers: Informer<BGPPeerResource>
 }
 
-/** The kernel does not notify of a new sender. It is found before TCP repeats its SYN after one second (RFC 6298 section 2.1). */
+/**
+ * The kernel does not notify of a new sender. It is found before TCP repeats its SYN after one second (RFC 6298 section
+ * 2.1).
+ */
 const POLL_MS = 400
 /** Repairs what others have removed, and finds changed routes and neighbors. */
 const RESYNC_MS = 10_000
@@ -47,8 +50,8 @@ export class ReturnPathController implements Task {
   readonly #report: ReturnPathReport
   readonly #alarm: Alarm
   /**
-   * By Service. Every node has all addresses, not only those that it announces: the rules must be there before a failover, which needs no
-   * API server, and must stay while the speaker restarts.
+   * By Service. Every node has all addresses, not only those that it announces: the rules must be there before a
+   * failover, which needs no API server, and must stay while the speaker restarts.
    */
   readonly #addresses = new Map<string, readonly Address[]>()
   #hasNewAddresses = false

@@ -4,14 +4,13 @@ import { type GracefulStopsInput, gracefulStops } from './graceful-stops.ts'
 
 const none = new Set<string>()
 const base: GracefulStopsInput = {
-  ...{
-    before: new Map(),
-    membersBefore: new Set(['a', 'b']),
-    members: new Set(['a']),
-    left: new Set(['b']),
-    dead: none,
-  },
-  ...{ nowMs: 1000, limitMs: 5000 },
+  before: new Map(),
+  membersBefore: new Set(['a', 'b']),
+  members: new Set(['a']),
+  left: new Set(['b']),
+  dead: none,
+  nowMs: 1000,
+  limitMs: 5000,
 }
 const stopped = { before: new Map([['b', 1000]]), membersBefore: new Set(['a']) }
 

@@ -15,7 +15,8 @@ export interface GracefulStopsInput {
 }
 
 /**
- * Adds members that stopped gracefully. Removes nodes that are members again, whose next speaker died, or whose time is over.
+ * Adds members that stopped gracefully. Removes nodes that are members again, whose next speaker died, or whose time is
+ * over.
  */
 export function gracefulStops({
   before,

@@ -1,8 +1,8 @@
 import type { Clock, Timer } from '../../../ports/index.ts'
 
 /**
- * The time after this speaker has started and taken its addresses back. Meanwhile clients may go on using the interim owners, which
- * answered for the addresses while the speaker was away.
+ * The time after this speaker has started and taken its addresses back. Meanwhile clients may go on using the interim
+ * owners, which answered for the addresses while the speaker was away.
  */
 export class ReturnPeriod {
   readonly #node: string

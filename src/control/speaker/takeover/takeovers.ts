@@ -45,8 +45,9 @@ interface End {
 const FRESH_MS = 2000
 
 /**
- * Which Services this node took over from nodes that may still forward. Gratuitous ARP for their addresses is suppressed,
- * so that clients stay with the former node and keep their connections. It is never suppressed again after it was sent.
+ * Which Services this node took over from nodes that may still forward. Gratuitous ARP for their addresses is
+ * suppressed, so that clients stay with the former node and keep their connections. It is never suppressed again after
+ * it was sent.
  */
 export class Takeovers {
   readonly #options: TakeoverOptions
@@ -97,7 +98,10 @@ export class Takeovers {
     }
   }
 
-  /** Previous owners of the Service's addresses, the last one first. Gratuitous ARP is suppressed while all of them forward. */
+  /**
+   * Previous owners of the Service's addresses, the last one first. Gratuitous ARP is suppressed while all of them
+   * forward.
+   */
   previousOwnersOf(service: string): readonly string[] {
     return (this.#owners.get(service) ?? []).map(({ node }) => node)
   }

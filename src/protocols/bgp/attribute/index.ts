@@ -135,7 +135,10 @@ function nextRaw(reader: Reader, faults: UpdateFault[]): Raw | undefined {
   }
 }
 
-/** RFC 7606 section 3 (g): of duplicate attributes the first counts. Duplicate multiprotocol attributes reset the session. */
+/**
+ * RFC 7606 section 3 (g): of duplicate attributes the first counts. Duplicate multiprotocol attributes reset the
+ * session.
+ */
 function noteDuplicate({ type }: Raw, faults: UpdateFault[]): void {
   const message = `attribute ${type} is there twice`
   if (MULTIPROTOCOL.has(type)) throw new BgpError('MALFORMED_ATTRIBUTE_LIST', message)

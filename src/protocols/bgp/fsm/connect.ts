@@ -54,7 +54,9 @@ function redial({ failures }: Connect, settings: Settings): Step {
   return [{ at: 'connect', failures: failures + 1 }, [{ kind: 'drop' }, timedOut, { kind: 'dial' }, retry]]
 }
 
-/** Where the peer may dial us, it can do so while our next attempt waits. Otherwise there is nothing to do in Active. */
+/**
+ * Where the peer may dial us, it can do so while our next attempt waits. Otherwise there is nothing to do in Active.
+ */
 export function listenOrRest(state: State, settings: Settings, reason: CloseReason): Step {
   if (!settings.listens) return rest(state, settings, reason)
   const failures = state.failures + 1
@@ -66,7 +68,10 @@ export function listenOrRest(state: State, settings: Settings, reason: CloseReas
   ]
 }
 
-/** Events 10, 11, 13, 19, 23 and 25 to 28 without a connection: "drops the TCP connection ... changes its state to Idle". */
+/**
+ * Events 10, 11, 13, 19, 23 and 25 to 28 without a connection: "drops the TCP connection ... changes its state to
+ * Idle".
+ */
 function unexpected(state: State, event: Event, settings: Settings): Step {
   return rest(state, settings, { kind: 'transport', message: `unexpected ${event.kind} without a connection` })
 }

@@ -46,7 +46,8 @@ export function commonEnding(state: State, event: Event, settings: Settings): St
   switch (event.kind) {
     case 'stop':
       return stop(state, event.notification)
-    case 'liveness lost': // RFC 9384 section 2. It does not count as a failure: BFD reports when the next attempt makes sense
+    // RFC 9384 section 2. It does not count as a failure: BFD reports when the next attempt makes sense.
+    case 'liveness lost':
       return restAfter(state.failures, state, settings, event, event.why === undefined ? [cease('BFD down')] : [])
     case 'collision lost': // RFC 4271 section 6.8
       return rest(state, settings, { kind: 'collision lost' }, cease('collision resolution'))

@@ -5,7 +5,9 @@ import type { Notification, Open, RouteRefresh } from '../message/index.ts'
 export type Event =
   /** 1, 3 to 7. The settings decide which of them it is. */
   | { readonly kind: 'start' }
-  /** 2, 8: a permanent stop, with the NOTIFICATION to send. Without one the peer keeps our routes (RFC 4724 section 4). */
+  /**
+   * 2, 8: a permanent stop, with the NOTIFICATION to send. Without one the peer keeps our routes (RFC 4724 section 4).
+   */
   | { readonly kind: 'stop'; readonly notification?: Notification }
   /** 9 */
   | { readonly kind: 'connect retry expired' }

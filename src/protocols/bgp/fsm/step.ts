@@ -9,7 +9,10 @@ import { openConfirm } from './open-confirm.ts'
 import { openSent } from './open-sent.ts'
 import type { State } from './state.ts'
 
-/** The state machine of one connection (RFC 4271 section 8). It uses no clock and no socket, and sees no other connection. */
+/**
+ * The state machine of one connection (RFC 4271 section 8). It uses no clock and no socket, and sees no other
+ * connection.
+ */
 export function step(state: State, event: Event, settings: Settings): Step {
   switch (state.at) {
     case 'idle':

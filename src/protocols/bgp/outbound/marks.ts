@@ -2,7 +2,9 @@ import type { Family } from '../../../core/ip/index.ts'
 import { unicast } from '../family.ts'
 import { BEGIN_OF_REFRESH, END_OF_REFRESH, endOfRibUpdate, type RouteRefresh, type Update } from '../message/index.ts'
 
-/** What a peer is owed beside routes: where the first of them end (RFC 4724 section 2), and a refresh begins and ends. */
+/**
+ * What a peer is owed beside routes: where the first of them end (RFC 4724 section 2), and a refresh begins and ends.
+ */
 export class Marks {
   #complete = false
   readonly #endOfRib = new Set<Family>()

@@ -153,7 +153,8 @@ export class Outbound {
     const hops = hopsOf(open.agreed, local)
     const moved = open.agreed.families.filter(family => !isSameHop(hops.get(family)!, open.hops.get(family)!))
     if (moved.length === 0) return false
-    for (const { keys } of this.#batches.splice(0)) for (const key of keys) this.#dirty.add(key) // they have the old next hop
+    // They have the old next hop.
+    for (const { keys } of this.#batches.splice(0)) for (const key of keys) this.#dirty.add(key)
     this.#open = { ...open, hops }
     for (const [key, { prefix }] of this.#desired) if (moved.includes(prefix.family)) this.#dirty.add(key)
     for (const family of moved) this.#invalidate(family)

@@ -51,8 +51,8 @@ export interface ConnectionsListener {
 }
 
 /**
- * The connection with a peer, opened again until it is stopped. If both sides connect at once, there is a second one for a
- * while, until one of them becomes the session (RFC 4271 section 6.8).
+ * The connection with a peer, opened again until it is stopped. If both sides connect at once, there is a second one
+ * for a while, until one of them becomes the session (RFC 4271 section 6.8).
  */
 export class Connections {
   readonly #options: ConnectionOptions

@@ -15,8 +15,8 @@ export type StopReason =
 
 /**
  * The NOTIFICATION to send, or undefined for none. A peer with graceful restart keeps our routes if the connection
- * closes without one (RFC 4724 section 4). If it keeps them after a NOTIFICATION too, routes that are gone for good need
- * a hard reset (RFC 8538 section 3.1).
+ * closes without one (RFC 4724 section 4). If it keeps them after a NOTIFICATION too, routes that are gone for good
+ * need a hard reset (RFC 8538 section 3.1).
  */
 export function stopNotification(stopReason: StopReason, agreed: Agreed | undefined): Notification | undefined {
   if (stopReason.kind === 'shutdown')

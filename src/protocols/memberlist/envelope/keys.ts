@@ -2,8 +2,8 @@ import type { Aead, Random } from '../../../ports/index.ts'
 import { PacketError } from '../errors.ts'
 
 /**
- * The keys of a cluster: the first encrypts, and all decrypt. Without `verifyIncoming` plain messages are accepted too, and without
- * `sealOutgoing` messages are sent plain. These two steps turn encryption on in a running cluster.
+ * The keys of a cluster: the first encrypts, and all decrypt. Without `verifyIncoming` plain messages are accepted too,
+ * and without `sealOutgoing` messages are sent plain. These two steps turn encryption on in a running cluster.
  */
 export interface Keyring {
   readonly keys: readonly Aead[]

@@ -1,6 +1,6 @@
 /**
- * LZW as in Go's compress/lzw, with the least significant bit first and 8-bit literals. Code 256 clears the table and 257 ends the
- * data. Codes grow from 9 to 12 bits.
+ * LZW as in Go's compress/lzw, with the least significant bit first and 8-bit literals. Code 256 clears the table and
+ * 257 ends the data. Codes grow from 9 to 12 bits.
  */
 import { PacketError } from '../errors.ts'
 

@@ -21,8 +21,8 @@ export function wrapStream(message: Uint8Array, options: EnvelopeOptions): Uint8
 }
 
 /**
- * Decrypts and decompresses the bytes received so far. Returns undefined while the label or an encrypted frame is incomplete. The
- * result of unencrypted bytes may be cut off: then decoding it throws TRUNCATED.
+ * Decrypts and decompresses the bytes received so far. Returns undefined while the label or an encrypted frame is
+ * incomplete. The result of unencrypted bytes may be cut off: then decoding it throws TRUNCATED.
  * @throws PacketError
  */
 export function unwrapStream(bytes: Uint8Array, options: EnvelopeOptions): Uint8Array | undefined {

@@ -32,8 +32,13 @@ export function writePushPull(to: Writer, { join, nodes }: PushPull): void {
   writeStruct(to, { Join: bool(join), Nodes: int(nodes.length), UserStateLen: int(0) })
   for (const { name, addr, port, incarnation, meta, state, vsn } of nodes)
     writeStruct(to, {
-      ...{ Addr: blob(addr), Incarnation: uint(incarnation), Meta: blob(meta), Name: text(name), Port: uint(port) },
-      ...{ State: int(STATES.indexOf(state)), Vsn: blob(vsn) },
+      Addr: blob(addr),
+      Incarnation: uint(incarnation),
+      Meta: blob(meta),
+      Name: text(name),
+      Port: uint(port),
+      State: int(STATES.indexOf(state)),
+      Vsn: blob(vsn),
     })
 }
 
