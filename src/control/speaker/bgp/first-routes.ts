@@ -30,7 +30,7 @@ export interface FirstRoutesOptions {
 /** Also the time that peers get to install the routes. */
 const LOOK_MS = 1000
 /**
- * A router that still has the BFD session of the last speaker resets BGP at our first BFD packet. One without BFD never
+ * A router that still has the BFD session of the last speaker resets BGP when that session ends. One without BFD never
  * answers.
  */
 const BFD_MS = 5000
