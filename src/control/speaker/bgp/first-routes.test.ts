@@ -44,7 +44,7 @@ test('a speaker is ready a second after its routes are sent, and stays so when t
 
 test('it waits 5 s for BFD, which a router may not have', async () => {
   const { task, session, clock } = await started()
-  Object.assign(session, { state: 'established', prefixesTold: 1, bfd: { state: 'down' } })
+  Object.assign(session, { state: 'established', prefixesSent: 1, bfd: { state: 'down' } })
   clock.advance(5000)
   assert.equal(task.ready(), 'waiting for BFD')
   clock.advance(1000)

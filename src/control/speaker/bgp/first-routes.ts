@@ -87,7 +87,7 @@ export class FirstRoutes implements Task {
       return notRunning
     }
     const peers = sessions.filter(session => !hasSent(session)).map(({ name }) => name)
-    if (peers.length === 0) return this.#settle(sessions)
+    if (peers.length === 0) return this.#waitForPeers(sessions)
     this.#sentAt = undefined
     if (clock.monotonic() >= this.#deadline) {
       log.warn({ op: 'startup', peers, msg: 'ready although BGP peers do not have the routes yet' })
@@ -97,7 +97,7 @@ export class FirstRoutes implements Task {
     return `waiting to send the routes to ${peers.join(', ')}`
   }
 
-  #settle(sessions: readonly NeighborState[]): true | string {
+  #waitForPeers(sessions: readonly NeighborState[]): true | string {
     const now = this.#options.clock.monotonic()
     this.#sentAt ??= now
     if (now < this.#sentAt + BFD_MS && sessions.some(({ bfd }) => bfd && bfd.state !== 'up')) return 'waiting for BFD'

@@ -38,7 +38,7 @@ async function open(passing: Set<string>, other: Forwarding, hanging = new Set<s
     get: async ({ address, port }) => {
       const target = `${formatAddress(address)} ${port}`
       if (hanging.has(target)) return new Promise(() => {})
-      return passing.has(target) ? { status: 200, body: 'kubeproxy_' } : { error: 'refused' }
+      return passing.has(target) ? { status: 200, body: 'kubeproxy_' } : { error: 'refused', code: 'ECONNREFUSED' }
     },
     membership,
     services: kube.informer(services),
