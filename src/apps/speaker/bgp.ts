@@ -5,7 +5,7 @@ import type { SpeakerController } from '../../control/speaker/announce/index.ts'
 import { BgpProtocol, FirstRoutes, Rib } from '../../control/speaker/bgp/index.ts'
 import { FormerConfiguration } from '../../control/speaker/frr-k8s/index.ts'
 import type { BgpConfig } from '../../core/config/index.ts'
-import type { Interfaces } from '../../ports/index.ts'
+import type { Interfaces, Membership } from '../../ports/index.ts'
 import { Fatal, type Platform } from '../daemon.ts'
 import type { ComposeBackend } from './bgp-backend.ts'
 import { readDuration, type SpeakerFlags } from './flags.ts'
@@ -36,14 +36,19 @@ function checkPassThrough(flags: SpeakerFlags, type: string): void {
 }
 
 /** `type` must have passed `checkBgpType`. */
-export function composeBgp(platform: Platform<SpeakerFlags>, interfaces: Interfaces, type = 'native') {
+export function composeBgp(
+  platform: Platform<SpeakerFlags>,
+  interfaces: Interfaces,
+  membership: Membership,
+  type = 'native',
+) {
   const { flags, kube, log, informers, namespace, clock } = platform
   const node = flags['node-name']
   const rib = new Rib()
   const frrNamespace = flags['frrk8s-namespace'] || namespace
   const former = type === 'frr-k8s' ? undefined : new FormerConfiguration({ node, frrNamespace, kube, clock, log })
   const { backend, tasks, daemon, ...composition } = BACKENDS[type as BgpMode](platform, rib, interfaces, former)
-  const bgp = new BgpProtocol({ node, clock, log, rib, backend })
+  const bgp = new BgpProtocol({ node, clock, log, rib, backend, membership })
   const timeoutMs = readDuration(flags, 'bgp-ready-timeout')
   const firstRoutes = new FirstRoutes({ timeoutMs, routes: rib, backend, daemon, clock, log })
   const sources = {

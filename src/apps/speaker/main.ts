@@ -114,7 +114,7 @@ async function compose(platform: Platform<SpeakerFlags>): Promise<Composition> {
     outage,
     returningLinks: new ReturningLinks({ interfaces: responder, membership, clock }),
   })
-  const bgpSide = composeBgp(platform, responder, process.env.METALLB_BGP_TYPE)
+  const bgpSide = composeBgp(platform, responder, membership, process.env.METALLB_BGP_TYPE)
   const { bgp, sessions, parse } = bgpSide
   const nodeInformer = informers.of(nodes, { project: keepOf.node })
   const serviceInformer = informers.of(services, { project: keepOf.service })

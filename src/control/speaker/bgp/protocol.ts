@@ -1,6 +1,6 @@
 /** Connects the speaker to BGP: decides which routes a Service has, and passes them to the back end. */
 
-import { type Announcement, type ClusterState, decideBgp } from '../../../core/announcement/index.ts'
+import { type Announcement, type ClusterState, decideBgp, notForwarding } from '../../../core/announcement/index.ts'
 import type { Prefix } from '../../../core/ip/index.ts'
 import { Listeners } from '../../../core/listeners.ts'
 import type { Clock, Logger, Timer } from '../../../ports/index.ts'
@@ -8,6 +8,7 @@ import type { NeighborState, SessionView } from '../../../speaker-api/index.ts'
 import type { AnnouncePlanner, AnnounceProtocol } from '../announce/index.ts'
 import type { BgpBackend, Peers } from './backend.ts'
 import { goesTo, type Rib } from './rib.ts'
+import { RouteHold, type RouteHoldOptions } from './route-hold.ts'
 
 /** How often changed weights are sent: a rollout changes the number of endpoints many times in a row. */
 const REWEIGH_MS = 1000
@@ -19,6 +20,8 @@ export interface BgpOptions {
   /** Empty; the back end reads from it. */
   readonly rib: Rib
   readonly backend: BgpBackend
+  /** Without it, routes are never held back (`RouteHold`). */
+  readonly membership?: RouteHoldOptions['membership']
 }
 
 export class BgpProtocol implements AnnounceProtocol {
@@ -26,6 +29,7 @@ export class BgpProtocol implements AnnounceProtocol {
   readonly #options: BgpOptions
   readonly #rib: Rib
   readonly #backend: BgpBackend
+  readonly #hold: RouteHold | undefined
   readonly #peerListeners = new Listeners()
   readonly #listeners = new Listeners<string>()
   #peers: readonly string[] = []
@@ -35,6 +39,8 @@ export class BgpProtocol implements AnnounceProtocol {
     this.#options = options
     this.#rib = options.rib
     this.#backend = options.backend
+    const { node, membership, clock } = options
+    this.#hold = membership && new RouteHold({ node, membership, hasSession: () => this.#hasSession(), clock })
     this.#backend.subscribe(() => {
       for (const service of this.#rib.services()) this.#notify(service)
     })
@@ -46,6 +52,10 @@ export class BgpProtocol implements AnnounceProtocol {
       shouldAnnounce: admitted => {
         const decision = decideBgp(admitted, node, state)
         if (!decision.announces) return decision
+        if (this.#hold?.isHolding) {
+          const reason = notForwarding(node)
+          return { code: reason.code, reasons: () => [reason], cause: () => reason.code }
+        }
         const { routes, warnings } = decision
         const addresses = admitted.addresses.map(address => ({ address, interfaces: 'all' as const }))
         return { pool: admitted.pool.name, addresses, routes, warnings }
@@ -80,8 +90,13 @@ export class BgpProtocol implements AnnounceProtocol {
     if (changed.length > 0) this.#backend.routesChanged(changed)
   }
 
-  subscribe(): () => void {
-    return () => {}
+  subscribe(listener: () => void): () => void {
+    return this.#hold?.subscribe(listener) ?? (() => {})
+  }
+
+  /** frr-k8s may have a session that it does not report. */
+  #hasSession(): boolean {
+    return this.#peers.some(peer => ['established', 'unknown'].includes(this.#backend.view(peer, []).state))
   }
 
   async stop(): Promise<void> {
