@@ -21,7 +21,16 @@ besideRouter('BFD for BGP', NETNS, () => {
   before(() => liveness.start())
   after(() => liveness.stop())
 
-  const bfdUp = () => waitFor(() => liveness.sessions()[0]?.detectionTimeMs === 150, 'BFD with the negotiated interval')
+  /** FRR 10 may restart BFD just after BGP has come up. Until it is up again, only the hold timer ends the session. */
+  function bfdUp(): Promise<boolean> {
+    let receivedBefore: number | undefined
+    return waitFor(() => {
+      const session = liveness.sessions()[0]
+      if (session?.state !== 'up' || session.detectionTimeMs !== 150) receivedBefore = undefined
+      else receivedBefore ??= session.controlInput
+      return receivedBefore !== undefined && session!.controlInput >= receivedBefore + 20
+    }, 'BFD to stay up for 20 packets, with the negotiated interval')
+  }
   const downs = (speaker: BgpSpeaker) => speaker.logged('BGP session down')
 
   for (const [name, make] of BFD_ROUTERS) {
