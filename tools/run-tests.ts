@@ -7,8 +7,8 @@ import { run } from 'node:test'
 import { spec } from 'node:test/reporters'
 import { SUITES } from './suites.ts'
 
-/** Most files wait for timers of protocols, so they run side by side. */
-const CONCURRENCY = 2
+/** How many files run side by side on two cores. Those of the long suite mostly wait for timers of protocols. */
+const CONCURRENCY = { long: 3, other: 2 }
 /** These run one after another at the end: they keep all cores busy, replace dist/, or count single packets. */
 const ALONE = globSync(['test/e2e/{heartbeats,lab-command,package,takeover}.test.ts', 'test/interop/bfd*.test.ts'])
 /** A file that hangs must not take the suite with it. The longest one watches a cluster for 15 minutes. */
@@ -86,7 +86,7 @@ async function runFiles(files: string[], concurrency: number): Promise<void> {
 // The scenarios of a cluster take turns with it.
 const alone = files.filter(file => name === 'cluster' || ALONE.includes(file))
 const together = files.filter(file => !alone.includes(file))
-await runFiles(together, CONCURRENCY)
+await runFiles(together, name === 'long' ? CONCURRENCY.long : CONCURRENCY.other)
 for (const file of alone) await runFiles([file], 1)
 for (const failure of failures) console.error(`\n✖ ${failure}`)
 const skipsFail = process.env.CI === 'true' && forbidden.length > 0

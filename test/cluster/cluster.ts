@@ -50,7 +50,10 @@ export function metallbctl(...args: string[]): Promise<Output> {
   return run([process.execPath, 'bin/metallbctl.js', ...args])
 }
 
-/** A web server on each node that the selector matches. */
+/**
+ * A web server on each node that the selector matches. Without its CPU request it would hardly run while other Pods
+ * start on a busy machine, and its queue of nine connections would overflow.
+ */
 export function webServers(app: string, nodeSelector: object = {}): string {
   return `
 apiVersion: apps/v1
@@ -67,6 +70,7 @@ spec:
         - name: web
           image: ${BUSYBOX_IMAGE}
           command: [httpd, -f, -p, '8080', -h, /www]
+          resources: { requests: { cpu: 400m } }
           env: [{ name: NODE, valueFrom: { fieldRef: { fieldPath: spec.nodeName } } }]
 ---`
 }

@@ -44,6 +44,7 @@ spec:
         - name: web
           image: docker.io/metallb-ts/speaker:next
           command: [node, -e, "http.createServer((_, response) => response.end('ok')).listen(8080)"]
+          resources: { requests: { cpu: 400m } }
           readinessProbe: { tcpSocket: { port: 8080 }, periodSeconds: 1, timeoutSeconds: 5 }
           lifecycle: { preStop: { sleep: { seconds: 4 } } }
 ---`

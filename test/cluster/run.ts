@@ -1,7 +1,7 @@
 /**
- * Builds the images, starts the clusters side by side, and runs the scenarios of each one after another.
+ * Builds the images, starts a few clusters side by side, and runs the scenarios of each one after another.
  *
- *   node test/cluster/run.ts [--keep] [--prefix TEXT] [SCENARIO …]
+ *   node test/cluster/run.ts [--keep] [--prefix TEXT] [--all | SCENARIO …]
  *   node test/cluster/run.ts --remove [--prefix TEXT]
  *
  * The names of clusters count for the whole machine. A prefix lets several checkouts run them at the same time.
@@ -19,17 +19,32 @@ import { type ClusterOptions, onClient, planOf, removeCluster, startCluster } fr
 interface TestCluster extends ClusterOptions {
   readonly hasFrr?: boolean
   readonly scenarios: readonly string[]
-  /** Its scenarios take too long for CI, and run only when they are named. */
+  /** CI has no time for its scenarios. They run when they are named, and with --all. */
   readonly isOnRequest?: boolean
 }
 
-/** Most of the time is spent waiting for Kubernetes. The lists take about as long as each other. */
+/**
+ * Three busy clusters fill two cores. With more, Pods get so little CPU time that they fail their liveness probes.
+ * The fourth place is for the cluster `quiet`, which is idle for as long as the others run.
+ */
+const CLUSTERS_AT_A_TIME = 4
+
+/** They start in this order. */
 const CLUSTERS: readonly TestCluster[] = [
+  { name: 'quiet', nodes: 1, proxy: 'nftables', scenarios: ['quiet'] },
   { name: 'main', nodes: 3, proxy: 'nftables', scenarios: ['return-path', 'releases', 'containers', 'traffic'] },
   { name: 'iptables', nodes: 2, proxy: 'iptables', scenarios: ['return-path', 'lifecycle'] },
-  { name: 'install', nodes: 1, proxy: 'nftables', scenarios: ['helm', 'install-guide', 'removal'] },
-  { name: 'frr', nodes: 1, proxy: 'nftables', hasFrr: true, scenarios: ['frr', 'frr-k8s', 'operator', 'all-in-one'] },
   { name: 'health', nodes: 3, proxy: 'nftables', scenarios: ['node-health', 'dead-node'] },
+  { name: 'frr', nodes: 1, proxy: 'nftables', hasFrr: true, scenarios: ['frr', 'frr-k8s'] },
+  { name: 'install', nodes: 1, proxy: 'nftables', scenarios: ['helm', 'install-guide', 'removal'], isOnRequest: true },
+  {
+    name: 'operator',
+    nodes: 1,
+    proxy: 'nftables',
+    hasFrr: true,
+    isOnRequest: true,
+    scenarios: ['operator', 'all-in-one'],
+  },
   { name: 'versions', nodes: 1, proxy: 'nftables', scenarios: ['helm-versions'], isOnRequest: true },
   { name: 'release', nodes: 3, proxy: 'nftables', hasFrr: true, scenarios: ['registry', 'rights'], isOnRequest: true },
   {
@@ -40,11 +55,15 @@ const CLUSTERS: readonly TestCluster[] = [
     isOnRequest: true,
     scenarios: ['operator-modes', 'helm-modes', 'upstream-operator'],
   },
-  { name: 'quiet', nodes: 1, proxy: 'nftables', scenarios: ['quiet'] },
 ]
 
 const { values, positionals: wanted } = parseArgs({
-  options: { keep: { type: 'boolean' }, remove: { type: 'boolean' }, prefix: { type: 'string', default: '' } },
+  options: {
+    all: { type: 'boolean' },
+    keep: { type: 'boolean' },
+    remove: { type: 'boolean' },
+    prefix: { type: 'string', default: '' },
+  },
   allowPositionals: true,
 })
 const known = new Set(CLUSTERS.flatMap(({ scenarios }) => scenarios))
@@ -57,7 +76,7 @@ const clusters = CLUSTERS.map(cluster => ({
   ...cluster,
   name: values.prefix + cluster.name,
   scenarios: cluster.scenarios.filter(name =>
-    wanted.length === 0 ? values.remove || !cluster.isOnRequest : wanted.includes(name),
+    wanted.length === 0 ? values.all || values.remove || !cluster.isOnRequest : wanted.includes(name),
   ),
 })).filter(({ scenarios }) => scenarios.length > 0)
 const kept = values.keep ? clusters[0] : undefined
@@ -71,11 +90,17 @@ else {
   const [metallb, frr] = await Promise.all([
     metallbArchive(),
     clusters.some(({ hasFrr }) => hasFrr) ? frrArchive() : '',
-    wanted.includes('registry') && publishReleases(),
+    clusters.some(({ scenarios }) => scenarios.includes('registry')) && publishReleases(),
   ])
-  const results = await Promise.all(
-    clusters.map(cluster => runOn(cluster, cluster.hasFrr ? [metallb, frr] : [metallb])),
-  )
+  const results: boolean[] = []
+  const waiting = clusters.values()
+  const runNextOnes = async () => {
+    for (const cluster of waiting) {
+      if (removals.has(cluster)) return // a signal has ended the run
+      results.push(await runOn(cluster, cluster.hasFrr ? [metallb, frr] : [metallb]))
+    }
+  }
+  await Promise.all(Array.from({ length: CLUSTERS_AT_A_TIME }, runNextOnes))
   if (kept !== undefined) explainKept(kept)
   process.exitCode = results.every(Boolean) ? 0 : 1
 }
