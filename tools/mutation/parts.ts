@@ -1,0 +1,54 @@
+/** The code that is mutated, and the tests that may notice it. Each part has a score of its own. */
+import { globSync, readFileSync } from 'node:fs'
+
+export interface Part {
+  readonly name: string
+  readonly sources: readonly string[]
+  readonly tests: readonly string[]
+}
+
+/** The share of mutants that the tests of each part must kill. */
+export const REQUIRED_PERCENT = 85
+
+/** A mutant is active in one process only, and must not reach a real network. */
+const LEAVES_THE_PROCESS = /from '(node:(child_process|worker_threads|net|tls|dgram|https?)|[./]+(src\/)?lab\/.*)'/
+
+function sources(...patterns: string[]): string[] {
+  return globSync(patterns)
+    .filter(file => !file.endsWith('.test.ts'))
+    .sort()
+}
+
+function tests(...patterns: string[]): string[] {
+  return globSync(patterns.map(pattern => `${pattern}.test.ts`))
+    .filter(file => !LEAVES_THE_PROCESS.test(readFileSync(file, 'utf8')))
+    .sort()
+}
+
+export const PARTS: readonly Part[] = [
+  {
+    name: 'core',
+    sources: sources('src/core/**/*.ts'),
+    tests: tests(
+      'src/{core,api,inspect}/**/*',
+      'src/control/{controller,shared}/**/*',
+      'src/control/speaker/{announce,return-path,service-status}/*',
+      'src/apps/cli/**/*',
+    ),
+  },
+  {
+    name: 'inspect',
+    sources: sources('src/inspect/**/*.ts'),
+    tests: tests('src/{inspect,page}/**/*', 'src/apps/cli/**/*'),
+  },
+  {
+    name: 'operator',
+    sources: sources('src/control/operator/**/*.ts'),
+    tests: tests('src/{control,apps}/operator/**/*', 'test/contract/operator!(-helm)'),
+  },
+  {
+    name: 'probe',
+    sources: sources('src/control/speaker/probe/**/*.ts', 'src/apps/speaker/probe.ts'),
+    tests: tests('src/control/speaker/probe/**/*', 'src/apps/speaker/probe*'),
+  },
+]
