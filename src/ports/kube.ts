@@ -22,14 +22,19 @@ export class KubeError extends Error {
   readonly status?: number
   /** From the Retry-After header. */
   readonly retryAfterMs?: number
+  /** The reasons in `details.causes` of the API server's Status, such as `NamespaceTerminating`. */
+  readonly causes?: readonly unknown[]
+  /** If no connection was made: the system's code, such as `ECONNREFUSED`, and the host, or the address and port. */
+  readonly failedConnection?: { readonly code: string; readonly place: string }
 
-  constructor(code: KubeErrorCode, message: string, details: { status?: number; retryAfterMs?: number } = {}) {
+  constructor(code: KubeErrorCode, message: string, details: KubeErrorDetails = {}) {
     super(message)
     this.code = code
-    this.status = details.status
-    this.retryAfterMs = details.retryAfterMs
+    Object.assign(this, details)
   }
 }
+
+type KubeErrorDetails = Pick<KubeError, 'status' | 'retryAfterMs' | 'causes' | 'failedConnection'>
 
 const TRANSIENT: ReadonlySet<KubeErrorCode> = new Set(['NETWORK', 'SERVER', 'TOO_MANY_REQUESTS'])
 

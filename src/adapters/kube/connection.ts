@@ -174,7 +174,16 @@ export function networkError(request: ApiRequest, error: unknown): KubeError {
   if (error instanceof KubeError && error.status !== undefined) return error
   if (error instanceof CredentialsError) return new KubeError('UNAUTHORIZED', error.message)
   const code = error instanceof KubeError ? error.code : 'NETWORK'
-  return new KubeError(code, `${describe(request)}: ${messageOf(error)}`)
+  return new KubeError(code, `${describe(request)}: ${messageOf(error)}`, {
+    failedConnection: failedConnectionOf(error),
+  })
+}
+
+function failedConnectionOf(error: unknown): KubeError['failedConnection'] {
+  if (error instanceof AggregateError) return failedConnectionOf(error.errors[0])
+  const { syscall, code, hostname, address, port } = error as Record<string, string | undefined>
+  if (syscall === 'getaddrinfo') return { code: code!, place: hostname! }
+  return syscall === 'connect' ? { code: code!, place: `${address}:${port}` } : undefined
 }
 
 function messageOf(error: unknown): string {

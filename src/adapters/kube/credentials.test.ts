@@ -78,7 +78,7 @@ test('a service account token is read again when the file changes, and kept whil
   const token = write('token', 'one')
   write('ca.crt', pair.cert)
   const problems: string[] = []
-  const complain = ({ message }: Error) => problems.push(message.replace(/.*(ENOENT).*/, '$1'))
+  const complain = ({ message }: Error) => problems.push(message)
   const env = { KUBERNETES_SERVICE_HOST: 'h' }
   const access = await loadAccess({ ...nowhere, env, serviceAccountDir: path, complain })
   assert.deepEqual(await access.identity(), { token: 'one' })
@@ -88,7 +88,7 @@ test('a service account token is read again when the file changes, and kept whil
   assert.deepEqual(await access.identity(), { token: 'second' })
   write('token', '')
   for (let request = 0; request < 2; request++) assert.deepEqual(await access.identity(), { token: 'second' })
-  assert.deepEqual(problems, [`ENOENT`, `${token}: the file is empty`])
+  assert.deepEqual(problems, [`${token}: there is no such file or folder`, `${token}: the file is empty`])
   write('token', 'third')
   assert.deepEqual(await access.identity(), { token: 'third' })
 })
@@ -252,7 +252,7 @@ const refused: [string, unknown, RegExp][] = [
   [
     'a CA file that is missing',
     kubeconfig({ cluster: { 'certificate-authority': 'none.pem' } }),
-    /certificate-authority: ENOENT/,
+    /certificate-authority: \S+: there is no such file or folder/,
   ],
   [
     'a CA together with disabled verification',

@@ -4,6 +4,7 @@ import { existsSync } from 'node:fs'
 import { homedir } from 'node:os'
 import { delimiter, join } from 'node:path'
 import * as tls from 'node:tls'
+import { fileProblem } from '../system/text-file.ts'
 import { type Access, CredentialsError, type TlsTrust } from './access.ts'
 import { FollowedAccess } from './followed-access.ts'
 import type { FollowedFiles } from './followed-files.ts'
@@ -82,7 +83,7 @@ function readText(files: FollowedFiles, path: string): string {
   try {
     text = files.read(path).trim()
   } catch (error) {
-    throw new CredentialsError(`${path}: ${(error as Error).message}`)
+    throw new CredentialsError(`${path}: ${fileProblem(error)}`)
   }
   if (text === '') throw new CredentialsError(`${path}: the file is empty`)
   return text

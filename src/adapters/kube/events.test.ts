@@ -6,6 +6,7 @@ import { FakeClock } from '../../testing/fake-clock.ts'
 import { FakeKube } from '../../testing/fake-kube.ts'
 import { FakeLog } from '../../testing/fake-log.ts'
 import { KubeEventRecorder } from './events.ts'
+import { errorOfAnswer } from './status.ts'
 
 const web = { apiVersion: 'v1', kind: 'Service', namespace: 'shop', name: 'web', uid: 'u1', resourceVersion: '7' }
 
@@ -184,6 +185,18 @@ test('delayed events are written when the process ends', async () => {
   await settle()
   await recorder.stop()
   assert.equal(stored().at(-1)?.message, 'the last word')
+})
+
+test('an event in a namespace that is being deleted is dropped at once', async () => {
+  const { recorder, settle, fail, log } = open()
+  const status = { reason: 'Forbidden', message: 'no', details: { causes: [{ reason: 'NamespaceTerminating' }] } }
+  fail(errorOfAnswer('POST events', 403, undefined, JSON.stringify(status)), 1, 'create')
+  recorder.event(web, 'Normal', 'R', 'm')
+  await settle()
+  assert.deepEqual(
+    log.lines.map(({ fields }) => fields.msg),
+    ['event dropped'],
+  )
 })
 
 test('a 403 of a starting API server drops no event, and a missing permission is logged once', async () => {

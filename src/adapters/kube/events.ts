@@ -142,10 +142,10 @@ export class KubeEventRecorder implements EventRecorder, Task {
 
   /** True if another attempt cannot succeed. A missing permission is logged once. */
   async #isRefused({ reason, on }: Pending, error: unknown): Promise<boolean> {
-    const { code, message } = error instanceof KubeError ? error : { code: undefined, message: '' }
+    const { code, causes }: Partial<KubeError> = error instanceof KubeError ? error : {}
     if (isTransient(error) || code === 'UNAUTHORIZED') return false
     // Namespaces that are being deleted accept no new objects, which is a 403 too.
-    const forbidden = code === 'FORBIDDEN' && !message.includes('being terminated')
+    const forbidden = code === 'FORBIDDEN' && !causes?.includes('NamespaceTerminating')
     if (forbidden && !(await this.#right.explains(error))) return false
     if (!forbidden || !this.#mayNot)
       this.#options.log.warn({ op: 'event', reason, on: on.name, error, msg: 'event dropped' })

@@ -2,6 +2,7 @@
 
 import { existsSync } from 'node:fs'
 import { dirname, resolve } from 'node:path'
+import { fileProblem } from '../system/text-file.ts'
 import { parseYaml } from '../system/yaml.ts'
 import { CredentialsError } from './access.ts'
 import type { FollowedFiles } from './followed-files.ts'
@@ -80,7 +81,7 @@ export class Section {
     try {
       return this.#files.read(path)
     } catch (error) {
-      return this.fail(field, (error as Error).message)
+      return this.fail(field, `${path}: ${fileProblem(error)}`)
     }
   }
 
@@ -129,7 +130,7 @@ async function readRoot(path: string, files: FollowedFiles): Promise<Section> {
     const root = await parseYaml(files.read(path), { version: '1.1', logLevel: 'error' })
     if (isFields(root)) return new Section(files, path, '', root)
   } catch (error) {
-    throw new CredentialsError(`kubeconfig ${path}: ${(error as Error).message.split('\n')[0]}`)
+    throw new CredentialsError(`kubeconfig ${path}: ${fileProblem(error).split('\n')[0]}`)
   }
   throw new CredentialsError(`kubeconfig ${path}: must be a mapping`)
 }

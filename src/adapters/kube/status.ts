@@ -38,6 +38,7 @@ export function errorOfAnswer(what: string, status: number, retryAfter: string |
   return new KubeError(codeOf(status, body.reason), `${what}: ${message || `HTTP status ${status}`}`, {
     status,
     retryAfterMs: retryAfterMs(retryAfter) ?? retryAfterMs(detail(body, 'retryAfterSeconds')),
+    causes: causesOf(body),
   })
 }
 
@@ -49,6 +50,11 @@ export function errorOfStatus(what: string, status: Fields): KubeError {
     status: code,
     retryAfterMs: retryAfter,
   })
+}
+
+function causesOf({ details }: Fields): unknown[] {
+  const causes = isFields(details) && Array.isArray(details.causes) ? details.causes : []
+  return causes.filter(isFields).map(({ reason }) => reason)
 }
 
 function detail(status: Fields, name: string): string | undefined {

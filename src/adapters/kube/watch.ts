@@ -41,7 +41,7 @@ export async function watch(connection: Connection, options: WatchOptions, handl
     }
   } catch (error) {
     if (idle.hasExpired()) return
-    if (error instanceof KubeError && error.message.startsWith(what)) throw error
+    if (error instanceof KubeError && error.status !== undefined) throw error
     const code = error instanceof KubeError ? error.code : 'NETWORK'
     throw new KubeError(code, `${what}: ${(error as Error).message}`)
   } finally {
@@ -72,15 +72,15 @@ function watchIdle(clock: Clock, answer: Readable, idleMs: number) {
 
 function readEvent(what: string, line: string): WatchEvent {
   const event = parseLine(line)
-  if (!isFields(event) || !isFields(event.object)) throw garbage(what, line)
+  if (!isFields(event) || !isFields(event.object)) throw garbage(line)
   const { type, object } = event
   if (type === 'ERROR') throw errorOfStatus(what, object)
   if (type === 'BOOKMARK') {
     const version = isFields(object.metadata) ? object.metadata.resourceVersion : undefined
-    if (typeof version !== 'string') throw garbage(what, line)
+    if (typeof version !== 'string') throw garbage(line)
     return { type, resourceVersion: version }
   }
-  if ((type !== 'ADDED' && type !== 'MODIFIED' && type !== 'DELETED') || !isObject(object)) throw garbage(what, line)
+  if ((type !== 'ADDED' && type !== 'MODIFIED' && type !== 'DELETED') || !isObject(object)) throw garbage(line)
   return { type, object }
 }
 
@@ -93,6 +93,6 @@ function parseLine(line: string): unknown {
 }
 
 /** Does not quote the content, because the object may be a Secret. */
-function garbage(what: string, line: string): KubeError {
-  return new KubeError('MALFORMED', `${what}: a line of ${line.length} characters is not a watch event`)
+function garbage(line: string): KubeError {
+  return new KubeError('MALFORMED', `a line of ${line.length} characters is not a watch event`)
 }

@@ -60,14 +60,14 @@ const WORDS: Readonly<Record<string, string>> = {
   ENOSPC: 'the disk is full',
 }
 
-/** Describes an error of the operating system. */
-export function unreadable(file: string, error: unknown): UnreadableFile {
+/** Why a file could not be read or written, in plain words if the error is a common one. */
+export function fileProblem(error: unknown): string {
   const { code = '', message } = error as NodeJS.ErrnoException
-  const url = /^https?:/.test(file) ? `: URLs are not fetched, pipe the file in: curl -fsS ${file} | … -f -` : ''
-  return new UnreadableFile(`${nameOf(file)}: ${(WORDS[code] ?? message) + url}`, { cause: error })
+  return WORDS[code] ?? message
 }
 
-/** Replaces the end of messages such as `EISDIR: illegal operation on a directory, read`. */
-export function readable(message: string): string {
-  return message.replace(/\b(E[A-Z]+): .*/s, (all, code: string) => WORDS[code] ?? all)
+/** Describes an error of the operating system. */
+export function unreadable(file: string, error: unknown): UnreadableFile {
+  const url = /^https?:/.test(file) ? `: URLs are not fetched, pipe the file in: curl -fsS ${file} | … -f -` : ''
+  return new UnreadableFile(`${nameOf(file)}: ${fileProblem(error)}${url}`, { cause: error })
 }

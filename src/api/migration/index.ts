@@ -1,5 +1,5 @@
 /** Converts the configuration of MetalLB before 0.13 into the current objects. */
-import { type Finding, formatDuration, parseDuration } from '../../core/config/index.ts'
+import { type Finding, formatDuration, type Problem, parseDuration } from '../../core/config/index.ts'
 import { parseAddress } from '../../core/ip/index.ts'
 import type { KubeObject } from '../../core/object.ts'
 import { groupObjects, parseConfig } from '../parse/index.ts'
@@ -38,7 +38,7 @@ export function migrate(given: unknown, namespace: string): Migration {
     const errors = 'problems' in parsed ? parsed.problems.filter(({ severity }) => severity === 'error') : []
     if (errors.length === 0) return { objects, renamed }
     return {
-      error: [...new Set(errors.map(({ message }) => message + renamedHint(message, renamed)))].join('; '),
+      error: [...new Set(errors.map(error => error.message + renamedHint(error, renamed)))].join('; '),
       renamed,
     }
   } catch (error) {
@@ -47,9 +47,9 @@ export function migrate(given: unknown, namespace: string): Migration {
   }
 }
 
-function renamedHint(message: string, renamed: readonly Renamed[]): string {
-  const duplicate = renamed.find(({ to }) => message.includes(`"${to}"`) && message.startsWith('duplicate definition'))
-  return duplicate === undefined ? '' : ` (the name was changed from "${duplicate.from}")`
+function renamedHint({ kind, name, path }: Problem, renamed: readonly Renamed[]): string {
+  const change = renamed.find(one => one.to === name && one.kind.toLowerCase() === kind.toLowerCase())
+  return change && path === 'metadata.name' ? ` (the name was changed from "${change.from}")` : ''
 }
 
 function readOld(given: unknown): OldConfig {

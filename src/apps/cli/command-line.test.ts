@@ -2,11 +2,12 @@ import assert from 'node:assert/strict'
 import { spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { type AddressInfo, createServer } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
 import { text } from 'node:stream/consumers'
 import { test } from 'node:test'
-import { EXIT } from './command.ts'
+import { EXIT, parseCommand } from './command.ts'
 
 const PROGRAM = resolve('bin/metallbctl.js')
 const ctl = (...args: string[]) => spawnSync(process.execPath, [PROGRAM, ...args], { encoding: 'utf8' })
@@ -106,4 +107,35 @@ test('errors are JSON with -o json', () => {
     [['explain', 'service', 'a/b', '--kubeconfig', '/none'], 'unreachable'],
   ] as const)
     assert.equal(JSON.parse(ctl(...args, '-o', 'json').stdout).error.reason, reason)
+})
+
+for (const [args, message] of [
+  [['--outptu=json'], "Unknown option '--outptu': did you mean --output?"],
+  [['-o', 'json', '--wings'], "Unknown option '--wings'"],
+  [['-x'], "Unknown option '-x'"],
+  [['--constructor'], "Unknown option '--constructor'"],
+] as const)
+  test(`an unknown flag is named, with the nearest one if there is any: ${args.join(' ')}`, () => {
+    const flags = { output: { type: 'string', short: 'o', help: '' } } as const
+    assert.throws(() => parseCommand({ flags }, args), { message })
+  })
+
+test('a kubeconfig that cannot be read and a port without an API server are described in plain words', async t => {
+  const directory = mkdtempSync(join(tmpdir(), 'unreachable-'))
+  t.after(() => rmSync(directory, { recursive: true }))
+  const explain = (file: string) => ctl('explain', 'service', 'default/web', '--kubeconfig', file).stderr
+  assert.equal(explain(directory), `metallbctl explain: kubeconfig ${directory}: this is a folder, not a file\n`)
+
+  const server = createServer().listen(0, '127.0.0.1')
+  await once(server, 'listening')
+  const place = `127.0.0.1:${(server.address() as AddressInfo).port}`
+  await once(server.close(), 'close')
+  const config = {
+    'current-context': 'test',
+    contexts: [{ name: 'test', context: { cluster: 'test' } }],
+    clusters: [{ name: 'test', cluster: { server: `http://${place}` } }],
+  }
+  const file = join(directory, 'kubeconfig')
+  writeFileSync(file, JSON.stringify(config))
+  assert.equal(explain(file), `metallbctl explain: cannot reach the cluster: nothing listens on ${place}\n`)
 })

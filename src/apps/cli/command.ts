@@ -48,11 +48,21 @@ export function parseCommand<F extends Flags>(
   args: readonly string[],
 ): Given<F> {
   try {
+    checkNames(flags, args)
     const given = parseArgs({ args: [...args], options: flags, allowPositionals: true })
     for (const [name, value] of Object.entries(given.values)) checkChoice(name, flags[name]!, value)
     return given
   } catch (error) {
-    throw new UsageError(messageOf(error as NodeJS.ErrnoException, flags), { cause: error })
+    throw new UsageError((error as Error).message, { cause: error })
+  }
+}
+
+/** Node refuses unknown flags too, but does not suggest the nearest one. */
+function checkNames(flags: Flags, args: readonly string[]): void {
+  for (const token of parseArgs({ args: [...args], options: flags, strict: false, tokens: true }).tokens) {
+    if (token.kind !== 'option' || Object.hasOwn(flags, token.name)) continue
+    const hint = nearest(token.name, Object.keys(flags), '--')
+    throw new Error(`Unknown option '${token.rawName}'${hint === undefined ? '' : `: ${hint}`}`)
   }
 }
 
@@ -63,14 +73,6 @@ function checkChoice(name: string, { choices, short }: Flag, value: unknown): vo
 
 function listOf(choices: readonly string[]): string {
   return `${choices.slice(0, -1).join(', ')} or ${choices.at(-1)}`
-}
-
-/** Replaces Node's advice about arguments that begin with `-` by the nearest flag. */
-function messageOf({ code, message }: NodeJS.ErrnoException, flags: Flags): string {
-  if (code !== 'ERR_PARSE_ARGS_UNKNOWN_OPTION') return message
-  const [, name = ''] = /'--?([^']*)'/.exec(message) ?? []
-  const hint = nearest(name, Object.keys(flags))
-  return `${message.split('. ')[0]}${hint === undefined ? '' : `: ${hint.replace('mean ', 'mean --')}`}`
 }
 
 /** Which of the common flags is given. Arguments after `--` do not count. */

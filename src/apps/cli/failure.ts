@@ -1,6 +1,5 @@
 /** Reports why a command failed: as text, and with `-o json` also as JSON. */
 import { CredentialsError } from '../../adapters/kube/index.ts'
-import { readable } from '../../adapters/system/text-file.ts'
 import { Failed } from '../../inspect/failed.ts'
 import { KubeError, UnreadableFile } from '../../ports/index.ts'
 import { type Description, EXIT, parseCommand, UsageError, usageOf } from './command.ts'
@@ -25,20 +24,20 @@ function kindOf(error: unknown): [reason: string, exitCode: number] {
   throw error
 }
 
-const NETWORK: readonly (readonly [RegExp, (place: string) => string])[] = [
-  [/connect ECONNREFUSED (\S+)/, place => `nothing listens on ${place}`],
-  [/getaddrinfo ENOTFOUND (\S+)/, place => `host ${place} is unknown`],
-  [/getaddrinfo EAI_AGAIN (\S+)/, place => `no DNS server answers for ${place}`],
-  [/connect (?:EHOSTUNREACH|ENETUNREACH) (\S+)/, place => `there is no route to ${place}`],
-  [/connect ETIMEDOUT (\S+)/, place => `${place} does not answer`],
-]
+/** By the system's code for the error. */
+const NETWORK: Readonly<Record<string, (place: string) => string>> = {
+  ECONNREFUSED: place => `nothing listens on ${place}`,
+  ENOTFOUND: place => `host ${place} is unknown`,
+  EAI_AGAIN: place => `no DNS server answers for ${place}`,
+  EHOSTUNREACH: place => `there is no route to ${place}`,
+  ENETUNREACH: place => `there is no route to ${place}`,
+  ETIMEDOUT: place => `${place} does not answer`,
+}
 
-function messageOf({ message }: Error): string {
-  for (const [pattern, words] of NETWORK) {
-    const [, place] = pattern.exec(message) ?? []
-    if (place !== undefined) return `cannot reach the cluster: ${words(place)}`
-  }
-  return readable(message.trimEnd())
+function messageOf(error: Error): string {
+  const failed = error instanceof KubeError ? error.failedConnection : undefined
+  const words = failed && NETWORK[failed.code]?.(failed.place)
+  return words === undefined ? error.message.trimEnd() : `cannot reach the cluster: ${words}`
 }
 
 /** Whether JSON output is requested, even if another part of the command line is wrong. */

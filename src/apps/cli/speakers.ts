@@ -11,6 +11,7 @@ import {
 } from '../../adapters/kube/index.ts'
 import { systemClock as clock } from '../../adapters/system/clock.ts'
 import { systemRandom as random } from '../../adapters/system/random.ts'
+import { fileProblem } from '../../adapters/system/text-file.ts'
 import { pods } from '../../api/index.ts'
 import { installationIn, type SpeakerAnswer, SpeakerClient, silentAmong } from '../../inspect/source/index.ts'
 import { type ClusterChoice, openCluster } from './live.ts'
@@ -38,7 +39,7 @@ function trustOf(values: SpeakerFlags): Trust | undefined {
   try {
     return { ca: readFileSync(file, 'utf8') }
   } catch (error) {
-    throw new CredentialsError(`--speaker-ca ${file}: ${(error as Error).message}`)
+    throw new CredentialsError(`--speaker-ca ${file}: ${fileProblem(error)}`)
   }
 }
 

@@ -16,6 +16,7 @@ export async function webhookTroubleIn({
 }: Pick<LiveCluster, 'http' | 'namespace'>): Promise<string | undefined> {
   const path = `/apis/metallb.io/v1beta1/namespaces/${encodeURIComponent(namespace)}/ipaddresspools?dryRun=All`
   const { status, text } = await http.request({ method: 'POST', path, body: JSON.stringify(POOL) })
+  // The Status has only the reason InternalError, as for a failure of etcd. Only its text tells the two apart.
   return status < 500 ? undefined : /failed calling webhook[^:]*: (.*)/.exec(messageIn(text))?.[1]
 }
 

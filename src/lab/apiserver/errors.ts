@@ -82,10 +82,15 @@ export function expired(message: string): ApiError {
   return new ApiError(410, 'Expired', message)
 }
 
-export function forbidden(resource: { plural: string; group: string }, name: string, why: string): ApiError {
+export function forbidden(
+  resource: { plural: string; group: string },
+  name: string,
+  why: string,
+  causes?: Cause[],
+): ApiError {
   const subject = name === '' ? `${qualified(resource)} is forbidden` : `${qualified(resource)} "${name}" is forbidden`
   const details = { name: name || undefined, group: resource.group || undefined, kind: resource.plural }
-  return new ApiError(403, 'Forbidden', `${subject}: ${why}`, details)
+  return new ApiError(403, 'Forbidden', `${subject}: ${why}`, { ...details, ...(causes && { causes }) })
 }
 
 export function invalid(resource: ResourceType, name: string, causes: Cause[]): ApiError {

@@ -90,12 +90,10 @@ function newMetadata(given: Meta, namespace: string | undefined, resource: Resou
 function checkNamespace({ store }: Cluster, resource: Resource, { namespace, name }: Meta): void {
   const found = store.get('/namespaces', namespace!)
   if (found === undefined) throw notFound({ ...resource, group: '', plural: 'namespaces' }, namespace!)
-  if (found.object.metadata.deletionTimestamp !== undefined)
-    throw forbidden(
-      resource,
-      name,
-      `unable to create new content in namespace ${namespace} because it is being terminated`,
-    )
+  if (found.object.metadata.deletionTimestamp === undefined) return
+  const why = `unable to create new content in namespace ${namespace} because it is being terminated`
+  const message = `namespace ${namespace} is being terminated`
+  throw forbidden(resource, name, why, [{ reason: 'NamespaceTerminating', field: 'metadata.namespace', message }])
 }
 
 export function replaceChange(

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { Readable } from 'node:stream'
 import { createGunzip, gzipSync } from 'node:zlib'
 import { packTar, unpackTar } from 'modern-tar'
-import { textOf, unreadable } from '../../../adapters/system/text-file.ts'
+import { fileProblem, textOf, unreadable } from '../../../adapters/system/text-file.ts'
 import { BUNDLE_FILE, type BundleFacts, recordedIn } from '../../../inspect/bundle/index.ts'
 import { Failed } from '../../../inspect/failed.ts'
 import { parseObjects } from '../../../inspect/files/index.ts'
@@ -26,7 +26,7 @@ export async function writeBundle(file: string, files: ReadonlyMap<string, strin
   try {
     writeFileSync(file, gzipSync(await packTar(entries)), { mode: 0o600 })
   } catch (error) {
-    throw new Failed(`${file} cannot be written: ${(error as Error).message}`)
+    throw new Failed(`${file} cannot be written: ${fileProblem(error)}`)
   }
 }
 

@@ -6,8 +6,9 @@ import type { Clock, EventRecorder, FrrReloader, Logger, Timer } from '../../../
 import type { NeighborState, SessionView } from '../../../speaker-api/index.ts'
 import { type BgpBackend, BgpReporter, type Peers, type Routes, type SeenSession } from '../bgp/index.ts'
 import { type FrrSettings, frrConfig } from './config.ts'
-import { familiesOf, neighborId, neighborName, neighborProblem } from './neighbor.ts'
+import { familiesOf, neighborId, neighborProblem } from './neighbor.ts'
 import { causeOf, neighborOf, neighborState, seenSession, sessionState, whyNotSent } from './neighbor-state.ts'
+import type { FrrRefusal } from './refusal.ts'
 import { SequenceNumbers } from './sequence.ts'
 import { type FrrSessions, NO_SESSIONS, readSessions } from './vtysh.ts'
 import { FrrWriter } from './writer.ts'
@@ -53,7 +54,7 @@ export class FrrBackend implements BgpBackend {
     const { reloader, clock, log, debounceMs } = options
     const render = (settings: FrrSettings) => frrConfig(settings, ({ name }) => routes.routesFor(name), numbers)
     this.#writer = new FrrWriter({ reloader, clock, log, debounceMs, render })
-    this.#writer.onRefusal(why => this.#reportRefusal(why))
+    this.#writer.onRefusal(refusal => refusal && this.#reportRefusal(refusal))
     this.#look = clock.after(LOOK_MS, () => void this.#readSessions())
   }
 
@@ -62,7 +63,7 @@ export class FrrBackend implements BgpBackend {
    * again.
    */
   onRefusal(listener: (why: string | undefined) => void): () => void {
-    return this.#writer.onRefusal(listener)
+    return this.#writer.onRefusal(refusal => listener(refusal?.why))
   }
 
   setPeers({ peers, bfdProfiles, extras = '' }: Peers): void {
@@ -164,22 +165,11 @@ export class FrrBackend implements BgpBackend {
     if (!this.#stopped) this.#look = clock.after(LOOK_MS, () => void this.#readSessions())
   }
 
-  /** Writes an event on the object that FRR's message names, if there is one. */
-  #reportRefusal(why: string | undefined): void {
-    if (why === undefined || this.#settings === undefined) return
+  /** Writes an event on the object at fault, if that is known. */
+  #reportRefusal({ why, peers: [peer], quotesExtras }: FrrRefusal): void {
     const { namespace, recorder, node } = this.#options
-    const { peers, extras } = this.#settings
-    const words = new Set(why.split(/\s+/))
-    const peer = peers.find(one => words.has(neighborName(one)))
-    const message = `node "${node}": ${why}`
-    const isOfExtras = extras.split('\n').some(line => line.trim() !== '' && why.includes(line.trim()))
-    if (isOfExtras)
-      recorder.event(
-        { apiVersion: 'v1', kind: 'ConfigMap', namespace, name: 'bgpextras' },
-        'Warning',
-        'frrConfigurationRefused',
-        message,
-      )
-    else if (peer) recorder.event(this.#reporter.targetOf(peer), 'Warning', 'frrConfigurationRefused', message)
+    const extras = { apiVersion: 'v1', kind: 'ConfigMap', namespace, name: 'bgpextras' }
+    const target = quotesExtras ? extras : peer && this.#reporter.targetOf(peer)
+    if (target) recorder.event(target, 'Warning', 'frrConfigurationRefused', `node "${node}": ${why}`)
   }
 }

@@ -26,7 +26,7 @@ class Setup {
     const routes = () => this.#routes.map(text => ({ prefix: parsePrefix(text)!, attributes: { communities: [] } }))
     const render = (settings: FrrSettings) => frrConfig(settings, routes, numbers)
     this.writer = new FrrWriter({ reloader: frr, clock, log, debounceMs: 3000, render })
-    this.writer.onRefusal(why => this.refusals.push(why))
+    this.writer.onRefusal(refusal => this.refusals.push(refusal?.why))
   }
 
   async routes(...routes: string[]): Promise<void> {

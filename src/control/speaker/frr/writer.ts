@@ -4,7 +4,7 @@ import type { Clock, FrrReloader, FrrResult, Logger, Timer } from '../../../port
 import { type Block, textOf } from './block.ts'
 import { updateBetween, withdraws } from './changes.ts'
 import type { FrrSettings } from './config.ts'
-import { neighborName } from './neighbor.ts'
+import { type FrrRefusal, readRefusal } from './refusal.ts'
 
 /** Changes that come together go out together. */
 const GATHER_MS = 10
@@ -36,7 +36,7 @@ interface Current {
 
 export class FrrWriter {
   readonly #options: WriterOptions
-  readonly #refusals = new Listeners<string | undefined>()
+  readonly #refusals = new Listeners<FrrRefusal | undefined>()
   /** The desired settings, then those to fall back to. The first is in use. */
   #settings: readonly FrrSettings[] = []
   #desired: FrrSettings | undefined
@@ -66,7 +66,7 @@ export class FrrWriter {
   }
 
   /** Calls the listener when `refusal` has changed. */
-  onRefusal(listener: (why: string | undefined) => void): () => void {
+  onRefusal(listener: (refusal: FrrRefusal | undefined) => void): () => void {
     return this.#refusals.add(listener)
   }
 
@@ -147,7 +147,8 @@ export class FrrWriter {
       if (!this.#stopped) log.error({ op: 'reload', cause, error, msg: 'cannot pass the configuration to FRR' })
       this.#current = undefined
       // The reloader's container may start after this one.
-      if (++this.#unanswered > 2) this.#refuse(`the reloader of FRR does not answer: ${(error as Error).message}`)
+      const why = `the reloader of FRR does not answer: ${(error as Error).message}`
+      if (++this.#unanswered > 2) this.#refuse({ why, peers: [], quotesExtras: false })
       return NO_RELOADER_MS
     }
   }
@@ -174,11 +175,12 @@ export class FrrWriter {
     }
     this.#logFailure(result)
     if (result.outcome === 'failed') this.#current = undefined
+    const refusal = readRefusal(result.output, settings)
     if (settings === this.#desired) {
-      this.#refuse(`FRR refused its configuration: ${result.output}`)
+      this.#refuse(refusal)
       this.#delay(result)
     }
-    this.#settings = [...withoutNamed(settings, result.output), ...this.#settings.slice(1)]
+    this.#settings = [...withoutQuoted(settings, refusal), ...this.#settings.slice(1)]
     if (this.#settings.length > 0) return 0
     this.#startOver()
     return Math.max(0, this.#retryAt - this.#options.clock.monotonic())
@@ -203,10 +205,10 @@ export class FrrWriter {
     return ms
   }
 
-  #refuse(why: string | undefined): void {
-    if (why === this.#refusal) return
-    this.#refusal = why
-    this.#refusals.notify(why)
+  #refuse(refusal: FrrRefusal | undefined): void {
+    if (refusal?.why === this.#refusal) return
+    this.#refusal = refusal?.why
+    this.#refusals.notify(refusal)
   }
 
   #logFailure({ output }: FrrResult): void {
@@ -237,8 +239,7 @@ export class FrrWriter {
   }
 }
 
-/** The settings without the peers that FRR named when it refused them. None if it named none. */
-function withoutNamed(settings: FrrSettings, output: string): FrrSettings[] {
-  const peers = settings.peers.filter(peer => !output.includes(`neighbor ${neighborName(peer)} `))
-  return peers.length === settings.peers.length ? [] : [{ ...settings, peers }]
+/** The settings without the peers that FRR quoted when it refused them. None if it quoted none. */
+function withoutQuoted(settings: FrrSettings, { peers }: FrrRefusal): FrrSettings[] {
+  return peers.length === 0 ? [] : [{ ...settings, peers: settings.peers.filter(peer => !peers.includes(peer)) }]
 }
