@@ -1,4 +1,4 @@
-# Sourced by demo.sh, release.sh and test.sh: installs what this checkout needs, says so, stops with one sentence where it cannot.
+# Sourced by demo.sh, fuzz.sh, release.sh and test.sh: installs what this checkout needs, says so, stops with one sentence where it cannot.
 # shellcheck shell=bash
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
@@ -9,17 +9,20 @@ CACHE=$HOME/.cache/metallb-tests
 stop() { echo "metallb: $*" >&2; exit 1; }
 as_root() { [ "$(id -u)" = 0 ]; }
 
-# npm packages, exactly those of the lock file; again only when it changed.
-install_packages() {
+# The npm packages of a folder, exactly those of its lock file; again only when that changed.
+install_locked() {
   command -v npm >/dev/null || stop "npm is missing: install Node.js with npm (https://nodejs.org) and run this again"
-  local wanted have
-  wanted=$(cksum <package-lock.json)
-  have=$(cat node_modules/.installed-from 2>/dev/null || true)
-  if [ "$wanted" != "$have" ]; then
-    echo "metallb: installing the npm packages of package-lock.json (npm ci)"
-    npm ci --no-audit --no-fund --loglevel=error || stop "npm ci failed: see its message above"
-    echo "$wanted" >node_modules/.installed-from
-  fi
+  local lock="$1/package-lock.json" wanted have
+  wanted=$(cksum <"$lock")
+  have=$(cat "$1/node_modules/.installed-from" 2>/dev/null || true)
+  [ "$wanted" != "$have" ] || return 0
+  echo "metallb: installing the npm packages of ${lock#./} (npm ci)"
+  (cd "$1" && npm ci --no-audit --no-fund --loglevel=error) || stop "npm ci failed: see its message above"
+  echo "$wanted" >"$1/node_modules/.installed-from"
+}
+
+install_packages() {
+  install_locked .
   if ! node_modules/node/bin/node --version >/dev/null 2>&1; then
     echo "metallb: fetching the pinned Node 24 (npm rebuild node)"
     npm rebuild node --foreground-scripts --loglevel=error || stop "the npm package 'node' could not fetch Node 24"
@@ -118,12 +121,17 @@ install_frr_k8s() {
   install "$("$go" env GOMODCACHE)/$module@$version/cmd/reloader/frr-reloader.sh" "$root" && touch "$root/$version"
 }
 
-# The FRR of Debian 13, which the tests run beside the installed one: its programs and what they need, unpacked and not installed.
+# The FRR of Debian 13, which the tests run beside the installed one.
 install_frr_10() {
-  local root="$CACHE/frr-10" uri package
-  local packages=(frr frr-pythontools bash coreutils dash grep libstdc++6 mawk mount sed util-linux)
+  unpack_debian_13 frr-10 frr frr-pythontools bash coreutils dash grep libstdc++6 mawk mount sed util-linux || return 1
+  ln -sf mawk "$CACHE/frr-10/usr/bin/awk"
+}
+
+# Packages of Debian 13 and what they need, unpacked and not installed: unpack_debian_13 FOLDER PACKAGE ...
+unpack_debian_13() {
+  local root="$CACHE/$1" packages=("${@:2}") uri package
   [ ! -d "$root" ] || return 0
-  echo "metallb: unpacking the FRR of Debian 13 into $root (apt-get)"
+  echo "metallb: unpacking $2 of Debian 13 into $root (apt-get)"
   uri=$(apt-get indextargets --format '$(REPO_URI)' 'Created-By: Packages' 'Label: Debian' | head -n 1)
   rm -rf "$root.new"
   mkdir -p "$root.new/apt/lists/partial" "$root.new/apt/cache/archives/partial"
@@ -139,7 +147,6 @@ END
   export APT_CONFIG="$PWD/conf"
   apt-get update -qq && apt-get install -qq --download-only --no-install-recommends "${packages[@]}" >/dev/null || return 1
   for package in cache/archives/*.deb; do dpkg-deb --extract "$package" "$root.new" || return 1; done
-  ln -s mawk "$root.new/usr/bin/awk"
   rm -r "$root.new/apt"
   mv "$root.new" "$root"
 }

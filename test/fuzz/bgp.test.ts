@@ -18,10 +18,10 @@ test('random bytes are refused', () => {
   for (let round = 0; round < ROUNDS / 10; round++) fuzzMessages(random.bytes(19 + (round % 100)), WIRES[0]!)
 })
 
-test('a session handles a peer that sends changed messages', async () => {
+test('a session handles a peer that sends changed messages', () => {
   const random = new FakeRandom(3)
   for (let round = 0; round < ROUNDS / 100; round++) {
     const pieces = Array.from({ length: 5 }, () => mutate(random))
-    await fuzzSession(pieces, round % 4 !== 0, random)
+    fuzzSession(pieces, round % 4 !== 0, random)
   }
 })

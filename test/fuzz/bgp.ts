@@ -1,4 +1,4 @@
-/** Fuzz tests for BGP messages and sessions. */
+/** Messages for the BGP decoder and for a session. */
 import assert from 'node:assert/strict'
 import { parseAddress } from '../../src/core/ip/index.ts'
 import {
@@ -15,9 +15,10 @@ import {
 } from '../../src/protocols/bgp/index.ts'
 import { ourSettings, theirOpen } from '../../src/testing/bgp-settings.ts'
 import { FakeClock } from '../../src/testing/fake-clock.ts'
-import type { FakeRandom } from '../../src/testing/fake-random.ts'
+import { FakeRandom } from '../../src/testing/fake-random.ts'
 import { FakeStreams } from '../../src/testing/fake-stream.ts'
 import { hex } from '../../src/testing/hex.ts'
+import { below, oneOf, type Target } from './target.ts'
 
 export const WIRES: readonly Wire[] = [
   PLAIN_WIRE,
@@ -44,22 +45,46 @@ export const SEEDS: readonly Uint8Array[] = [
   hex`${M} 0037 02 0000 001b 40010100 40020602010000fbf4 400304c000020a c023040000fbf4 20cb007107`, // ONLY_TO_CUSTOMER
 ]
 
+/**
+ * Each packet goes to the decoder, and all together to a session. Of eight packets, seven get the marker and their true
+ * length. The first decides whether the peer opens the session properly before it sends them.
+ */
+export const bgp: Target<void> = {
+  goodPacket: random => oneOf(SEEDS, random),
+  start() {
+    const pieces: Uint8Array[] = []
+    let polite: boolean | undefined
+    return {
+      receive(packet, how) {
+        const piece = how % 8 === 7 ? packet : withLength(packet.slice().fill(0xff, 0, 16))
+        fuzzMessages(piece, WIRES[(how >> 3) % WIRES.length]!)
+        pieces.push(piece)
+        polite ??= how < 128
+      },
+      end: () => fuzzSession(pieces, polite ?? true, new FakeRandom()),
+    }
+  },
+}
+
 /** One of the seeds with some bytes changed, removed or inserted. */
 export function mutate(random: FakeRandom): Uint8Array {
-  const below = (limit: number) => Math.floor(random.next() * limit)
-  const bytes = [...SEEDS[below(SEEDS.length)]!]
-  for (let change = below(4); change >= 0; change--) {
-    const at = random.next() < 0.9 ? 19 + below(Math.max(1, bytes.length - 19)) : below(bytes.length)
-    const kind = below(3)
-    if (kind === 0) bytes[at] = below(256)
-    else if (kind === 1) bytes.splice(at, 1 + below(4))
-    else bytes.splice(at, 0, ...random.bytes(1 + below(4)))
+  const some = (limit: number) => below(limit, random)
+  const bytes = [...oneOf(SEEDS, random)]
+  for (let change = some(4); change >= 0; change--) {
+    const at = random.next() < 0.9 ? 19 + some(Math.max(1, bytes.length - 19)) : some(bytes.length)
+    const kind = some(3)
+    if (kind === 0) bytes[at] = some(256)
+    else if (kind === 1) bytes.splice(at, 1 + some(4))
+    else bytes.splice(at, 0, ...random.bytes(1 + some(4)))
   }
-  if (random.next() < 0.8 && bytes.length >= 19) {
-    bytes[16] = bytes.length >> 8
-    bytes[17] = bytes.length & 255
-  }
-  return Uint8Array.from(bytes)
+  const message = Uint8Array.from(bytes)
+  return random.next() < 0.8 ? withLength(message) : message
+}
+
+/** Writes the true length into the header. */
+function withLength(message: Uint8Array): Uint8Array {
+  if (message.length >= 19) message.set([message.length >> 8, message.length & 255], 16)
+  return message
 }
 
 /** Throws if an error is not a BgpError, or if writing a message and reading it again makes a difference. */
@@ -99,12 +124,13 @@ const ours = ourSettings({ ...OPTIONS, holdMs: 9000 })
  * Runs a session with a peer that sends these pieces, after OPEN and KEEPALIVE if it is `polite`. The session must
  * report each failure, and leave no timer when it is stopped.
  */
-export async function fuzzSession(pieces: readonly Uint8Array[], polite: boolean, random: FakeRandom): Promise<void> {
+export function fuzzSession(pieces: readonly Uint8Array[], polite: boolean, random: FakeRandom): void {
   const clock = new FakeClock()
   const streams = new FakeStreams(clock, random)
   const [local, peer] = [parseAddress('192.0.2.10')!, parseAddress('192.0.2.1')!]
   const ends: { write(bytes: Uint8Array): boolean }[] = []
-  await streams.host(peer).listen({ port: 179 }, stream => {
+  // The fake listens at once.
+  void streams.host(peer).listen({ port: 179 }, stream => {
     ends.push(stream)
     if (polite) stream.write(encodeMessage(theirOpen({ ...OPTIONS, holdMs: 9000 })))
     if (polite) stream.write(encodeMessage({ kind: 'keepalive' }))

@@ -1,61 +1,82 @@
-// Random bytes, and good heartbeats with random damage, into the reader and the peer table. Run for long: node
-// test/fuzz/heartbeat.ts 10000000
-import { fileURLToPath } from 'node:url'
-import { decodeHeartbeat, encodeHeartbeat, HeartbeatError, PeerTable } from '../../src/protocols/heartbeat/index.ts'
-import { FakeRandom } from '../../src/testing/fake-random.ts'
+/** Heartbeats for the decoder and a peer table, and with a valid signature for a speaker that has a key. */
+import assert from 'node:assert/strict'
+import { hmacSha256 } from '../../src/adapters/system/hmac.ts'
+import {
+  decodeHeartbeat,
+  Endpoint,
+  encodeHeartbeat,
+  type Heartbeat,
+  HeartbeatError,
+  PeerTable,
+} from '../../src/protocols/heartbeat/index.ts'
+import type { FakeRandom } from '../../src/testing/fake-random.ts'
+import { below, countRefusals, type Target } from './target.ts'
 
+const SELF = { node: 'self', boot: 1n }
 const MAX_PEERS = 50
+const hmac = hmacSha256(new Uint8Array(32))
+/** The byte with the flags, and the flag that says that the packet is signed. */
+const FLAGS = 5
+const AUTHENTICATED = 8
 
-/** Throws where something else than a HeartbeatError escapes, a packet reads as another, or the peer table grows. */
-export function fuzzHeartbeat(seed: number, runs: number): { read: number; refused: number; peers: number } {
-  const random = new FakeRandom(seed)
-  const table = new PeerTable({ node: 'self', boot: 1n, authenticated: true, maxPeers: MAX_PEERS }, 0)
-  const outcome = { read: 0, refused: 0, peers: 0 }
-  for (let run = 0; run < runs; run++) {
-    const bytes = damage(goodPacket(random), random)
-    try {
-      const packet = decodeHeartbeat(bytes)
-      const again = encodeHeartbeat(packet)
-      // 5: unknown flags, 35: unused.
-      const changed = again.findIndex((byte, at) => at !== 5 && at !== 35 && byte !== bytes[at])
-      if (changed >= 0) throw new Error(`byte ${changed} changed: ${Buffer.from(bytes).toString('hex')}`)
-      table.receive(packet, `10.0.0.${Math.floor(random.next() * 256)}`, run)
-      outcome.read++
-    } catch (error) {
-      if (!(error instanceof HeartbeatError)) throw error
-      outcome.refused++
+/**
+ * Fails if an error is not a HeartbeatError, if encoding a packet again gives other bytes, if the speaker sends a
+ * packet that cannot be read, or if the peer table grows without limit.
+ */
+export const heartbeat: Target<{ read: number; refused: number; peers: number; answers: number }> = {
+  goodPacket,
+  start() {
+    const counts = { read: 0, refused: 0, peers: 0, answers: 0 }
+    const table = new PeerTable({ ...SELF, authenticated: true, maxPeers: MAX_PEERS }, 0)
+    const send = (bytes: Uint8Array) => {
+      decodeHeartbeat(bytes, hmac)
+      counts.answers++
     }
-    outcome.peers = Math.max(outcome.peers, table.evidence().size)
-    if (run % 200 === 0) table.tick(run)
-  }
-  if (outcome.peers > MAX_PEERS) throw new Error(`${outcome.peers} peers`)
-  return outcome
+    const speaker = new Endpoint({ ...SELF, hmacs: [hmac], send }, 0)
+    let nowMs = 0
+    return {
+      receive(bytes, how) {
+        const from = `10.0.0.${how >> 2}`
+        nowMs += how & 0b1111
+        countRefusals(counts, HeartbeatError, () => table.receive(roundTrip(bytes), from, nowMs))
+        counts.peers = Math.max(counts.peers, table.evidence().size)
+        assert.ok(counts.peers <= MAX_PEERS, `${counts.peers} peers`)
+        speaker.receive(how % 8 === 7 ? bytes : signed(bytes), from, nowMs)
+        if (how !== 255) return
+        nowMs += 200
+        table.tick(nowMs)
+        speaker.tick(nowMs)
+      },
+      end: () => counts,
+    }
+  },
+}
+
+function signed(packet: Uint8Array): Uint8Array {
+  const bytes = packet.map((byte, at) => (at === FLAGS ? byte | AUTHENTICATED : byte))
+  return Uint8Array.from([...bytes, ...hmac(bytes)])
+}
+
+function roundTrip(bytes: Uint8Array): Heartbeat {
+  const packet = decodeHeartbeat(bytes)
+  const again = encodeHeartbeat(packet)
+  // The encoder leaves out missing nodes that would make the packet large.
+  if (decodeHeartbeat(again).missing.length === packet.missing.length) assert.deepEqual(again, bytes)
+  return packet
 }
 
 function goodPacket(random: FakeRandom): Uint8Array {
-  const some = (n: number) => Math.floor(random.next() * n)
-  const flags = { joining: some(2) === 0, leaving: some(8) === 0, respond: some(2) === 0 }
-  const [boot, receiverBoot] = [BigInt(some(4)), BigInt(some(3))]
-  const missing = Array.from({ length: some(4) }, () => `n${some(200)}`)
+  const some = (limit: number) => below(limit, random)
   return encodeHeartbeat({
     node: `n${some(200)}`,
-    boot,
-    receiverBoot,
+    boot: BigInt(some(4)),
+    receiverBoot: BigInt(some(3)),
     sequence: some(1000),
     intervalMs: some(300),
-    missing,
+    missing: Array.from({ length: some(4) }, () => `n${some(200)}`),
     interfaces: some(2) === 0 ? undefined : Array.from({ length: some(4) }, () => `eth${some(9)}`),
-    ...flags,
+    joining: some(2) === 0,
+    leaving: some(8) === 0,
+    respond: some(2) === 0,
   })
 }
-
-function damage(bytes: Uint8Array, random: FakeRandom): Uint8Array {
-  const some = (n: number) => Math.floor(random.next() * n)
-  if (some(10) === 0) return random.bytes(some(400))
-  const cut = bytes.slice(0, some(5) === 0 ? some(bytes.length) : bytes.length)
-  for (let changes = some(3); changes > 0 && cut.length > 0; changes--) cut[some(cut.length)] = some(256)
-  return cut
-}
-
-if (process.argv[1] === fileURLToPath(import.meta.url))
-  console.log(fuzzHeartbeat(Date.now() | 0, Number(process.argv[2] ?? 1e6)))

@@ -1,112 +1,125 @@
-// Random bytes, and good packets and streams with random damage, into a whole memberlist node. Run for long:
-// node test/fuzz/memberlist.ts 1000000
-import { fileURLToPath } from 'node:url'
+/** Messages for a whole memberlist node, over UDP and over TCP. */
+import assert from 'node:assert/strict'
+import { aesGcm } from '../../src/adapters/system/aead.ts'
+import { readMeta } from '../../src/control/speaker/membership/meta.ts'
 import { parseAddress } from '../../src/core/ip/index.ts'
-import { silent } from '../../src/ports/index.ts'
+import { type Stream, silent } from '../../src/ports/index.ts'
 import {
   type EnvelopeOptions,
   unwrapPacket,
-  unwrapStream,
   wrapPacket,
   wrapStream,
 } from '../../src/protocols/memberlist/envelope/index.ts'
-import { LAN, Memberlist, PacketError } from '../../src/protocols/memberlist/index.ts'
+import { type Keyring, LAN, Memberlist, PacketError } from '../../src/protocols/memberlist/index.ts'
 import { decodeMessage, encodeMessage, type Message, STATES } from '../../src/protocols/memberlist/message/index.ts'
 import { FakeClock } from '../../src/testing/fake-clock.ts'
 import { FakeNetwork } from '../../src/testing/fake-network.ts'
 import { FakeRandom } from '../../src/testing/fake-random.ts'
+import { below, countRefusals, oneOf, type Target } from './target.ts'
 
-export interface Outcome {
-  read: number
-  refused: number
-  readonly members: number
+const [NODE, PEER, PORT] = ['10.0.0.1', '10.0.0.9', 7946]
+const KEYRING: Keyring = { keys: [aesGcm(new Uint8Array(32))], verifyIncoming: true, sealOutgoing: true }
+const VERSIONS = Uint8Array.of(1, 5, 2, 0, 0, 0)
+const META = new TextEncoder().encode('metallb.io/speaker;fast,heartbeats,announce-1,mac-020000000001;eth0/eth1')
+
+/** The bits of `how`. The sender encrypts if the node has a key and any bit of `ENCRYPTS` is set. */
+const HAS_KEY = 0b00001
+const ADDS_CHECKSUM = 0b00010
+const ENCRYPTS = 0b11100
+
+/** Fails if an error is not a PacketError, or if the node no longer counts itself as a member. */
+export const memberlist: Target<{ read: number; refused: number; members: number }> = {
+  goodPacket,
+  start() {
+    const random = new FakeRandom()
+    const clock = new FakeClock()
+    const network = new FakeNetwork(clock, random)
+    const options = {
+      name: 'self',
+      address: parseAddress(NODE)!,
+      port: PORT,
+      config: LAN,
+      clock,
+      random,
+      log: silent,
+      socket: network.open(NODE, PORT),
+      connect: connection,
+    }
+    const node = new Memberlist(options)
+    node.start()
+    const peer = network.open(PEER, PORT)
+    const counts = { read: 0, refused: 0 }
+    return {
+      receive(bytes, how) {
+        const keyring = how & HAS_KEY ? KEYRING : undefined
+        const expected: EnvelopeOptions = { label: '', compression: false, keyring, random }
+        const sent = { ...expected, keyring: how & ENCRYPTS ? keyring : undefined }
+        const packet = wrapPacket([bytes], (how & ADDS_CHECKSUM) !== 0, sent)
+        countRefusals(counts, PacketError, () => unwrapPacket(packet, expected).forEach(decodeMessage))
+        node.keyring = keyring
+        peer.send(packet, NODE, PORT)
+        const events = node.accept(connection())!
+        events.data(wrapStream(bytes, sent))
+        events.closed('closed by the peer')
+        clock.advance(how >= 248 ? 1000 : 1)
+      },
+      end() {
+        const members = node.members()
+        for (const { meta } of members) readMeta(meta)
+        assert.ok(
+          node.present().some(({ name }) => name === 'self'),
+          'the node is not a member',
+        )
+        node.shutdown()
+        return { ...counts, members: members.length }
+      },
+    }
+  },
 }
 
-/** Throws where anything else than a PacketError escapes, or the node grows beyond what it was told. */
-export function fuzzMemberlist(seed: number, runs: number): Outcome {
-  const random = new FakeRandom(seed)
-  const clock = new FakeClock()
-  const network = new FakeNetwork(clock, random)
-  const address = parseAddress('10.0.0.1')!
-  const connect = () => ({ local: undefined, remote: { address, port: 1 }, write: () => true, end() {}, destroy() {} })
-  const socket = network.open('10.0.0.1', 7946)
-  const identity = { name: 'self', address, port: 7946, config: LAN }
-  const node = new Memberlist({ ...identity, clock, random, log: silent, socket, connect })
-  node.start()
-  const attacker = network.open('10.0.0.9', 7946)
-  const outcome = { read: 0, refused: 0 }
-  for (let run = 0; run < runs; run++) {
-    const envelope: EnvelopeOptions = { label: '', compression: some(random, 3) === 0, keyring: undefined, random }
-    const packet = damage(wrapPacket(someMessages(random), some(random, 2) === 0, envelope), random)
-    attacker.send(packet, '10.0.0.1', 7946)
-    clock.advance(some(random, 3))
-    count(outcome, () => unwrapPacket(packet, envelope).forEach(decodeMessage))
-    const stream = damage(wrapStream(encodeMessage(someState(random)), envelope), random)
-    count(outcome, () => {
-      const plain = unwrapStream(stream, envelope)
-      if (plain !== undefined) decodeMessage(plain)
-    })
-  }
-  const members = node.members().length
-  if (!node.present().some(({ name }) => name === 'self')) throw new Error('it gave itself up')
-  node.shutdown()
-  return { ...outcome, members }
+/** A connection whose other end says nothing. */
+function connection(): Stream {
+  const remote = { address: parseAddress(PEER)!, port: PORT }
+  return { local: undefined, remote, write: () => true, end() {}, destroy() {} }
 }
 
-function count(outcome: { read: number; refused: number }, read: () => void): void {
-  try {
-    read()
-    outcome.read++
-  } catch (error) {
-    if (!(error instanceof PacketError)) throw error
-    outcome.refused++
-  }
-}
-
-const some = (random: FakeRandom, below: number) => Math.floor(random.next() * below)
-
-function someMessages(random: FakeRandom): Uint8Array[] {
-  return Array.from({ length: 1 + some(random, 4) }, () => encodeMessage(someMessage(random)))
+/** Some messages for UDP, or a node's whole state for TCP. Neither has a checksum or encryption yet. */
+function goodPacket(random: FakeRandom): Uint8Array {
+  const envelope = { label: '', compression: below(3, random) === 0, keyring: undefined, random }
+  if (below(3, random) === 0) return wrapStream(encodeMessage(someState(random)), envelope)
+  const messages = Array.from({ length: 1 + below(4, random) }, () => encodeMessage(someMessage(random)))
+  return wrapPacket(messages, false, envelope)
 }
 
 function someMessage(random: FakeRandom): Message {
-  const node = some(random, 4) === 0 ? 'self' : `n${some(random, 60)}`
-  const from = `n${some(random, 60)}`
-  const incarnation = some(random, 10) === 0 ? 0xffffffff - some(random, 3) : some(random, 50)
-  const seqNo = some(random, 1000)
-  const addr = random.bytes([4, 4, 16, 3][some(random, 4)]!)
-  const vsn = some(random, 8) === 0 ? random.bytes(some(random, 7)) : Uint8Array.of(1, 5, 2, 0, 0, 0)
-  const kinds: Message[] = [
+  const some = (limit: number) => below(limit, random)
+  const node = some(4) === 0 ? 'self' : `n${some(60)}`
+  const from = `n${some(60)}`
+  const incarnation = some(10) === 0 ? 0xffffffff - some(3) : some(50)
+  const seqNo = some(1000)
+  const addr = random.bytes(oneOf([4, 4, 16, 3], random))
+  const vsn = some(8) === 0 ? random.bytes(some(7)) : VERSIONS
+  const meta = some(2) === 0 ? META : random.bytes(some(600))
+  const messages: Message[] = [
     { kind: 'ping', seqNo, node },
-    { kind: 'indirectPing', seqNo, node, target: addr, port: 7946, nack: true },
+    { kind: 'indirectPing', seqNo, node, target: addr, port: PORT, nack: true },
     { kind: 'ack', seqNo },
     { kind: 'nack', seqNo },
     { kind: 'suspect', incarnation, node, from },
     { kind: 'dead', incarnation, node, from },
-    { kind: 'alive', incarnation, node, addr, port: some(random, 3), vsn, meta: random.bytes(some(random, 600)) },
+    { kind: 'alive', incarnation, node, addr, port: some(3), vsn, meta },
   ]
-  return kinds[some(random, kinds.length)]!
+  return oneOf(messages, random)
 }
 
 function someState(random: FakeRandom): Message {
-  const nodes = Array.from({ length: some(random, 20) }, (_, index) => ({
+  const nodes = Array.from({ length: below(20, random) }, (_, index) => ({
     name: `n${index}`,
     addr: random.bytes(4),
-    port: 7946,
-    incarnation: some(random, 5),
-    state: STATES[some(random, 4)]!,
-    vsn: Uint8Array.of(1, 5, 2, 0, 0, 0),
+    port: PORT,
+    incarnation: below(5, random),
+    state: oneOf(STATES, random),
+    vsn: VERSIONS,
   }))
-  return { kind: 'pushPull', join: some(random, 2) === 0, nodes }
+  return { kind: 'pushPull', join: below(2, random) === 0, nodes }
 }
-
-function damage(bytes: Uint8Array, random: FakeRandom): Uint8Array {
-  if (some(random, 10) === 0) return random.bytes(some(random, 300))
-  const cut = bytes.slice(0, some(random, 5) === 0 ? some(random, bytes.length) : bytes.length)
-  for (let changes = some(random, 3); changes > 0 && cut.length > 0; changes--)
-    cut[some(random, cut.length)] = some(random, 256)
-  return cut
-}
-
-if (process.argv[1] === fileURLToPath(import.meta.url))
-  console.log(fuzzMemberlist(Date.now() | 0, Number(process.argv[2] ?? 1e5)))

@@ -1,10 +1,12 @@
-// Fuzz test: random bytes, and valid neighbor and router messages with random changes, for all code that reads NDP. To
-// run it longer: node test/fuzz/ndp.ts 10000000
-import { fileURLToPath } from 'node:url'
-import { macFromBytes, parseAddress } from '../../src/core/ip/index.ts'
+/** Ethernet frames with neighbor and router messages, for all code that reads NDP. */
+import assert from 'node:assert/strict'
+import { type Mac, parseAddress } from '../../src/core/ip/index.ts'
 import { DecodeError } from '../../src/protocols/bytes/index.ts'
-import { ETHERTYPE_IPV6, encodeFrame } from '../../src/protocols/ethernet/index.ts'
+import { decodeFrame, ETHERTYPE_IPV6, encodeFrame, payloadOffset } from '../../src/protocols/ethernet/index.ts'
 import {
+  ALL_NODES,
+  addressAt,
+  bytesOf,
   decodePacket,
   decodeRouterPacket,
   encodePacket,
@@ -13,98 +15,107 @@ import {
   NdpProtocol,
   RouterDiscovery,
   sealPacket,
+  solicitedNode,
 } from '../../src/protocols/ndp/index.ts'
 import { ndpTakeoverMessages } from '../../src/protocols/takeover/index.ts'
-import { FakeRandom } from '../../src/testing/fake-random.ts'
+import type { FakeRandom } from '../../src/testing/fake-random.ts'
+import { isTakeoverMessage, OUR_LINK_LOCAL, OUR_MAC, startResponder } from './responder.ts'
+import { below, countRefusals, oneOf, type Target } from './target.ts'
 
-const ip = (text: string) => parseAddress(text)!.value
-const ALL_NODES = ip('ff02::1')
-const ON = { name: 'eth0', mac: Uint8Array.of(2, 0, 0, 0, 0, 1) }
+const ANNOUNCED = parseAddress('2001:db8::f0')!.value
+const LINK_LOCAL_PREFIX = parseAddress('fe80::')!.value
+const SENDER = '02:00:00:00:00:01' as Mac
+const IPV6_HEADER = 40
+/** ICMPv6 types from here on are neighbor messages. The two before it are router messages. */
+const NEIGHBOR_SOLICITATION = 135
+const MAX_ROUTERS = 8
 
 /**
- * Throws if an error is not a DecodeError, if encoding changes a message, or if the number of routers grows without
- * limit.
+ * Fails if an error is not a DecodeError, if a reply is wrong, if encoding changes a message, or if the list of routers
+ * grows without limit. Of eight frames, seven get a valid IPv6 header and checksum.
  */
-export function fuzzNdp(seed: number, runs: number): { read: number; refused: number } {
-  const random = new FakeRandom(seed)
-  const discovery = new RouterDiscovery({ mac: macFromBytes(random.bytes(6)), address: ip('fe80::a') }, 0)
-  const protocol = new NdpProtocol()
-  const outcome = { read: 0, refused: 0 }
-  for (let run = 0; run < runs; run++) {
-    const packet = damaged(goodBody(random), random)
-    try {
-      if (packet[40]! > 134) roundTrip(decodePacket(packet), encodePacket, decodePacket)
-      else roundTrip(decodeRouterPacket(packet), encodeRouterPacket, decodeRouterPacket)
-      outcome.read++
-    } catch (error) {
-      if (!(error instanceof DecodeError)) throw error
-      outcome.refused++
+export const ndp: Target<{ read: number; refused: number; answered: number }> = {
+  goodPacket,
+  start() {
+    const protocol = new NdpProtocol()
+    const replyTo = startResponder(protocol, ndpTakeoverMessages, ANNOUNCED)
+    const discovery = new RouterDiscovery({ mac: OUR_MAC, address: OUR_LINK_LOCAL.value }, 0)
+    const counts = { read: 0, refused: 0, answered: 0 }
+    let nowMs = 0
+    return {
+      receive(packet, how) {
+        const frame = how % 8 === 7 ? packet : withChecksum(packet)
+        countRefusals(counts, DecodeError, () => roundTrip(decodeFrame(frame).payload))
+        nowMs += how
+        discover(discovery, frame, nowMs)
+        protocol.readReply(frame, frame.length)
+        isTakeoverMessage(ndpTakeoverMessages, frame)
+        const reply = replyTo(frame)
+        if (reply === undefined) return
+        checkReply(reply)
+        counts.answered++
+      },
+      end: () => counts,
     }
-    receive(discovery, packet, run)
-    readAll(protocol, packet)
-    if (run % 100 === 0) discovery.tick(run)
+  },
+}
+
+function withChecksum(frame: Uint8Array): Uint8Array {
+  const at = payloadOffset(frame, frame.length, ETHERTYPE_IPV6)
+  if (at < 0 || frame.length < at + IPV6_HEADER + 4) return frame
+  const packet = sealPacket({
+    source: addressAt(frame.subarray(at + 8, at + 24)),
+    destination: addressAt(frame.subarray(at + 24, at + IPV6_HEADER)),
+    body: frame.slice(at + IPV6_HEADER).fill(0, 2, 4),
+  })
+  return Uint8Array.from([...frame.subarray(0, at), ...packet])
+}
+
+/** Compares messages and not bytes, because unknown options are lost. */
+function roundTrip(bytes: Uint8Array): void {
+  if (bytes[IPV6_HEADER]! >= NEIGHBOR_SOLICITATION) {
+    const packet = decodePacket(bytes)
+    assert.deepEqual(decodePacket(encodePacket(packet)), packet)
+  } else {
+    const packet = decodeRouterPacket(bytes)
+    assert.deepEqual(decodeRouterPacket(encodeRouterPacket(packet)), packet)
   }
-  return outcome
 }
 
-/** Throws if encoding and decoding changes the packet. Unknown options may be lost. */
-function roundTrip<P>(packet: P, encode: (packet: P) => Uint8Array, decode: (bytes: Uint8Array) => P): void {
-  const [first, again] = [textOf(packet), textOf(decode(encode(packet)))]
-  if (first !== again) throw new Error(`${first} became ${again}`)
-}
-
-function receive(discovery: RouterDiscovery, payload: Uint8Array, nowMs: number): void {
-  const source = macFromBytes(Uint8Array.of(2, 0, 0, 0, 0, 1))
+function discover(discovery: RouterDiscovery, frame: Uint8Array, nowMs: number): void {
   try {
-    discovery.receive(
-      encodeFrame({ destination: groupMac(ALL_NODES), source, etherType: ETHERTYPE_IPV6, payload }),
-      nowMs,
-    )
+    discovery.receive(frame, nowMs)
   } catch (error) {
     if (!(error instanceof DecodeError)) throw error
   }
-  if (discovery.routers.length > 8) throw new Error(`${discovery.routers.length} routers`)
+  discovery.tick(nowMs)
+  assert.ok(discovery.routers.length <= MAX_ROUTERS, `${discovery.routers.length} routers`)
 }
 
-/** Reads the frame as a request, an announcement, a reply and a takeover message. None of them may throw. */
-function readAll(protocol: NdpProtocol, payload: Uint8Array): void {
-  const [source, on] = [macFromBytes(ON.mac), { ...ON, linkLocal: ip('fe80::a') }]
-  const frame = encodeFrame({ destination: groupMac(ALL_NODES), source, etherType: ETHERTYPE_IPV6, payload })
-  protocol.answer(frame, frame.length, on, new Map())
-  protocol.claimed(frame, frame.length, on, new Map())
-  protocol.readReply(frame, frame.length)
-  ndpTakeoverMessages.readRequest(frame, frame.length)
-  const release = ndpTakeoverMessages.readRelease(frame, frame.length)
-  if (release !== undefined && release.last > 0xffffff) throw new Error(`fingerprint out of range: ${release.last}`)
+function checkReply(reply: Uint8Array): void {
+  const { source, payload } = decodeFrame(reply)
+  const { kind, target } = decodePacket(payload).message
+  assert.deepEqual([source, kind, target], [OUR_MAC, 'advertisement', ANNOUNCED])
 }
 
-/**
- * A message body with random content. It gets a valid checksum later, so that the decoder reads beyond the checksum.
- */
+function goodPacket(random: FakeRandom): Uint8Array {
+  const source = below(4, random) === 0 ? 0n : LINK_LOCAL_PREFIX | BigInt(below(40, random))
+  const destination = oneOf([ALL_NODES, solicitedNode(ANNOUNCED), OUR_LINK_LOCAL.value], random)
+  return encodeFrame({
+    destination: destination === OUR_LINK_LOCAL.value ? OUR_MAC : groupMac(destination),
+    source: SENDER,
+    etherType: ETHERTYPE_IPV6,
+    payload: sealPacket({ source, destination, body: goodBody(random) }),
+  })
+}
+
 function goodBody(random: FakeRandom): Uint8Array {
-  const some = (n: number) => Math.floor(random.next() * n)
-  const type = 133 + some(4)
-  const fixed = type === 133 ? 8 : type === 134 ? 16 : 24
-  const options = some(4)
-  const body = random.bytes(fixed + 8 * options)
-  body.set([type, some(20) === 0 ? 1 : 0, 0, 0])
-  for (let at = fixed; at < body.length; at += 8)
-    body.set([[1, 2, 3, 253][some(4)]!, some(8) === 0 ? some(4) : 1, 0x4d, 0x48], at)
+  const type = 133 + below(4, random)
+  const optionsAt = type === 133 ? 8 : type === 134 ? 16 : 24
+  const body = random.bytes(optionsAt + 8 * below(4, random))
+  body.set([type, 0, 0, 0])
+  if (type >= NEIGHBOR_SOLICITATION && below(2, random) === 0) body.set(bytesOf(ANNOUNCED), 8)
+  // Option 253 with the letters "MH" is a takeover message.
+  for (let at = optionsAt; at < body.length; at += 8) body.set([oneOf([1, 2, 3, 253], random), 1, 0x4d, 0x48], at)
   return body
 }
-
-function damaged(body: Uint8Array, random: FakeRandom): Uint8Array {
-  const some = (n: number) => Math.floor(random.next() * n)
-  if (some(20) === 0) return random.bytes(some(200))
-  const source = some(4) === 0 ? 0n : ip('fe80::') | BigInt(some(40))
-  const packet = sealPacket({ source, destination: ALL_NODES, body })
-  if (some(8) === 0) packet[some(packet.length)] = some(256)
-  return some(8) === 0 ? packet.slice(0, some(packet.length)) : packet
-}
-
-function textOf(packet: unknown): string {
-  return JSON.stringify(packet, (_key, value) => (typeof value === 'bigint' ? value.toString(16) : value))
-}
-
-if (process.argv[1] === fileURLToPath(import.meta.url))
-  console.log(fuzzNdp(Date.now() % 1_000_000, Number(process.argv[2] ?? 1_000_000)))
