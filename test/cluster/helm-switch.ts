@@ -38,9 +38,15 @@ export function withoutPods(): void {
   })
 }
 
+/** A definition that is being deleted may be gone by the next request. */
+async function canListPools(): Promise<boolean> {
+  const found = await kubectl('get', 'crd/ipaddresspools.metallb.io', '--ignore-not-found', '-o', 'json')
+  return found !== '' && JSON.parse(found).metadata.deletionTimestamp === undefined
+}
+
 /** Every object but Helm's own records and what each namespace has. */
 export async function objects(): Promise<Map<string, Stored>> {
-  const pools = (await kubectl('get', 'crds', '-o', 'name')).includes('ipaddresspools') ? ',ipaddresspools' : ''
+  const pools = (await canListPools()) ? ',ipaddresspools' : ''
   const stored = new Map<string, Stored>()
   for (const { kind, metadata, spec, roleRef, type } of JSON.parse(await kubectl('get', KINDS + pools, '-o', 'json'))
     .items) {
