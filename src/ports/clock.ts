@@ -12,3 +12,7 @@ export interface Clock {
   /** Runs the callback once after `ms` milliseconds, never synchronously. */
   after(ms: number, callback: () => void): Timer
 }
+
+export function sleep(clock: Clock, ms: number): Promise<void> {
+  return new Promise(resolve => clock.after(ms, resolve))
+}

@@ -1,13 +1,14 @@
 import { followSpeakers, type Peers } from '../control/speaker/membership/index.ts'
-import type {
-  Clock,
-  DatagramSocket,
-  DirectEvidence,
-  Heartbeats,
-  Hmac,
-  Random,
-  SpeakerStatus,
-  Timer,
+import {
+  type Clock,
+  type DatagramSocket,
+  type DirectEvidence,
+  type Heartbeats,
+  type Hmac,
+  type Random,
+  type SpeakerStatus,
+  sleep,
+  type Timer,
 } from '../ports/index.ts'
 import { Endpoint, type RefusedPacket } from '../protocols/heartbeat/index.ts'
 
@@ -77,7 +78,7 @@ export class SimulatedHeartbeats implements Heartbeats {
     this.#tickMs = Number.NEGATIVE_INFINITY
     this.#unfollow()
     for (let said = 0; said < LEAVES; said++) {
-      if (said > 0) await new Promise<void>(resolve => void this.#options.clock.after(LEAVE_GAP_MS, resolve))
+      if (said > 0) await sleep(this.#options.clock, LEAVE_GAP_MS)
       this.#endpoint.leave()
     }
     this.#socket = undefined

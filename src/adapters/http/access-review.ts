@@ -1,7 +1,7 @@
 /** Checks by TokenReview and SubjectAccessReview who may read metrics. Caches the results. */
 import { createHash } from 'node:crypto'
 import type { KubeObject, ResourceType } from '../../core/object.ts'
-import { type Clock, isTransient, type KubeApi, type Logger, type Random } from '../../ports/index.ts'
+import { type Clock, isTransient, type KubeApi, type Logger, type Random, sleep } from '../../ports/index.ts'
 
 interface UserInfo {
   username?: string
@@ -117,7 +117,7 @@ async function create(
     } catch (error) {
       const delayMs = RETRY_FIRST_MS * 1.5 ** (step - 1) * (1 + random.next() / 5)
       if (step === RETRY_STEPS || !isTransient(error) || clock.monotonic() + delayMs > endMs) throw error
-      await new Promise<void>(resolve => clock.after(delayMs, resolve))
+      await sleep(clock, delayMs)
     }
   }
 }

@@ -1,7 +1,7 @@
 /** HTTPS server for the webhooks that API servers call. */
 import type { IncomingMessage, RequestListener, Server, ServerResponse } from 'node:http'
 import type { Server as TlsServer } from 'node:https'
-import type { Clock, KeyPair, Logger, Task } from '../../ports/index.ts'
+import { type Clock, type KeyPair, type Logger, sleep, type Task } from '../../ports/index.ts'
 import { formatJson, parseJson } from '../kube/json.ts'
 import { https } from '../system/node-http.ts'
 import { endConnections, guarded, listen, PLAIN_TEXT } from './server.ts'
@@ -105,11 +105,7 @@ export class WebhookServer implements Task {
   }
 
   async #drain(): Promise<void> {
-    await Promise.race([new Promise<void>(resolve => (this.#drained = resolve)), this.#after(DRAIN_MS)])
-  }
-
-  #after(ms: number): Promise<void> {
-    return new Promise(resolve => this.#options.clock.after(ms, resolve))
+    await Promise.race([new Promise<void>(resolve => (this.#drained = resolve)), sleep(this.#options.clock, DRAIN_MS)])
   }
 
   async #serve(request: IncomingMessage, response: ServerResponse): Promise<void> {

@@ -15,7 +15,7 @@ import {
 } from '../../control/controller/certificates/index.ts'
 import { webhookHandlers } from '../../control/controller/webhooks/index.ts'
 import type { UsedRange } from '../../core/allocator/index.ts'
-import type { Task } from '../../ports/index.ts'
+import { sleep, type Task } from '../../ports/index.ts'
 import type { Platform } from '../daemon.ts'
 import { type ControllerFlags, readDuration } from './flags.ts'
 
@@ -53,7 +53,7 @@ function lateRequests({ flags, clock }: Platform<ControllerFlags>, server: Webho
   const delayMs = readDuration(flags, 'webhook-shutdown-delay')
   const stop = () => {
     server.part()
-    return new Promise<void>(resolve => clock.after(delayMs, resolve))
+    return sleep(clock, delayMs)
   }
   return { name: 'late webhook requests', start() {}, stop, ready: () => true }
 }

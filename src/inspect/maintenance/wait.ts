@@ -1,5 +1,5 @@
 /** Looks at the cluster again and again until a change has taken effect. */
-import { type Clock, isTransient } from '../../ports/index.ts'
+import { type Clock, isTransient, sleep } from '../../ports/index.ts'
 import type { Outcome, Progress } from './progress.ts'
 
 const FIRST_PAUSE_MS = 250
@@ -25,7 +25,7 @@ export async function waitForChange({ look, timeoutMs, onProgress, clock }: Wait
     onProgress(progress, isLast)
     if (isLast) return progress
     previous = progress
-    await new Promise<void>(resolve => clock.after(Math.min(pauseMs, leftMs), resolve))
+    await sleep(clock, Math.min(pauseMs, leftMs))
   }
 }
 

@@ -1,5 +1,5 @@
 import { type LeaseResource, leases } from '../../api/index.ts'
-import type { Clock, KubeApi } from '../../ports/index.ts'
+import { type Clock, type KubeApi, sleep } from '../../ports/index.ts'
 import type { Health } from './cluster.ts'
 import { ifReadable } from './fact.ts'
 
@@ -20,7 +20,7 @@ export async function leaseTroubleIn(
   const read = () => ifReadable(kube.get(leases, { namespace, name: 'metallb-controller' }))
   const before = await read()
   if (before === undefined || expiredFor(before, clock) < 0) return {}
-  const [answers] = await Promise.all([isAlive(), new Promise<void>(resolve => clock.after(RENEWAL_MS, resolve))])
+  const [answers] = await Promise.all([isAlive(), sleep(clock, RENEWAL_MS)])
   const after = await read()
   if (after === undefined || after.spec?.renewTime !== before.spec?.renewTime) return {}
   const isHeld = (after.spec?.holderIdentity ?? '') !== ''

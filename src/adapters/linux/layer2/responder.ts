@@ -5,19 +5,20 @@
 import type { Transferable } from 'node:worker_threads'
 import { type Address, formatAddress, type Mac } from '../../../core/ip/index.ts'
 import { Listeners } from '../../../core/listeners.ts'
-import type {
-  AddressClaim,
-  AddressClaims,
-  AnnouncedAddress,
-  Clock,
-  Interfaces,
-  Layer2Responder,
-  Logger,
-  Metrics,
-  NetworkInterface,
-  PreviousOwner,
-  RequestCounts,
-  Task,
+import {
+  type AddressClaim,
+  type AddressClaims,
+  type AnnouncedAddress,
+  type Clock,
+  type Interfaces,
+  type Layer2Responder,
+  type Logger,
+  type Metrics,
+  type NetworkInterface,
+  type PreviousOwner,
+  type RequestCounts,
+  sleep,
+  type Task,
 } from '../../../ports/index.ts'
 import { COUNTERS, type Found, RECEIVED } from '../../../protocols/responder/index.ts'
 import { InterfaceTable } from '../netlink/interface-table.ts'
@@ -174,8 +175,8 @@ export class LinuxLayer2Responder implements Layer2Responder, AddressClaims, Req
     for (let count = 0; count < QUESTIONS && macs.size === 0; count++) {
       this.#asked = new Deferred()
       this.#thread.post({ kind: 'ask', key: keyOf(address), interface: on })
-      await Promise.race([this.#asked.done, this.#pause(SENT_MS)])
-      await this.#pause(ANSWER_MS)
+      await Promise.race([this.#asked.done, sleep(this.#options.clock, SENT_MS)])
+      await sleep(this.#options.clock, ANSWER_MS)
     }
     unsubscribe()
     return [...macs]
@@ -287,10 +288,6 @@ export class LinuxLayer2Responder implements Layer2Responder, AddressClaims, Req
     this.#sent = undefined
     for (const { resolve } of waiting) resolve()
     this.#sendPending()
-  }
-
-  #pause(ms: number): Promise<void> {
-    return new Promise(resolve => this.#options.clock.after(ms, resolve))
   }
 
   #collect(): void {

@@ -1,7 +1,7 @@
 /** Packets of `metallbctl diagnose`, by packet and raw sockets, which need CAP_NET_RAW only: packet(7), raw(7). */
 import { createSocket } from 'node:dgram'
 import { type Address, formatAddress } from '../../../core/ip/index.ts'
-import type { ClientProbe, ClientSyn, Clock, Random } from '../../../ports/index.ts'
+import { type ClientProbe, type ClientSyn, type Clock, type Random, sleep } from '../../../ports/index.ts'
 import { internetChecksum } from '../../../protocols/bytes/index.ts'
 import { answerIn, synFrame } from '../../../protocols/tcp/index.ts'
 import { close, MSG_DONTWAIT, recv, SOCK_NONBLOCK, SOCK_RAW, sendto, socket } from '../ffi.ts'
@@ -113,15 +113,11 @@ export class LinuxClientProbe implements ClientProbe {
       const end = this.#clock.monotonic() + ANSWER_MS
       while (this.#clock.monotonic() < end) {
         const found = next()
-        if (found === 'nothing') await this.#pause()
+        if (found === 'nothing') await sleep(this.#clock, LOOK_MS)
         else if (found !== undefined) return found as T
       }
     }
     return undefined
-  }
-
-  #pause(): Promise<void> {
-    return new Promise(resolve => this.#clock.after(LOOK_MS, resolve))
   }
 
   #below(limit: number): number {

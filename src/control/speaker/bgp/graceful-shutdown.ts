@@ -1,6 +1,6 @@
 /** Before a planned stop routers move traffic to other nodes while this one still forwards (RFC 8326 section 4.2). */
 import { leastPreferred } from '../../../core/announcement/index.ts'
-import type { Clock } from '../../../ports/index.ts'
+import { type Clock, sleep } from '../../../ports/index.ts'
 import type { PeerSession } from './peer-session.ts'
 
 type Leaving = Pick<PeerSession, 'peer' | 'status' | 'bgp' | 'announce'>
@@ -18,5 +18,5 @@ export async function withGracefulShutdown(sessions: Iterable<Leaving>, clock: C
     peer.announce(
       [...peer.bgp.desiredRoutes()].map(route => ({ ...route, attributes: leastPreferred(route.attributes) })),
     )
-  await new Promise<void>(done => void clock.after(graceMs, done))
+  await sleep(clock, graceMs)
 }

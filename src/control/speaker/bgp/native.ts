@@ -3,6 +3,7 @@
 import type { BfdProfile, Peer } from '../../../core/config/index.ts'
 import { formatAddress, type Prefix, parsePrefix } from '../../../core/ip/index.ts'
 import { Listeners } from '../../../core/listeners.ts'
+import { sleep } from '../../../ports/index.ts'
 import type { Route, StopReason } from '../../../protocols/bgp/index.ts'
 import type { NeighborState, SessionView } from '../../../speaker-api/index.ts'
 import type { BgpBackend, Peers, Routes } from './backend.ts'
@@ -76,7 +77,7 @@ export class NativeSessions implements BgpBackend {
     const { clock, shutdownGraceMs = 0 } = this.#context
     if (shutdownGraceMs > 0) await withGracefulShutdown(sessions, clock, shutdownGraceMs)
     for (const session of sessions) session.stop({ kind: 'shutdown', text: 'the speaker stops' })
-    if (sessions.length > 0) await new Promise<void>(done => void clock.after(LAST_NOTIFICATION_MS, done))
+    if (sessions.length > 0) await sleep(clock, LAST_NOTIFICATION_MS)
     await this.#listener?.close()
   }
 

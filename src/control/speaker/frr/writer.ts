@@ -1,6 +1,6 @@
 /** Keeps FRR's configuration equal to the settings and routes of the speaker. */
 import { Listeners } from '../../../core/listeners.ts'
-import type { Clock, FrrReloader, FrrResult, Logger, Timer } from '../../../ports/index.ts'
+import { type Clock, type FrrReloader, type FrrResult, type Logger, sleep, type Timer } from '../../../ports/index.ts'
 import { type Block, textOf } from './block.ts'
 import { updateBetween, withdraws } from './changes.ts'
 import type { FrrSettings } from './config.ts'
@@ -160,7 +160,7 @@ export class FrrWriter {
     while (clock.monotonic() < end && !this.#stopped) {
       const result = await reloader.lastResult()
       if (result !== undefined && result.mark !== mark && (result.config ?? config) === config) return result
-      await new Promise<void>(done => void clock.after(LOOK_MS, done))
+      await sleep(clock, LOOK_MS)
     }
     throw new Error(`no result after ${ANSWER_MS / 1000} seconds`)
   }
