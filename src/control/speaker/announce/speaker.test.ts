@@ -622,3 +622,27 @@ test('if only labels keep a Service from being announced, one node writes one ev
     false,
   )
 })
+
+test('after the loss of a node with many addresses, they are announced first and reported after a pause', async () => {
+  const setup = await bench()
+  for (let n = 0; n < 500; n++) {
+    setup.kube.put(services, service(`web-${n}`, [`10.0.${n >> 8}.${n & 255}`]))
+    setup.kube.put(endpointSlices, slice(`web-${n}`, ['node-a']))
+  }
+  setup.speaker.setConfig(config({ pools: [aPool({ entries: ['10.0.0.0/16'] })] }))
+  await setup.settle()
+  const assigned = () => setup.recorder.events.filter(event => event === ASSIGNED).length
+  const before = setup.responder.table.length
+  assert.equal(assigned(), before)
+
+  setup.membership.set('node-a', 'node-b')
+  await new Promise(resolve => setImmediate(resolve))
+  const taken = setup.responder.table
+  assert.ok(taken.length >= before + 50)
+  assert.equal(assigned(), before)
+
+  setup.clock.advance(100)
+  await setup.settle()
+  assert.deepEqual(setup.responder.table, taken)
+  assert.equal(assigned(), taken.length)
+})

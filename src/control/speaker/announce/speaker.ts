@@ -10,7 +10,16 @@ import { type Config, sameConfig } from '../../../core/config/index.ts'
 import type { Hash } from '../../../core/election/index.ts'
 import type { Reason } from '../../../core/reason.ts'
 import { handlesClass } from '../../../core/service.ts'
-import type { Change, Clock, Counter, Informer, Logger, Membership, Task } from '../../../ports/index.ts'
+import {
+  type Change,
+  type Clock,
+  type Counter,
+  type Informer,
+  type Logger,
+  type Membership,
+  sleep,
+  type Task,
+} from '../../../ports/index.ts'
 import type { SpeakerVerdict, SpeakerView } from '../../../speaker-api/index.ts'
 import { clientMetrics } from '../../shared/config/index.ts'
 import { WorkQueue } from '../../shared/queue.ts'
@@ -42,6 +51,13 @@ export interface SpeakerOptions extends ReportOptions {
 
 /** The queue's key for "process every Service". Several of them become one run. */
 const RELOAD = 'metallbreload/reload'
+
+/**
+ * After a takeover of so many Services the speaker pauses for this time. Its log lines, events and further decisions
+ * would take the CPU from the gratuitous ARP, for which clients wait.
+ */
+const MANY_ORPHANS = 50
+const GRATUITOUS_MS = 100
 
 const DELETED: Reason = { code: 'serviceDeleted', message: 'the service was deleted' }
 const OTHER_CLASS: Reason = { code: 'otherLoadBalancerClass', message: 'the service is for another load balancer' }
@@ -229,7 +245,11 @@ export class SpeakerController implements Task {
    */
   async #takeOverOrphans(config: Config): Promise<void> {
     const orphans = this.#announcements.orphans(this.#options.membership.members())
-    if (orphans.length > 0) await this.#apply(orphans, config)
+    if (orphans.length === 0) return
+    this.#pass(orphans, config)
+    await this.#commit()
+    if (orphans.length >= MANY_ORPHANS) await sleep(this.#options.clock, GRATUITOUS_MS)
+    this.#announcements.reportAnnounced()
   }
 
   #everything(): Set<string> {
