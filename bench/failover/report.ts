@@ -25,12 +25,12 @@ export function verdictOf(result: Result): Verdict | undefined {
 const hasPaused = ({ clientPauseMs }: Run): boolean => clientPauseMs > CLIENT_PAUSE_MS
 
 function compare(result: Result): Verdict | undefined {
-  const { balancer, scenario, nodes, addresses, policy, runs } = result
+  const { balancer, scenario, nodes, policy, runs } = result
   if (scenario === 'sigterm') return { target: 'none fails', met: runs.every(({ failed }) => failed === 0) }
   if (isKeepalived(result) || waitsForKubernetes(result)) return undefined
   const { median, max } = summaryOf(runs.map(({ lastFailureMs }) => lastFailureMs))
   if (policy === 'Cluster') return { target: `< ${REMOVAL_LIMIT_MS}`, met: max < REMOVAL_LIMIT_MS }
-  if (balancer !== 'metallb-fast' || scenario !== 'kill' || nodes < 3 || addresses > 1)
+  if (balancer !== 'metallb-fast' || scenario !== 'kill' || nodes < 3)
     return { target: `< ${LIMITS_MS[scenario]}`, met: max < LIMITS_MS[scenario] }
   return {
     target: `≤ ${FAST_LIMITS_MS.median} / ${FAST_LIMITS_MS.max}`,
