@@ -50,6 +50,9 @@ describe('the operator', () => {
     try {
       await apply(metallbResource({ bgpBackend: 'native' }))
       await reports('Progressing=True')
+      // The operator deletes after it has reported. It has finished that when it answers a later resource.
+      await apply(metallbResource({}, 'later'))
+      await reports('Degraded=True/IncorrectMetalLBResourceName', 'later')
       assert.equal(await workloads(), WITH_FRR_K8S)
     } finally {
       await kubectl('taint', 'nodes', '--all', 'no-pods-')
