@@ -4,6 +4,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import type { NodeResource, ServiceResource } from '../../api/index.ts'
 import { type Address, formatAddress, type Mac, parseAddress } from '../../core/ip/index.ts'
+import { objectKey } from '../../core/object.ts'
 import type { NetworkInterface, Stream } from '../../ports/index.ts'
 import { readNodeFacts, readProbeAnswer } from '../../speaker-api/read.ts'
 import { FakeClock } from '../../testing/fake-clock.ts'
@@ -42,15 +43,25 @@ function speakerFor(addresses: readonly string[]) {
     endpoints: addresses.map(one => ({ addresses: [one], nodeName: 'n1', targetRef: { kind: 'Pod', name: 'web' } })),
     ports: [{ port: 8080 }, { port: 53, protocol: 'UDP' }],
   }
+  const foreign = [
+    { namespace: 'other' },
+    { labels: { 'kubernetes.io/service-name': 'db' } },
+    { labels: undefined },
+  ].map(change => ({
+    ...slice,
+    metadata: { ...slice.metadata, ...change },
+    endpoints: [{ addresses: ['10.244.0.99'] }],
+  }))
+  const log = new FakeLog()
   const route = probeRoute({
     node: 'n1',
     clock: new FakeClock(),
-    log: new FakeLog(),
-    services: { get: () => service },
-    endpointSlices: { list: () => [slice] },
+    log,
+    services: { get: ref => (objectKey(ref) === 'shop/web' ? service : undefined) },
+    endpointSlices: { list: () => [slice, ...foreign] },
     nodes: { list: () => [keepOf.node(node)] },
     neighbors: { whoHas: async () => ['02:00:00:00:00:99' as Mac], requestsFor: () => undefined },
-    interfaces: { current: () => [link] },
+    interfaces: { current: () => [link, { ...link, name: 'eth1', addresses: [] }] },
     membership: {},
     routers: () => [],
     network: {
@@ -72,10 +83,8 @@ function speakerFor(addresses: readonly string[]) {
       refusesDatagrams: async address => reach(address, false),
     },
   })
-  return {
-    reached,
-    ask: async (query: string) => JSON.parse((await route(new URL(`https://localhost/${query}`))).body),
-  }
+  const get = async (query: string) => route(new URL(`https://localhost/${query}`))
+  return { reached, log, get, ask: async (query: string) => JSON.parse((await get(query)).body) }
 }
 
 async function probe(addresses: readonly string[], query = '') {
@@ -101,6 +110,50 @@ test('a probe reaches no other address, not even by way of the Service', async (
   assert.deepEqual((await probe([POD, OUTSIDE], `&via=${ADDRESS}`)).reached, [])
 })
 
-for (const allowed of [OUTSIDE, 'any'])
+for (const allowed of [`203.0.113.1,${OUTSIDE}`, 'any'])
   test(`endpoints=${allowed} allows more`, async () =>
     assert.deepEqual((await probe([OUTSIDE], `&endpoints=${allowed}`)).reached, [ADDRESS, CLUSTER_IP, OUTSIDE]))
+
+const MISTAKES: [query: string, message: string][] = [
+  ['?ip=web', 'web is not an IP address'],
+  [`?ip=${ADDRESS}&interface=eth9`, 'there is no interface eth9, but eth0, eth1'],
+  ['?service=shop/cart', 'there is no Service shop/cart'],
+  ['?service=web', 'there is no Service web'],
+  ['?service=shop/web&client=laptop', 'laptop is not an IP address'],
+  [`?service=shop/web&via=${NODE},n2`, `via=${NODE},n2: these are no IP addresses`],
+]
+for (const [query, message] of MISTAKES)
+  test(`${query} is refused, and nothing is sent`, async () => {
+    const { get, reached } = speakerFor([POD])
+    assert.deepEqual([await get(query), reached.size], [{ status: 400, body: `${message}\n` }, 0])
+  })
+
+test('who has an address is answered as JSON, and the probe is logged', async () => {
+  const { get, log } = speakerFor([])
+  const query = `?ip=${ADDRESS}&interface=eth1`
+  const { body, ...head } = await get(query)
+  assert.deepEqual(head, { status: 200, type: 'application/json' })
+  assert.deepEqual(JSON.parse(body), {
+    node: 'n1',
+    neighbors: [{ ip: ADDRESS, interface: 'eth1', onLink: false, answers: [{ mac: '02:00:00:00:00:99' }] }],
+    requests: {},
+  })
+  assert.deepEqual(log.lines, [
+    { level: 'info', fields: { op: 'probe', query, msg: 'running a probe for metallbctl' } },
+  ])
+})
+
+test('the client of the question replaces the example', async () => {
+  const { clients } = await speakerFor([POD]).ask('?service=shop/web&client=10.9.9.9')
+  assert.deepEqual(clients, [{ client: '10.9.9.9', interface: 'eth0', isAccepted: true, back: 'eth0' }])
+})
+
+test('the fifth question at a time is refused', async () => {
+  const { get } = speakerFor([])
+  const answers = await Promise.all([1, 2, 3, 4, 5].map(host => get(`?ip=192.0.2.${host}`)))
+  assert.deepEqual(
+    answers.slice(0, 4).map(({ status }) => status),
+    [200, 200, 200, 200],
+  )
+  assert.deepEqual(answers[4], { status: 429, body: 'too many probes at a time, ask again\n' })
+})

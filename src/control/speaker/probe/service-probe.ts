@@ -132,10 +132,10 @@ export async function whoAnswers(
     .filter(link => isInSubnet(address, link))
     .map(({ name }) => name)
   const route = network.routeTo(address)
-  const on =
-    only === undefined ? (near.length > 0 ? near : route === undefined || route === 'lo' ? [] : [route]) : [only]
+  const routed = route === undefined || route === 'lo' ? [] : [route]
+  const usual = near.length > 0 ? near : routed
   const answers: NeighborAnswer[] = []
-  for (const name of on) {
+  for (const name of only === undefined ? usual : [only]) {
     const macs = await neighbors.whoHas(address, name)
     const found = macs.map(mac => {
       const node = membership.speakerOf?.(mac)
@@ -221,12 +221,16 @@ const SHORT = 100
 async function tryTarget(target: Target, options: ProbeOptions): Promise<Connection> {
   const { client, network } = options
   const address = parseAddress(target.address)
-  if (target.protocol === 'UDP') {
-    const isRefused = address !== undefined && (await client.refusesDatagrams(address, target.port))
-    return { ...target, isOpen: !isRefused, ...(isRefused && { why: 'nobody listens on this UDP port' }) }
-  }
-  const connection = await tryConnection(target, options)
-  if (!connection.isOpen || target.to !== 'endpoint' || address === undefined) return connection
+  const closed = (why: string) => ({ ...target, isOpen: false, why })
+  const connection = { ...target, isOpen: true }
+  if (address === undefined) return closed('is not an IP address')
+  if (target.protocol === 'UDP')
+    return (await client.refusesDatagrams(address, target.port))
+      ? closed('nobody listens on this UDP port')
+      : connection
+  const why = await tryConnection({ address, port: target.port }, options)
+  if (why !== undefined) return closed(why)
+  if (target.to !== 'endpoint') return connection
   const length = network.mtuOf(network.routeTo(address) ?? '')
   if (length === undefined || length > LONGEST) return connection
   const isLost = (await client.echo(address, SHORT)) && !(await client.echo(address, length))
