@@ -33,3 +33,17 @@ export const pod = (component: string, name: string, status: object = { phase: '
   object('v1', 'Pod', { name, namespace: 'metallb-system', labels: { component } }, { spec, status })
 export const speakerPod = (nodeName: string, phase = 'Running', conditions: object[] = []) =>
   pod('speaker', `speaker-${nodeName}`, { phase, conditions }, { nodeName })
+/** What a speaker writes while it announces a Service of the default namespace. */
+export const announcement = (kind: 'ServiceL2Status' | 'ServiceBGPStatus', serviceName: string, node: string) =>
+  object(
+    'metallb.io/v1beta1',
+    kind,
+    { name: `${serviceName}-${node}` },
+    { status: { node, serviceName, serviceNamespace: 'default' } },
+  )
+export const peer = (name: string, spec: object = { myASN: 64512, peerASN: 64513, peerAddress: '192.0.2.1' }) =>
+  object('metallb.io/v1beta2', 'BGPPeer', { name }, { spec })
+export const withMetadata = (one: KubeObject, metadata: Partial<KubeObject['metadata']>): KubeObject => ({
+  ...one,
+  metadata: { ...one.metadata, ...metadata },
+})

@@ -1,28 +1,19 @@
 /** The resolved configuration as a JSON value (docs/guide/validate.md). */
-import { type Config, formatCommunity, formatDuration, type Peer } from '../../core/config/index.ts'
+import { type Config, formatCommunity, formatDuration, type Peer, type Pool } from '../../core/config/index.ts'
 import { formatAddress, type Range } from '../../core/ip/index.ts'
 
-/** Addresses and durations become text, and sets sorted lists. Passwords are left out. */
+const REDACTED = '(redacted)'
+
+/** Addresses and durations become text, and sets sorted lists. Passwords and keys are masked. */
 export function configJson({ pools, l2Advertisements, bgp }: Config) {
   return {
-    pools: pools.map(({ ranges, allocation, ...pool }) => ({
-      ...pool,
-      ranges: ranges.map(rangeText),
-      ...(allocation === undefined
-        ? {}
-        : {
-            allocation: {
-              ...allocation,
-              ...(allocation.namespaces ? { namespaces: sorted(allocation.namespaces) } : {}),
-            },
-          }),
-    })),
+    pools: pools.map(poolJson),
     l2Advertisements: l2Advertisements.map(({ nodes, pools, interfaces, preferredNodes, ...rest }) => ({
       ...rest,
       nodes: sorted(nodes),
       pools: sorted(pools),
       interfaces: sorted(interfaces),
-      preferredNodes: Object.fromEntries([...preferredNodes].sort(([a], [b]) => (a < b ? -1 : 1))),
+      preferredNodes: byName(preferredNodes),
     })),
     ...(bgp === undefined
       ? {}
@@ -42,14 +33,26 @@ export function configJson({ pools, l2Advertisements, bgp }: Config) {
   }
 }
 
-function peerJson({ endpoint, sourceAddress, routerId, password, holdMs, keepaliveMs, connectMs, ...rest }: Peer) {
+function poolJson({ ranges, allocation, reservations, quotas, ...rest }: Pool) {
+  return {
+    ...rest,
+    ranges: ranges.map(rangeText),
+    allocation: allocation && { ...allocation, namespaces: allocation.namespaces && sorted(allocation.namespaces) },
+    reservations: reservations?.map(({ range, owner, note }) => ({ range: rangeText(range), owner, note })),
+    quotas: quotas && byName(quotas),
+  }
+}
+
+function peerJson(peer: Peer) {
+  const { endpoint, sourceAddress, routerId, password, aoKeys, holdMs, keepaliveMs, connectMs, ...rest } = peer
   return {
     ...rest,
     endpoint: 'address' in endpoint ? { address: formatAddress(endpoint.address) } : endpoint,
-    ...(sourceAddress === undefined ? {} : { sourceAddress: formatAddress(sourceAddress) }),
-    ...(routerId === undefined ? {} : { routerId: formatAddress(routerId) }),
+    sourceAddress: sourceAddress && formatAddress(sourceAddress),
+    routerId: routerId && formatAddress(routerId),
     ...durations({ holdTime: holdMs, keepaliveTime: keepaliveMs, connectTime: connectMs }),
-    ...(password === undefined ? {} : { password: '(redacted)' }),
+    password: password === undefined ? undefined : REDACTED,
+    aoKeys: aoKeys?.map(key => ({ ...key, secret: REDACTED })),
   }
 }
 
@@ -64,4 +67,8 @@ function rangeText({ family, first, last }: Range): string {
 
 function sorted(names: ReadonlySet<string> | 'all'): string[] | 'all' {
   return names === 'all' ? 'all' : [...names].sort()
+}
+
+function byName(numbers: ReadonlyMap<string, number>): Record<string, number> {
+  return Object.fromEntries([...numbers].sort(([a], [b]) => (a < b ? -1 : 1)))
 }
