@@ -4,19 +4,22 @@ import { sha256 } from '../../adapters/system/hash.ts'
 import { ALLOCATED_CONDITION } from '../../core/allocator/index.ts'
 import type { KubeObject } from '../../core/object.ts'
 import type { NeighborState } from '../../speaker-api/index.ts'
-import { advertisement, node, object, pod, pool, service, slice, speakerPod } from '../../testing/cluster-objects.ts'
+import {
+  advertisement,
+  announcement,
+  node,
+  pod,
+  pool,
+  service,
+  slice,
+  speakerPod,
+} from '../../testing/cluster-objects.ts'
 import { clusterOf, NOT_ASKED } from '../explain/index.ts'
 import { changesBetween, GracePeriod, happeningsBetween, type Model, modelOf, pathOf, Quarantine } from './index.ts'
 
 const namespace = 'metallb-system'
 
-const l2Status = (name: string, node: string) =>
-  object(
-    'metallb.io/v1beta1',
-    'ServiceL2Status',
-    { name: `l2-${name}-${node}`, namespace },
-    { status: { node, serviceName: name, serviceNamespace: 'default' } },
-  )
+const l2Status = (name: string, node: string) => announcement('ServiceL2Status', name, node)
 
 function model(...objects: KubeObject[]): Model {
   const cluster = clusterOf(objects, namespace)
@@ -171,7 +174,7 @@ test('a session shows its state, its routes and its last reset; a silent speaker
     { node: 'n2', at: 10_000, neighbors: new Error('403') },
   ]
   const cluster = clusterOf(base, namespace)
-  const shown = modelOf({ server: 'api', namespace, cluster, sessions }, '')
+  const shown = modelOf({ server: 'api', namespace, cluster, sessions })
   assert.deepEqual(shown.sessions, [
     {
       id: 'n1 tor 192.0.2.1 179 ',

@@ -1,4 +1,5 @@
 /** Keeps the model of the console up to date, and tells every open page what changes. */
+import type { AnnouncementOptions } from '../../core/announcement/index.ts'
 import type { Clock, Timer } from '../../ports/index.ts'
 import { changesBetween } from './changes.ts'
 import { GracePeriod } from './grace-period.ts'
@@ -16,7 +17,7 @@ const LONGEST_TIMELINE = 1000
 export class Feed {
   readonly #observe: () => Observed
   readonly #clock: Clock
-  readonly #lbClass: string | undefined
+  readonly #flags: Partial<AnnouncementOptions>
   readonly #gracePeriod = new GracePeriod()
   readonly #quarantine = new Quarantine()
   readonly #pages = new Set<Send>()
@@ -28,11 +29,11 @@ export class Feed {
   /** With thousands of Services in motion, a refresh must not follow the other without a pause. */
   #tookMs = 0
 
-  constructor(observe: () => Observed, clock: Clock, lbClass?: string) {
+  constructor(observe: () => Observed, clock: Clock, flags: Partial<AnnouncementOptions> = {}) {
     this.#clock = clock
     this.#observe = observe
-    this.#lbClass = lbClass
-    this.#model = modelOf(observe(), lbClass)
+    this.#flags = flags
+    this.#model = modelOf(observe(), flags)
   }
 
   /** Whether anybody looks. */
@@ -49,7 +50,7 @@ export class Feed {
     this.#due = undefined
     const began = this.#clock.monotonic()
     const [before, observed, at] = [this.#model, this.#observe(), this.#clock.now()]
-    const smooth = this.#gracePeriod.smooth(before, modelOf(observed, this.#lbClass), this.#clock.monotonic())
+    const smooth = this.#gracePeriod.smooth(before, modelOf(observed, this.#flags), this.#clock.monotonic())
     const quarantined = this.#quarantine.update(before.services, smooth.services, observed.cluster, at)
     const after = { ...smooth, quarantined }
     const changes = changesBetween(before, after)

@@ -1,4 +1,5 @@
 /** What the console shows of a cluster: tables of small rows, which the page receives as they change. */
+import type { AnnouncementOptions } from '../../core/announcement/index.ts'
 import type { Cluster } from '../source/index.ts'
 import { reasonsOf } from './installation.ts'
 import { type NodeRow, nodeRows } from './nodes.ts'
@@ -44,10 +45,10 @@ export interface Observed {
   readonly sessions: readonly RouterSessions[]
 }
 
-/** `lbClass`: the flag of the controller, if it was given. */
-export function modelOf(observed: Observed, lbClass?: string): Model {
+/** `flags`: those that the user gave in place of the flags in the Pods. */
+export function modelOf(observed: Observed, flags: Partial<AnnouncementOptions> = {}): Model {
   const { server, namespace, cluster, sessions } = observed
-  const services = serviceRows(cluster, lbClass)
+  const services = serviceRows(cluster, flags.lbClass)
   return {
     cluster: [
       {
@@ -60,7 +61,7 @@ export function modelOf(observed: Observed, lbClass?: string): Model {
         ...(cluster.unreachable !== undefined && { lost: cluster.unreachable }),
       },
     ],
-    nodes: nodeRows(cluster, services),
+    nodes: nodeRows(cluster, services, flags),
     routers: routerRows(cluster),
     sessions: sessionRows(sessions),
     services,

@@ -1,7 +1,9 @@
 import { parseNode } from '../../api/index.ts'
-import { drainReason } from '../../core/announcement/index.ts'
+import { type AnnouncementOptions, drainReason } from '../../core/announcement/index.ts'
 import { formatReason } from '../../core/reason.ts'
-import { type Cluster, membersOf } from '../explain/index.ts'
+import { groupBy } from '../../core/sets.ts'
+import { membersOf } from '../explain/index.ts'
+import { type Cluster, speakerOptions } from '../source/index.ts'
 import type { ServiceRow } from './services.ts'
 
 export interface NodeRow {
@@ -10,7 +12,7 @@ export interface NodeRow {
   /** Why it cannot announce. */
   readonly problem?: string
   readonly cordoned: boolean
-  /** By its label. Whether a cordon drains too is a flag of its speaker. */
+  /** By its label, or by a cordon if its own speaker has `--drain-cordoned`. */
   readonly drained: boolean
   /** The number of Services that it announces by each protocol. */
   readonly layer2: number
@@ -18,7 +20,12 @@ export interface NodeRow {
 }
 
 /** Sorted by name, with numbers in their order: node2 before node10. */
-export function nodeRows(cluster: Cluster, services: readonly ServiceRow[]): NodeRow[] {
+export function nodeRows(
+  cluster: Cluster,
+  services: readonly ServiceRow[],
+  flags: Partial<AnnouncementOptions>,
+): NodeRow[] {
+  const podsByNode = groupBy(cluster.pods ?? [], ({ spec }) => spec?.nodeName)
   const { absent, nodes: members } = membersOf(cluster)
   const [layer2, bgp] = [countsOf(services, 'layer2'), countsOf(services, 'bgp')]
   return (cluster.snapshot.nodes ?? [])
@@ -34,7 +41,7 @@ export function nodeRows(cluster: Cluster, services: readonly ServiceRow[]): Nod
         address: status?.addresses?.find(({ type }) => type === 'InternalIP')?.address ?? '',
         ...(problem !== undefined && { problem }),
         cordoned: spec?.unschedulable === true,
-        drained: drainReason(parseNode(node), { drainCordoned: false }) !== undefined,
+        drained: drainReason(parseNode(node), speakerOptions(podsByNode.get(name), flags)) !== undefined,
         layer2: layer2.get(name) ?? 0,
         bgp: bgp.get(name) ?? 0,
       }

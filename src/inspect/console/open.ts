@@ -27,7 +27,7 @@ export async function openConsole({ live, server, own, options }: ConsoleSources
   const { current: cluster, checkHealth } = await followCluster(live, watches, own)
   const speakers = live.speakers.withGrace(GRACE_MS)
   let sessions: readonly RouterSessions[] = []
-  const feed = new Feed(() => ({ server, namespace, cluster: cluster(), sessions }), clock, options.lbClass)
+  const feed = new Feed(() => ({ server, namespace, cluster: cluster(), sessions }), clock, options)
   const askForSessions = async () => {
     const { snapshot, pods = [] } = cluster()
     if ((snapshot.peers ?? []).length === 0) sessions = []

@@ -9,6 +9,7 @@ import {
   diagnoseService,
   type Gathered,
   type Status,
+  worstOf,
 } from '../diagnose/index.ts'
 import { type ExplainOptions, explainService } from '../explain/index.ts'
 import { decisionsIn, type NodeDecision, namesOnPath } from './path-names.ts'
@@ -65,11 +66,9 @@ function placeOf({ phase, check, reason = '' }: Check): PathStep['link'] {
   return phase === 'announcement' ? culpritOf(reason) : PLACES[phase]
 }
 
-const SEVERITY: readonly Status[] = ['fail', 'unknown', 'warn', 'pass']
-
 function statusOf(link: PathStep['link'], checks: readonly Check[], names: readonly string[]): Status {
-  const found = SEVERITY.find(status => checks.some(check => check.status === status))
+  const worst = worstOf(checks)
   // An advertisement that selects the Service works, and Kubernetes knows whether endpoints are ready. Neither has a
   // check of its own.
-  return found ?? (names.length > 0 && link !== 'router' ? 'pass' : 'skipped')
+  return worst === 'skipped' && names.length > 0 && link !== 'router' ? 'pass' : worst
 }

@@ -1,6 +1,6 @@
 export { culpritOf } from './advice.ts'
 export { aboutConfig, aboutNode, aboutPeer } from './ask-topics.ts'
-export { type Check, PHASES, type Phase, type Status } from './check.ts'
+export { type Check, PHASES, type Phase, type Status, worstOf } from './check.ts'
 export {
   type Diagnosis,
   diagnoseConfig,

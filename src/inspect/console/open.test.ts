@@ -1,0 +1,244 @@
+/** The console on a cluster that changes. */
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { sha256 } from '../../adapters/system/hash.ts'
+import type { KubeObject } from '../../core/object.ts'
+import {
+  advertisement,
+  announcement,
+  node,
+  peer,
+  pod,
+  pool,
+  service,
+  slice,
+  speakerPod,
+  withMetadata,
+} from '../../testing/cluster-objects.ts'
+import { aView } from '../../testing/diagnosis.ts'
+import { FakeLiveCluster } from '../../testing/fake-live-cluster.ts'
+import { aSession } from '../../testing/maintenance.ts'
+import { type Entry, type Feed, type Model, openConsole, type ServicePath } from './index.ts'
+
+const BLUE = pool('blue', ['192.0.2.0/24'])
+const WEB = service('web', '192.0.2.10')
+const INSTALLED = [pod('controller', 'controller'), node('n1'), speakerPod('n1'), BLUE, advertisement]
+
+async function consoleOf(...objects: KubeObject[]) {
+  const live = new FakeLiveCluster([
+    ...INSTALLED,
+    WEB,
+    slice('web', 'n1'),
+    announcement('ServiceL2Status', 'web', 'n1'),
+    ...objects,
+  ])
+  const shown = await openConsole({ live, server: 'api', options: { hash: sha256 } }, live.watches)
+  return {
+    ...shown,
+    live,
+    async refresh() {
+      shown.feed.touch()
+      await live.clock.advanceAsync(50)
+    },
+    async poll(everyMs: number) {
+      await shown.polls.find(one => one.everyMs === everyMs)!.poll()
+      await this.refresh()
+    },
+  }
+}
+
+/** Records what a page receives. */
+function aPage() {
+  const events: [event: string, value: unknown][] = []
+  return { send: (event: string, value: unknown) => void events.push([event, value]), take: () => events.splice(0) }
+}
+
+function firstView(feed: Feed) {
+  const page = aPage()
+  feed.open(page.send)()
+  return Object.fromEntries(page.take()) as { model: Model; timeline: Entry[] }
+}
+
+test('a page gets everything once, then what changes, and nothing after it is closed', async () => {
+  const { live, feed, refresh } = await consoleOf()
+  const page = aPage()
+  const close = feed.open(page.send)
+  await refresh()
+  assert.deepEqual(
+    page.take().map(([event]) => event),
+    ['model', 'timeline'],
+  )
+  live.remove(WEB)
+  await refresh()
+  const text = 'was deleted, and released 192.0.2.10'
+  const entry = { id: 1, at: live.clock.now(), kind: 'address', isBad: false, about: 'default/web', text }
+  const n1 = firstView(feed).model.nodes[0]
+  assert.deepEqual(page.take(), [
+    ['changes', { nodes: { set: [{ ...n1, layer2: 0 }], gone: [] }, services: { set: [], gone: ['default/web'] } }],
+    ['timeline', [entry]],
+  ])
+  close()
+  live.put(node('n2'))
+  await refresh()
+  assert.deepEqual(page.take(), [])
+  assert.deepEqual(
+    firstView(feed).timeline.map(({ id, about }) => `${id} ${about}`),
+    ['1 default/web', '2 n2'],
+  )
+})
+
+test('changes reach the page together, and not after the stop', async () => {
+  const { live, feed } = await consoleOf()
+  feed.touch()
+  feed.touch()
+  assert.deepEqual([live.clock.armed, live.clock.next], [1, 50])
+  feed.stop()
+  assert.equal(live.clock.armed, 0)
+})
+
+test('after a slow refresh, the next one waits twice as long as it took', async () => {
+  const { live, feed, refresh } = await consoleOf()
+  feed.onRefresh(() => live.clock.advance(300))
+  await refresh()
+  feed.touch()
+  assert.equal(live.clock.next, 600)
+})
+
+test('the timeline keeps the newest 1,000 entries', async () => {
+  const { live, feed, refresh } = await consoleOf()
+  live.put(...Array.from({ length: 1001 }, (_, index) => node(`new-${index}`)))
+  await refresh()
+  const { timeline } = firstView(feed)
+  assert.deepEqual([timeline.length, timeline[0]?.id], [1000, 2])
+})
+
+test('the address of a deleted Service is shown in quarantine', async () => {
+  const { live, feed, refresh } = await consoleOf(
+    withMetadata(BLUE, { annotations: { 'metallb.io/quarantine': '1m' } }),
+  )
+  assert.deepEqual(firstView(feed).model.quarantined, [])
+  live.remove(WEB)
+  await refresh()
+  const until = live.clock.now() + 60_000
+  assert.deepEqual(firstView(feed).model.quarantined, [{ id: '192.0.2.10', by: 'default/web', until }])
+})
+
+test('speakers are asked for their sessions only while there are peers and a page is open', async () => {
+  const shown = await consoleOf(peer('tor'), node('n2'), speakerPod('n2'))
+  const { live, feed } = shown
+  live.podAnswer = ({ name }) =>
+    name === 'speaker-n1' ? { node: 'n1', bgp: { neighbors: [aSession({})] } } : undefined
+  const polled = async () => {
+    await shown.poll(3000)
+    const { sessions, cluster } = firstView(feed).model
+    return [...sessions.map(({ node, router, state }) => `${node} ${router} ${state}`), ...cluster[0]!.silent]
+  }
+  assert.deepEqual(await polled(), [])
+  feed.open(() => {})
+  assert.deepEqual(await polled(), ['n1 tor up', 'n2: connection refused'])
+  live.remove(peer('tor'))
+  assert.deepEqual(await polled(), [])
+})
+
+test('a broken webhook shows while a page is open, and stays while the API server does not answer', async () => {
+  const shown = await consoleOf()
+  const { live, feed } = shown
+  const polled = async () => {
+    await shown.poll(15_000)
+    return firstView(feed).model.cluster[0]!.problems.join()
+  }
+  live.apiAnswer = () => ({ status: 500, text: 'failed calling webhook "pools": no endpoints' })
+  assert.equal(await polled(), '')
+  feed.open(() => {})
+  assert.match(await polled(), /no endpoints/)
+  live.refuse('NETWORK', 'leases')
+  assert.match(await polled(), /no endpoints/)
+})
+
+test('the console does not open without the API server', async () => {
+  const live = new FakeLiveCluster()
+  live.refuse('NETWORK', 'services')
+  await assert.rejects(
+    openConsole({ live, server: 'api', options: { hash: sha256 } }, live.watches),
+    /cannot list services/,
+  )
+})
+
+test('the path of a Service is sent when it changes: by an object, or by the decision of a speaker', async () => {
+  const { live, followPath, refresh } = await consoleOf()
+  const page = aPage()
+  const decisions = () =>
+    page.take().map(([event, path]) => `${event} ${(path as ServicePath).decisions[0]?.announces}`)
+  live.podAnswer = () => aView('n1', { layer2: true })
+  const stop = followPath('default/web', page.send)
+  await refresh()
+  assert.deepEqual([decisions(), live.clock.armed], [['path true'], 1])
+  live.podAnswer = () => aView('n1')
+  await live.clock.advanceAsync(5000)
+  assert.deepEqual(decisions(), ['path false'])
+  live.remove(WEB)
+  await refresh()
+  assert.deepEqual(page.take(), [['path', { error: 'There is no Service default/web.' }]])
+  stop()
+  live.requests.length = 0
+  await live.clock.advanceAsync(1)
+  assert.deepEqual([live.requests, live.clock.armed], [[], 0])
+})
+
+test('a path that is ready only after the page has left is not sent', async () => {
+  const { followPath, refresh } = await consoleOf()
+  const page = aPage()
+  followPath('default/web', page.send)()
+  await refresh()
+  assert.deepEqual(page.take(), [])
+})
+
+test('nodes send packets only when the user tries a path', async () => {
+  const { live, followPath, tryPath, refresh } = await consoleOf()
+  const hasProbed = () => live.requests.some(request => request.startsWith('speaker-n1 /debug/v1/probe'))
+  live.podAnswer = () => aView('n1', { layer2: true })
+  followPath('default/web', () => {})
+  await refresh()
+  assert.equal(hasProbed(), false)
+  assert.equal((await tryPath('default/web')).service, 'default/web')
+  assert.equal(hasProbed(), true)
+})
+
+test('the addresses of all Services are known', async () => {
+  const byName = { ...service('named'), status: { loadBalancer: { ingress: [{ hostname: 'web.example' }] } } }
+  const { addresses } = await consoleOf(service('pending'), byName, {
+    ...service('new'),
+    status: undefined,
+  } as KubeObject)
+  assert.deepEqual(addresses(), ['192.0.2.10'])
+})
+
+test('a preview says what a text would change', async () => {
+  const { preview } = await consoleOf()
+  const { changes, services, warnings } = preview(JSON.stringify(pool('blue', ['198.51.100.0/24'])))
+  assert.deepEqual([changes.map(({ what }) => what), services, warnings], [['addresses', 'layer2'], 1, []])
+  assert.match(JSON.stringify(changes), /192\.0\.2\.10.*198\.51\.100\.0/)
+})
+
+const OVERLAPPING = pool('green', ['192.0.2.0/25'])
+const NO_PREVIEW: [name: string, present: KubeObject[], text: string, message: RegExp][] = [
+  ['a text without objects', [], '# nothing', /^There are no Kubernetes objects in the text/],
+  ['a text that is no object', [], 'kind: Service', /^line:1:1: not a Kubernetes object/],
+  [
+    'an invalid change',
+    [],
+    JSON.stringify(OVERLAPPING),
+    /^With the change, the configuration is not valid.*:\n.*overlaps/,
+  ],
+  [
+    'an invalid cluster',
+    [OVERLAPPING],
+    JSON.stringify(BLUE),
+    /^Even without the change, the configuration is not valid/,
+  ],
+]
+for (const [name, present, text, message] of NO_PREVIEW)
+  test(`there is no preview of ${name}`, async () => {
+    const { preview } = await consoleOf(...present)
+    assert.throws(() => preview(text), { message })
+  })
