@@ -82,14 +82,15 @@ test('a password that is a word of the cluster cannot be searched for, and that 
   assert.deepEqual([values, unsearchable], [[], ['BGPPeer metallb-system/weak']])
 })
 
-const pseudonyms = new Pseudonyms([
-  object('v1', 'Node', { name: 'fra1-rack7' }),
-  object('v1', 'Service', { name: 'payroll', namespace: 'hr' }),
-  object('v1', 'Service', { name: 'payroll-test', namespace: 'hr' }),
-  object('v1', 'Service', { name: 'status', namespace: 'hr' }, { status: {} }),
-  object('v1', 'Namespace', { name: 'hr' }),
-  object('v1', 'Namespace', { name: 'kube-system' }),
-])
+const pseudonyms = () =>
+  new Pseudonyms([
+    object('v1', 'Node', { name: 'fra1-rack7' }),
+    object('v1', 'Service', { name: 'payroll', namespace: 'hr' }),
+    object('v1', 'Service', { name: 'payroll-test', namespace: 'hr' }),
+    object('v1', 'Service', { name: 'status', namespace: 'hr' }, { status: {} }),
+    object('v1', 'Namespace', { name: 'hr' }),
+    object('v1', 'Namespace', { name: 'kube-system' }),
+  ])
 
 const renamed: [text: string, anonymous: string][] = [
   [
@@ -100,17 +101,18 @@ const renamed: [text: string, anonymous: string][] = [
   ['"addresses":["198.18.4.10-198.18.5.9","198.18.4.0/22"]', '"addresses":["10.1.4.10-10.1.5.9","10.1.4.0/22"]'],
   [
     'via 203.0.113.1 in 10.0.0.0/8, not 127.0.0.1 or 169.254.1.1',
-    'via 10.2.113.1 in 10.0.0.0/8, not 127.0.0.1 or 169.254.1.1',
+    'via 10.1.113.1 in 10.0.0.0/8, not 127.0.0.1 or 169.254.1.1',
   ],
   ['[2001:67c:1::10]:179 fe80::1 at 07:55:19', '[2001:db8:1::10]:179 fe80::1 at 07:55:19'],
   ['52:54:00:12:34:56 asks ff:ff:ff:ff:ff:ff', '02:00:00:00:00:01 asks ff:ff:ff:ff:ff:ff'],
   ['peerASN: 3320, myASN: 64512, AS 3320', 'peerASN: 4200000001, myASN: 64512, AS 4200000001'],
 ]
-for (const [text, anonymous] of renamed) test(`anonymous: ${text}`, () => assert.equal(pseudonyms.in(text), anonymous))
+for (const [text, anonymous] of renamed)
+  test(`anonymous: ${text}`, () => assert.equal(pseudonyms().in(text), anonymous))
 
 test('a name that is also a field cannot be replaced, and that is said', () => {
-  assert.deepEqual(pseudonyms.kept, ['status'])
-  assert.equal(pseudonyms.in('status: {}'), 'status: {}')
+  assert.deepEqual(pseudonyms().kept, ['status'])
+  assert.equal(pseudonyms().in('status: {}'), 'status: {}')
 })
 
 test('the oldest lines of the longest logs are left out where a report would be too long', () => {

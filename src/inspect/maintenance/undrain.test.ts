@@ -64,3 +64,26 @@ test('a cordoned node stays drained only if its speaker has --drain-cordoned', (
   assert.equal(outcome.kind, 'blocked')
   assert.match(outcome.message, /stays drained, because it is cordoned .* kubectl uncordon n1$/)
 })
+
+test('a node that somebody has drained again blocks the wait', () => {
+  assert.deepEqual(progress({ drained: ['n1'] }), {
+    moves: [],
+    stays: [],
+    routes: [],
+    outcome: { kind: 'blocked', message: 'node n1 is labelled metallb.io/drain again' },
+  })
+})
+
+const ROUTE = { prefix: '10.0.0.1/32', communities: [] }
+const sessions: [name: string, Partial<Sketch>, outcome: string][] = [
+  ['is not in its session yet', { sessions: { n1: [aSession({})] } }, 'waiting: 1 BGP route to be sent'],
+  ['is not in a session of unknown state', { sessions: { n1: [aSession({}, 'unknown')] } }, 'waiting: 1 BGP route'],
+  ['is in a session of unknown state', { sessions: { n1: [aSession({ '10.0.0.1/32': [] }, 'unknown')] } }, 'done'],
+  ['cannot be sent', { sessions: { n1: [{ ...aSession({}), routes: [{ ...ROUTE, notSent: 'no IPv4' }] }] } }, 'done'],
+  ['cannot be checked', { silent: ['n1', 'n2', 'n3'].map(node => ({ node, error: 'forbidden' })) }, 'unknown'],
+]
+for (const [name, sketch, expected] of sessions)
+  test(`undrain of a node whose route ${name}`, () => {
+    const { kind, message } = progress({ mode: 'bgp', ...sketch }).outcome
+    assert.equal(`${kind}: ${message}`.slice(0, expected.length), expected)
+  })

@@ -34,3 +34,7 @@ test('another installation counts if it handles the same Services', async () => 
   const list = async (_: unknown, { labelSelector = '' } = {}) => (labelSelector.startsWith('app.') ? [] : all)
   assert.deepEqual(await installationsBeside('metallb-system', { list } as Pick<KubeApi, 'list'>), ['old'])
 })
+
+test('among several namespaces with speakers, the first by name is taken', async () => {
+  assert.equal(await installationIn(undefined, cluster('west', 'east')), 'east')
+})

@@ -1,6 +1,5 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { layer2ServicesIn } from '../../../inspect/maintenance/facts.ts'
 import { drainProgress, type Outcome, type Progress, waitForChange } from '../../../inspect/maintenance/index.ts'
 import { type Clock, KubeError } from '../../../ports/index.ts'
 import { FakeClock } from '../../../testing/fake-clock.ts'
@@ -86,15 +85,4 @@ test('the output for a thousand Services fits on a screen', () => {
 test('control characters in a reason are not printed', () => {
   const stays = [{ service: 'default/web', addresses: [], why: 'node \x1b[2J\nx is preferred' }]
   assert.match(changesText({ moves: [], stays, routes: [] }), /node \?\[2J\?x is preferred\n$/)
-})
-
-test("the layer 2 Services are read from a speaker's metrics", () => {
-  const metrics = [
-    '# TYPE metallb_speaker_announced gauge',
-    'metallb_speaker_announced{ip="10.0.0.1",node="n1",protocol="layer2",service="a/web"} 1',
-    'metallb_speaker_announced{ip="fd00::1",node="n1",protocol="layer2",service="a/web"} 1',
-    'metallb_speaker_announced{ip="10.0.0.2",node="n1",protocol="bgp",service="a/routed"} 1',
-    'metallb_speaker_service_not_announced{node="n1",protocol="layer2",service="a/other"} 1',
-  ]
-  assert.deepEqual([...layer2ServicesIn(metrics.join('\n'))], ['a/web'])
 })

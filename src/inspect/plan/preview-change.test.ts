@@ -1,0 +1,133 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { sha256 } from '../../adapters/system/hash.ts'
+import type { KubeObject } from '../../core/object.ts'
+import {
+  advertisement,
+  node,
+  object,
+  peer,
+  pool,
+  service,
+  slice,
+  speakerPod,
+  withMetadata,
+} from '../../testing/cluster-objects.ts'
+import { type Cluster, clusterOf } from '../source/index.ts'
+import { previewChange, withChange } from './index.ts'
+
+const namespace = 'metallb-system'
+const BLUE = pool('blue', ['192.0.2.10/31', '2001:db8::/127'])
+const WEB = service('web', '192.0.2.10')
+const TODAY = [BLUE, advertisement, node('n1'), speakerPod('n1'), WEB, slice('web', 'n1')]
+const deleted = (one: KubeObject) => ({ ...one, $patch: 'delete' })
+const routed = (spec: object) => object('metallb.io/v1beta1', 'BGPAdvertisement', { name: 'routed' }, { spec })
+
+function preview(change: KubeObject[], today = TODAY, edit = (cluster: Cluster) => cluster) {
+  return previewChange(edit(clusterOf(today, namespace)), change, namespace, { hash: sha256 })
+}
+
+function planned(...args: Parameters<typeof preview>) {
+  const found = preview(...args)
+  assert.ok(found.kind === 'preview')
+  return found
+}
+
+const CHANGES: [name: string, today: KubeObject[], change: KubeObject[], ...lines: string[]][] = [
+  [
+    'the same Service again',
+    TODAY,
+    [service('web', undefined, { clusterIPs: undefined, ipFamilyPolicy: 'SingleStack' })],
+  ],
+  ['a deleted advertisement', TODAY, [deleted(advertisement)], 'web layer2 loses: 192.0.2.10@n1 ->'],
+  ['a peer', TODAY, [peer('tor'), routed({})], 'web bgp gains: -> 192.0.2.10/32@n1'],
+  ['an advertisement without a peer', TODAY, [routed({})]],
+  [
+    'another range',
+    TODAY,
+    [pool('blue', ['198.51.100.0/31'])],
+    'web addresses moves: 192.0.2.10 -> 198.51.100.0',
+    'web layer2 moves: 192.0.2.10@n1 -> 198.51.100.0@n1',
+  ],
+  [
+    'a second family',
+    TODAY,
+    [deleted(advertisement), service('web', undefined, { clusterIPs: undefined, ipFamilyPolicy: 'RequireDualStack' })],
+    'web addresses moves: 192.0.2.10 -> 192.0.2.10 2001:db8::',
+    'web layer2 loses: 192.0.2.10@n1 ->',
+  ],
+  [
+    'another type, and a new Service',
+    [BLUE, WEB],
+    [service('web', undefined, { type: 'ClusterIP' }), service('api')],
+    'api addresses gains: -> 192.0.2.10',
+    'web addresses loses: 192.0.2.10 ->',
+  ],
+  [
+    'no change: the statuses count',
+    [BLUE, withMetadata(service('web', '203.0.113.1'), { namespace: 'shop' }), service('api', '192.0.2.11'), WEB],
+    [],
+    'web addresses loses: 203.0.113.1 ->',
+  ],
+]
+for (const [name, today, change, ...lines] of CHANGES)
+  test(`the preview of ${name}`, () => {
+    const found = planned(change, today).changes.map(({ name, what, kind, before, after }) =>
+      [name, what, `${kind}:`, ...before, '->', ...after].join(' '),
+    )
+    assert.deepEqual(found, lines)
+  })
+
+test('a preview says whether the configuration was invalid before the change', () => {
+  const overlapping = pool('green', ['192.0.2.0/24'])
+  const found = [preview([overlapping]), preview([deleted(overlapping)], [...TODAY, overlapping])]
+  assert.deepEqual(
+    found.map(one => one.kind === 'invalid configuration' && one.before),
+    [false, true],
+  )
+})
+
+test('a kind that could not be read stays unknown, unless the change has objects of it', () => {
+  const denied = ({ snapshot: { bfdProfiles, ...snapshot }, ...cluster }: Cluster) => ({
+    ...cluster,
+    snapshot,
+    unread: ['bfdprofiles', 'secrets'],
+  })
+  const withBfd = peer('tor', { myASN: 1, peerASN: 2, peerAddress: '198.51.100.1', bfdProfile: 'fast' })
+  const slow = object('metallb.io/v1beta1', 'BFDProfile', { name: 'slow' })
+  assert.equal(
+    planned([withBfd], TODAY, denied).assumptions[0],
+    'what the user may not list does not matter: bfdprofiles, secrets',
+  )
+  assert.equal(preview([withBfd, slow], TODAY, denied).kind, 'invalid configuration')
+  assert.equal(preview([withBfd]).kind, 'invalid configuration')
+})
+
+test('a route goes to the peers that its advertisement names, sorted, from the nodes in the order of their names', () => {
+  const peers = ['c', 'b', 'a'].map((name, index) =>
+    peer(name, { myASN: 1, peerASN: 2, peerAddress: `198.51.100.${index + 1}` }),
+  )
+  const { plan } = planned(
+    [],
+    [BLUE, node('n2'), node('n1'), WEB, slice('web', 'n1'), ...peers, routed({ peers: ['c', 'a'] })],
+  )
+  assert.deepEqual(
+    plan.services[0]!.announcements.map(one => `${one.node} ${'peers' in one && one.peers}`),
+    ['n1 a,c', 'n2 a,c'],
+  )
+})
+
+test('a plan lists Services by name, and of other types only those that lose an address', () => {
+  const inner = (name: string, ip?: string) => service(name, ip, { type: 'ClusterIP' })
+  const { plan } = planned([], [BLUE, inner('c', '192.0.2.10'), service('a'), inner('d'), service('b')])
+  assert.deepEqual(
+    plan.services.map(({ name, pool }) => `${name} ${pool}`),
+    ['a blue', 'b blue', 'c null'],
+  )
+})
+
+test('an object of another API group with the same kind and name is another object', () => {
+  const calico = { ...peer('tor'), apiVersion: 'projectcalico.org/v3' }
+  const old = { ...peer('tor'), apiVersion: 'metallb.io/v1beta1' }
+  assert.deepEqual(withChange([calico, peer('tor')], [old]), [calico, old])
+})

@@ -1,0 +1,104 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { object, speakerPod, withMetadata } from '../../testing/cluster-objects.ts'
+import { FakeLiveCluster } from '../../testing/fake-live-cluster.ts'
+import { readHealth, type WebhookTest } from './index.ts'
+
+const BROKEN = 'Internal error occurred: failed calling webhook "pools.metallb.io": no endpoints: for webhook'
+
+const DRY_RUNS: [name: string, status: number, text: string, trouble?: string][] = [
+  ['succeeds', 201, '{}'],
+  ['is forbidden', 403, JSON.stringify({ message: BROKEN })],
+  ['cannot reach the webhook', 500, JSON.stringify({ message: BROKEN, code: 500 }), 'no endpoints: for webhook'],
+  ['fails in plain text', 503, BROKEN, 'no endpoints: for webhook'],
+  ['fails for another reason', 500, JSON.stringify({ message: 'etcd is down' })],
+]
+for (const [name, status, text, trouble] of DRY_RUNS)
+  test(`the webhook is ${trouble ? '' : 'not '}blamed if a dry run ${name}`, async () => {
+    const live = new FakeLiveCluster()
+    live.apiAnswer = () => ({ status, text })
+    assert.equal((await readHealth(live, 'always')).webhookTrouble, trouble)
+  })
+
+test('the test of the webhook is a dry run, of a pool that would give no address', async () => {
+  const live = new FakeLiveCluster()
+  const bodies: unknown[] = []
+  live.apiAnswer = ({ body }) => {
+    bodies.push(JSON.parse(body!))
+    return { status: 201, text: '' }
+  }
+  for (const when of ['never', 'if late', 'always'] as const) await readHealth(live, when)
+  assert.deepEqual(live.requests, ['POST /apis/metallb.io/v1beta1/namespaces/metallb-system/ipaddresspools?dryRun=All'])
+  assert.deepEqual(bodies, [
+    {
+      apiVersion: 'metallb.io/v1beta1',
+      kind: 'IPAddressPool',
+      metadata: { generateName: 'webhook-test-' },
+      spec: { addresses: ['198.51.100.1/32'], autoAssign: false },
+    },
+  ])
+})
+
+function leaseOf({ clock, namespace }: FakeLiveCluster, ageSeconds: number, change: object = {}) {
+  const renewTime = new Date(clock.now() - 1000 * ageSeconds).toISOString()
+  const spec = { renewTime, holderIdentity: 'controller-0', ...change }
+  return object('coordination.k8s.io/v1', 'Lease', { namespace, name: 'metallb-controller' }, { spec })
+}
+
+interface Lease {
+  readonly ageSeconds: number
+  readonly spec?: object
+  readonly webhook?: WebhookTest
+  readonly isWebhookBroken?: true
+  /** What happens between the first and the second read. */
+  readonly meanwhile?: (live: FakeLiveCluster) => void
+}
+
+const LEASES: [name: string, Lease, found?: string][] = [
+  ['is valid', { ageSeconds: 14 }],
+  ['is valid for longer than usual', { ageSeconds: 100, spec: { leaseDurationSeconds: 120 } }],
+  ['has just expired', { ageSeconds: 15 }, 'lateLease'],
+  ['has expired 44 s before the second read', { ageSeconds: 54 }, 'lateLease'],
+  ['has expired 45 s before the second read', { ageSeconds: 55 }, 'abandonedLease'],
+  ['has just expired, and the webhook is down', { ageSeconds: 20, isWebhookBroken: true }, 'abandonedLease'],
+  [
+    'has just expired, and no dry run is allowed',
+    { ageSeconds: 20, isWebhookBroken: true, webhook: 'never' },
+    'lateLease',
+  ],
+  ['was released', { ageSeconds: 20, spec: { holderIdentity: undefined } }, 'abandonedLease'],
+  ['was never renewed', { ageSeconds: 0, spec: { renewTime: undefined } }, 'abandonedLease'],
+  [
+    'is renewed, by a clock that is behind ours',
+    { ageSeconds: 3600, meanwhile: live => live.put(leaseOf(live, 3600)) },
+  ],
+  ['is deleted meanwhile', { ageSeconds: 3600, meanwhile: live => live.remove(leaseOf(live, 0)) }],
+]
+for (const [name, { ageSeconds, spec, webhook = 'if late', isWebhookBroken, meanwhile }, found] of LEASES)
+  test(`a Lease that ${name} is ${found ?? 'no trouble'}`, async () => {
+    const live = new FakeLiveCluster()
+    live.put(leaseOf(live, ageSeconds, spec))
+    if (isWebhookBroken) live.apiAnswer = () => ({ status: 500, text: BROKEN })
+    const reading = readHealth(live, webhook)
+    await live.clock.advanceAsync(4999)
+    meanwhile?.(live)
+    live.clock.advance(1)
+    const { otherInstallations, webhookTrouble, ...lease } = await reading
+    assert.deepEqual(Object.keys(lease), found ? [found] : [])
+  })
+
+test('a Lease that the user may not read is no trouble', async () => {
+  const live = new FakeLiveCluster()
+  live.put(leaseOf(live, 3600))
+  live.refuse('FORBIDDEN', 'leases')
+  assert.deepEqual(await readHealth(live, 'never'), { otherInstallations: [], webhookTrouble: undefined })
+})
+
+test('other installations are found by the labels of the manifests and of the chart', async () => {
+  const ofChart = { 'app.kubernetes.io/name': 'metallb', 'app.kubernetes.io/component': 'speaker' }
+  const live = new FakeLiveCluster([
+    withMetadata(speakerPod('n1'), { namespace: 'old', labels: { app: 'metallb', component: 'speaker' } }),
+    withMetadata(speakerPod('n1'), { namespace: 'helm', labels: ofChart }),
+  ])
+  assert.deepEqual((await readHealth(live, 'never')).otherInstallations, ['helm', 'old'])
+})
