@@ -17,6 +17,7 @@ export interface ServiceResource extends KubeObject {
     loadBalancerIP?: string
     clusterIP?: string
     clusterIPs?: string[]
+    externalIPs?: string[]
     loadBalancerSourceRanges?: string[]
     ipFamilies?: string[]
     ipFamilyPolicy?: string

@@ -78,7 +78,7 @@ function build(snapshot: ConfigSnapshot, read: Read, options: ParseOptions) {
   const profiles = snapshot.bfdProfiles && new Set(snapshot.bfdProfiles.map(object => object?.metadata?.name))
   const peers = parsePeers(read.peers, { profiles, secrets: read.secrets, node: read.own }, report)
   const aliases = parseCommunities(read.communities, report)
-  const pools = parsePools(snapshot.pools ?? [], read.namespaces, report)
+  const pools = parsePools(snapshot.pools ?? [], read.namespaces, report, options.changedPool)
   const l2Advertisements = parseL2Advertisements(snapshot.l2Advertisements ?? [], pools, read.nodes, report)
   const context = { pools, nodes: read.nodes, ...(snapshot.communities ? { aliases } : {}) }
   const advertisements = parseBgpAdvertisements(read.bgpAdvertisements, context, report)

@@ -5,6 +5,7 @@ import { findOverlaps, type PoolEntry } from '../../core/config/rules/index.ts'
 import { excerpt } from '../../core/excerpt.ts'
 import { parseAddress, parseAddressEntry } from '../../core/ip/index.ts'
 import { anySelectorMatches } from '../../core/labels.ts'
+import { placeholderAdvice } from '../../core/placeholders.ts'
 import { type IPAddressPoolResource, ipAddressPoolCrd } from '../ip-address-pool.ts'
 import { type ObjectReport, type Reading, type Report, readObjects, reportOn, specSchema } from './objects.ts'
 import { parsePoolOptions } from './pool-options.ts'
@@ -27,10 +28,15 @@ export function parsePools(
   objects: readonly IPAddressPoolResource[],
   namespaces: readonly Labelled[],
   report: Report,
+  changedPool?: string,
 ): LabelledPool[] {
   const resources = readObjects(READING, objects, report)
   const pools = resources.map(resource => parsePool(resource, namespaces, reportOn(READING.kind, resource, report)))
-  reportOverlaps(pools, report)
+  // Of two entries that overlap, the later one is at fault.
+  reportOverlaps(
+    pools.toSorted((a, b) => Number(a.name === changedPool) - Number(b.name === changedPool)),
+    report,
+  )
   return pools
 }
 
@@ -73,7 +79,7 @@ function parseEntries(pool: string, addresses: readonly string[], on: ObjectRepo
       continue
     }
     const message = `parsing address pool ${pool}: invalid CIDR "${excerpt(text)}" in pool "${pool}": ${parsed.error}`
-    on.error({ path: `spec.addresses[${index}]`, message, hint: entryHint(text) })
+    on.error({ path: `spec.addresses[${index}]`, message, hint: placeholderAdvice(text) ?? entryHint(text) })
   }
   return entries
 }

@@ -36,6 +36,8 @@ export interface ParseOptions {
   readonly node?: string
   /** Secrets of peers are not read, because frr-k8s reads them itself. */
   readonly secretPassThrough?: boolean
+  /** The pool that is being created or changed. If it overlaps with another one, the error is reported on it. */
+  readonly changedPool?: string
 }
 
 /** Names and labels, which selectors need. */

@@ -1,7 +1,7 @@
 /** `metallbctl plan`: predicts addresses and announcements from files or a cluster, before and after a change. */
 
 import { style, table } from '../../adapters/system/terminal.ts'
-import { formatProblem, type Problem } from '../../core/config/index.ts'
+import { formatProblem, formatWithHint, type Problem } from '../../core/config/index.ts'
 import { formatReason } from '../../core/reason.ts'
 import { clusterOf } from '../../inspect/explain/index.ts'
 import { Failed } from '../../inspect/failed.ts'
@@ -59,7 +59,7 @@ async function plan(values: Values): Promise<number> {
 }
 
 function invalid(problems: readonly Problem[], what: string): Failed {
-  const lines = problems.map(problem => `\n  ${formatProblem(problem)}`)
+  const lines = problems.map(problem => `\n  ${formatWithHint(problem)}`)
   return new Failed(`${what} is not valid, so the last valid one stays in force:${lines.join('')}`, { problems })
 }
 

@@ -55,7 +55,7 @@ test('a pool changes when the cluster uses other addresses of it', () => {
   assert.equal(changesWith('10.0.0.5/32', 'node a'), false)
   assert.equal(changesWith('10.0.0.6/32', 'node a'), true)
   assert.equal(changesWith('10.0.0.6/32', 'node b'), true)
-  const users = ['10.0.0.5', '10.0.0.6', '10.9.0.1'].map(text => allocator.clusterUserOf(address(text)))
+  const users = ['10.0.0.5', '10.0.0.6', '10.9.0.1'].map(text => allocator.clusterUsersOf(address(text))[0]?.by)
   assert.deepEqual(users, [undefined, 'node b', undefined])
 })
 

@@ -1,9 +1,9 @@
 import type { Pool } from '../config/index.ts'
-import { type Address, type Family, sameAddress } from '../ip/index.ts'
+import { type Address, type Family, rangeContains, sameAddress } from '../ip/index.ts'
 import type { Reason } from '../reason.ts'
 import type { Service } from '../service.ts'
 import { admissionRefusal } from './admission.ts'
-import { clusterUseOf, type UsedRange, userOf } from './cluster-use.ts'
+import { clusterUseOf, type UsedRange } from './cluster-use.ts'
 import { conflictsAt, holdingOf, sameHolding, useAt } from './holding.ts'
 import { notInOnePool, objectionTo } from './objection.ts'
 import { endQuarantines, firstEnd, keepQuarantined } from './quarantine.ts'
@@ -93,11 +93,11 @@ export class Allocator {
     return this.#table.find(address) !== undefined
   }
 
-  /** The node, pod or cluster IP that has the address too. */
-  clusterUserOf(address: Address): string | undefined {
+  /** The nodes, pods, cluster IPs and external IPs that have the address too. */
+  clusterUsersOf(address: Address): UsedRange[] {
     const place = this.#table.find(address)
-    if (place === undefined || !place.state.spaces[place.family].isUsedByCluster(place.rank)) return undefined
-    return userOf(address, place.state.clusterUse)
+    if (place === undefined || !place.state.spaces[place.family].isUsedByCluster(place.rank)) return []
+    return place.state.clusterUse.filter(({ range }) => rangeContains(range, address))
   }
 
   usage(pool: string): PoolUsage | undefined {

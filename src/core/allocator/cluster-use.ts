@@ -1,17 +1,21 @@
 /**
- * Addresses in pools that the cluster itself uses. A Service with such an address shares it with a node, a pod or a
- * cluster IP.
+ * Addresses in pools that the cluster itself uses. A Service with such an address shares it with a node, a pod, a
+ * cluster IP, or another Service that has it in `spec.externalIPs`.
  */
 import type { Pool, Problem } from '../config/index.ts'
-import { type Address, type Family, formatAddress, type Range, rangeContains } from '../ip/index.ts'
+import { type Address, type Family, formatAddress, type Range } from '../ip/index.ts'
 import type { Reason } from '../reason.ts'
+import type { Service } from '../service.ts'
 import { shortList } from '../words.ts'
+import { portNames } from './share.ts'
 
-/** A range of node, pod or cluster IP addresses. */
+/** A range of node, pod or cluster IP addresses, or an external IP. */
 export interface UsedRange {
   readonly range: Range
   /** The user in readable form: `node worker-1`. */
   readonly by: string
+  /** For an entry of `spec.externalIPs`: kube-proxy takes only the ports of its Service. */
+  readonly external?: Pick<Service, 'key' | 'ports'>
 }
 
 /** The part of a pool entry that the cluster uses. */
@@ -20,9 +24,12 @@ export interface UsedPart extends UsedRange {
   readonly entry: number
 }
 
-/** A warning for each pool entry with such addresses. */
+/** A warning for each pool entry with such addresses. An external IP is a matter of its Service, not of the pool. */
 export function clusterUseProblems(pools: readonly Pool[], used: readonly UsedRange[]): Problem[] {
-  const parts = clusterUseOf(pools, used)
+  const parts = clusterUseOf(
+    pools,
+    used.filter(({ external }) => external === undefined),
+  )
   return pools.flatMap(pool =>
     pool.entries.flatMap((_, index): Problem[] => {
       const users = (parts.get(pool) ?? []).filter(({ entry }) => entry === index)
@@ -44,13 +51,13 @@ export function clusterUseOf(pools: readonly Pool[], used: readonly UsedRange[])
   const found = new Map<Pool, UsedPart[]>()
   if (used.length === 0) return found
   const entries = { ipv4: entriesOf(pools, 'ipv4'), ipv6: entriesOf(pools, 'ipv6') }
-  for (const { range, by } of used) {
+  for (const { range, ...user } of used) {
     const sorted = entries[range.family]
     for (let at = firstEndingAtOrAfter(sorted, range.first); at < sorted.length; at++) {
       const { pool, entry, range: own } = sorted[at]!
       if (own.first > range.last) break
       const parts = found.get(pool) ?? []
-      parts.push({ range: commonRange(own, range), by, entry })
+      parts.push({ ...user, range: commonRange(own, range), entry })
       found.set(pool, parts)
     }
   }
@@ -89,14 +96,20 @@ function formatRange({ family, first, last }: Range): string {
   return first === last ? start : `${start}-${formatAddress({ family, value: last })}`
 }
 
-/** What in the cluster uses the address. */
-export function userOf(address: Address, used: readonly UsedRange[]): string | undefined {
-  return used.find(({ range }) => rangeContains(range, address))?.by
-}
-
-/** The reason shown for a Service that has such an address anyway. */
-export function usedByCluster(address: Address, user: string): Reason {
-  const text = formatAddress(address)
-  const message = `${text} is also used by the cluster itself (${user}), and two hosts may answer for it: name another address, or take this one out of the pool`
-  return { code: 'usedByCluster', message }
+/** The warning for a Service that has the address anyway, given those who use it. */
+export function clusterUseWarning(address: Address, service: Service, users: readonly UsedRange[]): Reason | undefined {
+  for (const { by, external } of users) {
+    const text = formatAddress(address)
+    if (external === undefined) {
+      const remedy = 'name another address, or take this one out of the pool'
+      const message = `${text} is also used by the cluster itself (${by}), and two hosts may answer for it: ${remedy}`
+      return { code: 'usedByCluster', message }
+    }
+    const port = portNames(service).find(name => portNames(external).includes(name))
+    if (port === undefined || external.key === service.key) continue
+    const effect = `both have port ${port}, and kube-proxy sends its traffic to only one of them`
+    const message = `${text} is also in the ${by}: ${effect}: remove it there, or name another address`
+    return { code: 'externalIPConflict', message }
+  }
+  return undefined
 }

@@ -21,6 +21,8 @@ export interface AllocationExplained {
   readonly summary: string
   /** One reason for each pool that was considered, in the order in which they are tried. */
   readonly reasons: readonly Reason[]
+  /** Probable mistakes that do not keep the Service from an address. Absent: there are none. */
+  readonly warnings?: readonly Reason[]
   /** Why no pool was considered, if the Service is not for this controller. */
   readonly notHandled?: 'notLoadBalancer' | 'otherLoadBalancerClass'
 }

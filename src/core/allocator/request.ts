@@ -1,5 +1,6 @@
 /** What a Service requests: families, addresses, a pool. */
 import { type Address, type Family, parseAddress, sameAddress } from '../ip/index.ts'
+import { placeholderAdvice } from '../placeholders.ts'
 import { annotationOf, type Service } from '../service.ts'
 import { AllocationRefusal, refuse } from './refusal.ts'
 import { quote, quoteList } from './text.ts'
@@ -75,7 +76,7 @@ export function requestedAddresses(service: Service): Address[] | AllocationRefu
   if (loadBalancerIP !== '') {
     const address = parseAddress(loadBalancerIP)
     if (address !== undefined) return [address]
-    return refuse('invalidRequest', `invalid spec.loadBalancerIP ${quote(loadBalancerIP)}`)
+    return invalidRequest('spec.loadBalancerIP', loadBalancerIP)
   }
   return annotation === '' ? [] : annotatedAddresses(annotation)
 }
@@ -83,9 +84,14 @@ export function requestedAddresses(service: Service): Address[] | AllocationRefu
 function annotatedAddresses(annotation: string): Address[] | AllocationRefusal {
   const entries = annotation.split(',').map(part => ({ text: part.trim(), address: parseAddress(part.trim()) }))
   if (entries.some(({ address }) => address === undefined))
-    return refuse('invalidRequest', `invalid metallb.io/loadBalancerIPs: ${quote(annotation)}`)
+    return invalidRequest('metallb.io/loadBalancerIPs:', annotation)
   const families = familiesOf(entries)
   return families instanceof AllocationRefusal ? families : entries.map(({ address }) => address!)
+}
+
+function invalidRequest(field: string, text: string): AllocationRefusal {
+  const advice = placeholderAdvice(text)
+  return refuse('invalidRequest', `invalid ${field} ${quote(text)}${advice === undefined ? '' : ` (${advice})`}`)
 }
 
 /**

@@ -1,14 +1,14 @@
-import { excerpt } from '../excerpt.ts'
+import { isDeprecatedAnnotation } from '../annotation-names.ts'
 import { type Address, formatAddress } from '../ip/index.ts'
 import type { Reason } from '../reason.ts'
 import { POOL_ANNOTATION, type Service } from '../service.ts'
 import type { Allocator } from './allocator.ts'
-import { usedByCluster } from './cluster-use.ts'
 import { shows } from './ingress.ts'
 import type { AllocationRefusal, Need } from './refusal.ts'
 import type { AllocationCondition, AllocationResult, ServiceEvent, ServiceLog } from './result.ts'
 import { quoteAddresses } from './text.ts'
 import { joinedAmong } from './turns.ts'
+import { allocationWarnings } from './warnings.ts'
 
 /** Collects what `reconcileService` decides for one Service, step by step. */
 export class ResultBuilder {
@@ -50,7 +50,7 @@ export class ResultBuilder {
 
   /** `addresses` are what the Service should have. */
   build(addresses: readonly Address[], result: AllocationResult['result']): AllocationResult {
-    this.#warnOfClusterUse(addresses)
+    for (const warning of allocationWarnings(this.#allocator, this.#service, addresses)) this.#warn(warning)
     const held = this.#allocator.allocationOf(this.#service.key)
     const pool = held?.pool
     const changed = pool !== this.#service.annotations[POOL_ANNOTATION] || !shows(this.#service, addresses)
@@ -70,21 +70,13 @@ export class ResultBuilder {
     }
   }
 
-  /**
-   * Warns about addresses that the cluster itself uses. Services get them on request, and keep those that they have.
-   */
-  #warnOfClusterUse(addresses: readonly Address[]): void {
-    for (const address of addresses) {
-      const user = this.#allocator.clusterUserOf(address)
-      if (user !== undefined) this.#warn(usedByCluster(address, user))
-    }
-  }
-
-  /** Warns about an address that the Service has. */
+  /** A Service keeps an address that has a warning. The condition repeats warnings about addresses. */
   #warn(reason: Reason): void {
+    const { code, message } = reason
+    const isInUse = code === 'usedByCluster' || code === 'externalIPConflict'
     this.reasons.push(reason)
-    this.#warnings.push(reason.message)
-    this.event({ type: 'Warning', reason: 'AddressInUse', message: reason.message, lasts: true })
+    if (isInUse) this.#warnings.push(message)
+    this.event({ type: 'Warning', reason: isInUse ? 'AddressInUse' : code, message, lasts: true })
   }
 
   #verdictOn(addresses: readonly Address[], pool: string | undefined): AllocationCondition | undefined {
@@ -97,9 +89,9 @@ export class ResultBuilder {
   #warnDeprecated(): void {
     const msg = 'The used annotation is deprecated. Support might get removed in future versions'
     for (const annotation of Object.keys(this.#service.annotations)) {
-      if (!annotation.startsWith('metallb.universe.tf')) continue
+      if (!isDeprecatedAnnotation(annotation)) continue
       this.log('warn', { event: 'deprecatedAnnotation', annotation, msg })
-      const message = `Service uses deprecated annotation ${excerpt(annotation)}`
+      const message = `Service uses deprecated annotation ${annotation}`
       this.event({ type: 'Warning', reason: 'deprecatedAnnotation', message })
     }
   }

@@ -24,5 +24,7 @@ export function sameUse(a: readonly UsedPart[], b: readonly UsedPart[]): boolean
 }
 
 function useText(use: readonly UsedPart[]): string {
-  return use.map(({ range: { family, first, last }, by }) => `${family} ${first}-${last} ${by}`).join()
+  return JSON.stringify(
+    use.map(({ range: { family, first, last }, by, external }) => [`${family} ${first}-${last}`, by, external]),
+  )
 }

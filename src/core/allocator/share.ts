@@ -39,7 +39,7 @@ export function sharesWith(a: ShareKey, b: ShareKey, restored: boolean): boolean
 }
 
 /** `TCP/80`: identifies a port on an address. */
-export function portNames({ ports }: Service): string[] {
+export function portNames({ ports }: Pick<Service, 'ports'>): string[] {
   return ports.map(({ protocol, port }) => `${protocol}/${port}`)
 }
 

@@ -1,7 +1,7 @@
 /** Whether a node announces a Service by BGP, and which prefixes to which peers. */
 import { type BgpAdvertisement, type Community, formatCommunity, type Pool } from '../config/index.ts'
 import { localPreferencesConflict } from '../config/rules/index.ts'
-import { type Address, formatAddress, formatPrefix, type Prefix, prefixOf, prefixRange } from '../ip/index.ts'
+import { type Address, formatPrefix, prefixOf } from '../ip/index.ts'
 import { anySelectorMatches } from '../labels.ts'
 import type { Reason, ReasonCode } from '../reason.ts'
 import type { Endpoint } from '../service.ts'
@@ -11,14 +11,11 @@ import type { ClusterState } from './cluster-state.ts'
 import { leastPreferred } from './drain.ts'
 import { objections } from './eligibility.ts'
 import { servingEndpoints } from './endpoints.ts'
+import { type AdvertisedPrefix, routeWarnings } from './route-warnings.ts'
 import { isExclusion, skippedByLabel } from './skipped.ts'
 
 /** A prefix that one advertisement makes of one address. */
-export interface ServiceRoute {
-  readonly prefix: Prefix
-  readonly advertisement: string
-  /** Names of BGPPeers. */
-  readonly peers: ReadonlySet<string> | 'all'
+export interface ServiceRoute extends AdvertisedPrefix {
   readonly localPref?: number
   readonly prepend?: number
   readonly med?: number
@@ -68,7 +65,7 @@ export function decideBgp(admitted: Admitted, node: string, state: ClusterState)
     cause: () => 'owner',
     reasons: () => [announces(routes), ...lowered],
     routes,
-    warnings: [...warnings, ...warningsOf(routes, admitted.pool, state)],
+    warnings: [...warnings, ...routeWarnings(admitted, routes, state.config.bgp?.peers ?? [])],
   }
 }
 
@@ -179,26 +176,6 @@ function countOf({ family }: Address, behind: readonly Endpoint[]): number {
 function announces(routes: readonly ServiceRoute[]): Reason {
   const prefixes = [...new Set(routes.map(({ prefix }) => formatPrefix(prefix)))]
   return { code: 'owner', message: `announces ${prefixes.join(' and ')}` }
-}
-
-function warningsOf(routes: readonly ServiceRoute[], pool: Pool, { config }: ClusterState): Reason[] {
-  const warnings: Reason[] = []
-  for (const { prefix, advertisement } of routes) {
-    const { family, first, last } = prefixRange(prefix)
-    const holds = (value: bigint) =>
-      pool.ranges.some(range => range.family === family && range.first <= value && value <= range.last)
-    if (holds(first) && holds(last)) continue
-    const ends = `${formatAddress({ family, value: first })} to ${formatAddress({ family, value: last })}`
-    const message = `the aggregate ${formatPrefix(prefix)} (${ends}) covers addresses outside pool ${pool.name}`
-    warnings.push({ code: 'aggregateLeavesPool', message, object: { kind: 'BGPAdvertisement', name: advertisement } })
-  }
-  const known = (config.bgp?.peers ?? []).map(({ name }) => name)
-  if (!routes.some(({ peers }) => peers === 'all' || known.some(name => peers.has(name)))) {
-    const names = [...new Set(routes.flatMap(({ peers }) => [...peers]))].sort().join(', ')
-    const message = `none of the peers ${names} is configured on this node: not advertised to any BGP peer`
-    warnings.push({ code: 'noMatchingPeer', message })
-  }
-  return warnings
 }
 
 /** Equal for equal routes only. */

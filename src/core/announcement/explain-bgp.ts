@@ -6,6 +6,7 @@ import type { Admission } from './admission.ts'
 import { decideBgp } from './bgp.ts'
 import type { ClusterState } from './cluster-state.ts'
 import { admissionOf } from './explain.ts'
+import { reaches } from './route-warnings.ts'
 
 export interface BgpNodeExplanation {
   readonly node: string
@@ -15,7 +16,7 @@ export interface BgpNodeExplanation {
   readonly warnings: readonly Reason[]
   /** If it announces: each prefix once. */
   readonly prefixes: readonly string[]
-  /** Names of the BGPPeers to which it advertises, ascending. */
+  /** Names of the BGPPeers that get at least one of the prefixes, ascending. */
   readonly peers: readonly string[]
 }
 
@@ -51,14 +52,14 @@ function explainNode(admission: Admission, node: string, state: ClusterState): B
     return { node, announces: false, reasons: admission.reasons, warnings: [], prefixes: [], peers: [] }
   const seen = asSeenBy(node, state)
   const { announces, reasons, warnings, routes } = decideBgp(admission, node, seen)
-  const peers = (seen.config.bgp?.peers ?? []).map(({ name }) => name)
+  const peers = (seen.config.bgp?.peers ?? []).filter(peer => routes.some(route => reaches(route, peer)))
   return {
     node,
     announces,
     reasons: reasons(),
     warnings,
     prefixes: [...new Set(routes.map(({ prefix }) => formatPrefix(prefix)))],
-    peers: peers.filter(name => routes.some(route => route.peers === 'all' || route.peers.has(name))).sort(),
+    peers: peers.map(({ name }) => name).sort(),
   }
 }
 

@@ -1,5 +1,5 @@
 /** The BGP part of the configuration in force. */
-import type { Address } from '../ip/index.ts'
+import type { Address, Family } from '../ip/index.ts'
 import type { LabelSelector } from '../labels.ts'
 import type { Community } from './community.ts'
 import type { TcpAoKey } from './tcp-key.ts'
@@ -52,6 +52,12 @@ export interface Peer {
   readonly vrf?: string
   readonly disableMP: boolean
   readonly dualStackAddressFamily: boolean
+}
+
+/** Only the family of the address by default: some routers do not handle families that they don't know. */
+export function familiesOf({ endpoint, dualStackAddressFamily }: Peer): Family[] {
+  if (dualStackAddressFamily || 'interface' in endpoint) return ['ipv4', 'ipv6']
+  return [endpoint.address.family]
 }
 
 /** Absent fields use the default of the implementation. */

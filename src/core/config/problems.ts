@@ -31,3 +31,8 @@ export interface Finding {
 export function formatProblem({ kind, namespace, name, path, message }: Problem): string {
   return `${kind} ${namespace ? `${namespace}/` : ''}${name}${path ? ` ${path}` : ''}: ${message}`
 }
+
+/** For places that have one line for a problem. */
+export function formatWithHint(problem: Problem): string {
+  return `${formatProblem(problem)}${problem.hint ? ` (${problem.hint})` : ''}`
+}

@@ -1,6 +1,6 @@
 /** What the page shows of a change before it is applied. Computes the same as `metallbctl plan --live --with`. */
 
-import { formatProblem } from '../../core/config/index.ts'
+import { formatProblem, formatWithHint } from '../../core/config/index.ts'
 import type { Cluster, ExplainOptions } from '../explain/index.ts'
 import { Failed } from '../failed.ts'
 import { parseObjects, usable } from '../files/index.ts'
@@ -14,7 +14,7 @@ export function previewText(text: string, cluster: Cluster, namespace: string, o
   if (preview.kind !== 'preview') {
     const what = preview.before ? 'Even without the change, the configuration' : 'With the change, the configuration'
     throw new Failed(
-      [`${what} is not valid, so the last valid one stays in force:`, ...preview.problems.map(formatProblem)].join(
+      [`${what} is not valid, so the last valid one stays in force:`, ...preview.problems.map(formatWithHint)].join(
         '\n',
       ),
     )

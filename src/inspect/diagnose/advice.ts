@@ -22,6 +22,7 @@ const ADVERTISE: Advice = [
 
 const ADVICE: Readonly<Record<string, Advice>> = {
   aggregateLeavesPool: EXPLAIN,
+  aggregateWithLocalPolicy: ['advertisement', 'add a BGPAdvertisement without aggregation'],
   announceFailed: INTERFACES,
   announceSkipped: LABEL,
   apiServerLost: ['node', 'let the speaker reach the API server again'],
@@ -45,6 +46,7 @@ const ADVICE: Readonly<Record<string, Advice>> = {
   noMatchingAdvertisement: ADVERTISE,
   noMatchingPeer: ['router', 'create a BGPPeer that selects the node, or let the BGPAdvertisement name other peers'],
   noNodeForwards: KUBE_PROXY,
+  noPeerForFamily: ['router', 'set spec.dualStackAddressFamily of the BGPPeer, or add a peer of the other family'],
   noUsableInterface: INTERFACES,
   nodeDrained: ['node', 'uncordon a node, or remove its label metallb.io/drain'],
   nodeLabeledExcludeBalancers: LABEL,

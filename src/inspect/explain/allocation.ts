@@ -5,6 +5,7 @@ import {
   type AllocationExplained,
   Allocator,
   allocationOrder,
+  allocationWarnings,
   explainAllocation,
   reconcileService,
   restoreAllocations,
@@ -14,7 +15,7 @@ import { formatAddress } from '../../core/ip/index.ts'
 import { objectKey } from '../../core/object.ts'
 import type { Reason } from '../../core/reason.ts'
 import { handlesClass, type Service } from '../../core/service.ts'
-import { addressesInUse, type Cluster, podsOf } from '../source/index.ts'
+import { addressesInUse, type Cluster, misplacedReasons, podsOf } from '../source/index.ts'
 import { whyIdle } from './processes.ts'
 
 /** Why the controller cannot be working, from its Pods and its Lease. Undefined if there is no such sign. */
@@ -53,7 +54,7 @@ export function explainAddresses(
     config,
     services.filter(one => handlesClass(one, lbClass)),
   )
-  const explained = explainAllocation(allocator, service)
+  const explained = withWarnings(explainAllocation(allocator, service), allocator, service, cluster)
   const { next, summary } = explained
   if (explained.addresses.length > 0) return explained
   const refusal = refused.find(one => one.service === service)
@@ -73,6 +74,17 @@ export function explainAddresses(
   return complaint === undefined
     ? explained
     : { ...explained, summary: `the controller says: ${complaint}; calculated here: ${summary}` }
+}
+
+function withWarnings(
+  explained: AllocationExplained,
+  allocator: Allocator,
+  service: Service,
+  cluster: Cluster,
+): AllocationExplained {
+  const own = allocationWarnings(allocator, service, [...explained.addresses, ...explained.next])
+  const warnings = [...misplacedReasons(cluster), ...own]
+  return warnings.length === 0 ? explained : { ...explained, warnings }
 }
 
 /** What the Service itself says, if its pools are unknown. */

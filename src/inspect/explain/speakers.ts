@@ -65,10 +65,13 @@ export function withUnansweredNotes<
   )
 }
 
-/** Whether a router gets the Service's prefixes from the node, as far as its speaker knows. True if unknown. */
-export function hasRouter({ node, announces, prefixes }: BgpNodeExplanation, views: readonly ServiceView[]): boolean {
+/** Whether a router gets the Service's prefixes from the node, as its speaker or else the configuration says. */
+export function hasRouter(
+  { node, announces, prefixes, peers }: BgpNodeExplanation,
+  views: readonly ServiceView[],
+): boolean {
   const view = views.find(view => view.node === node)
-  if (!announces || view === undefined) return announces
+  if (!announces || view === undefined) return announces && peers.length > 0
   return view.sessions.some(
     ({ state, notSent }) => ['established', 'unknown'].includes(state) && notSent.length < prefixes.length,
   )

@@ -2,8 +2,9 @@
  * Calculates which nodes announce an address by BGP, with which prefix and to which peers, with `core/announcement`.
  */
 
-import { type Admitted, asSeenBy, type ClusterState, decideBgp } from '../../core/announcement/index.ts'
+import { type Admitted, asSeenBy, type ClusterState, decideBgp, reaches } from '../../core/announcement/index.ts'
 import { type Address, formatPrefix } from '../../core/ip/index.ts'
+import type { Reason } from '../../core/reason.ts'
 
 export interface BgpAnnouncement {
   readonly node: string
@@ -16,23 +17,33 @@ export interface BgpAnnouncement {
   readonly drained?: true
 }
 
-/** Sorted by node name. A node without a speaker or a peer announces nothing. */
-export function bgpAnnouncements(admitted: Admitted, state: ClusterState): BgpAnnouncement[] {
-  const advertisements = state.config.bgp?.advertisements ?? []
-  const named = new Set(advertisements.flatMap(({ nodes }) => [...nodes]))
-  const nodes = [...named].filter(node => state.members?.has(node) ?? true)
-  return nodes.sort().flatMap(node => announcementsOf(node, admitted, asSeenBy(node, state)))
+export interface PlannedBgp {
+  /** Sorted by node name. */
+  readonly announcements: readonly BgpAnnouncement[]
+  /** Those of all nodes, with repetitions. */
+  readonly warnings: readonly Reason[]
 }
 
-function announcementsOf(node: string, admitted: Admitted, state: ClusterState): BgpAnnouncement[] {
-  const known = (state.config.bgp?.peers ?? []).map(({ name }) => name).sort()
-  return admitted.addresses.flatMap(address => {
-    const { routes, reasons } = decideBgp({ ...admitted, addresses: [address] }, node, state)
-    const drained = routes.length > 0 && reasons().some(({ code }) => code === 'nodeDrained')
-    return routes.flatMap(({ prefix, advertisement, peers }) => {
-      const advertisedTo = known.filter(name => peers === 'all' || peers.has(name))
-      const route = { node, address, prefix: formatPrefix(prefix), peers: advertisedTo, advertisement }
-      return advertisedTo.length === 0 ? [] : [{ ...route, ...(drained && { drained }) }]
-    })
+/** A node without a speaker or a peer announces nothing. */
+export function planBgp(admitted: Admitted, state: ClusterState): PlannedBgp {
+  const advertisements = state.config.bgp?.advertisements ?? []
+  const named = new Set(advertisements.flatMap(({ nodes }) => [...nodes]))
+  const nodes = [...named].filter(node => state.members?.has(node) ?? true).sort()
+  const parts = nodes.flatMap(node => {
+    const seen = asSeenBy(node, state)
+    return admitted.addresses.map(address => planAddress(admitted, address, node, seen))
   })
+  return { announcements: parts.flatMap(part => part.announcements), warnings: parts.flatMap(part => part.warnings) }
+}
+
+function planAddress(admitted: Admitted, address: Address, node: string, state: ClusterState): PlannedBgp {
+  const { routes, reasons, warnings } = decideBgp({ ...admitted, addresses: [address] }, node, state)
+  const drained = routes.length > 0 && reasons().some(({ code }) => code === 'nodeDrained')
+  const announcements = routes.flatMap(route => {
+    const peers = (state.config.bgp?.peers ?? []).filter(peer => reaches(route, peer)).map(({ name }) => name)
+    const { prefix, advertisement } = route
+    const announcement = { node, address, prefix: formatPrefix(prefix), peers: peers.sort(), advertisement }
+    return peers.length === 0 ? [] : [{ ...announcement, ...(drained && { drained }) }]
+  })
+  return { announcements, warnings }
 }

@@ -6,7 +6,8 @@ import { formatAddress } from '../../core/ip/index.ts'
 import { formatReason, type Reason } from '../../core/reason.ts'
 import { handlesClass, type Service } from '../../core/service.ts'
 import { addressesInUse, type Cluster, clusterStateOf, type ExplainOptions, lbClassOf } from '../explain/index.ts'
-import { bgpAnnouncements } from './bgp.ts'
+import { misplacedProblems } from '../source/index.ts'
+import { type BgpAnnouncement, type PlannedBgp, planBgp } from './bgp.ts'
 import { type Prediction, predict } from './predict.ts'
 
 /** One address announced by one node. The JSON output has the same field names. */
@@ -36,7 +37,7 @@ export interface PlannedService {
   readonly addresses: readonly string[]
   /** Null if the Service has no address. */
   readonly pool: string | null
-  /** Why the Service has these addresses or none, and then, if no node announces them, why. */
+  /** Why the Service has these addresses or none, what is wrong with its routes, and why no node announces them. */
   readonly reasons: readonly Reason[]
   readonly announcements: readonly PlannedAnnouncement[]
   /** The events that `kubectl describe service` would show. */
@@ -51,7 +52,7 @@ export type Plan =
       readonly kind: 'plan'
       readonly services: readonly PlannedService[]
       readonly cluster: Cluster
-      /** Pools with addresses of nodes, pods or cluster IPs. */
+      /** Objects that were left out, and pools with addresses of nodes, pods or cluster IPs. */
       readonly warnings: readonly Problem[]
     }
 
@@ -68,7 +69,7 @@ export function planCluster(cluster: Cluster, options: ExplainOptions): Plan {
     .filter(({ type, ingress }, index) => type === 'LoadBalancer' || ingress.length + before[index]!.ingress.length > 0)
     .map(service => planService(service, prediction, state))
     .sort(byName)
-  const warnings = clusterUseProblems(parsed.config.pools, used)
+  const warnings = [...misplacedProblems(cluster), ...clusterUseProblems(parsed.config.pools, used)]
   return { kind: 'plan', services, cluster: withStatuses(cluster, prediction), warnings }
 }
 
@@ -77,7 +78,8 @@ function planService(service: Service, { allocator, outcomes }: Prediction, stat
   const { reasons = [], events = [] } = outcomes.get(key) ?? {}
   const explained = handlesClass(service, state.options.lbClass) ? explainAllocation(allocator, service).reasons : []
   const layer2 = explainLayer2(service, state)
-  const announcements = announcementsOf(service, layer2, state)
+  const bgp = bgpOf(service, state)
+  const announcements = [...layer2Announcements(layer2), ...bgp.announcements.map(bgpAnnouncement)]
   const silence = announcements.length > 0 ? [] : [...layer2.refused, ...layer2.nodes.flatMap(node => node.reasons)]
   const addresses = service.ingress.flatMap(({ address }) => (address ? [formatAddress(address)] : []))
   return {
@@ -85,13 +87,13 @@ function planService(service: Service, { allocator, outcomes }: Prediction, stat
     name,
     addresses,
     pool: allocator.allocationOf(key)?.pool ?? null,
-    reasons: distinct([...reasons, ...explained, ...silence]),
+    reasons: distinct([...reasons, ...explained, ...bgp.warnings, ...silence]),
     announcements,
     events: events.map(({ type, reason, message }) => ({ type, reason, message })),
   }
 }
 
-function announcementsOf(service: Service, layer2: ReturnType<typeof explainLayer2>, state: ClusterState) {
+function layer2Announcements(layer2: ReturnType<typeof explainLayer2>): PlannedAnnouncement[] {
   const announcements: PlannedAnnouncement[] = []
   for (const { node, announces, interfaces, reasons } of layer2.nodes) {
     if (!announces) continue
@@ -99,12 +101,17 @@ function announcementsOf(service: Service, layer2: ReturnType<typeof explainLaye
     for (const address of layer2.addresses.map(formatAddress))
       announcements.push({ protocol: 'layer2', node, address, interfaces, ...(drained && { drained }) })
   }
+  return announcements
+}
+
+function bgpOf(service: Service, state: ClusterState): PlannedBgp {
   const admission = admit(service, state.config)
-  if (!('pool' in admission) || !handlesClass(service, state.options.lbClass)) return announcements
-  const bgp = bgpAnnouncements(admission, state).map(({ node, address, ...rest }): PlannedAnnouncement => {
-    return { protocol: 'bgp', node, address: formatAddress(address), ...rest }
-  })
-  return [...announcements, ...bgp]
+  const isOurs = 'pool' in admission && handlesClass(service, state.options.lbClass)
+  return isOurs ? planBgp(admission, state) : { announcements: [], warnings: [] }
+}
+
+function bgpAnnouncement({ node, address, ...rest }: BgpAnnouncement): PlannedAnnouncement {
+  return { protocol: 'bgp', node, address: formatAddress(address), ...rest }
 }
 
 function distinct(reasons: readonly Reason[]): Reason[] {

@@ -1,6 +1,6 @@
 /** What a change of the configuration would do to a cluster. */
 import type { Problem } from '../../core/config/index.ts'
-import type { KubeObject } from '../../core/object.ts'
+import { type KubeObject, objectKey } from '../../core/object.ts'
 import { type Cluster, clusterOf, type ExplainOptions, locate, objectsOf, withAssumedFields } from '../explain/index.ts'
 import { planAssumptions } from './assumptions.ts'
 import { withChange } from './change.ts'
@@ -54,10 +54,9 @@ function previewOf(before: readonly PlannedService[], plan: Planned, assumed: re
 
 /** The addresses in the statuses. The current announcers are not known. */
 function currentState({ services }: Cluster, { services: planned }: Planned) {
+  const resources = new Map(services.map(resource => [objectKey(resource.metadata), resource]))
   return planned.map(service => {
-    const { namespace, name } = service
-    const resource = services.find(({ metadata }) => metadata.namespace === namespace && metadata.name === name)
-    const ingress = resource?.status?.loadBalancer?.ingress ?? []
+    const ingress = resources.get(objectKey(service))?.status?.loadBalancer?.ingress ?? []
     return { ...service, addresses: ingress.flatMap(({ ip }) => ip ?? []) }
   })
 }

@@ -5,6 +5,7 @@ import type { UsedRange } from '../../core/allocator/index.ts'
 import type { KubeObject } from '../../core/object.ts'
 import type { KubeApi } from '../../ports/index.ts'
 import { type KindName, kindsFor, type Lists, type Scope } from './kinds.ts'
+import { type Misplaced, misplacedIn, misplacedPools } from './misplaced.ts'
 import { demand, listSnapshot, type Snapshot, snapshotOf } from './snapshot.ts'
 
 /** What no list of objects shows. Each is absent if there is no sign of it. */
@@ -31,6 +32,8 @@ export interface Cluster extends Omit<Lists, keyof ConfigSnapshot | keyof Always
   readonly unread?: readonly string[]
   /** Kinds that the API server does not know, by their plural names. */
   readonly missing?: readonly string[]
+  /** MetalLB's objects in other namespaces. In a running cluster only pools count, and only if it has none. */
+  readonly misplaced?: Misplaced
   /** Why the API server does not answer. The lists are then those that it gave last. */
   readonly unreachable?: string
 }
@@ -66,7 +69,7 @@ export function clusterIn(snapshot: Snapshot): Cluster {
 
 /** The cluster that files describe. `namespace` is that of MetalLB. */
 export function clusterOf(objects: readonly KubeObject[], namespace: string): Cluster {
-  return savedCluster(snapshotOf(objects, 'bundle', namespace))
+  return { ...savedCluster(snapshotOf(objects, 'bundle', namespace)), ...misplacedIn(objects, namespace) }
 }
 
 /** Files without Pods do not say that none runs. */
@@ -77,7 +80,8 @@ export function savedCluster(snapshot: Snapshot): Cluster {
 /** The list of objects that the cluster was made from. */
 export function objectsOf(cluster: Cluster, namespace: string): KubeObject[] {
   const lists: Lists = { ...cluster, ...cluster.snapshot }
-  return kindsFor('bundle', { namespace }).flatMap(({ name }): readonly KubeObject[] => lists[name] ?? [])
+  const read = kindsFor('bundle', { namespace }).flatMap(({ name }): readonly KubeObject[] => lists[name] ?? [])
+  return [...read, ...(cluster.misplaced?.objects ?? [])]
 }
 
 /** The addresses of nodes, pods and cluster IPs. Services get them only on request. */
@@ -91,5 +95,8 @@ export async function listCluster(
   scope: Scope,
   needed?: readonly KindName[],
 ): Promise<Cluster> {
-  return clusterIn(demand(await listSnapshot(kube, 'explain', scope), needed))
+  const cluster = clusterIn(demand(await listSnapshot(kube, 'explain', scope), needed))
+  return cluster.snapshot.pools?.length === 0
+    ? { ...cluster, ...(await misplacedPools(kube, scope.namespace)) }
+    : cluster
 }

@@ -2,7 +2,7 @@
 
 import { style, table } from '../../../adapters/system/terminal.ts'
 import type { BgpNodeExplanation, NodeExplanation } from '../../../core/announcement/index.ts'
-import { formatProblem } from '../../../core/config/index.ts'
+import { formatWithHint } from '../../../core/config/index.ts'
 import { formatAddress } from '../../../core/ip/index.ts'
 import { formatReason, type Reason } from '../../../core/reason.ts'
 import {
@@ -24,7 +24,7 @@ export function explanationText(explanation: Explanation, key: string): string {
       const first = `Service ${key}: the configuration is not valid, so the last valid one stays in force:`
       const lines = [
         first,
-        ...problems.map(problem => `  ${formatProblem(problem)}`),
+        ...problems.map(problem => `  ${formatWithHint(problem)}`),
         ...staleLines(views, stale),
         ...speakerLines(views),
       ]
@@ -43,6 +43,7 @@ function explainedText(explained: Explained): string {
   const { service, allocation, controller, layer2, bgp, reported, views, stale, assumptions } = explained
   const lines = [style(`Service ${service.key}`, 'bold'), '', `Address: ${allocation.summary}`]
   lines.push(...allocation.reasons.map(reason => `  ${formatReason(reason)}`))
+  lines.push(...(allocation.warnings ?? []).map(reason => `  warning: ${formatReason(reason)}`))
   if (allocation.sharedWith.length > 0) lines.push(`  shared with ${allocation.sharedWith.join(', ')}`)
   if (controller) lines.push('', `Controller: not working: ${formatReason(controller)}`)
   lines.push('', `Layer 2: ${layer2.announcers.summary}`, ...reasonsOrRows(layer2.refused, layer2.nodes, nodeRow))

@@ -371,7 +371,7 @@ test('log lines have the texts of upstream', async () => {
   await setup.put('A', { pool: 'q' })
   await setup.remove('B')
   await setup.put('A', { pool: undefined, lbIP: 'x' })
-  await setup.put('D', { status: [{ ip: '1.2.3.4' }], annotations: { 'metallb.universe.tf/x': '' } })
+  await setup.put('D', { status: [{ ip: '1.2.3.4' }], annotations: { 'metallb.universe.tf/address-pool': '' } })
   await setup.remove('D')
   const lines = new Set(setup.log.lines.map(({ level, fields }) => `${level} ${fields.msg ?? fields.event}`))
   for (const line of [

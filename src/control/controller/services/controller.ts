@@ -15,6 +15,7 @@ import { handlesClass, POOL_ANNOTATION, type Service } from '../../../core/servi
 import type { Change, Counter, Logger, Task } from '../../../ports/index.ts'
 import { Alarm } from '../../shared/alarm.ts'
 import { AwaitedVersions } from '../../shared/awaited-versions.ts'
+import { externalAddresses } from '../../shared/cluster-use/index.ts'
 import { clientMetrics } from '../../shared/config/index.ts'
 import { WorkQueue } from '../../shared/queue.ts'
 import type { SyncResult } from '../../shared/sync.ts'
@@ -271,9 +272,16 @@ export class ServiceController implements Task, UsageSource {
       this.#log.debug({ controller: 'ServiceReconciler', service: key, msg })
       return
     }
+    if (change.kind !== 'deleted' && this.#claimsPoolAddress(object)) this.#options.clusterUse?.refresh()
     const echo = change.kind === 'updated' && differInConditionsOnly(change.before, object)
     if (!echo) this.#changed.add(key)
     this.#queue.add(key)
+  }
+
+  /** Whether the next Service could get one of this one's `spec.externalIPs`, which must then be noted at once. */
+  #claimsPoolAddress(service: ServiceResource): boolean {
+    const { allocator } = this
+    return externalAddresses(service).some(one => allocator.covers(one) && allocator.clusterUsersOf(one).length === 0)
   }
 
   async #handle(key: string): Promise<'done' | 'retry'> {

@@ -34,7 +34,7 @@ export interface ServiceControllerOptions {
   /** ConfigMaps in the MetalLB namespace, to find a configuration from before 0.13. */
   readonly configMaps?: Informer<ConfigMapResource>
   /** The addresses that the cluster itself uses. Absent: none are known. */
-  readonly clusterUse?: Pick<ClusterUse, 'ranges' | 'whenKnown' | 'onChange'>
+  readonly clusterUse?: Pick<ClusterUse, 'ranges' | 'whenKnown' | 'onChange' | 'refresh'>
   /** The number of status writes at the same time. Default 8. */
   readonly writers?: number
 }

@@ -13,7 +13,7 @@ import {
   type ReviewResult,
   requestOf,
 } from './review.ts'
-import { ALLOWED, decode, denied, validate } from './validate.ts'
+import { ALLOWED, decode, denied, effectsOnOthers, validate } from './validate.ts'
 
 export interface AdmissionOptions {
   /** Read for each request, not from a cache, because two overlapping pools may be created in quick succession. */
@@ -68,11 +68,25 @@ async function decide(endpoint: Endpoint, request: Json, options: AdmissionOptio
   if (operation === 'UPDATE' && (isBeingDeleted(object) || losesFinalizers(request))) return ALLOWED
   try {
     const stored = await readAll(endpoint.reads, options)
-    return operation === 'DELETE' ? mayDelete(object, stored) : validate(endpoint, object, stored, options)
+    return operation === 'DELETE' ? mayDelete(object, stored) : await mayWrite(endpoint, object, stored, options)
   } catch (error) {
     if (error instanceof KubeError) return denied(error.message)
     throw error
   }
+}
+
+async function mayWrite(
+  endpoint: Endpoint,
+  object: KubeObject,
+  stored: ConfigSnapshot,
+  options: AdmissionOptions,
+): Promise<ReviewResult> {
+  const verdict = validate(endpoint, object, stored, options)
+  if (!verdict.allowed || endpoint.affects === undefined) return verdict
+  // They can only add a warning, so the request does not fail without them.
+  const affected = await readAll(endpoint.affects, options).catch(() => ({}))
+  const effects = effectsOnOthers(endpoint, object, { ...stored, ...affected }, options.parse)
+  return { ...verdict, warnings: [...(verdict.warnings ?? []), ...effects] }
 }
 
 function isInNamespace({ metadata }: KubeObject, request: Json, { namespace }: AdmissionOptions): boolean {

@@ -20,6 +20,8 @@ export interface Endpoint {
   readonly own?: Lists
   /** Other lists count as absent. */
   readonly reads: readonly Lists[]
+  /** Further lists, in which an error that the object causes is only a warning. */
+  readonly affects?: readonly Lists[]
 }
 
 /** The snapshot's lists that validation reads. */
@@ -42,6 +44,7 @@ export const ENDPOINTS: Readonly<Record<string, Endpoint>> = {
     operations: WRITES,
     own: 'pools',
     reads: ['pools'],
+    affects: ['bgpAdvertisements'],
   },
   '/validate-metallb-io-v1beta2-bgppeer': {
     kind: 'BGPPeer',

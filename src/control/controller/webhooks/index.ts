@@ -5,6 +5,7 @@ import type { Handler } from './review.ts'
 
 export { CONVERSION_PATH, ENDPOINTS, type Endpoint } from './endpoints.ts'
 export type { Handler, Reply } from './review.ts'
+export { refusalsOf } from './validate.ts'
 
 /** All handlers for API servers, by path. */
 export function webhookHandlers(options: AdmissionOptions): Record<string, Handler> {

@@ -4,15 +4,17 @@ import {
   type BGPAdvertisementResource,
   type BGPPeerResource,
   type ConfigSnapshot,
+  type ParsedConfig,
   type ParseOptions,
   parseConfig,
 } from '../../../api/index.ts'
 import { clusterUseProblems, type UsedRange } from '../../../core/allocator/index.ts'
-import { parseDuration } from '../../../core/config/index.ts'
+import { unknownAnnotations } from '../../../core/annotation-names.ts'
+import { formatProblem, type Problem, parseDuration } from '../../../core/config/index.ts'
 import { excerpt } from '../../../core/excerpt.ts'
 import type { KubeObject } from '../../../core/object.ts'
-import type { Endpoint } from './endpoints.ts'
-import { refusalOf } from './message.ts'
+import { ENDPOINTS, type Endpoint } from './endpoints.ts'
+import { linesOf, refusalOf } from './message.ts'
 import { isJson, type Json, type ReviewResult, textOf } from './review.ts'
 
 export const ALLOWED: ReviewResult = { allowed: true, code: 200 }
@@ -44,25 +46,62 @@ function durationProblem({ kind, own }: Endpoint, { metadata }: KubeObject, spec
   return undefined
 }
 
+export interface ValidateOptions {
+  readonly parse: ParseOptions
+  readonly used?: (() => readonly UsedRange[]) | undefined
+}
+
 /** Validates the object among the stored ones, with the rules that controller and speakers use. */
 export function validate(
-  { kind, own }: Endpoint,
+  endpoint: Endpoint,
   object: KubeObject,
   stored: ConfigSnapshot,
-  {
-    parse,
-    used = () => [],
-  }: { readonly parse: ParseOptions; readonly used?: (() => readonly UsedRange[]) | undefined },
+  { parse, used = () => [] }: ValidateOptions,
 ): ReviewResult {
-  const changed = own === undefined ? stored : { ...stored, [own]: replaced(stored[own] ?? [], object) }
-  const parsed = parseConfig(withoutTransient(changed), parse)
+  const { kind } = endpoint
+  const parsed = parseWith(endpoint, object, stored, parse)
   const found =
     'problems' in parsed ? parsed.problems : [...parsed.warnings, ...clusterUseProblems(parsed.config.pools, used())]
-  const errors = found.filter(({ severity }) => severity === 'error')
+  const errors = errorsIn(parsed)
   const warnings = found
     .filter(problem => problem.severity === 'warning' && problem.kind === kind && problem.name === object.metadata.name)
     .map(({ message }) => message)
-  return errors.length > 0 ? denied(refusalOf(errors), warnings) : { ...ALLOWED, warnings }
+  if (errors.length > 0) return denied(refusalOf(errors), warnings)
+  const unknown = unknownAnnotations(kind, object.metadata).map(({ message, hint }) => `${message}: ${hint}`)
+  return { ...ALLOWED, warnings: [...warnings, ...unknown] }
+}
+
+/** The errors for which the webhook would refuse the object. `all` has the stored objects of every kind. */
+export function refusalsOf(object: KubeObject, all: ConfigSnapshot, parse: ParseOptions): Problem[] {
+  const endpoint = Object.values(ENDPOINTS).find(({ kind }) => kind === object.kind)
+  if (endpoint?.own === undefined) return []
+  const stored = Object.fromEntries(endpoint.reads.map(list => [list, all[list]]))
+  return errorsIn(parseWith(endpoint, object, stored, parse))
+}
+
+/**
+ * A warning for each error that the object causes in stored objects of other kinds. It is no refusal, as upstream
+ * admits it, and the next request may change those objects.
+ */
+export function effectsOnOthers(
+  endpoint: Endpoint,
+  object: KubeObject,
+  stored: ConfigSnapshot,
+  parse: ParseOptions,
+): string[] {
+  const before = new Set(errorsIn(parseConfig(withoutTransient(stored), parse)).map(formatProblem))
+  const caused = errorsIn(parseWith(endpoint, object, stored, parse)).filter(one => !before.has(formatProblem(one)))
+  return linesOf(caused).map(line => `speakers keep their last valid configuration until this is corrected: ${line}`)
+}
+
+function parseWith({ own }: Endpoint, object: KubeObject, stored: ConfigSnapshot, parse: ParseOptions): ParsedConfig {
+  const changed = own === undefined ? stored : { ...stored, [own]: replaced(stored[own] ?? [], object) }
+  const changedPool = own === 'pools' ? object.metadata.name : undefined
+  return parseConfig(withoutTransient(changed), { ...parse, changedPool })
+}
+
+function errorsIn(parsed: ParsedConfig): Problem[] {
+  return 'problems' in parsed ? parsed.problems.filter(({ severity }) => severity === 'error') : []
 }
 
 /** Replaces the stored object with the same name, whatever its namespace, or adds the object at the end. */

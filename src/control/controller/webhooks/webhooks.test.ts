@@ -75,7 +75,7 @@ const NATIVE: ParseOptions = { mode: 'native', strictNative: true }
 const cases: [text: string, denied?: string | RegExp, options?: ParseOptions][] = [
   [
     `{kind: IPAddressPool, metadata: {name: newpool}, spec: {addresses: ["172.20.8.128/25"]}}\n---\n${POOL}`,
-    /CIDR "172.20.8.0\/24" in pool "web" overlaps with already defined CIDR "172.20.8.128\/25"/,
+    /CIDR "172.20.8.128\/25" in pool "newpool" overlaps with already defined CIDR "172.20.8.0\/24"/,
   ],
   [
     '{kind: IPAddressPool, metadata: {name: web}, spec: {addresses: ["172.20.8.0/28"]}}\n---\n{kind: BGPAdvertisement, metadata: {name: agg}, spec: {aggregationLength: 24}}',
@@ -179,7 +179,7 @@ test('every problem is reported with object, field and hint, and the refusal is 
   const [head, ...lines] = status.message!.split('\n')
   assert.equal(head, '2 problems:')
   assert.match(lines[0]!, /^- IPAddressPool metallb-system\/bad spec\.addresses\[0\]: .*\(.+\)$/)
-  assert.match(lines[1]!, /^- IPAddressPool metallb-system\/web spec\.addresses\[0\]: .*overlaps/)
+  assert.match(lines[1]!, /^- IPAddressPool metallb-system\/bad spec\.addresses\[1\]: .*overlaps/)
   const { level, fields } = log.lines.at(-1)!
   assert.deepEqual([level, fields.msg, fields.webhook], ['error', 'invalid configuration', 'IPAddressPool'])
 })

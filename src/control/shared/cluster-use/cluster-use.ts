@@ -1,9 +1,10 @@
 import type { NodeResource, ServiceResource } from '../../../api/index.ts'
 import type { UsedRange } from '../../../core/allocator/index.ts'
+import { formatAddress } from '../../../core/ip/index.ts'
 import { Listeners } from '../../../core/listeners.ts'
 import type { Change, Clock, Informer, KubeApi, Logger, Task } from '../../../ports/index.ts'
 import { Alarm } from '../alarm.ts'
-import { type ServiceCidrResource, serviceCidrs, usedRanges } from './used-ranges.ts'
+import { externalAddresses, type ServiceCidrResource, serviceCidrs, usedRanges } from './used-ranges.ts'
 
 export interface ClusterUseOptions {
   readonly nodes: Informer<NodeResource>
@@ -15,7 +16,7 @@ export interface ClusterUseOptions {
 
 /** Address allocation starts without the Nodes if they cannot be read within this time. */
 const PATIENCE_MS = 5000
-/** Changes of Nodes within this time are processed together. */
+/** Changes within this time are processed together. */
 const GATHER_MS = 1000
 
 /** Keeps track of the addresses that the cluster itself uses. */
@@ -27,21 +28,27 @@ export class ClusterUse implements Task {
   #networks: readonly ServiceCidrResource[] = []
   #known: Promise<void> | undefined
   #ranges: readonly UsedRange[] = []
-  #unsubscribe = () => {}
+  #ends: (() => void)[] = []
 
   constructor(options: ClusterUseOptions) {
     this.#options = options
-    this.#change = new Alarm(options.clock, () => this.#look())
+    this.#change = new Alarm(options.clock, () => this.refresh())
   }
 
   start(): void {
-    this.#unsubscribe = this.#options.nodes.subscribe(change => {
-      if (matters(change) && !this.#change.armed) this.#change.set(this.#options.clock.monotonic() + GATHER_MS)
-    })
+    const { nodes, services } = this.#options
+    this.#ends = [
+      nodes.subscribe(change => this.#refreshSoonIf(matters(change))),
+      services.subscribe(change => this.#refreshSoonIf(changesExternalAddresses(change))),
+    ]
+  }
+
+  #refreshSoonIf(isChanged: boolean): void {
+    if (isChanged && !this.#change.armed) this.#change.set(this.#options.clock.monotonic() + GATHER_MS)
   }
 
   stop(): void {
-    this.#unsubscribe()
+    for (const end of this.#ends.splice(0)) end()
     this.#change.set(undefined)
   }
 
@@ -62,7 +69,7 @@ export class ClusterUse implements Task {
   async whenKnown(): Promise<void> {
     this.#known ??= this.#read()
     await this.#known
-    this.#look()
+    this.refresh()
   }
 
   async #read(): Promise<void> {
@@ -81,7 +88,8 @@ export class ClusterUse implements Task {
     log.warn({ op: 'clusterUse', msg })
   }
 
-  #look(): void {
+  /** Reads the caches now, without waiting for further changes. */
+  refresh(): void {
     const { nodes, services } = this.#options
     this.#ranges = usedRanges({ nodes: nodes.list(), serviceCidrs: this.#networks, services: services.list() })
     this.#listeners.notify(this.#ranges)
@@ -95,4 +103,14 @@ function matters(change: Change<NodeResource>): boolean {
 
 function addressText({ spec, status }: NodeResource): string {
   return JSON.stringify([spec?.podCIDRs, status?.addresses])
+}
+
+function changesExternalAddresses(change: Change<ServiceResource>): boolean {
+  return externalText(change.object) !== (change.kind === 'updated' ? externalText(change.before) : '')
+}
+
+/** Empty for a Service without external addresses. */
+function externalText(service: ServiceResource): string {
+  const addresses = externalAddresses(service).map(formatAddress)
+  return addresses.length === 0 ? '' : JSON.stringify([addresses, service.spec?.ports])
 }

@@ -1,8 +1,16 @@
 /** Finds the addresses that the cluster itself uses, from Nodes, ServiceCIDRs and Services. */
-import { type NodeResource, parseNode, type ServiceResource } from '../../../api/index.ts'
+import { type NodeResource, parseNode, parseService, type ServiceResource } from '../../../api/index.ts'
 import type { UsedRange } from '../../../core/allocator/index.ts'
-import { type Address, parseAddress, parsePrefix, prefixRange, rangeContains } from '../../../core/ip/index.ts'
+import {
+  type Address,
+  parseAddress,
+  parsePrefix,
+  prefixRange,
+  rangeContains,
+  sameAddress,
+} from '../../../core/ip/index.ts'
 import { type KubeObject, objectKey, type ResourceType } from '../../../core/object.ts'
+import { annotationOf } from '../../../core/service.ts'
 
 /** networking.k8s.io/v1 ServiceCIDR: the ranges of cluster IPs, in Kubernetes 1.33 and later. */
 export interface ServiceCidrResource extends KubeObject {
@@ -21,7 +29,7 @@ export const serviceCidrs: ResourceType<ServiceCidrResource> = {
 export interface ClusterObjects {
   readonly nodes?: readonly NodeResource[]
   readonly serviceCidrs?: readonly ServiceCidrResource[]
-  /** Their cluster IPs count if no ServiceCIDR contains them. */
+  /** Their external IPs count, and their cluster IPs if no ServiceCIDR contains them. */
   readonly services?: readonly ServiceResource[]
 }
 
@@ -36,7 +44,26 @@ export function usedRanges({ nodes = [], serviceCidrs = [], services = [] }: Clu
       return single(address, `cluster IP of Service ${objectKey(metadata)}`)
     }),
   )
-  return [...nodes.flatMap(ofNode), ...networks, ...outside]
+  return [...nodes.flatMap(ofNode), ...networks, ...outside, ...services.flatMap(externalRanges)]
+}
+
+function externalRanges(resource: ServiceResource): UsedRange[] {
+  return externalAddresses(resource).map(address => {
+    const { key, ports } = parseService(resource)
+    return { ...single(address, `spec.externalIPs of Service ${key}`), external: { key, ports } }
+  })
+}
+
+/** The addresses in `spec.externalIPs`, except those that the Service also has or requests as a load balancer. */
+export function externalAddresses(resource: ServiceResource): Address[] {
+  const texts = resource.spec?.externalIPs
+  if (texts === undefined) return []
+  const service = parseService(resource)
+  const requested = `${service.loadBalancerIP},${annotationOf(service, 'loadBalancerIPs') ?? ''}`.split(',')
+  const ownTexts = service.type === 'LoadBalancer' ? [...service.ingress.map(({ text }) => text), ...requested] : []
+  const own = ownTexts.flatMap(text => parseAddress(text.trim()) ?? [])
+  const addresses = texts.flatMap(text => parseAddress(text) ?? [])
+  return addresses.filter(address => !own.some(other => sameAddress(address, other)))
 }
 
 /** The fields that `usedRanges` reads, to keep the cache of thousands of Nodes small. */

@@ -2,10 +2,9 @@
  * The configured settings of a session as a JSON value, for `metallbctl show bgp running-config`. Contains no secrets.
  */
 
-import type { Peer } from '../../../core/config/index.ts'
+import { familiesOf, type Peer } from '../../../core/config/index.ts'
 import { formatAddress } from '../../../core/ip/index.ts'
 import type { NeighborConfig } from '../../../speaker-api/index.ts'
-import { familiesOf } from './settings.ts'
 
 export function neighborConfig(peer: Peer): NeighborConfig {
   const { myAsn, localAsn, remoteAs, sourceAddress, routerId, holdMs, keepaliveMs, connectMs } = peer

@@ -1,4 +1,4 @@
-import type { BfdProfile } from '../../../core/config/index.ts'
+import { type BfdProfile, familiesOf } from '../../../core/config/index.ts'
 import type { Address, Prefix } from '../../../core/ip/index.ts'
 import type { NetworkInterface, StreamTarget, Timer } from '../../../ports/index.ts'
 import {
@@ -20,7 +20,6 @@ import { SessionReport, type Unsent } from './session-report.ts'
 import {
   type AddressedPeer,
   DEFAULT_LOCAL_PREF,
-  familiesOf,
   OTHER_FAMILY,
   passwordProblem,
   settingsOf,

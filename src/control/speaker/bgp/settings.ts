@@ -1,6 +1,6 @@
 /** From a BGPPeer to the settings of its session. */
-import { keyProblem, type Peer } from '../../../core/config/index.ts'
-import { type Address, type Family, formatAddress } from '../../../core/ip/index.ts'
+import { familiesOf, keyProblem, type Peer } from '../../../core/config/index.ts'
+import { type Address, formatAddress } from '../../../core/ip/index.ts'
 import type { StreamTarget } from '../../../ports/index.ts'
 import { DEFAULT_CONNECT_RETRY_MS, type Settings } from '../../../protocols/bgp/index.ts'
 import { identifierOf } from './router-id.ts'
@@ -67,12 +67,6 @@ export function settingsOf(peer: AddressedPeer, node: string, restarting: boolea
 
 /** Why a route is not sent. */
 export const OTHER_FAMILY = 'this address family is not enabled for the peer'
-
-/** Only the family of the address by default: some routers do not handle families that they don't know. */
-export function familiesOf({ endpoint, dualStackAddressFamily }: Peer): Family[] {
-  if (dualStackAddressFamily || 'interface' in endpoint) return ['ipv4', 'ipv6']
-  return [endpoint.address.family]
-}
 
 /**
  * Without the source address, which is checked at each attempt. The system chooses the TTL, except with TTL security.

@@ -3,7 +3,7 @@
  */
 
 import { type FRRConfigurationResource, frrConfigurations, type NodeResource } from '../../../api/index.ts'
-import type { Peer } from '../../../core/config/index.ts'
+import { familiesOf, type Peer } from '../../../core/config/index.ts'
 import { formatPrefix, type Prefix, parsePrefix } from '../../../core/ip/index.ts'
 import { Listeners } from '../../../core/listeners.ts'
 import { apiVersionOf, type OwnerReference } from '../../../core/object.ts'
@@ -21,7 +21,6 @@ import type { NeighborState, SessionCause, SessionView } from '../../../speaker-
 import {
   type BgpBackend,
   BgpReporter,
-  familiesOf,
   missingState,
   OTHER_FAMILY,
   type Peers,

@@ -3,13 +3,14 @@ import type { FRRConfigurationResource, FrrBfdProfile, FrrNeighbor, FrrRouter } 
 import {
   type BfdProfile,
   type Community,
+  familiesOf,
   formatCommunity,
   formatDuration,
   type Peer,
 } from '../../../core/config/index.ts'
 import { formatAddress, formatPrefix } from '../../../core/ip/index.ts'
 import type { Route } from '../../../protocols/bgp/index.ts'
-import { familiesOf, type Peers, type Routes } from '../bgp/index.ts'
+import type { Peers, Routes } from '../bgp/index.ts'
 
 export type FrrSpec = Required<NonNullable<FRRConfigurationResource['spec']>>
 

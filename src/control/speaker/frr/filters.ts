@@ -2,11 +2,11 @@
  * Which prefixes a neighbor gets, and with which attributes: its prefix lists and route maps. Routes from the neighbor
  * are refused.
  */
-import type { Community, Peer } from '../../../core/config/index.ts'
+import { type Community, familiesOf, type Peer } from '../../../core/config/index.ts'
 import { type Family, formatPrefix } from '../../../core/ip/index.ts'
 import type { Route } from '../../../protocols/bgp/index.ts'
 import { type Block, plain } from './block.ts'
-import { familiesOf, neighborId } from './neighbor.ts'
+import { neighborId } from './neighbor.ts'
 import type { SequenceNumbers } from './sequence.ts'
 
 /** Prefixes whose routes get the same attribute. */

@@ -1,10 +1,10 @@
 /** Converts FRR's session states to what `metallbctl show bgp` prints in every mode. */
 
-import type { Peer } from '../../../core/config/index.ts'
+import { familiesOf, type Peer } from '../../../core/config/index.ts'
 import type { MessageCounts, Route } from '../../../protocols/bgp/index.ts'
 import type { NeighborState, SessionCause } from '../../../speaker-api/index.ts'
 import { missingState, OTHER_FAMILY, routeState, type SeenSession } from '../bgp/index.ts'
-import { familiesOf, neighborName } from './neighbor.ts'
+import { neighborName } from './neighbor.ts'
 import { type FrrBfdPeer, type FrrNeighbor, type FrrSessions, prefixCount } from './vtysh.ts'
 
 export type SessionState = SeenSession['status']['state']

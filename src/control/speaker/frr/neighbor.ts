@@ -1,5 +1,5 @@
 /** The lines of a BGPPeer in `router bgp`. */
-import { keyProblem, type Peer } from '../../../core/config/index.ts'
+import { familiesOf, keyProblem, type Peer } from '../../../core/config/index.ts'
 import { type Family, formatAddress } from '../../../core/ip/index.ts'
 import { type Block, plain } from './block.ts'
 
@@ -11,11 +11,6 @@ export function neighborName({ endpoint }: Peer): string {
 /** Unique on the node, and part of the names of its route maps and prefix lists. */
 export function neighborId(peer: Peer): string {
   return peer.vrf ? `${neighborName(peer)}-${peer.vrf}` : neighborName(peer)
-}
-
-export function familiesOf({ endpoint, dualStackAddressFamily }: Peer): Family[] {
-  if (dualStackAddressFamily || 'interface' in endpoint) return ['ipv4', 'ipv6']
-  return [endpoint.address.family]
 }
 
 /** Why FRR cannot have a session with the peer. Undefined if it can. */

@@ -1,0 +1,88 @@
+/** Finds annotations and labels that are meant for MetalLB, but that it does not read. */
+import type { Finding } from './config/index.ts'
+import { excerpt } from './excerpt.ts'
+import type { Labels } from './labels.ts'
+import { nearest } from './nearest.ts'
+import { DRAIN_LABEL } from './service.ts'
+
+const PREFIX = 'metallb.io/'
+const OLD_PREFIX = 'metallb.universe.tf/'
+
+/** The annotations that users may set, without the prefix, by kind. `src/api/annotations.ts` describes them. */
+export const ANNOTATION_NAMES: Readonly<Record<string, readonly string[]>> = {
+  Service: ['address-pool', 'loadBalancerIPs', 'allow-shared-ip', 'addresses-per-family', 'preferred-node'],
+  IPAddressPool: ['quarantine', 'reservations', 'quotas', 'exclusive', 'share-within-namespace'],
+  BGPPeer: [
+    'passive',
+    'ttl-security',
+    'tcp-ao-secret',
+    'bgp-role',
+    'add-path',
+    'long-lived-graceful-restart',
+    'node-overrides',
+  ],
+  BGPAdvertisement: ['as-path-prepend', 'med', 'link-bandwidth'],
+  L2Advertisement: [],
+  BFDProfile: [],
+  Community: [],
+  Node: ['return-path-gateways'],
+}
+
+/** The controller writes it on Services. */
+const WRITTEN = 'ip-allocated-from-pool'
+const ALSO_WITH_OLD_PREFIX = ['address-pool', 'loadBalancerIPs', 'allow-shared-ip', WRITTEN]
+
+/** Our prefixes and their usual misspellings, such as `metalb.io` and `metallb.universe.io`. */
+const MEANT_FOR_US = /^metal+-?l?b/i
+
+/** Words that show which annotation of a Service an invented name stands for. */
+const MEANINGS: readonly (readonly [RegExp, string])[] = [
+  [/pool/i, 'address-pool'],
+  [/shar/i, 'allow-shared-ip'],
+  [/ips?$|address(es)?$/i, 'loadBalancerIPs'],
+]
+
+/** Whether the key is that of a Service's annotation with the deprecated prefix. */
+export function isDeprecatedAnnotation(key: string): boolean {
+  return key.startsWith(OLD_PREFIX) && ALSO_WITH_OLD_PREFIX.includes(key.slice(OLD_PREFIX.length))
+}
+
+/** Nothing for kinds that MetalLB does not read: other programs copy annotations from them to Services. */
+export function unknownAnnotations(
+  kind: string,
+  { annotations = {}, labels = {} }: { readonly annotations?: Labels; readonly labels?: Labels },
+): Required<Pick<Finding, 'path' | 'message' | 'hint'>>[] {
+  if (!Object.hasOwn(ANNOTATION_NAMES, kind)) return []
+  const unknown = Object.keys(annotations).filter(key => MEANT_FOR_US.test(key) && !isRead(kind, key))
+  const misplaced = Object.keys(labels).filter(key => isRead(kind, key) && !Object.hasOwn(annotations, key))
+  return [
+    ...unknown.map(key => ({
+      path: `metadata.annotations[${excerpt(key)}]`,
+      message: `unknown annotation ${excerpt(key)}, which has no effect`,
+      hint: hintFor(kind, key),
+    })),
+    ...misplaced.map(key => ({
+      path: `metadata.labels[${key}]`,
+      message: `${key} has no effect as a label`,
+      hint: 'move it to metadata.annotations',
+    })),
+  ]
+}
+
+function isRead(kind: string, key: string): boolean {
+  if (kind === 'Service' && (key === PREFIX + WRITTEN || isDeprecatedAnnotation(key))) return true
+  return key.startsWith(PREFIX) && ANNOTATION_NAMES[kind]!.includes(key.slice(PREFIX.length))
+}
+
+function hintFor(kind: string, key: string): string {
+  if (key === DRAIN_LABEL) return 'it is a label of Nodes'
+  const names = ANNOTATION_NAMES[kind]!
+  const name = key.slice(Math.max(key.lastIndexOf('/'), key.lastIndexOf('.')) + 1)
+  const home = Object.keys(ANNOTATION_NAMES).find(other => ANNOTATION_NAMES[other]!.includes(name))
+  if (home !== undefined && home !== kind) return `it belongs on the ${home}`
+  const keys = names.map(known => PREFIX + known)
+  const meant = kind === 'Service' ? MEANINGS.find(([words]) => words.test(name))?.[1] : undefined
+  const known = keys.length === 0 ? 'no annotations' : keys.join(', ')
+  const otherwise = meant === undefined ? `${kind} has ${known}` : `did you mean ${PREFIX}${meant}?`
+  return nearest(PREFIX + name, keys) ?? otherwise
+}
