@@ -1,6 +1,6 @@
 /** Fakes for tests of one speaker: layer 2 responder, membership, network interfaces and ARP. */
 import type { NodeReport } from '../core/announcement/index.ts'
-import { type Address, formatAddress, type Mac } from '../core/ip/index.ts'
+import { type Address, compareAddresses, formatAddress, type Mac } from '../core/ip/index.ts'
 import { Listeners } from '../core/listeners.ts'
 import type {
   AddressClaim,
@@ -31,7 +31,8 @@ export class FakeResponder implements Layer2Responder {
     this.previousOwners = previousOwners.map(
       ({ node, addresses }) => `${node} ${addresses.map(formatAddress).join(',')}`,
     )
-    this.table = table.map(({ address, interfaces, previousOwners: after = [] }) => {
+    const sorted = table.toSorted((a, b) => compareAddresses(a.address, b.address))
+    this.table = sorted.map(({ address, interfaces, previousOwners: after = [] }) => {
       const names = interfaces === 'all' ? '' : ` ${[...interfaces].sort().join(',')}`
       return `${formatAddress(address)}${names}${after.length > 0 ? ` after ${after.join(',')}` : ''}`
     })

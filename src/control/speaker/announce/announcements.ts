@@ -17,7 +17,7 @@ import type { Report } from './report.ts'
 export class Announcements {
   readonly #protocols: readonly { protocol: AnnounceProtocol; current: Map<string, Announcement> }[]
   readonly #report: Report
-  readonly #unreported: Parameters<Report['announced']>[] = []
+  readonly #unreported: [Service, AnnounceProtocol, Step & { kind: 'start' | 'change' }][] = []
   /** The owner of each Service for which this node is the next in the election. */
   readonly #standbyFor = new Map<string, string>()
 
@@ -82,7 +82,10 @@ export class Announcements {
 
   /** Reports the announcements that started or changed since the last call. */
   reportAnnounced(): void {
-    for (const announced of this.#unreported.splice(0)) this.#report.announced(...announced)
+    for (const [service, protocol, step] of this.#unreported.splice(0)) {
+      this.#report.announced(service, protocol.name, step)
+      protocol.reportBalancer?.(service.key)
+    }
   }
 
   /** The Service has nothing to announce by any protocol. */
@@ -108,7 +111,7 @@ export class Announcements {
     else {
       protocol.setBalancer(service.key, step.announcement)
       if (step.kind === 'change') this.#report.gone(service.key, protocol.name, step.before, step.announcement)
-      this.#unreported.push([service, protocol.name, step])
+      this.#unreported.push([service, protocol, step])
     }
   }
 

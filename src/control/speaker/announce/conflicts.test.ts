@@ -56,6 +56,7 @@ beforeEach(() => {
 function announce(service: string, ...ips: string[]): void {
   const addresses = ips.map(ip => ({ address: parseAddress(ip)!, interfaces: 'all' as const }))
   layer2.setBalancer(service, { pool: 'p', addresses })
+  layer2.reportBalancer(service)
 }
 const hear = (ip = VIP, count = 1, mac = MAC) => claims.receive({ ip, mac, interface: 'eth0', count })
 const detected = () => metrics.series.get(`metallb_layer2_conflicts_detected{ip="${VIP}"}`)

@@ -10,7 +10,7 @@ import {
   presentInterfaces,
 } from '../../../core/announcement/index.ts'
 import type { Config } from '../../../core/config/index.ts'
-import { type Address, compareAddresses, formatAddress, type Mac } from '../../../core/ip/index.ts'
+import { type Address, formatAddress, type Mac } from '../../../core/ip/index.ts'
 import { Listeners } from '../../../core/listeners.ts'
 import type {
   AnnouncedAddress,
@@ -88,6 +88,10 @@ export class Layer2Protocol implements AnnounceProtocol {
   setBalancer(service: string, announcement: Announcement): void {
     this.#announced.set(service, announcement)
     this.#dirty = true
+  }
+
+  /** One listener writes status objects. */
+  reportBalancer(service: string): void {
     this.#listeners.notify(service)
   }
 
@@ -179,7 +183,7 @@ export class Layer2Protocol implements AnnounceProtocol {
         rows.set(text, merge({ address, interfaces, previousOwners }, rows.get(text)))
       }
     }
-    return this.#withoutPausedLinks([...rows.values()]).sort((a, b) => compareAddresses(a.address, b.address))
+    return this.#withoutPausedLinks([...rows.values()])
   }
 
   #withoutPausedLinks(rows: AnnouncedAddress[]): AnnouncedAddress[] {

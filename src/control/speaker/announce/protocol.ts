@@ -10,6 +10,8 @@ export interface AnnounceProtocol {
   planner(state: ClusterState): AnnouncePlanner
   /** Takes effect with the next commit. */
   setBalancer(service: string, announcement: Announcement): void
+  /** Called after the commit that followed `setBalancer`, for work that clients need not wait for. */
+  reportBalancer?(service: string): void
   deleteBalancer(service: string): void
   /** Applies the changes. If it rejects, the next commit tries again. */
   commit(): Promise<void>

@@ -631,18 +631,20 @@ test('after the loss of a node with many addresses, they are announced first and
   }
   setup.speaker.setConfig(config({ pools: [aPool({ entries: ['10.0.0.0/16'] })] }))
   await setup.settle()
-  const assigned = () => setup.recorder.events.filter(event => event === ASSIGNED).length
+  const followed = new Set<string>()
+  setup.layer2.onChange(key => followed.add(key))
+  const reported = () => [setup.recorder.events.filter(event => event === ASSIGNED).length, followed.size]
   const before = setup.responder.table.length
-  assert.equal(assigned(), before)
+  assert.deepEqual(reported(), [before, before])
 
   setup.membership.set('node-a', 'node-b')
   await new Promise(resolve => setImmediate(resolve))
   const taken = setup.responder.table
   assert.ok(taken.length >= before + 50)
-  assert.equal(assigned(), before)
+  assert.deepEqual(reported(), [before, before])
 
   setup.clock.advance(100)
   await setup.settle()
   assert.deepEqual(setup.responder.table, taken)
-  assert.equal(assigned(), taken.length)
+  assert.deepEqual(reported(), [taken.length, taken.length])
 })
