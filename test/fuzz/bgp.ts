@@ -94,7 +94,7 @@ export function fuzzMessages(bytes: Uint8Array, wire: Wire): void {
   try {
     for (let frame = framer.next(); frame !== undefined; frame = framer.next()) roundTrip(frame, wire)
   } catch (error) {
-    assert.ok(error instanceof BgpError, `${error instanceof Error ? error.stack : error}`)
+    if (!(error instanceof BgpError)) throw error
   }
 }
 
