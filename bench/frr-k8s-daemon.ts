@@ -16,7 +16,8 @@ export function frrK8sCrds(): string[] {
 }
 
 /** A copy of /etc that nobody else sees: frr-k8s has fixed paths below it. */
-const DIRECTORIES = `mount -t tmpfs tmpfs /mnt && cp -a /etc/. /mnt/ && mount --move /mnt /etc && mount -t tmpfs tmpfs /run/frr
+const DIRECTORIES = `mount -t tmpfs tmpfs /mnt && cp -a /etc/. /mnt/ && mount --move /mnt /etc &&
+  mount -t tmpfs tmpfs /run/frr
 mkdir -p /etc/frr_reloader && rm -rf /etc/frr/* && chmod 755 /run/frr
 echo 'service integrated-vtysh-config' >/etc/frr/vtysh.conf
 printf 'frr defaults traditional\\n' >/etc/frr/frr.conf

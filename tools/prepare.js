@@ -20,9 +20,9 @@ function node(...args) {
 }
 
 /**
- * To give its temporary clone the dependencies, npm starts a second `npm install` there, which inherits `--global`. That one
- * moves the new package's folder aside and links the clone in its place, so the installation would vanish with the clone.
- * The first npm runs this script once more, before it packs.
+ * To give its temporary clone the dependencies, npm starts a second `npm install` there, which inherits `--global`.
+ * That one moves the new package's folder aside and links the clone in its place, so the installation would vanish with
+ * the clone. The first npm runs this script once more, before it packs.
  */
 function removeLinkToClone() {
   const packages = join(env.npm_config_global_prefix, process.platform === 'win32' ? '' : 'lib', 'node_modules')

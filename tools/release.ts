@@ -84,8 +84,9 @@ function summary({ registry, url, out, isPlainHttp }: Options, { commit }: Image
   const folder = near.startsWith('..') ? out : near
   const file = `${url ?? folder}/metallb-native.yaml`
   const helm = `helm upgrade --install metallb oci://${registry}/${CHART} --version ${version}`
+  const upload = url ? `\nPut them at ${url}.` : ''
   return `
-Version ${version} (commit ${commit}) is in ${registry}, and its files are in ${folder}.${url ? `\nPut them at ${url}.` : ''}
+Version ${version} (commit ${commit}) is in ${registry}, and its files are in ${folder}.${upload}
 To install or upgrade with Helm:
   ${helm} --namespace metallb-system --create-namespace${isPlainHttp ? ' --plain-http' : ''}
 With kubectl:

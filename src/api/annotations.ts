@@ -203,7 +203,9 @@ export const WRITTEN_ANNOTATIONS: readonly Annotation[] = [
     name: 'certificate-sha256',
     on: 'ConfigurationState',
     value: 'fingerprint',
-    help: 'The certificate of the metrics port. Each controller has its own in `certificate-sha256.metallb.io/POD-UID`.',
+    help:
+      'The certificate of the metrics port. ' +
+      'Each controller has its own in `certificate-sha256.metallb.io/POD-UID`.',
     guide: 'troubleshooting.md#rbac-for-querying-speakers',
   },
   {

@@ -84,7 +84,8 @@ test('the CEL rules are those of upstream', () => {
     spec.versions.flatMap(({ schema }) => rules(schema.openAPIV3Schema, spec.names.kind)),
   )
   assert.deepEqual(found, [
-    'BGPAdvertisement.spec serviceSelectors and aggregationLength are mutually exclusive, can only be used together with default aggregationLength (32) and aggregationLengthV6 (128)',
+    'BGPAdvertisement.spec serviceSelectors and aggregationLength are mutually exclusive, ' +
+      'can only be used together with default aggregationLength (32) and aggregationLengthV6 (128)',
     'BGPPeer.spec.connectTime connect time should be between 1 seconds to 65535',
     'BGPPeer.spec.connectTime connect time should contain a whole number of seconds',
     'BGPPeer.spec.enableGracefulRestart EnableGracefulRestart cannot be changed after creation',

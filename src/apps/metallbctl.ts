@@ -78,7 +78,10 @@ const VERSION = `metallbctl ${versionText()}\n`
 
 function help(): string {
   const commands = table(Object.entries(SUMMARIES), '  ')
-  return `metallbctl examines and tests MetalLB.\n\nCommands:\n${commands}\n\nRun metallbctl COMMAND --help for its flags, metallbctl --version for the version.\n`
+  return (
+    `metallbctl examines and tests MetalLB.\n\nCommands:\n${commands}\n\n` +
+    'Run metallbctl COMMAND --help for its flags, metallbctl --version for the version.\n'
+  )
 }
 
 async function main([name = '', ...args]: string[]): Promise<number> {

@@ -4,7 +4,8 @@ import { parseManifest } from './apply.ts'
 
 test('each YAML document is an object, and empty documents are skipped', () => {
   const text =
-    '---\napiVersion: v1\nkind: Pod\nmetadata: { name: a }\n---\n# nothing\n---\napiVersion: v1\nkind: Pod\nmetadata: { name: b }\n'
+    '---\napiVersion: v1\nkind: Pod\nmetadata: { name: a }\n---\n' +
+    '# nothing\n---\napiVersion: v1\nkind: Pod\nmetadata: { name: b }\n'
   assert.deepEqual(
     parseManifest(text, 'x.yaml').map(({ metadata }) => metadata.name),
     ['a', 'b'],

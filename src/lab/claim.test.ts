@@ -10,7 +10,9 @@ const NAME = `unit-${process.pid}`
 test('only one process can claim a lab name, until it releases it or ends', async t => {
   t.after(() => releaseLab(NAME))
   const program = new URL('./claim.ts', import.meta.url)
-  const script = `import { claimLab } from '${program}'; await claimLab('${NAME}', '/there'); setInterval(() => process.send('claimed'), 100)`
+  const script =
+    `import { claimLab } from '${program}'; await claimLab('${NAME}', '/there'); ` +
+    "setInterval(() => process.send('claimed'), 100)"
   const args = ['--input-type=module-typescript', '-e', script]
   const other = spawn(process.execPath, args, { stdio: ['ignore', 'inherit', 'inherit', 'ipc'] })
   await once(other, 'message')

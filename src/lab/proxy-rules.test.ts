@@ -48,7 +48,7 @@ test('with externalTrafficPolicy Cluster, packets go to any endpoint with a masq
   assert.deepEqual(rules('node1', [service('web')], both), [`ip daddr ${VIP} tcp dport 80 meta mark set 0x4000 ${any}`])
 })
 
-test('with externalTrafficPolicy Local, clients on the LAN get endpoints on the node, Pods and the node itself get any endpoint', () => {
+test('with policy Local, clients on the LAN get endpoints on the node, Pods and the node itself get any', () => {
   const local = service('web', { externalTrafficPolicy: 'Local' })
   assert.deepEqual(rules('node1', [local], both), [
     `ip daddr ${VIP} tcp dport 80 ip saddr 10.244.0.0/16 ${any}`,

@@ -1,8 +1,8 @@
 /**
  * The plan of a lab: its namespaces, links and addresses. There are two networks, so that tests can cut one of them:
  *
- *   LAN  192.168.10.0/24  bridge in the namespace `switch`: router .1, client .2, nodes .11 and up, Services .200 and up
- *   mgmt 10.254.0.0/24    bridge in the namespace `control`: API server and controller .1, nodes .11 and up
+ *   LAN  192.168.10.0/24  bridge in namespace `switch`: router .1, client .2, nodes .11 and up, Services .200 and up
+ *   mgmt 10.254.0.0/24    bridge in namespace `control`: API server and controller .1, nodes .11 and up
  *
  * Each node also has a bridge `cni0` for its Pods, 10.244.N.0/24. LAN and Pods have IPv6 addresses too, in
  * fd00:192:168:10::/64 and fd00:10:244:N::/64, which end in the same number as the IPv4 address.

@@ -92,7 +92,8 @@ export const CONTROLLER_METRICS = {
 export const SPEAKER_METRICS = {
   announced: gauge(
     'metallb_speaker_announced',
-    'Services being announced from this node. This is desired state, it does not guarantee that the routing protocols have converged.',
+    'Services being announced from this node. ' +
+      'This is desired state, it does not guarantee that the routing protocols have converged.',
     ['service', 'protocol', 'node', 'ip'],
   ),
   notAnnounced: gauge(

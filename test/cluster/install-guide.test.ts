@@ -10,6 +10,7 @@ import { writeUpstreamChart } from './upstream-release.ts'
 
 const GUIDE = 'docs/guide/install.md'
 
+const CHART = 'deploy/helm/metallb'
 const BY_HELM = 'kubectl create namespace metallb-system; helm install -n metallb-system metallb'
 
 /** What each section starts from. */
@@ -20,8 +21,8 @@ const SECTIONS: Readonly<Record<string, string>> = {
   'What is installed': 'kubectl apply -k deploy',
   "Switch from upstream's Helm chart": `${BY_HELM} upstream`,
   "Switch from upstream's manifests": 'kubectl apply -k deploy',
-  'Upgrade, and roll back': `${BY_HELM} deploy/helm/metallb; helm upgrade -n metallb-system metallb deploy/helm/metallb`,
-  'Remove, and install again': `${BY_HELM} deploy/helm/metallb`,
+  'Upgrade, and roll back': `${BY_HELM} ${CHART}; helm upgrade -n metallb-system metallb ${CHART}`,
+  'Remove, and install again': `${BY_HELM} ${CHART}`,
 }
 
 describe('the installation guide', () => {

@@ -190,7 +190,7 @@ describe('the health of nodes', () => {
     t.diagnostic(summary)
   })
 
-  test('nothing is withdrawn while kube-proxy is stopped on all nodes; a node that stays without it gives way', async t => {
+  test('nothing is withdrawn while kube-proxy is stopped everywhere; a node left without it gives way', async t => {
     await isRoutedTo(frr, 'routed', NODES)
     const since = `--since-time=${new Date().toISOString()}`
     const summary = await noRequestFails(await reachable(serviceOf.get('node3')!, 'routed'), async () => {

@@ -118,7 +118,7 @@ describe('an asymmetric path', () => {
     await until(async () => finding.test(await diagnose()), 'diagnose to name the asymmetric path')
   })
 
-  test('with the return path, beside a rule of Cilium, both families and both policies work, by layer 2 and by BGP', async () => {
+  test("with the return path, beside Cilium's rule, both families and policies work, by layer 2 and BGP", async () => {
     await sh(NODES[0]!, `iptables-nft -t raw -A OUTPUT ${CILIUM_RULE}`)
     original = await snapshots()
     await kubectl('apply', '-k', 'deploy/return-path')

@@ -34,7 +34,8 @@ const ROLES = [
 const STATUSES = 'configurationstates,servicel2statuses,servicebgpstatuses,bgpsessionstates'
 /** Long enough for the return path to see a change of its Node. */
 const RETURN_PATH_PASS_MS = 1000
-const BOTH_PROTOCOLS = `${LAYER_2}\n${BGP_GUIDE.replace('[bgp]', '[lan, bgp]').replace('/24]', '/24], autoAssign: false')}`
+const BOTH_PROTOCOLS = `${LAYER_2}
+${BGP_GUIDE.replace('[bgp]', '[lan, bgp]').replace('/24]', '/24], autoAssign: false')}`
 
 describe('the Roles', () => {
   let audit: Audit

@@ -38,7 +38,8 @@ export async function addSecondNetwork(plan: Plan): Promise<{ edge: Host; outsid
   )
   await sh(
     edge,
-    `ip link add lan address 02:00:00:00:16:01 type bridge mcast_snooping 0; ${configure('lan', 0, 1)}; ${configure('wan', 1, 1)}
+    `ip link add lan address 02:00:00:00:16:01 type bridge mcast_snooping 0
+    ${configure('lan', 0, 1)}; ${configure('wan', 1, 1)}
     sysctl -qw net.ipv4.ip_forward=1 net.ipv6.conf.all.forwarding=1`,
   )
   for (const node of plan.nodes) {

@@ -126,7 +126,7 @@ function bulky(count: number): Route[] {
   }))
 }
 
-test('a router that does not read: few messages are queued, the session ends with 8/0, and the next one sends all routes', async t => {
+test('a router that does not read: little is queued, the session ends with 8/0, the next sends all routes', async t => {
   const setup = await Setup.start(t, { ...OURS, ...IDLE })
   const other = await Setup.start(t, { ...OURS, ...IDLE })
   const open = encodeMessage(offeredOpen({ ...THEIRS, ...IDLE }))

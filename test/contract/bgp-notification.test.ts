@@ -30,7 +30,7 @@ const received = Object.entries(SUBCODES).flatMap(([code, subcodes], index) =>
   subcodes.map((subcode, turn) => [Number(code), subcode, STAGES[(index + turn) % 3]!] as const),
 )
 for (const [code, subcode, stage] of received)
-  test(`received ${code}/${subcode} in ${stage}: described as text, not answered, and followed by a new attempt`, async t => {
+  test(`received ${code}/${subcode} in ${stage}: described, not answered, and followed by a new attempt`, async t => {
     const setup = await Setup.start(t)
     await setup.reach(stage)
     setup.router.last.write(encodeMessage({ kind: 'notification', code, subcode, data: new Uint8Array() }))
@@ -111,7 +111,7 @@ const STOPS: [stopReason: StopReason, answer: Uint8Array | undefined, settings?:
   [{ kind: 'reconfigured' }, hex`0606`, { gracefulRestart: restart }],
 ]
 for (const [stopReason, answer, settings = {}] of STOPS)
-  test(`sent for ${stopReason.kind}${settings.gracefulRestart ? ' with graceful restart' : ''}: ${answer ?? 'nothing'}`, async t => {
+  test(`${stopReason.kind}${settings.gracefulRestart ? ', graceful restart' : ''}: ${answer ?? 'nothing'}`, async t => {
     const setup = await Setup.start(t, { ...OURS, ...settings })
     const { router, session } = setup
     await setup.reach('established', open(settings))

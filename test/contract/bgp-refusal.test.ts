@@ -100,7 +100,7 @@ test('a second connection of an established peer gets 6/7, and the session conti
   assert.equal(setup.session.status.sent.notification, 1)
 })
 
-test('before a session is established, only the connection dialled by the higher identifier is kept, and the others get 6/7', async t => {
+test('before Established, only the connection dialled by the higher identifier is kept; others get 6/7', async t => {
   const { setup, call } = await listening(t)
   await setup.reach('open confirm')
   const second = call(PEER)

@@ -134,7 +134,7 @@ describe('the objects of the chart', { skip }, () => {
       }
   })
 
-  test('there are no duplicate objects, and every mode except external has the CustomResourceDefinitions of frr-k8s', () => {
+  test('there are no duplicate objects, and every mode except external has the CRDs of frr-k8s', () => {
     for (const [mode, rendered] of objects) {
       const names = rendered.map(({ kind, metadata }) => `${kind} ${metadata.name}`)
       assert.deepEqual(names, [...new Set(names)])

@@ -44,7 +44,8 @@ describe('the chart with the values of the guide', { skip: helmMissing() }, () =
 type History = Readonly<Record<string, string>>
 
 const on = (node: string, metric: string, labels = '') =>
-  `${metric}{namespace="metallb-system", job="speaker", container="speaker", pod="${node}", instance="${node}", ${labels}}`
+  `${metric}{namespace="metallb-system", job="speaker", ` +
+  `container="speaker", pod="${node}", instance="${node}", ${labels}}`
 const refusal = (node: string, reason: string) =>
   on(node, 'metallb_speaker_service_not_announced', `service="d/web", node="${node}", reason="${reason}"`)
 const owner = (node: string, service: string) =>

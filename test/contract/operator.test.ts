@@ -63,7 +63,7 @@ const withLabels = (object: KubeObject) => ({
   metadata: { ...object.metadata, labels: object.metadata.labels ?? {} },
 })
 
-test('fast endpoint removal adds the binding of deploy/fast-endpoint-removal, whose role comes with the operator', () => {
+test('fast endpoint removal adds the binding of deploy/fast-endpoint-removal, whose role the operator brings', () => {
   const binding = parse(readFileSync('deploy/fast-endpoint-removal/binding.yaml', 'utf8'))
   const [first, ...others] = unmarked(desired({ fastEndpointRemoval: true }))
   assert.deepEqual(first, binding)
@@ -91,7 +91,10 @@ test('the log level, the load balancer class and TLS reach all processes that ha
     ['DaemonSet speaker', 'speaker'],
   ] as const)
     assert.deepEqual(containerOf(workload, container, spec, { tls }).args, [
-      ...['--port=9120', '--log-level=debug', '--lb-class=example.com/metal', '--tls-min-version=VersionTLS12'],
+      '--port=9120',
+      '--log-level=debug',
+      '--lb-class=example.com/metal',
+      '--tls-min-version=VersionTLS12',
     ])
   assert.ok(containerOf('DaemonSet frr-k8s-daemon', 'controller', spec).args?.includes('--log-level=debug'))
 })

@@ -22,7 +22,9 @@ const BOTH = [
 ]
 const CODE: Readonly<Record<Daemon, readonly string[]>> = {
   controller: [
-    ...['src/apps/controller/*.ts', 'src/adapters/kube/lease.ts', 'src/control/controller/{services,pool-status}/*.ts'],
+    'src/apps/controller/*.ts',
+    'src/adapters/kube/lease.ts',
+    'src/control/controller/{services,pool-status}/*.ts',
     'src/control/{controller/certificates,controller/webhooks,shared/cluster-use}/*.ts',
   ],
   speaker: [
@@ -166,7 +168,9 @@ const NOT_PERMITTED_UPSTREAM: Readonly<Record<Daemon, readonly string[]>> = {
     'watch pods', // polls them instead
     ...['create', 'delete', 'list', 'patch'].map(verb => `${verb} bgpsessionstates`), // writes no BGPSessionStates
     'patch bgpsessionstates/status',
-    ...['watch bgpsessionstates', 'list frrnodestates', 'watch frrnodestates'], // does not report the state of frr-k8s
+    'watch bgpsessionstates',
+    'list frrnodestates',
+    'watch frrnodestates', // does not report the state of frr-k8s
     // These manifests are for native mode. Those for frr-k8s mode permit it.
     ...['create', 'delete', 'list', 'update', 'watch'].map(verb => `${verb} frrconfigurations`),
   ],

@@ -49,7 +49,7 @@ describe('allocation', { skip }, () => {
     for (const [name, address] of before) assert.equal(after.get(name), address, `the address of ${name} changed`)
   }
 
-  test('after a crash of the controller during 1,000 creations every Service has a unique address, and none has changed', async () => {
+  test('after the controller crashes during 1,000 creations all addresses are unique, and none changed', async () => {
     const creating = create('killed', COUNT)
     await waitFor(
       async () => (await addresses()).size >= COUNT / 4,

@@ -26,7 +26,7 @@ describe('the ARP responder', { skip: whyNoRoot() ?? false }, () => {
   })
   after(tearDown)
 
-  test('a new address is announced in all rounds, arping gets replies from its owner only, and all packets are counted', async () => {
+  test('a new address is announced in all rounds, only its owner answers arping, and packets are counted', async () => {
     client.clear()
     await Promise.all([a.update(['10.77.0.240', 'all']), b.update(['10.77.0.241', 'all'])])
     const output = execFileSync('arping', ['-c', '5', '-W', '0.05', '-i', 'eth0', '10.77.0.240'], { encoding: 'utf8' })
@@ -57,7 +57,7 @@ describe('the ARP responder', { skip: whyNoRoot() ?? false }, () => {
     return Object.fromEntries(names.map(name => [name, line[key(name)]!]))
   }
 
-  test('1,000 new addresses are all announced before any is repeated, also if the link is slower than the sender', async t => {
+  test('1,000 new addresses are all announced before any is repeated, also on a link that is too slow', async t => {
     const addresses = Array.from({ length: 1000 }, (_, n) => `10.78.${n >> 8}.${n & 255}`)
     const tc = (words: string) => execFileSync('tc', ['-n', a.namespace, 'qdisc', ...words.split(' ')])
     tc('add dev eth0 root tbf rate 4mbit burst 2k limit 1m')
@@ -101,7 +101,7 @@ describe('the ARP responder', { skip: whyNoRoot() ?? false }, () => {
     a.setLink('eth9', 'down')
   })
 
-  test('after an interface goes up again or changes its MAC, addresses are announced and answered with the current MAC', async () => {
+  test('after an interface comes back or changes its MAC, announcements and answers have the current MAC', async () => {
     await a.update(['10.77.0.240', 'all'])
     const from = a.lines.length
     a.setLink('eth0', 'down')

@@ -137,7 +137,7 @@ describe('--bgp-shutdown-grace', { skip }, () => {
 
   // When the router rehashes its flows, an open connection may reach another node, which has no state for it and breaks
   // it.
-  test('routers stop using the node before its session ends, and only connections open at that moment fail', async t => {
+  test('routers stop using the node before its session ends, and only connections open just then fail', async t => {
     const { lab, frr } = scene
     const { address } = lab.node('node1')
     const { changes, failed } = await scene.watch(t, async () => {

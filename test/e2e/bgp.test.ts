@@ -66,7 +66,7 @@ describe('BGP to a router with FRR', { skip }, () => {
     assert.ok(through.size > 1, `the router used ${[...through]}`)
   })
 
-  test('with externalTrafficPolicy Local only nodes with an endpoint announce, and a deleted Service is withdrawn', async () => {
+  test('with policy Local only nodes with an endpoint announce, and a deleted Service is withdrawn', async () => {
     await lab.apply(podYaml('one', 'one', 'node2') + serviceYaml('one', 'one', 'externalTrafficPolicy: Local'))
     await podsReady(lab, ['one'])
     await waitFor(async () => (await hops('203.0.113.1/32')).length === 1, 'one path')

@@ -83,7 +83,7 @@ describe('an address conflict with another host', { skip }, () => {
     six: (address: string) => [process.execPath, CLAIMANT, lab.client.mac, address],
   }
   for (const name of ['web', 'six'] as const)
-    test(`a conflict for ${name} is reported in event, log and metric, and other hosts learn the owner again`, async () => {
+    test(`a conflict for ${name} is reported in event, log and metric, and hosts learn the owner again`, async () => {
       const of = await claimed(name)
       const { address, owner } = of
       const claim = () => lab.client.exec(announcements[name](address))
@@ -101,7 +101,7 @@ describe('an address conflict with another host', { skip }, () => {
       assert.equal(await lab.owner(address), owner)
     })
 
-  test('duplicate address detection of another host fails for an announced IPv6 address, and the speaker reports a conflict', async () => {
+  test("another host's duplicate address detection fails for an announced address, and is reported", async () => {
     const of = await claimed('probed')
     const remove = () => lab.client.exec(['ip', 'addr', 'del', `${of.address}/64`, 'dev', 'eth0'])
     await isReported('probed', of, async () => {

@@ -91,7 +91,7 @@ describe('metallbctl ui', { skip: whyNoLab() ?? whyNotInstalled('chromium', BIRD
     await isAccessible()
   })
 
-  test('a button kills its node: the lanes show the failover, the address moves, and a screen reader hears it', async () => {
+  test('a button kills its node: the lanes show the failover, the address moves, and it is read aloud', async () => {
     const { page } = opened
     await go('#lab')
     await page.getByRole('combobox').selectOption('default/web')
@@ -165,7 +165,10 @@ describe('metallbctl ui', { skip: whyNoLab() ?? whyNotInstalled('chromium', BIRD
     await go('#cluster')
     const asked = '<img src=x onerror=alert(1)>'
     await lab.apply(
-      `${serviceYaml('far', 'web').replace('name: far', `name: far, annotations: { metallb.io/loadBalancerIPs: "${asked}" }`)}`,
+      serviceYaml('far', 'web').replace(
+        'name: far',
+        `name: far, annotations: { metallb.io/loadBalancerIPs: "${asked}" }`,
+      ),
     )
     const row = page.locator('section', { hasText: 'Out of reach' }).locator('li', { hasText: 'default/far' })
     await row.getByText(asked).waitFor()

@@ -45,7 +45,8 @@ describe('metallbctl diagnose', { skip: whyNoLab() ?? whyNotInstalled(BIRD) ?? f
 apiVersion: metallb.io/v1beta2
 kind: BGPPeer
 metadata: { name: spare, namespace: metallb-system, annotations: { example.com/copy: former-password } }
-spec: { myASN: 64512, peerASN: 64513, peerAddress: 192.168.10.2, password: ${password}, nodeSelectors: [{ matchLabels: { rack: z } }] }`),
+spec: { myASN: 64512, peerASN: 64513, peerAddress: 192.168.10.2, password: ${password},
+  nodeSelectors: [{ matchLabels: { rack: z } }] }`),
     )
     t.after(await scene.service('orphan', 'nothing'))
     const live = await namedRightly(scene, ['service', 'default/orphan'], {

@@ -26,7 +26,8 @@ describe('metallbctl explain in an outage', { skip }, () => {
   test('explain names a hanging controller as the reason for a missing address', async () => {
     lab.freeze('controller')
     await lab.apply(
-      'apiVersion: v1\nkind: Service\nmetadata: { name: late, namespace: default }\nspec: { type: LoadBalancer, ports: [{ port: 80 }] }\n',
+      'apiVersion: v1\nkind: Service\nmetadata: { name: late, namespace: default }\n' +
+        'spec: { type: LoadBalancer, ports: [{ port: 80 }] }\n',
     )
     const text = await waitFor(
       async () => {

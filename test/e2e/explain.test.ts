@@ -115,7 +115,10 @@ describe('metallbctl explain with --require-majority', { skip }, () => {
     assert.match(text, /the configuration is not valid, so the last valid one stays in force:\n.*twin.*overlaps/)
     assert.match(
       text,
-      /the last valid one is of 20.*Z\n {2}changed since: IPAddressPool metallb-system\/twin added\n {2}refused: .*twin/,
+      new RegExp(
+        String.raw`the last valid one is of 20.*Z\n {2}changed since: IPAddressPool metallb-system\/twin added` +
+          String.raw`\n {2}refused: .*twin`,
+      ),
     )
     assert.match(text, new RegExp(`Layer 2: announced from node ${owner}\n`))
     assert.match(text, /Configuration of controller: not the newest one, since 20.*\n {2}refused: .*twin/)

@@ -28,7 +28,8 @@ export function podYaml(name: string, app: string, node?: string): string {
 apiVersion: v1
 kind: Pod
 metadata: { name: ${name}, labels: { app: ${app} } }
-spec: { ${node ? `nodeName: ${node}, ` : ''}containers: [{ name: web, image: lab/web, ports: [{ containerPort: 8080 }] }] }
+spec: { ${node ? `nodeName: ${node}, ` : ''}containers: [{ name: web, image: lab/web,
+  ports: [{ containerPort: 8080 }] }] }
 ---`
 }
 

@@ -165,7 +165,7 @@ describe('heartbeats between processes', { skip: whyNoLab() ?? false, timeout: 3
     await waitFor(() => a.events(before).includes('NodeLeave b'), 'the leave')
   })
 
-  test('a main thread that is wedged ends its process, process 1 of a container too, unless it can be debugged', async () => {
+  test('a wedged main thread ends its process, process 1 of a container too, unless it can be debugged', async () => {
     await all('a', a) // the former c, whose death has no second witness since b left, is gone for memberlist too
     b = start('b', process.execPath, '--inspect=127.0.0.1:0')
     c = start('c', ...CONTAINER, process.execPath)

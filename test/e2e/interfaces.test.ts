@@ -70,7 +70,7 @@ describe('changes of network interfaces', { skip: whyNoRoot() ?? false }, () => 
     return node.lines.length
   }
 
-  test('an interface that goes down loses its responders, and announces its addresses when it is up again', async () => {
+  test('an interface that goes down loses its responders, and announces its addresses when it is back', async () => {
     const from = clearReceived()
     node.setLink('eth0 down')
     await known('eth0', ({ up }) => !up, from)
@@ -98,7 +98,7 @@ describe('changes of network interfaces', { skip: whyNoRoot() ?? false }, () => 
     assert.deepEqual(deleted, [], 'a lost carrier does not close the responders')
   })
 
-  test('an interface is marked silent until it receives a packet, because the switch port may not forward yet', async () => {
+  test('an interface is silent until it receives a packet, because the switch port may not forward yet', async () => {
     const from = clearReceived()
     ip('-n', BRIDGE, 'link set port-a nomaster down')
     await known('eth0', ({ carrier }) => !carrier, from)
@@ -117,7 +117,7 @@ describe('changes of network interfaces', { skip: whyNoRoot() ?? false }, () => 
     await announcesWith(mac)
   })
 
-  test('after an interface is renamed, the addresses for its new name are announced and those for the old name are not', async () => {
+  test('a renamed interface announces the addresses for its new name, not those for the old', async () => {
     const from = clearReceived()
     rename('eth0', 'lan')
     await known('lan', () => true, from)
@@ -134,7 +134,7 @@ describe('changes of network interfaces', { skip: whyNoRoot() ?? false }, () => 
     assert.deepEqual([...client.answers(IPV4_OF_LAN), ...ndp.advertised(IPV6_OF_LAN)], [])
   })
 
-  test('NDP sends from a link-local address of the interface, changes to another one, and stops without one', async () => {
+  test('NDP sends from a link-local address of the interface, changes to another, and stops without one', async () => {
     const address = (...words: string[]) => ip('-n', node.namespace, '-6 addr', ...words, 'dev eth0')
     const from = clearReceived()
     address('flush scope link')

@@ -87,7 +87,7 @@ describe('IPv6 by layer 2', { skip }, () => {
     await lab.client.exec(['ip', 'addr', 'del', `${address}/64`, 'dev', 'eth0'])
   })
 
-  test('after a failure of the owner another node sends neighbor advertisements with the override flag, and requests succeed', async t => {
+  test('if the owner fails another node sends advertisements with the override flag, and requests succeed', async t => {
     const [address = ''] = await addressesOf('six', 1)
     const before = await ownerOf(address)
     const dump = lab.client.start(['tcpdump', '-i', 'eth0', '-nnlv', '--immediate-mode', 'dst host ff02::1'])

@@ -44,7 +44,7 @@ describe("kubectl with MetalLB's kinds", { skip: kubectlMissing() }, () => {
     assert.match(await kubectl.run('explain', 'configmap.metadata.labels'), /map\[string\]string/)
   })
 
-  test('apply --server-side creates and changes objects, and overrides conflicts with --force-conflicts only', async () => {
+  test('apply --server-side creates and changes objects, and only --force-conflicts overrides conflicts', async () => {
     const apply = (manager: string, addresses: string[], ...more: string[]) => {
       const args = ['apply', '--server-side', `--field-manager=${manager}`, ...more, '-f', '-']
       return kubectl.as('admin', args, JSON.stringify(object('IPAddressPool', 'applied', { addresses })))
@@ -116,7 +116,10 @@ describe("kubectl with MetalLB's kinds", { skip: kubectlMissing() }, () => {
     const advertisement = object('BGPAdvertisement', 'ruled', { serviceSelectors: [{}], aggregationLength: 24 })
     assert.match(
       await kubectl.refused(['create', '-f', '-'], advertisement),
-      /The BGPAdvertisement "ruled" is invalid: spec: Invalid value: "object": serviceSelectors and aggregationLength are mutually exclusive/,
+      new RegExp(
+        'The BGPAdvertisement "ruled" is invalid: spec: Invalid value: "object": ' +
+          'serviceSelectors and aggregationLength are mutually exclusive',
+      ),
     )
     const peer = { ...PEER, connectTime: '1500ms' }
     assert.match(
@@ -173,7 +176,8 @@ describe("kubectl with MetalLB's kinds", { skip: kubectlMissing() }, () => {
     hook.answer = () => ({ allowed: false, status: { code: 403, message: 'pool "hooked" overlaps pool "other"' } })
     assert.equal(
       await kubectl.refused(['create', '-f', '-'], object('IPAddressPool', 'hooked', { addresses: ['192.0.2.0/24'] })),
-      'Error from server: error when creating "STDIN": admission webhook "pools.metallb.io" denied the request: pool "hooked" overlaps pool "other"',
+      'Error from server: error when creating "STDIN": ' +
+        'admission webhook "pools.metallb.io" denied the request: pool "hooked" overlaps pool "other"',
     )
     hook.answer = () => ({ allowed: true, warnings: ['spec.autoAssign: rarely wanted'] })
     const input = JSON.stringify(object('IPAddressPool', 'hooked', { addresses: ['192.0.2.0/24'] }))

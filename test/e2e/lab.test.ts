@@ -54,7 +54,7 @@ describe('a lab without MetalLB', { skip }, () => {
       await setIngress(lab, 'local', VIP_LOCAL)
     })
 
-    test('with externalTrafficPolicy Cluster requests reach every back end through the node that received them', async () => {
+    test('with policy Cluster requests reach every back end through the node that received them', async () => {
       await holdAddress(lab, 'node1', VIP, async () => {
         const seen = await answers(lab.client, `http://${VIP}/`, 60)
         assert.deepEqual([...new Set(seen.map(({ pod }) => pod))].sort(), PODS)
@@ -64,14 +64,14 @@ describe('a lab without MetalLB', { skip }, () => {
       })
     })
 
-    test('with externalTrafficPolicy Local requests reach the back end on the node, which sees the client', async () => {
+    test('with policy Local requests reach the back end on the node, which sees the client', async () => {
       await holdAddress(lab, 'node2', VIP_LOCAL, async () => {
         const seen = await answers(lab.client, `http://${VIP_LOCAL}/`, 20)
         for (const answer of seen) assert.deepEqual(answer, { pod: 'web-2', node: 'node2', client: lab.client.address })
       })
     })
 
-    test('with externalTrafficPolicy Local a node without back ends drops packets from outside, but not its own', async () => {
+    test('with policy Local a node without back ends drops packets from outside, but not its own', async () => {
       assert.equal((await lab.kubectl(['label', 'pod', 'web-3', 'app-', '--overwrite'])).code, 0)
       await waitFor(async () => (await targets(lab, 'local')).length === 2, 'the endpoint to be removed')
       await holdAddress(lab, 'node3', VIP_LOCAL, async () => {
@@ -133,7 +133,7 @@ describe('a lab without MetalLB', { skip }, () => {
       assert.equal(await isAnswered(lab.node(1), pageOf(lab, 'web-2')), true)
     })
 
-    test('a killed node loses its processes and links, and its endpoints after the grace period, until heal', async () => {
+    test('until heal a killed node has no processes or links, and after the grace period no endpoints', async () => {
       await lab.kill('node3')
       await waitFor(() => lab.pid('pod-default-web-3') === undefined, 'its Pod to end')
       assert.deepEqual(await carrier(lab, 'node3'), { eth0: false, mgmt0: false })

@@ -81,7 +81,7 @@ describe('the NDP responder', { skip: whyNoRoot() ?? false }, () => {
     assert.ok(advertisements(VIP).includes('SO to 2001:db8::35'), String(advertisements(VIP)))
   })
 
-  test('a unicast solicitation without a source link-layer address, as for reachability checks, is answered', async () => {
+  test('a unicast solicitation without source link-layer address, as in reachability checks, is answered', async () => {
     const message: NdpMessage = { kind: 'solicitation', target: parseAddress(VIP)!.value }
     const payload = encodePacket({ source: client.linkLocal, destination: message.target, message })
     const source = macFromBytes(Uint8Array.from(client.mac.split(':'), part => Number.parseInt(part, 16)))

@@ -5,6 +5,7 @@ import { after, before, describe, test } from 'node:test'
 import { DEMO_MANIFEST, type Lab, startLab, waitFor } from '../../src/lab/index.ts'
 import { serviceYaml, whyNoLab } from './harness.ts'
 
+const FROM_SILENT = 'annotations: { metallb.io/address-pool: silent }'
 const skip = whyNoLab() ?? false
 const EXCLUDE = 'node.kubernetes.io/exclude-from-external-load-balancers'
 /** A pool without an advertisement, with a Service that uses it, and a BGP peer that never connects. */
@@ -18,7 +19,7 @@ apiVersion: metallb.io/v1beta2
 kind: BGPPeer
 metadata: { name: tor, namespace: metallb-system }
 spec: { myASN: 64512, peerASN: 64513, peerAddress: 192.168.10.1 }
----${serviceYaml('quiet', 'web').replace('name: quiet', 'name: quiet, annotations: { metallb.io/address-pool: silent }')}`
+---${serviceYaml('quiet', 'web').replace('name: quiet', `name: quiet, ${FROM_SILENT}`)}`
 
 interface Row {
   readonly node: string

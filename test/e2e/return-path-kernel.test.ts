@@ -100,7 +100,8 @@ describe('the return path on one node', {
       const append = `${family === 'ipv4' ? 'iptables' : 'ip6tables'}-${variant} -w -t nat -A`
       if (isMasquerading)
         node.sh(
-          `${append} PREROUTING -j MARK --or-mark 0x4000; ${append} POSTROUTING -m mark --mark 0x4000/0x4000 -j MASQUERADE`,
+          `${append} PREROUTING -j MARK --or-mark 0x4000; ` +
+            `${append} POSTROUTING -m mark --mark 0x4000/0x4000 -j MASQUERADE`,
         )
       node.sh(`${append} PREROUTING -d ${SERVICE[family]} -p tcp -j DNAT --to-destination '${POD[family]}'`)
     }

@@ -29,7 +29,8 @@ export function becomeNode(): TwoNetworks {
   const sh = (script: string) => execFileSync('sh', ['-ec', script], { encoding: 'utf8', stdio: 'pipe' })
   sh(`ip link set lo up
     sysctl -qw net.ipv4.ip_forward=1 net.ipv6.conf.all.forwarding=1 net.ipv6.conf.default.accept_dad=0
-    sysctl -qw net.ipv4.conf.all.rp_filter=0 net.ipv4.conf.default.rp_filter=0 net.ipv6.conf.default.keep_addr_on_down=1`)
+    sysctl -qw net.ipv4.conf.all.rp_filter=0 net.ipv4.conf.default.rp_filter=0
+    sysctl -qw net.ipv6.conf.default.keep_addr_on_down=1`)
   const hosts = ['eth0', 'eth1', 'pod0'].map((name, net) => {
     const [netns, mac] = [`return-path-${process.pid}-${name}`, `02:00:00:00:0${net}:02`]
     const configure = (ip: string, device: string, host: number) => `${ip} link set ${device} up

@@ -95,7 +95,7 @@ describe('Services of type LoadBalancer', { skip }, () => {
     assert.deepEqual(await arp(lab.client, address), [lab.node(owner).mac])
   })
 
-  test('another node takes over while the speaker of the owner hangs, and only the owner answers afterwards', async () => {
+  test("another node takes over while the owner's speaker hangs, and only the owner answers afterwards", async () => {
     const owner = await waitForOwner(lab, address)
     lab.freeze(`speaker-${owner}`)
     const other = await waitFor(async () => {
@@ -181,7 +181,10 @@ describe('Services of type LoadBalancer', { skip }, () => {
     assert.equal(refused.code, 1)
     assert.match(
       refused.stderr,
-      /admission webhook "ipaddresspoolvalidationwebhook\.metallb\.io" denied the request: IPAddressPool metallb-system\/bad spec\.addresses\[0\]: .*192\.168\.10\.300/,
+      new RegExp(
+        String.raw`admission webhook "ipaddresspoolvalidationwebhook\.metallb\.io" denied the request: ` +
+          String.raw`IPAddressPool metallb-system\/bad spec\.addresses\[0\]: .*192\.168\.10\.300`,
+      ),
     )
     await lab.apply(OLD_PEER)
     const output = 'jsonpath={.items[*].spec.nodeSelectors}'
@@ -216,7 +219,7 @@ describe('Services of type LoadBalancer', { skip }, () => {
     )
   })
 
-  test('with externalTrafficPolicy Local a node with an endpoint is the owner, and the Pod sees the client', async () => {
+  test('with policy Local a node with an endpoint is the owner, and the Pod sees the client', async () => {
     await lab.apply(podYaml('solo', 'solo', 'node3') + serviceYaml('solo', 'solo', 'externalTrafficPolicy: Local'))
     const solo = await addressOf(lab, 'solo')
     assert.equal(await waitForOwner(lab, solo), 'node3')

@@ -82,7 +82,7 @@ describe('stacked interfaces', { skip: whyNoRoot() ?? false }, () => {
     return { all: of(ALL), lower: of(LOWER), upper: of(UPPER) }
   }
 
-  test('requests of a VLAN without a device are not answered by the parent interface, requests with a priority tag are', async () => {
+  test('requests of a VLAN with no device are not answered by the parent, those with a priority tag are', async () => {
     await announce('eth0', 'none')
     client.clear()
     for (const vlan of [5, 0]) client.sendRequest(vlan === 0 ? LOWER : ALL, vlan)
@@ -145,7 +145,7 @@ describe('stacked interfaces', { skip: whyNoRoot() ?? false }, () => {
     assert.deepEqual(await answers([port]), { all: [port], lower: [port], upper: [] })
   })
 
-  test('a macvlan and its parent both answer for an address on all interfaces, and one of them for an address on one', async t => {
+  test('a macvlan and its parent both answer for an address on all interfaces, else only the named one', async t => {
     const from = node.lines.length
     if (!adds(t, 'mv0', 'macvlan mode bridge', 'link', 'eth0')) return
     inNode('link set mv0 up')

@@ -135,7 +135,7 @@ describe('a graceful restart of the owner', { skip }, () => {
     })
 
   for (const service of ['web', 'six'])
-    test(`clients of ${service} keep using the interim owner after the owner returns, and change at their next address resolution`, async () => {
+    test(`clients of ${service} leave the interim for the returned owner only at their next resolution`, async () => {
       const ip = await addressOf(service)
       const from = await ownerOf(ip)
       const neighbour = async () => {

@@ -119,8 +119,10 @@ describe('webhooks', () => {
     const { allowed, status } = await review(pool('bad', '192.0.2.300/28'))
     assert.deepEqual([allowed, status.code], [false, 403])
     await assert.rejects(kube.create(ipAddressPools, pool('bad', '192.0.2.300/28')), {
-      message:
-        /admission webhook "ipaddresspoolvalidationwebhook.metallb.io" denied the request: IPAddressPool metallb-system\/bad /,
+      message: new RegExp(
+        'admission webhook "ipaddresspoolvalidationwebhook.metallb.io" denied the request: ' +
+          String.raw`IPAddressPool metallb-system\/bad `,
+      ),
     })
     assert.match(status.message, /^IPAddressPool metallb-system\/bad spec\.addresses\[0\]: /)
     await waitFor(() => log.includes('"msg":"invalid configuration"'), 'the denial in the log')

@@ -68,7 +68,9 @@ export const ALLOCATION: readonly Fault[] = [
     name: 'the pool is used up',
     provoke: scene =>
       scene.create(
-        `${pool('tiny', 'addresses: [192.168.10.240/32], autoAssign: false')}${annotated('first', 'metallb.io/address-pool: tiny')}${annotated('late', 'metallb.io/address-pool: tiny')}`,
+        pool('tiny', 'addresses: [192.168.10.240/32], autoAssign: false') +
+          annotated('first', 'metallb.io/address-pool: tiny') +
+          annotated('late', 'metallb.io/address-pool: tiny'),
       ),
     service: 'late',
     phase: 'allocation',
@@ -79,7 +81,8 @@ export const ALLOCATION: readonly Fault[] = [
     name: 'the pool serves another namespace',
     provoke: scene =>
       scene.create(
-        `${pool('theirs', 'addresses: [192.168.10.241/32], serviceAllocation: { namespaces: [shop] }')}${annotated('stranger', 'metallb.io/address-pool: theirs')}`,
+        pool('theirs', 'addresses: [192.168.10.241/32], serviceAllocation: { namespaces: [shop] }') +
+          annotated('stranger', 'metallb.io/address-pool: theirs'),
       ),
     service: 'stranger',
     phase: 'allocation',

@@ -49,7 +49,8 @@ export const ANNOUNCEMENT: readonly Fault[] = [
         'sick',
         'sick',
         '',
-        `apiVersion: v1\nkind: Pod\nmetadata: { name: sick, labels: { app: sick } }\nspec: { containers: [{ name: web, image: lab/web }] }\n---`,
+        'apiVersion: v1\nkind: Pod\nmetadata: { name: sick, labels: { app: sick } }\n' +
+          'spec: { containers: [{ name: web, image: lab/web }] }\n---',
       )
       await scene.ready('sick')
       await scene.patch('pod sick', unready, unready, '--subresource=status')
@@ -112,7 +113,9 @@ export const ANNOUNCEMENT: readonly Fault[] = [
   {
     name: 'with policy Local, the node of the only Pod may not announce',
     provoke: async scene => {
-      const pod = `apiVersion: v1\nkind: Pod\nmetadata: { name: alone, labels: { app: alone } }\nspec: { nodeName: node2, containers: [{ name: web, image: lab/web }] }\n---`
+      const pod =
+        'apiVersion: v1\nkind: Pod\nmetadata: { name: alone, labels: { app: alone } }\n' +
+        'spec: { nodeName: node2, containers: [{ name: web, image: lab/web }] }\n---'
       const undo = await scene.service('alone', 'alone', 'externalTrafficPolicy: Local', pod)
       return all(undo, await label(scene, 'node2', EXCLUDE))
     },

@@ -8,6 +8,11 @@ import { LAYER2 } from './layer2.ts'
 import { NODE } from './node.ts'
 
 export const CATALOGUE: readonly Fault[] = [
-  ...[...ALLOCATION, ...ANNOUNCEMENT, ...LAYER2],
-  ...[...BGP, ...NODE, ...ENDPOINTS, ...INSTALLATION],
+  ...ALLOCATION,
+  ...ANNOUNCEMENT,
+  ...LAYER2,
+  ...BGP,
+  ...NODE,
+  ...ENDPOINTS,
+  ...INSTALLATION,
 ]

@@ -12,7 +12,14 @@ spec: { addresses: ["${addresses}"], autoAssign: ${name === 'lan'} }
 
 const from = (name: string) => `metadata: { name: ${name}, annotations: { metallb.io/address-pool: ${name} } }`
 
-export const CONFIGURATION = `${pool('lan', '192.168.10.200-192.168.10.230')}${pool('six', SERVICE_RANGE6)}${pool('routed', '203.0.113.0/28')}
+const ROUTED_NEAR = serviceYaml('routed-near', 'web', 'externalTrafficPolicy: Local').replace(
+  'metadata: { name: routed-near }',
+  'metadata: { name: routed-near, annotations: { metallb.io/address-pool: routed } }',
+)
+
+export const CONFIGURATION = `${pool('lan', '192.168.10.200-192.168.10.230')}
+${pool('six', SERVICE_RANGE6)}
+${pool('routed', '203.0.113.0/28')}
 apiVersion: metallb.io/v1beta1
 kind: L2Advertisement
 metadata: { name: lan, namespace: metallb-system }
@@ -31,13 +38,14 @@ spec: { receiveInterval: 1000, transmitInterval: 1000, detectMultiplier: 5 }
 apiVersion: metallb.io/v1beta2
 kind: BGPPeer
 metadata: { name: tor, namespace: metallb-system }
-spec: { myASN: 64512, peerASN: 64513, peerAddress: 192.168.10.1, password: secret, bfdProfile: slow, connectTime: 1s, holdTime: 9s }
+spec: { myASN: 64512, peerASN: 64513, peerAddress: 192.168.10.1, password: secret,
+  bfdProfile: slow, connectTime: 1s, holdTime: 9s }
 ---
 ${serviceYaml('web', 'web')}
 ${serviceYaml('near', 'web', 'externalTrafficPolicy: Local')}
 ${serviceYaml('six', 'web', 'ipFamilies: [IPv6]').replace('metadata: { name: six }', from('six'))}
 ${serviceYaml('routed', 'web').replace('metadata: { name: routed }', from('routed'))}
-${serviceYaml('routed-near', 'web', 'externalTrafficPolicy: Local').replace('metadata: { name: routed-near }', 'metadata: { name: routed-near, annotations: { metallb.io/address-pool: routed } }')}
+${ROUTED_NEAR}
 `
 
 export function birdConfig({ nodes }: Plan): string {

@@ -28,6 +28,8 @@ endpoints: [{ addresses: [${address}], conditions: { ready: true } }]
 ports: [{ port: 8080, protocol: TCP }]
 ---`
 
+const forwardChain = (rule: string) => ` chain forward {\n type filter hook forward priority 0\n ${rule}\n }`
+
 export const ENDPOINTS: readonly Fault[] = [
   {
     name: 'nobody listens on the target port',
@@ -73,7 +75,7 @@ export const ENDPOINTS: readonly Fault[] = [
       const undo = await scene.create(pod('shy', 'node1') + service('shy', '{ port: 80, targetPort: 8080 }', 'shy'))
       await scene.ready('shy')
       const address = scene.lab.pod('shy').address
-      const rule = ` chain forward {\n type filter hook forward priority 0\n iifname "eth0" ip daddr ${address} drop\n }`
+      const rule = forwardChain(`iifname "eth0" ip daddr ${address} drop`)
       return all(undo, await scene.nft('node1', 'inet', rule))
     },
     service: 'shy',
@@ -112,7 +114,7 @@ export const ENDPOINTS: readonly Fault[] = [
       )
       await scene.ready('small')
       const { address } = scene.lab.pod('small')
-      const rule = ` chain forward {\n type filter hook forward priority 0\n ip saddr ${address} meta length > 1400 drop\n }`
+      const rule = forwardChain(`ip saddr ${address} meta length > 1400 drop`)
       return all(undo, await scene.nft('node1', 'inet', rule))
     },
     service: 'small',

@@ -36,10 +36,12 @@ webhooks:
   - name: ipaddresspoolvalidationwebhook.metallb.io
     admissionReviewVersions: [v1]
     sideEffects: None
-    rules: [{ apiGroups: [metallb.io], apiVersions: [v1beta1], operations: [CREATE, UPDATE], resources: [ipaddresspools] }]
+    rules: [{ apiGroups: [metallb.io], apiVersions: [v1beta1], operations: [CREATE, UPDATE],
+      resources: [ipaddresspools] }]
     clientConfig:
       caBundle: ${btoa(rootCertificates[0]!)}
-      service: { name: metallb-webhook-service, namespace: metallb-system, path: /validate-metallb-io-v1beta1-ipaddresspool }`),
+      service: { name: metallb-webhook-service, namespace: metallb-system,
+        path: /validate-metallb-io-v1beta1-ipaddresspool }`),
     phase: 'installation',
     says: /webhook.*certificate/,
   },

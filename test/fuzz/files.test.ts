@@ -13,7 +13,8 @@ const bombs: [string, string][] = [
   ['deep nesting', '['.repeat(50_000)],
   [
     'aliases of aliases',
-    `a: &a [x,x,x,x,x,x,x,x,x]\n${'bcdefgh'.replace(/./g, (name, at) => `${name}: &${name} [${Array(9).fill(`*${'abcdefg'[at]}`)}]\n`)}`,
+    'a: &a [x,x,x,x,x,x,x,x,x]\n' +
+      `${'bcdefgh'.replace(/./g, (name, at) => `${name}: &${name} [${Array(9).fill(`*${'abcdefg'[at]}`)}]\n`)}`,
   ],
 ]
 for (const [name, text] of bombs)

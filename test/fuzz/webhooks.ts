@@ -12,8 +12,24 @@ export const handlers = webhookHandlers({
   parse: { mode: 'frr' },
 })
 const FIELDS = [
-  ...['metadata', 'name', 'namespace', 'spec', 'addresses', 'communities', 'peers', 'holdTime', 'passwordSecret'],
-  ...['nodeSelectors', 'matchExpressions', 'values', 'bfdProfile', 'myASN', 'kind', 'apiVersion', '__proto__', 'uid'],
+  'metadata',
+  'name',
+  'namespace',
+  'spec',
+  'addresses',
+  'communities',
+  'peers',
+  'holdTime',
+  'passwordSecret',
+  'nodeSelectors',
+  'matchExpressions',
+  'values',
+  'bfdProfile',
+  'myASN',
+  'kind',
+  'apiVersion',
+  '__proto__',
+  'uid',
 ]
 const leaf = fc.oneof(
   fc.jsonValue({ maxDepth: 1 }),

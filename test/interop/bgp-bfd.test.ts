@@ -34,7 +34,7 @@ besideRouter('BFD for BGP', NETNS, () => {
   const downs = (speaker: BgpSpeaker) => speaker.logged('BGP session down')
 
   for (const [name, make] of BFD_ROUTERS) {
-    test(`${name}: BFD ends the BGP session when the router is frozen, and it comes back when the router continues`, async t => {
+    test(`${name}: BFD ends the BGP session with a frozen router, and it comes back when that continues`, async t => {
       const { router, speaker } = await running(t, make({ ...plain(NETNS), bfd: true }), { liveness })
       await speaker.announce('web', PREFIX)
       speaker.peer(PEER)

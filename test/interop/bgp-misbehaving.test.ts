@@ -38,7 +38,9 @@ const NOTIFICATIONS: Record<number, readonly (string | undefined)[]> = {
     'Authentication Failure (deprecated)',
     'Unacceptable hold time',
     'Unsupported capability',
-    ...[undefined, undefined, undefined],
+    undefined,
+    undefined,
+    undefined,
     'Role Mismatch',
   ],
   3: [
@@ -81,7 +83,7 @@ const NOTIFICATIONS: Record<number, readonly (string | undefined)[]> = {
 
 besideRouter('BGP peers that misbehave', NETNS, () => {
   for (const [name, make] of ROUTERS)
-    test(`${name} stops reading: the session ends after the hold time, and the next one has the current routes`, async t => {
+    test(`${name} stops reading: the session ends after the hold time, and the next has current routes`, async t => {
       const { router, speaker } = await running(t, make(plain(NETNS)))
       await speaker.announce('web', '203.0.113.7/32')
       speaker.peer(aPeer('ipv4', { holdMs: 3000 }))

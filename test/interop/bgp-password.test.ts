@@ -22,7 +22,7 @@ besideRouter('passwords of Secrets', NETNS, () => {
     ['a password that is only a line break', 'Cg==', undefined],
     ['a password that ends with a line break', 'czNjcgo=', 's3cr'],
   ] as const)
-    test(`${what}: the session is ${password === undefined ? 'unsigned' : 'signed without the line break'}`, async t => {
+    test(`${what}: the session is ${password === undefined ? 'unsigned' : 'signed without line break'}`, async t => {
       const parsed = parseConfig(snapshotOfYaml(objects(data)))
       assert.ok('config' in parsed)
       const { router, speaker } = await running(t, frrRouter({ ...plain(NETNS), ...(password && { password }) }))

@@ -54,7 +54,7 @@ describe('BGP roles', { skip: whyNoBgp() ?? false }, () => {
     ['customer', 'nothing', false],
     ['customer', 'provider', false],
   ] as const)
-    test(`we are ${role} and BIRD has the role ${theirs}: our routes have ${marked ? 'ONLY_TO_CUSTOMER' : 'no ONLY_TO_CUSTOMER'}`, async t => {
+    test(`we are ${role}, BIRD is ${theirs}: our routes ${marked ? 'have' : 'lack'} ONLY_TO_CUSTOMER`, async t => {
       const config = `router id 10.20.0.2;
 protocol device {}
 protocol bgp speaker {

@@ -18,7 +18,7 @@ besideRouter('BGP with other implementations', NETNS, () => {
     for (const over of ['ipv4', 'ipv6'] as const)
       for (const asn of [64501, 64500]) {
         const kind = asn === 64500 ? 'iBGP' : 'eBGP'
-        test(`${name}, ${kind} over ${over} with a password: routes of both families are announced and withdrawn`, async t => {
+        test(`${name}, ${kind} over ${over} with a password: both families are announced and withdrawn`, async t => {
           const config = { netns: NETNS, over, ourAsn: 64500, asn, password: 'secret' }
           const { router, speaker } = await running(t, make(config))
           await speaker.announce('web', '203.0.113.7/32', '2001:db8:beef::7/128')

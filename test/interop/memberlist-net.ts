@@ -54,9 +54,13 @@ export class Net {
     const address = this.#take(number)
     execFileSync('sh', ['-c', `printf 'route: {receiver: a}\\nreceivers: [{name: a}]\\n' > ${this.#dir}/am.yml`])
     const flags = [
-      ...[`--config.file=${this.#dir}/am.yml`, `--storage.path=${this.#dir}/am${number}`, '--log.level=debug'],
-      ...[`--web.listen-address=${address}:9093`, `--cluster.listen-address=${address}:${PORT}`],
-      ...[`--cluster.advertise-address=${address}:${PORT}`, '--cluster.settle-timeout=1s'],
+      `--config.file=${this.#dir}/am.yml`,
+      `--storage.path=${this.#dir}/am${number}`,
+      '--log.level=debug',
+      `--web.listen-address=${address}:9093`,
+      `--cluster.listen-address=${address}:${PORT}`,
+      `--cluster.advertise-address=${address}:${PORT}`,
+      '--cluster.settle-timeout=1s',
       ...(join === undefined ? [] : [`--cluster.peer=${this.addressOf(join)}:${PORT}`]),
     ]
     const peer = new Peer(this.#start(['prometheus-alertmanager', ...flags]))
@@ -78,7 +82,9 @@ export class Net {
   /** Packets that fit any of the nft expressions are dropped; none heals. */
   drop(...matches: string[]): void {
     const rules = matches.map(match => `${match} drop`).join('\n')
-    const table = `table ip cut\ndelete table ip cut\ntable ip cut {\nchain in {\ntype filter hook input priority 0\n${rules}\n}\n}\n`
+    const table =
+      'table ip cut\ndelete table ip cut\ntable ip cut {\n' +
+      `chain in {\ntype filter hook input priority 0\n${rules}\n}\n}\n`
     execFileSync('ip', ['netns', 'exec', this.#name, 'nft', '-f', '-'], { input: table })
   }
 

@@ -105,7 +105,9 @@ const allocation: Dashboard = {
         kind: 'table',
         title: 'Why Services are not announced',
         help: 'The reasons of the nodes, for Services that none of them announces.',
-        expr: `count by (service, protocol, reason) (${metric('speaker_service_not_announced')} and on (service) (${unannouncedServices(SCOPE)}))`,
+        expr:
+          'count by (service, protocol, reason) ' +
+          `(${metric('speaker_service_not_announced')} and on (service) (${unannouncedServices(SCOPE)}))`,
         columns: ['service', 'protocol', 'reason'],
         value: 'nodes',
       },
@@ -167,7 +169,9 @@ const layer2: Dashboard = {
       {
         kind: 'graph',
         title: 'Ignored requests',
-        help: 'announceIP is normal: the request was for another host. receiveBufferFull means that requests were lost.',
+        help:
+          'announceIP is normal: the request was for another host. ' +
+          'receiveBufferFull means that requests were lost.',
         expr: `sum by (reason) (${rate(metric('layer2_requests_ignored_total'))})`,
         legend: '{{reason}}',
         unit: 'pps',

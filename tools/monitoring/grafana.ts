@@ -76,10 +76,13 @@ function colors(belowOne: string, fromOne: string): grafana.ThresholdsConfigBuil
 
 function states([bad, good]: readonly [string, string]): StateTimeline {
   const options = { 0: { text: bad, color: 'red' }, 1: { text: good, color: 'green' } }
-  return new StateTimeline()
-    .colorScheme(new grafana.FieldColorBuilder().mode(grafana.FieldColorModeId.Fixed)) // thresholds would replace the words
-    .mappings([{ type: grafana.MappingType.ValueToText, options }])
-    .mergeValues(true)
+  return (
+    new StateTimeline()
+      // Thresholds would replace the words.
+      .colorScheme(new grafana.FieldColorBuilder().mode(grafana.FieldColorModeId.Fixed))
+      .mappings([{ type: grafana.MappingType.ValueToText, options }])
+      .mergeValues(true)
+  )
 }
 
 function table({ columns, value, unit = 'short' }: Extract<Panel, { kind: 'table' }>): Table {

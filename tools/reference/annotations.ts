@@ -5,7 +5,8 @@ import { ADDED, marked } from './upstream.ts'
 export function annotationsPage(): string[] {
   return [
     '# Annotations, labels and conditions',
-    `Each is an annotation unless it says otherwise. Values are strings, so quote numbers and \`true\` in YAML. ${ADDED}`,
+    'Each is an annotation unless it says otherwise. ' +
+      `Values are strings, so quote numbers and \`true\` in YAML. ${ADDED}`,
     '## Set by you',
     'On a pool, peer or advertisement, an invalid value makes the configuration invalid, as in any other field. ' +
       'The three of upstream also work with the deprecated prefix `metallb.universe.tf/`, which gives a Warning event.',

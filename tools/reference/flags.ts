@@ -11,8 +11,10 @@ import { ADDED, marked } from './upstream.ts'
 export function flagsPage(): string[] {
   return [
     '# Flags of the daemons',
-    "The syntax is Go's: `-flag`, `--flag`, `--flag=value` or `--flag value`; a boolean is turned off by `--flag=false`. " +
-      `A flag overrides its environment variable. ${ADDED} For the command line tool, see \`metallbctl COMMAND --help\`.`,
+    "The syntax is Go's: `-flag`, `--flag`, `--flag=value` or `--flag value`; " +
+      'a boolean is turned off by `--flag=false`. ' +
+      'A flag overrides its environment variable. ' +
+      `${ADDED} For the command line tool, see \`metallbctl COMMAND --help\`.`,
     '## Controller and speaker',
     tableOf(commonFlags, marked),
     'The variable `METALLB_BGP_TYPE` selects the [BGP mode](../guide/bgp.md#modes).',

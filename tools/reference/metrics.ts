@@ -30,7 +30,8 @@ export function metricsPage(): string[] {
     '# Metrics',
     'Each daemon serves `/metrics` by HTTPS on its [`--port`](flags.md), to a token that may `get` that URL. ' +
       `[Monitoring](../guide/monitoring.md) has alerts and dashboards. ${ADDED}`,
-    'In FRR mode the container `frr-metrics` serves the metrics of BGP and BFD. In frr-k8s mode frr-k8s does, as `frrk8s_*`. ' +
+    'In FRR mode the container `frr-metrics` serves the metrics of BGP and BFD. ' +
+      'In frr-k8s mode frr-k8s does, as `frrk8s_*`. ' +
       'In native mode only peers in a VRF have the label `vrf`.',
     ...sections,
   ]

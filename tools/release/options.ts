@@ -3,7 +3,9 @@ import { existsSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { parseArgs } from 'node:util'
 
-export const USAGE = `usage: npm run release -- --registry HOST/PATH [--url URL] [--key KEY] [--out FOLDER] [--plain-http]
+const FORM = 'npm run release -- --registry HOST/PATH [--url URL] [--key KEY] [--out FOLDER] [--plain-http]'
+
+export const USAGE = `usage: ${FORM}
 
 Builds the version of package.json, pushes its images and its chart, and writes its files.
 

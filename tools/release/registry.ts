@@ -37,7 +37,8 @@ export class Registry {
       const present = await this.digestOf(name)
       if (present !== undefined && present !== digest)
         throw new Error(
-          `${this.reference(name)} exists with other contents, so nothing was pushed. Make a new version: npm version patch`,
+          `${this.reference(name)} exists with other contents, so nothing was pushed. ` +
+            'Make a new version: npm version patch',
         )
     }
   }

@@ -6,7 +6,7 @@ import { FakeKube } from '../../testing/fake-kube.ts'
 import { FakeLog } from '../../testing/fake-log.ts'
 import { ApiServerWait } from './api-server-wait.ts'
 
-test('a missing answer of the API server is logged after two seconds, then once a minute, and when it answers', async () => {
+test('a missing answer of the API server is logged after 2 s, then once a minute, and when it answers', async () => {
   const clock = new FakeClock()
   const log = new FakeLog()
   const access = { server: new URL('https://192.0.2.1:6443') }

@@ -54,7 +54,8 @@ function kubeconfigPaths({ kubeconfig, context, home = homedir() }: CredentialOp
   const standard = join(home, '.kube', 'config')
   if (existsSync(standard)) return [standard]
   throw new CredentialsError(
-    `no Kubernetes credentials: no --kubeconfig, KUBECONFIG is not set, KUBERNETES_SERVICE_HOST is not set, ${standard} does not exist`,
+    'no Kubernetes credentials: no --kubeconfig, KUBECONFIG is not set, ' +
+      `KUBERNETES_SERVICE_HOST is not set, ${standard} does not exist`,
   )
 }
 

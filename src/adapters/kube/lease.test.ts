@@ -59,7 +59,7 @@ test('the first process leads at once, and the second waits while the first rene
   await Promise.all([a.election.stop(), b.election.stop()])
 })
 
-test('a renewal is one request, and the Lease is read again only after another client has changed or deleted it', async () => {
+test('a renewal is one request, and the Lease is reread only after another client changes or deletes it', async () => {
   const { api, candidate, pass, spec } = cluster()
   const a = candidate('a')
   const verbsOfRenewal = async () => {
@@ -326,7 +326,7 @@ test('reviews that deny the permission for a moment do not lead to a second lead
   await Promise.all([a.election.stop(), b.election.stop()])
 })
 
-test('without the permission for leases it leads without one, logs that once, and uses the lease again when it may', async () => {
+test('without the right for leases it leads without one, logs that once, and uses one when it may again', async () => {
   const server = cluster()
   const { candidate, pass, spec } = server
   const log = new FakeLog()

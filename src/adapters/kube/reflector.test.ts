@@ -440,7 +440,7 @@ test('without the permission to watch it lists from time to time, and logs that 
 })
 
 for (const allowed of [true, false])
-  test(`a single 403 on a watch, while the access review ${allowed ? 'allows' : 'denies'} it, causes no delay`, async t => {
+  test(`one 403 on a watch, while the access review ${allowed ? 'allows' : 'denies'} it, causes no delay`, async t => {
     const { api, reflector, changes, watching } = await open(t, { pollMs: 3_600_000 })
     api.allowed = allowed
     api.once('watch', (_request, response) => answer(response, 403, status(403, 'Forbidden', 'cannot watch')))

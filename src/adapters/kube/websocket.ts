@@ -25,7 +25,8 @@ async function open(access: Access, path: string, protocol: string): Promise<Web
   const identity = await access.identity()
   const { server, tls, proxy } = access
   const { WebSocket } = await import('ws') // daemons never load it
-  const url = `${server.protocol === 'https:' ? 'wss' : 'ws'}://${server.host}${server.pathname.replace(/\/$/, '')}${path}`
+  const scheme = server.protocol === 'https:' ? 'wss' : 'ws'
+  const url = `${scheme}://${server.host}${server.pathname.replace(/\/$/, '')}${path}`
   const { cert, key } = identity
   const agent = proxy === undefined ? undefined : await proxyAgent(proxy, {})
   const options = {

@@ -84,10 +84,7 @@ const dangling: [name: string, objects: KubeObject[], finding: string][] = [
   ],
   [
     'a namespace with a reservation',
-    [
-      pool({}, { 'metallb.io/reservations': '[{"addresses": ["192.0.2.3"], "owner": "shopp/web"}]' }),
-      ...[namespace, l2()],
-    ],
+    [pool({}, { 'metallb.io/reservations': '[{"addresses": ["192.0.2.3"], "owner": "shopp/web"}]' }), namespace, l2()],
     'IPAddressPool metadata.annotations[metallb.io/reservations]: there is no Namespace "shopp"; did you mean shop?',
   ],
 ]

@@ -3,7 +3,8 @@ import { testExamples } from '../../testing/acceptance.ts'
 
 const profile = (name: string, spec: string) => `{kind: BFDProfile, metadata: {name: ${name}}, spec: {${spec}}}\n---\n`
 const peer = (name: string, address: string, more = '') =>
-  `{kind: BGPPeer, metadata: {name: ${name}}, spec: {myASN: 64600, peerASN: 64700, peerAddress: ${address}${more}}}\n---\n`
+  `{kind: BGPPeer, metadata: {name: ${name}}, spec: {myASN: 64600, ` +
+  `peerASN: 64700, peerAddress: ${address}${more}}}\n---\n`
 const SIX = '{kind: IPAddressPool, metadata: {name: six}, spec: {addresses: ["2001:db8:a::/120"]}}\n---\n'
 const ECHO = profile('echoy', 'echoMode: true') + peer('tor6', '192.0.2.1', ', bfdProfile: echoy')
 
@@ -29,7 +30,8 @@ testExamples([
     name: 'a multiplier that is too small',
     yaml: profile('aa', '') + profile('zz', 'detectMultiplier: 1'),
     refused: [
-      'spec.detectMultiplier parsing bfd profile "zz": invalid detect multiplier value: invalid value 1, must be in 2-255 range',
+      'spec.detectMultiplier parsing bfd profile "zz": ' +
+        'invalid detect multiplier value: invalid value 1, must be in 2-255 range',
     ],
   },
   {
@@ -43,20 +45,25 @@ testExamples([
     name: 'every invalid field is reported',
     yaml: profile('multi', 'receiveInterval: 5, echoInterval: 70000'),
     refused: [
-      'spec.receiveInterval parsing bfd profile "multi": invalid receive interval value: invalid value 5, must be in 10-60000 range',
-      'spec.echoInterval parsing bfd profile "multi": invalid echo interval value: invalid value 70000, must be in 10-60000 range',
+      'spec.receiveInterval parsing bfd profile "multi": ' +
+        'invalid receive interval value: invalid value 5, must be in 10-60000 range',
+      'spec.echoInterval parsing bfd profile "multi": ' +
+        'invalid echo interval value: invalid value 70000, must be in 10-60000 range',
     ],
   },
   {
     name: 'echo together with an IPv6 pool',
     yaml: `${ECHO + SIX}{kind: BGPAdvertisement, metadata: {name: out}, spec: {}}`,
     refused: [
-      'spec.bfdProfile pool six has bgpadvertisement out which references peer tor6 which has bfd echo enabled, which is not possible',
+      'spec.bfdProfile pool six has bgpadvertisement out which references peer tor6 which has bfd echo enabled, ' +
+        'which is not possible',
     ],
   },
   {
     name: 'echo with an IPv6 pool, announced to another peer',
-    yaml: `${ECHO + peer('tor7', '192.0.2.2') + SIX}{kind: BGPAdvertisement, metadata: {name: out}, spec: {peers: [tor7]}}`,
+    yaml:
+      `${ECHO + peer('tor7', '192.0.2.2') + SIX}{kind: BGPAdvertisement, ` +
+      'metadata: {name: out}, spec: {peers: [tor7]}}',
     accepted: config => assert.equal(config.bgp!.peers.length, 2),
   },
   {

@@ -20,7 +20,8 @@ const aliases = (name: string, ...pairs: [string, string][]) => {
 }
 const communities = (config: Config) => config.bgp!.advertisements[0]!.communities.map(formatCommunity)
 const conflict = (given: number, before: number) =>
-  `spec.localPref invalid local preference ${given}: local preference ${before} was already set for the same type of BGP update. Check existing BGP advertisements with common pools and aggregation lengths`
+  `spec.localPref invalid local preference ${given}: local preference ${before} was already set for the ` +
+  'same type of BGP update. Check existing BGP advertisements with common pools and aggregation lengths'
 const both = (config: Config) => assert.equal(config.bgp!.advertisements.length, 2)
 const RACK = (rack: string) => `nodeSelectors: [{matchLabels: {rack: ${rack}}}]`
 
@@ -76,7 +77,8 @@ testExamples([
       [
         'a wrong marker',
         'huge:1:2:3',
-        'invalid community value: invalid marker for large community, expected community to be of format large:<uint32>:<uint32>:<uint32> but got "huge:1:2:3" instead',
+        'invalid community value: invalid marker for large community, ' +
+          'expected community to be of format large:<uint32>:<uint32>:<uint32> but got "huge:1:2:3" instead',
       ],
       ['three parts', '1:2:3', 'invalid community format: 1:2:3'],
       [
@@ -94,7 +96,8 @@ testExamples([
     name: 'a bad value in a Community',
     yaml: aliases('set', ['oops', '64600:']),
     refused: [
-      'spec.communities[0].value parsing community "oops": invalid community value: invalid section "" of community "64600:": invalid syntax',
+      'spec.communities[0].value parsing community "oops": invalid community value: ' +
+        'invalid section "" of community "64600:": invalid syntax',
     ],
   },
   {
@@ -114,7 +117,9 @@ testExamples([
   },
   {
     name: 'without selectors every pool and node is selected, and missing pools are ignored',
-    yaml: `${WEB + NODES + adv('named', 'ipAddressPools: [web, later]')}{kind: BGPAdvertisement, metadata: {name: all}}`,
+    yaml:
+      `${WEB + NODES + adv('named', 'ipAddressPools: [web, later]')}{kind: BGPAdvertisement, ` +
+      'metadata: {name: all}}',
     accepted: config => {
       const everywhere = {
         nodes: new Set(['n1', 'n2']),
@@ -146,7 +151,8 @@ testExamples([
     name: 'aggregation shorter than the prefix of the pool',
     yaml: pool('slim', '172.20.10.0/27') + adv('agg', 'aggregationLength: 26'),
     refused: [
-      'spec.aggregationLength invalid aggregation length 26: prefix 27 in this pool is more specific than the aggregation length for addresses 172.20.10.0/27',
+      'spec.aggregationLength invalid aggregation length 26: ' +
+        'prefix 27 in this pool is more specific than the aggregation length for addresses 172.20.10.0/27',
     ],
   },
   {
@@ -166,7 +172,8 @@ testExamples([
     name: 'an IPv6 aggregation length that is too short',
     yaml: pool('six', '"2001:db8:b::/124"') + adv('agg', 'aggregationLengthV6: 120'),
     refused: [
-      'spec.aggregationLengthV6 invalid aggregation length 120: prefix 124 in this pool is more specific than the aggregation length for addresses 2001:db8:b::/124',
+      'spec.aggregationLengthV6 invalid aggregation length 120: ' +
+        'prefix 124 in this pool is more specific than the aggregation length for addresses 2001:db8:b::/124',
     ],
   },
   {
@@ -230,7 +237,8 @@ testExamples([
       WEB + adv('svc', 'aggregationLength: 24, aggregationLengthV6: 96, serviceSelectors: [{matchLabels: {app: web}}]'),
     refused: [
       'spec.aggregationLength serviceSelectors and aggregationLength are mutually exclusive, both cannot be set in svc',
-      'spec.aggregationLengthV6 serviceSelectors and aggregationLengthV6 are mutually exclusive, both cannot be set in svc',
+      'spec.aggregationLengthV6 serviceSelectors and aggregationLengthV6 are mutually exclusive, ' +
+        'both cannot be set in svc',
     ],
   },
   {
@@ -245,14 +253,17 @@ testExamples([
     name: 'an unknown operator in nodeSelectors',
     yaml: WEB + NODES + adv('op', 'nodeSelectors: [{matchExpressions: [{key: rack, operator: Like, values: [r]}]}]'),
     refused: [
-      'spec.nodeSelectors[0].matchExpressions[0].operator failed to parse node selector for op: invalid label selector "rack Like (r)": "Like" is not a valid label selector operator',
+      'spec.nodeSelectors[0].matchExpressions[0].operator failed to parse node selector for op: ' +
+        'invalid label selector "rack Like (r)": "Like" is not a valid label selector operator',
     ],
   },
   {
     name: 'a bad service selector',
     yaml: WEB + adv('op', 'serviceSelectors: [{matchExpressions: [{key: "not a key", operator: Exists}]}]'),
     refused: [
-      `spec.serviceSelectors[0].matchExpressions[0].key failed to parse service selector for op: invalid service selector "not a key": key: Invalid value: "not a key": name part must consist of alphanumeric characters, '-', '_' or '.', and must start and end with an alphanumeric character`,
+      'spec.serviceSelectors[0].matchExpressions[0].key failed to parse service selector for op: ' +
+        'invalid service selector "not a key": key: Invalid value: "not a key": name part must consist of ' +
+        "alphanumeric characters, '-', '_' or '.', and must start and end with an alphanumeric character",
     ],
   },
   {
@@ -290,7 +301,10 @@ test('a conflict of local preferences is reported once for each earlier advertis
   assert.deepEqual(conflictsOf(1, 2), [of('a1', 'a0')])
   assert.deepEqual(conflictsOf(2, 1), [of('a1', 'a0')])
   assert.deepEqual(conflictsOf(2, 1, 2, 3), [
-    ...[of('a1', 'a0'), of('a2', 'a1')],
-    ...[of('a3', 'a0'), of('a3', 'a1'), of('a3', 'a2')],
+    of('a1', 'a0'),
+    of('a2', 'a1'),
+    of('a3', 'a0'),
+    of('a3', 'a1'),
+    of('a3', 'a2'),
   ])
 })

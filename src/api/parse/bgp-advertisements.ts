@@ -187,7 +187,9 @@ function checkLocalPreference(
   const why = `local preference ${before} was already set for the same type of BGP update`
   on.error({
     path: 'spec.localPref',
-    message: `invalid local preference ${given}: ${why}. Check existing BGP advertisements with common pools and aggregation lengths`,
+    message:
+      `invalid local preference ${given}: ${why}. ` +
+      'Check existing BGP advertisements with common pools and aggregation lengths',
     hint: `BGPAdvertisement ${earlier.name} announces pool ${shared.name} too`,
   })
 }

@@ -9,7 +9,8 @@ const NODES = `{kind: Node, metadata: {name: n1, labels: {rack: a}}}
 ---
 `
 const peer = (name: string, more = '', annotations = '') =>
-  `{kind: BGPPeer, metadata: {name: ${name}, annotations: {${annotations}}}, spec: {myASN: 1, peerASN: 2, peerAddress: 192.0.2.1${more}}}\n---\n`
+  `{kind: BGPPeer, metadata: {name: ${name}, annotations: {${annotations}}}, ` +
+  `spec: {myASN: 1, peerASN: 2, peerAddress: 192.0.2.1${more}}}\n---\n`
 const rack = (name: string) => `, nodeSelectors: [{matchLabels: {rack: ${name}}}]`
 
 function warnings(yaml: string, node?: string): string[] {

@@ -23,7 +23,9 @@ export function warnDuplicateSessions(
     if (duplicate !== undefined)
       reportOn(bgpPeers.kind, resource, report).warning({
         path: device ? 'spec.interface' : 'spec.peerAddress',
-        message: `BGPPeer ${duplicate} has the same address, port, VRF and source on node ${shared}: one of them has no session there`,
+        message:
+          `BGPPeer ${duplicate} has the same address, port, VRF and source on node ${shared}: ` +
+          'one of them has no session there',
         hint: 'use different nodeSelectors or another sourceAddress',
       })
     seen.set(key, [...earlier, { name: metadata.name, nodes: selected }])

@@ -21,7 +21,8 @@ const RULES: readonly Rule[] = [
     path: 'spec.routerID',
     differ: (p, q) => (p.routerID ?? '') !== (q.routerID ?? ''),
     message: (p, q) =>
-      `peer ${p.routerID ?? ''} has RouterID different from ${q.routerID ?? ''}, in FRR mode peers selecting the same node must all have the same RouterID`,
+      `peer ${p.routerID ?? ''} has RouterID different from ${q.routerID ?? ''}, ` +
+      'in FRR mode peers selecting the same node must all have the same RouterID',
   },
   {
     path: 'spec.peerAddress',
@@ -33,7 +34,8 @@ const RULES: readonly Rule[] = [
     path: 'spec.myASN',
     differ: (p, q) => p.myASN !== q.myASN && (p.vrf ?? '') === (q.vrf ?? ''),
     message: (p, q) =>
-      `peer ${identifier(p)} has myAsn different from ${identifier(q)}, in FRR mode peers selecting the same node must have the same myAsn within the same VRF`,
+      `peer ${identifier(p)} has myAsn different from ${identifier(q)}, ` +
+      'in FRR mode peers selecting the same node must have the same myAsn within the same VRF',
   },
 ]
 

@@ -47,7 +47,8 @@ testExamples([
       POOL +
       advertisement(
         'pref',
-        'nodeSelectors: [{matchLabels: {rack: r1}}], preferredNodeSelectors: [{weight: 30, preference: {}}, {weight: 5, preference: {matchLabels: {rack: r1}}}]',
+        'nodeSelectors: [{matchLabels: {rack: r1}}], preferredNodeSelectors: [{weight: 30, ' +
+          'preference: {}}, {weight: 5, preference: {matchLabels: {rack: r1}}}]',
       ),
     accepted: config => {
       assert.deepEqual(config.l2Advertisements[0]!.nodes, new Set(['n1']))
@@ -77,10 +78,13 @@ testExamples([
       POOL +
       advertisement(
         'p1',
-        'preferredNodeSelectors: [{weight: 10, preference: {matchExpressions: [{key: rack, operator: Gt, values: ["3"]}]}}]',
+        'preferredNodeSelectors: [{weight: 10, ' +
+          'preference: {matchExpressions: [{key: rack, operator: Gt, values: ["3"]}]}}]',
       ),
     refused: [
-      'spec.preferredNodeSelectors[0].preference.matchExpressions[0].operator failed to parse preferred node selectors for p1: invalid preferred node selector "rack Gt (3)": "Gt" is not a valid label selector operator',
+      'spec.preferredNodeSelectors[0].preference.matchExpressions[0].operator failed to parse preferred node ' +
+        'selectors for p1: invalid preferred node selector "rack Gt (3)": ' +
+        '"Gt" is not a valid label selector operator',
     ],
   },
   {
@@ -94,7 +98,8 @@ testExamples([
       POOL +
       advertisement('d', 'ipAddressPoolSelectors: [{matchExpressions: [{key: a, operator: Exists, values: [b]}]}]'),
     refused: [
-      'spec.ipAddressPoolSelectors[0].matchExpressions[0].values invalid label selector "a Exists (b)": values: Invalid value: ["b"]: values set must be empty for exists and does not exist',
+      'spec.ipAddressPoolSelectors[0].matchExpressions[0].values invalid label selector "a Exists (b)": ' +
+        'values: Invalid value: ["b"]: values set must be empty for exists and does not exist',
     ],
   },
   {

@@ -55,14 +55,16 @@ const NATIVE: [name: string, yaml: string, refused: string[]][] = [
     'a large community in an advertisement',
     WEB + doc('BGPAdvertisement', 'adv', 'communities: ["large:1:2:3"]'),
     [
-      'spec.communities[0] native BGP mode only supports legacy communities, BGP advertisement "adv" has non legacy community "large:1:2:3"',
+      'spec.communities[0] native BGP mode only supports legacy communities, ' +
+        'BGP advertisement "adv" has non legacy community "large:1:2:3"',
     ],
   ],
   [
     'a large community behind an alias, even unused',
     doc('Community', 'set', 'communities: [{name: big, value: "large:1:2:3"}]'),
     [
-      'spec.communities[0].value native BGP mode only supports legacy communities, BGP community CR "set" has non legacy community {"big" "large:1:2:3"}',
+      'spec.communities[0].value native BGP mode only supports legacy communities, ' +
+        'BGP community CR "set" has non legacy community {"big" "large:1:2:3"}',
     ],
   ],
 ]
@@ -113,7 +115,8 @@ for (const mode of ['frr', 'frr-k8s'] as const)
         name: `${mode}: 116 different router IDs on a shared node`,
         yaml: peer('p1', `${BASE}, routerID: 10.9.9.1`) + peer('p2', `${second}, routerID: 10.9.9.2`),
         refused: [
-          'spec.routerID peer 10.9.9.2 has RouterID different from 10.9.9.1, in FRR mode peers selecting the same node must all have the same RouterID',
+          'spec.routerID peer 10.9.9.2 has RouterID different from 10.9.9.1, ' +
+            'in FRR mode peers selecting the same node must all have the same RouterID',
         ],
       },
       {
@@ -125,7 +128,8 @@ for (const mode of ['frr', 'frr-k8s'] as const)
         name: `${mode}: 118 one peer with a router ID, one without`,
         yaml: peer('p1', BASE) + peer('p2', `${second}, routerID: 10.9.9.2`),
         refused: [
-          'spec.routerID peer 10.9.9.2 has RouterID different from , in FRR mode peers selecting the same node must all have the same RouterID',
+          'spec.routerID peer 10.9.9.2 has RouterID different from , ' +
+            'in FRR mode peers selecting the same node must all have the same RouterID',
         ],
       },
       {
@@ -137,7 +141,8 @@ for (const mode of ['frr', 'frr-k8s'] as const)
         name: `${mode}: 120 two local ASNs in one VRF`,
         yaml: peer('p1', BASE) + peer('p2', second.replace('64600', '64601')),
         refused: [
-          'spec.myASN peer 192.0.2.2 has myAsn different from 192.0.2.1, in FRR mode peers selecting the same node must have the same myAsn within the same VRF',
+          'spec.myASN peer 192.0.2.2 has myAsn different from 192.0.2.1, ' +
+            'in FRR mode peers selecting the same node must have the same myAsn within the same VRF',
         ],
       },
       {

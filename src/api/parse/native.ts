@@ -93,7 +93,8 @@ function checkCommunities({ bgpAdvertisements, communities }: NativeInput, repor
     const { name } = community.metadata
     for (const [index, { name: alias = '', value = '' }] of (community.spec?.communities ?? []).entries()) {
       if (!isLarge(value)) continue
-      const message = `${only}, BGP community CR "${name}" has non legacy community {"${excerpt(alias)}" "${excerpt(value)}"}`
+      const entry = `{"${excerpt(alias)}" "${excerpt(value)}"}`
+      const message = `${only}, BGP community CR "${name}" has non legacy community ${entry}`
       reportOn('Community', community, report).error({ path: `spec.communities[${index}].value`, message })
     }
   }

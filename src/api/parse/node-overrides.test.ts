@@ -14,9 +14,12 @@ const nodes = `{kind: Node, metadata: {name: n1, labels: {rack: a}}}
 ---
 `
 const peer = (overrides: string, spec = BASE) =>
-  `${nodes}{kind: BGPPeer, metadata: {name: tor1, annotations: {metallb.io/node-overrides: '${overrides}'}}, spec: {${spec}}}\n---\n`
+  `${nodes}{kind: BGPPeer, metadata: {name: tor1, ` +
+  `annotations: {metallb.io/node-overrides: '${overrides}'}}, spec: {${spec}}}\n---\n`
 const rack = (name: string) => `"nodeSelectors": [{"matchLabels": {"rack": "${name}"}}]`
-const BY_RACK = `[{${rack('a')}, "myASN": 64601, "sourceAddress": "10.0.1.1"}, {${rack('b')}, "localASN": 64999, "routerID": "10.9.9.9"}]`
+const BY_RACK =
+  `[{${rack('a')}, "myASN": 64601, "sourceAddress": "10.0.1.1"}, ` +
+  `{${rack('b')}, "localASN": 64999, "routerID": "10.9.9.9"}]`
 
 test('the first entry that selects a node applies to it, other nodes use the spec', () => {
   const on = (node: string) => {

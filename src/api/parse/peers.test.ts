@@ -55,7 +55,8 @@ testExamples([
     name: `TTL security of '${value}'`,
     yaml: withTtlSecurity(value),
     refused: [
-      `metadata.annotations[metallb.io/ttl-security] parsing peer tor1 invalid number "${value}", must be from 1 to 254`,
+      `metadata.annotations[metallb.io/ttl-security] parsing peer tor1 invalid number "${value}", ` +
+        'must be from 1 to 254',
     ],
   })),
   accepted('long-lived graceful restart', withAnnotation(LONG_LIVED, '16777215', RESTARTS), {
@@ -88,7 +89,8 @@ testExamples([
     name: 'an unknown role',
     yaml: withAnnotation(ROLE, 'boss'),
     refused: [
-      `metadata.annotations[${ROLE}] parsing peer tor1 invalid role "boss", must be one of provider, rs, rs-client, customer, peer`,
+      `metadata.annotations[${ROLE}] parsing peer tor1 invalid role "boss", ` +
+        'must be one of provider, rs, rs-client, customer, peer',
     ],
   },
   ...['peerASN: 64600', 'dynamicASN: internal', 'peerASN: 64700, localASN: 64700'].map(ases => ({
@@ -222,12 +224,14 @@ testExamples([
   refused(
     'keepalive above hold time',
     `${BASE}, holdTime: 30s, keepaliveTime: 95s`,
-    'spec.keepaliveTime parsing peer tor1 invalid BGPPeer timers: invalid keepaliveTime "1m35s", must be lower than holdTime "30s"',
+    'spec.keepaliveTime parsing peer tor1 invalid BGPPeer timers: ' +
+      'invalid keepaliveTime "1m35s", must be lower than holdTime "30s"',
   ),
   refused(
     'a negative keepalive time',
     `${BASE}, holdTime: 30s, keepaliveTime: -1s`,
-    'spec.keepaliveTime parsing peer tor1 invalid BGPPeer timers: invalid keepaliveTime "-1s", must be lower than holdTime "30s"',
+    'spec.keepaliveTime parsing peer tor1 invalid BGPPeer timers: ' +
+      'invalid keepaliveTime "-1s", must be lower than holdTime "30s"',
   ),
   accepted('both timers zero', peer(`${BASE}, holdTime: 0s, keepaliveTime: 0s`), { holdMs: 0, keepaliveMs: 0 }),
   accepted('equal timers', peer(`${BASE}, holdTime: 9s, keepaliveTime: 9s`), { holdMs: 9000, keepaliveMs: 9000 }),
@@ -246,22 +250,26 @@ testExamples([
   refused(
     'a value twice',
     `${BASE}, nodeSelectors: [{matchExpressions: [{key: rack, operator: In, values: [r2, r1, r2]}]}]`,
-    'spec.nodeSelectors[0].matchExpressions[0].values parsing peer tor1 duplicate definition of match expression value in label selector "r2"',
+    'spec.nodeSelectors[0].matchExpressions[0].values parsing peer tor1 ' +
+      'duplicate definition of match expression value in label selector "r2"',
   ),
   refused(
     'an invalid node selector',
     `${BASE}, nodeSelectors: [{matchExpressions: [{key: r, operator: Near}]}]`,
-    'spec.nodeSelectors[0].matchExpressions[0].operator parsing peer tor1 failed to convert peer tor1 node selector "r Near ()": "Near" is not a valid label selector operator',
+    'spec.nodeSelectors[0].matchExpressions[0].operator parsing peer tor1 failed to convert ' +
+      'peer tor1 node selector "r Near ()": "Near" is not a valid label selector operator',
   ),
   refused(
     'password and secret together',
     `${BASE}, password: pw, passwordSecret: {name: bgp-auth}`,
-    'spec.passwordSecret parsing peer tor1 can not have both password and secret ref set in peer config "metallb-system"/"tor1"',
+    'spec.passwordSecret parsing peer tor1 can not have both password ' +
+      'and secret ref set in peer config "metallb-system"/"tor1"',
   ),
   refused(
     'no such secret',
     `${BASE}, passwordSecret: {name: bgp-auth}`,
-    'spec.passwordSecret parsing peer tor1 failed to parse peer tor1 password secret: secret ref not found for peer config "metallb-system"/"tor1": there is no Secret bgp-auth in the namespace of the peer',
+    'spec.passwordSecret parsing peer tor1 failed to parse peer tor1 password secret: secret ref not found ' +
+      'for peer config "metallb-system"/"tor1": there is no Secret bgp-auth in the namespace of the peer',
   ),
   {
     name: 'a secret in another namespace',
@@ -274,7 +282,8 @@ testExamples([
     name: 'a secret of the wrong type',
     yaml: peer(`${BASE}, passwordSecret: {name: bgp-auth}`) + secret('type: Opaque, stringData: {password: s3cr}'),
     refused: [
-      'spec.passwordSecret parsing peer tor1 failed to parse peer tor1 password secret: secret type mismatch on "metallb-system"/"bgp-auth", type "kubernetes.io/basic-auth" is expected',
+      'spec.passwordSecret parsing peer tor1 failed to parse peer tor1 password secret: ' +
+        'secret type mismatch on "metallb-system"/"bgp-auth", type "kubernetes.io/basic-auth" is expected',
     ],
   },
   {
@@ -283,7 +292,8 @@ testExamples([
       peer(`${BASE}, passwordSecret: {name: bgp-auth}`) +
       secret('type: kubernetes.io/basic-auth, stringData: {username: u}'),
     refused: [
-      'spec.passwordSecret parsing peer tor1 failed to parse peer tor1 password secret: password not specified in the secret "metallb-system"/"bgp-auth"',
+      'spec.passwordSecret parsing peer tor1 failed to parse peer tor1 password secret: ' +
+        'password not specified in the secret "metallb-system"/"bgp-auth"',
     ],
   },
   accepted(
@@ -334,7 +344,9 @@ testExamples([
   ),
   {
     name: 'all errors of a peer are reported',
-    yaml: `${peer('myASN: 0, routerID: x, connectTime: 1500ms', 'p1')}{kind: IPAddressPool, metadata: {name: x}, spec: {addresses: [nope]}}`,
+    yaml:
+      `${peer('myASN: 0, routerID: x, connectTime: 1500ms', 'p1')}{kind: IPAddressPool, ` +
+      'metadata: {name: x}, spec: {addresses: [nope]}}',
     refused: [
       'spec.myASN parsing peer p1 missing local ASN',
       'spec.peerASN parsing peer p1 missing peer ASN and dynamicASN',
@@ -408,7 +420,9 @@ testExamples(
   [
     {
       name: 'in frr-k8s mode, settings without a field in FRRConfiguration cause warnings',
-      yaml: `{kind: BGPPeer, metadata: {name: tor, annotations: {metallb.io/passive: "true", metallb.io/ttl-security: "1"}}, spec: {${BASE}}}
+      yaml: `{kind: BGPPeer,
+  metadata: {name: tor, annotations: {metallb.io/passive: "true", metallb.io/ttl-security: "1"}},
+  spec: {${BASE}}}
 ---
 {kind: BGPAdvertisement, metadata: {name: all, annotations: {metallb.io/med: "5"}}, spec: {}}
 ---
@@ -443,7 +457,8 @@ testExamples(
   [
     {
       name: 'in FRR mode, settings that frr.conf does not support cause warnings',
-      yaml: `{kind: BGPPeer, metadata: {name: tor, annotations: {metallb.io/passive: "true", metallb.io/add-path: "2"}}, spec: {${BASE}, password: two words}}
+      yaml: `{kind: BGPPeer, metadata: {name: tor, annotations: {metallb.io/passive: "true", metallb.io/add-path: "2"}},
+  spec: {${BASE}, password: two words}}
 ---
 {kind: BGPAdvertisement, metadata: {name: all, annotations: {metallb.io/link-bandwidth: "5"}}, spec: {}}`,
       accepted: (_config, warnings) => {

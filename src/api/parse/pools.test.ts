@@ -160,24 +160,30 @@ testExamples([
     name: 'equal service selectors, the order of values ignored',
     yaml: allocated(
       'dupsel',
-      'serviceSelectors: [{matchExpressions: [{key: app, operator: In, values: [x, w]}]}, {matchExpressions: [{key: app, operator: In, values: [w, x]}]}]',
+      'serviceSelectors: [{matchExpressions: [{key: app, operator: In, values: [x, ' +
+        'w]}]}, {matchExpressions: [{key: app, operator: In, values: [w, x]}]}]',
     ),
     refused: [
-      'spec.serviceAllocation.serviceSelectors[0] parsing address pool dupsel: duplicate definition of serviceSelectors "app in (w,x)"',
+      'spec.serviceAllocation.serviceSelectors[0] parsing address pool dupsel: ' +
+        'duplicate definition of serviceSelectors "app in (w,x)"',
     ],
   },
   {
     name: 'an unknown operator in a namespace selector',
     yaml: allocated('op', 'namespaceSelectors: [{matchExpressions: [{key: env, operator: Equals, values: [prod]}]}]'),
     refused: [
-      'spec.serviceAllocation.namespaceSelectors[0].matchExpressions[0].operator parsing address pool op: invalid namespace label selector "env Equals (prod)" in ip pool op: "Equals" is not a valid label selector operator',
+      'spec.serviceAllocation.namespaceSelectors[0].matchExpressions[0].operator parsing address pool op: ' +
+        'invalid namespace label selector "env Equals (prod)" in ip pool op: ' +
+        '"Equals" is not a valid label selector operator',
     ],
   },
   {
     name: 'In without values in a service selector',
     yaml: allocated('op2', 'serviceSelectors: [{matchExpressions: [{key: env, operator: In}]}]'),
     refused: [
-      `spec.serviceAllocation.serviceSelectors[0].matchExpressions[0].values parsing address pool op2: invalid service label selector "env in ()" in ip pool op2: values: Invalid value: null: for 'in', 'notin' operators, values set can't be empty`,
+      'spec.serviceAllocation.serviceSelectors[0].matchExpressions[0].values parsing address pool op2: ' +
+        'invalid service label selector "env in ()" in ip pool op2: values: ' +
+        "Invalid value: null: for 'in', 'notin' operators, values set can't be empty",
     ],
   },
   {

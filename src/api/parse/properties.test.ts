@@ -92,7 +92,7 @@ function permuted(snapshot: ConfigSnapshot): ConfigSnapshot {
   )
 }
 
-test('the result does not depend on the order of lists and fields, and is the same after a round trip through JSON', () => {
+test('the result does not depend on the order of lists and fields, and survives a round trip through JSON', () => {
   const seen = { accepted: 0, refused: 0 }
   fc.assert(
     fc.property(snapshots, snapshot => {

@@ -92,7 +92,8 @@ function serviceLines({ namespace, name, addresses, pool, reasons, announcements
   const from = pool === null ? '' : ` from pool ${pool}`
   const announced = announcements.map(one =>
     one.protocol === 'bgp'
-      ? `  bgp: node ${one.node} announces ${one.prefix} to ${one.peers.join(', ')}${one.drained ? ', as the last choice' : ''}`
+      ? `  bgp: node ${one.node} announces ${one.prefix} to ${one.peers.join(', ')}` +
+        (one.drained ? ', as the last choice' : '')
       : `  layer2: node ${one.node} answers for ${one.address}${one.drained ? ', although it is drained' : ''}`,
   )
   const why = reasons.map(reason => `  ${reason.code}: ${formatReason(reason)}`)

@@ -30,7 +30,9 @@ export const controllerFlags = {
   'fast-endpoint-removal': {
     type: 'bool',
     default: false,
-    help: 'mark the Pods behind our Services as not ready when most speakers find their node dead; needs further permissions',
+    help:
+      'mark the Pods behind our Services as not ready when most speakers find their node dead; ' +
+      'needs further permissions',
   },
   'no-pools-grace': {
     type: 'string',

@@ -41,7 +41,9 @@ export const speakerFlags = {
   'fast-failover': {
     type: 'bool',
     default: false,
-    help: 'layer 2: send heartbeats five times as often, so that 3 to 16 speakers detect a crash in 80 ms; a stall of 50 ms can then move addresses, so use it on quiet nodes, with SYS_NICE',
+    help:
+      'layer 2: send heartbeats five times as often, so that 3 to 16 speakers detect a crash in 80 ms; ' +
+      'a stall of 50 ms can then move addresses, so use it on quiet nodes, with SYS_NICE',
   },
   'kube-proxy-health-address': {
     type: 'string',
@@ -57,17 +59,23 @@ export const speakerFlags = {
   'balanced-placement': {
     type: 'bool',
     default: false,
-    help: "layer 2: spread addresses evenly over the nodes; set it on all speakers or none, and not together with upstream's speakers",
+    help:
+      'layer 2: spread addresses evenly over the nodes; ' +
+      "set it on all speakers or none, and not together with upstream's speakers",
   },
   'require-majority': {
     type: 'bool',
     default: false,
-    help: 'layer 2: announce nothing while this speaker reaches only a minority of the speakers; on an even split, the half with the lowest node name continues',
+    help:
+      'layer 2: announce nothing while this speaker reaches only a minority of the speakers; ' +
+      'on an even split, the half with the lowest node name continues',
   },
   'hold-down': {
     type: 'string',
     default: '0',
-    help: 'layer 2: how long a node that returns leaves its addresses to other nodes, e.g. 60s; longer if it fails repeatedly; 0: it takes them back at once',
+    help:
+      'layer 2: how long a node that returns leaves its addresses to other nodes, e.g. 60s; ' +
+      'longer if it fails repeatedly; 0: it takes them back at once',
   },
   'gratuitous-arp-interval': {
     type: 'string',
@@ -79,13 +87,18 @@ export const speakerFlags = {
     type: 'int',
     default: undefined,
     env: 'METALLB_ARP_FRAMES_PER_SECOND',
-    help: `limit of unsolicited ARP frames per second and interface; set it to ${FRAMES_PER_SECOND} for switches with ARP inspection, which shut a port at 15; 0: no limit; not set: gratuitous ARP leaves at once, and the other frames are limited to ${FRAMES_PER_SECOND}`,
+    help:
+      'limit of unsolicited ARP frames per second and interface; ' +
+      `set it to ${FRAMES_PER_SECOND} for switches with ARP inspection, which shut a port at 15; 0: no limit; ` +
+      `not set: gratuitous ARP leaves at once, and the other frames are limited to ${FRAMES_PER_SECOND}`,
   },
   'quiet-takeover': {
     type: 'string',
     default: '5m',
     env: 'METALLB_QUIET_TAKEOVER',
-    help: 'how long gratuitous ARP is suppressed after a speaker stopped gracefully or returned, so that clients stay with a node that still forwards; 0: not at all',
+    help:
+      'how long gratuitous ARP is suppressed after a speaker stopped gracefully or returned, ' +
+      'so that clients stay with a node that still forwards; 0: not at all',
   },
   'bgp-listen-port': {
     type: 'int',
@@ -109,13 +122,17 @@ export const speakerFlags = {
     type: 'string',
     default: '0s',
     env: 'METALLB_BGP_SHUTDOWN_GRACE',
-    help: 'graceful shutdown (RFC 8326): how long BGP peers are asked to prefer other nodes before the speaker stops; 0s: not at all',
+    help:
+      'graceful shutdown (RFC 8326): how long BGP peers are asked to prefer other nodes before the speaker stops; ' +
+      '0s: not at all',
   },
   'drain-cordoned': {
     type: 'bool',
     default: false,
     env: 'METALLB_DRAIN_CORDONED',
-    help: 'treat a cordoned node as if labelled metallb.io/drain: layer 2 addresses leave it, and BGP peers are asked to prefer other nodes (RFC 8326)',
+    help:
+      'treat a cordoned node as if labelled metallb.io/drain: ' +
+      'layer 2 addresses leave it, and BGP peers are asked to prefer other nodes (RFC 8326)',
   },
   'frrk8s-metric-names': {
     type: 'bool',

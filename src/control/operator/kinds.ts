@@ -35,8 +35,13 @@ export const APPLIED: readonly ResourceType[] = [
  * Accounts and Roles, because the operator may grant only rights that it has itself.
  */
 const INSTALLED_BEFORE: ReadonlySet<string> = new Set([
-  ...['Namespace', 'CustomResourceDefinition', 'ServiceAccount'],
-  ...['Role', 'RoleBinding', 'ClusterRole', 'ClusterRoleBinding'],
+  'Namespace',
+  'CustomResourceDefinition',
+  'ServiceAccount',
+  'Role',
+  'RoleBinding',
+  'ClusterRole',
+  'ClusterRoleBinding',
 ])
 
 /** Undefined for what is installed with the operator. Throws for a kind that the operator does not know. */

@@ -25,7 +25,8 @@ export function admissionRefusal(pool: Pool, service: Service): Reason | undefin
   if (allocation === undefined || admits(pool, service)) return undefined
   if (!admitsNamespace(allocation, service)) {
     const served = shortList([...allocation.namespaces!].sort())
-    const message = `does not serve namespace "${service.namespace}", ${served === '' ? 'nor any other' : `only ${served}`}`
+    const others = served === '' ? 'nor any other' : `only ${served}`
+    const message = `does not serve namespace "${service.namespace}", ${others}`
     return poolReason(pool, 'namespaceNotAdmitted', message, 'spec.serviceAllocation')
   }
   const { serviceSelectors } = allocation

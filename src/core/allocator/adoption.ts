@@ -96,7 +96,8 @@ export class Adoption {
       this.#allocator.confirm(key)
       return
     }
-    const message = `current IP for "${key}" not allowed by config, will attempt for new IP assignment: ${assigned.text}`
+    const why = `current IP for "${key}" not allowed by config`
+    const message = `${why}, will attempt for new IP assignment: ${assigned.text}`
     this.#result.event({ type: 'Normal', reason: 'ClearAssignment', message })
     const msg = 'current IP not allowed by config, clearing'
     this.#result.log('info', { event: 'clearAssignment', error: assigned.wholeText, msg })

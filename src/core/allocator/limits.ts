@@ -18,7 +18,8 @@ export function withheld(place: Place, address: Address, key: string): Allocatio
   const reservation = space.reservationOf(rank)
   if (reservation !== undefined && reservation.owner !== key) {
     const note = reservation.note === '' ? '' : ` (${excerpt(reservation.note)})`
-    const message = `${text} is reserved${reservation.owner === undefined ? '' : ` for ${excerpt(reservation.owner)}`}${note}`
+    const owner = reservation.owner === undefined ? '' : ` for ${excerpt(reservation.owner)}`
+    const message = `${text} is reserved${owner}${note}`
     return refusal(state, 'reserved', message, 'metadata.annotations[metallb.io/reservations]')
   }
   const kept = space.quarantine.get(rank)

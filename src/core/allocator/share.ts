@@ -75,7 +75,10 @@ export function sharingReason(service: Service, mine: ShareKey, other: string, t
 function backendDifference({ key, namespace }: Service, mine: ShareKey, other: string, theirs: ShareKey): string {
   const policy = ({ backend }: ShareKey) => (backend === '' ? 'Cluster' : 'Local')
   if (policy(mine) !== policy(theirs))
-    return `has externalTrafficPolicy ${policy(theirs)} and ${key} has ${policy(mine)}: to share, both need Cluster, or both Local with one selector`
+    return (
+      `has externalTrafficPolicy ${policy(theirs)} and ${key} has ${policy(mine)}: ` +
+      'to share, both need Cluster, or both Local with one selector'
+    )
   const both = 'with externalTrafficPolicy Local both need the same'
   if (namespace !== other) return `is in namespace ${other} and ${key} in ${namespace}: ${both} namespace`
   return `selects ${excerpt(theirs.backend)} and ${key} selects ${excerpt(mine.backend)}: ${both} selector`

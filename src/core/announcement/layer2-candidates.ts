@@ -66,7 +66,10 @@ export function limitationOf({
   if (members === undefined) return 'speakers without memberlist cannot agree on another node'
   const older = [...members].filter(node => !reports.has(node) && !gracefullyStopped?.has(node))
   if (older.length === 0) return undefined
-  return `the speakers on ${older.sort().join(', ')} are upstream's or of an earlier release, and elect without this rule`
+  return (
+    `the speakers on ${older.sort().join(', ')} are upstream's or of an earlier release, ` +
+    'and elect without this rule'
+  )
 }
 
 /** The nodes that can serve all Services, or if there is none, the nodes that can serve any. */

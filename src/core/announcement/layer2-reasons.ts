@@ -84,7 +84,8 @@ function labelledNodes(eligibility: Eligibility, state: ClusterState): string[] 
 export function owns({ order, address, services, balance }: ElectionResult): Reason {
   const shared = services.length > 1 ? `, shared by ${services.length} services` : ''
   if (balance) {
-    const message = `owns ${formatAddress(address)}${shared} by balanced placement on ${counted(order.length, 'candidate')}`
+    const candidates = counted(order.length, 'candidate')
+    const message = `owns ${formatAddress(address)}${shared} by balanced placement on ${candidates}`
     return { code: 'owner', message }
   }
   const place = order.length === 1 ? 'the only candidate' : `first of ${order.length} candidates`
@@ -103,7 +104,10 @@ function whyNotPlaced({ loads, limits, preferred }: NonNullable<ElectionResult['
   if (!preferred.has(node)) return `${node} has a lower preference`
   const [load, limit] = [loads.get(node) ?? 0, limits.get(node) ?? 0]
   if (load >= limit) return `${node} already has its share of ${counted(load, 'address', 'addresses')}`
-  return `it comes first among the candidates below their share, and ${node} has ${load} of at most ${counted(limit, 'address', 'addresses')}`
+  return (
+    'it comes first among the candidates below their share, ' +
+    `and ${node} has ${load} of at most ${counted(limit, 'address', 'addresses')}`
+  )
 }
 
 function sharedWithSelector({ name }: L2Advertisement): Reason {

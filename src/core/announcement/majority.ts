@@ -10,6 +10,8 @@ export interface Minority {
 
 /** Why a node that should answer does not (`--require-majority`). */
 export function inMinority(node: string, { seen, expected }: Minority): Reason {
-  const message = `node ${node} sees ${seen} of ${expected} speakers, which is not a majority: the others may announce the service`
+  const message =
+    `node ${node} sees ${seen} of ${expected} speakers, which is not a majority: ` +
+    'the others may announce the service'
   return { code: 'minorityPartition', message }
 }

@@ -112,7 +112,9 @@ export function notForwarding(node: string): Reason {
 export function noCandidateForwards(node: string): Reason {
   return {
     code: 'noCandidateForwards',
-    message: `node ${node} announces the service although its kube-proxy fails the health check, because no other node that can announce it passes`,
+    message:
+      `node ${node} announces the service although its kube-proxy fails the health check, ` +
+      'because no other node that can announce it passes',
     object: { kind: 'Node', name: node },
   }
 }

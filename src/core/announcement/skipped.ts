@@ -14,6 +14,8 @@ export function skippedByLabel(labelled: readonly string[], node: string): Reaso
   const [first, ...others] = [...labelled].sort()
   if (first === undefined || !labelled.includes(node)) return []
   const who = others.length === 0 ? `node ${first} has` : `nodes ${[first, ...others].join(', ')} have`
-  const message = `no node is left to announce it: ${who} the label ${EXCLUDE_LABEL}; remove it, or run the speakers with --ignore-exclude-lb`
+  const message =
+    `no node is left to announce it: ${who} the label ${EXCLUDE_LABEL}; ` +
+    'remove it, or run the speakers with --ignore-exclude-lb'
   return [{ code: 'announceSkipped', message, object: { kind: 'Node', name: first } }]
 }

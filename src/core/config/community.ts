@@ -32,7 +32,8 @@ function fromSections(kind: Community['kind'], text: string, sections: string[],
       continue
     }
     const why = number === undefined ? 'invalid syntax' : 'value out of range'
-    const message = `invalid community value: invalid section "${excerpt(section)}" of community "${excerpt(text)}": ${why}`
+    const place = `section "${excerpt(section)}" of community "${excerpt(text)}"`
+    const message = `invalid community value: invalid ${place}: ${why}`
     return { error: message, unknownFormat: false }
   }
   return { community: { kind, parts } as unknown as Community }

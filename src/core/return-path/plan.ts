@@ -116,17 +116,23 @@ function filteredLinks(nextHops: readonly NextHop[], { defaultRoutes, rpFilter }
     if (value === 0 || (value === 2 && hasAddress)) return []
     const setting = `net/ipv4/conf/${name}/rp_filter`
     const fix = hasAddress ? `${setting}=2` : `${setting}=0 net/ipv4/conf/all/rp_filter=0`
-    const message = `rp_filter is ${value} on ${name}, so the kernel drops requests of clients that it routes by another interface: sysctl -w ${fix} lets them in`
+    const message =
+      `rp_filter is ${value} on ${name}, ` +
+      `so the kernel drops requests of clients that it routes by another interface: sysctl -w ${fix} lets them in`
     return { code: 'reversePathFilter', message }
   })
 }
 
 function unknownRouter({ family, link }: Candidate): ReturnPathProblem {
-  const message = `the router of ${family} requests on ${link.name} is unknown, because the interface is not Ethernet: name it in the annotation ${GATEWAYS_ANNOTATION}`
+  const message =
+    `the router of ${family} requests on ${link.name} is unknown, because the interface is not Ethernet: ` +
+    `name it in the annotation ${GATEWAYS_ANNOTATION}`
   return { code: 'unknownRouter', message }
 }
 
 function tooManyRouters(family: Family, slots: number): ReturnPathProblem {
-  const message = `there are more than ${slots} ${family} routers, and the others get no return path: give --mark-mask more bits, or name a gateway in the annotation ${GATEWAYS_ANNOTATION}`
+  const message =
+    `there are more than ${slots} ${family} routers, and the others get no return path: ` +
+    `give --mark-mask more bits, or name a gateway in the annotation ${GATEWAYS_ANNOTATION}`
   return { code: 'tooManyRouters', message }
 }

@@ -114,7 +114,8 @@ const METALLB_RULES: [kind: string, version: string, before: unknown, after: unk
   [
     ...(['BGPAdvertisement', 'v1beta1', undefined, { serviceSelectors: [{}], aggregationLength: 24 }] as const),
     [
-      'serviceSelectors and aggregationLength are mutually exclusive, can only be used together with default aggregationLength (32) and aggregationLengthV6 (128)',
+      'serviceSelectors and aggregationLength are mutually exclusive, ' +
+        'can only be used together with default aggregationLength (32) and aggregationLengthV6 (128)',
     ],
   ],
 ]

@@ -138,7 +138,7 @@ describe('custom resources', () => {
     assert.equal((await call(server, 'PATCH', `${WIDGETS}/plain`, { body: {}, contentType })).code, 415)
   })
 
-  test('discovery lists the kind with the preferred version first; deleting its definition removes it and all its objects', async () => {
+  test('discovery lists the preferred version first; deleting a CRD removes the kind and its objects', async () => {
     const group = async () => (await call(server, 'GET', '/apis/example.com')).body
     assert.deepEqual(
       listAt(await group(), 'versions').map(({ version }) => version),
@@ -187,7 +187,10 @@ describe('custom resources', () => {
     assert.equal(refused.code, 422)
     assert.match(
       String(refused.body.message),
-      /spec\.versions\[0\]\.schema\.openAPIV3Schema\.x-kubernetes-validations\[0\]\.rule: Invalid value: "self\.spec ==": compilation failed/,
+      new RegExp(
+        String.raw`spec\.versions\[0\]\.schema\.openAPIV3Schema\.x-kubernetes-validations\[0\]\.rule: ` +
+          String.raw`Invalid value: "self\.spec ==": compilation failed`,
+      ),
     )
   })
 

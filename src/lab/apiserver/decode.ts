@@ -76,11 +76,14 @@ const NAMES = {
 
 const NAME_RULES = {
   subdomain:
-    "a lowercase RFC 1123 subdomain must consist of lower case alphanumeric characters, '-' or '.', and must start and end with an alphanumeric character",
+    'a lowercase RFC 1123 subdomain must consist of lower case alphanumeric characters, ' +
+    "'-' or '.', and must start and end with an alphanumeric character",
   label:
-    "a lowercase RFC 1123 label must consist of lower case alphanumeric characters or '-', and must start and end with an alphanumeric character",
+    "a lowercase RFC 1123 label must consist of lower case alphanumeric characters or '-', " +
+    'and must start and end with an alphanumeric character',
   'label-1035':
-    "a DNS-1035 label must consist of lower case alphanumeric characters or '-', start with an alphabetic character, and end with an alphanumeric character",
+    "a DNS-1035 label must consist of lower case alphanumeric characters or '-', " +
+    'start with an alphabetic character, and end with an alphanumeric character',
   path: "may not be '.', '..' or contain '/' or '%'",
 }
 
@@ -109,7 +112,9 @@ function metadataCauses({ metadata }: KubeJson, before: KubeJson | undefined): C
     causes.push({
       reason: 'FieldValueForbidden',
       field: 'metadata.finalizers',
-      message: `Forbidden: no new finalizers can be added if the object is being deleted, found new finalizers ${JSON.stringify(added)}`,
+      message:
+        'Forbidden: no new finalizers can be added if the object is being deleted, ' +
+        `found new finalizers ${JSON.stringify(added)}`,
     })
   return causes
 }

@@ -28,7 +28,13 @@ const object = {
 
 test('the fields of an object follow the merge rules of its schema and exclude server-managed metadata', () => {
   assert.deepEqual([...fieldsOf(object, schema)].map(formatPath), [
-    ...['.metadata.labels.a', '.atomicList', '.atomicMap', '.set[="p"]', '.set[="q"]', '.plain', '.scalar'],
+    '.metadata.labels.a',
+    '.atomicList',
+    '.atomicMap',
+    '.set[="p"]',
+    '.set[="q"]',
+    '.plain',
+    '.scalar',
     '.map[port=80,protocol="TCP"]',
     '.map[port=80,protocol="TCP"].port',
     '.map[port=80,protocol="TCP"].name',
@@ -54,7 +60,10 @@ test('compare returns changed and removed fields', () => {
   const after = { ...object, atomicList: [1], set: ['q', 'r'], map: [{ port: 80, protocol: 'TCP', name: 'api' }] }
   const { changed, removed } = compare(object, after, schema)
   assert.deepEqual([...changed].map(formatPath), [
-    ...['.atomicList', '.set[="r"]', '.map[port=80,protocol="TCP"].protocol', '.map[port=80,protocol="TCP"].name'],
+    '.atomicList',
+    '.set[="r"]',
+    '.map[port=80,protocol="TCP"].protocol',
+    '.map[port=80,protocol="TCP"].name',
   ])
   assert.deepEqual([...removed].map(formatPath), ['.set[="p"]'])
 })
@@ -75,6 +84,13 @@ test('lists of built-in kinds without a schema merge by their merge keys, nested
   const at = '.spec.template.spec.containers[name="c"]'
   const [tcp, udp] = ['TCP', 'UDP'].map(protocol => `${at}.ports[containerPort=80,protocol="${protocol}"]`)
   assert.deepEqual([...fields].map(formatPath), [
-    ...[at, `${at}.name`, tcp, `${tcp}.containerPort`, udp, `${udp}.containerPort`, `${udp}.protocol`, `${at}.args`],
+    at,
+    `${at}.name`,
+    tcp,
+    `${tcp}.containerPort`,
+    udp,
+    `${udp}.containerPort`,
+    `${udp}.protocol`,
+    `${at}.args`,
   ])
 })

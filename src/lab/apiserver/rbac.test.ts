@@ -84,7 +84,8 @@ const texts: [Attributes, string][] = [
   ],
   [
     { verb: 'patch', resource: 'bgppeers', group: 'metallb.io', subresource: 'status', name: 'p', namespace: 'm' },
-    'bgppeers.metallb.io "p" is forbidden: User "jane" cannot patch resource "bgppeers/status" in API group "metallb.io" in the namespace "m"',
+    'bgppeers.metallb.io "p" is forbidden: ' +
+      'User "jane" cannot patch resource "bgppeers/status" in API group "metallb.io" in the namespace "m"',
   ],
   [
     { verb: 'watch', resource: 'nodes' },

@@ -72,7 +72,8 @@ export class Lists {
     const list = this.#kept.get(id)
     if (list === undefined)
       throw expired(
-        'The provided continue parameter is too old to display a consistent list result. You must start a new list without the continue parameter.',
+        'The provided continue parameter is too old to display a consistent list result. ' +
+          'You must start a new list without the continue parameter.',
       )
     return { list, offset: Number(offset), id }
   }

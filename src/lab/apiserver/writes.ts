@@ -176,7 +176,8 @@ function checkPatchType(resource: Resource, contentType: string): void {
   const accepted = resource.custom ? PATCH_TYPES : [...PATCH_TYPES, STRATEGIC]
   if (!accepted.includes(contentType))
     throw unsupportedMediaType(
-      `the body of the request was in an unknown format - accepted media types include: ${[...accepted, APPLY].join(', ')}`,
+      'the body of the request was in an unknown format - ' +
+        `accepted media types include: ${[...accepted, APPLY].join(', ')}`,
     )
 }
 

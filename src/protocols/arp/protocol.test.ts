@@ -91,7 +91,8 @@ function wire(name: string): string[] {
     const { operation, senderIp, senderMac } = decodeArp(frame.payload)
     assert.equal(frame.source, senderMac)
     heard.push(
-      `${operation === REQUEST ? 'request' : 'reply'} to ${frame.destination}: ${formatAddress(senderIp)} is at ${senderMac}`,
+      `${operation === REQUEST ? 'request' : 'reply'} to ${frame.destination}: ` +
+        `${formatAddress(senderIp)} is at ${senderMac}`,
     )
   }
   return heard
@@ -305,7 +306,7 @@ test('a frame from an interface that was just removed is ignored', () => {
   assert.deepEqual(kinds(), ['deleted'])
 })
 
-test('addresses are watched on their interfaces as long as they are announced there, and failures are tried again', () => {
+test('addresses are watched on their interfaces while they are announced there, and failures are tried again', () => {
   const watched: string[] = []
   let broken = true
   const { left } = FakeLink.pair()
@@ -416,7 +417,7 @@ test('when the former node has not answered for 0.4 s, gratuitous ARP is sent an
   )
 })
 
-test('each interface has its own check: if the former node never answers on it, gratuitous ARP is sent after 1.5 s', () => {
+test('each interface has its own check: if the former node never answers there, gratuitous ARP goes at 1.5 s', () => {
   responder.setInterfaces([link(1), link(2)], 0)
   takeOver(0, 'node-a')
   for (let now = 0; now <= 2000; now += 50) {

@@ -90,7 +90,7 @@ function aResponder(nodes: Record<string, Mac> = {}, heard = new Set<string>(), 
 const peak = (sent: readonly Sent[]) =>
   Math.max(0, ...sent.map(({ atMs }) => sent.filter(other => other.atMs >= atMs && other.atMs < atMs + 1000).length))
 
-test('30 new addresses: each is announced once before any is announced again, with at most 9 frames in a second', () => {
+test('30 new addresses: each is announced once before any is announced again, with at most 9 frames a second', () => {
   const { responder, sent, run } = aResponder()
   responder.change(claims(30), [], 0)
   run(0, 60_000)
@@ -127,7 +127,7 @@ function takeOver(count: number, heard?: Set<string>, limitsGratuitous = true) {
 }
 
 for (const limitsGratuitous of [true, false])
-  test(`at most 9 frames in a second while addresses are taken over and their former nodes are checked (limitsGratuitous: ${limitsGratuitous})`, () => {
+  test(`at most 9 frames a second during takeovers and their checks (limitsGratuitous: ${limitsGratuitous})`, () => {
     const { sent, run } = takeOver(20, undefined, limitsGratuitous)
     run(0, 60_000)
     assert.ok(peak(sent) <= 9, `${peak(sent)}`)
@@ -137,7 +137,7 @@ for (const limitsGratuitous of [true, false])
     )
   })
 
-test('nodes whose heartbeats arrive are not checked; without heartbeats the death of a node is noticed within 0.5 s', () => {
+test('nodes whose heartbeats arrive are not checked; without heartbeats a death is noticed within 0.5 s', () => {
   const heard = new Set(['b', 'c'])
   const { sent, run } = takeOver(3, heard)
   run(0, 10_000)

@@ -23,10 +23,14 @@ const claims: AnnouncedAddresses = new Map([
   [ELSEWHERE, { interfaces: new Set(['eth1']), slot: 1 }],
 ])
 
-const request = hex`ffffffffffff 020000000001 0806 0001080006040001 020000000001c0a80123 000000000000c0a801f0 ${'00'.repeat(18)}`
-const reply = hex`020000000001 0242ac110002 0806 0001080006040002 0242ac110002c0a801f0 020000000001c0a80123 ${'00'.repeat(18)}`
-const gratuitousRequest = hex`ffffffffffff 0242ac110002 0806 0001080006040001 0242ac110002c0a801f0 ffffffffffffc0a801f0 ${'00'.repeat(18)}`
-const gratuitousReply = hex`ffffffffffff 0242ac110002 0806 0001080006040002 0242ac110002c0a801f0 ffffffffffffc0a801f0 ${'00'.repeat(18)}`
+const request = hex`ffffffffffff 020000000001 0806
+  0001080006040001 020000000001c0a80123 000000000000c0a801f0 ${'00'.repeat(18)}`
+const reply = hex`020000000001 0242ac110002 0806
+  0001080006040002 0242ac110002c0a801f0 020000000001c0a80123 ${'00'.repeat(18)}`
+const gratuitousRequest = hex`ffffffffffff 0242ac110002 0806
+  0001080006040001 0242ac110002c0a801f0 ffffffffffffc0a801f0 ${'00'.repeat(18)}`
+const gratuitousReply = hex`ffffffffffff 0242ac110002 0806
+  0001080006040002 0242ac110002c0a801f0 ffffffffffffc0a801f0 ${'00'.repeat(18)}`
 
 const ask = (frame: Uint8Array, responder = eth0) => {
   const into = new Uint8Array(60).fill(0xee)

@@ -215,7 +215,8 @@ function commonFamilies({ families }: Settings, theirs: Offer): Family[] {
   const common = families.filter(family => offered.includes(family))
   if (common.length > 0) return common
   const required = families.map(family => encodeCapability({ kind: 'multiprotocol', ...unicast(family) }))
-  const message = `no address family in common: we have ${families.join(', ')}, the peer ${offered.join(', ') || 'none'}`
+  const listed = offered.join(', ') || 'none'
+  const message = `no address family in common: we have ${families.join(', ')}, the peer ${listed}`
   throw new BgpError('UNSUPPORTED_CAPABILITY', message, Uint8Array.from(required.flatMap(bytes => [...bytes])))
 }
 

@@ -156,7 +156,7 @@ test('a restarted peer is no member until it can announce', () => {
   assert.deepEqual(received(subject, fromB({ ...restarted, joining: false, sequence: 2 }), 300), ['+b'])
 })
 
-test('replayed packets are refused: of the same boot, of an earlier one, and from before a restart of this speaker', () => {
+test('replayed packets are refused: of the same boot, an earlier one, and from before this speaker restarted', () => {
   const subject = withB()
   assert.deepEqual(received(subject, fromB(), 10), ['REPLAYED'])
   subject.receive(fromB({ boot: 0xccn }), B, 20)

@@ -41,7 +41,7 @@ test('a newer update about a node replaces and finishes the older one, and is se
   )
 })
 
-test('updates fit the budget with two bytes of overhead each, and a shorter one is taken if a longer one does not fit', () => {
+test('updates fit the budget with two bytes of overhead each, and a shorter one is taken if a longer does not', () => {
   const queue = new Broadcasts()
   queue.add('a', bytes('aaaaaa'))
   queue.add('b', bytes('bb'))

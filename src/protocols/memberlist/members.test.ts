@@ -108,7 +108,7 @@ test('a node that says it leaves is gone, even if its heartbeats arrive', () => 
   assert.deepEqual([take().events, stateOf('b')], [['NodeLeave b'], 'left'])
 })
 
-test('an alive message makes a new node join, is ignored when repeated, and updates the node with a higher incarnation', () => {
+test('an alive message makes a new node join, is ignored when repeated, and updates with a higher incarnation', () => {
   members.alive(aliveAs('e', 4))
   members.alive(aliveAs('e', 4))
   assert.deepEqual(take(), { events: ['NodeJoin e'], broadcasts: ['alive e 4'] })
@@ -143,7 +143,7 @@ test('an alive message without versions keeps the known ones, and may have 512 b
   assert.deepEqual(members.get('b')!.vsn, other)
 })
 
-test('another address is a conflict while the node lives or is dead, a move after it left, and take 30 s after a death', () => {
+test('a new address is a conflict while the node lives or is dead, and a move once it left or is 30 s dead', () => {
   members.alive(aliveAs('b', 5, { addr: addr(99) }))
   dead('c', 1)
   members.alive(aliveAs('c', 5, { port: 7999 }))
@@ -199,7 +199,7 @@ test('messages about a dead node are ignored, until it is alive with a higher in
   assert.deepEqual([take().events, stateOf('b')], [['NodeJoin b'], 'alive'])
 })
 
-test('merging a remote state: its alive nodes join, its left nodes leave, its suspect and dead nodes become suspects', () => {
+test('merging a remote state: alive nodes join, left nodes leave, suspect and dead nodes become suspects', () => {
   const record = (name: string, state: 'alive' | 'suspect' | 'dead' | 'left') => ({
     name,
     state,

@@ -246,7 +246,9 @@ export class Members {
       // Its heartbeats arrive, so it can still refute.
       if (hasHeartbeat(member.name)) return this.#startSuspicion(current, from)
       this.#options.log.info({
-        msg: `memberlist: Marking ${member.name} as failed, suspect timeout reached (${confirmations} peer confirmations)`,
+        msg:
+          `memberlist: Marking ${member.name} as failed, ` +
+          `suspect timeout reached (${confirmations} peer confirmations)`,
       })
       this.dead({ kind: 'dead', incarnation: current.incarnation, node: member.name, from: self })
     }

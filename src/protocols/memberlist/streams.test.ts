@@ -161,7 +161,7 @@ for (const [name, answer, answered] of PONGS)
     assert.deepEqual(outcomes, [answered])
   })
 
-test('an inbound push/pull is answered and merged, a ping for this node gets an ack, and one for another node nothing', () => {
+test('an inbound push/pull is answered and merged, and a ping gets an ack only if it is for this node', () => {
   const one = accept()
   one.events!.data(bytesOf(state(true)))
   assert.deepEqual([one.end.written, one.end.state, merged], [['pushPull true'], 'ended', 1])

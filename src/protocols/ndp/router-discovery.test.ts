@@ -78,7 +78,7 @@ for (const [why, bytes] of DISCARDED)
     assert.throws(() => decodeRouterPacket(bytes), { name: 'DecodeError', code: 'MALFORMED', message: why })
   })
 
-test('advertisements are sent at once, four times a second apart, then every ten seconds; solicitations three times, then once a minute', () => {
+test('advertisements go at once, 4 times 1 s apart, then every 10 s; solicitations 3 times, then every 60 s', () => {
   const discovery = new RouterDiscovery(NODE, 0)
   const said: string[] = []
   for (let ms = 0; ms <= 70_000; ms += 100)

@@ -94,8 +94,10 @@ function announcing(claim: AnnouncedOn = ALL) {
   return node
 }
 
-const request = hex`ffffffffffff 020000000001 0806 0001080006040001 020000000001c0a80123 000000000000c0a801f0 ${'00'.repeat(18)}`
-const reply = hex`020000000001 0242ac110002 0806 0001080006040002 0242ac110002c0a801f0 020000000001c0a80123 ${'00'.repeat(18)}`
+const request = hex`ffffffffffff 020000000001 0806
+  0001080006040001 020000000001c0a80123 000000000000c0a801f0 ${'00'.repeat(18)}`
+const reply = hex`020000000001 0242ac110002 0806
+  0001080006040002 0242ac110002c0a801f0 020000000001c0a80123 ${'00'.repeat(18)}`
 const gratuitous = [
   hex`ffffffffffff 0242ac110002 0806 0001080006040001 0242ac110002c0a801f0 ffffffffffffc0a801f0 ${'00'.repeat(18)}`,
   hex`ffffffffffff 0242ac110002 0806 0001080006040002 0242ac110002c0a801f0 ffffffffffffc0a801f0 ${'00'.repeat(18)}`,
@@ -215,10 +217,14 @@ const CLIENT6 = 'fe80000000000000 0000000000000001'
 const NODE6 = 'fe80000000000000 0042acfffe110002'
 const GROUP6 = 'ff02000000000000 00000001ff00000f'
 const NODES6 = 'ff02000000000000 0000000000000001'
-const solicitation = hex`3333ff00000f 020000000001 86dd ${header(CLIENT6, GROUP6)} 87004b450000000020010db800000000000000000000000f0101020000000001`
-const advertisement = hex`020000000001 0242ac110002 86dd ${header(NODE6, CLIENT6)} 8800912d6000000020010db800000000000000000000000f02010242ac110002`
-const unsolicited = hex`333300000001 0242ac110002 86dd ${header(NODE6, NODES6)} 8800d0ab2000000020010db800000000000000000000000f02010242ac110002`
-const probe = hex`3333ff00000f 020000000001 86dd ${header('00'.repeat(16), GROUP6, '0018')} 87004cd10000000020010db800000000000000000000000f`
+const solicitation = hex`3333ff00000f 020000000001 86dd ${header(CLIENT6, GROUP6)}
+  87004b450000000020010db800000000000000000000000f0101020000000001`
+const advertisement = hex`020000000001 0242ac110002 86dd ${header(NODE6, CLIENT6)}
+  8800912d6000000020010db800000000000000000000000f02010242ac110002`
+const unsolicited = hex`333300000001 0242ac110002 86dd ${header(NODE6, NODES6)}
+  8800d0ab2000000020010db800000000000000000000000f02010242ac110002`
+const probe = hex`3333ff00000f 020000000001 86dd ${header('00'.repeat(16), GROUP6, '0018')}
+  87004cd10000000020010db800000000000000000000000f`
 
 function announcing6(claims: [bigint, AnnouncedOn][] = [[VIP6, ALL]]) {
   const node = aNode(new NdpProtocol(), ndpTakeoverMessages)
@@ -232,7 +238,8 @@ test('a solicitation to the group has one reply, unicast, with the override flag
 
 test('a solicitation without a link-layer address is answered if it is unicast, and not if it is multicast', () => {
   const bare = (to: string, destination: string, checksum: string) =>
-    hex`${to} 020000000001 86dd ${header(CLIENT6, destination, '0018')} 8700${checksum}00000000 20010db800000000000000000000000f`
+    hex`${to} 020000000001 86dd ${header(CLIENT6, destination, '0018')}
+      8700${checksum}00000000 20010db800000000000000000000000f`
   const node = announcing6()
   assert.deepEqual(node.ask(bare('0242ac110002', '20010db800000000 000000000000000f', '1e9b')), [advertisement])
   assert.deepEqual(node.ask(bare('3333ff00000f', GROUP6, '4e4f')), [])

@@ -15,7 +15,7 @@ function run(schedule: GratuitousSchedule<string>, endMs: number): string[] {
 }
 const rounds = (link: number, key: string, startMs = 0) => ROUNDS_MS.map(ms => `${startMs + ms} ${link} ${key}`)
 
-test('a new pair is announced at 0, 1.1, 2.2, 3.3 and 4.4 s, twice within 100 ms, four times within 1 s, and then no more', () => {
+test('a new pair is announced at 0, 1.1, 2.2, 3.3 and 4.4 s, twice in 100 ms, four times in 1 s, then no more', () => {
   for (const ms of [0, 1100, 2200, 3300, 4400]) assert.ok((ROUNDS_MS as readonly number[]).includes(ms))
   assert.equal(ROUNDS_MS.filter(ms => ms < 100).length, 2) // the first is lost where a port does not forward yet
   assert.equal(ROUNDS_MS.filter(ms => ms < 1000).length, 4) // a lost first packet must cost little

@@ -16,7 +16,7 @@ function takesOver<K>(dialect: Dialect<K>, earlyMs: number): void {
     )
   }
 
-  test('at a planned stop every request is answered once, first by the old speaker, then by the new one, without gratuitous packets', () => {
+  test('at a planned stop the old speaker, then the new one answers each request once, with nothing gratuitous', () => {
     segment.stream(20)
     segment.old.responder.takeovers.releaseAll()
     segment.stream(20)
@@ -121,7 +121,7 @@ function takesOver<K>(dialect: Dialect<K>, earlyMs: number): void {
   const giveUp = () => segment.old.responder.change([], [segment.key], segment.now)
 
   for (const afterMs of [5, 30, 60, 100])
-    test(`a speaker returns, and the interim owner gives up ${afterMs} ms later: every request is answered once`, () => {
+    test(`a speaker returns, and the interim owner gives up ${afterMs} ms later: each request is answered once`, () => {
       segment.stream(20)
       segment.takeOver()
       segment.stream(afterMs)

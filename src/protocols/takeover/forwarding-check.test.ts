@@ -61,7 +61,7 @@ test('two requests in a row may go unanswered, three may not', () => {
   assert.equal(run(forwardingCheck(['a'], 0), 60_000, misses(3)).end, 'unreachable')
 })
 
-test('the first answer gives the MAC of the node; later answers from another MAC or for another address do not count', () => {
+test("the first answer gives the node's MAC; later answers from another MAC or for another address are ignored", () => {
   const seeking = forwardingCheck(['a', 'b'], 0)
   assert.equal(answered(seeking, 'c', MAC), seeking)
   const watching = answered(seeking, 'b', MAC)

@@ -39,7 +39,7 @@ const CASES = [
 
 for (const [fault, begin] of Object.entries(FAULTS))
   for (const { heartbeats, speakers, ms } of CASES)
-    test(`clients return to the owners after one of ${speakers} nodes ${fault} for ${ms} ms, heartbeats ${heartbeats ? 'on' : 'off'}`, async () => {
+    test(`clients return after one of ${speakers} nodes ${fault} for ${ms} ms, heartbeats: ${heartbeats}`, async () => {
       const cluster = await booted(heartbeats, speakers)
       begin(cluster, cluster.names[NODE]!, ms)
       await cluster.run(ms)
@@ -63,7 +63,7 @@ test('clients return to the owners after a speaker restarted while it was cut of
 
 for (const heartbeats of [true, false])
   for (const end of ['leave', 'crash'] as const)
-    test(`no address is announced again when speakers ${end} and start one by one, heartbeats ${heartbeats ? 'on' : 'off'}`, async () => {
+    test(`nothing is reannounced when speakers ${end} and start one by one, heartbeats: ${heartbeats}`, async () => {
       const cluster = await booted(heartbeats)
       const before = cluster.neighbors.reannounced
       for (const node of cluster.names) {

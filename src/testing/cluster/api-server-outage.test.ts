@@ -27,7 +27,7 @@ const owners = (cluster: Cluster) =>
 const all = (cluster: Cluster, node: string) => cluster.ownership.addresses.map(() => node)
 const unanswered = (cluster: Cluster) => cluster.invariants.violations.filter(text => text.includes('no node answered'))
 
-test('a speaker without the API server releases its addresses to the nodes that a new configuration selects', async () => {
+test('a speaker without the API server releases its addresses to nodes that a new configuration selects', async () => {
   const cluster = await running(FIRST)
   cluster.cutOffApiServer(FIRST)
   await cluster.run(AGREEMENT_MS)
@@ -48,7 +48,7 @@ test('a speaker without the API server releases its addresses to the nodes that 
   assert.deepEqual(unanswered(cluster), [])
 })
 
-test('a speaker without the API server takes its addresses back when the new owner fails and no other node may announce them', async () => {
+test('a speaker without the API server takes its addresses back if the new owner fails and no other may', async () => {
   const cluster = await running(FIRST)
   cluster.cutOffApiServer(FIRST)
   putConfig(cluster.kube, LAST)
@@ -71,7 +71,7 @@ test('one node answers after the new owner fails and another node takes over', a
   assert.deepEqual(unanswered(cluster), [])
 })
 
-test('a speaker without the API server takes its addresses back within 3 s after the configuration selects it again', async () => {
+test('a speaker without the API server takes its addresses back within 3 s of being selected again', async () => {
   const cluster = await running(FIRST)
   cluster.cutOffApiServer(FIRST)
   putConfig(cluster.kube, LAST)

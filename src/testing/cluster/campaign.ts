@@ -30,6 +30,8 @@ for (let seed = first; seed < first + runs; seed++) {
   if (outcome.violations.length > 0) failed++
   console.log(`${textOf(scenario)}\n${outcome.violations.map(text => `✖ ${text}`).join('\n')}\n`)
 }
-const times = `longest time without an owner ${Math.round(longest.unanswered)} ms, with several owners ${Math.round(longest.several)} ms`
+const times =
+  `longest time without an owner ${Math.round(longest.unanswered)} ms, ` +
+  `with several owners ${Math.round(longest.several)} ms`
 console.log(`${runs} scenarios, ${failed} failed; ${times}`)
 process.exitCode = failed > 0 ? 1 : 0

@@ -18,7 +18,7 @@ async function running(options: Partial<ClusterOptions> = {}): Promise<Cluster> 
 }
 
 for (const seed of SEEDS)
-  test(`seed ${seed}: a random scenario of crashes, freezes, partitions, drains and faults of kube-proxy violates no invariant`, async () => {
+  test(`seed ${seed}: no violation in random crashes, freezes, partitions, drains and kube-proxy faults`, async () => {
     const scenario = scenarioOf(seed)
     const { violations } = await play(scenario)
     assert.deepEqual(violations, [], `\n${textOf(scenario)}\n`)
@@ -54,7 +54,7 @@ test('of two speakers the survivor takes over without a confirmation by others',
 })
 
 for (const loss of [0.01, 0.05])
-  test(`no address moves in 20 s with ${loss * 100} % loss, duplicates, reordering, stalls of 200 ms and changes of wall clocks`, async () => {
+  test(`no move in 20 s of ${loss * 100} % loss, duplicates, reordering, 200 ms stalls and clock changes`, async () => {
     // With 5 % loss about one seed in 200 loses so many heartbeats around a stall that the node is dropped.
     const cluster = await running({ seed: 2 })
     cluster.conditions = { loss, duplicate: 0.02, reorder: 0.05, delayMs: 2, jitterMs: 10 }
@@ -104,7 +104,7 @@ test('in a rolling restart every address is always answered, and by several node
   assert.ok(cluster.invariants.longest.several < 500, `${cluster.invariants.longest.several} ms`)
 })
 
-test('a speaker that gets its configuration immediately still joins the others before it announces addresses', async () => {
+test('a speaker that gets its configuration at once still joins the others before it announces addresses', async () => {
   const cluster = await running()
   cluster.conditions = { delayMs: 30, jitterMs: 5 }
   const [owner] = cluster.ownership.owners(cluster.ownership.addresses[0]!)
@@ -125,7 +125,7 @@ test('addresses move to another node while the API server is unreachable', async
   assert.deepEqual(cluster.invariants.violations, [])
 })
 
-test('with --require-majority the smaller side of a partition stops announcing within 700 ms, and resumes when it heals', async () => {
+test('with --require-majority the smaller side of a partition stops within 700 ms, until it heals', async () => {
   for (const smaller of [['node-003'], ['node-001', 'node-002', 'node-003'], ['node-000', 'node-001', 'node-002']]) {
     const cluster = await running({ speakers: 7, majority: true })
     cluster.partition(smaller)
@@ -146,7 +146,7 @@ test('with --require-majority the smaller side of a partition stops announcing w
   }
 })
 
-test('with --require-majority the half with the lowest node name continues, in a partition and after crashes', async () => {
+test('with --require-majority the half with the lowest name continues, in a partition and after crashes', async () => {
   const cluster = await running({ speakers: 4, majority: true })
   cluster.partition(['node-000', 'node-003'])
   await cluster.settle()

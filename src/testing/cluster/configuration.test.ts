@@ -63,7 +63,7 @@ test('a node without a Node object loses its addresses, and gets them back with 
   await expectOwners(cluster, before)
 })
 
-test('addresses whose pool was deleted keep one owner, also after a crash, until a new configuration arrives', async () => {
+test('addresses whose pool was deleted keep one owner, also after a crash, until the next configuration', async () => {
   const cluster = await running()
   const before = owners(cluster)
   cluster.kube.remove(ipAddressPools, { name: 'p', namespace: NAMESPACE })

@@ -4,7 +4,7 @@ import { test } from 'node:test'
 import { LEARNED_MS } from './bounds.ts'
 import { Cluster } from './index.ts'
 
-test('a hundred speakers: no address moves with delay, reordering, 10 % loss and changed clocks, and a crash is still detected', async () => {
+test('a hundred speakers: delay, reordering, 10 % loss and changed clocks move no address, a crash does', async () => {
   const cluster = new Cluster({ seed: 5, speakers: 100, learnedMs: LEARNED_MS.troubles })
   const { invariants } = cluster
   cluster.conditions = { delayMs: 20, jitterMs: 30, reorder: 0.05, duplicate: 0.02 }

@@ -6,7 +6,7 @@ import { Cluster } from './index.ts'
 
 const ownersOf = (cluster: Cluster) => cluster.ownership.addresses.map(ip => cluster.ownership.owners(ip).join())
 
-test('a hundred speakers: each side of a partition has its owners, and two seconds after it heals each address has one owner', async () => {
+test('100 speakers: each side of a partition has owners, and 2 s after it heals each address has one', async () => {
   const cluster = new Cluster({ seed: 4, speakers: 100, learnedMs: LEARNED_MS.troubles })
   const { invariants } = cluster
   cluster.conditions = { loss: 0.005, jitterMs: 2 }

@@ -22,7 +22,7 @@ async function running(seed: number): Promise<Cluster> {
 const ownerOf = (cluster: Cluster, n = 0) => cluster.ownership.owners(cluster.ownership.addresses[n]!)[0]!
 
 for (const seed of [1, 2, 3])
-  test(`seed ${seed}: a node without a usable interface loses its addresses at once, and gets them back with the interface`, async () => {
+  test(`seed ${seed}: a node without a usable interface loses its addresses at once, until it has one`, async () => {
     const cluster = await running(seed)
     const before = cluster.ownership.addresses.map((_, n) => ownerOf(cluster, n))
     const node = ownerOf(cluster)
@@ -68,7 +68,7 @@ test('with lost interfaces, a crash and a partition, the nodes with a usable int
   assert.deepEqual(cluster.invariants.violations, [])
 })
 
-test('without any usable interface no node answers, and the first node with one answers for all addresses', async () => {
+test('without any usable interface no node answers, and the first node with one answers for all', async () => {
   const cluster = await running(5)
   for (const node of cluster.names) for (const name of ['eth0', 'eth1']) cluster.carrier(node, name, false)
   await cluster.run(500)

@@ -15,7 +15,7 @@ async function mixed(change: Partial<ClusterOptions> = {}): Promise<Cluster> {
 const [OURS, THEIRS] = ['node-001', 'node-002']
 
 for (const seed of [1, 2, 3])
-  test(`seed ${seed}: all speakers agree on one owner after crashes, graceful stops and restarts of both kinds of speaker`, async () => {
+  test(`seed ${seed}: all speakers agree on one owner after crashes, stops and restarts of both kinds`, async () => {
     const cluster = await mixed({ seed })
     for (const node of [OURS, THEIRS])
       for (const end of ['kill', 'crash', 'leave'] as const) {
@@ -85,13 +85,13 @@ for (const seed of [1, 2, 3])
   })
 
 for (const seed of [1, 31])
-  test(`seed ${seed}: after a lost packet an upstream speaker agrees with its next push/pull, within 30 s`, async () => {
+  test(`seed ${seed}: after a lost packet an upstream speaker agrees at its next push/pull, within 30 s`, async () => {
     const cluster = await mixed({ seed })
     await partitionAndHeal(cluster, 33_000)
     assert.equal(cluster.wrong(), undefined) // before that, it may answer in addition to the owner
   })
 
-test("a node without a usable interface stays the owner, because upstream's speakers do not know about interfaces", async () => {
+test("a node without a usable interface stays the owner, because upstream's speakers ignore interfaces", async () => {
   const cluster = await mixed({ interfaces: ['eth0'] })
   const owners = cluster.ownership.addresses.map(ip => cluster.ownership.owners(ip).join())
   const [node] = owners.filter(owner => !cluster.isUpstream(owner))

@@ -43,7 +43,7 @@ test('addresses and clients leave a drained node and return, and each address is
   assert.equal(cluster.invariants.longest.unanswered, 0)
 })
 
-test('a node whose kube-proxy is down keeps its addresses for the grace period, and then clients leave it', async () => {
+test('a node whose kube-proxy is down keeps its addresses for the grace period, then clients leave it', async () => {
   const cluster = await running()
   cluster.health.stopProxy(NODE, 'rules are gone')
   await withoutMoves(cluster, () => cluster.run(GRACE_MS))
@@ -66,7 +66,7 @@ test('a node that lost kube-proxy while it was cut off takes no address back', a
   assert.deepEqual(elsewhere, [])
 })
 
-test('after a reboot a node takes no address until kube-proxy has synced, although its health port answers 200', async () => {
+test('after a reboot a node takes no address until kube-proxy has synced, although its port answers 200', async () => {
   const cluster = await running()
   cluster.kill(NODE)
   await expectRecovery(cluster)
@@ -109,7 +109,7 @@ const OLDER: Record<string, Partial<ClusterOptions>> = {
 }
 
 for (const [older, options] of Object.entries(OLDER))
-  test(`beside ${older} neither a drain nor kube-proxy moves an address, and there is never a lasting second owner`, async () => {
+  test(`beside ${older} neither a drain nor kube-proxy moves an address, and no second owner lasts`, async () => {
     const cluster = await running(options)
     await withoutMoves(cluster, async () => {
       cluster.health.drain('node-002')

@@ -7,7 +7,7 @@ const agree = (cluster: Cluster) =>
   assert.deepEqual([cluster.invariants.violations, cluster.expectation.overloaded()], [[], undefined])
 
 for (const seed of [1, 2])
-  test(`seed ${seed}: no node has more addresses than its limit after crashes, restarts, partitions and changes of Services`, async () => {
+  test(`seed ${seed}: no node exceeds its limit after crashes, restarts, partitions and changed Services`, async () => {
     const cluster = new Cluster({ seed, speakers: 9, addresses: 60, balanced: true })
     cluster.conditions = { loss: 0.005, jitterMs: 2 }
     await cluster.boot()

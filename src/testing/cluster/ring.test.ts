@@ -14,7 +14,7 @@ async function quietCluster(speakers: number, majority = false): Promise<Cluster
 }
 
 for (const speakers of [3, 20])
-  test(`each of ${speakers} quiet speakers sends about 6 packets a second, and all drop a killed node within 420 ms`, async () => {
+  test(`each of ${speakers} quiet speakers sends about 6 packets/s; all drop a killed node in 420 ms`, async () => {
     const cluster = await quietCluster(speakers)
     const before = cluster.network.sent
     await cluster.expectNoChange(2000)
@@ -38,7 +38,7 @@ test('a node that dies together with both its neighbors is dropped in time', asy
 })
 
 for (const majority of [false, true])
-  test(`both sides notice a partition, and its end after each has formed a ring${majority ? ', with the majority rule' : ''}`, async () => {
+  test(`two sides with a ring each notice a partition and its end, majority rule: ${majority}`, async () => {
     const cluster = await quietCluster(9, majority)
     cluster.partition(cluster.names.slice(0, 4))
     await cluster.settle(cluster.takeoverMs)

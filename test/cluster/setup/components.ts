@@ -150,7 +150,8 @@ export function startContainerd(node: Node): void {
   const plugins = [{ type: 'bridge', bridge: 'cni0', ipam }]
   write(node, 'cni/pods.conflist', { cniVersion: '0.4.0', name: 'pods', plugins })
   const config = `version = 2
-disabled_plugins = ["io.containerd.internal.v1.opt", "io.containerd.snapshotter.v1.btrfs", "io.containerd.snapshotter.v1.devmapper"]
+disabled_plugins = ["io.containerd.internal.v1.opt", "io.containerd.snapshotter.v1.btrfs",
+  "io.containerd.snapshotter.v1.devmapper"]
 [plugins."io.containerd.grpc.v1.cri"]
 sandbox_image = "${BUSYBOX_IMAGE}"
 restrict_oom_score_adj = true # for machines without CAP_SYS_RESOURCE

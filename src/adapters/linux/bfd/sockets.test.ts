@@ -21,7 +21,7 @@ async function receiver(address: string): Promise<Socket> {
   return socket
 }
 
-test('two sessions from one address have different source ports, even if the same random number comes twice', async t => {
+test('two sessions from one address have different source ports, even if a random number comes twice', async t => {
   const chance = new FakeRandom(process.pid)
   let repeated = false
   const ports: number[] = []

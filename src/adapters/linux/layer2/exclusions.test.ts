@@ -6,8 +6,8 @@ import { parseExclusions } from '../index.ts'
 const excluded = (entries: string[], name: string) =>
   parseExclusions(stringify({ announcedInterfacesToExclude: entries })).some(pattern => pattern.test(name))
 
-const SHIPPED = `announcedInterfacesToExclude: ["^docker.*", "^cbr.*", "^dummy.*", "^virbr.*", "^lxcbr.*", "^veth.*", "^lo$",
-  "^cali.*", "^tunl.*", "^flannel.*", "^kube-ipvs.*", "^cni.*", "^nodelocaldns.*", "^lxc.*"]`
+const SHIPPED = `announcedInterfacesToExclude: ["^docker.*", "^cbr.*", "^dummy.*", "^virbr.*", "^lxcbr.*",
+  "^veth.*", "^lo$", "^cali.*", "^tunl.*", "^flannel.*", "^kube-ipvs.*", "^cni.*", "^nodelocaldns.*", "^lxc.*"]`
 
 test('the default list excludes interfaces of containers and no others', () => {
   const patterns = parseExclusions(SHIPPED)

@@ -31,7 +31,10 @@ class Worker {
   get text(): string[] {
     const entries = [...this.claims].map(([key, { interfaces }]) => {
       const names = interfaces === 'all' ? interfaces : [...interfaces].sort().join('+')
-      return `${formatAddress(isIPv4(key) ? { family: 'ipv4', value: BigInt(key >>> 0) } : { family: 'ipv6', value: key })} ${names}`
+      const address = formatAddress(
+        isIPv4(key) ? { family: 'ipv4', value: BigInt(key >>> 0) } : { family: 'ipv6', value: key },
+      )
+      return `${address} ${names}`
     })
     return entries.sort()
   }

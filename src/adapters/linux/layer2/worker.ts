@@ -307,7 +307,8 @@ class ResponderLoop {
     const msg =
       refused === 0
         ? 'the layer 2 responder runs with real-time scheduling'
-        : `real-time scheduling is not granted (${whyNotRealtime(refused)}), the layer 2 responder runs like every other thread`
+        : `real-time scheduling is not granted (${whyNotRealtime(refused)}), ` +
+          'the layer 2 responder runs like every other thread'
     this.#post({ kind: 'log', level: 'info', fields: { op: 'startup', msg } })
   }
 

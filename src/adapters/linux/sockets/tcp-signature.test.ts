@@ -216,7 +216,8 @@ test('missing kernel support is named, and does not affect the keys of other pee
   assert.doesNotMatch(problems.join(), /secret/)
 })
 
-const NETSTAT = `TcpExt: SyncookiesSent TCPMD5NotFound TCPMD5Unexpected TCPMD5Failure TCPAORequired TCPAOBad TCPAOKeyNotFound
+const MD5_COUNTERS = 'TCPMD5NotFound TCPMD5Unexpected TCPMD5Failure'
+const NETSTAT = `TcpExt: SyncookiesSent ${MD5_COUNTERS} TCPAORequired TCPAOBad TCPAOKeyNotFound
 TcpExt: 9 1 2 3 10 20 30
 IpExt: InNoRoutes TCPMD5Failure
 IpExt: 7 99

@@ -93,7 +93,8 @@ function convertPeer(object: KubeObject, to: string): KubeObject {
   if (lost.length > 0) {
     const names = lost.map(([name]) => name).join(', ')
     process.stderr.write(
-      `warning: BGPPeer ${objectKey(object.metadata)}: these fields do not exist in v1beta1 and are dropped: ${names}\n`,
+      `warning: BGPPeer ${objectKey(object.metadata)}: ` +
+        `these fields do not exist in v1beta1 and are dropped: ${names}\n`,
     )
   }
   return converted

@@ -47,7 +47,8 @@ test('with an invalid configuration the speakers report which one they use, and 
   const stale = ['controller', 'speaker-n4'].map(process => ({ process, ...refused }))
   const text = explanationText({ kind: 'invalid configuration', problems: [problem], views, stale }, 'default/web')
   const bgp =
-    'owner: first of 2; to tor-a, tor-b (session is active: connection refused), tor-c (192.0.2.10/32: no IPv4 next hop)'
+    'owner: first of 2; to tor-a, tor-b (session is active: ' +
+    'connection refused), tor-c (192.0.2.10/32: no IPv4 next hop)'
   assert.deepEqual(text.trimEnd().split('\n'), [
     'Service default/web: the configuration is not valid, so the last valid one stays in force:',
     '  IPAddressPool green spec.addresses[0]: no range',

@@ -47,9 +47,8 @@ function explainedText(explained: Explained): string {
   if (allocation.sharedWith.length > 0) lines.push(`  shared with ${allocation.sharedWith.join(', ')}`)
   if (controller) lines.push('', `Controller: not working: ${formatReason(controller)}`)
   lines.push('', `Layer 2: ${layer2.announcers.summary}`, ...reasonsOrRows(layer2.refused, layer2.nodes, nodeRow))
-  lines.push(
-    `  ServiceL2Status: ${reported.length === 0 ? 'no node reports it' : `${reported.join(', ')} report${reported.length === 1 ? 's' : ''} it`}`,
-  )
+  const verb = reported.length === 1 ? 'reports' : 'report'
+  lines.push(`  ServiceL2Status: ${reported.length === 0 ? 'no node reports' : `${reported.join(', ')} ${verb}`} it`)
   if (bgp.configured) {
     const rowOf = (row: WithSource<BgpNodeExplanation>) => bgpRow(row, views)
     lines.push('', `BGP: ${bgpHeadline(bgp.nodes, views)}`, ...reasonsOrRows(bgp.refused, bgp.nodes, rowOf))
@@ -66,8 +65,12 @@ function speakerLines(views: readonly ServiceView[]): string[] {
   const bgp = verdicts.map(({ bgp }): WithSource<BgpNodeExplanation> => ({ ...bgp, by: 'speaker' }))
   if (verdicts.length === 0) return ['', 'Not known: what the speakers announce, because none answered']
   return [
-    ...['', `Layer 2: ${headline(layer2)}`, ...reasonsOrRows([], layer2, nodeRow)],
-    ...['', `BGP: ${bgpHeadline(bgp, views)}`, ...reasonsOrRows([], bgp, row => bgpRow(row, views))],
+    '',
+    `Layer 2: ${headline(layer2)}`,
+    ...reasonsOrRows([], layer2, nodeRow),
+    '',
+    `BGP: ${bgpHeadline(bgp, views)}`,
+    ...reasonsOrRows([], bgp, row => bgpRow(row, views)),
   ]
 }
 

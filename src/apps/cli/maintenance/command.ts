@@ -67,6 +67,7 @@ export async function changeAndWait(
 function unaskedText({ silent: [first] }: Facts): string {
   const why = first?.error ?? 'no speaker Pod is known'
   const assumed =
-    'that all speakers are of this release and have the flags of their Pods or those given here, and that kube-proxy is healthy'
+    'that all speakers are of this release and have the flags of their Pods or those given here, ' +
+    'and that kube-proxy is healthy'
   return `the speakers cannot be asked (${why}), so ServiceL2Status objects are used, and it is assumed ${assumed}`
 }

@@ -18,9 +18,11 @@ const options: CheckOptions = { namespace: 'metallb-system', mode: 'native' }
 const lint = (yaml: string, more: Partial<CheckOptions> = {}) =>
   check(parseObjects(yaml, 'x.yaml'), { ...options, ...more })
 const pool = (name: string, addresses: string, more = '') =>
-  `apiVersion: metallb.io/v1beta1\nkind: IPAddressPool\nmetadata: {name: ${name}${more}}\nspec:\n  addresses: [${addresses}]\n---\n`
+  'apiVersion: metallb.io/v1beta1\nkind: IPAddressPool\n' +
+  `metadata: {name: ${name}${more}}\nspec:\n  addresses: [${addresses}]\n---\n`
 const peer = (spec: string, version = 'v1beta2') =>
-  `apiVersion: metallb.io/${version}\nkind: BGPPeer\nmetadata: {name: tor}\nspec: {myASN: 64500, peerASN: 64501, peerAddress: 192.0.2.1, ${spec}}\n---\n`
+  `apiVersion: metallb.io/${version}\nkind: BGPPeer\nmetadata: {name: tor}\n` +
+  `spec: {myASN: 64500, peerASN: 64501, peerAddress: 192.0.2.1, ${spec}}\n---\n`
 const other = (kind: string, name: string, rest: string) =>
   `apiVersion: v1\nkind: ${kind}\nmetadata: {name: ${name}}\n${rest}\n---\n`
 
@@ -44,12 +46,14 @@ const places: [name: string, yaml: string, problems: string[]][] = [
   ['an anchor', pool('a', '&x nope').replace('spec:', 'spec:\n'), ['error 6:18 nope']],
   [
     'a community that YAML 1.1 takes for a number',
-    'apiVersion: metallb.io/v1beta1\nkind: BGPAdvertisement\nmetadata: {name: a, labels: {since: 2026-01-02}}\nspec: {communities: [64512:10]}',
+    'apiVersion: metallb.io/v1beta1\nkind: BGPAdvertisement\n' +
+      'metadata: {name: a, labels: {since: 2026-01-02}}\nspec: {communities: [64512:10]}',
     [],
   ],
   [
     'a merged field',
-    `x: &x {spec: {addresses: [nope]}}\n<<: *x\napiVersion: metallb.io/v1beta1\nkind: IPAddressPool\nmetadata: {name: a}`,
+    'x: &x {spec: {addresses: [nope]}}\n<<: *x\n' +
+      'apiVersion: metallb.io/v1beta1\nkind: IPAddressPool\nmetadata: {name: a}',
     ['warning 1:1 x', 'error 1:27 nope'],
   ],
 ]
@@ -93,7 +97,9 @@ test('a field in the wrong place gets a hint where it belongs', () => {
 })
 
 test('a name that is a number does not affect other problems and references', () => {
-  const reference = `apiVersion: metallb.io/v1beta1\nkind: L2Advertisement\nmetadata: {name: a}\nspec: {ipAddressPools: ["100", b]}`
+  const reference =
+    'apiVersion: metallb.io/v1beta1\nkind: L2Advertisement\n' +
+    'metadata: {name: a}\nspec: {ipAddressPools: ["100", b]}'
   const found = lint(pool('100', '10.0.0.0/24') + pool('b', '10.0.0.1') + reference).problems
   assert.deepEqual(
     found.map(({ severity, path, hint }) => `${severity} ${path}: ${hint}`),
@@ -230,7 +236,8 @@ test('a cluster: --live and --diff', async t => {
   for (const crd of crds)
     server.objects.put({ ...crd, apiVersion: 'apiextensions.k8s.io/v1', kind: customResourceDefinitions.kind })
   server.objects.put(parsed(other('Namespace', 'metallb-system', ''))[0]!)
-  const announced = `apiVersion: metallb.io/v1beta1\nkind: L2Advertisement\nmetadata: {name: a, namespace: metallb-system}`
+  const announced =
+    'apiVersion: metallb.io/v1beta1\nkind: L2Advertisement\nmetadata: {name: a, namespace: metallb-system}'
   for (const object of parsed(pool('a', '10.0.0.0/24', ', namespace: metallb-system') + announced))
     server.objects.put(object)
   const kubeconfig = file('kubeconfig', server.kubeconfig())

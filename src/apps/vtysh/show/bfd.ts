@@ -12,7 +12,8 @@ export function bfdText({ node, bgp }: SpeakerSessions): string {
 
 function peerText({ address, localAddress, vrf, name }: NeighborState, { profile, state, session }: BfdState): string {
   const hops = session?.multihop ? ' multihop' : ''
-  const head = `  peer ${address}${localAddress ? ` local-address ${localAddress}` : ''}${hops}${vrf ? ` vrf ${vrf}` : ''}`
+  const local = localAddress ? ` local-address ${localAddress}` : ''
+  const head = `  peer ${address}${local}${hops}${vrf ? ` vrf ${vrf}` : ''}`
   const lines = [`Peer: ${name}, profile ${profile.name}`, `Status: ${state === 'adminDown' ? 'shutdown' : state}`]
   if (session === undefined) lines.push('Not started: it starts with the BGP session')
   else lines.push(...sessionLines(session))

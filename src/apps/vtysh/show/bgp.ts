@@ -22,16 +22,22 @@ function summaryRow(one: NeighborState): string[] {
     return [one.address, '4', String(one.remoteAs), '-', '-', '-', state, String(one.prefixesSent), one.name]
   }
   return [
-    ...[one.address, '4', String(one.remoteAs), messages(one.received), messages(one.sent)],
+    one.address,
+    '4',
+    String(one.remoteAs),
+    messages(one.received),
+    messages(one.sent),
     up ? duration(one.upMs ?? 0) : one.lastClose === undefined ? 'never' : duration(one.lastClose.agoMs),
     up ? String(one.prefixesReceived) : stateWord(one.state),
-    ...[String(one.prefixesSent), one.name],
+    String(one.prefixesSent),
+    one.name,
   ]
 }
 
 export function neighborText(one: NeighborState, node: string): string {
   const lines = [
-    `BGP neighbor ${one.linkLocal === undefined ? `is ${one.address}` : `on ${one.address}: ${one.linkLocal}`}, remote AS ${one.remoteAs}, local AS ${one.localAsn} (BGPPeer ${one.name}, node ${node})`,
+    `BGP neighbor ${one.linkLocal === undefined ? `is ${one.address}` : `on ${one.address}: ${one.linkLocal}`}, ` +
+      `remote AS ${one.remoteAs}, local AS ${one.localAsn} (BGPPeer ${one.name}, node ${node})`,
     `  BGP state = ${stateWord(one.state)}${one.upMs === undefined ? '' : `, up for ${duration(one.upMs)}`}`,
     ...(one.missing === undefined ? [] : [`  No session: ${one.missing}`]),
     ...(one.peerHostname ? [`  Hostname: ${one.peerHostname}`] : []),
@@ -44,7 +50,8 @@ export function neighborText(one: NeighborState, node: string): string {
     ...(one.families ? [`  Address families: ${one.families.join(', ')}`] : []),
     ...(one.addPath ? [`  Add-path: ${addPathText(one.addPath, one.config.maxPaths)}`] : []),
     ...(one.by === undefined ? statistics(one) : [`  State and BFD are ${REPORTED}`]),
-    `  Prefixes: ${one.prefixesSent} sent of ${one.prefixesWanted}${one.by === undefined ? `, ${one.prefixesReceived} received (not used)` : ''}`,
+    `  Prefixes: ${one.prefixesSent} sent of ${one.prefixesWanted}` +
+      (one.by === undefined ? `, ${one.prefixesReceived} received (not used)` : ''),
     ...one.routes.flatMap(({ prefix, notSent }) => (notSent ? [`    ${prefix} is not sent: ${notSent}`] : [])),
     ...(one.by === undefined ? history(one) : []),
   ]
@@ -72,7 +79,10 @@ export function routesText({ node, bgp }: SpeakerSessions, family: 'ipv4' | 'ipv
     routes
       .filter(({ prefix }) => prefix.includes(':') === (family === 'ipv6'))
       .map(({ prefix, communities, localPref, paths, notSent }) => [
-        ...[prefix, address, localPref === undefined ? '-' : String(localPref), communities.join(' ') || '-'],
+        prefix,
+        address,
+        localPref === undefined ? '-' : String(localPref),
+        communities.join(' ') || '-',
         notSent === undefined ? `sent${paths === undefined ? '' : ` ${paths} times`}` : `not sent: ${notSent}`,
       ]),
   )

@@ -86,7 +86,11 @@ test('a neighbor is found by any form of its address, or by its BGPPeer', () => 
   const states = [state, { node: 'worker-b', bgp: { neighbors: [six] } }]
   const found = (wanted: string) => ofNeighbor(states, wanted).map(({ node }) => node)
   assert.deepEqual(['192.0.2.1', 'tor-a', 'tor-c', '2001:DB8:0::1', '192.0.2.9'].map(found), [
-    ...[['worker-a'], ['worker-a'], ['worker-b'], ['worker-b'], []],
+    ['worker-a'],
+    ['worker-a'],
+    ['worker-b'],
+    ['worker-b'],
+    [],
   ])
   assert.equal(viewText(view('neigh'), ofNeighbor(states, 'tor-c')), neighborText(six, 'worker-b'))
   assert.equal(ofNeighbor(states, undefined).length, 2)

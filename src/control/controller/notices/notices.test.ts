@@ -76,11 +76,12 @@ function open({ active = true } = {}) {
 }
 
 const POOL =
-  'IPAddressPool blue: Warning notAdvertised no L2Advertisement or BGPAdvertisement selects pool blue: addresses are assigned, but no node announces them'
+  'IPAddressPool blue: Warning notAdvertised no L2Advertisement or BGPAdvertisement selects pool blue: ' +
+  'addresses are assigned, but no node announces them'
 const WEB =
   'Service web: Warning notAdvertised no node announces it: no L2Advertisement or BGPAdvertisement selects pool blue'
 
-test('a pool without an advertisement causes one event on pool and Service, and another one if the problem returns', () => {
+test('a pool without an advertisement causes one event on pool and Service, and another if the problem returns', () => {
   const { kube, pool, service, l2, wait } = open()
   pool('blue', '192.0.2.0/24')
   service('waits')
@@ -108,7 +109,8 @@ test('if the advertisements select other Services, only the Service gets an even
   service('web', '192.0.2.1', { env: 'prod' })
   service('dev', '192.0.2.2', { env: 'dev' })
   assert.deepEqual(wait(), [
-    'Service dev: Warning notAdvertised no node announces it: the advertisements of pool blue, prod, select other services',
+    'Service dev: Warning notAdvertised no node announces it: ' +
+      'the advertisements of pool blue, prod, select other services',
   ])
 })
 
@@ -135,7 +137,10 @@ test('invalid objects get an event with the reason, and earlier events are not r
   assert.deepEqual(more, [])
   assert.match(
     rejected!,
-    /^IPAddressPool green: Warning configRejected the last valid configuration stays in force: spec\.addresses\[0\]: CIDR .* overlaps/,
+    new RegExp(
+      '^IPAddressPool green: Warning configRejected the last valid configuration stays in force: ' +
+        String.raw`spec\.addresses\[0\]: CIDR .* overlaps`,
+    ),
   )
   pool('green', '192.0.3.0/24', 2)
   assert.deepEqual(wait(), [], 'the Service already has its event')

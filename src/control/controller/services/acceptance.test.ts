@@ -19,7 +19,8 @@ const prefer2 = { cluster: DUAL, policy: 'PreferDualStack' }
 const failed = (name: string, error: string) =>
   `Warning AllocationFailed Failed to allocate IP for "${name.includes('/') ? name : `d/${name}`}": ${error}`
 const cleared = (name: string, error: string) =>
-  `Normal ClearAssignment current IP for "d/${name}" not allowed by config, will attempt for new IP assignment: ${error}`
+  `Normal ClearAssignment current IP for "d/${name}" not allowed by config, ` +
+  `will attempt for new IP assignment: ${error}`
 const assigned = (...ips: string[]) => `Normal IPAllocated Assigned IP [${ips.map(ip => `"${ip}"`).join(' ')}]`
 
 /** A new Service with these fields stays pending, with this error. */

@@ -19,7 +19,7 @@ function clusterWith(...objects: ReturnType<typeof nodeAt>[]): FakeKube {
   return kube
 }
 
-test('addresses of Nodes are not assigned automatically; a Service that requests one gets it, with a warning', async () => {
+test("a Node's address is not assigned automatically; a Service that requests one gets it and a warning", async () => {
   const kube = clusterWith(nodeAt('n0', '10.0.0.0'), nodeAt('n1', '10.0.0.1'))
   const setup = await ServiceSetup.of([lan], { kube })
   for (const name of ['A', 'B', 'C']) await setup.put(name)
@@ -31,7 +31,7 @@ test('addresses of Nodes are not assigned automatically; a Service that requests
   assert.match(setup.resource('C').status!.conditions![0]!.message, full)
 })
 
-test('a Service keeps an address that a new Node has, with a warning; without the Node it is assigned again', async () => {
+test('a Service keeps an address of a new Node, with a warning; without the Node it is assigned again', async () => {
   const setup = await ServiceSetup.of([lan])
   for (const name of ['A', 'B']) await setup.put(name)
   setup.expectEvents('B', 'Normal IPAllocated')

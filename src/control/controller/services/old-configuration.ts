@@ -6,5 +6,8 @@ export function oldConfigurationHint(configMaps: readonly ConfigMapResource[]): 
   const old = configMaps.find(({ data = {} }) => Object.values(data).some(text => /^\s*address-pools\s*:/m.test(text)))
   if (old === undefined) return undefined
   const name = objectKey(old.metadata)
-  return `ConfigMap ${name} is not read since MetalLB 0.13, "metallbctl convert configmap" converts it to an IPAddressPool`
+  return (
+    `ConfigMap ${name} is not read since MetalLB 0.13, ` +
+    '"metallbctl convert configmap" converts it to an IPAddressPool'
+  )
 }

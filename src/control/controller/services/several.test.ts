@@ -6,7 +6,7 @@ import { DUAL, poolOf, ServiceSetup } from '../../../testing/service-setup.ts'
 const asks = (count: string) => ({ annotations: { 'metallb.io/addresses-per-family': count } })
 const p = poolOf('p', ['10.0.0.0/29', 'fd00::/126'])
 
-test('a Service gets and keeps several addresses of each family, and releases some when it requests fewer', async () => {
+test('a Service gets and keeps several addresses of each family, and releases some if it requests fewer', async () => {
   const setup = await ServiceSetup.of([p])
   await setup.put('A', asks('3'))
   setup.expectAddresses({ A: '10.0.0.0 10.0.0.1 10.0.0.2' })

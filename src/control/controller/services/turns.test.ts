@@ -30,7 +30,7 @@ test('when all Services need new addresses, one that requests an address gets it
   setup.expectAddresses({ dns: '10.0.0.0', any: '10.0.0.1' })
 })
 
-test('a free address goes to a Service that requests it, then to one that requests its pool, then to the oldest', async () => {
+test('a free address goes to one that requests it, then one that requests its pool, then the oldest', async () => {
   const setup = await ServiceSetup.of([poolOf('lan', ['10.0.0.0/32'], pin({ ns: ['d'] }))])
   for (const name of ['holder', 'any']) await setup.put(name)
   await setup.put('pooled', { pool: 'lan' })

@@ -29,7 +29,7 @@ async function review(kube: FakeKube, path: string, request: object): Promise<[a
 const update = (kube: FakeKube, oldObject: KubeObject, object: KubeObject) =>
   review(kube, '/validate-metallb-io-v1beta1-ipaddresspool', { operation: 'UPDATE', oldObject, object })
 
-test('a pool with a finalizer that overlaps another can be deleted, and does not block other pools meanwhile', async () => {
+test('a pool with a finalizer that overlaps another can be deleted, and blocks no other pools meanwhile', async () => {
   const kube = new FakeKube()
   const [held, neighbour] = [pool('held', '192.0.2.0/25', { finalizers }), pool('neighbour', '192.0.2.0/24')]
   for (const object of [held, neighbour]) kube.put(ipAddressPools, object)

@@ -78,7 +78,8 @@ const cases: [text: string, denied?: string | RegExp, options?: ParseOptions][] 
     /CIDR "172.20.8.128\/25" in pool "newpool" overlaps with already defined CIDR "172.20.8.0\/24"/,
   ],
   [
-    '{kind: IPAddressPool, metadata: {name: web}, spec: {addresses: ["172.20.8.0/28"]}}\n---\n{kind: BGPAdvertisement, metadata: {name: agg}, spec: {aggregationLength: 24}}',
+    '{kind: IPAddressPool, metadata: {name: web}, spec: {addresses: ["172.20.8.0/28"]}}\n---\n' +
+      '{kind: BGPAdvertisement, metadata: {name: agg}, spec: {aggregationLength: 24}}',
   ],
   [PEER(', bfdProfile: fast, passwordSecret: {name: x}')],
   [PEER(', password: p, passwordSecret: {name: x}')],
@@ -90,12 +91,14 @@ const cases: [text: string, denied?: string | RegExp, options?: ParseOptions][] 
     /invalid community "1:2:3" in BGP advertisement: invalid community format: 1:2:3/,
   ],
   [
-    `{kind: BGPAdvertisement, metadata: {name: adv}, spec: {communities: ["team:a"]}}\n---\n${POOL}\n---\n{kind: Community, metadata: {name: c}, spec: {communities: [{name: "team:a", value: "1:1"}]}}`,
+    `{kind: BGPAdvertisement, metadata: {name: adv}, spec: {communities: ["team:a"]}}\n---\n${POOL}\n---\n` +
+      '{kind: Community, metadata: {name: c}, spec: {communities: [{name: "team:a", value: "1:1"}]}}',
     'invalid community "team:a" in BGP advertisement',
   ],
   [
     `{kind: BGPAdvertisement, metadata: {name: adv}, spec: {aggregationLength: 16}}\n---\n${POOL}`,
-    'invalid aggregation length 16: prefix 24 in this pool is more specific than the aggregation length for addresses 172.20.8.0/24',
+    'invalid aggregation length 16: ' +
+      'prefix 24 in this pool is more specific than the aggregation length for addresses 172.20.8.0/24',
   ],
   [`${SIX}\n---\n{kind: BGPAdvertisement, metadata: {name: all}, spec: {}}`, undefined, NATIVE],
   [
@@ -104,7 +107,8 @@ const cases: [text: string, denied?: string | RegExp, options?: ParseOptions][] 
     NATIVE,
   ],
   [
-    '{kind: Community, metadata: {name: two}, spec: {communities: [{name: vip, value: "64600:2"}]}}\n---\n{kind: Community, metadata: {name: one}, spec: {communities: [{name: vip, value: "64600:1"}]}}',
+    '{kind: Community, metadata: {name: two}, spec: {communities: [{name: vip, value: "64600:2"}]}}\n---\n' +
+      '{kind: Community, metadata: {name: one}, spec: {communities: [{name: vip, value: "64600:1"}]}}',
     'duplicate definition of community "vip"',
   ],
   [
@@ -113,7 +117,8 @@ const cases: [text: string, denied?: string | RegExp, options?: ParseOptions][] 
   ],
   ['{kind: BFDProfile, metadata: {name: b}, spec: {detectMultiplier: 1}}'],
   [
-    `${PEER('', 'p2')}\n---\n${PEER('', 'p1')}\n---\n{kind: Node, metadata: {name: n1, labels: {rack: r1}}}\n---\n{kind: Node, metadata: {name: n2, labels: {rack: r2}}}`,
+    `${PEER('', 'p2')}\n---\n${PEER('', 'p1')}\n---\n{kind: Node, metadata: {name: n1, labels: {rack: r1}}}\n` +
+      '---\n{kind: Node, metadata: {name: n2, labels: {rack: r2}}}',
     "peer 192.0.2.1 already exists, FRR mode doesn't support duplicate BGPPeers selecting the same node",
     { mode: 'frr' },
   ],

@@ -125,7 +125,8 @@ const invalid = (message: string) => ({
   message,
 })
 const BAD_X =
-  'configuration error: IPAddressPool metallb-system/web spec.addresses[0]: parsing address pool web: invalid CIDR "x" in pool "web": invalid CIDR "x"'
+  'configuration error: IPAddressPool metallb-system/web spec.addresses[0]: ' +
+  'parsing address pool web: invalid CIDR "x" in pool "web": invalid CIDR "x"'
 
 test('an empty cluster is a valid configuration', async () => {
   const setup = new Setup()
@@ -157,7 +158,7 @@ test('a node name that is too long for a label value is shortened', async () => 
   assert.equal(setup.state!.metadata.labels!['metallb.io/node-name']!.length, 63)
 })
 
-test('an invalid pool leaves the last valid configuration in force, and restoring the pool applies nothing again', async () => {
+test('an invalid pool leaves the last valid configuration in force, and restoring it reapplies nothing', async () => {
   const setup = await new Setup().start()
   await setup.pool('web', ['172.20.8.0/24'])
   assert.equal(setup.applied.length, 2)

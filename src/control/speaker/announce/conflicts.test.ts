@@ -13,7 +13,9 @@ const VIP = '192.168.1.240'
 const MAC = '02:00:00:00:00:09' as Mac
 /** Of another node's speaker. */
 const SPEAKER = '02:00:00:00:00:0b' as Mac
-const EVENT = `Warning addressConflict another host, ${MAC}, claims ${VIP} on interface "eth0" of node "node-a", which announces it`
+const EVENT =
+  `Warning addressConflict another host, ${MAC}, ` +
+  `claims ${VIP} on interface "eth0" of node "node-a", which announces it`
 
 let clock: FakeClock
 let claims: FakeClaims
@@ -161,7 +163,7 @@ test('a claim by another speaker, e.g. after a partition, is answered by an anno
   assert.deepEqual(claims.reannounced, [VIP])
 })
 
-test('a speaker that gives up an address after both announced it asks the other to announce again, but not after a takeover', () => {
+test('a speaker that yields an address that both announced asks the other to repeat, except after a takeover', () => {
   for (const [bothMs, expected] of [
     [TAKEOVER_MS - 1, 0],
     [TAKEOVER_MS, 1],

@@ -69,7 +69,7 @@ function answers(mac: Mac | undefined, ip = VIP): void {
 const against = (ip = VIP) => rule.reasonAgainst(parseAddress(ip)!)?.message.split(',')[0]
 const leftTo = (node: string, ip = VIP) => `node ${node} answers for ${ip}`
 
-test('an address that another speaker answers for is left to it only during an outage, and the log says so', async () => {
+test('an address that another speaker answers for is left to it only during an outage, as the log says', async () => {
   answers(C)
   await pass(30_000)
   assert.equal(against(), undefined)
@@ -123,7 +123,7 @@ test('an owner that gives three addresses up has given up all that were left to 
   )
 })
 
-test('of two speakers without the API server the first by name keeps the address, unless it was left to the other before', async () => {
+test('of two speakers without the API server the first by name keeps the address, unless it has yielded', async () => {
   cutOff()
   members.withoutApiServer.add('node-a').add('node-c')
   answers(A)

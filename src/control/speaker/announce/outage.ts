@@ -214,7 +214,8 @@ export class OutageRule implements Task {
     const msg =
       owner === undefined
         ? 'no other speaker answers for the service IP any more'
-        : 'another speaker answers for the service IP too, and this one has lost the API server: leaving it to that speaker'
+        : 'another speaker answers for the service IP too, ' +
+          'and this one has lost the API server: leaving it to that speaker'
     this.#options.log.warn({ event: 'apiServerLost', ip, ...(owner !== undefined && { owner }), msg })
   }
 }

@@ -173,7 +173,7 @@ test("a dead owner's addresses are announced before the other Services are looke
   assert.ok(decided().includes('default/web'))
 })
 
-test('nothing is announced before configuration, caches and membership are ready; then `activate` is called', async () => {
+test('nothing is announced before configuration, caches and membership are ready; then `activate` runs', async () => {
   const { speaker, membership, responder, settle } = await bench({ joined: false })
   assert.equal(speaker.ready(), 'waiting to join the other speakers')
   speaker.setConfig(config())
@@ -221,7 +221,7 @@ for (const [name, change, reason] of ENDINGS) {
   })
 }
 
-test('when the network of the node is available again, the Service is announced without any Service event', async () => {
+test("when the node's network is available again, the Service is announced without any Service event", async () => {
   const setup = await announcing()
   setup.kube.put(nodes, node('node-a', {}, 'True'))
   await setup.settle()
@@ -282,7 +282,7 @@ test('ownership follows the members, and moves with the address', async () => {
   assert.deepEqual(withdrawals(setup), ['loadBalancerIPChanged', 'loadBalancerIPChanged'])
 })
 
-test('an address that lost its pool is announced until the Service has another one; everything else follows at once', async () => {
+test('an address that lost its pool is announced until the Service has another; all else follows at once', async () => {
   const setup = await announcing()
   setup.kube.put(services, service('other', ['10.0.0.5'])) // of node-a too
   setup.kube.put(endpointSlices, slice('other', ['node-a']))
@@ -355,7 +355,8 @@ test('missing interfaces: warning once, no gauge, no nodeAssigned; announced whe
   setup.speaker.reprocessAll()
   await setup.settle()
   const warning =
-    'Warning announceFailed the interfaces specified by LB IP "192.168.1.240" doesn\'t exist in assigned node "node-a" with protocol "layer2"'
+    'Warning announceFailed the interfaces specified by LB IP "192.168.1.240" ' +
+    'doesn\'t exist in assigned node "node-a" with protocol "layer2"'
   assert.deepEqual(setup.recorder.events, [warning])
   const lines = setup.log.lines.filter(({ fields }) => String(fields.msg).startsWith('the specified interfaces'))
   assert.equal(lines.length, 1)
@@ -586,7 +587,7 @@ test('a warning is logged for a Service with allow-shared-ip and advertisements 
   )
 })
 
-test('if only labels keep a Service from being announced, one node writes one event, and there is a series', async () => {
+test('if only labels keep a Service from being announced, one node writes one event, and a series exists', async () => {
   const excluded = { labels: { [EXCLUDE_LABEL]: '' } }
   const setup = await announcing()
   const skipped = () => setup.recorder.events.filter(event => event.includes('announceSkipped'))
@@ -600,10 +601,12 @@ test('if only labels keep a Service from being announced, one node writes one ev
   await setup.settle()
   const names = 'nodes node-a, node-b, node-c'
   assert.deepEqual(skipped(), [
-    `Warning announceSkipped no node is left to announce it: ${names} have the label ${EXCLUDE_LABEL}; remove it, or run the speakers with --ignore-exclude-lb`,
+    `Warning announceSkipped no node is left to announce it: ${names} have the label ${EXCLUDE_LABEL}; ` +
+      'remove it, or run the speakers with --ignore-exclude-lb',
   ])
   assert.deepEqual(series(), [
-    'metallb_speaker_service_not_announced{node="node-a",protocol="layer2",reason="nodeLabeledExcludeBalancers",service="default/web"}',
+    'metallb_speaker_service_not_announced{node="node-a",protocol="layer2",' +
+      'reason="nodeLabeledExcludeBalancers",service="default/web"}',
   ])
   assert.equal(
     setup.metrics.series.get('metallb_layer2_leader_changes_total{ip="192.168.1.240",service="default/web"}'),

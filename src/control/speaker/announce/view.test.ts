@@ -131,7 +131,7 @@ test('an elected node whose interfaces are missing does not announce, and says w
   assert.match(speaker.verdict('default/web')!.layer2.reasons[0]!.message, /192\.168\.1\.240/)
 })
 
-test('an address that is left to another speaker during an outage is not announced, and log and verdict say why', async () => {
+test('an address left to another speaker during an outage is not announced, and log and verdict say why', async () => {
   const { load, decides, leave, log } = await open()
   await load()
   await leave({ code: 'apiServerLost', message: 'node node-b answers' })

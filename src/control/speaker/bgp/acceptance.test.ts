@@ -18,7 +18,7 @@ const routeTo = (prefix: string, change: Partial<ServiceRoute> = {}): ServiceRou
 const communities = (count: number) =>
   Array.from({ length: count }, (_, index) => ({ kind: 'standard' as const, parts: [64500, index] as const }))
 
-test('communities are advertised; a route too large for a message does not block others, and can be removed', async () => {
+test('communities are advertised; a route too large for a message blocks no others, and can be removed', async () => {
   const setup = new BgpSetup()
   await setup.router()
   setup.setPeers(aBgpPeer())
@@ -48,7 +48,7 @@ const STOPS: [name: string, gracefulRestart: boolean, words: RegExp][] = [
   ['6/3 in a hard reset, where N is agreed on', true, /^0x0609 .*0x0603 /],
 ]
 for (const [name, gracefulRestart, words] of STOPS)
-  test(`a peer replaced by one of another ASN while 100 Services exist: ${name}, and the other peer goes on`, async () => {
+  test(`a peer replaced by one of another ASN while 100 Services exist: ${name}, and the other goes on`, async () => {
     const setup = new BgpSetup()
     const restart = { gracefulRestart: { seconds: 120, restarting: false } }
     const [router, other] = [await setup.router('192.0.2.1', restart), await setup.router('192.0.2.2')]
@@ -85,8 +85,8 @@ test('a router that does not answer or does not read does not delay others', asy
   await setup.router('192.0.2.2')
   await setup.router('192.0.2.3')
   const peer = (name: string, address: string) => aBgpPeer({ name, endpoint: { address: ip(address) } })
-  setup.setPeers(peer('absent', '192.0.2.9'), peer('deaf', '192.0.2.2'), peer('well', '192.0.2.3'))
-  setup.untilEstablished('deaf')
+  setup.setPeers(peer('absent', '192.0.2.9'), peer('stalled', '192.0.2.2'), peer('well', '192.0.2.3'))
+  setup.untilEstablished('stalled')
   setup.untilEstablished('well')
   setup.streams.stall(ip('192.0.2.2'), true)
   await setup.announce('default/web', '203.0.113.7/32')

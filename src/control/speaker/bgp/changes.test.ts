@@ -55,7 +55,7 @@ const CHANGES: [name: string, change: Partial<AddressedPeer>, reasons: string[],
   ['several', { port: 180, dualStackAddressFamily: true }, ['port', 'families']],
 ]
 for (const [name, change, reasons, before = {}] of CHANGES)
-  test(`a change of ${name}: ${reasons.length > 0 ? `new session because of ${reasons.join(', ')}` : 'the session stays'}`, () => {
+  test(`a change of ${name}: ${reasons.length > 0 ? `reset for ${reasons.join(', ')}` : 'the session stays'}`, () => {
     const old = needs(before)
     assert.deepEqual(restartReasons(old, needs(change), running(old)), reasons)
   })

@@ -87,7 +87,7 @@ test('a listen address serves only its own family', async () => {
   assert.deepEqual([sockets.open.size, key, options.address, options.port], [1, 'ipv4 -', OURS, 1790])
 })
 
-test('only configured peers are accepted, by address, VRF and interface; others are counted and logged from time to time', async () => {
+test('only configured peers are accepted, by address, VRF and interface; others are counted, some logged', async () => {
   const { sockets, set, log, metrics, clock } = setUp()
   await set(
     { address: ip('192.0.2.1') },

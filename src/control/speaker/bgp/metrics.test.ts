@@ -13,7 +13,7 @@ const M = 'ffffffffffffffffffffffffffffffff'
 /** ORIGIN of two bytes: RFC 7606 section 7.1. */
 const MALFORMED = hex`${M} 001c 02 0000 0005 40010200 00`
 
-test('UPDATEs with errors that RFC 7606 tolerates are counted and logged at debug level; the session continues', async () => {
+test('UPDATEs with errors that RFC 7606 tolerates are counted and logged as debug; the session continues', async () => {
   const setup = new BgpSetup()
   let router!: Stream
   await setup.streams.host(parseAddress('192.0.2.1')!).listen({ port: 179 }, stream => {
@@ -69,7 +69,7 @@ for (const [what, peer, label] of NEW_PEERS)
     assert.deepEqual([...series.keys()], [])
   })
 
-test('a peer counts as up when it gets its session after all, also with a second BGPPeer for the same session', async () => {
+test('a peer is up when it gets its session after all, also with a second BGPPeer for the same session', async () => {
   const setup = new BgpSetup()
   await setup.router()
   setup.setPeers(aBgpPeer({ password: 'x'.repeat(81) }))

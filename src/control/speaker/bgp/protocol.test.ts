@@ -185,7 +185,7 @@ test('BFD down ends the session at once, unless the neighbor has disabled BFD', 
   assert.deepEqual(setup.targets, [])
 })
 
-test('BFD starts with the configuration of the peer, and the same session continues when BGP is established', async () => {
+test("BFD starts with the peer's configuration, and the same session continues when BGP is established", async () => {
   const setup = new BgpSetup()
   setup.setPeers(aBgpPeer({ bfdProfile: 'fast' }))
   assert.deepEqual(setup.targets, [{ peer: ip('192.0.2.1'), local: OURS, multihop: false }])
@@ -329,7 +329,7 @@ test('two sessions with one router share metrics, which end with the last sessio
   assert.deepEqual([setup.metric('session_up'), state('established')], [undefined, undefined])
 })
 
-test('if two BGPPeers mean the same session, one has it, and the other takes over when that one is removed', async () => {
+test('if two BGPPeers mean the same session, one has it, and the other takes over when it is removed', async () => {
   const setup = new BgpSetup()
   await setup.router()
   setup.setPeers(aBgpPeer(), aBgpPeer({ name: 'tor-b' }))

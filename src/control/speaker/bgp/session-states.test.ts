@@ -93,7 +93,7 @@ test('there is one object per session, with the states, labels and owner that fr
   assert.equal(metadata.ownerReferences?.[0]?.uid, 'pod-1')
 })
 
-test('changes are written within a second, for flapping sessions every five; without changes nothing is written', async () => {
+test('changes are written within a second, for flapping sessions every five; nothing else is written', async () => {
   const bench = new Bench()
   bench.sessions.set('192.0.2.1', { state: 'connect' })
   await bench.run(6000)

@@ -209,7 +209,10 @@ export class SessionStateWriter implements Task {
 function reasonNotWritten(shared: readonly string[]): string {
   const msg = 'BGPSessionStates are not written: frr-k8s writes those of this node'
   if (shared.length === 0) return msg
-  return `${msg}. It has sessions with ${shared.join(', ')} too: name a router in a BGPPeer or in an FRRConfiguration, not in both`
+  return (
+    `${msg}. It has sessions with ${shared.join(', ')} too: ` +
+    'name a router in a BGPPeer or in an FRRConfiguration, not in both'
+  )
 }
 
 /** By VRF and peer. If one router has two sessions, one that is not established is shown. */

@@ -92,7 +92,7 @@ test('the rules are trusted for a while without kube-proxy', async () => {
   assert.equal(await verdictAfter(CHECK_INTERVAL_MS + 1000), 'failed')
 })
 
-test('with kube-proxy down everywhere the node does not fail, and has the whole time again when it is back elsewhere', async () => {
+test('with kube-proxy down everywhere the node does not fail; its time restarts if it is back elsewhere', async () => {
   const passing = new Set([HEALTH])
   const { verdictAfter, events, setOther } = await open(passing, 'assumed')
   passing.clear()
@@ -138,7 +138,7 @@ test("a Service's port is published while it fails in any address family", async
   assert.deepEqual((await after(200)).failingPorts, [])
 })
 
-test("a Service's port is published before the other speakers stop waiting, also if kube-proxy is too busy to answer", async () => {
+test("a Service's port is published before other speakers stop waiting, also if kube-proxy is too busy", async () => {
   const { check, after } = await open(new Set([HEALTH, ...SERVICE_PORTS]), 'confirmed', new Set([SERVICE_PORTS[1]!]))
   check.checkService(SERVICE)
   assert.deepEqual((await after(NEW_ENDPOINT_MS - 100)).failingPorts, [31000])

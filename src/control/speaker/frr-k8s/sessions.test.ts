@@ -335,7 +335,7 @@ test('the sessions that frr-k8s reports are shown and written as events', async 
   )
 })
 
-test('while frr-k8s refuses the configuration, the status of a Service lists the peers to which FRR still advertises it', async () => {
+test("while frr-k8s refuses the configuration, a Service's status lists the peers that still get it", async () => {
   const setup = new Setup()
   await setup.begin(aBgpPeer())
   await setup.announce('default/old', '203.0.113.7/32')
@@ -415,7 +415,7 @@ test('a session that must be protected is not written without its protection, an
   assert.match(String(setup.bgp.state()[0]?.missing), /no TTL security/)
 })
 
-test('a speaker in another mode removes the FRRConfiguration of frr-k8s mode as soon as the API server answers', async () => {
+test('a speaker in another mode removes the FRRConfiguration of frr-k8s mode once the API server answers', async () => {
   const setup = new Setup()
   await setup.begin(aBgpPeer())
   await setup.sessions.stop()

@@ -52,7 +52,7 @@ class Setup {
 const neighbors = (state: string) =>
   `${JSON.stringify({ default: { '192.0.2.1': { bgpState: state, lastResetDueTo: 'Hold Timer Expired' } } })}\n[]`
 
-test('nothing is written before all Services are known: FRR may have routes of the previous speaker process', async () => {
+test('nothing is written before all Services are known: FRR may have routes of the previous speaker', async () => {
   const setup = new Setup()
   await setup.follow('', aBgpPeer())
   await setup.announce('web', '203.0.113.7/32')

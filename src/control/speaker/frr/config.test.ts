@@ -52,7 +52,11 @@ test('without peers only the global lines and the BFD profiles remain', () => {
   assert.deepEqual(lines({ bfdProfiles: [FAST] }), [...GLOBAL, 'bfd', 'profile fast', ...profile])
   const every = { ...FAST, echoIntervalMs: 50, echoMode: true, passiveMode: true, minimumTtl: 250 }
   assert.deepEqual(lines({ bfdProfiles: [every] }).slice(-5), [
-    ...['echo-mode', 'echo receive-interval 50', 'echo transmit-interval 50', 'passive-mode', 'minimum-ttl 250'],
+    'echo-mode',
+    'echo receive-interval 50',
+    'echo transmit-interval 50',
+    'passive-mode',
+    'minimum-ttl 250',
   ])
 })
 

@@ -141,7 +141,7 @@ const PAIRS: [silentMs: number, suspect: boolean, status: MemberStatus][] = [
   [10_001, false, 'contradicted'],
 ]
 for (const [silentMs, suspect, status] of PAIRS)
-  test(`with two speakers, one silent for ${silentMs} ms${suspect ? ', which memberlist suspects' : ''}: ${status}`, () => {
+  test(`two speakers, one silent for ${silentMs} ms${suspect ? ', which memberlist suspects' : ''}: ${status}`, () => {
     const both = new Map([
       ['a', speaker],
       ['b', { ...speaker, suspect }],

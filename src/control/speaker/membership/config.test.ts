@@ -82,7 +82,7 @@ test('all problems are reported together, and anything but a JSON object is refu
     assert.throws(() => parseMemberlistFile(text), { name: 'MemberlistFileError' })
 })
 
-test('the meta of a speaker is the same after encoding and decoding, and unknown meta means a full member with LAN timing', () => {
+test("a speaker's meta survives encoding and decoding, and unknown meta means a full member with LAN timing", () => {
   const macs = ['02:00:00:00:00:01', 'fe:dc:ba:98:76:54'].map(text => parseMac(text)!)
   for (const fast of [true, false])
     for (const joining of [true, false])

@@ -228,7 +228,7 @@ test('reading the members notifies neither listeners nor other speakers', async 
   )
 })
 
-test('a node whose heartbeats arrive but that is no member is joined at once, and again after half a second', async () => {
+test('a node whose heartbeats arrive but that is no member is joined at once, and again after 0.5 s', async () => {
   const net = new Net()
   const direct = new FakeHeartbeats()
   const [, , , d] = await net.four({ direct })
@@ -350,7 +350,7 @@ test('a speaker is notified at once when it loses the majority, and when it has 
   assert.deepEqual([d!.speaker.minority(), d!.events], [{ seen: 4, expected: 9 }, ['NodeUpdate d']])
 })
 
-test('a node that is cut off alone keeps the others as members at first, and all agree within 2 s after the partition heals', async () => {
+test('a node that is cut off alone keeps its members at first, and all agree within 2 s of its return', async () => {
   const net = new Net()
   const all = await net.four()
   net.network.partition([ADDRESSES.a], [ADDRESSES.b, ADDRESSES.c, ADDRESSES.d])

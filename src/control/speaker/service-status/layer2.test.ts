@@ -154,7 +154,7 @@ test('an object whose immutable names are wrong is replaced', async () => {
   )
 })
 
-test('after a restart the old object is reused, and nothing is deleted before the announcements are complete', async () => {
+test('after a restart the old object is reused, and nothing is deleted before announcements are complete', async () => {
   const kube = new FakeKube()
   kube.put(serviceL2Statuses, foreign('w1'))
   let finishLoading = () => {}

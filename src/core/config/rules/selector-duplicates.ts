@@ -17,7 +17,8 @@ export function selectorDuplicates(selectors: readonly LabelSelector[], field: s
     const expressions = matchExpressions.map(sorted)
     const duplicate = firstDuplicate(expressions.map(requirement => JSON.stringify(requirement)))
     if (duplicate === undefined) continue
-    const message = `duplicate definition of match expressions "${excerpt(formatRequirement(expressions[duplicate.index]!))}"`
+    const expression = excerpt(formatRequirement(expressions[duplicate.index]!))
+    const message = `duplicate definition of match expressions "${expression}"`
     findings.push({ path: `[${index}].matchExpressions[${duplicate.index}]`, message })
   }
   const normal = selectors.map(selector => ({ ...selector, matchExpressions: selector.matchExpressions?.map(sorted) }))

@@ -26,7 +26,8 @@ export function timersFinding(given: Timers): Finding | undefined {
   if (seconds !== 0n && seconds < 3n)
     return { path: 'holdTime', message: `invalid hold time "${shown(given.hold)}": must be 0 or >=3s`, hint }
   if (keepalive < 0n || keepalive > hold) {
-    const message = `invalid keepaliveTime "${shown(given.keepalive)}", must be lower than holdTime "${shown(given.hold)}"`
+    const why = `must be lower than holdTime "${shown(given.hold)}"`
+    const message = `invalid keepaliveTime "${shown(given.keepalive)}", ${why}`
     return { path: 'keepaliveTime', message, hint }
   }
   return undefined

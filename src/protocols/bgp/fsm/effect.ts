@@ -45,7 +45,10 @@ export function describeClose(reason: CloseReason): string {
     case 'notification received':
       return `got BGP notification code ${describeNotification(reason.notification)}`
     case 'error':
-      return `sent BGP notification code ${describeNotification({ kind: 'notification', ...reason.error.answer })}: ${reason.error.message}`
+      return (
+        'sent BGP notification code ' +
+        `${describeNotification({ kind: 'notification', ...reason.error.answer })}: ${reason.error.message}`
+      )
     case 'transport':
       return reason.message
     case 'collision lost':

@@ -188,7 +188,8 @@ const cases: { name: string; message: Message; bytes: Uint8Array; wire?: Wire }[
       ],
       nlri: [prefix('198.51.100.0/24')],
     },
-    bytes: hex`${M} 003f 02 0000 0024 40010100 400200 400304c000020a 40050400000064 c0080cfbf40064fbf400c8ffffff01 18c63364`,
+    bytes: hex`${M} 003f 02 0000 0024
+      40010100 400200 400304c000020a 40050400000064 c0080cfbf40064fbf400c8ffffff01 18c63364`,
   },
   {
     name: 'UPDATE with AS_TRANS and AS4_PATH',
@@ -411,7 +412,7 @@ for (const { name, message, bytes, wire } of cases) {
     assert.deepEqual(encodeMessage(message, wire), bytes)
     assert.deepEqual(read(bytes, wire), message)
   })
-  test(`${name}: an incomplete message waits for more data, and its shortened body is refused or decoded as another message`, () => {
+  test(`${name}: an incomplete message waits for more, and its cut body is refused or read as another message`, () => {
     for (let cut = 0; cut < bytes.length; cut++) {
       const framer = new Framer()
       framer.push(bytes.subarray(0, cut))
