@@ -1,6 +1,7 @@
 import { test } from 'node:test'
 import { FakeRandom } from '../../src/testing/fake-random.ts'
-import { fuzzMessages, fuzzSession, mutate, SEEDS, WIRES } from './bgp.ts'
+import { fuzzMessages, mutate, SEEDS, WIRES } from './bgp.ts'
+import { fuzzSession } from './bgp-session.ts'
 
 const ROUNDS = Number(process.env.FUZZ_ROUNDS ?? 20_000)
 

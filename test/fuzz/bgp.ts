@@ -1,6 +1,5 @@
-/** Messages for the BGP decoder and for a session. */
+/** Messages for the BGP decoder. */
 import assert from 'node:assert/strict'
-import { parseAddress } from '../../src/core/ip/index.ts'
 import {
   BgpError,
   decodeMessage,
@@ -9,14 +8,9 @@ import {
   Framer,
   type Message,
   PLAIN_WIRE,
-  Session,
-  type Settings,
   type Wire,
 } from '../../src/protocols/bgp/index.ts'
-import { ourSettings, theirOpen } from '../../src/testing/bgp-settings.ts'
-import { FakeClock } from '../../src/testing/fake-clock.ts'
-import { FakeRandom } from '../../src/testing/fake-random.ts'
-import { FakeStreams } from '../../src/testing/fake-stream.ts'
+import type { FakeRandom } from '../../src/testing/fake-random.ts'
 import { hex } from '../../src/testing/hex.ts'
 import { below, oneOf, type Target } from './target.ts'
 
@@ -45,25 +39,18 @@ export const SEEDS: readonly Uint8Array[] = [
   hex`${M} 0037 02 0000 001b 40010100 40020602010000fbf4 400304c000020a c023040000fbf4 20cb007107`, // ONLY_TO_CUSTOMER
 ]
 
-/**
- * Each packet goes to the decoder, and all together to a session. Of eight packets, seven get the marker and their true
- * length. The first decides whether the peer opens the session properly before it sends them.
- */
+/** Fails as `fuzzMessages` does. */
 export const bgp: Target<void> = {
   goodPacket: random => oneOf(SEEDS, random),
-  start() {
-    const pieces: Uint8Array[] = []
-    let polite: boolean | undefined
-    return {
-      receive(packet, how) {
-        const piece = how % 8 === 7 ? packet : withLength(packet.slice().fill(0xff, 0, 16))
-        fuzzMessages(piece, WIRES[(how >> 3) % WIRES.length]!)
-        pieces.push(piece)
-        polite ??= how < 128
-      },
-      end: () => fuzzSession(pieces, polite ?? true, new FakeRandom()),
-    }
-  },
+  start: () => ({
+    receive: (packet, how) => fuzzMessages(framed(packet, how), WIRES[(how >> 3) % WIRES.length]!),
+    end() {},
+  }),
+}
+
+/** Of eight packets, seven get the marker and their true length. */
+export function framed(packet: Uint8Array, how: number): Uint8Array {
+  return how % 8 === 7 ? packet : withLength(packet.slice().fill(0xff, 0, 16))
 }
 
 /** One of the seeds with some bytes changed, removed or inserted. */
@@ -109,45 +96,4 @@ function withoutFaults(message: Message): Message {
   if (message.kind !== 'update') return message
   const { faults, ...rest } = message
   return rest
-}
-
-const OPTIONS: Partial<Settings> = {
-  connectRetryMs: 5000,
-  extendedNextHop: true,
-  extendedMessage: true,
-  gracefulRestart: { seconds: 120, restarting: false },
-  listens: true,
-}
-const ours = ourSettings({ ...OPTIONS, holdMs: 9000 })
-
-/**
- * Runs a session with a peer that sends these pieces, after OPEN and KEEPALIVE if it is `polite`. The session must
- * report each failure, and leave no timer when it is stopped.
- */
-export function fuzzSession(pieces: readonly Uint8Array[], polite: boolean, random: FakeRandom): void {
-  const clock = new FakeClock()
-  const streams = new FakeStreams(clock, random)
-  const [local, peer] = [parseAddress('192.0.2.10')!, parseAddress('192.0.2.1')!]
-  const ends: { write(bytes: Uint8Array): boolean }[] = []
-  // The fake listens at once.
-  void streams.host(peer).listen({ port: 179 }, stream => {
-    ends.push(stream)
-    if (polite) stream.write(encodeMessage(theirOpen({ ...OPTIONS, holdMs: 9000 })))
-    if (polite) stream.write(encodeMessage({ kind: 'keepalive' }))
-    return { connected() {}, data() {}, drained() {}, closed() {} }
-  })
-  const target = { address: peer, port: 179 }
-  const options = { settings: ours, target, defaultLocalPref: 100, localAddresses: () => ({ connection: local }) }
-  const session = new Session(options, { clock, random, streams: streams.host(local) })
-  session.start()
-  for (const piece of pieces) {
-    clock.advance(50)
-    ends.at(-1)?.write(piece)
-  }
-  clock.advance(20_000)
-  assert.ok(session.status.state !== 'idle' || session.status.lastClose !== undefined)
-  assert.ok(ends.length > 0)
-  session.stop({ kind: 'deconfigured' })
-  clock.advance(1000)
-  assert.equal(clock.armed, 0, 'no timer is left')
 }

@@ -7,13 +7,23 @@ import { buildSync } from 'esbuild'
 import { arp } from '../../test/fuzz/arp.ts'
 import { bfd } from '../../test/fuzz/bfd.ts'
 import { bgp } from '../../test/fuzz/bgp.ts'
+import { bgpSession } from '../../test/fuzz/bgp-session.ts'
 import { heartbeat } from '../../test/fuzz/heartbeat.ts'
 import { memberlist } from '../../test/fuzz/memberlist.ts'
 import { ndp } from '../../test/fuzz/ndp.ts'
 import type { Target } from '../../test/fuzz/target.ts'
 import { seedOf } from './input.ts'
 
-const TARGETS: Readonly<Record<string, Target>> = { bgp, bfd, arp, ndp, heartbeat, memberlist }
+/** By the name of their file. */
+const TARGETS: Readonly<Record<string, Target>> = {
+  bgp,
+  'bgp-session': bgpSession,
+  bfd,
+  arp,
+  ndp,
+  heartbeat,
+  memberlist,
+}
 const USAGE = `usage: npm run fuzz -- [TARGET…] [--minutes N]
   TARGET     ${Object.keys(TARGETS).join(', ')} (default: all)
   --minutes  how long each target runs (default: 10)`
@@ -48,10 +58,11 @@ function readArguments(): { names: string[]; seconds: number } {
 
 /** Jazzer.js instruments JavaScript, not TypeScript, and calls the export `fuzz`. */
 function bundle(name: string, outfile: string): void {
+  const exported = name.replace(/-(.)/g, (_, letter) => letter.toUpperCase())
   const contents = `
-    import { ${name} } from './test/fuzz/${name}.ts'
+    import { ${exported} } from './test/fuzz/${name}.ts'
     import { runInput } from './tools/fuzz/input.ts'
-    export const fuzz = input => runInput(${name}, input)`
+    export const fuzz = input => runInput(${exported}, input)`
   buildSync({ stdin: { contents, resolveDir: '.' }, outfile, bundle: true, platform: 'node', sourcemap: 'inline' })
 }
 
