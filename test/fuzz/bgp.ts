@@ -37,11 +37,16 @@ export const SEEDS: readonly Uint8Array[] = [
   hex`${M} 0013 04`, // 30
   hex`${M} 0033 01 04 fbf4 0000 c000020a 16 02 14 090103 4508000101020002010380 00c803010203`, // role, add-path
   hex`${M} 0037 02 0000 001b 40010100 40020602010000fbf4 400304c000020a c023040000fbf4 20cb007107`, // ONLY_TO_CUSTOMER
+  // The other attributes: the decoder looks types up in a table, where coverage gives the fuzzer no hint.
+  hex`${M} 0079 02 0000 005d 40010100 400200 400304c000020a 80040400000005 40050400000064 400600
+    c007080000fbf4c000020a 800904c000020a 800a04c000020a c010084004fbf447f42400 c012080000fbf4c000020a
+    c0200c0000fbf40000000100000002 20cb007107`,
 ]
 
 /** Fails as `fuzzMessages` does. */
 export const bgp: Target<void> = {
   goodPacket: random => oneOf(SEEDS, random),
+  isStateless: true,
   start: () => ({
     receive: (packet, how) => fuzzMessages(framed(packet, how), WIRES[(how >> 3) % WIRES.length]!),
     end() {},

@@ -7,6 +7,8 @@ export interface Target<Counts = unknown> {
   goodPacket(random: FakeRandom): Uint8Array
   /** A receiver that has seen no packet yet. It behaves the same in every run. */
   start(): Receiver<Counts>
+  /** Earlier packets have no effect on later ones, so the fuzzer need not try sequences. */
+  readonly isStateless?: true
 }
 
 /** Both methods throw if the code under test does something wrong. */

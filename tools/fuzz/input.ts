@@ -17,7 +17,7 @@ export function seedOf(target: Target, number: number): Buffer {
 
 /** Passes the input to a new receiver. If that fails, prints the packets, from which a test can be written. */
 export function runInput(target: Target, input: Buffer): void {
-  const parts = input.toString('latin1').split(SEPARATOR)
+  const parts = input.toString('latin1').split(SEPARATOR, target.isStateless ? 1 : undefined)
   const packets = parts.filter(part => part !== '').map(part => Buffer.from(part, 'latin1'))
   try {
     const receiver = target.start()
