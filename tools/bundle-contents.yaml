@@ -223,6 +223,8 @@ tools:
   - apps/configmaptocrs
   - apps/console
   - apps/vtysh
+  - control/controller/webhooks
+  - control/operator
   - control/shared/cluster-use
   - control/speaker/bgp
   - control/speaker/probe

@@ -37,6 +37,9 @@ export interface MetalLBResource extends KubeObject {
   status?: { conditions?: Condition[] }
 }
 
+/** The operator ignores resources with other names. */
+export const METALLB_NAME = 'metallb'
+
 export const metalLBs: ResourceType<MetalLBResource> = {
   group: 'metallb.io',
   version: 'v1beta1',

@@ -5,12 +5,11 @@ import { excerpt } from '../core/excerpt.ts'
 import { nearest } from '../core/nearest.ts'
 import type { KubeObject } from '../core/object.ts'
 import { crds } from './crds.ts'
+import { metalLBCrd, metalLBs } from './metallb.ts'
 import { readShape } from './parse/shape.ts'
 import { record, type Schema, texts } from './schema.ts'
 
 const GROUP = 'metallb.io'
-/** Kinds of the API group that belong to the operator. */
-const FOREIGN = new Set(['MetalLB'])
 
 export interface SchemaFinding extends Finding {
   readonly severity: 'error' | 'warning'
@@ -18,17 +17,20 @@ export interface SchemaFinding extends Finding {
   readonly unknown?: true
 }
 
-/** Whether the object is meant to be one of our kinds. With a missing or wrong API group, its kind decides. */
+/**
+ * Whether the object is meant to be one of our kinds, other than that of the operator. With a missing or wrong API
+ * group, its kind decides.
+ */
 export function isOurs({ apiVersion = '', kind = '' }: KubeObject): boolean {
   const [group = '', version] = String(apiVersion).split('/')
-  if (group === GROUP) return !FOREIGN.has(kind)
+  if (group === GROUP) return kind !== metalLBs.kind
   const isMistyped = version === undefined || nearest(group, [GROUP]) !== undefined
   return isMistyped && crds.some(({ spec }) => spec.names.kind === kind)
 }
 
 /**
- * Checks kind, version, name, types, required fields and bounds. Unknown fields are warnings, because the API server
- * drops them. The status is not checked.
+ * Checks kind, version, name, types, required fields, bounds and choices. Unknown fields are warnings, because the API
+ * server drops them. The status is not checked.
  */
 export function checkSchema(object: KubeObject): SchemaFinding[] {
   const found = schemaOf(object)
@@ -36,13 +38,19 @@ export function checkSchema(object: KubeObject): SchemaFinding[] {
   const { properties = {}, ...rest } = found.schema
   const { status: _, ...kept } = properties
   const { status: __, ...given } = object as KubeObject & { status?: unknown }
-  const schema = { ...rest, properties: { ...kept, metadata: METADATA } }
-  const findings: Finding[] = [...checkName(object)]
-  readShape(schema, given, '', findings)
+  return [...checkName(object), ...checkFields({ ...rest, properties: { ...kept, metadata: METADATA } }, given)]
+}
+
+/** Errors for values that do not match the schema, and warnings for fields that it does not have. */
+export function checkFields(schema: Schema, object: unknown): SchemaFinding[] {
+  const findings: Finding[] = []
+  readShape(schema, object, '', findings)
+  findings.push(...invalidTexts(schema, object, ''))
   const errors = findings.map(({ path, ...more }) => ({ path: path.replace(/^\./, ''), ...more }))
-  const unknown = unknownFields(schema, given, '').map(({ path, message, hint }) => {
-    const place = hint ?? placeOf(path.slice(path.lastIndexOf('.') + 1), schema)
-    return { path: path.slice(1), message: `${message}; kubectl refuses it`, ...(place && { hint: place }) }
+  const unknown = unknownFields(schema, object, '').map(({ path, message, hint }) => {
+    const place = placeOf(path.slice(path.lastIndexOf('.') + 1), schema)
+    const advice = hint ?? place
+    return { path: path.slice(1), message: `${message}; kubectl refuses it`, ...(advice && { hint: advice }) }
   })
   return [
     ...errors.map(finding => ({ ...finding, severity: 'error' as const })),
@@ -50,12 +58,26 @@ export function checkSchema(object: KubeObject): SchemaFinding[] {
   ]
 }
 
+/** Texts that are none of the schema's choices, or do not match its pattern. */
+function invalidTexts(schema: Schema, value: unknown, path: string): Finding[] {
+  const { items, properties = {}, enum: choices, pattern = '' } = schema
+  if (Array.isArray(value)) return items ? value.flatMap((item, at) => invalidTexts(items, item, `${path}[${at}]`)) : []
+  if (typeof value === 'object' && value !== null)
+    return Object.entries(properties).flatMap(([name, inner]) =>
+      invalidTexts(inner, Reflect.get(value, name), `${path}.${name}`),
+    )
+  if (typeof value !== 'string' || (choices?.includes(value) ?? (pattern === '' || RegExp(pattern).test(value))))
+    return []
+  const hint = choices ? (nearest(value, choices) ?? `write one of ${choices.join(', ')}`) : schema.description
+  return [{ path, message: `invalid value "${excerpt(value)}"`, hint }]
+}
+
 const TEXT: Schema = { type: 'string' }
 const TEXTS: Schema = { type: 'object', additionalProperties: TEXT }
 const ANYTHING: Schema = { type: 'array', items: { type: 'object' } }
 
 /** meta/v1 ObjectMeta, including the fields that the server writes. */
-const METADATA = record(
+export const METADATA = record(
   {
     name: TEXT,
     generateName: TEXT,
@@ -84,7 +106,7 @@ function placeOf(name: string, { properties = {} }: Schema): string | undefined 
 }
 
 function schemaOf({ apiVersion, kind = '' }: KubeObject): { schema: Schema } | Finding {
-  const crd = crds.find(({ spec }) => spec.names.kind === kind)
+  const crd = [...crds, metalLBCrd].find(({ spec }) => spec.names.kind === kind)
   if (crd === undefined) {
     const hint =
       kind === 'AddressPool'
@@ -106,10 +128,12 @@ function nearKind(kind: string): string {
 }
 
 /** RFC 1123 subdomain, the rule for object names. */
-function checkName({ metadata: { name } }: KubeObject): Finding[] {
+function checkName({ metadata: { name } }: KubeObject): SchemaFinding[] {
   if (name.length <= 253 && /^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$/.test(name)) return []
   const hint = "use lower-case letters, digits, '-' and '.', with a letter or digit at both ends"
-  return [{ path: '.metadata.name', message: `"${excerpt(name)}" cannot be the name of an object`, hint }]
+  return [
+    { severity: 'error', path: 'metadata.name', message: `"${excerpt(name)}" cannot be the name of an object`, hint },
+  ]
 }
 
 /** Reports fields that are not in the schema. */

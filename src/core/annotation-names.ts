@@ -50,9 +50,10 @@ export function isDeprecatedAnnotation(key: string): boolean {
 /** Nothing for kinds that MetalLB does not read: other programs copy annotations from them to Services. */
 export function unknownAnnotations(
   kind: string,
-  { annotations = {}, labels = {} }: { readonly annotations?: Labels; readonly labels?: Labels },
+  metadata: { readonly annotations?: Labels; readonly labels?: Labels },
 ): Required<Pick<Finding, 'path' | 'message' | 'hint'>>[] {
   if (!Object.hasOwn(ANNOTATION_NAMES, kind)) return []
+  const [annotations, labels] = [metadata.annotations ?? {}, metadata.labels ?? {}] // in a file they may be null
   const unknown = Object.keys(annotations).filter(key => MEANT_FOR_US.test(key) && !isRead(kind, key))
   const misplaced = Object.keys(labels).filter(key => isRead(kind, key) && !Object.hasOwn(annotations, key))
   return [

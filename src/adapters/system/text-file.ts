@@ -1,16 +1,29 @@
 /** Reads text files in the usual encodings, and replaces them. */
 
-import { mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
+import {
+  closeSync,
+  fstatSync,
+  mkdtempSync,
+  openSync,
+  readFileSync,
+  readSync,
+  renameSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs'
 import { dirname, join } from 'node:path'
 import { UnreadableFile } from '../../ports/index.ts'
 
-/** The text of a file, or of standard input for `-`. @throws UnreadableFile */
-export function textOf(file: string): string {
+/**
+ * The text of a file, or of standard input for `-`. `check` gets the number of bytes as soon as it is known, and throws
+ * if they are too many. @throws UnreadableFile
+ */
+export function textOf(file: string, check: (bytes: number) => void = () => {}): string {
   let bytes: Uint8Array
   try {
-    bytes = readFileSync(file === '-' ? 0 : file)
+    bytes = bytesOf(file, check)
   } catch (error) {
-    throw unreadable(file, error)
+    throw error instanceof UnreadableFile ? error : unreadable(file, error)
   }
   try {
     const text = new TextDecoder(encodingOf(bytes), { fatal: true }).decode(bytes)
@@ -22,6 +35,33 @@ export function textOf(file: string): string {
       cause: error,
     })
   }
+}
+
+const CHUNK_BYTES = 2 ** 16
+
+/** A pipe has no size, and may have no end. */
+function bytesOf(file: string, check: (bytes: number) => void): Uint8Array {
+  const descriptor = file === '-' ? 0 : openSync(file, 'r')
+  try {
+    const stats = fstatSync(descriptor)
+    if (!stats.isFile()) return readToEnd(descriptor, check)
+    check(stats.size)
+    return readFileSync(descriptor)
+  } finally {
+    if (file !== '-') closeSync(descriptor)
+  }
+}
+
+function readToEnd(descriptor: number, check: (bytes: number) => void): Uint8Array {
+  const chunks: Uint8Array[] = []
+  const buffer = new Uint8Array(CHUNK_BYTES)
+  let size = 0
+  for (let count = readSync(descriptor, buffer); count > 0; count = readSync(descriptor, buffer)) {
+    size += count
+    check(size)
+    chunks.push(buffer.slice(0, count))
+  }
+  return Buffer.concat(chunks)
 }
 
 export function nameOf(file: string): string {

@@ -8,6 +8,9 @@ import { lintOldConfigMaps } from './old-config-map.ts'
 import { lintPools } from './pools.ts'
 import { lintReferences } from './references.ts'
 
+export { lintFamilies } from './families.ts'
+export { lintFrrConfigurations } from './frr-configurations.ts'
+
 /** A list that is absent from the snapshot is unknown, so references to it are not checked. Never throws. */
 export function lintConfig(snapshot: ConfigSnapshot): Problem[] {
   const known = readKnown(snapshot)

@@ -1,18 +1,75 @@
 /** Reads YAML as Kubernetes does, and explains invalid lines that come from copying, templates or git. */
 import {
+  Composer,
+  type CST,
   type Document,
   type ErrorCode,
-  type LineCounter,
-  parseAllDocuments,
+  isMap,
+  isScalar,
+  isSeq,
+  Lexer,
+  Parser,
   type TagId,
   type Tags,
   type YAMLError,
+  YAMLParseError,
 } from 'yaml'
+import { excerpt } from '../../core/excerpt.ts'
 import { findLookalike } from '../../core/lookalikes.ts'
+import { placeholderAdvice } from '../../core/placeholders.ts'
 
-/** Errors of syntax are in the documents. Throws only if the text exceeds a limit of the library. */
-export function parseYaml(text: string, lineCounter?: LineCounter): Document.Parsed[] {
-  return parseAllDocuments(text, { lineCounter, version: '1.1', merge: true, customTags: goTags, logLevel: 'error' })
+/** The schemas of large CustomResourceDefinitions have about 50 levels. */
+export const MAX_DEPTH = 200
+export const TOO_DEEP = `lists and maps are nested more than ${MAX_DEPTH} levels deep, which is the limit`
+
+/** Errors of syntax are in the documents, in the order of the text. @throws YAMLError if it is nested too deeply */
+export function parseYaml(text: string): Document.Parsed[] {
+  // The library compares each key of a map with all others, which takes minutes for a large one.
+  const composer = new Composer({
+    version: '1.1',
+    merge: true,
+    customTags: goTags,
+    logLevel: 'error',
+    uniqueKeys: false,
+  })
+  const documents = [...composer.compose(tokensOf(text))]
+  for (const { contents, errors } of documents) {
+    findRepeatedKeys(contents, errors, true)
+    errors.sort((a, b) => a.pos[0] - b.pos[0])
+  }
+  return documents
+}
+
+/** Stops before the library runs out of memory or stack. */
+function* tokensOf(text: string): Generator<CST.Token> {
+  const parser = new Parser()
+  for (const lexeme of new Lexer().lex(text)) {
+    const { offset } = parser
+    yield* parser.next(lexeme)
+    // The stack also has the document and a scalar.
+    if (parser.stack.length > MAX_DEPTH + 2) throw new YAMLParseError([offset, offset], 'RESOURCE_EXHAUSTION', TOO_DEEP)
+  }
+  yield* parser.end()
+}
+
+function findRepeatedKeys(node: unknown, errors: YAMLError[], isTop = false): void {
+  if (isSeq(node)) for (const item of node.items) findRepeatedKeys(item, errors)
+  if (!isMap(node)) return
+  const seen = new Set<unknown>()
+  for (const { key, value } of node.items) {
+    if (isScalar(key) && seen.has(key.value)) {
+      const [start, end] = key.range!
+      errors.push(new YAMLParseError([start, end], 'DUPLICATE_KEY', repeatedKeyText(String(key.value), isTop)))
+    }
+    seen.add(isScalar(key) ? key.value : key)
+    findRepeatedKeys(value, errors)
+  }
+}
+
+function repeatedKeyText(name: string, isTop: boolean): string {
+  const text = `the field ${excerpt(name)} is given twice`
+  const startsObject = isTop && (name === 'apiVersion' || name === 'kind')
+  return startsObject ? `${text}: if another object begins here, put a line with --- before it` : text
 }
 
 /**
@@ -32,23 +89,33 @@ const CAUSES: readonly (readonly [RegExp, string])[] = [
   [/\{\{.*\}\}/, 'this is a template: render it first, for instance with helm template'],
   [/^\s*<(!doctype|html|\?xml)/i, 'this is a web page: download the raw file'],
   [/^\s*\/\//, 'YAML and JSON have no comments with //: remove this line'],
+  [/^(\s+---|\s*--|\s*-{4,6})\s*$/, 'the line between two objects is exactly ---, without indentation'],
   [/^\s*\t/, 'the line begins with a tab: YAML needs spaces'],
 ]
 
+/** In a longer line, such as JSON without line breaks, a match says little about one place. */
+const LONGEST_LINE = 1000
+
 /** Returns undefined if the line looks like YAML. Characters count from 1. */
 export function causeIn(line: string): string | undefined {
+  if (line.length > LONGEST_LINE) return undefined
   const [, words] = CAUSES.find(([pattern]) => pattern.test(line)) ?? []
-  return words ?? findLookalike(line.replace(/(^|\s)#.*/, ''))?.advice
+  const content = line.replace(/(^|\s)#.*/, '')
+  return words ?? findLookalike(content)?.advice ?? variableIn(content)
+}
+
+/** The advice quotes the variable, which in a password may be a part of it. */
+function variableIn(content: string): string | undefined {
+  return /password["']?\s*:/i.test(content) ? undefined : placeholderAdvice(content)
 }
 
 const WORDS: Partial<Record<ErrorCode, string>> = {
   BAD_INDENT: 'the indentation does not match the lines around it',
   BLOCK_AS_IMPLICIT_KEY: 'there is a second ": " in this line: put the value in quotes',
-  DUPLICATE_KEY: 'this field is given twice',
   MULTILINE_IMPLICIT_KEY: 'there is no ": " after the name of a field',
 }
 
-/** The YAML library's message, without the place and the excerpt. */
+/** The YAML library's message, or plainer words for it. */
 export function yamlWords({ code, message }: YAMLError): string {
-  return WORDS[code] ?? message.split(/ at line \d/)[0]!
+  return WORDS[code] ?? message
 }

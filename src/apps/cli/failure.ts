@@ -1,5 +1,7 @@
 /** Reports why a command failed: as text, and with `-o json` also as JSON. */
+
 import { CredentialsError } from '../../adapters/kube/index.ts'
+import { print, printError } from '../../adapters/system/terminal.ts'
 import { Failed } from '../../inspect/failed.ts'
 import { KubeError, UnreadableFile } from '../../ports/index.ts'
 import { type Description, EXIT, parseCommand, UsageError, usageOf } from './command.ts'
@@ -9,10 +11,9 @@ export function reportFailure(command: Description, error: unknown, args: readon
   const [reason, exitCode] = kindOf(error)
   const message = messageOf(error as Error)
   const advice = reason === 'usage' ? `${usageOf(command)}Run metallbctl ${command.name} --help for its flags.\n` : ''
-  process.stderr.write(`metallbctl ${command.name}: ${message}\n${advice}`)
+  printError(`metallbctl ${command.name}: ${message}\n${advice}`)
   const details = error instanceof Failed ? error.details : {}
-  if (wantsJson(command, args))
-    process.stdout.write(`${JSON.stringify({ error: { reason, message }, ...details }, null, 2)}\n`)
+  if (wantsJson(command, args)) print(`${JSON.stringify({ error: { reason, message }, ...details }, null, 2)}\n`)
   return exitCode
 }
 

@@ -1,42 +1,55 @@
 /** Finds the files that `-f` names, and reads their objects. */
 import { existsSync, readdirSync, statSync } from 'node:fs'
 import { join } from 'node:path'
-import { nameOf, textOf, unreadable } from '../../adapters/system/text-file.ts'
+import { printError } from '../../adapters/system/terminal.ts'
+import { nameOf, unreadable } from '../../adapters/system/text-file.ts'
 import type { KubeObject } from '../../core/object.ts'
 import { type FileObject, parseObjects, usable } from '../../inspect/files/index.ts'
 import { UnreadableFile } from '../../ports/index.ts'
+import { InputSize } from './input-size.ts'
+import { buildAdvice, changesObjects, isKustomization } from './kustomization.ts'
 
 export interface Reading {
   readonly written: readonly FileObject[]
   /** Remarks for the user. */
   readonly notes: readonly string[]
+  /** The first file of kustomize that would change the objects. */
+  readonly kustomization?: string
 }
 
 /**
  * Reads all objects. A directory stands for its .yaml, .yml and .json files, `-` for standard input. @throws
  * UnreadableFile
  */
-export function readFiles(paths: readonly string[]): Reading {
-  const written: FileObject[] = []
+export function readFiles(paths: readonly string[], size = new InputSize()): Reading {
+  // All are read first, so that too much input is refused at once.
+  const files = paths
+    .flatMap(namesIn)
+    .flatMap(filesOf)
+    .map(({ file, listed }) => ({ file, listed, text: size.textOf(file) }))
   const others: string[] = []
-  for (const { file, listed } of paths.flatMap(namesIn).flatMap(filesOf)) {
-    const text = textOf(file)
-    const found = listed && isNoObject(text) ? [] : parseObjects(text, nameOf(file), listed)
+  const written = files.flatMap(({ file, listed, text }) => {
+    const isOther = isKustomization(file) || (listed && isNoObject(text))
+    const found = isOther ? [] : parseObjects(text, nameOf(file), listed)
     if (found.length === 0 && text.trim() !== '') others.push(file)
-    written.push(...found)
-  }
-  return {
-    written,
-    notes: others.length === 0 ? [] : [`ignored, because they hold no Kubernetes objects: ${others.join(', ')}`],
-  }
+    return found
+  })
+  const kustomizations = files
+    .filter(({ file, listed, text }) => isKustomization(file) && (!listed || changesObjects(text)))
+    .map(({ file }) => file)
+  const notes = [
+    ...(others.length === 0 ? [] : [`ignored, because they hold no Kubernetes objects: ${others.join(', ')}`]),
+    ...kustomizations.map(file => `${file} is not applied: ${buildAdvice(file)}`),
+  ]
+  return { written, notes, ...(kustomizations.length > 0 && { kustomization: kustomizations[0] }) }
 }
 
 /**
  * Returns only the objects, and prints notes to standard error. @throws UnreadableFile also if there are no objects, or
  * one has a field that the API server would refuse, or a kind or version that does not exist
  */
-export function readObjectFiles(paths: readonly string[]): KubeObject[] {
-  const { written, notes } = readFiles(paths)
+export function readObjectFiles(paths: readonly string[], size?: InputSize): KubeObject[] {
+  const { written, notes } = readFiles(paths, size)
   if (paths.length > 0 && written.length === 0)
     throw new UnreadableFile([`${paths.map(nameOf).join(', ')}: no Kubernetes objects`, ...notes].join('\n'))
   return usableObjects(written, notes)
@@ -45,7 +58,7 @@ export function readObjectFiles(paths: readonly string[]): KubeObject[] {
 /** Prints the notes, and one for each field that the API server would drop. @throws UnreadableFile */
 export function usableObjects(written: readonly FileObject[], notes: readonly string[] = []): KubeObject[] {
   const { objects, dropped } = usable(written)
-  for (const note of [...notes, ...dropped]) process.stderr.write(`note: ${note}\n`)
+  for (const note of [...notes, ...dropped]) printError(`note: ${note}\n`)
   return objects
 }
 

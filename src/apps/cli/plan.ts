@@ -1,6 +1,6 @@
 /** `metallbctl plan`: predicts addresses and announcements from files or a cluster, before and after a change. */
 
-import { style, table } from '../../adapters/system/terminal.ts'
+import { print, printError, style, table } from '../../adapters/system/terminal.ts'
 import { formatProblem, formatWithHint, type Problem } from '../../core/config/index.ts'
 import { formatReason } from '../../core/reason.ts'
 import { clusterOf } from '../../inspect/explain/index.ts'
@@ -55,7 +55,7 @@ async function plan(values: Values): Promise<number> {
   const preview = previewChange(given, change, namespace, options)
   if (preview.kind !== 'preview')
     throw invalid(preview.problems, preview.before ? 'the configuration' : 'with the change the configuration')
-  return print(values, preview.plan, preview.changes, preview.assumptions)
+  return printPlan(values, preview.plan, preview.changes, preview.assumptions)
 }
 
 function invalid(problems: readonly Problem[], what: string): Failed {
@@ -63,16 +63,16 @@ function invalid(problems: readonly Problem[], what: string): Failed {
   return new Failed(`${what} is not valid, so the last valid one stays in force:${lines.join('')}`, { problems })
 }
 
-function print(
+function printPlan(
   { output }: Values,
   { services, warnings }: Planned,
   changes: readonly PlannedChange[],
   assumptions: readonly string[],
 ): number {
-  for (const warning of warnings) process.stderr.write(`metallbctl plan: warning: ${formatProblem(warning)}\n`)
-  for (const assumption of assumptions) process.stderr.write(`metallbctl plan: assumed: ${assumption}\n`)
+  for (const warning of warnings) printError(`metallbctl plan: warning: ${formatProblem(warning)}\n`)
+  for (const assumption of assumptions) printError(`metallbctl plan: assumed: ${assumption}\n`)
   const json = () => `${JSON.stringify({ services, changes, assumptions }, null, 2)}\n`
-  process.stdout.write(output === 'json' ? json() : textOf(services, changes))
+  print(output === 'json' ? json() : textOf(services, changes))
   return EXIT.ok
 }
 

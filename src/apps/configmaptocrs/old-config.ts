@@ -94,7 +94,7 @@ function parseDocuments(text: string): unknown[] {
     })
   } catch (error) {
     if (!(error instanceof YAMLError)) throw new BadSource((error as Error).message, { cause: error })
-    const line = error.linePos?.[0].line ?? 1
+    const line = text.slice(0, error.pos[0]).split('\n').length
     const cause = causeIn(text.split('\n')[line - 1] ?? '') ?? yamlWords(error)
     throw new BadSource(`line ${line}: ${cause}`, { cause: error })
   }

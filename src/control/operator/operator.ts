@@ -4,6 +4,7 @@ import {
   type DeploymentResource,
   daemonSets,
   deployments,
+  METALLB_NAME,
   type MetalLBResource,
   metalLBs,
   namespaces,
@@ -39,7 +40,6 @@ export interface OperatorOptions {
   }
 }
 
-const NAME = 'metallb'
 /** Everything is applied again at this interval, because others may change objects of kinds that are not watched. */
 const REPEAT_MS = 10 * 60_000
 
@@ -153,7 +153,7 @@ export class Operator implements Task {
    */
   async #resource(): Promise<MetalLBResource | undefined> {
     const { kube, settings, sources } = this.#options
-    const ref = { namespace: settings.namespace, name: NAME }
+    const ref = { namespace: settings.namespace, name: METALLB_NAME }
     const resource = sources.metalLBs.get(ref) ?? (await orUndefined(kube.get(metalLBs, ref)))
     return resource?.metadata.deletionTimestamp === undefined ? resource : undefined
   }
@@ -211,11 +211,11 @@ export class Operator implements Task {
   async #report(): Promise<void> {
     const { settings, sources } = this.#options
     for (const resource of sources.metalLBs.list()) {
-      if (resource.metadata.name === NAME) continue
-      const message = `the MetalLB resource must be named ${NAME}`
+      if (resource.metadata.name === METALLB_NAME) continue
+      const message = `the MetalLB resource must be named ${METALLB_NAME}`
       await this.#write(resource, { refusal: { reason: 'IncorrectMetalLBResourceName', message } })
     }
-    const resource = sources.metalLBs.get({ namespace: settings.namespace, name: NAME })
+    const resource = sources.metalLBs.get({ namespace: settings.namespace, name: METALLB_NAME })
     if (resource === undefined) return
     const waiting = this.#waiting()
     await this.#write(resource, { refusal: this.#refusal, waiting })

@@ -1,3 +1,6 @@
+export { isTooDeep, MAX_INPUT_BYTES, MIB } from './limits.ts'
 export { type FileObject, parseObjects } from './objects.ts'
+export { withoutNulls } from './other-kinds.ts'
 export type { Part, Place } from './places.ts'
+export { withoutRepeats } from './repeated.ts'
 export { misreadLines, usable } from './usable.ts'

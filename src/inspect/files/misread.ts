@@ -2,6 +2,7 @@
 import { crds, isOurs } from '../../api/index.ts'
 import type { Finding } from '../../core/config/index.ts'
 import type { KubeObject } from '../../core/object.ts'
+import { checkOtherKind } from './other-kinds.ts'
 
 /** The kinds that commands read, with their API groups. */
 const KINDS: Readonly<Record<string, string>> = {
@@ -34,6 +35,8 @@ export interface Corrected {
   readonly object: KubeObject
   /** Fields that the API server would refuse. */
   readonly misread: readonly Finding[]
+  /** What has no effect, in objects of Kubernetes itself. */
+  readonly ignored: readonly Finding[]
 }
 
 /** `written` is the text of a field in the file. */
@@ -48,11 +51,14 @@ export function corrected(given: KubeObject, written: (path: string) => string):
     const message = `YAML reads ${metadata[field]} as a ${typeof value}, but it must be a string`
     misread.push({ path: `metadata.${field}`, message, hint: `write ${field}: "${metadata[field]}"` })
   }
-  const object = { ...given, kind, metadata }
-  return { object: kind === 'Service' ? correctedService(object, misread) : object, misread }
+  const { object, findings } = checkOtherKind({ ...given, kind, metadata })
+  for (const { severity, ...finding } of findings) if (severity === 'error') misread.push(finding)
+  const ignored = findings.filter(({ unknown }) => unknown)
+  return { object: kind === 'Service' ? correctedService(object, misread) : object, misread, ignored }
 }
 
-function correctedKind({ apiVersion = '', kind = '' }: KubeObject, misread: Finding[]): string {
+function correctedKind(object: KubeObject, misread: Finding[]): string {
+  const [apiVersion, kind] = [String(object.apiVersion ?? ''), object.kind!]
   const meant = Object.keys(KINDS).find(known => known.toLowerCase() === kind.toLowerCase())
   if (meant === undefined || meant === kind) return kind
   const group = apiVersion.includes('/') ? apiVersion.split('/')[0] : ''

@@ -68,7 +68,7 @@ const REFUSED: [text: string, message: string | RegExp][] = [
     'x.yaml:4:3: not a Kubernetes object: there are no fields',
   ],
   ['kind: A\n```\nmetadata: {name: a}', /^x\.yaml:\d:1: (line 2: )?this line is a Markdown fence/],
-  [`a: &a [x]\nb: [${'*a, '.repeat(200)}]`, /^x\.yaml: Excessive alias count/],
+  [`a: &a [x]\nb: [${'*a, '.repeat(200)}]`, /^x\.yaml:1:1: Excessive alias count/],
 ]
 for (const [text, message] of REFUSED)
   test(`refused: ${JSON.stringify(text.slice(0, 70))}`, () => {
@@ -107,9 +107,10 @@ test('all values that Kubernetes knows are usable, also in other kinds and witho
     '{type: ExternalName, ipFamilyPolicy: RequireDualStack}',
     'null',
   ]
-  const { objects, dropped } = use(...specs.map(aService), 'kind: A\nmetadata: {name: a}\nspec: {type: mine}')
+  const services = specs.map((spec, index) => aService(spec).replace('web', `web${index}`))
+  const { objects, dropped } = use(...services, 'kind: A\nmetadata: {name: a}\nspec: {type: mine}')
   assert.deepEqual([objects.length, dropped], [5, []])
-  assert.deepEqual(objects[3], { kind: 'Service', metadata: { name: 'web', namespace: null }, spec: null })
+  assert.deepEqual(objects[3], { kind: 'Service', metadata: { name: 'web3' } })
 })
 
 test('each field that the API server would refuse has a line, with its place and the remedy', () => {

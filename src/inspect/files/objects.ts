@@ -1,17 +1,15 @@
 /** Reads Kubernetes objects from YAML and JSON, and remembers the place of each field. */
-import { type Document, isMap, isSeq, LineCounter, type Node } from 'yaml'
-import { causeIn, parseYaml, yamlWords } from '../../api/yaml/index.ts'
-import type { Finding } from '../../core/config/index.ts'
+import { type Document, YAMLError } from 'yaml'
+import { causeIn, parseYaml, TOO_DEEP, yamlWords } from '../../api/yaml/index.ts'
 import type { KubeObject } from '../../core/object.ts'
 import { UnreadableFile } from '../../ports/index.ts'
-import { corrected, isOfAnotherProject } from './misread.ts'
-import { type Part, type Place, placeOfNode, placeOfPath, type Source } from './places.ts'
+import { isTooDeep } from './limits.ts'
+import { type Corrected, corrected, isOfAnotherProject } from './misread.ts'
+import { type Piece, piecesOf } from './pieces.ts'
+import { nodeAt, type Part, type Place, Source } from './places.ts'
 
 /** An object of a file. */
-export interface FileObject {
-  readonly object: KubeObject
-  /** Fields that the API server would refuse. They are corrected in `object`. */
-  readonly misread: readonly Finding[]
+export interface FileObject extends Corrected {
   /** The place of a field such as `spec.addresses[1]`, or of its parent if the field is missing. */
   place(path: string, part?: Part): Place
 }
@@ -22,51 +20,77 @@ export interface FileObject {
  * @throws UnreadableFile
  */
 export function parseObjects(text: string, file: string, lenient = false): FileObject[] {
-  const lines = new LineCounter()
-  const source = { file, text, lines }
+  const source = new Source(file, text)
+  const pieces = orRefusal(source, 0, () => piecesOf(text))
+  return pieces.flatMap(piece => objectsIn(piece, source, lenient))
+}
+
+/** Only the values are kept. A piece is parsed again if the place of a field in it is needed. */
+function objectsIn(piece: Piece, source: Source, lenient: boolean): FileObject[] {
+  const parse = () => parseYaml(source.text.slice(piece.start, piece.end))
+  const values = orRefusal(source, piece.start, () => jsonValues(piece, source) ?? parse().map(contentOf))
+  let documents: Document.Parsed[] | undefined
+  return values.flatMap((value, index) =>
+    unpack(value, piece).flatMap(([object, root]) => {
+      const place = (path: string, part: Part = 'value') => {
+        documents ??= parse()
+        const document = documents[index]!
+        const [start, end] = nodeAt(document, nodeAt(document, document.contents!, root, 'value'), path, part).range!
+        return source.placeAt(piece.start + start, piece.start + end)
+      }
+      if (isForeign(object, lenient)) return []
+      return { ...corrected(checked(object, place), path => textAt(place(path))), place }
+    }),
+  )
+}
+
+/** JSON is read fifty times faster than YAML. Undefined if the piece is no item of a list in JSON. */
+function jsonValues({ start, end, kind }: Piece, { text }: Source): unknown[] | undefined {
+  if (kind !== 'flow item') return undefined
   try {
-    return parseYaml(text, lines).flatMap(document => objectsIn(document, source, lenient))
-  } catch (error) {
-    if (error instanceof UnreadableFile) throw error
-    // The text exceeds a limit of the library: too many aliases, or too deep nesting.
-    throw new UnreadableFile(`${file}: ${(error as Error).message}`, { cause: error })
+    const value: unknown = JSON.parse(text.slice(start, end))
+    return isTooDeep(value) ? undefined : [value]
+  } catch {
+    return undefined
   }
 }
 
-function objectsIn(document: Document.Parsed, source: Source, lenient: boolean): FileObject[] {
+function contentOf(document: Document.Parsed): unknown {
   const [error] = document.errors
-  if (error !== undefined) {
-    const { line, col } = source.lines.linePos(error.pos[0])
-    throw new UnreadableFile(`${source.file}:${line}:${col}: ${causeNear(source.text, line) ?? yamlWords(error)}`)
-  }
+  if (error !== undefined) throw error
   const value: unknown = document.toJS({ maxAliasCount: 100 })
-  if (value === null || value === undefined) return []
-  return unpack(value, document.contents!).flatMap(([object, node]) => {
-    const place = (path: string, part: Part = 'value') => placeOfPath(source, document, node, path, part)
-    if (isForeign(object, lenient)) return []
-    return { ...corrected(checked(object, placeOfNode(source, node)), path => textAt(place(path))), place }
-  })
+  if (isTooDeep(value)) throw new Error(TOO_DEEP)
+  return value
+}
+
+/** Gives an error its place. The offsets of a YAMLError count from `start`. @throws UnreadableFile */
+function orRefusal<T>(source: Source, start: number, read: () => T): T {
+  try {
+    return read()
+  } catch (error) {
+    const isSyntax = error instanceof YAMLError && !['RESOURCE_EXHAUSTION', 'DUPLICATE_KEY'].includes(error.code)
+    const { line, column } = source.placeAt(start + (error instanceof YAMLError ? error.pos[0] : 0))
+    const words = isSyntax ? (causeNear(source, line) ?? yamlWords(error)) : (error as Error).message
+    throw new UnreadableFile(`${source.file}:${line}:${column}: ${words}`, { cause: error })
+  }
 }
 
 /** The cause may also be in the line before. */
-function causeNear(text: string, line: number): string | undefined {
-  const lines = text.split(/\r?\n/)
-  for (const number of [line, line - 1]) {
-    const cause = causeIn(lines[number - 1] ?? '')
-    if (cause !== undefined) return number === line ? cause : `line ${number}: ${cause}`
-  }
-  return undefined
+function causeNear(source: Source, line: number): string | undefined {
+  const before = causeIn(source.line(line - 1))
+  return causeIn(source.line(line)) ?? (before && `line ${line - 1}: ${before}`)
 }
 
 function textAt({ text, column, length }: Place): string {
   return text.slice(column - 1, column - 1 + length)
 }
 
-function unpack(value: unknown, contents: Node): [unknown, Node][] {
-  const items = typeof value === 'object' && value !== null && 'items' in value ? value.items : undefined
-  if (!Array.isArray(items)) return [[value, contents]]
-  const list = isMap(contents) ? contents.get('items', true) : undefined
-  return items.map((item, index) => [item, (isSeq(list) ? (list.items[index] as Node | null) : null) ?? contents])
+/** The objects in a document, each with its path there. */
+function unpack(value: unknown, { kind }: Piece): [object: unknown, path: string][] {
+  if (value === null) return []
+  if (kind === 'block item') return (value as unknown[]).map((item, index) => [item, `[${index}]`])
+  const { items } = value as { items?: unknown }
+  return Array.isArray(items) ? items.map((item, index) => [item, `items[${index}]`]) : [[value, '']]
 }
 
 /** Files of other programs have a kind without a name, as `kustomization.yaml`, or neither. */
@@ -79,9 +103,10 @@ function isForeign(value: unknown, lenient: boolean): boolean {
   return metadata?.name === undefined && group.length > 1 && group[0]!.includes('.') && group[0] !== 'metallb.io'
 }
 
-function checked(value: unknown, { file, line, column, text }: Place): KubeObject {
+function checked(value: unknown, place: FileObject['place']): KubeObject {
   const missing = missingIn(value)
   if (missing === undefined) return value as KubeObject
+  const { file, line, column, text } = place('')
   throw new UnreadableFile(`${file}:${line}:${column}: not a Kubernetes object: ${causeIn(text) ?? missing}`)
 }
 

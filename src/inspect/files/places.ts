@@ -1,5 +1,5 @@
 /** Finds the place of a field in a file. */
-import { type Document, isAlias, isMap, isPair, isScalar, isSeq, type LineCounter, type Node, type Pair } from 'yaml'
+import { type Document, isAlias, isMap, isPair, isScalar, isSeq, LineCounter, type Node, type Pair } from 'yaml'
 
 /** Line and column count from 1. */
 export interface Place {
@@ -12,16 +12,48 @@ export interface Place {
   readonly text: string
 }
 
-export interface Source {
+/** The text of a file. Its lines are counted when the first place is needed. */
+export class Source {
   readonly file: string
   readonly text: string
-  readonly lines: LineCounter
+  #lines: LineCounter | undefined
+
+  constructor(file: string, text: string) {
+    this.file = file
+    this.text = text
+  }
+
+  /** The place of the characters from one offset to another, as far as they are in one line. */
+  placeAt(start: number, end = start): Place {
+    const { line, col } = this.#countedLines().linePos(start)
+    const text = this.line(line)
+    const length = Math.max(Math.min(end - start, text.length - (col - 1)), 1)
+    return { file: this.file, line, column: Math.min(col, text.length + 1), length, text }
+  }
+
+  /** Without its line break. Empty if there is no such line. */
+  line(number: number): string {
+    const { lineStarts } = this.#countedLines()
+    const start = lineStarts[number - 1]
+    if (start === undefined) return ''
+    const end = (lineStarts[number] ?? this.text.length + 1) - 1
+    return this.text.slice(start, this.text[end - 1] === '\r' ? end - 1 : end)
+  }
+
+  #countedLines(): LineCounter {
+    if (this.#lines !== undefined) return this.#lines
+    this.#lines = new LineCounter()
+    this.#lines.addNewLine(0)
+    for (let at = this.text.indexOf('\n'); at >= 0; at = this.text.indexOf('\n', at + 1)) this.#lines.addNewLine(at + 1)
+    return this.#lines
+  }
 }
 
 /** Which part of a field to mark. For maps and lists it is always the key. */
 export type Part = 'key' | 'value'
 
-export function placeOfPath(source: Source, document: Document, root: Node, path: string, part: Part): Place {
+/** The field at a path, or its parent if it is missing. */
+export function nodeAt(document: Document, root: Node, path: string, part: Part): Node {
   let found: Node = root
   let target: Node = root
   for (const name of stepsOf(path)) {
@@ -30,16 +62,7 @@ export function placeOfPath(source: Source, document: Document, root: Node, path
     found = next.value
     target = next.key !== undefined && (part === 'key' || !isScalar(found)) ? next.key : found
   }
-  return placeOfNode(source, target)
-}
-
-export function placeOfNode({ file, text, lines }: Source, node: Node): Place {
-  const [start, end] = node.range ?? [0, 0]
-  const { line, col } = lines.linePos(start)
-  const first = lines.lineStarts[line - 1] ?? 0
-  const [written = ''] = /^[^\r\n]*/.exec(text.slice(first)) ?? []
-  const length = Math.min(Math.max(end - start, 1), Math.max(written.length - (col - 1), 1))
-  return { file, line: Math.max(line, 1), column: Math.max(col, 1), length, text: written }
+  return target
 }
 
 /** Splits paths such as `spec.addresses[1]` and `metadata.labels[a.b/c]`. */

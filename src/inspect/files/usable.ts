@@ -1,17 +1,23 @@
 /** Refuses objects that the API server would refuse, for commands that do not check the whole configuration. */
 import { checkSchema, isOurs, type SchemaFinding } from '../../api/index.ts'
+import { unknownAnnotations } from '../../core/annotation-names.ts'
 import { type Finding, formatProblem } from '../../core/config/index.ts'
 import type { KubeObject } from '../../core/object.ts'
 import { UnreadableFile } from '../../ports/index.ts'
 import type { FileObject } from './objects.ts'
+import { withoutRepeats } from './repeated.ts'
 
 /**
- * The objects, and a line for each field that the API server would drop.
+ * The objects, and a line for each field or annotation that has no effect.
  * @throws UnreadableFile for a field that it would refuse, or a kind or version that does not exist
  */
-export function usable(written: readonly FileObject[]): { objects: KubeObject[]; dropped: string[] } {
+export function usable(given: readonly FileObject[]): { objects: KubeObject[]; dropped: string[] } {
+  const written = withoutRepeats(given)
   const findings = written.flatMap(one => schemaFindings(one).map(finding => ({ one, finding })))
-  const dropped = findings.filter(({ finding }) => finding.unknown).map(({ one, finding }) => lineFor(one, finding))
+  const dropped = [
+    ...findings.filter(({ finding }) => finding.unknown).map(({ one, finding }) => lineFor(one, finding)),
+    ...written.flatMap(one => ignoredIn(one).map(finding => lineFor(one, finding))),
+  ]
   const unknown = findings.filter(({ finding: { path } }) => path === 'kind' || path === 'apiVersion')
   const misread = [...written.flatMap(misreadLines), ...unknown.map(({ one, finding }) => lineFor(one, finding))]
   if (misread.length > 0) throw new UnreadableFile(misread.join('\n'))
@@ -21,6 +27,11 @@ export function usable(written: readonly FileObject[]): { objects: KubeObject[];
 /** `$patch: delete` is an instruction for `plan --with`, not a field. */
 function schemaFindings({ object }: FileObject): SchemaFinding[] {
   return isOurs(object) ? checkSchema(object).filter(({ path }) => path !== '$patch') : []
+}
+
+/** The annotations of a Service are among its reasons. */
+function ignoredIn({ object: { kind = '', metadata }, ignored }: FileObject): Finding[] {
+  return [...ignored, ...(kind === 'Service' ? [] : unknownAnnotations(kind, metadata))]
 }
 
 /** A line for each misread field. */

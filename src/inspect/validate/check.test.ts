@@ -46,11 +46,11 @@ const CASES: [name: string, objects: string[], ...problems: string[]][] = [
     '5 "shop" error IPAddressPool metadata.namespace',
     '5 "7" error IPAddressPool spec.autoAssign',
   ],
-  ['a pool twice', [POOL, L2, POOL], '5 "blue" error IPAddressPool metadata.name'],
+  ['a pool twice', [POOL, L2, POOL.replace('/24', '/25')], '5 "blue" error IPAddressPool metadata.name'],
   ...['Node', 'Namespace', 'Secret', 'ConfigMap'].map((kind): (typeof CASES)[number] => [
     `a ${kind} twice`,
     [builtIn(kind, 'name: a'), `{kind: ${kind}, metadata: {name: a}}`],
-    `3 "a" error ${kind} metadata.name`,
+    `3 ${kind.startsWith('N') ? '"name" warning' : '"a" error'} ${kind} metadata.name`,
   ]),
   ['a number as a name', [POOL, one('L2Advertisement', 'name: 100')], '3 "100" error L2Advertisement metadata.name'],
   [
@@ -90,7 +90,7 @@ for (const [name, objects, ...problems] of CASES)
 test('a duplicate names the first definition, and a misplaced object the namespace', () => {
   const files = [
     ...fileOf([L2, POOL], 'a.yaml'),
-    ...fileOf([POOL, one('Community', 'name: c, namespace: shop')], 'b.yaml'),
+    ...fileOf([POOL.replace('/24', '/25'), one('Community', 'name: c, namespace: shop')], 'b.yaml'),
   ]
   const [duplicate, misplaced] = check(files, OPTIONS).problems.map(({ place, severity, path, ...rest }) => rest)
   assert.deepEqual(duplicate, {

@@ -10,16 +10,18 @@ import {
   lintConfig,
   type ParseOptions,
   parseConfig,
+  type SchemaFinding,
   toV1Beta2,
 } from '../../api/index.ts'
 import { causeIn } from '../../api/yaml/index.ts'
-import { usedRanges } from '../../control/shared/cluster-use/index.ts'
-import { clusterUseProblems } from '../../core/allocator/index.ts'
+import { unknownAnnotations } from '../../core/annotation-names.ts'
 import type { Config, Problem } from '../../core/config/index.ts'
 import type { KubeObject } from '../../core/object.ts'
 import { UnreadableFile } from '../../ports/index.ts'
-import type { FileObject, Part, Place } from '../files/index.ts'
+import { type FileObject, type Part, type Place, withoutRepeats } from '../files/index.ts'
 import type { ClusterObjects } from '../source/index.ts'
+import { adviceOn, frrNotes } from './advice.ts'
+import { isForOperator, operatorFindings } from './operator.ts'
 
 /** An object of a file, or of a cluster. Only those of files have places. */
 export type Checked = Pick<FileObject, 'object'> & Partial<FileObject>
@@ -43,6 +45,8 @@ export interface CheckOptions extends Pick<ParseOptions, 'mode' | 'strictNative'
   readonly namespace: string
   /** Kinds that could not be read and are not checked. */
   readonly unread?: readonly string[]
+  /** Replaces the hint for two objects with one name. */
+  readonly duplicateHint?: string
 }
 
 const OTHER_KINDS = new Set(['Secret', 'ConfigMap', 'Node', 'Namespace'])
@@ -57,24 +61,31 @@ export function checkCluster({ objects, unread }: ClusterObjects, options: Check
 
 /** A wrong path must not count as a valid configuration. @throws UnreadableFile */
 export function requireObjects(written: readonly FileObject[], notes: readonly string[]): void {
-  if (written.some(({ object }) => isOurs(object) || isOldConfigMap(object))) return
+  if (written.some(({ object }) => isOurs(object) || isForOperator(object) || isOldConfigMap(object))) return
   const kinds = [...new Set(written.map(({ object }) => object.kind))].slice(0, 5).join(', ')
   const there = kinds === '' ? 'no Kubernetes objects' : `no MetalLB objects, only ${kinds}`
   throw new UnreadableFile([`the files contain ${there}, so nothing was checked`, ...notes].join('\n'))
 }
 
-export function check(given: readonly Checked[], options: CheckOptions): Verdict {
-  const { namespace, unread = [] } = options
+export function check(written: readonly Checked[], options: CheckOptions): Verdict {
+  const { namespace, mode, unread = [] } = options
+  const given = withoutRepeats(written)
   const relevant = given.filter(({ object }) => isRelevant(object)).map(item => located(item, namespace))
   const { inPlace, misplaced } = byNamespace(relevant, namespace)
-  const { unique, duplicates } = withoutDuplicates(inPlace)
-  const schema = [...inPlace, ...misplaced].flatMap(schemaProblems)
-  const notes = [...unread.map(kind => `${kind} objects could not be read, references to them are not checked`)]
+  const { unique, duplicates } = withoutDuplicates(inPlace, options)
+  const schema = [...inPlace, ...misplaced, ...given.filter(({ object }) => isForOperator(object))].flatMap(
+    schemaProblems,
+  )
+  const wellFormed = given.filter(({ misread = [] }) => misread.length === 0).map(({ object }) => object)
+  const notes = [
+    ...unread.map(kind => `${kind} objects could not be read, references to them are not checked`),
+    ...frrNotes(wellFormed, mode),
+  ]
   const parsed = parse(unique, schema, options, notes)
-  const used = 'config' in parsed ? clusterUseProblems(parsed.config.pools, usedBy(given)) : []
-  const parsedProblems = [...parsed.found, ...used].map(problem => placed(problem, unique))
+  const advice = 'config' in parsed ? adviceOn(parsed.config, wellFormed, mode) : []
+  const parsedProblems = withPlaces([...parsed.found, ...advice], unique, given)
   const problems = [
-    ...given.flatMap(misreadProblems),
+    ...given.flatMap(fieldProblems),
     ...misplaced.filter(({ object }) => isOurs(object)).map(item => namespaceProblem(item, namespace)),
     ...duplicates,
     ...schema.filter(finding => !parsedProblems.some(problem => repeats(problem, finding))),
@@ -82,13 +93,6 @@ export function check(given: readonly Checked[], options: CheckOptions): Verdict
   ].sort(byPlace)
   const valid = problems.every(({ severity }) => severity !== 'error')
   return { valid, problems, ...(valid && 'config' in parsed ? { config: parsed.config } : {}), notes }
-}
-
-/** Addresses that the cluster itself uses, according to the objects. */
-function usedBy(given: readonly Checked[]) {
-  const ofKind = <T extends KubeObject>(kind: string) =>
-    given.flatMap(({ object }) => (object.kind === kind ? (object as T) : []))
-  return usedRanges({ nodes: ofKind('Node'), services: ofKind('Service'), serviceCidrs: ofKind('ServiceCIDR') })
 }
 
 function isRelevant(object: KubeObject): boolean {
@@ -116,7 +120,7 @@ function keyOf({ kind, name }: { kind?: string; name: string }): string {
 }
 
 /** Returns the first object of each kind and name, and a problem for each further one. */
-function withoutDuplicates(items: readonly Checked[]): { unique: Checked[]; duplicates: PlacedProblem[] } {
+function withoutDuplicates(items: readonly Checked[], { duplicateHint }: CheckOptions) {
   const first = new Map<string, Checked>()
   const duplicates: PlacedProblem[] = []
   for (const item of items) {
@@ -126,16 +130,27 @@ function withoutDuplicates(items: readonly Checked[]): { unique: Checked[]; dupl
     else {
       const { file, line, column } = earlier.place?.('metadata.name') ?? { file: 'the cluster', line: 0, column: 0 }
       const message = `duplicate definition of ${self.kind} "${self.name}", which is defined at ${file}:${line}:${column} already`
-      const hint = 'applied in this order the later one replaces the earlier one: keep one, or rename one'
+      const hint =
+        duplicateHint ?? 'applied in this order the later one replaces the earlier one: keep one, or rename one'
       duplicates.push({ ...problemAt(item, 'metadata.name'), message, hint, severity: 'error' })
     }
   }
   return { unique: [...first.values()], duplicates }
 }
 
-function misreadProblems(item: Checked): PlacedProblem[] {
-  const { misread = [] } = item
-  return misread.map(finding => ({ ...problemAt(item, finding.path), ...finding, severity: 'error' }))
+/** Fields that the API server would refuse, and fields and annotations that have no effect. */
+function fieldProblems(item: Checked): PlacedProblem[] {
+  const { object, misread = [], ignored = [] } = item
+  const withoutEffect = [...ignored, ...unknownAnnotations(object.kind ?? '', object.metadata)]
+  return [
+    ...misread.map(finding => problemOf(item, { ...finding, severity: 'error' })),
+    ...withoutEffect.map(finding => problemOf(item, { ...finding, severity: 'warning', unknown: true })),
+  ]
+}
+
+function problemOf(item: Checked, { unknown, ...finding }: SchemaFinding): PlacedProblem {
+  const problem = { ...problemAt(item, finding.path, unknown ? 'key' : 'value'), ...finding }
+  return { ...problem, ...hintOf(problem, problem.place) }
 }
 
 function problemAt({ object, place }: Checked, path: string, part: Part = 'value') {
@@ -144,21 +159,18 @@ function problemAt({ object, place }: Checked, path: string, part: Part = 'value
 
 /** The message is that of the webhook. */
 function namespaceProblem(item: Checked, namespace: string): PlacedProblem {
-  return {
-    ...problemAt(item, 'metadata.namespace'),
+  return problemOf(item, {
+    path: 'metadata.namespace',
     message: `resource must be created in ${namespace} namespace`,
     hint: 'MetalLB reads only objects in its own namespace, which -n sets',
     severity: 'error',
-  }
+  })
 }
 
 function schemaProblems(item: Checked): PlacedProblem[] {
-  if (!isOurs(item.object)) return []
-  return checkSchema(item.object).map(({ unknown, ...finding }) => {
-    const at = problemAt(item, finding.path, unknown ? 'key' : 'value')
-    const problem = { ...at, ...finding }
-    return { ...problem, ...hintOf(problem, at.place) }
-  })
+  const { object } = item
+  if (isForOperator(object)) return operatorFindings(object).map(finding => problemOf(item, finding))
+  return isOurs(object) ? checkSchema(object).map(finding => problemOf(item, finding)) : []
 }
 
 /** Applies the rules to the objects in their stored version. Kinds that could not be read are left out. */
@@ -181,15 +193,20 @@ function parse(items: readonly Checked[], schema: readonly PlacedProblem[], opti
   return { ...parsed, found: [...('problems' in parsed ? parsed.problems : parsed.warnings), ...lintConfig(others)] }
 }
 
-function placed(problem: Problem, items: readonly Checked[]): PlacedProblem {
-  const item = items.find(({ object }) => keyOf(identity(object)) === keyOf(problem))
-  const place = item?.place?.(problem.path)
-  return { ...problem, place, ...hintOf(problem, place) }
+/** The objects of the configuration are all in one namespace. Others, such as Services, are not. */
+function withPlaces(problems: readonly Problem[], configuration: readonly Checked[], all: readonly Checked[]) {
+  const wholeKey = (of: Pick<Problem, 'kind' | 'namespace' | 'name'>) => `${of.namespace ?? 'default'} ${keyOf(of)}`
+  const own = new Map(configuration.map(item => [keyOf(identity(item.object)), item]))
+  const others = new Map(all.map(item => [wholeKey(identity(item.object)), item]))
+  return problems.map((problem): PlacedProblem => {
+    const place = (own.get(keyOf(problem)) ?? others.get(wholeKey(problem)))?.place?.(problem.path)
+    return { ...problem, place, ...hintOf(problem, place) }
+  })
 }
 
-/** A hint about a lookalike character replaces any other hint. */
-function hintOf({ hint }: Problem, place: Place | undefined): { hint?: string } {
-  const cause = (place && causeIn(place.text)) ?? hint
+/** A hint about a lookalike character or a variable replaces any other hint. It could quote a part of a Secret. */
+function hintOf({ kind, hint }: Problem, place: Place | undefined): { hint?: string } {
+  const cause = (place && kind !== 'Secret' ? causeIn(place.text) : undefined) ?? hint
   return cause === undefined ? {} : { hint: cause }
 }
 

@@ -3,9 +3,10 @@
 import { stringify } from 'yaml'
 import { type BGPPeerV1Beta1Resource, isOurs, toV1Beta2 } from '../../api/index.ts'
 import type { KubeObject, ObjectMeta } from '../../core/object.ts'
-import type { FileObject } from '../files/index.ts'
+import { type FileObject, withoutNulls } from '../files/index.ts'
 import type { ClusterObjects } from '../source/index.ts'
-import { type CheckOptions, CLUSTER_SCOPED, check, checkCluster, type Verdict } from './check.ts'
+import { immutableProblems, orderProblems } from './apply.ts'
+import { type CheckOptions, CLUSTER_SCOPED, check, checkCluster, type PlacedProblem, type Verdict } from './check.ts'
 import { configJson } from './config-json.ts'
 import { lineDiff } from './line-diff.ts'
 
@@ -21,6 +22,8 @@ export interface ObjectChange {
 export interface Difference {
   readonly before: Verdict
   readonly after: Verdict
+  /** The configuration would be valid, but the API server does not allow the change. */
+  readonly refused: boolean
   readonly changes: readonly ObjectChange[]
   /** Lines of a unified diff of the resolved configurations; empty if one of them is not valid. */
   readonly config: readonly string[]
@@ -38,11 +41,33 @@ export function difference(live: ClusterObjects, files: readonly FileObject[], o
   )
   const config =
     before.config && after.config ? lineDiff(yaml(configJson(before.config)), yaml(configJson(after.config))) : []
-  return { before, after, changes, config }
+  const changed = new Set(changes.map(({ kind, namespace, name }) => `${kind}/${namespace}/${name}`))
+  const steps = [...applied]
+    .filter(([key, { object }]) => changed.has(key) || object.kind === 'Service')
+    .map(([key, { object, place }]) => ({
+      object: withoutNulls(storedVersion(object)),
+      place,
+      stored: current.get(key),
+    }))
+  const refused = after.valid ? steps.flatMap(immutableProblems) : []
+  const ours = steps.filter(({ object }) => isOurs(object))
+  const order = before.valid && after.valid ? orderProblems(live.objects, ours, options) : []
+  return { before, after: withProblems(after, [...refused, ...order]), refused: refused.length > 0, changes, config }
+}
+
+function withProblems({ config, ...verdict }: Verdict, more: readonly PlacedProblem[]): Verdict {
+  const valid = verdict.valid && more.every(({ severity }) => severity !== 'error')
+  return { ...verdict, valid, problems: [...verdict.problems, ...more], ...(valid && { config }) }
+}
+
+function storedVersion(object: KubeObject): KubeObject {
+  const isOld = object.kind === 'BGPPeer' && object.apiVersion === 'metallb.io/v1beta1'
+  return isOld ? toV1Beta2(object as BGPPeerV1Beta1Resource) : object
 }
 
 function keyOf({ kind = '', metadata }: KubeObject, namespace: string): string {
-  return `${kind}/${CLUSTER_SCOPED.has(kind) ? '' : (metadata.namespace ?? namespace)}/${metadata.name}`
+  const usual = kind === 'Service' ? 'default' : namespace
+  return `${kind}/${CLUSTER_SCOPED.has(kind) ? '' : (metadata.namespace ?? usual)}/${metadata.name}`
 }
 
 function changeOf(object: KubeObject, live: KubeObject | undefined, namespace: string): ObjectChange | undefined {
@@ -61,11 +86,7 @@ const APPLIED = 'kubectl.kubernetes.io/last-applied-configuration'
 
 /** The object in its stored version, without fields that the server writes and without empty fields. */
 function normalized(object: KubeObject, namespace: string, onto?: ObjectMeta): Fields {
-  const stored =
-    object.kind === 'BGPPeer' && object.apiVersion === 'metallb.io/v1beta1'
-      ? toV1Beta2(object as BGPPeerV1Beta1Resource)
-      : object
-  const { status: _, metadata, ...rest } = stored as KubeObject & { status?: unknown }
+  const { status: _, metadata, ...rest } = storedVersion(object) as KubeObject & { status?: unknown }
   const { [APPLIED]: __, ...annotations } = { ...onto?.annotations, ...metadata.annotations }
   const labels = { ...onto?.labels, ...metadata.labels }
   const kept = { name: metadata.name, namespace: metadata.namespace ?? namespace, labels, annotations }

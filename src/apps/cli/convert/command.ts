@@ -1,6 +1,6 @@
 /** `metallbctl convert`: BGPPeers between their versions, and the pre-0.13 ConfigMap to objects. */
 
-import { textOf, writeAtomically } from '../../../adapters/system/text-file.ts'
+import { writeAtomically } from '../../../adapters/system/text-file.ts'
 import {
   type BGPPeerResource,
   type BGPPeerV1Beta1Resource,
@@ -17,6 +17,7 @@ import { convertSource, documents } from '../../configmaptocrs/convert.ts'
 import { BadSource } from '../../configmaptocrs/old-config.ts'
 import { type Command, EXIT, type Flags, type Given, UsageError } from '../command.ts'
 import { readFiles } from '../files.ts'
+import { InputSize } from '../input-size.ts'
 import { runCommand } from '../run-command.ts'
 import { FILES } from '../shared-flags.ts'
 
@@ -58,7 +59,7 @@ export const convertCommand = (args: readonly string[]) => runCommand(CONVERT, a
 function convertOld(file: string, { namespace, 'only-data': onlyData = false }: Values): string {
   const note = (line: string) => void process.stderr.write(`${line}\n`)
   try {
-    return convertSource(textOf(file), { namespace, onlyData }, () => {}, note)
+    return convertSource(new InputSize().textOf(file), { namespace, onlyData }, () => {}, note)
   } catch (error) {
     if (!(error instanceof BadSource)) throw error
     throw new Failed(`failed to generate resources: ${error.message}`, {}, { cause: error })

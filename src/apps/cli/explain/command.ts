@@ -1,4 +1,5 @@
 /** `metallbctl explain service NS/NAME`: the decisions of controller and speakers, with their reasons. */
+import { print } from '../../../adapters/system/terminal.ts'
 import { type Explanation, explainService, hasRouter } from '../../../inspect/explain/index.ts'
 import { type Command, EXIT, type Flags } from '../command.ts'
 import { DECISION_FLAGS, decisionOptions } from '../decision-flags.ts'
@@ -31,7 +32,7 @@ export const EXPLAIN: Command<typeof FLAGS> = {
     const { key, installation } = subjectOf(positionals, values)
     const { cluster, answers } = await gatherFacts(values, { key, installation }, 'if late')
     const explanation = explainService(cluster, key, decisionOptions(values), answers)
-    process.stdout.write(values.output === 'json' ? explanationJson(explanation) : explanationText(explanation, key))
+    print(values.output === 'json' ? explanationJson(explanation) : explanationText(explanation, key))
     return works(explanation) ? EXIT.ok : EXIT.failed
   },
 }

@@ -1,5 +1,6 @@
 /** `metallbctl validate`: finds problems in files, in a cluster, or in a cluster after applying files. */
 
+import { print } from '../../../adapters/system/terminal.ts'
 import type { BgpMode } from '../../../api/index.ts'
 import { installationIn, readLive } from '../../../inspect/source/index.ts'
 import {
@@ -13,6 +14,7 @@ import {
 } from '../../../inspect/validate/index.ts'
 import { type Command, EXIT, type Flags, type Given, UsageError } from '../command.ts'
 import { readFiles } from '../files.ts'
+import { buildAdvice } from '../kustomization.ts'
 import { openCluster } from '../live.ts'
 import { runCommand } from '../run-command.ts'
 import { CLUSTER, FILES, INSTALLATION_ONLY, OUTPUT } from '../shared-flags.ts'
@@ -56,28 +58,30 @@ async function validate(values: Values & { file: string[] }): Promise<Verdict> {
   const kube = values.live || values.diff ? (await openCluster(values)).kube : undefined
   const namespace = await installationIn(values['metallb-namespace'] ?? values.namespace, kube)
   const mode = values['bgp-mode'] as BgpMode
-  const options: CheckOptions = { mode, strictNative: values['strict-native'], namespace }
-  const { written, notes } = readFiles(file)
+  const { written, notes, kustomization } = readFiles(file)
+  const duplicateHint = kustomization && `if this is a patch, ${buildAdvice(kustomization)}`
+  const options: CheckOptions = { mode, strictNative: values['strict-native'], namespace, duplicateHint }
   if (!values.live) requireObjects(written, notes)
-  if (kube === undefined) return print(withNotes(check(written, options), notes), values)
+  if (kube === undefined) return printVerdict(withNotes(check(written, options), notes), values)
   const live = await readLive(kube, namespace)
-  if (values.diff) return printDifference(difference(live, written, options), values)
-  return print(checkCluster(live, options), values)
+  if (!values.diff) return printVerdict(checkCluster(live, options), values)
+  const found = difference(live, written, options)
+  return printDifference({ ...found, after: withNotes(found.after, notes) }, values)
 }
 
 function withNotes(verdict: Verdict, notes: readonly string[]): Verdict {
   return { ...verdict, notes: [...notes, ...verdict.notes] }
 }
 
-function print(verdict: Verdict, { output }: Values): Verdict {
-  process.stdout.write(output === 'json' ? json(verdictJson(verdict)) : verdictText(verdict))
+function printVerdict(verdict: Verdict, { output }: Values): Verdict {
+  print(output === 'json' ? json(verdictJson(verdict)) : verdictText(verdict))
   return verdict
 }
 
 function printDifference(found: Difference, { output }: Values): Verdict {
   const { before, after, changes, config } = found
   const body = { ...verdictJson(after), validBefore: before.valid, changes, configDiff: config }
-  process.stdout.write(output === 'json' ? json(body) : differenceText(found) + verdictText(after))
+  print(output === 'json' ? json(body) : differenceText(found) + verdictText(after))
   return after
 }
 

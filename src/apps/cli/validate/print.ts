@@ -70,14 +70,15 @@ export function verdictJson({ valid, problems, config, notes }: Verdict) {
   }
 }
 
-export function differenceText({ before, after, changes, config }: Difference): string {
+export function differenceText({ before, after, refused, changes, config }: Difference): string {
   const lines = changes.flatMap(({ action, kind, namespace, name, diff }) => [
     style(`${action} ${kind} ${namespace}/${name}`, 'bold'),
     ...diff.map(colored),
   ])
   if (changes.length === 0) lines.push('applying the files changes nothing')
   if (config.length > 0) lines.push(style('resolved configuration', 'bold'), ...config.map(colored))
-  if (!before.valid)
+  if (refused) lines.push(style('the API server refuses the change', 'red'))
+  else if (!before.valid)
     lines.push(
       after.valid
         ? 'the configuration of the cluster becomes valid'

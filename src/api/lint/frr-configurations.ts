@@ -1,0 +1,73 @@
+/** Finds neighbors in the user's FRRConfigurations that frr-k8s cannot merge with those that the speakers write. */
+import { type Finding, type Peer, type Problem, parseDuration } from '../../core/config/index.ts'
+import { formatAddress, parseAddress } from '../../core/ip/index.ts'
+import { anySelectorMatches, selectorMatches } from '../../core/labels.ts'
+import type { FRRConfigurationResource, FrrNeighbor } from '../frr-configuration.ts'
+import type { Labelled } from '../parse/snapshot.ts'
+
+type Value = string | number | boolean | undefined
+
+/** The fields that must agree, with the defaults of frr-k8s. Passwords are left out: they may be in Secrets. */
+function settingsOf(neighbor: FrrNeighbor, peer: Peer): Record<string, readonly [theirs: Value, ours: Value]> {
+  return {
+    asn: [neighbor.dynamicASN ?? neighbor.asn, peer.remoteAs],
+    port: [neighbor.port ?? 179, peer.port],
+    sourceaddress: [canonical(neighbor.sourceaddress), peer.sourceAddress && formatAddress(peer.sourceAddress)],
+    holdTime: [seconds(neighbor.holdTime ?? '180s'), `${(peer.holdMs ?? 180_000) / 1000}s`],
+    keepaliveTime: [seconds(neighbor.keepaliveTime ?? '60s'), `${(peer.keepaliveMs ?? 60_000) / 1000}s`],
+    ebgpMultiHop: [neighbor.ebgpMultiHop ?? false, peer.ebgpMultiHop],
+    bfdProfile: [neighbor.bfdProfile, peer.bfdProfile],
+  }
+}
+
+/** Without Nodes, all selectors may select the same ones. */
+export function lintFrrConfigurations(
+  objects: readonly FRRConfigurationResource[],
+  peers: readonly Peer[],
+  nodes: readonly Labelled[],
+): Problem[] {
+  return objects.flatMap(({ metadata: { name, namespace }, spec }) => {
+    const selected = nodes.filter(({ labels }) => selectorMatches(spec?.nodeSelector ?? {}, labels))
+    const meets = ({ nodeSelectors }: Peer) =>
+      selected.some(({ labels }) => nodeSelectors.length === 0 || anySelectorMatches(nodeSelectors, labels))
+    const findings = differences(spec, nodes.length === 0 ? peers : peers.filter(meets))
+    return findings.map(
+      (finding): Problem => ({ kind: 'FRRConfiguration', namespace, name, ...finding, severity: 'warning' }),
+    )
+  })
+}
+
+function differences(spec: FRRConfigurationResource['spec'], peers: readonly Peer[]): Finding[] {
+  return (spec?.bgp?.routers ?? []).flatMap(({ vrf = '', neighbors = [] }, router) =>
+    neighbors.flatMap((neighbor, index) =>
+      peers
+        .filter(peer => (peer.vrf ?? '') === vrf && isSameRouter(neighbor, peer))
+        .flatMap(peer => differencesFrom(peer, neighbor, `spec.bgp.routers[${router}].neighbors[${index}]`)),
+    ),
+  )
+}
+
+function isSameRouter(neighbor: FrrNeighbor, { endpoint }: Peer): boolean {
+  if ('interface' in endpoint) return endpoint.interface === neighbor.interface
+  return formatAddress(endpoint.address) === canonical(neighbor.address)
+}
+
+function differencesFrom(peer: Peer, neighbor: FrrNeighbor, path: string): Finding[] {
+  return Object.entries(settingsOf(neighbor, peer))
+    .filter(([, [theirs, ours]]) => theirs !== ours)
+    .map(([field, [theirs = 'not set', ours = 'not set']]) => ({
+      path: `${path}.${field}`,
+      message: `${field} is ${theirs} here, but ${ours} in BGPPeer ${peer.name} for the same router`,
+      hint: 'give both the same value: otherwise frr-k8s refuses both and keeps its last configuration',
+    }))
+}
+
+function canonical(text: string | undefined): string | undefined {
+  const address = parseAddress(text ?? '')
+  return address === undefined ? text : formatAddress(address)
+}
+
+function seconds(text: string): string {
+  const nanoseconds = parseDuration(text)
+  return nanoseconds === undefined ? text : `${Number(nanoseconds) / 1e9}s`
+}

@@ -1,0 +1,175 @@
+/** Input that is too large, damaged, meant for kustomize, or has escape codes, as the commands report it. */
+import assert from 'node:assert/strict'
+import { mkdirSync, mkdtempSync, readdirSync, rmSync, truncateSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { dirname, join } from 'node:path'
+import { after, test } from 'node:test'
+import { gzipSync } from 'node:zlib'
+import { packTar } from 'modern-tar'
+import { MAX_INPUT_BYTES, MIB } from '../../inspect/files/index.ts'
+import { captureOutput } from '../../testing/captured-output.ts'
+import { openBundle, writeBundle } from './bundle/file.ts'
+import { convertCommand } from './convert/command.ts'
+import { explainCommand } from './explain/command.ts'
+import { readFiles } from './files.ts'
+import { planCommand } from './plan.ts'
+import { validateCommand } from './validate/command.ts'
+
+const root = mkdtempSync(join(tmpdir(), 'input-'))
+after(() => rmSync(root, { recursive: true }))
+
+/** A number is the size of a file that takes no space on the disk. */
+function folderWith(files: Record<string, string | Uint8Array | number>): string {
+  const folder = mkdtempSync(join(root, 'case-'))
+  for (const [name, content] of Object.entries(files)) {
+    const file = join(folder, name)
+    mkdirSync(dirname(file), { recursive: true })
+    writeFileSync(file, typeof content === 'number' ? '' : content)
+    if (typeof content === 'number') truncateSync(file, content)
+  }
+  return folder
+}
+
+const pool = (entry: string) =>
+  `apiVersion: metallb.io/v1beta1\nkind: IPAddressPool\nmetadata: {name: lan}\nspec: {addresses: ["${entry}"]}\n`
+const WEB = '---\napiVersion: v1\nkind: Service\nmetadata: {name: web}\nspec: {type: LoadBalancer}\n'
+const COMMANDS = [
+  (path: string) => validateCommand(['-f', path]),
+  (path: string) => planCommand(['-f', path]),
+  (path: string) => explainCommand(['service', 'default/web', '-f', path]),
+]
+const TOO_LARGE = /b\.yaml: the input is larger than 160 MiB, which is the limit for all files together\n$/
+
+test('files that are too large together are refused by every command', async () => {
+  const folder = folderWith({ 'a.yaml': '#', 'b.yaml': MAX_INPUT_BYTES, 'c/b.yaml': MAX_INPUT_BYTES + 1 })
+  for (const command of [...COMMANDS, () => convertCommand(['configmap', '-f', join(folder, 'c/b.yaml')])]) {
+    const { code, err } = await captureOutput(() => command(folder))
+    assert.notEqual(code, 0)
+    assert.match(err, TOO_LARGE)
+  }
+})
+
+test('input without an end is refused', { skip: process.platform === 'win32' }, () =>
+  assert.throws(() => readFiles(['/dev/zero']), /^Error: \/dev\/zero: the input is larger than 160 MiB/),
+)
+
+test('escape codes in files and their names do not reach the terminal', async () => {
+  const annotated = WEB.replace('web}', 'web, annotations: {"metallb.io/\\e[2J": a}}')
+  for (const files of [
+    { 'a.yaml': pool('\\e[2J') + WEB },
+    { 'a.yaml': pool('\x1b[2J') + WEB },
+    { 'a.yaml': pool('192.0.2.0/24') + annotated },
+    { 'a.yaml': pool('192.0.2.0/24') + WEB, '\x1b[2J.yaml': 'a: b' },
+    { '\x1b[2J.yaml': 'kind: [' },
+  ] as Record<string, string>[])
+    for (const command of COMMANDS) {
+      const { out, err } = await captureOutput(() => command(folderWith(files)))
+      assert.ok(!(out + err).includes('\x1b'), out + err)
+      assert.ok((out + err).includes('\\u001b[2J'), out + err)
+    }
+})
+
+test('a patch of kustomize is named as the likely cause of a duplicate', async () => {
+  const folder = folderWith({
+    'base/kustomization.yaml': 'resources: [pool.yaml] # see https://example.com',
+    'base/pool.yaml': pool('192.0.2.0/24'),
+    'site/kustomization.yaml': 'resources: [../base]',
+    'site/patch.yaml': pool('198.51.100.0/24'),
+  })
+  const advice = `pipe in what kustomize makes of it: kustomize build ${folder}/site | metallbctl … -f -\n`
+  const { out } = await captureOutput(() => validateCommand(['-f', folder]))
+  assert.ok(out.includes(`hint: if this is a patch, ${advice}`), out)
+  const { err } = await captureOutput(() => planCommand(['-f', folder]))
+  assert.ok(err.includes(`note: ${folder}/site/kustomization.yaml is not applied: ${advice}`), err)
+})
+
+const kustomizations: [text: string, changes: boolean][] = [
+  ['apiVersion: a/v1\nkind: Kustomization\nmetadata:\n  name: a\nresources:\n- a.yaml\n# namespace: a\n', false],
+  ['resources: [a.yaml]\nnamespace: lb', true],
+  ['resources: [https://example.com/a.yaml]', true],
+  ['resources: [github.com/example/a]', true],
+]
+for (const [text, changes] of kustomizations)
+  test(`kustomize ${changes ? 'changes' : 'only lists'} objects with ${JSON.stringify(text)}`, () => {
+    const folder = folderWith({ 'kustomization.yml': text, 'my-kustomization.yaml': pool('192.0.2.0/24') })
+    const file = join(folder, 'kustomization.yml')
+    const { written, kustomization } = readFiles([folder])
+    assert.deepEqual([written.length, kustomization], [1, changes ? file : undefined])
+    assert.equal(readFiles([file]).kustomization, file, 'given alone, nothing else is read')
+  })
+
+/** An archive that ends after the header of a file, which is enough to know its size. */
+async function archiveWithHeader(name: string, size: number): Promise<Uint8Array> {
+  const header = Buffer.from((await packTar([{ header: { name, size: 0 }, body: '' }])).subarray(0, 512))
+  header.write(size.toString(8).padStart(11, '0'), 124)
+  header.fill(' ', 148, 156)
+  header.write(
+    `${header
+      .reduce((sum, byte) => sum + byte)
+      .toString(8)
+      .padStart(6, '0')}\0`,
+    148,
+  )
+  return gzipSync(header)
+}
+
+const open = (folder: string, name = 'a.tgz') => openBundle(join(folder, name), 'default/web')
+const UNPACKS =
+  /a\.tgz: it unpacks to more than 160 MiB, which is the limit: .* unpack it with tar and name the folder$/
+
+test('a bundle that unpacks to too much is refused, and leaves no files', async () => {
+  for (const name of ['metallb-bundle/objects/a.yaml', 'metallb-bundle/logs/a.log']) {
+    const folder = folderWith({ 'a.tgz': await archiveWithHeader(name, MAX_INPUT_BYTES + 1) })
+    await assert.rejects(open(folder), UNPACKS)
+    assert.deepEqual(readdirSync(folder), ['a.tgz'])
+  }
+})
+
+test('what follows the last file of a bundle counts too', async () => {
+  const zeros = Array<Buffer>(MAX_INPUT_BYTES / MIB + 1).fill(gzipSync(Buffer.alloc(MIB)))
+  await assert.rejects(open(folderWith({ 'a.tgz': Buffer.concat(zeros) })), UNPACKS)
+})
+
+test('a bundle with too many files is refused', async () => {
+  const files = Array<Uint8Array>(10_001).fill(await archiveWithHeader('metallb-bundle/logs/a.log', 0))
+  await assert.rejects(open(folderWith({ 'a.tgz': Buffer.concat(files) })), /a\.tgz: it has more than 10,000 files/)
+})
+
+test('a bundle that is missing is named, and the limit holds for an unpacked one', async () => {
+  await assert.rejects(open(root), /a\.tgz: there is no such file or folder$/)
+  const folder = folderWith({ 'bundle.json': '{"namespace": "lb"}', 'objects/b.yaml': MAX_INPUT_BYTES })
+  await assert.rejects(open(folder, ''), /b\.yaml: the input is larger than 160 MiB/)
+})
+
+const damaged: [text: string, cause: RegExp][] = [
+  ['{"namespace": "lb", "answ', /JSON/],
+  ['', /JSON/],
+  ['null', /its content: must be an object, not null$/],
+  ['{}', /namespace: missing required value$/],
+  ['{"namespace": "lb", "unread": "secrets"}', /unread: must be a list/],
+  ['{"namespace": "lb", "backends": [{}]}', /backends\[0\].metadata: missing required value$/],
+  ['{"namespace": "lb", "answers": {"views": []}}', /answers.silent: missing required value$/],
+  ['{"namespace": "lb", "answers": {"views": [{}], "silent": []}}', /answers.views\[0\].node: missing required value$/],
+  ['{"namespace": "lb", "probes": {"answers": []}}', /probes.silent: missing required value$/],
+  ['{"namespace": "lb", "probes": {"answers": [{"node": "n1"}], "silent": []}}', /: expected .*, found nothing$/],
+  [`{"namespace": "lb", "a": ${'['.repeat(10_000)}${']'.repeat(10_000)}}`, /nested more than 200 levels deep/],
+]
+for (const [text, cause] of damaged)
+  test(`a damaged bundle.json is refused in one line: ${text.slice(0, 70)}`, async () => {
+    const { code, err } = await captureOutput(() =>
+      COMMANDS[2]!(folderWith({ 'bundle.json': text, 'objects/a.yaml': WEB })),
+    )
+    assert.equal(code, 2)
+    assert.match(err, /^metallbctl explain: \S+bundle\.json: this file is damaged or not complete: .*\n$/)
+    assert.match(err.trimEnd(), cause)
+  })
+
+test('an answer of another form in a bundle counts as none, and empty facts as absent', async () => {
+  const answers = { views: [{ node: 'n1' }], silent: [{ node: 'n2', error: 'no answer' }] }
+  const facts = JSON.stringify({ namespace: 'lb', service: 'default/web', answers, probes: null, backends: null })
+  const folder = folderWith({})
+  await writeBundle(join(folder, 'a.tgz'), new Map([['bundle.json', facts]]))
+  const opened = (await open(folder))!
+  assert.deepEqual([opened.answers.views, opened.probes, opened.cluster.backends], [[], undefined, undefined])
+  assert.match(JSON.stringify(opened.answers.silent), /"n2".*"n1","error":"its answer cannot be read: /)
+})

@@ -1,0 +1,64 @@
+/** Warnings about Services, with the reasons that the controller and the speakers would give. */
+import { parseService, type ServiceResource } from '../../api/index.ts'
+import { externalAddresses } from '../../control/shared/cluster-use/index.ts'
+import type { UsedRange } from '../../core/allocator/index.ts'
+import { admit, poolOf, routeWarnings } from '../../core/announcement/index.ts'
+import type { Config, Finding, Problem } from '../../core/config/index.ts'
+import { formatAddress, prefixOf } from '../../core/ip/index.ts'
+import { anySelectorMatches, type LabelSelector } from '../../core/labels.ts'
+import { formatReason } from '../../core/reason.ts'
+import type { Service } from '../../core/service.ts'
+import { withAssumedFields } from '../explain/index.ts'
+import { predict } from '../plan/index.ts'
+import { clusterOf } from '../source/index.ts'
+
+/** Services with a loadBalancerClass are taken to be for another load balancer. */
+export function serviceProblems(
+  resources: readonly ServiceResource[],
+  config: Config,
+  used: readonly UsedRange[],
+): Problem[] {
+  const { services: assumed } = withAssumedFields(clusterOf(resources, '')).cluster
+  const { services } = predict(config.pools, used, assumed.map(parseService), '')
+  return services.flatMap((service, index) => {
+    const { namespace, name } = service
+    const findings = [...externalIPsInPools(assumed[index]!, config), ...aggregates(service, config)]
+    return findings.map((finding): Problem => ({ kind: 'Service', namespace, name, ...finding, severity: 'warning' }))
+  })
+}
+
+function externalIPsInPools(resource: ServiceResource, config: Config): Finding[] {
+  return externalAddresses(resource).flatMap(address => {
+    const pool = poolOf([address], config)
+    if (pool === undefined) return []
+    const effect = 'MetalLB does not announce external IPs, and assigns this one only on request'
+    return {
+      path: 'spec.externalIPs',
+      message: `${formatAddress(address)} is in pool ${pool.name}: ${effect}`,
+      hint: 'to have it announced, use type LoadBalancer and the annotation metallb.io/loadBalancerIPs',
+    }
+  })
+}
+
+/** Nodes may be unknown, so all advertisements of the pool count as those of one node. */
+function aggregates(service: Service, config: Config): Finding[] {
+  const admitted = admit(service, config)
+  if (!('pool' in admitted) || service.loadBalancerClass !== undefined) return []
+  const { advertisements = [], peers = [] } = config.bgp ?? {}
+  const routes = advertisements
+    .filter(one => one.pools.has(admitted.pool.name) && selects(one.serviceSelectors, service))
+    .flatMap(({ name, peers, aggregationLength }) =>
+      admitted.addresses.map(address => ({
+        prefix: prefixOf(address, aggregationLength[address.family]),
+        advertisement: name,
+        peers,
+      })),
+    )
+  return routeWarnings(admitted, routes, peers)
+    .filter(({ code }) => code === 'aggregateWithLocalPolicy')
+    .map(reason => ({ path: 'spec.externalTrafficPolicy', message: formatReason(reason) }))
+}
+
+function selects(selectors: readonly LabelSelector[], { labels }: Service): boolean {
+  return selectors.length === 0 || anySelectorMatches(selectors, labels)
+}
