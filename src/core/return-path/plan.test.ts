@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { type Mac, parseAddress } from '../ip/index.ts'
-import { type KernelInterface, type PlanInput, parseReservation, planReturnPaths, type Sender } from './index.ts'
+import { type Family, formatAddress, formatPrefix, type Mac, parseAddress } from '../ip/index.ts'
+import { type KernelInterface, type PlanInput, planReturnPaths, type Sender } from './index.ts'
 
 const link = (index: number, name: string, ...ips: string[]): KernelInterface => ({
   index,
@@ -14,9 +14,20 @@ const sender = (host: number, index = 3): Sender => ({ family: 'ipv4', index, ma
 
 function plan(input: Partial<PlanInput>) {
   const empty = { neighbors: [], defaultRoutes: [], senders: [], peers: [], previous: [], annotation: '' }
-  const { nextHops, problems } = planReturnPaths({ ...empty, links: LINKS, slots: 3, rpFilter: () => 0, ...input })
+  const { nextHops, uplinks, problems } = planReturnPaths({
+    ...empty,
+    links: LINKS,
+    slots: 3,
+    rpFilter: () => 0,
+    ...input,
+  })
   return {
     nextHops,
+    uplinks,
+    hops: nextHops
+      .map(({ link, gateway, source }) => `${link.name} ${gateway && formatAddress(gateway)} ${source}`)
+      .sort(),
+    codes: problems.map(({ code }) => code),
     sources: nextHops.map(({ source }) => source).sort(),
     problems: problems.map(({ message }) => message).join(),
   }
@@ -74,9 +85,86 @@ test('loose rp_filter is a problem only on an interface without an address', () 
   assert.match(plan({ senders: [sender(1, 4)], rpFilter: () => 2 }).problems, /bare\/rp_filter=0/)
 })
 
-test('an invalid reservation names its flag', () => {
-  for (const mask of ['', '0x0', '124', '0x5', '0x1ff', '0x100000000'])
-    assert.throws(() => parseReservation(mask, 7900, 90), /--mark-mask/)
-  assert.throws(() => parseReservation('0x7c', 254, 90), /--first-table/)
-  for (const priority of [0, 32765]) assert.throws(() => parseReservation('0x7c', 7900, priority), /--rule-priority/)
+const neighbor = (index: number, ip: string, host: number) => ({
+  index,
+  address: parseAddress(ip)!,
+  mac: sender(host).mac!,
+})
+const route = (index: number, ip: string, isPreferred = false) => {
+  const gateway = parseAddress(ip)!
+  return { family: gateway.family, index, gateway, isPreferred }
+}
+const tunnel = (family: Family) => ({ family, index: 4 })
+const NEIGHBORS = [neighbor(2, 'fe80::1', 1), neighbor(3, 'fe80::1', 2), neighbor(3, '10.0.1.9', 3)]
+
+const routers: [name: string, input: Partial<PlanInput>, hops: string[]][] = [
+  ['a neighbor is no router', { neighbors: NEIGHBORS }, []],
+  [
+    'a BGP peer is one, also after it has sent a request',
+    { neighbors: NEIGHBORS, peers: [{ address: parseAddress('10.0.1.9') }], senders: [sender(3)] },
+    ['eth1 10.0.1.9 BGP peer'],
+  ],
+  [
+    'the neighbor on the interface of an unnumbered peer is one',
+    { neighbors: NEIGHBORS, peers: [{ interface: 'eth0' }, { interface: 'eth9' }] },
+    ['eth0 fe80::1 BGP peer'],
+  ],
+  [
+    'the gateway of a default route is one, on the interface of that route',
+    { neighbors: NEIGHBORS, defaultRoutes: [route(3, 'fe80::1'), route(2, '10.0.0.1')] },
+    ['eth1 fe80::1 default route'],
+  ],
+  [
+    'an interface that is down has none',
+    {
+      links: LINKS.map(one => ({ ...one, up: false })),
+      neighbors: NEIGHBORS,
+      peers: [{ interface: 'eth0' }],
+      senders: [sender(1)],
+    },
+    [],
+  ],
+  [
+    'a tunnel has that of its own default route of the family',
+    {
+      senders: [tunnel('ipv6')],
+      defaultRoutes: [route(4, '10.0.4.1'), route(4, 'fe80::4'), route(2, 'fe80::1', true)],
+    },
+    ['bare fe80::4 default route'],
+  ],
+  [
+    'a tunnel with the preferred default route needs none',
+    { senders: [tunnel('ipv4')], defaultRoutes: [route(4, '10.0.4.1'), route(4, '10.0.4.2', true)] },
+    [],
+  ],
+]
+for (const [name, input, expected] of routers)
+  test(`routers: ${name}`, () => {
+    const { hops, codes } = plan(input)
+    assert.deepEqual([hops, codes], [expected, []])
+  })
+
+test('each family has all marks, and a router has the same mark after a restart', () => {
+  const senders = [1, 2, 3].flatMap(host => [sender(host), { ...sender(host), family: 'ipv6' as const }])
+  const { nextHops, codes } = plan({ senders })
+  assert.deepEqual([nextHops.map(({ slot }) => slot), codes], [[1, 2, 3, 1, 2, 3], []])
+  assert.deepEqual(plan({ senders: senders.toReversed(), slots: 255 }), plan({ senders, slots: 255 }))
+})
+
+test('an uplink is an interface with a default route, and has the subnets of that family', () => {
+  const { uplinks } = plan({ defaultRoutes: [route(3, '10.0.1.1'), route(3, '10.0.1.2')] })
+  assert.deepEqual(
+    uplinks.map(({ family, index, subnets }) => [family, index, subnets.map(formatPrefix)]),
+    [['ipv4', 3, ['10.0.1.0/24']]],
+  )
+})
+
+test('strict rp_filter is a problem for IPv4, except on the interface of the preferred default route', () => {
+  const strict = { senders: [sender(1)], rpFilter: () => 1 }
+  const others = [route(2, '10.0.0.1', true), route(3, 'fe80::1', true), route(3, '10.0.1.1')]
+  const { codes, problems } = plan({ ...strict, defaultRoutes: others })
+  assert.deepEqual(codes, ['reversePathFilter'])
+  assert.match(problems, /rp_filter is 1 on eth1, .* sysctl -w net\/ipv4\/conf\/eth1\/rp_filter=2 lets them in/)
+  assert.deepEqual(plan({ ...strict, defaultRoutes: [...others, route(3, '10.0.1.2', true)] }).codes, [])
+  assert.deepEqual(plan({ ...strict, senders: [{ ...sender(1), family: 'ipv6' }] }).codes, [])
 })

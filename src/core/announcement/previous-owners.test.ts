@@ -1,0 +1,57 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { aClusterState, aNode, anAdvertisement, NODES, type Scenario } from '../../testing/cluster-state.ts'
+import { formatReason } from '../reason.ts'
+import { type Admitted, admit, PreviousOwnerPlanner, whyNotForwarding } from './index.ts'
+
+const [A, B, C] = NODES as [string, string, string]
+const preferredNodes = new Map([
+  [A, 2],
+  [B, 1],
+])
+
+/** The order of the election is A, B, C. */
+function plannerOf(stopped: string[], scenario: Scenario = {}) {
+  const members = NODES.filter(node => !stopped.includes(node))
+  const state = aClusterState({ members, ads: [anAdvertisement({ preferredNodes })], ...scenario })
+  const planner = new PreviousOwnerPlanner({ ...state, gracefullyStopped: new Map(stopped.map(node => [node, 0])) })
+  const admitted = admit(state.service, state.config) as Admitted
+  return {
+    stoppedBefore: (node: string) => planner.stoppedBefore(node, admitted),
+    interimOwnerOf: (node: string) => planner.interimOwnerOf(node, admitted),
+    forwarding: NODES.filter(node => planner.mayForward(node, admitted)),
+  }
+}
+
+const firstIs = (change: Parameters<typeof aNode>[1]) => ({ nodes: [aNode(A, change), aNode(B), aNode(C)] })
+
+test('clients may know the stopped nodes that come earlier in the election', () => {
+  assert.deepEqual(plannerOf([A, B]).stoppedBefore(C), [A, B])
+  assert.deepEqual(plannerOf([B]).stoppedBefore(C), [B])
+  assert.deepEqual(plannerOf([A, C]).stoppedBefore(B), [A])
+  assert.deepEqual(plannerOf([A]).stoppedBefore('no-candidate'), [])
+  assert.deepEqual(plannerOf([A, B], firstIs({ ready: false })).stoppedBefore(C), [B])
+})
+
+test('the interim owner is the first of the other speakers', () => {
+  assert.deepEqual(NODES.map(plannerOf([]).interimOwnerOf), [B, A, A])
+  assert.equal(plannerOf([B, C]).interimOwnerOf(A), undefined)
+  assert.equal(plannerOf([], { members: undefined }).interimOwnerOf(A), undefined)
+})
+
+test('a node may forward if it is a ready candidate whose speaker runs or was stopped gracefully', () => {
+  assert.deepEqual(plannerOf([A], { members: [B] }).forwarding, [A, B])
+  assert.deepEqual(plannerOf([], firstIs({ ready: false })).forwarding, [B, C])
+  assert.deepEqual(plannerOf([], firstIs({ networkUnavailable: true })).forwarding, [B, C])
+})
+
+for (const [node, expected] of [
+  [aNode(A), undefined],
+  [undefined, 'nodeMissing Node node-a: no such node'],
+  [aNode(A, { ready: false }), 'nodeNotReady Node node-a status.conditions: the node is not ready'],
+  [aNode(A, { shutDown: true }), 'nodeShutDown Node node-a spec.taints: the node is tainted as shut down'],
+] as const)
+  test(`why a node does not forward: ${expected ?? 'it may'}`, () => {
+    const reason = whyNotForwarding(A, node)
+    assert.equal(reason && `${reason.code} ${formatReason(reason)}`, expected)
+  })
