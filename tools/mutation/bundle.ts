@@ -8,6 +8,7 @@ import { dirname, resolve } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { compileFunction } from 'node:vm'
 import { build, type Plugin } from 'esbuild'
+import { checkDeadline } from './attempt.ts'
 
 /** By test file, a function that imports it. */
 export type Imports = Record<string, () => Promise<unknown>>
@@ -56,13 +57,19 @@ export async function writeBundle(testFiles: readonly string[]): Promise<void> {
   })
 }
 
-export function readBundle(): Bundle {
+/** How Stryker's code records that a test has reached mutants: `stryCov_9fa48("12", "13")`. */
+const RECORD_COVERAGE = /stryCov_\w+\(\s*"[^)]*\)/g
+
+/** Recording coverage takes most of the time of a test, and only the first run needs it. */
+export function readBundle({ recordCoverage }: { recordCoverage: boolean }): Bundle {
   const filename = resolve(BUNDLE_FILE)
-  const evaluate = compileFunction(readFileSync(filename, 'utf8'), ['imports', 'require'], { filename })
+  const written = readFileSync(filename, 'utf8')
+  const code = recordCoverage ? written : written.replace(RECORD_COVERAGE, 'checkDeadline()')
+  const evaluate = compileFunction(code, ['imports', 'require', 'checkDeadline'], { filename })
   const require = createRequire(filename)
   return nodeTest => {
     const imports: Imports = {}
-    evaluate(imports, (name: string) => (name === 'node:test' ? nodeTest : require(name)))
+    evaluate(imports, (name: string) => (name === 'node:test' ? nodeTest : require(name)), checkDeadline)
     return imports
   }
 }

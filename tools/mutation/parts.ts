@@ -31,7 +31,8 @@ export const PARTS: readonly Part[] = [
     sources: sources('src/core/**/*.ts'),
     tests: tests(
       'src/{core,api,inspect}/**/*',
-      'src/control/{controller,shared}/**/*',
+      'src/control/controller/{services,pool-status,notices,webhooks}/*',
+      'src/control/shared/**/*',
       'src/control/speaker/{announce,return-path,service-status}/*',
       'src/apps/cli/**/*',
     ),

@@ -34,8 +34,8 @@ function mutate(part: Part, files: readonly string[]): Mutant[] {
     incremental: true,
     incrementalFile: report,
     concurrency: process.env.CONCURRENCY === undefined ? undefined : Number(process.env.CONCURRENCY),
-    // The runner has limits of its own. This one is for loops of promises, which it cannot stop.
-    timeoutMS: 30_000,
+    // The runner has limits of its own. This one is for the few loops that it cannot stop.
+    timeoutMS: 20_000,
     timeoutFactor: 0,
     dryRunTimeoutMinutes: 15,
     testRunnerNodeArgs: ['--max-old-space-size=2048'],

@@ -3,6 +3,7 @@
  * Stryker compiles all mutants into the code at once, and a global variable says which one is active.
  */
 import { readFileSync, writeFileSync } from 'node:fs'
+import { createRequire } from 'node:module'
 import { relative, resolve } from 'node:path'
 import { catchStrayErrors, ownTimeMs } from './attempt.ts'
 import { type Bundle, readBundle, writeBundle } from './bundle.ts'
@@ -12,9 +13,10 @@ import { TestModules } from './test-modules.ts'
 /** What the mutated code reads and writes. */
 interface Instrumentation {
   activeMutant?: string
+  /** How often the active mutant was reached. */
+  hitCount: number
+  /** The code records in `mutantCoverage` which mutants this test reaches. */
   currentTestId?: string
-  hitCount?: number
-  hitLimit?: number
   mutantCoverage?: object
 }
 
@@ -23,15 +25,22 @@ interface MutantRun {
   readonly sandboxFileName: string
   /** The tests that reached the mutated code in the first run. */
   readonly testFilter: readonly string[]
-  readonly hitLimit?: number
 }
 
-const instrumentation: Instrumentation = {}
+const instrumentation: Instrumentation = { hitCount: 0 }
 Object.assign(globalThis, { __stryker__: instrumentation })
+
+// Properties get the same inputs in each run, and do not search for the smallest input that fails.
+const fastCheck: typeof import('fast-check') = createRequire(import.meta.url)('fast-check')
+fastCheck.configureGlobal({ seed: 1, endOnFailure: true })
+// The allocator's random histories would take most of the time.
+process.env.FUZZ_RUNS = '5'
 
 /** Written by the first run, for all of Stryker's worker processes. */
 const TIMES_FILE = 'test-times.json'
 const FIRST_RUN_LIMIT_MS = 60_000
+/** A test that was fast in the first run may now be the one that fills a cache. */
+const MARGIN_MS = 1500
 /** Stryker's numbers for the status of a test. */
 const [PASSED, FAILED] = [0, 1]
 
@@ -59,7 +68,7 @@ class Runner {
   /** The first run has no mutant. It records which test reaches which code, and how long it takes. */
   async dryRun() {
     await writeBundle(this.#testFiles)
-    const bundle = readBundle()
+    const bundle = readBundle({ recordCoverage: true })
     const tests: TimedTest[] = []
     const results: object[] = []
     for (const file of this.#testFiles) {
@@ -90,7 +99,7 @@ class Runner {
   }
 
   async mutantRun(run: MutantRun) {
-    this.#bundle ??= readBundle()
+    this.#bundle ??= readBundle({ recordCoverage: false })
     this.#tests ??= JSON.parse(readFileSync(TIMES_FILE, 'utf8'))
     const covering = run.testFilter.map(id => this.#tests[Number(id)]!)
     const tests = testsToTry(covering, this.#tests, relative('.', run.sandboxFileName))
@@ -109,7 +118,7 @@ class Runner {
       this.#shared ??= new TestModules(this.#bundle)
       await this.#shared.prepare((await this.#shared.testsOf(test.file))[test.index as number]!)
       if (!(await passes(this.#shared, test, run))) return (await this.#passesWithoutMutant(test)) ? test : 'not known'
-      wasReached ||= instrumentation.hitCount! > 0
+      wasReached ||= instrumentation.hitCount > 0
     }
     // A cached result can hide the mutant.
     return wasReached ? undefined : 'not known'
@@ -138,14 +147,13 @@ class Runner {
 
 async function passes(modules: TestModules, { file, index, ms }: TimedTest, run?: MutantRun): Promise<boolean> {
   instrumentation.activeMutant = run?.activeMutant.id
-  instrumentation.hitLimit = run?.hitLimit
   instrumentation.hitCount = 0
   const failure = await failureOf(async () => {
     const test = (await modules.testsOf(file))[index as number]
     // A table of cases that comes from the mutated code may have become shorter.
     if (test === undefined) return
     await modules.prepare(test)
-    await modules.run(test, 200 + 10 * ms)
+    await modules.run(test, MARGIN_MS + 3 * ms)
   })
   instrumentation.activeMutant = undefined
   return failure === undefined

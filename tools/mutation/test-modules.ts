@@ -18,7 +18,8 @@ export interface Test {
   readonly groups: readonly Group[]
 }
 
-const LOAD_LIMIT_MS = 10_000
+/** For the import of a file, and for its hooks. */
+const IMPORT_LIMIT_MS = 5000
 
 const newGroup = (): Group => ({ before: [], after: [], beforeEach: [], afterEach: [] })
 
@@ -46,7 +47,7 @@ export class TestModules {
     if (!this.#testsByFile.has(file)) {
       this.#tests = []
       this.#groups = [newGroup()]
-      await attempt(this.#imports[file]!, LOAD_LIMIT_MS)
+      await attempt(this.#imports[file]!, IMPORT_LIMIT_MS)
       this.#testsByFile.set(file, this.#tests)
     }
     return this.#testsByFile.get(file)!
@@ -56,7 +57,7 @@ export class TestModules {
   async prepare({ groups }: Test): Promise<void> {
     for (const group of groups.filter(group => !this.#started.has(group))) {
       this.#started.add(group)
-      for (const hook of group.before) await attempt(hook, LOAD_LIMIT_MS)
+      for (const hook of group.before) await attempt(hook, IMPORT_LIMIT_MS)
     }
   }
 
@@ -78,7 +79,7 @@ export class TestModules {
   async close(): Promise<void> {
     const groups = [...this.#testsByFile.values()].flat().flatMap(test => test.groups)
     for (const group of [...new Set(groups)].reverse())
-      for (const hook of group.after) await attempt(hook, LOAD_LIMIT_MS).catch(() => {})
+      for (const hook of group.after) await attempt(hook, IMPORT_LIMIT_MS).catch(() => {})
   }
 }
 
