@@ -104,14 +104,14 @@ export class OperatorSetup {
   async lead(caches?: Partial<OperatorOptions['sources']>): Promise<void> {
     await this.operator?.stop()
     this.start(caches).setActive(true)
-    await this.operator.whenIdle()
+    await this.#idle()
   }
 
   /** Creates or changes a MetalLB resource. */
   async request(spec: MetalLBSpec | undefined, name = 'metallb'): Promise<void> {
     const status = this.kube.peek(metalLBs, { namespace: NAMESPACE, name })?.status
     this.kube.put(metalLBs, { metadata: { namespace: NAMESPACE, name, uid: `uid-${name}` }, spec, status })
-    await this.operator?.whenIdle()
+    await this.#idle()
   }
 
   /** The Pods of these workloads become up to date and available. */
@@ -124,12 +124,19 @@ export class OperatorSetup {
       const status = { ...(type === deployments ? pods : nodes), observedGeneration: present.metadata.generation }
       this.kube.put(type, { ...present, status } as KubeObject)
     }
-    await this.operator.whenIdle()
+    await this.#idle()
   }
 
   async advance(ms: number): Promise<void> {
     this.clock.advance(ms)
-    await this.operator.whenIdle()
+    await this.#idle()
+  }
+
+  /** The work queue catches what a step throws, and a status that is not written would look like one that stays. */
+  async #idle(): Promise<void> {
+    await this.operator?.whenIdle()
+    const thrown = this.log.lines.find(({ fields }) => fields.op === 'queue')
+    if (thrown !== undefined) throw thrown.fields.error
   }
 
   /** The names of all Deployments and DaemonSets, sorted. */

@@ -31,6 +31,7 @@ test('frr-k8s starts on a node only when the old speaker has left it, and keeps 
   const setup = await installed({ bgpBackend: 'frr' })
   await setup.request({ bgpBackend: 'frr-k8s', speakerConfig: { affinity: affinityWith(own) } })
   await setup.lead()
+  assert.doesNotMatch(setup.conditions().join(), /Degraded/)
   assert.deepEqual(affinityOf(setup, 'frr-k8s-daemon'), affinityWith([...own, AWAY_FROM_OLD_SPEAKERS]))
   assert.deepEqual(affinityOf(setup, 'speaker'), affinityWith(own))
 })
@@ -38,5 +39,16 @@ test('frr-k8s starts on a node only when the old speaker has left it, and keeps 
 test('frr-k8s need not avoid speakers that used an external frr-k8s', async () => {
   const setup = await installed({ bgpBackend: 'frr-k8s-external' })
   await setup.request({ bgpBackend: 'frr-k8s' })
+  assert.equal(affinityOf(setup, 'frr-k8s-daemon'), undefined)
+})
+
+test('speakers of another namespace are no reason for frr-k8s to wait', async () => {
+  const setup = await installed({ bgpBackend: 'native' })
+  const speaker = setup.kube.peek(daemonSets, { namespace, name: 'speaker' })!
+  await setup.operator.stop()
+  setup.kube.remove(daemonSets, speaker.metadata)
+  setup.kube.put(daemonSets, { ...speaker, metadata: { namespace: 'audio', name: 'speaker' } })
+  await setup.request({ bgpBackend: 'frr-k8s' })
+  await setup.lead()
   assert.equal(affinityOf(setup, 'frr-k8s-daemon'), undefined)
 })

@@ -77,10 +77,11 @@ test('without the resource everything is deleted, the webhooks first', async () 
   const setup = await installed()
   const labels = { 'app.kubernetes.io/managed-by': 'metallb-operator' }
   setup.kube.put(configMaps, { metadata: { namespace, name: 'of-the-administrator' } })
+  setup.kube.put(configMaps, { metadata: { namespace, name: 'of-an-earlier-release', labels } })
   setup.kube.put(configMaps, { metadata: { namespace: 'other', name: 'of-another-operator', labels } })
   setup.kube.remove(metalLBs, RESOURCE)
   await setup.operator.whenIdle()
-  assert.deepEqual(setup.takeWrites(), DELETE_ALL)
+  assert.deepEqual(setup.takeWrites(), [...DELETE_ALL, 'delete configmaps lb/of-an-earlier-release'])
   assert.equal(setup.clock.armed, 0, 'nothing is retried')
 })
 
