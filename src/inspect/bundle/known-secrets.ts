@@ -71,7 +71,6 @@ type Fields = Readonly<Record<string, unknown>>
 
 /** Of BGPPeers, FRRConfigurations, and of environment variables. */
 function passwordsIn(value: unknown): string[] {
-  if (Array.isArray(value)) return value.flatMap(passwordsIn)
   if (typeof value !== 'object' || value === null) return []
   const { name, value: given } = value as Fields
   const variable = typeof name === 'string' && typeof given === 'string' && isSecretVariable(name) ? [given] : []

@@ -220,6 +220,11 @@ test('a preview says what a text would change', async () => {
   assert.match(JSON.stringify(changes), /192\.0\.2\.10.*198\.51\.100\.0/)
 })
 
+test('a preview warns of a field that would be dropped', async () => {
+  const { preview } = await consoleOf()
+  assert.match(preview(JSON.stringify({ ...BLUE, spce: {} })).warnings.join(), /unknown field "spce"/)
+})
+
 const OVERLAPPING = pool('green', ['192.0.2.0/25'])
 const NO_PREVIEW: [name: string, present: KubeObject[], text: string, message: RegExp][] = [
   ['a text without objects', [], '# nothing', /^There are no Kubernetes objects in the text/],

@@ -110,3 +110,52 @@ test('routes are not taken to be drained if the speaker cannot be asked', () => 
   })
   assert.equal(progress({ silent: [FORBIDDEN[0]!] }, BGP).outcome.kind, 'waiting')
 })
+
+test('a drain waits for a Service that the node should have announced, and names them in order', () => {
+  const services = ['web', 'api', 'dns'].map((name, index) => ({ ...WEB, name, ip: `10.0.0.${index}` }))
+  const { message } = progress({}, { services }).outcome
+  assert.equal(
+    message,
+    '3 Services to move: default/api (on no node), default/dns (on no node), default/web (on no node)',
+  )
+})
+
+test('a Service that stays does not move, and is not waited for', () => {
+  const { moves, outcome } = progress({}, { services: [{ ...WEB, localOn: ['n1'] }] })
+  assert.deepEqual([moves, outcome.kind], [[], 'done'])
+})
+
+test('a Service that loses its last endpoint during the drain has nowhere to move', () => {
+  const { moves, outcome } = progress({ services: [{ ...WEB, localOn: [] }], announces: {} })
+  assert.deepEqual([moves, outcome.kind], [[], 'done'])
+})
+
+const NOT_SENT = [{ ...aSession({}), routes: [{ prefix: '10.0.0.1/32', communities: [], notSent: 'no next hop' }] }]
+const othersOf: [name: string, Partial<Sketch>, staysInUse: boolean][] = [
+  ['is drained too', { sessions: { n1: LOWERED, n2: LOWERED } }, true],
+  ['cannot send it', { sessions: { n1: LOWERED, n2: NOT_SENT } }, true],
+  ['is silent, and should send it', { silent: [FORBIDDEN[1]!] }, false],
+  ['is silent, and drained too', { silent: [FORBIDDEN[1]!], drained: ['n1', 'n2'] }, true],
+  ['has no speaker', { silent: [FORBIDDEN[1]!], view: { members: ['n1', 'n3'] } }, true],
+]
+for (const [name, now, staysInUse] of othersOf)
+  test(`a route ${staysInUse ? 'stays in use' : 'is replaced'} if the other node ${name}`, () => {
+    assert.equal(progress(now, BGP).routes[0]!.staysInUse, staysInUse)
+  })
+
+test('a drain waits for the speaker of the node if the others answer', () => {
+  const silent = [{ node: 'n3', error: 'timeout' }, FORBIDDEN[0]!]
+  assert.equal(progress({ silent }, BGP).outcome.message, 'the speaker on n1 to answer: forbidden')
+})
+
+test('a route whose peer does not select the node is not waited for', () => {
+  const spec = { myASN: 1, peerASN: 2, peerAddress: '192.0.2.2', nodeSelectors: [{ matchLabels: { rack: 'b' } }] }
+  const objects = [
+    anObject('metallb.io/v1beta2', 'BGPPeer', 'near', {
+      spec: { ...spec, peerAddress: '192.0.2.3', nodeSelectors: [] },
+    }),
+    anObject('metallb.io/v1beta2', 'BGPPeer', 'far', { spec }),
+    anObject('metallb.io/v1beta1', 'BGPAdvertisement', 'far', { spec: { peers: ['far'] } }),
+  ]
+  assert.deepEqual(progress({ objects }).routes, [])
+})

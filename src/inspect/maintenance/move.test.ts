@@ -46,3 +46,15 @@ test('a move fails if the node fails meanwhile', () => {
   const now = aSituation({ services: [WEB], view: { members: ['n1', 'n2'] } })
   assert.equal(moveProgress(KEY, 'n3', aSituation({ services: [WEB] }), now).outcome.kind, 'blocked')
 })
+
+test('a Service of another class cannot be moved', () => {
+  const view = { options: { ignoreExcludeLb: false, lbClass: 'edge' } }
+  const now = aSituation({ services: [{ name: 'outside', ip: '192.0.2.9' }, WEB], view })
+  assert.equal(whyNotMovable(KEY, 'n3', now), 'Service default/web is for another load balancer')
+})
+
+test('the preference of a Service without a valid address can be removed', () => {
+  const now = aSituation({ services: [{ ...WEB, ip: '192.0.2.9' }] })
+  const message = 'Service default/web is announced by layer 2 from no node'
+  assert.deepEqual(moveProgress(KEY, undefined, now, now).outcome, { kind: 'done', message })
+})

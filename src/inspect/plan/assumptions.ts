@@ -5,8 +5,8 @@ import type { PlannedService } from './plan.ts'
 /** One sentence each. Protocols that announce nothing are left out. */
 export function planAssumptions({ pods, unread = [] }: Cluster, services: readonly PlannedService[]): string[] {
   const announcements = services.flatMap(service => service.announcements)
-  const layer2 = announcements.filter(({ protocol }) => protocol === 'layer2')
-  const selected = layer2.some(one => one.protocol === 'layer2' && one.interfaces !== 'all')
+  const layer2 = announcements.filter(one => one.protocol === 'layer2')
+  const selected = layer2.some(({ interfaces }) => interfaces !== 'all')
   return [
     ...(unread.length > 0 ? [`what the user may not list does not matter: ${unread.join(', ')}`] : []),
     ...(announcements.length > 0 && speakerNodes(pods) === undefined ? ['a speaker runs on every node'] : []),

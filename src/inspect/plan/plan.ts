@@ -127,6 +127,5 @@ function withStatuses(cluster: Cluster, { services }: Prediction): Cluster {
 }
 
 function byName(a: PlannedService, b: PlannedService): number {
-  const [first, second] = [`${a.namespace}/${a.name}`, `${b.namespace}/${b.name}`]
-  return first < second ? -1 : first > second ? 1 : 0
+  return `${a.namespace}/${a.name}` < `${b.namespace}/${b.name}` ? -1 : 1
 }

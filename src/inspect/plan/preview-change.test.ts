@@ -131,3 +131,26 @@ test('an object of another API group with the same kind and name is another obje
   const old = { ...peer('tor'), apiVersion: 'metallb.io/v1beta1' }
   assert.deepEqual(withChange([calico, peer('tor')], [old]), [calico, old])
 })
+
+test('a Service keeps the address that it gets today, even if the change adds one that it would prefer', () => {
+  const { changes, plan } = planned([pool('aqua', ['10.0.0.0/24'])], [BLUE, service('pending')])
+  assert.deepEqual([changes, plan.services[0]!.addresses], [[], ['192.0.2.10']])
+})
+
+test('a Service keeps its family if the change does not name it', () => {
+  const today = [BLUE, service('web', '2001:db8::1', { clusterIPs: ['fd00::1'], ipFamilyPolicy: 'SingleStack' })]
+  const { changes, assumptions } = planned([service('web', undefined, { clusterIPs: undefined })], today)
+  assert.deepEqual([changes, assumptions], [[], []])
+})
+
+test('a plan without selected interfaces assumes nothing about them, and gives no reason against an announcement', () => {
+  const { assumptions, plan } = planned([], [...TODAY, node('n2'), speakerPod('n2')])
+  assert.doesNotMatch(assumptions.join(), /interfaces/)
+  assert.ok(!plan.services[0]!.reasons.some(({ code }) => code === 'notOwner'))
+})
+
+test('a Service of another class gets no route', () => {
+  const other = service('web', '192.0.2.10', { loadBalancerClass: 'other' })
+  const { plan } = planned([], [BLUE, node('n1'), other, slice('web', 'n1'), peer('tor'), routed({})])
+  assert.deepEqual(plan.services[0]!.announcements, [])
+})

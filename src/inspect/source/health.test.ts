@@ -102,3 +102,14 @@ test('other installations are found by the labels of the manifests and of the ch
   ])
   assert.deepEqual((await readHealth(live, 'never')).otherInstallations, ['helm', 'old'])
 })
+
+test('speakers of another product are no installation', async () => {
+  const live = new FakeLiveCluster([withMetadata(speakerPod('n1'), { namespace: 'audio' })])
+  assert.deepEqual((await readHealth(live, 'never')).otherInstallations, [])
+})
+
+test('without an answer about the Lease, the health is not known', async () => {
+  const live = new FakeLiveCluster()
+  live.refuse('SERVER', 'leases')
+  await assert.rejects(readHealth(live, 'never'), /cannot get leases/)
+})

@@ -127,3 +127,26 @@ test('no kind is read twice from one namespace', () => {
   assert.deepEqual(placesOf('daemonsets', 'lb'), ['lb', 'kube-system'])
   assert.deepEqual(placesOf('daemonsets', 'kube-system'), ['kube-system'])
 })
+
+test('validate gets the Secrets too, and the kinds of the configuration that were not read', async () => {
+  const denied = { 'bgppeers in lb': 'FORBIDDEN', 'bfdprofiles in lb': 'NOT_FOUND', services: 'FORBIDDEN' } as const
+  const { objects, unread } = await readLive(kubeWith(denied), namespace)
+  assert.deepEqual(
+    objects.map(({ kind }) => kind),
+    ['IPAddressPool', 'L2Advertisement', 'Node', 'ServiceCIDR', 'Secret'],
+  )
+  assert.deepEqual(unread, ['BFDProfile', 'BGPPeer'])
+})
+
+for (const what of ['ipaddresspools in lb', 'l2advertisements in lb', 'communities in lb', 'namespaces'])
+  test(`nothing is validated without ${what}`, () =>
+    assert.rejects(readLive(kubeWith({ [what]: 'FORBIDDEN' }), namespace), { message: `no ${what}` }))
+
+test('files without Pods do not say that none runs', () => {
+  assert.equal(savedCluster(snapshotOf([node('n1')], 'explain', namespace)).pods, undefined)
+})
+
+test('an error of the program is not taken for one of the API server', async () => {
+  const list = () => Promise.reject(new TypeError('a fault'))
+  await assert.rejects(listSnapshot({ list }, 'explain', { namespace }), TypeError)
+})

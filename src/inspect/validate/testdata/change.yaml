@@ -1,7 +1,7 @@
 # The same as in the cluster: without defaults, without a namespace, in the old version.
 apiVersion: metallb.io/v1beta1
 kind: IPAddressPool
-metadata: {name: blue}
+metadata: {name: blue, annotations: {kubectl.kubernetes.io/last-applied-configuration: other}}
 spec: {addresses: [192.0.2.0/24], serviceAllocation: null}
 ---
 apiVersion: metallb.io/v1beta1
@@ -29,7 +29,7 @@ metadata: {name: n3, labels: {rack: b}}
 # Changed.
 apiVersion: metallb.io/v1beta2
 kind: BGPPeer
-metadata: {name: unnumbered, labels: {rack: b}}
+metadata: {name: unnumbered, labels: {rack: b}, annotations: {note: new}}
 spec: {myASN: 64512, dynamicASN: external, interface: eth1, connectTime: 10s, password: hunter3}
 ---
 apiVersion: v1
