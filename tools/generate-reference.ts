@@ -3,6 +3,7 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { annotationsPage } from './reference/annotations.ts'
 import { flagsPage } from './reference/flags.ts'
 import { metricsPage } from './reference/metrics.ts'
+import { problemsPage } from './reference/problems.ts'
 import { resourcesPage } from './reference/resources.ts'
 
 const PAGES = [
@@ -10,6 +11,7 @@ const PAGES = [
   ['annotations.md', 'src/api/annotations.ts', annotationsPage],
   ['flags.md', 'the flags in src/apps', flagsPage],
   ['metrics.md', 'src/ports/metric-table.ts', metricsPage],
+  ['problems.md', 'src/inspect/diagnose/table.ts', problemsPage],
 ] as const
 
 const folder = new URL('../docs/reference/', import.meta.url)

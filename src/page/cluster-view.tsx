@@ -36,7 +36,9 @@ export function ClusterView({ model, timeline }: { readonly model: Model; readon
             <p>
               {services.length === 0
                 ? 'There is no Service of type LoadBalancer yet.'
-                : `${count(services.length, 'Service')}, and every one is announced.`}
+                : services.some(({ isUnknown }) => isUnknown)
+                  ? `${count(services.length, 'Service')}. Which nodes announce them is not known.`
+                  : `${count(services.length, 'Service')}, and every one is announced.`}
             </p>
           )}
           <ul class="plain">

@@ -57,6 +57,8 @@ export interface LivenessStatus extends LivenessTarget {
   readonly echoOutput: number
   readonly upEvents: number
   readonly downEvents: number
+  /** Set while the neighbor's packets are discarded for their TTL. */
+  readonly lowTtl?: { readonly ttl: number; readonly least: number }
 }
 
 export interface LivenessWatch {

@@ -11,8 +11,29 @@ import { count, fields, flag, renamed, type TypeOf, text, texts, word } from './
  * - `notStarted`: the node cannot use the BGPPeer, or its interface, and does not connect.
  * - `configurationRefused`: by FRR, or by frr-k8s.
  * - `badPeerAs`: one side expects another AS number (RFC 4271 section 6.2).
+ * - `badHoldTime`, `tooManyPrefixes`: the router has said so (RFC 4271 section 6.2, RFC 4486 section 4).
+ * - `refusedByRouter`: it has refused the OPEN for another reason, or its administrator has ended the session.
  */
-export type SessionCause = 'notStarted' | 'configurationRefused' | 'connectionRefused' | 'badPeerAs'
+export type SessionCause =
+  | 'notStarted'
+  | 'configurationRefused'
+  | 'connectionRefused'
+  | 'badPeerAs'
+  | 'badHoldTime'
+  | 'tooManyPrefixes'
+  | 'refusedByRouter'
+
+/** What both the list of all sessions and the answer about a Service say about a session that is not established. */
+export const sessionTrouble = {
+  cause: z.optional(word<SessionCause>()),
+  /** The NOTIFICATION behind `cause`. It stays while later attempts fail without one. */
+  notification: z.optional(text),
+  /** The state is what frr-k8s saw up to two minutes ago. */
+  mayBeOld: z.optional(flag),
+}
+
+/** The peer's last BFD packet was discarded: it came with `ttl`, and at least `least` is wanted. */
+export const lowTtl = fields({ ttl: count, least: count })
 
 const remoteAs = z.union([count, word<'internal' | 'external'>()])
 
@@ -85,6 +106,7 @@ const bfdSession = fields({
   echoOutput: count,
   upEvents: count,
   downEvents: count,
+  lowTtl: z.optional(lowTtl),
 })
 
 const bfdState = fields({
@@ -124,7 +146,7 @@ const neighbor = fields({
   establishedCount: count,
   /** Why there is no session. */
   missing: z.optional(text),
-  cause: z.optional(word<SessionCause>()),
+  ...sessionTrouble,
   lastClose: z.optional(fields({ reason: text, agoMs: count })),
   /** Messages by their kind. Empty if not known, as `received`. */
   sent: z.record(text, count),

@@ -2,7 +2,7 @@
 import * as z from 'zod/mini'
 import type { Forwarding } from '../core/announcement/index.ts'
 import type { Reason } from '../core/reason.ts'
-import { bgpSessions, type SessionCause } from './bgp.ts'
+import { bgpSessions, lowTtl, sessionTrouble } from './bgp.ts'
 import { count, fields, flag, type TypeOf, text, texts, word } from './fields.ts'
 
 const reason = fields({
@@ -50,6 +50,8 @@ const configStatus = fields({
    * Objects that differ between the configuration in force and the cluster, as `IPAddressPool blue changed`. Sorted.
    */
   differs: texts,
+  /** With `?generations=true`: of each object in force, by kind and name. Absent if there is no configuration. */
+  generations: z.optional(z.record(text, text)),
 })
 export type ConfigStatus = TypeOf<typeof configStatus>
 
@@ -70,15 +72,31 @@ const sessionView = fields({
   state: text,
   /** Why it is not established. */
   why: z.optional(text),
-  cause: z.optional(word<SessionCause>()),
+  ...sessionTrouble,
   /** The Service's prefixes that the peer does not get, and why. */
   notSent: texts,
   /** The state of BFD, if the peer has a BFD profile. */
   bfd: z.optional(text),
+  bfdLowTtl: z.optional(lowTtl),
 })
 export type SessionView = TypeOf<typeof sessionView>
 
-const common = { node: text, speaker: speakerView, configuration: configStatus }
+/** Packets of other speakers that were refused within the last minute, one entry for each kind of error. */
+const refusedPacket = fields({
+  protocol: word<'memberlist' | 'heartbeat'>(),
+  /** The protocol's error code, such as `BAD_KEY`. */
+  code: text,
+  /** The source of the last one. */
+  from: text,
+})
+export type RefusedPacket = TypeOf<typeof refusedPacket>
+
+const common = {
+  node: text,
+  speaker: speakerView,
+  configuration: configStatus,
+  refusedPackets: z.optional(z.array(refusedPacket)),
+}
 
 /** The answer to `?service=NAMESPACE/NAME`. */
 export const serviceView = fields({

@@ -59,9 +59,12 @@ export function byNode<T>(make: (node: string) => T): Record<string, T> {
   return Object.fromEntries(NODES.map(name => [name, make(name)]))
 }
 
+export function objectsWith(changes: Fault['objects']): KubeObject[] {
+  return Object.values({ ...HEALTHY, ...changes }).filter(one => one !== undefined)
+}
+
 export function aCluster({ objects, cluster }: Fault = {}): Cluster {
-  const present = Object.values({ ...HEALTHY, ...objects }).filter(one => one !== undefined)
-  return { ...clusterOf(present, 'metallb-system'), ...cluster }
+  return { ...clusterOf(objectsWith(objects), 'metallb-system'), ...cluster }
 }
 
 export function aboutService(fault: Fault = {}): Diagnosis {

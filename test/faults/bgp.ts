@@ -1,6 +1,6 @@
 /** Addresses whose routes no router gets. */
 import type { Fault } from './fault.ts'
-import type { Scene } from './scene.ts'
+import { all, type Scene } from './scene.ts'
 
 const PEER = 'bgppeer tor -n metallb-system'
 const peer = (scene: Scene, spec: Record<string, unknown>, before: Record<string, unknown> = {}) =>
@@ -12,7 +12,52 @@ const peer = (scene: Scene, spec: Record<string, unknown>, before: Record<string
 
 const routed = { service: 'routed', phase: 'bgp-advertise' } as const
 
+const DUAL_STACK = `
+apiVersion: metallb.io/v1beta1
+kind: IPAddressPool
+metadata: { name: both, namespace: metallb-system }
+spec: { addresses: [203.0.113.16/28, "2001:db8:4::/120"], autoAssign: false }
+---
+apiVersion: metallb.io/v1beta1
+kind: BGPAdvertisement
+metadata: { name: both, namespace: metallb-system }
+spec: { ipAddressPools: [both] }
+---
+apiVersion: v1
+kind: Service
+metadata: { name: both, namespace: default, annotations: { metallb.io/address-pool: both } }
+spec:
+  type: LoadBalancer
+  ipFamilyPolicy: RequireDualStack
+  selector: { app: web }
+  ports: [{ port: 80, targetPort: 8080 }]`
+
+const BFD_PROFILE = 'bfdprofile slow -n metallb-system'
+
 export const BGP: readonly Fault[] = [
+  {
+    name: 'BFD packets arrive with a lower TTL than the profile wants',
+    async provoke(scene) {
+      const ttl = await scene.patch(BFD_PROFILE, { spec: { minimumTtl: 250 } }, { spec: { minimumTtl: null } })
+      const router = await scene.configureRouter(config =>
+        config
+          .replaceAll('passive on;', 'passive on; multihop;')
+          .replace('protocol bfd {', 'protocol bfd { multihop { interval 1000 ms; };'),
+      )
+      return all(ttl, router, await peer(scene, { ebgpMultiHop: true }))
+    },
+    ask: ['peer', 'tor'],
+    status: 'warn',
+    phase: 'bgp-advertise',
+    says: /TTL 64, below the minimum of 250/,
+  },
+  {
+    name: 'no peer takes the IPv6 address of a dual-stack Service',
+    provoke: scene => scene.create(DUAL_STACK),
+    ...routed,
+    service: 'both',
+    says: /no BGPPeer takes IPv6/,
+  },
   {
     name: 'the AS number of the router is wrong',
     provoke: scene => peer(scene, { peerASN: 64999 }, { peerASN: 64513 }),

@@ -29,10 +29,18 @@ export interface Outcome {
   readonly tookMs: number
 }
 
-export async function tryFault(scene: Scene, fault: Fault): Promise<Outcome> {
+/** `meanwhile` is called with the words after `diagnose`, before the fault is repaired. */
+export async function tryFault(
+  scene: Scene,
+  fault: Fault,
+  meanwhile?: (words: readonly string[]) => Promise<void>,
+): Promise<Outcome> {
   const undo = await fault.provoke(scene)
   try {
-    return await namedRightly(scene, fault.ask ?? ['service', `default/${fault.service ?? 'web'}`], fault)
+    const words = fault.ask ?? ['service', `default/${fault.service ?? 'web'}`]
+    const outcome = await namedRightly(scene, words, fault)
+    await meanwhile?.(words)
+    return outcome
   } finally {
     await undo()
   }

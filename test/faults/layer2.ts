@@ -102,7 +102,7 @@ export const LAYER2: readonly Fault[] = [
     name: 'the address is in no subnet of the nodes',
     provoke: scene => scene.create(served('afar', '198.51.100.20/32')),
     service: 'afar',
-    status: 'warn',
+    status: 'unknown',
     phase: 'l2-answer',
     says: /is not in a subnet of the nodes/,
   },

@@ -5,7 +5,7 @@ import { type ConnectionOptions, checkServerIdentity, connect, type TLSSocket } 
 import { KubeError, type MetricsServer, type MetricsServers } from '../../ports/index.ts'
 import { http } from '../system/node-http.ts'
 import type { Connection } from './connection.ts'
-import { podTokens } from './pod-token.ts'
+import { TokenRefused, withPodToken } from './pod-token.ts'
 import { forwardPort } from './port-forward.ts'
 
 const ANSWER_MS = 10_000
@@ -16,13 +16,14 @@ export type Trust = { readonly ca: string } | 'any' | { readonly fingerprint: st
 
 /** Without `given`, only the certificate that a server has published is accepted. */
 export function forwardedMetricsServers(connection: Connection, given: Trust | undefined): MetricsServers {
-  const tokenOf = podTokens(connection)
+  const withToken = withPodToken(connection)
   return {
     async get(server, path) {
       const trust = given ?? published(server)
-      const token = await tokenOf(server)
-      const stream = await forwardPort(connection, server, server.port)
-      return requestOver(stream, { path, token, trust, address: server.address })
+      return await withToken(server, async token => {
+        const stream = await forwardPort(connection, server, server.port)
+        return await requestOver(stream, { path, token, trust, address: server.address })
+      })
     },
   }
 }
@@ -95,7 +96,7 @@ function get(socket: TLSSocket, { path, token }: Question): Promise<IncomingMess
 function refusal(status: number, path: string, text: string): KubeError {
   switch (status) {
     case 401:
-      return new KubeError('UNAUTHORIZED', 'the speaker does not accept the token: 401 Unauthorized', { status })
+      return new TokenRefused('UNAUTHORIZED', 'the speaker does not accept the token: 401 Unauthorized', { status })
     case 403:
       return new KubeError('FORBIDDEN', `${text}: 403, the user needs the right to get the path ${path}`, { status })
     case 404:

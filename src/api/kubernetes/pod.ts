@@ -11,6 +11,7 @@ export interface PodResource extends KubeObject {
       command?: string[]
       args?: string[]
       env?: { name: string; value?: string }[]
+      ports?: { name?: string; containerPort?: number }[]
     }[]
     nodeSelector?: Record<string, string>
     tolerations?: { key?: string; operator?: string; value?: string; effect?: string }[]
@@ -27,6 +28,7 @@ export interface PodResource extends KubeObject {
 
 interface ContainerStatus {
   name: string
+  ready?: boolean
   restartCount: number
   /** `reason` says why it does not run, e.g. `CrashLoopBackOff`. */
   state?: { waiting?: { reason?: string; message?: string }; terminated?: Ended }

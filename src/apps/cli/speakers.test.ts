@@ -131,6 +131,22 @@ describe('asking speakers', () => {
     assert.deepEqual(tokens, [])
   })
 
+  test('a token that only a proxy knows is replaced by one of the service account', async t => {
+    publish(published)
+    const answer: RequestListener = ({ headers }, response) =>
+      response.writeHead(headers.authorization === 'Bearer admin-token' ? 401 : 200).end(SESSIONS)
+    const { result, tokens } = await ask(t, { answer })
+    assert.deepEqual([result, tokens.length], [JSON.parse(SESSIONS), 2])
+  })
+
+  test('a user whose token is refused, and who may request no other, is told both', async t => {
+    publish(published)
+    const answer: RequestListener = (_request, response) => response.writeHead(401).end()
+    const { result, tokens } = await ask(t, { answer, kubeconfig: api.kubeconfig('jane') })
+    assert.match(String(result), /^UNAUTHORIZED the speaker does not accept the token: 401.*"serviceaccounts\/token"/)
+    assert.equal(tokens.length, 1)
+  })
+
   test('without the right to forward ports the error says so', async t => {
     publish(published)
     const { result } = await ask(t, { kubeconfig: api.kubeconfig('joe') })

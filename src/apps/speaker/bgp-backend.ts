@@ -1,7 +1,7 @@
 /** What each BGP mode provides to the speaker. */
 import type { ParseOptions } from '../../api/parse/index.ts'
 import type { BgpBackend, Routes, SeenSession, SeparateDaemon } from '../../control/speaker/bgp/index.ts'
-import type { FormerConfiguration } from '../../control/speaker/frr-k8s/index.ts'
+import type { FormerConfiguration, FrrK8sDaemon } from '../../control/speaker/frr-k8s/index.ts'
 import type { Interfaces, Task } from '../../ports/index.ts'
 import type { Platform } from '../daemon.ts'
 import type { SpeakerFlags } from './flags.ts'
@@ -15,6 +15,8 @@ export interface BackendComposition {
   /** The sessions that the speaker writes BGPSessionStates for. Absent if another process writes them. */
   readonly sessions?: () => Iterable<SeenSession>
   readonly daemon?: SeparateDaemon
+  /** For the state of its sessions, which it reports late. */
+  readonly frrK8s?: FrrK8sDaemon
   /**
    * Calls the listener when a routing daemon refuses its configuration, and with undefined when it accepts it again.
    */

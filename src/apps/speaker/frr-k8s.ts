@@ -55,11 +55,13 @@ export const composeFrrK8s: ComposeBackend = (platform, routes) => {
       whole: true,
     }),
   })
+  const daemon = new FrrK8sDaemon({ reports, kube, clock, log })
   return {
     backend,
     parse: { mode: 'frr-k8s', secretPassThrough },
     tasks: [reading, backend],
-    daemon: new FrrK8sDaemon({ reports, kube, clock, log }),
+    daemon,
+    frrK8s: daemon,
     onRefusal: listener => backend.onRefusal(listener),
   }
 }

@@ -80,7 +80,7 @@ async function compose(platform: Platform<SpeakerFlags>): Promise<Composition> {
   const { flags, log, metrics, kube, informers, recorder, namespace, pod, clock, random } = platform
   const node = flags['node-name']
   const exclusions = await readExclusions()
-  const { membership, tasks: membershipTasks, heartbeatTask } = composeMembership(platform)
+  const { membership, refusedPackets, tasks: membershipTasks, heartbeatTask } = composeMembership(platform)
   const responder = new LinuxLayer2Responder({
     worker: responderWorkerUrl,
     ...(heartbeatTask && { coScheduledTask: heartbeatTask }),
@@ -226,7 +226,10 @@ async function compose(platform: Platform<SpeakerFlags>): Promise<Composition> {
     nodes: nodeInformer,
   })
   return {
-    routes: { [STATE_PATH]: stateRoute({ node, announcing, config, bgp }), [PROBE_PATH]: probing },
+    routes: {
+      [STATE_PATH]: stateRoute({ node, announcing, config, bgp, refusedPackets, frrK8s: bgpSide.frrK8s }),
+      [PROBE_PATH]: probing,
+    },
     serves: fingerprint => {
       annotations[CERTIFICATE_ANNOTATION] = fingerprint
       config.annotationsChanged()

@@ -16,6 +16,7 @@ import {
 import { type Address, parseAddress } from '../../core/ip/index.ts'
 import type { Membership, Task } from '../../ports/index.ts'
 import { type Keyring, keyOf, type MemberlistConfig } from '../../protocols/memberlist/index.ts'
+import type { RefusedPacket } from '../../speaker-api/index.ts'
 import { Fatal, type Platform } from '../daemon.ts'
 import { keepOf } from './caches.ts'
 import { readDuration, type SpeakerFlags } from './flags.ts'
@@ -28,6 +29,7 @@ const TRUST_MS = 10_000
 
 export interface ComposedMembership {
   readonly membership: Membership
+  readonly refusedPackets: () => RefusedPacket[]
   /** In order of their start. */
   readonly tasks: readonly Task[]
   /** The heartbeats, which run in the thread of the layer 2 responder. */
@@ -60,7 +62,7 @@ function flagThatNeedsMemberlist(flags: SpeakerFlags): string | undefined {
 export function composeMembership(platform: Platform<SpeakerFlags>): ComposedMembership {
   const { flags, log, metrics, informers, namespace, clock, random } = platform
   const labelSelector = flags['ml-labels']
-  if (!hasMembership(flags)) return { membership: disabledMembership(log), tasks: [] }
+  if (!hasMembership(flags)) return { membership: disabledMembership(log), refusedPackets: () => [], tasks: [] }
   const { address, port, heartbeatPort } = readEndpoint(flags)
   const text = flags['ml-bindaddr']
   const config = readMemberlistConfig(flags, log)
@@ -111,6 +113,7 @@ export function composeMembership(platform: Platform<SpeakerFlags>): ComposedMem
   const memberlistMetrics = new MemberlistMetrics(memberlist, metrics, clock, update => metrics.onScrape(update))
   return {
     membership,
+    refusedPackets: () => [...memberlist.refused.recent(), ...refused.recent()],
     tasks: [memberlistMetrics, ...(secrets.length > 0 ? [reload] : []), orFatal(membership)],
     ...(heartbeatPort > 0 && { heartbeatTask: () => heartbeats.taskData() }),
   }

@@ -39,7 +39,7 @@ export interface ProbeSources extends ProbeOptions {
  * the hosts with these addresses. Without a query it returns what the kernel does with packets of clients.
  */
 export function probeRoute(sources: ProbeSources): HttpHandler {
-  const limit = new ProbeLimit<ProbeAnswer | AddressProbe | ClientAnswer>(sources.clock)
+  const limit = new ProbeLimit<ProbeAnswer | AddressProbe | ClientAnswer>()
   return async ({ searchParams: query, search }) => {
     if (search === '') return json(withFormerName(nodeFacts(sources)))
     const probe = query.has('ip') ? addressProbe(query, sources) : serviceProbe(query, sources)

@@ -1,18 +1,22 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import type { ConfigLoader } from '../../control/shared/config/index.ts'
 import type { SpeakerController } from '../../control/speaker/announce/index.ts'
 import type { SpeakerVerdict } from '../../speaker-api/index.ts'
 import { readServiceView, readSessions } from '../../speaker-api/read.ts'
 import { aBgpPeer } from '../../testing/bgp-peer.ts'
 import { BgpSetup } from '../../testing/bgp-setup.ts'
-import { stateRoute } from './state.ts'
+import { type StateSources, stateRoute } from './state.ts'
 
 const VIEW = { options: { ignoreExcludeLb: false, lbClass: '' }, held: ['node-b'], interfaces: {} }
 const CONFIGURATION = { since: '2026-01-01T00:00:00Z', differs: [] }
 
 /** The route of a speaker that announces `default/web` with these prefixes to these peers. */
-function route(setup: BgpSetup, peers: readonly string[], prefixes: readonly string[]) {
+function route(
+  setup: BgpSetup,
+  peers: readonly string[],
+  prefixes: readonly string[],
+  more: Partial<StateSources> = {},
+) {
   const row = { node: 'worker-a', announces: true, reasons: [] }
   const verdict: SpeakerVerdict = {
     layer2: { ...row, interfaces: 'all', score: 0 },
@@ -23,8 +27,8 @@ function route(setup: BgpSetup, peers: readonly string[], prefixes: readonly str
     view: () => VIEW,
     verdict: key => (key === 'default/web' ? verdict : undefined),
   }
-  const config: Pick<ConfigLoader, 'status'> = { status: () => CONFIGURATION }
-  const ask = stateRoute({ node: 'worker-a', announcing, config, bgp: setup.bgp })
+  const config = { status: () => CONFIGURATION, generations: () => new Map([['IPAddressPool ns/blue', '3']]) }
+  const ask = stateRoute({ node: 'worker-a', announcing, config, bgp: setup.bgp, refusedPackets: () => [], ...more })
   return async (query: string) => {
     const { status, body } = await ask(new URL(`https://speaker/debug/v1/state${query}`))
     assert.equal(status, 200)
@@ -84,4 +88,22 @@ test('the number of sent prefixes is also served under its former name', async (
 test('for an unknown Service the answer has no decision', async () => {
   const answer = await route(new BgpSetup(), [], [])('?service=default/other')
   assert.deepEqual(answer, { node: 'worker-a', speaker: VIEW, configuration: CONFIGURATION, sessions: [] })
+})
+
+test('the objects in force are served on request, refused packets always', async () => {
+  const refusedPackets = [{ protocol: 'memberlist', code: 'BAD_KEY', from: '10.0.0.2' }] as const
+  const ask = route(new BgpSetup(), [], [], { refusedPackets: () => refusedPackets })
+  const answer = await ask('?service=default/web&generations=true')
+  assert.deepEqual(answer.configuration.generations, { 'IPAddressPool ns/blue': '3' })
+  assert.deepEqual(answer.refusedPackets, refusedPackets)
+})
+
+test('sessions of frr-k8s may be old, unless it has been asked to look', async () => {
+  const setup = new BgpSetup()
+  setup.setPeers(aBgpPeer())
+  const ask = (isAccepted: boolean) => route(setup, ['tor-a'], [], { frrK8s: { awaitReports: async () => isAccepted } })
+  assert.equal((await ask(true)('')).bgp.neighbors[0].mayBeOld, true)
+  assert.equal((await ask(true)('?service=default/web')).sessions[0].mayBeOld, true)
+  assert.equal((await ask(false)('?service=default/web&refresh=true')).sessions[0].mayBeOld, true)
+  assert.equal((await ask(true)('?service=default/web&refresh=true')).sessions[0].mayBeOld, undefined)
 })

@@ -4,27 +4,45 @@ import type { HttpHandler } from '../../adapters/http/index.ts'
 import type { ConfigLoader } from '../../control/shared/config/index.ts'
 import type { SpeakerController } from '../../control/speaker/announce/index.ts'
 import type { BgpProtocol } from '../../control/speaker/bgp/index.ts'
-import type { NeighborState, ServiceView, SpeakerState } from '../../speaker-api/index.ts'
+import type { FrrK8sDaemon } from '../../control/speaker/frr-k8s/index.ts'
+import type { NeighborState, RefusedPacket, ServiceView, SpeakerState } from '../../speaker-api/index.ts'
 
 export interface StateSources {
   readonly node: string
   readonly announcing: Pick<SpeakerController, 'view' | 'verdict'>
-  readonly config: Pick<ConfigLoader, 'status'>
+  readonly config: Pick<ConfigLoader, 'status' | 'generations'>
   readonly bgp: Pick<BgpProtocol, 'state' | 'view'>
+  readonly refusedPackets: () => readonly RefusedPacket[]
+  /** In frr-k8s mode. */
+  readonly frrK8s?: Pick<FrrK8sDaemon, 'awaitReports'>
 }
 
-/** With `?service=NAMESPACE/NAME` the answer has the decision about that Service instead of all BGP sessions. */
+/**
+ * With `?service=NAMESPACE/NAME` the answer has the decision about that Service instead of all BGP sessions.
+ * `generations=true` adds the objects in force. `refresh=true` lets frr-k8s look at its sessions first.
+ */
 export function stateRoute(sources: StateSources): HttpHandler {
-  const { node, announcing, config, bgp } = sources
-  return url => {
-    const service = url.searchParams.get('service')
-    const common = { node, speaker: announcing.view(), configuration: config.status() }
-    const state: SpeakerState | ServiceView =
-      service === null
-        ? { ...common, bgp: { neighbors: bgp.state().map(withFormerName) } }
-        : { ...common, ...serviceView(service, sources) }
-    return { status: 200, body: `${JSON.stringify(state)}\n`, type: 'application/json' }
+  const { node, announcing, config, bgp, frrK8s } = sources
+  return async ({ searchParams: query }) => {
+    const isCurrent = frrK8s === undefined || (query.get('refresh') === 'true' && (await frrK8s.awaitReports()))
+    const dated = <Session extends object>(session: Session) => (isCurrent ? session : { ...session, mayBeOld: true })
+    const generations = query.get('generations') === 'true' ? config.generations() : undefined
+    const refusedPackets = sources.refusedPackets()
+    const common = {
+      node,
+      speaker: announcing.view(),
+      configuration: { ...config.status(), ...(generations && { generations: Object.fromEntries(generations) }) },
+      ...(refusedPackets.length > 0 && { refusedPackets }),
+    }
+    const service = query.get('service')
+    if (service === null) return json({ ...common, bgp: { neighbors: bgp.state().map(withFormerName).map(dated) } })
+    const { verdict, sessions } = serviceView(service, sources)
+    return json({ ...common, verdict, sessions: sessions.map(dated) })
   }
+}
+
+function json(state: SpeakerState | ServiceView) {
+  return { status: 200, body: `${JSON.stringify(state)}\n`, type: 'application/json' }
 }
 
 /** Scripts and earlier releases of metallbctl read `prefixesTold`. */

@@ -102,7 +102,9 @@ function anonymous(files: ReadonlyMap<string, string>, objects: readonly KubeObj
 /** The diagnosis, and the facts that `diagnose -f` needs to repeat it. @throws Failed */
 async function diagnose(live: LiveCluster, key: string, options: ExplainOptions) {
   const gathered = await gatherAbout(live, key, 'always', {})
-  const diagnosis = diagnoseService(gathered, key, options)
+  // These lines of logs and events are not masked. The bundle has the masked ones.
+  const clues = { ...gathered.clues, logs: undefined, warnings: undefined }
+  const diagnosis = diagnoseService({ ...gathered, clues }, key, options)
   if ('namesakes' in diagnosis) throw new Failed(`there is no Service ${key}`)
   const { cluster, answers, probes } = gathered
   const { abandonedLease, lateLease, otherInstallations, webhookTrouble } = cluster
@@ -113,7 +115,17 @@ async function diagnose(live: LiveCluster, key: string, options: ExplainOptions)
   }))
   return {
     diagnosis: redactJson(`${JSON.stringify(diagnosis, null, 2)}\n`),
-    facts: { service: key, answers, probes, abandonedLease, lateLease, otherInstallations, webhookTrouble, backends },
+    facts: {
+      service: key,
+      answers,
+      probes,
+      clues,
+      abandonedLease,
+      lateLease,
+      otherInstallations,
+      webhookTrouble,
+      backends,
+    },
   }
 }
 

@@ -1,7 +1,7 @@
 /** The objects of a bug report, and the way back from them to the cluster. */
 import type { KubeObject } from '../../core/object.ts'
 import type { KubeApi } from '../../ports/index.ts'
-import type { Probes } from '../diagnose/index.ts'
+import type { Clues, Probes } from '../diagnose/index.ts'
 import { type Answers, NOT_ASKED } from '../explain/index.ts'
 import {
   type Cluster,
@@ -24,6 +24,7 @@ export interface BundleFacts extends Health, Pick<Cluster, 'unread' | 'missing' 
   readonly service?: string
   readonly answers?: Answers
   readonly probes?: Probes
+  readonly clues?: Clues
 }
 
 /** Returns the objects by their plural names, and what could not be read. @throws KubeError without a connection */
@@ -49,10 +50,11 @@ export function recordedIn(
   objects: readonly KubeObject[],
   facts: BundleFacts,
   key: string,
-): { cluster: Cluster; answers: Answers; probes?: Probes } {
-  const { namespace, service, answers = NOT_ASKED, probes, backends, ...more } = facts
+): { cluster: Cluster; answers: Answers; probes?: Probes; clues?: Clues; isBundle: true } {
+  const { namespace, service, answers = NOT_ASKED, probes, clues, backends, ...more } = facts
   const unknown = [...(facts.unread ?? []), ...(facts.missing ?? [])]
   const known = snapshotOf(objects, 'explain', namespace).filter(({ type }) => !unknown.includes(type.plural))
   const cluster = { ...savedCluster(known), ...more }
-  return service === key ? { cluster: { ...cluster, backends }, answers, probes } : { cluster, answers: NOT_ASKED }
+  if (service !== key) return { cluster, answers: NOT_ASKED, isBundle: true }
+  return { cluster: { ...cluster, backends }, answers, probes, clues, isBundle: true }
 }

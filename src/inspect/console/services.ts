@@ -23,6 +23,8 @@ export interface ServiceRow {
   readonly problem?: string
   /** It has no address, and the controller has not said why. Every new Service is pending for a moment. */
   readonly isPending?: true
+  /** The user may not read the statuses that say which nodes announce it. */
+  readonly isUnknown?: true
 }
 
 /** The Services of type LoadBalancer that this installation handles, sorted by name. */
@@ -57,7 +59,9 @@ function rowOf(
   const pool = service.metadata.annotations?.[POOL_ANNOTATION]
   if (pool !== undefined) row.pool = excerpt(pool)
   if (addresses.length === 0) return { ...row, ...withoutAddress(service) }
-  if (isKnown && layer2.length + bgp.length === 0) row.problem = 'no node announces it'
+  if (layer2.length + bgp.length > 0) return row
+  if (isKnown) row.problem = 'no node announces it'
+  else row.isUnknown = true
   return row
 }
 

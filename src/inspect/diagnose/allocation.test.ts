@@ -2,7 +2,6 @@ import { object, pool, service } from '../../testing/cluster-objects.ts'
 import { aboutService, HIDDEN, IP, OVERLAPPING, testPhase } from '../../testing/diagnosis.ts'
 
 const DESCRIBE = 'kubectl describe service shows what the controller says'
-const ANY_POOL = `next: change an IPAddressPool that may serve the Service; ${DESCRIBE}`
 const waiting = { service: service('web') }
 const manual = (name: string, index: number) =>
   [
@@ -32,7 +31,7 @@ testPhase('allocation', [
     'the pool is full',
     aboutService({ objects: { ...waiting, pool: pool('blue', [`${IP}/32`]), older: service('old', IP) } }),
     /^fail address #poolFull: the Service has no address: no available IPs: IPAddressPool \S+blue: exhausted \(.*\)$/,
-    ANY_POOL,
+    'next: add addresses to spec.addresses of IPAddressPool blue, or delete a Service that has one',
   ],
   [
     'it is of another type',
@@ -47,13 +46,12 @@ testPhase('allocation', [
     /^next: compare spec.loadBalancerClass/,
   ],
   [
-    'the sentence names three pools, the evidence all',
+    'the sentence names one pool, the evidence the others',
     aboutService({ objects: { ...waiting, ...Object.fromEntries(['pool', 'q', 'r', 's'].map(manual)) } }),
-    /^fail address #autoAssignOff: the Service has no address: no available IPs: [^;]+; [^;]+; [^;]+ and 1 more$/,
-    /^- IPAddressPool \S+pool spec.autoAssign: not used/,
+    /^fail address #autoAssignOff: the Service has no address: no available IPs: IPAddressPool \S+pool [^;]+$/,
     /^- IPAddressPool \S+q /,
     /^- IPAddressPool \S+r /,
     /^- IPAddressPool \S+s /,
-    `next: change one of these: IPAddressPool spec.autoAssign; ${DESCRIBE}`,
+    `next: change spec.autoAssign of IPAddressPool pool; ${DESCRIBE}`,
   ],
 ])

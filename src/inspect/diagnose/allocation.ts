@@ -1,36 +1,122 @@
-/** Whether the Service has an address. */
-import { parseService, type ServiceResource } from '../../api/index.ts'
-import { formatAddress } from '../../core/ip/index.ts'
-import { formatReason, type Reason } from '../../core/reason.ts'
-import { shortList } from '../../core/words.ts'
+/** Problems of a Service that has no address. */
+import { formatReason, type Reason, type ReasonCode } from '../../core/reason.ts'
 import { adviceAgainst } from './advice.ts'
-import { type Finding, fail, pass, unknown } from './check.ts'
-import type { PhaseChecks } from './facts.ts'
+import { type Finding, fail, pass, unknown, warn } from './check.ts'
+import { addressesOf, type ServiceSubject } from './facts.ts'
+import { GUIDE, type Rows } from './row.ts'
 
-export const allocationChecks: PhaseChecks = {
-  service({ service, explained }) {
-    if (explained === undefined) return byStatus(service)
-    const { addresses, summary, reasons, notHandled } = explained.allocation
-    if (addresses.length > 0) return pass('address', summary)
-    const considered = reasons.map(formatReason).filter(text => text !== summary)
-    const why = considered.length === 0 ? '' : `: ${shortList(considered, '; ')}`
-    return fail('address', `the Service has no address: ${summary}${why}`, {
-      evidence: considered.length > 1 ? considered : [],
-      reason: notHandled ?? reasons[0]?.code,
-      fix: notHandled ? adviceAgainst(notHandled) : adviceFor(reasons),
-    })
+export const ALLOCATION: Rows = [
+  {
+    code: 'objectsInOtherNamespace',
+    check: 'namespace',
+    seen: "pools, advertisements or peers are in another namespace than MetalLB's",
+    anchor: GUIDE.address,
+    explains: ['noAddress', 'notAdvertised', 'noPeer'],
+    service: subject => warnings(subject, 'otherNamespace'),
   },
+  {
+    code: 'annotationIgnored',
+    check: 'annotations',
+    seen: 'the Service has an annotation that MetalLB does not know, or one of another load balancer',
+    anchor: GUIDE.address,
+    service: subject => warnings(subject, 'unknownAnnotation', 'otherLoadBalancer'),
+  },
+  {
+    code: 'addressUsedByCluster',
+    check: 'address-in-use',
+    seen: "the address is also a node's, a Pod's, a cluster IP, or in `externalIPs` of another Service",
+    anchor: GUIDE.address,
+    explains: ['addressConflict'],
+    service: subject => warnings(subject, 'usedByCluster', 'externalIPConflict'),
+  },
+  {
+    code: 'notOurService',
+    check: 'address',
+    seen: 'the Service is of another type, or of another `loadBalancerClass`',
+    anchor: GUIDE.address,
+    service(subject) {
+      const { notHandled, summary } = withoutAddress(subject) ?? {}
+      if (notHandled === undefined) return undefined
+      return fail(`the Service has no address: ${summary}`, { reason: notHandled, fix: adviceAgainst(notHandled) })
+    },
+  },
+  {
+    code: 'addressNotAssigned',
+    check: 'address',
+    seen: 'a pool has an address for the Service, and the controller has not assigned it',
+    anchor: GUIDE.address,
+    service(subject) {
+      const allocation = withoutAddress(subject)
+      if (!allocation?.next.length) return undefined
+      return fail(`the Service has no address: ${allocation.summary}`, {
+        reason: allocation.reasons[0]?.code,
+        fix:
+          "if this lasts, read the controller's log and kubectl describe service: " +
+          'it may not reach the API server, or lack a right',
+      })
+    },
+  },
+  {
+    code: 'noAddress',
+    check: 'address',
+    seen: 'every pool refuses the Service, or what it requests cannot be had',
+    anchor: GUIDE.address,
+    service(subject) {
+      const allocation = withoutAddress(subject)
+      if (allocation === undefined || allocation.notHandled !== undefined || allocation.next.length > 0)
+        return undefined
+      const { summary } = allocation
+      // What keeps a pool that is meant for the Service says more than why the others are not.
+      const reasons = allocation.reasons.toSorted((a, b) => OTHER_POOL.indexOf(a.code) - OTHER_POOL.indexOf(b.code))
+      const considered = reasons.map(formatReason).filter(text => text !== summary)
+      return fail(`the Service has no address: ${[summary, ...considered.slice(0, 1)].join(': ')}`, {
+        evidence: considered.slice(1),
+        reason: reasons[0]?.code,
+        fix: adviceFor(reasons),
+      })
+    },
+  },
+  {
+    check: 'address',
+    service(subject) {
+      const { allocation } = subject.explained ?? {}
+      if (allocation?.addresses.length) return pass(allocation.summary)
+      const addresses = addressesOf(subject)
+      if (addresses.length > 0) return pass(`its status shows ${addresses.join(', ')}`)
+      return unknown('the Service has no address, and no valid configuration says whether it could have one')
+    },
+  },
+]
+
+/** Reasons that pools have in a healthy cluster too, the least telling last. */
+const OTHER_POOL: readonly ReasonCode[] = [
+  'labelsNotAdmitted',
+  'namespaceNotAdmitted',
+  'autoAssignOff',
+  'familyMissing',
+  'otherPoolRequested',
+  'notNeeded',
+]
+
+/** Their messages end with the remedy, after the last colon. */
+function warnings({ explained }: ServiceSubject, ...codes: ReasonCode[]): Finding[] {
+  return (explained?.allocation.warnings ?? [])
+    .filter(({ code }) => codes.includes(code))
+    .map(({ code, message }) => {
+      const [, summary = message, fix] = /^(.*): (.*)$/.exec(message) ?? []
+      return warn(summary, { reason: code, fix })
+    })
 }
 
-function byStatus(service: ServiceResource): Finding {
-  const addresses = parseService(service).ingress.flatMap(({ address }) => address ?? [])
-  if (addresses.length > 0) return pass('address', `its status shows ${addresses.map(formatAddress).join(', ')}`)
-  return unknown('address', 'the Service has no address, and no valid configuration says whether it could have one')
+function withoutAddress({ explained }: ServiceSubject) {
+  return explained?.allocation.addresses.length === 0 ? explained.allocation : undefined
 }
 
-function adviceFor(reasons: readonly Reason[]): string {
-  const fields = new Set(reasons.flatMap(({ object, field }) => (field ? `${object?.kind ?? ''} ${field}`.trim() : [])))
-  const look =
-    fields.size === 0 ? 'an IPAddressPool that may serve the Service' : `one of these: ${[...fields].join(', ')}`
-  return `change ${look}; kubectl describe service shows what the controller says`
+function adviceFor([reason]: readonly Reason[]): string {
+  const { code, object, field } = reason ?? {}
+  const name = [object?.kind, object?.name].join(' ')
+  if (code === 'noConfig') return 'create an IPAddressPool in the namespace of MetalLB'
+  if (code === 'poolFull') return `add addresses to spec.addresses of ${name}, or delete a Service that has one`
+  const what = object && field ? `${field} of ${name}` : 'an IPAddressPool that may serve the Service'
+  return `change ${what}; kubectl describe service shows what the controller says`
 }

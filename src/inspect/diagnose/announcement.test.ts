@@ -26,7 +26,9 @@ const LOOK_AT_PODS = "next: look at the Service's selector and its Pods: none is
 const EXCLUDE = 'node.kubernetes.io/exclude-from-external-load-balancers'
 const MAY = 'pass eligible: it may announce Services'
 const DRAINED = 'warn eligible #nodeDrained: it is drained'
-const TAKES_LESS = `${DRAINED}, so it answers only for addresses that no other node can take, and asks routers to prefer other nodes`
+const TAKES_LESS =
+  `${DRAINED}, so it answers only for addresses that no other node can take, ` +
+  `and asks routers to prefer other nodes`
 
 const labelled = (name: string, label = EXCLUDE, value = '') =>
   object('v1', 'Node', { name, labels: { [label]: value } })
@@ -57,11 +59,12 @@ const refusing = (...reasons: Reason[]) =>
 const noInterface: Reason = { code: 'announceFailed', message: 'no eth9' }
 const minority: Reason = { code: 'minorityPartition', message: 'sees too few' }
 const split = [
-  aView('n1', { layer2: true }),
+  aView('n1', { layer2: true, speaker: { members: ['n1', 'n3'] } }),
   aView('n2', { layer2: true, speaker: { members: undefined } }),
   aView('n3'),
 ]
-const SEEN = ['- n1 sees the speakers on n1, n2, n3', '- n2 sees the speakers on every node']
+const SEEN = ['- n1 sees the speakers on n1, n3', '- n2 sees the speakers on every node']
+const UNSEEN = ['warn members @n1: the speaker on n1 does not see those on n2', OPEN_PORTS]
 
 testPhase('announcement', [
   ['by layer 2', aboutService({ views: VIEWS }), FROM_N1],
@@ -69,12 +72,12 @@ testPhase('announcement', [
   [
     'no speaker confirms it',
     aboutService({ objects: local }),
-    'pass announced: announced by layer 2 from n2 (calculated, because its speaker did not answer)',
+    'pass announced: announced by layer 2 from n2 (calculated, because no speaker was asked)',
   ],
   [
     'by BGP from some nodes',
     aboutService({ objects: { ...BY_BGP, ...local } }),
-    'pass announced: announced by BGP from 1 of 3 nodes',
+    'pass announced: announced by BGP from 1 of 3 nodes (calculated, because no speaker was asked)',
     '- n1 does not: externalTrafficPolicy is Local and no endpoint on node n1 can serve',
     /^- n3 does not: /,
   ],
@@ -97,23 +100,25 @@ testPhase('announcement', [
   [
     'nothing is known of any node',
     aboutService({ objects: OVERLAPPING }),
-    'unknown announced: no node is known that could announce the Service',
+    'unknown announced: it is not known whether a node announces the Service',
   ],
   [
     'two owners',
     aboutService({ views: split }),
-    'fail owners #membershipSplit: n1 and n2 both announce the address by layer 2, because their speakers do not see each other',
+    'fail owners #membershipSplit: n1 and n2 both announce the address by layer 2, ' +
+      'because their speakers do not see each other',
     ...SEEN,
     OPEN_PORTS,
+    ...UNSEEN,
   ],
   [
     'three owners',
     aboutService({ views: NODES.map(name => aView(name, { layer2: true })) }),
-    /^fail owners #membershipSplit: n1 and n2 and n3 all announce/,
+    /^fail owners #membershipSplit: n1 and n2 and n3 all announce .*, although their speakers see each other$/,
     /^- n1/,
     /^- n2/,
     /^- n3/,
-    OPEN_PORTS,
+    /^next: see whether they reach the API server/,
   ],
   [
     'two owners, one of them unplugged',
@@ -127,6 +132,7 @@ testPhase('announcement', [
     /^fail owners #membershipSplit: n1 and n2 both .*, because interface eth0 of n2 has no carrier$/,
     ...SEEN,
     /^next: repair the link/,
+    ...UNSEEN,
   ],
   [
     'nothing advertises the pool',
@@ -201,7 +207,7 @@ testPhase('announcement', [
   [
     'its only Pod crashes',
     selecting([crashing('a', 1)]),
-    /: the only Pod that the Service selects is not ready: Pod \S+a: is not ready: container web Error, exit code 1, restarted once$/,
+    /: the only Pod that the Service selects is not ready: Pod \S+a: .* web Error, exit code 1, restarted once$/,
     /^next: kubectl describe pod/,
   ],
   [
@@ -266,6 +272,12 @@ testPhase('announcement', [
 
   ['nothing is against it', aboutNode({}), MAY],
   [
+    'its speaker waits',
+    aboutNode({ speaker: { waiting: 'no configuration' } }),
+    'fail decides: its speaker announces nothing yet: no configuration',
+    'next: read the log of the speaker',
+  ],
+  [
     'it is labelled',
     aboutNode({ objects: { n1: labelled('n1') }, state: new Error('no answer') }),
     `fail eligible #nodeLabeledExcludeBalancers: it announces nothing, because it has the label ${EXCLUDE}`,
@@ -316,7 +328,8 @@ testPhase('announcement', [
   [
     'it is drained, among older speakers',
     aboutNode({ objects: drained, speaker: { reports: { n1: FORWARDING, n2: FORWARDING } } }),
-    `${DRAINED}, but layer 2 ignores that, because the speakers on n3 are upstream's or of an earlier release, and elect without this rule`,
+    `${DRAINED}, but layer 2 ignores that, because the speakers on n3 ` +
+      `are upstream's or of an earlier release, and elect without this rule`,
   ],
   [
     'it is drained, without memberlist',

@@ -2,7 +2,8 @@
 import type { KubeObject } from '../../core/object.ts'
 import { KubeError } from '../../ports/index.ts'
 import { Failed } from '../failed.ts'
-import { type LiveCluster, listCluster } from '../source/index.ts'
+import { type LiveCluster, listCluster, podsOf } from '../source/index.ts'
+import { cluesAboutPods } from './clues.ts'
 import { type Diagnosis, diagnoseConfig, diagnoseNode, diagnosePeer } from './diagnose.ts'
 
 const read = ({ kube, namespace }: LiveCluster) => listCluster(kube, { namespace, own: namespace })
@@ -18,16 +19,20 @@ export async function aboutNode(live: LiveCluster, name: string, isPassive: bool
   const cluster = await read(live)
   requireAmong(cluster.snapshot.nodes, 'node', name)
   const pods = (cluster.pods ?? []).filter(({ spec }) => spec?.nodeName === name)
-  const [answer] = await live.speakers.states(pods)
+  const [[answer], clues] = await Promise.all([
+    live.speakers.states(pods, { generations: true, refresh: !isPassive }),
+    cluesAboutPods(live, { ...cluster, pods: cluster.pods && [...podsOf('controller', cluster.pods), ...pods] }),
+  ])
   const isSilent = answer === undefined || answer.state instanceof KubeError
   const [facts] = isSilent || isPassive ? [] : await live.speakers.nodeFacts(pods)
-  return diagnoseNode({ name, cluster, state: answer?.state, facts: facts?.state })
+  return diagnoseNode({ name, cluster, clues, state: answer?.state, facts: facts?.state })
 }
 
-export async function aboutPeer(live: LiveCluster, name: string): Promise<Diagnosis> {
+export async function aboutPeer(live: LiveCluster, name: string, isPassive: boolean): Promise<Diagnosis> {
   const cluster = await read(live)
   requireAmong(cluster.snapshot.peers, 'BGPPeer', name)
-  const nodes = (await live.speakers.states(cluster.pods ?? [])).map(({ node, state }) => ({
+  const answers = await live.speakers.states(cluster.pods ?? [], { refresh: !isPassive })
+  const nodes = answers.map(({ node, state }) => ({
     node,
     neighbors: state instanceof KubeError ? state : state.bgp.neighbors,
   }))
@@ -36,7 +41,8 @@ export async function aboutPeer(live: LiveCluster, name: string): Promise<Diagno
 
 export async function aboutConfig(live: LiveCluster): Promise<Diagnosis> {
   const cluster = await read(live)
-  const speakers = (await live.speakers.states(cluster.pods ?? [])).map(({ node, state }) => ({
+  const answers = await live.speakers.states(cluster.pods ?? [], { generations: true })
+  const speakers = answers.map(({ node, state }) => ({
     node,
     status: state instanceof KubeError ? state : state.configuration,
   }))

@@ -2,14 +2,13 @@ import type { NeighborState, SessionView } from '../../speaker-api/index.ts'
 import { aboutNode, aboutService, aCluster, aView, BY_BGP, HIDDEN, testPhase, VIEWS } from '../../testing/diagnosis.ts'
 import { diagnosePeer } from './index.ts'
 
-const SHOW = 'next: metallbctl diagnose peer tor shows the session'
-const COMPARE = `${SHOW}; compare AS numbers, password, port and TTL security with the router`
+const SHOW = /^next: metallbctl diagnose peer tor shows the session/
+const captureFor = (node: string) => `next: on the router, capture TCP port 179 while ${node} connects to 192.0.2.1`
+const CAPTURE = captureFor('n1')
 const BFD = /^next: enable BFD on the router/
 const NO_ROUTER = 'fail sessions: no router gets the route'
 const WHO = 'session @n1: n1: the session with tor (192.0.2.1 port 179)'
 const EVIDENCE = '- AS 64512 here, AS 64513 there, signed by md5, established once'
-const SAME_PASSWORD =
-  'next: see whether TCP port 179 of 192.0.2.1 is reachable, and whether the password is the same on the router'
 const CORRECT_FRR = 'correct what FRR refuses, in the BGPPeer or in what you add to its configuration'
 
 /** For each node from n1 on: its sessions. The Service has two prefixes. */
@@ -71,9 +70,9 @@ testPhase('bgp-advertise', [
   ],
   ['one node advertises', withSessions([{ bfd: 'up' }]), 'pass sessions: 1 node advertises it to its BGP peers'],
   [
-    'a session that frr-k8s does not report counts',
+    'a session that frr-k8s does not report is not known',
     withSessions([{}], [{ state: 'unknown', bfd: 'down' }]),
-    'pass sessions: 2 nodes advertise it to their BGP peers',
+    'unknown sessions @n2: on n2, the session with peer tor belongs to frr-k8s, which does not report it',
   ],
   [
     'BFD is down',
@@ -85,45 +84,45 @@ testPhase('bgp-advertise', [
   [
     'no session is up',
     withSessions([{ state: 'active', why: 'no answer' }], [{ state: 'idle' }]),
-    `${NO_ROUTER}: n1: the session with peer tor is active: no answer`,
-    '- n2: the session with peer tor is idle',
-    COMPARE,
+    `${NO_ROUTER}: on n1, peer tor is down: no answer`,
+    '- on n2, peer tor is down',
+    CAPTURE,
   ],
   [
     'the session of one node is down',
     withSessions([{}], [{ state: 'idle' }]),
-    'warn sessions @n2: on n2, the session with peer tor is idle',
-    COMPARE,
+    'warn sessions @n2: on n2, peer tor is down',
+    captureFor('n2'),
   ],
   [
     'one of two peers is down',
     withSessions([{ state: 'idle' }, { peer: 'other' }]),
-    /^warn sessions @n1: .* tor is idle$/,
-    COMPARE,
+    /^warn sessions @n1: .* tor is down$/,
+    CAPTURE,
   ],
   [
     'FRR refuses its configuration',
     withSessions([{ state: 'idle', cause: 'configurationRefused' }]),
     /^fail sessions/,
-    `${SHOW}; ${CORRECT_FRR}`,
+    `next: ${CORRECT_FRR}`,
   ],
   [
     'the node has no peer',
     withSessions([]),
-    `${NO_ROUTER}: n1: there is no BGPPeer for this node`,
+    `${NO_ROUTER}: on n1, there is no BGPPeer for the Service`,
     /^next: create a BGPPeer that selects the node/,
   ],
   [
     'no route is sent',
     withSessions([{ notSent: ['a: no hop', 'b: no hop'] }]),
-    `${NO_ROUTER}: n1: peer tor does not get the route: a: no hop; b: no hop`,
-    COMPARE,
+    `${NO_ROUTER}: on n1, peer tor does not get a: no hop; b: no hop`,
+    SHOW,
   ],
   [
     'one route is not sent',
     withSessions([{}], [{ notSent: ['b: no hop'] }]),
-    'warn sessions @n2: on n2, peer tor does not get a part of the routes: b: no hop',
-    COMPARE,
+    'warn sessions @n2: on n2, peer tor does not get b: no hop',
+    SHOW,
   ],
 
   ['the session is up', aboutPeer({ bfd: bfd('up') }), `pass ${WHO} is up, and the peer gets 1 route`],
@@ -131,7 +130,7 @@ testPhase('bgp-advertise', [
     'no node has it',
     aboutPeer({ name: 'other' }),
     'fail session: no node has a session with it',
-    /^next: see whether spec.nodeSelectors/,
+    /^next: metallbctl diagnose config shows/,
   ],
   [
     'the speaker is silent',
@@ -163,14 +162,14 @@ testPhase('bgp-advertise', [
     `fail ${WHO} is Active: timed out`,
     EVIDENCE,
     '- last closed 2 s ago: timed out',
-    SAME_PASSWORD,
+    CAPTURE,
   ],
   [
     'there is no password',
     aboutPeer({ state: 'open sent', establishedCount: 0, config: {} as NeighborState['config'] }),
     `fail ${WHO} is OpenSent`,
     '- AS 64512 here, AS 64513 there, no password, never established',
-    /reachable, and whether the router wants a password$/,
+    CAPTURE,
   ],
   [
     'the port is closed',
@@ -186,7 +185,7 @@ testPhase('bgp-advertise', [
     /^fail/,
     EVIDENCE,
     /^- last/,
-    'next: compare spec.peerASN and spec.myASN of the BGPPeer with the router',
+    'next: compare spec.peerASN and spec.myASN of BGPPeer tor with the router',
   ],
   [
     'FRR refuses its configuration',
@@ -209,23 +208,16 @@ testPhase('bgp-advertise', [
     /^fail/,
     EVIDENCE,
     /^- last/,
-    SAME_PASSWORD,
+    CAPTURE,
   ],
-  [
-    'a newer speaker sends another cause',
-    closedFor('new', 'toString' as never),
-    /^fail/,
-    EVIDENCE,
-    /^- last/,
-    SAME_PASSWORD,
-  ],
+  ['a newer speaker sends another cause', closedFor('new', 'toString' as never), /^fail/, EVIDENCE, /^- last/, CAPTURE],
 
   [
     'every session is listed',
     aboutNode({ neighbors: [neighbor(), neighbor({ name: 'spine', state: 'idle' })] }),
-    /^pass session @n1: n1: the session with tor /,
     /^fail session @n1: n1: the session with spine .* is Idle$/,
     EVIDENCE,
-    SAME_PASSWORD,
+    CAPTURE,
+    /^pass session @n1: n1: the session with tor /,
   ],
 ])

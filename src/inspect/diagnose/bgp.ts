@@ -1,128 +1,265 @@
-/** Whether BGP sessions are up, and routers get the routes. */
-import { stateWord } from '../../control/speaker/bgp/index.ts'
-import { counted, times } from '../../core/words.ts'
-import type { NeighborState, ServiceView, SessionCause, SessionView } from '../../speaker-api/index.ts'
+/** Problems of BGP: sessions are down, or routers do not get the routes. */
+import { anySelectorMatches } from '../../core/labels.ts'
+import { counted } from '../../core/words.ts'
+import type { ServiceView } from '../../speaker-api/index.ts'
+import type { Cluster } from '../explain/index.ts'
 import { adviceAgainst } from './advice.ts'
-import { type Finding, fail, orElse, pass, skipped, unknown, warn } from './check.ts'
-import { announcersIn, decisionsOf, noAnnouncer, type PhaseChecks } from './facts.ts'
+import { type Details, type Finding, fail, pass, unknown, warn } from './check.ts'
+import { announcersIn, decisionsOf, noAnnouncer, notAsked, type ServiceSubject } from './facts.ts'
+import { GUIDE, type Problem, type Rows } from './row.ts'
+import { wantedAndFound } from './selectors.ts'
+import {
+  advertising,
+  CAUSES,
+  conditionOf,
+  downFor,
+  evidenceOf,
+  isDown,
+  NO_CAUSE,
+  type Session,
+  sessionsOfNode,
+  sessionsOfPeer,
+  sessionsOfService,
+  specOf,
+} from './sessions.ts'
 
-export const bgpChecks: PhaseChecks = {
-  service(subject) {
-    const { views, silent } = subject.answers
-    // A speaker may announce by an older configuration than that of the cluster.
-    const asked = views.filter(({ verdict }) => verdict?.bgp.announces)
-    if (asked.length > 0) return checkRoutes(asked)
-    if (announcersIn(decisionsOf(subject, 'bgp')).length === 0) return noAnnouncer('sessions', subject, ' by BGP')
-    return silent.length > 0
-      ? unknown('sessions', 'no announcing speaker could be asked')
-      : skipped('sessions', 'only running speakers know their BGP sessions')
+export const BGP: Rows = [
+  {
+    code: 'noPeer',
+    check: 'sessions',
+    seen: 'no BGPPeer selects a node that announces, or the BGPAdvertisement names other peers',
+    anchor: GUIDE.bgp,
+    service(subject) {
+      const troubles = advertising(subject)
+        .filter(view => view.sessions.length === 0 && !lacksFamily(view))
+        .map(({ node }) => ({
+          node,
+          text: `on ${node}, there is no BGPPeer for the Service`,
+          details: { fix: whyNoPeer(node, subject.cluster) },
+        }))
+      return report(troubles, subject)
+    },
+    peer(subject) {
+      const { name, cluster, nodes } = subject
+      const areAllAsked = nodes.length > 0 && !nodes.some(({ neighbors }) => neighbors instanceof Error)
+      if (!areAllAsked || sessionsOfPeer(subject).length > 0) return undefined
+      const { nodeSelectors = [] } = specOf(name, cluster)
+      const fix =
+        nodeSelectors.length > 0
+          ? `its spec.nodeSelectors ${wantedAndFound(nodeSelectors, cluster.snapshot.nodes ?? [])}`
+          : 'metallbctl diagnose config shows whether the speakers use the newest configuration'
+      return fail('no node has a session with it', { check: 'session', fix })
+    },
   },
-
-  node: ({ name, state }) =>
-    (state instanceof Error ? [] : (state?.bgp.neighbors ?? [])).map(one => checkSession(name, one)),
-
-  peer({ name, nodes }) {
-    const found = nodes.flatMap(({ node, neighbors }) =>
-      neighbors instanceof Error
-        ? unknown('session', `the speaker on ${node} cannot be asked: ${neighbors.message}`, { node })
-        : neighbors.filter(one => one.name === name).map(one => checkSession(node, one)),
-    )
-    const fix = 'see whether spec.nodeSelectors of the BGPPeer selects a node'
-    return orElse(found, fail('session', 'no node has a session with it', { fix }))
+  {
+    code: 'familyWithoutPeer',
+    check: 'sessions',
+    seen: 'the Service has an address of a family that none of its BGPPeers takes',
+    anchor: GUIDE.bgp,
+    service(subject) {
+      const sessions = sessionsOfService(subject)
+      if (sessions.length === 0 && !advertising(subject).some(lacksFamily)) return undefined
+      const peer = sessions[0]?.peer ?? subject.cluster.snapshot.peers?.[0]?.metadata.name ?? ''
+      const spec = specOf(peer, subject.cluster)
+      return unrouted(subject)
+        .filter(prefix => !sessions.some(session => takes(session, prefix)))
+        .map(prefix =>
+          fail(`no router gets the route to ${prefix}, because no BGPPeer takes ${familyOf(prefix)} routes`, {
+            fix:
+              `set spec.dualStackAddressFamily: true in BGPPeer ${peer} (${spec.peerAddress}), ` +
+              `or add a BGPPeer with an ${familyOf(prefix)} address`,
+          }),
+        )
+    },
   },
-}
+  ...[...Object.values(CAUSES), NO_CAUSE].map(sessionProblem),
+  {
+    code: 'routeNotSent',
+    check: 'sessions',
+    seen: 'a session is up, and the speaker says why a route is not sent in it',
+    unless: 'the route is of the family that the peer does not take',
+    anchor: GUIDE.bgp,
+    service(subject) {
+      const troubles = sessionsOfService(subject).flatMap(session => {
+        const { node, peer } = session
+        const notSent = session.notSent.filter(line => takes(session, prefixIn(line)))
+        if (isDown(session) || notSent.length === 0) return []
+        const fix =
+          `metallbctl diagnose peer ${peer} shows the session; ` +
+          `see whether the router has the address family enabled`
+        return { node, text: `on ${node}, peer ${peer} does not get ${notSent.join('; ')}`, details: { fix } }
+      })
+      return report(troubles, subject)
+    },
+    node: subject => sessionsOfNode(subject).flatMap(partlySent),
+    peer: subject => sessionsOfPeer(subject).flatMap(partlySent),
+  },
+  {
+    code: 'sessionNotReported',
+    check: 'sessions',
+    seen: 'frr-k8s does not report a session, or its report may be two minutes old',
+    anchor: GUIDE.bgp,
+    service: subject => sessionsOfService(subject).flatMap(notReported),
+    node: subject => sessionsOfNode(subject).flatMap(notReported),
+    peer: subject => sessionsOfPeer(subject).flatMap(notReported),
+  },
+  {
+    check: 'sessions',
+    service(subject) {
+      const { length } = advertising(subject)
+      if (length === 1) return pass('1 node advertises it to its BGP peers')
+      if (length > 1) return pass(`${length} nodes advertise it to their BGP peers`)
+      if (announcersIn(decisionsOf(subject, 'bgp')).length === 0) return noAnnouncer(subject, ' by BGP')
+      return subject.answers.silent.length > 0
+        ? unknown('no announcing speaker could be asked')
+        : notAsked(subject, 'only running speakers know their BGP sessions')
+    },
+  },
+  {
+    check: 'session',
+    node: subject => sessionsOfNode(subject).flatMap(working),
+    peer: subject => [
+      ...sessionsOfPeer(subject).flatMap(working),
+      ...subject.nodes.flatMap(({ node, neighbors }) =>
+        neighbors instanceof Error
+          ? unknown(`the speaker on ${node} cannot be asked: ${neighbors.message}`, { node })
+          : [],
+      ),
+      ...(subject.nodes.length === 0 ? [unknown('no running speaker is known that could be asked')] : []),
+    ],
+  },
+]
 
-const BFD_ADVICE = 'enable BFD on the router, and let UDP 3784 and 3785 pass, over several hops 4784'
-
-const SESSION_ADVICE: Readonly<Record<SessionCause, (place: string) => string>> = {
-  connectionRefused: place => `let the router listen on ${place}, and configure this node as its neighbor`,
-  badPeerAs: () => 'compare spec.peerASN and spec.myASN of the BGPPeer with the router',
-  configurationRefused: () => 'correct what FRR refuses, in the BGPPeer or in what you add to its configuration',
-  notStarted: () => 'correct the BGPPeer, or the interface that it names: the node does not try to connect',
-}
-
-/** Undefined if the speaker knows no cause, or sends one of a later release. */
-function adviceOn(cause: SessionCause | undefined, place: string): string | undefined {
-  return cause && Object.hasOwn(SESSION_ADVICE, cause) ? SESSION_ADVICE[cause](place) : undefined
-}
-
-function checkRoutes(asked: readonly ServiceView[]): Finding[] {
-  const problems = asked.flatMap(problemsOf)
-  const [first, ...others] = problems
-  if (first === undefined) {
-    const summary =
-      asked.length === 1
-        ? '1 node advertises it to its BGP peers'
-        : `${asked.length} nodes advertise it to their BGP peers`
-    return [pass('sessions', summary), ...asked.flatMap(checkBfd)]
+/** The row for sessions that are down for one cause. */
+function sessionProblem(down: typeof NO_CAUSE): Problem {
+  const among = (sessions: readonly Session[]) => sessions.filter(one => isDown(one) && downFor(one) === down)
+  const each = (session: Session) =>
+    fail(`${session.name} ${conditionOf(session)}`, { ...detailsOf(session), ...down.remedy(session) })
+  return {
+    code: down.code,
+    check: 'sessions',
+    seen: down.seen,
+    anchor: GUIDE.bgp,
+    service(subject) {
+      const troubles = among(sessionsOfService(subject)).map(session => ({
+        node: session.node,
+        text: `on ${session.node}, peer ${session.peer} ${conditionOf(session)}`,
+        details: down.remedy(session),
+      }))
+      return report(troubles, subject)
+    },
+    node: subject => among(sessionsOfNode(subject)).map(each),
+    peer: subject => among(sessionsOfPeer(subject)).map(each),
   }
-  if (asked.some(view => view.sessions.some(session => whyNot(session, view) === undefined)))
-    return problems.map(({ node, text, fix }) => warn('sessions', `on ${node}, ${text}`, { node, fix }))
-  const evidence = others.map(({ node, text }) => `${node}: ${text}`)
-  return [fail('sessions', `no router gets the route: ${first.node}: ${first.text}`, { evidence, fix: first.fix })]
 }
 
-/** BGP comes up without BFD too, but then the router notices a dead node only after the hold time. */
-function checkBfd({ node, sessions }: ServiceView): Finding[] {
-  return sessions
-    .filter(({ state, bfd = 'up' }) => state === 'established' && bfd !== 'up')
-    .map(({ peer, bfd }) =>
-      warn('bfd', `on ${node}, the session with peer ${peer} is up, but BFD is ${bfd}`, { node, fix: BFD_ADVICE }),
-    )
+interface Trouble {
+  readonly node: string
+  readonly text: string
+  readonly details: Details
 }
 
-function problemsOf(view: ServiceView): { node: string; text: string; fix: string }[] {
-  const { node, sessions } = view
-  if (sessions.length === 0)
-    return [{ node, text: 'there is no BGPPeer for this node', fix: adviceAgainst('noMatchingPeer') }]
-  return sessions.flatMap(session => {
-    const text = whyNot(session, view)
-    const advice =
-      adviceOn(session.cause, "the BGPPeer's address and port") ??
-      'compare AS numbers, password, port and TTL security with the router'
-    return text ? { node, text, fix: `metallbctl diagnose peer ${session.peer} shows the session; ${advice}` } : []
-  })
-}
-
-/** Why the peer does not get every prefix; undefined if it does. */
-function whyNot({ peer, state, why, notSent }: SessionView, { verdict }: ServiceView): string | undefined {
-  if (state !== 'established' && state !== 'unknown')
-    return `the session with peer ${peer} is ${state}${why === undefined ? '' : `: ${why}`}`
-  if (notSent.length === 0) return undefined
-  const what = notSent.length < verdict!.bgp.prefixes.length ? 'a part of the routes' : 'the route'
-  return `peer ${peer} does not get ${what}: ${notSent.join('; ')}`
-}
-
-function checkSession(node: string, one: NeighborState): Finding {
-  const { name, address, port, state, missing, lastClose, prefixesSent, prefixesWanted, bfd, routes } = one
-  const who = `${node}: the session with ${name} (${address} port ${port})`
-  const details = { node, evidence: evidenceOf(one) }
-  if (state === 'unknown') return unknown('session', `${who} belongs to frr-k8s, which does not report it`, details)
-  if (state !== 'established') {
-    const why = missing ?? lastClose?.reason
-    const fix = adviceOn(one.cause, `${address} port ${port}`) ?? adviceOnSilence(one)
-    return fail('session', `${who} is ${stateWord(state)}${why === undefined ? '' : `: ${why}`}`, { ...details, fix })
-  }
-  if (bfd !== undefined && bfd.state !== 'up')
-    return warn('session', `${who} is up, but BFD is ${bfd.state}`, { ...details, fix: BFD_ADVICE })
-  if (prefixesSent < prefixesWanted)
-    return warn('session', `${who} is up, but the peer gets ${prefixesSent} of ${counted(prefixesWanted, 'route')}`, {
-      node,
-      evidence: routes.flatMap(({ prefix, notSent }) => (notSent ? `${prefix}: ${notSent}` : [])),
-    })
-  return pass('session', `${who} is up, and the peer gets ${counted(prefixesSent, 'route')}`, { node })
-}
-
-function evidenceOf({ localAsn, remoteAs, config, establishedCount, lastClose }: NeighborState): string[] {
-  const signed = config.signed === undefined ? 'no password' : `signed by ${config.signed}`
+/** One failure if an address is left without a route. While other sessions carry it, a warning for each. */
+function report(troubles: readonly Trouble[], subject: ServiceSubject): Finding[] {
+  const [first, ...others] = troubles
+  if (first === undefined) return []
+  const sessions = sessionsOfService(subject)
+  const lost = unrouted(subject).filter(prefix => sessions.length === 0 || sessions.some(one => takes(one, prefix)))
+  if (lost.length === 0) return troubles.map(({ node, text, details }) => warn(text, { node, ...details }))
+  const which = lost.length === prefixesOf(subject).length ? '' : ` to ${lost.join(', ')}`
   return [
-    `AS ${localAsn} here, AS ${remoteAs} there, ${signed}, ${times(establishedCount, 'established')}`,
-    ...(lastClose ? [`last closed ${Math.round(lastClose.agoMs / 1000)} s ago: ${lastClose.reason}`] : []),
+    fail(`no router gets the route${which}: ${first.text}`, {
+      nodes: [...new Set(troubles.map(({ node }) => node))],
+      evidence: others.map(({ text }) => text),
+      ...first.details,
+    }),
   ]
 }
 
-/** A wrong password looks like a filtered port, because the router drops segments with a missing or wrong signature. */
-function adviceOnSilence({ address, port, config: { signed } }: NeighborState): string {
-  const password = signed === undefined ? 'the router wants a password' : 'the password is the same on the router'
-  return `see whether TCP port ${port} of ${address} is reachable, and whether ${password}`
+/** A speaker lists no session with a peer that takes none of the Service's families. */
+function lacksFamily({ verdict }: ServiceView): boolean {
+  return verdict!.bgp.warnings.some(({ code }) => code === 'noPeerForFamily')
+}
+
+function prefixesOf(subject: ServiceSubject): string[] {
+  return [...new Set(advertising(subject).flatMap(({ verdict }) => verdict!.bgp.prefixes))]
+}
+
+/** The prefixes of the families of which no router gets any route. */
+function unrouted(subject: ServiceSubject): string[] {
+  const prefixes = prefixesOf(subject)
+  const sessions = sessionsOfService(subject).filter(session => !isDown(session))
+  const sent = prefixes.filter(prefix => sessions.some(({ notSent }) => !notSent.map(prefixIn).includes(prefix)))
+  return prefixes.filter(prefix => !sent.some(other => familyOf(other) === familyOf(prefix)))
+}
+
+/** An entry of `notSent` is the prefix, a colon and a space, and the reason. */
+function prefixIn(entry: string): string {
+  return entry.split(': ')[0]!
+}
+
+function familyOf(text: string): 'IPv4' | 'IPv6' {
+  return text.includes(':') ? 'IPv6' : 'IPv4'
+}
+
+/** A peer gets only routes of the family of its address, unless it is dual-stack or has no address. */
+function takes({ spec: { peerAddress, dualStackAddressFamily } }: Session, prefix: string): boolean {
+  return peerAddress === undefined || dualStackAddressFamily === true || familyOf(peerAddress) === familyOf(prefix)
+}
+
+function whyNoPeer(node: string, { snapshot: { peers = [], nodes = [], bgpAdvertisements = [] } }: Cluster): string {
+  const own = nodes.filter(({ metadata }) => metadata.name === node)
+  const selecting = peers.filter(
+    ({ spec: { nodeSelectors = [] } = {} }) =>
+      nodeSelectors.length === 0 || anySelectorMatches(nodeSelectors, own[0]?.metadata.labels ?? {}),
+  )
+  if (peers[0] !== undefined && selecting.length === 0)
+    return (
+      `spec.nodeSelectors of BGPPeer ${peers[0].metadata.name} ` +
+      `${wantedAndFound(peers[0].spec!.nodeSelectors!, own)}`
+    )
+  const names = selecting.map(({ metadata }) => metadata.name)
+  const naming = bgpAdvertisements.find(
+    ({ spec }) => spec?.peers?.length && !spec.peers.some(one => names.includes(one)),
+  )
+  if (naming === undefined || names.length === 0) return adviceAgainst('noMatchingPeer')
+  return (
+    `spec.peers of BGPAdvertisement ${naming.metadata.name} has ${naming.spec!.peers!.join(', ')}, ` +
+    `and the BGPPeers of ${node} are ${names.join(', ')}`
+  )
+}
+
+export function detailsOf(session: Session): Details {
+  return { ...(session.neighbor && { check: 'session' }), node: session.node, evidence: evidenceOf(session) }
+}
+
+function notReported(session: Session): Finding[] {
+  const { name, state } = session
+  if (state === 'established' || isDown(session)) return []
+  if (state === 'unknown') return [unknown(`${name} belongs to frr-k8s, which does not report it`, detailsOf(session))]
+  const summary = `${name} was ${state} when frr-k8s last looked, which may be two minutes ago`
+  const fix = 'repeat this without --passive, or run vtysh -c "show bgp summary" in the Pod of frr-k8s'
+  return [unknown(summary, { ...detailsOf(session), fix })]
+}
+
+/** The routes that the peer should get and does not, each with the reason. */
+function missedBy(session: Session): string[] {
+  return (session.neighbor?.routes ?? []).flatMap(({ prefix, notSent }) => (notSent ? `${prefix}: ${notSent}` : []))
+}
+
+function isPartlySent({ state, neighbor }: Session): boolean {
+  return state === 'established' && neighbor!.prefixesSent < neighbor!.prefixesWanted
+}
+
+function partlySent(session: Session): Finding[] {
+  if (!isPartlySent(session)) return []
+  const { prefixesSent, prefixesWanted } = session.neighbor!
+  const summary = `${session.name} is up, but the peer gets ${prefixesSent} of ${counted(prefixesWanted, 'route')}`
+  return [warn(summary, { ...detailsOf(session), evidence: missedBy(session) })]
+}
+
+function working(session: Session): Finding[] {
+  const { name, node, state, bfd = 'up', neighbor } = session
+  if (state !== 'established' || bfd !== 'up' || isPartlySent(session)) return []
+  return [pass(`${name} is up, and the peer gets ${counted(neighbor!.prefixesSent, 'route')}`, { node })]
 }

@@ -17,20 +17,32 @@ export type Phase = (typeof PHASES)[number]
 /** `unknown`: it could not be found out. `skipped`: it does not apply, or nobody asked for it. */
 export type Status = 'pass' | 'warn' | 'fail' | 'unknown' | 'skipped'
 
-interface Details {
+/** One of several causes that fit what was seen. */
+export interface Candidate {
+  readonly cause: string
+  /** What shows that it is this one. It follows an "if". */
+  readonly test: string
+}
+
+export interface Details {
+  /** Replaces the `check` of the row. */
+  readonly check?: string
   /** The node that it is about. */
   readonly node?: string
+  /** The nodes on which its cause has to be, if these are not just `node`. */
+  readonly nodes?: readonly string[]
   /** The facts behind it, a line each. */
   readonly evidence?: readonly string[]
   /** For programs: the code of a decision's reason, or a word of the check's own. */
   readonly reason?: string
   /** What to do next. */
   readonly fix?: string
+  readonly candidates?: readonly Candidate[]
+  /** It was skipped although it applies to the Service. */
+  readonly isUntested?: true
 }
 
 export interface Finding extends Details {
-  /** A stable name for programs. */
-  readonly check: string
   readonly status: Status
   /** One sentence. */
   readonly summary: string
@@ -38,11 +50,14 @@ export interface Finding extends Details {
 
 export interface Check extends Finding {
   readonly phase: Phase
+  /** A stable name for programs. */
+  readonly check: string
+  /** The code of the problem that was found. */
+  readonly problem?: string
 }
 
 function findingOf(status: Status) {
-  return (check: string, summary: string, { evidence, ...details }: Details = {}): Finding => ({
-    check,
+  return (summary: string, { evidence, ...details }: Details = {}): Finding => ({
     status,
     summary,
     ...details,
@@ -55,11 +70,6 @@ export const warn = findingOf('warn')
 export const fail = findingOf('fail')
 export const unknown = findingOf('unknown')
 export const skipped = findingOf('skipped')
-
-/** The findings, or `otherwise` if there is none. */
-export function orElse(found: Finding[], otherwise: Finding): Finding[] {
-  return found.length > 0 ? found : [otherwise]
-}
 
 const SEVERITY: readonly Status[] = ['fail', 'unknown', 'warn', 'pass']
 

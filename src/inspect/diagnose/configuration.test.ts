@@ -14,6 +14,7 @@ import { type ConfigSubject, diagnoseConfig } from './index.ts'
 const VALIDATE = 'next: metallbctl validate --live shows what is wrong, and where'
 const CORRECT = 'next: correct the objects above'
 const REFUSED = 'the newest configuration is refused, and an older one in force'
+const CATCH_UP = /^next: if this lasts, see whether the speaker reaches the API server/
 const differs = ['IPAddressPool green added']
 
 const refusing = (node: string, refused: string) => aView(node, { configuration: { refused } })
@@ -48,12 +49,16 @@ testPhase('configuration', [
     VALIDATE,
     `fail in-force: speaker-n2: ${REFUSED}: no ASN`,
     VALIDATE,
+    /^warn in-force @n3: /,
+    '- IPAddressPool green added',
+    CATCH_UP,
   ],
   [
     'a speaker is behind',
     aboutService({ views: [aView('n1'), aView('n2', { configuration: { differs } })] }),
     'warn in-force @n2: the speaker on n2 does not use the newest configuration yet',
     '- IPAddressPool green added',
+    CATCH_UP,
   ],
 
   ['it has the newest', aboutNode({}), 'pass in-force: it uses the newest configuration'],
@@ -63,6 +68,7 @@ testPhase('configuration', [
     aboutNode({ configuration: { differs } }),
     'warn in-force: it does not use the newest configuration yet',
     '- IPAddressPool green added',
+    CATCH_UP,
   ],
   [
     'it refuses',
@@ -97,6 +103,7 @@ testPhase('configuration', [
     aboutConfig({ since: '08:00', differs }),
     'warn in-force: speaker-n1 does not use the newest one yet',
     '- IPAddressPool green added',
+    CATCH_UP,
   ],
   [
     'a speaker refuses',
@@ -116,9 +123,9 @@ testPhase('configuration', [
   [
     'a ConfigurationState counts for who was not asked',
     aboutConfig(new Error('no answer'), states('Invalid', 'speaker-n1', 'controller')),
-    'unknown in-force: speaker-n1 cannot be asked: no answer',
     'fail in-force: controller refuses the newest one: no Secret',
     CORRECT,
+    'unknown in-force: speaker-n1 cannot be asked: no answer',
   ],
   [
     'the controller has the newest',

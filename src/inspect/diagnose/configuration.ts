@@ -1,96 +1,161 @@
-/** Whether the configuration is valid, and every process uses the newest one. */
+/** Problems of the configuration: it is not valid, or a process does not use the newest one. */
 import { lintConfig, parseConfig } from '../../api/index.ts'
+import { differences, generationsOf } from '../../control/shared/config/index.ts'
 import { formatProblem } from '../../core/config/index.ts'
 import { groupBy } from '../../core/sets.ts'
 import type { ConfigStatus } from '../../speaker-api/index.ts'
 import type { Cluster } from '../explain/index.ts'
-import { type Finding, fail, orElse, pass, unknown, warn } from './check.ts'
-import type { PhaseChecks, ServiceSubject } from './facts.ts'
+import { fail, pass, unknown, warn } from './check.ts'
+import { type ConfigSubject, stateOf, unreadAmong } from './facts.ts'
+import { GUIDE, type Rows } from './row.ts'
 
 const VALIDATE = 'metallbctl validate --live shows what is wrong, and where'
 const CORRECT = 'correct the objects above'
+const CATCH_UP = 'if this lasts, see whether the speaker reaches the API server: its log has "apiServerLost"'
 
-export const configurationChecks: PhaseChecks = {
-  service(subject) {
-    const refused = [...checkValid(subject), ...checkRefusals(subject)]
-    if (refused.length > 0) return refused
-    return orElse(
-      checkPending(subject),
-      subject.cluster.unread?.includes('ipaddresspools')
-        ? unknown('configuration', 'you may not read the configuration')
-        : pass('configuration', 'the newest configuration is valid'),
-    )
+/** The kinds that make up the configuration, by their plural names. */
+const KINDS = ['ipaddresspools', 'l2advertisements', 'bgpadvertisements', 'bgppeers', 'bfdprofiles', 'communities']
+
+/** An older configuration may lack what the Service needs. */
+const EFFECTS = ['addressNotAssigned', 'notAnnounced', 'notAdvertised', 'noPeer']
+
+export const CONFIGURATION: Rows = [
+  {
+    code: 'configurationInvalid',
+    check: 'valid',
+    seen: 'the objects in the cluster break a rule',
+    anchor: GUIDE.configuration,
+    explains: ['configurationRefused', ...EFFECTS],
+    sparesTraffic: true,
+    service({ explanation }) {
+      if (explanation.kind !== 'invalid configuration') return undefined
+      const [first, ...evidence] = explanation.problems.map(formatProblem)
+      const summary = `the configuration is not valid, so the last valid one stays in force: ${first}`
+      return fail(summary, { evidence, fix: VALIDATE })
+    },
+    config({ cluster }) {
+      const parsed = parseConfig(cluster.snapshot)
+      return 'problems' in parsed ? parsed.problems.map(one => fail(formatProblem(one), { fix: one.hint })) : undefined
+    },
   },
-
-  node({ state }) {
-    if (state === undefined || state instanceof Error) return []
-    const { refused, differs } = state.configuration
-    if (refused !== undefined)
-      return fail('in-force', `it refuses the newest configuration: ${refused}`, { fix: 'metallbctl diagnose config' })
-    return differs.length > 0
-      ? warn('in-force', 'it does not use the newest configuration yet', { evidence: differs })
-      : pass('in-force', 'it uses the newest configuration')
+  {
+    code: 'probableMistake',
+    check: 'probably-meant',
+    seen: 'a setting is valid, but `metallbctl validate` warns of it',
+    anchor: GUIDE.configuration,
+    config: ({ cluster }) => lintConfig(cluster.snapshot).map(problem => warn(formatProblem(problem))),
   },
-
-  config({ cluster, speakers }) {
-    const parsed = parseConfig(cluster.snapshot)
-    const errors = 'problems' in parsed ? parsed.problems : []
-    return [
-      ...errors.map(problem => fail('valid', formatProblem(problem), { fix: problem.hint })),
-      ...lintConfig(cluster.snapshot).map(problem => warn('probably-meant', formatProblem(problem))),
-      ...speakers.map(({ node, status }) => checkProcess(`speaker-${node}`, status)),
-      ...checkStates(cluster, new Set(speakers.map(({ node }) => `speaker-${node}`))),
-    ]
+  {
+    code: 'configurationRefused',
+    check: 'in-force',
+    seen: 'a process says that it refuses the newest configuration',
+    anchor: GUIDE.configuration,
+    explains: EFFECTS,
+    sparesTraffic: true,
+    service({ explanation: { stale }, answers: { views } }) {
+      const speakers = views.flatMap(({ node, configuration: { refused } }) =>
+        refused ? { process: `speaker-${node}`, refused } : [],
+      )
+      // Processes with the same complaint are one check.
+      return [...groupBy([...speakers, ...stale], ({ refused }) => refused)].map(([refused, group]) => {
+        const who = group.map(({ process }) => process).join(', ')
+        return fail(`${who}: the newest configuration is refused, and an older one in force: ${refused}`, {
+          fix: VALIDATE,
+        })
+      })
+    },
+    node(subject) {
+      const refused = stateOf(subject)?.configuration.refused
+      if (refused === undefined) return undefined
+      return fail(`it refuses the newest configuration: ${refused}`, { fix: 'metallbctl diagnose config' })
+    },
+    config: subject => [
+      ...answered(subject).flatMap(({ node, status: { since, refused, differs } }) => {
+        if (refused === undefined) return []
+        const evidence = [`in force is ${since === undefined ? 'none' : `that of ${since}`}`, ...differs]
+        return fail(`speaker-${node} refuses the newest one: ${refused}`, { evidence, fix: CORRECT })
+      }),
+      ...notAsked(subject)
+        .filter(({ result }) => result !== 'Valid')
+        .map(({ name, errorSummary }) => fail(`${name} refuses the newest one: ${errorSummary}`, { fix: CORRECT })),
+    ],
   },
+  {
+    code: 'configurationBehind',
+    check: 'in-force',
+    seen: 'the objects that a speaker runs with are not those in the cluster',
+    unless: 'it refuses the newest ones',
+    anchor: GUIDE.apiServer,
+    explains: ['notAnnounced'],
+    service: ({ cluster, answers: { views } }) =>
+      views.flatMap(({ node, configuration }) =>
+        behind(`the speaker on ${node} does not use the newest configuration yet`, configuration, cluster, node),
+      ),
+    node(subject) {
+      const status = stateOf(subject)?.configuration
+      return status && behind('it does not use the newest configuration yet', status, subject.cluster)
+    },
+    config: subject =>
+      answered(subject).flatMap(({ node, status }) =>
+        status.since === undefined && status.refused === undefined
+          ? warn(`speaker-${node} has no configuration yet`)
+          : behind(`speaker-${node} does not use the newest one yet`, status, subject.cluster),
+      ),
+  },
+  {
+    check: 'in-force',
+    node: subject => stateOf(subject) && pass('it uses the newest configuration'),
+  },
+  {
+    check: 'processes',
+    config: subject =>
+      [
+        ...subject.speakers.flatMap(({ node, status }) => {
+          if (status instanceof Error) return unknown(`speaker-${node} cannot be asked: ${status.message}`)
+          const { since, refused } = status
+          if (since === undefined || refused !== undefined || missedBy(status, subject.cluster).length > 0) return []
+          return pass(`speaker-${node} uses the newest one, since ${since}`)
+        }),
+        ...notAsked(subject)
+          .filter(({ result }) => result === 'Valid')
+          .map(({ name }) => pass(`${name} uses the newest one, as its ConfigurationState says`)),
+      ].map(found => ({ ...found, check: 'in-force' })),
+  },
+  {
+    check: 'configuration',
+    after: ['valid', 'in-force'],
+    service: ({ cluster }) =>
+      unreadAmong(cluster, KINDS).length > 0
+        ? unknown('you may not read the configuration')
+        : pass('the newest configuration is valid'),
+    config({ cluster }) {
+      const unread = unreadAmong(cluster, [...KINDS, 'configurationstates'])
+      return unread.length > 0 ? unknown(`you may not read ${unread.join(', ')}`) : undefined
+    },
+  },
+]
+
+function behind(summary: string, status: ConfigStatus, cluster: Cluster, node?: string) {
+  const evidence = missedBy(status, cluster)
+  if (evidence.length === 0 || status.refused !== undefined) return []
+  return [warn(summary, { ...(node && { node }), evidence, fix: CATCH_UP })]
 }
 
-function checkValid({ explanation }: ServiceSubject): Finding[] {
-  if (explanation.kind !== 'invalid configuration') return []
-  const [first, ...evidence] = explanation.problems.map(formatProblem)
-  const summary = `the configuration is not valid, so the last valid one stays in force: ${first}`
-  return [fail('valid', summary, { evidence, fix: VALIDATE })]
+/** A speaker that has lost the API server does not know what it misses, so its objects are compared here. */
+function missedBy({ differs, generations }: ConfigStatus, cluster: Cluster): readonly string[] {
+  if (generations === undefined || unreadAmong(cluster, KINDS).length > 0) return differs
+  const { pools, l2Advertisements, bgpAdvertisements, peers, bfdProfiles, communities } = cluster.snapshot
+  const now = generationsOf({ pools, l2Advertisements, bgpAdvertisements, peers, bfdProfiles, communities })
+  return differences(new Map(Object.entries(generations)), now)
 }
 
-/** Processes with the same complaint are one check. */
-function checkRefusals({ explanation: { stale }, answers: { views } }: ServiceSubject): Finding[] {
-  const speakers = views.flatMap(({ node, configuration: { refused } }) =>
-    refused ? { process: `speaker-${node}`, refused } : [],
-  )
-  return [...groupBy([...speakers, ...stale], ({ refused }) => refused)].map(([refused, group]) => {
-    const who = group.map(({ process }) => process).join(', ')
-    const summary = `${who}: the newest configuration is refused, and an older one in force: ${refused}`
-    return fail('in-force', summary, { fix: VALIDATE })
-  })
+function answered({ speakers }: ConfigSubject): { node: string; status: ConfigStatus }[] {
+  return speakers.flatMap(({ node, status }) => (status instanceof Error ? [] : { node, status }))
 }
 
-function checkPending({ answers: { views } }: ServiceSubject): Finding[] {
-  return views.flatMap(({ node, configuration: { differs: evidence } }) =>
-    evidence.length === 0
-      ? []
-      : warn('in-force', `the speaker on ${node} does not use the newest configuration yet`, { node, evidence }),
-  )
-}
-
-function checkProcess(process: string, status: ConfigStatus | Error): Finding {
-  if (status instanceof Error) return unknown('in-force', `${process} cannot be asked: ${status.message}`)
-  const { since, refused, differs } = status
-  if (refused !== undefined)
-    return fail('in-force', `${process} refuses the newest one: ${refused}`, {
-      evidence: [`in force is ${since === undefined ? 'none' : `that of ${since}`}`, ...differs],
-      fix: CORRECT,
-    })
-  if (differs.length > 0) return warn('in-force', `${process} does not use the newest one yet`, { evidence: differs })
-  if (since === undefined) return warn('in-force', `${process} has no configuration yet`)
-  return pass('in-force', `${process} uses the newest one, since ${since}`)
-}
-
-/** Of processes that were not asked, as the controller. */
-function checkStates({ configurationStates = [] }: Cluster, asked: ReadonlySet<string>): Finding[] {
+/** What processes that were not asked, as the controller, have written into their ConfigurationStates. */
+function notAsked({ cluster: { configurationStates = [] }, speakers }: ConfigSubject) {
   return configurationStates
-    .filter(({ metadata }) => !asked.has(metadata.name))
-    .map(({ metadata: { name }, status: { result = 'Valid', errorSummary } = {} }) =>
-      result === 'Valid'
-        ? pass('in-force', `${name} uses the newest one, as its ConfigurationState says`)
-        : fail('in-force', `${name} refuses the newest one: ${errorSummary}`, { fix: CORRECT }),
-    )
+    .filter(({ metadata }) => !speakers.some(({ node }) => metadata.name === `speaker-${node}`))
+    .map(({ metadata: { name }, status: { result = 'Valid', errorSummary } = {} }) => ({ name, result, errorSummary }))
 }

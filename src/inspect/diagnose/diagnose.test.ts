@@ -28,7 +28,14 @@ const verdicts: [
   says: RegExp,
   fix: RegExp,
 ][] = [
-  ['all passes', aboutService(), 'pass', undefined, /^no problem was found in the cluster$/, /^$/],
+  [
+    'all passes that was checked',
+    aboutService(),
+    'pass',
+    undefined,
+    /checked; not tested: l2-answer, node, endpoints$/,
+    /^$/,
+  ],
   [
     'there is nothing to check',
     diagnoseConfig({ cluster: aCluster(), speakers: [] }),
@@ -67,23 +74,23 @@ const verdicts: [
     'fail',
     'endpoints',
     /accepts no connection/,
-    /^look at the Pod/,
+    /^see whether the endpoint listens/,
   ],
   [
-    'the first of two failures',
+    'of two failures the one that hurts clients',
     aboutService({ ...refused, objects: OVERLAPPING }),
     'fail',
-    'configuration',
-    /is not valid/,
-    /^metallbctl validate/,
+    'endpoints',
+    /accepts no connection/,
+    /^see whether the endpoint listens/,
   ],
   [
-    'the first of two failures of a node',
+    'of two failures of a node the one that hurts clients',
     aboutNode({ speaker: { members: ['n1'] }, configuration: { refused: 'no Secret' } }),
     'fail',
-    'configuration',
-    /no Secret/,
-    /diagnose config/,
+    'announcement',
+    /does not see those on n2, n3/,
+    /7946/,
   ],
 ]
 for (const [name, { verdict }, status, phase, says, fix] of verdicts)

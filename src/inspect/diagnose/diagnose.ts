@@ -1,34 +1,12 @@
-/** Goes through the phases and names the first that fails. Makes no decision of its own: see `../explain`. */
+/** Goes through the table of problems for one subject. Makes no decision of its own: see `../explain`. */
 import { objectKey } from '../../core/object.ts'
 import { type Cluster, type ExplainOptions, explainService } from '../explain/index.ts'
-import { allocationChecks } from './allocation.ts'
-import { announcementChecks } from './announcement.ts'
-import { bgpChecks } from './bgp.ts'
 import { type Check, PHASES, type Phase, type Status, worstOf } from './check.ts'
-import { configurationChecks } from './configuration.ts'
-import { endpointChecks } from './endpoints.ts'
-import {
-  announcingNodes,
-  type ConfigSubject,
-  type Findings,
-  type Gathered,
-  type NodeSubject,
-  type PeerSubject,
-  type PhaseChecks,
-  type ServiceSubject,
-} from './facts.ts'
-import { installationChecks } from './installation.ts'
-import { layer2Checks } from './layer2.ts'
-import { nodeChecks } from './node.ts'
-
-export interface Verdict {
-  readonly status: Status
-  /** The first phase that fails; without a failure, the first that is not known or has a warning. */
-  readonly phase?: Phase
-  /** One sentence. */
-  readonly summary: string
-  readonly fix?: string
-}
+import type { ConfigSubject, Gathered, NodeSubject, PeerSubject, ServiceSubject } from './facts.ts'
+import { captureOn, outsideOf } from './outside.ts'
+import { checksOf } from './row.ts'
+import { TABLE } from './table.ts'
+import { type Verdict, verdictOf } from './verdict.ts'
 
 export interface Diagnosis {
   /** `Service shop/web`. */
@@ -38,17 +16,6 @@ export interface Diagnosis {
   readonly checks: readonly Check[]
   /** Kinds that the user may not list. */
   readonly unread: readonly string[]
-}
-
-const CHECKS: Readonly<Record<Phase, PhaseChecks>> = {
-  installation: installationChecks,
-  configuration: configurationChecks,
-  allocation: allocationChecks,
-  announcement: announcementChecks,
-  'l2-answer': layer2Checks,
-  'bgp-advertise': bgpChecks,
-  node: nodeChecks,
-  endpoints: endpointChecks,
 }
 
 /** If there is no such Service, returns those with the same name in other namespaces. */
@@ -67,49 +34,33 @@ export function diagnoseService(
     explanation,
     explained: explanation.kind === 'explained' ? explanation : undefined,
   }
-  const diagnosis = diagnosisOf(`Service ${key}`, cluster, checks => checks.service(subject))
+  const diagnosis = diagnosisOf(`Service ${key}`, cluster, row => (row.service ?? row.cluster)?.(subject))
   if (probes === undefined || diagnosis.verdict.status !== 'pass') return diagnosis
-  return { ...diagnosis, verdict: { ...diagnosis.verdict, fix: captureOn(subject) } }
+  return { ...diagnosis, verdict: { ...diagnosis.verdict, fix: captureOn(subject), outside: outsideOf(subject) } }
+}
+
+/** What concerns every Service. */
+export function checkInstallation(gathered: Gathered): Check[] {
+  return checksOf('installation', TABLE.installation, row => row.cluster?.(gathered))
 }
 
 /** What keeps one node from announcing and forwarding. */
 export function diagnoseNode(subject: NodeSubject): Diagnosis {
-  return diagnosisOf(`Node ${subject.name}`, subject.cluster, checks => checks.node?.(subject))
+  return diagnosisOf(`Node ${subject.name}`, subject.cluster, row => row.node?.(subject))
 }
 
 /** The sessions of one BGPPeer, on every node that should have one. */
 export function diagnosePeer(subject: PeerSubject): Diagnosis {
-  return diagnosisOf(`BGPPeer ${subject.name}`, subject.cluster, checks => checks.peer?.(subject))
+  return diagnosisOf(`BGPPeer ${subject.name}`, subject.cluster, row => row.peer?.(subject))
 }
 
 /** What is wrong with the configuration, and which process uses an older one. */
 export function diagnoseConfig(subject: ConfigSubject): Diagnosis {
-  return diagnosisOf('Configuration', subject.cluster, checks => checks.config?.(subject))
+  return diagnosisOf('Configuration', subject.cluster, row => row.config?.(subject))
 }
 
-/** If every check passes, the problem is probably between the client and the node. */
-function captureOn(subject: ServiceSubject): string {
-  const [node = 'NODE'] = announcingNodes(subject)
-  const { spec, status } = subject.service
-  const [ip = 'ADDRESS'] = (status?.loadBalancer?.ingress ?? []).flatMap(({ ip }) => ip ?? [])
-  const command = `tcpdump -n -i any host ${ip} and port ${spec?.ports?.[0]?.port ?? 'PORT'}`
-  return `if clients get no answer, see whether their packets arrive: on ${node}, ${command}`
-}
-
-function diagnosisOf(
-  subject: string,
-  { unread = [] }: Cluster,
-  run: (checks: PhaseChecks) => Findings | undefined,
-): Diagnosis {
-  const checks = PHASES.flatMap(phase => [run(CHECKS[phase]) ?? []].flat().map(finding => ({ phase, ...finding })))
+function diagnosisOf(subject: string, { unread = [] }: Cluster, find: Parameters<typeof checksOf>[2]): Diagnosis {
+  const checks = PHASES.flatMap(phase => checksOf(phase, TABLE[phase], find))
   const phases = PHASES.map(phase => ({ phase, status: worstOf(checks.filter(check => check.phase === phase)) }))
-  return { subject, verdict: verdictOf(checks), phases, checks, unread }
-}
-
-function verdictOf(checks: readonly Check[]): Verdict {
-  const status = worstOf(checks)
-  if (status === 'pass' || status === 'skipped')
-    return { status: 'pass', summary: 'no problem was found in the cluster' }
-  const { phase, summary, fix } = checks.find(check => check.status === status)!
-  return { status, phase, summary, fix }
+  return { subject, verdict: verdictOf(checks, subject), phases, checks, unread }
 }

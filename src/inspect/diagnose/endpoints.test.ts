@@ -5,8 +5,8 @@ import { aboutService, byNode, closed, type Fault, IP, probed, TO, testPhase } f
 
 const ANSWERS = 'pass answer: 1 endpoint answers, tested from n1, n2, n3'
 const ENDPOINT = 'answer @n2: the endpoint 10.0.0.1 port 8080 on n2'
-const NETWORK = /^next: look at the network between the nodes/
-const LOOK_AT_POD = /^next: look at the Pod: does it listen on that port/
+const NETWORK = /^next: run tcpdump -n -i any host 10.0.0.1 on n2/
+const LOOK_AT_POD = 'next: see whether the endpoint listens on port 8080'
 const COMPARE = /^next: compare the ports of the Service/
 const UNTESTED = [
   'unknown untested: endpoints that are not known as Pods or nodes were not tested: 203.0.113.9',
@@ -86,7 +86,8 @@ testPhase('endpoints', [
   [
     'large packets are lost',
     aboutService(probed({ n1: { connections: [{ ...TO.endpoint, loses: 1450 }] } })),
-    'fail large-packets @n2: large packets are lost between n1 and the endpoint 10.0.0.1 port 8080: short ones pass, and those of 1450 bytes do not',
+    'fail large-packets @n2: large packets are lost between n1 and the endpoint 10.0.0.1 port 8080 on n2: ' +
+      'short ones pass, and those of 1450 bytes do not',
     /^next: give every interface on the path the same MTU/,
   ],
   [

@@ -1,95 +1,259 @@
-/** Whether each endpoint answers, on its own node and from others. */
-import { type EndpointSliceResource, parseEndpoints, SERVICE_NAME_LABEL } from '../../api/index.ts'
+/** Problems of the endpoints: they do not answer, on their own node or from others. */
+import { parseEndpoints } from '../../api/index.ts'
 import { excerpt } from '../../core/excerpt.ts'
-import { objectKey } from '../../core/object.ts'
 import { groupBy } from '../../core/sets.ts'
+import { shortList } from '../../core/words.ts'
 import type { Connection } from '../../speaker-api/index.ts'
-import { MTU_ADVICE } from './advice.ts'
-import { type Finding, fail, orElse, pass, skipped, unknown, warn } from './check.ts'
-import { announcingNodes, notProbed, type PhaseChecks, type ServiceSubject } from './facts.ts'
-import type { Probes } from './probers.ts'
+import { type Details, type Finding, fail, pass, skipped, unknown, warn } from './check.ts'
+import { announcingNodes, hasLocalPolicy, notProbed, type ServiceSubject, slicesOf } from './facts.ts'
+import { mtuAdvice } from './node.ts'
+import { GUIDE, type Rows } from './row.ts'
+
+const NETWORK = 'look at the network between the nodes: the routes to the Pods, the tunnels of the CNI, firewall rules'
+
+export const ENDPOINTS: Rows = [
+  {
+    code: 'portNameMissing',
+    check: 'port',
+    seen: 'no endpoint has a port of the name that the Service wants',
+    anchor: GUIDE.traffic,
+    explains: ['kubeProxyNotForwarding', 'firewallOnNode'],
+    service(subject) {
+      // kube-proxy finds the port of an endpoint by the name of the Service's port.
+      const slices = slicesOf(subject)
+      if (!subject.probes?.answers.length) return undefined
+      if (!slices.some(slice => parseEndpoints(slice).some(({ canServe }) => canServe))) return undefined
+      const names = new Set(slices.flatMap(({ ports }) => (ports ?? []).map(({ name }) => name ?? '')))
+      return (subject.service.spec?.ports ?? []).flatMap(({ name = '', port, targetPort }) => {
+        const isNamed = typeof targetPort === 'string'
+        if (names.has(name) || (names.size === 0 && !isNamed)) return []
+        const missing = isNamed
+          ? `no ready Pod has a container port named ${targetPort}`
+          : `no EndpointSlice has a port named ${JSON.stringify(name)}`
+        const [[pod, { ports }] = ['', { ports: [] }]] = Object.entries(subject.clues?.backends ?? {})
+        const declared = ports.map(({ name = 'no name', containerPort }) => `${containerPort} (${name})`)
+        const fix =
+          isNamed && declared.length > 0
+            ? `change targetPort ${targetPort} of the Service: Pod ${pod} has ${declared.join(', ')}`
+            : 'compare the ports of the Service, their names and targetPorts, with those of its Pods or EndpointSlices'
+        return fail(`port ${port} of the Service leads nowhere: ${missing}`, { fix })
+      })
+    },
+  },
+  {
+    code: 'endpointClosed',
+    check: 'answer',
+    seen: 'an endpoint answers no node, not even its own',
+    anchor: GUIDE.traffic,
+    service(subject) {
+      const all = testedIn(subject)
+      return all
+        .filter(({ answered }) => answered.length === 0)
+        .map(one =>
+          fail(`${one.place} accepts no connection: ${one.why}`, { node: one.node, ...aboutClosed(one, all, subject) }),
+        )
+    },
+  },
+  {
+    code: 'networkPolicy',
+    check: 'answer',
+    seen: 'an endpoint answers only its own node, and a NetworkPolicy selects its Pod',
+    anchor: GUIDE.traffic,
+    explains: ['firewallOnNode'],
+    service: subject =>
+      cutOff(subject, 'policy').map(one => {
+        const policies = shortList(one.policies!)
+        return severityOf(one, subject)(`${answersSome(one)}, and NetworkPolicy ${policies} limits who may connect`, {
+          node: one.node,
+          fix:
+            `let NetworkPolicy ${policies} allow port ${one.port} ` +
+            `from the nodes' addresses, which replace those of clients`,
+        })
+      }),
+  },
+  {
+    code: 'nodesCannotReachPods',
+    check: 'answer',
+    seen: 'one node reaches no endpoint on other nodes, or no other node reaches those on one node',
+    unless: 'only one endpoint shows it',
+    anchor: GUIDE.traffic,
+    service(subject) {
+      const all = cutOff(subject, 'network')
+      const worst = all.find(one => severityOf(one, subject) === fail) ?? all[0]
+      if (worst === undefined) return undefined
+      const involved = [...worst.unanswered, worst.node ?? '']
+      // A node that is part of every broken path is where to look.
+      const nodes = involved.filter(node =>
+        all.every(one => one.node === node || one.unanswered.every(other => other === node)),
+      )
+      const where = nodes.length > 0 ? `between ${nodes[0]} and other nodes` : 'between the nodes'
+      const summary = `the Pod network is broken ${where}: ${answersSome(worst)}`
+      return severityOf(worst, subject)(summary, {
+        nodes: nodes.slice(0, 1),
+        evidence: all.map(one => `${answersSome(one)}: ${one.why}`),
+        fix: `${NETWORK}; on ${worst.unanswered[0]}, start with ip route get ${worst.address}`,
+      })
+    },
+  },
+  {
+    code: 'endpointUnreachable',
+    check: 'answer',
+    seen: 'an endpoint answers some nodes, and not others',
+    anchor: GUIDE.traffic,
+    service: subject =>
+      cutOff(subject, 'unclear').map(one =>
+        severityOf(one, subject)(`${answersSome(one)}: ${one.why}`, { node: one.node, ...aboutUnclear(one, subject) }),
+      ),
+  },
+  {
+    code: 'largePacketsToPodLost',
+    check: 'large-packets',
+    seen: 'an endpoint answers a short ping, and not one of the full MTU',
+    anchor: GUIDE.traffic,
+    service: subject =>
+      testedIn(subject).flatMap(({ place, node, tried, unanswered }) => {
+        const cut = tried.filter(({ loses }) => loses !== undefined)
+        if (cut[0] === undefined || unanswered.length > 0) return []
+        const summary =
+          `large packets are lost between ${nodesOf(cut).join(', ')} and ${place}: ` +
+          `short ones pass, and those of ${cut[0].loses} bytes do not`
+        return fail(summary, { node, fix: mtuAdvice(subject) })
+      }),
+  },
+  {
+    check: 'answer',
+    after: ['port', 'large-packets'],
+    service(subject) {
+      if (!subject.probes?.answers.length) return notProbed(subject)
+      const all = testedIn(subject)
+      if (all.length === 0) return untestedIn(subject).length > 0 ? undefined : skipped('there is no endpoint to test')
+      const answer = all.length === 1 ? '1 endpoint answers' : `${all.length} endpoints answer`
+      return pass(`${answer}, tested from ${nodesOf(all.flatMap(({ tried }) => tried)).join(', ')}`)
+    },
+  },
+  {
+    code: 'endpointsUntested',
+    check: 'untested',
+    seen: 'an endpoint is neither a Pod nor a node, so speakers do not connect to it',
+    anchor: GUIDE.traffic,
+    service(subject) {
+      const addresses = untestedIn(subject)
+      if (addresses.length === 0) return undefined
+      const summary = `endpoints that are not known as Pods or nodes were not tested: ${excerpt(addresses.join(', '))}`
+      const fix = 'if the nodes may connect to these addresses, run metallbctl diagnose with --any-endpoint'
+      return unknown(summary, { fix })
+    },
+  },
+]
 
 interface Tried extends Connection {
   readonly from: string
 }
 
-export const endpointChecks: PhaseChecks = {
-  service(subject) {
-    const { probes, service } = subject
-    if (!probes?.answers.length) return notProbed('answer', probes)
-    const portless = checkPorts(subject)
-    if (portless.length > 0) return portless
-    const isLocal = service.spec?.externalTrafficPolicy === 'Local'
-    const tried = probes.answers
-      .flatMap(({ node, connections }) => connections.map((one): Tried => ({ ...one, from: node })))
-      .filter(({ to, on, from }) => to === 'endpoint' && (!isLocal || on === undefined || on === from))
-    if (tried.length === 0) return orElse(checkUntested(probes), skipped('answer', 'there is no endpoint to test'))
-    const endpoints = groupBy(tried, ({ address, port }) => `${address} port ${port}`)
-    const entries = announcingNodes(subject)
-    const found = [...endpoints].flatMap(([name, own]) => checkEndpoint(name, own, entries) ?? [])
-    const answer = endpoints.size === 1 ? '1 endpoint answers' : `${endpoints.size} endpoints answer`
-    return [...orElse(found, pass('answer', `${answer}, tested from ${nodesOf(tried)}`)), ...checkUntested(probes)]
-  },
+/** One port of an endpoint, and what the nodes found. */
+interface Tested {
+  readonly address: string
+  readonly port: number
+  readonly node: string | undefined
+  readonly pod: string | undefined
+  /** The NetworkPolicies that select its Pod. Undefined if they are not known. */
+  readonly policies: readonly string[] | undefined
+  /** Its name in a sentence. */
+  readonly place: string
+  readonly tried: readonly Tried[]
+  readonly answered: readonly string[]
+  readonly unanswered: readonly string[]
+  readonly why: string | undefined
 }
 
-function nodesOf(tried: readonly Tried[]): string {
-  return [...new Set(tried.map(({ from }) => from))].join(', ')
-}
-
-function checkUntested({ answers }: Probes): Finding[] {
-  const addresses = [...new Set(answers.flatMap(({ untested = [] }) => untested))]
-  if (addresses.length === 0) return []
-  const summary = `endpoints that are not known as Pods or nodes were not tested: ${excerpt(addresses.join(', '))}`
-  const fix = 'if the nodes may connect to these addresses, run metallbctl diagnose with --any-endpoint'
-  return [unknown('untested', summary, { fix })]
-}
-
-/** kube-proxy finds the port of an endpoint by the name of the Service's port. */
-function checkPorts(subject: ServiceSubject): Finding[] {
-  const slices = slicesOf(subject)
-  if (!slices.some(slice => parseEndpoints(slice).some(({ canServe }) => canServe))) return []
-  const names = new Set(slices.flatMap(({ ports }) => (ports ?? []).map(({ name }) => name ?? '')))
-  return (subject.service.spec?.ports ?? []).flatMap(({ name = '', port, targetPort }) => {
-    const isNamed = typeof targetPort === 'string'
-    if (names.has(name) || (names.size === 0 && !isNamed)) return []
-    const missing = isNamed
-      ? `no ready Pod has a container port named ${targetPort}`
-      : `no EndpointSlice has a port named ${JSON.stringify(name)}`
-    return fail('port', `port ${port} of the Service leads nowhere: ${missing}`, {
-      fix: 'compare the ports of the Service, their names and targetPorts, with those of its Pods or EndpointSlices',
-    })
-  })
-}
-
-export function slicesOf({ key, cluster }: Pick<ServiceSubject, 'key' | 'cluster'>): EndpointSliceResource[] {
-  return cluster.endpointSlices.filter(
-    ({ metadata: { namespace, labels } }) => key === objectKey({ namespace, name: labels?.[SERVICE_NAME_LABEL] ?? '' }),
-  )
-}
-
-/** `entries`: the nodes that clients reach. */
-function checkEndpoint(name: string, tried: readonly Tried[], entries: readonly string[]): Finding | undefined {
-  const closed = tried.filter(({ isOpen }) => !isOpen)
-  if (closed[0] === undefined) return checkSize(name, tried)
-  const { on: node, why } = closed[0]
-  const place = `the endpoint ${name}${node === undefined ? '' : ` on ${node}`}`
-  const answered = tried.filter(({ isOpen }) => isOpen).map(({ from }) => (from === node ? 'its own node' : from))
-  if (answered.length === 0)
-    return fail('answer', `${place} accepts no connection: ${why}`, {
+/** With policy Local, clients reach an endpoint only through its own node. */
+function testedIn(subject: ServiceSubject): Tested[] {
+  const tried = (subject.probes?.answers ?? [])
+    .flatMap(({ node, connections }) => connections.map((one): Tried => ({ ...one, from: node })))
+    .filter(({ to, on, from }) => to === 'endpoint' && (!hasLocalPolicy(subject) || on === undefined || on === from))
+  const endpoints = slicesOf(subject).flatMap(({ endpoints = [] }) => endpoints)
+  return [...groupBy(tried, ({ address, port }) => `${address} port ${port}`)].map(([name, own]) => {
+    const { address, port, on: node } = own[0]
+    const pod = endpoints.find(({ addresses }) => addresses?.includes(address))?.targetRef?.name
+    const closed = own.filter(({ isOpen }) => !isOpen)
+    return {
+      address,
+      port,
       node,
-      fix: "look at the Pod: does it listen on that port, and does a readiness probe test it? The Service's targetPort may be wrong",
-    })
-  const report = closed.some(({ from }) => entries.includes(from)) ? fail : warn
-  return report('answer', `${place} answers ${answered.join(', ')}, but not ${nodesOf(closed)}: ${why}`, {
-    node,
-    fix: 'look at the network between the nodes: the CNI, its tunnels and MTU, firewall rules, a NetworkPolicy',
+      pod,
+      policies: subject.clues?.backends?.[pod ?? '']?.policies,
+      place: `${pod === undefined ? `the endpoint ${name}` : `Pod ${pod} (${name})`}${node ? ` on ${node}` : ''}`,
+      tried: own,
+      answered: nodesOf(own.filter(({ isOpen }) => isOpen)),
+      unanswered: nodesOf(closed),
+      why: (closed.find(({ from }) => from === node) ?? closed[0])?.why,
+    }
   })
 }
 
-/** Pages stop after the first bytes, and connections hang, if only short packets pass. */
-function checkSize(name: string, tried: readonly Tried[]): Finding | undefined {
-  const cut = tried.filter(({ loses }) => loses !== undefined)
-  if (cut[0] === undefined) return undefined
-  const summary = `large packets are lost between ${nodesOf(cut)} and the endpoint ${name}: short ones pass, and those of ${cut[0].loses} bytes do not`
-  return fail('large-packets', summary, { node: cut[0].on, fix: MTU_ADVICE })
+function nodesOf(tried: readonly Tried[]): string[] {
+  return [...new Set(tried.map(({ from }) => from))]
+}
+
+function untestedIn({ probes }: ServiceSubject): string[] {
+  return [...new Set(probes?.answers.flatMap(({ untested = [] }) => untested))]
+}
+
+/** Endpoints that answer only some nodes, by what the other endpoints and the NetworkPolicies say about the cause. */
+function cutOff(subject: ServiceSubject, cause: 'policy' | 'network' | 'unclear'): Tested[] {
+  const partial = testedIn(subject).filter(({ answered, unanswered }) => answered.length * unanswered.length > 0)
+  // A NetworkPolicy cannot keep a Pod from its own node.
+  const byPolicy = partial.filter(({ policies, answered, node }) => policies?.length && answered.join() === node)
+  if (cause === 'policy') return byPolicy
+  const rest = partial.filter(one => !byPolicy.includes(one))
+  const areSeveral = new Set(rest.map(({ address }) => address)).size > 1
+  return areSeveral === (cause === 'network') ? rest : []
+}
+
+function answersSome({ place, node, answered, unanswered }: Tested): string {
+  const names = answered.map(from => (from === node ? 'its own node' : from))
+  return `${place} answers ${shortList(names)}, but not ${shortList(unanswered)}`
+}
+
+/** It hurts clients only if one of the nodes that they reach is cut off. */
+function severityOf({ unanswered }: Tested, subject: ServiceSubject): (summary: string, details: Details) => Finding {
+  return announcingNodes(subject).some(node => unanswered.includes(node)) ? fail : warn
+}
+
+function aboutClosed({ pod, port }: Tested, all: readonly Tested[], { clues }: ServiceSubject): Details {
+  const name = pod === undefined ? 'the endpoint' : `Pod ${pod}`
+  if (all.some(other => other.port === port && other.answered.length > 0))
+    return { fix: `other endpoints answer on port ${port}: read the log of ${name}, and give it a readiness probe` }
+  const declared = (clues?.backends?.[pod ?? '']?.ports ?? []).map(({ containerPort }) => containerPort)
+  if (declared.length > 0 && !declared.includes(port))
+    return { fix: `change targetPort of the Service: it is ${port}, and ${name} declares ${declared.join(', ')}` }
+  const sockets = `ss -lntu in ${name}`
+  return {
+    fix: `see whether ${name} listens on port ${port}`,
+    candidates: [
+      {
+        cause: 'the targetPort or protocol of the Service is wrong',
+        test: `${sockets} shows another port or protocol`,
+      },
+      { cause: 'the program listens on localhost only', test: `${sockets} shows 127.0.0.1:${port}` },
+      { cause: 'the program hangs, or a firewall in the Pod drops packets', test: `${sockets} shows *:${port}` },
+    ],
+  }
+}
+
+function aboutUnclear({ address, node, policies, unanswered }: Tested, subject: ServiceSubject): Details {
+  const capture = `tcpdump -n -i any host ${address} on ${node ?? 'its host'}`
+  const filter = policies === undefined ? 'a NetworkPolicy or a firewall' : 'a firewall'
+  const hasWorkingPeer = testedIn(subject).some(other => other.node === node && other.unanswered.length === 0)
+  if (hasWorkingPeer) return { fix: `other endpoints on that node answer: look for ${filter} in front of this one` }
+  return {
+    fix: `run ${capture} while you repeat this`,
+    candidates: [
+      {
+        cause: `${unanswered[0]} has no working route or tunnel to the Pods of that node`,
+        test: `no packet from ${unanswered[0]} arrives`,
+      },
+      { cause: `${filter} on that node or in the Pod drops the packets`, test: 'they arrive, and no answer leaves' },
+    ],
+  }
 }

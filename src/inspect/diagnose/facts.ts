@@ -1,9 +1,11 @@
 /** What the checks are made from, and what several phases ask about it. */
-import type { ServiceResource } from '../../api/index.ts'
+import { type EndpointSliceResource, parseService, SERVICE_NAME_LABEL, type ServiceResource } from '../../api/index.ts'
+import { objectKey } from '../../core/object.ts'
 import type { Reason } from '../../core/reason.ts'
-import type { ConfigStatus, NeighborState, NodeFacts, SpeakerView } from '../../speaker-api/index.ts'
-import { type Answers, type Cluster, type Explained, type Explanation, isHidden } from '../explain/index.ts'
+import type { ConfigStatus, NeighborState, NodeFacts, SpeakerState } from '../../speaker-api/index.ts'
+import type { Answers, Cluster, Explained, Explanation } from '../explain/index.ts'
 import { type Finding, skipped, unknown } from './check.ts'
+import type { Clues } from './clues.ts'
 import type { Probes } from './probers.ts'
 
 /** What was gathered about a Service. */
@@ -12,6 +14,9 @@ export interface Gathered {
   readonly answers: Answers
   /** Whether the cluster was asked, and not files. */
   readonly isLive: boolean
+  /** The files are a bundle: a running cluster, in which everything could have been tested. */
+  readonly isBundle?: boolean
+  readonly clues?: Clues
   /** Absent if no speaker was asked for a probe. */
   readonly probes?: Probes
   /** The client that cannot connect, if one was given. */
@@ -31,13 +36,8 @@ export interface NodeSubject {
   readonly name: string
   readonly cluster: Cluster
   /** Its speaker's answer, or why there is none. */
-  readonly state?:
-    | Error
-    | {
-        readonly speaker: SpeakerView
-        readonly configuration: ConfigStatus
-        readonly bgp: { readonly neighbors: readonly NeighborState[] }
-      }
+  readonly state?: Error | SpeakerState
+  readonly clues?: Clues
   readonly facts?: NodeFacts | Error
 }
 
@@ -51,16 +51,6 @@ export interface PeerSubject {
 export interface ConfigSubject {
   readonly cluster: Cluster
   readonly speakers: readonly { readonly node: string; readonly status: ConfigStatus | Error }[]
-}
-
-export type Findings = Finding | Finding[]
-
-/** The checks of one phase, for each kind of subject that it says something about. */
-export interface PhaseChecks {
-  readonly service: (subject: ServiceSubject) => Findings
-  readonly node?: (subject: NodeSubject) => Findings
-  readonly peer?: (subject: PeerSubject) => Findings
-  readonly config?: (subject: ConfigSubject) => Findings
 }
 
 export type Protocol = 'layer2' | 'bgp'
@@ -95,18 +85,62 @@ export function announcingNodes(subject: ServiceSubject): string[] {
   return [...new Set([...layer2Nodes(subject), ...announcersIn(decisionsOf(subject, 'bgp'))])].sort()
 }
 
+/** The addresses in the Service's status. */
+export function addressesOf({ service }: ServiceSubject): string[] {
+  return parseService(service).ingress.map(({ text }) => text)
+}
+
+export function hasLocalPolicy({ service }: ServiceSubject): boolean {
+  return service.spec?.externalTrafficPolicy === 'Local'
+}
+
+export function slicesOf({ key, cluster }: Pick<ServiceSubject, 'key' | 'cluster'>): EndpointSliceResource[] {
+  return cluster.endpointSlices.filter(
+    ({ metadata: { namespace, labels } }) => key === objectKey({ namespace, name: labels?.[SERVICE_NAME_LABEL] ?? '' }),
+  )
+}
+
+/** The answer of a node's speaker, if there is one. */
+export function stateOf({ state }: NodeSubject): SpeakerState | undefined {
+  return state instanceof Error ? undefined : state
+}
+
+/** Those of `kinds` that the user may not list. */
+export function unreadAmong({ unread = [] }: Cluster, kinds: readonly string[]): string[] {
+  return kinds.filter(kind => unread.includes(kind))
+}
+
+const DECIDING = ['ipaddresspools', 'l2advertisements', 'bgpadvertisements', 'nodes', 'endpointslices']
+
+/** Whether no speaker says what it announces, and the user may not read all that is needed to calculate it. */
+export function isUndecidable({ cluster, answers }: ServiceSubject): boolean {
+  return answers.views.length === 0 && unreadAmong(cluster, DECIDING).length > 0
+}
+
 /** For a check that needs an announcing node, if none is known. */
-export function noAnnouncer(check: string, { cluster, answers }: ServiceSubject, by = ''): Finding {
-  return isHidden(cluster, answers)
-    ? unknown(check, 'you may not read which nodes announce the Service')
-    : skipped(check, `no node announces the Service${by}`)
+export function noAnnouncer(subject: ServiceSubject, by = ''): Finding {
+  return isUndecidable(subject)
+    ? unknown('you may not read which nodes announce the Service')
+    : skipped(`no node announces the Service${by}`)
+}
+
+/** For a check that needs the speakers, if they were not asked. */
+export function notAsked({ isBundle }: Gathered, why: string): Finding {
+  return isBundle
+    ? unknown('the bundle has no test of this Service', { fix: 'make one with metallbctl bundle --service' })
+    : skipped(why, { isUntested: true })
 }
 
 /** For a check that needs the answer to a probe, if there is none. */
-export function notProbed(check: string, probes: Probes | undefined): Finding {
-  if (probes === undefined) return skipped(check, 'only the speakers of a running cluster can test it')
-  const [first] = probes.silent
+export function notProbed(subject: ServiceSubject): Finding {
+  if (subject.probes === undefined) return notAsked(subject, 'only the speakers of a running cluster can test it')
+  const [first] = subject.probes.silent
   return first === undefined
-    ? unknown(check, 'no speaker could be asked to test it')
-    : unknown(check, `the speaker on ${first.node} did not test it: ${first.error}`)
+    ? unknown('no speaker could be asked to test it')
+    : unknown(`the speaker on ${first.node} did not test it: ${first.error}`)
+}
+
+/** Kubernetes accepts spaces around a range. */
+export function sourceRanges({ service }: ServiceSubject): string[] {
+  return (service.spec?.loadBalancerSourceRanges ?? []).map(range => range.trim())
 }

@@ -1,17 +1,19 @@
 export { culpritOf } from './advice.ts'
 export { aboutConfig, aboutNode, aboutPeer } from './ask-topics.ts'
-export { type Check, PHASES, type Phase, type Status, worstOf } from './check.ts'
+export { type Candidate, type Check, PHASES, type Phase, type Status, worstOf } from './check.ts'
+export type { Clues } from './clues.ts'
 export {
+  checkInstallation,
   type Diagnosis,
   diagnoseConfig,
   diagnoseNode,
   diagnosePeer,
   diagnoseService,
-  type Verdict,
 } from './diagnose.ts'
 export type { ConfigSubject, Gathered, NodeSubject, PeerSubject } from './facts.ts'
 export { askAbout, gatherAbout, type ProbeOptions } from './gather.ts'
-export { checkInstallation } from './installation.ts'
 export type { Probes } from './probers.ts'
+export { PROBLEMS } from './table.ts'
+export type { Verdict } from './verdict.ts'
 export { type Change, changesBetween, type Observation, observe, summaryOfChanges } from './watch.ts'
 export { watchService } from './watch-service.ts'

@@ -5,8 +5,8 @@ const CONTROLLER = 'pass controller: the controller runs'
 const SPEAKERS = 'pass speakers: speakers run on 3 nodes'
 const DESCRIBE = 'next: kubectl -n metallb-system describe pods -l component=controller, and read its log'
 const GET_PODS = 'next: kubectl -n metallb-system get pods -o wide, and read the logs of the speakers'
-const READ_LOG = /^next: read its log; .* has the RBAC/
-const RUN_ALL = /^next: see that all speakers run/
+const READ_LOG = /^next: see whether n. is reachable, and read the log of its speaker$/
+const START_N3 = 'next: start n3 or repair its network: kubectl describe node n3'
 
 const lease = {
   metadata: { namespace: 'metallb-system', name: 'lease' },
@@ -84,14 +84,18 @@ testPhase('installation', [
     'no speaker runs',
     aboutService({ objects: Object.fromEntries(NODES.map(name => [`speaker-${name}`, speakerPod(name, 'Failed')])) }),
     CONTROLLER,
-    'fail speakers: no speaker runs, so nothing is announced',
+    'fail speakers #podNotReady: no speaker runs, so nothing is announced: Pod metallb-system/speaker-n1: is Failed',
     GET_PODS,
   ],
   [
     'the only speaker is on a dead node',
     aboutService({ objects: { 'speaker-n1': undefined, 'speaker-n2': undefined, n3: dead } }),
     CONTROLLER,
-    'fail speakers: no speaker runs, so nothing is announced',
+    'fail speakers #nodeNotReady: no speaker runs, so nothing is announced: Node n3: is not ready',
+    START_N3,
+    /^warn speakers @n1: no speaker runs on n1/,
+    GET_PODS,
+    /^warn speakers @n2: no speaker runs on n2/,
     GET_PODS,
   ],
   [
@@ -110,21 +114,21 @@ testPhase('installation', [
     /^warn speakers @n2/,
     READ_LOG,
     'warn speakers @n3 #speakerSilent: the speaker on n3 cannot be asked: 403',
-    READ_LOG,
+    /^next: .* has the RBAC/,
   ],
   [
     'a dead node is named once',
     aboutService({ objects: { n3: dead }, views: VIEWS.slice(0, 2), silent: [unreachable('n3')] }),
     CONTROLLER,
     'warn speakers @n3 #nodeNotReady: the speaker on n3 is not working: Node n3: is not ready',
-    GET_PODS,
+    START_N3,
   ],
   [
     'a dead node without a Pod is named once',
     aboutService({ objects: { n3: dead, 'speaker-n3': undefined } }),
     CONTROLLER,
     /^warn speakers @n3 #nodeNotReady/,
-    GET_PODS,
+    START_N3,
   ],
   [
     'a node has no speaker',
@@ -143,18 +147,19 @@ testPhase('installation', [
     'the webhook is not reached',
     aboutService({ cluster: { webhookTrouble: 'x509' } }),
     CONTROLLER,
-    SPEAKERS,
     'fail webhook: the configuration cannot be changed, because the API server cannot reach the webhook: x509',
-    /^next: restart the controller/,
+    '- x509',
+    /^next: let the API server reach port 9443/,
+    SPEAKERS,
   ],
   [
     'versions differ',
     aboutService({ objects: withImages('example.org:5000/controller:1', 'example.org:5000/speaker') }),
     CONTROLLER,
-    SPEAKERS,
     'warn versions: controller and speakers are of different versions',
     '- :1: c',
     '- no tag: s',
+    SPEAKERS,
   ],
   [
     'one version, from two registries',
@@ -172,23 +177,23 @@ testPhase('installation', [
     'a second installation',
     aboutService({ cluster: { otherInstallations: ['old'] } }),
     CONTROLLER,
-    SPEAKERS,
     'fail other-installation: MetalLB is installed a second time, in namespace old, for the same Services',
     'next: remove one, or give each a --lb-class of its own',
+    SPEAKERS,
   ],
 
   ['its speaker runs', aboutNode({}), 'pass speaker: its speaker runs'],
   [
     'its Pod is pending',
-    aboutNode({ objects: { 'speaker-n1': speakerPod('n1', 'Pending') } }),
+    aboutNode({ objects: { 'speaker-n1': speakerPod('n1', 'Pending') }, state: new Error('no answer') }),
     'fail speaker #podNotReady: its speaker is not working: Pod metallb-system/speaker-n1: is Pending',
-    RUN_ALL,
+    GET_PODS,
   ],
   [
     'it has no Pod',
     aboutNode({ objects: { 'speaker-n1': undefined } }),
     'fail speaker: no speaker runs on it',
-    RUN_ALL,
+    GET_PODS,
   ],
   [
     'it should have no Pod',
@@ -198,18 +203,12 @@ testPhase('installation', [
         n1: object('v1', 'Node', { name: 'n1' }, { spec: { taints: [{ key: 'gpu', effect: 'NoSchedule' }] } }),
       },
     }),
-    'warn speaker: no speaker runs on it, because nodeSelector or tolerations of the speakers exclude it',
-    RUN_ALL,
+    'warn speaker: no speaker runs on it, because the speakers do not tolerate the taint gpu:NoSchedule of n1',
+    /^next: add a toleration for gpu:NoSchedule/,
   ],
   [
     'its speaker is silent',
     aboutNode({ state: new Error('no answer') }),
     'unknown speaker: its speaker cannot be asked: no answer',
-  ],
-  [
-    'its speaker waits',
-    aboutNode({ speaker: { waiting: 'no configuration' } }),
-    'fail speaker: its speaker announces nothing yet: no configuration',
-    'next: read the log of the speaker',
   ],
 ])

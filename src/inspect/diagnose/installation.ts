@@ -1,140 +1,202 @@
-/** Whether controller and speakers run, and can be asked. */
+/** Problems of the installation as a whole, and of the controller. */
 import { formatReason } from '../../core/reason.ts'
 import { groupBy } from '../../core/sets.ts'
-import { counted } from '../../core/words.ts'
-import { type Cluster, controllerTrouble, membersOf, podsOf, whyIdle } from '../explain/index.ts'
-import { adviceAgainst } from './advice.ts'
-import { type Finding, fail, orElse, pass, skipped, unknown, warn } from './check.ts'
-import type { Gathered, PhaseChecks } from './facts.ts'
-import { expectedOn } from './placement.ts'
-
-export const installationChecks: PhaseChecks = {
-  service: checkInstallation,
-
-  node({ name, cluster, state }) {
-    const reason = membersOf(cluster).absent.get(name)
-    const fix = adviceAgainst('memberMissing')
-    if (reason !== undefined)
-      return fail('speaker', `its speaker is not working: ${formatReason(reason)}`, { reason: reason.code, fix })
-    if (!hasSpeaker(cluster, name))
-      return expectedOn(cluster).includes(name)
-        ? fail('speaker', 'no speaker runs on it', { fix })
-        : warn('speaker', 'no speaker runs on it, because nodeSelector or tolerations of the speakers exclude it', {
-            fix,
-          })
-    if (state instanceof Error) return unknown('speaker', `its speaker cannot be asked: ${state.message}`)
-    const waiting = state?.speaker.waiting
-    if (waiting === undefined) return pass('speaker', 'its speaker runs')
-    return fail('speaker', `its speaker announces nothing yet: ${waiting}`, { fix: adviceAgainst('speakerWaits') })
-  },
-}
-
-/** Does not depend on a Service. */
-export function checkInstallation(gathered: Gathered): Finding[] {
-  const { cluster, isLive } = gathered
-  if (cluster.pods === undefined && isLive) return [unknown('processes', 'the Pods of MetalLB cannot be read')]
-  if (cluster.pods === undefined) return [skipped('processes', 'the files contain no Pods of MetalLB')]
-  return [
-    checkKinds(cluster),
-    checkController(cluster),
-    checkSpeakers(gathered),
-    checkWebhook(cluster),
-    checkVersions(cluster),
-    checkOthers(cluster),
-  ].flatMap(found => found ?? [])
-}
+import { type Cluster, controllerTrouble, membersOf, podsOf } from '../explain/index.ts'
+import { fail, pass, skipped, unknown, warn } from './check.ts'
+import type { Gathered } from './facts.ts'
+import { aboutMissingPod, aboutPod } from './pod-trouble.ts'
+import { GUIDE, type Rows } from './row.ts'
 
 /** Without these, controller and speakers wait and do nothing. */
 const NEEDED = ['ipaddresspools', 'l2advertisements', 'bgpadvertisements', 'bgppeers', 'bfdprofiles', 'communities']
 
-function checkKinds({ missing = [] }: Cluster): Finding | undefined {
-  const lacking = NEEDED.filter(kind => missing.includes(kind))
-  if (lacking.length === 0) return undefined
-  const summary = `the API server does not know MetalLB's ${lacking.join(', ')}: a CustomResourceDefinition is missing or too old`
-  return fail('crds', summary, { fix: 'apply the CustomResourceDefinitions of the installed version: deploy/crds' })
+export const INSTALLATION: Rows = [
+  {
+    check: 'processes',
+    cluster: ({ cluster, isLive, isBundle }) => {
+      if (cluster.pods !== undefined) return undefined
+      return isLive || isBundle
+        ? unknown('the Pods of MetalLB cannot be read')
+        : skipped('the files contain no Pods of MetalLB', { isUntested: true })
+    },
+  },
+  {
+    code: 'crdsMissing',
+    check: 'crds',
+    seen: "the API server does not know one of MetalLB's kinds",
+    anchor: GUIDE.running,
+    explains: ['controllerDown', 'speakerDown', 'speakerNotReady', 'noSpeaker', 'noAddress', 'notAdvertised'],
+    cluster({ cluster: { missing = [] } }) {
+      const lacking = NEEDED.filter(kind => missing.includes(kind))
+      if (lacking.length === 0) return undefined
+      const summary =
+        `the API server does not know MetalLB's ${lacking.join(', ')}: ` +
+        `a CustomResourceDefinition is missing or too old`
+      return fail(summary, { fix: 'apply the CustomResourceDefinitions of the installed version: deploy/crds' })
+    },
+  },
+  {
+    code: 'noController',
+    check: 'controller',
+    seen: 'the controller has no Pod',
+    anchor: GUIDE.running,
+    explains: ['addressNotAssigned', 'webhookUnreachable'],
+    sparesTraffic: true,
+    cluster({ cluster, clues }) {
+      if (cluster.pods === undefined || podsOf('controller', cluster.pods).length > 0) return undefined
+      const details = aboutMissingPod('controller', clues, describeController(cluster))
+      return fail('no controller runs, so no Service gets an address', details)
+    },
+  },
+  {
+    code: 'controllerNodeLost',
+    check: 'controller',
+    seen: "controller or webhook fail, and the controller's node is not ready, or nobody hears its speaker",
+    anchor: GUIDE.running,
+    explains: ['addressNotAssigned'],
+    sparesTraffic: true,
+    cluster(gathered) {
+      const node = lostControllerNode(gathered)
+      if (node === undefined) return undefined
+      const summary =
+        `the controller is not working, because its node ${node} is down or cut off: ` +
+        `addresses and configuration cannot be changed`
+      const fix =
+        `repair ${node} or its network; if it stays away, ` +
+        `delete the controller's Pod, so that another node runs it`
+      return fail(summary, { reason: 'nodeNotReady', fix })
+    },
+  },
+  {
+    code: 'controllerDown',
+    check: 'controller',
+    seen: "the controller's Pod is not ready, or nobody renews its Lease",
+    unless: 'its whole node is lost',
+    anchor: GUIDE.running,
+    explains: ['addressNotAssigned'],
+    sparesTraffic: true,
+    cluster(gathered) {
+      const { cluster, clues } = gathered
+      const trouble = controllerTrouble(cluster)
+      const [pod] = podsOf('controller', cluster.pods)
+      if (trouble === undefined || pod === undefined || lostControllerNode(gathered) !== undefined) return undefined
+      const summary = `the controller is not working, so no address is assigned or changed: ${formatReason(trouble)}`
+      return fail(summary, { reason: trouble.code, ...aboutPod(pod, clues, describeController(cluster)) })
+    },
+  },
+  {
+    code: 'controllerLate',
+    check: 'controller',
+    seen: "the controller's Lease has expired, but it still answers",
+    anchor: GUIDE.running,
+    cluster({ cluster: { lateLease } }) {
+      if (lateLease === undefined) return undefined
+      const summary =
+        `the controller runs, but renews its Lease late: ` +
+        `it should do so every 2 s, and last did at ${lateLease.spec?.renewTime}`
+      return warn(summary, { fix: 'see whether its node or the API server is overloaded' })
+    },
+  },
+  { check: 'controller', cluster: ({ cluster }) => cluster.pods && pass('the controller runs') },
+  {
+    code: 'apiServerSlow',
+    check: 'api-server',
+    seen: 'the API server takes more than a second for `/version`, twice',
+    anchor: GUIDE.running,
+    explains: ['controllerLate'],
+    cluster({ clues: { slowApiServerMs: ms } = {} }) {
+      if (ms === undefined) return undefined
+      const summary =
+        `the API server takes ${(ms / 1000).toFixed(1)} s to answer: ` +
+        `if it is as slow for MetalLB, addresses and announcements come late`
+      return warn(summary, {
+        fix: 'see whether the API server or etcd is overloaded, or only your way to them is slow',
+      })
+    },
+  },
+  {
+    code: 'webhookUnreachable',
+    check: 'webhook',
+    seen: 'the API server fails to call the webhook in a dry run',
+    unless: 'the controller, which serves it, is not working',
+    anchor: GUIDE.running,
+    sparesTraffic: true,
+    cluster(gathered) {
+      const { cluster } = gathered
+      if (cluster.webhookTrouble === undefined) return undefined
+      if (controllerTrouble(cluster) !== undefined || lostControllerNode(gathered) !== undefined) return undefined
+      const summary =
+        `the configuration cannot be changed, because the API server cannot reach the webhook: ` +
+        `${causeIn(cluster.webhookTrouble)}`
+      return fail(summary, {
+        evidence: [cluster.webhookTrouble],
+        fix: 'let the API server reach port 9443 of the controller, with a certificate that it accepts',
+        candidates: [
+          {
+            cause: 'a firewall, a proxy or the CNI is between the API server and the Pod',
+            test: 'the error is a time-out or a refused connection',
+          },
+          {
+            cause: "the webhook's caBundle is not that of the controller; restarting the controller renews both",
+            test: 'the error is about a certificate',
+          },
+        ],
+      })
+    },
+  },
+  {
+    code: 'versionsDiffer',
+    check: 'versions',
+    seen: 'the images of controller and speakers have different tags',
+    anchor: GUIDE.running,
+    cluster({ cluster: { pods } }) {
+      const running = [...podsOf('controller', pods), ...podsOf('speaker', pods)].flatMap(({ metadata, spec }) =>
+        (spec?.containers ?? []).flatMap(({ name, image }) =>
+          image && (name === 'controller' || name === 'speaker') ? { pod: metadata.name, image } : [],
+        ),
+      )
+      const versions = groupBy(running, ({ image }) => image.replace(/^(.*\/)?[^:@]*/, '') || 'no tag')
+      if (versions.size < 2) return undefined
+      const evidence = [...versions].map(([version, group]) => `${version}: ${group.map(({ pod }) => pod).join(', ')}`)
+      return warn('controller and speakers are of different versions', { evidence })
+    },
+  },
+  {
+    code: 'secondInstallation',
+    check: 'other-installation',
+    seen: 'another namespace has speakers for the same class of Services',
+    anchor: GUIDE.running,
+    explains: ['addressConflict', 'addressNotAssigned'],
+    cluster({ cluster: { otherInstallations: others = [] } }) {
+      if (others.length === 0) return undefined
+      const summary = `MetalLB is installed a second time, in namespace ${others.join(', ')}, for the same Services`
+      return fail(summary, { fix: 'remove one, or give each a --lb-class of its own' })
+    },
+  },
+]
+
+/** The API server's error begins with the URL that it called, which would fill the headline. */
+function causeIn(error: string): string {
+  return error.replace(/^.*"https:[^"]*": /, '')
 }
 
-function checkController(cluster: Cluster): Finding {
-  const fix = `kubectl -n ${namespaceOf(cluster)} describe pods -l component=controller, and read its log`
-  if (podsOf('controller', cluster.pods).length === 0)
-    return fail('controller', 'no controller runs, so no Service gets an address', { fix })
-  const trouble = controllerTrouble(cluster)
-  if (trouble !== undefined) {
-    const summary = `the controller is not working, so addresses are neither assigned nor changed: ${formatReason(trouble)}`
-    return fail('controller', summary, { reason: trouble.code, fix })
-  }
-  if (cluster.lateLease === undefined) return pass('controller', 'the controller runs')
-  const summary = `the controller runs, but renews its Lease late: it should do so every 2 s, and last did at ${cluster.lateLease.spec?.renewTime}`
-  return warn('controller', summary, { fix: 'see whether its node or the API server is overloaded' })
-}
-
-/** A missing speaker is only a warning. Later phases check whether it affects the Service. */
-function checkSpeakers({ cluster, answers: { views, silent } }: Gathered): Finding | Finding[] {
+/** The controller's node, if the controller fails and so does everything else on that node. */
+function lostControllerNode({ cluster, answers: { views, silent } }: Gathered): string | undefined {
+  if (controllerTrouble(cluster) === undefined && cluster.webhookTrouble === undefined) return undefined
   const { absent } = membersOf(cluster)
-  const fix = `kubectl -n ${namespaceOf(cluster)} get pods -o wide, and read the logs of the speakers`
-  const working = podsOf('speaker', cluster.pods).filter(pod => !whyIdle(pod) && !absent.has(pod.spec?.nodeName ?? ''))
-  if (working.length === 0) return fail('speakers', 'no speaker runs, so nothing is announced', { fix })
-  const dead = silent.filter(({ isUnreachable }) => isUnreachable)
-  if (views.length === 0 && dead.length === working.length)
-    return fail('speakers', `no speaker answers, so nothing is announced: ${dead[0]!.error}`, {
-      reason: 'speakerSilent',
-      fix,
-    })
-  const found = [
-    ...[...absent].map(([node, reason]) =>
-      warn('speakers', `the speaker on ${node} is not working: ${formatReason(reason)}`, {
-        node,
-        reason: reason.code,
-        fix,
-      }),
-    ),
-    ...expectedOn(cluster)
-      .filter(node => !absent.has(node) && !hasSpeaker(cluster, node))
-      .map(node => warn('speakers', `no speaker runs on ${node}, so it announces nothing`, { node, fix })),
-    ...silent
-      .filter(({ node }) => !absent.has(node))
-      .map(({ node, error }) =>
-        warn('speakers', `the speaker on ${node} cannot be asked: ${error}`, {
-          node,
-          reason: 'speakerSilent',
-          fix: 'read its log; docs/guide/troubleshooting.md has the RBAC for querying speakers',
-        }),
-      ),
-  ]
-  return orElse(found, pass('speakers', `speakers run on ${counted(working.length, 'node')}`))
+  const isUnheard = (node: string) => {
+    const others = views.filter(view => view.node !== node)
+    const isAnswering = !silent.some(one => one.node === node && one.isUnreachable)
+    return !isAnswering && others.length > 0 && others.every(({ speaker }) => speaker.members?.includes(node) === false)
+  }
+  const nodes = podsOf('controller', cluster.pods).map(({ spec }) => spec?.nodeName ?? '')
+  return nodes.every(node => absent.get(node)?.code === 'nodeNotReady' || isUnheard(node)) ? nodes[0] : undefined
 }
 
-function hasSpeaker({ pods }: Cluster, node: string): boolean {
-  return podsOf('speaker', pods).some(({ spec }) => spec?.nodeName === node)
+function describeController(cluster: Cluster): string {
+  return `kubectl -n ${namespaceOf(cluster)} describe pods -l component=controller, and read its log`
 }
 
-/** The controller serves the webhook, so its failure explains this one. */
-function checkWebhook(cluster: Cluster): Finding | undefined {
-  if (cluster.webhookTrouble === undefined || controllerTrouble(cluster) !== undefined) return undefined
-  const summary = `the configuration cannot be changed, because the API server cannot reach the webhook: ${cluster.webhookTrouble}`
-  const fix = 'restart the controller, which renews caBundle and certificate; let the API server reach its port 9443'
-  return fail('webhook', summary, { fix })
-}
-
-function checkVersions({ pods }: Cluster): Finding | undefined {
-  const running = [...podsOf('controller', pods), ...podsOf('speaker', pods)].flatMap(({ metadata, spec }) =>
-    (spec?.containers ?? []).flatMap(({ name, image }) =>
-      image && (name === 'controller' || name === 'speaker') ? { pod: metadata.name, image } : [],
-    ),
-  )
-  const versions = groupBy(running, ({ image }) => image.replace(/^(.*\/)?[^:@]*/, '') || 'no tag')
-  if (versions.size < 2) return undefined
-  const evidence = [...versions].map(([version, group]) => `${version}: ${group.map(({ pod }) => pod).join(', ')}`)
-  return warn('versions', 'controller and speakers are of different versions', { evidence })
-}
-
-/** Two installations that handle the same class both give the Service an address, and both announce it. */
-function checkOthers({ otherInstallations = [] }: Cluster): Finding | undefined {
-  if (otherInstallations.length === 0) return undefined
-  const summary = `MetalLB is installed a second time, in namespace ${otherInstallations.join(', ')}, for the same Services`
-  return fail('other-installation', summary, { fix: 'remove one, or give each a --lb-class of its own' })
-}
-
-function namespaceOf({ pods }: Cluster): string {
+export function namespaceOf({ pods }: Cluster): string {
   return pods?.[0]?.metadata.namespace ?? 'metallb-system'
 }

@@ -17,7 +17,7 @@ const UNANSWERED = 'fail answers: n1 should answer ARP requests for 192.0.2.10, 
 const FILTERS = /^next: look for what filters ARP between the nodes/
 const AVOID = /^next: take it out of the IPAddressPool, or set avoidBuggyIPs/
 const DUPLICATE = 'fail duplicate #addressConflict'
-const STRICT_ARP = /^next: look for what else answers there: kube-proxy in IPVS mode/
+const ON_N3 = 'next: look for what else answers on n3'
 
 const about = (...probe: Parameters<typeof probed>) => aboutService(probed(...probe))
 const unheard = { n3: { neighbors: [answeredBy()] } }
@@ -67,9 +67,9 @@ testPhase('l2-answer', [
   [
     'only the IPv6 address is not answered',
     about({ n2: { neighbors: [answeredBy('n1'), { ...answeredBy(), ip: 'fd00::1' }] } }),
-    ANSWERED,
     'fail answers: n1 should answer NDP requests for fd00::1, but n2 got no answer',
     /^next: look for what filters NDP/,
+    ANSWERED,
   ],
   [
     'another host answers',
@@ -81,13 +81,13 @@ testPhase('l2-answer', [
     'another node answers',
     about({ n2: { neighbors: [answeredBy('n1', 'n3')] } }),
     `${DUPLICATE}: n3 (02:00:00:00:00:03) answers for 192.0.2.10, which n1 announces`,
-    STRICT_ARP,
+    ON_N3,
   ],
   [
     'a host and a node answer',
     about({ ...alsoFrom('aa', 'bb'), n3: { interfaces: [ETH0, { ...ETH0, name: 'eth1', mac: 'bb' }] } }),
     /: a host outside the cluster \(aa\) and n3 \(\S+\) answer for /,
-    STRICT_ARP,
+    ON_N3,
   ],
   [
     'it is the broadcast address',
@@ -104,7 +104,7 @@ testPhase('l2-answer', [
   [
     'it is in no subnet',
     about(everywhere({ onLink: false })),
-    /^warn on-link: 192.0.2.10 is not in a subnet of the nodes/,
+    /^unknown on-link: 192.0.2.10 is not in a subnet of the nodes/,
     /^next: use addresses of the nodes' subnet/,
     ANSWERED,
   ],

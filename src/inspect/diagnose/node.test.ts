@@ -4,6 +4,7 @@ import { service } from '../../testing/cluster-objects.ts'
 import {
   aboutNode,
   aboutService,
+  answeredBy,
   aView,
   BY_BGP,
   CLIENT,
@@ -20,6 +21,8 @@ import {
 import type { Attempt } from './probers.ts'
 
 const FORWARDS = 'pass forwarding: packets for the Service are accepted and forwarded to its endpoints on n1'
+const ACCEPTS = 'pass forwarding: packets for the Service are accepted on n1'
+const NOT_EVERY = 'skipped kube-proxy: not every endpoint answers n1, so kube-proxy cannot be tested there'
 const NOT_FORWARDING = [
   'fail forwarding @n1: n1 does not forward packets that arrive on eth0',
   /^next: sysctl -w net.ipv4.ip_forward=1/,
@@ -27,7 +30,7 @@ const NOT_FORWARDING = [
 const KUBE_PROXY = /^next: look at kube-proxy on n1/
 const FIREWALL = /^next: look for firewall rules and NetworkPolicies on n1/
 const ADD_ROUTE =
-  /^next: add a route to the clients by eth0, or enable the return path .* and run sysctl -w net.ipv4.conf.eth0.rp_filter=2$/
+  /^next: add a route to the clients by eth0, or enable the return path .* sysctl -w net.ipv4.conf.eth0.rp_filter=2$/
 const NO_ROUTE = [
   'fail return-path @n1: n1 has no route back to 198.51.100.1',
   'next: ip route add 198.51.100.1 via ROUTER dev eth0',
@@ -44,6 +47,7 @@ const filtered = {
 }
 const noRoute = (isAccepted: boolean) => ({ clients: [{ ...CLIENT, isAccepted, back: undefined }] })
 const asymmetric = { clients: [{ ...CLIENT, back: 'eth1' }] }
+const twoUplinks = { clients: [...asymmetric.clients, { ...CLIENT, interface: 'eth1' }] }
 const noAddress = { connections: [closed(TO.address), TO.clusterIP, TO.endpoint] }
 const noClusterIp = { connections: [TO.address, closed(TO.clusterIP), TO.endpoint] }
 const withSpec = (spec: object) => ({ objects: { service: service('web', IP, spec) } })
@@ -101,7 +105,8 @@ testPhase('node', [
   [
     'rp_filter drops some clients',
     about(filtered),
-    'warn return-path @n1 #reversePathFilter: n1 drops packets from clients behind the default route that arrive on eth0: replies would leave by eth1, and rp_filter is 1',
+    'warn return-path @n1 #reversePathFilter: n1 drops packets from clients behind the ' +
+      'default route that arrive on eth0: replies would leave by eth1, and rp_filter is 1',
     ADD_ROUTE,
   ],
   [
@@ -112,7 +117,11 @@ testPhase('node', [
   ],
   [
     'rp_filter drops on a VLAN, with the return path',
-    about({ clients: [{ ...filtered.clients[0]!, interface: 'eth0.5' }], hasReturnPath: true }),
+    about({
+      clients: [{ ...filtered.clients[0]!, interface: 'eth0.5' }],
+      neighbors: [{ ...answeredBy(), interface: 'eth0.5' }],
+      hasReturnPath: true,
+    }),
     /^warn return-path/,
     'next: sysctl -w net.ipv4.conf.eth0/5.rp_filter=2',
   ],
@@ -123,37 +132,39 @@ testPhase('node', [
   [
     'the path is asymmetric',
     about(asymmetric, given),
-    /^warn return-path @n1 #asymmetricPath: the path is asymmetric on n1: requests from 198.51.100.1 arrive on eth0, and replies leave by eth1/,
+    /^fail return-path @n1 #asymmetricPath: .* from 198.51.100.1 arrive on eth0, and replies leave by eth1/,
     /^next: enable the return path/,
   ],
   ['the return path makes it symmetric', about({ ...asymmetric, hasReturnPath: true }), FORWARDS],
   [
     'replies leave by another uplink',
-    about({ clients: [...asymmetric.clients, { ...CLIENT, interface: 'eth1' }] }),
+    about(twoUplinks, { objects: BY_BGP, views: VIEWS.with(0, aView('n1', { bgp: true })) }),
     FORWARDS,
+  ],
+  [
+    'by layer 2, the uplink to a BGP peer does not count',
+    about(twoUplinks),
+    /^warn return-path @n1 #asymmetricPath/,
+    /^next: enable the return path/,
   ],
   [
     'an endpoint is outside',
     about({ untested: ['203.0.113.9'] }),
-    FORWARDS,
+    ACCEPTS,
     /^skipped kube-proxy: it might forward the test/,
   ],
   [
     'the endpoints are UDP',
     about({ connections: [{ ...TO.endpoint, protocol: 'UDP' }] }),
-    FORWARDS,
+    ACCEPTS,
     'skipped kube-proxy: only TCP endpoints can be tested',
   ],
-  [
-    'no endpoint answers',
-    about({ connections: [TO.address, closed(TO.endpoint)] }),
-    FORWARDS,
-    /^skipped kube-proxy: no endpoint answers n1/,
-  ],
+  ['no endpoint answers', about({ connections: [TO.address, closed(TO.endpoint)] }), ACCEPTS, NOT_EVERY],
   [
     'kube-proxy lacks the address',
     sent({ answer: 'none' }, noAddress),
-    'fail kube-proxy @n1: on n1, connections to 192.0.2.10 port 80 do not reach the endpoints, which do answer: no answer',
+    'fail kube-proxy @n1: on n1, connections to 192.0.2.10 port ' +
+      '80 do not reach the endpoints, which do answer: no answer',
     KUBE_PROXY,
   ],
   [
@@ -193,7 +204,7 @@ testPhase('node', [
     FORWARDS,
   ],
   ['the packet went to another node', sent({ answer: 'none', through: 'n3' }), FORWARDS],
-  ['a closed endpoint may have lost the packet', sent({ answer: 'none' }, oneClosed), FORWARDS],
+  ['a closed endpoint may have lost the packet', sent({ answer: 'none' }, oneClosed), ACCEPTS, NOT_EVERY],
   [
     'but not one of another node, with policy Local',
     sent({ answer: 'none' }, oneClosed, withSpec({ externalTrafficPolicy: 'Local' })),
@@ -203,7 +214,8 @@ testPhase('node', [
   [
     'large packets are lost',
     sent({ loses: 1500 }),
-    'fail large-packets @n1: large packets to 192.0.2.10 are lost between n2 and n1: short ones pass, and those of 1500 bytes do not',
+    'fail large-packets @n1: large packets to 192.0.2.10 are lost between n2 and n1: ' +
+      'short ones pass, and those of 1500 bytes do not',
     /^next: give every interface on the path the same MTU/,
   ],
 

@@ -1,157 +1,178 @@
-/** Whether the nodes that announce the Service accept packets of clients and forward them. */
-
+/** Problems of the nodes that announce the Service: they do not accept packets of clients, or do not forward them. */
+import { shortList } from '../../core/words.ts'
 import type { Connection, NodeFacts, ProbeAnswer } from '../../speaker-api/index.ts'
 import { MTU_ADVICE } from './advice.ts'
-import { type Finding, fail, orElse, pass, skipped, unknown, warn } from './check.ts'
-import { announcingNodes, noAnnouncer, notProbed, type PhaseChecks, type ServiceSubject } from './facts.ts'
+import { type Finding, fail, pass, skipped, unknown, warn } from './check.ts'
+import { entries } from './clients.ts'
+import { announcingNodes, hasLocalPolicy, noAnnouncer, notProbed, type ServiceSubject } from './facts.ts'
+import { differingMtus } from './layer2.ts'
+import { GUIDE, type Rows } from './row.ts'
 
-export const nodeChecks: PhaseChecks = {
-  service(subject) {
-    const { probes, client } = subject
-    const announcing = announcingNodes(subject)
-    if (announcing.length === 0) return noAnnouncer('forwarding', subject)
-    const answers = probes?.answers.filter(({ node }) => announcing.includes(node)) ?? []
-    if (answers.length === 0) return notProbed('forwarding', probes)
-    const found = answers.flatMap(answer => {
-      const proxy = checkProxy(answer, subject)
+/** From this share on, a burst can fill the table. */
+const NEARLY_FULL = 0.95
+
+/** What other tests see of a node that drops what it should forward. */
+const DROPPED = ['firewallOnNode', 'nodesCannotReachPods', 'endpointUnreachable']
+
+export const NODE: Rows = [
+  {
+    code: 'forwardingOff',
+    check: 'forwarding',
+    seen: 'the kernel does not forward packets that arrive on the interface',
+    anchor: GUIDE.traffic,
+    explains: DROPPED,
+    service: subject => entries(subject).flatMap(forwardingOff),
+    node: ({ facts }) => (facts === undefined || facts instanceof Error ? undefined : forwardingOff(facts)),
+  },
+  {
+    code: 'conntrackFull',
+    check: 'conntrack',
+    seen: 'the table of tracked connections is at least 95 % full',
+    anchor: GUIDE.traffic,
+    explains: [...DROPPED, 'kubeProxyNotForwarding', 'endpointClosed'],
+    service: subject =>
+      entries(subject).flatMap(({ node, tracked }) => {
+        if (tracked === undefined || tracked.count < NEARLY_FULL * tracked.most) return []
+        const summary =
+          `${node} tracks ${tracked.count} of at most ${tracked.most} connections, ` +
+          `and drops new ones when the table is full`
+        const fix = 'raise net.netfilter.nf_conntrack_max, and find out which clients open so many'
+        return fail(summary, { node, fix })
+      }),
+  },
+  {
+    code: 'kubeProxyNotForwarding',
+    check: 'kube-proxy',
+    seen: "the node reaches every endpoint, but not the Service's address or cluster IP",
+    unless: 'an endpoint does not answer the node: kube-proxy may have chosen that one',
+    anchor: GUIDE.traffic,
+    service: subject => entries(subject).flatMap(answer => notForwarded(answer, subject) ?? []),
+  },
+  {
+    code: 'firewallOnNode',
+    check: 'client-path',
+    seen: "a packet like a client's, from another node, gets no answer through the announcing node",
+    unless: 'the node itself does not reach the Service, or one of its endpoints',
+    anchor: GUIDE.traffic,
+    service: subject =>
+      entries(subject).flatMap(answer => {
+        const broken = attemptsThrough(answer, subject).find(attempt => attempt.answer !== 'accepted')
+        if (broken === undefined) return []
+        const { through: node, from, address, port } = broken
+        const fate = broken.answer === 'refused' ? 'refuses' : 'drops'
+        const summary =
+          `${node} ${fate} what clients send to ${address} port ${port}, ` +
+          `as a test from ${from} shows, although the node itself reaches the endpoints`
+        const fix =
+          `look for firewall rules and NetworkPolicies on ${node}: ` +
+          `nft list ruleset, iptables-save, and what the CNI has for host endpoints`
+        const policies = new Set(Object.values(subject.clues?.backends ?? {}).flatMap(pod => pod.policies ?? []))
+        if (policies.size === 0) return fail(summary, { node, fix })
+        const candidates = [
+          {
+            cause: `NetworkPolicy ${shortList([...policies])} does not let clients in`,
+            test: 'it allows neither their addresses nor those of the nodes',
+          },
+          { cause: 'a firewall on the node drops the packets', test: 'the policy allows them' },
+        ]
+        return fail(summary, { node, fix, candidates })
+      }),
+  },
+  {
+    code: 'largePacketsLost',
+    check: 'large-packets',
+    seen: "a short packet like a client's is answered, and one of the full MTU is not",
+    anchor: GUIDE.traffic,
+    service: subject =>
+      entries(subject).flatMap(answer => {
+        const cut = attemptsThrough(answer, subject).find(({ loses }) => loses !== undefined)
+        if (cut === undefined) return []
+        const summary =
+          `large packets to ${cut.address} are lost between ${cut.from} and ${cut.through}: ` +
+          `short ones pass, and those of ${cut.loses} bytes do not`
+        return fail(summary, { node: cut.through, fix: mtuAdvice(subject) })
+      }),
+  },
+  {
+    check: 'forwarding',
+    after: ['client', 'return-path', 'conntrack', 'kube-proxy', 'client-path', 'large-packets'],
+    service(subject) {
+      if (announcingNodes(subject).length === 0) return noAnnouncer(subject)
+      const answers = entries(subject)
+      if (answers.length === 0) return notProbed(subject)
+      const untested = [...new Set(answers.flatMap(answer => whyUntestable(answer) ?? []))]
+      const forwarding = answers.filter(answer => whyUntestable(answer) === undefined)
+      const nodes = (forwarding.length > 0 ? forwarding : answers).map(({ node }) => node).join(', ')
+      const what = forwarding.length > 0 ? 'accepted and forwarded to its endpoints' : 'accepted'
       return [
-        checkForwarding(answer),
-        checkTracking(answer),
-        checkClients(answer, client),
-        checkSymmetry(answer, client),
-        proxy,
-        proxy?.status === 'fail' ? [] : checkClientPath(answer, subject),
-      ].flatMap(found => found ?? [])
-    })
-    if (found.some(({ status }) => status !== 'skipped')) return found
-    const nodes = answers.map(({ node }) => node).join(', ')
-    return [
-      pass('forwarding', `packets for the Service are accepted and forwarded to its endpoints on ${nodes}`),
-      ...found,
-    ]
+        pass(`packets for the Service are ${what} on ${nodes}`),
+        ...untested.map(why => skipped(why, { check: 'kube-proxy', isUntested: true })),
+        ...(subject.probes?.silent ?? [])
+          .filter(({ node }) => announcingNodes(subject).includes(node))
+          .map(({ node, error }) => unknown(`the speaker on ${node} did not test it: ${error}`, { node })),
+      ]
+    },
+    node({ facts }) {
+      if (facts === undefined) return undefined
+      if (facts instanceof Error) return unknown(`its speaker cannot be asked about the kernel: ${facts.message}`)
+      const names = facts.interfaces.map(({ name, carrier }) => `${name}${carrier ? '' : ' (no carrier)'}`)
+      return pass(`it accepts packets of clients on ${names.join(', ')}, and forwards them`)
+    },
   },
+]
 
-  node({ facts }) {
-    if (facts === undefined) return []
-    if (facts instanceof Error)
-      return unknown('forwarding', `its speaker cannot be asked about the kernel: ${facts.message}`)
-    const names = facts.interfaces.map(({ name, carrier }) => `${name}${carrier ? '' : ' (no carrier)'}`)
-    return orElse(
-      [...checkForwarding(facts), ...checkClients(facts, undefined)],
-      pass('forwarding', `it accepts packets of clients on ${names.join(', ')}, and forwards them`),
-    )
-  },
+export function mtuAdvice(subject: ServiceSubject): string {
+  const sizes = differingMtus(subject)
+  return sizes === undefined ? MTU_ADVICE : `give the nodes the same MTU: it is ${sizes}`
 }
 
-function checkForwarding({ node, interfaces }: NodeFacts): Finding[] {
+function forwardingOff({ node, interfaces }: NodeFacts): Finding[] {
   return interfaces
     .filter(({ isForwarding }) => !isForwarding)
     .map(({ name }) =>
-      fail('forwarding', `${node} does not forward packets that arrive on ${name}`, {
+      fail(`${node} does not forward packets that arrive on ${name}`, {
         node,
         fix: 'sysctl -w net.ipv4.ip_forward=1 (IPv6: net.ipv6.conf.all.forwarding=1)',
       }),
     )
 }
 
-/** From this share on, a burst can fill the table. */
-const NEARLY_FULL = 0.95
-
-function checkTracking({ node, tracked }: ProbeAnswer): Finding | undefined {
-  if (tracked === undefined || tracked.count < NEARLY_FULL * tracked.most) return undefined
-  const summary = `${node} tracks ${tracked.count} of at most ${tracked.most} connections, and drops new ones when the table is full`
-  const fix = 'raise net.netfilter.nf_conntrack_max, and find out which clients open so many'
-  return fail('conntrack', summary, { node, fix })
+function tcpEndpoints({ connections }: ProbeAnswer): Connection[] {
+  return connections.filter(({ to, protocol }) => to === 'endpoint' && protocol === undefined)
 }
 
-const DEFAULT_CLIENTS = 'clients behind the default route'
-const ENABLE_RETURN_PATH =
-  'enable the return path (the manifests in deploy/return-path, or the Helm value returnPath.enabled)'
-
-/** Without a given client this is only a warning, because clients with a more specific route may still connect. */
-function checkClients({ node, clients, interfaces, hasReturnPath }: NodeFacts, client: string | undefined): Finding[] {
-  return clients.flatMap(({ client: ip, interface: name, isAccepted, back }) => {
-    if (back === undefined) {
-      if (client === undefined || (hasReturnPath && isAccepted)) return []
-      const fix = `ip route add ${ip} via ROUTER dev ${name}`
-      return fail('return-path', `${node} has no route back to ${ip}`, { node, fix })
-    }
-    if (isAccepted) return []
-    const who = client === undefined ? DEFAULT_CLIENTS : ip
-    const strict = interfaces.find(one => one.name === name)?.rpFilter
-    const summary = `${node} drops packets from ${who} that arrive on ${name}: replies would leave by ${back}, and rp_filter is ${strict}`
-    // sysctl writes the dot in the name of a VLAN interface as a slash.
-    const loosen = `sysctl -w net.ipv4.conf.${name.replaceAll('.', '/')}.rp_filter=2`
-    return (client === undefined ? warn : fail)('return-path', summary, {
-      node,
-      reason: 'reversePathFilter',
-      fix: hasReturnPath ? loosen : `add a route to the clients by ${name}, or ${ENABLE_RETURN_PATH} and run ${loosen}`,
-    })
-  })
-}
-
-/** Only a warning, because an asymmetric path works unless something on it filters. */
-function checkSymmetry({ node, clients, hasReturnPath }: NodeFacts, client = DEFAULT_CLIENTS): Finding[] {
-  if (hasReturnPath) return []
-  // A node with several uplinks replies by any of them, and its network is built for that.
-  const facing = new Set(clients.map(path => path.interface))
-  const asymmetric = clients.filter(({ isAccepted, back }) => isAccepted && back !== undefined && !facing.has(back))
-  const paths = new Set(asymmetric.map(path => `arrive on ${path.interface}, and replies leave by ${path.back}`))
-  return [...paths].map(path => {
-    const summary = `the path is asymmetric on ${node}: requests from ${client} ${path}, where a stateful firewall would drop them`
-    return warn('return-path', summary, { node, reason: 'asymmetricPath', fix: ENABLE_RETURN_PATH })
-  })
+/** Why connections from the node to the Service say nothing about kube-proxy. */
+function whyUntestable(answer: ProbeAnswer): string | undefined {
+  const endpoints = tcpEndpoints(answer)
+  if (answer.untested !== undefined) return 'it might forward the test to an endpoint that is no Pod or node'
+  if (endpoints.length === 0) return 'only TCP endpoints can be tested'
+  if (endpoints.every(({ isOpen }) => isOpen)) return undefined
+  return `not every endpoint answers ${answer.node}, so kube-proxy cannot be tested there`
 }
 
 /** kube-proxy, or its replacement in the CNI, also forwards connections from the node itself to the endpoints. */
-function checkProxy({ node, connections, untested }: ProbeAnswer, { service }: ServiceSubject): Finding | undefined {
-  if (untested !== undefined)
-    return skipped('kube-proxy', 'it might forward the test to an endpoint that is no Pod or node')
-  const endpoints = connections.filter(({ to }) => to === 'endpoint')
-  if (!endpoints.some(({ protocol }) => protocol === undefined))
-    return skipped('kube-proxy', 'only TCP endpoints can be tested')
-  if (!endpoints.some(({ isOpen }) => isOpen))
-    return skipped('kube-proxy', `no endpoint answers ${node}, so kube-proxy cannot be tested there`)
-  const closed = (what: Connection['to']) => connections.filter(({ to, isOpen }) => to === what && !isOpen)
+function notForwarded(answer: ProbeAnswer, { service }: ServiceSubject): Finding | undefined {
+  if (whyUntestable(answer) !== undefined) return undefined
+  const { node, connections } = answer
+  const closedTo = (what: Connection['to']) => connections.filter(({ to, isOpen }) => to === what && !isOpen)
   const isLimited = service.spec?.loadBalancerSourceRanges?.length
   const isBypassed = service.status?.loadBalancer?.ingress?.some(({ ipMode }) => ipMode === 'Proxy')
+  const deciding = closedTo(isLimited || isBypassed ? 'clusterIP' : 'address')
   // The node may have reached the address through another node. The cluster IP shows whether its own kube-proxy works.
-  return (
-    notForwarded(fail, node, closed(isLimited || isBypassed ? 'clusterIP' : 'address')) ??
-    notForwarded(warn, node, closed('clusterIP'))
-  )
-}
-
-function notForwarded(report: typeof fail, node: string, closed: readonly Connection[]): Finding | undefined {
+  const [report, closed] = deciding.length > 0 ? [fail, deciding] : [warn, closedTo('clusterIP')]
   if (closed[0] === undefined) return undefined
   const places = closed.map(({ address, port }) => `${address} port ${port}`).join(' and ')
   const summary = `on ${node}, connections to ${places} do not reach the endpoints, which do answer: ${closed[0].why}`
-  const fix = `look at kube-proxy on ${node}, or at the CNI if it replaces it: is it running, and what does its log say?`
-  return report('kube-proxy', summary, { node, fix })
+  const fix = `look at kube-proxy on ${node}, or at the CNI if it replaces it: does it run, what does its log say?`
+  return report(summary, { node, fix })
 }
 
-/**
- * A test packet from another node, like that of a client. If the node itself reaches every endpoint, the packet was
- * lost on this node.
- */
-function checkClientPath({ node, connections }: ProbeAnswer, { service, probes }: ServiceSubject): Finding | undefined {
-  const isLocal = service.spec?.externalTrafficPolicy === 'Local'
-  const endpoints = connections.filter(
-    ({ to, on, protocol }) => to === 'endpoint' && protocol === undefined && (!isLocal || on === node),
-  )
+/** Test packets from other nodes. They count only if the node itself reaches the Service and every endpoint. */
+function attemptsThrough(answer: ProbeAnswer, subject: ServiceSubject) {
+  const { service, probes } = subject
+  const endpoints = tcpEndpoints(answer).filter(({ on }) => !hasLocalPolicy(subject) || on === answer.node)
   const isKnown = endpoints.length > 0 && endpoints.every(({ isOpen }) => isOpen)
-  if (!isKnown || service.spec?.loadBalancerSourceRanges?.length) return undefined
-  const attempts = (probes?.attempts ?? []).filter(({ through }) => through === node)
-  const broken = attempts.find(({ answer }) => answer !== 'accepted')
-  if (broken !== undefined) {
-    const { from, address, port, answer } = broken
-    const fate = answer === 'refused' ? 'refuses' : 'drops'
-    const summary = `${node} ${fate} what clients send to ${address} port ${port}, as a test from ${from} shows, although the node itself reaches the endpoints`
-    const fix = `look for firewall rules and NetworkPolicies on ${node}: nft list ruleset, iptables-save, and what the CNI has for host endpoints`
-    return fail('client-path', summary, { node, fix })
-  }
-  const cut = attempts.find(({ loses }) => loses !== undefined)
-  if (cut === undefined) return undefined
-  const summary = `large packets to ${cut.address} are lost between ${cut.from} and ${node}: short ones pass, and those of ${cut.loses} bytes do not`
-  return fail('large-packets', summary, { node, fix: MTU_ADVICE })
+  if (!isKnown || service.spec?.loadBalancerSourceRanges?.length) return []
+  if (notForwarded(answer, subject)?.status === 'fail') return []
+  return (probes?.attempts ?? []).filter(({ through }) => through === answer.node)
 }

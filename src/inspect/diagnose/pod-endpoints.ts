@@ -7,7 +7,7 @@ import { unknownEndpoints } from '../../control/speaker/probe/index.ts'
 import type { KubeApi } from '../../ports/index.ts'
 import type { Cluster } from '../explain/index.ts'
 import { ifReadable } from '../source/index.ts'
-import { slicesOf } from './endpoints.ts'
+import { slicesOf } from './facts.ts'
 
 /** So many IPv6 addresses fit into the 16 KiB that a speaker takes as the head of a request. */
 const MOST = 200

@@ -60,9 +60,7 @@ export function clientRoutes(
   )
   const byBgp = views
     .filter(({ verdict }) => verdict?.bgp.announces)
-    .flatMap(({ node }) =>
-      addressesOf(nodes.find(({ metadata }) => metadata.name === node)).map(via => ({ via, through: node })),
-    )
+    .flatMap(({ node }) => internalAddresses(node, nodes).map(via => ({ via, through: node })))
   const routes = new Map<string, ClientRoute[]>()
   for (const route of [...byLayer2, ...byBgp]) {
     const asker = answers.find(({ node }) => node !== route.through)?.node
@@ -71,6 +69,7 @@ export function clientRoutes(
   return routes
 }
 
-function addressesOf(node: NodeResource | undefined): string[] {
+export function internalAddresses(name: string, nodes: readonly NodeResource[] = []): string[] {
+  const node = nodes.find(({ metadata }) => metadata.name === name)
   return (node?.status?.addresses ?? []).flatMap(({ type, address }) => (type === 'InternalIP' ? address : []))
 }

@@ -2,7 +2,8 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import type { EndpointSliceResource, PodResource, ServiceResource } from '../../api/index.ts'
 import type { ServiceView } from '../../speaker-api/index.ts'
-import { pod, service, slice } from '../../testing/cluster-objects.ts'
+import { pod, service, slice, speakerPod } from '../../testing/cluster-objects.ts'
+import { aView, VIEWS } from '../../testing/diagnosis.ts'
 import { changesBetween, observe, summaryOfChanges } from './index.ts'
 
 const view = (node: string, layer2: boolean, state = 'established'): ServiceView => {
@@ -46,8 +47,8 @@ test('another node announces, a session flaps, a speaker restarts', () => {
   ])
   assert.deepEqual(summaryOfChanges(changesBetween(before, after)), [
     '2 nodes that began or ceased to announce',
-    '1 change of a BGP session',
-    '1 restart of MetalLB',
+    '1 BGP session that changed',
+    '1 container of MetalLB that started or ended',
   ])
 })
 
@@ -62,9 +63,12 @@ test('a speaker that does not answer says nothing about its decisions', () => {
   assert.deepEqual(texts(before, after), ['the speaker on n1 does not answer: no answer'])
 })
 
-test('the summary starts with the most frequent kind', () => {
-  const changes = (['address', 'speakers', 'speakers'] as const).map(kind => ({ kind, text: '' }))
-  assert.deepEqual(summaryOfChanges(changes), ['2 speakers lost or found again', '1 change of the address'])
+test('the summary counts things, and starts with the kind that changed most often', () => {
+  const changes = (['address', 'speakers', 'speakers'] as const).map(kind => ({ kind, thing: 'a', text: '' }))
+  assert.deepEqual(summaryOfChanges(changes), [
+    '1 speaker lost or found again (2 changes)',
+    '1 Service whose address changed',
+  ])
 })
 
 test('the Service loses its address, and is deleted with the Pod of a speaker', () => {
@@ -76,4 +80,34 @@ test('the Service loses its address, and is deleted with the Pod of a speaker', 
   ])
   assert.deepEqual(texts(only(), only(service('web'))), ['the Service has no address'])
   assert.deepEqual(texts(at([], { slices: [] }), only()), ['the Service does not exist', 's1 speaker is gone'])
+})
+
+const seen = (views: ServiceView[]) =>
+  observe({
+    service: undefined,
+    endpointSlices: [],
+    pods: ['n1', 'n2', 'n3'].map(node => speakerPod(node) as PodResource),
+    answers: { views, silent: [] },
+  })
+
+test('the former owner says why it has given the address up', () => {
+  const drained = aView('n1', { layer2: { code: 'nodeDrained', message: 'the node is drained' } })
+  assert.deepEqual(texts(seen(VIEWS), seen([drained, aView('n2', { layer2: true })])), [
+    'n1, by layer 2, does not announce it: the node is drained',
+    'n2, by layer 2, announces it: first',
+  ])
+})
+
+test('a second node announces, because it has lost the owner', () => {
+  const split = seen(VIEWS.with(1, aView('n2', { layer2: true, speaker: { members: ['n2', 'n3'] } })))
+  assert.deepEqual(texts(seen(VIEWS), split), [
+    'n2, by layer 2, announces it: first; it does not see the speakers on n1',
+    'the address is announced by layer 2 from n1 and n2 at once',
+  ])
+  const changes = [...changesBetween(seen(VIEWS), split), ...changesBetween(split, seen(VIEWS))]
+  assert.equal(changes.at(-1)?.text, 'the address is announced by layer 2 from at most one node')
+  assert.deepEqual(summaryOfChanges(changes), [
+    '1 node that began or ceased to announce (2 changes)',
+    '1 address that several nodes announced at once (2 changes)',
+  ])
 })

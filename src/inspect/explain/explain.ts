@@ -52,6 +52,8 @@ export interface Explained {
   readonly bgp: Omit<BgpExplanation, 'nodes'> & { readonly nodes: readonly WithSource<BgpNodeExplanation>[] }
   /** Nodes whose ServiceL2Status says that they announce the Service. */
   readonly reported: readonly string[]
+  /** The user may not list the ServiceL2Statuses, so `reported` says nothing. */
+  readonly isReportUnread?: true
   /** The answers of speakers: what they see, decide, and which options they use. */
   readonly views: readonly ServiceView[]
   /** Processes that were not asked directly. */
@@ -117,6 +119,7 @@ export function explainService(
         },
     bgp: { ...bgp, nodes: withUnansweredNotes(bgpNodes, answers) },
     reported,
+    ...(cluster.unread?.includes('servicel2statuses') && { isReportUnread: true }),
     views,
     stale,
     assumptions: [...assumptions, ...assumptionsOf(cluster, service, answers)],

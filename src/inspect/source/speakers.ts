@@ -40,6 +40,14 @@ export interface SpeakerAnswer<T> {
 /** The question about the path to a Service. Lists of addresses are separated by commas. */
 type PathQuestion = { readonly service: string; readonly endpoints?: string }
 
+/** What only `diagnose` needs. Earlier releases ignore it. */
+export interface StateQuestion {
+  /** Adds the objects that the speaker's configuration was made from. */
+  readonly generations?: boolean
+  /** Lets frr-k8s look at its sessions first. */
+  readonly refresh?: boolean
+}
+
 type Pods = readonly PodResource[]
 
 /** Each method asks the running speakers among `pods`, and returns their answers in the order of the nodes' names. */
@@ -55,8 +63,8 @@ export class SpeakerClient {
     return new SpeakerClient({ ...this.#options, graceMs })
   }
 
-  states(pods: Pods) {
-    return this.#askForJson(pods, STATE_PATH, readSpeakerState)
+  states(pods: Pods, question: StateQuestion = {}) {
+    return this.#askForJson(pods, withQuery(STATE_PATH, { ...question }), readSpeakerState)
   }
 
   sessions(pods: Pods) {
@@ -64,8 +72,8 @@ export class SpeakerClient {
   }
 
   /** What the speakers decide for the Service. */
-  async aboutService(service: string, pods: Pods): Promise<Answers> {
-    const replies = await this.#askForJson(pods, withQuery(STATE_PATH, { service }), readServiceView)
+  async aboutService(service: string, pods: Pods, question: StateQuestion = {}): Promise<Answers> {
+    const replies = await this.#askForJson(pods, withQuery(STATE_PATH, { service, ...question }), readServiceView)
     return { views: answeredAmong(replies), silent: silentAmong(replies) }
   }
 
@@ -129,11 +137,11 @@ export function silentAmong(replies: readonly SpeakerAnswer<unknown>[]): Silent[
 }
 
 /** Leaves out empty values. */
-function withQuery(path: string, question: Readonly<Record<string, string | undefined>>): string {
+function withQuery(path: string, question: Readonly<Record<string, string | boolean | undefined>>): string {
   const given = Object.entries(question).flatMap(([name, value]) =>
     value ? `${name}=${encodeURIComponent(value)}` : [],
   )
-  return `${path}?${given.join('&')}`
+  return given.length === 0 ? path : `${path}?${given.join('&')}`
 }
 
 /** The same promises, but those that are `graceMs` behind the first answer reject. */

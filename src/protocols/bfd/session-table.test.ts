@@ -85,3 +85,12 @@ test('a session that is being removed leaves the first packet to its replacement
   old.session.disable(0)
   assert.equal(tableOf(old, next).receive(arrival({}, '192.0.2.2', { interface: 'eth0' }), 0), next)
 })
+
+test('a session keeps the TTL for which its packets are discarded, until one is accepted', () => {
+  const far = entry(1, '192.0.2.2', { multihop: true }, 250)
+  const table = tableOf(far)
+  assert.throws(() => table.receive(arrival({}, '192.0.2.2', { multihop: true, ttl: 64 }), 0), { code: 'TTL' })
+  assert.deepEqual(far.lowTtl, { ttl: 64, least: 250 })
+  table.receive(arrival({}, '192.0.2.2', { multihop: true }), 0)
+  assert.equal(far.lowTtl, undefined)
+})

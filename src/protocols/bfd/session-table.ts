@@ -1,6 +1,6 @@
 /** Finds the session of a packet: RFC 5880 section 6.3, RFC 5881 section 3, RFC 5883 section 3. */
 import { type Address, sameAddress } from '../../core/ip/index.ts'
-import type { LivenessTarget } from '../../ports/index.ts'
+import type { LivenessStatus, LivenessTarget } from '../../ports/index.ts'
 import { BfdError } from './errors.ts'
 import { type ControlPacket, decodeControl } from './packet.ts'
 import type { Session } from './session.ts'
@@ -8,6 +8,8 @@ import type { Session } from './session.ts'
 export interface Entry {
   readonly target: LivenessTarget
   readonly session: Session
+  /** Set by the table if the last packet for this session was discarded for its TTL. */
+  lowTtl?: LivenessStatus['lowTtl']
 }
 
 /** A received datagram with its metadata. */
@@ -54,7 +56,8 @@ export class SessionTable<E extends Entry> {
       throw new BfdError('NO_SESSION', `no session for discriminator ${packet.yourDiscriminator}`)
     // RFC 5881 section 5 demands 255; for multihop (RFC 5883) the limit is configured
     const least = arrival.multihop ? entry.session.settings.minimumTtl : 255
-    if (arrival.ttl < least) throw new BfdError('TTL', `TTL ${arrival.ttl}, at least ${least} is wanted`)
+    entry.lowTtl = arrival.ttl < least ? { ttl: arrival.ttl, least } : undefined
+    if (entry.lowTtl !== undefined) throw new BfdError('TTL', `TTL ${arrival.ttl}, at least ${least} is wanted`)
     entry.session.receive(packet, now)
     return entry
   }

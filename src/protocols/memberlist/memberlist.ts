@@ -56,7 +56,7 @@ export interface MemberlistOptions {
   /** Called after each change of `members`, also for changes without an event, such as a suspicion. */
   readonly changed?: () => void
   /** Called for each packet or message that was refused. */
-  readonly refused?: (code: string) => void
+  readonly refused?: (code: string, from: string) => void
 }
 
 /** [PMin, PMax, PCur] */
@@ -134,6 +134,7 @@ export class Memberlist {
       state: join => ({ kind: 'pushPull', join, nodes: this.#members.state() }),
       merge: remote => this.#merge(remote),
       isForMe: ({ node }) => node === '' || node === name,
+      ...(options.refused && { refused: options.refused }),
     })
     this.#gossip = new Gossip({
       name,

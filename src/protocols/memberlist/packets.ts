@@ -19,7 +19,7 @@ export interface PacketsOptions {
   /** Handles one message. @throws PacketError if it may not arrive over UDP */
   readonly handle: (message: Message, from: string, port: number) => void
   /** Called for each packet or message that was refused. */
-  readonly refused?: (code: string) => void
+  readonly refused?: (code: string, from: string) => void
 }
 
 type Endpoint = Pick<Member, 'address' | 'port'>
@@ -93,7 +93,7 @@ export class Packets {
   #refuse(error: unknown, from: string): void {
     if (!(error instanceof PacketError)) throw error
     const { clock, log, refused } = this.#options
-    refused?.(error.code)
+    refused?.(error.code, from)
     const now = clock.monotonic()
     const last = this.#loggedAtMs.get(error.code)
     if (last !== undefined && now - last < LOG_INTERVAL_MS) return

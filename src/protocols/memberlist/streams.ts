@@ -17,6 +17,8 @@ export interface StreamsOptions {
   readonly merge: (remote: PushPull) => void
   /** Whether the ping is for this node. */
   readonly isForMe: (ping: Ping) => boolean
+  /** Called for each message that was refused. */
+  readonly refused?: (code: string, from: string) => void
 }
 
 /** Further connections are closed. */
@@ -121,6 +123,7 @@ export class Streams {
       stream.destroy() // the peer closed the connection or was too slow
       return
     }
+    this.#options.refused?.(error.code, textOf(stream))
     this.#options.log.error({ msg: `memberlist: failed to receive: ${reason}`, from: textOf(stream) })
     this.#write(stream, { kind: 'error', error: reason })
     stream.end()

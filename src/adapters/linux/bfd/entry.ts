@@ -28,6 +28,7 @@ export class BfdEntry implements Entry {
   readonly session: Session
   /** When a removed entry is finally deleted. */
   endsAt = Infinity
+  lowTtl: LivenessStatus['lowTtl']
   controlInput = 0
   #controlOutput = 0
   #echoInput = 0
@@ -99,6 +100,7 @@ export class BfdEntry implements Entry {
       echoOutput: this.#echoOutput,
       upEvents: this.#upEvents,
       downEvents: this.#downEvents,
+      ...(this.lowTtl && session.state !== 'up' && { lowTtl: this.lowTtl }),
     }
   }
 

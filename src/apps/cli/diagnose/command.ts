@@ -103,7 +103,7 @@ async function diagnose(words: readonly string[], values: Values): Promise<Diagn
   if (topic !== 'config' && name === undefined) throw new UsageError(`which ${topic}?`)
   const live = await openInstallation(values, values['metallb-namespace'] ?? values.namespace)
   if (name === undefined) return await aboutConfig(live)
-  return await (topic === 'node' ? aboutNode(live, name, values.passive) : aboutPeer(live, name))
+  return await (topic === 'node' ? aboutNode(live, name, values.passive) : aboutPeer(live, name, values.passive))
 }
 
 async function aboutService(words: readonly string[], values: Values): Promise<Diagnosis> {

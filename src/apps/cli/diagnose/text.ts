@@ -1,6 +1,6 @@
 /** What `metallbctl diagnose` prints: the verdict in one sentence, then each phase with its checks. */
 import { type Style, style } from '../../../adapters/system/terminal.ts'
-import type { Check, Diagnosis, Status } from '../../../inspect/diagnose/index.ts'
+import type { Candidate, Check, Diagnosis, Status } from '../../../inspect/diagnose/index.ts'
 
 const WORDS: Readonly<Record<Status, readonly [word: string, as: Style]>> = {
   pass: ['ok', 'green'],
@@ -11,18 +11,28 @@ const WORDS: Readonly<Record<Status, readonly [word: string, as: Style]>> = {
 }
 
 export function diagnosisText({ subject, verdict, phases, checks, unread }: Diagnosis): string {
-  const { status, phase, summary, fix } = verdict
+  const { status, phase, summary, fix, anchor, candidates, effects = [], others = [], outside = [] } = verdict
   const lines = [`${style(subject, 'bold')}: ${headline(status, phase)}${summary}`]
+  lines.push(...effects.map(text => `Because of it: ${text}`))
   if (fix !== undefined) lines.push(`Next: ${fix}`)
+  if (candidates !== undefined) lines.push('Possible causes:', ...candidates.map(candidateLine))
+  lines.push(...others.map(text => `Also fails: ${text}`))
+  if (outside.length > 0)
+    lines.push('Not tested, because it is outside the cluster:', ...outside.map(one => `  ${one}`))
+  if (anchor !== undefined) lines.push(`Guide: docs/guide/troubleshooting.md#${anchor}`)
   lines.push('')
   for (const { phase, status } of phases) {
     const own = checks.filter(check => check.phase === phase)
     if (own.length === 0) continue
     const [word, as] = WORDS[status]
-    lines.push(`${phase.padEnd(14)} ${style(word, as)}`, ...own.flatMap(check => checkLines(check, verdict.summary)))
+    lines.push(`${phase.padEnd(14)} ${style(word, as)}`, ...own.flatMap(check => checkLines(check, fix)))
   }
   if (unread.length > 0) lines.push('', `Not known, because you may not list them: ${unread.join(', ')}`)
   return `${lines.join('\n')}\n`
+}
+
+function candidateLine({ cause, test }: Candidate): string {
+  return `  ${cause}, if ${test}`
 }
 
 function headline(status: Status, phase: string | undefined): string {
@@ -31,10 +41,10 @@ function headline(status: Status, phase: string | undefined): string {
   return status === 'warn' ? `nothing fails, with a warning about ${phase}: ` : ''
 }
 
-function checkLines({ status, summary, evidence = [], fix }: Check, shown: string): string[] {
+function checkLines({ status, summary, evidence = [], fix }: Check, shown: string | undefined): string[] {
   const [word] = WORDS[status]
   const mark = status === 'pass' || status === 'skipped' ? '' : `${word}: `
-  const advice = fix === undefined || summary === shown ? [] : [`    next: ${fix}`]
+  const advice = fix === undefined || fix === shown ? [] : [`    next: ${fix}`]
   return [`  ${mark}${summary}`, ...evidence.map(line => `    ${line}`), ...advice]
 }
 

@@ -39,16 +39,21 @@ function othersText(namesakes: readonly string[]): string {
   return namesakes.length === 0 ? '' : `, but ${namesakes.join(', ')}`
 }
 
+function reportText({ reported, isReportUnread }: Explained): string {
+  if (isReportUnread) return 'not known'
+  if (reported.length === 0) return 'no node reports it'
+  return `${reported.join(', ')} report${reported.length === 1 ? 's' : ''} it`
+}
+
 function explainedText(explained: Explained): string {
-  const { service, allocation, controller, layer2, bgp, reported, views, stale, assumptions } = explained
+  const { service, allocation, controller, layer2, bgp, views, stale, assumptions } = explained
   const lines = [style(`Service ${service.key}`, 'bold'), '', `Address: ${allocation.summary}`]
   lines.push(...allocation.reasons.map(reason => `  ${formatReason(reason)}`))
   lines.push(...(allocation.warnings ?? []).map(reason => `  warning: ${formatReason(reason)}`))
   if (allocation.sharedWith.length > 0) lines.push(`  shared with ${allocation.sharedWith.join(', ')}`)
   if (controller) lines.push('', `Controller: not working: ${formatReason(controller)}`)
   lines.push('', `Layer 2: ${layer2.announcers.summary}`, ...reasonsOrRows(layer2.refused, layer2.nodes, nodeRow))
-  const verb = reported.length === 1 ? 'reports' : 'report'
-  lines.push(`  ServiceL2Status: ${reported.length === 0 ? 'no node reports' : `${reported.join(', ')} ${verb}`} it`)
+  lines.push(`  ServiceL2Status: ${reportText(explained)}`)
   if (bgp.configured) {
     const rowOf = (row: WithSource<BgpNodeExplanation>) => bgpRow(row, views)
     lines.push('', `BGP: ${bgpHeadline(bgp.nodes, views)}`, ...reasonsOrRows(bgp.refused, bgp.nodes, rowOf))

@@ -161,6 +161,11 @@ export class ConfigLoader implements Task {
     }
   }
 
+  /** Of the objects in force. Undefined if there is no configuration. */
+  generations(): Generations | undefined {
+    return this.#inForce?.generations
+  }
+
   #enqueue(trigger: string): void {
     this.#trigger = trigger
     if (!this.#deletions.armed) this.#queue.add(CONFIG)

@@ -7,6 +7,7 @@ import { sleep } from '../../../ports/index.ts'
 import type { Route, StopReason } from '../../../protocols/bgp/index.ts'
 import type { NeighborState, SessionView } from '../../../speaker-api/index.ts'
 import type { BgpBackend, Peers, Routes } from './backend.ts'
+import { bfdState } from './bfd-state.ts'
 import { withGracefulShutdown } from './graceful-shutdown.ts'
 import { Listener } from './listener.ts'
 import { SessionMetrics } from './metrics.ts'
@@ -157,13 +158,16 @@ export class NativeSessions implements BgpBackend {
     if (session === undefined)
       return { peer, state: 'idle', why: this.#missing.get(peer)?.why, cause: 'notStarted', notSent: [] }
     const { state } = session.status
+    const { cause, notification } = session
+    const lowTtl = bfdState(session.bfd, this.#context.liveness?.sessions() ?? [])?.session?.lowTtl
+    const discarded = lowTtl && { bfdLowTtl: lowTtl }
     if (state !== 'established')
-      return { peer, state, why: session.lostFor ?? session.closedFor, cause: session.cause, notSent: [] }
+      return { peer, state, why: session.lostFor ?? session.closedFor, cause, notification, notSent: [], ...discarded }
     const notSent = prefixes.flatMap(text => {
       const why = session.reasonNotSent(parsePrefix(text)!)
       return why === undefined ? [] : [`${text}: ${why}`]
     })
-    return { peer, state, notSent, ...(session.bfd && { bfd: session.bfd.state }) }
+    return { peer, state, notSent, ...(session.bfd && { bfd: session.bfd.state }), ...discarded }
   }
 
   /** By name of the peer. */

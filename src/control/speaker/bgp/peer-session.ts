@@ -74,6 +74,10 @@ export class PeerSession {
     return this.#lost === undefined ? this.#report.cause : 'notStarted'
   }
 
+  get notification(): string | undefined {
+    return this.#lost === undefined ? this.#report.refusal : undefined
+  }
+
   start(routes: readonly Route[]): void {
     this.bgp.replace(routes)
     this.bgp.start()

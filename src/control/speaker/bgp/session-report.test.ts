@@ -34,6 +34,22 @@ test('a refused connection is the cause until the session is established', async
   assert.deepEqual(causes(setup), [undefined, undefined])
 })
 
+test("the router's shutdown stays the cause while later connections fail, until the session is up", async () => {
+  const setup = new BgpSetup()
+  const router = await setup.router('192.0.2.1')
+  setup.setPeers(aBgpPeer())
+  setup.untilEstablished()
+  const session = setup.native.sessions.get('tor-a')!
+  router.stop({ kind: 'shutdown', text: 'maintenance' })
+  setup.until(() => session.status.lastClose?.reason.kind === 'transport')
+  assert.deepEqual(causes(setup), ['refusedByRouter', 'refusedByRouter'])
+  for (const { notification } of [setup.native.view('tor-a', []), setup.native.state()[0]!])
+    assert.match(notification!, /^got BGP notification .*maintenance/)
+  router.start()
+  setup.untilEstablished()
+  assert.deepEqual([...causes(setup), session.notification], [undefined, undefined, undefined])
+})
+
 /** As `diagnose service` and `diagnose peer` get it. */
 function causes({ native }: BgpSetup) {
   return [native.view('tor-a', []).cause, native.state()[0]!.cause]

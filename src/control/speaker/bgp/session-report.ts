@@ -54,6 +54,11 @@ export class SessionReport {
     return this.#cause
   }
 
+  /** The NOTIFICATION that `cause` comes from. */
+  get refusal(): string | undefined {
+    return isNotified(this.#cause) ? this.#notification : undefined
+  }
+
   /** The BGPPeer has changed and the session continues. */
   changed(peer: AddressedPeer): void {
     this.#peer = peer
@@ -150,11 +155,30 @@ export class SessionReport {
   }
 }
 
-/** A wrong AS number stays the cause while the router closes or refuses the connections after it. */
+/** What a NOTIFICATION has said stays the cause while the router closes, refuses or ignores later connections. */
 function causeOf(reason: CloseReason, before: SessionCause | undefined): SessionCause | undefined {
   if (reason.kind === 'error') return reason.error.code === 'BAD_PEER_AS' ? 'badPeerAs' : undefined
-  if (reason.kind === 'notification received')
-    return reason.notification.code === 2 && reason.notification.subcode === 2 ? 'badPeerAs' : undefined
-  if (before === 'badPeerAs') return before
+  if (reason.kind === 'notification received') return causeIn(reason.notification)
+  if (isNotified(before)) return before
   return reason.kind === 'transport' && reason.code === 'ECONNREFUSED' ? 'connectionRefused' : undefined
+}
+
+function isNotified(cause: SessionCause | undefined): boolean {
+  return cause !== undefined && cause !== 'connectionRefused'
+}
+
+/** By code and subcode: RFC 4271 section 6.2, RFC 4486 section 3. */
+const NOTIFIED: Readonly<Record<string, SessionCause>> = {
+  '2/2': 'badPeerAs',
+  '2/6': 'badHoldTime',
+  '6/1': 'tooManyPrefixes',
+  '6/2': 'refusedByRouter',
+  '6/3': 'refusedByRouter',
+  '6/5': 'refusedByRouter',
+}
+const OPEN_MESSAGE_ERROR = 2
+
+/** Others, such as an expired hold timer or a reset, do not keep the next session from coming up. */
+function causeIn({ code, subcode }: Notification): SessionCause | undefined {
+  return NOTIFIED[`${code}/${subcode}`] ?? (code === OPEN_MESSAGE_ERROR ? 'refusedByRouter' : undefined)
 }

@@ -1,10 +1,11 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { aesGcm } from '../../../adapters/system/aead.ts'
 import { hmacSha256 } from '../../../adapters/system/hmac.ts'
 import { pods } from '../../../api/kubernetes/index.ts'
 import { parseAddress } from '../../../core/ip/index.ts'
 import type { DirectEvidence, Heartbeats, SpeakerStatus } from '../../../ports/index.ts'
-import { FAST_LAN } from '../../../protocols/memberlist/index.ts'
+import { FAST_LAN, type Keyring } from '../../../protocols/memberlist/index.ts'
 import { FakeClock } from '../../../testing/fake-clock.ts'
 import { FakeKube } from '../../../testing/fake-kube.ts'
 import { FakeLog } from '../../../testing/fake-log.ts'
@@ -23,6 +24,7 @@ interface SpeakerChange {
   majority?: Majority
   holdDownMs?: number
   peers?: Peers
+  keyring?: Keyring
 }
 
 /** Heartbeats with the evidence that a test sets. */
@@ -59,7 +61,10 @@ class Net {
   blocked: Name | undefined
   #seed = 10
 
-  async speaker(node: Name, { heartbeats = true, direct: given, peers: found, ...change }: SpeakerChange = {}) {
+  async speaker(
+    node: Name,
+    { heartbeats = true, direct: given, peers: found, keyring, ...change }: SpeakerChange = {},
+  ) {
     const { clock, log } = this
     const address = parseAddress(ADDRESSES[node])!
     const peers = found ?? Object.values(ADDRESSES).filter(text => text !== ADDRESSES[node])
@@ -71,6 +76,7 @@ class Net {
       config: FAST_LAN,
       streams: this.streams.host(address),
       heartbeats,
+      keyring,
       open: async () => {
         const socket = this.network.open(ADDRESSES[node], 7946)
         return { ...socket, receive: listener => socket.receive(packet => this.blocked === node || listener(packet)) }
@@ -388,4 +394,19 @@ test('a node that joins stable ones is held, and none is held when all start tog
   assert.deepEqual(held(a, b), ['c', 'c'], 'the others do not release them yet')
   await net.clock.advanceAsync(10)
   assert.deepEqual(held(a, b, c), ['', '', ''])
+})
+
+test('a speaker remembers for a minute that it could not decrypt another one', async () => {
+  const net = new Net()
+  const withKey = (byte: number) => ({
+    heartbeats: false,
+    keyring: { keys: [aesGcm(new Uint8Array(16).fill(byte))], verifyIncoming: true, sealOutgoing: true },
+  })
+  const [a, b] = [await net.speaker('a', withKey(1)), await net.speaker('b', withKey(2))]
+  await net.clock.advanceAsync(70_000, 500)
+  const refused = a.memberlist.refused.recent().map(({ protocol, code, from }) => `${protocol} ${code} ${from}`)
+  assert.match(refused.join(), /^memberlist BAD_KEY 10\.0\.0\.2:\d+$/)
+  void b.speaker.stop()
+  await net.clock.advanceAsync(65_000, 500)
+  assert.deepEqual(a.memberlist.refused.recent(), [])
 })

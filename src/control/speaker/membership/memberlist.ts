@@ -63,6 +63,7 @@ const NODE_NAME = /^[a-z0-9]([a-z0-9.-]{0,251}[a-z0-9])?$/
 /** The speakers that memberlist knows. Speakers of this project and of upstream form one cluster. */
 export class MemberlistMembership implements Task {
   readonly name = 'memberlist'
+  readonly refused: RefusedPackets
   readonly #options: MemberlistMembershipOptions
   readonly #listeners = new Listeners<MemberEvent>()
   readonly #whenJoined: Promise<void>
@@ -79,16 +80,17 @@ export class MemberlistMembership implements Task {
 
   constructor(options: MemberlistMembershipOptions) {
     this.#options = options
+    this.refused = new RefusedPackets('memberlist', options)
     this.#whenJoined = new Promise(resolve => {
       this.#resolveJoined = resolve
     })
   }
 
   async start(): Promise<void> {
-    const { peers, open, streams, address, port, clock, log, keyring, node, config, random, metrics } = this.#options
+    const { peers, open, streams, address, port, clock, log, keyring, node, config, random } = this.#options
     if (keyring === undefined)
       log.warn({ op: 'startup', warning: 'no ml-secret-key set, memberlist traffic will not be encrypted' })
-    const refused = new RefusedPackets('memberlist', { clock, log, ...(metrics && { metrics }) })
+    const { refused } = this
     const tooMany = { code: 'RATE_LIMITED', detail: 'more packets than a peer sends', times: 1 }
     const refuse = (from: string) => refused.note({ ...tooMany, from })
     const knows = (from: string) => this.#joiner?.expects(from) || this.#readRecords().addresses.has(from)
@@ -108,7 +110,7 @@ export class MemberlistMembership implements Task {
         this.#joiner?.membersChanged()
         this.#watcher()
       },
-      refused: (code: string) => refused.count(code),
+      refused: (code: string, from: string) => refused.count(code, from),
     }
     const rules = {
       isFast: (meta: Uint8Array) => readMeta(meta).fast,

@@ -1,4 +1,5 @@
 import { type Clock, type Counter, type Logger, type Metrics, SPEAKER_METRICS } from '../../../ports/index.ts'
+import type { RefusedPacket } from '../../../speaker-api/index.ts'
 
 export interface Refused {
   /** The protocol's error code, in capitals. */
@@ -10,6 +11,8 @@ export interface Refused {
 }
 
 const LOG_INTERVAL_MS = 60_000
+/** Speakers that do not see each other try to join every few seconds. */
+const RECENT_MS = 60_000
 /** Not logged, because networks repeat and reorder packets. */
 const HARMLESS = new Set(['REPLAYED'])
 
@@ -20,6 +23,7 @@ export class RefusedPackets {
   readonly #log: Logger
   readonly #counter: Counter | undefined
   readonly #loggedMs = new Map<string, number>()
+  readonly #last = new Map<string, { readonly from: string; readonly atMs: number }>()
 
   constructor(
     protocol: 'heartbeat' | 'memberlist',
@@ -32,12 +36,21 @@ export class RefusedPackets {
   }
 
   /** Counts packets without logging them. */
-  count(code: string, times = 1): void {
+  count(code: string, from: string, times = 1): void {
     this.#counter?.inc({ reason: camelCase(code) }, times)
+    if (!HARMLESS.has(code)) this.#last.set(code, { from, atMs: this.#clock.monotonic() })
+  }
+
+  /** For `metallbctl diagnose`. */
+  recent(): RefusedPacket[] {
+    const since = this.#clock.monotonic() - RECENT_MS
+    return [...this.#last].flatMap(([code, { from, atMs }]) =>
+      atMs > since ? { protocol: this.#protocol, code, from } : [],
+    )
   }
 
   note({ code, from, detail, times }: Refused): void {
-    this.count(code, times)
+    this.count(code, from, times)
     const now = this.#clock.monotonic()
     const last = this.#loggedMs.get(code)
     if (HARMLESS.has(code) || (last !== undefined && now - last < LOG_INTERVAL_MS)) return

@@ -1,15 +1,13 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { FakeClock } from '../../../testing/fake-clock.ts'
-import { MOST_AT_A_TIME, ProbeLimit, REPEAT_MS } from './limit.ts'
+import { MOST_AT_A_TIME, ProbeLimit } from './limit.ts'
 
-test('the same question gets the same answer for a while, and few are asked at a time', async () => {
-  const own = new FakeClock()
-  const limit = new ProbeLimit<number>(own)
+test('the same question shares only a probe that still runs, and few are asked at a time', async () => {
+  const limit = new ProbeLimit<number>()
   let probes = 0
   const ask = (question: string) => limit.run(question, async () => ++probes)
-  assert.deepEqual([await ask('a'), await ask('a')], [1, 1])
-  own.advance(REPEAT_MS)
+  assert.deepEqual(await Promise.all([ask('a'), ask('a')]), [1, 1])
   assert.equal(await ask('a'), 2)
   const waiting = Array.from({ length: MOST_AT_A_TIME + 1 }, (_, index) => ask(`b${index}`))
   assert.equal(waiting.at(-1), undefined)
@@ -18,7 +16,7 @@ test('the same question gets the same answer for a while, and few are asked at a
 
 test('probes run one after the other, also after one has failed', async () => {
   const clock = new FakeClock()
-  const limit = new ProbeLimit<string>(clock)
+  const limit = new ProbeLimit<string>()
   const started: string[] = []
   const first = limit.run('a', () => new Promise((_, reject) => clock.after(100, () => reject(new Error('no socket')))))
   const second = limit.run('b', async () => `answer ${started.push('b')}`)
@@ -30,7 +28,7 @@ test('probes run one after the other, also after one has failed', async () => {
 })
 
 test('a probe that has failed frees its place', async () => {
-  const limit = new ProbeLimit<never>(new FakeClock())
+  const limit = new ProbeLimit<never>()
   for (let index = 0; index <= MOST_AT_A_TIME; index++)
     await assert.rejects(limit.run(`${index}`, () => Promise.reject(new Error('no socket')))!, /no socket/)
 })

@@ -1,0 +1,15 @@
+/** networking.k8s.io/v1 NetworkPolicy: the fields that this project reads. */
+import type { LabelSelector } from '../../core/labels.ts'
+import type { KubeObject, ResourceType } from '../../core/object.ts'
+
+export interface NetworkPolicyResource extends KubeObject {
+  spec?: { podSelector?: LabelSelector; policyTypes?: string[] }
+}
+
+export const networkPolicies: ResourceType<NetworkPolicyResource> = {
+  group: 'networking.k8s.io',
+  version: 'v1',
+  kind: 'NetworkPolicy',
+  plural: 'networkpolicies',
+  namespaced: true,
+}

@@ -1,0 +1,137 @@
+/** Problems that only some clients have: they are not let in, or replies do not find the way back. */
+import { parseAddress, parsePrefix, prefixRange, rangeContains } from '../../core/ip/index.ts'
+import type { NodeFacts, ProbeAnswer } from '../../speaker-api/index.ts'
+import { type Finding, fail, warn } from './check.ts'
+import { addressesOf, announcersIn, announcingNodes, decisionsOf, type ServiceSubject, sourceRanges } from './facts.ts'
+import { GUIDE, type Rows } from './row.ts'
+
+const DEFAULT_CLIENTS = 'clients behind the default route'
+const ENABLE_RETURN_PATH =
+  'enable the return path (the manifests in deploy/return-path, or the Helm value returnPath.enabled)'
+
+export const CLIENTS: Rows = [
+  {
+    code: 'clientOfOtherFamily',
+    check: 'client',
+    seen: 'the Service has no address of the family of `--client`',
+    anchor: GUIDE.traffic,
+    explains: ['clientNotAllowed'],
+    service(subject) {
+      const { client } = subject
+      const addresses = addressesOf(subject)
+      if (client === undefined || addresses.length === 0) return undefined
+      if (addresses.some(ip => ip.includes(':') === client.includes(':'))) return undefined
+      const family = client.includes(':') ? 'IPv6' : 'IPv4'
+      return fail(`${client} is an ${family} client, and the Service has only ${addresses.join(', ')}`, {
+        fix: `set spec.ipFamilyPolicy of the Service to RequireDualStack, and give its pool ${family} addresses`,
+      })
+    },
+  },
+  {
+    code: 'clientNotAllowed',
+    check: 'client',
+    seen: "`--client` is in none of the Service's `loadBalancerSourceRanges`",
+    anchor: GUIDE.traffic,
+    service(subject) {
+      const { client = '' } = subject
+      const address = parseAddress(client)
+      const ranges = sourceRanges(subject)
+      if (address === undefined || ranges.length === 0) return undefined
+      const prefixes = ranges.flatMap(text => parsePrefix(text) ?? [])
+      if (prefixes.some(prefix => rangeContains(prefixRange(prefix), address))) return undefined
+      return fail(
+        `the Service does not let ${client} in: spec.loadBalancerSourceRanges has only ${ranges.join(', ')}`,
+        {
+          fix: `add ${client}/${address.family === 'ipv4' ? 32 : 128} to spec.loadBalancerSourceRanges of the Service`,
+        },
+      )
+    },
+  },
+  {
+    code: 'noRouteToClient',
+    check: 'return-path',
+    seen: 'an announcing node has no route to `--client`',
+    unless: 'the return path leads replies back',
+    anchor: GUIDE.traffic,
+    service: subject =>
+      entries(subject).flatMap(({ node, clients, hasReturnPath }) =>
+        clients
+          .filter(({ back, isAccepted }) => subject.client && back === undefined && !(hasReturnPath && isAccepted))
+          .map(({ client, interface: name }) =>
+            fail(`${node} has no route back to ${client}`, {
+              node,
+              fix: `ip route add ${client} via ROUTER dev ${name}`,
+            }),
+          ),
+      ),
+  },
+  {
+    code: 'reversePathFilter',
+    check: 'return-path',
+    seen: '`rp_filter` drops requests, because replies would leave by another interface',
+    anchor: GUIDE.traffic,
+    service: subject => entries(subject).flatMap(facts => filtered(facts, subject.client)),
+    node: ({ facts }) => (facts === undefined || facts instanceof Error ? undefined : filtered(facts, undefined)),
+  },
+  {
+    code: 'asymmetricPath',
+    check: 'return-path',
+    seen: 'replies leave by an interface on which no request for the address arrives',
+    unless: 'the return path leads replies back',
+    anchor: GUIDE.traffic,
+    service: subject =>
+      entries(subject).flatMap(({ node, clients, hasReturnPath }) => {
+        if (hasReturnPath) return []
+        // A node with several uplinks replies by any of them, and its network is built for that.
+        const facing = new Set(clients.map(path => path.interface))
+        const asymmetric = clients.filter(({ isAccepted, back }) => isAccepted && back && !facing.has(back))
+        const paths = new Set(asymmetric.map(path => `arrive on ${path.interface}, and replies leave by ${path.back}`))
+        return [...paths].map(path => {
+          const summary =
+            `the path is asymmetric on ${node}: ` +
+            `requests from ${subject.client ?? DEFAULT_CLIENTS} ${path}, where a stateful firewall would drop them`
+          return severity(subject.client)(summary, { node, reason: 'asymmetricPath', fix: ENABLE_RETURN_PATH })
+        })
+      }),
+  },
+]
+
+/** Without a client that is known to fail it is only a warning: clients may have a route of their own. */
+function severity(client: string | undefined) {
+  return client === undefined ? warn : fail
+}
+
+/** The probes of the announcing nodes, with the interfaces on which requests for this Service arrive. */
+export function entries(subject: ServiceSubject): ProbeAnswer[] {
+  const announcing = announcingNodes(subject)
+  const routed = announcersIn(decisionsOf(subject, 'bgp'))
+  return (subject.probes?.answers ?? [])
+    .filter(({ node }) => announcing.includes(node))
+    .map(answer => {
+      const near = answer.neighbors.filter(({ onLink }) => onLink).map(one => one.interface)
+      if (routed.includes(answer.node) || near.length === 0) return answer
+      // Speakers also describe the interfaces towards their BGP peers, which have nothing to do with this address.
+      return {
+        ...answer,
+        interfaces: answer.interfaces.filter(({ name }) => near.includes(name)),
+        clients: answer.clients.filter(path => near.includes(path.interface)),
+      }
+    })
+}
+
+function filtered({ node, clients, interfaces, hasReturnPath }: NodeFacts, client: string | undefined): Finding[] {
+  return clients.flatMap(({ interface: name, isAccepted, back }) => {
+    if (back === undefined || isAccepted) return []
+    const strict = interfaces.find(one => one.name === name)?.rpFilter
+    const summary =
+      `${node} drops packets from ${client ?? DEFAULT_CLIENTS} that arrive on ${name}: ` +
+      `replies would leave by ${back}, and rp_filter is ${strict}`
+    // sysctl writes the dot in the name of a VLAN interface as a slash.
+    const loosen = `sysctl -w net.ipv4.conf.${name.replaceAll('.', '/')}.rp_filter=2`
+    return severity(client)(summary, {
+      node,
+      reason: 'reversePathFilter',
+      fix: hasReturnPath ? loosen : `add a route to the clients by ${name}, or ${ENABLE_RETURN_PATH} and run ${loosen}`,
+    })
+  })
+}

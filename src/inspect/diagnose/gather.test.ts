@@ -1,0 +1,177 @@
+/** What is read from a running cluster, and which speaker is asked what. */
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import type { KubeObject } from '../../core/object.ts'
+import type { ProbeAnswer } from '../../speaker-api/index.ts'
+import { object, pod, service, slice } from '../../testing/cluster-objects.ts'
+import { answeredBy, aView, BY_BGP, IP, objectsWith, probed, VIEWS } from '../../testing/diagnosis.ts'
+import { FakeLiveCluster } from '../../testing/fake-live-cluster.ts'
+import { aboutConfig, aboutNode, aboutPeer, gatherAbout, watchService } from './index.ts'
+
+const STATE = '/debug/v1/state'
+const PROBE = '/debug/v1/probe'
+const WEB = 'service=default%2Fweb'
+
+/** Speakers that answer as in a healthy cluster, in which n1 announces. */
+function running(
+  objects: Record<string, KubeObject | undefined> = {},
+  changes: Record<string, Partial<ProbeAnswer>> = {},
+) {
+  const live = new FakeLiveCluster(objectsWith(objects))
+  const speakers = { views: VIEWS, arpRequests: 3 }
+  live.podAnswer = ({ name }, path) => {
+    const isOwn = ({ node }: { node: string }) => name === `speaker-${node}`
+    const view = speakers.views.find(isOwn)
+    if (path.startsWith(STATE)) return view && { ...view, bgp: { neighbors: [] } }
+    const answer = probed(changes).probes.answers.find(isOwn)!
+    if (path.includes('via=')) return { ...answer, attempts: [{ via: IP, address: IP, port: 80, answer: 'none' }] }
+    if (path.includes('interface=')) speakers.arpRequests += 2
+    return { ...answer, requests: answer.node === 'n1' ? { [IP]: speakers.arpRequests } : {} }
+  }
+  const asked = (name: string) => live.requests.flatMap(one => (one.startsWith(`${name} `) ? one.split(' ')[1] : []))
+  return { live, speakers, asked }
+}
+
+test('without probes, speakers are only asked for their state', async () => {
+  const { live, asked } = running()
+  const { answers, probes, isLive, cluster } = await gatherAbout(live, 'default/web', 'never')
+  assert.deepEqual([answers.views.length, probes, isLive, cluster.backends], [3, undefined, true, undefined])
+  assert.deepEqual([asked('speaker-n2'), asked('GET')], [[`${STATE}?${WEB}&generations=true`], []])
+})
+
+test('with probes, another node sends what a client sends', async () => {
+  const { live, asked } = running()
+  const { probes } = await gatherAbout(live, 'default/web', 'never', { client: '198.51.100.7', anyEndpoint: true })
+  assert.deepEqual(asked('speaker-n2'), [
+    `${STATE}?${WEB}&generations=true&refresh=true`,
+    `${PROBE}?${WEB}&endpoints=any&client=198.51.100.7`,
+    `${PROBE}?${WEB}&endpoints=any&via=${IP}`,
+  ])
+  assert.deepEqual([asked('speaker-n3').length, asked('GET')], [2, ['/version']])
+  assert.deepEqual(probes?.attempts, [{ via: IP, address: IP, port: 80, answer: 'none', from: 'n2', through: 'n1' }])
+  assert.deepEqual([probes.arrived, probes.silent], [undefined, []])
+})
+
+test('an unanswered request is repeated, and counted on the node that should answer', async () => {
+  const { live, asked } = running({}, { n3: { neighbors: [answeredBy()] } })
+  const { probes } = await gatherAbout(live, 'default/web', 'never', {})
+  assert.deepEqual(probes?.arrived, { [IP]: 2 })
+  assert.equal(asked('speaker-n3').at(-1), `${PROBE}?ip=${IP}&interface=eth0`)
+  assert.deepEqual(asked('speaker-n1').slice(1), [`${PROBE}?${WEB}`, `${PROBE}?ip=${IP}`])
+})
+
+test('the Pods that the Service selects are read, and speakers may connect to them', async () => {
+  const labelled = (name: string, labels: Record<string, string>, namespace = 'default') =>
+    object('v1', 'Pod', { name, namespace, labels }, { status: { podIP: '10.0.0.1' } })
+  const selector = { app: 'web', tier: 'a' }
+  const { live, asked } = running({
+    service: service('web', IP, { selector }),
+    api: service('api'),
+    own: labelled('own', selector),
+    partly: labelled('partly', { app: 'web' }),
+    foreign: labelled('foreign', selector, 'shop'),
+  })
+  const { cluster, clues } = await gatherAbout(live, 'default/web', 'never', {})
+  assert.deepEqual(
+    [cluster.backends?.map(({ metadata }) => metadata.name), Object.keys(clues!.backends!)],
+    [['own'], ['own']],
+  )
+  assert.equal(asked('speaker-n1')[1], `${PROBE}?${WEB}&endpoints=10.0.0.1`)
+  assert.equal((await gatherAbout(live, 'default/none', 'never')).cluster.backends, undefined)
+})
+
+test('advertisements in other namespaces are looked for only if the Service is announced to nobody', async () => {
+  const astray = object('metallb.io/v1beta1', 'L2Advertisement', { name: 'astray', namespace: 'default' })
+  const { live, speakers } = running({ astray })
+  const misplacedWith = async (views: typeof VIEWS) => {
+    speakers.views = views
+    return (await gatherAbout(live, 'default/web', 'never')).cluster.misplaced?.objects.map(one => one.metadata.name)
+  }
+  const routed = aView('n1', { bgp: true, sessions: [{ peer: 'tor', state: 'established', notSent: [] }] })
+  for (const views of [VIEWS, [routed, aView('n2')], []]) assert.equal(await misplacedWith(views), undefined)
+  assert.deepEqual(await misplacedWith([aView('n1'), aView('n2')]), ['astray'])
+})
+
+test('about a node only its speaker is asked, and about the kernel only if that may be tested', async () => {
+  const { live, speakers, asked } = running()
+  assert.equal(
+    (await aboutNode(live, 'n2', false)).checks.at(-1)?.summary,
+    'it accepts packets of clients on eth0, and forwards them',
+  )
+  await aboutNode(live, 'n2', true)
+  const state = `${STATE}?generations=true`
+  assert.deepEqual([asked('speaker-n2'), asked('speaker-n1')], [[`${state}&refresh=true`, PROBE, state], []])
+  speakers.views = []
+  assert.equal((await aboutNode(live, 'n1', false)).verdict.summary, 'its speaker cannot be asked: connection refused')
+  assert.equal(asked('speaker-n1').length, 1)
+})
+
+test('a node or peer that does not exist is refused, unless the user may not list them', async () => {
+  const { live } = running()
+  await assert.rejects(aboutNode(live, 'n9', true), { message: 'there is no node n9; there are: n1, n2, n3' })
+  await assert.rejects(aboutPeer(live, 'tor', true), { message: 'there is no BGPPeer tor; there are: none' })
+  live.refuse('FORBIDDEN', 'nodes', 'pods', 'bgppeers')
+  for (const { verdict } of [
+    await aboutNode(live, 'n9', false),
+    await aboutPeer(live, 'tor', true),
+    await aboutConfig(live),
+  ])
+    assert.equal(verdict.status, 'unknown')
+})
+
+test('about a peer and the configuration every speaker is asked', async () => {
+  const { live, speakers, asked } = running(BY_BGP)
+  assert.equal((await aboutPeer(live, 'tor', true)).verdict.summary, 'no node has a session with it')
+  speakers.views = VIEWS.slice(0, 2)
+  assert.equal(
+    (await aboutPeer(live, 'tor', false)).verdict.summary,
+    'the speaker on n3 cannot be asked: connection refused',
+  )
+  assert.deepEqual(
+    (await aboutConfig(live)).checks.map(({ status }) => status),
+    ['pass', 'pass', 'unknown'],
+  )
+  assert.deepEqual(asked('speaker-n1'), [STATE, `${STATE}?refresh=true`, `${STATE}?generations=true`])
+})
+
+test('--watch says how things are, then each change once, and outlasts speakers and the API server', async () => {
+  const { live, speakers } = running({
+    other: slice('api', 'n3'),
+    controller: pod('controller', 'c', { containerStatuses: [{ name: 'controller', restartCount: 0 }] }),
+  })
+  speakers.views = VIEWS.slice(0, 1)
+  const steps: (() => unknown)[] = [
+    () => live.remove(slice('web', 'n2')),
+    () => live.remove(pod('controller', 'c')),
+    () => Object.assign(speakers, { views: [] }),
+    () => live.refuse('NETWORK', 'services'),
+    () => {},
+    () => live.refuse('NETWORK'),
+    () => Object.assign(speakers, { views: [aView('n1')] }),
+    () => live.remove(service('web')),
+  ]
+  const said: string[] = []
+  const next = async () => {
+    const step = steps.shift()
+    step?.()
+    return step !== undefined
+  }
+  const changes = await watchService(live, 'default/web', text => said.push(text), next)
+  assert.deepEqual(said, [
+    'watching Service default/web, until you press Ctrl-C',
+    'the Service has 192.0.2.10',
+    'endpoint 10.0.0.1 on n2 is ready',
+    'n1, by layer 2, announces it',
+    'n1, by BGP, does not announce it',
+    'the address is announced by layer 2 from at most one node',
+    'endpoint 10.0.0.1 on n2 is gone',
+    'c controller is gone',
+    'the speaker on n1 does not answer: connection refused',
+    'the cluster cannot be asked: cannot get services',
+    'the cluster answers again',
+    'the speaker on n1 answers',
+    'n1, by layer 2, does not announce it: another node comes first',
+    'the Service does not exist',
+  ])
+  assert.equal(changes.length, 6)
+})

@@ -1,0 +1,144 @@
+/** Problems between the speakers. Each decides for itself, and they agree as long as they see each other. */
+import { groupBy } from '../../core/sets.ts'
+import { shortList } from '../../core/words.ts'
+import type { ServiceView, SpeakerState, SpeakerView } from '../../speaker-api/index.ts'
+import { membersOf } from '../explain/index.ts'
+import { adviceAgainst, LINK_ADVICE } from './advice.ts'
+import { fail, warn } from './check.ts'
+import { announcersIn, decisionsOf, type ServiceSubject, stateOf } from './facts.ts'
+import { GUIDE, type Rows } from './row.ts'
+
+/** Codes of refused packets that were encrypted or signed with another key, or with none. */
+const OTHER_KEY = [
+  'BAD_KEY',
+  'NOT_ENCRYPTED',
+  'UNEXPECTED_ENCRYPTION',
+  'BAD_HMAC',
+  'NOT_AUTHENTICATED',
+  'UNEXPECTED_HMAC',
+]
+const SAME_KEY =
+  'give all speakers the same key: see that each Pod mounts the Secret of memberlist, ' +
+  'and restart those that started with another one'
+
+const FLAGS = {
+  lbClass: '--lb-class',
+  ignoreExcludeLb: '--ignore-exclude-lb',
+  balanced: '--balanced-placement',
+} as const
+
+export const MEMBERSHIP: Rows = [
+  {
+    code: 'memberlistKeysDiffer',
+    check: 'members',
+    seen: 'a speaker refuses packets of others for their key, and does not see them',
+    anchor: GUIDE.layer2,
+    explains: ['twoOwners', 'membersUnseen', 'inMinority', 'speakerWaits', 'speakerNotReady'],
+    service({ answers: { views } }) {
+      const answering = views.map(({ node }) => node)
+      const refusing = views.filter(view => keyRefusals(view).length > 0 && unseenBy(view.speaker, answering))
+      if (refusing[0] === undefined) return undefined
+      // The speaker that sees the fewest others is the one whose key differs.
+      const [odd] = views.toSorted((a, b) => (a.speaker.members?.length ?? 0) - (b.speaker.members?.length ?? 0))
+      const summary =
+        `the speaker on ${odd!.node} has another memberlist key than those on ` +
+        `${unseenBy(odd!.speaker, answering)}, so they cannot read each other's packets`
+      const evidence = refusing.flatMap(view => keyRefusals(view).map(line => `${view.node} ${line}`))
+      return warn(summary, { evidence, fix: SAME_KEY })
+    },
+    node(subject) {
+      const state = stateOf(subject)
+      const unseen = state && unseenBy(state.speaker, runningOn(subject))
+      if (!unseen || keyRefusals(state).length === 0) return undefined
+      const summary = `its speaker has another memberlist key than those on ${unseen}, and cannot read their packets`
+      return fail(summary, { evidence: keyRefusals(state), fix: SAME_KEY })
+    },
+  },
+  {
+    code: 'flagsDiffer',
+    check: 'flags',
+    seen: 'speakers run with different flags that change the election',
+    anchor: GUIDE.announcing,
+    explains: ['twoOwners'],
+    service: ({ answers: { views } }) =>
+      (Object.keys(FLAGS) as (keyof typeof FLAGS)[]).flatMap(option => {
+        const values = groupBy(views, ({ speaker }) => String(speaker.options[option] || 'not set'))
+        if (values.size < 2) return []
+        const found = [...values].map(([value, group]) => `${value} on ${shortList(group.map(({ node }) => node))}`)
+        return warn(`the speakers differ in ${FLAGS[option]}: ${found.join('; ')}`, {
+          fix: 'let the rollout of the DaemonSet finish, or give all speakers the same flags',
+        })
+      }),
+  },
+  {
+    code: 'twoOwners',
+    check: 'owners',
+    seen: 'two speakers say that they announce the address by layer 2',
+    anchor: GUIDE.layer2,
+    explains: ['addressConflict', 'arpUnanswered', 'arpRequestsLost', 'arpRepliesLost', 'noCarrier'],
+    service(subject) {
+      const owners = announcersIn(decisionsOf(subject, 'layer2').filter(({ by }) => by === 'speaker'))
+      if (owners.length < 2) return undefined
+      const views = subject.answers.views.filter(({ node }) => owners.includes(node))
+      const { why, fix } = whySplit(views, subject)
+      const who = `${owners.join(' and ')} ${owners.length > 2 ? 'all' : 'both'}`
+      return fail(`${who} announce the address by layer 2, ${why}`, {
+        evidence: views.map(
+          ({ node, speaker }) => `${node} sees the speakers on ${speaker.members?.join(', ') ?? 'every node'}`,
+        ),
+        reason: 'membershipSplit',
+        fix,
+      })
+    },
+  },
+  {
+    code: 'membersUnseen',
+    check: 'members',
+    seen: 'a speaker does not see another one that runs',
+    anchor: GUIDE.layer2,
+    service({ answers: { views } }) {
+      const answering = views.map(({ node }) => node)
+      return views.flatMap(({ node, speaker }) => {
+        const unseen = speaker.waiting === undefined && unseenBy(speaker, answering)
+        const fix = adviceAgainst('memberMissing')
+        return unseen ? warn(`the speaker on ${node} does not see those on ${unseen}`, { node, fix }) : []
+      })
+    },
+    node(subject) {
+      const state = stateOf(subject)
+      const unseen = state && unseenBy(state.speaker, runningOn(subject))
+      if (!unseen) return undefined
+      return fail(`its speaker does not see those on ${unseen}`, { fix: adviceAgainst('memberMissing') })
+    },
+  },
+]
+
+function whySplit(owners: readonly ServiceView[], { probes }: ServiceSubject): { why: string; fix: string } {
+  const names = owners.map(({ node }) => node)
+  const unplugged = (probes?.answers ?? [])
+    .filter(({ node }) => names.includes(node))
+    .flatMap(({ node, interfaces }) =>
+      interfaces.flatMap(({ name, carrier }) => (carrier ? [] : `interface ${name} of ${node} has no carrier`)),
+    )
+  if (unplugged.length > 0) return { why: `because ${unplugged.join(', and ')}`, fix: LINK_ADVICE }
+  if (owners.some(({ speaker }) => unseenBy(speaker, names)))
+    return { why: 'because their speakers do not see each other', fix: adviceAgainst('memberMissing') }
+  return {
+    why: 'although their speakers see each other',
+    fix: 'see whether they reach the API server: one decides by an older state of the cluster',
+  }
+}
+
+function runningOn({ cluster }: Pick<ServiceSubject, 'cluster'>): string[] {
+  return [...(membersOf(cluster).nodes ?? [])]
+}
+
+function unseenBy({ members }: SpeakerView, nodes: readonly string[]): string {
+  return nodes.filter(node => members?.includes(node) === false).join(', ')
+}
+
+function keyRefusals({ refusedPackets = [] }: Pick<SpeakerState, 'refusedPackets'>): string[] {
+  return refusedPackets
+    .filter(({ code }) => OTHER_KEY.includes(code))
+    .map(({ protocol, code, from }) => `refuses ${protocol} packets from ${from}: ${code}`)
+}

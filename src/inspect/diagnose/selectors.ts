@@ -1,0 +1,21 @@
+/** Says what a selector wants, and what is there instead. */
+import { formatSelector, type LabelSelector, type Labels } from '../../core/labels.ts'
+import type { KubeObject } from '../../core/object.ts'
+import { shortList } from '../../core/words.ts'
+
+/** `rack=b, no label zone`. */
+export function labelsUnder(keys: readonly string[], labels: Labels): string {
+  return keys.map(key => (Object.hasOwn(labels, key) ? `${key}=${labels[key]}` : `no label ${key}`)).join(', ')
+}
+
+/** `wants rack=a; n1 has rack=b; n2 has no label rack`. */
+export function wantedAndFound(selectors: readonly LabelSelector[], objects: readonly KubeObject[]): string {
+  const keys = new Set(
+    selectors.flatMap(({ matchLabels = {}, matchExpressions = [] }) => [
+      ...Object.keys(matchLabels),
+      ...matchExpressions.map(({ key }) => key),
+    ]),
+  )
+  const found = objects.map(({ metadata: { name, labels = {} } }) => `${name} has ${labelsUnder([...keys], labels)}`)
+  return `wants ${selectors.map(formatSelector).join(' or ')}; ${shortList(found, '; ')}`
+}

@@ -1,0 +1,35 @@
+/** Every problem that a diagnosis can name, by phase. */
+import { AGGREGATES } from './aggregates.ts'
+import { ALLOCATION } from './allocation.ts'
+import { ANNOUNCEMENT } from './announcement.ts'
+import { BFD } from './bfd.ts'
+import { BGP } from './bgp.ts'
+import { PHASES, type Phase } from './check.ts'
+import { CLIENTS } from './clients.ts'
+import { CONFIGURATION } from './configuration.ts'
+import { ELIGIBILITY } from './eligibility.ts'
+import { ENDPOINTS } from './endpoints.ts'
+import { INSTALLATION } from './installation.ts'
+import { LAYER2 } from './layer2.ts'
+import { MEMBERSHIP } from './membership.ts'
+import { NODE } from './node.ts'
+import type { Problem, Rows } from './row.ts'
+import { SPEAKERS } from './speakers.ts'
+
+export const TABLE: Readonly<Record<Phase, Rows>> = {
+  installation: [...INSTALLATION, ...SPEAKERS],
+  configuration: CONFIGURATION,
+  allocation: ALLOCATION,
+  announcement: [...ANNOUNCEMENT, ...ELIGIBILITY, ...MEMBERSHIP],
+  'l2-answer': LAYER2,
+  'bgp-advertise': [...BGP, ...AGGREGATES, ...BFD],
+  node: [...CLIENTS, ...NODE],
+  endpoints: ENDPOINTS,
+}
+
+/** By code. */
+export const PROBLEMS: ReadonlyMap<string, Problem & { readonly phase: Phase }> = new Map(
+  PHASES.flatMap(phase =>
+    TABLE[phase].flatMap(row => (row.code === undefined ? [] : [[row.code, { ...row, phase }] as const])),
+  ),
+)

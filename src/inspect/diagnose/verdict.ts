@@ -1,0 +1,107 @@
+/** Chooses the headline: the cause that explains most of what fails, and that nothing else explains. */
+import { type Candidate, type Check, type Phase, type Status, worstOf } from './check.ts'
+import { PROBLEMS } from './table.ts'
+
+export interface Verdict {
+  readonly status: Status
+  /** The phase of the cause; without a failure, the first that is not known or has a warning. */
+  readonly phase?: Phase
+  /** The code of the cause. */
+  readonly problem?: string
+  /** One sentence. */
+  readonly summary: string
+  readonly fix?: string
+  /** The heading of the troubleshooting guide that says more. */
+  readonly anchor?: string
+  /** If several causes fit what was seen. */
+  readonly candidates?: readonly Candidate[]
+  /** What fails because of it. */
+  readonly effects?: readonly string[]
+  /** What fails for another cause. */
+  readonly others?: readonly string[]
+  /** If all tests pass: what only the user can test, outside the cluster. */
+  readonly outside?: readonly string[]
+}
+
+/** What remains of two lines of 120 columns beside the words that introduce each status. */
+const ROOM = { fail: 217, warn: 187, unknown: 176 }
+/** However long the name of the subject is. */
+const LEAST_ROOM = 140
+
+/** `subject` is printed before the headline. */
+export function verdictOf(checks: readonly Check[], subject: string): Verdict {
+  const status = worstOf(checks)
+  if (status === 'pass' || status === 'skipped') return nothingFound(checks)
+  const seen = checks.filter(check => check.status === status)
+  const fit = (sentence: string) => shortened(sentence, Math.max(LEAST_ROOM, ROOM[status] - subject.length))
+  const [first, ...rest] = causesOf(seen, checks)
+  const { phase, problem, summary, fix, candidates } = first!.cause
+  const effects = onePerProblem(first!.effects.filter(effect => effect.problem !== problem))
+  const others = onePerProblem(rest.map(({ cause }) => cause).filter(cause => cause.problem !== problem))
+  return {
+    status,
+    phase,
+    ...(problem && { problem, anchor: PROBLEMS.get(problem)!.anchor }),
+    summary: fit(summary),
+    fix,
+    ...(candidates && { candidates }),
+    ...(effects.length > 0 && { effects: effects.map(fit) }),
+    ...(status === 'fail' && others.length > 0 && { others: others.map(fit) }),
+  }
+}
+
+function nothingFound(checks: readonly Check[]): Verdict {
+  const untested = [...new Set(checks.filter(({ isUntested }) => isUntested).map(({ phase }) => phase))]
+  const where = untested.length === 0 ? 'the cluster' : `what was checked; not tested: ${untested.join(', ')}`
+  return { status: 'pass', summary: `no problem was found in ${where}` }
+}
+
+interface Cause {
+  readonly cause: Check
+  /** The observations that it accounts for. It may be one of them. */
+  readonly effects: readonly Check[]
+}
+
+/** Those that account for more of what hurts clients come first; equal ones stay in the order of the path. */
+function causesOf(seen: readonly Check[], checks: readonly Check[]): Cause[] {
+  const found = checks.filter(({ status }) => status !== 'pass' && status !== 'skipped')
+  const roots = new Map(seen.map(one => [one, rootsOf(one, found)]))
+  return found
+    .map(cause => ({ cause, effects: seen.filter(one => roots.get(one)!.includes(cause)) }))
+    .filter(({ effects }) => effects.length > 0)
+    .sort((a, b) => weightOf(b) - weightOf(a))
+}
+
+/** Follows the causes of a check back to those that have none. The table has no circles. */
+function rootsOf(check: Check, found: readonly Check[]): Check[] {
+  const causes = directCauses(check, found)
+  return causes.length === 0 ? [check] : [...new Set(causes.flatMap(cause => rootsOf(cause, found)))]
+}
+
+/** Causes on single nodes count only if every node that shows the effect has one. */
+function directCauses({ problem = '', node, nodes = node ? [node] : [] }: Check, found: readonly Check[]): Check[] {
+  const possible = found.filter(cause => rowOf(cause)?.explains?.includes(problem))
+  const isCovered = nodes.every(name => possible.some(cause => cause.node === name))
+  return possible.filter(cause => cause.node === undefined || (isCovered && nodes.includes(cause.node)))
+}
+
+/** A problem counts once, on however many nodes it is found. */
+function weightOf({ effects }: Cause): number {
+  const hurting = effects.filter(effect => effect.status === 'fail' && !rowOf(effect)?.sparesTraffic)
+  return new Set(hurting.map(({ problem }) => problem)).size
+}
+
+function rowOf({ problem = '' }: Check) {
+  return PROBLEMS.get(problem)
+}
+
+function onePerProblem(checks: readonly Check[]): string[] {
+  return checks
+    .filter((check, index) => checks.findIndex(({ problem }) => problem === check.problem) === index)
+    .map(({ summary }) => summary)
+}
+
+/** Sentences quote what Kubernetes, FRR and routers say, at any length. The check keeps all of it. */
+function shortened(sentence: string, longest: number): string {
+  return sentence.length <= longest ? sentence : `${sentence.slice(0, longest - 1).replace(/[\s,:;]+\S*$/, '')} …`
+}

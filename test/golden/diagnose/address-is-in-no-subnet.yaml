@@ -1,0 +1,2 @@
+base: healthy-layer2
+probes answers * neighbors 0 onLink: false

@@ -1,0 +1,2 @@
+base: aggregate-draws-traffic-to-other-nodes
+cluster services routed: null

@@ -1,0 +1,2 @@
+base: from-files
+cluster services web metadata annotations: { metallb.io/adress-pool: routed }

@@ -1,0 +1,2 @@
+base: healthy-layer2
+clues slowApiServerMs: 3240

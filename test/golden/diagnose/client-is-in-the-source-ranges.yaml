@@ -1,0 +1,2 @@
+base: service-lets-in-some-clients
+client: 198.51.100.7

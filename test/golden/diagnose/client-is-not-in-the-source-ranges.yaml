@@ -1,0 +1,2 @@
+base: service-lets-in-some-clients
+client: 203.0.113.7

@@ -1,0 +1,2 @@
+base: service-lets-in-some-clients
+client: 2001:db8::7

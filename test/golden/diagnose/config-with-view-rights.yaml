@@ -1,0 +1,2 @@
+base: user-with-view-rights
+about: config

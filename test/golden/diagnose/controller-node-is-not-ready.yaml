@@ -1,0 +1,4 @@
+base: webhook-times-out
+cluster snapshot nodes node3 status conditions: [{ type: Ready, status: Unknown, message: Kubelet stopped posting node status. }]
+answers views node3: null
+probes answers node3: null

@@ -1,0 +1,78 @@
+# Recorded in the lab.
+
+base: healthy-layer2
+about: service default/routed
+answers views node1 verdict layer2 reasons:
+  - code: noMatchingAdvertisement
+    message: no L2Advertisement for pool routed matches the service
+answers views node1 verdict bgp announces: true
+answers views node1 verdict bgp reasons: [ { code: owner, message: announces 203.0.113.0/32 } ]
+answers views node1 verdict bgp prefixes: [ 203.0.113.0/32 ]
+answers views node1 verdict bgp peers: [ tor ]
+answers views node1 verdict announced bgp: [ 203.0.113.0 ]
+answers views node1 sessions: [ { peer: tor, state: established, notSent: [], bfd: up } ]
+answers views node2 verdict layer2 announces: false
+answers views node2 verdict layer2 reasons:
+  - code: noMatchingAdvertisement
+    message: no L2Advertisement for pool routed matches the service
+answers views node2 verdict layer2 interfaces: []
+answers views node2 verdict bgp announces: true
+answers views node2 verdict bgp reasons: [ { code: owner, message: announces 203.0.113.0/32 } ]
+answers views node2 verdict bgp prefixes: [ 203.0.113.0/32 ]
+answers views node2 verdict bgp peers: [ tor ]
+answers views node2 verdict announced bgp: [ 203.0.113.0 ]
+answers views node2 verdict announced layer2: []
+answers views node2 sessions: [ { peer: tor, state: established, notSent: [], bfd: up } ]
+answers views node3 verdict layer2 reasons:
+  - code: noMatchingAdvertisement
+    message: no L2Advertisement for pool routed matches the service
+answers views node3 verdict bgp announces: true
+answers views node3 verdict bgp reasons: [ { code: owner, message: announces 203.0.113.0/32 } ]
+answers views node3 verdict bgp prefixes: [ 203.0.113.0/32 ]
+answers views node3 verdict bgp peers: [ tor ]
+answers views node3 verdict announced bgp: [ 203.0.113.0 ]
+answers views node3 sessions: [ { peer: tor, state: established, notSent: [], bfd: up } ]
+probes answers node1 neighbors: [ { ip: 203.0.113.0, interface: eth0, onLink: false, answers: [] } ]
+probes answers node1 connections:
+  - { address: 203.0.113.0, port: 80, to: address, isOpen: true }
+  - { address: 10.96.0.13, port: 80, to: clusterIP, isOpen: true }
+  - { address: 10.244.1.2, port: 8080, to: endpoint, on: node1, isOpen: true }
+  - { address: 10.244.2.2, port: 8080, to: endpoint, on: node2, isOpen: true }
+  - { address: 10.244.3.2, port: 8080, to: endpoint, on: node3, isOpen: true }
+probes answers node1 tracked count: 173
+probes answers node2 neighbors: [ { ip: 203.0.113.0, interface: eth0, onLink: false, answers: [] } ]
+probes answers node2 requests 192.168.10.200: null
+probes answers node2 connections:
+  - { address: 203.0.113.0, port: 80, to: address, isOpen: true }
+  - { address: 10.96.0.13, port: 80, to: clusterIP, isOpen: true }
+  - { address: 10.244.1.2, port: 8080, to: endpoint, on: node1, isOpen: true }
+  - { address: 10.244.2.2, port: 8080, to: endpoint, on: node2, isOpen: true }
+  - { address: 10.244.3.2, port: 8080, to: endpoint, on: node3, isOpen: true }
+probes answers node2 tracked count: 174
+probes answers node3 neighbors: [ { ip: 203.0.113.0, interface: eth0, onLink: false, answers: [] } ]
+probes answers node3 connections:
+  - { address: 203.0.113.0, port: 80, to: address, isOpen: true }
+  - { address: 10.96.0.13, port: 80, to: clusterIP, isOpen: true }
+  - { address: 10.244.1.2, port: 8080, to: endpoint, on: node1, isOpen: true }
+  - { address: 10.244.2.2, port: 8080, to: endpoint, on: node2, isOpen: true }
+  - { address: 10.244.3.2, port: 8080, to: endpoint, on: node3, isOpen: true }
+probes answers node3 tracked count: 158
+probes attempts:
+  - via: 192.168.10.11
+    address: 203.0.113.0
+    port: 80
+    answer: accepted
+    from: node2
+    through: node1
+  - via: 192.168.10.12
+    address: 203.0.113.0
+    port: 80
+    answer: accepted
+    from: node1
+    through: node2
+  - via: 192.168.10.13
+    address: 203.0.113.0
+    port: 80
+    answer: accepted
+    from: node1
+    through: node3

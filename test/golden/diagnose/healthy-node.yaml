@@ -1,0 +1,2 @@
+base: healthy-layer2
+about: node node2

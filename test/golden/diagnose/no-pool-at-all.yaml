@@ -1,0 +1,2 @@
+base: new-service
+cluster snapshot pools: []

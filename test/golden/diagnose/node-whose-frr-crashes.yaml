@@ -1,0 +1,2 @@
+base: frr-crashes-beside-layer2
+about: node node1

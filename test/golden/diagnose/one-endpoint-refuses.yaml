@@ -1,0 +1,5 @@
+# kube-proxy has chosen that endpoint for the test, and is not at fault.
+base: healthy-layer2
+probes answers * connections 4: { address: 10.244.3.2, port: 8080, to: endpoint, on: node3, isOpen: false, why: connection refused }
+probes answers node2 connections 0: { address: 192.168.10.200, port: 80, to: address, isOpen: false, why: connection refused }
+probes answers node1 connections 4 why: no answer

@@ -1,0 +1,2 @@
+base: peer-selects-other-nodes
+about: peer tor

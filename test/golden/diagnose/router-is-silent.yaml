@@ -1,0 +1,2 @@
+base: healthy-bgp
+answers views * sessions: [{ peer: tor, state: connect, why: the peer did not answer in time, notSent: [] }]

@@ -1,0 +1,2 @@
+base: no-speaker-pod
+clues placement: { nodeSelector: { kubernetes.io/os: linux, edge: "true" } }

@@ -1,0 +1,2 @@
+base: node-of-the-only-endpoint-is-tainted
+cluster services web spec externalTrafficPolicy: Cluster

@@ -1,0 +1,4 @@
+# It must not say that the Service has no endpoint.
+base: user-may-not-ask-speakers
+cluster endpointSlices: []
+cluster unread: [endpointslices]
