@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { allocate, allocatorOf, annotated, dualStack, service } from '../../testing/allocator.ts'
+import { allocate, allocatorOf, annotated, dualStack, range, service } from '../../testing/allocator.ts'
 import { pin, poolOf } from '../../testing/service-setup.ts'
 import type { Pool } from '../config/index.ts'
 import type { Service } from '../service.ts'
@@ -76,4 +76,36 @@ test('a Service waits once however often it is refused, and no longer when it ne
   allocate(allocator, service('a', { type: 'ClusterIP' }))
   assert.deepEqual([allocator.waiting.has('default/a'), allocator.waiting.has('default/b')], [false, true])
   assert.deepEqual(triedAfterRelease(allocator, 'four'), ['default/b', 'default/c'])
+})
+
+test('a quarantined address is offered when its quarantine ends', () => {
+  let nowMs = 0
+  const allocator = allocatorOf([poolOf('p', ['10.0.0.1/32'], { quarantineMs: 1000 })], FULL, () => nowMs)
+  for (const one of [service('a'), BY_ADDRESS]) allocate(allocator, one)
+  assert.deepEqual(triedAfterRelease(allocator, 'four'), [])
+  assert.deepEqual(allocate(allocator, BY_ADDRESS), [])
+  nowMs = 999
+  allocator.expire()
+  assert.equal(allocator.waiting.next(), undefined)
+  nowMs = 1000
+  allocator.expire()
+  assert.deepEqual([allocator.waiting.next(), allocator.waiting.next()], ['default/by-address', 'default/a'])
+})
+
+for (const [name, pool] of Object.entries<Partial<Pool>>({
+  free: {},
+  'reserved for it': { reservations: [{ range: range('fd00::1/128'), owner: 'default/ipv6', note: '' }] },
+}))
+  test(`room in a quota is offered to a Service of the other family, whose address is ${name}`, () => {
+    const ipv6 = service('ipv6', { clusterIPs: ['fd96::10'], loadBalancerIP: 'fd00::1' })
+    const allocator = waitingFor([ipv6], { ...pool, quotas: new Map([['*', 1]]) }, FULL.slice(0, 1))
+    assert.deepEqual(triedAfterRelease(allocator, 'four'), ['default/ipv6'])
+  })
+
+test('a Service with too few addresses waits for its pool', () => {
+  const allocator = allocatorOf([poolOf('p', ['10.0.0.1-10.0.0.3', 'fd00::1/128'])], FULL)
+  assert.deepEqual(allocate(allocator, service('dual', dualStack('PreferDualStack'))), ['10.0.0.2'])
+  assert.deepEqual(allocate(allocator, service('two', annotated({ 'addresses-per-family': '2' }))), ['10.0.0.3'])
+  assert.deepEqual(triedAfterRelease(allocator, 'six'), ['default/dual'])
+  assert.deepEqual(triedAfterRelease(allocator, 'four'), ['default/two'])
 })
