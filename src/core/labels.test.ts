@@ -1,6 +1,13 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { anySelectorMatches, formatSelector, type LabelSelector, labelValue, selectorMatches } from './labels.ts'
+import {
+  anySelectorMatches,
+  formatSelector,
+  type LabelSelector,
+  labelValue,
+  selectorMatches,
+  shortenName,
+} from './labels.ts'
 
 const labels = { app: 'web', zone: 'a', empty: '' }
 const requirement = (key: string, operator: string, values?: string[]): LabelSelector => ({
@@ -52,3 +59,19 @@ test('a name of up to 63 characters is used as label value, a longer one is shor
   assert.match(long, /^n{54}-[0-9a-f]{8}$/)
   assert.notEqual(long, labelValue(`${'n'.repeat(60)}.example2`))
 })
+
+test('the hash in a shortened name is FNV-1a, so that later releases find their objects again', () => {
+  // From the test vectors of the reference implementation.
+  assert.equal(shortenName('chongo was here!\n', 15), 'chongo-d49930d5')
+})
+
+for (const [operator, values, printed] of [
+  ['NotIn', ['a'], 'zone notin (a)'],
+  ['In', undefined, 'zone in ()'],
+  ['Exists', ['a'], 'zone Exists (a)'],
+  ['DoesNotExist', ['a'], 'zone DoesNotExist (a)'],
+  ['constructor', ['a'], 'zone constructor (a)'],
+] as const)
+  test(`a requirement is printed as ${printed}`, () => {
+    assert.equal(formatSelector({ matchExpressions: [{ key: 'zone', operator, values }] }), printed)
+  })

@@ -56,8 +56,8 @@ export function formatSelector(selector: LabelSelector): string {
 export function formatRequirement({ key, operator, values = [] }: SelectorRequirement): string {
   if (operator === 'Exists' && values.length === 0) return key
   if (operator === 'DoesNotExist' && values.length === 0) return `!${key}`
-  const words: Readonly<Record<string, string>> = { In: 'in', NotIn: 'notin' }
-  return `${key} ${words[operator] ?? operator} (${values.join(',')})`
+  const word = operator === 'In' || operator === 'NotIn' ? operator.toLowerCase() : operator
+  return `${key} ${word} (${values.join(',')})`
 }
 
 /** The maximum length of a label value. */

@@ -7,7 +7,7 @@ import { addressesPerFamily, type FamilyRequest, prefersDual } from './request.t
 import type { AllocationResult } from './result.ts'
 import type { ResultBuilder } from './result-builder.ts'
 import { selectAddresses } from './select-addresses.ts'
-import { quoteAddresses } from './text.ts'
+import { quote, quoteAddresses } from './text.ts'
 
 /** Gives one Service the addresses that it lacks: the first, one of the other family, and further ones. */
 export class Assignment {
@@ -101,7 +101,7 @@ export class Assignment {
         if (assigned instanceof AllocationRefusal)
           return this.#short(all, 'cannot assign as many addresses as asked for', assigned)
         all = assigned
-        const [added] = quoteAddresses(assigned.addresses.slice(-1)).slice(1, -1).split(' ')
+        const added = quote(formatAddress(assigned.addresses.at(-1)!))
         this.#result.event({ type: 'Normal', reason: 'IPAllocated', message: `Assigned additional IP ${added}` })
       }
     return this.#result.build(all.addresses, 'success')

@@ -47,3 +47,14 @@ test('at most three users are named', () => {
   const [{ message } = { message: '' }] = clusterUseProblems([pool('192.0.2.0/24')], nodes)
   assert.match(message, /192\.0\.2\.0 \(node n0\), 192\.0\.2\.1 \(node n1\), 192\.0\.2\.2 \(node n2\) and 2 more$/)
 })
+
+test('entries may be written in any order, and only their own part of a used range is named', () => {
+  const found = clusterUseProblems(
+    [pool('192.0.2.30-192.0.2.39', '::/112', '192.0.2.10-192.0.2.19', '192.0.2.20-192.0.2.29')],
+    [used('pods', '192.0.2.15-192.0.2.22')],
+  )
+  assert.deepEqual(
+    found.map(({ path, message }) => `${path} ${message.split(': ')[1]}`),
+    ['spec.addresses[2] 192.0.2.15-192.0.2.19 (pods)', 'spec.addresses[3] 192.0.2.20-192.0.2.22 (pods)'],
+  )
+})

@@ -14,7 +14,7 @@ export class PoolState {
   /** The same by namespace, in pools with quotas. */
   readonly byNamespace = new Map<string, number>()
 
-  constructor(pool: Pool, clusterUse: readonly UsedPart[] = []) {
+  constructor(pool: Pool, clusterUse: readonly UsedPart[]) {
     this.pool = pool
     this.clusterUse = clusterUse
     const used = clusterUse.map(({ range }) => range)

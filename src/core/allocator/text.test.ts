@@ -15,7 +15,7 @@ const cases: [text: string, quoted: string][] = [
 
 for (const [text, quoted] of cases) test(`quotes ${quoted}`, () => assert.equal(quote(text), quoted))
 
-test('lists with missing values', () => {
+test('lists', () => {
   assert.equal(quoteList(['a', 'b']), '["a" "b"]')
-  assert.equal(quoteAddresses([parseAddress('10.0.0.1'), undefined]), '["10.0.0.1" "<nil>"]')
+  assert.equal(quoteAddresses([parseAddress('10.0.0.1')!, parseAddress('fd00::1')!]), '["10.0.0.1" "fd00::1"]')
 })

@@ -35,7 +35,6 @@ export function quoteList(texts: readonly string[]): string {
   return `[${excerpt(texts.map(quote).join(' '))}]`
 }
 
-/** An address list as in messages. A missing address is `"<nil>"`. */
-export function quoteAddresses(addresses: readonly (Address | undefined)[]): string {
-  return quoteList(addresses.map(address => (address === undefined ? '<nil>' : formatAddress(address))))
+export function quoteAddresses(addresses: readonly Address[]): string {
+  return quoteList(addresses.map(formatAddress))
 }

@@ -31,10 +31,9 @@ export class WaitingServices {
     return this.#waiters.has(key)
   }
 
-  /** Replaces what the Service waits for. Without needs it waits for nothing. */
+  /** Replaces what the Service waits for. */
   add(service: Service, holding: Holding, needs: readonly Need[]): void {
     this.forget(service.key)
-    if (needs.length === 0) return
     const bases = [...new Set(needs.map(needToken))]
     const { group } = holding.share
     const tokens = group === '' ? bases : bases.flatMap(base => [base, `${base} ${group}`])
