@@ -75,7 +75,6 @@ test('links lead to files and headings that exist', () => {
 })
 
 test('every dependency is explained in docs/decisions', () => {
-  const { dependencies, devDependencies } = JSON.parse(readFileSync('package.json', 'utf8'))
   const text = globSync('docs/decisions/*.md')
     .map(page => readFileSync(page, 'utf8'))
     .join('\n')
@@ -83,7 +82,10 @@ test('every dependency is explained in docs/decisions', () => {
   const marked = [...text.matchAll(/(`|\*\*)([^`*\s]+)\1/g)].map(([, , name]) => name!.toLowerCase())
   const rows = readFileSync('docs/decisions/libraries.md', 'utf8').matchAll(/^\|[^|]*\|([^|]*)\|/gm)
   const explained = new Set([...marked, ...[...rows].flatMap(([, chosen]) => chosen!.split(/[\s,]+/))])
-  const packages = Object.keys({ ...dependencies, ...devDependencies }).map(name => name.replace('@types/', ''))
+  const packages = globSync(['package.json', 'tools/*/package.json']).flatMap(file => {
+    const { dependencies, devDependencies } = JSON.parse(readFileSync(file, 'utf8'))
+    return Object.keys({ ...dependencies, ...devDependencies }).map(name => name.replace('@types/', ''))
+  })
   assert.deepEqual(
     packages.filter(name => !explained.has(name)),
     [],
