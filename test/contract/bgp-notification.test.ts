@@ -40,7 +40,7 @@ for (const [code, subcode, stage] of received)
     assert.deepEqual(
       setup.events.filter(line => line !== 'up'),
       [`${end}: got BGP notification code 0x${digits} (${notificationText({ code, subcode })})`],
-    ) // prettier-ignore
+    )
     await setup.reach('established')
     assert.deepEqual(setup.router.received('notification'), [])
     assert.equal(setup.router.sockets.length, 2)

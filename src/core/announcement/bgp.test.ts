@@ -78,7 +78,7 @@ const EXAMPLES: [name: string, example: Example, outcome: string][] = [
     { bgp: [], nodes: withNode({ networkUnavailable: true, labels: exclude }), service: local, endpoints: [] },
     'notOwner nodeNetworkUnavailable nodeLabeledExcludeBalancers noLocalEndpoints noEndpoints',
   ],
-] // prettier-ignore
+]
 for (const [name, example, outcome] of EXAMPLES)
   test(name, () => {
     const { announces, routes, reasons, code } = decide(example)

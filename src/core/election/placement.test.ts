@@ -75,7 +75,7 @@ for (const [count, nodes] of [
   [200, 10],
   [2000, 20],
   [10_000, 100],
-] as const) // prettier-ignore
+] as const)
   test(`${count} addresses on ${nodes} nodes: when a node leaves, few other addresses move`, () => {
     const all = NODES.slice(0, nodes)
     const before = placeBalanced(everywhere(count, all), sha256)
@@ -86,7 +86,7 @@ for (const [count, nodes] of [
           all.filter(node => node !== gone),
         ),
         sha256,
-      ) // prettier-ignore
+      )
       const own = loads(before).get(gone!) ?? 0
       assert.ok(moved(before, after) <= 2 * own + nodes, `${moved(before, after)} for ${own}`)
     }

@@ -46,7 +46,7 @@ const refused = [
   '::1.2.3.4:5',
   '-1.0.0.0',
   '1e1.0.0.0',
-] // prettier-ignore
+]
 for (const text of refused) test(`'${text}' is not an address`, () => assert.equal(parseAddress(text), undefined))
 
 test('every address is the same after conversion to text or bytes and back', () => {

@@ -53,7 +53,7 @@ test('every router message comes back as it was', () => {
       hopLimit,
       lifetime,
       ...option,
-    })) // prettier-ignore
+    }))
   const solicitation = linkLayer.map((option): RouterPacket['message'] => ({ kind: 'router solicitation', ...option }))
   fc.assert(
     fc.property(host, fc.oneof(advertisement, solicitation), (source, message) => {

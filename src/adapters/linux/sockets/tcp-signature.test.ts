@@ -115,7 +115,7 @@ test('a listener has the keys of many peers, none of them current, and removes t
   signatures.replace([
     { address: PEER, md5Password: 'a' },
     { address: PEER6, aoKeys: [KEY, NEXT] },
-  ]) // prettier-ignore
+  ])
   signatures.replace([{ address: PEER6, aoKeys: [NEXT, KEY] }])
   assert.deepEqual(calls, ['md5 of 1 bytes', 'add 1', 'add 2', 'md5 of 0 bytes'])
   assert.deepEqual([signatures.of(PEER), signatures.of(PEER6)?.aoKeys?.length], [undefined, 2])

@@ -31,7 +31,7 @@ const REFUSALS: [code: ReasonCode, message: string, level: string, fields: objec
     'warn',
     { reason: "speaker's node has NodeNetworkUnavailable condition" },
   ],
-] // prettier-ignore
+]
 for (const [code, message, level, fields] of REFUSALS)
   test(`BGP, not announced: ${code} is logged as ${level}`, () => {
     const { log, report } = bench()

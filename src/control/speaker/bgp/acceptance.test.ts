@@ -120,7 +120,7 @@ test('two Services in one aggregate list their own peers each', async () => {
   for (const [service, peer] of [
     ['default/a', 'tor-a'],
     ['default/b', 'tor-b'],
-  ] as const) // prettier-ignore
+  ] as const)
     setup.bgp.setBalancer(service, {
       pool: 'p',
       addresses: [],

@@ -167,7 +167,7 @@ test('a port in use is logged once and tried again', async () => {
   assert.deepEqual(
     log.lines.map(({ fields }) => fields.error),
     ['listen EADDRINUSE'],
-  ) // prettier-ignore
+  )
   sockets.fails = undefined
   clock.advance(5000)
   await settle()

@@ -28,7 +28,7 @@ const HOPS: [name: string, connection: string, peer: string, interfaces: ReturnT
     [on(['2001:db8::10', 64], ['fe80::a', 64])],
     { ipv6: '2001:db8::10' },
   ],
-] // prettier-ignore
+]
 for (const [name, local, peer, interfaces, hops] of HOPS)
   test(`next hops: ${name}`, () => {
     const { connection: own, ...others } = localAddresses(connection(local), ip(peer), interfaces)

@@ -44,7 +44,7 @@ const IDENTIFIERS: [name: string, connection: string, interfaces: ReturnType<typ
     '192.0.2.9',
   ],
   ['the hash where there is none', '2001:db8::10', [on(['2001:db8::10', 64])], '95.28.242.19'],
-] // prettier-ignore
+]
 for (const [name, local, interfaces, identifier] of IDENTIFIERS)
   test(`router ID: ${name}`, () =>
     assert.equal(formatAddress(identify(connection(local), 'node-1', interfaces)), identifier))

@@ -54,7 +54,7 @@ function subject() {
     refuse: (error?: Error) => {
       refusal = error
     },
-  } // prettier-ignore
+  }
 }
 
 test('an interface is used once it is up and has a link-local address; before that the reason is shown', () => {

@@ -17,7 +17,7 @@ function subject() {
   const state = () =>
     Object.entries(holdDown.hold)
       .flatMap(([word, is]) => (is ? [word] : []))
-      .join() // prettier-ignore
+      .join()
   /** For how many periods the node is held from now on. */
   const heldFor = () => {
     let periods = 0

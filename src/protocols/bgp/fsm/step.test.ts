@@ -47,7 +47,6 @@ const events = {
 
 /** The next state and the sent message or NOTIFICATION code. `.` means that nothing changes and nothing is sent. */
 const table: Record<keyof typeof events, Record<keyof typeof states, string>> = {
-  // prettier-ignore
   start: row('connect', 'connect', '.', '.', '.', '.', '.'),
   stop: row('stopped', 'stopped', 'stopped', 'stopped', 'stopped 6/2', 'stopped 6/2', 'stopped 6/2'),
   'connect retry expired': row('.', '.', 'connect', 'connect', '.', '.', '.'),
@@ -85,7 +84,7 @@ test('a connection attempt with old settings is aborted, and a session that beca
   assert.deepEqual(
     redialled.map(({ kind }) => kind),
     ['drop', 'cancel', 'dial', 'arm'],
-  ) // prettier-ignore
+  )
   const [next, effects] = step(states.connect, events.reconfigured, { ...settings, passive: true, listens: true })
   assert.deepEqual([next.at, effects.map(({ kind }) => kind)], ['active', ['drop', 'cancel']])
 })
