@@ -69,16 +69,18 @@ function orRefusal<T>(source: Source, start: number, read: () => T): T {
     return read()
   } catch (error) {
     const isSyntax = error instanceof YAMLError && !['RESOURCE_EXHAUSTION', 'DUPLICATE_KEY'].includes(error.code)
-    const { line, column } = source.placeAt(start + (error instanceof YAMLError ? error.pos[0] : 0))
-    const words = isSyntax ? (causeNear(source, line) ?? yamlWords(error)) : (error as Error).message
+    const offset = start + (error instanceof YAMLError ? error.pos[0] : 0)
+    const { line, column } = source.placeAt(offset)
+    const words = isSyntax ? (causeNear(source, offset) ?? yamlWords(error)) : (error as Error).message
     throw new UnreadableFile(`${source.file}:${line}:${column}: ${words}`, { cause: error })
   }
 }
 
 /** The cause may also be in the line before. */
-function causeNear(source: Source, line: number): string | undefined {
-  const before = causeIn(source.line(line - 1))
-  return causeIn(source.line(line)) ?? (before && `line ${line - 1}: ${before}`)
+function causeNear(source: Source, offset: number): string | undefined {
+  const before = source.placeBefore(offset)
+  const earlier = before && causeIn(before.text)
+  return causeIn(source.placeAt(offset).text) ?? (earlier && `line ${before.line}: ${earlier}`)
 }
 
 function textAt({ text, column, length }: Place): string {

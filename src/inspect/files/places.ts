@@ -1,5 +1,5 @@
 /** Finds the place of a field in a file. */
-import { type Document, isAlias, isMap, isPair, isScalar, isSeq, LineCounter, type Node, type Pair } from 'yaml'
+import { type Document, isAlias, isMap, isPair, isScalar, isSeq, type Node, type Pair } from 'yaml'
 
 /** Line and column count from 1. */
 export interface Place {
@@ -12,11 +12,15 @@ export interface Place {
   readonly text: string
 }
 
-/** The text of a file. Its lines are counted when the first place is needed. */
+/** Lines are counted once for each block of this many characters. An index of all lines can be larger than the text. */
+const BLOCK_LENGTH = 4096
+
+/** The text of a file. */
 export class Source {
   readonly file: string
   readonly text: string
-  #lines: LineCounter | undefined
+  /** The number of the line in which each block begins, as far as places were needed. */
+  readonly #firstLines = [1]
 
   constructor(file: string, text: string) {
     this.file = file
@@ -25,27 +29,32 @@ export class Source {
 
   /** The place of the characters from one offset to another, as far as they are in one line. */
   placeAt(start: number, end = start): Place {
-    const { line, col } = this.#countedLines().linePos(start)
-    const text = this.line(line)
-    const length = Math.max(Math.min(end - start, text.length - (col - 1)), 1)
-    return { file: this.file, line, column: Math.min(col, text.length + 1), length, text }
+    const lineStart = this.text.slice(0, start).lastIndexOf('\n') + 1
+    const lineEnd = this.text.indexOf('\n', start)
+    const line = this.text.slice(lineStart, lineEnd < 0 ? undefined : lineEnd)
+    const text = line.endsWith('\r') ? line.slice(0, -1) : line
+    const before = Math.min(start - lineStart, text.length)
+    const length = Math.max(Math.min(end - start, text.length - before), 1)
+    return { file: this.file, line: this.#lineAt(start), column: before + 1, length, text }
   }
 
-  /** Without its line break. Empty if there is no such line. */
-  line(number: number): string {
-    const { lineStarts } = this.#countedLines()
-    const start = lineStarts[number - 1]
-    if (start === undefined) return ''
-    const end = (lineStarts[number] ?? this.text.length + 1) - 1
-    return this.text.slice(start, this.text[end - 1] === '\r' ? end - 1 : end)
+  /** The line before the one with the offset. Undefined for the first line. */
+  placeBefore(offset: number): Place | undefined {
+    const lineBreak = this.text.slice(0, offset).lastIndexOf('\n')
+    return lineBreak < 0 ? undefined : this.placeAt(lineBreak)
   }
 
-  #countedLines(): LineCounter {
-    if (this.#lines !== undefined) return this.#lines
-    this.#lines = new LineCounter()
-    this.#lines.addNewLine(0)
-    for (let at = this.text.indexOf('\n'); at >= 0; at = this.text.indexOf('\n', at + 1)) this.#lines.addNewLine(at + 1)
-    return this.#lines
+  #lineAt(offset: number): number {
+    const block = Math.floor(offset / BLOCK_LENGTH)
+    const lines = this.#firstLines
+    while (lines.length <= block) lines.push(this.#lineIn(lines.length - 1, lines.length * BLOCK_LENGTH))
+    return this.#lineIn(block, offset)
+  }
+
+  #lineIn(block: number, offset: number): number {
+    let line = this.#firstLines[block]!
+    for (let at = block * BLOCK_LENGTH; at < offset; at++) if (this.text[at] === '\n') line++
+    return line
   }
 }
 
