@@ -1,5 +1,5 @@
 import { nameOf, textOf } from '../../adapters/system/text-file.ts'
-import { MAX_INPUT_BYTES, MIB } from '../../inspect/files/index.ts'
+import { MAX_INPUT_BYTES, MAX_OBJECT_LENGTH, MIB } from '../../inspect/files/index.ts'
 import { UnreadableFile } from '../../ports/index.ts'
 
 /** Reads files as long as they stay within the limit for all of them together. */
@@ -9,14 +9,20 @@ export class InputSize {
   /** @throws UnreadableFile */
   textOf(file: string): string {
     const before = this.#bytes
-    return textOf(file, bytes => this.add(nameOf(file), before + bytes - this.#bytes))
+    return textOf(file, bytes => {
+      this.#bytes = before + bytes
+      if (this.#bytes > MAX_INPUT_BYTES) throw tooLarge(file, MAX_INPUT_BYTES, 'all files together')
+    })
   }
+}
 
-  /** Counts bytes that are about to be read. @throws UnreadableFile */
-  add(name: string, bytes: number): void {
-    this.#bytes += bytes
-    if (this.#bytes <= MAX_INPUT_BYTES) return
-    const limit = `${MAX_INPUT_BYTES / MIB} MiB, which is the limit for all files together`
-    throw new UnreadableFile(`${name}: the input is larger than ${limit}`)
-  }
+/** For a file that is parsed at once. @throws UnreadableFile */
+export function textOfOneObject(file: string): string {
+  return textOf(file, bytes => {
+    if (bytes > MAX_OBJECT_LENGTH) throw tooLarge(file, MAX_OBJECT_LENGTH, 'one object')
+  })
+}
+
+function tooLarge(file: string, limit: number, what: string): UnreadableFile {
+  return new UnreadableFile(`${nameOf(file)}: the input is larger than ${limit / MIB} MiB, which is the limit for ${what}`)
 }

@@ -41,12 +41,18 @@ const COMMANDS = [
 const TOO_LARGE = /b\.yaml: the input is larger than 160 MiB, which is the limit for all files together\n$/
 
 test('files that are too large together are refused by every command', async () => {
-  const folder = folderWith({ 'a.yaml': '#', 'b.yaml': MAX_INPUT_BYTES, 'c/b.yaml': MAX_INPUT_BYTES + 1 })
-  for (const command of [...COMMANDS, () => convertCommand(['configmap', '-f', join(folder, 'c/b.yaml')])]) {
+  const folder = folderWith({ 'a.yaml': '#', 'b.yaml': MAX_INPUT_BYTES })
+  for (const command of COMMANDS) {
     const { code, err } = await captureOutput(() => command(folder))
-    assert.notEqual(code, 0)
+    assert.equal(code, 2)
     assert.match(err, TOO_LARGE)
   }
+})
+
+test('the configuration of before 0.13 has the limit of one object', async () => {
+  const file = join(folderWith({ 'a.yaml': 4 * MIB + 1 }), 'a.yaml')
+  const { err } = await captureOutput(() => convertCommand(['configmap', '-f', file]))
+  assert.match(err, /a\.yaml: the input is larger than 4 MiB, which is the limit for one object\n$/)
 })
 
 test('input without an end is refused', { skip: process.platform === 'win32' }, () =>

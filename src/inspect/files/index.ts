@@ -1,4 +1,4 @@
-export { isTooDeep, MAX_INPUT_BYTES, MIB } from './limits.ts'
+export { isTooDeep, MAX_INPUT_BYTES, MAX_OBJECT_LENGTH, MIB } from './limits.ts'
 export { type FileObject, parseObjects } from './objects.ts'
 export { withoutNulls } from './other-kinds.ts'
 export type { Part, Place } from './places.ts'

@@ -3,7 +3,7 @@ import { MAX_DEPTH } from '../../api/yaml/index.ts'
 
 export const MIB = 2 ** 20
 
-/** Of all files together. kubectl prints 50,000 Services in about 60 MiB of YAML or 130 MiB of JSON. */
+/** Of all files together. kubectl prints 50,000 Services in about 60 MiB of YAML or 120 MiB of JSON. */
 export const MAX_INPUT_BYTES = 160 * MIB
 
 /** The API server accepts requests of up to 3 MiB. */

@@ -44,7 +44,7 @@ function objectsIn(piece: Piece, source: Source, lenient: boolean): FileObject[]
   )
 }
 
-/** JSON is read fifty times faster than YAML. Undefined if the piece is no item of a list in JSON. */
+/** The YAML library reads JSON too, but much more slowly. Undefined if the piece is no item of a list in JSON. */
 function jsonValues({ start, end, kind }: Piece, { text }: Source): unknown[] | undefined {
   if (kind !== 'flow item') return undefined
   try {

@@ -76,6 +76,32 @@ const cases: [name: string, objects: string[], problems: string[]][] = [
     ['warning 3 metadata.annotations[metallb.io/pool]'],
   ],
   ['a misplaced field', [LAN, service('annotations: {}'), layer2('all')], ['warning 3 spec.annotations']],
+  ['an invalid address', [LAN, service('loadBalancerIP: 192.0.2'), layer2('all')], ['warning 3 spec.loadBalancerIP']],
+  [
+    'an address in no pool',
+    [LAN, service('', 'web, annotations: {metallb.io/loadBalancerIPs: 10.0.0.1}'), layer2('all')],
+    ['warning 3 metadata.annotations'],
+  ],
+  [
+    'two requests',
+    [
+      LAN,
+      service('loadBalancerIP: 192.0.2.1', 'web, annotations: {metallb.io/loadBalancerIPs: 192.0.2.1}'),
+      layer2('all'),
+    ],
+    ['warning 3 spec.loadBalancerIP'],
+  ],
+  [
+    'an unknown pool',
+    [LAN, service('', 'web, annotations: {metallb.io/address-pool: dmz}'), layer2('all')],
+    ['warning 3 metadata.annotations'],
+  ],
+  ['a full pool', [pool('one', '192.0.2.1/32'), service(''), service('', 'api'), layer2('all')], []],
+  [
+    'an address from another load balancer',
+    [LAN, `${service('').slice(0, -1)}, status: {loadBalancer: {ingress: [{ip: 10.0.0.1}]}}}`, layer2('all')],
+    [],
+  ],
   ['a family without a peer', [DUAL, bgp('all'), peer()], ['warning 1 spec.addresses[2]']],
   [
     'a family without a named peer',
@@ -146,6 +172,14 @@ test('the messages name the cause and the remedy', () => {
   )
   assert.match(said(metalLB('metallb', 'logLevel: verbose')), /^invalid value "verbose" \/ write one of all, debug, /)
   assert.match(said(metalLB('metallb', 'speakerGratuitousARPInterval: soon')), /such as 30s/)
+  assert.equal(
+    said(LAN, service('loadBalancerIP: 10.0.0.1'), layer2('all')),
+    'gets no address: 10.0.0.1 is in no pool / undefined',
+  )
+  assert.equal(
+    said(LAN, service('', 'web, annotations: {metallb.io/address-pool: dmz}'), layer2('all')),
+    'gets no address: it asks for an unknown pool / the pools are lan',
+  )
   assert.match(said(metalLB('other')), /must be named metallb/)
   assert.match(said(pool('a, namespace: $NAMESPACE', '10.0.0.0/8')), /\/ \$NAMESPACE is a variable/)
 })

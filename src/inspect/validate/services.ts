@@ -6,7 +6,7 @@ import { admit, poolOf, routeWarnings } from '../../core/announcement/index.ts'
 import type { Config, Finding, Problem } from '../../core/config/index.ts'
 import { formatAddress, prefixOf } from '../../core/ip/index.ts'
 import { anySelectorMatches, type LabelSelector } from '../../core/labels.ts'
-import { formatReason } from '../../core/reason.ts'
+import { formatReason, type Reason, type ReasonCode } from '../../core/reason.ts'
 import type { Service } from '../../core/service.ts'
 import { withAssumedFields } from '../explain/index.ts'
 import { predict } from '../plan/index.ts'
@@ -19,12 +19,32 @@ export function serviceProblems(
   used: readonly UsedRange[],
 ): Problem[] {
   const { services: assumed } = withAssumedFields(clusterOf(resources, '')).cluster
-  const { services } = predict(config.pools, used, assumed.map(parseService), '')
+  const { services, outcomes } = predict(config.pools, used, assumed.map(parseService), '')
   return services.flatMap((service, index) => {
     const { namespace, name } = service
-    const findings = [...externalIPsInPools(assumed[index]!, config), ...aggregates(service, config)]
+    const findings = [
+      ...badRequests(service, outcomes.get(service.key)?.reasons ?? [], assumed[index]!),
+      ...externalIPsInPools(assumed[index]!, config),
+      ...aggregates(service, config),
+    ]
     return findings.map((finding): Problem => ({ kind: 'Service', namespace, name, ...finding, severity: 'warning' }))
   })
+}
+
+/** Reasons that lie in what the Service asks for, whichever addresses are free. */
+const BAD_REQUESTS: readonly ReasonCode[] = ['invalidRequest', 'conflictingRequest', 'unknownPool', 'notInAnyPool']
+
+/** A Service that has an address may be served by another load balancer. */
+function badRequests(service: Service, reasons: readonly Reason[], { status }: ServiceResource): Finding[] {
+  if (status?.loadBalancer?.ingress?.length) return []
+  return reasons
+    .filter(({ code }) => BAD_REQUESTS.includes(code))
+    .map(({ code, message }) => {
+      if (code === 'unknownPool')
+        return { path: 'metadata.annotations', message: 'gets no address: it asks for an unknown pool', hint: message }
+      const path = service.loadBalancerIP === '' ? 'metadata.annotations' : 'spec.loadBalancerIP'
+      return { path, message: `gets no address: ${message}` }
+    })
 }
 
 function externalIPsInPools(resource: ServiceResource, config: Config): Finding[] {

@@ -1,5 +1,6 @@
 /** `metallbctl convert`: BGPPeers between their versions, and the pre-0.13 ConfigMap to objects. */
 
+import { printError } from '../../../adapters/system/terminal.ts'
 import { writeAtomically } from '../../../adapters/system/text-file.ts'
 import {
   type BGPPeerResource,
@@ -17,7 +18,7 @@ import { convertSource, documents } from '../../configmaptocrs/convert.ts'
 import { BadSource } from '../../configmaptocrs/old-config.ts'
 import { type Command, EXIT, type Flags, type Given, UsageError } from '../command.ts'
 import { readFiles } from '../files.ts'
-import { InputSize } from '../input-size.ts'
+import { textOfOneObject } from '../input-size.ts'
 import { runCommand } from '../run-command.ts'
 import { FILES } from '../shared-flags.ts'
 
@@ -57,9 +58,9 @@ export const CONVERT: Command<typeof FLAGS> = {
 export const convertCommand = (args: readonly string[]) => runCommand(CONVERT, args)
 
 function convertOld(file: string, { namespace, 'only-data': onlyData = false }: Values): string {
-  const note = (line: string) => void process.stderr.write(`${line}\n`)
+  const note = (line: string) => printError(`${line}\n`)
   try {
-    return convertSource(new InputSize().textOf(file), { namespace, onlyData }, () => {}, note)
+    return convertSource(textOfOneObject(file), { namespace, onlyData }, () => {}, note)
   } catch (error) {
     if (!(error instanceof BadSource)) throw error
     throw new Failed(`failed to generate resources: ${error.message}`, {}, { cause: error })
@@ -93,7 +94,7 @@ function convertPeer(object: KubeObject, to: string): KubeObject {
   const lost = Object.entries(spec).filter(([name, value]) => isSet(value) && !(name in (converted.spec ?? {})))
   if (lost.length > 0) {
     const names = lost.map(([name]) => name).join(', ')
-    process.stderr.write(
+    printError(
       `warning: BGPPeer ${objectKey(object.metadata)}: ` +
         `these fields do not exist in v1beta1 and are dropped: ${names}\n`,
     )
