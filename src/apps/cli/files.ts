@@ -6,7 +6,7 @@ import { nameOf, unreadable } from '../../adapters/system/text-file.ts'
 import type { KubeObject } from '../../core/object.ts'
 import { type FileObject, parseObjects, usable } from '../../inspect/files/index.ts'
 import { UnreadableFile } from '../../ports/index.ts'
-import { InputSize } from './input-size.ts'
+import { InputSize, warnIfSlow } from './input-size.ts'
 import { buildAdvice, changesObjects, isKustomization } from './kustomization.ts'
 
 export interface Reading {
@@ -27,6 +27,7 @@ export function readFiles(paths: readonly string[], size = new InputSize()): Rea
     .flatMap(namesIn)
     .flatMap(filesOf)
     .map(({ file, listed }) => ({ file, listed, text: size.textOf(file) }))
+  warnIfSlow(files.map(({ text }) => text))
   const others: string[] = []
   const written = files.flatMap(({ file, listed, text }) => {
     const isOther = isKustomization(file) || (listed && isNoObject(text))

@@ -1,3 +1,4 @@
+import { printError } from '../../adapters/system/terminal.ts'
 import { nameOf, textOf } from '../../adapters/system/text-file.ts'
 import { MAX_INPUT_BYTES, MAX_OBJECT_LENGTH, MIB } from '../../inspect/files/index.ts'
 import { UnreadableFile } from '../../ports/index.ts'
@@ -24,5 +25,17 @@ export function textOfOneObject(file: string): string {
 }
 
 function tooLarge(file: string, limit: number, what: string): UnreadableFile {
-  return new UnreadableFile(`${nameOf(file)}: the input is larger than ${limit / MIB} MiB, which is the limit for ${what}`)
+  return new UnreadableFile(
+    `${nameOf(file)}: the input is larger than ${limit / MIB} MiB, which is the limit for ${what}`,
+  )
+}
+
+/** A mebibyte of YAML takes about a second. */
+const SLOW_YAML_LENGTH = 10 * MIB
+
+/** Tells the user before a long wait. */
+export function warnIfSlow(texts: readonly string[]): void {
+  const length = texts.filter(text => !/^\s*\{/.test(text)).reduce((sum, text) => sum + text.length, 0)
+  if (length < SLOW_YAML_LENGTH) return
+  printError(`note: reading ${Math.round(length / MIB)} MiB of YAML, which takes a while; JSON is faster\n`)
 }

@@ -55,6 +55,15 @@ test('the configuration of before 0.13 has the limit of one object', async () =>
   assert.match(err, /a\.yaml: the input is larger than 4 MiB, which is the limit for one object\n$/)
 })
 
+test('a note comes before much YAML is read, but not before JSON', async () => {
+  const noteFor = async (start: string) => {
+    const folder = folderWith({ 'a.yaml': 'a: {}'.padEnd(5 * MIB), 'b.yaml': start.padEnd(5 * MIB) })
+    return (await captureOutput(async () => readFiles([folder]).written.length)).err
+  }
+  assert.equal(await noteFor('b: {}'), 'note: reading 10 MiB of YAML, which takes a while; JSON is faster\n')
+  assert.equal(await noteFor(' {}'), '')
+})
+
 test('input without an end is refused', { skip: process.platform === 'win32' }, () =>
   assert.throws(() => readFiles(['/dev/zero']), /^Error: \/dev\/zero: the input is larger than 160 MiB/),
 )

@@ -9,7 +9,7 @@ import { Failed } from '../../../inspect/failed.ts'
 import { parseObjects } from '../../../inspect/files/index.ts'
 import { UnreadableFile } from '../../../ports/index.ts'
 import { readObjectFiles, usableObjects } from '../files.ts'
-import { InputSize } from '../input-size.ts'
+import { InputSize, warnIfSlow } from '../input-size.ts'
 import { unpack } from './unpack.ts'
 
 const ROOT = 'metallb-bundle'
@@ -43,6 +43,7 @@ export async function openBundle(path: string, key: string): Promise<ReturnType<
   const text = files.find(({ name }) => name === BUNDLE_FILE)?.text
   if (text === undefined) throw new UnreadableFile(`${path}: not written by metallbctl bundle`)
   const facts = readBundleFacts(text, factsFile)
+  warnIfSlow(files.map(file => file.text))
   const written = files.flatMap(({ name, text }) => (OBJECTS.test(name) ? parseObjects(text, join(path, name)) : []))
   return recordedIn(usableObjects(written), facts, key)
 }
