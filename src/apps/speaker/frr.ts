@@ -1,4 +1,4 @@
-/** METALLB_BGP_TYPE=frr: an FRR in the speaker's pod has the BGP and BFD sessions. */
+/** METALLB_BGP_TYPE=frr: an FRR in the speaker's pod runs BGP and BFD. */
 import { hostname } from 'node:os'
 import { FrrFiles } from '../../adapters/system/frr-files.ts'
 import { FrrBackend } from '../../control/speaker/frr/index.ts'

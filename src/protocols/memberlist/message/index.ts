@@ -13,7 +13,6 @@ export type { Dead, Suspect } from './accusation.ts'
 export type { Ack, Nack } from './ack.ts'
 export type { Alive } from './alive.ts'
 export type { IndirectPing } from './indirect-ping.ts'
-export { TYPE } from './kind.ts'
 export type { Ping, Source } from './ping.ts'
 export { type NodeState, type PushPull, STATES, type StateName } from './push-pull.ts'
 
