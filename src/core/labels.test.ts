@@ -75,3 +75,12 @@ for (const [operator, values, printed] of [
   test(`a requirement is printed as ${printed}`, () => {
     assert.equal(formatSelector({ matchExpressions: [{ key: 'zone', operator, values }] }), printed)
   })
+
+test('every expression must hold, NotIn holds for another value, and an unknown operator never does', () => {
+  const holds = (...operators: string[]) =>
+    selectorMatches(
+      { matchExpressions: operators.map(operator => ({ key: 'a', operator, values: ['1'] })) },
+      { a: '2' },
+    )
+  assert.deepEqual([holds('NotIn'), holds('NotIn', 'In'), holds('Gt')], [true, false, false])
+})

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { parseAddress, parsePrefix } from '../ip/index.ts'
+import { type Address, parseAddress, parsePrefix } from '../ip/index.ts'
+import type { ReasonCode } from '../reason.ts'
 import { type Announcement, announceOn, diffAnnouncement, type NotAnnounced, presentInterfaces } from './index.ts'
 
 const eth0 = { name: 'eth0', usable: true }
@@ -17,6 +18,8 @@ function announcement(names: string[] | 'all', local = [eth0], addresses = [addr
   return { pool, addresses: announceOn(addresses, names === 'all' ? names : new Set(names), local, 'node-a') }
 }
 const all = announcement('all')
+const pair = (...addresses: Address[]) => announcement('all', [eth0], addresses)
+const warned = (...codes: ReasonCode[]) => ({ ...all, warnings: codes.map(code => ({ code, message: '' })) })
 const failed = announcement(['nosuch0'])
 
 const CASES: [name: string, before: Announcement | undefined, after: Announcement | NotAnnounced, steps: string[]][] = [
@@ -25,6 +28,13 @@ const CASES: [name: string, before: Announcement | undefined, after: Announcemen
   ['no change', all, announcement('all'), []],
   ['the same names in another order', announcement(['eth0', 'b']), announcement(['b', 'eth0']), []],
   ['other interfaces', all, announcement(['eth0']), ['change']],
+  ['all interfaces again', announcement(['eth0']), all, ['change']],
+  ['one interface more', announcement(['eth0']), announcement(['eth0', 'b']), ['change']],
+  ['one interface replaced', announcement(['eth0', 'a']), announcement(['eth0', 'b']), ['change']],
+  ['two addresses in another order', pair(address, sixth), pair(sixth, address), []],
+  ['one of two addresses replaced', pair(address, sixth), pair(address, parseAddress('2001:db8::1')!), ['change']],
+  ['a new warning', warned('noMatchingPeer'), warned('noMatchingPeer', 'aggregateLeavesPool'), ['change']],
+  ['a warning less', warned('noMatchingPeer', 'aggregateLeavesPool'), warned('noMatchingPeer'), []],
   ['one more address', all, announcement('all', [eth0], [address, sixth]), ['change']],
   ['another pool', all, announcement('all', [eth0], [address], 'q'), ['change']],
   ['no longer announced', all, stop, ['stop notOwner']],
@@ -41,16 +51,24 @@ const CASES: [name: string, before: Announcement | undefined, after: Announcemen
   ],
 ]
 
-const route = (localPref: number) => ({
+const route = (localPref: number, peers?: string[]) => ({
   prefix: parsePrefix('192.168.1.240/32')!,
   advertisement: 'A',
-  peers: 'all' as const,
+  peers: peers ? new Set(peers) : ('all' as const),
   communities: [],
   localPref,
 })
 CASES.push(
   ['the same routes', { ...all, routes: [route(1)] }, { ...all, routes: [route(1)] }, []],
   ['other routes', { ...all, routes: [route(1)] }, { ...all, routes: [route(2)] }, ['change']],
+  ['other peers', { ...all, routes: [route(1, ['a'])] }, { ...all, routes: [route(1, ['b'])] }, ['change']],
+  [
+    'peers in another order',
+    { ...all, routes: [route(1, ['a', 'b'])] },
+    { ...all, routes: [route(1, ['b', 'a'])] },
+    [],
+  ],
+  ['one route less', { ...all, routes: [route(1), route(2)] }, { ...all, routes: [route(1)] }, ['change']],
   ['one route more', { ...all, routes: [route(1)] }, { ...all, routes: [route(1), route(2)] }, ['change']],
 )
 

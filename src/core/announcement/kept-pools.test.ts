@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { aBgpAdvertisement, aBgpPeer } from '../../testing/bgp-peer.ts'
 import { anAdvertisement, aPool, aService } from '../../testing/cluster-state.ts'
-import type { Config } from '../config/index.ts'
+import type { Config, Pool } from '../config/index.ts'
 import { keepPools, strandedBy } from './index.ts'
 
 const [old, moved] = [aPool({ entries: ['192.168.1.0/24'] }), aPool({ entries: ['10.0.0.0/24'] })]
@@ -31,4 +32,20 @@ test('a kept pool whose name still exists uses the new advertisements, else its 
     pools: [old],
     l2Advertisements: [anAdvertisement()],
   })
+})
+
+test('a kept pool keeps the BGP advertisements that selected it, and the peers are the new ones', () => {
+  const kept = aPool({ name: 'kept' })
+  const configOf = (pools: Pool[], peer: string, ads: Record<string, string[]>) => {
+    const advertisements = Object.entries(ads).map(([name, names]) =>
+      aBgpAdvertisement({ name, pools: new Set(names) }),
+    )
+    const bgp = { peers: [aBgpPeer({ name: peer })], advertisements, bfdProfiles: [], extras: '' }
+    return { pools, l2Advertisements: [], bgp }
+  }
+  const before = configOf([kept], 'old', { both: ['kept', 'other'], unrelated: ['other'] })
+  assert.deepEqual(
+    keepPools(configOf([], 'new', { added: ['other'] }), before, new Set([kept])),
+    configOf([kept], 'new', { added: ['other'], both: ['kept'] }),
+  )
 })

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import fc from 'fast-check'
 import { sha256 } from '../../adapters/system/hash.ts'
-import { type Placeable, placeBalanced } from './placement.ts'
+import { type Placeable, placeBalanced, placementLimits } from './placement.ts'
 
 const NODES = Array.from({ length: 100 }, (_, index) => `node-${index}`)
 const addresses = (count: number) => Array.from({ length: count }, (_, index) => `10.0.${index >> 8}.${index & 255}`)
@@ -68,6 +68,17 @@ test('earlier addresses move if a later one has no other place', () => {
   ]
   const owners = placeBalanced(given, sha256)
   for (const { key } of given.slice(2)) assert.equal(owners.get(key), 'node-0')
+})
+
+test('a chain of moves makes room, if the other candidates of an address are full too', () => {
+  // Each address may go to two neighbors in a row of nodes, and the last ones only to the first node.
+  const row = NODES.slice(0, 6)
+  const movable = addresses(50).map((key, index) => ({ key, candidates: row.slice(index % 5, (index % 5) + 2) }))
+  const fixed = Array.from({ length: 10 }, (_, index) => ({ key: `99.0.0.${index}`, candidates: row.slice(0, 1) }))
+  const given = [...movable, ...fixed]
+  const owners = placeBalanced(given, sha256)
+  for (const { key, candidates } of given) assert.ok(candidates.includes(owners.get(key)!), key)
+  for (const [node, load] of loads(owners)) assert.ok(load <= placementLimits(given).get(node)!, node)
 })
 
 for (const [count, nodes] of [

@@ -1,7 +1,14 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import fc from 'fast-check'
-import { addressBytes, addressFromBytes, compareAddresses, formatAddress, parseAddress } from './address.ts'
+import {
+  addressBytes,
+  addressFromBytes,
+  compareAddresses,
+  formatAddress,
+  parseAddress,
+  sameAddress,
+} from './address.ts'
 
 const canonical: [string, string][] = [
   ['192.168.1.240', '192.168.1.240'],
@@ -65,4 +72,19 @@ test('every address is the same after conversion to text or bytes and back', () 
 test('IPv4 sorts before IPv6, then by number', () => {
   const sorted = ['10.0.0.2', '10.0.0.10', '::1', '2001:db8::'].map(text => parseAddress(text)!)
   assert.deepEqual([...sorted].reverse().sort(compareAddresses), sorted)
+})
+
+test('bytes of an IPv4-mapped address are IPv4, and other lengths than 4 and 16 are no address', () => {
+  const mapped = Uint8Array.of(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0xff, 0xff, 10, 0, 0, 5)
+  assert.deepEqual(addressFromBytes(mapped), parseAddress('10.0.0.5'))
+  assert.equal(addressFromBytes(mapped.subarray(1)), undefined)
+})
+
+test('addresses of two families differ although their numbers are equal', () => {
+  const [ipv4, ipv6] = [parseAddress('0.0.0.1')!, parseAddress('::1')!]
+  assert.equal(sameAddress(ipv4, ipv6), false)
+  assert.deepEqual(
+    [compareAddresses(ipv4, ipv6), compareAddresses(ipv6, ipv4), compareAddresses(ipv4, ipv4)],
+    [-1, 1, 0],
+  )
 })

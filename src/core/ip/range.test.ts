@@ -13,6 +13,8 @@ const prefixes: [string, string | undefined][] = [
   ['10.0.0.0/33', undefined],
   ['10.0.0.0/', undefined],
   ['10.0.0.0', undefined],
+  ['10.0.0.0/+8', undefined],
+  ['10.0.0.0/8 ', undefined],
   ['10.0.0.0/-1', undefined],
   ['10.0.0.0 /8', undefined],
 ]
