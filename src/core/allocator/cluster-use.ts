@@ -108,8 +108,12 @@ export function clusterUseWarning(address: Address, service: Service, users: rea
     const port = portNames(service).find(name => portNames(external).includes(name))
     if (port === undefined || external.key === service.key) continue
     const effect = `both have port ${port}, and kube-proxy sends its traffic to only one of them`
-    const message = `${text} is also in the ${by}: ${effect}: remove it there, or name another address`
-    return { code: 'externalIPConflict', message }
+    const naming = (other: string) =>
+      `${text} is also in the spec.externalIPs of ${other}: ${effect}: remove it there, or name another address`
+    const message = naming(`Service ${external.key}`)
+    const isNeighbor = external.key.startsWith(`${service.namespace}/`)
+    const forTenant = isNeighbor ? message : naming('a Service in another namespace')
+    return { code: 'externalIPConflict', message, forTenant }
   }
   return undefined
 }

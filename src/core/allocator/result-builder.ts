@@ -72,7 +72,7 @@ export class ResultBuilder {
 
   /** A Service keeps an address that has a warning. The condition repeats warnings about addresses. */
   #warn(reason: Reason): void {
-    const { code, message } = reason
+    const { code, forTenant: message = reason.message } = reason
     const isInUse = code === 'usedByCluster' || code === 'externalIPConflict'
     this.reasons.push(reason)
     if (isInUse) this.#warnings.push(message)

@@ -8,7 +8,7 @@ const pool = aPool({ entries: ['192.0.2.10-192.0.2.20'] })
 const [range] = aPool({ entries: ['192.0.2.10/32'] }).ranges
 const external = (key: string, port: number, protocol = 'TCP'): UsedRange => ({
   range: range!,
-  by: `spec.externalIPs of Service ${key}`,
+  by: 'spec.externalIPs of a Service',
   external: { key, ports: [{ protocol, port }] },
 })
 
@@ -24,8 +24,8 @@ test('a Service keeps an address that is an external IP of another one, with a w
   const used = [external('d/ntp', 123), external('d/dns', 80)]
   const { addresses, warnings, codes, condition } = outcome({ ips: ['192.0.2.10'] }, used)
   const message =
-    '192.0.2.10 is also in the spec.externalIPs of Service d/dns: both have port TCP/80, and kube-proxy sends its ' +
-    'traffic to only one of them: remove it there, or name another address'
+    '192.0.2.10 is also in the spec.externalIPs of a Service in another namespace: both have port TCP/80, and ' +
+    'kube-proxy sends its traffic to only one of them: remove it there, or name another address'
   assert.deepEqual([addresses[0]?.value, codes], [range!.first, ['externalIPConflict']])
   assert.deepEqual(warnings, [{ type: 'Warning', reason: 'AddressInUse', message, lasts: true }])
   assert.equal(condition?.message, `holds 192.0.2.10 from pool p; ${message}`)

@@ -22,7 +22,7 @@ test('the next Service skips external IPs at once, and a waiting one gets the ad
   putExternal(setup, 'ntp', '10.0.0.1')
   for (const name of ['A', 'B']) await setup.put(name)
   setup.expectAddresses({ A: '10.0.0.2', B: '' })
-  assert.match(setup.eventsOf('B')[0]!, /2 used by the cluster itself, as by spec.externalIPs of Service d\/dns/)
+  assert.match(setup.eventsOf('B')[0]!, /2 used by the cluster itself, as by spec.externalIPs of a Service/)
   await aSecondLater(setup)
   await setup.remove('dns')
   await aSecondLater(setup)

@@ -50,7 +50,7 @@ export function usedRanges({ nodes = [], serviceCidrs = [], services = [] }: Clu
 function externalRanges(resource: ServiceResource): UsedRange[] {
   return externalAddresses(resource).map(address => {
     const { key, ports } = parseService(resource)
-    return { ...single(address, `spec.externalIPs of Service ${key}`), external: { key, ports } }
+    return { ...single(address, 'spec.externalIPs of a Service'), external: { key, ports } }
   })
 }
 
