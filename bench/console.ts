@@ -7,7 +7,7 @@ import type { ServiceL2StatusResource, ServiceResource } from '../src/api/index.
 import { servePage } from '../src/apps/console/server.ts'
 import type { Observed } from '../src/inspect/console/index.ts'
 import { Feed } from '../src/inspect/console/index.ts'
-import { clusterOf } from '../src/inspect/explain/index.ts'
+import { clusterOf } from '../src/inspect/source/index.ts'
 import { advertisement, node, pod, pool, service, speakerPod } from '../src/testing/cluster-objects.ts'
 import { openPage } from '../test/e2e/browser.ts'
 

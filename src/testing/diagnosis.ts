@@ -13,7 +13,7 @@ import {
   type Phase,
   type Probes,
 } from '../inspect/diagnose/index.ts'
-import { type Cluster, clusterOf, type Silent } from '../inspect/explain/index.ts'
+import { type Cluster, clusterOf, type Silent } from '../inspect/source/index.ts'
 import type { Connection, NeighborState, ProbeAnswer, ServiceView } from '../speaker-api/index.ts'
 import { advertisement, node, object, pod, pool, service, slice, speakerPod } from './cluster-objects.ts'
 

@@ -2,13 +2,14 @@
 import type { KubeObject } from '../../core/object.ts'
 import type { KubeApi } from '../../ports/index.ts'
 import type { Clues, Probes } from '../diagnose/index.ts'
-import { type Answers, NOT_ASKED } from '../explain/index.ts'
 import {
+  type Answers,
   type Cluster,
   clusterIn,
   type Health,
   kindsFor,
   listSnapshot,
+  NOT_ASKED,
   type Scope,
   savedCluster,
   snapshotOf,

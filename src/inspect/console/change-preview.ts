@@ -1,10 +1,11 @@
 /** What the page shows of a change before it is applied. Computes the same as `metallbctl plan --live --with`. */
 
 import { formatProblem, formatWithHint } from '../../core/config/index.ts'
-import type { Cluster, ExplainOptions } from '../explain/index.ts'
+import type { ExplainOptions } from '../explain/index.ts'
 import { Failed } from '../failed.ts'
 import { parseObjects, usable } from '../files/index.ts'
 import { previewChange, type ShownPreview } from '../plan/index.ts'
+import type { Cluster } from '../source/index.ts'
 
 /** `text` is YAML or JSON. @throws UnreadableFile, Failed */
 export function previewText(text: string, cluster: Cluster, namespace: string, options: ExplainOptions): ShownPreview {

@@ -14,7 +14,7 @@ import {
   slice,
   speakerPod,
 } from '../../testing/cluster-objects.ts'
-import { clusterOf, NOT_ASKED } from '../explain/index.ts'
+import { clusterOf, NOT_ASKED } from '../source/index.ts'
 import { changesBetween, GracePeriod, happeningsBetween, type Model, modelOf, pathOf, Quarantine } from './index.ts'
 
 const namespace = 'metallb-system'

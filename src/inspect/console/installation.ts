@@ -1,8 +1,7 @@
 import { parseConfig } from '../../api/index.ts'
 import { formatProblem } from '../../core/config/index.ts'
 import { checkInstallation } from '../diagnose/index.ts'
-import { NOT_ASKED } from '../explain/index.ts'
-import type { Cluster } from '../source/index.ts'
+import { type Cluster, NOT_ASKED } from '../source/index.ts'
 
 /** What concerns every Service. */
 export function reasonsOf(cluster: Cluster): string[] {

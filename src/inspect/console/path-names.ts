@@ -6,7 +6,8 @@ import { anySelectorMatches } from '../../core/labels.ts'
 import { objectKey } from '../../core/object.ts'
 import { formatReason, type Reason } from '../../core/reason.ts'
 import type { Service } from '../../core/service.ts'
-import type { Cluster, Explanation } from '../explain/index.ts'
+import type { Explanation } from '../explain/index.ts'
+import type { Cluster } from '../source/index.ts'
 
 export interface NodeDecision {
   readonly node: string

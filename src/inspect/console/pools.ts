@@ -8,7 +8,7 @@ import { usedRanges } from '../../control/shared/cluster-use/index.ts'
 import { formatProblem, type Pool, type Problem } from '../../core/config/index.ts'
 import { excerpt } from '../../core/excerpt.ts'
 import { formatAddress, parseAddressEntry, type Range, rangeContains } from '../../core/ip/index.ts'
-import type { Cluster } from '../explain/index.ts'
+import type { Cluster } from '../source/index.ts'
 
 /** Both ends belong to it. */
 export interface Span {

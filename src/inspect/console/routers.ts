@@ -2,7 +2,7 @@
 
 import { stateWord } from '../../control/speaker/bgp/index.ts'
 import type { NeighborState } from '../../speaker-api/index.ts'
-import type { Cluster } from '../explain/index.ts'
+import type { Cluster } from '../source/index.ts'
 import { byNumber } from './nodes.ts'
 
 /** A BGPPeer. */

@@ -8,7 +8,8 @@ import { ALLOCATED_CONDITION } from '../../core/allocator/index.ts'
 import { excerpt } from '../../core/excerpt.ts'
 import { objectKey } from '../../core/object.ts'
 import { POOL_ANNOTATION } from '../../core/service.ts'
-import { type Cluster, lbClassOf, membersOf } from '../explain/index.ts'
+import { membersOf } from '../explain/index.ts'
+import { type Cluster, lbClassOf } from '../source/index.ts'
 
 export interface ServiceRow {
   /** `namespace/name`. */

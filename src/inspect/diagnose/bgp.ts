@@ -2,7 +2,7 @@
 import { anySelectorMatches } from '../../core/labels.ts'
 import { counted } from '../../core/words.ts'
 import type { ServiceView } from '../../speaker-api/index.ts'
-import type { Cluster } from '../explain/index.ts'
+import type { Cluster } from '../source/index.ts'
 import { adviceAgainst } from './advice.ts'
 import { type Details, type Finding, fail, pass, unknown, warn } from './check.ts'
 import { announcersIn, decisionsOf, noAnnouncer, notAsked, type ServiceSubject } from './facts.ts'

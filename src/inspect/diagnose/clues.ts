@@ -10,8 +10,8 @@ import {
 } from '../../api/index.ts'
 import { excerpt } from '../../core/excerpt.ts'
 import { type Labels, selectorMatches } from '../../core/labels.ts'
-import { type Cluster, membersOf, podsOf, whyIdle } from '../explain/index.ts'
-import { factOf, type LiveCluster } from '../source/index.ts'
+import { membersOf, whyIdle } from '../explain/index.ts'
+import { type Cluster, factOf, type LiveCluster, podsOf } from '../source/index.ts'
 import type { Placement } from './placement.ts'
 
 export interface Clues {

@@ -4,7 +4,7 @@ import { differences, generationsOf } from '../../control/shared/config/index.ts
 import { formatProblem } from '../../core/config/index.ts'
 import { groupBy } from '../../core/sets.ts'
 import type { ConfigStatus } from '../../speaker-api/index.ts'
-import type { Cluster } from '../explain/index.ts'
+import type { Cluster } from '../source/index.ts'
 import { fail, pass, unknown, warn } from './check.ts'
 import { type ConfigSubject, stateOf, unreadAmong } from './facts.ts'
 import { GUIDE, type Rows } from './row.ts'

@@ -14,7 +14,7 @@ import {
   probed,
   TO,
 } from '../../testing/diagnosis.ts'
-import { NOT_ASKED } from '../explain/index.ts'
+import { NOT_ASKED } from '../source/index.ts'
 import { culpritOf, type Diagnosis, diagnoseConfig, diagnoseService } from './index.ts'
 
 const noSpeaker = { objects: { 'speaker-n3': undefined } }

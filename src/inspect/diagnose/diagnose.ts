@@ -1,6 +1,7 @@
 /** Goes through the table of problems for one subject. Makes no decision of its own: see `../explain`. */
 import { objectKey } from '../../core/object.ts'
-import { type Cluster, type ExplainOptions, explainService } from '../explain/index.ts'
+import { type ExplainOptions, explainService } from '../explain/index.ts'
+import type { Cluster } from '../source/index.ts'
 import { type Check, PHASES, type Phase, type Status, worstOf } from './check.ts'
 import type { ConfigSubject, Gathered, NodeSubject, PeerSubject, ServiceSubject } from './facts.ts'
 import { captureOn, outsideOf } from './outside.ts'

@@ -1,7 +1,8 @@
 /** Problems of the installation as a whole, and of the controller. */
 import { formatReason } from '../../core/reason.ts'
 import { groupBy } from '../../core/sets.ts'
-import { type Cluster, controllerTrouble, membersOf, podsOf } from '../explain/index.ts'
+import { controllerTrouble, membersOf } from '../explain/index.ts'
+import { type Cluster, podsOf } from '../source/index.ts'
 import { fail, pass, skipped, unknown, warn } from './check.ts'
 import type { Gathered } from './facts.ts'
 import { aboutMissingPod, aboutPod } from './pod-trouble.ts'

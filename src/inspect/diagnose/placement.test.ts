@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { object, pod } from '../../testing/cluster-objects.ts'
-import { clusterOf } from '../explain/index.ts'
+import { clusterOf } from '../source/index.ts'
 import { expectedOn } from './placement.ts'
 
 const GPU = { key: 'gpu', value: 'yes', effect: 'NoSchedule' }

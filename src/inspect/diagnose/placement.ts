@@ -1,6 +1,6 @@
 /** On which nodes the DaemonSet of the speakers runs a Pod, as far as its selector and tolerations tell. */
 import type { NodeResource, PodResource } from '../../api/index.ts'
-import { type Cluster, podsOf } from '../explain/index.ts'
+import { type Cluster, podsOf } from '../source/index.ts'
 import { labelsUnder } from './selectors.ts'
 
 export type Placement = Pick<NonNullable<PodResource['spec']>, 'nodeSelector' | 'tolerations' | 'affinity'>

@@ -5,8 +5,7 @@
 import { type PodResource, pods } from '../../api/index.ts'
 import { unknownEndpoints } from '../../control/speaker/probe/index.ts'
 import type { KubeApi } from '../../ports/index.ts'
-import type { Cluster } from '../explain/index.ts'
-import { ifReadable } from '../source/index.ts'
+import { type Cluster, ifReadable } from '../source/index.ts'
 import { slicesOf } from './facts.ts'
 
 /** So many IPv6 addresses fit into the 16 KiB that a speaker takes as the head of a request. */

@@ -1,8 +1,7 @@
 /** Asks speakers to test the path to a Service. */
 import type { NodeResource, PodResource } from '../../api/index.ts'
 import type { ProbeAnswer } from '../../speaker-api/index.ts'
-import type { Answers } from '../explain/index.ts'
-import { answeredAmong, type SpeakerClient, silentAmong } from '../source/index.ts'
+import { type Answers, answeredAmong, type SpeakerClient, silentAmong } from '../source/index.ts'
 import { type Attempt, type ClientRoute, clientRoutes, type Probes, probersFor, unansweredIn } from './probers.ts'
 
 interface Asking {

@@ -3,7 +3,7 @@ import type { BGPPeerResource } from '../../api/index.ts'
 import { stateWord } from '../../control/speaker/bgp/index.ts'
 import { times } from '../../core/words.ts'
 import type { NeighborState, ServiceView, SessionCause, SessionView } from '../../speaker-api/index.ts'
-import type { Cluster } from '../explain/index.ts'
+import type { Cluster } from '../source/index.ts'
 import type { Details } from './check.ts'
 import { type NodeSubject, type PeerSubject, type ServiceSubject, stateOf } from './facts.ts'
 

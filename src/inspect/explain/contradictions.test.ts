@@ -4,7 +4,8 @@ import { test } from 'node:test'
 import { sha256 } from '../../adapters/system/hash.ts'
 import type { KubeObject } from '../../core/object.ts'
 import { advertisement, node, object, pod, pool, service, slice, speakerPod } from '../../testing/cluster-objects.ts'
-import { type Answers, type Cluster, clusterOf, explainService } from './index.ts'
+import { type Answers, type Cluster, clusterOf } from '../source/index.ts'
+import { explainService } from './index.ts'
 
 const ready = (status: string) => [{ type: 'Ready', status, message: 'Kubelet stopped posting node status.' }]
 const down = (name: string) => object('v1', 'Node', { name }, { status: { conditions: ready('Unknown') } })

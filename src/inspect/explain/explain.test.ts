@@ -4,7 +4,8 @@ import { sha256 } from '../../adapters/system/hash.ts'
 import type { KubeObject } from '../../core/object.ts'
 import type { ServiceView, SessionView } from '../../speaker-api/index.ts'
 import { advertisement, node, object, pool, service, slice, speakerPod } from '../../testing/cluster-objects.ts'
-import { type Answers, clusterOf, type Explanation, explainService, hasRouter, speakerNodes } from './index.ts'
+import { type Answers, clusterOf, speakerNodes } from '../source/index.ts'
+import { type Explanation, explainService, hasRouter } from './index.ts'
 
 const options = { hash: sha256 }
 

@@ -1,16 +1,3 @@
-export {
-  type Answers,
-  addressesInUse,
-  type Cluster,
-  clusterOf,
-  lbClassOf,
-  locate,
-  NOT_ASKED,
-  objectsOf,
-  podsOf,
-  type Silent,
-  speakerNodes,
-} from '../source/index.ts'
 export { controllerTrouble } from './allocation.ts'
 export { announcedFrom, isHidden } from './announcers.ts'
 export { withAssumedFields } from './assumed-fields.ts'

@@ -12,7 +12,8 @@ import type { Problem } from '../../core/config/index.ts'
 import type { Reason } from '../../core/reason.ts'
 import { handlesClass } from '../../core/service.ts'
 import type { NeighborState, SpeakerView } from '../../speaker-api/index.ts'
-import { type Cluster, clusterStateOf, type ExplainOptions, type Silent, withViews } from '../explain/index.ts'
+import { clusterStateOf, type ExplainOptions, withViews } from '../explain/index.ts'
+import type { Cluster, Silent } from '../source/index.ts'
 
 /** A speaker's answer. */
 export interface SpeakerFacts {

@@ -1,5 +1,5 @@
 /** Lists the assumptions of a plan, for facts that no object shows. */
-import { type Cluster, speakerNodes } from '../explain/index.ts'
+import { type Cluster, speakerNodes } from '../source/index.ts'
 import type { PlannedService } from './plan.ts'
 
 /** One sentence each. Protocols that announce nothing are left out. */

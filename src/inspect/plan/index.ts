@@ -1,4 +1,3 @@
-export { withAssumedFields } from '../explain/index.ts'
 export { planAssumptions } from './assumptions.ts'
 export { withChange } from './change.ts'
 export { comparePlans, type PlannedChange } from './compare.ts'

@@ -2,7 +2,8 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { sha256 } from '../../adapters/system/hash.ts'
 import type { KubeObject } from '../../core/object.ts'
-import { clusterOf, locate, withAssumedFields } from '../explain/index.ts'
+import { withAssumedFields } from '../explain/index.ts'
+import { clusterOf, locate } from '../source/index.ts'
 import { comparePlans, planAssumptions, planCluster, withChange } from './index.ts'
 
 const options = { hash: sha256 }

@@ -1,7 +1,8 @@
 /** What a change of the configuration would do to a cluster. */
 import type { Problem } from '../../core/config/index.ts'
 import { type KubeObject, objectKey } from '../../core/object.ts'
-import { type Cluster, clusterOf, type ExplainOptions, locate, objectsOf, withAssumedFields } from '../explain/index.ts'
+import { type ExplainOptions, withAssumedFields } from '../explain/index.ts'
+import { type Cluster, clusterOf, locate, objectsOf } from '../source/index.ts'
 import { planAssumptions } from './assumptions.ts'
 import { withChange } from './change.ts'
 import { comparePlans, type PlannedChange } from './compare.ts'
