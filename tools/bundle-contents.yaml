@@ -226,6 +226,7 @@ tools:
   - control/controller/webhooks
   - control/operator
   - control/shared/cluster-use
+  - control/shared/config
   - control/speaker/bgp
   - control/speaker/probe
   - core
