@@ -169,11 +169,12 @@ export function probed(
 }
 
 /** A name, a diagnosis, and every line that `linesOf` makes of the checks of one phase. */
-export type Case = readonly [name: string, diagnosis: Diagnosis, ...lines: (string | RegExp)[]]
+export type Case = readonly [name: string, diagnose: () => Diagnosis, ...lines: (string | RegExp)[]]
 
 export function testPhase(phase: Phase, cases: readonly Case[]): void {
-  for (const [name, { subject, checks }, ...expected] of cases)
-    test(`${phase} of ${subject}: ${name}`, () => {
+  for (const [name, diagnose, ...expected] of cases)
+    test(`${phase}: ${name}`, () => {
+      const { checks } = diagnose()
       const lines = checks.filter(check => check.phase === phase).flatMap(linesOf)
       const matched = lines.map((line, index) => {
         const pattern = expected[index]

@@ -28,11 +28,15 @@ export function caseNames(): string[] {
   return readdirSync(GOLDEN).flatMap(file => /^(.*)\.yaml$/.exec(file)?.[1] ?? [])
 }
 
-const stored = new Map<string, Stored>()
+const recordings = new Map<string, Recording>()
 
 export function recordingOf(name: string): Recording {
-  if (!stored.has(name)) stored.set(name, parse(readFileSync(join(GOLDEN, `${name}.yaml`), 'utf8')))
-  const { base, ...changes } = stored.get(name)!
+  if (!recordings.has(name)) recordings.set(name, read(name))
+  return recordings.get(name)!
+}
+
+function read(name: string): Recording {
+  const { base, ...changes } = parse(readFileSync(join(GOLDEN, `${name}.yaml`), 'utf8')) as Stored
   const start: unknown = base === undefined ? {} : recordingOf(base)
   return Object.entries(changes).reduce((tree, [path, value]) => set(tree, path.split(' '), value), start) as Recording
 }

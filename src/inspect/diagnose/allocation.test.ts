@@ -15,39 +15,39 @@ const manual = (name: string, index: number) =>
   ] as const
 
 testPhase('allocation', [
-  ['it has an address', aboutService(), /^pass address: .*192\.0\.2\.10.*blue/],
-  ['the pools are denied', aboutService(HIDDEN), 'pass address: its status shows 192.0.2.10'],
+  ['it has an address', () => aboutService(), /^pass address: .*192\.0\.2\.10.*blue/],
+  ['the pools are denied', () => aboutService(HIDDEN), 'pass address: its status shows 192.0.2.10'],
   [
     'the configuration is not valid',
-    aboutService({ objects: OVERLAPPING }),
+    () => aboutService({ objects: OVERLAPPING }),
     'pass address: its status shows 192.0.2.10',
   ],
   [
     'it waits, and the configuration is not valid',
-    aboutService({ objects: { ...OVERLAPPING, ...waiting } }),
+    () => aboutService({ objects: { ...OVERLAPPING, ...waiting } }),
     'unknown address: the Service has no address, and no valid configuration says whether it could have one',
   ],
   [
     'the pool is full',
-    aboutService({ objects: { ...waiting, pool: pool('blue', [`${IP}/32`]), older: service('old', IP) } }),
+    () => aboutService({ objects: { ...waiting, pool: pool('blue', [`${IP}/32`]), older: service('old', IP) } }),
     /^fail address #poolFull: the Service has no address: no available IPs: IPAddressPool \S+blue: exhausted \(.*\)$/,
     'next: add addresses to spec.addresses of IPAddressPool blue, or delete a Service that has one',
   ],
   [
     'it is of another type',
-    aboutService({ objects: { service: service('web', undefined, { type: 'ClusterIP' }) } }),
+    () => aboutService({ objects: { service: service('web', undefined, { type: 'ClusterIP' }) } }),
     'fail address #notLoadBalancer: the Service has no address: is of type ClusterIP, not LoadBalancer',
     'next: set spec.type of the Service to LoadBalancer',
   ],
   [
     'it is of another class',
-    aboutService({ objects: { service: service('web', undefined, { loadBalancerClass: 'other' }) } }),
+    () => aboutService({ objects: { service: service('web', undefined, { loadBalancerClass: 'other' }) } }),
     /^fail address #otherLoadBalancerClass: .* no controller of this MetalLB handles class "other"/,
     /^next: compare spec.loadBalancerClass/,
   ],
   [
     'the sentence names one pool, the evidence the others',
-    aboutService({ objects: { ...waiting, ...Object.fromEntries(['pool', 'q', 'r', 's'].map(manual)) } }),
+    () => aboutService({ objects: { ...waiting, ...Object.fromEntries(['pool', 'q', 'r', 's'].map(manual)) } }),
     /^fail address #autoAssignOff: the Service has no address: no available IPs: IPAddressPool \S+pool [^;]+$/,
     /^- IPAddressPool \S+q /,
     /^- IPAddressPool \S+r /,

@@ -67,44 +67,44 @@ const SEEN = ['- n1 sees the speakers on n1, n3', '- n2 sees the speakers on eve
 const UNSEEN = ['warn members @n1: the speaker on n1 does not see those on n2', OPEN_PORTS]
 
 testPhase('announcement', [
-  ['by layer 2', aboutService({ views: VIEWS }), FROM_N1],
-  ['by a configuration that is no longer valid', aboutService({ objects: OVERLAPPING, views: VIEWS }), FROM_N1],
+  ['by layer 2', () => aboutService({ views: VIEWS }), FROM_N1],
+  ['by a configuration that is no longer valid', () => aboutService({ objects: OVERLAPPING, views: VIEWS }), FROM_N1],
   [
     'no speaker confirms it',
-    aboutService({ objects: local }),
+    () => aboutService({ objects: local }),
     'pass announced: announced by layer 2 from n2 (calculated, because no speaker was asked)',
   ],
   [
     'by BGP from some nodes',
-    aboutService({ objects: { ...BY_BGP, ...local } }),
+    () => aboutService({ objects: { ...BY_BGP, ...local } }),
     'pass announced: announced by BGP from 1 of 3 nodes (calculated, because no speaker was asked)',
     '- n1 does not: externalTrafficPolicy is Local and no endpoint on node n1 can serve',
     /^- n3 does not: /,
   ],
   [
     'by both protocols',
-    aboutService({ objects: BY_BGP, views: [aView('n1', { layer2: true, bgp: true })] }),
+    () => aboutService({ objects: BY_BGP, views: [aView('n1', { layer2: true, bgp: true })] }),
     'pass announced: announced by layer 2 from n1, and by BGP from 3 of 3 nodes',
   ],
   [
     'it has no address',
-    aboutService({ objects: { service: service('web'), pool: undefined } }),
+    () => aboutService({ objects: { service: service('web'), pool: undefined } }),
     'skipped announced: there is no address to announce',
   ],
-  ['it is denied', aboutService(HIDDEN), 'unknown announced: you may not read which nodes announce the Service'],
+  ['it is denied', () => aboutService(HIDDEN), 'unknown announced: you may not read which nodes announce the Service'],
   [
     'only its status is known',
-    aboutService({ ...HIDDEN, objects: { ...HIDDEN.objects, ...statusOn('n2') } }),
+    () => aboutService({ ...HIDDEN, objects: { ...HIDDEN.objects, ...statusOn('n2') } }),
     'pass announced: its ServiceL2Status says that n2 announces it',
   ],
   [
     'nothing is known of any node',
-    aboutService({ objects: OVERLAPPING }),
+    () => aboutService({ objects: OVERLAPPING }),
     'unknown announced: it is not known whether a node announces the Service',
   ],
   [
     'two owners',
-    aboutService({ views: split }),
+    () => aboutService({ views: split }),
     'fail owners #membershipSplit: n1 and n2 both announce the address by layer 2, ' +
       'because their speakers do not see each other',
     ...SEEN,
@@ -113,7 +113,7 @@ testPhase('announcement', [
   ],
   [
     'three owners',
-    aboutService({ views: NODES.map(name => aView(name, { layer2: true })) }),
+    () => aboutService({ views: NODES.map(name => aView(name, { layer2: true })) }),
     /^fail owners #membershipSplit: n1 and n2 and n3 all announce .*, although their speakers see each other$/,
     /^- n1/,
     /^- n2/,
@@ -122,13 +122,14 @@ testPhase('announcement', [
   ],
   [
     'two owners, one of them unplugged',
-    aboutService({
-      ...probed({
-        n2: { interfaces: [{ ...ETH0, carrier: false }] },
-        n3: { interfaces: [{ ...ETH0, carrier: false }] },
+    () =>
+      aboutService({
+        ...probed({
+          n2: { interfaces: [{ ...ETH0, carrier: false }] },
+          n3: { interfaces: [{ ...ETH0, carrier: false }] },
+        }),
+        views: split,
       }),
-      views: split,
-    }),
     /^fail owners #membershipSplit: n1 and n2 both .*, because interface eth0 of n2 has no carrier$/,
     ...SEEN,
     /^next: repair the link/,
@@ -136,13 +137,13 @@ testPhase('announcement', [
   ],
   [
     'nothing advertises the pool',
-    aboutService({ objects: { advertisement: undefined } }),
+    () => aboutService({ objects: { advertisement: undefined } }),
     `fail announced #noMatchingAdvertisement: ${NOBODY}: no L2Advertisement for pool blue matches the service`,
     /^next: create an L2Advertisement or BGPAdvertisement/,
   ],
   [
     'the node of the only endpoint is excluded',
-    aboutService({ objects: { ...local, n2: labelled('n2') } }),
+    () => aboutService({ objects: { ...local, n2: labelled('n2') } }),
     /^fail announced #nodeLabeledExcludeBalancers: no node announces the Service: Node n2 /,
     /^- n1: externalTrafficPolicy/,
     /^- n2: Node n2 /,
@@ -151,7 +152,7 @@ testPhase('announcement', [
   ],
   [
     'the protocol that is not in use is left out',
-    aboutService({ objects: { ...BY_BGP, ...byNode(labelled) } }),
+    () => aboutService({ objects: { ...BY_BGP, ...byNode(labelled) } }),
     /^fail announced #nodeLabeledExcludeBalancers: /,
     /^- n1: Node n1 /,
     /^- n2: Node n2 /,
@@ -160,7 +161,7 @@ testPhase('announcement', [
   ],
   [
     'the reason of most nodes comes first',
-    refusing(noInterface, minority, minority),
+    () => refusing(noInterface, minority, minority),
     `fail announced #minorityPartition: ${NOBODY}: sees too few`,
     '- n1: no eth9',
     '- n2, n3: sees too few',
@@ -168,7 +169,7 @@ testPhase('announcement', [
   ],
   [
     'the elected node fails',
-    aboutService({ views: [aView('n1'), aView('n2'), aView('n3', { layer2: noInterface })] }),
+    () => aboutService({ views: [aView('n1'), aView('n2'), aView('n3', { layer2: noInterface })] }),
     `fail announced #announceFailed: ${NOBODY}: no eth9`,
     '- n1, n2: another node comes first',
     '- n3: no eth9',
@@ -176,175 +177,179 @@ testPhase('announcement', [
   ],
   [
     'a newer speaker has a reason of its own',
-    refusing(...NODES.map(() => ({ code: 'toString' as never, message: 'new' }))),
+    () => refusing(...NODES.map(() => ({ code: 'toString' as never, message: 'new' }))),
     `fail announced #toString: ${NOBODY}: new`,
     'next: metallbctl explain service shows the decision of every node',
   ],
   [
     'no selector and no endpoint',
-    aboutService({ objects: { slice: undefined } }),
+    () => aboutService({ objects: { slice: undefined } }),
     /^fail announced #noEndpoints: no node announces the Service: the Service has no selector, and no EndpointSlice/,
     /^next: give the Service a selector/,
   ],
   [
     'its Pods are not known',
-    selecting(),
+    () => selecting(),
     `fail announced #noEndpoints: ${NOBODY}: no endpoint of the service can serve`,
     LOOK_AT_PODS,
   ],
   [
     'a Pod is ready, but no endpoint yet',
-    selecting([crashing('a', 1), pod('', 'b')]),
+    () => selecting([crashing('a', 1), pod('', 'b')]),
     /: no endpoint of the service can serve$/,
     LOOK_AT_PODS,
   ],
   [
     'no Pod has the labels',
-    selecting([]),
+    () => selecting([]),
     `fail announced #noEndpoints: ${NOBODY}: no Pod has the labels that the Service selects: app=web, tier=a`,
     /^next: correct spec.selector/,
   ],
   [
     'its only Pod crashes',
-    selecting([crashing('a', 1)]),
+    () => selecting([crashing('a', 1)]),
     /: the only Pod that the Service selects is not ready: Pod \S+a: .* web Error, exit code 1, restarted once$/,
     /^next: kubectl describe pod/,
   ],
   [
     'its Pods crash',
-    selecting([crashing('a', 7), crashing('b', 0)]),
+    () => selecting([crashing('a', 7), crashing('b', 0)]),
     /: none of the 2 Pods that the Service selects is ready: Pod \S+a: .*, restarted 7 times$/,
     /^- Pod \S+b: .*, never restarted$/,
     /^next: kubectl describe pod/,
   ],
   [
     'a speaker waits',
-    aboutService({ views: [VIEWS[0]!, aView('n2', { speaker: { waiting: 'no Node', members: [] } })] }),
+    () => aboutService({ views: [VIEWS[0]!, aView('n2', { speaker: { waiting: 'no Node', members: [] } })] }),
     FROM_N1,
     'warn decides @n2: the speaker on n2 announces nothing yet: no Node',
   ],
   [
     'a speaker does not see another',
-    aboutService({ views: VIEWS.with(1, aView('n2', { speaker: { members: ['n2', 'n3'] } })) }),
+    () => aboutService({ views: VIEWS.with(1, aView('n2', { speaker: { members: ['n2', 'n3'] } })) }),
     FROM_N1,
     'warn members @n2: the speaker on n2 does not see those on n1',
     OPEN_PORTS,
   ],
   [
     'only other speakers know that kube-proxy fails',
-    aboutService({
-      views: [
-        aView('n1', {
-          layer2: true,
-          speaker: { reports: { n1: FORWARDING, n3: { ...FORWARDING, forwarding: 'failed' } } },
-        }),
-        aView('n2'),
-      ],
-    }),
+    () =>
+      aboutService({
+        views: [
+          aView('n1', {
+            layer2: true,
+            speaker: { reports: { n1: FORWARDING, n3: { ...FORWARDING, forwarding: 'failed' } } },
+          }),
+          aView('n2'),
+        ],
+      }),
     FROM_N1,
     /^warn kube-proxy @n3 #nodeNotForwarding: kube-proxy on node n3 fails its health check/,
     KUBE_PROXY,
   ],
   [
     'a speaker says that kube-proxy fails',
-    aboutService({
-      views: [
-        aView('n1', { layer2: true, speaker: { notForwarding: { code: 'noNodeForwards', message: 'on no node' } } }),
-        aView('n2'),
-      ],
-    }),
+    () =>
+      aboutService({
+        views: [
+          aView('n1', { layer2: true, speaker: { notForwarding: { code: 'noNodeForwards', message: 'on no node' } } }),
+          aView('n2'),
+        ],
+      }),
     FROM_N1,
     'warn kube-proxy @n1 #noNodeForwards: on no node',
     KUBE_PROXY,
   ],
   [
     'the former owner has left its status',
-    aboutService({ objects: { ...statusOn('n1'), former: statusOn('n2').status }, views: VIEWS }),
+    () => aboutService({ objects: { ...statusOn('n1'), former: statusOn('n2').status }, views: VIEWS }),
     FROM_N1,
   ],
-  ['the status agrees', aboutService({ objects: statusOn('n1'), views: VIEWS }), FROM_N1],
+  ['the status agrees', () => aboutService({ objects: statusOn('n1'), views: VIEWS }), FROM_N1],
   [
     'the status is behind',
-    aboutService({ objects: statusOn('n2'), views: VIEWS }),
+    () => aboutService({ objects: statusOn('n2'), views: VIEWS }),
     FROM_N1,
     'warn status: ServiceL2Status names n2, but: announced from node n1',
   ],
 
-  ['nothing is against it', aboutNode({}), MAY],
+  ['nothing is against it', () => aboutNode({}), MAY],
   [
     'its speaker waits',
-    aboutNode({ speaker: { waiting: 'no configuration' } }),
+    () => aboutNode({ speaker: { waiting: 'no configuration' } }),
     'fail decides: its speaker announces nothing yet: no configuration',
     'next: read the log of the speaker',
   ],
   [
     'it is labelled',
-    aboutNode({ objects: { n1: labelled('n1') }, state: new Error('no answer') }),
+    () => aboutNode({ objects: { n1: labelled('n1') }, state: new Error('no answer') }),
     `fail eligible #nodeLabeledExcludeBalancers: it announces nothing, because it has the label ${EXCLUDE}`,
     REMOVE_LABEL,
   ],
   [
     'its speaker ignores the label',
-    aboutNode({ objects: { n1: labelled('n1') }, speaker: { options: { ...options, ignoreExcludeLb: true } } }),
+    () => aboutNode({ objects: { n1: labelled('n1') }, speaker: { options: { ...options, ignoreExcludeLb: true } } }),
     MAY,
   ],
   [
     'its network is unavailable',
-    aboutNode({
-      objects: {
-        n1: object(
-          'v1',
-          'Node',
-          { name: 'n1' },
-          { status: { conditions: [{ type: 'NetworkUnavailable', status: 'True' }] } },
-        ),
-      },
-    }),
+    () =>
+      aboutNode({
+        objects: {
+          n1: object(
+            'v1',
+            'Node',
+            { name: 'n1' },
+            { status: { conditions: [{ type: 'NetworkUnavailable', status: 'True' }] } },
+          ),
+        },
+      }),
     'fail eligible #nodeNetworkUnavailable: it announces nothing, because its condition NetworkUnavailable is true',
     /^next: repair the node's network/,
   ],
-  ['it is drained', aboutNode({ objects: drained }), TAKES_LESS],
-  ['its drain label is false', aboutNode({ objects: { n1: labelled('n1', 'metallb.io/drain', 'false') } }), MAY],
+  ['it is drained', () => aboutNode({ objects: drained }), TAKES_LESS],
+  ['its drain label is false', () => aboutNode({ objects: { n1: labelled('n1', 'metallb.io/drain', 'false') } }), MAY],
   [
     'its speaker is silent, and its Pod has the flags',
-    aboutNode({
-      objects: {
-        n1: object('v1', 'Node', { name: 'n1', labels: { [EXCLUDE]: '' } }, { spec: { unschedulable: true } }),
-        'speaker-n1': pod('speaker', 's', undefined, {
-          nodeName: 'n1',
-          containers: [{ name: 'speaker', args: ['--drain-cordoned', '--ignore-exclude-lb'] }],
-        }),
-      },
-      state: new Error('no answer'),
-    }),
+    () =>
+      aboutNode({
+        objects: {
+          n1: object('v1', 'Node', { name: 'n1', labels: { [EXCLUDE]: '' } }, { spec: { unschedulable: true } }),
+          'speaker-n1': pod('speaker', 's', undefined, {
+            nodeName: 'n1',
+            containers: [{ name: 'speaker', args: ['--drain-cordoned', '--ignore-exclude-lb'] }],
+          }),
+        },
+        state: new Error('no answer'),
+      }),
     TAKES_LESS,
   ],
-  ['it is cordoned', aboutNode({ objects: cordoned }), MAY],
+  ['it is cordoned', () => aboutNode({ objects: cordoned }), MAY],
   [
     'it is cordoned, with --drain-cordoned',
-    aboutNode({ objects: cordoned, speaker: { options: { ...options, drainCordoned: true } } }),
+    () => aboutNode({ objects: cordoned, speaker: { options: { ...options, drainCordoned: true } } }),
     TAKES_LESS,
   ],
   [
     'it is drained, among older speakers',
-    aboutNode({ objects: drained, speaker: { reports: { n1: FORWARDING, n2: FORWARDING } } }),
+    () => aboutNode({ objects: drained, speaker: { reports: { n1: FORWARDING, n2: FORWARDING } } }),
     `${DRAINED}, but layer 2 ignores that, because the speakers on n3 ` +
       `are upstream's or of an earlier release, and elect without this rule`,
   ],
   [
     'it is drained, without memberlist',
-    aboutNode({ objects: drained, speaker: { members: undefined } }),
+    () => aboutNode({ objects: drained, speaker: { members: undefined } }),
     `${DRAINED}, but layer 2 ignores that, because speakers without memberlist cannot agree on another node`,
   ],
   [
     'kube-proxy fails',
-    aboutNode({ speaker: { notForwarding: { code: 'nodeNotForwarding', message: 'it fails' } } }),
+    () => aboutNode({ speaker: { notForwarding: { code: 'nodeNotForwarding', message: 'it fails' } } }),
     'fail eligible #nodeNotForwarding: it fails',
     KUBE_PROXY,
   ],
   [
     'it is cut off',
-    aboutNode({ speaker: { members: ['n1'], minority: { seen: 1, expected: 3 } } }),
+    () => aboutNode({ speaker: { members: ['n1'], minority: { seen: 1, expected: 3 } } }),
     'fail eligible #minorityPartition: its speaker sees 1 of 3 speakers, which is not a majority',
     /^next: connect the nodes again/,
     'fail members: its speaker does not see those on n2, n3',
@@ -352,8 +357,8 @@ testPhase('announcement', [
   ],
   [
     'it is held down',
-    aboutNode({ speaker: { held: ['n1'] } }),
+    () => aboutNode({ speaker: { held: ['n1'] } }),
     'warn eligible: it came back a short time ago, and takes addresses later (--hold-down)',
   ],
-  ['another node is held down', aboutNode({ speaker: { held: ['n2'] } }), MAY],
+  ['another node is held down', () => aboutNode({ speaker: { held: ['n2'] } }), MAY],
 ])

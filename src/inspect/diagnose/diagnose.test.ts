@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { sha256 } from '../../adapters/system/hash.ts'
+import type { ReasonCode } from '../../core/reason.ts'
 import {
   aboutNode,
   aboutService,
@@ -15,6 +16,7 @@ import {
   TO,
 } from '../../testing/diagnosis.ts'
 import { NOT_ASKED } from '../source/index.ts'
+import { adviceAgainst } from './advice.ts'
 import { culpritOf, type Diagnosis, diagnoseConfig, diagnoseService } from './index.ts'
 
 const noSpeaker = { objects: { 'speaker-n3': undefined } }
@@ -22,7 +24,7 @@ const refused = probed(byNode(() => ({ connections: [closed(TO.endpoint)] })))
 
 const verdicts: [
   name: string,
-  diagnosis: Diagnosis,
+  diagnose: () => Diagnosis,
   status: string,
   phase: string | undefined,
   says: RegExp,
@@ -30,7 +32,7 @@ const verdicts: [
 ][] = [
   [
     'all passes that was checked',
-    aboutService(),
+    () => aboutService(),
     'pass',
     undefined,
     /checked; not tested: l2-answer, node, endpoints$/,
@@ -38,7 +40,7 @@ const verdicts: [
   ],
   [
     'there is nothing to check',
-    diagnoseConfig({ cluster: aCluster(), speakers: [] }),
+    () => diagnoseConfig({ cluster: aCluster(), speakers: [] }),
     'pass',
     undefined,
     /^no problem/,
@@ -46,7 +48,7 @@ const verdicts: [
   ],
   [
     'all probes pass',
-    aboutService(probed()),
+    () => aboutService(probed()),
     'pass',
     undefined,
     /^no problem/,
@@ -54,7 +56,7 @@ const verdicts: [
   ],
   [
     'a warning',
-    aboutService({ ...probed(), ...noSpeaker }),
+    () => aboutService({ ...probed(), ...noSpeaker }),
     'warn',
     'installation',
     /^no speaker runs on n3/,
@@ -62,7 +64,7 @@ const verdicts: [
   ],
   [
     'the unknown before a warning',
-    aboutService({ ...probed({}, { answers: [] }), ...noSpeaker }),
+    () => aboutService({ ...probed({}, { answers: [] }), ...noSpeaker }),
     'unknown',
     'l2-answer',
     /^no speaker could/,
@@ -70,7 +72,7 @@ const verdicts: [
   ],
   [
     'a failure before the unknown',
-    aboutService({ ...refused, cluster: { pods: undefined } }),
+    () => aboutService({ ...refused, cluster: { pods: undefined } }),
     'fail',
     'endpoints',
     /accepts no connection/,
@@ -78,7 +80,7 @@ const verdicts: [
   ],
   [
     'of two failures the one that hurts clients',
-    aboutService({ ...refused, objects: OVERLAPPING }),
+    () => aboutService({ ...refused, objects: OVERLAPPING }),
     'fail',
     'endpoints',
     /accepts no connection/,
@@ -86,15 +88,16 @@ const verdicts: [
   ],
   [
     'of two failures of a node the one that hurts clients',
-    aboutNode({ speaker: { members: ['n1'] }, configuration: { refused: 'no Secret' } }),
+    () => aboutNode({ speaker: { members: ['n1'] }, configuration: { refused: 'no Secret' } }),
     'fail',
     'announcement',
     /does not see those on n2, n3/,
     /7946/,
   ],
 ]
-for (const [name, { verdict }, status, phase, says, fix] of verdicts)
+for (const [name, diagnose, status, phase, says, fix] of verdicts)
   test(`verdict: ${name}`, () => {
+    const { verdict } = diagnose()
     assert.deepEqual([verdict.status, verdict.phase], [status, phase])
     assert.match(verdict.summary, says)
     assert.match(verdict.fix ?? '', fix)
@@ -133,4 +136,35 @@ test('for a Service that does not exist, those of the same name are returned', (
 test('a reason says what is at fault', () => {
   const codes = ['noMatchingAdvertisement', 'noMatchingPeer', 'noLocalEndpoints', 'nodeDrained', 'membershipSplit']
   assert.deepEqual(codes.map(culpritOf), ['advertisement', 'router', 'endpoints', 'node', 'node'])
+})
+
+const advice: [code: ReasonCode, culprit: string, says: RegExp][] = [
+  ['aggregateWithLocalPolicy', 'advertisement', /without aggregation/],
+  ['announceFailed', 'node', /spec.interfaces/],
+  ['announceSkipped', 'node', /--ignore-exclude-lb/],
+  ['apiServerLost', 'node', /reach the API server/],
+  ['conflictingAdvertisements', 'advertisement', /same localPref/],
+  ['electionLost', 'node', /metallbctl explain/],
+  ['invalidIP', 'node', /status.loadBalancer/],
+  ['ipNotAllowed', 'node', /into an IPAddressPool/],
+  ['memberMissing', 'node', /7946/],
+  ['minorityPartition', 'node', /--require-majority/],
+  ['noEndpoints', 'endpoints', /selector/],
+  ['noIPAllocated', 'node', /what the controller says/],
+  ['noLocalEndpoints', 'endpoints', /externalTrafficPolicy/],
+  ['noPeerForFamily', 'router', /dualStackAddressFamily/],
+  ['nodeDrained', 'node', /uncordon/],
+  ['nodeNetworkUnavailable', 'node', /NetworkUnavailable/],
+  ['nodeNotForwarding', 'node', /kube-proxy's log/],
+  ['nodeShutDown', 'node', /shutdown taint/],
+  ['notLoadBalancer', 'node', /spec.type/],
+  ['otherLoadBalancerClass', 'node', /--lb-class/],
+  ['sharedIPWithServiceSelector', 'advertisement', /serviceSelectors/],
+  ['speakerWaits', 'node', /log of the speaker/],
+]
+test('the advice against a reason names what to change', () => {
+  for (const [code, culprit, says] of advice) {
+    assert.equal(culpritOf(code), culprit, code)
+    assert.match(adviceAgainst(code), says)
+  }
 })

@@ -35,85 +35,87 @@ const withPorts = (port: object, names: string[], changes: object = {}) =>
   })
 
 testPhase('endpoints', [
-  ['one answers', aboutService(probed()), ANSWERS],
+  ['one answers', () => aboutService(probed()), ANSWERS],
   [
     'two answer',
-    fromAll(TO.endpoint, { ...TO.endpoint, port: 8081 }),
+    () => fromAll(TO.endpoint, { ...TO.endpoint, port: 8081 }),
     'pass answer: 2 endpoints answer, tested from n1, n2, n3',
   ],
-  ['nobody probed', aboutService(), 'skipped answer: only the speakers of a running cluster can test it'],
+  ['nobody probed', () => aboutService(), 'skipped answer: only the speakers of a running cluster can test it'],
   [
     'no speaker can probe',
-    aboutService(probed({}, { answers: [] })),
+    () => aboutService(probed({}, { answers: [] })),
     'unknown answer: no speaker could be asked to test it',
   ],
-  ['there is none', fromAll(closed(TO.address)), 'skipped answer: there is no endpoint to test'],
+  ['there is none', () => fromAll(closed(TO.address)), 'skipped answer: there is no endpoint to test'],
   [
     'all are outside',
-    aboutService(probed(byNode(() => ({ connections: [], untested: ['203.0.113.9'] })))),
+    () => aboutService(probed(byNode(() => ({ connections: [], untested: ['203.0.113.9'] })))),
     ...UNTESTED,
   ],
-  ['one is outside', aboutService(probed({ n1: { untested: ['203.0.113.9'] } })), ANSWERS, ...UNTESTED],
+  ['one is outside', () => aboutService(probed({ n1: { untested: ['203.0.113.9'] } })), ANSWERS, ...UNTESTED],
   [
     'it refuses',
-    fromAll(closed(TO.endpoint, 'connection refused')),
+    () => fromAll(closed(TO.endpoint, 'connection refused')),
     `fail ${ENDPOINT} accepts no connection: connection refused`,
     LOOK_AT_POD,
   ],
   [
     'one without a node refuses',
-    fromAll(closed({ ...TO.endpoint, on: undefined })),
+    () => fromAll(closed({ ...TO.endpoint, on: undefined })),
     'fail answer: the endpoint 10.0.0.1 port 8080 accepts no connection: no answer',
     LOOK_AT_POD,
   ],
   [
     'the announcing node does not reach it',
-    cutOff(['n1', 'n3']),
+    () => cutOff(['n1', 'n3']),
     `fail ${ENDPOINT} answers its own node, but not n1, n3: no answer`,
     NETWORK,
   ],
   [
     'another node does not reach it',
-    cutOff(['n3']),
+    () => cutOff(['n3']),
     `warn ${ENDPOINT} answers n1, its own node, but not n3: no answer`,
     NETWORK,
   ],
   [
     'with policy Local only its own node counts',
-    cutOff(['n1', 'n3'], { objects: { service: service('web', IP, { externalTrafficPolicy: 'Local' }) } }),
+    () => cutOff(['n1', 'n3'], { objects: { service: service('web', IP, { externalTrafficPolicy: 'Local' }) } }),
     'pass answer: 1 endpoint answers, tested from n2',
   ],
   [
     'large packets are lost',
-    aboutService(probed({ n1: { connections: [{ ...TO.endpoint, loses: 1450 }] } })),
+    () => aboutService(probed({ n1: { connections: [{ ...TO.endpoint, loses: 1450 }] } })),
     'fail large-packets @n2: large packets are lost between n1 and the endpoint 10.0.0.1 port 8080 on n2: ' +
       'short ones pass, and those of 1450 bytes do not',
     /^next: give every interface on the path the same MTU/,
   ],
   [
     'one ready endpoint is enough to miss a port',
-    withPorts({ name: 'web' }, ['www'], {
-      endpoints: [{ addresses: ['10.0.0.1'] }, { addresses: ['10.0.0.2'], conditions: { ready: false } }],
-    }),
+    () =>
+      withPorts({ name: 'web' }, ['www'], {
+        endpoints: [{ addresses: ['10.0.0.1'] }, { addresses: ['10.0.0.2'], conditions: { ready: false } }],
+      }),
     /^fail port/,
     COMPARE,
   ],
-  ['the port is found by its name', withPorts({ name: 'web', targetPort: 'http' }, ['web']), ANSWERS],
+  ['the port is found by its name', () => withPorts({ name: 'web', targetPort: 'http' }, ['web']), ANSWERS],
   [
     'no Pod has the target port',
-    withPorts({ targetPort: 'http' }, []),
+    () => withPorts({ targetPort: 'http' }, []),
     'fail port: port 80 of the Service leads nowhere: no ready Pod has a container port named http',
     COMPARE,
   ],
   [
     'the EndpointSlice names it otherwise',
-    withPorts({ name: 'web' }, ['www']),
+    () => withPorts({ name: 'web' }, ['www']),
     'fail port: port 80 of the Service leads nowhere: no EndpointSlice has a port named "web"',
     COMPARE,
   ],
   [
     'without ready endpoints there are no ports',
-    withPorts({ targetPort: 'http' }, [], { endpoints: [{ addresses: ['10.0.0.1'], conditions: { ready: false } }] }),
+    () =>
+      withPorts({ targetPort: 'http' }, [], { endpoints: [{ addresses: ['10.0.0.1'], conditions: { ready: false } }] }),
     ANSWERS,
   ],
 ])

@@ -1,5 +1,8 @@
 import assert from 'node:assert/strict'
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { test } from 'node:test'
+import { GUIDE } from './row.ts'
 import { PROBLEMS, TABLE } from './table.ts'
 
 test('each code is declared once', () => {
@@ -13,4 +16,20 @@ test('what a problem explains is declared, and never leads back to it', () => {
     for (const effect of PROBLEMS.get(code)!.explains ?? []) follow(effect, [...causes, code])
   }
   for (const code of PROBLEMS.keys()) follow(code, [])
+})
+
+const DOCS = join(import.meta.dirname, '../../../docs')
+
+test('the reference lists every problem, with its evidence and what it explains', () => {
+  const listed = readFileSync(join(DOCS, 'reference/problems.md'), 'utf8').match(/^\| \[.*/gm)
+  const declared = [...PROBLEMS.values()].map(({ code, anchor, seen, unless, explains = [] }) => {
+    const evidence = unless === undefined ? seen : `${seen}; not if ${unless}`
+    const effects = explains.map(effect => `\`${effect}\``).join(', ')
+    return `| [\`${code}\`](../guide/troubleshooting.md#${anchor}) | ${evidence} | ${effects} |`
+  })
+  assert.ok(listed?.join() === declared.join(), 'run node tools/generate-reference.ts')
+})
+
+test('every anchor is used by a problem', () => {
+  assert.deepEqual(new Set([...PROBLEMS.values()].map(({ anchor }) => anchor)), new Set(Object.values(GUIDE)))
 })

@@ -4,16 +4,10 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { test } from 'node:test'
 import { stripVTControlCharacters } from 'node:util'
-import { sha256 } from '../../../adapters/system/hash.ts'
-import {
-  type Diagnosis,
-  diagnoseConfig,
-  diagnoseNode,
-  diagnosePeer,
-  diagnoseService,
-} from '../../../inspect/diagnose/index.ts'
-import { caseNames, GOLDEN, type Recording, recordingOf } from '../../../testing/recordings.ts'
-import { diagnosisText } from './text.ts'
+import { sha256 } from '../../adapters/system/hash.ts'
+import { diagnosisText } from '../../apps/cli/diagnose/text.ts'
+import { caseNames, GOLDEN, type Recording, recordingOf } from '../../testing/recordings.ts'
+import { type Check, type Diagnosis, diagnoseConfig, diagnoseNode, diagnosePeer, diagnoseService } from './index.ts'
 
 function diagnose(recording: Recording): Diagnosis {
   const { about, cluster, clues, states, probes } = recording
@@ -34,17 +28,27 @@ function diagnose(recording: Recording): Diagnosis {
   return diagnosis
 }
 
-const CASES = caseNames().map(name => ({ name, recording: recordingOf(name), file: join(GOLDEN, `${name}.txt`) }))
+/** What `-o json` has besides the sentences. Checks that pass have only their names. */
+function codesOf({ verdict: { status, problem }, checks }: Diagnosis): string {
+  const isQuiet = (check: Check) => check.status === 'pass' || check.status === 'skipped'
+  const found = checks
+    .filter(check => !isQuiet(check))
+    .map(({ status, check, problem, node, reason }) => [status, check, problem, node, reason].filter(Boolean).join(' '))
+  const quiet = new Set(checks.filter(isQuiet).map(({ check }) => check))
+  return [`verdict: ${status} ${problem ?? '-'}`, ...found, `others: ${[...quiet].join(' ')}`].join('\n')
+}
 
-test('there are golden cases', () => assert.ok(CASES.length > 0))
+const NAMES = caseNames()
 
-for (const { name, recording, file } of CASES)
+test('there are golden cases', () => assert.ok(NAMES.length > 0))
+
+for (const name of NAMES)
   test(`golden case ${name}`, () => {
-    const diagnosis = diagnose(recording)
-    const { status, problem } = diagnosis.verdict
+    const file = join(GOLDEN, `${name}.txt`)
+    const diagnosis = diagnose(recordingOf(name))
     const text = stripVTControlCharacters(diagnosisText(diagnosis))
-    const printed = `${text}\n(verdict: ${[status, problem ?? []].flat().join(', ')})\n`
+    const printed = `${text}\n--- codes\n${codesOf(diagnosis)}\n`
     if (process.env.UPDATE_GOLDEN === 'true') writeFileSync(file, printed)
-    assert.equal(printed, readFileSync(file, 'utf8'))
+    assert.ok(printed === readFileSync(file, 'utf8'), `${name}.txt differs from what is printed now:\n${printed}`)
     assert.ok(text.indexOf('\n') <= 2 * 120, 'the headline fits into two lines')
   })
