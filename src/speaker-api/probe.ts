@@ -27,6 +27,8 @@ const connection = fields({
   isOpen: flag,
   /** Why there was no connection. */
   why: z.optional(text),
+  /** The node's routing table leads nowhere for the address, so no packet was sent. */
+  hasNoRoute: z.optional(flag),
   /** Packets of this length to the endpoint, or the answers to them, are lost, and short ones are not. */
   loses: z.optional(count),
 })

@@ -58,8 +58,8 @@ export function explainAllocation(allocator: Allocator, service: Service): Alloc
   if (chosen instanceof AllocationRefusal) return { ...nothing, summary: chosen.message, reasons: chosen.reasons }
   const summary = `would get ${chosen.map(formatAddress).join(', ')} now`
   const pool = allocator.check(service, chosen)
-  const taken = pool instanceof AllocationRefusal ? undefined : pool.name
-  return { ...nothing, next: chosen, summary, reasons: poolReasons(allocator, service, taken) }
+  if (pool instanceof AllocationRefusal) return { ...nothing, summary: pool.message, reasons: pool.reasons }
+  return { ...nothing, next: chosen, summary, reasons: poolReasons(allocator, service, pool.name) }
 }
 
 function withoutPools({ ingress }: Service): string {

@@ -8,11 +8,13 @@ type Advice = readonly [culprit: Culprit, fix: string]
 const EXPLAIN: Advice = ['node', 'metallbctl explain service shows the decision of every node']
 const KUBE_PROXY: Advice = [
   'node',
-  "read kube-proxy's log; if the node is meant to run without it, start its speaker with --kube-proxy-health-address=''",
+  "read kube-proxy's log; if the node is meant to run without it, " +
+    "start its speaker with --kube-proxy-health-address=''",
 ]
 const LABEL: Advice = [
   'node',
-  'remove the label node.kubernetes.io/exclude-from-external-load-balancers, or start the speakers with --ignore-exclude-lb',
+  'remove the label node.kubernetes.io/exclude-from-external-load-balancers, ' +
+    'or start the speakers with --ignore-exclude-lb',
 ]
 const INTERFACES: Advice = ['node', 'name interfaces that exist and are up in spec.interfaces of the L2Advertisement']
 const ADVERTISE: Advice = [
@@ -83,4 +85,5 @@ export function culpritOf(code: string): Culprit {
 
 export const LINK_ADVICE = 'repair the link: cable, switch port, virtual network'
 export const MTU_ADVICE =
-  'give every interface on the path the same MTU: nodes, switch, tunnel of the CNI, Pods; and let ICMP "fragmentation needed" pass'
+  'give every interface on the path the same MTU: nodes, switch, tunnel of the CNI, Pods; ' +
+  'and let ICMP "fragmentation needed" pass'

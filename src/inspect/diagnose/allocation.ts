@@ -67,12 +67,14 @@ export const ALLOCATION: Rows = [
         return undefined
       const { summary } = allocation
       // What keeps a pool that is meant for the Service says more than why the others are not.
-      const reasons = allocation.reasons.toSorted((a, b) => OTHER_POOL.indexOf(a.code) - OTHER_POOL.indexOf(b.code))
+      const rank = (reason: Reason) =>
+        isOfOtherFamily(reason, subject) ? OTHER_POOL.length : OTHER_POOL.indexOf(reason.code)
+      const reasons = allocation.reasons.toSorted((a, b) => rank(a) - rank(b))
       const considered = reasons.map(formatReason).filter(text => text !== summary)
       return fail(`the Service has no address: ${[summary, ...considered.slice(0, 1)].join(': ')}`, {
         evidence: considered.slice(1),
         reason: reasons[0]?.code,
-        fix: adviceFor(reasons),
+        fix: adviceFor(reasons, subject),
       })
     },
   },
@@ -108,14 +110,24 @@ function warnings({ explained }: ServiceSubject, ...codes: ReasonCode[]): Findin
     })
 }
 
+function isOfOtherFamily({ object }: Reason, { cluster, service }: ServiceSubject): boolean {
+  const pool = cluster.snapshot.pools?.find(({ metadata }) => metadata.name === object?.name)
+  const isIpv6 = (text: string) => text.includes(':')
+  const wanted = (service.spec?.clusterIPs ?? []).map(isIpv6)
+  return pool?.spec?.addresses?.some(range => wanted.includes(isIpv6(range))) === false
+}
+
 function withoutAddress({ explained }: ServiceSubject) {
   return explained?.allocation.addresses.length === 0 ? explained.allocation : undefined
 }
 
-function adviceFor([reason]: readonly Reason[]): string {
+function adviceFor([reason]: readonly Reason[], { cluster }: ServiceSubject): string {
   const { code, object, field } = reason ?? {}
   const name = [object?.kind, object?.name].join(' ')
-  if (code === 'noConfig') return 'create an IPAddressPool in the namespace of MetalLB'
+  if (cluster.snapshot.pools?.length === 0) return 'create an IPAddressPool in the namespace of MetalLB'
+  if (code === 'familyMissing')
+    return `add that family to spec.addresses of ${name}, or change the Service's ipFamilies`
+  if (code === 'notInAnyPool') return 'add the address to an IPAddressPool, or let the Service request another one'
   if (code === 'poolFull') return `add addresses to spec.addresses of ${name}, or delete a Service that has one`
   const what = object && field ? `${field} of ${name}` : 'an IPAddressPool that may serve the Service'
   return `change ${what}; kubectl describe service shows what the controller says`

@@ -50,7 +50,10 @@ export const ENDPOINTS: Rows = [
       return all
         .filter(({ answered }) => answered.length === 0)
         .map(one =>
-          fail(`${one.place} accepts no connection: ${one.why}`, { node: one.node, ...aboutClosed(one, all, subject) }),
+          fail(`${one.place} accepts no connection: ${one.why}`, {
+            node: one.node,
+            ...(unrouted(one) ?? aboutClosed(one, all, subject)),
+          }),
         )
     },
   },
@@ -102,7 +105,10 @@ export const ENDPOINTS: Rows = [
     anchor: GUIDE.traffic,
     service: subject =>
       cutOff(subject, 'unclear').map(one =>
-        severityOf(one, subject)(`${answersSome(one)}: ${one.why}`, { node: one.node, ...aboutUnclear(one, subject) }),
+        severityOf(one, subject)(`${answersSome(one)}: ${one.why}`, {
+          node: one.node,
+          ...(unrouted(one) ?? aboutUnclear(one, subject)),
+        }),
       ),
   },
   {
@@ -218,6 +224,13 @@ function answersSome({ place, node, answered, unanswered }: Tested): string {
 /** It hurts clients only if one of the nodes that they reach is cut off. */
 function severityOf({ unanswered }: Tested, subject: ServiceSubject): (summary: string, details: Details) => Finding {
   return announcingNodes(subject).some(node => unanswered.includes(node)) ? fail : warn
+}
+
+/** If a node has not even sent a packet, the endpoint is not at fault. */
+function unrouted({ address, tried }: Tested): Details | undefined {
+  const from = tried.find(({ hasNoRoute }) => hasNoRoute)?.from
+  if (from === undefined) return undefined
+  return { fix: `give ${from} a route to ${address}, which the CNI should do: ip route get ${address} fails there` }
 }
 
 function aboutClosed({ pod, port }: Tested, all: readonly Tested[], { clues }: ServiceSubject): Details {

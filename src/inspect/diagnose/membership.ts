@@ -39,7 +39,8 @@ export const MEMBERSHIP: Rows = [
       const refusing = views.filter(view => keyRefusals(view).length > 0 && unseenBy(view.speaker, answering))
       if (refusing[0] === undefined) return undefined
       // The speaker that sees the fewest others is the one whose key differs.
-      const [odd] = views.toSorted((a, b) => (a.speaker.members?.length ?? 0) - (b.speaker.members?.length ?? 0))
+      const seen = ({ speaker: { members = answering } }: ServiceView) => members.length
+      const [odd] = views.toSorted((a, b) => seen(a) - seen(b))
       const summary =
         `the speaker on ${odd!.node} has another memberlist key than those on ` +
         `${unseenBy(odd!.speaker, answering)}, so they cannot read each other's packets`

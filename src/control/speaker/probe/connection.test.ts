@@ -12,17 +12,19 @@ type Events = Parameters<StreamPort['connect']>[1]
 
 const closing = (code?: string) => (events: Events) => events.closed('as Node.js says it', code)
 
-const ENDINGS: [name: string, happen: (events: Events, clock: FakeClock) => void, why?: string][] = [
+const ENDINGS: [name: string, happen: (events: Events, clock: FakeClock) => void, why?: string, hasNoRoute?: true][] = [
   ['is accepted', events => events.connected()],
   ['gets no answer in 1.5 s', (_, clock) => clock.advance(1500), 'no answer'],
   ['ends with ECONNREFUSED', closing('ECONNREFUSED'), 'connection refused'],
   ['ends with ECONNRESET', closing('ECONNRESET'), 'connection reset'],
   ['ends with EHOSTUNREACH', closing('EHOSTUNREACH'), 'no such host on the network'],
-  ['ends with ENETUNREACH', closing('ENETUNREACH'), 'no route'],
+  ['ends with ENETUNREACH', closing('ENETUNREACH'), 'no route', true],
+  ['ends with EINVAL', closing('EINVAL'), 'a blackhole route', true],
+  ['ends with EACCES', closing('EACCES'), 'as Node.js says it', true],
   ['ends with ETIMEDOUT', closing('ETIMEDOUT'), 'no answer'],
   ['ends with another error', closing('EPERM'), 'as Node.js says it'],
 ]
-for (const [name, happen, why] of ENDINGS)
+for (const [name, happen, why, hasNoRoute] of ENDINGS)
   test(`a connection that ${name} leaves no socket and no timer`, async () => {
     const clock = new FakeClock()
     const open = new Set<string>()
@@ -39,7 +41,8 @@ for (const [name, happen, why] of ENDINGS)
     }
     const connecting = tryConnection({ address: ip('10.0.0.1'), port: 80 }, { streams: { connect }, clock })
     assert.deepEqual([...open], ['10.0.0.1:80'])
-    assert.deepEqual([await connecting, open.size, clock.armed], [why, 0, 0])
+    const failure = await connecting
+    assert.deepEqual([failure?.why, failure?.hasNoRoute, open.size, clock.armed], [why, hasNoRoute, 0, 0])
   })
 
 async function connectionsOf(subject: Partial<ProbeSubject>, options = node().options) {

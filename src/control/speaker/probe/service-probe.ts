@@ -228,8 +228,8 @@ async function tryTarget(target: Target, options: ProbeOptions): Promise<Connect
     return (await client.refusesDatagrams(address, target.port))
       ? closed('nobody listens on this UDP port')
       : connection
-  const why = await tryConnection({ address, port: target.port }, options)
-  if (why !== undefined) return closed(why)
+  const failure = await tryConnection({ address, port: target.port }, options)
+  if (failure !== undefined) return { ...target, isOpen: false, ...failure }
   if (target.to !== 'endpoint') return connection
   const length = network.mtuOf(network.routeTo(address) ?? '')
   if (length === undefined || length > LONGEST) return connection

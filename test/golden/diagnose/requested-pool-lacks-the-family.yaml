@@ -1,0 +1,2 @@
+base: new-service
+cluster services web metadata annotations: { metallb.io/address-pool: six }

@@ -1,0 +1,3 @@
+base: new-service
+cluster services web metadata annotations: { metallb.io/address-pool: routed }
+cluster snapshot pools routed spec serviceAllocation: { namespaces: [shop] }
