@@ -67,7 +67,8 @@ const cases: Case[] = [
     },
     web: { labels: { app: 'web', team: 'shop', test: 'yes' } },
     reasons: [
-      `labelsNotAdmitted ${POOL} spec.serviceAllocation.serviceSelectors: no service selector matches the labels of the service: it needs app=db, !test, and has app=web,test=yes`,
+      `labelsNotAdmitted ${POOL} spec.serviceAllocation.serviceSelectors: ` +
+        `no service selector matches the labels of the service: it needs app=db, !test, and has app=web,test=yes`,
     ],
   },
   {
@@ -95,7 +96,8 @@ const cases: Case[] = [
     name: 'an address that is reserved for another Service',
     pool: reserved('shop/dns', 'in the firewall'),
     reasons: [
-      `reserved ${POOL} metadata.annotations[metallb.io/reservations]: "10.0.0.1" is reserved for shop/dns (in the firewall)`,
+      `reserved ${POOL} metadata.annotations[metallb.io/reservations]: ` +
+        `"10.0.0.1" is reserved for shop/dns (in the firewall)`,
     ],
   },
   {
@@ -103,7 +105,8 @@ const cases: Case[] = [
     pool: { quotas: new Map([['*', 1]]) },
     first: { ips: ['10.0.0.2'] },
     reasons: [
-      `quotaReached ${POOL} metadata.annotations[metallb.io/quotas]: quota of namespace "default" reached (1/1 services)`,
+      `quotaReached ${POOL} metadata.annotations[metallb.io/quotas]: ` +
+        `quota of namespace "default" reached (1/1 services)`,
     ],
   },
   {
@@ -117,7 +120,8 @@ const cases: Case[] = [
     first: key('k'),
     web: { labels: { [`${prefix}/allow-shared-ip`]: 'k' } },
     reasons: [
-      `noSharingKey ${SHARING}: holds the address and default/web has no sharing key (the key is among its labels, it must be an annotation)`,
+      `noSharingKey ${SHARING}: holds the address and default/web has no sharing key (the key is among its ` +
+        `labels, it must be an annotation)`,
     ],
   })),
   {
@@ -143,7 +147,8 @@ const cases: Case[] = [
     first: key('k'),
     web: local({ app: 'web' }),
     reasons: [
-      `backendsDiffer ${POLICY}: has externalTrafficPolicy Cluster and default/web has Local: to share, both need Cluster, or both Local with one selector`,
+      `backendsDiffer ${POLICY}: has externalTrafficPolicy Cluster and default/web has Local: ` +
+        `to share, both need Cluster, or both Local with one selector`,
     ],
   },
   {
@@ -151,7 +156,8 @@ const cases: Case[] = [
     first: local({ zone: 'a', app: 'db' }),
     web: local({ app: 'web' }),
     reasons: [
-      `backendsDiffer ${POLICY}: selects app=db,zone=a and default/web selects app=web: with externalTrafficPolicy Local both need the same selector`,
+      `backendsDiffer ${POLICY}: selects app=db,zone=a and default/web selects app=web: ` +
+        `with externalTrafficPolicy Local both need the same selector`,
     ],
   },
   {
@@ -159,7 +165,8 @@ const cases: Case[] = [
     first: local({ app: 'web' }),
     web: { ...local({ app: 'web' }), namespace: 'shop' },
     reasons: [
-      `backendsDiffer ${POLICY}: is in namespace default and shop/web in shop: with externalTrafficPolicy Local both need the same namespace`,
+      `backendsDiffer ${POLICY}: is in namespace default and shop/web in shop: ` +
+        `with externalTrafficPolicy Local both need the same namespace`,
     ],
   },
   {
@@ -168,7 +175,8 @@ const cases: Case[] = [
     first: key('theirs'),
     web: { ...key('mine'), namespace: 'shop' },
     reasons: [
-      `namespacesDiffer ${POOL} metadata.annotations[metallb.io/share-within-namespace]: shares an address only within one namespace`,
+      `namespacesDiffer ${POOL} metadata.annotations[metallb.io/share-within-namespace]: ` +
+        `shares an address only within one namespace`,
     ],
   },
   {
@@ -198,6 +206,7 @@ test('only the Service that released a quarantined address may have it', () => {
   allocator.release('default/first')
   assert.equal(allocator.check(service('first'), [address('10.0.0.1')]), pool)
   assert.deepEqual(reasonsOf(allocator.check(service('web'), [address('10.0.0.1')]) as AllocationRefusal), [
-    `quarantined ${POOL} metadata.annotations[metallb.io/quarantine]: "10.0.0.1" is in quarantine, it was released by default/first`,
+    `quarantined ${POOL} metadata.annotations[metallb.io/quarantine]: ` +
+      `"10.0.0.1" is in quarantine, it was released by default/first`,
   ])
 })

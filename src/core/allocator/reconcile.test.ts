@@ -83,7 +83,8 @@ const cases: Case[] = [
     pools: [],
     condition: 'false NoPools: there are no address pools: create an IPAddressPool',
     events: [
-      'Warning AllocationFailed (lasts): Failed to allocate IP for "default/web": there are no address pools: create an IPAddressPool',
+      'Warning AllocationFailed (lasts): Failed to allocate IP for "default/web": there are no address pools: ' +
+        'create an IPAddressPool',
     ],
     logs: [cleared('debug', 'noConfig', 'pools are empty')],
     codes: ['noConfig'],
@@ -137,7 +138,8 @@ const cases: Case[] = [
     name: 'a status with a text that is no address is replaced',
     web: { ips: ['10.0.0.2', 'nonsense'] },
     events: [
-      'Warning nolbIPsIPFamily: Failed to retrieve LBIPs IPFamily for ["10.0.0.2" "<nil>"]: IPFamilyForAddresses: Invalid address ["10.0.0.2" "<nil>"]',
+      'Warning nolbIPsIPFamily: Failed to retrieve LBIPs IPFamily for ["10.0.0.2" "<nil>"]: ' +
+        'IPFamilyForAddresses: Invalid address ["10.0.0.2" "<nil>"]',
       'Normal IPAllocated: Assigned IP ["10.0.0.1"]',
     ],
   },
@@ -145,7 +147,8 @@ const cases: Case[] = [
     name: 'an address of no pool is replaced',
     web: { ips: ['10.9.0.1'] },
     events: [
-      `Normal ClearAssignment: current IP for "default/web" not allowed by config, will attempt for new IP assignment: ${NOT_IN_POOL}`,
+      `Normal ClearAssignment: current IP for "default/web" not allowed by config, will attempt for new IP ` +
+        `assignment: ${NOT_IN_POOL}`,
       'Normal IPAllocated: Assigned IP ["10.0.0.1"]',
     ],
     logs: [
@@ -290,7 +293,9 @@ const cases: Case[] = [
     events: [
       'Normal IPAllocated: Assigned IP ["10.0.0.1"]',
       'Normal IPAllocated: Assigned additional IP "10.0.0.2"',
-      'Normal AdditionalAssignFailed (lasts): cannot assign as many addresses as asked for: no available IPs in pool blue for ipv4 IPFamily (IPAddressPool metallb-system/blue: exhausted (2/2 ipv4 addresses in use))',
+      'Normal AdditionalAssignFailed (lasts): cannot assign as many addresses as asked for: ' +
+        'no available IPs in pool blue for ipv4 IPFamily (IPAddressPool metallb-system/blue: ' +
+        'exhausted (2/2 ipv4 addresses in use))',
     ],
   },
   {

@@ -91,8 +91,10 @@ const cases: [name: string, pools: Pool[], web: ServiceChange, outcome: string[]
     dualStack('SingleStack'),
     [
       'no available IPs',
-      'singleStack a two cluster IPs need ipFamilyPolicy PreferDualStack or RequireDualStack, the service has SingleStack',
-      'singleStack b two cluster IPs need ipFamilyPolicy PreferDualStack or RequireDualStack, the service has SingleStack',
+      'singleStack a two cluster IPs need ipFamilyPolicy PreferDualStack or RequireDualStack, the service has ' +
+        'SingleStack',
+      'singleStack b two cluster IPs need ipFamilyPolicy PreferDualStack or RequireDualStack, the service has ' +
+        'SingleStack',
     ],
   ],
   [

@@ -80,7 +80,9 @@ const cases: { name: string; given: Given; both?: string; layer2?: string; bgp?:
   {
     name: 'a class',
     given: { service: aService({ loadBalancerClass: 'other' }) },
-    both: `otherLoadBalancerClass ${WEB} spec.loadBalancerClass: is of class "other", this speaker handles Services without a class`,
+    both:
+      `otherLoadBalancerClass ${WEB} spec.loadBalancerClass: ` +
+      `is of class "other", this speaker handles Services without a class`,
   },
   {
     name: 'no class',
@@ -91,22 +93,30 @@ const cases: { name: string; given: Given; both?: string; layer2?: string; bgp?:
   {
     name: 'no local endpoint',
     given: { service: LOCAL, endpoints: [anEndpoint('node-b')] },
-    both: `noLocalEndpoints ${WEB} spec.externalTrafficPolicy: externalTrafficPolicy is Local and no endpoint on node node-a can serve`,
+    both:
+      `noLocalEndpoints ${WEB} spec.externalTrafficPolicy: ` +
+      `externalTrafficPolicy is Local and no endpoint on node node-a can serve`,
   },
   {
     name: 'a terminating endpoint',
     given: { service: LOCAL, endpoints: [{ ...anEndpoint('node-a'), terminating: true }, anEndpoint('node-b')] },
-    both: `localEndpointsTerminating ${WEB} spec.externalTrafficPolicy: externalTrafficPolicy is Local and every endpoint on node node-a is terminating`,
+    both:
+      `localEndpointsTerminating ${WEB} spec.externalTrafficPolicy: ` +
+      `externalTrafficPolicy is Local and every endpoint on node node-a is terminating`,
   },
   {
     name: 'a new endpoint',
     given: { service: LOCAL, endpoints: EVERYWHERE, report: { failingPorts: [31000] } },
-    both: `endpointNotForwarded ${WEB} spec.healthCheckNodePort: the endpoint on node node-a is new, and kube-proxy there has not confirmed that it forwards to it`,
+    both:
+      `endpointNotForwarded ${WEB} spec.healthCheckNodePort: ` +
+      `the endpoint on node node-a is new, and kube-proxy there has not confirmed that it forwards to it`,
   },
   {
     name: 'an unhealthy kube-proxy',
     given: { report: { forwarding: 'failed' } },
-    both: 'nodeNotForwarding Node node-a: kube-proxy on node node-a fails its health check, so the node may not forward Service traffic',
+    both:
+      'nodeNotForwarding Node node-a: ' +
+      'kube-proxy on node node-a fails its health check, so the node may not forward Service traffic',
   },
   {
     name: 'no network',
@@ -122,7 +132,9 @@ const cases: { name: string; given: Given; both?: string; layer2?: string; bgp?:
     name: 'the label that drains',
     given: { node: { labels: { [DRAIN_LABEL]: '' } } },
     layer2: 'nodeDrained Node node-a: node node-a is labelled metallb.io/drain',
-    bgp: 'nodeDrained Node node-a: node node-a is labelled metallb.io/drain: routers should prefer other nodes (GRACEFUL_SHUTDOWN)',
+    bgp:
+      'nodeDrained Node node-a: node node-a is labelled metallb.io/drain: ' +
+      'routers should prefer other nodes (GRACEFUL_SHUTDOWN)',
   },
   {
     name: 'a cordon',
@@ -140,7 +152,9 @@ const cases: { name: string; given: Given; both?: string; layer2?: string; bgp?:
     name: 'advertisements for other Services',
     given: { ad: { serviceSelectors: PROD } },
     layer2: 'noMatchingAdvertisement no L2Advertisement for pool p matches the service',
-    bgp: `noMatchingAdvertisement ${WEB} metadata.labels: no advertisement matching service: bgp, bgp-too select other services`,
+    bgp:
+      `noMatchingAdvertisement ${WEB} metadata.labels: no advertisement matching service: ` +
+      `bgp, bgp-too select other services`,
   },
   {
     name: 'a shared address with service selectors',
@@ -149,7 +163,8 @@ const cases: { name: string; given: Given; both?: string; layer2?: string; bgp?:
       service: aService({ labels: { env: 'prod' }, annotations: { 'metallb.io/allow-shared-ip': 'k' } }),
     },
     layer2:
-      'sharedIPWithServiceSelector L2Advertisement l2 spec.serviceSelectors: allow-shared-ip is incompatible with serviceSelectors on L2 advertisements',
+      'sharedIPWithServiceSelector L2Advertisement l2 spec.serviceSelectors: ' +
+      'allow-shared-ip is incompatible with serviceSelectors on L2 advertisements',
   },
   {
     name: 'no usable interface',
@@ -162,7 +177,8 @@ const cases: { name: string; given: Given; both?: string; layer2?: string; bgp?:
       interfaces: { 'node-a': [], 'node-b': ['eth1'], 'node-c': [] },
     },
     layer2:
-      'noUsableInterface L2Advertisement one, two spec.interfaces: none of the selected interfaces (eth1, eth2) can be used on node node-a',
+      'noUsableInterface L2Advertisement one, two spec.interfaces: ' +
+      'none of the selected interfaces (eth1, eth2) can be used on node node-a',
   },
   {
     name: 'no speaker',
@@ -200,7 +216,8 @@ const cases: { name: string; given: Given; both?: string; layer2?: string; bgp?:
     name: 'no other candidate, and a drain',
     given: { members: ['node-a'], node: { labels: { [DRAIN_LABEL]: '' } } },
     layer2:
-      'nodeDrained Node node-a: node node-a is labelled metallb.io/drain; it still announces, because no other candidate is better',
+      'nodeDrained Node node-a: node node-a is labelled metallb.io/drain; it still announces, because no other ' +
+      'candidate is better',
   },
   {
     name: 'the highest preference for a shared address',
@@ -246,6 +263,7 @@ test('a Service that no advertisement selects has the reason at its pool, or at 
   )
   assert.equal(
     whyNot({ serviceSelectors: PROD }),
-    `notAdvertised ${WEB} metadata.labels: the advertisements of pool p, l2, l2-too, bgp, bgp-too, select other services`,
+    `notAdvertised ${WEB} metadata.labels: ` +
+      `the advertisements of pool p, l2, l2-too, bgp, bgp-too, select other services`,
   )
 })

@@ -17,7 +17,7 @@ for (const [pool, peers, conflicts] of [
   ['dual', ['plain', 'no-bfd'], false],
   ['four', 'all', false],
 ] as const)
-  test(`the pool ${pool}, advertised to ${peers}, ${conflicts ? 'conflicts' : 'does not conflict'} with echo mode`, () => {
+  test(`the pool ${pool}, advertised to ${peers}: ${conflicts ? 'a' : 'no'} conflict with echo mode`, () => {
     const ad = aBgpAdvertisement({
       name: 'ad',
       pools: new Set([pool]),
