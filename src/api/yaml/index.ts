@@ -22,11 +22,14 @@ import { placeholderAdvice } from '../../core/placeholders.ts'
 export const MAX_DEPTH = 200
 export const TOO_DEEP = `lists and maps are nested more than ${MAX_DEPTH} levels deep, which is the limit`
 
+/** Kubernetes reads 1.1, in which `yes` and `on` are booleans. */
+export type YamlVersion = '1.1' | '1.2'
+
 /** Errors of syntax are in the documents, in the order of the text. @throws YAMLError if it is nested too deeply */
-export function parseYaml(text: string): Document.Parsed[] {
+export function parseYaml(text: string, version: YamlVersion = '1.1'): Document.Parsed[] {
   // The library compares each key of a map with all others, which takes minutes for a large one.
   const composer = new Composer({
-    version: '1.1',
+    version,
     merge: true,
     customTags: goTags,
     logLevel: 'error',
@@ -104,9 +107,9 @@ export function causeIn(line: string): string | undefined {
   return words ?? findLookalike(content)?.advice ?? variableIn(content)
 }
 
-/** The advice quotes the variable, which in a password may be a part of it. */
+/** The advice quotes the variable, which in a password or key may be a part of it. */
 function variableIn(content: string): string | undefined {
-  return /password["']?\s*:/i.test(content) ? undefined : placeholderAdvice(content)
+  return /(password|secret|token|key)[\w-]{0,30}["']?\s*:/i.test(content) ? undefined : placeholderAdvice(content)
 }
 
 const WORDS: Partial<Record<ErrorCode, string>> = {

@@ -21,7 +21,8 @@ export interface Reading {
  * Reads all objects. A directory stands for its .yaml, .yml and .json files, `-` for standard input. @throws
  * UnreadableFile
  */
-export function readFiles(paths: readonly string[], size = new InputSize()): Reading {
+export function readFiles(paths: readonly string[]): Reading {
+  const size = new InputSize()
   // All are read first, so that too much input is refused at once.
   const files = paths
     .flatMap(namesIn)
@@ -49,8 +50,8 @@ export function readFiles(paths: readonly string[], size = new InputSize()): Rea
  * Returns only the objects, and prints notes to standard error. @throws UnreadableFile also if there are no objects, or
  * one has a field that the API server would refuse, or a kind or version that does not exist
  */
-export function readObjectFiles(paths: readonly string[], size?: InputSize): KubeObject[] {
-  const { written, notes } = readFiles(paths, size)
+export function readObjectFiles(paths: readonly string[]): KubeObject[] {
+  const { written, notes } = readFiles(paths)
   if (paths.length > 0 && written.length === 0)
     throw new UnreadableFile([`${paths.map(nameOf).join(', ')}: no Kubernetes objects`, ...notes].join('\n'))
   return usableObjects(written, notes)

@@ -10,6 +10,7 @@ import { MAX_INPUT_BYTES, MIB } from '../../inspect/files/index.ts'
 import { captureOutput } from '../../testing/captured-output.ts'
 import { openBundle, writeBundle } from './bundle/file.ts'
 import { convertCommand } from './convert/command.ts'
+import { diagnoseCommand } from './diagnose/command.ts'
 import { explainCommand } from './explain/command.ts'
 import { readFiles } from './files.ts'
 import { planCommand } from './plan.ts'
@@ -37,6 +38,7 @@ const COMMANDS = [
   (path: string) => validateCommand(['-f', path]),
   (path: string) => planCommand(['-f', path]),
   (path: string) => explainCommand(['service', 'default/web', '-f', path]),
+  (path: string) => diagnoseCommand(['service', 'default/web', '-f', path]),
 ]
 const TOO_LARGE = /b\.yaml: the input is larger than 160 MiB, which is the limit for all files together\n$/
 
@@ -187,4 +189,15 @@ test('an answer of another form in a bundle counts as none, and empty facts as a
   const opened = (await open(folder))!
   assert.deepEqual([opened.answers.views, opened.probes, opened.cluster.backends], [[], undefined, undefined])
   assert.match(JSON.stringify(opened.answers.silent), /"n2".*"n1","error":"its answer cannot be read: /)
+})
+
+test('a label such as yes is text in a bundle, and files that macOS adds are skipped', async () => {
+  const objects = WEB.replace('web}', 'web, labels: {public: yes}}')
+  const folder = folderWith({
+    'bundle.json': '{"namespace": "lb"}',
+    'objects/a.yaml': objects,
+    'objects/._a.yaml': '[',
+  })
+  assert.deepEqual((await open(folder, ''))!.cluster.services[0]!.metadata.labels, { public: 'yes' })
+  await assert.rejects(open(folderWith({ 'bundle.json': '{}' }), ''), /objects: there is no such file or folder$/)
 })

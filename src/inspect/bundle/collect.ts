@@ -131,7 +131,7 @@ async function diagnose(live: LiveCluster, key: string, options: ExplainOptions)
 
 function yamlOf(objects: readonly KubeObject[]): string {
   return redactObjects(objects)
-    .map(object => stringify(object, { aliasDuplicateObjects: false }))
+    .map(object => stringify(object, { aliasDuplicateObjects: false, compat: 'yaml-1.1' }))
     .join('---\n')
 }
 

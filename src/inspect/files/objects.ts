@@ -1,6 +1,6 @@
 /** Reads Kubernetes objects from YAML and JSON, and remembers the place of each field. */
 import { type Document, YAMLError } from 'yaml'
-import { causeIn, parseYaml, TOO_DEEP, yamlWords } from '../../api/yaml/index.ts'
+import { causeIn, parseYaml, TOO_DEEP, type YamlVersion, yamlWords } from '../../api/yaml/index.ts'
 import type { KubeObject } from '../../core/object.ts'
 import { UnreadableFile } from '../../ports/index.ts'
 import { isTooDeep } from './limits.ts'
@@ -19,15 +19,15 @@ export interface FileObject extends Corrected {
  * objects.
  * @throws UnreadableFile
  */
-export function parseObjects(text: string, file: string, lenient = false): FileObject[] {
+export function parseObjects(text: string, file: string, lenient = false, version?: YamlVersion): FileObject[] {
   const source = new Source(file, text)
   const pieces = orRefusal(source, 0, () => piecesOf(text))
-  return pieces.flatMap(piece => objectsIn(piece, source, lenient))
+  return pieces.flatMap(piece => objectsIn(piece, source, lenient, version))
 }
 
 /** Only the values are kept. A piece is parsed again if the place of a field in it is needed. */
-function objectsIn(piece: Piece, source: Source, lenient: boolean): FileObject[] {
-  const parse = () => parseYaml(source.text.slice(piece.start, piece.end))
+function objectsIn(piece: Piece, source: Source, lenient: boolean, version?: YamlVersion): FileObject[] {
+  const parse = () => parseYaml(source.text.slice(piece.start, piece.end), version)
   const values = orRefusal(source, piece.start, () => jsonValues(piece, source) ?? parse().map(contentOf))
   let documents: Document.Parsed[] | undefined
   return values.flatMap((value, index) =>

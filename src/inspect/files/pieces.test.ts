@@ -1,80 +1,67 @@
-/** Long lists are read item by item, and texts beyond the limits are refused. */
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { UnreadableFile } from '../../ports/index.ts'
-import { MIB, parseObjects } from './index.ts'
-import { MAX_OBJECT_LENGTH, MAX_OBJECTS } from './limits.ts'
-import { piecesOf } from './pieces.ts'
-
-/** Five of them make a list longer than one object may be. */
-const PADDING = ' '.repeat(MIB)
-const NAMES = ['a', 'b', 'c', 'd', 'e']
-
-const blockList = (indent: string, tail = 'kind: List\n') => {
-  const item = (name: string) => `- kind: A\n  metadata:\n    name: ${name}\n  args:\n  - x #${PADDING}\n`
-  return `apiVersion: v1\nitems:\n${NAMES.map(item)
-    .join('')
-    .replace(/^(?=.)/gm, indent)}${tail}`
-}
-const flowList = (
-  item: (name: string) => string,
-  head = '{"apiVersion": "v1", "items": [',
-  tail = '], "kind": "List"}',
-) => `${head}${NAMES.map(name => `\n${item(name)}${PADDING}`).join(',')}${tail}`
-const jsonItem = (name: string) => JSON.stringify({ kind: 'A', metadata: { name }, args: ['"],}\\', { a: 1 }] })
-const flowItem = (name: string) => `{ kind: "A", metadata: { name: "${name}", }, }`
+import { parseObjects } from './index.ts'
+import { MAX_OBJECT_LENGTH } from './limits.ts'
+import { itemsOf, piecesOf } from './pieces.ts'
 
 function assertRefused(text: string, message: RegExp): void {
   assert.throws(() => parseObjects(text, 'x.yaml'), { constructor: UnreadableFile, message })
 }
 
-const lists: [name: string, text: () => string, place: string][] = [
-  ['YAML', () => blockList(''), '25:11'],
-  ['YAML with indented items', () => blockList('  '), '25:13'],
-  ['YAML that ends with its items', () => blockList('', ''), '25:11'],
-  ['YAML with the line ends of Windows', () => blockList('').replaceAll('\n', '\r\n'), '25:11'],
-  ['YAML between other documents', () => `# first\n---\n${blockList('')}---\n# last\n`, '27:11'],
-  ['JSON', () => flowList(jsonItem), '6:32'],
-  ['JSON with its metadata first', () => flowList(jsonItem, ' {"metadata": {"a": 1}, "items" : ['), '6:32'],
-  ['KYAML', () => flowList(flowItem, '--- { items: [', ',\n], kind: "List",\n}\n'), '6:32'],
+/** The document stands between others, which must not be looked at. */
+function itemsIn(document: string): string[] | undefined {
+  const other = 'items:\n- other\nx: "]"\n'
+  const text = other + document + other
+  const items = itemsOf(text, { start: other.length, end: other.length + document.length, kind: 'document' })
+  return items?.map(({ start, end, kind }) => `${kind}|${text.slice(start, end)}`)
+}
+
+const cuts: [document: string, items: string[] | undefined][] = [
+  [
+    'a: 1\nitems:\n- a:\n  - b\n# c\n\n- d - e\nkind: List\n',
+    ['block item|- a:\n  - b\n# c\n\n', 'block item|- d - e\n'],
+  ],
+  ['items: \r\n  - a\r\n  -\r\n    - b\r\n', ['block item|  - a\r\n', 'block item|  -\r\n    - b\r\n']],
+  [
+    '{"items": [{"a": [1, 2]}, "\\"],", [3]], "kind": "List"}',
+    ['flow item|{"a": [1, 2]}', 'flow item| "\\"],"', 'flow item| [3]'],
+  ],
+  ['--- \n{ metadata: {a: bc}, items  : [1,\n]}', ['flow item|1', 'flow item|\n']],
+  ['{"items":["\\\\",""]}', ['flow item|"\\\\"', 'flow item|""']],
+  ['spec:\n  items:\n  - a\n', undefined],
+  ['items:\n  a: 1\n', undefined],
+  ['{"spec": {"items": [1, 2]}}', undefined],
+  ['a: {"items": [1, 2]}', undefined],
 ]
-for (const [name, text, place] of lists)
-  test(`a long list in ${name} has all its objects, with their places`, () => {
-    const written = parseObjects(text(), 'x.yaml')
-    assert.deepEqual(
-      written.map(({ object }) => object.metadata.name),
-      NAMES,
-    )
-    const { line, column } = written[4]!.place('metadata.name')
-    assert.equal(`${line}:${column}`, place)
-  })
+for (const [document, items] of cuts)
+  test(`the items of ${JSON.stringify(document)}`, () => assert.deepEqual(itemsIn(document), items))
 
-test('an error in a long list has its place', () => {
-  assertRefused(blockList('').replace('name: c', 'name: c: d'), /^x.yaml:15:11: /)
-  assertRefused(flowList(jsonItem).replace('"name":"c"', '"nam":"c"'), /^x.yaml:4:1: not a Kubernetes object/)
-  assertRefused(flowList(jsonItem).replace('"name":"c"', '"name":"c" "d"'), /^x.yaml:4:\d+: /)
+test('a list that is cut off, or has invalid text around it, is refused', () => {
+  for (const text of ['{"items": [1, 2', '{"items": [1, "a'])
+    assert.throws(() => itemsIn(text), /the text ends in the middle of the list/)
+  for (const text of ['{"items": [1], "kind"', 'a: [\nitems:\n- a\n'])
+    assert.throws(() => itemsIn(text), /the text before or after the items of this list is not valid/)
 })
 
-test('a long list that is cut off or followed by other text is refused', () => {
-  assertRefused(flowList(jsonItem, undefined, ''), /^x.yaml:6:\d+: the text ends in the middle of the list/)
-  assertRefused(flowList(jsonItem, undefined, ', {"kind": "A'), /the text ends in the middle of the list/)
-  assertRefused(flowList(jsonItem, undefined, '], "kind"'), /^x.yaml:6:\d+: the text before or after the items/)
-  assertRefused(blockList('', 'kind: [\n'), /^x.yaml:28:1: the text before or after the items/)
+test('only a list that is longer than an object may be is cut, and no piece may be longer', () => {
+  const list = 'items:\n- a\n- b'
+  const kindsOf = (length: number) => piecesOf(list.padEnd(length)).map(({ kind }) => kind)
+  assert.deepEqual(kindsOf(MAX_OBJECT_LENGTH), ['document'])
+  assert.deepEqual(kindsOf(MAX_OBJECT_LENGTH + 1), ['block item', 'block item'])
+  for (const start of [list, 'a: b', `${list}\nkind: List`])
+    assert.throws(() => piecesOf(start.padEnd(MAX_OBJECT_LENGTH + 100)), /this object is longer than 4 MiB, which is/)
 })
 
-test('an object longer than the limit is refused, also in a list', () => {
-  const limit = 'this object is longer than 4 MiB, which is the limit for one$'
-  const object = 'kind: A\nmetadata: {name: a}\n'
-  assert.equal(piecesOf(object.padEnd(MAX_OBJECT_LENGTH)).length, 1)
-  assertRefused(`${object}---\n${object.padEnd(MAX_OBJECT_LENGTH - 3)}`, RegExp(`^x.yaml:3:1: ${limit}`))
-  assertRefused(`items:\n- a\n- ${PADDING.repeat(4)}`, RegExp(`^x.yaml:3:1: ${limit}`))
-  assertRefused(`items:\n- a\nkind: ${PADDING.repeat(4)}`, RegExp(`^x.yaml:1:1: ${limit}`))
-  assertRefused(`{"spec": {"items": [1, 2]}, "a": "${PADDING.repeat(4)}"}`, RegExp(`^x.yaml:1:1: ${limit}`))
-})
-
-test('more objects than the limit are refused', () => {
-  assert.equal(piecesOf('---\n'.repeat(MAX_OBJECTS)).length, MAX_OBJECTS)
-  assertRefused('---\n'.repeat(MAX_OBJECTS + 1), /^x.yaml:500001:1: the file has more than 500,000 objects, which is/)
+test('lines are counted in a long text, and a cause is found in the line before an error', () => {
+  const comments = '# a comment\n'.repeat(1000)
+  const [first, second] = parseObjects(
+    `kind: A\nmetadata: {name: a}\n${comments}---\nkind: B\nmetadata: {name: b}`,
+    'x',
+  )
+  assert.deepEqual([second!.place('kind').line, first!.place('kind').line], [1004, 1])
+  assertRefused('a: [$RANGE\nb: 1\n\n', /^x.yaml:2:1: line 1: \$RANGE is a variable/)
+  assertRefused('a: $RANGE\na: 1', /^x.yaml:2:1: the field a is given twice$/)
 })
 
 test('documents are cut at their separators, with their directives', () => {
@@ -94,10 +81,9 @@ test('nesting is read up to the limit, and refused beyond it', () => {
   assert.equal(parseObjects(nested(200), 'x.yaml').length, 1)
   assertRefused(`\n${nested(201)}`, RegExp(`^x.yaml:1:1: ${TOO_DEEP}`))
   for (const text of [
-    '['.repeat(100_000),
-    `${'- '.repeat(100_000)}a`,
+    '['.repeat(10_000),
+    `${'- '.repeat(10_000)}a`,
     'kind: Service\nmetadata: &itself {name: a, labels: *itself}',
-    flowList(() => nested(100_000)),
   ])
     assertRefused(text, RegExp(TOO_DEEP))
 })

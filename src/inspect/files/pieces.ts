@@ -55,7 +55,7 @@ function cutAt(pattern: RegExp, text: string, whole: Piece): Piece[] {
 }
 
 /** Undefined if the document is no `kind: List`. */
-function itemsOf(text: string, document: Piece): Piece[] | undefined {
+export function itemsOf(text: string, document: Piece): Piece[] | undefined {
   const items = blockItems(text, document) ?? flowItems(text, document)
   if (items === undefined) return undefined
   const { end } = items.at(-1)!

@@ -1,14 +1,14 @@
 /** The file that `metallbctl bundle` writes, and that `explain` and `diagnose` open: a compressed tar archive. */
-import { existsSync, writeFileSync } from 'node:fs'
+import { existsSync, readdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { gzipSync } from 'node:zlib'
 import { packTar } from 'modern-tar'
-import { fileProblem } from '../../../adapters/system/text-file.ts'
+import { fileProblem, unreadable } from '../../../adapters/system/text-file.ts'
 import { BUNDLE_FILE, readBundleFacts, recordedIn } from '../../../inspect/bundle/index.ts'
 import { Failed } from '../../../inspect/failed.ts'
 import { parseObjects } from '../../../inspect/files/index.ts'
 import { UnreadableFile } from '../../../ports/index.ts'
-import { readObjectFiles, usableObjects } from '../files.ts'
+import { usableObjects } from '../files.ts'
 import { InputSize, warnIfSlow } from '../input-size.ts'
 import { unpack } from './unpack.ts'
 
@@ -33,24 +33,46 @@ export async function writeBundle(file: string, files: ReadonlyMap<string, strin
 /** Opens the archive, or the folder that it unpacks to. Undefined if the path is neither. @throws UnreadableFile */
 export async function openBundle(path: string, key: string): Promise<ReturnType<typeof recordedIn> | undefined> {
   const factsFile = join(path, BUNDLE_FILE)
-  if (existsSync(factsFile)) {
-    const size = new InputSize()
-    const facts = readBundleFacts(size.textOf(factsFile), factsFile)
-    return recordedIn(readObjectFiles([join(path, 'objects')], size), facts, key)
-  }
-  if (!/\.(tgz|tar\.gz)$/.test(path)) return undefined
-  const files = await neededFiles(path)
+  const isFolder = existsSync(factsFile)
+  if (!isFolder && !/\.(tgz|tar\.gz)$/.test(path)) return undefined
+  const files = isFolder ? filesOfFolder(path) : await filesOfArchive(path)
   const text = files.find(({ name }) => name === BUNDLE_FILE)?.text
   if (text === undefined) throw new UnreadableFile(`${path}: not written by metallbctl bundle`)
   const facts = readBundleFacts(text, factsFile)
   warnIfSlow(files.map(file => file.text))
-  const written = files.flatMap(({ name, text }) => (OBJECTS.test(name) ? parseObjects(text, join(path, name)) : []))
+  // Bundles of earlier releases are YAML 1.2: they have labels such as `yes` without quotes.
+  const written = files
+    .filter(({ name }) => name !== BUNDLE_FILE)
+    .flatMap(({ name, text }) => parseObjects(text, join(path, name), false, '1.2'))
   return recordedIn(usableObjects(written), facts, key)
 }
 
+interface BundleFile {
+  readonly name: string
+  readonly text: string
+}
+
 /** Only the objects and the facts: the logs, which are most of a bundle, are not kept in memory. */
-async function neededFiles(path: string): Promise<{ name: string; text: string }[]> {
+function isNeeded(name: string): boolean {
+  return name === BUNDLE_FILE || OBJECTS.test(name)
+}
+
+async function filesOfArchive(path: string): Promise<BundleFile[]> {
   const inRoot = (name: string) => name.replace(new RegExp(`^(\\./)?${ROOT}/`), '')
-  const files = await unpack(path, name => inRoot(name) === BUNDLE_FILE || OBJECTS.test(inRoot(name)))
+  const files = await unpack(path, name => isNeeded(inRoot(name)))
   return [...files].map(([name, text]) => ({ name: inRoot(name), text }))
+}
+
+function filesOfFolder(path: string): BundleFile[] {
+  const size = new InputSize()
+  const names = [BUNDLE_FILE, ...namesIn(join(path, 'objects')).map(name => `objects/${name}`)]
+  return names.filter(isNeeded).map(name => ({ name, text: size.textOf(join(path, name)) }))
+}
+
+function namesIn(folder: string): string[] {
+  try {
+    return readdirSync(folder).sort()
+  } catch (error) {
+    throw unreadable(folder, error)
+  }
 }

@@ -1,6 +1,7 @@
 /** `metallbctl diagnose`: names the first problem of a Service, a node, a peer or the configuration. */
 
 import { setTimeout as pause } from 'node:timers/promises'
+import { print } from '../../../adapters/system/terminal.ts'
 import { parseAddress } from '../../../core/ip/index.ts'
 import {
   aboutConfig,
@@ -69,7 +70,7 @@ export const DIAGNOSE: Command<typeof FLAGS> = {
   async run({ values, positionals }) {
     if (values.watch) return await watch(positionals, values)
     const diagnosis = await diagnose(positionals, values)
-    process.stdout.write(values.output === 'json' ? diagnosisJson(diagnosis) : diagnosisText(diagnosis))
+    print(values.output === 'json' ? diagnosisJson(diagnosis) : diagnosisText(diagnosis))
     return exitCodeOf(diagnosis)
   },
 }
@@ -86,11 +87,11 @@ async function watch(words: readonly string[], values: Values): Promise<number> 
     values.for === undefined
       ? end.signal
       : AbortSignal.any([end.signal, AbortSignal.timeout(secondsOf('for', values.for) * 1000)])
-  const say = (text: string) => process.stdout.write(`${new Date().toISOString().slice(11, 19)}  ${text}\n`)
+  const say = (text: string) => print(`${new Date().toISOString().slice(11, 19)}  ${text}\n`)
   const next = () => pause(WATCH_EVERY_MS, true, { signal }).catch(() => false)
   const changes = await watchService(await openInstallation(values, installation), key, say, next)
   const summary = changes.length === 0 ? ['nothing changed'] : summaryOfChanges(changes)
-  process.stdout.write(`\nSummary\n${summary.map(line => `  ${line}\n`).join('')}`)
+  print(`\nSummary\n${summary.map(line => `  ${line}\n`).join('')}`)
   return changes.length === 0 ? EXIT.ok : EXIT.failed
 }
 
