@@ -30,7 +30,8 @@ test('each entry with addresses of the cluster is named, with their users', () =
     [
       [
         'spec.addresses[0]',
-        '192.0.2.10-192.0.2.20 has addresses that the cluster uses itself: 192.0.2.11 (node a), 192.0.2.20 (pods on node a)',
+        '192.0.2.10-192.0.2.20 has addresses that the cluster uses itself: ' +
+          '192.0.2.11 (node a), 192.0.2.20 (pods on node a)',
         'warning',
       ],
       [

@@ -58,13 +58,15 @@ test('a pending Service has one reason for each pool, in the order in which they
   assert.deepEqual(pending.reasons, [
     inNamespace(
       'labelled',
-      'spec.serviceAllocation.serviceSelectors: no service selector matches the labels of the service: it needs app=x, and has none of them',
+      'spec.serviceAllocation.serviceSelectors: ' +
+        'no service selector matches the labels of the service: it needs app=x, and has none of them',
     ),
     inNamespace('tenant', 'spec.serviceAllocation: does not serve namespace "d", only other'),
     'IPAddressPool metallb-system/full: exhausted (1/1 ipv4 addresses in use)',
     inNamespace(
       'manual',
-      'spec.autoAssign: not used for automatic assignment, ask for it by the annotation metallb.io/address-pool: manual',
+      'spec.autoAssign: not used for automatic assignment, ' +
+        'ask for it by the annotation metallb.io/address-pool: manual',
     ),
     'IPAddressPool metallb-system/six: has no ipv4 addresses',
   ])
@@ -112,7 +114,10 @@ const clashes: [name: string, mine: Partial<Service>, theirs: Partial<Service>, 
     'another backend',
     { annotations: { 'metallb.io/allow-shared-ip': 'k' } },
     { annotations: { 'metallb.io/allow-shared-ip': 'k' }, localTrafficPolicy: true, selector: { app: 'x' } },
-    /has externalTrafficPolicy Local and d\/N has Cluster: to share, both need Cluster, or both Local with one selector/,
+    new RegExp(
+      'has externalTrafficPolicy Local and d/N has Cluster: ' +
+        'to share, both need Cluster, or both Local with one selector',
+    ),
   ],
   [
     'another selector',
@@ -183,22 +188,26 @@ const mismatches: [ips: string, service: Partial<Service>, difference: string][]
   [
     '10.0.0.5,fd00::5',
     { ...single, ipFamilyPolicy: 'PreferDualStack' },
-    'the service has IPv4 only (cluster IP 10.96.0.3): name 10.0.0.5 alone, or give the cluster an IPv6 service network: ipFamilyPolicy PreferDualStack got no IPv6 cluster IP',
+    'the service has IPv4 only (cluster IP 10.96.0.3): name 10.0.0.5 alone, ' +
+      'or give the cluster an IPv6 service network: ipFamilyPolicy PreferDualStack got no IPv6 cluster IP',
   ],
   [
     '10.0.0.5,fd00::5',
     single,
-    'the service has IPv4 only (cluster IP 10.96.0.3): name 10.0.0.5 alone, or set spec.ipFamilyPolicy to PreferDualStack',
+    'the service has IPv4 only (cluster IP 10.96.0.3): ' +
+      'name 10.0.0.5 alone, or set spec.ipFamilyPolicy to PreferDualStack',
   ],
   [
     'fd00::5',
     single,
-    'the service has IPv4 only (cluster IP 10.96.0.3): name an IPv4 address, or create the service with spec.ipFamilies [IPv6]',
+    'the service has IPv4 only (cluster IP 10.96.0.3): name an IPv4 address, ' +
+      'or create the service with spec.ipFamilies [IPv6]',
   ],
   [
     'fd00::5',
     { ...both, ipFamilyPolicy: 'RequireDualStack' },
-    'the service has IPv4 and IPv6 (cluster IPs 10.96.0.3, fd01::1) with ipFamilyPolicy RequireDualStack: name one address of each',
+    'the service has IPv4 and IPv6 (cluster IPs 10.96.0.3, ' +
+      'fd01::1) with ipFamilyPolicy RequireDualStack: name one address of each',
   ],
 ]
 for (const [ips, service, difference] of mismatches)

@@ -187,7 +187,7 @@ const steps = fc.oneof(
   { weight: 4, arbitrary: fc.record({ do: fc.constant('quiet' as const) }) },
 )
 
-test('reservations, quarantine and quotas are respected in random histories, and no Service waits for an available address', () => {
+test('random histories respect reservations, quarantine and quotas, and no Service waits for a free address', () => {
   const property = fc.property(fc.array(steps, { maxLength: 60, size: 'max' }), history => {
     const model = new History()
     model.setPools(SETS[0]!)

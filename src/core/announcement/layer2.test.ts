@@ -340,7 +340,8 @@ test('with balanced placement, the reason of a node that does not own an address
   for (const { node, reasons } of losers)
     assert.equal(
       reasons.at(-1)!.message,
-      `node ${order[0]} owns 192.168.1.240: it comes first among the candidates below their share, and ${node} has 0 of at most 1 address`,
+      `node ${order[0]} owns 192.168.1.240: ` +
+        `it comes first among the candidates below their share, and ${node} has 0 of at most 1 address`,
     )
 })
 

@@ -181,7 +181,7 @@ test('a route to terminating endpoints has the graceful shutdown community befor
   assert.equal(bgp.reasons()[1]?.code, 'localEndpointsTerminating')
 })
 
-test('a shared address stays on the only node that serves both Services, although its endpoint of one is terminating', () => {
+test('a shared address stays on the only node that serves both Services, although one endpoint is terminating', () => {
   const other = { ...LOCAL, key: 'default/other', name: 'other' }
   const endpoints = { 'default/web': terminating(THIRD), 'default/other': [anEndpoint(THIRD)] }
   assert.deepEqual(orderOf({ service: LOCAL, others: [other], endpoints }), [THIRD])

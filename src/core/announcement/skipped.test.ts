@@ -84,7 +84,8 @@ test('the message names the nodes, the label and the flag', () => {
     .at(-1)!
   assert.equal(
     reason.message,
-    `no node is left to announce it: nodes node-a, node-b, node-c have the label ${EXCLUDE_LABEL}; remove it, or run the speakers with --ignore-exclude-lb`,
+    `no node is left to announce it: nodes node-a, node-b, node-c have the label ${EXCLUDE_LABEL}; ` +
+      'remove it, or run the speakers with --ignore-exclude-lb',
   )
 })
 

@@ -22,8 +22,10 @@ const COMMAND = anyOf(
   'bgp (ebgp-requires-policy|network import-check|default ipv4-unicast|router-id ADDRESS|log-neighbor-changes)',
   'bgp (graceful-restart( preserve-fw-state)?|long-lived-graceful-restart stale-time N)|maximum-paths N',
   'neighbor NAME (interface )?remote-as (N|internal|external)|neighbor NAME local-as N( no-prepend)?( replace-as)?',
-  'neighbor NAME (activate|passive|graceful-restart|disable-connected-check|bfd( profile NAME)?|route-map NAME (in|out))',
-  'neighbor NAME (ebgp-multihop( N)?|ttl-security hops N|port N|timers (N|connect) N|update-source NAME|local-role [a-z-]+)',
+  'neighbor NAME (activate|passive|graceful-restart|disable-connected-check' +
+    '|bfd( profile NAME)?|route-map NAME (in|out))',
+  'neighbor NAME (ebgp-multihop( N)?|ttl-security hops N|port N' +
+    '|timers (N|connect) N|update-source NAME|local-role [a-z-]+)',
   'ip(v6)? prefix-list NAME( seq N)? (permit|deny) (any|ADDRESS)( (le|ge) N)*',
   'route-map NAME (permit|deny) N|match ip(v6)? address prefix-list NAME|on-match next',
   'set (local-preference|metric|extcommunity bandwidth) N|set as-path prepend( N)+',
@@ -36,7 +38,8 @@ const MESSAGE = anyOf(
   'success|the log of the reloader says why|\\(FRR NAME\\)|PID is: N, writing to NAME',
   'Caught SIGHUP and acquired lock! Reloading FRR\\.\\.|Caught an exit signal\\.\\.',
   'Checking the configuration file syntax|Applying the configuration file|FRR routes updated successfully!',
-  '(Syntax error spotted: aborting\\.\\.|Failed to fully apply configuration file|FRR reloaded successfully!) N seconds',
+  '(Syntax error spotted: aborting\\.\\.|Failed to fully apply configuration file' +
+    '|FRR reloaded successfully!) N seconds',
   '% (Specify remote-as or peer-group commands first|Create the peer-group or interface first|Configuration failed\\.)',
 )
 

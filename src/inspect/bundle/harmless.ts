@@ -29,8 +29,10 @@ export function isHarmlessAnnotation(name: string): boolean {
   return ANNOTATIONS.some(pattern => pattern.test(name))
 }
 
-const VARIABLE =
-  /^(METALLB_(BGP_TYPE|DEPLOYMENT|HOST|NAMESPACE|NODE_NAME|POD_NAME|ML_(BIND_ADDR|BIND_PORT|LABELS))|FRR_(CONFIG_FILE|RELOADER_PID_FILE|LOGGING_LEVEL)|\w+_IMAGE)$/
+const VARIABLE = new RegExp(
+  '^(METALLB_(BGP_TYPE|DEPLOYMENT|HOST|NAMESPACE|NODE_NAME|POD_NAME|ML_(BIND_ADDR|BIND_PORT|LABELS))' +
+    '|FRR_(CONFIG_FILE|RELOADER_PID_FILE|LOGGING_LEVEL)|\\w+_IMAGE)$',
+)
 
 export function isHarmlessVariable(name: string): boolean {
   return VARIABLE.test(name)

@@ -34,7 +34,8 @@ export function summaryOf({ objects, unread, version, diagnosis }: Summarized): 
     '',
     diagnosis === undefined ? 'No Service was named.' : verdictLine(diagnosis),
     '',
-    `- Kubernetes ${kubernetes}, ${counted(nodes.length, 'node')}${systems.size === 0 ? '' : `: ${[...systems].join('; ')}`}`,
+    `- Kubernetes ${kubernetes}, ` +
+      `${counted(nodes.length, 'node')}${systems.size === 0 ? '' : `: ${[...systems].join('; ')}`}`,
     ...workloads.map(({ metadata: { namespace, name }, spec }) => {
       const images = (spec?.template?.spec?.containers ?? []).flatMap(({ image }) => image ?? [])
       return `- ${namespace}/${name}: ${images.join(', ')}`

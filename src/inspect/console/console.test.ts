@@ -50,7 +50,7 @@ test('a Service has its addresses and the node that answers; a dead node does no
   assert.equal(nodes.find(({ id }) => id === 'n2')?.layer2, 1)
 })
 
-test('a Service without an address shows the words of the controller, and one that nobody announces is a problem', () => {
+test("a Service without an address shows the controller's words, and one that nobody announces is a problem", () => {
   const conditions = [{ type: ALLOCATED_CONDITION, status: 'False', message: 'pool blue is full' }]
   const refused = { ...service('late'), status: { conditions } } as KubeObject
   const { services } = model(...base, refused, service('web', '192.0.2.10'))

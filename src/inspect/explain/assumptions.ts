@@ -28,4 +28,5 @@ function runTimeAssumptions({ views, silent }: Answers): string[] {
 }
 
 const RUN_TIME =
-  'the run-time state of speakers; assumed: flags as given here, no node held down or in a minority, all interfaces usable, kube-proxy healthy'
+  'the run-time state of speakers; ' +
+  'assumed: flags as given here, no node held down or in a minority, all interfaces usable, kube-proxy healthy'

@@ -10,7 +10,8 @@ import { type Explanation, explainService, hasRouter } from './index.ts'
 const options = { hash: sha256 }
 
 const RUN_TIME =
-  'the run-time state of speakers; assumed: flags as given here, no node held down or in a minority, all interfaces usable, kube-proxy healthy'
+  'the run-time state of speakers; ' +
+  'assumed: flags as given here, no node held down or in a minority, all interfaces usable, kube-proxy healthy'
 
 function explain(objects: KubeObject[], key: string, answers?: Answers) {
   return explainService(clusterOf(objects, 'metallb-system'), key, options, answers)
@@ -143,7 +144,9 @@ const local = service('web', '192.0.2.10')
 const heard = [...base, local, slice('web', 'n1')]
 const rows = (answers: Answers) =>
   explained(explain(heard, 'default/web', answers)).layer2.nodes.map(({ node, announces, reasons, by }) => [
-    ...[node, announces, by],
+    node,
+    announces,
+    by,
     ...reasons.map(({ code }) => code),
   ])
 /** The owner of 192.0.2.10 if all nodes are candidates, and another node. */
@@ -227,7 +230,9 @@ test('a process that refuses the configuration is reported, unless its speaker a
     conditions: [{ type: 'configReconcilerValid', status: 'False', reason: 'x', message: 'x', lastTransitionTime }],
   }
   const states = [
-    ...[state('speaker-n1', invalid), state('speaker-n2', invalid), state('controller', { result: 'Valid' })],
+    state('speaker-n1', invalid),
+    state('speaker-n2', invalid),
+    state('controller', { result: 'Valid' }),
     state('speaker-n3', { result: 'Unknown' }),
   ]
   const { stale } = explained(explain([...heard, ...states], 'default/web', { views: [view('n1')], silent: [] }))

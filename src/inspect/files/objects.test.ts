@@ -117,8 +117,10 @@ test('each field that the API server would refuse has a line, with its place and
   const text = 'kind: service\nmetadata: {name: 1e3, namespace: shop}\nspec: {externalTrafficPolicy: Near}'
   const message = [
     'x.yaml:1:7: Service shop/1e3 kind: there is no kind "service": write kind: Service',
-    'x.yaml:2:18: Service shop/1e3 metadata.name: YAML reads 1e3 as a number, but it must be a string: write name: "1e3"',
-    'x.yaml:3:31: Service shop/1e3 spec.externalTrafficPolicy: there is no externalTrafficPolicy "Near": there are Cluster, Local',
+    'x.yaml:2:18: Service shop/1e3 metadata.name: ' +
+      'YAML reads 1e3 as a number, but it must be a string: write name: "1e3"',
+    'x.yaml:3:31: Service shop/1e3 spec.externalTrafficPolicy: ' +
+      'there is no externalTrafficPolicy "Near": there are Cluster, Local',
   ].join('\n')
   assert.throws(() => use(text), { message })
   assert.deepEqual(parseObjects(text, 'x.yaml')[0]!.object, {

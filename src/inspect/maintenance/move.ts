@@ -5,7 +5,8 @@ import { movesOf, nothingMoves, type Progress, pendingMoves } from './progress.t
 import type { Situation } from './situation.ts'
 
 const IGNORED =
-  "the speakers ignore a preferred node, because one of them is upstream's or of an earlier release, or they have no memberlist"
+  'the speakers ignore a preferred node, ' +
+  "because one of them is upstream's or of an earlier release, or they have no memberlist"
 
 /** `now` has the annotation that names the node. Undefined if the node would be the owner. */
 export function whyNotMovable(key: string, node: string, now: Situation): string | undefined {

@@ -34,7 +34,8 @@ function stillDrained(node: string, now: Situation): Outcome | undefined {
   const isLabelled = drainReason(nodes.get(node), { drainCordoned: false }) !== undefined
   const message = isLabelled
     ? `${reason.message} again`
-    : `node ${node} stays drained, because it is cordoned and its speaker has --drain-cordoned: run kubectl uncordon ${node}`
+    : `node ${node} stays drained, because it is cordoned and its speaker has --drain-cordoned: ` +
+      `run kubectl uncordon ${node}`
   return { kind: 'blocked', message }
 }
 

@@ -103,7 +103,7 @@ test('a kind that could not be read stays unknown, unless the change has objects
   assert.equal(preview([withBfd]).kind, 'invalid configuration')
 })
 
-test('a route goes to the peers that its advertisement names, sorted, from the nodes in the order of their names', () => {
+test('a route goes to the peers that its advertisement names, sorted, from the nodes in order of name', () => {
   const peers = ['c', 'b', 'a'].map((name, index) =>
     peer(name, { myASN: 1, peerASN: 2, peerAddress: `198.51.100.${index + 1}` }),
   )
@@ -143,7 +143,7 @@ test('a Service keeps its family if the change does not name it', () => {
   assert.deepEqual([changes, assumptions], [[], []])
 })
 
-test('a plan without selected interfaces assumes nothing about them, and gives no reason against an announcement', () => {
+test('a plan without selected interfaces assumes nothing about them, and gives no reason against announcing', () => {
   const { assumptions, plan } = planned([], [...TODAY, node('n2'), speakerPod('n2')])
   assert.doesNotMatch(assumptions.join(), /interfaces/)
   assert.ok(!plan.services[0]!.reasons.some(({ code }) => code === 'notOwner'))

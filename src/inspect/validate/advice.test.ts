@@ -53,7 +53,8 @@ const cases: [name: string, objects: string[], problems: string[]][] = [
     'an aggregate and a Service of another class',
     [
       LAN,
-      `${service('externalTrafficPolicy: Local, loadBalancerClass: x').slice(0, -1)}, status: {loadBalancer: {ingress: [{ip: 192.0.2.1}]}}}`,
+      `${service('externalTrafficPolicy: Local, loadBalancerClass: x').slice(0, -1)}, ` +
+        'status: {loadBalancer: {ingress: [{ip: 192.0.2.1}]}}}',
       WIDE,
       peer(),
     ],

@@ -129,7 +129,9 @@ function withoutDuplicates(items: readonly Checked[], { duplicateHint }: CheckOp
     if (earlier === undefined) first.set(keyOf(self), item)
     else {
       const { file, line, column } = earlier.place?.('metadata.name') ?? { file: 'the cluster', line: 0, column: 0 }
-      const message = `duplicate definition of ${self.kind} "${self.name}", which is defined at ${file}:${line}:${column} already`
+      const message =
+        `duplicate definition of ${self.kind} "${self.name}", ` +
+        `which is defined at ${file}:${line}:${column} already`
       const hint =
         duplicateHint ?? 'applied in this order the later one replaces the earlier one: keep one, or rename one'
       duplicates.push({ ...problemAt(item, 'metadata.name'), message, hint, severity: 'error' })

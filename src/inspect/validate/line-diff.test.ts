@@ -7,8 +7,21 @@ test('changes have three lines of context, and `@@` between them', () => {
   const before = Array.from({ length: 20 }, (_, index) => `line ${index}`)
   const after = before.with(2, 'second').toSpliced(15, 1)
   assert.deepEqual(lineDiff(before.join('\n'), after.join('\n')), [
-    ...[' line 0', ' line 1', '-line 2', '+second', ' line 3', ' line 4', ' line 5', '@@'],
-    ...[' line 12', ' line 13', ' line 14', '-line 15', ' line 16', ' line 17', ' line 18'],
+    ' line 0',
+    ' line 1',
+    '-line 2',
+    '+second',
+    ' line 3',
+    ' line 4',
+    ' line 5',
+    '@@',
+    ' line 12',
+    ' line 13',
+    ' line 14',
+    '-line 15',
+    ' line 16',
+    ' line 17',
+    ' line 18',
   ])
   assert.deepEqual(lineDiff('a\nb', 'a\nb'), [])
 })
