@@ -63,8 +63,8 @@ const RECORD_COVERAGE = /stryCov_\w+\(\s*"[^)]*\)/g
 /** Recording coverage takes most of the time of a test, and only the first run needs it. */
 export function readBundle({ recordCoverage }: { recordCoverage: boolean }): Bundle {
   const filename = resolve(BUNDLE_FILE)
-  const written = readFileSync(filename, 'utf8')
-  const code = recordCoverage ? written : written.replace(RECORD_COVERAGE, 'checkDeadline()')
+  const replacement = recordCoverage ? '(checkDeadline(), $&)' : 'checkDeadline()'
+  const code = readFileSync(filename, 'utf8').replace(RECORD_COVERAGE, replacement)
   const evaluate = compileFunction(code, ['imports', 'require', 'checkDeadline'], { filename })
   const require = createRequire(filename)
   return nodeTest => {

@@ -17,7 +17,7 @@ export interface TimedTest {
 const OTHER_FOLDERS_MS = 300
 
 /** Tests that take longer are left out: they simulate large clusters, and notice little that others do not. */
-const LONGEST_TEST_MS = 1000
+export const LONGEST_TEST_MS = 1000
 
 /** First the tests in the folder of the mutated file, then those of the nearest folders; the fastest first. */
 export function testsToTry(covering: readonly TimedTest[], all: readonly TimedTest[], mutated: string): TimedTest[] {

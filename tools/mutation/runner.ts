@@ -7,7 +7,7 @@ import { createRequire } from 'node:module'
 import { relative, resolve } from 'node:path'
 import { catchStrayErrors, ownTimeMs } from './attempt.ts'
 import { type Bundle, readBundle, writeBundle } from './bundle.ts'
-import { type TimedTest, testsToTry } from './order.ts'
+import { LONGEST_TEST_MS, type TimedTest, testsToTry } from './order.ts'
 import { TestModules } from './test-modules.ts'
 
 /** What the mutated code reads and writes. */
@@ -38,11 +38,12 @@ process.env.FUZZ_RUNS = '5'
 
 /** Written by the first run, for all of Stryker's worker processes. */
 const TIMES_FILE = 'test-times.json'
-const FIRST_RUN_LIMIT_MS = 60_000
+/** A test with megabytes of input takes minutes while coverage is recorded. It is stopped, and does not count. */
+const FIRST_RUN_LIMIT_MS = 2 * LONGEST_TEST_MS
 /** A test that was fast in the first run may now be the one that fills a cache. */
 const MARGIN_MS = 1500
 /** Stryker's numbers for the status of a test. */
-const [PASSED, FAILED] = [0, 1]
+const [PASSED, FAILED, SKIPPED] = [0, 1, 2]
 
 class Runner {
   static readonly inject = ['options']
@@ -78,7 +79,8 @@ class Runner {
         const start = ownTimeMs()
         const failureMessage = await failureOf(body)
         const timeSpentMs = ownTimeMs() - start
-        const status = failureMessage === undefined ? PASSED : FAILED
+        const wasStopped = index !== 'import' && timeSpentMs > FIRST_RUN_LIMIT_MS
+        const status = wasStopped ? SKIPPED : failureMessage === undefined ? PASSED : FAILED
         tests.push({ id, file, index, ms: timeSpentMs })
         results.push({ id, name, fileName: resolve(file), status, failureMessage, timeSpentMs })
         return status
