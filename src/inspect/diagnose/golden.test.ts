@@ -1,11 +1,11 @@
 /** A recorded cluster in, the text of `metallbctl diagnose` out. test/golden/README.md says how to add a case. */
 import assert from 'node:assert/strict'
-import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { test } from 'node:test'
 import { stripVTControlCharacters } from 'node:util'
 import { sha256 } from '../../adapters/system/hash.ts'
 import { diagnosisText } from '../../apps/cli/diagnose/text.ts'
+import { assertMatchesFile } from '../../testing/expected-file.ts'
 import { caseNames, GOLDEN, type Recording, recordingOf } from '../../testing/recordings.ts'
 import { type Check, type Diagnosis, diagnoseConfig, diagnoseNode, diagnosePeer, diagnoseService } from './index.ts'
 
@@ -44,11 +44,8 @@ test('there are golden cases', () => assert.ok(NAMES.length > 0))
 
 for (const name of NAMES)
   test(`golden case ${name}`, () => {
-    const file = join(GOLDEN, `${name}.txt`)
     const diagnosis = diagnose(recordingOf(name))
     const text = stripVTControlCharacters(diagnosisText(diagnosis))
-    const printed = `${text}\n--- codes\n${codesOf(diagnosis)}\n`
-    if (process.env.UPDATE_GOLDEN === 'true') writeFileSync(file, printed)
-    assert.ok(printed === readFileSync(file, 'utf8'), `${name}.txt differs from what is printed now:\n${printed}`)
+    assertMatchesFile(`${text}\n--- codes\n${codesOf(diagnosis)}\n`, join(GOLDEN, `${name}.txt`))
     assert.ok(text.indexOf('\n') <= 2 * 120, 'the headline fits into two lines')
   })

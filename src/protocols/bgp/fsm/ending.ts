@@ -18,7 +18,7 @@ export function rest(state: State, settings: Settings, reason: CloseReason, ...l
 
 function restAfter(failures: number, state: State, settings: Settings, reason: CloseReason, last: Message[]): Step {
   const pause = arm('idle hold', idleHoldMs(failures, settings.connectRetryMs))
-  return [{ at: 'idle', failures, resting: true }, [...close(state, reason, last), pause]]
+  return [{ at: 'idle', failures, retries: true }, [...close(state, reason, last), pause]]
 }
 
 /** Like `rest`, but first sends a NOTIFICATION with the error (RFC 4271 section 6). */

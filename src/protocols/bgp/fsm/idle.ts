@@ -10,10 +10,10 @@ export function idle(state: Idle, event: Event, settings: Settings): Step {
     case 'start': // 1, 3 to 7; a manual start does not wait
       return begin(0, settings)
     case 'idle hold expired': // 13
-      return state.resting ? begin(state.failures, settings) : [state, []]
+      return state.retries ? begin(state.failures, settings) : [state, []]
     case 'liveness found': // the router may have refused the earlier attempts only because BFD was down
     case 'reconfigured': // the new settings may work
-      return state.resting ? begin(0, settings) : [state, []]
+      return state.retries ? begin(0, settings) : [state, []]
     case 'stop': // 2, 8
       return [STOPPED, [{ kind: 'cancel' }]]
     case 'connected': // refused

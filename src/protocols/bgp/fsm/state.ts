@@ -3,11 +3,11 @@ import type { Agreed } from '../negotiation.ts'
 /** RFC 4271 section 8.2.2. `failures` counts failures in a row: the ConnectRetryCounter. */
 export type State = Idle | Connect | Active | OpenSent | OpenConfirm | Established
 
-/** `resting`: the IdleHoldTimer runs, and a new attempt follows. Otherwise the session is stopped. */
+/** `retries`: the IdleHoldTimer runs, and a new attempt follows. Otherwise the session is stopped. */
 export interface Idle {
   readonly at: 'idle'
   readonly failures: number
-  readonly resting: boolean
+  readonly retries: boolean
 }
 
 /** We are dialling. */
@@ -39,4 +39,4 @@ export interface Established {
   readonly agreed: Agreed
 }
 
-export const STOPPED: Idle = { at: 'idle', failures: 0, resting: false }
+export const STOPPED: Idle = { at: 'idle', failures: 0, retries: false }

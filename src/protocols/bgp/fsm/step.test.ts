@@ -13,7 +13,7 @@ const agreed = agree(settings, answer)
 
 const states = {
   stopped: STOPPED,
-  resting: { at: 'idle', failures: 2, resting: true },
+  waiting: { at: 'idle', failures: 2, retries: true },
   connect: { at: 'connect', failures: 2 },
   active: { at: 'active', failures: 2 },
   'open sent': { at: 'open sent', failures: 2 },
@@ -50,22 +50,22 @@ const table: Record<keyof typeof events, Record<keyof typeof states, string>> = 
   start: row('connect', 'connect', '.', '.', '.', '.', '.'),
   stop: row('stopped', 'stopped', 'stopped', 'stopped', 'stopped 6/2', 'stopped 6/2', 'stopped 6/2'),
   'connect retry expired': row('.', '.', 'connect', 'connect', '.', '.', '.'),
-  'hold expired': row('.', '.', 'resting', 'resting', 'resting 4/0', 'resting 4/0', 'resting 4/0'),
-  'keepalive expired': row('.', '.', 'resting', 'resting', '.', 'open confirm keepalive', 'established keepalive'),
-  'idle hold expired': row('.', 'connect', 'resting', 'resting', '.', '.', '.'),
-  'send hold expired': row('.', '.', 'resting', 'resting', 'resting 8/0', 'resting 8/0', 'resting 8/0'),
-  'stable expired': row('.', '.', 'resting', 'resting', '.', '.', 'established'),
+  'hold expired': row('.', '.', 'waiting', 'waiting', 'waiting 4/0', 'waiting 4/0', 'waiting 4/0'),
+  'keepalive expired': row('.', '.', 'waiting', 'waiting', '.', 'open confirm keepalive', 'established keepalive'),
+  'idle hold expired': row('.', 'connect', 'waiting', 'waiting', '.', '.', '.'),
+  'send hold expired': row('.', '.', 'waiting', 'waiting', 'waiting 8/0', 'waiting 8/0', 'waiting 8/0'),
+  'stable expired': row('.', '.', 'waiting', 'waiting', '.', '.', 'established'),
   connected: row('.', '.', 'open sent open', 'open sent open', '.', '.', '.'),
-  disconnected: row('.', '.', 'resting', 'resting', 'resting', 'resting', 'resting'),
-  open: row('.', '.', 'resting', 'resting', 'open confirm keepalive', 'resting 5/2', 'resting 5/3'),
-  'bad open': row('.', '.', 'resting', 'resting', 'resting 2/6', 'resting 5/2', 'resting 5/3'),
-  malformed: row('.', '.', 'resting', 'resting', 'resting 1/3', 'resting 1/3', 'resting 1/3'),
-  'collision lost': row('.', '.', 'resting', 'resting', 'resting 6/7', 'resting 6/7', 'resting 6/7'),
-  notification: row('.', '.', 'resting', 'resting', 'resting', 'resting', 'resting'),
-  keepalive: row('.', '.', 'resting', 'resting', 'resting 5/1', 'established', 'established'),
-  update: row('.', '.', 'resting', 'resting', 'resting 5/1', 'resting 5/2', 'established'),
-  'route refresh': row('.', '.', 'resting', 'resting', 'resting 5/1', 'resting 5/2', '.'),
-  'liveness lost': row('.', '.', '.', '.', 'resting 6/10', 'resting 6/10', 'resting 6/10'),
+  disconnected: row('.', '.', 'waiting', 'waiting', 'waiting', 'waiting', 'waiting'),
+  open: row('.', '.', 'waiting', 'waiting', 'open confirm keepalive', 'waiting 5/2', 'waiting 5/3'),
+  'bad open': row('.', '.', 'waiting', 'waiting', 'waiting 2/6', 'waiting 5/2', 'waiting 5/3'),
+  malformed: row('.', '.', 'waiting', 'waiting', 'waiting 1/3', 'waiting 1/3', 'waiting 1/3'),
+  'collision lost': row('.', '.', 'waiting', 'waiting', 'waiting 6/7', 'waiting 6/7', 'waiting 6/7'),
+  notification: row('.', '.', 'waiting', 'waiting', 'waiting', 'waiting', 'waiting'),
+  keepalive: row('.', '.', 'waiting', 'waiting', 'waiting 5/1', 'established', 'established'),
+  update: row('.', '.', 'waiting', 'waiting', 'waiting 5/1', 'waiting 5/2', 'established'),
+  'route refresh': row('.', '.', 'waiting', 'waiting', 'waiting 5/1', 'waiting 5/2', '.'),
+  'liveness lost': row('.', '.', '.', '.', 'waiting 6/10', 'waiting 6/10', 'waiting 6/10'),
   'liveness found': row('.', 'connect', 'connect', 'connect', '.', '.', '.'),
   reconfigured: row('.', 'connect', 'connect', 'connect', '.', '.', '.'),
 }
@@ -116,7 +116,7 @@ for (const [eventName, cells] of Object.entries(table))
     })
 
 function nameOf(state: State): string {
-  return state.at === 'idle' ? (state.resting ? 'resting' : 'stopped') : state.at
+  return state.at === 'idle' ? (state.retries ? 'waiting' : 'stopped') : state.at
 }
 
 function messages(effects: readonly Effect[]): Message[] {
@@ -141,7 +141,7 @@ function checkInvariants(before: State, next: State, effects: readonly Effect[])
   if (next.at === 'idle' && hadConnection) assert.ok(kinds.includes('drop'), 'Idle has no connection')
   if (next.at !== before.at && !(before.at === 'open confirm' && next.at === 'established'))
     assert.ok(kinds.includes('cancel') || before.at === 'active', 'no timer outlives its state')
-  assert.equal(armed.includes('idle hold'), next.at === 'idle' && next.resting && before.at !== 'idle')
+  assert.equal(armed.includes('idle hold'), next.at === 'idle' && next.retries && before.at !== 'idle')
   if (kinds.includes('dial')) assert.deepEqual([next.at, armed], ['connect', ['connect retry']])
   assert.ok(messages(effects).length <= 1)
 }
@@ -167,9 +167,9 @@ test('waits grow with each failure in a row, until a session is stable', () => {
   let state: State = { at: 'connect', failures: 0 }
   const pauses: unknown[] = []
   for (let attempt = 0; attempt < 4; attempt++) {
-    const [resting, effects] = step(state, events.disconnected, settings)
+    const [waiting, effects] = step(state, events.disconnected, settings)
     pauses.push(timers(effects)['idle hold'])
-    state = step(resting, events['idle hold expired'], settings)[0]
+    state = step(waiting, events['idle hold expired'], settings)[0]
   }
   assert.deepEqual(pauses, [0, 1000, 2000, 4000])
   const lost = (from: State) => timers(step(from, events.disconnected, settings)[1])['idle hold']
