@@ -3,6 +3,8 @@ import { type Config, formatCommunity, formatDuration, type Peer, type Pool } fr
 import { formatAddress, type Range } from '../../core/ip/index.ts'
 
 const REDACTED = '(redacted)'
+/** The commands by which FRR's configuration sets a password or a key. */
+const FRR_SECRET = /(?<!\S)(password|key-string)[ \t].*/g
 
 /** Addresses and durations become text, and sets sorted lists. Passwords and keys are masked. */
 export function configJson({ pools, l2Advertisements, bgp }: Config) {
@@ -20,6 +22,7 @@ export function configJson({ pools, l2Advertisements, bgp }: Config) {
       : {
           bgp: {
             ...bgp,
+            extras: bgp.extras.replace(FRR_SECRET, `$1 ${REDACTED}`),
             peers: bgp.peers.map(peerJson),
             advertisements: bgp.advertisements.map(({ nodes, pools, peers, communities, ...rest }) => ({
               ...rest,
