@@ -1,14 +1,17 @@
 /** The test files of each suite. */
 import { globSync } from 'node:fs'
 
-const files = (...patterns: string[]) => globSync(patterns).sort()
+const isSlow = (file: string) => file.endsWith('.slow.test.ts')
+const allFiles = (...patterns: string[]) => globSync(patterns).sort()
+const files = (...patterns: string[]) => allFiles(...patterns).filter(file => !isSlow(file))
 
 const unit = files('src/**/*.test.ts', 'test/contract/**/*.test.ts', 'test/fuzz/**/*.test.ts')
-const e2e = files('test/e2e/**/*.test.ts', 'test/interop/**/*.test.ts')
+/** The longest files are those of interop, so they start first. */
+const e2e = [...files('test/interop/**/*.test.ts'), ...files('test/e2e/**/*.test.ts')]
 
 /** These simulate large clusters, or need Helm, Prometheus or actionlint. */
 const slowUnit = files(
-  'src/testing/cluster/hundred*.test.ts',
+  'src/testing/cluster/hundred.test.ts',
   'test/contract/{helm*,operator-helm,monitoring,workflows}.test.ts',
 )
 const mainScenarios = files('test/e2e/{allocation,bgp,explain,ipv6,kubectl,plan,service,webhooks}.test.ts')
@@ -20,7 +23,9 @@ export const SUITES: Readonly<Record<string, readonly string[]>> = {
   /** `npm test` */
   quick,
   /** What `npm run test:all` adds, beside the real cluster. */
-  long: [...unit, ...e2e].filter(file => !quick.includes(file)),
+  long: [...e2e, ...unit].filter(file => !quick.includes(file)),
+  /** `npm run test:slow`. CI has no time for them. */
+  slow: allFiles('{src,test}/**/*.test.ts').filter(isSlow),
   /** test/cluster/run.ts names the files, because each needs a certain cluster. */
   cluster: [],
 }

@@ -2,6 +2,7 @@
 # Installs what the tests need and runs them. With CI=true a skipped test is a failure.
 #   test.sh quick                   npm test
 #   test.sh all [--without-quick]   npm run test:all
+#   test.sh slow [FILE …]           npm run test:slow
 #   test.sh cluster [ARGUMENTS]     npm run test:cluster; test/cluster/run.ts has the arguments
 source "$(dirname "$0")/setup.sh"
 
@@ -9,6 +10,14 @@ install_for_lab() {
   install_debian ip=iproute2 nft=nftables arping=arping tcpdump=tcpdump unshare=util-linux nsenter=util-linux \
     ndisc6=ndisc6 curl=curl iptables-nft=iptables openssl=openssl vtysh=frr birdc=bird2
   install_kubectl || [ -z "${CI:-}" ] || stop "kubectl is missing and Debian's kubernetes-client could not be installed"
+}
+
+install_for_long() {
+  install_for_lab
+  install_kubernetes
+  install_release_tools
+  install_debian ipvsadm=ipvsadm serf=serf chromium=chromium prometheus=prometheus buildah=buildah qemu-aarch64=qemu-user \
+    prometheus-alertmanager=prometheus-alertmanager /usr/lib/frr/frr-reload.py=frr-pythontools gobgpd=gobgpd bgpctl=openbgpd
 }
 
 install_for_cluster() {
@@ -32,7 +41,7 @@ run_cluster() {
 
 run_suite() {
   node tools/build.ts --if-stale >/dev/null # the lab spawns the bundle: it starts in a third of the time
-  node tools/run-tests.ts "$1"
+  node tools/run-tests.ts "$@"
 }
 
 install_packages
@@ -45,11 +54,12 @@ case $1 in
     install_for_cluster
     run_cluster "${@:2}"
     ;;
+  slow)
+    install_for_long
+    run_suite slow "${@:2}"
+    ;;
   all)
-    install_kubernetes
-    install_release_tools
-    install_debian ipvsadm=ipvsadm serf=serf chromium=chromium prometheus=prometheus buildah=buildah qemu-aarch64=qemu-user \
-      prometheus-alertmanager=prometheus-alertmanager /usr/lib/frr/frr-reload.py=frr-pythontools gobgpd=gobgpd bgpctl=openbgpd
+    install_for_long
     install_for_cluster
     [ "${2:-}" = --without-quick ] || run_suite quick
     run_suite long
