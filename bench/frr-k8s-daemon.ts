@@ -37,7 +37,7 @@ export class FrrK8sDaemon {
   }
 
   async start(): Promise<void> {
-    if (!existsSync(PROGRAM)) throw new Error('frr-k8s is missing: npm run test:cluster builds it')
+    if (!existsSync(PROGRAM)) throw new Error('frr-k8s is missing: npm run test:cluster -- frr-k8s builds it')
     const mounts = ['unshare', '--mount', '--propagation', 'private', 'sh', '-c', DIRECTORIES]
     const args = ['netns', 'exec', this.#lab.netns(this.#node), 'setpriv', '--pdeathsig', 'KILL', ...mounts]
     this.#holder = spawn('ip', args, { stdio: ['ignore', 'pipe', 'inherit'] })

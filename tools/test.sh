@@ -29,14 +29,6 @@ install_for_cluster() {
   (install_container_runtime) || stop "containerd could not be unpacked: see the message above"
   (install_registry) || stop "docker-registry could not be unpacked: see the message above"
   (install_frr_10) || stop "the FRR of Debian 13 could not be unpacked: see the message above"
-  # Only the cluster needs it, so other suites can run meanwhile.
-  (renice 19 "$BASHPID" >/dev/null && install_frr_k8s) &
-  frr_k8s_build=$!
-}
-
-run_cluster() {
-  wait "$frr_k8s_build" || stop "frr-k8s could not be built: see the message above"
-  node test/cluster/run.ts "$@"
 }
 
 run_suite() {
@@ -52,7 +44,9 @@ case $1 in
     ;;
   cluster)
     install_for_cluster
-    run_cluster "${@:2}"
+    # The scenarios of CI do not need frr-k8s, whose build takes minutes.
+    [ $# = 1 ] || (install_frr_k8s) || stop "frr-k8s could not be built: see the message above"
+    node test/cluster/run.ts "${@:2}"
     ;;
   slow)
     install_for_long
@@ -63,6 +57,6 @@ case $1 in
     install_for_cluster
     [ "${2:-}" = --without-quick ] || run_suite quick
     run_suite long
-    run_cluster
+    node test/cluster/run.ts
     ;;
 esac

@@ -5,6 +5,11 @@ on:
     branches: [main]
   pull_request:
   workflow_call:
+    inputs:
+      everything:
+        description: Also run the tests that take too long for each change
+        type: boolean
+        default: false
 
 permissions:
   contents: read
@@ -12,7 +17,7 @@ permissions:
 jobs:
   test:
     runs-on: ubuntu-24.04
-    timeout-minutes: 120
+    timeout-minutes: 240
     container:
       # The tests install Debian's packages, and start network namespaces and containers.
       image: node:24-bookworm
@@ -31,3 +36,5 @@ jobs:
           git config --global --add safe.directory "$GITHUB_WORKSPACE"
           echo 1024 >/proc/sys/fs/inotify/max_user_instances
       - run: bash .ci/run
+      - if: inputs.everything
+        run: npm run test:slow && npm run test:cluster -- --all

@@ -12,6 +12,8 @@ permissions:
 jobs:
   test:
     uses: ./.github/workflows/ci.yaml
+    with:
+      everything: true
 
   build:
     needs: test

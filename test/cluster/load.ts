@@ -1,6 +1,6 @@
 /** Services with an address on every node, and a client that shows whether a change disturbs them. */
 import assert from 'node:assert/strict'
-import { type Attempt, Probe } from '../../src/lab/index.ts'
+import { Probe } from '../../src/lab/index.ts'
 import { arp, serviceYaml } from '../e2e/harness.ts'
 import { addressesOf, client, configure, kubectl, node, owner, plan, reach, router, webServers } from './cluster.ts'
 import { LAYER_2 } from './installation.ts'
@@ -9,17 +9,6 @@ import { until } from './until.ts'
 /** With so many, each of three nodes has an address. */
 const SERVICES = ['web', 'web-2', 'web-3', 'web-4', 'web-5', 'web-6']
 const MANIFEST = [LAYER_2, webServers('web'), ...SERVICES.map(name => serviceYaml(name, 'web'))].join('')
-
-/** A request takes a few milliseconds, unless the machine is overloaded. */
-const STALL_MS = 100
-
-/**
- * On an overloaded machine speakers stall too, and lose their addresses for a moment. That resets the connections that
- * are open, and says nothing about the change. test/e2e/takeover.test.ts has the machine to itself, and allows none.
- */
-function brokeInStall({ error, sent, ended }: Attempt): boolean {
-  return error === 'read ECONNRESET' && ended - sent > STALL_MS
-}
 
 const addresses = async () => (await Promise.all(SERVICES.map(addressesOf))).flat()
 
@@ -72,12 +61,7 @@ export class Load {
       await Promise.all(probes.map(probe => probe.stop()))
     }
     const failed = probes.flatMap(({ attempts }) => attempts.filter(({ error }) => error !== undefined))
-    const excused = failed.filter(brokeInStall)
-    if (excused.length > 0) console.log(`not tested: ${excused.length} connections broke while the machine stalled`)
-    assert.deepEqual(
-      failed.filter(attempt => !excused.includes(attempt)),
-      [],
-    )
+    assert.deepEqual(failed, [])
     assert.deepEqual(await addresses(), this.addresses)
   }
 }

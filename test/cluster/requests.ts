@@ -39,7 +39,10 @@ function request(address: string): Promise<Result> {
       socket.resetAndDestroy()
     })
     socket.on('timeout', () => socket.destroy())
-    socket.on('error', () => {})
+    // A refused SYN gives ECONNREFUSED. A reset may come before this process has seen the connection.
+    socket.on('error', ({ code }: NodeJS.ErrnoException) => {
+      if (code === 'ECONNRESET' && outcome === 'failed') outcome = 'broken'
+    })
     socket.on('close', () => resolve({ address, sent, outcome }))
   })
 }

@@ -1,5 +1,6 @@
 /**
- * Builds the images, starts a few clusters side by side, and runs the scenarios of each one after another.
+ * Builds the images, and runs the scenarios of one cluster after those of another. One busy cluster fills two cores.
+ * Beside a second one its Pods stall, and requests fail through no fault of the product.
  *
  *   node test/cluster/run.ts [--keep] [--prefix TEXT] [--all | SCENARIO …]
  *   node test/cluster/run.ts --remove [--prefix TEXT]
@@ -23,19 +24,12 @@ interface TestCluster extends ClusterOptions {
   readonly isOnRequest?: boolean
 }
 
-/**
- * Three busy clusters fill two cores. With more, Pods get so little CPU time that they fail their liveness probes.
- * The fourth place is for the cluster `quiet`, which is idle for as long as the others run.
- */
-const CLUSTERS_AT_A_TIME = 4
-
-/** They start in this order. */
 const CLUSTERS: readonly TestCluster[] = [
-  { name: 'quiet', nodes: 1, proxy: 'nftables', scenarios: ['quiet'] },
-  { name: 'main', nodes: 3, proxy: 'nftables', scenarios: ['return-path', 'releases', 'containers', 'traffic'] },
-  { name: 'iptables', nodes: 2, proxy: 'iptables', scenarios: ['return-path', 'lifecycle'] },
-  { name: 'health', nodes: 3, proxy: 'nftables', scenarios: ['node-health', 'dead-node'] },
-  { name: 'frr', nodes: 1, proxy: 'nftables', hasFrr: true, scenarios: ['frr', 'frr-k8s'] },
+  { name: 'main', nodes: 3, proxy: 'nftables', scenarios: ['return-path', 'containers', 'traffic', 'dead-node'] },
+  { name: 'health', nodes: 3, proxy: 'nftables', scenarios: ['releases', 'node-health'], isOnRequest: true },
+  { name: 'iptables', nodes: 2, proxy: 'iptables', scenarios: ['return-path', 'lifecycle'], isOnRequest: true },
+  { name: 'frr', nodes: 1, proxy: 'nftables', hasFrr: true, scenarios: ['frr', 'frr-k8s'], isOnRequest: true },
+  { name: 'quiet', nodes: 1, proxy: 'nftables', scenarios: ['quiet'], isOnRequest: true },
   { name: 'install', nodes: 1, proxy: 'nftables', scenarios: ['helm', 'install-guide', 'removal'], isOnRequest: true },
   {
     name: 'operator',
@@ -93,14 +87,10 @@ else {
     clusters.some(({ scenarios }) => scenarios.includes('registry')) && publishReleases(),
   ])
   const results: boolean[] = []
-  const waiting = clusters.values()
-  const runNextOnes = async () => {
-    for (const cluster of waiting) {
-      if (removals.has(cluster)) return // a signal has ended the run
-      results.push(await runOn(cluster, cluster.hasFrr ? [metallb, frr] : [metallb]))
-    }
+  for (const cluster of clusters) {
+    if (removals.has(cluster)) break // a signal has ended the run
+    results.push(await runOn(cluster, cluster.hasFrr ? [metallb, frr] : [metallb]))
   }
-  await Promise.all(Array.from({ length: CLUSTERS_AT_A_TIME }, runNextOnes))
   if (kept !== undefined) explainKept(kept)
   process.exitCode = results.every(Boolean) ? 0 : 1
 }
