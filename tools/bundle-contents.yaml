@@ -244,6 +244,7 @@ tools:
   - inspect/maintenance
   - inspect/plan
   - inspect/source
+  - inspect/status
   - inspect/validate
   - lab
   - lab/apiserver

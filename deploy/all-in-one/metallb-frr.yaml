@@ -883,6 +883,18 @@ spec:
     - jsonPath: .spec.addresses
       name: Addresses
       type: string
+    - jsonPath: .status.assignedIPv4
+      name: IPv4 Used
+      type: integer
+    - jsonPath: .status.availableIPv4
+      name: IPv4 Free
+      type: integer
+    - jsonPath: .status.assignedIPv6
+      name: IPv6 Used
+      type: integer
+    - jsonPath: .status.availableIPv6
+      name: IPv6 Free
+      type: integer
     name: v1beta1
     schema:
       openAPIV3Schema:

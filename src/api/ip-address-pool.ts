@@ -76,6 +76,11 @@ export const ipAddressPoolCrd = defineCrd(ipAddressPools, [
       { name: 'Auto Assign', type: 'boolean', jsonPath: '.spec.autoAssign' },
       { name: 'Avoid Buggy IPs', type: 'boolean', jsonPath: '.spec.avoidBuggyIPs' },
       { name: 'Addresses', type: 'string', jsonPath: '.spec.addresses' },
+      // After upstream's, so that scripts find those in their places.
+      { name: 'IPv4 Used', type: 'integer', jsonPath: '.status.assignedIPv4' },
+      { name: 'IPv4 Free', type: 'integer', jsonPath: '.status.availableIPv4' },
+      { name: 'IPv6 Used', type: 'integer', jsonPath: '.status.assignedIPv6' },
+      { name: 'IPv6 Free', type: 'integer', jsonPath: '.status.availableIPv6' },
     ],
   }),
 ])

@@ -40,6 +40,10 @@ const PROGRAMS: Readonly<Record<CommandName, () => Promise<Program>>> = {
     const { EXPLAIN, explainCommand } = await import('./cli/explain/command.ts')
     return { description: EXPLAIN, main: explainCommand }
   },
+  async get() {
+    const { GET, getCommand } = await import('./cli/get/command.ts')
+    return { description: GET, main: getCommand }
+  },
   async lab() {
     const { LAB, labCommand } = await import('./cli/lab/command.ts')
     return { description: LAB, main: labCommand }
@@ -59,6 +63,10 @@ const PROGRAMS: Readonly<Record<CommandName, () => Promise<Program>>> = {
   async show() {
     const { SHOW, showCommand } = await import('./cli/show.ts')
     return { description: SHOW, main: showCommand }
+  },
+  async status() {
+    const { STATUS, statusCommand } = await import('./cli/status/command.ts')
+    return { description: STATUS, main: statusCommand }
   },
   async ui() {
     const { UI, uiCommand } = await import('./cli/ui.ts')

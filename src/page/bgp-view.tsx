@@ -59,7 +59,7 @@ export function BgpView({ model: { nodes, routers, sessions, cluster } }: { read
   )
 }
 
-function Session({ state, word, sent, wanted, since, why, now }: SessionRow & { readonly now: number }) {
+function Session({ state, word, sent = 0, wanted = 0, since, why, now }: SessionRow & { readonly now: number }) {
   const ago = since === undefined ? '' : duration(Math.max(0, now - since))
   if (state === 'up')
     return (

@@ -33,8 +33,17 @@ export async function serveObjects(
     answer(response, found ? 200 : 404, found ?? status(404, 'NotFound', `${name} not found`))
   })
   await new Promise<void>(resolve => server.listen(0, '127.0.0.1', resolve))
+  const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`
+  const kubeconfig = {
+    'current-context': 'test',
+    contexts: [{ name: 'test', context: { cluster: 'test', user: 'test' } }],
+    clusters: [{ name: 'test', cluster: { server: url } }],
+    users: [{ name: 'test', user: { token: 'token-of-the-test' } }],
+  }
   return {
-    url: `http://127.0.0.1:${(server.address() as AddressInfo).port}`,
+    url,
+    /** The text of a kubeconfig for it. */
+    kubeconfig: JSON.stringify(kubeconfig),
     /** As `GET /path?query`, in order. */
     requests,
     close() {

@@ -4,7 +4,7 @@ import { styleText } from 'node:util'
 /** Set by a parent process that prints to a terminal for this one. */
 const onTerminal = process.stdout.isTTY || process.env.METALLB_COLOUR === '1'
 
-export type Style = 'bold' | 'dim' | 'green' | 'red'
+export type Style = 'bold' | 'dim' | 'green' | 'red' | 'yellow'
 
 export function style(text: string, as: Style): string {
   return hasColours() ? styleText(as, text, { validateStream: false }) : text
@@ -17,7 +17,7 @@ function hasColours(): boolean {
 /** Control characters other than tab and line feed, and those that change the direction of writing. */
 const CONTROLS = /[^\P{Cc}\t\n]|[\u202a-\u202e\u2066-\u2069]/gu
 /** What follows the escape character in the codes of `style`. */
-const OWN_CODE = /^\[(1|2|22|31|32|39)m/
+const OWN_CODE = /^\[(1|2|22|31|32|33|39)m/
 
 /**
  * Makes control characters visible, so that text from files and objects cannot move the cursor, clear the screen or

@@ -51,6 +51,11 @@ const completed: [typed: string[], candidates: string[]][] = [
     ['lab', 'k'],
     ['kill', ':4'],
   ],
+  [
+    ['get', 'p'],
+    ['pools', ':0'],
+  ],
+  [['get', 'pools', ''], [':0']],
   [['nonsense', ''], [':4']],
 ]
 for (const [typed, candidates] of completed)

@@ -25,6 +25,8 @@ export interface Description<F extends Flags = Flags> {
   readonly forms: readonly string[]
   /** Arguments that the shell completes. */
   readonly words?: readonly string[]
+  /** Only one of these words may be given. */
+  readonly takesOneWord?: true
   readonly flags: F
 }
 
@@ -48,13 +50,20 @@ export function parseCommand<F extends Flags>(
   args: readonly string[],
 ): Given<F> {
   try {
-    checkNames(flags, args)
-    const given = parseArgs({ args: [...args], options: flags, allowPositionals: true })
+    const words = args.flatMap(word => splitShort(flags, word))
+    checkNames(flags, words)
+    const given = parseArgs({ args: words, options: flags, allowPositionals: true })
     for (const [name, value] of Object.entries(given.values)) checkChoice(name, flags[name]!, value)
     return given
   } catch (error) {
     throw new UsageError((error as Error).message, { cause: error })
   }
+}
+
+/** kubectl takes `-o=json`, in which Node would read the value `=json`. */
+function splitShort(flags: Flags, word: string): string[] {
+  const hasValue = Object.values(flags).some(({ short, type }) => type === 'string' && word.startsWith(`-${short}=`))
+  return hasValue ? [word.slice(0, 2), word.slice(3)] : [word]
 }
 
 /** Node refuses unknown flags too, but does not suggest the nearest one. */

@@ -29,7 +29,11 @@ function withoutEquals(words: readonly string[]): string[] {
   return words.at(-1) === '=' ? [...others, ''] : others
 }
 
-function forCommand({ flags, words = [] }: Description, before: readonly string[], typed: string): string {
+function forCommand(
+  { flags, words = [], takesOneWord }: Description,
+  before: readonly string[],
+  typed: string,
+): string {
   const previous = flagNamed(flags, before.at(-1))
   if (previous?.type === 'string') return forValue(previous, typed)
   const [, name, value] = /^(--[^=]+)=(.*)$/.exec(typed) ?? []
@@ -40,7 +44,8 @@ function forCommand({ flags, words = [] }: Description, before: readonly string[
       Object.entries({ ...flags, ...COMMON_FLAGS }).map(([flag, { help }]) => [`--${flag}`, help]),
       typed,
     )
-  const left = words.filter(word => !before.includes(word))
+  const isComplete = takesOneWord && words.some(word => before.includes(word))
+  const left = isComplete ? [] : words.filter(word => !before.includes(word))
   return format(
     left.map(word => [word, '']),
     typed,

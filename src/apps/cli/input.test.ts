@@ -6,6 +6,7 @@ import { dirname, join } from 'node:path'
 import { after, test } from 'node:test'
 import { gzipSync } from 'node:zlib'
 import { packTar } from 'modern-tar'
+import { recordedIn } from '../../inspect/bundle/index.ts'
 import { MAX_INPUT_BYTES, MIB } from '../../inspect/files/index.ts'
 import { captureOutput } from '../../testing/captured-output.ts'
 import { openBundle, writeBundle } from './bundle/file.ts'
@@ -130,7 +131,10 @@ async function archiveWithHeader(name: string, size: number): Promise<Uint8Array
   return gzipSync(header)
 }
 
-const open = (folder: string, name = 'a.tgz') => openBundle(join(folder, name), 'default/web')
+async function open(folder: string, name = 'a.tgz') {
+  const opened = await openBundle(join(folder, name))
+  return opened && recordedIn(opened.objects, opened.facts, 'default/web')
+}
 const UNPACKS =
   /a\.tgz: it unpacks to more than 160 MiB, which is the limit: .* unpack it with tar and name the folder$/
 

@@ -34,13 +34,7 @@ async function clusterWith(t: TestContext, objects: KubeObject[], refusals?: Par
   const api = await serveObjects(located, refusals)
   const directory = mkdtempSync(join(tmpdir(), 'live-'))
   const kubeconfig = join(directory, 'kubeconfig')
-  const config = {
-    'current-context': 'test',
-    contexts: [{ name: 'test', context: { cluster: 'test', user: 'test' } }],
-    clusters: [{ name: 'test', cluster: { server: api.url } }],
-    users: [{ name: 'test', user: { token: 'token-of-the-test' } }],
-  }
-  writeFileSync(kubeconfig, JSON.stringify(config))
+  writeFileSync(kubeconfig, api.kubeconfig)
   t.after(() => {
     api.close()
     rmSync(directory, { recursive: true })

@@ -1,4 +1,5 @@
 /** Parses the name of a Service as in kubectl: `service NAME -n NS`, `svc/NAME -n NS`, and also `service NS/NAME`. */
+import { type Address, parseAddress } from '../../core/ip/index.ts'
 import { UsageError } from './command.ts'
 
 const TYPES = ['service', 'services', 'svc']
@@ -8,6 +9,12 @@ export interface Subject {
   readonly key: string
   /** The namespace of MetalLB, if given. */
   readonly installation?: string
+}
+
+export interface AddressSubject extends Pick<Subject, 'installation'> {
+  readonly address: Address
+  /** Where to look if the user may not list the Services of all namespaces. */
+  readonly own?: string
 }
 
 interface Namespaces {
@@ -31,4 +38,21 @@ export function subjectOf(words: readonly string[], values: Namespaces): Subject
   const other = more !== undefined && namespace !== more ? namespace : undefined
   const found = installation ?? other
   return { key: `${own}/${name}`, ...(found !== undefined && { installation: found }) }
+}
+
+/** Also takes `ADDRESS` and `address ADDRESS`. @throws UsageError */
+export function serviceOrAddress(words: readonly string[], values: Namespaces): Subject | AddressSubject {
+  const address = addressIn(words)
+  if (address === undefined) return subjectOf(words, values)
+  return { address, own: values.namespace, installation: values['metallb-namespace'] }
+}
+
+/** The name of a Service has neither dots nor colons, so it is never taken for an address. @throws UsageError */
+function addressIn(words: readonly string[]): Address | undefined {
+  const hasType = words.length === 2 && [...TYPES, 'address', 'ip'].includes(words[0]!)
+  const text = words.at(-1) ?? ''
+  if ((words.length > 1 && !hasType) || !/^\d+\.|:/.test(text)) return undefined
+  const address = parseAddress(text)
+  if (address === undefined) throw new UsageError(`${text}: not an IP address`)
+  return address
 }

@@ -10,6 +10,7 @@ import {
   kindsFor,
   listSnapshot,
   NOT_ASKED,
+  type Reader,
   type Scope,
   savedCluster,
   snapshotOf,
@@ -38,24 +39,28 @@ export async function gatherObjects(kube: Pick<KubeApi, 'list'>, scope: Scope) {
     if (error && state !== 'missing') unread.push(namespace ? `${type.plural} in ${namespace}` : type.plural)
     if (value.length > 0) objects.set(type.plural, [...(objects.get(type.plural) ?? []), ...value])
   }
-  const explaining = kindsFor('explain', scope).map(({ name }) => name)
-  const cluster = clusterIn(snapshot.filter(({ name }) => explaining.includes(name)))
+  const shown = kindsFor('status', scope).map(({ name }) => name)
+  const cluster = clusterIn(snapshot.filter(({ name }) => shown.includes(name)))
   return { objects, unread: unread.sort(), cluster }
 }
 
 /**
- * What `explain` and `diagnose` would have read from the cluster. The speakers were asked about one Service: for others
+ * What the commands would have read from the cluster. The speakers were asked about one Service: for others
  * the decisions are calculated.
  */
 export function recordedIn(
   objects: readonly KubeObject[],
   facts: BundleFacts,
-  key: string,
+  key?: string,
+  reader: Reader = 'explain',
 ): { cluster: Cluster; answers: Answers; probes?: Probes; clues?: Clues; isBundle: true } {
   const { namespace, service, answers = NOT_ASKED, probes, clues, backends, ...more } = facts
   const unknown = [...(facts.unread ?? []), ...(facts.missing ?? [])]
-  const known = snapshotOf(objects, 'explain', namespace).filter(({ type }) => !unknown.includes(type.plural))
-  const cluster = { ...savedCluster(known), ...more }
-  if (service !== key) return { cluster, answers: NOT_ASKED, isBundle: true }
+  const known = snapshotOf(objects, reader, namespace).filter(({ type }) => !unknown.includes(type.plural))
+  const pluralsFor = (one: Reader) => kindsFor(one, { namespace }).map(({ type }) => type.plural)
+  const matters = (kind: string) => pluralsFor(reader).includes(kind) || !pluralsFor('status').includes(kind)
+  const lacking = { unread: facts.unread?.filter(matters), missing: facts.missing?.filter(matters) }
+  const cluster = { ...savedCluster(known), ...more, ...lacking }
+  if (key === undefined || service !== key) return { cluster, answers: NOT_ASKED, isBundle: true }
   return { cluster: { ...cluster, backends }, answers, probes, clues, isBundle: true }
 }

@@ -4,7 +4,7 @@ import type { Clock, Timer } from '../../ports/index.ts'
 import { changesBetween } from './changes.ts'
 import { GracePeriod } from './grace-period.ts'
 import { type Model, modelOf, type Observed } from './model.ts'
-import { Quarantine } from './pools.ts'
+import { Quarantine } from './quarantine.ts'
 import { type Entry, happeningsBetween } from './timeline.ts'
 
 /** Sends an event to one open page. */

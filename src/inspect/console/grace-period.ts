@@ -1,6 +1,7 @@
 /** Smooths the moment in which an address has no owner in the API, though a node answers for it. */
+
+import type { ServiceRow } from '../status/index.ts'
 import type { Model } from './model.ts'
-import type { ServiceRow } from './services.ts'
 
 /** A new owner deletes the status of the former one, and then writes its own. */
 const GRACE_MS = 2000

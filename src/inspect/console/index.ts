@@ -1,3 +1,13 @@
+export type {
+  Kept,
+  NodeRow,
+  PoolRow,
+  RouterRow,
+  RouterSessions,
+  ServiceRow,
+  SessionRow,
+  Span,
+} from '../status/index.ts'
 export { type Changes, changesBetween } from './changes.ts'
 export { Feed, type Send } from './feed.ts'
 export { GracePeriod } from './grace-period.ts'
@@ -8,11 +18,8 @@ export {
   type Observed,
   type Rows,
 } from './model.ts'
-export type { NodeRow } from './nodes.ts'
 export { type ConsoleSources, openConsole } from './open.ts'
 export { type PathStep, pathOf, type ServicePath } from './path.ts'
 export type { NodeDecision } from './path-names.ts'
-export { type Kept, type PoolRow, Quarantine, type QuarantinedRow, type Span } from './pools.ts'
-export type { RouterRow, RouterSessions, SessionRow } from './routers.ts'
-export type { ServiceRow } from './services.ts'
+export { Quarantine, type QuarantinedRow } from './quarantine.ts'
 export { type Entry, type Happening, happeningsBetween } from './timeline.ts'

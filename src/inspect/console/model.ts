@@ -1,11 +1,18 @@
 /** What the console shows of a cluster: tables of small rows, which the page receives as they change. */
 import type { AnnouncementOptions } from '../../core/announcement/index.ts'
 import type { Cluster } from '../source/index.ts'
+import {
+  type NodeRow,
+  type PoolRow,
+  type RouterRow,
+  type RouterSessions,
+  rowsOf,
+  type ServiceRow,
+  type SessionRow,
+  silentIn,
+} from '../status/index.ts'
 import { reasonsOf } from './installation.ts'
-import { type NodeRow, nodeRows } from './nodes.ts'
-import { type PoolRow, poolRows, type QuarantinedRow } from './pools.ts'
-import { type RouterRow, type RouterSessions, routerRows, type SessionRow, sessionRows, silentIn } from './routers.ts'
-import { type ServiceRow, serviceRows } from './services.ts'
+import type { QuarantinedRow } from './quarantine.ts'
 
 /** Every row has an `id`, unique in its table. */
 export interface Rows {
@@ -48,7 +55,6 @@ export interface Observed {
 /** `flags`: those that the user gave in place of the flags in the Pods. */
 export function modelOf(observed: Observed, flags: Partial<AnnouncementOptions> = {}): Model {
   const { server, namespace, cluster, sessions } = observed
-  const services = serviceRows(cluster, flags.lbClass)
   return {
     cluster: [
       {
@@ -61,11 +67,7 @@ export function modelOf(observed: Observed, flags: Partial<AnnouncementOptions> 
         ...(cluster.unreachable !== undefined && { lost: cluster.unreachable }),
       },
     ],
-    nodes: nodeRows(cluster, services, flags),
-    routers: routerRows(cluster),
-    sessions: sessionRows(sessions),
-    services,
-    pools: poolRows(cluster),
+    ...rowsOf(observed, flags),
     quarantined: [],
   }
 }

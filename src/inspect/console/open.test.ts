@@ -72,9 +72,16 @@ test('a page gets everything once, then what changes, and nothing after it is cl
   await refresh()
   const text = 'was deleted, and released 192.0.2.10'
   const entry = { id: 1, at: live.clock.now(), kind: 'address', isBad: false, about: 'default/web', text }
-  const n1 = firstView(feed).model.nodes[0]
+  const { nodes, pools } = firstView(feed).model
   assert.deepEqual(page.take(), [
-    ['changes', { nodes: { set: [{ ...n1, layer2: 0 }], gone: [] }, services: { set: [], gone: ['default/web'] } }],
+    [
+      'changes',
+      {
+        nodes: { set: [{ ...nodes[0], layer2: 0 }], gone: [] },
+        pools: { set: [{ ...pools[0], services: 0 }], gone: [] },
+        services: { set: [], gone: ['default/web'] },
+      },
+    ],
     ['timeline', [entry]],
   ])
   close()
@@ -133,9 +140,9 @@ test('speakers are asked for their sessions only while there are peers and a pag
     const { sessions, cluster } = firstView(feed).model
     return [...sessions.map(({ node, router, state }) => `${node} ${router} ${state}`), ...cluster[0]!.silent]
   }
-  assert.deepEqual(await polled(), [])
+  assert.deepEqual(await polled(), ['n1 tor unknown', 'n2 tor unknown'])
   feed.open(() => {})
-  assert.deepEqual(await polled(), ['n1 tor up', 'n2: connection refused'])
+  assert.deepEqual(await polled(), ['n1 tor up', 'n2 tor unknown', 'n2: connection refused'])
   live.remove(peer('tor'))
   assert.deepEqual(await polled(), [])
 })

@@ -1,9 +1,9 @@
 /** Keeps what the page shows up to date, and answers what it asks. */
 import type { ExplainOptions } from '../explain/index.ts'
 import { followCluster, type LiveCluster, type Watches } from '../source/index.ts'
+import type { RouterSessions } from '../status/index.ts'
 import { previewText } from './change-preview.ts'
 import { Feed, type Send } from './feed.ts'
-import type { RouterSessions } from './routers.ts'
 import { currentPath, followPath } from './service-paths.ts'
 
 const SESSIONS_EVERY_MS = 3000

@@ -1,8 +1,7 @@
 /** What happened between two models, in sentences. */
+
+import type { NodeRow, ServiceRow, SessionRow } from '../status/index.ts'
 import type { Model } from './model.ts'
-import type { NodeRow } from './nodes.ts'
-import type { SessionRow } from './routers.ts'
-import type { ServiceRow } from './services.ts'
 
 export interface Happening {
   readonly kind: 'address' | 'owner' | 'session' | 'node' | 'refusal'

@@ -9,12 +9,19 @@ import { fail, pass, unknown, warn } from './check.ts'
 import { type ConfigSubject, stateOf, unreadAmong } from './facts.ts'
 import { GUIDE, type Rows } from './row.ts'
 
-const VALIDATE = 'metallbctl validate --live shows what is wrong, and where'
+export const VALIDATE = 'metallbctl validate --live shows what is wrong, and where'
 const CORRECT = 'correct the objects above'
 const CATCH_UP = 'if this lasts, see whether the speaker reaches the API server: its log has "apiServerLost"'
 
 /** The kinds that make up the configuration, by their plural names. */
-const KINDS = ['ipaddresspools', 'l2advertisements', 'bgpadvertisements', 'bgppeers', 'bfdprofiles', 'communities']
+export const CONFIGURATION_KINDS = [
+  'ipaddresspools',
+  'l2advertisements',
+  'bgpadvertisements',
+  'bgppeers',
+  'bfdprofiles',
+  'communities',
+]
 
 /** An older configuration may lack what the Service needs. */
 const EFFECTS = ['addressNotAssigned', 'notAnnounced', 'notAdvertised', 'noPeer']
@@ -125,11 +132,11 @@ export const CONFIGURATION: Rows = [
     check: 'configuration',
     after: ['valid', 'in-force'],
     service: ({ cluster }) =>
-      unreadAmong(cluster, KINDS).length > 0
+      unreadAmong(cluster, CONFIGURATION_KINDS).length > 0
         ? unknown('you may not read the configuration')
         : pass('the newest configuration is valid'),
     config({ cluster }) {
-      const unread = unreadAmong(cluster, [...KINDS, 'configurationstates'])
+      const unread = unreadAmong(cluster, [...CONFIGURATION_KINDS, 'configurationstates'])
       return unread.length > 0 ? unknown(`you may not read ${unread.join(', ')}`) : undefined
     },
   },
@@ -143,7 +150,7 @@ function behind(summary: string, status: ConfigStatus, cluster: Cluster, node?: 
 
 /** A speaker that has lost the API server does not know what it misses, so its objects are compared here. */
 function missedBy({ differs, generations }: ConfigStatus, cluster: Cluster): readonly string[] {
-  if (generations === undefined || unreadAmong(cluster, KINDS).length > 0) return differs
+  if (generations === undefined || unreadAmong(cluster, CONFIGURATION_KINDS).length > 0) return differs
   const { pools, l2Advertisements, bgpAdvertisements, peers, bfdProfiles, communities } = cluster.snapshot
   const now = generationsOf({ pools, l2Advertisements, bgpAdvertisements, peers, bfdProfiles, communities })
   return differences(new Map(Object.entries(generations)), now)

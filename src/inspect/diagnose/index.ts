@@ -1,7 +1,8 @@
 export { culpritOf } from './advice.ts'
 export { aboutConfig, aboutNode, aboutPeer } from './ask-topics.ts'
 export { type Candidate, type Check, PHASES, type Phase, type Status, worstOf } from './check.ts'
-export type { Clues } from './clues.ts'
+export { type Clues, cluesAboutPods } from './clues.ts'
+export { CONFIGURATION_KINDS, VALIDATE } from './configuration.ts'
 export {
   checkInstallation,
   type Diagnosis,

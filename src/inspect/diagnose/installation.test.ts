@@ -158,7 +158,7 @@ testPhase('installation', [
     () => aboutService({ objects: withImages('example.org:5000/controller:1', 'example.org:5000/speaker') }),
     CONTROLLER,
     'warn versions: controller and speakers are of different versions',
-    '- :1: c',
+    '- 1: c',
     '- no tag: s',
     SPEAKERS,
   ],

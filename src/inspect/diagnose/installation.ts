@@ -2,7 +2,7 @@
 import { formatReason } from '../../core/reason.ts'
 import { groupBy } from '../../core/sets.ts'
 import { controllerTrouble, membersOf } from '../explain/index.ts'
-import { type Cluster, podsOf } from '../source/index.ts'
+import { type Cluster, podsOf, versionOf } from '../source/index.ts'
 import { fail, pass, skipped, unknown, warn } from './check.ts'
 import type { Gathered } from './facts.ts'
 import { aboutMissingPod, aboutPod } from './pod-trouble.ts'
@@ -151,14 +151,12 @@ export const INSTALLATION: Rows = [
     seen: 'the images of controller and speakers have different tags',
     anchor: GUIDE.running,
     cluster({ cluster: { pods } }) {
-      const running = [...podsOf('controller', pods), ...podsOf('speaker', pods)].flatMap(({ metadata, spec }) =>
-        (spec?.containers ?? []).flatMap(({ name, image }) =>
-          image && (name === 'controller' || name === 'speaker') ? { pod: metadata.name, image } : [],
-        ),
-      )
-      const versions = groupBy(running, ({ image }) => image.replace(/^(.*\/)?[^:@]*/, '') || 'no tag')
+      const running = [...podsOf('controller', pods), ...podsOf('speaker', pods)].filter(versionOf)
+      const versions = groupBy(running, versionOf)
       if (versions.size < 2) return undefined
-      const evidence = [...versions].map(([version, group]) => `${version}: ${group.map(({ pod }) => pod).join(', ')}`)
+      const evidence = [...versions].map(
+        ([version, group]) => `${version}: ${group.map(({ metadata }) => metadata.name).join(', ')}`,
+      )
       return warn('controller and speakers are of different versions', { evidence })
     },
   },

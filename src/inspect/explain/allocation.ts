@@ -36,7 +36,7 @@ export function explainAddresses(
   config: Config,
   services: readonly Service[],
   service: Service,
-  lbClass: string,
+  { lbClass, allocator: given }: { readonly lbClass: string; readonly allocator?: Allocator },
 ): AllocationExplained {
   if (service.type === 'LoadBalancer' && !handlesClass(service, lbClass))
     return {
@@ -48,12 +48,8 @@ export function explainAddresses(
       notHandled: 'otherLoadBalancerClass',
     }
   if (cluster.unread?.includes('ipaddresspools')) return byStatus(service, cluster)
-  const { allocator, refused } = before(
-    service,
-    cluster,
-    config,
-    services.filter(one => handlesClass(one, lbClass)),
-  )
+  const handled = services.filter(one => handlesClass(one, lbClass))
+  const { allocator, refused } = given ? { allocator: given, refused: [] } : before(service, cluster, config, handled)
   const explained = withWarnings(explainAllocation(allocator, service), allocator, service, cluster)
   const { next, summary } = explained
   if (explained.addresses.length > 0) return explained
@@ -96,11 +92,16 @@ function byStatus({ ingress, key }: Service, { services }: Cluster): AllocationE
   return { addresses, sharedWith: [], next: [], summary, reasons: [] }
 }
 
-/** The allocator's state just before the Service's turn, with the addresses of all other Services. */
-function before(service: Service, cluster: Cluster, { pools }: Config, services: readonly Service[]) {
+/** An allocator with the addresses that the Services have now, and the Services that cannot keep theirs. */
+export function allocatorOf(cluster: Cluster, { pools }: Config, services: readonly Service[]) {
   const allocator = new Allocator()
   allocator.setPools(pools, addressesInUse(cluster))
-  const { refused } = restoreAllocations(allocator, services)
+  return { allocator, refused: restoreAllocations(allocator, services).refused }
+}
+
+/** The allocator's state just before the Service's turn, with the addresses of all other Services. */
+function before(service: Service, cluster: Cluster, config: Config, services: readonly Service[]) {
+  const { allocator, refused } = allocatorOf(cluster, config, services)
   for (const other of allocationOrder(allocator, services)) {
     if (other.key === service.key) break
     if (allocator.allocationOf(other.key) === undefined) reconcileService(allocator, other)

@@ -1,5 +1,5 @@
 import { parseConfig, parseEndpoints, parseNode, parseService, SERVICE_NAME_LABEL } from '../../api/index.ts'
-import type { AllocationExplained } from '../../core/allocator/index.ts'
+import type { AllocationExplained, Allocator } from '../../core/allocator/index.ts'
 import {
   type AnnouncementOptions,
   type BgpExplanation,
@@ -28,6 +28,11 @@ import { type WithSource, withUnansweredNotes, withVerdicts, withViews } from '.
 /** Flags that are given win over those in the Pods. `lbClass` is that of the controller too. */
 export interface ExplainOptions extends Partial<AnnouncementOptions> {
   readonly hash: Hash
+  /**
+   * For explaining many Services: the result of `allocatorOf`. The cluster then needs only the Service, and those that
+   * share its address.
+   */
+  readonly allocator?: Allocator
 }
 
 /** A process that does not use the cluster's newest configuration, according to its ConfigurationState. */
@@ -108,7 +113,7 @@ export function explainService(
   return {
     kind: 'explained',
     service,
-    allocation: explainAddresses(cluster, config, services, service, lbClass),
+    allocation: explainAddresses(cluster, config, services, service, { lbClass, allocator: options.allocator }),
     ...(controller && { controller }),
     layer2: isHidden(cluster, answers)
       ? { ...layer2, refused: [], nodes: [], announcers: announcersByStatus(reported) }

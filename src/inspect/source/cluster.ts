@@ -4,7 +4,7 @@ import { usedRanges } from '../../control/shared/cluster-use/index.ts'
 import type { UsedRange } from '../../core/allocator/index.ts'
 import type { KubeObject } from '../../core/object.ts'
 import type { KubeApi } from '../../ports/index.ts'
-import { type KindName, kindsFor, type Lists, type Scope } from './kinds.ts'
+import { type KindName, kindsFor, type Lists, type Reader, type Scope } from './kinds.ts'
 import { type Misplaced, misplacedIn, misplacedPools } from './misplaced.ts'
 import { demand, listSnapshot, type Snapshot, snapshotOf } from './snapshot.ts'
 
@@ -67,6 +67,11 @@ export function clusterIn(snapshot: Snapshot): Cluster {
   }
 }
 
+/** Whether the user may not list one of the kinds, or only in one namespace. They are given by their plural names. */
+export function areUnread({ unread = [] }: Cluster, ...kinds: string[]): boolean {
+  return kinds.some(kind => unread.includes(kind) || unread.includes(`${kind} of other namespaces`))
+}
+
 /** The cluster that files describe. `namespace` is that of MetalLB. */
 export function clusterOf(objects: readonly KubeObject[], namespace: string): Cluster {
   return { ...savedCluster(snapshotOf(objects, 'bundle', namespace)), ...misplacedIn(objects, namespace) }
@@ -94,8 +99,9 @@ export async function listCluster(
   kube: Pick<KubeApi, 'list'>,
   scope: Scope,
   needed?: readonly KindName[],
+  reader: Reader = 'explain',
 ): Promise<Cluster> {
-  const cluster = clusterIn(demand(await listSnapshot(kube, 'explain', scope), needed))
+  const cluster = clusterIn(demand(await listSnapshot(kube, reader, scope), needed))
   return cluster.snapshot.pools?.length === 0
     ? { ...cluster, ...(await misplacedPools(kube, scope.namespace)) }
     : cluster

@@ -12,7 +12,7 @@ export interface FollowedCluster {
 
 /** Resolves when everything was read once. For `own` see `Scope`. @throws KubeError */
 export async function followCluster(live: LiveCluster, watches: Watches, own?: string): Promise<FollowedCluster> {
-  const snapshot = await watchSnapshot(watches, 'page', { namespace: live.namespace, own })
+  const snapshot = await watchSnapshot(watches, 'status', { namespace: live.namespace, own })
   demand(snapshot())
   let health = await readHealth(live, 'always')
   return {

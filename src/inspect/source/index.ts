@@ -1,6 +1,7 @@
 export { type Answers, NOT_ASKED, type Silent } from './answers.ts'
 export {
   addressesInUse,
+  areUnread,
   type Cluster,
   clusterIn,
   clusterOf,
@@ -15,9 +16,27 @@ export { type Fact, factOf, ifReadable } from './fact.ts'
 export { followCluster } from './follow.ts'
 export { readHealth, type WebhookTest } from './health.ts'
 export { installationIn } from './installation.ts'
-export { type KindName, kindsFor, type Scope } from './kinds.ts'
+export { type KindName, kindsFor, type Reader, type Scope } from './kinds.ts'
 export type { ApiRequests, LiveCluster } from './live.ts'
 export { misplacedIn, misplacedProblems, misplacedReasons } from './misplaced.ts'
-export { type Component, lbClassOf, metricsPortOf, podsOf, speakerNodes, speakerOptions } from './pods.ts'
-export { demand, ESSENTIAL, listSnapshot, locate, type Snapshot, snapshotOf, type Watches } from './snapshot.ts'
+export {
+  bgpModeOf,
+  type Component,
+  lbClassOf,
+  metricsPortOf,
+  podsOf,
+  speakerNodes,
+  speakerOptions,
+  versionOf,
+} from './pods.ts'
+export {
+  demand,
+  ESSENTIAL,
+  listSnapshot,
+  locate,
+  type Snapshot,
+  snapshotOf,
+  type Watches,
+  watchSnapshot,
+} from './snapshot.ts'
 export { answeredAmong, type SpeakerAnswer, SpeakerClient, silentAmong } from './speakers.ts'

@@ -3,8 +3,11 @@ import * as api from '../../api/index.ts'
 import { serviceCidrs } from '../../control/shared/cluster-use/index.ts'
 import type { ResourceType } from '../../core/object.ts'
 
-/** `explain` stands for all commands that repeat decisions: also `diagnose`, `plan`, `drain` and `move`. */
-export type Reader = 'validate' | 'explain' | 'page' | 'bundle'
+/**
+ * `explain` stands for all commands that repeat decisions: also `diagnose`, `plan`, `drain` and `move`. `status` stands
+ * for `get` and the page too.
+ */
+export type Reader = 'validate' | 'explain' | 'status' | 'bundle'
 
 interface Row {
   readonly type: ResourceType
@@ -28,12 +31,12 @@ const ROWS = {
   serviceCidrs: { type: serviceCidrs, in: 'all' },
   secrets: { type: api.secrets, in: 'metallb', only: ['validate'] },
   configMaps: { type: api.configMaps, in: 'metallb', only: ['validate'] },
-  endpointSlices: { type: api.endpointSlices, in: 'all', only: ['explain', 'page'] },
-  pods: { type: api.pods, in: 'metallb', only: ['explain', 'page'] },
-  configurationStates: { type: api.configurationStates, in: 'metallb', only: ['explain', 'page'] },
-  l2Statuses: { type: api.serviceL2Statuses, in: 'metallb', only: ['explain', 'page'] },
-  bgpStatuses: { type: api.serviceBGPStatuses, in: 'metallb', only: ['page'] },
-  sessionStates: { type: api.bgpSessionStates, in: 'metallb', only: ['bundle'] },
+  endpointSlices: { type: api.endpointSlices, in: 'all', only: ['explain', 'status'] },
+  pods: { type: api.pods, in: 'metallb', only: ['explain', 'status'] },
+  configurationStates: { type: api.configurationStates, in: 'metallb', only: ['explain', 'status'] },
+  l2Statuses: { type: api.serviceL2Statuses, in: 'metallb', only: ['explain', 'status'] },
+  bgpStatuses: { type: api.serviceBGPStatuses, in: 'metallb', only: ['status'] },
+  sessionStates: { type: api.bgpSessionStates, in: 'metallb', only: ['status'] },
   frrConfigurations: { type: api.frrConfigurations, in: 'metallb', only: ['bundle'] },
   frrNodeStates: { type: api.frrNodeStates, in: 'all', only: ['bundle'] },
   webhooks: { type: api.validatingWebhookConfigurations, in: 'all', only: ['bundle'] },
@@ -56,6 +59,8 @@ export interface Scope {
   readonly namespace: string
   /** The namespace of the Service in question. If a kind may not be listed in all namespaces, this one is read. */
   readonly own?: string
+  /** Kinds that are not needed this time. */
+  readonly without?: readonly KindName[]
 }
 
 export interface Kind {
@@ -65,13 +70,13 @@ export interface Kind {
   readonly namespace?: string
 }
 
-export function kindsFor(reader: Reader, { namespace, own }: Scope): Kind[] {
+export function kindsFor(reader: Reader, { namespace, own, without = [] }: Scope): Kind[] {
   const namespaces = { metallb: namespace, service: own ?? namespace, 'kube-system': 'kube-system', all: undefined }
   const isRead = ({ only }: Row) => reader === 'bundle' || (only?.includes(reader) ?? true)
   // Another row has these objects already.
   const repeats = (row: Row) => row.in !== 'metallb' && namespaces[row.in] === namespace
   return Object.entries<Row>(ROWS)
-    .filter(([, row]) => isRead(row) && !repeats(row))
+    .filter(([name, row]) => isRead(row) && !repeats(row) && !without.includes(name as KindName))
     .map(([name, row]) => ({ name: name as KindName, type: row.type, namespace: namespaces[row.in] }))
 }
 

@@ -48,6 +48,18 @@ export function metricsPortOf(pod: PodResource): number {
   return Number(flagOf(containerOf(pod) ?? {}, 'port')) || DEFAULT_PORT
 }
 
+/** The tag or digest of the image of a speaker or controller. Undefined if the Pod does not show one. */
+export function versionOf({ spec }: PodResource): string | undefined {
+  const { image } = spec?.containers?.find(({ name }) => name === 'speaker' || name === 'controller') ?? {}
+  return image ? image.replace(/^(.*\/)?[^:@]*:?/, '') || 'no tag' : undefined
+}
+
+/** What runs BGP for the speakers: `native`, `frr` or `frr-k8s`. Undefined if none of their Pods is known. */
+export function bgpModeOf(pods: readonly PodResource[] | undefined): string | undefined {
+  const container = containerOf(podsOf('speaker', pods)[0])
+  return container && (variableOf(container, 'METALLB_BGP_TYPE') || 'native')
+}
+
 type Container = NonNullable<NonNullable<PodResource['spec']>['containers']>[number]
 
 /** Beside it there may be those of FRR, or a proxy. */

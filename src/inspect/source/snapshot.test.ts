@@ -68,7 +68,7 @@ test('a list, a watch, files and a bundle give the same cluster', async () => {
 test('what is denied or missing is not known, whichever way it is read', async () => {
   const kube = kubeWith({ 'ipaddresspools in lb': 'FORBIDDEN', services: 'FORBIDDEN', servicecidrs: 'NOT_FOUND' })
   const scope = { namespace, own: 'shop' }
-  const watched = await watchSnapshot(watchesOf(kube), 'page', scope)
+  const watched = await watchSnapshot(watchesOf(kube), 'status', scope)
   for (const cluster of [await listCluster(kube, scope), clusterIn(watched()), await throughBundle(kube, 'shop')]) {
     assert.deepEqual([cluster.snapshot.pools, cluster.serviceCidrs, cluster.services].map(names), [
       undefined,
@@ -111,7 +111,7 @@ test('a bundle lacks what the API server cannot give, but needs a connection', a
 
 test('a kind whose watch fails keeps its objects, and says why', async () => {
   const errors = new Map<string, string>()
-  const watched = await watchSnapshot(watchesOf(kubeWith(), errors), 'page', { namespace })
+  const watched = await watchSnapshot(watchesOf(kubeWith(), errors), 'status', { namespace })
   errors.set('nodes', 'connection refused')
   const { unreachable, snapshot } = clusterIn(watched())
   assert.deepEqual([unreachable, names(snapshot.nodes)], ['connection refused', ['n1']])

@@ -2,13 +2,13 @@
  * Turns a request body into a valid object of its resource: checks the kind, unknown fields and values, sets defaults.
  */
 import { apiVersionOf } from '../../core/object.ts'
+import { LABEL_KEY, LABEL_VALUE } from '../../core/selector-text.ts'
 import { checkRules } from './cel.ts'
 import type { Cluster } from './cluster.ts'
 import { badRequest, type Cause, invalid, invalidValue, required } from './errors.ts'
 import { type Fields, isFields, type KubeJson } from './object.ts'
 import type { Resource } from './resources.ts'
 import { applyDefaults, prune, validate } from './schema.ts'
-import { LABEL_KEY, LABEL_VALUE } from './selectors.ts'
 
 export interface WriteOptions {
   readonly dryRun?: boolean

@@ -1,4 +1,5 @@
 /** Responses as tables (meta.k8s.io/v1 Table), which `kubectl get` prints. */
+import { formatAge } from '../../core/age.ts'
 import type { KubeJson } from './object.ts'
 
 export interface Column {
@@ -53,20 +54,6 @@ export function partial({ metadata }: KubeJson): Record<string, unknown> {
   return { kind: 'PartialObjectMetadata', apiVersion: 'meta.k8s.io/v1', metadata }
 }
 
-/** The age in the format of kubectl: `5s`, `3m20s`, `5h`, `12d`. */
 export function age(since: unknown, now = Date.now()): string {
-  if (typeof since !== 'string') return '<unknown>'
-  const seconds = Math.max(0, Math.floor((now - Date.parse(since)) / 1000))
-  const minutes = Math.floor(seconds / 60)
-  const hours = Math.floor(minutes / 60)
-  const days = Math.floor(hours / 24)
-  const two = (big: number, unit: string, rest: number, small: string) =>
-    rest === 0 ? `${big}${unit}` : `${big}${unit}${rest}${small}`
-  if (seconds < 120) return `${seconds}s`
-  if (minutes < 10) return two(minutes, 'm', seconds % 60, 's')
-  if (minutes < 180) return `${minutes}m`
-  if (hours < 8) return two(hours, 'h', minutes % 60, 'm')
-  if (hours < 48) return `${hours}h`
-  if (days < 8) return two(days, 'd', hours % 24, 'h')
-  return days < 730 ? `${days}d` : `${Math.floor(days / 365)}y`
+  return typeof since === 'string' ? formatAge(now - Date.parse(since)) : '<unknown>'
 }

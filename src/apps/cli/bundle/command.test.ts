@@ -7,13 +7,18 @@ import { after, test } from 'node:test'
 import { stringify } from 'yaml'
 import type { PodResource } from '../../../api/index.ts'
 import type { ResourceType } from '../../../core/object.ts'
-import { BUNDLE_FILE, gatherLogs, gatherObjects } from '../../../inspect/bundle/index.ts'
+import { BUNDLE_FILE, gatherLogs, gatherObjects, recordedIn } from '../../../inspect/bundle/index.ts'
 import { type KubeApi, KubeError, UnreadableFile } from '../../../ports/index.ts'
 import { node, pool, service } from '../../../testing/cluster-objects.ts'
 import { openBundle, writeBundle } from './file.ts'
 
 const directory = mkdtempSync(join(tmpdir(), 'bundle-test-'))
 after(() => rmSync(directory, { recursive: true }))
+
+async function recorded(path: string, key: string) {
+  const { objects, facts } = (await openBundle(path))!
+  return recordedIn(objects, facts, key)
+}
 
 test('a bundle opens without the cluster, with the answers about its Service', async () => {
   const file = join(directory, 'report.tgz')
@@ -26,10 +31,10 @@ test('a bundle opens without the cluster, with the answers about its Service', a
   ])
   await writeBundle(file, files)
   assert.equal(statSync(file).mode & 0o777, 0o600)
-  const opened = (await openBundle(file, 'default/web'))!
+  const opened = await recorded(file, 'default/web')
   assert.deepEqual([opened.answers, opened.cluster.unread], [answers, ['secrets']])
   assert.deepEqual([opened.cluster.services.length, opened.cluster.snapshot.pools?.[0]?.metadata.namespace], [1, 'lb'])
-  assert.deepEqual((await openBundle(file, 'default/other'))!.answers, { views: [], silent: [] })
+  assert.deepEqual((await recorded(file, 'default/other')).answers, { views: [], silent: [] })
 })
 
 /** Longer than the 100 characters of a tar header. */
@@ -64,7 +69,7 @@ test('a bundle of an earlier release opens: packed by tar, with the former names
   const file = join(directory, 'earlier.tgz')
   spawnSync('tar', ['-czf', file, '-C', dirname(folder), 'metallb-bundle'])
   for (const path of [file, folder]) {
-    const { cluster, probes } = (await openBundle(path, 'default/web'))!
+    const { cluster, probes } = await recorded(path, 'default/web')
     assert.deepEqual([cluster.services.length, probes?.answers[0]?.interfaces[0]?.dropsBroadcasts], [1, true])
   }
 })
@@ -72,10 +77,7 @@ test('a bundle of an earlier release opens: packed by tar, with the former names
 test('a damaged bundle is refused with its name', async () => {
   const file = join(directory, 'damaged.tgz')
   const refused = (message: RegExp) =>
-    assert.rejects(
-      openBundle(file, 'default/web'),
-      error => error instanceof UnreadableFile && message.test(error.message),
-    )
+    assert.rejects(openBundle(file), error => error instanceof UnreadableFile && message.test(error.message))
   await writeBundle(file, new Map([[BUNDLE_FILE, '{"namespace":']]))
   await refused(/damaged\.tgz\/bundle\.json: .*JSON/)
   writeFileSync(file, readFileSync(file).subarray(0, 60))
@@ -83,13 +85,13 @@ test('a damaged bundle is refused with its name', async () => {
 })
 
 test('other files and archives are no bundles', async () => {
-  assert.equal(await openBundle(join(directory, 'objects.yaml'), 'default/web'), undefined)
+  assert.equal(await openBundle(join(directory, 'objects.yaml')), undefined)
   const other = join(directory, 'other.tgz')
   writeFileSync(join(directory, 'a'), '')
   spawnSync('tar', ['-czf', other, '-C', directory, 'a'])
-  await assert.rejects(openBundle(other, 'default/web'), /not written by metallbctl bundle/)
+  await assert.rejects(openBundle(other), /not written by metallbctl bundle/)
   writeFileSync(other, 'no archive')
-  await assert.rejects(openBundle(other, 'default/web'), /other\.tgz: /)
+  await assert.rejects(openBundle(other), /other\.tgz: /)
 })
 
 test('the logs of every container, also of its former life', async () => {

@@ -1,10 +1,11 @@
-/** The file that `metallbctl bundle` writes, and that `explain` and `diagnose` open: a compressed tar archive. */
+/** The file that `metallbctl bundle` writes, and that `-f` opens: a compressed tar archive. */
 import { existsSync, readdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { gzipSync } from 'node:zlib'
 import { packTar } from 'modern-tar'
 import { fileProblem, unreadable } from '../../../adapters/system/text-file.ts'
-import { BUNDLE_FILE, readBundleFacts, recordedIn } from '../../../inspect/bundle/index.ts'
+import type { KubeObject } from '../../../core/object.ts'
+import { BUNDLE_FILE, type BundleFacts, readBundleFacts } from '../../../inspect/bundle/index.ts'
 import { Failed } from '../../../inspect/failed.ts'
 import { parseObjects } from '../../../inspect/files/index.ts'
 import { UnreadableFile } from '../../../ports/index.ts'
@@ -31,7 +32,7 @@ export async function writeBundle(file: string, files: ReadonlyMap<string, strin
 }
 
 /** Opens the archive, or the folder that it unpacks to. Undefined if the path is neither. @throws UnreadableFile */
-export async function openBundle(path: string, key: string): Promise<ReturnType<typeof recordedIn> | undefined> {
+export async function openBundle(path: string): Promise<{ objects: KubeObject[]; facts: BundleFacts } | undefined> {
   const factsFile = join(path, BUNDLE_FILE)
   const isFolder = existsSync(factsFile)
   if (!isFolder && !/\.(tgz|tar\.gz)$/.test(path)) return undefined
@@ -44,7 +45,7 @@ export async function openBundle(path: string, key: string): Promise<ReturnType<
   const written = files
     .filter(({ name }) => name !== BUNDLE_FILE)
     .flatMap(({ name, text }) => parseObjects(text, join(path, name), false, '1.2'))
-  return recordedIn(usableObjects(written), facts, key)
+  return { objects: usableObjects(written), facts }
 }
 
 interface BundleFile {

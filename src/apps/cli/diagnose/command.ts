@@ -16,11 +16,12 @@ import { Failed } from '../../../inspect/failed.ts'
 import { type Command, EXIT, type Flags, type Given, UsageError } from '../command.ts'
 import { DECISION_FLAGS, decisionOptions } from '../decision-flags.ts'
 import { secondsOf } from '../duration.ts'
-import { gatherFacts } from '../gather.ts'
 import { openInstallation } from '../installation.ts'
+import { exitCodeFor, keyOf, printReport, type Report, reportOn } from '../report.ts'
 import { runCommand } from '../run-command.ts'
-import { subjectOf } from '../service-name.ts'
+import { serviceOrAddress } from '../service-name.ts'
 import { CLUSTER, FILES, INSTALLATION, OUTPUT, SPEAKERS } from '../shared-flags.ts'
+import { liveSource, openSource } from '../source.ts'
 import { diagnosisJson, diagnosisText } from './text.ts'
 
 const TOPICS = ['node', 'peer', 'config']
@@ -61,6 +62,7 @@ export const DIAGNOSE: Command<typeof FLAGS> = {
     'service NAMESPACE/NAME [--client ADDRESS]',
     'service NAMESPACE/NAME --watch [--for DURATION]',
     'service NAMESPACE/NAME -f FILE|DIR|-…',
+    'ADDRESS',
     'node NAME',
     'peer NAME',
     'config',
@@ -69,9 +71,8 @@ export const DIAGNOSE: Command<typeof FLAGS> = {
   flags: FLAGS,
   async run({ values, positionals }) {
     if (values.watch) return await watch(positionals, values)
-    const diagnosis = await diagnose(positionals, values)
-    print(values.output === 'json' ? diagnosisJson(diagnosis) : diagnosisText(diagnosis))
-    return exitCodeOf(diagnosis)
+    if (!TOPICS.includes(positionals[0] ?? '')) return await aboutService(positionals, values)
+    return printReport(reportOf(await aboutTopic(positionals, values)), values.output)
   },
 }
 
@@ -80,7 +81,9 @@ export const diagnoseCommand = (args: readonly string[]) => runCommand(DIAGNOSE,
 /** For intermittent problems. 0: nothing changed; 1: something did. */
 async function watch(words: readonly string[], values: Values): Promise<number> {
   if (values.file !== undefined) throw new UsageError('--watch needs a running cluster, and takes no files')
-  const { key, installation } = subjectOf(words, values)
+  const subject = serviceOrAddress(words, values)
+  const live = await openInstallation(values, subject.installation)
+  const key = await keyOf(subject, liveSource(live))
   const end = new AbortController()
   process.once('SIGINT', () => end.abort())
   const signal =
@@ -89,15 +92,14 @@ async function watch(words: readonly string[], values: Values): Promise<number> 
       : AbortSignal.any([end.signal, AbortSignal.timeout(secondsOf('for', values.for) * 1000)])
   const say = (text: string) => print(`${new Date().toISOString().slice(11, 19)}  ${text}\n`)
   const next = () => pause(WATCH_EVERY_MS, true, { signal }).catch(() => false)
-  const changes = await watchService(await openInstallation(values, installation), key, say, next)
+  const changes = await watchService(live, key, say, next)
   const summary = changes.length === 0 ? ['nothing changed'] : summaryOfChanges(changes)
   print(`\nSummary\n${summary.map(line => `  ${line}\n`).join('')}`)
   return changes.length === 0 ? EXIT.ok : EXIT.failed
 }
 
-async function diagnose(words: readonly string[], values: Values): Promise<Diagnosis> {
+async function aboutTopic(words: readonly string[], values: Values): Promise<Diagnosis> {
   const [topic = '', name, ...more] = words
-  if (!TOPICS.includes(topic)) return await aboutService(words, values)
   if (more.length > 0) throw new UsageError(`diagnose ${words.join(' ')}: one name at a time`)
   if (values.file !== undefined) throw new UsageError(`diagnose ${topic} asks a running cluster, and takes no files`)
   if (topic === 'config' && name !== undefined) throw new UsageError(`diagnose config ${name}: it takes no name`)
@@ -107,20 +109,22 @@ async function diagnose(words: readonly string[], values: Values): Promise<Diagn
   return await (topic === 'node' ? aboutNode(live, name, values.passive) : aboutPeer(live, name, values.passive))
 }
 
-async function aboutService(words: readonly string[], values: Values): Promise<Diagnosis> {
-  const { key, installation } = subjectOf(words, values)
+async function aboutService(words: readonly string[], values: Values): Promise<number> {
+  const subject = serviceOrAddress(words, values)
   const { client, passive } = values
   if (client !== undefined && parseAddress(client) === undefined)
     throw new UsageError(`--client ${client}: not an IP address`)
   const probe = passive ? undefined : { client, anyEndpoint: values['any-endpoint'] }
-  const gathered = await gatherFacts(values, { key, installation }, passive ? 'never' : 'always', probe)
-  const diagnosis = diagnoseService({ ...gathered, client }, key, decisionOptions(values))
-  if (!('namesakes' in diagnosis)) return diagnosis
-  const others = diagnosis.namesakes.length === 0 ? '' : `, but ${diagnosis.namesakes.join(', ')}`
-  throw new Failed(`there is no Service ${key}${others}`)
+  const source = await openSource(values, subject.installation)
+  return await reportOn(subject, source, values.output, 'diagnoses', async key => {
+    const gathered = await source.gather(key, passive ? 'never' : 'always', probe)
+    const diagnosis = diagnoseService({ ...gathered, client }, key, decisionOptions(values))
+    if (!('namesakes' in diagnosis)) return reportOf(diagnosis)
+    const others = diagnosis.namesakes.length === 0 ? '' : `, but ${diagnosis.namesakes.join(', ')}`
+    throw new Failed(`there is no Service ${key}${others}`)
+  })
 }
 
-function exitCodeOf({ verdict: { status } }: Diagnosis): number {
-  if (status === 'fail') return EXIT.failed
-  return status === 'unknown' ? EXIT.unknown : EXIT.ok
+function reportOf(diagnosis: Diagnosis): Report {
+  return { text: diagnosisText(diagnosis), json: diagnosisJson(diagnosis), exitCode: exitCodeFor(diagnosis.verdict) }
 }

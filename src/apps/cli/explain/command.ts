@@ -1,12 +1,12 @@
 /** `metallbctl explain service NS/NAME`: the decisions of controller and speakers, with their reasons. */
-import { print } from '../../../adapters/system/terminal.ts'
 import { type Explanation, explainService, hasRouter } from '../../../inspect/explain/index.ts'
 import { type Command, EXIT, type Flags } from '../command.ts'
 import { DECISION_FLAGS, decisionOptions } from '../decision-flags.ts'
-import { gatherFacts } from '../gather.ts'
+import { reportOn } from '../report.ts'
 import { runCommand } from '../run-command.ts'
-import { subjectOf } from '../service-name.ts'
+import { serviceOrAddress } from '../service-name.ts'
 import { CLUSTER, FILES, INSTALLATION, OUTPUT, SPEAKERS } from '../shared-flags.ts'
+import { openSource } from '../source.ts'
 import { explanationJson, explanationText } from './text.ts'
 
 const FLAGS = {
@@ -20,20 +20,26 @@ const FLAGS = {
 } as const satisfies Flags
 
 /**
- * Exit codes: 0 the Service has an address and is announced; 1 it is not; 2 a file is not readable; 3 usage; 4 no
- * cluster.
+ * Exit codes: 0 the Service has an address and is announced; 1 it is not, or no Service has the address; 2 a file or
+ * the Services are not readable; 3 usage; 4 no cluster.
  */
 export const EXPLAIN: Command<typeof FLAGS> = {
   name: 'explain',
-  forms: ['service NAMESPACE/NAME', 'service NAME -n NAMESPACE', 'service NAMESPACE/NAME -f FILE|DIR|-…'],
+  forms: ['service NAMESPACE/NAME', 'service NAME -n NAMESPACE', 'service NAMESPACE/NAME -f FILE|DIR|-…', 'ADDRESS'],
   words: ['service'],
   flags: FLAGS,
   async run({ values, positionals }) {
-    const { key, installation } = subjectOf(positionals, values)
-    const { cluster, answers } = await gatherFacts(values, { key, installation }, 'if late')
-    const explanation = explainService(cluster, key, decisionOptions(values), answers)
-    print(values.output === 'json' ? explanationJson(explanation) : explanationText(explanation, key))
-    return works(explanation) ? EXIT.ok : EXIT.failed
+    const subject = serviceOrAddress(positionals, values)
+    const source = await openSource(values, subject.installation)
+    return await reportOn(subject, source, values.output, 'explanations', async key => {
+      const { cluster, answers } = await source.gather(key, 'if late')
+      const explanation = explainService(cluster, key, decisionOptions(values), answers)
+      return {
+        text: explanationText(explanation, key),
+        json: explanationJson(explanation),
+        exitCode: works(explanation) ? EXIT.ok : EXIT.failed,
+      }
+    })
   },
 }
 

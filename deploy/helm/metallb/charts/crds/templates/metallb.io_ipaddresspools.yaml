@@ -28,6 +28,18 @@ spec:
         - name: Addresses
           type: string
           jsonPath: .spec.addresses
+        - name: IPv4 Used
+          type: integer
+          jsonPath: .status.assignedIPv4
+        - name: IPv4 Free
+          type: integer
+          jsonPath: .status.availableIPv4
+        - name: IPv6 Used
+          type: integer
+          jsonPath: .status.assignedIPv6
+        - name: IPv6 Free
+          type: integer
+          jsonPath: .status.availableIPv6
       schema:
         openAPIV3Schema:
           type: object

@@ -10,6 +10,7 @@ import { objectKey } from '../../core/object.ts'
 import { POOL_ANNOTATION } from '../../core/service.ts'
 import { membersOf } from '../explain/index.ts'
 import { type Cluster, lbClassOf } from '../source/index.ts'
+import type { SessionRow } from './routers.ts'
 
 export interface ServiceRow {
   /** `namespace/name`. */
@@ -20,7 +21,9 @@ export interface ServiceRow {
   readonly layer2: readonly string[]
   /** Nodes that announce it by BGP. */
   readonly bgp: readonly string[]
-  /** Why clients cannot reach it, as far as its status says. */
+  /** RFC 3339. */
+  readonly createdAt?: string
+  /** Why clients cannot reach it, as far as the statuses say. `problemRows` finds the cause. */
   readonly problem?: string
   /** It has no address, and the controller has not said why. Every new Service is pending for a moment. */
   readonly isPending?: true
@@ -28,22 +31,37 @@ export interface ServiceRow {
   readonly isUnknown?: true
 }
 
-/** The Services of type LoadBalancer that this installation handles, sorted by name. */
-export function serviceRows(cluster: Cluster, lbClass: string | undefined): ServiceRow[] {
-  const { l2Statuses, bgpStatuses, unread = [], missing = [] } = cluster
-  const handled = lbClass ?? lbClassOf('controller', cluster.pods) ?? ''
+export const NO_ROUTE = 'no router gets its route, because the BGP sessions are down'
+
+/** The Services of type LoadBalancer that this installation handles. */
+export function handledServices({ services, pods }: Cluster, lbClass: string | undefined): ServiceResource[] {
+  const handled = lbClass ?? lbClassOf('controller', pods) ?? ''
+  return services.filter(({ spec }) => spec?.type === 'LoadBalancer' && (spec.loadBalancerClass ?? '') === handled)
+}
+
+/** Whether the statuses were read in which speakers say what they announce. */
+export function areAnnouncersKnown({ bgpStatuses, unread = [], missing = [] }: Cluster): boolean {
+  return bgpStatuses !== undefined && ![...unread, ...missing].includes(serviceL2Statuses.plural)
+}
+
+/** Sorted by name. */
+export function serviceRows(
+  cluster: Cluster,
+  sessions: readonly SessionRow[],
+  lbClass: string | undefined,
+): ServiceRow[] {
+  const { l2Statuses, bgpStatuses } = cluster
   const { nodes: members } = membersOf(cluster)
   const isWorking = (node: string) => members?.has(node) ?? true
   const [layer2, bgp] = [announcersIn(l2Statuses, isWorking), announcersIn(bgpStatuses, isWorking)]
-  const isKnown = bgpStatuses !== undefined && ![...unread, ...missing].includes(serviceL2Statuses.plural)
-  const rows: ServiceRow[] = []
-  for (const service of cluster.services) {
-    const { type, loadBalancerClass = '' } = service.spec ?? {}
-    if (type !== 'LoadBalancer' || loadBalancerClass !== handled) continue
+  const isKnown = areAnnouncersKnown(cluster)
+  const unrouted = unroutedIn(bgpStatuses, sessions, isWorking)
+  const rows = handledServices(cluster, lbClass).map(service => {
     const id = objectKey(service.metadata)
-    const announcers = { layer2: layer2.get(id) ?? [], bgp: bgp.get(id) ?? [] }
-    rows.push(rowOf(id, service, announcers, isKnown))
-  }
+    const row = rowOf(id, service, { layer2: layer2.get(id) ?? [], bgp: bgp.get(id) ?? [] }, isKnown)
+    const isCutOff = row.problem === undefined && row.layer2.length === 0 && unrouted.has(id)
+    return isCutOff ? { ...row, problem: NO_ROUTE } : row
+  })
   return rows.sort((a, b) => (a.id < b.id ? -1 : 1))
 }
 
@@ -59,6 +77,7 @@ function rowOf(
   const row: { -readonly [F in keyof ServiceRow]: ServiceRow[F] } = { id, addresses, layer2, bgp }
   const pool = service.metadata.annotations?.[POOL_ANNOTATION]
   if (pool !== undefined) row.pool = excerpt(pool)
+  if (service.metadata.creationTimestamp) row.createdAt = service.metadata.creationTimestamp
   if (addresses.length === 0) return { ...row, ...withoutAddress(service) }
   if (layer2.length + bgp.length > 0) return row
   if (isKnown) row.problem = 'no node announces it'
@@ -77,9 +96,33 @@ function announcersIn(
     const key = objectKey({ namespace, name })
     const known = nodes.get(key)
     if (known === undefined) nodes.set(key, [node])
-    else nodes.set(key, [...known, node].sort())
+    else known.push(node)
   }
+  for (const list of nodes.values()) list.sort()
   return nodes
+}
+
+/** A ServiceBGPStatus names the peers that should get the route, also while the sessions with them are down. */
+function unroutedIn(
+  statuses: readonly ServiceBGPStatusResource[] = [],
+  sessions: readonly SessionRow[],
+  isWorking: (node: string) => boolean,
+): Set<string> {
+  const pairsOf = (rows: readonly SessionRow[]) => new Set(rows.map(({ node, router }) => `${node} ${router}`))
+  const down = pairsOf(sessions.filter(({ state }) => state === 'down'))
+  if (down.size === 0) return new Set()
+  for (const pair of pairsOf(sessions.filter(({ state }) => state !== 'down'))) down.delete(pair)
+  const [unrouted, routed] = [new Set<string>(), new Set<string>()]
+  for (const {
+    status: { node = '', serviceNamespace: namespace, serviceName: name = '', peers = [] } = {},
+  } of statuses) {
+    if (!isWorking(node)) continue
+    const isDown = peers.every(peer => down.has(`${node} ${peer}`))
+    const group = isDown ? unrouted : routed
+    group.add(objectKey({ namespace, name }))
+  }
+  for (const key of routed) unrouted.delete(key)
+  return unrouted
 }
 
 function withoutAddress({ status }: ServiceResource): Pick<ServiceRow, 'problem' | 'isPending'> {

@@ -1,0 +1,65 @@
+/** Where the commands that only read get their facts: from the cluster, from files, or from a bundle. */
+import { recordedIn } from '../../inspect/bundle/index.ts'
+import { type Gathered, gatherAbout, type ProbeOptions } from '../../inspect/diagnose/index.ts'
+import {
+  type Cluster,
+  clusterOf,
+  installationIn,
+  listCluster,
+  NOT_ASKED,
+  type Scope,
+  type WebhookTest,
+} from '../../inspect/source/index.ts'
+import { openBundle } from './bundle/file.ts'
+import { readObjectFiles } from './files.ts'
+import { type Installation, type InstallationFlags, openInstallation } from './installation.ts'
+
+/** The methods throw KubeError and CredentialsError. */
+export interface Source {
+  /** Of MetalLB. */
+  readonly namespace: string
+  /** Absent for files and bundles. */
+  readonly live?: Installation
+  /** The objects that `status` and `get` are made from. */
+  list(scope: Omit<Scope, 'namespace'>): Promise<Cluster>
+  /** What is known about the Service `key`. Tests are made only in a cluster. */
+  gather(key: string, webhook: WebhookTest, probe?: ProbeOptions): Promise<Gathered>
+}
+
+/** `installation` is the namespace of MetalLB, if it was given. @throws KubeError, CredentialsError, UnreadableFile */
+export async function openSource(
+  values: InstallationFlags & { readonly file?: string[] },
+  installation: string | undefined,
+): Promise<Source> {
+  const { file } = values
+  if (file === undefined) return liveSource(await openInstallation(values, installation))
+  const bundle = file.length === 1 ? await openBundle(file[0]!) : undefined
+  if (bundle === undefined) return fileSource(file, await installationIn(installation))
+  const { objects, facts } = bundle
+  return {
+    namespace: facts.namespace,
+    list: async () => recordedIn(objects, facts, undefined, 'status').cluster,
+    gather: async key => ({ ...recordedIn(objects, facts, key), isLive: false }),
+  }
+}
+
+export function liveSource(live: Installation): Source {
+  const { namespace, kube } = live
+  return {
+    namespace,
+    live,
+    list: scope => listCluster(kube, { ...scope, namespace }, [], 'status'),
+    gather: (key, webhook, probe) => gatherAbout(live, key, webhook, probe),
+  }
+}
+
+function fileSource(paths: readonly string[], namespace: string): Source {
+  const cluster = clusterOf(readObjectFiles(paths), namespace)
+  // Files without any of the speakers' statuses do not say that nothing is announced.
+  const hasStatuses = cluster.l2Statuses.length > 0 || Boolean(cluster.bgpStatuses?.length)
+  return {
+    namespace,
+    list: async () => (hasStatuses ? cluster : { ...cluster, bgpStatuses: undefined }),
+    gather: async () => ({ cluster, answers: NOT_ASKED, isLive: false }),
+  }
+}

@@ -1,0 +1,116 @@
+/** What `metallbctl status` prints: one screen, with the summary first. */
+import { type Style, style } from '../../../adapters/system/terminal.ts'
+import { counted, shortList } from '../../../core/words.ts'
+import type { Status } from '../../../inspect/diagnose/index.ts'
+import { plain } from '../../../inspect/maintenance/index.ts'
+import { type ClusterStatus, type PoolRow, type ProblemRow, usageText } from '../../../inspect/status/index.ts'
+import { Columns } from '../get/columns.ts'
+import { barOf } from '../listing.ts'
+
+export interface Shown extends Pick<ClusterStatus, 'summary' | 'problems' | 'pools' | 'routers'> {
+  /** Of MetalLB. */
+  readonly namespace: string
+  /** The flags that limit the Services. */
+  readonly selection?: { readonly namespace?: string; readonly selector?: string }
+  /** Kinds that the user may not list. */
+  readonly unread: readonly string[]
+}
+
+interface Layout {
+  /** No list is cut short. */
+  readonly isComplete: boolean
+  /** Of the terminal. Without it lines are not broken. */
+  readonly width?: number
+}
+
+/** They differ in shape too, for pipes and for readers who do not tell the colours apart. */
+const MARKS: Readonly<Record<Status, readonly [mark: string, as: Style]>> = {
+  pass: ['✓', 'green'],
+  warn: ['!', 'yellow'],
+  fail: ['✗', 'red'],
+  unknown: ['?', 'yellow'],
+  skipped: ['-', 'dim'],
+}
+
+const TITLE_WIDTH = 15
+const MOST_POOLS = 5
+const MOST_PROBLEMS = 8
+
+export function statusText(shown: Shown, layout: Layout): string {
+  const { namespace, summary, problems } = shown
+  const { status, headline, versions, mode, parts } = summary
+  const listed = layout.isComplete ? problems : problems.slice(0, MOST_PROBLEMS)
+  const lines = [
+    `${style('MetalLB:', 'bold')} ${style(style(headline, MARKS[status][1]), 'bold')}`,
+    '',
+    field(' ', 'Version', versions.join(', ') || 'not known'),
+    field(' ', 'Namespace', namespace),
+    field(' ', 'Mode', mode),
+    ...parts.flatMap(({ id, title, status, text }) => [
+      field(style(...MARKS[status]), title, id === 'services' ? text + selectionText(shown) : text),
+      ...(id === 'pools' ? poolLines(shown.pools, layout) : []),
+    ]),
+    ...listed.flatMap(problem => ['', ...problemLines(problem, layout)]),
+    ...(listed.length < problems.length ? ['', `and ${problems.length - listed.length} more: -o wide lists all`] : []),
+  ]
+  return `${lines.join('\n')}\n`
+}
+
+function field(mark: string, title: string, text: string): string {
+  return `${mark} ${title.padEnd(TITLE_WIDTH)}${plain(text)}`
+}
+
+function selectionText({ selection: { namespace, selector } = {} }: Shown): string {
+  return (namespace ? ` in namespace ${namespace}` : '') + (selector ? ` with ${selector}` : '')
+}
+
+/** The fullest ones. */
+function poolLines(pools: readonly PoolRow[], { isComplete }: Layout): string[] {
+  const sorted = pools.toSorted((a, b) => (b.percent ?? 0) - (a.percent ?? 0))
+  const listed = isComplete ? sorted : sorted.slice(0, MOST_POOLS)
+  const rows = listed.map(pool =>
+    pool.percent === undefined
+      ? [pool.id, usageText(pool)]
+      : [pool.id, barOf(pool), `${pool.percent}%`.padStart(4), usageText(pool)],
+  )
+  const lines = new Columns().text(rows).split('\n').slice(0, -1)
+  if (listed.length < pools.length) lines.push(`and ${pools.length - listed.length} more: metallbctl get pools`)
+  return lines.map(line => ' '.repeat(TITLE_WIDTH + 2) + line)
+}
+
+function problemLines(problem: ProblemRow, layout: Layout): string[] {
+  const { status, summary, fix } = problem
+  const subjects = subjectsOf(problem, layout)
+  const [first, ...rest] = wrapped(
+    summary.replace(/^[a-z]+ /, word => word[0]!.toUpperCase() + word.slice(1)),
+    layout,
+  )
+  return [
+    `${style(...MARKS[status])} ${style(first!, 'bold')}`,
+    ...rest.map(line => `  ${style(line, 'bold')}`),
+    ...[...subjects, ...(fix === undefined ? [] : [`Next: ${fix}`])]
+      .flatMap(text => wrapped(text, layout))
+      .map(line => `  ${line}`),
+  ]
+}
+
+function subjectsOf({ services, nodes }: ProblemRow, { isComplete }: Layout): string[] {
+  const line = (names: readonly string[], what: string) => {
+    if (names.length === 0) return []
+    const title = names.length === 1 ? what : counted(names.length, what)
+    return `${title}: ${isComplete ? names.join(', ') : shortList(names)}`
+  }
+  return [line(nodes, 'Node'), line(services, 'Service')].flat()
+}
+
+/** Breaks at spaces, and leaves room for the indentation. */
+function wrapped(text: string, { width }: Layout): string[] {
+  const lines = ['']
+  for (const word of plain(text).split(' ')) {
+    const line = lines.pop()!
+    if (line === '') lines.push(word)
+    else if (width && line.length + word.length + 3 > width) lines.push(line, word)
+    else lines.push(`${line} ${word}`)
+  }
+  return lines
+}

@@ -1,0 +1,109 @@
+/** Answers "who has this address?". */
+import { parseConfig, parseService, type ServiceResource } from '../../api/index.ts'
+import { isBuggy, requestedAddresses } from '../../core/allocator/index.ts'
+import { type Address, formatAddress, parseAddress, rangeContains, sameAddress } from '../../core/ip/index.ts'
+import { objectKey } from '../../core/object.ts'
+import { shortList } from '../../core/words.ts'
+import { addressesInUse, areUnread, type Cluster } from '../source/index.ts'
+import { rangesOf, reservationText } from './pools.ts'
+
+export interface AddressUse {
+  readonly address: string
+  /**
+   * - `held`: a Service has it in its status.
+   * - `reserved`: a reservation or `avoidBuggyIPs` keeps it from Services.
+   * - `cluster`: a node, a Pod network or a cluster IP has it.
+   * - `foreign`: it is in no pool.
+   */
+  readonly state: 'held' | 'free' | 'reserved' | 'cluster' | 'foreign' | 'unknown'
+  /** A sentence that follows the address. */
+  readonly summary: string
+  /** Those that have it, sorted. */
+  readonly services: readonly string[]
+  readonly pool?: string
+  readonly notes: readonly string[]
+  readonly fix?: string
+}
+
+export function lookUpAddress(cluster: Cluster, address: Address): AddressUse {
+  const text = formatAddress(address)
+  const services = keysOf(cluster.services.filter(service => holds(service, address)))
+  const place = placeOf(cluster, address)
+  const common = { address: text, services, ...(place && { pool: place.name }), notes: requestsFor(cluster, address) }
+  if (services.length === 0) {
+    const { notes = [], ...rest } = withoutService(cluster, address, place)
+    return { ...common, ...rest, notes: [...notes, ...common.notes] }
+  }
+  const who =
+    services.length === 1 ? `belongs to Service ${services[0]}` : `is shared by Services ${shortList(services)}`
+  return { ...common, state: 'held', summary: place === undefined ? who : `${who}, from pool ${place.name}` }
+}
+
+type Answer = Pick<AddressUse, 'state' | 'summary' | 'fix'> & { readonly notes?: readonly string[] }
+
+function withoutService(cluster: Cluster, address: Address, place: ReturnType<typeof placeOf>): Answer {
+  if (areUnread(cluster, 'services'))
+    return { state: 'unknown', summary: 'belongs to no Service that you may list, and you may not list all' }
+  if (areUnread(cluster, 'ipaddresspools'))
+    return { state: 'unknown', summary: 'belongs to no Service; you may not list the pools' }
+  const users = addressesInUse(cluster).flatMap(({ range, by, external }) =>
+    rangeContains(range, address) ? (external ? `spec.externalIPs of Service ${external.key}` : by) : [],
+  )
+  if (users.length > 0) {
+    const notes = place === undefined ? [] : [`it is in pool ${place.name}: a Service gets it only on request`]
+    return { state: 'cluster', summary: `is used by the cluster itself: ${shortList(users)}`, notes }
+  }
+  const notes = areUnread(cluster, 'nodes') ? ['not known: whether a node has it; you may not list the nodes'] : []
+  const probe = `metallbctl probe ${address.family === 'ipv4' ? 'arp' : 'ndp'} ${formatAddress(address)}`
+  if (place === undefined)
+    return {
+      state: 'foreign',
+      summary: 'is in no pool, and no Service has it',
+      notes,
+      fix: `${probe} shows who answers for it`,
+    }
+  const { name, pool } = place
+  if (pool === undefined) {
+    const summary = `belongs to no Service; it is in pool ${name}, but the configuration is not valid`
+    return { state: 'unknown', summary, fix: 'metallbctl diagnose config' }
+  }
+  const reservation = pool.reservations?.find(({ range }) => rangeContains(range, address))
+  if (reservation !== undefined)
+    return { state: 'reserved', summary: `is in pool ${name}, ${reservationText(reservation)}`, notes }
+  if (pool.avoidBuggyIPs && address.family === 'ipv4' && isBuggy(address.value))
+    return { state: 'reserved', summary: `is in pool ${name}, which never assigns it (avoidBuggyIPs)` }
+  if (!pool.autoAssign) notes.push('a Service gets it only if it requests the pool or the address (autoAssign: false)')
+  if (pool.quarantineMs !== undefined) notes.push('not known: whether it is in quarantine; only the controller knows')
+  return { state: 'free', summary: `is free, in pool ${name}`, notes }
+}
+
+/** `pool` is absent while the configuration is not valid. */
+function placeOf({ snapshot }: Cluster, address: Address) {
+  const parsed = parseConfig(snapshot)
+  for (const resource of snapshot.pools ?? []) {
+    const { name } = resource.metadata
+    const pool = 'config' in parsed ? parsed.config.pools.find(one => one.name === name) : undefined
+    if (rangesOf(resource, pool).some(range => rangeContains(range, address))) return { name, pool }
+  }
+  return undefined
+}
+
+function holds({ status }: ServiceResource, address: Address): boolean {
+  return (status?.loadBalancer?.ingress ?? []).some(({ ip = '' }) => {
+    const own = parseAddress(ip)
+    return own !== undefined && sameAddress(own, address)
+  })
+}
+
+function requestsFor({ services }: Cluster, address: Address): string[] {
+  const waiting = services.filter(service => {
+    if (service.spec?.type !== 'LoadBalancer' || service.status?.loadBalancer?.ingress?.length) return false
+    const requested = requestedAddresses(parseService(service))
+    return Array.isArray(requested) && requested.some(one => sameAddress(one, address))
+  })
+  return waiting.length === 0 ? [] : [`requested by ${shortList(keysOf(waiting))}, without success`]
+}
+
+function keysOf(services: readonly ServiceResource[]): string[] {
+  return services.map(({ metadata }) => objectKey(metadata)).sort()
+}

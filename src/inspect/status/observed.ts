@@ -1,0 +1,32 @@
+import type { LabelTest } from '../../core/selector-text.ts'
+import type { Clues } from '../diagnose/index.ts'
+import type { Cluster } from '../source/index.ts'
+import type { NodeRow } from './nodes.ts'
+import type { PoolRow } from './pools.ts'
+import type { RouterRow, RouterSessions, SessionRow } from './routers.ts'
+import type { ServiceRow } from './services.ts'
+
+export interface Selection {
+  readonly namespace?: string
+  readonly labels?: LabelTest
+}
+
+/** What was read. */
+export interface Observed {
+  readonly cluster: Cluster
+  /** The answers of the speakers that were asked. */
+  readonly sessions?: readonly RouterSessions[]
+  /** Events and logs of MetalLB's Pods that do not run. They make the remedies exact. */
+  readonly clues?: Clues
+  /** Limits the Services that are listed and judged. Pools and nodes still count all. */
+  readonly selection?: Selection
+}
+
+/** The tables that are made from it. Every row has an `id`, unique in its table. */
+export interface Rows {
+  readonly services: readonly ServiceRow[]
+  readonly pools: readonly PoolRow[]
+  readonly nodes: readonly NodeRow[]
+  readonly routers: readonly RouterRow[]
+  readonly sessions: readonly SessionRow[]
+}

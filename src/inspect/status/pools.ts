@@ -1,0 +1,96 @@
+/** The pools: their addresses, how full they are, and which of their addresses Services cannot get. */
+import { type IPAddressPoolResource, parseConfig } from '../../api/index.ts'
+import { usedRanges } from '../../control/shared/cluster-use/index.ts'
+import { type Config, formatProblem, type Pool, type Problem, type Reservation } from '../../core/config/index.ts'
+import { excerpt } from '../../core/excerpt.ts'
+import { formatAddress, parseAddressEntry, type Range } from '../../core/ip/index.ts'
+import { areUnread, type Cluster } from '../source/index.ts'
+import { HeldAddresses, type PoolUsage, usageOf } from './pool-usage.ts'
+import type { ServiceRow } from './services.ts'
+
+/** Both ends belong to it. */
+export interface Span {
+  readonly from: string
+  readonly to: string
+}
+
+/** Addresses that Services cannot get, or only one of them. */
+export interface Kept extends Span {
+  readonly why: string
+}
+
+export type Protocol = 'layer2' | 'bgp'
+
+export interface PoolRow extends PoolUsage {
+  readonly id: string
+  /** `spec.addresses` as written. */
+  readonly entries: readonly string[]
+  readonly ranges: readonly Span[]
+  /** Services get addresses from it without asking for it. */
+  readonly isAutomatic: boolean
+  /** Those of the advertisements that select it. Absent if they are not known. */
+  readonly protocols?: readonly Protocol[]
+  /** Reservations, and addresses of nodes and pods. */
+  readonly kept: readonly Kept[]
+  readonly problems: readonly string[]
+}
+
+export function poolRows(cluster: Cluster, services: readonly ServiceRow[]): PoolRow[] {
+  const parsed = parseConfig(cluster.snapshot)
+  const config = 'config' in parsed ? parsed.config : undefined
+  const problems = 'config' in parsed ? parsed.warnings : parsed.problems
+  const used = usedRanges({ nodes: cluster.snapshot.nodes })
+  const held = areUnread(cluster, 'services') ? undefined : new HeldAddresses(services)
+  return (cluster.snapshot.pools ?? []).map(resource => {
+    const { name } = resource.metadata
+    const pool = config?.pools.find(one => one.name === name)
+    const ranges = rangesOf(resource, pool)
+    const isInside = ({ range }: { range: Range }) =>
+      ranges.some(({ family, first, last }) => family === range.family && first <= range.last && range.first <= last)
+    const isAdvertisementKnown = config !== undefined && !areUnread(cluster, 'l2advertisements', 'bgpadvertisements')
+    return {
+      id: name,
+      entries: pool?.entries ?? (resource.spec?.addresses ?? []).map(String),
+      ranges: ranges.map(spanOf),
+      isAutomatic: resource.spec?.autoAssign !== false,
+      ...usageOf(resource, ranges, held),
+      ...(isAdvertisementKnown && { protocols: protocolsOf(name, config) }),
+      kept: [...reservedIn(pool), ...used.filter(isInside).map(({ range, by }) => ({ ...spanOf(range), why: by }))],
+      problems: problems.filter(problem => isAbout(problem, name)).map(formatProblem),
+    }
+  })
+}
+
+function protocolsOf(pool: string, { l2Advertisements, bgp }: Config): Protocol[] {
+  const selects = ({ pools }: { pools: ReadonlySet<string> }) => pools.has(pool)
+  const protocols: Protocol[] = []
+  if (l2Advertisements.some(selects)) protocols.push('layer2')
+  if (bgp?.advertisements.some(selects)) protocols.push('bgp')
+  return protocols
+}
+
+/** Without `pool`, because the configuration is not valid: those entries that can be read. */
+export function rangesOf({ spec }: IPAddressPoolResource, pool: Pool | undefined): readonly Range[] {
+  if (pool !== undefined) return pool.ranges
+  return (spec?.addresses ?? []).flatMap(text => {
+    const entry = parseAddressEntry(String(text))
+    return 'range' in entry ? entry.range : []
+  })
+}
+
+function spanOf({ family, first, last }: Range): Span {
+  return { from: formatAddress({ family, value: first }), to: formatAddress({ family, value: last }) }
+}
+
+function reservedIn(pool: Pool | undefined): Kept[] {
+  return (pool?.reservations ?? []).map(one => ({ ...spanOf(one.range), why: reservationText(one) }))
+}
+
+export function reservationText({ owner, note }: Reservation): string {
+  const whom = owner === undefined ? 'reserved' : `reserved for ${owner}`
+  return note === '' ? whom : `${whom}: ${excerpt(note)}`
+}
+
+function isAbout({ kind, name }: Problem, pool: string): boolean {
+  return kind === 'IPAddressPool' && name === pool
+}

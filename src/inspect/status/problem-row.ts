@@ -1,0 +1,61 @@
+/** The form of a problem, and how equal ones become one. */
+import { groupBy } from '../../core/sets.ts'
+import { type Check, PROBLEMS } from '../diagnose/index.ts'
+
+/** The lines of the summary. */
+export type PartId = 'controller' | 'speakers' | 'configuration' | 'pools' | 'bgp' | 'services'
+
+export interface ProblemRow {
+  readonly id: string
+  readonly status: 'fail' | 'warn' | 'unknown'
+  readonly part: PartId
+  /** For programs. Where `metallbctl diagnose` finds the same problem, it has the same code. */
+  readonly code: string
+  /** The cause, in one sentence. */
+  readonly summary: string
+  /** The remedy. */
+  readonly fix?: string
+  /** The heading of the troubleshooting guide that says more. */
+  readonly anchor?: string
+  /** What it concerns, by the `id` of the rows. */
+  readonly services: readonly string[]
+  readonly nodes: readonly string[]
+  readonly pools: readonly string[]
+  readonly routers: readonly string[]
+}
+
+export type Found = Pick<ProblemRow, 'status' | 'part' | 'code' | 'summary'> & Partial<Omit<ProblemRow, 'id'>>
+
+/** Nothing if the check passes or does not apply. */
+export function foundBy({ status, check, problem = check, summary, fix, node }: Check, part: PartId): Found[] {
+  if (status === 'pass' || status === 'skipped') return []
+  return [
+    { status, part, code: problem, summary, fix, anchor: PROBLEMS.get(problem)?.anchor, nodes: node ? [node] : [] },
+  ]
+}
+
+const SEVERITY: readonly ProblemRow['status'][] = ['fail', 'unknown', 'warn']
+
+/** One row for each cause and remedy, with all that they concern. The worst come first, equal ones as given. */
+export function merged(found: readonly Found[]): ProblemRow[] {
+  const bySeverity = found.toSorted((a, b) => SEVERITY.indexOf(a.status) - SEVERITY.indexOf(b.status))
+  return [...groupBy(bySeverity, ({ summary, fix = '' }) => `${summary} ${fix}`)].map(([id, group]) => {
+    const { status, part, code, summary, fix, anchor } = group[0]
+    const all = (field: 'services' | 'nodes' | 'pools' | 'routers') => [
+      ...new Set(group.flatMap(one => one[field] ?? [])),
+    ]
+    return {
+      id,
+      status,
+      part,
+      code,
+      summary,
+      ...(fix !== undefined && { fix }),
+      ...(anchor !== undefined && { anchor }),
+      services: all('services'),
+      nodes: all('nodes'),
+      pools: all('pools'),
+      routers: all('routers'),
+    }
+  })
+}

@@ -1,0 +1,121 @@
+/** Everything that does not work, may soon not work, or is not known. The sentences are those of `../diagnose`. */
+import { groupBy } from '../../core/sets.ts'
+import { counted } from '../../core/words.ts'
+import {
+  CONFIGURATION_KINDS,
+  checkInstallation,
+  diagnoseConfig,
+  diagnosePeer,
+  PROBLEMS,
+  VALIDATE,
+} from '../diagnose/index.ts'
+import type { ExplainOptions } from '../explain/index.ts'
+import { areUnread, type Cluster, misplacedReasons, NOT_ASKED } from '../source/index.ts'
+import type { Observed, Rows } from './observed.ts'
+import type { PoolRow } from './pools.ts'
+import { type Found, foundBy, merged, type ProblemRow } from './problem-row.ts'
+import type { RouterRow, SessionRow } from './routers.ts'
+import { serviceProblems } from './service-problems.ts'
+import { notKnown } from './unread.ts'
+import { usageText } from './usage-text.ts'
+
+/** From this on a pool gets a warning. */
+export const NEARLY_FULL_PERCENT = 90
+
+export function problemRows(observed: Observed, rows: Rows, options: ExplainOptions): ProblemRow[] {
+  const byRouter = groupBy(rows.sessions, ({ router }) => router)
+  return merged([
+    ...ofInstallation(observed),
+    ...ofConfiguration(observed.cluster),
+    ...rows.routers.flatMap(router => ofRouter(router, byRouter.get(router.id) ?? [], observed)),
+    ...serviceProblems(observed, rows.services, options),
+    ...ofPools(rows.pools, observed.cluster),
+    ...notKnown(observed, rows),
+  ])
+}
+
+function ofInstallation({ cluster, clues }: Observed): Found[] {
+  const checks = checkInstallation({ cluster, clues, answers: NOT_ASKED, isLive: true })
+  const found = checks
+    .filter(({ problem }) => problem !== undefined)
+    .flatMap(check => foundBy(check, check.check === 'speakers' ? 'speakers' : 'controller'))
+  // One missing speaker is only a warning for a Service, which has other nodes. The installation is not complete.
+  return [...groupBy(found, ({ code }) => code).values()].map(([first, ...others]) => ({
+    ...first,
+    status: first.part === 'speakers' ? 'fail' : first.status,
+    nodes: [first, ...others].flatMap(({ nodes = [] }) => nodes),
+  }))
+}
+
+function ofConfiguration(cluster: Cluster): Found[] {
+  // Rules about a part of the configuration would report what is only hidden.
+  if (areUnread(cluster, ...CONFIGURATION_KINDS)) return []
+  const { checks } = diagnoseConfig({ cluster, speakers: [] })
+  const found = checks.filter(({ problem }) => problem !== undefined).flatMap(check => foundBy(check, 'configuration'))
+  const invalid = found.filter(({ code }) => code === 'configurationInvalid')
+  if (invalid.length > 0)
+    return invalid.map(one => ({
+      ...one,
+      summary: `the configuration is not valid, so the last valid one stays in force: ${one.summary}`,
+      fix: one.fix ?? VALIDATE,
+    }))
+  // Hundreds of speakers may refuse for the same reason.
+  const [refusal, ...others] = found.filter(({ code }) => code === 'configurationRefused')
+  const more = others.length === 0 ? '' : `; ${counted(others.length, 'other process', 'other processes')} too`
+  return [
+    ...(refusal ? [{ ...refusal, summary: refusal.summary + more, fix: 'metallbctl diagnose config' }] : []),
+    ...found.filter(({ code }) => code !== 'configurationRefused'),
+  ]
+}
+
+function ofRouter(
+  router: RouterRow,
+  sessions: readonly SessionRow[],
+  { cluster, sessions: asked = [] }: Observed,
+): Found[] {
+  const { id: name, address } = router
+  const nodes = asked.filter(({ neighbors }) => !(neighbors instanceof Error))
+  const checks = diagnosePeer({ name, cluster, nodes }).checks.filter(({ node, problem }) => node && problem)
+  const about = { part: 'bgp', routers: [name] } as const
+  const down = sessions.filter(({ state }) => state === 'down')
+  const warnings = [
+    ...groupBy(
+      checks.filter(({ status }) => status === 'warn'),
+      ({ problem }) => problem,
+    ).values(),
+  ].map((group): Found => ({ ...foundBy(group[0], 'bgp')[0]!, ...about, nodes: group.map(({ node }) => node!) }))
+  if (down.length === 0) return warnings
+  const {
+    problem: code = 'sessionDown',
+    fix = `metallbctl diagnose peer ${name}`,
+    node,
+  } = checks.find(({ status }) => status === 'fail') ?? {}
+  const why = down.find(one => one.node === node)?.why
+  const share = `${down.length} of ${counted(sessions.length, 'session')}`
+  const condition = `${down.length === 1 ? 'is' : 'are'} down${why ? `: ${why}` : ''}`
+  const summary = `${share} with router ${name} (${address}) ${condition}`
+  const { anchor } = PROBLEMS.get(code)!
+  return [{ status: 'fail', ...about, code, summary, fix, anchor, nodes: down.map(({ node }) => node) }, ...warnings]
+}
+
+function ofPools(pools: readonly PoolRow[], cluster: Cluster): Found[] {
+  const about = { status: 'warn', part: 'pools' } as const
+  if (cluster.snapshot.pools?.length === 0) {
+    const fix = misplacedReasons(cluster)[0]?.message ?? 'create one in the namespace of MetalLB'
+    return [{ ...about, code: 'noPool', summary: 'there is no IPAddressPool, so no Service gets an address', fix }]
+  }
+  return pools
+    .filter(({ percent = 0, usage }) => percent >= NEARLY_FULL_PERCENT && !isSingleAddress(usage))
+    .map(pool => ({
+      ...about,
+      code: pool.percent === 100 ? 'poolFull' : 'poolNearlyFull',
+      summary: `pool ${pool.id} is ${pool.percent === 100 ? '' : `${pool.percent} % `}full: ${usageText(pool)}`,
+      fix: `add addresses to spec.addresses of IPAddressPool ${pool.id}`,
+      pools: [pool.id],
+    }))
+}
+
+/** Such a pool is made for one Service, and is meant to be full. */
+function isSingleAddress(usage: PoolRow['usage']): boolean {
+  return usage.every(({ size }) => size === '1')
+}

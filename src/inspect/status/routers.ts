@@ -1,0 +1,129 @@
+/** BGP routers and the sessions with them, as the speakers or their BGPSessionStates describe them. */
+
+import type { BGPPeerResource, BGPSessionStateResource } from '../../api/index.ts'
+import { peerStatusName, stateWord } from '../../control/speaker/bgp/index.ts'
+import { parseAddress } from '../../core/ip/index.ts'
+import { anySelectorMatches } from '../../core/labels.ts'
+import { groupBy } from '../../core/sets.ts'
+import type { NeighborState } from '../../speaker-api/index.ts'
+import { membersOf } from '../explain/index.ts'
+import type { Cluster } from '../source/index.ts'
+import { byNumber } from './order.ts'
+
+/** A BGPPeer. */
+export interface RouterRow {
+  readonly id: string
+  readonly address: string
+  readonly asn: string
+  /** The number of sessions that working speakers should have with it, and of those that are established. */
+  readonly sessions: number
+  readonly sessionsUp: number
+}
+
+export interface SessionRow {
+  readonly id: string
+  readonly node: string
+  /** The name of the BGPPeer. */
+  readonly router: string
+  readonly address: string
+  readonly state: 'up' | 'down' | 'unknown'
+  /** As `metallbctl show bgp` prints it. */
+  readonly word: string
+  /** Routes. Known only if the speaker was asked. */
+  readonly sent?: number
+  readonly wanted?: number
+  /** When it came up or was closed last, in milliseconds since 1970. */
+  readonly since?: number
+  /** Why it was closed last, or why there is none. */
+  readonly why?: string
+}
+
+/** The sessions of one node, or why they are not known. */
+export interface RouterSessions {
+  readonly node: string
+  readonly neighbors: readonly NeighborState[] | Error
+  /** When the speaker answered, in milliseconds since 1970. */
+  readonly at: number
+}
+
+export function routerRows({ snapshot: { peers = [] } }: Cluster, sessions: readonly SessionRow[]): RouterRow[] {
+  const byRouter = groupBy(sessions, ({ router }) => router)
+  return peers
+    .map(({ metadata, spec }) => ({
+      id: metadata.name,
+      address: spec?.peerAddress ?? spec?.interface ?? '',
+      asn: String(spec?.peerASN ?? spec?.dynamicASN ?? ''),
+      ...sessionCounts(byRouter.get(metadata.name)),
+    }))
+    .sort((a, b) => byNumber(a.id, b.id))
+}
+
+export function silentIn(sessions: readonly RouterSessions[]): string[] {
+  return sessions.flatMap(({ node, neighbors }) => (neighbors instanceof Error ? `${node}: ${neighbors.message}` : []))
+}
+
+export function sessionCounts(rows: readonly SessionRow[] = []): { sessions: number; sessionsUp: number } {
+  return { sessions: rows.length, sessionsUp: rows.filter(({ state }) => state === 'up').length }
+}
+
+/** The answer of a speaker counts. For the other nodes the BGPSessionStates do, which need no right to ask speakers. */
+export function sessionRows(cluster: Cluster, asked: readonly RouterSessions[]): SessionRow[] {
+  const answered = asked.flatMap(({ node, neighbors, at }) =>
+    neighbors instanceof Error ? [] : neighbors.map(one => rowOf(node, one, at)),
+  )
+  const heard = new Set(asked.flatMap(({ node, neighbors }) => (neighbors instanceof Error ? [] : node)))
+  return [...answered, ...recordedRows(cluster, heard)].sort((a, b) => byNumber(a.id, b.id))
+}
+
+/** A row for each BGPPeer and each node that it selects. A dead node cannot correct its objects, so it has none. */
+function recordedRows(cluster: Cluster, except: ReadonlySet<string>): SessionRow[] {
+  const { peers = [], nodes = [] } = cluster.snapshot
+  const { nodes: members } = membersOf(cluster)
+  const states = groupBy(cluster.sessionStates ?? [], ({ status }) => status?.node)
+  return nodes.flatMap(({ metadata: { name, labels = {} } }) => {
+    if (except.has(name) || members?.has(name) === false) return []
+    return peers
+      .filter(({ spec }) => !spec?.nodeSelectors?.length || anySelectorMatches(spec.nodeSelectors, labels))
+      .map(peer => recordedRow(name, peer, states.get(name) ?? []))
+  })
+}
+
+function recordedRow(node: string, peer: BGPPeerResource, states: readonly BGPSessionStateResource[]): SessionRow {
+  const { peerAddress, interface: link, peerPort = 179, vrf = '' } = peer.spec ?? {}
+  const address = peerAddress ?? link ?? ''
+  const parsed = parseAddress(address)
+  const name = parsed === undefined ? address : peerStatusName({ address: parsed })
+  const word = states.find(({ status }) => status?.peer === name && (status.vrf ?? '') === vrf)?.status?.bgpStatus
+  return {
+    id: [node, peer.metadata.name, address, peerPort, vrf].join(' '),
+    node,
+    router: peer.metadata.name,
+    address,
+    state: word === undefined ? 'unknown' : word === 'Established' ? 'up' : 'down',
+    word: word ?? 'Unknown',
+  }
+}
+
+function rowOf(node: string, one: NeighborState, at: number): SessionRow {
+  const { name, address, port, vrf = '', state, upMs, lastClose, missing, prefixesSent, prefixesWanted } = one
+  const isUp = state === 'established'
+  const ago = isUp ? upMs : lastClose?.agoMs
+  const why = isUp ? lastClose?.reason : (missing ?? lastClose?.reason)
+  return {
+    id: [node, name, address, port, vrf].join(' '),
+    node,
+    router: name,
+    address,
+    state: isUp ? 'up' : state === 'unknown' ? 'unknown' : 'down',
+    word: stateWord(state),
+    sent: prefixesSent,
+    wanted: prefixesWanted,
+    ...(ago !== undefined && { since: toSeconds(at - ago) }),
+    ...(why !== undefined && { why }),
+  }
+}
+
+/** An answer takes a moment, so two of them differ by some milliseconds about the same event. */
+function toSeconds(ms: number): number {
+  return Math.round(ms / 2000) * 2000
+}

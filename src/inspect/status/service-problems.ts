@@ -1,0 +1,98 @@
+/** Finds cause and remedy for the Services whose status shows a problem, as `metallbctl diagnose --passive` would. */
+import { parseConfig, parseService, SERVICE_NAME_LABEL } from '../../api/index.ts'
+import { objectKey } from '../../core/object.ts'
+import { groupBy } from '../../core/sets.ts'
+import { type Diagnosis, diagnoseService, type Phase } from '../diagnose/index.ts'
+import { allocatorOf, type ExplainOptions } from '../explain/index.ts'
+import { areUnread, type Cluster, NOT_ASKED } from '../source/index.ts'
+import type { Observed } from './observed.ts'
+import type { Found } from './problem-row.ts'
+import { handledServices, NO_ROUTE, type ServiceRow } from './services.ts'
+
+/** A diagnosis weighs every node. Further Services are listed with what their status says. */
+const MOST_DIAGNOSED = 100
+
+export function serviceProblems(observed: Observed, services: readonly ServiceRow[], options: ExplainOptions): Found[] {
+  const broken = services.filter(({ problem }) => problem !== undefined)
+  const chosen = mixed(broken.filter(({ problem }) => problem !== NO_ROUTE)).slice(0, MOST_DIAGNOSED)
+  const causes = causesOf(chosen, observed, services, options)
+  return broken.map(row => ({
+    status: 'fail',
+    part: 'services',
+    services: [row.id],
+    ...(causes.get(row.id) ?? symptomOf(row)),
+  }))
+}
+
+/** The first Service of each pool and symptom, then the second ones: a thousand alike must not hide another. */
+function mixed(rows: readonly ServiceRow[]): ServiceRow[] {
+  return [...groupBy(rows, ({ pool, problem }) => `${pool} ${problem}`).values()]
+    .flatMap(group => group.map((row, turn) => ({ row, turn })))
+    .sort((a, b) => a.turn - b.turn)
+    .map(({ row }) => row)
+}
+
+type Cause = Pick<Found, 'code' | 'summary' | 'fix' | 'anchor'>
+
+function symptomOf({ addresses, problem = '' }: ServiceRow): Cause {
+  const fix = 'metallbctl diagnose service NAMESPACE/NAME finds the cause'
+  if (addresses.length === 0) return { code: 'noAddress', summary: `the Service has no address: ${problem}`, fix }
+  return { code: 'notAnnounced', summary: `the Service has an address, but ${problem}`, fix }
+}
+
+function causesOf(
+  chosen: readonly ServiceRow[],
+  { cluster, clues }: Observed,
+  all: readonly ServiceRow[],
+  options: ExplainOptions,
+): Map<string, Cause> {
+  const causes = new Map<string, Cause>()
+  if (chosen.length === 0) return causes
+  const narrow = narrowerOf(cluster, all)
+  const waiting = chosen.some(({ addresses }) => addresses.length === 0) ? withAllocator(cluster, options) : undefined
+  for (const row of chosen) {
+    const own = row.addresses.length === 0 ? waiting : options
+    if (own === undefined) continue
+    const diagnosis = diagnoseService({ cluster: narrow(row), clues, answers: NOT_ASKED, isLive: true }, row.id, own)
+    if ('namesakes' in diagnosis || !findsSymptom(diagnosis)) continue
+    const { problem: code = '', summary, fix, anchor } = diagnosis.verdict
+    causes.set(row.id, { code, summary, fix, anchor })
+  }
+  return causes
+}
+
+const PHASES_OF_SYMPTOMS: readonly Phase[] = ['allocation', 'announcement']
+
+/** Otherwise the verdict is about something else: what only the speakers know is not calculated here. */
+function findsSymptom({ checks }: Diagnosis): boolean {
+  return checks.some(
+    ({ status, phase, problem }) =>
+      status === 'fail' && (PHASES_OF_SYMPTOMS.includes(phase) || problem === 'noSpeaker'),
+  )
+}
+
+/** Undefined if it is not known which addresses are free. */
+function withAllocator(cluster: Cluster, options: ExplainOptions): ExplainOptions | undefined {
+  const parsed = parseConfig(cluster.snapshot)
+  if (!('config' in parsed) || areUnread(cluster, 'services')) return undefined
+  const services = handledServices(cluster, options.lbClass).map(parseService)
+  return { ...options, allocator: allocatorOf(cluster, parsed.config, services).allocator }
+}
+
+/** The result cuts the cluster down to one Service and those that share its address, so that a diagnosis is quick. */
+function narrowerOf(cluster: Cluster, rows: readonly ServiceRow[]): (row: ServiceRow) => Cluster {
+  const holders = groupBy(rows, ({ addresses }) => addresses[0])
+  const services = groupBy(cluster.services, ({ metadata }) => objectKey(metadata))
+  const slices = groupBy(cluster.endpointSlices, ({ metadata: { namespace, labels } }) =>
+    objectKey({ namespace, name: labels?.[SERVICE_NAME_LABEL] ?? '' }),
+  )
+  return row => {
+    const keys = (row.addresses.length === 0 ? [row] : holders.get(row.addresses[0])!).map(({ id }) => id)
+    return {
+      ...cluster,
+      services: keys.flatMap(key => services.get(key) ?? []),
+      endpointSlices: keys.flatMap(key => slices.get(key) ?? []),
+      l2Statuses: [], // no working node has one for this Service
+    }
+  }
+}

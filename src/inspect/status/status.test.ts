@@ -1,0 +1,233 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { sha256 } from '../../adapters/system/hash.ts'
+import { parseAddress } from '../../core/ip/index.ts'
+import type { KubeObject } from '../../core/object.ts'
+import {
+  advertisement,
+  announcement,
+  node,
+  object,
+  peer,
+  pod,
+  pool,
+  service,
+  slice,
+  speakerPod,
+  withMetadata,
+} from '../../testing/cluster-objects.ts'
+import { FakeLiveCluster } from '../../testing/fake-live-cluster.ts'
+import { aSession } from '../../testing/maintenance.ts'
+import { diagnoseService } from '../diagnose/index.ts'
+import { type Cluster, clusterOf, listCluster, NOT_ASKED } from '../source/index.ts'
+import { addressRows, type ClusterStatus, lookUpAddress, type Observed, observe, statusOf, usageText } from './index.ts'
+
+const namespace = 'metallb-system'
+const OPTIONS = { hash: sha256 }
+const RUNNING = [pod('controller', 'controller'), ...['n1', 'n2'].flatMap(name => [node(name), speakerPod(name)])]
+const LAN = pool('lan', ['192.0.2.8/30'])
+const served = (name: string, ip: string) => [
+  service(name, ip),
+  slice(name, 'n1'),
+  announcement('ServiceL2Status', name, 'n1'),
+]
+const WORKING = [...RUNNING, LAN, advertisement, ...served('web', '192.0.2.10')]
+
+function status(objects: KubeObject[], change: Partial<Cluster> = {}, more: Partial<Observed> = {}): ClusterStatus {
+  return statusOf({ cluster: { ...clusterOf(objects, namespace), ...change }, ...more }, OPTIONS)
+}
+
+const linesOf = ({ summary }: ClusterStatus) => summary.parts.map(({ id, status, text }) => `${status} ${id}: ${text}`)
+const codesOf = ({ problems }: ClusterStatus) => problems.map(({ status, code }) => `${status} ${code}`)
+
+test('a cluster that works has no problems, and its status survives JSON', () => {
+  const result = status(WORKING)
+  assert.deepEqual([result.summary.status, result.summary.mode, result.problems], ['pass', 'layer 2', []])
+  assert.deepEqual(linesOf(result), [
+    'pass controller: 1/1 ready',
+    'pass speakers: 2/2 ready',
+    'pass configuration: valid',
+    'pass pools: 1 pool, 1 address in use',
+    'skipped bgp: none',
+    'pass services: 1/1 announced',
+  ])
+  assert.deepEqual(JSON.parse(JSON.stringify(result)), result)
+})
+
+const FULL = ['8', '9', '11'].flatMap(last => served(`s${last}`, `192.0.2.${last}`))
+const BROKEN: [name: string, objects: KubeObject[]][] = [
+  ['has no endpoint', [...WORKING, service('bad', '192.0.2.9', { selector: { app: 'bad' } })]],
+  ['requests a foreign address', [...WORKING, service('bad', undefined, { loadBalancerIP: '198.51.100.1' })]],
+  ['finds the pool full', [...WORKING, ...FULL, service('bad')]],
+  ['has no advertisement', [...RUNNING, LAN, service('bad', '192.0.2.9'), slice('bad', 'n1')]],
+  ['waits for a controller that is gone', [...WORKING.slice(1), service('bad')]],
+]
+for (const [name, objects] of BROKEN)
+  test(`cause and remedy are those of diagnose, for a Service that ${name}`, () => {
+    const gathered = { cluster: clusterOf(objects, namespace), answers: NOT_ASKED, isLive: true }
+    const diagnosis = diagnoseService(gathered, 'default/bad', OPTIONS)
+    assert.ok('verdict' in diagnosis)
+    const { problem, summary, fix } = diagnosis.verdict
+    const failures = status(objects).problems.filter(({ status }) => status === 'fail')
+    assert.deepEqual(
+      failures.map(one => [one.code, one.summary, one.fix, one.services]),
+      [[problem, summary, fix, ['default/bad']]],
+    )
+  })
+
+test('a Service that no node reports is not blamed on a problem that spares traffic', () => {
+  const result = status([...WORKING, service('new', '192.0.2.9'), slice('new', 'n1')], { webhookTrouble: 'timeout' })
+  assert.deepEqual(
+    result.problems.map(({ code, services }) => [code, services]),
+    [
+      ['webhookUnreachable', []],
+      ['notAnnounced', ['default/new']],
+    ],
+  )
+})
+
+test('hundreds of Services with one cause are all listed, and do not hide one with another cause', () => {
+  const many = Array.from({ length: 250 }, (_, index) => service(`a${index}`, `10.1.0.${index}`))
+  const odd = service('z', undefined, { loadBalancerIP: '198.51.100.1' })
+  const { problems } = status([...WORKING, pool('large', ['10.1.0.0/16']), ...many, odd])
+  assert.equal(problems.flatMap(({ services }) => services).length, 251)
+  assert.ok(problems.length <= 3)
+  assert.match(problems.find(({ services }) => services.includes('default/z'))!.summary, /198\.51\.100\.1/)
+})
+
+test('speakers that do not run are one failure, although the Services work', () => {
+  const result = status([...WORKING, node('n3'), speakerPod('n3', 'Pending'), node('n4'), speakerPod('n4', 'Pending')])
+  assert.deepEqual([codesOf(result), result.problems[0]!.nodes], [['fail speakerDown'], ['n3', 'n4']])
+  assert.equal(linesOf(result)[1], 'fail speakers: 2/4 ready')
+})
+
+test('an invalid configuration is one problem, however many processes refuse it', () => {
+  const refusing = ['controller', 'speaker-n1'].map(name =>
+    object('metallb.io/v1beta1', 'ConfigurationState', { name }, { status: { result: 'Invalid', errorSummary: 'no' } }),
+  )
+  assert.deepEqual(codesOf(status([...WORKING, ...refusing, pool('bad', ['x'])])), ['fail configurationInvalid'])
+  assert.deepEqual(codesOf(status([...WORKING, ...refusing])), ['fail configurationRefused'])
+})
+
+test('a shared address counts once, each family by itself, and a full one is a warning', () => {
+  const both = pool('both', ['10.0.0.0/31', '2001:db8::/64'])
+  const holders = [...served('a', '10.0.0.0'), ...served('b', '10.0.0.0'), ...served('c', '2001:db8::5')]
+  const half = status([...WORKING, both, ...holders])
+  assert.deepEqual([usageText(half.pools[1]!), half.pools[1]!.percent, half.pools[1]!.services], ['1/2, 1/2^64', 50, 3])
+  const full = status([...WORKING, both, ...holders, ...served('d', '10.0.0.1')])
+  assert.deepEqual([codesOf(full), full.summary.headline], [['warn poolFull'], 'No problems, 1 warning'])
+})
+
+test('without the Services of all namespaces, the use of a pool is what the controller has counted', () => {
+  const counted = { ...LAN, status: { assignedIPv4: 3, assignedIPv6: 0 } } as KubeObject
+  const unread = ['services of other namespaces']
+  const texts = [counted, LAN].map(one => usageText(status([one, service('web', '192.0.2.10')], { unread }).pools[0]!))
+  assert.deepEqual(texts, ['3/4', '?/4'])
+})
+
+test('addresses are sorted by their value, and Services without one come last', () => {
+  const { services } = status([service('a'), service('b', '::1'), service('c', '10.0.0.10'), service('d', '10.0.0.9')])
+  assert.deepEqual(
+    addressRows(services).map(({ address }) => address),
+    ['10.0.0.9', '10.0.0.10', '::1', undefined],
+  )
+})
+
+const sessionState = (node: string, bgpStatus: string) =>
+  object(
+    'frrk8s.metallb.io/v1beta1',
+    'BGPSessionState',
+    { name: node, namespace },
+    { status: { node, peer: '192.0.2.1', bgpStatus } },
+  )
+const routedBy = (node: string) => {
+  const { status, ...rest } = announcement('ServiceBGPStatus', 'web', node) as KubeObject & { status: object }
+  return { ...rest, status: { ...status, peers: ['tor'] } }
+}
+const ROUTED = [
+  ...RUNNING,
+  LAN,
+  peer('tor'),
+  object('metallb.io/v1beta1', 'BGPAdvertisement', { name: 'all' }),
+  service('web', '192.0.2.10'),
+  ...['n1', 'n2'].map(routedBy),
+]
+
+const SESSIONS: [states: string[], codes: string[], line: string][] = [
+  [['Established', 'Established'], [], 'pass bgp: 2/2 established, 1 router'],
+  [['Established', 'Active'], ['fail sessionDown'], 'fail bgp: 1/2 established, 1 router'],
+  [['Idle', 'Active'], ['fail sessionDown', 'fail notAnnounced'], 'fail bgp: 0/2 established, 1 router'],
+  [['Established'], ['unknown sessionNotReported'], 'unknown bgp: 1/2 established, 1 not known, 1 router'],
+]
+for (const [states, codes, line] of SESSIONS)
+  test(`sessions by their BGPSessionStates: ${states}`, () => {
+    const result = status([...ROUTED, ...states.map((state, index) => sessionState(`n${index + 1}`, state))])
+    assert.deepEqual([codesOf(result), linesOf(result)[4]], [codes, line])
+  })
+
+async function observed(live: FakeLiveCluster): Promise<ClusterStatus> {
+  return statusOf(await observe(live, listCluster(live.kube, { namespace }, [], 'status')), OPTIONS)
+}
+
+test('only the speaker whose session is down is asked, and it gives the cause', async () => {
+  const live = new FakeLiveCluster([...ROUTED, sessionState('n1', 'Established'), sessionState('n2', 'Active')])
+  const neighbor = { ...aSession({}), name: 'tor', state: 'active', cause: 'connectionRefused', missing: 'refused' }
+  live.podAnswer = () => ({ node: 'n2', bgp: { neighbors: [neighbor] } })
+  const { problems } = await observed(live)
+  assert.deepEqual(
+    live.requests.filter(request => request.startsWith('speaker')),
+    ['speaker-n2 /debug/v1/state'],
+  )
+  assert.deepEqual(
+    problems.map(({ code, summary, nodes }) => [code, summary, nodes]),
+    [['routerNotListening', '1 of 2 sessions with router tor (192.0.2.1) is down: refused', ['n2']]],
+  )
+})
+
+const NEEDED = ['pods', 'nodes', 'services', 'ipaddresspools', 'l2advertisements', 'bgppeers', 'configurationstates']
+for (const kind of [...NEEDED, 'servicel2statuses', 'servicebgpstatuses', 'bgpsessionstates'])
+  test(`a user who may not list ${kind} is told neither that all is fine nor that something fails`, async () => {
+    const states = ['n1', 'n2'].map(name => sessionState(name, 'Established'))
+    const live = new FakeLiveCluster([...ROUTED, ...states, ...served('dns', '192.0.2.9')])
+    assert.equal((await observed(live)).summary.status, 'pass')
+    live.refuse('FORBIDDEN', kind)
+    assert.equal((await observed(live)).summary.status, 'unknown')
+  })
+
+test('a selection limits the Services that are judged, and not the use of pools', () => {
+  const other = withMetadata(service('bad', '192.0.2.9'), { namespace: 'shop' })
+  const result = status([...WORKING, other], {}, { selection: { namespace: 'default' } })
+  assert.deepEqual([result.summary.status, usageText(result.pools[0]!)], ['pass', '2/4'])
+})
+
+const reservations = JSON.stringify([{ addresses: ['10.0.0.7'], owner: 'shop/db', note: 'database' }])
+const GUARDED = object(
+  'metallb.io/v1beta1',
+  'IPAddressPool',
+  { name: 'guarded', annotations: { 'metallb.io/reservations': reservations } },
+  { spec: { addresses: ['10.0.0.0/24'], avoidBuggyIPs: true } },
+)
+const WORKER = { ...node('n3'), status: { addresses: [{ type: 'InternalIP', address: '192.0.2.3' }] } }
+const USES: [address: string, unread: string[], state: string, summary: string][] = [
+  ['192.0.2.10', [], 'held', 'belongs to Service default/web, from pool lan'],
+  ['2001:DB8:0::1', [], 'held', 'is shared by Services default/a, default/b'],
+  ['192.0.2.11', [], 'free', 'is free, in pool lan'],
+  ['10.0.0.7', [], 'reserved', 'is in pool guarded, reserved for shop/db: database'],
+  ['10.0.0.255', [], 'reserved', 'is in pool guarded, which never assigns it (avoidBuggyIPs)'],
+  ['192.0.2.3', [], 'cluster', 'is used by the cluster itself: node n3'],
+  ['198.51.100.1', [], 'foreign', 'is in no pool, and no Service has it'],
+  ['198.51.100.1', ['ipaddresspools'], 'unknown', 'belongs to no Service; you may not list the pools'],
+  [
+    '192.0.2.11',
+    ['services of other namespaces'],
+    'unknown',
+    'belongs to no Service that you may list, and you may not list all',
+  ],
+]
+for (const [address, unread, state, summary] of USES)
+  test(`${address} ${summary}`, () => {
+    const sharing = ['b', 'a'].map(name => service(name, '2001:db8::1'))
+    const cluster = { ...clusterOf([...WORKING, GUARDED, WORKER, ...sharing], namespace), unread }
+    const use = lookUpAddress(cluster, parseAddress(address)!)
+    assert.deepEqual([use.state, use.summary], [state, summary])
+  })

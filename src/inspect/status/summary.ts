@@ -1,0 +1,131 @@
+/** Answers "is everything fine?" in a few lines. */
+import { counted } from '../../core/words.ts'
+import { type Status, worstOf } from '../diagnose/index.ts'
+import { membersOf, whyIdle } from '../explain/index.ts'
+import { bgpModeOf, type Cluster, podsOf, versionOf } from '../source/index.ts'
+import type { Observed, Rows } from './observed.ts'
+import type { PartId, ProblemRow } from './problem-row.ts'
+import { sessionCounts } from './routers.ts'
+import { isKnown } from './unread.ts'
+
+export interface Part {
+  readonly id: PartId
+  readonly title: string
+  /** `skipped`: it is not in use. */
+  readonly status: Status
+  readonly text: string
+}
+
+export interface Summary {
+  readonly status: Exclude<Status, 'skipped'>
+  readonly headline: string
+  /** Of controller and speakers, each once. Empty if not known. */
+  readonly versions: readonly string[]
+  /** The protocols that are configured, and what runs BGP: `layer 2 and BGP (native)`. */
+  readonly mode: string
+  readonly parts: readonly Part[]
+}
+
+/** `textOf` returns undefined for a part that is not in use. */
+const PARTS: Readonly<
+  Record<
+    PartId,
+    { title: string; textOf: (cluster: Cluster, rows: Rows, problems: readonly ProblemRow[]) => string | undefined }
+  >
+> = {
+  controller: { title: 'Controller', textOf: controllerText },
+  speakers: { title: 'Speakers', textOf: speakersText },
+  configuration: { title: 'Configuration', textOf: configurationText },
+  pools: { title: 'Pools', textOf: poolsText },
+  bgp: { title: 'BGP sessions', textOf: sessionsText },
+  services: { title: 'Services', textOf: servicesText },
+}
+
+export function summaryOf(observed: Observed, rows: Rows, problems: readonly ProblemRow[]): Summary {
+  const { cluster } = observed
+  const parts = (Object.keys(PARTS) as PartId[]).map((id): Part => {
+    const { title, textOf } = PARTS[id]
+    const own = problems.filter(({ part, services }) => part === id || (id === 'services' && services.length > 0))
+    if (!isKnown(id, observed)) {
+      const visible =
+        id === 'services' && rows.services.length > 0
+          ? `; of those that you may list, ${textOf(cluster, rows, own)}`
+          : ''
+      return { id, title, status: worstOf([...own, { status: 'unknown' }]), text: `not known${visible}` }
+    }
+    const text = textOf(cluster, rows, own)
+    return { id, title, status: worstOf([...own, { status: text ? 'pass' : 'skipped' }]), text: text ?? 'none' }
+  })
+  const pods = [...podsOf('controller', cluster.pods), ...podsOf('speaker', cluster.pods)]
+  return {
+    status: problems[0]?.status ?? 'pass',
+    headline: headlineOf(problems),
+    versions: [...new Set(pods.flatMap(pod => versionOf(pod) ?? []))].sort(),
+    mode: modeOf(cluster),
+    parts,
+  }
+}
+
+function headlineOf(problems: readonly ProblemRow[]): string {
+  const count = (wanted: Status) => problems.filter(({ status }) => status === wanted).length
+  const warnings = count('warn') === 0 ? '' : `, ${counted(count('warn'), 'warning')}`
+  if (count('fail') > 0) return counted(count('fail'), 'problem') + warnings
+  return count('unknown') > 0 ? `Not everything is known${warnings}` : `No problems${warnings}`
+}
+
+function modeOf({ snapshot: { l2Advertisements, peers }, pods }: Cluster): string {
+  if (l2Advertisements === undefined || peers === undefined) return 'not known'
+  const backEnd = bgpModeOf(pods)
+  const protocols = [
+    ...(l2Advertisements.length > 0 ? ['layer 2'] : []),
+    ...(peers.length > 0 ? [backEnd === undefined ? 'BGP' : `BGP (${backEnd})`] : []),
+  ]
+  return protocols.join(' and ') || 'no protocol configured'
+}
+
+function controllerText({ pods, abandonedLease }: Cluster): string {
+  const controllers = podsOf('controller', pods)
+  const ready = controllers.filter(pod => whyIdle(pod) === undefined)
+  return `${ready.length}/${controllers.length} ready${abandonedLease === undefined ? '' : ', no leader'}`
+}
+
+function speakersText(cluster: Cluster, { nodes }: Rows, problems: readonly ProblemRow[]): string {
+  const placed = podsOf('speaker', cluster.pods).flatMap(({ spec }) => spec?.nodeName ?? [])
+  const wanted = new Set([...placed, ...problems.flatMap(problem => problem.nodes)])
+  const { absent } = membersOf(cluster)
+  const ready = new Set(placed.filter(node => !absent.has(node)))
+  const drained = nodes.filter(({ state }) => state === 'drained').length
+  return `${ready.size}/${wanted.size} ready${drained === 0 ? '' : `, ${drained} drained`}`
+}
+
+function configurationText(_cluster: Cluster, _rows: Rows, problems: readonly ProblemRow[]): string {
+  if (problems.some(({ code }) => code === 'configurationInvalid')) return 'not valid'
+  if (problems.some(({ code }) => code === 'configurationRefused')) return 'not in force everywhere'
+  return problems.length === 0 ? 'valid' : `valid, ${counted(problems.length, 'warning')}`
+}
+
+function poolsText(_cluster: Cluster, { pools }: Rows): string | undefined {
+  if (pools.length === 0) return undefined
+  const counts = pools.flatMap(({ usage }) => usage.map(({ used }) => used))
+  const used = counts.reduce((sum: number, count = 0) => sum + count, 0)
+  const inUse = counts.includes(undefined) ? 'use not known' : `${counted(used, 'address', 'addresses')} in use`
+  return `${counted(pools.length, 'pool')}, ${inUse}`
+}
+
+function sessionsText(_cluster: Cluster, { routers, sessions: rows }: Rows): string | undefined {
+  if (routers.length === 0) return undefined
+  const { sessions, sessionsUp } = sessionCounts(rows)
+  const unknown = notKnownText(rows.filter(({ state }) => state === 'unknown'))
+  return `${sessionsUp}/${sessions} established${unknown}, ${counted(routers.length, 'router')}`
+}
+
+function servicesText(_cluster: Cluster, { services }: Rows): string | undefined {
+  if (services.length === 0) return undefined
+  const announced = services.filter(({ problem, isUnknown }) => problem === undefined && !isUnknown)
+  const unknown = notKnownText(services.filter(({ isUnknown }) => isUnknown))
+  return `${announced.length}/${services.length} announced${unknown}`
+}
+
+function notKnownText({ length }: readonly unknown[]): string {
+  return length === 0 ? '' : `, ${length} not known`
+}

@@ -1,0 +1,59 @@
+/** What could not be read. It is never taken for fine. */
+import { counted } from '../../core/words.ts'
+import { CONFIGURATION_KINDS } from '../diagnose/index.ts'
+import { areUnread } from '../source/index.ts'
+import type { Observed, Rows } from './observed.ts'
+import type { Found, PartId } from './problem-row.ts'
+
+/** By their plural names: the kinds without which a line of the summary is not known. */
+const NEEDED: Readonly<Record<PartId, readonly string[]>> = {
+  controller: ['pods'],
+  speakers: ['pods', 'nodes'],
+  configuration: [...CONFIGURATION_KINDS, 'configurationstates'],
+  pools: ['ipaddresspools'],
+  bgp: ['bgppeers', 'nodes'],
+  services: ['services'],
+}
+
+const RIGHTS = 'docs/guide/status.md lists the rights'
+
+/** Whether all was read that a line of the summary is made from. */
+export function isKnown(part: PartId, { cluster, selection }: Observed): boolean {
+  if (part === 'services' && selection?.namespace !== undefined) return !cluster.unread?.includes('services')
+  if ((part === 'controller' || part === 'speakers') && cluster.pods === undefined) return false
+  if (part === 'bgp' && cluster.snapshot.peers?.length === 0) return true
+  return !areUnread(cluster, ...NEEDED[part])
+}
+
+export function notKnown(observed: Observed, { services, sessions }: Rows): Found[] {
+  const { unreachable, unread = [] } = observed.cluster
+  const found: Found[] = []
+  const add = (problem: Omit<Found, 'status'>) => found.push({ status: 'unknown', ...problem })
+  if (unreachable !== undefined)
+    add({ part: 'controller', code: 'apiServerLost', summary: `this is the last known state: ${unreachable}` })
+  const part = (Object.keys(NEEDED) as PartId[]).find(one => !isKnown(one, observed))
+  if (part !== undefined && unread.length > 0)
+    add({ part, code: 'notPermitted', summary: `you may not list ${unread.join(', ')}`, fix: RIGHTS })
+  else if (part !== undefined) add({ part, code: 'podsUnknown', summary: 'the Pods of MetalLB are not known' })
+  const unreported = sessions.filter(({ state }) => state === 'unknown')
+  if (unreported.length > 0)
+    add({
+      part: 'bgp',
+      code: 'sessionNotReported',
+      summary: `neither a speaker nor a BGPSessionState tells the state of ${counted(unreported.length, 'session')}`,
+      fix: `metallbctl diagnose peer ${unreported[0]!.router}`,
+      nodes: unreported.map(({ node }) => node),
+      routers: unreported.map(({ router }) => router),
+    })
+  const hidden = services.filter(({ isUnknown }) => isUnknown).map(({ id }) => id)
+  if (hidden.length > 0)
+    add({
+      part: 'services',
+      code: 'announcersUnknown',
+      summary:
+        'without the ServiceL2Statuses and ServiceBGPStatuses it is not known whether a node announces the Service',
+      fix: `metallbctl explain service ${hidden[0]}`,
+      services: hidden,
+    })
+  return found
+}
