@@ -31,8 +31,14 @@ export interface NotAnnounced {
    * selects it.
    */
   readonly cause: () => ReasonCode
-  /** The owner, if this node is the next in the election. */
-  readonly standbyFor?: string | undefined
+  /** If this node is the next in the election. */
+  readonly standby?: Standby
+}
+
+export interface Standby {
+  readonly owner: string
+  /** What this node announces when the owner is gone, if nothing else changes. */
+  readonly announcement: Announcement
 }
 
 export type Step =

@@ -28,11 +28,11 @@ export interface Layer2Decision {
   readonly reasons: () => readonly [Reason, ...Reason[]]
   /** As in `NotAnnounced`. */
   readonly cause: () => ReasonCode
-  /** As in `NotAnnounced`. */
+  /** The owner, if this node is the next in the election. */
   readonly standbyFor: string | undefined
   /** Problems that do not keep the node from announcing. */
   readonly warnings: readonly Reason[]
-  /** Interfaces that the advertisements select on this node; meaningless if it does not announce. */
+  /** Interfaces that the advertisements select on this node; meaningless if it is no candidate. */
   readonly interfaces: ReadonlySet<string> | 'all'
 }
 

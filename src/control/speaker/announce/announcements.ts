@@ -4,6 +4,7 @@ import {
   diffAnnouncement,
   liveAddresses,
   type NotAnnounced,
+  type Standby,
   type Step,
   sameAddresses,
 } from '../../../core/announcement/index.ts'
@@ -18,8 +19,8 @@ export class Announcements {
   readonly #protocols: readonly { protocol: AnnounceProtocol; current: Map<string, Announcement> }[]
   readonly #report: Report
   readonly #unreported: [Service, AnnounceProtocol, Step & { kind: 'start' | 'change' }][] = []
-  /** The owner of each Service for which this node is the next in the election. */
-  readonly #standbyFor = new Map<string, string>()
+  /** The Services for which this node is the next in the election. */
+  readonly #standby = new Map<string, Standby & { readonly service: Service }>()
 
   constructor(protocols: readonly AnnounceProtocol[], report: Report) {
     this.#protocols = protocols.map(protocol => ({ protocol, current: new Map<string, Announcement>() }))
@@ -33,7 +34,22 @@ export class Announcements {
 
   /** Services for which this node is the next in the election, and whose owner is no longer a member. */
   orphans(members: ReadonlySet<string> | undefined): string[] {
-    return [...this.#standbyFor.keys()].filter(service => members?.has(this.#standbyFor.get(service)!) === false)
+    return [...this.#standby.keys()].filter(key => members?.has(this.#standby.get(key)!.owner) === false)
+  }
+
+  /** Announces an orphan by layer 2, as it was decided while its owner lived. */
+  takeOver(orphan: string): void {
+    const { service, announcement } = this.#standby.get(orphan)!
+    const { protocol, current } = this.#protocols.find(({ protocol }) => protocol.name === 'layer2')!
+    this.#standby.delete(orphan)
+    current.set(orphan, announcement)
+    for (const step of diffAnnouncement(undefined, announcement)) this.#perform(service, protocol, step)
+  }
+
+  /** These Services, or all, have to be decided on again before one of them is taken over. */
+  forgetStandby(services?: readonly string[]): void {
+    if (services === undefined) this.#standby.clear()
+    else for (const service of services) this.#standby.delete(service)
   }
 
   /** The addresses announced for a Service; empty if it is not announced. */
@@ -63,7 +79,7 @@ export class Announcements {
       this.withdraw(service.key, { code: 'loadBalancerIPChanged', message: 'the addresses of the service changed' })
       break
     }
-    this.#standbyFor.delete(service.key)
+    this.#standby.delete(service.key)
     const outcomes: [string, Announcement | NotAnnounced][] = []
     for (const { protocol, current } of this.#protocols) {
       const desired = planners.get(protocol)!.shouldAnnounce(admitted)
@@ -72,7 +88,7 @@ export class Announcements {
       if ('addresses' in desired) current.set(service.key, desired)
       else {
         current.delete(service.key)
-        if (desired.standbyFor !== undefined) this.#standbyFor.set(service.key, desired.standbyFor)
+        if (desired.standby !== undefined) this.#standby.set(service.key, { ...desired.standby, service })
         this.#report.notAnnounced(service.key, protocol.name, desired)
       }
       for (const step of steps) this.#perform(service, protocol, step)
@@ -91,7 +107,7 @@ export class Announcements {
   /** The Service has nothing to announce by any protocol. */
   refuse(service: string, reason: Reason): void {
     this.withdraw(service, reason)
-    this.#standbyFor.delete(service)
+    this.#standby.delete(service)
     const protocols = this.#protocols.map(({ protocol }) => protocol.name)
     this.#report.nothingToAnnounce(service, protocols, reason)
   }

@@ -1,8 +1,10 @@
 import {
+  type Admitted,
   type AnnouncedAs,
   type Announcement,
   announceOn,
   type ClusterState,
+  type Layer2Decision,
   Layer2Planner,
   type LocalInterface,
   liveAddresses,
@@ -66,21 +68,26 @@ export class Layer2Protocol implements AnnounceProtocol {
     const local = this.#local()
     const { node, takeovers, outage } = this.#options
     const review = takeovers?.review(state)
+    const announcementOf = ({ addresses, pool }: Admitted, { interfaces, warnings }: Layer2Decision): Announcement => {
+      const announced = announceOn(addresses, interfaces, local, node)
+      return {
+        pool: pool.name,
+        addresses: outage === undefined ? announced : announced.map(one => unlessYielded(one, outage)),
+        ...(warnings.length > 0 && { warnings }),
+      }
+    }
     return {
       shouldAnnounce: admitted => {
         const decision = planner.decide(admitted, node)
-        const { addresses, pool, service } = admitted
-        if (!decision.announces) {
-          review?.refuses(service.key)
-          return decision
+        const { key } = admitted.service
+        if (decision.announces) {
+          if (review?.announces(admitted, !this.#announced.has(key))) this.#dirty = true
+          return announcementOf(admitted, decision)
         }
-        if (review?.announces(admitted, !this.#announced.has(service.key))) this.#dirty = true
-        const announced = announceOn(addresses, decision.interfaces, local, node)
-        return {
-          pool: pool.name,
-          addresses: outage === undefined ? announced : announced.map(one => unlessYielded(one, outage)),
-          ...(decision.warnings.length > 0 && { warnings: decision.warnings }),
-        }
+        review?.refuses(key)
+        const owner = decision.standbyFor
+        if (owner === undefined) return decision
+        return { ...decision, standby: { owner, announcement: announcementOf(admitted, decision) } }
       },
     }
   }

@@ -157,7 +157,7 @@ test('the responder gets its table before gauge, event and log line are written'
   assert.deepEqual(reports(), [true, true, true])
 })
 
-test("a dead owner's addresses are announced before the other Services are looked at", async t => {
+test("a dead owner's addresses are announced before any Service is looked at", async t => {
   const { kube, membership, responder, log, settle } = await announcing()
   kube.put(services, service('second', ['192.168.1.241'])) // node-c is first for it, and node-a second
   kube.put(endpointSlices, slice('second', ['node-b']))
@@ -168,9 +168,22 @@ test("a dead owner's addresses are announced before the other Services are looke
   const update = t.mock.method(responder, 'update', async () => void atUpdate.push(decided()))
   membership.set('node-a', 'node-b')
   await settle()
-  assert.deepEqual(atUpdate, [['default/second']])
+  assert.deepEqual(atUpdate, [[]])
   assert.equal(update.mock.calls[0]?.arguments[0]?.length, 2)
   assert.ok(decided().includes('default/web'))
+})
+
+test("a dead owner's address is not announced if its last endpoint went at the same moment", async t => {
+  const { kube, membership, responder, settle } = await announcing()
+  kube.put(services, service('second', ['192.168.1.241']))
+  kube.put(endpointSlices, slice('second', ['node-b']))
+  await settle()
+  const update = t.mock.method(responder, 'update')
+  kube.put(endpointSlices, slice('web', ['node-a', 'node-b'])) // the queue is busy with it, so both changes wait
+  membership.set('node-a', 'node-b')
+  kube.put(endpointSlices, slice('second', []))
+  await settle()
+  assert.equal(update.mock.callCount(), 0)
 })
 
 test('nothing is announced before configuration, caches and membership are ready; then `activate` runs', async () => {

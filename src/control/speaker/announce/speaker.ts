@@ -114,7 +114,7 @@ export class SpeakerController implements Task {
         if (change.object.metadata.name === this.#options.node && change.kind !== 'deleted') membership.rejoin()
         if (moves) this.#nodeChanged()
       }),
-      membership.subscribe(() => this.reprocessAll()),
+      membership.subscribe(() => this.#queue.add(RELOAD)),
       ...protocols.map(protocol => protocol.subscribe(() => this.reprocessAll())),
     ]
     const lists = [services, endpointSlices, nodes].map(informer => informer.whenSynced())
@@ -166,6 +166,7 @@ export class SpeakerController implements Task {
   }
 
   reprocessAll(): void {
+    this.#announcements.forgetStandby()
     this.#queue.add(RELOAD)
   }
 
@@ -215,6 +216,7 @@ export class SpeakerController implements Task {
 
   /** With balanced placement, one Service may move any other. */
   #enqueue(services: readonly string[]): void {
+    this.#announcements.forgetStandby(services)
     if (this.#options.plan.balanced) this.#queue.add(RELOAD)
     else for (const key of services) this.#queue.add(key)
   }
@@ -246,7 +248,10 @@ export class SpeakerController implements Task {
   async #takeOverOrphans(config: Config): Promise<void> {
     const orphans = this.#announcements.orphans(this.#options.membership.members())
     if (orphans.length === 0) return
-    this.#pass(orphans, config)
+    const { minorities, gracefullyStopped } = this.#state(config)
+    // A minority takes over nothing, and a stopped speaker's node keeps its clients. Neither was known in advance.
+    if (minorities !== undefined || gracefullyStopped?.size) this.#pass(orphans, config)
+    else for (const orphan of orphans) this.#announcements.takeOver(orphan)
     await this.#commit()
     if (orphans.length >= MANY_ORPHANS) await sleep(this.#options.clock, GRATUITOUS_MS)
     this.#announcements.reportAnnounced()
