@@ -188,6 +188,7 @@ vtysh:
   - core
   - core/config
   - core/ip
+  - ports
   - protocols/bfd
   - protocols/bgp
   - protocols/bytes

@@ -1,3 +1,4 @@
+import { HEALTH_PORT } from '../ports/index.ts'
 import type { FlagSpecs } from './flags.ts'
 
 /** Flags that controller and speaker share. */
@@ -11,7 +12,7 @@ export const commonFlags = {
   },
   'log-level': { type: 'string', default: 'info', help: 'all, debug, info, warn, error or none' },
   'pod-name': { type: 'string', default: '', env: 'METALLB_POD_NAME', help: 'name of this pod' },
-  'health-probe-port': { type: 'int', default: 17472, help: 'port of /healthz and /readyz' },
+  'health-probe-port': { type: 'int', default: HEALTH_PORT, help: 'port of /healthz and /readyz' },
   'pprof-bind-address': { type: 'string', default: '', help: 'accepted and ignored' },
   'lb-class': {
     type: 'string',

@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs'
 import {
   type HttpHandler,
   MetricsServer,
+  type ProbeOptions,
   ProbeServer,
   parseTlsFlags,
   reviewAccess,
@@ -72,6 +73,8 @@ export interface Daemon<S extends FlagSpecs> {
   readonly flags: S
   /** Address of the probe port; undefined for all addresses. */
   readonly probeHost?: string
+  /** Further GET handlers of the probe port. They also answer while the API server does not. */
+  probeRoutes?(kube: KubeClient): ProbeOptions['routes']
   /** Checks flags and files before any socket is opened. @throws Fatal */
   check?(flags: FlagValues<S>): void
   /** Builds the tasks, in the order in which they start. @throws Fatal */
@@ -144,7 +147,8 @@ async function run<S extends FlagSpecs>(
   // closed.
   const readiness = new Readiness(ending)
   const port = common['health-probe-port']
-  const probes = new ProbeServer({ port, host: daemon.probeHost, log, readyz: readiness.checks })
+  const routes = daemon.probeRoutes?.(kube)
+  const probes = new ProbeServer({ port, host: daemon.probeHost, log, readyz: readiness.checks, routes })
   await probes.start()
   const composed = assemble(daemon, { flags, log, metrics, kube, namespace, tls, clock, random })
   const tasks = await Promise.race([composed, whenAborted(ending)])

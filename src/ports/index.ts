@@ -1,4 +1,5 @@
 export * from './bfd.ts'
+export * from './capture.ts'
 export * from './certificates.ts'
 export * from './cipher.ts'
 export * from './client-probe.ts'

@@ -36,6 +36,19 @@ export class KubeError extends Error {
 
 type KubeErrorDetails = Pick<KubeError, 'status' | 'retryAfterMs' | 'causes' | 'failedConnection'>
 
+export type CertificateFault = 'expired' | 'notYetValid' | 'otherName' | 'unknownIssuer'
+
+/** Why a process does not accept the certificate of the API server. */
+export interface CertificateRefusal {
+  readonly problem: CertificateFault
+  /** The code of the TLS library. */
+  readonly code: string
+  /** The URL that the process uses. */
+  readonly server: string
+  /** When it last tried, by the node's clock, in RFC 3339. */
+  readonly at: string
+}
+
 const TRANSIENT: ReadonlySet<KubeErrorCode> = new Set(['NETWORK', 'SERVER', 'TOO_MANY_REQUESTS'])
 
 /** Whether the failure may be temporary. */

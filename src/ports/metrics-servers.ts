@@ -10,7 +10,12 @@ export interface MetricsServer {
   readonly certificate: { readonly fingerprint: string } | { readonly whyUnknown: string }
 }
 
+/** The port of /healthz and /readyz, unless a flag changes it. */
+export const HEALTH_PORT = 17472
+
 export interface MetricsServers {
   /** The body of the answer. Rejects with a KubeError, or with the error of the connection. */
   get(server: MetricsServer, path: string): Promise<string>
+  /** The same by plain HTTP and without a token, for the health port. */
+  getPlain(server: Pick<MetricsServer, 'namespace' | 'name' | 'port'>, path: string): Promise<string>
 }

@@ -1,8 +1,9 @@
 /** Checks the answers of speakers, which may be of another version, or another program. */
 import * as z from 'zod/mini'
+import { captureAnswer } from './capture.ts'
 import type { TypeOf } from './fields.ts'
 import { addressProbe, clientAnswer, nodeFacts, probeAnswer } from './probe.ts'
-import { serviceView, speakerSessions, speakerState } from './state.ts'
+import { contact, serviceView, speakerSessions, speakerState } from './state.ts'
 
 /** A value has the wrong type. The message names the field. */
 export class ShapeError extends Error {}
@@ -14,6 +15,8 @@ export const readNodeFacts = readerOf(nodeFacts)
 export const readAddressProbe = readerOf(addressProbe)
 export const readProbeAnswer = readerOf(probeAnswer)
 export const readClientAnswer = readerOf(clientAnswer)
+export const readCaptureAnswer = readerOf(captureAnswer)
+export const readContact = readerOf(contact)
 
 /** The reader throws ShapeError. */
 function readerOf<S extends z.ZodMiniType>(schema: S): (answer: unknown) => TypeOf<S> {

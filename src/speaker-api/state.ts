@@ -2,6 +2,7 @@
 import * as z from 'zod/mini'
 import type { Forwarding } from '../core/announcement/index.ts'
 import type { Reason } from '../core/reason.ts'
+import type { CertificateFault } from '../ports/index.ts'
 import { bgpSessions, lowTtl, sessionTrouble } from './bgp.ts'
 import { count, fields, flag, type TypeOf, text, texts, word } from './fields.ts'
 
@@ -115,3 +116,10 @@ export type SpeakerState = TypeOf<typeof speakerState>
 /** The part of that answer that `show bgp` needs. */
 export const speakerSessions = fields({ node: text, bgp: bgpSessions })
 export type SpeakerSessions = TypeOf<typeof speakerSessions>
+
+const refusedCertificate = fields({ problem: word<CertificateFault>(), code: text, server: text, at: text })
+export type RefusedCertificate = TypeOf<typeof refusedCertificate>
+
+/** The answer at /debug/v1/contact of the health port: what keeps the speaker from the API server. */
+export const contact = fields({ refusedCertificate: z.optional(refusedCertificate) })
+export type Contact = TypeOf<typeof contact>

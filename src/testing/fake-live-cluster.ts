@@ -37,6 +37,7 @@ export class FakeLiveCluster implements LiveCluster {
     kube: this.kube,
     clock: this.clock,
     servers: {
+      getPlain: () => Promise.reject(new Error('connection refused')),
       get: async (server, path) => {
         this.requests.push(`${server.name} ${path}`)
         const answer = await this.podAnswer(server, path)

@@ -14,6 +14,8 @@ export interface ProbeOptions {
   readonly log: Logger
   /** The checks of `/readyz`, by name. `/healthz` only shows that the process answers. */
   readonly readyz: HealthChecks
+  /** Further GET handlers by path. They need no authorisation. */
+  readonly routes?: Readonly<Record<string, () => Answer>>
 }
 
 interface Line {
@@ -51,6 +53,8 @@ export class ProbeServer implements Task {
   }
 
   #answer({ pathname, searchParams }: URL): Answer {
+    const route = this.#options.routes?.[pathname]
+    if (route !== undefined) return route()
     const [, probe = '', check = ''] = pathname.split('/')
     if (pathname.split('/').length > 3 || (probe !== 'healthz' && probe !== 'readyz')) return notFound()
     const checks = probe === 'readyz' ? this.#options.readyz : {}

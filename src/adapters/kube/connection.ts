@@ -1,11 +1,19 @@
 /** Sends requests to one API server, with time-outs, size limits and current credentials. All errors are KubeErrors. */
 import type { OutgoingHttpHeaders } from 'node:http'
 import type { Readable } from 'node:stream'
-import { type Clock, type Counter, KubeError, type Metrics, PROCESS_METRICS } from '../../ports/index.ts'
+import {
+  type CertificateRefusal,
+  type Clock,
+  type Counter,
+  KubeError,
+  type Metrics,
+  PROCESS_METRICS,
+} from '../../ports/index.ts'
 import { type RequestSignal, requestAborter } from './abort.ts'
 import { type Access, CredentialsError, type Identity } from './access.ts'
 import { readText } from './body.ts'
 import type { Answer, Message, Reply } from './carrier.ts'
+import { certificateProblemOf } from './certificate-problem.ts'
 import { errorOfAnswer } from './status.ts'
 import { Transport } from './transport.ts'
 
@@ -49,6 +57,7 @@ export class Connection {
   readonly #transport: Transport
   /** The first and the last failure since the API server last answered, and the reason. */
   #outage: { readonly firstMs: number; readonly lastMs: number; readonly why: string } | undefined
+  #refusedCertificate: CertificateRefusal | undefined
 
   constructor(options: ConnectionOptions) {
     this.#options = options
@@ -82,6 +91,11 @@ export class Connection {
   ready(): true | string {
     const { firstMs, lastMs, why } = this.#outage ?? { firstMs: 0, lastMs: 0, why: '' }
     return lastMs - firstMs < OUTAGE_MS || `the API server is out of reach: ${why}`
+  }
+
+  /** Stays until the API server answers, also if later attempts fail for another reason. */
+  get refusedCertificate(): CertificateRefusal | undefined {
+    return this.#refusedCertificate
   }
 
   /** Closes idle connections. The others close when their requests end. */
@@ -134,11 +148,20 @@ export class Connection {
     try {
       const reply = await exchange(identity, { method, path, headers, body })
       this.#count(request, String(reply.status))
+      this.#refusedCertificate = undefined
       return reply
     } catch (error) {
       this.#count(request, '<error>')
+      this.#noteCertificate(error)
       throw error
     }
+  }
+
+  #noteCertificate(error: unknown): void {
+    const found = certificateProblemOf(error)
+    if (found === undefined) return
+    const at = new Date(this.clock.now()).toISOString()
+    this.#refusedCertificate = { ...found, server: this.access.server.origin, at }
   }
 
   #count({ method }: ApiRequest, code: string): void {

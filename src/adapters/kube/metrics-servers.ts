@@ -22,8 +22,12 @@ export function forwardedMetricsServers(connection: Connection, given: Trust | u
       const trust = given ?? published(server)
       return await withToken(server, async token => {
         const stream = await forwardPort(connection, server, server.port)
-        return await requestOver(stream, { path, token, trust, address: server.address })
+        return await requestOver(stream, { path, token }, () => secure(stream, trust, server.address))
       })
+    },
+    async getPlain(server, path) {
+      const stream = await forwardPort(connection, server, server.port)
+      return await requestOver(stream, { path }, async () => stream)
     },
   }
 }
@@ -35,18 +39,14 @@ function published({ certificate }: MetricsServer): Trust {
 
 interface Question {
   readonly path: string
-  readonly token: string
-  readonly trust: Trust
-  /** The Pod's address. The certificate must be for it or for localhost. */
-  readonly address: string | undefined
+  readonly token?: string
 }
 
 /** Returns the body of the answer, and ends the stream. */
-async function requestOver(stream: Duplex, question: Question): Promise<string> {
+async function requestOver(stream: Duplex, question: Question, open: () => Promise<Duplex>): Promise<string> {
   const late = setTimeout(() => stream.destroy(new Error(`no answer within ${ANSWER_MS} ms`)), ANSWER_MS)
   try {
-    const socket = await secure(stream, question)
-    const answer = await get(socket, question)
+    const answer = await get(await open(), question)
     const text = (await answer.setEncoding('utf8').toArray()).join('')
     if (answer.statusCode === 200) return text
     throw refusal(answer.statusCode ?? 0, question.path.split('?')[0]!, text.trim())
@@ -60,7 +60,8 @@ function untrusted(why: string): KubeError {
   return new KubeError('UNAUTHORIZED', `${why}: to trust it, use ${FLAGS}`)
 }
 
-async function secure(stream: Duplex, { trust, address }: Question): Promise<TLSSocket> {
+/** The certificate must be for the Pod's `address` or for localhost. */
+async function secure(stream: Duplex, trust: Trust, address: string | undefined): Promise<TLSSocket> {
   const socket = connect({ socket: stream, ...tlsOptions(trust, address) })
   await new Promise((resolve, reject) => {
     stream.on('error', reject)
@@ -83,9 +84,9 @@ function tlsOptions(trust: Trust, address = ''): ConnectionOptions {
   return { ca: trust.ca, checkServerIdentity: identify }
 }
 
-function get(socket: TLSSocket, { path, token }: Question): Promise<IncomingMessage> {
+function get(socket: Duplex, { path, token }: Question): Promise<IncomingMessage> {
   return new Promise((resolve, reject) => {
-    const headers = { authorization: `Bearer ${token}`, accept: 'application/json' }
+    const headers = { ...(token !== undefined && { authorization: `Bearer ${token}` }), accept: 'application/json' }
     const asking = http.request({ createConnection: () => socket, host: 'localhost', path, headers })
     asking.on('response', resolve)
     asking.on('error', reject)

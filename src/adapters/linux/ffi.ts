@@ -44,6 +44,16 @@ export const send: (fd: number, buffer: Uint8Array, length: number, flags: numbe
 export const recv: (fd: number, buffer: Uint8Array, length: number, flags: number) => number = libc.func(
   'int recv(int fd, _Out_ void *buffer, size_t length, int flags)',
 )
+export const recvfrom: (
+  fd: number,
+  buffer: Uint8Array,
+  length: number,
+  flags: number,
+  from: Uint8Array,
+  fromLength: [number],
+) => number = libc.func(
+  'int recvfrom(int fd, _Out_ void *buffer, size_t length, int flags, _Out_ void *from, _Inout_ uint32_t *fromLength)',
+)
 export const sendto: (
   fd: number,
   buffer: Uint8Array,

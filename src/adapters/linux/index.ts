@@ -4,5 +4,6 @@ export { type LinuxHeartbeatOptions, LinuxHeartbeats } from './heartbeat/heartbe
 export { type Exclusions, exclusionsOf, NO_EXCLUSIONS, parseExclusions } from './layer2/exclusions.ts'
 export { type LinuxLayer2Options, LinuxLayer2Responder } from './layer2/responder.ts'
 export { LinuxNodeNetwork } from './netlink/node-network.ts'
+export { openCapture } from './sockets/capture.ts'
 export { LinuxClientProbe } from './sockets/client-probe.ts'
 export { openRouterLink } from './sockets/router-link.ts'

@@ -21,7 +21,8 @@ const RULES: readonly Rule[] = [
     path: 'spec.routerID',
     differ: (p, q) => (p.routerID ?? '') !== (q.routerID ?? ''),
     message: (p, q) =>
-      `peer ${p.routerID ?? ''} has RouterID different from ${q.routerID ?? ''}, ` +
+      `peer ${p.routerID || `${identifier(p)} (no routerID)`} has RouterID different from ` +
+      `${q.routerID || `${identifier(q)} (no routerID)`}, ` +
       'in FRR mode peers selecting the same node must all have the same RouterID',
   },
   {

@@ -128,7 +128,7 @@ for (const mode of ['frr', 'frr-k8s'] as const)
         name: `${mode}: 118 one peer with a router ID, one without`,
         yaml: peer('p1', BASE) + peer('p2', `${second}, routerID: 10.9.9.2`),
         refused: [
-          'spec.routerID peer 10.9.9.2 has RouterID different from , ' +
+          'spec.routerID peer 10.9.9.2 has RouterID different from 192.0.2.1 (no routerID), ' +
             'in FRR mode peers selecting the same node must all have the same RouterID',
         ],
       },

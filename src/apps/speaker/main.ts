@@ -8,6 +8,7 @@ import {
   LinuxLayer2Responder,
   LinuxNodeNetwork,
   NO_EXCLUSIONS,
+  openCapture,
   trimHeap,
 } from '../../adapters/linux/index.ts'
 import { sha256 } from '../../adapters/system/hash.ts'
@@ -39,7 +40,7 @@ import { bgpStatus, layer2Status, ServiceStatusController } from '../../control/
 import { Takeovers } from '../../control/speaker/takeover/index.ts'
 import { parseAddress } from '../../core/ip/index.ts'
 import type { Task } from '../../ports/index.ts'
-import { PROBE_PATH, STATE_PATH } from '../../speaker-api/index.ts'
+import { CONTACT_PATH, PROBE_PATH, STATE_PATH } from '../../speaker-api/index.ts'
 import { type Composition, type Daemon, Fatal, type Platform, runDaemon } from '../daemon.ts'
 import { checkBgpType, composeBgp, followPeers } from './bgp.ts'
 import { keepOf } from './caches.ts'
@@ -49,7 +50,7 @@ import { composeForwardingCheck, readHealthAddress } from './forwarding.ts'
 import { checkMembership, composeMembership } from './membership.ts'
 import { probeRoute } from './probe.ts'
 import { responderWorkerUrl } from './responder-worker-url.ts'
-import { stateRoute } from './state.ts'
+import { contactRoute, stateRoute } from './state.ts'
 
 const EXCLUSIONS = '/etc/metallb/excludel2.yaml'
 
@@ -57,6 +58,7 @@ export const speaker: Daemon<typeof speakerFlags> = {
   name: 'speaker',
   flags: speakerFlags,
   probeHost: '127.0.0.1',
+  probeRoutes: ({ connection }) => ({ [CONTACT_PATH]: contactRoute(connection) }),
   check(flags) {
     if (flags['node-name'] === '')
       throw new Fatal({ error: 'must specify --node-name or METALLB_NODE_NAME', msg: 'missing configuration' })
@@ -219,6 +221,7 @@ async function compose(platform: Platform<SpeakerFlags>): Promise<Composition> {
     interfaces: responder,
     network: new LinuxNodeNetwork(),
     client: new LinuxClientProbe(clock, random),
+    openCapture,
     streams: systemStreams,
     routers: () => bgp.state().flatMap(({ address }) => parseAddress(address) ?? []),
     services: serviceInformer,

@@ -63,6 +63,7 @@ function speakerFor(addresses: readonly string[]) {
     neighbors: { whoHas: async () => ['02:00:00:00:00:99' as Mac], requestsFor: () => undefined },
     interfaces: { current: () => [link, { ...link, name: 'eth1', addresses: [] }] },
     membership: {},
+    openCapture: () => assert.fail('a probe captures nothing'),
     routers: () => [],
     network: {
       setting: () => '0',

@@ -12,6 +12,8 @@ import {
 } from '../../api/index.ts'
 import {
   ANY_ENDPOINT,
+  type CaptureOptions,
+  Captures,
   nodeFacts,
   ProbeLimit,
   type ProbeOptions,
@@ -25,7 +27,7 @@ import { parseAddress } from '../../core/ip/index.ts'
 import type { Informer, Logger } from '../../ports/index.ts'
 import type { AddressProbe, ClientAnswer, NodeFacts, ProbeAnswer } from '../../speaker-api/index.ts'
 
-export interface ProbeSources extends ProbeOptions {
+export interface ProbeSources extends ProbeOptions, CaptureOptions {
   readonly services: Pick<Informer<ServiceResource>, 'get'>
   readonly endpointSlices: Pick<Informer<EndpointSliceResource>, 'list'>
   readonly nodes: Pick<Informer<NodeResource>, 'list'>
@@ -37,11 +39,14 @@ export interface ProbeSources extends ProbeOptions {
  * an address. It connects only to endpoints on nodes and in their Pod ranges. `&endpoints=ADDRESS[,ADDRESS…]` allows
  * more, `&endpoints=any` all. With `&via=ADDRESS[,ADDRESS…]` it sends the first packet of a client to the Service, by
  * the hosts with these addresses. Without a query it returns what the kernel does with packets of clients.
+ * `?capture=NAMESPACE/NAME&id=WORD&step=start|read|stop[&client=ADDRESS]` listens for clients of the Service.
  */
 export function probeRoute(sources: ProbeSources): HttpHandler {
   const limit = new ProbeLimit<ProbeAnswer | AddressProbe | ClientAnswer>()
+  const captures = new Captures(sources)
   return async ({ searchParams: query, search }) => {
     if (search === '') return json(withFormerName(nodeFacts(sources)))
+    if (query.has('capture')) return capture(query, captures, sources)
     const probe = query.has('ip') ? addressProbe(query, sources) : serviceProbe(query, sources)
     if (typeof probe === 'string') return { status: 400, body: `${probe}\n` }
     const answer = limit.run(search, () => {
@@ -62,6 +67,35 @@ function json(value: object) {
   return { status: 200, body: `${JSON.stringify(value)}\n`, type: 'application/json' }
 }
 
+/** Never answers 400, by which metallbctl knows a release that cannot capture. */
+function capture(query: URLSearchParams, captures: Captures, sources: ProbeSources) {
+  const key = query.get('capture') ?? ''
+  const id = `${key} ${query.get('id')}`
+  if (query.get('step') === 'start') {
+    const subject = subjectOf(key, query, sources)
+    if (typeof subject === 'string') return { status: 422, body: `${subject}\n` }
+    if (!captures.start(id, { ...subject, nodes: sources.nodes.list() }))
+      return { status: 429, body: 'too many captures at a time, ask again\n' }
+    sources.log.info({ op: 'probe', service: key, msg: 'listening for clients for metallbctl' })
+  }
+  const answer = captures.read(id)
+  if (query.get('step') === 'stop') captures.stop(id)
+  return answer === undefined
+    ? { status: 410, body: 'the capture has ended, or the speaker has restarted\n' }
+    : json(answer)
+}
+
+/** The Service and the client, or what is wrong with them. */
+function subjectOf(key: string, query: URLSearchParams, { services }: ProbeSources) {
+  const [namespace = '', name = ''] = key.split('/')
+  const service = services.get({ namespace, name })
+  if (service === undefined) return `there is no Service ${key}`
+  const text = query.get('client')
+  const client = text === null ? undefined : parseAddress(text)
+  if (text !== null && client === undefined) return `${text} is not an IP address`
+  return { service, ...(client && { client }) }
+}
+
 function addressProbe(query: URLSearchParams, sources: ProbeSources): string | (() => Promise<AddressProbe>) {
   const address = parseAddress(query.get('ip') ?? '')
   if (address === undefined) return `${query.get('ip')} is not an IP address`
@@ -79,13 +113,9 @@ function serviceProbe(
   query: URLSearchParams,
   sources: ProbeSources,
 ): string | (() => Promise<ProbeAnswer | ClientAnswer>) {
-  const key = query.get('service') ?? ''
-  const [namespace = '', name = ''] = key.split('/')
-  const service = sources.services.get({ namespace, name })
-  if (service === undefined) return `there is no Service ${key}`
-  const text = query.get('client')
-  const client = text === null ? undefined : parseAddress(text)
-  if (text !== null && client === undefined) return `${text} is not an IP address`
+  const named = subjectOf(query.get('service') ?? '', query, sources)
+  if (typeof named === 'string') return named
+  const { namespace, name } = named.service.metadata
   const endpointSlices = sources.endpointSlices
     .list()
     .filter(({ metadata }) => metadata.namespace === namespace && metadata.labels?.[SERVICE_NAME_LABEL] === name)
@@ -94,7 +124,7 @@ function serviceProbe(
   const allowed = query.get('endpoints') ?? ''
   const forbidden =
     allowed === ANY_ENDPOINT ? [] : unknownEndpoints(endpointSlices, sources.nodes.list(), allowed.split(','))
-  const subject = { service, endpointSlices, forbidden, ...(client && { client }) }
+  const subject = { ...named, endpointSlices, forbidden }
   if (via === undefined) return async () => withFormerName(await probeService(subject, sources))
   return async () => ({
     node: sources.node,

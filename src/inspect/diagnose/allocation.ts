@@ -44,10 +44,11 @@ export const ALLOCATION: Rows = [
     code: 'addressNotAssigned',
     check: 'address',
     seen: 'a pool has an address for the Service, and the controller has not assigned it',
+    unless: 'the Service comes from a manifest, and was never in a cluster',
     anchor: GUIDE.address,
     service(subject) {
       const allocation = withoutAddress(subject)
-      if (!allocation?.next.length) return undefined
+      if (!allocation?.next.length || isManifest(subject)) return undefined
       return fail(`the Service has no address: ${allocation.summary}`, {
         reason: allocation.reasons[0]?.code,
         fix:
@@ -82,7 +83,7 @@ export const ALLOCATION: Rows = [
     check: 'address',
     service(subject) {
       const { allocation } = subject.explained ?? {}
-      if (allocation?.addresses.length) return pass(allocation.summary)
+      if (allocation?.addresses.length || allocation?.next.length) return pass(allocation.summary)
       const addresses = addressesOf(subject)
       if (addresses.length > 0) return pass(`its status shows ${addresses.join(', ')}`)
       return unknown('the Service has no address, and no valid configuration says whether it could have one')
@@ -115,6 +116,11 @@ function isOfOtherFamily({ object }: Reason, { cluster, service }: ServiceSubjec
   const isIpv6 = (text: string) => text.includes(':')
   const wanted = (service.spec?.clusterIPs ?? []).map(isIpv6)
   return pool?.spec?.addresses?.some(range => wanted.includes(isIpv6(range))) === false
+}
+
+/** The API server gives every Service a status, however empty. */
+function isManifest({ isLive, isBundle, service }: ServiceSubject): boolean {
+  return !isLive && !isBundle && service.status === undefined && service.metadata.uid === undefined
 }
 
 function withoutAddress({ explained }: ServiceSubject) {

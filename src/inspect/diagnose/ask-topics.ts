@@ -3,7 +3,7 @@ import type { KubeObject } from '../../core/object.ts'
 import { KubeError } from '../../ports/index.ts'
 import { Failed } from '../failed.ts'
 import { type LiveCluster, listCluster, podsOf } from '../source/index.ts'
-import { cluesAboutPods } from './clues.ts'
+import { cluesAboutCertificates, cluesAboutPods } from './clues.ts'
 import { type Diagnosis, diagnoseConfig, diagnoseNode, diagnosePeer } from './diagnose.ts'
 
 const read = ({ kube, namespace }: LiveCluster) => listCluster(kube, { namespace, own: namespace })
@@ -25,7 +25,14 @@ export async function aboutNode(live: LiveCluster, name: string, isPassive: bool
   ])
   const isSilent = answer === undefined || answer.state instanceof KubeError
   const [facts] = isSilent || isPassive ? [] : await live.speakers.nodeFacts(pods)
-  return diagnoseNode({ name, cluster, clues, state: answer?.state, facts: facts?.state })
+  const certificates = isSilent && (await cluesAboutCertificates(live, cluster, [{ node: name }]))
+  return diagnoseNode({
+    name,
+    cluster,
+    clues: { ...clues, ...certificates },
+    state: answer?.state,
+    facts: facts?.state,
+  })
 }
 
 export async function aboutPeer(live: LiveCluster, name: string, isPassive: boolean): Promise<Diagnosis> {

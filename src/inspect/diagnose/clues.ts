@@ -10,6 +10,7 @@ import {
 } from '../../api/index.ts'
 import { excerpt } from '../../core/excerpt.ts'
 import { type Labels, selectorMatches } from '../../core/labels.ts'
+import type { RefusedCertificate } from '../../speaker-api/index.ts'
 import { membersOf, whyIdle } from '../explain/index.ts'
 import { type Cluster, factOf, type LiveCluster, podsOf } from '../source/index.ts'
 import type { Placement } from './placement.ts'
@@ -25,6 +26,8 @@ export interface Clues {
   readonly nearestPod?: { readonly name: string; readonly labels: Labels }
   /** By Pod that the Service selects. */
   readonly backends?: Readonly<Record<string, Backend>>
+  /** By node: why its speaker does not accept the API server's certificate. */
+  readonly refusedCertificates?: Readonly<Record<string, RefusedCertificate>>
   /** How long the API server took for a request that needs no work, if that was long. */
   readonly slowApiServerMs?: number
 }
@@ -112,6 +115,24 @@ function errorIn(line: string): string | undefined {
 /** Without control characters, which a terminal would obey. */
 function oneLine(text: string): string {
   return excerpt(text.replace(/\p{Cc}+/gu, ' ').trim())
+}
+
+/** Asks the speakers that gave no answer, unless their node is down. */
+export async function cluesAboutCertificates(
+  { speakers }: Pick<LiveCluster, 'speakers'>,
+  cluster: Cluster,
+  silent: readonly { readonly node: string }[],
+): Promise<Clues> {
+  const { absent } = membersOf(cluster)
+  const nodes = silent.map(({ node }) => node).filter(node => absent.get(node)?.code !== 'nodeNotReady')
+  const asked = podsOf('speaker', cluster.pods).filter(({ spec }) => nodes.includes(spec?.nodeName ?? ''))
+  const found = await Promise.all(
+    asked.map(async pod => {
+      const refused = (await speakers.contact(pod))?.refusedCertificate
+      return refused === undefined ? [] : [[pod.spec!.nodeName!, refused] as const]
+    }),
+  )
+  return found.flat().length === 0 ? {} : { refusedCertificates: Object.fromEntries(found.flat()) }
 }
 
 /** `selected`: the Pods that the Service selects. */

@@ -2,12 +2,21 @@
 import { type EndpointSliceResource, parseService, SERVICE_NAME_LABEL, type ServiceResource } from '../../api/index.ts'
 import { objectKey } from '../../core/object.ts'
 import type { Reason } from '../../core/reason.ts'
-import type { ConfigStatus, NeighborState, NodeFacts, SpeakerState } from '../../speaker-api/index.ts'
+import type { CaptureAnswer, ConfigStatus, NeighborState, NodeFacts, SpeakerState } from '../../speaker-api/index.ts'
 import type { Explained, Explanation } from '../explain/index.ts'
-import type { Answers, Cluster } from '../source/index.ts'
+import type { Answers, Cluster, Silent } from '../source/index.ts'
 import { type Finding, skipped, unknown } from './check.ts'
 import type { Clues } from './clues.ts'
 import type { Probes } from './probers.ts'
+
+/** What the speakers saw while they waited for a client. */
+export interface Captured {
+  readonly answers: readonly CaptureAnswer[]
+  /** Speakers that did not listen, or not until the end. */
+  readonly silent: readonly Silent[]
+  /** How long they listened. */
+  readonly seconds: number
+}
 
 /** What was gathered about a Service. */
 export interface Gathered {
@@ -20,6 +29,8 @@ export interface Gathered {
   readonly clues?: Clues
   /** Absent if no speaker was asked for a probe. */
   readonly probes?: Probes
+  /** Absent without `--wait-for-client`. */
+  readonly captured?: Captured
   /** The client that cannot connect, if one was given. */
   readonly client?: string
 }

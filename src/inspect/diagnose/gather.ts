@@ -12,7 +12,7 @@ import {
   readHealth,
   type WebhookTest,
 } from '../source/index.ts'
-import { cluesAboutApiServer, cluesAboutBackends, cluesAboutPods } from './clues.ts'
+import { cluesAboutApiServer, cluesAboutBackends, cluesAboutCertificates, cluesAboutPods } from './clues.ts'
 import type { Gathered } from './facts.ts'
 import { podEndpoints } from './pod-endpoints.ts'
 import { probePath } from './probe-path.ts'
@@ -57,7 +57,7 @@ export async function askAbout(
   const elsewhere = cluster.misplaced === undefined && isUnadvertised(answers) ? await misplaced(live) : {}
   const gathered = {
     cluster: { ...cluster, backends, ...elsewhere },
-    clues: { ...clues, ...podClues },
+    clues: { ...clues, ...podClues, ...(await cluesAboutCertificates(live, cluster, answers.silent)) },
     answers,
     isLive: true,
   }

@@ -7,7 +7,7 @@ export function captureOn(subject: ServiceSubject): string {
   const [node = 'NODE'] = announcingNodes(subject)
   const [ip = 'ADDRESS'] = addressesOf(subject)
   const command = `tcpdump -n -i any host ${ip} and port ${subject.service.spec?.ports?.[0]?.port ?? 'PORT'}`
-  return `if clients get no answer, see whether their packets arrive: on ${node}, ${command}`
+  return `if clients get no answer, see whether their packets arrive: --wait-for-client, or on ${node}, ${command}`
 }
 
 /** A line for each test, with the values to expect and the command that shows them. */

@@ -42,6 +42,8 @@ export interface Problem extends Finders {
   readonly explains?: readonly string[]
   /** It must be repaired, but by itself it keeps no client from a Service that is announced already. */
   readonly sparesTraffic?: true
+  /** It shows only where the packets of a client end. Any other failure that hurts clients explains it. */
+  readonly isSymptom?: true
 }
 
 /** What a check says if none of its problems is found: that it passes, or why it was not made. */

@@ -4,6 +4,8 @@ import { ALLOCATION } from './allocation.ts'
 import { ANNOUNCEMENT } from './announcement.ts'
 import { BFD } from './bfd.ts'
 import { BGP } from './bgp.ts'
+import { CAPTURED_CONNECTIONS, CAPTURED_REQUESTS } from './captured.ts'
+import { CERTIFICATE } from './certificate.ts'
 import { PHASES, type Phase } from './check.ts'
 import { CLIENTS } from './clients.ts'
 import { CONFIGURATION } from './configuration.ts'
@@ -17,13 +19,13 @@ import type { Problem, Rows } from './row.ts'
 import { SPEAKERS } from './speakers.ts'
 
 export const TABLE: Readonly<Record<Phase, Rows>> = {
-  installation: [...INSTALLATION, ...SPEAKERS],
+  installation: [...INSTALLATION, ...CERTIFICATE, ...SPEAKERS],
   configuration: CONFIGURATION,
   allocation: ALLOCATION,
   announcement: [...ANNOUNCEMENT, ...ELIGIBILITY, ...MEMBERSHIP],
-  'l2-answer': LAYER2,
+  'l2-answer': [...LAYER2, ...CAPTURED_REQUESTS],
   'bgp-advertise': [...BGP, ...AGGREGATES, ...BFD],
-  node: [...CLIENTS, ...NODE],
+  node: [...CLIENTS, ...NODE, ...CAPTURED_CONNECTIONS],
   endpoints: ENDPOINTS,
 }
 

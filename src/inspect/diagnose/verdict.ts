@@ -80,6 +80,7 @@ function rootsOf(check: Check, found: readonly Check[]): Check[] {
 
 /** Causes on single nodes count only if every node that shows the effect has one. */
 function directCauses({ problem = '', node, nodes = node ? [node] : [] }: Check, found: readonly Check[]): Check[] {
+  if (PROBLEMS.get(problem)?.isSymptom) return found.filter(one => hurtsClients(one) && !rowOf(one)?.isSymptom)
   const possible = found.filter(cause => rowOf(cause)?.explains?.includes(problem))
   const isCovered = nodes.every(name => possible.some(cause => cause.node === name))
   return possible.filter(cause => cause.node === undefined || (isCovered && nodes.includes(cause.node)))
@@ -87,8 +88,11 @@ function directCauses({ problem = '', node, nodes = node ? [node] : [] }: Check,
 
 /** A problem counts once, on however many nodes it is found. */
 function weightOf({ effects }: Cause): number {
-  const hurting = effects.filter(effect => effect.status === 'fail' && !rowOf(effect)?.sparesTraffic)
-  return new Set(hurting.map(({ problem }) => problem)).size
+  return new Set(effects.filter(hurtsClients).map(({ problem }) => problem)).size
+}
+
+function hurtsClients(check: Check): boolean {
+  return check.status === 'fail' && !rowOf(check)?.sparesTraffic
 }
 
 function rowOf({ problem = '' }: Check) {

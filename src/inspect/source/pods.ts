@@ -1,6 +1,7 @@
 /** Finds MetalLB's processes by their Pods, and reads the flags that they run with. */
 import type { PodResource } from '../../api/index.ts'
 import type { AnnouncementOptions } from '../../core/announcement/index.ts'
+import { HEALTH_PORT } from '../../ports/index.ts'
 
 export type Component = 'controller' | 'speaker'
 
@@ -58,6 +59,10 @@ export function versionOf({ spec }: PodResource): string | undefined {
 export function bgpModeOf(pods: readonly PodResource[] | undefined): string | undefined {
   const container = containerOf(podsOf('speaker', pods)[0])
   return container && (variableOf(container, 'METALLB_BGP_TYPE') || 'native')
+}
+
+export function healthPortOf(pod: PodResource): number {
+  return Number(flagOf(containerOf(pod) ?? {}, 'health-probe-port')) || HEALTH_PORT
 }
 
 type Container = NonNullable<NonNullable<PodResource['spec']>['containers']>[number]

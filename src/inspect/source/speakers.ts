@@ -7,10 +7,12 @@ import {
   type PodResource,
 } from '../../api/index.ts'
 import { type Clock, type KubeApi, KubeError, type MetricsServer, type MetricsServers } from '../../ports/index.ts'
-import { PROBE_PATH, STATE_PATH } from '../../speaker-api/index.ts'
+import { CONTACT_PATH, type Contact, PROBE_PATH, STATE_PATH } from '../../speaker-api/index.ts'
 import {
   readAddressProbe,
+  readCaptureAnswer,
   readClientAnswer,
+  readContact,
   readNodeFacts,
   readProbeAnswer,
   readServiceView,
@@ -20,7 +22,7 @@ import {
 } from '../../speaker-api/read.ts'
 import type { Answers, Silent } from './answers.ts'
 import { ifReadable } from './fact.ts'
-import { metricsPortOf, podsOf, speakerNodes } from './pods.ts'
+import { healthPortOf, metricsPortOf, podsOf, speakerNodes } from './pods.ts'
 
 export interface SpeakerClientOptions {
   readonly kube: Pick<KubeApi, 'list'>
@@ -46,6 +48,14 @@ export interface StateQuestion {
   readonly generations?: boolean
   /** Lets frr-k8s look at its sessions first. */
   readonly refresh?: boolean
+}
+
+type CaptureQuestion = {
+  /** The Service. */
+  readonly capture: string
+  readonly id: string
+  readonly step: 'start' | 'read' | 'stop'
+  readonly client?: string
 }
 
 type Pods = readonly PodResource[]
@@ -94,6 +104,18 @@ export class SpeakerClient {
   /** Lets the nodes send the first packet of a client, by the hosts with the addresses `via`. */
   tryAsClient(pods: Pods, question: PathQuestion & { readonly via: string }) {
     return this.#askForJson(pods, withQuery(PROBE_PATH, question), readClientAnswer)
+  }
+
+  /** What the nodes have seen of the clients of a Service since the step `start`. */
+  capture(pods: Pods, question: CaptureQuestion) {
+    return this.#askForJson(pods, withQuery(PROBE_PATH, question), readCaptureAnswer)
+  }
+
+  /** What keeps one speaker from the API server. Undefined if it does not say. */
+  async contact(pod: PodResource): Promise<Contact | undefined> {
+    const { name, namespace = '' } = pod.metadata
+    const answer = this.#options.servers.getPlain({ namespace, name, port: healthPortOf(pod) }, CONTACT_PATH)
+    return await answer.then(text => readContact(JSON.parse(text))).catch(() => undefined)
   }
 
   texts(pods: Pods, path: string) {

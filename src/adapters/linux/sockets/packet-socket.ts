@@ -110,9 +110,7 @@ export class PacketSocket implements Link {
   }
 
   dropped(): number {
-    const statistics = new Uint32Array(2) // struct tpacket_stats {unsigned packets; unsigned drops}, zeroed when read
-    getsockopt(this.#fd, SOL_PACKET, PACKET_STATISTICS, new Uint8Array(statistics.buffer))
-    return statistics[1]!
+    return droppedBy(this.#fd)
   }
 
   /** Safe to call twice, although the number of the descriptor may have been reused. */
@@ -120,6 +118,13 @@ export class PacketSocket implements Link {
     if (this.#fd >= 0) close(this.#fd)
     this.#fd = -1
   }
+}
+
+/** How many packets found no room in the socket since the last call. */
+export function droppedBy(fd: number): number {
+  const statistics = new Uint32Array(2) // struct tpacket_stats {unsigned packets; unsigned drops}, zeroed when read
+  getsockopt(fd, SOL_PACKET, PACKET_STATISTICS, new Uint8Array(statistics.buffer))
+  return statistics[1]!
 }
 
 /**
@@ -143,7 +148,7 @@ export function attachFilter(fd: number, filter: readonly Instruction[]): void {
 }
 
 /** struct sockaddr_ll, 20 bytes; the protocol alone is in network byte order. */
-function linkLayerAddress(interfaceIndex: number, etherType: number): Uint8Array {
+export function linkLayerAddress(interfaceIndex: number, etherType: number): Uint8Array {
   const address = new DataView(new ArrayBuffer(20))
   const little = endianness() === 'LE'
   address.setUint16(0, AF_PACKET, little)

@@ -1,8 +1,9 @@
 /** `metallbctl diagnose`: names the first problem of a Service, a node, a peer or the configuration. */
 
+import { randomUUID } from 'node:crypto'
 import { setTimeout as pause } from 'node:timers/promises'
 import { print } from '../../../adapters/system/terminal.ts'
-import { parseAddress } from '../../../core/ip/index.ts'
+import { formatAddress, parseAddress } from '../../../core/ip/index.ts'
 import {
   aboutConfig,
   aboutNode,
@@ -10,9 +11,11 @@ import {
   type Diagnosis,
   diagnoseService,
   summaryOfChanges,
+  waitForClient,
   watchService,
 } from '../../../inspect/diagnose/index.ts'
 import { Failed } from '../../../inspect/failed.ts'
+import { LONGEST_CAPTURE_MS } from '../../../speaker-api/index.ts'
 import { type Command, EXIT, type Flags, type Given, UsageError } from '../command.ts'
 import { DECISION_FLAGS, decisionOptions } from '../decision-flags.ts'
 import { secondsOf } from '../duration.ts'
@@ -26,10 +29,16 @@ import { diagnosisJson, diagnosisText } from './text.ts'
 
 const TOPICS = ['node', 'peer', 'config']
 const WATCH_EVERY_MS = 1000
+const WAIT_FOR_CLIENT = '60s'
 
 const FLAGS = {
   namespace: { type: 'string', short: 'n', value: 'NAME', help: 'namespace of the Service; otherwise that of MetalLB' },
   client: { type: 'string', value: 'ADDRESS', help: 'a client that cannot connect: checks the route back to it' },
+  'wait-for-client': {
+    type: 'boolean',
+    default: false,
+    help: 'ask you to connect, and say which node sees the packets and whether an answer leaves',
+  },
   passive: {
     type: 'boolean',
     default: false,
@@ -41,7 +50,11 @@ const FLAGS = {
     help: 'let speakers also connect to endpoints that are neither Pods nor nodes',
   },
   watch: { type: 'boolean', short: 'w', default: false, help: 'print what changes about the Service, until Ctrl-C' },
-  for: { type: 'string', value: 'DURATION', help: 'with --watch: end after this time, e.g. 10m' },
+  for: {
+    type: 'string',
+    value: 'DURATION',
+    help: `end --watch, or --wait-for-client (default ${WAIT_FOR_CLIENT}), after this time, e.g. 10m`,
+  },
   ...FILES,
   ...INSTALLATION,
   ...CLUSTER,
@@ -60,6 +73,7 @@ export const DIAGNOSE: Command<typeof FLAGS> = {
   name: 'diagnose',
   forms: [
     'service NAMESPACE/NAME [--client ADDRESS]',
+    'service NAMESPACE/NAME --wait-for-client [--client ADDRESS] [--for DURATION]',
     'service NAMESPACE/NAME --watch [--for DURATION]',
     'service NAMESPACE/NAME -f FILE|DIR|-…',
     'ADDRESS',
@@ -70,6 +84,8 @@ export const DIAGNOSE: Command<typeof FLAGS> = {
   words: ['service', ...TOPICS],
   flags: FLAGS,
   async run({ values, positionals }) {
+    if (values['wait-for-client'] && (values.watch || values.file || TOPICS.includes(positionals[0] ?? '')))
+      throw new UsageError('--wait-for-client is for a Service in a running cluster, and not for --watch')
     if (values.watch) return await watch(positionals, values)
     if (!TOPICS.includes(positionals[0] ?? '')) return await aboutService(positionals, values)
     return printReport(reportOf(await aboutTopic(positionals, values)), values.output)
@@ -111,18 +127,35 @@ async function aboutTopic(words: readonly string[], values: Values): Promise<Dia
 
 async function aboutService(words: readonly string[], values: Values): Promise<number> {
   const subject = serviceOrAddress(words, values)
-  const { client, passive } = values
-  if (client !== undefined && parseAddress(client) === undefined)
-    throw new UsageError(`--client ${client}: not an IP address`)
+  const { passive } = values
+  const client = values.client === undefined ? undefined : clientOf(values.client)
+  const waiting = values['wait-for-client'] ? waitingFor(values.for ?? WAIT_FOR_CLIENT) : undefined
   const probe = passive ? undefined : { client, anyEndpoint: values['any-endpoint'] }
   const source = await openSource(values, subject.installation)
   return await reportOn(subject, source, values.output, 'diagnoses', async key => {
-    const gathered = await source.gather(key, passive ? 'never' : 'always', probe)
-    const diagnosis = diagnoseService({ ...gathered, client }, key, decisionOptions(values))
+    const gathered = { ...(await source.gather(key, passive ? 'never' : 'always', probe)), client }
+    const captured =
+      waiting && (await waitForClient(await openInstallation(values, subject.installation), key, gathered, waiting))
+    const diagnosis = diagnoseService({ ...gathered, captured }, key, decisionOptions(values))
     if (!('namesakes' in diagnosis)) return reportOf(diagnosis)
     const others = diagnosis.namesakes.length === 0 ? '' : `, but ${diagnosis.namesakes.join(', ')}`
     throw new Failed(`there is no Service ${key}${others}`)
   })
+}
+
+/** In the spelling that speakers use. */
+function clientOf(text: string): string {
+  const address = parseAddress(text)
+  if (address === undefined) throw new UsageError(`--client ${text}: not an IP address`)
+  return formatAddress(address)
+}
+
+/** The request goes to standard error, so that `-o json` stays JSON. */
+function waitingFor(duration: string) {
+  const forMs = secondsOf('for', duration) * 1000
+  if (forMs > LONGEST_CAPTURE_MS)
+    throw new UsageError(`--for ${duration}: speakers wait at most ${LONGEST_CAPTURE_MS / 60_000}m for a client`)
+  return { id: randomUUID(), forMs, ask: (request: string) => process.stderr.write(`${request}\n`) }
 }
 
 function reportOf(diagnosis: Diagnosis): Report {

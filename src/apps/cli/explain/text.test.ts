@@ -1,6 +1,9 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { sha256 } from '../../../adapters/system/hash.ts'
+import { explainService } from '../../../inspect/explain/index.ts'
 import type { ServiceView } from '../../../speaker-api/index.ts'
+import { aCluster } from '../../../testing/diagnosis.ts'
 import { explanationText } from './text.ts'
 
 const REASON = { code: 'owner' as const, message: 'first of 2' }
@@ -92,4 +95,11 @@ test('without an established session the headline does not say that the Service 
     'default/web',
   )
   assert.match(text, /\nBGP: not advertised to any BGP peer\n/)
+})
+
+test('a ServiceL2Status that the user may not list is not known, and not missing', () => {
+  const textWithout = (...unread: string[]) =>
+    explanationText(explainService(aCluster({ cluster: { unread } }), 'default/web', { hash: sha256 }), 'default/web')
+  assert.match(textWithout('servicel2statuses'), /\n {2}ServiceL2Status: not known\n/)
+  assert.match(textWithout(), /\n {2}ServiceL2Status: no node reports it\n/)
 })

@@ -8,4 +8,6 @@ test("the cause of a session that is down: FRR's refusal before the code of the 
     [causeOf(badPeerAs, undefined), causeOf(holdTimer, undefined), causeOf(badPeerAs, 'unknown command')],
     ['badPeerAs', undefined, 'configurationRefused'],
   )
+  const causes = ['0206', '0601'].map(lastErrorCodeSubcode => causeOf({ lastErrorCodeSubcode }, undefined))
+  assert.deepEqual(causes, ['badHoldTime', 'tooManyPrefixes'])
 })

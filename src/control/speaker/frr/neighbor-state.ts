@@ -70,10 +70,17 @@ export function neighborState(
   }
 }
 
+/** By code and subcode of the last NOTIFICATION (RFC 4271 section 6.2, RFC 4486 section 4). */
+const CAUSES = new Map<string | undefined, SessionCause>([
+  ['0202', 'badPeerAs'],
+  ['0206', 'badHoldTime'],
+  ['0601', 'tooManyPrefixes'],
+])
+
 /** Why the session is not established. `refusal`: why FRR refused its configuration. */
 export function causeOf(neighbor: FrrNeighbor | undefined, refusal: string | undefined): SessionCause | undefined {
   if (refusal !== undefined) return 'configurationRefused'
-  return neighbor?.lastErrorCodeSubcode === '0202' ? 'badPeerAs' : undefined
+  return CAUSES.get(neighbor?.lastErrorCodeSubcode)
 }
 
 function establishedFields(neighbor: FrrNeighbor): Partial<NeighborState> {

@@ -1,4 +1,5 @@
 export { ANY_ENDPOINT, unknownEndpoints } from './allowed.ts'
+export { type CaptureOptions, Captures } from './capture.ts'
 export { tryAsClient } from './client-packet.ts'
 export { ProbeLimit } from './limit.ts'
 export {

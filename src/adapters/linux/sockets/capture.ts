@@ -1,0 +1,48 @@
+/** A capture on all interfaces, as `tcpdump -i any` makes it: packet(7). Needs CAP_NET_RAW. */
+import { endianness } from 'node:os'
+import { macFromBytes } from '../../../core/ip/index.ts'
+import type { Capture, CapturedPacket, CaptureFilter } from '../../../ports/index.ts'
+import { AF_PACKET, bind, close, MSG_DONTWAIT, recvfrom, SOCK_DGRAM, socket } from '../ffi.ts'
+import { CAPTURED_BYTES, captureProgram, OUTGOING, type PacketOrigin, readCaptured } from './capture-format.ts'
+import { attachFilter, droppedBy, linkLayerAddress } from './packet-socket.ts'
+
+/** ETH_P_ALL. Only such a socket also gets the packets that leave. */
+const EVERY_TYPE = 3
+const EVERY_INTERFACE = 0
+/** A flood must not keep the speaker busy. The kernel drops what is not read. */
+const MOST_PER_READ = 256
+
+/** @throws SystemError EPERM without CAP_NET_RAW */
+export function openCapture(filter: CaptureFilter): Capture {
+  const fd = socket(AF_PACKET, SOCK_DGRAM, 0) // protocol 0: nothing arrives before the filter is in place
+  try {
+    attachFilter(fd, captureProgram(filter))
+    bind(fd, linkLayerAddress(EVERY_INTERFACE, EVERY_TYPE))
+  } catch (error) {
+    close(fd)
+    throw error
+  }
+  return { read: () => readFrom(fd), hasDropped: () => droppedBy(fd) > 0, close: () => close(fd) }
+}
+
+function readFrom(fd: number): CapturedPacket[] {
+  const [packet, from] = [new Uint8Array(CAPTURED_BYTES), new Uint8Array(20)]
+  const found: CapturedPacket[] = []
+  for (let count = 0; count < MOST_PER_READ; count++) {
+    if (recvfrom(fd, packet, packet.length, MSG_DONTWAIT, from, [from.length]) < 0) break
+    const captured = readCaptured(packet, originOf(from))
+    if (captured !== undefined) found.push(captured)
+  }
+  return found
+}
+
+/** struct sockaddr_ll {u16 family; be16 protocol; int ifindex; u16 hatype; u8 pkttype; u8 halen; u8 addr[8]} */
+function originOf(from: Uint8Array): PacketOrigin {
+  const view = new DataView(from.buffer)
+  return {
+    etherType: view.getUint16(2),
+    interfaceIndex: view.getInt32(4, endianness() === 'LE'),
+    isOutgoing: from[10] === OUTGOING,
+    mac: macFromBytes(from, 12),
+  }
+}

@@ -1,0 +1,48 @@
+/** A speaker that does not accept the API server's certificate. It can tell this only at its health port. */
+import type { RefusedCertificate } from '../../speaker-api/index.ts'
+import { fail, warn } from './check.ts'
+import type { Clues } from './clues.ts'
+import { GUIDE, type Rows } from './row.ts'
+
+export const CERTIFICATE: Rows = [
+  {
+    code: 'apiCertificateRefused',
+    check: 'api-certificate',
+    seen: "a speaker says that it does not accept the API server's certificate",
+    anchor: GUIDE.running,
+    explains: ['noSpeaker', 'noSpeakerAnswers', 'speakerDown', 'speakerNotReady', 'speakerSilent', 'notAnnounced'],
+    cluster: ({ clues }) => refusalsIn(clues).map(({ node, summary, fix }) => warn(summary, { node, fix })),
+    node: ({ name, clues }) =>
+      refusalsIn(clues)
+        .filter(({ node }) => node === name)
+        .map(({ summary, fix }) => fail(summary, { fix })),
+  },
+]
+
+function refusalsIn({ refusedCertificates = {} }: Clues = {}) {
+  return Object.entries(refusedCertificates).map(([node, refused]) => {
+    const { why, fix } = adviceFor(node, refused)
+    const summary = `the speaker on ${node} does not accept the certificate of the API server ${refused.server}: ${why}`
+    return { node, summary, fix }
+  })
+}
+
+function adviceFor(node: string, { problem, code, server, at }: RefusedCertificate): { why: string; fix: string } {
+  const clock = `the clock of ${node}, which said ${at}`
+  switch (problem) {
+    case 'expired':
+      return { why: 'it has expired', fix: `renew the certificate, or correct ${clock}` }
+    case 'notYetValid':
+      return { why: 'it is not valid yet', fix: `correct ${clock}` }
+    case 'otherName':
+      return {
+        why: 'it is for other names',
+        fix: `add the host of ${server} to the certificate (kubeadm: certSANs), or give the speaker another address`,
+      }
+    default:
+      return {
+        why: `it is not signed by a known authority (${code})`,
+        fix: `compare the ConfigMap kube-root-ca.crt with its issuer, and look for a proxy in the way of ${node}`,
+      }
+  }
+}

@@ -1,0 +1,11 @@
+base: healthy-layer2
+captured:
+  seconds: 5
+  silent: []
+  answers:
+    - node: node1
+      neighbors: []
+      clients: []
+    - node: node2
+      neighbors: []
+      clients: []

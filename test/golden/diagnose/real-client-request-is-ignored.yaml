@@ -1,0 +1,10 @@
+base: healthy-layer2
+client: 192.168.10.2
+captured:
+  seconds: 5
+  silent: []
+  answers:
+    - node: node2
+      neighbors:
+        - { ip: 192.168.10.200, from: 192.168.10.2, mac: '02:00:00:00:00:02', ageMs: 4100, arrivedOn: eth0 }
+      clients: []
