@@ -17,5 +17,7 @@ export const FRR_K8S = join(CACHE, 'frr-k8s')
 export const RELEASE_TOOLS = join(CACHE, 'release/bin')
 /** Debian's registry for images. */
 export const DOCKER_REGISTRY = join(CACHE, 'registry/usr/bin/docker-registry')
+/** Debian's router advertisement daemon. */
+export const RADVD = join(CACHE, 'radvd/usr/sbin/radvd')
 
 export const PATH = [KUBERNETES, join(CONTAINER_PACKAGES, 'usr/bin'), process.env.PATH, '/usr/sbin', '/sbin'].join(':')

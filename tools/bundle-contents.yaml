@@ -60,6 +60,7 @@ controller:
   - core/announcement
   - core/config
   - core/ip
+  - core/link-prefix
   - ports
 speaker:
   - adapters/http
@@ -91,6 +92,7 @@ speaker:
   - control/speaker/frr-k8s
   - control/speaker/membership
   - control/speaker/probe
+  - control/speaker/router-link
   - control/speaker/service-status
   - control/speaker/takeover
   - core
@@ -98,6 +100,7 @@ speaker:
   - core/config
   - core/election
   - core/ip
+  - core/link-prefix
   - ports
   - protocols/arp
   - protocols/bfd
@@ -206,6 +209,7 @@ configmaptocrs:
   - core
   - core/config
   - core/ip
+  - core/link-prefix
   - ports
 x509:
   - adapters/certificates
@@ -226,6 +230,7 @@ tools:
   - apps/vtysh
   - control/controller/webhooks
   - control/operator
+  - control/shared
   - control/shared/cluster-use
   - control/shared/config
   - control/speaker/bgp
@@ -236,6 +241,7 @@ tools:
   - core/config
   - core/election
   - core/ip
+  - core/link-prefix
   - inspect
   - inspect/bundle
   - inspect/console
@@ -261,3 +267,27 @@ tools:
 page:
   - core/ip
   - page
+controller-link-prefix:
+  - api
+  - api/migration
+  - api/parse
+  - control/controller/link-prefix
+  - control/shared
+  - control/shared/config
+  - core
+  - core/config
+  - core/ip
+  - core/link-prefix
+  - ports
+speaker-link-prefix:
+  - api
+  - api/migration
+  - api/parse
+  - control/speaker/link-prefix
+  - control/speaker/router-link
+  - core/config
+  - core/ip
+  - core/link-prefix
+  - protocols/bytes
+  - protocols/ethernet
+  - protocols/ndp

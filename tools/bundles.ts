@@ -38,6 +38,8 @@ const ON_DEMAND = {
   'frr-metrics': 'src/apps/frr-metrics/main.ts',
   vtysh: 'src/apps/vtysh/main.ts',
   configmaptocrs: 'src/apps/configmaptocrs/main.ts',
+  'controller-link-prefix': 'src/control/controller/link-prefix/index.ts',
+  'speaker-link-prefix': 'src/control/speaker/link-prefix/index.ts',
   x509: 'src/adapters/certificates/x509-library.ts',
   yaml: 'yaml',
   'socks-proxy-agent': 'socks-proxy-agent',

@@ -76,14 +76,24 @@ install_release_tools() {
   install_conda release cosign cosign=3.0 actionlint
 }
 
+# A Debian package without its service: unpack_debian FOLDER PACKAGE does nothing if the folder exists.
+unpack_debian() {
+  local root="$CACHE/$1"
+  [ ! -d "$root" ] || return 0
+  echo "metallb: unpacking $2 into $root (apt-get)"
+  rm -rf "$root.new" && mkdir -p "$root.new" && cd "$root.new" || return 1
+  apt-get update -qq && apt-get download -qq -o APT::Sandbox::User=root "$2" || return 1
+  dpkg-deb --extract ./*.deb . && rm ./*.deb && mv "$root.new" "$root"
+}
+
 # Unpacked and not installed: Debian's registry would start as a service, open to the network.
 install_registry() {
-  local root="$CACHE/registry"
-  [ ! -d "$root" ] || return 0
-  echo "metallb: unpacking docker-registry into $root (apt-get)"
-  rm -rf "$root.new" && mkdir -p "$root.new" && cd "$root.new" || return 1
-  apt-get update -qq && apt-get download -qq -o APT::Sandbox::User=root docker-registry || return 1
-  dpkg-deb --extract ./*.deb . && rm ./*.deb && mv "$root.new" "$root"
+  unpack_debian registry docker-registry
+}
+
+# Unpacked and not installed: as a service, radvd could send router advertisements to the machine's own network.
+install_radvd() {
+  unpack_debian radvd radvd
 }
 
 # Helm 3 patches objects, where Helm 4 applies them on the server.

@@ -18,6 +18,7 @@ install_for_long() {
   install_release_tools
   install_debian ipvsadm=ipvsadm serf=serf chromium=chromium prometheus=prometheus buildah=buildah qemu-aarch64=qemu-user \
     prometheus-alertmanager=prometheus-alertmanager /usr/lib/frr/frr-reload.py=frr-pythontools gobgpd=gobgpd bgpctl=openbgpd
+  (install_radvd) || stop "radvd could not be unpacked: see the message above"
 }
 
 install_for_cluster() {
@@ -28,6 +29,7 @@ install_for_cluster() {
   install_debian eu-strip=elfutils runc=runc skopeo=skopeo umoci=umoci conntrack=conntrack
   (install_container_runtime) || stop "containerd could not be unpacked: see the message above"
   (install_registry) || stop "docker-registry could not be unpacked: see the message above"
+  (install_radvd) || stop "radvd could not be unpacked: see the message above"
   (install_frr_10) || stop "the FRR of Debian 13 could not be unpacked: see the message above"
 }
 

@@ -1501,6 +1501,65 @@ spec:
                 description: IPv6 addresses left.
                 format: int64
                 type: integer
+              linkPrefix:
+                description: Only with the annotation metallb.io/prefix-from-interface.
+                properties:
+                  current:
+                    description: The prefix that Services get.
+                    properties:
+                      prefix:
+                        description: A /64.
+                        type: string
+                      since:
+                        description: When it was chosen.
+                        format: date-time
+                        type: string
+                      validUntil:
+                        description: Its valid lifetime lasts at least until then.
+                        format: date-time
+                        type: string
+                    required:
+                    - prefix
+                    - since
+                    - validUntil
+                    type: object
+                  old:
+                    description: Prefixes that Services still have.
+                    items:
+                      description: An old prefix.
+                      properties:
+                        prefix:
+                          description: A /64.
+                          type: string
+                        since:
+                          description: When it was replaced.
+                          format: date-time
+                          type: string
+                        validUntil:
+                          description: Its valid lifetime lasts at least until then.
+                          format: date-time
+                          type: string
+                      required:
+                      - prefix
+                      - since
+                      - validUntil
+                      type: object
+                    type: array
+                  passedOver:
+                    description: Prefixes that were already advertised when the current
+                      one was chosen.
+                    items:
+                      type: string
+                    type: array
+                  routers:
+                    description: Link-local addresses of the routers that advertise
+                      the current prefix.
+                    items:
+                      type: string
+                    type: array
+                required:
+                - current
+                type: object
             required:
             - assignedIPv4
             - assignedIPv6

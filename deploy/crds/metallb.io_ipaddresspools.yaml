@@ -171,6 +171,63 @@ spec:
                   type: integer
                   format: int64
                   description: IPv6 addresses left.
+                linkPrefix:
+                  type: object
+                  properties:
+                    current:
+                      type: object
+                      properties:
+                        prefix:
+                          type: string
+                          description: A /64.
+                        since:
+                          type: string
+                          description: When it was chosen.
+                          format: date-time
+                        validUntil:
+                          type: string
+                          description: Its valid lifetime lasts at least until then.
+                          format: date-time
+                      description: The prefix that Services get.
+                      required:
+                        - prefix
+                        - since
+                        - validUntil
+                    old:
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          prefix:
+                            type: string
+                            description: A /64.
+                          since:
+                            type: string
+                            description: When it was replaced.
+                            format: date-time
+                          validUntil:
+                            type: string
+                            description: Its valid lifetime lasts at least until then.
+                            format: date-time
+                        description: An old prefix.
+                        required:
+                          - prefix
+                          - since
+                          - validUntil
+                      description: Prefixes that Services still have.
+                    passedOver:
+                      type: array
+                      items:
+                        type: string
+                      description: Prefixes that were already advertised when the current one was chosen.
+                    routers:
+                      type: array
+                      items:
+                        type: string
+                      description: Link-local addresses of the routers that advertise the current prefix.
+                  description: Only with the annotation metallb.io/prefix-from-interface.
+                  required:
+                    - current
               description: How full the pool is; written by the controller.
               required:
                 - assignedIPv4

@@ -88,6 +88,27 @@ export const USER_ANNOTATIONS: readonly Annotation[] = [
     guide: 'pools.md#sharing-an-address',
   },
   {
+    name: 'prefix-from-interface',
+    on: 'IPAddressPool',
+    value: 'name of an interface',
+    help: 'The IPv6 entries of the pool are host parts, and get the prefix that routers advertise on this link.',
+    guide: 'ipv6-prefix.md',
+  },
+  {
+    name: 'prefix-within',
+    on: 'IPAddressPool',
+    value: 'IPv6 CIDRs with commas',
+    help: 'Only an advertised prefix within these is used. Default `2000::/3`.',
+    guide: 'ipv6-prefix.md#which-prefix-is-used',
+  },
+  {
+    name: 'keep-old-prefix',
+    on: 'IPAddressPool',
+    value: 'a duration up to `168h`',
+    help: 'How long the old addresses are answered after a change of the prefix. Default `10m`.',
+    guide: 'ipv6-prefix.md#the-old-prefix',
+  },
+  {
     name: 'passive',
     on: 'BGPPeer',
     value: BOOLEAN,
@@ -221,6 +242,13 @@ export const WRITTEN_ANNOTATIONS: readonly Annotation[] = [
     value: 'JSON',
     help: "A speaker's report of such nodes.",
     guide: 'dead-nodes.md#what-happens',
+  },
+  {
+    name: 'link-prefixes',
+    on: 'ConfigurationState',
+    value: 'JSON',
+    help: 'The IPv6 prefixes that a speaker hears on the links that pools name.',
+    guide: 'ipv6-prefix.md#which-prefix-is-used',
   },
   {
     name: 'refresh-requested',

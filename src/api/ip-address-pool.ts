@@ -1,6 +1,7 @@
 /** metallb.io/v1beta1 IPAddressPool. */
 import type { LabelSelector } from '../core/labels.ts'
 import type { KubeObject, ResourceType } from '../core/object.ts'
+import { type LinkPrefixResource, linkPrefixSchema } from './link-prefix.ts'
 import { crdVersion, defineCrd, flag, int64, record, selectors, texts } from './schema.ts'
 
 export interface IPAddressPoolResource extends KubeObject {
@@ -16,7 +17,7 @@ export interface IPAddressPoolResource extends KubeObject {
       serviceSelectors?: LabelSelector[]
     }
   }
-  status?: IPAddressPoolStatus
+  status?: IPAddressPoolStatus & { linkPrefix?: LinkPrefixResource }
 }
 
 /** Address counters. They are int64, so those above 2^53 are bigints. */
@@ -62,6 +63,7 @@ const status = record(
     assignedIPv6: int64('Distinct IPv6 addresses in use.'),
     availableIPv4: int64('IPv4 addresses left.'),
     availableIPv6: int64('IPv6 addresses left.'),
+    linkPrefix: linkPrefixSchema,
   },
   'How full the pool is; written by the controller.',
   { required: ['assignedIPv4', 'assignedIPv6', 'availableIPv4', 'availableIPv6'] },

@@ -11,7 +11,16 @@ const OLD_PREFIX = 'metallb.universe.tf/'
 /** The annotations that users may set, without the prefix, by kind. `src/api/annotations.ts` describes them. */
 export const ANNOTATION_NAMES: Readonly<Record<string, readonly string[]>> = {
   Service: ['address-pool', 'loadBalancerIPs', 'allow-shared-ip', 'addresses-per-family', 'preferred-node'],
-  IPAddressPool: ['quarantine', 'reservations', 'quotas', 'exclusive', 'share-within-namespace'],
+  IPAddressPool: [
+    'quarantine',
+    'reservations',
+    'quotas',
+    'exclusive',
+    'share-within-namespace',
+    'prefix-from-interface',
+    'prefix-within',
+    'keep-old-prefix',
+  ],
   BGPPeer: [
     'passive',
     'ttl-security',

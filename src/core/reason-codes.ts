@@ -30,6 +30,7 @@ export type AllocationCode =
   | 'poolChosen'
   | 'poolFull'
   | 'portInUse'
+  | 'prefixUnknown'
   | 'quarantined'
   | 'quotaReached'
   | 'requestedFamily'
@@ -83,6 +84,7 @@ export type AnnouncementCode =
   | 'owner'
   | 'serviceDeleted'
   | 'sharedIPWithServiceSelector'
+  | 'speakerTooOld'
   | 'speakerWaits'
 
 /** Why the controller or a speaker cannot be working. */

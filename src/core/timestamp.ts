@@ -20,3 +20,16 @@ function civilDate(days: number): { year: number; month: number; day: number } {
   const day = dayOfYear - Math.floor((153 * monthFromMarch + 2) / 5) + 1
   return { year: era * 400 + yearOfEra + (month <= 2 ? 1 : 0), month, day }
 }
+
+/** Reads what `formatTimestamp` writes. Undefined for any other text. */
+export function parseTimestamp(text: string): number | undefined {
+  const parts = /^(\d{4})-(\d\d)-(\d\d)T(\d\d):(\d\d):(\d\d)Z$/.exec(text)?.slice(1).map(Number)
+  if (parts === undefined) return undefined
+  const [year = 0, month = 0, day = 0, hours = 0, minutes = 0, seconds = 0] = parts
+  const years = month <= 2 ? year - 1 : year
+  const leapDays = Math.floor(years / 4) - Math.floor(years / 100) + Math.floor(years / 400)
+  const dayOfYear = Math.floor((153 * ((month + 9) % 12) + 2) / 5) + day - 1
+  const days = 365 * years + leapDays + dayOfYear - 719_468
+  const ms = 1000 * (86_400 * days + 3600 * hours + 60 * minutes + seconds)
+  return formatTimestamp(ms) === text ? ms : undefined
+}

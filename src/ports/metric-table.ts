@@ -78,6 +78,17 @@ export const CONTROLLER_METRICS = {
     '1 while a service of type LoadBalancer has no address, with the reason of its condition',
     ['service', 'reason'],
   ),
+  prefixes: gauge(
+    'metallb_pool_prefix_info',
+    '1 for each prefix that a pool has from its link; the state is current or old',
+    ['pool', 'prefix', 'state'],
+  ),
+  prefixAdvertised: gauge(
+    'metallb_pool_prefix_advertised',
+    '1 while a pool has a prefix from its link that is advertised to most nodes',
+    POOL,
+  ),
+  prefixChanges: counter('metallb_pool_prefix_changes_total', 'Times that the prefix of a pool was replaced', POOL),
   certificateExpiry: gauge(
     'metallb_webhook_certificate_expiry_timestamp_seconds',
     'Unix time at which the certificate of the webhook server expires',

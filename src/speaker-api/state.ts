@@ -35,7 +35,15 @@ const speakerView = fields({
   interfaces: z.record(text, texts),
   /** What members say about their nodes. Absent in earlier releases. */
   reports: z.optional(
-    z.record(text, fields({ forwarding: word<Forwarding>(), failingPorts: z.array(count), drainCordoned: flag })),
+    z.record(
+      text,
+      fields({
+        forwarding: word<Forwarding>(),
+        failingPorts: z.array(count),
+        drainCordoned: flag,
+        ignoresLinkPrefix: z.optional(z.literal(true)),
+      }),
+    ),
   ),
   /** Present if its own node fails kube-proxy's health check. */
   notForwarding: z.optional(reason),

@@ -39,6 +39,7 @@ const CLUSTERS: readonly TestCluster[] = [
     isOnRequest: true,
     scenarios: ['operator', 'all-in-one'],
   },
+  { name: 'prefix', nodes: 2, proxy: 'nftables', scenarios: ['ipv6-prefix'], isOnRequest: true },
   { name: 'versions', nodes: 1, proxy: 'nftables', scenarios: ['helm-versions'], isOnRequest: true },
   { name: 'release', nodes: 3, proxy: 'nftables', hasFrr: true, scenarios: ['registry', 'rights'], isOnRequest: true },
   {

@@ -60,7 +60,7 @@ export const ndp: Target<{ read: number; refused: number; answered: number }> = 
   },
 }
 
-function withChecksum(frame: Uint8Array): Uint8Array {
+export function withChecksum(frame: Uint8Array): Uint8Array {
   const at = payloadOffset(frame, frame.length, ETHERTYPE_IPV6)
   if (at < 0 || frame.length < at + IPV6_HEADER + 4) return frame
   const packet = sealPacket({

@@ -11,6 +11,7 @@ import { bgpSession } from '../../test/fuzz/bgp-session.ts'
 import { heartbeat } from '../../test/fuzz/heartbeat.ts'
 import { memberlist } from '../../test/fuzz/memberlist.ts'
 import { ndp } from '../../test/fuzz/ndp.ts'
+import { prefixes } from '../../test/fuzz/prefixes.ts'
 import type { Target } from '../../test/fuzz/target.ts'
 import { seedOf } from './input.ts'
 
@@ -21,6 +22,7 @@ const TARGETS: Readonly<Record<string, Target>> = {
   bfd,
   arp,
   ndp,
+  prefixes,
   heartbeat,
   memberlist,
 }

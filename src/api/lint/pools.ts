@@ -9,8 +9,10 @@ import {
   prefixRange,
   type Range,
 } from '../../core/ip/index.ts'
+import { LAST_HOST_PART } from '../../core/link-prefix/index.ts'
 import type { IPAddressPoolResource } from '../ip-address-pool.ts'
 import { selectedPools } from '../parse/advertisement-selectors.ts'
+import { PREFIX_FROM_INTERFACE } from '../parse/link-prefix.ts'
 import { reportOn } from '../parse/objects.ts'
 import type { Known } from './known.ts'
 
@@ -27,6 +29,12 @@ export function lintPools({ pools, names, allAdvertisements, ...known }: Known):
     for (const [index, text] of (pool.spec?.addresses ?? []).entries()) {
       const start = startElsewhere(text)
       if (start) report.warning({ path: `spec.addresses[${index}]`, ...start })
+      if (isHostPart(text) && pool.metadata.annotations?.[PREFIX_FROM_INTERFACE] === undefined)
+        report.warning({
+          path: `spec.addresses[${index}]`,
+          message: `${text} has no prefix: nobody can reach these addresses`,
+          hint: `write the prefix, or take it from a link with the annotation ${PREFIX_FROM_INTERFACE}`,
+        })
     }
     if (!allAdvertisements || announced.has(pool.metadata.name)) continue
     report.warning({
@@ -36,6 +44,11 @@ export function lintPools({ pools, names, allAdvertisements, ...known }: Known):
     })
   }
   return problems
+}
+
+function isHostPart(text: string): boolean {
+  const parsed = parseAddressEntry(text)
+  return 'range' in parsed && parsed.range.family === 'ipv6' && parsed.range.last <= LAST_HOST_PART
 }
 
 /** A CIDR whose written address is not its first. */

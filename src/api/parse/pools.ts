@@ -5,8 +5,12 @@ import { findOverlaps, type PoolEntry } from '../../core/config/rules/index.ts'
 import { excerpt } from '../../core/excerpt.ts'
 import { parseAddress, parseAddressEntry } from '../../core/ip/index.ts'
 import { anySelectorMatches } from '../../core/labels.ts'
+import { followsLink, networksOf, rangeUnder } from '../../core/link-prefix/index.ts'
 import { placeholderAdvice } from '../../core/placeholders.ts'
 import { type IPAddressPoolResource, ipAddressPoolCrd } from '../ip-address-pool.ts'
+import { linkPrefixSchema } from '../link-prefix.ts'
+import { record } from '../schema.ts'
+import { parseLinkPrefix } from './link-prefix.ts'
 import { type ObjectReport, type Reading, type Report, readObjects, reportOn, specSchema } from './objects.ts'
 import { parsePoolOptions } from './pool-options.ts'
 import { checkSelectors } from './selectors.ts'
@@ -15,7 +19,7 @@ import type { Labelled } from './snapshot.ts'
 const READING: Reading = {
   kind: 'IPAddressPool',
   noun: 'pool',
-  fields: { spec: specSchema(ipAddressPoolCrd) },
+  fields: { spec: specSchema(ipAddressPoolCrd), status: record({ linkPrefix: linkPrefixSchema }, '') },
 }
 
 /** A pool with the labels that advertisements select by. */
@@ -53,6 +57,7 @@ function parsePool(resource: IPAddressPoolResource, namespaces: readonly Labelle
     })
   const poolEntries = parseEntries(name, addresses, on)
   const allocation = serviceAllocation && parseAllocation(serviceAllocation, name, namespaces, on)
+  const linkPrefix = parseLinkPrefix(resource, poolEntries, on)
   const pool: Pool = {
     name,
     namespace,
@@ -61,6 +66,7 @@ function parsePool(resource: IPAddressPoolResource, namespaces: readonly Labelle
     autoAssign,
     avoidBuggyIPs,
     ...(allocation ? { allocation } : {}),
+    ...(linkPrefix && { linkPrefix }),
     ...parsePoolOptions(
       annotations,
       poolEntries.map(({ range }) => range),
@@ -128,9 +134,16 @@ function parseAllocation(
   return { priority, namespaces: new Set([...named, ...selected].sort()), serviceSelectors }
 }
 
+/** Host parts count as written, and under each prefix of the pool. */
+function entriesInUse({ pool, poolEntries }: LabelledPool): PoolEntry[] {
+  const hostParts = poolEntries.filter(({ range }) => followsLink(pool, range))
+  const under = (network: bigint) => hostParts.map(entry => ({ ...entry, range: rangeUnder(network, entry.range) }))
+  return [...poolEntries, ...networksOf(pool).flatMap(under)]
+}
+
 function reportOverlaps(pools: readonly LabelledPool[], report: Report): void {
   const byName = new Map(pools.map(({ name, pool }) => [name, pool]))
-  for (const { entry, earlier, block, earlierBlock } of findOverlaps(pools.flatMap(({ poolEntries }) => poolEntries)))
+  for (const { entry, earlier, block, earlierBlock } of findOverlaps(pools.flatMap(entriesInUse)))
     reportOn(READING.kind, { metadata: byName.get(entry.pool)! }, report).error({
       path: `spec.addresses[${entry.index}]`,
       message: `CIDR "${block}" in pool "${entry.pool}" overlaps with already defined CIDR "${earlierBlock}"`,

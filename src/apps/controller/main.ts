@@ -27,6 +27,7 @@ import type { Composition, Daemon, Platform } from '../daemon.ts'
 import { Fatal, runDaemon } from '../daemon.ts'
 import { composeEndpointRemover } from './dead-nodes.ts'
 import { type ControllerFlags, controllerFlags, readDuration } from './flags.ts'
+import { composeLinkPrefixes } from './link-prefix.ts'
 import { ensureMemberlistSecret } from './memberlist-secret.ts'
 import { webhookTasks } from './webhooks.ts'
 
@@ -182,7 +183,11 @@ function allocationTasks(
     clusterUse,
     configMaps: further.of(configMaps, { namespace }),
   })
-  const config = configLoader(platform, parse, notes, ({ pools }) => allocation.setPools(pools))
+  const prefixes = composeLinkPrefixes(platform, kube.within(WRITE_MS), () => leadership.leading)
+  const config = configLoader(platform, parse, notes, ({ pools }) => {
+    prefixes.setPools(pools)
+    return allocation.setPools(pools)
+  })
   config.setReporting(false)
   const status = new PoolStatusController({ pools, api: kube, usage: allocation, metrics, clock, log })
   const notices = noticesOf(platform, parse, further, clusterUse)
@@ -197,12 +202,14 @@ function allocationTasks(
     onStarted: () => {
       allocation.setActive(true)
       notices.setActive(true)
+      void prefixes.setActive(true)
       config.setReporting(true)
     },
     onStopped: async () => {
       allocation.setActive(false)
       notices.setActive(false)
       config.setReporting(false)
+      await prefixes.setActive(false)
       await allocation.whenIdle() // a pending write may use an address that the next controller assigns
     },
   })

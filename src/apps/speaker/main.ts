@@ -20,6 +20,7 @@ import {
   configurationStates,
   endpointSlices,
   ipAddressPools,
+  LINK_PREFIXES_ANNOTATION,
   l2Advertisements,
   namespaces,
   nodes,
@@ -31,6 +32,7 @@ import { ConfigLoader } from '../../control/shared/config/index.ts'
 import {
   ConflictWatch,
   Layer2Protocol,
+  OldPrefixTimer,
   OutageRule,
   ReturningLinks,
   SpeakerController,
@@ -47,6 +49,7 @@ import { keepOf } from './caches.ts'
 import { composeNodeReporter } from './dead-nodes.ts'
 import { checkArpRate, DURATIONS, readDuration, type SpeakerFlags, speakerFlags } from './flags.ts'
 import { composeForwardingCheck, readHealthAddress } from './forwarding.ts'
+import { composeLinkPrefixes } from './link-prefix.ts'
 import { checkMembership, composeMembership } from './membership.ts'
 import { probeRoute } from './probe.ts'
 import { responderWorkerUrl } from './responder-worker-url.ts'
@@ -154,8 +157,16 @@ async function compose(platform: Platform<SpeakerFlags>): Promise<Composition> {
     claims: responder,
     services: serviceInformer,
   })
-  const annotations: Record<string, string> = {}
-  const config = new ConfigLoader({
+  // An undefined one removes what the previous process wrote.
+  const annotations: Record<string, string | undefined> = { [LINK_PREFIXES_ANNOTATION]: undefined }
+  const annotate = (name: string) => (text: string | undefined) => {
+    annotations[name] = text
+    config.annotationsChanged()
+  }
+  const publish = annotate(LINK_PREFIXES_ANNOTATION)
+  const prefixes = composeLinkPrefixes({ interfaces: responder, publish, clock, log })
+  const oldPrefixes = new OldPrefixTimer(clock, config => announcing.setConfig(config))
+  const config: ConfigLoader = new ConfigLoader({
     kube,
     clock,
     log,
@@ -175,7 +186,8 @@ async function compose(platform: Platform<SpeakerFlags>): Promise<Composition> {
     states: informers.of(configurationStates),
     annotations: () => annotations,
     apply: config => {
-      const result = announcing.setConfig(config)
+      const result = oldPrefixes.setConfig(config)
+      prefixes.setPools(config.pools)
       if (config.bgp !== undefined) setPeers(config.bgp)
       return result
     },
@@ -233,10 +245,7 @@ async function compose(platform: Platform<SpeakerFlags>): Promise<Composition> {
       [STATE_PATH]: stateRoute({ node, announcing, config, bgp, refusedPackets, frrK8s: bgpSide.frrK8s }),
       [PROBE_PATH]: probing,
     },
-    serves: fingerprint => {
-      annotations[CERTIFICATE_ANNOTATION] = fingerprint
-      config.annotationsChanged()
-    },
+    serves: annotate(CERTIFICATE_ANNOTATION),
     // Stopped in reverse order: prepare to release the addresses, tell the other speakers, then answer until each
     // address is taken over.
     tasks: [
@@ -247,6 +256,8 @@ async function compose(platform: Platform<SpeakerFlags>): Promise<Composition> {
       announcing,
       conflicts,
       outage,
+      prefixes,
+      oldPrefixes,
       config,
       ...statuses,
       ...membershipTasks,

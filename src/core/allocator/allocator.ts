@@ -5,6 +5,7 @@ import type { Service } from '../service.ts'
 import { admissionRefusal } from './admission.ts'
 import { clusterUseOf, type UsedRange } from './cluster-use.ts'
 import { conflictsAt, holdingOf, sameHolding, useAt } from './holding.ts'
+import { withUsedHostParts } from './host-parts.ts'
 import { notInOnePool, objectionTo } from './objection.ts'
 import { endQuarantines, firstEnd, keepQuarantined } from './quarantine.ts'
 import { AllocationRefusal } from './refusal.ts'
@@ -93,6 +94,11 @@ export class Allocator {
     return this.#table.find(address) !== undefined
   }
 
+  /** The pool that has the address as written, which may be a host part. */
+  poolAt(address: Address): Pool | undefined {
+    return this.#table.find(address)?.state.pool
+  }
+
   /** The nodes, pods, cluster IPs and external IPs that have the address too. */
   clusterUsersOf(address: Address): UsedRange[] {
     const place = this.#table.find(address)
@@ -120,7 +126,7 @@ export class Allocator {
   setPools(pools: readonly Pool[], clusterUse: readonly UsedRange[] = []): PoolsChange {
     const before = this.#states
     this.#states = new Map()
-    const uses = clusterUseOf(pools, clusterUse)
+    const uses = clusterUseOf(pools, withUsedHostParts(pools, clusterUse))
     for (const pool of pools) {
       const known = before.get(pool.name)
       const use = uses.get(pool) ?? []

@@ -62,9 +62,9 @@ export class Assignment {
     const pair =
       other instanceof AllocationRefusal ? other : this.#allocator.assign(this.#service, [...held.addresses, other])
     if (pair instanceof AllocationRefusal) return this.#incomplete(request, held, pair)
-    const added = quoteAddresses(pair.addresses.slice(1)).slice(1, -1)
+    const added = quoteAddresses(this.#result.shown(pair.addresses.slice(1))).slice(1, -1)
     this.#result.event({ type: 'Normal', reason: 'IPAllocated', message: `Assigned additional IP ${added}` })
-    const ip = pair.addresses.map(formatAddress)
+    const ip = this.#result.shown(pair.addresses).map(formatAddress)
     this.#result.log('info', { event: 'ipAllocated', ip, msg: 'Additional IP address assigned by controller' })
     return this.#multiply(pair)
   }
@@ -101,7 +101,7 @@ export class Assignment {
         if (assigned instanceof AllocationRefusal)
           return this.#short(all, 'cannot assign as many addresses as asked for', assigned)
         all = assigned
-        const added = quote(formatAddress(assigned.addresses.at(-1)!))
+        const added = quote(formatAddress(this.#result.shown(assigned.addresses.slice(-1))[0]!))
         this.#result.event({ type: 'Normal', reason: 'IPAllocated', message: `Assigned additional IP ${added}` })
       }
     return this.#result.build(all.addresses, 'success')

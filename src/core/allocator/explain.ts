@@ -1,9 +1,11 @@
 import type { Pool } from '../config/index.ts'
 import { type Address, formatAddress } from '../ip/index.ts'
+import { describePrefixes } from '../link-prefix/index.ts'
 import type { Reason } from '../reason.ts'
 import type { Service } from '../service.ts'
 import { admits } from './admission.ts'
 import type { Allocator } from './allocator.ts'
+import { withPrefixes } from './host-parts.ts'
 import { AllocationRefusal, poolReason } from './refusal.ts'
 import { familyRequestOf, requestedAddresses, requestedPool } from './request.ts'
 import { selectAddresses } from './select-addresses.ts'
@@ -36,12 +38,13 @@ export function explainAllocation(allocator: Allocator, service: Service): Alloc
   const nothing = { addresses: [], sharedWith: [], next: [] }
   if (held !== undefined) {
     const sharedWith = [...new Set(held.addresses.flatMap(address => allocator.holdersOf(address)))]
+    const addresses = withPrefixes(allocator, service, held.addresses)
     return {
-      addresses: held.addresses,
+      addresses,
       pool: held.pool,
       sharedWith: sharedWith.filter(key => key !== service.key),
       next: [],
-      summary: `holds ${held.addresses.map(formatAddress).join(', ')} from pool ${held.pool}, ${why(service)}`,
+      summary: `holds ${addresses.map(formatAddress).join(', ')} from pool ${held.pool}, ${why(service)}`,
       reasons: poolReasons(allocator, service, held.pool),
     }
   }
@@ -56,10 +59,11 @@ export function explainAllocation(allocator: Allocator, service: Service): Alloc
   const request = familyRequestOf(service)
   const chosen = request instanceof AllocationRefusal ? request : selectAddresses(allocator, service, request)
   if (chosen instanceof AllocationRefusal) return { ...nothing, summary: chosen.message, reasons: chosen.reasons }
-  const summary = `would get ${chosen.map(formatAddress).join(', ')} now`
+  const next = withPrefixes(allocator, service, chosen)
+  const summary = `would get ${next.map(formatAddress).join(', ')} now`
   const pool = allocator.check(service, chosen)
   if (pool instanceof AllocationRefusal) return { ...nothing, summary: pool.message, reasons: pool.reasons }
-  return { ...nothing, next: chosen, summary, reasons: poolReasons(allocator, service, pool.name) }
+  return { ...nothing, next, summary, reasons: poolReasons(allocator, service, pool.name) }
 }
 
 function withoutPools({ ingress }: Service): string {
@@ -74,8 +78,9 @@ function why(service: Service): string {
   return requestedPool(service) === undefined ? 'chosen automatically' : 'the pool requested'
 }
 
-function servesText({ shareWithinNamespace }: Pool): string {
-  return shareWithinNamespace ? `serves this service, and ${WITHIN_NAMESPACE}` : 'serves this service'
+function servesText({ shareWithinNamespace, linkPrefix }: Pool): string {
+  const serves = `serves this service${linkPrefix === undefined ? '' : ` with ${describePrefixes(linkPrefix)}`}`
+  return shareWithinNamespace ? `${serves}, and ${WITHIN_NAMESPACE}` : serves
 }
 
 /** The reason of each pool for or against the Service. */

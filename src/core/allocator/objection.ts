@@ -1,6 +1,7 @@
 /** Checks whether a Service may hold certain addresses. */
 
 import { type Address, formatAddress } from '../ip/index.ts'
+import { hostPartOf } from '../link-prefix/index.ts'
 import type { Reason } from '../reason.ts'
 import type { Service } from '../service.ts'
 import { admissionRefusal } from './admission.ts'
@@ -40,6 +41,11 @@ export function notInOnePool(table: PoolTable, addresses: readonly Address[]): A
     const pool = table.find(address)?.state.pool
     const text = formatAddress(address)
     if (pool !== undefined) return poolReason(pool, 'inPool', `has ${text}`)
+    const hostPart = hostPartOf(address)
+    if (address.family === 'ipv6' && table.find(hostPart)?.state.pool.linkPrefix !== undefined) {
+      const remedy = `to get it with the prefix of the link, request its host part ${formatAddress(hostPart)}`
+      return { code: 'notInAnyPool', message: `${text} is in no pool; ${remedy}` }
+    }
     const avoiding = table.avoiding(address)
     if (avoiding === undefined) return { code: 'notInAnyPool', message: `${text} is in no pool` }
     const message = `never hands out ${text}, as it ends in .0 or .255`

@@ -5,6 +5,7 @@ import { POOL_ANNOTATION, type Service } from '../service.ts'
 import { Adoption } from './adoption.ts'
 import type { Allocation, Allocator } from './allocator.ts'
 import { Assignment } from './assignment.ts'
+import { withHostParts } from './host-parts.ts'
 import { inRequestedFamilies, shownIngress } from './ingress.ts'
 import { failedPrecondition } from './preconditions.ts'
 import { AllocationRefusal } from './refusal.ts'
@@ -43,17 +44,22 @@ export function reconcileService(
 
 class Reconciliation {
   readonly #allocator: Allocator
+  /** As the API has it. */
+  readonly #stored: Service
+  /** With addresses as the allocator holds them. */
   readonly #service: Service
   readonly #options: ReconcileOptions
   readonly #result: ResultBuilder
   readonly #adoption: Adoption
   readonly #assignment: Assignment
 
-  constructor(allocator: Allocator, service: Service, options: ReconcileOptions) {
+  constructor(allocator: Allocator, stored: Service, options: ReconcileOptions) {
+    const service = withHostParts(allocator, stored)
+    this.#stored = stored
     this.#allocator = allocator
     this.#service = service
     this.#options = options
-    this.#result = new ResultBuilder(allocator, service)
+    this.#result = new ResultBuilder(allocator, stored)
     this.#adoption = new Adoption(allocator, service, this.#result)
     this.#assignment = new Assignment(allocator, service, this.#result)
   }
@@ -106,7 +112,7 @@ class Reconciliation {
     const addresses = shownIngress(this.#service).filter(address => address !== undefined)
     return {
       ...this.#result.build([], result),
-      addresses,
+      addresses: shownIngress(this.#stored).filter(address => address !== undefined),
       joined: joinedAmong(addresses, this.#service.joined),
       pool: this.#service.annotations[POOL_ANNOTATION],
       changed: false,

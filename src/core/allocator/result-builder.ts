@@ -3,6 +3,7 @@ import { type Address, formatAddress } from '../ip/index.ts'
 import type { Reason } from '../reason.ts'
 import { POOL_ANNOTATION, type Service } from '../service.ts'
 import type { Allocator } from './allocator.ts'
+import { prefixChanges, withPrefixes } from './host-parts.ts'
 import { shows } from './ingress.ts'
 import type { AllocationRefusal, Need } from './refusal.ts'
 import type { AllocationCondition, AllocationResult, ServiceEvent, ServiceLog } from './result.ts'
@@ -35,7 +36,13 @@ export class ResultBuilder {
     this.#logs.push({ level, fields })
   }
 
-  assigned(addresses: readonly Address[]): void {
+  /** The addresses as the status will show them. */
+  shown(held: readonly Address[]): readonly Address[] {
+    return withPrefixes(this.#allocator, this.#service, held)
+  }
+
+  assigned(held: readonly Address[]): void {
+    const addresses = this.shown(held)
     this.event({ type: 'Normal', reason: 'IPAllocated', message: `Assigned IP ${quoteAddresses(addresses)}` })
     const ip = addresses.map(formatAddress)
     this.log('info', { event: 'ipAllocated', ip, msg: 'IP address assigned by controller' })
@@ -48,9 +55,14 @@ export class ResultBuilder {
     this.#needs.push(...needs)
   }
 
-  /** `addresses` are what the Service should have. */
-  build(addresses: readonly Address[], result: AllocationResult['result']): AllocationResult {
+  /** `assigned` is what the Service should have. */
+  build(assigned: readonly Address[], result: AllocationResult['result']): AllocationResult {
+    const addresses = this.shown(assigned)
     for (const warning of allocationWarnings(this.#allocator, this.#service, addresses)) this.#warn(warning)
+    for (const message of prefixChanges(this.#allocator, this.#service, assigned)) {
+      this.event({ type: 'Normal', reason: 'PrefixChanged', message })
+      this.log('info', { event: 'prefixChanged', msg: message })
+    }
     const held = this.#allocator.allocationOf(this.#service.key)
     const pool = held?.pool
     const changed = pool !== this.#service.annotations[POOL_ANNOTATION] || !shows(this.#service, addresses)
@@ -58,7 +70,7 @@ export class ResultBuilder {
     const [events, logs, reasons, needs] = [this.#events, this.#logs, this.reasons, this.#needs]
     return {
       addresses,
-      joined: joinedAmong(addresses, held?.turns),
+      joined: joinedAmong(assigned, held?.turns),
       pool,
       changed,
       condition: this.#verdictOn(addresses, pool),

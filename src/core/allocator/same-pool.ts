@@ -1,4 +1,5 @@
 import type { Pool } from '../config/index.ts'
+import { networksOf } from '../link-prefix/index.ts'
 import type { UsedPart } from './cluster-use.ts'
 
 /** Whether two pools are the same for allocation. The notation of their entries does not matter. */
@@ -6,7 +7,8 @@ export function samePool(a: Pool, b: Pool): boolean {
   return poolText(a) === poolText(b)
 }
 
-function poolText({ namespace, ranges, autoAssign, avoidBuggyIPs, allocation, ...limits }: Pool): string {
+function poolText(pool: Pool): string {
+  const { namespace, ranges, autoAssign, avoidBuggyIPs, allocation, ...limits } = pool
   const scope = allocation && [
     allocation.priority,
     allocation.namespaces && [...allocation.namespaces].sort(),
@@ -16,7 +18,8 @@ function poolText({ namespace, ranges, autoAssign, avoidBuggyIPs, allocation, ..
   const reserved = limits.reservations?.map(({ range, owner, note }) => [`${range.first}-${range.last}`, owner, note])
   const kept = [limits.quarantineMs, reserved, limits.quotas && [...limits.quotas].sort()]
   const flags = [limits.exclusive, limits.shareWithinNamespace]
-  return JSON.stringify([namespace, spans, autoAssign, avoidBuggyIPs, scope, kept, flags])
+  const prefixes = limits.linkPrefix && [limits.linkPrefix.interface, networksOf(pool).join()]
+  return JSON.stringify([namespace, spans, autoAssign, avoidBuggyIPs, scope, kept, prefixes, flags])
 }
 
 export function sameUse(a: readonly UsedPart[], b: readonly UsedPart[]): boolean {

@@ -2,6 +2,7 @@ import { excerpt } from '../excerpt.ts'
 import type { Address } from '../ip/index.ts'
 import type { Service } from '../service.ts'
 import type { Allocator } from './allocator.ts'
+import { unknownPrefix } from './host-parts.ts'
 import { familyMismatch } from './mismatch.ts'
 import { AllocationRefusal, poolReason } from './refusal.ts'
 import { type FamilyRequest, requestedAddresses, requestedPool } from './request.ts'
@@ -26,6 +27,8 @@ export function selectAddresses(
     ])
   const found = allocator.check(service, requested)
   if (found instanceof AllocationRefusal) return found
+  const unknown = requested.flatMap(({ family }) => unknownPrefix(found, family) ?? [])
+  if (unknown.length > 0) return new AllocationRefusal(`${shown} cannot be assigned yet`, unknown)
   if (pool === undefined || pool === found.name) return requested
   const message = `${shown} is not compatible with requested address pool ${excerpt(pool)}`
   return new AllocationRefusal(message, [poolReason(found, 'otherPoolRequested', `has ${quoteAddresses(requested)}`)])

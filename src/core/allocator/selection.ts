@@ -5,6 +5,7 @@ import type { AllocationCode, Reason } from '../reason.ts'
 import type { Service } from '../service.ts'
 import { shortList } from '../words.ts'
 import { admissionRefusal, admits, compareNames, comparePinned } from './admission.ts'
+import { unknownPrefix } from './host-parts.ts'
 import { quotaReason } from './limits.ts'
 import { AllocationRefusal, type Need, poolReason } from './refusal.ts'
 import type { FamilyRequest } from './request.ts'
@@ -112,7 +113,8 @@ export function unknownPool(name: string, known: readonly string[]): AllocationR
 /** The first usable address of the missing family, from the pool that the Service uses. */
 export function chooseOther(state: PoolState, family: Family, holding: Holding): Address | AllocationRefusal {
   const rank = state.spaces[family].firstUsable(holding)
-  if (rank !== undefined) return { family, value: state.spaces[family].addressAt(rank) }
+  if (rank !== undefined && !unknownPrefix(state.pool, family))
+    return { family, value: state.spaces[family].addressAt(rank) }
   const { name } = state.pool
   const reasons = [poolReason(state.pool, ...lack(state, family))]
   return new AllocationRefusal(`no available IPs in pool ${name} for ${family} IPFamily`, reasons, [
@@ -124,7 +126,7 @@ export function chooseOther(state: PoolState, family: Family, holding: Holding):
 export function chooseMore(state: PoolState, family: Family): Address | AllocationRefusal {
   const { pool, spaces } = state
   const rank = spaces[family].lowestFree
-  if (rank !== undefined) return { family, value: spaces[family].addressAt(rank) }
+  if (rank !== undefined && !unknownPrefix(pool, family)) return { family, value: spaces[family].addressAt(rank) }
   const reasons = [poolReason(pool, ...lack(state, family))]
   const needs: Need[] = [{ kind: 'pool', pool: pool.name, family }]
   return new AllocationRefusal(`no available IPs in pool ${pool.name} for ${family} IPFamily`, reasons, needs)
@@ -133,6 +135,7 @@ export function chooseMore(state: PoolState, family: Family): Address | Allocati
 function offerOf(state: PoolState, holding: Holding, request: FamilyRequest): Offer {
   const offer: { -readonly [family in Family]?: Address } = {}
   for (const family of familiesIn(request)) {
+    if (unknownPrefix(state.pool, family)) continue
     const rank = state.spaces[family].firstUsable(holding)
     if (rank !== undefined) offer[family] = { family, value: state.spaces[family].addressAt(rank) }
   }
@@ -187,9 +190,11 @@ function unsuitable(state: PoolState, service: Service, holding: Holding, reques
   return poolReason(pool, ...lack(state, ...familiesIn(request).filter(family => offer[family] === undefined)))
 }
 
-function lack({ spaces, clusterUse }: PoolState, ...families: Family[]): [AllocationCode, string] {
+function lack({ pool, spaces, clusterUse }: PoolState, ...families: Family[]): [AllocationCode, string] {
   const none = families.filter(family => spaces[family].capacity === 0n)
   if (none.length > 0) return ['familyMissing', `has no ${none.join(' and no ')} addresses`]
+  const [unknown] = families.flatMap(family => unknownPrefix(pool, family) ?? [])
+  if (unknown !== undefined) return ['prefixUnknown', unknown.message]
   const counts = families.map(family => `${spaces[family].uses.size}/${spaces[family].capacity} ${family}`)
   const sum = (count: (space: Space) => bigint) => families.reduce((all, family) => all + count(spaces[family]), 0n)
   const [back, used] = [sum(space => space.heldBack), sum(space => space.usedByCluster)]

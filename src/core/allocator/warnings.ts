@@ -5,6 +5,7 @@ import type { Reason } from '../reason.ts'
 import { annotationOf, type Service } from '../service.ts'
 import type { Allocator } from './allocator.ts'
 import { clusterUseWarning } from './cluster-use.ts'
+import { heldAs } from './host-parts.ts'
 
 /** The annotations by which other load balancers for bare metal are asked for an address. */
 const OTHER_LOAD_BALANCERS: Readonly<Record<string, string>> = {
@@ -21,7 +22,9 @@ const OTHER_LOAD_BALANCERS: Readonly<Record<string, string>> = {
 export function allocationWarnings(allocator: Allocator, service: Service, addresses: readonly Address[]): Reason[] {
   if (service.type !== 'LoadBalancer') return []
   const used = addresses.flatMap(
-    address => clusterUseWarning(address, service, allocator.clusterUsersOf(address)) ?? [],
+    address =>
+      clusterUseWarning(address, service, allocator.clusterUsersOf(heldAs(allocator, address, service) ?? address)) ??
+      [],
   )
   const unknown = unknownAnnotations('Service', service).map(
     ({ message, hint }): Reason => ({ code: 'unknownAnnotation', message: `${message}: ${hint}` }),

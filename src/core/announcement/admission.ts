@@ -1,8 +1,9 @@
 /** Whether a Service has anything to announce at all, by any protocol. */
 import type { Config, Pool } from '../config/index.ts'
-import { type Address, formatAddress, rangeContains, sameAddress } from '../ip/index.ts'
+import { type Address, formatAddress, sameAddress } from '../ip/index.ts'
+import { addressesToAnnounce, poolHas } from '../link-prefix/index.ts'
 import type { AnnouncementCode, Reason } from '../reason.ts'
-import type { Service } from '../service.ts'
+import { POOL_ANNOTATION, type Service } from '../service.ts'
 
 /** A Service whose addresses are valid and lie in one pool. */
 export interface Admitted {
@@ -26,15 +27,17 @@ export function admit(service: Service, config: Config): Admission {
     if (address === undefined) return refuse('invalidIP', field, `invalid LoadBalancer IP ${JSON.stringify(text)}`)
     addresses.push(address)
   }
-  const pool = poolOf(addresses, config)
+  const pool = poolOf(addresses, config, service)
   if (pool === undefined)
     return refuse('ipNotAllowed', field, `no single pool contains ${addresses.map(formatAddress).join(' and ')}`)
-  return { service, addresses, pool }
+  return { service, addresses: addressesToAnnounce(pool, addresses), pool }
 }
 
-/** The pool that contains all the addresses. */
-export function poolOf(addresses: readonly Address[], config: Config): Pool | undefined {
-  return config.pools.find(pool => addresses.every(address => pool.ranges.some(range => rangeContains(range, address))))
+/** The pool that contains all the addresses. `holder` is a Service that has them. */
+export function poolOf(addresses: readonly Address[], config: Config, holder?: Service): Pool | undefined {
+  const find = (allocatedFrom?: string) =>
+    config.pools.find(pool => addresses.every(address => poolHas(pool, address, allocatedFrom)))
+  return find() ?? find(holder?.annotations[POOL_ANNOTATION])
 }
 
 /** Whether both have the same addresses, in any order. */

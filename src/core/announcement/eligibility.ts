@@ -1,6 +1,7 @@
 /** Which nodes are candidates for the addresses of one Service. */
 import type { L2Advertisement } from '../config/index.ts'
 import { anySelectorMatches } from '../labels.ts'
+import { followsLink } from '../link-prefix/index.ts'
 import type { Reason } from '../reason.ts'
 import { annotationOf, EXCLUDE_LABEL, type Node } from '../service.ts'
 import type { Admitted } from './admission.ts'
@@ -19,6 +20,8 @@ export interface Eligibility extends Admitted {
   readonly candidates: ReadonlySet<string>
   /** Nodes that would be candidates if they had a usable interface. */
   readonly withoutInterface: ReadonlySet<string>
+  /** Nodes that would be candidates if their speaker knew prefixes from a link. */
+  readonly tooOld: readonly string[]
 }
 
 /** `eligible`: the result of `eligibleNodes`. */
@@ -33,9 +36,11 @@ export function eligibilityOf(admitted: Admitted, state: ClusterState, eligible:
   const shares = annotationOf(service, 'allow-shared-ip') !== undefined
   const conflict = shares ? ads.find(({ serviceSelectors }) => serviceSelectors.length > 0) : undefined
   const isUnannounceable = serving.length === 0 || conflict !== undefined
-  const candidates = isUnannounceable
+  const selected = isUnannounceable
     ? []
     : eligible.filter(node => ads.some(ad => ad.nodes.has(node)) && (local === undefined || local.has(node)))
+  const tooOld = hasLinkPrefix(admitted) ? ignoringLinkPrefix(selected, state) : []
+  const candidates = tooOld.length === 0 ? selected : selected.filter(node => !tooOld.includes(node))
   const lacking = new Set(withoutInterface(candidates, ads, state.interfaces))
   return {
     ...admitted,
@@ -45,7 +50,24 @@ export function eligibilityOf(admitted: Admitted, state: ClusterState, eligible:
     conflict,
     candidates: new Set(candidates.filter(node => !lacking.has(node))),
     withoutInterface: lacking,
+    tooOld,
   }
+}
+
+export function hasLinkPrefix({ pool, addresses }: Admitted): boolean {
+  return addresses.some(address => followsLink(pool, address))
+}
+
+/**
+ * To speakers of upstream and of earlier releases such an address is in no pool, so they would not answer if they were
+ * elected. Empty if no other candidate would remain, as without memberlist, where no speaker has a report.
+ */
+function ignoringLinkPrefix(candidates: readonly string[], { reports, gracefullyStopped }: ClusterState): string[] {
+  if (reports === undefined) return []
+  const ignoring = candidates.filter(node =>
+    reports.has(node) ? reports.get(node)!.ignoresLinkPrefix : !gracefullyStopped?.has(node),
+  )
+  return ignoring.length < candidates.length ? ignoring : []
 }
 
 /**

@@ -18,7 +18,7 @@ export function strandedBy(
   return [...services].flatMap(service => {
     const admission = handlesClass(service, lbClass) ? admit(service, before) : undefined
     if (admission === undefined || 'reasons' in admission) return []
-    return poolOf(admission.addresses, next) === undefined ? [{ service, pool: admission.pool }] : []
+    return poolOf(admission.addresses, next, service) === undefined ? [{ service, pool: admission.pool }] : []
   })
 }
 

@@ -68,6 +68,8 @@ function objectionsTo(eligibility: Eligibility, node: string, state: ClusterStat
       object,
       field: 'spec.externalTrafficPolicy',
     })
+  if (eligibility.tooOld.includes(node))
+    reasons.push({ code: 'speakerTooOld', message: `the speaker on node ${node} does not know prefixes from a link` })
   if (eligibility.withoutInterface.has(node)) reasons.push(noInterface(ads, node))
   return reasons
 }

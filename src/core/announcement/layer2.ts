@@ -8,11 +8,19 @@ import {
   preferredCandidates,
 } from '../election/index.ts'
 import { type Address, formatAddress } from '../ip/index.ts'
+import { followsLink, hostPartOf } from '../link-prefix/index.ts'
 import type { Reason, ReasonCode } from '../reason.ts'
 import { byAge, handlesClass } from '../service.ts'
 import { type Admitted, admit } from './admission.ts'
 import type { ClusterState } from './cluster-state.ts'
-import { type Eligibility, eligibilityOf, eligibleNodes, scoresOf, selectedInterfaces } from './eligibility.ts'
+import {
+  type Eligibility,
+  eligibilityOf,
+  eligibleNodes,
+  hasLinkPrefix,
+  scoresOf,
+  selectedInterfaces,
+} from './eligibility.ts'
 import { Layer2Candidates } from './layer2-candidates.ts'
 import { type Balance, causeAgainst, type ElectionResult, owns, reasonsAgainst, refusalCode } from './layer2-reasons.ts'
 import { inMinority } from './majority.ts'
@@ -61,7 +69,8 @@ export class Layer2Planner {
   readonly #candidates: Layer2Candidates
   readonly #eligibilities = new Map<string, Eligibility>()
   readonly #elections = new Map<string, GroupElection>()
-  #placement: Placement | undefined
+  /** By whether the addresses have a prefix from a link. */
+  readonly #placements = new Map<boolean, Placement>()
   #lastDecided: GroupElection | undefined
 
   constructor(state: ClusterState) {
@@ -135,26 +144,33 @@ export class Layer2Planner {
     const owner = this.#placedOwner(election)
     const others = order.filter(node => node !== owner)
     const preferred = new Set(preferredCandidates(election))
-    const balance = { ...this.#placeAll(), preferred }
+    const balance = { ...this.#placeAll(election), preferred }
     return { address, services, order: owner === undefined ? others : [owner, ...others], balance }
   }
 
-  #placedOwner({ address }: Election): string | undefined {
-    return this.#placeAll().owners.get(formatAddress(address))
+  #placedOwner(election: GroupElection): string | undefined {
+    return this.#placeAll(election).owners.get(formatAddress(election.address))
   }
 
-  /** Places every address of the cluster at once, among its most preferred candidates. */
-  #placeAll(): Placement {
-    if (this.#placement !== undefined) return this.#placement
-    const items = [...this.#allElections()].map(election => ({
+  /**
+   * Places every address of the cluster at once, among its most preferred candidates. Those with a prefix from a link
+   * are placed by themselves, because speakers of earlier releases place the others without them.
+   */
+  #placeAll({ announceable }: GroupElection): Placement {
+    const isFromLink = announceable.some(hasLinkPrefix)
+    const known = this.#placements.get(isFromLink)
+    if (known !== undefined) return known
+    const elections = [...this.#allElections()].filter(one => one.announceable.some(hasLinkPrefix) === isFromLink)
+    const items = elections.map(election => ({
       key: formatAddress(election.address),
       candidates: preferredCandidates(election),
     }))
     const owners = placeBalanced(items, this.#state.hash)
     const loads = new Map<string, number>()
     for (const node of owners.values()) loads.set(node, (loads.get(node) ?? 0) + 1)
-    this.#placement = { owners, loads, limits: placementLimits(items) }
-    return this.#placement
+    const placement = { owners, loads, limits: placementLimits(items) }
+    this.#placements.set(isFromLink, placement)
+    return placement
   }
 
   #allElections(): Set<GroupElection> {
@@ -191,7 +207,9 @@ export class Layer2Planner {
     const lead = announceable[0] ?? eligibility
     const services = group.map(({ service }) => service.key)
     const { candidates, passedOver } = this.#candidates.choose(announceable)
-    const address = lead.addresses[0]!
+    const first = lead.addresses[0]!
+    // A new prefix must not change the owner, through which open connections pass.
+    const address = followsLink(lead.pool, first) ? hostPartOf(first) : first
     const election = { candidates, passedOver, address, scores: scoresOf(lead.ads), services, announceable }
     for (const key of services) this.#elections.set(key, election)
     return election

@@ -18,6 +18,8 @@ export interface NodeReport {
   readonly failingPorts: readonly number[]
   /** Its speaker has `--drain-cordoned`. */
   readonly drainCordoned: boolean
+  /** Its speaker is of a release that does not announce addresses with a prefix from a link. */
+  readonly ignoresLinkPrefix?: true
 }
 
 export function passesCheck(report: NodeReport | undefined): boolean {

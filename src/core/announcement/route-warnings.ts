@@ -1,6 +1,7 @@
 /** Routes that are announced, but do not bring the traffic where it should go. */
 import { familiesOf, type Peer, type Pool } from '../config/index.ts'
 import { BITS, type Family, formatAddress, formatPrefix, type Prefix, prefixRange } from '../ip/index.ts'
+import { rangesInUse } from '../link-prefix/index.ts'
 import type { Reason } from '../reason.ts'
 import { shortList } from '../words.ts'
 import type { Admitted } from './admission.ts'
@@ -40,7 +41,7 @@ function isFor({ peers }: AdvertisedPrefix, { name }: Peer): boolean {
 function aggregateLeavesPool({ prefix, advertisement }: AdvertisedPrefix, pool: Pool): Reason | undefined {
   const { family, first, last } = prefixRange(prefix)
   const holds = (value: bigint) =>
-    pool.ranges.some(range => range.family === family && range.first <= value && value <= range.last)
+    rangesInUse(pool).some(range => range.family === family && range.first <= value && value <= range.last)
   if (holds(first) && holds(last)) return undefined
   const ends = `${formatAddress({ family, value: first })} to ${formatAddress({ family, value: last })}`
   const message = `the aggregate ${formatPrefix(prefix)} (${ends}) covers addresses outside pool ${pool.name}`

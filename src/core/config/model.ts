@@ -1,5 +1,5 @@
 /** The configuration in force. Immutable. `api/parse` creates it, and `sameConfig` compares it. */
-import type { Range } from '../ip/index.ts'
+import type { Prefix, Range } from '../ip/index.ts'
 import type { LabelSelector } from '../labels.ts'
 import type { BgpConfig } from './bgp.ts'
 
@@ -19,6 +19,19 @@ export interface Reservation {
   /** `namespace/name` of a Service. */
   readonly owner?: string
   readonly note: string
+}
+
+/** A pool takes its IPv6 prefix from a link. Its IPv6 ranges and reservations are host parts. */
+export interface LinkPrefix {
+  readonly interface: string
+  /** Only prefixes within these are used. */
+  readonly within: readonly Prefix[]
+  /** How long Services keep a prefix that was replaced. */
+  readonly keepOldMs: number
+  /** The network address of a /64, from the status of the pool. Absent until the controller has chosen one. */
+  readonly current?: bigint
+  /** Prefixes that Services still have. Times are milliseconds since 1970. */
+  readonly old: readonly { readonly network: bigint; readonly untilMs: number }[]
 }
 
 export interface Pool {
@@ -42,6 +55,8 @@ export interface Pool {
   readonly exclusive?: true
   /** Only Services of one namespace may share an address. Absent: any with the same sharing key. */
   readonly shareWithinNamespace?: true
+  /** Absent: IPv6 addresses are used as written. */
+  readonly linkPrefix?: LinkPrefix
 }
 
 /** An L2Advertisement with its node selectors resolved to names. */

@@ -1,5 +1,6 @@
 import { parseConfig } from '../../api/index.ts'
 import { parseAddressEntry, rangeContains } from '../../core/ip/index.ts'
+import { withCurrentPrefix } from '../../core/link-prefix/index.ts'
 import type { Cluster } from '../source/index.ts'
 
 /** An address that a Service gave back, while no other Service can get it. */
@@ -52,7 +53,9 @@ function quarantinedOf(
     const entry = parseAddressEntry(`${id}-${id}`)
     if (!('range' in entry)) return []
     const { family, first: value } = entry.range
-    const pool = parsed.config.pools.find(({ ranges }) => ranges.some(range => rangeContains(range, { family, value })))
+    const pool = parsed.config.pools.find(one =>
+      one.ranges.some(range => rangeContains(withCurrentPrefix(one, range), { family, value })),
+    )
     return pool?.quarantineMs === undefined ? [] : { id, by, until: now + pool.quarantineMs }
   })
 }

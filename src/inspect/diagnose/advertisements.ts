@@ -1,7 +1,7 @@
 /** Finds the field by which the nearest advertisement misses a Service. */
 import { parseConfig } from '../../api/index.ts'
-import { rangeContains } from '../../core/ip/index.ts'
 import { anySelectorMatches } from '../../core/labels.ts'
+import { poolHas } from '../../core/link-prefix/index.ts'
 import { shortList } from '../../core/words.ts'
 import type { ServiceSubject } from './facts.ts'
 import { wantedAndFound } from './selectors.ts'
@@ -18,7 +18,7 @@ export function whyNotSelected({ cluster: { snapshot }, service, explained }: Se
   const [address] = explained?.allocation.addresses ?? []
   if (address === undefined || !('config' in parsed)) return undefined
   const { pools, l2Advertisements, bgp } = parsed.config
-  const pool = pools.find(({ ranges }) => ranges.some(range => rangeContains(range, address)))?.name ?? ''
+  const pool = pools.find(one => poolHas(one, address))?.name ?? ''
   const all = [
     ...l2Advertisements.map(ad => ({ ad, kind: 'L2Advertisement', objects: snapshot.l2Advertisements })),
     ...(bgp?.advertisements ?? []).map(ad => ({ ad, kind: 'BGPAdvertisement', objects: snapshot.bgpAdvertisements })),

@@ -67,6 +67,7 @@ const ADVICE: Readonly<Record<string, Advice>> = {
     'advertisement',
     'remove the serviceSelectors of the L2Advertisement, or let the Service have an address of its own',
   ],
+  speakerTooOld: ['node', 'upgrade the speaker'],
   speakerWaits: ['node', 'read the log of the speaker'],
 } satisfies Record<AnnouncementCode, Advice>
 

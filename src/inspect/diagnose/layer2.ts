@@ -5,6 +5,7 @@ import type { NeighborAnswer } from '../../speaker-api/index.ts'
 import { LINK_ADVICE } from './advice.ts'
 import { type Details, fail, pass, skipped, unknown, warn } from './check.ts'
 import { layer2Nodes, noAnnouncer, notProbed, type ServiceSubject } from './facts.ts'
+import { hasPrefixOfLink } from './link-prefix.ts'
 import { GUIDE, type Rows } from './row.ts'
 
 const AVOID = 'take it out of the IPAddressPool, or set avoidBuggyIPs: true there, and delete it from the Service'
@@ -96,7 +97,7 @@ export const LAYER2: Rows = [
     anchor: GUIDE.layer2,
     service: subject =>
       undisputed(subject)
-        .filter(({ isOnLink }) => !isOnLink)
+        .filter(({ ip, isOnLink }) => !isOnLink && !hasPrefixOfLink(subject, ip))
         .map(({ ip }) =>
           unknown(
             `${ip} is not in a subnet of the nodes: ` +

@@ -13,6 +13,7 @@ import { ELIGIBILITY } from './eligibility.ts'
 import { ENDPOINTS } from './endpoints.ts'
 import { INSTALLATION } from './installation.ts'
 import { LAYER2 } from './layer2.ts'
+import { LINK_PREFIX } from './link-prefix.ts'
 import { MEMBERSHIP } from './membership.ts'
 import { NODE } from './node.ts'
 import type { Problem, Rows } from './row.ts'
@@ -21,7 +22,7 @@ import { SPEAKERS } from './speakers.ts'
 export const TABLE: Readonly<Record<Phase, Rows>> = {
   installation: [...INSTALLATION, ...CERTIFICATE, ...SPEAKERS],
   configuration: CONFIGURATION,
-  allocation: ALLOCATION,
+  allocation: [...LINK_PREFIX, ...ALLOCATION],
   announcement: [...ANNOUNCEMENT, ...ELIGIBILITY, ...MEMBERSHIP],
   'l2-answer': [...LAYER2, ...CAPTURED_REQUESTS],
   'bgp-advertise': [...BGP, ...AGGREGATES, ...BFD],

@@ -1,5 +1,5 @@
 /** Applies objects to a cluster, like `kubectl apply`. */
-import type { ServiceResource } from '../../api/index.ts'
+import type { IPAddressPoolResource, ServiceResource } from '../../api/index.ts'
 import { type KubeObject, objectKey } from '../../core/object.ts'
 
 /**
@@ -24,6 +24,9 @@ function identityOf({ apiVersion = '', kind = '', metadata }: KubeObject): strin
 function applied(before: KubeObject | undefined, object: KubeObject): KubeObject {
   if (before === undefined) return object
   const metadata = { ...before.metadata, ...object.metadata }
+  const { status: stored } = before as IPAddressPoolResource
+  if (object.kind === 'IPAddressPool' && stored?.linkPrefix)
+    return { status: stored, ...object, metadata } as KubeObject
   if (object.kind !== 'Service') return { ...object, metadata }
   const { spec: old = {}, status } = before as ServiceResource
   const { spec = {} } = object as ServiceResource

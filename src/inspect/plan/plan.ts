@@ -8,6 +8,7 @@ import { handlesClass, type Service } from '../../core/service.ts'
 import { clusterStateOf, type ExplainOptions } from '../explain/index.ts'
 import { addressesInUse, type Cluster, lbClassOf, misplacedProblems } from '../source/index.ts'
 import { type BgpAnnouncement, type PlannedBgp, planBgp } from './bgp.ts'
+import { withAssumedPrefixes } from './link-prefix.ts'
 import { type Prediction, predict } from './predict.ts'
 
 /** One address announced by one node. The JSON output has the same field names. */
@@ -63,13 +64,14 @@ export function planCluster(cluster: Cluster, options: ExplainOptions): Plan {
   const before = cluster.services.map(parseService)
   const lbClass = options.lbClass ?? lbClassOf('controller', cluster.pods) ?? lbClassOf('speaker', cluster.pods) ?? ''
   const used = addressesInUse(cluster)
-  const prediction = predict(parsed.config.pools, used, before, lbClass)
-  const state = clusterStateOf(cluster, parsed.config, prediction.services, options)
+  const { config, warnings: assumed } = withAssumedPrefixes(parsed.config, before)
+  const prediction = predict(config.pools, used, before, lbClass)
+  const state = clusterStateOf(cluster, config, prediction.services, options)
   const services = prediction.services
     .filter(({ type, ingress }, index) => type === 'LoadBalancer' || ingress.length + before[index]!.ingress.length > 0)
     .map(service => planService(service, prediction, state))
     .sort(byName)
-  const warnings = [...misplacedProblems(cluster), ...clusterUseProblems(parsed.config.pools, used)]
+  const warnings = [...misplacedProblems(cluster), ...assumed, ...clusterUseProblems(config.pools, used)]
   return { kind: 'plan', services, cluster: withStatuses(cluster, prediction), warnings }
 }
 

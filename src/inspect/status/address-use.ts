@@ -2,6 +2,7 @@
 import { parseConfig, parseService, type ServiceResource } from '../../api/index.ts'
 import { isBuggy, requestedAddresses } from '../../core/allocator/index.ts'
 import { type Address, formatAddress, parseAddress, rangeContains, sameAddress } from '../../core/ip/index.ts'
+import { withCurrentPrefix } from '../../core/link-prefix/index.ts'
 import { objectKey } from '../../core/object.ts'
 import { shortList } from '../../core/words.ts'
 import { addressesInUse, areUnread, type Cluster } from '../source/index.ts'
@@ -67,7 +68,7 @@ function withoutService(cluster: Cluster, address: Address, place: ReturnType<ty
     const summary = `belongs to no Service; it is in pool ${name}, but the configuration is not valid`
     return { state: 'unknown', summary, fix: 'metallbctl diagnose config' }
   }
-  const reservation = pool.reservations?.find(({ range }) => rangeContains(range, address))
+  const reservation = pool.reservations?.find(({ range }) => rangeContains(withCurrentPrefix(pool, range), address))
   if (reservation !== undefined)
     return { state: 'reserved', summary: `is in pool ${name}, ${reservationText(reservation)}`, notes }
   if (pool.avoidBuggyIPs && address.family === 'ipv4' && isBuggy(address.value))

@@ -4,6 +4,7 @@ import { usedRanges } from '../../control/shared/cluster-use/index.ts'
 import { type Config, formatProblem, type Pool, type Problem, type Reservation } from '../../core/config/index.ts'
 import { excerpt } from '../../core/excerpt.ts'
 import { formatAddress, parseAddressEntry, type Range } from '../../core/ip/index.ts'
+import { withCurrentPrefix } from '../../core/link-prefix/index.ts'
 import { areUnread, type Cluster } from '../source/index.ts'
 import { HeldAddresses, type PoolUsage, usageOf } from './pool-usage.ts'
 import type { ServiceRow } from './services.ts'
@@ -71,7 +72,7 @@ function protocolsOf(pool: string, { l2Advertisements, bgp }: Config): Protocol[
 
 /** Without `pool`, because the configuration is not valid: those entries that can be read. */
 export function rangesOf({ spec }: IPAddressPoolResource, pool: Pool | undefined): readonly Range[] {
-  if (pool !== undefined) return pool.ranges
+  if (pool !== undefined) return pool.ranges.map(range => withCurrentPrefix(pool, range))
   return (spec?.addresses ?? []).flatMap(text => {
     const entry = parseAddressEntry(String(text))
     return 'range' in entry ? entry.range : []
@@ -83,7 +84,9 @@ function spanOf({ family, first, last }: Range): Span {
 }
 
 function reservedIn(pool: Pool | undefined): Kept[] {
-  return (pool?.reservations ?? []).map(one => ({ ...spanOf(one.range), why: reservationText(one) }))
+  return (
+    pool?.reservations?.map(one => ({ ...spanOf(withCurrentPrefix(pool, one.range)), why: reservationText(one) })) ?? []
+  )
 }
 
 export function reservationText({ owner, note }: Reservation): string {

@@ -1,6 +1,6 @@
 /** The resolved configuration as a JSON value (docs/guide/validate.md). */
 import { type Config, formatCommunity, formatDuration, type Peer, type Pool } from '../../core/config/index.ts'
-import { formatAddress, type Range } from '../../core/ip/index.ts'
+import { formatAddress, formatPrefix, type Range } from '../../core/ip/index.ts'
 
 const REDACTED = '(redacted)'
 /** The commands by which FRR's configuration sets a password or a key. */
@@ -36,13 +36,18 @@ export function configJson({ pools, l2Advertisements, bgp }: Config) {
   }
 }
 
-function poolJson({ ranges, allocation, reservations, quotas, ...rest }: Pool) {
+function poolJson({ ranges, allocation, reservations, quotas, linkPrefix, ...rest }: Pool) {
   return {
     ...rest,
     ranges: ranges.map(rangeText),
     allocation: allocation && { ...allocation, namespaces: allocation.namespaces && sorted(allocation.namespaces) },
     reservations: reservations?.map(({ range, owner, note }) => ({ range: rangeText(range), owner, note })),
     quotas: quotas && byName(quotas),
+    linkPrefix: linkPrefix && {
+      interface: linkPrefix.interface,
+      within: linkPrefix.within.map(formatPrefix),
+      ...durations({ keepOld: linkPrefix.keepOldMs }),
+    },
   }
 }
 

@@ -52,8 +52,12 @@ export function decodeNdp(bytes: Uint8Array): NdpMessage {
   return { kind: 'advertisement', router: has(ROUTER), solicited: has(SOLICITED), override: has(OVERRIDE), ...option }
 }
 
-/** Lengths are in units of eight bytes and never zero; options of other types are skipped (RFC 4861 section 4.6). */
-export function decodeOptions(reader: Reader, expected: number): { linkLayer?: Mac } {
+/** Lengths are in units of eight bytes and never zero (RFC 4861 section 4.6). `other` gets options of other types. */
+export function decodeOptions(
+  reader: Reader,
+  expected: number,
+  other?: (type: number, value: Uint8Array) => void,
+): { linkLayer?: Mac } {
   let found: { linkLayer?: Mac } = {}
   while (reader.remaining > 0) {
     const at = reader.offset
@@ -62,6 +66,7 @@ export function decodeOptions(reader: Reader, expected: number): { linkLayer?: M
     if (length === 0) throw malformed('an option of length 0', at + 1, 'emptyOption')
     const value = reader.take(length - 2)
     if (type === expected && length === 8) found = { linkLayer: macFromBytes(value) }
+    else other?.(type, value)
   }
   return found
 }

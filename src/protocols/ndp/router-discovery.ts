@@ -1,11 +1,15 @@
 /**
  * Sends Router Advertisements on a link and finds other routers there. Unnumbered BGP peers find each other like this.
  */
-import type { Mac } from '../../core/ip/index.ts'
-import { DecodeError } from '../bytes/index.ts'
-import { decodeFrame, ETHERTYPE_IPV6, encodeFrame } from '../ethernet/index.ts'
-import { ALL_NODES, groupMac } from './address.ts'
-import { decodeRouterPacket, encodeRouterPacket, type RouterPacket } from './router-message.ts'
+import { ALL_NODES } from './address.ts'
+import {
+  decodeRouterFrame,
+  encodeRouterFrame,
+  type RouterInterface,
+  SOLICIT_EVERY_MS,
+  SOLICITATIONS,
+  solicitation,
+} from './router-frame.ts'
 
 /** Intervals of advertisements as in FRR: five of them a second apart, then one every ten seconds. */
 const FIRST = 5
@@ -13,9 +17,6 @@ const FIRST_EVERY_MS = 1000
 const EVERY_MS = 10_000
 /** Solicitations are answered at once, but no more often than this. RFC 4861 section 6.2.6 asks for three seconds. */
 const ANSWER_EVERY_MS = 500
-/** Number and interval of solicitations: RFC 4861 section 10. */
-const SOLICITATIONS = 3
-const SOLICIT_EVERY_MS = 4000
 /** Later interval of solicitations while no router is known. A router that starts advertises itself. */
 const SEEK_EVERY_MS = 60_000
 /**
@@ -30,16 +31,6 @@ const SHORTEST_LIFETIME_MS = 35_000
 const SILENT_MS = 12_000
 /** The most routers that are remembered. Two are already an error. */
 const MOST = 8
-
-/** ff02::2 */
-const ALL_ROUTERS = (0xff02n << 112n) | 2n
-
-/** The own interface on the link. */
-export interface RouterInterface {
-  readonly mac: Mac
-  /** Its link-local address. */
-  readonly address: bigint
-}
 
 interface KnownRouter {
   readonly atMs: number
@@ -68,21 +59,24 @@ export class RouterDiscovery {
     return [...this.#routers.keys()].sort((a, b) => (a < b ? -1 : 1))
   }
 
+  /** Whether an answer of a router is expected. */
+  get isAsking(): boolean {
+    return this.#routers.size !== 1
+  }
+
   /** Frames that are due. */
   tick(nowMs: number): Uint8Array[] {
     const ended = [...this.#routers].filter(([, router]) => nowMs >= this.#endOf(router))
     for (const [address] of ended) this.#routers.delete(address)
     return [
-      ...(this.#mustSolicit(nowMs) ? [this.#solicitation()] : []),
+      ...(this.#mustSolicit(nowMs) ? [solicitation(this.#self)] : []),
       ...(this.#mustAdvertise(nowMs) ? [this.#advertisement()] : []),
     ]
   }
 
   /** @throws DecodeError for what RFC 4861 discards */
   receive(frame: Uint8Array, nowMs: number): void {
-    const { etherType, payload } = decodeFrame(frame)
-    if (etherType !== ETHERTYPE_IPV6) throw new DecodeError('MALFORMED', `type ${etherType}`, 12)
-    const { source, message } = decodeRouterPacket(payload)
+    const { source, message } = decodeRouterFrame(frame)
     if (source === this.#self.address) return
     if (message.kind === 'router solicitation')
       this.#advertiseAtMs = Math.min(this.#advertiseAtMs, Math.max(nowMs, this.#advertisedMs + ANSWER_EVERY_MS))
@@ -121,20 +115,9 @@ export class RouterDiscovery {
     return true
   }
 
-  #solicitation(): Uint8Array {
-    const { mac } = this.#self
-    return this.#frame(ALL_ROUTERS, { kind: 'router solicitation', linkLayer: mac })
-  }
-
   /** With a lifetime of 0, so that hosts do not use this node as a default router. */
   #advertisement(): Uint8Array {
-    const { mac } = this.#self
-    return this.#frame(ALL_NODES, { kind: 'router advertisement', hopLimit: 64, lifetime: 0, linkLayer: mac })
-  }
-
-  #frame(destination: bigint, message: RouterPacket['message']): Uint8Array {
-    const { mac, address } = this.#self
-    const payload = encodeRouterPacket({ source: address, destination, message })
-    return encodeFrame({ destination: groupMac(destination), source: mac, etherType: ETHERTYPE_IPV6, payload })
+    const message = { kind: 'router advertisement', hopLimit: 64, lifetime: 0, linkLayer: this.#self.mac } as const
+    return encodeRouterFrame(this.#self, ALL_NODES, message)
   }
 }

@@ -4,6 +4,12 @@ import { Reader, Writer } from '../bytes/index.ts'
 import { UNSPECIFIED } from './address.ts'
 import { decodeOptions, malformed, putLinkLayer, SOURCE_LINK_LAYER } from './message.ts'
 import { openPacket, sealPacket } from './packet.ts'
+import {
+  decodePrefixInformation,
+  PREFIX_INFORMATION,
+  type PrefixInformation,
+  putPrefixInformation,
+} from './prefix-option.ts'
 
 export const ROUTER_SOLICITATION = 133
 export const ROUTER_ADVERTISEMENT = 134
@@ -20,6 +26,8 @@ export interface RouterAdvertisement {
   /** How long hosts may take the sender for a default router, seconds; 0: not at all. */
   readonly lifetime: number
   readonly linkLayer?: Mac
+  /** Absent if there are none. */
+  readonly prefixes?: readonly PrefixInformation[]
 }
 
 export interface RouterPacket {
@@ -49,8 +57,13 @@ export function decodeRouterPacket(bytes: Uint8Array): RouterPacket {
   reader.skip(1)
   const lifetime = reader.u16()
   reader.skip(8)
-  const option = decodeOptions(reader, SOURCE_LINK_LAYER)
-  return { ...ends, message: { kind: 'router advertisement', hopLimit, lifetime, ...option } }
+  const prefixes: PrefixInformation[] = []
+  const option = decodeOptions(reader, SOURCE_LINK_LAYER, (optionType, value) => {
+    const prefix = optionType === PREFIX_INFORMATION ? decodePrefixInformation(value) : undefined
+    if (prefix !== undefined) prefixes.push(prefix)
+  })
+  const options = { ...option, ...(prefixes.length > 0 && { prefixes }) }
+  return { ...ends, message: { kind: 'router advertisement', hopLimit, lifetime, ...options } }
 }
 
 /** No flags, and neither reachable nor retransmission time. */
@@ -60,6 +73,7 @@ export function encodeRouterPacket({ message, ...ends }: RouterPacket): Uint8Arr
   else {
     writer.u8(ROUTER_ADVERTISEMENT).put(new Uint8Array(3)).u8(message.hopLimit).u8(0).u16(message.lifetime)
     writer.put(new Uint8Array(8))
+    for (const prefix of message.prefixes ?? []) putPrefixInformation(writer, prefix)
   }
   putLinkLayer(writer, SOURCE_LINK_LAYER, message.linkLayer)
   return sealPacket({ ...ends, body: writer.finish() })

@@ -1,4 +1,4 @@
-import { type IPAddressPoolResource, ipAddressPools } from '../../../api/index.ts'
+import { type IPAddressPoolResource, type IPAddressPoolStatus, ipAddressPools } from '../../../api/index.ts'
 import type { PoolUsage } from '../../../core/allocator/index.ts'
 import { type ObjectRef, objectKey } from '../../../core/object.ts'
 import {
@@ -25,8 +25,6 @@ export interface PoolStatusControllerOptions {
   /** The status of a pool is written at most once in this time. Default 1000 ms. */
   readonly debounceMs?: number
 }
-
-type PoolStatus = NonNullable<IPAddressPoolResource['status']>
 
 /** Writes the allocator's counters to gauges and to the status of each IPAddressPool. */
 export class PoolStatusController implements Task {
@@ -115,7 +113,7 @@ export class PoolStatusController implements Task {
 const FAILED = 'failed to update the status of the pool'
 
 /** A pool that is not in force, as in a refused configuration, has zeros. */
-function statusOf(usage: PoolUsage | undefined): PoolStatus {
+function statusOf(usage: PoolUsage | undefined): IPAddressPoolStatus {
   return {
     assignedIPv4: exact(usage?.assigned.ipv4),
     assignedIPv6: exact(usage?.assigned.ipv6),
@@ -130,8 +128,8 @@ function exact(count = 0n): number | bigint {
 }
 
 /** Compares as floats, because a client that read a huge count as a float must not cause writes forever. */
-function sameStatus(current: PoolStatus | undefined, desired: PoolStatus): boolean {
-  const fields = Object.keys(desired) as (keyof PoolStatus)[]
+function sameStatus(current: IPAddressPoolStatus | undefined, desired: IPAddressPoolStatus): boolean {
+  const fields = Object.keys(desired) as (keyof IPAddressPoolStatus)[]
   return fields.every(field => current?.[field] !== undefined && sameCount(current[field], desired[field]))
 }
 

@@ -39,12 +39,14 @@ const spec: Matters = (before, after) =>
   after.metadata.generation === undefined || before.metadata.generation !== after.metadata.generation
 /** Our options are annotations (docs/guide/pools.md, bgp.md), which do not change the generation. */
 const options: Matters = (before, after) => optionsOf(before) !== optionsOf(after)
+/** The only part of a status that is configuration. */
+const linkPrefix: Matters = (before, after) => linkPrefixOf(before) !== linkPrefixOf(after)
 const specOrLabels: Matters = (before, after) => spec(before, after) || labels(before, after)
 
 const extras: Matters = (_, { metadata }) => metadata.name === BGP_EXTRAS
 
 const UPDATES: Readonly<Record<keyof ConfigSources, Matters>> = {
-  pools: (before, after) => specOrLabels(before, after) || options(before, after),
+  pools: (before, after) => specOrLabels(before, after) || options(before, after) || linkPrefix(before, after),
   communities: always,
   namespaces: labels,
   l2Advertisements: specOrLabels,
@@ -72,7 +74,7 @@ export function changeMatters(
   if (change.kind !== 'updated') return true
   const { before, object } = change
   if (source === 'pools' && sources.l2Advertisements === undefined)
-    return spec(before, object) || options(before, object)
+    return spec(before, object) || options(before, object) || linkPrefix(before, object)
   return UPDATES[source](before, object)
 }
 
@@ -87,6 +89,10 @@ export function snapshotOf(sources: ConfigSources, namespace: string): ConfigSna
 
 function optionsOf({ metadata: { annotations = {} } }: KubeObject): string {
   return textOf(Object.fromEntries(Object.entries(annotations).filter(([name]) => name.startsWith('metallb.io/'))))
+}
+
+function linkPrefixOf(pool: KubeObject): string | undefined {
+  return JSON.stringify((pool as IPAddressPoolResource).status?.linkPrefix)
 }
 
 function textOf(labels: Readonly<Record<string, string>> = {}): string {

@@ -36,6 +36,7 @@ export interface StateOptions {
 const MAX_NAME = 253
 
 const TYPE_LABEL = 'metallb.io/component-type'
+const NODE_LABEL = 'metallb.io/node-name'
 
 /** The object of the speaker on the node; without a node, that of the controllers. */
 export function stateOf(namespace: string, node?: string): { namespace: string; name: string } {
@@ -44,6 +45,11 @@ export function stateOf(namespace: string, node?: string): { namespace: string; 
 
 export function isSpeakerState({ metadata }: ConfigurationStateResource): boolean {
   return metadata.labels?.[TYPE_LABEL] === 'speaker'
+}
+
+/** The node of a speaker's object, for messages: a long name is shortened. */
+export function nodeOfState({ metadata }: ConfigurationStateResource): string {
+  return metadata.labels?.[NODE_LABEL] ?? metadata.name
 }
 
 type Status = NonNullable<ConfigurationStateResource['status']>
@@ -151,7 +157,7 @@ export class StateReporter {
   #labels(): Record<string, string> {
     const { node } = this.#options
     if (node === undefined) return { [TYPE_LABEL]: 'controller' }
-    return { [TYPE_LABEL]: 'speaker', 'metallb.io/node-name': labelValue(node) }
+    return { [TYPE_LABEL]: 'speaker', [NODE_LABEL]: labelValue(node) }
   }
 
   #annotations(): Record<string, string> {

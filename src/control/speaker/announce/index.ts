@@ -1,5 +1,6 @@
 export * from './conflicts.ts'
 export * from './layer2.ts'
+export { OldPrefixTimer } from './old-prefix-timer.ts'
 export * from './outage.ts'
 export * from './protocol.ts'
 export { ReturningLinks, SEARCH_MS } from './returning-links.ts'

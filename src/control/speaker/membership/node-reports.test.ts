@@ -13,9 +13,13 @@ function received(interfaces: string[], report: NodeReport | undefined) {
 const names = (count: number) => Array.from({ length: count }, (_, i) => `interface-${1000 + i}`)
 
 test('interfaces and report arrive apart, and a speaker without a report has none', () => {
-  assert.deepEqual(withReport(['eth0'], REPORT), [':31000', ':assumed', ':cordon', 'eth0'])
+  assert.deepEqual(withReport(['eth0'], REPORT), [':31000', ':assumed', ':cordon', ':prefix', 'eth0'])
   assert.deepEqual(received(['eth0'], REPORT), { interfaces: ['eth0'], report: REPORT })
   assert.deepEqual(received(['eth0'], undefined), { interfaces: ['eth0'], report: undefined })
+})
+
+test('a speaker of an earlier release does not say that it knows prefixes from a link', () => {
+  assert.equal(reportsIn(new Map([['a', new Set([':confirmed'])]])).get('a')?.ignoresLinkPrefix, true)
 })
 
 test('if there is little room, the ports are left out first', () => {

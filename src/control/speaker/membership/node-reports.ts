@@ -8,6 +8,8 @@ import type { Published } from './interfaces.ts'
 import { publishable } from './meta.ts'
 
 const CORDON = ':cordon'
+/** Every speaker that announces addresses with a prefix from a link says so. */
+const LINK_PREFIX = ':prefix'
 /**
  * Leaves room for the node's MACs in memberlist's meta. Further Services are announced without waiting for kube-proxy.
  */
@@ -22,7 +24,7 @@ export function withReport(
   report: NodeReport | undefined,
 ): readonly string[] | undefined {
   if (interfaces === undefined || report === undefined) return publishable(interfaces)
-  const entries = [...interfaces, `:${report.forwarding}`, ...(report.drainCordoned ? [CORDON] : [])]
+  const entries = [...interfaces, `:${report.forwarding}`, LINK_PREFIX, ...(report.drainCordoned ? [CORDON] : [])]
   const ports = report.failingPorts.slice(0, MAX_PORTS).map(port => `:${port}`)
   return publishable([...entries, ...ports]) ?? publishable(entries) ?? publishable(interfaces)
 }
@@ -34,7 +36,12 @@ export function reportsIn(published: Published): Map<string, NodeReport> {
     const forwarding = FORWARDING.find(word => entries.has(`:${word}`))
     if (forwarding === undefined) continue
     const failingPorts = [...entries].filter(entry => /^:\d+$/.test(entry)).map(entry => Number(entry.slice(1)))
-    reports.set(node, { forwarding, failingPorts, drainCordoned: entries.has(CORDON) })
+    reports.set(node, {
+      forwarding,
+      failingPorts,
+      drainCordoned: entries.has(CORDON),
+      ...(!entries.has(LINK_PREFIX) && { ignoresLinkPrefix: true }),
+    })
   }
   return reports
 }

@@ -1,0 +1,79 @@
+/** Follows the prefixes of links while this controller leads and a pool needs it. Until then no code is loaded. */
+import { Informers } from '../../adapters/kube/index.ts'
+import { configurationStates, ipAddressPools, pods } from '../../api/index.ts'
+import type { PrefixFollower } from '../../control/controller/link-prefix/index.ts'
+import { onlyReadiness } from '../../control/shared/link-reports.ts'
+import type { Pool } from '../../core/config/index.ts'
+import type { KubeApi } from '../../ports/index.ts'
+import type { Platform } from '../daemon.ts'
+import type { ControllerFlags } from './flags.ts'
+
+export interface LinkPrefixes {
+  setPools(pools: readonly Pool[]): void
+  /** Resolves when nothing is written any more, if this process has stopped leading. */
+  setActive(active: boolean): Promise<void>
+}
+
+/** `writer` limits the time of each request. */
+export function composeLinkPrefixes(
+  platform: Platform<ControllerFlags>,
+  writer: KubeApi,
+  leads: () => boolean,
+): LinkPrefixes {
+  const { kube, informers, namespace, recorder, metrics, clock, random, log } = platform
+  const pools = informers.of(ipAddressPools, { namespace })
+  let inForce: readonly Pool[] = []
+  let isActive = false
+  let running: { follower: PrefixFollower; further: Informers } | undefined
+  let updating = Promise.resolve()
+
+  async function start() {
+    const { PrefixFollower } = await import('../../control/controller/link-prefix/index.ts')
+    const further = new Informers({ client: kube, clock, random, log })
+    const follower = new PrefixFollower({
+      kube: writer,
+      namespace,
+      pools,
+      states: informers.of(configurationStates),
+      pods: further.of(pods, { namespace, project: onlyReadiness }),
+      leads,
+      cleared: () => void updateSoon(),
+      recorder,
+      metrics,
+      clock,
+      log,
+    })
+    follower.start()
+    further.start()
+    return { follower, further }
+  }
+
+  async function update(): Promise<void> {
+    // A pool that has lost the annotation still has to lose its status.
+    const isNeeded =
+      inForce.some(({ linkPrefix }) => linkPrefix) || pools.list().some(({ status }) => status?.linkPrefix)
+    if (isActive && isNeeded) {
+      running ??= await start()
+      running.follower.setPools(inForce)
+    } else {
+      await Promise.all([running?.follower.stop(), running?.further.stop()])
+      running = undefined
+    }
+  }
+
+  function updateSoon(): Promise<void> {
+    updating = updating.then(update)
+    return updating
+  }
+
+  return {
+    setPools(next) {
+      inForce = next
+      void updateSoon()
+    },
+    setActive(active) {
+      isActive = active
+      return updateSoon()
+    },
+  }
+}

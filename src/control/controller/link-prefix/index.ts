@@ -1,0 +1,1 @@
+export { PrefixFollower } from './follower.ts'

@@ -1,0 +1,5 @@
+export * from './addresses.ts'
+export * from './choice.ts'
+export * from './findings.ts'
+export * from './model.ts'
+export { Votes } from './votes.ts'
