@@ -8,7 +8,7 @@ import {
   type Step,
   sameAddresses,
 } from '../../../core/announcement/index.ts'
-import { type Address, formatAddress } from '../../../core/ip/index.ts'
+import { type Address, formatAddress, sameAddress } from '../../../core/ip/index.ts'
 import type { Reason } from '../../../core/reason.ts'
 import type { Service } from '../../../core/service.ts'
 import type { AnnouncePlanner, AnnounceProtocol } from './protocol.ts'
@@ -73,9 +73,11 @@ export class Announcements {
   }
 
   announce(admitted: Admitted, planners: ReadonlyMap<AnnounceProtocol, AnnouncePlanner>): void {
-    const { service, addresses } = admitted
+    const { service, addresses, pool } = admitted
     for (const known of this.#knownAddresses(service.key)) {
       if (sameAddresses(known, addresses)) continue
+      // A withdrawal would end a quiet takeover, and with it the open connections to the addresses that stay.
+      if (pool.linkPrefix && known.some(one => addresses.some(address => sameAddress(one, address)))) continue
       this.withdraw(service.key, { code: 'loadBalancerIPChanged', message: 'the addresses of the service changed' })
       break
     }

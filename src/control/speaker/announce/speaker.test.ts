@@ -18,6 +18,7 @@ import { FakeKube, FakeRecorder } from '../../../testing/fake-kube.ts'
 import { FakeLog } from '../../../testing/fake-log.ts'
 import { FakeMetrics } from '../../../testing/fake-metrics.ts'
 import { anInterface, FakeInterfaces, FakeMembership, FakeResponder } from '../../../testing/fake-speaker.ts'
+import { FIRST, followingPool, SECOND } from '../../../testing/link-prefix.ts'
 import { Layer2Protocol, SpeakerController, type SpeakerOptions } from './index.ts'
 
 const NAMESPACED = { namespace: 'default' }
@@ -293,6 +294,19 @@ test('ownership follows the members, and moves with the address', async () => {
   await setup.settle()
   assert.deepEqual(setup.responder.table, ['192.168.1.242'])
   assert.deepEqual(withdrawals(setup), ['loadBalancerIPChanged', 'loadBalancerIPChanged'])
+})
+
+test('a new prefix of a link adds an address, and its end removes one, without a withdrawal', async () => {
+  const setup = await bench({ members: ['node-a'] })
+  const [first, second] = ['2001:db8:1::1000', '2001:db8:2::1000']
+  setup.kube.put(endpointSlices, { ...slice('web', []), endpoints: [{ addresses: ['fd00::1'], nodeName: 'node-a' }] })
+  setup.speaker.setConfig(config({ pools: [followingPool([SECOND, FIRST])] }))
+  for (const ips of [[first], [second, first], [second]]) {
+    setup.kube.put(services, service('web', ips))
+    await setup.settle()
+    assert.deepEqual(setup.responder.table, ips.toSorted())
+  }
+  assert.deepEqual(withdrawals(setup), [])
 })
 
 test('an address that lost its pool is announced until the Service has another; all else follows at once', async () => {
