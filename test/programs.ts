@@ -19,5 +19,7 @@ export const RELEASE_TOOLS = join(CACHE, 'release/bin')
 export const DOCKER_REGISTRY = join(CACHE, 'registry/usr/bin/docker-registry')
 /** Debian's router advertisement daemon. */
 export const RADVD = join(CACHE, 'radvd/usr/sbin/radvd')
+/** Debian's Kea, a DHCP server. */
+export const KEA = join(CACHE, 'kea/usr/sbin/kea-dhcp4')
 
 export const PATH = [KUBERNETES, join(CONTAINER_PACKAGES, 'usr/bin'), process.env.PATH, '/usr/sbin', '/sbin'].join(':')

@@ -112,6 +112,34 @@ speaker:
   - protocols/responder
   - protocols/tcp
   - speaker-api
+controller-dhcp:
+  - api
+  - api/kubernetes
+  - api/migration
+  - api/parse
+  - control/controller/dhcp
+  - control/shared
+  - core
+  - core/config
+  - core/dhcp
+  - core/ip
+  - ports
+speaker-dhcp:
+  - api
+  - api/migration
+  - api/parse
+  - control/shared
+  - control/speaker/dhcp
+  - core
+  - core/allocator
+  - core/config
+  - core/dhcp
+  - core/ip
+  - ports
+  - protocols/arp
+  - protocols/bytes
+  - protocols/dhcp
+  - protocols/ethernet
 operator:
   - adapters/http
   - adapters/kube
@@ -239,6 +267,7 @@ tools:
   - core/allocator
   - core/announcement
   - core/config
+  - core/dhcp
   - core/election
   - core/ip
   - core/link-prefix

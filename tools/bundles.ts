@@ -40,6 +40,8 @@ const ON_DEMAND = {
   configmaptocrs: 'src/apps/configmaptocrs/main.ts',
   'controller-link-prefix': 'src/control/controller/link-prefix/index.ts',
   'speaker-link-prefix': 'src/control/speaker/link-prefix/index.ts',
+  'controller-dhcp': 'src/control/controller/dhcp/index.ts',
+  'speaker-dhcp': 'src/control/speaker/dhcp/index.ts',
   x509: 'src/adapters/certificates/x509-library.ts',
   yaml: 'yaml',
   'socks-proxy-agent': 'socks-proxy-agent',

@@ -9,6 +9,7 @@ source "$(dirname "$0")/setup.sh"
 install_for_lab() {
   install_debian ip=iproute2 nft=nftables arping=arping tcpdump=tcpdump unshare=util-linux nsenter=util-linux \
     ndisc6=ndisc6 curl=curl iptables-nft=iptables openssl=openssl vtysh=frr birdc=bird2
+  (install_dhcp_servers) || stop "dnsmasq and Kea could not be installed: see the message above"
   install_kubectl || [ -z "${CI:-}" ] || stop "kubectl is missing and Debian's kubernetes-client could not be installed"
 }
 

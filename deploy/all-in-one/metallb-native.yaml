@@ -863,6 +863,142 @@ spec:
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
+  name: dhcpleases.metallb.io
+spec:
+  group: metallb.io
+  names:
+    kind: DHCPLease
+    listKind: DHCPLeaseList
+    plural: dhcpleases
+    singular: dhcplease
+  scope: Namespaced
+  versions:
+  - additionalPrinterColumns:
+    - jsonPath: .status.address
+      name: Address
+      type: string
+    - jsonPath: .status.expiresAt
+      name: Expires
+      type: string
+    - jsonPath: .status.node
+      name: Node
+      type: string
+    - jsonPath: .status.reason
+      name: Problem
+      type: string
+    - jsonPath: .spec.hostName
+      name: Host Name
+      priority: 1
+      type: string
+    - jsonPath: .spec.mac
+      name: MAC
+      priority: 1
+      type: string
+    - jsonPath: .status.server
+      name: Server
+      priority: 1
+      type: string
+    name: v1beta1
+    schema:
+      openAPIV3Schema:
+        description: The DHCP lease of an address, for pools with the annotation metallb.io/dhcp-interface.
+        properties:
+          apiVersion:
+            description: Versioned schema of this representation of the object.
+            type: string
+          kind:
+            description: REST resource that this object represents.
+            type: string
+          metadata:
+            type: object
+          spec:
+            description: Which lease is needed; written by the controller.
+            properties:
+              clientID:
+                description: The client identifier that the DHCP server sees (option
+                  61, type 0).
+                maxLength: 254
+                type: string
+              hostName:
+                description: The host name that the DHCP server sees (option 12).
+                maxLength: 63
+                type: string
+              interface:
+                description: The interface of the nodes on which the DHCP server is
+                  asked.
+                type: string
+              mac:
+                description: The hardware address that the DHCP server sees; absent
+                  when it is that of the asking node.
+                type: string
+              pool:
+                description: Name of the IPAddressPool.
+                type: string
+              release:
+                description: No service uses the address any more, and a speaker is
+                  to give it back.
+                type: boolean
+              requestedAddress:
+                description: The only address that the service accepts.
+                type: string
+              service:
+                description: Namespace and name of the service that the lease was
+                  made for. Others may share the address.
+                type: string
+            type: object
+          status:
+            description: What the DHCP server has granted; written by the speakers.
+            properties:
+              address:
+                description: The leased address; absent while there is none.
+                type: string
+              expiresAt:
+                description: When the lease ends.
+                format: date-time
+                type: string
+              message:
+                description: Why there is no address or it is at risk, as a sentence.
+                type: string
+              node:
+                description: The node that renewed the lease last, or that is asking
+                  for one.
+                type: string
+              previousAddress:
+                description: The address of a lease that was lost. The server is asked
+                  for it again.
+                type: string
+              reason:
+                description: Why there is no address or it is at risk, as one word.
+                type: string
+              rebindAt:
+                description: From when any server may extend the lease (T2).
+                format: date-time
+                type: string
+              renewAt:
+                description: When the lease is renewed next (T1).
+                format: date-time
+                type: string
+              renewedAt:
+                description: When the lease was granted or renewed last.
+                format: date-time
+                type: string
+              server:
+                description: Address of the DHCP server.
+                type: string
+              serverMAC:
+                description: MAC of the DHCP server, or of the relay agent in front
+                  of it.
+                type: string
+            type: object
+        type: object
+    served: true
+    storage: true
+    subresources:
+      status: {}
+---
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
   name: ipaddresspools.metallb.io
 spec:
   group: metallb.io
@@ -1543,6 +1679,16 @@ rules:
   verbs:
   - update
 - apiGroups:
+  - metallb.io
+  resources:
+  - dhcpleases
+  verbs:
+  - create
+  - delete
+  - list
+  - patch
+  - watch
+- apiGroups:
   - coordination.k8s.io
   resources:
   - leases
@@ -1606,6 +1752,19 @@ rules:
   - servicebgpstatuses/status
   verbs:
   - patch
+- apiGroups:
+  - metallb.io
+  resources:
+  - dhcpleases
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - metallb.io
+  resources:
+  - dhcpleases/status
+  verbs:
+  - update
 - apiGroups:
   - frrk8s.metallb.io
   resources:

@@ -8,6 +8,7 @@ resources:
   - metallb.io_bgppeers.yaml
   - metallb.io_communities.yaml
   - metallb.io_configurationstates.yaml
+  - metallb.io_dhcpleases.yaml
   - metallb.io_ipaddresspools.yaml
   - metallb.io_l2advertisements.yaml
   - metallb.io_servicebgpstatuses.yaml

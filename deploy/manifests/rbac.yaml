@@ -268,6 +268,16 @@ rules:
     verbs:
       - update
   - apiGroups:
+      - metallb.io
+    resources:
+      - dhcpleases
+    verbs:
+      - create
+      - delete
+      - list
+      - patch
+      - watch
+  - apiGroups:
       - coordination.k8s.io
     resources:
       - leases
@@ -331,6 +341,19 @@ rules:
       - servicebgpstatuses/status
     verbs:
       - patch
+  - apiGroups:
+      - metallb.io
+    resources:
+      - dhcpleases
+    verbs:
+      - list
+      - watch
+  - apiGroups:
+      - metallb.io
+    resources:
+      - dhcpleases/status
+    verbs:
+      - update
   - apiGroups:
       - frrk8s.metallb.io
     resources:

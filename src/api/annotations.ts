@@ -109,6 +109,27 @@ export const USER_ANNOTATIONS: readonly Annotation[] = [
     guide: 'ipv6-prefix.md#the-old-prefix',
   },
   {
+    name: 'dhcp-interface',
+    on: 'IPAddressPool',
+    value: 'name of an interface',
+    help: 'The DHCP server on this interface chooses the IPv4 addresses, within `spec.addresses`.',
+    guide: 'dhcp.md',
+  },
+  {
+    name: 'dhcp-mac',
+    on: 'IPAddressPool',
+    value: '`service` or `node`',
+    help: "Whether the DHCP server sees a MAC for each lease, which is the default, or the node's MAC.",
+    guide: 'dhcp.md#which-mac-the-server-sees',
+  },
+  {
+    name: 'dhcp-cluster-name',
+    on: 'IPAddressPool',
+    value: 'up to 20 lower-case letters and digits',
+    help: 'Becomes part of the names of leases, for several clusters with one DHCP server.',
+    guide: 'dhcp.md#reserving-an-address-and-dns',
+  },
+  {
     name: 'passive',
     on: 'BGPPeer',
     value: BOOLEAN,

@@ -5,6 +5,7 @@ import { bgpPeerCrd } from './bgp-peer.ts'
 import { bgpSessionStateCrd } from './bgp-session-state.ts'
 import { communityCrd } from './community.ts'
 import { configurationStateCrd } from './configuration-state.ts'
+import { dhcpLeaseCrd } from './dhcp-lease-crd.ts'
 import { ipAddressPoolCrd } from './ip-address-pool.ts'
 import { l2AdvertisementCrd } from './l2-advertisement.ts'
 import type { CustomResourceDefinition } from './schema.ts'
@@ -18,6 +19,7 @@ export const crds: readonly CustomResourceDefinition[] = [
   bgpSessionStateCrd,
   communityCrd,
   configurationStateCrd,
+  dhcpLeaseCrd,
   ipAddressPoolCrd,
   l2AdvertisementCrd,
   serviceBGPStatusCrd,

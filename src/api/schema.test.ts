@@ -109,6 +109,7 @@ const COLUMNS: Record<string, string> = {
   BGPSessionState: 'Node, Peer, VRF, BGP, BFD',
   ServiceBGPStatus: 'Node, Service Name, Service Namespace',
   ConfigurationState: 'Result, ErrorSummary, Age',
+  DHCPLease: 'Address, Expires, Node, Problem, Host Name (wide), MAC (wide), Server (wide)',
 }
 for (const { spec } of crds)
   test(`the columns of ${spec.names.kind}`, () => {

@@ -20,6 +20,9 @@ export const ANNOTATION_NAMES: Readonly<Record<string, readonly string[]>> = {
     'prefix-from-interface',
     'prefix-within',
     'keep-old-prefix',
+    'dhcp-interface',
+    'dhcp-mac',
+    'dhcp-cluster-name',
   ],
   BGPPeer: [
     'passive',

@@ -55,6 +55,12 @@ export function objectKey(ref: ObjectRef): string {
   return ref.namespace ? `${ref.namespace}/${ref.name}` : ref.name
 }
 
+/** The reverse of `objectKey`, for an object in a namespace. */
+export function refOf(key: string): ObjectRef {
+  const [namespace = '', name = ''] = key.split('/')
+  return { namespace, name }
+}
+
 /** Whether both are the same object without a change in between. */
 export function isSameVersion({ metadata: a }: KubeObject, { metadata: b }: KubeObject): boolean {
   return a.resourceVersion !== undefined && a.resourceVersion === b.resourceVersion && a.uid === b.uid

@@ -19,6 +19,7 @@ export type AllocationCode =
   | 'namespacesDiffer'
   | 'noClusterIPs'
   | 'noConfig'
+  | 'noLease'
   | 'noSharingKey'
   | 'notEnoughClusterIPs'
   | 'notInAnyPool'
@@ -42,6 +43,7 @@ export type AllocationCode =
   | 'unknownAnnotation'
   | 'unknownPool'
   | 'usedByCluster'
+  | 'waitingForLease'
   | 'waitingForPool'
 
 /** Why a node announces a Service, or does not. */
@@ -78,6 +80,7 @@ export type AnnouncementCode =
   | 'nodeNotReady'
   | 'nodeShutDown'
   | 'notAdvertised'
+  | 'notLeased'
   | 'notLoadBalancer'
   | 'notOwner'
   | 'otherLoadBalancerClass'

@@ -264,6 +264,28 @@ export const NATIVE_BFD_METRICS = {
   discarded: counter('metallb_bfd_packets_discarded_total', 'Number of BFD packets discarded, by reason', REASON),
 }
 
+export const DHCP_LEASE_METRICS = {
+  leases: gauge('metallb_dhcp_leases', 'DHCP leases, by state: bound, overdue (not renewed in time) or pending', [
+    'pool',
+    'state',
+  ]),
+  nextExpiry: gauge(
+    'metallb_dhcp_next_expiry_timestamp_seconds',
+    'When the first DHCP lease of the pool ends unless it is renewed, since unix epoch',
+    POOL,
+  ),
+  lost: counter(
+    'metallb_dhcp_leases_lost_total',
+    'Number of DHCP leases that expired or that the server refused',
+    POOL,
+  ),
+}
+
+export const DHCP_CLIENT_METRICS = {
+  sent: counter('metallb_dhcp_messages_sent_total', 'Number of DHCP messages sent', ['type']),
+  received: counter('metallb_dhcp_messages_received_total', "Number of DHCP answers to this node's messages", ['type']),
+}
+
 export const RETURN_PATH_METRICS = {
   addresses: gauge('metallb_return_path_addresses', 'Service addresses whose replies take the return path'),
   nextHops: gauge('metallb_return_path_next_hops', 'Routers to which this node returns replies'),

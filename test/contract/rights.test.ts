@@ -24,12 +24,12 @@ const CODE: Readonly<Record<Daemon, readonly string[]>> = {
   controller: [
     'src/apps/controller/*.ts',
     'src/adapters/kube/lease.ts',
-    'src/control/controller/{services,pool-status,link-prefix}/*.ts',
+    'src/control/controller/{services,pool-status,link-prefix,dhcp}/*.ts',
     'src/control/{controller/certificates,controller/webhooks,shared/cluster-use}/*.ts',
   ],
   speaker: [
     'src/apps/speaker/*.ts',
-    'src/control/speaker/{announce,bgp,frr,frr-k8s,membership,service-status}/*.ts',
+    'src/control/speaker/{announce,bgp,dhcp,frr,frr-k8s,membership,service-status}/*.ts',
     'src/control/shared/dead-nodes/reporter.ts',
   ],
 }
@@ -160,12 +160,14 @@ const NOT_PERMITTED_UPSTREAM: Readonly<Record<Daemon, readonly string[]>> = {
   controller: [
     ...REVIEWS,
     ...['create', 'get', 'update'].map(verb => `${verb} leases`), // works without leader election
+    ...['create', 'delete', 'list', 'patch', 'watch'].map(verb => `${verb} dhcpleases`), // only for pools with DHCP
     'watch nodes', // polls them instead
     'watch pods', // polls them instead
     'list servicecidrs', // uses only the cluster IPs of existing Services
   ],
   speaker: [
     ...REVIEWS,
+    ...['list dhcpleases', 'watch dhcpleases', 'update dhcpleases/status'], // only for pools with DHCP
     'watch pods', // polls them instead
     ...['create', 'delete', 'list', 'patch'].map(verb => `${verb} bgpsessionstates`), // writes no BGPSessionStates
     'patch bgpsessionstates/status',

@@ -8,6 +8,7 @@ import { arp } from '../../test/fuzz/arp.ts'
 import { bfd } from '../../test/fuzz/bfd.ts'
 import { bgp } from '../../test/fuzz/bgp.ts'
 import { bgpSession } from '../../test/fuzz/bgp-session.ts'
+import { dhcp } from '../../test/fuzz/dhcp.ts'
 import { heartbeat } from '../../test/fuzz/heartbeat.ts'
 import { memberlist } from '../../test/fuzz/memberlist.ts'
 import { ndp } from '../../test/fuzz/ndp.ts'
@@ -20,6 +21,7 @@ const TARGETS: Readonly<Record<string, Target>> = {
   bgp,
   'bgp-session': bgpSession,
   bfd,
+  dhcp,
   arp,
   ndp,
   prefixes,

@@ -10,6 +10,8 @@ const HEADINGS: Record<keyof typeof tables, string> = {
   NATIVE_BGP_METRICS: 'BGP, in native mode only',
   BFD_METRICS: 'BFD, in native and FRR mode',
   NATIVE_BFD_METRICS: 'BFD, in native mode only',
+  DHCP_LEASE_METRICS: 'Controller, if a pool uses DHCP',
+  DHCP_CLIENT_METRICS: 'Speaker, if a pool uses DHCP',
   CONFIG_METRICS: 'Configuration, in controller and speaker',
   RETURN_PATH_METRICS: 'Return path',
   PROCESS_METRICS: 'Every daemon',

@@ -6,4 +6,5 @@ export { type LinuxLayer2Options, LinuxLayer2Responder } from './layer2/responde
 export { LinuxNodeNetwork } from './netlink/node-network.ts'
 export { openCapture } from './sockets/capture.ts'
 export { LinuxClientProbe } from './sockets/client-probe.ts'
+export { openDhcpLinks } from './sockets/dhcp-links.ts'
 export { openRouterLink } from './sockets/router-link.ts'

@@ -12,6 +12,7 @@ import { linkPrefixSchema } from '../link-prefix.ts'
 import { record } from '../schema.ts'
 import { parseLinkPrefix } from './link-prefix.ts'
 import { type ObjectReport, type Reading, type Report, readObjects, reportOn, specSchema } from './objects.ts'
+import { parsePoolDhcp } from './pool-dhcp.ts'
 import { parsePoolOptions } from './pool-options.ts'
 import { checkSelectors } from './selectors.ts'
 import type { Labelled } from './snapshot.ts'
@@ -58,20 +59,18 @@ function parsePool(resource: IPAddressPoolResource, namespaces: readonly Labelle
   const poolEntries = parseEntries(name, addresses, on)
   const allocation = serviceAllocation && parseAllocation(serviceAllocation, name, namespaces, on)
   const linkPrefix = parseLinkPrefix(resource, poolEntries, on)
+  const ranges = poolEntries.map(({ range }) => range)
   const pool: Pool = {
     name,
     namespace,
-    ranges: poolEntries.map(({ range }) => range),
+    ranges,
     entries: poolEntries.map(({ text }) => text),
     autoAssign,
     avoidBuggyIPs,
     ...(allocation ? { allocation } : {}),
     ...(linkPrefix && { linkPrefix }),
-    ...parsePoolOptions(
-      annotations,
-      poolEntries.map(({ range }) => range),
-      on,
-    ),
+    ...parsePoolOptions(annotations, ranges, on),
+    ...parsePoolDhcp(annotations, ranges, on),
   }
   return { name, labels, pool, poolEntries }
 }

@@ -26,6 +26,7 @@ import type { Task } from '../../ports/index.ts'
 import type { Composition, Daemon, Platform } from '../daemon.ts'
 import { Fatal, runDaemon } from '../daemon.ts'
 import { composeEndpointRemover } from './dead-nodes.ts'
+import { composeDhcp } from './dhcp.ts'
 import { type ControllerFlags, controllerFlags, readDuration } from './flags.ts'
 import { composeLinkPrefixes } from './link-prefix.ts'
 import { ensureMemberlistSecret } from './memberlist-secret.ts'
@@ -183,9 +184,11 @@ function allocationTasks(
     clusterUse,
     configMaps: further.of(configMaps, { namespace }),
   })
+  const dhcp = composeDhcp(platform, allocation)
   const prefixes = composeLinkPrefixes(platform, kube.within(WRITE_MS), () => leadership.leading)
   const config = configLoader(platform, parse, notes, ({ pools }) => {
     prefixes.setPools(pools)
+    dhcp.setPools(pools)
     return allocation.setPools(pools)
   })
   config.setReporting(false)
@@ -201,6 +204,7 @@ function allocationTasks(
     identity: `${pod.name}_${pod.uid}`,
     onStarted: () => {
       allocation.setActive(true)
+      void dhcp.setActive(true)
       notices.setActive(true)
       void prefixes.setActive(true)
       config.setReporting(true)
@@ -209,7 +213,7 @@ function allocationTasks(
       allocation.setActive(false)
       notices.setActive(false)
       config.setReporting(false)
-      await prefixes.setActive(false)
+      await Promise.all([prefixes.setActive(false), dhcp.setActive(false)])
       await allocation.whenIdle() // a pending write may use an address that the next controller assigns
     },
   })

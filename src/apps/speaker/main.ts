@@ -47,6 +47,7 @@ import { type Composition, type Daemon, Fatal, type Platform, runDaemon } from '
 import { checkBgpType, composeBgp, followPeers } from './bgp.ts'
 import { keepOf } from './caches.ts'
 import { composeNodeReporter } from './dead-nodes.ts'
+import { composeDhcp } from './dhcp.ts'
 import { checkArpRate, DURATIONS, readDuration, type SpeakerFlags, speakerFlags } from './flags.ts'
 import { composeForwardingCheck, readHealthAddress } from './forwarding.ts'
 import { composeLinkPrefixes } from './link-prefix.ts'
@@ -125,6 +126,11 @@ async function compose(platform: Platform<SpeakerFlags>): Promise<Composition> {
   const serviceInformer = informers.of(services, { project: keepOf.service })
   const sliceInformer = informers.of(endpointSlices, { project: keepOf.endpointSlice })
   const forwarding = composeForwardingCheck(platform, { membership, services: serviceInformer, nodes: nodeInformer })
+  const dhcp = composeDhcp(platform, {
+    interfaces: responder,
+    membership,
+    onLeasedChange: () => announcing.reprocessAll(),
+  })
   const announcing = new SpeakerController({
     node,
     services: serviceInformer,
@@ -132,6 +138,7 @@ async function compose(platform: Platform<SpeakerFlags>): Promise<Composition> {
     nodes: nodeInformer,
     membership,
     forwarding,
+    leases: dhcp,
     protocols: [bgp, layer2],
     plan: {
       ignoreExcludeLb: flags['ignore-exclude-lb'],
@@ -188,6 +195,7 @@ async function compose(platform: Platform<SpeakerFlags>): Promise<Composition> {
     apply: config => {
       const result = oldPrefixes.setConfig(config)
       prefixes.setPools(config.pools)
+      dhcp.setPools(config.pools)
       if (config.bgp !== undefined) setPeers(config.bgp)
       return result
     },
@@ -253,6 +261,7 @@ async function compose(platform: Platform<SpeakerFlags>): Promise<Composition> {
       composeNodeReporter(platform, membership), // stops late, because it may wait for a probe
       ...bgpSide.tasks,
       forwarding,
+      dhcp,
       announcing,
       conflicts,
       outage,

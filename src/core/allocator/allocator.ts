@@ -6,6 +6,8 @@ import { admissionRefusal } from './admission.ts'
 import { clusterUseOf, type UsedRange } from './cluster-use.ts'
 import { conflictsAt, holdingOf, sameHolding, useAt } from './holding.ts'
 import { withUsedHostParts } from './host-parts.ts'
+import { type KnownLease, KnownLeases } from './known-leases.ts'
+import { holdersWithoutLease } from './leases.ts'
 import { notInOnePool, objectionTo } from './objection.ts'
 import { endQuarantines, firstEnd, keepQuarantined } from './quarantine.ts'
 import { AllocationRefusal } from './refusal.ts'
@@ -62,6 +64,7 @@ export class Allocator {
   #table = new PoolTable([])
   #candidates: Candidates = { pinned: [], open: [] }
   readonly #held = new Map<string, Held>()
+  readonly #leases = new KnownLeases()
   readonly #touched = new Set<string>()
   readonly #now: () => number
 
@@ -131,7 +134,7 @@ export class Allocator {
       const known = before.get(pool.name)
       const use = uses.get(pool) ?? []
       const same = known !== undefined && samePool(known.pool, pool) && sameUse(known.clusterUse, use)
-      this.#states.set(pool.name, same ? known : new PoolState(pool, use))
+      this.#states.set(pool.name, same ? known : new PoolState(pool, use, this.#leases))
     }
     const states = [...this.#states.values()]
     this.#table = new PoolTable(states)
@@ -143,6 +146,14 @@ export class Allocator {
     const affected = [...this.#held.values()].filter(({ places }) => gone.has(places[0]!.state))
     for (const held of affected) this.#rehome(held)
     return { changed: gone.size + fresh.length > 0, affected: affected.map(({ key }) => key) }
+  }
+
+  /** Applies the DHCP leases. Returns the Services that hold an address without one: they lose it in `assign`. */
+  setLeases(leases: readonly KnownLease[]): string[] {
+    this.#leases.set(leases)
+    const unleased = [...this.#states.values()].flatMap(holdersWithoutLease)
+    for (const key of unleased) this.#held.get(key)!.contested = true
+    return unleased
   }
 
   /** When the next quarantine ends, on the constructor's clock. Undefined if there is none. */
@@ -163,7 +174,8 @@ export class Allocator {
       return
     }
     const places = this.#table.placesOf(addresses)!
-    const contested = held.contested || places[0]!.state.pool.shareWithinNamespace === true
+    const { shareWithinNamespace, dhcp } = places[0]!.state.pool
+    const contested = held.contested || shareWithinNamespace === true || dhcp !== undefined
     this.#record({ ...held, addresses, places, contested })
   }
 
@@ -250,7 +262,7 @@ export class Allocator {
 
   /** Chooses one more unshared address of the family from the same pool. Changes nothing. */
   chooseMore(allocation: Allocation, family: Family): Address | AllocationRefusal {
-    return chooseMore(this.#states.get(allocation.pool)!, family)
+    return chooseMore(this.#states.get(allocation.pool)!, family, allocation.key)
   }
 
   /** Records what the Service waits for. */

@@ -79,10 +79,15 @@ export class Assignment {
   #failed(refusal: AllocationRefusal): AllocationResult {
     this.#refused(refusal)
     this.#allocator.release(this.#service.key)
-    return this.#result.build([], 'error, no retry')
+    return this.#result.build([], isWaitingForLease(refusal) ? 'success' : 'error, no retry')
   }
 
   #refused(refusal: AllocationRefusal): void {
+    if (isWaitingForLease(refusal)) {
+      this.#result.event({ type: 'Normal', reason: 'WaitingForLease', message: refusal.text, lasts: true })
+      this.#result.refused('WaitingForLease', refusal)
+      return
+    }
     const message = `Failed to allocate IP for "${this.#service.key}": ${refusal.text}`
     this.#result.event({ type: 'Warning', reason: 'AllocationFailed', message, lasts: true })
     this.#result.log('error', { op: 'allocateIPs', error: refusal.wholeText, msg: 'IP allocation failed' })
@@ -136,4 +141,9 @@ export class Assignment {
     this.#result.refused('AdditionalAssignFailed', refusal)
     return this.#result.build(held.addresses, 'success')
   }
+}
+
+/** Every new address of a pool with DHCP begins like this, so it is no failure. */
+function isWaitingForLease({ reasons }: AllocationRefusal): boolean {
+  return reasons[0]?.code === 'waitingForLease'
 }

@@ -6,6 +6,7 @@ import type { Reason } from '../reason.ts'
 import type { Service } from '../service.ts'
 import { admissionRefusal } from './admission.ts'
 import { sharingObjection, useAt } from './holding.ts'
+import { leaseObjection } from './leases.ts'
 import { quotaReason, withheld } from './limits.ts'
 import { AllocationRefusal, poolReason, refuse } from './refusal.ts'
 import { addressesPerFamily, firstOfEachFamily } from './request.ts'
@@ -28,12 +29,15 @@ export interface Assignment {
 
 /** The first objection to the assignment. */
 export function objectionTo(assignment: Assignment): AllocationRefusal | undefined {
-  const { service, places } = assignment
+  const { service, places, restored } = assignment
   const { pool } = places[0]!.state
   const excluded = admissionRefusal(pool, service)
   if (excluded !== undefined)
     return new AllocationRefusal(`pool ${pool.name} not compatible for ip assignment`, [excluded])
-  return shapeObjection(assignment) ?? useObjection(assignment) ?? quotaObjection(assignment)
+  const objection = shapeObjection(assignment) ?? useObjection(assignment) ?? quotaObjection(assignment)
+  if (objection !== undefined || pool.dhcp === undefined) return objection
+  // Last, so that a lease is requested only if nothing else is in the way.
+  return places.map(place => leaseObjection(service, place, restored)).find(Boolean)
 }
 
 export function notInOnePool(table: PoolTable, addresses: readonly Address[]): AllocationRefusal {

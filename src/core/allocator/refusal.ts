@@ -1,15 +1,16 @@
 import type { Pool } from '../config/index.ts'
-import type { Family } from '../ip/index.ts'
+import type { Address, Family } from '../ip/index.ts'
 import { type AllocationCode, formatReason, type Reason, type ReasonCode } from '../reason.ts'
 
 /**
  * What has to become free for the Service: an address of any pool, of one pool, or one certain address. `both`: only
- * together with an address of the other family from the same pool.
+ * together with an address of the other family from the same pool. Or it needs a DHCP lease.
  */
 export type Need =
   | { readonly kind: 'auto'; readonly family: Family; readonly both?: boolean }
   | { readonly kind: 'pool'; readonly pool: string; readonly family: Family; readonly both?: boolean }
   | { readonly kind: 'address'; readonly family: Family; readonly value: bigint }
+  | { readonly kind: 'lease'; readonly pool: string; readonly family: Family; readonly requested: Address | undefined }
 
 /** Why a Service gets no address, or not this one: a sentence and every reason behind it. */
 export class AllocationRefusal {

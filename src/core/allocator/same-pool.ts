@@ -17,7 +17,7 @@ function poolText(pool: Pool): string {
   const spans = ranges.map(({ family, first, last }) => `${family} ${first}-${last}`)
   const reserved = limits.reservations?.map(({ range, owner, note }) => [`${range.first}-${range.last}`, owner, note])
   const kept = [limits.quarantineMs, reserved, limits.quotas && [...limits.quotas].sort()]
-  const flags = [limits.exclusive, limits.shareWithinNamespace]
+  const flags = [limits.exclusive, limits.shareWithinNamespace, limits.dhcp]
   const prefixes = limits.linkPrefix && [limits.linkPrefix.interface, networksOf(pool).join()]
   return JSON.stringify([namespace, spans, autoAssign, avoidBuggyIPs, scope, kept, prefixes, flags])
 }

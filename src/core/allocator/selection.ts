@@ -6,6 +6,7 @@ import type { Service } from '../service.ts'
 import { shortList } from '../words.ts'
 import { admissionRefusal, admits, compareNames, comparePinned } from './admission.ts'
 import { unknownPrefix } from './host-parts.ts'
+import { firstUnshared, firstUsable } from './leases.ts'
 import { quotaReason } from './limits.ts'
 import { AllocationRefusal, type Need, poolReason } from './refusal.ts'
 import type { FamilyRequest } from './request.ts'
@@ -112,7 +113,7 @@ export function unknownPool(name: string, known: readonly string[]): AllocationR
 
 /** The first usable address of the missing family, from the pool that the Service uses. */
 export function chooseOther(state: PoolState, family: Family, holding: Holding): Address | AllocationRefusal {
-  const rank = state.spaces[family].firstUsable(holding)
+  const rank = firstUsable(state, family, holding)
   if (rank !== undefined && !unknownPrefix(state.pool, family))
     return { family, value: state.spaces[family].addressAt(rank) }
   const { name } = state.pool
@@ -123,9 +124,9 @@ export function chooseOther(state: PoolState, family: Family, holding: Holding):
 }
 
 /** A free address of the family, for Services that ask for several. */
-export function chooseMore(state: PoolState, family: Family): Address | AllocationRefusal {
+export function chooseMore(state: PoolState, family: Family, key: string): Address | AllocationRefusal {
   const { pool, spaces } = state
-  const rank = spaces[family].lowestFree
+  const rank = firstUnshared(state, family, key)
   if (rank !== undefined && !unknownPrefix(pool, family)) return { family, value: spaces[family].addressAt(rank) }
   const reasons = [poolReason(pool, ...lack(state, family))]
   const needs: Need[] = [{ kind: 'pool', pool: pool.name, family }]
@@ -136,7 +137,7 @@ function offerOf(state: PoolState, holding: Holding, request: FamilyRequest): Of
   const offer: { -readonly [family in Family]?: Address } = {}
   for (const family of familiesIn(request)) {
     if (unknownPrefix(state.pool, family)) continue
-    const rank = state.spaces[family].firstUsable(holding)
+    const rank = firstUsable(state, family, holding)
     if (rank !== undefined) offer[family] = { family, value: state.spaces[family].addressAt(rank) }
   }
   return offer

@@ -196,11 +196,12 @@ export class Space {
     const own = this.#own(holding.key)
     if (own !== undefined) return own
     const free = this.#free.lowest()
-    const shared = holding.share.group === '' ? undefined : this.#firstShareable(holding, free)
+    const shared = this.firstShareable(holding, free)
     return shared ?? free
   }
 
-  #firstShareable(holding: Holding, below: bigint | undefined): bigint | undefined {
+  /** The first rank that the Service's group shares without a port conflict. */
+  firstShareable(holding: Holding, below?: bigint): bigint | undefined {
     for (const rank of this.#shared.get(holding.share.group) ?? []) {
       if (below !== undefined && rank > below) return undefined
       if (this.isUsedByCluster(rank)) continue

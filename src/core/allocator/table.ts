@@ -1,6 +1,7 @@
 import type { Pool } from '../config/index.ts'
 import type { Address, Family } from '../ip/index.ts'
 import type { UsedPart } from './cluster-use.ts'
+import type { KnownLeases } from './known-leases.ts'
 import { Space } from './space.ts'
 
 /** A pool with its addresses and their users. */
@@ -9,12 +10,15 @@ export class PoolState {
   /** The parts of the pool that the cluster itself uses. */
   readonly clusterUse: readonly UsedPart[]
   readonly spaces: Readonly<Record<Family, Space>>
+  /** The DHCP leases of all pools. */
+  readonly leases: KnownLeases
   /** The number of Services with an address of the pool. */
   services = 0
   /** The same by namespace, in pools with quotas. */
   readonly byNamespace = new Map<string, number>()
 
-  constructor(pool: Pool, clusterUse: readonly UsedPart[]) {
+  constructor(pool: Pool, clusterUse: readonly UsedPart[], leases: KnownLeases) {
+    this.leases = leases
     this.pool = pool
     this.clusterUse = clusterUse
     const used = clusterUse.map(({ range }) => range)

@@ -1,6 +1,7 @@
 import type { Family } from '../ip/index.ts'
 import { byAge, type Service } from '../service.ts'
 import { admits } from './admission.ts'
+import type { LeaseWish } from './leases.ts'
 import type { Need } from './refusal.ts'
 import { choiceOf } from './request.ts'
 import { clashingPort, type Holding } from './space.ts'
@@ -29,6 +30,14 @@ export class WaitingServices {
 
   has(key: string): boolean {
     return this.#waiters.has(key)
+  }
+
+  /** The Services that wait for a DHCP lease, in order. */
+  forLeases(): LeaseWish[] {
+    return (this.#queues.get('lease') ?? []).map(({ holding, needs }) => {
+      const { pool, requested } = needs.find(need => need.kind === 'lease')!
+      return { service: holding.key, pool, group: holding.share.group, requested }
+    })
   }
 
   /** Replaces what the Service waits for. */
@@ -107,6 +116,8 @@ function needToken(need: Need): string {
       return `pool ${need.family} ${need.pool}`
     case 'address':
       return `address ${need.family} ${need.value}`
+    case 'lease':
+      return 'lease'
   }
 }
 
@@ -122,7 +133,7 @@ function couldUse({ service, holding, needs }: Waiter, { state, family, rank }: 
   if (use !== undefined && clashingPort(use, holding) !== undefined) return false
   if (!admits(state.pool, service)) return false
   const other: Family = family === 'ipv4' ? 'ipv6' : 'ipv4'
-  const both = needs.every(need => need.kind !== 'address' && need.both === true)
+  const both = needs.every(need => 'both' in need && need.both === true)
   return !both || state.spaces[other].firstUsable(holding) !== undefined
 }
 

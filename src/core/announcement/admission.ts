@@ -15,7 +15,8 @@ export interface Admitted {
 
 export type Admission = Admitted | { readonly reasons: readonly [Reason, ...Reason[]] }
 
-export function admit(service: Service, config: Config): Admission {
+/** `isLeased` is asked about IPv4 addresses of pools with DHCP. Without it, the Service's status counts. */
+export function admit(service: Service, config: Config, isLeased?: (address: Address) => boolean): Admission {
   const refuse = (code: AnnouncementCode, field: string, message: string): Admission => ({
     reasons: [{ code, message, object: objectOf(service), field }],
   })
@@ -30,6 +31,8 @@ export function admit(service: Service, config: Config): Admission {
   const pool = poolOf(addresses, config, service)
   if (pool === undefined)
     return refuse('ipNotAllowed', field, `no single pool contains ${addresses.map(formatAddress).join(' and ')}`)
+  const unleased = pool.dhcp && addresses.find(address => address.family === 'ipv4' && isLeased?.(address) === false)
+  if (unleased !== undefined) return refuse('notLeased', field, `${formatAddress(unleased)} has no valid DHCP lease`)
   return { service, addresses: addressesToAnnounce(pool, addresses), pool }
 }
 

@@ -33,6 +33,8 @@ export interface ClusterState {
   readonly holdersOf: (address: Address) => Iterable<Service>
   /** Every Service; only balanced placement asks. */
   readonly services?: () => Iterable<Service>
+  /** For pools with DHCP: whether the address has a valid lease. Absent: the Service's status counts. */
+  readonly isLeased?: ((address: Address) => boolean) | undefined
   readonly hash: Hash
   readonly options: AnnouncementOptions
 }

@@ -66,8 +66,8 @@ function nodeNames({ nodes, members, config }: ClusterState): string[] {
 }
 
 /** `admit`, after the class of the load balancer. */
-export function admissionOf(service: Service, { config, options }: ClusterState): Admission {
-  if (handlesClass(service, options.lbClass)) return admit(service, config)
+export function admissionOf(service: Service, { config, options, isLeased }: ClusterState): Admission {
+  if (handlesClass(service, options.lbClass)) return admit(service, config, isLeased)
   return { reasons: [otherClass(service, options.lbClass)] }
 }
 

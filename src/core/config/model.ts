@@ -34,6 +34,16 @@ export interface LinkPrefix {
   readonly old: readonly { readonly network: bigint; readonly untilMs: number }[]
 }
 
+/** How the IPv4 addresses of a pool are leased. */
+export interface PoolDhcp {
+  /** The interface of the nodes on which the DHCP server is asked. */
+  readonly interface: string
+  /** Messages name the node's MAC as the client's. Otherwise each lease has a MAC of its own. */
+  readonly usesNodeMac: boolean
+  /** Tells apart the clients of clusters that use the same server. */
+  readonly clusterName?: string
+}
+
 export interface Pool {
   readonly name: string
   readonly namespace: string
@@ -57,6 +67,8 @@ export interface Pool {
   readonly shareWithinNamespace?: true
   /** Absent: IPv6 addresses are used as written. */
   readonly linkPrefix?: LinkPrefix
+  /** A DHCP server chooses the IPv4 addresses, within `ranges`. Absent: the controller does. */
+  readonly dhcp?: PoolDhcp
 }
 
 /** An L2Advertisement with its node selectors resolved to names. */

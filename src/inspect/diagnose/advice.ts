@@ -58,6 +58,10 @@ const ADVICE: Readonly<Record<string, Advice>> = {
   nodeNotReady: EXPLAIN,
   nodeShutDown: ['node', 'start a node, or remove its shutdown taint'],
   notAdvertised: ADVERTISE,
+  notLeased: [
+    'node',
+    "kubectl get dhcpleases shows the lease: see that the DHCP server runs and the nodes' clocks agree",
+  ],
   notLoadBalancer: ['node', 'set spec.type of the Service to LoadBalancer'],
   notOwner: EXPLAIN,
   otherLoadBalancerClass: ['node', 'compare spec.loadBalancerClass of the Service with --lb-class of the speakers'],

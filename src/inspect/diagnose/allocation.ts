@@ -134,6 +134,7 @@ function adviceFor([reason]: readonly Reason[], { cluster }: ServiceSubject): st
   if (code === 'familyMissing')
     return `add that family to spec.addresses of ${name}, or change the Service's ipFamilies`
   if (code === 'notInAnyPool') return 'add the address to an IPAddressPool, or let the Service request another one'
+  if (code === 'waitingForLease' || code === 'noLease') return 'kubectl get dhcpleases shows the state of the lease'
   if (code === 'poolFull') return `add addresses to spec.addresses of ${name}, or delete a Service that has one`
   const what = object && field ? `${field} of ${name}` : 'an IPAddressPool that may serve the Service'
   return `change ${what}; kubectl describe service shows what the controller says`

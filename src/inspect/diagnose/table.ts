@@ -9,6 +9,7 @@ import { CERTIFICATE } from './certificate.ts'
 import { PHASES, type Phase } from './check.ts'
 import { CLIENTS } from './clients.ts'
 import { CONFIGURATION } from './configuration.ts'
+import { DHCP } from './dhcp.ts'
 import { ELIGIBILITY } from './eligibility.ts'
 import { ENDPOINTS } from './endpoints.ts'
 import { INSTALLATION } from './installation.ts'
@@ -22,7 +23,7 @@ import { SPEAKERS } from './speakers.ts'
 export const TABLE: Readonly<Record<Phase, Rows>> = {
   installation: [...INSTALLATION, ...CERTIFICATE, ...SPEAKERS],
   configuration: CONFIGURATION,
-  allocation: [...LINK_PREFIX, ...ALLOCATION],
+  allocation: [...LINK_PREFIX, ...ALLOCATION, ...DHCP],
   announcement: [...ANNOUNCEMENT, ...ELIGIBILITY, ...MEMBERSHIP],
   'l2-answer': [...LAYER2, ...CAPTURED_REQUESTS],
   'bgp-advertise': [...BGP, ...AGGREGATES, ...BFD],

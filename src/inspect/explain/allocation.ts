@@ -11,11 +11,12 @@ import {
   restoreAllocations,
 } from '../../core/allocator/index.ts'
 import type { Config } from '../../core/config/index.ts'
+import { leaseText } from '../../core/dhcp/index.ts'
 import { formatAddress } from '../../core/ip/index.ts'
 import { objectKey } from '../../core/object.ts'
 import type { Reason } from '../../core/reason.ts'
 import { handlesClass, type Service } from '../../core/service.ts'
-import { addressesInUse, type Cluster, misplacedReasons, podsOf } from '../source/index.ts'
+import { addressesInUse, type Cluster, knownLeases, leasesOf, misplacedReasons, podsOf } from '../source/index.ts'
 import { whyIdle } from './processes.ts'
 
 /** Why the controller cannot be working, from its Pods and its Lease. Undefined if there is no such sign. */
@@ -52,7 +53,8 @@ export function explainAddresses(
   const { allocator, refused } = given ? { allocator: given, refused: [] } : before(service, cluster, config, handled)
   const explained = withWarnings(explainAllocation(allocator, service), allocator, service, cluster)
   const { next, summary } = explained
-  if (explained.addresses.length > 0) return explained
+  if (explained.addresses.length > 0)
+    return { ...explained, summary: [summary, ...leasesOf(cluster, service).map(leaseText)].join('; ') }
   const refusal = refused.find(one => one.service === service)
   if (refusal !== undefined) {
     const shown = service.ingress.map(({ text }) => text).join(', ')
@@ -96,6 +98,8 @@ function byStatus({ ingress, key }: Service, { services }: Cluster): AllocationE
 export function allocatorOf(cluster: Cluster, { pools }: Config, services: readonly Service[]) {
   const allocator = new Allocator()
   allocator.setPools(pools, addressesInUse(cluster))
+  const leases = knownLeases(cluster)
+  if (leases !== undefined) allocator.setLeases(leases)
   return { allocator, refused: restoreAllocations(allocator, services).refused }
 }
 

@@ -4,7 +4,7 @@ import { sha256 } from '../../adapters/system/hash.ts'
 import type { KubeObject } from '../../core/object.ts'
 import { withAssumedFields } from '../explain/index.ts'
 import { clusterOf, locate } from '../source/index.ts'
-import { comparePlans, planAssumptions, planCluster, withChange } from './index.ts'
+import { comparePlans, planAssumptions, planCluster, previewChange, withChange } from './index.ts'
 
 const options = { hash: sha256 }
 const object = (apiVersion: string, kind: string, name: string, rest: object = {}, metadata: object = {}): KubeObject =>
@@ -258,4 +258,37 @@ test('a pool that limits sharing to one namespace says so, and the Service of an
   )
   for (const { reasons } of services)
     assert.match(JSON.stringify(reasons), /shares an address only within one namespace/)
+})
+
+test('with DHCP a Service keeps a leased address, loses another one, and waits for a lease', () => {
+  const annotations = { 'metallb.io/dhcp-interface': 'eth0' }
+  const leased = object(
+    'metallb.io/v1beta1',
+    'IPAddressPool',
+    'p',
+    { spec: { addresses: ['10.0.0.0/24'] } },
+    { annotations },
+  )
+  const times = Object.fromEntries(['renewedAt', 'renewAt', 'rebindAt', 'expiresAt'].map(name => [name, '2026-01-01']))
+  const status = { address: '10.0.0.7', server: '10.0.0.1', serverMAC: '02:00:00:00:00:01', ...times }
+  const lease = object('metallb.io/v1beta1', 'DHCPLease', 'a.default', { spec: { service: 'default/a' }, status })
+  const all = [
+    leased,
+    service('a', '2026-01-01', '10.0.0.7'),
+    service('b', '2026-01-01', '10.0.0.8'),
+    service('c', '2026-01-01'),
+  ]
+  assert.deepEqual(addresses([...all, lease]), { a: '10.0.0.7', b: '', c: '' })
+  assert.equal(planned([...all, lease]).services[2]!.reasons[0]!.code, 'waitingForLease')
+  // Files without leases do not say that there are none.
+  assert.deepEqual(addresses(all), { a: '10.0.0.7', b: '10.0.0.8', c: '' })
+})
+
+test('turning DHCP on takes the addresses of the pool away', () => {
+  const before = pool(['10.0.0.0/24'])
+  const after = { ...before, metadata: { ...before.metadata, annotations: { 'metallb.io/dhcp-interface': 'eth0' } } }
+  const cluster = clusterOf([before, service('a', '2026-01-01', '10.0.0.7')], 'metallb-system')
+  const preview = previewChange(cluster, [after], 'metallb-system', options)
+  assert.ok(preview.kind === 'preview')
+  assert.deepEqual([preview.plan.services[0]!.addresses, preview.changes.length], [[], 1])
 })

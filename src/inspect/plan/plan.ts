@@ -6,7 +6,7 @@ import { formatAddress } from '../../core/ip/index.ts'
 import { formatReason, type Reason } from '../../core/reason.ts'
 import { handlesClass, type Service } from '../../core/service.ts'
 import { clusterStateOf, type ExplainOptions } from '../explain/index.ts'
-import { addressesInUse, type Cluster, lbClassOf, misplacedProblems } from '../source/index.ts'
+import { addressesInUse, type Cluster, knownLeases, lbClassOf, misplacedProblems } from '../source/index.ts'
 import { type BgpAnnouncement, type PlannedBgp, planBgp } from './bgp.ts'
 import { withAssumedPrefixes } from './link-prefix.ts'
 import { type Prediction, predict } from './predict.ts'
@@ -65,7 +65,7 @@ export function planCluster(cluster: Cluster, options: ExplainOptions): Plan {
   const lbClass = options.lbClass ?? lbClassOf('controller', cluster.pods) ?? lbClassOf('speaker', cluster.pods) ?? ''
   const used = addressesInUse(cluster)
   const { config, warnings: assumed } = withAssumedPrefixes(parsed.config, before)
-  const prediction = predict(config.pools, used, before, lbClass)
+  const prediction = predict(config.pools, used, before, lbClass, knownLeases(cluster))
   const state = clusterStateOf(cluster, config, prediction.services, options)
   const services = prediction.services
     .filter(({ type, ingress }, index) => type === 'LoadBalancer' || ingress.length + before[index]!.ingress.length > 0)

@@ -3,6 +3,7 @@ import {
   type AllocationResult,
   Allocator,
   allocationOrder,
+  type KnownLease,
   reconcileService,
   restoreAllocations,
   type UsedRange,
@@ -19,15 +20,17 @@ export interface Prediction {
   readonly outcomes: ReadonlyMap<string, Pick<AllocationResult, 'reasons' | 'events'>>
 }
 
-/** `used`: addresses that the cluster itself uses. */
+/** `used`: addresses that the cluster itself uses. `leases`: those of DHCP, if they are known. */
 export function predict(
   pools: readonly Pool[],
   used: readonly UsedRange[],
   services: readonly Service[],
   lbClass: string,
+  leases?: readonly KnownLease[],
 ): Prediction {
   const allocator = new Allocator()
   allocator.setPools(pools, used)
+  if (leases !== undefined) allocator.setLeases(leases)
   const ours = services.filter(service => handlesClass(service, lbClass))
   restoreAllocations(allocator, ours)
   const current = new Map(services.map(service => [service.key, service]))

@@ -63,9 +63,9 @@ function currentState({ services }: Cluster, { services: planned }: Planned) {
 }
 
 /** Kinds that could not be read from the cluster stay unknown, unless the change contains them. */
-function sameUnknowns({ snapshot: before, unread }: Cluster, { snapshot, ...cluster }: Cluster): Cluster {
+function sameUnknowns({ snapshot: before, unread, dhcpLeases }: Cluster, { snapshot, ...cluster }: Cluster): Cluster {
   const known = Object.entries(snapshot).filter(([list, objects]: [string, readonly unknown[] | undefined]) => {
     return (objects?.length ?? 0) > 0 || before[list as keyof typeof before] !== undefined
   })
-  return { ...cluster, unread, snapshot: Object.fromEntries(known) }
+  return { ...cluster, unread, dhcpLeases, snapshot: Object.fromEntries(known) }
 }

@@ -1,5 +1,11 @@
 /** A snapshot with a typed list for each kind: what decisions are made from. */
-import { type ConfigSnapshot, type LeaseResource, LISTS, type PodResource } from '../../api/index.ts'
+import {
+  type ConfigSnapshot,
+  DHCP_INTERFACE_ANNOTATION,
+  type LeaseResource,
+  LISTS,
+  type PodResource,
+} from '../../api/index.ts'
 import { usedRanges } from '../../control/shared/cluster-use/index.ts'
 import type { UsedRange } from '../../core/allocator/index.ts'
 import type { KubeObject } from '../../core/object.ts'
@@ -42,6 +48,12 @@ export function isConfiguration({ type }: Snapshot[number]): boolean {
   return Object.hasOwn(LISTS, type.kind)
 }
 
+/** Otherwise it does not matter whether the DHCPLeases are known. */
+function usesDhcp(snapshot: Snapshot): boolean {
+  const pools = snapshot.find(({ name }) => name === 'pools')?.value ?? []
+  return pools.some(({ metadata }) => metadata.annotations?.[DHCP_INTERFACE_ANNOTATION] !== undefined)
+}
+
 export function clusterIn(snapshot: Snapshot): Cluster {
   const listsOf = (kinds: Snapshot): Lists => Object.fromEntries(kinds.map(({ name, value }) => [name, value]))
   const {
@@ -52,7 +64,7 @@ export function clusterIn(snapshot: Snapshot): Cluster {
   } = listsOf(snapshot.filter(kind => !isConfiguration(kind)))
   const namesOf = (state: 'denied' | 'missing') =>
     snapshot
-      .filter(kind => kind.state === state)
+      .filter(kind => kind.state === state && (kind.name !== 'dhcpLeases' || usesDhcp(snapshot)))
       .map(({ type, value }) => (value === undefined ? type.plural : `${type.plural} of other namespaces`))
       .sort()
   return {
@@ -77,9 +89,10 @@ export function clusterOf(objects: readonly KubeObject[], namespace: string): Cl
   return { ...savedCluster(snapshotOf(objects, 'bundle', namespace)), ...misplacedIn(objects, namespace) }
 }
 
-/** Files without Pods do not say that none runs. */
+/** Files without Pods do not say that none runs, nor files without DHCPLeases that no address is leased. */
 export function savedCluster(snapshot: Snapshot): Cluster {
-  return clusterIn(snapshot.filter(({ name, value }) => name !== 'pods' || value?.length !== 0))
+  const mayBeLeftOut: readonly KindName[] = usesDhcp(snapshot) ? ['pods', 'dhcpLeases'] : ['pods']
+  return clusterIn(snapshot.filter(({ name, value }) => !mayBeLeftOut.includes(name) || value?.length !== 0))
 }
 
 /** The list of objects that the cluster was made from. */

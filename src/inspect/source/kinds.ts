@@ -35,6 +35,7 @@ const ROWS = {
   pods: { type: api.pods, in: 'metallb', only: ['explain', 'status'] },
   configurationStates: { type: api.configurationStates, in: 'metallb', only: ['explain', 'status'] },
   l2Statuses: { type: api.serviceL2Statuses, in: 'metallb', only: ['explain', 'status'] },
+  dhcpLeases: { type: api.dhcpLeases, in: 'metallb', only: ['explain', 'status'] },
   bgpStatuses: { type: api.serviceBGPStatuses, in: 'metallb', only: ['status'] },
   sessionStates: { type: api.bgpSessionStates, in: 'metallb', only: ['status'] },
   frrConfigurations: { type: api.frrConfigurations, in: 'metallb', only: ['bundle'] },

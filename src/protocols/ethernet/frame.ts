@@ -2,6 +2,7 @@
 import { type Mac, macBytes, macFromBytes } from '../../core/ip/index.ts'
 import { Reader, Writer } from '../bytes/index.ts'
 
+export const ETHERTYPE_IPV4 = 0x0800
 export const ETHERTYPE_ARP = 0x0806
 export const ETHERTYPE_IPV6 = 0x86dd
 const VLAN = 0x8100

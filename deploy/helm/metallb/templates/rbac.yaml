@@ -1,7 +1,7 @@
 {{- if .Values.rbac.create }}
 # What each process may do, and no more. Beyond upstream's Roles: `leases` (one controller decides at a time), `watch` on nodes
 # and `list` on servicecidrs (no Service gets an address that the cluster uses itself) for the controller, `watch` on pods for
-# the speaker, and token and subject-access reviews (who may read the metrics) for both.
+# the speaker, and token and subject-access reviews (who may read the metrics) and `dhcpleases` for both.
 # docs/COMPATIBILITY.md has the reasons for the few verbs that these programs do not use.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
@@ -49,6 +49,7 @@ rules:
   - { apiGroups: [''], resources: [secrets], verbs: [create, patch, update] }
   - { apiGroups: [apps], resources: [deployments], resourceNames: [{{ include "metallb.component.fullname" (list . "controller") }}], verbs: [get] }
   - { apiGroups: [metallb.io], resources: [ipaddresspools/status], verbs: [update] }
+  - { apiGroups: [metallb.io], resources: [dhcpleases], verbs: [create, delete, list, patch, watch] }
   - { apiGroups: [coordination.k8s.io], resources: [leases], verbs: [create, get, update] }
 ---
 apiVersion: rbac.authorization.k8s.io/v1
@@ -109,6 +110,8 @@ rules:
   {{- if .Values.speaker.enabled }}
   - { apiGroups: [metallb.io], resources: [servicebgpstatuses], verbs: [create, delete, get, list, patch, watch] }
   - { apiGroups: [metallb.io], resources: [servicebgpstatuses/status], verbs: [patch] }
+  - { apiGroups: [metallb.io], resources: [dhcpleases], verbs: [list, watch] }
+  - { apiGroups: [metallb.io], resources: [dhcpleases/status], verbs: [update] }
   - { apiGroups: [frrk8s.metallb.io], resources: [bgpsessionstates], verbs: [create, delete, patch] }
   - { apiGroups: [frrk8s.metallb.io], resources: [bgpsessionstates/status], verbs: [patch] }
   {{- end }}

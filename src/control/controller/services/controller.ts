@@ -9,7 +9,7 @@ import {
 } from '../../../core/allocator/index.ts'
 import type { Pool } from '../../../core/config/index.ts'
 import { Listeners } from '../../../core/listeners.ts'
-import { isSameVersion, objectKey } from '../../../core/object.ts'
+import { isSameVersion, objectKey, refOf } from '../../../core/object.ts'
 import { formatReason } from '../../../core/reason.ts'
 import { handlesClass, POOL_ANNOTATION, type Service } from '../../../core/service.ts'
 import type { Change, Counter, Logger, Task } from '../../../ports/index.ts'
@@ -23,7 +23,7 @@ import { differInConditionsOnly } from './conditions.ts'
 import { GracePeriods } from './grace-periods.ts'
 import { oldConfigurationHint } from './old-configuration.ts'
 import type { ServiceControllerOptions, UsageSource } from './options.ts'
-import { type ReconcilerContext, refOf, ServiceReconciler } from './reconciler.ts'
+import { type ReconcilerContext, ServiceReconciler } from './reconciler.ts'
 import { restoreServices } from './restore.ts'
 import { ServiceWriter } from './writer.ts'
 
@@ -42,6 +42,7 @@ export class ServiceController implements Task, UsageSource {
   readonly #context: ReconcilerContext
   readonly #updates: Counter
   readonly #usageListeners = new Listeners<readonly string[]>()
+  readonly #decisionListeners = new Listeners<string>()
   /** Keys of Services that changed themselves since they were last processed. */
   readonly #changed = new Set<string>()
   /** Replaced whenever this process starts or stops to lead. */
@@ -67,7 +68,10 @@ export class ServiceController implements Task, UsageSource {
       versions,
       errors: updateErrors,
       writer: new ServiceWriter(api, log, versions),
-      decided: () => this.#decided(),
+      decided: key => {
+        this.#decided()
+        this.#decisionListeners.notify(key)
+      },
       optionsFor: key => this.#optionsFor(key),
       requeue: (key, afterMs) => this.#queue.addAfter(key, afterMs),
     }
@@ -124,6 +128,16 @@ export class ServiceController implements Task, UsageSource {
 
   onUsage(listener: (pools: readonly string[]) => void): () => void {
     return this.#usageListeners.add(listener)
+  }
+
+  /** Calls the listener with the key of each Service that was decided on. */
+  onDecision(listener: (key: string) => void): () => void {
+    return this.#decisionListeners.add(listener)
+  }
+
+  /** Decides on the Service again. */
+  requeue(key: string): void {
+    this.#queue.add(key)
   }
 
   /** Resolves when no Service is processed or written. Does not wait for those delayed after a failure. */

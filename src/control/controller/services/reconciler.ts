@@ -6,7 +6,7 @@ import {
   reconcileService,
 } from '../../../core/allocator/index.ts'
 import { formatAddress } from '../../../core/ip/index.ts'
-import { type ObjectRef, objectKey } from '../../../core/object.ts'
+import { objectKey, refOf } from '../../../core/object.ts'
 import { handlesClass, POOL_ANNOTATION } from '../../../core/service.ts'
 import { type Counter, eventTarget } from '../../../ports/index.ts'
 import type { AwaitedVersions } from '../../shared/awaited-versions.ts'
@@ -25,7 +25,7 @@ export interface ReconcilerContext {
   readonly writer: ServiceWriter
   readonly errors: Counter
   /** Called after each decision, when its write has started. */
-  readonly decided: () => void
+  readonly decided: (key: string) => void
   /** The options for the decision on the Service. */
   readonly optionsFor: (key: string) => ReconcileOptions
   /** Processes the key again after so many milliseconds. */
@@ -102,7 +102,7 @@ export class ServiceReconciler {
     versions.forget(key)
     this.#rewrites.forget(key)
     if (this.allocator.release(key)) options.log.info({ event: 'serviceDeleted', service: key, msg: 'service deleted' })
-    decided()
+    decided(key)
     return 'done'
   }
 
@@ -120,7 +120,7 @@ export class ServiceReconciler {
     this.#pending.show(key, outcome.condition)
     const changed = outcome.changed || (conditions !== false && isWorthWriting(resource, outcome))
     const written = changed ? this.#write(resource, outcome) : 'done'
-    decided()
+    decided(key)
     if (outcome.result !== 'success' && own) {
       errors.inc()
       log.error({ controller: 'ServiceReconciler', service: key, event: 'failed to handle service' })
@@ -137,6 +137,7 @@ export class ServiceReconciler {
     if (this.allocator.release(key)) this.#foreign.add(key)
     if (!this.#foreign.has(key)) {
       options.log.debug({ event: 'filtered', service: key, msg: 'filtered service' })
+      decided(key)
       return 'done'
     }
     const addresses = type === 'LoadBalancer' ? ingress.flatMap(({ address }) => address ?? []) : []
@@ -144,7 +145,7 @@ export class ServiceReconciler {
     const written = clean
       ? 'done'
       : this.#write(resource, { addresses, joined: [], pool: undefined, condition: undefined, changed: true })
-    decided()
+    decided(key)
     const result = await written
     if (result === 'done') this.#foreign.delete(key)
     return result
@@ -174,11 +175,6 @@ export class ServiceReconciler {
 /** The fields that users write. */
 function requestOf({ metadata: { annotations }, spec }: ServiceResource): string {
   return JSON.stringify([spec, { ...annotations, [POOL_ANNOTATION]: undefined }])
-}
-
-export function refOf(key: string): ObjectRef {
-  const [namespace = '', name = ''] = key.split('/')
-  return { namespace, name }
 }
 
 const UNCHANGED = 'service converged, no change'

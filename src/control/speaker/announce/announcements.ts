@@ -14,6 +14,12 @@ import type { Service } from '../../../core/service.ts'
 import type { AnnouncePlanner, AnnounceProtocol } from './protocol.ts'
 import type { Report } from './report.ts'
 
+export const DELETED: Reason = { code: 'serviceDeleted', message: 'the service was deleted' }
+export const OTHER_CLASS: Reason = {
+  code: 'otherLoadBalancerClass',
+  message: 'the service is for another load balancer',
+}
+
 /** What this node announces now, by protocol and Service. Performs the steps to what it should announce. */
 export class Announcements {
   readonly #protocols: readonly { protocol: AnnounceProtocol; current: Map<string, Announcement> }[]

@@ -8,7 +8,6 @@ import {
 } from '../../../core/announcement/index.ts'
 import { type Config, sameConfig } from '../../../core/config/index.ts'
 import type { Hash } from '../../../core/election/index.ts'
-import type { Reason } from '../../../core/reason.ts'
 import { handlesClass } from '../../../core/service.ts'
 import {
   type Change,
@@ -25,7 +24,7 @@ import { clientMetrics } from '../../shared/config/index.ts'
 import { WorkQueue } from '../../shared/queue.ts'
 import type { SyncResult } from '../../shared/sync.ts'
 import type { ForwardingCheck } from '../forwarding/index.ts'
-import { Announcements } from './announcements.ts'
+import { Announcements, DELETED, OTHER_CLASS } from './announcements.ts'
 import { EndpointIndex, serviceOf } from './endpoint-index.ts'
 import { NodeIndex } from './node-index.ts'
 import type { AnnouncePlanner, AnnounceProtocol } from './protocol.ts'
@@ -41,6 +40,8 @@ export interface SpeakerOptions extends ReportOptions {
   readonly membership: Membership
   /** Absent if the node is not checked. It must have been started before. */
   readonly forwarding?: Pick<ForwardingCheck, 'whenChecked' | 'checkService' | 'problem'>
+  /** Absent: every address in a status counts as leased. */
+  readonly leases?: Required<Pick<ClusterState, 'isLeased'>> & { whenKnown(): Promise<void> }
   /** In order: bgp, then layer2. */
   readonly protocols: readonly AnnounceProtocol[]
   readonly plan: AnnouncementOptions
@@ -58,9 +59,6 @@ const RELOAD = 'metallbreload/reload'
  */
 const MANY_ORPHANS = 50
 const GRATUITOUS_MS = 100
-
-const DELETED: Reason = { code: 'serviceDeleted', message: 'the service was deleted' }
-const OTHER_CLASS: Reason = { code: 'otherLoadBalancerClass', message: 'the service is for another load balancer' }
 
 type Planners = ReadonlyMap<AnnounceProtocol, AnnouncePlanner>
 
@@ -105,7 +103,7 @@ export class SpeakerController implements Task {
   }
 
   start(): void {
-    const { services, endpointSlices, nodes, membership, forwarding, protocols } = this.#options
+    const { services, endpointSlices, nodes, membership, forwarding, leases, protocols } = this.#options
     this.#subscriptions = [
       services.subscribe(change => this.#enqueue(this.#services.apply(change))),
       endpointSlices.subscribe(change => this.#endpointsChanged(change)),
@@ -118,7 +116,7 @@ export class SpeakerController implements Task {
       ...protocols.map(protocol => protocol.subscribe(() => this.reprocessAll())),
     ]
     const lists = [services, endpointSlices, nodes].map(informer => informer.whenSynced())
-    void Promise.all([...lists, forwarding?.whenChecked()]).then(() => {
+    void Promise.all([...lists, forwarding?.whenChecked(), leases?.whenKnown()]).then(() => {
       this.#synced = true
       this.reprocessAll()
     })
@@ -280,19 +278,19 @@ export class SpeakerController implements Task {
     const planners: Planners = new Map(this.#options.protocols.map(protocol => [protocol, protocol.planner(state)]))
     for (const key of services) {
       this.#options.log.debug({ event: 'startUpdate', msg: 'start of service update', service: key })
-      this.#sync(key, config, planners)
+      this.#sync(key, state, planners)
       this.#options.log.debug({ event: 'endUpdate', msg: 'end of service update', service: key })
     }
   }
 
-  #sync(key: string, config: Config, planners: Planners): void {
+  #sync(key: string, { config, isLeased }: ClusterState, planners: Planners): void {
     const service = this.#services.get(key)
     // A class never changes, but the Service may have been deleted and created again while the watch was interrupted.
     if (service !== undefined && !handlesClass(service, this.#options.plan.lbClass)) {
       this.#announcements.refuse(key, OTHER_CLASS)
       return
     }
-    const admission = service === undefined ? { reasons: [DELETED] as const } : admit(service, config)
+    const admission = service === undefined ? { reasons: [DELETED] as const } : admit(service, config, isLeased)
     if ('pool' in admission) this.#announcements.announce(admission, planners)
     else {
       if (service !== undefined) this.#report.refused(service, admission.reasons[0])
@@ -315,6 +313,7 @@ export class SpeakerController implements Task {
       recentChanges: service => this.#recentChanges.of(service),
       holdersOf: address => this.#services.holdersOf(address),
       services: () => this.#services.values(),
+      isLeased: this.#options.leases?.isLeased,
       hash: this.#options.hash,
       options: this.#options.plan,
     }

@@ -1,0 +1,1 @@
+export { LeaseController } from './controller.ts'

@@ -1,0 +1,253 @@
+/** Runs the DHCP client of one lease on this node, and compares what it learns with what is stored. */
+import {
+  type Binding,
+  type DhcpLease,
+  type LeaseProblem,
+  type LeaseStatus,
+  offerObjection,
+  overdueAt,
+  overdueText,
+  type Surroundings,
+  standbyDelayMs,
+  suggestedAddress,
+  takeoverDelayMs,
+} from '../../../core/dhcp/index.ts'
+import { type Address, formatAddress, sameAddress } from '../../../core/ip/index.ts'
+import type { Clock, Logger, Random } from '../../../ports/index.ts'
+import { type Context, type Effect, type Event, IDLE, type State, step } from '../../../protocols/dhcp/index.ts'
+import { Alarm } from '../../shared/alarm.ts'
+import type { Heard, Segment } from './segment.ts'
+
+export interface ClientOptions {
+  readonly node: string
+  readonly clock: Clock
+  readonly random: Random
+  readonly log: Logger
+  members(): ReadonlySet<string>
+  /** Undefined if the node has no such interface that is up. */
+  segmentOf(name: string): Segment | undefined
+  surroundingsOf(lease: DhcpLease): Surroundings
+  /** `validAddress` or `statusToWrite` may have changed. */
+  changed(client: LeaseClient): void
+}
+
+/** The lease's times are those of the wall clock. That may be set, so it is read again after this time. */
+const LONGEST_SLEEP_MS = 60_000
+
+export class LeaseClient {
+  readonly #options: ClientOptions
+  readonly #alarm: Alarm
+  /** This node's place among those that stand by for a renewal. */
+  readonly #share: number
+  #lease: DhcpLease
+  /** When the stored lease changed last. */
+  #storedAt: number
+  #state: State = IDLE
+  /** The binding that this node found to be lost. */
+  #lost: { readonly binding: Binding; readonly problem: LeaseProblem } | undefined
+  /** Why this node's attempts to get a lease fail. */
+  #problem: LeaseProblem | undefined
+  #hasReleased = false
+
+  constructor(lease: DhcpLease, options: ClientOptions) {
+    this.#options = options
+    this.#lease = lease
+    this.#storedAt = options.clock.now()
+    this.#share = options.random.next()
+    this.#alarm = new Alarm(options.clock, () => this.sync())
+  }
+
+  get lease(): DhcpLease {
+    return this.#lease
+  }
+
+  /** The address, while this node knows that it is leased. */
+  get validAddress(): Address | undefined {
+    const binding = this.#binding
+    return binding !== undefined && this.#options.clock.now() < binding.expiresAt ? binding.address : undefined
+  }
+
+  /** The address that the server has on record for this client, as far as this node knows. */
+  get address(): Address | undefined {
+    return ('binding' in this.#state ? this.#state.binding : this.#binding)?.address
+  }
+
+  /** This node's knowledge if it has any: that is never older than the stored one. */
+  get #binding(): Binding | undefined {
+    if (this.#lease.release || this.#lost !== undefined) return undefined
+    return this.#ownBinding ?? this.#lease.binding
+  }
+
+  get #ownBinding(): Binding | undefined {
+    return this.#state.at === 'bound' || this.#state.at === 'renewing' ? this.#state.binding : undefined
+  }
+
+  get #segment(): Segment | undefined {
+    return this.#options.segmentOf(this.#lease.interface)
+  }
+
+  get #turnAt(): number {
+    const { node, members } = this.#options
+    return this.#storedAt + takeoverDelayMs(this.#lease, node, members())
+  }
+
+  /** What this node knows better than the stored status. Undefined: nothing. */
+  get statusToWrite(): LeaseStatus | undefined {
+    const { node, clock } = this.#options
+    const { binding: stored, previous, problem, release } = this.#lease
+    const own = this.#ownBinding
+    if (release) return this.#hasReleased && stored !== undefined ? { node } : undefined
+    if (this.#lost !== undefined) return { node, previous: this.#lost.binding.address, problem: this.#lost.problem }
+    if (own !== undefined && own.renewedAt > (stored?.renewedAt ?? 0)) return { node, binding: own }
+    if (own !== undefined && problem === undefined && clock.now() >= overdueAt(own))
+      return { node: this.#lease.node, binding: own, problem: { reason: 'NotRenewed', message: overdueText(own) } }
+    if (stored !== undefined || this.#segment === undefined) return undefined
+    // Only the node in the status asks for an address. Two at once could get different ones for the same client.
+    if (this.#lease.node !== node) return clock.now() >= this.#turnAt ? { node, previous, problem } : undefined
+    const isNew = this.#problem !== undefined && this.#problem.reason !== problem?.reason
+    return isNew ? { node, previous, problem: this.#problem } : undefined
+  }
+
+  /** The stored lease has changed. */
+  update(lease: DhcpLease): void {
+    // Whoever stored the loss had the last word, whatever this node knows.
+    if (this.#lease.binding !== undefined && lease.binding === undefined) this.#forget()
+    this.#lease = lease
+    this.#storedAt = this.#options.clock.now()
+    this.sync()
+  }
+
+  /** Does what is due. */
+  sync(): void {
+    if (this.#lease.release) this.#releaseInTurn()
+    else this.#followStored()
+    const now = this.#options.clock.now()
+    // An answer may have arrived while this process did not run.
+    if (now >= this.#timeoutAt) this.#segment?.read()
+    if (now >= this.#timeoutAt) this.#step({ kind: 'timeout' })
+    this.#settle()
+  }
+
+  /** Returns whether the client was waiting for it. */
+  hear(heard: Heard): boolean {
+    const state = this.#state
+    const isAwaited =
+      heard.kind === 'message'
+        ? 'xid' in state && state.xid === heard.message.xid
+        : state.at === 'checking' && sameAddress(state.binding.address, heard.address)
+    if (!isAwaited) return false
+    this.#step(heard)
+    this.#settle()
+    return true
+  }
+
+  /** The object is gone. A lease that was granted in the last moment is given back, since no other node knows of it. */
+  deleted(): void {
+    if (this.#lease.binding === undefined) this.#step({ kind: 'release' })
+    this.stop()
+  }
+
+  stop(): void {
+    this.#forget()
+    this.#alarm.set(undefined)
+  }
+
+  #forget(): void {
+    this.#segment?.cancel(this.#lease.clientId)
+    this.#state = IDLE
+    this.#lost = undefined
+    this.#problem = undefined
+  }
+
+  #followStored(): void {
+    const { binding: stored, node } = this.#lease
+    if (stored === undefined) {
+      if (node !== this.#options.node) this.#forget()
+      else if (this.#state.at === 'idle') this.#step({ kind: 'start' })
+      return
+    }
+    const known = this.#lost?.binding ?? this.#ownBinding
+    if (known !== undefined && sameAddress(known.address, stored.address) && known.renewedAt >= stored.renewedAt) return
+    this.#forget()
+    this.#step({ kind: 'adopt', binding: stored })
+  }
+
+  #releaseInTurn(): void {
+    const { binding } = this.#lease
+    if (this.#hasReleased || binding === undefined) return
+    // A renewal that reaches the server after another node's release would begin the lease again.
+    const hasRenewed = this.#state.at === 'renewing' || (this.#ownBinding?.renewedAt ?? 0) > binding.renewedAt
+    if (this.#segment === undefined || (!hasRenewed && this.#options.clock.now() < this.#turnAt)) return
+    this.#step({ kind: 'adopt', binding })
+    this.#step({ kind: 'release' })
+    this.#hasReleased = true
+    this.#log('dhcpLeaseReleased', binding, 'released the DHCP lease')
+  }
+
+  get #timeoutAt(): number {
+    const state = this.#state
+    if (state.at === 'idle' || this.#lease.release || this.#segment === undefined) return Number.POSITIVE_INFINITY
+    const standsBy = state.at === 'bound' && this.#lease.node !== this.#options.node
+    return state.timeoutAt + (standsBy ? standbyDelayMs(state.binding, this.#share) : 0)
+  }
+
+  #settle(): void {
+    const { clock, changed } = this.#options
+    const now = clock.now()
+    const waitsForTurn = this.#lease.release || this.#lease.binding === undefined
+    const deadlines = this.#binding === undefined ? [] : [overdueAt(this.#binding), this.#binding.expiresAt]
+    const future = [...deadlines, ...(waitsForTurn ? [this.#turnAt] : [])].filter(time => time > now)
+    const sleepMs = Math.min(this.#timeoutAt, ...future) - now
+    this.#alarm.set(Number.isFinite(sleepMs) ? clock.monotonic() + Math.min(sleepMs, LONGEST_SLEEP_MS) : undefined)
+    changed(this)
+  }
+
+  #step(event: Event): void {
+    const segment = this.#segment
+    if (segment === undefined) return
+    const [state, effects] = step(this.#state, event, this.#context(segment))
+    this.#state = state
+    for (const effect of effects) this.#perform(effect, segment)
+  }
+
+  #context({ port }: Segment): Context {
+    const { clock, random, surroundingsOf } = this.#options
+    const lease = this.#lease
+    return {
+      now: clock.now(),
+      random,
+      client: { clientId: lease.clientId, hostName: lease.hostName, mac: lease.mac ?? port.mac },
+      objection: address => offerObjection(lease, address, surroundingsOf(lease)),
+      suggestion: refused => suggestedAddress(lease, refused, surroundingsOf(lease), () => random.next()),
+    }
+  }
+
+  #perform(effect: Effect, segment: Segment): void {
+    switch (effect.kind) {
+      case 'send':
+        segment.send(effect)
+        return
+      case 'probe':
+        segment.probe(effect.address)
+        return
+      case 'acquired':
+        this.#log('dhcpLeaseAcquired', effect.binding, 'got a DHCP lease')
+        return
+      case 'renewed':
+        this.#log('dhcpLeaseRenewed', effect.binding, 'renewed the DHCP lease', 'debug')
+        return
+      case 'lost':
+        // A lease that was never stored is simply requested again.
+        this.#lost = this.#lease.binding && effect
+        this.#log('dhcpLeaseLost', effect.binding, effect.problem.message, 'warn')
+        return
+      case 'failed':
+        this.#problem = effect.problem
+    }
+  }
+
+  #log(event: string, { address, server }: Binding, msg: string, level: 'debug' | 'info' | 'warn' = 'info'): void {
+    const { name: lease, service } = this.#lease
+    this.#options.log[level]({ event, lease, service, ip: formatAddress(address), server: formatAddress(server), msg })
+  }
+}

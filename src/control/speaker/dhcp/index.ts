@@ -1,0 +1,1 @@
+export { DhcpClients, type DhcpClientsOptions } from './clients.ts'

@@ -1,0 +1,43 @@
+/**
+ * The names of a Service's lease. Routers reserve addresses by them, so they come from namespace and name alone, and no
+ * Service of another namespace can have the same.
+ */
+import type { PoolDhcp } from '../config/index.ts'
+import type { Hash } from '../election/index.ts'
+import { macFromBytes } from '../ip/index.ts'
+import type { ClientIdentity } from './lease.ts'
+
+/** RFC 1123 section 2.1. */
+const LONGEST_HOST_NAME = 63
+/** Kea refuses options of more than 128 bytes, of which one is the type. */
+const LONGEST_CLIENT_ID = 127
+const DIGEST_BYTES = 10
+
+/** `number` counts the leases of one Service, from 1. Neither a namespace nor a Service has a dot in its name. */
+export function leaseName(service: string, number: number): string {
+  const [namespace, name] = service.split('/')
+  return number === 1 ? `${name}.${namespace}` : `${name}.${namespace}.${number}`
+}
+
+export function identityOf(service: string, number: number, dhcp: PoolDhcp, hash: Hash): ClientIdentity {
+  const prefix = dhcp.clusterName === undefined ? 'metallb' : `metallb-${dhcp.clusterName}`
+  const text = number === 1 ? `${prefix}/${service}` : `${prefix}/${service}/${number}`
+  const digest = hash(text)
+  const hex = Array.from(digest.subarray(0, DIGEST_BYTES), byte => byte.toString(16).padStart(2, '0')).join('')
+  const readable = hostNameOf(service, dhcp)
+  // The other form has no dash, so it is never the readable name of another Service.
+  const letters = readable.replaceAll('-', '').slice(0, LONGEST_HOST_NAME - hex.length)
+  return {
+    clientId: text.length <= LONGEST_CLIENT_ID ? text : `${prefix}/${hex}`,
+    hostName: number === 1 && readable.length <= LONGEST_HOST_NAME ? readable : letters + hex,
+    // 02 marks a unicast address that no manufacturer has assigned.
+    mac: dhcp.usesNodeMac ? undefined : macFromBytes(Uint8Array.of(2, ...digest.subarray(0, 5))),
+  }
+}
+
+/** Dashes of the namespace are doubled. Otherwise `a-b` in `c` and `a` in `b-c` would have the same name. */
+function hostNameOf(service: string, { clusterName }: PoolDhcp): string {
+  const [namespace = '', name] = service.split('/')
+  const own = `${name}-${namespace.replaceAll('-', '--')}`
+  return clusterName === undefined ? own : `${own}-${clusterName}`
+}

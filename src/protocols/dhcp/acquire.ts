@@ -1,0 +1,127 @@
+/** Getting a lease: RFC 2131 sections 3.1 and 4.4.1. */
+import type { Binding, LeaseProblem } from '../../core/dhcp/index.ts'
+import { formatAddress, type Mac, sameAddress } from '../../core/ip/index.ts'
+import type { Message } from './message.ts'
+import {
+  ask,
+  type Checking,
+  type Context,
+  type Effect,
+  type Event,
+  newXid,
+  type Offer,
+  type Requesting,
+  type Selecting,
+  type Step,
+} from './state.ts'
+import { leaseTimes, restartMs, retransmitMs, SHORTEST_LEASE_SECONDS } from './timing.ts'
+
+/** After so many unanswered requests the client starts again, section 3.1 step 5. */
+const REQUESTS = 3
+/** RFC 5227 takes up to seven seconds. Hosts answer within milliseconds, and the Service is waiting. */
+const PROBES = 2
+const PROBE_MS = 200
+/** Section 3.1 step 5. */
+const AFTER_DECLINE_MS = 10_000
+
+export function discover(failures: number, context: Context, xid = newXid(context), refused?: LeaseProblem): Step {
+  const timeoutAt = context.now + retransmitMs(failures, context.random.next())
+  const requestedAddress = context.suggestion(refused?.reason)
+  return [{ at: 'selecting', xid, failures, timeoutAt }, [ask('discover', xid, { requestedAddress }, context)]]
+}
+
+export function selecting(state: Selecting, event: Event, context: Context): Step {
+  if (event.kind === 'timeout') {
+    const { failures, xid, refused } = state
+    const [next, effects] = discover(failures + 1, context, xid, refused)
+    // One lost packet, or a server that pings the address first, is not worth a report.
+    const problem = refused ?? (failures > 0 ? NO_OFFER : undefined)
+    return [next, problem === undefined ? effects : [{ kind: 'failed', problem }, ...effects]]
+  }
+  if (event.kind !== 'message' || event.message.type !== 'offer') return [state, []]
+  const { yourAddress: address, server } = event.message
+  if (address === undefined || server === undefined) return [state, []]
+  const refused = context.objection(address) ?? tooShort(event.message)
+  // Another server may offer something better. DHCPDECLINE would make this one block the address, section 4.3.3.
+  if (refused !== undefined) return [{ ...state, refused }, []]
+  const offer = { address, server, serverMac: event.source }
+  return request({ xid: state.xid, failures: state.failures, offer, sentAt: context.now, requests: 0 }, context)
+}
+
+const NO_OFFER: LeaseProblem = {
+  reason: 'NoOffer',
+  message: 'no DHCP server offers an address: it is not reachable, has none left, or ignores this client',
+}
+
+function tooShort({ leaseSeconds = SHORTEST_LEASE_SECONDS }: Message): LeaseProblem | undefined {
+  if (leaseSeconds >= SHORTEST_LEASE_SECONDS) return undefined
+  const message = `the DHCP server's leases last ${leaseSeconds} s, and must last at least ${SHORTEST_LEASE_SECONDS} s`
+  return { reason: 'LeaseTooShort', message }
+}
+
+/** The server identifier tells other servers that their offers were not taken, section 3.1 step 3. */
+function request(state: Omit<Requesting, 'at' | 'timeoutAt'>, context: Context): Step {
+  const { xid, offer, requests } = state
+  const timeoutAt = context.now + retransmitMs(requests, context.random.next())
+  const message = ask('request', xid, { requestedAddress: offer.address, server: offer.server }, context)
+  return [{ ...state, at: 'requesting', requests: requests + 1, timeoutAt }, [message]]
+}
+
+export function requesting(state: Requesting, event: Event, context: Context): Step {
+  const { offer, failures } = state
+  if (event.kind === 'timeout')
+    return state.requests < REQUESTS ? request(state, context) : discover(failures + 1, context)
+  if (event.kind !== 'message' || event.message.server?.value !== offer.server.value) return [state, []]
+  const { message } = event
+  if (message.type === 'nak') return restart(failures, refusal(offer, message), context)
+  if (!acknowledges(message, offer)) return [state, []]
+  // Another lease may have got the address since the offer. It is not released, because that might end the other lease.
+  const problem = context.objection(offer.address) ?? tooShort(message)
+  if (problem !== undefined) return restart(failures, problem, context)
+  return probe({ binding: { ...offer, ...leaseTimes(message, state.sentAt) }, failures, probes: 0 }, context)
+}
+
+/** A DHCPACK must have a lease time, table 3. */
+export function acknowledges({ type, yourAddress, leaseSeconds }: Message, { address }: Offer): boolean {
+  return type === 'ack' && yourAddress?.value === address.value && leaseSeconds !== undefined
+}
+
+const LONGEST_TEXT = 100
+
+export function refusal({ address, server }: Offer, { text }: Message): LeaseProblem {
+  const why = text ? `: ${text.slice(0, LONGEST_TEXT)}` : ''
+  const message = `the DHCP server ${formatAddress(server)} has refused ${formatAddress(address)}${why}`
+  return { reason: 'Refused', message }
+}
+
+/** Two clients that were offered the same address are normal, so the first failure is not reported. */
+function restart(failures: number, problem: LeaseProblem, { now, random }: Context): Step {
+  const timeoutAt = now + restartMs(failures, random.next())
+  return [{ at: 'init', failures: failures + 1, timeoutAt }, failures > 0 ? [{ kind: 'failed', problem }] : []]
+}
+
+function probe(state: Omit<Checking, 'at' | 'timeoutAt'>, { now }: Context): Step {
+  const next: Checking = { ...state, at: 'checking', probes: state.probes + 1, timeoutAt: now + PROBE_MS }
+  return [next, [{ kind: 'probe', address: state.binding.address }]]
+}
+
+export function checking(state: Checking, event: Event, context: Context): Step {
+  const { binding } = state
+  if (event.kind === 'claimed' && sameAddress(event.address, binding.address)) {
+    const timeoutAt = context.now + Math.max(AFTER_DECLINE_MS, restartMs(state.failures, context.random.next()))
+    return [{ at: 'init', failures: state.failures + 1, timeoutAt }, decline(binding, event.by, context)]
+  }
+  if (event.kind !== 'timeout') return [state, []]
+  if (state.probes < PROBES) return probe(state, context)
+  return [{ at: 'bound', binding, timeoutAt: binding.renewAt }, [{ kind: 'acquired', binding }]]
+}
+
+function decline({ address, server }: Binding, by: Mac, context: Context): Effect[] {
+  const { clientId, mac } = context.client
+  const common = { xid: newXid(context), broadcast: false, clientId, mac }
+  const message = `the DHCP server has leased ${formatAddress(address)}, which the host ${by} uses: it was declined`
+  return [
+    { kind: 'send', message: { type: 'decline', ...common, requestedAddress: address, server } },
+    { kind: 'failed', problem: { reason: 'AddressInUse', message } },
+  ]
+}

@@ -1,0 +1,90 @@
+/** The states, events and effects of a DHCP client: RFC 2131 figure 5. Times are milliseconds since 1970. */
+import type { Binding, LeaseProblem } from '../../core/dhcp/index.ts'
+import type { Address, Mac } from '../../core/ip/index.ts'
+import type { Random } from '../../ports/index.ts'
+import type { Destination } from './frame.ts'
+import type { Message } from './message.ts'
+
+/** An address, and the server that it comes from. */
+export type Offer = Pick<Binding, 'address' | 'server' | 'serverMac'>
+
+interface Timed {
+  /** When the event `timeout` is due. */
+  readonly timeoutAt: number
+}
+
+interface Acquiring extends Timed {
+  /** Attempts without success so far. The delays grow with them. */
+  readonly failures: number
+}
+
+export type Idle = { readonly at: 'idle' }
+/** Waits before the next DHCPDISCOVER. */
+export type Init = Acquiring & { readonly at: 'init' }
+/** `refused`: why the last offer was not taken. */
+export type Selecting = Acquiring & { readonly at: 'selecting'; readonly xid: number; readonly refused?: LeaseProblem }
+export type Requesting = Acquiring & {
+  readonly at: 'requesting'
+  readonly xid: number
+  readonly offer: Offer
+  readonly sentAt: number
+  readonly requests: number
+}
+/** Asks by ARP whether another host has the address. */
+export type Checking = Acquiring & { readonly at: 'checking'; readonly binding: Binding; readonly probes: number }
+export type Bound = Timed & { readonly at: 'bound'; readonly binding: Binding }
+/** RENEWING and, after T2, REBINDING. */
+export type Renewing = Timed & {
+  readonly at: 'renewing'
+  readonly xid: number
+  readonly binding: Binding
+  readonly sentAt: number
+  readonly giveUpAt: number
+}
+
+export type State = Idle | Init | Selecting | Requesting | Checking | Bound | Renewing
+
+export const IDLE: Idle = { at: 'idle' }
+
+export type Event =
+  /** Get a new lease. */
+  | { readonly kind: 'start' }
+  /** Go on with a lease that another node or an earlier process got. */
+  | { readonly kind: 'adopt'; readonly binding: Binding }
+  | { readonly kind: 'timeout' }
+  | { readonly kind: 'message'; readonly message: Message; readonly source: Mac }
+  /** Another host has sent ARP from the address. */
+  | { readonly kind: 'claimed'; readonly address: Address; readonly by: Mac }
+  | { readonly kind: 'release' }
+
+export type Effect =
+  /** Without `to` it is a broadcast. */
+  | { readonly kind: 'send'; readonly message: Message; readonly to?: Destination }
+  | { readonly kind: 'probe'; readonly address: Address }
+  | { readonly kind: 'acquired' | 'renewed'; readonly binding: Binding }
+  | { readonly kind: 'lost'; readonly binding: Binding; readonly problem: LeaseProblem }
+  /** There is no lease yet, and the client goes on trying. */
+  | { readonly kind: 'failed'; readonly problem: LeaseProblem }
+
+export type Step = readonly [State, readonly Effect[]]
+
+export interface Context {
+  readonly now: number
+  readonly random: Pick<Random, 'next'>
+  readonly client: { readonly clientId: string; readonly hostName: string; readonly mac: Mac }
+  /** Why an address must not be taken. */
+  objection(address: Address): LeaseProblem | undefined
+  /** The address to suggest to the server. `refused`: why its last offer was not taken. */
+  suggestion(refused: LeaseProblem['reason'] | undefined): Address | undefined
+}
+
+export function newXid({ random }: Context): number {
+  return Math.floor(random.next() * 2 ** 32)
+}
+
+type Details = Pick<Message, 'requestedAddress' | 'server'>
+
+/** A message that the server answers. Its answer must be a broadcast: no interface has the address, or even the MAC. */
+export function ask(type: 'discover' | 'request', xid: number, details: Details, { client }: Context): Effect {
+  return { kind: 'send', message: { type, xid, broadcast: true, ...client, ...details } }
+}

@@ -1,0 +1,42 @@
+/** The times of a DHCP client, in milliseconds. `random` is from 0 to below 1. */
+import type { Binding } from '../../core/dhcp/index.ts'
+import type { Message } from './message.ts'
+
+/** Each renewal is written to the Kubernetes API, so a server must not ask for many. */
+export const SHORTEST_LEASE_SECONDS = 10
+/** A longer lease, or an infinite one, is renewed as if it were this long. */
+const LONGEST_LEASE_SECONDS = 7 * 86_400
+
+/** 4 s, doubled up to 64 s, plus or minus a second: RFC 2131 section 4.1. `failures` counts from 0. */
+export function retransmitMs(failures: number, random: number): number {
+  return Math.min(64_000, 4000 * 2 ** failures) + (2 * random - 1) * 1000
+}
+
+/** The pause after a DHCPNAK. The first is short, because servers offer one address to several clients. */
+export function restartMs(failures: number, random: number): number {
+  return Math.min(64_000, 1000 * 2 ** failures) * (0.5 + random / 2)
+}
+
+/**
+ * Half of the time that remains until T2 or until the end, but at least a minute: RFC 2131 section 4.4.5. That minute
+ * shrinks for short leases. The limit of five minutes ends the warnings soon after a server is back.
+ */
+export function renewalRetryMs({ renewedAt, rebindAt, expiresAt }: Binding, now: number): number {
+  const least = Math.max(1000, Math.min(60_000, (expiresAt - renewedAt) / 16))
+  const half = ((now < rebindAt ? rebindAt : expiresAt) - now) / 2
+  return Math.min(300_000, Math.max(least, half))
+}
+
+/**
+ * The lease counts from when the request was sent, RFC 2131 section 4.4.1. All times are whole seconds, as they are
+ * stored. T1 and T2 are the server's if they are in order, or else 0.5 and 0.875 of the lease: section 4.4.5.
+ */
+export function leaseTimes(ack: Message, sentAt: number): Omit<Binding, 'address' | 'server' | 'serverMac'> {
+  const lease = Math.min(ack.leaseSeconds ?? 0, LONGEST_LEASE_SECONDS)
+  const defaults = { t1: Math.floor(lease / 2), t2: Math.floor(lease * 0.875) }
+  const given = { t1: ack.renewSeconds ?? defaults.t1, t2: ack.rebindSeconds ?? defaults.t2 }
+  const isInOrder = SHORTEST_LEASE_SECONDS / 2 <= given.t1 && given.t1 < given.t2 && given.t2 < lease
+  const { t1, t2 } = isInOrder ? given : defaults
+  const after = (seconds: number) => (Math.floor(sentAt / 1000) + seconds) * 1000
+  return { renewedAt: after(0), renewAt: after(t1), rebindAt: after(t2), expiresAt: after(lease) }
+}
