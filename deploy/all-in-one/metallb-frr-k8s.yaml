@@ -1492,6 +1492,7 @@ spec:
       type: integer
     - jsonPath: .status.availableIPv6
       name: IPv6 Free
+      priority: 1
       type: integer
     name: v1beta1
     schema:

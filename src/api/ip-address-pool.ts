@@ -82,7 +82,8 @@ export const ipAddressPoolCrd = defineCrd(ipAddressPools, [
       { name: 'IPv4 Used', type: 'integer', jsonPath: '.status.assignedIPv4' },
       { name: 'IPv4 Free', type: 'integer', jsonPath: '.status.availableIPv4' },
       { name: 'IPv6 Used', type: 'integer', jsonPath: '.status.assignedIPv6' },
-      { name: 'IPv6 Free', type: 'integer', jsonPath: '.status.availableIPv6' },
+      // Mostly a number of 19 digits.
+      { name: 'IPv6 Free', type: 'integer', jsonPath: '.status.availableIPv6', priority: 1 },
     ],
   }),
 ])

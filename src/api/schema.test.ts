@@ -99,7 +99,7 @@ test('the CEL rules are those of upstream', () => {
 })
 
 const COLUMNS: Record<string, string> = {
-  IPAddressPool: 'Auto Assign, Avoid Buggy IPs, Addresses, IPv4 Used, IPv4 Free, IPv6 Used, IPv6 Free',
+  IPAddressPool: 'Auto Assign, Avoid Buggy IPs, Addresses, IPv4 Used, IPv4 Free, IPv6 Used, IPv6 Free (wide)',
   L2Advertisement: 'IPAddressPools, IPAddressPool Selectors, Interfaces, Node Selectors (wide)',
   BGPAdvertisement: 'IPAddressPools, IPAddressPool Selectors, Peers, Node Selectors (wide)',
   BGPPeer: 'Address, ASN, BFD Profile, Multi Hops',

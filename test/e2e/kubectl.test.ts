@@ -240,7 +240,7 @@ describe('kubectl', { skip: kubectlMissing() }, () => {
     assert.equal(await kubectl.apply(pool({ addresses: ['192.0.2.0/24'] })), 'ipaddresspool.metallb.io/pool created')
     assert.equal(await kubectl.apply(pool({ addresses: ['192.0.2.0/24'] })), 'ipaddresspool.metallb.io/pool unchanged')
     const [head, row] = rows(await kubectl.run('get', 'ipaddresspools'))
-    const counters = ['IPV4 USED', 'IPV4 FREE', 'IPV6 USED', 'IPV6 FREE']
+    const counters = ['IPV4 USED', 'IPV4 FREE', 'IPV6 USED']
     assert.deepEqual(head, ['NAME', 'AUTO ASSIGN', 'AVOID BUGGY IPS', 'ADDRESSES', ...counters])
     assert.deepEqual(row, ['pool', 'true', 'false', '["192.0.2.0/24"]'])
     assert.match(await kubectl.refused(['apply', '-f', '-'], pool({})), /spec.addresses: Required value/)

@@ -50,7 +50,8 @@ export const CONFIGURATION: Rows = [
     check: 'probably-meant',
     seen: 'a setting is valid, but `metallbctl validate` warns of it',
     anchor: GUIDE.configuration,
-    config: ({ cluster }) => lintConfig(cluster.snapshot).map(problem => warn(formatProblem(problem))),
+    config: ({ cluster }) =>
+      lintConfig(cluster.snapshot).map(problem => warn(formatProblem(problem), { fix: problem.hint })),
   },
   {
     code: 'configurationRefused',

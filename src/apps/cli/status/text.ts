@@ -4,6 +4,7 @@ import { counted, shortList } from '../../../core/words.ts'
 import type { Status } from '../../../inspect/diagnose/index.ts'
 import { plain } from '../../../inspect/maintenance/index.ts'
 import { type ClusterStatus, type PoolRow, type ProblemRow, usageText } from '../../../inspect/status/index.ts'
+import { BUILD } from '../../version.ts'
 import { Columns } from '../get/columns.ts'
 import { barOf } from '../listing.ts'
 
@@ -43,7 +44,7 @@ export function statusText(shown: Shown, layout: Layout): string {
   const lines = [
     `${style('MetalLB:', 'bold')} ${style(style(headline, MARKS[status][1]), 'bold')}`,
     '',
-    field(' ', 'Version', versions.join(', ') || 'not known'),
+    field(' ', 'Version', (versions.join(', ') || 'not known') + (BUILD.version && ` (metallbctl ${BUILD.version})`)),
     field(' ', 'Namespace', namespace),
     field(' ', 'Mode', mode),
     ...parts.flatMap(({ id, title, status, text }) => [
@@ -52,8 +53,15 @@ export function statusText(shown: Shown, layout: Layout): string {
     ]),
     ...listed.flatMap(problem => ['', ...problemLines(problem, layout)]),
     ...(listed.length < problems.length ? ['', `and ${problems.length - listed.length} more: -o wide lists all`] : []),
+    ...hintLines(problems),
   ]
   return `${lines.join('\n')}\n`
+}
+
+/** `diagnose` also reads the Pods of a Service, and asks the speakers. */
+function hintLines(problems: readonly ProblemRow[]): string[] {
+  const service = problems.find(({ status, services }) => status === 'fail' && services.length > 0)?.services[0]
+  return service === undefined ? [] : ['', style(`More about a Service: metallbctl diagnose ${plain(service)}`, 'dim')]
 }
 
 function field(mark: string, title: string, text: string): string {

@@ -40,6 +40,7 @@ spec:
         - name: IPv6 Free
           type: integer
           jsonPath: .status.availableIPv6
+          priority: 1
       schema:
         openAPIV3Schema:
           type: object

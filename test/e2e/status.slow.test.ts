@@ -1,0 +1,92 @@
+/** `metallbctl status` and `get` with real speakers, a real router, and the rights that the guide lists. */
+import assert from 'node:assert/strict'
+import { spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { after, before, describe, test } from 'node:test'
+import { type Lab, run, waitFor } from '../../src/lab/index.ts'
+import { BIRD } from '../interop/bird.ts'
+import { whyNotInstalled } from '../skip.ts'
+import { whyNoLab } from './harness.ts'
+import { METALLBCTL, startScene } from './status-scene.ts'
+
+const WEB = '192.168.10.200'
+
+describe('metallbctl status and get', { skip: whyNoLab() ?? whyNotInstalled(BIRD) ?? false }, () => {
+  let lab: Lab
+
+  before(async () => {
+    lab = await startScene('status')
+  })
+  after(() => lab?.close())
+
+  const command = (line: string, kubeconfig: string) => [...METALLBCTL, ...line.split(' '), '--kubeconfig', kubeconfig]
+  const ctl = (line: string, kubeconfig = lab.kubeconfig) => run(command(line, kubeconfig))
+
+  async function kubectl(line: string): Promise<string> {
+    const { code, stdout, stderr } = await lab.kubectl(line.split(' '))
+    assert.equal(code, 0, stderr)
+    return stdout.trim()
+  }
+
+  /** Returns the kubeconfig of a new ServiceAccount. */
+  async function account(name: string): Promise<string> {
+    await kubectl(`create serviceaccount ${name}`)
+    // `kubectl create token` sends protobuf, which the lab's API server does not read for this kind.
+    const request = join(lab.dir, 'token-request.json')
+    writeFileSync(request, JSON.stringify({ apiVersion: 'authentication.k8s.io/v1', kind: 'TokenRequest', spec: {} }))
+    const path = `/api/v1/namespaces/default/serviceaccounts/${name}/token`
+    const { token } = JSON.parse(await kubectl(`create --raw ${path} -f ${request}`)).status
+    const file = join(lab.dir, `${name}.kubeconfig`)
+    writeFileSync(file, readFileSync(lab.kubeconfig, 'utf8').replace(/token: .*/, `token: ${token}`))
+    return file
+  }
+
+  test('kubectl and metallbctl count the same addresses', async () => {
+    assert.match((await ctl('get pool lan --no-headers')).stdout, /^lan +3\/8 /)
+    const row = () => kubectl('get ipaddresspool lan -n metallb-system --no-headers')
+    await waitFor(async () => /\] +3 +5 +0$/.test(await row()), 'the counters of the pool')
+  })
+
+  test('the ClusterRole of the guide gives the same answers as all rights', async () => {
+    await lab.apply(/```yaml\n(.*?)```/s.exec(readFileSync('docs/guide/status.md', 'utf8'))![1]!)
+    const reader = await account('reader')
+    assert.equal((await ctl('status', reader)).code, 2)
+    await kubectl('create clusterrolebinding reader --clusterrole metallb-status --serviceaccount default:reader')
+    for (const line of ['status', 'get pools', 'get nodes', 'get addresses -o json', 'explain 192.168.10.207'])
+      assert.deepEqual(await ctl(line, reader), await ctl(line))
+  })
+
+  test('a user of one namespace sees its addresses, and nothing is called fine or free', async t => {
+    const developer = await account('developer')
+    await kubectl('create role developer --verb list --resource services')
+    await kubectl('create rolebinding developer --role developer --serviceaccount default:developer')
+    const [status, addresses] = [await ctl('status', developer), await ctl('get addresses -n default', developer)]
+    t.diagnostic(status.stdout + addresses.stdout + addresses.stderr)
+    assert.doesNotMatch(status.stdout, /[✓✗]/)
+    assert.match(addresses.stdout, /^192\.168\.10\.200 +default\/web +lan +<unknown> +<unknown> +Unknown /m)
+    assert.deepEqual([status.code, addresses.code, (await ctl('explain 192.168.10.207', developer)).code], [2, 2, 2])
+  })
+
+  test('when a node dies, get --watch prints the next owner, and status names the node', async t => {
+    const owner = (await lab.owner(WEB))!
+    const [program = '', ...args] = command(`get address ${WEB} --watch --no-headers`, lab.kubeconfig)
+    const watch = spawn(program, args)
+    t.after(() => watch.kill('SIGKILL'))
+    let output = ''
+    watch.stdout.on('data', chunk => {
+      output += chunk
+    })
+    const shownOwner = () => /(node\d) +Announced .*\n$/.exec(output)?.[1]
+    await waitFor(() => shownOwner() === owner, 'the first row')
+    await lab.kill(owner)
+    await waitFor(() => ![owner, undefined].includes(shownOwner()), 'a row with another node')
+    watch.kill('SIGINT')
+    assert.deepEqual(await once(watch, 'close'), [0, null])
+    await waitFor(async () => (await ctl('status')).stdout.includes(`The speaker on ${owner} is not`), 'the problem')
+    assert.equal((await ctl('status --wait --timeout 1s')).code, 1)
+    await lab.heal()
+    assert.equal((await ctl('status --wait --timeout 2m')).code, 0)
+  })
+})
