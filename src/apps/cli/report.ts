@@ -61,7 +61,7 @@ export async function keyOf(subject: Subject | AddressSubject, source: Source): 
 }
 
 async function useOf({ address, own }: AddressSubject, source: Source): Promise<AddressUse> {
-  const cluster = await source.list({ own: own ?? source.live?.access.namespace, without: NOT_FOR_POOLS })
+  const cluster = await source.list({ own: own ?? source.own, without: NOT_FOR_POOLS })
   return lookUpAddress(cluster, address)
 }
 

@@ -18,6 +18,8 @@ import { type Installation, type InstallationFlags, openInstallation } from './i
 export interface Source {
   /** Of MetalLB. */
   readonly namespace: string
+  /** The namespace of the user's context. Its Services are read if those of all namespaces may not be. */
+  readonly own?: string
   /** Absent for files and bundles. */
   readonly live?: Installation
   /** The objects that `status` and `get` are made from. */
@@ -47,6 +49,7 @@ export function liveSource(live: Installation): Source {
   const { namespace, kube } = live
   return {
     namespace,
+    own: live.access.namespace ?? 'default',
     live,
     list: scope => listCluster(kube, { ...scope, namespace }, [], 'status'),
     gather: (key, webhook, probe) => gatherAbout(live, key, webhook, probe),

@@ -1,8 +1,8 @@
 /** Finds the field by which the nearest advertisement misses a Service. */
-import { parseConfig } from '../../api/index.ts'
 import { anySelectorMatches } from '../../core/labels.ts'
 import { poolHas } from '../../core/link-prefix/index.ts'
 import { shortList } from '../../core/words.ts'
+import { parsedConfig } from '../source/index.ts'
 import type { ServiceSubject } from './facts.ts'
 import { wantedAndFound } from './selectors.ts'
 
@@ -14,7 +14,7 @@ interface Miss {
 
 /** Undefined if there is no advertisement, or none that misses by its own fields. */
 export function whyNotSelected({ cluster: { snapshot }, service, explained }: ServiceSubject): Miss | undefined {
-  const parsed = parseConfig(snapshot)
+  const parsed = parsedConfig(snapshot)
   const [address] = explained?.allocation.addresses ?? []
   if (address === undefined || !('config' in parsed)) return undefined
   const { pools, l2Advertisements, bgp } = parsed.config

@@ -98,6 +98,7 @@ testPhase('configuration', [
         },
       }),
     /^warn probably-meant: L2Advertisement \S+more .*bleu/,
+    'next: did you mean blue?',
   ],
   [
     'a speaker has the newest',

@@ -1,10 +1,10 @@
 /** Problems of the configuration: it is not valid, or a process does not use the newest one. */
-import { lintConfig, parseConfig } from '../../api/index.ts'
+import { lintConfig } from '../../api/index.ts'
 import { differences, generationsOf } from '../../control/shared/config/index.ts'
 import { formatProblem } from '../../core/config/index.ts'
 import { groupBy } from '../../core/sets.ts'
 import type { ConfigStatus } from '../../speaker-api/index.ts'
-import type { Cluster } from '../source/index.ts'
+import { type Cluster, parsedConfig } from '../source/index.ts'
 import { fail, pass, unknown, warn } from './check.ts'
 import { type ConfigSubject, stateOf, unreadAmong } from './facts.ts'
 import { GUIDE, type Rows } from './row.ts'
@@ -41,7 +41,7 @@ export const CONFIGURATION: Rows = [
       return fail(summary, { evidence, fix: VALIDATE })
     },
     config({ cluster }) {
-      const parsed = parseConfig(cluster.snapshot)
+      const parsed = parsedConfig(cluster.snapshot)
       return 'problems' in parsed ? parsed.problems.map(one => fail(formatProblem(one), { fix: one.hint })) : undefined
     },
   },

@@ -220,7 +220,8 @@ function areAllSilent(gathered: Gathered): boolean {
 /** Nodes that should have a Pod of the speakers, and have none. */
 function lacking(cluster: Cluster): string[] {
   const { absent } = membersOf(cluster)
-  return expectedOn(cluster).filter(node => !absent.has(node) && speakerOn(node, cluster) === undefined)
+  const placed = new Set(podsOf('speaker', cluster.pods).map(({ spec }) => spec?.nodeName))
+  return expectedOn(cluster).filter(node => !absent.has(node) && !placed.has(node))
 }
 
 function exclusionOf(name: string, cluster: Cluster, clues?: Clues) {

@@ -1,4 +1,4 @@
-import { parseConfig, parseEndpoints, parseNode, parseService, SERVICE_NAME_LABEL } from '../../api/index.ts'
+import { parseEndpoints, parseNode, parseService, SERVICE_NAME_LABEL } from '../../api/index.ts'
 import type { AllocationExplained, Allocator } from '../../core/allocator/index.ts'
 import {
   type AnnouncementOptions,
@@ -17,7 +17,7 @@ import { objectKey } from '../../core/object.ts'
 import type { Reason } from '../../core/reason.ts'
 import type { Endpoint, Service } from '../../core/service.ts'
 import type { ServiceView } from '../../speaker-api/index.ts'
-import { type Answers, type Cluster, lbClassOf, NOT_ASKED, speakerOptions } from '../source/index.ts'
+import { type Answers, type Cluster, lbClassOf, NOT_ASKED, parsedConfig, speakerOptions } from '../source/index.ts'
 import { controllerTrouble, explainAddresses } from './allocation.ts'
 import { type Announcers, announcersByStatus, announcersOf, isHidden, reportedNodes } from './announcers.ts'
 import { withAssumedFields } from './assumed-fields.ts'
@@ -97,7 +97,7 @@ export function explainService(
     const namesakes = services.filter(({ name }) => key.endsWith(`/${name}`)).map(one => one.key)
     return { kind: 'no such service', namesakes }
   }
-  const parsed = parseConfig(cluster.snapshot)
+  const parsed = parsedConfig(cluster.snapshot)
   const stale = staleProcesses(cluster, views)
   if ('problems' in parsed) return { kind: 'invalid configuration', problems: parsed.problems, views, stale }
   const { config } = parsed

@@ -20,6 +20,7 @@ export { installationIn } from './installation.ts'
 export { type KindName, kindsFor, type Reader, type Scope } from './kinds.ts'
 export type { ApiRequests, LiveCluster } from './live.ts'
 export { misplacedIn, misplacedProblems, misplacedReasons } from './misplaced.ts'
+export { parsedConfig } from './parsed.ts'
 export {
   bgpModeOf,
   type Component,

@@ -1,11 +1,11 @@
 /** Answers "who has this address?". */
-import { parseConfig, parseService, type ServiceResource } from '../../api/index.ts'
+import { parseService, type ServiceResource } from '../../api/index.ts'
 import { isBuggy, requestedAddresses } from '../../core/allocator/index.ts'
 import { type Address, formatAddress, parseAddress, rangeContains, sameAddress } from '../../core/ip/index.ts'
 import { withCurrentPrefix } from '../../core/link-prefix/index.ts'
 import { objectKey } from '../../core/object.ts'
 import { shortList } from '../../core/words.ts'
-import { addressesInUse, areUnread, type Cluster } from '../source/index.ts'
+import { addressesInUse, areUnread, type Cluster, parsedConfig } from '../source/index.ts'
 import { rangesOf, reservationText } from './pools.ts'
 
 export interface AddressUse {
@@ -80,7 +80,7 @@ function withoutService(cluster: Cluster, address: Address, place: ReturnType<ty
 
 /** `pool` is absent while the configuration is not valid. */
 function placeOf({ snapshot }: Cluster, address: Address) {
-  const parsed = parseConfig(snapshot)
+  const parsed = parsedConfig(snapshot)
   for (const resource of snapshot.pools ?? []) {
     const { name } = resource.metadata
     const pool = 'config' in parsed ? parsed.config.pools.find(one => one.name === name) : undefined

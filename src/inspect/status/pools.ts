@@ -1,11 +1,11 @@
 /** The pools: their addresses, how full they are, and which of their addresses Services cannot get. */
-import { type IPAddressPoolResource, parseConfig } from '../../api/index.ts'
+import type { IPAddressPoolResource } from '../../api/index.ts'
 import { usedRanges } from '../../control/shared/cluster-use/index.ts'
 import { type Config, formatProblem, type Pool, type Problem, type Reservation } from '../../core/config/index.ts'
 import { excerpt } from '../../core/excerpt.ts'
 import { formatAddress, parseAddressEntry, type Range } from '../../core/ip/index.ts'
 import { withCurrentPrefix } from '../../core/link-prefix/index.ts'
-import { areUnread, type Cluster } from '../source/index.ts'
+import { areUnread, type Cluster, parsedConfig } from '../source/index.ts'
 import { HeldAddresses, type PoolUsage, usageOf } from './pool-usage.ts'
 import type { ServiceRow } from './services.ts'
 
@@ -37,7 +37,7 @@ export interface PoolRow extends PoolUsage {
 }
 
 export function poolRows(cluster: Cluster, services: readonly ServiceRow[]): PoolRow[] {
-  const parsed = parseConfig(cluster.snapshot)
+  const parsed = parsedConfig(cluster.snapshot)
   const config = 'config' in parsed ? parsed.config : undefined
   const problems = 'config' in parsed ? parsed.warnings : parsed.problems
   const used = usedRanges({ nodes: cluster.snapshot.nodes })

@@ -1,20 +1,22 @@
 /** Finds cause and remedy for the Services whose status shows a problem, as `metallbctl diagnose --passive` would. */
-import { parseConfig, parseService, SERVICE_NAME_LABEL } from '../../api/index.ts'
+import { parseService, SERVICE_NAME_LABEL } from '../../api/index.ts'
 import { objectKey } from '../../core/object.ts'
 import { groupBy } from '../../core/sets.ts'
 import { type Diagnosis, diagnoseService, type Phase } from '../diagnose/index.ts'
 import { allocatorOf, type ExplainOptions } from '../explain/index.ts'
-import { areUnread, type Cluster, NOT_ASKED } from '../source/index.ts'
+import { areUnread, type Cluster, NOT_ASKED, parsedConfig } from '../source/index.ts'
 import type { Observed } from './observed.ts'
 import type { Found } from './problem-row.ts'
 import { handledServices, NO_ROUTE, type ServiceRow } from './services.ts'
 
-/** A diagnosis weighs every node. Further Services are listed with what their status says. */
-const MOST_DIAGNOSED = 100
+/** A diagnosis weighs every node, so a large cluster gets fewer. Other Services are listed with their symptom. */
+function mostDiagnosed({ snapshot: { nodes = [] } }: Cluster): number {
+  return Math.max(10, Math.min(100, Math.floor(3000 / nodes.length)))
+}
 
 export function serviceProblems(observed: Observed, services: readonly ServiceRow[], options: ExplainOptions): Found[] {
   const broken = services.filter(({ problem }) => problem !== undefined)
-  const chosen = mixed(broken.filter(({ problem }) => problem !== NO_ROUTE)).slice(0, MOST_DIAGNOSED)
+  const chosen = mixed(broken.filter(({ problem }) => problem !== NO_ROUTE)).slice(0, mostDiagnosed(observed.cluster))
   const causes = causesOf(chosen, observed, services, options)
   return broken.map(row => ({
     status: 'fail',
@@ -73,7 +75,7 @@ function findsSymptom({ checks }: Diagnosis): boolean {
 
 /** Undefined if it is not known which addresses are free. */
 function withAllocator(cluster: Cluster, options: ExplainOptions): ExplainOptions | undefined {
-  const parsed = parseConfig(cluster.snapshot)
+  const parsed = parsedConfig(cluster.snapshot)
   if (!('config' in parsed) || areUnread(cluster, 'services')) return undefined
   const services = handledServices(cluster, options.lbClass).map(parseService)
   return { ...options, allocator: allocatorOf(cluster, parsed.config, services).allocator }

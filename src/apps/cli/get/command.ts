@@ -41,7 +41,7 @@ export const GET: Command<typeof FLAGS> = {
     const [namespace, installation] = table === ADDRESSES ? [given, undefined] : [undefined, given]
     const source = await openSource(values, values['metallb-namespace'] ?? installation)
     const { live } = source
-    const scope = { own: namespace ?? live?.access.namespace, without: table.without }
+    const scope = { own: namespace ?? source.own, without: table.without }
     const rowsIn = (cluster: Cluster, sessions?: readonly RouterSessions[]) => {
       const selection = table === ADDRESSES ? { namespace, labels } : {}
       const rows = table.rowsIn(rowsOf({ cluster, sessions, selection }, decisionOptions(values)), cluster, labels)

@@ -2,7 +2,7 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import { print, printError } from '../../../adapters/system/terminal.ts'
 import { plain } from '../../../inspect/maintenance/index.ts'
-import { type ClusterStatus, observe, statusOf } from '../../../inspect/status/index.ts'
+import { observe, statusOf } from '../../../inspect/status/index.ts'
 import { KubeError } from '../../../ports/index.ts'
 import { type Command, EXIT, type Flags, type Given, UsageError } from '../command.ts'
 import { decisionOptions } from '../decision-flags.ts'
@@ -51,7 +51,7 @@ async function look(values: Values): Promise<Shown> {
   const isAll = values['all-namespaces'] || values.namespace === source.namespace
   const namespace = isAll ? undefined : values.namespace
   const { live } = source
-  const listing = source.list({ own: namespace ?? live?.access.namespace })
+  const listing = source.list({ own: namespace ?? source.own })
   const observed = live === undefined ? { cluster: await listing } : await observe(live, listing)
   const { summary, problems, pools, routers } = statusOf(
     { ...observed, selection: { namespace, labels } },
@@ -100,9 +100,10 @@ async function waitUntilSettled(values: Values): Promise<Shown> {
   return last
 }
 
-/** No waiting gives the user a right. */
-function obstacleIn({ problems, unread }: Pick<ClusterStatus, 'problems'> & Pick<Shown, 'unread'>): string | undefined {
-  return problems.find(({ status }) => status === 'fail' || (status === 'unknown' && unread.length === 0))?.summary
+/** Of what is not known only a new session is worth waiting for. No waiting gives the user a right. */
+function obstacleIn({ problems, unread }: Shown): string | undefined {
+  const mayBeReported = (code: string) => code === 'sessionNotReported' && !unread.includes('bgpsessionstates')
+  return problems.find(({ status, code }) => status === 'fail' || mayBeReported(code))?.summary
 }
 
 async function keepShowing(values: Values): Promise<number> {

@@ -1,0 +1,28 @@
+// Records metallbctl in a lab, and writes docs/images/commands.svg: npm run recording
+import { writeFileSync } from 'node:fs'
+import { run, waitFor } from '../../src/lab/index.ts'
+import { podsReady, podYaml, serviceYaml } from '../../test/e2e/harness.ts'
+import { METALLBCTL, startScene } from '../../test/e2e/status-scene.ts'
+import { COLUMNS, svgOf, type Take } from './svg.ts'
+
+const BROKEN = '192.168.10.203'
+
+const lab = await startScene('recording')
+
+/** `script` gives the command a terminal, so that it prints what a user sees. */
+async function record(words: string): Promise<Take> {
+  const line = `stty cols ${COLUMNS}; ${METALLBCTL.join(' ')} ${words} --kubeconfig ${lab.kubeconfig}`
+  const { stdout } = await run(['script', '--quiet', '--command', line, '/dev/null'])
+  return { command: `metallbctl ${words}`, output: stdout }
+}
+
+try {
+  // The selector has a typo.
+  await lab.apply(podYaml('mail', 'mail') + serviceYaml('mail', 'mial', `loadBalancerIP: ${BROKEN}`))
+  await podsReady(lab, ['mail'])
+  await waitFor(async () => (await record('get addresses')).output.includes(BROKEN), 'the address of the Service')
+  const takes = [await record('status'), await record(`diagnose ${BROKEN}`), await record('get addresses')]
+  writeFileSync('docs/images/commands.svg', svgOf(takes))
+} finally {
+  await lab.close()
+}
