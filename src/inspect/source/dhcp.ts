@@ -8,7 +8,8 @@ import type { Cluster } from './cluster.ts'
 /** `metallbctl status` asks for the leases of every Service. */
 const parsed = new WeakMap<readonly DHCPLeaseResource[], DhcpLease[]>()
 
-function allLeases({ dhcpLeases }: Cluster): DhcpLease[] | undefined {
+/** Undefined if they were not read. */
+export function allLeases({ dhcpLeases }: Cluster): DhcpLease[] | undefined {
   if (dhcpLeases === undefined) return undefined
   if (!parsed.has(dhcpLeases)) parsed.set(dhcpLeases, dhcpLeases.map(parseDhcpLease))
   return parsed.get(dhcpLeases)

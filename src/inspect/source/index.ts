@@ -12,7 +12,7 @@ export {
   savedCluster,
 } from './cluster.ts'
 export { type ClusterObjects, readLive } from './configuration.ts'
-export { knownLeases, leasesOf } from './dhcp.ts'
+export { allLeases, knownLeases, leasesOf } from './dhcp.ts'
 export { type Fact, factOf, ifReadable } from './fact.ts'
 export { followCluster } from './follow.ts'
 export { readHealth, type WebhookTest } from './health.ts'

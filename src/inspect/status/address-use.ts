@@ -2,7 +2,7 @@
 import { parseService, type ServiceResource } from '../../api/index.ts'
 import { isBuggy, requestedAddresses } from '../../core/allocator/index.ts'
 import { type Address, formatAddress, parseAddress, rangeContains, sameAddress } from '../../core/ip/index.ts'
-import { withCurrentPrefix } from '../../core/link-prefix/index.ts'
+import { poolHas, withCurrentPrefix } from '../../core/link-prefix/index.ts'
 import { objectKey } from '../../core/object.ts'
 import { shortList } from '../../core/words.ts'
 import { addressesInUse, areUnread, type Cluster, parsedConfig } from '../source/index.ts'
@@ -55,13 +55,14 @@ function withoutService(cluster: Cluster, address: Address, place: ReturnType<ty
     return { state: 'cluster', summary: `is used by the cluster itself: ${shortList(users)}`, notes }
   }
   const notes = areUnread(cluster, 'nodes') ? ['not known: whether a node has it; you may not list the nodes'] : []
-  const probe = `metallbctl probe ${address.family === 'ipv4' ? 'arp' : 'ndp'} ${formatAddress(address)}`
+  const protocol = address.family === 'ipv4' ? 'arp' : 'ndp'
+  const fix = `metallbctl probe ${protocol} ${formatAddress(address)} shows who answers for it`
   if (place === undefined)
     return {
       state: 'foreign',
       summary: 'is in no pool, and no Service has it',
       notes,
-      fix: `${probe} shows who answers for it`,
+      fix,
     }
   const { name, pool } = place
   if (pool === undefined) {
@@ -73,6 +74,12 @@ function withoutService(cluster: Cluster, address: Address, place: ReturnType<ty
     return { state: 'reserved', summary: `is in pool ${name}, ${reservationText(reservation)}`, notes }
   if (pool.avoidBuggyIPs && address.family === 'ipv4' && isBuggy(address.value))
     return { state: 'reserved', summary: `is in pool ${name}, which never assigns it (avoidBuggyIPs)` }
+  if (pool.dhcp !== undefined && address.family === 'ipv4')
+    return {
+      state: 'unknown',
+      summary: `belongs to no Service; only the DHCP server of pool ${name} knows if it is free`,
+      fix,
+    }
   if (!pool.autoAssign) notes.push('a Service gets it only if it requests the pool or the address (autoAssign: false)')
   if (pool.quarantineMs !== undefined) notes.push('not known: whether it is in quarantine; only the controller knows')
   return { state: 'free', summary: `is free, in pool ${name}`, notes }
@@ -84,7 +91,10 @@ function placeOf({ snapshot }: Cluster, address: Address) {
   for (const resource of snapshot.pools ?? []) {
     const { name } = resource.metadata
     const pool = 'config' in parsed ? parsed.config.pools.find(one => one.name === name) : undefined
-    if (rangesOf(resource, pool).some(range => rangeContains(range, address))) return { name, pool }
+    const isInside = pool
+      ? poolHas(pool, address)
+      : rangesOf(resource, pool).some(range => rangeContains(range, address))
+    if (isInside) return { name, pool }
   }
   return undefined
 }

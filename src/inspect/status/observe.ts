@@ -5,7 +5,7 @@ import type { Observed } from './observed.ts'
 import { type RouterSessions, sessionRows } from './routers.ts'
 
 /** Large lists that `rowsOf` does not look at. */
-export const NOT_FOR_ROWS: readonly KindName[] = ['endpointSlices', 'configurationStates']
+export const NOT_FOR_ROWS: readonly KindName[] = ['endpointSlices', 'configurationStates', 'dhcpLeases']
 /** Large lists that neither the rows of pools nor `lookUpAddress` look at. */
 export const NOT_FOR_POOLS: readonly KindName[] = [...NOT_FOR_ROWS, 'l2Statuses', 'bgpStatuses', 'sessionStates']
 

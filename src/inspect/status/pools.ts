@@ -4,7 +4,7 @@ import { usedRanges } from '../../control/shared/cluster-use/index.ts'
 import { type Config, formatProblem, type Pool, type Problem, type Reservation } from '../../core/config/index.ts'
 import { excerpt } from '../../core/excerpt.ts'
 import { formatAddress, parseAddressEntry, type Range } from '../../core/ip/index.ts'
-import { withCurrentPrefix } from '../../core/link-prefix/index.ts'
+import { followsLink, withCurrentPrefix } from '../../core/link-prefix/index.ts'
 import { areUnread, type Cluster, parsedConfig } from '../source/index.ts'
 import { HeldAddresses, type PoolUsage, usageOf } from './pool-usage.ts'
 import type { ServiceRow } from './services.ts'
@@ -24,8 +24,10 @@ export type Protocol = 'layer2' | 'bgp'
 
 export interface PoolRow extends PoolUsage {
   readonly id: string
-  /** `spec.addresses` as written. */
+  /** `spec.addresses` as written, but with the current prefix if that comes from a link. */
   readonly entries: readonly string[]
+  /** Who else decides its addresses: `DHCP on eth0`, `prefix from eth0`. */
+  readonly origin?: string
   readonly ranges: readonly Span[]
   /** Services get addresses from it without asking for it. */
   readonly isAutomatic: boolean
@@ -51,7 +53,7 @@ export function poolRows(cluster: Cluster, services: readonly ServiceRow[]): Poo
     const isAdvertisementKnown = config !== undefined && !areUnread(cluster, 'l2advertisements', 'bgpadvertisements')
     return {
       id: name,
-      entries: pool?.entries ?? (resource.spec?.addresses ?? []).map(String),
+      ...(pool ? entriesOf(pool) : { entries: (resource.spec?.addresses ?? []).map(String) }),
       ranges: ranges.map(spanOf),
       isAutomatic: resource.spec?.autoAssign !== false,
       ...usageOf(resource, ranges, held),
@@ -60,6 +62,20 @@ export function poolRows(cluster: Cluster, services: readonly ServiceRow[]): Poo
       problems: problems.filter(problem => isAbout(problem, name)).map(formatProblem),
     }
   })
+}
+
+function entriesOf(pool: Pool): Pick<PoolRow, 'entries' | 'origin'> {
+  const { dhcp, linkPrefix } = pool
+  const entries = pool.ranges.map((range, index) => {
+    if (!followsLink(pool, range) || linkPrefix?.current === undefined) return pool.entries[index]!
+    const { from, to } = spanOf(withCurrentPrefix(pool, range))
+    return `${from}-${to}`
+  })
+  const origins: string[] = []
+  if (dhcp) origins.push(`DHCP on ${dhcp.interface}`)
+  if (linkPrefix)
+    origins.push(`${linkPrefix.current === undefined ? 'no prefix' : 'prefix'} from ${linkPrefix.interface}`)
+  return origins.length === 0 ? { entries } : { entries, origin: origins.join(', ') }
 }
 
 function protocolsOf(pool: string, { l2Advertisements, bgp }: Config): Protocol[] {

@@ -1,4 +1,5 @@
 /** Everything that does not work, may soon not work, or is not known. The sentences are those of `../diagnose`. */
+import { formatAddress } from '../../core/ip/index.ts'
 import { groupBy } from '../../core/sets.ts'
 import { counted } from '../../core/words.ts'
 import {
@@ -10,12 +11,13 @@ import {
   VALIDATE,
 } from '../diagnose/index.ts'
 import type { ExplainOptions } from '../explain/index.ts'
-import { areUnread, type Cluster, misplacedReasons, NOT_ASKED } from '../source/index.ts'
+import { allLeases, areUnread, type Cluster, misplacedReasons, NOT_ASKED } from '../source/index.ts'
 import type { Observed, Rows } from './observed.ts'
 import type { PoolRow } from './pools.ts'
 import { type Found, foundBy, merged, type ProblemRow } from './problem-row.ts'
 import type { RouterRow, SessionRow } from './routers.ts'
 import { serviceProblems } from './service-problems.ts'
+import type { ServiceRow } from './services.ts'
 import { notKnown } from './unread.ts'
 import { usageText } from './usage-text.ts'
 
@@ -30,6 +32,7 @@ export function problemRows(observed: Observed, rows: Rows, options: ExplainOpti
     ...rows.routers.flatMap(router => ofRouter(router, byRouter.get(router.id) ?? [], observed)),
     ...serviceProblems(observed, rows.services, options),
     ...ofPools(rows.pools, observed.cluster),
+    ...ofLeases(observed.cluster, rows.services),
     ...notKnown(observed, rows),
   ])
 }
@@ -51,7 +54,9 @@ function ofConfiguration(cluster: Cluster): Found[] {
   // Rules about a part of the configuration would report what is only hidden.
   if (areUnread(cluster, ...CONFIGURATION_KINDS)) return []
   const { checks } = diagnoseConfig({ cluster, speakers: [] })
-  const found = checks.filter(({ problem }) => problem !== undefined).flatMap(check => foundBy(check, 'configuration'))
+  const found = checks
+    .filter(({ problem, phase }) => problem !== undefined || phase === 'allocation')
+    .flatMap(check => foundBy(check, check.phase === 'allocation' ? 'pools' : 'configuration'))
   const invalid = found.filter(({ code }) => code === 'configurationInvalid')
   if (invalid.length > 0)
     return invalid.map(one => ({
@@ -113,6 +118,19 @@ function ofPools(pools: readonly PoolRow[], cluster: Cluster): Found[] {
       fix: `add addresses to spec.addresses of IPAddressPool ${pool.id}`,
       pools: [pool.id],
     }))
+}
+
+/** The Services work until their leases end. */
+function ofLeases(cluster: Cluster, services: readonly ServiceRow[]): Found[] {
+  const late = (allLeases(cluster) ?? []).filter(({ binding, problem, release }) => binding && problem && !release)
+  const addresses = new Set(late.map(({ binding }) => formatAddress(binding!.address)))
+  const keys = services.filter(row => row.addresses.some(address => addresses.has(address))).map(({ id }) => id)
+  if (keys.length === 0) return []
+  const code = 'dhcpLeaseNotRenewed'
+  const leases = counted(late.length, 'DHCP lease is', 'DHCP leases are')
+  const summary = `${leases} not renewed: ${late[0]!.problem!.message}`
+  const about = { services: keys, pools: late.map(({ pool }) => pool), anchor: PROBLEMS.get(code)!.anchor }
+  return [{ status: 'warn', part: 'pools', code, summary, fix: `metallbctl diagnose service ${keys[0]}`, ...about }]
 }
 
 /** Such a pool is made for one Service, and is meant to be full. */

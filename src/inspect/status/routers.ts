@@ -2,7 +2,7 @@
 
 import type { BGPPeerResource, BGPSessionStateResource } from '../../api/index.ts'
 import { peerStatusName, stateWord } from '../../control/speaker/bgp/index.ts'
-import { parseAddress } from '../../core/ip/index.ts'
+import { formatAddress, parseAddress } from '../../core/ip/index.ts'
 import { anySelectorMatches } from '../../core/labels.ts'
 import { groupBy } from '../../core/sets.ts'
 import type { NeighborState } from '../../speaker-api/index.ts'
@@ -82,26 +82,47 @@ function recordedRows(cluster: Cluster, except: ReadonlySet<string>): SessionRow
   const states = groupBy(cluster.sessionStates ?? [], ({ status }) => status?.node)
   return nodes.flatMap(({ metadata: { name, labels = {} } }) => {
     if (except.has(name) || members?.has(name) === false) return []
-    return peers
-      .filter(({ spec }) => !spec?.nodeSelectors?.length || anySelectorMatches(spec.nodeSelectors, labels))
-      .map(peer => recordedRow(name, peer, states.get(name) ?? []))
+    const own = peers.filter(
+      ({ spec }) => !spec?.nodeSelectors?.length || anySelectorMatches(spec.nodeSelectors, labels),
+    )
+    return own.flatMap(peer => recordedRowsOf(name, peer, statesOf(peer, own, states.get(name) ?? [])))
   })
 }
 
-function recordedRow(node: string, peer: BGPPeerResource, states: readonly BGPSessionStateResource[]): SessionRow {
-  const { peerAddress, interface: link, peerPort = 179, vrf = '' } = peer.spec ?? {}
-  const address = peerAddress ?? link ?? ''
-  const parsed = parseAddress(address)
-  const name = parsed === undefined ? address : peerStatusName({ address: parsed })
-  const word = states.find(({ status }) => status?.peer === name && (status.vrf ?? '') === vrf)?.status?.bgpStatus
-  return {
-    id: [node, peer.metadata.name, address, peerPort, vrf].join(' '),
-    node,
-    router: peer.metadata.name,
-    address,
-    state: word === undefined ? 'unknown' : word === 'Established' ? 'up' : 'down',
-    word: word ?? 'Unknown',
-  }
+type States = readonly BGPSessionStateResource[]
+
+/**
+ * A BGPSessionState has the address of its peer, and not the name. A peer without an address is the node's gateway: it
+ * has the states that no other has, unless there are two such peers.
+ */
+function statesOf(peer: BGPPeerResource, peers: readonly BGPPeerResource[], states: States): States {
+  const inVrf = states.filter(({ status }) => (status?.vrf ?? '') === (peer.spec?.vrf ?? ''))
+  const name = nameInStates(peer)
+  if (name !== undefined) return inVrf.filter(({ status }) => status?.peer === name).slice(0, 1)
+  const others = peers.filter(other => other !== peer).map(nameInStates)
+  return others.includes(undefined) ? [] : inVrf.filter(({ status }) => !others.includes(status?.peer))
+}
+
+function nameInStates({ spec }: BGPPeerResource): string | undefined {
+  const address = parseAddress(spec?.peerAddress ?? '')
+  return address === undefined ? spec?.interface || undefined : peerStatusName({ address })
+}
+
+function recordedRowsOf(node: string, { metadata, spec }: BGPPeerResource, states: States): SessionRow[] {
+  const { peerAddress, interface: link, peerPort = 179, vrf = '' } = spec ?? {}
+  const statuses = states.length === 0 ? [undefined] : states.map(({ status }) => status)
+  return statuses.map(({ peer = '', bgpStatus: word } = {}) => {
+    const ipv6 = parseAddress(peer.replaceAll('-', ':'))
+    const address = peerAddress || link || (ipv6 === undefined ? peer : formatAddress(ipv6))
+    return {
+      id: [node, metadata.name, address, peerPort, vrf].join(' '),
+      node,
+      router: metadata.name,
+      address,
+      state: word === undefined ? 'unknown' : word === 'Established' ? 'up' : 'down',
+      word: word ?? 'Unknown',
+    }
+  })
 }
 
 function rowOf(node: string, one: NeighborState, at: number): SessionRow {

@@ -231,3 +231,64 @@ for (const [address, unread, state, summary] of USES)
     const use = lookUpAddress(cluster, parseAddress(address)!)
     assert.deepEqual([use.state, use.summary], [state, summary])
   })
+
+const annotated = (one: KubeObject, name: string, value: string) =>
+  withMetadata(one, { annotations: { [name]: value } })
+
+test('a pool shows the prefix that it has from its link, or that it has none', () => {
+  const six = annotated(pool('six', ['::1000-::1003']), 'metallb.io/prefix-from-interface', 'eth0')
+  const current = { prefix: '2001:db8:1::/64', since: '2026-01-01T00:00:00Z', validUntil: '2099-01-01T00:00:00Z' }
+  const following = { ...six, status: { linkPrefix: { current } } } as KubeObject
+  const { entries, origin, percent } = status([...WORKING, following, ...served('a', '2001:db8:1::1001')]).pools[1]!
+  assert.deepEqual([entries, origin, percent], [['2001:db8:1::1000-2001:db8:1::1003'], 'prefix from eth0', 25])
+  const without = status([...WORKING, six])
+  assert.equal(without.pools[1]!.origin, 'no prefix from eth0')
+  assert.match(linesOf(without)[3]!, /^unknown pools/)
+  const state = object('metallb.io/v1beta1', 'ConfigurationState', { name: 'speaker-n1' })
+  assert.deepEqual(codesOf(status([...WORKING, six, state])), ['fail noLinkPrefix'])
+})
+
+const TIME = '2026-01-01T00:00:00Z'
+const LATE_LEASE = object(
+  'metallb.io/v1beta1',
+  'DHCPLease',
+  { name: 'a.default' },
+  {
+    spec: { service: 'default/a', pool: 'leased' },
+    status: {
+      address: '10.0.0.5',
+      server: '10.0.0.1',
+      serverMAC: '02:00:00:00:00:01',
+      renewedAt: TIME,
+      renewAt: TIME,
+      rebindAt: TIME,
+      expiresAt: TIME,
+      reason: 'NotRenewed',
+      message: 'the server does not answer',
+    },
+  },
+)
+
+test('an address of a pool with DHCP is never called free, and a lease that is not renewed is a warning', () => {
+  const leased = annotated(pool('leased', ['10.0.0.0/24']), 'metallb.io/dhcp-interface', 'eth0')
+  const objects = [...WORKING, leased, ...served('a', '10.0.0.5'), LATE_LEASE]
+  assert.equal(lookUpAddress(clusterOf(objects, namespace), parseAddress('10.0.0.6')!).state, 'unknown')
+  const result = status(objects)
+  assert.deepEqual(
+    [result.pools[1]!.origin, codesOf(result), result.problems[0]!.services],
+    ['DHCP on eth0', ['warn dhcpLeaseNotRenewed'], ['default/a']],
+  )
+})
+
+test("a peer without an address has the sessions that no other peer has: those with the node's gateways", () => {
+  const withPeer = (peer: string) => ({
+    ...sessionState(peer, 'Active'),
+    status: { node: 'n1', peer, bgpStatus: 'Active' },
+  })
+  const gateways = ['10.0.0.1', '2001-0db8-0000-0000-0000-0000-0000-0001'].map(withPeer)
+  const { sessions } = status([...ROUTED, peer('up', {}), sessionState('n1', 'Established'), ...gateways])
+  assert.deepEqual(
+    sessions.filter(({ node }) => node === 'n1').map(({ router, address, state }) => `${router} ${address} ${state}`),
+    ['tor 192.0.2.1 up', 'up 10.0.0.1 down', 'up 2001:db8::1 down'],
+  )
+})

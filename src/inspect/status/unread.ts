@@ -10,7 +10,7 @@ const NEEDED: Readonly<Record<PartId, readonly string[]>> = {
   controller: ['pods'],
   speakers: ['pods', 'nodes'],
   configuration: [...CONFIGURATION_KINDS, 'configurationstates'],
-  pools: ['ipaddresspools'],
+  pools: ['ipaddresspools', 'dhcpleases'],
   bgp: ['bgppeers', 'nodes'],
   services: ['services'],
 }

@@ -98,9 +98,9 @@ const POOLS: Table<PoolRow> = {
   ],
 }
 
-function entriesCell({ entries }: PoolRow, isWide: boolean): Cell {
+function entriesCell({ entries, origin }: PoolRow, isWide: boolean): Cell {
   const shown = isWide || entries.length <= 2 ? entries : [entries[0], `+${entries.length - 1}`]
-  return shown.join(',') || NONE
+  return (shown.join(',') || NONE) + (origin === undefined ? '' : ` (${origin})`)
 }
 
 const NODE_STATES: Readonly<Record<NodeRow['state'], { text: string; style: Style }>> = {
