@@ -2,6 +2,7 @@
 // frames while 100 Services move to another node 10 times a second. Run: node bench/console.ts [SERVICES, 10000]
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { systemClock } from '../src/adapters/system/clock.ts'
+import { sha256 } from '../src/adapters/system/hash.ts'
 import { table } from '../src/adapters/system/terminal.ts'
 import type { ServiceL2StatusResource, ServiceResource } from '../src/api/index.ts'
 import { servePage } from '../src/apps/console/server.ts'
@@ -9,7 +10,7 @@ import type { Observed } from '../src/inspect/console/index.ts'
 import { Feed } from '../src/inspect/console/index.ts'
 import { clusterOf } from '../src/inspect/source/index.ts'
 import { advertisement, node, pod, pool, service, speakerPod } from '../src/testing/cluster-objects.ts'
-import { openPage } from '../test/e2e/browser.ts'
+import { go, launchBrowser, openPage } from '../test/e2e/browser.ts'
 
 const count = Number(process.argv[2] ?? 10_000)
 const nodes = ['n1', 'n2', 'n3', 'n4', 'n5']
@@ -36,24 +37,24 @@ function observe(): Observed {
   return { server: 'bench', namespace: 'metallb-system', cluster: { ...cluster, l2Statuses }, sessions: [] }
 }
 
-const feed = new Feed(observe, systemClock)
+const feed = new Feed(observe, systemClock, { hash: sha256 })
 let url = ''
 const server = await servePage(0, { streams: { events: (_, send) => feed.open(send) }, actions: {} }, next => {
   url = next
 })
 const began = performance.now()
-const { page, browser } = await openPage(url)
-await page.locator('.node').first().waitFor()
+const browser = await launchBrowser()
+const page = await openPage(browser, url)
+await page.locator('.node-card').first().waitFor()
 const results: Record<string, number> = { 'first view, ms': performance.now() - began }
 
-const go = (hash: string) => page.goto(new URL(hash, page.url()).href)
-/** The longest time between two frames, and the 99th percentile, while the page scrolls if it can. */
+/** The longest time between two frames, and the 99th percentile, while the page scrolls. */
 const frames = () =>
   page.evaluate(`new Promise(resolve => {
-    const times = [], box = document.querySelector('.scroll'), end = performance.now() + 5000
+    const times = [], end = performance.now() + 5000
     const step = now => {
       times.push(now)
-      if (box) box.scrollTop = (box.scrollTop + 400) % box.scrollHeight
+      scrollTo(0, (scrollY + 40) % 400)
       if (now < end) return requestAnimationFrame(step)
       const gaps = times.slice(1).map((time, index) => time - times[index]).sort((a, b) => a - b)
       resolve([gaps[Math.floor(gaps.length / 2)], gaps[Math.floor(gaps.length * 0.99)], gaps.at(-1)])
@@ -69,8 +70,7 @@ const record = async (what: string) => {
   })
 }
 
-await go('#services')
-await page.locator('.scroll a').first().waitFor()
+await go(page, '#services')
 await record('scrolling')
 let at = 0
 const moving = setInterval(() => {
@@ -78,7 +78,7 @@ const moving = setInterval(() => {
   feed.touch()
 }, 100)
 await record('scrolling while Services move')
-await go('#cluster')
+await go(page, '#cluster')
 await record('cluster view while Services move')
 clearInterval(moving)
 await browser.close()

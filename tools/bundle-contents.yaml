@@ -294,8 +294,14 @@ tools:
   - protocols/ndp
   - speaker-api
 page:
+  - core
   - core/ip
+  - inspect/status
   - page
+  - page/parts
+  - page/picture
+  - page/styles
+  - page/views
 controller-link-prefix:
   - api
   - api/migration

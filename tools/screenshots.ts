@@ -1,34 +1,56 @@
-// Makes the pictures of docs/images from a lab: npm run screenshots
-import { mkdirSync } from 'node:fs'
+// Makes the pictures of docs/images: npm run screenshots. The failover is that of a lab, and needs root. The other
+// pictures show the generated clusters of the page's tests.
+import type { Page } from 'playwright-core'
 import { answerRequest } from '../src/apps/cli/lab/requests.ts'
 import { serveRequests, startLab } from '../src/lab/index.ts'
-import { openConsole } from '../test/e2e/browser.ts'
-import { serveDemo, serviceYaml } from '../test/e2e/harness.ts'
+import { go, launchBrowser, openConsole, openPage } from '../test/e2e/browser.ts'
+import { type GeneratedCluster, LARGE, SMALL } from '../test/e2e/generated-cluster.ts'
+import { serveGenerated } from '../test/e2e/generated-console.ts'
+import { serveDemo } from '../test/e2e/harness.ts'
 
-const name = 'screenshots'
-const lab = await startLab({ name, log: console.log })
-const requests = await serveRequests(lab.dir, request => answerRequest(lab, request))
-try {
-  await serveDemo(lab)
-  await lab.apply(['api', 'mail', 'shop'].map(service => serviceYaml(service, 'web')).join('\n'))
-  await lab.apply(serviceYaml('old', 'web', 'loadBalancerIP: 192.0.2.7'))
-  const { page, close } = await openConsole(lab, ['--lab', name], { viewport: { width: 1000, height: 480 } })
-  const shoot = (file: string) => page.screenshot({ path: `docs/images/${file}.png` })
-  const go = (place: string) => page.goto(new URL(place, page.url()).href)
-  mkdirSync('docs/images', { recursive: true })
+/** Sharp on a dense screen. */
+const SCREEN = { viewport: { width: 1440, height: 830 }, deviceScaleFactor: 1.5 }
 
-  await page.getByText('192.0.2.7').waitFor()
-  await page.locator('.addresses li').nth(3).waitFor()
-  await shoot('console')
+const shoot = (page: Page, name: string) => page.screenshot({ path: `docs/images/${name}.png` })
 
-  await page.setViewportSize({ width: 1000, height: 720 })
-  await go('#lab')
-  const owner = page.locator('.node', { hasText: 'the client sends to it' })
-  await page.getByRole('button', { name: `Kill: ${await owner.locator('h3').textContent()}` }).click()
-  await page.getByRole('button', { name: 'Go on' }).waitFor() // the drawing stands still
-  await shoot('failover')
-  await close()
-} finally {
-  requests.close()
-  await lab.close()
+async function onGenerated(cluster: GeneratedCluster, work: (page: Page) => Promise<unknown>): Promise<void> {
+  const [server, browser] = await Promise.all([serveGenerated(cluster), launchBrowser()])
+  try {
+    const page = await openPage(browser, server.address(), SCREEN)
+    await page.getByText('connection refused').first().waitFor() // the speakers have answered
+    await work(page)
+  } finally {
+    await browser.close()
+    await server.close()
+  }
 }
+
+async function shootFailover(): Promise<void> {
+  const lab = await startLab({ name: 'screenshots', log: console.log })
+  const requests = await serveRequests(lab.dir, request => answerRequest(lab, request))
+  try {
+    await serveDemo(lab)
+    const screen = { ...SCREEN, viewport: { ...SCREEN.viewport, height: 700 } }
+    const { page, close } = await openConsole(lab, ['--lab', lab.plan.name], screen)
+    try {
+      await go(page, '#lab')
+      const owner = page.locator('.machine', { hasText: 'the client sends to it' })
+      await owner.getByRole('button', { name: 'Kill' }).click()
+      await page.getByRole('button', { name: 'Go on' }).waitFor() // the drawing stands still
+      await shoot(page, 'failover')
+    } finally {
+      await close()
+    }
+  } finally {
+    requests.close()
+    await lab.close()
+  }
+}
+
+await onGenerated(SMALL, page => shoot(page, 'console'))
+await onGenerated(LARGE, async page => {
+  await page.emulateMedia({ colorScheme: 'dark' })
+  await page.getByRole('region', { name: 'Network' }).evaluate(card => card.scrollIntoView())
+  await shoot(page, 'console-large')
+})
+await shootFailover()

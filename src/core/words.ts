@@ -17,3 +17,8 @@ export function shortList(texts: readonly string[], separator = ', '): string {
   const shown = texts.slice(0, MOST_SHOWN).join(separator)
   return texts.length > MOST_SHOWN ? `${shown} and ${texts.length - MOST_SHOWN} more` : shown
 }
+
+/** With a capital letter, unless it begins with a name such as `speaker-n1` or a command. */
+export function sentence(text: string): string {
+  return text.replace(/^(?!kube|metallb)[a-z](?=[a-z]*[ :,])/, first => first.toUpperCase())
+}

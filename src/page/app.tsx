@@ -1,109 +1,139 @@
-import { useEffect, useState } from 'preact/hooks'
-import { BgpView } from './bgp-view.tsx'
-import { ClusterView } from './cluster-view.tsx'
-import { LabView } from './lab-view.tsx'
+/** The frame around the views. */
+import { FileDiff, FlaskConical, History, LayoutDashboard, type LucideIcon, Menu, Network } from 'lucide-preact'
+import { useEffect, useLayoutEffect, useState } from 'preact/hooks'
+import type { Model } from '../inspect/console/index.ts'
 import { type Live, useLive } from './live.tsx'
-import { PathView } from './path-view.tsx'
-import { PlanView } from './plan-view.tsx'
-import { PoolsView } from './pools-view.tsx'
-import { ServicesView } from './services-view.tsx'
-import { TimelineView } from './timeline-view.tsx'
+import { Loading } from './parts/layout.tsx'
+import { ICONS } from './parts/problems.tsx'
+import { Notice, StatusIcon } from './parts/status.tsx'
+import { linkTo, type Route, type View } from './route.ts'
+import { Search } from './search.tsx'
+import { figure } from './text.ts'
+import { useRoute } from './use-route.tsx'
+import { LabView } from './views/lab.tsx'
+import { NodesView, NodeView } from './views/nodes.tsx'
+import { Overview } from './views/overview.tsx'
+import { PlanView } from './views/plan.tsx'
+import { PoolsView, PoolView } from './views/pools.tsx'
+import { RoutersView, RouterView } from './views/routers.tsx'
+import { ServiceView } from './views/service.tsx'
+import { ServicesView } from './views/services.tsx'
+import { TimelineView } from './views/timeline.tsx'
 
-const VIEWS = [
-  ['cluster', 'Cluster'],
-  ['services', 'Services'],
-  ['pools', 'Pools'],
-  ['bgp', 'BGP'],
-  ['plan', 'Try a change'],
-  ['timeline', 'Timeline'],
-] as const
-
-const LAB = ['lab', 'Lab'] as const
-
-/** What stands behind `#` in the address: a view, and what it shows. */
-function usePlace(): string[] {
-  const read = () => location.hash.slice(1).split('/').filter(Boolean).map(decodeURIComponent)
-  const [place, setPlace] = useState(read)
-  useEffect(() => {
-    const update = () => setPlace(read())
-    addEventListener('hashchange', update)
-    return () => removeEventListener('hashchange', update)
-  }, [])
-  return place
+interface Item {
+  readonly view: View
+  readonly title: string
+  readonly Icon: LucideIcon
+  /** The table whose rows are counted beside the title. */
+  readonly table?: keyof Model
 }
+
+const ITEMS: readonly Item[] = [
+  { view: 'cluster', title: 'Overview', Icon: LayoutDashboard },
+  { view: 'services', title: 'Services', Icon: ICONS.services, table: 'services' },
+  { view: 'nodes', title: 'Nodes', Icon: ICONS.nodes, table: 'nodes' },
+  { view: 'pools', title: 'Pools', Icon: ICONS.pools, table: 'pools' },
+  { view: 'bgp', title: 'Routers', Icon: ICONS.bgp, table: 'routers' },
+  { view: 'plan', title: 'Try a change', Icon: FileDiff },
+  { view: 'timeline', title: 'Timeline', Icon: History },
+  { view: 'lab', title: 'Lab', Icon: FlaskConical },
+]
 
 export function App() {
   const live = useLive()
-  const [view = 'cluster', ...rest] = usePlace()
+  const route = useRoute()
+  const items = ITEMS.filter(({ view }) => view !== 'lab' || live.lab)
+  const current = items.find(({ view }) => view === route.view) ?? items[0]!
   const { model } = live
+  const place = `${route.view}/${route.name}`
+  useLayoutEffect(() => scrollTo(0, 0), [place])
+  useEffect(() => {
+    document.title = `${route.name || current.title} · MetalLB`
+  }, [route.name, current])
   return (
     <>
-      <header>
-        <h1>MetalLB</h1>
-        <nav aria-label="Views">
-          {(live.lab ? [...VIEWS, LAB] : VIEWS).map(([id, title]) => (
-            <a key={id} href={`#${id}`} aria-current={id === view ? 'page' : undefined}>
-              {title}
-            </a>
-          ))}
-        </nav>
-        <Connection {...live} />
+      <Navigation items={items} current={current} model={model} />
+      <header class="top">
+        {model && <Search model={model} />}
+        {model && <Connection model={model} isConnected={live.isConnected} />}
       </header>
-      <main>
-        {model === undefined ? (
-          <p>Reading the cluster …</p>
-        ) : (
-          <>
-            <Problems model={model} />
-            {view === 'services' && rest.length === 2 ? (
-              <PathView service={rest.join('/')} />
-            ) : view === 'services' ? (
-              <ServicesView services={model.services} filter={rest[0] ?? ''} />
-            ) : view === 'pools' ? (
-              <PoolsView model={model} />
-            ) : view === 'bgp' ? (
-              <BgpView model={model} />
-            ) : view === 'lab' && live.lab ? (
-              <LabView lab={live.lab} model={model} />
-            ) : view === 'plan' ? (
-              <PlanView />
-            ) : view === 'timeline' ? (
-              <TimelineView entries={live.timeline} />
-            ) : (
-              <ClusterView model={model} timeline={live.timeline} />
-            )}
-          </>
-        )}
+      <main key={place} class="stack">
+        <Staleness {...live} />
+        {model ? <Content route={route} model={model} live={live} /> : <Loading>Reading the cluster …</Loading>}
       </main>
       <Announcer {...live} />
     </>
   )
 }
 
-function Connection({ model, isConnected }: Live) {
-  const lost = model?.cluster[0]?.lost
-  if (model !== undefined && !isConnected) return <p class="connection bad">metallbctl ui does not answer</p>
-  if (lost !== undefined) return <p class="connection bad">Not up to date: {lost}</p>
-  const { server, namespace } = model?.cluster[0] ?? {}
+function Content({ route, model, live }: { readonly route: Route; readonly model: Model; readonly live: Live }) {
+  const { view, name } = route
+  const shown = { model, name }
+  if (view === 'services') return name ? <ServiceView {...shown} /> : <ServicesView model={model} />
+  if (view === 'nodes') return name ? <NodeView {...shown} /> : <NodesView model={model} />
+  if (view === 'pools') return name ? <PoolView {...shown} /> : <PoolsView model={model} />
+  if (view === 'bgp') return name ? <RouterView {...shown} /> : <RoutersView model={model} />
+  if (view === 'plan') return <PlanView />
+  if (view === 'timeline') return <TimelineView entries={live.timeline} />
+  if (view === 'lab' && live.lab) return <LabView lab={live.lab} model={model} />
+  return <Overview model={model} />
+}
+
+interface NavigationProps {
+  readonly items: readonly Item[]
+  readonly current: Item
+  readonly model: Model | undefined
+}
+
+function Navigation({ items, current, model }: NavigationProps) {
+  const [isOpen, setOpen] = useState(false) // only a narrow window hides the links
   return (
-    <p class="connection">
-      {server}, namespace {namespace}
+    <aside class="side">
+      <div>
+        <div class="brand">
+          <Network />
+          MetalLB
+          <button type="button" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
+            <Menu />
+            Menu
+          </button>
+        </div>
+        <nav aria-label="Views" class={isOpen ? 'open' : ''}>
+          {items.map(({ view, title, Icon, table }) => (
+            <a
+              key={view}
+              href={linkTo(view)}
+              aria-current={view === current.view ? 'page' : undefined}
+              onClick={() => setOpen(false)}
+            >
+              <Icon />
+              {title}
+              {table && model?.[table].length ? <small>{figure(model[table].length)}</small> : null}
+            </a>
+          ))}
+        </nav>
+      </div>
+    </aside>
+  )
+}
+
+function Connection({ model, isConnected }: { readonly model: Model; readonly isConnected: boolean }) {
+  const { server, namespace, lost } = model.cluster[0]!
+  const isLive = isConnected && lost === undefined
+  return (
+    <p class="connection with-icon">
+      <StatusIcon status={isLive ? 'pass' : 'unknown'} isSilent />
+      <span>
+        <b>{isLive ? 'Live' : 'Not up to date'}</b> · {server} · {namespace}
+      </span>
     </p>
   )
 }
 
-function Problems({ model }: { readonly model: NonNullable<Live['model']> }) {
-  const { problems = [], unread = [] } = model.cluster[0] ?? {}
-  return (
-    <>
-      {problems.map(text => (
-        <p key={text} class="banner bad">
-          {text}
-        </p>
-      ))}
-      {unread.length > 0 && <p class="banner">Not shown, because you may not list them: {unread.join(', ')}</p>}
-    </>
-  )
+function Staleness({ model, isConnected }: Live) {
+  if (model === undefined) return null
+  const why = isConnected ? model.cluster[0]!.lost : 'metallbctl ui does not answer'
+  return why === undefined ? null : <Notice status="warn">This is the last known state: {why}</Notice>
 }
 
 /** Tells people who use a screen reader what moves. */

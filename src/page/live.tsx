@@ -1,8 +1,8 @@
 /** Receives data from the server, as long as the page can be seen. */
 import { useEffect, useState } from 'preact/hooks'
-import type { Changes, Entry, Model, ServicePath } from '../inspect/console/index.ts'
-import { withChanges } from './model.ts'
-import type { LaneEvent } from './outage.ts'
+import type { AddressUse, Changes, Entry, Model, ServicePath } from '../inspect/console/index.ts'
+import { inOrder, withChanges } from './model.ts'
+import type { LaneEvent } from './views/outage.ts'
 
 /** A lab that the page may break. */
 export interface Lab {
@@ -53,7 +53,7 @@ export function useLive(): Live {
     const set = (change: (before: Live) => Partial<Live>) => setLive(before => ({ ...before, ...change(before) }))
     const handlers = {
       lab: (lab: Lab | null) => set(() => ({ lab })),
-      model: (model: Model) => set(() => ({ model, timeline: [] })),
+      model: (model: Model) => set(() => ({ model: inOrder(model), timeline: [] })),
       changes: (changes: Changes) => set(({ model }) => ({ model: model && withChanges(model, changes) })),
       timeline: (entries: Entry[]) => set(({ timeline }) => ({ timeline: [...timeline, ...entries].slice(-1000) })),
     }
@@ -70,6 +70,31 @@ export function usePath(service: string): ServicePath | { readonly error: string
     return follow(`path?service=${encodeURIComponent(service)}`, { path: setPath })
   }, [service])
   return path
+}
+
+type AddressAnswer = Pick<AddressUse, 'summary' | 'pool'>
+
+/** What the server knows about an address. It is asked again when Services or pools change. */
+export function useAddress(address: string | undefined, { services, pools }: Model): AddressAnswer | undefined {
+  const [known, setKnown] = useState<{ address: string; answer: AddressAnswer }>()
+  useEffect(() => {
+    if (address === undefined) return
+    let isWanted = true
+    void ask<AddressAnswer>('address', address)
+      .catch((error: Error) => ({ summary: `could not be looked up: ${error.message}` }))
+      .then(answer => isWanted && setKnown({ address, answer }))
+    return () => {
+      isWanted = false
+    }
+  }, [address, services, pools])
+  return known?.address === address ? known?.answer : undefined
+}
+
+/** What is broken on purpose in the lab, by node. */
+export function useFaults(): Readonly<Record<string, readonly string[]>> {
+  const [faults, setFaults] = useState({})
+  useEffect(() => follow('faults', { faults: setFaults }), [])
+  return faults
 }
 
 /** As much as is drawn after a fault, and a little before. */

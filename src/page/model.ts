@@ -1,9 +1,15 @@
 /** The page's copy of what the server sends. */
 import type { Changes, Model, Rows } from '../inspect/console/index.ts'
+import { byName } from './parts/rows.ts'
 
 type Row = Rows[keyof Rows]
 
-/** Changed rows keep their place. New ones are put where their names belong. */
+/** The server sends Services in the order of their characters. People expect web-9 before web-10. */
+export function inOrder(model: Model): Model {
+  return { ...model, services: model.services.toSorted((a, b) => byName(a.id, b.id)) }
+}
+
+/** Changed rows keep their place. New ones are put where their names belong, and problems by their rank. */
 export function withChanges(model: Model, changes: Changes): Model {
   const tables = Object.entries(changes).map(([table, { set, gone }]) => {
     const rows = new Map<string, Row>(model[table as keyof Model].map(row => [row.id, row]))
@@ -11,9 +17,8 @@ export function withChanges(model: Model, changes: Changes): Model {
     const isLonger = set.some(({ id }) => !rows.has(id))
     for (const row of set) rows.set(row.id, row)
     const list = [...rows.values()]
+    if (table === 'problems') return [table, (list as Rows['problems'][]).sort((a, b) => a.rank - b.rank)]
     return [table, isLonger ? list.sort((a, b) => byName(a.id, b.id)) : list]
   })
   return { ...model, ...(Object.fromEntries(tables) as Partial<Model>) }
 }
-
-const { compare: byName } = new Intl.Collator('en', { numeric: true })

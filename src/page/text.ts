@@ -1,5 +1,10 @@
+/** `10,000`. */
+export function figure(number: number | bigint): string {
+  return number.toLocaleString('en')
+}
+
 export function count(number: number, one: string, many = `${one}s`): string {
-  return `${number.toLocaleString('en')} ${number === 1 ? one : many}`
+  return `${figure(number)} ${number === 1 ? one : many}`
 }
 
 /** `14:03:07`, in the time zone of the reader. */

@@ -1,6 +1,7 @@
-/** Runs `metallbctl ui` for a lab, and opens its page in Chromium. */
+/** Opens the page of `metallbctl ui` in Chromium, and checks what it shows. */
 import { spawn } from 'node:child_process'
 import { createInterface } from 'node:readline'
+import axe from 'axe-core'
 import { buildSync } from 'esbuild'
 import { type Browser, type BrowserContextOptions, chromium, type Page } from 'playwright-core'
 import type { Lab } from '../../src/lab/index.ts'
@@ -17,22 +18,24 @@ const FLAGS = [
 ]
 
 /** Long enough for an overloaded machine. */
-export const TIMEOUT_MS = 120_000
+const TIMEOUT_MS = 120_000
+
+export const WIDE = { width: 1440, height: 900 }
+/** What a phone's browser leaves for the page. */
+export const NARROW = { width: 390, height: 664 }
 
 export interface Opened {
   readonly page: Page
-  readonly browser: Browser
-  /** An address that was not used yet. */
-  nextAddress(): string
   close(): Promise<void>
 }
 
+/** Runs `metallbctl ui` for a lab. */
 export async function openConsole(
   lab: Pick<Lab, 'kubeconfig'>,
   args: readonly string[] = [],
   context: BrowserContextOptions = {},
 ): Promise<Opened> {
-  const words = ['bin/metallbctl.js', 'ui', '--kubeconfig', lab.kubeconfig, ...args]
+  const words = ['bin/metallbctl.js', 'ui', '--no-browser', '--kubeconfig', lab.kubeconfig, ...args]
   const command = spawn(process.execPath, words, { stdio: ['ignore', 'pipe', 'inherit'] })
   let address = ''
   await new Promise<void>((resolve, reject) => {
@@ -42,14 +45,13 @@ export async function openConsole(
       if (address !== '') resolve()
     })
   })
-  const { page, browser } = await openPage(address, context).catch(error => {
+  const browser = await launchBrowser().catch(error => {
     command.kill('SIGTERM')
     throw error
   })
+  const page = await openPage(browser, address, context)
   return {
     page,
-    browser,
-    nextAddress: () => address,
     close: async () => {
       await browser.close()
       command.kill('SIGTERM')
@@ -57,17 +59,46 @@ export async function openConsole(
   }
 }
 
-export async function openPage(address: string, context: BrowserContextOptions = {}) {
-  const browser = await chromium.launch({ executablePath: '/usr/bin/chromium', args: FLAGS })
-  const page = await browser.newPage({ viewport: { width: 1200, height: 700 }, ...context })
-  page.setDefaultTimeout(TIMEOUT_MS)
-  await page.goto(address)
-  return { page, browser }
+export function launchBrowser(): Promise<Browser> {
+  return chromium.launch({ executablePath: '/usr/bin/chromium', args: FLAGS })
 }
 
+export async function openPage(browser: Browser, address: string, context: BrowserContextOptions = {}): Promise<Page> {
+  const page = await browser.newPage({ viewport: WIDE, ...context })
+  page.setDefaultTimeout(TIMEOUT_MS)
+  await page.goto(address)
+  return page
+}
+
+/** `place` is what follows the page's address, such as `#pools`. Resolves when the view is drawn. */
+export async function go(page: Page, place: string): Promise<void> {
+  await page.goto(new URL(place, page.url()).href)
+  await page.evaluate('new Promise(requestAnimationFrame)')
+  await page.locator('main:has(h1):not(:has(.loading))').waitFor()
+}
+
+let layoutScript: string | undefined
+
 /** See test/page. */
-export async function accessibilityProblems(page: Page): Promise<string[]> {
-  const entryPoints = ['test/page/accessibility.ts']
-  const { outputFiles } = buildSync({ entryPoints, bundle: true, format: 'iife', globalName: 'checks', write: false })
-  return await page.evaluate(`${outputFiles[0]!.text}; checks.accessibilityProblems()`)
+export async function layoutFaults(page: Page): Promise<string[]> {
+  const options = { entryPoints: ['test/page/layout.ts'], bundle: true, globalName: 'checks', write: false as const }
+  layoutScript ??= buildSync(options).outputFiles[0]!.text
+  return await page.evaluate(`${layoutScript}; checks.layoutFaults()`)
+}
+
+/** The serious and critical findings of axe-core, in light and dark. */
+export async function accessibilityFaults(page: Page): Promise<string[]> {
+  if (await page.evaluate('window.axe === undefined')) await page.evaluate(axe.source)
+  const faults: string[] = []
+  for (const colorScheme of ['dark', 'light'] as const) {
+    await page.emulateMedia({ colorScheme })
+    // The two differ in nothing but colours.
+    const rules = colorScheme === 'dark' ? { runOnly: ['color-contrast', 'link-in-text-block'] } : {}
+    const options = JSON.stringify({ ...rules, resultTypes: ['violations'] })
+    const violations: axe.Result[] = await page.evaluate(`axe.run(${options}).then(({ violations }) => violations)`)
+    for (const { id, impact, nodes } of violations)
+      if (impact === 'serious' || impact === 'critical')
+        faults.push(`${colorScheme}, ${id}: ${nodes[0]!.html} ${nodes[0]!.failureSummary}`)
+  }
+  return faults
 }

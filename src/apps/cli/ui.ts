@@ -1,5 +1,6 @@
 /** `metallbctl ui`: a page that shows the cluster, for the browser on this machine. */
 import { runConsole } from '../console/console.ts'
+import { openBrowser } from './browser.ts'
 import { type Command, EXIT, type Flags, UsageError } from './command.ts'
 import { DECISION_FLAGS, decisionOptions } from './decision-flags.ts'
 import { openInstallation } from './installation.ts'
@@ -9,6 +10,7 @@ import { CLUSTER, INSTALLATION, SPEAKERS } from './shared-flags.ts'
 
 const FLAGS = {
   listen: { type: 'string', default: '0', value: 'PORT', help: 'port of the page on 127.0.0.1; 0 takes a free one' },
+  'no-browser': { type: 'boolean', default: false, help: 'only print the address of the page' },
   lab: { type: 'string', value: 'NAME', help: 'a lab of metallbctl lab up: adds buttons that break and heal it' },
   namespace: {
     type: 'string',
@@ -25,7 +27,7 @@ const FLAGS = {
 /** Runs until Ctrl-C. Exit codes: 0 ended; 3 usage; 4 no cluster. */
 export const UI: Command<typeof FLAGS> = {
   name: 'ui',
-  forms: ['[--listen PORT] [-n NAMESPACE]', '--lab NAME'],
+  forms: ['[--listen PORT] [--no-browser] [-n NAMESPACE]', '--lab NAME'],
   flags: FLAGS,
   async run({ values, positionals }) {
     if (positionals.length > 0) throw new UsageError(`unexpected argument "${positionals[0]}"`)
@@ -39,7 +41,7 @@ export const UI: Command<typeof FLAGS> = {
     const end = new AbortController()
     for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, () => end.abort())
     const options = { live, own: values.namespace, lab, options: decisionOptions(values) }
-    await runConsole({ ...options, port, onAddress: announcer() }, end.signal)
+    await runConsole({ ...options, port, onAddress: announcer(!values['no-browser']) }, end.signal)
     return EXIT.ok
   },
 }
@@ -52,10 +54,11 @@ function portOf(text: string): number {
   throw new UsageError(`--listen ${text}: not a port`)
 }
 
-function announcer(): (url: string) => void {
+function announcer(opensBrowser: boolean): (url: string) => void {
   let isFirst = true
   return url => {
     process.stdout.write(isFirst ? `Open ${url}\nCtrl-C ends it.\n` : `Opened. For another browser: ${url}\n`)
+    if (isFirst && opensBrowser) openBrowser(url)
     isFirst = false
   }
 }

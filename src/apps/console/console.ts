@@ -6,8 +6,7 @@ import { type LabControls, labRoutes } from './lab-routes.ts'
 import { servePage } from './server.ts'
 import { type RunningWatches, startWatches } from './watches.ts'
 
-export interface ConsoleOptions extends Omit<ConsoleSources, 'server'> {
-  readonly live: Installation
+export interface ConsoleOptions extends ConsoleSources {
   /** Absent for a real cluster. */
   readonly lab?: LabControls
   /** The port of the page; 0 takes a free one. */
@@ -17,14 +16,22 @@ export interface ConsoleOptions extends Omit<ConsoleSources, 'server'> {
 }
 
 /** Serves the console until the signal. @throws KubeError */
-export async function runConsole(given: ConsoleOptions, signal: AbortSignal): Promise<void> {
+export async function runConsole(
+  given: Omit<ConsoleOptions, 'server'> & { readonly live: Installation },
+  signal: AbortSignal,
+): Promise<void> {
   const watches = startWatches(given.live.kube)
-  await serve(given, watches, signal).finally(() => watches.stop())
+  await serveConsole({ ...given, server: given.live.access.server.host }, watches, signal).finally(() => watches.stop())
 }
 
-async function serve(given: ConsoleOptions, watches: RunningWatches, signal: AbortSignal): Promise<void> {
-  const { live, lab, port, onAddress } = given
-  const shown = await openConsole({ ...given, server: live.access.server.host }, watches)
+/** The same with any source of objects. */
+export async function serveConsole(
+  given: ConsoleOptions,
+  watches: Omit<RunningWatches, 'stop'>,
+  signal: AbortSignal,
+): Promise<void> {
+  const { lab, port, onAddress } = given
+  const shown = await openConsole(given, watches)
   const { feed } = shown
   watches.onChange(() => feed.touch())
   const ofLab = labRoutes(lab, shown.addresses)
@@ -34,7 +41,13 @@ async function serve(given: ConsoleOptions, watches: RunningWatches, signal: Abo
       streams: {
         events: (_query, send) => {
           send('lab', lab === undefined ? null : { nodes: lab.nodes })
-          return feed.open(send)
+          const close = feed.open(send)
+          // Speakers are asked only while a page is open, and it should not wait for the next turn. That reports errors.
+          shown.askForSessions().then(
+            () => feed.touch(),
+            () => {},
+          )
+          return close
         },
         path: (query, send) => shown.followPath(query.get('service') ?? '', send),
         ...ofLab.streams,
@@ -42,6 +55,7 @@ async function serve(given: ConsoleOptions, watches: RunningWatches, signal: Abo
       actions: {
         try: (_body, query) => shown.tryPath(query.get('service') ?? ''),
         plan: async text => shown.preview(text),
+        address: async text => shown.lookUp(text),
         ...ofLab.actions,
       },
     },

@@ -14,6 +14,8 @@ export interface LabControls {
 }
 
 const VERBS: readonly unknown[] = ['kill', 'freeze', 'cut', 'partition', 'loss', 'heal']
+/** `metallbctl lab` can cause faults too, and tells nobody. */
+const FAULTS_EVERY_MS = 500
 
 /** `addresses` are those of the Services. */
 export function labRoutes(lab: LabControls | undefined, addresses: () => readonly string[]): Routes {
@@ -27,5 +29,16 @@ export function labRoutes(lab: LabControls | undefined, addresses: () => readonl
     if (!VERBS.includes(verb) || !Array.isArray(args)) throw new Failed(`The page does not offer this: ${verb}`)
     return await lab.request(String(verb), args.map(String))
   }
-  return { streams: { lanes: follow }, actions: { lab: act } }
+  return { streams: { lanes: follow, faults: (_query, send) => followFaults(lab, send) }, actions: { lab: act } }
+}
+
+function followFaults(lab: LabControls, send: Send): () => void {
+  const ask = () =>
+    lab
+      .request('faults', [])
+      .then(text => send('faults', JSON.parse(text)))
+      .catch(() => {}) // the lab has ended, and the page says that it is not up to date
+  void ask()
+  const timer = setInterval(ask, FAULTS_EVERY_MS)
+  return () => clearInterval(timer)
 }

@@ -22,6 +22,7 @@ export function pageOptions() {
     target: 'es2022',
     jsx: 'automatic',
     jsxImportSource: 'preact',
+    loader: { '.woff2': 'binary' },
     outdir: 'page',
     write: false as const,
     legalComments: 'none', // dist/LICENSES.txt has the licences

@@ -23,7 +23,7 @@ const l2Status = (name: string, node: string) => announcement('ServiceL2Status',
 
 function model(...objects: KubeObject[]): Model {
   const cluster = clusterOf(objects, namespace)
-  return modelOf({ server: 'api', namespace, cluster, sessions: [] })
+  return modelOf({ server: 'api', namespace, cluster, sessions: [] }, { hash: sha256 })
 }
 
 const base = [pool('blue', ['192.0.2.10/31']), advertisement, node('n1'), node('n2')]
@@ -73,7 +73,7 @@ test('only rows that differ are sent', () => {
   assert.equal(changesBetween(before, before), undefined)
   const after = model(...base, service('web', '192.0.2.10'), service('new', '192.0.2.11'))
   const { services, ...others } = changesBetween(before, after)!
-  assert.deepEqual(others, {})
+  assert.deepEqual(Object.keys(others), ['problems']) // they name the Services that no node announces
   assert.deepEqual([services?.set.map(({ id }) => id), services?.gone], [['default/new'], ['default/old']])
 })
 
@@ -135,7 +135,7 @@ test('an address keeps its owner while the next one writes its status, but not f
   const [before, between] = [model(...base, web, l2Status('web', 'n1')), model(...base, web)]
   const gracePeriod = new GracePeriod()
   const ownersAt = (now: number) =>
-    gracePeriod.smooth(before, between, now).services.map(row => [row.layer2, row.problem])
+    gracePeriod.smooth(before.services, between.services, now).map(row => [row.layer2, row.problem])
   assert.deepEqual(ownersAt(0), [[['n1'], undefined]])
   assert.deepEqual(ownersAt(1999), [[['n1'], undefined]])
   assert.deepEqual(ownersAt(2000), [[[], 'no node announces it']])
@@ -174,7 +174,7 @@ test('a session shows its state, its routes and its last reset; a silent speaker
     { node: 'n2', at: 10_000, neighbors: new Error('403') },
   ]
   const cluster = clusterOf(base, namespace)
-  const shown = modelOf({ server: 'api', namespace, cluster, sessions })
+  const shown = modelOf({ server: 'api', namespace, cluster, sessions }, { hash: sha256 })
   assert.deepEqual(shown.sessions, [
     {
       id: 'n1 tor 192.0.2.1 179 ',

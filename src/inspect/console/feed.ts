@@ -1,6 +1,6 @@
 /** Keeps the model of the console up to date, and tells every open page what changes. */
-import type { AnnouncementOptions } from '../../core/announcement/index.ts'
 import type { Clock, Timer } from '../../ports/index.ts'
+import type { ExplainOptions } from '../explain/index.ts'
 import { changesBetween } from './changes.ts'
 import { GracePeriod } from './grace-period.ts'
 import { type Model, modelOf, type Observed } from './model.ts'
@@ -17,7 +17,7 @@ const LONGEST_TIMELINE = 1000
 export class Feed {
   readonly #observe: () => Observed
   readonly #clock: Clock
-  readonly #flags: Partial<AnnouncementOptions>
+  readonly #options: ExplainOptions
   readonly #gracePeriod = new GracePeriod()
   readonly #quarantine = new Quarantine()
   readonly #pages = new Set<Send>()
@@ -29,11 +29,11 @@ export class Feed {
   /** With thousands of Services in motion, a refresh must not follow the other without a pause. */
   #tookMs = 0
 
-  constructor(observe: () => Observed, clock: Clock, flags: Partial<AnnouncementOptions> = {}) {
+  constructor(observe: () => Observed, clock: Clock, options: ExplainOptions) {
     this.#clock = clock
     this.#observe = observe
-    this.#flags = flags
-    this.#model = modelOf(observe(), flags)
+    this.#options = options
+    this.#model = modelOf(observe(), options)
   }
 
   /** Whether anybody looks. */
@@ -50,7 +50,7 @@ export class Feed {
     this.#due = undefined
     const began = this.#clock.monotonic()
     const [before, observed, at] = [this.#model, this.#observe(), this.#clock.now()]
-    const smooth = this.#gracePeriod.smooth(before, modelOf(observed, this.#flags), this.#clock.monotonic())
+    const smooth = modelOf(observed, this.#options, rows => this.#gracePeriod.smooth(before.services, rows, began))
     const quarantined = this.#quarantine.update(before.services, smooth.services, observed.cluster, at)
     const after = { ...smooth, quarantined }
     const changes = changesBetween(before, after)

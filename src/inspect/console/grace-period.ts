@@ -1,7 +1,6 @@
 /** Smooths the moment in which an address has no owner in the API, though a node answers for it. */
 
 import type { ServiceRow } from '../status/index.ts'
-import type { Model } from './model.ts'
 
 /** A new owner deletes the status of the former one, and then writes its own. */
 const GRACE_MS = 2000
@@ -10,12 +9,12 @@ export class GracePeriod {
   /** When each Service lost its announcing nodes, or got its address. */
   readonly #since = new Map<string, number>()
 
-  /** The model with the former owners where the next ones may still follow. `now` is in milliseconds. */
-  smooth(before: Model, after: Model, now: number): Model {
-    const former = new Map(before.services.map(row => [row.id, row]))
-    const services = after.services.map(row => this.#smooth(former.get(row.id), row, now))
+  /** The rows with the former owners where the next ones may still follow. `now` is in milliseconds. */
+  smooth(before: readonly ServiceRow[], after: readonly ServiceRow[], now: number): ServiceRow[] {
+    const former = new Map(before.map(row => [row.id, row]))
+    const services = after.map(row => this.#smooth(former.get(row.id), row, now))
     for (const id of this.#since.keys()) if (!former.has(id)) this.#since.delete(id)
-    return { ...after, services }
+    return services
   }
 
   #smooth(before: ServiceRow | undefined, row: ServiceRow, now: number): ServiceRow {
@@ -23,6 +22,8 @@ export class GracePeriod {
       this.#since.delete(row.id)
       return row
     }
+    // It was broken when the console started.
+    if (before?.problem !== undefined && before.addresses.join() === row.addresses.join()) return row
     const since = this.#since.get(row.id) ?? now
     this.#since.set(row.id, since)
     if (now - since >= GRACE_MS) return row

@@ -1,7 +1,9 @@
 export type {
-  Kept,
+  AddressUse,
   NodeRow,
+  Part,
   PoolRow,
+  ProblemRow,
   RouterRow,
   RouterSessions,
   ServiceRow,

@@ -1,23 +1,30 @@
 /** What the console shows of a cluster: tables of small rows, which the page receives as they change. */
-import type { AnnouncementOptions } from '../../core/announcement/index.ts'
-import type { Cluster } from '../source/index.ts'
+import { sentence } from '../../core/words.ts'
+import type { ExplainOptions } from '../explain/index.ts'
 import {
   type NodeRow,
+  type PartId,
   type PoolRow,
+  type ProblemRow,
+  type Observed as Read,
   type RouterRow,
   type RouterSessions,
-  rowsOf,
   type ServiceRow,
   type SessionRow,
+  type Summary,
   silentIn,
+  statusOf,
 } from '../status/index.ts'
-import { reasonsOf } from './installation.ts'
 import type { QuarantinedRow } from './quarantine.ts'
 
 /** Every row has an `id`, unique in its table. */
 export interface Rows {
   /** One row. */
   readonly cluster: ClusterRow
+  /** One row. */
+  readonly summary: Summary & { readonly id: 'summary' }
+  /** `rank` is the place in the list, which the changed rows alone would not tell. */
+  readonly problems: ProblemRow & { readonly rank: number }
   readonly nodes: NodeRow
   readonly routers: RouterRow
   readonly sessions: SessionRow
@@ -35,7 +42,7 @@ export interface ClusterRow {
   readonly server: string
   /** The namespace of MetalLB. */
   readonly namespace: string
-  /** What concerns every Service: the controller, the configuration, missing rights. */
+  /** What concerns every Service: the controller, the speakers, the configuration. */
   readonly problems: readonly string[]
   /** Kinds that the user may not list. */
   readonly unread: readonly string[]
@@ -45,29 +52,34 @@ export interface ClusterRow {
   readonly lost?: string
 }
 
-export interface Observed {
+export interface Observed extends Read {
   readonly server: string
   readonly namespace: string
-  readonly cluster: Cluster
   readonly sessions: readonly RouterSessions[]
 }
 
-/** `flags`: those that the user gave in place of the flags in the Pods. */
-export function modelOf(observed: Observed, flags: Partial<AnnouncementOptions> = {}): Model {
+const PARTS_OF_ALL_SERVICES: readonly PartId[] = ['controller', 'speakers', 'configuration']
+
+/** For `smooth` see `statusOf`. */
+export function modelOf(observed: Observed, options: ExplainOptions, smooth?: Parameters<typeof statusOf>[2]): Model {
   const { server, namespace, cluster, sessions } = observed
+  const { summary, problems, ...rows } = statusOf(observed, options, smooth)
+  const general = problems.filter(({ status, part }) => status === 'fail' && PARTS_OF_ALL_SERVICES.includes(part))
   return {
     cluster: [
       {
         id: 'cluster',
         server,
         namespace,
-        problems: reasonsOf(cluster),
+        problems: general.map(({ summary }) => sentence(summary)),
         unread: cluster.unread ?? [],
         silent: silentIn(sessions),
         ...(cluster.unreachable !== undefined && { lost: cluster.unreachable }),
       },
     ],
-    ...rowsOf(observed, flags),
+    summary: [{ id: 'summary', ...summary }],
+    problems: problems.map((problem, rank) => ({ ...problem, rank })),
+    ...rows,
     quarantined: [],
   }
 }

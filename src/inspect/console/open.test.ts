@@ -72,11 +72,12 @@ test('a page gets everything once, then what changes, and nothing after it is cl
   await refresh()
   const text = 'was deleted, and released 192.0.2.10'
   const entry = { id: 1, at: live.clock.now(), kind: 'address', isBad: false, about: 'default/web', text }
-  const { nodes, pools } = firstView(feed).model
+  const { summary, nodes, pools } = firstView(feed).model
   assert.deepEqual(page.take(), [
     [
       'changes',
       {
+        summary: { set: summary, gone: [] },
         nodes: { set: [{ ...nodes[0], layer2: 0 }], gone: [] },
         pools: { set: [{ ...pools[0], services: 0 }], gone: [] },
         services: { set: [], gone: ['default/web'] },
@@ -254,3 +255,21 @@ for (const [name, present, text, message] of NO_PREVIEW)
     const { preview } = await consoleOf(...present)
     assert.throws(() => preview(text), { message })
   })
+
+test('an address is looked up, and any other text is refused', async () => {
+  const { lookUp } = await consoleOf()
+  assert.deepEqual([lookUp('192.0.2.10').services, lookUp('192.0.2.11').state], [['default/web'], 'free'])
+  assert.throws(() => lookUp('web'), /not an IP address/)
+})
+
+test('the console goes on if the API server is lost while it asks the speakers', async () => {
+  const { live, feed, askForSessions, refresh } = await consoleOf(peer('tor'))
+  feed.open(() => {})
+  live.refuse('NETWORK', 'configurationstates')
+  await askForSessions()
+  await refresh()
+  assert.deepEqual(
+    firstView(feed).model.sessions.map(({ state }) => state),
+    ['unknown'],
+  )
+})

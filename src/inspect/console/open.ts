@@ -1,7 +1,10 @@
 /** Keeps what the page shows up to date, and answers what it asks. */
+import { parseAddress } from '../../core/ip/index.ts'
+import { cluesAboutPods } from '../diagnose/index.ts'
 import type { ExplainOptions } from '../explain/index.ts'
-import { followCluster, type LiveCluster, type Watches } from '../source/index.ts'
-import type { RouterSessions } from '../status/index.ts'
+import { Failed } from '../failed.ts'
+import { factOf, followCluster, type LiveCluster, type Watches } from '../source/index.ts'
+import { lookUpAddress, type RouterSessions } from '../status/index.ts'
 import { previewText } from './change-preview.ts'
 import { Feed, type Send } from './feed.ts'
 import { currentPath, followPath } from './service-paths.ts'
@@ -27,28 +30,41 @@ export async function openConsole({ live, server, own, options }: ConsoleSources
   const { current: cluster, checkHealth } = await followCluster(live, watches, own)
   const speakers = live.speakers.withGrace(GRACE_MS)
   let sessions: readonly RouterSessions[] = []
-  const feed = new Feed(() => ({ server, namespace, cluster: cluster(), sessions }), clock, options)
+  let clues = await cluesAboutPods(live, cluster())
+  const feed = new Feed(() => ({ server, namespace, cluster: cluster(), sessions, clues }), clock, options)
   const askForSessions = async () => {
     const { snapshot, pods = [] } = cluster()
     if ((snapshot.peers ?? []).length === 0) sessions = []
     else if (feed.isWatched)
-      sessions = (await speakers.sessions(pods)).map(({ node, state }) => ({
+      // Without the API server no speaker can be asked. The page then says that it is not up to date.
+      sessions = ((await factOf(speakers.sessions(pods))).value ?? []).map(({ node, state }) => ({
         node,
         at: clock.now(),
         neighbors: state instanceof Error ? state : state.bgp.neighbors,
       }))
   }
+  const checkPods = async () => {
+    await checkHealth()
+    clues = (await factOf(cluesAboutPods(live, cluster()))).value ?? clues
+  }
   return {
     feed,
     polls: [
       { everyMs: SESSIONS_EVERY_MS, poll: askForSessions },
-      { everyMs: HEALTH_EVERY_MS, poll: () => feed.isWatched && checkHealth() },
+      { everyMs: HEALTH_EVERY_MS, poll: () => feed.isWatched && checkPods() },
     ],
+    askForSessions,
     followPath: (key: string, send: Send) =>
       followPath(key, send, feed, { live: { ...live, speakers }, cluster, options }),
     // Without a grace period, because probes take longer on some nodes.
     tryPath: (key: string) => currentPath(key, { live, cluster, options }, {}),
     preview: (text: string) => previewText(text, cluster(), namespace, options),
+    /** @throws Failed */
+    lookUp(text: string) {
+      const address = parseAddress(text)
+      if (address === undefined) throw new Failed('This is not an IP address.')
+      return lookUpAddress(cluster(), address)
+    },
     addresses: () =>
       cluster().services.flatMap(({ status }) => (status?.loadBalancer?.ingress ?? []).flatMap(({ ip }) => ip ?? [])),
   }

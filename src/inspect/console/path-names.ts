@@ -22,6 +22,8 @@ export interface PathNames {
   readonly node: readonly string[]
   readonly router: readonly string[]
   readonly endpoints: readonly string[]
+  /** Those of the advertisements. */
+  readonly protocols: readonly NodeDecision['protocol'][]
 }
 
 export function namesOnPath(cluster: Cluster, key: string, explanation: Explanation): PathNames {
@@ -31,16 +33,18 @@ export function namesOnPath(cluster: Cluster, key: string, explanation: Explanat
   const addresses = service.ingress.flatMap(({ address }) => address ?? [])
   const pool = config && addresses.length > 0 ? poolOf(addresses, config)?.name : undefined
   const announcing = decisionsIn(explanation).filter(({ announces }) => announces)
+  const advertisements = config === undefined || pool === undefined ? [] : advertisementsOf(config, pool, service)
   return {
     pool: [...(pool === undefined ? [] : [pool]), ...service.ingress.map(({ text }) => text)],
-    advertisement: config === undefined || pool === undefined ? [] : advertisementsOf(config, pool, service),
+    advertisement: advertisements.map(({ kind, name }) => `${kind} ${name}`),
     node: [...new Set(announcing.map(({ node }) => node))],
     router: routersOf(explanation, announcing),
     endpoints: endpointsOf(cluster, key),
+    protocols: [...new Set(advertisements.map(({ kind }) => (kind === 'L2Advertisement' ? 'layer 2' : 'BGP')))],
   }
 }
 
-function advertisementsOf({ l2Advertisements, bgp }: Config, pool: string, { labels }: Service): string[] {
+function advertisementsOf({ l2Advertisements, bgp }: Config, pool: string, { labels }: Service) {
   const selecting = <
     A extends Config['l2Advertisements'][number] | NonNullable<Config['bgp']>['advertisements'][number],
   >(
@@ -50,7 +54,7 @@ function advertisementsOf({ l2Advertisements, bgp }: Config, pool: string, { lab
     all
       .filter(({ pools }) => pools.has(pool))
       .filter(({ serviceSelectors: selectors }) => selectors.length === 0 || anySelectorMatches(selectors, labels))
-      .map(({ name }) => `${kind} ${name}`)
+      .map(({ name }) => ({ kind, name }))
   return [
     ...selecting('L2Advertisement', l2Advertisements),
     ...selecting('BGPAdvertisement', bgp?.advertisements ?? []),

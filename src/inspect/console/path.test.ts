@@ -94,6 +94,12 @@ for (const [name, fault, link] of BROKEN)
     assert.deepEqual(new Set(links.slice(broken + 1).map(({ status }) => status)), new Set(['unreached']))
   })
 
+test('without endpoints the path breaks there, and the node does not count as working', () => {
+  const { links, protocols } = path({ objects: { slice: undefined } })
+  const statuses = Object.fromEntries(links.map(({ link, status }) => [link, status]))
+  assert.deepEqual([statuses.node, statuses.endpoints, protocols], ['skipped', 'fail', ['layer 2']])
+})
+
 test('each phase of a diagnosis has its link', () => {
   const { links } = path({ ...probed(), objects: { ...BY_BGP, layer2: l2('lan', {}) } })
   const phases = links.map(({ link, checks }) => [link, [...new Set(checks.map(({ phase }) => phase))]])

@@ -31,6 +31,8 @@ export interface ServicePath {
   readonly links: readonly PathStep[]
   /** The decision of every node. */
   readonly decisions: readonly NodeDecision[]
+  /** Those for which an advertisement selects the Service. */
+  readonly protocols: readonly NodeDecision['protocol'][]
 }
 
 const PLACES: Readonly<Record<Check['phase'], PathStep['link']>> = {
@@ -58,7 +60,7 @@ export function pathOf(gathered: Gathered, key: string, options: ExplainOptions)
     const status = broken >= 0 && index > broken ? 'unreached' : statusOf(link, own, names[link])
     return { link, status, names: names[link], checks: own }
   })
-  return { service: key, verdict, links, decisions: decisionsIn(explanation) }
+  return { service: key, verdict, links, decisions: decisionsIn(explanation), protocols: names.protocols }
 }
 
 function placeOf({ phase, check, reason = '' }: Check): PathStep['link'] {
@@ -68,6 +70,8 @@ function placeOf({ phase, check, reason = '' }: Check): PathStep['link'] {
 
 function statusOf(link: PathStep['link'], checks: readonly Check[], names: readonly string[]): Status {
   const worst = worstOf(checks)
+  // The speakers may be healthy, but without a node that announces the Service this link carries nothing.
+  if (link === 'node' && worst === 'pass' && names.length === 0) return 'skipped'
   // An advertisement that selects the Service works, and Kubernetes knows whether endpoints are ready. Neither has a
   // check of its own.
   return worst === 'skipped' && names.length > 0 && link !== 'router' ? 'pass' : worst

@@ -1,17 +1,19 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { sha256 } from '../../adapters/system/hash.ts'
 import type { KubeObject } from '../../core/object.ts'
 import { node, object, pod, pool, speakerPod, withMetadata } from '../../testing/cluster-objects.ts'
 import { type Cluster, clusterOf } from '../source/index.ts'
 import { changesBetween, modelOf, type Observed, Quarantine } from './index.ts'
 
+const OPTIONS = { hash: sha256 }
 const namespace = 'metallb-system'
 
 function observed(objects: KubeObject[], change: Partial<Cluster> = {}): Observed {
   return { server: 'api', namespace, cluster: { ...clusterOf(objects, namespace), ...change }, sessions: [] }
 }
 
-const model = (...objects: KubeObject[]) => modelOf(observed(objects))
+const model = (...objects: KubeObject[]) => modelOf(observed(objects), OPTIONS)
 
 test('an address is in quarantine only if its own pool has one, and no other Service still holds it', () => {
   const blue = withMetadata(pool('blue', ['10.0.0.0/24', '192.0.2.0/24']), {
@@ -37,8 +39,8 @@ const STATES = [
 
 test('the row of the cluster says what was not read, and that the API server is lost', () => {
   const row = { id: 'cluster', server: 'api', namespace, problems: [], silent: [] }
-  assert.deepEqual(modelOf(observed(RUNNING, { unread: undefined })).cluster, [{ ...row, unread: [] }])
-  assert.deepEqual(modelOf(observed(RUNNING, { unread: ['secrets'], unreachable: 'timeout' })).cluster, [
+  assert.deepEqual(modelOf(observed(RUNNING, { unread: undefined }), OPTIONS).cluster, [{ ...row, unread: [] }])
+  assert.deepEqual(modelOf(observed(RUNNING, { unread: ['secrets'], unreachable: 'timeout' }), OPTIONS).cluster, [
     { ...row, unread: ['secrets'], lost: 'timeout' },
   ])
 })

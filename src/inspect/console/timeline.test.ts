@@ -2,7 +2,17 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { GracePeriod, happeningsBetween, type Model, type ServiceRow } from './index.ts'
 
-const EMPTY: Model = { cluster: [], nodes: [], routers: [], sessions: [], services: [], pools: [], quarantined: [] }
+const EMPTY: Model = {
+  cluster: [],
+  summary: [],
+  problems: [],
+  nodes: [],
+  routers: [],
+  sessions: [],
+  services: [],
+  pools: [],
+  quarantined: [],
+}
 const USUAL = {
   nodes: { id: 'n1' },
   sessions: { id: 'session', node: 'n1', router: 'tor', state: 'up' },
@@ -70,10 +80,10 @@ const BY_BGP: ServiceRow = { ...USUAL.services, bgp: ['n1'] }
 /** What the page shows after each step. A step without a row has no Service. */
 function shownAfter(...steps: [atMs: number, row?: ServiceRow][]): (ServiceRow | undefined)[] {
   const gracePeriod = new GracePeriod()
-  let shown = EMPTY
+  let shown: ServiceRow[] = []
   return steps.map(([atMs, row]) => {
-    shown = gracePeriod.smooth(shown, { ...EMPTY, services: row ? [row] : [] }, atMs)
-    return shown.services[0]
+    shown = gracePeriod.smooth(shown, row ? [row] : [], atMs)
+    return shown[0]
   })
 }
 
@@ -85,6 +95,10 @@ test('each loss of the last announcing node has its own grace period', () => {
 test('a new address is no problem at first, and does not inherit the nodes of the old one', () => {
   const addresses = ['10.0.0.2']
   assert.deepEqual(shownAfter([0, BY_BGP], [1, { ...UNANNOUNCED, addresses }])[1], { ...USUAL.services, addresses })
+})
+
+test('a Service that was broken from the start gets no grace period', () => {
+  assert.deepEqual(new GracePeriod().smooth([UNANNOUNCED], [UNANNOUNCED], 0), [UNANNOUNCED])
 })
 
 test('a refusal is shown at once', () => {

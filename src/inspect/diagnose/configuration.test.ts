@@ -116,7 +116,7 @@ testPhase('configuration', [
   [
     'a speaker refuses',
     () => aboutConfig({ since: '08:00', refused: 'no Secret', differs }),
-    'fail in-force: speaker-n1 refuses the newest one: no Secret',
+    'fail in-force: speaker-n1 refuses the newest configuration: no Secret',
     '- in force is that of 08:00',
     '- IPAddressPool green added',
     CORRECT,
@@ -124,14 +124,14 @@ testPhase('configuration', [
   [
     'a speaker refuses its first',
     () => aboutConfig({ refused: 'no Secret', differs: [] }),
-    'fail in-force: speaker-n1 refuses the newest one: no Secret',
+    'fail in-force: speaker-n1 refuses the newest configuration: no Secret',
     '- in force is none',
     CORRECT,
   ],
   [
     'a ConfigurationState counts for who was not asked',
     () => aboutConfig(new Error('no answer'), states('Invalid', 'speaker-n1', 'controller')),
-    'fail in-force: controller refuses the newest one: no Secret',
+    'fail in-force: controller refuses the newest configuration: no Secret',
     CORRECT,
     'unknown in-force: speaker-n1 cannot be asked: no answer',
   ],

@@ -81,11 +81,13 @@ export const CONFIGURATION: Rows = [
       ...answered(subject).flatMap(({ node, status: { since, refused, differs } }) => {
         if (refused === undefined) return []
         const evidence = [`in force is ${since === undefined ? 'none' : `that of ${since}`}`, ...differs]
-        return fail(`speaker-${node} refuses the newest one: ${refused}`, { evidence, fix: CORRECT })
+        return fail(`speaker-${node} refuses the newest configuration: ${refused}`, { evidence, fix: CORRECT })
       }),
       ...notAsked(subject)
         .filter(({ result }) => result !== 'Valid')
-        .map(({ name, errorSummary }) => fail(`${name} refuses the newest one: ${errorSummary}`, { fix: CORRECT })),
+        .map(({ name, errorSummary }) =>
+          fail(`${name} refuses the newest configuration: ${errorSummary}`, { fix: CORRECT }),
+        ),
     ],
   },
   {

@@ -15,6 +15,8 @@ export interface RouterRow {
   readonly id: string
   readonly address: string
   readonly asn: string
+  /** Those that it selects, whether they work or not. */
+  readonly nodes: readonly string[]
   /** The number of sessions that working speakers should have with it, and of those that are established. */
   readonly sessions: number
   readonly sessionsUp: number
@@ -46,16 +48,24 @@ export interface RouterSessions {
   readonly at: number
 }
 
-export function routerRows({ snapshot: { peers = [] } }: Cluster, sessions: readonly SessionRow[]): RouterRow[] {
+export function routerRows(
+  { snapshot: { peers = [], nodes = [] } }: Cluster,
+  sessions: readonly SessionRow[],
+): RouterRow[] {
   const byRouter = groupBy(sessions, ({ router }) => router)
   return peers
     .map(({ metadata, spec }) => ({
       id: metadata.name,
       address: spec?.peerAddress ?? spec?.interface ?? '',
       asn: String(spec?.peerASN ?? spec?.dynamicASN ?? ''),
+      nodes: nodes.filter(node => selects(spec, node.metadata.labels)).map(node => node.metadata.name),
       ...sessionCounts(byRouter.get(metadata.name)),
     }))
     .sort((a, b) => byNumber(a.id, b.id))
+}
+
+function selects(spec: BGPPeerResource['spec'], labels: Readonly<Record<string, string>> = {}): boolean {
+  return !spec?.nodeSelectors?.length || anySelectorMatches(spec.nodeSelectors, labels)
 }
 
 export function silentIn(sessions: readonly RouterSessions[]): string[] {
@@ -82,9 +92,7 @@ function recordedRows(cluster: Cluster, except: ReadonlySet<string>): SessionRow
   const states = groupBy(cluster.sessionStates ?? [], ({ status }) => status?.node)
   return nodes.flatMap(({ metadata: { name, labels = {} } }) => {
     if (except.has(name) || members?.has(name) === false) return []
-    const own = peers.filter(
-      ({ spec }) => !spec?.nodeSelectors?.length || anySelectorMatches(spec.nodeSelectors, labels),
-    )
+    const own = peers.filter(({ spec }) => selects(spec, labels))
     return own.flatMap(peer => recordedRowsOf(name, peer, statesOf(peer, own, states.get(name) ?? [])))
   })
 }

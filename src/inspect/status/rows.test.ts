@@ -119,9 +119,9 @@ test('a Service is pending until the controller gives a reason', () => {
 test('routers are sorted, and unnumbered ones show their interface', () => {
   const unnumbered = peer('tor2', { interface: 'eth1', dynamicASN: 'external' })
   assert.deepEqual(model(peer('tor10'), unnumbered, object('metallb.io/v1beta2', 'BGPPeer', { name: 'new' })).routers, [
-    { id: 'new', address: '', asn: '', sessions: 0, sessionsUp: 0 },
-    { id: 'tor2', address: 'eth1', asn: 'external', sessions: 0, sessionsUp: 0 },
-    { id: 'tor10', address: '192.0.2.1', asn: '64513', sessions: 0, sessionsUp: 0 },
+    { id: 'new', address: '', asn: '', nodes: [], sessions: 0, sessionsUp: 0 },
+    { id: 'tor2', address: 'eth1', asn: 'external', nodes: [], sessions: 0, sessionsUp: 0 },
+    { id: 'tor10', address: '192.0.2.1', asn: '64513', nodes: [], sessions: 0, sessionsUp: 0 },
   ])
 })
 

@@ -91,6 +91,9 @@ export class Usage extends UsageError {
 
 /** Rejects with Usage if the arguments are wrong. */
 export async function answerRequest(lab: Lab, { verb, args }: Request): Promise<string> {
+  // Only the page of `metallbctl ui` asks this.
+  if (verb === 'faults')
+    return JSON.stringify(Object.fromEntries(lab.plan.nodes.map(({ name }) => [name, lab.faultsOf(name)])))
   const known = Object.hasOwn(VERBS, verb) ? VERBS[verb]! : undefined
   if (known === undefined) throw new Error(`the lab does not know the request '${verb}'`)
   return await known.run(lab, args).catch(error => {

@@ -54,21 +54,27 @@ function paint(
   }
   const pen = canvas.getContext('2d')!
   const style = getComputedStyle(canvas)
-  const colour = (name: string) => style.getPropertyValue(`--${name}`)
+  // A canvas cannot choose between the two colours of light-dark(), but an element can.
+  const colour = (name: string) => {
+    canvas.style.color = `var(--${name})`
+    return style.color
+  }
+  const [quiet, line, ink] = [colour('quiet'), colour('line'), colour('ink')]
+  const [beat, pass, fail] = [colour('layer2'), colour('pass'), colour('fail')]
   pen.setTransform(scale, 0, 0, scale, 0, 0)
   pen.clearRect(0, 0, width, height)
-  pen.font = `13px ${style.fontFamily}`
+  pen.font = `12px ${style.fontFamily}`
   const x = (at: number) => width - ((until - at) / WINDOW_MS) * (width - LABEL)
   const y = (row: number) => TOP + row * ROW + ROW / 2
 
-  pen.fillStyle = colour('quiet')
+  pen.fillStyle = quiet
   for (const [row, title] of titles.entries()) pen.fillText(title, 0, y(row) + 4)
-  pen.fillStyle = colour('line')
+  pen.fillStyle = line
   for (const row of titles.keys()) pen.fillRect(LABEL, y(row) + ROW / 2, width - LABEL, 1)
   for (let second = Math.ceil((until - WINDOW_MS) / 1000) * 1000; second < until; second += 1000) {
-    pen.fillStyle = colour('line')
+    pen.fillStyle = line
     pen.fillRect(x(second), TOP, 1, height - 18 - TOP)
-    pen.fillStyle = colour('quiet')
+    pen.fillStyle = quiet
     pen.fillText(`${new Date(second).getSeconds()} s`, x(second) + 3, height - 4)
   }
 
@@ -77,22 +83,21 @@ function paint(
     const at = x(event.at)
     if (at < LABEL || at > width) continue
     if (event.lane === 'heartbeat') {
-      pen.fillStyle = colour('used')
+      pen.fillStyle = beat
       pen.fillRect(at, y(nodes.indexOf(event.node!)) - 6, 1.5, 12)
     } else if (event.lane === 'request') {
-      pen.fillStyle = colour(event.error === undefined ? 'good' : 'bad')
-      pen.beginPath()
-      pen.arc(at, y(requests), event.error === undefined ? 3 : 4.5, 0, 7)
-      pen.fill()
+      pen.fillStyle = event.error === undefined ? pass : fail
+      const size = event.error === undefined ? 6 : 18 // so that they differ in more than colour
+      pen.fillRect(at, y(requests) - size / 2, 3, size)
     } else {
       const row = event.lane === 'election' ? election : arp
-      pen.fillStyle = colour('ink')
+      pen.fillStyle = ink
       pen.fillRect(at, y(row) - 8, 2, 16)
       pen.fillText(event.node!, at + 5, y(row) + 4)
     }
   }
   if (fault === undefined) return
-  pen.fillStyle = colour('bad')
+  pen.fillStyle = fail
   pen.fillRect(x(fault.at), 0, 2, height - 18)
   pen.fillText(fault.text, x(fault.at) + 5, 12)
 }

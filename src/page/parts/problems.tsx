@@ -1,0 +1,69 @@
+/** Problems with cause, remedy, and links to what they concern. */
+import { Layers, type LucideIcon, Router, Server, Waypoints } from 'lucide-preact'
+import { sentence } from '../../core/words.ts'
+import type { ProblemRow } from '../../inspect/console/index.ts'
+import { linkTo } from '../route.ts'
+import { Card, Few } from './layout.tsx'
+import { StatusIcon } from './status.tsx'
+
+/** The icon of each kind of thing, by its view. */
+export const ICONS = {
+  services: Waypoints,
+  nodes: Server,
+  pools: Layers,
+  bgp: Router,
+} as const satisfies Record<string, LucideIcon>
+
+export type Kind = keyof typeof ICONS
+
+export function Problems({ problems }: { readonly problems: readonly ProblemRow[] }) {
+  if (problems.length === 0) return null
+  return (
+    <Card title="Needs attention">
+      <Few items={problems} most={4} class="problems">
+        {problem => <Problem key={problem.id} problem={problem} />}
+      </Few>
+    </Card>
+  )
+}
+
+function Problem({ problem }: { readonly problem: ProblemRow }) {
+  const { status, summary, fix, services, pools, routers, nodes } = problem
+  const ofKind = (kind: Kind, names: readonly string[]) => names.map(name => ({ kind, name }))
+  const concerned = [
+    ...ofKind('services', services),
+    ...ofKind('pools', pools),
+    ...ofKind('bgp', routers),
+    ...ofKind('nodes', nodes),
+  ]
+  return (
+    <div class="with-icon">
+      <StatusIcon status={status} />
+      <div class="problem">
+        <div>
+          <p class="cause">{sentence(summary)}</p>
+          {fix !== undefined && <Remedy fix={fix} />}
+        </div>
+        <Few items={concerned} most={3} class="chips">
+          {({ kind, name }) => {
+            const Icon = ICONS[kind]
+            return (
+              <a class="chip plain" href={linkTo(kind, name)}>
+                <Icon />
+                {name}
+              </a>
+            )
+          }}
+        </Few>
+      </div>
+    </div>
+  )
+}
+
+export function Remedy({ fix }: { readonly fix: string }) {
+  return (
+    <p class="quiet">
+      <b>Next:</b> {fix}
+    </p>
+  )
+}

@@ -1,0 +1,175 @@
+/** Faults of a lab by the press of a button, and the failover that follows. */
+
+import type { ComponentChildren } from 'preact'
+import { useEffect, useLayoutEffect, useState } from 'preact/hooks'
+import type { Model, ServiceRow } from '../../inspect/console/index.ts'
+import { ask, type Lab, useFaults, useLanes } from '../live.tsx'
+import { Card, Empty, Heading } from '../parts/layout.tsx'
+import { ICONS } from '../parts/problems.tsx'
+import { Badge } from '../parts/status.tsx'
+import { stateOfNode } from '../statuses.ts'
+import { type Fault, Lanes } from './lanes.tsx'
+import { type LaneEvent, type Outage, outageSince } from './outage.ts'
+
+/** So long after a fault the drawing stands still, to be read. */
+const HOLD_AFTER_MS = 6000
+
+type Button = readonly [title: string, verb: string, args: (node: string, others: readonly string[]) => string[]]
+
+const BUTTONS: readonly Button[] = [
+  ['Kill', 'kill', node => [node]],
+  ['Freeze', 'freeze', node => [node]],
+  ['Cut cable', 'cut', node => [node]],
+  ['Partition', 'partition', (node, others) => [node, others.join(',')]],
+  ['Lose 30 %', 'loss', node => [node, '30']],
+]
+
+export function LabView({ lab, model }: { readonly lab: Lab; readonly model: Model }) {
+  const [chosen, choose] = useState('')
+  // The chosen Service stays, although no node answers for it during a failover.
+  const services = model.services.filter(one => (one.layer2.length > 0 || one.id === chosen) && ipv4Of(one) !== '')
+  const service = services.find(({ id }) => id === chosen) ?? services[0]
+  useLayoutEffect(() => choose(service?.id ?? ''), [service?.id])
+  const { events, next } = useLanes(ipv4Of(service))
+  const faults = useFaults()
+  const [fault, setFault] = useState<Fault>()
+  const [answer, setAnswer] = useState('')
+  /** The events of the drawing that stands still. The live ones expire. */
+  const [held, hold] = useState<readonly LaneEvent[]>()
+  const until = fault && fault.at + HOLD_AFTER_MS
+
+  useEffect(() => {
+    if (held !== undefined || until === undefined) return
+    if (events.some(({ at }) => at > until)) hold(events)
+  }, [events, held, until])
+
+  const follow = (newFault?: Fault) => {
+    hold(undefined)
+    setFault(newFault)
+  }
+  const act = async (verb: string, args: readonly string[]) => {
+    follow(verb === 'heal' ? undefined : { at: Date.now(), text: `${verb} ${args[0]}` })
+    setAnswer(`${verb} ${args.join(' ')} …`)
+    setAnswer(await ask<string>('lab', JSON.stringify({ verb, args })).catch((error: Error) => error.message))
+  }
+  const heal = (
+    <button type="button" class="primary" onClick={() => act('heal', [])}>
+      Heal everything
+    </button>
+  )
+  const choice = service && (
+    <div class="row">
+      {held !== undefined && (
+        <button type="button" onClick={() => follow()}>
+          Go on
+        </button>
+      )}
+      <select
+        aria-label="Service"
+        value={service.id}
+        onChange={({ currentTarget }) => {
+          choose(currentTarget.value)
+          follow()
+        }}
+      >
+        {services.slice(0, 100).map(({ id }) => (
+          <option key={id}>{id}</option>
+        ))}
+      </select>
+    </div>
+  )
+  return (
+    <>
+      <Heading title="Lab">Break a node, and see what a client notices.</Heading>
+      <ul class="machines">
+        {lab.nodes.map(node => (
+          <Machine key={node} node={node} lab={lab} model={model} faults={faults[node] ?? []} onFault={act}>
+            {service?.layer2.includes(node) ? `answers for ${service.id}` : 'not the owner'}
+            {node === next && ', the client sends to it'}
+          </Machine>
+        ))}
+      </ul>
+      <div class="row">
+        {heal}
+        <output>{answer}</output>
+      </div>
+      <Card title="A client’s path to a Service" aside={choice}>
+        {service === undefined ? (
+          <Empty>No node answers for an address yet.</Empty>
+        ) : (
+          <div class="padded stack">
+            <p aria-live="polite" aria-busy={fault !== undefined && held === undefined}>
+              {fault === undefined
+                ? 'A client sends 20 requests a second. Cause a fault at the node that answers.'
+                : `${fault.text}: ${words(outageSince(fault.at, held ?? events))}`}
+            </p>
+            <Lanes nodes={lab.nodes} events={held ?? events} fault={fault} until={held && until} />
+          </div>
+        )}
+      </Card>
+    </>
+  )
+}
+
+interface MachineProps {
+  readonly node: string
+  readonly lab: Lab
+  readonly model: Model
+  /** The lab knows them at once. Kubernetes takes a while to notice a dead node. */
+  readonly faults: readonly string[]
+  readonly onFault: (verb: string, args: readonly string[]) => void
+  /** Its part in the client's path. */
+  readonly children: ComponentChildren
+}
+
+function Machine({ node, lab, model, faults, onFault, children }: MachineProps) {
+  const row = model.nodes.find(({ id }) => id === node)
+  const { status, word } = row ? stateOfNode(row, model) : { status: 'unknown' as const, word: undefined }
+  const tone = faults.length > 0 ? 'fail' : status
+  const others = lab.nodes.filter(other => other !== node)
+  return (
+    <li class={`box stack machine ${tone}`}>
+      <div class="thing">
+        <ICONS.nodes />
+        <div>
+          <div class="row">
+            <h2>{node}</h2>
+            {faults.length === 0 && <Badge status={status}>{word}</Badge>}
+            {faults.map(text => (
+              <Badge key={text} status="fail">
+                {text}
+              </Badge>
+            ))}
+          </div>
+          <small>{children}</small>
+        </div>
+      </div>
+      <div class="row">
+        {BUTTONS.map(([title, verb, args]) => (
+          <button
+            key={verb}
+            type="button"
+            aria-label={`${title}: ${node}`}
+            onClick={() => onFault(verb, args(node, others))}
+          >
+            {title}
+          </button>
+        ))}
+      </div>
+    </li>
+  )
+}
+
+function ipv4Of(service: ServiceRow | undefined): string {
+  return service?.addresses.find(text => !text.includes(':')) ?? ''
+}
+
+function words({ failed, longestMs, electedAfter, arpAfter }: Outage): string {
+  const parts = [
+    ...(electedAfter === undefined ? [] : [`the next node decides after ${electedAfter} ms`]),
+    ...(arpAfter === undefined ? [] : [`the client's ARP table follows after ${arpAfter} ms`]),
+    `${failed} requests fail`,
+    `the longest time without an answer is ${longestMs} ms`,
+  ]
+  return `${parts.join(', ')}.`
+}

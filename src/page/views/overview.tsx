@@ -1,0 +1,60 @@
+/** Answers "is everything fine?": the summary of `metallbctl status`, the problems, and the picture. */
+import type { Model, Part } from '../../inspect/console/index.ts'
+import { Problems } from '../parts/problems.tsx'
+import { StatusIcon } from '../parts/status.tsx'
+import { Picture } from '../picture/picture.tsx'
+import { linkTo, type View } from '../route.ts'
+
+const VIEWS: Readonly<Partial<Record<Part['id'], View>>> = {
+  speakers: 'nodes',
+  pools: 'pools',
+  bgp: 'bgp',
+  services: 'services',
+}
+
+export function Overview({ model }: { readonly model: Model }) {
+  const { status, headline, versions, mode, parts } = model.summary[0]!
+  return (
+    <>
+      <div class="verdict">
+        <StatusIcon status={status} />
+        <div>
+          <h1>{headline}</h1>
+          <p class="quiet">
+            <span>Mode: {mode}</span> <span>Version: {versions.join(', ') || 'not known'}</span>
+          </p>
+        </div>
+      </div>
+      <ul class="parts" aria-label="Summary">
+        {parts.map(part => (
+          <li key={part.id}>
+            <Tile part={part} />
+          </li>
+        ))}
+      </ul>
+      <Problems problems={model.problems} />
+      <Picture model={model} />
+    </>
+  )
+}
+
+function Tile({ part: { id, title, status, text } }: { readonly part: Part }) {
+  const view = VIEWS[id]
+  const [value, ...details] = text.split(/[,;] /)
+  const content = (
+    <>
+      <span class="part-title">
+        {title}
+        <StatusIcon status={status} />
+      </span>
+      <b class="part-value">{value}</b> <small>{details.join(', ')}</small>
+    </>
+  )
+  const kind = `card part ${status}`
+  if (view === undefined) return <div class={kind}>{content}</div>
+  return (
+    <a class={kind} href={linkTo(view)}>
+      {content}
+    </a>
+  )
+}
