@@ -22,6 +22,7 @@ export { decodeBase64Text, encodeBase64Ascii } from './base64.ts'
 export { isBeingDeleted } from './deleted.ts'
 export { BGP_EXTRAS } from './extras.ts'
 export { groupObjects, LISTS } from './group.ts'
+export { PREFIX_FROM_INTERFACE } from './link-prefix.ts'
 export type { BgpMode, ConfigSnapshot, ParseOptions } from './snapshot.ts'
 
 export type ParsedConfig = { config: Config; warnings: Problem[] } | { problems: Problem[] }

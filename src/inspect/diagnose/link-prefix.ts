@@ -1,5 +1,5 @@
 /** Problems of pools that take their IPv6 prefix from a link. */
-import { parseConfig, prefixStatusOf } from '../../api/index.ts'
+import { PREFIX_FROM_INTERFACE, parseConfig, prefixStatusOf } from '../../api/index.ts'
 import { reportsOn } from '../../control/shared/link-reports.ts'
 import type { Pool } from '../../core/config/index.ts'
 import {
@@ -116,6 +116,7 @@ function servesIpv6({ name }: Pool, { explained }: ServiceSubject): boolean {
 }
 
 function followedPools({ snapshot, configurationStates: states = [], pods, unread = [] }: Cluster): FollowedPool[] {
+  if (!snapshot.pools?.some(({ metadata }) => metadata.annotations?.[PREFIX_FROM_INTERFACE] !== undefined)) return []
   const parsed = parseConfig({ pools: snapshot.pools })
   const pools = 'config' in parsed ? parsed.config.pools : []
   return pools.flatMap(pool => {

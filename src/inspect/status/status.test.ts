@@ -123,6 +123,7 @@ test('without the Services of all namespaces, the use of a pool is what the cont
   const unread = ['services of other namespaces']
   const texts = [counted, LAN].map(one => usageText(status([one, service('web', '192.0.2.10')], { unread }).pools[0]!))
   assert.deepEqual(texts, ['3/4', '?/4'])
+  assert.equal(linesOf(status(WORKING, { unread }))[3], 'unknown pools: not known')
 })
 
 test('addresses are sorted by their value, and Services without one come last', () => {

@@ -26,13 +26,10 @@ export interface Summary {
   readonly parts: readonly Part[]
 }
 
-/** `textOf` returns undefined for a part that is not in use. */
-const PARTS: Readonly<
-  Record<
-    PartId,
-    { title: string; textOf: (cluster: Cluster, rows: Rows, problems: readonly ProblemRow[]) => string | undefined }
-  >
-> = {
+/** Undefined for a part that is not in use. */
+type TextOf = (cluster: Cluster, rows: Rows, problems: readonly ProblemRow[]) => string | undefined
+
+const PARTS: Readonly<Record<PartId, { title: string; textOf: TextOf }>> = {
   controller: { title: 'Controller', textOf: controllerText },
   speakers: { title: 'Speakers', textOf: speakersText },
   configuration: { title: 'Configuration', textOf: configurationText },
@@ -106,10 +103,8 @@ function configurationText(_cluster: Cluster, _rows: Rows, problems: readonly Pr
 
 function poolsText(_cluster: Cluster, { pools }: Rows): string | undefined {
   if (pools.length === 0) return undefined
-  const counts = pools.flatMap(({ usage }) => usage.map(({ used }) => used))
-  const used = counts.reduce((sum: number, count = 0) => sum + count, 0)
-  const inUse = counts.includes(undefined) ? 'use not known' : `${counted(used, 'address', 'addresses')} in use`
-  return `${counted(pools.length, 'pool')}, ${inUse}`
+  const used = pools.flatMap(({ usage }) => usage).reduce((sum, { used = 0 }) => sum + used, 0)
+  return `${counted(pools.length, 'pool')}, ${counted(used, 'address', 'addresses')} in use`
 }
 
 function sessionsText(_cluster: Cluster, { routers, sessions: rows }: Rows): string | undefined {

@@ -22,6 +22,9 @@ export function isKnown(part: PartId, { cluster, selection }: Observed): boolean
   if (part === 'services' && selection?.namespace !== undefined) return !cluster.unread?.includes('services')
   if ((part === 'controller' || part === 'speakers') && cluster.pods === undefined) return false
   if (part === 'bgp' && cluster.snapshot.peers?.length === 0) return true
+  // Then the use of a pool is known only from its status.
+  if (part === 'pools' && areUnread(cluster, 'services') && cluster.snapshot.pools?.some(({ status }) => !status))
+    return false
   return !areUnread(cluster, ...NEEDED[part])
 }
 

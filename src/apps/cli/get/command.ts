@@ -58,15 +58,16 @@ export const GET: Command<typeof FLAGS> = {
     const cluster = await source.list(scope)
     const rows = rowsIn(cluster, live && table === NODES ? await askAboutSessions(live, cluster) : undefined)
     const unread = noteUnread(cluster)
+    // A name may be among what was not read.
     const lacking = unread.length > 0 ? [] : names.filter(name => !rows.some(row => table.isNamed(row, name)))
     const notFound = `${table.names[1]} ${lacking.join(', ')} not found`
     if (lacking.length > 0 && rows.length === 0) throw new Failed(notFound)
-    print(isForPrograms(values.output) ? documentOf({ items: rows, unread }, values.output) : printer.rows(rows))
-    if (lacking.length > 0) printError(`metallbctl get: ${notFound}\n`)
-    else if (rows.length === 0 && unread.length === 0 && !isForPrograms(values.output))
-      printError(`No ${table.names[0]} found${given === undefined ? '' : ` in namespace ${given}`}.\n`)
-    if (lacking.length > 0) return EXIT.failed
-    return unread.length > 0 || rows.some(row => table.hasGap(row)) ? EXIT.unknown : EXIT.ok
+    if (isForPrograms(values.output)) print(documentOf({ items: rows, unread }, values.output))
+    else if (rows.length > 0) print(printer.rows(rows))
+    else if (unread.length === 0) printError(`No ${table.names[0]} found${given ? ` in namespace ${given}` : ''}.\n`)
+    if (lacking.length === 0) return unread.length > 0 || rows.some(row => table.hasGap(row)) ? EXIT.unknown : EXIT.ok
+    printError(`metallbctl get: ${notFound}\n`)
+    return EXIT.failed
   },
 }
 
