@@ -124,6 +124,6 @@ metadata: { name: twice, namespace: metallb-system }
 spec: { addresses: [${address}/32] }`)
     await see('.problem', /configuration is not valid.*twice.*overlaps/)
     await lab.kubectl(['delete', '-n', 'metallb-system', 'ipaddresspool', 'twice'])
-    await see('.part.pass', 'Configuration')
+    await see('.part:not(.fail)', /Configuration\s*valid/)
   })
 })

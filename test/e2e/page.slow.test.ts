@@ -59,7 +59,18 @@ for (const [size, cluster] of Object.entries(SIZES))
         await check()
       })
 
-    test('so are the menu and the results of a search', async () => {
+    test('text that is cut off or overlaps would be noticed', async () => {
+      await go(page, '#pools')
+      await page.evaluate(
+        `document.querySelector('h1').style.cssText = 'width: 20px; overflow: hidden; white-space: pre'`,
+      )
+      assert.deepEqual(await layoutFaults(page), ['leaves its box: Pools'])
+      await page.evaluate(`document.querySelector('h1').style.cssText = 'translate: 0 24px'`)
+      assert.match((await layoutFaults(page)).join(), /overlap: Pools and The addresses/)
+      await go(page, '#nodes')
+    })
+
+    test('the menu and the results of a search are legible and accessible', async () => {
       await page.setViewportSize(NARROW)
       await page.getByRole('button', { name: 'Menu' }).click()
       await page.getByRole('combobox').fill('a')

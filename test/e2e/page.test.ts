@@ -1,4 +1,4 @@
-/** The page of `metallbctl ui` in Chromium, on generated clusters. page.slow.test.ts checks every view at every size. */
+/** The page of `metallbctl ui` in Chromium, on generated clusters. page.slow.test.ts checks all views. */
 import assert from 'node:assert/strict'
 import { request } from 'node:http'
 import { after, before, describe, test } from 'node:test'

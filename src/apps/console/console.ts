@@ -42,7 +42,7 @@ export async function serveConsole(
         events: (_query, send) => {
           send('lab', lab === undefined ? null : { nodes: lab.nodes })
           const close = feed.open(send)
-          // Speakers are asked only while a page is open, and it should not wait for the next turn. That reports errors.
+          // A new page should not wait for the next poll. If this fails, that poll reports the error.
           shown.askForSessions().then(
             () => feed.touch(),
             () => {},

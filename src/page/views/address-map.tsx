@@ -100,7 +100,7 @@ function Block({ block, isShown, held }: BlockProps) {
     <button type="button" aria-pressed={isShown} onClick={show}>
       <span class="usage">
         <span class="row">
-          <span>{rangeText(block)}</span>
+          <b>{rangeText(block)}</b>
           {used !== undefined && <small>{`${used} of ${size} in use`}</small>}
         </span>
         {used !== undefined && <Meter percent={(100 * used) / size} />}

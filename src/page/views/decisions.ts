@@ -9,7 +9,7 @@ export interface Decided {
   readonly why: string
 }
 
-/** Those that announce come first. A protocol that no advertisement asks for is left out, unless that holds for both. */
+/** Those that announce come first. A protocol without an advertisement is left out, unless both have none. */
 export function groupDecisions({ decisions, protocols }: Pick<ServicePath, 'decisions' | 'protocols'>): Decided[] {
   const relevant = decisions.filter(
     ({ protocol, announces }) => announces || protocols.length === 0 || protocols.includes(protocol),
