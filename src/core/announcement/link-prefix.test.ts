@@ -60,7 +60,9 @@ test('speakers of upstream and of earlier releases are not elected for such addr
 })
 
 test('balanced placement of other addresses is that of a speaker which does not know these', () => {
-  const ipv4 = HOSTS.map((_, index) => [`192.0.2.${index}`])
   const ipv6 = HOSTS.map(host => [`2001:db8:1::${host}`])
-  assert.deepEqual(owners([FIRST], [...ipv4, ...ipv6], {}, true).slice(0, ipv4.length), owners([FIRST], ipv4, {}, true))
+  for (const length of [4, 7, 10, 13, 16]) {
+    const ipv4 = Array.from({ length }, (_, index) => [`192.0.2.${index}`])
+    assert.deepEqual(owners([FIRST], [...ipv4, ...ipv6], {}, true).slice(0, length), owners([FIRST], ipv4, {}, true))
+  }
 })

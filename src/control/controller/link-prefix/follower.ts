@@ -90,7 +90,8 @@ export class PrefixFollower {
     const { pools, namespace, leads } = this.#options
     const resource = pools.get({ namespace, name })
     const pool = this.#pools.find(one => one.name === name)
-    if (resource === undefined || pool === undefined || !leads()) return 'done'
+    if (resource === undefined || pool === undefined) return 'done'
+    if (!leads()) return 'retry' // this process renews its Lease, or is stopped
     try {
       if (pool.linkPrefix !== undefined) await this.#follow(resource, pool)
       else if (resource.status?.linkPrefix !== undefined) await this.#write(resource, undefined)
