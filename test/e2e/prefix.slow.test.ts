@@ -223,7 +223,7 @@ describe('an IPv6 prefix that changes', { skip }, () => {
   })
 })
 
-/** Whether the count is the same after more than the four seconds between two solicitations. */
+/** Whether the count is the same after more than the longest pause between two solicitations. */
 async function staysTheSame(count: () => Promise<number>): Promise<boolean> {
   const before = await count()
   await new Promise(resolve => setTimeout(resolve, 4500))

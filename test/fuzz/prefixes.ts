@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { formatNetwork, LAST_HOST_PART } from '../../src/core/link-prefix/index.ts'
 import { DecodeError } from '../../src/protocols/bytes/index.ts'
-import { decodeRouterFrame, MOST_PREFIXES, PrefixDiscovery, SOLICIT_EVERY_MS } from '../../src/protocols/ndp/index.ts'
+import { CONFIRM_EVERY_MS, decodeRouterFrame, MOST_PREFIXES, PrefixDiscovery } from '../../src/protocols/ndp/index.ts'
 import type { FakeRandom } from '../../src/testing/fake-random.ts'
 import { type Advertised, advertisementOf } from '../../src/testing/link-prefix.ts'
 import { withChecksum } from './ndp.ts'
@@ -33,7 +33,7 @@ export const prefixes: Target<{ read: number; refused: number; mostListed: numbe
           for (const key of keysIn(frame)) sent.set(key, (sent.get(key) ?? 0) + 1)
         })
         if (discovery.tick(nowMs).length > 0) {
-          assert.ok(nowMs >= solicitedMs + SOLICIT_EVERY_MS, 'a solicitation came too soon')
+          assert.ok(nowMs >= solicitedMs + CONFIRM_EVERY_MS, 'a solicitation came too soon')
           solicitedMs = nowMs
         }
         for (const { router, network } of discovery.prefixes) {

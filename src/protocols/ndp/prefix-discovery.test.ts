@@ -66,13 +66,13 @@ test('the Prefix Information option has the layout of RFC 4861 section 4.6.2', (
   assert.equal(decodePrefixInformation(bytes.subarray(2, 24)), undefined)
 })
 
-test('a starting node solicits three times, believes the second answer, and is silent from then on', () => {
-  const link = new Link([FIRST], 3950)
+test('a starting node believes the second answer, and stops soliciting after twelve seconds', () => {
+  const link = new Link([FIRST], 2050)
   assert.deepEqual([link.advertised, link.discovery.isComplete], [[], false])
   link.pass(100)
   assert.deepEqual(link.advertised, [FIRST])
   link.pass(600_000)
-  assert.deepEqual([link.solicited, link.discovery.isComplete], [[0, 4000, 8000], true])
+  assert.deepEqual([link.solicited, link.discovery.isComplete], [[0, 2100, 6100, 10_100], true])
 })
 
 test('a new prefix counts after a second, and one that is left out keeps its valid lifetime', () => {
@@ -84,6 +84,16 @@ test('a new prefix counts after a second, and one that is left out keeps its val
   assert.deepEqual(link.advertised, [FIRST])
   link.pass(STEP_MS)
   assert.deepEqual([link.advertised, link.validUntil(FIRST)], [[SECOND], 60_000 + 3_600_000])
+})
+
+test('a router that drops solicitations for 3 s after its advertisement is asked again just after that', () => {
+  const link = new Link()
+  link.routers.clear()
+  link.hear([SECOND])
+  link.pass(3000)
+  link.routers.set(ROUTER, [SECOND])
+  link.pass(150)
+  assert.deepEqual(link.advertised, [SECOND])
 })
 
 test('a router that withdraws a prefix once, and then leaves it out, has ended it', () => {
@@ -112,7 +122,7 @@ for (const [name, prefixes, router] of FALSE)
     assert.equal(link.discovery.isAsking, false)
   })
 
-test('a router that is replaced by another loses its prefix after three solicitations', () => {
+test('a router that is replaced by another loses its prefix after 13 s without an answer', () => {
   const link = new Link()
   link.routers.clear()
   link.change([SECOND], 'fe80::2')
@@ -144,7 +154,7 @@ test('a router that splits its prefixes over two advertisements is not solicited
   link.hear([FIRST])
   link.hear([SECOND])
   link.pass(30_000)
-  assert.deepEqual([link.advertised, link.solicited.length], [[FIRST, SECOND], 3])
+  assert.deepEqual([link.advertised, link.solicited.length], [[FIRST, SECOND], 4])
 })
 
 test('advertisements that only renew a lifetime change the list once in half of it', () => {

@@ -14,6 +14,12 @@ import {
 
 /** Advertisements within this time count as one: duplicates, or the parts of a long one (RFC 4861 section 6.2.3). */
 const BURST_MS = 1000
+/**
+ * Between solicitations for a confirmation, less than RFC 4861 section 6.3.7 asks of a starting host. A router waits
+ * 3 s between multicast advertisements (section 6.2.6), and radvd may drop a solicitation in that time. The second one
+ * comes just after it.
+ */
+export const CONFIRM_EVERY_MS = 2100
 /** A router that has not answered by then is away (RFC 4861 section 6.3.7). */
 const ANSWER_MS = BURST_MS + SOLICITATIONS * SOLICIT_EVERY_MS
 /** A lifetime that counts down is rounded to seconds (RFC 4861 section 6.2.1), and frames are read with a delay. */
@@ -87,7 +93,8 @@ export class PrefixDiscovery {
       ({ accepted, pending }) => pending !== undefined || (accepted && nowMs < accepted.validUntilMs + LISTED_MS),
     )
     const needsAnswer = this.#entries.some(({ pending }) => pending && nowMs >= pending.sinceMs + BURST_MS)
-    if ((this.#isComplete && !needsAnswer) || nowMs < this.#solicitedMs + SOLICIT_EVERY_MS) return []
+    const pauseMs = needsAnswer ? CONFIRM_EVERY_MS : SOLICIT_EVERY_MS
+    if ((this.#isComplete && !needsAnswer) || nowMs < this.#solicitedMs + pauseMs) return []
     this.#solicitedMs = nowMs
     return [solicitation(this.#self)]
   }
