@@ -175,8 +175,15 @@ export const USER_ANNOTATIONS: readonly Annotation[] = [
     name: 'node-overrides',
     on: 'BGPPeer',
     value: 'JSON list',
-    help: 'Other AS numbers, source address or router ID on some nodes.',
+    help: 'Other AS numbers, peer address, source address or router ID on some nodes.',
     guide: 'bgp.md#one-peer-several-ases',
+  },
+  {
+    name: 'peer-from',
+    on: 'BGPPeer',
+    value: '`default-gateways`, `default-gateways-ipv4` or `default-gateways-ipv6`',
+    help: 'Each node opens a session to every next hop of its default routes, instead of `peerAddress`.',
+    guide: 'racks.md',
   },
   {
     name: 'as-path-prepend',

@@ -16,6 +16,9 @@ import {
 } from './schema.ts'
 
 /** v1beta2. Durations are written as Go does: `90s`, `1m30s`. */
+export const PEER_FROM = 'metallb.io/peer-from'
+export const NODE_OVERRIDES = 'metallb.io/node-overrides'
+
 export interface BGPPeerResource extends KubeObject {
   spec?: {
     myASN: number
@@ -197,4 +200,15 @@ export const bgpPeerCrd: typeof crd = {
       },
     },
   },
+}
+
+/** The `peerAddress` of the spec and of each override, for any node. The parser reports what is malformed. */
+export function peerAddressesOf({ metadata, spec }: BGPPeerResource): string[] {
+  const own = [spec?.peerAddress ?? '']
+  try {
+    const overrides: { peerAddress?: unknown }[] = JSON.parse(metadata.annotations?.[NODE_OVERRIDES] ?? '[]')
+    return [...own, ...overrides.flatMap(({ peerAddress }) => (typeof peerAddress === 'string' ? peerAddress : []))]
+  } catch {
+    return own
+  }
 }

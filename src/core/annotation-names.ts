@@ -32,6 +32,7 @@ export const ANNOTATION_NAMES: Readonly<Record<string, readonly string[]>> = {
     'add-path',
     'long-lived-graceful-restart',
     'node-overrides',
+    'peer-from',
   ],
   BGPAdvertisement: ['as-path-prepend', 'med', 'link-bandwidth'],
   L2Advertisement: [],

@@ -201,6 +201,14 @@ export const BGP_METRICS = {
   totalReceived: counter('metallb_bgp_total_received', 'Number of total BGP messages received', PEER),
 }
 
+export const BGP_GATEWAY_METRICS = {
+  gateways: gauge(
+    'metallb_bgp_default_gateways',
+    'Number of default gateways of the node for a BGPPeer with metallb.io/peer-from',
+    ['bgp_peer'],
+  ),
+}
+
 export const NATIVE_BGP_METRICS = {
   pending: gauge(
     'metallb_bgp_pending_prefixes_total',

@@ -9,6 +9,7 @@ import { count, fields, flag, renamed, type TypeOf, text, texts, word } from './
  * Why a session is not established, where one of these is known. Speakers of earlier releases send none.
  *
  * - `notStarted`: the node cannot use the BGPPeer, or its interface, and does not connect.
+ * - `noGateway`: the BGPPeer stands for the default gateways, and the node has none.
  * - `configurationRefused`: by FRR, or by frr-k8s.
  * - `badPeerAs`: one side expects another AS number (RFC 4271 section 6.2).
  * - `badHoldTime`, `tooManyPrefixes`: the router has said so (RFC 4271 section 6.2, RFC 4486 section 4).
@@ -16,6 +17,7 @@ import { count, fields, flag, renamed, type TypeOf, text, texts, word } from './
  */
 export type SessionCause =
   | 'notStarted'
+  | 'noGateway'
   | 'configurationRefused'
   | 'connectionRefused'
   | 'badPeerAs'

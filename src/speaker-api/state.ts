@@ -77,6 +77,12 @@ export type SpeakerVerdict = TypeOf<typeof speakerVerdict>
 
 const sessionView = fields({
   peer: text,
+  /** The router's address on this node, or the interface of an unnumbered peer. Absent in earlier releases. */
+  address: z.optional(text),
+  /** The same, if it is a default gateway. The BGPPeer then has a session for each. */
+  gateway: z.optional(text),
+  /** The node's own address in the session, if it is known. */
+  localAddress: z.optional(text),
   /** As in RFC 4271 section 8.2.2, or `unknown` if frr-k8s has the session and does not report it. */
   state: text,
   /** Why it is not established. */

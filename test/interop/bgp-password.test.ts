@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { parseConfig } from '../../src/api/index.ts'
+import { hasOwnEndpoint } from '../../src/core/config/index.ts'
 import { snapshotOfYaml } from '../../src/testing/acceptance.ts'
 import { besideRouter, has, plain, running } from './bgp-scene.ts'
 import { frrRouter } from './frr.ts'
@@ -27,7 +28,7 @@ besideRouter('passwords of Secrets', NETNS, () => {
       assert.ok('config' in parsed)
       const { router, speaker } = await running(t, frrRouter({ ...plain(NETNS), ...(password && { password }) }))
       await speaker.announce('web', '203.0.113.7/32')
-      speaker.peer(...parsed.config.bgp!.peers)
+      speaker.peer(...parsed.config.bgp!.peers.filter(hasOwnEndpoint))
       await has(router, 'ipv4', ['203.0.113.7/32'])
     })
 })

@@ -7,6 +7,7 @@ const HEADINGS: Record<keyof typeof tables, string> = {
   SPEAKER_METRICS: 'Speaker',
   LAYER2_METRICS: 'Speaker: layer 2',
   BGP_METRICS: 'BGP, in native and FRR mode',
+  BGP_GATEWAY_METRICS: 'BGP with default gateways, in every mode',
   NATIVE_BGP_METRICS: 'BGP, in native mode only',
   BFD_METRICS: 'BFD, in native and FRR mode',
   NATIVE_BFD_METRICS: 'BFD, in native mode only',

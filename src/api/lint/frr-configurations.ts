@@ -1,5 +1,5 @@
 /** Finds neighbors in the user's FRRConfigurations that frr-k8s cannot merge with those that the speakers write. */
-import { type Finding, type Peer, type Problem, parseDuration } from '../../core/config/index.ts'
+import { type ConfiguredPeer, type Finding, type Problem, parseDuration } from '../../core/config/index.ts'
 import { formatAddress, parseAddress } from '../../core/ip/index.ts'
 import { anySelectorMatches, selectorMatches } from '../../core/labels.ts'
 import type { FRRConfigurationResource, FrrNeighbor } from '../frr-configuration.ts'
@@ -8,7 +8,10 @@ import type { Labelled } from '../parse/snapshot.ts'
 type Value = string | number | boolean | undefined
 
 /** The fields that must agree, with the defaults of frr-k8s. Passwords are left out: they may be in Secrets. */
-function settingsOf(neighbor: FrrNeighbor, peer: Peer): Record<string, readonly [theirs: Value, ours: Value]> {
+function settingsOf(
+  neighbor: FrrNeighbor,
+  peer: ConfiguredPeer,
+): Record<string, readonly [theirs: Value, ours: Value]> {
   return {
     asn: [neighbor.dynamicASN ?? neighbor.asn, peer.remoteAs],
     port: [neighbor.port ?? 179, peer.port],
@@ -23,12 +26,12 @@ function settingsOf(neighbor: FrrNeighbor, peer: Peer): Record<string, readonly 
 /** Without Nodes, all selectors may select the same ones. */
 export function lintFrrConfigurations(
   objects: readonly FRRConfigurationResource[],
-  peers: readonly Peer[],
+  peers: readonly ConfiguredPeer[],
   nodes: readonly Labelled[],
 ): Problem[] {
   return objects.flatMap(({ metadata: { name, namespace }, spec }) => {
     const selected = nodes.filter(({ labels }) => selectorMatches(spec?.nodeSelector ?? {}, labels))
-    const meets = ({ nodeSelectors }: Peer) =>
+    const meets = ({ nodeSelectors }: ConfiguredPeer) =>
       selected.some(({ labels }) => nodeSelectors.length === 0 || anySelectorMatches(nodeSelectors, labels))
     const findings = differences(spec, nodes.length === 0 ? peers : peers.filter(meets))
     return findings.map(
@@ -37,7 +40,7 @@ export function lintFrrConfigurations(
   })
 }
 
-function differences(spec: FRRConfigurationResource['spec'], peers: readonly Peer[]): Finding[] {
+function differences(spec: FRRConfigurationResource['spec'], peers: readonly ConfiguredPeer[]): Finding[] {
   return (spec?.bgp?.routers ?? []).flatMap(({ vrf = '', neighbors = [] }, router) =>
     neighbors.flatMap((neighbor, index) =>
       peers
@@ -47,12 +50,13 @@ function differences(spec: FRRConfigurationResource['spec'], peers: readonly Pee
   )
 }
 
-function isSameRouter(neighbor: FrrNeighbor, { endpoint }: Peer): boolean {
+function isSameRouter(neighbor: FrrNeighbor, { endpoint }: ConfiguredPeer): boolean {
+  if ('gateways' in endpoint) return false // only the nodes know them
   if ('interface' in endpoint) return endpoint.interface === neighbor.interface
   return formatAddress(endpoint.address) === canonical(neighbor.address)
 }
 
-function differencesFrom(peer: Peer, neighbor: FrrNeighbor, path: string): Finding[] {
+function differencesFrom(peer: ConfiguredPeer, neighbor: FrrNeighbor, path: string): Finding[] {
   return Object.entries(settingsOf(neighbor, peer))
     .filter(([, [theirs, ours]]) => theirs !== ours)
     .map(([field, [theirs = 'not set', ours = 'not set']]) => ({

@@ -1,6 +1,5 @@
 /** Finds BGPPeers that would have the same session on a node. Only one of them gets it (see control/speaker/bgp). */
-import { type BGPPeerResource, bgpPeers } from '../bgp-peer.ts'
-import { NODE_OVERRIDES } from './node-overrides.ts'
+import { type BGPPeerResource, bgpPeers, NODE_OVERRIDES, PEER_FROM } from '../bgp-peer.ts'
 import { type Report, reportOn } from './objects.ts'
 import { selectedNames } from './selectors.ts'
 import type { Labelled } from './snapshot.ts'
@@ -16,7 +15,7 @@ export function warnDuplicateSessions(
     const { metadata, spec } = resource
     if (spec === undefined || metadata.annotations?.[NODE_OVERRIDES] !== undefined) continue
     const { peerAddress = '', interface: device = '', peerPort = 179, vrf = '', sourceAddress = '' } = spec
-    const key = [peerAddress, device, peerPort, vrf, sourceAddress].join(' ')
+    const key = [peerAddress, metadata.annotations?.[PEER_FROM], device, peerPort, vrf, sourceAddress].join(' ')
     const selected = selectedNames(spec.nodeSelectors, nodes)
     const earlier = seen.get(key) ?? []
     const [duplicate, shared] = duplicateOf(selected, earlier)

@@ -1,8 +1,8 @@
 /** Checks for combinations of peers that FRR does not support on one node. */
-import type { Peer } from '../../core/config/index.ts'
+import type { ConfiguredPeer } from '../../core/config/index.ts'
 import { selectorErrors } from '../../core/config/rules/index.ts'
 import { intersects } from '../../core/sets.ts'
-import type { BGPPeerResource } from '../bgp-peer.ts'
+import { type BGPPeerResource, PEER_FROM } from '../bgp-peer.ts'
 import { warnAnnotations } from './frr-k8s.ts'
 import { type Report, reportOn } from './objects.ts'
 import { selectedNames } from './selectors.ts'
@@ -44,7 +44,7 @@ const RULES: readonly Rule[] = [
 export function checkFrr(resources: readonly BGPPeerResource[], nodes: readonly Labelled[], report: Report): void {
   const peers = resources.map(resource => ({
     resource,
-    spec: resource.spec ?? { myASN: 0 },
+    spec: specOf(resource),
     nodes: nodesOf(resource, nodes),
   }))
   for (const [index, { resource, spec, nodes: own }] of peers.entries()) {
@@ -56,6 +56,11 @@ export function checkFrr(resources: readonly BGPPeerResource[], nodes: readonly 
       reportOn('BGPPeer', resource, report).error({ path, message: message(spec, conflicting.spec), hint })
     }
   }
+}
+
+/** Two BGPPeers for the same gateways are duplicates too, so the annotation stands for the address. */
+function specOf({ metadata, spec = { myASN: 0 } }: BGPPeerResource): Spec {
+  return { ...spec, peerAddress: spec.peerAddress || metadata.annotations?.[PEER_FROM] }
 }
 
 type Nodes = ReadonlySet<string> | 'every' | 'unknown'
@@ -78,7 +83,7 @@ function identifier({ peerAddress, interface: name = '', vrf }: Spec): string {
 }
 
 /** Warns about settings that FRR does not support. FRR mode only. `parsed`: the same peers with their passwords. */
-export function warnFrr(peers: readonly BGPPeerResource[], parsed: readonly Peer[], report: Report): void {
+export function warnFrr(peers: readonly BGPPeerResource[], parsed: readonly ConfiguredPeer[], report: Report): void {
   for (const peer of peers) {
     if (/\s/.test(parsed.find(({ name }) => name === peer.metadata.name)?.password ?? ''))
       reportOn('BGPPeer', peer, report).warning({

@@ -57,7 +57,7 @@ testExamples([
   refused(
     'a field that cannot differ',
     `[{${rack('a')}, "vrf": "red"}]`,
-    `${PATH}[0] unknown field vrf: myASN, localASN, peerASN, sourceAddress, routerID can differ`,
+    `${PATH}[0] unknown field vrf: myASN, localASN, peerASN, peerAddress, sourceAddress, routerID can differ`,
   ),
   refused(
     'a bad value',

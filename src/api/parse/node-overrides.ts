@@ -6,30 +6,30 @@
 import type { Finding } from '../../core/config/index.ts'
 import { excerpt } from '../../core/excerpt.ts'
 import { anySelectorMatches, type LabelSelector } from '../../core/labels.ts'
-import { type BGPPeerResource, bgpPeerCrd } from '../bgp-peer.ts'
+import { type BGPPeerResource, bgpPeerCrd, NODE_OVERRIDES, PEER_FROM } from '../bgp-peer.ts'
 import { list, record, selectors } from '../schema.ts'
 import type { ObjectReport } from './objects.ts'
 import { checkSelectors } from './selectors.ts'
 import { readShape } from './shape.ts'
 import type { Labelled } from './snapshot.ts'
 
-export const NODE_OVERRIDES = 'metallb.io/node-overrides'
-
 const PATH = `metadata.annotations[${NODE_OVERRIDES}]`
 
 type Spec = NonNullable<BGPPeerResource['spec']>
 
-type Overridable = Pick<Spec, 'myASN' | 'localASN' | 'peerASN' | 'sourceAddress' | 'routerID'>
+type Overridable = Pick<Spec, 'myASN' | 'localASN' | 'peerASN' | 'peerAddress' | 'sourceAddress' | 'routerID'>
 
 interface Override extends Partial<Overridable> {
   readonly nodeSelectors: LabelSelector[]
 }
 
-const FIELDS = ['myASN', 'localASN', 'peerASN', 'sourceAddress', 'routerID'] as const
+const FIELDS = ['myASN', 'localASN', 'peerASN', 'peerAddress', 'sourceAddress', 'routerID'] as const
 
 /** The spec for the node. Without a node, the spec for each entry, so that all are checked. The first one is used. */
 export interface SpecVariant {
   readonly spec: Spec
+  /** The value of `metallb.io/peer-from`, unless the entry has an address. */
+  readonly peerFrom: string | undefined
   readonly report: ObjectReport
 }
 
@@ -39,11 +39,13 @@ export function specVariants(
   on: ObjectReport,
 ): readonly [SpecVariant, ...SpecVariant[]] {
   const reported = new Set<string>()
-  const written: SpecVariant = { spec, report: recording(on, reported) }
+  const peerFrom = annotations[PEER_FROM]
+  const written: SpecVariant = { spec, peerFrom, report: recording(on, reported) }
   const text = annotations[NODE_OVERRIDES]
   const overrides = text === undefined ? [] : readOverrides(name, text, on)
   const variants = overrides.map((override, index) => ({
     spec: overridden(spec, override),
+    peerFrom: override.peerAddress === undefined ? peerFrom : undefined,
     report: under(`${PATH}[${index}]`, on, reported),
   }))
   if (node === undefined) return [written, ...variants]
@@ -52,8 +54,12 @@ export function specVariants(
 }
 
 function overridden(spec: Spec, { nodeSelectors: _, ...fields }: Override): Spec {
-  const { dynamicASN: _dynamic, ...others } = spec
-  return { ...(fields.peerASN === undefined ? spec : others), ...fields }
+  return {
+    ...spec,
+    ...(fields.peerASN !== undefined && { dynamicASN: undefined }),
+    ...(fields.peerAddress !== undefined && { interface: undefined }),
+    ...fields,
+  }
 }
 
 function recording(on: ObjectReport, reported: Set<string>): ObjectReport {

@@ -1,6 +1,6 @@
 /** Parses BGPPeers. */
 
-import { type Finding, type Peer, parseDuration } from '../../core/config/index.ts'
+import { type ConfiguredPeer, type Finding, familiesOf, type Peer, parseDuration } from '../../core/config/index.ts'
 import { completeTimers, selectorErrors, timersFinding } from '../../core/config/rules/index.ts'
 import { excerpt } from '../../core/excerpt.ts'
 import { isRouterId, parseAddress } from '../../core/ip/index.ts'
@@ -8,9 +8,10 @@ import { anySelectorMatches, type LabelSelector } from '../../core/labels.ts'
 import { type BGPPeerResource, type BGPPeerV1Beta1Resource, bgpPeerCrd } from '../bgp-peer.ts'
 import { toV1Beta2 } from '../bgp-peer-conversion.ts'
 import { parsePeerOptions } from './bgp-options.ts'
-import { specVariants } from './node-overrides.ts'
+import { type SpecVariant, specVariants } from './node-overrides.ts'
 import { type ObjectReport, type Reading, type Report, readObjects, reportOn, specSchema } from './objects.ts'
 import { passwordOf, type Secrets } from './password.ts'
+import { gatewaysOf } from './peer-from.ts'
 import { checkSelectors } from './selectors.ts'
 import type { Labelled } from './snapshot.ts'
 import { aoKeysOf } from './tcp-ao.ts'
@@ -44,25 +45,44 @@ export interface PeerReferences {
   readonly node?: Labelled
 }
 
-export function parsePeers(resources: readonly BGPPeerResource[], references: PeerReferences, report: Report): Peer[] {
+export function parsePeers(
+  resources: readonly BGPPeerResource[],
+  references: PeerReferences,
+  report: Report,
+): ConfiguredPeer[] {
   return resources.map(resource => parseVariants(resource, references, reportOn(READING.kind, resource, report)))
 }
 
-function parseVariants(resource: BGPPeerResource, references: PeerReferences, on: ObjectReport): Peer {
+function parseVariants(resource: BGPPeerResource, references: PeerReferences, on: ObjectReport): ConfiguredPeer {
   const [first, ...others] = specVariants(resource, references.node, on)
-  const peer = parsePeer({ ...resource, spec: first.spec }, references, first.report)
-  for (const { spec, report } of others) parsePeer({ ...resource, spec }, references, report)
+  const peer = parsePeer(resource, first, references)
+  for (const variant of others) {
+    const { endpoint } = parsePeer(resource, variant, references)
+    // Warnings and plans about address families are made from the spec as written.
+    const isValid = 'address' in endpoint && parseAddress(variant.spec.peerAddress ?? '') !== undefined
+    if (isValid && !familiesOf(peer).includes(endpoint.address.family)) variant.report.error(OTHER_FAMILY)
+  }
   return peer
 }
 
-function parsePeer(resource: BGPPeerResource, { profiles, secrets }: PeerReferences, on: ObjectReport): Peer {
+const OTHER_FAMILY: Finding = {
+  path: 'spec.peerAddress',
+  message: 'the address is of a family that the peer does not carry on other nodes',
+  hint: 'set dualStackAddressFamily, or give these nodes a BGPPeer of their own',
+}
+
+function parsePeer(
+  written: BGPPeerResource,
+  { spec, peerFrom, report: on }: SpecVariant,
+  { profiles, secrets }: PeerReferences,
+): ConfiguredPeer {
+  const resource = { ...written, spec }
   const { name } = resource.metadata
-  const spec: Spec = resource.spec ?? { myASN: 0 }
   const { nodeSelectors = [], sourceAddress: source } = spec
   const context = `parsing peer ${name} `
   const within: ObjectReport = { ...on, error: finding => on.error({ ...finding, message: context + finding.message }) }
   checkAsNumbers(spec, within)
-  const endpoint = endpointOf(spec, within)
+  const endpoint = peerFrom === undefined ? endpointOf(spec, within) : gatewaysOf(peerFrom, resource, within)
   const times = timersOf(spec, within)
   const routerId = routerIdOf(spec, within)
   const sourceAddress = addressOf(source, 'spec.sourceAddress', 'source IP', within)

@@ -1,8 +1,9 @@
 /** The speaker's BGP part: the back end that METALLB_BGP_TYPE selects, and the configuration objects that BGP needs. */
+import { LinuxDefaultRoutes } from '../../adapters/linux/index.ts'
 import { bfdProfiles, bgpAdvertisements, bgpPeers, configMaps, secrets } from '../../api/index.ts'
 import type { BgpMode } from '../../api/parse/index.ts'
 import type { SpeakerController } from '../../control/speaker/announce/index.ts'
-import { BgpProtocol, FirstRoutes, Rib } from '../../control/speaker/bgp/index.ts'
+import { BgpProtocol, FirstRoutes, GatewayPeers, Rib } from '../../control/speaker/bgp/index.ts'
 import { FormerConfiguration } from '../../control/speaker/frr-k8s/index.ts'
 import type { BgpConfig } from '../../core/config/index.ts'
 import type { Interfaces, Membership } from '../../ports/index.ts'
@@ -48,7 +49,8 @@ export function composeBgp(
   const frrNamespace = flags['frrk8s-namespace'] || namespace
   const former = type === 'frr-k8s' ? undefined : new FormerConfiguration({ node, frrNamespace, kube, clock, log })
   const { backend, tasks, daemon, ...composition } = BACKENDS[type as BgpMode](platform, rib, interfaces, former)
-  const bgp = new BgpProtocol({ node, clock, log, rib, backend, membership })
+  const gateways = new GatewayPeers({ ...platform, node, interfaces, openRoutes: () => new LinuxDefaultRoutes() })
+  const bgp = new BgpProtocol({ node, clock, log, rib, backend, membership, gateways })
   const timeoutMs = readDuration(flags, 'bgp-ready-timeout')
   const firstRoutes = new FirstRoutes({ timeoutMs, routes: rib, backend, daemon, clock, log })
   const sources = {
@@ -84,7 +86,7 @@ export function followPeers(
   })
   return config => {
     const isFirst = released === undefined
-    released ??= former?.whenReleased(config.peers) ?? Promise.resolve()
+    released ??= former?.whenReleased(bgp.resolve(config)) ?? Promise.resolve()
     const applied = released.then(() => bgp.setPeers(config))
     if (!isFirst) return
     const processed = isLoaded ? announcing.whenIdle() : announcing.whenLoaded()

@@ -63,6 +63,8 @@ test('for a Service the answer has the decision, and why some peers do not get i
   assert.equal(verdict.layer2.announces, true)
   assert.deepEqual(sessions[0], {
     peer: 'tor-a',
+    address: '192.0.2.1',
+    localAddress: '192.0.2.10',
     state: 'established',
     notSent: ['2001:db8::7/128: this address family is not enabled for the peer'],
   })

@@ -12,7 +12,7 @@ export interface StateSources {
   readonly node: string
   readonly announcing: Pick<SpeakerController, 'view' | 'verdict'>
   readonly config: Pick<ConfigLoader, 'status' | 'generations'>
-  readonly bgp: Pick<BgpProtocol, 'state' | 'view'>
+  readonly bgp: Pick<BgpProtocol, 'state' | 'views'>
   readonly refusedPackets: () => readonly RefusedPacket[]
   /** In frr-k8s mode. */
   readonly frrK8s?: Pick<FrrK8sDaemon, 'awaitReports'>
@@ -60,5 +60,5 @@ function serviceView(key: string, { announcing, bgp }: StateSources): Pick<Servi
   const verdict = announcing.verdict(key)
   if (verdict === undefined) return { sessions: [] }
   const { peers, prefixes } = verdict.bgp
-  return { verdict, sessions: peers.map(peer => bgp.view(peer, prefixes)) }
+  return { verdict, sessions: peers.flatMap(peer => bgp.views(peer, prefixes)) }
 }

@@ -1,5 +1,5 @@
 /** Routes that are announced, but do not bring the traffic where it should go. */
-import { familiesOf, type Peer, type Pool } from '../config/index.ts'
+import { type ConfiguredPeer, familiesOf, type Pool } from '../config/index.ts'
 import { BITS, type Family, formatAddress, formatPrefix, type Prefix, prefixRange } from '../ip/index.ts'
 import { rangesInUse } from '../link-prefix/index.ts'
 import type { Reason } from '../reason.ts'
@@ -20,7 +20,7 @@ const FAMILY_NAMES = { ipv4: 'IPv4', ipv6: 'IPv6' } as const
 export function routeWarnings(
   { service, pool }: Pick<Admitted, 'service' | 'pool'>,
   routes: readonly AdvertisedPrefix[],
-  peers: readonly Peer[],
+  peers: readonly ConfiguredPeer[],
 ): Reason[] {
   return [
     ...routes.flatMap(route => aggregateLeavesPool(route, pool) ?? []),
@@ -30,11 +30,11 @@ export function routeWarnings(
 }
 
 /** Whether the peer gets the route: the advertisement names it, and its session carries the family. */
-export function reaches(route: AdvertisedPrefix, peer: Peer): boolean {
+export function reaches(route: AdvertisedPrefix, peer: ConfiguredPeer): boolean {
   return isFor(route, peer) && familiesOf(peer).includes(route.prefix.family)
 }
 
-function isFor({ peers }: AdvertisedPrefix, { name }: Peer): boolean {
+function isFor({ peers }: AdvertisedPrefix, { name }: ConfiguredPeer): boolean {
   return peers === 'all' || peers.has(name)
 }
 
@@ -53,11 +53,11 @@ function aggregateLeavesPool({ prefix, advertisement }: AdvertisedPrefix, pool: 
  * drops what it has no endpoint for. A host route beside the aggregate wins by the longest match (RFC 1812 section
  * 5.2.4.3).
  */
-function aggregatesAlone(routes: readonly AdvertisedPrefix[], peers: readonly Peer[]): Reason[] {
+function aggregatesAlone(routes: readonly AdvertisedPrefix[], peers: readonly ConfiguredPeer[]): Reason[] {
   const hostRoutes = routes.filter(({ prefix }) => prefix.length === BITS[prefix.family])
   return routes.flatMap((route): Reason | [] => {
     const { prefix, advertisement } = route
-    const hasHostRoute = (peer: Peer) =>
+    const hasHostRoute = (peer: ConfiguredPeer) =>
       hostRoutes.some(other => other.prefix.family === prefix.family && isFor(other, peer))
     if (!peers.some(peer => reaches(route, peer) && !hasHostRoute(peer))) return []
     const field = prefix.family === 'ipv4' ? 'aggregationLength' : 'aggregationLengthV6'
@@ -73,7 +73,7 @@ function aggregatesAlone(routes: readonly AdvertisedPrefix[], peers: readonly Pe
   })
 }
 
-function withoutPeer(routes: readonly AdvertisedPrefix[], peers: readonly Peer[]): Reason[] {
+function withoutPeer(routes: readonly AdvertisedPrefix[], peers: readonly ConfiguredPeer[]): Reason[] {
   const named = peers.filter(peer => routes.some(route => isFor(route, peer)))
   if (named.length === 0 && routes.every(route => route.peers !== 'all')) {
     const names = [...new Set(routes.flatMap(route => [...route.peers]))].sort().join(', ')
@@ -85,7 +85,7 @@ function withoutPeer(routes: readonly AdvertisedPrefix[], peers: readonly Peer[]
 }
 
 /** Undefined if one of the peers takes routes of the family, or if there are no peers. */
-export function noPeerForFamily(family: Family, peers: readonly Peer[]): Reason | undefined {
+export function noPeerForFamily(family: Family, peers: readonly ConfiguredPeer[]): Reason | undefined {
   if (peers.length === 0 || peers.some(peer => familiesOf(peer).includes(family))) return undefined
   const name = FAMILY_NAMES[family]
   const names = shortList(peers.map(peer => peer.name))

@@ -54,9 +54,16 @@ export interface Peer {
   readonly dualStackAddressFamily: boolean
 }
 
+/** A BGPPeer as it is written. It may stand for the node's default gateways of some families (`resolvePeers`). */
+export interface ConfiguredPeer extends Omit<Peer, 'endpoint'> {
+  readonly endpoint: Peer['endpoint'] | { readonly gateways: readonly Family[] }
+}
+
 /** Only the family of the address by default: some routers do not handle families that they don't know. */
-export function familiesOf({ endpoint, dualStackAddressFamily }: Peer): Family[] {
+export function familiesOf({ endpoint, dualStackAddressFamily }: ConfiguredPeer): Family[] {
   if (dualStackAddressFamily || 'interface' in endpoint) return ['ipv4', 'ipv6']
+  // An IPv6 gateway may be link-local, and its session unnumbered.
+  if ('gateways' in endpoint) return endpoint.gateways.includes('ipv6') ? ['ipv4', 'ipv6'] : ['ipv4']
   return [endpoint.address.family]
 }
 
@@ -99,7 +106,7 @@ export interface BgpAdvertisement {
 
 export interface BgpConfig {
   /** Sorted by name, like the other lists. */
-  readonly peers: readonly Peer[]
+  readonly peers: readonly ConfiguredPeer[]
   readonly advertisements: readonly BgpAdvertisement[]
   /** All profiles, used or not. */
   readonly bfdProfiles: readonly BfdProfile[]

@@ -1,6 +1,7 @@
 export * from './bgp.ts'
 export * from './community.ts'
 export * from './duration.ts'
+export * from './gateways.ts'
 export * from './model.ts'
 export * from './problems.ts'
 export * from './same.ts'

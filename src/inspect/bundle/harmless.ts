@@ -11,7 +11,7 @@ const OUR_ANNOTATIONS = [
   'address-pool|loadBalancerIPs|addresses-per-family|ip-allocated-from-pool|preferred-node',
   'quarantine|reservations|quotas|exclusive|share-within-namespace',
   'prefix-from-interface|prefix-within|keep-old-prefix|link-prefixes',
-  'ttl-security|passive|long-lived-graceful-restart|bgp-role|add-path|node-overrides|tcp-ao-secret',
+  'ttl-security|passive|long-lived-graceful-restart|bgp-role|add-path|node-overrides|peer-from|tcp-ao-secret',
   'as-path-prepend|med|link-bandwidth|return-path-gateways|certificate-sha256',
   'fast-endpoint-removal|unreachable-nodes',
 ].join('|')

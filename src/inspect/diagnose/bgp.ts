@@ -16,6 +16,7 @@ import {
   evidenceOf,
   isDown,
   NO_CAUSE,
+  routerName,
   type Session,
   sessionsOfNode,
   sessionsOfPeer,
@@ -60,7 +61,7 @@ export const BGP: Rows = [
       const sessions = sessionsOfService(subject)
       if (sessions.length === 0 && !advertising(subject).some(lacksFamily)) return undefined
       const peer = sessions[0]?.peer ?? subject.cluster.snapshot.peers?.[0]?.metadata.name ?? ''
-      const spec = specOf(peer, subject.cluster)
+      const spec = sessions[0]?.spec ?? specOf(peer, subject.cluster)
       return unrouted(subject)
         .filter(prefix => !sessions.some(session => takes(session, prefix)))
         .map(prefix =>
@@ -87,7 +88,11 @@ export const BGP: Rows = [
         const fix =
           `metallbctl diagnose peer ${peer} shows the session; ` +
           `see whether the router has the address family enabled`
-        return { node, text: `on ${node}, peer ${peer} does not get ${notSent.join('; ')}`, details: { fix } }
+        return {
+          node,
+          text: `on ${node}, peer ${routerName(session)} does not get ${notSent.join('; ')}`,
+          details: { fix },
+        }
       })
       return report(troubles, subject)
     },
@@ -143,7 +148,7 @@ function sessionProblem(down: typeof NO_CAUSE): Problem {
     service(subject) {
       const troubles = among(sessionsOfService(subject)).map(session => ({
         node: session.node,
-        text: `on ${session.node}, peer ${session.peer} ${conditionOf(session)}`,
+        text: `on ${session.node}, peer ${routerName(session)} ${conditionOf(session)}`,
         details: down.remedy(session),
       }))
       return report(troubles, subject)

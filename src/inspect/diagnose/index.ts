@@ -14,6 +14,7 @@ export {
 export type { ConfigSubject, Gathered, NodeSubject, PeerSubject } from './facts.ts'
 export { askAbout, gatherAbout, type ProbeOptions } from './gather.ts'
 export type { Probes } from './probers.ts'
+export { routerName } from './sessions.ts'
 export { PROBLEMS } from './table.ts'
 export type { Verdict } from './verdict.ts'
 export { waitForClient } from './wait-for-client.ts'

@@ -37,9 +37,11 @@ function routes({ answers: { views }, cluster }: ServiceSubject): string[] {
   const prefixes = new Set(announcing.flatMap(({ verdict }) => verdict!.bgp.prefixes))
   return [...prefixes].map(prefix => {
     const isIpv6 = prefix.includes(':')
-    const hops = announcing.map(
-      ({ node }) => internalAddresses(node, cluster.snapshot.nodes).find(ip => ip.includes(':') === isIpv6) ?? node,
-    )
+    const isOfFamily = (ip: string) => ip.includes(':') === isIpv6
+    const hops = announcing.flatMap(({ node, sessions }) => {
+      const used = new Set(sessions.flatMap(({ localAddress }) => localAddress ?? []).filter(isOfFamily))
+      return used.size > 0 ? [...used] : (internalAddresses(node, cluster.snapshot.nodes).find(isOfFamily) ?? node)
+    })
     const command = `show bgp ${isIpv6 ? 'ipv6' : 'ipv4'} unicast ${prefix}`
     return (
       `the router's import filter must accept ${prefix}, ` +

@@ -1,6 +1,7 @@
 /** The BGP sessions of a Service, a node or a BGPPeer in one form, and the problems for which one is down. */
 import type { BGPPeerResource } from '../../api/index.ts'
 import { stateWord } from '../../control/speaker/bgp/index.ts'
+import { parseAddress } from '../../core/ip/index.ts'
 import { times } from '../../core/words.ts'
 import type { NeighborState, ServiceView, SessionCause, SessionView } from '../../speaker-api/index.ts'
 import type { Cluster } from '../source/index.ts'
@@ -27,10 +28,20 @@ export function sessionsOfService(subject: ServiceSubject): (Session & SessionVi
     sessions.map(one => ({
       ...one,
       node,
-      name: `on ${node}, the session with peer ${one.peer}`,
-      spec: specOf(one.peer, subject.cluster),
+      name: `on ${node}, the session with peer ${routerName(one)}`,
+      spec: withAddress(specOf(one.peer, subject.cluster), one),
     })),
   )
+}
+
+/** `tor`, or `tor at 192.0.2.1` for one of its gateways. */
+export function routerName({ peer, gateway }: Pick<SessionView, 'peer' | 'gateway'>): string {
+  return gateway === undefined ? peer : `${peer} at ${gateway}`
+}
+
+/** The node's router may be a gateway, or come from an override. */
+function withAddress(spec: Session['spec'], { address = '' }: SessionView): Session['spec'] {
+  return parseAddress(address) === undefined ? spec : { ...spec, peerAddress: address }
 }
 
 export function sessionsOfNode(subject: NodeSubject): Session[] {
@@ -99,6 +110,13 @@ export const CAUSES: Readonly<Record<SessionCause, Down>> = {
     code: 'sessionNotStarted',
     seen: 'the node cannot use the BGPPeer, or its interface',
     remedy: () => ({ fix: 'correct the BGPPeer, or the interface that it names: the node does not try to connect' }),
+  },
+  noGateway: {
+    code: 'noDefaultGateway',
+    seen: 'the BGPPeer has `metallb.io/peer-from`, and the node has no default gateway for it',
+    remedy: ({ node, peer }) => ({
+      fix: `give ${node} a default route, or a peerAddress in metallb.io/node-overrides of BGPPeer ${peer}`,
+    }),
   },
   configurationRefused: {
     code: 'frrRefusesConfiguration',

@@ -1,5 +1,5 @@
 /** Lists the assumptions of an explanation, for facts that neither objects nor speakers provide. */
-import { SERVICE_NAME_LABEL } from '../../api/index.ts'
+import { PEER_FROM, SERVICE_NAME_LABEL } from '../../api/index.ts'
 import type { Service } from '../../core/service.ts'
 import type { Answers, Cluster } from '../source/index.ts'
 import { speakerNodes } from '../source/index.ts'
@@ -16,7 +16,15 @@ export function assumptionsOf(cluster: Cluster, { namespace, name }: Service, an
     ...(endpointSlices.some(isOwn) ? [] : ['no EndpointSlice of the Service is known']),
     ...(known ? [] : ['which speakers run: every Node counts as a candidate']),
     ...runTimeAssumptions(answers),
+    ...(answers.views.length > 0 ? [] : gatewayAssumptions(cluster)),
   ]
+}
+
+/** No object shows the routes of a node. */
+export function gatewayAssumptions({ snapshot: { peers = [] } }: Cluster): string[] {
+  return peers
+    .filter(({ metadata }) => metadata.annotations?.[PEER_FROM] !== undefined)
+    .map(({ metadata }) => `BGPPeer ${metadata.name}: each node is taken to have default gateways that are its routers`)
 }
 
 /** Facts that only running speakers know. One speaker's answer is enough for all that it sees. */

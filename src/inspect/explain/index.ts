@@ -1,6 +1,7 @@
 export { allocatorOf, controllerTrouble } from './allocation.ts'
 export { announcedFrom, isHidden } from './announcers.ts'
 export { withAssumedFields } from './assumed-fields.ts'
+export { gatewayAssumptions } from './assumptions.ts'
 export {
   clusterStateOf,
   type Explained,

@@ -1,9 +1,11 @@
 /** Lists the assumptions of a plan, for facts that no object shows. */
+import { gatewayAssumptions } from '../explain/index.ts'
 import { type Cluster, speakerNodes } from '../source/index.ts'
 import type { PlannedService } from './plan.ts'
 
 /** One sentence each. Protocols that announce nothing are left out. */
-export function planAssumptions({ pods, unread = [] }: Cluster, services: readonly PlannedService[]): string[] {
+export function planAssumptions(cluster: Cluster, services: readonly PlannedService[]): string[] {
+  const { pods, unread = [] } = cluster
   const announcements = services.flatMap(service => service.announcements)
   const layer2 = announcements.filter(one => one.protocol === 'layer2')
   const selected = layer2.some(({ interfaces }) => interfaces !== 'all')
@@ -16,5 +18,6 @@ export function planAssumptions({ pods, unread = [] }: Cluster, services: readon
       : []),
     ...(selected ? ['layer 2: the interfaces that advertisements select exist and can be used'] : []),
     ...(layer2.length < announcements.length ? ['BGP: the sessions with the peers are established'] : []),
+    ...(layer2.length < announcements.length ? gatewayAssumptions(cluster) : []),
   ]
 }

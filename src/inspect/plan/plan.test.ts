@@ -176,6 +176,13 @@ test('a plan lists the assumptions that matter for it', () => {
   const majority = 'layer 2: speakers see one another (--require-majority), none is held down (--hold-down)'
   const healthy = 'kube-proxy is healthy on every node, and all speakers are of this release'
   assert.deepEqual(assumptionsOf([]), [])
+  const metadata = {
+    name: 'racks',
+    namespace: 'metallb-system',
+    annotations: { 'metallb.io/peer-from': 'default-gateways' },
+  }
+  const gateways = object('metallb.io/v1beta2', 'BGPPeer', 'racks', { metadata, spec: { myASN: 1, peerASN: 2 } })
+  assert.match(assumptionsOf([...bgp, gateways, ...nodes]).at(-1)!, /^BGPPeer racks: .* default gateways/)
   assert.deepEqual(assumptionsOf([...bgp, ...nodes, speakerOn('n1')]), [
     healthy,
     'BGP: the sessions with the peers are established',

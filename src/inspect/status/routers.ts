@@ -1,6 +1,7 @@
 /** BGP routers and the sessions with them, as the speakers or their BGPSessionStates describe them. */
 
 import type { BGPPeerResource, BGPSessionStateResource } from '../../api/index.ts'
+import { PEER_FROM } from '../../api/index.ts'
 import { peerStatusName, stateWord } from '../../control/speaker/bgp/index.ts'
 import { formatAddress, parseAddress } from '../../core/ip/index.ts'
 import { anySelectorMatches } from '../../core/labels.ts'
@@ -56,7 +57,7 @@ export function routerRows(
   return peers
     .map(({ metadata, spec }) => ({
       id: metadata.name,
-      address: spec?.peerAddress ?? spec?.interface ?? '',
+      address: spec?.peerAddress ?? spec?.interface ?? metadata.annotations?.[PEER_FROM] ?? '',
       asn: String(spec?.peerASN ?? spec?.dynamicASN ?? ''),
       nodes: nodes.filter(node => selects(spec, node.metadata.labels)).map(node => node.metadata.name),
       ...sessionCounts(byRouter.get(metadata.name)),

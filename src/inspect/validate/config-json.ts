@@ -1,5 +1,11 @@
 /** The resolved configuration as a JSON value (docs/guide/validate.md). */
-import { type Config, formatCommunity, formatDuration, type Peer, type Pool } from '../../core/config/index.ts'
+import {
+  type Config,
+  type ConfiguredPeer,
+  formatCommunity,
+  formatDuration,
+  type Pool,
+} from '../../core/config/index.ts'
 import { formatAddress, formatPrefix, type Range } from '../../core/ip/index.ts'
 
 const REDACTED = '(redacted)'
@@ -51,7 +57,7 @@ function poolJson({ ranges, allocation, reservations, quotas, linkPrefix, ...res
   }
 }
 
-function peerJson(peer: Peer) {
+function peerJson(peer: ConfiguredPeer) {
   const { endpoint, sourceAddress, routerId, password, aoKeys, holdMs, keepaliveMs, connectMs, ...rest } = peer
   return {
     ...rest,

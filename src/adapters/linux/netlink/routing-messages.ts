@@ -8,6 +8,7 @@ import {
   macFromBytes,
 } from '../../../core/ip/index.ts'
 import type { Neighbor } from '../../../core/return-path/index.ts'
+import type { DefaultNextHop } from '../../../ports/index.ts'
 import { AF_INET, AF_INET6 } from '../ffi.ts'
 import { domainOf } from '../sockets/socket-options.ts'
 import {
@@ -59,7 +60,7 @@ export type Kind = keyof typeof TYPES
 /** struct rtmsg, ndmsg and fib_rule_hdr have the same size. */
 const HEADER = 12
 const FRA = { iifname: 3, priority: 6, fwmark: 10, suppressPrefixlen: 14, table: 15, fwmask: 16, protocol: 21 } as const
-const RTA = { oif: 4, gateway: 5, priority: 6, multipath: 9, table: 15 } as const
+const RTA = { oif: 4, gateway: 5, priority: 6, multipath: 9, table: 15, via: 18 } as const
 const NDA = { dst: 1, lladdr: 2, protocol: 12 } as const
 const FR_ACT_TO_TBL = 1
 const FR_ACT_NOP = 3
@@ -109,11 +110,30 @@ export function listRoutes(netlink: NetlinkClient): ListedRoute[] {
   return routes
 }
 
-function nextHopsOf(route: ReadonlyMap<number, Uint8Array>): KernelRoute['via'] {
+/** Those without a gateway, as on a point-to-point link, are left out. */
+export function listDefaultNextHops(netlink: NetlinkClient): DefaultNextHop[] {
+  const hops: DefaultNextHop[] = []
+  for (const [family, [, prefixLength, , , , , , type], values] of list(netlink, 'route')) {
+    if (prefixLength !== 0 || type !== RTN_UNICAST) continue
+    const isInMainTable = readUint32(values.get(RTA.table)) === MAIN_TABLE
+    for (const { index, gateway } of nextHopsOf(values, gatewayOfAnyFamily))
+      if (gateway !== undefined) hops.push({ family, gateway, interfaceIndex: index, isInMainTable })
+  }
+  return hops
+}
+
+type Attributes = ReadonlyMap<number, Uint8Array>
+
+/** struct rtvia {u16 family; u8 address[]} */
+function gatewayOfAnyFamily(hop: Attributes): Uint8Array | undefined {
+  return hop.get(RTA.gateway) ?? hop.get(RTA.via)?.subarray(2)
+}
+
+function nextHopsOf(route: Attributes, gatewayIn = (hop: Attributes) => hop.get(RTA.gateway)): KernelRoute['via'] {
   const hop = (index: number, gateway?: Uint8Array) => ({ index, gateway: gateway && addressFromBytes(gateway) })
-  if (!route.has(RTA.multipath)) return [hop(readUint32(route.get(RTA.oif)), route.get(RTA.gateway))]
+  if (!route.has(RTA.multipath)) return [hop(readUint32(route.get(RTA.oif)), gatewayIn(route))]
   // struct rtnexthop {u16 length; u8 flags; u8 hops; int index}, then attributes
-  return recordsOf(route.get(RTA.multipath)).map(one => hop(readUint32(one, 4), attributesOf(one, 8).get(RTA.gateway)))
+  return recordsOf(route.get(RTA.multipath)).map(one => hop(readUint32(one, 4), gatewayIn(attributesOf(one, 8))))
 }
 
 export function listNeighbors(netlink: NetlinkClient): Listed<Neighbor>[] {

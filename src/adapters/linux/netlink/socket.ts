@@ -22,7 +22,10 @@ import { growReceiveBuffer } from '../sockets/socket-options.ts'
 import { dumpRequest } from './message.ts'
 
 const NETLINK_ROUTE = 0
-const GROUPS = 0x1 | 0x10 | 0x100 // RTMGRP_LINK, RTMGRP_IPV4_IFADDR, RTMGRP_IPV6_IFADDR
+export const GROUP = {
+  interfaces: 0x1 | 0x10 | 0x100, // RTMGRP_LINK, RTMGRP_IPV4_IFADDR, RTMGRP_IPV6_IFADDR
+  routes: 0x40 | 0x400, // RTMGRP_IPV4_ROUTE, RTMGRP_IPV6_ROUTE
+}
 /** The message of a link with many virtual functions fills half of it. */
 const BUFFER_BYTES = 65536
 /** The kernel fills the whole buffer. A hundred addresses at a time are enough, because requests wait meanwhile. */
@@ -55,8 +58,8 @@ export class RoutingNetlink implements Netlink {
     this.#receiveBuffer = receiveBuffer
   }
 
-  subscribe(): NetlinkSocket {
-    const fd = open(GROUPS)
+  subscribe(groups = GROUP.interfaces): NetlinkSocket {
+    const fd = open(groups)
     growReceiveBuffer(fd, this.#receiveBuffer)
     return new Subscription(fd, BUFFER_BYTES)
   }

@@ -5,6 +5,7 @@ import type { BgpNodeExplanation, NodeExplanation } from '../../../core/announce
 import { formatWithHint } from '../../../core/config/index.ts'
 import { formatAddress } from '../../../core/ip/index.ts'
 import { formatReason, type Reason } from '../../../core/reason.ts'
+import { routerName } from '../../../inspect/diagnose/index.ts'
 import {
   announcedFrom,
   type Explained,
@@ -115,14 +116,21 @@ function nodeRow({
 function bgpRow(row: WithSource<BgpNodeExplanation>, views: readonly ServiceView[]): string[] {
   const [node, decision, why] = nodeRow(row) as [string, string, string]
   const sessions = views.find(view => view.node === row.node)?.sessions ?? []
-  const peers = row.announces ? [`to ${row.peers.map(peer => peerText(peer, sessions)).join(', ') || 'nobody'}`] : []
+  const peers = row.announces
+    ? [`to ${row.peers.flatMap(peer => peerTexts(peer, sessions)).join(', ') || 'nobody'}`]
+    : []
   return [node, decision, [why, ...peers, ...row.warnings.map(reasonText)].join('; ')]
 }
 
+/** One for each session: a BGPPeer may stand for several gateways. */
+function peerTexts(name: string, sessions: ServiceView['sessions']): string[] {
+  const own = sessions.filter(({ peer }) => peer === name)
+  return own.length === 0 ? [name] : own.map(sessionText)
+}
+
 /** The peer, with the reasons why it does not get all routes. */
-function peerText(name: string, sessions: ServiceView['sessions']): string {
-  const session = sessions.find(({ peer }) => peer === name)
-  if (session === undefined) return name
+function sessionText(session: ServiceView['sessions'][number]): string {
+  const name = routerName(session)
   const { state, why, notSent } = session
   const down = state === 'established' ? [] : [`session is ${state}${why === undefined ? '' : `: ${why}`}`]
   const problems = [...down, ...notSent]

@@ -1,12 +1,14 @@
 /** Sends routes to routers: the sessions of this process, or a routing daemon that the speaker configures. */
 
-import type { BgpConfig } from '../../../core/config/index.ts'
+import type { BgpConfig, Peer } from '../../../core/config/index.ts'
 import type { Prefix } from '../../../core/ip/index.ts'
 import type { Route } from '../../../protocols/bgp/index.ts'
 import type { NeighborState, SessionView } from '../../../speaker-api/index.ts'
 
 /** The sessions to have. `extras` are for FRR only. */
-export type Peers = Pick<BgpConfig, 'peers' | 'bfdProfiles'> & Partial<Pick<BgpConfig, 'extras'>>
+export interface Peers extends Pick<BgpConfig, 'bfdProfiles'>, Partial<Pick<BgpConfig, 'extras'>> {
+  readonly peers: readonly Peer[]
+}
 
 /** The routes of all Services, combined by prefix (`Rib`). */
 export interface Routes {
@@ -36,5 +38,7 @@ export interface BgpBackend {
   state(): NeighborState[]
   /** The session with the peer, and which of the prefixes it does not get, for `metallbctl explain`. */
   view(peer: string, prefixes: readonly string[]): SessionView
+  /** The node's address in the established session, which the router gets as next hop. */
+  localAddress?(peer: string): string | undefined
   stop(): Promise<void>
 }

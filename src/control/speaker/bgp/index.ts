@@ -1,6 +1,7 @@
 export type { BgpBackend, Peers, Routes } from './backend.ts'
 export { FirstRoutes, type SeparateDaemon } from './first-routes.ts'
 export { withFrrK8sNames } from './frrk8s-metrics.ts'
+export { GatewayPeers } from './gateways.ts'
 export type { ListenAt } from './listener.ts'
 export { NativeSessions } from './native.ts'
 export type { PeerContext } from './peer-context.ts'

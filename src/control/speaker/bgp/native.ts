@@ -1,6 +1,6 @@
 /** The sessions of this process with BGPPeers. */
 
-import type { BfdProfile, Peer } from '../../../core/config/index.ts'
+import { type BfdProfile, bgpPeerOf, type Peer } from '../../../core/config/index.ts'
 import { formatAddress, type Prefix, parsePrefix } from '../../../core/ip/index.ts'
 import { Listeners } from '../../../core/listeners.ts'
 import { sleep } from '../../../ports/index.ts'
@@ -170,6 +170,11 @@ export class NativeSessions implements BgpBackend {
     return { peer, state, notSent, ...(session.bfd && { bfd: session.bfd.state }), ...discarded }
   }
 
+  localAddress(peer: string): string | undefined {
+    const { local } = this.#sessions.get(peer)?.status ?? {}
+    return local && formatAddress(local.address)
+  }
+
   /** By name of the peer. */
   get sessions(): ReadonlyMap<string, PeerSession> {
     return this.#sessions
@@ -205,7 +210,7 @@ export class NativeSessions implements BgpBackend {
     }
     this.#missing.delete(peer.name)
     const msg = 'peer configured, starting BGP session'
-    log.info({ event: 'peerAdded', peer: peerText(peer.endpoint), bgpPeer: peer.name, msg })
+    log.info({ event: 'peerAdded', peer: peerText(peer.endpoint), bgpPeer: bgpPeerOf(peer.name), msg })
     if (peer.passive && this.#context.listenAt === undefined) this.#reporter.refused(peer, NOT_LISTENING)
     const session = new PeerSession(found, this.#profileOf(peer), this.#context, !this.#complete)
     this.#sessions.set(peer.name, session)
@@ -235,7 +240,7 @@ export class NativeSessions implements BgpBackend {
   ): void {
     const peer = peerText(session.peer.endpoint)
     const msg = 'peer deconfigured, closing BGP session'
-    this.#context.log.info({ event: 'peerRemoved', peer, bgpPeer: name, ...why, msg })
+    this.#context.log.info({ event: 'peerRemoved', peer, bgpPeer: bgpPeerOf(name), ...why, msg })
     this.#sessions.delete(name)
     session.stop(stopReason)
   }

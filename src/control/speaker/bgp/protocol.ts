@@ -1,14 +1,19 @@
 /** Connects the speaker to BGP: decides which routes a Service has, and passes them to the back end. */
 
 import { type Announcement, type ClusterState, decideBgp, notForwarding } from '../../../core/announcement/index.ts'
+import { type BgpConfig, bgpPeerOf, gatewayOf, hasOwnEndpoint, type Peer } from '../../../core/config/index.ts'
 import type { Prefix } from '../../../core/ip/index.ts'
 import { Listeners } from '../../../core/listeners.ts'
 import type { Clock, Logger, Timer } from '../../../ports/index.ts'
 import type { NeighborState, SessionView } from '../../../speaker-api/index.ts'
 import type { AnnouncePlanner, AnnounceProtocol } from '../announce/index.ts'
 import type { BgpBackend, Peers } from './backend.ts'
+import type { GatewayPeers } from './gateways.ts'
 import { goesTo, type Rib } from './rib.ts'
 import { RouteHold, type RouteHoldOptions } from './route-hold.ts'
+import { peerText } from './settings.ts'
+
+type ConfiguredPeers = Omit<Peers, 'peers'> & Pick<BgpConfig, 'peers'>
 
 /** How often changed weights are sent: a rollout changes the number of endpoints many times in a row. */
 const REWEIGH_MS = 1000
@@ -22,6 +27,8 @@ export interface BgpOptions {
   readonly backend: BgpBackend
   /** Without it, routes are never held back (`RouteHold`). */
   readonly membership?: RouteHoldOptions['membership']
+  /** Without it, BGPPeers with `metallb.io/peer-from` have no sessions. */
+  readonly gateways?: GatewayPeers
 }
 
 export class BgpProtocol implements AnnounceProtocol {
@@ -32,7 +39,9 @@ export class BgpProtocol implements AnnounceProtocol {
   readonly #hold: RouteHold | undefined
   readonly #peerListeners = new Listeners()
   readonly #listeners = new Listeners<string>()
-  #peers: readonly string[] = []
+  #config: ConfiguredPeers | undefined
+  /** One for each session. */
+  #peers: readonly Peer[] = []
   #reweighing: Timer | undefined
 
   constructor(options: BgpOptions) {
@@ -44,6 +53,7 @@ export class BgpProtocol implements AnnounceProtocol {
     this.#backend.subscribe(() => {
       for (const service of this.#rib.services()) this.#notify(service)
     })
+    options.gateways?.subscribe(() => this.#config && this.setPeers(this.#config))
   }
 
   planner(state: ClusterState): AnnouncePlanner {
@@ -96,11 +106,12 @@ export class BgpProtocol implements AnnounceProtocol {
 
   /** frr-k8s may have a session that it does not report. */
   #hasSession(): boolean {
-    return this.#peers.some(peer => ['established', 'unknown'].includes(this.#backend.view(peer, []).state))
+    return this.#peers.some(({ name }) => ['established', 'unknown'].includes(this.#backend.view(name, []).state))
   }
 
   async stop(): Promise<void> {
     this.#reweighing?.cancel()
+    this.#options.gateways?.stop()
     await this.#backend.stop()
   }
 
@@ -109,9 +120,15 @@ export class BgpProtocol implements AnnounceProtocol {
     this.#backend.complete()
   }
 
-  setPeers(config: Peers): void {
-    this.#peers = config.peers.map(({ name }) => name)
-    this.#backend.setPeers(config)
+  /** The sessions that the configuration means on this node now. */
+  resolve({ peers }: ConfiguredPeers): Peer[] {
+    return this.#options.gateways?.resolve(peers) ?? peers.filter(hasOwnEndpoint)
+  }
+
+  setPeers(config: ConfiguredPeers): void {
+    this.#config = config
+    this.#peers = this.resolve(config)
+    this.#backend.setPeers({ ...config, peers: this.#peers })
     this.#peerListeners.notify()
   }
 
@@ -124,7 +141,8 @@ export class BgpProtocol implements AnnounceProtocol {
     const routes = this.#rib.routesOf(service)
     const isAdvertisedTo = (name: string) =>
       routes.some(route => goesTo(route, name) && this.#backend.takes(name, route.prefix))
-    return this.#peers.filter(isAdvertisedTo).sort()
+    const sessions = this.#peers.map(({ name }) => name).filter(isAdvertisedTo)
+    return [...new Set(sessions.map(bgpPeerOf))].sort()
   }
 
   /** Calls the listener for each announced Service, and again whenever its peers may have changed. */
@@ -135,12 +153,28 @@ export class BgpProtocol implements AnnounceProtocol {
 
   /** All sessions with their routes as a JSON value, sorted by name. */
   state(): NeighborState[] {
-    return this.#backend.state()
+    const all = [...this.#backend.state(), ...(this.#options.gateways?.missing ?? [])]
+    return all.sort((a, b) => (a.name < b.name ? -1 : 1)).map(one => ({ ...one, name: bgpPeerOf(one.name) }))
   }
 
   /** The session with the peer, and which of the prefixes it does not get. */
   view(peer: string, prefixes: readonly string[]): SessionView {
     return this.#backend.view(peer, prefixes)
+  }
+
+  /** The same for each session of the BGPPeer, with the router that it has on this node. */
+  views(peer: string, prefixes: readonly string[]): SessionView[] {
+    const isOwn = ({ name }: { readonly name: string }) => bgpPeerOf(name) === peer
+    const running = this.#peers.filter(isOwn).map(({ name, endpoint }) => ({
+      ...this.view(name, prefixes),
+      address: peerText(endpoint),
+      localAddress: this.#backend.localAddress?.(name),
+    }))
+    const missing = (this.#options.gateways?.missing ?? [])
+      .filter(isOwn)
+      .map(({ name, state, missing, cause }) => ({ peer: name, state, why: missing, cause, notSent: [] }))
+    const all = [...running, ...missing].map(one => ({ ...one, peer, gateway: gatewayOf(one.peer) }))
+    return all.length > 0 ? all : [this.view(peer, prefixes)]
   }
 
   #notify(service: string): void {

@@ -1,5 +1,5 @@
 /** The log lines and events about BGP sessions. They are the same whether the speaker, FRR or frr-k8s runs BGP. */
-import type { Peer } from '../../../core/config/index.ts'
+import { bgpPeerOf, gatewayOf, type Peer } from '../../../core/config/index.ts'
 import type { EventTarget, LogFields, Logger } from '../../../ports/index.ts'
 import type { PeerContext } from './peer-context.ts'
 import { peerText } from './settings.ts'
@@ -18,19 +18,19 @@ export class BgpReporter {
   /** The peer gets no session. */
   refused({ name, endpoint }: Peer, error: string): void {
     const msg = 'failed to create BGP session'
-    this.#options.log.error({ op: 'syncPeers', peer: peerText(endpoint), bgpPeer: name, error, msg })
+    this.#options.log.error({ op: 'syncPeers', peer: peerText(endpoint), bgpPeer: bgpPeerOf(name), error, msg })
   }
 
   up(peer: Peer, details?: LogFields): void {
     const { recorder, node } = this.#options
     this.logOf(peer).info({ event: 'sessionUp', msg: 'BGP session established', ...details })
-    recorder.event(this.targetOf(peer), 'Normal', 'bgpSessionUp', `BGP session of node "${node}" established`)
+    recorder.event(this.targetOf(peer), 'Normal', 'bgpSessionUp', `${sessionText(node, peer)} established`)
   }
 
   down(peer: Peer, reason: string, details?: LogFields): void {
     const { recorder, node } = this.#options
     this.stopped(peer, reason, details)
-    recorder.event(this.targetOf(peer), 'Warning', 'bgpSessionDown', `BGP session of node "${node}" is down: ${reason}`)
+    recorder.event(this.targetOf(peer), 'Warning', 'bgpSessionDown', `${sessionText(node, peer)} is down: ${reason}`)
   }
 
   /** The speaker itself ended the session, so there is no event. */
@@ -55,11 +55,27 @@ export class BgpReporter {
 
   /** Its lines name the peer. */
   logOf({ myAsn, localAsn = myAsn, remoteAs, endpoint, name }: Peer): Logger {
-    return this.#options.log.with({ peer: peerText(endpoint), bgpPeer: name, localASN: localAsn, peerASN: remoteAs })
+    return this.#options.log.with({
+      peer: peerText(endpoint),
+      bgpPeer: bgpPeerOf(name),
+      localASN: localAsn,
+      peerASN: remoteAs,
+    })
   }
 
   /** The BGPPeer, for events. */
-  targetOf({ name }: Peer): EventTarget {
-    return { apiVersion: 'metallb.io/v1beta2', kind: 'BGPPeer', namespace: this.#options.namespace, name }
+  targetOf({ name }: Pick<Peer, 'name'>): EventTarget {
+    return {
+      apiVersion: 'metallb.io/v1beta2',
+      kind: 'BGPPeer',
+      namespace: this.#options.namespace,
+      name: bgpPeerOf(name),
+    }
   }
+}
+
+/** A node may have several sessions for one BGPPeer. */
+function sessionText(node: string, { name }: Peer): string {
+  const gateway = gatewayOf(name)
+  return `BGP session of node "${node}"${gateway === undefined ? '' : ` with ${gateway}`}`
 }

@@ -2,6 +2,7 @@
 
 import { routeKey, type ServiceRoute } from '../../../core/announcement/index.ts'
 import type { Community } from '../../../core/config/index.ts'
+import { bgpPeerOf } from '../../../core/config/index.ts'
 import { formatPrefix, type Prefix } from '../../../core/ip/index.ts'
 import type { Route } from '../../../protocols/bgp/index.ts'
 import type { Routes } from './backend.ts'
@@ -98,7 +99,7 @@ function sameButWeight(before: readonly ServiceRoute[], after: readonly ServiceR
 }
 
 export function goesTo({ peers }: ServiceRoute, peer: string): boolean {
-  return peers === 'all' || peers.has(peer)
+  return peers === 'all' || peers.has(bgpPeerOf(peer))
 }
 
 /** Combines the routes of several Services for one prefix: all communities, and the most preferred values. */

@@ -3,7 +3,7 @@
  */
 
 import { type FRRConfigurationResource, frrConfigurations, type NodeResource } from '../../../api/index.ts'
-import { familiesOf, type Peer } from '../../../core/config/index.ts'
+import { familiesOf, type Peer, routerOf } from '../../../core/config/index.ts'
 import { formatPrefix, type Prefix, parsePrefix } from '../../../core/ip/index.ts'
 import { Listeners } from '../../../core/listeners.ts'
 import { apiVersionOf, type OwnerReference } from '../../../core/object.ts'
@@ -129,7 +129,8 @@ export class FrrK8sSessions implements BgpBackend, Task {
     this.#peers = config
     const missing = new Map<string, string>()
     for (const peer of config.peers) {
-      const why = problemOf(peer)
+      const first = config.peers.find(one => routerOf(one) === routerOf(peer) && !missing.has(one.name))!
+      const why = problemOf(peer) ?? (first === peer ? undefined : `BGPPeer ${first.name} already has this neighbor`)
       if (why === undefined) continue
       missing.set(peer.name, why)
       if (this.#missing.get(peer.name) !== why) this.#reporter.refused(peer, why)

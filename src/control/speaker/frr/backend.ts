@@ -130,6 +130,11 @@ export class FrrBackend implements BgpBackend {
     return { peer: name, state, notSent, ...(bfd && { bfd: bfd.state }) }
   }
 
+  localAddress(name: string): string | undefined {
+    const peer = this.#peers.get(name)
+    return peer && neighborOf(this.#sessions, peer)?.hostLocal
+  }
+
   /** For BGPSessionStates. */
   seen(): SeenSession[] {
     return [...this.#everyPeer()].map(([peer, why]) =>

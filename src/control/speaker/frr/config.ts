@@ -8,7 +8,8 @@ import { addressFamily, familyLines, neighborId, sessionLines } from './neighbor
 import { SequenceNumbers } from './sequence.ts'
 
 /** All of frr.conf but the routes. */
-export interface FrrSettings extends Pick<BgpConfig, 'peers' | 'bfdProfiles' | 'extras'> {
+export interface FrrSettings extends Pick<BgpConfig, 'bfdProfiles' | 'extras'> {
+  readonly peers: readonly Peer[]
   /** Of the machine. */
   readonly hostname: string
   /** As FRR names it. */

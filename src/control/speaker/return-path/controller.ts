@@ -1,5 +1,11 @@
 /** Keeps the return path of a node in step with Services, BGP peers and the routers that send requests. */
-import { type BGPPeerResource, type NodeResource, parseService, type ServiceResource } from '../../../api/index.ts'
+import {
+  type BGPPeerResource,
+  type NodeResource,
+  parseService,
+  peerAddressesOf,
+  type ServiceResource,
+} from '../../../api/index.ts'
 import { type Address, parseAddress } from '../../../core/ip/index.ts'
 import {
   findClashes,
@@ -128,7 +134,9 @@ export class ReturnPathController implements Task {
       annotation: nodes.get({ name: node })?.metadata.annotations?.[GATEWAYS_ANNOTATION] ?? '',
       peers: peers
         .list()
-        .map(({ spec }) => ({ address: parseAddress(spec?.peerAddress ?? ''), interface: spec?.interface })),
+        .flatMap(peer =>
+          peerAddressesOf(peer).map(text => ({ address: parseAddress(text), interface: peer.spec?.interface })),
+        ),
       slots: slotCount(reservation),
       previous: this.#nextHops,
       rpFilter: name => rpFilterOf(name, network),

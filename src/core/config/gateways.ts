@@ -1,0 +1,75 @@
+/** Turns a BGPPeer with `metallb.io/peer-from` into one peer for each default gateway of a node. */
+import { type Address, type Family, formatAddress } from '../ip/index.ts'
+import type { ConfiguredPeer, Peer } from './bgp.ts'
+
+/** The next hop of a default route. */
+export interface Gateway {
+  /** Of the route. */
+  readonly family: Family
+  readonly address: Address
+  readonly interface: string
+  readonly vrf?: string
+}
+
+/** A peer that gets no session, because an earlier one has the same router. */
+export interface Shadowed {
+  readonly peer: Peer
+  /** The name of the other BGPPeer. */
+  readonly by: string
+}
+
+/** No name of a Kubernetes object contains it. */
+const SEPARATOR = '/'
+
+/** The BGPPeer that a session belongs to. The session with a gateway is called `BGPPEER/GATEWAY`. */
+export function bgpPeerOf(session: string): string {
+  const end = session.indexOf(SEPARATOR)
+  return end < 0 ? session : session.slice(0, end)
+}
+
+/** Undefined if the session is not one with a gateway. */
+export function gatewayOf(session: string): string | undefined {
+  return session.split(SEPARATOR)[1]
+}
+
+export function hasOwnEndpoint(peer: ConfiguredPeer): peer is Peer {
+  return !('gateways' in peer.endpoint)
+}
+
+/** A BGPPeer that names a router goes first, so that it can give one gateway other settings. */
+export function resolvePeers(
+  configured: readonly ConfiguredPeer[],
+  gateways: readonly Gateway[],
+): { peers: Peer[]; shadowed: Shadowed[] } {
+  const peers = configured.filter(hasOwnEndpoint)
+  const shadowed: Shadowed[] = []
+  for (const peer of configured.flatMap(one => peersAt(gateways, one))) {
+    const other = peers.find(one => routerOf(one) === routerOf(peer))
+    if (other === undefined) peers.push(peer)
+    else shadowed.push({ peer, by: bgpPeerOf(other.name) })
+  }
+  return { peers, shadowed }
+}
+
+/** Sorted by name, so that the order of the routes changes nothing. */
+function peersAt(gateways: readonly Gateway[], peer: ConfiguredPeer): Peer[] {
+  if (!('gateways' in peer.endpoint)) return []
+  const families = peer.endpoint.gateways
+  const endpoints = gateways.filter(({ family, vrf }) => families.includes(family) && vrf === peer.vrf).map(endpointAt)
+  const byName = new Map(endpoints.map(endpoint => [peer.name + SEPARATOR + textOf(endpoint), endpoint]))
+  return [...byName.keys()].sort().map(name => ({ ...peer, name, endpoint: byName.get(name)! }))
+}
+
+/** A link-local address (fe80::/10) is valid on one link only. All modes can reach it as an unnumbered peer. */
+function endpointAt({ address, interface: name }: Gateway): Peer['endpoint'] {
+  return address.family === 'ipv6' && address.value >> 118n === 0x3fan ? { interface: name } : { address }
+}
+
+function textOf(endpoint: Peer['endpoint']): string {
+  return 'interface' in endpoint ? endpoint.interface : formatAddress(endpoint.address)
+}
+
+/** FRR has one neighbor for each address and VRF, whatever its port is. */
+export function routerOf({ endpoint, vrf = '' }: Peer): string {
+  return `${textOf(endpoint)} ${vrf}`
+}

@@ -1,0 +1,39 @@
+import assert from 'node:assert/strict'
+import { execFileSync } from 'node:child_process'
+import { test } from 'node:test'
+import { LinuxDefaultRoutes } from '../../src/adapters/linux/index.ts'
+import { formatAddress } from '../../src/core/ip/index.ts'
+import { whyNoRoot } from '../skip.ts'
+import { enterFreshNetwork } from './fresh-network.ts'
+
+test("the next hops of the kernel's default routes, as they change", { skip: whyNoRoot() ?? false }, t => {
+  enterFreshNetwork()
+  const routes = new LinuxDefaultRoutes()
+  t.after(() => routes.close())
+  const after = (...commands: string[]) => {
+    execFileSync('ip', ['-batch', '-'], { input: commands.join('\n') })
+    return routes.nextHops()
+  }
+  const textsAfter = (...commands: string[]) =>
+    after(...commands)
+      .map(
+        hop => `${hop.family} ${formatAddress(hop.gateway)} ${hop.interfaceIndex}${hop.isInMainTable ? '' : ' other'}`,
+      )
+      .sort()
+  const links = ['link add left index 7 type veth peer name right index 8', 'link set left up', 'link set right up']
+  assert.deepEqual(textsAfter(...links, 'addr add 192.0.2.10/24 dev left', 'addr add 10.0.0.10/24 dev right'), [])
+  const both = textsAfter(
+    'route add default nexthop via 192.0.2.1 nexthop via 10.0.0.1',
+    'route add default dev left metric 3',
+  )
+  assert.deepEqual(both, ['ipv4 10.0.0.1 8', 'ipv4 192.0.2.1 7'])
+  const listed = routes.nextHops()
+  assert.equal(after('route add 203.0.113.0/24 via 10.0.0.2'), listed, 'another route is no reason to list all')
+  const others = textsAfter(
+    'route replace 0.0.0.0/0 via inet6 fe80::1 dev left',
+    'route add ::/0 via fe80::2 dev left',
+    'route add default via 10.0.0.3 table 9',
+  )
+  assert.deepEqual(others, ['ipv4 10.0.0.3 8 other', 'ipv4 fe80::1 7', 'ipv6 fe80::2 7'])
+  assert.deepEqual(textsAfter('addr flush dev right'), others.slice(1), 'the kernel removes the route without a word')
+})
