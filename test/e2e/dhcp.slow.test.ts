@@ -3,6 +3,7 @@ import assert from 'node:assert/strict'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { describe, type TestContext, test } from 'node:test'
 import { setTimeout as sleep } from 'node:timers/promises'
+import { services } from '../../src/api/index.ts'
 import { run, waitFor } from '../../src/lab/index.ts'
 import { METALLBCTL } from '../faults/scene.ts'
 import { DhcpLab, dhcpPoolYaml, lan, SERVERS, type ServerKind, type ServerSettings, whyNoDhcpLab } from './dhcp-lab.ts'
@@ -39,12 +40,17 @@ async function metallbctl({ lab }: DhcpLab, ...args: string[]): Promise<string> 
 for (const kind of SERVERS)
   describe(kind, { skip }, () => {
     test('200 Services get addresses, all leases are renewed, and all are released', async t => {
-      const scene = await sceneWith(t, kind, { leaseSeconds: 120, renewSeconds: 20, pings: true })
+      const scene = await DhcpLab.start('dhcpslow', kind)
+      t.after(() => scene.close())
+      await scene.server.start({ range: RANGE, leaseSeconds: 120, renewSeconds: 20, pings: true })
       const names = Array.from({ length: 200 }, (_, index) => `s${index}`)
       await scene.lab.inBulk(async () => {
+        // Without endpoints, because the lab's API server would spend most of the time on them.
+        const spec = { type: 'LoadBalancer', ports: [{ port: 80 }] }
+        for (const name of names)
+          await scene.lab.kube.create(services, { metadata: { namespace: 'default', name }, spec })
         const start = performance.now()
-        await scene.create(...names)
-        t.diagnostic(`200 Services were created after ${Math.round(performance.now() - start)} ms`)
+        await scene.lab.apply(dhcpPoolYaml(RANGE))
         const addresses = await scene.served(200)
         t.diagnostic(`200 Services had addresses after ${Math.round(performance.now() - start)} ms`)
         assert.equal(new Set(Object.values(addresses)).size, 200)

@@ -24,26 +24,40 @@ const PROBE_MS = 200
 /** Section 3.1 step 5. */
 const AFTER_DECLINE_MS = 10_000
 
-export function discover(failures: number, context: Context, xid = newXid(context), refused?: LeaseProblem): Step {
-  const timeoutAt = context.now + retransmitMs(failures, context.random.next())
-  const requestedAddress = context.suggestion(refused?.reason)
-  return [{ at: 'selecting', xid, failures, timeoutAt }, [ask('discover', xid, { requestedAddress }, context)]]
+export function discover(failures: number, context: Context): Step {
+  return sendDiscover({ xid: newXid(context), failures, unanswered: 0 }, context)
+}
+
+function sendDiscover(state: Omit<Selecting, 'at' | 'timeoutAt'>, context: Context): Step {
+  const { xid, failures, unanswered, refused } = state
+  const timeoutAt = context.now + retransmitMs(unanswered, context.random.next())
+  const message = ask('discover', xid, { requestedAddress: context.suggestion(refused?.reason) }, context)
+  return [{ at: 'selecting', xid, failures, unanswered, timeoutAt }, [message]]
+}
+
+/**
+ * The transaction stays the same, so that a late offer still counts. The first failure is not reported: a packet may be
+ * lost, and a busy server offers one address to several clients.
+ */
+function discoverAgain(state: Selecting, context: Context): Step {
+  const { failures, unanswered, refused } = state
+  const counts = refused === undefined ? { unanswered: unanswered + 1 } : { failures: failures + 1, unanswered: 0 }
+  const [next, effects] = sendDiscover({ ...state, ...counts }, context)
+  const isFirst = (refused === undefined ? unanswered : failures) === 0
+  return [next, isFirst ? effects : [{ kind: 'failed', problem: refused ?? NO_OFFER }, ...effects]]
 }
 
 export function selecting(state: Selecting, event: Event, context: Context): Step {
-  if (event.kind === 'timeout') {
-    const { failures, xid, refused } = state
-    const [next, effects] = discover(failures + 1, context, xid, refused)
-    // One lost packet, or a server that pings the address first, is not worth a report.
-    const problem = refused ?? (failures > 0 ? NO_OFFER : undefined)
-    return [next, problem === undefined ? effects : [{ kind: 'failed', problem }, ...effects]]
-  }
+  if (event.kind === 'timeout') return discoverAgain(state, context)
   if (event.kind !== 'message' || event.message.type !== 'offer') return [state, []]
   const { yourAddress: address, server } = event.message
   if (address === undefined || server === undefined) return [state, []]
   const refused = context.objection(address) ?? tooShort(event.message)
   // Another server may offer something better. DHCPDECLINE would make this one block the address, section 4.3.3.
-  if (refused !== undefined) return [{ ...state, refused }, []]
+  if (refused !== undefined) {
+    const timeoutAt = state.refused ? state.timeoutAt : context.now + restartMs(state.failures, context.random.next())
+    return [{ ...state, refused, timeoutAt }, []]
+  }
   const offer = { address, server, serverMac: event.source }
   return request({ xid: state.xid, failures: state.failures, offer, sentAt: context.now, requests: 0 }, context)
 }
@@ -94,7 +108,6 @@ export function refusal({ address, server }: Offer, { text }: Message): LeasePro
   return { reason: 'Refused', message }
 }
 
-/** Two clients that were offered the same address are normal, so the first failure is not reported. */
 function restart(failures: number, problem: LeaseProblem, { now, random }: Context): Step {
   const timeoutAt = now + restartMs(failures, random.next())
   return [{ at: 'init', failures: failures + 1, timeoutAt }, failures > 0 ? [{ kind: 'failed', problem }] : []]

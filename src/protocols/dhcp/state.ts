@@ -14,15 +14,21 @@ interface Timed {
 }
 
 interface Acquiring extends Timed {
-  /** Attempts without success so far. The delays grow with them. */
+  /** Answers that led to no lease. The pause before the next attempt grows with them. */
   readonly failures: number
 }
 
 export type Idle = { readonly at: 'idle' }
 /** Waits before the next DHCPDISCOVER. */
 export type Init = Acquiring & { readonly at: 'init' }
-/** `refused`: why the last offer was not taken. */
-export type Selecting = Acquiring & { readonly at: 'selecting'; readonly xid: number; readonly refused?: LeaseProblem }
+export type Selecting = Acquiring & {
+  readonly at: 'selecting'
+  readonly xid: number
+  /** Earlier discovers in a row that got no answer. */
+  readonly unanswered: number
+  /** Why the last offer was not taken. */
+  readonly refused?: LeaseProblem
+}
 export type Requesting = Acquiring & {
   readonly at: 'requesting'
   readonly xid: number

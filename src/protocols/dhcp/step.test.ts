@@ -94,7 +94,16 @@ for (const [name, change] of Object.entries<Partial<Message>>({
 test('an unsuitable offer is not answered, and is reported if no better one comes', () => {
   const client = Client.at('selecting')
   client.objection = { reason: 'NodeAddress', message: '' }
+  assert.deepEqual([client.receive('offer'), client.timeout()], [[], ['discover']])
   assert.deepEqual([client.receive('offer'), client.timeout()], [[], ['failed NodeAddress', 'discover']])
+})
+
+test('a server that was silent for long is asked again within a second once it answers', () => {
+  const client = Client.at('selecting')
+  while (client.now < 60_000) client.timeout()
+  client.receive('offer')
+  client.receive('nak')
+  assert.deepEqual([client.timeout(), client.now], [['discover'], 60_750])
 })
 
 test('only the chosen server can acknowledge or refuse a request, and only for the offered address', () => {

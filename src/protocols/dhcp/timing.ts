@@ -7,12 +7,12 @@ export const SHORTEST_LEASE_SECONDS = 10
 /** A longer lease, or an infinite one, is renewed as if it were this long. */
 const LONGEST_LEASE_SECONDS = 7 * 86_400
 
-/** 4 s, doubled up to 64 s, plus or minus a second: RFC 2131 section 4.1. `failures` counts from 0. */
-export function retransmitMs(failures: number, random: number): number {
-  return Math.min(64_000, 4000 * 2 ** failures) + (2 * random - 1) * 1000
+/** 4 s, doubled up to 64 s, plus or minus a second: RFC 2131 section 4.1. `earlier`: attempts so far. */
+export function retransmitMs(earlier: number, random: number): number {
+  return Math.min(64_000, 4000 * 2 ** earlier) + (2 * random - 1) * 1000
 }
 
-/** The pause after a DHCPNAK. The first is short, because servers offer one address to several clients. */
+/** The pause after a DHCPNAK or an unsuitable offer. The first is short: another client may just have been faster. */
 export function restartMs(failures: number, random: number): number {
   return Math.min(64_000, 1000 * 2 ** failures) * (0.5 + random / 2)
 }

@@ -256,3 +256,14 @@ test('a node that has a renewal under way releases the lease too, so that the se
   await setup.run(1)
   assert.deepEqual([granted(setup), setup.leases], [{}, []])
 })
+
+test('a silent server gets few discovers, and all Services have addresses soon after it answers again', async () => {
+  const setup = new DhcpSetup([dhcpPool()], ['n1'])
+  setup.server.isUp = false
+  for (let index = 0; index < 60; index++) setup.put(`shop/s${index}`)
+  await setup.run(5)
+  assert.ok(setup.metrics.series.get('metallb_dhcp_messages_sent_total{type="discover"}')! <= 16 + 5 * 4)
+  setup.server.isUp = true
+  await setup.run(9)
+  assert.equal(setup.server.leases.size, 60)
+})

@@ -39,6 +39,12 @@ const SLOW_TICK_MS = 100
 const LISTEN_MS = 20_000
 /** Small routers drop bursts. With one DHCPDISCOVER a tick, a server also rarely offers one address to two clients. */
 const RENEWALS_PER_TICK = 3
+/**
+ * dnsmasq reads nothing while it pings an address, for up to 18 s in a row, and its socket overflows. So after this
+ * many discovers without an answer only a few a second are sent.
+ */
+const MOST_UNANSWERED = 16
+const SLOW_DISCOVER_MS = 250
 /** A flood must not keep the speaker from its other work. */
 const FRAMES_PER_TICK = 256
 
@@ -56,6 +62,8 @@ export class Segment {
   readonly #renewals = new Map<string | undefined, Send>()
   #links: ReturnType<OpenDhcpLinks> | undefined
   #sentAt = 0
+  #discoveredAt = 0
+  #unanswered = 0
   #lastError: string | undefined
 
   constructor(port: Port, options: SegmentOptions, hear: (heard: Heard) => boolean) {
@@ -70,9 +78,11 @@ export class Segment {
   /** Messages that begin an exchange wait for their turn. Those that name a server follow its answer at once. */
   send(effect: Send): void {
     const { type, server, clientId } = effect.message
-    this.cancel(clientId)
-    if (server !== undefined) this.#sendNow(effect)
-    else (type === 'discover' ? this.#discovers : this.#renewals).set(clientId, effect)
+    if (server === undefined) (type === 'discover' ? this.#discovers : this.#renewals).set(clientId, effect)
+    else {
+      this.cancel(clientId)
+      this.#sendNow(effect)
+    }
     this.#wake()
   }
 
@@ -97,7 +107,9 @@ export class Segment {
     const { dhcp, arp } = this.#links
     this.#drain(dhcp, frame => {
       const { message, source } = decodeDhcpFrame(frame)
-      if (this.#hear({ kind: 'message', message, source })) this.#received.inc({ type: message.type })
+      if (!this.#hear({ kind: 'message', message, source })) return
+      this.#received.inc({ type: message.type })
+      this.#unanswered = Math.max(0, this.#unanswered - 1)
     })
     this.#drain(arp, frame => {
       const { senderIp, senderMac } = decodeArp(decodeFrame(frame).payload)
@@ -120,9 +132,14 @@ export class Segment {
 
   #tick(): void {
     this.read()
-    this.#sendSome(this.#discovers, 1)
-    this.#sendSome(this.#renewals, RENEWALS_PER_TICK)
     const now = this.#options.clock.monotonic()
+    const mayDiscover = this.#unanswered < MOST_UNANSWERED || now - this.#discoveredAt >= SLOW_DISCOVER_MS
+    if (mayDiscover && this.#discovers.size > 0) {
+      this.#sendSome(this.#discovers, 1)
+      this.#discoveredAt = now
+      this.#unanswered = Math.min(MOST_UNANSWERED, this.#unanswered + 1)
+    }
+    this.#sendSome(this.#renewals, RENEWALS_PER_TICK)
     const quietMs = now - this.#sentAt
     if (quietMs > LISTEN_MS) this.close()
     else this.#alarm.set(now + (quietMs > BUSY_MS ? SLOW_TICK_MS : TICK_MS))
