@@ -98,13 +98,8 @@ install_radvd() {
 
 # dnsmasq-base and kea-common contain no service. Kea's server is unpacked and not installed: it would start as one.
 install_dhcp_servers() {
-  local root="$CACHE/kea"
   install_debian dnsmasq=dnsmasq-base kea-lfc=kea-common
-  [ ! -d "$root" ] || return 0
-  echo "metallb: unpacking kea-dhcp4-server into $root (apt-get)"
-  rm -rf "$root.new" && mkdir -p "$root.new" && cd "$root.new" || return 1
-  apt-get update -qq && apt-get download -qq -o APT::Sandbox::User=root kea-dhcp4-server || return 1
-  dpkg-deb --extract ./*.deb . && rm ./*.deb && mv "$root.new" "$root"
+  unpack_debian kea kea-dhcp4-server
 }
 
 # Helm 3 patches objects, where Helm 4 applies them on the server.

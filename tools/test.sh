@@ -9,7 +9,6 @@ source "$(dirname "$0")/setup.sh"
 install_for_lab() {
   install_debian ip=iproute2 nft=nftables arping=arping tcpdump=tcpdump unshare=util-linux nsenter=util-linux \
     ndisc6=ndisc6 curl=curl iptables-nft=iptables openssl=openssl vtysh=frr birdc=bird2
-  (install_dhcp_servers) || stop "dnsmasq and Kea could not be installed: see the message above"
   install_kubectl || [ -z "${CI:-}" ] || stop "kubectl is missing and Debian's kubernetes-client could not be installed"
 }
 
@@ -19,6 +18,7 @@ install_for_long() {
   install_release_tools
   install_debian ipvsadm=ipvsadm serf=serf chromium=chromium prometheus=prometheus buildah=buildah qemu-aarch64=qemu-user \
     prometheus-alertmanager=prometheus-alertmanager /usr/lib/frr/frr-reload.py=frr-pythontools gobgpd=gobgpd bgpctl=openbgpd
+  (install_dhcp_servers) || stop "dnsmasq and Kea could not be installed: see the message above"
   (install_radvd) || stop "radvd could not be unpacked: see the message above"
 }
 
