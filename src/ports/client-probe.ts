@@ -14,8 +14,11 @@ export interface ClientSyn {
 }
 
 export interface ClientProbe {
-  /** Opens no connection: the kernel refuses the answer. Undefined if none comes. */
-  syn(question: ClientSyn): Promise<'accepted' | 'refused' | undefined>
+  /**
+   * Opens no connection: the kernel refuses the answer. Undefined if none comes. `returned`: a router has chosen this
+   * node as the next hop.
+   */
+  syn(question: ClientSyn): Promise<'accepted' | 'refused' | 'returned' | undefined>
   /** Whether an ICMP echo request of this length, headers included, is answered. */
   echo(address: Address, length: number): Promise<boolean>
   /**

@@ -6,6 +6,8 @@ export interface NodeNetwork {
   setting(path: string): string | undefined
   /** The name of the interface by which packets to the address leave. Undefined if there is no route. */
   routeTo(address: Address): string | undefined
+  /** The router to which they are sent. Undefined if they go to the address itself, or nowhere. */
+  gatewayTo(address: Address): Address | undefined
   /**
    * Whether the kernel accepts a packet from `client` to `own`, an address of this node, that arrives on the interface.
    * It does not if reverse-path filtering drops it (RFC 3704).

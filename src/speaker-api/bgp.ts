@@ -11,6 +11,7 @@ import { count, fields, flag, renamed, type TypeOf, text, texts, word } from './
  * - `notStarted`: the node cannot use the BGPPeer, or its interface, and does not connect.
  * - `noGateway`: the BGPPeer stands for the default gateways, and the node has none.
  * - `configurationRefused`: by FRR, or by frr-k8s.
+ * - `deviceMissing`: the node has no VRF or interface of the name to which the session is bound.
  * - `badPeerAs`: one side expects another AS number (RFC 4271 section 6.2).
  * - `badHoldTime`, `tooManyPrefixes`: the router has said so (RFC 4271 section 6.2, RFC 4486 section 4).
  * - `refusedByRouter`: it has refused the OPEN for another reason, or its administrator has ended the session.
@@ -20,6 +21,7 @@ export type SessionCause =
   | 'noGateway'
   | 'configurationRefused'
   | 'connectionRefused'
+  | 'deviceMissing'
   | 'badPeerAs'
   | 'badHoldTime'
   | 'tooManyPrefixes'

@@ -29,6 +29,10 @@ const connection = fields({
   why: z.optional(text),
   /** The node's routing table leads nowhere for the address, so no packet was sent. */
   hasNoRoute: z.optional(flag),
+  /** If there was no connection to an endpoint: whether it answers a ping. */
+  answersPing: z.optional(flag),
+  /** If there was none: the default gateway, if the node has no better route to the endpoint. */
+  defaultGateway: z.optional(text),
   /** Packets of this length to the endpoint, or the answers to them, are lost, and short ones are not. */
   loses: z.optional(count),
 })
@@ -36,11 +40,12 @@ export type Connection = TypeOf<typeof connection>
 
 /** What became of a client's first packet, which another node should forward to the endpoints. */
 const clientAttempt = fields({
-  /** The address for whose MAC the node asked: the Service's own by layer 2, that of the announcing node by BGP. */
+  /** The address for whose MAC the node asked: the Service's own by layer 2; by BGP a node's or a router's. */
   via: text,
   address: text,
   port: count,
-  answer: word<'accepted' | 'refused' | 'none'>(),
+  /** `returned`: a router has sent the packet back, because the asking node is a next hop for the address. */
+  answer: word<'accepted' | 'refused' | 'returned' | 'none'>(),
   /** Packets of this length are lost, and short ones are not. */
   loses: z.optional(count),
 })
@@ -57,6 +62,8 @@ const facingInterface = fields({
   isForwarding: flag,
   /** Some Wi-Fi drivers do. Also served as `isDeaf`. */
   dropsBroadcasts: flag,
+  /** `excludel2.yaml` keeps the speaker from answering there. */
+  isExcluded: z.optional(flag),
 })
 export type FacingInterface = TypeOf<typeof facingInterface>
 
@@ -69,6 +76,20 @@ const clientPath = fields({
   back: z.optional(text),
 })
 export type ClientPath = TypeOf<typeof clientPath>
+
+/** How the node reaches a host outside the cluster. */
+const reach = fields({
+  /** The client that the user has named, a BGP router, or an example of what is behind the default route. */
+  to: word<'client' | 'router' | 'default'>(),
+  address: text,
+  interface: text,
+  /** Absent if the address is on the link. */
+  gateway: z.optional(text),
+  /** The gateway, or else the host itself, answers neither a ping nor ARP or NDP. */
+  isNextHopMissing: z.optional(flag),
+  answersPing: z.optional(flag),
+})
+export type Reach = TypeOf<typeof reach>
 
 /** The answer without a query: what the kernel does with packets of clients. */
 export const nodeFacts = fields({
@@ -94,6 +115,7 @@ export const probeAnswer = fields({
   ...addressProbe.shape,
   ...nodeFacts.shape,
   connections: z.array(connection),
+  reach: z.optional(z.array(reach)),
   /**
    * Endpoints that the speaker may not connect to. If there are any, it has not tried the Service's addresses either.
    */

@@ -53,6 +53,7 @@ export function node(changes: Partial<ProbeOptions> = {}) {
     network: {
       setting: path => ({ 'net/ipv4/conf/all/rp_filter': '1', 'net/ipv4/conf/eth1/forwarding': '1' })[path] ?? '0',
       routeTo: address => (address.value === ip('203.0.113.9').value ? 'eth1' : 'eth0'),
+      gatewayTo: () => undefined,
       accepts: (_client, _own, index) => index === 1,
       mtuOf: () => 1500,
       dropsBroadcasts: () => false,
@@ -64,6 +65,7 @@ export function node(changes: Partial<ProbeOptions> = {}) {
       },
     },
     client: { syn: async () => 'accepted', echo: async () => true, refusesDatagrams: async (_, port) => port === 5353 },
+    excludes: () => false,
     clock: new FakeClock(),
     routers: () => [ip('203.0.113.9')],
     ...changes,

@@ -104,7 +104,7 @@ besideRouter('BGP sessions that routers open', NETNS, () => {
     const { speaker } = await running(t, frrRouter({ ...plain(NETNS), password: 'other' }))
     speaker.peer(aPeer('ipv4', { password: 'secret' }))
     await waitFor(() => speaker.logged('failed to connect to peer').length > 0, 'the timeout', 30_000)
-    const hint = /(the peer did not answer in time|ETIMEDOUT.*): maybe because the passwords differ, /
+    const hint = /(the peer did not answer in time|ETIMEDOUT.*): maybe the passwords differ, /
     assert.match(speaker.logged('failed to connect to peer')[0]!, hint)
   })
 

@@ -12,6 +12,7 @@ export interface PodResource extends KubeObject {
       args?: string[]
       env?: { name: string; value?: string }[]
       ports?: { name?: string; containerPort?: number }[]
+      securityContext?: { privileged?: boolean; capabilities?: { add?: string[]; drop?: string[] } }
     }[]
     nodeSelector?: Record<string, string>
     tolerations?: { key?: string; operator?: string; value?: string; effect?: string }[]
@@ -22,6 +23,7 @@ export interface PodResource extends KubeObject {
     podIP?: string
     podIPs?: { ip: string }[]
     conditions?: { type: string; status: string; reason?: string; message?: string }[]
+    initContainerStatuses?: ContainerStatus[]
     containerStatuses?: ContainerStatus[]
   }
 }

@@ -133,7 +133,7 @@ describe('the page fails where diagnose does', { concurrency: true }, () => {
     ['a second installation', /installed a second time, in namespace old/, [daemon('speaker', [], 'old')]],
     [
       'a webhook that cannot be reached',
-      /cannot reach the webhook: connection refused/,
+      /cannot reach the webhook.*: connection refused/,
       [],
       { 'POST ipaddresspools': [500, 'failed calling webhook "pools.metallb.io": connection refused'] },
     ],

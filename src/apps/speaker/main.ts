@@ -243,6 +243,7 @@ async function compose(platform: Platform<SpeakerFlags>): Promise<Composition> {
     client: new LinuxClientProbe(clock, random),
     openCapture,
     streams: systemStreams,
+    excludes,
     routers: () => bgp.state().flatMap(({ address }) => parseAddress(address) ?? []),
     services: serviceInformer,
     endpointSlices: sliceInformer,

@@ -64,10 +64,12 @@ function speakerFor(addresses: readonly string[]) {
     interfaces: { current: () => [link, { ...link, name: 'eth1', addresses: [] }] },
     membership: {},
     openCapture: () => assert.fail('a probe captures nothing'),
+    excludes: () => false,
     routers: () => [],
     network: {
       setting: () => '0',
       routeTo: () => 'eth0',
+      gatewayTo: () => undefined,
       accepts: () => true,
       mtuOf: () => 1500,
       dropsBroadcasts: () => false,

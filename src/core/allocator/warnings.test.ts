@@ -68,8 +68,8 @@ for (const [key, other] of Object.entries(others))
     assert.deepEqual(codes, ['notInAnyPool', 'otherLoadBalancer'])
     assert.equal(
       warnings[0]?.message,
-      `the annotation ${key} is for ${other}, but MetalLB handles every service without a loadBalancerClass and ` +
-        `replaces addresses that are in none of its pools: create the service with the spec.loadBalancerClass of ` +
+      `the annotation ${key} is for ${other}, but MetalLB handles the service too and ` +
+        `replaces addresses outside its pools: create the service with the spec.loadBalancerClass of ` +
         `${other}, or start MetalLB with --lb-class`,
     )
   })

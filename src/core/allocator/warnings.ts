@@ -38,8 +38,8 @@ function otherLoadBalancer(service: Service): Reason[] {
   const asksUs = annotationOf(service, 'loadBalancerIPs') ?? annotationOf(service, 'address-pool')
   if (key === undefined || asksUs !== undefined || service.loadBalancerClass !== undefined) return []
   const other = OTHER_LOAD_BALANCERS[key]
-  const cause = `the annotation ${key} is for ${other}, but MetalLB handles every service without a loadBalancerClass`
+  const cause = `the annotation ${key} is for ${other}, but MetalLB handles the service too`
   const remedy = `create the service with the spec.loadBalancerClass of ${other}, or start MetalLB with --lb-class`
-  const message = `${cause} and replaces addresses that are in none of its pools: ${remedy}`
+  const message = `${cause} and replaces addresses outside its pools: ${remedy}`
   return [{ code: 'otherLoadBalancer', message }]
 }

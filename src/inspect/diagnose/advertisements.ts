@@ -44,13 +44,17 @@ export function whyNotSelected({ cluster: { snapshot }, service, explained }: Se
     }
   const object = (snapshot.pools ?? []).filter(({ metadata }) => metadata.name === pool)
   // One that selects no pool at all is most likely the one that was meant.
-  const others = all
-    .toSorted((a, b) => a.ad.pools.size - b.ad.pools.size)
-    .map(({ name, spec: { ipAddressPools = [], ipAddressPoolSelectors = [] } }) =>
-      ipAddressPoolSelectors.length > 0
-        ? `spec.ipAddressPoolSelectors of ${name} ${wantedAndFound(ipAddressPoolSelectors, object)}`
-        : `spec.ipAddressPools of ${name} has ${shortList(ipAddressPools)}`,
-    )
+  const sorted = all.toSorted((a, b) => a.ad.pools.size - b.ad.pools.size)
+  const others = sorted.map(({ name, spec: { ipAddressPools = [], ipAddressPoolSelectors = [] } }) =>
+    ipAddressPoolSelectors.length > 0
+      ? `spec.ipAddressPoolSelectors of ${name} ${wantedAndFound(ipAddressPoolSelectors, object)}`
+      : `spec.ipAddressPools of ${name} has ${shortList(ipAddressPools)}`,
+  )
   if (others.length === 0) return undefined
+  if (sorted[0]!.ad.pools.size === 0)
+    return {
+      why: `nothing advertises pool ${pool}, and ${others[0]}`,
+      fix: `let ${sorted[0]!.name} select pool ${pool}`,
+    }
   return { fix: `add pool ${pool} to an advertisement, or create one: ${shortList(others, '; ')}` }
 }

@@ -1,7 +1,6 @@
 import { object, pool, service } from '../../testing/cluster-objects.ts'
 import { aboutService, HIDDEN, IP, OVERLAPPING, testPhase } from '../../testing/diagnosis.ts'
 
-const DESCRIBE = 'kubectl describe service shows what the controller says'
 const waiting = { service: service('web') }
 const manual = (name: string, index: number) =>
   [
@@ -30,7 +29,9 @@ testPhase('allocation', [
   [
     'the pool is full',
     () => aboutService({ objects: { ...waiting, pool: pool('blue', [`${IP}/32`]), older: service('old', IP) } }),
-    /^fail address #poolFull: the Service has no address: no available IPs: IPAddressPool \S+blue: exhausted \(.*\)$/,
+    /^fail address #poolFull: IPAddressPool blue gives the Service no address: exhausted \(.*\)$/,
+    '- no available IPs',
+    /^- IPAddressPool \S+blue: exhausted/,
     'next: add addresses to spec.addresses of IPAddressPool blue, or delete a Service that has one',
   ],
   [
@@ -48,10 +49,12 @@ testPhase('allocation', [
   [
     'the sentence names one pool, the evidence the others',
     () => aboutService({ objects: { ...waiting, ...Object.fromEntries(['pool', 'q', 'r', 's'].map(manual)) } }),
-    /^fail address #autoAssignOff: the Service has no address: no available IPs: IPAddressPool \S+pool [^;]+$/,
+    'fail address #autoAssignOff: IPAddressPool pool gives the Service no address: its spec.autoAssign is false',
+    '- no available IPs',
+    /^- IPAddressPool \S+pool /,
     /^- IPAddressPool \S+q /,
     /^- IPAddressPool \S+r /,
     /^- IPAddressPool \S+s /,
-    `next: change spec.autoAssign of IPAddressPool pool; ${DESCRIBE}`,
+    'next: give the Service the annotation metallb.io/address-pool: pool, or change spec.autoAssign',
   ],
 ])

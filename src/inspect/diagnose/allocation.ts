@@ -1,9 +1,11 @@
 /** Problems of a Service that has no address. */
 import { formatReason, type Reason, type ReasonCode } from '../../core/reason.ts'
+import { podsOf } from '../source/index.ts'
 import { adviceAgainst } from './advice.ts'
 import { type Finding, fail, pass, unknown, warn } from './check.ts'
 import { addressesOf, type ServiceSubject } from './facts.ts'
 import { GUIDE, type Rows } from './row.ts'
+import { clauseOf, endsOf, quoted } from './sentence.ts'
 
 export const ALLOCATION: Rows = [
   {
@@ -49,7 +51,16 @@ export const ALLOCATION: Rows = [
     service(subject) {
       const allocation = withoutAddress(subject)
       if (!allocation?.next.length || isManifest(subject)) return undefined
-      return fail(`the Service has no address: ${allocation.summary}`, {
+      const { cluster, clues } = subject
+      const said = podsOf('controller', cluster.pods).flatMap(
+        ({ metadata }) => clues?.complaints?.[metadata.name] ?? [],
+      )
+      if (said.length > 0)
+        return fail(`the controller assigns no address, and logs "${endsOf(said.at(-1)!)}"`, {
+          evidence: [allocation.summary, ...said.map(line => `log: ${line}`)],
+          fix: `correct what the controller's log ends with: ${said.at(-1)}`,
+        })
+      return fail(`the Service has no address: ${quoted(allocation.summary)}`, {
         reason: allocation.reasons[0]?.code,
         fix:
           "if this lasts, read the controller's log and kubectl describe service: " +
@@ -72,8 +83,8 @@ export const ALLOCATION: Rows = [
         isOfOtherFamily(reason, subject) ? OTHER_POOL.length : OTHER_POOL.indexOf(reason.code)
       const reasons = allocation.reasons.toSorted((a, b) => rank(a) - rank(b))
       const considered = reasons.map(formatReason).filter(text => text !== summary)
-      return fail(`the Service has no address: ${[summary, ...considered.slice(0, 1)].join(': ')}`, {
-        evidence: considered.slice(1),
+      return fail(refusalOf(summary, reasons[0]), {
+        evidence: [summary, ...considered],
         reason: reasons[0]?.code,
         fix: adviceFor(reasons, subject),
       })
@@ -100,6 +111,17 @@ const OTHER_POOL: readonly ReasonCode[] = [
   'otherPoolRequested',
   'notNeeded',
 ]
+
+/** `summary` is what upstream's controller would say. It names the cause only if no pool or Service is at fault. */
+function refusalOf(summary: string, reason: Reason | undefined): string {
+  if (reason?.object?.kind === 'IPAddressPool') {
+    const why = reason.code === 'autoAssignOff' ? 'its spec.autoAssign is false' : quoted(reason.message)
+    return `IPAddressPool ${reason.object.name} gives the Service no address: ${why}`
+  }
+  if (reason?.object !== undefined) return `the Service has no address: ${clauseOf(reason)}`
+  if (reason?.code === 'notInAnyPool') return `the Service has no address: ${reason.message}`
+  return `the Service has no address: ${quoted([...new Set([summary, reason?.message ?? summary])].join('; '))}`
+}
 
 /** Their messages end with the remedy, after the last colon. */
 function warnings({ explained }: ServiceSubject, ...codes: ReasonCode[]): Finding[] {
@@ -133,9 +155,13 @@ function adviceFor([reason]: readonly Reason[], { cluster }: ServiceSubject): st
   if (cluster.snapshot.pools?.length === 0) return 'create an IPAddressPool in the namespace of MetalLB'
   if (code === 'familyMissing')
     return `add that family to spec.addresses of ${name}, or change the Service's ipFamilies`
+  if (code === 'autoAssignOff')
+    return `give the Service the annotation metallb.io/address-pool: ${object?.name}, or change spec.autoAssign`
   if (code === 'notInAnyPool') return 'add the address to an IPAddressPool, or let the Service request another one'
   if (code === 'waitingForLease' || code === 'noLease') return 'kubectl get dhcpleases shows the state of the lease'
   if (code === 'poolFull') return `add addresses to spec.addresses of ${name}, or delete a Service that has one`
-  const what = object && field ? `${field} of ${name}` : 'an IPAddressPool that may serve the Service'
-  return `change ${what}; kubectl describe service shows what the controller says`
+  if (object === undefined) return 'correct what the Service requests, in its annotations and spec.loadBalancerIP'
+  if (object.kind === 'Service')
+    return `change ${field} of this Service or of ${object.name}, or request another address`
+  return `change ${field ?? 'the spec'} of ${name}; kubectl describe service shows what the controller says`
 }

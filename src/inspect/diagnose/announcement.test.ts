@@ -193,21 +193,21 @@ testPhase('announcement', [
   [
     'no Pod has the labels',
     () => selecting([]),
-    `fail announced #noEndpoints: ${NOBODY}: no Pod has the labels that the Service selects: app=web, tier=a`,
+    `fail announced #noEndpoints: ${NOBODY}: no Pod matches its selector app=web, tier=a in namespace default`,
     /^next: correct spec.selector/,
   ],
   [
     'its only Pod crashes',
     () => selecting([crashing('a', 1)]),
-    /: the only Pod that the Service selects is not ready: Pod \S+a: .* web Error, exit code 1, restarted once$/,
-    /^next: kubectl describe pod/,
+    /: the only Pod that the Service selects is not ready: container web of Pod a ends with exit code 1 \(restarted once\)$/,
+    /^next: read why it ends: kubectl .* logs a /,
   ],
   [
     'its Pods crash',
     () => selecting([crashing('a', 7), crashing('b', 0)]),
-    /: none of the 2 Pods that the Service selects is ready: Pod \S+a: .*, restarted 7 times$/,
-    /^- Pod \S+b: .*, never restarted$/,
-    /^next: kubectl describe pod/,
+    /: none of the 2 Pods that the Service selects is ready: container web of Pod a .*\(restarted 7 times\)$/,
+    /^- container web of Pod b .*\(never restarted\)$/,
+    /^next: read why it ends: kubectl .* logs a /,
   ],
   [
     'a speaker waits',

@@ -1,15 +1,25 @@
 /** Problems of a Service that no node announces. */
 import { excerpt } from '../../core/excerpt.ts'
-import { formatReason, type ReasonCode } from '../../core/reason.ts'
+import { formatReason, type Reason, type ReasonCode } from '../../core/reason.ts'
 import { groupBy } from '../../core/sets.ts'
-import { counted } from '../../core/words.ts'
+import { counted, shortList } from '../../core/words.ts'
 import { whyIdle } from '../explain/index.ts'
 import { whyNotSelected } from './advertisements.ts'
 import { adviceAgainst } from './advice.ts'
 import { type Details, type Finding, fail, pass, skipped, unknown, warn } from './check.ts'
-import { announcersIn, type Decision, decisionsOf, isUndecidable, noAnnouncer, type ServiceSubject } from './facts.ts'
+import {
+  announcersIn,
+  type Decision,
+  decisionsOf,
+  endpointNodes,
+  isUndecidable,
+  noAnnouncer,
+  type ServiceSubject,
+} from './facts.ts'
+import { aboutPod, ailmentOf } from './pod-trouble.ts'
 import { GUIDE, type Rows } from './row.ts'
 import { labelsUnder } from './selectors.ts'
+import { quoted } from './sentence.ts'
 import { runningOn } from './speakers.ts'
 
 export const ANNOUNCEMENT: Rows = [
@@ -29,7 +39,11 @@ export const ANNOUNCEMENT: Rows = [
             'and see that the Pods exist in its namespace'
           : `spec.selector of the Service wants ${wanted}, ` +
             `and Pod ${name} has ${nearestLabels(selector, labels)}: correct one of them`
-      return nobody(`no Pod has the labels that the Service selects: ${excerpt(wanted)}`, 'noEndpoints', { fix })
+      return nobody(
+        `no Pod matches its selector ${excerpt(wanted)} in namespace ${subject.service.metadata.namespace}`,
+        'noEndpoints',
+        { fix },
+      )
     },
   },
   {
@@ -39,13 +53,14 @@ export const ANNOUNCEMENT: Rows = [
     anchor: GUIDE.announcing,
     service(subject) {
       if (lackOf(subject) !== 'ready Pods') return undefined
-      const [first, ...evidence] = subject.cluster.backends!.map(pod => formatReason(whyIdle(pod)!))
+      const [first, ...evidence] = subject.cluster.backends!.map(pod => ailmentOf(pod, subject.clues))
       const why =
         evidence.length === 0
           ? 'the only Pod that the Service selects is not ready'
           : `none of the ${evidence.length + 1} Pods that the Service selects is ready`
-      const fix = 'kubectl describe pod shows the events and the readiness probe, kubectl logs what the container says'
-      return fail(`${why}: ${first}`, { reason: 'noEndpoints', evidence, fix })
+      const look = 'kubectl describe pod shows the events and the readiness probe, kubectl logs what the container says'
+      const { evidence: clues = [], fix } = aboutPod(subject.cluster.backends![0], subject.clues, look)
+      return fail(`${why}: ${first}`, { reason: 'noEndpoints', evidence: [...clues, ...evidence], fix })
     },
   },
   {
@@ -61,13 +76,26 @@ export const ANNOUNCEMENT: Rows = [
     },
   },
   {
+    code: 'endpointsOnOtherNodes',
+    check: 'announced',
+    seen: 'with `externalTrafficPolicy: Local`, the advertisements select only nodes without an endpoint',
+    anchor: GUIDE.announcing,
+    service(subject) {
+      const { selected, passedOver } = apartIn(subject) ?? {}
+      if (selected === undefined) return undefined
+      const why = `with externalTrafficPolicy Local only ${passedOver} could, and the advertisement selects ${selected}`
+      const fix = `let spec.nodeSelectors of the advertisement select ${passedOver}, or run a Pod on ${selected}`
+      return nobody(why, 'noLocalEndpoints', { fix })
+    },
+  },
+  {
     code: 'notAdvertised',
     check: 'announced',
     seen: 'no advertisement selects the pool, the Service and a node',
     anchor: GUIDE.announcing,
     service(subject) {
       const refusal = refusalOf(subject)
-      if (refusal === undefined || !NOT_SELECTED.includes(refusal.code)) return undefined
+      if (refusal === undefined || !NOT_SELECTED.includes(refusal.code) || apartIn(subject)) return undefined
       const { why = refusal.text, fix = adviceAgainst('noMatchingAdvertisement') } = whyNotSelected(subject) ?? {}
       return nobody(why, refusal.code, { fix })
     },
@@ -80,6 +108,7 @@ export const ANNOUNCEMENT: Rows = [
     service(subject) {
       const refusal = refusalOf(subject)
       if (refusal === undefined || NOT_SELECTED.includes(refusal.code) || lackOf(subject)) return undefined
+      if (apartIn(subject)) return undefined
       const { text, code, nodes, evidence } = refusal
       return nobody(text, code, { nodes, evidence, fix: adviceAgainst(code) })
     },
@@ -115,7 +144,23 @@ export const ANNOUNCEMENT: Rows = [
 ]
 
 function nobody(why: string, reason: ReasonCode, details: Details): Finding {
-  return fail(`no node announces the Service: ${why}`, { reason, ...details })
+  return fail(`no node announces the Service: ${quoted(why)}`, { reason, ...details })
+}
+
+/** If no advertisement selects a node with an endpoint, and others lack only that: the names of both. */
+function apartIn(subject: ServiceSubject): { selected: string; passedOver: string } | undefined {
+  const nodes = endpointNodes(subject)
+  const causes = causesIn([...decisionsOf(subject, 'layer2'), ...decisionsOf(subject, 'bgp')])
+  const own = causes.filter(({ node }) => nodes.includes(node))
+  // By BGP, a node that no advertisement selects has that reason beside `noLocalEndpoints`.
+  const routed = decisionsOf(subject, 'bgp').filter(({ reasons }) => !reasons.some(({ code }) => code === 'notOwner'))
+  const lacking = causesIn([...decisionsOf(subject, 'layer2'), ...routed]).filter(
+    ({ code }) => code === 'noLocalEndpoints',
+  )
+  const selected = new Set(lacking.map(({ node }) => node))
+  if (refusalOf(subject) === undefined || selected.size === 0 || own.length === 0) return undefined
+  if (!own.every(({ code }) => NOT_SELECTED.includes(code))) return undefined
+  return { selected: shortList([...selected]), passedOver: shortList(nodes) }
 }
 
 /** The labels with the selector's keys, and those that have a wanted value under another key. */
@@ -181,9 +226,14 @@ function causesIn(decisions: readonly Decision[]): { node: string; code: ReasonC
     const reason =
       reasons.find(({ code }) => code !== 'notOwner' && !(lacksEndpoints && code === 'noLocalEndpoints')) ?? reasons[0]
     if (reason === undefined) return []
-    // The Service need not be named again.
-    return { node, code: reason.code, text: reason.object?.kind === 'Service' ? reason.message : formatReason(reason) }
+    return { node, code: reason.code, text: textOf(reason) }
   })
+}
+
+/** The Service need not be named again. */
+function textOf(reason: Reason): string {
+  if (reason.object?.kind !== 'Service') return formatReason(reason)
+  return reason.code === 'otherLoadBalancerClass' ? `it ${reason.message}` : reason.message
 }
 
 /** What a Service without endpoints lacks. Undefined if its Pods are not known, or one is ready. */

@@ -6,8 +6,8 @@ const SHOW = /^next: metallbctl diagnose peer tor shows the session/
 const captureFor = (node: string) => `next: on the router, capture TCP port 179 while ${node} connects to 192.0.2.1`
 const CAPTURE = captureFor('n1')
 const BFD = /^next: enable BFD on the router/
-const NO_ROUTER = 'fail sessions: no router gets the route'
-const WHO = 'session @n1: n1: the session with tor (192.0.2.1 port 179)'
+const NO_ROUTER = 'and no router gets the route'
+const WHO = 'session @n1: on n1, the session with tor (192.0.2.1 port 179)'
 const EVIDENCE = '- AS 64512 here, AS 64513 there, signed by md5, established once'
 const CORRECT_FRR = 'correct what FRR refuses, in the BGPPeer or in what you add to its configuration'
 
@@ -84,7 +84,7 @@ testPhase('bgp-advertise', [
   [
     'no session is up',
     () => withSessions([{ state: 'active', why: 'no answer' }], [{ state: 'idle' }]),
-    `${NO_ROUTER}: on n1, peer tor is down: no answer`,
+    `fail sessions: on n1, peer tor is down, ${NO_ROUTER}: no answer`,
     '- on n2, peer tor is down',
     CAPTURE,
   ],
@@ -109,13 +109,13 @@ testPhase('bgp-advertise', [
   [
     'the node has no peer',
     () => withSessions([]),
-    `${NO_ROUTER}: on n1, there is no BGPPeer for the Service`,
+    `fail sessions: on n1, there is no BGPPeer for the Service, ${NO_ROUTER}`,
     /^next: create a BGPPeer that selects the node/,
   ],
   [
     'no route is sent',
     () => withSessions([{ notSent: ['a: no hop', 'b: no hop'] }]),
-    `${NO_ROUTER}: on n1, peer tor does not get a: no hop; b: no hop`,
+    `fail sessions: on n1, peer tor does not get a, b, ${NO_ROUTER}: no hop`,
     SHOW,
   ],
   [
@@ -224,9 +224,9 @@ testPhase('bgp-advertise', [
   [
     'every session is listed',
     () => aboutNode({ neighbors: [neighbor(), neighbor({ name: 'spine', state: 'idle' })] }),
-    /^fail session @n1: n1: the session with spine .* is Idle$/,
+    /^fail session @n1: on n1, the session with spine .* is Idle$/,
     EVIDENCE,
     CAPTURE,
-    /^pass session @n1: n1: the session with tor /,
+    /^pass session @n1: on n1, the session with tor /,
   ],
 ])

@@ -1,4 +1,5 @@
 /** Problems of BGP: sessions are down, or routers do not get the routes. */
+import { stateWord } from '../../control/speaker/bgp/index.ts'
 import { anySelectorMatches } from '../../core/labels.ts'
 import { counted } from '../../core/words.ts'
 import type { ServiceView } from '../../speaker-api/index.ts'
@@ -8,10 +9,10 @@ import { type Details, type Finding, fail, pass, unknown, warn } from './check.t
 import { announcersIn, decisionsOf, noAnnouncer, notAsked, type ServiceSubject } from './facts.ts'
 import { GUIDE, type Problem, type Rows } from './row.ts'
 import { wantedAndFound } from './selectors.ts'
+import { withReason } from './sentence.ts'
 import {
   advertising,
   CAUSES,
-  conditionOf,
   downFor,
   evidenceOf,
   isDown,
@@ -22,6 +23,7 @@ import {
   sessionsOfPeer,
   sessionsOfService,
   specOf,
+  whyDown,
 } from './sessions.ts'
 
 export const BGP: Rows = [
@@ -35,8 +37,8 @@ export const BGP: Rows = [
         .filter(view => view.sessions.length === 0 && !lacksFamily(view))
         .map(({ node }) => ({
           node,
-          text: `on ${node}, there is no BGPPeer for the Service`,
-          details: { fix: whyNoPeer(node, subject.cluster) },
+          what: `on ${node}, there is no BGPPeer for the Service`,
+          ...whyNoPeer(node, subject.cluster),
         }))
       return report(troubles, subject)
     },
@@ -88,11 +90,8 @@ export const BGP: Rows = [
         const fix =
           `metallbctl diagnose peer ${peer} shows the session; ` +
           `see whether the router has the address family enabled`
-        return {
-          node,
-          text: `on ${node}, peer ${routerName(session)} does not get ${notSent.join('; ')}`,
-          details: { fix },
-        }
+        const what = `on ${node}, peer ${routerName(session)} does not get ${notSent.map(prefixIn).join(', ')}`
+        return { node, what, why: [...new Set(notSent.map(reasonIn))].join('; '), details: { fix } }
       })
       return report(troubles, subject)
     },
@@ -139,7 +138,10 @@ export const BGP: Rows = [
 function sessionProblem(down: typeof NO_CAUSE): Problem {
   const among = (sessions: readonly Session[]) => sessions.filter(one => isDown(one) && downFor(one) === down)
   const each = (session: Session) =>
-    fail(`${session.name} ${conditionOf(session)}`, { ...detailsOf(session), ...down.remedy(session) })
+    fail(withReason(`${session.name} is ${stateWord(session.state)}`, whyDown(session)), {
+      ...detailsOf(session),
+      ...down.remedy(session),
+    })
   return {
     code: down.code,
     check: 'sessions',
@@ -148,7 +150,8 @@ function sessionProblem(down: typeof NO_CAUSE): Problem {
     service(subject) {
       const troubles = among(sessionsOfService(subject)).map(session => ({
         node: session.node,
-        text: `on ${session.node}, peer ${routerName(session)} ${conditionOf(session)}`,
+        what: `on ${session.node}, peer ${routerName(session)} is down`,
+        why: whyDown(session),
         details: down.remedy(session),
       }))
       return report(troubles, subject)
@@ -160,7 +163,8 @@ function sessionProblem(down: typeof NO_CAUSE): Problem {
 
 interface Trouble {
   readonly node: string
-  readonly text: string
+  readonly what: string
+  readonly why?: string
   readonly details: Details
 }
 
@@ -170,12 +174,13 @@ function report(troubles: readonly Trouble[], subject: ServiceSubject): Finding[
   if (first === undefined) return []
   const sessions = sessionsOfService(subject)
   const lost = unrouted(subject).filter(prefix => sessions.length === 0 || sessions.some(one => takes(one, prefix)))
-  if (lost.length === 0) return troubles.map(({ node, text, details }) => warn(text, { node, ...details }))
+  if (lost.length === 0)
+    return troubles.map(one => warn(withReason(one.what, one.why), { node: one.node, ...one.details }))
   const which = lost.length === prefixesOf(subject).length ? '' : ` to ${lost.join(', ')}`
   return [
-    fail(`no router gets the route${which}: ${first.text}`, {
+    fail(withReason(`${first.what}, and no router gets the route${which}`, first.why), {
       nodes: [...new Set(troubles.map(({ node }) => node))],
-      evidence: others.map(({ text }) => text),
+      evidence: others.map(({ what, why }) => withReason(what, why)),
       ...first.details,
     }),
   ]
@@ -203,6 +208,10 @@ function prefixIn(entry: string): string {
   return entry.split(': ')[0]!
 }
 
+function reasonIn(entry: string): string {
+  return entry.slice(`${prefixIn(entry)}: `.length)
+}
+
 function familyOf(text: string): 'IPv4' | 'IPv6' {
   return text.includes(':') ? 'IPv6' : 'IPv4'
 }
@@ -212,26 +221,26 @@ function takes({ spec: { peerAddress, dualStackAddressFamily } }: Session, prefi
   return peerAddress === undefined || dualStackAddressFamily === true || familyOf(peerAddress) === familyOf(prefix)
 }
 
-function whyNoPeer(node: string, { snapshot: { peers = [], nodes = [], bgpAdvertisements = [] } }: Cluster): string {
+function whyNoPeer(node: string, { snapshot }: Cluster): Pick<Trouble, 'why' | 'details'> {
+  const { peers = [], nodes = [], bgpAdvertisements = [] } = snapshot
   const own = nodes.filter(({ metadata }) => metadata.name === node)
   const selecting = peers.filter(
     ({ spec: { nodeSelectors = [] } = {} }) =>
       nodeSelectors.length === 0 || anySelectorMatches(nodeSelectors, own[0]?.metadata.labels ?? {}),
   )
-  if (peers[0] !== undefined && selecting.length === 0)
-    return (
-      `spec.nodeSelectors of BGPPeer ${peers[0].metadata.name} ` +
-      `${wantedAndFound(peers[0].spec!.nodeSelectors!, own)}`
-    )
+  if (peers[0] !== undefined && selecting.length === 0) {
+    const peer = `BGPPeer ${peers[0].metadata.name}`
+    const fix = `spec.nodeSelectors of ${peer} ${wantedAndFound(peers[0].spec!.nodeSelectors!, own)}`
+    return { why: `${peer} does not select the node`, details: { fix } }
+  }
   const names = selecting.map(({ metadata }) => metadata.name)
   const naming = bgpAdvertisements.find(
     ({ spec }) => spec?.peers?.length && !spec.peers.some(one => names.includes(one)),
   )
-  if (naming === undefined || names.length === 0) return adviceAgainst('noMatchingPeer')
-  return (
-    `spec.peers of BGPAdvertisement ${naming.metadata.name} has ${naming.spec!.peers!.join(', ')}, ` +
-    `and the BGPPeers of ${node} are ${names.join(', ')}`
-  )
+  if (naming === undefined || names.length === 0) return { details: { fix: adviceAgainst('noMatchingPeer') } }
+  const [advertisement, named] = [`BGPAdvertisement ${naming.metadata.name}`, naming.spec!.peers!.join(', ')]
+  const fix = `spec.peers of ${advertisement} has ${named}, and the BGPPeers of ${node} are ${names.join(', ')}`
+  return { why: `${advertisement} is only for ${named}`, details: { fix } }
 }
 
 export function detailsOf(session: Session): Details {

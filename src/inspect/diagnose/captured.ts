@@ -5,6 +5,7 @@ import type { ClientExchange, NeighborExchange } from '../../speaker-api/index.t
 import { type Details, type Finding, fail, pass, skipped, unknown, warn } from './check.ts'
 import { addressesOf, announcingNodes, layer2Nodes, type ServiceSubject } from './facts.ts'
 import { GUIDE, type Rows } from './row.ts'
+import { withReason } from './sentence.ts'
 import { SETTLED_MS } from './wait-for-client.ts'
 
 const CHECK = 'real-client'
@@ -120,10 +121,10 @@ export const CAPTURED_CONNECTIONS: Rows = [
     anchor: GUIDE.traffic,
     isSymptom: true,
     service: subject =>
-      firstWith('unacknowledged', subject).map(({ arrival: { from, ip }, answer, text }) => {
+      firstWith('unacknowledged', subject).map(({ arrival: { from, ip, port }, answer }) => {
         const { node, answeredOn, answers } = answer!
-        const left = `the answer leaves by ${answeredOn} of ${node} ${answers} times`
-        return broken(subject, `${text}, and ${left}, but the handshake does not complete`, {
+        const left = `${node} answers the SYN from ${from} to ${ip} port ${port} ${answers} times by ${answeredOn}`
+        return broken(subject, `${left}, but the handshake does not complete`, {
           node,
           fix:
             `follow the way back (ip route get ${from} on ${node}): ` +
@@ -172,7 +173,7 @@ export const CAPTURED_CONNECTIONS: Rows = [
       )
       const deaf = captured.silent.map(({ node, error }) => {
         const report = works.length > 0 && !announcing.includes(node) ? skipped : unknown
-        return report(`what arrives on ${node} is not known, because its speaker did not listen: ${error}`, { node })
+        return report(withReason(`the speaker on ${node} did not listen for the client`, error), { node })
       })
       const found = [...works, ...deaf]
       if (found.length === 0 && captured.answers.length === 0) found.push(unknown('no speaker could listen'))

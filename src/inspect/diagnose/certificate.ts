@@ -10,7 +10,15 @@ export const CERTIFICATE: Rows = [
     check: 'api-certificate',
     seen: "a speaker says that it does not accept the API server's certificate",
     anchor: GUIDE.running,
-    explains: ['noSpeaker', 'noSpeakerAnswers', 'speakerDown', 'speakerNotReady', 'speakerSilent', 'notAnnounced'],
+    explains: [
+      'noSpeaker',
+      'noSpeakerAnswers',
+      'speakerDown',
+      'speakerNotReady',
+      'speakerSilent',
+      'speakerLacksApiServer',
+      'notAnnounced',
+    ],
     cluster: ({ clues }) => refusalsIn(clues).map(({ node, summary, fix }) => warn(summary, { node, fix })),
     node: ({ name, clues }) =>
       refusalsIn(clues)

@@ -70,6 +70,7 @@ export const CLIENTS: Rows = [
     check: 'return-path',
     seen: '`rp_filter` drops requests, because replies would leave by another interface',
     anchor: GUIDE.traffic,
+    explains: ['clientCutOff'],
     service: subject => entries(subject).flatMap(facts => filtered(facts, subject.client)),
     node: ({ facts }) => (facts === undefined || facts instanceof Error ? undefined : filtered(facts, undefined)),
   },

@@ -6,7 +6,7 @@ import { type KubeApi, KubeError } from '../../ports/index.ts'
 import { object, pod, service } from '../../testing/cluster-objects.ts'
 import { aCluster, byNode, type Fault } from '../../testing/diagnosis.ts'
 import { FakeClock } from '../../testing/fake-clock.ts'
-import { cluesAboutApiServer, cluesAboutBackends, cluesAboutPods } from './clues.ts'
+import { cluesAboutApiServer, cluesAboutBackends, cluesAboutComplaints, cluesAboutPods } from './clues.ts'
 
 /** Kinds that are not given may not be listed. Without `log`, logs may not be read. */
 function reading(lists: Record<string, object[]>, log?: string) {
@@ -37,7 +37,7 @@ const speakerWith = (container: object, nodeName = 'n1') =>
     { nodeName },
   )
 const BROKEN: Fault = { objects: { 'speaker-n1': speakerWith({}) } }
-const LOG = 'GET /api/v1/namespaces/metallb-system/pods/speaker-n1/log?container=frr&tailLines=100&previous='
+const LOG = 'GET /api/v1/namespaces/metallb-system/pods/speaker-n1/log?container=frr&tailLines=300&previous='
 
 test('nothing is read while all Pods are ready', async () => {
   const live = reading({})
@@ -67,8 +67,39 @@ for (const lacking of ['controller', 'speaker-n2'])
       { kind: 'Pod', name: 'x', message: 'second' },
       { kind: 'ReplicaSet', name: 'x', message: 'third' },
     ])
-    assert.deepEqual(live.requests, ['events in metallb-system'])
+    const replicas = lacking === 'controller' ? ['deployments in metallb-system'] : []
+    assert.deepEqual(live.requests, ['events in metallb-system', ...replicas])
   })
+
+test('the logs of ready Pods are read for a Service without address, and for a speaker that does not answer', async () => {
+  const entry = (msg: string, more: object) => JSON.stringify({ level: 'error', msg, ...more })
+  const log = [
+    entry('no watch', { op: 'watch' }),
+    entry('not written', { service: 'shop/web' }),
+    entry('another Service', { service: 'shop/api' }),
+    entry('no BGP', { op: 'connect' }),
+  ].join('\n')
+  const silent = { views: [], silent: [{ node: 'n2', error: 'no answer' }] }
+  const waiting = { metadata: { namespace: 'shop', name: 'web' }, spec: { type: 'LoadBalancer' as const } }
+  const cluster = { ...aCluster(), services: [waiting] }
+  const { complaints = {} } = await cluesAboutComplaints(reading({}, log), cluster, 'shop/web', silent)
+  assert.deepEqual(Object.values(complaints), [['no watch', 'not written'], ['no watch']])
+  assert.deepEqual(await cluesAboutComplaints(reading({}, log), aCluster(), 'shop/web', { views: [], silent: [] }), {})
+})
+
+test('without a controller, a Deployment of it with no replicas is named', async () => {
+  const deployment = (name: string, container: string, replicas: number) => ({
+    metadata: { name },
+    spec: { replicas, template: { spec: { containers: [{ name: container }] } } },
+  })
+  const deployments = [
+    deployment('a', 'controller', 1),
+    deployment('b', 'operator', 0),
+    deployment('c', 'controller', 0),
+  ]
+  const clues = await cluesAboutPods(reading({ deployments }), aCluster({ objects: { controller: undefined } }))
+  assert.equal(clues.scaledToZero, 'c')
+})
 
 test('without any speaker, its DaemonSet says where it would run', async () => {
   const daemonSet = (names: string[], spec: object) => ({
@@ -94,6 +125,18 @@ const logs: [name: string, log: string | undefined, kept: string[]][] = [
     ].join('\n'),
     ['no list: x509', 'lost'],
   ],
+  [
+    'warnings with an error, in the order of their last repetition',
+    [
+      line('warn', 'no list', 'forbidden'),
+      line('error', 'lost'),
+      line('warn', 'no list', 'forbidden'),
+      line('warn', 'late'),
+    ].join('\n'),
+    ['lost', 'no list: forbidden'],
+  ],
+  ['a crash, and not what went well before it', `${line('info', 'joined')}\nOut of memory`, ['Out of memory']],
+  ['what comes before the list of flags', 'no flag -x\nUsage of speaker:\n  -a\n  -b', ['no flag -x']],
   ['nothing if it is denied', undefined, []],
 ]
 for (const [name, log, kept] of logs)

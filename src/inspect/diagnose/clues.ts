@@ -2,24 +2,30 @@
 import {
   type DaemonSetResource,
   daemonSets,
+  deployments,
   events,
   networkPolicies,
   type PodResource,
   pods,
   type ServiceResource,
 } from '../../api/index.ts'
-import { excerpt } from '../../core/excerpt.ts'
 import { type Labels, selectorMatches } from '../../core/labels.ts'
+import { objectKey } from '../../core/object.ts'
 import type { RefusedCertificate } from '../../speaker-api/index.ts'
 import { membersOf, whyIdle } from '../explain/index.ts'
-import { type Cluster, factOf, type LiveCluster, podsOf } from '../source/index.ts'
+import { type Answers, type Cluster, type Component, factOf, type LiveCluster, podsOf } from '../source/index.ts'
+import { complaintsOf, logOf, oneLine } from './logs.ts'
 import type { Placement } from './placement.ts'
 
 export interface Clues {
   /** Warning events of MetalLB's Pods and workloads, the newest last. */
-  readonly warnings?: readonly { readonly kind: string; readonly name: string; readonly message: string }[]
+  readonly warnings?: readonly Warning[]
+  /** The controller's Deployment, if it asks for no Pod. */
+  readonly scaledToZero?: string
   /** By Pod of MetalLB that is not ready: the end of the log of the container at fault. */
   readonly logs?: Readonly<Record<string, readonly string[]>>
+  /** By Pod of MetalLB that is ready, and does not answer or act: its last errors. */
+  readonly complaints?: Readonly<Record<string, readonly string[]>>
   /** From the speakers' DaemonSet, if it has no Pod. */
   readonly placement?: Placement
   /** If the Service selects no Pod: the one whose labels come nearest. */
@@ -32,7 +38,15 @@ export interface Clues {
   readonly slowApiServerMs?: number
 }
 
+export interface Warning {
+  readonly kind: string
+  readonly name: string
+  readonly message: string
+}
+
 interface Backend {
+  /** Its newest warning event. Read only if no Pod of the Service is ready. */
+  readonly warning?: Warning
   /** What its containers declare. */
   readonly ports: readonly { readonly name?: string; readonly containerPort?: number }[]
   /** The NetworkPolicies that limit who may connect to it. Absent if they are not known. */
@@ -53,29 +67,39 @@ export async function cluesAboutPods(live: Reading, cluster: Cluster): Promise<C
   const idle = [...controllers, ...speakers].filter(pod => whyIdle(pod) !== undefined)
   const isComplete = controllers.length > 0 && speakers.length >= (cluster.snapshot.nodes?.length ?? 1)
   if (isComplete && idle.length === 0) return {}
-  const [warnings, sets, logs] = await Promise.all([
-    tried(kube.list(events, { namespace })),
+  const [warnings, sets, owners, logs] = await Promise.all([
+    warningsIn(namespace, live),
     speakers.length === 0 ? tried(kube.list(daemonSets, { namespace })) : undefined,
+    controllers.length === 0 ? tried(kube.list(deployments, { namespace })) : undefined,
     logsOf(idle, live, cluster),
   ])
-  return {
-    warnings: warnings
-      ?.filter(({ type, involvedObject: { kind = '' } }) => type === 'Warning' && WORKLOADS.includes(kind))
-      .sort((a, b) => (a.lastTimestamp ?? '').localeCompare(b.lastTimestamp ?? ''))
-      .map(({ involvedObject: { kind = '', name = '' }, message = '' }) => ({ kind, name, message: oneLine(message) })),
-    placement: placementIn(sets),
-    logs,
-  }
+  const scaledToZero = owners?.find(({ spec }) => spec?.replicas === 0 && runs('controller', spec))?.metadata.name
+  return { warnings, placement: placementIn(sets), ...(scaledToZero && { scaledToZero }), logs }
+}
+
+async function warningsIn(namespace: string | undefined, { kube }: Pick<LiveCluster, 'kube'>) {
+  return (await tried(kube.list(events, { namespace })))
+    ?.filter(({ type, involvedObject: { kind = '' } }) => type === 'Warning' && WORKLOADS.includes(kind))
+    .sort((a, b) => (a.lastTimestamp ?? '').localeCompare(b.lastTimestamp ?? ''))
+    .map(
+      ({ involvedObject: { kind = '', name = '' }, message = '' }): Warning => ({
+        kind,
+        name,
+        message: oneLine(message),
+      }),
+    )
+}
+
+function runs(container: string, { template }: Pick<DaemonSetResource['spec'], 'template'>): boolean {
+  return template.spec.containers.some(({ name }) => name === container)
 }
 
 const WORKLOADS = ['Pod', 'DaemonSet', 'ReplicaSet']
 /** Pods that fail together mostly fail alike. */
 const MOST_LOGS = 4
-const LINES_READ = 100
-const LINES_KEPT = 3
 
 function placementIn(sets: readonly DaemonSetResource[] = []): Placement | undefined {
-  const found = sets.find(({ spec }) => spec.template.spec.containers.some(({ name }) => name === 'speaker'))
+  const found = sets.find(({ spec }) => runs('speaker', spec))
   if (found === undefined) return undefined
   const { nodeSelector, tolerations, affinity } = found.spec.template.spec
   return { nodeSelector, tolerations, affinity }
@@ -87,34 +111,6 @@ async function logsOf(idle: readonly PodResource[], live: Reading, cluster: Clus
   const readable = idle.filter(({ spec }) => absent.get(spec?.nodeName ?? '')?.code !== 'nodeNotReady')
   const read = async (pod: PodResource) => [pod.metadata.name, await logOf(pod, live)] as const
   return Object.fromEntries(await Promise.all(readable.slice(0, MOST_LOGS).map(read)))
-}
-
-async function logOf({ metadata, status }: PodResource, { http, namespace }: Reading): Promise<string[]> {
-  const container = status?.containerStatuses?.find(({ ready }) => ready === false)
-  if (container === undefined) return []
-  const hasCrashed = container.state?.waiting !== undefined && container.restartCount > 0
-  const query = `container=${encodeURIComponent(container.name)}&tailLines=${LINES_READ}&previous=${hasCrashed}`
-  const path = `/api/v1/namespaces/${namespace}/pods/${metadata.name}/log?${query}`
-  const answer = await tried(http.request({ method: 'GET', path, accept: '*/*' }))
-  if (answer?.status !== 200) return []
-  const lines = answer.text.split('\n').filter(line => line.trim() !== '')
-  const errors = lines.flatMap(line => errorIn(line) ?? [])
-  return [...new Set(errors.length > 0 ? errors : lines)].slice(-LINES_KEPT).map(oneLine)
-}
-
-/** The text of an error in the JSON of MetalLB's logs. */
-function errorIn(line: string): string | undefined {
-  try {
-    const { level, msg, error } = JSON.parse(line) as Record<string, unknown>
-    return level === 'error' ? [msg, error].filter(part => typeof part === 'string').join(': ') : undefined
-  } catch {
-    return undefined
-  }
-}
-
-/** Without control characters, which a terminal would obey. */
-function oneLine(text: string): string {
-  return excerpt(text.replace(/\p{Cc}+/gu, ' ').trim())
 }
 
 /** Asks the speakers that gave no answer, unless their node is down. */
@@ -135,6 +131,29 @@ export async function cluesAboutCertificates(
   return found.flat().length === 0 ? {} : { refusedCertificates: Object.fromEntries(found.flat()) }
 }
 
+/** Reads the logs of the controllers if the Service waits for an address, and those of speakers that do not answer. */
+export async function cluesAboutComplaints(
+  live: Reading,
+  cluster: Cluster,
+  key: string,
+  { silent }: Answers,
+): Promise<Clues> {
+  const { spec, status } = cluster.services.find(({ metadata }) => objectKey(metadata) === key) ?? {}
+  const isWaiting = spec?.type === 'LoadBalancer' && !status?.loadBalancer?.ingress?.length
+  const { absent } = membersOf(cluster)
+  const read = (component: Component, isMeant: (node: string) => boolean) =>
+    podsOf(component, cluster.pods)
+      .filter(pod => whyIdle(pod) === undefined && isMeant(pod.spec?.nodeName ?? ''))
+      .slice(0, MOST_LOGS)
+      .map(async pod => [pod.metadata.name, await complaintsOf(pod, component, key, live)] as const)
+  const found = await Promise.all([
+    ...read('controller', node => isWaiting && absent.get(node)?.code !== 'nodeNotReady'),
+    ...read('speaker', node => !absent.has(node) && silent.some(one => one.node === node)),
+  ])
+  const complaints = found.filter(([, lines]) => lines.length > 0)
+  return complaints.length === 0 ? {} : { complaints: Object.fromEntries(complaints) }
+}
+
 /** `selected`: the Pods that the Service selects. */
 export async function cluesAboutBackends(
   { kube }: Pick<LiveCluster, 'kube'>,
@@ -147,7 +166,9 @@ export async function cluesAboutBackends(
     // Without policyTypes a policy limits ingress.
     ({ spec }) => spec?.policyTypes?.includes('Ingress') ?? true,
   )
-  const backendOf = ({ metadata: { labels = {} }, spec }: PodResource): Backend => ({
+  const warnings = selected.every(whyIdle) ? await warningsIn(namespace, { kube }) : undefined
+  const backendOf = ({ metadata: { name: pod, labels = {} }, spec }: PodResource): Backend => ({
+    ...(warnings && { warning: warnings.findLast(({ kind, name }) => kind === 'Pod' && name === pod) }),
     ports: (spec?.containers ?? []).flatMap(({ ports = [] }) =>
       ports.map(({ name, containerPort }) => ({ name, containerPort })),
     ),

@@ -13,7 +13,7 @@ import { type ConfigSubject, diagnoseConfig } from './index.ts'
 
 const VALIDATE = 'next: metallbctl validate --live shows what is wrong, and where'
 const CORRECT = 'next: correct the objects above'
-const REFUSED = 'the newest configuration is refused, and an older one in force'
+const REFUSED = 'the newest configuration is refused by'
 const CATCH_UP = /^next: if this lasts, see whether the speaker reaches the API server/
 const differs = ['IPAddressPool green added']
 
@@ -35,7 +35,8 @@ testPhase('configuration', [
   [
     'it has two errors',
     () => aboutService({ objects: { ...OVERLAPPING, third: pool('red', ['nonsense']) } }),
-    /^fail valid: the configuration is not valid, so the last valid one stays in force: IPAddressPool \S+(green|red) /,
+    /^fail valid: IPAddressPool (green|red) is not valid, so the last valid configuration stays in force: /,
+    /^- IPAddressPool \S+(green|red) /,
     /^- IPAddressPool \S+(green|red) /,
     VALIDATE,
   ],
@@ -46,9 +47,11 @@ testPhase('configuration', [
         ...states('Invalid', 'controller'),
         views: [refusing('n1', 'no Secret'), refusing('n2', 'no ASN'), aView('n3', { configuration: { differs } })],
       }),
-    `fail in-force: speaker-n1, controller: ${REFUSED}: no Secret`,
+    `fail in-force: ${REFUSED} speaker-n1, controller: no Secret`,
+    '- speaker-n1, controller: no Secret',
     VALIDATE,
-    `fail in-force: speaker-n2: ${REFUSED}: no ASN`,
+    `fail in-force: ${REFUSED} speaker-n2: no ASN`,
+    '- speaker-n2: no ASN',
     VALIDATE,
     /^warn in-force @n3: /,
     '- IPAddressPool green added',

@@ -3,11 +3,13 @@ import { lintConfig } from '../../api/index.ts'
 import { differences, generationsOf } from '../../control/shared/config/index.ts'
 import { formatProblem } from '../../core/config/index.ts'
 import { groupBy } from '../../core/sets.ts'
+import { shortList } from '../../core/words.ts'
 import type { ConfigStatus } from '../../speaker-api/index.ts'
 import { type Cluster, parsedConfig } from '../source/index.ts'
 import { fail, pass, unknown, warn } from './check.ts'
 import { type ConfigSubject, stateOf, unreadAmong } from './facts.ts'
 import { GUIDE, type Rows } from './row.ts'
+import { endsOf, lastLinkOf } from './sentence.ts'
 
 export const VALIDATE = 'metallbctl validate --live shows what is wrong, and where'
 const CORRECT = 'correct the objects above'
@@ -36,9 +38,9 @@ export const CONFIGURATION: Rows = [
     sparesTraffic: true,
     service({ explanation }) {
       if (explanation.kind !== 'invalid configuration') return undefined
-      const [first, ...evidence] = explanation.problems.map(formatProblem)
-      const summary = `the configuration is not valid, so the last valid one stays in force: ${first}`
-      return fail(summary, { evidence, fix: VALIDATE })
+      const { kind, name, message } = explanation.problems[0]!
+      const summary = `${kind} ${name} is not valid, so the last valid configuration stays in force: ${lastLinkOf(message)}`
+      return fail(summary, { evidence: explanation.problems.map(formatProblem), fix: VALIDATE })
     },
     config({ cluster }) {
       const parsed = parsedConfig(cluster.snapshot)
@@ -66,8 +68,10 @@ export const CONFIGURATION: Rows = [
       )
       // Processes with the same complaint are one check.
       return [...groupBy([...speakers, ...stale], ({ refused }) => refused)].map(([refused, group]) => {
-        const who = group.map(({ process }) => process).join(', ')
-        return fail(`${who}: the newest configuration is refused, and an older one in force: ${refused}`, {
+        const processes = group.map(({ process }) => process)
+        const who = processes.length > 2 ? `${processes.length} processes` : processes.join(', ')
+        return fail(`the newest configuration is refused by ${who}: ${endsOf(refused)}`, {
+          evidence: [`${shortList(processes)}: ${refused}`],
           fix: VALIDATE,
         })
       })
@@ -75,13 +79,13 @@ export const CONFIGURATION: Rows = [
     node(subject) {
       const refused = stateOf(subject)?.configuration.refused
       if (refused === undefined) return undefined
-      return fail(`it refuses the newest configuration: ${refused}`, { fix: 'metallbctl diagnose config' })
+      return fail(`it refuses the newest configuration: ${endsOf(refused)}`, { fix: 'metallbctl diagnose config' })
     },
     config: subject => [
       ...answered(subject).flatMap(({ node, status: { since, refused, differs } }) => {
         if (refused === undefined) return []
         const evidence = [`in force is ${since === undefined ? 'none' : `that of ${since}`}`, ...differs]
-        return fail(`speaker-${node} refuses the newest configuration: ${refused}`, { evidence, fix: CORRECT })
+        return fail(`speaker-${node} refuses the newest configuration: ${endsOf(refused)}`, { evidence, fix: CORRECT })
       }),
       ...notAsked(subject)
         .filter(({ result }) => result !== 'Valid')

@@ -5,6 +5,7 @@ import { leasesOf } from '../source/index.ts'
 import { type Details, fail, pass, unknown, warn } from './check.ts'
 import type { ServiceSubject } from './facts.ts'
 import { GUIDE, type Rows } from './row.ts'
+import { withReason } from './sentence.ts'
 
 export const DHCP: Rows = [
   {
@@ -30,7 +31,7 @@ export const DHCP: Rows = [
         .filter(({ binding }) => binding === undefined)
         .map(lease => {
           const finding = subject.explained?.allocation.addresses.length ? warn : fail
-          return finding(`the Service has no DHCP lease: ${leaseText(lease)}`, detailsOf(lease))
+          return finding(withReason('the Service has no DHCP lease', leaseText(lease)), detailsOf(lease))
         }),
   },
   {

@@ -1,15 +1,17 @@
 /** Problems of the endpoints: they do not answer, on their own node or from others. */
 import { parseEndpoints } from '../../api/index.ts'
 import { excerpt } from '../../core/excerpt.ts'
-import { groupBy } from '../../core/sets.ts'
 import { shortList } from '../../core/words.ts'
-import type { Connection } from '../../speaker-api/index.ts'
 import { type Details, type Finding, fail, pass, skipped, unknown, warn } from './check.ts'
 import { announcingNodes, hasLocalPolicy, notProbed, type ServiceSubject, slicesOf } from './facts.ts'
 import { mtuAdvice } from './node.ts'
 import { GUIDE, type Rows } from './row.ts'
+import { nodesOf, type Tested, testedIn, untestedIn } from './tested-endpoints.ts'
 
-const NETWORK = 'look at the network between the nodes: the routes to the Pods, the tunnels of the CNI, firewall rules'
+const NO_WAY_OUT = {
+  cause: 'the Pod has no route back, as when a second interface has its default route, or it filters by source',
+  test: 'they reach the Pod, and no answer comes out',
+}
 
 export const ENDPOINTS: Rows = [
   {
@@ -75,6 +77,28 @@ export const ENDPOINTS: Rows = [
       }),
   },
   {
+    code: 'podAnswersOnlyItsNode',
+    check: 'answer',
+    seen: 'with `externalTrafficPolicy: Local`, an endpoint answers its own node, but neither clients nor other nodes',
+    unless: 'a NetworkPolicy selects its Pod',
+    anchor: GUIDE.traffic,
+    explains: ['firewallOnNode'],
+    service: subject =>
+      cutOff(subject, 'local').map(one =>
+        fail(`${one.place} answers its own node, but neither clients nor other nodes`, {
+          node: one.node,
+          fix: `run tcpdump -n -i any host ${one.address} on ${one.node} while you repeat this`,
+          candidates: [
+            {
+              cause: `a firewall on ${one.node} drops what it should forward`,
+              test: 'packets do not go on to the Pod',
+            },
+            NO_WAY_OUT,
+          ],
+        }),
+      ),
+  },
+  {
     code: 'nodesCannotReachPods',
     check: 'answer',
     seen: 'one node reaches no endpoint on other nodes, or no other node reaches those on one node',
@@ -94,7 +118,7 @@ export const ENDPOINTS: Rows = [
       return severityOf(worst, subject)(summary, {
         nodes: nodes.slice(0, 1),
         evidence: all.map(one => `${answersSome(one)}: ${one.why}`),
-        fix: `${NETWORK}; on ${worst.unanswered[0]}, start with ip route get ${worst.address}`,
+        ...(unrouted(worst) ?? misrouted(worst) ?? aboutLost(worst)),
       })
     },
   },
@@ -107,7 +131,7 @@ export const ENDPOINTS: Rows = [
       cutOff(subject, 'unclear').map(one =>
         severityOf(one, subject)(`${answersSome(one)}: ${one.why}`, {
           node: one.node,
-          ...(unrouted(one) ?? aboutUnclear(one, subject)),
+          ...(unrouted(one) ?? misrouted(one) ?? aboutUnclear(one, subject)),
         }),
       ),
   },
@@ -152,66 +176,14 @@ export const ENDPOINTS: Rows = [
   },
 ]
 
-interface Tried extends Connection {
-  readonly from: string
-}
-
-/** One port of an endpoint, and what the nodes found. */
-interface Tested {
-  readonly address: string
-  readonly port: number
-  readonly node: string | undefined
-  readonly pod: string | undefined
-  /** The NetworkPolicies that select its Pod. Undefined if they are not known. */
-  readonly policies: readonly string[] | undefined
-  /** Its name in a sentence. */
-  readonly place: string
-  readonly tried: readonly Tried[]
-  readonly answered: readonly string[]
-  readonly unanswered: readonly string[]
-  readonly why: string | undefined
-}
-
-/** With policy Local, clients reach an endpoint only through its own node. */
-function testedIn(subject: ServiceSubject): Tested[] {
-  const tried = (subject.probes?.answers ?? [])
-    .flatMap(({ node, connections }) => connections.map((one): Tried => ({ ...one, from: node })))
-    .filter(({ to, on, from }) => to === 'endpoint' && (!hasLocalPolicy(subject) || on === undefined || on === from))
-  const endpoints = slicesOf(subject).flatMap(({ endpoints = [] }) => endpoints)
-  return [...groupBy(tried, ({ address, port }) => `${address} port ${port}`)].map(([name, own]) => {
-    const { address, port, on: node } = own[0]
-    const pod = endpoints.find(({ addresses }) => addresses?.includes(address))?.targetRef?.name
-    const closed = own.filter(({ isOpen }) => !isOpen)
-    return {
-      address,
-      port,
-      node,
-      pod,
-      policies: subject.clues?.backends?.[pod ?? '']?.policies,
-      place: `${pod === undefined ? `the endpoint ${name}` : `Pod ${pod} (${name})`}${node ? ` on ${node}` : ''}`,
-      tried: own,
-      answered: nodesOf(own.filter(({ isOpen }) => isOpen)),
-      unanswered: nodesOf(closed),
-      why: (closed.find(({ from }) => from === node) ?? closed[0])?.why,
-    }
-  })
-}
-
-function nodesOf(tried: readonly Tried[]): string[] {
-  return [...new Set(tried.map(({ from }) => from))]
-}
-
-function untestedIn({ probes }: ServiceSubject): string[] {
-  return [...new Set(probes?.answers.flatMap(({ untested = [] }) => untested))]
-}
-
 /** Endpoints that answer only some nodes, by what the other endpoints and the NetworkPolicies say about the cause. */
-function cutOff(subject: ServiceSubject, cause: 'policy' | 'network' | 'unclear'): Tested[] {
+function cutOff(subject: ServiceSubject, cause: 'policy' | 'local' | 'network' | 'unclear'): Tested[] {
   const partial = testedIn(subject).filter(({ answered, unanswered }) => answered.length * unanswered.length > 0)
   // A NetworkPolicy cannot keep a Pod from its own node.
   const byPolicy = partial.filter(({ policies, answered, node }) => policies?.length && answered.join() === node)
   if (cause === 'policy') return byPolicy
   const rest = partial.filter(one => !byPolicy.includes(one))
+  if (hasLocalPolicy(subject) || cause === 'local') return hasLocalPolicy(subject) && cause === 'local' ? rest : []
   const areSeveral = new Set(rest.map(({ address }) => address)).size > 1
   return areSeveral === (cause === 'network') ? rest : []
 }
@@ -223,6 +195,7 @@ function answersSome({ place, node, answered, unanswered }: Tested): string {
 
 /** It hurts clients only if one of the nodes that they reach is cut off. */
 function severityOf({ unanswered }: Tested, subject: ServiceSubject): (summary: string, details: Details) => Finding {
+  if (hasLocalPolicy(subject)) return fail
   return announcingNodes(subject).some(node => unanswered.includes(node)) ? fail : warn
 }
 
@@ -231,6 +204,36 @@ function unrouted({ address, tried }: Tested): Details | undefined {
   const from = tried.find(({ hasNoRoute }) => hasNoRoute)?.from
   if (from === undefined) return undefined
   return { fix: `give ${from} a route to ${address}, which the CNI should do: ip route get ${address} fails there` }
+}
+
+/** Some networks do route Pods by the default gateway. A ping that returns shows that this one does. */
+function misrouted({ address, node, tried }: Tested): Details | undefined {
+  const lost = tried.find(({ defaultGateway, answersPing }) => defaultGateway !== undefined && !answersPing)
+  if (lost === undefined || node === undefined) return undefined
+  return {
+    fix:
+      `give ${lost.from} a route to the Pods of ${node}, which the CNI should do: ` +
+      `it sends packets for ${address} to its default gateway ${lost.defaultGateway}`,
+  }
+}
+
+function aboutLost({ address, port, node = 'its host', tried, unanswered: [from] }: Tested): Details {
+  if (tried.some(({ answersPing }) => answersPing))
+    return { fix: `pings pass, so look for a firewall rule against port ${port} on ${from} and ${node}` }
+  return {
+    fix: `run tcpdump -n -i any host ${address} on ${from} and ${node} while you repeat this`,
+    candidates: [
+      {
+        cause: `a firewall on ${node} drops what it should forward, as the policy DROP of the FORWARD chain does`,
+        test: `packets arrive on ${node}, and do not go on to the Pod`,
+      },
+      {
+        cause: "the switch, hypervisor or cloud drops packets with Pods' addresses, or those of the CNI's tunnel",
+        test: `they leave ${from}, and do not arrive`,
+      },
+      { cause: `the CNI has set up no route or tunnel on ${from}`, test: 'they do not leave it' },
+    ],
+  }
 }
 
 function aboutClosed({ pod, port }: Tested, all: readonly Tested[], { clues }: ServiceSubject): Details {
@@ -266,7 +269,8 @@ function aboutUnclear({ address, node, policies, unanswered }: Tested, subject: 
         cause: `${unanswered[0]} has no working route or tunnel to the Pods of that node`,
         test: `no packet from ${unanswered[0]} arrives`,
       },
-      { cause: `${filter} on that node or in the Pod drops the packets`, test: 'they arrive, and no answer leaves' },
+      { cause: `${filter} on that node drops the packets`, test: 'they arrive, and do not go on to the Pod' },
+      NO_WAY_OUT,
     ],
   }
 }

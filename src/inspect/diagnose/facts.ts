@@ -8,6 +8,7 @@ import type { Answers, Cluster, Silent } from '../source/index.ts'
 import { type Finding, skipped, unknown } from './check.ts'
 import type { Clues } from './clues.ts'
 import type { Probes } from './probers.ts'
+import { quoted } from './sentence.ts'
 
 /** What the speakers saw while they waited for a client. */
 export interface Captured {
@@ -112,6 +113,15 @@ export function slicesOf({ key, cluster }: Pick<ServiceSubject, 'key' | 'cluster
   )
 }
 
+/** Ready or not. The API server writes null for a slice without endpoints. */
+export function endpointsOf(subject: ServiceSubject): NonNullable<EndpointSliceResource['endpoints']> {
+  return slicesOf(subject).flatMap(({ endpoints }) => endpoints ?? [])
+}
+
+export function endpointNodes(subject: ServiceSubject): string[] {
+  return [...new Set(endpointsOf(subject).flatMap(({ nodeName }) => nodeName ?? []))]
+}
+
 /** The answer of a node's speaker, if there is one. */
 export function stateOf({ state }: NodeSubject): SpeakerState | undefined {
   return state instanceof Error ? undefined : state
@@ -149,7 +159,7 @@ export function notProbed(subject: ServiceSubject): Finding {
   const [first] = subject.probes.silent
   return first === undefined
     ? unknown('no speaker could be asked to test it')
-    : unknown(`the speaker on ${first.node} did not test it: ${first.error}`)
+    : unknown(`the speaker on ${first.node} did not test it: ${quoted(first.error)}`)
 }
 
 /** Kubernetes accepts spaces around a range. */

@@ -12,7 +12,13 @@ import {
   readHealth,
   type WebhookTest,
 } from '../source/index.ts'
-import { cluesAboutApiServer, cluesAboutBackends, cluesAboutCertificates, cluesAboutPods } from './clues.ts'
+import {
+  cluesAboutApiServer,
+  cluesAboutBackends,
+  cluesAboutCertificates,
+  cluesAboutComplaints,
+  cluesAboutPods,
+} from './clues.ts'
 import type { Gathered } from './facts.ts'
 import { podEndpoints } from './pod-endpoints.ts'
 import { probePath } from './probe-path.ts'
@@ -57,13 +63,19 @@ export async function askAbout(
   const elsewhere = cluster.misplaced === undefined && isUnadvertised(answers) ? await misplaced(live) : {}
   const gathered = {
     cluster: { ...cluster, backends, ...elsewhere },
-    clues: { ...clues, ...podClues, ...(await cluesAboutCertificates(live, cluster, answers.silent)) },
+    clues: {
+      ...clues,
+      ...podClues,
+      ...(await cluesAboutComplaints(live, cluster, key, answers)),
+      ...(await cluesAboutCertificates(live, cluster, answers.silent)),
+    },
     answers,
     isLive: true,
   }
   if (probe === undefined) return gathered
   const endpoints = probe.anyEndpoint ? [ANY_ENDPOINT] : await podEndpoints(key, cluster, kube)
-  const probes = await probePath(key, probe.client, answers, { speakers, pods, nodes: snapshot.nodes, endpoints })
+  const { nodes, peers } = snapshot
+  const probes = await probePath(key, probe.client, answers, { speakers, pods, nodes, peers, endpoints })
   return { ...gathered, probes }
 }
 

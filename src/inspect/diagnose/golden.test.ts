@@ -47,5 +47,7 @@ for (const name of NAMES)
     const diagnosis = diagnose(recordingOf(name))
     const text = stripVTControlCharacters(diagnosisText(diagnosis))
     assertMatchesFile(`${text}\n--- codes\n${codesOf(diagnosis)}\n`, join(GOLDEN, `${name}.txt`))
-    assert.ok(text.indexOf('\n') <= 2 * 120, 'the headline fits into two lines')
+    const { summary } = diagnosis.verdict
+    assert.ok(text.indexOf('\n') <= 2 * 120 && !summary.includes('…'), `it fits into two lines uncut: ${summary}`)
+    assert.ok(summary.split(/: |\bbecause /).length <= 2, `the headline has at most one reason: ${summary}`)
   })

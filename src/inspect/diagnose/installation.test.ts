@@ -62,14 +62,14 @@ testPhase('installation', [
   [
     'the controller is not ready',
     () => aboutService({ objects: { controller: pod('controller', 'c', { conditions: notReady }) } }),
-    /^fail controller #podNotReady: the controller is not working, so .*: Pod metallb-system\/c: is not ready$/,
+    /^fail controller #podNotReady: the controller is not working: Pod c is not ready$/,
     DESCRIBE,
     SPEAKERS,
   ],
   [
     'the Lease is abandoned, which also explains the webhook',
     () => aboutService({ cluster: { abandonedLease: lease, webhookTrouble: 'refused' } }),
-    /^fail controller #leaseAbandoned: the controller is not working, .*: c has not renewed it since 08:00$/,
+    /^fail controller #leaseAbandoned: the controller is not working: its Lease .*\(c has not renewed it since 08:00\)$/,
     DESCRIBE,
     SPEAKERS,
   ],
@@ -85,14 +85,14 @@ testPhase('installation', [
     () =>
       aboutService({ objects: Object.fromEntries(NODES.map(name => [`speaker-${name}`, speakerPod(name, 'Failed')])) }),
     CONTROLLER,
-    'fail speakers #podNotReady: no speaker runs, so nothing is announced: Pod metallb-system/speaker-n1: is Failed',
+    'fail speakers #podNotReady: no speaker runs, so nothing is announced: Pod speaker-n1 is Failed',
     GET_PODS,
   ],
   [
     'the only speaker is on a dead node',
     () => aboutService({ objects: { 'speaker-n1': undefined, 'speaker-n2': undefined, n3: dead } }),
     CONTROLLER,
-    'fail speakers #nodeNotReady: no speaker runs, so nothing is announced: Node n3: is not ready',
+    'fail speakers #nodeNotReady: no speaker runs, so nothing is announced: Node n3 is not ready',
     START_N3,
     /^warn speakers @n1: no speaker runs on n1/,
     GET_PODS,
@@ -121,7 +121,7 @@ testPhase('installation', [
     'a dead node is named once',
     () => aboutService({ objects: { n3: dead }, views: VIEWS.slice(0, 2), silent: [unreachable('n3')] }),
     CONTROLLER,
-    'warn speakers @n3 #nodeNotReady: the speaker on n3 is not working: Node n3: is not ready',
+    'warn speakers @n3 #nodeNotReady: the speaker on n3 is not working: Node n3 is not ready',
     START_N3,
   ],
   [
@@ -148,7 +148,7 @@ testPhase('installation', [
     'the webhook is not reached',
     () => aboutService({ cluster: { webhookTrouble: 'x509' } }),
     CONTROLLER,
-    'fail webhook: the configuration cannot be changed, because the API server cannot reach the webhook: x509',
+    'fail webhook: the API server cannot reach the webhook, so the configuration cannot be changed: x509',
     '- x509',
     /^next: let the API server reach port 9443/,
     SPEAKERS,
@@ -187,7 +187,7 @@ testPhase('installation', [
   [
     'its Pod is pending',
     () => aboutNode({ objects: { 'speaker-n1': speakerPod('n1', 'Pending') }, state: new Error('no answer') }),
-    'fail speaker #podNotReady: its speaker is not working: Pod metallb-system/speaker-n1: is Pending',
+    'fail speaker #podNotReady: its speaker is not working: Pod speaker-n1 is Pending',
     GET_PODS,
   ],
   [

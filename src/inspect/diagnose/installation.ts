@@ -1,12 +1,12 @@
 /** Problems of the installation as a whole, and of the controller. */
-import { formatReason } from '../../core/reason.ts'
 import { groupBy } from '../../core/sets.ts'
 import { controllerTrouble, membersOf } from '../explain/index.ts'
 import { type Cluster, podsOf, versionOf } from '../source/index.ts'
 import { fail, pass, skipped, unknown, warn } from './check.ts'
 import type { Gathered } from './facts.ts'
-import { aboutMissingPod, aboutPod } from './pod-trouble.ts'
+import { aboutPod, ailmentOf, missingPod } from './pod-trouble.ts'
 import { GUIDE, type Rows } from './row.ts'
+import { quoted } from './sentence.ts'
 
 /** Without these, controller and speakers wait and do nothing. */
 const NEEDED = ['ipaddresspools', 'l2advertisements', 'bgpadvertisements', 'bgppeers', 'bfdprofiles', 'communities']
@@ -45,8 +45,12 @@ export const INSTALLATION: Rows = [
     sparesTraffic: true,
     cluster({ cluster, clues }) {
       if (cluster.pods === undefined || podsOf('controller', cluster.pods).length > 0) return undefined
-      const details = aboutMissingPod('controller', clues, describeController(cluster))
-      return fail('no controller runs, so no Service gets an address', details)
+      const statement = 'no controller runs, so no Service gets an address'
+      if (clues?.scaledToZero !== undefined)
+        return fail(`${statement}: Deployment ${clues.scaledToZero} has 0 replicas`, {
+          fix: `kubectl -n ${namespaceOf(cluster)} scale deployment ${clues.scaledToZero} --replicas=2`,
+        })
+      return fail(...missingPod(statement, 'controller', clues, describeController(cluster)))
     },
   },
   {
@@ -59,9 +63,7 @@ export const INSTALLATION: Rows = [
     cluster(gathered) {
       const node = lostControllerNode(gathered)
       if (node === undefined) return undefined
-      const summary =
-        `the controller is not working, because its node ${node} is down or cut off: ` +
-        `addresses and configuration cannot be changed`
+      const summary = `the controller's node ${node} is down or cut off, so addresses and configuration cannot be changed`
       const fix =
         `repair ${node} or its network; if it stays away, ` +
         `delete the controller's Pod, so that another node runs it`
@@ -81,7 +83,8 @@ export const INSTALLATION: Rows = [
       const trouble = controllerTrouble(cluster)
       const [pod] = podsOf('controller', cluster.pods)
       if (trouble === undefined || pod === undefined || lostControllerNode(gathered) !== undefined) return undefined
-      const summary = `the controller is not working, so no address is assigned or changed: ${formatReason(trouble)}`
+      const why = trouble.code === 'podNotReady' ? ailmentOf(pod, clues) : `its Lease is abandoned (${trouble.message})`
+      const summary = `the controller is not working: ${why}`
       return fail(summary, { reason: trouble.code, ...aboutPod(pod, clues, describeController(cluster)) })
     },
   },
@@ -127,8 +130,8 @@ export const INSTALLATION: Rows = [
       if (cluster.webhookTrouble === undefined) return undefined
       if (controllerTrouble(cluster) !== undefined || lostControllerNode(gathered) !== undefined) return undefined
       const summary =
-        `the configuration cannot be changed, because the API server cannot reach the webhook: ` +
-        `${causeIn(cluster.webhookTrouble)}`
+        'the API server cannot reach the webhook, so the configuration cannot be changed: ' +
+        quoted(causeIn(cluster.webhookTrouble))
       return fail(summary, {
         evidence: [cluster.webhookTrouble],
         fix: 'let the API server reach port 9443 of the controller, with a certificate that it accepts',

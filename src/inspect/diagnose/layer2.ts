@@ -1,12 +1,15 @@
 /** Problems of ARP and NDP: other nodes have asked who has the address. */
+import type { PodResource } from '../../api/index.ts'
 import { groupBy } from '../../core/sets.ts'
 import { shortList } from '../../core/words.ts'
 import type { NeighborAnswer } from '../../speaker-api/index.ts'
 import { LINK_ADVICE } from './advice.ts'
 import { type Details, fail, pass, skipped, unknown, warn } from './check.ts'
+import { entries } from './clients.ts'
 import { layer2Nodes, noAnnouncer, notProbed, type ServiceSubject } from './facts.ts'
 import { hasPrefixOfLink } from './link-prefix.ts'
 import { GUIDE, type Rows } from './row.ts'
+import { speakerOn } from './speakers.ts'
 
 const AVOID = 'take it out of the IPAddressPool, or set avoidBuggyIPs: true there, and delete it from the Service'
 
@@ -39,6 +42,41 @@ export const LAYER2: Rows = [
             fix: `ip link set ${name} promisc on`,
           }),
         ),
+  },
+  {
+    code: 'noRawSockets',
+    check: 'interface',
+    seen: "the container of the announcing node's speaker lacks the capability `NET_RAW`",
+    anchor: GUIDE.running,
+    explains: ['arpUnanswered', 'arpRequestsLost', 'arpRepliesLost'],
+    service: subject =>
+      layer2Nodes(subject)
+        .filter(node => lacksNetRaw(speakerOn(node, subject.cluster)))
+        .map(node =>
+          fail(`the speaker on ${node} cannot answer ARP or NDP: its container lacks the capability NET_RAW`, {
+            node,
+            fix: "add NET_RAW to securityContext.capabilities.add of the container speaker in the speakers' DaemonSet",
+          }),
+        ),
+  },
+  {
+    code: 'interfaceExcluded',
+    check: 'interface',
+    seen: "`excludel2.yaml` excludes the announcing node's interface in the network of the address",
+    anchor: GUIDE.layer2,
+    explains: ['arpUnanswered', 'arpRequestsLost', 'arpRepliesLost'],
+    service: subject =>
+      entries(subject).flatMap(({ node, interfaces }) => {
+        if (!layer2Nodes(subject).includes(node) || interfaces.length === 0) return []
+        if (!interfaces.every(({ isExcluded }) => isExcluded)) return []
+        const { name } = interfaces[0]!
+        return fail(`${node} does not answer on ${name}, which is excluded from layer 2`, {
+          node,
+          fix:
+            `remove the pattern that matches ${name} from announcedInterfacesToExclude ` +
+            'in the ConfigMap metallb-excludel2, and restart the speakers',
+        })
+      }),
   },
   {
     code: 'mtusDiffer',
@@ -194,6 +232,13 @@ function notAskedFor(what: string) {
   })
 }
 
+/** Most runtimes give it by default. */
+function lacksNetRaw(pod: PodResource | undefined): boolean {
+  const context = pod?.spec?.containers?.find(({ name }) => name === 'speaker')?.securityContext
+  const covers = (names: readonly string[] = []) => names.some(name => /^(CAP_)?(ALL|NET_RAW)$/i.test(name))
+  return !context?.privileged && covers(context?.capabilities?.drop) && !covers(context?.capabilities?.add)
+}
+
 function ownInterfaces(subject: ServiceSubject) {
   const owners = layer2Nodes(subject)
   return (subject.probes?.answers ?? [])
@@ -264,9 +309,10 @@ function protocolOf(ip: string): 'ARP' | 'NDP' {
 }
 
 function filterAdvice(protocol: string): string {
+  const multicast = protocol === 'NDP' ? 'MLD snooping that drops its multicast, ' : ''
   return (
     `look for what filters ${protocol} between the nodes: ` +
-    `VLANs, port isolation, firewall rules, a link that is down`
+    `${multicast}VLANs, port isolation, firewall rules, a link that is down`
   )
 }
 

@@ -3,10 +3,12 @@ import { groupBy } from '../../core/sets.ts'
 import { shortList } from '../../core/words.ts'
 import type { ServiceView, SpeakerState, SpeakerView } from '../../speaker-api/index.ts'
 import { membersOf } from '../explain/index.ts'
+import { memberlistLabelsOf, podsOf } from '../source/index.ts'
 import { adviceAgainst, LINK_ADVICE } from './advice.ts'
 import { fail, warn } from './check.ts'
 import { announcersIn, decisionsOf, type ServiceSubject, stateOf } from './facts.ts'
 import { GUIDE, type Rows } from './row.ts'
+import { labelsUnder } from './selectors.ts'
 
 /** Codes of refused packets that were encrypted or signed with another key, or with none. */
 const OTHER_KEY = [
@@ -53,6 +55,25 @@ export const MEMBERSHIP: Rows = [
       if (!unseen || keyRefusals(state).length === 0) return undefined
       const summary = `its speaker has another memberlist key than those on ${unseen}, and cannot read their packets`
       return fail(summary, { evidence: keyRefusals(state), fix: SAME_KEY })
+    },
+  },
+  {
+    code: 'memberlistLabelsWrong',
+    check: 'members',
+    seen: 'speakers do not see each other, and their Pods lack a label of `--ml-labels`',
+    anchor: GUIDE.layer2,
+    explains: ['twoOwners', 'membersUnseen'],
+    service({ cluster, answers: { views } }) {
+      const answering = views.map(({ node }) => node)
+      const [pod] = podsOf('speaker', cluster.pods)
+      if (pod === undefined || !views.some(({ speaker }) => unseenBy(speaker, answering))) return undefined
+      const { labels = {} } = pod.metadata
+      const terms = (memberlistLabelsOf(pod) ?? '').split(',').map(term => /^([\w./-]+)=([\w.-]*)$/.exec(term))
+      const [wanted, key = ''] = terms.find(term => term !== null && labels[term[1]!] !== term[2]) ?? []
+      if (wanted === undefined) return undefined
+      return warn(`the speakers look for each other by the label ${wanted}, and have ${labelsUnder([key], labels)}`, {
+        fix: "correct METALLB_ML_LABELS or --ml-labels in the speakers' DaemonSet",
+      })
     },
   },
   {

@@ -28,7 +28,7 @@ const NOT_FORWARDING = [
   /^next: sysctl -w net.ipv4.ip_forward=1/,
 ]
 const KUBE_PROXY = /^next: look at kube-proxy on n1/
-const FIREWALL = /^next: look for firewall rules and NetworkPolicies on n1/
+const FIREWALL = /^next: on n1, run .*nft list ruleset/
 const ADD_ROUTE =
   /^next: add a route to the clients by eth0, or enable the return path .* sysctl -w net.ipv4.conf.eth0.rp_filter=2$/
 const NO_ROUTE = [

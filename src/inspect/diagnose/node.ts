@@ -2,17 +2,21 @@
 import { shortList } from '../../core/words.ts'
 import type { Connection, NodeFacts, ProbeAnswer } from '../../speaker-api/index.ts'
 import { MTU_ADVICE } from './advice.ts'
-import { type Finding, fail, pass, skipped, unknown, warn } from './check.ts'
+import { type Details, type Finding, fail, pass, skipped, unknown, warn } from './check.ts'
 import { entries } from './clients.ts'
-import { announcingNodes, hasLocalPolicy, noAnnouncer, notProbed, type ServiceSubject } from './facts.ts'
+import { announcingNodes, endpointNodes, hasLocalPolicy, noAnnouncer, notProbed, type ServiceSubject } from './facts.ts'
 import { differingMtus } from './layer2.ts'
+import type { Attempt } from './probers.ts'
 import { GUIDE, type Rows } from './row.ts'
+import { quoted } from './sentence.ts'
 
 /** From this share on, a burst can fill the table. */
 const NEARLY_FULL = 0.95
 
 /** What other tests see of a node that drops what it should forward. */
 const DROPPED = ['firewallOnNode', 'nodesCannotReachPods', 'endpointUnreachable']
+
+const IGNORED_BY_KUBE_PROXY = ['service.kubernetes.io/service-proxy-name', 'service.kubernetes.io/headless']
 
 export const NODE: Rows = [
   {
@@ -21,7 +25,14 @@ export const NODE: Rows = [
     seen: 'the kernel does not forward packets that arrive on the interface',
     anchor: GUIDE.traffic,
     explains: DROPPED,
-    service: subject => entries(subject).flatMap(forwardingOff),
+    service: subject => [
+      ...entries(subject).flatMap(forwardingOff),
+      // It hurts only if packets of other nodes do not reach its Pods, which this then explains.
+      ...(subject.probes?.answers ?? [])
+        .filter(({ node }) => endpointNodes(subject).includes(node) && !announcingNodes(subject).includes(node))
+        .flatMap(forwardingOff)
+        .map((found): Finding => ({ ...found, status: 'warn' })),
+    ],
     node: ({ facts }) => (facts === undefined || facts instanceof Error ? undefined : forwardingOff(facts)),
   },
   {
@@ -39,6 +50,22 @@ export const NODE: Rows = [
         const fix = 'raise net.netfilter.nf_conntrack_max, and find out which clients open so many'
         return fail(summary, { node, fix })
       }),
+  },
+  {
+    code: 'kubeProxyIgnoresService',
+    check: 'kube-proxy',
+    seen: 'the Service has a label for which kube-proxy makes no rules',
+    unless: 'another proxy forwards its connections',
+    anchor: GUIDE.traffic,
+    explains: ['kubeProxyNotForwarding', 'firewallOnNode'],
+    service(subject) {
+      const { labels = {} } = subject.service.metadata
+      const label = IGNORED_BY_KUBE_PROXY.find(name => Object.hasOwn(labels, name))
+      if (label === undefined || !entries(subject).some(answer => notForwarded(answer, subject))) return undefined
+      return fail(`kube-proxy ignores the Service for its label ${label}, and no other proxy forwards it`, {
+        fix: 'remove that label from the Service',
+      })
+    },
   },
   {
     code: 'kubeProxyNotForwarding',
@@ -63,19 +90,7 @@ export const NODE: Rows = [
         const summary =
           `${node} ${fate} what clients send to ${address} port ${port}, ` +
           `as a test from ${from} shows, although the node itself reaches the endpoints`
-        const fix =
-          `look for firewall rules and NetworkPolicies on ${node}: ` +
-          `nft list ruleset, iptables-save, and what the CNI has for host endpoints`
-        const policies = new Set(Object.values(subject.clues?.backends ?? {}).flatMap(pod => pod.policies ?? []))
-        if (policies.size === 0) return fail(summary, { node, fix })
-        const candidates = [
-          {
-            cause: `NetworkPolicy ${shortList([...policies])} does not let clients in`,
-            test: 'it allows neither their addresses nor those of the nodes',
-          },
-          { cause: 'a firewall on the node drops the packets', test: 'the policy allows them' },
-        ]
-        return fail(summary, { node, fix, candidates })
+        return fail(summary, { node, ...aboutDropped(broken, subject) })
       }),
   },
   {
@@ -84,8 +99,8 @@ export const NODE: Rows = [
     seen: "a short packet like a client's is answered, and one of the full MTU is not",
     anchor: GUIDE.traffic,
     service: subject =>
-      entries(subject).flatMap(answer => {
-        const cut = attemptsThrough(answer, subject).find(({ loses }) => loses !== undefined)
+      announcingNodes(subject).flatMap(node => {
+        const cut = subject.probes?.attempts?.find(({ through, loses }) => through === node && loses !== undefined)
         if (cut === undefined) return []
         const summary =
           `large packets to ${cut.address} are lost between ${cut.from} and ${cut.through}: ` +
@@ -109,7 +124,7 @@ export const NODE: Rows = [
         ...untested.map(why => skipped(why, { check: 'kube-proxy', isUntested: true })),
         ...(subject.probes?.silent ?? [])
           .filter(({ node }) => announcingNodes(subject).includes(node))
-          .map(({ node, error }) => unknown(`the speaker on ${node} did not test it: ${error}`, { node })),
+          .map(({ node, error }) => unknown(`the speaker on ${node} did not test it: ${quoted(error)}`, { node })),
       ]
     },
     node({ facts }) {
@@ -120,6 +135,36 @@ export const NODE: Rows = [
     },
   },
 ]
+
+function aboutDropped({ through: node, address, port, answer }: Attempt, { clues }: ServiceSubject): Details {
+  const rules = 'nft list ruleset or iptables-save'
+  const policies = [...new Set(Object.values(clues?.backends ?? {}).flatMap(pod => pod.policies ?? []))]
+  const byPolicy = {
+    cause: `NetworkPolicy ${shortList(policies)} does not let clients in`,
+    test: 'it allows neither their addresses nor those of the nodes',
+  }
+  const byRule = {
+    cause: `another rule on ${node} takes port ${port} before kube-proxy (a hostPort, a second load balancer, NOTRACK)`,
+    test: `${rules} has one for that port`,
+  }
+  if (answer === 'refused')
+    return {
+      fix: `on ${node}, run ${rules}`,
+      candidates: [byRule, { cause: `a firewall on ${node} rejects the packets`, test: 'it has a rule with reject' }],
+    }
+  return {
+    fix: `on ${node}, run tcpdump -n -i any host ${address} while you repeat this, and ${rules}`,
+    candidates: [
+      ...(policies.length > 0 ? [byPolicy] : []),
+      { cause: `a firewall on ${node} drops the packets`, test: 'they arrive, and no answer leaves' },
+      {
+        cause: `the switch, hypervisor or cloud drops packets from or to ${address}, as protection against spoofing`,
+        test: 'none arrives, or answers leave',
+      },
+      byRule,
+    ],
+  }
+}
 
 export function mtuAdvice(subject: ServiceSubject): string {
   const sizes = differingMtus(subject)

@@ -17,6 +17,7 @@ export function outsideOf(subject: ServiceSubject): string[] {
   return [
     ...neighborEntries(subject),
     ...routes(subject),
+    `no route of the client, such as that of a VPN, may lead elsewhere: ip route get ${addressesOf(subject)[0]}`,
     ...(ranges.length > 0 && subject.client === undefined ? [limited] : []),
   ]
 }
@@ -32,10 +33,12 @@ function neighborEntries(subject: ServiceSubject): string[] {
   })
 }
 
-function routes({ answers: { views }, cluster }: ServiceSubject): string[] {
-  const announcing = views.filter(({ verdict }) => verdict?.bgp.announces)
+function routes(subject: ServiceSubject): string[] {
+  const { answers, cluster } = subject
+  const announcing = answers.views.filter(({ verdict }) => verdict?.bgp.announces)
   const prefixes = new Set(announcing.flatMap(({ verdict }) => verdict!.bgp.prefixes))
-  return [...prefixes].map(prefix => {
+  const filter = 'no access list or firewall between the clients and the nodes may drop the packets: traceroute -T'
+  const lines = [...prefixes].map(prefix => {
     const isIpv6 = prefix.includes(':')
     const isOfFamily = (ip: string) => ip.includes(':') === isIpv6
     const hops = announcing.flatMap(({ node, sessions }) => {
@@ -48,4 +51,5 @@ function routes({ answers: { views }, cluster }: ServiceSubject): string[] {
       `and it must reach the next hops ${shortList(hops)}: ${command}`
     )
   })
+  return lines.length === 0 ? [] : [...lines, `${filter} ${addressesOf(subject)[0]}`]
 }

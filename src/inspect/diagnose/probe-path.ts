@@ -1,13 +1,22 @@
 /** Asks speakers to test the path to a Service. */
-import type { NodeResource, PodResource } from '../../api/index.ts'
+import type { BGPPeerResource, NodeResource, PodResource } from '../../api/index.ts'
 import type { ProbeAnswer } from '../../speaker-api/index.ts'
 import { type Answers, answeredAmong, type SpeakerClient, silentAmong } from '../source/index.ts'
-import { type Attempt, type ClientRoute, clientRoutes, type Probes, probersFor, unansweredIn } from './probers.ts'
+import {
+  type Attempt,
+  type ClientRoute,
+  clientRoutes,
+  type Probes,
+  probersFor,
+  routerRoutes,
+  unansweredIn,
+} from './probers.ts'
 
 interface Asking {
   readonly speakers: SpeakerClient
   readonly pods: readonly PodResource[]
   readonly nodes: readonly NodeResource[] | undefined
+  readonly peers?: readonly BGPPeerResource[]
   /** The endpoints that speakers may connect to, besides those on nodes and in their Pod ranges. */
   readonly endpoints?: readonly string[]
 }
@@ -22,12 +31,20 @@ export async function probePath(
   const question = { service, endpoints: asking.endpoints?.join(','), client }
   const replies = await asking.speakers.probeService(podsOn(probersFor(views), asking), question)
   const answers = answeredAmong(replies)
-  const routes = [...clientRoutes(views, answers, asking.nodes)]
-  const [arrived, attempts] = await Promise.all([
+  const tryAll = async (routes: ReadonlyMap<string, readonly ClientRoute[]>) =>
+    (await Promise.all([...routes].map(([from, its]) => attemptsOf(service, from, its, asking)))).flat()
+  const [arrived, attempts, viaRouters] = await Promise.all([
     arrivedAgain(answers, asking),
-    Promise.all(routes.map(([from, its]) => attemptsOf(service, from, its, asking))),
+    tryAll(clientRoutes(views, answers, asking.nodes)),
+    tryAll(routerRoutes(views, answers, asking.peers)),
   ])
-  return { answers, attempts: attempts.flat(), ...(arrived && { arrived }), silent: silentAmong(replies) }
+  return {
+    answers,
+    attempts,
+    ...(viaRouters.length > 0 && { viaRouters }),
+    ...(arrived && { arrived }),
+    silent: silentAmong(replies),
+  }
 }
 
 /** Lets a node send what clients send. Older speakers ignore `via`, and their answer counts as none. */

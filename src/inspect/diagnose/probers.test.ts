@@ -28,6 +28,9 @@ test('by layer 2 another node plays the client, if the address is answered', () 
   assert.deepEqual([...clientRoutes(VIEWS, answers.slice(0, 1))], [])
 })
 
+test('it does so also if the speaker of the owner cannot be asked', () =>
+  assert.deepEqual([...clientRoutes(VIEWS.slice(1), answers.slice(1))], [['n2', [{ via: IP, through: 'n1' }]]]))
+
 test('by BGP it sends to the internal address of each announcing node', () => {
   const nodes = ['n1', 'n2', 'n3', 'n4'].map((name, index) => ({
     metadata: { name },

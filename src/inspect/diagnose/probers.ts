@@ -1,4 +1,5 @@
-import type { NodeResource } from '../../api/index.ts'
+import type { BGPPeerResource, NodeResource } from '../../api/index.ts'
+import { groupBy } from '../../core/sets.ts'
 import type { ClientAttempt, NeighborAnswer, ProbeAnswer, ServiceView } from '../../speaker-api/index.ts'
 
 /** The results of the speakers' probes. */
@@ -9,6 +10,8 @@ export interface Probes {
   readonly arrived?: Readonly<Record<string, number>>
   /** What became of packets that another node sent as clients do. */
   readonly attempts?: readonly Attempt[]
+  /** The same for packets that were sent to BGP routers. `through` is the name of the peer. */
+  readonly viaRouters?: readonly Attempt[]
 }
 
 export interface Attempt extends ClientAttempt {
@@ -53,11 +56,13 @@ export function clientRoutes(
   answers: readonly ProbeAnswer[],
   nodes: readonly NodeResource[] = [],
 ): ReadonlyMap<string, readonly ClientRoute[]> {
-  const byLayer2 = answers.flatMap(({ node, requests }) =>
-    Object.keys(requests)
-      .filter(ip => answers.some(({ neighbors }) => neighbors.some(one => one.ip === ip && one.answers.length > 0)))
-      .map((via): ClientRoute => ({ via, through: node })),
-  )
+  const found = answers.flatMap(({ neighbors }) => neighbors).filter(one => one.answers.length > 0)
+  const byLayer2 = [...groupBy(found, ({ ip }) => ip)].flatMap(([via, [{ answers: hosts }]]) => {
+    const owners = answers.filter(({ requests }) => requests[via] !== undefined).map(({ node }) => node)
+    // The owner's speaker may be out of reach for the very fault that the test would show.
+    const silent = hosts.flatMap(({ node }) => (views.some(view => view.node === node) ? [] : (node ?? [])))
+    return [...owners, ...silent].map((through): ClientRoute => ({ via, through }))
+  })
   const byBgp = views
     .filter(({ verdict }) => verdict?.bgp.announces)
     .flatMap(({ node }) => internalAddresses(node, nodes).map(via => ({ via, through: node })))
@@ -67,6 +72,25 @@ export function clientRoutes(
     if (asker !== undefined) routes.set(asker, [...(routes.get(asker) ?? []), route])
   }
   return routes
+}
+
+/** By testing node: the routers on its links that get the Service's routes. One node tests each. */
+export function routerRoutes(
+  views: readonly ServiceView[],
+  answers: readonly ProbeAnswer[],
+  peers: readonly BGPPeerResource[] = [],
+): ReadonlyMap<string, readonly ClientRoute[]> {
+  const all = answers.flatMap(({ node, reach = [] }) => {
+    const { verdict, sessions = [] } = views.find(view => view.node === node) ?? {}
+    const served = sessions.filter(({ state, notSent }) => state === 'established' && notSent.length === 0)
+    return (verdict?.bgp.announces ? served : []).flatMap(({ peer }) => {
+      const via = peers.find(({ metadata }) => metadata.name === peer)?.spec?.peerAddress
+      const isOnLink = reach.some(({ address, gateway }) => address === via && gateway === undefined)
+      return via !== undefined && isOnLink ? { node, via, through: peer } : []
+    })
+  })
+  const firsts = [...groupBy(all, ({ via }) => via).values()].map(([first]) => first)
+  return groupBy(firsts, ({ node }) => node)
 }
 
 export function internalAddresses(name: string, nodes: readonly NodeResource[] = []): string[] {

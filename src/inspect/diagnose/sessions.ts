@@ -1,6 +1,5 @@
 /** The BGP sessions of a Service, a node or a BGPPeer in one form, and the problems for which one is down. */
 import type { BGPPeerResource } from '../../api/index.ts'
-import { stateWord } from '../../control/speaker/bgp/index.ts'
 import { parseAddress } from '../../core/ip/index.ts'
 import { times } from '../../core/words.ts'
 import type { NeighborState, ServiceView, SessionCause, SessionView } from '../../speaker-api/index.ts'
@@ -61,7 +60,7 @@ function sessionOf(node: string, neighbor: NeighborState, cluster: Cluster): Ses
   return {
     node,
     peer,
-    name: `${node}: the session with ${peer} (${address} port ${port})`,
+    name: `on ${node}, the session with ${peer} (${address} port ${port})`,
     state,
     why: missing ?? lastClose?.reason,
     cause,
@@ -83,9 +82,10 @@ export function isDown({ state, cause, mayBeOld }: Session): boolean {
   return state !== 'established' && (cause !== undefined || (state !== 'unknown' && !mayBeOld))
 }
 
-/** `is Active: timed out`. A NOTIFICATION says more than the time-outs after it. */
-export function conditionOf({ state, why, notification = why, neighbor }: Session): string {
-  return `is ${neighbor ? stateWord(state) : 'down'}${notification === undefined ? '' : `: ${notification}`}`
+/** A NOTIFICATION says more than the time-outs after it. */
+export function whyDown({ why, notification, cause, spec }: Session): string | undefined {
+  if (cause === 'deviceMissing' && spec.vrf) return `the node has no VRF ${spec.vrf}`
+  return notification ?? why
 }
 
 export function evidenceOf({ neighbor }: Session): string[] {
@@ -129,6 +129,11 @@ export const CAUSES: Readonly<Record<SessionCause, Down>> = {
     remedy: session => ({
       fix: `let the router listen on ${placeOf(session)}, and configure this node as its neighbor`,
     }),
+  },
+  deviceMissing: {
+    code: 'vrfMissing',
+    seen: 'the node has no VRF of the name in the BGPPeer',
+    remedy: ({ node, peer }) => ({ fix: `create the VRF on ${node}, or correct spec.vrf of BGPPeer ${peer}` }),
   },
   badPeerAs: {
     code: 'asNumbersDiffer',

@@ -1,16 +1,17 @@
 /** Problems of the speakers' Pods. One missing speaker is only a warning, unless it explains a later failure. */
 import type { PodResource } from '../../api/index.ts'
-import { formatReason, type Reason } from '../../core/reason.ts'
+import type { Reason } from '../../core/reason.ts'
 import { counted } from '../../core/words.ts'
 import { membersOf } from '../explain/index.ts'
 import { type Cluster, podsOf } from '../source/index.ts'
 import { type Details, fail, pass, unknown, warn } from './check.ts'
 import type { Clues } from './clues.ts'
-import { type Gathered, hasLocalPolicy, slicesOf, stateOf } from './facts.ts'
+import { endpointNodes, type Gathered, hasLocalPolicy, stateOf } from './facts.ts'
 import { namespaceOf } from './installation.ts'
 import { expectedOn, placementOf, whyExcluded } from './placement.ts'
-import { aboutMissingPod, aboutPod } from './pod-trouble.ts'
+import { aboutPod, ailmentOf, missingPod } from './pod-trouble.ts'
 import { GUIDE, type Rows } from './row.ts'
+import { clauseOf, endsOf, quoted } from './sentence.ts'
 import { SESSION_PROBLEMS } from './sessions.ts'
 
 export const SPEAKERS: Rows = [
@@ -27,10 +28,10 @@ export const SPEAKERS: Rows = [
       const summary = 'no speaker runs, so nothing is announced'
       const [[node, reason] = []] = membersOf(cluster).absent
       if (node !== undefined && reason !== undefined)
-        return fail(`${summary}: ${formatReason(reason)}`, aboutSpeaker(node, reason, cluster, clues))
+        return fail(`${summary}: ${whyDown(node, reason, cluster, clues)}`, aboutSpeaker(node, reason, cluster, clues))
       const excluded = (cluster.snapshot.nodes ?? []).map(one => clues?.placement && whyExcluded(clues.placement, one))
       if (excluded[0] === undefined || excluded.includes(undefined))
-        return fail(summary, aboutMissingPod('speaker', clues, listPods(cluster)))
+        return fail(...missingPod(summary, 'speaker', clues, listPods(cluster)))
       return fail(`${summary}: ${excluded[0].why}`, { fix: excluded[0].fix })
     },
   },
@@ -41,7 +42,7 @@ export const SPEAKERS: Rows = [
     anchor: GUIDE.running,
     cluster(gathered) {
       if (!areAllSilent(gathered)) return undefined
-      const summary = `no speaker answers, so nothing is announced: ${gathered.answers.silent[0]!.error}`
+      const summary = `no speaker answers, so nothing is announced: ${quoted(gathered.answers.silent[0]!.error)}`
       return fail(summary, { reason: 'speakerSilent', fix: listPods(gathered.cluster) })
     },
   },
@@ -59,7 +60,7 @@ export const SPEAKERS: Rows = [
       return [...membersOf(cluster).absent]
         .filter(([node]) => !running.includes(node))
         .map(([node, reason]) =>
-          warn(`the speaker on ${node} is not working: ${formatReason(reason)}`, {
+          warn(`the speaker on ${node} is not working: ${whyDown(node, reason, cluster, clues)}`, {
             node,
             ...aboutSpeaker(node, reason, cluster, clues),
           }),
@@ -70,7 +71,7 @@ export const SPEAKERS: Rows = [
       const reason = membersOf(cluster).absent.get(name)
       if (reason === undefined || stateOf(subject) !== undefined) return undefined
       const details = { check: 'speaker', ...aboutSpeaker(name, reason, cluster, clues) }
-      return fail(`its speaker is not working: ${formatReason(reason)}`, details)
+      return fail(`its speaker is not working: ${whyDown(name, reason, cluster, clues)}`, details)
     },
   },
   {
@@ -84,7 +85,7 @@ export const SPEAKERS: Rows = [
       const reason = membersOf(cluster).absent.get(name)
       if (reason === undefined || stateOf(subject) === undefined) return undefined
       const details = { check: 'speaker', ...aboutSpeaker(name, reason, cluster, clues) }
-      return fail(`its speaker runs, but ${troubleIn(reason)}`, details)
+      return fail(`its speaker runs, but ${whyDown(name, reason, cluster, clues)}`, details)
     },
   },
   {
@@ -102,16 +103,13 @@ export const SPEAKERS: Rows = [
     anchor: GUIDE.running,
     explains: ['notAnnounced'],
     cluster: ({ cluster, clues }) =>
-      lacking(cluster).map(node =>
-        warn(`no speaker runs on ${node}, so it announces nothing`, {
-          node,
-          ...aboutMissingPod('speaker', clues, listPods(cluster)),
-        }),
-      ),
+      lacking(cluster).map(node => {
+        const statement = `no speaker runs on ${node}, so it announces nothing`
+        return { ...warn(...missingPod(statement, 'speaker', clues, listPods(cluster))), node }
+      }),
     node({ name, cluster, clues }) {
       if (!lacking(cluster).includes(name)) return undefined
-      const details = { check: 'speaker', ...aboutMissingPod('speaker', clues, listPods(cluster)) }
-      return fail('no speaker runs on it', details)
+      return { ...fail(...missingPod('no speaker runs on it', 'speaker', clues, listPods(cluster))), check: 'speaker' }
     },
   },
   {
@@ -122,8 +120,7 @@ export const SPEAKERS: Rows = [
     explains: ['notAnnounced'],
     service(subject) {
       if (!hasLocalPolicy(subject)) return undefined
-      const endpoints = slicesOf(subject).flatMap(({ endpoints = [] }) => endpoints)
-      return [...new Set(endpoints.flatMap(({ nodeName }) => nodeName ?? []))].flatMap(node => {
+      return endpointNodes(subject).flatMap(node => {
         const excluded = exclusionOf(node, subject.cluster)
         if (excluded === undefined) return []
         return warn(`no speaker runs on ${node}, which has an endpoint: ${excluded.why}`, { node, fix: excluded.fix })
@@ -140,6 +137,23 @@ export const SPEAKERS: Rows = [
     },
   },
   {
+    code: 'speakerLacksApiServer',
+    check: 'speakers',
+    seen: 'a speaker whose Pod is ready does not answer, and logs that its watches fail',
+    anchor: GUIDE.apiServer,
+    explains: ['speakerSilent', 'noSpeakerAnswers', 'notAnnounced', 'arpUnanswered'],
+    cluster: ({ cluster, clues, answers }) =>
+      answers.silent.flatMap(({ node }) => {
+        const said = clues?.complaints?.[speakerOn(node, cluster)?.metadata.name ?? ''] ?? []
+        if (said.length === 0) return []
+        return warn(`the speaker on ${node} learns of no changes from the API server: ${endsOf(said.at(-1)!)}`, {
+          node,
+          evidence: said.map(line => `log: ${line}`),
+          fix: `see that ${node} reaches the Service kubernetes (kube-proxy, firewall), and that speakers have their Roles`,
+        })
+      }),
+  },
+  {
     code: 'speakerSilent',
     check: 'speakers',
     seen: 'a speaker whose Pod is ready does not answer, or refuses the user',
@@ -150,7 +164,7 @@ export const SPEAKERS: Rows = [
       return gathered.answers.silent
         .filter(({ node }) => !absent.has(node))
         .map(({ node, error, isUnreachable }) =>
-          warn(`the speaker on ${node} cannot be asked: ${error}`, {
+          warn(`the speaker on ${node} cannot be asked: ${quoted(error)}`, {
             node,
             reason: 'speakerSilent',
             fix: isUnreachable
@@ -161,7 +175,7 @@ export const SPEAKERS: Rows = [
     },
     node: ({ name, cluster, state }) =>
       state instanceof Error && !membersOf(cluster).absent.has(name)
-        ? unknown(`its speaker cannot be asked: ${state.message}`, { check: 'speaker' })
+        ? unknown(`its speaker cannot be asked: ${quoted(state.message)}`, { check: 'speaker' })
         : undefined,
   },
   {
@@ -200,15 +214,16 @@ function notReady(gathered: Gathered) {
   return [...membersOf(cluster).absent]
     .filter(([node]) => running.includes(node))
     .map(([node, reason]) =>
-      warn(`the speaker on ${node} runs, but ${troubleIn(reason)}`, {
+      warn(`the speaker on ${node} runs, but ${whyDown(node, reason, cluster, clues)}`, {
         node,
         ...aboutSpeaker(node, reason, cluster, clues),
       }),
     )
 }
 
-function troubleIn({ object, message }: Reason): string {
-  return `its ${object?.kind} ${message}`
+function whyDown(node: string, reason: Reason, cluster: Cluster, clues: Clues | undefined): string {
+  const pod = speakerOn(node, cluster)
+  return reason.code === 'podNotReady' && pod !== undefined ? ailmentOf(pod, clues) : clauseOf(reason)
 }
 
 function areAllSilent(gathered: Gathered): boolean {
@@ -236,7 +251,7 @@ function aboutSpeaker(node: string, { code }: Reason, cluster: Cluster, clues: C
   return { reason: code, ...aboutPod(speakerOn(node, cluster), clues, listPods(cluster)) }
 }
 
-function speakerOn(node: string, { pods }: Cluster): PodResource | undefined {
+export function speakerOn(node: string, { pods }: Cluster): PodResource | undefined {
   return podsOf('speaker', pods).find(({ spec }) => spec?.nodeName === node)
 }
 

@@ -84,5 +84,8 @@ test('a long sentence is cut between words', () => {
   const headlineOf = (summary: string) => verdictOf([{ ...checkOf('fail noAddress'), summary }], 'x'.repeat(37)).summary
   const fitting = `${'word '.repeat(35)}last!`
   assert.equal(headlineOf(fitting), fitting)
-  assert.equal(headlineOf(`${'word '.repeat(33)}this: unbreakable-word`), `${'word '.repeat(33)}this …`)
+  assert.equal(
+    headlineOf(`it fails: ${'word '.repeat(50)}the cause`),
+    `it fails: ${'word '.repeat(15)}… ${'word '.repeat(15)}the cause`,
+  )
 })

@@ -105,7 +105,12 @@ function onePerProblem(checks: readonly Check[]): string[] {
     .map(({ summary }) => summary)
 }
 
-/** Sentences quote what Kubernetes, FRR and routers say, at any length. The check keeps all of it. */
+/**
+ * Sentences quote what Kubernetes, FRR and routers say, at any length. They begin with what fails and end with the
+ * cause, so the middle is left out. The check keeps all of it.
+ */
 function shortened(sentence: string, longest: number): string {
-  return sentence.length <= longest ? sentence : `${sentence.slice(0, longest - 1).replace(/[\s,:;]+\S*$/, '')} …`
+  if (sentence.length <= longest) return sentence
+  const half = Math.floor((longest - 1) / 2)
+  return `${sentence.slice(0, half).replace(/[\s,:;]+\S*$/, '')} … ${sentence.slice(-half).replace(/^\S*\s+/, '')}`
 }

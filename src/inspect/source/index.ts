@@ -25,6 +25,7 @@ export {
   bgpModeOf,
   type Component,
   lbClassOf,
+  memberlistLabelsOf,
   metricsPortOf,
   podsOf,
   speakerNodes,

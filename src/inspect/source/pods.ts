@@ -44,6 +44,12 @@ export function speakerOptions(
   }
 }
 
+/** The selector by which a speaker finds the others. */
+export function memberlistLabelsOf(pod: PodResource): string | undefined {
+  const container = containerOf(pod) ?? {}
+  return flagOf(container, 'ml-labels') ?? variableOf(container, 'METALLB_ML_LABELS')
+}
+
 /** `--port` of a speaker or controller, at which it serves its metrics and its state. */
 export function metricsPortOf(pod: PodResource): number {
   return Number(flagOf(containerOf(pod) ?? {}, 'port')) || DEFAULT_PORT

@@ -43,6 +43,11 @@ test('only an answer to this SYN counts', () => {
   assert.equal(answerIn(answer(0x12).subarray(0, 50), syn), undefined, 'cut off')
 })
 
+test('a SYN that a router sends back is recognised', () => {
+  assert.equal(answerIn(BYTES, syn), 'returned')
+  assert.equal(answerIn(BYTES, { ...syn, sequence: 7 }), undefined)
+})
+
 test('IPv6', () => {
   const six = { source: parseAddress('2001:db8::2')!, destination: parseAddress('2001:db8::a')! }
   const frame = synFrame({ ...syn, ...six })

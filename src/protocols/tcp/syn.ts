@@ -72,14 +72,15 @@ function ipv6Header([source, destination]: Ends, length: number): Uint8Array {
   return new Writer(40).u32(0x60000000).u16(length).u8(TCP).u8(TTL).put(source).put(destination).finish()
 }
 
-/** What the frame answers to the SYN. Undefined for any other frame. */
+/** What the frame answers to the SYN. `returned`: it is the SYN itself. Undefined for any other frame. */
 export function answerIn(
   frame: Uint8Array,
   { source, port, sourcePort, sequence }: SynPacket,
-): 'accepted' | 'refused' | undefined {
+): 'accepted' | 'refused' | 'returned' | undefined {
   const at = HEADER_LENGTH + (source.family === 'ipv4' ? (frame[HEADER_LENGTH]! & 15) * 4 : 40)
   if (frame.length < at + TCP_HEADER) return undefined
   const view = new DataView(frame.buffer, frame.byteOffset + at)
+  if (view.getUint16(0) === sourcePort && view.getUint32(4) === sequence) return 'returned'
   const isAnswer = view.getUint16(0) === port && view.getUint16(2) === sourcePort
   const flags = view.getUint8(13)
   if (!isAnswer || (flags & ACK) === 0 || view.getUint32(8) < sequence + 1) return undefined

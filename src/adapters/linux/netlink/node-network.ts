@@ -18,6 +18,10 @@ export class LinuxNodeNetwork implements NodeNetwork {
     return askKernel(query => query.link(query.route(address).index).name)
   }
 
+  gatewayTo(address: Address): Address | undefined {
+    return askKernel(query => query.gateway(address))
+  }
+
   accepts(client: Address, own: Address, interfaceIndex: number): boolean {
     return askKernel(query => query.accepts(client, own, interfaceIndex)) ?? true
   }

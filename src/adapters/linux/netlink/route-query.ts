@@ -65,6 +65,12 @@ export class RouteQuery {
     return chosen && addressFromBytes(chosen)
   }
 
+  /** Undefined if the route uses no router. @throws SystemError */
+  gateway(to: Address): Address | undefined {
+    const gateway = this.#routeAttributes(to, undefined, undefined).get(RTA_GATEWAY)
+    return gateway && addressFromBytes(gateway)
+  }
+
   /**
    * Whether the kernel takes a packet from one address to an own one that arrives on the interface: ip_route_input() of
    * Linux decides.

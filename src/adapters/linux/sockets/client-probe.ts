@@ -41,7 +41,7 @@ export class LinuxClientProbe implements ClientProbe {
     this.#random = random
   }
 
-  async syn({ on, to, source, address, port, length }: ClientSyn): Promise<'accepted' | 'refused' | undefined> {
+  async syn({ on, to, source, address, port, length }: ClientSyn): ReturnType<ClientProbe['syn']> {
     if (on.mac === undefined) return undefined
     const link = new PacketSocket(on.index, ETHERTYPE[address.family], tcpFrames(address.family))
     const packet = {

@@ -160,11 +160,16 @@ function causeOf(reason: CloseReason, before: SessionCause | undefined): Session
   if (reason.kind === 'error') return reason.error.code === 'BAD_PEER_AS' ? 'badPeerAs' : undefined
   if (reason.kind === 'notification received') return causeIn(reason.notification)
   if (isNotified(before)) return before
-  return reason.kind === 'transport' && reason.code === 'ECONNREFUSED' ? 'connectionRefused' : undefined
+  return reason.kind === 'transport' ? NOT_CONNECTED[reason.code ?? ''] : undefined
+}
+
+const NOT_CONNECTED: Readonly<Record<string, SessionCause>> = {
+  ECONNREFUSED: 'connectionRefused',
+  ENODEV: 'deviceMissing',
 }
 
 function isNotified(cause: SessionCause | undefined): boolean {
-  return cause !== undefined && cause !== 'connectionRefused'
+  return cause !== undefined && !Object.values(NOT_CONNECTED).includes(cause)
 }
 
 /** By code and subcode: RFC 4271 section 6.2, RFC 4486 section 3. */

@@ -4,8 +4,7 @@ import type { SignatureFaults } from '../../../ports/index.ts'
 import { BgpError, type CloseReason } from '../../../protocols/bgp/index.ts'
 import { SignatureWatch, signatureNote } from './signatures.ts'
 
-const GUESS =
-  'maybe because the passwords differ, the router does not know this node, or the port is closed or filtered'
+const GUESS = 'maybe the passwords differ, the router does not know this node, or the port is filtered'
 const SIGNED = { md5Password: 'x' }
 const AO = { aoKeys: [{ sendId: 1, receiveId: 1, algorithm: 'hmac-sha-1-96', secret: 'x' }] } as const
 const SILENT: CloseReason = { kind: 'transport', message: 'the peer did not answer in time', code: 'ETIMEDOUT' }

@@ -6,8 +6,7 @@ import type { CloseReason } from '../../../protocols/bgp/index.ts'
  * A router drops a signed SYN in silence if it has another key, or none for this address and port (RFC 2385 section
  * 2.0).
  */
-const UNANSWERED =
-  'maybe because the passwords differ, the router does not know this node, or the port is closed or filtered'
+const UNANSWERED = 'maybe the passwords differ, the router does not know this node, or the port is filtered'
 
 type Signed = Pick<StreamTarget, 'md5Password' | 'aoKeys'>
 

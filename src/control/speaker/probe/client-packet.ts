@@ -11,8 +11,8 @@ const MOST_PORTS = 4
 
 /**
  * `via` are the addresses for whose MACs a client or its router would ask: those of the Service that are announced by
- * layer 2, and those of nodes that announce it by BGP. What is not on a network of this node, or does not answer ARP or
- * NDP, is left out.
+ * layer 2, and those of nodes that announce it by BGP and of their routers. What is not on a network of this node, or
+ * does not answer ARP or NDP, is left out.
  */
 export async function tryAsClient(
   { service, forbidden = [] }: ProbeSubject,

@@ -1,6 +1,6 @@
 /**
- * Tests the path to a Service from this node, for `metallbctl diagnose`. Sends only ARP and NDP requests, and opens TCP
- * connections.
+ * Tests the path to a Service from this node, for `metallbctl diagnose`. Sends only ARP and NDP requests and pings, and
+ * opens TCP connections.
  */
 
 import {
@@ -9,19 +9,17 @@ import {
   parseService,
   type ServiceResource,
 } from '../../../api/kubernetes/index.ts'
-import { type Address, formatAddress, isOnLink, parseAddress, prefixOf, prefixRange } from '../../../core/ip/index.ts'
+import {
+  type Address,
+  formatAddress,
+  isOnLink,
+  parseAddress,
+  prefixOf,
+  prefixRange,
+  sameAddress,
+} from '../../../core/ip/index.ts'
 import type { Service } from '../../../core/service.ts'
-import type {
-  AddressClaims,
-  ClientProbe,
-  Clock,
-  Interfaces,
-  Membership,
-  NetworkInterface,
-  NodeNetwork,
-  RequestCounts,
-  StreamPort,
-} from '../../../ports/index.ts'
+import type { Clock, Membership, NetworkInterface, RequestCounts, StreamPort } from '../../../ports/index.ts'
 import { rpFilterOf } from '../../../ports/index.ts'
 import type {
   ClientPath,
@@ -32,15 +30,13 @@ import type {
   ProbeAnswer,
 } from '../../../speaker-api/index.ts'
 import { tryConnection } from './connection.ts'
+import { type Destination, type ReachOptions, reachOf, SHORT } from './reach.ts'
 
-export interface ProbeOptions {
+export interface ProbeOptions extends ReachOptions {
   readonly node: string
-  readonly neighbors: Pick<AddressClaims, 'whoHas'> & RequestCounts
-  readonly interfaces: Pick<Interfaces, 'current'>
+  readonly neighbors: ReachOptions['neighbors'] & RequestCounts
   readonly membership: Pick<Membership, 'speakerOf'>
-  readonly network: NodeNetwork
   readonly streams: Pick<StreamPort, 'connect'>
-  readonly client: ClientProbe
   readonly clock: Clock
   /** Addresses of the BGP routers of this node. */
   readonly routers: () => readonly Address[]
@@ -61,17 +57,18 @@ const EXAMPLES = [parseAddress('198.51.100.1')!, parseAddress('2001:db8:ffff::1'
 const LONGEST = 9216
 /** The most connections of one probe. */
 const MOST_CONNECTIONS = 64
+/** Each router that does not answer takes a second. */
+const MOST_ROUTERS = 2
 
 export async function probeService(subject: ProbeSubject, options: ProbeOptions): Promise<ProbeAnswer> {
   const { node, neighbors } = options
   const { forbidden = [] } = subject
   const service = parseService(subject.service)
   const addresses = service.ingress.flatMap(({ address }) => address ?? [])
-  const connecting = Promise.all(targetsOf(subject, service).map(target => tryTarget(target, options)))
-  const answers: NeighborAnswer[] = []
-  // One after the other, because the responder sends one request at a time.
-  for (const address of addresses) answers.push(...(await whoAnswers(address, options)))
-  const connections = await connecting
+  const [connections, { answers, reach }] = await Promise.all([
+    Promise.all(targetsOf(subject, service).map(target => tryTarget(target, options))),
+    askNeighbors(subject, addresses, options),
+  ])
   const facing = facingInterfaces(addresses, options)
   return {
     node,
@@ -80,10 +77,28 @@ export async function probeService(subject: ProbeSubject, options: ProbeOptions)
     interfaces: facing.map(one => describe(one, addresses, options)),
     clients: facing.flatMap(one => clientPaths(one, addresses, subject.client, options)),
     connections,
+    ...(reach.length > 0 && { reach }),
     ...(forbidden.length > 0 && { untested: forbidden.slice(0, MOST_CONNECTIONS) }),
     ...connectionTable(options),
     ...(options.network.hasReturnPath?.() && { hasReturnPath: true }),
   }
+}
+
+/** One after the other, because the responder sends one request at a time. */
+async function askNeighbors(subject: ProbeSubject, addresses: readonly Address[], options: ProbeOptions) {
+  const answers: NeighborAnswer[] = []
+  for (const address of addresses) answers.push(...(await whoAnswers(address, options)))
+  return { answers, reach: await reachOf(destinationsOf(subject, addresses, options), options) }
+}
+
+function destinationsOf({ client }: ProbeSubject, addresses: readonly Address[], options: ProbeOptions): Destination[] {
+  const examples = EXAMPLES.filter(example => addresses.some(({ family }) => family === example.family))
+  const clients = client === undefined ? examples : [client]
+  const routers = options.routers().slice(0, MOST_ROUTERS)
+  return [
+    ...clients.map((address): Destination => ({ to: client === undefined ? 'default' : 'client', address })),
+    ...routers.map((address): Destination => ({ to: 'router', address })),
+  ]
 }
 
 /** How full the table of connection tracking is. Absent if the kernel does not track connections. */
@@ -186,14 +201,15 @@ function facingInterfaces(addresses: readonly Address[], options: ProbeOptions):
 function describe(
   { name, mac, carrier }: NetworkInterface,
   addresses: readonly Address[],
-  { network }: ProbeOptions,
+  { network, excludes }: ProbeOptions,
 ): FacingInterface {
   const number = (path: string) => Number(network.setting(path) ?? 0)
   const rpFilter = rpFilterOf(name, network)
   const isForwarding = addresses.every(({ family }) => number(`net/${family}/conf/${name}/forwarding`) === 1)
   const mtu = network.mtuOf(name)
   const link = { name, ...(mac && { mac }), ...(mtu !== undefined && { mtu }), carrier }
-  return { ...link, rpFilter, isForwarding, dropsBroadcasts: network.dropsBroadcasts(name) }
+  const excluded = excludes(name) && { isExcluded: true }
+  return { ...link, rpFilter, isForwarding, dropsBroadcasts: network.dropsBroadcasts(name), ...excluded }
 }
 
 function clientPaths(
@@ -215,9 +231,6 @@ function clientPaths(
 
 type Target = Omit<Connection, 'isOpen' | 'why'>
 
-/** Shorter than what any network passes (RFC 791). */
-const SHORT = 100
-
 async function tryTarget(target: Target, options: ProbeOptions): Promise<Connection> {
   const { client, network } = options
   const address = parseAddress(target.address)
@@ -229,12 +242,22 @@ async function tryTarget(target: Target, options: ProbeOptions): Promise<Connect
       ? closed('nobody listens on this UDP port')
       : connection
   const failure = await tryConnection({ address, port: target.port }, options)
-  if (failure !== undefined) return { ...target, isOpen: false, ...failure }
-  if (target.to !== 'endpoint') return connection
+  if (target.to !== 'endpoint') return { ...target, isOpen: failure === undefined, ...failure }
+  if (failure !== undefined) return { ...target, isOpen: false, ...failure, ...(await wayTo(address, options)) }
   const length = network.mtuOf(network.routeTo(address) ?? '')
   if (length === undefined || length > LONGEST) return connection
   const isLost = (await client.echo(address, SHORT)) && !(await client.echo(address, length))
   return isLost ? { ...connection, loses: length } : connection
+}
+
+/** What tells a missing route from a filter for the port. */
+async function wayTo(endpoint: Address, { network, client }: ProbeOptions): Promise<Partial<Connection>> {
+  const example = EXAMPLES.find(({ family }) => family === endpoint.family)!
+  const [own, usual] = [network.gatewayTo(endpoint), network.gatewayTo(example)]
+  return {
+    answersPing: await client.echo(endpoint, SHORT),
+    ...(own && usual && sameAddress(own, usual) && { defaultGateway: formatAddress(own) }),
+  }
 }
 
 /** The endpoints, and the Service's addresses, which kube-proxy forwards to them: only TCP shows whether it does. */

@@ -1,0 +1,67 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { setImmediate } from 'node:timers/promises'
+import { type Address, formatAddress, type Mac } from '../../../core/ip/index.ts'
+import { ip, link, service, slice, withKernel } from '../../../testing/probing-node.ts'
+import { type ProbeOptions, probeService } from './index.ts'
+
+const CLIENT = '198.51.100.7'
+const GATEWAY = '192.0.2.254'
+
+interface Network {
+  readonly gateway?: string
+  /** The hosts that answer pings, and those that answer ARP. */
+  readonly pinged?: readonly string[]
+  readonly present?: readonly string[]
+}
+
+function nodeIn({ gateway, pinged = [], present = [] }: Network, changes: Partial<ProbeOptions> = {}) {
+  const pings: string[] = []
+  const echo = async (address: Address) => {
+    pings.push(formatAddress(address))
+    return pinged.includes(formatAddress(address))
+  }
+  const whoHas = async (address: Address) =>
+    present.includes(formatAddress(address)) ? ['02:00:00:00:00:99' as Mac] : []
+  const options = withKernel(
+    { gatewayTo: () => (gateway === undefined ? undefined : ip(gateway)) },
+    { neighbors: { whoHas, requestsFor: () => 0 }, routers: () => [], ...changes },
+  )
+  return { pings, options: { ...options, client: { ...options.client, echo } } }
+}
+
+const tunnel = { interfaces: { current: () => [{ ...link(1, 'eth0', '192.0.2.1', 24), noArp: true }] } }
+
+const CASES: [name: string, network: Network, expected: object, changes?: Partial<ProbeOptions>][] = [
+  ['answers', { gateway: GATEWAY, pinged: [CLIENT] }, { gateway: GATEWAY, answersPing: true }],
+  ['is behind a gateway that answers pings', { gateway: GATEWAY, pinged: [GATEWAY] }, { gateway: GATEWAY }],
+  ['is behind a gateway that answers only ARP', { gateway: GATEWAY, present: [GATEWAY] }, { gateway: GATEWAY }],
+  ['is behind a missing gateway', { gateway: GATEWAY }, { gateway: GATEWAY, isNextHopMissing: true }],
+  ['is on the link and ignores pings', { present: [CLIENT] }, {}],
+  ['is missing from the link', {}, { isNextHopMissing: true }],
+  ['is on a link without ARP', {}, {}, tunnel],
+  ['is on a link that is excluded from layer 2', {}, {}, { excludes: () => true }],
+]
+for (const [name, network, expected, changes] of CASES)
+  test(`the client ${name}`, async () => {
+    const subject = { service, endpointSlices: [], client: ip(CLIENT) }
+    const { reach } = await probeService(subject, nodeIn(network, changes).options)
+    assert.deepEqual(reach, [{ to: 'client', address: CLIENT, interface: 'eth0', answersPing: false, ...expected }])
+  })
+
+test('without a client only the default gateway is pinged', async () => {
+  const { pings, options } = nodeIn({ gateway: GATEWAY })
+  const { reach = [] } = await probeService({ service, endpointSlices: [] }, options)
+  assert.deepEqual(pings, [GATEWAY])
+  assert.deepEqual(
+    reach.map(({ to, isNextHopMissing }) => [to, isNextHopMissing]),
+    [['default', true]],
+  )
+})
+
+test('a ping that may not be sent fails the probe, and not the process, while a request waits for its answer', async () => {
+  const neighbors = { whoHas: () => setImmediate([]), requestsFor: () => 0 }
+  const { options } = nodeIn({}, { neighbors })
+  const client = { ...options.client, echo: () => Promise.reject(new Error('EPERM')) }
+  await assert.rejects(probeService({ service, endpointSlices: [slice] }, { ...options, client }), /EPERM/)
+})

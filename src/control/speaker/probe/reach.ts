@@ -1,0 +1,60 @@
+/** How this node reaches a client or a router: the route, whether its next hop exists, and whether a ping returns. */
+import { type Address, formatAddress } from '../../../core/ip/index.ts'
+import type { AddressClaims, ClientProbe, Interfaces, NodeNetwork } from '../../../ports/index.ts'
+import type { Reach } from '../../../speaker-api/index.ts'
+
+/** Shorter than what any network passes (RFC 791). */
+export const SHORT = 100
+
+export interface ReachOptions {
+  readonly neighbors: Pick<AddressClaims, 'whoHas'>
+  readonly interfaces: Pick<Interfaces, 'current'>
+  readonly network: NodeNetwork
+  readonly client: ClientProbe
+  /** Whether nothing is announced on the interface (`excludel2.yaml`). */
+  readonly excludes: (name: string) => boolean
+}
+
+export interface Destination {
+  readonly to: Reach['to']
+  readonly address: Address
+}
+
+/** Leaves out what the node has no route to, and its own addresses. */
+export async function reachOf(destinations: readonly Destination[], options: ReachOptions): Promise<Reach[]> {
+  const pinged = await Promise.all(destinations.map(destination => ping(destination, options)))
+  const found: Reach[] = []
+  // One after the other, because the responder sends one request at a time.
+  for (const { reach, silentHop } of pinged.flat()) {
+    const isMissing = silentHop !== undefined && (await lacksMac(silentHop, reach.interface, options))
+    found.push({ ...reach, ...(isMissing && { isNextHopMissing: true }) })
+  }
+  return found
+}
+
+/** Nothing is sent to the address that only stands for the default route. */
+async function ping({ to, address }: Destination, { network, client }: ReachOptions) {
+  const on = network.routeTo(address)
+  if (on === undefined || on === 'lo') return []
+  const gateway = network.gatewayTo(address)
+  const [answersPing, gatewayAnswers] = await Promise.all([
+    to === 'default' ? undefined : client.echo(address, SHORT),
+    gateway && client.echo(gateway, SHORT),
+  ])
+  const reach: Reach = {
+    to,
+    address: formatAddress(address),
+    interface: on,
+    ...(gateway && { gateway: formatAddress(gateway) }),
+    ...(answersPing !== undefined && { answersPing }),
+  }
+  const hop = gateway ?? (to === 'default' ? undefined : address)
+  return [{ reach, silentHop: answersPing || gatewayAnswers ? undefined : hop }]
+}
+
+/** Many hosts ignore pings, but none ignores ARP and NDP. The responder asks only where it would also answer. */
+async function lacksMac(hop: Address, on: string, { interfaces, neighbors, excludes }: ReachOptions): Promise<boolean> {
+  const link = interfaces.current().find(({ name }) => name === on)
+  if (link?.mac === undefined || link.noArp || !link.broadcast || excludes(on)) return false
+  return (await neighbors.whoHas(hop, on)).length === 0
+}

@@ -1,0 +1,30 @@
+/** A headline is one statement and at most one reason, after a colon. These make reasons that have no colon. */
+import type { Reason } from '../../core/reason.ts'
+
+/** For what Kubernetes, FRR and routers say. Their errors are chains: `dial: connect: refused`. */
+export function quoted(text: string): string {
+  return text.replaceAll(': ', ', ')
+}
+
+/** Upstream's errors name the object first and the cause last. Between them is where in the code it happened. */
+export function endsOf(chain: string): string {
+  const [first, ...rest] = chain.split(': ')
+  return rest.length === 0 ? chain : `${first}, ${lastLinkOf(rest.join(': '))}`
+}
+
+/** The last link of a chain. If that is only a value, also the one before it. */
+export function lastLinkOf(chain: string): string {
+  const links = chain.split(': ')
+  return links.slice(links.at(-1)!.includes(' ') ? -1 : -2).join(' ')
+}
+
+export function withReason(statement: string, reason: string | undefined): string {
+  return reason === undefined ? statement : `${statement}: ${quoted(reason)}`
+}
+
+/** The message of a reason that has an object says what that object is or does. */
+export function clauseOf({ object, message }: Reason): string {
+  if (object === undefined) return quoted(message)
+  const name = object.kind === 'Service' ? `${object.namespace}/${object.name}` : object.name
+  return `${object.kind} ${name} ${quoted(message)}`
+}

@@ -1,0 +1,2 @@
+base: healthy-layer2
+cluster services web metadata labels: { service.kubernetes.io/service-proxy-name: other }

@@ -1,0 +1,3 @@
+base: new-service
+cluster pods controller-0: null
+clues scaledToZero: controller

@@ -1,0 +1,3 @@
+base: client-answers-every-node
+probes answers node2 reach:
+  - { to: client, address: 198.51.100.7, interface: eth0, gateway: 192.168.10.99, answersPing: false, isNextHopMissing: true }

@@ -1,0 +1,2 @@
+base: healthy-layer2
+probes attempts * answer: refused

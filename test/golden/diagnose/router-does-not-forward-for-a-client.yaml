@@ -1,0 +1,2 @@
+base: router-does-not-forward
+client: 198.51.100.7

@@ -1,0 +1,2 @@
+base: router-forwards-to-the-service
+probes viaRouters * answer: none

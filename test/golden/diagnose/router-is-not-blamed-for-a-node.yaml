@@ -1,0 +1,2 @@
+base: router-does-not-forward
+probes attempts 0 answer: none

@@ -1,0 +1,4 @@
+base: healthy-bgp
+answers views * configuration refused: >-
+  BGPPeer metallb-system/tor spec.passwordSecret: parsing peer tor failed to parse peer tor password secret:
+  secret ref not found for peer config "metallb-system"/"tor": there is no Secret bgp-password in the namespace of the peer
