@@ -40,6 +40,7 @@ const CLUSTERS: readonly TestCluster[] = [
     scenarios: ['operator', 'all-in-one'],
   },
   { name: 'prefix', nodes: 2, proxy: 'nftables', scenarios: ['ipv6-prefix'], isOnRequest: true },
+  { name: 'diagnose', nodes: 3, proxy: 'nftables', scenarios: ['diagnose', 'diagnose-pods'], isOnRequest: true },
   { name: 'versions', nodes: 1, proxy: 'nftables', scenarios: ['helm-versions'], isOnRequest: true },
   { name: 'release', nodes: 3, proxy: 'nftables', hasFrr: true, scenarios: ['registry', 'rights'], isOnRequest: true },
   {

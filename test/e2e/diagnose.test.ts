@@ -8,28 +8,32 @@ import { join } from 'node:path'
 import { after, before, describe, test } from 'node:test'
 import { must, run, waitFor } from '../../src/lab/index.ts'
 import { CATALOGUE } from '../faults/catalogue.ts'
-import { HEALTHY, namedRightly, type Outcome, tryFault } from '../faults/fault.ts'
-import { METALLBCTL, Scene, SERVICES } from '../faults/scene.ts'
+import { askOnce, HEALTHY, type Outcome, tryFault } from '../faults/fault.ts'
+import { buildLabScene, type LabScene, METALLBCTL, SERVICES } from '../faults/scene.ts'
+import { hasAddress } from '../faults/symptoms.ts'
 import { BIRD } from '../interop/bird.ts'
 import { whyNotInstalled } from '../skip.ts'
+import { eventually } from './eventually.ts'
 import { whyNoLab } from './harness.ts'
 
 describe('metallbctl diagnose', { skip: whyNoLab() ?? whyNotInstalled(BIRD) ?? false }, () => {
-  let scene: Scene
+  let scene: LabScene
 
   before(async () => {
-    scene = await Scene.build('diagnose')
+    scene = await buildLabScene('diagnose')
   })
   after(() => scene?.close())
 
   const expectRight = ({ isRight, verdict }: Outcome) => assert.ok(isRight, JSON.stringify(verdict))
+  /** Status objects and the speakers' lists of members follow a start or a repair later than the traffic does. */
+  const becomesHealthy = (...words: string[]) =>
+    eventually(async () => expectRight(await askOnce(scene, words, HEALTHY)))
 
   for (const service of SERVICES)
-    test(`nothing is wrong with the healthy Service ${service}`, async () =>
-      expectRight(await namedRightly(scene, ['service', `default/${service}`], HEALTHY)))
+    test(`nothing is wrong with the healthy Service ${service}`, () => becomesHealthy('service', `default/${service}`))
 
   for (const words of [['node', 'node1'], ['peer', 'tor'], ['config']])
-    test(`nothing is wrong with ${words.join(' ')}`, async () => expectRight(await namedRightly(scene, words, HEALTHY)))
+    test(`nothing is wrong with ${words.join(' ')}`, () => becomesHealthy(...words))
 
   for (const [protocol, service] of Object.entries({ arp: 'web', ndp: 'six' }))
     test(`probe ${protocol} names the MAC of the owner`, async () => {
@@ -49,7 +53,8 @@ spec: { myASN: 64512, peerASN: 64513, peerAddress: 192.168.10.2, password: ${pas
   nodeSelectors: [{ matchLabels: { rack: z } }] }`),
     )
     t.after(await scene.service('orphan', 'nothing'))
-    const live = await namedRightly(scene, ['service', 'default/orphan'], {
+    await hasAddress(scene, 'orphan')
+    const live = await askOnce(scene, ['service', 'default/orphan'], {
       phase: 'announcement',
       says: /app=nothing/,
     })
@@ -86,6 +91,5 @@ spec: { myASN: 64512, peerASN: 64513, peerAddress: 192.168.10.2, password: ${pas
   for (const fault of CATALOGUE.filter(({ isInCi }) => isInCi))
     test(fault.name, async () => expectRight(await tryFault(scene, fault)))
 
-  test('all faults are repaired again', async () =>
-    expectRight(await namedRightly(scene, ['service', 'default/web'], HEALTHY)))
+  test('all faults are repaired again', () => becomesHealthy('service', 'default/web'))
 })

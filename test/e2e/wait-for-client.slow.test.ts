@@ -9,7 +9,7 @@ import { rootCertificates } from 'node:tls'
 import type { Diagnosis } from '../../src/inspect/diagnose/index.ts'
 import { type Host, waitFor } from '../../src/lab/index.ts'
 import { nodeCommand } from '../../src/lab/programs.ts'
-import { Scene } from '../faults/scene.ts'
+import { buildLabScene, type LabScene } from '../faults/scene.ts'
 import { BIRD } from '../interop/bird.ts'
 import { whyNotInstalled } from '../skip.ts'
 import { whyNoLab } from './harness.ts'
@@ -18,10 +18,10 @@ const CLIENT = '192.168.10.2'
 const NAMED = ['--client', CLIENT]
 
 describe('diagnose --wait-for-client', { skip: whyNoLab() ?? whyNotInstalled(BIRD) ?? false }, () => {
-  let scene: Scene
+  let scene: LabScene
 
   before(async () => {
-    scene = await Scene.build('wait-client')
+    scene = await buildLabScene('wait-client')
     const isHealthy = async (service: string) =>
       (await scene.diagnose(['service', `default/${service}`])).verdict.status === 'pass'
     for (const service of ['web', 'six', 'routed']) await waitFor(() => isHealthy(service), `${service} to work`)

@@ -1,5 +1,6 @@
 /** Services that get no address. */
 import type { Fault } from './fault.ts'
+import { atOnce, isRefused } from './symptoms.ts'
 
 const annotated = (name: string, annotations: string, spec = '') => `
 apiVersion: v1
@@ -18,6 +19,7 @@ spec: { ${spec} }
 export const ALLOCATION: readonly Fault[] = [
   {
     name: 'the requested address is in no pool',
+    shows: isRefused,
     provoke: scene => scene.create(annotated('outside', 'metallb.io/loadBalancerIPs: 198.51.100.9')),
     service: 'outside',
     phase: 'allocation',
@@ -25,6 +27,7 @@ export const ALLOCATION: readonly Fault[] = [
   },
   {
     name: 'the requested address belongs to another Service',
+    shows: isRefused,
     provoke: async scene =>
       scene.create(annotated('second', `metallb.io/loadBalancerIPs: ${await scene.addressOf('web')}`)),
     service: 'second',
@@ -34,6 +37,7 @@ export const ALLOCATION: readonly Fault[] = [
   },
   {
     name: 'two Services share an address and want the same port',
+    shows: isRefused,
     provoke: scene => {
       const shared = 'metallb.io/allow-shared-ip: one, metallb.io/loadBalancerIPs: 192.168.10.229'
       return scene.create(annotated('share-1', shared) + annotated('share-2', shared))
@@ -44,6 +48,7 @@ export const ALLOCATION: readonly Fault[] = [
   },
   {
     name: 'no pool has IPv6 addresses for everybody',
+    shows: isRefused,
     provoke: scene => scene.service('no-six', 'web', 'ipFamilies: [IPv6]'),
     service: 'no-six',
     phase: 'allocation',
@@ -51,6 +56,7 @@ export const ALLOCATION: readonly Fault[] = [
   },
   {
     name: 'the pool lacks a family that the Service requires',
+    shows: isRefused,
     provoke: scene =>
       scene.create(annotated('dual', 'metallb.io/address-pool: lan', 'ipFamilyPolicy: RequireDualStack')),
     service: 'dual',
@@ -59,6 +65,7 @@ export const ALLOCATION: readonly Fault[] = [
   },
   {
     name: 'the pool in the annotation does not exist',
+    shows: isRefused,
     provoke: scene => scene.create(annotated('typo', 'metallb.io/address-pool: lann')),
     service: 'typo',
     phase: 'allocation',
@@ -66,6 +73,7 @@ export const ALLOCATION: readonly Fault[] = [
   },
   {
     name: 'the pool is used up',
+    shows: isRefused,
     provoke: scene =>
       scene.create(
         pool('tiny', 'addresses: [192.168.10.240/32], autoAssign: false') +
@@ -79,6 +87,7 @@ export const ALLOCATION: readonly Fault[] = [
   },
   {
     name: 'the pool serves another namespace',
+    shows: isRefused,
     provoke: scene =>
       scene.create(
         pool('theirs', 'addresses: [192.168.10.241/32], serviceAllocation: { namespaces: [shop] }') +
@@ -90,6 +99,7 @@ export const ALLOCATION: readonly Fault[] = [
   },
   {
     name: 'the Service is for another load balancer',
+    shows: atOnce,
     provoke: scene => scene.service('classy', 'web', 'loadBalancerClass: example.com/other'),
     service: 'classy',
     phase: 'allocation',
@@ -97,6 +107,7 @@ export const ALLOCATION: readonly Fault[] = [
   },
   {
     name: 'the Service is of type ClusterIP',
+    shows: atOnce,
     provoke: scene => scene.create(annotated('inner', '').replace('type: LoadBalancer', 'type: ClusterIP')),
     service: 'inner',
     phase: 'allocation',
@@ -104,6 +115,7 @@ export const ALLOCATION: readonly Fault[] = [
   },
   {
     name: 'the requested address is no address',
+    shows: isRefused,
     provoke: scene => scene.create(annotated('garbled', 'metallb.io/loadBalancerIPs: 192.168.10.2O1')),
     service: 'garbled',
     phase: 'allocation',

@@ -1,11 +1,9 @@
 /** Services with an address that no node announces, or that several do. */
 import type { Fault } from './fault.ts'
-import { all, type Scene, type Undo } from './scene.ts'
+import { all, type LabScene, type Scene } from './scene.ts'
+import { arpAnswers, hasAddress, twoOwners } from './symptoms.ts'
 
 const EXCLUDE = 'node.kubernetes.io/exclude-from-external-load-balancers'
-
-const everyNode = async (scene: Scene, breakOne: (node: string) => Promise<Undo>) =>
-  all(...(await Promise.all(scene.lab.plan.nodes.map(({ name }) => breakOne(name)))))
 
 const label = (scene: Scene, node: string, name: string, value: string | null = '') =>
   scene.patch(`node ${node}`, { metadata: { labels: { [name]: value } } }, { metadata: { labels: { [name]: null } } })
@@ -33,17 +31,19 @@ const unready = { status: { conditions: [{ type: 'Ready', status: 'False', reaso
 const BETWEEN_SPEAKERS =
   ' chain forward {\n type filter hook forward priority 0\n ip protocol { tcp, udp } th dport 7946-7947 drop\n }'
 
-export const ANNOUNCEMENT: readonly Fault[] = [
+export const ANNOUNCEMENT: readonly Fault<LabScene>[] = [
   {
     name: 'the selector matches no Pod',
+    shows: hasAddress,
     provoke: scene => scene.service('lonely', 'wbe'),
     service: 'lonely',
     phase: 'announcement',
-    says: /no Pod has the labels.*app=wbe/,
+    says: /no Pod matches its selector app=wbe/,
     isInCi: true,
   },
   {
     name: 'the only Pod is not ready',
+    shows: arpAnswers(0),
     provoke: async scene => {
       const undo = await scene.service(
         'sick',
@@ -62,6 +62,7 @@ export const ANNOUNCEMENT: readonly Fault[] = [
   },
   {
     name: 'nothing advertises the pool',
+    shows: hasAddress,
     provoke: scene => scene.create(quietPool),
     service: 'quiet',
     phase: 'announcement',
@@ -70,30 +71,35 @@ export const ANNOUNCEMENT: readonly Fault[] = [
   },
   {
     name: 'every node has the label that excludes it',
-    provoke: scene => everyNode(scene, node => label(scene, node, EXCLUDE)),
+    shows: arpAnswers(0),
+    provoke: scene => scene.onEveryNode(node => label(scene, node, EXCLUDE)),
     phase: 'announcement',
     says: /exclude-from-external-load-balancers/,
   },
   {
     name: 'the advertisement selects no node',
+    shows: arpAnswers(0),
     provoke: scene => advertise(scene, { nodeSelectors: [{ matchLabels: { rack: 'z' } }] }),
     phase: 'announcement',
     says: /no advertisement matching|select/,
   },
   {
     name: 'the advertisement selects other Services',
+    shows: arpAnswers(0),
     provoke: scene => advertise(scene, { serviceSelectors: [{ matchLabels: { tier: 'front' } }] }),
     phase: 'announcement',
     says: /no L2Advertisement for pool lan matches the service/,
   },
   {
     name: 'the advertisement names an interface that no node has',
+    shows: arpAnswers(0),
     provoke: scene => advertise(scene, { interfaces: ['eth9'] }),
     phase: 'announcement',
     says: /interfaces .* doesn't exist/,
   },
   {
     name: 'the network of every node is unavailable',
+    shows: arpAnswers(0),
     provoke: scene => {
       const condition = (status: string) => ({
         status: {
@@ -103,7 +109,7 @@ export const ANNOUNCEMENT: readonly Fault[] = [
           ],
         },
       })
-      return everyNode(scene, node =>
+      return scene.onEveryNode(node =>
         scene.patch(`node ${node}`, condition('True'), condition('False'), '--subresource=status'),
       )
     },
@@ -112,6 +118,7 @@ export const ANNOUNCEMENT: readonly Fault[] = [
   },
   {
     name: 'with policy Local, the node of the only Pod may not announce',
+    shows: arpAnswers(0),
     provoke: async scene => {
       const pod =
         'apiVersion: v1\nkind: Pod\nmetadata: { name: alone, labels: { app: alone } }\n' +
@@ -125,10 +132,11 @@ export const ANNOUNCEMENT: readonly Fault[] = [
   },
   {
     name: 'the network between the nodes is split',
+    shows: twoOwners,
     provoke: async scene => {
       const owner = await scene.ownerOf()
       await scene.lab.partition([[owner, 'client'], await scene.othersThan(owner)])
-      return () => scene.lab.partition([])
+      return () => scene.lab.partition([]).then(() => arpAnswers(1)(scene, 'web'))
     },
     phase: 'announcement',
     says: /both announce the address by layer 2/,
@@ -136,6 +144,7 @@ export const ANNOUNCEMENT: readonly Fault[] = [
   },
   {
     name: 'the ports between the speakers are blocked',
+    shows: twoOwners,
     provoke: scene => scene.nft('switch', 'bridge', BETWEEN_SPEAKERS),
     phase: 'announcement',
     says: /announce the address by layer 2.*do not see each other/,

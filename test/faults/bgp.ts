@@ -1,6 +1,7 @@
 /** Addresses whose routes no router gets. */
 import type { Fault } from './fault.ts'
 import { all, type Scene } from './scene.ts'
+import { bfdSessionsUp, hasAddress, inTurn, routerShows, sessionsUp } from './symptoms.ts'
 
 const PEER = 'bgppeer tor -n metallb-system'
 const peer = (scene: Scene, spec: Record<string, unknown>, before: Record<string, unknown> = {}) =>
@@ -37,6 +38,7 @@ const BFD_PROFILE = 'bfdprofile slow -n metallb-system'
 export const BGP: readonly Fault[] = [
   {
     name: 'BFD packets arrive with a lower TTL than the profile wants',
+    shows: inTurn(bfdSessionsUp(0), sessionsUp(3)),
     async provoke(scene) {
       const ttl = await scene.patch(BFD_PROFILE, { spec: { minimumTtl: 250 } }, { spec: { minimumTtl: null } })
       const router = await scene.configureRouter(config =>
@@ -53,6 +55,7 @@ export const BGP: readonly Fault[] = [
   },
   {
     name: 'no peer takes the IPv6 address of a dual-stack Service',
+    shows: hasAddress,
     provoke: scene => scene.create(DUAL_STACK),
     ...routed,
     service: 'both',
@@ -60,6 +63,7 @@ export const BGP: readonly Fault[] = [
   },
   {
     name: 'the AS number of the router is wrong',
+    shows: sessionsUp(0),
     provoke: scene => peer(scene, { peerASN: 64999 }, { peerASN: 64513 }),
     ...routed,
     says: /ASN 64513, want 64999/,
@@ -67,18 +71,21 @@ export const BGP: readonly Fault[] = [
   },
   {
     name: 'the own AS number is wrong',
+    shows: sessionsUp(0),
     provoke: scene => peer(scene, { myASN: 64999 }, { myASN: 64512 }),
     ...routed,
     says: /AS/,
   },
   {
     name: 'the password is wrong',
+    shows: sessionsUp(0),
     provoke: scene => peer(scene, { password: 'other' }, { password: 'secret' }),
     ...routed,
     says: /password/,
   },
   {
     name: 'TCP port 179 is filtered',
+    shows: sessionsUp(0),
     provoke: scene =>
       scene.nft('switch', 'bridge', ' chain forward {\n type filter hook forward priority 0\n tcp dport 179 drop\n }'),
     ...routed,
@@ -86,12 +93,14 @@ export const BGP: readonly Fault[] = [
   },
   {
     name: 'the router does not listen on the port',
+    shows: sessionsUp(0),
     provoke: scene => peer(scene, { peerPort: 1790, password: null }, { password: 'secret' }),
     ...routed,
     says: /ECONNREFUSED/,
   },
   {
     name: 'the router does not know the nodes',
+    shows: sessionsUp(0),
     provoke: scene =>
       scene.configureRouter(config => config.replace(/neighbor 192\.168\.10\.1(\d)/g, 'neighbor 192.168.10.9$1')),
     ...routed,
@@ -99,6 +108,7 @@ export const BGP: readonly Fault[] = [
   },
   {
     name: 'the router is reached from another address than it expects',
+    shows: sessionsUp(1),
     provoke: async scene => {
       const undo = await scene.exec(
         'node1',
@@ -117,12 +127,14 @@ export const BGP: readonly Fault[] = [
   },
   {
     name: 'the router demands a TTL of 255',
+    shows: sessionsUp(0),
     provoke: scene => scene.configureRouter(config => config.replace(/bfd on;/g, 'bfd on; ttl security on;')),
     ...routed,
     says: /no message within the hold time|did not answer/,
   },
   {
     name: 'the router takes fewer routes than there are',
+    shows: routerShows('show protocols', /limit/, 3),
     provoke: scene =>
       scene.configureRouter(config => config.replace(/import all;/g, 'import all; import limit 1 action disable;')),
     ...routed,
@@ -130,6 +142,7 @@ export const BGP: readonly Fault[] = [
   },
   {
     name: 'the router has shut the sessions down',
+    shows: sessionsUp(0),
     provoke: async scene => {
       await scene.router.ask('disable', '"node*"')
       return () => scene.router.ask('enable', '"node*"')
@@ -138,13 +151,22 @@ export const BGP: readonly Fault[] = [
     says: /[Aa]dministrative [Ss]hutdown/,
   },
   {
+    name: 'the nodes lack the VRF of the BGPPeer',
+    shows: sessionsUp(0),
+    provoke: scene => peer(scene, { vrf: 'red' }),
+    ...routed,
+    says: /no VRF red/,
+  },
+  {
     name: 'the BGPPeer selects no node',
+    shows: sessionsUp(0),
     provoke: scene => peer(scene, { nodeSelectors: [{ matchLabels: { rack: 'z' } }] }),
     ...routed,
     says: /no BGPPeer|selects/,
   },
   {
     name: 'the router is in a network without a route',
+    shows: sessionsUp(0),
     provoke: scene =>
       peer(scene, { peerAddress: '198.51.100.77', ebgpMultiHop: true }, { peerAddress: '192.168.10.1' }),
     ...routed,
@@ -152,6 +174,7 @@ export const BGP: readonly Fault[] = [
   },
   {
     name: 'the router does not speak IPv4 routes',
+    shows: sessionsUp(0),
     provoke: scene =>
       scene.configureRouter(config =>
         config.replace(/ipv4 \{ import all; export none; \};/g, 'ipv6 { import all; export none; };'),
@@ -161,6 +184,7 @@ export const BGP: readonly Fault[] = [
   },
   {
     name: 'BFD packets are filtered',
+    shows: inTurn(bfdSessionsUp(0), sessionsUp(3)),
     provoke: scene =>
       scene.nft('switch', 'bridge', ' chain forward {\n type filter hook forward priority 0\n udp dport 3784 drop\n }'),
     ...routed,
@@ -169,6 +193,7 @@ export const BGP: readonly Fault[] = [
   },
   {
     name: 'the session of one peer, asked for by name',
+    shows: sessionsUp(0),
     provoke: scene => peer(scene, { peerASN: 64999 }, { peerASN: 64513 }),
     ask: ['peer', 'tor'],
     phase: 'bgp-advertise',

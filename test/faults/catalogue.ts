@@ -6,8 +6,9 @@ import type { Fault } from './fault.ts'
 import { INSTALLATION } from './installation.ts'
 import { LAYER2 } from './layer2.ts'
 import { NODE } from './node.ts'
+import type { LabScene } from './scene.ts'
 
-export const CATALOGUE: readonly Fault[] = [
+export const CATALOGUE: readonly Fault<LabScene>[] = [
   ...ALLOCATION,
   ...ANNOUNCEMENT,
   ...LAYER2,

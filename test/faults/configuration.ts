@@ -3,6 +3,10 @@ import { SERVICE_RANGE6 } from '../../src/lab/index.ts'
 import type { Plan } from '../../src/lab/topology.ts'
 import { serviceYaml } from '../e2e/harness.ts'
 
+/** A client in the network of the nodes, and one behind the router. */
+export const NEAR_CLIENT = '192.168.10.2'
+export const FAR_CLIENT = '198.51.100.7'
+
 const pool = (name: string, addresses: string) => `
 apiVersion: metallb.io/v1beta1
 kind: IPAddressPool

@@ -1,6 +1,7 @@
 /** Pods that do not answer. */
 import type { Fault } from './fault.ts'
-import { all } from './scene.ts'
+import { all, type LabScene } from './scene.ts'
+import { arpAnswers } from './symptoms.ts'
 
 const pod = (name: string, node: string) => `
 apiVersion: v1
@@ -30,9 +31,10 @@ ports: [{ port: 8080, protocol: TCP }]
 
 const forwardChain = (rule: string) => ` chain forward {\n type filter hook forward priority 0\n ${rule}\n }`
 
-export const ENDPOINTS: readonly Fault[] = [
+export const ENDPOINTS: readonly Fault<LabScene>[] = [
   {
     name: 'nobody listens on the target port',
+    shows: arpAnswers(1),
     provoke: scene => scene.create(service('wrong-port', '{ port: 80, targetPort: 9999 }')),
     service: 'wrong-port',
     phase: 'endpoints',
@@ -41,6 +43,7 @@ export const ENDPOINTS: readonly Fault[] = [
   },
   {
     name: 'no Pod has the named port',
+    shows: arpAnswers(1),
     provoke: scene => scene.create(service('portless', '{ port: 80, targetPort: http }')),
     service: 'portless',
     phase: 'endpoints',
@@ -48,6 +51,7 @@ export const ENDPOINTS: readonly Fault[] = [
   },
   {
     name: 'the Service is for UDP, and the Pods listen on TCP',
+    shows: arpAnswers(1),
     provoke: scene => scene.create(service('wrong-protocol', '{ port: 80, targetPort: 8080, protocol: UDP }')),
     service: 'wrong-protocol',
     phase: 'endpoints',
@@ -55,6 +59,7 @@ export const ENDPOINTS: readonly Fault[] = [
   },
   {
     name: 'a Pod drops what it gets',
+    shows: arpAnswers(1),
     provoke: async scene => {
       const undo = await scene.create(pod('deaf', 'node1') + service('deaf', '{ port: 80, targetPort: 8080 }', 'deaf'))
       await scene.ready('deaf')
@@ -71,6 +76,7 @@ export const ENDPOINTS: readonly Fault[] = [
   },
   {
     name: 'a Pod answers its own node only',
+    shows: arpAnswers(1),
     provoke: async scene => {
       const undo = await scene.create(pod('shy', 'node1') + service('shy', '{ port: 80, targetPort: 8080 }', 'shy'))
       await scene.ready('shy')
@@ -84,6 +90,7 @@ export const ENDPOINTS: readonly Fault[] = [
   },
   {
     name: 'an endpoint that was written by hand does not exist',
+    shows: arpAnswers(1),
     provoke: scene => scene.create(writtenByHand('manual', '10.244.1.250')),
     service: 'manual',
     phase: 'endpoints',
@@ -91,6 +98,7 @@ export const ENDPOINTS: readonly Fault[] = [
   },
   {
     name: 'an endpoint is neither a Pod nor a node',
+    shows: arpAnswers(1),
     provoke: scene => scene.create(writtenByHand('outside', scene.lab.plan.router.address)),
     service: 'outside',
     status: 'unknown',
@@ -100,7 +108,9 @@ export const ENDPOINTS: readonly Fault[] = [
   },
   {
     name: 'with --any-endpoint, such an endpoint refuses connections',
+    shows: arpAnswers(1),
     provoke: scene => scene.create(writtenByHand('asked', scene.lab.plan.router.address)),
+    service: 'asked',
     ask: ['service', 'default/asked', '--any-endpoint'],
     phase: 'endpoints',
     says: /port 8080 accepts no connection/,
@@ -108,6 +118,7 @@ export const ENDPOINTS: readonly Fault[] = [
   },
   {
     name: 'large packets to and from a Pod are lost',
+    shows: arpAnswers(1),
     provoke: async scene => {
       const undo = await scene.create(
         pod('small', 'node1') + service('small', '{ port: 80, targetPort: 8080 }', 'small'),

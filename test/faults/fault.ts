@@ -1,19 +1,28 @@
-/** A fault of the catalogue, and whether `metallbctl diagnose` names it. */
+/** A fault of the catalogue, and whether `metallbctl diagnose` names it when it is asked once. */
+import { setTimeout as sleep } from 'node:timers/promises'
 import type { Diagnosis, Scene, Undo } from './scene.ts'
+import { requestFails, type Symptom } from './symptoms.ts'
 
 export interface Expected {
   /** Default: `fail`. */
   readonly status?: 'fail' | 'unknown' | 'warn' | 'pass'
+  /** Any, if absent. */
   readonly phase?: string
   /** The cause, in the sentence on top. */
-  readonly says: RegExp
+  readonly says?: RegExp
+  /** There, or in the next step, the possible causes, or what remains to be tested outside the cluster. */
+  readonly advises?: RegExp
 }
 
-export interface Fault extends Expected {
+export interface Fault<S extends Scene = Scene> extends Expected {
   readonly name: string
-  readonly provoke: (scene: Scene) => Promise<Undo>
+  readonly provoke: (scene: S) => Promise<Undo>
+  /** Default: a request of the client fails. */
+  readonly shows?: Symptom
   /** The Service that suffers. Default: `web`. */
   readonly service?: string
+  /** The argument of `--client`. */
+  readonly client?: string
   /** The words after `diagnose`, where it is not asked about a Service. */
   readonly ask?: readonly string[]
   /** CI provokes it each time. */
@@ -25,20 +34,25 @@ export const HEALTHY: Expected = { status: 'pass', says: /^no problem was found/
 export interface Outcome {
   readonly isRight: boolean
   readonly verdict: Diagnosis['verdict']
-  /** How long the last diagnosis took. */
   readonly tookMs: number
 }
 
+/** The time in which a user who has seen the symptom types the command. */
+const TYPING_MS = 3000
+
 /** `meanwhile` is called with the words after `diagnose`, before the fault is repaired. */
-export async function tryFault(
-  scene: Scene,
-  fault: Fault,
+export async function tryFault<S extends Scene>(
+  scene: S,
+  fault: Fault<S>,
   meanwhile?: (words: readonly string[]) => Promise<void>,
 ): Promise<Outcome> {
+  const { service = 'web', client, shows = requestFails } = fault
   const undo = await fault.provoke(scene)
   try {
-    const words = fault.ask ?? ['service', `default/${fault.service ?? 'web'}`]
-    const outcome = await namedRightly(scene, words, fault)
+    await shows(scene, service)
+    await sleep(TYPING_MS)
+    const words = fault.ask ?? ['service', `default/${service}`, ...(client ? ['--client', client] : [])]
+    const outcome = await askOnce(scene, words, fault)
     await meanwhile?.(words)
     return outcome
   } finally {
@@ -46,18 +60,18 @@ export async function tryFault(
   }
 }
 
-/** A fault takes a moment to reach every process, and so does its repair; on a busy machine this is long. */
-const PATIENCE_MS = Number(process.env.PATIENCE_MS ?? 90_000)
+export async function askOnce(scene: Scene, words: readonly string[], expected: Expected): Promise<Outcome> {
+  const start = performance.now()
+  const { verdict } = await scene.diagnose(words)
+  const { status = 'fail', phase = verdict.phase, says = /./, advises = /^/ } = expected
+  const isRight =
+    verdict.status === status &&
+    verdict.phase === phase &&
+    says.test(verdict.summary) &&
+    advises.test([verdict.summary, ...adviceIn(verdict)].join('\n'))
+  return { isRight, verdict, tookMs: performance.now() - start }
+}
 
-/** Asks until the verdict is the expected one, or for too long. */
-export async function namedRightly(scene: Scene, words: readonly string[], expected: Expected): Promise<Outcome> {
-  const { status = 'fail', phase, says } = expected
-  const end = performance.now() + PATIENCE_MS
-  for (;;) {
-    const start = performance.now()
-    const { verdict } = await scene.diagnose(words)
-    const tookMs = performance.now() - start
-    const isRight = verdict.status === status && verdict.phase === phase && says.test(verdict.summary)
-    if (isRight || performance.now() > end) return { isRight, verdict, tookMs }
-  }
+export function adviceIn({ fix, candidates = [], outside = [] }: Diagnosis['verdict']): string[] {
+  return [...(fix === undefined ? [] : [fix]), ...candidates.map(({ cause }) => cause), ...outside]
 }

@@ -1,9 +1,10 @@
 /** MetalLB itself does not work. */
 import { rootCertificates } from 'node:tls'
 import type { Fault } from './fault.ts'
-import type { Scene, Undo } from './scene.ts'
+import type { LabScene, Undo } from './scene.ts'
+import { atOnce, kubectlShows } from './symptoms.ts'
 
-async function frozen(scene: Scene, processes: readonly string[]): Promise<Undo> {
+async function frozen(scene: LabScene, processes: readonly string[]): Promise<Undo> {
   const signal = (name: NodeJS.Signals) => {
     for (const one of processes) process.kill(scene.lab.pid(one)!, name)
   }
@@ -11,11 +12,12 @@ async function frozen(scene: Scene, processes: readonly string[]): Promise<Undo>
   return async () => signal('SIGCONT')
 }
 
-const speakers = ({ lab }: Scene) => lab.plan.nodes.map(({ name }) => `speaker-${name}`)
+const speakers = ({ lab }: LabScene) => lab.plan.nodes.map(({ name }) => `speaker-${name}`)
 
-export const INSTALLATION: readonly Fault[] = [
+export const INSTALLATION: readonly Fault<LabScene>[] = [
   {
     name: 'the API server does not reach the webhook',
+    shows: atOnce,
     provoke: scene =>
       scene.nft(
         'control',
@@ -28,6 +30,7 @@ export const INSTALLATION: readonly Fault[] = [
   {
     // The controller would repair its own webhook configuration at once.
     name: 'a leftover webhook configuration has a stale certificate authority',
+    shows: atOnce,
     provoke: scene =>
       scene.create(`apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingWebhookConfiguration
@@ -47,6 +50,7 @@ webhooks:
   },
   {
     name: 'MetalLB is installed twice',
+    shows: atOnce,
     provoke: scene =>
       scene.create(`apiVersion: v1
 kind: Namespace
@@ -62,12 +66,14 @@ spec: { nodeName: node1, hostNetwork: true, containers: [{ name: speaker, image:
   },
   {
     name: 'the controller is frozen',
+    shows: atOnce,
     provoke: scene => frozen(scene, ['controller']),
     phase: 'installation',
     says: /controller is not working|does not answer/,
   },
   {
     name: 'a speaker has ended',
+    shows: atOnce,
     provoke: async scene => {
       await scene.lab.stopSpeaker('node2')
       return () => scene.lab.restartSpeaker('node2')
@@ -78,6 +84,7 @@ spec: { nodeName: node1, hostNetwork: true, containers: [{ name: speaker, image:
   },
   {
     name: 'the speaker of the owner is frozen',
+    shows: atOnce,
     provoke: async scene => frozen(scene, [`speaker-${await scene.ownerOf()}`]),
     status: 'warn',
     phase: 'installation',
@@ -85,18 +92,20 @@ spec: { nodeName: node1, hostNetwork: true, containers: [{ name: speaker, image:
   },
   {
     name: 'every speaker is frozen',
+    shows: atOnce,
     provoke: async scene => frozen(scene, speakers(scene)),
     phase: 'installation',
     says: /no speaker answers/,
   },
   {
     name: 'a node is dead',
+    shows: kubectlShows('get node node3 -o json', /Unknown/),
     provoke: async scene => {
       await scene.lab.kill('node3')
       return () => scene.lab.heal()
     },
     status: 'warn',
     phase: 'installation',
-    says: /speaker on node3 is not working: Node node3: is not ready/,
+    says: /speaker on node3 is not working: Node node3 is not ready/,
   },
 ]

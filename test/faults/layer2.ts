@@ -1,8 +1,7 @@
 /** Addresses that a node announces by layer 2, and that clients do not find. */
-import { waitFor } from '../../src/lab/index.ts'
-import { arp } from '../e2e/harness.ts'
 import type { Fault } from './fault.ts'
 import { all, type Scene } from './scene.ts'
+import { arpAnswers, atOnce, newClientFails, until } from './symptoms.ts'
 
 /** Frames that the LAN loses, by a condition of nftables. */
 const lose = (scene: Scene, condition: string) =>
@@ -29,6 +28,7 @@ spec: { type: LoadBalancer, selector: { app: web }, ports: [{ port: 80, targetPo
 export const LAYER2: readonly Fault[] = [
   {
     name: 'ARP replies are lost',
+    shows: arpAnswers(0),
     provoke: async scene => lose(scene, `iifname "${await scene.ownerOf()}" ether type arp arp operation reply`),
     phase: 'l2-answer',
     says: /the requests arrive, and the replies are lost/,
@@ -36,12 +36,14 @@ export const LAYER2: readonly Fault[] = [
   },
   {
     name: 'ARP requests are lost',
+    shows: arpAnswers(0),
     provoke: async scene => lose(scene, `oifname "${await scene.ownerOf()}" ether type arp arp operation request`),
     phase: 'l2-answer',
     says: /no ARP request arrives/,
   },
   {
     name: 'IPv6 neighbour advertisements are lost',
+    shows: newClientFails,
     provoke: async scene => lose(scene, `iifname "${await scene.ownerOf('six')}" icmpv6 type nd-neighbor-advert`),
     service: 'six',
     phase: 'l2-answer',
@@ -49,6 +51,7 @@ export const LAYER2: readonly Fault[] = [
   },
   {
     name: 'another host has the address',
+    shows: arpAnswers(2),
     provoke: async scene => {
       const address = `${await scene.addressOf('web')}/32 dev eth0`
       return scene.exec('router', `ip address add ${address}`, `ip address del ${address}`)
@@ -59,6 +62,7 @@ export const LAYER2: readonly Fault[] = [
   },
   {
     name: 'another node has the address on its loopback interface',
+    shows: arpAnswers(2),
     provoke: async scene => {
       const [other] = await scene.othersThan(await scene.ownerOf())
       const address = `${await scene.addressOf('web')}/32 dev lo`
@@ -69,6 +73,7 @@ export const LAYER2: readonly Fault[] = [
   },
   {
     name: 'the router answers for everybody: proxy ARP',
+    shows: arpAnswers(2),
     provoke: async scene => {
       const route = `${await scene.addressOf('web')}/32 dev lo`
       return all(
@@ -82,16 +87,15 @@ export const LAYER2: readonly Fault[] = [
   },
   {
     name: 'the pool contains the address of the router',
+    shows: arpAnswers(2),
     provoke: async scene => {
       const remove = await scene.create(served('gateway', '192.168.10.1/32'))
       return async () => {
         await remove()
-        await waitFor(
-          async () => (await arp(scene.lab.client, '192.168.10.1')).join() === scene.lab.router.mac,
-          'the router alone to answer',
-        )
+        const macs = () => scene.shell('client', 'arping -r -c1 -ieth0 192.168.10.1')
+        await until(async () => (await macs()).trim() === scene.lab.plan.router.mac, 'the router alone to answer')
         // Hosts would go on sending to the node, which forwards their packets and so confirms the wrong entry.
-        for (const machine of scene.lab.machines) await machine.exec(['ip', 'neigh', 'flush', '192.168.10.1'])
+        for (const machine of ['client', ...scene.nodes]) await scene.shell(machine, 'ip neigh flush 192.168.10.1')
       }
     },
     service: 'gateway',
@@ -100,6 +104,7 @@ export const LAYER2: readonly Fault[] = [
   },
   {
     name: 'the address is in no subnet of the nodes',
+    shows: arpAnswers(1),
     provoke: scene => scene.create(served('afar', '198.51.100.20/32')),
     service: 'afar',
     status: 'unknown',
@@ -108,6 +113,7 @@ export const LAYER2: readonly Fault[] = [
   },
   {
     name: 'the address is the broadcast address of the subnet',
+    shows: arpAnswers(1),
     provoke: scene => scene.create(served('broadcast', '192.168.10.255/32')),
     service: 'broadcast',
     phase: 'l2-answer',
@@ -115,12 +121,14 @@ export const LAYER2: readonly Fault[] = [
   },
   {
     name: 'the owner has another MTU than the other nodes',
+    shows: atOnce,
     provoke: async scene => scene.exec(await scene.ownerOf(), 'ip link set eth0 mtu 1300', 'ip link set eth0 mtu 1500'),
     phase: 'node',
     says: /large packets .* are lost/,
   },
   {
     name: 'the owner drops its own ARP replies',
+    shows: arpAnswers(0),
     provoke: async scene =>
       scene.nft(
         await scene.ownerOf(),

@@ -1,7 +1,9 @@
 /** Nodes that announce an address, and do not lead its packets to the endpoints. */
 import { inside, must } from '../../src/lab/index.ts'
+import { FAR_CLIENT } from './configuration.ts'
 import type { Fault } from './fault.ts'
 import { all, type Scene, type Undo } from './scene.ts'
+import { atOnce } from './symptoms.ts'
 
 async function withoutRules(scene: Scene, node: string): Promise<Undo> {
   const nft = [...inside(scene.lab.netns(node)), 'nft']
@@ -20,8 +22,6 @@ const drop = async (scene: Scene, hook: string, condition: string, owner?: strin
     'inet',
     ` chain ${hook} {\n type filter hook ${hook} priority -300\n iifname "eth0" ${condition} drop\n }`,
   )
-
-const behind = ['service', 'default/web', '--client', '198.51.100.7']
 
 export const NODE: readonly Fault[] = [
   {
@@ -46,6 +46,7 @@ export const NODE: readonly Fault[] = [
   },
   {
     name: 'reverse-path filtering drops clients, whose replies would leave elsewhere',
+    shows: atOnce,
     provoke: async scene => {
       const owner = await scene.ownerOf()
       return all(
@@ -53,12 +54,13 @@ export const NODE: readonly Fault[] = [
         await scene.exec(owner, 'ip route add 198.51.100.0/24 dev mgmt0', 'ip route del 198.51.100.0/24 dev mgmt0'),
       )
     },
-    ask: behind,
+    client: FAR_CLIENT,
     phase: 'node',
     says: /drops packets from 198\.51\.100\.7.*mgmt0.*rp_filter/,
   },
   {
     name: 'the connection table of the owner is full',
+    shows: atOnce,
     provoke: async scene => {
       // The entries expire after 30 s, and reading the table removes those that have.
       const expire = 'while grep -q "dport=9 " /proc/net/nf_conntrack; do sleep 1; done'
@@ -69,13 +71,14 @@ export const NODE: readonly Fault[] = [
   },
   {
     name: 'there is no route back to the client',
+    shows: atOnce,
     provoke: async scene =>
       scene.exec(
         await scene.ownerOf(),
         'ip route add unreachable 198.51.100.0/24',
         'ip route del unreachable 198.51.100.0/24',
       ),
-    ask: behind,
+    client: FAR_CLIENT,
     phase: 'node',
     says: /no route back to 198\.51\.100\.7/,
   },
@@ -101,6 +104,7 @@ export const NODE: readonly Fault[] = [
   },
   {
     name: 'the owner has a route for the Pods of another node that leads nowhere',
+    shows: atOnce,
     provoke: async scene => {
       const owner = await scene.ownerOf('near')
       const pods = scene.lab.plan.nodes.find(({ name }) => name === owner)!.podCidr.replace('.0/24', '.0/25')

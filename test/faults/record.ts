@@ -1,4 +1,4 @@
-/** Stores what `diagnose` reads from the lab as a golden case. */
+/** Stores what `diagnose` reads as a golden case. */
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { Document, isCollection, visit } from 'yaml'
@@ -33,7 +33,7 @@ export async function record(scene: Scene, name: string, words: readonly string[
   const document = new Document(before ? { base, ...changesFrom(before, recording) } : recording, {
     aliasDuplicateObjects: false,
   })
-  document.commentBefore = ' Recorded in the lab.'
+  document.commentBefore = ` Recorded ${process.env.TEST_CLUSTER === undefined ? 'in the lab' : 'on a real cluster'}.`
   visit(document, (_, node) => {
     if (isCollection(node) && node !== document.contents && JSON.stringify(node).length < 90) node.flow = true
   })

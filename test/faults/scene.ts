@@ -1,10 +1,11 @@
-/** One lab with Services of every kind, in which the faults of the catalogue are provoked. */
+/** A lab or a real cluster with Services of every kind, in which the faults of the catalogue are provoked. */
 import { rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { inside, type Lab, must, run, startLab, waitFor } from '../../src/lab/index.ts'
+import { Host, inside, type Lab, must, type Output, run, startLab, waitFor } from '../../src/lab/index.ts'
+import { prepareRouter } from '../e2e/bgp-router.ts'
 import { podYaml, serviceYaml } from '../e2e/harness.ts'
 import { Bird } from '../interop/bird.ts'
-import { birdConfig, CONFIGURATION } from './configuration.ts'
+import { birdConfig, CONFIGURATION, FAR_CLIENT } from './configuration.ts'
 
 /** What `metallbctl diagnose -o json` prints. */
 export interface Diagnosis {
@@ -13,6 +14,8 @@ export interface Diagnosis {
     readonly phase?: string
     readonly summary: string
     readonly fix?: string
+    readonly candidates?: readonly { readonly cause: string }[]
+    readonly outside?: readonly string[]
   }
   readonly phases: readonly { readonly phase: string; readonly status: string }[]
   readonly checks: readonly { readonly phase: string; readonly status: string; readonly summary: string }[]
@@ -26,35 +29,47 @@ export const METALLBCTL = [process.execPath, 'dist/metallbctl.cjs']
 
 const PODS = ['web-1', 'web-2', 'web-3']
 
-/** Services of the healthy lab. */
+/** The Services that exist while nothing is broken. */
 export const SERVICES = ['web', 'near', 'six', 'routed', 'routed-near'] as const
 
-export class Scene {
-  readonly lab: Lab
+/** What the lab and a real cluster have in common. */
+export type Site = Pick<Lab, 'plan' | 'dir' | 'kubeconfig' | 'netns' | 'kubectl' | 'owner' | 'close'>
+
+export type LabScene = Scene<Lab>
+
+export async function buildLabScene(name: string): Promise<LabScene> {
+  const lab = await startLab({ name, notReadyAfterMs: 1000 })
+  const scene = new Scene(lab)
+  await scene.start(async () => {
+    await lab.apply(CONFIGURATION + PODS.map((pod, i) => podYaml(pod, 'web', `node${i + 1}`)).join(''))
+    await scene.ready(...PODS)
+  })
+  return scene
+}
+
+export class Scene<S extends Site = Site> {
+  readonly lab: S
   readonly router: Bird
-  readonly addresses = new Map<string, string>()
-  /** The owners in the healthy lab, by Service. */
+  readonly #addresses = new Map<string, string>()
+  /** The owners while nothing is broken, by Service. */
   readonly #owners = new Map<string, string>()
 
-  private constructor(lab: Lab, router: Bird) {
+  constructor(lab: S) {
     this.lab = lab
-    this.router = router
+    this.router = new Bird({ netns: lab.plan.router.netns, config: birdConfig(lab.plan) })
   }
 
-  static async build(name: string): Promise<Scene> {
-    const lab = await startLab({ name, notReadyAfterMs: 1000 })
-    const router = new Bird({ netns: lab.router.netns, config: birdConfig(lab.plan) })
-    const scene = new Scene(lab, router)
+  /** `populate` creates the configuration, the Services and their Pods. */
+  async start(populate: () => Promise<void>): Promise<void> {
     try {
-      await router.start()
-      const pods = PODS.map((pod, i) => podYaml(pod, 'web', `node${i + 1}`)).join('')
-      await lab.apply(CONFIGURATION + pods)
-      await scene.ready(...PODS)
-      await Promise.all(SERVICES.map(service => scene.addressOf(service)))
-      for (const service of ['web', 'six']) scene.#owners.set(service, await scene.ownerOf(service))
-      return scene
+      await prepareRouter({ router: new Host(this.lab.plan.router) })
+      await this.shell('router', `ip address replace ${FAR_CLIENT}/32 dev lo`)
+      await this.router.start()
+      await populate()
+      for (const service of SERVICES) this.#addresses.set(service, await this.addressOf(service))
+      for (const service of ['web', 'six']) this.#owners.set(service, await this.ownerOf(service))
     } catch (error) {
-      await scene.close()
+      await this.close()
       throw error
     }
   }
@@ -64,14 +79,16 @@ export class Scene {
     await this.lab.close()
   }
 
+  get nodes(): string[] {
+    return this.lab.plan.nodes.map(({ name }) => name)
+  }
+
   async addressOf(service: string): Promise<string> {
-    const known = this.addresses.get(service)
+    const known = this.#addresses.get(service)
     if (known !== undefined) return known
     const path = 'jsonpath={.status.loadBalancer.ingress[0].ip}'
     const read = async () => (await this.kubectl('get', 'service', service, '-o', path)).trim() || undefined
-    const address = await waitFor(read, `an address of ${service}`)
-    this.addresses.set(service, address)
-    return address
+    return await waitFor(read, `an address of ${service}`)
   }
 
   /** The node that announces the Service by layer 2. Right after a repair, the address may not be back on it yet. */
@@ -84,7 +101,7 @@ export class Scene {
   }
 
   async othersThan(owner: string): Promise<string[]> {
-    return this.lab.plan.nodes.map(({ name }) => name).filter(name => name !== owner)
+    return this.nodes.filter(name => name !== owner)
   }
 
   async kubectl(...args: string[]): Promise<string> {
@@ -106,6 +123,15 @@ export class Scene {
     const { stdout, stderr } = await run(this.command('diagnose', ...words, '-o', 'json'))
     if (stderr !== '') throw new Error(stderr)
     return JSON.parse(stdout)
+  }
+
+  /** Runs a command on a machine. It may fail. */
+  attempt(machine: string, ...command: string[]): Promise<Output> {
+    return run([...inside(this.lab.netns(machine)), ...command])
+  }
+
+  shell(machine: string, script: string): Promise<string> {
+    return must([...inside(this.lab.netns(machine)), 'sh', '-ec', script])
   }
 
   // ── what breaks something, and returns its repair ──
@@ -149,9 +175,18 @@ export class Scene {
   }
 
   async exec(machine: string, broken: string, repaired: string): Promise<Undo> {
-    const shell = (command: string) => must([...inside(this.lab.netns(machine)), 'sh', '-c', command])
-    await shell(broken)
-    return () => shell(repaired)
+    await this.shell(machine, broken)
+    return () => this.shell(machine, repaired)
+  }
+
+  /** Adds one rule of nftables to a machine. On the switch it sees the frames that are bridged. */
+  filter(machine: string, hook: string, rule: string, priority = 0): Promise<Undo> {
+    const chain = `chain ${hook} {\n type filter hook ${hook} priority ${priority}\n ${rule}\n }`
+    return this.nft(machine, machine === 'switch' ? 'bridge' : 'inet', chain)
+  }
+
+  async onEveryNode(breakOne: (node: string) => Promise<Undo>): Promise<Undo> {
+    return all(...(await Promise.all(this.nodes.map(breakOne))))
   }
 
   /** Gives the router another configuration. */

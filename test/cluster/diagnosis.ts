@@ -1,0 +1,33 @@
+/** Asks `metallbctl diagnose` once about each fault, and about healthy Services before the first and after the last. */
+import assert from 'node:assert/strict'
+import { after, before, beforeEach, describe, test } from 'node:test'
+import { buildClusterScene } from '../faults/cluster/scene.ts'
+import { askOnce, type Fault, HEALTHY, type Outcome, tryFault } from '../faults/fault.ts'
+import { type Scene, SERVICES } from '../faults/scene.ts'
+import { whole } from '../faults/symptoms.ts'
+import { install } from './installation.ts'
+
+function expectRight({ isRight, verdict }: Outcome): void {
+  assert.ok(isRight, JSON.stringify(verdict))
+}
+
+export function testFaults(faults: readonly Fault[]): void {
+  describe('metallbctl diagnose', () => {
+    let scene: Scene
+
+    before(async () => {
+      await install('native')
+      scene = await buildClusterScene()
+    })
+    beforeEach(() => whole(scene))
+    after(() => scene?.close())
+
+    const areHealthy = async () => {
+      for (const service of SERVICES) expectRight(await askOnce(scene, ['service', `default/${service}`], HEALTHY))
+    }
+
+    test('nothing is wrong with healthy Services', areHealthy)
+    for (const fault of faults) test(fault.name, async () => expectRight(await tryFault(scene, fault)))
+    test('nothing is wrong after the repairs', areHealthy)
+  })
+}

@@ -1,0 +1,114 @@
+/** The scene on real Kubernetes, and ways to break what only a real cluster has: workloads, rights, the scheduler. */
+import { netnsOf, run } from '../../../src/lab/index.ts'
+import { configure, dir, kubectl, owner, plan, rolledOut, webServers } from '../../cluster/cluster.ts'
+import { BUSYBOX_IMAGE } from '../../cluster/setup/components.ts'
+import { CONFIGURATION } from '../configuration.ts'
+import { document, service } from '../objects.ts'
+import { all, Scene, type Undo } from '../scene.ts'
+import { kubectlShows, type Symptom, until } from '../symptoms.ts'
+
+/** MetalLB must be installed. */
+export async function buildClusterScene(): Promise<Scene> {
+  const scene = new Scene({
+    plan,
+    dir,
+    kubeconfig: process.env.KUBECONFIG!,
+    netns: machine => netnsOf(plan.name, machine),
+    kubectl: args => run(['kubectl', ...args]),
+    owner,
+    close: async () => {},
+  })
+  await scene.start(async () => {
+    await configure(CONFIGURATION + webServers('web'))
+    await scene.kubectl('rollout', 'status', 'daemonset/web')
+  })
+  return scene
+}
+
+type Component = 'controller' | 'speaker'
+
+/** Deletes the Pods, so that new ones start. */
+export async function restart(component: Component, node?: string): Promise<void> {
+  const where = node === undefined ? [] : [`--field-selector=spec.nodeName=${node}`]
+  await kubectl('delete', 'pods', `--selector=component=${component}`, '--grace-period=2', ...where)
+}
+
+/** For what speakers read only when they start. */
+export async function withNewSpeakers(undo: Undo, node?: string): Promise<Undo> {
+  await restart('speaker', node)
+  return all(() => restart('speaker', node).then(rolledOut), undo)
+}
+
+/** Changes an object in MetalLB's namespace, or in none, by a strategic merge patch. */
+export async function change(object: string, patch: object): Promise<Undo> {
+  const { metadata, status: _, ...fields } = JSON.parse(await kubectl('get', object, '--output=json'))
+  await kubectl('patch', object, '--patch', JSON.stringify(patch))
+  const before = Object.entries(fields).map(([name, value]) => ({ op: 'add', path: `/${name}`, value }))
+  const labels = { op: 'add', path: '/metadata/labels', value: metadata.labels ?? {} }
+  return () => kubectl('patch', object, '--type=json', '--patch', JSON.stringify([...before, labels]))
+}
+
+/** As if the speakers had been installed so: a rolling update would stop at the first Pod that fails. */
+export async function changeSpeakers(pod: object): Promise<Undo> {
+  return withNewSpeakers(await change('daemonset/speaker', { spec: { template: { spec: pod } } }))
+}
+
+export function changeSpeakerContainer(container: object): Promise<Undo> {
+  return changeSpeakers({ containers: [{ name: 'speaker', ...container }] })
+}
+
+export async function changeController(spec: object): Promise<Undo> {
+  const strategy = { type: 'Recreate', rollingUpdate: null }
+  return all(rolledOut, await change('deployment/controller', { spec: { strategy, ...spec } }))
+}
+
+const WEBHOOKS = 'validatingwebhookconfiguration/metallb-webhook-configuration'
+
+/** Creates objects that the webhook would refuse, as happens while it is not registered. */
+export async function createUnchecked(scene: Scene, yaml: string): Promise<Undo> {
+  const names = (await kubectl('get', WEBHOOKS, '--output=jsonpath={.webhooks[*].name}')).split(' ')
+  const webhooks = names.map(name => ({ name, objectSelector: { matchLabels: { checked: 'never' } } }))
+  const register = await change(WEBHOOKS, { webhooks })
+  const isPassed = async () => (await run(['kubectl', 'apply', '--dry-run=server', '-f-'], { input: yaml })).code === 0
+  try {
+    await until(isPassed, 'the API server to pass over the webhook')
+    return await scene.create(yaml)
+  } finally {
+    await register()
+  }
+}
+
+export function pod(name: string, spec: object = {}, container: object = {}, app = name): string {
+  const server = { name: 'web', image: BUSYBOX_IMAGE, command: ['httpd', '-f', '-p', '8080', '-h', '/www'] }
+  return document({
+    apiVersion: 'v1',
+    kind: 'Pod',
+    metadata: { name, labels: { app } },
+    spec: { terminationGracePeriodSeconds: 0, containers: [{ ...server, ...container }], ...spec },
+  })
+}
+
+/** A Service with one Pod of the same name. */
+export function app(name: string, container: object): string {
+  return pod(name, {}, container) + service(name, { selector: { app: name } })
+}
+
+/** The same with `externalTrafficPolicy: Local`, and the Pod on node3. */
+export function localApp(name: string, container: object = {}): string {
+  const spec = { selector: { app: name }, externalTrafficPolicy: 'Local' }
+  return pod(name, { nodeName: 'node3' }, container) + service(name, spec)
+}
+
+export const podIsReady: Symptom = (scene, name) => scene.ready(name)
+
+export function podShows(pattern: RegExp): Symptom {
+  return (scene, name) => kubectlShows(`describe pod ${name}`, pattern)(scene, name)
+}
+
+export function podsShow(component: Component, pattern: RegExp): Symptom {
+  return kubectlShows(`-n metallb-system get pods -l component=${component} -o json`, pattern)
+}
+
+export function logShows(component: Component, pattern: RegExp): Symptom {
+  return kubectlShows(`-n metallb-system logs -l component=${component} --tail=50 --ignore-errors`, pattern)
+}
