@@ -137,6 +137,11 @@ const logs: [name: string, log: string | undefined, kept: string[]][] = [
   ],
   ['a crash, and not what went well before it', `${line('info', 'joined')}\nOut of memory`, ['Out of memory']],
   ['what comes before the list of flags', 'no flag -x\nUsage of speaker:\n  -a\n  -b', ['no flag -x']],
+  [
+    'its failed watches alone',
+    `${JSON.stringify({ level: 'error', op: 'watch', msg: 'forbidden' })}\n${line('error', 'partial join')}`,
+    ['forbidden'],
+  ],
   ['nothing if it is denied', undefined, []],
 ]
 for (const [name, log, kept] of logs)

@@ -14,7 +14,10 @@ export async function logOf({ metadata, status }: PodResource, live: Reading): P
   if (container === undefined) return []
   const hasCrashed = container.state?.waiting !== undefined && container.restartCount > 0
   const lines = await linesOf(metadata.name, container.name, `previous=${hasCrashed}`, live)
-  const complaints = lines.flatMap(line => complaintIn(entryOf(line)) ?? [])
+  const entries = lines.map(entryOf)
+  // A process that runs is not ready until its watches work. Whatever else it logs meanwhile does not keep it waiting.
+  const watches = hasCrashed ? [] : entries.filter(entry => entry?.op === 'watch' && complaintIn(entry))
+  const complaints = (watches.length > 0 ? watches : entries).flatMap(entry => complaintIn(entry) ?? [])
   if (complaints.length > 0) return lastOf(complaints)
   // A program that refuses its flags says why, and then lists all of them.
   const usage = lines.findIndex(line => /^usage\b/i.test(line))
