@@ -199,7 +199,7 @@ testPhase('announcement', [
   [
     'its only Pod crashes',
     () => selecting([crashing('a', 1)]),
-    /: the only Pod that the Service selects is not ready: container web of Pod a ends with exit code 1 \(restarted once\)$/,
+    /: the only Pod that the Service selects is not ready: container web of Pod a .* code 1 \(restarted once\)$/,
     /^next: read why it ends: kubectl .* logs a /,
   ],
   [

@@ -71,7 +71,7 @@ for (const lacking of ['controller', 'speaker-n2'])
     assert.deepEqual(live.requests, ['events in metallb-system', ...replicas])
   })
 
-test('the logs of ready Pods are read for a Service without address, and for a speaker that does not answer', async () => {
+test('logs of ready Pods are read for a Service without address, and for a silent speaker', async () => {
   const entry = (msg: string, more: object) => JSON.stringify({ level: 'error', msg, ...more })
   const log = [
     entry('no watch', { op: 'watch' }),

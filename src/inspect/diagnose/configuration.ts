@@ -39,7 +39,8 @@ export const CONFIGURATION: Rows = [
     service({ explanation }) {
       if (explanation.kind !== 'invalid configuration') return undefined
       const { kind, name, message } = explanation.problems[0]!
-      const summary = `${kind} ${name} is not valid, so the last valid configuration stays in force: ${lastLinkOf(message)}`
+      const why = lastLinkOf(message)
+      const summary = `${kind} ${name} is not valid, so the last valid configuration stays in force: ${why}`
       return fail(summary, { evidence: explanation.problems.map(formatProblem), fix: VALIDATE })
     },
     config({ cluster }) {

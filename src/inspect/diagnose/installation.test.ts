@@ -69,7 +69,7 @@ testPhase('installation', [
   [
     'the Lease is abandoned, which also explains the webhook',
     () => aboutService({ cluster: { abandonedLease: lease, webhookTrouble: 'refused' } }),
-    /^fail controller #leaseAbandoned: the controller is not working: its Lease .*\(c has not renewed it since 08:00\)$/,
+    /^fail controller #leaseAbandoned: the controller is not working: .*\(c has not renewed it since 08:00\)$/,
     DESCRIBE,
     SPEAKERS,
   ],

@@ -63,7 +63,8 @@ export const INSTALLATION: Rows = [
     cluster(gathered) {
       const node = lostControllerNode(gathered)
       if (node === undefined) return undefined
-      const summary = `the controller's node ${node} is down or cut off, so addresses and configuration cannot be changed`
+      const effect = 'addresses and configuration cannot be changed'
+      const summary = `the controller's node ${node} is down or cut off, so ${effect}`
       const fix =
         `repair ${node} or its network; if it stays away, ` +
         `delete the controller's Pod, so that another node runs it`

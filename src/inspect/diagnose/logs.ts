@@ -27,7 +27,7 @@ export async function logOf({ metadata, status }: PodResource, live: Reading): P
 /** A process that is ready may have got over what it said earlier. */
 const RECENT_SECONDS = 120
 
-/** Of a process that is ready and yet does not do its work: its failed watches, and what fails for the Service `key`. */
+/** Of a process that is ready and does not do its work: its failed watches, and what fails for the Service `key`. */
 export async function complaintsOf(
   pod: PodResource,
   component: Component,

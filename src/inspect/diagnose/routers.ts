@@ -32,7 +32,7 @@ export const ROUTERS: Rows = [
   {
     code: 'routerNotForwarding',
     check: 'router',
-    seen: "a packet like a client's is answered if it is sent to an announcing node, and not if it is sent to the router",
+    seen: "a packet like a client's is answered if it is sent to an announcing node, and not by way of the router",
     anchor: GUIDE.bgp,
     service(subject) {
       const { attempts = [], viaRouters = [] } = subject.probes ?? {}

@@ -149,7 +149,9 @@ export const SPEAKERS: Rows = [
         return warn(`the speaker on ${node} learns of no changes from the API server: ${endsOf(said.at(-1)!)}`, {
           node,
           evidence: said.map(line => `log: ${line}`),
-          fix: `see that ${node} reaches the Service kubernetes (kube-proxy, firewall), and that speakers have their Roles`,
+          fix:
+            `see that ${node} reaches the Service kubernetes (kube-proxy, firewall), ` +
+            'and that speakers have their Roles',
         })
       }),
   },

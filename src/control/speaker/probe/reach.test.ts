@@ -59,7 +59,7 @@ test('without a client only the default gateway is pinged', async () => {
   )
 })
 
-test('a ping that may not be sent fails the probe, and not the process, while a request waits for its answer', async () => {
+test('a forbidden ping fails the probe, and not the process, while a request waits for its answer', async () => {
   const neighbors = { whoHas: () => setImmediate([]), requestsFor: () => 0 }
   const { options } = nodeIn({}, { neighbors })
   const client = { ...options.client, echo: () => Promise.reject(new Error('EPERM')) }
