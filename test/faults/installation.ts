@@ -99,7 +99,7 @@ spec: { nodeName: node1, hostNetwork: true, containers: [{ name: speaker, image:
   },
   {
     name: 'a node is dead',
-    shows: kubectlShows('get node node3 -o json', /Unknown/),
+    shows: kubectlShows('get endpointslices -o json', /"ready": false/),
     provoke: async scene => {
       await scene.lab.kill('node3')
       return () => scene.lab.heal()

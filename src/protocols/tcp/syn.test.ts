@@ -46,6 +46,10 @@ test('only an answer to this SYN counts', () => {
 test('a SYN that a router sends back is recognised', () => {
   assert.equal(answerIn(BYTES, syn), 'returned')
   assert.equal(answerIn(BYTES, { ...syn, sequence: 7 }), undefined)
+  const toPod = synFrame({ ...syn, destination: parseAddress('10.244.1.2')! })
+  assert.equal(answerIn(toPod, syn), undefined, 'another node has forwarded it to a Pod of this one')
+  const six = { ...syn, source: parseAddress('2001:db8::2')!, destination: parseAddress('2001:db8::a')! }
+  assert.equal(answerIn(synFrame(six), six), 'returned')
 })
 
 test('IPv6', () => {

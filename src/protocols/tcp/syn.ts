@@ -75,15 +75,21 @@ function ipv6Header([source, destination]: Ends, length: number): Uint8Array {
 /** What the frame answers to the SYN. `returned`: it is the SYN itself. Undefined for any other frame. */
 export function answerIn(
   frame: Uint8Array,
-  { source, port, sourcePort, sequence }: SynPacket,
+  { source, destination, port, sourcePort, sequence }: SynPacket,
 ): 'accepted' | 'refused' | 'returned' | undefined {
   const at = HEADER_LENGTH + (source.family === 'ipv4' ? (frame[HEADER_LENGTH]! & 15) * 4 : 40)
   if (frame.length < at + TCP_HEADER) return undefined
   const view = new DataView(frame.buffer, frame.byteOffset + at)
-  if (view.getUint16(0) === sourcePort && view.getUint32(4) === sequence) return 'returned'
+  // With another destination it has been translated, and is on its way to a Pod of this node.
+  if (view.getUint16(0) === sourcePort && view.getUint32(4) === sequence && isFor(destination, frame)) return 'returned'
   const isAnswer = view.getUint16(0) === port && view.getUint16(2) === sourcePort
   const flags = view.getUint8(13)
   if (!isAnswer || (flags & ACK) === 0 || view.getUint32(8) < sequence + 1) return undefined
   if ((flags & RST) !== 0) return 'refused'
   return (flags & SYN) !== 0 ? 'accepted' : undefined
+}
+
+function isFor(destination: Address, frame: Uint8Array): boolean {
+  const at = HEADER_LENGTH + (destination.family === 'ipv4' ? 16 : 24)
+  return addressBytes(destination).every((byte, index) => frame[at + index] === byte)
 }

@@ -28,7 +28,8 @@ export const linuxStreams: StreamPort = {
     try {
       prepared = dialling(target)
     } catch (error) {
-      return neverMade(remote, () => events.closed((error as Error).message))
+      const { message, code } = error as NodeJS.ErrnoException
+      return neverMade(remote, () => events.closed(message, code))
     }
     const { fd, signatures } = prepared
     const made = new Socket(unread(fd))
