@@ -54,6 +54,7 @@ export function svgOf(takes: readonly Take[]): string {
   })
   return [
     `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}" viewBox="0 0 ${width} ${height}">`,
+    '<title>A terminal with metallbctl</title>',
     `<style>${CSS}\n${rules.join('\n')}\n</style>`,
     '<rect width="100%" height="100%" rx="8" fill="#151b23"/>',
     ...groups,
