@@ -1,14 +1,10 @@
-/**
- * `metallbctl diagnose` names the phase and the cause of real faults. These are the ones that each run provokes;
- * `test/faults` has all of them, and the command that provokes them.
- */
+/** `metallbctl diagnose` in a healthy lab, from a bundle, and with --watch. diagnose.slow.test.ts provokes faults. */
 import assert from 'node:assert/strict'
 import { spawn } from 'node:child_process'
 import { join } from 'node:path'
 import { after, before, describe, test } from 'node:test'
 import { must, run, waitFor } from '../../src/lab/index.ts'
-import { CATALOGUE } from '../faults/catalogue.ts'
-import { askOnce, HEALTHY, type Outcome, tryFault } from '../faults/fault.ts'
+import { askOnce, HEALTHY, type Outcome } from '../faults/fault.ts'
 import { buildLabScene, type LabScene, METALLBCTL, SERVICES } from '../faults/scene.ts'
 import { hasAddress } from '../faults/symptoms.ts'
 import { BIRD } from '../interop/bird.ts'
@@ -87,9 +83,4 @@ spec: { myASN: 64512, peerASN: 64513, peerAddress: 192.168.10.2, password: ${pas
     await printed('Summary')
     assert.doesNotMatch(output, /nothing changed/)
   })
-
-  for (const fault of CATALOGUE.filter(({ isInCi }) => isInCi))
-    test(fault.name, async () => expectRight(await tryFault(scene, fault)))
-
-  test('all faults are repaired again', () => becomesHealthy('service', 'default/web'))
 })

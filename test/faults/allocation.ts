@@ -33,7 +33,7 @@ export const ALLOCATION: readonly Fault[] = [
     service: 'second',
     phase: 'allocation',
     says: /default\/web/,
-    isInCi: true,
+    isTypical: true,
   },
   {
     name: 'two Services share an address and want the same port',
@@ -83,7 +83,7 @@ export const ALLOCATION: readonly Fault[] = [
     service: 'late',
     phase: 'allocation',
     says: /exhausted|no free/,
-    isInCi: true,
+    isTypical: true,
   },
   {
     name: 'the pool serves another namespace',

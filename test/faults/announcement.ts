@@ -39,7 +39,7 @@ export const ANNOUNCEMENT: readonly Fault<LabScene>[] = [
     service: 'lonely',
     phase: 'announcement',
     says: /no Pod matches its selector app=wbe/,
-    isInCi: true,
+    isTypical: true,
   },
   {
     name: 'the only Pod is not ready',
@@ -67,7 +67,7 @@ export const ANNOUNCEMENT: readonly Fault<LabScene>[] = [
     service: 'quiet',
     phase: 'announcement',
     says: /no L2Advertisement/,
-    isInCi: true,
+    isTypical: true,
   },
   {
     name: 'every node has the label that excludes it',
@@ -140,7 +140,7 @@ export const ANNOUNCEMENT: readonly Fault<LabScene>[] = [
     },
     phase: 'announcement',
     says: /both announce the address by layer 2/,
-    isInCi: true,
+    isTypical: true,
   },
   {
     name: 'the ports between the speakers are blocked',

@@ -39,7 +39,7 @@ export const ENDPOINTS: readonly Fault<LabScene>[] = [
     service: 'wrong-port',
     phase: 'endpoints',
     says: /port 9999.*accepts no connection: connection refused/,
-    isInCi: true,
+    isTypical: true,
   },
   {
     name: 'no Pod has the named port',
@@ -104,7 +104,7 @@ export const ENDPOINTS: readonly Fault<LabScene>[] = [
     status: 'unknown',
     phase: 'endpoints',
     says: /not known as Pods or nodes were not tested/,
-    isInCi: true,
+    isTypical: true,
   },
   {
     name: 'with --any-endpoint, such an endpoint refuses connections',
@@ -114,7 +114,7 @@ export const ENDPOINTS: readonly Fault<LabScene>[] = [
     ask: ['service', 'default/asked', '--any-endpoint'],
     phase: 'endpoints',
     says: /port 8080 accepts no connection/,
-    isInCi: true,
+    isTypical: true,
   },
   {
     name: 'large packets to and from a Pod are lost',

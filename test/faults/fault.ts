@@ -25,8 +25,8 @@ export interface Fault<S extends Scene = Scene> extends Expected {
   readonly client?: string
   /** The words after `diagnose`, where it is not asked about a Service. */
   readonly ask?: readonly string[]
-  /** CI provokes it each time. */
-  readonly isInCi?: boolean
+  /** It stands for its kind in `npm run test:slow`. */
+  readonly isTypical?: boolean
 }
 
 export const HEALTHY: Expected = { status: 'pass', says: /^no problem was found/ }

@@ -32,7 +32,7 @@ export const LAYER2: readonly Fault[] = [
     provoke: async scene => lose(scene, `iifname "${await scene.ownerOf()}" ether type arp arp operation reply`),
     phase: 'l2-answer',
     says: /the requests arrive, and the replies are lost/,
-    isInCi: true,
+    isTypical: true,
   },
   {
     name: 'ARP requests are lost',
@@ -58,7 +58,7 @@ export const LAYER2: readonly Fault[] = [
     },
     phase: 'l2-answer',
     says: /a host outside the cluster \(02:00:00:00:00:01\) answers for/,
-    isInCi: true,
+    isTypical: true,
   },
   {
     name: 'another node has the address on its loopback interface',

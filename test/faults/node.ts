@@ -29,7 +29,7 @@ export const NODE: readonly Fault[] = [
     provoke: async scene => withoutRules(scene, await scene.ownerOf()),
     phase: 'node',
     says: /connections to .* port 80 do not reach the endpoints/,
-    isInCi: true,
+    isTypical: true,
   },
   {
     name: 'the owner does not forward packets',
@@ -87,7 +87,7 @@ export const NODE: readonly Fault[] = [
     provoke: scene => drop(scene, 'forward', 'tcp dport 8080'),
     phase: 'node',
     says: /drops|lost/,
-    isInCi: true,
+    isTypical: true,
   },
   {
     name: 'a firewall on the owner drops the port of the Service',
