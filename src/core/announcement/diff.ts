@@ -37,8 +37,8 @@ export interface NotAnnounced {
 
 export interface Standby {
   readonly owner: string
-  /** What this node announces when the owner is gone, if nothing else changes. */
-  readonly announcement: Announcement
+  /** What this node announces when the owner is gone, if nothing else changes. Undefined if that is not certain. */
+  readonly announcement: Announcement | undefined
 }
 
 export type Step =

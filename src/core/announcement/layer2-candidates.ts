@@ -15,11 +15,6 @@ export class Layer2Candidates {
     this.#limitation = limitationOf(state)
   }
 
-  /** Whether the loss of one speaker, the last of an earlier release, could change the rules. */
-  get isLimited(): boolean {
-    return this.#limitation !== undefined
-  }
-
   choose(group: readonly Eligibility[]): Choice {
     const { lastResort } = this.#preferences
     if (this.#limitation === undefined) {

@@ -36,7 +36,7 @@ export interface Layer2Decision {
   readonly reasons: () => readonly [Reason, ...Reason[]]
   /** As in `NotAnnounced`. */
   readonly cause: () => ReasonCode
-  /** The owner, if this node is sure to follow it. */
+  /** The owner, if this node is the next in the election. */
   readonly standbyFor: string | undefined
   /** Problems that do not keep the node from announcing. */
   readonly warnings: readonly Reason[]
@@ -100,7 +100,7 @@ export class Layer2Planner {
         if (minority !== undefined) return 'minorityPartition'
         return causeAgainst(eligibility, node, this.#state) ?? passedOver?.code ?? 'electionLost'
       },
-      standbyFor: this.#candidates.isLimited ? undefined : standbyFor,
+      standbyFor,
       warnings: announces ? this.#candidates.warningsFor(node) : [],
       interfaces: selectedInterfaces(eligibility.ads, node),
     }

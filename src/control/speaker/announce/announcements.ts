@@ -43,13 +43,15 @@ export class Announcements {
     return [...this.#standby.keys()].filter(key => members?.has(this.#standby.get(key)!.owner) === false)
   }
 
-  /** Announces an orphan by layer 2, as it was decided while its owner lived. */
-  takeOver(orphan: string): void {
+  /** Announces an orphan by layer 2, as it was decided while its owner lived. False if it needs an election. */
+  takeOver(orphan: string): boolean {
     const { service, announcement } = this.#standby.get(orphan)!
+    if (announcement === undefined) return false
     const { protocol, current } = this.#protocols.find(({ protocol }) => protocol.name === 'layer2')!
     this.#standby.delete(orphan)
     current.set(orphan, announcement)
     for (const step of diffAnnouncement(undefined, announcement)) this.#perform(service, protocol, step)
+    return true
   }
 
   /** These Services, or all, have to be decided on again before one of them is taken over. */

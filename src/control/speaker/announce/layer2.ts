@@ -7,6 +7,7 @@ import {
   type Layer2Decision,
   Layer2Planner,
   type LocalInterface,
+  limitationOf,
   liveAddresses,
   namedInterfaces,
   presentInterfaces,
@@ -68,6 +69,8 @@ export class Layer2Protocol implements AnnounceProtocol {
     const local = this.#local()
     const { node, takeovers, outage } = this.#options
     const review = takeovers?.review(state)
+    // When the last speaker of an earlier release dies, further rules apply, and another node may be next.
+    const isMixed = limitationOf(state) !== undefined
     const announcementOf = ({ addresses, pool }: Admitted, { interfaces, warnings }: Layer2Decision): Announcement => {
       const announced = announceOn(addresses, interfaces, local, node)
       return {
@@ -87,7 +90,10 @@ export class Layer2Protocol implements AnnounceProtocol {
         review?.refuses(key)
         const owner = decision.standbyFor
         if (owner === undefined) return decision
-        return { ...decision, standby: { owner, announcement: announcementOf(admitted, decision) } }
+        return {
+          ...decision,
+          standby: { owner, announcement: isMixed ? undefined : announcementOf(admitted, decision) },
+        }
       },
     }
   }

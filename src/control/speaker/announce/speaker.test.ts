@@ -158,27 +158,36 @@ test('the responder gets its table before gauge, event and log line are written'
   assert.deepEqual(reports(), [true, true, true])
 })
 
-test("a dead owner's addresses are announced before any Service is looked at", async t => {
-  const { kube, membership, responder, log, settle } = await announcing()
-  kube.put(services, service('second', ['192.168.1.241'])) // node-c is first for it, and node-a second
-  kube.put(endpointSlices, slice('second', ['node-b']))
-  await settle()
-  log.lines.length = 0
-  const decided = () => log.lines.flatMap(({ fields }) => (fields.event === 'startUpdate' ? fields.service : []))
-  const atUpdate: unknown[][] = []
-  const update = t.mock.method(responder, 'update', async () => void atUpdate.push(decided()))
-  membership.set('node-a', 'node-b')
-  await settle()
-  assert.deepEqual(atUpdate, [[]])
-  assert.equal(update.mock.calls[0]?.arguments[0]?.length, 2)
-  assert.ok(decided().includes('default/web'))
-})
+/** node-c is first for `default/second`, and node-a is next. `current`: the nodes with a speaker of this release. */
+async function standingBy(current: readonly string[]): Promise<Bench> {
+  const setup = await announcing()
+  for (const name of current)
+    setup.membership.report({ forwarding: 'confirmed', failingPorts: [], drainCordoned: false }, name)
+  setup.kube.put(services, service('second', ['192.168.1.241']))
+  setup.kube.put(endpointSlices, slice('second', ['node-b']))
+  await setup.settle()
+  return setup
+}
+
+for (const [when, current, elected] of [
+  ['without an election', NODES, []],
+  ['after an election of their own if its speaker was older', ['node-a', 'node-b'], ['default/second']],
+] as const)
+  test(`a dead owner's addresses are announced first, ${when}`, async t => {
+    const { membership, responder, log, settle } = await standingBy(current)
+    log.lines.length = 0
+    const decided = () => log.lines.flatMap(({ fields }) => (fields.event === 'startUpdate' ? fields.service : []))
+    const atUpdate: unknown[][] = []
+    const update = t.mock.method(responder, 'update', async () => void atUpdate.push(decided()))
+    membership.set('node-a', 'node-b')
+    await settle()
+    assert.deepEqual(atUpdate, [elected])
+    assert.equal(update.mock.calls[0]?.arguments[0]?.length, 2)
+    assert.ok(decided().includes('default/web'))
+  })
 
 test("a dead owner's address is not announced if its last endpoint went at the same moment", async t => {
-  const { kube, membership, responder, settle } = await announcing()
-  kube.put(services, service('second', ['192.168.1.241']))
-  kube.put(endpointSlices, slice('second', ['node-b']))
-  await settle()
+  const { kube, membership, responder, settle } = await standingBy(NODES)
   const update = t.mock.method(responder, 'update')
   kube.put(endpointSlices, slice('web', ['node-a', 'node-b'])) // the queue is busy with it, so both changes wait
   membership.set('node-a', 'node-b')

@@ -248,8 +248,9 @@ export class SpeakerController implements Task {
     if (orphans.length === 0) return
     const { minorities, gracefullyStopped } = this.#state(config)
     // A minority takes over nothing, and a stopped speaker's node keeps its clients. Neither was known in advance.
-    if (minorities !== undefined || gracefullyStopped?.size) this.#pass(orphans, config)
-    else for (const orphan of orphans) this.#announcements.takeOver(orphan)
+    const isCrash = minorities === undefined && !gracefullyStopped?.size
+    const undecided = isCrash ? orphans.filter(orphan => !this.#announcements.takeOver(orphan)) : orphans
+    if (undecided.length > 0) this.#pass(undecided, config)
     await this.#commit()
     if (orphans.length >= MANY_ORPHANS) await sleep(this.#options.clock, GRATUITOUS_MS)
     this.#announcements.reportAnnounced()
