@@ -9,9 +9,12 @@ import type { Observed } from './observed.ts'
 import type { Found } from './problem-row.ts'
 import { handledServices, NO_ROUTE, type ServiceRow } from './services.ts'
 
-/** A diagnosis weighs every node, so a large cluster gets fewer. Other Services are listed with their symptom. */
-function mostDiagnosed({ snapshot: { nodes = [] } }: Cluster): number {
-  return Math.max(10, Math.min(100, Math.floor(3000 / nodes.length)))
+/**
+ * A diagnosis weighs every node and every pool, so a large cluster gets fewer. Other Services are listed with their
+ * symptom. Five pools take about as long as one node.
+ */
+function mostDiagnosed({ snapshot: { nodes = [], pools = [] } }: Cluster): number {
+  return Math.max(10, Math.min(100, Math.floor(3000 / (nodes.length + pools.length / 5))))
 }
 
 export function serviceProblems(observed: Observed, services: readonly ServiceRow[], options: ExplainOptions): Found[] {
