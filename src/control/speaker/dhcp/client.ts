@@ -72,7 +72,7 @@ export class LeaseClient {
     return ('binding' in this.#state ? this.#state.binding : this.#binding)?.address
   }
 
-  /** This node's knowledge if it has any: that is never older than the stored one. */
+  /** This node's own binding comes first, because the DHCPLease shows a renewal only after it was written. */
   get #binding(): Binding | undefined {
     if (this.#lease.release || this.#lost !== undefined) return undefined
     return this.#ownBinding ?? this.#lease.binding
