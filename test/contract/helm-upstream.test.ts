@@ -75,6 +75,19 @@ describe("the values of upstream's chart", { skip: helmMissing(), concurrency: 2
       stderr,
     )
   })
+
+  test('helm template has the notes as comments, also for a value at the wrong level', async () => {
+    const values = { enabled: true, controller: { loadBalancerClass: 'a' }, frr: { enable: true } }
+    const { stdout, stderr } = await helm(['template', 'metallb', CHART, '--values', '-'], values)
+    assert.deepEqual(
+      stdout.match(/^# The value .*/gm),
+      [
+        '# The value controller.loadBalancerClass has no effect. Did you mean loadBalancerClass?',
+        '# The value frr.enable has no effect. Did you mean speaker.frr.enabled?',
+      ],
+      stderr,
+    )
+  })
 })
 
 // test/cluster/helm-switch.ts shows the same for the chart.

@@ -10,7 +10,11 @@
 {{- define "metallb.misspelt.below" -}}
 {{- range $name, $value := .values }}
 {{- $path := print $.prefix $name }}
-{{- $real := get $.known (include "metallb.misspelt.key" $path) }}
+{{- $real := "" }}
+{{- /* The value may also be one level too deep, or lack the level speaker. Parent charts set `enabled`. */}}
+{{- range list $path (regexReplaceAll "^(controller|speaker|metallb)[.]" $path "") (ne $path "enabled" | ternary (print "speaker." $path) "") }}
+{{- $real = $real | default (get $.known (include "metallb.misspelt.key" .)) }}
+{{- end }}
 {{- if and $real (ne $real $path) }}
 
 The value {{ $path }} has no effect. Did you mean {{ $real }}?
@@ -20,7 +24,7 @@ The value {{ $path }} has no effect. Did you mean {{ $real }}?
 {{- end }}
 {{- end }}
 
-{{/* The same for names that differ only in case, hyphens, underscores or an s at the end of a word. */}}
+{{/* The same for names that differ only in case, hyphens, underscores, or an s or d at the end of a word. */}}
 {{- define "metallb.misspelt.key" -}}
-{{ print (lower .) "." | replace "-" "" | replace "_" "" | replace "s." "." }}
+{{ print (lower .) "." | replace "-" "" | replace "_" "" | replace "s." "." | replace "d." "." }}
 {{- end }}

@@ -1,0 +1,4 @@
+{{- /* helm template prints no notes, so these are comments in its output too. */}}
+{{- range splitList "\n" (include "metallb.misspelt" .) | compact }}
+# {{ . }}
+{{- end }}
