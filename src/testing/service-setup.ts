@@ -82,7 +82,14 @@ export class ServiceSetup {
     }
     const { clock, log, metrics } = this
     const informer = kube.informer(services)
-    this.clusterUse = new ClusterUse({ nodes: kube.informer(nodes), services: informer, api: kube, clock, log })
+    this.clusterUse = new ClusterUse({
+      nodes: kube.informer(nodes),
+      services: informer,
+      lbClass,
+      api: kube,
+      clock,
+      log,
+    })
     this.clusterUse.start()
     this.controller = new ServiceController({
       services: informer,

@@ -58,7 +58,7 @@ async function plan(values: Values): Promise<number> {
 }
 
 function invalid(problems: readonly Problem[], what: string): Failed {
-  const lines = problems.map(problem => `\n  ${formatWithHint(problem)}`)
+  const lines = [...new Set(problems.map(problem => `\n  ${formatWithHint(problem)}`))]
   return new Failed(`${what} is not valid, so the last valid one stays in force:${lines.join('')}`, { problems })
 }
 

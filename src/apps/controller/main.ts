@@ -134,10 +134,18 @@ function furtherCaches({ kube, clock, random, log }: Platform<ControllerFlags>):
   return new Informers({ client: kube, clock, random, log })
 }
 
-function clusterUseOf({ informers, kube, clock, log }: Platform<ControllerFlags>, further: Informers): ClusterUse {
+function clusterUseOf(platform: Platform<ControllerFlags>, further: Informers): ClusterUse {
+  const { informers, flags, kube, clock, log } = platform
   // Upstream's ClusterRole allows the controller to list Nodes, but not to watch them.
   const nodeCache = further.of(nodes, { project: onlyAddresses, timing: { pollMs: 300_000 } })
-  return new ClusterUse({ nodes: nodeCache, services: informers.of(services, { whole: true }), api: kube, clock, log })
+  return new ClusterUse({
+    nodes: nodeCache,
+    services: informers.of(services, { whole: true }),
+    lbClass: flags['lb-class'],
+    api: kube,
+    clock,
+    log,
+  })
 }
 
 function noticesOf(

@@ -1,6 +1,6 @@
 /**
  * Addresses in pools that the cluster itself uses. A Service with such an address shares it with a node, a pod, a
- * cluster IP, or another Service that has it in `spec.externalIPs`.
+ * cluster IP, or another Service that has it in `spec.externalIPs` or from another load balancer.
  */
 import type { Pool, Problem } from '../config/index.ts'
 import { type Address, type Family, formatAddress, type Range } from '../ip/index.ts'
@@ -16,6 +16,8 @@ export interface UsedRange {
   readonly by: string
   /** For an entry of `spec.externalIPs`: kube-proxy takes only the ports of its Service. */
   readonly external?: Pick<Service, 'key' | 'ports'>
+  /** The key of a Service that has the address from another load balancer. */
+  readonly otherClass?: string
 }
 
 /** The part of a pool entry that the cluster uses. */
@@ -24,11 +26,11 @@ export interface UsedPart extends UsedRange {
   readonly entry: number
 }
 
-/** A warning for each pool entry with such addresses. An external IP is a matter of its Service, not of the pool. */
+/** A warning for each pool entry with such addresses. Those of Services are no matter of the pool. */
 export function clusterUseProblems(pools: readonly Pool[], used: readonly UsedRange[]): Problem[] {
   const parts = clusterUseOf(
     pools,
-    used.filter(({ external }) => external === undefined),
+    used.filter(({ external, otherClass }) => external === undefined && otherClass === undefined),
   )
   return pools.flatMap(pool =>
     pool.entries.flatMap((_, index): Problem[] => {
@@ -98,7 +100,8 @@ function formatRange({ family, first, last }: Range): string {
 
 /** The warning for a Service that has the address anyway, given those who use it. */
 export function clusterUseWarning(address: Address, service: Service, users: readonly UsedRange[]): Reason | undefined {
-  for (const { by, external } of users) {
+  for (const { by, external, otherClass } of users) {
+    if (otherClass === service.key) continue
     const text = formatAddress(address)
     if (external === undefined) {
       const remedy = 'name another address, or take this one out of the pool'

@@ -94,10 +94,14 @@ function byStatus({ ingress, key }: Service, { services }: Cluster): AllocationE
   return { addresses, sharedWith: [], next: [], summary, reasons: [] }
 }
 
-/** An allocator with the addresses that the Services have now, and the Services that cannot keep theirs. */
+/**
+ * An allocator with the addresses that the Services have now, and the Services that cannot keep theirs. `services` are
+ * those of the controller's class.
+ */
 export function allocatorOf(cluster: Cluster, { pools }: Config, services: readonly Service[]) {
   const allocator = new Allocator()
-  allocator.setPools(pools, addressesInUse(cluster))
+  const lbClass = services[0] && (services[0].loadBalancerClass ?? '')
+  allocator.setPools(pools, addressesInUse(cluster, lbClass))
   const leases = knownLeases(cluster)
   if (leases !== undefined) allocator.setLeases(leases)
   return { allocator, refused: restoreAllocations(allocator, services).refused }

@@ -1,6 +1,6 @@
 import { parseConfig, parseService } from '../../api/index.ts'
 import { clusterUseProblems, explainAllocation } from '../../core/allocator/index.ts'
-import { admit, type ClusterState, explainLayer2 } from '../../core/announcement/index.ts'
+import { admit, type ClusterState, explainBgp, explainLayer2 } from '../../core/announcement/index.ts'
 import type { Problem } from '../../core/config/index.ts'
 import { formatAddress } from '../../core/ip/index.ts'
 import { formatReason, type Reason } from '../../core/reason.ts'
@@ -60,10 +60,11 @@ export type Plan =
 /** Calculates the result of a change. `cluster` in the result is the cluster afterwards. */
 export function planCluster(cluster: Cluster, options: ExplainOptions): Plan {
   const parsed = parseConfig(cluster.snapshot)
-  if ('problems' in parsed) return { kind: 'invalid configuration', problems: parsed.problems }
+  if ('problems' in parsed)
+    return { kind: 'invalid configuration', problems: [...parsed.problems, ...misplacedProblems(cluster)] }
   const before = cluster.services.map(parseService)
   const lbClass = options.lbClass ?? lbClassOf('controller', cluster.pods) ?? lbClassOf('speaker', cluster.pods) ?? ''
-  const used = addressesInUse(cluster)
+  const used = addressesInUse(cluster, lbClass)
   const { config, warnings: assumed } = withAssumedPrefixes(parsed.config, before)
   const prediction = predict(config.pools, used, before, lbClass, knownLeases(cluster))
   const state = clusterStateOf(cluster, config, prediction.services, options)
@@ -82,7 +83,7 @@ function planService(service: Service, { allocator, outcomes }: Prediction, stat
   const layer2 = explainLayer2(service, state)
   const bgp = bgpOf(service, state)
   const announcements = [...layer2Announcements(layer2), ...bgp.announcements.map(bgpAnnouncement)]
-  const silence = announcements.length > 0 ? [] : [...layer2.refused, ...layer2.nodes.flatMap(node => node.reasons)]
+  const silence = announcements.length > 0 ? [] : whyNotAnnounced(service, layer2, state)
   const addresses = service.ingress.flatMap(({ address }) => (address ? [formatAddress(address)] : []))
   return {
     namespace,
@@ -93,6 +94,16 @@ function planService(service: Service, { allocator, outcomes }: Prediction, stat
     announcements,
     events: events.map(({ type, reason, message }) => ({ type, reason, message })),
   }
+}
+
+/** The reasons of the protocols that have an advertisement for the pool; without any, those of layer 2. */
+function whyNotAnnounced(service: Service, layer2: ReturnType<typeof explainLayer2>, state: ClusterState): Reason[] {
+  const ofLayer2 = [...layer2.refused, ...layer2.nodes.flatMap(node => node.reasons)]
+  const admission = admit(service, state.config)
+  const hasPool = ({ pools }: { pools: ReadonlySet<string> }) => 'pool' in admission && pools.has(admission.pool.name)
+  if (!state.config.bgp?.advertisements.some(hasPool)) return ofLayer2
+  const ofBgp = explainBgp(service, state).nodes.flatMap(({ announces, reasons }) => (announces ? [] : reasons))
+  return state.config.l2Advertisements.some(hasPool) ? [...ofLayer2, ...ofBgp] : ofBgp
 }
 
 function layer2Announcements(layer2: ReturnType<typeof explainLayer2>): PlannedAnnouncement[] {

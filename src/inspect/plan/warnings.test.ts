@@ -126,3 +126,20 @@ test('a user who may list pools only in the namespace of MetalLB gets no error',
   }
   assert.equal((await listCluster({ list }, { namespace: NAMESPACE })).misplaced, undefined)
 })
+
+test('a Service that BGP does not announce gets the reasons of BGP, not those of layer 2', () => {
+  const elsewhere = bgp({ serviceSelectors: [{ matchLabels: { a: 'b' } }] })
+  const [web] = plan([lan, peer, elsewhere, service('web'), node('n1'), slice('web', 'n1')]).services
+  assert.deepEqual(
+    web!.reasons.slice(1).map(({ message }) => message),
+    ['no advertisement matching service: all select other services'],
+  )
+})
+
+test('a configuration that is not valid names the objects of other namespaces, which may be the cause', () => {
+  const withBfd = { ...peer, spec: { myASN: 1, peerASN: 2, peerAddress: '198.51.100.1', bfdProfile: 'fast' } }
+  const profile = inside('default', object('metallb.io/v1beta1', 'BFDProfile', { name: 'fast' }, {}))
+  const preview = previewChange(clusterOf([withBfd, profile], NAMESPACE), [], NAMESPACE, { hash })
+  assert.ok(preview.kind === 'invalid configuration')
+  assert.match(preview.problems.at(-1)!.message, /left out 1 object of namespace default \(BFDProfile fast\)/)
+})

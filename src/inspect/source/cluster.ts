@@ -103,8 +103,11 @@ export function objectsOf(cluster: Cluster, namespace: string): KubeObject[] {
 }
 
 /** The addresses of nodes, pods and cluster IPs. Services get them only on request. */
-export function addressesInUse({ snapshot: { nodes }, serviceCidrs, services }: Cluster): UsedRange[] {
-  return usedRanges({ nodes, serviceCidrs, services })
+export function addressesInUse(
+  { snapshot: { nodes }, serviceCidrs, services }: Cluster,
+  lbClass?: string,
+): UsedRange[] {
+  return usedRanges({ nodes, serviceCidrs, services, lbClass })
 }
 
 /** What decisions are made from. `needed`: kinds that it is an error not to read. @throws KubeError */

@@ -34,6 +34,7 @@ function open({ active = true } = {}) {
   const clusterUse = new ClusterUse({
     nodes: kube.informer(nodes),
     services: informer,
+    lbClass: '',
     api: kube,
     clock,
     log: new FakeLog(),

@@ -80,3 +80,17 @@ test('what a Service has or requests as a load balancer is not external', () => 
   assert.equal(count({ type: 'LoadBalancer' }, '', { 'metallb.io/loadBalancerIPs': 'fd00::1, 10.0.0.2' }), 1)
   assert.equal(count({ type: 'ClusterIP', loadBalancerIP: '10.0.0.2' }), 2)
 })
+
+test('an address that another load balancer has given out is skipped, and warned of on request', async () => {
+  const setup = await ServiceSetup.of([lan])
+  setup.kube.put(services, {
+    metadata: { namespace: 'd', name: 'other' },
+    spec: { type: 'LoadBalancer', loadBalancerClass: 'kube-vip.io/kube-vip-class' },
+    status: { loadBalancer: { ingress: [{ ip: '10.0.0.0' }] } },
+  })
+  await aSecondLater(setup)
+  await setup.put('A')
+  await setup.put('B', { annotations: { 'metallb.io/loadBalancerIPs': '10.0.0.0' } })
+  setup.expectAddresses({ A: '10.0.0.1', B: '10.0.0.0' })
+  assert.match(setup.eventsOf('B').join(), /AddressInUse .*a Service of another loadBalancerClass/)
+})

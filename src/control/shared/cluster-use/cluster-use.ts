@@ -4,11 +4,18 @@ import { formatAddress } from '../../../core/ip/index.ts'
 import { Listeners } from '../../../core/listeners.ts'
 import type { Change, Clock, Informer, KubeApi, Logger, Task } from '../../../ports/index.ts'
 import { Alarm } from '../alarm.ts'
-import { externalAddresses, type ServiceCidrResource, serviceCidrs, usedRanges } from './used-ranges.ts'
+import {
+  addressesOfOtherClass,
+  externalAddresses,
+  type ServiceCidrResource,
+  serviceCidrs,
+  usedRanges,
+} from './used-ranges.ts'
 
 export interface ClusterUseOptions {
   readonly nodes: Informer<NodeResource>
   readonly services: Informer<ServiceResource>
+  readonly lbClass: string
   readonly api: Pick<KubeApi, 'list'>
   readonly clock: Clock
   readonly log: Logger
@@ -36,10 +43,10 @@ export class ClusterUse implements Task {
   }
 
   start(): void {
-    const { nodes, services } = this.#options
+    const { nodes, services, lbClass } = this.#options
     this.#ends = [
       nodes.subscribe(change => this.#refreshSoonIf(matters(change))),
-      services.subscribe(change => this.#refreshSoonIf(changesExternalAddresses(change))),
+      services.subscribe(change => this.#refreshSoonIf(changesExternalAddresses(change, lbClass))),
     ]
   }
 
@@ -90,8 +97,8 @@ export class ClusterUse implements Task {
 
   /** Reads the caches now, without waiting for further changes. */
   refresh(): void {
-    const { nodes, services } = this.#options
-    this.#ranges = usedRanges({ nodes: nodes.list(), serviceCidrs: this.#networks, services: services.list() })
+    const { nodes, services, lbClass } = this.#options
+    this.#ranges = usedRanges({ nodes: nodes.list(), serviceCidrs: this.#networks, services: services.list(), lbClass })
     this.#listeners.notify(this.#ranges)
   }
 }
@@ -105,12 +112,13 @@ function addressText({ spec, status }: NodeResource): string {
   return JSON.stringify([spec?.podCIDRs, status?.addresses])
 }
 
-function changesExternalAddresses(change: Change<ServiceResource>): boolean {
-  return externalText(change.object) !== (change.kind === 'updated' ? externalText(change.before) : '')
+function changesExternalAddresses(change: Change<ServiceResource>, lbClass: string): boolean {
+  const before = change.kind === 'updated' ? externalText(change.before, lbClass) : ''
+  return externalText(change.object, lbClass) !== before
 }
 
-/** Empty for a Service without external addresses. */
-function externalText(service: ServiceResource): string {
-  const addresses = externalAddresses(service).map(formatAddress)
+/** Empty for a Service without external IPs and without addresses from another load balancer. */
+function externalText(service: ServiceResource, lbClass: string): string {
+  const addresses = [...externalAddresses(service), ...addressesOfOtherClass(service, lbClass)].map(formatAddress)
   return addresses.length === 0 ? '' : JSON.stringify([addresses, service.spec?.ports])
 }

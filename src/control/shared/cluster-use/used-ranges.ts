@@ -10,7 +10,7 @@ import {
   sameAddress,
 } from '../../../core/ip/index.ts'
 import { type KubeObject, objectKey, type ResourceType } from '../../../core/object.ts'
-import { annotationOf } from '../../../core/service.ts'
+import { annotationOf, handlesClass } from '../../../core/service.ts'
 
 /** networking.k8s.io/v1 ServiceCIDR: the ranges of cluster IPs, in Kubernetes 1.33 and later. */
 export interface ServiceCidrResource extends KubeObject {
@@ -31,9 +31,11 @@ export interface ClusterObjects {
   readonly serviceCidrs?: readonly ServiceCidrResource[]
   /** Their external IPs count, and their cluster IPs if no ServiceCIDR contains them. */
   readonly services?: readonly ServiceResource[]
+  /** That of the controller. If it is known, the addresses of Services of other classes count. */
+  readonly lbClass?: string
 }
 
-export function usedRanges({ nodes = [], serviceCidrs = [], services = [] }: ClusterObjects): UsedRange[] {
+export function usedRanges({ nodes = [], serviceCidrs = [], services = [], lbClass }: ClusterObjects): UsedRange[] {
   const networks = serviceCidrs.flatMap(({ metadata, spec }) =>
     networksOf(spec?.cidrs, `cluster IPs, ServiceCIDR ${metadata.name}`),
   )
@@ -44,7 +46,19 @@ export function usedRanges({ nodes = [], serviceCidrs = [], services = [] }: Clu
       return single(address, `cluster IP of Service ${objectKey(metadata)}`)
     }),
   )
-  return [...nodes.flatMap(ofNode), ...networks, ...outside, ...services.flatMap(externalRanges)]
+  const ofOthers = services.flatMap(service =>
+    addressesOfOtherClass(service, lbClass).map(address => ({
+      ...single(address, 'a Service of another loadBalancerClass'),
+      otherClass: objectKey(service.metadata),
+    })),
+  )
+  return [...nodes.flatMap(ofNode), ...networks, ...outside, ...services.flatMap(externalRanges), ...ofOthers]
+}
+
+/** The addresses that another load balancer has given to the Service. */
+export function addressesOfOtherClass({ spec = {}, status }: ServiceResource, lbClass: string | undefined): Address[] {
+  if (lbClass === undefined || spec.type !== 'LoadBalancer' || handlesClass(spec, lbClass)) return []
+  return (status?.loadBalancer?.ingress ?? []).flatMap(({ ip = '' }) => parseAddress(ip) ?? [])
 }
 
 function externalRanges(resource: ServiceResource): UsedRange[] {
