@@ -24,7 +24,7 @@ export interface SchemaFinding extends Finding {
 export function isOurs({ apiVersion = '', kind = '' }: KubeObject): boolean {
   const [group = '', version] = String(apiVersion).split('/')
   if (group === GROUP) return kind !== metalLBs.kind
-  const isMistyped = version === undefined || nearest(group, [GROUP]) !== undefined
+  const isMistyped = version === undefined || group.startsWith('metallb') || nearest(group, [GROUP]) !== undefined
   return isMistyped && crds.some(({ spec }) => spec.names.kind === kind)
 }
 
@@ -136,6 +136,8 @@ function checkName({ metadata: { name } }: KubeObject): SchemaFinding[] {
   ]
 }
 
+const PREFIXED_KEY = 'indent it below metadata.annotations, or below metadata.labels if it is a label'
+
 /** Reports fields that are not in the schema. */
 export function unknownFields(schema: Schema, value: unknown, path: string): Finding[] {
   if (Array.isArray(value))
@@ -145,7 +147,7 @@ export function unknownFields(schema: Schema, value: unknown, path: string): Fin
   return Object.entries(value).flatMap(([name, field]) => {
     const at = `${path}.${name}`
     if (Object.hasOwn(properties, name)) return unknownFields(properties[name]!, field, at)
-    const hint = nearest(name, Object.keys(properties))
+    const hint = name.includes('/') ? PREFIXED_KEY : nearest(name, Object.keys(properties))
     return [{ path: at, message: `unknown field "${excerpt(name)}", which has no effect`, ...(hint ? { hint } : {}) }]
   })
 }

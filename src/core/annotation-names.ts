@@ -5,6 +5,8 @@ import type { Labels } from './labels.ts'
 import { nearest } from './nearest.ts'
 import { DRAIN_LABEL } from './service.ts'
 
+type Hinted = Required<Pick<Finding, 'path' | 'message' | 'hint'>>
+
 const PREFIX = 'metallb.io/'
 const OLD_PREFIX = 'metallb.universe.tf/'
 
@@ -46,7 +48,7 @@ const WRITTEN = 'ip-allocated-from-pool'
 const ALSO_WITH_OLD_PREFIX = ['address-pool', 'loadBalancerIPs', 'allow-shared-ip', WRITTEN]
 
 /** Our prefixes and their usual misspellings, such as `metalb.io` and `metallb.universe.io`. */
-const MEANT_FOR_US = /^metal+-?l?b/i
+const MEANT_FOR_US = /^metal+[-.]?l?b/i
 
 /** Words that show which annotation of a Service an invented name stands for. */
 const MEANINGS: readonly (readonly [RegExp, string])[] = [
@@ -54,6 +56,35 @@ const MEANINGS: readonly (readonly [RegExp, string])[] = [
   [/shar/i, 'allow-shared-ip'],
   [/ips?$|address(es)?$/i, 'loadBalancerIPs'],
 ]
+
+/** Kinds whose Pods a Service selects. Nothing copies their annotations to it. */
+const WORKLOADS = ['Deployment', 'StatefulSet', 'DaemonSet']
+
+/** Real annotations of Services that have no effect where they are. `type` is that of a Service. */
+export function misplacedAnnotations(kind: string, annotations: Labels, type = 'ClusterIP'): Hinted[] {
+  const isService = kind === 'Service'
+  if (isService ? type === 'LoadBalancer' : !WORKLOADS.includes(kind)) return []
+  return Object.keys(annotations)
+    .filter(key => isRead('Service', key) && !key.endsWith(WRITTEN))
+    .map(key => ({
+      path: `metadata.annotations[${key}]`,
+      message: `${key} has no effect on a ${isService ? `Service of type ${type}` : kind}`,
+      hint: isService ? 'write type: LoadBalancer' : 'it belongs on the Service',
+    }))
+}
+
+/** For a Service that the controller has not seen: people take the controller's annotation for a request. */
+export function copiedAnnotations(annotations: Labels): Hinted[] {
+  const keys = Object.keys(annotations).filter(key => isRead('Service', key))
+  if (keys.some(key => /address-pool|loadBalancerIPs/.test(key))) return []
+  return keys
+    .filter(key => key.endsWith(WRITTEN))
+    .map(key => ({
+      path: `metadata.annotations[${key}]`,
+      message: `${key} does not choose a pool: the controller writes it`,
+      hint: `did you mean ${PREFIX}address-pool?`,
+    }))
+}
 
 /** Whether the key is that of a Service's annotation with the deprecated prefix. */
 export function isDeprecatedAnnotation(key: string): boolean {
@@ -64,10 +95,10 @@ export function isDeprecatedAnnotation(key: string): boolean {
 export function unknownAnnotations(
   kind: string,
   metadata: { readonly annotations?: Labels; readonly labels?: Labels },
-): Required<Pick<Finding, 'path' | 'message' | 'hint'>>[] {
+): Hinted[] {
   if (!Object.hasOwn(ANNOTATION_NAMES, kind)) return []
   const [annotations, labels] = [metadata.annotations ?? {}, metadata.labels ?? {}] // in a file they may be null
-  const unknown = Object.keys(annotations).filter(key => MEANT_FOR_US.test(key) && !isRead(kind, key))
+  const unknown = Object.keys(annotations).filter(key => !isRead(kind, key) && isMeantForUs(kind, key))
   const misplaced = Object.keys(labels).filter(key => isRead(kind, key) && !Object.hasOwn(annotations, key))
   return [
     ...unknown.map(key => ({
@@ -81,6 +112,14 @@ export function unknownAnnotations(
       hint: 'move it to metadata.annotations',
     })),
   ]
+}
+
+/** Also a real name without its prefix, or with a mistyped one. Other load balancers have the same names. */
+function isMeantForUs(kind: string, key: string): boolean {
+  if (MEANT_FOR_US.test(key)) return true
+  const prefix = key.slice(0, key.lastIndexOf('/') + 1)
+  if (!ANNOTATION_NAMES[kind]!.includes(key.slice(prefix.length))) return false
+  return OLD_PREFIX.endsWith(prefix) || nearest(prefix, [PREFIX, OLD_PREFIX]) !== undefined
 }
 
 function isRead(kind: string, key: string): boolean {

@@ -25,6 +25,7 @@ export function textOf(file: string, check: (bytes: number) => void = () => {}):
   } catch (error) {
     throw error instanceof UnreadableFile ? error : unreadable(file, error)
   }
+  if (isGzip(bytes)) throw new UnreadableFile(`${nameOf(file)}: this is a compressed file: unpack it first`)
   try {
     const text = new TextDecoder(encodingOf(bytes), { fatal: true }).decode(bytes)
     return text.replace(/\r(?!\n)/g, '\n') // YAML allows a single CR as line end, but the library does not
@@ -35,6 +36,11 @@ export function textOf(file: string, check: (bytes: number) => void = () => {}):
       cause: error,
     })
   }
+}
+
+/** RFC 1952 section 2.3.1. */
+function isGzip([first, second]: Uint8Array): boolean {
+  return first === 0x1f && second === 0x8b
 }
 
 const CHUNK_BYTES = 2 ** 16

@@ -1,17 +1,15 @@
-/** Finds neighbors in the user's FRRConfigurations that frr-k8s cannot merge with those that the speakers write. */
+/** Finds settings in the user's FRRConfigurations that frr-k8s cannot merge with those that the speakers write. */
 import { type ConfiguredPeer, type Finding, type Problem, parseDuration } from '../../core/config/index.ts'
 import { formatAddress, parseAddress } from '../../core/ip/index.ts'
 import { anySelectorMatches, selectorMatches } from '../../core/labels.ts'
-import type { FRRConfigurationResource, FrrNeighbor } from '../frr-configuration.ts'
+import type { FRRConfigurationResource, FrrNeighbor, FrrRouter } from '../frr-configuration.ts'
 import type { Labelled } from '../parse/snapshot.ts'
 
 type Value = string | number | boolean | undefined
+type Settings = Record<string, readonly [theirs: Value, ours: Value]>
 
 /** The fields that must agree, with the defaults of frr-k8s. Passwords are left out: they may be in Secrets. */
-function settingsOf(
-  neighbor: FrrNeighbor,
-  peer: ConfiguredPeer,
-): Record<string, readonly [theirs: Value, ours: Value]> {
+function settingsOf(neighbor: FrrNeighbor, peer: ConfiguredPeer): Settings {
   return {
     asn: [neighbor.dynamicASN ?? neighbor.asn, peer.remoteAs],
     port: [neighbor.port ?? 179, peer.port],
@@ -41,13 +39,26 @@ export function lintFrrConfigurations(
 }
 
 function differences(spec: FRRConfigurationResource['spec'], peers: readonly ConfiguredPeer[]): Finding[] {
-  return (spec?.bgp?.routers ?? []).flatMap(({ vrf = '', neighbors = [] }, router) =>
-    neighbors.flatMap((neighbor, index) =>
-      peers
-        .filter(peer => (peer.vrf ?? '') === vrf && isSameRouter(neighbor, peer))
-        .flatMap(peer => differencesFrom(peer, neighbor, `spec.bgp.routers[${router}].neighbors[${index}]`)),
-    ),
-  )
+  return (spec?.bgp?.routers ?? []).flatMap((router, at) => {
+    const path = `spec.bgp.routers[${at}]`
+    const inVrf = peers.filter(peer => (peer.vrf ?? '') === (router.vrf ?? ''))
+    const ofNeighbors = (router.neighbors ?? []).flatMap((neighbor, index) =>
+      inVrf
+        .filter(peer => isSameRouter(neighbor, peer))
+        .flatMap(peer => differencesIn(settingsOf(neighbor, peer), `${path}.neighbors[${index}]`, peer, 'router')),
+    )
+    // The peers of one VRF agree in these settings.
+    const own = inVrf.slice(0, 1).flatMap(peer => differencesIn(routerSettingsOf(router, peer), path, peer, 'VRF'))
+    return [...own, ...ofNeighbors]
+  })
+}
+
+/** frr-k8s takes a router ID that only one of them has. */
+function routerSettingsOf({ asn, id }: FrrRouter, { myAsn, routerId }: ConfiguredPeer): Settings {
+  return {
+    ...(asn !== undefined && { asn: [asn, myAsn] }),
+    ...(id && routerId && { id: [id, formatAddress(routerId)] }),
+  }
 }
 
 function isSameRouter(neighbor: FrrNeighbor, { endpoint }: ConfiguredPeer): boolean {
@@ -56,12 +67,12 @@ function isSameRouter(neighbor: FrrNeighbor, { endpoint }: ConfiguredPeer): bool
   return formatAddress(endpoint.address) === canonical(neighbor.address)
 }
 
-function differencesFrom(peer: ConfiguredPeer, neighbor: FrrNeighbor, path: string): Finding[] {
-  return Object.entries(settingsOf(neighbor, peer))
+function differencesIn(settings: Settings, path: string, peer: ConfiguredPeer, shared: 'router' | 'VRF'): Finding[] {
+  return Object.entries(settings)
     .filter(([, [theirs, ours]]) => theirs !== ours)
     .map(([field, [theirs = 'not set', ours = 'not set']]) => ({
       path: `${path}.${field}`,
-      message: `${field} is ${theirs} here, but ${ours} in BGPPeer ${peer.name} for the same router`,
+      message: `${field} is ${theirs} here, but ${ours} in BGPPeer ${peer.name} for the same ${shared}`,
       hint: 'give both the same value: otherwise frr-k8s refuses both and keeps its last configuration',
     }))
 }

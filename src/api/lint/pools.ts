@@ -1,4 +1,4 @@
-/** Finds pools that no advertisement selects, and CIDRs that do not start at the written address. */
+/** Finds pools that no advertisement selects, CIDRs that do not start at the written address, and routers in pools. */
 import type { Problem } from '../../core/config/index.ts'
 import {
   formatAddress,
@@ -8,6 +8,7 @@ import {
   parsePrefix,
   prefixRange,
   type Range,
+  rangeContains,
 } from '../../core/ip/index.ts'
 import { LAST_HOST_PART } from '../../core/link-prefix/index.ts'
 import type { IPAddressPoolResource } from '../ip-address-pool.ts'
@@ -29,6 +30,7 @@ export function lintPools({ pools, names, allAdvertisements, ...known }: Known):
     for (const [index, text] of (pool.spec?.addresses ?? []).entries()) {
       const start = startElsewhere(text)
       if (start) report.warning({ path: `spec.addresses[${index}]`, ...start })
+      for (const router of routersIn(text, known.peers)) report.warning({ path: `spec.addresses[${index}]`, ...router })
       if (isHostPart(text) && pool.metadata.annotations?.[PREFIX_FROM_INTERFACE] === undefined)
         report.warning({
           path: `spec.addresses[${index}]`,
@@ -44,6 +46,16 @@ export function lintPools({ pools, names, allAdvertisements, ...known }: Known):
     })
   }
   return problems
+}
+
+function routersIn(text: string, peers: Known['peers']): { message: string; hint: string }[] {
+  const [range] = rangesOf({ addresses: [text] })
+  return peers.flatMap(({ metadata, spec }) => {
+    const address = parseAddress(spec?.peerAddress ?? '')
+    if (range === undefined || address === undefined || !rangeContains(range, address)) return []
+    const message = `${text} has ${formatAddress(address)}, the address of BGPPeer ${metadata.name}`
+    return { message, hint: 'remove it from the pool: a Service that gets it cuts the nodes off from the router' }
+  })
 }
 
 function isHostPart(text: string): boolean {

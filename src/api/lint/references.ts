@@ -36,6 +36,8 @@ export function lintReferences({ names, ...known }: Known): Problem[] {
   for (const object of known.l2Advertisements) {
     const report = on('L2Advertisement', object)
     checkReach(object.spec ?? {}, report)
+    for (const [index, name] of (object.spec?.interfaces ?? []).entries())
+      checkInterface(name, `spec.interfaces[${index}]`, report)
     for (const [index, { preference }] of (object.spec?.preferredNodeSelectors ?? []).entries())
       checkSelector(preference, `spec.preferredNodeSelectors[${index}].preference`, nodes!, report)
   }
@@ -46,9 +48,28 @@ export function lintReferences({ names, ...known }: Known): Problem[] {
     if (names.peers?.length === 0 && !object.spec?.peers?.length)
       report.warning({ path: 'metadata.name', message: 'there is no BGPPeer to announce it to' })
   }
-  for (const peer of known.peers)
-    checkSelectors(peer.spec?.nodeSelectors, 'spec.nodeSelectors', nodes!, on('BGPPeer', peer))
+  for (const peer of known.peers) checkPeer(peer, nodes!, on('BGPPeer', peer))
   return problems
+}
+
+function checkPeer({ metadata, spec }: Known['peers'][number], nodes: Target, report: ObjectReport): void {
+  checkSelectors(spec?.nodeSelectors, 'spec.nodeSelectors', nodes, report)
+  checkInterface(spec?.interface, 'spec.interface', report)
+  checkInterface(spec?.vrf, 'spec.vrf', report)
+  const namespace = spec?.passwordSecret?.namespace
+  if (!namespace || namespace === metadata.namespace) return
+  report.warning({
+    path: 'spec.passwordSecret.namespace',
+    message: `Secrets of namespace ${excerpt(namespace)} are not read`,
+    hint: 'create the Secret in the namespace of the peer',
+  })
+}
+
+/** Linux allows 15 characters, and no space or slash. The other characters show a list, a pattern or a variable. */
+function checkInterface(name: string | undefined, path: string, report: ObjectReport): void {
+  if (name === undefined || (name.length <= 15 && !/[\s/,*?^$<{[]/.test(name))) return
+  const hint = 'write one name, as `ip link` shows it: patterns are not supported'
+  report.warning({ path, message: `"${excerpt(name)}" is not the name of an interface`, hint })
 }
 
 function checkPool({ metadata, spec }: Known['pools'][number], namespaces: Target, report: ObjectReport): void {

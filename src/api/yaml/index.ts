@@ -43,6 +43,20 @@ export function parseYaml(text: string, version: YamlVersion = '1.1'): Document.
   return documents
 }
 
+/** Each use of an anchor repeats its value, so a few lines can stand for gigabytes. */
+const MAX_ALIASES = 1000
+
+/** The value of a document without errors. @throws Error if its aliases expand too far */
+export function valueIn(document: Document.Parsed): unknown {
+  try {
+    return document.toJS({ maxAliasCount: MAX_ALIASES })
+  } catch (error) {
+    // The library has no code for it.
+    if (!(error as Error).message.startsWith('Excessive alias count')) throw error
+    throw new Error(`aliases repeat a value more than ${MAX_ALIASES} times, which is the limit`, { cause: error })
+  }
+}
+
 /** Stops before the library runs out of memory or stack. */
 function* tokensOf(text: string): Generator<CST.Token> {
   const parser = new Parser()
@@ -90,6 +104,8 @@ const CAUSES: readonly (readonly [RegExp, string])[] = [
   [/^\s*(```|~~~)/, 'this line is a Markdown fence: remove it'],
   [/^(<{7}|={7}|>{7})/, 'unresolved git conflict: keep one side'],
   [/\{\{.*\}\}/, 'this is a template: render it first, for instance with helm template'],
+  [/\{%.*%\}/, 'this is a Jinja template: render it first'],
+  [/^(\$ |cat |kubectl |EOF\s*$)/, 'this line is for the shell: remove it'],
   [/^\s*<(!doctype|html|\?xml)/i, 'this is a web page: download the raw file'],
   [/^\s*\/\//, 'YAML and JSON have no comments with //: remove this line'],
   [/^(\s+---|\s*--|\s*-{4,6})\s*$/, 'the line between two objects is exactly ---, without indentation'],

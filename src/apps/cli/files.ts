@@ -79,6 +79,7 @@ function filesOf(path: string): { file: string; listed: boolean }[] {
       .filter(name => /\.(ya?ml|json)$/i.test(name))
       .sort()
       .map(name => ({ file: join(path, name), listed: true }))
+      .filter(({ file }) => !statSync(file, { throwIfNoEntry: false })?.isDirectory())
   } catch (error) {
     throw unreadable(path, error)
   }

@@ -2,7 +2,7 @@
 
 import { type Document, isPair, isScalar, visit, YAMLError } from 'yaml'
 import { TYPED_FIELDS } from '../../api/index.ts'
-import { causeIn, parseYaml, yamlWords } from '../../api/yaml/index.ts'
+import { causeIn, parseYaml, valueIn, yamlWords } from '../../api/yaml/index.ts'
 import { nearest } from '../../core/nearest.ts'
 
 /** The source cannot be converted. The message says why. */
@@ -90,7 +90,7 @@ function parseDocuments(text: string): unknown[] {
       const [error] = document.errors
       if (error !== undefined) throw error
       readAsText(document)
-      return document.toJS({ maxAliasCount: 100 }) ?? []
+      return valueIn(document) ?? []
     })
   } catch (error) {
     if (!(error instanceof YAMLError)) throw new BadSource((error as Error).message, { cause: error })

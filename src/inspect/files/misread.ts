@@ -1,5 +1,6 @@
 /** Corrects and reports fields that people often write wrongly, so that the other fields can still be checked. */
-import { crds, isOurs } from '../../api/index.ts'
+import { crds, isOurs, type ServiceResource } from '../../api/index.ts'
+import { copiedAnnotations, misplacedAnnotations } from '../../core/annotation-names.ts'
 import type { Finding } from '../../core/config/index.ts'
 import type { KubeObject } from '../../core/object.ts'
 import { checkOtherKind } from './other-kinds.ts'
@@ -53,8 +54,22 @@ export function corrected(given: KubeObject, written: (path: string) => string):
   }
   const { object, findings } = checkOtherKind({ ...given, kind, metadata })
   for (const { severity, ...finding } of findings) if (severity === 'error') misread.push(finding)
-  const ignored = findings.filter(({ unknown }) => unknown)
-  return { object: kind === 'Service' ? correctedService(object, misread) : object, misread, ignored }
+  const meant = kind === 'Service' ? correctedService(object, misread) : object
+  const ignored = [...findings.filter(({ unknown }) => unknown), ...annotationsWithoutEffect(meant)]
+  return { object: meant, misread, ignored }
+}
+
+/** Only in objects that people wrote. Charts give the headless Service of an application the same annotations. */
+function annotationsWithoutEffect({ kind = '', metadata, spec, status }: ServiceResource): Finding[] {
+  const annotations = metadata.annotations ?? {}
+  if (metadata.uid !== undefined || status?.loadBalancer?.ingress !== undefined || spec?.clusterIP === 'None') return []
+  const copied = kind === 'Service' ? copiedAnnotations(annotations) : []
+  return [...misplacedAnnotations(kind, annotations, spec?.type), ...copied]
+}
+
+/** Whether commands read objects of this kind. */
+export function isRead(object: Partial<KubeObject>): boolean {
+  return Object.hasOwn(KINDS, object.kind ?? '') || String(object.apiVersion).includes('metallb')
 }
 
 function correctedKind(object: KubeObject, misread: Finding[]): string {

@@ -20,10 +20,25 @@ const syntax: [name: string, text: string, message: string | RegExp][] = [
   ['a long separator', `${POOL}----\n${POOL}`, /^x.yaml:5:1: the line between two objects is exactly ---/],
   ['an indented separator', `${POOL}  --- \n${POOL}`, /^x.yaml:5:\d: the line between two objects is exactly ---/],
   ['a variable without quotes', service(`spec: [\${LB_RANGE}]`), /^x.yaml:4:\d+: \$\{LB_RANGE\} is a variable/],
+  ['a lost separator after another kind', kind('Role', '') + POOL, /the field apiVersion is given twice/],
+  ['a line of Jinja', `${POOL}{% endfor %}\n`, /^x.yaml:5:\d: this is a Jinja template/],
+  [
+    'the start of a here-document',
+    `cat <<EOF | kubectl apply -f -\n${POOL}`,
+    /^x.yaml:1:1: this line is for the shell/,
+  ],
+  ['the end of a here-document', `${POOL}EOF\n`, /^x.yaml:5:1: this line is for the shell/],
+  ['the group of the old annotations', POOL.replace('.io', '.universe.tf'), /write apiVersion: metallb.io\/v1beta1/],
   ['a variable in a password', service(`spec: {password: \${ab}}`), /^(?!.*\{ab)/],
 ]
 for (const [name, text, message] of syntax)
   test(`${name} is refused`, () => assert.throws(() => read(text), { message }))
+
+test('a repeated label in another kind, and JSON objects without a separator, are read as by kubectl', () => {
+  assert.equal(read(kind('DaemonSet', 'spec: {labels: {a: b, a: c}}')).objects.length, 1)
+  const json = (name: string) => JSON.stringify({ kind: 'Namespace', metadata: { name } }, null, 2)
+  assert.equal(read(`${json('a')}\n${json('b')}\n`).objects.length, 2)
+})
 
 test('several merges in one map are no repeated field', () => {
   const { objects } = read('a: &a {kind: A}\nb: &b {metadata: {name: a}}\n<<: *a\n<<: *b\n? [1]\n: 1\n? [2]\n: 2')
@@ -60,7 +75,14 @@ for (const [text, line] of refused)
       (error: Error) => error.message.includes(line),
     ))
 
+const annotated = (text: string, name: string) => text.replace('a}', `a, annotations: {metallb.io/${name}: a}}`)
+const BALANCER = service('spec: {type: LoadBalancer}')
 const ignored: [text: string, line: RegExp][] = [
+  [service('').replace('a}', 'a, metallb.io/address-pool: a}'), /: indent it below metadata.annotations/],
+  [service('spec: {addressPool: a}'), /spec.addressPool: unknown field/],
+  [annotated(service(''), 'address-pool'), /on a Service of type ClusterIP: write type: LoadBalancer$/],
+  [annotated(kind('Deployment', ''), 'address-pool'), /on a Deployment: it belongs on the Service$/],
+  [annotated(BALANCER, 'ip-allocated-from-pool'), /does not choose a pool: .* metallb.io\/address-pool\?$/],
   [
     service('annotations: {a: b}'),
     /^x.yaml:4:1: Service a annotations: unknown field .*: annotations belongs in metadata$/,
@@ -86,6 +108,9 @@ test('fields of newer releases, numbers as target ports, and what plan says itse
     service('spec: {somethingNew: 1, ports: [{port: 80, targetPort: 80}]}'),
     service('status: {loadBalancer: {ingress: [{ports: []}]}}'),
     service('').replace('a}', 'a, annotations: {metallb.io/pool: a}}'),
+    annotated(BALANCER, 'address-pool'),
+    annotated(service('spec: {clusterIP: None}'), 'address-pool'),
+    annotated(`${BALANCER}status: {loadBalancer: {ingress: [{ip: 10.0.0.1}]}}`, 'ip-allocated-from-pool'),
     kind('Node', 'spec: {podCIDR: 10.0.0.0/24}'),
     kind('constructor', 'spec: 1'),
   ])

@@ -68,7 +68,7 @@ const REFUSED: [text: string, message: string | RegExp][] = [
     'x.yaml:4:3: not a Kubernetes object: there are no fields',
   ],
   ['kind: A\n```\nmetadata: {name: a}', /^x\.yaml:\d:1: (line 2: )?this line is a Markdown fence/],
-  [`a: &a [x]\nb: [${'*a, '.repeat(200)}]`, /^x\.yaml:1:1: Excessive alias count/],
+  [`a: &a [x]\nb: [${'*a, '.repeat(2000)}]`, /^x\.yaml:1:1: aliases repeat a value more than 1000 times/],
 ]
 for (const [text, message] of REFUSED)
   test(`refused: ${JSON.stringify(text.slice(0, 70))}`, () => {

@@ -1,10 +1,10 @@
 /** Reads Kubernetes objects from YAML and JSON, and remembers the place of each field. */
-import { type Document, YAMLError } from 'yaml'
-import { causeIn, parseYaml, TOO_DEEP, type YamlVersion, yamlWords } from '../../api/yaml/index.ts'
+import { type Document, isMap, YAMLError } from 'yaml'
+import { causeIn, parseYaml, TOO_DEEP, valueIn, type YamlVersion, yamlWords } from '../../api/yaml/index.ts'
 import type { KubeObject } from '../../core/object.ts'
 import { UnreadableFile } from '../../ports/index.ts'
 import { isTooDeep } from './limits.ts'
-import { type Corrected, corrected, isOfAnotherProject } from './misread.ts'
+import { type Corrected, corrected, isOfAnotherProject, isRead } from './misread.ts'
 import { type Piece, piecesOf } from './pieces.ts'
 import { nodeAt, type Part, type Place, Source } from './places.ts'
 
@@ -57,10 +57,19 @@ function jsonValues({ start, end, kind }: Piece, { text }: Source): unknown[] | 
 
 function contentOf(document: Document.Parsed): unknown {
   const [error] = document.errors
-  if (error !== undefined) throw error
-  const value: unknown = document.toJS({ maxAliasCount: 100 })
+  if (error !== undefined && !isHarmless(document)) throw error
+  const value = valueIn(document)
   if (isTooDeep(value)) throw new Error(TOO_DEEP)
   return value
+}
+
+/** Charts often repeat a label, and kubectl takes the last. A repeated field at the top may begin an object. */
+function isHarmless(document: Document.Parsed): boolean {
+  const { contents, errors } = document
+  if (!isMap(contents) || contents.has('items') || errors.some(({ code }) => code !== 'DUPLICATE_KEY')) return false
+  const fields = contents.items.map(({ key }) => String(key))
+  const type = { apiVersion: String(contents.get('apiVersion')), kind: String(contents.get('kind')) }
+  return new Set(fields).size === fields.length && !isRead(type)
 }
 
 /** Gives an error its place. The offsets of a YAMLError count from `start`. @throws UnreadableFile */

@@ -86,12 +86,13 @@ export function checkOtherKind(given: KubeObject): { object: KubeObject; finding
 }
 
 /**
- * Newer releases of Kubernetes have further fields, so an unknown field counts only if it is a known one that is
- * misspelt or misplaced. A target port is a name or a number.
+ * Newer releases of Kubernetes have further fields in `spec`, so an unknown one counts only if it is a known one that
+ * is misspelt or misplaced, or is meant to name a pool. A target port is a name or a number.
  */
 function isMistake(kind: string, { unknown, path, hint }: SchemaFinding): boolean {
   if (!unknown) return !path.endsWith('.targetPort')
-  return kind === 'Service' && hint !== undefined && !path.startsWith('status.')
+  if (kind !== 'Service' || path.startsWith('status.')) return false
+  return hint !== undefined || !path.startsWith('spec.') || /pool/i.test(path)
 }
 
 /** The API server drops fields without a value. */

@@ -90,5 +90,5 @@ test('nesting is read up to the limit, and refused beyond it', () => {
 
 test('aliases that multiply are refused', () => {
   const levels = Array.from({ length: 9 }, (_, level) => `a${level + 1}: &a${level + 1} [${`*a${level}, `.repeat(9)}]`)
-  assertRefused(['# first', '---', 'a0: &a0 x', ...levels].join('\n'), /^x.yaml:2:1: Excessive alias count/)
+  assertRefused(['# first', '---', 'a0: &a0 x', ...levels].join('\n'), /^x.yaml:2:1: aliases repeat a value/)
 })

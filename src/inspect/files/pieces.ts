@@ -14,8 +14,8 @@ export interface Piece {
   readonly kind: 'document' | 'block item' | 'flow item'
 }
 
-/** Directives such as `%YAML 1.1` belong to the document after them. */
-const DOCUMENT_START = /^(?:%.*\r?\n){0,8}---(?=\s|$)/gm
+/** Directives such as `%YAML 1.1` belong to the document after them. Objects in JSON need no separator, as from jq. */
+const DOCUMENT_START = /^(?:(?:%.*\r?\n){0,8}---(?=\s|$)|(?<=\}\r?\n)\{)/gm
 
 /** Checks the limits before any object is parsed. @throws YAMLError, with its offset in the text */
 export function piecesOf(text: string): Piece[] {

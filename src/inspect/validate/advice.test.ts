@@ -97,6 +97,29 @@ const cases: [name: string, objects: string[], problems: string[]][] = [
     [LAN, service('', 'web, annotations: {metallb.io/address-pool: dmz}'), layer2('all')],
     ['warning 3 metadata.annotations'],
   ],
+  ['a family without a pool', [LAN, service('ipFamilies: [IPv6]'), layer2('all')], ['warning 3 metadata.name']],
+  ['a family that is only assumed', [pool('six', '"2001:db8::/120"'), service(''), layer2('all')], []],
+  [
+    'no pool for automatic assignment',
+    [LAN.replace(']', '], autoAssign: false'), service(''), layer2('all')],
+    ['warning 3 metadata.name'],
+  ],
+  [
+    'the annotation of another load balancer',
+    [LAN, service('', 'web, annotations: {kube-vip.io/loadbalancerIPs: 10.0.0.1}'), layer2('all')],
+    ['warning 3 metadata.annotations'],
+  ],
+  ['a router in a pool', [LAN, bgp('all'), peer('', 'peerAddress: 192.0.2.1')], ['warning 1 spec.addresses[0]']],
+  [
+    'a pattern, a list and a variable as interfaces',
+    [LAN, layer2('all', 'interfaces: ["eth*", "eth0,eth1", $IFACE, bond0.100]')],
+    ['warning 3 spec.interfaces[0]', 'warning 3 spec.interfaces[1]', 'warning 3 spec.interfaces[2]'],
+  ],
+  [
+    'a Secret in another namespace',
+    [peer('passwordSecret: {name: a, namespace: default}')],
+    ['warning 1 spec.passwordSecret.namespace'],
+  ],
   ['a full pool', [pool('one', '192.0.2.1/32'), service(''), service('', 'api'), layer2('all')], []],
   [
     'an address from another load balancer',
@@ -315,4 +338,14 @@ test('a refused change names what the cluster has', () => {
     split.after.problems[0]!.message,
     /^in this order the webhook refuses it: IPAddressPool apps .* of pool lan has/,
   )
+})
+
+test('the router of an FRRConfiguration has the AS number and router ID of the peers in its VRF', () => {
+  const differing = (router: string) => summaryOf(validate([peer('routerID: 1.1.1.1'), frr('', router)], 'frr-k8s'))
+  assert.deepEqual(differing('asn: 9, id: 2.2.2.2'), [
+    'warning 3 spec.bgp.routers[0].asn',
+    'warning 3 spec.bgp.routers[0].id',
+  ])
+  assert.deepEqual(differing('asn: 1'), [])
+  assert.deepEqual(differing('asn: 9, vrf: red'), [])
 })

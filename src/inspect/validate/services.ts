@@ -8,6 +8,7 @@ import { formatAddress, prefixOf } from '../../core/ip/index.ts'
 import { anySelectorMatches, type LabelSelector } from '../../core/labels.ts'
 import { formatReason, type Reason, type ReasonCode } from '../../core/reason.ts'
 import type { Service } from '../../core/service.ts'
+import { shortList } from '../../core/words.ts'
 import { withAssumedFields } from '../explain/index.ts'
 import { predict } from '../plan/index.ts'
 import { clusterOf } from '../source/index.ts'
@@ -22,8 +23,11 @@ export function serviceProblems(
   const { services, outcomes } = predict(config.pools, used, assumed.map(parseService), '')
   return services.flatMap((service, index) => {
     const { namespace, name } = service
+    const reasons = outcomes.get(service.key)?.reasons ?? []
     const findings = [
-      ...badRequests(service, outcomes.get(service.key)?.reasons ?? [], assumed[index]!),
+      ...badRequests(service, reasons, assumed[index]!),
+      ...withoutPool(reasons, resources[index]!),
+      ...otherLoadBalancer(reasons),
       ...externalIPsInPools(assumed[index]!, config),
       ...aggregates(service, config),
     ]
@@ -45,6 +49,20 @@ function badRequests(service: Service, reasons: readonly Reason[], { status }: S
       const path = service.loadBalancerIP === '' ? 'metadata.annotations' : 'spec.loadBalancerIP'
       return { path, message: `gets no address: ${message}` }
     })
+}
+
+/** Whether every pool refuses for a reason that lies in the files. IPv4 is only assumed where no family is written. */
+function withoutPool(reasons: readonly Reason[], { spec }: ServiceResource): Finding[] {
+  const hasFamily = spec?.ipFamilies !== undefined || spec?.ipFamilyPolicy === 'RequireDualStack'
+  const lasting: ReasonCode[] = ['autoAssignOff', 'labelsNotAdmitted', ...(hasFamily ? ['familyMissing' as const] : [])]
+  if (reasons.length === 0 || !reasons.every(({ code }) => lasting.includes(code))) return []
+  return [{ path: 'metadata.name', message: `gets no address: ${shortList(reasons.map(formatReason))}` }]
+}
+
+function otherLoadBalancer(reasons: readonly Reason[]): Finding[] {
+  return reasons
+    .filter(({ code }) => code === 'otherLoadBalancer')
+    .map(({ message }) => ({ path: 'metadata.annotations', message }))
 }
 
 function externalIPsInPools(resource: ServiceResource, config: Config): Finding[] {

@@ -15,6 +15,12 @@ const TOO_MANY = `it has more than ${MAX_FILES.toLocaleString('en')} files, whic
 
 /** The text of the wanted files, by name. The others count for the limits too. @throws UnreadableFile */
 export async function unpack(path: string, isWanted: (name: string) => boolean): Promise<Map<string, string>> {
+  // The first pass keeps nothing, so an archive beyond the limits does not fill the memory.
+  await read(path, () => false)
+  return read(path, isWanted)
+}
+
+async function read(path: string, isWanted: (name: string) => boolean): Promise<Map<string, string>> {
   let [files, bytes] = [0, 0]
   const filter = ({ name, size }: TarHeader) => {
     bytes += size
