@@ -84,7 +84,8 @@ async function mayWrite(
   const verdict = validate(endpoint, object, stored, options)
   if (!verdict.allowed || endpoint.affects === undefined) return verdict
   // They can only add a warning, so the request does not fail without them.
-  const affected = await readAll(endpoint.affects, options).catch(() => ({}))
+  const affected = await readAll(endpoint.affects, options).catch(() => undefined)
+  if (affected === undefined) return verdict
   const effects = effectsOnOthers(endpoint, object, { ...stored, ...affected }, options.parse)
   return { ...verdict, warnings: [...(verdict.warnings ?? []), ...effects] }
 }

@@ -1,5 +1,6 @@
 /** The path for each kind, and the other objects that its validation needs. */
 import {
+  bfdProfiles,
   bgpAdvertisements,
   bgpPeers,
   type ConfigSnapshot,
@@ -20,7 +21,7 @@ export interface Endpoint {
   readonly own?: Lists
   /** Other lists count as absent. */
   readonly reads: readonly Lists[]
-  /** Further lists, in which an error that the object causes is only a warning. */
+  /** Further lists. An error that shows only with them, such as a reference to a missing object, is a warning. */
   readonly affects?: readonly Lists[]
 }
 
@@ -33,6 +34,7 @@ export const TYPES = {
   bgpAdvertisements,
   l2Advertisements,
   communities,
+  bfdProfiles,
   nodes,
 } as const satisfies Partial<Record<keyof ConfigSnapshot, ResourceType<KubeObject>>>
 
@@ -44,19 +46,21 @@ export const ENDPOINTS: Readonly<Record<string, Endpoint>> = {
     operations: WRITES,
     own: 'pools',
     reads: ['pools'],
-    affects: ['bgpAdvertisements'],
+    affects: ['bgpAdvertisements', 'communities'],
   },
   '/validate-metallb-io-v1beta2-bgppeer': {
     kind: 'BGPPeer',
     operations: WRITES,
     own: 'peers',
     reads: ['peers', 'nodes'],
+    affects: ['bfdProfiles'],
   },
   '/validate-metallb-io-v1beta1-bgpadvertisement': {
     kind: 'BGPAdvertisement',
     operations: WRITES,
     own: 'bgpAdvertisements',
     reads: ['bgpAdvertisements', 'pools', 'nodes'],
+    affects: ['communities'],
   },
   '/validate-metallb-io-v1beta1-l2advertisement': {
     kind: 'L2Advertisement',
@@ -69,6 +73,7 @@ export const ENDPOINTS: Readonly<Record<string, Endpoint>> = {
     operations: WRITES,
     own: 'communities',
     reads: ['communities'],
+    affects: ['bgpAdvertisements', 'pools'],
   },
   '/validate-metallb-io-v1beta1-bfdprofile': { kind: 'BFDProfile', operations: ['CREATE', 'DELETE'], reads: ['peers'] },
 }

@@ -1,7 +1,7 @@
 /** What the webhook says about a pool in view of the stored objects. */
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { bgpAdvertisements, ipAddressPools } from '../../../api/index.ts'
+import { bgpAdvertisements, communities, ipAddressPools } from '../../../api/index.ts'
 import type { KubeObject } from '../../../core/object.ts'
 import { KubeError } from '../../../ports/index.ts'
 import { FakeKube } from '../../../testing/fake-kube.ts'
@@ -21,9 +21,9 @@ function clusterWith(aggregationLength: number, ...pools: ReturnType<typeof pool
   return kube
 }
 
-async function create(kube: FakeKube, object: KubeObject) {
+async function create(kube: FakeKube, object: KubeObject & { spec: object }, path = 'v1beta1-ipaddresspool') {
   const handlers = webhookHandlers({ kube, namespace, parse: {}, log: new FakeLog() })
-  const { body } = await handlers['/validate-metallb-io-v1beta1-ipaddresspool']!({
+  const { body } = await handlers[`/validate-metallb-io-${path}`]!({
     apiVersion: 'admission.k8s.io/v1',
     kind: 'AdmissionReview',
     request: { uid: 'u1', operation: 'CREATE', namespace, object },
@@ -66,4 +66,23 @@ test('a misspelt annotation causes a warning, and a variable is named in the ref
   const warning = 'unknown annotation metallb.io/quota, which has no effect: did you mean metallb.io/quotas?'
   assert.deepEqual([allowed, warnings], [true, [warning]])
   assert.match((await create(clusterWith(32), pool('a', '$LB_RANGE'))).message!, /\(\$LB_RANGE is a variable: /)
+})
+
+test('a reference to a missing BFDProfile or community gets a warning, and one to a Secret none', async () => {
+  const kube = clusterWith(32, pool('lan', '192.0.2.0/24'))
+  const metadata = { name: 'a', namespace }
+  const warningsOf = async (path: string, spec: object) => {
+    const { allowed, warnings } = await create(kube, { metadata, spec }, path)
+    assert.ok(allowed)
+    return warnings.join()
+  }
+  const peer = { myASN: 1, peerASN: 2, peerAddress: '198.51.100.1' }
+  assert.match(await warningsOf('v1beta2-bgppeer', { ...peer, bfdProfile: 'fast' }), /^speakers keep .* profile fast/)
+  assert.equal(await warningsOf('v1beta2-bgppeer', { ...peer, passwordSecret: { name: 'key' } }), '')
+  const blue = { communities: ['blue'] }
+  assert.match(await warningsOf('v1beta1-bgpadvertisement', blue), /^speakers keep .*blue/)
+  kube.put(communities, { metadata, spec: { communities: [{ name: 'blue', value: '1:1' }] } })
+  assert.equal(await warningsOf('v1beta1-bgpadvertisement', blue), '')
+  kube.put(bgpAdvertisements, { metadata, spec: blue })
+  assert.match(await warningsOf('v1beta1-community', { communities: [] }), /^speakers keep .*blue/)
 })

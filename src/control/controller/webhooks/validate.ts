@@ -80,8 +80,8 @@ export function refusalsOf(object: KubeObject, all: ConfigSnapshot, parse: Parse
 }
 
 /**
- * A warning for each error that the object causes in stored objects of other kinds. It is no refusal, as upstream
- * admits it, and the next request may change those objects.
+ * A warning for each error that the object causes together with stored objects of other kinds. It is no refusal, as
+ * upstream admits it, and the next request may change those objects. Secrets are not read, and not checked.
  */
 export function effectsOnOthers(
   endpoint: Endpoint,
@@ -89,15 +89,19 @@ export function effectsOnOthers(
   stored: ConfigSnapshot,
   parse: ParseOptions,
 ): string[] {
-  const before = new Set(errorsIn(parseConfig(withoutTransient(stored), parse)).map(formatProblem))
-  const caused = errorsIn(parseWith(endpoint, object, stored, parse)).filter(one => !before.has(formatProblem(one)))
+  const before = new Set(errorsIn(parseConfig(stored, parse)).map(formatProblem))
+  const after = errorsIn(parseConfig(changedBy(endpoint, object, stored), parse))
+  const caused = after.filter(one => !before.has(formatProblem(one)))
   return linesOf(caused).map(line => `speakers keep their last valid configuration until this is corrected: ${line}`)
 }
 
-function parseWith({ own }: Endpoint, object: KubeObject, stored: ConfigSnapshot, parse: ParseOptions): ParsedConfig {
-  const changed = own === undefined ? stored : { ...stored, [own]: replaced(stored[own] ?? [], object) }
-  const changedPool = own === 'pools' ? object.metadata.name : undefined
-  return parseConfig(withoutTransient(changed), { ...parse, changedPool })
+function parseWith(endpoint: Endpoint, object: KubeObject, stored: ConfigSnapshot, parse: ParseOptions): ParsedConfig {
+  const changedPool = endpoint.own === 'pools' ? object.metadata.name : undefined
+  return parseConfig(withoutTransient(changedBy(endpoint, object, stored)), { ...parse, changedPool })
+}
+
+function changedBy({ own }: Endpoint, object: KubeObject, stored: ConfigSnapshot): ConfigSnapshot {
+  return own === undefined ? stored : { ...stored, [own]: replaced(stored[own] ?? [], object) }
 }
 
 function errorsIn(parsed: ParsedConfig): Problem[] {
