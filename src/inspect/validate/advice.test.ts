@@ -302,6 +302,7 @@ const changes: [name: string, stored: string[], files: string[], problems: strin
   ['a new peer', [], [restart(true)], []],
   ['a change of other fields', [peer('connectTime: 5s, peerPort: 1')], [peer('connectTime: 6s, peerPort: 2')], []],
   ['a class for a load balancer', [service('')], [service('loadBalancerClass: a')], ['error 1 spec.loadBalancerClass']],
+  ['another cluster IP', [service('clusterIP: 10.96.0.1')], [service('clusterIP: None')], ['error 1 spec.clusterIP']],
   ['a class that only the cluster has', [service('loadBalancerClass: a')], [service('')], []],
   ['a class with a change of type', [object('v1', 'Service')('web')], [service('loadBalancerClass: a')], []],
   ['a split of a pool, the new part first', [LAN], [HIGH, LOW], ['warning 1 metadata.name']],

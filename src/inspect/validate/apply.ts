@@ -36,7 +36,10 @@ function immutableFields(kind: string | undefined, before: Fields, after: Fields
   if (kind === 'Service') {
     // A class may come from an admission webhook, and kubectl keeps fields that no file ever had.
     const staysLoadBalancer = before.type === 'LoadBalancer' && after.type === 'LoadBalancer'
-    return staysLoadBalancer && after.loadBalancerClass !== undefined ? ['loadBalancerClass'] : []
+    return [
+      ...(staysLoadBalancer && after.loadBalancerClass !== undefined ? ['loadBalancerClass'] : []),
+      ...(before.clusterIP && after.clusterIP ? ['clusterIP'] : []),
+    ]
   }
   const version = crds.find(({ spec }) => spec.names.kind === kind)?.spec.versions.find(({ storage }) => storage)
   const fields = Object.entries(version?.schema.openAPIV3Schema.properties?.spec?.properties ?? {})
