@@ -1,7 +1,7 @@
 /** Looks at a Service again and again, and says what changes. */
 import { endpointSlices, pods, SERVICE_NAME_LABEL, services } from '../../api/index.ts'
 import { factOf, ifReadable, type LiveCluster } from '../source/index.ts'
-import { type Change, changesBetween, type Observation, observe } from './watch.ts'
+import { type Change, changesBetween, firstLines, type Observation, observe } from './watch.ts'
 
 /** `next` pauses, and says whether to go on. Resolves with all changes. @throws KubeError if the first look fails */
 export async function watchService(
@@ -12,7 +12,7 @@ export async function watchService(
 ): Promise<Change[]> {
   let before = await lookAt(live, key)
   say(`watching Service ${key}, until you press Ctrl-C`)
-  for (const [about, { kind, is }] of before) if (kind !== 'pods' && kind !== 'speakers') say(`${about} ${is}`)
+  for (const line of firstLines(before)) say(line)
   const changes: Change[] = []
   let isLost = false
   while (await next()) {

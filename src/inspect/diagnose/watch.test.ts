@@ -5,6 +5,7 @@ import type { ServiceView } from '../../speaker-api/index.ts'
 import { pod, service, slice, speakerPod } from '../../testing/cluster-objects.ts'
 import { aView, VIEWS } from '../../testing/diagnosis.ts'
 import { changesBetween, observe, summaryOfChanges } from './index.ts'
+import { firstLines } from './watch.ts'
 
 const view = (node: string, layer2: boolean, state = 'established'): ServiceView => {
   const row = { node, reasons: [] }
@@ -110,4 +111,13 @@ test('a second node announces, because it has lost the owner', () => {
     '1 node that began or ceased to announce (2 changes)',
     '1 address that several nodes announced at once (2 changes)',
   ])
+})
+
+test('at first it names the speakers that do not answer, and without any it does not know who announces', () => {
+  assert.deepEqual(firstLines(at([], { slices: [], silent: ['n1'] })), [
+    'the Service has 192.0.2.10',
+    'the speaker on n1 does not answer: no answer',
+    'no speaker answers, so it is not known which nodes announce it',
+  ])
+  assert.equal(firstLines(at([view('n1', true)])).at(-1), 'the address is announced by layer 2 from at most one node')
 })

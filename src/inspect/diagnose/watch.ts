@@ -34,6 +34,8 @@ const KINDS = {
   pods: ['container of MetalLB that started or ended', 'containers of MetalLB that started or ended'],
 } as const
 
+const ANSWERS = 'answers'
+
 export interface Observed {
   readonly service: ServiceResource | undefined
   readonly endpointSlices: readonly EndpointSliceResource[]
@@ -55,7 +57,7 @@ export function observe({ service, endpointSlices, pods, answers: { views, silen
     for (const { addresses, nodeName = 'an unknown node', canServe } of parseEndpoints(slice))
       add(`endpoint ${addresses[0]} on ${nodeName}`, 'endpoints', canServe ? 'is ready' : 'is not ready')
   for (const { node, speaker, verdict, sessions } of views) {
-    add(`the speaker on ${node}`, 'speakers', 'answers')
+    add(`the speaker on ${node}`, 'speakers', ANSWERS)
     if (verdict === undefined) continue
     const unseen = [...(speakerNodes(pods) ?? [])].filter(other => speaker.members?.includes(other) === false)
     facts.set(`${node}, by layer 2,`, announcing(verdict.layer2, unseen))
@@ -65,7 +67,7 @@ export function observe({ service, endpointSlices, pods, answers: { views, silen
   }
   const owners = views.filter(({ verdict }) => verdict?.layer2.announces).map(({ node }) => node)
   const together = owners.length > 1 ? `from ${owners.join(' and ')} at once` : 'from at most one node'
-  add('the address', 'owners', `is announced by layer 2 ${together}`)
+  if (views.length > 0) add('the address', 'owners', `is announced by layer 2 ${together}`)
   for (const { node, error } of silent) add(`the speaker on ${node}`, 'speakers', `does not answer: ${error}`)
   for (const { metadata, status } of pods)
     for (const { name, restartCount } of status?.containerStatuses ?? [])
@@ -80,6 +82,17 @@ function announcing({ node, announces, reasons }: Omit<Decision, 'by'>, unseen: 
     ...(unseen.length > 0 ? [`it does not see the speakers on ${shortList(unseen)}`] : []),
   ].join('; ')
   return { kind: 'announcing', is: announces ? 'announces it' : 'does not announce it', why, thing: node }
+}
+
+/** What the user is told at first. Speakers that answer and containers are left out. */
+export function firstLines(facts: Observation): string[] {
+  const shown = [...facts].filter(([, { kind, is }]) => kind !== 'pods' && is !== ANSWERS)
+  const unknown = knowsAnnouncers(facts) ? [] : ['no speaker answers, so it is not known which nodes announce it']
+  return [...shown.map(([about, { is }]) => `${about} ${is}`), ...unknown]
+}
+
+function knowsAnnouncers(facts: Observation): boolean {
+  return [...facts.values()].some(({ kind }) => kind === 'owners')
 }
 
 export interface Change {
