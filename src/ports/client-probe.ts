@@ -1,6 +1,7 @@
 /** Sends what a client on the network would send, past the rules of this node's own kube-proxy. */
 import type { Address, Mac } from '../core/ip/index.ts'
 import type { NetworkInterface } from './layer2.ts'
+import type { Rejection } from './tracing.ts'
 
 export interface ClientSyn {
   readonly on: NetworkInterface
@@ -19,8 +20,8 @@ export interface ClientProbe {
    * node as the next hop.
    */
   syn(question: ClientSyn): Promise<'accepted' | 'refused' | 'returned' | undefined>
-  /** Whether an ICMP echo request of this length, headers included, is answered. */
-  echo(address: Address, length: number): Promise<boolean>
+  /** Whether an ICMP echo request of this length, headers included, is answered. `onError` gets ICMP errors for it. */
+  echo(address: Address, length: number, onError?: (from: Address, kind: Rejection) => void): Promise<boolean>
   /**
    * Whether the host says that nobody listens on the UDP port, to which an empty datagram is sent. Silence says
    * nothing.

@@ -1,11 +1,11 @@
 /**
  * Follows test packets through a node. Address translation changes addresses and ports, so each packet has a number
- * where it does not reach: in TCP's sequence number, or in the IP header of an empty UDP datagram.
+ * where it does not reach: in the sequence number of TCP or of a ping, or in the IP header of an empty UDP datagram.
  */
 import type { Address, Mac } from '../core/ip/index.ts'
 import type { Capture } from './capture.ts'
 
-/** The upper half of the sequence number of a test SYN. The lower half is the packet's number. */
+/** The identifier of a ping, and the upper half of a SYN's sequence number, whose lower half is the packet's number. */
 export const TRACE_MARK = 0x4d4c
 
 /** What a reset or an ICMP error says. */
@@ -14,7 +14,7 @@ export type Rejection = 'reset' | 'prohibited' | 'portUnreachable' | 'noRoute' |
 export interface TracedPacket {
   readonly id: number
   /** `answer` is a SYN-ACK, and `abort` the reset with which the client ends the connection. */
-  readonly kind: 'request' | 'answer' | 'abort' | Rejection
+  readonly kind: 'request' | 'answer' | 'abort' | 'echoReply' | Rejection
   readonly isOutgoing: boolean
   readonly interfaceIndex: number
   readonly source: Address

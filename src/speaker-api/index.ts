@@ -11,5 +11,7 @@ export const CONTACT_PATH = '/debug/v1/contact'
 
 export const LONGEST_CAPTURE_MS = 600_000
 /** A node numbers at most so many test packets of one trace, and the first number is at most `LAST_FIRST_ID`. */
-export const IDS_OF_A_NODE = 384
+export const IDS_OF_A_NODE = 388
+/** The other numbers are for pings. */
+export const IDS_OF_SERIES = 384
 export const LAST_FIRST_ID = 65_000

@@ -1,7 +1,8 @@
 /** The answers at /debug/v1/probe. */
 import * as z from 'zod/mini'
+import type { Rejection } from '../ports/index.ts'
 import { count, fields, flag, renamed, type TypeOf, text, texts, word } from './fields.ts'
-import { series } from './trace.ts'
+import { addressPing, series } from './trace.ts'
 
 /** Who answered for an address on one interface. */
 const neighborAnswer = fields({
@@ -40,6 +41,8 @@ const connection = fields({
   answersPing: z.optional(flag),
   /** If there was none: the default gateway, if the node has no better route to the endpoint. */
   defaultGateway: z.optional(text),
+  /** The interface of the route to an endpoint that gave no answer. */
+  leavesBy: z.optional(text),
   /** Packets of this length to the endpoint, or the answers to them, are lost, and short ones are not. */
   loses: z.optional(count),
 })
@@ -103,6 +106,8 @@ const reach = fields({
   /** The gateway, or else the host itself, answers neither a ping nor ARP or NDP. */
   isNextHopMissing: z.optional(flag),
   answersPing: z.optional(flag),
+  /** The ICMP error that has come instead of an answer. */
+  error: z.optional(fields({ from: text, kind: word<Rejection>() })),
   gatewayAnswersPing: z.optional(flag),
   /** If no ping returns: the hosts that answer ARP or NDP for the next hop. */
   nextHopMacs: z.optional(texts),
@@ -161,6 +166,7 @@ export const clientAnswer = fields({
   attempts: z.array(clientAttempt),
   /** With `&id=` of a trace. */
   series: z.optional(z.array(series)),
+  pings: z.optional(z.array(addressPing)),
   /** Those of `via` that are on a link of the node, and do not answer ARP or NDP. */
   unresolved: z.optional(texts),
 })

@@ -16,6 +16,10 @@ export const series = fields({
 })
 export type Series = TypeOf<typeof series>
 
+/** A ping to a host outside from an address of the Service, with the number `id`, and one from the node's own. */
+export const addressPing = fields({ host: text, address: text, id: count, ownId: count })
+export type AddressPing = TypeOf<typeof addressPing>
+
 /** Why routing does not pass a packet on. */
 const obstacle = fields({
   why: word<'notForwarding' | 'reversePath' | 'noRoute' | 'noNeighbor'>(),

@@ -7,7 +7,7 @@ import { LinuxNodeNetwork, linuxTracing } from '../../src/adapters/linux/index.t
 import { formatAddress, type Mac, parseAddress } from '../../src/core/ip/index.ts'
 import { waitFor } from '../../src/lab/index.ts'
 import { TRACE_MARK, type TracedPacket } from '../../src/ports/index.ts'
-import { datagramFrame, resetFrame, synFrame } from '../../src/protocols/tcp/index.ts'
+import { datagramFrame, echoFrame, resetFrame, synFrame } from '../../src/protocols/tcp/index.ts'
 import { whyNoRoot } from '../skip.ts'
 import { enterFreshNetwork } from './fresh-network.ts'
 
@@ -46,15 +46,17 @@ describe('tracing in the kernel', { skip: whyNoRoot() ?? false }, () => {
       for (const frame of [synFrame(syn(7, 80)), resetFrame(syn(7, 80)), synFrame(syn(8, 81))])
         trace.send(CLIENT, frame)
       trace.send(CLIENT, datagramFrame({ ...flow, port: 53 }, 9))
+      for (const identifier of [TRACE_MARK + 1, TRACE_MARK]) trace.send(CLIENT, echoFrame(flow, identifier, 10))
       const seen: TracedPacket[] = []
       const atNode = () => seen.filter(({ interfaceIndex }) => interfaceIndex === NODE)
-      await waitFor(() => seen.push(...trace.read()) > 0 && atNode().length >= 7, 'the packets')
+      await waitFor(() => seen.push(...trace.read()) > 0 && atNode().length >= 8, 'the packets')
       assert.deepEqual(
         atNode().map(({ id, kind, isOutgoing, port }) => `${id} ${kind} ${isOutgoing ? 'out' : 'in'} ${port}`),
         [
           ...['7 request in 80', '7 answer out 80', '7 abort in 80'],
           ...['8 request in 81', '8 reset out 81'],
           ...['9 request in 53', '9 portUnreachable out 53'],
+          '10 echoReply out 0',
         ],
       )
     })

@@ -1,5 +1,6 @@
 /** The speaker's BGP part: the back end that METALLB_BGP_TYPE selects, and the configuration objects that BGP needs. */
-import { LinuxDefaultRoutes } from '../../adapters/linux/index.ts'
+import { LinuxDefaultRoutes, linuxRouterWatch } from '../../adapters/linux/index.ts'
+import { linuxStreams } from '../../adapters/linux/sockets/tcp.ts'
 import { bfdProfiles, bgpAdvertisements, bgpPeers, configMaps, secrets } from '../../api/index.ts'
 import type { BgpMode } from '../../api/parse/index.ts'
 import type { SpeakerController } from '../../control/speaker/announce/index.ts'
@@ -50,7 +51,8 @@ export function composeBgp(
   const former = type === 'frr-k8s' ? undefined : new FormerConfiguration({ node, frrNamespace, kube, clock, log })
   const { backend, tasks, daemon, ...composition } = BACKENDS[type as BgpMode](platform, rib, interfaces, former)
   const gateways = new GatewayPeers({ ...platform, node, interfaces, openRoutes: () => new LinuxDefaultRoutes() })
-  const bgp = new BgpProtocol({ node, clock, log, rib, backend, membership, gateways })
+  const testPorts = { streams: linuxStreams, clock, routerWatch: linuxRouterWatch }
+  const bgp = new BgpProtocol({ node, clock, log, rib, backend, membership, gateways, testPorts })
   const timeoutMs = readDuration(flags, 'bgp-ready-timeout')
   const firstRoutes = new FirstRoutes({ timeoutMs, routes: rib, backend, daemon, clock, log })
   const sources = {

@@ -17,7 +17,9 @@ import {
   nodeFacts,
   ProbeLimit,
   type ProbeOptions,
+  type ProbeSubject,
   pathsBy,
+  pingFromAddress,
   probeService,
   requestsOf,
   sendSeries,
@@ -48,32 +50,29 @@ export interface ProbeSources extends ProbeOptions, CaptureOptions {
   readonly testRouters: () => Promise<RouterTests>
 }
 
+/** A probe that sends packets, or what is wrong with its query. */
+type Probe = string | (() => Promise<ProbeAnswer | AddressProbe | ClientAnswer | RouterTests>)
+
 /**
- * `?service=NAMESPACE/NAME[&client=ADDRESS]` tests the path to a Service, `?ip=ADDRESS[&interface=NAME]` asks who has
- * an address. It connects only to endpoints on nodes and in their Pod ranges. `&endpoints=ADDRESS[,ADDRESS…]` allows
- * more, `&endpoints=any` all. With `&via=ADDRESS[,ADDRESS…]` it sends the first packet of a client to the Service, by
- * the hosts with these addresses. Without a query it returns what the kernel does with packets of clients.
- * `?routers=true` tests the sessions of BGP and BFD that are down.
- * `?capture=NAMESPACE/NAME&id=WORD&step=start|read|stop[&client=ADDRESS]` listens for clients of the Service.
- * `?trace=NAMESPACE/NAME&id=WORD&step=start|stop` records where the node sees test packets. Meanwhile `&via=` with the
- * same `&id=` also sends series of them, numbered from `&first=`. `&as=ADDRESS[,ADDRESS…]` sends series from these
- * addresses within the node.
+ * Without a query: what the kernel does with packets of clients. `routers=true` tests the sessions of BGP and BFD that
+ * are down. Each other query is described at its function.
  */
 export function probeRoute(sources: ProbeSources): HttpHandler {
-  const limit = new ProbeLimit<ProbeAnswer | AddressProbe | ClientAnswer | RouterTests>()
+  const limit = new ProbeLimit<object>()
   const captures = new Captures(sources)
   const traces = new Traces(sources)
   let port = Math.floor(sources.random.next() * 0x10000)
   const sending = { ...sources, traces, nextPort: () => port++ }
+  const probeFor = (query: URLSearchParams): Probe => {
+    if (query.has('routers')) return sources.testRouters
+    if (query.has('ip')) return addressProbe(query, sources)
+    return ADDRESS_LISTS.some(name => query.has(name)) ? clientProbe(query, sending) : serviceProbe(query, sources)
+  }
   return async ({ searchParams: query, search }) => {
     if (search === '') return json(withFormerName(nodeFacts(sources)))
     if (query.has('capture')) return capture(query, captures, sources)
     if (query.has('trace')) return trace(query, traces, sources)
-    const probe = query.has('routers')
-      ? sources.testRouters
-      : query.has('ip')
-        ? addressProbe(query, sources)
-        : serviceProbe(query, sending)
+    const probe = probeFor(query)
     if (typeof probe === 'string') return { status: 400, body: `${probe}\n` }
     const answer = limit.run(search, () => {
       sources.log.info({ op: 'probe', query: search, msg: 'running a probe for metallbctl' })
@@ -93,7 +92,10 @@ function json(value: object) {
   return { status: 200, body: `${JSON.stringify(value)}\n`, type: 'application/json' }
 }
 
-/** Never answers 400, by which metallbctl knows a release that cannot capture. */
+/**
+ * `capture=NAMESPACE/NAME&id=WORD&step=start|read|stop[&client=ADDRESS]` listens for clients of the Service. Never
+ * answers 400, by which metallbctl knows a release that cannot capture.
+ */
 function capture(query: URLSearchParams, captures: Captures, sources: ProbeSources) {
   const key = query.get('capture') ?? ''
   const id = `${key} ${query.get('id')}`
@@ -111,6 +113,7 @@ function capture(query: URLSearchParams, captures: Captures, sources: ProbeSourc
     : json(answer)
 }
 
+/** `trace=NAMESPACE/NAME&id=WORD&step=start|stop` records where the node sees test packets. */
 function trace(query: URLSearchParams, traces: Traces, sources: ProbeSources) {
   const key = query.get('trace') ?? ''
   const id = `${key} ${query.get('id')}`
@@ -143,7 +146,8 @@ function subjectOf(key: string, query: URLSearchParams, { services }: ProbeSourc
   return { service, ...(client && { client }) }
 }
 
-function addressProbe(query: URLSearchParams, sources: ProbeSources): string | (() => Promise<AddressProbe>) {
+/** `ip=ADDRESS[&interface=NAME]` asks who has an address. */
+function addressProbe(query: URLSearchParams, sources: ProbeSources): Probe {
   const address = parseAddress(query.get('ip') ?? '')
   if (address === undefined) return `${query.get('ip')} is not an IP address`
   const only = query.get('interface') ?? undefined
@@ -156,33 +160,56 @@ function addressProbe(query: URLSearchParams, sources: ProbeSources): string | (
   })
 }
 
-function serviceProbe(
-  query: URLSearchParams,
-  sources: ProbeSources & { readonly traces: Traces; readonly nextPort: () => number },
-): string | (() => Promise<ProbeAnswer | ClientAnswer>) {
-  const key = query.get('service') ?? ''
-  const named = subjectOf(key, query, sources)
+/** `service=NAMESPACE/NAME[&client=ADDRESS]` tests the path to a Service. */
+function serviceProbe(query: URLSearchParams, sources: ProbeSources): Probe {
+  const subject = testedService(query, sources)
+  return typeof subject === 'string' ? subject : async () => withFormerName(await probeService(subject, sources))
+}
+
+/** Packets reach only endpoints on nodes and in their Pod ranges. `endpoints=ADDRESS,…` allows more, `any` all. */
+function testedService(query: URLSearchParams, sources: ProbeSources): string | ProbeSubject {
+  const named = subjectOf(query.get('service') ?? '', query, sources)
   if (typeof named === 'string') return named
   const endpointSlices = slicesOf(named.service, sources)
+  const allowed = query.get('endpoints') ?? ''
+  const forbidden =
+    allowed === ANY_ENDPOINT ? [] : unknownEndpoints(endpointSlices, sources.nodes.list(), allowed.split(','))
+  return { ...named, endpointSlices, forbidden }
+}
+
+const ADDRESS_LISTS = ['via', 'as', 'ping']
+
+/**
+ * `service=NAMESPACE/NAME&via=ADDRESS,…` sends the first packet of a client by the hosts with these addresses. With the
+ * `id` of a trace it also sends series, numbered from `first`. Then `as=ADDRESS,…` sends series from these addresses
+ * within the node, and `ping=ADDRESS,…` pings these hosts from the Service's address.
+ */
+function clientProbe(
+  query: URLSearchParams,
+  sources: ProbeSources & { readonly traces: Traces; readonly nextPort: () => number },
+): Probe {
+  const subject = testedService(query, sources)
+  if (typeof subject === 'string') return subject
   const listed = (name: string) => query.get(name)?.split(',').map(parseAddress) ?? []
-  const wrong = ['via', 'as'].find(name => listed(name).includes(undefined))
+  const wrong = ADDRESS_LISTS.find(name => listed(name).includes(undefined))
   if (wrong !== undefined) return `${wrong}=${query.get(wrong)}: these are no IP addresses`
   const firstId = Number(query.get('first') ?? 1)
   if (!Number.isInteger(firstId) || firstId < 1 || firstId > LAST_FIRST_ID)
     return `first=${query.get('first')}: this is no number from 1 to ${LAST_FIRST_ID}`
-  const allowed = query.get('endpoints') ?? ''
-  const forbidden =
-    allowed === ANY_ENDPOINT ? [] : unknownEndpoints(endpointSlices, sources.nodes.list(), allowed.split(','))
-  const subject = { ...named, endpointSlices, forbidden }
-  if (!query.has('via') && !query.has('as')) return async () => withFormerName(await probeService(subject, sources))
   const addressesIn = (name: string) => listed(name).flatMap(address => address ?? [])
   return async () => {
+    const { node, traces } = sources
+    const running = traces.get(`${query.get('service')} ${query.get('id')}`)
+    if (query.has('ping')) {
+      const pings =
+        running && (await pingFromAddress(subject, { hosts: addressesIn('ping'), firstId }, running, sources))
+      return { node, attempts: [], pings }
+    }
     const { paths, unresolved } = await pathsBy(addressesIn('via'), subject, sources)
-    const running = sources.traces.get(`${key} ${query.get('id')}`)
     const [attempts, series] = await Promise.all([
       tryAsClient(subject, paths, sources),
       running && sendSeries(subject, { paths, standIns: addressesIn('as'), firstId }, running, sources),
     ])
-    return { node: sources.node, attempts, series, ...(unresolved.length > 0 && { unresolved }) }
+    return { node, attempts, series, ...(unresolved.length > 0 && { unresolved }) }
   }
 }

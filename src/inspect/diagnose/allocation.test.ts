@@ -29,7 +29,7 @@ testPhase('allocation', [
   [
     'the pool is full',
     () => aboutService({ objects: { ...waiting, pool: pool('blue', [`${IP}/32`]), older: service('old', IP) } }),
-    /^fail address #poolFull: IPAddressPool blue gives the Service no address: exhausted \(.*\)$/,
+    /^fail address #poolFull: IPAddressPool blue gives the Service no address: it is exhausted \(.*\)$/,
     '- no available IPs',
     /^- IPAddressPool \S+blue: exhausted/,
     'next: add addresses to spec.addresses of IPAddressPool blue, or delete a Service that has one',

@@ -180,12 +180,21 @@ function refusalOf(summary: string, reasons: readonly Reason[], subject: Service
   // The cluster IPs and the remedy, after the colon, have no room here.
   if (reason?.code === 'requestedFamily')
     return `the Service has no address: ${request}${reason.message.replace(/ \(.*?\)|: .*/g, '')}`
+  if (needsBothInOnePool(reasons, subject))
+    return 'the Service has no address: it requires IPv4 and IPv6, and no single pool has both'
   if (reason?.object?.kind === 'IPAddressPool') {
     return `IPAddressPool ${reason.object.name} gives the Service no address: ${whyNotFrom(reason, subject)}`
   }
   if (reason?.object !== undefined) return `the Service has no address: ${request}${clauseOf(reason)}`
   if (reason?.code === 'notInAnyPool') return `the Service has no address: ${reason.message}`
   return `the Service has no address: ${quoted([...new Set([summary, reason?.message ?? summary])].join('; '))}`
+}
+
+/** These messages are written to follow the name of the pool. */
+const SUBJECTS: Partial<Record<ReasonCode, string>> = {
+  familyMissing: 'it ',
+  namespaceNotAdmitted: 'it ',
+  poolFull: 'it is ',
 }
 
 function whyNotFrom({ code, message, object }: Reason, { cluster: { snapshot }, service }: ServiceSubject): string {
@@ -195,7 +204,8 @@ function whyNotFrom({ code, message, object }: Reason, { cluster: { snapshot }, 
     return `its spec.avoidBuggyIPs leaves nothing of ${shortList(spec.addresses)}`
   const { namespaceSelectors = [] } = spec?.serviceAllocation ?? {}
   const own = snapshot.namespaces?.filter(({ metadata }) => metadata.name === service.metadata.namespace) ?? []
-  if (code !== 'namespaceNotAdmitted' || namespaceSelectors.length === 0 || own.length === 0) return quoted(message)
+  if (code !== 'namespaceNotAdmitted' || namespaceSelectors.length === 0 || own.length === 0)
+    return `${SUBJECTS[code] ?? ''}${quoted(message)}`
   const difference = wantedAndFound(namespaceSelectors, own).replace('; ', '; namespace ')
   return `its serviceAllocation.namespaceSelectors ${difference}`
 }
@@ -217,6 +227,12 @@ function lacksFamily({ object }: Reason, { cluster, service }: ServiceSubject): 
   const wanted = (service.spec?.clusterIPs ?? []).map(isIpv6)
   const has = wanted.map(family => pool?.spec?.addresses?.some(range => isIpv6(range) === family) ?? true)
   return service.spec?.ipFamilyPolicy === 'RequireDualStack' ? has.includes(false) : !has.includes(true)
+}
+
+function needsBothInOnePool(reasons: readonly Reason[], subject: ServiceSubject): boolean {
+  const isDualStack = subject.service.spec?.ipFamilyPolicy === 'RequireDualStack'
+  const lackAll = reasons.length > 1 && reasons.every(one => lacksFamily(one, subject))
+  return isDualStack && reasons[0]?.code === 'familyMissing' && lackAll
 }
 
 /** The API server gives every Service a status, however empty. */

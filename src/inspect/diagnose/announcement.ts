@@ -226,6 +226,7 @@ function causesIn(decisions: readonly Decision[]): { node: string; code: ReasonC
 function textOf(reason: Reason): string {
   if (reason.code === 'nodeLabeledExcludeBalancers' && reason.object)
     return `Node ${reason.object.name} has the label ${EXCLUDE_LABEL}`
+  if (reason.object?.kind === 'Pod') return `Pod ${reason.object.name} ${reason.message.split(': ')[0]}`
   if (reason.object?.kind !== 'Service') return formatReason(reason)
   return reason.code === 'otherLoadBalancerClass' ? `it ${reason.message}` : reason.message
 }

@@ -11,6 +11,7 @@ import {
   type ServiceSubject,
   sourceRanges,
 } from './facts.ts'
+import { nodeWith } from './probers.ts'
 import { GUIDE, type Rows } from './row.ts'
 
 const DEFAULT_CLIENTS = 'clients behind the default route'
@@ -55,7 +56,7 @@ export const CLIENTS: Rows = [
   {
     code: 'clientInPodRange',
     check: 'return-path',
-    seen: '`--client` is in the Pod range of a node, and answers the pings of none',
+    seen: '`--client` answers no ping, and is in the Pod range of a node or has the route of its Pods',
     anchor: GUIDE.traffic,
     explains: [
       'clientNotOnLink',
@@ -64,13 +65,15 @@ export const CLIENTS: Rows = [
       'routingDrops',
       'notTranslated',
       'networkDrops',
+      'routerCannotReachClient',
     ],
-    service({ client = '', cluster, probes }) {
+    service(subject) {
+      const { client, probes } = subject
       const pings = (probes?.answers ?? []).flatMap(({ reach = [] }) => reach.filter(({ to }) => to === 'client'))
-      const node = cluster.snapshot.nodes?.find(({ spec }) => isInRange(client, spec?.podCIDRs ?? []))
-      if (node === undefined || pings.length === 0 || pings.some(({ answersPing }) => answersPing)) return undefined
-      const range = node.spec!.podCIDRs!.find(cidr => isInRange(client, [cidr]))
-      return fail(`the client ${client} is in the Pod range ${range} of ${node.metadata.name}, so replies go there`, {
+      if (client === undefined || pings.length === 0 || pings.some(({ answersPing }) => answersPing)) return undefined
+      const network = podNetworkOf(client, subject)
+      if (network === undefined) return undefined
+      return fail(`the client ${client} is in ${network}, so replies go there`, {
         fix: "let the Pod network and the clients' network not overlap, or translate the client's address on a router",
       })
     },
@@ -95,7 +98,7 @@ export const CLIENTS: Rows = [
     check: 'return-path',
     seen: '`rp_filter` drops requests, because replies would leave by another interface',
     anchor: GUIDE.traffic,
-    explains: ['clientCutOff', 'repliesMisrouted', 'routingDrops'],
+    explains: ['clientCutOff', 'clientFiltered', 'repliesMisrouted', 'routingDrops'],
     service: subject => entries(subject).flatMap(facts => filtered(facts, subject.client)),
     node: ({ facts }) => (facts === undefined || facts instanceof Error ? undefined : filtered(facts, undefined)),
   },
@@ -121,6 +124,22 @@ export const CLIENTS: Rows = [
       }),
   },
 ]
+
+/** Some CNIs do not use the Pod ranges of Nodes. Then it shows in the routes: a node is the gateway to the client. */
+function podNetworkOf(client: string, { cluster, probes }: ServiceSubject): string | undefined {
+  const { nodes = [] } = cluster.snapshot
+  for (const { metadata, spec } of nodes) {
+    const range = spec?.podCIDRs?.find(cidr => isInRange(client, [cidr]))
+    if (range !== undefined) return `the Pod range ${range} of ${metadata.name}`
+  }
+  for (const { reach = [], connections } of probes?.answers ?? []) {
+    const gateway = reach.find(({ to }) => to === 'client')?.gateway
+    const host = nodeWith(gateway ?? '', nodes)
+    if (host !== undefined && connections.some(one => one.gateway === gateway && one.on === host))
+      return `the Pod network of ${host}, by the routes of the nodes`
+  }
+  return undefined
+}
 
 function withoutRouteBack(node: string, { interface: name, rejectedBy }: ClientPath, client: string | undefined) {
   const report = severity(client)

@@ -255,7 +255,7 @@ class Packet {
 
   #rejection(): Rejection | undefined {
     return this.#seen.flatMap(({ kind }) =>
-      kind === 'request' || kind === 'answer' || kind === 'abort' ? [] : kind,
+      kind === 'request' || kind === 'answer' || kind === 'abort' || kind === 'echoReply' ? [] : kind,
     )[0]
   }
 }

@@ -99,11 +99,13 @@ export async function askAbout(
     cluster,
     down.map(({ node }) => node),
   )
+  // The tests have made the sessions try again.
+  const fresh = down.length === 0 ? answers : await speakers.aboutService(key, pods, { generations: true })
   const endpoints = probe.anyEndpoint ? [ANY_ENDPOINT] : await podEndpoints(key, cluster, kube)
   const { nodes, peers } = snapshot
   const tracing = { slices: slicesOf({ key, cluster }), id: Math.round(live.clock.monotonic() * 1000) }
-  const probes = await probePath(key, probe.client, answers, { speakers, pods, nodes, peers, endpoints, ...tracing })
-  return { ...gathered, clues: joined(gathered.clues, routers), probes }
+  const probes = await probePath(key, probe.client, fresh, { speakers, pods, nodes, peers, endpoints, ...tracing })
+  return { ...gathered, answers: fresh, clues: joined(gathered.clues, routers), probes }
 }
 
 /** The Pods that the Service selects. Absent if it has no selector, or if the user may not list them. */

@@ -4,6 +4,7 @@ import { layer2Nodes, noAnnouncer, notProbed, type ServiceSubject } from './fact
 import { UNANSWERED } from './interfaces.ts'
 import { hasPrefixOfLink } from './link-prefix.ts'
 import { askedIn, protocolOf, unanswered, undisputed } from './neighbor-answers.ts'
+import { returnedTrips } from './outside-pings.ts'
 import { GUIDE, type Rows } from './row.ts'
 import { withReason } from './sentence.ts'
 
@@ -52,10 +53,13 @@ export const LAYER2: Rows = [
     code: 'addressOffLink',
     check: 'on-link',
     seen: 'the address is in no subnet of the nodes',
+    unless: 'the reply of `--client` to a ping from the address arrives',
     anchor: GUIDE.layer2,
+    explains: ['addressNotReached'],
     service: subject =>
       undisputed(subject)
         .filter(({ ip, isOnLink }) => !isOnLink && !hasPrefixOfLink(subject, ip))
+        .filter(({ ip }) => !returnedTrips(subject).some(({ address }) => address === ip))
         .map(({ ip }) =>
           unknown(
             `${ip} is not in a subnet of the nodes: ` +
@@ -131,7 +135,7 @@ export const LAYER2: Rows = [
     check: 'answers',
     seen: "the L2Advertisement names interfaces, and the address's subnet is on another one",
     anchor: GUIDE.layer2,
-    explains: UNANSWERED,
+    explains: [...UNANSWERED, 'addressNotReached'],
     service: subject =>
       subject.answers.views.flatMap(({ node, verdict }) => {
         if (!verdict?.layer2.announces || verdict.layer2.interfaces === 'all') return []

@@ -17,7 +17,7 @@ import {
   share,
   tracedIn,
 } from './losses.ts'
-import { policiesAgainst, policyAdvice } from './policies.ts'
+import { policiesAgainst, reportPolicy } from './policies.ts'
 import { nodeWith } from './probers.ts'
 import { isTunnel, TUNNEL_ADVICE, withoutOwnRoute } from './routing.ts'
 import { GUIDE, type Rows } from './row.ts'
@@ -211,9 +211,9 @@ function atPod(loss: Loss, subject: ServiceSubject): Finding | undefined {
   const summary = `${pod} answers its own node, but ${verb} the packets that it gets from ${source}`
   const policies = policiesAgainst([endpoint], { ...loss.series, source: source!, port: to!.port }, subject)
   if (policies.length > 0)
-    return report(loss, subject, `${summary}: NetworkPolicy ${shortList(policies)} does not let them in`, {
-      fix: policyAdvice(policies, subject),
-    })
+    return reportPolicy(loss, subject, `${summary}: NetworkPolicy ${shortList(policies)} does not let them in`, [
+      endpoint,
+    ])
   const filter = 'a firewall in the Pod filters by source'
   const sender = nodeWith(source!, subject.cluster.snapshot.nodes)
   if (rejection !== undefined || tested?.tried.some(({ from, answersPing }) => from === sender && answersPing))

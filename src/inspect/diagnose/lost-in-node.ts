@@ -3,7 +3,7 @@ import { shortList } from '../../core/words.ts'
 import type { Finding } from './check.ts'
 import type { ServiceSubject } from './facts.ts'
 import { endpointsBehind, flowOf, type Loss, lossesOf, namesOf, report, share } from './losses.ts'
-import { policiesAgainst, policyAdvice } from './policies.ts'
+import { policiesAgainst, reportPolicy } from './policies.ts'
 import { GUIDE, type Rows } from './row.ts'
 import { byProxy, RULES } from './translation.ts'
 
@@ -11,7 +11,7 @@ import { byProxy, RULES } from './translation.ts'
 const USUAL_QUEUES = ['mq', 'fq', 'fq_codel', 'pfifo_fast']
 
 /** What else drops packets in a node. Speakers cannot read the firewall, so that is what remains. */
-const CULPRITS = [byCounter, byProxy, byBridge, byPolicy, byPort]
+const CULPRITS = [byRoute, byCounter, byProxy, byBridge, byPolicy, byPort]
 
 export const LOST_IN_NODE: Rows = [
   {
@@ -45,6 +45,26 @@ function dropped(loss: Loss, subject: ServiceSubject): string {
   const isForSome = behind.length > 0 && (fate.to !== undefined || loss.passed > 0)
   const which = isForSome && fate.to === undefined ? 'packets' : share(loss)
   return `${which} ${flowOf(series)}: ${arrive}, and do not go on to ${isForSome ? pods : 'an endpoint'}`
+}
+
+/** No trace sees what goes into an interface that is not connected, as that of a VPN may be. */
+function byRoute(loss: Loss, subject: ServiceSubject): Finding | undefined {
+  const { node, isAnswer } = loss.fate
+  const { answers = [] } = subject.probes ?? {}
+  const behind = endpointsBehind(loss, subject).filter(one => one.node !== node)
+  const own = answers.find(answer => answer.node === node)?.connections ?? []
+  const [way, ...others] = behind.map(({ address }) => own.find(one => one.address === address)?.leavesBy)
+  const usual = answers.flatMap(({ node: from, connections }) =>
+    connections.flatMap(({ on = from, interface: name }) => (on !== from && name) || []),
+  )
+  const facing = answers.flatMap(({ interfaces }) => interfaces.map(({ name }) => name))
+  if (isAnswer || way === undefined || others.includes(undefined) || usual.length === 0) return undefined
+  if ([...usual, ...facing].includes(way)) return undefined
+  const { name, address } = behind[0]!
+  const summary = `the route of ${node} to ${name} is wrong: it leads into ${way}, and other nodes use ${usual[0]}`
+  return report(loss, subject, summary, {
+    fix: `on ${node}, remove the route or rule, as of a VPN, that takes the Pod network: ip route get ${address}`,
+  })
 }
 
 /** The counters include other traffic, so one counts only if it can account for all the packets. */
@@ -91,7 +111,7 @@ function byPolicy(loss: Loss, subject: ServiceSubject): Finding | undefined {
   const policies = policiesAgainst(behind, { ...loss.series, source: source!, port: to?.port }, subject)
   if (policies.length === 0) return undefined
   const summary = `NetworkPolicy ${shortList(policies)} drops ${dropped(loss, subject)}`
-  return report(loss, subject, summary, { fix: policyAdvice(policies, subject) })
+  return reportPolicy(loss, subject, summary, behind)
 }
 
 function byPort(loss: Loss, subject: ServiceSubject): Finding | undefined {
@@ -125,7 +145,8 @@ function byRule(loss: Loss, subject: ServiceSubject): Finding {
   const suspects = isSporadic
     ? 'a rule that limits the rate or the number of connections'
     : series.kind === 'node'
-      ? "a rule that drops or rejects them in any table, and at the FORWARD chain's policy (Docker, ufw, firewalld)"
+      ? "a rule that drops or rejects them in any table, and at the FORWARD chain's policy (Docker, ufw, firewalld), " +
+        'also in iptables-legacy-save'
       : `a rule against ${series.source}, or one that lets only some networks in: packets from nodes pass`
   const verb = rejection === 'timeExceeded' ? 'lets the TTL end for' : rejection ? 'rejects' : 'drops'
   return report(loss, subject, `a firewall on ${nodes} ${verb} ${dropped(loss, subject)}`, {

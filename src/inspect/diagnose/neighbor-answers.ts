@@ -60,3 +60,11 @@ export function unanswered(subject: ServiceSubject) {
 export function protocolOf(ip: string): 'ARP' | 'NDP' {
   return ip.includes(':') ? 'NDP' : 'ARP'
 }
+
+/** What a neighbor entry for the address must have. */
+export function macOfAddress(ip: string, subject: ServiceSubject): string {
+  const [owner] = layer2Nodes(subject)
+  const asked = (subject.probes?.answers ?? []).flatMap(({ neighbors }) => neighbors)
+  const [found] = asked.filter(one => one.ip === ip).flatMap(({ answers }) => answers)
+  return found === undefined ? `a MAC of ${owner}` : `the MAC ${found.mac} (${owner})`
+}

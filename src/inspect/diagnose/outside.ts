@@ -1,13 +1,15 @@
 /** What is left to test when everything inside the cluster works: the client and the router. */
 import { shortList } from '../../core/words.ts'
 import { addressesOf, announcingNodes, layer2Nodes, type ServiceSubject, sourceRanges } from './facts.ts'
+import { macOfAddress, protocolOf } from './neighbor-answers.ts'
+import { returnedTrips } from './outside-pings.ts'
 import { internalAddresses } from './probers.ts'
 
 export function captureOn(subject: ServiceSubject): string {
   const [node = 'NODE'] = announcingNodes(subject)
   const [ip = 'ADDRESS'] = addressesOf(subject)
   const command = `tcpdump -n -i any host ${ip} and port ${subject.service.spec?.ports?.[0]?.port ?? 'PORT'}`
-  return `if clients get no answer, see whether their packets arrive: --wait-for-client, or on ${node}, ${command}`
+  return `if a client gets no answer, test its way with --client or --wait-for-client, or on ${node} with ${command}`
 }
 
 /** A line for each test, with the values to expect and the command that shows them. */
@@ -17,67 +19,78 @@ export function outsideOf(subject: ServiceSubject): string[] {
   const translated =
     `the nodes must see the client with an address in ${ranges.join(', ')} (loadBalancerSourceRanges), ` +
     `and NAT on a router or a proxy may change it: --wait-for-client without --client shows the source`
+  // The reply to a ping has taken the client's way, so only what depends on protocol and port remains.
+  const isReached = subject.client !== undefined && returnedTrips(subject).length > 0
   return [
-    ...neighborEntries(subject),
-    ...routes(subject),
-    ...wayOfClient(subject),
+    ...(isReached ? [] : [...neighborEntries(subject), ...routes(subject), ...wayOfClient(subject)]),
+    ...filtersByPort(subject),
     ...(ranges.length === 0 ? [] : [subject.client === undefined ? limited : translated]),
   ]
 }
 
-/** From the client to the nodes and back. What cannot be on the way of `--client` is left out. */
-function wayOfClient(subject: ServiceSubject): string[] {
-  const { client, probes, service, cluster } = subject
+/** The client's address of the Service, and its first port. */
+function flowOf(subject: ServiceSubject) {
+  const { client, probes, service } = subject
   const addresses = addressesOf(subject)
   const ip = addresses.find(one => one.includes(':') === client?.includes(':')) ?? addresses[0]!
-  const isIpv6 = ip.includes(':')
   const { port = 'PORT', protocol = 'TCP' } = service.spec?.ports?.[0] ?? {}
   const [answer] = probes?.answers ?? []
   const reach = answer?.reach?.find(({ to }) => to === 'client')
-  const [isNear, isRouted] = [reach !== undefined && !reach.gateway, layer2Nodes(subject).length === 0]
-  const gateway = !isNear ? 'via its router' : isRouted ? 'via the BGP router' : "on the nodes' link, without a gateway"
+  const isNear = reach !== undefined && reach.gateway === undefined
+  const isRouted = layer2Nodes(subject).length === 0
+  return { ip, port, protocol, answer, isNear, isRouted, passesRouter: isRouted || !isNear }
+}
+
+/** What decides whether any packet gets from the client to the nodes and back. */
+function wayOfClient(subject: ServiceSubject): string[] {
+  const { ip, answer, isNear, isRouted, passesRouter } = flowOf(subject)
+  const isIpv6 = ip.includes(':')
   const { mtu = 1500 } = answer?.interfaces[0] ?? {}
-  const own = internalAddresses(answer?.node ?? '', cluster.snapshot.nodes).find(one => one.includes(':') === isIpv6)
+  const addresses = internalAddresses(answer?.node ?? '', subject.cluster.snapshot.nodes)
+  const node = addresses.find(one => one.includes(':') === isIpv6) ?? 'NODE'
+  const way = isNear && !isRouted ? "on the nodes' link" : isNear ? 'via the BGP router' : 'by its link or its router'
+  const routers =
+    `each router must forward to ${ip} and back to the client, with no other route, NAT rule or rp_filter ` +
+    'in the way: ip route get for both'
+  return [
+    `the client must have an ${isIpv6 ? 'IPv6' : 'IPv4'} address and reach ${ip} ${way}, ` +
+      `not by a VPN, Docker network or static route: ip route get ${ip}`,
+    ...(passesRouter ? [routers] : []),
+    `the client's switch port must pass ${protocolOf(ip)} and ${ip} (VLAN, isolation, access list): ` +
+      `tcpdump -n -e host ${ip} on client and node`,
+    `packets of ${mtu} bytes (MTU) must pass both ways: ping -M do -s ${mtu - (isIpv6 ? 48 : 28)} ${node}`,
+  ]
+}
+
+/** What can stop a connection where a ping passes. */
+function filtersByPort(subject: ServiceSubject): string[] {
+  const { ip, port, protocol, isNear, isRouted, passesRouter } = flowOf(subject)
   const flow = `${protocol} to ${ip} port ${port}`
   const triangle =
-    `a stateful firewall on the router (pfSense, OPNsense) must not drop ${flow} as invalid: replies to clients in ` +
-    `the nodes' subnet go straight to them, so it sees one direction only; read its log, or conntrack -L -d ${ip}`
-  const { gateway: back } = reach ?? answer?.reach?.find(({ to }) => to === 'default') ?? {}
-  const first = back === undefined ? '' : `, and first the nodes' gateway ${back},`
-  const routers = [
-    `each router${first} must forward to ${ip} and back to ${client ?? 'the client'}, with no ` +
-      `static, blackhole or missing route, NAT rule or reverse-path filter in the way: ` +
-      `ip route get for both, sysctl -a -r 'forward|rp_filter'`,
-    `no firewall or access list of a router may drop or redirect ${flow}, or the answers: ` +
-      `traceroute --${protocol.toLowerCase()} -p ${port} ${ip} on the client must end at the address`,
-  ]
+    `a stateful firewall on the router must not drop ${flow} as invalid, although replies to clients in the ` +
+    `nodes' subnet bypass it: read its log, or conntrack -L -d ${ip}`
+  const routers =
+    `no firewall, access list or NAT rule of a router may drop or redirect ${flow}: ` +
+    `traceroute --${protocol.toLowerCase()} -p ${port} ${ip}`
+  const stale =
+    'no old conntrack entry on the announcing node may hold the UDP flow on a Pod that is gone: ' +
+    `conntrack -L -p udp -d ${ip}`
+  const curl = `, curl -v --noproxy '*' ${ip.includes(':') ? `[${ip}]` : ip}:${port}`
   return [
-    ...(isRouted && (isNear || client === undefined) ? [triangle] : []),
-    `the client's route must be ${client === undefined ? 'on the link or via its router' : gateway}, and no VPN, ` +
-      `Docker network, static route, ICMP redirect, wrong netmask or address of its own may take ${ip}: ` +
-      `ip route get ${ip}`,
-    `the client's own firewall and NAT rules must let ${flow} out, and the answers in (rp_filter too): ` +
-      `nft list ruleset on it`,
-    ...(isNear && !isRouted ? [] : routers),
-    `the switch port of the client must pass ARP or NDP, and packets from and to ${ip} (VLAN, isolation, ` +
-      `access list), and no other host may have the client's address: tcpdump -n -e host ${ip} on client and node`,
-    `packets of ${mtu} bytes (MTU) must pass both ways, or be refused by ICMP: ` +
-      `ping -M do -s ${mtu - (isIpv6 ? 48 : 28)} ${own ?? 'NODE'} on the client`,
-    `the client must use ${flow} (ping never works), with no proxy or old DNS entry, and the program must answer ` +
-      `it (TLS, PROXY protocol, HTTP status): ` +
-      `getent hosts NAME, env | grep -i proxy, curl -v --noproxy '*' ${isIpv6 ? `[${ip}]` : ip}:${port}`,
+    ...(isRouted && (isNear || subject.client === undefined) ? [triangle] : []),
+    ...(passesRouter ? [routers] : []),
+    ...(protocol === 'UDP' ? [stale] : []),
+    `the firewall of the client must let ${flow} out, and the answers in: nft list ruleset`,
+    `the client must use ${flow}, with no proxy or old DNS entry, and speak what the program does (TLS, PROXY ` +
+      `protocol): getent hosts NAME${protocol === 'TCP' ? curl : ''}`,
   ]
 }
 
 function neighborEntries(subject: ServiceSubject): string[] {
-  const [owner] = layer2Nodes(subject)
-  if (owner === undefined) return []
-  const asked = (subject.probes?.answers ?? []).flatMap(({ neighbors }) => neighbors)
-  return addressesOf(subject).map(ip => {
-    const [found] = asked.filter(one => one.ip === ip).flatMap(({ answers }) => answers)
-    const mac = found === undefined ? `a MAC of ${owner}` : `the MAC ${found.mac} (${owner})`
-    return `the client, or its router, must have ${mac} for ${ip}: ip neighbor show ${ip}`
-  })
+  if (layer2Nodes(subject).length === 0) return []
+  return addressesOf(subject).map(
+    ip => `the client, or its router, must have ${macOfAddress(ip, subject)} for ${ip}: ip neighbor show ${ip}`,
+  )
 }
 
 function routes(subject: ServiceSubject): string[] {

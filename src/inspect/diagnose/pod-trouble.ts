@@ -166,6 +166,12 @@ function whyEnded(container: ContainerStatus, patient: Patient): Ailment | undef
   const probe = probeIn(event)
   if (probe !== undefined && probe !== 'readinessProbe' && STOPPED.includes(ended?.exitCode ?? 0))
     return { why: `is restarted for its ${probe}${failedProbe(patient)}`, fix: probeRemedy(patient) }
+  // The kernel's ENOEXEC, which the runtime writes to the log.
+  if (said?.endsWith('exec format error'))
+    return {
+      why: 'cannot run its program, which is for another processor architecture (exec format error)',
+      fix: `use an image for the architecture of ${pod.spec?.nodeName ?? 'its node'}, or keep the Pod from such nodes`,
+    }
   // A container that is killed has no last words.
   if (ended?.reason === 'Error' && said !== undefined)
     return { why: `${how} and "${endsOf(said)}"`, fix: logRemedy(patient) }

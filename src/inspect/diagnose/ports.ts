@@ -3,12 +3,12 @@ import { type PodResource, parseEndpoints } from '../../api/index.ts'
 import { shortList } from '../../core/words.ts'
 import { whyIdle } from '../explain/index.ts'
 import { fail } from './check.ts'
-import { addressesOf, type ServiceSubject, slicesOf } from './facts.ts'
+import { endpointsOf, type ServiceSubject, slicesOf } from './facts.ts'
 import { ailmentOf } from './pod-trouble.ts'
 import { GUIDE, type Problem, type Rows } from './row.ts'
 import { labelsUnder } from './selectors.ts'
 import type { Fault } from './sentence.ts'
-import { type Tested, testedIn } from './tested-endpoints.ts'
+import { type Tested, testedIn, untestedIn } from './tested-endpoints.ts'
 
 export const PORTS: Rows = [
   {
@@ -30,6 +30,21 @@ export const PORTS: Rows = [
         return fail(`port ${port} of the Service leads nowhere: ${why}`, { fix })
       })
     },
+  },
+  {
+    code: 'endpointWithoutPod',
+    check: 'answer',
+    seen: 'an endpoint that speakers may not test names a Pod that the Service does not select, or that is gone',
+    anchor: GUIDE.traffic,
+    explains: ['endpointsUntested'],
+    service: subject =>
+      untestedIn(subject).flatMap(address => {
+        const { targetRef } = endpointsOf(subject).find(({ addresses }) => addresses?.includes(address)) ?? {}
+        if (targetRef?.kind !== 'Pod') return []
+        const found = stale({ address, pod: podNamed(targetRef.name, subject) }, subject)
+        if (found === undefined) return []
+        return fail(`the endpoint ${address} of Pod ${targetRef.name} is stale: ${found.why}`, { fix: found.fix })
+      }),
   },
   closedFor('endpointStale', 'it is no Pod that the Service selects', stale),
   closedFor('unreadyPodPublished', 'its Pod is not ready, and the Service has `publishNotReadyAddresses`', published),
@@ -54,8 +69,7 @@ function closedFor(code: string, seen: string, cause: Cause): Problem {
     explains: ['endpointClosed'],
     service: subject =>
       testedIn(subject).flatMap(tested => {
-        // A missing address comes first on the path, and this finding with its effect would outweigh it.
-        if (tested.answered.length > 0 || addressesOf(subject).length === 0) return []
+        if (tested.answered.length > 0) return []
         const closed = { ...tested, name: tested.pod, pod: podNamed(tested.pod, subject) }
         // A Pod that does not even refuse the connection is out of reach, whatever its ports are.
         const isReached = tested.tried.some(
@@ -89,7 +103,7 @@ function unlistedName(name: string, names: readonly string[]): Fault {
   }
 }
 
-function stale({ address, pod }: Closed, subject: ServiceSubject): Fault | undefined {
+function stale({ address, pod }: Pick<Closed, 'address' | 'pod'>, subject: ServiceSubject): Fault | undefined {
   const slice = slicesOf(subject).find(({ endpoints }) => endpoints?.some(one => one.addresses?.includes(address)))
   const isCurrent = pod !== undefined && (pod.status?.podIPs?.some(({ ip }) => ip === address) ?? true)
   if (subject.cluster.backends === undefined || slice === undefined || isCurrent) return undefined

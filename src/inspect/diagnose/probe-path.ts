@@ -9,6 +9,7 @@ import {
 import {
   type ClientAnswer,
   IDS_OF_A_NODE,
+  IDS_OF_SERIES,
   LAST_FIRST_ID,
   type ProbeAnswer,
   type ServiceView,
@@ -19,6 +20,7 @@ import { type Context, follow, type Sent } from './follow.ts'
 import {
   type ClientRoute,
   clientRoutes,
+  hostsToPing,
   internalAddresses,
   isAnnouncing,
   nodeWith,
@@ -29,6 +31,7 @@ import {
   standInsFor,
   unansweredIn,
 } from './probers.ts'
+import { roundTripsOf } from './round-trips.ts'
 
 interface Asking {
   readonly speakers: SpeakerClient
@@ -71,6 +74,7 @@ export async function probePath(
       tracers.includes(answer.node) && context.announcing.includes(answer.node)
         ? standInsFor(answer, client, nodes)
         : [],
+    hosts: tracers.includes(answer.node) ? hostsToPing(answer, client, views) : [],
   }))
   const [holders, withoutProxy, arrived, results] = await Promise.all([
     holdersOfNodeAddresses(
@@ -81,6 +85,8 @@ export async function probePath(
     arrivedAgain(answers, asking),
     Promise.all(plans.map(plan => carryOut(service, plan, asking))),
   ])
+  // Afterwards, because a node that gets a reply for the Service's address looks as if it had not translated a packet.
+  const pings = await Promise.all(plans.map(plan => ping(service, plan, asking)))
   const traces = answeredAmong(await speakers.stopTrace(podsOn(tracers, asking), { trace: service, id }))
   const attemptsVia = (isRouter: boolean) =>
     results
@@ -89,11 +95,13 @@ export async function probePath(
   const [viaRouters, unresolved] = [attemptsVia(true), results.flatMap(({ unresolved }) => unresolved)]
   const duplicates = duplicatesAmong(holders, traces)
   const series = results.flatMap(({ series }) => series)
+  const roundTrips = roundTripsOf(pings.flat(), traces, context.announcing)
   return {
     answers: answers.map(answer => withLateReplies(answer, traces)),
     attempts: attemptsVia(false),
     ...(viaRouters.length > 0 && { viaRouters }),
     ...(series.length > 0 && { traced: follow(series, traces, context) }),
+    ...(roundTrips.length > 0 && { roundTrips }),
     ...(unresolved.length > 0 && { unresolved }),
     ...(arrived && { arrived }),
     ...((unansweredIn(answers) || silent.length > 0) && { requests: requestsIn(traces) }),
@@ -123,6 +131,8 @@ interface Plan {
   readonly firstId: number
   readonly routes: readonly ClientRoute[]
   readonly standIns: readonly StandIn[]
+  /** Whom it pings from the Service's address. */
+  readonly hosts: readonly string[]
 }
 
 /** Lets a node send what clients send. Older speakers ignore `via`, and their answer counts as none. */
@@ -141,6 +151,14 @@ async function carryOut(service: string, { from, firstId, routes, standIns }: Pl
       return { ...one, from, through, kind: inside || (isRouter ? 'router' : 'node') }
     }),
   }
+}
+
+/** The pings have the last of the node's numbers. */
+async function ping(service: string, { from, firstId, hosts }: Plan, asking: Asking) {
+  if (hosts.length === 0) return []
+  const question = { service, ping: hosts.join(','), id: `${asking.id}`, first: `${firstId + IDS_OF_SERIES}` }
+  const [answer] = answeredAmong(await asking.speakers.tryAsClient(podsOn([from], asking), question))
+  return (answer?.pings ?? []).map(one => ({ ...one, node: from }))
 }
 
 /** A speaker reaches the API server by a cluster IP, so without kube-proxy it can authorize nobody. */

@@ -8,6 +8,7 @@ import type {
   ServiceView,
 } from '../../speaker-api/index.ts'
 import type { Traced } from './follow.ts'
+import type { RoundTrip } from './round-trips.ts'
 
 /** The results of the speakers' probes. */
 export interface Probes {
@@ -21,6 +22,8 @@ export interface Probes {
   readonly viaRouters?: readonly Attempt[]
   /** Where series of such packets ended. Absent if the speakers are of an earlier release. */
   readonly traced?: readonly Traced[]
+  /** What became of pings from the Service's address. */
+  readonly roundTrips?: readonly RoundTrip[]
   /** Next hops that did not answer the ARP or NDP requests of a node, which then sent them nothing. */
   readonly unresolved?: readonly (ClientRoute & { readonly from: string })[]
   /** Other hosts that answer ARP or NDP for the address of a node. */
@@ -153,6 +156,23 @@ export function standInsFor(
       .filter(address => address.includes(':') === source.includes(':'))
       .map((source): StandIn => ({ source, kind: 'comparison' })),
   ])
+}
+
+/**
+ * Whom an announcing node pings from the Service's address: the client, or with layer 2 the gateway on the link of the
+ * address. The return path sends replies another way than a ping would take.
+ */
+export function hostsToPing(answer: ProbeAnswer, client: string | undefined, views: readonly ServiceView[]): string[] {
+  const { node, neighbors, reach = [], hasReturnPath } = answer
+  const view = views.find(one => one.node === node)
+  if (view === undefined || !isAnnouncing(view) || hasReturnPath) return []
+  if (client !== undefined) return [client]
+  if (!view.verdict!.layer2.announces) return []
+  const isOnLink = (gateway: string, name: string) =>
+    neighbors.some(one => one.onLink && one.interface === name && one.ip.includes(':') === gateway.includes(':'))
+  return reach.flatMap(({ to, gateway, interface: name }) =>
+    to === 'default' && gateway !== undefined && isOnLink(gateway, name) ? gateway : [],
+  )
 }
 
 export function nodeWith(address: string, nodes: readonly NodeResource[] = []): string | undefined {

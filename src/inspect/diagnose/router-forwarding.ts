@@ -1,9 +1,9 @@
 /** Problems of BGP routers that get the route: test packets that nodes send to them do not come to the right node. */
 import { groupBy } from '../../core/sets.ts'
 import { shortList } from '../../core/words.ts'
-import { type Candidate, fail, warn } from './check.ts'
+import { type Candidate, fail, unknown, warn } from './check.ts'
 import { severity } from './clients.ts'
-import { announcingNodes, hasLocalPolicy, type ServiceSubject, sourceRanges } from './facts.ts'
+import { announcingNodes, hasLocalPolicy, layer2Nodes, type ServiceSubject, sourceRanges } from './facts.ts'
 import type { Fate, Traced } from './follow.ts'
 import { countOf, LEAST_LOST, lossesOf } from './losses.ts'
 import { GUIDE, type Rows } from './row.ts'
@@ -37,14 +37,16 @@ export const ROUTER_FORWARDING: Rows = [
         const family = address.includes(':') ? 'ipv6' : 'ip'
         const show = `on the router, run show ${family} route ${address}`
         // A route server forwards nothing, and a firewall may treat nodes differently from clients.
+        const isOnlyWay = lost.length === fates.length && !isReachedOtherwise(address, subject)
         const report = severity(subject.client)
+        const reportAll = isOnlyWay && subject.client === undefined ? unknown : report
         const none = `${router} is sent the route to ${address}, but does not forward test packets to it`
         const { rejection } = lost.find(fate => fate.rejection !== undefined) ?? {}
         if (lost.length === fates.length) {
-          if (rejection === 'noRoute') return report(none, { fix: show, candidates: NO_ROUTE })
+          if (rejection === 'noRoute') return (isOnlyWay ? fail : report)(none, { fix: show, candidates: NO_ROUTE })
           if (rejection !== 'reset' && rejection !== 'portUnreachable')
-            return report(none, { fix: show, candidates: [...NO_ROUTE, FILTER] })
-          return report(
+            return reportAll(none, { fix: show, candidates: [...NO_ROUTE, FILTER] })
+          return reportAll(
             `${router} refuses packets ${flow}: it has a rule that rejects or redirects them, or the address`,
             {
               fix: `look at the router's access lists, NAT rules and own addresses for ${address}`,
@@ -83,6 +85,12 @@ export const ROUTER_FORWARDING: Rows = [
       }),
   },
 ]
+
+/** By layer 2, or by another router. */
+function isReachedOtherwise(address: string, subject: ServiceSubject): boolean {
+  const forwards = ({ fates }: { fates: readonly Fate[] }) => fates.some(({ end }) => end === 'passed')
+  return layer2Nodes(subject).length > 0 || byRouter(subject).some(one => one.address === address && forwards(one))
+}
 
 /** For each router and port. Empty if the nodes themselves lose packets. */
 function byRouter(subject: ServiceSubject) {

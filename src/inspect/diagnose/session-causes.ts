@@ -53,7 +53,9 @@ export const CAUSES: Readonly<Record<SessionCause, Down>> = {
         }
       if (notifiedBy === 'node')
         return {
-          fix: `set spec.${dynamicASN ? 'dynamicASN' : 'peerASN'} of BGPPeer ${peer} to fit the router's AS number`,
+          fix:
+            `set spec.${dynamicASN ? 'dynamicASN' : 'peerASN'} of BGPPeer ${peer} to fit the router's AS number; ` +
+            `if that is ${own}, the two are swapped`,
         }
       const values = myASN === undefined ? '' : `: they are ${peerASN ?? dynamicASN} and ${myASN}`
       return { fix: `compare spec.peerASN and spec.myASN of BGPPeer ${peer} with the router${values}` }
@@ -118,7 +120,9 @@ export const CAUSES: Readonly<Record<SessionCause, Down>> = {
     seen: 'the router has refused the OPEN for another reason, or has shut the session down',
     remedy: session =>
       (session.test?.hasOtherConnection && faultOfNode(session)) || {
-        fix: `read the router's log, and its configuration of the neighbor ${session.node}`,
+        fix:
+          `configure and enable the neighbor ${session.test?.source ?? session.node} on the router; ` +
+          "if it is, read the router's log",
       },
   },
 }

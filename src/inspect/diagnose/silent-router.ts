@@ -130,7 +130,7 @@ function unknownNeighbor({ node, peer, spec: { sourceAddress }, test }: Session)
   return {
     why: `the router does not know this node as neighbor ${source}${sourceAddress ? ` ${instead}` : ''}`,
     fix:
-      `it closes the connection: configure and enable the neighbor ${source} on the router, ` +
+      `it closes the connection: configure and enable the neighbor ${source} and its address family on the router, ` +
       `or correct spec.sourceAddress or spec.peerAddress of BGPPeer ${peer}`,
   }
 }
@@ -193,6 +193,7 @@ function unanswered(session: Session, all: readonly Session[]): Remedy {
     ? 'the passwords differ'
     : `the router wants a password, and BGPPeer ${peer} has none`
   const others = working.length > 0 ? `, unlike those of ${shortList(working)}` : ''
+  if (session.reach?.isNextHopMissing) return { why: 'the next hop to it does not answer ARP or NDP' }
   const known = test && (byRoute(session) ?? byLastSession(session, others))
   if (known !== undefined) return known
   const untested = {

@@ -20,6 +20,7 @@ import { LOST_IN_NETWORK, LOST_IN_POD } from './lost-in-network.ts'
 import { LOST_IN_NODE } from './lost-in-node.ts'
 import { MEMBERSHIP } from './membership.ts'
 import { NODE } from './node.ts'
+import { OUTSIDE_PINGS } from './outside-pings.ts'
 import { PORTS } from './ports.ts'
 import { ROUTER_FORWARDING } from './router-forwarding.ts'
 import { ROUTERS } from './routers.ts'
@@ -47,6 +48,7 @@ export const TABLE: Readonly<Record<Phase, Rows>> = {
     ...LOST_IN_NETWORK,
     ...SILENT_NODE,
     ...NODE,
+    ...OUTSIDE_PINGS,
     ...CAPTURED_CONNECTIONS,
   ],
   endpoints: [...PORTS, ...LOST_IN_POD, ...ENDPOINTS],

@@ -35,11 +35,15 @@ export function verdictOf(checks: readonly Check[], subject: string): Verdict {
   const seen = checks.filter(check => check.status === status)
   const fit = (sentence: string) => shortened(sentence, Math.max(LEAST_ROOM, ROOM[status] - subject.length))
   const [first, ...rest] = causesOf(seen, checks)
-  const { phase, problem, summary, fix, candidates } = first!.cause
+  const { phase, problem, summary, fix, candidates, node } = first!.cause
   const effects = onePerProblem(
-    first!.effects.filter(effect => effect.problem !== problem && !rowOf(effect)?.isByElimination),
+    first!.effects.filter(effect => testOf(effect) !== testOf(first!.cause) && !rowOf(effect)?.isByElimination),
   )
-  const others = onePerProblem(rest.map(({ cause }) => cause).filter(cause => cause.problem !== problem))
+  // What is blamed only for want of another cause needs no mention on a node that has one.
+  const isGuess = (other: Check) => rowOf(other)?.isByElimination && node !== undefined && other.node === node
+  const others = onePerProblem(
+    rest.map(({ cause }) => cause).filter(cause => cause.problem !== problem && !isGuess(cause)),
+  )
   return {
     status,
     phase,
@@ -82,15 +86,20 @@ function rootsOf(check: Check, found: readonly Check[]): Check[] {
 
 /** Causes on single nodes count only if every node that shows the effect has one. */
 function directCauses({ problem = '', node, nodes = node ? [node] : [] }: Check, found: readonly Check[]): Check[] {
-  if (PROBLEMS.get(problem)?.isSymptom) return found.filter(one => hurtsClients(one) && !rowOf(one)?.isSymptom)
   const possible = found.filter(cause => rowOf(cause)?.explains?.includes(problem))
+  if (PROBLEMS.get(problem)?.isSymptom)
+    return found.filter(one => possible.includes(one) || (hurtsClients(one) && !rowOf(one)?.isSymptom))
   const isCovered = nodes.every(name => possible.some(cause => cause.node === name))
   return possible.filter(cause => cause.node === undefined || (isCovered && nodes.includes(cause.node)))
 }
 
-/** A problem counts once, on however many nodes it is found. */
+/** A check counts once, on however many nodes and for however many problems it fails. */
 function weightOf({ effects }: Cause): number {
-  return new Set(effects.filter(hurtsClients).map(({ problem }) => problem)).size
+  return new Set(effects.filter(hurtsClients).map(testOf)).size
+}
+
+function testOf({ phase, check }: Check): string {
+  return `${phase} ${check}`
 }
 
 function hurtsClients(check: Check): boolean {

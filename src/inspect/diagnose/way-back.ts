@@ -208,6 +208,13 @@ function repliesOf(node: string, subject: ServiceSubject) {
     .filter(({ end, to }) => end === 'passed' && to !== undefined)
 }
 
+/** The resets with which the client or the gateway has ended test connections. */
+export function resetsOf(subject: ServiceSubject) {
+  return announcingNodes(subject)
+    .flatMap(node => repliesOf(node, subject))
+    .flatMap(({ address, abort }) => (abort === undefined ? [] : { address, ...abort }))
+}
+
 function clientReach({ probes }: ServiceSubject): NodeReach[] {
   return (probes?.answers ?? []).flatMap(({ node, reach = [] }) =>
     reach.filter(({ to }) => to === 'client').map(one => ({ ...one, node })),

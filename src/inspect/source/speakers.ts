@@ -109,7 +109,7 @@ export class SpeakerClient {
   }
 
   /** Lets the nodes send the first packet of a client, by the hosts with the addresses `via`. */
-  tryAsClient(pods: Pods, question: PathQuestion & Partial<Record<'via' | 'as' | 'id' | 'first', string>>) {
+  tryAsClient(pods: Pods, question: PathQuestion & Partial<Record<'via' | 'as' | 'ping' | 'id' | 'first', string>>) {
     return this.#askForJson(pods, withQuery(PROBE_PATH, question), readClientAnswer)
   }
 

@@ -1,4 +1,4 @@
-/** A TCP segment or an empty UDP datagram in an Ethernet frame (RFC 791, RFC 8200, RFC 768). */
+/** A TCP segment, an empty UDP datagram or a ping in an Ethernet frame (RFC 791, RFC 8200, RFC 768). */
 import { type Address, addressBytes, type Mac } from '../../core/ip/index.ts'
 import { internetChecksum, Writer } from '../bytes/index.ts'
 import { ETHERTYPE_IPV6, encodeFrame } from '../ethernet/index.ts'
@@ -6,12 +6,22 @@ import { ETHERTYPE_IPV6, encodeFrame } from '../ethernet/index.ts'
 const ETHERTYPE_IPV4 = 0x0800
 const TTL = 64
 const UDP_HEADER = 8
-const PROTOCOLS = { TCP: { number: 6, checksumAt: 16 }, UDP: { number: 17, checksumAt: 6 } } as const
+const ECHO_HEADER = 8
+const PROTOCOLS = {
+  TCP: { number: 6, checksumAt: 16 },
+  UDP: { number: 17, checksumAt: 6 },
+  ICMP: { number: 1, checksumAt: 2 },
+  ICMPv6: { number: 58, checksumAt: 2 },
+} as const
+export const ECHO = { ipv4: { request: 8, reply: 0 }, ipv6: { request: 128, reply: 129 } } as const
 
-export interface Flow {
+interface Ends {
   readonly macs: { readonly source: Mac; readonly destination: Mac }
   readonly source: Address
   readonly destination: Address
+}
+
+export interface Flow extends Ends {
   readonly sourcePort: number
   readonly port: number
 }
@@ -22,12 +32,20 @@ export function datagramFrame(flow: Flow, id: number): Uint8Array {
   return ipFrame(flow, 'UDP', datagram, id)
 }
 
+/** RFC 792, RFC 4443 section 4.1. */
+export function echoFrame(ends: Ends, identifier: number, sequence: number): Uint8Array {
+  const { family } = ends.source
+  const message = new Writer(ECHO_HEADER).u8(ECHO[family].request).u8(0).u16(0).u16(identifier).u16(sequence).finish()
+  return ipFrame(ends, family === 'ipv4' ? 'ICMP' : 'ICMPv6', message)
+}
+
 /** Fills in the checksum of the segment. */
-export function ipFrame(flow: Flow, protocol: keyof typeof PROTOCOLS, segment: Uint8Array, id = 0): Uint8Array {
+export function ipFrame(flow: Ends, protocol: keyof typeof PROTOCOLS, segment: Uint8Array, id = 0): Uint8Array {
   const { number, checksumAt } = PROTOCOLS[protocol]
   const ends = new Writer(32).put(addressBytes(flow.source)).put(addressBytes(flow.destination)).finish()
   const pseudoHeader = new Writer(40).put(ends).u32(segment.length).u32(number).finish()
-  const checksum = internetChecksum(pseudoHeader, segment) || 0xffff // in UDP, zero means that there is none
+  const summed = protocol === 'ICMP' ? [segment] : [pseudoHeader, segment]
+  const checksum = internetChecksum(...summed) || 0xffff // in UDP, zero means that there is none
   segment.set([checksum >> 8, checksum & 255], checksumAt)
   const isIPv4 = flow.source.family === 'ipv4'
   const header = (isIPv4 ? ipv4Header : ipv6Header)(ends, number, segment.length, id)

@@ -1,17 +1,25 @@
 /** Packets of `metallbctl diagnose`, by packet and raw sockets, which need CAP_NET_RAW only: packet(7), raw(7). */
 import { createSocket } from 'node:dgram'
 import { type Address, formatAddress } from '../../../core/ip/index.ts'
-import { type ClientProbe, type ClientSyn, type Clock, type Random, sleep } from '../../../ports/index.ts'
+import {
+  type ClientProbe,
+  type ClientSyn,
+  type Clock,
+  type Random,
+  type Rejection,
+  sleep,
+} from '../../../ports/index.ts'
 import { internetChecksum } from '../../../protocols/bytes/index.ts'
-import { answerIn, synFrame } from '../../../protocols/tcp/index.ts'
-import { close, MSG_DONTWAIT, recv, SOCK_NONBLOCK, SOCK_RAW, sendto, socket } from '../ffi.ts'
+import { answerIn, ECHO, synFrame } from '../../../protocols/tcp/index.ts'
+import { close, MSG_DONTWAIT, recvfrom, SOCK_NONBLOCK, SOCK_RAW, sendto, socket } from '../ffi.ts'
 import { type Instruction, PACKET_TYPE, PacketSocket } from './packet-socket.ts'
-import { domainOf, socketAddress } from './socket-options.ts'
+import { addressIn, domainOf, socketAddress } from './socket-options.ts'
+import { rejectionIn } from './trace-format.ts'
 
 const ETHERTYPE = { ipv4: 0x0800, ipv6: 0x86dd } as const
 const ICMP = { ipv4: 1, ipv6: 58 } as const
-const ECHO = { ipv4: { request: 8, reply: 0 }, ipv6: { request: 128, reply: 129 } } as const
 const HEADER = { ipv4: 20, ipv6: 40 } as const
+const ICMP_HEADER = 8
 /** Above the ports that Linux gives to connections by itself (net.ipv4.ip_local_port_range). */
 const FIRST_PORT = 61000
 const PORTS = 4000
@@ -68,22 +76,26 @@ export class LinuxClientProbe implements ClientProbe {
     }
   }
 
-  async echo(address: Address, length: number): Promise<boolean> {
+  async echo(address: Address, length: number, onError?: (from: Address, kind: Rejection) => void): Promise<boolean> {
     const { family } = address
     const fd = socket(domainOf(family), SOCK_RAW | SOCK_NONBLOCK, ICMP[family])
     const identifier = this.#below(0xffff)
     const message = echoRequest(family, identifier, length - HEADER[family])
     const to = socketAddress(address, 0)
-    const buffer = new Uint8Array(length + HEADER[family])
+    const buffer = new Uint8Array(length + 2 * HEADER[family] + ICMP_HEADER)
+    const from = new Uint8Array(to.length)
+    const isOwnAt = (at: number) => ((buffer[at + 4]! << 8) | buffer[at + 5]!) === identifier
     try {
       const answer = await this.#ask(
         () => void sendto(fd, message, message.length, MSG_DONTWAIT, to, to.length),
         () => {
-          const received = recv(fd, buffer, buffer.length, MSG_DONTWAIT)
+          const received = recvfrom(fd, buffer, buffer.length, MSG_DONTWAIT, from, [from.length])
           if (received <= 0) return 'nothing'
           const at = family === 'ipv4' ? (buffer[0]! & 15) * 4 : 0 // only IPv4 has its header here
-          const isOwn = ((buffer[at + 4]! << 8) | buffer[at + 5]!) === identifier
-          return buffer[at] === ECHO[family].reply && isOwn ? true : undefined
+          const rejection = rejectionIn(buffer.subarray(at), family)
+          // An error quotes the request with its IP header.
+          if (rejection && isOwnAt(at + ICMP_HEADER + HEADER[family])) onError?.(addressIn(from, family), rejection)
+          return buffer[at] === ECHO[family].reply && isOwnAt(at) ? true : undefined
         },
       )
       return answer === true

@@ -1,6 +1,6 @@
 /** Socket options of TCP and UDP that Node does not offer: ip(7), ipv6(7), tcp(7), socket(7). */
 import { endianness } from 'node:os'
-import { type Address, addressBytes, type Family } from '../../../core/ip/index.ts'
+import { type Address, addressBytes, addressFromBytes, type Family } from '../../../core/ip/index.ts'
 import type { StreamTraits } from '../../../ports/index.ts'
 import { AF_INET, AF_INET6, setsockopt } from '../ffi.ts'
 
@@ -48,6 +48,11 @@ export function socketAddress({ family, value }: Address, port: number, scope = 
   address.set(addressBytes({ family, value }), family === 'ipv4' ? 4 : 8)
   if (family === 'ipv6') view.setUint32(24, scope, endianness() === 'LE')
   return address
+}
+
+/** The address in a struct sockaddr_in or sockaddr_in6. */
+export function addressIn(struct: Uint8Array, family: Family): Address {
+  return addressFromBytes(family === 'ipv4' ? struct.subarray(4, 8) : struct.subarray(8, 24))!
 }
 
 /** The values of a new socket. */

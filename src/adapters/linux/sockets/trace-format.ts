@@ -1,6 +1,7 @@
 /** Which packets a trace takes, as a program for the kernel, and how to read them. They begin at their IP header. */
 import { addressFromBytes, type Family } from '../../../core/ip/index.ts'
 import { type Rejection, TRACE_MARK, type TracedPacket } from '../../../ports/index.ts'
+import { ECHO } from '../../../protocols/tcp/index.ts'
 import {
   ACK,
   AT_ETHERTYPE,
@@ -24,6 +25,8 @@ const SEQUENCE = 4
 const ACKNOWLEDGEMENT = 8
 const UDP_LENGTH = 4
 const QUOTED = 8
+const ECHO_IDENTIFIER = 4
+const ECHO_SEQUENCE = 6
 /** The length of a datagram without content. */
 const EMPTY = 8
 /** The identification of IPv4, and the end of the flow label of IPv6. */
@@ -53,12 +56,18 @@ function rulesOf(family: Family): Condition[][] {
     [field(at + protocol, 1, PROTOCOL.TCP), field(at + payload + SEQUENCE, 2, TRACE_MARK)],
     [field(at + protocol, 1, PROTOCOL.UDP), field(at + payload + UDP_LENGTH, 2, EMPTY)],
   ]
+  const echoReply = [
+    field(protocol, 1, ICMP[family]),
+    field(payload, 1, ECHO[family].reply),
+    field(payload + ECHO_IDENTIFIER, 2, TRACE_MARK),
+  ]
   const [marked, datagram] = requestAt(0)
   return [
     [...marked!, ...tcp(SYN | RST | ACK, SYN, RST)],
     [...tcp(SYN | RST | ACK, SYN | ACK, RST | ACK), field(payload + ACKNOWLEDGEMENT, 2, TRACE_MARK)],
     datagram!,
     ...requestAt(payload + QUOTED).map(quoted => [...error, ...quoted]),
+    echoReply,
   ].map(rule => [field(AT_ETHERTYPE, 4, ETHERTYPE[family]), ...rule, ...(family === 'ipv4' ? PLAIN_IPV4 : []), PASSES])
 }
 
@@ -76,8 +85,8 @@ function contentOf(packet: Uint8Array, family: Family): Pick<TracedPacket, 'id' 
   const [sourcePort, port] = [numberAt(payload), numberAt(payload + 2)]
   if (packet[protocol] === PROTOCOL.UDP) return { id: numberAt(ID[family]), kind: 'request', port }
   if (packet[protocol] === ICMP[family]) {
-    const reason = REASONS[family][packet[payload + 1]!] ?? 'prohibited'
-    const kind = packet[payload] === TIME_EXCEEDED[family] ? 'timeExceeded' : reason
+    const kind = rejectionIn(packet.subarray(payload), family)
+    if (kind === undefined) return { id: numberAt(payload + ECHO_SEQUENCE), kind: 'echoReply', port: 0 }
     // Only the first eight bytes of the quoted segment are sure to be there.
     return { ...contentOf(packet.subarray(payload + QUOTED, 2 * (payload + QUOTED)), family), kind }
   }
@@ -86,4 +95,10 @@ function contentOf(packet: Uint8Array, family: Family): Pick<TracedPacket, 'id' 
   if (flags & ACK)
     return { id: numberAt(payload + ACKNOWLEDGEMENT + 2) - 1, kind: flags & RST ? 'reset' : 'answer', port: sourcePort }
   return flags & RST ? { id: sequence - 1, kind: 'abort', port } : { id: sequence, kind: 'request', port }
+}
+
+/** What an ICMP message says. Undefined if it is no error about a packet's way. */
+export function rejectionIn([type, code]: Uint8Array, family: Family): Rejection | undefined {
+  if (type === TIME_EXCEEDED[family]) return 'timeExceeded'
+  return type === UNREACHABLE[family] ? (REASONS[family][code!] ?? 'prohibited') : undefined
 }

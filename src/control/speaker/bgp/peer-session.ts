@@ -1,6 +1,6 @@
 import { type BfdProfile, familiesOf } from '../../../core/config/index.ts'
 import type { Address, Prefix } from '../../../core/ip/index.ts'
-import type { NetworkInterface, StreamTarget, Timer } from '../../../ports/index.ts'
+import { type NetworkInterface, type StreamTarget, sleep, type Timer } from '../../../ports/index.ts'
 import {
   type Agreed,
   type Route,
@@ -16,7 +16,7 @@ import { interfaceOf, isOnLink, localAddresses } from './own-addresses.ts'
 import type { PeerContext } from './peer-context.ts'
 import { PeerWatch } from './peer-watch.ts'
 import { identify } from './router-id.ts'
-import { testBfd, testRouter } from './router-test.ts'
+import { ANSWER_MS, testBfd, testRouter } from './router-test.ts'
 import { SessionReport, type Unsent } from './session-report.ts'
 import {
   type AddressedPeer,
@@ -88,6 +88,8 @@ export class PeerSession {
     const { name, passive, sourceAddress } = this.#peer
     if (passive || this.#lost !== undefined) return undefined
     const source = sourceAddress && interfaceOf(sourceAddress, this.#interfaces()) ? sourceAddress : undefined
+    // After many failures the next attempt may be minutes away, and the router's answer to it says more than any test.
+    if (this.status.state === 'idle') await this.#tryNow()
     const test = await testRouter(name, { ...this.target, source }, () => this.status.state, this.#context)
     return { ...test, endedBy: this.#report.history.endedBy }
   }
@@ -180,6 +182,11 @@ export class PeerSession {
   /** Why the peer does not get the prefix. Undefined if it does, or will. */
   reasonNotSent(prefix: Prefix): string | undefined {
     return this.takes(prefix) ? this.bgp.reasonNotSent(prefix) : OTHER_FAMILY
+  }
+
+  async #tryNow(): Promise<void> {
+    this.bgp.start()
+    await sleep(this.#context.clock, ANSWER_MS)
   }
 
   /** Message counters, our own addresses and routes change without an event, so they are read from time to time. */

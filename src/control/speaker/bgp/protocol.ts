@@ -18,6 +18,8 @@ type ConfiguredPeers = Omit<Peers, 'peers'> & Pick<BgpConfig, 'peers'>
 /** How often changed weights are sent: a rollout changes the number of endpoints many times in a row. */
 const REWEIGH_MS = 1000
 
+import { type TestPorts, testRouterOfDaemon } from './router-test.ts'
+
 export interface BgpOptions {
   readonly node: string
   readonly clock: Clock
@@ -29,6 +31,8 @@ export interface BgpOptions {
   readonly membership?: RouteHoldOptions['membership']
   /** Without it, BGPPeers with `metallb.io/peer-from` have no sessions. */
   readonly gateways?: GatewayPeers
+  /** Without them, the routers of a routing daemon are not tested. */
+  readonly testPorts?: TestPorts
 }
 
 export class BgpProtocol implements AnnounceProtocol {
@@ -177,11 +181,19 @@ export class BgpProtocol implements AnnounceProtocol {
     return all.length > 0 ? all : [this.view(peer, prefixes)]
   }
 
-  /** For `metallbctl diagnose`. Empty if a routing daemon has the sessions. */
+  /** For `metallbctl diagnose`. */
   async testRouters(): Promise<RouterTests> {
-    const { routers = [], bfd = [] } = (await this.#backend.testRouters?.()) ?? {}
+    const { routers, bfd } = await (this.#backend.testRouters?.() ?? this.#testForDaemon())
     const named = <Test extends { peer: string }>(test: Test) => ({ ...test, peer: bgpPeerOf(test.peer) })
     return { node: this.#options.node, routers: routers.map(named), bfd: bfd.map(named) }
+  }
+
+  async #testForDaemon(): Promise<Omit<RouterTests, 'node'>> {
+    const { testPorts } = this.#options
+    const tests = this.#peers.map(
+      peer => testPorts && testRouterOfDaemon(peer, () => this.view(peer.name, []).state, testPorts),
+    )
+    return { routers: (await Promise.all(tests)).filter(test => test !== undefined), bfd: [] }
   }
 
   #notify(service: string): void {

@@ -2,6 +2,7 @@
  * Finds out why a router does not answer, for `metallbctl diagnose`. A wrong password, a missing neighbor, a closed
  * port and TTL security all look like a filtered port, until the connection is tried with one setting changed.
  */
+import type { Peer } from '../../../core/config/index.ts'
 import { formatAddress } from '../../../core/ip/index.ts'
 import {
   type Clock,
@@ -12,15 +13,16 @@ import {
   sleep,
 } from '../../../ports/index.ts'
 import type { BfdTest, RouterAnswer, RouterTest } from '../../../speaker-api/index.ts'
+import { targetOf } from './settings.ts'
 
-interface Ports {
+export interface TestPorts {
   readonly streams: Pick<StreamPort, 'connect' | 'sourceFor'>
   readonly clock: Clock
   readonly routerWatch?: RouterWatch
 }
 
 /** A SYN that is lost is sent again after a second, so this is enough for two. */
-const ANSWER_MS = 1300
+export const ANSWER_MS = 1300
 /** RFC 4271 section 4.1. */
 const TYPE_AT = 18
 const OPEN = 1
@@ -36,7 +38,7 @@ export async function testRouter(
   peer: string,
   target: StreamTarget,
   stateOf: () => string,
-  ports: Ports,
+  ports: TestPorts,
 ): Promise<RouterTest> {
   if (STUCK[stateOf()] !== undefined) await sleep(ports.clock, ANSWER_MS)
   const source = target.source ?? ports.streams.sourceFor?.(target)
@@ -57,7 +59,23 @@ export async function testRouter(
   }
 }
 
-async function withOtherSettings(target: StreamTarget, ports: Ports): Promise<Partial<RouterTest>> {
+/**
+ * For a session that FRR has. Undefined if the speaker cannot connect as FRR does: to an unnumbered or passive peer, or
+ * with a password that only frr-k8s reads.
+ */
+export async function testRouterOfDaemon(
+  peer: Peer,
+  stateOf: () => string,
+  ports: TestPorts,
+): Promise<RouterTest | undefined> {
+  const { name, endpoint, passive, password, passwordSecret, sourceAddress: source } = peer
+  if (!('address' in endpoint) || passive || (passwordSecret !== undefined && password === undefined)) return undefined
+  const test = await testRouter(name, { ...targetOf({ ...peer, endpoint }), source }, stateOf, ports)
+  // FRR's own connection looks like that of another daemon.
+  return { ...test, hasOtherConnection: undefined }
+}
+
+async function withOtherSettings(target: StreamTarget, ports: TestPorts): Promise<Partial<RouterTest>> {
   const { md5Password, aoKeys, ...withoutKey } = target
   const [unsigned, withAnyTtl] = await Promise.all([
     md5Password || aoKeys ? answerOf(withoutKey, ports) : undefined,
@@ -70,7 +88,7 @@ async function withOtherSettings(target: StreamTarget, ports: Ports): Promise<Pa
 const BFD_MS = 2200
 
 /** Only listens. Undefined without a capture. */
-export async function testBfd(peer: string, target: LivenessTarget, ports: Ports): Promise<BfdTest | undefined> {
+export async function testBfd(peer: string, target: LivenessTarget, ports: TestPorts): Promise<BfdTest | undefined> {
   const { routerWatch, clock } = ports
   const stop = routerWatch?.capture(target.peer)
   if (routerWatch === undefined || stop === undefined) return undefined
@@ -89,7 +107,7 @@ export async function testBfd(peer: string, target: LivenessTarget, ports: Ports
   }
 }
 
-function answerOf(target: StreamTarget, { streams, clock }: Ports): Promise<RouterAnswer> {
+function answerOf(target: StreamTarget, { streams, clock }: TestPorts): Promise<RouterAnswer> {
   return new Promise(resolve => {
     let isConnected = false
     const end = (answer: RouterAnswer) => {

@@ -1,3 +1,4 @@
+export { pingFromAddress } from './address-ping.ts'
 export { ANY_ENDPOINT, unknownEndpoints } from './allowed.ts'
 export { type CaptureOptions, Captures } from './capture.ts'
 export { pathsBy, tryAsClient } from './client-packet.ts'

@@ -25,3 +25,13 @@ test("a healthy kube-proxy may not know the node's endpoints", async () => {
   assert.deepEqual(await ask({ status: 200, body: '' }), {})
   assert.deepEqual(await ask({ status: 200, body: '' }, counting(0)), { proxyKnowsNoEndpoint: true })
 })
+
+test('a kube-proxy that has not found its Node answers at the loopback address', async () => {
+  const healthPort = { address: ip('127.0.0.1'), port: 10256 }
+  const get: HttpGet = async ({ address, port }) => {
+    if (address !== healthPort.address) return { error: 'refused', code: 'ECONNREFUSED' }
+    return port === 31000 ? counting(0) : { status: 200, body: '' }
+  }
+  const answer = await askProxy({ service: local, endpointSlices: [] }, { get, healthPort, ownNode: () => node })
+  assert.deepEqual(answer, { proxyKnowsNoEndpoint: true })
+})

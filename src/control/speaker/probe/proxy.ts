@@ -12,10 +12,13 @@ export async function askProxy(
   const node = ownNode()
   // In nftables mode kube-proxy listens on the node's first address of each family only.
   const address = node && parseNode(node).addresses.find(({ family }) => family === ingress[0]?.address?.family)
-  const [health, own] = await Promise.all([
-    get(healthPort, '/healthz'),
-    address && port !== undefined ? get({ address, port }, '/healthz') : undefined,
-  ])
+  const askOwn = async () => {
+    if (address === undefined || port === undefined) return undefined
+    const answer = await get({ address, port }, '/healthz')
+    // A kube-proxy that does not find its Node takes the loopback address for the node's.
+    return 'body' in answer ? answer : await get({ address: healthPort.address, port }, '/healthz')
+  }
+  const [health, own] = await Promise.all([get(healthPort, '/healthz'), askOwn()])
   const why = await healthProblem(async () => health, healthPort)
   const isAbsent = 'error' in health && health.code === 'ECONNREFUSED'
   return {

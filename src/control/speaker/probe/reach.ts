@@ -1,6 +1,13 @@
 /** How this node reaches a client or a router: the route, whether its next hop exists, and whether a ping returns. */
 import { type Address, formatAddress, parseAddress } from '../../../core/ip/index.ts'
-import type { AddressClaims, ClientProbe, Interfaces, NetworkInterface, NodeNetwork } from '../../../ports/index.ts'
+import type {
+  AddressClaims,
+  ClientProbe,
+  Interfaces,
+  NetworkInterface,
+  NodeNetwork,
+  Rejection,
+} from '../../../ports/index.ts'
 import type { Reach } from '../../../speaker-api/index.ts'
 
 /** An address for documentation (RFC 5737, RFC 3849), which only the default route leads to. */
@@ -47,8 +54,12 @@ async function ping({ to, address }: Destination, { network, client }: ReachOpti
   const on = network.routeTo(address)
   if (on === undefined || on === 'lo') return []
   const gateway = network.gatewayTo(address)
+  let error: Reach['error']
+  const onError = (from: Address, kind: Rejection) => {
+    error = { from: formatAddress(from), kind }
+  }
   const [answersPing, gatewayAnswers] = await Promise.all([
-    to === 'default' ? undefined : client.echo(address, SHORT),
+    to === 'default' ? undefined : client.echo(address, SHORT, onError),
     gateway && client.echo(gateway, SHORT),
   ])
   const farthest = to === 'default' ? gatewayAnswers && gateway : answersPing && address
@@ -61,6 +72,7 @@ async function ping({ to, address }: Destination, { network, client }: ReachOpti
     ...(gateway && { gateway: formatAddress(gateway) }),
     ...(answersPing !== undefined && { answersPing }),
     ...(gatewayAnswers !== undefined && { gatewayAnswersPing: gatewayAnswers }),
+    ...(error && !answersPing && { error }),
     ...(isLongLost && { loses: length }),
   }
   const hop = gateway ?? (to === 'default' ? undefined : address)

@@ -3,7 +3,7 @@ import { parseService } from '../../../api/index.ts'
 import { type Address, formatAddress, type Mac, sameAddress } from '../../../core/ip/index.ts'
 import { type Clock, sleep, TRACE_MARK } from '../../../ports/index.ts'
 import { datagramFrame, resetFrame, type SynPacket, synFrame } from '../../../protocols/tcp/index.ts'
-import { IDS_OF_A_NODE, type Series } from '../../../speaker-api/index.ts'
+import { IDS_OF_SERIES, type Series } from '../../../speaker-api/index.ts'
 import type { ClientPath } from './client-packet.ts'
 import type { ProbeSubject } from './options.ts'
 import { LOOPBACK_INDEX, type Trace } from './trace.ts'
@@ -32,7 +32,7 @@ const SHORTEST_SERIES = 4
 const LONGEST_STAND_IN = 12
 /** What is divided among the series. */
 const PACKETS = 192
-const MOST_SERIES = IDS_OF_A_NODE / SHORTEST_SERIES
+const MOST_SERIES = IDS_OF_SERIES / SHORTEST_SERIES
 const PAUSE_MS = 3
 const ANSWER_MS = 1000
 /** For the reset of a client, and for datagrams, which may have no answer. */

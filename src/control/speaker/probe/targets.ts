@@ -40,6 +40,7 @@ async function wayTo(endpoint: Address, { network, client }: ProbeOptions): Prom
   const [own, usual] = [network.gatewayTo(endpoint), network.gatewayTo(example)]
   return {
     answersPing: await client.echo(endpoint, SHORT),
+    leavesBy: network.routeTo(endpoint),
     ...(own && usual && sameAddress(own, usual) && { defaultGateway: formatAddress(own) }),
   }
 }

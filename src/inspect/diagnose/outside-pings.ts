@@ -1,0 +1,143 @@
+/** Problems outside the cluster, which pings from the Service's address to the client or the gateway show. */
+import { groupBy } from '../../core/sets.ts'
+import type { Rejection } from '../../ports/index.ts'
+import { isClientServed } from './captured.ts'
+import { type Candidate, fail, pass, unknown } from './check.ts'
+import { layer2Nodes, type ServiceSubject } from './facts.ts'
+import { macOfAddress, protocolOf } from './neighbor-answers.ts'
+import { nodeWith } from './probers.ts'
+import type { RoundTrip } from './round-trips.ts'
+import { GUIDE, type Rows } from './row.ts'
+import { resetsOf } from './way-back.ts'
+
+/** A router that only forbids a ping may let connections pass. */
+const ROUTING_ERRORS: Partial<Record<Rejection, string>> = {
+  noRoute: 'has no route back to',
+  noHost: 'cannot reach',
+  timeExceeded: 'is part of a routing loop on the way to',
+}
+
+export const OUTSIDE_PINGS: Rows = [
+  {
+    code: 'routerCannotReachClient',
+    check: 'round-trip',
+    seen: 'a router answers a ping to `--client` with an ICMP error that says there is no way',
+    anchor: GUIDE.traffic,
+    explains: ['clientCutOff'],
+    service: subject =>
+      unreturned(subject).flatMap(trips => {
+        const [error] = routingErrors(trips, subject)
+        if (error === undefined) return []
+        const { node, host, from, kind } = error
+        return fail(`the router ${from} ${ROUTING_ERRORS[kind]} the client ${host}, as its ICMP error says`, {
+          fix: `correct the route of ${from} to ${host}, or give ${node} one that leads past it: ip route get ${host}`,
+        })
+      }),
+  },
+  {
+    code: 'addressNotReached',
+    check: 'round-trip',
+    seen: "`--client` or the gateway answers a ping from a node's address, and no reply comes to the Service's address",
+    unless: 'its reset of a test connection arrives',
+    anchor: GUIDE.traffic,
+    isSymptom: true,
+    service: subject =>
+      unreturned(subject).flatMap(trips => {
+        const trip = trips.find(({ answersNode }) => answersNode)
+        if (trip === undefined) return []
+        const { node, host, address } = trip
+        const summary =
+          `${nameOf(trip, subject)} answers a ping from the address of ${node}, but does not reach ${address} ` +
+          `(its reply to a ping from there arrives on no node)`
+        return fail(summary, {
+          fix: `on ${host}, run ip route get ${address}, and ip neighbor show for it or its next hop`,
+          candidates: candidatesFor(trip, subject),
+        })
+      }),
+  },
+  {
+    code: 'clientSilent',
+    check: 'round-trip',
+    seen: '`--client` answers neither pings nor a test connection, so its way to the address is not known',
+    anchor: GUIDE.traffic,
+    service: subject =>
+      unreturned(subject).flatMap(trips => {
+        const isKnown = trips.some(({ answersNode }) => answersNode) || routingErrors(trips, subject).length > 0
+        if (subject.client === undefined || isKnown) return []
+        const { host, address } = trips[0]!
+        return unknown(`the client ${host} answers neither pings nor a test connection from ${address}`, {
+          fix: 'repeat this with --wait-for-client, and connect from it',
+          candidates: [
+            { cause: 'a firewall on it or in front of it ignores the tests', test: 'its connection works' },
+            { cause: 'a router has no route back to it, or drops the answers', test: 'its SYN arrives' },
+            { cause: `it is off, or has no way to ${address}`, test: 'nothing arrives' },
+          ],
+        })
+      }),
+  },
+  {
+    check: 'round-trip',
+    service: subject =>
+      returnedTrips(subject).map(trip =>
+        pass(`${nameOf(trip, subject)} reaches ${trip.address} on ${trip.arrivedOn}, as its reply to a ping shows`),
+      ),
+  },
+]
+
+/** One for each address. */
+export function returnedTrips(subject: ServiceSubject): RoundTrip[] {
+  return byAddress(subject).flatMap(trips => trips.find(({ arrivedOn }) => arrivedOn !== undefined) ?? [])
+}
+
+/** For each address to which nothing at all has come from the host. */
+function unreturned(subject: ServiceSubject): RoundTrip[][] {
+  if (isClientServed(subject)) return []
+  const resets = resetsOf(subject)
+  const hasReturned = ({ arrivedOn, address }: RoundTrip) =>
+    arrivedOn !== undefined || resets.some(reset => reset.address === address)
+  return byAddress(subject).filter(trips => !trips.some(hasReturned))
+}
+
+function byAddress({ probes }: ServiceSubject): RoundTrip[][] {
+  return [...groupBy(probes?.roundTrips ?? [], ({ address }) => address).values()]
+}
+
+/** Routers send few ICMP errors, so these come from the probe's first ping. A node's own kernel sends them too. */
+function routingErrors(trips: readonly RoundTrip[], { probes, cluster }: ServiceSubject) {
+  return trips.flatMap(({ node, host }) => {
+    const { reach = [] } = probes!.answers.find(answer => answer.node === node)!
+    const { error } = reach.find(({ to }) => to === 'client') ?? {}
+    if (error === undefined || nodeWith(error.from, cluster.snapshot.nodes) !== undefined) return []
+    return ROUTING_ERRORS[error.kind] === undefined ? [] : { node, host, ...error }
+  })
+}
+
+function nameOf({ host }: RoundTrip, { client }: ServiceSubject): string {
+  return `${client === undefined ? "the nodes' gateway" : 'the client'} ${host}`
+}
+
+function candidatesFor({ node, host, address }: RoundTrip, subject: ServiceSubject): Candidate[] {
+  const { reach = [] } = subject.probes!.answers.find(answer => answer.node === node)!
+  const isNear = subject.client === undefined || reach.some(one => one.address === host && one.gateway === undefined)
+  const taken = {
+    cause: `a route on it (VPN, Docker network, static route) or an address of its own takes ${address}`,
+    test: `ip route get ${address} shows another way than to ${node}`,
+  }
+  const filtered = {
+    cause: `its firewall, or a ${isNear ? 'switch' : 'switch or router'}, drops packets from or to ${address}`,
+    test: 'all of that is right',
+  }
+  if (layer2Nodes(subject).length === 0) {
+    const unrouted = {
+      cause: `it does not send to the BGP router, or a router on the way lacks the route or prefers another`,
+      test: `traceroute ${address} ends before a node`,
+    }
+    return [taken, unrouted, filtered]
+  }
+  const wrongEntry = {
+    cause: `${isNear ? 'its' : "its router's"} ${protocolOf(address)} entry for ${address} is static, old or missing`,
+    test: `ip neighbor show ${address} there does not have ${macOfAddress(address, subject)}`,
+  }
+  const misrouted = { cause: 'a router on the way has a wrong route or none', test: `traceroute ${address} ends early` }
+  return [wrongEntry, taken, ...(isNear ? [] : [misrouted]), filtered]
+}
