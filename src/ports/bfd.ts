@@ -78,3 +78,8 @@ export interface Liveness {
   /** At most one second old. */
   sessions(): readonly LivenessStatus[]
 }
+
+/** The UDP port of control packets (RFC 5881 section 4, RFC 5883 section 5). */
+export function bfdPort(multihop: boolean): number {
+  return multihop ? 4784 : 3784
+}

@@ -11,7 +11,7 @@ export interface PodResource extends KubeObject {
       image?: string
       command?: string[]
       args?: string[]
-      env?: { name: string; value?: string }[]
+      env?: { name: string; value?: string; valueFrom?: { fieldRef?: { fieldPath?: string } } }[]
       ports?: { name?: string; containerPort?: number; hostPort?: number; protocol?: string }[]
       resources?: { requests?: Record<string, string>; limits?: Record<string, string> }
       readinessProbe?: PodProbe

@@ -1,6 +1,7 @@
 /** Problems of a Service that has no address. */
 import { parseService } from '../../api/index.ts'
 import { excerpt } from '../../core/excerpt.ts'
+import { objectKey } from '../../core/object.ts'
 import { formatReason, type Reason, type ReasonCode } from '../../core/reason.ts'
 import { annotationOf } from '../../core/service.ts'
 import { shortList } from '../../core/words.ts'
@@ -8,6 +9,7 @@ import { podsOf } from '../source/index.ts'
 import { adviceAgainst } from './advice.ts'
 import { type Finding, fail, pass, unknown, warn } from './check.ts'
 import { addressesOf, type ServiceSubject } from './facts.ts'
+import { nodeWith } from './probers.ts'
 import { GUIDE, type Rows } from './row.ts'
 import { wantedAndFound } from './selectors.ts'
 import { clauseOf, endsOf, quoted } from './sentence.ts'
@@ -88,6 +90,11 @@ export const ALLOCATION: Rows = [
         return fail(`the controller assigns no address, and logs "${endsOf(said.at(-1)!)}"`, {
           evidence: [allocation.summary, ...said.map(line => `log: ${line}`)],
           fix: `correct what the controller's log ends with: ${said.at(-1)}`,
+        })
+      const shown = addressesOf(subject)
+      if (shown.length > 0 && shown.every(ip => nodeWith(ip, cluster.snapshot.nodes) !== undefined))
+        return fail(`another load balancer writes the addresses of nodes into the status: ${shortList(shown)}`, {
+          fix: 'turn it off (k3s: --disable=servicelb), or give MetalLB and the Service a loadBalancerClass',
         })
       return fail(`the Service has no address: ${quoted(allocation.summary)}`, {
         reason: allocation.reasons[0]?.code,
@@ -260,6 +267,9 @@ function adviceFor([reason]: readonly Reason[], { cluster }: ServiceSubject): st
   if (code === 'poolFull') return `add addresses to spec.addresses of ${name}, or delete a Service that has one`
   if (object === undefined || code === 'inPool' || code === 'otherPoolRequested')
     return 'correct what the Service requests, in its annotations and spec.loadBalancerIP'
+  const holder = cluster.services.find(({ metadata }) => objectKey(metadata) === objectKey(object))?.metadata
+  if (object.kind === 'Service' && holder?.deletionTimestamp !== undefined)
+    return `Service ${objectKey(holder)} is being deleted: wait, or remove what metadata.finalizers of it lists`
   if (object.kind === 'Service')
     return `change ${field} of this Service or of ${object.name}, or request another address`
   return `change ${field ?? 'the spec'} of ${name}; kubectl describe service shows what the controller says`

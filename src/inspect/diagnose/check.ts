@@ -59,7 +59,7 @@ export interface Check extends Finding {
 function findingOf(status: Status) {
   return (summary: string, { evidence, ...details }: Details = {}): Finding => ({
     status,
-    summary,
+    summary: summary.replace(/\s*\n\s*/g, ' '), // it may quote the output of a program
     ...details,
     ...(evidence?.length && { evidence }),
   })

@@ -136,7 +136,7 @@ test('about a peer and the configuration every speaker is asked', async () => {
   )
   assert.deepEqual(
     (await aboutConfig(live)).checks.map(({ status }) => status),
-    ['pass', 'pass', 'unknown'],
+    ['warn', 'pass', 'pass', 'unknown'], // the pool has the peer's address
   )
   assert.deepEqual(asked('speaker-n1'), [STATE, `${STATE}?refresh=true`, `${STATE}?generations=true`])
 })
@@ -171,6 +171,8 @@ test('--watch says how things are, then each change once, and outlasts speakers 
     'n1, by layer 2, announces it',
     'n1, by BGP, does not announce it',
     'the address is announced by layer 2 from at most one node',
+    'the speaker on n2 does not answer: connection refused',
+    'the speaker on n3 does not answer: connection refused',
     'endpoint 10.0.0.1 on n2 is gone',
     'c controller is gone',
     'the speaker on n1 does not answer: connection refused',

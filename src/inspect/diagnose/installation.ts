@@ -147,7 +147,11 @@ export const INSTALLATION: Rows = [
       const { cluster } = gathered
       if (cluster.webhookTrouble === undefined) return undefined
       if (controllerTrouble(cluster) !== undefined || lostControllerNode(gathered) !== undefined) return undefined
-      const { why, fix } = whyWebhookFails(cluster.webhookTrouble, gathered)
+      const lost = controllerNodes(cluster).find(node => isLost(node, gathered))
+      const { why, fix } =
+        lost === undefined
+          ? whyWebhookFails(cluster.webhookTrouble, gathered)
+          : { why: `one controller is on ${lost}, which is down or cut off`, fix: `repair ${lost} or its network` }
       const summary = `the API server cannot reach the webhook, so the configuration cannot be changed: ${why}`
       return fail(summary, { evidence: [cluster.webhookTrouble], fix })
     },
@@ -193,16 +197,23 @@ function abandoned({ message }: Reason, { cluster, clues }: Gathered): Ailment {
 }
 
 /** The controller's node, if the controller fails and so does everything else on that node. */
-function lostControllerNode({ cluster, answers: { views, silent } }: Gathered): string | undefined {
+function lostControllerNode(gathered: Gathered): string | undefined {
+  const { cluster } = gathered
   if (controllerTrouble(cluster) === undefined && cluster.webhookTrouble === undefined) return undefined
-  const { absent } = membersOf(cluster)
-  const isUnheard = (node: string) => {
-    const others = views.filter(view => view.node !== node)
-    const isAnswering = !silent.some(one => one.node === node && one.isUnreachable)
-    return !isAnswering && others.length > 0 && others.every(({ speaker }) => speaker.members?.includes(node) === false)
-  }
-  const nodes = podsOf('controller', cluster.pods).map(({ spec }) => spec?.nodeName ?? '')
-  return nodes.every(node => absent.get(node)?.code === 'nodeNotReady' || isUnheard(node)) ? nodes[0] : undefined
+  const nodes = controllerNodes(cluster)
+  return nodes.every(node => isLost(node, gathered)) ? nodes[0] : undefined
+}
+
+function controllerNodes({ pods }: Cluster): string[] {
+  return podsOf('controller', pods).map(({ spec }) => spec?.nodeName ?? '')
+}
+
+/** The speakers notice it long before Kubernetes does. */
+function isLost(node: string, { cluster, answers: { views, silent } }: Gathered): boolean {
+  if (membersOf(cluster).absent.get(node)?.code === 'nodeNotReady') return true
+  const others = views.filter(view => view.node !== node)
+  const isAnswering = !silent.some(one => one.node === node && one.isUnreachable)
+  return !isAnswering && others.length > 0 && others.every(({ speaker }) => speaker.members?.includes(node) === false)
 }
 
 function describeController(cluster: Cluster): string {

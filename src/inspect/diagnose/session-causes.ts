@@ -44,7 +44,7 @@ export const CAUSES: Readonly<Record<SessionCause, Down>> = {
   badPeerAs: {
     code: 'asNumbersDiffer',
     seen: 'one side has sent the NOTIFICATION Bad Peer AS',
-    remedy: ({ peer, notifiedBy, spec: { myASN, localASN, peerASN, dynamicASN } }) => {
+    remedy: ({ peer, notification, notifiedBy, spec: { myASN, localASN, peerASN, dynamicASN } }) => {
       const own = localASN ? `spec.localASN ${localASN}` : `spec.myASN ${myASN ?? ''}`.trim()
       if (notifiedBy === 'router')
         return {
@@ -58,7 +58,10 @@ export const CAUSES: Readonly<Record<SessionCause, Down>> = {
             `if that is ${own}, the two are swapped`,
         }
       const values = myASN === undefined ? '' : `: they are ${peerASN ?? dynamicASN} and ${myASN}`
-      return { fix: `compare spec.peerASN and spec.myASN of BGPPeer ${peer} with the router${values}` }
+      return {
+        why: notification ?? 'one side does not expect the AS number of the other (Bad peer AS)',
+        fix: `compare spec.peerASN and spec.myASN of BGPPeer ${peer} with the router${values}`,
+      }
     },
   },
   badHoldTime: {

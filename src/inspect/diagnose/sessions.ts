@@ -3,7 +3,7 @@ import type { BGPPeerResource } from '../../api/index.ts'
 import { parseAddress } from '../../core/ip/index.ts'
 import { times } from '../../core/words.ts'
 import type { BfdTest, NeighborState, Reach, RouterTest, ServiceView, SessionView } from '../../speaker-api/index.ts'
-import type { Cluster } from '../source/index.ts'
+import { bgpModeOf, type Cluster } from '../source/index.ts'
 import { type Known, type NodeSubject, type PeerSubject, type ServiceSubject, stateOf } from './facts.ts'
 
 export interface Session extends Omit<SessionView, 'notSent'> {
@@ -13,6 +13,8 @@ export interface Session extends Omit<SessionView, 'notSent'> {
   /** Of the BGPPeer. Empty if the user may not read it. */
   readonly spec: Partial<NonNullable<BGPPeerResource['spec']>>
   readonly annotations: Readonly<Record<string, string>>
+  /** FRR has the session, and not the speaker. */
+  readonly isOfFrr: boolean
   /** Absent if the node was not asked. */
   readonly test?: RouterTest
   readonly bfdTest?: BfdTest
@@ -106,7 +108,8 @@ function knownOf(node: string, peer: string, address: string | undefined, { clus
   const isMeant = (one: BfdTest | RouterTest) =>
     one.peer === peer && (one.address === address || !parseAddress(address ?? ''))
   const { annotations = {} } = cluster.snapshot.peers?.find(({ metadata }) => metadata.name === peer)?.metadata ?? {}
-  return { annotations, test: routers.find(isMeant), bfdTest: bfd.find(isMeant) }
+  const isOfFrr = (bgpModeOf(cluster.pods) ?? 'native') !== 'native'
+  return { annotations, isOfFrr, test: routers.find(isMeant), bfdTest: bfd.find(isMeant) }
 }
 
 export function specOf(peer: string, { snapshot }: Cluster): Session['spec'] {

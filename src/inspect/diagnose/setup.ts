@@ -44,6 +44,9 @@ export const SETUP: Rows = [
     anchor: GUIDE.running,
     explains: [
       ...OF_SPEAKERS,
+      'frrDown',
+      'speakerWaits',
+      'configurationRefused',
       'notAdvertised',
       'twoOwners',
       'membersUnseen',
@@ -54,7 +57,7 @@ export const SETUP: Rows = [
       'sessionNotReported',
     ],
     cluster(gathered) {
-      const rules = [otherNodeName, withoutHostNetwork, withoutRoot, withoutFrr, ...COMMON]
+      const rules = [otherNodeName, withoutHostNetwork, withoutRoot, withoutFrr, frrWithoutCapability, ...COMMON]
       const [first, ...others] = podsOf('speaker', gathered.cluster.pods).flatMap(pod => {
         const fault = faultOf(pod, rules, gathered)
         return fault === undefined ? [] : { ...fault, node: pod.spec?.nodeName }
@@ -156,7 +159,10 @@ function withoutEgress(pod: PodResource, { clues }: Gathered): Fault | undefined
 }
 
 function otherNodeName(pod: PodResource): ReturnType<Rule> {
-  const [given, node] = [settingOf(pod, 'node-name', 'METALLB_NODE_NAME'), pod.spec?.nodeName]
+  const { valueFrom } = containerOf(pod)?.env?.find(({ name }) => name === 'METALLB_NODE_NAME') ?? {}
+  const path = valueFrom?.fieldRef?.fieldPath ?? 'spec.nodeName'
+  const otherField = path === 'spec.nodeName' ? undefined : `the Pod's ${path}`
+  const [given, node] = [settingOf(pod, 'node-name', 'METALLB_NODE_NAME') || otherField, pod.spec?.nodeName]
   if (!given || node === undefined || given === node) return undefined
   return {
     why: `--node-name (METALLB_NODE_NAME) is ${given}, and the Pod runs on ${node}`,
@@ -192,6 +198,22 @@ function withoutFrr(pod: PodResource, { cluster }: Gathered): Fault | undefined 
   return {
     why: 'METALLB_BGP_TYPE is frr, and the Pod has no container frr',
     fix: 'remove that variable, or install the manifests of FRR mode',
+  }
+}
+
+/** The daemons of FRR end at their start if they cannot keep one of these. */
+const FRR_CAPABILITIES = ['NET_ADMIN', 'NET_RAW', 'SYS_ADMIN']
+
+function frrWithoutCapability(pod: PodResource): Fault | undefined {
+  const frr = pod.spec?.containers?.find(({ name }) => name === 'frr')
+  if (frr === undefined || frr.securityContext?.privileged || whyIdle(pod) === undefined) return undefined
+  const { add = [], drop = [] } = frr.securityContext?.capabilities ?? {}
+  // Runtimes give NET_RAW by default.
+  const lacking = FRR_CAPABILITIES.filter(name => !add.includes(name) && (name !== 'NET_RAW' || drop.length > 0))
+  if (lacking.length === 0) return undefined
+  return {
+    why: `the container frr lacks the capability ${lacking.join(', ')}, without which FRR does not start`,
+    fix: "add it to securityContext.capabilities.add of the container frr in the speakers' DaemonSet",
   }
 }
 

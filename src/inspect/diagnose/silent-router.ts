@@ -18,6 +18,8 @@ const NOT_DIRECT = {
 export function whySilent(session: Session, all: readonly Session[]): Remedy {
   const { test, state, annotations } = session
   if (annotations[PASSIVE] === 'true') return passive(session)
+  const lacksMultihop = withoutMultihop(session)
+  if (lacksMultihop !== undefined) return lacksMultihop
   if (['mute', 'unconfirmed', 'open sent', 'open confirm'].includes(test?.answer ?? state))
     return whyOpenUnanswered(session)
   const own = faultOfNode(session)
@@ -93,6 +95,17 @@ export function whyOpenUnanswered(session: Session): Remedy {
   return {
     why: "the router sends its OPEN and ignores the node's, as with TTL security on the router only",
     fix: `give BGPPeer ${peer} the annotation ${TTL_SECURITY}, or turn TTL security (GTSM) off on the router`,
+  }
+}
+
+/** FRR does not even connect to an external peer that is not on a link of the node. */
+function withoutMultihop(session: Session): Remedy | undefined {
+  const { peer, isOfFrr, reach, spec } = session
+  const isExternal = spec.dynamicASN ? spec.dynamicASN === 'external' : spec.peerASN !== spec.myASN
+  if (!isOfFrr || !isExternal || spec.ebgpMultiHop || reach?.gateway === undefined) return undefined
+  return {
+    why: `the router is behind the gateway ${reach.gateway}, and BGPPeer ${peer} lacks spec.ebgpMultiHop`,
+    fix: multihop(session),
   }
 }
 

@@ -3,7 +3,7 @@
  */
 import { endianness } from 'node:os'
 import type { Address, Family } from '../../../core/ip/index.ts'
-import type { LivenessTarget, Random } from '../../../ports/index.ts'
+import { bfdPort, type LivenessTarget, type Random } from '../../../ports/index.ts'
 import type { Arrival } from '../../../protocols/bfd/index.ts'
 import {
   AF_INET,
@@ -22,8 +22,6 @@ import {
 import { attachFilter, type Instruction } from '../sockets/packet-socket.ts'
 import { socketAddress, UdpReader } from '../sockets/udp-message.ts'
 
-const SINGLE_HOP_PORT = 3784
-const MULTIHOP_PORT = 4784
 const FIRST_SOURCE_PORT = 49152
 const SOURCE_PORTS = 65536 - FIRST_SOURCE_PORT
 const SOURCE_PORT_ATTEMPTS = 64
@@ -89,7 +87,7 @@ export class BfdReceiver {
       bindToDevice(this.fd, device)
       this.sharePort(true)
       setNumber(this.fd, SOL_SOCKET, SO_REUSEADDR, takesPort ? 1 : 0)
-      bind(this.fd, socketAddress(family, undefined, multihop ? MULTIHOP_PORT : SINGLE_HOP_PORT))
+      bind(this.fd, socketAddress(family, undefined, bfdPort(multihop)))
       setNumber(this.fd, SOL_SOCKET, SO_REUSEADDR, 0)
       this.sharePort(false)
     } catch (error) {
@@ -137,7 +135,7 @@ export class BfdSender {
     this.#target = target
     this.#random = random
     const { peer, multihop } = target
-    this.#to = socketAddress(peer.family, peer, multihop ? MULTIHOP_PORT : SINGLE_HOP_PORT)
+    this.#to = socketAddress(peer.family, peer, bfdPort(multihop))
   }
 
   /** @throws SystemError */

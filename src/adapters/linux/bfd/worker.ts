@@ -4,7 +4,7 @@
  */
 import { type MessagePort, parentPort, receiveMessageOnPort, workerData } from 'node:worker_threads'
 import { sameAddress } from '../../../core/ip/index.ts'
-import type { LivenessChange, LivenessTarget } from '../../../ports/index.ts'
+import { bfdPort, type LivenessChange, type LivenessTarget } from '../../../ports/index.ts'
 import { type Arrival, BfdError, decodeEcho, SessionTable } from '../../../protocols/bfd/index.ts'
 import { systemClock } from '../../system/clock.ts'
 import { systemRandom } from '../../system/random.ts'
@@ -52,8 +52,7 @@ class BfdLoop implements BfdEntryHost {
     this.#setup = setup
     this.#port = port
     this.#receivers = new BfdReceivers(({ family, multihop, device }, error) => {
-      const port = multihop ? 4784 : 3784
-      const where = `UDP port ${port}, ${family}${device === undefined ? '' : `, device ${device}`}`
+      const where = `UDP port ${bfdPort(multihop)}, ${family}${device === undefined ? '' : `, device ${device}`}`
       const hint = error.code === 'EADDRINUSE' ? ': another BFD daemon runs in this network namespace' : ''
       this.#warnOnce({ op: 'bfdListen', error: error.message, msg: `BFD cannot receive on ${where}${hint}` })
     }, setup.takesPorts)

@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync, readlinkSync } from 'node:fs'
 import { endianness } from 'node:os'
 import { type Address, addressBytes, type Family } from '../../../core/ip/index.ts'
-import type { RouterPacket, RouterWatch } from '../../../ports/index.ts'
+import { bfdPort, type RouterPacket, type RouterWatch } from '../../../ports/index.ts'
 import { SystemError } from '../ffi.ts'
 import { listen } from './capture.ts'
 import {
@@ -23,8 +23,6 @@ import {
 
 export const linuxRouterWatch: RouterWatch = { capture, isConnected, isTaken }
 
-/** RFC 5881 section 4, RFC 5883 section 5. */
-const BFD_PORTS = [3784, 4784]
 /** The bit A, in the second byte after the UDP header (RFC 5880 section 4.1). */
 const AUTHENTICATION = { at: 8 + 1, bit: 0x04 }
 
@@ -47,7 +45,7 @@ function rulesFor(router: Address): Condition[][] {
   const ip = IP[family]
   const kinds: Condition[][] = [
     [field(ip.protocol, 1, PROTOCOL.TCP), { at: ip.payload + TCP_FLAGS, bytes: 1, mask: SYN | RST, oneOf: [SYN, RST] }],
-    [field(ip.protocol, 1, PROTOCOL.UDP), field(ip.payload + 2, 2, ...BFD_PORTS)],
+    [field(ip.protocol, 1, PROTOCOL.UDP), field(ip.payload + 2, 2, bfdPort(false), bfdPort(true))],
   ]
   const header = [field(AT_ETHERTYPE, 4, ETHERTYPE[family]), ...(family === 'ipv4' ? PLAIN_IPV4 : [])]
   return [ip.source, ip.destination].flatMap(at => kinds.map(kind => [...header, ...addressAt(at, router), ...kind]))

@@ -1,9 +1,10 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import type { Peer } from '../../../core/config/index.ts'
 import { parseAddress } from '../../../core/ip/index.ts'
 import type { RouterWatch, Stream, StreamEvents, StreamTarget } from '../../../ports/index.ts'
 import { FakeClock } from '../../../testing/fake-clock.ts'
-import { testRouter } from './router-test.ts'
+import { testRouter, testRouterOfDaemon } from './router-test.ts'
 import { SessionHistory } from './session-history.ts'
 
 const TARGET = { address: parseAddress('192.0.2.1')!, port: 179, md5Password: 'secret' }
@@ -79,4 +80,27 @@ test('how a session has ended counts until the settings change', () => {
   history.changed()
   history.ended({ kind: 'liveness lost' }, '')
   assert.equal(history.endedBy, undefined)
+})
+
+test("the router of FRR's session is tested with its password, unless only frr-k8s has it", async () => {
+  const clock = new FakeClock()
+  const tried: StreamTarget[] = []
+  const connect = (target: StreamTarget, events: StreamEvents) => {
+    tried.push(target)
+    queueMicrotask(() => events.closed('', 'ECONNREFUSED'))
+    return { destroy: () => {} } as Stream
+  }
+  const peer = {
+    name: 'tor',
+    endpoint: { address: TARGET.address },
+    port: 179,
+    passwordSecret: { name: 'bgp' },
+  } as Peer
+  const testOf = (one: Peer) => testRouterOfDaemon(one, () => 'active', { streams: { connect }, clock })
+  assert.equal(await testOf(peer), undefined)
+  assert.equal((await testOf({ ...peer, password: 'secret' }))?.answer, 'refused')
+  assert.deepEqual(
+    tried.map(({ md5Password }) => md5Password),
+    ['secret'],
+  )
 })

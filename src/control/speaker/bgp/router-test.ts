@@ -5,6 +5,7 @@
 import type { Peer } from '../../../core/config/index.ts'
 import { formatAddress } from '../../../core/ip/index.ts'
 import {
+  bfdPort,
   type Clock,
   type LivenessTarget,
   type RouterWatch,
@@ -95,7 +96,7 @@ export async function testBfd(peer: string, target: LivenessTarget, ports: TestP
   await sleep(clock, BFD_MS)
   const packets = stop().filter(({ protocol }) => protocol === 'UDP')
   const arrived = packets.findLast(({ isOutgoing }) => !isOutgoing)
-  const port = target.multihop ? 4784 : 3784
+  const port = bfdPort(target.multihop)
   return {
     peer,
     address: formatAddress(target.peer),

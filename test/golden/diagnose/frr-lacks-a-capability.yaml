@@ -1,0 +1,2 @@
+base: frr-crashes
+cluster pods speaker-node1 spec containers frr: { name: frr, securityContext: { capabilities: { add: [NET_ADMIN, NET_RAW] } } }
