@@ -200,6 +200,7 @@ async function compose(platform: Platform<SpeakerFlags>): Promise<Composition> {
       if (config.bgp !== undefined) setPeers(config.bgp)
       return result
     },
+    whyNotApplied: announcing.whyNotApplied,
     reprocessAll: () => announcing.reprocessAll(),
   })
   bgpSide.onRefusal?.(why => config.setRefusal(why))

@@ -36,6 +36,8 @@ export interface ConfigLoaderOptions {
   readonly annotations?: () => Readonly<Record<string, string | undefined>>
   /** Applies the new configuration, or keeps the old one. A rejection counts as `error`. */
   readonly apply: (config: Config) => SyncResult | Promise<SyncResult>
+  /** Why `apply` has last answered with an error, if that is known. */
+  readonly whyNotApplied?: () => string | undefined
   /** Called when every Service has to be processed again. */
   readonly reprocessAll: () => void
 }
@@ -309,7 +311,7 @@ export class ConfigLoader implements Task {
   #fail(): void {
     this.#metrics.configStale.set(1)
     const message = 'configuration error: general handler sync state error'
-    this.#refuseFor('it could not be applied: the log says why')
+    this.#refuseFor(this.#options.whyNotApplied?.() ?? 'it could not be applied: the log says why')
     this.#state.report({ kind: 'invalid', message })
   }
 

@@ -25,6 +25,7 @@ export interface ReportOptions {
 
 export class Report {
   readonly #options: ReportOptions
+  #stranded: Service | undefined
   readonly #announced: Gauge
   readonly #unannounced: Unannounced
   readonly #leaderChanges: LeaderChanges
@@ -151,8 +152,17 @@ export class Report {
       }))
   }
 
-  /** The new configuration has no pool for its addresses. */
-  stranded({ key, ingress }: Service): void {
+  get whyStranded(): string | undefined {
+    if (this.#stranded === undefined) return undefined
+    const { key, ingress } = this.#stranded
+    return `it has no pool for ${ingress.map(({ text }) => text).join(', ')}, which Service ${key} still has`
+  }
+
+  /** The new configuration has no pool for its addresses. Undefined if no Service lacks one. */
+  stranded(service: Service | undefined): void {
+    this.#stranded = service
+    if (service === undefined) return
+    const { key, ingress } = service
     this.#options.log.error({
       op: 'setConfig',
       service: key,

@@ -333,6 +333,7 @@ test('an address that lost its pool is announced until the Service has another; 
     await setup.settle()
     assert.deepEqual(setup.responder.table, ['192.168.1.240'])
   }
+  assert.match(setup.speaker.whyNotApplied()!, /^it has no pool for 192.168.1.240, which Service \S+web still has$/)
   const line = setup.log.lines.find(({ level }) => level === 'error')
   assert.deepEqual(line?.fields, {
     op: 'setConfig',
@@ -344,6 +345,7 @@ test('an address that lost its pool is announced until the Service has another; 
   setup.kube.put(services, service('web', ['10.0.0.6']))
   await setup.settle()
   assert.deepEqual([setup.speaker.setConfig(next), setup.responder.table], ['reprocess all', []])
+  assert.equal(setup.speaker.whyNotApplied(), undefined)
 })
 
 test('a speaker that announces nothing keeps a pool as long as the owner does, so that it can take over', async () => {

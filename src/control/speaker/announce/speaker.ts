@@ -76,6 +76,8 @@ export class SpeakerController implements Task {
   readonly #recentChanges: RecentChanges
   readonly #announcements: Announcements
   readonly #report: Report
+  /** Why `setConfig` has last returned 'error'. */
+  readonly whyNotApplied = (): string | undefined => this.#report.whyStranded
   readonly #queue: WorkQueue
   readonly #updates: Counter
   readonly #errors: Counter
@@ -158,9 +160,8 @@ export class SpeakerController implements Task {
     const config = before === undefined ? next : keepPools(next, before, new Set(stranded.map(({ pool }) => pool)))
     this.#config = config
     if (before === undefined || !sameConfig(config, before)) this.reprocessAll()
-    if (stranded.length === 0) return 'reprocess all'
-    this.#report.stranded(stranded[0]!.service)
-    return 'error'
+    this.#report.stranded(stranded[0]?.service)
+    return stranded.length === 0 ? 'reprocess all' : 'error'
   }
 
   reprocessAll(): void {
