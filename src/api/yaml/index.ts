@@ -25,7 +25,7 @@ export const TOO_DEEP = `lists and maps are nested more than ${MAX_DEPTH} levels
 /** Kubernetes reads 1.1, in which `yes` and `on` are booleans. */
 export type YamlVersion = '1.1' | '1.2'
 
-/** Errors of syntax are in the documents, in the order of the text. @throws YAMLError if it is nested too deeply */
+/** Errors of syntax are in the documents, in the order of the text. @throws YAMLError if it is too deep or too long */
 export function parseYaml(text: string, version: YamlVersion = '1.1'): Document.Parsed[] {
   // The library compares each key of a map with all others, which takes minutes for a large one.
   const composer = new Composer({
@@ -57,6 +57,10 @@ export function valueIn(document: Document.Parsed): unknown {
   }
 }
 
+/** No object that an API server stores has as many. The items of a long `kind: List` are parsed apart. */
+const MAX_ENTRIES = 100_000
+const TOO_MANY = `a list or map has more than ${MAX_ENTRIES} entries, which is the limit`
+
 /** Stops before the library runs out of memory or stack. */
 function* tokensOf(text: string): Generator<CST.Token> {
   const parser = new Parser()
@@ -65,6 +69,9 @@ function* tokensOf(text: string): Generator<CST.Token> {
     yield* parser.next(lexeme)
     // The stack also has the document and a scalar.
     if (parser.stack.length > MAX_DEPTH + 2) throw new YAMLParseError([offset, offset], 'RESOURCE_EXHAUSTION', TOO_DEEP)
+    const open = parser.stack.at(-1)
+    if (open !== undefined && 'items' in open && open.items.length > MAX_ENTRIES)
+      throw new YAMLParseError([offset, offset], 'RESOURCE_EXHAUSTION', TOO_MANY)
   }
   yield* parser.end()
 }

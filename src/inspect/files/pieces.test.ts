@@ -92,3 +92,8 @@ test('aliases that multiply are refused', () => {
   const levels = Array.from({ length: 9 }, (_, level) => `a${level + 1}: &a${level + 1} [${`*a${level}, `.repeat(9)}]`)
   assertRefused(['# first', '---', 'a0: &a0 x', ...levels].join('\n'), /^x.yaml:2:1: aliases repeat a value/)
 })
+
+test('a list with more entries than any object has is refused', () => {
+  const text = `apiVersion: v1\nkind: ConfigMap\nmetadata: { name: a }\nx: [${'1,'.repeat(100_001)}]`
+  assertRefused(text, /a list or map has more than 100000 entries, which is the limit$/)
+})

@@ -145,9 +145,8 @@ export class SpeakerController implements Task {
   }
 
   /**
-   * Applies a new configuration. An address that has no pool in it is announced as before until the Service has another
-   * one. Then the result is 'error', so that the caller tries again. All speakers do this for all Services, so that
-   * they elect the same.
+   * Applies a new configuration. An address without a pool in it is announced until its Service has another one, and
+   * the result is 'error', so the caller tries again. All speakers do this for all Services, so they elect the same.
    */
   setConfig(next: Config | undefined): SyncResult {
     if (next === undefined) {
