@@ -73,6 +73,7 @@ testPhase('bgp-advertise', [
     'a session that frr-k8s does not report is not known',
     () => withSessions([{}], [{ state: 'unknown', bfd: 'down' }]),
     'unknown sessions @n2: on n2, the session with peer tor belongs to frr-k8s, which does not report it',
+    'next: see that frr-k8s runs on n2, and read its log',
   ],
   [
     'BFD is down',
@@ -142,6 +143,7 @@ testPhase('bgp-advertise', [
     () => aboutPeer({ state: 'unknown' }),
     `unknown ${WHO} belongs to frr-k8s, which does not report it`,
     EVIDENCE,
+    'next: see that frr-k8s runs on n1, and read its log',
   ],
   [
     'BFD is down',

@@ -250,7 +250,10 @@ export function detailsOf(session: Session): Details {
 function notReported(session: Session): Finding[] {
   const { name, state } = session
   if (state === 'established' || isDown(session)) return []
-  if (state === 'unknown') return [unknown(`${name} belongs to frr-k8s, which does not report it`, detailsOf(session))]
+  if (state === 'unknown') {
+    const fix = `see that frr-k8s runs on ${session.node}, and read its log`
+    return [unknown(`${name} belongs to frr-k8s, which does not report it`, { ...detailsOf(session), fix })]
+  }
   const summary = `${name} was ${state} when frr-k8s last looked, which may be two minutes ago`
   const fix = 'repeat this without --passive, or run vtysh -c "show bgp summary" in the Pod of frr-k8s'
   return [unknown(summary, { ...detailsOf(session), fix })]

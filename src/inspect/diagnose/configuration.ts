@@ -5,7 +5,7 @@ import { formatProblem } from '../../core/config/index.ts'
 import { groupBy } from '../../core/sets.ts'
 import { shortList } from '../../core/words.ts'
 import type { ConfigStatus } from '../../speaker-api/index.ts'
-import { type Cluster, misplacedReasons, parsedConfig } from '../source/index.ts'
+import { bgpModeOf, type Cluster, misplacedReasons, parsedConfig } from '../source/index.ts'
 import { fail, pass, unknown, warn } from './check.ts'
 import { type ConfigSubject, stateOf, unreadAmong } from './facts.ts'
 import { GUIDE, type Rows } from './row.ts'
@@ -13,6 +13,7 @@ import { endsOf, lastLinkOf } from './sentence.ts'
 import { SESSION_PROBLEMS } from './session-causes.ts'
 
 export const VALIDATE = 'metallbctl validate --live shows what is wrong, and where'
+const MERGED = "FRRConfigurations of your own must agree with MetalLB's: kubectl get frrconfigurations -A"
 const CORRECT = 'correct the objects above'
 const CATCH_UP = 'if this lasts, see whether the speaker reaches the API server: its log has "apiServerLost"'
 
@@ -27,7 +28,7 @@ export const CONFIGURATION_KINDS = [
 ]
 
 /** An older configuration may lack what the Service needs, or what a router expects by now. */
-const EFFECTS = ['addressNotAssigned', 'notAnnounced', 'notAdvertised', 'noPeer', ...SESSION_PROBLEMS]
+const EFFECTS = ['addressNotAssigned', 'notAnnounced', 'notAdvertised', 'noPeer', 'routeNotSent', ...SESSION_PROBLEMS]
 
 export const CONFIGURATION: Rows = [
   {
@@ -66,7 +67,7 @@ export const CONFIGURATION: Rows = [
     anchor: GUIDE.configuration,
     explains: EFFECTS,
     sparesTraffic: true,
-    service({ explanation: { stale }, answers: { views } }) {
+    service({ explanation: { stale }, answers: { views }, cluster }) {
       const speakers = views.flatMap(({ node, configuration: { refused } }) =>
         refused ? { process: `speaker-${node}`, refused } : [],
       )
@@ -76,7 +77,7 @@ export const CONFIGURATION: Rows = [
         const who = processes.length > 2 ? `${processes.length} processes` : processes.join(', ')
         return fail(`the newest configuration is refused by ${who}: ${endsOf(refused)}`, {
           evidence: [`${shortList(processes)}: ${refused}`],
-          fix: VALIDATE,
+          fix: bgpModeOf(cluster.pods) === 'frr-k8s' ? `${VALIDATE}; ${MERGED}` : VALIDATE,
         })
       })
     },

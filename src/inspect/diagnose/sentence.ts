@@ -9,12 +9,16 @@ export function quoted(text: string): string {
 /** Upstream's errors name the object first and the cause last. Between them is where in the code it happened. */
 export function endsOf(chain: string): string {
   const [first, ...rest] = chain.split(': ')
+  // The API server puts these words before all that a webhook has said.
+  const [, denial] = chain.split('denied the request: ')
+  if (denial !== undefined) return `${first}, ${quoted(denial)}`
   return rest.length === 0 ? chain : `${first}, ${lastLinkOf(rest.join(': '))}`
 }
 
 /** The last link of a chain. If that is only a value, also the one before it. */
 export function lastLinkOf(chain: string): string {
-  const links = chain.split(': ')
+  const links = chain.split(': ').filter(link => link.trim() !== '')
+  if (links.length === 0) return ''
   return links.slice(links.at(-1)!.includes(' ') ? -1 : -2).join(' ')
 }
 

@@ -117,8 +117,9 @@ export function specOf(peer: string, { snapshot }: Cluster): Session['spec'] {
 }
 
 /** Neither up nor unknown. What frr-k8s reported minutes ago is not known to be so now. */
-export function isDown({ state, cause, mayBeOld }: Session): boolean {
-  return state !== 'established' && (cause !== undefined || (state !== 'unknown' && !mayBeOld))
+export function isDown({ state, cause, mayBeOld, test }: Session): boolean {
+  const isOutOfReach = ['refused', 'none', 'unreachable'].includes(test?.answer ?? '')
+  return state !== 'established' && (cause !== undefined || isOutOfReach || (state !== 'unknown' && !mayBeOld))
 }
 
 export function evidenceOf({ neighbor }: Session): string[] {

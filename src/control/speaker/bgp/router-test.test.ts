@@ -82,7 +82,7 @@ test('how a session has ended counts until the settings change', () => {
   assert.equal(history.endedBy, undefined)
 })
 
-test("the router of FRR's session is tested with its password, unless only frr-k8s has it", async () => {
+test("the router of FRR's session is tested with its password, unless FRR is connected or alone has it", async () => {
   const clock = new FakeClock()
   const tried: StreamTarget[] = []
   const connect = (target: StreamTarget, events: StreamEvents) => {
@@ -99,6 +99,9 @@ test("the router of FRR's session is tested with its password, unless only frr-k
   const testOf = (one: Peer) => testRouterOfDaemon(one, () => 'active', { streams: { connect }, clock })
   assert.equal(await testOf(peer), undefined)
   assert.equal((await testOf({ ...peer, password: 'secret' }))?.answer, 'refused')
+  const routerWatch = { capture: () => undefined, isConnected: () => true, isTaken: () => false }
+  const ports = { streams: { connect }, clock, routerWatch }
+  assert.equal(await testRouterOfDaemon({ ...peer, password: 'secret' }, () => 'active', ports), undefined)
   assert.deepEqual(
     tried.map(({ md5Password }) => md5Password),
     ['secret'],

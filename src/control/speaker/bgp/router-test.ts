@@ -69,8 +69,11 @@ export async function testRouterOfDaemon(
   stateOf: () => string,
   ports: TestPorts,
 ): Promise<RouterTest | undefined> {
-  const { name, endpoint, passive, password, passwordSecret, sourceAddress: source } = peer
+  const { name, endpoint, port, passive, password, passwordSecret, sourceAddress: source } = peer
   if (!('address' in endpoint) || passive || (passwordSecret !== undefined && password === undefined)) return undefined
+  // FRR's state may be old, and with graceful restart a second connection ends the session (RFC 4724 section 5).
+  const hasConnection = ports.routerWatch?.isConnected(endpoint.address, port)
+  if (hasConnection && STUCK[stateOf()] === undefined) return undefined
   const test = await testRouter(name, { ...targetOf({ ...peer, endpoint }), source }, stateOf, ports)
   // FRR's own connection looks like that of another daemon.
   return { ...test, hasOtherConnection: undefined }

@@ -1,0 +1,52 @@
+/** Problems of frr-k8s, which has the BGP sessions of its node in that mode. */
+import type { PodResource } from '../../api/index.ts'
+import { whyIdle } from '../explain/index.ts'
+import { bgpModeOf } from '../source/index.ts'
+import { fail, warn } from './check.ts'
+import type { ServiceSubject } from './facts.ts'
+import { nodeOf, whyExcluded } from './placement.ts'
+import { type Ailment, ailmentOf } from './pod-trouble.ts'
+import { GUIDE, type Rows } from './row.ts'
+import { SESSION_PROBLEMS } from './session-causes.ts'
+import { advertising } from './sessions.ts'
+
+const OWNER = 'the DaemonSet of frr-k8s'
+
+export const FRR_K8S: Rows = [
+  {
+    code: 'frrK8sDown',
+    check: 'frr-k8s',
+    seen: 'a node that announces by BGP has no ready Pod of frr-k8s, and no session',
+    unless: "frr-k8s runs in another namespace than MetalLB's",
+    anchor: GUIDE.running,
+    explains: ['sessionNotReported', ...SESSION_PROBLEMS],
+    service(subject) {
+      const { pods = [] } = subject.cluster
+      const daemons = pods.filter(isDaemon)
+      if (bgpModeOf(pods) !== 'frr-k8s' || daemons.length === 0) return undefined
+      const views = advertising(subject)
+      const lacking = views
+        .filter(({ sessions }) => sessions.every(({ state }) => state !== 'established'))
+        .filter(({ node }) => !daemons.some(pod => nodeOf(pod) === node && whyIdle(pod) === undefined))
+      const report = lacking.length === views.length ? fail : warn
+      return lacking.map(({ node }) => {
+        const { why, ...details } = whyNotOn(node, daemons, subject)
+        return report(`frr-k8s does not work on ${node}: ${why}`, { node, ...details })
+      })
+    },
+  },
+]
+
+/** The Pod that cleans up its statuses has the same labels, and no FRR. */
+function isDaemon({ metadata, spec }: PodResource): boolean {
+  const hasFrr = spec?.containers?.some(({ name }) => name === 'frr') ?? false
+  return hasFrr && metadata.labels?.['app.kubernetes.io/component'] === 'frr-k8s'
+}
+
+function whyNotOn(name: string, daemons: readonly PodResource[], subject: ServiceSubject): Ailment {
+  const own = daemons.find(pod => nodeOf(pod) === name)
+  if (own !== undefined) return ailmentOf(own, subject)
+  const node = subject.cluster.snapshot.nodes?.find(({ metadata }) => metadata.name === name)
+  const excluded = node && whyExcluded(daemons[0]!.spec!, node, OWNER)
+  return excluded ?? { why: 'it has no Pod there', fix: `read the events of ${OWNER}` }
+}

@@ -1,0 +1,5 @@
+base: healthy-bgp
+cluster pods speaker-node1 spec containers speaker env: [{ name: METALLB_BGP_TYPE, value: frr-k8s }]
+answers views node1 configuration refused: >-
+  the FRRConfiguration cannot be written: PUT /apis/frrk8s.metallb.io: admission webhook "frr-k8s" denied the request:
+  different asns (64600 != 64512) specified for same vrf: resource is invalid for node node1
