@@ -238,7 +238,8 @@ function lacksFamily({ object }: Reason, { cluster, service }: ServiceSubject): 
 
 function needsBothInOnePool(reasons: readonly Reason[], subject: ServiceSubject): boolean {
   const isDualStack = subject.service.spec?.ipFamilyPolicy === 'RequireDualStack'
-  const lackAll = reasons.length > 1 && reasons.every(one => lacksFamily(one, subject))
+  const allowed = reasons.filter(({ code }) => code !== 'otherPoolRequested')
+  const lackAll = allowed.length > 1 && allowed.every(one => lacksFamily(one, subject))
   return isDualStack && reasons[0]?.code === 'familyMissing' && lackAll
 }
 

@@ -123,7 +123,7 @@ export const BGP: readonly Fault[] = [
     name: 'an access list of the router drops packets to the Service',
     provoke: scene => scene.filter('router', 'forward', 'ip daddr 203.0.113.0/28 drop'),
     service: 'routed',
-    status: 'warn',
+    status: 'unknown',
     advises: /access list|ACL|firewall/,
   },
   {
@@ -133,7 +133,7 @@ export const BGP: readonly Fault[] = [
       return scene.exec('router', `ip route add ${route}`, `ip route del ${route}`)
     },
     service: 'routed',
-    status: 'warn',
+    status: 'unknown',
     advises: /show (ip )?route|static/,
   },
   {
@@ -148,7 +148,6 @@ export const BGP: readonly Fault[] = [
     name: 'the router does not install the routes that it accepts',
     provoke: scene => scene.configureRouter(config => config.replace('export all;', 'export none;')),
     service: 'routed',
-    status: 'warn',
     says: /router .* does not forward/,
   },
   {

@@ -13,8 +13,8 @@ export const LINK: readonly Fault[] = [
       return scene.exec('client', `ip neighbor replace ${entry} lladdr 02:00:00:00:00:99`, `ip neighbor del ${entry}`)
     },
     client: NEAR_CLIENT,
-    status: 'pass',
-    advises: /ip neighbor show/,
+    says: /does not reach/,
+    advises: /ARP entry/,
   },
   {
     name: 'the switch isolates the ports of client and owner',
@@ -75,8 +75,8 @@ export const LINK: readonly Fault[] = [
       return scene.exec('client', `ip route add ${route}`, `ip route del ${route}`)
     },
     client: NEAR_CLIENT,
-    status: 'pass',
-    advises: /ip route get/,
+    says: /does not reach/,
+    advises: /a route on it/,
   },
   {
     name: 'IPv6 is disabled on the interface of the nodes',
