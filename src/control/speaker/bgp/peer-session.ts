@@ -185,7 +185,7 @@ export class PeerSession {
   }
 
   async #tryNow(): Promise<void> {
-    this.bgp.start()
+    this.bgp.reconfigure() // ends the wait, and unlike start() leaves a stopped session alone
     await sleep(this.#context.clock, ANSWER_MS)
   }
 

@@ -77,3 +77,13 @@ test('a new password ends the wait after failed attempts', async () => {
   setup.clock.advance(100)
   assert.equal(router.status.establishedCount, 1)
 })
+
+test('a test of the routers ends the wait too', async () => {
+  const setup = new BgpSetup()
+  setup.setPeers(aBgpPeer())
+  setup.until(() => setup.native.sessions.get('tor-a')?.status.state === 'idle' && setup.sources.length === 6)
+  const router = await setup.router()
+  const testing = setup.bgp.testRouters()
+  await setup.clock.advanceAsync(2000)
+  assert.deepEqual([router.status.establishedCount, (await testing).routers[0]?.answer], [1, 'open'])
+})
