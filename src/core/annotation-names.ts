@@ -57,8 +57,8 @@ const MEANINGS: readonly (readonly [RegExp, string])[] = [
   [/ips?$|address(es)?$/i, 'loadBalancerIPs'],
 ]
 
-/** Kinds whose Pods a Service selects. Nothing copies their annotations to it. */
-const WORKLOADS = ['Deployment', 'StatefulSet', 'DaemonSet']
+/** Pods that a Service selects, and their owners. Nothing copies their annotations to it. */
+const WORKLOADS = ['Pod', 'Deployment', 'StatefulSet', 'DaemonSet']
 
 /** Real annotations of Services that have no effect where they are. `type` is that of a Service. */
 export function misplacedAnnotations(kind: string, annotations: Labels, type = 'ClusterIP'): Hinted[] {

@@ -1,5 +1,6 @@
 /** Problems of a Service that has no address. */
 import { parseService } from '../../api/index.ts'
+import { misplacedAnnotations } from '../../core/annotation-names.ts'
 import { excerpt } from '../../core/excerpt.ts'
 import { objectKey } from '../../core/object.ts'
 import { formatReason, type Reason, type ReasonCode } from '../../core/reason.ts'
@@ -45,10 +46,10 @@ export const ALLOCATION: Rows = [
   {
     code: 'annotationIgnored',
     check: 'annotations',
-    seen: 'an annotation of the Service is unknown to MetalLB, is for another load balancer, or is among its labels',
+    seen: 'an annotation is unknown to MetalLB or for another load balancer, or is among the labels or on a Pod',
     anchor: GUIDE.address,
     explains: ['noAddress'],
-    service: subject => warnings(subject, 'unknownAnnotation', 'otherLoadBalancer'),
+    service: subject => [...warnings(subject, 'unknownAnnotation', 'otherLoadBalancer'), ...annotationsOfPod(subject)],
   },
   {
     code: 'addressUsedByCluster',
@@ -192,7 +193,9 @@ function refusalOf(summary: string, reasons: readonly Reason[], subject: Service
   if (reason?.object?.kind === 'IPAddressPool') {
     return `IPAddressPool ${reason.object.name} gives the Service no address: ${whyNotFrom(reason, subject)}`
   }
-  if (reason?.object !== undefined) return `the Service has no address: ${request}${clauseOf(reason)}`
+  // What follows a colon is the rule, which the evidence has.
+  if (reason?.object !== undefined)
+    return `the Service has no address: ${request}${clauseOf({ ...reason, message: reason.message.split(': ')[0]! })}`
   if (reason?.code === 'notInAnyPool') return `the Service has no address: ${reason.message}`
   return `the Service has no address: ${quoted([...new Set([summary, reason?.message ?? summary])].join('; '))}`
 }
@@ -225,6 +228,15 @@ function warnings({ explained }: ServiceSubject, ...codes: ReasonCode[]): Findin
       const [, summary = message, fix] = /^(.*): (.*)$/.exec(message) ?? []
       return warn(summary, { reason: code, fix })
     })
+}
+
+/** Some charts give the Service and its Pods the same annotations. */
+function annotationsOfPod({ cluster, service }: ServiceSubject): Finding[] {
+  const { name, annotations = {} } = cluster.backends?.[0]?.metadata ?? {}
+  const own = Object.entries(annotations).filter(([key]) => !Object.hasOwn(service.metadata.annotations ?? {}, key))
+  return misplacedAnnotations('Pod', Object.fromEntries(own)).map(({ message, hint }) =>
+    warn(`${message}, and Pod ${name} has it`, { fix: `move the annotation: ${hint}` }),
+  )
 }
 
 /** Whether the pool could not serve the Service even without its reason. */

@@ -105,7 +105,7 @@ testPhase('announcement', [
   [
     'three owners',
     () => aboutService({ views: NODES.map(name => aView(name, { layer2: true })) }),
-    /^fail owners #membershipSplit: n1 and n2 and n3 all announce .*, although their speakers see each other$/,
+    /^fail owners #membershipSplit: n1, n2, n3 all announce .*, although their speakers see each other$/,
     /^- n1/,
     /^- n2/,
     /^- n3/,

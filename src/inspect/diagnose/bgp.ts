@@ -228,6 +228,7 @@ function whyNoPeer(node: string, { snapshot }: Cluster): Pick<Trouble, 'why' | '
     ({ spec: { nodeSelectors = [] } = {} }) =>
       nodeSelectors.length === 0 || anySelectorMatches(nodeSelectors, own[0]?.metadata.labels ?? {}),
   )
+  if (snapshot.peers?.length === 0) return { why: 'no BGPPeer exists', details: { fix: 'create one for the router' } }
   if (peers[0] !== undefined && selecting.length === 0) {
     const { metadata, spec } = peers[0]
     const why = `spec.nodeSelectors of BGPPeer ${metadata.name} ${wantedAndFound(spec!.nodeSelectors!, own)}`

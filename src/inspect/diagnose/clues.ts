@@ -26,6 +26,7 @@ import { warningAbout, warningsIn } from './events.ts'
 import { endpointsOf } from './facts.ts'
 import type { Backend, Clues } from './known.ts'
 import { complaintsOf, isLogServed, logOf } from './logs.ts'
+import { hasRestarted } from './pod-trouble.ts'
 import { cluesAboutWorkload, type Reading } from './workloads.ts'
 
 /** All of the clues. Some fields have entries from several of them. */
@@ -159,7 +160,8 @@ export async function cluesAboutBackends(
     // Without policyTypes a policy limits ingress.
     ({ spec }) => spec?.policyTypes?.includes('Ingress') ?? true,
   )
-  const warnings = selected.some(whyIdle) ? await warningsIn(namespace, { kube }) : undefined
+  const isTroubled = selected.some(pod => whyIdle(pod) !== undefined || hasRestarted(pod))
+  const warnings = isTroubled ? await warningsIn(namespace, { kube }) : undefined
   const selecting = (labels: Labels) => policies?.filter(({ spec }) => selectorMatches(spec?.podSelector ?? {}, labels))
   const backendOf = ({ metadata: { name: pod, labels = {} }, spec }: PodResource): Backend => ({
     ...(warnings && { warning: warningAbout(pod, warnings) }),

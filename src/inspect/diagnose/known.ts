@@ -37,7 +37,7 @@ export interface Clues extends Access {
 }
 
 export interface Backend {
-  /** Its most telling warning event. Read only if a Pod of the Service is not ready. */
+  /** Its most telling warning event. Read only if a Pod of the Service is not ready, or was restarted. */
   readonly warning?: Warning
   /** What its containers declare. */
   readonly ports: readonly { readonly name?: string; readonly containerPort?: number; readonly protocol?: string }[]

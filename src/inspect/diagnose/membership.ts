@@ -138,7 +138,7 @@ export const MEMBERSHIP: Rows = [
       if (owners.length < 2) return undefined
       const views = subject.answers.views.filter(({ node }) => owners.includes(node))
       const { why, fix } = whySplit(views, subject)
-      const who = `${owners.join(' and ')} ${owners.length > 2 ? 'all' : 'both'}`
+      const who = owners.length > 2 ? `${shortList(owners)} all` : `${owners.join(' and ')} both`
       return fail(`${who} announce the address by layer 2, ${why}`, {
         evidence: views.map(
           ({ node, speaker }) => `${node} sees the speakers on ${speaker.members?.join(', ') ?? 'every node'}`,

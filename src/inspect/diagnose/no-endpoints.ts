@@ -6,7 +6,7 @@ import { nearest } from '../../core/nearest.ts'
 import { whyIdle } from '../explain/index.ts'
 import type { Details } from './check.ts'
 import { endpointsOf, type ServiceSubject, slicesOf } from './facts.ts'
-import { ailmentOf, staying } from './pod-trouble.ts'
+import { ailmentOf, hasRestarted, staying } from './pod-trouble.ts'
 import { labelsUnder } from './selectors.ts'
 import type { Fault } from './sentence.ts'
 import { whyNoPod, workloadOf } from './workloads.ts'
@@ -33,6 +33,10 @@ export const LACKS = {
     seen: 'the Service has no endpoint, and none of the Pods that it selects is ready',
     describe: whyNotReady,
   },
+  podsRestart: {
+    seen: 'the speakers know no endpoint, and a Pod that was ready a moment earlier or later has been restarted',
+    describe: whyRestarting,
+  },
   podsNotListed: {
     seen: 'a Pod that the Service selects is ready, and is no endpoint',
     describe: nobody(whyNotListed),
@@ -55,6 +59,8 @@ export type Lack = keyof typeof LACKS
 /** Undefined if the Pods are not known, or the cluster has an endpoint that the speakers do not know yet. */
 export function lackOfEndpoints(subject: ServiceSubject): Lack | undefined {
   const { service, cluster } = subject
+  const ready = cluster.backends?.filter(isServing) ?? []
+  if (ready.length > 0 && ready.every(hasRestarted)) return 'podsRestart'
   if (endpointsOf(subject).some(({ conditions }) => conditions?.ready)) return undefined
   if (Object.keys(service.spec?.selector ?? {}).length === 0) return 'noSelector'
   if (cluster.backends === undefined) return undefined
@@ -128,6 +134,14 @@ function whyNotReady(subject: ServiceSubject): ReturnType<Described['describe']>
       : `none of the ${pods.length} Pods that the Service selects is ready`
   const others = pods.filter(pod => pod !== first).map(pod => ailmentOf(pod, subject).why)
   return { summary: `${statement}: ${why}`, evidence: [...evidence, ...others], fix }
+}
+
+/** The Pod was read between two restarts, so it is described as it is after each. */
+function whyRestarting(subject: ServiceSubject): ReturnType<Described['describe']> {
+  const pod = subject.cluster.backends!.find(isServing)!
+  const containerStatuses = pod.status!.containerStatuses!.map(one => ({ ...one, ready: one.restartCount === 0 }))
+  const { why, ...details } = ailmentOf({ ...pod, status: { ...pod.status, containerStatuses } }, subject)
+  return { summary: `the Service has an endpoint only for moments: ${why}`, ...details }
 }
 
 function whyNotListed({ service, cluster }: ServiceSubject): Fault {

@@ -9,7 +9,8 @@ export function captureOn(subject: ServiceSubject): string {
   const [node = 'NODE'] = announcingNodes(subject)
   const [ip = 'ADDRESS'] = addressesOf(subject)
   const command = `tcpdump -n -i any host ${ip} and port ${subject.service.spec?.ports?.[0]?.port ?? 'PORT'}`
-  return `if a client gets no answer, test its way with --client or --wait-for-client, or on ${node} with ${command}`
+  const flags = subject.client === undefined ? '--client or --wait-for-client' : '--wait-for-client'
+  return `if a client gets no answer, test its way with ${flags}, or on ${node} with ${command}`
 }
 
 /** A line for each test, with the values to expect and the command that shows them. */
@@ -80,7 +81,8 @@ function filtersByPort(subject: ServiceSubject): string[] {
     ...(isRouted && (isNear || subject.client === undefined) ? [triangle] : []),
     ...(passesRouter ? [routers] : []),
     ...(protocol === 'UDP' ? [stale] : []),
-    `the firewall of the client must let ${flow} out, and the answers in: nft list ruleset`,
+    `the client's firewall, and the access list or security group of each switch port, must pass ${flow} and the ` +
+      'answers: nft list ruleset',
     `the client must use ${flow}, with no proxy or old DNS entry, and speak what the program does (TLS, PROXY ` +
       `protocol): getent hosts NAME${protocol === 'TCP' ? curl : ''}`,
   ]

@@ -42,6 +42,10 @@ export function staying(pods: readonly PodResource[]): PodResource {
   return pods.find(({ metadata }) => metadata.deletionTimestamp === undefined) ?? pods[0]!
 }
 
+export function hasRestarted({ status }: PodResource): boolean {
+  return status?.containerStatuses?.some(({ lastState }) => lastState?.terminated !== undefined) ?? false
+}
+
 /** The status of a Pod on a node that is down is the last one that its kubelet wrote. */
 function ofNode({ pod: { metadata, spec, status = {} }, name, cluster }: Patient): Ailment | undefined {
   const node = cluster.snapshot.nodes?.find(one => one.metadata.name === spec?.nodeName)
