@@ -30,6 +30,7 @@ bfd-worker:
   - adapters/system
   - apps/speaker
   - core/ip
+  - ports
   - protocols/bfd
   - protocols/bytes
   - protocols/ethernet

@@ -193,7 +193,7 @@ function refusalOf(summary: string, reasons: readonly Reason[], subject: Service
   if (reason?.object?.kind === 'IPAddressPool') {
     return `IPAddressPool ${reason.object.name} gives the Service no address: ${whyNotFrom(reason, subject)}`
   }
-  // What follows a colon is the rule, which the evidence has.
+  // What follows a colon is the rule, which the remedy has.
   if (reason?.object !== undefined)
     return `the Service has no address: ${request}${clauseOf({ ...reason, message: reason.message.split(': ')[0]! })}`
   if (reason?.code === 'notInAnyPool') return `the Service has no address: ${reason.message}`
@@ -280,10 +280,11 @@ function adviceFor([reason]: readonly Reason[], { cluster }: ServiceSubject): st
   if (code === 'poolFull') return `add addresses to spec.addresses of ${name}, or delete a Service that has one`
   if (object === undefined || code === 'inPool' || code === 'otherPoolRequested')
     return 'correct what the Service requests, in its annotations and spec.loadBalancerIP'
+  const [, ...rule] = message.split(': ')
   const holder = cluster.services.find(({ metadata }) => objectKey(metadata) === objectKey(object))?.metadata
   if (object.kind === 'Service' && holder?.deletionTimestamp !== undefined)
     return `Service ${objectKey(holder)} is being deleted: wait, or remove what metadata.finalizers of it lists`
   if (object.kind === 'Service')
-    return `change ${field} of this Service or of ${object.name}, or request another address`
+    return [`change ${field} of this Service or of ${object.name}, or request another address`, ...rule].join(': ')
   return `change ${field ?? 'the spec'} of ${name}; kubectl describe service shows what the controller says`
 }

@@ -79,7 +79,8 @@ export const ALLOCATION: readonly Fault[] = [
     },
     service: 'git-ssh',
     shows: inTurn(podIsReady, isRefused),
-    says: /Local.*selector/,
+    says: /selects .* and .* selects/,
+    advises: /Local.*selector/,
   },
   {
     name: 'the pool is in the ConfigMap of old releases',
