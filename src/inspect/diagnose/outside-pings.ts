@@ -132,7 +132,11 @@ function candidatesFor({ node, host, address }: RoundTrip, subject: ServiceSubje
       cause: `it does not send to the BGP router, or a router on the way lacks the route or prefers another`,
       test: `traceroute ${address} ends before a node`,
     }
-    return [taken, unrouted, filtered]
+    const triangle = {
+      cause: 'a stateful firewall on the router drops its packets as invalid, since the answers go straight to it',
+      test: "the router's log shows that",
+    }
+    return [taken, unrouted, ...(isNear ? [triangle] : []), filtered]
   }
   const wrongEntry = {
     cause: `${isNear ? 'its' : "its router's"} ${protocolOf(address)} entry for ${address} is static, old or missing`,

@@ -148,6 +148,7 @@ export const BGP: readonly Fault[] = [
     name: 'the router does not install the routes that it accepts',
     provoke: scene => scene.configureRouter(config => config.replace('export all;', 'export none;')),
     service: 'routed',
+    status: 'unknown',
     says: /router .* does not forward/,
   },
   {
@@ -181,7 +182,7 @@ export const BGP: readonly Fault[] = [
     provoke: scene => scene.filter('router', 'forward', 'ct state invalid drop'),
     service: 'routed',
     client: NEAR_CLIENT,
-    status: 'pass',
+    says: /does not reach/,
     advises: /stateful firewall/,
   },
 ]
