@@ -129,7 +129,7 @@ function candidatesFor({ node, host, address }: RoundTrip, subject: ServiceSubje
   }
   if (layer2Nodes(subject).length === 0) {
     const unrouted = {
-      cause: `it does not send to the BGP router, or a router on the way lacks the route or prefers another`,
+      cause: 'it does not send to the BGP router, or a router on the way lacks the route or prefers another',
       test: `traceroute ${address} ends before a node`,
     }
     const triangle = {

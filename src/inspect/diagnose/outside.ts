@@ -29,8 +29,8 @@ export function outsideOf(subject: ServiceSubject): string[] {
   ]
 }
 
-/** The client's address of the Service, and its first port. */
-function flowOf(subject: ServiceSubject) {
+/** The address and port to which the client connects, and whether a router is between. */
+function clientPathOf(subject: ServiceSubject) {
   const { client, probes, service } = subject
   const addresses = addressesOf(subject)
   const ip = addresses.find(one => one.includes(':') === client?.includes(':')) ?? addresses[0]!
@@ -44,7 +44,7 @@ function flowOf(subject: ServiceSubject) {
 
 /** What decides whether any packet gets from the client to the nodes and back. */
 function wayOfClient(subject: ServiceSubject): string[] {
-  const { ip, answer, isNear, isRouted, passesRouter } = flowOf(subject)
+  const { ip, answer, isNear, isRouted, passesRouter } = clientPathOf(subject)
   const isIpv6 = ip.includes(':')
   const { mtu = 1500 } = answer?.interfaces[0] ?? {}
   const addresses = internalAddresses(answer?.node ?? '', subject.cluster.snapshot.nodes)
@@ -65,7 +65,7 @@ function wayOfClient(subject: ServiceSubject): string[] {
 
 /** What can stop a connection where a ping passes. */
 function filtersByPort(subject: ServiceSubject): string[] {
-  const { ip, port, protocol, isNear, isRouted, passesRouter } = flowOf(subject)
+  const { ip, port, protocol, isNear, isRouted, passesRouter } = clientPathOf(subject)
   const flow = `${protocol} to ${ip} port ${port}`
   const triangle =
     `a stateful firewall on the router must not drop ${flow} as invalid, although replies to clients in the ` +
