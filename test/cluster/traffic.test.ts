@@ -47,7 +47,8 @@ describe('an installation as in the README', () => {
     load = await Load.start()
     await apply(POOL_SIX + serviceYaml('six', 'web', 'ipFamilies: [IPv6], externalTrafficPolicy: Local'))
     const [six = ''] = await addressesOf('six')
-    assert.equal(await reach(six), `node=${await owner(six)} client=fd00:192:168:10::2`)
+    // Another node has the address until kube-proxy on the elected one has its rules, so it may move once.
+    await eventually(async () => assert.equal(await reach(six), `node=${await owner(six)} client=fd00:192:168:10::2`))
   })
 
   test('a client reaches a Service by BGP, and every node has a session with BFD', async () => {
