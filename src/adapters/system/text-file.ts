@@ -1,73 +1,62 @@
 /** Reads text files in the usual encodings, and replaces them. */
 
-import {
-  closeSync,
-  fstatSync,
-  mkdtempSync,
-  openSync,
-  readFileSync,
-  readSync,
-  renameSync,
-  rmSync,
-  writeFileSync,
-} from 'node:fs'
+import { closeSync, fstatSync, mkdtempSync, openSync, readSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { UnreadableFile } from '../../ports/index.ts'
+import { FileDecoder } from './file-decoder.ts'
 
-/**
- * The text of a file, or of standard input for `-`. `check` gets the number of bytes as soon as it is known, and throws
- * if they are too many. @throws UnreadableFile
- */
-export function textOf(file: string, check: (bytes: number) => void = () => {}): string {
-  let bytes: Uint8Array
+/** Gets the number of bytes as soon as it is known, and throws if they are too many. */
+type SizeCheck = (bytes: number) => void
+
+/** The text of a file, or of standard input for `-`. @throws UnreadableFile */
+export function textOf(file: string, check: SizeCheck = () => {}): string {
+  return textInParts(file, check).join('')
+}
+
+/** The same, for a text that may be very long. @throws UnreadableFile */
+export function textInParts(file: string, check: SizeCheck): string[] {
+  const decoder = new FileDecoder(nameOf(file))
   try {
-    bytes = bytesOf(file, check)
+    for (const chunk of chunksOf(file, check)) decoder.add(chunk)
+    return decoder.end()
   } catch (error) {
     throw error instanceof UnreadableFile ? error : unreadable(file, error)
   }
-  if (isGzip(bytes)) throw new UnreadableFile(`${nameOf(file)}: this is a compressed file: unpack it first`)
-  try {
-    const text = new TextDecoder(encodingOf(bytes), { fatal: true }).decode(bytes)
-    return text.replace(/\r(?!\n)/g, '\n') // YAML allows a single CR as line end, but the library does not
-  } catch (error) {
-    const before = new TextDecoder().decode(bytes).split('\ufffd')[0]!
-    const line = before.split('\n').length
-    throw new UnreadableFile(`${nameOf(file)}:${line}: this is not UTF-8: save the file in that encoding`, {
-      cause: error,
-    })
-  }
 }
 
-/** RFC 1952 section 2.3.1. */
-function isGzip([first, second]: Uint8Array): boolean {
-  return first === 0x1f && second === 0x8b
-}
+/** V8 copies shorter strings when it collects garbage, and Node keeps much longer ones with two bytes a character. */
+export const CHUNK_BYTES = 2 ** 18
 
-const CHUNK_BYTES = 2 ** 16
-
-/** A pipe has no size, and may have no end. */
-function bytesOf(file: string, check: (bytes: number) => void): Uint8Array {
+/** Each chunk overwrites the one before. */
+function* chunksOf(file: string, check: SizeCheck): Generator<Uint8Array> {
   const descriptor = file === '-' ? 0 : openSync(file, 'r')
   try {
-    const stats = fstatSync(descriptor)
-    if (!stats.isFile()) return readToEnd(descriptor, check)
-    check(stats.size)
-    return readFileSync(descriptor)
+    // A pipe has no size, and may have no end.
+    const { size } = fstatSync(descriptor)
+    check(size)
+    const buffer = new Uint8Array(CHUNK_BYTES)
+    let total = 0
+    let count: number
+    do {
+      count = fill(buffer, descriptor)
+      total += count
+      if (total > size) check(total)
+      yield buffer.subarray(0, count)
+    } while (count === CHUNK_BYTES)
   } finally {
     if (file !== '-') closeSync(descriptor)
   }
 }
 
-function readToEnd(descriptor: number, check: (bytes: number) => void): Uint8Array {
-  const chunks: Uint8Array[] = []
-  const buffer = new Uint8Array(CHUNK_BYTES)
-  let size = 0
-  for (let count = readSync(descriptor, buffer); count > 0; count = readSync(descriptor, buffer)) {
-    size += count
-    check(size)
-    chunks.push(buffer.slice(0, count))
+/** Reads until the buffer is full or the file ends. Returns the number of bytes. */
+function fill(buffer: Uint8Array, descriptor: number): number {
+  let filled = 0
+  while (filled < buffer.length) {
+    const count = readSync(descriptor, buffer.subarray(filled))
+    if (count === 0) break
+    filled += count
   }
-  return Buffer.concat(chunks)
+  return filled
 }
 
 export function nameOf(file: string): string {
@@ -87,13 +76,6 @@ export function writeAtomically(file: string, text: string): void {
   } finally {
     if (directory !== undefined) rmSync(directory, { recursive: true, force: true })
   }
-}
-
-/** PowerShell's `>` writes UTF-16 with a byte-order mark. Without the mark, every other byte of ASCII text is zero. */
-function encodingOf([first, second]: Uint8Array): string {
-  if ((first === 0xff && second === 0xfe) || (first !== 0 && second === 0)) return 'utf-16le'
-  if ((first === 0xfe && second === 0xff) || (first === 0 && second !== 0)) return 'utf-16be'
-  return 'utf-8'
 }
 
 const WORDS: Readonly<Record<string, string>> = {

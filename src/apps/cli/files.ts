@@ -4,9 +4,9 @@ import { join } from 'node:path'
 import { printError } from '../../adapters/system/terminal.ts'
 import { nameOf, unreadable } from '../../adapters/system/text-file.ts'
 import type { KubeObject } from '../../core/object.ts'
-import { type FileObject, parseObjects, usable } from '../../inspect/files/index.ts'
+import { type FileObject, type LongText, parseObjects, usable } from '../../inspect/files/index.ts'
 import { UnreadableFile } from '../../ports/index.ts'
-import { InputSize, warnIfSlow } from './input-size.ts'
+import { InputSize, keepHeapSmall, warnIfSlow } from './input-size.ts'
 import { buildAdvice, changesObjects, isKustomization } from './kustomization.ts'
 
 export interface Reading {
@@ -22,6 +22,7 @@ export interface Reading {
  * UnreadableFile
  */
 export function readFiles(paths: readonly string[]): Reading {
+  keepHeapSmall()
   const size = new InputSize()
   // All are read first, so that too much input is refused at once.
   const files = paths
@@ -33,11 +34,11 @@ export function readFiles(paths: readonly string[]): Reading {
   const written = files.flatMap(({ file, listed, text }) => {
     const isOther = isKustomization(file) || (listed && isNoObject(text))
     const found = isOther ? [] : parseObjects(text, nameOf(file), listed)
-    if (found.length === 0 && text.trim() !== '') others.push(file)
+    if (found.length === 0 && text.firstMatch(/\S/)) others.push(file)
     return found
   })
   const kustomizations = files
-    .filter(({ file, listed, text }) => isKustomization(file) && (!listed || changesObjects(text)))
+    .filter(({ file, listed, text }) => isKustomization(file) && (!listed || changesObjects(text.whole())))
     .map(({ file }) => file)
   const notes = [
     ...(others.length === 0 ? [] : [`ignored, because they hold no Kubernetes objects: ${others.join(', ')}`]),
@@ -85,6 +86,6 @@ function filesOf(path: string): { file: string; listed: boolean }[] {
   }
 }
 
-function isNoObject(text: string): boolean {
-  return !/(^|[\s"'{,])kind["']?\s*:/i.test(text)
+function isNoObject(text: LongText): boolean {
+  return text.firstMatch(/(^|[\s"'{,])kind["']?\s*:/i) === undefined
 }

@@ -1,19 +1,26 @@
+import { setFlagsFromString } from 'node:v8'
 import { printError } from '../../adapters/system/terminal.ts'
-import { nameOf, textOf } from '../../adapters/system/text-file.ts'
-import { MAX_INPUT_BYTES, MAX_OBJECT_LENGTH, MIB } from '../../inspect/files/index.ts'
+import { nameOf, textInParts, textOf } from '../../adapters/system/text-file.ts'
+import { LongText, MAX_INPUT_BYTES, MAX_OBJECT_LENGTH, MIB } from '../../inspect/files/index.ts'
 import { UnreadableFile } from '../../ports/index.ts'
+
+/** A long text makes V8 enlarge its space for young objects by about 100 MB, which then fill with garbage. */
+export function keepHeapSmall(): void {
+  setFlagsFromString('--semi-space-growth-factor=1')
+}
 
 /** Reads files as long as they stay within the limit for all of them together. */
 export class InputSize {
   #bytes = 0
 
   /** @throws UnreadableFile */
-  textOf(file: string): string {
+  textOf(file: string): LongText {
     const before = this.#bytes
-    return textOf(file, bytes => {
+    const parts = textInParts(file, bytes => {
       this.#bytes = before + bytes
       if (this.#bytes > MAX_INPUT_BYTES) throw tooLarge(file, MAX_INPUT_BYTES, 'all files together')
     })
+    return new LongText(parts)
   }
 }
 
@@ -34,8 +41,8 @@ function tooLarge(file: string, limit: number, what: string): UnreadableFile {
 const SLOW_YAML_LENGTH = 10 * MIB
 
 /** Tells the user before a long wait. */
-export function warnIfSlow(texts: readonly string[]): void {
-  const length = texts.filter(text => !/^\s*\{/.test(text)).reduce((sum, text) => sum + text.length, 0)
+export function warnIfSlow(texts: readonly LongText[]): void {
+  const length = texts.filter(text => text.firstMatch(/\S/)?.[0] !== '{').reduce((sum, text) => sum + text.length, 0)
   if (length < SLOW_YAML_LENGTH) return
   printError(`note: reading ${Math.round(length / MIB)} MiB of YAML, which takes a while; JSON is faster\n`)
 }

@@ -165,6 +165,7 @@ test('a bundle that is missing is named, and the limit holds for an unpacked one
 const damaged: [text: string, cause: RegExp][] = [
   ['{"namespace": "lb", "answ', /JSON/],
   ['', /JSON/],
+  ['{"namespace": "lb", "a": "'.padEnd(5 * MIB, 'a'), /the JSON has no end$/],
   ['null', /its content: must be an object, not null$/],
   ['{}', /namespace: missing required value$/],
   ['{"namespace": "lb", "unread": "secrets"}', /unread: must be a list/],

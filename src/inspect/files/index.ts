@@ -1,4 +1,5 @@
 export { isTooDeep, MAX_INPUT_BYTES, MAX_OBJECT_LENGTH, MIB } from './limits.ts'
+export { LongText } from './long-text.ts'
 export { type FileObject, parseObjects } from './objects.ts'
 export { withoutNulls } from './other-kinds.ts'
 export type { Part, Place } from './places.ts'

@@ -4,6 +4,7 @@ import { causeIn, parseYaml, TOO_DEEP, valueIn, type YamlVersion, yamlWords } fr
 import type { KubeObject } from '../../core/object.ts'
 import { UnreadableFile } from '../../ports/index.ts'
 import { isTooDeep } from './limits.ts'
+import { LongText } from './long-text.ts'
 import { type Corrected, corrected, isOfAnotherProject, isRead } from './misread.ts'
 import { type Piece, piecesOf } from './pieces.ts'
 import { nodeAt, type Part, type Place, Source } from './places.ts'
@@ -19,10 +20,25 @@ export interface FileObject extends Corrected {
  * objects.
  * @throws UnreadableFile
  */
-export function parseObjects(text: string, file: string, lenient = false, version?: YamlVersion): FileObject[] {
-  const source = new Source(file, text)
-  const pieces = orRefusal(source, 0, () => piecesOf(text))
+export function parseObjects(
+  given: string | LongText,
+  file: string,
+  lenient = false,
+  version?: YamlVersion,
+): FileObject[] {
+  const text = typeof given === 'string' ? new LongText([given]) : given
+  const pieces = piecesOrRefusal(text, file)
+  const source = new Source(file, text.whole())
   return pieces.flatMap(piece => objectsIn(piece, source, lenient, version))
+}
+
+function piecesOrRefusal(text: LongText, file: string): Piece[] {
+  try {
+    return piecesOf(text)
+  } catch (error) {
+    const { line, column } = text.positionOf(error instanceof YAMLError ? error.pos[0] : 0)
+    throw new UnreadableFile(`${file}:${line}:${column}: ${(error as Error).message}`, { cause: error })
+  }
 }
 
 /** Only the values are kept. A piece is parsed again if the place of a field in it is needed. */

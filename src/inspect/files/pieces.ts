@@ -5,6 +5,7 @@
 import { YAMLParseError } from 'yaml'
 import { parseYaml } from '../../api/yaml/index.ts'
 import { MAX_OBJECT_LENGTH, MAX_OBJECTS, MIB } from './limits.ts'
+import type { LongText } from './long-text.ts'
 
 export interface Piece {
   /** Offsets in the text. */
@@ -15,26 +16,30 @@ export interface Piece {
 }
 
 /** Directives such as `%YAML 1.1` belong to the document after them. Objects in JSON need no separator, as from jq. */
-const DOCUMENT_START = /^(?:(?:%.*\r?\n){0,8}---(?=\s|$)|(?<=\}\r?\n)\{)/gm
+const DOCUMENT_START = /^(?:(?:%.*\r?\n){0,8}---(?=\s|$)|(?<=\}\r?\n)\{)/m
 
 /** Checks the limits before any object is parsed. @throws YAMLError, with its offset in the text */
-export function piecesOf(text: string): Piece[] {
+export function piecesOf(text: LongText): Piece[] {
   const documents = cutAt(DOCUMENT_START, text, { start: 0, end: text.length, kind: 'document' })
   const pieces = documents.flatMap(document => (isTooLong(document) ? (itemsOf(text, document) ?? document) : document))
-  requireFew(pieces)
+  requireFew(pieces.map(({ start }) => start))
   const long = pieces.find(isTooLong)
   if (long === undefined) return pieces
-  throw refusal(long.start, `this object is longer than ${MAX_OBJECT_LENGTH / MIB} MiB, which is the limit for one`)
+  throw tooLong(long.start)
+}
+
+function tooLong(start: number): YAMLParseError {
+  return refusal(start, `this object is longer than ${MAX_OBJECT_LENGTH / MIB} MiB, which is the limit for one`)
 }
 
 function isTooLong({ start, end }: Piece): boolean {
   return end - start > MAX_OBJECT_LENGTH
 }
 
-function requireFew(pieces: readonly Piece[]): void {
-  if (pieces.length <= MAX_OBJECTS) return
+function requireFew(starts: readonly number[]): void {
+  if (starts.length <= MAX_OBJECTS) return
   const limit = MAX_OBJECTS.toLocaleString('en')
-  throw refusal(pieces[MAX_OBJECTS]!.start, `the file has more than ${limit} objects, which is the limit`)
+  throw refusal(starts[MAX_OBJECTS]!, `the file has more than ${limit} objects, which is the limit`)
 }
 
 function refusal(offset: number, message: string): YAMLParseError {
@@ -42,65 +47,69 @@ function refusal(offset: number, message: string): YAMLParseError {
 }
 
 /** Each match begins a new piece. */
-function cutAt(pattern: RegExp, text: string, whole: Piece): Piece[] {
-  const pieces: Piece[] = []
-  let { start } = whole
-  for (const { index } of text.slice(whole.start, whole.end).matchAll(pattern)) {
-    if (index === 0) continue
-    pieces.push({ start, end: whole.start + index, kind: whole.kind })
-    requireFew(pieces)
-    start = whole.start + index
+function cutAt(pattern: RegExp, text: LongText, whole: Piece): Piece[] {
+  const starts = [whole.start]
+  for (const { index } of text.matches(pattern, whole.start, whole.end)) {
+    if (index > whole.start) starts.push(index)
+    requireFew(starts)
   }
-  return [...pieces, { ...whole, start }]
+  return starts.map((start, index) => ({ start, end: starts[index + 1] ?? whole.end, kind: whole.kind }))
 }
 
 /** Undefined if the document is no `kind: List`. */
-export function itemsOf(text: string, document: Piece): Piece[] | undefined {
+export function itemsOf(text: LongText, document: Piece): Piece[] | undefined {
   const items = blockItems(text, document) ?? flowItems(text, document)
   if (items === undefined) return undefined
   const { end } = items.at(-1)!
-  const rest = text.slice(document.start, items[0]!.start) + text.slice(end, document.end)
-  if (rest.length > MAX_OBJECT_LENGTH) return undefined
+  const { start } = items[0]!
+  if (start - document.start + document.end - end > MAX_OBJECT_LENGTH) return undefined
+  const rest = text.slice(document.start, start) + text.slice(end, document.end)
   if (parseYaml(rest).every(({ errors }) => errors.length === 0)) return items
   throw refusal(end, 'the text before or after the items of this list is not valid')
 }
 
-function blockItems(text: string, { start, end }: Piece): Piece[] | undefined {
-  const head = /^items:[ \t]*\r?\n(?=( *)-\s)/m.exec(text.slice(start, end))
-  if (head === null) return undefined
-  const first = start + head.index + head[0].length
-  const nextField = text.slice(first, end).search(/^[^\s#-]/m)
-  const list: Piece = { start: first, end: nextField < 0 ? end : first + nextField, kind: 'block item' }
-  return cutAt(new RegExp(`^${head[1]}-\\s`, 'gm'), text, list)
+function blockItems(text: LongText, { start, end }: Piece): Piece[] | undefined {
+  const head = text.firstMatch(/^items:[ \t]*\r?\n(?=( *)-\s)/m, start, end)
+  if (head === undefined) return undefined
+  const first = head.index + head[0].length
+  const nextField = text.firstMatch(/^[^\s#-]/m, first, end)
+  const list: Piece = { start: first, end: nextField?.index ?? end, kind: 'block item' }
+  return cutAt(new RegExp(`^${head[1]}-\\s`, 'm'), text, list)
 }
 
 /** How far into a document `items` is looked for. */
 const HEAD_LENGTH = 1000
 
 /** Cuts at the commas that are in neither a string nor an inner list or map. */
-function flowItems(text: string, { start, end }: Piece): Piece[] | undefined {
+function flowItems(text: LongText, { start, end }: Piece): Piece[] | undefined {
   const head = /^(?:---)?\s*\{(?:[^{}[\]]|\{[^{}]*\})*?\bitems"?\s*:\s*\[/.exec(text.slice(start, start + HEAD_LENGTH))
   if (head === null) return undefined
-  const items: Piece[] = []
-  let first = start + head[0].length
+  const starts = [start + head[0].length]
   let depth = 0
-  for (let at = first; at < end; at++) {
-    const character = text[at]
-    if (character === '"') at = endOfString(text, at)
-    else if (character === '{' || character === '[') depth++
-    else if (character === '}' || character === ']') depth--
-    if (depth > 0 || (depth === 0 && character !== ',')) continue
-    items.push({ start: first, end: at, kind: 'flow item' })
-    requireFew(items)
-    if (depth < 0) return items
-    first = at + 1
+  let isInString = false
+  let isEscaped = false
+  for (const { part, offset } of text.between(starts[0]!, end)) {
+    if (offset - starts.at(-1)! > MAX_OBJECT_LENGTH) throw tooLong(starts.at(-1)!)
+    for (let at = 0; at < part.length; at++) {
+      const character = part[at]
+      if (isInString) {
+        isInString = isEscaped || character !== '"'
+        isEscaped = !isEscaped && character === '\\'
+        continue
+      }
+      if (character === '"') isInString = true
+      else if (character === '{' || character === '[') depth++
+      else if (character === '}' || character === ']') depth--
+      if (depth > 0 || (depth === 0 && character !== ',')) continue
+      if (depth < 0)
+        return starts.map((start, index) => ({
+          start,
+          end: (starts[index + 1] ?? offset + at + 1) - 1,
+          kind: 'flow item',
+        }))
+      starts.push(offset + at + 1)
+      requireFew(starts)
+    }
   }
   throw refusal(end, 'the text ends in the middle of the list: the file is not complete')
-}
-
-/** The offset of the closing quote. */
-function endOfString(text: string, start: number): number {
-  let at = start + 1
-  while (at < text.length && text[at] !== '"') at += text[at] === '\\' ? 2 : 1
-  return at
 }

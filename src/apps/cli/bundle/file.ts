@@ -7,10 +7,10 @@ import { fileProblem, unreadable } from '../../../adapters/system/text-file.ts'
 import type { KubeObject } from '../../../core/object.ts'
 import { BUNDLE_FILE, type BundleFacts, readBundleFacts } from '../../../inspect/bundle/index.ts'
 import { Failed } from '../../../inspect/failed.ts'
-import { parseObjects } from '../../../inspect/files/index.ts'
+import { type LongText, MAX_OBJECT_LENGTH, parseObjects } from '../../../inspect/files/index.ts'
 import { UnreadableFile } from '../../../ports/index.ts'
 import { usableObjects } from '../files.ts'
-import { InputSize, warnIfSlow } from '../input-size.ts'
+import { InputSize, keepHeapSmall, warnIfSlow } from '../input-size.ts'
 import { unpack } from './unpack.ts'
 
 const ROOT = 'metallb-bundle'
@@ -36,10 +36,11 @@ export async function openBundle(path: string): Promise<{ objects: KubeObject[];
   const factsFile = join(path, BUNDLE_FILE)
   const isFolder = existsSync(factsFile)
   if (!isFolder && !/\.(tgz|tar\.gz)$/.test(path)) return undefined
+  keepHeapSmall()
   const files = isFolder ? filesOfFolder(path) : await filesOfArchive(path)
   const text = files.find(({ name }) => name === BUNDLE_FILE)?.text
   if (text === undefined) throw new UnreadableFile(`${path}: not written by metallbctl bundle`)
-  const facts = readBundleFacts(text, factsFile)
+  const facts = readBundleFacts(factsText(text, factsFile), factsFile)
   warnIfSlow(files.map(file => file.text))
   // Bundles of earlier releases are YAML 1.2: they have labels such as `yes` without quotes.
   const written = files
@@ -48,9 +49,16 @@ export async function openBundle(path: string): Promise<{ objects: KubeObject[];
   return { objects: usableObjects(written), facts }
 }
 
+/** A file that is cut off shows at its end, before a long text is joined and parsed. @throws UnreadableFile */
+function factsText(text: LongText, file: string): string {
+  const isCutOff = text.length > MAX_OBJECT_LENGTH && !text.firstMatch(/\}\s*$/, text.length - 100)
+  if (isCutOff) throw new UnreadableFile(`${file}: this file is damaged or not complete: the JSON has no end`)
+  return text.whole()
+}
+
 interface BundleFile {
   readonly name: string
-  readonly text: string
+  readonly text: LongText
 }
 
 /** Only the objects and the facts: the logs, which are most of a bundle, are not kept in memory. */
