@@ -6,7 +6,7 @@ import { nameOf, unreadable } from '../../adapters/system/text-file.ts'
 import type { KubeObject } from '../../core/object.ts'
 import { type FileObject, type LongText, parseObjects, usable } from '../../inspect/files/index.ts'
 import { UnreadableFile } from '../../ports/index.ts'
-import { InputSize, keepHeapSmall, warnIfSlow } from './input-size.ts'
+import { InputSize, warnIfSlow } from './input-size.ts'
 import { buildAdvice, changesObjects, isKustomization } from './kustomization.ts'
 
 export interface Reading {
@@ -22,7 +22,6 @@ export interface Reading {
  * UnreadableFile
  */
 export function readFiles(paths: readonly string[]): Reading {
-  keepHeapSmall()
   const size = new InputSize()
   // All are read first, so that too much input is refused at once.
   const files = paths

@@ -4,9 +4,13 @@ import { nameOf, textInParts, textOf } from '../../adapters/system/text-file.ts'
 import { LongText, MAX_INPUT_BYTES, MAX_OBJECT_LENGTH, MIB } from '../../inspect/files/index.ts'
 import { UnreadableFile } from '../../ports/index.ts'
 
-/** A long text makes V8 enlarge its space for young objects by about 100 MB, which then fill with garbage. */
-export function keepHeapSmall(): void {
+/**
+ * While a long text is read, V8 would enlarge its space for young objects by about 100 MB. Call the result afterwards:
+ * parsing is much faster if the space may grow.
+ */
+export function keepHeapSmall(): () => void {
   setFlagsFromString('--semi-space-growth-factor=1')
+  return () => setFlagsFromString('--semi-space-growth-factor=2')
 }
 
 /** Reads files as long as they stay within the limit for all of them together. */
@@ -16,11 +20,16 @@ export class InputSize {
   /** @throws UnreadableFile */
   textOf(file: string): LongText {
     const before = this.#bytes
-    const parts = textInParts(file, bytes => {
+    const check = (bytes: number) => {
       this.#bytes = before + bytes
       if (this.#bytes > MAX_INPUT_BYTES) throw tooLarge(file, MAX_INPUT_BYTES, 'all files together')
-    })
-    return new LongText(parts)
+    }
+    const release = keepHeapSmall()
+    try {
+      return new LongText(textInParts(file, check))
+    } finally {
+      release()
+    }
   }
 }
 

@@ -36,7 +36,6 @@ export async function openBundle(path: string): Promise<{ objects: KubeObject[];
   const factsFile = join(path, BUNDLE_FILE)
   const isFolder = existsSync(factsFile)
   if (!isFolder && !/\.(tgz|tar\.gz)$/.test(path)) return undefined
-  keepHeapSmall()
   const files = isFolder ? filesOfFolder(path) : await filesOfArchive(path)
   const text = files.find(({ name }) => name === BUNDLE_FILE)?.text
   if (text === undefined) throw new UnreadableFile(`${path}: not written by metallbctl bundle`)
@@ -68,7 +67,8 @@ function isNeeded(name: string): boolean {
 
 async function filesOfArchive(path: string): Promise<BundleFile[]> {
   const inRoot = (name: string) => name.replace(new RegExp(`^(\\./)?${ROOT}/`), '')
-  const files = await unpack(path, name => isNeeded(inRoot(name)))
+  const release = keepHeapSmall()
+  const files = await unpack(path, name => isNeeded(inRoot(name))).finally(release)
   return [...files].map(([name, text]) => ({ name: inRoot(name), text }))
 }
 
