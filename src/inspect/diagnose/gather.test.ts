@@ -163,7 +163,7 @@ test('--watch says how things are, then each change once, and outlasts speakers 
     step?.()
     return step !== undefined
   }
-  const changes = await watchService(live, 'default/web', text => said.push(text), next)
+  const { changes, unknown } = await watchService(live, 'default/web', text => said.push(text), next)
   assert.deepEqual(said, [
     'watching Service default/web, until you press Ctrl-C',
     'the Service has 192.0.2.10',
@@ -183,4 +183,19 @@ test('--watch says how things are, then each change once, and outlasts speakers 
     'the Service does not exist',
   ])
   assert.equal(changes.length, 6)
+  assert.deepEqual(unknown, [
+    'the speaker on n2 does not answer, so it is not known what it announces',
+    'the speaker on n3 does not answer, so it is not known what it announces',
+    'no speaker answers, so it is not known which nodes announce it',
+    'the cluster could not be asked for some time, so it is not known what changed meanwhile',
+  ])
+})
+
+test('--watch knows all while the speakers answer, and not who announces if the user may not list Pods', async () => {
+  const { live } = running()
+  const ignore = () => {}
+  const watch = () => watchService(live, 'default/web', ignore, async () => false)
+  assert.deepEqual(await watch(), { changes: [], unknown: [] })
+  live.refuse('FORBIDDEN', 'pods')
+  assert.deepEqual((await watch()).unknown, ['no speaker answers, so it is not known which nodes announce it'])
 })

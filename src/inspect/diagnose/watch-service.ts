@@ -1,25 +1,35 @@
 /** Looks at a Service again and again, and says what changes. */
 import { endpointSlices, pods, SERVICE_NAME_LABEL, services } from '../../api/index.ts'
 import { factOf, ifReadable, type LiveCluster } from '../source/index.ts'
-import { type Change, changesBetween, firstLines, type Observation, observe } from './watch.ts'
+import { type Change, changesBetween, firstLines, type Observation, observe, unknownIn } from './watch.ts'
 
-/** `next` pauses, and says whether to go on. Resolves with all changes. @throws KubeError if the first look fails */
+export interface Watched {
+  readonly changes: readonly Change[]
+  /** What could not be seen, for all of the time or a part of it. */
+  readonly unknown: readonly string[]
+}
+
+const LOST = 'the cluster could not be asked for some time, so it is not known what changed meanwhile'
+
+/** `next` pauses, and says whether to go on. @throws KubeError if the first look fails */
 export async function watchService(
   live: LiveCluster,
   key: string,
   say: (text: string) => void,
   next: () => Promise<boolean>,
-): Promise<Change[]> {
+): Promise<Watched> {
   let before = await lookAt(live, key)
   say(`watching Service ${key}, until you press Ctrl-C`)
   for (const line of firstLines(before)) say(line)
   const changes: Change[] = []
+  const unknown = new Set(unknownIn(before))
   let isLost = false
   while (await next()) {
     const { value: after, error } = await factOf(lookAt(live, key))
     if (isLost !== (error !== undefined))
       say(error ? `the cluster cannot be asked: ${error.message}` : 'the cluster answers again')
     isLost = error !== undefined
+    for (const text of after === undefined ? [LOST] : unknownIn(after)) unknown.add(text)
     if (after === undefined) continue
     const found = changesBetween(before, after)
     for (const { text } of found) say(text)
@@ -29,7 +39,7 @@ export async function watchService(
     )
     before = new Map([...lasting, ...after])
   }
-  return changes
+  return { changes, unknown: [...unknown] }
 }
 
 /** Reads only this Service's objects, because it does so every second. */

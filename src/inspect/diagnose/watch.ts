@@ -87,8 +87,16 @@ function announcing({ node, announces, reasons }: Omit<Decision, 'by'>, unseen: 
 /** What the user is told at first. Speakers that answer and containers are left out. */
 export function firstLines(facts: Observation): string[] {
   const shown = [...facts].filter(([, { kind, is }]) => kind !== 'pods' && is !== ANSWERS)
-  const unknown = knowsAnnouncers(facts) ? [] : ['no speaker answers, so it is not known which nodes announce it']
-  return [...shown.map(([about, { is }]) => `${about} ${is}`), ...unknown]
+  return [...shown.map(([about, { is }]) => `${about} ${is}`), ...(knowsAnnouncers(facts) ? [] : [NO_SPEAKER])]
+}
+
+const NO_SPEAKER = 'no speaker answers, so it is not known which nodes announce it'
+
+/** What may change without being seen. */
+export function unknownIn(facts: Observation): string[] {
+  if (!knowsAnnouncers(facts)) return [NO_SPEAKER]
+  const silent = [...facts].filter(([, { kind, is }]) => kind === 'speakers' && is !== ANSWERS)
+  return silent.map(([about]) => `${about} does not answer, so it is not known what it announces`)
 }
 
 function knowsAnnouncers(facts: Observation): boolean {

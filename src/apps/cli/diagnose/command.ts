@@ -94,7 +94,7 @@ export const DIAGNOSE: Command<typeof FLAGS> = {
 
 export const diagnoseCommand = (args: readonly string[]) => runCommand(DIAGNOSE, args)
 
-/** For intermittent problems. 0: nothing changed; 1: something did. */
+/** For intermittent problems. 0: nothing changed; 1: something did; 2: no change was seen, but not all could be seen. */
 async function watch(words: readonly string[], values: Values): Promise<number> {
   if (values.file !== undefined) throw new UsageError('--watch needs a running cluster, and takes no files')
   const subject = serviceOrAddress(words, values)
@@ -108,10 +108,12 @@ async function watch(words: readonly string[], values: Values): Promise<number> 
       : AbortSignal.any([end.signal, AbortSignal.timeout(secondsOf('for', values.for) * 1000)])
   const say = (text: string) => print(`${new Date().toISOString().slice(11, 19)}  ${text}\n`)
   const next = () => pause(WATCH_EVERY_MS, true, { signal }).catch(() => false)
-  const changes = await watchService(live, key, say, next)
-  const summary = changes.length === 0 ? ['nothing changed'] : summaryOfChanges(changes)
+  const { changes, unknown } = await watchService(live, key, say, next)
+  const nothing = unknown.length === 0 ? 'nothing changed' : 'no change was seen, but not everything could be watched'
+  const summary = [...(changes.length === 0 ? [nothing] : summaryOfChanges(changes)), ...unknown]
   print(`\nSummary\n${summary.map(line => `  ${line}\n`).join('')}`)
-  return changes.length === 0 ? EXIT.ok : EXIT.failed
+  if (changes.length > 0) return EXIT.failed
+  return unknown.length === 0 ? EXIT.ok : EXIT.unknown
 }
 
 async function aboutTopic(words: readonly string[], values: Values): Promise<Diagnosis> {
