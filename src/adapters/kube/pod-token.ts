@@ -9,22 +9,34 @@ import type { Connection } from './connection.ts'
 
 type Request = (token: string) => Promise<string>
 
+/** A tenth of the time for which a token is valid. */
+const KEEP_MS = 60_000
+
 /** The result makes a request with a token that the Pod accepts. Its KubeErrors say what right is missing. */
 export function withPodToken(connection: Connection): (server: MetricsServer, request: Request) => Promise<string> {
-  // Pods that are asked together share a token. It is not kept, because it expires.
-  const requested = new Map<string, Promise<string>>()
-  const accountToken = ({ namespace, serviceAccount: name }: MetricsServer) => {
-    const key = `${namespace}/${name}`
-    const token = requested.get(key) ?? requestAccountToken(connection, { namespace, name })
-    requested.set(key, token)
-    return token.finally(() => requested.delete(key))
+  // Pods that are asked together, or soon after one another, share a token.
+  const requested = new Map<string, { readonly token: Promise<string>; readonly endMs: number }>()
+  const refusingPods = new Set<string>()
+  const keptToken = (key: string) => {
+    const { token, endMs = -Infinity } = requested.get(key) ?? {}
+    return connection.clock.monotonic() < endMs ? token : undefined
+  }
+  const newToken = (key: string, { namespace, serviceAccount: name }: MetricsServer) => {
+    const token = requestAccountToken(connection, { namespace, name })
+    requested.set(key, { token, endMs: connection.clock.monotonic() + KEEP_MS })
+    token.catch(() => requested.delete(key))
+    return token
   }
   return async (server, request) => {
+    const key = `${server.namespace}/${server.serviceAccount}`
+    const accountToken = () => keptToken(key) ?? newToken(key, server)
     const { token, headers } = await connection.access.identity()
-    if (token === undefined || headers !== undefined) return request(await accountToken(server).catch(withoutToken))
-    return request(token).catch(async (refusal: Error) => {
-      if (!(refusal instanceof TokenRefused)) throw refusal
-      return request(await accountToken(server).catch(error => withRefusedToken(refusal, error)))
+    if (token === undefined || headers !== undefined) return request(await accountToken().catch(withoutToken))
+    const replacement = refusingPods.has(server.name) ? await keptToken(key)?.catch(() => undefined) : undefined
+    return request(replacement ?? token).catch(async (refusal: Error) => {
+      if (!(refusal instanceof TokenRefused) || replacement !== undefined) throw refusal
+      refusingPods.add(server.name)
+      return request(await accountToken().catch(error => withRefusedToken(refusal, error)))
     })
   }
 }

@@ -36,6 +36,13 @@ const role = (name: string, rule: object, user: string) => [
   },
 ]
 
+interface Asking {
+  readonly kubeconfig?: string
+  readonly answer?: RequestListener
+  readonly flags?: object
+  readonly isRepeated?: boolean
+}
+
 describe('asking speakers', () => {
   const dir = mkdtempSync(join(tmpdir(), 'speakers-'))
   let api: ApiServer
@@ -82,7 +89,7 @@ describe('asking speakers', () => {
   }
 
   /** Asks the speaker. Returns its state or the error, and the authorization headers that it received. */
-  const ask = async (t: TestContext, given: { kubeconfig?: string; answer?: RequestListener; flags?: object } = {}) => {
+  const ask = async (t: TestContext, given: Asking = {}) => {
     const tokens: (string | undefined)[] = []
     const server = createServer(pair, (request, response) => {
       tokens.push(request.headers.authorization)
@@ -96,7 +103,9 @@ describe('asking speakers', () => {
     const file = join(dir, 'config')
     writeFileSync(file, given.kubeconfig ?? api.kubeconfig())
     const values = { port, 'insecure-skip-speaker-tls-verify': false, ...given.flags }
-    const [result, ...more] = await speakerClient(await loadAccess({ kubeconfig: file }), values).sessions([pod])
+    const client = speakerClient(await loadAccess({ kubeconfig: file }), values)
+    if (given.isRepeated) await client.sessions([pod])
+    const [result, ...more] = await client.sessions([pod])
     assert.deepEqual([result?.node, more], ['n1', []])
     const { state } = result!
     return { result: state instanceof KubeError ? `${state.code} ${state.message}` : state, tokens }
@@ -135,8 +144,9 @@ describe('asking speakers', () => {
     publish(published)
     const answer: RequestListener = ({ headers }, response) =>
       response.writeHead(headers.authorization === 'Bearer admin-token' ? 401 : 200).end(SESSIONS)
-    const { result, tokens } = await ask(t, { answer })
-    assert.deepEqual([result, tokens.length], [JSON.parse(SESSIONS), 2])
+    const { result, tokens } = await ask(t, { answer, isRepeated: true })
+    assert.deepEqual(result, JSON.parse(SESSIONS))
+    assert.deepEqual(tokens, ['Bearer admin-token', tokens[1], tokens[1]])
   })
 
   test('a user whose token is refused, and who may request no other, is told both', async t => {

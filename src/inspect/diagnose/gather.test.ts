@@ -1,6 +1,7 @@
 /** What is read from a running cluster, and which speaker is asked what. */
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { setImmediate } from 'node:timers/promises'
 import type { KubeObject } from '../../core/object.ts'
 import type { ProbeAnswer } from '../../speaker-api/index.ts'
 import { object, pod, service, slice } from '../../testing/cluster-objects.ts'
@@ -57,6 +58,26 @@ test('with probes, two other nodes send what a client sends', async () => {
     ['n2', 'n3'].map(from => ({ via: IP, address: IP, port: 80, answer: 'none', from, through: 'n1' })),
   )
   assert.deepEqual([probes.arrived, probes.silent], [undefined, []])
+})
+
+test('the certificates of the speakers are read once, and not before each question', async () => {
+  const { live } = running()
+  const listed: string[] = []
+  live.kube.fail = (_verb, { plural }) => void listed.push(plural)
+  await gatherAbout(live, 'default/web', 'never', {})
+  assert.equal(listed.filter(plural => plural === 'configurationstates').length, 1)
+})
+
+test('the path is tested while the API server is timed', async () => {
+  const { live, asked } = running()
+  let askedMeanwhile: string[] = []
+  const request = async () => {
+    await setImmediate()
+    askedMeanwhile = asked('speaker-n2')
+    return { status: 200, text: '' }
+  }
+  await gatherAbout({ ...live, http: { request } }, 'default/web', 'never', {})
+  assert.ok(askedMeanwhile.includes(START_TRACE))
 })
 
 test('an unanswered request is repeated, and counted on the node that should answer', async () => {

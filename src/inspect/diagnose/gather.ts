@@ -52,15 +52,21 @@ export async function gatherAbout(
   webhook: WebhookTest,
   probe?: ProbeOptions,
 ): Promise<Gathered> {
-  const apiServer = probe && (await cluesAboutApiServer(live))
   const listing = listCluster(live.kube, { namespace: live.namespace, own: key.split('/')[0] })
-  const [gathered, health] = await Promise.all([
-    listing.then(cluster => askAbout(live, cluster, key, probe)),
-    readHealth(live, webhook),
+  const reading = listing.then(cluster => readAbout(live, cluster, key, probe))
+  const health = readHealth(live, webhook)
+  const readAccess = async () => {
+    const [{ cluster, ...rest }, found] = await Promise.all([reading, health])
+    return cluesAboutAccess(live, { ...rest, cluster: { ...cluster, ...found } }, isWaiting(key, cluster))
+  }
+  const [gathered, access, apiServer] = await Promise.all([
+    reading.then(read => withTests(live, read, key, probe)),
+    readAccess(),
+    // Not sooner, because long lists and the answers of many speakers would delay the request that is timed.
+    probe && reading.then(() => cluesAboutApiServer(live)),
   ])
-  const whole = { ...gathered, cluster: { ...gathered.cluster, ...health } }
-  const access = await cluesAboutAccess(live, whole, isWaiting(key, whole.cluster))
-  return { ...whole, clues: joined(gathered.clues, apiServer, access) }
+  const cluster = { ...gathered.cluster, ...(await health) }
+  return { ...gathered, cluster, clues: joined(gathered.clues, apiServer, access) }
 }
 
 /** Adds to the cluster the Pods of the Service, and what the speakers say. @throws KubeError, CredentialsError */
@@ -70,38 +76,50 @@ export async function askAbout(
   key: string,
   probe?: ProbeOptions,
 ): Promise<Gathered> {
-  const { kube, speakers } = live
-  const { pods = [], snapshot } = cluster
-  const reading = { kube, http: live.http, namespace: live.namespace, mayTry: probe !== undefined }
-  const [{ backends, clues }, podClues, answers] = await Promise.all([
+  return withTests(live, await readAbout(live, cluster, key, probe), key, probe)
+}
+
+async function readAbout(live: LiveCluster, cluster: Cluster, key: string, probe?: ProbeOptions): Promise<Gathered> {
+  const speakers = live.speakers.withCertificatesOf(cluster)
+  const reading = { kube: live.kube, http: live.http, namespace: live.namespace, mayTry: probe !== undefined }
+  const asking = speakers.aboutService(key, cluster.pods ?? [], { generations: true, refresh: probe !== undefined })
+  const [{ backends, clues }, podClues, answers, answerClues, elsewhere] = await Promise.all([
     backendsOf(key, cluster, reading),
     cluesAboutPods(reading, cluster),
-    speakers.aboutService(key, pods, { generations: true, refresh: probe !== undefined }),
-  ])
-  const elsewhere = cluster.misplaced === undefined && isUnadvertised(answers) ? await misplaced(live) : {}
-  const gathered = {
-    cluster: { ...cluster, backends, ...elsewhere },
-    clues: joined(
-      clues,
-      podClues,
-      await cluesAboutComplaints(live, cluster, key, answers),
-      await cluesAboutSilence(live, cluster, answers.silent),
-      isUnadvertised(answers) ? await cluesAboutOldConfig(live) : {},
+    asking,
+    asking.then(answers =>
+      Promise.all([
+        cluesAboutComplaints(live, cluster, key, answers),
+        cluesAboutSilence(live, cluster, answers.silent),
+        isUnadvertised(answers) ? cluesAboutOldConfig(live) : {},
+      ]),
     ),
+    asking.then(answers => (cluster.misplaced === undefined && isUnadvertised(answers) ? misplaced(live) : {})),
+  ])
+  return {
+    cluster: { ...cluster, backends, ...elsewhere },
+    clues: joined(clues, podClues, ...answerClues),
     answers,
     isLive: true,
   }
+}
+
+/** Lets the speakers test the routers with which they have no session, and then the path to the Service. */
+async function withTests(live: LiveCluster, gathered: Gathered, key: string, probe?: ProbeOptions): Promise<Gathered> {
   if (probe === undefined) return gathered
+  const { cluster, answers } = gathered
+  const { pods = [], snapshot } = cluster
+  const speakers = live.speakers.withCertificatesOf(cluster)
   const isLacking = ({ state, bfd = 'up' }: SessionView) => state !== 'established' || bfd !== 'up'
-  const down = answers.views.filter(({ verdict, sessions }) => verdict?.bgp.announces && sessions.some(isLacking))
-  const routers = await cluesAboutRouters(
-    live,
-    cluster,
-    down.map(({ node }) => node),
-  )
+  const down = answers.views
+    .filter(({ verdict, sessions }) => verdict?.bgp.announces && sessions.some(isLacking))
+    .map(({ node }) => node)
+  const [routers, endpoints] = await Promise.all([
+    cluesAboutRouters({ speakers }, cluster, down),
+    probe.anyEndpoint ? [ANY_ENDPOINT] : podEndpoints(key, cluster, live.kube),
+  ])
   // The tests have made the sessions try again.
   const fresh = down.length === 0 ? answers : await speakers.aboutService(key, pods, { generations: true })
-  const endpoints = probe.anyEndpoint ? [ANY_ENDPOINT] : await podEndpoints(key, cluster, kube)
   const { nodes, peers } = snapshot
   const tracing = { slices: slicesOf({ key, cluster }), id: Math.round(live.clock.monotonic() * 1000) }
   const probes = await probePath(key, probe.client, fresh, { speakers, pods, nodes, peers, endpoints, ...tracing })

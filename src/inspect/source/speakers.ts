@@ -23,6 +23,7 @@ import {
   ShapeError,
 } from '../../speaker-api/read.ts'
 import type { Answers, Silent } from './answers.ts'
+import type { Cluster } from './cluster.ts'
 import { ifReadable } from './fact.ts'
 import { healthPortOf, metricsPortOf, podsOf, speakerNodes } from './pods.ts'
 
@@ -34,6 +35,8 @@ export interface SpeakerClientOptions {
   readonly port?: number
   /** How much later than the first answer the others may come. Otherwise a dead node delays them all by 10 s. */
   readonly graceMs?: number
+  /** These hold the certificates of the Pods. Without them they are listed before each question. */
+  readonly published?: Published
 }
 
 export interface SpeakerAnswer<T> {
@@ -78,6 +81,11 @@ export class SpeakerClient {
   /** A client that waits only this long for the others once the first has answered. */
   withGrace(graceMs: number): SpeakerClient {
     return new SpeakerClient({ ...this.#options, graceMs })
+  }
+
+  /** A client for a few questions in a row, which saves a request to the API server before each of them. */
+  withCertificatesOf({ configurationStates: published }: Pick<Cluster, 'configurationStates'>): SpeakerClient {
+    return new SpeakerClient({ ...this.#options, published })
   }
 
   states(pods: Pods, question: StateQuestion = {}) {
@@ -159,9 +167,10 @@ export class SpeakerClient {
 
   /** Asks all of the Pods, which may also be controllers. @throws KubeError, CredentialsError */
   async askEach<T>(pods: Pods, path: string, read: (text: string) => T) {
-    const { kube, servers, clock, port, graceMs } = this.#options
-    const namespace = pods[0]?.metadata.namespace
-    const states = namespace === undefined ? [] : await ifReadable(kube.list(configurationStates, { namespace }))
+    const { kube, servers, clock, port, graceMs, published } = this.#options
+    if (pods[0] === undefined) return []
+    const { namespace } = pods[0].metadata
+    const states = published ?? (await ifReadable(kube.list(configurationStates, { namespace })))
     const asked = pods.map(async pod => read(await servers.get(serverOf(pod, states, port), path)))
     const answers = graceMs === undefined ? asked : together(asked, graceMs, clock)
     return Promise.all(pods.map(async (pod, index) => ({ pod, state: await answers[index]!.catch(refusal) })))
