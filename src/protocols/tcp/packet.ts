@@ -32,11 +32,20 @@ export function datagramFrame(flow: Flow, id: number): Uint8Array {
   return ipFrame(flow, 'UDP', datagram, id)
 }
 
-/** RFC 792, RFC 4443 section 4.1. */
+/** RFC 792, RFC 4443 section 4.1. The checksum is left zero, and so are the data that fill `length`. */
+export function echoRequest(
+  family: Address['family'],
+  identifier: number,
+  sequence: number,
+  length = ECHO_HEADER,
+): Uint8Array {
+  const header = new Writer(length).u8(ECHO[family].request).u8(0).u16(0).u16(identifier).u16(sequence)
+  return header.put(new Uint8Array(length - ECHO_HEADER)).finish()
+}
+
 export function echoFrame(ends: Ends, identifier: number, sequence: number): Uint8Array {
   const { family } = ends.source
-  const message = new Writer(ECHO_HEADER).u8(ECHO[family].request).u8(0).u16(0).u16(identifier).u16(sequence).finish()
-  return ipFrame(ends, family === 'ipv4' ? 'ICMP' : 'ICMPv6', message)
+  return ipFrame(ends, family === 'ipv4' ? 'ICMP' : 'ICMPv6', echoRequest(family, identifier, sequence))
 }
 
 /** Fills in the checksum of the segment. */

@@ -10,7 +10,7 @@ import {
   sleep,
 } from '../../../ports/index.ts'
 import { internetChecksum } from '../../../protocols/bytes/index.ts'
-import { answerIn, ECHO, synFrame } from '../../../protocols/tcp/index.ts'
+import { answerIn, ECHO, echoRequest, synFrame } from '../../../protocols/tcp/index.ts'
 import { close, MSG_DONTWAIT, recvfrom, SOCK_NONBLOCK, SOCK_RAW, sendto, socket } from '../ffi.ts'
 import { type Instruction, PACKET_TYPE, PacketSocket } from './packet-socket.ts'
 import { addressIn, domainOf, socketAddress } from './socket-options.ts'
@@ -80,22 +80,22 @@ export class LinuxClientProbe implements ClientProbe {
     const { family } = address
     const fd = socket(domainOf(family), SOCK_RAW | SOCK_NONBLOCK, ICMP[family])
     const identifier = this.#below(0xffff)
-    const message = echoRequest(family, identifier, length - HEADER[family])
+    const message = echoRequest(family, identifier, 1, length - HEADER[family])
+    // The kernel fills in the checksum of ICMPv6.
+    if (family === 'ipv4') new DataView(message.buffer, message.byteOffset).setUint16(2, internetChecksum(message))
     const to = socketAddress(address, 0)
     const buffer = new Uint8Array(length + 2 * HEADER[family] + ICMP_HEADER)
     const from = new Uint8Array(to.length)
-    const isOwnAt = (at: number) => ((buffer[at + 4]! << 8) | buffer[at + 5]!) === identifier
     try {
       const answer = await this.#ask(
         () => void sendto(fd, message, message.length, MSG_DONTWAIT, to, to.length),
         () => {
           const received = recvfrom(fd, buffer, buffer.length, MSG_DONTWAIT, from, [from.length])
           if (received <= 0) return 'nothing'
-          const at = family === 'ipv4' ? (buffer[0]! & 15) * 4 : 0 // only IPv4 has its header here
-          const rejection = rejectionIn(buffer.subarray(at), family)
-          // An error quotes the request with its IP header.
-          if (rejection && isOwnAt(at + ICMP_HEADER + HEADER[family])) onError?.(addressIn(from, family), rejection)
-          return buffer[at] === ECHO[family].reply && isOwnAt(at) ? true : undefined
+          const found = echoAnswerIn(buffer.subarray(0, received), family, identifier)
+          if (found === 'reply') return true
+          if (found !== undefined) onError?.(addressIn(from, family), found)
+          return undefined
         },
       )
       return answer === true
@@ -137,13 +137,15 @@ export class LinuxClientProbe implements ClientProbe {
   }
 }
 
-/** RFC 792, RFC 4443 section 4.1. The kernel fills in the checksum of ICMPv6. */
-function echoRequest(family: Address['family'], identifier: number, length: number): Uint8Array {
-  const message = new Uint8Array(length)
-  message.set([ECHO[family].request, 0, 0, 0, identifier >> 8, identifier & 255, 0, 1])
-  if (family === 'ipv4') {
-    const checksum = internetChecksum(message)
-    message.set([checksum >> 8, checksum & 255], 2)
-  }
-  return message
+/** What a packet from a raw socket says about the ping with the identifier. Undefined if it is about something else. */
+export function echoAnswerIn(
+  packet: Uint8Array,
+  family: Address['family'],
+  identifier: number,
+): 'reply' | Rejection | undefined {
+  const message = packet.subarray(family === 'ipv4' ? (packet[0]! & 15) * 4 : 0) // only IPv4 has its header here
+  const isOwnAt = (at: number) => message.length > at + 5 && ((message[at + 4]! << 8) | message[at + 5]!) === identifier
+  if (message[0] === ECHO[family].reply) return isOwnAt(0) ? 'reply' : undefined
+  // An error quotes the request with its IP header.
+  return isOwnAt(ICMP_HEADER + HEADER[family]) ? rejectionIn(message, family) : undefined
 }

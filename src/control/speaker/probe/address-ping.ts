@@ -31,7 +31,7 @@ const LOOK_MS = 20
 export async function pingFromAddress(
   { service }: ProbeSubject,
   { hosts, firstId }: PingPlan,
-  trace: Trace,
+  trace: Pick<Trace, 'send' | 'sightingsOf'>,
   options: Options,
 ): Promise<AddressPing[]> {
   const addresses = parseService(service).ingress.flatMap(({ address }) => address ?? [])
@@ -68,7 +68,7 @@ function ownAddress(link: NetworkInterface, hop: Address): Address | undefined {
   return (usable.find(one => isInSubnet(hop, { ...link, addresses: [one] })) ?? usable[0])?.address
 }
 
-function isAnswered(id: number, trace: Trace): () => boolean {
+function isAnswered(id: number, trace: Pick<Trace, 'sightingsOf'>): () => boolean {
   return () => trace.sightingsOf(id).some(({ kind }) => kind === 'echoReply')
 }
 
