@@ -34,6 +34,7 @@ export const HEALTHY: Expected = { status: 'pass', says: /^no problem was found/
 export interface Outcome {
   readonly isRight: boolean
   readonly verdict: Diagnosis['verdict']
+  readonly checks: Diagnosis['checks']
   readonly tookMs: number
 }
 
@@ -62,14 +63,14 @@ export async function tryFault<S extends Scene>(
 
 export async function askOnce(scene: Scene, words: readonly string[], expected: Expected): Promise<Outcome> {
   const start = performance.now()
-  const { verdict } = await scene.diagnose(words)
+  const { verdict, checks } = await scene.diagnose(words)
   const { status = 'fail', phase = verdict.phase, says = /./, advises = /^/ } = expected
   const isRight =
     verdict.status === status &&
     verdict.phase === phase &&
     says.test(verdict.summary) &&
     advises.test([verdict.summary, ...adviceIn(verdict)].join('\n'))
-  return { isRight, verdict, tookMs: performance.now() - start }
+  return { isRight, verdict, checks, tookMs: performance.now() - start }
 }
 
 export function adviceIn({ fix, candidates = [], outside = [] }: Diagnosis['verdict']): string[] {

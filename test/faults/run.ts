@@ -24,11 +24,12 @@ const BASES = isOnCluster
 const seconds = (ms: number) => `${(ms / 1000).toFixed(1)} s`
 let wrong = 0
 
-function report(name: string, { isRight, verdict, tookMs }: Outcome): void {
+function report(name: string, { isRight, verdict, checks, tookMs }: Outcome): void {
   if (!isRight) wrong++
   const { status, phase = '', summary } = verdict
   console.log(`${isRight ? 'right' : 'WRONG'}  ${name} (${seconds(tookMs)})`)
   for (const line of [`${status} ${phase}: ${summary}`, ...adviceIn(verdict)]) console.log(`       ${line}`)
+  if (!isRight) for (const check of checks) console.log(`       | ${check.status} ${check.phase}: ${check.summary}`)
 }
 
 async function provokeAll<S extends Scene>(faults: readonly Fault<S>[], build: () => Promise<S>): Promise<void> {
