@@ -69,6 +69,7 @@ export const ROUTER_FORWARDING: Rows = [
     check: 'router',
     seen: 'the router sends test packets to a node that does not announce the address',
     anchor: GUIDE.bgp,
+    isByElimination: true,
     service: subject =>
       byRouter(subject).flatMap(({ via, address, fates }) => {
         const node = fates.find(

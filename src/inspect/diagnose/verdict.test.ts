@@ -32,6 +32,17 @@ const cases: [name: string, checks: string[], cause: string, effects?: string[],
     ['notAnnounced'],
   ],
   [
+    'a lost ping follows from an unanswered ARP or NDP request',
+    ['fail addressNotReached', 'fail arpRepliesLost n1'],
+    'arpRepliesLost',
+    ['addressNotReached'],
+  ],
+  [
+    'a stale route is not told as the effect of an aggregate',
+    ['fail routerSendsElsewhere', 'fail aggregateWithLocalPolicy'],
+    'aggregateWithLocalPolicy',
+  ],
+  [
     'causes are followed to the first',
     ['fail twoOwners', 'warn memberlistKeysDiffer', 'fail addressConflict', 'fail firewallOnNode n1'],
     'memberlistKeysDiffer',
