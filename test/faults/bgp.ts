@@ -108,7 +108,7 @@ export const BGP: readonly Fault[] = [
   },
   {
     name: 'the router is reached from another address than it expects',
-    shows: sessionsUp(1),
+    shows: sessionsUp(2),
     provoke: async scene => {
       const undo = await scene.exec(
         'node1',
