@@ -21,6 +21,8 @@ export class OpenBgpd extends Daemons implements Router {
     const file = join(this.dir, 'bgpd.conf')
     mkdirSync(JAIL, { recursive: true })
     writeFileSync(file, textOf(this.#config, this.#socket), { mode: 0o600 }) // bgpd refuses a file that others can read
+    // The child processes of a killed bgpd end a moment after it, and bgpd exits if one of them still has the port.
+    await waitFor(async () => (await this.output(['ss', '-Hltn', 'sport = :179'])) === '', 'port 179 to be free')
     this.spawn([OPENBGPD, '-d', '-f', file])
     await waitFor(async () => (await this.ask('show', 'neighbor')).includes('BGP neighbor is'), 'bgpd to answer')
   }
