@@ -182,9 +182,11 @@ export const bgpSessions = fields({ neighbors: z.array(renamed('prefixesSent', '
 /**
  * What became of a connection to a router. `open`: it has sent its OPEN. `closed`: it has ended the connection instead.
  * `mute`: it has accepted it, and sent nothing. `unconfirmed`: it does not confirm the OPEN of the session.
- * `unreachable`: there is no route, or an ICMP error came back.
+ * `unreachable`: there is no route, or an ICMP error came back. `noSource`: the node lacks the source address.
  */
-const routerAnswer = word<'open' | 'closed' | 'mute' | 'unconfirmed' | 'refused' | 'unreachable' | 'none'>()
+const routerAnswer = word<
+  'open' | 'closed' | 'mute' | 'unconfirmed' | 'refused' | 'unreachable' | 'noSource' | 'none'
+>()
 export type RouterAnswer = TypeOf<typeof routerAnswer>
 
 const routerTest = fields({

@@ -10,6 +10,8 @@ const neighborAnswer = fields({
   interface: text,
   /** Whether the address lies in a subnet of the interface. */
   onLink: flag,
+  /** If it does not: the subnet that the interface has. */
+  subnet: z.optional(text),
   /** If it is the last or the first address of that subnet, to which hosts open no connections. */
   reserved: z.optional(word<'broadcast' | 'network'>()),
   /** Every other host that answered, with its node if the MAC is that of a speaker. */

@@ -90,7 +90,8 @@ function annotatedAddresses(annotation: string): Address[] | AllocationRefusal {
 }
 
 function invalidRequest(field: string, text: string): AllocationRefusal {
-  const advice = placeholderAdvice(text)
+  const advice =
+    placeholderAdvice(text) ?? (/\/\d+\s*(,|$)/.test(text) ? 'write it without a prefix length' : undefined)
   return refuse('invalidRequest', `invalid ${field} ${quote(text)}${advice === undefined ? '' : ` (${advice})`}`)
 }
 

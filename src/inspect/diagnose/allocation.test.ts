@@ -32,12 +32,13 @@ testPhase('allocation', [
     /^fail address #poolFull: IPAddressPool blue gives the Service no address: it is exhausted \(.*\)$/,
     '- no available IPs',
     /^- IPAddressPool \S+blue: exhausted/,
-    'next: add addresses to spec.addresses of IPAddressPool blue, or delete a Service that has one',
+    'next: add addresses to spec.addresses of IPAddressPool blue, or delete a Service that has one: ' +
+      'metallbctl get addresses lists them',
   ],
   [
     'it is of another type',
     () => aboutService({ objects: { service: service('web', undefined, { type: 'ClusterIP' }) } }),
-    'fail address #notLoadBalancer: the Service has no address: is of type ClusterIP, not LoadBalancer',
+    'fail address #notLoadBalancer: the Service has no address: it is of type ClusterIP, not LoadBalancer',
     'next: set spec.type of the Service to LoadBalancer',
   ],
   [

@@ -1,19 +1,15 @@
-/** Problems of a Service that has no address. */
-import { parseService } from '../../api/index.ts'
 import { misplacedAnnotations } from '../../core/annotation-names.ts'
-import { excerpt } from '../../core/excerpt.ts'
-import { objectKey } from '../../core/object.ts'
-import { formatReason, type Reason, type ReasonCode } from '../../core/reason.ts'
-import { annotationOf } from '../../core/service.ts'
+import type { Reason, ReasonCode } from '../../core/reason.ts'
 import { shortList } from '../../core/words.ts'
-import { podsOf } from '../source/index.ts'
+import { parsedConfig, podsOf } from '../source/index.ts'
+import { externalIPsInPools } from '../validate/index.ts'
 import { adviceAgainst } from './advice.ts'
 import { type Finding, fail, pass, unknown, warn } from './check.ts'
 import { addressesOf, type ServiceSubject } from './facts.ts'
+import { refused, withoutAddress } from './no-address.ts'
 import { nodeWith } from './probers.ts'
 import { GUIDE, type Rows } from './row.ts'
-import { wantedAndFound } from './selectors.ts'
-import { clauseOf, endsOf, quoted } from './sentence.ts'
+import { endsOf, quoted } from './sentence.ts'
 
 export const ALLOCATION: Rows = [
   {
@@ -60,6 +56,20 @@ export const ALLOCATION: Rows = [
     service: subject => warnings(subject, 'usedByCluster', 'externalIPConflict'),
   },
   {
+    code: 'externalIPNotAnnounced',
+    check: 'external-ips',
+    seen: "the Service's `externalIPs` have an address of a pool, which it was not given",
+    anchor: GUIDE.address,
+    service(subject) {
+      const parsed = parsedConfig(subject.cluster.snapshot)
+      const own = addressesOf(subject)
+      const externalIPs = subject.service.spec?.externalIPs?.filter(ip => !own.includes(ip))
+      const found =
+        'config' in parsed ? externalIPsInPools({ ...subject.service, spec: { externalIPs } }, parsed.config) : []
+      return found.map(({ path, message, hint }) => warn(`in ${path} of the Service, ${message}`, { fix: hint }))
+    },
+  },
+  {
     code: 'notOurService',
     check: 'address',
     seen: 'the Service is of another type, or of another `loadBalancerClass`',
@@ -71,7 +81,8 @@ export const ALLOCATION: Rows = [
         notHandled === 'otherLoadBalancerClass'
           ? 'let spec.loadBalancerClass of the Service equal --lb-class of controller and speakers, or set neither'
           : adviceAgainst(notHandled)
-      return fail(`the Service has no address: ${summary}`, { reason: notHandled, fix })
+      const why = notHandled === 'notLoadBalancer' ? `it ${summary}` : summary
+      return fail(`the Service has no address: ${why}`, { reason: notHandled, fix })
     },
   },
   {
@@ -131,24 +142,6 @@ export const ALLOCATION: Rows = [
   },
 ]
 
-function refused(subject: ServiceSubject): Finding | undefined {
-  const allocation = withoutAddress(subject)
-  if (allocation === undefined || allocation.notHandled !== undefined || allocation.next.length > 0) return undefined
-  const { summary } = allocation
-  // What keeps a pool that is meant for the Service says more than why the others are not.
-  const rank = (reason: Reason) =>
-    lacksFamily(reason, subject)
-      ? OTHER_POOL.length + Number(reason.code === 'autoAssignOff')
-      : OTHER_POOL.indexOf(reason.code)
-  const reasons = allocation.reasons.toSorted((a, b) => rank(a) - rank(b))
-  const considered = reasons.map(formatReason).filter(text => text !== summary)
-  return fail(refusalOf(summary, reasons, subject), {
-    evidence: [summary, ...considered],
-    reason: reasons[0]?.code,
-    fix: adviceFor(reasons, subject),
-  })
-}
-
 /** Whether the pool that the Service needs does not exist. Undefined if it has an address. */
 function lacksPool(subject: ServiceSubject): boolean | undefined {
   const isLacking = ({ code }: Reason) => code === 'unknownPool' || code === 'notInAnyPool'
@@ -159,65 +152,6 @@ function lacksPool(subject: ServiceSubject): boolean | undefined {
 function lacksCreatedPool(subject: ServiceSubject): boolean {
   const { webhookTrouble, misplaced } = subject.cluster
   return webhookTrouble !== undefined && !misplaced && !subject.clues?.oldConfigMap && lacksPool(subject) === true
-}
-
-/** Reasons that pools have in a healthy cluster too, the least telling last. */
-const OTHER_POOL: readonly ReasonCode[] = [
-  'labelsNotAdmitted',
-  'namespaceNotAdmitted',
-  'autoAssignOff',
-  'familyMissing',
-  'otherPoolRequested',
-  'notNeeded',
-]
-
-/** `summary` is what upstream's controller would say. It names the cause only if no pool or Service is at fault. */
-function refusalOf(summary: string, reasons: readonly Reason[], subject: ServiceSubject): string {
-  const reason = reasons.find(({ code }) => code !== 'inPool')
-  const { annotations, loadBalancerIP } = parseService(subject.service)
-  const requested = annotationOf({ annotations }, 'loadBalancerIPs') || loadBalancerIP
-  const request = requested ? `it requests ${excerpt(requested)}, and ` : ''
-  if (reason === undefined && reasons.length > 0)
-    return `the Service has no address: it requests from two pools, as ${reasons.map(clauseOf).join(', ')}`
-  const pool = annotationOf({ annotations }, 'address-pool')
-  if (reason?.object?.kind === 'IPAddressPool' && requested && pool && pool !== reason.object.name)
-    return (
-      `the Service has no address: it requests ${excerpt(requested)} from pool ${excerpt(pool)}, ` +
-      `but pool ${reason.object.name} has that address`
-    )
-  // The cluster IPs and the remedy, after the colon, have no room here.
-  if (reason?.code === 'requestedFamily')
-    return `the Service has no address: ${request}${reason.message.replace(/ \(.*?\)|: .*/g, '')}`
-  if (needsBothInOnePool(reasons, subject))
-    return 'the Service has no address: it requires IPv4 and IPv6, and no single pool has both'
-  if (reason?.object?.kind === 'IPAddressPool') {
-    return `IPAddressPool ${reason.object.name} gives the Service no address: ${whyNotFrom(reason, subject)}`
-  }
-  // What follows a colon is the rule, which the remedy has.
-  if (reason?.object !== undefined)
-    return `the Service has no address: ${request}${clauseOf({ ...reason, message: reason.message.split(': ')[0]! })}`
-  if (reason?.code === 'notInAnyPool') return `the Service has no address: ${reason.message}`
-  return `the Service has no address: ${quoted([...new Set([summary, reason?.message ?? summary])].join('; '))}`
-}
-
-/** These messages are written to follow the name of the pool. */
-const SUBJECTS: Partial<Record<ReasonCode, string>> = {
-  familyMissing: 'it ',
-  namespaceNotAdmitted: 'it ',
-  poolFull: 'it is ',
-}
-
-function whyNotFrom({ code, message, object }: Reason, { cluster: { snapshot }, service }: ServiceSubject): string {
-  if (code === 'autoAssignOff') return 'its spec.autoAssign is false'
-  const { spec } = snapshot.pools?.find(({ metadata }) => metadata.name === object?.name) ?? {}
-  if (code === 'familyMissing' && spec?.avoidBuggyIPs && spec.addresses?.every(range => /\.(0|255)\/32$/.test(range)))
-    return `its spec.avoidBuggyIPs leaves nothing of ${shortList(spec.addresses)}`
-  const { namespaceSelectors = [] } = spec?.serviceAllocation ?? {}
-  const own = snapshot.namespaces?.filter(({ metadata }) => metadata.name === service.metadata.namespace) ?? []
-  if (code !== 'namespaceNotAdmitted' || namespaceSelectors.length === 0 || own.length === 0)
-    return `${SUBJECTS[code] ?? ''}${quoted(message)}`
-  const difference = wantedAndFound(namespaceSelectors, own).replace('; ', '; namespace ')
-  return `its serviceAllocation.namespaceSelectors ${difference}`
 }
 
 /** Their messages end with the remedy, after the last colon. */
@@ -239,52 +173,7 @@ function annotationsOfPod({ cluster, service }: ServiceSubject): Finding[] {
   )
 }
 
-/** Whether the pool could not serve the Service even without its reason. */
-function lacksFamily({ object }: Reason, { cluster, service }: ServiceSubject): boolean {
-  const pool = cluster.snapshot.pools?.find(({ metadata }) => metadata.name === object?.name)
-  const isIpv6 = (text: string) => text.includes(':')
-  const wanted = (service.spec?.clusterIPs ?? []).map(isIpv6)
-  const has = wanted.map(family => pool?.spec?.addresses?.some(range => isIpv6(range) === family) ?? true)
-  return service.spec?.ipFamilyPolicy === 'RequireDualStack' ? has.includes(false) : !has.includes(true)
-}
-
-function needsBothInOnePool(reasons: readonly Reason[], subject: ServiceSubject): boolean {
-  const isDualStack = subject.service.spec?.ipFamilyPolicy === 'RequireDualStack'
-  const allowed = reasons.filter(({ code }) => code !== 'otherPoolRequested')
-  const lackAll = allowed.length > 1 && allowed.every(one => lacksFamily(one, subject))
-  return isDualStack && reasons[0]?.code === 'familyMissing' && lackAll
-}
-
 /** The API server gives every Service a status, however empty. */
 function isManifest({ isLive, isBundle, service }: ServiceSubject): boolean {
   return !isLive && !isBundle && service.status === undefined && service.metadata.uid === undefined
-}
-
-function withoutAddress({ explained }: ServiceSubject) {
-  return explained?.allocation.addresses.length === 0 ? explained.allocation : undefined
-}
-
-function adviceFor([reason]: readonly Reason[], { cluster }: ServiceSubject): string {
-  const { code, object, field, message = '' } = reason ?? {}
-  if (code === 'requestedFamily') return message.slice(message.indexOf(': ') + 2)
-  const name = [object?.kind, object?.name].join(' ')
-  if (code === 'unknownPool')
-    return 'correct the annotation metallb.io/address-pool of the Service, or create that pool'
-  if (cluster.snapshot.pools?.length === 0) return 'create an IPAddressPool in the namespace of MetalLB'
-  if (code === 'familyMissing')
-    return `add addresses of the Service's family to spec.addresses of ${name}, or change its ipFamilies`
-  if (code === 'autoAssignOff')
-    return `give the Service the annotation metallb.io/address-pool: ${object?.name}, or change spec.autoAssign`
-  if (code === 'notInAnyPool') return 'add the address to an IPAddressPool, or let the Service request another one'
-  if (code === 'waitingForLease' || code === 'noLease') return 'kubectl get dhcpleases shows the state of the lease'
-  if (code === 'poolFull') return `add addresses to spec.addresses of ${name}, or delete a Service that has one`
-  if (object === undefined || code === 'inPool' || code === 'otherPoolRequested')
-    return 'correct what the Service requests, in its annotations and spec.loadBalancerIP'
-  const [, ...rule] = message.split(': ')
-  const holder = cluster.services.find(({ metadata }) => objectKey(metadata) === objectKey(object))?.metadata
-  if (object.kind === 'Service' && holder?.deletionTimestamp !== undefined)
-    return `Service ${objectKey(holder)} is being deleted: wait, or remove what metadata.finalizers of it lists`
-  if (object.kind === 'Service')
-    return [`change ${field} of this Service or of ${object.name}, or request another address`, ...rule].join(': ')
-  return `change ${field ?? 'the spec'} of ${name}; kubectl describe service shows what the controller says`
 }

@@ -26,6 +26,12 @@ const EXCLUDE = 'node.kubernetes.io/exclude-from-external-load-balancers'
 
 const labelled = (name: string, label = EXCLUDE, value = '') =>
   object('v1', 'Node', { name, labels: { [label]: value } })
+const FOR_RACK = object(
+  'metallb.io/v1beta1',
+  'BGPAdvertisement',
+  { name: 'rack' },
+  { spec: { nodeSelectors: [{ matchLabels: { rack: 'a' } }] } },
+)
 const local = { service: service('web', IP, { externalTrafficPolicy: 'Local' }) }
 const statusOn = (node: string) => ({
   status: object(
@@ -137,18 +143,30 @@ testPhase('announcement', [
     () => aboutService({ objects: { ...local, n2: labelled('n2') } }),
     /^fail announced #nodeLabeledExcludeBalancers: no node announces the Service: Node n2 /,
     /^- n1: externalTrafficPolicy/,
-    /^- n2: Node n2 /,
+    /^- n2: the Node has the label /,
     /^- n3: /,
-    REMOVE_LABEL,
+    /^next: run a Pod on another node, .*, or remove the label /,
   ],
   [
     'the protocol that is not in use is left out',
     () => aboutService({ objects: { ...BY_BGP, ...byNode(labelled) } }),
-    /^fail announced #nodeLabeledExcludeBalancers: /,
-    /^- n1: Node n1 /,
-    /^- n2: Node n2 /,
-    /^- n3: Node n3 /,
+    `fail announced #nodeLabeledExcludeBalancers: ${NOBODY}: Nodes n1, n2, n3 have the label ${EXCLUDE}`,
     REMOVE_LABEL,
+  ],
+  [
+    'an excluded control plane is not the cause if the advertisement selects no node',
+    () => aboutService({ objects: { ...BY_BGP, advertisement: FOR_RACK, n1: labelled('n1') } }),
+    /^fail announced #\w+: no node announces the Service: spec.nodeSelectors of BGPAdvertisement rack selects no node/,
+    /^next: correct the selector or the labels/,
+  ],
+  [
+    'an excluded control plane is not the cause if the workers have one',
+    () => refusing({ code: 'nodeLabeledExcludeBalancers', message: '' }, noInterface),
+    `fail announced #announceFailed: ${NOBODY}: no eth9`,
+    /^- n1: the Node has the label /,
+    '- n2: no eth9',
+    /^- n3: /,
+    /^next: name interfaces that exist/,
   ],
   [
     'the reason of most nodes comes first',

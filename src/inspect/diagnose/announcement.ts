@@ -1,7 +1,6 @@
 /** Problems of a Service that no node announces. */
-import { formatReason, type Reason, type ReasonCode } from '../../core/reason.ts'
+import type { ReasonCode } from '../../core/reason.ts'
 import { EXCLUDE_LABEL } from '../../core/service.ts'
-import { groupBy } from '../../core/sets.ts'
 import { counted, shortList } from '../../core/words.ts'
 import { whyIdle } from '../explain/index.ts'
 import { limitedToNodes, whyNoInterface, whyNotSelected } from './advertisements.ts'
@@ -19,8 +18,9 @@ import {
 } from './facts.ts'
 import { LACKS, type Lack, lackOfEndpoints } from './no-endpoints.ts'
 import { ailmentOf } from './pod-trouble.ts'
+import { causesIn, NOT_SELECTED, PROTOCOLS, type Refusal, refusalOf } from './refusal.ts'
 import { GUIDE, type Problem, type Rows } from './row.ts'
-import { quoted } from './sentence.ts'
+import { type Fault, quoted } from './sentence.ts'
 import { runningOn } from './speakers.ts'
 
 export const ANNOUNCEMENT: Rows = [
@@ -76,7 +76,7 @@ export const ANNOUNCEMENT: Rows = [
       const unready = code === 'noLocalEndpoints' ? unreadyOn(nodes, subject) : undefined
       if (unready !== undefined) return unready
       const lacksInterface = code === 'noUsableInterface' || code === 'announceFailed'
-      const found = lacksInterface ? whyNoInterface(nodes[0]!, text, subject) : undefined
+      const found = lacksInterface ? whyNoInterface(nodes[0]!, text, subject) : whyExcluded(refusal, subject)
       const { why = text, fix = adviceAgainst(code) } = found ?? {}
       return nobody(why, code, { nodes, evidence, fix })
     },
@@ -137,17 +137,32 @@ function nobody(why: string, reason: ReasonCode, details: Details): Finding {
 /** If no advertisement selects a node with an endpoint, and others lack only that: the names of both. */
 function apartIn(subject: ServiceSubject): { selected: string; passedOver: string } | undefined {
   const nodes = endpointNodes(subject)
-  const causes = causesIn([...decisionsOf(subject, 'layer2'), ...decisionsOf(subject, 'bgp')])
+  const causes = PROTOCOLS.flatMap(protocol => causesIn(subject, protocol))
   const own = causes.filter(({ node }) => nodes.includes(node))
-  // By BGP, a node that no advertisement selects has that reason beside `noLocalEndpoints`.
-  const routed = decisionsOf(subject, 'bgp').filter(({ reasons }) => !reasons.some(({ code }) => code === 'notOwner'))
-  const lacking = causesIn([...decisionsOf(subject, 'layer2'), ...routed]).filter(
-    ({ code }) => code === 'noLocalEndpoints',
-  )
+  const lacking = causes.filter(({ code }) => code === 'noLocalEndpoints')
   const selected = new Set(lacking.map(({ node }) => node))
   if (refusalOf(subject) === undefined || selected.size === 0 || own.length === 0) return undefined
   if (!own.every(({ code }) => NOT_SELECTED.includes(code))) return undefined
   return { selected: shortList([...selected]), passedOver: shortList(nodes) }
+}
+
+/** If the label is the cause: the nodes that have it, and what keeps the others from announcing. */
+function whyExcluded({ code, nodes, others }: Refusal, subject: ServiceSubject): Fault | undefined {
+  if (code !== 'nodeLabeledExcludeBalancers') return undefined
+  const names = shortList(nodes)
+  const label = `${nodes.length === 1 ? `Node ${names} has` : `Nodes ${names} have`} the label ${EXCLUDE_LABEL}`
+  const fix = adviceAgainst(code)
+  if (others.includes('noLocalEndpoints'))
+    return {
+      why: `${label}, and no other node has an endpoint`,
+      fix: `run a Pod on another node, or set externalTrafficPolicy to Cluster, or ${fix}`,
+    }
+  const limited = others.length > 0 ? limitedToNodes(subject) : undefined
+  if (limited === undefined) return { why: label, fix }
+  return {
+    why: `${label}, and ${limited} selects no other`,
+    fix: `let spec.nodeSelectors of ${limited} select another node, or ${fix}`,
+  }
 }
 
 /** With policy Local, a Pod that is ready on a node that may not announce does not help. */
@@ -173,7 +188,7 @@ function announced(subject: ServiceSubject, layer2: readonly Decision[], bgp: re
     ...(owners.length > 0 ? [`by layer 2 from ${owners.join(', ')}`] : []),
     ...(routed.length > 0 ? [`by BGP from ${routed.length} of ${counted(bgp.length, 'node')}`] : []),
   ].join(', and ')
-  const refusals = routed.length > 0 ? causesIn(bgp.filter(({ announces }) => !announces)) : []
+  const refusals = routed.length > 0 ? causesIn(subject, 'bgp') : []
   const evidence = refusals.map(({ node, text }) => `${node} does not: ${text}`)
   const isReported = owners.some(node => subject.explained?.reported.includes(node))
   if (isReported || [...layer2, ...bgp].some(({ announces, by }) => announces && by === 'speaker'))
@@ -181,54 +196,6 @@ function announced(subject: ServiceSubject, layer2: readonly Decision[], bgp: re
   return subject.answers.silent.length > 0
     ? unknown(`it should be announced ${how}, but no speaker confirms that`, { evidence })
     : pass(`announced ${how} (calculated, because no speaker was asked)`, { evidence })
-}
-
-/** No advertisement selects the node: the codes of layer 2 and of BGP. */
-const NOT_SELECTED: readonly ReasonCode[] = ['noMatchingAdvertisement', 'notOwner']
-/** Nodes have these in a healthy cluster too. The cause is on the node that was elected, or has the endpoint. */
-const ORDINARY: readonly ReasonCode[] = [...NOT_SELECTED, 'noLocalEndpoints', 'electionLost']
-
-/** The main reason why no node announces the Service. Undefined if one does, or there is nothing to announce. */
-function refusalOf(subject: ServiceSubject) {
-  const decisions = [decisionsOf(subject, 'layer2'), decisionsOf(subject, 'bgp')]
-  if (announcersIn(decisions.flat()).length > 0 || isUndecidable(subject)) return undefined
-  if (subject.explained?.allocation.addresses.length === 0) return undefined
-  const all = decisions.map(causesIn)
-  const inUse = all.filter(causes => causes.some(({ code }) => !NOT_SELECTED.includes(code)))
-  const groups = [...groupBy((inUse.length > 0 ? inUse : all).flat(), ({ text }) => text)].map(([text, causes]) => ({
-    text,
-    code: causes[0].code,
-    nodes: [...new Set(causes.map(({ node }) => node))],
-  }))
-  const [main] = groups.toSorted(
-    (a, b) => ORDINARY.indexOf(a.code) - ORDINARY.indexOf(b.code) || b.nodes.length - a.nodes.length,
-  )
-  const evidence = groups.length > 1 ? groups.map(({ text, nodes }) => `${nodes.join(', ')}: ${text}`) : []
-  // A Service without endpoints is not announced, whatever else single nodes have against it.
-  const found = groups.find(({ code }) => code === 'noEndpoints' || code === 'minorityPartition') ?? main
-  // The calculation takes a speaker whose Pod is not ready for dead, which it need not be.
-  const isGuess = found?.code === 'memberMissing' && found.nodes.some(node => runningOn(subject).includes(node))
-  return found && !(isGuess && subject.answers.views.length === 0) ? { ...found, evidence } : undefined
-}
-
-/** `notOwner` only says that the node does not announce; the reason after it says why. */
-function causesIn(decisions: readonly Decision[]): { node: string; code: ReasonCode; text: string }[] {
-  return decisions.flatMap(({ node, reasons }) => {
-    const lacksEndpoints = reasons.some(({ code }) => code === 'noEndpoints')
-    const reason =
-      reasons.find(({ code }) => code !== 'notOwner' && !(lacksEndpoints && code === 'noLocalEndpoints')) ?? reasons[0]
-    if (reason === undefined) return []
-    return { node, code: reason.code, text: textOf(reason) }
-  })
-}
-
-/** The Service need not be named again. */
-function textOf(reason: Reason): string {
-  if (reason.code === 'nodeLabeledExcludeBalancers' && reason.object)
-    return `Node ${reason.object.name} has the label ${EXCLUDE_LABEL}`
-  if (reason.object?.kind === 'Pod') return `Pod ${reason.object.name} ${reason.message.split(': ')[0]}`
-  if (reason.object?.kind !== 'Service') return formatReason(reason)
-  return reason.code === 'otherLoadBalancerClass' ? `it ${reason.message}` : reason.message
 }
 
 /** What a Service lacks that is not announced for want of an endpoint. */

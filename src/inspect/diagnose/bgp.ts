@@ -3,13 +3,13 @@ import { stateWord } from '../../control/speaker/bgp/index.ts'
 import { anySelectorMatches } from '../../core/labels.ts'
 import { counted } from '../../core/words.ts'
 import type { ServiceView } from '../../speaker-api/index.ts'
-import type { Cluster } from '../source/index.ts'
+import { bgpModeOf, type Cluster } from '../source/index.ts'
 import { adviceAgainst } from './advice.ts'
 import { type Details, type Finding, fail, pass, unknown, warn } from './check.ts'
 import { announcersIn, decisionsOf, noAnnouncer, notAsked, type ServiceSubject } from './facts.ts'
 import { GUIDE, type Problem, type Rows } from './row.ts'
 import { wantedAndFound } from './selectors.ts'
-import { withReason } from './sentence.ts'
+import { endsOf, withReason } from './sentence.ts'
 import { CAUSES, downFor, NO_CAUSE } from './session-causes.ts'
 import {
   advertising,
@@ -84,11 +84,14 @@ export const BGP: Rows = [
         const { node, peer } = session
         const notSent = session.notSent.filter(line => takes(session, prefixIn(line)))
         if (isDown(session) || notSent.length === 0) return []
-        const fix =
-          `metallbctl diagnose peer ${peer} shows the session; ` +
-          `see whether the router has the address family enabled`
+        const reasons = [...new Set(notSent.map(reasonIn))]
+        const next =
+          bgpModeOf(subject.cluster.pods) === 'frr-k8s'
+            ? `see that the Pods of frr-k8s and of its webhook run, and read the speaker's log`
+            : 'see whether the router has the address family enabled'
+        const fix = `metallbctl diagnose peer ${peer} shows the session; ${next}`
         const what = `on ${node}, peer ${routerName(session)} does not get ${notSent.map(prefixIn).join(', ')}`
-        return { node, what, why: [...new Set(notSent.map(reasonIn))].join('; '), details: { fix } }
+        return { node, what, why: reasons.map(endsOf).join('; '), details: { fix } }
       })
       return report(troubles, subject)
     },

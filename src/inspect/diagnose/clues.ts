@@ -26,7 +26,7 @@ import { warningAbout, warningsIn } from './events.ts'
 import { endpointsOf } from './facts.ts'
 import type { Backend, Clues } from './known.ts'
 import { complaintsOf, isLogServed, logOf } from './logs.ts'
-import { hasRestarted } from './pod-trouble.ts'
+import { hasRestarted, lastingControllers } from './pod-trouble.ts'
 import { cluesAboutWorkload, type Reading } from './workloads.ts'
 
 /** All of the clues. Some fields have entries from several of them. */
@@ -44,7 +44,7 @@ export function joined(...all: readonly (Clues | undefined)[]): Clues {
 
 /** Reads nothing while the controller and a speaker on every node are ready. */
 export async function cluesAboutPods(live: Reading, cluster: Cluster): Promise<Clues> {
-  const [controllers, speakers] = [podsOf('controller', cluster.pods), podsOf('speaker', cluster.pods)]
+  const [controllers, speakers] = [lastingControllers(cluster), podsOf('speaker', cluster.pods)]
   const idle = [...controllers, ...speakers].filter(pod => whyIdle(pod) !== undefined)
   const lacksSpeaker = speakers.length < (cluster.snapshot.nodes?.length ?? 1)
   if (controllers.length > 0 && !lacksSpeaker && idle.length === 0) return {}
@@ -128,6 +128,7 @@ export async function cluesAboutComplaints(
   { silent, views }: Answers,
 ): Promise<Clues> {
   const waits = isWaiting(key, cluster)
+  const service = cluster.services.find(({ metadata }) => objectKey(metadata) === key)?.metadata
   const { absent } = membersOf(cluster)
   const isServed = endpointsOf({ key, cluster }).some(({ conditions }) => conditions?.ready)
   const lacks = ({ code }: Reason) => (code === 'noIPAllocated' && !waits) || (code === 'noEndpoints' && isServed)
@@ -137,7 +138,7 @@ export async function cluesAboutComplaints(
     podsOf(component, cluster.pods)
       .filter(pod => whyIdle(pod) === undefined && isMeant(pod.spec?.nodeName ?? ''))
       .slice(0, MOST_LOGS)
-      .map(async pod => [pod.metadata.name, await complaintsOf(pod, component, key, live)] as const)
+      .map(async pod => [pod.metadata.name, await complaintsOf(pod, component, service, live)] as const)
   const found = await Promise.all([
     ...read('controller', node => waits && absent.get(node)?.code !== 'nodeNotReady'),
     ...read('speaker', node => !absent.has(node) && doubtful.some(one => one.node === node)),

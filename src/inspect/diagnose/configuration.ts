@@ -44,7 +44,9 @@ export const CONFIGURATION: Rows = [
       const what = `${path ? `${path} of ` : ''}${kind} ${name}`
       const summary = `${what} is not valid, so the last valid configuration stays in force: ${lastLinkOf(message)}`
       // What it names may exist in another namespace.
-      const fix = [hint, misplacedReasons(cluster)[0]?.message, VALIDATE].filter(Boolean).join('; ')
+      const fix = [hint ?? `correct ${what}`, misplacedReasons(cluster)[0]?.message, VALIDATE]
+        .filter(Boolean)
+        .join('; ')
       return fail(summary, { evidence: explanation.problems.map(formatProblem), fix })
     },
     config({ cluster }) {

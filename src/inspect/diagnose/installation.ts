@@ -5,7 +5,7 @@ import { controllerTrouble, membersOf } from '../explain/index.ts'
 import { type Cluster, CONTROLLER_LEASE, podsOf, versionOf } from '../source/index.ts'
 import { fail, pass, skipped, unknown, warn } from './check.ts'
 import type { Gathered } from './facts.ts'
-import { type Ailment, ailmentOf, staying } from './pod-trouble.ts'
+import { type Ailment, ailmentOf, lastingControllers } from './pod-trouble.ts'
 import { GUIDE, type Rows } from './row.ts'
 import { endsOf, withReason } from './sentence.ts'
 import { whyWebhookFails } from './webhook.ts'
@@ -42,12 +42,12 @@ export const INSTALLATION: Rows = [
   {
     code: 'noController',
     check: 'controller',
-    seen: 'the controller has no Pod',
+    seen: 'the controller has no Pod, or only such as are being deleted',
     anchor: GUIDE.running,
     explains: ['addressNotAssigned', 'webhookUnreachable', 'poolNotCreated'],
     sparesTraffic: true,
     cluster({ cluster, clues }) {
-      if (cluster.pods === undefined || podsOf('controller', cluster.pods).length > 0) return undefined
+      if (cluster.pods === undefined || lastingControllers(cluster).length > 0) return undefined
       const { why, fix = describeController(cluster) } =
         whyNoPod('controller', namespaceOf(cluster), { cluster, clues }) ?? {}
       return fail(withReason('no controller runs, so no Service gets an address', why), { fix })
@@ -82,9 +82,9 @@ export const INSTALLATION: Rows = [
     cluster(gathered) {
       const { cluster } = gathered
       const trouble = controllerTrouble(cluster)
-      const pods = podsOf('controller', cluster.pods)
+      const pods = lastingControllers(cluster)
       if (trouble === undefined || pods[0] === undefined || lostControllerNode(gathered) !== undefined) return undefined
-      const ailment = trouble.code === 'podNotReady' ? ailmentOf(staying(pods), gathered) : abandoned(trouble, gathered)
+      const ailment = trouble.code === 'podNotReady' ? ailmentOf(pods[0], gathered) : abandoned(trouble, gathered)
       const { why, evidence, fix = describeController(cluster) } = ailment
       return fail(`the controller is not working: ${why}`, { reason: trouble.code, evidence, fix })
     },

@@ -100,7 +100,7 @@ export const INTERFACES: Rows = [
     check: 'interface',
     seen: 'other nodes have an interface in the subnet of the address, and the announcing node has none',
     anchor: GUIDE.layer2,
-    explains: UNANSWERED,
+    explains: [...UNANSWERED, 'routerCannotReachClient', 'clientCutOff', 'addressNotReached', 'clientSilent'],
     service(subject) {
       const { answers = [] } = subject.probes ?? {}
       const near = answers.filter(({ neighbors }) => neighbors.some(({ onLink }) => onLink)).map(({ node }) => node)
@@ -109,7 +109,7 @@ export const INTERFACES: Rows = [
         .filter(({ node }) => isUnanswered && layer2Nodes(subject).includes(node) && !near.includes(node))
         .map(({ node }) =>
           warn(`${node} announces the address, but has no interface in its subnet, unlike ${shortList(near)}`, {
-            node,
+            nodes: [node],
             fix: `let nodeSelectors of the L2Advertisement select only such nodes, or connect ${node} to that network`,
           }),
         )

@@ -22,10 +22,12 @@ export const LAYER2: Rows = [
     service: subject =>
       askedIn(subject).flatMap(({ ip, others }) => {
         if (others.size === 0) return []
-        const names = [...others].map(([mac, node = 'a host outside the cluster']) => `${node} (${mac})`)
+        const isGateway = subject.probes?.answers.some(({ reach }) => reach?.some(({ gateway }) => gateway === ip))
+        const host = isGateway ? "the nodes' gateway" : 'a host outside the cluster'
+        const names = [...others].map(([mac, node = host]) => `${node} (${mac})`)
         const answer = `${names.join(' and ')} ${names.length === 1 ? 'answers' : 'answer'}`
         const node = [...others.values()].find(node => node !== undefined)
-        const { why, ...details } = node === undefined ? OTHER_HOST : answeringNode(node, ip, subject)
+        const { why, ...details } = node === undefined ? otherHost(isGateway) : answeringNode(node, ip, subject)
         const summary = `${answer} for ${ip}, which ${layer2Nodes(subject).join(', ')} announces`
         return fail(withReason(summary, why), { reason: 'addressConflict', ...details })
       }),
@@ -53,16 +55,16 @@ export const LAYER2: Rows = [
     code: 'addressOffLink',
     check: 'on-link',
     seen: 'the address is in no subnet of the nodes',
-    unless: 'the reply of `--client` to a ping from the address arrives',
+    unless: 'the reply of `--client` or of the gateway to a ping from the address arrives',
     anchor: GUIDE.layer2,
     explains: ['addressNotReached'],
     service: subject =>
       undisputed(subject)
         .filter(({ ip, isOnLink }) => !isOnLink && !hasPrefixOfLink(subject, ip))
         .filter(({ ip }) => !returnedTrips(subject).some(({ address }) => address === ip))
-        .map(({ ip }) =>
+        .map(({ ip, subnet }) =>
           unknown(
-            `${ip} is not in a subnet of the nodes: ` +
+            `${ip} is not in ${subnet ? `the nodes' subnet ${subnet}` : 'a subnet of the nodes'}: ` +
               `clients reach it by layer 2 only if their router treats it as part of this network`,
             { fix: "use addresses of the nodes' subnet, or announce them by BGP" },
           ),
@@ -186,8 +188,11 @@ function filterAdvice(protocol: string, isTraced = false): string {
 
 type Cause = Details & { readonly why?: string }
 
-const OTHER_HOST: Cause = {
-  fix: 'give the other host another address or turn its proxy ARP off, or take this one out of the IPAddressPool',
+function otherHost(isGateway = false): Cause {
+  if (isGateway) return { fix: 'take the address out of the IPAddressPool, and let the Service have another one' }
+  return {
+    fix: 'give the other host another address or turn its proxy ARP off, or take this one out of the IPAddressPool',
+  }
 }
 
 function answeringNode(node: string, ip: string, { probes }: ServiceSubject): Cause {

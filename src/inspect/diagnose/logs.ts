@@ -1,6 +1,7 @@
 /** Reads what a process complains about from the end of its log. */
 import type { PodResource } from '../../api/index.ts'
 import { excerpt } from '../../core/excerpt.ts'
+import { type ObjectMeta, objectKey } from '../../core/object.ts'
 import { type Component, type LiveCluster, tried } from '../source/index.ts'
 
 type Reading = Pick<LiveCluster, 'http' | 'namespace'>
@@ -38,17 +39,24 @@ const RECENT_SECONDS = 120
 /** A speaker asks the API server whether the user may query it, which shows a fault sooner than its watches do. */
 const WITH_API_SERVER: readonly unknown[] = ['watch', 'leaderElection', 'authorizeScrape']
 
-/** Of a process that is ready and does not do its work: what fails with the API server, or for the Service `key`. */
+/** Of a process that is ready and does not do its work: what fails with the API server, or for the Service. */
 export async function complaintsOf(
   pod: PodResource,
   component: Component,
-  key: string,
+  service: ObjectMeta | undefined,
   live: Reading,
 ): Promise<string[]> {
   const entries = (await linesOf(pod, component, `sinceSeconds=${RECENT_SECONDS}`, live)).map(entryOf)
   const general = entries.filter(entry => WITH_API_SERVER.includes(entry?.op))
-  const own = entries.filter(entry => component === 'controller' && entry?.service === key)
+  const own = component === 'controller' && service ? entries.filter(entry => isAbout(entry, service)) : []
   return lastOf([...general, ...own].flatMap(entry => complaintIn(entry) ?? []))
+}
+
+/** What was logged before its creation is about an earlier Service of the same name. */
+function isAbout({ service, ts }: Entry = {}, metadata: ObjectMeta): boolean {
+  // Times of RFC 3339 in UTC sort as text. Kubernetes writes whole seconds.
+  const isEarlier = typeof ts === 'string' && ts < (metadata.creationTimestamp ?? '').replace('Z', '')
+  return service === objectKey(metadata) && !isEarlier
 }
 
 /** Whether the kubelet of the Pod's node answers. */

@@ -13,6 +13,8 @@ interface Asked {
   readonly others: ReadonlyMap<string, string | undefined>
   readonly reserved: NeighborAnswer['reserved']
   readonly isOnLink: boolean
+  /** That of the nodes, if the address is outside it. */
+  readonly subnet: string | undefined
 }
 
 export function askedIn(subject: ServiceSubject): Asked[] {
@@ -29,6 +31,7 @@ export function askedIn(subject: ServiceSubject): Asked[] {
       others: new Map(hosts.filter(([, node = '']) => !owners.includes(node))),
       reserved: all.find(({ reserved }) => reserved)?.reserved,
       isOnLink: all.some(({ onLink }) => onLink),
+      subnet: all[0].subnet,
     }
   })
 }

@@ -1,6 +1,7 @@
 /** On which nodes a Pod may run, as far as its selector, affinity and tolerations tell. */
 import type { NodeResource, PodResource } from '../../api/index.ts'
 import { formatSelector, selectorMatches } from '../../core/labels.ts'
+import { shortList } from '../../core/words.ts'
 import { type Cluster, podsOf } from '../source/index.ts'
 import { keysOf, labelsUnder } from './selectors.ts'
 import type { Fault } from './sentence.ts'
@@ -30,6 +31,18 @@ export function whyNowhere(placement: Placement, { snapshot }: Cluster, owner?: 
   const selected = nodes.filter(node => whyUnselected(placement, node, owner) === undefined)
   const faults = (selected.length > 0 ? selected : nodes).map(node => whyExcluded(placement, node, owner))
   return faults.includes(undefined) ? undefined : faults[0]
+}
+
+/** If every node that fits the Pod is cordoned. */
+export function whyCordoned({ metadata, spec = {} }: PodResource, { snapshot }: Cluster): Fault | undefined {
+  const fitting = (snapshot.nodes ?? []).filter(node => whyExcluded(spec, node) === undefined)
+  const names = fitting.map(node => node.metadata.name)
+  const isTolerated = spec.tolerations?.some(({ key }) => key === 'node.kubernetes.io/unschedulable')
+  if (names.length === 0 || isTolerated || !fitting.every(node => node.spec?.unschedulable)) return undefined
+  return {
+    why: `Pod ${metadata.name} can run only on ${shortList(names)}, which ${names.length > 1 ? 'are' : 'is'} cordoned`,
+    fix: `kubectl uncordon ${names[0]}`,
+  }
 }
 
 /** The label or the taint that keeps the Pods of `owner`, or else the speakers, from a node. */

@@ -1,9 +1,10 @@
 /** Says why a Pod is not ready, from its node, its status, its events and its log: whichever is most specific. */
 import type { PodResource } from '../../api/index.ts'
 import { times } from '../../core/words.ts'
+import { type Cluster, podsOf } from '../source/index.ts'
 import { probeIn, type Warning, warningAbout } from './events.ts'
 import type { Known } from './facts.ts'
-import { nodeOf, whyNowhere } from './placement.ts'
+import { nodeOf, whyCordoned, whyNowhere } from './placement.ts'
 import { endsOf, lastLinkOf, quoted, startOf } from './sentence.ts'
 
 type ContainerStatus = NonNullable<NonNullable<PodResource['status']>['containerStatuses']>[number]
@@ -40,6 +41,11 @@ export function ailmentOf(pod: PodResource, { cluster, clues = {} }: Known): Ail
 /** The Pod to look at. One that is being deleted is not ready for that reason alone. */
 export function staying(pods: readonly PodResource[]): PodResource {
   return pods.find(({ metadata }) => metadata.deletionTimestamp === undefined) ?? pods[0]!
+}
+
+/** The Pods of the controller that are not being deleted. */
+export function lastingControllers({ pods }: Cluster): PodResource[] {
+  return podsOf('controller', pods).filter(({ metadata }) => metadata.deletionTimestamp === undefined)
 }
 
 export function hasRestarted({ status }: PodResource): boolean {
@@ -102,9 +108,12 @@ function ofScheduler({ pod, name, cluster }: Patient): Ailment | undefined {
     }
   const wanted = requests.length > 0 ? `, which requests ${requests.join(', ')}` : ''
   return (
-    whyNowhere(spec, cluster, ownerOf(pod)) ?? {
+    whyNowhere(spec, cluster, ownerOf(pod)) ??
+    whyCordoned(pod, cluster) ?? {
       why: `no node takes ${name}${wanted} (${objections})`,
-      fix: `change ${requests.length > 0 ? 'resources.requests of ' : ''}${ownerOf(pod)}, or the nodes: ${message}`,
+      fix:
+        `change ${requests.length > 0 ? 'resources.requests of ' : ''}${ownerOf(pod)}, or the nodes: ` +
+        'kubectl describe nodes shows their taints and free resources',
     }
   )
 }
@@ -175,6 +184,12 @@ function whyEnded(container: ContainerStatus, patient: Patient): Ailment | undef
     return {
       why: 'cannot run its program, which is for another processor architecture (exec format error)',
       fix: `use an image for the architecture of ${pod.spec?.nodeName ?? 'its node'}, or keep the Pod from such nodes`,
+    }
+  const port = /EADDRINUSE.*:(\d+)$/.exec(said ?? '')?.[1]
+  if (port !== undefined && pod.spec?.hostNetwork)
+    return {
+      why: `cannot listen on port ${port}, which another program on ${pod.spec.nodeName} has (EADDRINUSE)`,
+      fix: `on ${pod.spec.nodeName}, ss -lntup sport = :${port} names it: give one of the two another port`,
     }
   // A container that is killed has no last words.
   if (ended?.reason === 'Error' && said !== undefined)
@@ -255,7 +270,8 @@ function logRemedy({ name, said }: Patient): string {
 }
 
 function specOf({ name }: ContainerStatus, { pod }: Patient) {
-  return pod.spec?.containers?.find(one => one.name === name)
+  const { initContainers = [], containers = [] } = pod.spec ?? {}
+  return [...initContainers, ...containers].find(one => one.name === name)
 }
 
 /** How a container that is not ready ended last. */

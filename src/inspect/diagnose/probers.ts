@@ -168,8 +168,12 @@ export function hostsToPing(answer: ProbeAnswer, client: string | undefined, vie
   if (view === undefined || !isAnnouncing(view) || hasReturnPath) return []
   if (client !== undefined) return [client]
   if (!view.verdict!.layer2.announces) return []
+  // An address outside the nodes' subnets is for the gateway's link, unless the L2Advertisement names interfaces.
+  const isAnywhere = view.verdict!.layer2.interfaces === 'all'
   const isOnLink = (gateway: string, name: string) =>
-    neighbors.some(one => one.onLink && one.interface === name && one.ip.includes(':') === gateway.includes(':'))
+    neighbors.some(
+      one => (one.onLink || isAnywhere) && one.interface === name && one.ip.includes(':') === gateway.includes(':'),
+    )
   return reach.flatMap(({ to, gateway, interface: name }) =>
     to === 'default' && gateway !== undefined && isOnLink(gateway, name) ? gateway : [],
   )

@@ -118,7 +118,7 @@ export function specOf(peer: string, { snapshot }: Cluster): Session['spec'] {
 
 /** Neither up nor unknown. What frr-k8s reported minutes ago is not known to be so now. */
 export function isDown({ state, cause, mayBeOld, test }: Session): boolean {
-  const isOutOfReach = ['refused', 'none', 'unreachable'].includes(test?.answer ?? '')
+  const isOutOfReach = ['refused', 'none', 'unreachable', 'noSource'].includes(test?.answer ?? '')
   return state !== 'established' && (cause !== undefined || isOutOfReach || (state !== 'unknown' && !mayBeOld))
 }
 

@@ -1,6 +1,6 @@
 /** Why a BGP session is down if the router gives no reason: by how it answers the node's test connections. */
 import { shortList } from '../../core/words.ts'
-import type { Details } from './check.ts'
+import type { Candidate, Details } from './check.ts'
 import type { Session } from './sessions.ts'
 
 /** `why` replaces what the speaker says. */
@@ -40,6 +40,11 @@ export function faultOfNode(session: Session): Remedy | undefined {
   if (test === undefined) return undefined
   const { answer, synLeaves, answerArrives, withAnyTtl } = test
   const rules = `nft list ruleset or iptables-save on ${node} shows the rules`
+  if (answer === 'noSource')
+    return {
+      why: `spec.sourceAddress of BGPPeer ${peer} is ${test.source}, which ${node} does not have`,
+      fix: `remove spec.sourceAddress, or let spec.nodeSelectors of BGPPeer ${peer} select only the node that has it`,
+    }
   if (test.hasOtherConnection)
     return {
       why: `another BGP daemon on ${node}, such as Calico's, has the session with ${addressOf(session)}`,
@@ -74,8 +79,18 @@ export function notListening(session: Session): Remedy {
       fix:
         `let the router's BGP listen on ${placeOf(session)}, ` +
         `or correct spec.peerAddress or spec.peerPort of BGPPeer ${session.peer}`,
+      ...(session.mayBeOld && { candidates: whyDisabled(session) }),
     }
   )
+}
+
+/** frr-k8s does not report NOTIFICATIONs. BIRD closes its port when it has disabled its last neighbor. */
+function whyDisabled(session: Session): Candidate[] {
+  const show = `vtysh -c "show bgp neighbors ${addressOf(session)}" in the Pod of frr-k8s`
+  return [
+    { cause: 'the router has disabled the neighbors, as for its prefix limit', test: `${show} has a NOTIFICATION` },
+    { cause: 'its BGP does not run, or the address or port is wrong', test: 'it has none' },
+  ]
 }
 
 /** TTL security lets the handshake pass on many systems, and drops what follows (RFC 5082 section 3). */

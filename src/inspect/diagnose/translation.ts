@@ -106,6 +106,11 @@ function unmasqueraded(loss: Loss, subject: ServiceSubject): Finding {
   })
 }
 
+const RULE_OR_MARK = [
+  { cause: "kube-proxy's rules are missing, or a firewall stops what they translate", test: 'ip rule has no fwmark' },
+  { cause: "a routing rule, as of a VPN, takes packets with kube-proxy's mark 0x4000", test: 'it has one' },
+]
+
 /** kube-proxy rejects the packets of a Service in which it knows no endpoint, and drops those of some clients. */
 export function byProxy(loss: Loss, subject: ServiceSubject): Finding | undefined {
   const { node, to, rejection } = loss.fate
@@ -123,12 +128,10 @@ export function byProxy(loss: Loss, subject: ServiceSubject): Finding | undefine
     )
   const why = isUnhealthy ? 'it fails its health check' : 'the node reaches the endpoints, but not the cluster IP'
   if (isUnhealthy || (failsClusterIP && loss.passed === 0))
-    return report(
-      loss,
-      subject,
-      `kube-proxy on ${node} has no working rule for ${flow}: ${why}`,
-      proxyAdvice(node!, subject),
-    )
+    return report(loss, subject, `kube-proxy on ${node} has no working rule for ${flow}: ${why}`, {
+      ...proxyAdvice(node!, subject),
+      ...(!isUnhealthy && { candidates: RULE_OR_MARK }),
+    })
   if (!failsAddress || loss.passed > 0 || loss.series.kind !== 'node' || sourceRanges(subject).length > 0) return
   return report(loss, subject, `a netfilter rule on ${node} stops ${flow}, also those of the node itself`, {
     fix: `on ${node}, look for that address in ${RULES}`,

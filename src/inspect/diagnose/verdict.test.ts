@@ -107,3 +107,10 @@ test('a long headline loses its consequence before a word of its cause', () => {
   const verdict = verdictOf([{ phase: 'installation', check: 'speakers', status: 'fail', summary }], 'web')
   assert.equal(verdict.summary, `no speaker runs: ${cause}`)
 })
+
+test('a long headline loses the parentheses of its statement before a word of its cause', () => {
+  const cause = `${'word '.repeat(35)}(refused)`
+  const summary = `Pod web (10.244.3.3 port 8080) accepts no connection: ${cause}`
+  const verdict = verdictOf([{ phase: 'endpoints', check: 'answer', status: 'fail', summary }], 'a')
+  assert.equal(verdict.summary, `Pod web accepts no connection: ${cause}`)
+})

@@ -118,12 +118,14 @@ function onePerProblem(checks: readonly Check[]): string[] {
 
 /**
  * Sentences quote what Kubernetes, FRR and routers say, at any length. They begin with what fails and end with the
- * cause, so the consequence is left out, and then the middle. The check keeps all of it.
+ * cause. The consequence is left out first, then what stands in parentheses before the cause, and then the middle. The
+ * check keeps all of it.
  */
 function shortened(whole: string, longest: number): string {
-  if (whole.length <= longest) return whole
-  const sentence = whole.replace(/^([^:]*?), (so|and no router gets) [^:]*(?=: )/, '$1')
-  if (sentence.length <= longest) return sentence
+  const withoutEffect = whole.replace(/^([^:]*?), (so|and no router gets) [^:]*(?=: )/, '$1')
+  const sentence = withoutEffect.replace(/^.*?(?=: |$)/, statement => statement.replace(/ \(.*?\)/g, ''))
+  const fitting = [whole, withoutEffect, sentence].find(({ length }) => length <= longest)
+  if (fitting !== undefined) return fitting
   const half = Math.floor((longest - 1) / 2)
   return `${sentence.slice(0, half).replace(/[\s,:;]+\S*$/, '')} … ${sentence.slice(-half).replace(/^\S*\s+/, '')}`
 }

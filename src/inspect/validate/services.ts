@@ -65,7 +65,7 @@ function otherLoadBalancer(reasons: readonly Reason[]): Finding[] {
     .map(({ message }) => ({ path: 'metadata.annotations', message }))
 }
 
-function externalIPsInPools(resource: ServiceResource, config: Config): Finding[] {
+export function externalIPsInPools(resource: ServiceResource, config: Config): Finding[] {
   return externalAddresses(resource).flatMap(address => {
     const pool = poolOf([address], config)
     if (pool === undefined) return []

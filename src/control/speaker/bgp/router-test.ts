@@ -127,6 +127,7 @@ function answerOf(target: StreamTarget, { streams, clock }: TestPorts): Promise<
       drained: () => {},
       closed: (_, code) => {
         if (isConnected || code === 'ECONNRESET') end('closed')
+        else if (code === 'EADDRNOTAVAIL' && target.source !== undefined) end('noSource')
         else end(code === 'ECONNREFUSED' ? 'refused' : 'unreachable')
       },
     })

@@ -7,6 +7,7 @@ import { parseService } from '../../../api/kubernetes/index.ts'
 import {
   type Address,
   formatAddress,
+  formatPrefix,
   isLinkLocal,
   isOnLink,
   prefixOf,
@@ -157,19 +158,24 @@ export async function whoAnswers(
       const node = membership.speakerOf?.(mac)
       return { mac, ...(node !== undefined && { node }) }
     })
-    const reserved = reservedAs(
-      address,
-      interfaces.current().find(link => link.name === name),
-    )
+    const link = interfaces.current().find(one => one.name === name)
+    const reserved = reservedAs(address, link)
+    const subnet = near.length > 0 ? undefined : subnetOf(link, address)
     answers.push({
       ip: formatAddress(address),
       interface: name,
       onLink: near.includes(name),
+      ...(subnet && { subnet }),
       answers: found,
       ...(reserved && { reserved }),
     })
   }
   return answers
+}
+
+function subnetOf(link: NetworkInterface | undefined, { family }: Address): string | undefined {
+  const own = link?.addresses.find(({ address }) => address.family === family && !isLinkLocal(address))
+  return own && formatPrefix(prefixOf(own.address, own.length))
 }
 
 /** IPv6 has no broadcast address, and subnets of one or two addresses have none to spare (RFC 3021). */
