@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { setImmediate } from 'node:timers/promises'
 import type { KubeObject, ResourceType } from '../../core/object.ts'
 import { KubeError } from '../../ports/index.ts'
 import { FakeClock } from '../../testing/fake-clock.ts'
@@ -26,7 +27,7 @@ function open({ allowed = true, self = 'other' } = {}) {
     return { ...object, status }
   }
   const authorize = reviewAccess({ api, clock, random: { next: () => 0, bytes: n => new Uint8Array(n) }, log, self })
-  return { clock, log, asked, fail, ask: (token?: string) => authorize(token, 'get', '/metrics') }
+  return { api, clock, log, asked, fail, ask: (token?: string) => authorize(token, 'get', '/metrics') }
 }
 
 test('a request needs a valid token and the permission', async () => {
@@ -93,7 +94,8 @@ test('a temporary failure is tried five times, then the answer is 500 and not ca
   const answer = ask('good')
   const delays: (number | undefined)[] = []
   for (let step = 1; step < 5; step++) {
-    while (clock.armed === 0) await null
+    // One timer is the deadline of all attempts.
+    while (clock.armed < 2) await null
     delays.push(clock.next)
     clock.advance(clock.next!)
   }
@@ -113,4 +115,14 @@ test('a refused review leads to 500 without retries', async () => {
     Object.assign(fail, { kind, times: 1, error: new KubeError('FORBIDDEN', 'no') })
     assert.deepEqual(await ask('good'), { status: 500, text })
   }
+})
+
+test('an API server that does not answer leads to 500 before a scrape times out', async () => {
+  const { api, clock, ask } = open()
+  api.create = () => new Promise(() => {})
+  const answer = ask('good')
+  await setImmediate()
+  assert.equal(clock.next, 8000)
+  clock.advance(8000)
+  assert.deepEqual(await answer, { status: 500, text: 'Authentication failed' })
 })

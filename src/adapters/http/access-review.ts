@@ -54,7 +54,8 @@ const DENY_MS = 30_000
 const CACHE_SIZE = 1024
 const RETRY_STEPS = 5
 const RETRY_FIRST_MS = 500
-const REVIEW_MS = 10_000
+/** Less than the ten seconds for which Prometheus and metallbctl wait, so that they get the error. */
+const REVIEW_MS = 8000
 
 export function reviewAccess(options: AccessReviewOptions): Authorize {
   const users = new ExpiringCache<UserInfo | undefined>(options.clock)
@@ -102,10 +103,20 @@ async function mayDo(options: AccessReviewOptions, user: UserInfo, verb: string,
   return { value: allowed, forMs: allowed ? ALLOW_MS : DENY_MS }
 }
 
+function create(options: AccessReviewOptions, type: ResourceType, review: object): Promise<unknown> {
+  return new Promise((resolve, reject) => {
+    const giveUp = () => reject(new Error(`the API server gives no answer within ${REVIEW_MS / 1000} s`))
+    const timer = options.clock.after(REVIEW_MS, giveUp)
+    createWithRetries(options, type, review)
+      .finally(() => timer.cancel())
+      .then(resolve, reject)
+  })
+}
+
 /**
- * Up to five attempts within ten seconds. The delay starts at 500 ms and grows by 1.5, with up to a fifth at random.
+ * Up to five attempts within `REVIEW_MS`. The delay starts at 500 ms and grows by 1.5, with up to a fifth at random.
  */
-async function create(
+async function createWithRetries(
   { api, clock, random }: AccessReviewOptions,
   type: ResourceType,
   review: object,

@@ -1,6 +1,5 @@
 /** Problems of a Service that no node announces. */
 import type { ReasonCode } from '../../core/reason.ts'
-import { EXCLUDE_LABEL } from '../../core/service.ts'
 import { counted, shortList } from '../../core/words.ts'
 import { whyIdle } from '../explain/index.ts'
 import { limitedToNodes, whyNoInterface, whyNotSelected } from './advertisements.ts'
@@ -18,7 +17,7 @@ import {
 } from './facts.ts'
 import { LACKS, type Lack, lackOfEndpoints } from './no-endpoints.ts'
 import { ailmentOf } from './pod-trouble.ts'
-import { causesIn, NOT_SELECTED, PROTOCOLS, type Refusal, refusalOf } from './refusal.ts'
+import { causesIn, NODE_MARKS, NOT_SELECTED, PROTOCOLS, type Refusal, refusalOf } from './refusal.ts'
 import { GUIDE, type Problem, type Rows } from './row.ts'
 import { type Fault, quoted } from './sentence.ts'
 import { runningOn } from './speakers.ts'
@@ -76,7 +75,7 @@ export const ANNOUNCEMENT: Rows = [
       const unready = code === 'noLocalEndpoints' ? unreadyOn(nodes, subject) : undefined
       if (unready !== undefined) return unready
       const lacksInterface = code === 'noUsableInterface' || code === 'announceFailed'
-      const found = lacksInterface ? whyNoInterface(nodes[0]!, text, subject) : whyExcluded(refusal, subject)
+      const found = lacksInterface ? whyNoInterface(nodes[0]!, text, subject) : whyNodesRefuse(refusal, subject)
       const { why = text, fix = adviceAgainst(code) } = found ?? {}
       return nobody(why, code, { nodes, evidence, fix })
     },
@@ -146,21 +145,21 @@ function apartIn(subject: ServiceSubject): { selected: string; passedOver: strin
   return { selected: shortList([...selected]), passedOver: shortList(nodes) }
 }
 
-/** If the label is the cause: the nodes that have it, and what keeps the others from announcing. */
-function whyExcluded({ code, nodes, others }: Refusal, subject: ServiceSubject): Fault | undefined {
-  if (code !== 'nodeLabeledExcludeBalancers') return undefined
+/** If a label or a condition is the cause: the nodes that have it, and what keeps the others from announcing. */
+function whyNodesRefuse({ code, nodes, others }: Refusal, subject: ServiceSubject): Fault | undefined {
+  if (!Object.hasOwn(NODE_MARKS, code)) return undefined
   const names = shortList(nodes)
-  const label = `${nodes.length === 1 ? `Node ${names} has` : `Nodes ${names} have`} the label ${EXCLUDE_LABEL}`
+  const marked = `${nodes.length === 1 ? `Node ${names} has` : `Nodes ${names} have`} ${NODE_MARKS[code]}`
   const fix = adviceAgainst(code)
   if (others.includes('noLocalEndpoints'))
     return {
-      why: `${label}, and no other node has an endpoint`,
+      why: `${marked}, and no other node has an endpoint`,
       fix: `run a Pod on another node, or set externalTrafficPolicy to Cluster, or ${fix}`,
     }
   const limited = others.length > 0 ? limitedToNodes(subject) : undefined
-  if (limited === undefined) return { why: label, fix }
+  if (limited === undefined) return { why: marked, fix }
   return {
-    why: `${label}, and ${limited} selects no other`,
+    why: `${marked}, and ${limited} selects no other`,
     fix: `let spec.nodeSelectors of ${limited} select another node, or ${fix}`,
   }
 }

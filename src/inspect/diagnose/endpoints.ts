@@ -8,6 +8,7 @@ import { lossesOf, tracedIn } from './losses.ts'
 import { mtuAdvice } from './node.ts'
 import { policyAdvice } from './policies.ts'
 import { GUIDE, type Rows } from './row.ts'
+import { whyOutOfReach } from './silent-node.ts'
 import { nodesOf, type Tested, testedIn, untestedIn } from './tested-endpoints.ts'
 
 const NO_WAY_OUT = {
@@ -270,11 +271,7 @@ function aboutClosed(closed: Tested, all: readonly Tested[], { clues }: ServiceS
   if (node !== undefined && own === undefined && tried.every(one => one.isRefused === false && !one.answersPing))
     return {
       fix: `look at ${node}, whose speaker cannot be asked either`,
-      candidates: [
-        { cause: `${node} is down, or its link or switch port is`, test: 'it does not answer arping' },
-        { cause: `a firewall on ${node} drops the packets`, test: 'tcpdump there shows them' },
-        { cause: `${node} has lost its routes or its address`, test: 'ip route shows that' },
-      ],
+      candidates: whyOutOfReach(node),
     }
   // A kernel refuses a port on which nobody listens.
   if (own?.isRefused === false)

@@ -1,13 +1,14 @@
 /** Problems of the installation as a whole, and of the controller. */
 import type { Reason } from '../../core/reason.ts'
 import { groupBy } from '../../core/sets.ts'
-import { controllerTrouble, membersOf } from '../explain/index.ts'
+import { controllerTrouble } from '../explain/index.ts'
 import { type Cluster, CONTROLLER_LEASE, podsOf, versionOf } from '../source/index.ts'
 import { fail, pass, skipped, unknown, warn } from './check.ts'
 import type { Gathered } from './facts.ts'
 import { type Ailment, ailmentOf, lastingControllers } from './pod-trouble.ts'
 import { GUIDE, type Rows } from './row.ts'
 import { endsOf, withReason } from './sentence.ts'
+import { isLost } from './silent-node.ts'
 import { whyWebhookFails } from './webhook.ts'
 import { whyNoPod } from './workloads.ts'
 
@@ -206,14 +207,6 @@ function lostControllerNode(gathered: Gathered): string | undefined {
 
 function controllerNodes({ pods }: Cluster): string[] {
   return podsOf('controller', pods).map(({ spec }) => spec?.nodeName ?? '')
-}
-
-/** The speakers notice it long before Kubernetes does. */
-function isLost(node: string, { cluster, answers: { views, silent } }: Gathered): boolean {
-  if (membersOf(cluster).absent.get(node)?.code === 'nodeNotReady') return true
-  const others = views.filter(view => view.node !== node)
-  const isAnswering = !silent.some(one => one.node === node && one.isUnreachable)
-  return !isAnswering && others.length > 0 && others.every(({ speaker }) => speaker.members?.includes(node) === false)
 }
 
 function describeController(cluster: Cluster): string {

@@ -216,6 +216,11 @@ function atPod(loss: Loss, subject: ServiceSubject): Finding | undefined {
     ])
   const filter = 'a firewall in the Pod filters by source'
   const sender = nodeWith(source!, subject.cluster.snapshot.nodes)
+  // Neither a route nor a filter lets the first connections of the same source pass.
+  if (rejection === undefined && sender !== undefined && tested?.answered.includes(sender))
+    return report(loss, subject, `the program of ${pod} hangs: it took the first connections, and then no more`, {
+      fix: 'read its log and restart it: ss -lnt in the Pod shows a full queue, with Recv-Q above Send-Q',
+    })
   if (rejection !== undefined || tested?.tried.some(({ from, answersPing }) => from === sender && answersPing))
     return report(loss, subject, `${summary}: ${filter}`, { fix: 'run nft list ruleset or iptables-save in the Pod' })
   return report(loss, subject, summary, {

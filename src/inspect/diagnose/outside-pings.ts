@@ -120,7 +120,7 @@ function candidatesFor({ node, host, address }: RoundTrip, subject: ServiceSubje
   const { reach = [] } = subject.probes!.answers.find(answer => answer.node === node)!
   const isNear = subject.client === undefined || reach.some(one => one.address === host && one.gateway === undefined)
   const taken = {
-    cause: `a route on it (VPN, Docker network, static route) or an address of its own takes ${address}`,
+    cause: `its netmask, routes (VPN, Docker network, static route) or own addresses misdirect ${address}`,
     test: `ip route get ${address} shows another way than to ${node}`,
   }
   const filtered = {

@@ -26,6 +26,12 @@ export const PROTOCOLS: readonly Protocol[] = ['layer2', 'bgp']
 /** No advertisement selects the node: the codes of layer 2 and of BGP. */
 export const NOT_SELECTED: readonly ReasonCode[] = ['noMatchingAdvertisement', 'notOwner']
 
+/** What a Node has that may not announce. */
+export const NODE_MARKS: Partial<Record<ReasonCode, string>> = {
+  nodeLabeledExcludeBalancers: `the label ${EXCLUDE_LABEL}`,
+  nodeNetworkUnavailable: 'the condition NetworkUnavailable',
+}
+
 /**
  * Nodes have these in a healthy cluster too, the least telling last. kubeadm gives the label to the control plane. The
  * cause is on the node that was elected, or has the endpoint.
@@ -80,7 +86,7 @@ export function causesIn(subject: ServiceSubject, protocol: Protocol): Cause[] {
 
 /** Neither the Service nor the node need be named again. */
 function textOf(reason: Reason): string {
-  if (reason.code === 'nodeLabeledExcludeBalancers') return `the Node has the label ${EXCLUDE_LABEL}`
+  if (Object.hasOwn(NODE_MARKS, reason.code)) return `the Node has ${NODE_MARKS[reason.code]}`
   if (reason.object?.kind === 'Pod') return `Pod ${reason.object.name} ${reason.message.split(': ')[0]}`
   if (reason.object?.kind !== 'Service') return formatReason(reason)
   return reason.code === 'otherLoadBalancerClass' ? `it ${reason.message}` : reason.message

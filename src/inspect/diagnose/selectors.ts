@@ -11,13 +11,15 @@ export function labelsUnder(keys: readonly string[], labels: Labels): string {
 /** `wants rack=a; n1 has rack=b; n2 has no label rack`. */
 export function wantedAndFound(selectors: readonly LabelSelector[], objects: readonly KubeObject[]): string {
   const keys = keysOf(selectors)
-  // A key with a prefix is too long to stand twice in a headline.
-  const lacksLongKey = (labels: Labels) => keys.length === 1 && keys[0]!.includes('/') && !(keys[0]! in labels)
-  const found = objects.map(
-    ({ metadata: { name, labels = {} } }) =>
-      `${name} has ${lacksLongKey(labels) ? 'no such label' : labelsUnder(keys, labels)}`,
-  )
+  const found = objects.map(({ metadata: { name, labels = {} } }) => `${name} has ${foundUnder(keys, labels)}`)
   return `wants ${selectors.map(formatSelector).join(' or ')}; ${shortList(found, '; ')}`
+}
+
+/** A key with a prefix is too long to stand twice in a headline. */
+function foundUnder(keys: readonly string[], labels: Labels): string {
+  const [key = ''] = keys
+  if (keys.length > 1 || !key.includes('/')) return labelsUnder(keys, labels)
+  return Object.hasOwn(labels, key) ? `the value "${labels[key]}"` : 'no such label'
 }
 
 export function keysOf(selectors: readonly LabelSelector[]): string[] {

@@ -12,6 +12,8 @@ export function endsOf(chain: string): string {
   // The API server puts these words before all that a webhook has said.
   const [, denial] = chain.split('denied the request: ')
   if (denial !== undefined) return `${first}, ${quoted(denial)}`
+  const [, policy] = /(ValidatingAdmissionPolicy '.*?') with binding/.exec(chain) ?? []
+  if (policy !== undefined) return `${first}, ${policy} denies it (${lastLinkOf(chain)})`
   const [, webhook] = /failed calling webhook "(.*?)"/.exec(chain) ?? []
   if (webhook !== undefined) return `${first}, as the webhook ${webhook} fails (${lastLinkOf(chain)})`
   return rest.length === 0 ? chain : `${first}, ${lastLinkOf(rest.join(': '))}`

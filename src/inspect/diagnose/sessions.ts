@@ -5,6 +5,7 @@ import { times } from '../../core/words.ts'
 import type { BfdTest, NeighborState, Reach, RouterTest, ServiceView, SessionView } from '../../speaker-api/index.ts'
 import { bgpModeOf, type Cluster } from '../source/index.ts'
 import { type Known, type NodeSubject, type PeerSubject, type ServiceSubject, stateOf } from './facts.ts'
+import { nodeWith } from './probers.ts'
 
 export interface Session extends Omit<SessionView, 'notSent'> {
   readonly node: string
@@ -15,6 +16,8 @@ export interface Session extends Omit<SessionView, 'notSent'> {
   readonly annotations: Readonly<Record<string, string>>
   /** FRR has the session, and not the speaker. */
   readonly isOfFrr: boolean
+  /** The node that has the router's address. */
+  readonly routerIsNode?: string
   /** Absent if the node was not asked. */
   readonly test?: RouterTest
   readonly bfdTest?: BfdTest
@@ -109,7 +112,8 @@ function knownOf(node: string, peer: string, address: string | undefined, { clus
     one.peer === peer && (one.address === address || !parseAddress(address ?? ''))
   const { annotations = {} } = cluster.snapshot.peers?.find(({ metadata }) => metadata.name === peer)?.metadata ?? {}
   const isOfFrr = (bgpModeOf(cluster.pods) ?? 'native') !== 'native'
-  return { annotations, isOfFrr, test: routers.find(isMeant), bfdTest: bfd.find(isMeant) }
+  const routerIsNode = nodeWith(address ?? '', cluster.snapshot.nodes)
+  return { annotations, isOfFrr, routerIsNode, test: routers.find(isMeant), bfdTest: bfd.find(isMeant) }
 }
 
 export function specOf(peer: string, { snapshot }: Cluster): Session['spec'] {

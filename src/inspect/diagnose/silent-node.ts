@@ -1,12 +1,34 @@
 /** Problems of a node whose speaker cannot be asked, often for the very fault that hurts clients. Others test it. */
 import { shortList } from '../../core/words.ts'
-import { fail, warn } from './check.ts'
-import { announcingNodes, type ServiceSubject } from './facts.ts'
+import { membersOf } from '../explain/index.ts'
+import { type Candidate, fail, warn } from './check.ts'
+import { announcingNodes, type Gathered, type ServiceSubject } from './facts.ts'
 import { countOf, flowOf, LEAST_LOST, tracedIn } from './losses.ts'
 import { GUIDE, type Rows } from './row.ts'
 import { testedIn } from './tested-endpoints.ts'
 
 export const SILENT_NODE: Rows = [
+  {
+    code: 'nodeCutOff',
+    check: 'node-reached',
+    seen: 'neither the API server nor another speaker reaches a node, and a Pod there is still an endpoint',
+    unless: 'its kubelet answers',
+    anchor: GUIDE.traffic,
+    explains: ['endpointClosed', 'speakerSilent'],
+    service: subject =>
+      [...new Set(testedIn(subject).flatMap(({ node, answered }) => (answered.length === 0 && node) || []))]
+        .filter(node => isLost(node, subject) && !subject.clues?.hung?.includes(node))
+        .map(node =>
+          warn(
+            `${node} is down or cut off: neither the API server nor a speaker reaches it, and its Pods still get traffic`,
+            {
+              node,
+              fix: `repair ${node} or its network; Kubernetes takes about 50 s to notice, and then removes its endpoints`,
+              candidates: whyOutOfReach(node),
+            },
+          ),
+        ),
+  },
   {
     code: 'kubeProxyDown',
     check: 'kube-proxy',
@@ -29,6 +51,22 @@ export const SILENT_NODE: Rows = [
     service: subject => silentAnnouncers(subject).flatMap(node => lostAt(node, subject) ?? []),
   },
 ]
+
+export function whyOutOfReach(node: string): Candidate[] {
+  return [
+    { cause: `${node} is down, or its link or switch port is`, test: 'it does not answer arping' },
+    { cause: `a firewall on ${node} drops the packets`, test: 'tcpdump there shows them' },
+    { cause: `${node} has lost its routes or its address`, test: 'ip route shows that' },
+  ]
+}
+
+/** The speakers notice it long before Kubernetes does. */
+export function isLost(node: string, { cluster, answers: { views, silent } }: Gathered): boolean {
+  if (membersOf(cluster).absent.get(node)?.code === 'nodeNotReady') return true
+  const others = views.filter(view => view.node !== node)
+  const isAnswering = !silent.some(one => one.node === node && one.isUnreachable)
+  return !isAnswering && others.length > 0 && others.every(({ speaker }) => speaker.members?.includes(node) === false)
+}
 
 function silentAnnouncers(subject: ServiceSubject): string[] {
   const asked = subject.probes?.answers.map(({ node }) => node) ?? []

@@ -37,7 +37,9 @@ export function verdictOf(checks: readonly Check[], subject: string): Verdict {
   const [first, ...rest] = causesOf(seen, checks)
   const { phase, problem, summary, fix, candidates, node } = first!.cause
   const effects = onePerProblem(
-    first!.effects.filter(effect => testOf(effect) !== testOf(first!.cause) && !rowOf(effect)?.isByElimination),
+    first!.effects
+      .filter(effect => testOf(effect) !== testOf(first!.cause) && effect.summary !== summary)
+      .filter(effect => !rowOf(effect)?.isByElimination),
   )
   // What is blamed only for want of another cause needs no mention on a node that has one.
   const isGuess = (other: Check) => rowOf(other)?.isByElimination && node !== undefined && other.node === node
