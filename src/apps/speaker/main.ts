@@ -7,6 +7,7 @@ import {
   LinuxClientProbe,
   LinuxLayer2Responder,
   LinuxNodeNetwork,
+  linuxRouterWatch,
   linuxTracing,
   NO_EXCLUSIONS,
   openCapture,
@@ -257,7 +258,15 @@ async function compose(platform: Platform<SpeakerFlags>): Promise<Composition> {
   })
   return {
     routes: {
-      [STATE_PATH]: stateRoute({ node, announcing, config, bgp, refusedPackets, frrK8s: bgpSide.frrK8s }),
+      [STATE_PATH]: stateRoute({
+        node,
+        announcing,
+        config,
+        bgp,
+        refusedPackets,
+        frrK8s: bgpSide.frrK8s,
+        routerWatch: linuxRouterWatch,
+      }),
       [PROBE_PATH]: probing,
     },
     serves: annotate(CERTIFICATE_ANNOTATION),

@@ -109,3 +109,20 @@ test('sessions of frr-k8s may be old, unless it has been asked to look', async (
   assert.equal((await ask(false)('?service=default/web&refresh=true')).sessions[0].mayBeOld, true)
   assert.equal((await ask(true)('?service=default/web&refresh=true')).sessions[0].mayBeOld, undefined)
 })
+
+test('a session that frr-k8s reports as established is down if the node has no connection to the router', async () => {
+  const setup = new BgpSetup()
+  setup.setPeers(aBgpPeer())
+  const up = <Session extends object>(one: Session) => ({ ...one, state: 'established' })
+  const bgp: StateSources['bgp'] = {
+    state: () => setup.bgp.state().map(up),
+    views: (peer, prefixes) => setup.bgp.views(peer, prefixes).map(up),
+  }
+  const frrK8s = { awaitReports: async () => true }
+  const ask = (isUp: boolean) => route(setup, ['tor-a'], [], { bgp, frrK8s, routerWatch: { isConnected: () => isUp } })
+  assert.equal((await ask(true)('')).bgp.neighbors[0].state, 'established')
+  assert.equal((await ask(false)('')).bgp.neighbors[0].state, 'idle')
+  const [session] = (await ask(false)('?service=default/web')).sessions
+  assert.deepEqual([session.state, session.mayBeOld], ['idle', undefined])
+  assert.match(session.why, /no TCP connection/)
+})

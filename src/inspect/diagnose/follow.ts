@@ -214,7 +214,7 @@ class Packet {
     const isRejected = rejection === 'reset' || rejection === 'prohibited' || rejection === 'portUnreachable'
     const obstacle = isRejected && last.obstacle?.why === 'noNeighbor' ? undefined : last.obstacle
     if (obstacle !== undefined && endpoint === undefined && !isAnswer) {
-      if (obstacle.to === address) return { end: 'untranslated', node }
+      if (obstacle.to === address) return { end: 'untranslated', node, obstacle }
       if (!this.#context.endpoints.some(one => one.address === obstacle.to))
         return this.#diverted({ address: obstacle.to }, false)
     }

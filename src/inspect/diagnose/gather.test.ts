@@ -186,7 +186,7 @@ test('--watch says how things are, then each change once, and outlasts speakers 
   }
   const { changes, unknown } = await watchService(live, 'default/web', text => said.push(text), next)
   assert.deepEqual(said, [
-    'watching Service default/web, until you press Ctrl-C',
+    'watching Service default/web; Ctrl-C ends this',
     'the Service has 192.0.2.10',
     'endpoint 10.0.0.1 on n2 is ready',
     'n1, by layer 2, announces it',

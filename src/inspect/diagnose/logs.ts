@@ -9,7 +9,7 @@ type Reading = Pick<LiveCluster, 'http' | 'namespace'>
 const LINES_READ = 300
 const LINES_KEPT = 3
 
-/** Of the container that is not ready: its last complaints, or else its last lines that are not JSON. */
+/** Of the container that is not ready: its last complaints, or else, unless it runs, its last lines that are not JSON. */
 export async function logOf(pod: PodResource, live: Reading): Promise<string[]> {
   const { initContainerStatuses = [], containerStatuses = [] } = pod.status ?? {}
   const container = [...initContainerStatuses, ...containerStatuses].find(({ ready }) => ready === false)
@@ -20,6 +20,8 @@ export async function logOf(pod: PodResource, live: Reading): Promise<string[]> 
   const waits = hasCrashed || container.state?.terminated ? [] : waitsIn(entries)
   const complaints = waits.length > 0 ? waits : entries.flatMap(entry => complaintIn(entry) ?? [])
   if (complaints.length > 0) return lastOf(complaints)
+  // The last words of a program that still runs are no complaint.
+  if (container.state?.running) return []
   // A program that refuses its flags says why, and then lists all of them.
   const usage = lines.findIndex(line => /^usage\b/i.test(line))
   return lastOf(lines.slice(0, usage > 0 ? usage : undefined).filter(line => entryOf(line) === undefined))

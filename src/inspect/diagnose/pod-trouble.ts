@@ -213,8 +213,11 @@ function ofReports(patient: Patient): Ailment | undefined {
       fix: 'run the controller that sets this condition, or remove it from spec.readinessGates',
     }
   if (said !== undefined) return { why: `${name} logs "${endsOf(said)}"`, fix: logRemedy(patient) }
-  if (probeIn(event))
-    return { why: `${name} fails its ${probeIn(event)}${failedProbe(patient)}`, fix: probeRemedy(patient) }
+  if (probeIn(event)) {
+    const container = (spec?.containers?.length ?? 0) > 1 ? probedIn(patient)?.name : undefined
+    const who = container === undefined ? name : `container ${container} of ${name}`
+    return { why: `${who} fails its ${probeIn(event)}${failedProbe(patient)}`, fix: probeRemedy(patient) }
+  }
   if (event === undefined) return whyWaiting(patient)
   return {
     why: `${name} has the event "${endsOf(event.message)}"`,

@@ -41,7 +41,7 @@ export const SPEAKERS: Rows = [
       const [[node, reason] = []] = membersOf(cluster).absent
       const { why, ...details } =
         node === undefined || reason === undefined ? whyMissing(undefined, gathered) : whyDown(node, reason, gathered)
-      return fail(withReason(summary, why), details)
+      return fail(withReason(summary, why), { ...details, nodes: [...membersOf(cluster).absent.keys()] })
     },
   },
   {

@@ -65,6 +65,23 @@ function untranslated(loss: Loss, subject: ServiceSubject): Finding {
         ],
       }),
     })
+  // The kernel also asks who has the address after a ping to it, while a filter drops what is translated.
+  if (fate.obstacle !== undefined)
+    return report(
+      loss,
+      subject,
+      `a rule on ${node} keeps packets ${flowOf(series)} from the endpoints: they seem to go on untranslated`,
+      {
+        fix: `on ${node}, look for the address in ${RULES}`,
+        candidates: [
+          { cause: exempts, test: "the rule comes before kube-proxy's in PREROUTING" },
+          {
+            cause: `a firewall on ${node} drops them after their translation`,
+            test: 'the rule is in FORWARD, or there is none',
+          },
+        ],
+      },
+    )
   return report(loss, subject, `${passes}: ${exempts}`, {
     fix: `on ${node}, run ${RULES}, and see what keeps PREROUTING from reaching kube-proxy's rules`,
   })

@@ -19,7 +19,7 @@ export async function watchService(
   next: () => Promise<boolean>,
 ): Promise<Watched> {
   let before = await lookAt(live, key)
-  say(`watching Service ${key}, until you press Ctrl-C`)
+  say(`watching Service ${key}; Ctrl-C ends this`)
   for (const line of firstLines(before)) say(line)
   const changes: Change[] = []
   const unknown = new Set(unknownIn(before))
