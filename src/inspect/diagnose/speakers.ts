@@ -150,16 +150,14 @@ export const SPEAKERS: Rows = [
     seen: 'a speaker whose Pod is ready does not answer or is behind, and logs failed requests to the API server',
     anchor: GUIDE.apiServer,
     explains: ['speakerSilent', 'noSpeakerAnswers', 'notAnnounced', 'arpUnanswered'],
-    cluster: ({ cluster, clues }) =>
-      podsOf('speaker', cluster.pods).flatMap(({ metadata, spec: { nodeName: node } = {} }) => {
-        const said = clues?.complaints?.[metadata.name] ?? []
+    cluster: known =>
+      podsOf('speaker', known.cluster.pods).flatMap(({ spec: { nodeName: node = '' } = {} }) => {
+        const said = complaintsOn(node, known)
         if (said.length === 0) return []
         return warn(`the speaker on ${node} learns of no changes from the API server: ${endsOf(said.at(-1)!)}`, {
           node,
           evidence: said.map(line => `log: ${line}`),
-          fix:
-            `see that ${node} reaches the Service kubernetes (kube-proxy, firewall), ` +
-            'and that speakers have their Roles',
+          fix: apiServerAdvice(node),
         })
       }),
   },
@@ -308,6 +306,15 @@ function onlyCandidates(subject: ServiceSubject): string[] {
 
 export function speakerOn(node: string, { pods }: Cluster): PodResource | undefined {
   return podsOf('speaker', pods).find(({ spec }) => spec?.nodeName === node)
+}
+
+/** What the node's speaker has logged about requests to the API server. */
+export function complaintsOn(node: string, { cluster, clues }: Known): readonly string[] {
+  return clues?.complaints?.[speakerOn(node, cluster)?.metadata.name ?? ''] ?? []
+}
+
+export function apiServerAdvice(node: string): string {
+  return `see that ${node} reaches the Service kubernetes (kube-proxy, firewall), and that speakers have their Roles`
 }
 
 function listPods(cluster: Cluster): string {
