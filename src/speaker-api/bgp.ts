@@ -40,7 +40,7 @@ export const sessionTrouble = {
   cause: z.optional(word<SessionCause>()),
   /** The NOTIFICATION behind `cause`. It stays while later attempts fail without one. */
   notification: z.optional(text),
-  /** Who has sent it. Known in native mode. */
+  /** Who has sent it. frr-k8s reports none of this. */
   notifiedBy: z.optional(word<'router' | 'node'>()),
   /** The state is what frr-k8s saw up to two minutes ago. */
   mayBeOld: z.optional(flag),

@@ -88,6 +88,10 @@ export function culpritOf(code: string): Culprit {
   return adviceOn(code)[0]
 }
 
+export function apiServerAdvice(node: string): string {
+  return `see that ${node} reaches the Service kubernetes (kube-proxy, firewall), and that speakers have their Roles`
+}
+
 export const LINK_ADVICE = 'repair the link: cable, switch port, virtual network'
 export const MTU_ADVICE =
   'give every interface on the path the same MTU: nodes, switch, tunnel of the CNI, Pods; ' +

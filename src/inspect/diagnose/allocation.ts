@@ -1,4 +1,5 @@
 import { misplacedAnnotations } from '../../core/annotation-names.ts'
+import { formatAddress } from '../../core/ip/index.ts'
 import type { Reason, ReasonCode } from '../../core/reason.ts'
 import { shortList } from '../../core/words.ts'
 import { parsedConfig, podsOf } from '../source/index.ts'
@@ -9,7 +10,7 @@ import { addressesOf, type ServiceSubject } from './facts.ts'
 import { refused, withoutAddress } from './no-address.ts'
 import { nodeWith } from './probers.ts'
 import { GUIDE, type Rows } from './row.ts'
-import { endsOf, quoted } from './sentence.ts'
+import { endsOf } from './sentence.ts'
 
 export const ALLOCATION: Rows = [
   {
@@ -108,12 +109,15 @@ export const ALLOCATION: Rows = [
         return fail(`another load balancer writes the addresses of nodes into the status: ${shortList(shown)}`, {
           fix: 'turn it off (k3s: --disable=servicelb), or give MetalLB and the Service a loadBalancerClass',
         })
-      return fail(`the Service has no address: ${quoted(allocation.summary)}`, {
-        reason: allocation.reasons[0]?.code,
-        fix:
-          "if this lasts, read the controller's log and kubectl describe service: " +
-          'it may not reach the API server, or lack a right',
-      })
+      return fail(
+        `the Service has no address, although ${allocation.next.map(formatAddress).join(', ')} is free for it`,
+        {
+          reason: allocation.reasons[0]?.code,
+          fix:
+            "if this lasts, read the controller's log and kubectl describe service: " +
+            'it may not reach the API server, or lack a right',
+        },
+      )
     },
   },
   {

@@ -14,13 +14,14 @@ import {
   layer2Nodes,
   noAnnouncer,
   type ServiceSubject,
+  unconfirmed,
 } from './facts.ts'
 import { LACKS, type Lack, lackOfEndpoints } from './no-endpoints.ts'
 import { ailmentOf } from './pod-trouble.ts'
 import { causesIn, NODE_MARKS, NOT_SELECTED, PROTOCOLS, type Refusal, refusalOf } from './refusal.ts'
 import { GUIDE, type Problem, type Rows } from './row.ts'
-import { type Fault, quoted, withReason } from './sentence.ts'
-import { apiServerAdvice, complaintsOn, runningOn } from './speakers.ts'
+import { type Fault, quoted } from './sentence.ts'
+import { runningOn } from './speakers.ts'
 
 export const ANNOUNCEMENT: Rows = [
   ...(Object.keys(LACKS) as Lack[]).map(
@@ -192,12 +193,9 @@ function announced(subject: ServiceSubject, layer2: readonly Decision[], bgp: re
   const isReported = owners.some(node => subject.explained?.reported.includes(node))
   if (isReported || [...layer2, ...bgp].some(({ announces, by }) => announces && by === 'speaker'))
     return pass(`announced ${how}`, { evidence })
-  if (subject.answers.silent.length === 0)
-    return pass(`announced ${how} (calculated, because no speaker was asked)`, { evidence })
-  const cut = [...owners, ...routed].find(node => complaintsOn(node, subject).length > 0)
-  const why = cut && `the one on ${cut} does not reach the API server`
-  const summary = withReason(`it should be announced ${how}, but no speaker confirms that`, why)
-  return unknown(summary, { evidence, ...(cut && { fix: apiServerAdvice(cut) }) })
+  return subject.answers.silent.length > 0
+    ? unconfirmed(`it should be announced ${how}, but no speaker confirms that`, subject, { evidence })
+    : pass(`announced ${how} (calculated, because no speaker was asked)`, { evidence })
 }
 
 /** What a Service lacks that is not announced for want of an endpoint. */

@@ -5,8 +5,9 @@ import { objectKey } from '../../core/object.ts'
 import type { Reason } from '../../core/reason.ts'
 import type { CaptureAnswer, ConfigStatus, NeighborState, NodeFacts, SpeakerState } from '../../speaker-api/index.ts'
 import type { Explained, Explanation } from '../explain/index.ts'
-import type { Answers, Cluster, Silent } from '../source/index.ts'
-import { type Finding, skipped, unknown } from './check.ts'
+import { type Answers, type Cluster, podsOf, type Silent } from '../source/index.ts'
+import { apiServerAdvice } from './advice.ts'
+import { type Details, type Finding, skipped, unknown } from './check.ts'
 import type { Clues } from './known.ts'
 import type { Probes } from './probers.ts'
 import { quoted } from './sentence.ts'
@@ -164,9 +165,24 @@ export function notAsked({ isBundle }: Gathered, why: string): Finding {
 export function notProbed(subject: ServiceSubject): Finding {
   if (subject.probes === undefined) return notAsked(subject, 'only the speakers of a running cluster can test it')
   const [first] = subject.probes.silent
-  return first === undefined
-    ? unknown('no speaker could be asked to test it')
-    : unknown(`the speaker on ${first.node} did not test it: ${quoted(first.error)}`)
+  if (first !== undefined) return unknown(`the speaker on ${first.node} did not test it: ${quoted(first.error)}`)
+  return unconfirmed('no speaker could be asked to test it', subject)
+}
+
+/** For what only a speaker that gives no answer could say. Without the API server it cannot check the user's rights. */
+export function unconfirmed(summary: string, subject: ServiceSubject, details: Details = {}): Finding {
+  const cut = announcingNodes(subject).find(node => complaintsOn(node, subject).length > 0)
+  if (cut === undefined) return unknown(summary, details)
+  return unknown(`${summary}: the one on ${cut} does not reach the API server`, {
+    ...details,
+    fix: apiServerAdvice(cut),
+  })
+}
+
+/** What the node's speaker has logged about requests to the API server. */
+export function complaintsOn(node: string, { cluster, clues }: Known): readonly string[] {
+  const pod = podsOf('speaker', cluster.pods).find(({ spec }) => spec?.nodeName === node)
+  return clues?.complaints?.[pod?.metadata.name ?? ''] ?? []
 }
 
 /** Kubernetes accepts spaces around a range. */

@@ -4,9 +4,11 @@ import type { Reason } from '../../core/reason.ts'
 import { counted } from '../../core/words.ts'
 import { membersOf } from '../explain/index.ts'
 import { type Cluster, podsOf } from '../source/index.ts'
+import { apiServerAdvice } from './advice.ts'
 import { type Details, fail, pass, unknown, warn } from './check.ts'
 import {
   announcersIn,
+  complaintsOn,
   decisionsOf,
   endpointNodes,
   type Gathered,
@@ -306,15 +308,6 @@ function onlyCandidates(subject: ServiceSubject): string[] {
 
 export function speakerOn(node: string, { pods }: Cluster): PodResource | undefined {
   return podsOf('speaker', pods).find(({ spec }) => spec?.nodeName === node)
-}
-
-/** What the node's speaker has logged about requests to the API server. */
-export function complaintsOn(node: string, { cluster, clues }: Known): readonly string[] {
-  return clues?.complaints?.[speakerOn(node, cluster)?.metadata.name ?? ''] ?? []
-}
-
-export function apiServerAdvice(node: string): string {
-  return `see that ${node} reaches the Service kubernetes (kube-proxy, firewall), and that speakers have their Roles`
 }
 
 function listPods(cluster: Cluster): string {

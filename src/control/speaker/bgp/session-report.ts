@@ -11,6 +11,7 @@ import {
 import type { SessionCause } from '../../../speaker-api/index.ts'
 import { isSame } from './changes.ts'
 import { SessionMetrics } from './metrics.ts'
+import { causeIn } from './notified-cause.ts'
 import type { PeerContext } from './peer-context.ts'
 import { BgpReporter } from './reporter.ts'
 import { SessionHistory } from './session-history.ts'
@@ -200,23 +201,4 @@ const NOT_CONNECTED: Readonly<Record<string, SessionCause>> = {
 
 function isNotified(cause: SessionCause | undefined): boolean {
   return cause !== undefined && !Object.values(NOT_CONNECTED).includes(cause)
-}
-
-/** By code and subcode: RFC 4271 section 6.2, RFC 5492 section 5, RFC 9234 section 4.2, RFC 4486 section 3. */
-const NOTIFIED: Readonly<Record<string, SessionCause>> = {
-  '2/2': 'badPeerAs',
-  '2/3': 'badIdentifier',
-  '2/6': 'badHoldTime',
-  '2/7': 'noCommonFamily',
-  '2/11': 'roleMismatch',
-  '6/1': 'tooManyPrefixes',
-  '6/2': 'refusedByRouter',
-  '6/3': 'refusedByRouter',
-  '6/5': 'refusedByRouter',
-}
-const OPEN_MESSAGE_ERROR = 2
-
-/** Others, such as an expired hold timer or a reset, do not keep the next session from coming up. */
-function causeIn({ code, subcode }: Notification): SessionCause | undefined {
-  return NOTIFIED[`${code}/${subcode}`] ?? (code === OPEN_MESSAGE_ERROR ? 'refusedByRouter' : undefined)
 }

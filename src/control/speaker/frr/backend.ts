@@ -7,7 +7,7 @@ import type { NeighborState, SessionView } from '../../../speaker-api/index.ts'
 import { type BgpBackend, BgpReporter, type Peers, type Routes, type SeenSession } from '../bgp/index.ts'
 import { type FrrSettings, frrConfig } from './config.ts'
 import { neighborId, neighborProblem } from './neighbor.ts'
-import { causeOf, neighborOf, neighborState, seenSession, sessionState, whyNotSent } from './neighbor-state.ts'
+import { neighborOf, neighborState, seenSession, sessionState, troubleOf, whyNotSent } from './neighbor-state.ts'
 import type { FrrRefusal } from './refusal.ts'
 import { SequenceNumbers } from './sequence.ts'
 import { type FrrSessions, NO_SESSIONS, readSessions } from './vtysh.ts'
@@ -120,8 +120,8 @@ export class FrrBackend implements BgpBackend {
     const neighbor = neighborOf(this.#sessions, peer)
     const state = sessionState(neighbor)
     const why = this.#writer.refusal ?? neighbor?.lastResetDueTo
-    const cause = causeOf(neighbor, this.#writer.refusal)
-    if (state !== 'established') return { peer: name, state, ...(why && { why }), ...(cause && { cause }), notSent: [] }
+    const trouble = troubleOf(neighbor, this.#writer.refusal)
+    if (state !== 'established') return { peer: name, state, ...(why && { why }), ...trouble, notSent: [] }
     const notSent = prefixes.flatMap(text => {
       const reason = whyNotSent({ prefix: parsePrefix(text)! }, peer)
       return reason === undefined ? [] : [`${text}: ${reason}`]

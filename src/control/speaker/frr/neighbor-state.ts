@@ -1,9 +1,9 @@
 /** Converts FRR's session states to what `metallbctl show bgp` prints in every mode. */
 
 import { familiesOf, type Peer } from '../../../core/config/index.ts'
-import type { MessageCounts, Route } from '../../../protocols/bgp/index.ts'
-import type { NeighborState, SessionCause } from '../../../speaker-api/index.ts'
-import { missingState, OTHER_FAMILY, routeState, type SeenSession } from '../bgp/index.ts'
+import { type MessageCounts, notificationText, type Route } from '../../../protocols/bgp/index.ts'
+import type { NeighborState } from '../../../speaker-api/index.ts'
+import { causeIn, missingState, OTHER_FAMILY, routeState, type SeenSession } from '../bgp/index.ts'
 import { neighborName } from './neighbor.ts'
 import { type FrrBfdPeer, type FrrNeighbor, type FrrSessions, prefixCount } from './vtysh.ts'
 
@@ -58,7 +58,8 @@ export function neighborState(
   return {
     ...state,
     state: sessionState(neighbor),
-    cause: isUp ? undefined : causeOf(neighbor, refusal),
+    cause: undefined,
+    ...(!isUp && troubleOf(neighbor, refusal)),
     remoteAs: neighbor.remoteAs || peer.remoteAs,
     establishedCount: neighbor.connectionsEstablished ?? 0,
     ...(isUp && establishedFields(neighbor)),
@@ -70,17 +71,20 @@ export function neighborState(
   }
 }
 
-/** By code and subcode of the last NOTIFICATION (RFC 4271 section 6.2, RFC 4486 section 4). */
-const CAUSES = new Map<string | undefined, SessionCause>([
-  ['0202', 'badPeerAs'],
-  ['0206', 'badHoldTime'],
-  ['0601', 'tooManyPrefixes'],
-])
+type Trouble = Pick<NeighborState, 'cause' | 'notification' | 'notifiedBy'>
 
 /** Why the session is not established. `refusal`: why FRR refused its configuration. */
-export function causeOf(neighbor: FrrNeighbor | undefined, refusal: string | undefined): SessionCause | undefined {
-  if (refusal !== undefined) return 'configurationRefused'
-  return CAUSES.get(neighbor?.lastErrorCodeSubcode)
+export function troubleOf(neighbor: FrrNeighbor | undefined, refusal: string | undefined): Trouble {
+  if (refusal !== undefined) return { cause: 'configurationRefused' }
+  const { lastErrorCodeSubcode: hex, lastResetDueTo = '' } = neighbor ?? {}
+  if (hex === undefined) return {}
+  const [code, subcode] = [Number.parseInt(hex.slice(0, 2), 16), Number.parseInt(hex.slice(2), 16)]
+  const isReceived = lastResetDueTo.endsWith('received')
+  const cause = causeIn({ code, subcode })
+  // FRR itself sends a Cease when its configuration changes.
+  if (cause === undefined || (cause === 'refusedByRouter' && !isReceived)) return {}
+  const text = `BGP notification code 0x${hex} (${notificationText({ code, subcode })})`
+  return { cause, notification: `${isReceived ? 'got' : 'sent'} ${text}`, notifiedBy: isReceived ? 'router' : 'node' }
 }
 
 function establishedFields(neighbor: FrrNeighbor): Partial<NeighborState> {
