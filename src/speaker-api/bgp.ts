@@ -34,6 +34,8 @@ export type SessionCause =
   | 'badSignature'
   | 'openUnanswered'
   | 'refusedByRouter'
+  /** The only cause of a session that is still established. */
+  | 'unacknowledged'
 
 /** What both the list of all sessions and the answer about a Service say about a session that is not established. */
 export const sessionTrouble = {
@@ -182,10 +184,11 @@ export const bgpSessions = fields({ neighbors: z.array(renamed('prefixesSent', '
 /**
  * What became of a connection to a router. `open`: it has sent its OPEN. `closed`: it has ended the connection instead.
  * `mute`: it has accepted it, and sent nothing. `unconfirmed`: it does not confirm the OPEN of the session.
- * `unreachable`: there is no route, or an ICMP error came back. `noSource`: the node lacks the source address.
+ * `unreachable`: there is no route, or an ICMP error came back. `noSource`, `noDevice`: the node lacks the source
+ * address or the VRF.
  */
 const routerAnswer = word<
-  'open' | 'closed' | 'mute' | 'unconfirmed' | 'refused' | 'unreachable' | 'noSource' | 'none'
+  'open' | 'closed' | 'mute' | 'unconfirmed' | 'refused' | 'unreachable' | 'noSource' | 'noDevice' | 'none'
 >()
 export type RouterAnswer = TypeOf<typeof routerAnswer>
 

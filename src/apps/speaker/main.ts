@@ -265,7 +265,7 @@ async function compose(platform: Platform<SpeakerFlags>): Promise<Composition> {
         bgp,
         refusedPackets,
         frrK8s: bgpSide.frrK8s,
-        routerWatch: linuxRouterWatch,
+        connections: linuxRouterWatch,
       }),
       [PROBE_PATH]: probing,
     },

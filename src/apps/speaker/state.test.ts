@@ -8,6 +8,7 @@ import { BgpSetup } from '../../testing/bgp-setup.ts'
 import { type StateSources, stateRoute } from './state.ts'
 
 const VIEW = { options: { ignoreExcludeLb: false, lbClass: '' }, held: ['node-b'], interfaces: {} }
+const WORKING = { isConnected: () => true, isUnacknowledged: () => false }
 const CONFIGURATION = { since: '2026-01-01T00:00:00Z', differs: [] }
 
 /** The route of a speaker that announces `default/web` with these prefixes to these peers. */
@@ -28,7 +29,15 @@ function route(
     verdict: key => (key === 'default/web' ? verdict : undefined),
   }
   const config = { status: () => CONFIGURATION, generations: () => new Map([['IPAddressPool ns/blue', '3']]) }
-  const ask = stateRoute({ node: 'worker-a', announcing, config, bgp: setup.bgp, refusedPackets: () => [], ...more })
+  const ask = stateRoute({
+    node: 'worker-a',
+    announcing,
+    config,
+    bgp: setup.bgp,
+    refusedPackets: () => [],
+    connections: WORKING,
+    ...more,
+  })
   return async (query: string) => {
     const { status, body } = await ask(new URL(`https://speaker/debug/v1/state${query}`))
     assert.equal(status, 200)
@@ -110,19 +119,22 @@ test('sessions of frr-k8s may be old, unless it has been asked to look', async (
   assert.equal((await ask(true)('?service=default/web&refresh=true')).sessions[0].mayBeOld, undefined)
 })
 
-test('a session that frr-k8s reports as established is down if the node has no connection to the router', async () => {
+test("the kernel's connections correct a session that is reported as established", async () => {
   const setup = new BgpSetup()
   setup.setPeers(aBgpPeer())
-  const up = <Session extends object>(one: Session) => ({ ...one, state: 'established' })
   const bgp: StateSources['bgp'] = {
-    state: () => setup.bgp.state().map(up),
-    views: (peer, prefixes) => setup.bgp.views(peer, prefixes).map(up),
+    state: () => setup.bgp.state().map(one => ({ ...one, state: 'established', by: 'frr-k8s' })),
+    views: (peer, prefixes) => setup.bgp.views(peer, prefixes).map(one => ({ ...one, state: 'established' })),
   }
-  const frrK8s = { awaitReports: async () => true }
-  const ask = (isUp: boolean) => route(setup, ['tor-a'], [], { bgp, frrK8s, routerWatch: { isConnected: () => isUp } })
-  assert.equal((await ask(true)('')).bgp.neighbors[0].state, 'established')
-  assert.equal((await ask(false)('')).bgp.neighbors[0].state, 'idle')
-  const [session] = (await ask(false)('?service=default/web')).sessions
-  assert.deepEqual([session.state, session.mayBeOld], ['idle', undefined])
-  assert.match(session.why, /no TCP connection/)
+  const seenWith = async (connections: Partial<typeof WORKING>) => {
+    const ask = route(setup, ['tor-a'], [], { bgp, connections: { ...WORKING, ...connections } })
+    const both = [(await ask('')).bgp.neighbors[0], (await ask('?service=default/web')).sessions[0]]
+    return both.map(({ state, cause = '-' }) => `${state} ${cause}`).join(', ')
+  }
+  assert.equal(await seenWith({}), 'established -, established -')
+  assert.equal(await seenWith({ isConnected: () => false }), 'idle -, idle -')
+  assert.equal(
+    await seenWith({ isUnacknowledged: () => true }),
+    'established unacknowledged, established unacknowledged',
+  )
 })

@@ -4,10 +4,8 @@ import type { HttpHandler } from '../../adapters/http/index.ts'
 import type { Connection } from '../../adapters/kube/index.ts'
 import type { ConfigLoader } from '../../control/shared/config/index.ts'
 import type { SpeakerController } from '../../control/speaker/announce/index.ts'
-import type { BgpProtocol } from '../../control/speaker/bgp/index.ts'
+import { type BgpProtocol, type Connections, correctionsOf } from '../../control/speaker/bgp/index.ts'
 import type { FrrK8sDaemon } from '../../control/speaker/frr-k8s/index.ts'
-import { parseAddress } from '../../core/ip/index.ts'
-import type { RouterWatch } from '../../ports/index.ts'
 import type { Contact, NeighborState, RefusedPacket, ServiceView, SpeakerState } from '../../speaker-api/index.ts'
 
 export interface StateSources {
@@ -18,7 +16,7 @@ export interface StateSources {
   readonly refusedPackets: () => readonly RefusedPacket[]
   /** In frr-k8s mode. */
   readonly frrK8s?: Pick<FrrK8sDaemon, 'awaitReports'>
-  readonly routerWatch?: Pick<RouterWatch, 'isConnected'>
+  readonly connections: Connections
 }
 
 /**
@@ -30,7 +28,8 @@ export function stateRoute(sources: StateSources): HttpHandler {
   return async ({ searchParams: query }) => {
     const isCurrent = frrK8s === undefined || (query.get('refresh') === 'true' && (await frrK8s.awaitReports()))
     const dated = <Session extends object>(session: Session) => (isCurrent ? session : { ...session, mayBeOld: true })
-    const ended = endedUnreported(sources)
+    const neighbors = bgp.state()
+    const corrections = correctionsOf(neighbors, sources.connections)
     const generations = query.get('generations') === 'true' ? config.generations() : undefined
     const refusedPackets = sources.refusedPackets()
     const common = {
@@ -41,34 +40,16 @@ export function stateRoute(sources: StateSources): HttpHandler {
     }
     const service = query.get('service')
     if (service === null) {
-      const neighbors = bgp
-        .state()
-        .map(one => (ended.has(one.address) ? { ...one, state: 'idle', missing: ENDED, prefixesSent: 0 } : dated(one)))
-      return json({ ...common, bgp: { neighbors: neighbors.map(withFormerName) } })
+      const corrected = neighbors.map(one => {
+        const { why, ...correction } = corrections.get(one.address) ?? {}
+        return { ...withFormerName(one), ...correction, ...(why && { missing: why }) }
+      })
+      return json({ ...common, bgp: { neighbors: corrected.map(dated) } })
     }
-    const { verdict, sessions: reported } = serviceView(service, sources)
-    const sessions = reported.map(one =>
-      ended.has(one.address ?? '') ? { ...one, state: 'idle', why: ENDED } : dated(one),
-    )
-    return json({ ...common, verdict, sessions })
+    const { verdict, sessions } = serviceView(service, sources)
+    const corrected = sessions.map(one => ({ ...one, ...corrections.get(one.address ?? '') }))
+    return json({ ...common, verdict, sessions: corrected.map(dated) })
   }
-}
-
-const ENDED = 'the node has no TCP connection to the router, although frr-k8s still reports the session as established'
-
-/** The routers whose sessions have ended since frr-k8s last reported them. The kernel's table of sockets is current. */
-function endedUnreported({ frrK8s, routerWatch, bgp }: StateSources): Set<string> {
-  if (frrK8s === undefined || routerWatch === undefined) return new Set()
-  const hasEnded = ({ state, address, port }: NeighborState) => {
-    const router = parseAddress(address)
-    return state === 'established' && router !== undefined && !routerWatch.isConnected(router, port)
-  }
-  return new Set(
-    bgp
-      .state()
-      .filter(hasEnded)
-      .map(({ address }) => address),
-  )
 }
 
 /** Without the API server nobody can be authorized, so this is served at the probe port, which is on loopback. */

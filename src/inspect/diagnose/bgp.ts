@@ -145,7 +145,10 @@ function sessionProblem(down: typeof NO_CAUSE): Problem {
         return { session, why, details }
       })
   const each = ({ session, why, details }: ReturnType<typeof among>[number]) =>
-    fail(withReason(`${session.name} is ${stateWord(session.state)}`, why), { ...detailsOf(session), ...details })
+    fail(
+      withReason(`${session.name} is ${session.state === 'established' ? 'stuck' : stateWord(session.state)}`, why),
+      { ...detailsOf(session), ...details },
+    )
   return {
     code: down.code,
     check: 'sessions',
@@ -154,7 +157,7 @@ function sessionProblem(down: typeof NO_CAUSE): Problem {
     service(subject) {
       const troubles = among(sessionsOfService(subject)).map(({ session, ...found }) => ({
         node: session.node,
-        what: `on ${session.node}, peer ${routerName(session)} is down`,
+        what: `on ${session.node}, peer ${routerName(session)} is ${session.state === 'established' ? 'stuck' : 'down'}`,
         ...found,
       }))
       return report(troubles, subject)
@@ -281,6 +284,6 @@ function partlySent(session: Session): Finding[] {
 
 function working(session: Session): Finding[] {
   const { name, node, state, bfd = 'up', neighbor } = session
-  if (state !== 'established' || bfd !== 'up' || isPartlySent(session)) return []
+  if (state !== 'established' || isDown(session) || bfd !== 'up' || isPartlySent(session)) return []
   return [pass(`${name} is up, and the peer gets ${counted(neighbor!.prefixesSent, 'route')}`, { node })]
 }

@@ -13,7 +13,13 @@ import { endsOf, lastLinkOf } from './sentence.ts'
 import { SESSION_PROBLEMS } from './session-causes.ts'
 
 export const VALIDATE = 'metallbctl validate --live shows what is wrong, and where'
-const MERGED = "FRRConfigurations of your own must agree with MetalLB's: kubectl get frrconfigurations -A"
+/** By BGP mode: what may be refused although MetalLB's own objects are valid. */
+const BEYOND_VALIDATE: Readonly<Record<string, readonly string[]>> = {
+  frr: [
+    'if it finds nothing, look at the ConfigMap bgpextras and the log of the container reloader, or restart the Pod',
+  ],
+  'frr-k8s': ["FRRConfigurations of your own must agree with MetalLB's: kubectl get frrconfigurations -A"],
+}
 const CORRECT = 'correct the objects above'
 const CATCH_UP = 'if this lasts, see whether the speaker reaches the API server: its log has "apiServerLost"'
 
@@ -79,7 +85,7 @@ export const CONFIGURATION: Rows = [
         const who = processes.length > 2 ? `${processes.length} processes` : processes.join(', ')
         return fail(`the newest configuration is refused by ${who}: ${endsOf(refused)}`, {
           evidence: [`${shortList(processes)}: ${refused}`],
-          fix: bgpModeOf(cluster.pods) === 'frr-k8s' ? `${VALIDATE}; ${MERGED}` : VALIDATE,
+          fix: [VALIDATE, ...(BEYOND_VALIDATE[bgpModeOf(cluster.pods) ?? 'native'] ?? [])].join('; '),
         })
       })
     },

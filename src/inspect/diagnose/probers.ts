@@ -123,7 +123,9 @@ export function routerRoutes(
 ): ReadonlyMap<string, readonly ClientRoute[]> {
   const all = answers.flatMap(({ node, reach = [] }) => {
     const { verdict, sessions = [] } = views.find(view => view.node === node) ?? {}
-    const served = sessions.filter(({ state, notSent }) => state === 'established' && notSent.length === 0)
+    const served = sessions.filter(
+      ({ state, cause, notSent }) => state === 'established' && !cause && notSent.length === 0,
+    )
     return (verdict?.bgp.announces ? served : []).flatMap(({ peer }) => {
       const via = peers.find(({ metadata }) => metadata.name === peer)?.spec?.peerAddress
       const isOnLink = reach.some(({ address, gateway }) => address === via && gateway === undefined)

@@ -1,7 +1,16 @@
 /** The problems for which a BGP session is down, by the cause that the speaker gives. */
 import type { SessionCause } from '../../speaker-api/index.ts'
 import type { Session } from './sessions.ts'
-import { faultOfNode, isSigned, notListening, type Remedy, whyOpenUnanswered, whySilent } from './silent-router.ts'
+import {
+  faultOfNode,
+  isSigned,
+  notListening,
+  type Remedy,
+  whyOpenUnanswered,
+  whySilent,
+  whyUnacknowledged,
+  withoutVrf,
+} from './silent-router.ts'
 
 interface Down {
   readonly code: string
@@ -36,10 +45,7 @@ export const CAUSES: Readonly<Record<SessionCause, Down>> = {
   deviceMissing: {
     code: 'vrfMissing',
     seen: 'the node has no VRF of the name in the BGPPeer',
-    remedy: ({ node, peer, spec: { vrf } }) => ({
-      ...(vrf && { why: `the node has no VRF ${vrf}` }),
-      fix: `create the VRF on ${node}, or correct spec.vrf of BGPPeer ${peer}`,
-    }),
+    remedy: withoutVrf,
   },
   badPeerAs: {
     code: 'asNumbersDiffer',
@@ -117,6 +123,11 @@ export const CAUSES: Readonly<Record<SessionCause, Down>> = {
     code: 'prefixLimitReached',
     seen: 'the router has sent the NOTIFICATION Maximum Number of Prefixes Reached',
     remedy: () => ({ fix: "raise the router's prefix limit for the nodes, and clear the session there" }),
+  },
+  unacknowledged: {
+    code: 'routerDoesNotAcknowledge',
+    seen: 'a session is established, and the node repeats a TCP segment that the router does not acknowledge',
+    remedy: whyUnacknowledged,
   },
   refusedByRouter: {
     code: 'routerRefusesSession',

@@ -120,9 +120,10 @@ export function specOf(peer: string, { snapshot }: Cluster): Session['spec'] {
   return snapshot.peers?.find(({ metadata }) => metadata.name === peer)?.spec ?? {}
 }
 
-/** Neither up nor unknown. What frr-k8s reported minutes ago is not known to be so now. */
+/** Neither working nor unknown. What frr-k8s reported minutes ago is not known to be so now. */
 export function isDown({ state, cause, mayBeOld, test }: Session): boolean {
-  const isOutOfReach = ['refused', 'none', 'unreachable', 'noSource'].includes(test?.answer ?? '')
+  const isOutOfReach = ['refused', 'none', 'unreachable', 'noSource', 'noDevice'].includes(test?.answer ?? '')
+  if (cause === 'unacknowledged') return true
   return state !== 'established' && (cause !== undefined || isOutOfReach || (state !== 'unknown' && !mayBeOld))
 }
 

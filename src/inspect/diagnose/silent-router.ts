@@ -18,6 +18,7 @@ const NOT_DIRECT = {
 export function whySilent(session: Session, all: readonly Session[]): Remedy {
   const { test, state, annotations } = session
   if (annotations[PASSIVE] === 'true') return passive(session)
+  if (session.spec.interface !== undefined && test === undefined) return unnumbered(session)
   const lacksMultihop = withoutMultihop(session)
   if (lacksMultihop !== undefined) return lacksMultihop
   if (['mute', 'unconfirmed', 'open sent', 'open confirm'].includes(test?.answer ?? state))
@@ -40,6 +41,7 @@ export function faultOfNode(session: Session): Remedy | undefined {
   if (test === undefined) return undefined
   const { answer, synLeaves, answerArrives, withAnyTtl } = test
   const rules = `nft list ruleset or iptables-save on ${node} shows the rules`
+  if (answer === 'noDevice') return withoutVrf(session)
   if (answer === 'noSource')
     return {
       why: `spec.sourceAddress of BGPPeer ${peer} is ${test.source}, which ${node} does not have`,
@@ -145,6 +147,36 @@ function wrongTtl({ peer, annotations }: Session): Remedy {
   return {
     why: `BGPPeer ${peer} has ${TTL_SECURITY}=${hops}, and the router's packets have too low a TTL for it`,
     fix: 'turn TTL security (GTSM) on on the router, or remove the annotation, or raise it to the number of hops',
+  }
+}
+
+export function whyUnacknowledged({ peer }: Session): Remedy {
+  return {
+    why: "the router does not acknowledge the node's TCP segments, although the session counts as established",
+    fix: `on the router, look at the state of the neighbor, and whether it has TTL security (GTSM)`,
+    candidates: [
+      { cause: `the router has TTL security, and BGPPeer ${peer} lacks ${TTL_SECURITY}`, test: 'it has that' },
+      { cause: 'the router is down, or a filter has begun to drop the session', test: 'it has not' },
+    ],
+  }
+}
+
+export function withoutVrf({ node, peer, spec: { vrf } }: Session): Remedy {
+  return {
+    ...(vrf && { why: `the node has no VRF ${vrf}` }),
+    fix: `create the VRF on ${node}, or correct spec.vrf of BGPPeer ${peer}`,
+  }
+}
+
+/** FRR learns the address of an unnumbered peer from its router advertisements (RFC 4861 section 4.2). */
+function unnumbered({ node, peer, spec }: Session): Remedy {
+  return {
+    why: `no unnumbered router answers on ${spec.interface} (spec.interface of BGPPeer ${peer})`,
+    fix: `on ${node}, run ip -6 neighbor show dev ${spec.interface}`,
+    candidates: [
+      { cause: `${node} has no such interface, or it is down`, test: 'that fails' },
+      { cause: 'the router sends no router advertisements, or has no unnumbered neighbor there', test: 'it does not' },
+    ],
   }
 }
 

@@ -21,7 +21,7 @@ import {
   TCP_FLAGS,
 } from './capture-format.ts'
 
-export const linuxRouterWatch: RouterWatch = { capture, isConnected, isTaken }
+export const linuxRouterWatch: RouterWatch = { capture, isConnected, isUnacknowledged, isTaken }
 
 /** The bit A, in the second byte after the UDP header (RFC 5880 section 4.1). */
 const AUTHENTICATION = { at: 8 + 1, bit: 0x04 }
@@ -65,12 +65,23 @@ function read(packet: Uint8Array, { isOutgoing }: PacketOrigin, family: Family):
 
 const ESTABLISHED = '01'
 
-/** A socket of IPv6 shows an IPv4 router as a mapped address, which ends with the same digits. */
+/** With the least time-out of 200 ms, which doubles each time (RFC 6298 section 5.5), so many take 1.4 s. */
+const RETRANSMISSIONS = 3
+
+type Socket = ReturnType<typeof socketsIn>[number]
+
 function isConnected(router: Address, port: number): boolean {
-  return foreignSockets('tcp').some(
-    ({ local, remote, state }) =>
-      state === ESTABLISHED && remote.address.endsWith(digitsOf(router)) && [local.port, remote.port].includes(port),
-  )
+  return foreignSockets('tcp').some(socket => isSession(socket, router, port))
+}
+
+function isUnacknowledged(router: Address, port: number): boolean {
+  const sessions = socketsIn('tcp').filter(socket => isSession(socket, router, port))
+  return sessions.length > 0 && sessions.every(({ retransmissions }) => retransmissions >= RETRANSMISSIONS)
+}
+
+/** A socket of IPv6 shows an IPv4 router as a mapped address, which ends with the same digits. */
+function isSession({ local, remote, state }: Socket, router: Address, port: number): boolean {
+  return state === ESTABLISHED && remote.address.endsWith(digitsOf(router)) && [local.port, remote.port].includes(port)
 }
 
 function isTaken(port: number): boolean {
@@ -100,8 +111,8 @@ function digitsOf(address: Address): string {
 function socketsIn(protocol: 'tcp' | 'udp') {
   const endOf = (text = '') => ({ address: text.split(':')[0]!, port: Number.parseInt(text.slice(-4), 16) })
   return [protocol, `${protocol}6`].flatMap(linesOf).map(line => {
-    const [, local, remote, state, , , , , , inode] = line.trim().split(/\s+/)
-    return { local: endOf(local), remote: endOf(remote), state, inode }
+    const [, local, remote, state, , , timeouts = '0', , , inode] = line.trim().split(/\s+/)
+    return { local: endOf(local), remote: endOf(remote), state, retransmissions: Number.parseInt(timeouts, 16), inode }
   })
 }
 

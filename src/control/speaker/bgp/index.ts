@@ -1,4 +1,5 @@
 export type { BgpBackend, Peers, Routes } from './backend.ts'
+export { type Connections, correctionsOf } from './connections.ts'
 export { FirstRoutes, type SeparateDaemon } from './first-routes.ts'
 export { withFrrK8sNames } from './frrk8s-metrics.ts'
 export { GatewayPeers } from './gateways.ts'

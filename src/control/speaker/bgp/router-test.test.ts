@@ -50,6 +50,7 @@ test('only segments of the BGP port show that a SYN leaves or is answered', asyn
   const watch = {
     capture: () => () => [segment(true, 179), segment(false, 22)],
     isConnected: () => true,
+    isUnacknowledged: () => false,
     isTaken: () => false,
   }
   const seen = { synLeaves: true, answerArrives: false, hasOtherConnection: true }
@@ -99,7 +100,12 @@ test("the router of FRR's session is tested with its password, unless FRR is con
   const testOf = (one: Peer) => testRouterOfDaemon(one, () => 'active', { streams: { connect }, clock })
   assert.equal(await testOf(peer), undefined)
   assert.equal((await testOf({ ...peer, password: 'secret' }))?.answer, 'refused')
-  const routerWatch = { capture: () => undefined, isConnected: () => true, isTaken: () => false }
+  const routerWatch = {
+    capture: () => undefined,
+    isConnected: () => true,
+    isUnacknowledged: () => false,
+    isTaken: () => false,
+  }
   const ports = { streams: { connect }, clock, routerWatch }
   assert.equal(await testRouterOfDaemon({ ...peer, password: 'secret' }, () => 'active', ports), undefined)
   assert.deepEqual(

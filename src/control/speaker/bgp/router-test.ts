@@ -128,6 +128,7 @@ function answerOf(target: StreamTarget, { streams, clock }: TestPorts): Promise<
       closed: (_, code) => {
         if (isConnected || code === 'ECONNRESET') end('closed')
         else if (code === 'EADDRNOTAVAIL' && target.source !== undefined) end('noSource')
+        else if (code === 'ENODEV') end('noDevice')
         else end(code === 'ECONNREFUSED' ? 'refused' : 'unreachable')
       },
     })
