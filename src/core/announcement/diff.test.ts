@@ -91,5 +91,8 @@ test('the event text for missing interfaces is upstream text', () => {
 test('one usable interface is enough, present ones are listed in name order', () => {
   assert.equal(announcement(['eth1', 'eth0'], [down, eth0]).addresses[0]?.failure, undefined)
   assert.match(announcement(['eth1'], [down, eth0]).addresses[0]?.failure?.message ?? '', /cannot be used/)
+  const inBridge = { ...down, portOf: 'br0' }
+  const port = announcement(['eth1'], [inBridge]).addresses[0]
+  assert.match(port?.failure?.message ?? '', /it is a port of br0/)
   assert.deepEqual(presentInterfaces(new Set(['eth1', 'eth0', 'x']), [down, eth0]), ['eth0', 'eth1'])
 })

@@ -8,6 +8,8 @@ export interface LocalInterface {
   readonly name: string
   /** Whether it can carry packets now. */
   readonly usable: boolean
+  /** The bridge or bond that has it as a port, and gets its packets. */
+  readonly portOf?: string
 }
 
 /**
@@ -32,9 +34,10 @@ export function announceOn(
 function whyUnusable(selected: ReadonlySet<string>, local: readonly LocalInterface[]): string | undefined {
   const present = local.filter(({ name }) => selected.has(name))
   if (present.length === 0) return "doesn't exist" // upstream's event text
-  return present.some(({ usable }) => usable)
-    ? undefined
-    : 'cannot be used (down, without carrier, or its switch port does not forward yet)'
+  if (present.some(({ usable }) => usable)) return undefined
+  const { portOf } = present[0]!
+  if (portOf !== undefined) return `cannot be used (it is a port of ${portOf})`
+  return 'cannot be used (down, without carrier, or its switch port does not forward yet)'
 }
 
 /** The selected interfaces that exist on this node, sorted. */

@@ -44,7 +44,7 @@ export function whyNoInterface(node: string, said: string, subject: ServiceSubje
   const state = /" (.*) in assigned node/.exec(said)?.[1] ?? 'is missing or down'
   return {
     why: `spec.interfaces of ${found.name} has ${shortList(found.wanted)}, which on ${node} ${state}`,
-    fix: `bring that interface up, or name one that exists and is up${instead}`,
+    fix: `name an interface that exists, is up and is no port of a bridge or bond${instead}`,
   }
 }
 

@@ -261,8 +261,8 @@ function notReported(session: Session): Finding[] {
     const fix = `see that frr-k8s runs on ${session.node}, and read its log`
     return [unknown(`${name} belongs to frr-k8s, which does not report it`, { ...detailsOf(session), fix })]
   }
-  const summary = `${name} was ${state} when frr-k8s last looked, which may be two minutes ago`
-  const fix = 'repeat this without --passive, or run vtysh -c "show bgp summary" in the Pod of frr-k8s'
+  const summary = `${name} was not established (${state}) when frr-k8s last looked, which may be two minutes ago`
+  const fix = 'run vtysh -c "show bgp summary" in the Pod of frr-k8s; unless you give --passive, diagnose tests it too'
   return [unknown(summary, { ...detailsOf(session), fix })]
 }
 

@@ -4,11 +4,12 @@ import { whyIdle } from '../explain/index.ts'
 import { bgpModeOf } from '../source/index.ts'
 import { fail, warn } from './check.ts'
 import type { ServiceSubject } from './facts.ts'
+import { namespaceOf } from './installation.ts'
 import { nodeOf, whyExcluded } from './placement.ts'
 import { type Ailment, ailmentOf } from './pod-trouble.ts'
 import { GUIDE, type Rows } from './row.ts'
 import { SESSION_PROBLEMS } from './session-causes.ts'
-import { advertising } from './sessions.ts'
+import { advertising, sessionsOfService } from './sessions.ts'
 
 const OWNER = 'the DaemonSet of frr-k8s'
 
@@ -17,15 +18,21 @@ export const FRR_K8S: Rows = [
     code: 'frrK8sDown',
     check: 'frr-k8s',
     seen: 'a node that announces by BGP has no ready Pod of frr-k8s, and no session',
-    unless: "frr-k8s runs in another namespace than MetalLB's",
+    unless: "frr-k8s runs in another namespace than MetalLB's, and reports the session",
     anchor: GUIDE.running,
     explains: ['sessionNotReported', ...SESSION_PROBLEMS],
     service(subject) {
       const { pods = [] } = subject.cluster
       const daemons = pods.filter(isDaemon)
-      if (bgpModeOf(pods) !== 'frr-k8s' || daemons.length === 0) return undefined
+      if (bgpModeOf(pods) !== 'frr-k8s') return undefined
       const views = advertising(subject)
+      // If it runs in another namespace, it shows by its reports and its connections.
+      const isAbsent = (node: string) =>
+        sessionsOfService(subject).some(
+          one => one.node === node && one.state === 'unknown' && one.test?.answer === 'open' && !one.cause,
+        )
       const lacking = views
+        .filter(({ node }) => daemons.length > 0 || isAbsent(node))
         .filter(({ sessions }) => sessions.every(({ state }) => state !== 'established'))
         .filter(({ node }) => !daemons.some(pod => nodeOf(pod) === node && whyIdle(pod) === undefined))
       const report = lacking.length === views.length ? fail : warn
@@ -44,6 +51,11 @@ function isDaemon({ metadata, spec }: PodResource): boolean {
 }
 
 function whyNotOn(name: string, daemons: readonly PodResource[], subject: ServiceSubject): Ailment {
+  if (daemons.length === 0)
+    return {
+      why: 'it reports no session, and does not connect to the router, which takes connections',
+      fix: `install frr-k8s, of which namespace ${namespaceOf(subject.cluster)} has no Pod, or correct --frrk8s-namespace`,
+    }
   const own = daemons.find(pod => nodeOf(pod) === name)
   if (own !== undefined) return ailmentOf(own, subject)
   const node = subject.cluster.snapshot.nodes?.find(({ metadata }) => metadata.name === name)

@@ -15,10 +15,11 @@ export function refused(subject: ServiceSubject): Finding | undefined {
   if (allocation === undefined || allocation.notHandled !== undefined || allocation.next.length > 0) return undefined
   const { summary } = allocation
   // What keeps a pool that is meant for the Service says more than why the others are not.
-  const rank = (reason: Reason) =>
-    lacksFamily(reason, subject)
-      ? OTHER_POOL.length + Number(reason.code === 'autoAssignOff')
-      : OTHER_POOL.indexOf(reason.code)
+  const rank = (reason: Reason) => {
+    const isManual = reason.code === 'autoAssignOff'
+    if (lacksFamily(reason, subject)) return OTHER_POOL.length + Number(isManual)
+    return isManual && specOfPool(reason, subject)?.serviceAllocation ? -1 : OTHER_POOL.indexOf(reason.code)
+  }
   const reasons = allocation.reasons.toSorted((a, b) => rank(a) - rank(b))
   const considered = reasons.map(formatReason).filter(text => text !== summary)
   return fail(refusalOf(summary, reasons, subject), {
@@ -94,6 +95,11 @@ function specOfPool({ object }: Reason, { cluster }: ServiceSubject): IPAddressP
   return cluster.snapshot.pools?.find(({ metadata }) => metadata.name === object?.name)?.spec
 }
 
+function isUnused({ object }: Reason, { cluster }: ServiceSubject): boolean {
+  const { status } = cluster.snapshot.pools?.find(({ metadata }) => metadata.name === object?.name) ?? {}
+  return status?.assignedIPv4 === 0 && status.assignedIPv6 === 0
+}
+
 function hasOnlyBuggyIPs(spec: IPAddressPoolResource['spec'] | undefined): boolean {
   return Boolean(spec?.avoidBuggyIPs && spec.addresses?.every(range => /\.(0|255)\/32$/.test(range)))
 }
@@ -135,6 +141,8 @@ function adviceFor([reason]: readonly Reason[], subject: ServiceSubject): string
     return `give the Service the annotation metallb.io/address-pool: ${object?.name}, or change spec.autoAssign`
   if (code === 'notInAnyPool') return 'add the address to an IPAddressPool, or let the Service request another one'
   if (code === 'waitingForLease' || code === 'noLease') return 'kubectl get dhcpleases shows the state of the lease'
+  if (code === 'poolFull' && isUnused(reason!, subject))
+    return `give ${name} addresses that the cluster does not use itself, and that are not reserved`
   if (code === 'poolFull')
     return `add addresses to spec.addresses of ${name}, or delete a Service that has one: metallbctl get addresses lists them`
   if (object === undefined || code === 'inPool' || code === 'otherPoolRequested')

@@ -3,7 +3,7 @@ import type { NodeResource, PodResource } from '../../api/index.ts'
 import { formatSelector, selectorMatches } from '../../core/labels.ts'
 import { shortList } from '../../core/words.ts'
 import { type Cluster, podsOf } from '../source/index.ts'
-import { keysOf, labelsUnder } from './selectors.ts'
+import { foundUnder, keysOf } from './selectors.ts'
 import type { Fault } from './sentence.ts'
 
 export type Placement = Pick<NonNullable<PodResource['spec']>, 'nodeSelector' | 'tolerations' | 'affinity'>
@@ -63,12 +63,15 @@ function whyUnselected(placement: Placement, node: NodeResource, owner?: string)
   const { name, labels = {} } = node.metadata
   const wants = (field: string, wanted: string, keys: readonly string[]) =>
     `${owner ? `the ${field} of ${owner}` : `the speakers' ${field}`} wants ${wanted}, ` +
-    `and ${name} has ${labelsUnder(keys, labels)}`
+    `and ${name} has ${foundUnder(keys, labels)}`
   const [key, value] = Object.entries(placement.nodeSelector ?? {}).find(([key, value]) => labels[key] !== value) ?? []
   if (key !== undefined)
     return {
       why: wants('nodeSelector', `${key}=${value}`, [key]),
-      fix: `change nodeSelector of ${owner ?? SPEAKERS}, or run kubectl label node ${name} ${key}=${value} --overwrite`,
+      // A role says what a node is, and is not given to it for the sake of a Pod.
+      fix: key.startsWith('node-role.kubernetes.io/')
+        ? `change nodeSelector of ${owner ?? SPEAKERS}`
+        : `change nodeSelector of ${owner ?? SPEAKERS}, or run kubectl label node ${name} ${key}=${value} --overwrite`,
     }
   // Comparisons of numbers are not evaluated.
   const terms = termsOf(placement).map(({ matchExpressions = [] }) => ({

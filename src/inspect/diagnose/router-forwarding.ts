@@ -7,6 +7,9 @@ import { announcingNodes, hasLocalPolicy, layer2Nodes, type ServiceSubject, sour
 import type { Fate, Traced } from './follow.ts'
 import { countOf, LEAST_LOST, lossesOf } from './losses.ts'
 import { GUIDE, type Rows } from './row.ts'
+import { quoted } from './sentence.ts'
+import { downFor } from './session-causes.ts'
+import { isDown, sessionsOfService } from './sessions.ts'
 
 const NO_ROUTE: readonly Candidate[] = [
   {
@@ -43,9 +46,10 @@ export const ROUTER_FORWARDING: Rows = [
         const none = `${router} is sent the route to ${address}, but does not forward test packets to it`
         const { rejection } = lost.find(fate => fate.rejection !== undefined) ?? {}
         if (lost.length === fates.length) {
-          if (rejection === 'noRoute') return (isOnlyWay ? fail : report)(none, { fix: show, candidates: NO_ROUTE })
+          const candidates = [...lostSession(via, subject), ...NO_ROUTE]
+          if (rejection === 'noRoute') return (isOnlyWay ? fail : report)(none, { fix: show, candidates })
           if (rejection !== 'reset' && rejection !== 'portUnreachable')
-            return reportAll(none, { fix: show, candidates: [...NO_ROUTE, FILTER] })
+            return reportAll(none, { fix: show, candidates: [...candidates, FILTER] })
           return reportAll(
             `${router} refuses packets ${flow}: it has a rule that rejects or redirects them, or the address`,
             {
@@ -113,4 +117,14 @@ function byRouter(subject: ServiceSubject) {
       return { via, address, flow, fates: same.flatMap(({ fates }) => fates), cutOff }
     },
   )
+}
+
+/** A node notices the end of a session only after the hold time. What keeps the others down may have ended it. */
+function lostSession(router: string | undefined, subject: ServiceSubject): Candidate[] {
+  const sessions = sessionsOfService(subject).filter(({ spec }) => spec.peerAddress === router)
+  const down = sessions.find(isDown)
+  if (down === undefined) return []
+  const { why = down.notification ?? down.why } = downFor(down).remedy(down, sessions)
+  const cause = `the router has lost all sessions, like that of ${down.node}${why ? ` (${quoted(why)})` : ''}`
+  return [{ cause, test: 'show bgp summary has none established' }]
 }

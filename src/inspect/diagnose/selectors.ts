@@ -16,7 +16,7 @@ export function wantedAndFound(selectors: readonly LabelSelector[], objects: rea
 }
 
 /** A key with a prefix is too long to stand twice in a headline. */
-function foundUnder(keys: readonly string[], labels: Labels): string {
+export function foundUnder(keys: readonly string[], labels: Labels): string {
   const [key = ''] = keys
   if (keys.length > 1 || !key.includes('/')) return labelsUnder(keys, labels)
   return Object.hasOwn(labels, key) ? `the value "${labels[key]}"` : 'no such label'

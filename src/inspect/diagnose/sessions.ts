@@ -120,11 +120,13 @@ export function specOf(peer: string, { snapshot }: Cluster): Session['spec'] {
   return snapshot.peers?.find(({ metadata }) => metadata.name === peer)?.spec ?? {}
 }
 
-/** Neither working nor unknown. What frr-k8s reported minutes ago is not known to be so now. */
+/**
+ * Neither working nor unknown. What frr-k8s reported minutes ago is not known to be so now, but a speaker
+ * tests the router only if FRR has no connection to it.
+ */
 export function isDown({ state, cause, mayBeOld, test }: Session): boolean {
-  const isOutOfReach = ['refused', 'none', 'unreachable', 'noSource', 'noDevice'].includes(test?.answer ?? '')
   if (cause === 'unacknowledged') return true
-  return state !== 'established' && (cause !== undefined || isOutOfReach || (state !== 'unknown' && !mayBeOld))
+  return state !== 'established' && (cause !== undefined || test !== undefined || (state !== 'unknown' && !mayBeOld))
 }
 
 export function evidenceOf({ neighbor }: Session): string[] {

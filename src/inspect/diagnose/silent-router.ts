@@ -150,13 +150,16 @@ function wrongTtl({ peer, annotations }: Session): Remedy {
   }
 }
 
-export function whyUnacknowledged({ peer }: Session): Remedy {
+export function whyUnacknowledged(session: Session): Remedy {
+  const { peer } = session
+  const password = { cause: `BGPPeer ${peer} has got another password than the router`, test: 'it logs bad signatures' }
   return {
     why: "the router does not acknowledge the node's TCP segments, although the session counts as established",
     fix: `on the router, look at the state of the neighbor, and whether it has TTL security (GTSM)`,
     candidates: [
       { cause: `the router has TTL security, and BGPPeer ${peer} lacks ${TTL_SECURITY}`, test: 'it has that' },
-      { cause: 'the router is down, or a filter has begun to drop the session', test: 'it has not' },
+      ...(isSigned(session) ? [password] : []),
+      { cause: 'the router is down, or a filter has begun to drop the session', test: 'none of that is so' },
     ],
   }
 }
@@ -193,9 +196,9 @@ function unknownNeighbor({ node, peer, spec: { sourceAddress }, test }: Session)
   const instead =
     sourceAddress === source ? '(spec.sourceAddress)' : `(spec.sourceAddress ${sourceAddress} is not on it)`
   return {
-    why: `the router does not know this node as neighbor ${source}${sourceAddress ? ` ${instead}` : ''}`,
+    why: `the router has no neighbor ${source}${sourceAddress ? ` ${instead}` : ''}, or has shut it down`,
     fix:
-      `it closes the connection: configure and enable the neighbor ${source} and its address family on the router, ` +
+      `configure and enable the neighbor ${source} and its address family on the router, ` +
       `or correct spec.sourceAddress or spec.peerAddress of BGPPeer ${peer}`,
   }
 }

@@ -226,10 +226,11 @@ export class Layer2Protocol implements AnnounceProtocol {
 
   #local(): LocalInterface[] {
     const { interfaces, excludes = () => false } = this.#options
-    return interfaces
-      .current()
+    const links = interfaces.current()
+    const nameOf = (wanted?: number) => (wanted ? links.find(({ index }) => index === wanted)?.name : undefined)
+    return links
       .filter(({ name }) => !excludes(name))
-      .map(one => ({ name: one.name, usable: isUsable(one) }))
+      .map(one => ({ name: one.name, usable: isUsable(one), portOf: nameOf(one.master) }))
   }
 }
 

@@ -1,0 +1,3 @@
+base: new-service
+cluster snapshot pools lan spec addresses: [192.168.10.11-192.168.10.13]
+cluster snapshot pools lan status: { assignedIPv4: 0, assignedIPv6: 0 }
