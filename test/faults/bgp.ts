@@ -104,7 +104,7 @@ export const BGP: readonly Fault[] = [
     provoke: scene =>
       scene.configureRouter(config => config.replace(/neighbor 192\.168\.10\.1(\d)/g, 'neighbor 192.168.10.9$1')),
     ...routed,
-    says: /does not know this node/,
+    says: /has no neighbor 192/,
   },
   {
     name: 'the router is reached from another address than it expects',
@@ -123,7 +123,7 @@ export const BGP: readonly Fault[] = [
     },
     ...routed,
     status: 'warn',
-    says: /on node1.*does not know this node/,
+    says: /on node1.*has no neighbor 192/,
   },
   {
     name: 'the router demands a TTL of 255',

@@ -106,7 +106,10 @@ function refusal(status: number, path: string, text: string): KubeError {
         `the speaker does not serve ${path}: 404, it may be another version or another program`,
         { status },
       )
-    default:
-      return new KubeError('SERVER', `HTTP status ${status}: ${text.slice(0, 200)}`, { status })
+    default: {
+      const isUnchecked = status === 500 && /^(Authentication|Authorization for user .*) failed/.test(text)
+      const why = isUnchecked ? 'it cannot ask the API server about your rights' : text.slice(0, 200)
+      return new KubeError('SERVER', `HTTP status ${status}: ${why}`, { status })
+    }
   }
 }

@@ -89,3 +89,8 @@ test('a variable in place of a requested address is named', () => {
     assert.match(outcome(change).reasons[0]!.message, /^invalid \S+ "\$LB_IP" \(\$LB_IP is a variable: .*\)$/)
   assert.equal(outcome({ loadBalancerIP: 'x' }).reasons[0]!.message, 'invalid spec.loadBalancerIP "x"')
 })
+
+test('a requested address with a prefix length is told so', () => {
+  const [reason] = outcome({ annotations: { 'metallb.io/loadBalancerIPs': '192.0.2.9/32' } }).reasons
+  assert.match(reason!.message, /"192.0.2.9\/32" \(write it without a prefix length\)$/)
+})

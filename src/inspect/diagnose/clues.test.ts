@@ -7,6 +7,7 @@ import { object, pod, service } from '../../testing/cluster-objects.ts'
 import { aCluster, byNode, type Fault } from '../../testing/diagnosis.ts'
 import { FakeClock } from '../../testing/fake-clock.ts'
 import { cluesAboutApiServer, cluesAboutBackends, cluesAboutComplaints, cluesAboutPods } from './clues.ts'
+import { complaintsOf, logOf } from './logs.ts'
 
 /** Kinds that are not given may not be listed. Without `log`, logs may not be read. */
 function reading(lists: Record<string, object[]>, log?: string) {
@@ -275,3 +276,16 @@ for (const [durations, clues] of [
     }
     assert.deepEqual([await cluesAboutApiServer({ http: { request }, clock }), left], [clues, []])
   })
+
+test('what the controller said about an earlier Service of the same name is left out', async () => {
+  const line = (ts: string) => JSON.stringify({ level: 'error', msg: `at ${ts}`, service: 'shop/web', ts })
+  const log = ['2026-07-01T07:59:59Z', '2026-07-01T08:00:00Z'].map(line).join('\n')
+  const metadata = { name: 'web', namespace: 'shop', creationTimestamp: '2026-07-01T08:00:00Z' }
+  const said = await complaintsOf(pod('controller', 'controller-0'), 'controller', metadata, reading({}, log))
+  assert.deepEqual(said, ['at 2026-07-01T08:00:00Z'])
+})
+
+test('the last line of a container that runs is no complaint', async () => {
+  const running = speakerWith({ name: 'frr', ready: false, restartCount: 0, state: { running: {} } })
+  assert.deepEqual(await logOf(running, reading({}, 'rcvd End-of-RIB')), [])
+})

@@ -46,6 +46,8 @@ export interface Fate {
   /** The MAC of the next hop is not one of the node that has its address. */
   readonly hasWrongMac?: true
   readonly obstacle?: Obstacle
+  /** It was not seen to leave untranslated: the node only asks who has the Service's address. */
+  readonly isInferred?: true
   /** `interface` is a bridge or bond, and it left by none of its ports. */
   readonly isHeld?: boolean
   /** What the kernel of the node has counted as dropped meanwhile. */
@@ -214,7 +216,7 @@ class Packet {
     const isRejected = rejection === 'reset' || rejection === 'prohibited' || rejection === 'portUnreachable'
     const obstacle = isRejected && last.obstacle?.why === 'noNeighbor' ? undefined : last.obstacle
     if (obstacle !== undefined && endpoint === undefined && !isAnswer) {
-      if (obstacle.to === address) return { end: 'untranslated', node, obstacle }
+      if (obstacle.to === address) return { end: 'untranslated', node, isInferred: true }
       if (!this.#context.endpoints.some(one => one.address === obstacle.to))
         return this.#diverted({ address: obstacle.to }, false)
     }

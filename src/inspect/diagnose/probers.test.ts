@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { answeredBy, aView, byNode, IP, probed, VIEWS } from '../../testing/diagnosis.ts'
-import { clientRoutes, probersFor, unansweredIn } from './probers.ts'
+import { clientRoutes, hostsToPing, probersFor, unansweredIn } from './probers.ts'
 
 const { answers } = probed().probes
 const unanswered = probed(byNode(() => ({ neighbors: [answeredBy()] }))).probes.answers
@@ -54,4 +54,16 @@ test('by BGP they send to the internal address of each announcing node', () => {
       ['n3', routes.slice(1)],
     ],
   )
+})
+
+test('the gateway is pinged for an address outside its subnet too, unless the advertisement names interfaces', () => {
+  const reach = [{ to: 'default' as const, address: '198.51.100.1', interface: 'eth0', gateway: '192.0.2.1' }]
+  const pinged = (onLink: boolean, interfaces: 'all' | string[]) => {
+    const view = aView('n1', { layer2: true })
+    const verdict = { ...view.verdict!, layer2: { ...view.verdict!.layer2, interfaces } }
+    const answer = { ...answers[0]!, neighbors: [{ ...answeredBy(), onLink }], reach }
+    return hostsToPing(answer, undefined, [{ ...view, verdict }])
+  }
+  assert.deepEqual([pinged(true, ['eth0']), pinged(false, 'all')], [['192.0.2.1'], ['192.0.2.1']])
+  assert.deepEqual(pinged(false, ['vlan20']), [])
 })

@@ -66,7 +66,7 @@ function untranslated(loss: Loss, subject: ServiceSubject): Finding {
       }),
     })
   // The kernel also asks who has the address after a ping to it, while a filter drops what is translated.
-  if (fate.obstacle !== undefined)
+  if (fate.isInferred)
     return report(
       loss,
       subject,

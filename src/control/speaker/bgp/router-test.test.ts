@@ -113,3 +113,19 @@ test("the router of FRR's session is tested with its password, unless FRR is con
     ['secret'],
   )
 })
+
+test('a source address or a VRF that the node lacks is not taken for an unreachable router', async () => {
+  const target = { ...TARGET, source: parseAddress('192.0.2.9')! }
+  const answerTo = async (code: string) => {
+    const clock = new FakeClock()
+    const connect = (_: StreamTarget, events: StreamEvents) => {
+      clock.after(1, () => events.closed('failed', code))
+      return { destroy: () => {} } as Stream
+    }
+    const testing = testRouter('tor', target, () => 'connect', { streams: { connect }, clock })
+    await clock.advanceAsync(1)
+    return (await testing).answer
+  }
+  const answers = await Promise.all(['EADDRNOTAVAIL', 'ENODEV', 'EHOSTUNREACH'].map(answerTo))
+  assert.deepEqual(answers, ['noSource', 'noDevice', 'unreachable'])
+})
