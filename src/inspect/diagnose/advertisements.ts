@@ -4,7 +4,7 @@ import { poolHas } from '../../core/link-prefix/index.ts'
 import { shortList } from '../../core/words.ts'
 import { parsedConfig } from '../source/index.ts'
 import type { ServiceSubject } from './facts.ts'
-import { wantedAndFound } from './selectors.ts'
+import { keysOf, nearestFirst, wantedAndFound } from './selectors.ts'
 import type { Fault } from './sentence.ts'
 
 /** The Service's pool, and every advertisement. */
@@ -61,7 +61,7 @@ export function whyNotSelected(subject: ServiceSubject): Fault | undefined {
   if (ofService !== undefined) {
     const { ad, name, spec } = ofService
     if (ad.nodes.size > 0 || !spec.nodeSelectors?.length) return undefined
-    const { nodes = [] } = snapshot
+    const nodes = nearestFirst(snapshot.nodes ?? [], keysOf(spec.nodeSelectors))
     const first = wantedAndFound(spec.nodeSelectors, nodes.slice(0, 1))
     return {
       why: `spec.nodeSelectors of ${name} selects no node, as it ${first}`,

@@ -1,7 +1,7 @@
 /** Problems of frr-k8s, which has the BGP sessions of its node in that mode. */
 import type { PodResource } from '../../api/index.ts'
 import { whyIdle } from '../explain/index.ts'
-import { bgpModeOf } from '../source/index.ts'
+import { bgpModeOf, podsOf, settingOf } from '../source/index.ts'
 import { fail, warn } from './check.ts'
 import type { ServiceSubject } from './facts.ts'
 import { namespaceOf } from './installation.ts'
@@ -14,6 +14,26 @@ import { advertising, sessionsOfService } from './sessions.ts'
 const OWNER = 'the DaemonSet of frr-k8s'
 
 export const FRR_K8S: Rows = [
+  {
+    code: 'frrK8sInOtherNamespace',
+    check: 'frr-k8s',
+    seen: 'frr-k8s runs beside the speakers, and `--frrk8s-namespace` names another namespace',
+    unless: 'a session is reported',
+    anchor: GUIDE.running,
+    explains: ['sessionNotReported', 'routeNotSent', 'speakerNotReady', ...SESSION_PROBLEMS],
+    service(subject) {
+      const { pods = [] } = subject.cluster
+      const [speaker] = podsOf('speaker', pods)
+      const wanted = speaker && settingOf(speaker, 'frrk8s-namespace', 'FRRK8S_NAMESPACE')
+      const actual = pods.find(isDaemon)?.metadata.namespace
+      const sessions = sessionsOfService(subject)
+      if (!wanted || actual === undefined || wanted === actual || sessions.length === 0) return undefined
+      if (sessions.some(({ state }) => state !== 'unknown')) return undefined
+      return fail(`the speakers configure frr-k8s in namespace ${wanted}, and it runs in ${actual}`, {
+        fix: `set FRRK8S_NAMESPACE or --frrk8s-namespace in the speakers' DaemonSet to ${actual}`,
+      })
+    },
+  },
   {
     code: 'frrK8sDown',
     check: 'frr-k8s',

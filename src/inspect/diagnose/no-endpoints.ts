@@ -108,8 +108,11 @@ function whyNotSelected({ service, clues: { nearestPod, podElsewhere } = {}, clu
   const { name, labels } = nearestPod
   const wrong = Object.keys(selector).filter(key => labels[key] !== selector[key])
   const moved = Object.keys(labels).filter(key => wrong.some(one => selector[one] === labels[key]))
+  // The labels that fit would fill the headline.
+  const fitsPartly = wrong.length < Object.keys(selector).length
+  const miss = fitsPartly ? `no Pod matches ${excerpt(labelsUnder(wrong, selector))} of its selector` : none
   return {
-    why: `${none}, and Pod ${name} has ${labelsUnder([...new Set([...wrong, ...moved])], labels)}`,
+    why: `${miss}, and Pod ${name} has ${labelsUnder([...new Set([...wrong, ...moved])], labels)}`,
     fix: `correct spec.selector of the Service, or the labels of Pod ${name} and its workload`,
   }
 }

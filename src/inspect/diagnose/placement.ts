@@ -3,7 +3,7 @@ import type { NodeResource, PodResource } from '../../api/index.ts'
 import { formatSelector, selectorMatches } from '../../core/labels.ts'
 import { shortList } from '../../core/words.ts'
 import { type Cluster, podsOf } from '../source/index.ts'
-import { foundUnder, keysOf } from './selectors.ts'
+import { foundUnder, keysOf, nearestFirst } from './selectors.ts'
 import type { Fault } from './sentence.ts'
 
 export type Placement = Pick<NonNullable<PodResource['spec']>, 'nodeSelector' | 'tolerations' | 'affinity'>
@@ -29,7 +29,10 @@ export function nodeOf({ spec = {} }: PodResource): string | undefined {
 export function whyNowhere(placement: Placement, { snapshot }: Cluster, owner?: string): Fault | undefined {
   const { nodes = [] } = snapshot
   const selected = nodes.filter(node => whyUnselected(placement, node, owner) === undefined)
-  const faults = (selected.length > 0 ? selected : nodes).map(node => whyExcluded(placement, node, owner))
+  const keys = [...Object.keys(placement.nodeSelector ?? {}), ...keysOf(termsOf(placement))]
+  const faults = nearestFirst(selected.length > 0 ? selected : nodes, keys).map(node =>
+    whyExcluded(placement, node, owner),
+  )
   return faults.includes(undefined) ? undefined : faults[0]
 }
 

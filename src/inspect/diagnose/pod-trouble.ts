@@ -255,7 +255,7 @@ function probeRemedy(patient: Patient): string {
     ...(resources?.limits?.cpu ? [`a cpu limit of ${resources.limits.cpu}`] : []),
   ]
   const declared = facts.length === 0 ? '' : `, whose container has ${facts.join(' and ')}`
-  return `correct the ${probeIn(patient.event)} of ${patient.name}${declared}; or let the program pass it`
+  return `correct the ${probeIn(patient.event)} of ${ownerOf(patient.pod)}${declared}; or let the program pass it`
 }
 
 function probedIn({ pod: { spec, status }, event }: Patient) {

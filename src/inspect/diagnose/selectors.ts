@@ -1,6 +1,7 @@
 /** Says what a selector wants, and what is there instead. */
 import { formatSelector, type LabelSelector, type Labels } from '../../core/labels.ts'
 import type { KubeObject } from '../../core/object.ts'
+import { EXCLUDE_LABEL } from '../../core/service.ts'
 import { shortList } from '../../core/words.ts'
 
 /** `rack=b, no label zone`. */
@@ -20,6 +21,13 @@ export function foundUnder(keys: readonly string[], labels: Labels): string {
   const [key = ''] = keys
   if (keys.length > 1 || !key.includes('/')) return labelsUnder(keys, labels)
   return Object.hasOwn(labels, key) ? `the value "${labels[key]}"` : 'no such label'
+}
+
+/** The best examples for a selector that misses: nodes that have one of its keys, and then those that may announce. */
+export function nearestFirst<Node extends KubeObject>(nodes: readonly Node[], keys: readonly string[]): Node[] {
+  const rank = ({ metadata: { labels = {} } }: Node) =>
+    2 * Number(keys.some(key => Object.hasOwn(labels, key))) + Number(!Object.hasOwn(labels, EXCLUDE_LABEL))
+  return nodes.toSorted((a, b) => rank(b) - rank(a))
 }
 
 export function keysOf(selectors: readonly LabelSelector[]): string[] {
