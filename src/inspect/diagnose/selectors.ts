@@ -23,10 +23,10 @@ export function foundUnder(keys: readonly string[], labels: Labels): string {
   return Object.hasOwn(labels, key) ? `the value "${labels[key]}"` : 'no such label'
 }
 
-/** The best examples for a selector that misses: nodes that have one of its keys, and then those that may announce. */
+/** The best examples for a selector that misses: nodes that have most of its keys, and then those that may announce. */
 export function nearestFirst<Node extends KubeObject>(nodes: readonly Node[], keys: readonly string[]): Node[] {
   const rank = ({ metadata: { labels = {} } }: Node) =>
-    2 * Number(keys.some(key => Object.hasOwn(labels, key))) + Number(!Object.hasOwn(labels, EXCLUDE_LABEL))
+    2 * keys.filter(key => Object.hasOwn(labels, key)).length + Number(!Object.hasOwn(labels, EXCLUDE_LABEL))
   return nodes.toSorted((a, b) => rank(b) - rank(a))
 }
 
