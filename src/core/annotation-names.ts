@@ -111,7 +111,23 @@ export function unknownAnnotations(
       message: `${key} has no effect as a label`,
       hint: 'move it to metadata.annotations',
     })),
+    ...(kind === 'Service' ? overridden(annotations) : []),
   ]
+}
+
+/** Of an annotation with both prefixes, only the one with the new prefix is read. */
+function overridden(annotations: Labels): Hinted[] {
+  return Object.keys(annotations).flatMap(key => {
+    const current = key.replace(OLD_PREFIX, PREFIX)
+    const differs = Object.hasOwn(annotations, current) && annotations[current] !== annotations[key]
+    if (!differs || !isDeprecatedAnnotation(key) || current === PREFIX + WRITTEN) return []
+    const [ignored, read] = [key, current].map(one => `${one}=${excerpt(String(annotations[one]))}`)
+    return {
+      path: `metadata.annotations[${key}]`,
+      message: `${ignored} has no effect beside ${read}`,
+      hint: `remove it, and give ${current} the value that you want`,
+    }
+  })
 }
 
 /** Also a real name without its prefix, or with a mistyped one. Other load balancers have the same names. */

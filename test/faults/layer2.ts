@@ -57,7 +57,7 @@ export const LAYER2: readonly Fault[] = [
       return scene.exec('router', `ip address add ${address}`, `ip address del ${address}`)
     },
     phase: 'l2-answer',
-    says: /a host outside the cluster \(02:00:00:00:00:01\) answers for/,
+    says: /the nodes' gateway \(02:00:00:00:00:01\) answers for/,
     isTypical: true,
   },
   {
@@ -107,9 +107,8 @@ export const LAYER2: readonly Fault[] = [
     shows: arpAnswers(1),
     provoke: scene => scene.create(served('afar', '198.51.100.20/32')),
     service: 'afar',
-    status: 'unknown',
     phase: 'l2-answer',
-    says: /is not in a subnet of the nodes/,
+    says: /is not in the nodes' subnet 192\.168\.10\.0\/24/,
   },
   {
     name: 'the address is the broadcast address of the subnet',

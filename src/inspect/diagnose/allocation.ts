@@ -102,7 +102,9 @@ export const ALLOCATION: Rows = [
       if (said.length > 0)
         return fail(`the controller assigns no address, and logs "${endsOf(said.at(-1)!)}"`, {
           evidence: [allocation.summary, ...said.map(line => `log: ${line}`)],
-          fix: `correct what the controller's log ends with: ${said.at(-1)}`,
+          fix: said.at(-1)!.includes('failed calling webhook')
+            ? 'repair that webhook, or delete its ValidatingWebhookConfiguration or MutatingWebhookConfiguration'
+            : `correct what the controller's log ends with: ${said.at(-1)}`,
         })
       const shown = addressesOf(subject)
       if (shown.length > 0 && shown.every(ip => nodeWith(ip, cluster.snapshot.nodes) !== undefined))

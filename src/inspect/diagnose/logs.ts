@@ -8,6 +8,7 @@ type Reading = Pick<LiveCluster, 'http' | 'namespace'>
 
 const LINES_READ = 300
 const LINES_KEPT = 3
+const END_KEPT = 100
 
 /** Of the container that is not ready: its last complaints, or else, unless it runs, its last lines that are not JSON. */
 export async function logOf(pod: PodResource, live: Reading): Promise<string[]> {
@@ -99,7 +100,9 @@ function lastOf(lines: readonly string[]): string[] {
     .map(oneLine)
 }
 
-/** Without control characters, which a terminal would obey. */
+/** Without control characters, which a terminal would obey. A long error has its cause at its end. */
 export function oneLine(text: string): string {
-  return excerpt(text.replace(/\p{Cc}+/gu, ' ').trim())
+  const line = text.replace(/\p{Cc}+/gu, ' ').trim()
+  const end = line.slice(-END_KEPT)
+  return line.length <= END_KEPT ? line : `${excerpt(line.slice(0, -END_KEPT))}${end}`
 }

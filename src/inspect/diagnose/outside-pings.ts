@@ -127,6 +127,11 @@ function candidatesFor({ node, host, address }: RoundTrip, subject: ServiceSubje
     cause: `its firewall, or a ${isNear ? 'switch' : 'switch or router'}, drops packets from or to ${address}`,
     test: 'all of that is right',
   }
+  const buggy = {
+    cause: `a router or firewall drops addresses that end in .0 or .255, which avoidBuggyIPs in the pool leaves out`,
+    test: 'other addresses of the pool work',
+  }
+  const first = /\.(0|255)$/.test(address) && !isNear ? [buggy] : []
   if (layer2Nodes(subject).length === 0) {
     const unrouted = {
       cause: 'it does not send to the BGP router, or a router on the way lacks the route or prefers another',
@@ -136,12 +141,12 @@ function candidatesFor({ node, host, address }: RoundTrip, subject: ServiceSubje
       cause: 'a stateful firewall on the router drops its packets as invalid, since the answers go straight to it',
       test: "the router's log shows that",
     }
-    return [taken, unrouted, ...(isNear ? [triangle] : []), filtered]
+    return [...first, taken, unrouted, ...(isNear ? [triangle] : []), filtered]
   }
   const wrongEntry = {
     cause: `${isNear ? 'its' : "its router's"} ${protocolOf(address)} entry for ${address} is static, old or missing`,
     test: `ip neighbor show ${address} there does not have ${macOfAddress(address, subject)}`,
   }
   const misrouted = { cause: 'a router on the way has a wrong route or none', test: `traceroute ${address} ends early` }
-  return [wrongEntry, taken, ...(isNear ? [] : [misrouted]), filtered]
+  return [...first, wrongEntry, taken, ...(isNear ? [] : [misrouted]), filtered]
 }

@@ -197,7 +197,10 @@ function whyEnded(container: ContainerStatus, patient: Patient): Ailment | undef
   const logs = `kubectl -n ${pod.metadata.namespace} logs ${pod.metadata.name} --all-containers`
   return {
     why: plain,
-    fix: ended?.exitCode === 0 ? `give it a command that goes on: ${logs}` : `read why it ends: ${logs}`,
+    fix:
+      ended?.exitCode === 0
+        ? `give it a command that keeps running, as a server in the foreground: ${logs}`
+        : `read why it ends: ${logs}`,
   }
 }
 

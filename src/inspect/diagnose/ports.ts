@@ -47,6 +47,7 @@ export const PORTS: Rows = [
       }),
   },
   closedFor('endpointStale', 'it is no Pod that the Service selects', stale),
+  closedFor('endpointTerminating', 'its Pod is being deleted', terminating),
   closedFor('unreadyPodPublished', 'its Pod is not ready, and the Service has `publishNotReadyAddresses`', published),
   closedFor('familyNotServed', 'its Pod answers at the address of the other family', otherFamily),
   closedFor('listensOnLoopback', "its Pod's command names a loopback address for the port", loopback),
@@ -58,7 +59,7 @@ type Closed = Omit<Tested, 'pod'> & { readonly pod: PodResource | undefined; rea
 type Cause = (closed: Closed, subject: ServiceSubject) => Fault | undefined
 
 /** The first one that fits counts. */
-const CAUSES: readonly Cause[] = [stale, published, otherFamily, loopback, unlike, otherPort]
+const CAUSES: readonly Cause[] = [stale, terminating, published, otherFamily, loopback, unlike, otherPort]
 
 function closedFor(code: string, seen: string, cause: Cause): Problem {
   return {
@@ -114,6 +115,17 @@ function stale({ address, pod }: Pick<Closed, 'address' | 'pod'>, subject: Servi
     fix: isOfKubernetes
       ? 'if this lasts, see that kube-controller-manager runs: it has not updated the EndpointSlice'
       : `correct or delete EndpointSlice ${name}, which Kubernetes does not keep up to date`,
+  }
+}
+
+/** kube-proxy uses a Pod that is being deleted as long as it is ready and no other is. */
+function terminating({ pod }: Closed): Fault | undefined {
+  if (pod?.metadata.deletionTimestamp === undefined) return undefined
+  return {
+    why: 'it is Terminating, and still counts as serving',
+    fix:
+      'let another Pod replace it: shorten its preStop hook or terminationGracePeriodSeconds, or delete it with ' +
+      '--grace-period=1; with the strategy Recreate no new Pod comes before',
   }
 }
 
