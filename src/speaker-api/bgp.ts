@@ -34,6 +34,7 @@ export type SessionCause =
   | 'badSignature'
   | 'openUnanswered'
   | 'refusedByRouter'
+  | 'shutDownHere'
   /** The only cause of a session that is still established. */
   | 'unacknowledged'
 

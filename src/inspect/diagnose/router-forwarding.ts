@@ -46,7 +46,7 @@ export const ROUTER_FORWARDING: Rows = [
         const none = `${router} is sent the route to ${address}, but does not forward test packets to it`
         const { rejection } = lost.find(fate => fate.rejection !== undefined) ?? {}
         if (lost.length === fates.length) {
-          const candidates = [...lostSession(via, subject), ...NO_ROUTE]
+          const candidates = [...lostSession(via, subject), ...blackhole(subject), ...NO_ROUTE]
           if (rejection === 'noRoute') return (isOnlyWay ? fail : report)(none, { fix: show, candidates })
           if (rejection !== 'reset' && rejection !== 'portUnreachable')
             return reportAll(none, { fix: show, candidates: [...candidates, FILTER] })
@@ -127,4 +127,12 @@ function lostSession(router: string | undefined, subject: ServiceSubject): Candi
   const { why = down.notification ?? down.why } = downFor(down).remedy(down, sessions)
   const cause = `the router has lost all sessions, like that of ${down.node}${why ? ` (${quoted(why)})` : ''}`
   return [{ cause, test: 'show bgp summary has none established' }]
+}
+
+/** RFC 7999. */
+function blackhole({ cluster }: ServiceSubject): Candidate[] {
+  const found = cluster.snapshot.bgpAdvertisements?.find(({ spec }) => spec?.communities?.includes('65535:666'))
+  if (found === undefined) return []
+  const cause = `it obeys the community BLACKHOLE (65535:666) of BGPAdvertisement ${found.metadata.name}`
+  return [{ cause, test: 'the route has that community' }]
 }

@@ -37,6 +37,11 @@ export const CAUSES: Readonly<Record<SessionCause, Down>> = {
     seen: 'FRR or frr-k8s refuses its configuration',
     remedy: () => ({ fix: 'correct what FRR refuses, in the BGPPeer or in what you add to its configuration' }),
   },
+  shutDownHere: {
+    code: 'neighborShutDownOnNode',
+    seen: 'the configuration that frr-k8s runs has `neighbor … shutdown`',
+    remedy: () => ({ fix: 'remove "shutdown" from spec.raw of that object: kubectl get frrconfigurations -A' }),
+  },
   connectionRefused: {
     code: 'routerNotListening',
     seen: 'the router refuses the TCP connection',

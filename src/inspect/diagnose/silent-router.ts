@@ -233,11 +233,16 @@ function unreachable({ node, peer, test }: Session): Remedy {
   }
 }
 
-function betweenAttempts({ peer, bfd = 'up', spec }: Session): Remedy {
+function betweenAttempts({ peer, bfd = 'up', spec, isOfFrr, node }: Session): Remedy {
   if (bfd !== 'up')
     return {
       why: `the router takes connections, but does not answer BFD (spec.bfdProfile ${spec.bfdProfile})`,
       fix: `enable BFD on the router and let its UDP ports pass, or remove spec.bfdProfile of BGPPeer ${peer}`,
+    }
+  if (isOfFrr)
+    return {
+      why: 'the router takes connections now, and FRR has none to it',
+      fix: `unless FRR connects within 2 minutes, read its reason on ${node}: vtysh -c "show bgp neighbors"`,
     }
   return {
     fix:

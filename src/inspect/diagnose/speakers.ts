@@ -6,6 +6,7 @@ import { membersOf } from '../explain/index.ts'
 import { type Cluster, podsOf } from '../source/index.ts'
 import { apiServerAdvice } from './advice.ts'
 import { type Details, fail, pass, unknown, warn } from './check.ts'
+import { probeIn, warningAbout } from './events.ts'
 import {
   announcersIn,
   complaintsOn,
@@ -242,9 +243,20 @@ function notReady(gathered: Gathered) {
   return [...membersOf(gathered.cluster).absent]
     .filter(([node]) => running.includes(node))
     .map(([node, reason]) => {
-      const { why, ...details } = whyDown(node, reason, gathered)
+      const { why, ...details } = withoutDaemon(node, gathered) ?? whyDown(node, reason, gathered)
       return warn(`the speaker on ${node} runs, but ${why}`, { node, ...details })
     })
+}
+
+/** The probes of the container frr ask frr-metrics, which answers 404 if a daemon is missing. */
+function withoutDaemon(node: string, { cluster, clues }: Known): Why | undefined {
+  const event = warningAbout(speakerOn(node, cluster)?.metadata.name ?? '', clues?.warnings)
+  if (!isFrrDown(node, cluster) || !probeIn(event) || !event!.message.endsWith('statuscode: 404')) return undefined
+  return {
+    why: 'a daemon of its container frr does not, such as bgpd or bfdd (/livez answers 404)',
+    fix: 'compare the file daemons in the ConfigMap frr-startup with the original, and read the log of the container',
+    evidence: [`event: ${event!.message}`],
+  }
 }
 
 type Why = Details & { readonly why?: string }

@@ -4,7 +4,7 @@ import type { Peer } from '../../../core/config/index.ts'
 import { formatPrefix, type Prefix } from '../../../core/ip/index.ts'
 import { labelValue } from '../../../core/labels.ts'
 import type { Informer } from '../../../ports/index.ts'
-import { peerStatusName } from '../bgp/index.ts'
+import { peerStatusName, peerText } from '../bgp/index.ts'
 
 export interface ReportedSession {
   /** As in `NeighborState`: `established`, `open sent`. */
@@ -66,7 +66,7 @@ export class FrrK8sReports {
   get problem(): string | undefined {
     const { lastConversionResult: converted, lastReloadResult: reloaded } = this.#status
     if (converted && converted !== SUCCESS) return `frr-k8s refuses the configuration of the node: ${converted}`
-    if (reloaded && reloaded !== SUCCESS) return `FRR has not taken the configuration of the node: ${reloaded.trim()}`
+    if (reloaded && reloaded !== SUCCESS) return `FRR has not taken the configuration of the node: ${faultIn(reloaded)}`
     return undefined
   }
 
@@ -76,9 +76,21 @@ export class FrrK8sReports {
     return new RegExp(`^ *network ${formatPrefix(prefix).replaceAll('.', '\\.')}\\s*$`, 'm').test(text)
   }
 
+  /** Whether that configuration shuts the neighbor down, which MetalLB's own never does. */
+  shutsDown({ endpoint }: Peer): boolean {
+    const lines = (this.#status.runningConfig ?? '').split('\n')
+    return lines.some(line => `${line.trim()} `.startsWith(`neighbor ${peerText(endpoint)} shutdown `))
+  }
+
   get #status(): NonNullable<FRRNodeStateResource['status']> {
     return this.#sources.nodeStates.get({ name: this.#sources.node })?.status ?? {}
   }
+}
+
+/** The log of a reload is long, and vtysh's complaint is in its middle: `line 50: % Unknown command: ip prefx-list`. */
+function faultIn(log: string): string {
+  const [, complaint, line] = /line \d+: % ([^:\n]+): (.*?)(?:\\n|$)/m.exec(log) ?? []
+  return line === undefined ? log.trim() : `${complaint} "${line.trim()}"`
 }
 
 export function isSessionWith({ status = {} }: BGPSessionStateResource, { endpoint, vrf = '' }: Peer): boolean {

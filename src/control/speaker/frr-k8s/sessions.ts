@@ -51,6 +51,7 @@ export interface FrrK8sOptions {
   readonly log: Logger
 }
 
+const SHUT_DOWN = "another FRRConfiguration shuts the neighbor down in the node's FRR"
 const REPORTED = 'as frr-k8s reported within the last 2 minutes'
 
 /** The name is the same as upstream's. */
@@ -221,6 +222,7 @@ export class FrrK8sSessions implements BgpBackend, Task {
     const session = reports.sessionWith(peer)
     if (session?.state === 'established') return session
     if (this.#problem) return { state: 'unknown', ...session, why: this.#problem, cause: 'configurationRefused' }
+    if (reports.shutsDown(peer)) return { state: 'idle', why: SHUT_DOWN, cause: 'shutDownHere' }
     const unread = 'the speaker cannot read the BGPSessionStates of frr-k8s'
     return session ?? { state: 'unknown', why: reports.known ? 'frr-k8s has not reported the session' : unread }
   }
