@@ -19,7 +19,7 @@ export interface RouterWatch {
   capture(router: Address): (() => RouterPacket[]) | undefined
   /** Whether another program of the node has an established connection with the router, from or to this TCP port. */
   isConnected(router: Address, port: number): boolean
-  /** Whether the node has such a connection, of any program, and repeats a segment that the router does not acknowledge. */
+  /** Whether such a connection, of any program, repeats a segment that the router does not acknowledge. */
   isUnacknowledged(router: Address, port: number): boolean
   /** Whether another program than this one receives at the UDP port. */
   isTaken(port: number): boolean

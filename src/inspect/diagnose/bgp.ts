@@ -15,6 +15,7 @@ import {
   advertising,
   evidenceOf,
   isDown,
+  isStuck,
   routerName,
   type Session,
   sessionsOfNode,
@@ -145,10 +146,10 @@ function sessionProblem(down: typeof NO_CAUSE): Problem {
         return { session, why, details }
       })
   const each = ({ session, why, details }: ReturnType<typeof among>[number]) =>
-    fail(
-      withReason(`${session.name} is ${session.state === 'established' ? 'stuck' : stateWord(session.state)}`, why),
-      { ...detailsOf(session), ...details },
-    )
+    fail(withReason(`${session.name} is ${isStuck(session) ? 'stuck' : stateWord(session.state)}`, why), {
+      ...detailsOf(session),
+      ...details,
+    })
   return {
     code: down.code,
     check: 'sessions',
@@ -157,7 +158,7 @@ function sessionProblem(down: typeof NO_CAUSE): Problem {
     service(subject) {
       const troubles = among(sessionsOfService(subject)).map(({ session, ...found }) => ({
         node: session.node,
-        what: `on ${session.node}, peer ${routerName(session)} is ${session.state === 'established' ? 'stuck' : 'down'}`,
+        what: `on ${session.node}, peer ${routerName(session)} is ${isStuck(session) ? 'stuck' : 'down'}`,
         ...found,
       }))
       return report(troubles, subject)

@@ -32,7 +32,7 @@ export const CLIENTS: Rows = [
       if (addresses.some(ip => ip.includes(':') === client.includes(':'))) return undefined
       const family = client.includes(':') ? 'IPv6' : 'IPv4'
       return fail(`${client} is an ${family} client, and the Service has only ${addresses.join(', ')}`, {
-        fix: `set spec.ipFamilyPolicy of the Service to RequireDualStack, and see that its pool has ${family} addresses`,
+        fix: `set spec.ipFamilyPolicy of the Service to RequireDualStack; its pool needs ${family} addresses`,
       })
     },
   },

@@ -74,7 +74,7 @@ function whyNotOn(name: string, daemons: readonly PodResource[], subject: Servic
   if (daemons.length === 0)
     return {
       why: 'it reports no session, and does not connect to the router, which takes connections',
-      fix: `install frr-k8s, of which namespace ${namespaceOf(subject.cluster)} has no Pod, or correct --frrk8s-namespace`,
+      fix: `install frr-k8s, which has no Pod in ${namespaceOf(subject.cluster)}, or correct --frrk8s-namespace`,
     }
   const own = daemons.find(pod => nodeOf(pod) === name)
   if (own !== undefined) return ailmentOf(own, subject)

@@ -67,7 +67,7 @@ export const LAYER2: Rows = [
             `${ip} is not in ${subnet ? `the nodes' subnet ${subnet}` : 'a subnet of the nodes'}: ` +
               `clients reach it by layer 2 only if their router treats it as part of this network`,
             {
-              fix: `use addresses of the nodes' subnet, or announce them by BGP, or correct the router's route to ${ip}`,
+              fix: `use addresses of the nodes' subnet, announce them by BGP, or correct the router's route to ${ip}`,
               candidates: [
                 { cause: 'the pool has addresses of another network', test: 'the router has no route for them' },
                 {

@@ -10,7 +10,7 @@ const LINES_READ = 300
 const LINES_KEPT = 3
 const END_KEPT = 100
 
-/** Of the container that is not ready: its last complaints, or else, unless it runs, its last lines that are not JSON. */
+/** Of the container that is not ready: its last complaints, or the last lines without JSON before it ended. */
 export async function logOf(pod: PodResource, live: Reading): Promise<string[]> {
   const { initContainerStatuses = [], containerStatuses = [] } = pod.status ?? {}
   const container = [...initContainerStatuses, ...containerStatuses].find(({ ready }) => ready === false)

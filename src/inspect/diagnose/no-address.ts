@@ -144,7 +144,10 @@ function adviceFor([reason]: readonly Reason[], subject: ServiceSubject): string
   if (code === 'poolFull' && isUnused(reason!, subject))
     return `give ${name} addresses that the cluster does not use itself, and that are not reserved`
   if (code === 'poolFull')
-    return `add addresses to spec.addresses of ${name}, or delete a Service that has one: metallbctl get addresses lists them`
+    return (
+      `add addresses to spec.addresses of ${name}, or delete a Service that has one: ` +
+      'metallbctl get addresses lists them'
+    )
   if (object === undefined || code === 'inPool' || code === 'otherPoolRequested')
     return 'correct what the Service requests, in its annotations and spec.loadBalancerIP'
   const [, ...rule] = message.split(': ')
@@ -152,7 +155,10 @@ function adviceFor([reason]: readonly Reason[], subject: ServiceSubject): string
   if (object.kind === 'Service' && holder?.deletionTimestamp !== undefined)
     return `Service ${objectKey(holder)} is being deleted: wait, or remove what metadata.finalizers of it lists`
   if (code === 'noSharingKey')
-    return `request another address, or give this Service and ${object.name} the same annotation metallb.io/allow-shared-ip`
+    return (
+      `request another address, or give this Service and ${object.name} ` +
+      'the same annotation metallb.io/allow-shared-ip'
+    )
   if (object.kind === 'Service')
     return [`change ${field} of this Service or of ${object.name}, or request another address`, ...rule].join(': ')
   return `change ${field ?? 'the spec'} of ${name}; kubectl describe service shows what the controller says`

@@ -124,9 +124,15 @@ export function specOf(peer: string, { snapshot }: Cluster): Session['spec'] {
  * Neither working nor unknown. What frr-k8s reported minutes ago is not known to be so now, but a speaker
  * tests the router only if FRR has no connection to it.
  */
-export function isDown({ state, cause, mayBeOld, test }: Session): boolean {
-  if (cause === 'unacknowledged') return true
+export function isDown(session: Session): boolean {
+  const { state, cause, mayBeOld, test } = session
+  if (isStuck(session)) return true
   return state !== 'established' && (cause !== undefined || test !== undefined || (state !== 'unknown' && !mayBeOld))
+}
+
+/** Established, and nothing gets through to the router. */
+export function isStuck({ cause }: Session): boolean {
+  return cause === 'unacknowledged'
 }
 
 export function evidenceOf({ neighbor }: Session): string[] {

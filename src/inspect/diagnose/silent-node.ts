@@ -20,10 +20,11 @@ export const SILENT_NODE: Rows = [
         .filter(node => isLost(node, subject) && !subject.clues?.hung?.includes(node))
         .map(node =>
           warn(
-            `${node} is down or cut off: neither the API server nor a speaker reaches it, and its Pods still get traffic`,
+            `${node} is down or cut off: neither the API server nor a speaker reaches it, ` +
+              'and its Pods still get traffic',
             {
               node,
-              fix: `repair ${node} or its network; Kubernetes takes about 50 s to notice, and then removes its endpoints`,
+              fix: `repair ${node} or its network; Kubernetes removes its endpoints after about 50 s`,
               candidates: whyOutOfReach(node),
             },
           ),

@@ -94,7 +94,7 @@ export const DIAGNOSE: Command<typeof FLAGS> = {
 
 export const diagnoseCommand = (args: readonly string[]) => runCommand(DIAGNOSE, args)
 
-/** For intermittent problems. 0: nothing changed; 1: something did; 2: no change was seen, but not all could be seen. */
+/** For intermittent problems. 0: nothing changed; 1: something did; 2: not all could be seen. */
 async function watch(words: readonly string[], values: Values): Promise<number> {
   if (values.file !== undefined) throw new UsageError('--watch needs a running cluster, and takes no files')
   const subject = serviceOrAddress(words, values)
