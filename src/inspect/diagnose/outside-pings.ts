@@ -128,7 +128,7 @@ function candidatesFor({ node, host, address }: RoundTrip, subject: ServiceSubje
     test: 'all of that is right',
   }
   const buggy = {
-    cause: `a router or firewall drops addresses that end in .0 or .255, which avoidBuggyIPs in the pool leaves out`,
+    cause: 'a router or firewall drops addresses that end in .0 or .255, which avoidBuggyIPs in the pool leaves out',
     test: 'other addresses of the pool work',
   }
   const first = /\.(0|255)$/.test(address) && !isNear ? [buggy] : []

@@ -155,7 +155,7 @@ export function whyUnacknowledged(session: Session): Remedy {
   const password = { cause: `BGPPeer ${peer} has got another password than the router`, test: 'it logs bad signatures' }
   return {
     why: "the router does not acknowledge the node's TCP segments, although the session counts as established",
-    fix: `on the router, look at the state of the neighbor, and whether it has TTL security (GTSM)`,
+    fix: "on the router, look at the neighbor's state and settings, and at the log",
     candidates: [
       { cause: `the router has TTL security, and BGPPeer ${peer} lacks ${TTL_SECURITY}`, test: 'it has that' },
       ...(isSigned(session) ? [password] : []),

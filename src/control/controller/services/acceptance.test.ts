@@ -316,7 +316,12 @@ const requested: Example[] = [
     async setup => {
       await setup.put('A', { pool: 'p4', annotations: { 'metallb.universe.tf/address-pool': 'q' } })
       assert.equal(setup.poolOf('A'), 'p4')
-      setup.expectEvents('A', assigned('10.0.0.0'), 'Warning deprecatedAnnotation Service uses deprecated annotation')
+      setup.expectEvents(
+        'A',
+        assigned('10.0.0.0'),
+        'Warning unknownAnnotation metallb.universe.tf/address-pool=q has no effect beside metallb.io/address-pool=p4',
+        'Warning deprecatedAnnotation Service uses deprecated annotation',
+      )
     },
   ],
   [
