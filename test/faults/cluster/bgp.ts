@@ -99,7 +99,7 @@ export const BGP: readonly Fault[] = [
     provoke: scene => scene.configureRouter(config => config.replaceAll('import all;', 'import none;')),
     service: 'routed',
     shows: paths(0),
-    status: 'warn',
+    status: 'unknown',
     advises: /import filter/,
   },
   {

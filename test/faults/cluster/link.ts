@@ -76,7 +76,7 @@ export const LINK: readonly Fault[] = [
     },
     client: NEAR_CLIENT,
     says: /does not reach/,
-    advises: /a route on it/,
+    advises: /routes \(VPN, Docker network, static route\)/,
   },
   {
     name: 'IPv6 is disabled on the interface of the nodes',

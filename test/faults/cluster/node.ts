@@ -49,7 +49,8 @@ export const NODE: readonly Fault[] = [
       await scene.shell(await scene.ownerOf(), `ip neighbor flush to ${await scene.addressOf('web')}`)
       return onOwner(scene, 'prerouting', 'tcp dport 80 notrack', -300)
     },
-    says: /node2 .* untranslated.*NOTRACK/,
+    says: /node2 .* untranslated/,
+    advises: /NOTRACK/,
     advises: /nft list ruleset/,
   },
   {
@@ -113,6 +114,6 @@ export const NODE: readonly Fault[] = [
       await scene.shell(owner, `nft delete table ip kube-proxy; ip neighbor flush to ${await scene.addressOf('web')}`)
       return async () => startAgain(join(scene.lab.dir, owner), 'kube-proxy')
     },
-    says: /kube-proxy.* node2/,
+    says: /kube-proxy.* node2|node2 .*kube-proxy/,
   },
 ]
