@@ -50,8 +50,7 @@ export const NODE: readonly Fault[] = [
       return onOwner(scene, 'prerouting', 'tcp dport 80 notrack', -300)
     },
     says: /node2 .* untranslated/,
-    advises: /NOTRACK/,
-    advises: /nft list ruleset/,
+    advises: /nft list ruleset.*NOTRACK/s,
   },
   {
     name: 'another rule on the owner takes the port',
