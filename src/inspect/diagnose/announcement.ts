@@ -18,7 +18,7 @@ import {
 } from './facts.ts'
 import { LACKS, type Lack, lackOfEndpoints } from './no-endpoints.ts'
 import { ailmentOf } from './pod-trouble.ts'
-import { causesIn, NODE_MARKS, NOT_SELECTED, PROTOCOLS, type Refusal, refusalOf } from './refusal.ts'
+import { causesIn, LABELS_AND_CONDITIONS, NOT_SELECTED, PROTOCOLS, type Refusal, refusalOf } from './refusal.ts'
 import { GUIDE, type Problem, type Rows } from './row.ts'
 import { type Fault, quoted } from './sentence.ts'
 import { runningOn } from './speakers.ts'
@@ -148,19 +148,19 @@ function apartIn(subject: ServiceSubject): { selected: string; passedOver: strin
 
 /** If a label or a condition is the cause: the nodes that have it, and what keeps the others from announcing. */
 function whyNodesRefuse({ code, nodes, others }: Refusal, subject: ServiceSubject): Fault | undefined {
-  if (!Object.hasOwn(NODE_MARKS, code)) return undefined
+  if (!Object.hasOwn(LABELS_AND_CONDITIONS, code)) return undefined
   const names = shortList(nodes)
-  const marked = `${nodes.length === 1 ? `Node ${names} has` : `Nodes ${names} have`} ${NODE_MARKS[code]}`
+  const cause = `${nodes.length === 1 ? `Node ${names} has` : `Nodes ${names} have`} ${LABELS_AND_CONDITIONS[code]}`
   const fix = adviceAgainst(code)
   if (others.includes('noLocalEndpoints'))
     return {
-      why: `${marked}, and no other node has an endpoint`,
+      why: `${cause}, and no other node has an endpoint`,
       fix: `run a Pod on another node, or set externalTrafficPolicy to Cluster, or ${fix}`,
     }
   const limited = others.length > 0 ? limitedToNodes(subject) : undefined
-  if (limited === undefined) return { why: marked, fix }
+  if (limited === undefined) return { why: cause, fix }
   return {
-    why: `${marked}, and ${limited} selects no other`,
+    why: `${cause}, and ${limited} selects no other`,
     fix: `let spec.nodeSelectors of ${limited} select another node, or ${fix}`,
   }
 }

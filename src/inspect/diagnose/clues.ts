@@ -26,7 +26,7 @@ import { warningAbout, warningsIn } from './events.ts'
 import { endpointsOf } from './facts.ts'
 import type { Backend, Clues } from './known.ts'
 import { complaintsOf, isLogServed, logOf } from './logs.ts'
-import { hasRestarted, lastingControllers } from './pod-trouble.ts'
+import { controllersNotDeleted, hasRestarted } from './pod-trouble.ts'
 import { cluesAboutWorkload, type Reading } from './workloads.ts'
 
 /** All of the clues. Some fields have entries from several of them. */
@@ -44,7 +44,7 @@ export function joined(...all: readonly (Clues | undefined)[]): Clues {
 
 /** Reads nothing while the controller and a speaker on every node are ready. */
 export async function cluesAboutPods(live: Reading, cluster: Cluster): Promise<Clues> {
-  const [controllers, speakers] = [lastingControllers(cluster), podsOf('speaker', cluster.pods)]
+  const [controllers, speakers] = [controllersNotDeleted(cluster), podsOf('speaker', cluster.pods)]
   const idle = [...controllers, ...speakers].filter(pod => whyIdle(pod) !== undefined)
   const lacksSpeaker = speakers.length < (cluster.snapshot.nodes?.length ?? 1)
   if (controllers.length > 0 && !lacksSpeaker && idle.length === 0) return {}

@@ -1,5 +1,11 @@
 /** What the checks are made from, and what several phases ask about it. */
-import { type EndpointSliceResource, parseService, SERVICE_NAME_LABEL, type ServiceResource } from '../../api/index.ts'
+import {
+  type EndpointSliceResource,
+  type PodResource,
+  parseService,
+  SERVICE_NAME_LABEL,
+  type ServiceResource,
+} from '../../api/index.ts'
 import { parseAddress, parsePrefix, prefixRange, rangeContains } from '../../core/ip/index.ts'
 import { objectKey } from '../../core/object.ts'
 import type { Reason } from '../../core/reason.ts'
@@ -179,10 +185,13 @@ export function unconfirmed(summary: string, subject: ServiceSubject, details: D
   })
 }
 
+export function speakerOn(node: string, { pods }: Cluster): PodResource | undefined {
+  return podsOf('speaker', pods).find(({ spec }) => spec?.nodeName === node)
+}
+
 /** What the node's speaker has logged about requests to the API server. */
 export function complaintsOn(node: string, { cluster, clues }: Known): readonly string[] {
-  const pod = podsOf('speaker', cluster.pods).find(({ spec }) => spec?.nodeName === node)
-  return clues?.complaints?.[pod?.metadata.name ?? ''] ?? []
+  return clues?.complaints?.[speakerOn(node, cluster)?.metadata.name ?? ''] ?? []
 }
 
 /** Kubernetes accepts spaces around a range. */

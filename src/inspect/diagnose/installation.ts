@@ -5,7 +5,7 @@ import { controllerTrouble } from '../explain/index.ts'
 import { type Cluster, CONTROLLER_LEASE, podsOf, versionOf } from '../source/index.ts'
 import { fail, pass, skipped, unknown, warn } from './check.ts'
 import type { Gathered } from './facts.ts'
-import { type Ailment, ailmentOf, lastingControllers } from './pod-trouble.ts'
+import { type Ailment, ailmentOf, controllersNotDeleted } from './pod-trouble.ts'
 import { GUIDE, type Rows } from './row.ts'
 import { endsOf, withReason } from './sentence.ts'
 import { isLost } from './silent-node.ts'
@@ -48,7 +48,7 @@ export const INSTALLATION: Rows = [
     explains: ['addressNotAssigned', 'webhookUnreachable', 'poolNotCreated'],
     sparesTraffic: true,
     cluster({ cluster, clues }) {
-      if (cluster.pods === undefined || lastingControllers(cluster).length > 0) return undefined
+      if (cluster.pods === undefined || controllersNotDeleted(cluster).length > 0) return undefined
       const { why, fix = describeController(cluster) } =
         whyNoPod('controller', namespaceOf(cluster), { cluster, clues }) ?? {}
       return fail(withReason('no controller runs, so no Service gets an address', why), { fix })
@@ -83,7 +83,7 @@ export const INSTALLATION: Rows = [
     cluster(gathered) {
       const { cluster } = gathered
       const trouble = controllerTrouble(cluster)
-      const pods = lastingControllers(cluster)
+      const pods = controllersNotDeleted(cluster)
       if (trouble === undefined || pods[0] === undefined || lostControllerNode(gathered) !== undefined) return undefined
       const ailment = trouble.code === 'podNotReady' ? ailmentOf(pods[0], gathered) : abandoned(trouble, gathered)
       const { why, evidence, fix = describeController(cluster) } = ailment

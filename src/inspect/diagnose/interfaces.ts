@@ -5,9 +5,16 @@ import { shortList } from '../../core/words.ts'
 import { LINK_ADVICE } from './advice.ts'
 import { fail, warn } from './check.ts'
 import { entries } from './clients.ts'
-import { addressesOf, announcingNodes, endpointNodes, isInRange, layer2Nodes, type ServiceSubject } from './facts.ts'
+import {
+  addressesOf,
+  announcingNodes,
+  endpointNodes,
+  isInRange,
+  layer2Nodes,
+  type ServiceSubject,
+  speakerOn,
+} from './facts.ts'
 import { GUIDE, type Rows } from './row.ts'
-import { speakerOn } from './speakers.ts'
 
 /** What follows if the announcing node does not answer. */
 export const UNANSWERED = ['arpUnanswered', 'arpRequestsLost', 'arpRepliesLost', 'arpFiltered']

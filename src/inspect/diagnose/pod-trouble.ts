@@ -44,7 +44,7 @@ export function staying(pods: readonly PodResource[]): PodResource {
 }
 
 /** The Pods of the controller that are not being deleted. */
-export function lastingControllers({ pods }: Cluster): PodResource[] {
+export function controllersNotDeleted({ pods }: Cluster): PodResource[] {
   return podsOf('controller', pods).filter(({ metadata }) => metadata.deletionTimestamp === undefined)
 }
 

@@ -26,8 +26,8 @@ export const PROTOCOLS: readonly Protocol[] = ['layer2', 'bgp']
 /** No advertisement selects the node: the codes of layer 2 and of BGP. */
 export const NOT_SELECTED: readonly ReasonCode[] = ['noMatchingAdvertisement', 'notOwner']
 
-/** What a Node has that may not announce. */
-export const NODE_MARKS: Partial<Record<ReasonCode, string>> = {
+/** What keeps a Node that has it from announcing. */
+export const LABELS_AND_CONDITIONS: Partial<Record<ReasonCode, string>> = {
   nodeLabeledExcludeBalancers: `the label ${EXCLUDE_LABEL}`,
   nodeNetworkUnavailable: 'the condition NetworkUnavailable',
 }
@@ -86,7 +86,7 @@ export function causesIn(subject: ServiceSubject, protocol: Protocol): Cause[] {
 
 /** Neither the Service nor the node need be named again. */
 function textOf(reason: Reason): string {
-  if (Object.hasOwn(NODE_MARKS, reason.code)) return `the Node has ${NODE_MARKS[reason.code]}`
+  if (Object.hasOwn(LABELS_AND_CONDITIONS, reason.code)) return `the Node has ${LABELS_AND_CONDITIONS[reason.code]}`
   if (reason.object?.kind === 'Pod') return `Pod ${reason.object.name} ${reason.message.split(': ')[0]}`
   if (reason.object?.kind !== 'Service') return formatReason(reason)
   return reason.code === 'otherLoadBalancerClass' ? `it ${reason.message}` : reason.message

@@ -16,8 +16,7 @@ export interface Session extends Omit<SessionView, 'notSent'> {
   readonly annotations: Readonly<Record<string, string>>
   /** FRR has the session, and not the speaker. */
   readonly isOfFrr: boolean
-  /** The node that has the router's address. */
-  readonly routerIsNode?: string
+  readonly nodeWithPeerAddress?: string
   /** Absent if the node was not asked. */
   readonly test?: RouterTest
   readonly bfdTest?: BfdTest
@@ -112,8 +111,8 @@ function knownOf(node: string, peer: string, address: string | undefined, { clus
     one.peer === peer && (one.address === address || !parseAddress(address ?? ''))
   const { annotations = {} } = cluster.snapshot.peers?.find(({ metadata }) => metadata.name === peer)?.metadata ?? {}
   const isOfFrr = (bgpModeOf(cluster.pods) ?? 'native') !== 'native'
-  const routerIsNode = nodeWith(address ?? '', cluster.snapshot.nodes)
-  return { annotations, isOfFrr, routerIsNode, test: routers.find(isMeant), bfdTest: bfd.find(isMeant) }
+  const nodeWithPeerAddress = nodeWith(address ?? '', cluster.snapshot.nodes)
+  return { annotations, isOfFrr, nodeWithPeerAddress, test: routers.find(isMeant), bfdTest: bfd.find(isMeant) }
 }
 
 export function specOf(peer: string, { snapshot }: Cluster): Session['spec'] {

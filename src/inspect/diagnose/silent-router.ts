@@ -47,9 +47,11 @@ export function faultOfNode(session: Session): Remedy | undefined {
       why: `spec.sourceAddress of BGPPeer ${peer} is ${test.source}, which ${node} does not have`,
       fix: `remove spec.sourceAddress, or let spec.nodeSelectors of BGPPeer ${peer} select only the node that has it`,
     }
-  if (answer === 'refused' && session.routerIsNode !== undefined)
+  if (answer === 'refused' && session.nodeWithPeerAddress !== undefined)
     return {
-      why: `spec.peerAddress of BGPPeer ${peer} is the address of node ${session.routerIsNode}, which runs no router`,
+      why:
+        `spec.peerAddress of BGPPeer ${peer} is the address of node ${session.nodeWithPeerAddress}, ` +
+        'which runs no router',
       fix: `set spec.peerAddress of BGPPeer ${peer} to the address of the router: speakers do not peer with each other`,
     }
   if (test.hasOtherConnection)

@@ -16,6 +16,7 @@ import {
   hasLocalPolicy,
   type Known,
   type ServiceSubject,
+  speakerOn,
   stateOf,
 } from './facts.ts'
 import { namespaceOf } from './installation.ts'
@@ -316,10 +317,6 @@ function onlyCandidates(subject: ServiceSubject): string[] {
         !reasons.some(({ code }) => code === 'noMatchingAdvertisement' || code === 'noEndpoints'),
     )
     .map(({ node }) => node)
-}
-
-export function speakerOn(node: string, { pods }: Cluster): PodResource | undefined {
-  return podsOf('speaker', pods).find(({ spec }) => spec?.nodeName === node)
 }
 
 function listPods(cluster: Cluster): string {
