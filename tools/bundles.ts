@@ -62,6 +62,9 @@ const onDemand: Plugin = {
   },
 }
 
+/** The library's build for Node reads `process.env` at each token, which is a large part of its time. */
+const FASTER_YAML = { yaml: './node_modules/yaml/browser/index.js' }
+
 export type BundleName = keyof typeof ENTRIES
 export const BUNDLES = Object.keys(ENTRIES) as BundleName[]
 
@@ -118,6 +121,7 @@ function toolOptions(outdir: string) {
   return {
     ...commonOptions(),
     entryPoints: ENTRIES.tools,
+    alias: FASTER_YAML,
     outdir,
     splitting: true,
     format: 'esm',
@@ -138,6 +142,7 @@ export function singleFileOptions(outfile: string) {
   return {
     ...options,
     entryPoints: [ENTRIES.tools.metallbctl],
+    alias: FASTER_YAML,
     outfile,
     banner: { js: `#!/usr/bin/env node\n${banner.js}` },
   } satisfies BuildOptions
