@@ -1,12 +1,12 @@
 /** Reads YAML as Kubernetes does, and explains invalid lines that come from copying, templates or git. */
 import {
   Composer,
-  type CST,
+  CST,
   type Document,
   type ErrorCode,
-  isMap,
+  isCollection,
+  isPair,
   isScalar,
-  isSeq,
   Lexer,
   Parser,
   type TagId,
@@ -17,6 +17,7 @@ import {
 import { excerpt } from '../../core/excerpt.ts'
 import { findLookalike } from '../../core/lookalikes.ts'
 import { placeholderAdvice } from '../../core/placeholders.ts'
+import { repeatedLength } from './aliases.ts'
 
 /** The schemas of large CustomResourceDefinitions have about 50 levels. */
 export const MAX_DEPTH = 200
@@ -27,6 +28,7 @@ export type YamlVersion = '1.1' | '1.2'
 
 /** Errors of syntax are in the documents, in the order of the text. @throws YAMLError if it is too deep or too long */
 export function parseYaml(text: string, version: YamlVersion = '1.1'): Document.Parsed[] {
+  if (hasTooManyTokens(text)) throw beyondLimit(0, TOO_MANY)
   // The library compares each key of a map with all others, which takes minutes for a large one.
   const composer = new Composer({
     version,
@@ -35,59 +37,97 @@ export function parseYaml(text: string, version: YamlVersion = '1.1'): Document.
     logLevel: 'error',
     uniqueKeys: false,
   })
+  limitErrors(composer)
   const documents = [...composer.compose(tokensOf(text))]
   for (const { contents, errors } of documents) {
-    findRepeatedKeys(contents, errors, true)
+    const repeated = firstRepeatedKey(contents, true)
+    if (repeated !== undefined) errors.push(repeated)
     errors.sort((a, b) => a.pos[0] - b.pos[0])
   }
   return documents
 }
 
-/** Each use of an anchor repeats its value, so a few lines can stand for gigabytes. */
-const MAX_ALIASES = 1000
+const MAX_ERRORS = 1000
 
-/** The value of a document without errors. @throws Error if its aliases expand too far */
-export function valueIn(document: Document.Parsed): unknown {
-  try {
-    return document.toJS({ maxAliasCount: MAX_ALIASES })
-  } catch (error) {
-    // The library has no code for it.
-    if (!(error as Error).message.startsWith('Excessive alias count')) throw error
-    throw new Error(`aliases repeat a value more than ${MAX_ALIASES} times, which is the limit`, { cause: error })
+/** The library keeps an error for each wrong character, which takes gigabytes, and has no option against that. */
+function limitErrors(composer: Composer): void {
+  const reporter = composer as unknown as { onError(...error: [unknown, string, string, isWarning?: boolean]): void }
+  const { onError } = reporter
+  let errors = 0
+  reporter.onError = (place, code, message, isWarning) => {
+    if (!isWarning && ++errors <= MAX_ERRORS) onError(place, code, message)
   }
 }
 
-/** No object that an API server stores has as many. The items of a long `kind: List` are parsed apart. */
-const MAX_ENTRIES = 100_000
-const TOO_MANY = `a list or map has more than ${MAX_ENTRIES} entries, which is the limit`
+const MAX_REPEATED_MIB = 4
+const REPEATS_TOO_MUCH = `aliases repeat more than ${MAX_REPEATED_MIB} MiB of text, which is the limit`
 
-/** Stops before the library runs out of memory or stack. */
+/** The value of a document without errors. @throws Error if its aliases are beyond the limits */
+export function valueIn(document: Document.Parsed): unknown {
+  const repeated = repeatedLength(document)
+  if (repeated === Number.POSITIVE_INFINITY) throw new Error(TOO_DEEP)
+  if (repeated > MAX_REPEATED_MIB * 2 ** 20) throw new Error(REPEATS_TOO_MUCH)
+  // The library's own limit counts uses, and so misses aliases of long values and of empty lists.
+  return document.toJS({ maxAliasCount: -1 })
+}
+
+/**
+ * The library needs time and memory for each token, however short. The 1.5 MiB that etcd stores in one object are
+ * about 90,000 addresses of a pool, with three tokens each.
+ */
+const MAX_TOKENS = 300_000
+const TOO_MANY =
+  `this object has more than ${MAX_TOKENS.toLocaleString('en')} tokens (keys, values, punctuation and line breaks), ` +
+  'which is the limit for one'
+
+/** `scalar` and `doc-mode` only mark where something begins. */
+const UNCOUNTED = new Set<string | null>(['space', 'scalar', 'doc-mode'])
+
+/** Keeps nothing in memory. */
+export function hasTooManyTokens(text: string): boolean {
+  if (text.length <= MAX_TOKENS) return false
+  let tokens = 0
+  for (const lexeme of new Lexer().lex(text))
+    if (!UNCOUNTED.has(CST.tokenType(lexeme)) && ++tokens > MAX_TOKENS) return true
+  return false
+}
+
+/** Stops before the library runs out of stack, and at the first character that cannot stand where it is. */
 function* tokensOf(text: string): Generator<CST.Token> {
   const parser = new Parser()
+  let isWrong = false
   for (const lexeme of new Lexer().lex(text)) {
     const { offset } = parser
-    yield* parser.next(lexeme)
+    for (const token of parser.next(lexeme)) {
+      isWrong ||= token.type === 'error'
+      yield token
+    }
     // The stack also has the document and a scalar.
-    if (parser.stack.length > MAX_DEPTH + 2) throw new YAMLParseError([offset, offset], 'RESOURCE_EXHAUSTION', TOO_DEEP)
-    const open = parser.stack.at(-1)
-    if (open !== undefined && 'items' in open && open.items.length > MAX_ENTRIES)
-      throw new YAMLParseError([offset, offset], 'RESOURCE_EXHAUSTION', TOO_MANY)
+    if (parser.stack.length > MAX_DEPTH + 2) throw beyondLimit(offset, TOO_DEEP)
+    if (isWrong) break
   }
   yield* parser.end()
 }
 
-function findRepeatedKeys(node: unknown, errors: YAMLError[], isTop = false): void {
-  if (isSeq(node)) for (const item of node.items) findRepeatedKeys(item, errors)
-  if (!isMap(node)) return
+/** The error for a text that is beyond a limit at this offset. */
+export function beyondLimit(offset: number, message: string): YAMLParseError {
+  return new YAMLParseError([offset, offset], 'RESOURCE_EXHAUSTION', message)
+}
+
+function firstRepeatedKey(node: unknown, isTop = false): YAMLError | undefined {
+  if (!isCollection(node)) return undefined
   const seen = new Set<unknown>()
-  for (const { key, value } of node.items) {
+  for (const item of node.items) {
+    const { key, value } = isPair(item) ? item : { key: undefined, value: item }
     if (isScalar(key) && seen.has(key.value)) {
       const [start, end] = key.range!
-      errors.push(new YAMLParseError([start, end], 'DUPLICATE_KEY', repeatedKeyText(String(key.value), isTop)))
+      return new YAMLParseError([start, end], 'DUPLICATE_KEY', repeatedKeyText(String(key.value), isTop))
     }
-    seen.add(isScalar(key) ? key.value : key)
-    findRepeatedKeys(value, errors)
+    if (isScalar(key)) seen.add(key.value)
+    const inner = firstRepeatedKey(value)
+    if (inner !== undefined) return inner
   }
+  return undefined
 }
 
 function repeatedKeyText(name: string, isTop: boolean): string {

@@ -156,6 +156,19 @@ test('a bundle with too many files is refused', async () => {
   await assert.rejects(open(folderWith({ 'a.tgz': Buffer.concat(files) })), /a\.tgz: it has more than 10,000 files/)
 })
 
+test('a damaged file in an archive is refused before the others are kept', async () => {
+  const cases: [name: string, text: string, message: RegExp][] = [
+    ['objects/a.yaml', 'a'.repeat(9 * MIB), /a\.yaml: an object is longer than 4 MiB, which is the limit for one$/],
+    ['bundle.json', '{"namespace": "lb\\"}", "backends": [{}', /bundle\.json: .* the JSON has no end$/],
+    ['bundle.json', '['.repeat(201), /bundle\.json: .* more than 200 levels deep, which is the limit$/],
+  ]
+  for (const [name, text, message] of cases) {
+    const folder = folderWith({})
+    await writeBundle(join(folder, 'a.tgz'), new Map([[name, text]]))
+    await assert.rejects(open(folder), message)
+  }
+})
+
 test('a bundle that is missing is named, and the limit holds for an unpacked one', async () => {
   await assert.rejects(open(root), /a\.tgz: there is no such file or folder$/)
   const folder = folderWith({ 'bundle.json': '{"namespace": "lb"}', 'objects/b.yaml': MAX_INPUT_BYTES })

@@ -1,9 +1,9 @@
 /** Reads `bundle.json`, which may be cut off, edited, or of another release. */
 import { checkFields, type Schema } from '../../api/index.ts'
-import { TOO_DEEP } from '../../api/yaml/index.ts'
+import { MAX_DEPTH, TOO_DEEP } from '../../api/yaml/index.ts'
 import { UnreadableFile } from '../../ports/index.ts'
 import { readProbeAnswer, readServiceView } from '../../speaker-api/read.ts'
-import { isTooDeep } from '../files/index.ts'
+import { Nesting } from '../files/index.ts'
 import type { Answers } from '../source/index.ts'
 import type { BundleFacts } from './objects.ts'
 
@@ -30,6 +30,20 @@ const FACTS: Schema = {
 }
 
 /**
+ * Refuses JSON that is cut off or too deep, and keeps nothing of it. `JSON.parse` would first build all values, which
+ * takes many times the size of the text. @throws UnreadableFile
+ */
+export async function checkNesting(parts: Iterable<string> | AsyncIterable<string>, file: string): Promise<void> {
+  const nesting = new Nesting()
+  for await (const part of parts) {
+    const isOver = nesting.readItem(part, 0) >= 0
+    if (nesting.deepest > MAX_DEPTH) throw damaged(file, TOO_DEEP)
+    if (isOver) throw damaged(file, 'there is text after the end of the JSON')
+  }
+  if (nesting.depth > 0) throw damaged(file, 'the JSON has no end')
+}
+
+/**
  * Answers are read as if they came from the speakers, because earlier releases have other names for some fields.
  * @throws UnreadableFile
  */
@@ -42,13 +56,15 @@ export function readBundleFacts(text: string, file: string): BundleFacts {
       ...(probes && { probes: { ...probes, answers: probes.answers.map(readProbeAnswer) } }),
     }
   } catch (error) {
-    const message = `${file}: this file is damaged or not complete: ${(error as Error).message}`
-    throw new UnreadableFile(message, { cause: error })
+    throw damaged(file, (error as Error).message)
   }
 }
 
+function damaged(file: string, why: string): UnreadableFile {
+  return new UnreadableFile(`${file}: this file is damaged or not complete: ${why}`)
+}
+
 function checked(value: unknown): BundleFacts {
-  if (isTooDeep(value)) throw new Error(TOO_DEEP)
   const error = checkFields(FACTS, value).find(({ severity }) => severity === 'error')
   if (error !== undefined) throw new Error(`${error.path || 'its content'}: ${error.message}`)
   return Object.fromEntries(Object.entries(value as object).filter(([, field]) => field !== null)) as BundleFacts

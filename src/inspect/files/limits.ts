@@ -12,7 +12,6 @@ export const MAX_OBJECT_LENGTH = 4 * MIB
 /** In one file. */
 export const MAX_OBJECTS = 500_000
 
-/** Also true for a value that contains itself by an alias. */
 export function isTooDeep(value: unknown, levels = MAX_DEPTH): boolean {
   if (typeof value !== 'object' || value === null) return false
   return levels === 0 || Object.values(value).some(inner => isTooDeep(inner, levels - 1))

@@ -14,6 +14,10 @@ export class LongText {
     this.length = parts.reduce((sum, part) => sum + part.length, 0)
   }
 
+  get parts(): readonly string[] {
+    return this.#parts
+  }
+
   whole(): string {
     this.#parts = [this.#parts.join('')]
     return this.#parts[0]!

@@ -68,7 +68,8 @@ const REFUSED: [text: string, message: string | RegExp][] = [
     'x.yaml:4:3: not a Kubernetes object: there are no fields',
   ],
   ['kind: A\n```\nmetadata: {name: a}', /^x\.yaml:\d:1: (line 2: )?this line is a Markdown fence/],
-  [`a: &a [x]\nb: [${'*a, '.repeat(2000)}]`, /^x\.yaml:1:1: aliases repeat a value more than 1000 times/],
+  [`a: &a ${'x'.repeat(10_000)}\nb: [${'*a, '.repeat(500)}]`, /^x\.yaml:1:1: aliases repeat more than 4 MiB of text/],
+  [`- &a x\n${'- *a\n'.repeat(10_000)}`, /^x\.yaml:1:1: this object has more than 10,000 anchors and aliases/],
 ]
 for (const [text, message] of REFUSED)
   test(`refused: ${JSON.stringify(text.slice(0, 70))}`, () => {

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { parseYaml } from '../../api/yaml/index.ts'
 import { UnreadableFile } from '../../ports/index.ts'
 import { parseObjects } from './index.ts'
 import { MAX_OBJECT_LENGTH } from './limits.ts'
@@ -96,12 +97,26 @@ test('nesting is read up to the limit, and refused beyond it', () => {
     assertRefused(text, RegExp(TOO_DEEP))
 })
 
-test('aliases that multiply are refused', () => {
-  const levels = Array.from({ length: 9 }, (_, level) => `a${level + 1}: &a${level + 1} [${`*a${level}, `.repeat(9)}]`)
-  assertRefused(['# first', '---', 'a0: &a0 x', ...levels].join('\n'), /^x.yaml:2:1: aliases repeat a value/)
+test('aliases that multiply are refused, also those of an empty list', () => {
+  const levels = Array.from({ length: 7 }, (_, level) => `a${level + 1}: &a${level + 1} [${`*a${level}, `.repeat(9)}]`)
+  for (const first of ['a0: &a0 x', 'a0: &a0 []'])
+    assertRefused(['# first', '---', first, ...levels].join('\n'), /^x.yaml:2:1: aliases repeat more than 4 MiB/)
 })
 
-test('a list with more entries than any object has is refused', () => {
-  const text = `apiVersion: v1\nkind: ConfigMap\nmetadata: { name: a }\nx: [${'1,'.repeat(100_001)}]`
-  assertRefused(text, /a list or map has more than 100000 entries, which is the limit$/)
+test('an object with too many tokens is refused, however they are spread', () => {
+  const list = `[${'1,'.repeat(80_000)}]`
+  for (const rest of [`x: ${list}\ny: ${list}`, '#\n'.repeat(150_000)])
+    assertRefused(`kind: A\nmetadata: {name: a}\n${rest}`, /^x.yaml:1:1: this object has more than 300,000 tokens/)
+})
+
+test('a list with more tokens than one object may have is read item by item', () => {
+  const item = (name: string) => `- kind: A\n  metadata: {name: ${name}}${'\n'.repeat(160_000)}`
+  const names = parseObjects(`items:\n${item('a')}${item('b')}`, 'x.yaml').map(({ object }) => object.metadata.name)
+  assert.deepEqual(names, ['a', 'b'])
+})
+
+test('not every error of a text is kept', () => {
+  const errorsIn = (text: string) => parseYaml(text).flatMap(({ errors }) => errors).length
+  const texts = [`a: 1\n${']'.repeat(5000)}`, 'a:\n'.repeat(5000), `"${'\\q'.repeat(5000)}"`]
+  assert.deepEqual(texts.map(errorsIn), [1, 1, 1000])
 })

@@ -2,10 +2,11 @@
  * Cuts a text into pieces that can be parsed one at a time: its documents, and the items of a long list. The YAML
  * library needs about a hundred times the size of what it parses, so a dump of a large cluster does not fit at once.
  */
-import { YAMLParseError } from 'yaml'
-import { parseYaml } from '../../api/yaml/index.ts'
+import type { YAMLParseError } from 'yaml'
+import { beyondLimit, hasTooManyTokens, parseYaml } from '../../api/yaml/index.ts'
 import { MAX_OBJECT_LENGTH, MAX_OBJECTS, MIB } from './limits.ts'
 import type { LongText } from './long-text.ts'
+import { Nesting } from './nesting.ts'
 
 export interface Piece {
   /** Offsets in the text. */
@@ -21,15 +22,22 @@ const DOCUMENT_START = /^(?:(?:%.*\r?\n){0,8}---(?=\s|$)|(?<=\}\r?\n)\{)/m
 /** Checks the limits before any object is parsed. @throws YAMLError, with its offset in the text */
 export function piecesOf(text: LongText): Piece[] {
   const documents = cutAt(DOCUMENT_START, text, { start: 0, end: text.length, kind: 'document' })
-  const pieces = documents.flatMap(document => (isTooLong(document) ? (itemsOf(text, document) ?? document) : document))
+  const pieces = documents.flatMap(document =>
+    fits(text, document) ? document : (itemsOf(text, document) ?? document),
+  )
   requireFew(pieces.map(({ start }) => start))
   const long = pieces.find(isTooLong)
   if (long === undefined) return pieces
   throw tooLong(long.start)
 }
 
+/** A list that fits stays whole, so that its items can share anchors. */
+function fits(text: LongText, document: Piece): boolean {
+  return !isTooLong(document) && !hasTooManyTokens(text.slice(document.start, document.end))
+}
+
 function tooLong(start: number): YAMLParseError {
-  return refusal(start, `this object is longer than ${MAX_OBJECT_LENGTH / MIB} MiB, which is the limit for one`)
+  return beyondLimit(start, `this object is longer than ${MAX_OBJECT_LENGTH / MIB} MiB, which is the limit for one`)
 }
 
 function isTooLong({ start, end }: Piece): boolean {
@@ -39,11 +47,7 @@ function isTooLong({ start, end }: Piece): boolean {
 function requireFew(starts: readonly number[]): void {
   if (starts.length <= MAX_OBJECTS) return
   const limit = MAX_OBJECTS.toLocaleString('en')
-  throw refusal(starts[MAX_OBJECTS]!, `the file has more than ${limit} objects, which is the limit`)
-}
-
-function refusal(offset: number, message: string): YAMLParseError {
-  return new YAMLParseError([offset, offset], 'RESOURCE_EXHAUSTION', message)
+  throw beyondLimit(starts[MAX_OBJECTS]!, `the file has more than ${limit} objects, which is the limit`)
 }
 
 /** Each match begins a new piece. */
@@ -65,7 +69,7 @@ export function itemsOf(text: LongText, document: Piece): Piece[] | undefined {
   if (start - document.start + document.end - end > MAX_OBJECT_LENGTH) return undefined
   const rest = text.slice(document.start, start) + text.slice(end, document.end)
   if (parseYaml(rest).every(({ errors }) => errors.length === 0)) return items
-  throw refusal(end, 'the text before or after the items of this list is not valid')
+  throw beyondLimit(end, 'the text before or after the items of this list is not valid')
 }
 
 function blockItems(text: LongText, { start, end }: Piece): Piece[] | undefined {
@@ -85,23 +89,11 @@ function flowItems(text: LongText, { start, end }: Piece): Piece[] | undefined {
   const head = /^(?:---)?\s*\{(?:[^{}[\]]|\{[^{}]*\})*?\bitems"?\s*:\s*\[/.exec(text.slice(start, start + HEAD_LENGTH))
   if (head === null) return undefined
   const starts = [start + head[0].length]
-  let depth = 0
-  let isInString = false
-  let isEscaped = false
+  const nesting = new Nesting()
   for (const { part, offset } of text.between(starts[0]!, end)) {
     if (offset - starts.at(-1)! > MAX_OBJECT_LENGTH) throw tooLong(starts.at(-1)!)
-    for (let at = 0; at < part.length; at++) {
-      const character = part[at]
-      if (isInString) {
-        isInString = isEscaped || character !== '"'
-        isEscaped = !isEscaped && character === '\\'
-        continue
-      }
-      if (character === '"') isInString = true
-      else if (character === '{' || character === '[') depth++
-      else if (character === '}' || character === ']') depth--
-      if (depth > 0 || (depth === 0 && character !== ',')) continue
-      if (depth < 0)
+    for (let at = nesting.readItem(part, 0); at >= 0; at = nesting.readItem(part, at + 1)) {
+      if (nesting.depth < 0)
         return starts.map((start, index) => ({
           start,
           end: (starts[index + 1] ?? offset + at + 1) - 1,
@@ -111,5 +103,5 @@ function flowItems(text: LongText, { start, end }: Piece): Piece[] | undefined {
       requireFew(starts)
     }
   }
-  throw refusal(end, 'the text ends in the middle of the list: the file is not complete')
+  throw beyondLimit(end, 'the text ends in the middle of the list: the file is not complete')
 }

@@ -5,13 +5,13 @@ import { gzipSync } from 'node:zlib'
 import { packTar } from 'modern-tar'
 import { fileProblem, unreadable } from '../../../adapters/system/text-file.ts'
 import type { KubeObject } from '../../../core/object.ts'
-import { BUNDLE_FILE, type BundleFacts, readBundleFacts } from '../../../inspect/bundle/index.ts'
+import { BUNDLE_FILE, type BundleFacts, checkNesting, readBundleFacts } from '../../../inspect/bundle/index.ts'
 import { Failed } from '../../../inspect/failed.ts'
-import { type LongText, MAX_OBJECT_LENGTH, parseObjects } from '../../../inspect/files/index.ts'
+import { type LongText, MAX_OBJECT_LENGTH, MIB, parseObjects } from '../../../inspect/files/index.ts'
 import { UnreadableFile } from '../../../ports/index.ts'
 import { usableObjects } from '../files.ts'
 import { InputSize, keepHeapSmall, warnIfSlow } from '../input-size.ts'
-import { unpack } from './unpack.ts'
+import { asciiIn, forEachFile, textIn } from './unpack.ts'
 
 const ROOT = 'metallb-bundle'
 
@@ -36,23 +36,16 @@ export async function openBundle(path: string): Promise<{ objects: KubeObject[];
   const factsFile = join(path, BUNDLE_FILE)
   const isFolder = existsSync(factsFile)
   if (!isFolder && !/\.(tgz|tar\.gz)$/.test(path)) return undefined
-  const files = isFolder ? filesOfFolder(path) : await filesOfArchive(path)
+  const files = isFolder ? await filesOfFolder(path) : await filesOfArchive(path).finally(keepHeapSmall())
   const text = files.find(({ name }) => name === BUNDLE_FILE)?.text
   if (text === undefined) throw new UnreadableFile(`${path}: not written by metallbctl bundle`)
-  const facts = readBundleFacts(factsText(text, factsFile), factsFile)
+  const facts = readBundleFacts(text.whole(), factsFile)
   warnIfSlow(files.map(file => file.text))
   // Bundles of earlier releases are YAML 1.2: they have labels such as `yes` without quotes.
   const written = files
     .filter(({ name }) => name !== BUNDLE_FILE)
     .flatMap(({ name, text }) => parseObjects(text, join(path, name), false, '1.2'))
   return { objects: usableObjects(written), facts }
-}
-
-/** A file that is cut off shows at its end, before a long text is joined and parsed. @throws UnreadableFile */
-function factsText(text: LongText, file: string): string {
-  const isCutOff = text.length > MAX_OBJECT_LENGTH && !text.firstMatch(/\}\s*$/, text.length - 100)
-  if (isCutOff) throw new UnreadableFile(`${file}: this file is damaged or not complete: the JSON has no end`)
-  return text.whole()
 }
 
 interface BundleFile {
@@ -67,15 +60,38 @@ function isNeeded(name: string): boolean {
 
 async function filesOfArchive(path: string): Promise<BundleFile[]> {
   const inRoot = (name: string) => name.replace(new RegExp(`^(\\./)?${ROOT}/`), '')
-  const release = keepHeapSmall()
-  const files = await unpack(path, name => isNeeded(inRoot(name))).finally(release)
-  return [...files].map(([name, text]) => ({ name: inRoot(name), text }))
+  // The first pass keeps nothing, so an archive beyond the limits does not fill the memory.
+  await forEachFile(path, async (entry, body) => {
+    const name = inRoot(entry)
+    if (name === BUNDLE_FILE) await checkNesting(asciiIn(body), join(path, name))
+    if (OBJECTS.test(name)) await checkLengths(asciiIn(body), join(path, name))
+  })
+  const texts = new Map<string, LongText>()
+  await forEachFile(path, async (entry, body) => {
+    const name = inRoot(entry)
+    if (isNeeded(name)) texts.set(name, await textIn(body, join(path, name)))
+  })
+  return [...texts].map(([name, text]) => ({ name, text }))
 }
 
-function filesOfFolder(path: string): BundleFile[] {
+/** Every object has a `kind`, so the next one is at most two objects away. @throws UnreadableFile */
+async function checkLengths(parts: AsyncIterable<string>, file: string): Promise<void> {
+  let sinceKind = 0
+  for await (const part of parts) {
+    sinceKind = part.includes('kind') ? 0 : sinceKind + part.length
+    if (sinceKind <= 2 * MAX_OBJECT_LENGTH) continue
+    throw new UnreadableFile(
+      `${file}: an object is longer than ${MAX_OBJECT_LENGTH / MIB} MiB, which is the limit for one`,
+    )
+  }
+}
+
+async function filesOfFolder(path: string): Promise<BundleFile[]> {
   const size = new InputSize()
   const names = [BUNDLE_FILE, ...namesIn(join(path, 'objects')).map(name => `objects/${name}`)]
-  return names.filter(isNeeded).map(name => ({ name, text: size.textOf(join(path, name)) }))
+  const files = names.filter(isNeeded).map(name => ({ name, text: size.textOf(join(path, name)) }))
+  await checkNesting(files[0]!.text.parts, join(path, BUNDLE_FILE))
+  return files
 }
 
 function namesIn(folder: string): string[] {

@@ -15,15 +15,10 @@ const REMEDY = 'if it is from a cluster of that size, unpack it with tar and nam
 const TOO_LARGE = `it unpacks to more than ${MAX_INPUT_BYTES / MIB} MiB, which is the limit: ${REMEDY}`
 const TOO_MANY = `it has more than ${MAX_FILES.toLocaleString('en')} files, which is the limit: ${REMEDY}`
 
-/** The text of the wanted files, by name. The others count for the limits too. @throws UnreadableFile */
-export async function unpack(path: string, isWanted: (name: string) => boolean): Promise<Map<string, LongText>> {
-  // The first pass keeps nothing, so an archive beyond the limits does not fill the memory.
-  await read(path, () => false)
-  return read(path, isWanted)
-}
+type Body = ReadableStream<Uint8Array>
 
-async function read(path: string, isWanted: (name: string) => boolean): Promise<Map<string, LongText>> {
-  const texts = new Map<string, LongText>()
+/** Calls `read` for each file. What it does not read is skipped, but counts for the limits. @throws UnreadableFile */
+export async function forEachFile(path: string, read: (name: string, body: Body) => Promise<void>): Promise<void> {
   let [files, bytes] = [0, 0]
   // An error of any stream reaches the reader of the last one.
   const archive = pipeline(createReadStream(path), createGunzip({ chunkSize: CHUNK_BYTES }), limited(), () => {})
@@ -34,10 +29,9 @@ async function read(path: string, isWanted: (name: string) => boolean): Promise<
       bytes += header.size
       if (bytes > MAX_INPUT_BYTES) throw new Error(TOO_LARGE)
       if (++files > MAX_FILES) throw new Error(TOO_MANY)
-      if (isWanted(header.name)) texts.set(header.name, await textIn(body, `${path}/${header.name}`))
-      else await body.pipeTo(new WritableStream())
+      await read(header.name, body)
+      await body.pipeTo(new WritableStream())
     }
-    return texts
   } catch (error) {
     // Node wraps the errors of zlib in one without a message.
     throw error instanceof UnreadableFile ? error : unreadable(path, (error as Error).cause ?? error)
@@ -46,10 +40,17 @@ async function read(path: string, isWanted: (name: string) => boolean): Promise<
   }
 }
 
-async function textIn(body: ReadableStream<Uint8Array>, name: string): Promise<LongText> {
+/** @throws UnreadableFile */
+export async function textIn(body: Body, name: string): Promise<LongText> {
   const decoder = new FileDecoder(name)
   for await (const chunk of body) decoder.add(chunk)
   return new LongText(decoder.end())
+}
+
+/** A character for each byte, which is faster than decoding, and enough to look for ASCII. */
+export async function* asciiIn(body: Body): AsyncGenerator<string> {
+  for await (const { buffer, byteOffset, length } of body)
+    yield Buffer.from(buffer, byteOffset, length).toString('latin1')
 }
 
 /** The sizes in the headers leave out long names, and whatever follows the last file. */
