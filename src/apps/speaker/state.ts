@@ -28,7 +28,8 @@ export function stateRoute(sources: StateSources): HttpHandler {
   return async ({ searchParams: query }) => {
     const isCurrent = frrK8s === undefined || (query.get('refresh') === 'true' && (await frrK8s.awaitReports()))
     const dated = <Session extends object>(session: Session) => (isCurrent ? session : { ...session, mayBeOld: true })
-    const neighbors = bgp.state()
+    const service = query.get('service')
+    const neighbors = bgp.state({ withRoutes: service === null })
     const corrections = correctionsOf(neighbors, sources.connections)
     const generations = query.get('generations') === 'true' ? config.generations() : undefined
     const refusedPackets = sources.refusedPackets()
@@ -38,7 +39,6 @@ export function stateRoute(sources: StateSources): HttpHandler {
       configuration: { ...config.status(), ...(generations && { generations: Object.fromEntries(generations) }) },
       ...(refusedPackets.length > 0 && { refusedPackets }),
     }
-    const service = query.get('service')
     if (service === null) {
       const corrected = neighbors.map(one => {
         const { why, ...correction } = corrections.get(one.address) ?? {}

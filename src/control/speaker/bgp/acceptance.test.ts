@@ -38,6 +38,8 @@ test('communities are advertised; a route too large for a message blocks no othe
     neighbor().filter(([, notSent]) => notSent !== undefined),
     [['203.0.113.8/32', 'its attributes do not fit into a message']],
   )
+  const [brief] = setup.bgp.state({ withRoutes: false })
+  assert.deepEqual([brief!.state, brief!.routes], ['established', []])
   setup.bgp.deleteBalancer('default/far-too-many')
   await setup.bgp.commit()
   assert.equal(neighbor().length, 2)

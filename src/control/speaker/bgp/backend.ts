@@ -35,7 +35,7 @@ export interface BgpBackend {
   /** Calls the listener when the answers of `takes` may have changed. */
   subscribe(listener: () => void): () => void
   /** All sessions with their routes, for `metallbctl show bgp`. */
-  state(): NeighborState[]
+  state(options?: StateOptions): NeighborState[]
   /** The session with the peer, and which of the prefixes it does not get, for `metallbctl explain`. */
   view(peer: string, prefixes: readonly string[]): SessionView
   /** The node's address in the established session, which the router gets as next hop. */
@@ -43,4 +43,9 @@ export interface BgpBackend {
   /** Tests the sessions of BGP and BFD that are down. */
   testRouters?(): Promise<Omit<RouterTests, 'node'>>
   stop(): Promise<void>
+}
+
+export interface StateOptions {
+  /** If false, `routes` may stay empty. Listing thousands of them keeps the speaker busy. Default: true. */
+  readonly withRoutes?: boolean
 }

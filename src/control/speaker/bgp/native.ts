@@ -6,7 +6,7 @@ import { Listeners } from '../../../core/listeners.ts'
 import { sleep } from '../../../ports/index.ts'
 import type { Route, StopReason } from '../../../protocols/bgp/index.ts'
 import type { NeighborState, RouterTests, SessionView } from '../../../speaker-api/index.ts'
-import type { BgpBackend, Peers, Routes } from './backend.ts'
+import type { BgpBackend, Peers, Routes, StateOptions } from './backend.ts'
 import { bfdState } from './bfd-state.ts'
 import { withGracefulShutdown } from './graceful-shutdown.ts'
 import { Listener } from './listener.ts'
@@ -142,11 +142,11 @@ export class NativeSessions implements BgpBackend {
   }
 
   /** All sessions with their routes as a JSON value, sorted by name. */
-  state(): NeighborState[] {
+  state(options?: StateOptions): NeighborState[] {
     const now = this.#context.clock.monotonic()
     const liveness = this.#context.liveness?.sessions()
     const states = [
-      ...Array.from(this.#sessions.values(), session => neighborState(session, now, liveness)),
+      ...Array.from(this.#sessions.values(), session => neighborState(session, now, liveness, options)),
       ...Array.from(this.#missing.values(), ({ peer, why }) => missingState(peer, why)),
     ]
     return states.sort((a, b) => (a.name < b.name ? -1 : 1))

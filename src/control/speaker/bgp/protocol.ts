@@ -7,7 +7,7 @@ import { Listeners } from '../../../core/listeners.ts'
 import type { Clock, Logger, Timer } from '../../../ports/index.ts'
 import type { NeighborState, RouterTests, SessionView } from '../../../speaker-api/index.ts'
 import type { AnnouncePlanner, AnnounceProtocol } from '../announce/index.ts'
-import type { BgpBackend, Peers } from './backend.ts'
+import type { BgpBackend, Peers, StateOptions } from './backend.ts'
 import type { GatewayPeers } from './gateways.ts'
 import { goesTo, type Rib } from './rib.ts'
 import { RouteHold, type RouteHoldOptions } from './route-hold.ts'
@@ -156,8 +156,8 @@ export class BgpProtocol implements AnnounceProtocol {
   }
 
   /** All sessions with their routes as a JSON value, sorted by name. */
-  state(): NeighborState[] {
-    const all = [...this.#backend.state(), ...(this.#options.gateways?.missing ?? [])]
+  state(options?: StateOptions): NeighborState[] {
+    const all = [...this.#backend.state(options), ...(this.#options.gateways?.missing ?? [])]
     return all.sort((a, b) => (a.name < b.name ? -1 : 1)).map(one => ({ ...one, name: bgpPeerOf(one.name) }))
   }
 

@@ -15,6 +15,7 @@ export function neighborState(
   session: PeerSession,
   nowMs: number,
   liveness: readonly LivenessStatus[] = [],
+  { withRoutes = true } = {},
 ): NeighborState {
   const { peer, status } = session
   const bfd = bfdState(session.bfd, liveness)
@@ -52,7 +53,7 @@ export function neighborState(
     prefixesReceived: status.prefixesReceived,
     ...(bfd && { bfd }),
     config: neighborConfig(peer),
-    routes: [...session.bgp.desiredRoutes()]
+    routes: (withRoutes ? [...session.bgp.desiredRoutes()] : [])
       .sort(byPrefix)
       .map(route => routeState(route, session.reasonNotSent(route.prefix), takesPaths(route.prefix, session))),
   }
