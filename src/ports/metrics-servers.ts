@@ -13,6 +13,11 @@ export interface MetricsServer {
 /** The port of /healthz and /readyz, unless a flag changes it. */
 export const HEALTH_PORT = 17472
 
+/** Has a code for the cause of a status 500. The body is for people, and stays as in upstream's MetalLB. */
+export const ERROR_HEADER = 'metallb-error'
+/** The server could not ask the API server who the caller is, or what the caller may do. */
+export const ACCESS_NOT_CHECKED = 'accessNotChecked'
+
 export interface MetricsServers {
   /** The body of the answer. Rejects with a KubeError, or with the error of the connection. */
   get(server: MetricsServer, path: string): Promise<string>

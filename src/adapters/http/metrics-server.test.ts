@@ -45,7 +45,7 @@ function get(
   port: number,
   path: string,
   token?: string,
-): Promise<{ status: number | undefined; body: string; type: string | undefined }> {
+): Promise<{ status: number | undefined; body: string; type: string | undefined; code?: unknown }> {
   const headers = token === undefined ? {} : { authorization: `Bearer ${token}` }
   return new Promise((resolve, reject) => {
     const outgoing = request({ port, host: '127.0.0.1', path, headers, rejectUnauthorized: false, agent: false })
@@ -53,7 +53,8 @@ function get(
     outgoing.on('response', async response => {
       let body = ''
       for await (const chunk of response) body += chunk
-      resolve({ status: response.statusCode, body, type: response.headers['content-type'] })
+      const { 'content-type': type, 'metallb-error': code } = response.headers
+      resolve({ status: response.statusCode, body, type, ...(code && { code }) })
     })
     outgoing.end()
   })
@@ -120,6 +121,12 @@ test('token, verb and path are checked, and a refusal is the answer', async t =>
     ['abc', 'get', '/metrics'],
     [undefined, 'get', '/metrics'],
   ])
+})
+
+test('a status 500 has a code if the access could not be checked', async t => {
+  const { server } = await open(t, { authorize: async token => (token ? 'ok' : { status: 500, text: 'failed' }) })
+  assert.equal((await get(server.port, '/metrics')).code, 'accessNotChecked')
+  assert.equal((await get(server.port, '/broken', 'abc')).code, undefined)
 })
 
 test('the cipher suites apply to TLS 1.2 clients only, and by default only TLS 1.3 is accepted', async t => {

@@ -4,7 +4,14 @@ import type { Server } from 'node:http'
 import type { Server as TlsServer } from 'node:https'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import type { Clock, KeyPair, Logger, Task } from '../../ports/index.ts'
+import {
+  ACCESS_NOT_CHECKED,
+  type Clock,
+  ERROR_HEADER,
+  type KeyPair,
+  type Logger,
+  type Task,
+} from '../../ports/index.ts'
 import type { Authorize } from './access-review.ts'
 import { CertificateDirectory } from './certificate.ts'
 import { selfSigned } from './self-signed.ts'
@@ -81,7 +88,10 @@ export class MetricsServer implements Task {
     const route = Object.hasOwn(routes, url.pathname) ? routes[url.pathname] : undefined
     if (route === undefined) return { status: 404, body: '404 page not found\n' }
     const decision = await authorize(token, 'get', url.pathname)
-    if (decision !== 'ok') return { status: decision.status, body: decision.text }
+    if (decision !== 'ok') {
+      const { status, text } = decision
+      return { status, body: text, headers: status === 500 ? { [ERROR_HEADER]: ACCESS_NOT_CHECKED } : {} }
+    }
     try {
       return await route(url)
     } catch (error) {

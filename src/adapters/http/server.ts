@@ -8,6 +8,7 @@ export interface Answer {
   readonly status?: number
   /** Media type. Default: plain text. */
   readonly type?: string
+  readonly headers?: Readonly<Record<string, string>>
   readonly body: string
 }
 
@@ -35,8 +36,9 @@ export function openServer(
 ) {
   const listener = guarded(async (request, response) => {
     request.resume()
-    const { status = 200, type = PLAIN_TEXT, body } = await answerOf(answer, request)
+    const { status = 200, type = PLAIN_TEXT, headers, body } = await answerOf(answer, request)
     response.writeHead(status, {
+      ...headers,
       'content-type': type,
       'content-length': Buffer.byteLength(body),
       'x-content-type-options': 'nosniff',

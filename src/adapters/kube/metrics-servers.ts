@@ -2,7 +2,13 @@
 import type { IncomingMessage } from 'node:http'
 import type { Duplex } from 'node:stream'
 import { type ConnectionOptions, checkServerIdentity, connect, type TLSSocket } from 'node:tls'
-import { KubeError, type MetricsServer, type MetricsServers } from '../../ports/index.ts'
+import {
+  ACCESS_NOT_CHECKED,
+  ERROR_HEADER,
+  KubeError,
+  type MetricsServer,
+  type MetricsServers,
+} from '../../ports/index.ts'
 import { http } from '../system/node-http.ts'
 import type { Connection } from './connection.ts'
 import { TokenRefused, withPodToken } from './pod-token.ts'
@@ -49,7 +55,7 @@ async function requestOver(stream: Duplex, question: Question, open: () => Promi
     const answer = await get(await open(), question)
     const text = (await answer.setEncoding('utf8').toArray()).join('')
     if (answer.statusCode === 200) return text
-    throw refusal(answer.statusCode ?? 0, question.path.split('?')[0]!, text.trim())
+    throw refusal(answer, question.path.split('?')[0]!, text.trim())
   } finally {
     clearTimeout(late)
     stream.destroy()
@@ -94,7 +100,7 @@ function get(socket: Duplex, { path, token }: Question): Promise<IncomingMessage
   })
 }
 
-function refusal(status: number, path: string, text: string): KubeError {
+function refusal({ statusCode: status = 0, headers }: IncomingMessage, path: string, text: string): KubeError {
   switch (status) {
     case 401:
       return new TokenRefused('UNAUTHORIZED', 'the speaker does not accept the token: 401 Unauthorized', { status })
@@ -107,7 +113,8 @@ function refusal(status: number, path: string, text: string): KubeError {
         { status },
       )
     default: {
-      const isUnchecked = status === 500 && /^(Authentication|Authorization for user .*) failed/.test(text)
+      // Earlier releases send no code. Their text says that authentication or authorization failed.
+      const isUnchecked = headers[ERROR_HEADER] === ACCESS_NOT_CHECKED
       const why = isUnchecked ? 'it cannot ask the API server about your rights' : text.slice(0, 200)
       return new KubeError('SERVER', `HTTP status ${status}: ${why}`, { status })
     }

@@ -192,6 +192,7 @@ describe('asking speakers', () => {
     ['403', 403, 'Authorization denied for user U', /^FORBIDDEN Authorization denied for user U: 403, .*debug/],
     ['404', 404, '404 page not found', /^NOT_FOUND the speaker does not serve \/debug\/v1\/state: 404/],
     ['500', 500, 'oh', /^SERVER HTTP status 500: oh/],
+    ['500 without a code', 500, 'Authentication failed', /^SERVER HTTP status 500: Authentication failed/],
     ['an older speaker', 200, '{"node":"n1"}', /^MALFORMED this version cannot read the answer of the speaker: bgp: /],
     ['no JSON', 200, 'hello', /^MALFORMED the answer of the speaker is not JSON: /],
   ]
@@ -201,6 +202,13 @@ describe('asking speakers', () => {
       const answer: RequestListener = (_request, response) => response.writeHead(status).end(text)
       assert.match(String((await ask(t, { answer })).result), message)
     })
+
+  test('the code of a speaker says that it cannot check rights, whatever its text', async t => {
+    publish(published)
+    const answer: RequestListener = (_request, response) =>
+      response.writeHead(500, { 'metallb-error': 'accessNotChecked' }).end('oh')
+    assert.match(String((await ask(t, { answer })).result), /500: it cannot ask the API server about your rights/)
+  })
 
   test('the error names a closed port', async t => {
     publish(published)
