@@ -64,5 +64,5 @@ export function diagnoseConfig(subject: ConfigSubject): Diagnosis {
 function diagnosisOf(subject: string, { unread = [] }: Cluster, find: Parameters<typeof checksOf>[2]): Diagnosis {
   const checks = PHASES.flatMap(phase => checksOf(phase, TABLE[phase], find))
   const phases = PHASES.map(phase => ({ phase, status: worstOf(checks.filter(check => check.phase === phase)) }))
-  return { subject, verdict: verdictOf(checks, subject), phases, checks, unread }
+  return { subject, verdict: verdictOf(checks), phases, checks, unread }
 }

@@ -49,6 +49,22 @@ for (const name of NAMES)
     assertMatchesFile(`${text}\n--- codes\n${codesOf(diagnosis)}\n`, join(GOLDEN, `${name}.txt`))
     assert.doesNotMatch(text, /metallbctl failed|undefined/)
     const { summary } = diagnosis.verdict
-    assert.ok(text.indexOf('\n') <= 2 * 120 && !summary.includes('…'), `it fits into two lines uncut: ${summary}`)
+    assert.doesNotMatch(summary, /…/)
     assert.ok(summary.split(/: |\bbecause /).length <= 2, `the headline has at most one reason: ${summary}`)
   })
+
+/** The recordings have shorter names than most clusters. */
+function withLongNames(recording: Recording): Recording {
+  const text = JSON.stringify(recording)
+    .replace(/\bnode(\d)\b/g, 'prod-worker-rack-a$1')
+    .replace(/\bdefault\b(?!-)/g, 'ingress-nginx')
+    .replace(/\bweb\b/g, 'ingress-nginx-controller')
+  return JSON.parse(text)
+}
+
+test('no headline is cut if nodes, Pods and Services have long names', () => {
+  const texts = NAMES.map(name => stripVTControlCharacters(diagnosisText(diagnose(withLongNames(recordingOf(name))))))
+  const headlines = texts.map(text => /^.*?[^:]$/ms.exec(text)![0])
+  const isTooLong = (headline: string) => headline.split('\n').some(line => line.length > 240 || line.includes('…'))
+  assert.deepEqual(headlines.filter(isTooLong), [])
+})

@@ -179,7 +179,10 @@ function onTheWire(loss: Loss, subject: ServiceSubject): [string, Details] {
         ]
   const what = `${fate.isAnswer ? 'answers of' : 'packets for'} ${endpointAt(fate.to?.address, subject).name}`
   if (isTunnel(fate.interface, fate.node, subject))
-    return [`the tunnel ${fate.interface} carries no packets ${between(loss)}: ${what} ${seen}`, TUNNEL_ADVICE]
+    return [
+      `the tunnel ${fate.interface} carries no packets ${between(loss)}: ${what} enter it, and do not arrive`,
+      TUNNEL_ADVICE,
+    ]
   return [
     `the Pod network is broken ${between(loss)}: ${what} ${seen}`,
     { fix: "let the switch, hypervisor or cloud pass packets with Pods' addresses: source/destination check, ACL" },

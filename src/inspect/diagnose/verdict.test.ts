@@ -86,31 +86,31 @@ const cases: [name: string, checks: string[], cause: string, effects?: string[],
 ]
 for (const [name, checks, cause, effects, others] of cases)
   test(`headline: ${name}`, () => {
-    const verdict = verdictOf(checks.map(checkOf), 'Service a/b')
+    const verdict = verdictOf(checks.map(checkOf))
     assert.deepEqual([verdict.problem, verdict.effects, verdict.others], [cause, effects, others])
     assert.equal(verdict.phase, PROBLEMS.get(cause)!.phase)
   })
 
 test('a long sentence is cut between words', () => {
-  const headlineOf = (summary: string) => verdictOf([{ ...checkOf('fail noAddress'), summary }], 'x'.repeat(37)).summary
-  const fitting = `${'word '.repeat(35)}last!`
+  const headlineOf = (summary: string) => verdictOf([{ ...checkOf('fail noAddress'), summary }]).summary
+  const fitting = `${'word '.repeat(47)}last!`
   assert.equal(headlineOf(fitting), fitting)
   assert.equal(
     headlineOf(`it fails: ${'word '.repeat(50)}the cause`),
-    `it fails: ${'word '.repeat(15)}… ${'word '.repeat(15)}the cause`,
+    `it fails: ${'word '.repeat(21)}… ${'word '.repeat(21)}the cause`,
   )
 })
 
 test('a long headline loses its consequence before a word of its cause', () => {
-  const cause = 'word '.repeat(38).trim()
+  const cause = 'word '.repeat(42).trim()
   const summary = `no speaker runs, so nothing is announced: ${cause}`
-  const verdict = verdictOf([{ phase: 'installation', check: 'speakers', status: 'fail', summary }], 'web')
+  const verdict = verdictOf([{ phase: 'installation', check: 'speakers', status: 'fail', summary }])
   assert.equal(verdict.summary, `no speaker runs: ${cause}`)
 })
 
 test('a long headline loses the parentheses of its statement before a word of its cause', () => {
-  const cause = `${'word '.repeat(35)}(refused)`
+  const cause = `${'word '.repeat(38)}(refused)`
   const summary = `Pod web (10.244.3.3 port 8080) accepts no connection: ${cause}`
-  const verdict = verdictOf([{ phase: 'endpoints', check: 'answer', status: 'fail', summary }], 'a')
+  const verdict = verdictOf([{ phase: 'endpoints', check: 'answer', status: 'fail', summary }])
   assert.equal(verdict.summary, `Pod web accepts no connection: ${cause}`)
 })

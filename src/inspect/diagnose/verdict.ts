@@ -23,17 +23,13 @@ export interface Verdict {
   readonly outside?: readonly string[]
 }
 
-/** What remains of two lines of 120 columns beside the words that introduce each status. */
-const ROOM = { fail: 217, warn: 187, unknown: 176 }
-/** However long the name of the subject is. */
-const LEAST_ROOM = 140
+/** Two lines of 120 columns. */
+export const LONGEST_HEADLINE = 240
 
-/** `subject` is printed before the headline. */
-export function verdictOf(checks: readonly Check[], subject: string): Verdict {
+export function verdictOf(checks: readonly Check[]): Verdict {
   const status = worstOf(checks)
   if (status === 'pass' || status === 'skipped') return nothingFound(checks)
   const seen = checks.filter(check => check.status === status)
-  const fit = (sentence: string) => shortened(sentence, Math.max(LEAST_ROOM, ROOM[status] - subject.length))
   const [first, ...rest] = causesOf(seen, checks)
   const { phase, problem, summary, fix, candidates, node } = first!.cause
   const effects = onePerProblem(
@@ -50,11 +46,11 @@ export function verdictOf(checks: readonly Check[], subject: string): Verdict {
     status,
     phase,
     ...(problem && { problem, anchor: PROBLEMS.get(problem)!.anchor }),
-    summary: fit(summary),
+    summary: shortened(summary),
     fix,
     ...(candidates && { candidates }),
-    ...(effects.length > 0 && { effects: effects.map(fit) }),
-    ...(status === 'fail' && others.length > 0 && { others: others.map(fit) }),
+    ...(effects.length > 0 && { effects: effects.map(shortened) }),
+    ...(status === 'fail' && others.length > 0 && { others: others.map(shortened) }),
   }
 }
 
@@ -123,11 +119,11 @@ function onePerProblem(checks: readonly Check[]): string[] {
  * cause. The consequence is left out first, then what stands in parentheses before the cause, and then the middle. The
  * check keeps all of it.
  */
-function shortened(whole: string, longest: number): string {
+function shortened(whole: string): string {
   const withoutEffect = whole.replace(/^([^:]*?), (so|and no router gets) [^:]*(?=: )/, '$1')
   const sentence = withoutEffect.replace(/^.*?(?=: |$)/, statement => statement.replace(/ \(.*?\)/g, ''))
-  const fitting = [whole, withoutEffect, sentence].find(({ length }) => length <= longest)
+  const fitting = [whole, withoutEffect, sentence].find(({ length }) => length <= LONGEST_HEADLINE)
   if (fitting !== undefined) return fitting
-  const half = Math.floor((longest - 1) / 2)
+  const half = Math.floor((LONGEST_HEADLINE - 3) / 2)
   return `${sentence.slice(0, half).replace(/[\s,:;]+\S*$/, '')} … ${sentence.slice(-half).replace(/^\S*\s+/, '')}`
 }

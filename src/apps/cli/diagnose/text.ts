@@ -1,6 +1,13 @@
 /** What `metallbctl diagnose` prints: the verdict in one sentence, then each phase with its checks. */
 import { type Style, style } from '../../../adapters/system/terminal.ts'
-import type { Candidate, Check, Diagnosis, Status } from '../../../inspect/diagnose/index.ts'
+import {
+  type Candidate,
+  type Check,
+  type Diagnosis,
+  LONGEST_HEADLINE,
+  type Status,
+  type Verdict,
+} from '../../../inspect/diagnose/index.ts'
 
 const WORDS: Readonly<Record<Status, readonly [word: string, as: Style]>> = {
   pass: ['ok', 'green'],
@@ -11,8 +18,8 @@ const WORDS: Readonly<Record<Status, readonly [word: string, as: Style]>> = {
 }
 
 export function diagnosisText({ subject, verdict, phases, checks, unread }: Diagnosis): string {
-  const { status, phase, summary, fix, anchor, candidates, effects = [], others = [], outside = [] } = verdict
-  const lines = [`${style(subject, 'bold')}: ${headline(status, phase)}${summary}`]
+  const { fix, anchor, candidates, effects = [], others = [], outside = [] } = verdict
+  const lines = [headline(subject, verdict)]
   lines.push(...effects.map(text => `Because of it: ${text}`))
   if (fix !== undefined) lines.push(`Next: ${fix}`)
   if (candidates !== undefined) lines.push('Possible causes:', ...candidates.map(candidateLine))
@@ -35,10 +42,17 @@ function candidateLine({ cause, test }: Candidate): string {
   return `  ${cause}, if ${test}`
 }
 
-function headline(status: Status, phase: string | undefined): string {
-  if (status === 'fail') return style(`${phase} fails: `, 'red')
-  if (status === 'unknown') return `no failure was found, but ${phase} could not be checked: `
-  return status === 'warn' ? `nothing fails, with a warning about ${phase}: ` : ''
+/** If the names are long, the cause gets its lines to itself. */
+function headline(subject: string, { status, phase, summary }: Verdict): string {
+  const lead = leadOf(status, phase)
+  const start = `${style(subject, 'bold')}:${status === 'fail' ? style(lead, 'red') : lead}`
+  return `${start}${`${subject}:${lead} ${summary}`.length > LONGEST_HEADLINE ? '\n' : ' '}${summary}`
+}
+
+function leadOf(status: Status, phase: string | undefined): string {
+  if (status === 'fail') return ` ${phase} fails:`
+  if (status === 'unknown') return ` no failure was found, but ${phase} could not be checked:`
+  return status === 'warn' ? ` nothing fails, with a warning about ${phase}:` : ''
 }
 
 function checkLines({ status, summary, evidence = [], fix }: Check, shown: string | undefined): string[] {
