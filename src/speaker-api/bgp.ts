@@ -43,7 +43,7 @@ export const sessionTrouble = {
   cause: z.optional(word<SessionCause>()),
   /** The NOTIFICATION behind `cause`. It stays while later attempts fail without one. */
   notification: z.optional(text),
-  /** Who has sent it. frr-k8s reports none of this. */
+  /** Who has sent it. frr-k8s reports none of this, so `diagnose` asks its FRR. */
   notifiedBy: z.optional(word<'router' | 'node'>()),
   /** The state is what frr-k8s saw up to two minutes ago. */
   mayBeOld: z.optional(flag),
@@ -200,6 +200,8 @@ const routerTest = fields({
   source: z.optional(text),
   /** With the settings of the session. */
   answer: routerAnswer,
+  /** From the router's OPEN. */
+  routerAsn: z.optional(count),
   /** If there was none: without the signature, and with the highest TTL and no minimum. */
   unsigned: z.optional(routerAnswer),
   withAnyTtl: z.optional(routerAnswer),

@@ -25,6 +25,13 @@ export class FakeLiveCluster implements LiveCluster {
     status: 404,
     text: '',
   })
+  /** What a command in a Pod prints. Without an answer it fails. */
+  podOutput: (pod: string, command: readonly string[]) => string | undefined = () => undefined
+
+  readonly runInPod: LiveCluster['runInPod'] = async ({ name }, _container, command) => {
+    const output = this.podOutput(name, command)
+    return { isSuccess: output !== undefined, output: output ?? '' }
+  }
 
   readonly http: ApiRequests = {
     request: async request => {

@@ -213,6 +213,16 @@ describe('frr-k8s mode', () => {
     await kube.delete(frrConfigurations, USERS)
   })
 
+  test('diagnose asks FRR, and names the FRRConfiguration that keeps the route from the router', async () => {
+    const rawConfig = `route-map ${TOR}-out deny 1`
+    await kube.create(frrConfigurations, { metadata: USERS, spec: { raw: { rawConfig } } })
+    await hasRoutes(router)
+    const { stdout } = await metallbctl('diagnose', 'service', 'default/web')
+    assert.match(stdout, new RegExp(`FRRConfiguration \\S+/${USERS.name} keeps it back`))
+    await kube.delete(frrConfigurations, USERS)
+    await hasRoutes(router, prefix)
+  })
+
   test('a speaker that starts without the Secret of a peer leaves the FRRConfiguration as it is', async () => {
     const before = await generation()
     await kubectl('delete', 'secret', 'tor-password')

@@ -1,8 +1,8 @@
 /**
  * Connects to a port of a Pod through the API server and the kubelet, like `kubectl port-forward`.
  *
- * It uses a WebSocket with the protocol v4.channel.k8s.io, which every API server forwards to the kubelet. Each message
- * starts with its channel: 0 for data, 1 for error messages. The first two bytes of each channel are the port.
+ * Each message starts with its channel: 0 for data, 1 for error messages. The first two bytes of each channel are the
+ * port.
  */
 import { Duplex } from 'node:stream'
 import type { WebSocket } from 'ws'
@@ -10,16 +10,15 @@ import { pods } from '../../api/index.ts'
 import type { ObjectRef } from '../../core/object.ts'
 import type { Connection } from './connection.ts'
 import { objectPath } from './paths.ts'
-import { openWebSocket } from './websocket.ts'
+import { CHANNELS, openWebSocket } from './websocket.ts'
 
-const PROTOCOL = 'v4.channel.k8s.io'
 const DATA = 0
 const PORT_BYTES = 2
 
 /** The kubelet connects to `localhost` in the Pod's network. Rejects with a KubeError if the API server refuses. */
 export async function forwardPort(connection: Connection, pod: ObjectRef, port: number): Promise<Duplex> {
   const path = `${objectPath(pods, pod, 'portforward')}?ports=${port}`
-  return new ForwardedPort(await openWebSocket(connection, path, PROTOCOL))
+  return new ForwardedPort(await openWebSocket(connection, path, CHANNELS))
 }
 
 class ForwardedPort extends Duplex {

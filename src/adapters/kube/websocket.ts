@@ -8,6 +8,9 @@ import { type Connection, headersOf, networkError } from './connection.ts'
 import { proxyAgent } from './proxy.ts'
 import { errorOfAnswer } from './status.ts'
 
+/** The protocol of port-forward and exec that every API server forwards to the kubelet. */
+export const CHANNELS = 'v4.channel.k8s.io'
+
 const HANDSHAKE_MS = 10_000
 
 /** Paused, so that no message is lost before there is a listener. Rejects with a KubeError. */

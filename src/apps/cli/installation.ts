@@ -1,5 +1,5 @@
 /** Connects the ports of `src/inspect/source` to a running cluster. */
-import type { Access, KubeClient } from '../../adapters/kube/index.ts'
+import { type Access, type KubeClient, runInPod } from '../../adapters/kube/index.ts'
 import { systemClock as clock } from '../../adapters/system/clock.ts'
 import { installationIn, type LiveCluster } from '../../inspect/source/index.ts'
 import { openCluster } from './live.ts'
@@ -19,5 +19,13 @@ export interface InstallationFlags extends SpeakerFlags {
 export async function openInstallation(values: InstallationFlags, given: string | undefined): Promise<Installation> {
   const { access, kube } = await openCluster(values)
   const namespace = await installationIn(given, kube)
-  return { access, kube, http: kube.connection, speakers: speakerClient(access, values), clock, namespace }
+  return {
+    access,
+    kube,
+    http: kube.connection,
+    runInPod: (pod, container, command) => runInPod(kube.connection, pod, container, command),
+    speakers: speakerClient(access, values),
+    clock,
+    namespace,
+  }
 }

@@ -3,11 +3,15 @@ import type { KubeObject } from '../../core/object.ts'
 import { KubeError } from '../../ports/index.ts'
 import type { NeighborState } from '../../speaker-api/index.ts'
 import { Failed } from '../failed.ts'
-import { type LiveCluster, listCluster, podsOf } from '../source/index.ts'
-import { cluesAboutPods, cluesAboutRouters, cluesAboutSilence } from './clues.ts'
+import { type Cluster, type LiveCluster, listCluster, podsOf } from '../source/index.ts'
+import { cluesAboutFrr, cluesAboutFrrK8s, withFrrK8sPods } from './ask-frr.ts'
+import { cluesAboutPods, cluesAboutRouters, cluesAboutSilence, joined } from './clues.ts'
 import { type Diagnosis, diagnoseConfig, diagnoseNode, diagnosePeer } from './diagnose.ts'
 
-const read = ({ kube, namespace }: LiveCluster) => listCluster(kube, { namespace, own: namespace })
+async function read(live: LiveCluster): Promise<Cluster> {
+  const { kube, namespace } = live
+  return withFrrK8sPods(await listCluster(kube, { namespace, own: namespace }), live)
+}
 
 /** @throws Failed if the objects are known, and none has the name */
 function requireAmong(objects: readonly KubeObject[] | undefined, what: string, name: string): void {
@@ -27,10 +31,11 @@ export async function aboutNode(live: LiveCluster, name: string, isPassive: bool
   const isSilent = answer === undefined || answer.state instanceof KubeError
   const [facts] = isSilent || isPassive ? [] : await live.speakers.nodeFacts(pods)
   const certificates = isSilent && (await cluesAboutSilence(live, cluster, [{ node: name }]))
+  const frr = await cluesAboutFrr(live, cluster, isSilent || isPassive ? [] : [{ node: name }])
   return diagnoseNode({
     name,
     cluster,
-    clues: { ...clues, ...certificates },
+    clues: { ...clues, ...certificates, ...frr },
     state: answer?.state,
     facts: facts?.state,
   })
@@ -47,7 +52,18 @@ export async function aboutPeer(live: LiveCluster, name: string, isPassive: bool
   const isLacking = (one: NeighborState) =>
     one.name === name && (one.state !== 'established' || (one.bfd?.state ?? 'up') !== 'up')
   const down = nodes.filter(({ neighbors }) => !(neighbors instanceof Error) && neighbors.some(isLacking))
-  const clues = await cluesAboutRouters(live, cluster, isPassive ? [] : down.map(({ node }) => node))
+  const tested = isPassive ? [] : down
+  const clues = joined(
+    ...(await Promise.all([
+      cluesAboutFrrK8s(live, cluster),
+      cluesAboutFrr(live, cluster, tested),
+      cluesAboutRouters(
+        live,
+        cluster,
+        tested.map(({ node }) => node),
+      ),
+    ])),
+  )
   return diagnosePeer({ name, cluster, clues, nodes })
 }
 

@@ -7,6 +7,7 @@ import { bgpModeOf, type Cluster } from '../source/index.ts'
 import { adviceAgainst } from './advice.ts'
 import { type Details, type Finding, fail, pass, unknown, warn } from './check.ts'
 import { announcersIn, decisionsOf, noAnnouncer, notAsked, type ServiceSubject } from './facts.ts'
+import { whyWithheld } from './frr-faults.ts'
 import { GUIDE, type Problem, type Rows } from './row.ts'
 import { wantedAndFound } from './selectors.ts'
 import { endsOf, withReason } from './sentence.ts'
@@ -98,6 +99,25 @@ export const BGP: Rows = [
     },
     node: subject => sessionsOfNode(subject).flatMap(partlySent),
     peer: subject => sessionsOfPeer(subject).flatMap(partlySent),
+  },
+  {
+    code: 'frrWithholdsRoute',
+    check: 'sessions',
+    seen: 'a session is up, and FRR does not advertise a route that the speaker has given to it',
+    unless: 'the speaker knows why the route is not sent',
+    anchor: GUIDE.bgp,
+    service(subject) {
+      const troubles = sessionsOfService(subject).flatMap(session =>
+        (session.withheld ?? [])
+          .filter(({ prefix }) => takes(session, prefix) && !session.notSent.map(prefixIn).includes(prefix))
+          .map(route => {
+            const { why, fix } = whyWithheld(route, session)
+            const what = `on ${session.node}, peer ${routerName(session)} does not get ${route.prefix}`
+            return { node: session.node, what, why, details: { fix } }
+          }),
+      )
+      return report(troubles, subject)
+    },
   },
   {
     code: 'sessionNotReported',
@@ -206,7 +226,11 @@ function prefixesOf(subject: ServiceSubject): string[] {
 function unrouted(subject: ServiceSubject): string[] {
   const prefixes = prefixesOf(subject)
   const sessions = sessionsOfService(subject).filter(session => !isDown(session))
-  const sent = prefixes.filter(prefix => sessions.some(({ notSent }) => !notSent.map(prefixIn).includes(prefix)))
+  const missed = sessions.map(({ notSent, withheld = [] }) => [
+    ...notSent.map(prefixIn),
+    ...withheld.map(({ prefix }) => prefix),
+  ])
+  const sent = prefixes.filter(prefix => missed.some(some => !some.includes(prefix)))
   return prefixes.filter(prefix => !sent.some(other => familyOf(other) === familyOf(prefix)))
 }
 

@@ -62,7 +62,7 @@ export async function cluesAboutPods(live: Reading, cluster: Cluster): Promise<C
 const MOST_LOGS = 4
 
 /** The kubelet of a node that is down would keep the request waiting. */
-async function logsOf(idle: readonly PodResource[], live: Reading, cluster: Cluster): Promise<Clues['logs']> {
+export async function logsOf(idle: readonly PodResource[], live: Reading, cluster: Cluster): Promise<Clues['logs']> {
   const { absent } = membersOf(cluster)
   const readable = idle.filter(({ spec }) => absent.get(spec?.nodeName ?? '')?.code !== 'nodeNotReady')
   const read = async (pod: PodResource) => [pod.metadata.name, await logOf(pod, live)] as const

@@ -7,19 +7,13 @@ import { shortList } from '../../core/words.ts'
 import type { ConfigStatus } from '../../speaker-api/index.ts'
 import { bgpModeOf, type Cluster, misplacedReasons, parsedConfig } from '../source/index.ts'
 import { fail, pass, unknown, warn } from './check.ts'
-import { type ConfigSubject, stateOf, unreadAmong } from './facts.ts'
+import { type ConfigSubject, type Known, stateOf, unreadAmong } from './facts.ts'
+import { namesOf } from './frr-faults.ts'
 import { GUIDE, type Rows } from './row.ts'
 import { endsOf, lastLinkOf } from './sentence.ts'
 import { SESSION_PROBLEMS } from './session-causes.ts'
 
 export const VALIDATE = 'metallbctl validate --live shows what is wrong, and where'
-/** By BGP mode: what may be refused although MetalLB's own objects are valid. */
-const BEYOND_VALIDATE: Readonly<Record<string, readonly string[]>> = {
-  frr: [
-    'if it finds nothing, look at the ConfigMap bgpextras and the log of the container reloader, or restart the Pod',
-  ],
-  'frr-k8s': ["FRRConfigurations of your own must agree with MetalLB's: kubectl get frrconfigurations -A"],
-}
 const CORRECT = 'correct the objects above'
 const CATCH_UP = 'if this lasts, see whether the speaker reaches the API server: its log has "apiServerLost"'
 
@@ -34,7 +28,15 @@ export const CONFIGURATION_KINDS = [
 ]
 
 /** An older configuration may lack what the Service needs, or what a router expects by now. */
-const EFFECTS = ['addressNotAssigned', 'notAnnounced', 'notAdvertised', 'noPeer', 'routeNotSent', ...SESSION_PROBLEMS]
+const EFFECTS = [
+  'addressNotAssigned',
+  'notAnnounced',
+  'notAdvertised',
+  'noPeer',
+  'routeNotSent',
+  'frrWithholdsRoute',
+  ...SESSION_PROBLEMS,
+]
 
 export const CONFIGURATION: Rows = [
   {
@@ -75,7 +77,7 @@ export const CONFIGURATION: Rows = [
     anchor: GUIDE.configuration,
     explains: EFFECTS,
     sparesTraffic: true,
-    service({ explanation: { stale }, answers: { views }, cluster }) {
+    service({ explanation: { stale }, answers: { views }, ...known }) {
       const speakers = views.flatMap(({ node, configuration: { refused } }) =>
         refused ? { process: `speaker-${node}`, refused } : [],
       )
@@ -85,7 +87,7 @@ export const CONFIGURATION: Rows = [
         const who = processes.length > 2 ? `${processes.length} processes` : processes.join(', ')
         return fail(`the newest configuration is refused by ${who}: ${endsOf(refused)}`, {
           evidence: [`${shortList(processes)}: ${refused}`],
-          fix: [VALIDATE, ...(BEYOND_VALIDATE[bgpModeOf(cluster.pods) ?? 'native'] ?? [])].join('; '),
+          fix: adviceOnRefusal(known),
         })
       })
     },
@@ -161,6 +163,21 @@ export const CONFIGURATION: Rows = [
     },
   },
 ]
+
+/** FRR may refuse what users add to its configuration, although MetalLB's own objects are valid. */
+function adviceOnRefusal({ cluster, clues: { frrAdditions } = {} }: Known): string {
+  const mode = bgpModeOf(cluster.pods)
+  if (mode === 'frr')
+    return (
+      `${VALIDATE}; if it finds nothing, ` +
+      'look at the ConfigMap bgpextras and the log of the container reloader, or restart the Pod'
+    )
+  if (mode !== 'frr-k8s' || frrAdditions?.length === 0) return VALIDATE
+  const names = namesOf(frrAdditions)
+  return names === undefined
+    ? `${VALIDATE}; FRRConfigurations of your own must agree with MetalLB's: kubectl get frrconfigurations -A`
+    : `correct ${names}, which frr-k8s merges with MetalLB's; otherwise ${VALIDATE}`
+}
 
 function behind(summary: string, status: ConfigStatus, cluster: Cluster, node?: string) {
   const evidence = missedBy(status, cluster)

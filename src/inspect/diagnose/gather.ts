@@ -22,6 +22,7 @@ import {
   type WebhookTest,
 } from '../source/index.ts'
 import { cluesAboutAccess } from './access.ts'
+import { cluesAboutFrr, cluesAboutFrrK8s, withFrrK8sPods } from './ask-frr.ts'
 import {
   cluesAboutApiServer,
   cluesAboutBackends,
@@ -53,7 +54,7 @@ export async function gatherAbout(
   probe?: ProbeOptions,
 ): Promise<Gathered> {
   const listing = listCluster(live.kube, { namespace: live.namespace, own: key.split('/')[0] })
-  const reading = listing.then(cluster => readAbout(live, cluster, key, probe))
+  const reading = listing.then(async cluster => readAbout(live, await withFrrK8sPods(cluster, live), key, probe))
   const health = readHealth(live, webhook)
   const readAccess = async () => {
     const [{ cluster, ...rest }, found] = await Promise.all([reading, health])
@@ -91,6 +92,7 @@ async function readAbout(live: LiveCluster, cluster: Cluster, key: string, probe
       Promise.all([
         cluesAboutComplaints(live, cluster, key, answers),
         cluesAboutSilence(live, cluster, answers.silent),
+        answers.views.some(({ verdict }) => verdict?.bgp.announces) ? cluesAboutFrrK8s(live, cluster) : {},
         isUnadvertised(answers) ? cluesAboutOldConfig(live) : {},
       ]),
     ),
@@ -111,10 +113,13 @@ async function withTests(live: LiveCluster, gathered: Gathered, key: string, pro
   const { pods = [], snapshot } = cluster
   const speakers = live.speakers.withCertificatesOf(cluster)
   const isLacking = ({ state, bfd = 'up' }: SessionView) => state !== 'established' || bfd !== 'up'
-  const down = answers.views
-    .filter(({ verdict, sessions }) => verdict?.bgp.announces && sessions.some(isLacking))
-    .map(({ node }) => node)
-  const [routers, endpoints] = await Promise.all([
+  const advertising = answers.views.filter(({ verdict }) => verdict?.bgp.announces)
+  const down = advertising.filter(({ sessions }) => sessions.some(isLacking)).map(({ node }) => node)
+  const questions = advertising
+    .map(({ node, verdict }) => ({ node, prefixes: verdict!.bgp.prefixes }))
+    .sort((a, b) => Number(down.includes(b.node)) - Number(down.includes(a.node)))
+  const [frr, routers, endpoints] = await Promise.all([
+    cluesAboutFrr(live, cluster, questions),
     cluesAboutRouters({ speakers }, cluster, down),
     probe.anyEndpoint ? [ANY_ENDPOINT] : podEndpoints(key, cluster, live.kube),
   ])
@@ -123,7 +128,7 @@ async function withTests(live: LiveCluster, gathered: Gathered, key: string, pro
   const { nodes, peers } = snapshot
   const tracing = { slices: slicesOf({ key, cluster }), id: Math.round(live.clock.monotonic() * 1000) }
   const probes = await probePath(key, probe.client, fresh, { speakers, pods, nodes, peers, endpoints, ...tracing })
-  return { ...gathered, answers: fresh, clues: joined(gathered.clues, routers), probes }
+  return { ...gathered, answers: fresh, clues: joined(gathered.clues, frr, routers), probes }
 }
 
 /** The Pods that the Service selects. Absent if it has no selector, or if the user may not list them. */

@@ -1,7 +1,7 @@
 /** What is read only to say why something is broken. Each is absent if it was not needed, or may not be read. */
 import type { PolicyRule } from '../../api/index.ts'
 import type { Labels } from '../../core/labels.ts'
-import type { RefusedCertificate, RouterTests } from '../../speaker-api/index.ts'
+import type { RefusedCertificate, RouterTests, SessionView } from '../../speaker-api/index.ts'
 import type { Component } from '../source/index.ts'
 import type { Warning } from './events.ts'
 import type { Placement } from './placement.ts'
@@ -32,6 +32,10 @@ export interface Clues extends Access {
   readonly oldConfigMap?: string
   /** What nodes have found out about their sessions that are down. */
   readonly routerTests?: readonly RouterTests[]
+  /** What FRR says on some of the nodes. */
+  readonly frr?: readonly FrrReport[]
+  /** In frr-k8s mode: the FRRConfigurations that are not MetalLB's. */
+  readonly frrAdditions?: readonly FrrAddition[]
   /** How long the API server took for a request that needs no work, if that was long. */
   readonly slowApiServerMs?: number
 }
@@ -80,3 +84,31 @@ export interface Denial {
 }
 
 export type Direction = 'ingress' | 'egress'
+
+export interface FrrReport {
+  readonly node: string
+  /** Absent if its container runs, and its BGP daemon does not answer. */
+  readonly sessions?: readonly FrrSession[]
+}
+
+export interface FrrSession
+  extends Pick<SessionView, 'state' | 'why' | 'cause' | 'notification' | 'notifiedBy' | 'bfd'> {
+  /** Of the router, or the interface of an unnumbered peer. */
+  readonly address: string
+  readonly vrf: string
+  /** The Service's routes that the router does not get. */
+  readonly withheld?: readonly Withheld[]
+}
+
+export interface Withheld {
+  readonly prefix: string
+  readonly reason: 'familyRefused' | 'filtered' | 'notConfigured'
+}
+
+export interface FrrAddition {
+  /** `namespace/name`. */
+  readonly key: string
+  /** It has `spec.raw`, whose lines may hold secrets and are not kept. */
+  readonly isRaw: boolean
+  readonly nodes: readonly string[]
+}

@@ -1,5 +1,6 @@
 /** The problems for which a BGP session is down, by the cause that the speaker gives. */
 import type { SessionCause } from '../../speaker-api/index.ts'
+import { addedLines, namesOf } from './frr-faults.ts'
 import type { Session } from './sessions.ts'
 import {
   faultOfNode,
@@ -35,12 +36,14 @@ export const CAUSES: Readonly<Record<SessionCause, Down>> = {
   configurationRefused: {
     code: 'frrRefusesConfiguration',
     seen: 'FRR or frr-k8s refuses its configuration',
-    remedy: () => ({ fix: 'correct what FRR refuses, in the BGPPeer or in what you add to its configuration' }),
+    remedy: ({ additions }) => ({
+      fix: `correct what FRR refuses, in the BGPPeer or in ${namesOf(additions) ?? 'what you add to its configuration'}`,
+    }),
   },
   shutDownHere: {
     code: 'neighborShutDownOnNode',
-    seen: 'the configuration that frr-k8s runs has `neighbor … shutdown`',
-    remedy: () => ({ fix: 'remove "shutdown" from spec.raw of that object: kubectl get frrconfigurations -A' }),
+    seen: 'the configuration that FRR runs has `neighbor … shutdown`',
+    remedy: session => ({ fix: `remove "shutdown" from ${addedLines(session) ?? "FRR's configuration"}` }),
   },
   connectionRefused: {
     code: 'routerNotListening',
@@ -55,12 +58,19 @@ export const CAUSES: Readonly<Record<SessionCause, Down>> = {
   badPeerAs: {
     code: 'asNumbersDiffer',
     seen: 'one side has sent the NOTIFICATION Bad Peer AS',
-    remedy: ({ peer, notification, notifiedBy, spec: { myASN, localASN, peerASN, dynamicASN } }) => {
+    remedy: ({ peer, notification, notifiedBy, test, spec: { myASN, localASN, peerASN, dynamicASN } }) => {
       const own = localASN ? `spec.localASN ${localASN}` : `spec.myASN ${myASN ?? ''}`.trim()
       if (notifiedBy === 'router')
         return {
           why: `the router answers Bad peer AS to ${own}`,
           fix: `give ${own} of BGPPeer ${peer} and the router's neighbor the same AS number`,
+        }
+      if (notifiedBy === 'node' && peerASN && test?.routerAsn !== undefined)
+        return {
+          why: `the router has AS ${test.routerAsn}, and BGPPeer ${peer} has spec.peerASN ${peerASN} (Bad peer AS)`,
+          fix:
+            `set spec.peerASN of BGPPeer ${peer} to ${test.routerAsn}` +
+            (test.routerAsn === myASN ? `; spec.myASN has that number, so the two may be swapped` : ''),
         }
       if (notifiedBy === 'node')
         return {

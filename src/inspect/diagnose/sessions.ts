@@ -5,6 +5,7 @@ import { times } from '../../core/words.ts'
 import type { BfdTest, NeighborState, Reach, RouterTest, ServiceView, SessionView } from '../../speaker-api/index.ts'
 import { bgpModeOf, type Cluster } from '../source/index.ts'
 import { type Known, type NodeSubject, type PeerSubject, type ServiceSubject, stateOf } from './facts.ts'
+import type { Clues, FrrAddition, Withheld } from './known.ts'
 import { nodeWith } from './probers.ts'
 
 export interface Session extends Omit<SessionView, 'notSent'> {
@@ -14,8 +15,14 @@ export interface Session extends Omit<SessionView, 'notSent'> {
   /** Of the BGPPeer. Empty if the user may not read it. */
   readonly spec: Partial<NonNullable<BGPPeerResource['spec']>>
   readonly annotations: Readonly<Record<string, string>>
-  /** FRR has the session, and not the speaker. */
-  readonly isOfFrr: boolean
+  /** What has the session: `native`, `frr` or `frr-k8s`. */
+  readonly mode: string
+  /** FRR was asked, and has no such neighbor. */
+  readonly isUnknownToFrr?: boolean
+  /** Routes that FRR does not advertise, although the speaker has given them to it. */
+  readonly withheld?: readonly Withheld[]
+  /** The FRRConfigurations of the node that are not MetalLB's. Absent if they are not known, or in another mode. */
+  readonly additions?: readonly FrrAddition[]
   readonly nodeWithPeerAddress?: string
   /** Absent if the node was not asked. */
   readonly test?: RouterTest
@@ -33,15 +40,32 @@ export function advertising({ answers }: ServiceSubject): ServiceView[] {
 
 export function sessionsOfService(subject: ServiceSubject): (Session & SessionView)[] {
   return advertising(subject).flatMap(({ node, sessions }) =>
-    sessions.map(one => ({
-      ...one,
-      node,
-      name: `on ${node}, the session with peer ${routerName(one)}`,
-      spec: withAddress(specOf(one.peer, subject.cluster), one),
-      ...knownOf(node, one.peer, one.address, subject),
-      reach: reachOf(node, one.address ?? specOf(one.peer, subject.cluster).peerAddress, subject),
-    })),
+    sessions.map(one =>
+      withFrr(
+        {
+          ...one,
+          node,
+          name: `on ${node}, the session with peer ${routerName(one)}`,
+          spec: withAddress(specOf(one.peer, subject.cluster), one),
+          ...knownOf(node, one.peer, one.address, subject),
+          reach: reachOf(node, one.address ?? specOf(one.peer, subject.cluster).peerAddress, subject),
+        },
+        subject.clues,
+      ),
+    ),
   )
+}
+
+/** What FRR says now replaces what frr-k8s has reported. A speaker that knows why there is no session keeps its word. */
+function withFrr<One extends Session>(session: One, clues: Clues | undefined): One {
+  const { node, spec, cause, address } = session
+  const { sessions } = clues?.frr?.find(one => one.node === node) ?? {}
+  if (sessions === undefined || address === undefined || cause !== undefined) return session
+  const named = sessions.filter(one => one.address === address)
+  const found = named.find(({ vrf }) => vrf === (spec.vrf || 'default')) ?? named[0]
+  if (found === undefined) return { ...session, state: 'idle', why: undefined, mayBeOld: false, isUnknownToFrr: true }
+  const { vrf: _, ...current } = found
+  return { ...session, why: undefined, ...current, mayBeOld: false }
 }
 
 function reachOf(node: string, router: string | undefined, { probes }: ServiceSubject): Reach | undefined {
@@ -86,22 +110,26 @@ function sessionOf(node: string, neighbor: NeighborState, known: Known): Session
     mayBeOld,
     bfd,
   } = neighbor
-  return {
-    node,
-    peer,
-    name: `on ${node}, the session with ${peer} (${address} port ${port})`,
-    state,
-    why: missing ?? lastClose?.reason,
-    cause,
-    notification,
-    notifiedBy,
-    mayBeOld,
-    bfd: bfd?.state,
-    bfdLowTtl: bfd?.session?.lowTtl,
-    spec: specOf(peer, known.cluster),
-    ...knownOf(node, peer, address, known),
-    neighbor,
-  }
+  return withFrr(
+    {
+      node,
+      peer,
+      address,
+      name: `on ${node}, the session with ${peer} (${address} port ${port})`,
+      state,
+      why: missing ?? lastClose?.reason,
+      cause,
+      notification,
+      notifiedBy,
+      mayBeOld,
+      bfd: bfd?.state,
+      bfdLowTtl: bfd?.session?.lowTtl,
+      spec: specOf(peer, known.cluster),
+      ...knownOf(node, peer, address, known),
+      neighbor,
+    },
+    known.clues,
+  )
 }
 
 function knownOf(node: string, peer: string, address: string | undefined, { cluster, clues }: Known) {
@@ -110,9 +138,19 @@ function knownOf(node: string, peer: string, address: string | undefined, { clus
   const isMeant = (one: BfdTest | RouterTest) =>
     one.peer === peer && (one.address === address || !parseAddress(address ?? ''))
   const { annotations = {} } = cluster.snapshot.peers?.find(({ metadata }) => metadata.name === peer)?.metadata ?? {}
-  const isOfFrr = (bgpModeOf(cluster.pods) ?? 'native') !== 'native'
   const nodeWithPeerAddress = nodeWith(address ?? '', cluster.snapshot.nodes)
-  return { annotations, isOfFrr, nodeWithPeerAddress, test: routers.find(isMeant), bfdTest: bfd.find(isMeant) }
+  return {
+    annotations,
+    mode: bgpModeOf(cluster.pods) ?? 'native',
+    additions: additionsOn(node, clues),
+    nodeWithPeerAddress,
+    test: routers.find(isMeant),
+    bfdTest: bfd.find(isMeant),
+  }
+}
+
+export function additionsOn(node: string, clues: Clues | undefined): FrrAddition[] | undefined {
+  return clues?.frrAdditions?.filter(({ nodes }) => nodes.includes(node))
 }
 
 export function specOf(peer: string, { snapshot }: Cluster): Session['spec'] {

@@ -1,6 +1,7 @@
 /** Why a BGP session is down if the router gives no reason: by how it answers the node's test connections. */
 import { shortList } from '../../core/words.ts'
 import type { Candidate, Details } from './check.ts'
+import { notApplied } from './frr-faults.ts'
 import type { Session } from './sessions.ts'
 
 /** `why` replaces what the speaker says. */
@@ -17,6 +18,7 @@ const NOT_DIRECT = {
 /** `all`: the sessions of every node. */
 export function whySilent(session: Session, all: readonly Session[]): Remedy {
   const { test, state, annotations } = session
+  if (session.isUnknownToFrr) return notApplied('the neighbor', session)
   if (annotations[PASSIVE] === 'true') return passive(session)
   if (session.spec.interface !== undefined && test === undefined) return unnumbered(session)
   const lacksMultihop = withoutMultihop(session)
@@ -124,9 +126,9 @@ export function whyOpenUnanswered(session: Session): Remedy {
 
 /** FRR does not even connect to an external peer that is not on a link of the node. */
 function withoutMultihop(session: Session): Remedy | undefined {
-  const { peer, isOfFrr, reach, spec } = session
+  const { peer, mode, reach, spec } = session
   const isExternal = spec.dynamicASN ? spec.dynamicASN === 'external' : spec.peerASN !== spec.myASN
-  if (!isOfFrr || !isExternal || spec.ebgpMultiHop || reach?.gateway === undefined) return undefined
+  if (mode === 'native' || !isExternal || spec.ebgpMultiHop || reach?.gateway === undefined) return undefined
   return {
     why: `the router is behind the gateway ${reach.gateway}, and BGPPeer ${peer} lacks spec.ebgpMultiHop`,
     fix: multihop(session),
@@ -235,13 +237,13 @@ function unreachable({ node, peer, test }: Session): Remedy {
   }
 }
 
-function betweenAttempts({ peer, bfd = 'up', spec, isOfFrr, node }: Session): Remedy {
+function betweenAttempts({ peer, bfd = 'up', spec, mode, node }: Session): Remedy {
   if (bfd !== 'up')
     return {
       why: `the router takes connections, but does not answer BFD (spec.bfdProfile ${spec.bfdProfile})`,
       fix: `enable BFD on the router and let its UDP ports pass, or remove spec.bfdProfile of BGPPeer ${peer}`,
     }
-  if (isOfFrr)
+  if (mode !== 'native')
     return {
       why: 'the router takes connections now, and FRR has none to it',
       fix: `unless FRR connects within 2 minutes, read its reason on ${node}: vtysh -c "show bgp neighbors"`,

@@ -12,7 +12,7 @@ import { CONFIGURATION } from './configuration.ts'
 import { DHCP } from './dhcp.ts'
 import { ELIGIBILITY } from './eligibility.ts'
 import { ENDPOINTS } from './endpoints.ts'
-import { FRR_K8S } from './frr-k8s.ts'
+import { FRR } from './frr.ts'
 import { INSTALLATION } from './installation.ts'
 import { INTERFACES } from './interfaces.ts'
 import { LAYER2 } from './layer2.ts'
@@ -39,7 +39,7 @@ export const TABLE: Readonly<Record<Phase, Rows>> = {
   allocation: [...LINK_PREFIX, ...ALLOCATION, ...DHCP],
   announcement: [...ANNOUNCEMENT, ...ELIGIBILITY, ...MEMBERSHIP],
   'l2-answer': [...INTERFACES, ...LAYER2, ...CAPTURED_REQUESTS],
-  'bgp-advertise': [...FRR_K8S, ...BGP, ...ROUTERS, ...ROUTER_FORWARDING, ...AGGREGATES, ...BFD],
+  'bgp-advertise': [...FRR, ...BGP, ...ROUTERS, ...ROUTER_FORWARDING, ...AGGREGATES, ...BFD],
   node: [
     ...CLIENTS,
     ...WAY_BACK,

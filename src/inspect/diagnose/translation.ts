@@ -33,6 +33,9 @@ function proxyOn(node: string, { probes }: ServiceSubject) {
   const isClosed = (what: string) => connections.some(({ to, isOpen }) => to === what && !isOpen)
   return {
     problem: proxyProblem?.why,
+    symptom: proxyProblem?.isAbsent
+      ? 'nobody listens on its health port, so it does not run'
+      : 'it fails its health check',
     knowsNoEndpoint: proxyKnowsNoEndpoint,
     /** Without kube-proxy its health port is closed on all nodes. */
     isUnhealthy: proxyProblem !== undefined && (!proxyProblem.isAbsent || answers.some(other => !other.proxyProblem)),
@@ -131,19 +134,20 @@ const RULE_OR_MARK = [
 /** kube-proxy rejects the packets of a Service in which it knows no endpoint, and drops those of some clients. */
 export function byProxy(loss: Loss, subject: ServiceSubject): Finding | undefined {
   const { node, to, rejection } = loss.fate
-  const { isUnhealthy, failsClusterIP, failsAddress, knowsNoEndpoint } = proxyOn(node!, subject)
+  const { isUnhealthy, failsClusterIP, failsAddress, knowsNoEndpoint, symptom } = proxyOn(node!, subject)
   const flow = `packets ${flowOf(loss.series)}`
   if (to !== undefined || rejection === 'prohibited' || rejection === 'reset') return undefined
-  if (knowsNoEndpoint && !isUnhealthy)
+  if (knowsNoEndpoint)
     return report(
       loss,
       subject,
       `kube-proxy on ${node} drops ${flow}: it knows no endpoint on its node, although there is one`,
       {
+        ...(isUnhealthy && proxyAdvice(node!, subject)),
         fix: `see that kube-proxy's node name (--hostname-override) is ${node}, and that it reaches the API server`,
       },
     )
-  const why = isUnhealthy ? 'it fails its health check' : 'the node reaches the endpoints, but not the cluster IP'
+  const why = isUnhealthy ? symptom : 'the node reaches the endpoints, but not the cluster IP'
   if (isUnhealthy || (failsClusterIP && loss.passed === 0))
     return report(loss, subject, `kube-proxy on ${node} has no working rule for ${flow}: ${why}`, {
       ...proxyAdvice(node!, subject),

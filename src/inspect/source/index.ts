@@ -26,6 +26,7 @@ export {
   bgpModeOf,
   type Component,
   containerOf,
+  frrK8sPods,
   healthPortOf,
   lbClassOf,
   metricsPortOf,

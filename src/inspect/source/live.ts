@@ -1,3 +1,4 @@
+import type { ObjectRef } from '../../core/object.ts'
 import type { Clock, KubeApi } from '../../ports/index.ts'
 import type { SpeakerClient } from './speakers.ts'
 
@@ -9,6 +10,12 @@ export interface LiveCluster {
   readonly http: ApiRequests
   readonly speakers: SpeakerClient
   readonly clock: Clock
+  /** Undefined if the command does not end within a few seconds. @throws KubeError */
+  runInPod(
+    pod: ObjectRef,
+    container: string,
+    command: readonly string[],
+  ): Promise<{ readonly isSuccess: boolean; readonly output: string } | undefined>
 }
 
 /** Requests to the API server that are not about objects: logs, its version, dry runs. */

@@ -14,6 +14,15 @@ export function podsOf(component: Component, pods: readonly PodResource[] = []):
   return pods.filter(({ metadata }) => COMPONENT_LABELS.some(label => metadata.labels?.[label] === component))
 }
 
+/** The Pod that cleans up the statuses of frr-k8s has the same labels, and no FRR. */
+export function frrK8sPods(pods: readonly PodResource[] = []): PodResource[] {
+  return pods.filter(
+    ({ metadata, spec }) =>
+      COMPONENT_LABELS.some(label => metadata.labels?.[label] === 'frr-k8s') &&
+      spec?.containers?.some(({ name }) => name === 'frr'),
+  )
+}
+
 /** Nodes with a speaker, ready or not. Undefined if no such Pod is known. */
 export function speakerNodes(pods: readonly PodResource[] | undefined): ReadonlySet<string> | undefined {
   const nodes = podsOf('speaker', pods)

@@ -3,6 +3,7 @@ import { test } from 'node:test'
 import type { Peer } from '../../../core/config/index.ts'
 import { parseAddress } from '../../../core/ip/index.ts'
 import type { RouterWatch, Stream, StreamEvents, StreamTarget } from '../../../ports/index.ts'
+import { encodeMessage } from '../../../protocols/bgp/index.ts'
 import { FakeClock } from '../../../testing/fake-clock.ts'
 import { testRouter, testRouterOfDaemon } from './router-test.ts'
 import { SessionHistory } from './session-history.ts'
@@ -28,10 +29,12 @@ async function tested(router: Router, state = 'connect', routerWatch?: RouterWat
 
 const sending = (type: number) => (_: StreamTarget, events: StreamEvents) => events.data(new Uint8Array(19).fill(type))
 const greets = sending(1)
+const OPEN = encodeMessage({ kind: 'open', myAs: 64513, holdTime: 90, identifier: TARGET.address, capabilities: [] })
 const SILENT = { answer: 'none', unsigned: 'none', withAnyTtl: 'none' }
 
 const CASES: [name: string, router: Router, found: object, state?: string][] = [
   ['sends its OPEN', greets, { answer: 'open' }],
+  ['names its AS', (_, events) => events.data(OPEN), { answer: 'open', routerAsn: 64513 }],
   ['sends a NOTIFICATION', sending(3), { answer: 'closed' }],
   ['sends nothing', (_, events) => events.connected(), { answer: 'mute' }],
   ['does not listen', (_, events) => events.closed('', 'ECONNREFUSED'), { answer: 'refused' }],

@@ -13,6 +13,7 @@ import {
   type StreamTarget,
   sleep,
 } from '../../../ports/index.ts'
+import { asnOf, decodeMessage, HEADER_LENGTH } from '../../../protocols/bgp/index.ts'
 import type { BfdTest, RouterAnswer, RouterTest } from '../../../speaker-api/index.ts'
 import { targetOf } from './settings.ts'
 
@@ -48,11 +49,12 @@ export async function testRouter(
   if (stuck !== undefined) return { ...test, answer: stuck }
   const hasOtherConnection = ports.routerWatch?.isConnected(target.address, target.port)
   const stop = ports.routerWatch?.capture(target.address)
-  const answer = await answerOf(target, ports)
+  const { answer, routerAsn } = await answerOf(target, ports)
   const segments = stop?.().filter(({ protocol, port }) => protocol === 'TCP' && port === target.port)
   return {
     ...test,
     answer,
+    ...(routerAsn && { routerAsn }),
     hasOtherConnection,
     synLeaves: segments?.some(({ isOutgoing }) => isOutgoing),
     answerArrives: segments?.some(({ isOutgoing }) => !isOutgoing),
@@ -85,7 +87,7 @@ async function withOtherSettings(target: StreamTarget, ports: TestPorts): Promis
     md5Password || aoKeys ? answerOf(withoutKey, ports) : undefined,
     answerOf({ ...target, ttl: 255, minTtl: undefined }, ports),
   ])
-  return { unsigned, withAnyTtl }
+  return { unsigned: unsigned?.answer, withAnyTtl: withAnyTtl.answer }
 }
 
 /** A session that is not up sends a packet a second (RFC 5880 section 6.8.3), and some routers half as many. */
@@ -111,19 +113,22 @@ export async function testBfd(peer: string, target: LivenessTarget, ports: TestP
   }
 }
 
-function answerOf(target: StreamTarget, { streams, clock }: TestPorts): Promise<RouterAnswer> {
+function answerOf(
+  target: StreamTarget,
+  { streams, clock }: TestPorts,
+): Promise<Pick<RouterTest, 'answer' | 'routerAsn'>> {
   return new Promise(resolve => {
     let isConnected = false
-    const end = (answer: RouterAnswer) => {
+    const end = (answer: RouterAnswer, routerAsn?: number) => {
       timer.cancel()
       stream.destroy()
-      resolve(answer)
+      resolve({ answer, routerAsn })
     }
     const stream = streams.connect(target, {
       connected: () => {
         isConnected = true
       },
-      data: bytes => end((bytes[TYPE_AT] ?? OPEN) === OPEN ? 'open' : 'closed'),
+      data: bytes => ((bytes[TYPE_AT] ?? OPEN) === OPEN ? end('open', asnIn(bytes)) : end('closed')),
       drained: () => {},
       closed: (_, code) => {
         if (isConnected || code === 'ECONNRESET') end('closed')
@@ -134,4 +139,14 @@ function answerOf(target: StreamTarget, { streams, clock }: TestPorts): Promise<
     })
     const timer = clock.after(ANSWER_MS, () => end(isConnected ? 'mute' : 'none'))
   })
+}
+
+/** Undefined unless the bytes are one whole OPEN. */
+function asnIn(bytes: Uint8Array): number | undefined {
+  try {
+    const message = decodeMessage({ type: OPEN, body: bytes.subarray(HEADER_LENGTH) })
+    return message.kind === 'open' ? asnOf(message) : undefined
+  } catch {
+    return undefined
+  }
 }

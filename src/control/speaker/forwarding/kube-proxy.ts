@@ -18,7 +18,8 @@ const NOT_SYNCED = 'kube-proxy has not written its rules yet'
 export async function healthProblem(get: HttpGet, target: StreamTarget): Promise<string | undefined> {
   const result = await get(target, '/healthz')
   if ('error' in result) return `kube-proxy's health port does not answer: ${result.error}`
-  if (/"nodeEligible": ?false/.test(result.body)) return 'kube-proxy says that the node is being deleted'
+  if (/"nodeEligible": ?false/.test(result.body))
+    return 'kube-proxy says that its Node is being deleted, or does not find it'
   if (result.status !== 200) return `kube-proxy's health port answers with status ${result.status}`
   // Go's zero time: kube-proxy is starting, and its metrics port may not be open yet.
   return /"lastUpdated": ?"0001-/.test(result.body) ? NOT_SYNCED : undefined

@@ -1,4 +1,13 @@
 export * from './backend.ts'
 export { missingDaemons } from './daemons.ts'
+export { sessionState, troubleOf } from './neighbor-state.ts'
 export { countBfdPackets, countBfdPeers, countNeighbors, neighborPorts } from './series.ts'
-export { readBfdCounters, readBfdPeers, readNeighbors } from './vtysh.ts'
+export {
+  type FrrNeighbor,
+  type FrrSessions,
+  readAdvertised,
+  readBfdCounters,
+  readBfdPeers,
+  readNeighbors,
+  readSessions,
+} from './vtysh.ts'

@@ -76,6 +76,7 @@ type Trouble = Pick<NeighborState, 'cause' | 'notification' | 'notifiedBy'>
 /** Why the session is not established. `refusal`: why FRR refused its configuration. */
 export function troubleOf(neighbor: FrrNeighbor | undefined, refusal: string | undefined): Trouble {
   if (refusal !== undefined) return { cause: 'configurationRefused' }
+  if (neighbor?.adminShutDown) return { cause: 'shutDownHere' }
   const { lastErrorCodeSubcode: hex, lastResetDueTo = '' } = neighbor ?? {}
   if (hex === undefined) return {}
   const [code, subcode] = [Number.parseInt(hex.slice(0, 2), 16), Number.parseInt(hex.slice(2), 16)]

@@ -8,6 +8,8 @@ export interface FrrNeighbor {
   readonly remoteRouterId?: string
   /** `Established`, `Idle` and so on. */
   readonly bgpState?: string
+  /** The configuration has `neighbor … shutdown`. */
+  readonly adminShutDown?: boolean
   readonly bgpTimerUpMsec?: number
   readonly bgpTimerHoldTimeMsecs?: number
   readonly bgpTimerKeepAliveIntervalMsecs?: number
@@ -18,6 +20,10 @@ export interface FrrNeighbor {
   readonly lastResetDueTo?: string
   /** Code and subcode of the NOTIFICATION that ended the last session, as `0202`. */
   readonly lastErrorCodeSubcode?: string
+  readonly neighborCapabilities?: {
+    /** By family, as `ipv4Unicast`. `advertised` is set if only FRR has offered it. */
+    readonly multiprotocolExtensions?: Readonly<Record<string, { readonly advertised?: boolean }>>
+  }
   readonly messageStats?: Readonly<Record<string, number>>
   readonly addressFamilyInfo?: Readonly<
     Record<string, { readonly sentPrefixCounter?: number; readonly acceptedPrefixCounter?: number }>
@@ -66,6 +72,12 @@ export function readBfdPeers(text: string): FrrBfdPeer[] {
 /** @throws SyntaxError */
 export function readBfdCounters(text: string): FrrBfdCounters[] {
   return parse(text, [])
+}
+
+/** The prefixes in `show bgp … advertised-routes json`. Undefined if FRR has only a warning. @throws SyntaxError */
+export function readAdvertised(text: string): string[] | undefined {
+  const { advertisedRoutes = {}, warning } = JSON.parse(text) as { advertisedRoutes?: object; warning?: string }
+  return warning === undefined ? Object.keys(advertisedRoutes) : undefined
 }
 
 /** The answer is empty if the daemon does not run. */

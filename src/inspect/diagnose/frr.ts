@@ -1,7 +1,7 @@
-/** Problems of frr-k8s, which has the BGP sessions of its node in that mode. */
+/** Problems of FRR, and of frr-k8s, which runs it in that mode. */
 import type { PodResource } from '../../api/index.ts'
 import { whyIdle } from '../explain/index.ts'
-import { bgpModeOf, podsOf, settingOf } from '../source/index.ts'
+import { bgpModeOf, frrK8sPods, podsOf, settingOf } from '../source/index.ts'
 import { fail, warn } from './check.ts'
 import type { ServiceSubject } from './facts.ts'
 import { namespaceOf } from './installation.ts'
@@ -13,7 +13,7 @@ import { advertising, sessionsOfService } from './sessions.ts'
 
 const OWNER = 'the DaemonSet of frr-k8s'
 
-export const FRR_K8S: Rows = [
+export const FRR: Rows = [
   {
     code: 'frrK8sInOtherNamespace',
     check: 'frr-k8s',
@@ -25,7 +25,7 @@ export const FRR_K8S: Rows = [
       const { pods = [] } = subject.cluster
       const [speaker] = podsOf('speaker', pods)
       const wanted = speaker && settingOf(speaker, 'frrk8s-namespace', 'FRRK8S_NAMESPACE')
-      const actual = pods.find(isDaemon)?.metadata.namespace
+      const actual = frrK8sPods(pods)[0]?.metadata.namespace
       const sessions = sessionsOfService(subject)
       if (!wanted || actual === undefined || wanted === actual || sessions.length === 0) return undefined
       if (sessions.some(({ state }) => state !== 'unknown')) return undefined
@@ -37,23 +37,24 @@ export const FRR_K8S: Rows = [
   {
     code: 'frrK8sDown',
     check: 'frr-k8s',
-    seen: 'a node that announces by BGP has no ready Pod of frr-k8s, and no session',
+    seen: 'a node that announces by BGP has no ready Pod of frr-k8s, and sends no route',
     unless: "frr-k8s runs in another namespace than MetalLB's, and reports the session",
     anchor: GUIDE.running,
-    explains: ['sessionNotReported', ...SESSION_PROBLEMS],
+    explains: ['bgpdSilent', 'sessionNotReported', 'frrWithholdsRoute', ...SESSION_PROBLEMS],
     service(subject) {
       const { pods = [] } = subject.cluster
-      const daemons = pods.filter(isDaemon)
+      const daemons = frrK8sPods(pods)
       if (bgpModeOf(pods) !== 'frr-k8s') return undefined
       const views = advertising(subject)
       // If it runs in another namespace, it shows by its reports and its connections.
+      const sessionsOn = (node: string) => sessionsOfService(subject).filter(one => one.node === node)
       const isAbsent = (node: string) =>
-        sessionsOfService(subject).some(
-          one => one.node === node && one.state === 'unknown' && one.test?.answer === 'open' && !one.cause,
-        )
+        sessionsOn(node).some(one => one.state === 'unknown' && one.test?.answer === 'open' && !one.cause)
       const lacking = views
         .filter(({ node }) => daemons.length > 0 || isAbsent(node))
-        .filter(({ sessions }) => sessions.every(({ state }) => state !== 'established'))
+        .filter(({ node }) =>
+          sessionsOn(node).every(({ state, withheld }) => state !== 'established' || withheld?.length),
+        )
         .filter(({ node }) => !daemons.some(pod => nodeOf(pod) === node && whyIdle(pod) === undefined))
       const report = lacking.length === views.length ? fail : warn
       return lacking.map(({ node }) => {
@@ -62,13 +63,24 @@ export const FRR_K8S: Rows = [
       })
     },
   },
+  {
+    code: 'bgpdSilent',
+    check: 'frr',
+    seen: 'a session is not established, the container frr runs, and its BGP daemon does not answer vtysh',
+    anchor: GUIDE.running,
+    explains: ['sessionNotReported', ...SESSION_PROBLEMS],
+    service: subject =>
+      (subject.clues?.frr ?? [])
+        .filter(({ sessions }) => sessions === undefined)
+        .filter(({ node }) => sessionsOfService(subject).some(one => one.node === node && one.state !== 'established'))
+        .map(({ node }) =>
+          warn(`FRR's BGP daemon on ${node} hangs or does not run: it does not answer vtysh`, {
+            node,
+            fix: `read the log of the container frr on ${node}, and restart its Pod`,
+          }),
+        ),
+  },
 ]
-
-/** The Pod that cleans up its statuses has the same labels, and no FRR. */
-function isDaemon({ metadata, spec }: PodResource): boolean {
-  const hasFrr = spec?.containers?.some(({ name }) => name === 'frr') ?? false
-  return hasFrr && metadata.labels?.['app.kubernetes.io/component'] === 'frr-k8s'
-}
 
 function whyNotOn(name: string, daemons: readonly PodResource[], subject: ServiceSubject): Ailment {
   if (daemons.length === 0)
