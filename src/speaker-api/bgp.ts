@@ -4,6 +4,7 @@ import type { BgpRole } from '../core/config/index.ts'
 import type { Family } from '../core/ip/index.ts'
 import type { LivenessState } from '../ports/index.ts'
 import { count, fields, flag, renamed, type TypeOf, text, texts, word } from './fields.ts'
+import { reach } from './probe.ts'
 
 /**
  * Why a session is not established, where one of these is known. Speakers of earlier releases send none.
@@ -231,5 +232,11 @@ const bfdTest = fields({
 export type BfdTest = TypeOf<typeof bfdTest>
 
 /** The answer to `/debug/v1/probe?routers=true`. Sessions that are up are not tested. */
-export const routerTests = fields({ node: text, routers: z.array(routerTest), bfd: z.array(bfdTest) })
+export const routerTests = fields({
+  node: text,
+  routers: z.array(routerTest),
+  bfd: z.array(bfdTest),
+  /** The node's routes to these routers. Absent in earlier releases. */
+  reach: z.optional(z.array(reach)),
+})
 export type RouterTests = TypeOf<typeof routerTests>

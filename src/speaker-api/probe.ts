@@ -98,7 +98,7 @@ const clientPath = fields({
 export type ClientPath = TypeOf<typeof clientPath>
 
 /** How the node reaches a host outside the cluster. */
-const reach = fields({
+export const reach = fields({
   /** The client that the user has named, a BGP router, or an example of what is behind the default route. */
   to: word<'client' | 'router' | 'default'>(),
   address: text,

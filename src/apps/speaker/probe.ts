@@ -21,6 +21,7 @@ import {
   pathsBy,
   pingFromAddress,
   probeService,
+  reachOf,
   requestsOf,
   sendSeries,
   type TraceOptions,
@@ -64,7 +65,7 @@ export function probeRoute(sources: ProbeSources): HttpHandler {
   let port = Math.floor(sources.random.next() * 0x10000)
   const sending = { ...sources, traces, nextPort: () => port++ }
   const probeFor = (query: URLSearchParams): Probe => {
-    if (query.has('routers')) return sources.testRouters
+    if (query.has('routers')) return () => routerProbe(sources)
     if (query.has('ip')) return addressProbe(query, sources)
     return ADDRESS_LISTS.some(name => query.has(name)) ? clientProbe(query, sending) : serviceProbe(query, sources)
   }
@@ -80,6 +81,18 @@ export function probeRoute(sources: ProbeSources): HttpHandler {
     })
     if (answer === undefined) return { status: 429, body: 'too many probes at a time, ask again\n' }
     return json(await answer)
+  }
+}
+
+async function routerProbe(sources: ProbeSources): Promise<RouterTests> {
+  const tests = await sources.testRouters()
+  const addresses = tests.routers.flatMap(({ address }) => parseAddress(address) ?? [])
+  return {
+    ...tests,
+    reach: await reachOf(
+      addresses.map(address => ({ to: 'router', address })),
+      sources,
+    ),
   }
 }
 

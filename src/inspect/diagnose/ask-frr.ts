@@ -20,6 +20,7 @@ import { bgpModeOf, type Cluster, frrK8sPods, type LiveCluster, podsOf, tried } 
 import { logsOf } from './clues.ts'
 import { warningsIn } from './events.ts'
 import type { Clues, FrrAddition, FrrReport, FrrSession, Withheld } from './known.ts'
+import { cluesAboutWorkload } from './workloads.ts'
 
 /** frr-k8s often has a namespace of its own. */
 export async function withFrrK8sPods(cluster: Cluster, { kube }: Pick<LiveCluster, 'kube'>): Promise<Cluster> {
@@ -28,16 +29,20 @@ export async function withFrrK8sPods(cluster: Cluster, { kube }: Pick<LiveCluste
   return { ...cluster, pods: [...cluster.pods!, ...frrK8sPods(found)] }
 }
 
-/** What else configures FRR, and why Pods of frr-k8s are not ready. */
+/** What else configures FRR, and why Pods of frr-k8s are missing or not ready. */
 export async function cluesAboutFrrK8s(live: LiveCluster, cluster: Cluster): Promise<Clues> {
   if (bgpModeOf(cluster.pods) !== 'frr-k8s') return {}
-  const idle = frrK8sPods(cluster.pods).filter(pod => whyIdle(pod) !== undefined)
-  const [frrAdditions, logs, warnings] = await Promise.all([
+  const daemons = frrK8sPods(cluster.pods)
+  const idle = daemons.filter(pod => whyIdle(pod) !== undefined)
+  const isLacking = daemons.length < podsOf('speaker', cluster.pods).length
+  const namespace = daemons[0]?.metadata.namespace ?? live.namespace
+  const [frrAdditions, logs, warnings, workload] = await Promise.all([
     additionsIn(live, cluster),
     logsOf(idle, live, cluster),
-    idle[0] && warningsIn(idle[0].metadata.namespace, live),
+    idle.length > 0 || isLacking ? warningsIn(namespace, live) : undefined,
+    isLacking ? cluesAboutWorkload('frr', { ...live, namespace }) : {},
   ])
-  return { frrAdditions, logs, warnings }
+  return { frrAdditions, logs, warnings, ...workload }
 }
 
 async function additionsIn({ kube }: LiveCluster, { snapshot }: Cluster): Promise<FrrAddition[] | undefined> {
@@ -109,7 +114,14 @@ async function reportOf({ node, prefixes = [] }: FrrQuestion, vtysh: Vtysh): Pro
       if (state !== 'established')
         return { address, vrf, state, why: neighbor.lastResetDueTo, ...troubleOf(neighbor, undefined) }
       const withheld = await Promise.all(routes.map(prefix => whyWithheld(prefix, { address, vrf, neighbor }, vtysh)))
-      return { address, vrf, state, bfd: bfdOf(address, all), withheld: withheld.flat() }
+      return {
+        address,
+        vrf,
+        state,
+        localAddress: neighbor.hostLocal,
+        bfd: bfdOf(address, all),
+        withheld: withheld.flat(),
+      }
     }),
   )
   return { node, sessions: await Promise.all(sessions) }

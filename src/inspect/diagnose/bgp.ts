@@ -272,7 +272,7 @@ function whyNoPeer(node: string, { snapshot }: Cluster): Pick<Trouble, 'why' | '
   if (naming === undefined || names.length === 0) return { details: { fix: adviceAgainst('noMatchingPeer') } }
   const [advertisement, named] = [`BGPAdvertisement ${naming.metadata.name}`, naming.spec!.peers!.join(', ')]
   const why = `spec.peers of ${advertisement} has ${named}, and the node's peers are ${names.join(', ')}`
-  return { why, details: { fix: `correct spec.peers of ${advertisement}` } }
+  return { why, details: { fix: `correct spec.peers of ${advertisement}, which takes names of BGPPeers` } }
 }
 
 export function detailsOf(session: Session): Details {

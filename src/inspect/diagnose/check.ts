@@ -56,12 +56,17 @@ export interface Check extends Finding {
   readonly problem?: string
 }
 
+/** It may quote the output of a program. */
+function inOneLine(text: string): string {
+  return text.replace(/\s*\n\s*/g, ' ')
+}
+
 function findingOf(status: Status) {
   return (summary: string, { evidence, ...details }: Details = {}): Finding => ({
     status,
-    summary: summary.replace(/\s*\n\s*/g, ' '), // it may quote the output of a program
+    summary: inOneLine(summary),
     ...details,
-    ...(evidence?.length && { evidence }),
+    ...(evidence?.length && { evidence: evidence.map(inOneLine) }),
   })
 }
 

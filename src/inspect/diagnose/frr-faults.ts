@@ -22,7 +22,7 @@ export function addedLines({ mode, additions }: Session): string | undefined {
 export function notApplied(what: string, session: Session): Fault {
   const { node, mode } = session
   const lines = addedLines(session)
-  const removed = lines === undefined ? '' : `; or ${lines} removes it`
+  const removed = lines === undefined ? '' : `; or correct ${lines}, which may not load or may remove it`
   const source = mode === 'frr' ? 'the speaker has written' : `FRRConfiguration ${configurationName(node)} has`
   const containers = mode === 'frr' ? 'container reloader' : 'containers controller and reloader of frr-k8s'
   return {

@@ -5,11 +5,13 @@ import { bgpModeOf, frrK8sPods, podsOf, settingOf } from '../source/index.ts'
 import { fail, warn } from './check.ts'
 import type { ServiceSubject } from './facts.ts'
 import { namespaceOf } from './installation.ts'
+import type { Workload } from './known.ts'
 import { nodeOf, whyExcluded } from './placement.ts'
 import { type Ailment, ailmentOf } from './pod-trouble.ts'
 import { GUIDE, type Rows } from './row.ts'
 import { SESSION_PROBLEMS } from './session-causes.ts'
 import { advertising, sessionsOfService } from './sessions.ts'
+import { refused } from './workloads.ts'
 
 const OWNER = 'the DaemonSet of frr-k8s'
 
@@ -51,7 +53,7 @@ export const FRR: Rows = [
       const isAbsent = (node: string) =>
         sessionsOn(node).some(one => one.state === 'unknown' && one.test?.answer === 'open' && !one.cause)
       const lacking = views
-        .filter(({ node }) => daemons.length > 0 || isAbsent(node))
+        .filter(({ node }) => daemons.length > 0 || daemonSetIn(subject) !== undefined || isAbsent(node))
         .filter(({ node }) =>
           sessionsOn(node).every(({ state, withheld }) => state !== 'established' || withheld?.length),
         )
@@ -83,14 +85,29 @@ export const FRR: Rows = [
 ]
 
 function whyNotOn(name: string, daemons: readonly PodResource[], subject: ServiceSubject): Ailment {
-  if (daemons.length === 0)
-    return {
-      why: 'it reports no session, and does not connect to the router, which takes connections',
-      fix: `install frr-k8s, which has no Pod in ${namespaceOf(subject.cluster)}, or correct --frrk8s-namespace`,
-    }
+  const { cluster, clues } = subject
   const own = daemons.find(pod => nodeOf(pod) === name)
   if (own !== undefined) return ailmentOf(own, subject)
-  const node = subject.cluster.snapshot.nodes?.find(({ metadata }) => metadata.name === name)
-  const excluded = node && whyExcluded(daemons[0]!.spec!, node, OWNER)
-  return excluded ?? { why: 'it has no Pod there', fix: `read the events of ${OWNER}` }
+  const daemonSet = daemonSetIn(subject)
+  // Pods that remain may be of an older template.
+  const placement = daemonSet?.placement ?? daemons[0]?.spec
+  if (placement === undefined)
+    return {
+      why: 'it reports no session, and does not connect to the router, which takes connections',
+      fix: `install frr-k8s, which has no Pod in ${namespaceOf(cluster)}, or correct --frrk8s-namespace`,
+    }
+  const node = cluster.snapshot.nodes?.find(({ metadata }) => metadata.name === name)
+  const namespace = daemons[0]?.metadata.namespace ?? namespaceOf(cluster)
+  return (
+    (node && whyExcluded(placement, node, OWNER)) ??
+    (daemonSet && refused(daemonSet.name, namespace, clues?.warnings)) ?? {
+      why: 'it has no Pod there',
+      fix: `read the events of ${OWNER}`,
+    }
+  )
+}
+
+function daemonSetIn({ clues }: ServiceSubject): Workload | undefined {
+  const workload = clues?.workloads?.frr
+  return workload === 'none' ? undefined : workload
 }

@@ -18,7 +18,12 @@ function diagnose(recording: Recording): Diagnosis {
       speakers: states.map(({ node, configuration }) => ({ node, status: configuration })),
     })
   if (topic === 'peer')
-    return diagnosePeer({ name, cluster, nodes: states.map(({ node, bgp }) => ({ node, neighbors: bgp.neighbors })) })
+    return diagnosePeer({
+      name,
+      cluster,
+      clues,
+      nodes: states.map(({ node, bgp }) => ({ node, neighbors: bgp.neighbors })),
+    })
   if (topic === 'node') {
     const isOwn = ({ node }: { node: string }) => node === name
     return diagnoseNode({ name, cluster, clues, state: states.find(isOwn), facts: probes?.answers.find(isOwn) })

@@ -51,8 +51,8 @@ export interface Backend {
   readonly ingress?: readonly PolicyRule[]
 }
 
-/** `service`: the Pods that the Service selects. */
-export type Role = Component | 'service'
+/** `service`: the Pods that the Service selects. `frr`: those of frr-k8s. */
+export type Role = Component | 'service' | 'frr'
 
 export interface Workload {
   readonly kind: string
@@ -92,7 +92,7 @@ export interface FrrReport {
 }
 
 export interface FrrSession
-  extends Pick<SessionView, 'state' | 'why' | 'cause' | 'notification' | 'notifiedBy' | 'bfd'> {
+  extends Pick<SessionView, 'state' | 'why' | 'cause' | 'notification' | 'notifiedBy' | 'bfd' | 'localAddress'> {
   /** Of the router, or the interface of an unnumbered peer. */
   readonly address: string
   readonly vrf: string

@@ -41,6 +41,7 @@ export const OUTSIDE_PINGS: Rows = [
     unless: 'its reset of a test connection arrives',
     anchor: GUIDE.traffic,
     isSymptom: true,
+    isByElimination: true,
     service: subject =>
       unreturned(subject).flatMap(trips => {
         const trip = trips.find(({ answersNode }) => answersNode)

@@ -68,8 +68,9 @@ function withFrr<One extends Session>(session: One, clues: Clues | undefined): O
   return { ...session, why: undefined, ...current, mayBeOld: false }
 }
 
-function reachOf(node: string, router: string | undefined, { probes }: ServiceSubject): Reach | undefined {
-  const { reach = [] } = probes?.answers.find(answer => answer.node === node) ?? {}
+function reachOf(node: string, router: string | undefined, { probes, clues }: ServiceSubject): Reach | undefined {
+  const answers = [...(probes?.answers ?? []), ...(clues?.routerTests ?? [])]
+  const reach = answers.filter(answer => answer.node === node).flatMap(answer => answer.reach ?? [])
   return reach.find(({ to, address }) => to === 'router' && address === router)
 }
 
@@ -133,7 +134,7 @@ function sessionOf(node: string, neighbor: NeighborState, known: Known): Session
 }
 
 function knownOf(node: string, peer: string, address: string | undefined, { cluster, clues }: Known) {
-  const { routers = [], bfd = [] } = clues?.routerTests?.find(one => one.node === node) ?? {}
+  const { routers = [], bfd = [], reach = [] } = clues?.routerTests?.find(one => one.node === node) ?? {}
   // The address of an unnumbered peer is the name of its interface.
   const isMeant = (one: BfdTest | RouterTest) =>
     one.peer === peer && (one.address === address || !parseAddress(address ?? ''))
@@ -146,6 +147,7 @@ function knownOf(node: string, peer: string, address: string | undefined, { clus
     nodeWithPeerAddress,
     test: routers.find(isMeant),
     bfdTest: bfd.find(isMeant),
+    reach: reach.find(one => one.address === address),
   }
 }
 

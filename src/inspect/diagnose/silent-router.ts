@@ -245,7 +245,7 @@ function betweenAttempts({ peer, bfd = 'up', spec, mode, node }: Session): Remed
     }
   if (mode !== 'native')
     return {
-      why: 'the router takes connections now, and FRR has none to it',
+      why: 'the router takes connections now, and FRR does not connect to it',
       fix: `unless FRR connects within 2 minutes, read its reason on ${node}: vtysh -c "show bgp neighbors"`,
     }
   return {

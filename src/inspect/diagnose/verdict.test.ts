@@ -32,10 +32,9 @@ const cases: [name: string, checks: string[], cause: string, effects?: string[],
     ['notAnnounced'],
   ],
   [
-    'a lost ping follows from an unanswered ARP or NDP request',
+    'a lost ping is not mentioned beside an unanswered ARP or NDP request',
     ['fail addressNotReached', 'fail arpRepliesLost n1'],
     'arpRepliesLost',
-    ['addressNotReached'],
   ],
   [
     'a stale route is not told as the effect of an aggregate',

@@ -20,6 +20,7 @@ type Found = DeploymentResource & { readonly kind: string }
 const KINDS: Readonly<Record<Role, readonly ResourceType<DeploymentResource>[]>> = {
   controller: [deployments],
   speaker: [daemonSets],
+  frr: [daemonSets],
   service: [deployments, statefulSets, daemonSets],
 }
 
@@ -73,10 +74,10 @@ export function workloadOf(
 }
 
 /** Why the workload has created no Pod. Undefined if nothing shows that. */
-export function whyNoPod(role: Role, namespace: string, { cluster, clues }: Known): Fault | undefined {
+export function whyNoPod(role: Exclude<Role, 'frr'>, namespace: string, { cluster, clues }: Known): Fault | undefined {
   const workload = workloadOf(role, clues)
   if (workload === 'none') return role === 'service' ? undefined : deleted(role, namespace)
-  if (workload === undefined) return role === 'service' ? undefined : refused(role, clues?.warnings)
+  if (workload === undefined) return role === 'service' ? undefined : refused(role, namespace, clues?.warnings)
   const { kind, name, replicas, isPaused, placement } = workload
   const [kubectl, object] = [`kubectl -n ${namespace}`, `${kind.toLowerCase()} ${name}`]
   if (replicas === 0)
@@ -86,7 +87,7 @@ export function whyNoPod(role: Role, namespace: string, { cluster, clues }: Know
     }
   const nowhere = placement && whyNowhere(placement, cluster, role === 'speaker' ? undefined : `${kind} ${name}`)
   const paused = { why: `${kind} ${name} is paused`, fix: `${kubectl} rollout resume ${object}` }
-  return nowhere ?? refused(name, clues?.warnings) ?? (isPaused ? paused : undefined)
+  return nowhere ?? refused(name, namespace, clues?.warnings) ?? (isPaused ? paused : undefined)
 }
 
 function deleted(component: Component, namespace: string): Fault {
@@ -98,12 +99,15 @@ function deleted(component: Component, namespace: string): Fault {
 }
 
 /** Pod Security, a quota, a missing ServiceAccount or a policy engine. A Deployment's ReplicaSets have its name. */
-function refused(workload: string, warnings: readonly Warning[] = []): Fault | undefined {
+export function refused(workload: string, namespace: string, warnings: readonly Warning[] = []): Fault | undefined {
   const event = warnings.findLast(({ kind, name }) => kind !== 'Pod' && name.includes(workload))
   if (event === undefined) return undefined
   const rule = event.message.replace(/^(.*? is forbidden|Error creating): /, '')
   return {
     why: `the API server refuses its Pod (${startOf(rule, 110)})`,
-    fix: `let ${event.kind} ${event.name} create its Pod: ${event.message}`,
+    fix: rule.startsWith('violates PodSecurity')
+      ? `if its Pods need that, run kubectl label namespace ${namespace} pod-security.kubernetes.io/enforce=privileged ` +
+        `--overwrite; otherwise correct the securityContext of ${event.kind} ${event.name}`
+      : `let ${event.kind} ${event.name} create its Pod: ${event.message}`,
   }
 }

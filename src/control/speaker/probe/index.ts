@@ -4,6 +4,7 @@ export { type CaptureOptions, Captures } from './capture.ts'
 export { pathsBy, tryAsClient } from './client-packet.ts'
 export { ProbeLimit } from './limit.ts'
 export type { ProbeOptions, ProbeSubject } from './options.ts'
+export { reachOf } from './reach.ts'
 export { sendSeries } from './series.ts'
 export {
   nodeFacts,
