@@ -1,9 +1,9 @@
 /** Common parts of the daemons: flags, log, credentials, probes, metrics, start, signals and stop. */
+
 import { readFileSync } from 'node:fs'
 import {
   type HttpHandler,
   MetricsServer,
-  type ProbeOptions,
   ProbeServer,
   parseTlsFlags,
   reviewAccess,
@@ -23,6 +23,7 @@ import { systemClock as clock } from '../adapters/system/clock.ts'
 import { systemRandom as random } from '../adapters/system/random.ts'
 import { type PodResource, pods } from '../api/index.ts'
 import { PROCESS_METRICS, type Task } from '../ports/index.ts'
+import { CONTACT_PATH, type Contact } from '../speaker-api/index.ts'
 import type { commonFlags } from './common-flags.ts'
 import { endingSignal, whenAborted } from './ending.ts'
 import { type FlagSpecs, type FlagValues, parseFlags, usage } from './flags.ts'
@@ -73,8 +74,6 @@ export interface Daemon<S extends FlagSpecs> {
   readonly flags: S
   /** Address of the probe port; undefined for all addresses. */
   readonly probeHost?: string
-  /** Further GET handlers of the probe port. They also answer while the API server does not. */
-  probeRoutes?(kube: KubeClient): ProbeOptions['routes']
   /** Checks flags and files before any socket is opened. @throws Fatal */
   check?(flags: FlagValues<S>): void
   /** Builds the tasks, in the order in which they start. @throws Fatal */
@@ -147,7 +146,7 @@ async function run<S extends FlagSpecs>(
   // closed.
   const readiness = new Readiness(ending)
   const port = common['health-probe-port']
-  const routes = daemon.probeRoutes?.(kube)
+  const routes = { [CONTACT_PATH]: () => contactOf(kube) }
   const probes = new ProbeServer({ port, host: daemon.probeHost, log, readyz: readiness.checks, routes })
   await probes.start()
   const composed = assemble(daemon, { flags, log, metrics, kube, namespace, tls, clock, random })
@@ -263,4 +262,10 @@ function metricsServer(
       routes: { '/metrics': exposition, ...routes },
     }),
   ]
+}
+
+/** Without the API server nobody can be authorized, so the probe port serves this. It has no secret. */
+function contactOf({ connection: { refusedCertificate } }: KubeClient) {
+  const contact: Contact = { refusedCertificate }
+  return { body: `${JSON.stringify(contact)}\n`, type: 'application/json' }
 }

@@ -136,6 +136,6 @@ export type SpeakerSessions = TypeOf<typeof speakerSessions>
 const refusedCertificate = fields({ problem: word<CertificateFault>(), code: text, server: text, at: text })
 export type RefusedCertificate = TypeOf<typeof refusedCertificate>
 
-/** The answer at /debug/v1/contact of the health port: what keeps the speaker from the API server. */
+/** The answer at /debug/v1/contact of the health port: what keeps a speaker or controller from the API server. */
 export const contact = fields({ refusedCertificate: z.optional(refusedCertificate) })
 export type Contact = TypeOf<typeof contact>

@@ -44,7 +44,7 @@ import { bgpStatus, layer2Status, ServiceStatusController } from '../../control/
 import { Takeovers } from '../../control/speaker/takeover/index.ts'
 import { parseAddress } from '../../core/ip/index.ts'
 import type { Task } from '../../ports/index.ts'
-import { CONTACT_PATH, PROBE_PATH, STATE_PATH } from '../../speaker-api/index.ts'
+import { PROBE_PATH, STATE_PATH } from '../../speaker-api/index.ts'
 import { type Composition, type Daemon, Fatal, type Platform, runDaemon } from '../daemon.ts'
 import { checkBgpType, composeBgp, followPeers } from './bgp.ts'
 import { keepOf } from './caches.ts'
@@ -56,7 +56,7 @@ import { composeLinkPrefixes } from './link-prefix.ts'
 import { checkMembership, composeMembership } from './membership.ts'
 import { probeRoute } from './probe.ts'
 import { responderWorkerUrl } from './responder-worker-url.ts'
-import { contactRoute, stateRoute } from './state.ts'
+import { stateRoute } from './state.ts'
 
 const EXCLUSIONS = '/etc/metallb/excludel2.yaml'
 
@@ -64,7 +64,6 @@ export const speaker: Daemon<typeof speakerFlags> = {
   name: 'speaker',
   flags: speakerFlags,
   probeHost: '127.0.0.1',
-  probeRoutes: ({ connection }) => ({ [CONTACT_PATH]: contactRoute(connection) }),
   check(flags) {
     if (flags['node-name'] === '')
       throw new Fatal({ error: 'must specify --node-name or METALLB_NODE_NAME', msg: 'missing configuration' })

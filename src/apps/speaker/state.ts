@@ -1,12 +1,11 @@
 /** The state of a speaker for `metallbctl show` and `explain`, served with authorization by the metrics server. */
 
 import type { HttpHandler } from '../../adapters/http/index.ts'
-import type { Connection } from '../../adapters/kube/index.ts'
 import type { ConfigLoader } from '../../control/shared/config/index.ts'
 import type { SpeakerController } from '../../control/speaker/announce/index.ts'
 import { type BgpProtocol, type Connections, correctionsOf } from '../../control/speaker/bgp/index.ts'
 import type { FrrK8sDaemon } from '../../control/speaker/frr-k8s/index.ts'
-import type { Contact, NeighborState, RefusedPacket, ServiceView, SpeakerState } from '../../speaker-api/index.ts'
+import type { NeighborState, RefusedPacket, ServiceView, SpeakerState } from '../../speaker-api/index.ts'
 
 export interface StateSources {
   readonly node: string
@@ -52,12 +51,7 @@ export function stateRoute(sources: StateSources): HttpHandler {
   }
 }
 
-/** Without the API server nobody can be authorized, so this is served at the probe port, which is on loopback. */
-export function contactRoute(connection: Pick<Connection, 'refusedCertificate'>) {
-  return () => json({ refusedCertificate: connection.refusedCertificate })
-}
-
-function json(state: SpeakerState | ServiceView | Contact) {
+function json(state: SpeakerState | ServiceView) {
   return { status: 200, body: `${JSON.stringify(state)}\n`, type: 'application/json' }
 }
 

@@ -94,5 +94,5 @@ export function apiServerAdvice(node: string): string {
 
 export const LINK_ADVICE = 'repair the link: cable, switch port, virtual network'
 export const MTU_ADVICE =
-  'give every interface on the path the same MTU: nodes, switch, tunnel of the CNI, Pods; ' +
+  'give every interface on the path the same MTU: nodes, switch, routers, VPNs, tunnel of the CNI, Pods; ' +
   'and let ICMP "fragmentation needed" pass'

@@ -1,4 +1,4 @@
-/** A speaker that does not accept the API server's certificate. It can tell this only at its health port. */
+/** A speaker or controller that does not accept the API server's certificate. It can tell this only at its health port. */
 import type { RefusedCertificate } from '../../speaker-api/index.ts'
 import { fail, warn } from './check.ts'
 import type { Clues } from './known.ts'
@@ -17,6 +17,19 @@ export const CERTIFICATE: Rows = [
       refusalsIn(clues)
         .filter(({ node }) => node === name)
         .map(({ summary, fix }) => fail(summary, { fix })),
+  },
+  {
+    code: 'controllerRefusesCertificate',
+    check: 'api-certificate',
+    seen: "the controller says that it does not accept the API server's certificate",
+    anchor: GUIDE.running,
+    explains: ['controllerDown'],
+    sparesTraffic: true,
+    cluster({ clues: { controllerCertificate: refused } = {} }) {
+      if (refused === undefined) return undefined
+      const { why, fix } = adviceFor(refused.node, refused)
+      return fail(`the controller does not accept the certificate of the API server ${refused.server}: ${why}`, { fix })
+    },
   },
 ]
 
@@ -38,7 +51,7 @@ function adviceFor(node: string, { problem, code, server, at }: RefusedCertifica
     case 'otherName':
       return {
         why: 'it is for other names',
-        fix: `add the host of ${server} to the certificate (kubeadm: certSANs), or give the speaker another address`,
+        fix: `add the host of ${server} to the certificate (kubeadm: certSANs), or give the Pod another address of it`,
       }
     default:
       return {

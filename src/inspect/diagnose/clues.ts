@@ -94,6 +94,19 @@ export async function cluesAboutSilence(
   }
 }
 
+/** Asks a controller that runs and is not ready at its health port, unless its node is down. */
+export async function cluesAboutController(
+  { speakers }: Pick<LiveCluster, 'speakers'>,
+  cluster: Cluster,
+): Promise<Clues> {
+  const { absent } = membersOf(cluster)
+  const [pod] = controllersNotDeleted(cluster)
+  const node = pod?.spec?.nodeName
+  if (!pod || !node || whyIdle(pod) === undefined || absent.get(node)?.code === 'nodeNotReady') return {}
+  const refused = (await speakers.contact(pod))?.refusedCertificate
+  return refused === undefined ? {} : { controllerCertificate: { ...refused, node } }
+}
+
 /** The ConfigMap that configured MetalLB before 0.13. */
 export async function cluesAboutOldConfig({ kube, namespace }: Reading): Promise<Clues> {
   const old = (await tried(kube.list(configMaps, { namespace })))?.find(isOldConfigMap)

@@ -27,6 +27,7 @@ import {
   cluesAboutApiServer,
   cluesAboutBackends,
   cluesAboutComplaints,
+  cluesAboutController,
   cluesAboutOldConfig,
   cluesAboutPods,
   cluesAboutRouters,
@@ -84,9 +85,10 @@ async function readAbout(live: LiveCluster, cluster: Cluster, key: string, probe
   const speakers = live.speakers.withCertificatesOf(cluster)
   const reading = { kube: live.kube, http: live.http, namespace: live.namespace, mayTry: probe !== undefined }
   const asking = speakers.aboutService(key, cluster.pods ?? [], { generations: true, refresh: probe !== undefined })
-  const [{ backends, clues }, podClues, answers, answerClues, elsewhere] = await Promise.all([
+  const [{ backends, clues }, podClues, controllerClues, answers, answerClues, elsewhere] = await Promise.all([
     backendsOf(key, cluster, reading),
     cluesAboutPods(reading, cluster),
+    cluesAboutController(live, cluster),
     asking,
     asking.then(answers =>
       Promise.all([
@@ -100,7 +102,7 @@ async function readAbout(live: LiveCluster, cluster: Cluster, key: string, probe
   ])
   return {
     cluster: { ...cluster, backends, ...elsewhere },
-    clues: joined(clues, podClues, ...answerClues),
+    clues: joined(clues, podClues, controllerClues, ...answerClues),
     answers,
     isLive: true,
   }

@@ -26,6 +26,8 @@ export interface Clues extends Access {
   readonly backends?: Readonly<Record<string, Backend>>
   /** By node: why its speaker does not accept the API server's certificate. */
   readonly refusedCertificates?: Readonly<Record<string, RefusedCertificate>>
+  /** The same for a controller that is not ready. */
+  readonly controllerCertificate?: RefusedCertificate & { readonly node: string }
   /** Nodes whose speaker answers at none of its ports, while their kubelet does. */
   readonly hung?: readonly string[]
   /** The name of a ConfigMap from before 0.13, if the Service is announced to nobody. */

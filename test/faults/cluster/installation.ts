@@ -1,8 +1,9 @@
 /** Pods of MetalLB that do not start or do not work. */
 
+import { selfSigned } from '../../../src/adapters/http/index.ts'
 import { kubectl, rolledOut } from '../../cluster/cluster.ts'
 import type { Fault } from '../fault.ts'
-import { service } from '../objects.ts'
+import { document, service } from '../objects.ts'
 import { all } from '../scene.ts'
 import { atOnce, inTurn, kubectlShows, newClientFails, requestFails } from '../symptoms.ts'
 import {
@@ -19,6 +20,21 @@ import {
 } from './scene.ts'
 
 const noPodOf = (component: 'controller' | 'speaker') => podsShow(component, /"items": \[\]/)
+
+/** Mounts the files of the ServiceAccount, with ca.crt from another ConfigMap. */
+function withAuthority(name: string): object {
+  const namespace = { path: 'namespace', fieldRef: { fieldPath: 'metadata.namespace' } }
+  const sources = [
+    { serviceAccountToken: { path: 'token' } },
+    { configMap: { name } },
+    { downwardAPI: { items: [namespace] } },
+  ]
+  const mount = { name: 'account', mountPath: '/var/run/secrets/kubernetes.io/serviceaccount' }
+  return {
+    volumes: [{ name: 'account', projected: { sources } }],
+    containers: [{ name: 'controller', volumeMounts: [mount] }],
+  }
+}
 
 export const INSTALLATION: readonly Fault[] = [
   {
@@ -44,6 +60,21 @@ export const INSTALLATION: readonly Fault[] = [
     service: 'waiting',
     shows: atOnce,
     says: /ErrImagePull|ImagePullBackOff/,
+  },
+  {
+    name: 'the controller has the certificate of another authority',
+    async provoke(scene) {
+      const { cert } = selfSigned(['other-ca'], Date.now())
+      const data = { 'ca.crt': cert }
+      const metadata = { name: 'other-ca', namespace: 'metallb-system' }
+      const remove = await scene.create(document({ apiVersion: 'v1', kind: 'ConfigMap', metadata, data }))
+      const undo = await changeController({ template: { spec: withAuthority(metadata.name) } })
+      await logShows('controller', /unable to verify/)(scene, '')
+      return all(undo, remove, await scene.create(service('waiting')))
+    },
+    service: 'waiting',
+    shows: atOnce,
+    says: /controller does not accept the certificate/,
   },
   {
     name: 'the speakers have no ClusterRole',
