@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import type { PodResource } from '../../api/index.ts'
+import { type PodResource, pods } from '../../api/index.ts'
 import { FakeLiveCluster } from '../../testing/fake-live-cluster.ts'
 import type { Cluster } from '../source/index.ts'
-import { cluesAboutFrr } from './ask-frr.ts'
+import { cluesAboutFrr, withFrrK8sPods } from './ask-frr.ts'
 
 const ROUTER = '192.0.2.1'
 const PREFIX = '203.0.113.1/32'
@@ -26,7 +26,7 @@ interface Frr {
   readonly route?: object
 }
 
-async function reportsOf({ neighbor, advertised, route }: Frr, mode = 'frr') {
+async function reportsOf({ neighbor, advertised, route }: Frr, mode = 'frr', prefixes = [PREFIX]) {
   const answers: Record<string, object | undefined> = {
     'show bgp vrf all neighbors json': neighbor && { default: { vrfId: 0, [ROUTER]: neighbor } },
     [`show bgp vrf default ipv4 unicast neighbors ${ROUTER} advertised-routes json`]: advertised,
@@ -34,7 +34,7 @@ async function reportsOf({ neighbor, advertised, route }: Frr, mode = 'frr') {
   }
   const live = new FakeLiveCluster()
   live.podOutput = (_pod, [, , command]) => JSON.stringify(answers[command!])
-  const { frr } = await cluesAboutFrr(live, clusterInMode(mode), [{ node: 'n1', prefixes: [PREFIX] }])
+  const { frr } = await cluesAboutFrr(live, clusterInMode(mode), [{ node: 'n1', prefixes }])
   return frr
 }
 
@@ -60,6 +60,12 @@ for (const [name, frr, reason] of CASES)
     assert.deepEqual(report!.sessions![0]!.withheld, reason ? [{ prefix: PREFIX, reason }] : [])
   })
 
+test('an aggregate that only other peers get is not reported', async () => {
+  const frr = { neighbor: UP, advertised: { advertisedRoutes: { [PREFIX]: {} } }, route: { paths: [] } }
+  const [report] = (await reportsOf(frr, 'frr', [PREFIX, '203.0.113.0/24']))!
+  assert.deepEqual(report!.sessions![0]!.withheld, [])
+})
+
 test('a session that is down has the cause of its last NOTIFICATION', async () => {
   const neighbor = { bgpState: 'Idle', lastResetDueTo: 'Notification received', lastErrorCodeSubcode: '0202' }
   const [report] = (await reportsOf({ neighbor }))!
@@ -68,4 +74,19 @@ test('a session that is down has the cause of its last NOTIFICATION', async () =
 
 test('a BGP daemon that does not answer has no sessions, and in native mode nobody is asked', async () => {
   assert.deepEqual([await reportsOf({}), await reportsOf({ neighbor: UP }, 'native')], [[{ node: 'n1' }], undefined])
+})
+
+test("Pods of frr-k8s are found in another namespace, if they have the node's network", async () => {
+  const live = new FakeLiveCluster()
+  const labels = { 'app.kubernetes.io/component': 'frr-k8s' }
+  for (const [namespace, hostNetwork] of Object.entries({ 'frr-k8s-system': true, tenant: false }))
+    live.kube.put(pods, {
+      metadata: { name: 'frr', namespace, labels },
+      spec: { hostNetwork, containers: [{ name: 'frr' }] },
+    })
+  const found = await withFrrK8sPods(clusterInMode('frr-k8s'), live)
+  assert.deepEqual(
+    found.pods!.slice(1).map(({ metadata }) => metadata.namespace),
+    ['frr-k8s-system'],
+  )
 })

@@ -5,9 +5,8 @@
 import { frrConfigurations, type PodResource, pods } from '../../api/index.ts'
 import {
   type FrrNeighbor,
-  type FrrSessions,
   readAdvertised,
-  readSessions,
+  readNeighbors,
   sessionState,
   troubleOf,
 } from '../../control/speaker/frr/index.ts'
@@ -15,6 +14,7 @@ import { configurationName } from '../../control/speaker/frr-k8s/index.ts'
 import { type Family, formatPrefix, type Prefix, parsePrefix } from '../../core/ip/index.ts'
 import { selectorMatches } from '../../core/labels.ts'
 import { objectKey } from '../../core/object.ts'
+import { groupBy } from '../../core/sets.ts'
 import { whyIdle } from '../explain/index.ts'
 import { bgpModeOf, type Cluster, frrK8sPods, type LiveCluster, podsOf, tried } from '../source/index.ts'
 import { logsOf } from './clues.ts'
@@ -22,11 +22,11 @@ import { warningsIn } from './events.ts'
 import type { Clues, FrrAddition, FrrReport, FrrSession, Withheld } from './known.ts'
 import { cluesAboutWorkload } from './workloads.ts'
 
-/** frr-k8s often has a namespace of its own. */
+/** frr-k8s often has a namespace of its own. Any tenant could give a Pod its label, but not the node's network. */
 export async function withFrrK8sPods(cluster: Cluster, { kube }: Pick<LiveCluster, 'kube'>): Promise<Cluster> {
   if (bgpModeOf(cluster.pods) !== 'frr-k8s' || frrK8sPods(cluster.pods).length > 0) return cluster
   const found = await tried(kube.list(pods, { labelSelector: 'app.kubernetes.io/component=frr-k8s' }))
-  return { ...cluster, pods: [...cluster.pods!, ...frrK8sPods(found)] }
+  return { ...cluster, pods: [...cluster.pods!, ...frrK8sPods(found).filter(({ spec }) => spec?.hostNetwork)] }
 }
 
 /** What else configures FRR, and why Pods of frr-k8s are missing or not ready. */
@@ -90,12 +90,12 @@ function runsFrr({ status }: PodResource): boolean {
   return status?.containerStatuses?.some(({ name, state }) => name === 'frr' && state?.running) ?? false
 }
 
-/** Undefined if the commands fail or hang, or print something else than `read` expects. */
-type Vtysh = <T>(commands: readonly string[], read: (output: string) => T) => Promise<T | undefined>
+/** Undefined if the command fails or hangs, or prints something else than `read` expects. */
+type Vtysh = <T>(command: string, read: (output: string) => T) => Promise<T | undefined>
 
 function vtyshIn({ metadata }: PodResource, live: LiveCluster): Vtysh {
-  return async (commands, read) => {
-    const result = await live.runInPod(metadata, 'frr', ['vtysh', ...commands.flatMap(command => ['-c', command])])
+  return async (command, read) => {
+    const result = await live.runInPod(metadata, 'frr', ['vtysh', '-c', command])
     try {
       return result?.isSuccess ? read(result.output) : undefined
     } catch {
@@ -105,30 +105,23 @@ function vtyshIn({ metadata }: PodResource, live: LiveCluster): Vtysh {
 }
 
 async function reportOf({ node, prefixes = [] }: FrrQuestion, vtysh: Vtysh): Promise<FrrReport> {
-  const all = await vtysh(['show bgp vrf all neighbors json', 'show bfd peers json'], readSessions)
-  if (all === undefined) return { node }
+  const vrfs = await vtysh('show bgp vrf all neighbors json', readNeighbors)
+  if (vrfs === undefined) return { node }
   const routes = prefixes.flatMap(text => parsePrefix(text) ?? [])
-  const sessions = [...all.neighbors].flatMap(([vrf, neighbors]) =>
-    [...neighbors].map(async ([address, neighbor]): Promise<FrrSession> => {
-      const state = sessionState(neighbor)
-      if (state !== 'established')
-        return { address, vrf, state, why: neighbor.lastResetDueTo, ...troubleOf(neighbor, undefined) }
-      const withheld = await Promise.all(routes.map(prefix => whyWithheld(prefix, { address, vrf, neighbor }, vtysh)))
-      return {
-        address,
-        vrf,
-        state,
-        localAddress: neighbor.hostLocal,
-        bfd: bfdOf(address, all),
-        withheld: withheld.flat(),
-      }
-    }),
+  const sessions = [...vrfs].flatMap(([vrf, neighbors]) =>
+    [...neighbors].map(([address, neighbor]) => sessionOf({ address, vrf, neighbor }, routes, vtysh)),
   )
   return { node, sessions: await Promise.all(sessions) }
 }
 
-function bfdOf(address: string, { bfdPeers }: FrrSessions): string | undefined {
-  return bfdPeers.find(one => one.peer === address || one.interface === address)?.status
+async function sessionOf(one: Neighbor, routes: readonly Prefix[], vtysh: Vtysh): Promise<FrrSession> {
+  const { address, vrf, neighbor } = one
+  const state = sessionState(neighbor)
+  if (state !== 'established')
+    return { address, vrf, state, why: neighbor.lastResetDueTo, ...troubleOf(neighbor, undefined) }
+  const families = [...groupBy(routes, ({ family }) => family).values()]
+  const withheld = await Promise.all(families.map(routes => withheldAmong(routes, one, vtysh)))
+  return { address, vrf, state, localAddress: neighbor.hostLocal, withheld: withheld.flat() }
 }
 
 interface Neighbor {
@@ -137,14 +130,17 @@ interface Neighbor {
   readonly neighbor: FrrNeighbor
 }
 
-async function whyWithheld(route: Prefix, { address, vrf, neighbor }: Neighbor, vtysh: Vtysh): Promise<Withheld[]> {
-  const prefix = formatPrefix(route)
-  if (isRefused(route.family, neighbor)) return [{ prefix, reason: 'familyRefused' }]
-  const table = `show bgp vrf ${vrf} ${route.family} unicast`
-  const advertised = await vtysh([`${table} neighbors ${address} advertised-routes json`], readAdvertised)
-  if (advertised === undefined || advertised.includes(prefix)) return []
-  const isInTable = await vtysh([`${table} ${prefix} json`], output => 'paths' in JSON.parse(output))
-  return isInTable === undefined ? [] : [{ prefix, reason: isInTable ? 'filtered' : 'notConfigured' }]
+/** The routes are of one family. If the router gets one, the others may be meant for other peers, as aggregates are. */
+async function withheldAmong(routes: readonly Prefix[], one: Neighbor, vtysh: Vtysh): Promise<Withheld[]> {
+  const { family } = routes[0]!
+  const prefixes = routes.map(formatPrefix)
+  const allFor = (reason: Withheld['reason']) => prefixes.map(prefix => ({ prefix, reason }))
+  if (isRefused(family, one.neighbor)) return allFor('familyRefused')
+  const table = `show bgp vrf ${one.vrf} ${family} unicast`
+  const advertised = await vtysh(`${table} neighbors ${one.address} advertised-routes json`, readAdvertised)
+  if (advertised === undefined || prefixes.some(prefix => advertised.includes(prefix))) return []
+  const isInTable = await vtysh(`${table} ${prefixes[0]} json`, output => 'paths' in JSON.parse(output))
+  return isInTable === undefined ? [] : allFor(isInTable ? 'filtered' : 'notConfigured')
 }
 
 /** FRR has offered the family, and the router has not (RFC 4760 section 8). */

@@ -19,18 +19,19 @@ export const FRR: Rows = [
   {
     code: 'frrK8sInOtherNamespace',
     check: 'frr-k8s',
-    seen: 'frr-k8s runs beside the speakers, and `--frrk8s-namespace` names another namespace',
+    seen: 'frr-k8s runs in another namespace than `--frrk8s-namespace` names',
     unless: 'a session is reported',
     anchor: GUIDE.running,
     explains: ['sessionNotReported', 'routeNotSent', 'speakerNotReady', ...SESSION_PROBLEMS],
     service(subject) {
       const { pods = [] } = subject.cluster
       const [speaker] = podsOf('speaker', pods)
-      const wanted = speaker && settingOf(speaker, 'frrk8s-namespace', 'FRRK8S_NAMESPACE')
+      const wanted =
+        speaker && (settingOf(speaker, 'frrk8s-namespace', 'FRRK8S_NAMESPACE') || speaker.metadata.namespace)
       const actual = frrK8sPods(pods)[0]?.metadata.namespace
       const sessions = sessionsOfService(subject)
       if (!wanted || actual === undefined || wanted === actual || sessions.length === 0) return undefined
-      if (sessions.some(({ state }) => state !== 'unknown')) return undefined
+      if (sessions.some(({ state, isUnknownToFrr }) => state !== 'unknown' && !isUnknownToFrr)) return undefined
       return fail(`the speakers configure frr-k8s in namespace ${wanted}, and it runs in ${actual}`, {
         fix: `set FRRK8S_NAMESPACE or --frrk8s-namespace in the speakers' DaemonSet to ${actual}`,
       })

@@ -94,7 +94,7 @@ export interface FrrReport {
 }
 
 export interface FrrSession
-  extends Pick<SessionView, 'state' | 'why' | 'cause' | 'notification' | 'notifiedBy' | 'bfd' | 'localAddress'> {
+  extends Pick<SessionView, 'state' | 'why' | 'cause' | 'notification' | 'notifiedBy' | 'localAddress'> {
   /** Of the router, or the interface of an unnumbered peer. */
   readonly address: string
   readonly vrf: string

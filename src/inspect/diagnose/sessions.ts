@@ -143,16 +143,12 @@ function knownOf(node: string, peer: string, address: string | undefined, { clus
   return {
     annotations,
     mode: bgpModeOf(cluster.pods) ?? 'native',
-    additions: additionsOn(node, clues),
+    additions: clues?.frrAdditions?.filter(({ nodes }) => nodes.includes(node)),
     nodeWithPeerAddress,
     test: routers.find(isMeant),
     bfdTest: bfd.find(isMeant),
     reach: reach.find(one => one.address === address),
   }
-}
-
-export function additionsOn(node: string, clues: Clues | undefined): FrrAddition[] | undefined {
-  return clues?.frrAdditions?.filter(({ nodes }) => nodes.includes(node))
 }
 
 export function specOf(peer: string, { snapshot }: Cluster): Session['spec'] {

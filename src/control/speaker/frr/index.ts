@@ -4,10 +4,8 @@ export { sessionState, troubleOf } from './neighbor-state.ts'
 export { countBfdPackets, countBfdPeers, countNeighbors, neighborPorts } from './series.ts'
 export {
   type FrrNeighbor,
-  type FrrSessions,
   readAdvertised,
   readBfdCounters,
   readBfdPeers,
   readNeighbors,
-  readSessions,
 } from './vtysh.ts'
