@@ -80,7 +80,8 @@ export const ALLOCATION: Rows = [
       if (notHandled === undefined) return undefined
       const fix =
         notHandled === 'otherLoadBalancerClass'
-          ? 'let spec.loadBalancerClass of the Service equal --lb-class of controller and speakers, or set neither'
+          ? 'let spec.loadBalancerClass of the Service equal --lb-class of controller and speakers, or set neither; ' +
+            'to change that field, create the Service anew'
           : adviceAgainst(notHandled)
       const why = notHandled === 'notLoadBalancer' ? `it ${summary}` : summary
       return fail(`the Service has no address: ${why}`, { reason: notHandled, fix })

@@ -1,4 +1,4 @@
-/** A speaker or controller that does not accept the API server's certificate. It can tell this only at its health port. */
+/** A speaker or controller that does not accept the API server's certificate, and says so at its health port. */
 import type { RefusedCertificate } from '../../speaker-api/index.ts'
 import { fail, warn } from './check.ts'
 import type { Clues } from './known.ts'

@@ -119,7 +119,10 @@ export const CLIENTS: Rows = [
           const summary =
             `the path is asymmetric on ${node}: ` +
             `requests from ${subject.client ?? DEFAULT_CLIENTS} ${path}, where a stateful firewall would drop them`
-          return severity(subject.client)(summary, { node, reason: 'asymmetricPath', fix: ENABLE_RETURN_PATH })
+          const fix =
+            `${ENABLE_RETURN_PATH}; or correct the route or rule on ${node} that leads the replies there, ` +
+            `as of a VPN: ip route get ${subject.client ?? 'CLIENT'}, ip rule`
+          return severity(subject.client)(summary, { node, reason: 'asymmetricPath', fix })
         })
       }),
   },

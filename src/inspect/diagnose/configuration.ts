@@ -84,10 +84,10 @@ export const CONFIGURATION: Rows = [
       // Processes with the same complaint are one check.
       return [...groupBy([...speakers, ...stale], ({ refused }) => refused)].map(([refused, group]) => {
         const processes = group.map(({ process }) => process)
-        const who = processes.length > 2 ? `${processes.length} processes` : processes.join(', ')
+        const who = processes.length > 2 ? `${processes.length} processes of MetalLB` : processes.join(', ')
         return fail(`the newest configuration is refused by ${who}: ${endsOf(refused)}`, {
           evidence: [`${shortList(processes)}: ${refused}`],
-          fix: adviceOnRefusal(known),
+          fix: [adviceOnRefusal(known), ...adviceOnSecrets(known)].join('; '),
         })
       })
     },
@@ -177,6 +177,16 @@ function adviceOnRefusal({ cluster, clues: { frrAdditions } = {} }: Known): stri
   return names === undefined
     ? `${VALIDATE}; FRRConfigurations of your own must agree with MetalLB's: kubectl get frrconfigurations -A`
     : `correct ${names}, which frr-k8s merges with MetalLB's; otherwise ${VALIDATE}`
+}
+
+/** Only the daemons read Secrets. */
+function adviceOnSecrets({ cluster }: Known): string[] {
+  const names = new Set(cluster.snapshot.peers?.flatMap(({ spec }) => spec?.passwordSecret?.name || []))
+  if (names.size === 0) return []
+  return [
+    `the Secret ${shortList([...names])} must be in MetalLB's namespace, and be created with the type ` +
+      'kubernetes.io/basic-auth and the key password',
+  ]
 }
 
 function behind(summary: string, status: ConfigStatus, cluster: Cluster, node?: string) {

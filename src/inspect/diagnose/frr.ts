@@ -22,7 +22,7 @@ export const FRR: Rows = [
     seen: 'frr-k8s runs in another namespace than `--frrk8s-namespace` names',
     unless: 'a session is reported',
     anchor: GUIDE.running,
-    explains: ['sessionNotReported', 'routeNotSent', 'speakerNotReady', ...SESSION_PROBLEMS],
+    explains: ['configurationRefused', 'sessionNotReported', 'routeNotSent', 'speakerNotReady', ...SESSION_PROBLEMS],
     service(subject) {
       const { pods = [] } = subject.cluster
       const [speaker] = podsOf('speaker', pods)

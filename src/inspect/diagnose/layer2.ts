@@ -191,7 +191,7 @@ function filterAdvice(protocol: string, isTraced = false): string {
   const filters = isTraced ? "the switch's access lists" : 'firewall rules'
   return (
     `look for what filters ${protocol} between the nodes: ` +
-    `${multicast}VLANs, port isolation, ${filters}, a link that is down`
+    `${multicast}VLANs, port isolation, ${filters}, Wi-Fi without promiscuous mode, a link that is down`
   )
 }
 

@@ -63,8 +63,11 @@ function refusalOf(summary: string, reasons: readonly Reason[], subject: Service
   }
   if (reason?.code === 'portInUse') return `the Service has no address: ${request}${clauseOf(reason)} there too`
   // What follows a colon is the rule, which the remedy has.
-  if (reason?.object !== undefined)
-    return `the Service has no address: ${request}${clauseOf({ ...reason, message: reason.message.split(': ')[0]! })}`
+  if (reason?.object !== undefined) {
+    const clause = clauseOf({ ...reason, message: reason.message.split(': ')[0]! })
+    const cannotShare = reason.code === 'backendsDiffer' ? 'cannot share it, as ' : ''
+    return `the Service has no address: ${request}${request && cannotShare}${clause}`
+  }
   if (reason?.code === 'notInAnyPool') return `the Service has no address: ${reason.message}`
   return `the Service has no address: ${quoted([...new Set([summary, reason?.message ?? summary])].join('; '))}`
 }

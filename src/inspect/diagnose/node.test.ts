@@ -25,7 +25,7 @@ const ACCEPTS = 'pass forwarding: packets for the Service are accepted on n1'
 const NOT_EVERY = 'skipped kube-proxy: not every endpoint answers n1, so kube-proxy cannot be tested there'
 const NOT_FORWARDING = [
   'fail forwarding @n1: n1 does not forward packets that arrive on eth0',
-  /^next: sysctl -w net.ipv4.ip_forward=1/,
+  /^next: on n1, run sysctl -w net.ipv4.ip_forward=1/,
 ]
 const KUBE_PROXY = /^next: look at kube-proxy on n1/
 const FIREWALL = /^next: on n1, run .*nft list ruleset/

@@ -211,8 +211,8 @@ function forwardingOff({ node, interfaces }: NodeFacts): Finding[] {
       fail(`${node} does not forward packets that arrive on ${name}`, {
         node,
         fix:
-          `sysctl -w net.ipv4.ip_forward=1 net.ipv4.conf.${name.replaceAll('.', '/')}.forwarding=1 ` +
-          '(IPv6: net.ipv6.conf.all.forwarding=1)',
+          `on ${node}, run sysctl -w net.ipv4.ip_forward=1 net.ipv4.conf.${name.replaceAll('.', '/')}.forwarding=1 ` +
+          '(IPv6: net.ipv6.conf.all.forwarding=1), and keep that in /etc/sysctl.d',
       }),
     )
 }

@@ -93,7 +93,7 @@ function unknownName(targetPort: string, protocol: string, { clues }: ServiceSub
   const declared = ports.map(one => `${one.containerPort}/${one.protocol ?? 'TCP'} (${one.name ?? 'no name'})`)
   return {
     why: pod === '' ? why : `${why}, and Pod ${pod} has ${shortList(declared) || 'no ports'}`,
-    fix: `change targetPort ${targetPort} of the Service, or name a port of the Pods so`,
+    fix: `change targetPort ${targetPort} of the Service to a port of the Pods, or give their port that name`,
   }
 }
 

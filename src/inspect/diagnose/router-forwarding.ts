@@ -3,13 +3,13 @@ import { groupBy } from '../../core/sets.ts'
 import { shortList } from '../../core/words.ts'
 import { type Candidate, fail, unknown, warn } from './check.ts'
 import { severity } from './clients.ts'
-import { announcingNodes, hasLocalPolicy, layer2Nodes, type ServiceSubject, sourceRanges } from './facts.ts'
+import { announcingNodes, hasLocalPolicy, isInRange, layer2Nodes, type ServiceSubject, sourceRanges } from './facts.ts'
 import type { Fate, Traced } from './follow.ts'
 import { countOf, LEAST_LOST, lossesOf } from './losses.ts'
 import { GUIDE, type Rows } from './row.ts'
 import { quoted } from './sentence.ts'
 import { downFor } from './session-causes.ts'
-import { isDown, sessionsOfService } from './sessions.ts'
+import { advertising, isDown, sessionsOfService } from './sessions.ts'
 
 const NO_ROUTE: readonly Candidate[] = [
   {
@@ -46,7 +46,12 @@ export const ROUTER_FORWARDING: Rows = [
         const none = `${router} is sent the route to ${address}, but does not forward test packets to it`
         const { rejection } = lost.find(fate => fate.rejection !== undefined) ?? {}
         if (lost.length === fates.length) {
-          const candidates = [...lostSession(via, subject), ...blackhole(subject), ...NO_ROUTE]
+          const candidates = [
+            ...lostSession(via, subject),
+            ...blackhole(subject),
+            ...aggregate(address, subject),
+            ...NO_ROUTE,
+          ]
           if (rejection === 'noRoute') return (isOnlyWay ? fail : report)(none, { fix: show, candidates })
           if (rejection !== 'reset' && rejection !== 'portUnreachable')
             return reportAll(none, { fix: show, candidates: [...candidates, FILTER] })
@@ -90,6 +95,20 @@ export const ROUTER_FORWARDING: Rows = [
       }),
   },
 ]
+
+/** Import filters often take only host routes. */
+function aggregate(address: string, subject: ServiceSubject): Candidate[] {
+  const prefixes = advertising(subject)
+    .flatMap(({ verdict }) => verdict!.bgp.prefixes)
+    .filter(prefix => isInRange(address, [prefix]))
+  if (prefixes.length === 0 || prefixes.includes(`${address}/${address.includes(':') ? 128 : 32}`)) return []
+  return [
+    {
+      cause: `its import filter rejects the aggregate ${prefixes[0]} (aggregationLength of the BGPAdvertisement)`,
+      test: 'the filter takes only longer prefixes',
+    },
+  ]
+}
 
 /** By layer 2, or by another router. */
 function isReachedOtherwise(address: string, subject: ServiceSubject): boolean {

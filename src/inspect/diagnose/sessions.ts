@@ -56,7 +56,7 @@ export function sessionsOfService(subject: ServiceSubject): (Session & SessionVi
   )
 }
 
-/** What FRR says now replaces what frr-k8s has reported. A speaker that knows why there is no session keeps its word. */
+/** What FRR says now replaces the speaker's report, unless the speaker knows why there is no session. */
 function withFrr<One extends Session>(session: One, clues: Clues | undefined): One {
   const { node, spec, cause, address } = session
   const { sessions } = clues?.frr?.find(one => one.node === node) ?? {}

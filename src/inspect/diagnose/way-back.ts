@@ -112,6 +112,7 @@ export const WAY_BACK: Rows = [
     seen: 'the reset with which `--client` ends a test connection arrives on the announcing node, and does not go on',
     anchor: GUIDE.traffic,
     explains: ['clientCutOff'],
+    isByElimination: true,
     service: subject =>
       entries(subject).flatMap(({ node }) => {
         const aborts = repliesOf(node, subject).flatMap(({ abort }) => (abort?.node === node ? abort : []))

@@ -106,8 +106,9 @@ export function refused(workload: string, namespace: string, warnings: readonly 
   return {
     why: `the API server refuses its Pod (${startOf(rule, 110)})`,
     fix: rule.startsWith('violates PodSecurity')
-      ? `if its Pods need that, run kubectl label namespace ${namespace} pod-security.kubernetes.io/enforce=privileged ` +
-        `--overwrite; otherwise correct the securityContext of ${event.kind} ${event.name}`
+      ? `if its Pods need that, run kubectl label namespace ${namespace} ` +
+        'pod-security.kubernetes.io/enforce=privileged --overwrite; ' +
+        `otherwise correct the securityContext of ${event.kind} ${event.name}`
       : `let ${event.kind} ${event.name} create its Pod: ${event.message}`,
   }
 }

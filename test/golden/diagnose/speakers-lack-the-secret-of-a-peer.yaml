@@ -2,3 +2,5 @@ base: healthy-bgp
 answers views * configuration refused: >-
   BGPPeer metallb-system/tor spec.passwordSecret: parsing peer tor failed to parse peer tor password secret:
   secret ref not found for peer config "metallb-system"/"tor": there is no Secret bgp-password in the namespace of the peer
+cluster snapshot peers tor spec passwordSecret: { name: bgp-password }
+cluster snapshot peers tor spec password: null
