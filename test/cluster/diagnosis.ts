@@ -28,6 +28,10 @@ export function testFaults(faults: readonly Fault[]): void {
 
     test('nothing is wrong with healthy Services', areHealthy)
     for (const fault of faults) test(fault.name, async () => expectRight(await tryFault(scene, fault)))
-    test('nothing is wrong after the repairs', areHealthy)
+    test('nothing is wrong after the repairs', async () => {
+      // A speaker that returns sends no gratuitous ARP, so the router may still send to the node that stood in for it.
+      await scene.shell('router', 'ip neighbor flush all')
+      await areHealthy()
+    })
   })
 }

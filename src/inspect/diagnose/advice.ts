@@ -89,7 +89,10 @@ export function culpritOf(code: string): Culprit {
 }
 
 export function apiServerAdvice(node: string): string {
-  return `see that ${node} reaches the Service kubernetes (kube-proxy, firewall), and that speakers have their Roles`
+  return (
+    `see that ${node} reaches the Service kubernetes (a default route, kube-proxy, firewall), ` +
+    'and that speakers have their Roles'
+  )
 }
 
 export const LINK_ADVICE = 'repair the link: cable, switch port, virtual network'

@@ -8,7 +8,7 @@ import { macOfAddress, protocolOf } from './neighbor-answers.ts'
 import { nodeWith } from './probers.ts'
 import type { RoundTrip } from './round-trips.ts'
 import { GUIDE, type Rows } from './row.ts'
-import { resetsOf } from './way-back.ts'
+import { portWithoutReset, resetsOf } from './way-back.ts'
 
 /** A router that only forbids a ping may let connections pass. */
 const ROUTING_ERRORS: Partial<Record<Rejection, string>> = {
@@ -75,6 +75,28 @@ export const OUTSIDE_PINGS: Rows = [
           ],
         })
       }),
+  },
+  {
+    code: 'portUnconfirmed',
+    check: 'client-port',
+    seen: "`--client` replies to a ping from the Service's address, and its reset of a test connection does not arrive",
+    unless: 'a real connection of it was seen to work',
+    anchor: GUIDE.traffic,
+    service(subject) {
+      const silent = portWithoutReset(subject)
+      if (silent === undefined || returnedTrips(subject).length === 0 || isClientServed(subject)) return undefined
+      const { source, address, port } = silent
+      const summary =
+        `the client ${source} reaches ${address} by ping, and not in a test of TCP port ${port}: ` +
+        'a firewall or access list may drop that port'
+      return unknown(summary, {
+        fix: 'repeat this with --wait-for-client, and connect from it',
+        candidates: [
+          { cause: `a filter on a router, a switch or the client drops TCP port ${port}`, test: 'no SYN arrives' },
+          { cause: 'a stateful firewall drops only the test, which the client has not begun', test: 'it connects' },
+        ],
+      })
+    },
   },
   {
     check: 'round-trip',

@@ -205,7 +205,9 @@ function waysBack(subject: ServiceSubject): NodeReach[] {
 function repliesOf(node: string, subject: ServiceSubject) {
   return standInsOf(subject)
     .filter(({ through }) => through === node)
-    .flatMap(({ source, address, fates }) => fates.map(fate => ({ ...fate, source, address })))
+    .flatMap(({ source, address, port, protocol, fates }) =>
+      fates.map(fate => ({ ...fate, source, address, port, protocol })),
+    )
     .filter(({ end, to }) => end === 'passed' && to !== undefined)
 }
 
@@ -214,6 +216,14 @@ export function resetsOf(subject: ServiceSubject) {
   return announcingNodes(subject)
     .flatMap(node => repliesOf(node, subject))
     .flatMap(({ address, abort }) => (abort === undefined ? [] : { address, ...abort }))
+}
+
+/** A TCP port of which test connections were answered to `--client`, and no reset of it came back. */
+export function portWithoutReset(subject: ServiceSubject) {
+  const replies = announcingNodes(subject)
+    .flatMap(node => repliesOf(node, subject))
+    .filter(({ source, protocol }) => source === subject.client && protocol === 'TCP')
+  return replies.find(({ port }) => !replies.some(other => other.port === port && other.abort !== undefined))
 }
 
 function clientReach({ probes }: ServiceSubject): NodeReach[] {
