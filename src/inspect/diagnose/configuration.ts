@@ -176,7 +176,7 @@ function adviceOnRefusal({ cluster, clues: { frrAdditions } = {} }: Known): stri
   const names = namesOf(frrAdditions)
   return names === undefined
     ? `${VALIDATE}; FRRConfigurations of your own must agree with MetalLB's: kubectl get frrconfigurations -A`
-    : `correct ${names}, which frr-k8s merges with MetalLB's; otherwise ${VALIDATE}`
+    : `look for that in ${names}, which frr-k8s merges with MetalLB's; otherwise ${VALIDATE}`
 }
 
 /** Only the daemons read Secrets. */

@@ -37,7 +37,8 @@ export const CAUSES: Readonly<Record<SessionCause, Down>> = {
     code: 'frrRefusesConfiguration',
     seen: 'FRR or frr-k8s refuses its configuration',
     remedy: ({ additions }) => ({
-      fix: `correct what FRR refuses, in the BGPPeer or in ${namesOf(additions) ?? 'your own lines for FRR'}`,
+      fix:
+        'correct what FRR refuses, in the BGPPeer or in ' + (namesOf(additions) ?? 'what you add to its configuration'),
     }),
   },
   shutDownHere: {

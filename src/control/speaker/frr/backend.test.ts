@@ -95,6 +95,15 @@ test('events, state and explanation show the state of the session in FRR', async
   assert.deepEqual(setup.events, ['BGPPeer/tor-a bgpSessionUp', 'BGPPeer/tor-a bgpSessionDown'])
 })
 
+test('a session that is down has the state of the BFD session that FRR keeps', async () => {
+  const setup = new Setup()
+  setup.bgp.complete()
+  await setup.follow('', aBgpPeer())
+  setup.frr.output = neighbors('Idle').replace('[]', JSON.stringify([{ peer: '192.0.2.1', status: 'down' }]))
+  await setup.clock.advanceAsync(3000, 100)
+  assert.equal(setup.bgp.view('tor-a', []).bfd, 'down')
+})
+
 test('a peer that FRR does not support does not affect the others', async () => {
   const setup = new Setup()
   setup.bgp.complete()

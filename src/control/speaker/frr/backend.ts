@@ -7,7 +7,15 @@ import type { NeighborState, SessionView } from '../../../speaker-api/index.ts'
 import { type BgpBackend, BgpReporter, type Peers, type Routes, type SeenSession } from '../bgp/index.ts'
 import { type FrrSettings, frrConfig } from './config.ts'
 import { neighborId, neighborProblem } from './neighbor.ts'
-import { neighborOf, neighborState, seenSession, sessionState, troubleOf, whyNotSent } from './neighbor-state.ts'
+import {
+  bfdPeerOf,
+  neighborOf,
+  neighborState,
+  seenSession,
+  sessionState,
+  troubleOf,
+  whyNotSent,
+} from './neighbor-state.ts'
 import type { FrrRefusal } from './refusal.ts'
 import { SequenceNumbers } from './sequence.ts'
 import { type FrrSessions, NO_SESSIONS, readSessions } from './vtysh.ts'
@@ -121,7 +129,11 @@ export class FrrBackend implements BgpBackend {
     const state = sessionState(neighbor)
     const why = this.#writer.refusal ?? neighbor?.lastResetDueTo
     const trouble = troubleOf(neighbor, this.#writer.refusal)
-    if (state !== 'established') return { peer: name, state, ...(why && { why }), ...trouble, notSent: [] }
+    if (state !== 'established') {
+      // FRR keeps the BFD session that has ended a BGP session, and does not connect until it is up again.
+      const bfd = bfdPeerOf(this.#sessions, peer)?.status
+      return { peer: name, state, ...(why && { why }), ...trouble, notSent: [], ...(bfd && { bfd }) }
+    }
     const notSent = prefixes.flatMap(text => {
       const reason = whyNotSent({ prefix: parsePrefix(text)! }, peer)
       return reason === undefined ? [] : [`${text}: ${reason}`]
