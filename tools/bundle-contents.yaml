@@ -263,6 +263,8 @@ tools:
   - control/shared/cluster-use
   - control/shared/config
   - control/speaker/bgp
+  - control/speaker/frr
+  - control/speaker/frr-k8s
   - control/speaker/probe
   - core
   - core/allocator

@@ -12,6 +12,8 @@ export interface MetricsServer {
 
 /** The port of /healthz and /readyz, unless a flag changes it. */
 export const HEALTH_PORT = 17472
+/** At that port, without authorization: what keeps the daemon from the API server. */
+export const CONTACT_PATH = '/debug/v1/contact'
 
 /** Has a code for the cause of a status 500. The body is for people, and stays as in upstream's MetalLB. */
 export const ERROR_HEADER = 'metallb-error'

@@ -7,7 +7,6 @@ export type * from './trace.ts'
 
 export const STATE_PATH = '/debug/v1/state'
 export const PROBE_PATH = '/debug/v1/probe'
-export const CONTACT_PATH = '/debug/v1/contact'
 
 export const LONGEST_CAPTURE_MS = 600_000
 /** A node numbers at most so many test packets of one trace, and the first number is at most `LAST_FIRST_ID`. */

@@ -36,10 +36,10 @@ export const CAUSES: Readonly<Record<SessionCause, Down>> = {
   configurationRefused: {
     code: 'frrRefusesConfiguration',
     seen: 'FRR or frr-k8s refuses its configuration',
-    remedy: ({ additions }) => ({
-      fix:
-        'correct what FRR refuses, in the BGPPeer or in ' + (namesOf(additions) ?? 'what you add to its configuration'),
-    }),
+    remedy: ({ additions }) => {
+      const added = namesOf(additions) ?? 'what you add to its configuration'
+      return { fix: `correct what FRR refuses, in the BGPPeer or in ${added}` }
+    },
   },
   shutDownHere: {
     code: 'neighborShutDownOnNode',

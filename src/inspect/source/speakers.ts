@@ -6,8 +6,15 @@ import {
   POD_CERTIFICATE_PREFIX,
   type PodResource,
 } from '../../api/index.ts'
-import { type Clock, type KubeApi, KubeError, type MetricsServer, type MetricsServers } from '../../ports/index.ts'
-import { CONTACT_PATH, type Contact, PROBE_PATH, STATE_PATH } from '../../speaker-api/index.ts'
+import {
+  type Clock,
+  CONTACT_PATH,
+  type KubeApi,
+  KubeError,
+  type MetricsServer,
+  type MetricsServers,
+} from '../../ports/index.ts'
+import { type Contact, PROBE_PATH, STATE_PATH } from '../../speaker-api/index.ts'
 import {
   readAddressProbe,
   readCaptureAnswer,
