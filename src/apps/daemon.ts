@@ -21,6 +21,7 @@ import { JsonLogger, parseLogLevel } from '../adapters/log/index.ts'
 import { addProcessMetrics, PrometheusMetrics } from '../adapters/metrics/index.ts'
 import { systemClock as clock } from '../adapters/system/clock.ts'
 import { systemRandom as random } from '../adapters/system/random.ts'
+import { hasRouteTo } from '../adapters/system/udp.ts'
 import { type PodResource, pods } from '../api/index.ts'
 import { CONTACT_PATH, PROCESS_METRICS, type Task } from '../ports/index.ts'
 import type { Contact } from '../speaker-api/index.ts'
@@ -265,7 +266,8 @@ function metricsServer(
 }
 
 /** Without the API server nobody can be authorized, so the probe port serves this. It has no secret. */
-function contactOf({ connection: { refusedCertificate } }: KubeClient) {
-  const contact: Contact = { refusedCertificate }
+async function contactOf({ connection: { refusedCertificate, access } }: KubeClient) {
+  const host = (access.proxy ?? access.server).hostname.replace(/^\[|\]$/g, '')
+  const contact: Contact = { refusedCertificate, unrouted: (await hasRouteTo(host)) ? undefined : host }
   return { body: `${JSON.stringify(contact)}\n`, type: 'application/json' }
 }

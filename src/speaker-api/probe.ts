@@ -47,6 +47,8 @@ const connection = fields({
   leavesBy: z.optional(text),
   /** Packets of this length to the endpoint, or the answers to them, are lost, and short ones are not. */
   loses: z.optional(count),
+  /** Then the longest usual MTU that passes. */
+  passes: z.optional(count),
 })
 export type Connection = TypeOf<typeof connection>
 
@@ -60,6 +62,8 @@ const clientAttempt = fields({
   answer: word<'accepted' | 'refused' | 'returned' | 'none'>(),
   /** Packets of this length are lost, and short ones are not. */
   loses: z.optional(count),
+  /** Then the longest usual MTU that passes. */
+  passes: z.optional(count),
 })
 export type ClientAttempt = TypeOf<typeof clientAttempt>
 
@@ -115,6 +119,8 @@ export const reach = fields({
   nextHopMacs: z.optional(texts),
   /** Pings of this length are lost, and short ones are not. With `default` they went to the gateway. */
   loses: z.optional(count),
+  /** Then the longest usual MTU that passes. */
+  passes: z.optional(count),
 })
 export type Reach = TypeOf<typeof reach>
 

@@ -137,5 +137,9 @@ const refusedCertificate = fields({ problem: word<CertificateFault>(), code: tex
 export type RefusedCertificate = TypeOf<typeof refusedCertificate>
 
 /** The answer at /debug/v1/contact of the health port: what keeps a speaker or controller from the API server. */
-export const contact = fields({ refusedCertificate: z.optional(refusedCertificate) })
+export const contact = fields({
+  refusedCertificate: z.optional(refusedCertificate),
+  /** The address of the API server, if the kernel has no route to it. */
+  unrouted: z.optional(text),
+})
 export type Contact = TypeOf<typeof contact>

@@ -15,7 +15,7 @@ export interface ProbeOptions {
   /** The checks of `/readyz`, by name. `/healthz` only shows that the process answers. */
   readonly readyz: HealthChecks
   /** Further GET handlers by path. They need no authorisation. */
-  readonly routes?: Readonly<Record<string, () => Answer>>
+  readonly routes?: Readonly<Record<string, () => Promise<Answer>>>
 }
 
 interface Line {
@@ -32,7 +32,7 @@ export class ProbeServer implements Task {
 
   constructor(options: ProbeOptions) {
     this.#options = options
-    this.#server = openServer(async url => this.#answer(url))
+    this.#server = openServer(async url => (await options.routes?.[url.pathname]?.()) ?? this.#answer(url))
   }
 
   /** The port in use, if 0 was requested. */
@@ -53,8 +53,6 @@ export class ProbeServer implements Task {
   }
 
   #answer({ pathname, searchParams }: URL): Answer {
-    const route = this.#options.routes?.[pathname]
-    if (route !== undefined) return route()
     const [, probe = '', check = ''] = pathname.split('/')
     if (pathname.split('/').length > 3 || (probe !== 'healthz' && probe !== 'readyz')) return notFound()
     const checks = probe === 'readyz' ? this.#options.readyz : {}

@@ -1,6 +1,8 @@
 import { createSocket } from 'node:dgram'
-import { isIPv6 } from 'node:net'
+import { isIP, isIPv6 } from 'node:net'
 import type { DatagramSocket } from '../../ports/index.ts'
+
+const DISCARD_PORT = 9
 
 export interface UdpOptions {
   /** The local address. Its family is that of the socket. */
@@ -38,4 +40,16 @@ export async function openUdp(options: UdpOptions): Promise<DatagramSocket & { r
       await new Promise<void>(resolve => socket.close(resolve))
     },
   }
+}
+
+/** Connecting a UDP socket sends nothing: the kernel only looks for a route. A host name counts as routed. */
+export async function hasRouteTo(host: string): Promise<boolean> {
+  if (isIP(host) === 0) return true
+  const socket = createSocket({ type: isIPv6(host) ? 'udp6' : 'udp4' })
+  const error = await new Promise<NodeJS.ErrnoException | undefined>(resolve => {
+    socket.once('error', resolve)
+    socket.connect(DISCARD_PORT, host, resolve as () => void)
+  })
+  socket.close()
+  return error?.code !== 'ENETUNREACH'
 }

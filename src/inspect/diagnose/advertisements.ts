@@ -4,7 +4,7 @@ import { poolHas } from '../../core/link-prefix/index.ts'
 import { shortList } from '../../core/words.ts'
 import { parsedConfig } from '../source/index.ts'
 import type { ServiceSubject } from './facts.ts'
-import { keysOf, nearestFirst, wantedAndFound } from './selectors.ts'
+import { missedNodes, wantedAndFound } from './selectors.ts'
 import type { Fault } from './sentence.ts'
 
 /** The Service's pool, and every advertisement. */
@@ -39,12 +39,15 @@ export function whyNoInterface(node: string, said: string, subject: ServiceSubje
   if (found === undefined) return undefined
   const { neighbors = [] } = subject.probes?.answers.find(answer => answer.node === node) ?? {}
   const near = neighbors.find(({ onLink }) => onLink)?.interface
-  const instead = near === undefined || found.wanted.includes(near) ? '' : `, such as ${near}, which has the subnet`
+  const instead =
+    near === undefined || found.wanted.includes(near)
+      ? 'an interface that exists, is up and is no port of a bridge or bond'
+      : `${near}, which has the subnet of the address`
   // Around the state of the interface, the speaker's sentence has the words of upstream's event.
   const state = /" (.*) in assigned node/.exec(said)?.[1] ?? 'is missing or down'
   return {
-    why: `spec.interfaces of ${found.name} has ${shortList(found.wanted)}, which on ${node} ${state}`,
-    fix: `name an interface that exists, is up and is no port of a bridge or bond${instead}`,
+    why: `spec.interfaces of ${found.name} has ${shortList(found.wanted)}, which ${state} on ${node}`,
+    fix: `let spec.interfaces of ${found.name} name ${instead}`,
   }
 }
 
@@ -61,11 +64,10 @@ export function whyNotSelected(subject: ServiceSubject): Fault | undefined {
   if (ofService !== undefined) {
     const { ad, name, spec } = ofService
     if (ad.nodes.size > 0 || !spec.nodeSelectors?.length) return undefined
-    const nodes = nearestFirst(snapshot.nodes ?? [], keysOf(spec.nodeSelectors))
-    const first = wantedAndFound(spec.nodeSelectors, nodes.slice(0, 1))
+    const missed = missedNodes(spec.nodeSelectors, cluster)
     return {
-      why: `spec.nodeSelectors of ${name} selects no node, as it ${first}`,
-      fix: `correct the selector or the labels: it ${wantedAndFound(spec.nodeSelectors, nodes)}`,
+      why: `spec.nodeSelectors of ${name} selects no node, as it ${missed.first}`,
+      fix: `correct the selector or the labels: it ${missed.all}`,
     }
   }
   if (ofPool[0] !== undefined)

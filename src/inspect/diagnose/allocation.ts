@@ -6,6 +6,7 @@ import { parsedConfig, podsOf } from '../source/index.ts'
 import { externalIPsInPools } from '../validate/index.ts'
 import { adviceAgainst } from './advice.ts'
 import { type Finding, fail, pass, unknown, warn } from './check.ts'
+import { remedyFor } from './complaints.ts'
 import { addressesOf, type ServiceSubject } from './facts.ts'
 import { refused, withoutAddress } from './no-address.ts'
 import { nodeWith } from './probers.ts'
@@ -103,9 +104,7 @@ export const ALLOCATION: Rows = [
       if (said.length > 0)
         return fail(`the controller assigns no address, and logs "${endsOf(said.at(-1)!)}"`, {
           evidence: [allocation.summary, ...said.map(line => `log: ${line}`)],
-          fix: said.at(-1)!.includes('failed calling webhook')
-            ? 'repair that webhook, or delete its ValidatingWebhookConfiguration or MutatingWebhookConfiguration'
-            : `correct what the controller's log ends with: ${said.at(-1)}`,
+          fix: remedyFor(said.at(-1)!) ?? "read the controller's log, and kubectl describe service",
         })
       const shown = addressesOf(subject)
       if (shown.length > 0 && shown.every(ip => nodeWith(ip, cluster.snapshot.nodes) !== undefined))

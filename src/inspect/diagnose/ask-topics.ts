@@ -30,12 +30,12 @@ export async function aboutNode(live: LiveCluster, name: string, isPassive: bool
   ])
   const isSilent = answer === undefined || answer.state instanceof KubeError
   const [facts] = isSilent || isPassive ? [] : await live.speakers.nodeFacts(pods)
-  const certificates = isSilent && (await cluesAboutSilence(live, cluster, [{ node: name }]))
+  const silence = isSilent && (await cluesAboutSilence(live, cluster, [{ node: name }]))
   const frr = await cluesAboutFrr(live, cluster, isSilent || isPassive ? [] : [{ node: name }])
   return diagnoseNode({
     name,
     cluster,
-    clues: { ...clues, ...certificates, ...frr },
+    clues: { ...clues, ...silence, ...frr },
     state: answer?.state,
     facts: facts?.state,
   })

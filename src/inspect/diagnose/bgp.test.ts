@@ -2,7 +2,7 @@ import type { NeighborState, SessionView } from '../../speaker-api/index.ts'
 import { aboutNode, aboutService, aCluster, aView, BY_BGP, HIDDEN, testPhase, VIEWS } from '../../testing/diagnosis.ts'
 import { diagnosePeer } from './index.ts'
 
-const SHOW = /^next: metallbctl diagnose peer tor shows the session/
+const SHOW = /^next: see that the router has IPv4 unicast enabled/
 const captureFor = (node: string) => `next: on the router, capture TCP port 179 while ${node} connects to 192.0.2.1`
 const CAPTURE = captureFor('n1')
 const BFD = /^next: enable BFD on the router/
@@ -85,7 +85,7 @@ testPhase('bgp-advertise', [
   [
     'no session is up',
     () => withSessions([{ state: 'active', why: 'no answer' }], [{ state: 'idle' }]),
-    `fail sessions: on n1, peer tor is down, ${NO_ROUTER}: no answer`,
+    `fail sessions: on all announcing nodes, peer tor is down, ${NO_ROUTER}: no answer`,
     '- on n2, peer tor is down',
     CAPTURE,
   ],
@@ -110,7 +110,7 @@ testPhase('bgp-advertise', [
   [
     'the node has no peer',
     () => withSessions([]),
-    `fail sessions: on n1, there is no BGPPeer for the Service, ${NO_ROUTER}`,
+    `fail sessions: on n1, the Service has no BGPPeer, ${NO_ROUTER}`,
     /^next: create a BGPPeer that selects the node/,
   ],
   [

@@ -9,7 +9,7 @@ import { type Details, type Finding, fail, pass, unknown, warn } from './check.t
 import { announcersIn, decisionsOf, noAnnouncer, notAsked, type ServiceSubject } from './facts.ts'
 import { whyWithheld } from './frr-faults.ts'
 import { GUIDE, type Problem, type Rows } from './row.ts'
-import { wantedAndFound } from './selectors.ts'
+import { missedNodes, wantedAndFound } from './selectors.ts'
 import { endsOf, withReason } from './sentence.ts'
 import { CAUSES, downFor, NO_CAUSE } from './session-causes.ts'
 import {
@@ -36,7 +36,7 @@ export const BGP: Rows = [
         .filter(view => view.sessions.length === 0 && !lacksFamily(view))
         .map(({ node }) => ({
           node,
-          what: `on ${node}, there is no BGPPeer for the Service`,
+          what: 'the Service has no BGPPeer',
           ...whyNoPeer(node, subject.cluster),
         }))
       return report(troubles, subject)
@@ -46,11 +46,14 @@ export const BGP: Rows = [
       const areAllAsked = nodes.length > 0 && !nodes.some(({ neighbors }) => neighbors instanceof Error)
       if (!areAllAsked || sessionsOfPeer(subject).length > 0) return undefined
       const { nodeSelectors = [] } = specOf(name, cluster)
-      const fix =
-        nodeSelectors.length > 0
-          ? `its spec.nodeSelectors ${wantedAndFound(nodeSelectors, cluster.snapshot.nodes ?? [])}`
-          : 'metallbctl diagnose config shows whether the speakers use the newest configuration'
-      return fail('no node has a session with it', { check: 'session', fix })
+      const summary = 'no node has a session with it'
+      if (nodeSelectors.length === 0) {
+        const fix = 'metallbctl diagnose config shows whether the speakers use the newest configuration'
+        return fail(summary, { check: 'session', fix })
+      }
+      const { first, all } = missedNodes(nodeSelectors, cluster)
+      const fix = `correct the selector or the labels: it ${all}`
+      return fail(`${summary}: its spec.nodeSelectors ${first}`, { check: 'session', fix })
     },
   },
   {
@@ -87,12 +90,13 @@ export const BGP: Rows = [
         const notSent = session.notSent.filter(line => takes(session, prefixIn(line)))
         if (isDown(session) || notSent.length === 0) return []
         const reasons = [...new Set(notSent.map(reasonIn))]
+        const family = familyOf(prefixIn(notSent[0]!))
         const next =
           bgpModeOf(subject.cluster.pods) === 'frr-k8s'
             ? `see that the Pods of frr-k8s and of its webhook run, and read the speaker's log`
-            : 'see whether the router has the address family enabled'
-        const fix = `metallbctl diagnose peer ${peer} shows the session; ${next}`
-        const what = `on ${node}, peer ${routerName(session)} does not get ${notSent.map(prefixIn).join(', ')}`
+            : `see that the router has ${family} unicast enabled for the nodes, and that they have an ${family} address`
+        const fix = `${next}; metallbctl diagnose peer ${peer} shows the session`
+        const what = `peer ${routerName(session)} does not get ${notSent.map(prefixIn).join(', ')}`
         return { node, what, why: reasons.map(endsOf).join('; '), details: { fix } }
       })
       return report(troubles, subject)
@@ -112,7 +116,7 @@ export const BGP: Rows = [
           .filter(({ prefix }) => takes(session, prefix) && !session.notSent.map(prefixIn).includes(prefix))
           .map(route => {
             const { why, fix } = whyWithheld(route, session)
-            const what = `on ${session.node}, peer ${routerName(session)} does not get ${route.prefix}`
+            const what = `peer ${routerName(session)} does not get ${route.prefix}`
             return { node: session.node, what, why, details: { fix } }
           }),
       )
@@ -178,7 +182,7 @@ function sessionProblem(down: typeof NO_CAUSE): Problem {
     service(subject) {
       const troubles = among(sessionsOfService(subject)).map(({ session, ...found }) => ({
         node: session.node,
-        what: `on ${session.node}, peer ${routerName(session)} is ${isStuck(session) ? 'stuck' : 'down'}`,
+        what: `peer ${routerName(session)} is ${isStuck(session) ? 'stuck' : 'down'}`,
         ...found,
       }))
       return report(troubles, subject)
@@ -201,16 +205,23 @@ function report(troubles: readonly Trouble[], subject: ServiceSubject): Finding[
   if (first === undefined) return []
   const sessions = sessionsOfService(subject)
   const lost = unrouted(subject).filter(prefix => sessions.length === 0 || sessions.some(one => takes(one, prefix)))
-  if (lost.length === 0)
-    return troubles.map(one => warn(withReason(one.what, one.why), { node: one.node, ...one.details }))
+  const sentenceOf = ({ node, what, why }: Trouble) => withReason(`on ${node}, ${what}`, why)
+  if (lost.length === 0) return troubles.map(one => warn(sentenceOf(one), { node: one.node, ...one.details }))
+  const alike = new Set(troubles.filter(({ what }) => what === first.what).map(({ node }) => node))
   const which = lost.length === prefixesOf(subject).length ? '' : ` to ${lost.join(', ')}`
+  const statement = `on ${nodesIn(alike, subject)}, ${first.what}, and no router gets the route${which}`
   return [
-    fail(withReason(`${first.what}, and no router gets the route${which}`, first.why), {
+    fail(withReason(statement, first.why), {
       nodes: [...new Set(troubles.map(({ node }) => node))],
-      evidence: others.map(({ what, why }) => withReason(what, why)),
+      evidence: others.map(sentenceOf),
       ...first.details,
     }),
   ]
+}
+
+function nodesIn(nodes: ReadonlySet<string>, subject: ServiceSubject): string {
+  if (nodes.size === 1) return [...nodes].join()
+  return nodes.size === advertising(subject).length ? 'all announcing nodes' : counted(nodes.size, 'node')
 }
 
 /** A speaker lists no session with a peer that takes none of the Service's families. */

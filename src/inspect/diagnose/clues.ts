@@ -83,13 +83,15 @@ export async function cluesAboutSilence(
         const pod = podsOf('speaker', cluster.pods).find(({ spec }) => spec?.nodeName === node)
         const contact = pod && (await live.speakers.contact(pod))
         const isHung = pod && !contact && isUnreachable && !absent.has(node) && (await isLogServed(pod, live))
-        return { node, refused: contact?.refusedCertificate, isHung }
+        return { node, refused: contact?.refusedCertificate, unrouted: contact?.unrouted, isHung }
       }),
   )
   const refusals = found.flatMap(({ node, refused }) => (refused ? [[node, refused] as const] : []))
+  const unrouted = found.flatMap(({ node, unrouted }) => (unrouted ? [[node, unrouted] as const] : []))
   const hung = found.filter(({ isHung }) => isHung).map(({ node }) => node)
   return {
     ...(refusals.length > 0 && { refusedCertificates: Object.fromEntries(refusals) }),
+    ...(unrouted.length > 0 && { unrouted: Object.fromEntries(unrouted) }),
     ...(hung.length > 0 && { hung }),
   }
 }

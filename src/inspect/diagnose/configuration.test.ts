@@ -47,7 +47,7 @@ testPhase('configuration', [
         ...states('Invalid', 'controller'),
         views: [refusing('n1', 'no Secret'), refusing('n2', 'no ASN'), aView('n3', { configuration: { differs } })],
       }),
-    `fail in-force: ${REFUSED} speaker-n1, controller: no Secret`,
+    `fail in-force: ${REFUSED} speaker-n1 and controller: no Secret`,
     '- speaker-n1, controller: no Secret',
     VALIDATE,
     `fail in-force: ${REFUSED} speaker-n2: no ASN`,

@@ -1,17 +1,19 @@
 /** Problems of the configuration: it is not valid, or a process does not use the newest one. */
 import { lintConfig } from '../../api/index.ts'
 import { differences, generationsOf } from '../../control/shared/config/index.ts'
+import { RELOAD_FAILED } from '../../control/speaker/frr-k8s/index.ts'
 import { formatProblem } from '../../core/config/index.ts'
 import { groupBy } from '../../core/sets.ts'
 import { shortList } from '../../core/words.ts'
 import type { ConfigStatus } from '../../speaker-api/index.ts'
 import { bgpModeOf, type Cluster, misplacedReasons, parsedConfig } from '../source/index.ts'
 import { fail, pass, unknown, warn } from './check.ts'
-import { type ConfigSubject, type Known, stateOf, unreadAmong } from './facts.ts'
+import { type ConfigSubject, type Known, type ServiceSubject, stateOf, unreadAmong } from './facts.ts'
 import { namesOf } from './frr-faults.ts'
 import { GUIDE, type Rows } from './row.ts'
 import { endsOf, lastLinkOf } from './sentence.ts'
 import { SESSION_PROBLEMS } from './session-causes.ts'
+import { sessionsOfService } from './sessions.ts'
 
 export const VALIDATE = 'metallbctl validate --live shows what is wrong, and where'
 const CORRECT = 'correct the objects above'
@@ -74,20 +76,29 @@ export const CONFIGURATION: Rows = [
     code: 'configurationRefused',
     check: 'in-force',
     seen: 'a process says that it refuses the newest configuration',
+    unless: 'frr-k8s reports a failed reload, no FRRConfiguration has `spec.raw`, and the routes are sent',
     anchor: GUIDE.configuration,
     explains: EFFECTS,
     sparesTraffic: true,
-    service({ explanation: { stale }, answers: { views }, ...known }) {
-      const speakers = views.flatMap(({ node, configuration: { refused } }) =>
+    service(subject) {
+      const { stale } = subject.explanation
+      const speakers = subject.answers.views.flatMap(({ node, configuration: { refused } }) =>
         refused ? { process: `speaker-${node}`, refused } : [],
       )
       // Processes with the same complaint are one check.
       return [...groupBy([...speakers, ...stale], ({ refused }) => refused)].map(([refused, group]) => {
         const processes = group.map(({ process }) => process)
-        const who = processes.length > 2 ? `${processes.length} processes of MetalLB` : processes.join(', ')
-        return fail(`the newest configuration is refused by ${who}: ${endsOf(refused)}`, {
-          evidence: [`${shortList(processes)}: ${refused}`],
-          fix: [adviceOnRefusal(known), ...adviceOnSecrets(known)].join('; '),
+        const evidence = [`${shortList(processes)}: ${refused}`]
+        if (mayBeOver(refused, subject))
+          return unknown(`frr-k8s reports an error of its last reload, which may be over: ${lastLinkOf(refused)}`, {
+            evidence,
+            fix:
+              'no FRRConfiguration has spec.raw now, so repeat this in a minute; ' +
+              'if it lasts, read the log of the container reloader of frr-k8s',
+          })
+        return fail(`the newest configuration is refused by ${namesOfProcesses(processes)}: ${endsOf(refused)}`, {
+          evidence,
+          fix: adviceOnSecret(refused, subject) ?? adviceOnRefusal(refused, subject),
         })
       })
     },
@@ -164,8 +175,23 @@ export const CONFIGURATION: Rows = [
   },
 ]
 
+function namesOfProcesses(processes: readonly string[]): string {
+  const speakers = processes.filter(name => name.startsWith('speaker-'))
+  if (speakers.length < 2) return processes.join(' and ')
+  return [...processes.filter(name => !speakers.includes(name)), `${speakers.length} speakers`].join(' and ')
+}
+
+/** FRR refuses only lines that users have written, and frr-k8s reports that for a while after they are gone. */
+function mayBeOver(refused: string, subject: ServiceSubject): boolean {
+  const hasRawLines = subject.clues?.frrAdditions?.some(({ isRaw }) => isRaw) ?? true
+  const areRoutesSent = sessionsOfService(subject).every(
+    ({ state, notSent, withheld = [] }) => state === 'established' && notSent.length + withheld.length === 0,
+  )
+  return refused.startsWith(RELOAD_FAILED) && !hasRawLines && areRoutesSent
+}
+
 /** FRR may refuse what users add to its configuration, although MetalLB's own objects are valid. */
-function adviceOnRefusal({ cluster, clues: { frrAdditions } = {} }: Known): string {
+function adviceOnRefusal(refused: string, { cluster, clues: { frrAdditions } = {} }: Known): string {
   const mode = bgpModeOf(cluster.pods)
   if (mode === 'frr')
     return (
@@ -173,20 +199,22 @@ function adviceOnRefusal({ cluster, clues: { frrAdditions } = {} }: Known): stri
       'look at the ConfigMap bgpextras and the log of the container reloader, or restart the Pod'
     )
   if (mode !== 'frr-k8s' || frrAdditions?.length === 0) return VALIDATE
+  const raw = namesOf(frrAdditions?.filter(({ isRaw }) => isRaw))
+  if (raw !== undefined && refused.startsWith(RELOAD_FAILED)) return `correct that line in spec.raw of ${raw}`
   const names = namesOf(frrAdditions)
   return names === undefined
     ? `${VALIDATE}; FRRConfigurations of your own must agree with MetalLB's: kubectl get frrconfigurations -A`
     : `look for that in ${names}, which frr-k8s merges with MetalLB's; otherwise ${VALIDATE}`
 }
 
-/** Only the daemons read Secrets. */
-function adviceOnSecrets({ cluster }: Known): string[] {
+/** Only the daemons read Secrets, so `validate` would find nothing. */
+function adviceOnSecret(refused: string, { cluster }: Known): string | undefined {
   const names = new Set(cluster.snapshot.peers?.flatMap(({ spec }) => spec?.passwordSecret?.name || []))
-  if (names.size === 0) return []
-  return [
-    `the Secret ${shortList([...names])} must be in MetalLB's namespace, and be created with the type ` +
-      'kubernetes.io/basic-auth and the key password',
-  ]
+  if (names.size === 0 || !/secret/i.test(refused)) return undefined
+  return (
+    `create the Secret ${shortList([...names])} anew in MetalLB's namespace, ` +
+    'with the type kubernetes.io/basic-auth and the key password'
+  )
 }
 
 function behind(summary: string, status: ConfigStatus, cluster: Cluster, node?: string) {

@@ -63,6 +63,10 @@ export function diagnoseConfig(subject: ConfigSubject): Diagnosis {
 
 function diagnosisOf(subject: string, { unread = [] }: Cluster, find: Parameters<typeof checksOf>[2]): Diagnosis {
   const checks = PHASES.flatMap(phase => checksOf(phase, TABLE[phase], find))
-  const phases = PHASES.map(phase => ({ phase, status: worstOf(checks.filter(check => check.phase === phase)) }))
-  return { subject, verdict: verdictOf(checks), phases, checks, unread }
+  const verdict = verdictOf(checks)
+  // What is only a warning by itself may be the cause of a failure in a later phase.
+  const statusOf = (phase: Phase) =>
+    phase === verdict.phase ? verdict.status : worstOf(checks.filter(check => check.phase === phase))
+  const phases = PHASES.map(phase => ({ phase, status: statusOf(phase) }))
+  return { subject, verdict, phases, checks, unread }
 }

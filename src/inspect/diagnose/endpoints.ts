@@ -5,7 +5,7 @@ import type { Connection } from '../../speaker-api/index.ts'
 import { type Details, type Finding, fail, pass, skipped, unknown, warn } from './check.ts'
 import { announcingNodes, hasLocalPolicy, notProbed, type ServiceSubject } from './facts.ts'
 import { lossesOf, tracedIn } from './losses.ts'
-import { mtuAdvice } from './node.ts'
+import { mtuAdvice, sizesOf } from './node.ts'
 import { policyAdvice } from './policies.ts'
 import { GUIDE, type Rows } from './row.ts'
 import { whyOutOfReach } from './silent-node.ts'
@@ -160,9 +160,7 @@ export const ENDPOINTS: Rows = [
       testedIn(subject).flatMap(({ place, node, tried, unanswered }) => {
         const cut = tried.filter(({ loses }) => loses !== undefined)
         if (cut[0] === undefined || unanswered.length > 0 || lossesOf(subject).length > 0) return []
-        const summary =
-          `large packets are lost between ${nodesOf(cut).join(', ')} and ${place}: ` +
-          `short ones pass, and those of ${cut[0].loses} bytes do not`
+        const summary = `large packets are lost between ${nodesOf(cut).join(', ')} and ${place}: ${sizesOf(cut[0])}`
         const own = cut.find(({ from }) => from === node)
         const smaller = `its own node loses them too: give the Pod's interface the MTU of ${own?.interface}`
         return fail(summary, { node, fix: own?.interface === undefined ? mtuAdvice(subject) : smaller })

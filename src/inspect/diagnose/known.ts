@@ -28,6 +28,8 @@ export interface Clues extends Access {
   readonly refusedCertificates?: Readonly<Record<string, RefusedCertificate>>
   /** The same for a controller that is not ready. */
   readonly controllerCertificate?: RefusedCertificate & { readonly node: string }
+  /** By node: the address of the API server, to which it has no route. */
+  readonly unrouted?: Readonly<Record<string, string>>
   /** Nodes whose speaker answers at none of its ports, while their kubelet does. */
   readonly hung?: readonly string[]
   /** The name of a ConfigMap from before 0.13, if the Service is announced to nobody. */

@@ -84,7 +84,7 @@ export const LAYER2: Rows = [
     check: 'answers',
     seen: 'a request gets no answer, although a trace sees it arrive on the announcing node, and no reply leave',
     anchor: GUIDE.layer2,
-    isByElimination: true,
+    yieldsToOthers: true,
     service: subject =>
       unanswered(subject).flatMap(({ ip, protocol, nodes: [node], ignoredOn, isCounted }) => {
         if (ignoredOn === undefined) return []

@@ -54,7 +54,7 @@ export const LOST_IN_NETWORK: Rows = [
     check: 'client-path',
     seen: 'test packets leave one node, and do not arrive on the next',
     anchor: GUIDE.traffic,
-    isByElimination: true,
+    yieldsToOthers: true,
     service: subject =>
       lossesOf(subject)
         .filter(loss => loss.fate.end === 'network' && !isSporadic(loss))

@@ -19,7 +19,7 @@ export const LOST_IN_NODE: Rows = [
     check: 'client-path',
     seen: 'test packets do not leave a node, although its kernel has a route for them',
     anchor: GUIDE.traffic,
-    isByElimination: true,
+    yieldsToOthers: true,
     service: subject =>
       lossesOf(subject)
         .filter(({ fate }) => fate.end === 'node' && fate.obstacle === undefined)

@@ -1,6 +1,7 @@
 /** Why the pools give a Service no address, and the remedy. */
 import { type IPAddressPoolResource, parseService } from '../../api/index.ts'
 import { excerpt } from '../../core/excerpt.ts'
+import { formatSelector } from '../../core/labels.ts'
 import { objectKey } from '../../core/object.ts'
 import { formatReason, type Reason, type ReasonCode } from '../../core/reason.ts'
 import { annotationOf } from '../../core/service.ts'
@@ -9,6 +10,8 @@ import { type Finding, fail } from './check.ts'
 import type { ServiceSubject } from './facts.ts'
 import { wantedAndFound } from './selectors.ts'
 import { clauseOf, quoted } from './sentence.ts'
+
+type PoolSpec = IPAddressPoolResource['spec']
 
 export function refused(subject: ServiceSubject): Finding | undefined {
   const allocation = withoutAddress(subject)
@@ -94,7 +97,7 @@ function whyNotFrom(reason: Reason, subject: ServiceSubject): string {
   return `its serviceAllocation.namespaceSelectors ${difference}`
 }
 
-function specOfPool({ object }: Reason, { cluster }: ServiceSubject): IPAddressPoolResource['spec'] | undefined {
+function specOfPool({ object }: Reason, { cluster }: ServiceSubject): PoolSpec | undefined {
   return cluster.snapshot.pools?.find(({ metadata }) => metadata.name === object?.name)?.spec
 }
 
@@ -103,7 +106,7 @@ function isUnused({ object }: Reason, { cluster }: ServiceSubject): boolean {
   return status?.assignedIPv4 === 0 && status.assignedIPv6 === 0
 }
 
-function hasOnlyBuggyIPs(spec: IPAddressPoolResource['spec'] | undefined): boolean {
+function hasOnlyBuggyIPs(spec: PoolSpec | undefined): boolean {
   return Boolean(spec?.avoidBuggyIPs && spec.addresses?.every(range => /\.(0|255)\/32$/.test(range)))
 }
 
@@ -133,9 +136,11 @@ function adviceFor([reason]: readonly Reason[], subject: ServiceSubject): string
   const { code, object, field, message = '' } = reason ?? {}
   if (code === 'requestedFamily') return message.slice(message.indexOf(': ') + 2)
   const name = [object?.kind, object?.name].join(' ')
-  if (code === 'unknownPool')
-    return 'correct the annotation metallb.io/address-pool of the Service, or create that pool'
-  if (cluster.snapshot.pools?.length === 0) return 'create an IPAddressPool in the namespace of MetalLB'
+  const pools = (cluster.snapshot.pools ?? []).map(({ metadata }) => metadata.name)
+  if (code === 'unknownPool' && pools.length > 0)
+    return `create that pool, or let the annotation metallb.io/address-pool name one of ${shortList(pools)}`
+  if (code === 'unknownPool' || cluster.snapshot.pools?.length === 0)
+    return 'create an IPAddressPool in the namespace of MetalLB'
   if (code === 'familyMissing' && hasOnlyBuggyIPs(specOfPool(reason!, subject)))
     return `give ${name} an address that ends in neither .0 nor .255, or remove its spec.avoidBuggyIPs`
   if (code === 'familyMissing')
@@ -153,6 +158,9 @@ function adviceFor([reason]: readonly Reason[], subject: ServiceSubject): string
     )
   if (object === undefined || code === 'inPool' || code === 'otherPoolRequested')
     return 'correct what the Service requests, in its annotations and spec.loadBalancerIP'
+  if (code === 'namespaceNotAdmitted') return adviceOnNamespace(name, specOfPool(reason!, subject), subject)
+  if (code === 'labelsNotAdmitted')
+    return `give the Service the labels that spec.serviceAllocation.serviceSelectors of ${name} wants, or change that`
   const [, ...rule] = message.split(': ')
   const holder = cluster.services.find(({ metadata }) => objectKey(metadata) === objectKey(object))?.metadata
   if (object.kind === 'Service' && holder?.deletionTimestamp !== undefined)
@@ -165,4 +173,12 @@ function adviceFor([reason]: readonly Reason[], subject: ServiceSubject): string
   if (object.kind === 'Service')
     return [`change ${field} of this Service or of ${object.name}, or request another address`, ...rule].join(': ')
   return `change ${field ?? 'the spec'} of ${name}; kubectl describe service shows what the controller says`
+}
+
+function adviceOnNamespace(pool: string, spec: PoolSpec | undefined, { service }: ServiceSubject): string {
+  const { namespace } = service.metadata
+  const add = `add ${namespace} to spec.serviceAllocation.namespaces of ${pool}`
+  const [selector] = spec?.serviceAllocation?.namespaceSelectors ?? []
+  if (selector === undefined) return `${add}, or use another pool`
+  return `let the labels of namespace ${namespace} fit ${formatSelector(selector)}, or ${add}`
 }

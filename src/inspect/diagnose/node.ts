@@ -133,9 +133,7 @@ export const NODE: Rows = [
         const cut = subject.probes?.attempts?.find(({ through, loses }) => through === node && loses !== undefined)
         const isAtPod = testedIn(subject).some(one => one.tried.some(({ from, loses }) => from === one.node && loses))
         if (cut === undefined || isAtPod || lossesOf(subject).length > 0) return []
-        const summary =
-          `large packets to ${cut.address} are lost between ${cut.from} and ${cut.through}: ` +
-          `short ones pass, and those of ${cut.loses} bytes do not`
+        const summary = `large packets to ${cut.address} are lost between ${cut.from} and ${cut.through}: ${sizesOf(cut)}`
         return fail(summary, { node: cut.through, fix: mtuAdvice(subject) })
       }),
   },
@@ -197,6 +195,10 @@ function aboutDropped({ through: node, address, port, answer }: Attempt, { clues
       byRule,
     ],
   }
+}
+
+export function sizesOf({ passes, loses }: Pick<Connection, 'passes' | 'loses'>): string {
+  return `${passes === undefined ? 'short ones' : `those of ${passes} bytes`} pass, and those of ${loses} bytes do not`
 }
 
 export function mtuAdvice(subject: ServiceSubject): string {

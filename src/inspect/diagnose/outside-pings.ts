@@ -41,15 +41,15 @@ export const OUTSIDE_PINGS: Rows = [
     unless: 'its reset of a test connection arrives',
     anchor: GUIDE.traffic,
     isSymptom: true,
-    isByElimination: true,
+    yieldsToOthers: true,
     service: subject =>
       unreturned(subject).flatMap(trips => {
         const trip = trips.find(({ answersNode }) => answersNode)
         if (trip === undefined) return []
         const { node, host, address } = trip
         const summary =
-          `${nameOf(trip, subject)} answers a ping from the address of ${node}, but does not reach ${address} ` +
-          `(its reply to a ping from there arrives on no node)`
+          `the way from ${nameOf(trip, subject)} to ${address} is broken outside the nodes: ` +
+          `its packets to the address of ${node} arrive, and those to ${address} reach no node`
         return fail(summary, {
           fix: `on ${host}, run ip route get ${address}, and ip neighbor show for it or its next hop`,
           candidates: candidatesFor(trip, subject),
@@ -148,7 +148,7 @@ function candidatesFor({ node, host, address }: RoundTrip, subject: ServiceSubje
   }
   const filtered = {
     cause: `its firewall, or a ${isNear ? 'switch' : 'switch or router'}, drops packets from or to ${address}`,
-    test: 'all of that is right',
+    test: 'its route and entry are right',
   }
   const buggy = {
     cause: 'a router or firewall drops addresses that end in .0 or .255, which avoidBuggyIPs in the pool leaves out',

@@ -7,8 +7,8 @@ import { internalAddresses } from './probers.ts'
 
 export function captureOn(subject: ServiceSubject): string {
   const [node = 'NODE'] = announcingNodes(subject)
-  const [ip = 'ADDRESS'] = addressesOf(subject)
-  const command = `tcpdump -n -i any host ${ip} and port ${subject.service.spec?.ports?.[0]?.port ?? 'PORT'}`
+  const { ip = 'ADDRESS', port } = clientPathOf(subject)
+  const command = `tcpdump -n -i any host ${ip} and port ${port}`
   const flags = subject.client === undefined ? '--client or --wait-for-client' : '--wait-for-client'
   return `if a client gets no answer, test its way with ${flags}, or on ${node} with ${command}`
 }

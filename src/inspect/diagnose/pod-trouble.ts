@@ -2,6 +2,7 @@
 import type { PodResource } from '../../api/index.ts'
 import { times } from '../../core/words.ts'
 import { type Cluster, podsOf } from '../source/index.ts'
+import { remedyFor } from './complaints.ts'
 import { probeIn, type Warning, warningAbout } from './events.ts'
 import type { Known } from './facts.ts'
 import { nodeOf, whyCordoned, whyNowhere } from './placement.ts'
@@ -156,7 +157,7 @@ function whyNotStarted(container: ContainerStatus, patient: Patient): Ailment | 
     fix:
       limit && /OOM/.test(cause)
         ? `raise resources.limits.memory of container ${container.name}, which is ${limit}${limitRangeOf(patient.pod)}`
-        : `correct what the spec of container ${container.name} names, or create it`,
+        : (remedyFor(cause) ?? `correct the spec of container ${container.name} in ${ownerOf(patient.pod)}`),
   }
 }
 
@@ -194,7 +195,7 @@ function whyEnded(container: ContainerStatus, patient: Patient): Ailment | undef
   // A container that is killed has no last words.
   if (ended?.reason === 'Error' && said !== undefined)
     return { why: `${how} and "${endsOf(said)}"`, fix: logRemedy(patient) }
-  const logs = `kubectl -n ${pod.metadata.namespace} logs ${pod.metadata.name} --all-containers`
+  const logs = logsCommand(pod)
   return {
     why: plain,
     fix:
@@ -224,7 +225,9 @@ function ofReports(patient: Patient): Ailment | undefined {
   if (event === undefined) return whyWaiting(patient)
   return {
     why: `${name} has the event "${endsOf(event.message)}"`,
-    fix: `correct what kubectl -n ${metadata.namespace} describe pod ${metadata.name} reports: ${event.message}`,
+    fix:
+      remedyFor(event.message) ??
+      `read the whole event: kubectl -n ${metadata.namespace} describe pod ${metadata.name}`,
   }
 }
 
@@ -271,8 +274,12 @@ function limitRangeOf({ metadata: { annotations = {} } }: PodResource): string {
   return isDefault ? ': it has the default of a LimitRange of its namespace' : ''
 }
 
-function logRemedy({ name, said }: Patient): string {
-  return `correct what the log of ${name} ends with: ${said}`
+function logRemedy({ pod, said = '' }: Patient): string {
+  return remedyFor(said) ?? `correct what the program complains about in ${ownerOf(pod)}: ${logsCommand(pod)}`
+}
+
+function logsCommand({ metadata }: PodResource): string {
+  return `kubectl -n ${metadata.namespace} logs ${metadata.name} --all-containers`
 }
 
 function specOf({ name }: ContainerStatus, { pod }: Patient) {

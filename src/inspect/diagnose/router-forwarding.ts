@@ -78,7 +78,7 @@ export const ROUTER_FORWARDING: Rows = [
     check: 'router',
     seen: 'the router sends test packets to a node that does not announce the address',
     anchor: GUIDE.bgp,
-    isByElimination: true,
+    yieldsToOthers: true,
     service: subject =>
       byRouter(subject).flatMap(({ via, address, fates }) => {
         const node = fates.find(
@@ -153,5 +153,5 @@ function blackhole({ cluster }: ServiceSubject): Candidate[] {
   const found = cluster.snapshot.bgpAdvertisements?.find(({ spec }) => spec?.communities?.includes('65535:666'))
   if (found === undefined) return []
   const cause = `it obeys the community BLACKHOLE (65535:666) of BGPAdvertisement ${found.metadata.name}`
-  return [{ cause, test: 'the route has that community' }]
+  return [{ cause, test: 'the router drops routes with it, or discards their packets' }]
 }

@@ -45,8 +45,8 @@ export interface Problem extends Finders {
   readonly sparesTraffic?: true
   /** It shows only where the packets of a client end. Any other failure that hurts clients explains it. */
   readonly isSymptom?: true
-  /** It blames what remains if nothing else is found, so it is not told as the effect of another problem. */
-  readonly isByElimination?: true
+  /** Beside another cause it would mislead or add nothing, so the verdict has it only as the headline. */
+  readonly yieldsToOthers?: true
 }
 
 /** What a check says if none of its problems is found: that it passes, or why it was not made. */

@@ -3,6 +3,7 @@ import { formatSelector, type LabelSelector, type Labels } from '../../core/labe
 import type { KubeObject } from '../../core/object.ts'
 import { EXCLUDE_LABEL } from '../../core/service.ts'
 import { shortList } from '../../core/words.ts'
+import type { Cluster } from '../source/index.ts'
 
 /** `rack=b, no label zone`. */
 export function labelsUnder(keys: readonly string[], labels: Labels): string {
@@ -14,6 +15,12 @@ export function wantedAndFound(selectors: readonly LabelSelector[], objects: rea
   const keys = keysOf(selectors)
   const found = objects.map(({ metadata: { name, labels = {} } }) => `${name} has ${foundUnder(keys, labels)}`)
   return `wants ${selectors.map(formatSelector).join(' or ')}; ${shortList(found, '; ')}`
+}
+
+/** What a selector of nodes wants, and what the nearest node has, or all of them. */
+export function missedNodes(selectors: readonly LabelSelector[], { snapshot }: Cluster) {
+  const nodes = nearestFirst(snapshot.nodes ?? [], keysOf(selectors))
+  return { first: wantedAndFound(selectors, nodes.slice(0, 1)), all: wantedAndFound(selectors, nodes) }
 }
 
 /** A key with a prefix is too long to stand twice in a headline. */

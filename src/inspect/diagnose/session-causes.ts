@@ -60,11 +60,14 @@ export const CAUSES: Readonly<Record<SessionCause, Down>> = {
     code: 'asNumbersDiffer',
     seen: 'one side has sent the NOTIFICATION Bad Peer AS',
     remedy: ({ peer, notification, notifiedBy, test, spec: { myASN, localASN, peerASN, dynamicASN } }) => {
-      const own = localASN ? `spec.localASN ${localASN}` : `spec.myASN ${myASN ?? ''}`.trim()
+      const field = localASN ? 'spec.localASN' : 'spec.myASN'
+      const own = `${field} ${localASN || (myASN ?? '')}`.trim()
       if (notifiedBy === 'router')
         return {
-          why: `the router answers Bad peer AS to ${own}`,
-          fix: `give ${own} of BGPPeer ${peer} and the router's neighbor the same AS number`,
+          why: `the router expects another AS number than ${own} (Bad peer AS)`,
+          fix:
+            `read the remote-as that the router has for the nodes, and change it or ${field} of BGPPeer ${peer}, ` +
+            'so that they are equal',
         }
       if (notifiedBy === 'node' && peerASN && test?.routerAsn !== undefined)
         return {
@@ -90,6 +93,7 @@ export const CAUSES: Readonly<Record<SessionCause, Down>> = {
     code: 'holdTimeRefused',
     seen: 'the router has sent the NOTIFICATION Unacceptable Hold Time',
     remedy: ({ peer, spec: { holdTime = 'not set' } }) => ({
+      why: `the router does not take the hold time of BGPPeer ${peer} (Unacceptable Hold Time)`,
       fix: `raise spec.holdTime of BGPPeer ${peer}, which is ${holdTime}, to the router's minimum`,
     }),
   },
@@ -151,8 +155,8 @@ export const CAUSES: Readonly<Record<SessionCause, Down>> = {
     remedy: session =>
       (session.test?.hasOtherConnection && faultOfNode(session)) || {
         fix:
-          `configure and enable the neighbor ${session.test?.source ?? session.node} on the router; ` +
-          "if it is, read the router's log",
+          `on the router, look at the neighbor ${session.test?.source ?? session.node}: ` +
+          "enable it if it is shut down, add it if it is missing, and otherwise read the router's log",
       },
   },
 }

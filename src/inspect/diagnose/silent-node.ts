@@ -83,7 +83,7 @@ function lostAt(node: string, subject: ServiceSubject) {
   const packets = `packets ${flowOf(all.find(({ fates }) => fates.some(({ end }) => end === 'unknown'))!)}`
   const rules = 'nft list ruleset or iptables-save'
   if (isUntranslated(node, subject))
-    return fail(`${node} passes ${packets} on untranslated: kube-proxy's rules are missing there`, {
+    return fail(`${node} sends ${packets} to no endpoint: kube-proxy's rules are missing there`, {
       node,
       fix: `restart kube-proxy on ${node}, and look for what removes its rules, such as the reload of a firewall`,
     })

@@ -120,7 +120,7 @@ export function whyOpenUnanswered(session: Session): Remedy {
     }
   return {
     why: "the router sends its OPEN and ignores the node's, as with TTL security on the router only",
-    fix: `give BGPPeer ${peer} the annotation ${TTL_SECURITY}, or turn TTL security (GTSM) off on the router`,
+    fix: ttlSecurityAdvice(peer),
   }
 }
 
@@ -141,12 +141,19 @@ function multihop({ peer, spec }: Session): string {
   return `enable eBGP multihop for the nodes on the router${own}`
 }
 
+function ttlSecurityAdvice(peer: string): string {
+  return (
+    `give BGPPeer ${peer} the annotation ${TTL_SECURITY}: "1" (the number of hops), ` +
+    'or turn TTL security (GTSM) off on the router'
+  )
+}
+
 function wrongTtl({ peer, annotations }: Session): Remedy {
   const hops = annotations[TTL_SECURITY]
   if (hops === undefined)
     return {
       why: `the router answers only a TTL of 255, and BGPPeer ${peer} has no TTL security`,
-      fix: `give BGPPeer ${peer} the annotation ${TTL_SECURITY}, or turn TTL security (GTSM) off on the router`,
+      fix: ttlSecurityAdvice(peer),
     }
   return {
     why: `BGPPeer ${peer} has ${TTL_SECURITY}=${hops}, and the router's packets have too low a TTL for it`,
@@ -156,14 +163,23 @@ function wrongTtl({ peer, annotations }: Session): Remedy {
 
 export function whyUnacknowledged(session: Session): Remedy {
   const { peer } = session
-  const password = { cause: `BGPPeer ${peer} has got another password than the router`, test: 'it logs bad signatures' }
+  const password = {
+    cause: `BGPPeer ${peer} has got another password than the router`,
+    test: 'that logs bad signatures',
+  }
   return {
     why: "the router does not acknowledge the node's TCP segments, although the session counts as established",
     fix: "on the router, look at the neighbor's state and settings, and at the log",
     candidates: [
-      { cause: `the router has TTL security, and BGPPeer ${peer} lacks ${TTL_SECURITY}`, test: 'it has that' },
+      {
+        cause: `BGPPeer ${peer} lacks the annotation ${TTL_SECURITY}: "1"`,
+        test: "the router's neighbor has TTL security (GTSM)",
+      },
       ...(isSigned(session) ? [password] : []),
-      { cause: 'the router is down, or a filter has begun to drop the session', test: 'none of that is so' },
+      {
+        cause: 'the router is down, or a filter has begun to drop the session',
+        test: 'a capture on the router shows no segments of the node',
+      },
     ],
   }
 }
@@ -202,7 +218,7 @@ function unknownNeighbor({ node, peer, spec: { sourceAddress }, test }: Session)
   return {
     why: `the router has no neighbor ${source}${sourceAddress ? ` ${instead}` : ''}, or has shut it down`,
     fix:
-      `configure and enable the neighbor ${source} and its address family on the router, ` +
+      `on the router, add the neighbor ${source}, or enable it and its address family if it is there; ` +
       `or correct spec.sourceAddress or spec.peerAddress of BGPPeer ${peer}`,
   }
 }

@@ -198,9 +198,7 @@ export const SPEAKERS: Rows = [
           warn(`the speaker on ${node} cannot be asked: ${quoted(error)}`, {
             node,
             reason: 'speakerSilent',
-            fix: isUnreachable
-              ? `see whether ${node} is reachable, and read the log of its speaker`
-              : 'docs/guide/troubleshooting.md has the RBAC for querying speakers',
+            fix: adviceOnSilence(node, isUnreachable, gathered),
           }),
         )
     },
@@ -278,6 +276,12 @@ function whyMissing(node: string | undefined, known: Known): Why {
   )
   const found = waiting ? ailmentOf(waiting, known) : whyNoPod('speaker', namespaceOf(cluster), known)
   return { fix: listPods(cluster), ...found }
+}
+
+function adviceOnSilence(node: string, isUnreachable: boolean | undefined, known: Known): string {
+  if (complaintsOn(node, known).length > 0) return apiServerAdvice(node)
+  if (isUnreachable) return `see whether ${node} is reachable, and read the log of its speaker`
+  return 'docs/guide/troubleshooting.md has the RBAC for querying speakers'
 }
 
 function areAllSilent(gathered: Gathered): boolean {

@@ -2,10 +2,10 @@
 import { AGGREGATES } from './aggregates.ts'
 import { ALLOCATION } from './allocation.ts'
 import { ANNOUNCEMENT } from './announcement.ts'
+import { API_SERVER_CONTACT } from './api-server-contact.ts'
 import { BFD } from './bfd.ts'
 import { BGP } from './bgp.ts'
 import { CAPTURED_CONNECTIONS, CAPTURED_REQUESTS } from './captured.ts'
-import { CERTIFICATE } from './certificate.ts'
 import { PHASES, type Phase } from './check.ts'
 import { CLIENTS } from './clients.ts'
 import { CONFIGURATION } from './configuration.ts'
@@ -34,7 +34,7 @@ import { TRANSLATION } from './translation.ts'
 import { WAY_BACK } from './way-back.ts'
 
 export const TABLE: Readonly<Record<Phase, Rows>> = {
-  installation: [...INSTALLATION, ...SETUP, ...CERTIFICATE, ...SPEAKERS],
+  installation: [...INSTALLATION, ...SETUP, ...API_SERVER_CONTACT, ...SPEAKERS],
   configuration: CONFIGURATION,
   allocation: [...LINK_PREFIX, ...ALLOCATION, ...DHCP],
   announcement: [...ANNOUNCEMENT, ...ELIGIBILITY, ...MEMBERSHIP],

@@ -12,7 +12,7 @@ export const TRANSLATION: Rows = [
     check: 'kube-proxy',
     seen: "a node passes test packets on with the Service's address, or sends them to what is no endpoint",
     anchor: GUIDE.traffic,
-    isByElimination: true,
+    yieldsToOthers: true,
     service: subject =>
       lossesOf(subject).flatMap(loss => {
         const { end } = loss.fate
@@ -47,7 +47,7 @@ function proxyOn(node: string, { probes }: ServiceSubject) {
 function proxyAdvice(node: string, subject: ServiceSubject): Details {
   const { problem } = proxyOn(node, subject)
   return {
-    fix: `look at kube-proxy on ${node}: does it run, what does its log say? A restart writes its rules anew`,
+    fix: `see that kube-proxy on ${node} runs and reaches the API server: read its log; a restart writes its rules anew`,
     evidence: problem === undefined ? [] : [problem],
   }
 }
@@ -56,7 +56,7 @@ function untranslated(loss: Loss, subject: ServiceSubject): Finding {
   const { fate, series } = loss
   const node = fate.node!
   const { problem, isUnhealthy, failsClusterIP, failsAddress } = proxyOn(node, subject)
-  const passes = `${namesOf(loss)} passes packets ${flowOf(series)} on untranslated`
+  const passes = `${namesOf(loss)} sends packets ${flowOf(series)} to no endpoint`
   const exempts = `a rule there exempts them from NAT (NOTRACK, or ACCEPT in the nat table)`
   if (isUnhealthy || failsClusterIP || failsAddress)
     return report(loss, subject, `${passes}: kube-proxy's rule for them is missing or not in effect`, {
@@ -73,7 +73,7 @@ function untranslated(loss: Loss, subject: ServiceSubject): Finding {
     return report(
       loss,
       subject,
-      `a rule on ${node} keeps packets ${flowOf(series)} from the endpoints: they seem to go on untranslated`,
+      `a rule on ${node} keeps packets ${flowOf(series)} from the endpoints: they seem to get no DNAT`,
       {
         fix: `on ${node}, look for the address in ${RULES}`,
         candidates: [

@@ -35,12 +35,11 @@ export function verdictOf(checks: readonly Check[]): Verdict {
   const effects = onePerProblem(
     first!.effects
       .filter(effect => testOf(effect) !== testOf(first!.cause) && effect.summary !== summary)
-      .filter(effect => !rowOf(effect)?.isByElimination),
+      .filter(effect => !rowOf(effect)?.yieldsToOthers),
   )
-  // What is blamed only for want of another cause needs no mention on a node that has one.
-  const isGuess = (other: Check) => rowOf(other)?.isByElimination && node !== undefined && other.node === node
+  const yields = (other: Check) => rowOf(other)?.yieldsToOthers && node !== undefined && other.node === node
   const others = onePerProblem(
-    rest.map(({ cause }) => cause).filter(cause => cause.problem !== problem && !isGuess(cause)),
+    rest.map(({ cause }) => cause).filter(cause => cause.problem !== problem && !yields(cause)),
   )
   return {
     status,

@@ -5,7 +5,7 @@ import { type Candidate, fail, warn } from './check.ts'
 import { entries, severity } from './clients.ts'
 import { announcingNodes, hasLocalPolicy, layer2Nodes, type ServiceSubject } from './facts.ts'
 import { lossesOf, standInsOf } from './losses.ts'
-import { mtuAdvice } from './node.ts'
+import { mtuAdvice, sizesOf } from './node.ts'
 import { GUIDE, type Rows } from './row.ts'
 
 export const WAY_BACK: Rows = [
@@ -112,7 +112,7 @@ export const WAY_BACK: Rows = [
     seen: 'the reset with which `--client` ends a test connection arrives on the announcing node, and does not go on',
     anchor: GUIDE.traffic,
     explains: ['clientCutOff'],
-    isByElimination: true,
+    yieldsToOthers: true,
     service: subject =>
       entries(subject).flatMap(({ node }) => {
         const aborts = repliesOf(node, subject).flatMap(({ abort }) => (abort?.node === node ? abort : []))
@@ -151,13 +151,12 @@ export const WAY_BACK: Rows = [
     seen: '`--client` answers a short ping of an announcing node and no long one, or the gateway only those of others',
     anchor: GUIDE.traffic,
     service: subject =>
-      waysBack(subject).flatMap(({ node, to, address, gateway, loses }) => {
+      waysBack(subject).flatMap(({ node, to, address, gateway, loses, passes }) => {
         const others = subject.probes!.answers.flatMap(({ reach = [] }) => reach.filter(one => one.address === address))
         const isOwnFault = others.some(one => one.gatewayAnswersPing && one.loses === undefined)
         if (loses === undefined || (to === 'default' && !isOwnFault) || lossesOf(subject).length > 0) return []
         const host = to === 'client' ? `the client ${address}` : `its gateway ${gateway}`
-        const summary =
-          `large packets are lost between ${node} and ${host}: ` + `short ones pass, and those of ${loses} bytes do not`
+        const summary = `large packets are lost between ${node} and ${host}: ${sizesOf({ passes, loses })}`
         return severity(subject.client)(summary, { node, fix: mtuAdvice(subject) })
       }),
   },

@@ -3,6 +3,7 @@ import { type DeploymentResource, daemonSets, deployments, statefulSets } from '
 import { type Labels, selectorMatches } from '../../core/labels.ts'
 import type { ResourceType } from '../../core/object.ts'
 import { type Component, type LiveCluster, messageIn, tried } from '../source/index.ts'
+import { remedyFor } from './complaints.ts'
 import type { Warning } from './events.ts'
 import type { Known } from './facts.ts'
 import type { Clues, Role, Workload } from './known.ts'
@@ -109,6 +110,6 @@ export function refused(workload: string, namespace: string, warnings: readonly 
       ? `if its Pods need that, run kubectl label namespace ${namespace} ` +
         'pod-security.kubernetes.io/enforce=privileged --overwrite; ' +
         `otherwise correct the securityContext of ${event.kind} ${event.name}`
-      : `let ${event.kind} ${event.name} create its Pod: ${event.message}`,
+      : (remedyFor(event.message) ?? `correct the Pod template of ${event.kind} ${event.name}: ${rule}`),
   }
 }

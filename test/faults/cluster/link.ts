@@ -50,7 +50,7 @@ export const LINK: readonly Fault[] = [
         `oifname ${await scene.ownerOf()} meta length > 1400 tcp sport != 6443 tcp dport != 10250 drop`,
       ),
     shows: atOnce,
-    says: /large packets/,
+    says: /large packets .* those of 1400 bytes pass/,
   },
   {
     name: 'a filter on the owner drops ARP requests',

@@ -37,6 +37,14 @@ export const ROUTES: readonly Fault[] = [
     says: /192\.168\.10\.99/,
   },
   {
+    name: 'the owner has lost its default route',
+    provoke: async scene =>
+      scene.exec(await scene.ownerOf(), 'ip route del default', 'ip route add default via 192.168.10.1'),
+    client: FAR_CLIENT,
+    shows: farRequestFails,
+    says: /node2 has no (default )?route/,
+  },
+  {
     name: 'a bridge of Docker on the owner has the subnet of the client',
     provoke: async scene =>
       scene.exec(

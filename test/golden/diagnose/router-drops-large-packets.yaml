@@ -10,6 +10,7 @@ probes answers node1 reach:
     answersPing: true
     gatewayAnswersPing: true
     loses: 1500
+    passes: 1400
   - { to: router, address: 192.168.10.1, interface: eth0, answersPing: true }
 probes answers node2 clients: [ { client: 198.51.100.7, interface: eth0, isAccepted: true, back: eth0 } ]
 probes answers node2 reach:
@@ -20,6 +21,7 @@ probes answers node2 reach:
     answersPing: true
     gatewayAnswersPing: true
     loses: 1500
+    passes: 1400
   - { to: router, address: 192.168.10.1, interface: eth0, answersPing: true }
 probes answers node3 clients: [ { client: 198.51.100.7, interface: eth0, isAccepted: true, back: eth0 } ]
 probes answers node3 reach:
@@ -30,6 +32,7 @@ probes answers node3 reach:
     answersPing: true
     gatewayAnswersPing: true
     loses: 1500
+    passes: 1400
   - { to: router, address: 192.168.10.1, interface: eth0, answersPing: true }
 probes traced:
   - via: 192.168.10.200

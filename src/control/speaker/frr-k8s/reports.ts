@@ -20,6 +20,8 @@ export interface ReportSources {
   readonly nodeStates: Informer<FRRNodeStateResource>
 }
 
+export const RELOAD_FAILED = 'FRR has not taken the configuration of the node'
+
 const SUCCESS = 'success'
 
 export class FrrK8sReports {
@@ -66,7 +68,7 @@ export class FrrK8sReports {
   get problem(): string | undefined {
     const { lastConversionResult: converted, lastReloadResult: reloaded } = this.#status
     if (converted && converted !== SUCCESS) return `frr-k8s refuses the configuration of the node: ${converted}`
-    if (reloaded && reloaded !== SUCCESS) return `FRR has not taken the configuration of the node: ${faultIn(reloaded)}`
+    if (reloaded && reloaded !== SUCCESS) return `${RELOAD_FAILED}: ${faultIn(reloaded)}`
     return undefined
   }
 

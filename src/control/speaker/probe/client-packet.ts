@@ -5,6 +5,7 @@ import { type Address, formatAddress, type Mac, sameAddress } from '../../../cor
 import type { NetworkInterface } from '../../../ports/index.ts'
 import type { ClientAttempt } from '../../../speaker-api/index.ts'
 import type { ProbeOptions, ProbeSubject } from './options.ts'
+import { sizesFor } from './packet-size.ts'
 import { canAsk } from './reach.ts'
 import { isInSubnet } from './service-probe.ts'
 
@@ -65,8 +66,8 @@ async function attempt(
   const question = { on, to, source, address, port }
   const answer = (await client.syn(question)) ?? 'none'
   const found: ClientAttempt = { via: formatAddress(hop), address: formatAddress(address), port, answer }
-  const length = network.mtuOf(on.name)
   // Routers do not fragment IPv6: a lost packet may only have been too long for the path behind the node.
-  if (answer !== 'accepted' || length === undefined || address.family === 'ipv6') return found
-  return (await client.syn({ ...question, length })) === undefined ? { ...found, loses: length } : found
+  if (answer !== 'accepted' || address.family === 'ipv6') return found
+  const isAnswered = async (length: number) => (await client.syn({ ...question, length })) !== undefined
+  return { ...found, ...(await sizesFor(network.mtuOf(on.name), isAnswered)) }
 }

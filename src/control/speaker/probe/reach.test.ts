@@ -46,7 +46,7 @@ const CASES: [name: string, network: Network, expected: object, changes?: Partia
   ['is behind a gateway that answers only ARP', { gateway: GATEWAY, present: [GATEWAY] }, { ...BEHIND, ...FOUND }],
   ['is behind a missing gateway', { gateway: GATEWAY }, { ...BEHIND, isNextHopMissing: true }],
   ['is on the link and ignores pings', { present: [CLIENT] }, FOUND],
-  ['answers only short pings', { pinged: [CLIENT], longest: 1400 }, { answersPing: true, loses: 1500 }],
+  ['answers only short pings', { pinged: [CLIENT], longest: 1400 }, { answersPing: true, loses: 1500, passes: 1400 }],
   ['is missing from the link', {}, { isNextHopMissing: true }],
   ['is on a link without ARP', {}, {}, tunnel],
   ['is on a link that is excluded from layer 2', {}, {}, { excludes: () => true }],

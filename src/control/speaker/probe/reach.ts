@@ -9,13 +9,12 @@ import type {
   Rejection,
 } from '../../../ports/index.ts'
 import type { Reach } from '../../../speaker-api/index.ts'
+import { sizesFor } from './packet-size.ts'
 
 /** An address for documentation (RFC 5737, RFC 3849), which only the default route leads to. */
 export const EXAMPLES = [parseAddress('198.51.100.1')!, parseAddress('2001:db8:ffff::1')!]
 /** Shorter than what any network passes (RFC 791). */
 export const SHORT = 100
-/** Jumbo frames. The loopback interface takes longer packets, which say nothing about a network. */
-export const LONGEST = 9216
 
 export interface ReachOptions {
   readonly neighbors: Pick<AddressClaims, 'whoHas'>
@@ -63,8 +62,7 @@ async function ping({ to, address }: Destination, { network, client }: ReachOpti
     gateway && client.echo(gateway, SHORT),
   ])
   const farthest = to === 'default' ? gatewayAnswers && gateway : answersPing && address
-  const length = network.mtuOf(on)
-  const isLongLost = farthest && length !== undefined && length <= LONGEST && !(await client.echo(farthest, length))
+  const sizes = farthest && (await sizesFor(network.mtuOf(on), length => client.echo(farthest, length)))
   const reach: Reach = {
     to,
     address: formatAddress(address),
@@ -73,7 +71,7 @@ async function ping({ to, address }: Destination, { network, client }: ReachOpti
     ...(answersPing !== undefined && { answersPing }),
     ...(gatewayAnswers !== undefined && { gatewayAnswersPing: gatewayAnswers }),
     ...(error && !answersPing && { error }),
-    ...(isLongLost && { loses: length }),
+    ...sizes,
   }
   const hop = gateway ?? (to === 'default' ? undefined : address)
   return [{ reach, silentHop: farthest ? undefined : hop, isHopThere: gatewayAnswers }]

@@ -5,7 +5,8 @@ import type { Service } from '../../../core/service.ts'
 import type { Connection } from '../../../speaker-api/index.ts'
 import { isIgnored, tryConnection } from './connection.ts'
 import type { ProbeOptions, ProbeSubject } from './options.ts'
-import { EXAMPLES, LONGEST, SHORT } from './reach.ts'
+import { sizesFor } from './packet-size.ts'
+import { EXAMPLES, SHORT } from './reach.ts'
 
 /** The most connections of one probe. */
 export const MOST_CONNECTIONS = 64
@@ -28,10 +29,8 @@ export async function tryTarget(target: Target, options: ProbeOptions): Promise<
   if (failure !== undefined) return { ...target, isOpen: false, ...failure, ...(await wayTo(address, options)) }
   if (await isIgnored({ address, port: target.port }, options)) return { ...connection, isIgnored: true }
   const routed = { ...connection, ...(by && { interface: by }), ...(gateway && { gateway: formatAddress(gateway) }) }
-  const length = network.mtuOf(by ?? '')
-  if (length === undefined || length > LONGEST) return routed
-  const isLost = (await client.echo(address, SHORT)) && !(await client.echo(address, length))
-  return isLost ? { ...routed, loses: length } : routed
+  if (!(await client.echo(address, SHORT))) return routed
+  return { ...routed, ...(await sizesFor(network.mtuOf(by ?? ''), length => client.echo(address, length))) }
 }
 
 /** What tells a missing route from a filter for the port. */

@@ -1,11 +1,27 @@
-/** A speaker or controller that does not accept the API server's certificate, and says so at its health port. */
+/** What keeps a speaker or controller from the API server, as it says at its health port. */
 import type { RefusedCertificate } from '../../speaker-api/index.ts'
 import { fail, warn } from './check.ts'
+import { announcingNodes } from './facts.ts'
 import type { Clues } from './known.ts'
 import { GUIDE, type Rows } from './row.ts'
 import { OF_SPEAKERS } from './setup.ts'
 
-export const CERTIFICATE: Rows = [
+export const API_SERVER_CONTACT: Rows = [
+  {
+    code: 'noDefaultRoute',
+    check: 'api-route',
+    seen: 'a speaker says that its node has no route to the API server',
+    anchor: GUIDE.apiServer,
+    explains: [...OF_SPEAKERS, 'silentNodeDrops'],
+    service: subject =>
+      unroutedIn(subject.clues).map(({ node, summary, fix }) =>
+        (announcingNodes(subject).includes(node) ? fail : warn)(summary, { node, fix }),
+      ),
+    node: ({ name, clues }) =>
+      unroutedIn(clues)
+        .filter(({ node }) => node === name)
+        .map(({ summary, fix }) => fail(summary, { fix })),
+  },
   {
     code: 'apiCertificateRefused',
     check: 'api-certificate',
@@ -32,6 +48,14 @@ export const CERTIFICATE: Rows = [
     },
   },
 ]
+
+function unroutedIn({ unrouted = {} }: Clues = {}) {
+  return Object.entries(unrouted).map(([node, server]) => ({
+    node,
+    summary: `${node} has no default route: it reaches neither the API server ${server} nor clients in other networks`,
+    fix: `give ${node} its default route back, and keep it in the node's network configuration: ip route get ${server}`,
+  }))
+}
 
 function refusalsIn({ refusedCertificates = {} }: Clues = {}) {
   return Object.entries(refusedCertificates).map(([node, refused]) => {
