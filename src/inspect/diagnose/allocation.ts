@@ -1,6 +1,9 @@
-import { misplacedAnnotations } from '../../core/annotation-names.ts'
-import { formatAddress } from '../../core/ip/index.ts'
+import { parseService } from '../../api/index.ts'
+import { misplacedAnnotations, unknownAnnotations } from '../../core/annotation-names.ts'
+import { excerpt } from '../../core/excerpt.ts'
+import { formatAddress, parseAddress } from '../../core/ip/index.ts'
 import type { Reason, ReasonCode } from '../../core/reason.ts'
+import { annotationOf } from '../../core/service.ts'
 import { shortList } from '../../core/words.ts'
 import { parsedConfig, podsOf } from '../source/index.ts'
 import { externalIPsInPools } from '../validate/index.ts'
@@ -40,6 +43,14 @@ export const ALLOCATION: Rows = [
         },
       )
     },
+  },
+  {
+    code: 'requestIgnored',
+    check: 'annotations',
+    seen: 'an unknown annotation names addresses or a pool, and the Service has got others',
+    unless: 'it also has a request that MetalLB reads',
+    anchor: GUIDE.address,
+    service: ignoredRequests,
   },
   {
     code: 'annotationIgnored',
@@ -168,6 +179,28 @@ function warnings({ explained }: ServiceSubject, ...codes: ReasonCode[]): Findin
       const [, summary = message, fix] = /^(.*): (.*)$/.exec(message) ?? []
       return warn(summary, { reason: code, fix })
     })
+}
+
+/** DNS names and firewall rules expect what was requested, so clients do not find the Service. */
+function ignoredRequests(subject: ServiceSubject): Finding[] {
+  const { service, cluster, explained } = subject
+  const { annotations, loadBalancerIP } = parseService(service)
+  const own = addressesOf(subject)
+  const hasRequest =
+    loadBalancerIP || annotationOf({ annotations }, 'loadBalancerIPs') || annotationOf({ annotations }, 'address-pool')
+  if (hasRequest || own.length === 0) return []
+  const pool = explained?.allocation.pool
+  const otherPools = (cluster.snapshot.pools ?? []).map(({ metadata }) => metadata.name).filter(name => name !== pool)
+  return Object.entries(annotations).flatMap(([key, value]) => {
+    const [found] = unknownAnnotations('Service', { annotations: { [key]: value } })
+    const address = parseAddress(value.split(',')[0]!.trim())
+    const isOtherAddress = address !== undefined && !own.includes(formatAddress(address))
+    if (found === undefined || !(isOtherAddress || (pool !== undefined && otherPools.includes(value)))) return []
+    const got = isOtherAddress ? own.join(', ') : `an address of pool ${pool}`
+    return fail(`the Service requests ${excerpt(value)} and has ${got}: MetalLB knows no annotation ${excerpt(key)}`, {
+      fix: `rename it to metallb.io/${isOtherAddress ? 'loadBalancerIPs' : 'address-pool'}`,
+    })
+  })
 }
 
 /** Some charts give the Service and its Pods the same annotations. */

@@ -60,7 +60,7 @@ function refusalOf(summary: string, reasons: readonly Reason[], subject: Service
   if (reason?.code === 'requestedFamily')
     return `the Service has no address: ${request}${reason.message.replace(/ \(.*?\)|: .*/g, '')}`
   if (needsBothInOnePool(reasons, subject))
-    return 'the Service has no address: it requires IPv4 and IPv6, and no single pool has both'
+    return `the Service has no address: it requires IPv4 and IPv6, and ${whyNotBoth(subject)}`
   if (reason?.object?.kind === 'IPAddressPool') {
     return `IPAddressPool ${reason.object.name} gives the Service no address: ${whyNotFrom(reason, subject)}`
   }
@@ -127,6 +127,13 @@ function needsBothInOnePool(reasons: readonly Reason[], subject: ServiceSubject)
   return isDualStack && reasons[0]?.code === 'familyMissing' && lackAll
 }
 
+function whyNotBoth({ cluster }: ServiceSubject): string {
+  const ranges = cluster.snapshot.pools?.flatMap(({ spec }) => spec?.addresses ?? []) ?? []
+  const ipv6 = ranges.filter(range => range.includes(':'))
+  if (ipv6.length === 0) return 'no pool has IPv6 addresses'
+  return ipv6.length === ranges.length ? 'no pool has IPv4 addresses' : 'no single pool has both'
+}
+
 export function withoutAddress({ explained }: ServiceSubject) {
   return explained?.allocation.addresses.length === 0 ? explained.allocation : undefined
 }
@@ -143,8 +150,11 @@ function adviceFor([reason]: readonly Reason[], subject: ServiceSubject): string
     return 'create an IPAddressPool in the namespace of MetalLB'
   if (code === 'familyMissing' && hasOnlyBuggyIPs(specOfPool(reason!, subject)))
     return `give ${name} an address that ends in neither .0 nor .255, or remove its spec.avoidBuggyIPs`
-  if (code === 'familyMissing')
-    return `add addresses of the Service's family to spec.addresses of ${name}, or change its ipFamilies`
+  if (code === 'familyMissing') {
+    const hasIpv6 = specOfPool(reason!, subject)?.addresses?.some(range => range.includes(':'))
+    const field = subject.service.spec?.ipFamilyPolicy === 'RequireDualStack' ? 'ipFamilyPolicy' : 'ipFamilies'
+    return `add ${hasIpv6 ? 'IPv4' : 'IPv6'} addresses to spec.addresses of ${name}, or change spec.${field} of the Service`
+  }
   if (code === 'autoAssignOff')
     return `give the Service the annotation metallb.io/address-pool: ${object?.name}, or change spec.autoAssign`
   if (code === 'notInAnyPool') return 'add the address to an IPAddressPool, or let the Service request another one'

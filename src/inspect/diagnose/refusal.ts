@@ -88,6 +88,7 @@ export function causesIn(subject: ServiceSubject, protocol: Protocol): Cause[] {
 function textOf(reason: Reason): string {
   if (Object.hasOwn(LABELS_AND_CONDITIONS, reason.code)) return `the Node has ${LABELS_AND_CONDITIONS[reason.code]}`
   if (reason.object?.kind === 'Pod') return `Pod ${reason.object.name} ${reason.message.split(': ')[0]}`
+  if (reason.code === 'memberMissing') return `${reason.object?.name} has no live speaker`
   if (reason.object?.kind !== 'Service') return formatReason(reason)
   return reason.code === 'otherLoadBalancerClass' ? `it ${reason.message}` : reason.message
 }
