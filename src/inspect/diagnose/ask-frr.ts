@@ -2,7 +2,7 @@
  * Asks FRR itself, in the modes that have it. frr-k8s reports no reasons, and in neither mode does a speaker know
  * which routes FRR really advertises.
  */
-import { frrConfigurations, type PodResource, pods } from '../../api/index.ts'
+import type { PodResource } from '../../api/index.ts'
 import {
   type FrrNeighbor,
   readAdvertised,
@@ -10,54 +10,10 @@ import {
   sessionState,
   troubleOf,
 } from '../../control/speaker/frr/index.ts'
-import { configurationName } from '../../control/speaker/frr-k8s/index.ts'
 import { type Family, formatPrefix, type Prefix, parsePrefix } from '../../core/ip/index.ts'
-import { selectorMatches } from '../../core/labels.ts'
-import { objectKey } from '../../core/object.ts'
 import { groupBy } from '../../core/sets.ts'
-import { whyIdle } from '../explain/index.ts'
 import { bgpModeOf, type Cluster, frrK8sPods, type LiveCluster, podsOf, tried } from '../source/index.ts'
-import { logsOf } from './clues.ts'
-import { warningsIn } from './events.ts'
-import type { Clues, FrrAddition, FrrReport, FrrSession, Withheld } from './known.ts'
-import { cluesAboutWorkload } from './workloads.ts'
-
-/** frr-k8s often has a namespace of its own. Any tenant could give a Pod its label, but not the node's network. */
-export async function withFrrK8sPods(cluster: Cluster, { kube }: Pick<LiveCluster, 'kube'>): Promise<Cluster> {
-  if (bgpModeOf(cluster.pods) !== 'frr-k8s' || frrK8sPods(cluster.pods).length > 0) return cluster
-  const found = await tried(kube.list(pods, { labelSelector: 'app.kubernetes.io/component=frr-k8s' }))
-  return { ...cluster, pods: [...cluster.pods!, ...frrK8sPods(found).filter(({ spec }) => spec?.hostNetwork)] }
-}
-
-/** What else configures FRR, and why Pods of frr-k8s are missing or not ready. */
-export async function cluesAboutFrrK8s(live: LiveCluster, cluster: Cluster): Promise<Clues> {
-  if (bgpModeOf(cluster.pods) !== 'frr-k8s') return {}
-  const daemons = frrK8sPods(cluster.pods)
-  const idle = daemons.filter(pod => whyIdle(pod) !== undefined)
-  const isLacking = daemons.length < podsOf('speaker', cluster.pods).length
-  const namespace = daemons[0]?.metadata.namespace ?? live.namespace
-  const [frrAdditions, logs, warnings, workload] = await Promise.all([
-    additionsIn(live, cluster),
-    logsOf(idle, live, cluster),
-    idle.length > 0 || isLacking ? warningsIn(namespace, live) : undefined,
-    isLacking ? cluesAboutWorkload('frr', { ...live, namespace }) : {},
-  ])
-  return { frrAdditions, logs, warnings, ...workload }
-}
-
-async function additionsIn({ kube }: LiveCluster, { snapshot }: Cluster): Promise<FrrAddition[] | undefined> {
-  const { nodes = [] } = snapshot
-  const own = new Set(nodes.map(({ metadata }) => configurationName(metadata.name)))
-  return (await tried(kube.list(frrConfigurations)))
-    ?.filter(({ metadata }) => !own.has(metadata.name))
-    .map(({ metadata, spec = {} }) => ({
-      key: objectKey(metadata),
-      isRaw: Boolean(spec.raw?.rawConfig),
-      nodes: nodes
-        .filter(node => selectorMatches(spec.nodeSelector ?? {}, node.metadata.labels ?? {}))
-        .map(node => node.metadata.name),
-    }))
-}
+import type { Clues, FrrReport, FrrSession, Withheld } from './known.ts'
 
 /** A node, and the routes that it should advertise. */
 export interface FrrQuestion {

@@ -4,9 +4,10 @@ import { KubeError } from '../../ports/index.ts'
 import type { NeighborState } from '../../speaker-api/index.ts'
 import { Failed } from '../failed.ts'
 import { type Cluster, type LiveCluster, listCluster, podsOf } from '../source/index.ts'
-import { cluesAboutFrr, cluesAboutFrrK8s, withFrrK8sPods } from './ask-frr.ts'
+import { cluesAboutFrr } from './ask-frr.ts'
 import { cluesAboutPods, cluesAboutRouters, cluesAboutSilence, joined } from './clues.ts'
 import { type Diagnosis, diagnoseConfig, diagnoseNode, diagnosePeer } from './diagnose.ts'
+import { cluesAboutFrrK8s, withFrrK8sPods } from './read-frr-k8s.ts'
 
 async function read(live: LiveCluster): Promise<Cluster> {
   const { kube, namespace } = live

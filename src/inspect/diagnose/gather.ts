@@ -22,7 +22,7 @@ import {
   type WebhookTest,
 } from '../source/index.ts'
 import { cluesAboutAccess } from './access.ts'
-import { cluesAboutFrr, cluesAboutFrrK8s, withFrrK8sPods } from './ask-frr.ts'
+import { cluesAboutFrr } from './ask-frr.ts'
 import {
   cluesAboutApiServer,
   cluesAboutBackends,
@@ -38,6 +38,7 @@ import {
 import { type Gathered, slicesOf } from './facts.ts'
 import { podEndpoints } from './pod-endpoints.ts'
 import { probePath } from './probe-path.ts'
+import { cluesAboutFrrK8s, withFrrK8sPods } from './read-frr-k8s.ts'
 import type { Reading } from './workloads.ts'
 
 export interface ProbeOptions {
