@@ -80,14 +80,16 @@ export function whyNotSelected(subject: ServiceSubject): Fault | undefined {
   const sorted = all.toSorted((a, b) => a.ad.pools.size - b.ad.pools.size)
   const others = sorted.map(({ name, spec: { ipAddressPools = [], ipAddressPoolSelectors = [] } }) =>
     ipAddressPoolSelectors.length > 0
-      ? `spec.ipAddressPoolSelectors of ${name} ${wantedAndFound(ipAddressPoolSelectors, object)}`
+      ? `spec.ipAddressPoolSelectors of ${name} ${wantedAndFound(ipAddressPoolSelectors, object, 'pool')}`
       : `spec.ipAddressPools of ${name} has ${shortList(ipAddressPools)}`,
   )
   if (others.length === 0) return undefined
   if (sorted[0]!.ad.pools.size === 0)
     return {
       why: `nothing advertises pool ${pool}, and ${others[0]}`,
-      fix: `let ${sorted[0]!.name} select pool ${pool}`,
+      fix: sorted[0]!.spec.ipAddressPoolSelectors?.length
+        ? `correct that selector, or give IPAddressPool ${pool} the labels that it wants`
+        : `put ${pool} into spec.ipAddressPools of ${sorted[0]!.name}`,
     }
   return {
     why: `no L2Advertisement or BGPAdvertisement selects its pool ${pool}`,

@@ -3,7 +3,7 @@ import { stateWord } from '../../control/speaker/bgp/index.ts'
 import { anySelectorMatches } from '../../core/labels.ts'
 import { counted } from '../../core/words.ts'
 import type { ServiceView } from '../../speaker-api/index.ts'
-import { bgpModeOf, type Cluster } from '../source/index.ts'
+import type { Cluster } from '../source/index.ts'
 import { adviceAgainst } from './advice.ts'
 import { type Details, type Finding, fail, pass, unknown, warn } from './check.ts'
 import { announcersIn, decisionsOf, noAnnouncer, notAsked, type ServiceSubject } from './facts.ts'
@@ -86,16 +86,11 @@ export const BGP: Rows = [
     anchor: GUIDE.bgp,
     service(subject) {
       const troubles = sessionsOfService(subject).flatMap(session => {
-        const { node, peer } = session
+        const { node } = session
         const notSent = session.notSent.filter(line => takes(session, prefixIn(line)))
         if (isDown(session) || notSent.length === 0) return []
         const reasons = [...new Set(notSent.map(reasonIn))]
-        const family = familyOf(prefixIn(notSent[0]!))
-        const next =
-          bgpModeOf(subject.cluster.pods) === 'frr-k8s'
-            ? `see that the Pods of frr-k8s and of its webhook run, and read the speaker's log`
-            : `see that the router has ${family} unicast enabled for the nodes, and that they have an ${family} address`
-        const fix = `${next}; metallbctl diagnose peer ${peer} shows the session`
+        const fix = adviceOnNotSent(notSent[0]!, session)
         const what = `peer ${routerName(session)} does not get ${notSent.map(prefixIn).join(', ')}`
         return { node, what, why: reasons.map(endsOf).join('; '), details: { fix } }
       })
@@ -217,6 +212,18 @@ function report(troubles: readonly Trouble[], subject: ServiceSubject): Finding[
       ...first.details,
     }),
   ]
+}
+
+function adviceOnNotSent(entry: string, { peer, mode }: Session): string {
+  const family = familyOf(prefixIn(entry))
+  if (mode !== 'frr-k8s')
+    return (
+      `see that the router has ${family} unicast enabled for the nodes, and that they have an ${family} address; ` +
+      `metallbctl diagnose peer ${peer} shows the session`
+    )
+  return entry.includes('failed calling webhook')
+    ? 'see that Deployment frr-k8s-statuscleaner, which serves that webhook, has a replica and a ready Pod'
+    : "see that the Pods of frr-k8s run, and read their log and the speaker's"
 }
 
 function nodesIn(nodes: ReadonlySet<string>, subject: ServiceSubject): string {

@@ -84,8 +84,7 @@ export function follow(all: readonly Sent[], traces: readonly TraceAnswer[], con
     const { firstId: _, ...series } = sent
     // Stray packets of connections that have ended also let a kernel ask who has the Service's address.
     const isStray = ({ obstacle }: Seen) =>
-      obstacle?.to === sent.address &&
-      translating.some(({ through, address }) => through === sent.through && address === sent.address)
+      obstacle?.to === sent.address && translating.some(other => entersAlike(other, sent))
     const fates = packetsOf(sent).map(raw => {
       const seen = raw.map(one => (isStray(one) ? { ...one, obstacle: undefined } : one))
       const packet = new Packet(sent, seen, reliable, context)
@@ -94,6 +93,12 @@ export function follow(all: readonly Sent[], traces: readonly TraceAnswer[], con
     const alike = [...groupBy(fates, fate => JSON.stringify(fate)).values()]
     return { ...series, fates: alike.map(same => ({ count: same.length, ...same[0] })) }
   })
+}
+
+/** A rule may be for an interface, which packets that begin within the node do not pass. */
+function entersAlike(one: Sent, other: Sent): boolean {
+  const isSameWay = (one.via === undefined) === (other.via === undefined)
+  return isSameWay && one.through === other.through && one.address === other.address
 }
 
 /** A place on the path: the node, and the sighting there if there is one. */

@@ -93,7 +93,7 @@ function whyNotFrom(reason: Reason, subject: ServiceSubject): string {
   const own = cluster.snapshot.namespaces?.filter(({ metadata }) => metadata.name === service.metadata.namespace) ?? []
   if (code !== 'namespaceNotAdmitted' || namespaceSelectors.length === 0 || own.length === 0)
     return `${SUBJECTS[code] ?? ''}${quoted(message)}`
-  const difference = wantedAndFound(namespaceSelectors, own).replace('; ', '; namespace ')
+  const difference = wantedAndFound(namespaceSelectors, own, 'namespace')
   return `its serviceAllocation.namespaceSelectors ${difference}`
 }
 

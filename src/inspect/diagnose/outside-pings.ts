@@ -142,9 +142,10 @@ function nameOf({ host }: RoundTrip, { client }: ServiceSubject): string {
 function candidatesFor({ node, host, address }: RoundTrip, subject: ServiceSubject): Candidate[] {
   const { reach = [] } = subject.probes!.answers.find(answer => answer.node === node)!
   const isNear = subject.client === undefined || reach.some(one => one.address === host && one.gateway === undefined)
+  const isRouted = layer2Nodes(subject).length === 0
   const taken = {
     cause: `its netmask, routes (VPN, Docker network, static route) or own addresses misdirect ${address}`,
-    test: `ip route get ${address} shows another way than to ${node}`,
+    test: `ip route get ${address} shows another way than ${isRouted || !isNear ? 'by its router' : `to ${node}`}`,
   }
   const filtered = {
     cause: `its firewall, or a ${isNear ? 'switch' : 'switch or router'}, drops packets from or to ${address}`,
@@ -155,16 +156,16 @@ function candidatesFor({ node, host, address }: RoundTrip, subject: ServiceSubje
     test: 'other addresses of the pool work',
   }
   const first = /\.(0|255)$/.test(address) && !isNear ? [buggy] : []
-  if (layer2Nodes(subject).length === 0) {
+  if (isRouted) {
     const unrouted = {
       cause: 'it does not send to the BGP router, or a router on the way lacks the route or prefers another',
       test: `traceroute ${address} ends before a node`,
     }
     const triangle = {
-      cause: 'a stateful firewall on the router drops its packets as invalid, since the answers go straight to it',
+      cause: "the path is asymmetric, as answers bypass the router, whose stateful firewall drops the client's packets",
       test: "the router's log shows that",
     }
-    return [...first, taken, unrouted, ...(isNear ? [triangle] : []), filtered]
+    return [...first, ...(isNear ? [triangle] : []), unrouted, taken, filtered]
   }
   const wrongEntry = {
     cause: `${isNear ? 'its' : "its router's"} ${protocolOf(address)} entry for ${address} is static, old or missing`,

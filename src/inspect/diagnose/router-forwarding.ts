@@ -23,7 +23,7 @@ const NO_ROUTE: readonly Candidate[] = [
 ]
 const FILTER = {
   cause: 'an access list, firewall or NAT rule takes the packets, or forwarding is off',
-  test: 'they are the nodes',
+  test: 'the next hops are the nodes',
 }
 
 export const ROUTER_FORWARDING: Rows = [
@@ -43,7 +43,7 @@ export const ROUTER_FORWARDING: Rows = [
         const isOnlyWay = lost.length === fates.length && !isReachedOtherwise(address, subject)
         const report = severity(subject.client)
         const reportAll = isOnlyWay && subject.client === undefined ? unknown : report
-        const none = `${router} is sent the route to ${address}, but does not forward test packets to it`
+        const none = `${router} is sent the route to ${address}, but does not forward test packets for it to the nodes`
         const { rejection } = lost.find(fate => fate.rejection !== undefined) ?? {}
         if (lost.length === fates.length) {
           const candidates = [
@@ -67,8 +67,11 @@ export const ROUTER_FORWARDING: Rows = [
           evidence: cutOff.length === 0 ? [] : [`all that ${shortList(cutOff)} sent are lost`],
           fix: show,
           candidates: [
-            { cause: 'one of its next hops is dead or stale', test: 'one is no announcing node, or has a wrong MAC' },
-            { cause: 'a rate limit, a filter or a faulty link drops packets', test: 'they are the nodes' },
+            {
+              cause: 'one of its next hops is dead or stale',
+              test: 'a next hop is no announcing node, or has a wrong MAC',
+            },
+            { cause: 'a rate limit, a filter or a faulty link drops packets', test: 'the next hops are the nodes' },
           ],
         })
       }),

@@ -11,9 +11,11 @@ export function labelsUnder(keys: readonly string[], labels: Labels): string {
 }
 
 /** `wants rack=a; n1 has rack=b; n2 has no label rack`. */
-export function wantedAndFound(selectors: readonly LabelSelector[], objects: readonly KubeObject[]): string {
+export function wantedAndFound(selectors: readonly LabelSelector[], objects: readonly KubeObject[], kind = ''): string {
   const keys = keysOf(selectors)
-  const found = objects.map(({ metadata: { name, labels = {} } }) => `${name} has ${foundUnder(keys, labels)}`)
+  const found = objects.map(({ metadata: { name, labels = {} } }) =>
+    `${kind} ${name} has ${foundUnder(keys, labels)}`.trim(),
+  )
   return `wants ${selectors.map(formatSelector).join(' or ')}; ${shortList(found, '; ')}`
 }
 

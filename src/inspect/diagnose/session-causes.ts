@@ -1,10 +1,9 @@
 /** The problems for which a BGP session is down, by the cause that the speaker gives. */
 import type { SessionCause } from '../../speaker-api/index.ts'
 import { addedLines, namesOf } from './frr-faults.ts'
-import type { Session } from './sessions.ts'
+import { isSigned, type Session } from './sessions.ts'
 import {
   faultOfNode,
-  isSigned,
   notListening,
   type Remedy,
   whyOpenUnanswered,
@@ -101,6 +100,7 @@ export const CAUSES: Readonly<Record<SessionCause, Down>> = {
     code: 'routerIdRefused',
     seen: 'one side has sent the NOTIFICATION Bad BGP Identifier',
     remedy: ({ peer, spec: { routerID } }) => ({
+      why: "the node's router ID is refused, as when the router has the same (Bad BGP Identifier)",
       fix:
         `change spec.routerID of BGPPeer ${peer}, which is ${routerID ?? 'not set'}: ` +
         "it must differ from the router's",

@@ -8,6 +8,8 @@ import { type Known, type NodeSubject, type PeerSubject, type ServiceSubject, st
 import type { Clues, FrrAddition, Withheld } from './known.ts'
 import { nodeWith } from './probers.ts'
 
+export const BGP_PORT = 179
+
 export interface Session extends Omit<SessionView, 'notSent'> {
   readonly node: string
   /** Its name in a sentence. */
@@ -178,4 +180,21 @@ export function evidenceOf({ neighbor }: Session): string[] {
     `AS ${localAsn} here, AS ${remoteAs} there, ${signed}, ${times(establishedCount, 'established')}`,
     ...(lastClose ? [`last closed ${Math.round(lastClose.agoMs / 1000)} s ago: ${lastClose.reason}`] : []),
   ]
+}
+
+export function isSigned({ neighbor, spec, annotations }: Session): boolean {
+  if (neighbor !== undefined) return neighbor.config.signed !== undefined
+  return Boolean(spec.password || spec.passwordSecret?.name || annotations['metallb.io/tcp-ao-secret'])
+}
+
+export function addressOf({ spec, neighbor }: Session): string {
+  return neighbor?.address ?? spec.peerAddress ?? "the BGPPeer's address"
+}
+
+export function portOf({ spec: { peerPort = BGP_PORT }, neighbor }: Session): number {
+  return neighbor?.port ?? peerPort
+}
+
+export function placeOf(session: Session): string {
+  return `${addressOf(session)} port ${portOf(session)}`
 }

@@ -2,7 +2,7 @@
 import { shortList } from '../../core/words.ts'
 import type { Candidate, Details } from './check.ts'
 import { notApplied } from './frr-faults.ts'
-import type { Session } from './sessions.ts'
+import { addressOf, BGP_PORT, isSigned, placeOf, portOf, type Session } from './sessions.ts'
 
 /** `why` replaces what the speaker says. */
 export type Remedy = Details & { readonly why?: string }
@@ -78,21 +78,20 @@ export function faultOfNode(session: Session): Remedy | undefined {
   }
 }
 
-export function isSigned({ neighbor, spec, annotations }: Session): boolean {
-  if (neighbor !== undefined) return neighbor.config.signed !== undefined
-  return Boolean(spec.password || spec.passwordSecret?.name || annotations['metallb.io/tcp-ao-secret'])
-}
-
 export function notListening(session: Session): Remedy {
   return (
     faultOfNode(session) ?? {
       ...(session.test && { why: `nothing listens at ${placeOf(session)} (ECONNREFUSED)` }),
-      fix:
-        `let the router's BGP listen on ${placeOf(session)}, ` +
-        `or correct spec.peerAddress or spec.peerPort of BGPPeer ${session.peer}`,
+      fix: adviceOnPort(session),
       ...(session.mayBeOld && { candidates: whyDisabled(session) }),
     }
   )
+}
+
+function adviceOnPort(session: Session): string {
+  const [listen, peer] = [`let the router's BGP listen on ${placeOf(session)}`, `BGPPeer ${session.peer}`]
+  if (portOf(session) === BGP_PORT) return `${listen}, or correct spec.peerAddress or spec.peerPort of ${peer}`
+  return `change spec.peerPort of ${peer} from ${portOf(session)} to the usual ${BGP_PORT}, or ${listen}`
 }
 
 /** frr-k8s does not report NOTIFICATIONs. BIRD closes its port when it has disabled its last neighbor. */
@@ -184,10 +183,10 @@ export function whyUnacknowledged(session: Session): Remedy {
   }
 }
 
-export function withoutVrf({ node, peer, spec: { vrf } }: Session): Remedy {
+export function withoutVrf({ peer, spec: { vrf } }: Session): Remedy {
   return {
     ...(vrf && { why: `the node has no VRF ${vrf}` }),
-    fix: `create the VRF on ${node}, or correct spec.vrf of BGPPeer ${peer}`,
+    fix: `create the VRF on each node that lacks it, or correct spec.vrf of BGPPeer ${peer}`,
   }
 }
 
@@ -331,16 +330,4 @@ function byLastSession(session: Session, others: string): Remedy | undefined {
     why: `SYNs leave and get no answer${others}, so a filter at or before the router drops port ${portOf(session)}`,
     fix: `let the access lists of router and switch pass TCP from ${test.source} to ${placeOf(session)}`,
   }
-}
-
-function addressOf({ spec, neighbor }: Session): string {
-  return neighbor?.address ?? spec.peerAddress ?? "the BGPPeer's address"
-}
-
-function portOf({ spec: { peerPort = 179 }, neighbor }: Session): number {
-  return neighbor?.port ?? peerPort
-}
-
-function placeOf(session: Session): string {
-  return `${addressOf(session)} port ${portOf(session)}`
 }

@@ -110,6 +110,7 @@ export const WAY_BACK: Rows = [
     code: 'clientFiltered',
     check: 'client',
     seen: 'the reset with which `--client` ends a test connection arrives on the announcing node, and does not go on',
+    unless: 'the test packets of other nodes are lost too',
     anchor: GUIDE.traffic,
     explains: ['clientCutOff'],
     yieldsToOthers: true,
@@ -117,6 +118,7 @@ export const WAY_BACK: Rows = [
       entries(subject).flatMap(({ node }) => {
         const aborts = repliesOf(node, subject).flatMap(({ abort }) => (abort?.node === node ? abort : []))
         if (subject.client === undefined || aborts.length === 0 || aborts.some(one => one.isForwarded)) return []
+        if (lossesOf(subject).some(({ series }) => series.kind === 'node' && series.through === node)) return []
         return fail(
           `a firewall on ${node} drops packets from the client ${subject.client}: they arrive, and do not go on`,
           {

@@ -49,7 +49,17 @@ export const NODE: readonly Fault[] = [
       await scene.shell(await scene.ownerOf(), `ip neighbor flush to ${await scene.addressOf('web')}`)
       return onOwner(scene, 'prerouting', 'tcp dport 80 notrack', -300)
     },
-    says: /node2 .* untranslated/,
+    says: /node2 .* (NOTRACK|no DNAT)/,
+    advises: /nft list ruleset.*NOTRACK/s,
+  },
+  {
+    name: 'the owner does not track connections that arrive on eth0',
+    async provoke(scene) {
+      await scene.shell(await scene.ownerOf(), `ip neighbor flush to ${await scene.addressOf('web')}`)
+      return onOwner(scene, 'prerouting', 'iifname eth0 tcp dport 80 notrack', -300)
+    },
+    client: NEAR_CLIENT,
+    says: /node2 .* (NOTRACK|no DNAT)/,
     advises: /nft list ruleset.*NOTRACK/s,
   },
   {
