@@ -1,7 +1,7 @@
 /** Reads YAML as Kubernetes does, and explains invalid lines that come from copying, templates or git. */
 import {
   Composer,
-  CST,
+  type CST,
   type Document,
   type ErrorCode,
   isCollection,
@@ -18,6 +18,9 @@ import { excerpt } from '../../core/excerpt.ts'
 import { findLookalike } from '../../core/lookalikes.ts'
 import { placeholderAdvice } from '../../core/placeholders.ts'
 import { repeatedLength } from './aliases.ts'
+import { excessOfTokens } from './tokens.ts'
+
+export { excessOfTokens, MAX_ENTRIES } from './tokens.ts'
 
 /** The schemas of large CustomResourceDefinitions have about 50 levels. */
 export const MAX_DEPTH = 200
@@ -26,9 +29,13 @@ export const TOO_DEEP = `lists and maps are nested more than ${MAX_DEPTH} levels
 /** Kubernetes reads 1.1, in which `yes` and `on` are booleans. */
 export type YamlVersion = '1.1' | '1.2'
 
-/** Errors of syntax are in the documents, in the order of the text. @throws YAMLError if it is too deep or too long */
+/**
+ * Errors of syntax are in the documents, in the order of the text.
+ * @throws YAMLError if it is too deep or too long, or is full of errors
+ */
 export function parseYaml(text: string, version: YamlVersion = '1.1'): Document.Parsed[] {
-  if (hasTooManyTokens(text)) throw beyondLimit(0, TOO_MANY)
+  const excess = excessOfTokens(text)
+  if (excess !== undefined) throw beyondLimit(0, excess)
   // The library compares each key of a map with all others, which takes minutes for a large one.
   const composer = new Composer({
     version,
@@ -49,13 +56,15 @@ export function parseYaml(text: string, version: YamlVersion = '1.1'): Document.
 
 const MAX_ERRORS = 1000
 
-/** The library keeps an error for each wrong character, which takes gigabytes, and has no option against that. */
+/** The library goes on after each wrong character, which takes seconds and gigabytes, and has no option to stop. */
 function limitErrors(composer: Composer): void {
   const reporter = composer as unknown as { onError(...error: [unknown, string, string, isWarning?: boolean]): void }
   const { onError } = reporter
   let errors = 0
   reporter.onError = (place, code, message, isWarning) => {
-    if (!isWarning && ++errors <= MAX_ERRORS) onError(place, code, message)
+    if (isWarning) return
+    onError(place, code, message)
+    if (++errors > MAX_ERRORS) throw composer.streamInfo().errors[0]
   }
 }
 
@@ -69,27 +78,6 @@ export function valueIn(document: Document.Parsed): unknown {
   if (repeated > MAX_REPEATED_MIB * 2 ** 20) throw new Error(REPEATS_TOO_MUCH)
   // The library's own limit counts uses, and so misses aliases of long values and of empty lists.
   return document.toJS({ maxAliasCount: -1 })
-}
-
-/**
- * The library needs time and memory for each token, however short. The 1.5 MiB that etcd stores in one object are
- * about 90,000 addresses of a pool, with three tokens each.
- */
-const MAX_TOKENS = 300_000
-const TOO_MANY =
-  `this object has more than ${MAX_TOKENS.toLocaleString('en')} tokens (keys, values, punctuation and line breaks), ` +
-  'which is the limit for one'
-
-/** `scalar` and `doc-mode` only mark where something begins. */
-const UNCOUNTED = new Set<string | null>(['space', 'scalar', 'doc-mode'])
-
-/** Keeps nothing in memory. */
-export function hasTooManyTokens(text: string): boolean {
-  if (text.length <= MAX_TOKENS) return false
-  let tokens = 0
-  for (const lexeme of new Lexer().lex(text))
-    if (!UNCOUNTED.has(CST.tokenType(lexeme)) && ++tokens > MAX_TOKENS) return true
-  return false
 }
 
 /** Stops before the library runs out of stack, and at the first character that cannot stand where it is. */

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { printError } from '../../adapters/system/terminal.ts'
 import { nameOf, unreadable } from '../../adapters/system/text-file.ts'
 import type { KubeObject } from '../../core/object.ts'
-import { type FileObject, type LongText, parseObjects, usable } from '../../inspect/files/index.ts'
+import { cutFile, type FileObject, type LongText, objectsOf, usable } from '../../inspect/files/index.ts'
 import { UnreadableFile } from '../../ports/index.ts'
 import { InputSize, warnIfSlow } from './input-size.ts'
 import { buildAdvice, changesObjects, isKustomization } from './kustomization.ts'
@@ -23,16 +23,19 @@ export interface Reading {
  */
 export function readFiles(paths: readonly string[]): Reading {
   const size = new InputSize()
-  // All are read first, so that too much input is refused at once.
+  // All are read and cut first, so that input beyond a limit is refused at once.
   const files = paths
     .flatMap(namesIn)
     .flatMap(filesOf)
     .map(({ file, listed }) => ({ file, listed, text: size.textOf(file) }))
+    .map(({ file, listed, text }) => {
+      const isOther = isKustomization(file) || (listed && isNoObject(text))
+      return { file, listed, text, cut: isOther ? undefined : cutFile(text, nameOf(file)) }
+    })
   warnIfSlow(files.map(({ text }) => text))
   const others: string[] = []
-  const written = files.flatMap(({ file, listed, text }) => {
-    const isOther = isKustomization(file) || (listed && isNoObject(text))
-    const found = isOther ? [] : parseObjects(text, nameOf(file), listed)
+  const written = files.flatMap(({ file, listed, text, cut }) => {
+    const found = cut === undefined ? [] : objectsOf(cut, listed)
     if (found.length === 0 && text.firstMatch(/\S/)) others.push(file)
     return found
   })

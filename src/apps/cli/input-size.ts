@@ -4,13 +4,9 @@ import { nameOf, textInParts, textOf } from '../../adapters/system/text-file.ts'
 import { LongText, MAX_INPUT_BYTES, MAX_OBJECT_LENGTH, MIB } from '../../inspect/files/index.ts'
 import { UnreadableFile } from '../../ports/index.ts'
 
-/**
- * While a long text is read, V8 would enlarge its space for young objects by about 100 MB. Call the result afterwards:
- * parsing is much faster if the space may grow.
- */
-export function keepHeapSmall(): () => void {
+/** While a long text is read or a large object parsed, V8 would enlarge its space for young objects by about 100 MB. */
+export function keepHeapSmall(): void {
   setFlagsFromString('--semi-space-growth-factor=1')
-  return () => setFlagsFromString('--semi-space-growth-factor=2')
 }
 
 /** Reads files as long as they stay within the limit for all of them together. */
@@ -24,12 +20,8 @@ export class InputSize {
       this.#bytes = before + bytes
       if (this.#bytes > MAX_INPUT_BYTES) throw tooLarge(file, MAX_INPUT_BYTES, 'all files together')
     }
-    const release = keepHeapSmall()
-    try {
-      return new LongText(textInParts(file, check))
-    } finally {
-      release()
-    }
+    keepHeapSmall()
+    return new LongText(textInParts(file, check))
   }
 }
 

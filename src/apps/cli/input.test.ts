@@ -52,6 +52,13 @@ test('files that are too large together are refused by every command', async () 
   }
 })
 
+test('the limits are checked in all files before one is parsed, also in a bundle', async () => {
+  const files = { 'objects/a.yaml': 'kind: a: b', 'objects/b.yaml': `kind: ${'['.repeat(300)}` }
+  const tooDeep = /b\.yaml:1:\d+: lists and maps are nested more than 200 levels deep/
+  assert.throws(() => readFiles([folderWith(files)]), tooDeep)
+  await assert.rejects(openBundle(folderWith({ ...files, 'bundle.json': '{"namespace": "lb"}' })), tooDeep)
+})
+
 test('the configuration of before 0.13 has the limit of one object', async () => {
   const file = join(folderWith({ 'a.yaml': 4 * MIB + 1 }), 'a.yaml')
   const { err } = await captureOutput(() => convertCommand(['configmap', '-f', file]))

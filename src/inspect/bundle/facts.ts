@@ -37,7 +37,7 @@ export async function checkNesting(parts: Iterable<string> | AsyncIterable<strin
   const nesting = new Nesting()
   for await (const part of parts) {
     const isOver = nesting.readItem(part, 0) >= 0
-    if (nesting.deepest > MAX_DEPTH) throw damaged(file, TOO_DEEP)
+    if (nesting.depth > MAX_DEPTH) throw damaged(file, TOO_DEEP)
     if (isOver) throw damaged(file, 'there is text after the end of the JSON')
   }
   if (nesting.depth > 0) throw damaged(file, 'the JSON has no end')

@@ -1,7 +1,7 @@
 export { MAX_INPUT_BYTES, MAX_OBJECT_LENGTH, MIB } from './limits.ts'
 export { LongText } from './long-text.ts'
 export { Nesting } from './nesting.ts'
-export { type FileObject, parseObjects } from './objects.ts'
+export { cutFile, type FileObject, objectsOf, parseObjects } from './objects.ts'
 export { withoutNulls } from './other-kinds.ts'
 export type { Part, Place } from './places.ts'
 export { withoutRepeats } from './repeated.ts'

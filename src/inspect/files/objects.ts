@@ -15,26 +15,32 @@ export interface FileObject extends Corrected {
   place(path: string, part?: Part): Place
 }
 
+/** A file that is cut into pieces and not yet parsed. */
+export interface CutFile {
+  readonly file: string
+  readonly text: LongText
+  readonly pieces: readonly Piece[]
+}
+
+/** Both steps for one text. @throws UnreadableFile */
+export function parseObjects(text: string, file: string): FileObject[] {
+  return objectsOf(cutFile(new LongText([text]), file))
+}
+
 /**
  * Returns the items of a `kind: List`. Ignores empty documents, and with `lenient` those that are no Kubernetes
  * objects.
  * @throws UnreadableFile
  */
-export function parseObjects(
-  given: string | LongText,
-  file: string,
-  lenient = false,
-  version?: YamlVersion,
-): FileObject[] {
-  const text = typeof given === 'string' ? new LongText([given]) : given
-  const pieces = piecesOrRefusal(text, file)
+export function objectsOf({ file, text, pieces }: CutFile, lenient = false, version?: YamlVersion): FileObject[] {
   const source = new Source(file, text.whole())
   return pieces.flatMap(piece => objectsIn(piece, source, lenient, version))
 }
 
-function piecesOrRefusal(text: LongText, file: string): Piece[] {
+/** The quick step, which checks the limits: do it for all files before any is parsed. @throws UnreadableFile */
+export function cutFile(text: LongText, file: string): CutFile {
   try {
-    return piecesOf(text)
+    return { file, text, pieces: piecesOf(text) }
   } catch (error) {
     const { line, column } = text.positionOf(error instanceof YAMLError ? error.pos[0] : 0)
     throw new UnreadableFile(`${file}:${line}:${column}: ${(error as Error).message}`, { cause: error })

@@ -103,10 +103,41 @@ test('aliases that multiply are refused, also those of an empty list', () => {
     assertRefused(['# first', '---', first, ...levels].join('\n'), /^x.yaml:2:1: aliases repeat more than 4 MiB/)
 })
 
-test('an object with too many tokens is refused, however they are spread', () => {
-  const list = `[${'1,'.repeat(80_000)}]`
-  for (const rest of [`x: ${list}\ny: ${list}`, '#\n'.repeat(150_000)])
-    assertRefused(`kind: A\nmetadata: {name: a}\n${rest}`, /^x.yaml:1:1: this object has more than 300,000 tokens/)
+const NAMED = 'kind: A\nmetadata: {name: a}\n'
+
+test('an object with too many entries is refused, however they are spread', () => {
+  const list = `[${'1,'.repeat(60_000)}]`
+  const lines = (line: string) => `x:\n${`${line.repeat(40)}\n`.repeat(2500)}`
+  for (const rest of [`x: ${list}\ny: ${list}`, lines('- '), lines(' ?'), lines(' :'), lines(' []'), lines(' {}')])
+    assertRefused(NAMED + rest, /^x.yaml:1:1: this object has more than 100,000 entries .* the limit for one$/)
+})
+
+test('an object with too many tokens is refused, also if they are line breaks in a value', () => {
+  for (const rest of ['#\n'.repeat(150_000), `x: |\n${' a\n'.repeat(300_000)}`])
+    assertRefused(NAMED + rest, /^x.yaml:1:1: this object has more than 300,000 tokens/)
+})
+
+test('as many addresses as etcd stores in one object are within the limits', () => {
+  assert.equal(piecesOf(new LongText([`${NAMED}addresses:\n${'- 10.0.100.10/32\n'.repeat(90_000)}`])).length, 1)
+})
+
+test('what is beyond a limit is refused before the pieces ahead of it are parsed', () => {
+  const wrong = 'a: b: c'
+  const padded = `#${' '.repeat(MAX_OBJECT_LENGTH / 2)}\n`
+  const indented = Array.from({ length: 300 }, (_, level) => `${' '.repeat(level)}a:\n`).join('')
+  const cases: [text: string, message: string][] = [
+    [`${wrong}\n---\n${'['.repeat(300)}`, `3:202: ${TOO_DEEP}`],
+    [`${wrong}\n---\n${'{"a": '.repeat(300)}`, `3:\\d+: ${TOO_DEEP}`],
+    [`${wrong}\n---\na: "${'['.repeat(300)}"\n---\n${indented}`, `\\d+:\\d+: ${TOO_DEEP}`],
+    [`items:\n- ${wrong} ${padded}- a ${padded}${'- '.repeat(300)}`, `4:\\d+: ${TOO_DEEP}`],
+    [`{"items": [1,${' '.repeat(MAX_OBJECT_LENGTH - 100)}\n${'[[],'.repeat(300)}`, `2:\\d+: ${TOO_DEEP}`],
+    [`${wrong}\n---\n[${'1,'.repeat(100_000)}]`, '2:1: this object has more than 100,000 entries'],
+  ]
+  for (const [text, message] of cases) assertRefused(text, RegExp(`^x.yaml:${message}`))
+})
+
+test('text that only looks deep is read', () => {
+  assert.equal(parseObjects(`${NAMED}a: "${'['.repeat(300)}"\nb:\n${' '.repeat(300)}c: 1`, 'x.yaml').length, 1)
 })
 
 test('a list with more tokens than one object may have is read item by item', () => {
@@ -117,6 +148,12 @@ test('a list with more tokens than one object may have is read item by item', ()
 
 test('not every error of a text is kept', () => {
   const errorsIn = (text: string) => parseYaml(text).flatMap(({ errors }) => errors).length
-  const texts = [`a: 1\n${']'.repeat(5000)}`, 'a:\n'.repeat(5000), `"${'\\q'.repeat(5000)}"`]
-  assert.deepEqual(texts.map(errorsIn), [1, 1, 1000])
+  const texts = [`a: 1\n${']'.repeat(5000)}`, 'a:\n'.repeat(5000)]
+  assert.deepEqual(texts.map(errorsIn), [1, 1])
+})
+
+test('parsing ends in a text that is full of errors, with the first of them', () => {
+  const text = `a:\n  b: ["\\w${'\\q'.repeat(5000)}"]`
+  assert.throws(() => parseYaml(text), { code: 'BAD_DQ_ESCAPE' })
+  assertRefused(text, /^x.yaml:2:8: Invalid escape sequence \\w$/)
 })

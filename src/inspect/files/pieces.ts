@@ -2,8 +2,8 @@
  * Cuts a text into pieces that can be parsed one at a time: its documents, and the items of a long list. The YAML
  * library needs about a hundred times the size of what it parses, so a dump of a large cluster does not fit at once.
  */
-import type { YAMLParseError } from 'yaml'
-import { beyondLimit, hasTooManyTokens, parseYaml } from '../../api/yaml/index.ts'
+import type { YAMLError } from 'yaml'
+import { beyondLimit, excessOfTokens, MAX_DEPTH, MAX_ENTRIES, parseYaml, TOO_DEEP } from '../../api/yaml/index.ts'
 import { MAX_OBJECT_LENGTH, MAX_OBJECTS, MIB } from './limits.ts'
 import type { LongText } from './long-text.ts'
 import { Nesting } from './nesting.ts'
@@ -19,29 +19,49 @@ export interface Piece {
 /** Directives such as `%YAML 1.1` belong to the document after them. Objects in JSON need no separator, as from jq. */
 const DOCUMENT_START = /^(?:(?:%.*\r?\n){0,8}---(?=\s|$)|(?<=\}\r?\n)\{)/m
 
+const TOO_LONG = `this object is longer than ${MAX_OBJECT_LENGTH / MIB} MiB, which is the limit for one`
+
 /** Checks the limits before any object is parsed. @throws YAMLError, with its offset in the text */
 export function piecesOf(text: LongText): Piece[] {
   const documents = cutAt(DOCUMENT_START, text, { start: 0, end: text.length, kind: 'document' })
-  const pieces = documents.flatMap(document =>
-    fits(text, document) ? document : (itemsOf(text, document) ?? document),
-  )
+  const pieces = documents.flatMap(document => piecesIn(text, document))
   requireFew(pieces.map(({ start }) => start))
-  const long = pieces.find(isTooLong)
-  if (long === undefined) return pieces
-  throw tooLong(long.start)
+  requireShallow(text, pieces)
+  return pieces
 }
 
 /** A list that fits stays whole, so that its items can share anchors. */
-function fits(text: LongText, document: Piece): boolean {
-  return !isTooLong(document) && !hasTooManyTokens(text.slice(document.start, document.end))
+function piecesIn(text: LongText, piece: Piece): Piece[] {
+  const { start, end, kind } = piece
+  // Most pieces are too short to be beyond a limit, and slicing them all takes a second.
+  if (end - start <= MAX_ENTRIES) return [piece]
+  const excess = end - start > MAX_OBJECT_LENGTH ? TOO_LONG : excessOfTokens(text.slice(start, end))
+  if (excess === undefined) return [piece]
+  const items = kind === 'document' ? itemsOf(text, piece) : undefined
+  if (items === undefined) throw beyondLimit(start, excess)
+  return items.flatMap(item => piecesIn(text, item))
 }
 
-function tooLong(start: number): YAMLParseError {
-  return beyondLimit(start, `this object is longer than ${MAX_OBJECT_LENGTH / MIB} MiB, which is the limit for one`)
-}
+/** A line that is far indented, or many brackets of which none is closed. `^` would take twice as long as `\n`. */
+const LOOKS_DEEP = /\n[ ?:-]{100}|[[{](?:[^[\]{}]{0,15}[[{]){50}/
 
-function isTooLong({ start, end }: Piece): boolean {
-  return end - start > MAX_OBJECT_LENGTH
+/** Parses what looks deep ahead of its turn, because the pieces before it may take minutes. */
+function requireShallow(text: LongText, pieces: readonly Piece[]): void {
+  let next = -1
+  for (const { start, end, kind } of pieces) {
+    // `flowItems` has measured these.
+    if (kind === 'flow item') continue
+    // The line break belongs to the piece before.
+    if (next < start) next = (text.firstMatch(LOOKS_DEEP, Math.max(start - 1, 0))?.index ?? text.length) + 1
+    if (next >= end) continue
+    try {
+      parseYaml(text.slice(start, end))
+    } catch (error) {
+      // Other errors are reported in their turn.
+      const { pos, message } = error as YAMLError
+      if (message === TOO_DEEP) throw beyondLimit(start + pos[0], TOO_DEEP)
+    }
+  }
 }
 
 function requireFew(starts: readonly number[]): void {
@@ -91,8 +111,9 @@ function flowItems(text: LongText, { start, end }: Piece): Piece[] | undefined {
   const starts = [start + head[0].length]
   const nesting = new Nesting()
   for (const { part, offset } of text.between(starts[0]!, end)) {
-    if (offset - starts.at(-1)! > MAX_OBJECT_LENGTH) throw tooLong(starts.at(-1)!)
+    if (offset - starts.at(-1)! > MAX_OBJECT_LENGTH) throw beyondLimit(starts.at(-1)!, TOO_LONG)
     for (let at = nesting.readItem(part, 0); at >= 0; at = nesting.readItem(part, at + 1)) {
+      if (nesting.depth > MAX_DEPTH) throw beyondLimit(offset + at, TOO_DEEP)
       if (nesting.depth < 0)
         return starts.map((start, index) => ({
           start,

@@ -7,7 +7,7 @@ import { fileProblem, unreadable } from '../../../adapters/system/text-file.ts'
 import type { KubeObject } from '../../../core/object.ts'
 import { BUNDLE_FILE, type BundleFacts, checkNesting, readBundleFacts } from '../../../inspect/bundle/index.ts'
 import { Failed } from '../../../inspect/failed.ts'
-import { type LongText, MAX_OBJECT_LENGTH, MIB, parseObjects } from '../../../inspect/files/index.ts'
+import { cutFile, type LongText, MAX_OBJECT_LENGTH, MIB, objectsOf } from '../../../inspect/files/index.ts'
 import { UnreadableFile } from '../../../ports/index.ts'
 import { usableObjects } from '../files.ts'
 import { InputSize, keepHeapSmall, warnIfSlow } from '../input-size.ts'
@@ -36,15 +36,15 @@ export async function openBundle(path: string): Promise<{ objects: KubeObject[];
   const factsFile = join(path, BUNDLE_FILE)
   const isFolder = existsSync(factsFile)
   if (!isFolder && !/\.(tgz|tar\.gz)$/.test(path)) return undefined
-  const files = isFolder ? await filesOfFolder(path) : await filesOfArchive(path).finally(keepHeapSmall())
+  keepHeapSmall()
+  const files = isFolder ? await filesOfFolder(path) : await filesOfArchive(path)
   const text = files.find(({ name }) => name === BUNDLE_FILE)?.text
   if (text === undefined) throw new UnreadableFile(`${path}: not written by metallbctl bundle`)
   const facts = readBundleFacts(text.whole(), factsFile)
-  warnIfSlow(files.map(file => file.text))
+  const cut = files.filter(({ name }) => name !== BUNDLE_FILE).map(({ name, text }) => cutFile(text, join(path, name)))
+  warnIfSlow(cut.map(file => file.text))
   // Bundles of earlier releases are YAML 1.2: they have labels such as `yes` without quotes.
-  const written = files
-    .filter(({ name }) => name !== BUNDLE_FILE)
-    .flatMap(({ name, text }) => parseObjects(text, join(path, name), false, '1.2'))
+  const written = cut.flatMap(file => objectsOf(file, false, '1.2'))
   return { objects: usableObjects(written), facts }
 }
 
