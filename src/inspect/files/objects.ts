@@ -82,7 +82,17 @@ function contentOf(document: Document.Parsed): unknown {
   if (error !== undefined && !isHarmless(document)) throw error
   const value = valueIn(document)
   if (isTooDeep(value)) throw new Error(TOO_DEEP)
+  compactStrings(value)
   return value
+}
+
+/**
+ * The library adds up a quoted string character by character. V8 keeps it as a chain with 32 bytes for each, until it
+ * is searched.
+ */
+function compactStrings(value: unknown): void {
+  if (typeof value === 'string') /./.test(value)
+  else if (typeof value === 'object' && value !== null) Object.values(value).forEach(compactStrings)
 }
 
 /** Charts often repeat a label, and kubectl takes the last. A repeated field at the top may begin an object. */
