@@ -35,8 +35,9 @@ export class FileDecoder {
       throw new UnreadableFile(message, { cause })
     }
     this.#held = stream && text.endsWith('\r') ? '\r' : ''
-    // YAML allows a single CR as line end, but the library does not.
-    this.#parts.push(text.slice(0, text.length - this.#held.length).replace(/\r(?!\n)/g, '\n'))
+    const part = text.slice(0, text.length - this.#held.length)
+    // YAML allows a single CR as line end, but the library does not. `includes` is much faster than the pattern.
+    this.#parts.push(part.includes('\r') ? part.replace(/\r(?!\n)/g, '\n') : part)
   }
 
   #lineOfError(bytes: Uint8Array): number {

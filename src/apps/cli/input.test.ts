@@ -167,6 +167,8 @@ test('a damaged file in an archive is refused before the others are kept', async
   const cases: [name: string, text: string, message: RegExp][] = [
     ['objects/a.yaml', 'a'.repeat(9 * MIB), /a\.yaml: an object is longer than 4 MiB, which is the limit for one$/],
     ['bundle.json', '{"namespace": "lb\\"}", "backends": [{}', /bundle\.json: .* the JSON has no end$/],
+    ['bundle.json', '{}'.padEnd(64 * MIB + 1), /bundle\.json: this file is larger than 64 MiB, which is the limit/],
+    ['bundle.json', `[${'{},'.repeat(2_000_000)}]`, /bundle\.json: this file has more than 2,000,000 lists and maps/],
     ['bundle.json', '['.repeat(201), /bundle\.json: .* more than 200 levels deep, which is the limit$/],
   ]
   for (const [name, text, message] of cases) {

@@ -3,7 +3,7 @@ import { checkFields, type Schema } from '../../api/index.ts'
 import { MAX_DEPTH, TOO_DEEP } from '../../api/yaml/index.ts'
 import { UnreadableFile } from '../../ports/index.ts'
 import { readProbeAnswer, readServiceView } from '../../speaker-api/read.ts'
-import { Nesting } from '../files/index.ts'
+import { MIB, Nesting } from '../files/index.ts'
 import type { Answers } from '../source/index.ts'
 import type { BundleFacts } from './objects.ts'
 
@@ -30,13 +30,28 @@ const FACTS: Schema = {
 }
 
 /**
- * Refuses JSON that is cut off or too deep, and keeps nothing of it. `JSON.parse` would first build all values, which
- * takes many times the size of the text. @throws UnreadableFile
+ * The file grows with the square of the number of nodes, not with the Services. `speakers/` repeats that part, so it is
+ * at most half of a bundle, which by default has up to 100 MiB.
  */
-export async function checkNesting(parts: Iterable<string> | AsyncIterable<string>, file: string): Promise<void> {
+const MAX_LENGTH = 64 * MIB
+const TOO_LONG = `this file is larger than ${MAX_LENGTH / MIB} MiB, which is the limit for it`
+
+/** Each takes about 60 bytes of memory, also if it is empty. The speakers' reports have one in 45 bytes of text. */
+const MAX_LISTS_AND_MAPS = 2_000_000
+const TOO_MANY = `this file has more than ${MAX_LISTS_AND_MAPS.toLocaleString('en')} lists and maps, which is the limit`
+
+/**
+ * Refuses JSON that is cut off, too long or too deep, and keeps nothing of it. `JSON.parse` would first build all
+ * values, which takes many times the size of the text. @throws UnreadableFile
+ */
+export async function scanBundleFacts(parts: Iterable<string> | AsyncIterable<string>, file: string): Promise<void> {
   const nesting = new Nesting()
+  let length = 0
   for await (const part of parts) {
+    length += part.length
+    if (length > MAX_LENGTH) throw new UnreadableFile(`${file}: ${TOO_LONG}`)
     const isOver = nesting.readItem(part, 0) >= 0
+    if (nesting.closed > MAX_LISTS_AND_MAPS) throw new UnreadableFile(`${file}: ${TOO_MANY}`)
     if (nesting.depth > MAX_DEPTH) throw damaged(file, TOO_DEEP)
     if (isOver) throw damaged(file, 'there is text after the end of the JSON')
   }

@@ -1,5 +1,5 @@
 export { collectBundle } from './collect.ts'
-export { checkNesting, readBundleFacts } from './facts.ts'
+export { readBundleFacts, scanBundleFacts } from './facts.ts'
 export { isOwnContainer } from './harmless.ts'
 export { type KnownSecrets, knownSecrets, leaksIn, withoutSecrets } from './known-secrets.ts'
 export { gatherLogs } from './logs.ts'

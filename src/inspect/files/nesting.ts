@@ -4,6 +4,8 @@ import { MAX_DEPTH } from '../../api/yaml/index.ts'
 export class Nesting {
   /** The number of lists and maps that are open. -1 after the end of a list that began before the first part. */
   depth = 0
+  /** The number of lists and maps that have ended. */
+  closed = 0
   #isInString = false
   /** 1 if the part before ended with the backslash of an escape. */
   #skipped = 0
@@ -13,7 +15,7 @@ export class Nesting {
    * Returns its index, or -1.
    */
   readItem(part: string, start: number): number {
-    // Each character of a long file passes here. Local constants and variables take half the time of others.
+    // Each character of a long file passes here. Local constants and variables save a quarter of the time.
     const QUOTE = 0x22
     const COMMA = 0x2c
     const OPEN_LIST = 0x5b
@@ -27,12 +29,17 @@ export class Nesting {
     let at = start + this.#skipped
     for (; at < length; at++) {
       const code = part.charCodeAt(at)
+      // Most of what kubectl prints is indentation.
+      if (code < QUOTE) continue
       if (code === QUOTE) isInString = !isInString
       else if (isInString) {
         if (code === BACKSLASH) at++
-      } else if ((code === OPEN_MAP || code === OPEN_LIST) && ++depth > MAX_DEPTH) break
-      else if ((code === CLOSE_MAP || code === CLOSE_LIST) && --depth < 0) break
-      else if (code === COMMA && depth === 0) break
+      } else if (code === OPEN_MAP || code === OPEN_LIST) {
+        if (++depth > MAX_DEPTH) break
+      } else if (code === CLOSE_MAP || code === CLOSE_LIST) {
+        this.closed++
+        if (--depth < 0) break
+      } else if (code === COMMA && depth === 0) break
     }
     this.depth = depth
     this.#isInString = isInString

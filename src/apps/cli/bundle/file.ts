@@ -5,7 +5,7 @@ import { gzipSync } from 'node:zlib'
 import { packTar } from 'modern-tar'
 import { fileProblem, unreadable } from '../../../adapters/system/text-file.ts'
 import type { KubeObject } from '../../../core/object.ts'
-import { BUNDLE_FILE, type BundleFacts, checkNesting, readBundleFacts } from '../../../inspect/bundle/index.ts'
+import { BUNDLE_FILE, type BundleFacts, readBundleFacts, scanBundleFacts } from '../../../inspect/bundle/index.ts'
 import { Failed } from '../../../inspect/failed.ts'
 import { cutFile, type LongText, MAX_OBJECT_LENGTH, MIB, objectsOf } from '../../../inspect/files/index.ts'
 import { UnreadableFile } from '../../../ports/index.ts'
@@ -63,7 +63,7 @@ async function filesOfArchive(path: string): Promise<BundleFile[]> {
   // The first pass keeps nothing, so an archive beyond the limits does not fill the memory.
   await forEachFile(path, async (entry, body) => {
     const name = inRoot(entry)
-    if (name === BUNDLE_FILE) await checkNesting(asciiIn(body), join(path, name))
+    if (name === BUNDLE_FILE) await scanBundleFacts(asciiIn(body), join(path, name))
     if (OBJECTS.test(name)) await checkLengths(asciiIn(body), join(path, name))
   })
   const texts = new Map<string, LongText>()
@@ -90,7 +90,7 @@ async function filesOfFolder(path: string): Promise<BundleFile[]> {
   const size = new InputSize()
   const names = [BUNDLE_FILE, ...namesIn(join(path, 'objects')).map(name => `objects/${name}`)]
   const files = names.filter(isNeeded).map(name => ({ name, text: size.textOf(join(path, name)) }))
-  await checkNesting(files[0]!.text.parts, join(path, BUNDLE_FILE))
+  await scanBundleFacts(files[0]!.text.parts, join(path, BUNDLE_FILE))
   return files
 }
 
