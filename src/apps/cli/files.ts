@@ -6,7 +6,7 @@ import { nameOf, unreadable } from '../../adapters/system/text-file.ts'
 import type { KubeObject } from '../../core/object.ts'
 import { cutFile, type FileObject, type LongText, objectsOf, usable } from '../../inspect/files/index.ts'
 import { UnreadableFile } from '../../ports/index.ts'
-import { InputSize, warnIfSlow } from './input-size.ts'
+import { InputSize, prepareToParse } from './input-size.ts'
 import { buildAdvice, changesObjects, isKustomization } from './kustomization.ts'
 
 export interface Reading {
@@ -32,7 +32,7 @@ export function readFiles(paths: readonly string[]): Reading {
       const isOther = isKustomization(file) || (listed && isNoObject(text))
       return { file, listed, text, cut: isOther ? undefined : cutFile(text, nameOf(file)) }
     })
-  warnIfSlow(files.map(({ text }) => text))
+  prepareToParse(files.map(({ text }) => text))
   const others: string[] = []
   const written = files.flatMap(({ file, listed, text, cut }) => {
     const found = cut === undefined ? [] : objectsOf(cut, listed)

@@ -39,11 +39,17 @@ function tooLarge(file: string, limit: number, what: string): UnreadableFile {
 }
 
 /** A mebibyte of YAML takes about a second. */
-const SLOW_YAML_LENGTH = 10 * MIB
+const SLOW_LENGTH = 10 * MIB
 
-/** Tells the user before a long wait. */
-export function warnIfSlow(texts: readonly LongText[]): void {
-  const length = texts.filter(text => text.firstMatch(/\S/)?.[0] !== '{').reduce((sum, text) => sum + text.length, 0)
-  if (length < SLOW_YAML_LENGTH) return
+/** Before a long wait, tells the user, and lets the heap grow again, which saves a sixth of the time. */
+export function prepareToParse(texts: readonly LongText[]): void {
+  if (lengthOf(texts) < SLOW_LENGTH) return
+  setFlagsFromString('--semi-space-growth-factor=2')
+  const length = lengthOf(texts.filter(text => text.firstMatch(/\S/)?.[0] !== '{'))
+  if (length < SLOW_LENGTH) return
   printError(`note: reading ${Math.round(length / MIB)} MiB of YAML, which takes a while; JSON is faster\n`)
+}
+
+function lengthOf(texts: readonly LongText[]): number {
+  return texts.reduce((sum, text) => sum + text.length, 0)
 }

@@ -10,7 +10,7 @@ import { Failed } from '../../../inspect/failed.ts'
 import { cutFile, type LongText, MAX_OBJECT_LENGTH, MIB, objectsOf } from '../../../inspect/files/index.ts'
 import { UnreadableFile } from '../../../ports/index.ts'
 import { usableObjects } from '../files.ts'
-import { InputSize, keepHeapSmall, warnIfSlow } from '../input-size.ts'
+import { InputSize, keepHeapSmall, prepareToParse } from '../input-size.ts'
 import { asciiIn, forEachFile, textIn } from './unpack.ts'
 
 const ROOT = 'metallb-bundle'
@@ -42,7 +42,7 @@ export async function openBundle(path: string): Promise<{ objects: KubeObject[];
   if (text === undefined) throw new UnreadableFile(`${path}: not written by metallbctl bundle`)
   const facts = readBundleFacts(text.whole(), factsFile)
   const cut = files.filter(({ name }) => name !== BUNDLE_FILE).map(({ name, text }) => cutFile(text, join(path, name)))
-  warnIfSlow(cut.map(file => file.text))
+  prepareToParse(cut.map(file => file.text))
   // Bundles of earlier releases are YAML 1.2: they have labels such as `yes` without quotes.
   const written = cut.flatMap(file => objectsOf(file, false, '1.2'))
   return { objects: usableObjects(written), facts }
