@@ -24,6 +24,19 @@ function advertisementsFor({ cluster: { snapshot }, explained }: ServiceSubject)
   return { pool: pools.find(one => poolHas(one, address))?.name ?? '', all }
 }
 
+/** `IPAddressPool lan`. */
+export function poolOf(subject: ServiceSubject): string {
+  const { pool } = advertisementsFor(subject) ?? {}
+  return pool ? `IPAddressPool ${pool}` : 'the IPAddressPool'
+}
+
+/** The advertisements of one kind for the Service's pool: `L2Advertisement a, L2Advertisement b`. */
+export function advertisementOf(kind: 'L2Advertisement' | 'BGPAdvertisement', subject: ServiceSubject): string {
+  const { pool = '', all = [] } = advertisementsFor(subject) ?? {}
+  const own = all.filter(({ ad, name }) => ad.pools.has(pool) && name.startsWith(kind))
+  return shortList(own.map(({ name }) => name)) || `the ${kind}`
+}
+
 /** An advertisement of the Service's pool that has node selectors, with its kind. */
 export function limitedToNodes(subject: ServiceSubject): string | undefined {
   const { pool = '', all = [] } = advertisementsFor(subject) ?? {}

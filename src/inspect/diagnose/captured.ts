@@ -1,7 +1,9 @@
 /** Problems that show in the packets of a real client, which the speakers have captured (`--wait-for-client`). */
+
 import { groupBy } from '../../core/sets.ts'
 import { shortList } from '../../core/words.ts'
 import type { ClientExchange, NeighborExchange } from '../../speaker-api/index.ts'
+import { advertisementOf } from './advertisements.ts'
 import { type Details, type Finding, fail, pass, skipped, unknown, warn } from './check.ts'
 import { addressesOf, announcingNodes, layer2Nodes, type ServiceSubject } from './facts.ts'
 import { GUIDE, type Rows } from './row.ts'
@@ -45,9 +47,10 @@ export const CAPTURED_REQUESTS: Rows = [
       )
       if (ignored === undefined) return undefined
       const { what, node, arrivedOn } = ignored
+      const advertisement = advertisementOf('L2Advertisement', subject)
       return fail(`${what} arrives on ${arrivedOn} of ${node}, and no reply leaves`, {
         node,
-        fix: `see that spec.interfaces of the L2Advertisement has ${arrivedOn}, and that nothing excludes it`,
+        fix: `see that spec.interfaces of ${advertisement} has ${arrivedOn}, and that nothing excludes it`,
       })
     },
   },

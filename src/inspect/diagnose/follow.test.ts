@@ -50,8 +50,8 @@ interface Changes {
   readonly traces?: Readonly<Record<string, Partial<TraceAnswer>>>
 }
 
-function fateOf(all: readonly Seen[], changes: Changes = {}): string {
-  const traces = Object.values(NODES).map(node => ({
+function tracesOf(all: readonly Seen[], changes: Changes = {}) {
+  return Object.values(NODES).map(node => ({
     node,
     requests: [],
     found: [],
@@ -60,6 +60,10 @@ function fateOf(all: readonly Seen[], changes: Changes = {}): string {
     sightings: all.filter(one => one.node === node),
     ...changes.traces?.[node],
   }))
+}
+
+function fateOf(all: readonly Seen[], changes: Changes = {}): string {
+  const traces = tracesOf(all, changes)
   const [traced] = follow([{ ...sent, ...changes.sent }], traces, { ...context, ...changes.context })
   const { end, node, next, isAnswer, rejection, hasWrongMac } = traced!.fates[0]!
   return [end, node, next, isAnswer && 'answer', rejection, hasWrongMac && 'wrong MAC'].filter(Boolean).join(' ')
@@ -117,3 +121,11 @@ const CASES: [name: string, sightings: readonly Seen[], fate: string, changes?: 
 ]
 for (const [name, sightings, fate, changes] of CASES)
   test(`a packet ${name}`, () => assert.equal(fateOf(sightings, changes), fate))
+
+test('a node that waits for the MAC of the address is believed, unless it translates packets that enter alike', () => {
+  const translated = PATH.map(one => ({ ...one, id: 2 }))
+  const traces = tracesOf([...waitsFor(ADDRESS), ...translated])
+  const endBeside = (other: Sent) => follow([sent, { ...other, firstId: 2 }], traces, context)[0]!.fates[0]!.end
+  assert.equal(endBeside(sent), 'node')
+  assert.equal(endBeside({ ...sent, kind: 'client', via: undefined }), 'untranslated')
+})

@@ -1,7 +1,9 @@
 /** Problems of the interfaces on which a node should answer ARP and NDP. */
+
 import type { PodResource } from '../../api/index.ts'
 import { groupBy } from '../../core/sets.ts'
 import { shortList } from '../../core/words.ts'
+import { advertisementOf, poolOf } from './advertisements.ts'
 import { LINK_ADVICE } from './advice.ts'
 import { fail, warn } from './check.ts'
 import { entries } from './clients.ts'
@@ -98,7 +100,7 @@ export const INTERFACES: Rows = [
         if (node === undefined) return []
         // Some CNIs do not use the Pod ranges of Nodes.
         return warn(`${ip} is in the Pod network of ${node.metadata.name}, and not in the subnet of the nodes`, {
-          fix: "give the IPAddressPool unused addresses of the nodes' subnet",
+          fix: `give ${poolOf(subject)} unused addresses of the nodes' subnet`,
         })
       }),
   },
@@ -117,7 +119,9 @@ export const INTERFACES: Rows = [
         .map(({ node }) =>
           warn(`${node} announces the address, but has no interface in its subnet, unlike ${shortList(near)}`, {
             nodes: [node],
-            fix: `let nodeSelectors of the L2Advertisement select only such nodes, or connect ${node} to that network`,
+            fix:
+              `let spec.nodeSelectors of ${advertisementOf('L2Advertisement', subject)} select only such nodes, ` +
+              `or connect ${node} to that network`,
           }),
         )
     },

@@ -15,7 +15,7 @@ import {
 const ANSWERED = 'pass answers: ARP requests for 192.0.2.10 are answered by n1 (02:00:00:00:00:01)'
 const UNANSWERED = 'fail answers: n1 should answer ARP requests for 192.0.2.10, but n3 got no answer'
 const FILTERS = /^next: look for what filters ARP between the nodes/
-const AVOID = /^next: take it out of the IPAddressPool, or set avoidBuggyIPs/
+const AVOID = /^next: take it out of IPAddressPool blue, or set spec.avoidBuggyIPs/
 const DUPLICATE = 'fail duplicate #addressConflict'
 const ON_N3 = 'next: look for what else answers on n3'
 

@@ -1,4 +1,5 @@
 /** Problems of ARP and NDP: other nodes have asked who has the address. */
+import { advertisementOf, poolOf } from './advertisements.ts'
 import { type Details, fail, pass, skipped, unknown, warn } from './check.ts'
 import { layer2Nodes, noAnnouncer, notProbed, type ServiceSubject } from './facts.ts'
 import { UNANSWERED } from './interfaces.ts'
@@ -10,7 +11,6 @@ import { withReason } from './sentence.ts'
 
 /** What follows if test packets go to another host, or to all. */
 const MISDELIVERED = ['firewallOnNode', 'kubeProxyNotForwarding', 'networkDrops', 'notTranslated', 'nodeDrops']
-const AVOID = 'take it out of the IPAddressPool, or set avoidBuggyIPs: true there, and delete it from the Service'
 
 export const LAYER2: Rows = [
   {
@@ -27,7 +27,8 @@ export const LAYER2: Rows = [
         const names = [...others].map(([mac, node = host]) => `${node} (${mac})`)
         const answer = `${names.join(' and ')} ${names.length === 1 ? 'answers' : 'answer'}`
         const node = [...others.values()].find(node => node !== undefined)
-        const { why, ...details } = node === undefined ? otherHost(isGateway) : answeringNode(node, ip, subject)
+        const { why, ...details } =
+          node === undefined ? otherHost(poolOf(subject), isGateway) : answeringNode(node, ip, subject)
         const summary = `${answer} for ${ip}, which ${layer2Nodes(subject).join(', ')} announces`
         return fail(withReason(summary, why), { reason: 'addressConflict', ...details })
       }),
@@ -41,13 +42,14 @@ export const LAYER2: Rows = [
     service: subject =>
       askedIn(subject).flatMap(({ ip, others, reserved }) => {
         if (reserved === undefined || others.size > 0) return []
+        const fix = `take it out of ${poolOf(subject)}, or set spec.avoidBuggyIPs there, and delete it from the Service`
         if (reserved === 'broadcast')
           return fail(`${ip} is the broadcast address of the nodes' subnet: no client opens a connection to it`, {
-            fix: AVOID,
+            fix,
           })
         // Linux connects to the first address of a subnet since version 5.14, other systems may not.
         return warn(`${ip} is the first address of the nodes' subnet, to which some clients open no connection`, {
-          fix: AVOID,
+          fix,
         })
       }),
   },
@@ -155,7 +157,10 @@ export const LAYER2: Rows = [
         const near = own.filter(({ onLink }) => onLink).map(one => one.interface)
         if (near.length === 0 || near.some(name => interfaces.includes(name))) return []
         const summary = `${node} announces the address on ${interfaces.join(', ')}, but its subnet is on ${near[0]}`
-        return warn(summary, { node, fix: `add ${near[0]} to spec.interfaces of the L2Advertisement` })
+        return warn(summary, {
+          node,
+          fix: `add ${near[0]} to spec.interfaces of ${advertisementOf('L2Advertisement', subject)}`,
+        })
       }),
   },
   {
@@ -197,11 +202,9 @@ function filterAdvice(protocol: string, isTraced = false): string {
 
 type Cause = Details & { readonly why?: string }
 
-function otherHost(isGateway = false): Cause {
-  if (isGateway) return { fix: 'take the address out of the IPAddressPool, and let the Service have another one' }
-  return {
-    fix: 'give the other host another address or turn its proxy ARP off, or take this one out of the IPAddressPool',
-  }
+function otherHost(pool: string, isGateway = false): Cause {
+  if (isGateway) return { fix: `take the address out of ${pool}, and let the Service have another one` }
+  return { fix: `give the other host another address or turn its proxy ARP off, or take this one out of ${pool}` }
 }
 
 function answeringNode(node: string, ip: string, { probes }: ServiceSubject): Cause {

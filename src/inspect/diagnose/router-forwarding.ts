@@ -1,6 +1,8 @@
 /** Problems of BGP routers that get the route: test packets that nodes send to them do not come to the right node. */
+
 import { groupBy } from '../../core/sets.ts'
 import { shortList } from '../../core/words.ts'
+import { advertisementOf } from './advertisements.ts'
 import { type Candidate, fail, unknown, warn } from './check.ts'
 import { severity } from './clients.ts'
 import { announcingNodes, hasLocalPolicy, isInRange, layer2Nodes, type ServiceSubject, sourceRanges } from './facts.ts'
@@ -107,7 +109,9 @@ function aggregate(address: string, subject: ServiceSubject): Candidate[] {
   if (prefixes.length === 0 || prefixes.includes(`${address}/${address.includes(':') ? 128 : 32}`)) return []
   return [
     {
-      cause: `its import filter rejects the aggregate ${prefixes[0]} (aggregationLength of the BGPAdvertisement)`,
+      cause:
+        `its import filter rejects the aggregate ${prefixes[0]} ` +
+        `(aggregationLength of ${advertisementOf('BGPAdvertisement', subject)})`,
       test: 'the filter takes only longer prefixes',
     },
   ]

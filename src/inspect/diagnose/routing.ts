@@ -1,5 +1,7 @@
 /** Problems of a node's routes and neighbors, for which test packets do not leave it. */
+
 import type { Obstacle } from '../../speaker-api/index.ts'
+import { advertisementOf } from './advertisements.ts'
 import type { Details } from './check.ts'
 import type { ServiceSubject } from './facts.ts'
 import { endpointAt, type Loss, lossesOf, report, tracedIn } from './losses.ts'
@@ -35,6 +37,7 @@ function unrouted(
   const conf = to.includes(':') ? 'ipv6.conf.all' : `ipv4.conf.${from.replaceAll('.', '/')}`
   if (why === 'notForwarding')
     return [`${node} does not forward packets that arrive on ${from}`, { fix: `sysctl -w net.${conf}.forwarding=1` }]
+  const advertisement = advertisementOf('L2Advertisement', subject)
   if (why === 'reversePath')
     return [
       `rp_filter on ${node} drops packets from ${sender} that arrive on ${from}: its route to them is not by ${from}`,
@@ -43,7 +46,7 @@ function unrouted(
           `on ${node}, correct the route that ip route get ${sender} shows, or set net.${conf}.rp_filter=2` +
           (isAnswer || server
             ? ''
-            : `; if ${from} should not get them, leave it out of spec.interfaces of the L2Advertisement`),
+            : `; if ${from} should not get them, leave it out of spec.interfaces of ${advertisement}`),
       },
     ]
   if (why === 'noRoute') {
