@@ -113,6 +113,8 @@ const common = {
   speaker: speakerView,
   configuration: configStatus,
   refusedPackets: z.optional(z.array(refusedPacket)),
+  /** Speakers whose last probe by memberlist got no answer by UDP, and whose heartbeats do not arrive. */
+  failedProbes: z.optional(z.array(fields({ node: text, answersByTcp: flag }))),
 }
 
 /** The answer to `?service=NAMESPACE/NAME`. */

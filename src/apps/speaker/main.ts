@@ -87,7 +87,7 @@ async function compose(platform: Platform<SpeakerFlags>): Promise<Composition> {
   const { flags, log, metrics, kube, informers, recorder, namespace, pod, clock, random } = platform
   const node = flags['node-name']
   const exclusions = await readExclusions()
-  const { membership, refusedPackets, tasks: membershipTasks, heartbeatTask } = composeMembership(platform)
+  const { membership, troubles, tasks: membershipTasks, heartbeatTask } = composeMembership(platform)
   const responder = new LinuxLayer2Responder({
     worker: responderWorkerUrl,
     ...(heartbeatTask && { coScheduledTask: heartbeatTask }),
@@ -262,7 +262,7 @@ async function compose(platform: Platform<SpeakerFlags>): Promise<Composition> {
         announcing,
         config,
         bgp,
-        refusedPackets,
+        troubles,
         frrK8s: bgpSide.frrK8s,
         connections: linuxRouterWatch,
       }),

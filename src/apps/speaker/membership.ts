@@ -16,7 +16,7 @@ import {
 import { type Address, parseAddress } from '../../core/ip/index.ts'
 import type { Membership, Task } from '../../ports/index.ts'
 import { type Keyring, keyOf, type MemberlistConfig } from '../../protocols/memberlist/index.ts'
-import type { RefusedPacket } from '../../speaker-api/index.ts'
+import type { SpeakerState } from '../../speaker-api/index.ts'
 import { Fatal, type Platform } from '../daemon.ts'
 import { keepOf } from './caches.ts'
 import { readDuration, type SpeakerFlags } from './flags.ts'
@@ -27,9 +27,11 @@ const DEFAULT_ML_PORT = 7946
 /** Missing heartbeats count for at least this long although memberlist still reaches the node. */
 const TRUST_MS = 10_000
 
+export type MembershipTroubles = Pick<SpeakerState, 'refusedPackets' | 'failedProbes'>
+
 export interface ComposedMembership {
   readonly membership: Membership
-  readonly refusedPackets: () => RefusedPacket[]
+  readonly troubles: () => MembershipTroubles
   /** In order of their start. */
   readonly tasks: readonly Task[]
   /** The heartbeats, which run in the thread of the layer 2 responder. */
@@ -62,7 +64,7 @@ function flagThatNeedsMemberlist(flags: SpeakerFlags): string | undefined {
 export function composeMembership(platform: Platform<SpeakerFlags>): ComposedMembership {
   const { flags, log, metrics, informers, namespace, clock, random } = platform
   const labelSelector = flags['ml-labels']
-  if (!hasMembership(flags)) return { membership: disabledMembership(log), refusedPackets: () => [], tasks: [] }
+  if (!hasMembership(flags)) return { membership: disabledMembership(log), troubles: () => ({}), tasks: [] }
   const { address, port, heartbeatPort } = readEndpoint(flags)
   const text = flags['ml-bindaddr']
   const config = readMemberlistConfig(flags, log)
@@ -113,7 +115,11 @@ export function composeMembership(platform: Platform<SpeakerFlags>): ComposedMem
   const memberlistMetrics = new MemberlistMetrics(memberlist, metrics, clock, update => metrics.onScrape(update))
   return {
     membership,
-    refusedPackets: () => [...memberlist.refused.recent(), ...refused.recent()],
+    troubles() {
+      const refusedPackets = [...memberlist.refused.recent(), ...refused.recent()]
+      const failedProbes = memberlist.failedProbes()
+      return { ...(refusedPackets.length > 0 && { refusedPackets }), ...(failedProbes.length > 0 && { failedProbes }) }
+    },
     tasks: [memberlistMetrics, ...(secrets.length > 0 ? [reload] : []), orFatal(membership)],
     ...(heartbeatPort > 0 && { heartbeatTask: () => heartbeats.taskData() }),
   }

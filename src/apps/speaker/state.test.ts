@@ -34,7 +34,7 @@ function route(
     announcing,
     config,
     bgp: setup.bgp,
-    refusedPackets: () => [],
+    troubles: () => ({}),
     connections: WORKING,
     ...more,
   })
@@ -103,7 +103,7 @@ test('for an unknown Service the answer has no decision', async () => {
 
 test('the objects in force are served on request, refused packets always', async () => {
   const refusedPackets = [{ protocol: 'memberlist', code: 'BAD_KEY', from: '10.0.0.2' }] as const
-  const ask = route(new BgpSetup(), [], [], { refusedPackets: () => refusedPackets })
+  const ask = route(new BgpSetup(), [], [], { troubles: () => ({ refusedPackets: [...refusedPackets] }) })
   const answer = await ask('?service=default/web&generations=true')
   assert.deepEqual(answer.configuration.generations, { 'IPAddressPool ns/blue': '3' })
   assert.deepEqual(answer.refusedPackets, refusedPackets)

@@ -5,14 +5,15 @@ import type { ConfigLoader } from '../../control/shared/config/index.ts'
 import type { SpeakerController } from '../../control/speaker/announce/index.ts'
 import { type BgpProtocol, type Connections, correctionsOf } from '../../control/speaker/bgp/index.ts'
 import type { FrrK8sDaemon } from '../../control/speaker/frr-k8s/index.ts'
-import type { NeighborState, RefusedPacket, ServiceView, SpeakerState } from '../../speaker-api/index.ts'
+import type { NeighborState, ServiceView, SpeakerState } from '../../speaker-api/index.ts'
+import type { MembershipTroubles } from './membership.ts'
 
 export interface StateSources {
   readonly node: string
   readonly announcing: Pick<SpeakerController, 'view' | 'verdict'>
   readonly config: Pick<ConfigLoader, 'status' | 'generations'>
   readonly bgp: Pick<BgpProtocol, 'state' | 'views'>
-  readonly refusedPackets: () => readonly RefusedPacket[]
+  readonly troubles: () => MembershipTroubles
   /** In frr-k8s mode. */
   readonly frrK8s?: Pick<FrrK8sDaemon, 'awaitReports'>
   readonly connections: Connections
@@ -31,12 +32,11 @@ export function stateRoute(sources: StateSources): HttpHandler {
     const neighbors = bgp.state({ withRoutes: service === null })
     const corrections = correctionsOf(neighbors, sources.connections)
     const generations = query.get('generations') === 'true' ? config.generations() : undefined
-    const refusedPackets = sources.refusedPackets()
     const common = {
       node,
       speaker: announcing.view(),
       configuration: { ...config.status(), ...(generations && { generations: Object.fromEntries(generations) }) },
-      ...(refusedPackets.length > 0 && { refusedPackets }),
+      ...sources.troubles(),
     }
     if (service === null) {
       const corrected = neighbors.map(one => {

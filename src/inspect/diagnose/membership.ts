@@ -25,6 +25,8 @@ const SAME_KEY =
   'give all speakers the same key: see that each Pod mounts the Secret of memberlist, ' +
   'and restart those that started with another one'
 
+const PORTS = 'TCP and UDP 7946 and UDP 7947'
+
 const FLAGS = {
   lbClass: '--lb-class',
   ignoreExcludeLb: '--ignore-exclude-lb',
@@ -92,6 +94,36 @@ export const MEMBERSHIP: Rows = [
       if (why === undefined) return undefined
       return warn(`the speakers do not see each other: ${why}`, {
         fix: "give all speakers the same settings for memberlist, and each its Pod's address (status.podIP)",
+      })
+    },
+  },
+  {
+    code: 'memberlistUdpLost',
+    check: 'members',
+    seen: "a speaker's probes of another get an answer by TCP, and none by UDP",
+    unless: 'its heartbeats arrive',
+    anchor: GUIDE.layer2,
+    explains: ['twoOwners', 'membersUnseen', 'clientSendsElsewhere'],
+    service(subject) {
+      const { views } = subject.answers
+      const view = layer2Nodes(subject).length > 0 ? views.find(one => onlyByTcp(one).length > 0) : undefined
+      if (view === undefined) return undefined
+      const { node } = view
+      // Then the others take it for dead again and again, until it joins them by a connection of its own.
+      const isShutIn = views.some(
+        other =>
+          onlyByTcp(view).includes(other.node) &&
+          other.failedProbes?.some(probe => probe.node === node && !probe.answersByTcp),
+      )
+      const others = shortList(onlyByTcp(view))
+      if (isShutIn)
+        return fail(
+          `a filter drops what other speakers send to ${node}, so two nodes announce at times: ` +
+            `its speaker reaches those on ${others} by TCP, and they do not reach it`,
+          { fix: `let the firewall of ${node} pass ${PORTS}` },
+        )
+      return warn(`the speaker on ${node} reaches those on ${others} only by TCP, so failover is slow: UDP is lost`, {
+        fix: `let ${PORTS} pass between the nodes`,
       })
     },
   },
@@ -191,6 +223,10 @@ function whySplit(owners: readonly ServiceView[], { probes, answers }: ServiceSu
   }
 }
 
+function onlyByTcp({ failedProbes = [] }: ServiceView): string[] {
+  return failedProbes.filter(({ answersByTcp }) => answersByTcp).map(({ node }) => node)
+}
+
 function areSplit(views: readonly ServiceView[]): boolean {
   const answering = views.map(({ node }) => node)
   return views.some(({ speaker }) => unseenBy(speaker, answering))
@@ -209,7 +245,7 @@ function oddNode(views: readonly ServiceView[]): string | undefined {
 function openPorts(views: readonly ServiceView[]): string {
   const odd = oddNode(views)
   if (odd === undefined) return adviceAgainst('memberMissing')
-  return `let the firewall of ${odd} pass TCP and UDP 7946 and UDP 7947: the other speakers see each other`
+  return `let the firewall of ${odd} pass ${PORTS}: the other speakers see each other`
 }
 
 function foreignAddress(pods: readonly PodResource[]): string | undefined {

@@ -85,7 +85,7 @@ export const SETUP: Rows = [
   },
 ]
 
-/** `isFatal`: the process may be ready, and can still announce nothing. */
+/** `isFatal`: it fails even while the Service works, as the process announces nothing or is ended again and again. */
 type Rule = (pod: PodResource, gathered: Gathered) => (Fault & { readonly isFatal?: true }) | undefined
 
 function faultOf(pod: PodResource, rules: readonly Rule[], gathered: Gathered): ReturnType<Rule> {
@@ -104,7 +104,7 @@ function otherNamespace(pod: PodResource): Fault | undefined {
   }
 }
 
-function wrongProbe(pod: PodResource): Fault | undefined {
+function wrongProbe(pod: PodResource): ReturnType<Rule> {
   if (whyIdle(pod) === undefined) return undefined
   const container = containerOf(pod) ?? {}
   const served = healthPortOf(pod)
@@ -115,6 +115,7 @@ function wrongProbe(pod: PodResource): Fault | undefined {
     return {
       why: `the ${name} asks for ${path} at port ${number}, and the process serves /healthz and /readyz at ${served}`,
       fix: `correct the ${name} of container ${container.name}, or --health-probe-port`,
+      ...(name === 'livenessProbe' && { isFatal: true }),
     }
   }
   return undefined

@@ -25,7 +25,7 @@ import {
   type Source,
 } from './message/index.ts'
 import { Packets } from './packets.ts'
-import { Prober } from './prober.ts'
+import { type FailedProbe, Prober } from './prober.ts'
 import { Streams } from './streams.ts'
 import { incompatibility } from './versions.ts'
 
@@ -210,6 +210,10 @@ export class Memberlist {
 
   get health(): number {
     return this.#members.health
+  }
+
+  failedProbes(): FailedProbe[] {
+    return this.#prober.failedProbes()
   }
 
   /** Call it when `hasHeartbeat` may return something else. */

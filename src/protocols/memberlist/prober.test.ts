@@ -203,6 +203,21 @@ test('a node that answers over TCP or whose heartbeats arrive is not suspected',
   assert.equal(state('n2'), 'suspect')
 })
 
+test('a probe without an answer by UDP is kept until one comes, and not told while heartbeats arrive', () => {
+  setUp(1)
+  prober.start()
+  clock.advance(probeIntervalMs + probeTimeoutMs)
+  streams[0]!.done(true)
+  clock.advance(probeIntervalMs - probeTimeoutMs)
+  assert.deepEqual(prober.failedProbes(), [{ node: 'n2', answersByTcp: true }])
+  heartbeats.add('n2')
+  assert.deepEqual(prober.failedProbes(), [])
+  heartbeats.clear()
+  clock.advance(1)
+  prober.ack(2)
+  assert.deepEqual(prober.failedProbes(), [])
+})
+
 test('without TCP pings in the configuration, none is sent', () => {
   setUp(1, { ...FAST_LAN, disableTcpPings: true })
   prober.start()

@@ -22,6 +22,12 @@ export interface ProberOptions {
   readonly pingStream: (member: Member, ping: Ping, withinMs: number, done: (answered: boolean) => void) => void
 }
 
+export interface FailedProbe {
+  readonly node: string
+  /** Only UDP is lost. */
+  readonly answersByTcp: boolean
+}
+
 interface Pending {
   readonly ack: () => void
   readonly nack: () => void
@@ -45,6 +51,7 @@ export class Prober {
   readonly #options: ProberOptions
   readonly #pending = new Map<number, Pending>()
   readonly #timers = new Set<Timer>()
+  readonly #failed = new Map<string, FailedProbe>()
   #order: string[] = []
   #lastSeqNo = 0
   #busy = false
@@ -78,6 +85,11 @@ export class Prober {
     for (const timer of this.#timers) timer.cancel()
     this.#timers.clear()
     this.#pending.clear()
+  }
+
+  /** The members whose last probe got no answer by UDP, and whose heartbeats do not arrive. */
+  failedProbes(): FailedProbe[] {
+    return [...this.#failed.values()].filter(({ node }) => !this.#options.hasHeartbeat(node))
   }
 
   ack(sequence: number): void {
@@ -156,6 +168,7 @@ export class Prober {
         if (member !== undefined && !isGone(member) && member !== members.self) return member
       }
       members.reap()
+      for (const name of this.#failed.keys()) if (members.get(name) === undefined) this.#failed.delete(name)
       this.#order = shuffled(members.all(), random).map(({ name }) => name)
     }
     return undefined
@@ -179,6 +192,7 @@ export class Prober {
         })
     })
     const end = this.#after(intervalMs, () => {
+      this.#failed.set(target.name, { node: target.name, answersByTcp: answeredOverTcp })
       if (answeredOverTcp) this.#logTcpOnly(target)
       else this.#probeFailed(target, nacks, nacksExpected)
       finish()
@@ -189,6 +203,7 @@ export class Prober {
       this.#probeFinished()
     }
     const ack = () => {
+      this.#failed.delete(target.name)
       members.changeHealth(-1)
       finish()
     }

@@ -19,6 +19,13 @@ export const MEMBERSHIP: readonly Fault[] = [
     advises: /7946/,
   },
   {
+    name: 'the firewall of one node passes only TCP between the speakers',
+    provoke: scene => onOwner(scene, 'input', 'udp dport 7946-7947 drop'),
+    shows: logShows('speaker', /over TCP but UDP probes failed/),
+    status: 'warn',
+    says: /only by TCP/,
+  },
+  {
     name: 'another program has the port of memberlist',
     async provoke(scene) {
       const remove = await scene.create(localApp('swarm'))

@@ -13,7 +13,12 @@ import {
   type StreamPort,
   type Task,
 } from '../../../ports/index.ts'
-import { type Keyring, Memberlist, type MemberlistConfig } from '../../../protocols/memberlist/index.ts'
+import {
+  type FailedProbe,
+  type Keyring,
+  Memberlist,
+  type MemberlistConfig,
+} from '../../../protocols/memberlist/index.ts'
 import { followSpeakers, type Peers } from './discovery.ts'
 import { Joiner } from './joiner.ts'
 import { limited } from './limited.ts'
@@ -175,6 +180,10 @@ export class MemberlistMembership implements Task {
   /** Lifeguard's health score: 0 is healthy, higher means that this node gets answers too late. */
   get health(): number {
     return this.#list?.health ?? 0
+  }
+
+  failedProbes(): FailedProbe[] {
+    return this.#list?.failedProbes() ?? []
   }
 
   get joined(): boolean {
