@@ -143,7 +143,7 @@ export const CAPTURED_CONNECTIONS: Rows = [
     isSymptom: true,
     service(subject) {
       const { captured, client = 'a client' } = subject
-      if (!captured?.answers.length || connectionsIn(subject).length > 0) return undefined
+      if (!captured?.answers.length || hasClientArrived(subject)) return undefined
       if (captured.silent.some(({ node }) => announcingNodes(subject).includes(node))) return undefined
       const nodes = shortList(captured.answers.map(({ node }) => node))
       const summary = `no connection from ${client} arrived on ${nodes} within ${captured.seconds} s`
@@ -169,11 +169,8 @@ export const CAPTURED_CONNECTIONS: Rows = [
       const { captured } = subject
       if (captured === undefined) return undefined
       const announcing = announcingNodes(subject)
-      const works = firstWith('answered', subject).map(({ text, answer }) =>
-        pass(`${text}, and the answer leaves by ${answer!.answeredOn} of ${answer!.node}`, {
-          evidence: requestLines(subject),
-        }),
-      )
+      const served = howServed(subject)
+      const works = served === undefined ? [] : [pass(served, { evidence: requestLines(subject) })]
       const deaf = captured.silent.map(({ node, error }) => {
         const report = works.length > 0 && !announcing.includes(node) ? skipped : unknown
         return report(withReason(`the speaker on ${node} did not listen for the client`, error), { node })
@@ -188,6 +185,16 @@ export const CAPTURED_CONNECTIONS: Rows = [
 /** Whether a real client has got its answer. */
 export function isClientServed(subject: ServiceSubject): boolean {
   return firstWith('answered', subject).length > 0
+}
+
+/** Undefined if no real client has got its answer. */
+export function howServed(subject: ServiceSubject): string | undefined {
+  const [{ text, answer } = {}] = firstWith('answered', subject)
+  return answer && `${text}, and the answer leaves by ${answer.answeredOn} of ${answer.node}`
+}
+
+export function hasClientArrived(subject: ServiceSubject): boolean {
+  return connectionsIn(subject).length > 0
 }
 
 function filtersOn(node: string, client: string): string {
@@ -267,7 +274,7 @@ function settledRequests(subject: ServiceSubject) {
   const owners = layer2Nodes(subject)
   const hasListened = (owner: string) => subject.captured?.answers.some(({ node }) => node === owner)
   const isCertain = owners.length > 0 && owners.every(hasListened) && !isIncomplete(subject)
-  if (!isCertain || connectionsIn(subject).length > 0) return []
+  if (!isCertain || hasClientArrived(subject)) return []
   return requestsIn(subject).filter(({ seen }) => seen.some(({ ageMs }) => ageMs >= SETTLED_MS))
 }
 

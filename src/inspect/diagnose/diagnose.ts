@@ -2,7 +2,7 @@
 import { objectKey } from '../../core/object.ts'
 import { type ExplainOptions, explainService } from '../explain/index.ts'
 import type { Cluster } from '../source/index.ts'
-import { isClientServed } from './captured.ts'
+import { howServed } from './captured.ts'
 import { type Check, PHASES, type Phase, type Status, worstOf } from './check.ts'
 import type { ConfigSubject, Gathered, NodeSubject, PeerSubject, ServiceSubject } from './facts.ts'
 import { captureOn, outsideOf } from './outside.ts'
@@ -37,8 +37,12 @@ export function diagnoseService(
     explained: explanation.kind === 'explained' ? explanation : undefined,
   }
   const diagnosis = diagnosisOf(`Service ${key}`, cluster, row => (row.service ?? row.cluster)?.(subject))
-  if (probes === undefined || diagnosis.verdict.status !== 'pass' || isClientServed(subject)) return diagnosis
-  return { ...diagnosis, verdict: { ...diagnosis.verdict, fix: captureOn(subject), outside: outsideOf(subject) } }
+  const { verdict } = diagnosis
+  if (verdict.status !== 'pass') return diagnosis
+  const served = howServed(subject)
+  if (served !== undefined) return { ...diagnosis, verdict: { ...verdict, summary: `no problem was found: ${served}` } }
+  if (probes === undefined) return diagnosis
+  return { ...diagnosis, verdict: { ...verdict, fix: captureOn(subject), outside: outsideOf(subject) } }
 }
 
 /** What concerns every Service. */

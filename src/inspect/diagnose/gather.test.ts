@@ -190,24 +190,22 @@ test('--watch says how things are, then each change once, and outlasts speakers 
     'the Service has 192.0.2.10',
     'endpoint 10.0.0.1 on n2 is ready',
     'n1, by layer 2, announces it',
-    'n1, by BGP, does not announce it',
-    'the address is announced by layer 2 from at most one node',
     'the speaker on n2 does not answer: connection refused',
     'the speaker on n3 does not answer: connection refused',
     'endpoint 10.0.0.1 on n2 is gone',
-    'c controller is gone',
+    'container controller of Pod c is gone',
     'the speaker on n1 does not answer: connection refused',
     'the cluster cannot be asked: cannot get services',
     'the cluster answers again',
-    'the speaker on n1 answers',
+    'the speaker on n1 answers: it does not announce it',
     'n1, by layer 2, does not announce it: another node comes first',
     'the Service does not exist',
   ])
   assert.equal(changes.length, 6)
   assert.deepEqual(unknown, [
-    'the speaker on n2 does not answer, so it is not known what it announces',
-    'the speaker on n3 does not answer, so it is not known what it announces',
-    'no speaker answers, so it is not known which nodes announce it',
+    'at times the speaker on n2 did not answer, so it is not known what it announced then',
+    'at times the speaker on n3 did not answer, so it is not known what it announced then',
+    'at times no speaker answered, so it is not known which nodes announced it then',
     'the cluster could not be asked for some time, so it is not known what changed meanwhile',
   ])
 })
@@ -218,5 +216,7 @@ test('--watch knows all while the speakers answer, and not who announces if the 
   const watch = () => watchService(live, 'default/web', ignore, async () => false)
   assert.deepEqual(await watch(), { changes: [], unknown: [] })
   live.refuse('FORBIDDEN', 'pods')
-  assert.deepEqual((await watch()).unknown, ['no speaker answers, so it is not known which nodes announce it'])
+  assert.deepEqual((await watch()).unknown, [
+    'at times no speaker answered, so it is not known which nodes announced it then',
+  ])
 })

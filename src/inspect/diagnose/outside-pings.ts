@@ -1,7 +1,7 @@
 /** Problems outside the cluster, which pings from the Service's address to the client or the gateway show. */
 import { groupBy } from '../../core/sets.ts'
 import type { Rejection } from '../../ports/index.ts'
-import { isClientServed } from './captured.ts'
+import { hasClientArrived, isClientServed } from './captured.ts'
 import { type Candidate, fail, pass, unknown } from './check.ts'
 import { layer2Nodes, type ServiceSubject } from './facts.ts'
 import { macOfAddress, protocolOf } from './neighbor-answers.ts'
@@ -64,7 +64,7 @@ export const OUTSIDE_PINGS: Rows = [
     service: subject =>
       unreturned(subject).flatMap(trips => {
         const isKnown = trips.some(({ answersNode }) => answersNode) || routingErrors(trips, subject).length > 0
-        if (subject.client === undefined || isKnown) return []
+        if (subject.client === undefined || isKnown || hasListened(subject)) return []
         const { host, address } = trips[0]!
         return unknown(`the client ${host} answers neither pings nor a test connection from ${address}`, {
           fix: 'repeat this with --wait-for-client, and connect from it',
@@ -80,15 +80,21 @@ export const OUTSIDE_PINGS: Rows = [
     code: 'portUnconfirmed',
     check: 'client-port',
     seen: "`--client` replies to a ping from the Service's address, and its reset of a test connection does not arrive",
-    unless: 'a real connection of it was seen to work',
+    unless: 'a real connection of it was seen to arrive',
     anchor: GUIDE.traffic,
     service(subject) {
       const silent = portWithoutReset(subject)
-      if (silent === undefined || returnedTrips(subject).length === 0 || isClientServed(subject)) return undefined
+      if (silent === undefined || returnedTrips(subject).length === 0 || hasClientArrived(subject)) return undefined
       const { source, address, port } = silent
       const summary =
         `the client ${source} reaches ${address} by ping, and not in a test of TCP port ${port}: ` +
         'a firewall or access list may drop that port'
+      if (hasListened(subject))
+        return unknown(summary, {
+          fix:
+            'no SYN of it has arrived either: if you have connected, ' +
+            `let the filters of routers, switches and the client pass TCP to ${address} port ${port}`,
+        })
       return unknown(summary, {
         fix: 'repeat this with --wait-for-client, and connect from it',
         candidates: [
@@ -106,6 +112,10 @@ export const OUTSIDE_PINGS: Rows = [
       ),
   },
 ]
+
+function hasListened({ captured }: ServiceSubject): boolean {
+  return (captured?.answers.length ?? 0) > 0
+}
 
 /** One for each address. */
 export function returnedTrips(subject: ServiceSubject): RoundTrip[] {

@@ -35,7 +35,7 @@ async function waited(connectsAtMs: number, views = VIEWS) {
 
 test('the user is asked once the speakers listen, and an earlier release is not asked again', async () => {
   const { steps, captured } = await waited(Number.POSITIVE_INFINITY)
-  const request = `Connect to ${IP}, port 80, from the client now. Waiting for 10 s.`
+  const request = `Connect to ${IP}, port 80, from the client now. Waiting up to 10 s.`
   assert.deepEqual([...new Set(steps)], ['start n1,n2,n3', request, 'read n1,n2', 'stop n1,n2'])
   assert.deepEqual(captured?.silent, [{ node: 'n3', error: 'it is of an earlier release' }])
   assert.equal(captured.seconds, 10)

@@ -38,7 +38,7 @@ export async function waitForClient(
   }
   let seen = await askSpeakers('start', answers.views)
   const startMs = clock.monotonic()
-  if (seen.length > 0) ask(`Connect to ${target} from ${client ?? 'the client'} now. Waiting for ${forMs / 1000} s.`)
+  if (seen.length > 0) ask(`Connect to ${target} from ${client ?? 'the client'} now. Waiting up to ${forMs / 1000} s.`)
   while (seen.length > 0 && !isOver(seen, client, forMs - (clock.monotonic() - startMs))) {
     await sleep(clock, ASK_EVERY_MS)
     seen = await askSpeakers('read', seen)

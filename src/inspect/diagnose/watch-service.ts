@@ -1,13 +1,16 @@
 /** Looks at a Service again and again, and says what changes. */
 import { endpointSlices, pods, SERVICE_NAME_LABEL, services } from '../../api/index.ts'
 import { factOf, ifReadable, type LiveCluster } from '../source/index.ts'
-import { type Change, changesBetween, firstLines, type Observation, observe, unknownIn } from './watch.ts'
+import { type Change, changesBetween, comesAndGoes, firstLines, type Observation, observe, unknownIn } from './watch.ts'
 
 export interface Watched {
   readonly changes: readonly Change[]
   /** What could not be seen, for all of the time or a part of it. */
   readonly unknown: readonly string[]
 }
+
+/** A node that is cut off must not hold up the news of the others. */
+const GRACE_MS = 3000
 
 const LOST = 'the cluster could not be asked for some time, so it is not known what changed meanwhile'
 
@@ -34,9 +37,7 @@ export async function watchService(
     const found = changesBetween(before, after)
     for (const { text } of found) say(text)
     changes.push(...found)
-    const lasting = [...before].filter(
-      ([about, { kind }]) => !['endpoints', 'pods'].includes(kind) && !after.has(about),
-    )
+    const lasting = [...before].filter(([about, { kind }]) => !comesAndGoes(kind) && !after.has(about))
     before = new Map([...lasting, ...after])
   }
   return { changes, unknown: [...unknown] }
@@ -52,6 +53,6 @@ async function lookAt(live: LiveCluster, key: string): Promise<Observation> {
     ifReadable(kube.list(pods, { namespace: live.namespace })),
   ])
   if (service.error && service.state !== 'missing') throw service.error
-  const answers = await speakers.aboutService(key, found)
+  const answers = await speakers.withGrace(GRACE_MS).aboutService(key, found)
   return observe({ service: service.value, endpointSlices: slices, pods: found, answers })
 }

@@ -44,7 +44,7 @@ test('another node announces, a session flaps, a speaker restarts', () => {
     'n1, by layer 2, does not announce it',
     'n2, by layer 2, announces it',
     'the session of n2 with tor is idle',
-    's1 speaker was restarted once',
+    'container speaker of Pod s1 was restarted once',
   ])
   assert.deepEqual(summaryOfChanges(changesBetween(before, after)), [
     '2 nodes that began or ceased to announce',
@@ -77,10 +77,13 @@ test('the Service loses its address, and is deleted with the Pod of a speaker', 
     observe({ service: resource as ServiceResource, endpointSlices: [], pods: [], answers: { views: [], silent: [] } })
   assert.deepEqual(texts(only(service('web')), at([], { slices: [] })), [
     'the Service has 192.0.2.10',
-    's1 speaker was never restarted (new)',
+    'container speaker of Pod s1 exists (new)',
   ])
   assert.deepEqual(texts(only(), only(service('web'))), ['the Service has no address'])
-  assert.deepEqual(texts(at([], { slices: [] }), only()), ['the Service does not exist', 's1 speaker is gone'])
+  assert.deepEqual(texts(at([], { slices: [] }), only()), [
+    'the Service does not exist',
+    'container speaker of Pod s1 is gone',
+  ])
 })
 
 const seen = (views: ServiceView[]) =>
@@ -106,7 +109,7 @@ test('a second node announces, because it has lost the owner', () => {
     'the address is announced by layer 2 from n1 and n2 at once',
   ])
   const changes = [...changesBetween(seen(VIEWS), split), ...changesBetween(split, seen(VIEWS))]
-  assert.equal(changes.at(-1)?.text, 'the address is announced by layer 2 from at most one node')
+  assert.equal(changes.at(-1)?.text, 'the address is no longer announced by layer 2 from several nodes')
   assert.deepEqual(summaryOfChanges(changes), [
     '1 node that began or ceased to announce (2 changes)',
     '1 address that several nodes announced at once (2 changes)',
@@ -119,5 +122,19 @@ test('at first it names the speakers that do not answer, and without any it does
     'the speaker on n1 does not answer: no answer',
     'no speaker answers, so it is not known which nodes announce it',
   ])
-  assert.equal(firstLines(at([view('n1', true)])).at(-1), 'the address is announced by layer 2 from at most one node')
+})
+
+test('at first it names only the nodes that announce, or says that there is none', () => {
+  assert.deepEqual(firstLines(seen(VIEWS)).slice(1), ['n1, by layer 2, announces it'])
+  assert.deepEqual(firstLines(seen([aView('n1')])).slice(1), ['no speaker that answers announces it'])
+})
+
+test('a speaker that answers for the first time, or again, says what it announces', () => {
+  const after = at([view('n1', true), view('n2', false)])
+  assert.deepEqual(texts(at([view('n2', false)]), after), [
+    'the speaker on n1 answers (new): it announces it by layer 2 and BGP',
+  ])
+  assert.deepEqual(texts(at([view('n1', true)], { silent: ['n2'] }), after), [
+    'the speaker on n2 answers: it announces it by BGP',
+  ])
 })

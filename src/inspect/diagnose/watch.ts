@@ -8,6 +8,7 @@ import {
 } from '../../api/index.ts'
 import { groupBy } from '../../core/sets.ts'
 import { counted, shortList, times } from '../../core/words.ts'
+import type { ServiceView } from '../../speaker-api/index.ts'
 import { type Answers, speakerNodes } from '../source/index.ts'
 import type { Decision } from './facts.ts'
 
@@ -35,6 +36,8 @@ const KINDS = {
 } as const
 
 const ANSWERS = 'answers'
+const ONE_OWNER = 'is no longer announced by layer 2 from several nodes'
+const DOES_NOT_ANNOUNCE = 'does not announce it'
 
 export interface Observed {
   readonly service: ServiceResource | undefined
@@ -57,7 +60,7 @@ export function observe({ service, endpointSlices, pods, answers: { views, silen
     for (const { addresses, nodeName = 'an unknown node', canServe } of parseEndpoints(slice))
       add(`endpoint ${addresses[0]} on ${nodeName}`, 'endpoints', canServe ? 'is ready' : 'is not ready')
   for (const { node, speaker, verdict, sessions } of views) {
-    add(`the speaker on ${node}`, 'speakers', ANSWERS)
+    facts.set(`the speaker on ${node}`, { kind: 'speakers', is: ANSWERS, why: verdict && announcedBy(verdict) })
     if (verdict === undefined) continue
     const unseen = [...(speakerNodes(pods) ?? [])].filter(other => speaker.members?.includes(other) === false)
     facts.set(`${node}, by layer 2,`, announcing(verdict.layer2, unseen))
@@ -66,13 +69,23 @@ export function observe({ service, endpointSlices, pods, answers: { views, silen
       add(`the session of ${node} with ${peer}`, 'sessions', `is ${state}${why === undefined ? '' : `: ${why}`}`)
   }
   const owners = views.filter(({ verdict }) => verdict?.layer2.announces).map(({ node }) => node)
-  const together = owners.length > 1 ? `from ${owners.join(' and ')} at once` : 'from at most one node'
-  if (views.length > 0) add('the address', 'owners', `is announced by layer 2 ${together}`)
+  const together = owners.length > 1 ? `is announced by layer 2 from ${owners.join(' and ')} at once` : ONE_OWNER
+  if (views.length > 0) add('the address', 'owners', together)
   for (const { node, error } of silent) add(`the speaker on ${node}`, 'speakers', `does not answer: ${error}`)
-  for (const { metadata, status } of pods)
+  for (const { metadata, spec, status } of pods)
     for (const { name, restartCount } of status?.containerStatuses ?? [])
-      add(`${metadata.name} ${name}`, 'pods', `was ${times(restartCount, 'restarted')}`)
+      add(
+        `container ${name} of Pod ${metadata.name}${spec?.nodeName ? ` on ${spec.nodeName}` : ''}`,
+        'pods',
+        restartCount === 0 ? 'exists' : `was ${times(restartCount, 'restarted')}`,
+      )
   return facts
+}
+
+/** A speaker that answers again may announce as before, which would be no change. */
+function announcedBy({ layer2, bgp }: NonNullable<ServiceView['verdict']>): string {
+  const protocols = [...(layer2.announces ? ['layer 2'] : []), ...(bgp.announces ? ['BGP'] : [])]
+  return protocols.length === 0 ? `it ${DOES_NOT_ANNOUNCE}` : `it announces it by ${protocols.join(' and ')}`
 }
 
 /** `unseen`: the nodes whose speakers it does not see. A node that has died cannot give a reason of its own. */
@@ -81,22 +94,26 @@ function announcing({ node, announces, reasons }: Omit<Decision, 'by'>, unseen: 
     ...reasons.filter(({ code }) => code !== 'notOwner').map(({ message }) => message),
     ...(unseen.length > 0 ? [`it does not see the speakers on ${shortList(unseen)}`] : []),
   ].join('; ')
-  return { kind: 'announcing', is: announces ? 'announces it' : 'does not announce it', why, thing: node }
+  return { kind: 'announcing', is: announces ? 'announces it' : DOES_NOT_ANNOUNCE, why, thing: node }
 }
 
-/** What the user is told at first. Speakers that answer and containers are left out. */
+/** What the user is told at first. Containers, and what is as usual, are left out. */
 export function firstLines(facts: Observation): string[] {
-  const shown = [...facts].filter(([, { kind, is }]) => kind !== 'pods' && is !== ANSWERS)
-  return [...shown.map(([about, { is }]) => `${about} ${is}`), ...(knowsAnnouncers(facts) ? [] : [NO_SPEAKER])]
+  const shown = [...facts].filter(
+    ([, { kind, is }]) => kind !== 'pods' && ![ANSWERS, ONE_OWNER, DOES_NOT_ANNOUNCE].includes(is),
+  )
+  const lines = shown.map(([about, { is }]) => `${about} ${is}`)
+  if (shown.some(([, { kind }]) => kind === 'announcing')) return lines
+  return [...lines, knowsAnnouncers(facts) ? 'no speaker that answers announces it' : NO_SPEAKER]
 }
 
 const NO_SPEAKER = 'no speaker answers, so it is not known which nodes announce it'
 
 /** What may change without being seen. */
 export function unknownIn(facts: Observation): string[] {
-  if (!knowsAnnouncers(facts)) return [NO_SPEAKER]
+  if (!knowsAnnouncers(facts)) return ['at times no speaker answered, so it is not known which nodes announced it then']
   const silent = [...facts].filter(([, { kind, is }]) => kind === 'speakers' && is !== ANSWERS)
-  return silent.map(([about]) => `${about} does not answer, so it is not known what it announces`)
+  return silent.map(([about]) => `at times ${about} did not answer, so it is not known what it announced then`)
 }
 
 function knowsAnnouncers(facts: Observation): boolean {
@@ -110,18 +127,22 @@ export interface Change {
   readonly text: string
 }
 
+/** Facts of other kinds are only missing while a speaker does not answer. */
+export function comesAndGoes(kind: Fact['kind']): boolean {
+  return kind === 'endpoints' || kind === 'pods'
+}
+
 /** Facts that are missing because a speaker does not answer are unknown, and not changes. */
 export function changesBetween(before: Observation, after: Observation): Change[] {
   const changes: Change[] = []
   for (const [about, { kind, is, why, thing = about }] of after) {
     const was = before.get(about)?.is
-    const isNew = was === undefined && (kind === 'endpoints' || kind === 'pods')
+    const isNew = was === undefined && (comesAndGoes(kind) || kind === 'speakers')
     if (isNew || (was !== undefined && was !== is))
       changes.push({ kind, thing, text: `${about} ${is}${isNew ? ' (new)' : ''}${why ? `: ${why}` : ''}` })
   }
   for (const [about, { kind }] of before)
-    if (!after.has(about) && (kind === 'endpoints' || kind === 'pods'))
-      changes.push({ kind, thing: about, text: `${about} is gone` })
+    if (!after.has(about) && comesAndGoes(kind)) changes.push({ kind, thing: about, text: `${about} is gone` })
   return changes
 }
 

@@ -133,6 +133,7 @@ async function aboutService(words: readonly string[], values: Values): Promise<n
   const client = values.client === undefined ? undefined : clientOf(values.client)
   const waiting = values['wait-for-client'] ? waitingFor(values.for ?? WAIT_FOR_CLIENT) : undefined
   const probe = passive ? undefined : { client, anyEndpoint: values['any-endpoint'] }
+  if (waiting && process.stderr.isTTY) waiting.ask('Checking the cluster first. Do not connect yet.')
   const source = await openSource(values, subject.installation)
   return await reportOn(subject, source, values.output, 'diagnoses', async key => {
     const gathered = { ...(await source.gather(key, passive ? 'never' : 'always', probe)), client }
