@@ -236,6 +236,8 @@ export const routerTests = fields({
   node: text,
   routers: z.array(routerTest),
   bfd: z.array(bfdTest),
+  /** In the modes with FRR: the routers to which FRR or another program on the node has a lasting connection. */
+  connected: z.optional(texts),
   /** The node's routes to these routers. Absent in earlier releases. */
   reach: z.optional(z.array(reach)),
 })

@@ -109,6 +109,8 @@ export const reach = fields({
   interface: text,
   /** Absent if the address is on the link. */
   gateway: z.optional(text),
+  /** For a client whose route has another gateway. */
+  defaultGateway: z.optional(text),
   /** The gateway, or else the host itself, answers neither a ping nor ARP or NDP. */
   isNextHopMissing: z.optional(flag),
   answersPing: z.optional(flag),

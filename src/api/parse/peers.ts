@@ -127,7 +127,8 @@ function plainFields(spec: Spec) {
 function checkProfile(name: string, { bfdProfile }: Spec, profiles: PeerReferences['profiles'], on: ObjectReport) {
   if (!bfdProfile || profiles === undefined || profiles.has(bfdProfile)) return
   const message = `peer ${name} referencing non existing bfd profile ${bfdProfile}`
-  on.error({ path: 'spec.bfdProfile', message, transient: true })
+  const hint = `create the BFDProfile ${bfdProfile}, or correct spec.bfdProfile`
+  on.error({ path: 'spec.bfdProfile', message, hint, transient: true })
 }
 
 function checkAsNumbers({ myASN, peerASN, dynamicASN, ebgpMultiHop }: Spec, on: ObjectReport): void {

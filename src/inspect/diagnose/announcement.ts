@@ -151,7 +151,7 @@ function whyNodesRefuse({ code, nodes, others }: Refusal, subject: ServiceSubjec
   if (!Object.hasOwn(LABELS_AND_CONDITIONS, code)) return undefined
   const names = shortList(nodes)
   const cause = `${nodes.length === 1 ? `Node ${names} has` : `Nodes ${names} have`} ${LABELS_AND_CONDITIONS[code]}`
-  const fix = adviceAgainst(code)
+  const fix = code === 'nodeNetworkUnavailable' ? adviceOnCondition(nodes[0]!, subject) : adviceAgainst(code)
   if (others.includes('noLocalEndpoints'))
     return {
       why: `${cause}, and no other node has an endpoint`,
@@ -163,6 +163,13 @@ function whyNodesRefuse({ code, nodes, others }: Refusal, subject: ServiceSubjec
     why: `${cause}, and ${limited} selects no other`,
     fix: `let spec.nodeSelectors of ${limited} select another node, or ${fix}`,
   }
+}
+
+function adviceOnCondition(name: string, { cluster }: ServiceSubject): string {
+  const node = cluster.snapshot.nodes?.find(({ metadata }) => metadata.name === name)
+  const { reason = 'NetworkUnavailable' } =
+    node?.status?.conditions?.find(({ type }) => type === 'NetworkUnavailable') ?? {}
+  return `repair the CNI, which reports ${reason}; if a former CNI has left the condition, remove it from the Node`
 }
 
 /** With policy Local, a Pod that is ready on a node that may not announce does not help. */

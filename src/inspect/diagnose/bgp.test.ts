@@ -110,7 +110,7 @@ testPhase('bgp-advertise', [
   [
     'the node has no peer',
     () => withSessions([]),
-    `fail sessions: on n1, the Service has no BGPPeer, ${NO_ROUTER}`,
+    `fail sessions: on n1, no BGPPeer applies, ${NO_ROUTER}`,
     /^next: create a BGPPeer that selects the node/,
   ],
   [

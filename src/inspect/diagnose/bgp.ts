@@ -36,7 +36,7 @@ export const BGP: Rows = [
         .filter(view => view.sessions.length === 0 && !lacksFamily(view))
         .map(({ node }) => ({
           node,
-          what: 'the Service has no BGPPeer',
+          what: 'no BGPPeer applies',
           ...whyNoPeer(node, subject.cluster),
         }))
       return report(troubles, subject)

@@ -19,6 +19,8 @@ export const VALIDATE = 'metallbctl validate --live shows what is wrong, and whe
 const CORRECT = 'correct the objects above'
 const CATCH_UP = 'if this lasts, see whether the speaker reaches the API server: its log has "apiServerLost"'
 
+const FIELDS_THAT_MUST_AGREE = 'asn and id in spec.bgp.routers, and the settings of each neighbor that both have'
+
 /** The kinds that make up the configuration, by their plural names. */
 export const CONFIGURATION_KINDS = [
   'ipaddresspools',
@@ -48,11 +50,15 @@ export const CONFIGURATION: Rows = [
     anchor: GUIDE.configuration,
     explains: ['configurationRefused', ...EFFECTS],
     sparesTraffic: true,
-    service({ explanation, cluster }) {
+    service({ explanation, cluster, answers: { views } }) {
       if (explanation.kind !== 'invalid configuration') return undefined
       const { kind, name, path, message, hint } = explanation.problems[0]!
       const what = `${path ? `${path} of ` : ''}${kind} ${name}`
-      const summary = `${what} is not valid, so the last valid configuration stays in force: ${lastLinkOf(message)}`
+      const hasNone = views.some(({ configuration }) => configuration.refused && configuration.since === undefined)
+      const effect = hasNone
+        ? 'restarted speakers have no configuration'
+        : 'the last valid configuration stays in force'
+      const summary = `${what} is not valid, so ${effect}: ${lastLinkOf(message)}`
       // What it names may exist in another namespace.
       const fix = [hint ?? `correct ${what}`, misplacedReasons(cluster)[0]?.message, VALIDATE]
         .filter(Boolean)
@@ -204,7 +210,7 @@ function adviceOnRefusal(refused: string, { cluster, clues: { frrAdditions } = {
   const names = namesOf(frrAdditions)
   return names === undefined
     ? `${VALIDATE}; FRRConfigurations of your own must agree with MetalLB's: kubectl get frrconfigurations -A`
-    : `look for that in ${names}, which frr-k8s merges with MetalLB's; otherwise ${VALIDATE}`
+    : `let ${names} agree with the BGPPeers, as frr-k8s merges them: ${FIELDS_THAT_MUST_AGREE}`
 }
 
 /** Only the daemons read Secrets, so `validate` would find nothing. */

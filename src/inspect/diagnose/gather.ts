@@ -1,4 +1,5 @@
 /** Gathers from a running cluster what is needed to explain and diagnose a Service. */
+
 import {
   bfdProfiles,
   bgpAdvertisements,
@@ -39,6 +40,7 @@ import { type Gathered, slicesOf } from './facts.ts'
 import { podEndpoints } from './pod-endpoints.ts'
 import { probePath } from './probe-path.ts'
 import { cluesAboutFrrK8s, withFrrK8sPods } from './read-frr-k8s.ts'
+import { lacksHostNetwork } from './setup.ts'
 import type { Reading } from './workloads.ts'
 
 export interface ProbeOptions {
@@ -130,7 +132,16 @@ async function withTests(live: LiveCluster, gathered: Gathered, key: string, pro
   const fresh = down.length === 0 ? answers : await speakers.aboutService(key, pods, { generations: true })
   const { nodes, peers } = snapshot
   const tracing = { slices: slicesOf({ key, cluster }), id: Math.round(live.clock.monotonic() * 1000) }
-  const probes = await probePath(key, probe.client, fresh, { speakers, pods, nodes, peers, endpoints, ...tracing })
+  // A speaker in a network of its own would report that network as the node's.
+  const testers = pods.filter(pod => !lacksHostNetwork(pod))
+  const probes = await probePath(key, probe.client, fresh, {
+    speakers,
+    pods: testers,
+    nodes,
+    peers,
+    endpoints,
+    ...tracing,
+  })
   return { ...gathered, answers: fresh, clues: joined(gathered.clues, frr, routers), probes }
 }
 

@@ -5,7 +5,15 @@ import type { Connection, NodeFacts, ProbeAnswer } from '../../speaker-api/index
 import { MTU_ADVICE } from './advice.ts'
 import { type Details, type Finding, fail, pass, skipped, unknown, warn } from './check.ts'
 import { entries } from './clients.ts'
-import { announcingNodes, endpointNodes, hasLocalPolicy, noAnnouncer, notProbed, type ServiceSubject } from './facts.ts'
+import {
+  addressesOf,
+  announcingNodes,
+  endpointNodes,
+  hasLocalPolicy,
+  noAnnouncer,
+  notProbed,
+  type ServiceSubject,
+} from './facts.ts'
 import { differingMtus } from './interfaces.ts'
 import { isFollowed, lossesOf } from './losses.ts'
 import type { Attempt } from './probers.ts'
@@ -50,11 +58,11 @@ export const NODE: Rows = [
     anchor: GUIDE.traffic,
     explains: DROPPED,
     service: subject => [
-      ...entries(subject).flatMap(forwardingOff),
+      ...entries(subject).flatMap(facts => forwardingOff(facts, addressesOf(subject))),
       // It hurts only if packets of other nodes do not reach its Pods, which this then explains.
       ...(subject.probes?.answers ?? [])
         .filter(({ node }) => endpointNodes(subject).includes(node) && !announcingNodes(subject).includes(node))
-        .flatMap(forwardingOff)
+        .flatMap(facts => forwardingOff(facts, addressesOf(subject)))
         .map((found): Finding => ({ ...found, status: 'warn' })),
     ],
     node: ({ facts }) => (facts === undefined || facts instanceof Error ? undefined : forwardingOff(facts)),
@@ -206,17 +214,20 @@ export function mtuAdvice(subject: ServiceSubject): string {
   return sizes === undefined ? MTU_ADVICE : `give the nodes the same MTU: it is ${sizes}`
 }
 
-function forwardingOff({ node, interfaces }: NodeFacts): Finding[] {
+/** The speaker does not say which family it is, so the advice has that of each address. */
+function forwardingOff({ node, interfaces }: NodeFacts, addresses: readonly string[] = []): Finding[] {
+  const [hasIpv4, hasIpv6] = [addresses.some(ip => !ip.includes(':')), addresses.some(ip => ip.includes(':'))]
+  const packets = hasIpv6 && !hasIpv4 ? 'IPv6 packets' : 'packets'
   return interfaces
     .filter(({ isForwarding }) => !isForwarding)
-    .map(({ name }) =>
-      fail(`${node} does not forward packets that arrive on ${name}`, {
+    .map(({ name }) => {
+      const ipv4 = ['net.ipv4.ip_forward=1', `net.ipv4.conf.${name.replaceAll('.', '/')}.forwarding=1`]
+      const settings = [...(hasIpv4 || !hasIpv6 ? ipv4 : []), ...(hasIpv6 ? ['net.ipv6.conf.all.forwarding=1'] : [])]
+      return fail(`${node} does not forward ${packets} that arrive on ${name}`, {
         node,
-        fix:
-          `on ${node}, run sysctl -w net.ipv4.ip_forward=1 net.ipv4.conf.${name.replaceAll('.', '/')}.forwarding=1 ` +
-          '(IPv6: net.ipv6.conf.all.forwarding=1), and keep that in /etc/sysctl.d',
-      }),
-    )
+        fix: `on ${node}, run sysctl -w ${settings.join(' ')}, and keep that in /etc/sysctl.d`,
+      })
+    })
 }
 
 function tcpEndpoints({ connections }: ProbeAnswer): Connection[] {

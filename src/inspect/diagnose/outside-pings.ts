@@ -8,6 +8,7 @@ import { macOfAddress, protocolOf } from './neighbor-answers.ts'
 import { nodeWith } from './probers.ts'
 import type { RoundTrip } from './round-trips.ts'
 import { GUIDE, type Rows } from './row.ts'
+import { withReason } from './sentence.ts'
 import { portWithoutReset, resetsOf } from './way-back.ts'
 
 /** A router that only forbids a ping may let connections pass. */
@@ -65,10 +66,18 @@ export const OUTSIDE_PINGS: Rows = [
       unreturned(subject).flatMap(trips => {
         const isKnown = trips.some(({ answersNode }) => answersNode) || routingErrors(trips, subject).length > 0
         if (subject.client === undefined || isKnown || hasListened(subject)) return []
-        const { host, address } = trips[0]!
-        return unknown(`the client ${host} answers neither pings nor a test connection from ${address}`, {
+        const { node, host, address } = trips[0]!
+        const { gateway, defaultGateway } = wayToClient(node, subject) ?? {}
+        const detour = defaultGateway && `${node} sends to it via ${gateway}, not its default gateway ${defaultGateway}`
+        const wrongRoute = {
+          cause: `that route, static or learnt by BGP, is wrong, and ${gateway} does not forward the answers`,
+          test: `traceroute ${host} on ${node} ends there`,
+        }
+        const summary = `the client ${host} answers neither pings nor a test connection from ${address}`
+        return unknown(withReason(summary, detour), {
           fix: 'repeat this with --wait-for-client, and connect from it',
           candidates: [
+            ...(detour ? [wrongRoute] : []),
             { cause: 'a firewall on it or in front of it ignores the tests', test: 'its connection works' },
             { cause: 'a router has no route back to it, or drops the answers', test: 'its SYN arrives' },
             { cause: `it is off, or has no way to ${address}`, test: 'nothing arrives' },
@@ -136,13 +145,16 @@ function byAddress({ probes }: ServiceSubject): RoundTrip[][] {
 }
 
 /** Routers send few ICMP errors, so these come from the probe's first ping. A node's own kernel sends them too. */
-function routingErrors(trips: readonly RoundTrip[], { probes, cluster }: ServiceSubject) {
+function routingErrors(trips: readonly RoundTrip[], subject: ServiceSubject) {
   return trips.flatMap(({ node, host }) => {
-    const { reach = [] } = probes!.answers.find(answer => answer.node === node)!
-    const { error } = reach.find(({ to }) => to === 'client') ?? {}
-    if (error === undefined || nodeWith(error.from, cluster.snapshot.nodes) !== undefined) return []
+    const { error } = wayToClient(node, subject) ?? {}
+    if (error === undefined || nodeWith(error.from, subject.cluster.snapshot.nodes) !== undefined) return []
     return ROUTING_ERRORS[error.kind] === undefined ? [] : { node, host, ...error }
   })
+}
+
+function wayToClient(node: string, { probes }: ServiceSubject) {
+  return probes!.answers.find(answer => answer.node === node)!.reach?.find(({ to }) => to === 'client')
 }
 
 function nameOf({ host }: RoundTrip, { client }: ServiceSubject): string {
@@ -178,8 +190,8 @@ function candidatesFor({ node, host, address }: RoundTrip, subject: ServiceSubje
     return [...first, ...(isNear ? [triangle] : []), unrouted, taken, filtered]
   }
   const wrongEntry = {
-    cause: `${isNear ? 'its' : "its router's"} ${protocolOf(address)} entry for ${address} is static, old or missing`,
-    test: `ip neighbor show ${address} there does not have ${macOfAddress(address, subject)}`,
+    cause: `${isNear ? 'its' : "its router's"} ${protocolOf(address)} entry for ${address} is static, old or failed`,
+    test: `ip neighbor show ${address} there has an entry without ${macOfAddress(address, subject)}`,
   }
   const misrouted = { cause: 'a router on the way has a wrong route or none', test: `traceroute ${address} ends early` }
   return [...first, wrongEntry, taken, ...(isNear ? [] : [misrouted]), filtered]

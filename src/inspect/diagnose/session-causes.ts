@@ -1,7 +1,7 @@
 /** The problems for which a BGP session is down, by the cause that the speaker gives. */
 import type { SessionCause } from '../../speaker-api/index.ts'
 import { addedLines, namesOf } from './frr-faults.ts'
-import { isSigned, type Session } from './sessions.ts'
+import { hasOtherDaemon, isSigned, type Session } from './sessions.ts'
 import {
   faultOfNode,
   notListening,
@@ -75,10 +75,17 @@ export const CAUSES: Readonly<Record<SessionCause, Down>> = {
             `set spec.peerASN of BGPPeer ${peer} to ${test.routerAsn}` +
             (test.routerAsn === myASN ? `; spec.myASN has that number, so the two may be swapped` : ''),
         }
+      if (notifiedBy === 'node' && dynamicASN)
+        return {
+          why:
+            `the router has ${test?.routerAsn ? `AS ${test.routerAsn}` : 'an AS number'} that does not fit ` +
+            `spec.dynamicASN ${dynamicASN} and ${own} (Bad peer AS)`,
+          fix: `set spec.dynamicASN of BGPPeer ${peer} to ${dynamicASN === 'internal' ? 'external' : 'internal'}`,
+        }
       if (notifiedBy === 'node')
         return {
           fix:
-            `set spec.${dynamicASN ? 'dynamicASN' : 'peerASN'} of BGPPeer ${peer} to fit the router's AS number; ` +
+            `set spec.peerASN of BGPPeer ${peer} to fit the router's AS number; ` +
             `if that is ${own}, the two are swapped`,
         }
       const values = myASN === undefined ? '' : `: they are ${peerASN ?? dynamicASN} and ${myASN}`
@@ -153,7 +160,7 @@ export const CAUSES: Readonly<Record<SessionCause, Down>> = {
     code: 'routerRefusesSession',
     seen: 'the router has refused the OPEN for another reason, or has shut the session down',
     remedy: session =>
-      (session.test?.hasOtherConnection && faultOfNode(session)) || {
+      (hasOtherDaemon(session) && faultOfNode(session)) || {
         fix:
           `on the router, look at the neighbor ${session.test?.source ?? session.node}: ` +
           "enable it if it is shut down, add it if it is missing, and otherwise read the router's log",

@@ -6,7 +6,7 @@ import type { BfdTest, NeighborState, Reach, RouterTest, ServiceView, SessionVie
 import { bgpModeOf, type Cluster } from '../source/index.ts'
 import { type Known, type NodeSubject, type PeerSubject, type ServiceSubject, stateOf } from './facts.ts'
 import type { Clues, FrrAddition, Withheld } from './known.ts'
-import { nodeWith } from './probers.ts'
+import { internalAddresses, nodeWith } from './probers.ts'
 
 export const BGP_PORT = 179
 
@@ -26,6 +26,10 @@ export interface Session extends Omit<SessionView, 'notSent'> {
   /** The FRRConfigurations of the node that are not MetalLB's. Absent if they are not known, or in another mode. */
   readonly additions?: readonly FrrAddition[]
   readonly nodeWithPeerAddress?: string
+  /** The InternalIPs of the Node. */
+  readonly nodeAddresses: readonly string[]
+  /** FRR or another program on the node has a connection to the router. */
+  readonly isNodeConnected: boolean
   /** Absent if the node was not asked. */
   readonly test?: RouterTest
   readonly bfdTest?: BfdTest
@@ -136,7 +140,12 @@ function sessionOf(node: string, neighbor: NeighborState, known: Known): Session
 }
 
 function knownOf(node: string, peer: string, address: string | undefined, { cluster, clues }: Known) {
-  const { routers = [], bfd = [], reach = [] } = clues?.routerTests?.find(one => one.node === node) ?? {}
+  const {
+    routers = [],
+    bfd = [],
+    reach = [],
+    connected = [],
+  } = clues?.routerTests?.find(one => one.node === node) ?? {}
   // The address of an unnumbered peer is the name of its interface.
   const isMeant = (one: BfdTest | RouterTest) =>
     one.peer === peer && (one.address === address || !parseAddress(address ?? ''))
@@ -147,6 +156,8 @@ function knownOf(node: string, peer: string, address: string | undefined, { clus
     mode: bgpModeOf(cluster.pods) ?? 'native',
     additions: clues?.frrAdditions?.filter(({ nodes }) => nodes.includes(node)),
     nodeWithPeerAddress,
+    nodeAddresses: internalAddresses(node, cluster.snapshot.nodes),
+    isNodeConnected: connected.includes(address ?? ''),
     test: routers.find(isMeant),
     bfdTest: bfd.find(isMeant),
     reach: reach.find(one => one.address === address),
@@ -165,6 +176,11 @@ export function isDown(session: Session): boolean {
   const { state, cause, mayBeOld, test } = session
   if (isStuck(session)) return true
   return state !== 'established' && (cause !== undefined || test !== undefined || (state !== 'unknown' && !mayBeOld))
+}
+
+/** In these states a session has no connection (RFC 4271 section 8.2.2), so that of the node is another daemon's. */
+export function hasOtherDaemon({ test, isNodeConnected, state, mayBeOld }: Session): boolean {
+  return test?.hasOtherConnection || (isNodeConnected && !mayBeOld && ['idle', 'connect', 'active'].includes(state))
 }
 
 /** Established, and nothing gets through to the router. */

@@ -172,8 +172,12 @@ function otherNodeName(pod: PodResource): ReturnType<Rule> {
   }
 }
 
-function withoutHostNetwork({ spec, status: { podIP, hostIP } = {} }: PodResource): ReturnType<Rule> {
-  if (spec?.hostNetwork || podIP === undefined || hostIP === undefined || podIP === hostIP) return undefined
+export function lacksHostNetwork({ spec, status: { podIP, hostIP } = {} }: PodResource): boolean {
+  return !spec?.hostNetwork && podIP !== undefined && hostIP !== undefined && podIP !== hostIP
+}
+
+function withoutHostNetwork(pod: PodResource): ReturnType<Rule> {
+  if (!lacksHostNetwork(pod)) return undefined
   return {
     why: "hostNetwork is not set, so the node's interfaces are out of reach",
     fix: "set hostNetwork: true in the speakers' DaemonSet",

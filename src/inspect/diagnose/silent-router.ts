@@ -2,7 +2,7 @@
 import { shortList } from '../../core/words.ts'
 import type { Candidate, Details } from './check.ts'
 import { notApplied } from './frr-faults.ts'
-import { addressOf, BGP_PORT, isSigned, placeOf, portOf, type Session } from './sessions.ts'
+import { addressOf, BGP_PORT, hasOtherDaemon, isSigned, placeOf, portOf, type Session } from './sessions.ts'
 
 /** `why` replaces what the speaker says. */
 export type Remedy = Details & { readonly why?: string }
@@ -40,6 +40,7 @@ export function whySilent(session: Session, all: readonly Session[]): Remedy {
 /** What the node itself does to the connection. It says more than any answer that a test got. */
 export function faultOfNode(session: Session): Remedy | undefined {
   const { node, peer, test } = session
+  if (hasOtherDaemon(session)) return otherDaemon(session)
   if (test === undefined) return undefined
   const { answer, synLeaves, answerArrives, withAnyTtl } = test
   const rules = `nft list ruleset or iptables-save on ${node} shows the rules`
@@ -56,13 +57,6 @@ export function faultOfNode(session: Session): Remedy | undefined {
         'which runs no router',
       fix: `set spec.peerAddress of BGPPeer ${peer} to the address of the router: speakers do not peer with each other`,
     }
-  if (test.hasOtherConnection)
-    return {
-      why: `another BGP daemon on ${node}, such as Calico's, has the session with ${addressOf(session)}`,
-      fix:
-        'a router takes one session from an address: ' +
-        `end the other, or give BGPPeer ${peer} another spec.sourceAddress`,
-    }
   // A SYN also stays in the node while ARP for the next hop fails.
   const hasNextHop = session.reach !== undefined && !session.reach.isNextHopMissing
   if (synLeaves === false && hasNextHop)
@@ -75,6 +69,15 @@ export function faultOfNode(session: Session): Remedy | undefined {
   return {
     why: `the router's answers from TCP port ${portOf(session)} arrive, and a firewall on ${node} drops them`,
     fix: `let the input chain pass TCP from ${placeOf(session)}: ${rules}`,
+  }
+}
+
+function otherDaemon(session: Session): Remedy {
+  return {
+    why: `another BGP daemon on ${session.node}, such as Calico's, has the session with ${addressOf(session)}`,
+    fix:
+      'a router takes one session from an address: ' +
+      `end the other, or give BGPPeer ${session.peer} another spec.sourceAddress`,
   }
 }
 
@@ -210,12 +213,14 @@ function passive({ peer }: Session): Remedy {
 }
 
 /** A router has keys only for its neighbors, so it takes an unsigned connection of any other host, and closes it. */
-function unknownNeighbor({ node, peer, spec: { sourceAddress }, test }: Session): Remedy {
+function unknownNeighbor({ node, nodeAddresses, peer, spec: { sourceAddress }, test }: Session): Remedy {
   const { source = `of ${node}` } = test!
   const instead =
     sourceAddress === source ? '(spec.sourceAddress)' : `(spec.sourceAddress ${sourceAddress} is not on it)`
+  const isOther = test?.source !== undefined && nodeAddresses.length > 0 && !nodeAddresses.includes(source)
+  const note = sourceAddress ? ` ${instead}` : isOther ? ` (the source on ${node}, not ${nodeAddresses[0]})` : ''
   return {
-    why: `the router has no neighbor ${source}${sourceAddress ? ` ${instead}` : ''}, or has shut it down`,
+    why: `the router has no neighbor ${source}${note}, or has shut it down`,
     fix:
       `on the router, add the neighbor ${source}, or enable it and its address family if it is there; ` +
       `or correct spec.sourceAddress or spec.peerAddress of BGPPeer ${peer}`,

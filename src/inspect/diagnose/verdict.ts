@@ -48,9 +48,15 @@ export function verdictOf(checks: readonly Check[]): Verdict {
     summary: shortened(summary),
     fix,
     ...(candidates && { candidates }),
-    ...(effects.length > 0 && { effects: effects.map(shortened) }),
+    ...(effects.length > 0 && { effects: effects.map(effect => shortened(withoutReasonOf(summary, effect))) }),
     ...(status === 'fail' && others.length > 0 && { others: others.map(shortened) }),
   }
+}
+
+/** An effect need not repeat the reason of its cause. */
+function withoutReasonOf(cause: string, effect: string): string {
+  const [reason] = /: .*/.exec(cause) ?? []
+  return reason && effect.endsWith(reason) ? effect.slice(0, -reason.length) : effect
 }
 
 function nothingFound(checks: readonly Check[]): Verdict {

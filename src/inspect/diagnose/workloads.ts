@@ -105,7 +105,7 @@ export function refused(workload: string, namespace: string, warnings: readonly 
   if (event === undefined) return undefined
   const rule = event.message.replace(/^(.*? is forbidden|Error creating): /, '')
   return {
-    why: `the API server refuses its Pod (${startOf(rule, 110)})`,
+    why: `the API server refuses its Pod (${startOf(rule.replace(/ for: .*/, ''), 110)})`,
     fix: rule.startsWith('violates PodSecurity')
       ? `if its Pods need that, run kubectl label namespace ${namespace} ` +
         'pod-security.kubernetes.io/enforce=privileged --overwrite; ' +

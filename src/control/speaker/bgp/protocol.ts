@@ -18,7 +18,7 @@ type ConfiguredPeers = Omit<Peers, 'peers'> & Pick<BgpConfig, 'peers'>
 /** How often changed weights are sent: a rollout changes the number of endpoints many times in a row. */
 const REWEIGH_MS = 1000
 
-import { type TestPorts, testRouterOfDaemon } from './router-test.ts'
+import { connectedRouters, type TestPorts, testRouterOfDaemon } from './router-test.ts'
 
 export interface BgpOptions {
   readonly node: string
@@ -183,17 +183,24 @@ export class BgpProtocol implements AnnounceProtocol {
 
   /** For `metallbctl diagnose`. */
   async testRouters(): Promise<RouterTests> {
-    const { routers, bfd } = await (this.#backend.testRouters?.() ?? this.#testForDaemon())
+    const { routers, bfd, connected } = await (this.#backend.testRouters?.() ?? this.#testForDaemon())
     const named = <Test extends { peer: string }>(test: Test) => ({ ...test, peer: bgpPeerOf(test.peer) })
-    return { node: this.#options.node, routers: routers.map(named), bfd: bfd.map(named) }
+    return {
+      node: this.#options.node,
+      routers: routers.map(named),
+      bfd: bfd.map(named),
+      ...(connected && { connected }),
+    }
   }
 
   async #testForDaemon(): Promise<Omit<RouterTests, 'node'>> {
     const { testPorts } = this.#options
-    const tests = this.#peers.map(
-      peer => testPorts && testRouterOfDaemon(peer, () => this.view(peer.name, []).state, testPorts),
-    )
-    return { routers: (await Promise.all(tests)).filter(test => test !== undefined), bfd: [] }
+    if (testPorts === undefined) return { routers: [], bfd: [] }
+    const [connected, ...tests] = await Promise.all([
+      connectedRouters(this.#peers, testPorts),
+      ...this.#peers.map(peer => testRouterOfDaemon(peer, () => this.view(peer.name, []).state, testPorts)),
+    ])
+    return { routers: tests.filter(test => test !== undefined), bfd: [], ...(connected.length > 0 && { connected }) }
   }
 
   #notify(service: string): void {

@@ -5,7 +5,7 @@ import { parseAddress } from '../../../core/ip/index.ts'
 import type { RouterWatch, Stream, StreamEvents, StreamTarget } from '../../../ports/index.ts'
 import { encodeMessage } from '../../../protocols/bgp/index.ts'
 import { FakeClock } from '../../../testing/fake-clock.ts'
-import { testRouter, testRouterOfDaemon } from './router-test.ts'
+import { ANSWER_MS, connectedRouters, testRouter, testRouterOfDaemon } from './router-test.ts'
 import { SessionHistory } from './session-history.ts'
 
 const TARGET = { address: parseAddress('192.0.2.1')!, port: 179, md5Password: 'secret' }
@@ -114,6 +114,21 @@ test("the router of FRR's session is tested with its password, unless FRR is con
   assert.deepEqual(
     tried.map(({ md5Password }) => md5Password),
     ['secret'],
+  )
+})
+
+test('a connection to a router counts only if it lasts', async () => {
+  const peers = [{ endpoint: { address: TARGET.address }, port: 179 }] as Peer[]
+  const connectedIf = async (...answers: boolean[]) => {
+    const clock = new FakeClock()
+    const routerWatch = { isConnected: () => answers.shift() } as unknown as RouterWatch
+    const testing = connectedRouters(peers, { streams: { connect: () => assert.fail() }, clock, routerWatch })
+    await clock.advanceAsync(ANSWER_MS)
+    return (await testing).length
+  }
+  assert.deepEqual(
+    [await connectedIf(true, true), await connectedIf(true, false), await connectedIf(false, true)],
+    [1, 0, 0],
   )
 })
 

@@ -81,6 +81,17 @@ export async function testRouterOfDaemon(
   return { ...test, hasOtherConnection: undefined }
 }
 
+/** The addresses of the routers to which the node has a connection for longer than an attempt of FRR takes. */
+export async function connectedRouters(peers: readonly Peer[], { routerWatch, clock }: TestPorts): Promise<string[]> {
+  const connected = () =>
+    peers.flatMap(({ endpoint, port }) =>
+      'address' in endpoint && routerWatch?.isConnected(endpoint.address, port) ? formatAddress(endpoint.address) : [],
+    )
+  const before = connected()
+  if (before.length > 0) await sleep(clock, ANSWER_MS)
+  return connected().filter(address => before.includes(address))
+}
+
 async function withOtherSettings(target: StreamTarget, ports: TestPorts): Promise<Partial<RouterTest>> {
   const { md5Password, aoKeys, ...withoutKey } = target
   const [unsigned, withAnyTtl] = await Promise.all([

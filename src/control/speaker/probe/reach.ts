@@ -1,5 +1,5 @@
 /** How this node reaches a client or a router: the route, whether its next hop exists, and whether a ping returns. */
-import { type Address, formatAddress, parseAddress } from '../../../core/ip/index.ts'
+import { type Address, formatAddress, parseAddress, sameAddress } from '../../../core/ip/index.ts'
 import type {
   AddressClaims,
   ClientProbe,
@@ -63,11 +63,14 @@ async function ping({ to, address }: Destination, { network, client }: ReachOpti
   ])
   const farthest = to === 'default' ? gatewayAnswers && gateway : answersPing && address
   const sizes = farthest && (await sizesFor(network.mtuOf(on), length => client.echo(farthest, length)))
+  const usual = to === 'client' ? defaultGatewayFor(address, network) : undefined
+  const isUnusual = gateway !== undefined && usual !== undefined && !sameAddress(gateway, usual)
   const reach: Reach = {
     to,
     address: formatAddress(address),
     interface: on,
     ...(gateway && { gateway: formatAddress(gateway) }),
+    ...(isUnusual && { defaultGateway: formatAddress(usual) }),
     ...(answersPing !== undefined && { answersPing }),
     ...(gatewayAnswers !== undefined && { gatewayAnswersPing: gatewayAnswers }),
     ...(error && !answersPing && { error }),
@@ -75,6 +78,10 @@ async function ping({ to, address }: Destination, { network, client }: ReachOpti
   }
   const hop = gateway ?? (to === 'default' ? undefined : address)
   return [{ reach, silentHop: farthest ? undefined : hop, isHopThere: gatewayAnswers }]
+}
+
+export function defaultGatewayFor({ family }: Address, network: NodeNetwork): Address | undefined {
+  return network.gatewayTo(EXAMPLES.find(example => example.family === family)!)
 }
 
 /** The responder asks only where it would also answer. */

@@ -6,7 +6,7 @@ import type { Connection } from '../../../speaker-api/index.ts'
 import { isIgnored, tryConnection } from './connection.ts'
 import type { ProbeOptions, ProbeSubject } from './options.ts'
 import { sizesFor } from './packet-size.ts'
-import { EXAMPLES, SHORT } from './reach.ts'
+import { defaultGatewayFor, SHORT } from './reach.ts'
 
 /** The most connections of one probe. */
 export const MOST_CONNECTIONS = 64
@@ -35,8 +35,7 @@ export async function tryTarget(target: Target, options: ProbeOptions): Promise<
 
 /** What tells a missing route from a filter for the port. */
 async function wayTo(endpoint: Address, { network, client }: ProbeOptions): Promise<Partial<Connection>> {
-  const example = EXAMPLES.find(({ family }) => family === endpoint.family)!
-  const [own, usual] = [network.gatewayTo(endpoint), network.gatewayTo(example)]
+  const [own, usual] = [network.gatewayTo(endpoint), defaultGatewayFor(endpoint, network)]
   return {
     answersPing: await client.echo(endpoint, SHORT),
     leavesBy: network.routeTo(endpoint),

@@ -1,0 +1,3 @@
+base: router-names-another-as-number
+cluster snapshot peers tor spec peerASN: null
+cluster snapshot peers tor spec dynamicASN: internal

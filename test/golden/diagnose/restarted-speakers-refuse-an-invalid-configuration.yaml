@@ -1,0 +1,5 @@
+base: healthy-bgp
+cluster snapshot peers tor spec bfdProfile: fast
+answers views * configuration:
+  differs: []
+  refused: 'BGPPeer metallb-system/tor spec.bfdProfile: peer tor referencing non existing bfd profile fast'
