@@ -28,7 +28,7 @@ export const NODE: readonly Fault[] = [
     name: 'kube-proxy has no rules',
     provoke: async scene => withoutRules(scene, await scene.ownerOf()),
     phase: 'node',
-    says: /untranslated: kube-proxy's rule .* is missing/,
+    says: /to no endpoint: kube-proxy('s rule .* is missing| has no rule)/,
     isTypical: true,
   },
   {

@@ -83,11 +83,13 @@ export function whyNotSelected(subject: ServiceSubject): Fault | undefined {
       fix: `correct the selector or the labels: it ${missed.all}`,
     }
   }
-  if (ofPool[0] !== undefined)
+  if (ofPool[0] !== undefined) {
+    const difference = wantedAndFound(ofPool[0].ad.serviceSelectors, [service], 'Service')
     return {
-      why: `spec.serviceSelectors of ${ofPool[0].name} ${wantedAndFound(ofPool[0].ad.serviceSelectors, [service])}`,
+      why: `spec.serviceSelectors of ${ofPool[0].name} ${difference}`,
       fix: 'correct the selector, or the labels of the Service',
     }
+  }
   const object = (snapshot.pools ?? []).filter(({ metadata }) => metadata.name === pool)
   // One that selects no pool at all is most likely the one that was meant.
   const sorted = all.toSorted((a, b) => a.ad.pools.size - b.ad.pools.size)

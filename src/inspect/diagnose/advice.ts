@@ -64,7 +64,10 @@ const ADVICE: Readonly<Record<string, Advice>> = {
   ],
   notLoadBalancer: ['node', 'set spec.type of the Service to LoadBalancer'],
   notOwner: EXPLAIN,
-  otherLoadBalancerClass: ['node', 'compare spec.loadBalancerClass of the Service with --lb-class of the speakers'],
+  otherLoadBalancerClass: [
+    'node',
+    'give the speakers the same --lb-class as the controller and spec.loadBalancerClass of the Service, or set none',
+  ],
   owner: EXPLAIN,
   serviceDeleted: EXPLAIN,
   sharedIPWithServiceSelector: [

@@ -8,6 +8,7 @@ import { shortList } from '../../core/words.ts'
 import type { ConfigStatus } from '../../speaker-api/index.ts'
 import { bgpModeOf, type Cluster, misplacedReasons, parsedConfig } from '../source/index.ts'
 import { fail, pass, unknown, warn } from './check.ts'
+import { remedyFor } from './complaints.ts'
 import { type ConfigSubject, type Known, type ServiceSubject, stateOf, unreadAmong } from './facts.ts'
 import { namesOf } from './frr-faults.ts'
 import { GUIDE, type Rows } from './row.ts'
@@ -198,6 +199,7 @@ function mayBeOver(refused: string, subject: ServiceSubject): boolean {
 
 /** FRR may refuse what users add to its configuration, although MetalLB's own objects are valid. */
 function adviceOnRefusal(refused: string, { cluster, clues: { frrAdditions } = {} }: Known): string {
+  if (refused.includes(' is forbidden: ')) return remedyFor(refused) ?? VALIDATE
   const mode = bgpModeOf(cluster.pods)
   if (mode === 'frr')
     return (

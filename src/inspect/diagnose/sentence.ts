@@ -8,7 +8,8 @@ export function quoted(text: string): string {
 
 /** Upstream's errors name the object first and the cause last. Between them is where in the code it happened. */
 export function endsOf(chain: string): string {
-  const [first, ...rest] = chain.split(': ')
+  // The resource says enough about a right that is denied.
+  const [first, ...rest] = chain.replace(/ in API group ".*/, '').split(': ')
   // The API server puts these words before all that a webhook has said.
   const [, denial] = chain.split('denied the request: ')
   if (denial !== undefined) return `${first}, ${quoted(denial)}`
@@ -16,7 +17,7 @@ export function endsOf(chain: string): string {
   if (policy !== undefined) return `${first}, ${policy} denies it (${lastLinkOf(chain)})`
   const [, webhook] = /failed calling webhook "(.*?)"/.exec(chain) ?? []
   if (webhook !== undefined) return `${first}, as the webhook ${webhook} fails (${lastLinkOf(chain)})`
-  return rest.length === 0 ? chain : `${first}, ${lastLinkOf(rest.join(': '))}`
+  return rest.length === 0 ? first! : `${first}, ${lastLinkOf(rest.join(': '))}`
 }
 
 /** The last link of a chain. If that is only a value, also the one before it. */

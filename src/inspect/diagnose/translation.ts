@@ -55,11 +55,14 @@ function proxyAdvice(node: string, subject: ServiceSubject): Details {
 function untranslated(loss: Loss, subject: ServiceSubject): Finding {
   const { fate, series } = loss
   const node = fate.node!
-  const { problem, isUnhealthy, failsClusterIP, failsAddress } = proxyOn(node, subject)
+  const { problem, symptom, isUnhealthy, failsClusterIP, failsAddress } = proxyOn(node, subject)
   const passes = `${namesOf(loss)} sends packets ${flowOf(series)} to no endpoint`
   const exempts = `a rule there exempts them from NAT (NOTRACK, or ACCEPT in the nat table)`
+  const why = isUnhealthy
+    ? `kube-proxy has no rule for them, and ${symptom}`
+    : "kube-proxy's rule for them is missing or not in effect"
   if (isUnhealthy || failsClusterIP || failsAddress)
-    return report(loss, subject, `${passes}: kube-proxy's rule for them is missing or not in effect`, {
+    return report(loss, subject, `${passes}: ${why}`, {
       ...proxyAdvice(node, subject),
       ...(problem === undefined && {
         candidates: [

@@ -53,7 +53,9 @@ export const WAY_BACK: Rows = [
         if (others.length === 0)
           return fail(summary, {
             node,
-            fix: "see whether the client is on and in the nodes' VLAN, or whether the nodes' netmask is too wide",
+            fix:
+              "see whether the client is on, in the nodes' VLAN and not on an isolated switch port, " +
+              "or whether the nodes' netmask is too wide",
           })
         return fail(`${summary}, although ${namesOf(others)} can find it there`, {
           node,
