@@ -177,8 +177,8 @@ function adviceFor([reason]: readonly Reason[], subject: ServiceSubject): string
     return `Service ${objectKey(holder)} is being deleted: wait, or remove what metadata.finalizers of it lists`
   if (code === 'noSharingKey')
     return (
-      `request another address, or give this Service and ${object.name} ` +
-      'the same annotation metallb.io/allow-shared-ip'
+      `request another address, or free this one; to share it with Service ${objectKey(object)}, ` +
+      'both need different ports and the same annotation metallb.io/allow-shared-ip'
     )
   if (object.kind === 'Service')
     return [`change ${field} of this Service or of ${object.name}, or request another address`, ...rule].join(': ')

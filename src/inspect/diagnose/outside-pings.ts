@@ -49,7 +49,7 @@ export const OUTSIDE_PINGS: Rows = [
         if (trip === undefined) return []
         const { node, host, address } = trip
         const summary =
-          `the way from ${nameOf(trip, subject)} to ${address} is broken outside the nodes: ` +
+          `the way from ${nameOf(trip, subject)} to ${address} ends before the nodes: ` +
           `its packets to the address of ${node} arrive, and those to ${address} reach no node`
         return fail(summary, {
           fix: `on ${host}, run ip route get ${address}, and ip neighbor show for it or its next hop`,
