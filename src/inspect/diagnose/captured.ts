@@ -1,5 +1,4 @@
 /** Problems that show in the packets of a real client, which the speakers have captured (`--wait-for-client`). */
-
 import { groupBy } from '../../core/sets.ts'
 import { shortList } from '../../core/words.ts'
 import type { ClientExchange, NeighborExchange } from '../../speaker-api/index.ts'

@@ -17,7 +17,7 @@ const REMEDIES: readonly Remedy[] = [
     name => `meet the rule of ${name}, or exempt the object from it`,
   ],
   [
-    /exceeded quota: ([^\s,]+)/,
+    /exceeded quota: ([\w.-]+)/,
     name => `raise spec.hard of ResourceQuota ${name}, or free some of it: kubectl describe resourcequota ${name}`,
   ],
   [

@@ -1,5 +1,4 @@
 /** Gathers from a running cluster what is needed to explain and diagnose a Service. */
-
 import {
   bfdProfiles,
   bgpAdvertisements,

@@ -1,5 +1,4 @@
 /** Problems of the interfaces on which a node should answer ARP and NDP. */
-
 import type { PodResource } from '../../api/index.ts'
 import { groupBy } from '../../core/sets.ts'
 import { shortList } from '../../core/words.ts'

@@ -1,5 +1,4 @@
 /** Problems of BGP routers that get the route: test packets that nodes send to them do not come to the right node. */
-
 import { groupBy } from '../../core/sets.ts'
 import { shortList } from '../../core/words.ts'
 import { advertisementOf } from './advertisements.ts'

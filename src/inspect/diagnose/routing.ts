@@ -1,5 +1,4 @@
 /** Problems of a node's routes and neighbors, for which test packets do not leave it. */
-
 import type { Obstacle } from '../../speaker-api/index.ts'
 import { advertisementOf } from './advertisements.ts'
 import type { Details } from './check.ts'
