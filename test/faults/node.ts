@@ -42,7 +42,7 @@ export const NODE: readonly Fault[] = [
     provoke: async scene => scene.sysctl(await scene.ownerOf('six'), 'net.ipv6.conf.all.forwarding', 0),
     service: 'six',
     phase: 'node',
-    says: /does not forward packets that arrive on eth0/,
+    says: /does not forward IPv6 packets that arrive on eth0/,
   },
   {
     name: 'reverse-path filtering drops clients, whose replies would leave elsewhere',

@@ -20,6 +20,7 @@ const CASES: [complaint: string, remedy: RegExp][] = [
   ["couldn't find key url in ConfigMap default/web", /^add the key url to ConfigMap default\/web,/],
   ['MountVolume.SetUp failed for volume "key" : secret "memberlist" not found', /^create the Secret memberlist in/],
   ['MountVolume.SetUp failed for volume "www" : configmap "pages" not found', /^create the ConfigMap pages in/],
+  ['0/3 nodes are available: persistentvolumeclaim "data" not found.', /^create the PersistentVolumeClaim data,/],
   ['hostPath type check failed: /srv/www is not a directory', /^create \/srv\/www on the node,/],
   ['exec: "htpd": executable file not found in $PATH', /an image that can run htpd$/],
   ['container has runAsNonRoot and image will run as root', /^set a numeric runAsUser/],

@@ -44,6 +44,7 @@ const REMEDIES: readonly Remedy[] = [
   ],
   [/\bsecret "(.*?)" not found/, name => `create the Secret ${name} in the Pod's namespace, or correct that name`],
   [/configmap "(.*?)" not found/, name => `create the ConfigMap ${name} in the Pod's namespace, or correct that name`],
+  [/persistentvolumeclaim "(.*?)" not found/, name => `create the PersistentVolumeClaim ${name}, or correct that name`],
   [/hostPath type check failed: (\S+)/, path => `create ${path} on the node, or correct hostPath of the Pod's volume`],
   [/exec: "(.*?)"/, program => `correct the container's command, or use an image that can run ${program}`],
   [/has runAsNonRoot/, () => "set a numeric runAsUser other than 0 in the container's securityContext"],

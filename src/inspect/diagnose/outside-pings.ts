@@ -49,8 +49,8 @@ export const OUTSIDE_PINGS: Rows = [
         if (trip === undefined) return []
         const { node, host, address } = trip
         const summary =
-          `the way from ${nameOf(trip, subject)} to ${address} ends before the nodes: ` +
-          `its packets to the address of ${node} arrive, and those to ${address} reach no node`
+          `the way between ${nameOf(trip, subject)} and ${address} is broken: ` +
+          `pings from the address of ${node} get their reply, and those from ${address} get none`
         return fail(summary, {
           fix: `on ${host}, run ip route get ${address}, and ip neighbor show for it or its next hop`,
           candidates: candidatesFor(trip, subject),
@@ -80,7 +80,10 @@ export const OUTSIDE_PINGS: Rows = [
             ...(detour ? [wrongRoute] : []),
             { cause: 'a firewall on it or in front of it ignores the tests', test: 'its connection works' },
             { cause: 'a router has no route back to it, or drops the answers', test: 'its SYN arrives' },
-            { cause: `it is off, or has no way to ${address}`, test: 'nothing arrives' },
+            {
+              cause: `it is off, or its netmask or routes (VPN, Docker network) misdirect ${address}`,
+              test: `nothing arrives: see ip route get ${address} there`,
+            },
           ],
         })
       }),
@@ -180,7 +183,8 @@ function candidatesFor({ node, host, address }: RoundTrip, subject: ServiceSubje
   const first = /\.(0|255)$/.test(address) && !isNear ? [buggy] : []
   if (isRouted) {
     const unrouted = {
-      cause: 'it does not send to the BGP router, or a router on the way lacks the route or prefers another',
+      cause:
+        'it does not send to the BGP router, or a router on the way lacks the route or prefers another, as by a policy',
       test: `traceroute ${address} ends before a node`,
     }
     const triangle = {

@@ -113,8 +113,9 @@ function ofScheduler({ pod, name, cluster }: Patient): Ailment | undefined {
     whyCordoned(pod, cluster) ?? {
       why: `no node takes ${name}${wanted} (${objections})`,
       fix:
+        remedyFor(message) ??
         `change ${requests.length > 0 ? 'resources.requests of ' : ''}${ownerOf(pod)}, or the nodes: ` +
-        'kubectl describe nodes shows their taints and free resources',
+          'kubectl describe nodes shows their taints and free resources',
     }
   )
 }

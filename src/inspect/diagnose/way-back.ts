@@ -68,7 +68,7 @@ export const WAY_BACK: Rows = [
     check: 'return-path',
     seen: 'an announcing node sends replies to a MAC that does not answer for the client or its gateway, or two do',
     anchor: GUIDE.traffic,
-    explains: ['clientCutOff'],
+    explains: ['clientCutOff', 'sessionDown'],
     service: subject =>
       waysBack(subject).flatMap(({ node, address, gateway, interface: name, nextHopMacs: macs = [] }) => {
         const hop = gateway ?? address

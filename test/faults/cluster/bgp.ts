@@ -182,7 +182,7 @@ export const BGP: readonly Fault[] = [
     provoke: scene => scene.filter('router', 'forward', 'ct state invalid drop'),
     service: 'routed',
     client: NEAR_CLIENT,
-    says: /ends before the nodes/,
+    says: /the way between the client .* is broken/,
     advises: /stateful firewall/,
   },
 ]
