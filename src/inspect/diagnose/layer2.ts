@@ -220,7 +220,9 @@ function answeringNode(node: string, ip: string, { probes }: ServiceSubject): Ca
   if (name !== undefined)
     return {
       why: `${node} has the address on ${name}`,
-      fix: `remove it there and on each other node that answers, and stop what has put it there, such as keepalived or kube-vip`,
+      fix:
+        'remove it there and on each other node that answers, ' +
+        'and stop what has put it there, such as keepalived or kube-vip',
     }
   const show = `ip address show to ${ip} on ${node}`
   return {

@@ -153,7 +153,8 @@ function adviceFor([reason]: readonly Reason[], subject: ServiceSubject): string
   if (code === 'familyMissing') {
     const hasIpv6 = specOfPool(reason!, subject)?.addresses?.some(range => range.includes(':'))
     const field = subject.service.spec?.ipFamilyPolicy === 'RequireDualStack' ? 'ipFamilyPolicy' : 'ipFamilies'
-    return `add ${hasIpv6 ? 'IPv4' : 'IPv6'} addresses to spec.addresses of ${name}, or change spec.${field} of the Service`
+    const family = hasIpv6 ? 'IPv4' : 'IPv6'
+    return `add ${family} addresses to spec.addresses of ${name}, or change spec.${field} of the Service`
   }
   if (code === 'autoAssignOff')
     return `give the Service the annotation metallb.io/address-pool: ${object?.name}, or change spec.autoAssign`

@@ -141,8 +141,8 @@ export const NODE: Rows = [
         const cut = subject.probes?.attempts?.find(({ through, loses }) => through === node && loses !== undefined)
         const isAtPod = testedIn(subject).some(one => one.tried.some(({ from, loses }) => from === one.node && loses))
         if (cut === undefined || isAtPod || lossesOf(subject).length > 0) return []
-        const summary = `large packets to ${cut.address} are lost between ${cut.from} and ${cut.through}: ${sizesOf(cut)}`
-        return fail(summary, { node: cut.through, fix: mtuAdvice(subject) })
+        const statement = `large packets to ${cut.address} are lost between ${cut.from} and ${cut.through}`
+        return fail(`${statement}: ${sizesOf(cut)}`, { node: cut.through, fix: mtuAdvice(subject) })
       }),
   },
   {

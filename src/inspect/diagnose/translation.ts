@@ -47,7 +47,9 @@ function proxyOn(node: string, { probes }: ServiceSubject) {
 function proxyAdvice(node: string, subject: ServiceSubject): Details {
   const { problem } = proxyOn(node, subject)
   return {
-    fix: `see that kube-proxy on ${node} runs and reaches the API server: read its log; a restart writes its rules anew`,
+    fix:
+      `see that kube-proxy on ${node} runs and reaches the API server: ` +
+      'read its log; a restart writes its rules anew',
     evidence: problem === undefined ? [] : [problem],
   }
 }
