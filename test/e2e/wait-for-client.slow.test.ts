@@ -74,6 +74,19 @@ describe('diagnose --wait-for-client', { skip: whyNoLab() ?? whyNotInstalled(BIR
     assert.equal(code, 0)
   })
 
+  // Before the faults: a node repeats an answer that was lost, and the client then asks for the MAC to reset it.
+  test('nobody connects: not known, and other Services, ports, clients and the nodes are not shown', async t => {
+    const { router, client } = scene.lab
+    const [other] = await scene.othersThan(await scene.ownerOf())
+    const others = () =>
+      Promise.all([connect('near'), connect('web', router, 81), connect('web', scene.lab.node(other!))])
+    const { code, verdict, seen } = await diagnose(t, 'web', ['--for', '3s'], others)
+    assert.deepEqual([code, verdict.problem], [2, 'clientNotSeen'])
+    assert.ok(!seen.includes(await scene.addressOf('near')) && !seen.includes(client.mac), seen)
+    const named = await diagnose(t, 'web', [...NAMED, '--for', '2s'], () => connect('web', router))
+    assert.deepEqual([named.code, named.verdict.problem], [2, 'clientNotSeen'])
+  })
+
   test("the client's ARP request never arrives at the owner", async t => {
     const owner = await scene.ownerOf()
     t.after(await onSwitch(`iifname "client" oifname "${owner}" ether type arp`))
@@ -104,18 +117,6 @@ describe('diagnose --wait-for-client', { skip: whyNoLab() ?? whyNotInstalled(BIR
     t.after(await onSwitch('oifname "client" tcp sport 80'))
     const { code, verdict } = await diagnose(t, 'web', NAMED, () => connect('web'))
     assert.deepEqual([code, verdict.problem], [1, 'clientMissesAnswer'])
-  })
-
-  test('nobody connects: not known, and other Services, ports, clients and the nodes are not shown', async t => {
-    const { router, client } = scene.lab
-    const [other] = await scene.othersThan(await scene.ownerOf())
-    const others = () =>
-      Promise.all([connect('near'), connect('web', router, 81), connect('web', scene.lab.node(other!))])
-    const { code, verdict, seen } = await diagnose(t, 'web', ['--for', '3s'], others)
-    assert.deepEqual([code, verdict.problem], [2, 'clientNotSeen'])
-    assert.ok(!seen.includes(await scene.addressOf('near')) && !seen.includes(client.mac), seen)
-    const named = await diagnose(t, 'web', [...NAMED, '--for', '2s'], () => connect('web', router))
-    assert.deepEqual([named.code, named.verdict.problem], [2, 'clientNotSeen'])
   })
 
   test('the speakers have closed their captures', async () => {
