@@ -12,6 +12,7 @@ import {
 import {
   ApiServerWait,
   Connection,
+  hostOf,
   Informers,
   KubeClient,
   KubeEventRecorder,
@@ -267,7 +268,7 @@ function metricsServer(
 
 /** Without the API server nobody can be authorized, so the probe port serves this. It has no secret. */
 async function contactOf({ connection: { refusedCertificate, access } }: KubeClient) {
-  const host = (access.proxy ?? access.server).hostname.replace(/^\[|\]$/g, '')
+  const host = hostOf(access.proxy ?? access.server)
   const contact: Contact = { refusedCertificate, unrouted: (await hasRouteTo(host)) ? undefined : host }
   return { body: `${JSON.stringify(contact)}\n`, type: 'application/json' }
 }

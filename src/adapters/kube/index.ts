@@ -1,5 +1,6 @@
 export { type Access, CredentialsError } from './access.ts'
 export { ApiServerWait } from './api-server-wait.ts'
+export { hostOf } from './carrier.ts'
 export { KubeClient } from './client.ts'
 export { Connection } from './connection.ts'
 export { loadAccess } from './credentials.ts'

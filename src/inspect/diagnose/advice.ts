@@ -4,6 +4,9 @@ import type { AnnouncementCode, ReasonCode } from '../../core/reason.ts'
 type Culprit = 'advertisement' | 'node' | 'router' | 'endpoints'
 type Advice = readonly [culprit: Culprit, fix: string]
 
+/** With that of the heartbeats. */
+export const MEMBERLIST_PORTS = 'TCP and UDP 7946 and UDP 7947'
+
 /** For reasons that are no fault, or that never keep the last node from announcing. */
 const EXPLAIN: Advice = ['node', 'metallbctl explain service shows the decision of every node']
 const KUBE_PROXY: Advice = [
@@ -36,7 +39,7 @@ const ADVICE: Readonly<Record<string, Advice>> = {
   ipNotAllowed: ['node', 'put the address into an IPAddressPool, or delete it from the Service to get another one'],
   loadBalancerIPChanged: EXPLAIN,
   localEndpointsTerminating: EXPLAIN,
-  memberMissing: ['node', 'see that all speakers run, and let TCP and UDP 7946 and UDP 7947 pass between the nodes'],
+  memberMissing: ['node', `see that all speakers run, and let ${MEMBERLIST_PORTS} pass between the nodes`],
   minorityPartition: [
     'node',
     'connect the nodes again: a node that sees a minority of the speakers announces nothing (--require-majority)',

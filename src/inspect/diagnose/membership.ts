@@ -5,7 +5,7 @@ import { shortList } from '../../core/words.ts'
 import type { ServiceView, SpeakerState, SpeakerView } from '../../speaker-api/index.ts'
 import { membersOf } from '../explain/index.ts'
 import { podsOf, settingOf } from '../source/index.ts'
-import { adviceAgainst, LINK_ADVICE } from './advice.ts'
+import { adviceAgainst, LINK_ADVICE, MEMBERLIST_PORTS } from './advice.ts'
 import { fail, warn } from './check.ts'
 import { announcersIn, decisionsOf, layer2Nodes, type ServiceSubject, stateOf } from './facts.ts'
 import { GUIDE, type Rows } from './row.ts'
@@ -24,8 +24,6 @@ const OTHER_KEY = [
 const SAME_KEY =
   'give all speakers the same key: see that each Pod mounts the Secret of memberlist, ' +
   'and restart those that started with another one'
-
-const PORTS = 'TCP and UDP 7946 and UDP 7947'
 
 const FLAGS = {
   lbClass: '--lb-class',
@@ -110,20 +108,20 @@ export const MEMBERSHIP: Rows = [
       if (view === undefined) return undefined
       const { node } = view
       // Then the others take it for dead again and again, until it joins them by a connection of its own.
-      const isShutIn = views.some(
+      const isUnreachable = views.some(
         other =>
           onlyByTcp(view).includes(other.node) &&
           other.failedProbes?.some(probe => probe.node === node && !probe.answersByTcp),
       )
       const others = shortList(onlyByTcp(view))
-      if (isShutIn)
+      if (isUnreachable)
         return fail(
           `a filter drops what other speakers send to ${node}, so two nodes announce at times: ` +
             `its speaker reaches those on ${others} by TCP, and they do not reach it`,
-          { fix: `let the firewall of ${node} pass ${PORTS}` },
+          { fix: `let the firewall of ${node} pass ${MEMBERLIST_PORTS}` },
         )
       return warn(`the speaker on ${node} reaches those on ${others} only by TCP, so failover is slow: UDP is lost`, {
-        fix: `let ${PORTS} pass between the nodes`,
+        fix: `let ${MEMBERLIST_PORTS} pass between the nodes`,
       })
     },
   },
@@ -245,7 +243,7 @@ function oddNode(views: readonly ServiceView[]): string | undefined {
 function openPorts(views: readonly ServiceView[]): string {
   const odd = oddNode(views)
   if (odd === undefined) return adviceAgainst('memberMissing')
-  return `let the firewall of ${odd} pass ${PORTS}: the other speakers see each other`
+  return `let the firewall of ${odd} pass ${MEMBERLIST_PORTS}: the other speakers see each other`
 }
 
 function foreignAddress(pods: readonly PodResource[]): string | undefined {
