@@ -11,6 +11,7 @@ import {
   sameAddress,
 } from '../../../core/ip/index.ts'
 import type { CapturedPacket, CaptureFilter } from '../../../ports/index.ts'
+import { ALL_NODES } from '../../../protocols/ndp/index.ts'
 import type { Instruction } from './packet-socket.ts'
 
 /** Enough for an ICMPv6 error with the headers that it quotes. */
@@ -157,7 +158,7 @@ export function readCaptured(packet: Uint8Array, origin: PacketOrigin): Captured
   const ownAndRemote = <T>(source: T, destination: T) =>
     isOutgoing || isReply ? [source, destination] : [destination, source]
   const neighbor = (address: Address, remote: Address): CapturedPacket | undefined =>
-    remote.value === 0n || sameAddress(address, remote) ? undefined : { kind, address, remote, interfaceIndex, mac }
+    isAnnouncement(address, remote) ? undefined : { kind, address, remote, interfaceIndex, mac }
   const ip = IP[family]
   const [source, destination] = etherType === ETHERTYPE.arp ? [ARP.sender, ARP.target] : [ip.source, ip.destination]
   const [address, remote] = ownAndRemote(source, destination).map(addressIn) as [Address, Address]
@@ -169,4 +170,9 @@ export function readCaptured(packet: Uint8Array, origin: PacketOrigin): Captured
   const isReset = protocol === 'TCP' && (packet[ip.payload + TCP_FLAGS]! & RST) !== 0
   const outgoing = isReset ? 'reset' : 'answer'
   return { kind: isOutgoing ? outgoing : 'request', protocol, address, port, remote, remotePort, interfaceIndex }
+}
+
+/** Gratuitous ARP and probes (RFC 5227 section 2), and unsolicited advertisements (RFC 4861 section 7.2.6). */
+function isAnnouncement(address: Address, remote: Address): boolean {
+  return remote.value === 0n || remote.value === ALL_NODES || sameAddress(address, remote)
 }
