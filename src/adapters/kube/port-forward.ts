@@ -18,17 +18,19 @@ const PORT_BYTES = 2
 /** The kubelet connects to `localhost` in the Pod's network. Rejects with a KubeError if the API server refuses. */
 export async function forwardPort(connection: Connection, pod: ObjectRef, port: number): Promise<Duplex> {
   const path = `${objectPath(pods, pod, 'portforward')}?ports=${port}`
-  return new ForwardedPort(await openWebSocket(connection, path, CHANNELS))
+  return new ForwardedPort(await openWebSocket(connection, path, CHANNELS), port)
 }
 
 class ForwardedPort extends Duplex {
   readonly #socket: WebSocket
+  readonly #port: number
   /** How many bytes of the port number are still missing, by channel. */
   readonly #skip = [PORT_BYTES, PORT_BYTES]
 
-  constructor(socket: WebSocket) {
+  constructor(socket: WebSocket, port: number) {
     super()
     this.#socket = socket
+    this.#port = port
     socket.on('message', message => this.#take(message as Buffer))
     socket.on('error', error => this.destroy(error))
     socket.on('close', () => this.push(null))
@@ -53,7 +55,12 @@ class ForwardedPort extends Duplex {
     this.#skip[channel]! -= skipped
     const content = message.subarray(1 + skipped)
     if (content.length === 0) return
-    if (channel !== DATA) this.destroy(new Error(content.toString()))
+    if (channel !== DATA) this.destroy(failure(content.toString(), this.#port))
     else if (!this.push(content)) this.#socket.pause()
   }
+}
+
+/** The container runtime reports a closed port in 400 characters, most of them IDs. */
+function failure(message: string, port: number): Error {
+  return new Error(/connection refused/i.test(message) ? `nothing listens on port ${port} of its Pod` : message)
 }

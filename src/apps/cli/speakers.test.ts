@@ -212,6 +212,6 @@ describe('asking speakers', () => {
 
   test('the error names a closed port', async t => {
     publish(published)
-    assert.match(String((await ask(t, { flags: { port: '1' } })).result), /^\w+ error forwarding port.*ECONNREFUSED/)
+    assert.match(String((await ask(t, { flags: { port: '1' } })).result), /^\w+ nothing listens on port 1 of its Pod$/)
   })
 })

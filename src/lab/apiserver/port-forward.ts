@@ -32,9 +32,10 @@ export function forwardPort(pod: KubeJson, query: URLSearchParams, request: Inco
 
 function join(client: WebSocket, inside: Socket): void {
   inside.on('data', (chunk: Buffer) => client.send(Buffer.concat([Buffer.of(DATA), chunk])))
-  inside.on('error', error =>
-    client.send(Buffer.concat([Buffer.of(ERROR), Buffer.from(`error forwarding port: ${error.message}`)])),
-  )
+  inside.on('error', ({ message }) => {
+    const text = `error forwarding port: ${message.replace('ECONNREFUSED', 'connection refused')}`
+    client.send(Buffer.concat([Buffer.of(ERROR), Buffer.from(text)]))
+  })
   inside.on('close', () => client.close())
   client.on('message', message => {
     const [channel, content] = [(message as Buffer)[0], (message as Buffer).subarray(1)]
