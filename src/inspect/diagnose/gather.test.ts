@@ -184,7 +184,7 @@ test('--watch says how things are, then each change once, and outlasts speakers 
     step?.()
     return step !== undefined
   }
-  const { changes, unknown } = await watchService(live, 'default/web', text => said.push(text), next)
+  const { changes, unknown } = await watchService(live, 'default/web', { say: text => said.push(text), next })
   assert.deepEqual(said, [
     'watching Service default/web; Ctrl-C ends this',
     'the Service has 192.0.2.10',
@@ -197,7 +197,7 @@ test('--watch says how things are, then each change once, and outlasts speakers 
     'the speaker on n1 does not answer: connection refused',
     'the cluster cannot be asked: cannot get services',
     'the cluster answers again',
-    'the speaker on n1 answers: it does not announce it',
+    'the speaker on n1 answers: it does not announce the Service',
     'n1, by layer 2, does not announce it: another node comes first',
     'the Service does not exist',
   ])
@@ -212,11 +212,34 @@ test('--watch says how things are, then each change once, and outlasts speakers 
 
 test('--watch knows all while the speakers answer, and not who announces if the user may not list Pods', async () => {
   const { live } = running()
-  const ignore = () => {}
-  const watch = () => watchService(live, 'default/web', ignore, async () => false)
+  const watch = () => watchService(live, 'default/web', { say: () => {}, next: async () => false })
   assert.deepEqual(await watch(), { changes: [], unknown: [] })
   live.refuse('FORBIDDEN', 'pods')
   assert.deepEqual((await watch()).unknown, [
     'at times no speaker answered, so it is not known which nodes announced it then',
   ])
+})
+
+test('--watch lets the owner ask by ARP only while a speaker is silent, and never if it is passive', async () => {
+  const questions = async (views: typeof VIEWS, passive?: boolean) => {
+    const { live, speakers } = running()
+    speakers.views = views
+    await watchService(live, 'default/web', { say: () => {}, next: async () => false, passive })
+    return live.requests.filter(request => request.includes(PROBE))
+  }
+  assert.deepEqual(await questions(VIEWS), [])
+  assert.deepEqual(await questions(VIEWS.slice(0, 2)), [`speaker-n1 ${PROBE}?ip=${IP}`])
+  assert.deepEqual(await questions(VIEWS.slice(0, 2), true), [])
+})
+
+test('--watch does not wait for a speaker that hangs', async () => {
+  const { live } = running()
+  const { podAnswer } = live
+  live.podAnswer = (server, path) => (server.name === 'speaker-n3' ? new Promise(() => {}) : podAnswer(server, path))
+  const said: string[] = []
+  const watching = watchService(live, 'default/web', { say: text => said.push(text), next: async () => false })
+  await setImmediate()
+  live.clock.advance(3000)
+  await watching
+  assert.equal(said.at(-1), 'the speaker on n3 does not answer: no answer within 3000 ms after the first speaker')
 })

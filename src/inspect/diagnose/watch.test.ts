@@ -3,7 +3,7 @@ import { test } from 'node:test'
 import type { EndpointSliceResource, PodResource, ServiceResource } from '../../api/index.ts'
 import type { ServiceView } from '../../speaker-api/index.ts'
 import { pod, service, slice, speakerPod } from '../../testing/cluster-objects.ts'
-import { aView, VIEWS } from '../../testing/diagnosis.ts'
+import { aView, IP, VIEWS } from '../../testing/diagnosis.ts'
 import { changesBetween, observe, summaryOfChanges } from './index.ts'
 import { firstLines } from './watch.ts'
 
@@ -55,7 +55,7 @@ test('another node announces, a session flaps, a speaker restarts', () => {
 
 test('endpoints come and go', () => {
   const [one, none] = [at([]), at([], { slices: [] })]
-  assert.deepEqual(texts(none, one), ['endpoint 10.0.0.1 on n1 is ready (new)'])
+  assert.deepEqual(texts(none, one), ['new endpoint 10.0.0.1 on n1 is ready'])
   assert.deepEqual(texts(one, none), ['endpoint 10.0.0.1 on n1 is gone'])
 })
 
@@ -77,7 +77,7 @@ test('the Service loses its address, and is deleted with the Pod of a speaker', 
     observe({ service: resource as ServiceResource, endpointSlices: [], pods: [], answers: { views: [], silent: [] } })
   assert.deepEqual(texts(only(service('web')), at([], { slices: [] })), [
     'the Service has 192.0.2.10',
-    'container speaker of Pod s1 exists (new)',
+    'container speaker of Pod s1 was created',
   ])
   assert.deepEqual(texts(only(), only(service('web'))), ['the Service has no address'])
   assert.deepEqual(texts(at([], { slices: [] }), only()), [
@@ -132,9 +132,34 @@ test('at first it names only the nodes that announce, or says that there is none
 test('a speaker that answers for the first time, or again, says what it announces', () => {
   const after = at([view('n1', true), view('n2', false)])
   assert.deepEqual(texts(at([view('n2', false)]), after), [
-    'the speaker on n1 answers (new): it announces it by layer 2 and BGP',
+    'the speaker on n1 answers: it announces the Service by layer 2 and BGP',
   ])
   assert.deepEqual(texts(at([view('n1', true)], { silent: ['n2'] }), after), [
-    'the speaker on n2 answers: it announces it by BGP',
+    'the speaker on n2 answers: it announces the Service by BGP',
   ])
+})
+
+test('a second node answers for the address while its speaker is silent', () => {
+  const answeredBy = (...answers: { mac: string; node?: string }[]) =>
+    observe({
+      service: undefined,
+      endpointSlices: [],
+      pods: [],
+      answers: { views: [view('n2', true)], silent: [{ node: 'n1', error: 'no answer' }] },
+      probes: [{ node: 'n2', requests: {}, neighbors: [{ ip: IP, interface: 'eth0', onLink: true, answers }] }],
+    })
+  const mac = '02:00:00:00:00:01'
+  const [alone, split] = [answeredBy(), answeredBy({ mac, node: 'n1' })]
+  assert.deepEqual(texts(alone, split), [
+    'the address is announced by layer 2 from n1 and n2 at once: ARP requests of n2 are answered by n1',
+  ])
+  assert.deepEqual(texts(split, alone), ['the address is no longer announced by layer 2 from several nodes'])
+  assert.match(texts(alone, answeredBy({ mac }))[0]!, /from n2 and the MAC 02:00:00:00:00:01 at once/)
+  assert.deepEqual(texts(alone, answeredBy({ mac, node: 'n2' })), [], 'a second interface of the owner')
+})
+
+test('one of two announcing speakers falls silent: it is not known that it has ceased to announce', () => {
+  const [both, one] = [at([view('n1', true), view('n2', true)]), at([view('n2', true)], { silent: ['n1'] })]
+  assert.deepEqual(texts(both, one), ['the speaker on n1 does not answer: no answer'])
+  assert.ok(texts(one, both).includes('the address is announced by layer 2 from n1 and n2 at once'))
 })

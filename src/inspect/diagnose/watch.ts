@@ -8,9 +8,10 @@ import {
 } from '../../api/index.ts'
 import { groupBy } from '../../core/sets.ts'
 import { counted, shortList, times } from '../../core/words.ts'
-import type { ServiceView } from '../../speaker-api/index.ts'
+import type { AddressProbe, ServiceView } from '../../speaker-api/index.ts'
 import { type Answers, speakerNodes } from '../source/index.ts'
 import type { Decision } from './facts.ts'
+import { protocolOf } from './neighbor-answers.ts'
 
 /** The state of a Service at one moment: facts by subject, such as `endpoint 10.0.0.1 on n1`. */
 export type Observation = ReadonlyMap<string, Fact>
@@ -36,6 +37,7 @@ const KINDS = {
 } as const
 
 const ANSWERS = 'answers'
+const IS_SILENT = 'does not answer'
 const ONE_OWNER = 'is no longer announced by layer 2 from several nodes'
 const DOES_NOT_ANNOUNCE = 'does not announce it'
 
@@ -45,9 +47,12 @@ export interface Observed {
   /** Of MetalLB. */
   readonly pods: readonly PodResource[]
   readonly answers: Answers
+  /** Who has answered ARP or NDP for each address. It is only asked while a speaker is silent. */
+  readonly probes?: readonly AddressProbe[]
 }
 
-export function observe({ service, endpointSlices, pods, answers: { views, silent } }: Observed): Observation {
+export function observe({ service, endpointSlices, pods, answers, probes }: Observed): Observation {
+  const { views, silent } = answers
   const facts = new Map<string, Fact>()
   const add = (about: string, kind: Fact['kind'], is: string) => void facts.set(about, { kind, is })
   const addresses = service === undefined ? [] : parseService(service).ingress.map(({ text }) => text)
@@ -68,24 +73,46 @@ export function observe({ service, endpointSlices, pods, answers: { views, silen
     for (const { peer, state, why } of sessions)
       add(`the session of ${node} with ${peer}`, 'sessions', `is ${state}${why === undefined ? '' : `: ${why}`}`)
   }
-  const owners = views.filter(({ verdict }) => verdict?.layer2.announces).map(({ node }) => node)
-  const together = owners.length > 1 ? `is announced by layer 2 from ${owners.join(' and ')} at once` : ONE_OWNER
-  if (views.length > 0) add('the address', 'owners', together)
-  for (const { node, error } of silent) add(`the speaker on ${node}`, 'speakers', `does not answer: ${error}`)
+  const owners = ownersOf(answers, probes)
+  if (owners !== undefined) facts.set('the address', owners)
+  for (const { node, error } of silent)
+    facts.set(`the speaker on ${node}`, { kind: 'speakers', is: IS_SILENT, why: error })
   for (const { metadata, spec, status } of pods)
     for (const { name, restartCount } of status?.containerStatuses ?? [])
       add(
         `container ${name} of Pod ${metadata.name}${spec?.nodeName ? ` on ${spec.nodeName}` : ''}`,
         'pods',
-        restartCount === 0 ? 'exists' : `was ${times(restartCount, 'restarted')}`,
+        restartCount === 0 ? 'was created' : `was ${times(restartCount, 'restarted')}`,
       )
   return facts
+}
+
+/** Undefined if that is not known: a node whose speaker is silent may still answer for the address. */
+function ownersOf({ views, silent }: Answers, probes: readonly AddressProbe[] = []): Fact | undefined {
+  const announcers = views.filter(({ verdict }) => verdict?.layer2.announces).map(({ node }) => node)
+  const several = (hosts: readonly string[], why?: string): Fact => ({
+    kind: 'owners',
+    is: `is announced by layer 2 from ${hosts.toSorted().join(' and ')} at once`,
+    why,
+  })
+  if (announcers.length > 1) return several(announcers)
+  for (const { node: asker, neighbors } of probes) {
+    const answering = neighbors.flatMap(({ answers }) => answers).map(({ mac, node = `the MAC ${mac}` }) => node)
+    const hosts = [...new Set([...announcers, ...answering])]
+    if (hosts.length < 2) continue
+    const others = hosts.filter(host => !announcers.includes(host))
+    const protocol = protocolOf(neighbors[0]!.ip)
+    return several(hosts, `${protocol} requests of ${asker} are answered by ${others.join(' and ')}`)
+  }
+  const isKnown = views.length > 0 && (silent.length === 0 || probes.some(({ neighbors }) => neighbors.length > 0))
+  return isKnown ? { kind: 'owners', is: ONE_OWNER } : undefined
 }
 
 /** A speaker that answers again may announce as before, which would be no change. */
 function announcedBy({ layer2, bgp }: NonNullable<ServiceView['verdict']>): string {
   const protocols = [...(layer2.announces ? ['layer 2'] : []), ...(bgp.announces ? ['BGP'] : [])]
-  return protocols.length === 0 ? `it ${DOES_NOT_ANNOUNCE}` : `it announces it by ${protocols.join(' and ')}`
+  if (protocols.length === 0) return 'it does not announce the Service'
+  return `it announces the Service by ${protocols.join(' and ')}`
 }
 
 /** `unseen`: the nodes whose speakers it does not see. A node that has died cannot give a reason of its own. */
@@ -102,7 +129,9 @@ export function firstLines(facts: Observation): string[] {
   const shown = [...facts].filter(
     ([, { kind, is }]) => kind !== 'pods' && ![ANSWERS, ONE_OWNER, DOES_NOT_ANNOUNCE].includes(is),
   )
-  const lines = shown.map(([about, { is }]) => `${about} ${is}`)
+  const lines = shown.map(([about, fact]) =>
+    fact.kind === 'announcing' ? `${about} ${fact.is}` : sentenceOf(about, fact),
+  )
   if (shown.some(([, { kind }]) => kind === 'announcing')) return lines
   return [...lines, knowsAnnouncers(facts) ? 'no speaker that answers announces it' : NO_SPEAKER]
 }
@@ -112,12 +141,16 @@ const NO_SPEAKER = 'no speaker answers, so it is not known which nodes announce 
 /** What may change without being seen. */
 export function unknownIn(facts: Observation): string[] {
   if (!knowsAnnouncers(facts)) return ['at times no speaker answered, so it is not known which nodes announced it then']
-  const silent = [...facts].filter(([, { kind, is }]) => kind === 'speakers' && is !== ANSWERS)
+  const silent = [...facts].filter(([, { is }]) => is === IS_SILENT)
   return silent.map(([about]) => `at times ${about} did not answer, so it is not known what it announced then`)
 }
 
 function knowsAnnouncers(facts: Observation): boolean {
-  return [...facts.values()].some(({ kind }) => kind === 'owners')
+  return [...facts.values()].some(({ is }) => is === ANSWERS)
+}
+
+function sentenceOf(about: string, { is, why }: Fact): string {
+  return `${about} ${is}${why ? `: ${why}` : ''}`
 }
 
 export interface Change {
@@ -135,11 +168,12 @@ export function comesAndGoes(kind: Fact['kind']): boolean {
 /** Facts that are missing because a speaker does not answer are unknown, and not changes. */
 export function changesBetween(before: Observation, after: Observation): Change[] {
   const changes: Change[] = []
-  for (const [about, { kind, is, why, thing = about }] of after) {
-    const was = before.get(about)?.is
-    const isNew = was === undefined && (comesAndGoes(kind) || kind === 'speakers')
-    if (isNew || (was !== undefined && was !== is))
-      changes.push({ kind, thing, text: `${about} ${is}${isNew ? ' (new)' : ''}${why ? `: ${why}` : ''}` })
+  for (const [about, fact] of after) {
+    const { kind, is, thing = about } = fact
+    const was = before.get(about)?.is ?? (kind === 'owners' ? ONE_OWNER : undefined)
+    const hasChanged = was === undefined ? comesAndGoes(kind) || kind === 'speakers' : was !== is
+    const subject = was === undefined && kind === 'endpoints' ? `new ${about}` : about
+    if (hasChanged) changes.push({ kind, thing, text: sentenceOf(subject, fact) })
   }
   for (const [about, { kind }] of before)
     if (!after.has(about) && comesAndGoes(kind)) changes.push({ kind, thing: about, text: `${about} is gone` })

@@ -108,7 +108,7 @@ async function watch(words: readonly string[], values: Values): Promise<number> 
       : AbortSignal.any([end.signal, AbortSignal.timeout(secondsOf('for', values.for) * 1000)])
   const say = (text: string) => print(`${new Date().toISOString().slice(11, 19)}  ${text}\n`)
   const next = () => pause(WATCH_EVERY_MS, true, { signal }).catch(() => false)
-  const { changes, unknown } = await watchService(live, key, say, next)
+  const { changes, unknown } = await watchService(live, key, { say, next, passive: values.passive })
   const nothing = unknown.length === 0 ? 'nothing changed' : 'no change was seen, but not everything could be watched'
   const summary = [...(changes.length === 0 ? [nothing] : summaryOfChanges(changes)), ...unknown]
   print(`\nSummary\n${summary.map(line => `  ${line}\n`).join('')}`)
