@@ -76,7 +76,8 @@ export function whyNotSelected(subject: ServiceSubject): Fault | undefined {
   )
   if (ofService !== undefined) {
     const { ad, name, spec } = ofService
-    if (ad.nodes.size > 0 || !spec.nodeSelectors?.length) return undefined
+    if (ad.nodes.size > 0) return notInForce(name, subject)
+    if (!spec.nodeSelectors?.length) return undefined
     const missed = missedNodes(spec.nodeSelectors, cluster)
     return {
       why: `spec.nodeSelectors of ${name} selects no node, as it ${missed.first}`,
@@ -109,5 +110,14 @@ export function whyNotSelected(subject: ServiceSubject): Fault | undefined {
   return {
     why: `no L2Advertisement or BGPAdvertisement selects its pool ${pool}`,
     fix: `create one for pool ${pool}, or add it to one: ${shortList(others, '; ')}`,
+  }
+}
+
+/** The advertisement would select the Service, but every speaker runs with an earlier configuration. */
+function notInForce(name: string, { answers: { views } }: ServiceSubject): Fault | undefined {
+  if (views.length === 0 || views.some(({ configuration }) => configuration.refused === undefined)) return undefined
+  return {
+    why: `${name} selects it only in the newest configuration, which the speakers refuse`,
+    fix: 'correct what they refuse: metallbctl diagnose config',
   }
 }

@@ -168,7 +168,7 @@ testPhase('bgp-advertise', [
   [
     'the router is silent',
     () => closedFor('timed out'),
-    `fail ${WHO} is Active: timed out`,
+    `fail ${WHO} is down (Active): timed out`,
     EVIDENCE,
     '- last closed 2 s ago: timed out',
     CAPTURE,
@@ -176,7 +176,7 @@ testPhase('bgp-advertise', [
   [
     'there is no password',
     () => aboutPeer({ state: 'connect', establishedCount: 0, config: {} as NeighborState['config'] }),
-    `fail ${WHO} is Connect`,
+    `fail ${WHO} is down (Connect)`,
     '- AS 64512 here, AS 64513 there, no password, never established',
     CAPTURE,
   ],
@@ -199,7 +199,7 @@ testPhase('bgp-advertise', [
   [
     'FRR refuses its configuration',
     () => aboutPeer({ state: 'idle', missing: 'FRR refused its configuration', cause: 'configurationRefused' }),
-    `fail ${WHO} is Idle: FRR refused its configuration`,
+    `fail ${WHO} is down (Idle): FRR refused its configuration`,
     EVIDENCE,
     `next: ${CORRECT_FRR}`,
   ],
@@ -207,7 +207,7 @@ testPhase('bgp-advertise', [
     'the interface is gone',
     () =>
       aboutPeer({ state: 'idle', missing: 'no eth1', lastClose: { reason: 'reset', agoMs: 0 }, cause: 'notStarted' }),
-    `fail ${WHO} is Idle: no eth1`,
+    `fail ${WHO} is down (Idle): no eth1`,
     EVIDENCE,
     /^- last/,
     /^next: correct the BGPPeer, or the interface that it names/,
@@ -232,7 +232,7 @@ testPhase('bgp-advertise', [
   [
     'every session is listed',
     () => aboutNode({ neighbors: [neighbor(), neighbor({ name: 'spine', state: 'idle' })] }),
-    /^fail session @n1: on n1, the session with spine .* is Idle$/,
+    /^fail session @n1: on n1, the session with spine .* is down \(Idle\)$/,
     EVIDENCE,
     CAPTURE,
     /^pass session @n1: on n1, the session with tor /,

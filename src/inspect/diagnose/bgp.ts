@@ -165,7 +165,7 @@ function sessionProblem(down: typeof NO_CAUSE): Problem {
         return { session, why, details }
       })
   const each = ({ session, why, details }: ReturnType<typeof among>[number]) =>
-    fail(withReason(`${session.name} is ${isStuck(session) ? 'stuck' : stateWord(session.state)}`, why), {
+    fail(withReason(`${session.name} is ${isStuck(session) ? 'stuck' : `down (${stateWord(session.state)})`}`, why), {
       ...detailsOf(session),
       ...details,
     })

@@ -217,10 +217,12 @@ function adviceOnRefusal(refused: string, { cluster, clues: { frrAdditions } = {
 
 /** Only the daemons read Secrets, so `validate` would find nothing. */
 function adviceOnSecret(refused: string, { cluster }: Known): string | undefined {
-  const names = new Set(cluster.snapshot.peers?.flatMap(({ spec }) => spec?.passwordSecret?.name || []))
+  const { peers = [] } = cluster.snapshot
+  const named = peers.filter(({ metadata }) => refused.includes(`/${metadata.name} `))
+  const names = new Set((named.length > 0 ? named : peers).flatMap(({ spec }) => spec?.passwordSecret?.name || []))
   if (names.size === 0 || !/secret/i.test(refused)) return undefined
   return (
-    `create the Secret ${shortList([...names])} anew in MetalLB's namespace, ` +
+    `create or replace the Secret ${shortList([...names])} in MetalLB's namespace, ` +
     'with the type kubernetes.io/basic-auth and the key password'
   )
 }

@@ -4,6 +4,7 @@ import { type Details, fail, pass, skipped, unknown, warn } from './check.ts'
 import { layer2Nodes, noAnnouncer, notProbed, type ServiceSubject } from './facts.ts'
 import { UNANSWERED } from './interfaces.ts'
 import { hasPrefixOfLink } from './link-prefix.ts'
+import { standInsOf } from './losses.ts'
 import { askedIn, protocolOf, unanswered, undisputed } from './neighbor-answers.ts'
 import { returnedTrips } from './outside-pings.ts'
 import { GUIDE, type Rows } from './row.ts'
@@ -22,13 +23,13 @@ export const LAYER2: Rows = [
     service: subject =>
       askedIn(subject).flatMap(({ ip, others }) => {
         if (others.size === 0) return []
-        const isGateway = subject.probes?.answers.some(({ reach }) => reach?.some(({ gateway }) => gateway === ip))
-        const host = isGateway ? "the nodes' gateway" : 'a host outside the cluster'
-        const names = [...others].map(([mac, node = host]) => `${node} (${mac})`)
+        const gateway = gatewayAmong(ip, [...others.keys()], subject)
+        const hostWith = (mac: string) => (mac === gateway?.mac ? "the nodes' gateway" : 'a host outside the cluster')
+        const names = [...others].map(([mac, node = hostWith(mac)]) => `${node} (${mac})`)
         const answer = `${names.join(' and ')} ${names.length === 1 ? 'answers' : 'answer'}`
         const node = [...others.values()].find(node => node !== undefined)
         const { why, ...details } =
-          node === undefined ? otherHost(poolOf(subject), isGateway) : answeringNode(node, ip, subject)
+          node === undefined ? otherHost(ip, poolOf(subject), gateway?.address) : answeringNode(node, ip, subject)
         const summary = `${answer} for ${ip}, which ${layer2Nodes(subject).join(', ')} announces`
         return fail(withReason(summary, why), { reason: 'addressConflict', ...details })
       }),
@@ -202,8 +203,23 @@ function filterAdvice(protocol: string, isTraced = false): string {
 
 type Cause = Details & { readonly why?: string }
 
-function otherHost(pool: string, isGateway = false): Cause {
-  if (isGateway) return { fix: `take the address out of ${pool}, and let the Service have another one` }
+/** The nodes' gateway, if it has the address or one of the MACs that answer for it. */
+function gatewayAmong(ip: string, macs: readonly string[], subject: ServiceSubject) {
+  const reach = subject.probes!.answers.flatMap(answer => answer.reach ?? [])
+  const isGateway = (address: string) => reach.some(({ gateway }) => gateway === address)
+  if (isGateway(ip)) return { address: ip, mac: macs[0] }
+  const hops = standInsOf(subject).flatMap(({ fates }) => fates.flatMap(({ nextHop }) => nextHop ?? []))
+  return hops.find(({ address, mac = '' }) => isGateway(address) && macs.includes(mac))
+}
+
+function otherHost(ip: string, pool: string, gateway: string | undefined): Cause {
+  if (gateway === ip) return { fix: `take the address out of ${pool}, and let the Service have another one` }
+  if (gateway !== undefined)
+    return {
+      fix:
+        `on ${gateway}, turn proxy ${protocolOf(ip)} off, or remove the virtual IP, NAT rule or second address ` +
+        `for ${ip}; or take it out of ${pool}`,
+    }
   return { fix: `give the other host another address or turn its proxy ARP off, or take this one out of ${pool}` }
 }
 

@@ -1,7 +1,7 @@
 /** The problems for which a BGP session is down, by the cause that the speaker gives. */
 import type { SessionCause } from '../../speaker-api/index.ts'
 import { addedLines, namesOf } from './frr-faults.ts'
-import { hasOtherDaemon, isSigned, type Session } from './sessions.ts'
+import { hasOtherDaemon, isSigned, placeOf, type Session } from './sessions.ts'
 import {
   faultOfNode,
   notListening,
@@ -159,13 +159,22 @@ export const CAUSES: Readonly<Record<SessionCause, Down>> = {
   refusedByRouter: {
     code: 'routerRefusesSession',
     seen: 'the router has refused the OPEN for another reason, or has shut the session down',
-    remedy: session =>
-      (hasOtherDaemon(session) && faultOfNode(session)) || {
-        fix:
-          `on the router, look at the neighbor ${session.test?.source ?? session.node}: ` +
-          "enable it if it is shut down, add it if it is missing, and otherwise read the router's log",
-      },
+    remedy: whyRefused,
   },
+}
+
+function whyRefused(session: Session): Remedy {
+  const own = hasOtherDaemon(session) && faultOfNode(session)
+  if (own) return own
+  const fix =
+    `on the router, look at the neighbor ${session.test?.source ?? session.node}: ` +
+    "enable it if it is shut down, add it if it is missing, and otherwise read the router's log"
+  if (session.test?.answer !== 'none') return { fix }
+  const candidates = [
+    { cause: 'the router still refuses the neighbor, and ignores its SYNs', test: 'its log or neighbor state says so' },
+    { cause: `that has ended, and TCP to ${placeOf(session)} is lost or filtered now`, test: 'it sees no SYN' },
+  ]
+  return { fix, candidates }
 }
 
 /** For a session without a cause, or with one of a later release. */

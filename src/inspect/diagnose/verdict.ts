@@ -15,6 +15,8 @@ export interface Verdict {
   readonly anchor?: string
   /** If several causes fit what was seen. */
   readonly candidates?: readonly Candidate[]
+  /** The other nodes on which the same is wrong. */
+  readonly alsoOn?: readonly string[]
   /** What fails because of it. */
   readonly effects?: readonly string[]
   /** What fails for another cause. */
@@ -41,6 +43,7 @@ export function verdictOf(checks: readonly Check[]): Verdict {
   const others = onePerProblem(
     rest.map(({ cause }) => cause).filter(cause => cause.problem !== problem && !yields(cause)),
   )
+  const alsoOn = rest.flatMap(({ cause }) => (isSameOnOtherNode(first!.cause, cause) ? cause.node! : []))
   return {
     status,
     phase,
@@ -48,9 +51,15 @@ export function verdictOf(checks: readonly Check[]): Verdict {
     summary: shortened(summary),
     fix,
     ...(candidates && { candidates }),
+    ...(alsoOn.length > 0 && { alsoOn }),
     ...(effects.length > 0 && { effects: effects.map(effect => shortened(withoutReasonOf(summary, effect))) }),
     ...(status === 'fail' && others.length > 0 && { others: others.map(shortened) }),
   }
+}
+
+function isSameOnOtherNode({ node, summary }: Check, other: Check): boolean {
+  if (node === undefined || other.node === undefined || other.node === node || !summary.includes(node)) return false
+  return summary.replaceAll(node, other.node) === other.summary
 }
 
 /** An effect need not repeat the reason of its cause. */

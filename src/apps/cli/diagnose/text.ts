@@ -1,5 +1,6 @@
 /** What `metallbctl diagnose` prints: the verdict in one sentence, then each phase with its checks. */
 import { type Style, style } from '../../../adapters/system/terminal.ts'
+import { shortList } from '../../../core/words.ts'
 import {
   type Candidate,
   type Check,
@@ -18,8 +19,9 @@ const WORDS: Readonly<Record<Status, readonly [word: string, as: Style]>> = {
 }
 
 export function diagnosisText({ subject, verdict, phases, checks, unread }: Diagnosis): string {
-  const { fix, anchor, candidates, effects = [], others = [], outside = [] } = verdict
+  const { fix, anchor, candidates, alsoOn, effects = [], others = [], outside = [] } = verdict
   const lines = [headline(subject, verdict)]
+  if (alsoOn !== undefined) lines.push(`The same on: ${shortList(alsoOn)}`)
   lines.push(...effects.map(text => `Because of it: ${text}`))
   if (fix !== undefined) lines.push(`Next: ${fix}`)
   if (candidates !== undefined) lines.push('Possible causes:', ...candidates.map(candidateLine))
