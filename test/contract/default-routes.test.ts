@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import { execFileSync } from 'node:child_process'
 import { test } from 'node:test'
 import { LinuxDefaultRoutes } from '../../src/adapters/linux/index.ts'
+import { hasRouteTo } from '../../src/adapters/system/udp.ts'
 import { formatAddress } from '../../src/core/ip/index.ts'
 import { whyNoRoot } from '../skip.ts'
 import { enterFreshNetwork } from './fresh-network.ts'
@@ -36,4 +37,11 @@ test("the next hops of the kernel's default routes, as they change", { skip: why
   )
   assert.deepEqual(others, ['ipv4 10.0.0.3 8 other', 'ipv4 fe80::1 7', 'ipv6 fe80::2 7'])
   assert.deepEqual(textsAfter('addr flush dev right'), others.slice(1), 'the kernel removes the route without a word')
+})
+
+test('a host has a route only once the kernel has one for it', { skip: whyNoRoot() ?? false }, async () => {
+  enterFreshNetwork()
+  assert.deepEqual([await hasRouteTo('203.0.113.1'), await hasRouteTo('api.example.com')], [false, true])
+  execFileSync('ip', ['-batch', '-'], { input: 'link set lo up\naddress add 203.0.113.2/24 dev lo' })
+  assert.equal(await hasRouteTo('203.0.113.1'), true)
 })

@@ -60,6 +60,15 @@ test('with probes, two other nodes send what a client sends', async () => {
   assert.deepEqual([probes.arrived, probes.silent], [undefined, []])
 })
 
+test('a speaker without the network of its node tests nothing', async () => {
+  const { live, asked } = running()
+  const status = { phase: 'Running', podIP: '10.244.2.7', hostIP: '192.0.2.2' }
+  live.put(pod('speaker', 'speaker-n2', status, { nodeName: 'n2' }))
+  await gatherAbout(live, 'default/web', 'never', {})
+  const isTesting = (name: string) => asked(name).some(path => path.startsWith(PROBE))
+  assert.deepEqual([isTesting('speaker-n2'), isTesting('speaker-n3')], [false, true])
+})
+
 test('the certificates of the speakers are read once, and not before each question', async () => {
   const { live } = running()
   const listed: string[] = []
