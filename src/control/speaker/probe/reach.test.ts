@@ -77,7 +77,7 @@ test('a forbidden ping fails the probe, and not the process, while a request wai
 
 test('the default gateway is named if the route to the client has another one', async () => {
   const gatewayTo = (address: Address) => ip(formatAddress(address) === CLIENT ? '192.0.2.9' : GATEWAY)
-  const { options } = nodeIn({}, { network: withKernel({ gatewayTo }).network })
+  const options = { ...nodeIn({}).options, network: withKernel({ gatewayTo }).network }
   const { reach = [] } = await probeService({ service, endpointSlices: [], client: ip(CLIENT) }, options)
   assert.deepEqual([reach[0]?.gateway, reach[0]?.defaultGateway], ['192.0.2.9', GATEWAY])
 })
