@@ -57,7 +57,7 @@ export const LAYER2: readonly Fault[] = [
       return scene.exec('router', `ip address add ${address}`, `ip address del ${address}`)
     },
     phase: 'l2-answer',
-    says: /a host outside the cluster \(02:00:00:00:00:01\) answers for/,
+    says: /the nodes' gateway \(02:00:00:00:00:01\) answers for/,
     isTypical: true,
   },
   {
@@ -83,7 +83,7 @@ export const LAYER2: readonly Fault[] = [
       )
     },
     phase: 'l2-answer',
-    says: /a host outside the cluster \(02:00:00:00:00:01\) answers for/,
+    says: /the nodes' gateway \(02:00:00:00:00:01\) answers for/,
   },
   {
     name: 'the pool contains the address of the router',

@@ -11,6 +11,13 @@ import { SETTLED_MS } from './wait-for-client.ts'
 
 const CHECK = 'real-client'
 const NAME_CLIENT = 'name one client with --client ADDRESS'
+const ONLY_CONNECTIONS = [
+  {
+    cause: 'a firewall or NAT rule of a router takes connections to that port',
+    test: 'tcpdump on the client shows them',
+  },
+  { cause: 'the client uses a proxy or an old DNS entry, or its own firewall stops it', test: 'that shows none' },
+]
 /** One repetition is a lost packet. */
 const UNACKNOWLEDGED = 3
 
@@ -153,10 +160,15 @@ export const CAPTURED_CONNECTIONS: Rows = [
         { cause: 'its ARP or NDP request, or the reply, is lost', test: `${show} says FAILED or INCOMPLETE` },
         { cause: 'its packets go to another host', test: `${show} has a MAC that is no node's` },
       ]
-      const candidates = [
-        { cause: 'nobody has connected', test: 'you did not try in that time, or tried from a node or Pod' },
+      const onTheWay = [
         ...(layer2Nodes(subject).length > 0 ? byLayer2 : []),
         { cause: 'a route or firewall is in the way', test: `traceroute ${ip} on the client ends before the nodes` },
+      ]
+      // Its reply to a ping has arrived, so its ARP entry and the routes are right.
+      const isReached = subject.client !== undefined && subject.probes?.roundTrips?.some(trip => trip.arrivedOn)
+      const candidates = [
+        { cause: 'nobody has connected', test: 'you did not try in that time, or tried from a node or Pod' },
+        ...(isReached ? ONLY_CONNECTIONS : onTheWay),
       ]
       const fix = 'connect while the command waits; behind NAT, --client is the address that the nodes see'
       return unknown(summary, { evidence, fix, candidates })

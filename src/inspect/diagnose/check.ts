@@ -54,6 +54,8 @@ export interface Check extends Finding {
   readonly check: string
   /** The code of the problem that was found. */
   readonly problem?: string
+  /** Another check explains it, and has the remedy. */
+  readonly isEffect?: true
 }
 
 /** It may quote the output of a program. */

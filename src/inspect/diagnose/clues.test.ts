@@ -285,6 +285,18 @@ test('what the controller said about an earlier Service of the same name is left
   assert.deepEqual(said, ['at 2026-07-01T08:00:00Z'])
 })
 
+test('a watch that works again is no complaint', async () => {
+  const failed = (resource: string) => ({ level: 'warn', op: 'watch', resource, msg: 'failed', error: 'no answer' })
+  const entries = [
+    failed('secrets'),
+    failed('nodes'),
+    { level: 'info', op: 'watch', resource: 'secrets', msg: 'works' },
+  ]
+  const log = entries.map(entry => JSON.stringify(entry)).join('\n')
+  const said = await complaintsOf(pod('controller', 'controller-0'), 'controller', undefined, reading({}, log))
+  assert.deepEqual(said, ['failed for nodes: no answer'])
+})
+
 test('the last line of a container that runs is no complaint', async () => {
   const running = speakerWith({ name: 'frr', ready: false, restartCount: 0, state: { running: {} } })
   assert.deepEqual(await logOf(running, reading({}, 'rcvd End-of-RIB')), [])

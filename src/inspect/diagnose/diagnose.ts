@@ -8,7 +8,7 @@ import type { ConfigSubject, Gathered, NodeSubject, PeerSubject, ServiceSubject 
 import { captureOn, outsideOf } from './outside.ts'
 import { checksOf } from './row.ts'
 import { TABLE } from './table.ts'
-import { type Verdict, verdictOf } from './verdict.ts'
+import { type Verdict, verdictOf, withEffectsMarked } from './verdict.ts'
 
 export interface Diagnosis {
   /** `Service shop/web`. */
@@ -72,5 +72,5 @@ function diagnosisOf(subject: string, { unread = [] }: Cluster, find: Parameters
   const statusOf = (phase: Phase) =>
     phase === verdict.phase ? verdict.status : worstOf(checks.filter(check => check.phase === phase))
   const phases = PHASES.map(phase => ({ phase, status: statusOf(phase) }))
-  return { subject, verdict, phases, checks, unread }
+  return { subject, verdict, phases, checks: withEffectsMarked(checks), unread }
 }

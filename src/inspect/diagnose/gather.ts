@@ -138,6 +138,7 @@ async function withTests(live: LiveCluster, gathered: Gathered, key: string, pro
     pods: testers,
     nodes,
     peers,
+    frr: frr.frr,
     endpoints,
     ...tracing,
   })

@@ -50,9 +50,21 @@ export async function complaintsOf(
   live: Reading,
 ): Promise<string[]> {
   const entries = (await linesOf(pod, component, `sinceSeconds=${RECENT_SECONDS}`, live)).map(entryOf)
-  const general = entries.filter(entry => WITH_API_SERVER.includes(entry?.op))
+  const general = entries.filter((entry, index) => {
+    const hasRecovered = entries.slice(index).some(later => isRecoveryFrom(entry, later))
+    return WITH_API_SERVER.includes(entry?.op) && !hasRecovered
+  })
   const own = component === 'controller' && service ? entries.filter(entry => isAbout(entry, service)) : []
   return lastOf([...general, ...own].flatMap(entry => complaintIn(entry) ?? []))
+}
+
+/** A watch logs when it works again. */
+function isRecoveryFrom(complaint: Entry = {}, later: Entry = {}): boolean {
+  return (
+    [complaint.op, later.op].every(op => op === 'watch') &&
+    later.resource === complaint.resource &&
+    later.level === 'info'
+  )
 }
 
 /** What was logged before its creation is about an earlier Service of the same name. */

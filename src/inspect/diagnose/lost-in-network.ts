@@ -17,6 +17,7 @@ import {
   share,
   tracedIn,
 } from './losses.ts'
+import { askedIn } from './neighbor-answers.ts'
 import { policiesAgainst, reportPolicy } from './policies.ts'
 import { nodeWith } from './probers.ts'
 import { isTunnel, TUNNEL_ADVICE, withoutOwnRoute } from './routing.ts'
@@ -53,11 +54,12 @@ export const LOST_IN_NETWORK: Rows = [
     code: 'networkDrops',
     check: 'client-path',
     seen: 'test packets leave one node, and do not arrive on the next',
+    unless: 'another host answers for the address, and gets them',
     anchor: GUIDE.traffic,
     yieldsToOthers: true,
     service: subject =>
       lossesOf(subject)
-        .filter(loss => loss.fate.end === 'network' && !isSporadic(loss))
+        .filter(loss => loss.fate.end === 'network' && !isSporadic(loss) && !goesToOtherHost(loss, subject))
         .map(loss => report(loss, subject, ...(misdirected(loss, subject) ?? onTheWire(loss, subject)))),
   },
 ]
@@ -146,6 +148,12 @@ function isUnusual({ fate }: Loss, subject: ServiceSubject): boolean {
     one => one.interface === working[0]!.interface && one.interface !== fate.interface,
   )
   return isAround || (hasOtherInterface && hostOf(hop) !== fate.next)
+}
+
+/** If another host answers ARP or NDP for the address, test packets are sent to it too. */
+function goesToOtherHost({ fate, series }: Loss, subject: ServiceSubject): boolean {
+  const isDisputed = askedIn(subject).some(({ ip, others }) => ip === series.address && others.size > 0)
+  return isDisputed && isOnLink(fate, series) && !fate.isAnswer
 }
 
 /** A node that is part of every broken path is where to look. */

@@ -145,7 +145,7 @@ function adviceFor([reason]: readonly Reason[], subject: ServiceSubject): string
   const name = [object?.kind, object?.name].join(' ')
   const pools = (cluster.snapshot.pools ?? []).map(({ metadata }) => metadata.name)
   if (code === 'unknownPool' && pools.length > 0)
-    return `create that pool, or let the annotation metallb.io/address-pool name one of ${shortList(pools)}`
+    return `create that pool, or let the address-pool annotation of the Service name one of ${shortList(pools)}`
   if (code === 'unknownPool' || cluster.snapshot.pools?.length === 0)
     return 'create an IPAddressPool in the namespace of MetalLB'
   if (code === 'familyMissing' && hasOnlyBuggyIPs(specOfPool(reason!, subject)))

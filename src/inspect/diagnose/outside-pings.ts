@@ -50,9 +50,9 @@ export const OUTSIDE_PINGS: Rows = [
         const { node, host, address } = trip
         const summary =
           `the way between ${nameOf(trip, subject)} and ${address} is broken: ` +
-          `pings from the address of ${node} get their reply, and those from ${address} get none`
+          `it answers a ping that ${node} sends from its own address, and not one sent from ${address}`
         return fail(summary, {
-          fix: `on ${host}, run ip route get ${address}, and ip neighbor show for it or its next hop`,
+          fix: `on ${host}, see where packets to ${address} go: ip route get ${address}, ip neighbor show`,
           candidates: candidatesFor(trip, subject),
         })
       }),
@@ -120,7 +120,7 @@ export const OUTSIDE_PINGS: Rows = [
     check: 'round-trip',
     service: subject =>
       returnedTrips(subject).map(trip =>
-        pass(`${nameOf(trip, subject)} reaches ${trip.address} on ${trip.arrivedOn}, as its reply to a ping shows`),
+        pass(`packets from ${nameOf(trip, subject)} to ${trip.address} arrive on ${trip.arrivedOn}`),
       ),
   },
 ]
@@ -183,8 +183,7 @@ function candidatesFor({ node, host, address }: RoundTrip, subject: ServiceSubje
   const first = /\.(0|255)$/.test(address) && !isNear ? [buggy] : []
   if (isRouted) {
     const unrouted = {
-      cause:
-        'it does not send to the BGP router, or a router on the way lacks the route or prefers another, as by a policy',
+      cause: "a router's import filter rejects the route, another route wins, or the client uses another router",
       test: `traceroute ${address} ends before a node`,
     }
     const triangle = {

@@ -17,6 +17,7 @@ import {
 } from '../../speaker-api/index.ts'
 import { type Answers, answeredAmong, podsOf, type Silent, type SpeakerClient, silentAmong } from '../source/index.ts'
 import { type Context, follow, type Sent } from './follow.ts'
+import type { FrrReport } from './known.ts'
 import {
   type ClientRoute,
   clientRoutes,
@@ -38,6 +39,7 @@ interface Asking {
   readonly pods: readonly PodResource[]
   readonly nodes: readonly NodeResource[] | undefined
   readonly peers?: readonly BGPPeerResource[]
+  readonly frr?: readonly FrrReport[]
   /** The endpoints that speakers may connect to, besides those on nodes and in their Pod ranges. */
   readonly endpoints?: readonly string[]
   /** Those of the Service. */
@@ -65,7 +67,8 @@ export async function probePath(
   const tracers = started.flatMap(({ node, state }) => (state instanceof Error ? [] : node))
   const replies = await speakers.probeService(probers, { service, endpoints: asking.endpoints?.join(','), client })
   const answers = answeredAmong(replies)
-  const [toNodes, toRouters] = [clientRoutes(views, answers, nodes, silent), routerRoutes(views, answers, asking.peers)]
+  const toNodes = clientRoutes(views, answers, nodes, silent)
+  const toRouters = routerRoutes(views, answers, asking.peers, asking.frr)
   const plans = answers.map((answer, index) => ({
     from: answer.node,
     firstId: 1 + (asking.id % (LAST_FIRST_ID - answers.length * IDS_OF_A_NODE)) + index * IDS_OF_A_NODE,

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { answeredBy, aView, byNode, IP, probed, VIEWS } from '../../testing/diagnosis.ts'
-import { clientRoutes, hostsToPing, probersFor, unansweredIn } from './probers.ts'
+import { answeredBy, aView, BY_BGP, byNode, IP, probed, VIEWS } from '../../testing/diagnosis.ts'
+import { clientRoutes, hostsToPing, probersFor, routerRoutes, unansweredIn } from './probers.ts'
 
 const { answers } = probed().probes
 const unanswered = probed(byNode(() => ({ neighbors: [answeredBy()] }))).probes.answers
@@ -66,4 +66,15 @@ test('the gateway is pinged for an address outside its subnet too, unless the ad
   }
   assert.deepEqual([pinged(true, ['eth0']), pinged(false, 'all')], [['192.0.2.1'], ['192.0.2.1']])
   assert.deepEqual(pinged(false, ['vlan20']), [])
+})
+
+test('a router is tested if FRR has the session, whatever frr-k8s has last reported', () => {
+  const address = '192.0.2.1'
+  const sessions = [{ peer: 'tor', address, state: 'active', mayBeOld: true, notSent: [] }]
+  const views = [{ ...aView('n1', { bgp: true }), sessions }]
+  const reaching = [{ ...answers[0]!, reach: [{ to: 'router' as const, address, interface: 'eth0' }] }]
+  const senders = (state: string) => [
+    ...routerRoutes(views, reaching, [BY_BGP.peer], [{ node: 'n1', sessions: [{ address, vrf: '', state }] }]).keys(),
+  ]
+  assert.deepEqual([senders('established'), senders('active')], [['n1'], []])
 })

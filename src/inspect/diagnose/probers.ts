@@ -8,6 +8,7 @@ import type {
   ServiceView,
 } from '../../speaker-api/index.ts'
 import type { Traced } from './follow.ts'
+import type { FrrReport } from './known.ts'
 import type { RoundTrip } from './round-trips.ts'
 
 /** The results of the speakers' probes. */
@@ -120,12 +121,16 @@ export function routerRoutes(
   views: readonly ServiceView[],
   answers: readonly ProbeAnswer[],
   peers: readonly BGPPeerResource[] = [],
+  frr: readonly FrrReport[] = [],
 ): ReadonlyMap<string, readonly ClientRoute[]> {
   const all = answers.flatMap(({ node, reach = [] }) => {
     const { verdict, sessions = [] } = views.find(view => view.node === node) ?? {}
-    const served = sessions.filter(
-      ({ state, cause, notSent }) => state === 'established' && !cause && notSent.length === 0,
-    )
+    // What frr-k8s has reported to the speaker may be two minutes old.
+    const ofFrr = frr.find(report => report.node === node)?.sessions ?? []
+    const served = sessions.filter(session => {
+      const { state } = ofFrr.find(({ address }) => address === session.address) ?? session
+      return state === 'established' && !session.cause && session.notSent.length === 0
+    })
     return (verdict?.bgp.announces ? served : []).flatMap(({ peer }) => {
       const via = peers.find(({ metadata }) => metadata.name === peer)?.spec?.peerAddress
       const isOnLink = reach.some(({ address, gateway }) => address === via && gateway === undefined)

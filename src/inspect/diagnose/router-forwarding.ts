@@ -38,8 +38,8 @@ export const ROUTER_FORWARDING: Rows = [
         const lost = fates.filter(({ end }) => end === 'network')
         if (countOf(lost) < LEAST_LOST) return []
         const router = `the router ${via}`
-        const family = address.includes(':') ? 'ipv6' : 'ip'
-        const show = `on the router, run show ${family} route ${address}`
+        const [ip, bgp] = address.includes(':') ? ['ipv6', 'ipv6'] : ['ip', 'ipv4']
+        const show = `on the router, run show ${ip} route ${address} and show bgp ${bgp} unicast ${address}`
         // A route server forwards nothing, and a firewall may treat nodes differently from clients.
         const isOnlyWay = lost.length === fates.length && !isReachedOtherwise(address, subject)
         const report = severity(subject.client)

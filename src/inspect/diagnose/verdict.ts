@@ -82,12 +82,22 @@ interface Cause {
 
 /** Those that account for more of what hurts clients come first; equal ones stay in the order of the path. */
 function causesOf(seen: readonly Check[], checks: readonly Check[]): Cause[] {
-  const found = checks.filter(({ status }) => status !== 'pass' && status !== 'skipped')
+  const found = problemsAmong(checks)
   const roots = new Map(seen.map(one => [one, rootsOf(one, found)]))
   return found
     .map(cause => ({ cause, effects: seen.filter(one => roots.get(one)!.includes(cause)) }))
     .filter(({ effects }) => effects.length > 0)
     .sort((a, b) => weightOf(b) - weightOf(a))
+}
+
+/** Marks the checks that others explain. */
+export function withEffectsMarked(checks: readonly Check[]): Check[] {
+  const found = problemsAmong(checks)
+  return checks.map(check => (directCauses(check, found).length > 0 ? { ...check, isEffect: true } : check))
+}
+
+function problemsAmong(checks: readonly Check[]): Check[] {
+  return checks.filter(({ status }) => status !== 'pass' && status !== 'skipped')
 }
 
 /** Follows the causes of a check back to those that have none. The table has no circles. */

@@ -179,9 +179,11 @@ export const WAY_BACK: Rows = [
         const isServed = repliesOf(node, subject).some(({ abort }) => abort?.isForwarded)
         if (isServed || lossesOf(subject).length > 0) return []
         if (others.every(other => routeOf(other) !== routeOf(way)))
-          return fail(`the route of ${node} to the client ${address} (${routeOf(way)}) does not lead to it`, {
+          return fail(`${node} sends answers for the client ${address} the wrong way: ${routeOf(way)}`, {
             node,
-            fix: `correct that route: ${others[0].node} reaches the client ${routeOf(others[0])}`,
+            fix:
+              `correct the route or rule that ip route get ${address} and ip rule show on ${node}: ` +
+              `${others[0].node} reaches the client ${routeOf(others[0])}`,
           })
         const summary = `the client ${address} answers pings of ${namesOf(others)}, but not of ${node}, which announces`
         const candidates: Candidate[] = [

@@ -27,11 +27,14 @@ export function diagnosisText({ subject, verdict, phases, checks, unread }: Diag
   if (candidates !== undefined) lines.push('Possible causes:', ...candidates.map(candidateLine))
   lines.push(...others.map(text => `Also fails: ${text}`))
   if (outside.length > 0)
-    lines.push('Not tested, because it is outside the cluster:', ...outside.map(one => `  ${one}`))
+    lines.push(
+      'Not tested, because it is outside the cluster; check that these hold:',
+      ...outside.map(one => `  ${one}`),
+    )
   if (anchor !== undefined) lines.push(`Guide: docs/guide/troubleshooting.md#${anchor}`)
   lines.push('')
   for (const { phase, status } of phases) {
-    const own = checks.filter(check => check.phase === phase)
+    const own = checks.filter(check => check.phase === phase && !repeatsItsCause(check, checks))
     if (own.length === 0) continue
     const [word, as] = WORDS[status]
     lines.push(`${phase.padEnd(14)} ${style(word, as)}`, ...own.flatMap(check => checkLines(check, fix)))
@@ -40,8 +43,13 @@ export function diagnosisText({ subject, verdict, phases, checks, unread }: Diag
   return `${lines.join('\n')}\n`
 }
 
+/** A test may show the very setting that another check has read. */
+function repeatsItsCause({ isEffect, summary }: Check, checks: readonly Check[]): boolean {
+  return isEffect === true && checks.some(other => !other.isEffect && other.summary === summary)
+}
+
 function candidateLine({ cause, test }: Candidate): string {
-  return `  ${cause}, if ${test}`
+  return `  ${cause} (true if ${test})`
 }
 
 /** If the names are long, the cause gets its lines to itself. */
@@ -57,10 +65,10 @@ function leadOf(status: Status, phase: string | undefined): string {
   return status === 'warn' ? ` nothing fails, with a warning about ${phase}:` : ''
 }
 
-function checkLines({ status, summary, evidence = [], fix }: Check, shown: string | undefined): string[] {
+function checkLines({ status, summary, evidence = [], fix, isEffect }: Check, shown: string | undefined): string[] {
   const [word] = WORDS[status]
-  const mark = status === 'pass' || status === 'skipped' ? '' : `${word}: `
-  const advice = fix === undefined || fix === shown ? [] : [`    next: ${fix}`]
+  const mark = status === 'pass' || status === 'skipped' ? '' : `${word}${isEffect ? ' as a result' : ''}: `
+  const advice = fix === undefined || fix === shown || isEffect ? [] : [`    next: ${fix}`]
   return [`  ${mark}${summary}`, ...evidence.map(line => `    ${line}`), ...advice]
 }
 
