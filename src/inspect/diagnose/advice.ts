@@ -1,5 +1,6 @@
 /** For each reason why a node does not announce a Service: what is at fault, and what to do about it. */
 import type { AnnouncementCode, ReasonCode } from '../../core/reason.ts'
+import { shortList } from '../../core/words.ts'
 
 type Culprit = 'advertisement' | 'node' | 'router' | 'endpoints'
 type Advice = readonly [culprit: Culprit, fix: string]
@@ -105,3 +106,10 @@ export const LINK_ADVICE = 'repair the link: cable, switch port, virtual network
 export const MTU_ADVICE =
   'give every interface on the path the same MTU: nodes, switch, routers, VPNs, tunnel of the CNI, Pods; ' +
   'and let ICMP "fragmentation needed" pass'
+
+export function adviceOnSecrets(names: readonly string[]): string {
+  return (
+    `create or replace the Secret ${shortList(names)} in MetalLB's namespace, ` +
+    'with the type kubernetes.io/basic-auth and the key password'
+  )
+}

@@ -7,6 +7,7 @@ import { groupBy } from '../../core/sets.ts'
 import { shortList } from '../../core/words.ts'
 import type { ConfigStatus } from '../../speaker-api/index.ts'
 import { bgpModeOf, type Cluster, misplacedReasons, parsedConfig } from '../source/index.ts'
+import { adviceOnSecrets } from './advice.ts'
 import { fail, pass, unknown, warn } from './check.ts'
 import { remedyFor } from './complaints.ts'
 import { type ConfigSubject, type Known, type ServiceSubject, stateOf, unreadAmong } from './facts.ts'
@@ -221,10 +222,7 @@ function adviceOnSecret(refused: string, { cluster }: Known): string | undefined
   const named = peers.filter(({ metadata }) => refused.includes(`/${metadata.name} `))
   const names = new Set((named.length > 0 ? named : peers).flatMap(({ spec }) => spec?.passwordSecret?.name || []))
   if (names.size === 0 || !/secret/i.test(refused)) return undefined
-  return (
-    `create or replace the Secret ${shortList([...names])} in MetalLB's namespace, ` +
-    'with the type kubernetes.io/basic-auth and the key password'
-  )
+  return adviceOnSecrets([...names])
 }
 
 function behind(summary: string, status: ConfigStatus, cluster: Cluster, node?: string) {

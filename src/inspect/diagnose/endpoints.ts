@@ -174,7 +174,10 @@ export const ENDPOINTS: Rows = [
       const all = testedIn(subject)
       if (all.length === 0) return untestedIn(subject).length > 0 ? undefined : skipped('there is no endpoint to test')
       const answer = all.length === 1 ? '1 endpoint answers' : `${all.length} endpoints answer`
-      return pass(`${answer}, tested from ${nodesOf(all.flatMap(({ tried }) => tried)).join(', ')}`)
+      const tried = all.flatMap(one => one.tried)
+      const unanswered = nodesOf(tried.filter(({ isOpen }) => !isOpen))
+      const except = unanswered.length === 0 ? '' : `; some connections from ${unanswered.sort().join(', ')} fail`
+      return pass(`${answer}, tested from ${nodesOf(tried).join(', ')}${except}`)
     },
   },
   {

@@ -49,3 +49,14 @@ export function whyWithheld({ prefix, reason }: Withheld, session: Session): Fau
       `vtysh -c "show running-config" in the container frr on ${node} shows what applies to ${address}`,
   }
 }
+
+/** The text is one of FRR's fixed reasons for a reset. If the router answers nothing, BFD has only noticed that. */
+export function endedByBfd({ node, why, test, spec }: Session): Fault | undefined {
+  if (!why?.startsWith('BFD down') || (test?.answer !== 'open' && test?.answer !== 'closed')) return undefined
+  return {
+    why: 'BFD has ended the session, although the router takes TCP connections',
+    fix:
+      `let UDP ${spec.ebgpMultiHop ? 4784 : 3784} pass both ways, and keep BFD enabled on the router; ` +
+      `if FRR then stays idle, run vtysh -c "clear bgp *" in its container on ${node}`,
+  }
+}

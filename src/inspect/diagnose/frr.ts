@@ -101,7 +101,7 @@ function whyNotOn(name: string, daemons: readonly PodResource[], subject: Servic
   const namespace = daemons[0]?.metadata.namespace ?? namespaceOf(cluster)
   return (
     (node && whyExcluded(placement, node, OWNER)) ??
-    (daemonSet && refused(daemonSet.name, namespace, clues?.warnings)) ?? {
+    (daemonSet && refused('frr', daemonSet.name, namespace, clues)) ?? {
       why: 'it has no Pod there',
       fix: `read the events of ${OWNER}`,
     }

@@ -179,9 +179,8 @@ function answered(subject: ServiceSubject) {
   return undisputed(subject).flatMap(({ ip, requests }) => {
     if (requests[0] === undefined) return notAskedFor(ip)
     if (requests.some(({ answers }) => answers.length === 0)) return []
-    return pass(
-      `${protocolOf(ip)} requests for ${ip} are answered by ${owners.join(', ')} (${requests[0].answers[0]!.mac})`,
-    )
+    const macs = requests[0].answers.map(({ mac }) => mac).join(', ')
+    return pass(`${protocolOf(ip)} requests for ${ip} are answered by ${owners.join(', ')} (${macs})`)
   })
 }
 

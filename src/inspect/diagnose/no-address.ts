@@ -162,11 +162,15 @@ function adviceFor([reason]: readonly Reason[], subject: ServiceSubject): string
   if (code === 'waitingForLease' || code === 'noLease') return 'kubectl get dhcpleases shows the state of the lease'
   if (code === 'poolFull' && isUnused(reason!, subject))
     return `give ${name} addresses that the cluster does not use itself, and that are not reserved`
-  if (code === 'poolFull')
+  if (code === 'poolFull') {
+    const buggy = specOfPool(reason!, subject)?.avoidBuggyIPs
+      ? '; spec.avoidBuggyIPs leaves out any that end in .0 or .255'
+      : ''
     return (
       `add addresses to spec.addresses of ${name}, or delete a Service that has one: ` +
-      'metallbctl get addresses lists them'
+      `metallbctl get addresses lists them${buggy}`
     )
+  }
   if (object === undefined || code === 'inPool' || code === 'otherPoolRequested')
     return 'correct what the Service requests, in its annotations and spec.loadBalancerIP'
   if (code === 'namespaceNotAdmitted') return adviceOnNamespace(name, specOfPool(reason!, subject), subject)

@@ -45,7 +45,7 @@ export const OUTSIDE_PINGS: Rows = [
     yieldsToOthers: true,
     service: subject =>
       unreturned(subject).flatMap(trips => {
-        const trip = trips.find(({ answersNode }) => answersNode)
+        const trip = firstBroken(trips, subject)
         if (trip === undefined) return []
         const { node, host, address } = trip
         const summary =
@@ -64,7 +64,7 @@ export const OUTSIDE_PINGS: Rows = [
     anchor: GUIDE.traffic,
     service: subject =>
       unreturned(subject).flatMap(trips => {
-        const isKnown = trips.some(({ answersNode }) => answersNode) || routingErrors(trips, subject).length > 0
+        const isKnown = firstBroken(trips, subject) !== undefined || routingErrors(trips, subject).length > 0
         if (subject.client === undefined || isKnown || hasListened(subject)) return []
         const { node, host, address } = trips[0]!
         const { gateway, defaultGateway } = wayToClient(node, subject) ?? {}
@@ -143,6 +143,16 @@ function unreturned(subject: ServiceSubject): RoundTrip[][] {
   return byAddress(subject).filter(trips => !trips.some(hasReturned))
 }
 
+/** The trips are those to one address. The client's way leads through its gateway, so that comes first. */
+function firstBroken(trips: readonly RoundTrip[], subject: ServiceSubject): RoundTrip | undefined {
+  const ofGateway = gatewayTripTo(trips[0]!.address, subject)
+  return [...(ofGateway ? [ofGateway] : []), ...trips].find(trip => trip.answersNode && trip.arrivedOn === undefined)
+}
+
+function gatewayTripTo(address: string, { probes }: ServiceSubject): RoundTrip | undefined {
+  return probes?.gatewayTrips?.find(trip => trip.address === address)
+}
+
 function byAddress({ probes }: ServiceSubject): RoundTrip[][] {
   return [...groupBy(probes?.roundTrips ?? [], ({ address }) => address).values()]
 }
@@ -161,12 +171,12 @@ function wayToClient(node: string, { probes }: ServiceSubject) {
 }
 
 function nameOf({ host }: RoundTrip, { client }: ServiceSubject): string {
-  return `${client === undefined ? "the nodes' gateway" : 'the client'} ${host}`
+  return `${host === client ? 'the client' : "the nodes' gateway"} ${host}`
 }
 
 function candidatesFor({ node, host, address }: RoundTrip, subject: ServiceSubject): Candidate[] {
   const { reach = [] } = subject.probes!.answers.find(answer => answer.node === node)!
-  const isNear = subject.client === undefined || reach.some(one => one.address === host && one.gateway === undefined)
+  const isNear = host !== subject.client || reach.some(one => one.address === host && one.gateway === undefined)
   const isRouted = layer2Nodes(subject).length === 0
   const taken = {
     cause: `its netmask, routes (VPN, Docker network, static route) or own addresses misdirect ${address}`,
@@ -192,10 +202,12 @@ function candidatesFor({ node, host, address }: RoundTrip, subject: ServiceSubje
     }
     return [...first, ...(isNear ? [triangle] : []), unrouted, taken, filtered]
   }
+  const show = `ip neighbor show ${address} on ${isNear ? host : 'the router'}`
   const wrongEntry = {
     cause: `${isNear ? 'its' : "its router's"} ${protocolOf(address)} entry for ${address} is static, old or failed`,
-    test: `ip neighbor show ${address} there has an entry without ${macOfAddress(address, subject)}`,
+    test: `${show} has an entry without ${macOfAddress(address, subject)}`,
   }
   const misrouted = { cause: 'a router on the way has a wrong route or none', test: `traceroute ${address} ends early` }
-  return [...first, wrongEntry, taken, ...(isNear ? [] : [misrouted]), filtered]
+  const isEntryRight = gatewayTripTo(address, subject)?.arrivedOn !== undefined
+  return [...first, ...(isEntryRight ? [] : [wrongEntry]), taken, ...(isNear ? [] : [misrouted]), filtered]
 }

@@ -98,13 +98,16 @@ export async function probePath(
   const [viaRouters, unresolved] = [attemptsVia(true), results.flatMap(({ unresolved }) => unresolved)]
   const duplicates = duplicatesAmong(holders, traces)
   const series = results.flatMap(({ series }) => series)
-  const roundTrips = roundTripsOf(pings.flat(), traces, context.announcing)
+  const trips = roundTripsOf(pings.flat(), traces, context.announcing)
+  const gatewayTrips = trips.filter(({ host }) => client !== undefined && host !== client)
+  const roundTrips = trips.filter(trip => !gatewayTrips.includes(trip))
   return {
     answers: answers.map(answer => withLateReplies(answer, traces)),
     attempts: attemptsVia(false),
     ...(viaRouters.length > 0 && { viaRouters }),
     ...(series.length > 0 && { traced: follow(series, traces, context) }),
     ...(roundTrips.length > 0 && { roundTrips }),
+    ...(gatewayTrips.length > 0 && { gatewayTrips }),
     ...(unresolved.length > 0 && { unresolved }),
     ...(arrived && { arrived }),
     ...((unansweredIn(answers) || silent.length > 0) && { requests: requestsIn(traces) }),

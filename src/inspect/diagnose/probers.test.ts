@@ -78,3 +78,14 @@ test('a router is tested if FRR has the session, whatever frr-k8s has last repor
   ]
   assert.deepEqual([senders('established'), senders('active')], [['n1'], []])
 })
+
+test('a client is pinged, and with layer 2 also the gateway behind which it is', () => {
+  const client = '198.51.100.7'
+  const pinged = (view: (typeof VIEWS)[number], gateway?: string) => {
+    const reach = [{ to: 'client' as const, address: client, interface: 'eth0', gateway }]
+    return hostsToPing({ ...answers[0]!, neighbors: [answeredBy()], reach }, client, [view])
+  }
+  assert.deepEqual(pinged(aView('n1', { layer2: true }), '192.0.2.1'), [client, '192.0.2.1'])
+  assert.deepEqual(pinged(aView('n1', { layer2: true })), [client])
+  assert.deepEqual(pinged(aView('n1', { bgp: true }), '192.0.2.1'), [client])
+})

@@ -25,6 +25,8 @@ export interface Probes {
   readonly traced?: readonly Traced[]
   /** What became of pings from the Service's address. */
   readonly roundTrips?: readonly RoundTrip[]
+  /** With `--client`: those to the gateway behind which it is. */
+  readonly gatewayTrips?: readonly RoundTrip[]
   /** Next hops that did not answer the ARP or NDP requests of a node, which then sent them nothing. */
   readonly unresolved?: readonly (ClientRoute & { readonly from: string })[]
   /** Other hosts that answer ARP or NDP for the address of a node. */
@@ -166,24 +168,25 @@ export function standInsFor(
 }
 
 /**
- * Whom an announcing node pings from the Service's address: the client, or with layer 2 the gateway on the link of the
+ * Whom an announcing node pings from the Service's address: the client, and with layer 2 the gateway on the link of the
  * address. The return path sends replies another way than a ping would take.
  */
 export function hostsToPing(answer: ProbeAnswer, client: string | undefined, views: readonly ServiceView[]): string[] {
   const { node, neighbors, reach = [], hasReturnPath } = answer
   const view = views.find(one => one.node === node)
   if (view === undefined || !isAnnouncing(view) || hasReturnPath) return []
-  if (client !== undefined) return [client]
-  if (!view.verdict!.layer2.announces) return []
+  const clients = client === undefined ? [] : [client]
+  if (!view.verdict!.layer2.announces) return clients
   // An address outside the nodes' subnets is for the gateway's link, unless the L2Advertisement names interfaces.
   const isAnywhere = view.verdict!.layer2.interfaces === 'all'
   const isOnLink = (gateway: string, name: string) =>
     neighbors.some(
       one => (one.onLink || isAnywhere) && one.interface === name && one.ip.includes(':') === gateway.includes(':'),
     )
-  return reach.flatMap(({ to, gateway, interface: name }) =>
-    to === 'default' && gateway !== undefined && isOnLink(gateway, name) ? gateway : [],
+  const gateways = reach.flatMap(({ to, gateway, interface: name }) =>
+    to !== 'router' && gateway !== undefined && isOnLink(gateway, name) ? gateway : [],
   )
+  return [...clients, ...gateways]
 }
 
 export function nodeWith(address: string, nodes: readonly NodeResource[] = []): string | undefined {

@@ -1,6 +1,8 @@
 /** The problems for which a BGP session is down, by the cause that the speaker gives. */
 import type { SessionCause } from '../../speaker-api/index.ts'
+import { adviceOnSecrets } from './advice.ts'
 import { addedLines, namesOf } from './frr-faults.ts'
+import { endsOf } from './sentence.ts'
 import { hasOtherDaemon, isSigned, placeOf, type Session } from './sessions.ts'
 import {
   faultOfNode,
@@ -35,7 +37,9 @@ export const CAUSES: Readonly<Record<SessionCause, Down>> = {
   configurationRefused: {
     code: 'frrRefusesConfiguration',
     seen: 'FRR or frr-k8s refuses its configuration',
-    remedy: ({ additions }) => {
+    remedy: ({ additions, why = '', spec: { passwordSecret } }) => {
+      if (passwordSecret?.name && /secret/i.test(why))
+        return { why: endsOf(why), fix: adviceOnSecrets([passwordSecret.name]) }
       const added = namesOf(additions) ?? 'what you add to its configuration'
       return { fix: `correct what FRR refuses, in the BGPPeer or in ${added}` }
     },

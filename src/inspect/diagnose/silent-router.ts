@@ -1,7 +1,7 @@
 /** Why a BGP session is down if the router gives no reason: by how it answers the node's test connections. */
 import { shortList } from '../../core/words.ts'
 import type { Candidate, Details } from './check.ts'
-import { notApplied } from './frr-faults.ts'
+import { endedByBfd, notApplied } from './frr-faults.ts'
 import { addressOf, BGP_PORT, hasOtherDaemon, isSigned, placeOf, portOf, type Session } from './sessions.ts'
 
 /** `why` replaces what the speaker says. */
@@ -21,8 +21,8 @@ export function whySilent(session: Session, all: readonly Session[]): Remedy {
   if (session.isUnknownToFrr) return notApplied('the neighbor', session)
   if (annotations[PASSIVE] === 'true') return passive(session)
   if (session.spec.interface !== undefined && test === undefined) return unnumbered(session)
-  const lacksMultihop = withoutMultihop(session)
-  if (lacksMultihop !== undefined) return lacksMultihop
+  const ofFrr = endedByBfd(session) ?? withoutMultihop(session)
+  if (ofFrr !== undefined) return ofFrr
   if (['mute', 'unconfirmed', 'open sent', 'open confirm'].includes(test?.answer ?? state))
     return whyOpenUnanswered(session)
   const own = faultOfNode(session)
@@ -266,7 +266,9 @@ function betweenAttempts({ peer, bfd = 'up', spec, mode, node }: Session): Remed
   if (mode !== 'native')
     return {
       why: 'the router takes connections now, and FRR does not connect to it',
-      fix: `unless FRR connects within 2 minutes, read its reason on ${node}: vtysh -c "show bgp neighbors"`,
+      fix:
+        `unless FRR connects within 2 minutes, read its reason on ${node}: vtysh -c "show bgp neighbors"; ` +
+        'FRR 10.3 may stay idle after BFD was down, until vtysh -c "clear bgp *"',
     }
   return {
     fix:

@@ -4,7 +4,6 @@ import { type Labels, selectorMatches } from '../../core/labels.ts'
 import type { ResourceType } from '../../core/object.ts'
 import { type Component, type LiveCluster, messageIn, tried } from '../source/index.ts'
 import { remedyFor } from './complaints.ts'
-import type { Warning } from './events.ts'
 import type { Known } from './facts.ts'
 import type { Clues, Role, Workload } from './known.ts'
 import { oneLine } from './logs.ts'
@@ -78,7 +77,7 @@ export function workloadOf(
 export function whyNoPod(role: Exclude<Role, 'frr'>, namespace: string, { cluster, clues }: Known): Fault | undefined {
   const workload = workloadOf(role, clues)
   if (workload === 'none') return role === 'service' ? undefined : deleted(role, namespace)
-  if (workload === undefined) return role === 'service' ? undefined : refused(role, namespace, clues?.warnings)
+  if (workload === undefined) return role === 'service' ? undefined : refused(role, role, namespace, clues)
   const { kind, name, replicas, isPaused, placement } = workload
   const [kubectl, object] = [`kubectl -n ${namespace}`, `${kind.toLowerCase()} ${name}`]
   if (replicas === 0)
@@ -88,7 +87,7 @@ export function whyNoPod(role: Exclude<Role, 'frr'>, namespace: string, { cluste
     }
   const nowhere = placement && whyNowhere(placement, cluster, role === 'speaker' ? undefined : `${kind} ${name}`)
   const paused = { why: `${kind} ${name} is paused`, fix: `${kubectl} rollout resume ${object}` }
-  return nowhere ?? refused(name, namespace, clues?.warnings) ?? (isPaused ? paused : undefined)
+  return nowhere ?? refused(role, name, namespace, clues) ?? (isPaused ? paused : undefined)
 }
 
 function deleted(component: Component, namespace: string): Fault {
@@ -100,16 +99,15 @@ function deleted(component: Component, namespace: string): Fault {
 }
 
 /** Pod Security, a quota, a missing ServiceAccount or a policy engine. A Deployment's ReplicaSets have its name. */
-export function refused(workload: string, namespace: string, warnings: readonly Warning[] = []): Fault | undefined {
-  const event = warnings.findLast(({ kind, name }) => kind !== 'Pod' && name.includes(workload))
+export function refused(role: Role, workload: string, namespace: string, clues: Known['clues']): Fault | undefined {
+  const event = clues?.warnings?.findLast(({ kind, name }) => kind !== 'Pod' && name.includes(workload))
   if (event === undefined) return undefined
   const rule = event.message.replace(/^(.*? is forbidden|Error creating): /, '')
-  return {
-    why: `the API server refuses its Pod (${startOf(rule.replace(/ for: .*/, ''), 110)})`,
-    fix: rule.startsWith('violates PodSecurity')
-      ? `if its Pods need that, run kubectl label namespace ${namespace} ` +
-        'pod-security.kubernetes.io/enforce=privileged --overwrite; ' +
-        `otherwise correct the securityContext of ${event.kind} ${event.name}`
-      : (remedyFor(event.message) ?? `correct the Pod template of ${event.kind} ${event.name}: ${rule}`),
-  }
+  const why = `the API server refuses its Pod (${startOf(rule.replace(/ for: .*/, ''), 110)})`
+  const owner = `${event.kind} ${event.name}`
+  if (!rule.startsWith('violates PodSecurity'))
+    return { why, fix: remedyFor(event.message) ?? `correct the Pod template of ${owner}: ${rule}` }
+  const label = `kubectl label namespace ${namespace} pod-security.kubernetes.io/enforce=privileged --overwrite`
+  if (role === 'speaker' || role === 'frr') return { why, fix: `${owner} needs the node's network, so run ${label}` }
+  return { why, fix: `correct the securityContext of ${owner}; if its Pods need these privileges, run ${label}` }
 }
