@@ -60,7 +60,7 @@ export const ALLOCATION: Rows = [
     check: 'address-in-use',
     seen: "the address is also a node's, a Pod's, a cluster IP, or in `externalIPs` of another Service",
     anchor: GUIDE.address,
-    explains: ['addressConflict', 'addressOffLink'],
+    explains: ['addressConflict', 'addressOffLink', 'clientCannotConnect'],
     service: subject => warningsOf(subject, 'usedByCluster', 'externalIPConflict'),
   },
   {

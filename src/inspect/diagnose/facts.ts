@@ -9,7 +9,14 @@ import {
 import { parseAddress, parsePrefix, prefixRange, rangeContains } from '../../core/ip/index.ts'
 import { objectKey } from '../../core/object.ts'
 import type { Reason, ReasonCode } from '../../core/reason.ts'
-import type { CaptureAnswer, ConfigStatus, NeighborState, NodeFacts, SpeakerState } from '../../speaker-api/index.ts'
+import type {
+  CaptureAnswer,
+  ConfigStatus,
+  Connection,
+  NeighborState,
+  NodeFacts,
+  SpeakerState,
+} from '../../speaker-api/index.ts'
 import type { Explained, Explanation } from '../explain/index.ts'
 import { type Answers, type Cluster, podsOf, type Silent } from '../source/index.ts'
 import { apiServerAdvice } from './advice.ts'
@@ -27,6 +34,9 @@ export interface Captured {
   readonly seconds: number
 }
 
+/** A connection that `metallbctl` has tried as the client. It has `why` if it failed. */
+export type ClientConnection = Pick<Connection, 'address' | 'port' | 'why' | 'hasNoRoute' | 'isRefused'>
+
 /** What was gathered about a Service. */
 export interface Gathered {
   readonly cluster: Cluster
@@ -42,6 +52,8 @@ export interface Gathered {
   readonly captured?: Captured
   /** The client that cannot connect, if one was given. */
   readonly client?: string
+  /** Only if `metallbctl` runs on the client: one for each TCP port. */
+  readonly clientConnections?: readonly ClientConnection[]
 }
 
 /** What says why a Pod does not work. */
@@ -229,6 +241,11 @@ export function complaintsOn(node: string, { cluster, clues }: Known): readonly 
 /** Kubernetes accepts spaces around a range. */
 export function sourceRanges({ service }: Pick<ServiceSubject, 'service'>): string[] {
   return (service.spec?.loadBalancerSourceRanges ?? []).map(range => range.trim())
+}
+
+/** Whether `metallbctl` runs on the client, and has connected to every port that it tried. */
+export function hasClientConnected({ clientConnections }: Gathered): boolean {
+  return clientConnections?.every(({ why }) => why === undefined) ?? false
 }
 
 export function isLetIn(client: string, service: ServiceResource): boolean {

@@ -3,6 +3,7 @@ export { aboutConfig, aboutNode, aboutPeer } from './ask-topics.ts'
 export { type Candidate, type Check, PHASES, type Phase, type Status, worstOf } from './check.ts'
 export { cluesAboutPods } from './clues.ts'
 export { CONFIGURATION_KINDS, VALIDATE } from './configuration.ts'
+export { connectAsClient } from './connect-as-client.ts'
 export {
   checkInstallation,
   type Diagnosis,

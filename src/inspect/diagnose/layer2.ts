@@ -60,7 +60,7 @@ export const LAYER2: Rows = [
     seen: 'the address is in no subnet of the nodes',
     unless: 'the reply of `--client` or of the gateway to a ping from the address arrives',
     anchor: GUIDE.layer2,
-    explains: ['addressNotReached'],
+    explains: ['addressNotReached', 'clientCannotConnect'],
     service: subject =>
       undisputed(subject)
         .filter(({ ip, isOnLink }) => !isOnLink && !hasPrefixOfLink(subject, ip))

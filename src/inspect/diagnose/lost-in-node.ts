@@ -19,6 +19,7 @@ export const LOST_IN_NODE: Rows = [
     check: 'client-path',
     seen: 'test packets do not leave a node, although its kernel has a route for them',
     anchor: GUIDE.traffic,
+    explains: ['clientCannotConnect'],
     yieldsToOthers: true,
     service: subject =>
       lossesOnPath(subject)

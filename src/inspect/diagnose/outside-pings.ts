@@ -4,7 +4,7 @@ import type { Rejection } from '../../ports/index.ts'
 import { hasClientArrived, isClientServed } from './captured.ts'
 import { type Candidate, fail, pass, unknown } from './check.ts'
 import { notPassedOn } from './communities.ts'
-import { layer2Nodes, type ServiceSubject } from './facts.ts'
+import { hasClientConnected, layer2Nodes, type ServiceSubject } from './facts.ts'
 import { macOfAddress, protocolOf } from './neighbor-answers.ts'
 import { nodeWith } from './probers.ts'
 import type { RoundTrip } from './round-trips.ts'
@@ -42,6 +42,7 @@ export const OUTSIDE_PINGS: Rows = [
     seen: "`--client` or the gateway answers a ping from a node's address, and no reply comes to the Service's address",
     unless: 'its reset of a test connection arrives',
     anchor: GUIDE.traffic,
+    explains: ['clientCannotConnect'],
     isSymptom: true,
     yieldsToOthers: true,
     service: subject =>
@@ -63,11 +64,13 @@ export const OUTSIDE_PINGS: Rows = [
     code: 'clientSilent',
     check: 'round-trip',
     seen: '`--client` answers neither pings nor a test connection, so its way to the address is not known',
+    unless: '`metallbctl` runs on it, and connects',
     anchor: GUIDE.traffic,
+    explains: ['clientCannotConnect'],
     service: subject =>
       unreturned(subject).flatMap(trips => {
         const isKnown = firstBroken(trips, subject) !== undefined || routingErrors(trips, subject).length > 0
-        if (subject.client === undefined || isKnown || hasListened(subject)) return []
+        if (subject.client === undefined || isKnown || hasListened(subject) || hasClientConnected(subject)) return []
         const { node, host, address } = trips[0]!
         const { gateway, defaultGateway } = wayToClient(node, subject) ?? {}
         const detour = defaultGateway && `${node} sends to it via ${gateway}, not its default gateway ${defaultGateway}`
@@ -75,13 +78,17 @@ export const OUTSIDE_PINGS: Rows = [
           cause: `that route, static or learnt by BGP, is wrong, and ${gateway} does not forward the answers`,
           test: `traceroute ${host} on ${node} ends there`,
         }
+        const firewall =
+          subject.clientConnections === undefined
+            ? { cause: 'a firewall on it or in front of it ignores the tests', test: 'its connection works' }
+            : { cause: 'a firewall on it or in front of it drops its packets', test: 'its route is right' }
         const summary = `the client ${host} answers neither pings nor a test connection from ${address}`
         return unknown(withReason(summary, detour), {
           fix: 'repeat this with --wait-for-client, and connect from it',
           candidates: [
             ...(detour ? [wrongRoute] : []),
             ...(gateway === undefined ? [] : notPassedOn(subject)),
-            { cause: 'a firewall on it or in front of it ignores the tests', test: 'its connection works' },
+            firewall,
             { cause: 'a router has no route back to it, or drops the answers', test: 'its SYN arrives' },
             {
               cause: `it is off, or its netmask or routes (VPN, Docker network) misdirect ${address}`,
@@ -95,9 +102,10 @@ export const OUTSIDE_PINGS: Rows = [
     code: 'portUnconfirmed',
     check: 'client-port',
     seen: "`--client` replies to a ping from the Service's address, and its reset of a test connection does not arrive",
-    unless: 'a real connection of it was seen to arrive',
+    unless: 'a real connection of it was tried, or seen to arrive',
     anchor: GUIDE.traffic,
     service(subject) {
+      if (subject.clientConnections !== undefined) return undefined
       const silent = portWithoutReset(subject)
       if (silent === undefined || returnedTrips(subject).length === 0 || hasClientArrived(subject)) return undefined
       const { source, address, port } = silent
@@ -123,7 +131,9 @@ export const OUTSIDE_PINGS: Rows = [
     check: 'round-trip',
     service: subject =>
       returnedTrips(subject).map(trip =>
-        pass(`packets from ${nameOf(trip, subject)} to ${trip.address} arrive on ${trip.arrivedOn}`),
+        pass(
+          `${nameOf(trip, subject)} replies to a ping from ${trip.address}, and the reply arrives on ${trip.arrivedOn}`,
+        ),
       ),
   },
 ]

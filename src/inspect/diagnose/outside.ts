@@ -1,7 +1,14 @@
 /** What is left to test when everything inside the cluster works: the client and the router. */
 import { shortList } from '../../core/words.ts'
 import { notPassedOn } from './communities.ts'
-import { addressesOf, announcingNodes, layer2Nodes, type ServiceSubject, sourceRanges } from './facts.ts'
+import {
+  addressesOf,
+  announcingNodes,
+  hasClientConnected,
+  layer2Nodes,
+  type ServiceSubject,
+  sourceRanges,
+} from './facts.ts'
 import { macOfAddress, protocolOf } from './neighbor-answers.ts'
 import { returnedTrips } from './outside-pings.ts'
 import { internalAddresses } from './probers.ts'
@@ -18,22 +25,23 @@ export function captureOn(subject: ServiceSubject): string {
 export function outsideOf(subject: ServiceSubject): string[] {
   const ranges = sourceRanges(subject)
   const limited = `only clients in ${ranges.join(', ')} are let in (loadBalancerSourceRanges): test one with --client`
-  const translated =
-    `the nodes must see the client with an address in ${ranges.join(', ')} (loadBalancerSourceRanges), ` +
-    `and NAT on a router or a proxy may change it: --wait-for-client without --client shows the source`
   // The reply to a ping has taken the client's way, so only what depends on protocol and port remains.
   const isReached = subject.client !== undefined && returnedTrips(subject).length > 0
+  const areAllPortsTried = subject.clientConnections?.length === subject.service.spec?.ports?.length
+  if (hasClientConnected(subject) && areAllPortsTried)
+    return [...(isReached ? [] : [largePackets(subject)]), application(subject)]
   return [
-    ...(ranges.length === 0 ? [] : [subject.client === undefined ? limited : translated]),
+    ...(ranges.length > 0 && subject.client === undefined ? [limited] : []),
     ...(isReached
       ? []
       : [...neighborEntries(subject), ...routes(subject), ...limitsOfRoute(subject), ...wayOfClient(subject)]),
     ...filtersByPort(subject),
+    application(subject),
   ]
 }
 
 /** The address and port to which the client connects, and whether a router is between. */
-function clientPathOf(subject: ServiceSubject) {
+export function clientPathOf(subject: ServiceSubject) {
   const { client, probes, service } = subject
   const addresses = addressesOf(subject)
   const ip = addresses.find(one => one.includes(':') === client?.includes(':')) ?? addresses[0]!
@@ -47,11 +55,8 @@ function clientPathOf(subject: ServiceSubject) {
 
 /** What decides whether any packet gets from the client to the nodes and back. */
 function wayOfClient(subject: ServiceSubject): string[] {
-  const { ip, answer, isNear, isRouted, passesRouter } = clientPathOf(subject)
+  const { ip, isNear, isRouted, passesRouter } = clientPathOf(subject)
   const isIpv6 = ip.includes(':')
-  const { mtu = 1500 } = answer?.interfaces[0] ?? {}
-  const addresses = internalAddresses(answer?.node ?? '', subject.cluster.snapshot.nodes)
-  const node = addresses.find(one => one.includes(':') === isIpv6) ?? 'NODE'
   const way = isNear && !isRouted ? "on the nodes' link" : isNear ? 'via the BGP router' : 'by its link or its router'
   const routers =
     `each router must forward to ${ip} and back to the client, with no other route, NAT rule or rp_filter ` +
@@ -62,8 +67,17 @@ function wayOfClient(subject: ServiceSubject): string[] {
     ...(passesRouter ? [routers] : []),
     `the client's switch port must pass ${protocolOf(ip)} and ${ip} (VLAN, isolation, access list): ` +
       `tcpdump -n -e host ${ip} on client and node`,
-    `packets of ${mtu} bytes (MTU) must pass both ways: ping -M do -s ${mtu - (isIpv6 ? 48 : 28)} ${node}`,
+    largePackets(subject),
   ]
+}
+
+function largePackets(subject: ServiceSubject): string {
+  const { ip, answer } = clientPathOf(subject)
+  const isIpv6 = ip.includes(':')
+  const { mtu = 1500 } = answer?.interfaces[0] ?? {}
+  const addresses = internalAddresses(answer?.node ?? '', subject.cluster.snapshot.nodes)
+  const node = addresses.find(one => one.includes(':') === isIpv6) ?? 'NODE'
+  return `packets of ${mtu} bytes (MTU) must pass both ways: ping -M do -s ${mtu - (isIpv6 ? 48 : 28)} ${node}`
 }
 
 /** What can stop a connection where a ping passes. */
@@ -79,16 +93,23 @@ function filtersByPort(subject: ServiceSubject): string[] {
   const stale =
     'no old conntrack entry on the announcing node may hold the UDP flow on a Pod that is gone: ' +
     `conntrack -L -p udp -d ${ip}`
-  const curl = `, curl -v --noproxy '*' ${ip.includes(':') ? `[${ip}]` : ip}:${port}`
   return [
     ...(isRouted && (isNear || subject.client === undefined) ? [triangle] : []),
     ...(passesRouter ? [routers] : []),
     ...(protocol === 'UDP' ? [stale] : []),
     `the client's firewall, and the access list or security group of each switch port, must pass ${flow} and the ` +
       'answers: nft list ruleset',
-    `the client must use ${flow}, with no proxy or old DNS entry, and speak what the program does (TLS, PROXY ` +
-      `protocol): getent hosts NAME${protocol === 'TCP' ? curl : ''}`,
   ]
+}
+
+/** What can fail although a connection is made. */
+function application(subject: ServiceSubject): string {
+  const { ip, port, protocol } = clientPathOf(subject)
+  const curl = `, curl -v --noproxy '*' ${ip.includes(':') ? `[${ip}]` : ip}:${port}`
+  return (
+    `the client must use ${protocol} to ${ip} port ${port}, with no proxy or old DNS entry, and speak what the ` +
+    `program does (TLS, PROXY protocol): getent hosts NAME${protocol === 'TCP' ? curl : ''}`
+  )
 }
 
 function neighborEntries(subject: ServiceSubject): string[] {

@@ -7,6 +7,7 @@ import { BFD } from './bfd.ts'
 import { BGP } from './bgp.ts'
 import { CAPTURED_CONNECTIONS, CAPTURED_REQUESTS } from './captured.ts'
 import { PHASES, type Phase } from './check.ts'
+import { CLIENT_CONNECTIONS } from './client-connections.ts'
 import { CLIENTS } from './clients.ts'
 import { CONFIGURATION } from './configuration.ts'
 import { DHCP } from './dhcp.ts'
@@ -51,6 +52,7 @@ export const TABLE: Readonly<Record<Phase, Rows>> = {
     ...NODE,
     ...OUTSIDE_PINGS,
     ...CAPTURED_CONNECTIONS,
+    ...CLIENT_CONNECTIONS,
   ],
   endpoints: [...PORTS, ...LOST_IN_POD, ...ENDPOINTS],
 }

@@ -10,6 +10,11 @@ import { all, type Scene, type Undo } from '../scene.ts'
 import { bfdSessionsUp, inTurn, paths, requestFails, type Symptom, sessionsUp, until } from '../symptoms.ts'
 import { createUnchecked, setField } from './scene.ts'
 
+function translateClient(scene: Scene, hook: string, action: string): Promise<Undo> {
+  const rule = `ip saddr ${NEAR_CLIENT} tcp dport 80 ${action}`
+  return scene.nft('router', 'ip', `chain ${hook} {\n type nat hook ${hook} priority 0\n ${rule}\n }`)
+}
+
 /** The working peer goes first: otherwise it would stay in force as part of the last valid configuration. */
 async function replacePeer(scene: Scene, spec: object): Promise<Undo> {
   await scene.kubectl('delete', 'bgppeer', 'tor', '-n', 'metallb-system')
@@ -184,5 +189,27 @@ export const BGP: readonly Fault[] = [
     client: NEAR_CLIENT,
     says: /the way between the client .* is broken/,
     advises: /stateful firewall/,
+  },
+  {
+    name: 'a NAT rule of the router redirects the connections of the client',
+    provoke: scene => translateClient(scene, 'prerouting', 'dnat to 192.168.10.99'),
+    service: 'routed',
+    client: NEAR_CLIENT,
+    says: /cannot connect/,
+    advises: /NAT rule on a router/,
+  },
+  {
+    name: 'a NAT rule of the router gives the client an address outside the source ranges',
+    async provoke(scene) {
+      const ranges = (loadBalancerSourceRanges: string[] | null) => ({ spec: { loadBalancerSourceRanges } })
+      return all(
+        await scene.patch('service routed', ranges([`${NEAR_CLIENT}/32`]), ranges(null)),
+        await translateClient(scene, 'postrouting', 'masquerade'),
+      )
+    },
+    service: 'routed',
+    client: NEAR_CLIENT,
+    says: /cannot connect/,
+    advises: /NAT gives the client an address outside/,
   },
 ]

@@ -1,13 +1,17 @@
 /** `metallbctl diagnose`: names the first problem of a Service, a node, a peer or the configuration. */
 
 import { randomUUID } from 'node:crypto'
+import { networkInterfaces } from 'node:os'
 import { setTimeout as pause } from 'node:timers/promises'
+import { systemClock } from '../../../adapters/system/clock.ts'
+import { systemStreams } from '../../../adapters/system/tcp.ts'
 import { print } from '../../../adapters/system/terminal.ts'
 import { formatAddress, parseAddress } from '../../../core/ip/index.ts'
 import {
   aboutConfig,
   aboutNode,
   aboutPeer,
+  connectAsClient,
   type Diagnosis,
   diagnoseService,
   summaryOfChanges,
@@ -33,7 +37,11 @@ const WAIT_FOR_CLIENT = '60s'
 
 const FLAGS = {
   namespace: { type: 'string', short: 'n', value: 'NAME', help: 'namespace of the Service; otherwise that of MetalLB' },
-  client: { type: 'string', value: 'ADDRESS', help: 'a client that cannot connect: checks the route back to it' },
+  client: {
+    type: 'string',
+    value: 'ADDRESS',
+    help: 'a client that cannot connect: tests its way, and connects if it is this machine',
+  },
   'wait-for-client': {
     type: 'boolean',
     default: false,
@@ -139,11 +147,17 @@ async function aboutService(words: readonly string[], values: Values): Promise<n
     const gathered = { ...(await source.gather(key, passive ? 'never' : 'always', probe)), client }
     const captured =
       waiting && (await waitForClient(await openInstallation(values, subject.installation), key, gathered, waiting))
-    const diagnosis = diagnoseService({ ...gathered, captured }, key, decisionOptions(values))
+    const clientConnections = waiting ? undefined : await connectAsClient(thisMachine(), key, gathered)
+    const diagnosis = diagnoseService({ ...gathered, captured, clientConnections }, key, decisionOptions(values))
     if (!('namesakes' in diagnosis)) return reportOf(diagnosis)
     const others = diagnosis.namesakes.length === 0 ? '' : `, but ${diagnosis.namesakes.join(', ')}`
     throw new Failed(`there is no Service ${key}${others}`)
   })
+}
+
+function thisMachine() {
+  const addresses = Object.values(networkInterfaces()).flatMap((all = []) => all.map(({ address }) => address))
+  return { addresses, streams: systemStreams, clock: systemClock }
 }
 
 /** In the spelling that speakers use. */

@@ -53,14 +53,16 @@ function candidateLine({ cause, test }: Candidate): string {
 }
 
 /** If the names are long, the cause gets its lines to itself. */
-function headline(subject: string, { status, phase, summary }: Verdict): string {
-  const lead = leadOf(status, phase)
+function headline(subject: string, verdict: Verdict): string {
+  const { status, summary } = verdict
+  const lead = leadOf(verdict)
   const start = `${style(subject, 'bold')}:${status === 'fail' ? style(lead, 'red') : lead}`
   return `${start}${`${subject}:${lead} ${summary}`.length > LONGEST_HEADLINE ? '\n' : ' '}${summary}`
 }
 
-function leadOf(status: Status, phase: string | undefined): string {
+function leadOf({ status, phase, problem }: Verdict): string {
   if (status === 'fail') return ` ${phase} fails:`
+  if (status === 'unknown' && problem !== undefined) return ` ${phase} may fail:`
   if (status === 'unknown') return ` no failure was found, but ${phase} could not be checked:`
   return status === 'warn' ? ` nothing fails, with a warning about ${phase}:` : ''
 }

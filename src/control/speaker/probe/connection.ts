@@ -1,4 +1,4 @@
-import type { Clock, StreamEndpoint, StreamPort } from '../../../ports/index.ts'
+import type { Clock, StreamEndpoint, StreamPort, StreamTarget } from '../../../ports/index.ts'
 import type { Connection } from '../../../speaker-api/index.ts'
 
 /** A SYN that is lost is sent again after a second, so this is enough for two. */
@@ -13,7 +13,7 @@ interface Options {
 
 /** Opens the connection and closes it at once. Resolves with why it failed, or undefined. */
 export function tryConnection(
-  to: StreamEndpoint,
+  to: StreamTarget,
   { streams, clock }: Options,
 ): Promise<Pick<Connection, 'why' | 'hasNoRoute' | 'isRefused'> | undefined> {
   return new Promise(resolve => {

@@ -1,0 +1,103 @@
+/** Problems that only a real connection of `--client` shows, because NAT and firewalls decide by its first packet. */
+import { shortList } from '../../core/words.ts'
+import { hasClientArrived } from './captured.ts'
+import { type Candidate, fail, pass, unknown } from './check.ts'
+import { type ClientConnection, isLetIn, type ServiceSubject, sourceRanges } from './facts.ts'
+import { clientPathOf } from './outside.ts'
+import { returnedTrips } from './outside-pings.ts'
+import { GUIDE, type Rows } from './row.ts'
+import { portWithoutReset } from './way-back.ts'
+
+const CHECK = 'client-connects'
+
+export const CLIENT_CONNECTIONS: Rows = [
+  {
+    code: 'clientHasNoRoute',
+    check: CHECK,
+    seen: '`--client` is the machine that runs `metallbctl`, and its kernel has no route to the address',
+    anchor: GUIDE.traffic,
+    explains: ['addressNotReached', 'clientSilent'],
+    service(subject) {
+      const { address, why } = subject.clientConnections?.find(({ hasNoRoute }) => hasNoRoute) ?? {}
+      if (address === undefined) return undefined
+      return fail(`${nameOf(subject)} cannot send to ${address}: ${why}`, {
+        fix: `on this machine, correct the route: ip route get ${address}, ip rule`,
+      })
+    },
+  },
+  {
+    code: 'clientCannotConnect',
+    check: CHECK,
+    seen: '`--client` is the machine that runs `metallbctl`, and two connections to a TCP port of the Service fail',
+    anchor: GUIDE.traffic,
+    isSymptom: true,
+    service(subject) {
+      const failed = subject.clientConnections?.find(({ why, hasNoRoute }) => why !== undefined && !hasNoRoute)
+      if (failed === undefined) return undefined
+      const { address, port, why } = failed
+      const although = returnedTrips(subject).length > 0 ? ', although its pings arrive' : ''
+      return fail(`${nameOf(subject)} cannot connect to ${address} port ${port}${although}: ${why}`, {
+        fix: 'repeat this with --wait-for-client, and connect while it waits',
+        candidates: causesOf(failed, subject),
+      })
+    },
+  },
+  {
+    code: 'clientMayBeTranslated',
+    check: CHECK,
+    seen: 'the Service has `loadBalancerSourceRanges`, and a router between `--client` and the nodes may translate it',
+    unless: 'a real connection of the client was made or seen',
+    anchor: GUIDE.traffic,
+    service(subject) {
+      const { client, service, clientConnections } = subject
+      if (client === undefined || !isLetIn(client, service) || !mayBeTranslated(subject)) return undefined
+      if (clientConnections !== undefined || hasClientArrived(subject)) return undefined
+      const summary =
+        `the Service lets in only ${rangesOf(subject)}, ` +
+        `and NAT on a router may give the client ${client} another address`
+      return unknown(summary, { fix: 'run this on the client, or with --wait-for-client and without --client' })
+    },
+  },
+  {
+    check: CHECK,
+    service(subject) {
+      const { clientConnections } = subject
+      if (clientConnections === undefined) return undefined
+      const ports = shortList(clientConnections.map(({ port }) => `${port}`))
+      const { address } = clientConnections[0]!
+      return pass(`${nameOf(subject)} connects to ${address} port ${ports}`)
+    },
+  },
+]
+
+function nameOf({ client }: ServiceSubject): string {
+  return `the client ${client}, which is this machine,`
+}
+
+function rangesOf(subject: ServiceSubject): string {
+  return `${shortList(sourceRanges(subject))} (loadBalancerSourceRanges)`
+}
+
+function mayBeTranslated(subject: ServiceSubject): boolean {
+  return subject.probes !== undefined && sourceRanges(subject).length > 0 && clientPathOf(subject).passesRouter
+}
+
+function causesOf({ port, isRefused }: ClientConnection, subject: ServiceSubject): Candidate[] {
+  const { passesRouter } = clientPathOf(subject)
+  const places = passesRouter ? 'this machine, a switch or a router' : 'this machine or a switch'
+  const filter = {
+    cause: `a firewall or access list on ${places} ${isRefused ? 'rejects' : 'drops'} TCP port ${port}`,
+    test: 'no SYN arrives, and its counter or log shows that',
+  }
+  // NAT leaves the reset of a test connection alone, so it does not explain a reset that is lost.
+  if (portWithoutReset(subject)?.port === port) return [filter]
+  const redirected = {
+    cause: `a NAT rule on ${passesRouter ? 'a router or ' : ''}this machine sends port ${port} to another host`,
+    test: 'no SYN arrives, and conntrack -L there has another destination',
+  }
+  const translated = {
+    cause: `a router's NAT gives the client an address outside ${rangesOf(subject)}`,
+    test: 'without --client, the SYN arrives from another address',
+  }
+  return [...(mayBeTranslated(subject) ? [translated] : []), filter, redirected]
+}

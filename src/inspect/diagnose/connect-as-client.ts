@@ -1,0 +1,40 @@
+/** Connects to the Service from the machine that runs `metallbctl`, if that is the client. */
+import { tryConnection } from '../../control/speaker/probe/index.ts'
+import { parseAddress } from '../../core/ip/index.ts'
+import { objectKey } from '../../core/object.ts'
+import type { Clock, StreamPort } from '../../ports/index.ts'
+import type { ClientConnection, Gathered } from './facts.ts'
+import { isAnnouncing, nodeWith } from './probers.ts'
+
+export interface ThisMachine {
+  readonly addresses: readonly string[]
+  readonly streams: Pick<StreamPort, 'connect'>
+  readonly clock: Clock
+}
+
+const MOST_PORTS = 16
+
+/** Undefined if nothing was tried. A node is no client: its kube-proxy forwards the connection past MetalLB. */
+export async function connectAsClient(
+  machine: ThisMachine,
+  key: string,
+  { cluster, answers, probes, client = '' }: Gathered,
+): Promise<ClientConnection[] | undefined> {
+  const isClient = machine.addresses.includes(client) && nodeWith(client, cluster.snapshot.nodes) === undefined
+  if (!isClient || probes === undefined || !answers.views.some(isAnnouncing)) return undefined
+
+  const { spec, status } = cluster.services.find(({ metadata }) => objectKey(metadata) === key) ?? {}
+  const addresses = (status?.loadBalancer?.ingress ?? []).flatMap(({ ip }) => ip ?? [])
+  const address = addresses.find(ip => ip.includes(':') === client.includes(':'))
+  const ports = (spec?.ports ?? []).filter(({ protocol = 'TCP' }) => protocol === 'TCP').slice(0, MOST_PORTS)
+  if (address === undefined || ports.length === 0) return undefined
+
+  return Promise.all(
+    ports.map(async ({ port }) => {
+      const target = { address: parseAddress(address)!, port, source: parseAddress(client)! }
+      // One lost connection is no proof, for instance over Wi-Fi.
+      const failure = (await tryConnection(target, machine)) && (await tryConnection(target, machine))
+      return { address, port, ...failure }
+    }),
+  )
+}
