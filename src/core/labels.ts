@@ -28,6 +28,11 @@ export function anySelectorMatches(selectors: readonly LabelSelector[], labels: 
   return selectors.some(selector => selectorMatches(selector, labels))
 }
 
+/** As the selector fields of MetalLB's objects work: one selector must match, and an empty list matches everything. */
+export function selects(selectors: readonly LabelSelector[] = [], labels: Labels = {}): boolean {
+  return selectors.length === 0 || anySelectorMatches(selectors, labels)
+}
+
 function requirementHolds({ key, operator, values = [] }: SelectorRequirement, labels: Labels): boolean {
   const value = Object.hasOwn(labels, key) ? labels[key] : undefined
   switch (operator) {

@@ -1,7 +1,7 @@
 /** Finds settings in the user's FRRConfigurations that frr-k8s cannot merge with those that the speakers write. */
 import { type ConfiguredPeer, type Finding, type Problem, parseDuration } from '../../core/config/index.ts'
 import { formatAddress, parseAddress } from '../../core/ip/index.ts'
-import { anySelectorMatches, selectorMatches } from '../../core/labels.ts'
+import { selectorMatches, selects } from '../../core/labels.ts'
 import type { FRRConfigurationResource, FrrNeighbor, FrrRouter } from '../frr-configuration.ts'
 import type { Labelled } from '../parse/snapshot.ts'
 
@@ -29,8 +29,7 @@ export function lintFrrConfigurations(
 ): Problem[] {
   return objects.flatMap(({ metadata: { name, namespace }, spec }) => {
     const selected = nodes.filter(({ labels }) => selectorMatches(spec?.nodeSelector ?? {}, labels))
-    const meets = ({ nodeSelectors }: ConfiguredPeer) =>
-      selected.some(({ labels }) => nodeSelectors.length === 0 || anySelectorMatches(nodeSelectors, labels))
+    const meets = ({ nodeSelectors }: ConfiguredPeer) => selected.some(({ labels }) => selects(nodeSelectors, labels))
     const findings = differences(spec, nodes.length === 0 ? peers : peers.filter(meets))
     return findings.map(
       (finding): Problem => ({ kind: 'FRRConfiguration', namespace, name, ...finding, severity: 'warning' }),

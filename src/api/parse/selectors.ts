@@ -2,7 +2,7 @@
 
 import { firstDuplicate, selectorDuplicates, selectorErrors } from '../../core/config/rules/index.ts'
 import { excerpt } from '../../core/excerpt.ts'
-import { anySelectorMatches, formatSelector, type LabelSelector } from '../../core/labels.ts'
+import { formatSelector, type LabelSelector, selects } from '../../core/labels.ts'
 import type { ObjectReport } from './objects.ts'
 import type { Labelled } from './snapshot.ts'
 
@@ -52,6 +52,5 @@ export function checkUnique(list: readonly string[], path: string, field: string
 
 /** The names of all objects that a selector matches. Without selectors, all names. */
 export function selectedNames(selectors: readonly LabelSelector[] | undefined, from: readonly Labelled[]): Set<string> {
-  const chosen = selectors?.length ? from.filter(({ labels }) => anySelectorMatches(selectors, labels)) : from
-  return new Set(chosen.map(({ name }) => name))
+  return new Set(from.filter(({ labels }) => selects(selectors, labels)).map(({ name }) => name))
 }

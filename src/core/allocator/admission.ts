@@ -1,6 +1,6 @@
 /** Which pools serve which Services. */
 import type { Pool, ServiceAllocation } from '../config/index.ts'
-import { anySelectorMatches, formatSelector, type LabelSelector } from '../labels.ts'
+import { formatSelector, type LabelSelector, selects } from '../labels.ts'
 import type { Reason } from '../reason.ts'
 import type { Service } from '../service.ts'
 import { shortList } from '../words.ts'
@@ -8,15 +8,14 @@ import { poolReason } from './refusal.ts'
 
 /** An open pool admits every Service. */
 export function admits({ allocation }: Pool, service: Service): boolean {
-  return allocation === undefined || (admitsNamespace(allocation, service) && admitsLabels(allocation, service))
+  return (
+    allocation === undefined ||
+    (admitsNamespace(allocation, service) && selects(allocation.serviceSelectors, service.labels))
+  )
 }
 
 function admitsNamespace({ namespaces }: ServiceAllocation, { namespace }: Service): boolean {
   return namespaces === undefined || namespaces.has(namespace)
-}
-
-function admitsLabels({ serviceSelectors }: ServiceAllocation, { labels }: Service): boolean {
-  return serviceSelectors.length === 0 || anySelectorMatches(serviceSelectors, labels)
 }
 
 /** Why the pool does not admit the Service; undefined if it does. */

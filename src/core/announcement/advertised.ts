@@ -1,6 +1,6 @@
 /** Whether any advertisement selects a Service. The controller can tell this without knowing nodes. */
 import type { Config } from '../config/index.ts'
-import { anySelectorMatches } from '../labels.ts'
+import { selects } from '../labels.ts'
 import type { Reason } from '../reason.ts'
 import { type Admitted, objectOf } from './admission.ts'
 
@@ -13,9 +13,7 @@ export function notAdvertised({ service, pool }: Admitted, { l2Advertisements, b
     const message = `no L2Advertisement or BGPAdvertisement selects pool ${pool.name}`
     return { code, message, object: { kind: 'IPAddressPool', namespace: pool.namespace, name: pool.name } }
   }
-  const matches = ofPool.some(
-    ({ serviceSelectors }) => serviceSelectors.length === 0 || anySelectorMatches(serviceSelectors, service.labels),
-  )
+  const matches = ofPool.some(({ serviceSelectors }) => selects(serviceSelectors, service.labels))
   if (matches) return undefined
   const names = ofPool.map(({ name }) => name).join(', ')
   const message = `the advertisements of pool ${pool.name}, ${names}, select other services`

@@ -2,7 +2,7 @@
 import { type BgpAdvertisement, type Community, formatCommunity, type Pool } from '../config/index.ts'
 import { localPreferencesConflict } from '../config/rules/index.ts'
 import { type Address, formatPrefix, prefixOf } from '../ip/index.ts'
-import { anySelectorMatches } from '../labels.ts'
+import { selects } from '../labels.ts'
 import type { Reason, ReasonCode } from '../reason.ts'
 import type { Endpoint } from '../service.ts'
 import { type Admitted, objectOf } from './admission.ts'
@@ -44,8 +44,7 @@ export interface BgpDecision {
 export function decideBgp(admitted: Admitted, node: string, state: ClusterState): BgpDecision {
   const ofPool = (state.config.bgp?.advertisements ?? []).filter(({ pools }) => pools.has(admitted.pool.name))
   const ofNode = ofPool.filter(({ nodes }) => nodes.has(node))
-  const matches = ({ serviceSelectors }: BgpAdvertisement) =>
-    serviceSelectors.length === 0 || anySelectorMatches(serviceSelectors, admitted.service.labels)
+  const matches = ({ serviceSelectors }: BgpAdvertisement) => selects(serviceSelectors, admitted.service.labels)
   const ads = ofNode.filter(matches)
   const everywhere = ofPool.filter(matches)
   const [first, ...others] = reasonsAgainst(admitted, node, state, ofNode, ads)

@@ -1,6 +1,6 @@
 /** Which nodes are candidates for the addresses of one Service. */
 import type { L2Advertisement } from '../config/index.ts'
-import { anySelectorMatches } from '../labels.ts'
+import { selects } from '../labels.ts'
 import { followsLink } from '../link-prefix/index.ts'
 import type { Reason } from '../reason.ts'
 import { annotationOf, EXCLUDE_LABEL, type Node } from '../service.ts'
@@ -28,8 +28,7 @@ export interface Eligibility extends Admitted {
 export function eligibilityOf(admitted: Admitted, state: ClusterState, eligible: readonly string[]): Eligibility {
   const { service, pool } = admitted
   const ads = state.config.l2Advertisements.filter(
-    ({ pools, serviceSelectors }) =>
-      pools.has(pool.name) && (serviceSelectors.length === 0 || anySelectorMatches(serviceSelectors, service.labels)),
+    ({ pools, serviceSelectors }) => pools.has(pool.name) && selects(serviceSelectors, service.labels),
   )
   const serving = servingEndpoints(admitted, state)
   const local = service.localTrafficPolicy ? new Set(serving.map(({ nodeName }) => nodeName ?? '')) : undefined

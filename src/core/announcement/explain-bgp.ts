@@ -1,5 +1,5 @@
 import { formatPrefix } from '../ip/index.ts'
-import { anySelectorMatches } from '../labels.ts'
+import { selects } from '../labels.ts'
 import type { Reason } from '../reason.ts'
 import type { Service } from '../service.ts'
 import type { Admission } from './admission.ts'
@@ -68,8 +68,6 @@ export function asSeenBy(node: string, state: ClusterState): ClusterState {
   const { bgp } = state.config
   if (bgp === undefined) return state
   const labels = state.nodes.get(node)?.labels ?? {}
-  const peers = bgp.peers.filter(
-    ({ nodeSelectors }) => nodeSelectors.length === 0 || anySelectorMatches(nodeSelectors, labels),
-  )
+  const peers = bgp.peers.filter(({ nodeSelectors }) => selects(nodeSelectors, labels))
   return { ...state, config: { ...state.config, bgp: { ...bgp, peers } } }
 }

@@ -2,7 +2,7 @@
 import { parseConfig, parseEndpoints, parseService, SERVICE_NAME_LABEL } from '../../api/index.ts'
 import { poolOf } from '../../core/announcement/index.ts'
 import type { Config } from '../../core/config/index.ts'
-import { anySelectorMatches } from '../../core/labels.ts'
+import { selects } from '../../core/labels.ts'
 import { objectKey } from '../../core/object.ts'
 import { formatReason, type Reason } from '../../core/reason.ts'
 import type { Service } from '../../core/service.ts'
@@ -53,7 +53,7 @@ function advertisementsOf({ l2Advertisements, bgp }: Config, pool: string, { lab
   ) =>
     all
       .filter(({ pools }) => pools.has(pool))
-      .filter(({ serviceSelectors: selectors }) => selectors.length === 0 || anySelectorMatches(selectors, labels))
+      .filter(({ serviceSelectors }) => selects(serviceSelectors, labels))
       .map(({ name }) => ({ kind, name }))
   return [
     ...selecting('L2Advertisement', l2Advertisements),

@@ -1,6 +1,6 @@
 /** Finds the field by which the nearest advertisement misses a Service. */
-import { type BgpAdvertisement, formatCommunity } from '../../core/config/index.ts'
-import { anySelectorMatches } from '../../core/labels.ts'
+import { formatCommunity } from '../../core/config/index.ts'
+import { selects } from '../../core/labels.ts'
 import { poolHas } from '../../core/link-prefix/index.ts'
 import { shortList } from '../../core/words.ts'
 import { parsedConfig } from '../source/index.ts'
@@ -42,17 +42,10 @@ export function advertisementOf(kind: 'L2Advertisement' | 'BGPAdvertisement', su
 export function bgpAdvertisementsOf(subject: ServiceSubject): { name: string; communities: string[] }[] {
   const { pool = '', all = [] } = advertisementsFor(subject) ?? {}
   return all.flatMap(({ ad, name }) =>
-    'communities' in ad && ad.pools.has(pool) && selects(ad, subject)
+    'communities' in ad && ad.pools.has(pool) && selects(ad.serviceSelectors, subject.service.metadata.labels)
       ? { name, communities: ad.communities.map(formatCommunity) }
       : [],
   )
-}
-
-function selects(
-  { serviceSelectors }: Pick<BgpAdvertisement, 'serviceSelectors'>,
-  { service }: ServiceSubject,
-): boolean {
-  return serviceSelectors.length === 0 || anySelectorMatches(serviceSelectors, service.metadata.labels ?? {})
 }
 
 /** An advertisement of the Service's pool that has node selectors, with its kind. */
@@ -88,7 +81,7 @@ export function whyNotSelected(subject: ServiceSubject): Fault | undefined {
   const { snapshot } = cluster
   const { pool = '', all = [] } = advertisementsFor(subject) ?? {}
   const ofPool = all.filter(({ ad }) => ad.pools.has(pool))
-  const ofService = ofPool.find(({ ad }) => selects(ad, subject))
+  const ofService = ofPool.find(({ ad }) => selects(ad.serviceSelectors, subject.service.metadata.labels))
   if (ofService !== undefined) {
     const { ad, name, spec } = ofService
     if (ad.nodes.size > 0) return notInForce(name, subject)

@@ -1,6 +1,6 @@
 /** Problems of BGP: sessions are down, or routers do not get the routes. */
 import { stateWord } from '../../control/speaker/bgp/index.ts'
-import { anySelectorMatches } from '../../core/labels.ts'
+import { selects } from '../../core/labels.ts'
 import { counted } from '../../core/words.ts'
 import type { ServiceView } from '../../speaker-api/index.ts'
 import type { Cluster } from '../source/index.ts'
@@ -273,9 +273,8 @@ function takes({ spec: { peerAddress, dualStackAddressFamily } }: Session, prefi
 function whyNoPeer(node: string, { snapshot }: Cluster): Pick<Trouble, 'why' | 'details'> {
   const { peers = [], nodes = [], bgpAdvertisements = [] } = snapshot
   const own = nodes.filter(({ metadata }) => metadata.name === node)
-  const selecting = peers.filter(
-    ({ spec: { nodeSelectors = [] } = {} }) =>
-      nodeSelectors.length === 0 || anySelectorMatches(nodeSelectors, own[0]?.metadata.labels ?? {}),
+  const selecting = peers.filter(({ spec: { nodeSelectors = [] } = {} }) =>
+    selects(nodeSelectors, own[0]?.metadata.labels),
   )
   if (snapshot.peers?.length === 0) return { why: 'no BGPPeer exists', details: { fix: 'create one for the router' } }
   if (peers[0] !== undefined && selecting.length === 0) {

@@ -4,7 +4,7 @@ import type { BGPPeerResource, BGPSessionStateResource } from '../../api/index.t
 import { PEER_FROM } from '../../api/index.ts'
 import { peerStatusName, stateWord } from '../../control/speaker/bgp/index.ts'
 import { formatAddress, parseAddress } from '../../core/ip/index.ts'
-import { anySelectorMatches } from '../../core/labels.ts'
+import { selects } from '../../core/labels.ts'
 import { groupBy } from '../../core/sets.ts'
 import type { NeighborState } from '../../speaker-api/index.ts'
 import { membersOf } from '../explain/index.ts'
@@ -59,14 +59,10 @@ export function routerRows(
       id: metadata.name,
       address: spec?.peerAddress ?? spec?.interface ?? metadata.annotations?.[PEER_FROM] ?? '',
       asn: String(spec?.peerASN ?? spec?.dynamicASN ?? ''),
-      nodes: nodes.filter(node => selects(spec, node.metadata.labels)).map(node => node.metadata.name),
+      nodes: nodes.filter(node => selects(spec?.nodeSelectors, node.metadata.labels)).map(node => node.metadata.name),
       ...sessionCounts(byRouter.get(metadata.name)),
     }))
     .sort((a, b) => byNumber(a.id, b.id))
-}
-
-function selects(spec: BGPPeerResource['spec'], labels: Readonly<Record<string, string>> = {}): boolean {
-  return !spec?.nodeSelectors?.length || anySelectorMatches(spec.nodeSelectors, labels)
 }
 
 export function silentIn(sessions: readonly RouterSessions[]): string[] {
@@ -93,7 +89,7 @@ function recordedRows(cluster: Cluster, except: ReadonlySet<string>): SessionRow
   const states = groupBy(cluster.sessionStates ?? [], ({ status }) => status?.node)
   return nodes.flatMap(({ metadata: { name, labels = {} } }) => {
     if (except.has(name) || members?.has(name) === false) return []
-    const own = peers.filter(({ spec }) => selects(spec, labels))
+    const own = peers.filter(({ spec }) => selects(spec?.nodeSelectors, labels))
     return own.flatMap(peer => recordedRowsOf(name, peer, statesOf(peer, own, states.get(name) ?? [])))
   })
 }

@@ -5,7 +5,7 @@ import type { UsedRange } from '../../core/allocator/index.ts'
 import { admit, poolOf, routeWarnings } from '../../core/announcement/index.ts'
 import type { Config, Finding, Problem } from '../../core/config/index.ts'
 import { formatAddress, prefixOf } from '../../core/ip/index.ts'
-import { anySelectorMatches, type LabelSelector } from '../../core/labels.ts'
+import { selects } from '../../core/labels.ts'
 import { formatReason, type Reason, type ReasonCode } from '../../core/reason.ts'
 import type { Service } from '../../core/service.ts'
 import { shortList } from '../../core/words.ts'
@@ -84,7 +84,7 @@ function aggregates(service: Service, config: Config): Finding[] {
   if (!('pool' in admitted) || service.loadBalancerClass !== undefined) return []
   const { advertisements = [], peers = [] } = config.bgp ?? {}
   const routes = advertisements
-    .filter(one => one.pools.has(admitted.pool.name) && selects(one.serviceSelectors, service))
+    .filter(one => one.pools.has(admitted.pool.name) && selects(one.serviceSelectors, service.labels))
     .flatMap(({ name, peers, aggregationLength }) =>
       admitted.addresses.map(address => ({
         prefix: prefixOf(address, aggregationLength[address.family]),
@@ -95,8 +95,4 @@ function aggregates(service: Service, config: Config): Finding[] {
   return routeWarnings(admitted, routes, peers)
     .filter(({ code }) => code === 'aggregateWithLocalPolicy')
     .map(reason => ({ path: 'spec.externalTrafficPolicy', message: formatReason(reason) }))
-}
-
-function selects(selectors: readonly LabelSelector[], { labels }: Service): boolean {
-  return selectors.length === 0 || anySelectorMatches(selectors, labels)
 }
