@@ -191,13 +191,9 @@ export class Scene<S extends Site = Site> {
 
   /** Gives the router another configuration. */
   async configureRouter(change: (config: string) => string): Promise<Undo> {
-    const configure = async (config: string) => {
-      writeFileSync(join(this.router.dir, 'bird.conf'), config)
-      await this.router.ask('configure')
-    }
     const config = birdConfig(this.lab.plan)
-    await configure(change(config))
-    return () => configure(config)
+    await this.router.configure(change(config))
+    return () => this.router.configure(config)
   }
 }
 

@@ -22,6 +22,11 @@ export class Bird extends Daemons implements Router {
     await waitFor(async () => (await this.ask('show', 'status')).includes('up and running'), 'bird to answer')
   }
 
+  async configure(config: string): Promise<void> {
+    writeFileSync(join(this.dir, 'bird.conf'), config)
+    await this.ask('configure')
+  }
+
   async prefixes(family: 'ipv4' | 'ipv6'): Promise<string[]> {
     const text = await this.ask(
       'show',
@@ -45,11 +50,15 @@ export class Bird extends Daemons implements Router {
   }
 }
 
-/** A configuration with one neighbor and both families. */
 export function birdRouter(router: RouterConfig): Bird {
-  const { netns, over, ourAsn, asn, password, gtsm, hops = 1, dials, bfd, addPath } = router
+  return new Bird({ netns: router.netns, config: birdConfig(router) })
+}
+
+/** One neighbor and both families. */
+export function birdConfig(router: RouterConfig): string {
+  const { over, ourAsn, asn, password, gtsm, hops = 1, dials, bfd, addPath } = router
   const { us, them } = router.between ?? { us: OURS[over], them: THEIRS[over] }
-  const config = `router id 10.20.0.2;
+  return `router id 10.20.0.2;
 protocol device {}
 ${bfd ? 'protocol bfd { interface "eth0" { min rx interval 50 ms; min tx interval 50 ms; multiplier 3; }; }' : ''}
 ${router.via ? `protocol static { ipv4; route 0.0.0.0/0 via ${router.via}; }` : ''}
@@ -66,5 +75,4 @@ protocol bgp speaker {
   ipv6 { import all; export none; ${addPath ? 'add paths rx;' : ''} };
 }
 `
-  return new Bird({ netns, config })
 }

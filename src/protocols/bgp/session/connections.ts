@@ -7,6 +7,7 @@ import type {
   StreamEvents,
   StreamPort,
   StreamTarget,
+  Timer,
 } from '../../../ports/index.ts'
 import { collisionWinner } from '../collision.ts'
 import type { CloseReason, State } from '../fsm/index.ts'
@@ -50,6 +51,9 @@ export interface ConnectionsListener {
   drained(): void
 }
 
+/** How often a second connection is tried after the password has changed. */
+const REDIAL_MS = 2000
+
 /**
  * The connection with a peer, opened again until it is stopped. If both sides connect at once, there is a second one
  * for a while, until one of them becomes the session (RFC 4271 section 6.8).
@@ -60,9 +64,13 @@ export class Connections {
   readonly #listener: ConnectionsListener
   readonly #past = { sent: noMessages(), received: noMessages() }
   #main: Machine
-  /** The peer's connection, while ours is being opened. */
+  /** The peer's connection while ours is being opened, or one that may replace a session with a new password. */
   #second: Machine | undefined
   #restarting: boolean
+  /** That of the established session. */
+  #password: string | undefined
+  /** Runs from a change of the password until the peer sends a message with the new one. */
+  #redial: Timer | undefined
 
   constructor(options: ConnectionOptions, ports: SessionPorts, listener: ConnectionsListener) {
     this.#options = options
@@ -101,7 +109,35 @@ export class Connections {
   /** Returns why the change cannot be applied to the connection. Undefined if it was applied. */
   reconfigure(): string | undefined {
     const { target } = this.#options
-    return this.#second?.reconfigure(target) ?? this.#main.reconfigure(target)
+    const problem = this.#second?.reconfigure(target) ?? this.#main.reconfigure(target)
+    if (problem === undefined && this.#main.state.at === 'established' && target.md5Password !== this.#password) {
+      this.#password = target.md5Password
+      this.#redialUntilHeard(total(this.#main.received))
+    }
+    return problem
+  }
+
+  /**
+   * Some routers keep their session when they get the new password, and others, such as BIRD, close it with the old
+   * one. The kernel drops those segments, so only the hold timer would end the session here. A router that accepts a
+   * second connection shows it sooner; the others refuse that (RFC 4271 section 6.8).
+   */
+  #redialUntilHeard(messagesBefore: number): void {
+    this.#endRedial()
+    this.#redial = this.#ports.clock.after(REDIAL_MS, () => {
+      const isHeard = total(this.#main.received) > messagesBefore
+      if (this.#second?.state.at === 'connect') this.#discard(this.#second)
+      if (isHeard) return this.#endRedial()
+      this.#redialUntilHeard(messagesBefore)
+      if (this.#second !== undefined || this.#options.settings.passive) return
+      this.#second = this.#machine()
+      this.#second.dispatch({ kind: 'start' })
+    })
+  }
+
+  #endRedial(): void {
+    this.#redial?.cancel()
+    this.#redial = undefined
   }
 
   /** With `why` the cause is not BFD but a lost link, so no NOTIFICATION can be sent. */
@@ -119,7 +155,7 @@ export class Connections {
     const { state } = this.#main
     if (!this.#options.settings.listens || state.at === 'idle') return 'connection rejected' // RFC 4486 section 4
     // RFC 4271 section 6.8: an established connection is kept, and there are at most two unfinished ones
-    const established = state.at === 'established' && !state.agreed.gracefulRestart
+    const established = state.at === 'established' && !state.agreed.gracefulRestart && this.#redial === undefined
     const taken = established || (state.at !== 'active' && this.#second !== undefined)
     return taken ? 'collision resolution' : undefined
   }
@@ -183,7 +219,8 @@ export class Connections {
     const other = machine === this.#main ? this.#second : this.#main
     if (other === undefined) return
     // A peer that connects again has restarted: its old connection ends without a NOTIFICATION (RFC 4724 section 4.2).
-    if (other.state.at === 'established') this.#lose(other)
+    if (other.state.at === 'established' && machine.initiator === 'remote')
+      this.#lose(other, 'the peer has connected anew')
     if (other.state.at !== 'open sent' && other.state.at !== 'open confirm') return
     const { identifier, localAsn } = this.#settings(machine)
     const winner = collisionWinner({ identifier, asn: localAsn }, { identifier: peerIdentifier, asn: peerAsn })
@@ -192,14 +229,17 @@ export class Connections {
   }
 
   /** Replaces an established session that the peer no longer has. */
-  #lose(machine: Machine): void {
+  #lose(machine: Machine, message: string): void {
     machine.discard()
-    this.#closed(machine, { kind: 'transport', message: 'the peer has connected anew' }, true)
+    this.#closed(machine, { kind: 'transport', message }, true)
   }
 
   #established(machine: Machine, agreed: Agreed): void {
+    if (machine === this.#second && this.#main.state.at === 'established')
+      this.#lose(this.#main, 'the peer has begun a new session for the new password')
     if (machine === this.#second) this.#promote()
     else this.#discard(this.#second)
+    this.#password = this.#options.target.md5Password
     this.#restarting = false
     this.#listener.established(agreed, machine.stream!)
   }
@@ -207,6 +247,7 @@ export class Connections {
   /** If the other connection remains, it becomes the session. */
   #closed(machine: Machine, reason: CloseReason, established: boolean): void {
     const goesOn = this.#second !== undefined
+    if (established) this.#endRedial()
     if (machine === this.#second) this.#discard(machine)
     else if (goesOn) this.#promote()
     if (!goesOn || established) this.#listener.closed(reason, established)
@@ -229,8 +270,12 @@ export class Connections {
   }
 }
 
+function total(counts: MessageCounts): number {
+  return Object.values(counts).reduce((a, b) => a + b)
+}
+
 function sum(a: MessageCounts, b: MessageCounts): MessageCounts {
-  const total = noMessages()
-  for (const kind of Object.keys(total) as (keyof MessageCounts)[]) total[kind] = a[kind] + b[kind]
-  return total
+  const both = noMessages()
+  for (const kind of Object.keys(both) as (keyof MessageCounts)[]) both[kind] = a[kind] + b[kind]
+  return both
 }

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { type Address, formatPrefix, parseAddress, parsePrefix } from '../../../core/ip/index.ts'
-import type { Stream, StreamEvents } from '../../../ports/index.ts'
+import type { Stream, StreamEvents, StreamTarget } from '../../../ports/index.ts'
 import { ourSettings, theirSettings } from '../../../testing/bgp-settings.ts'
 import { endOfRib } from '../../../testing/end-of-rib.ts'
 import { FakeClock } from '../../../testing/fake-clock.ts'
@@ -36,11 +36,12 @@ class Setup {
   }
 
   /** A session with its reported events, as text. */
-  session(address: Address, to: Address, settings: Settings): { session: Session; events: string[] } {
+  session(address: Address, to: Address, settings: Settings) {
     const events: string[] = []
+    const target: { -readonly [Key in keyof StreamTarget]: StreamTarget[Key] } = { address: to, port: 179 }
     const options = {
       settings,
-      target: { address: to, port: 179 },
+      target,
       defaultLocalPref: 100,
       localAddresses: () => ({ connection: address, ipv6: ip('2001:db8::10') }),
     }
@@ -54,7 +55,7 @@ class Setup {
           void events.push(`${established ? 'down' : 'failed'}: ${describeClose(reason)}`),
       },
     )
-    return { session, events }
+    return { session, events, target }
   }
 
   /** Accepts connections for the address, with a scripted router. */
@@ -114,15 +115,13 @@ class Router {
   }
 }
 
-async function connected(
-  settings = ours,
-): Promise<{ setup: Setup; router: Router; session: Session; events: string[] }> {
+async function connected(settings = ours) {
   const setup = new Setup()
   const router = await setup.router(THEIRS)
-  const { session, events } = setup.session(OURS, THEIRS, settings)
+  const { session, events, target } = setup.session(OURS, THEIRS, settings)
   session.start()
   setup.until(() => router.heard('open').length === 1)
-  return { setup, router, session, events }
+  return { setup, router, session, events, target }
 }
 
 async function established(settings = ours, peer: Settings = theirs) {
@@ -523,3 +522,38 @@ function checkSession({ status }: Session): void {
   assert.equal(status.agreed !== undefined, up || status.state === 'open confirm')
   if (!up) assert.equal(status.advertised, 0)
 }
+
+/** Returns when the second connection has reached the router. `old` is the router's end of the first. */
+async function withNewPassword() {
+  const all = await established()
+  const old = all.router.stream!
+  all.target.md5Password = 'new'
+  all.session.reconfigure()
+  all.setup.until(() => all.router.heard('open').length === 2)
+  return { ...all, old }
+}
+
+test('a session with a new password stays if the router refuses a second one, also after its OPEN', async () => {
+  const { setup, router, events, old } = await withNewPassword()
+  router.stream!.write(encodeMessage(offeredOpen(theirs)))
+  router.stream!.write(hex`${M} 0015 03 06 07`)
+  old.write(KEEPALIVE)
+  setup.clock.advance(8000)
+  assert.deepEqual([events, router.connections], [['up'], 2])
+})
+
+test('a session with a new password is replaced if the router establishes a second one', async () => {
+  const { setup, router, events } = await withNewPassword()
+  router.stream!.write(encodeMessage(offeredOpen(theirs)))
+  router.stream!.write(KEEPALIVE)
+  setup.clock.advance(8000)
+  assert.match(events.join(), /^up,down: .*new session for the new password,up$/)
+  assert.equal(router.connections, 2)
+})
+
+test('a session that is stopped after a change of the password opens no connection any more', async () => {
+  const { setup, router, session } = await withNewPassword()
+  session.stop({ kind: 'reconfigured' })
+  setup.clock.advance(60_000)
+  assert.deepEqual([router.connections, setup.clock.armed], [2, 0])
+})
