@@ -280,7 +280,8 @@ function whyNoPeer(node: string, { snapshot }: Cluster): Pick<Trouble, 'why' | '
   if (peers[0] !== undefined && selecting.length === 0) {
     const { metadata, spec } = peers[0]
     const why = `spec.nodeSelectors of BGPPeer ${metadata.name} ${wantedAndFound(spec!.nodeSelectors!, own)}`
-    return { why, details: { fix: `correct the selector or the labels of ${node}, or add a BGPPeer for it` } }
+    const fix = `if ${node} should have a session, correct its labels or the selector, or add a BGPPeer for it`
+    return { why, details: { fix } }
   }
   const names = selecting.map(({ metadata }) => metadata.name)
   const naming = bgpAdvertisements.find(

@@ -108,6 +108,7 @@ export const CLIENTS: Rows = [
     seen: 'replies leave by an interface on which no request for the address arrives',
     unless: 'the return path leads replies back',
     anchor: GUIDE.traffic,
+    explains: ['clientSilent'],
     service: subject =>
       entries(subject).flatMap(({ node, clients, hasReturnPath }) => {
         if (hasReturnPath) return []
@@ -116,13 +117,12 @@ export const CLIENTS: Rows = [
         const asymmetric = clients.filter(({ isAccepted, back }) => isAccepted && back && !facing.has(back))
         const paths = new Set(asymmetric.map(path => `arrive on ${path.interface}, and replies leave by ${path.back}`))
         return [...paths].map(path => {
-          const summary =
-            `the path is asymmetric on ${node}: ` +
-            `requests from ${subject.client ?? DEFAULT_CLIENTS} ${path}, where a stateful firewall would drop them`
+          const { client } = subject
+          const summary = `the path is asymmetric on ${node}: requests from ${client ?? DEFAULT_CLIENTS} ${path}`
           const fix =
-            `${ENABLE_RETURN_PATH}; or correct the route or rule on ${node} that leads the replies there, ` +
-            `as of a VPN: ip route get ${subject.client ?? 'CLIENT'}, ip rule`
-          return severity(subject.client)(summary, { node, reason: 'asymmetricPath', fix })
+            `correct the route or rule on ${node} (ip route get ${client ?? 'CLIENT'}, ip rule), ` +
+            `or ${ENABLE_RETURN_PATH}: a VPN or stateful firewall drops such replies`
+          return severity(client)(summary, { node, reason: 'asymmetricPath', fix })
         })
       }),
   },

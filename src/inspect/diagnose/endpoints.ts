@@ -176,7 +176,8 @@ export const ENDPOINTS: Rows = [
       const answer = all.length === 1 ? '1 endpoint answers' : `${all.length} endpoints answer`
       const tried = all.flatMap(one => one.tried)
       const unanswered = nodesOf(tried.filter(({ isOpen }) => !isOpen))
-      const except = unanswered.length === 0 ? '' : `; some connections from ${unanswered.sort().join(', ')} fail`
+      const except =
+        unanswered.length === 0 ? '' : `; those that ${unanswered.sort().join(', ')} cannot reach answer another node`
       return pass(`${answer}, tested from ${nodesOf(tried).join(', ')}${except}`)
     },
   },

@@ -91,6 +91,12 @@ export const LAYER2: Rows = [
     service: subject =>
       unanswered(subject).flatMap(({ ip, protocol, nodes: [node], ignoredOn, isCounted }) => {
         if (ignoredOn === undefined) return []
+        const { interfaces = 'all' } = subject.answers.views.find(view => view.node === node)?.verdict?.layer2 ?? {}
+        if (interfaces !== 'all' && !interfaces.includes(ignoredOn))
+          return fail(`${protocol} requests for ${ip} arrive on ${ignoredOn} of ${node}, where it is not announced`, {
+            node,
+            fix: `add ${ignoredOn} to spec.interfaces of ${advertisementOf('L2Advertisement', subject)}`,
+          })
         const summary = isCounted
           ? `replies for ${ip}: the speaker gets the requests, and no reply leaves by ${ignoredOn}`
           : `requests for ${ip}: they arrive on ${ignoredOn}, and do not reach the speaker`

@@ -185,8 +185,13 @@ function adviceFor([reason]: readonly Reason[], subject: ServiceSubject): string
       `request another address, or free this one; to share it with Service ${objectKey(object)}, ` +
       'both need different ports and the same annotation metallb.io/allow-shared-ip'
     )
-  if (object.kind === 'Service')
-    return [`change ${field} of this Service or of ${object.name}, or request another address`, ...rule].join(': ')
+  if (object.kind === 'Service') {
+    const change =
+      code === 'backendsDiffer'
+        ? `set ${field} to Cluster in both this Service and ${object.name}`
+        : `change ${field} of this Service or of ${object.name}`
+    return [`${change}, or request another address`, ...rule].join(': ')
+  }
   return `change ${field ?? 'the spec'} of ${name}; kubectl describe service shows what the controller says`
 }
 

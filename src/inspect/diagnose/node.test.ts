@@ -139,7 +139,7 @@ testPhase('node', [
     'the path is asymmetric',
     () => about(asymmetric, given),
     /^fail return-path @n1 #asymmetricPath: .* from 198.51.100.1 arrive on eth0, and replies leave by eth1/,
-    /^next: enable the return path/,
+    /^next: .* or enable the return path/,
   ],
   ['the return path makes it symmetric', () => about({ ...asymmetric, hasReturnPath: true }), FORWARDS],
   [
@@ -151,13 +151,13 @@ testPhase('node', [
     'by layer 2, the uplink to a BGP peer does not count',
     () => about(twoUplinks),
     /^warn return-path @n1 #asymmetricPath/,
-    /^next: enable the return path/,
+    /^next: .* or enable the return path/,
   ],
   [
     'an endpoint is outside',
     () => about({ untested: ['203.0.113.9'] }),
     ACCEPTS,
-    /^skipped kube-proxy: it might forward the test/,
+    /^skipped kube-proxy: kube-proxy was not tested, because an endpoint is outside/,
   ],
   [
     'the endpoints are UDP',

@@ -239,7 +239,7 @@ function tcpEndpoints({ connections }: ProbeAnswer): Connection[] {
 /** Why connections from the node to the Service say nothing about kube-proxy. */
 function whyUntestable(answer: ProbeAnswer): string | undefined {
   const endpoints = tcpEndpoints(answer)
-  if (answer.untested !== undefined) return 'it might forward the test to an endpoint that is no Pod or node'
+  if (answer.untested !== undefined) return 'kube-proxy was not tested, because an endpoint is outside the cluster'
   if (endpoints.length === 0) return 'only TCP endpoints can be tested'
   if (endpoints.every(({ isOpen }) => isOpen)) return undefined
   return `not every endpoint answers ${answer.node}, so kube-proxy cannot be tested there`

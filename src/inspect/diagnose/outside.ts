@@ -48,7 +48,8 @@ export function clientPathOf(subject: ServiceSubject) {
   const { port = 'PORT', protocol = 'TCP' } = service.spec?.ports?.[0] ?? {}
   const [answer] = probes?.answers ?? []
   const reach = answer?.reach?.find(({ to }) => to === 'client')
-  const isNear = reach !== undefined && reach.gateway === undefined
+  // A route into a VPN has no gateway either.
+  const isNear = reach?.gateway === undefined && !!answer?.interfaces.some(({ name }) => name === reach?.interface)
   const isRouted = layer2Nodes(subject).length === 0
   return { ip, port, protocol, answer, isNear, isRouted, passesRouter: isRouted || !isNear }
 }
@@ -61,10 +62,13 @@ function wayOfClient(subject: ServiceSubject): string[] {
   const routers =
     `each router must forward to ${ip} and back to the client, with no other route, NAT rule or rp_filter ` +
     'in the way: ip route get for both'
+  const nodes = shortList(announcingNodes(subject))
+  const wayBack = `replies must leave the nodes towards the client, and not into a VPN: ip route get CLIENT on ${nodes}`
   return [
     `the client must have an ${isIpv6 ? 'IPv6' : 'IPv4'} address and reach ${ip} ${way}, ` +
       `not by a VPN, Docker network or static route: ip route get ${ip}`,
     ...(passesRouter ? [routers] : []),
+    ...(subject.client === undefined ? [wayBack] : []),
     `the client's switch port must pass ${protocolOf(ip)} and ${ip} (VLAN, isolation, access list): ` +
       `tcpdump -n -e host ${ip} on client and node`,
     largePackets(subject),

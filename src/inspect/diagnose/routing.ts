@@ -82,7 +82,7 @@ function unrouted(
   const way = nextHop === to ? `${node} looks for it on ${on}, where it is not` : `its gateway ${nextHop} ${silent}`
   return [
     `the route of ${node} to ${target}${where} is wrong: ${way}`,
-    { fix: `on ${node}, correct the route or rule, or the subnet of ${on}, that this shows: ${show}` },
+    { fix: `correct that route of ${node}, which the CNI, a routing rule or the subnet of ${on} has made: ${show}` },
   ]
 }
 

@@ -37,15 +37,17 @@ export function diagnosisText({ subject, verdict, phases, checks, unread }: Diag
     const own = checks.filter(check => check.phase === phase && !repeatsItsCause(check, checks))
     if (own.length === 0) continue
     const [word, as] = WORDS[status]
-    lines.push(`${phase.padEnd(14)} ${style(word, as)}`, ...own.flatMap(check => checkLines(check, fix)))
+    lines.push(`${phase.padEnd(14)} ${style(word, as)}`, ...own.flatMap(check => checkLines(check, verdict)))
   }
   if (unread.length > 0) lines.push('', `Not known, because you may not list them: ${unread.join(', ')}`)
   return `${lines.join('\n')}\n`
 }
 
-/** A test may show the very setting that another check has read. */
-function repeatsItsCause({ isEffect, summary }: Check, checks: readonly Check[]): boolean {
-  return isEffect === true && checks.some(other => !other.isEffect && other.summary === summary)
+/** A test may show the very setting that another check has read, or its statement without the reason. */
+function repeatsItsCause({ isEffect, phase, summary }: Check, checks: readonly Check[]): boolean {
+  const [statement = ''] = summary.split(': ')
+  const saysIt = (other: Check) => other.summary.startsWith(other.phase === phase ? statement : summary)
+  return isEffect === true && checks.some(other => !other.isEffect && saysIt(other))
 }
 
 function candidateLine({ cause, test }: Candidate): string {
@@ -67,10 +69,12 @@ function leadOf({ status, phase, problem }: Verdict): string {
   return status === 'warn' ? ` nothing fails, with a warning about ${phase}:` : ''
 }
 
-function checkLines({ status, summary, evidence = [], fix, isEffect }: Check, shown: string | undefined): string[] {
-  const [word] = WORDS[status]
+function checkLines({ status, problem, summary, evidence = [], fix, isEffect }: Check, verdict: Verdict): string[] {
+  // What is only a warning by itself may be the cause of the failure.
+  const isCause = problem !== undefined && problem === verdict.problem && fix === verdict.fix
+  const [word] = WORDS[isCause && verdict.status === 'fail' ? 'fail' : status]
   const mark = status === 'pass' || status === 'skipped' ? '' : `${word}${isEffect ? ' as a result' : ''}: `
-  const advice = fix === undefined || fix === shown || isEffect ? [] : [`    next: ${fix}`]
+  const advice = fix === undefined || fix === verdict.fix || isEffect ? [] : [`    next: ${fix}`]
   return [`  ${mark}${summary}`, ...evidence.map(line => `    ${line}`), ...advice]
 }
 
