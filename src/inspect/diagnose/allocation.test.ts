@@ -13,6 +13,12 @@ const manual = (name: string, index: number) =>
     ),
   ] as const
 
+function sharing(name: string, port: number, ip?: string) {
+  const spec = { externalTrafficPolicy: 'Local', loadBalancerIP: IP, selector: { app: name }, ports: [{ port }] }
+  const { metadata, ...rest } = service(name, ip, spec)
+  return { ...rest, metadata: { ...metadata, annotations: { 'metallb.io/allow-shared-ip': 'key' } } }
+}
+
 testPhase('allocation', [
   ['it has an address', () => aboutService(), /^pass address: .*192\.0\.2\.10.*blue/],
   ['the pools are denied', () => aboutService(HIDDEN), 'pass address: its status shows 192.0.2.10'],
@@ -34,6 +40,14 @@ testPhase('allocation', [
     /^- IPAddressPool \S+blue: exhausted/,
     'next: add addresses to spec.addresses of IPAddressPool blue, or delete a Service that has one: ' +
       'metallbctl get addresses lists them',
+  ],
+  [
+    'it would share an address with a Service of other Pods, and both have the policy Local',
+    () => aboutService({ objects: { service: sharing('web', 80), older: sharing('old', 53, IP) } }),
+    /^fail address #backendsDiffer/,
+    /^- can't change sharing key/,
+    /^- Service default.old/,
+    /^next: set spec.externalTrafficPolicy to Cluster in both this Service and old, .* need the same selector$/,
   ],
   [
     'it is of another type',
