@@ -42,14 +42,24 @@ export async function openUdp(options: UdpOptions): Promise<DatagramSocket & { r
   }
 }
 
-/** Connecting a UDP socket sends nothing: the kernel only looks for a route. A host name counts as routed. */
+/** A host name counts as routed. */
 export async function hasRouteTo(host: string): Promise<boolean> {
-  if (isIP(host) === 0) return true
-  const socket = createSocket({ type: isIPv6(host) ? 'udp6' : 'udp4' })
+  return isIP(host) === 0 || (await lookUpRoute(host)).error?.code !== 'ENETUNREACH'
+}
+
+/** The source address that the kernel chooses for packets to an address. Undefined if it has no route. */
+export async function sourceFor(address: string): Promise<string | undefined> {
+  return (await lookUpRoute(address)).source
+}
+
+/** Connecting a UDP socket sends nothing: the kernel only looks for a route. */
+async function lookUpRoute(address: string) {
+  const socket = createSocket({ type: isIPv6(address) ? 'udp6' : 'udp4' })
   const error = await new Promise<NodeJS.ErrnoException | undefined>(resolve => {
     socket.once('error', resolve)
-    socket.connect(DISCARD_PORT, host, resolve as () => void)
+    socket.connect(DISCARD_PORT, address, resolve as () => void)
   })
+  const source = error ? undefined : socket.address().address
   socket.close()
-  return error?.code !== 'ENETUNREACH'
+  return { source, error }
 }

@@ -208,7 +208,7 @@ function report(troubles: readonly Trouble[], subject: ServiceSubject): Finding[
   return [
     fail(withReason(statement, first.why), {
       nodes: [...new Set(troubles.map(({ node }) => node))],
-      evidence: others.map(sentenceOf),
+      evidence: others.filter(({ what, why }) => what !== first.what || why !== first.why).map(sentenceOf),
       ...first.details,
     }),
   ]

@@ -6,6 +6,7 @@ import { type ClientConnection, isLetIn, type ServiceSubject, sourceRanges } fro
 import { clientPathOf } from './outside.ts'
 import { returnedTrips } from './outside-pings.ts'
 import { GUIDE, type Rows } from './row.ts'
+import { testedIn } from './tested-endpoints.ts'
 import { portWithoutReset } from './way-back.ts'
 
 const CHECK = 'client-connects'
@@ -22,6 +23,46 @@ export const CLIENT_CONNECTIONS: Rows = [
       if (address === undefined) return undefined
       return fail(`${nameOf(subject)} cannot send to ${address}: ${why}`, {
         fix: `on this machine, correct the route: ip route get ${address}, ip rule`,
+      })
+    },
+  },
+  {
+    code: 'clientRouteWrong',
+    check: CHECK,
+    seen: '`--client` is the machine that runs `metallbctl`, cannot connect, and its route leaves by another interface',
+    unless: "its reply to a ping from the Service's address arrives",
+    anchor: GUIDE.traffic,
+    explains: ['addressNotReached', 'clientSilent', 'clientCannotConnect'],
+    isSymptom: true,
+    service(subject) {
+      const { address, otherSource } = subject.clientConnections?.find(({ why }) => why !== undefined) ?? {}
+      if (otherSource === undefined || returnedTrips(subject).length > 0) return undefined
+      const summary =
+        `${nameOf(subject)} sends packets for ${address} the wrong way: ` +
+        `its route leaves by the interface that has ${otherSource}`
+      return fail(summary, {
+        fix: `on this machine, remove that route or subnet (a VPN, a Docker network): ip route get ${address}`,
+      })
+    },
+  },
+  {
+    code: 'clientStalls',
+    check: CHECK,
+    seen: '`--client` is the machine that runs `metallbctl`, and its connections stall after the handshake',
+    unless: 'an endpoint ignores the connections of its own node too',
+    anchor: GUIDE.traffic,
+    explains: ['addressNotReached', 'clientSilent'],
+    isSymptom: true,
+    service(subject) {
+      const { address, port } = subject.clientConnections?.find(({ reaction }) => reaction === 'ignores') ?? {}
+      const tried = testedIn(subject).flatMap(({ tried }) => tried)
+      if (address === undefined || tried.length === 0 || tried.some(({ isIgnored }) => isIgnored)) return undefined
+      const summary = `connections of ${nameOf(subject)} to ${address} port ${port} stall after the handshake`
+      const { isNear, isRouted } = clientPathOf(subject)
+      if (!isNear || !isRouted)
+        return fail(summary, { fix: 'look for a stateful firewall that sees only one direction, on routers and nodes' })
+      return fail(`${summary}: replies bypass the router, so its stateful firewall drops the client's packets`, {
+        fix: `let the router pass invalid packets to ${address}, or masquerade the clients in the nodes' subnet`,
       })
     },
   },

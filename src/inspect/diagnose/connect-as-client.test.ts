@@ -7,21 +7,31 @@ import { recordingOf } from '../../testing/recordings.ts'
 import { connectAsClient } from './connect-as-client.ts'
 import type { Gathered } from './facts.ts'
 
+const PORT = { address: '192.168.10.200', port: 80 }
+const ANSWERED = { ...PORT, reaction: 'answers' }
 const HEALTHY = recordingOf('healthy-layer2')
 const CLIENT = '198.51.100.7'
+const SECONDARY = '198.51.100.9'
 const NODE = '192.168.10.11'
 
-/** The machine has the addresses of the client and of a node. Its first `refusals` connections are refused. */
-async function connected(changes: Partial<Gathered>, refusals = 0) {
-  const tried: string[] = []
+type Outcome = 'refused' | 'closed' | 'reset' | 'stalled'
+
+/** The machine has the addresses of the client and of a node. After `outcomes`, the program closes each connection. */
+async function connected(changes: Partial<Gathered>, outcomes: Outcome[] = [], source = CLIENT) {
+  const clock = new FakeClock()
+  const tried = new Set<string>()
   const connect: StreamPort['connect'] = ({ source, address, port }, events) => {
-    const count = tried.push(`${formatAddress(source!)} to ${formatAddress(address)}:${port}`)
-    queueMicrotask(() => (count > refusals ? events.connected() : events.closed('', 'ECONNREFUSED')))
-    return { destroy: () => {} } as Stream
+    tried.add(`${formatAddress(source!)} to ${formatAddress(address)}:${port}`)
+    const outcome = outcomes.shift() ?? 'closed'
+    queueMicrotask(() => (outcome === 'refused' ? events.closed('', 'ECONNREFUSED') : events.connected()))
+    const code = outcome === 'reset' ? 'ECONNRESET' : undefined
+    const stopWriting = () => (outcome === 'stalled' ? clock.advance(3000) : events.closed('', code))
+    return { destroy: () => {}, stopWriting } as Stream
   }
-  const machine = { addresses: [CLIENT, NODE, '2001:db8::7'], streams: { connect }, clock: new FakeClock() }
+  const interfaces = [[CLIENT, SECONDARY, '2001:db8::7'], [NODE]]
+  const machine = { interfaces, sourceFor: async () => source, streams: { connect }, clock }
   const connections = await connectAsClient(machine, 'default/web', { ...HEALTHY, client: CLIENT, ...changes })
-  return { tried, connections }
+  return { tried: [...tried], connections }
 }
 
 function withPorts(ports: { port: number; protocol?: string }[]): Partial<Gathered> {
@@ -35,9 +45,24 @@ test('each TCP port is tried from the address of the client', async () => {
 })
 
 test('a port fails only if two connections fail', async () => {
-  const port = { address: '192.168.10.200', port: 80 }
-  assert.deepEqual((await connected({}, 1)).connections, [port])
-  assert.deepEqual((await connected({}, 2)).connections, [{ ...port, why: 'connection refused', isRefused: true }])
+  assert.deepEqual((await connected({}, ['refused'])).connections, [ANSWERED])
+  const { connections } = await connected({}, ['refused', 'refused'])
+  assert.deepEqual(connections, [{ ...PORT, why: 'connection refused', isRefused: true }])
+})
+
+test('connections that stall after the handshake are noticed', async () => {
+  const { connections } = await connected({}, ['stalled', 'stalled', 'stalled', 'stalled'])
+  assert.deepEqual(connections, [{ ...PORT, reaction: 'ignores' }])
+})
+
+test('a reset after the handshake is no answer', async () => {
+  const { connections } = await connected({}, ['reset', 'reset', 'reset', 'reset'])
+  assert.deepEqual(connections, [{ ...PORT, reaction: 'fails' }])
+})
+
+test("the source of the machine's route counts only if it is on another interface than the client", async () => {
+  assert.deepEqual((await connected({}, [], SECONDARY)).connections, [ANSWERED])
+  assert.deepEqual((await connected({}, [], '172.17.0.1')).connections, [{ ...ANSWERED, otherSource: '172.17.0.1' }])
 })
 
 const UNTRIED: Record<string, Partial<Gathered>> = {

@@ -1,13 +1,15 @@
 /** Connects to the Service from the machine that runs `metallbctl`, if that is the client. */
-import { tryConnection } from '../../control/speaker/probe/index.ts'
+import { reactionOf, tryConnection } from '../../control/speaker/probe/index.ts'
 import { parseAddress } from '../../core/ip/index.ts'
 import { objectKey } from '../../core/object.ts'
-import type { Clock, StreamPort } from '../../ports/index.ts'
+import type { Clock, StreamPort, StreamTarget } from '../../ports/index.ts'
 import type { ClientConnection, Gathered } from './facts.ts'
 import { isAnnouncing, nodeWith } from './probers.ts'
 
 export interface ThisMachine {
-  readonly addresses: readonly string[]
+  /** The addresses of each interface. */
+  readonly interfaces: readonly (readonly string[])[]
+  sourceFor(address: string): Promise<string | undefined>
   readonly streams: Pick<StreamPort, 'connect'>
   readonly clock: Clock
 }
@@ -20,8 +22,9 @@ export async function connectAsClient(
   key: string,
   { cluster, answers, probes, client = '' }: Gathered,
 ): Promise<ClientConnection[] | undefined> {
-  const isClient = machine.addresses.includes(client) && nodeWith(client, cluster.snapshot.nodes) === undefined
-  if (!isClient || probes === undefined || !answers.views.some(isAnnouncing)) return undefined
+  const ofInterface = machine.interfaces.find(addresses => addresses.includes(client))
+  if (ofInterface === undefined || nodeWith(client, cluster.snapshot.nodes) !== undefined) return undefined
+  if (probes === undefined || !answers.views.some(isAnnouncing)) return undefined
 
   const { spec, status } = cluster.services.find(({ metadata }) => objectKey(metadata) === key) ?? {}
   const addresses = (status?.loadBalancer?.ingress ?? []).flatMap(({ ip }) => ip ?? [])
@@ -29,12 +32,19 @@ export async function connectAsClient(
   const ports = (spec?.ports ?? []).filter(({ protocol = 'TCP' }) => protocol === 'TCP').slice(0, MOST_PORTS)
   if (address === undefined || ports.length === 0) return undefined
 
+  const source = await machine.sourceFor(address)
+  const route = source === undefined || ofInterface.includes(source) ? {} : { otherSource: source }
   return Promise.all(
     ports.map(async ({ port }) => {
       const target = { address: parseAddress(address)!, port, source: parseAddress(client)! }
+      const first = await outcomeOf(target, machine)
       // One lost connection is no proof, for instance over Wi-Fi.
-      const failure = (await tryConnection(target, machine)) && (await tryConnection(target, machine))
-      return { address, port, ...failure }
+      const outcome = first.reaction === 'answers' ? first : await outcomeOf(target, machine)
+      return { address, port, ...route, ...outcome }
     }),
   )
+}
+
+async function outcomeOf(target: StreamTarget, machine: ThisMachine): Promise<Partial<ClientConnection>> {
+  return (await tryConnection(target, machine)) ?? { reaction: await reactionOf(target, machine) }
 }

@@ -47,7 +47,7 @@ testPhase('endpoints', [
     () => aboutService(probed({}, { answers: [] })),
     'unknown answer: no speaker could be asked to test it',
   ],
-  ['there is none', () => fromAll(closed(TO.address)), 'skipped answer: there is no endpoint to test'],
+  ['no speaker tries the endpoint', () => fromAll(closed(TO.address)), 'skipped answer: no endpoint could be tested'],
   [
     'all are outside',
     () => aboutService(probed(byNode(() => ({ connections: [], untested: ['203.0.113.9'] })))),

@@ -3,7 +3,7 @@ import { excerpt } from '../../core/excerpt.ts'
 import { shortList } from '../../core/words.ts'
 import type { Connection } from '../../speaker-api/index.ts'
 import { type Details, type Finding, fail, pass, skipped, unknown, warn } from './check.ts'
-import { announcingNodes, hasLocalPolicy, notProbed, type ServiceSubject } from './facts.ts'
+import { announcingNodes, endpointsOf, hasLocalPolicy, notProbed, type ServiceSubject } from './facts.ts'
 import { lossesOf, tracedIn } from './losses.ts'
 import { mtuAdvice, sizesOf } from './node.ts'
 import { policyAdvice } from './policies.ts'
@@ -172,12 +172,13 @@ export const ENDPOINTS: Rows = [
     service(subject) {
       if (!subject.probes?.answers.length) return notProbed(subject)
       const all = testedIn(subject)
-      if (all.length === 0) return untestedIn(subject).length > 0 ? undefined : skipped('there is no endpoint to test')
+      if (all.length === 0 && untestedIn(subject).length > 0) return undefined
+      if (all.length === 0)
+        return skipped(endpointsOf(subject).length > 0 ? 'no endpoint could be tested' : 'there is no endpoint to test')
       const answer = all.length === 1 ? '1 endpoint answers' : `${all.length} endpoints answer`
       const tried = all.flatMap(one => one.tried)
       const unanswered = nodesOf(tried.filter(({ isOpen }) => !isOpen))
-      const except =
-        unanswered.length === 0 ? '' : `; those that ${unanswered.sort().join(', ')} cannot reach answer another node`
+      const except = unanswered.length === 0 ? '' : `; ${unanswered.sort().join(', ')} cannot reach all of them`
       return pass(`${answer}, tested from ${nodesOf(tried).join(', ')}${except}`)
     },
   },

@@ -6,6 +6,7 @@ import {
   SERVICE_NAME_LABEL,
   type ServiceResource,
 } from '../../api/index.ts'
+import type { Reaction } from '../../control/speaker/probe/index.ts'
 import { parseAddress, parsePrefix, prefixRange, rangeContains } from '../../core/ip/index.ts'
 import { objectKey } from '../../core/object.ts'
 import type { Reason, ReasonCode } from '../../core/reason.ts'
@@ -35,7 +36,12 @@ export interface Captured {
 }
 
 /** A connection that `metallbctl` has tried as the client. It has `why` if it failed. */
-export type ClientConnection = Pick<Connection, 'address' | 'port' | 'why' | 'hasNoRoute' | 'isRefused'>
+export interface ClientConnection extends Pick<Connection, 'address' | 'port' | 'why' | 'hasNoRoute' | 'isRefused'> {
+  /** What follows the handshake. */
+  readonly reaction?: Reaction
+  /** The source address of the machine's route, if that leaves by another interface than the client's. */
+  readonly otherSource?: string
+}
 
 /** What was gathered about a Service. */
 export interface Gathered {
@@ -215,8 +221,11 @@ export function notAsked({ isBundle }: Gathered, why: string): Finding {
 export function notProbed(subject: ServiceSubject): Finding {
   if (subject.probes === undefined) return notAsked(subject, 'only the speakers of a running cluster can test it')
   const [first] = subject.probes.silent
-  if (first !== undefined) return unknown(`the speaker on ${first.node} did not test it: ${quoted(first.error)}`)
-  return unconfirmed('no speaker could be asked to test it', subject)
+  if (first === undefined) return unconfirmed('no speaker could be asked to test it', subject)
+  const why = lacksNetRaw(speakerOn(first.node, subject.cluster))
+    ? 'its container lacks the capability NET_RAW'
+    : quoted(first.error)
+  return unknown(`the speaker on ${first.node} did not test it: ${why}`)
 }
 
 /** For what only a speaker that gives no answer could say. Without the API server it cannot check the user's rights. */
@@ -233,6 +242,13 @@ export function speakerOn(node: string, { pods }: Cluster): PodResource | undefi
   return podsOf('speaker', pods).find(({ spec }) => spec?.nodeName === node)
 }
 
+/** Most runtimes give it by default. */
+export function lacksNetRaw(pod: PodResource | undefined): boolean {
+  const context = pod?.spec?.containers?.find(({ name }) => name === 'speaker')?.securityContext
+  const covers = (names: readonly string[] = []) => names.some(name => /^(CAP_)?(ALL|NET_RAW)$/i.test(name))
+  return !context?.privileged && covers(context?.capabilities?.drop) && !covers(context?.capabilities?.add)
+}
+
 /** What the node's speaker has logged about requests to the API server. */
 export function complaintsOn(node: string, { cluster, clues }: Known): readonly string[] {
   return clues?.complaints?.[speakerOn(node, cluster)?.metadata.name ?? ''] ?? []
@@ -243,9 +259,9 @@ export function sourceRanges({ service }: Pick<ServiceSubject, 'service'>): stri
   return (service.spec?.loadBalancerSourceRanges ?? []).map(range => range.trim())
 }
 
-/** Whether `metallbctl` runs on the client, and has connected to every port that it tried. */
+/** Whether `metallbctl` runs on the client, and the program has answered on every port that it tried. */
 export function hasClientConnected({ clientConnections }: Gathered): boolean {
-  return clientConnections?.every(({ why }) => why === undefined) ?? false
+  return clientConnections?.every(({ reaction }) => reaction === 'answers') ?? false
 }
 
 export function isLetIn(client: string, service: ServiceResource): boolean {

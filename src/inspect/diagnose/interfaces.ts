@@ -1,5 +1,4 @@
 /** Problems of the interfaces on which a node should answer ARP and NDP. */
-import type { PodResource } from '../../api/index.ts'
 import { groupBy } from '../../core/sets.ts'
 import { shortList } from '../../core/words.ts'
 import { advertisementOf, poolOf } from './advertisements.ts'
@@ -11,6 +10,7 @@ import {
   announcingNodes,
   endpointNodes,
   isInRange,
+  lacksNetRaw,
   layer2Nodes,
   type ServiceSubject,
   speakerOn,
@@ -203,13 +203,6 @@ export const INTERFACES: Rows = [
     },
   },
 ]
-
-/** Most runtimes give it by default. */
-function lacksNetRaw(pod: PodResource | undefined): boolean {
-  const context = pod?.spec?.containers?.find(({ name }) => name === 'speaker')?.securityContext
-  const covers = (names: readonly string[] = []) => names.some(name => /^(CAP_)?(ALL|NET_RAW)$/i.test(name))
-  return !context?.privileged && covers(context?.capabilities?.drop) && !covers(context?.capabilities?.add)
-}
 
 function ownInterfaces(subject: ServiceSubject) {
   const owners = layer2Nodes(subject)

@@ -39,11 +39,11 @@ export const LAYER2: Rows = [
     check: 'reserved',
     seen: "the address is the first or the last of the nodes' subnet",
     anchor: GUIDE.layer2,
-    explains: MISDELIVERED,
+    explains: [...MISDELIVERED, 'clientSendsElsewhere'],
     service: subject =>
       askedIn(subject).flatMap(({ ip, others, reserved }) => {
         if (reserved === undefined || others.size > 0) return []
-        const fix = `take it out of ${poolOf(subject)}, or set spec.avoidBuggyIPs there, and delete it from the Service`
+        const fix = `take it out of ${poolOf(subject)}, or set spec.avoidBuggyIPs there: the Service then gets another`
         if (reserved === 'broadcast')
           return fail(`${ip} is the broadcast address of the nodes' subnet: no client opens a connection to it`, {
             fix,

@@ -40,7 +40,7 @@ export const OUTSIDE_PINGS: Rows = [
     code: 'addressNotReached',
     check: 'round-trip',
     seen: "`--client` or the gateway answers a ping from a node's address, and no reply comes to the Service's address",
-    unless: 'its reset of a test connection arrives',
+    unless: 'its reset of a test connection arrives, or `metallbctl` runs on the client and connects',
     anchor: GUIDE.traffic,
     explains: ['clientCannotConnect'],
     isSymptom: true,
@@ -70,7 +70,7 @@ export const OUTSIDE_PINGS: Rows = [
     service: subject =>
       unreturned(subject).flatMap(trips => {
         const isKnown = firstBroken(trips, subject) !== undefined || routingErrors(trips, subject).length > 0
-        if (subject.client === undefined || isKnown || hasListened(subject) || hasClientConnected(subject)) return []
+        if (subject.client === undefined || isKnown || hasListened(subject)) return []
         const { node, host, address } = trips[0]!
         const { gateway, defaultGateway } = wayToClient(node, subject) ?? {}
         const detour = defaultGateway && `${node} sends to it via ${gateway}, not its default gateway ${defaultGateway}`
@@ -84,7 +84,7 @@ export const OUTSIDE_PINGS: Rows = [
             : { cause: 'a firewall on it or in front of it drops its packets', test: 'its route is right' }
         const summary = `the client ${host} answers neither pings nor a test connection from ${address}`
         return unknown(withReason(summary, detour), {
-          fix: 'repeat this with --wait-for-client, and connect from it',
+          fix: realConnection(subject),
           candidates: [
             ...(detour ? [wrongRoute] : []),
             ...(gateway === undefined ? [] : notPassedOn(subject)),
@@ -119,7 +119,7 @@ export const OUTSIDE_PINGS: Rows = [
             `let the filters of routers, switches and the client pass TCP to ${address} port ${port}`,
         })
       return unknown(summary, {
-        fix: 'repeat this with --wait-for-client, and connect from it',
+        fix: realConnection(subject),
         candidates: [
           { cause: `a filter on a router, a switch or the client drops TCP port ${port}`, test: 'no SYN arrives' },
           { cause: 'a stateful firewall drops only the test, which the client has not begun', test: 'it connects' },
@@ -138,6 +138,11 @@ export const OUTSIDE_PINGS: Rows = [
   },
 ]
 
+function realConnection({ clientConnections }: ServiceSubject): string {
+  const waiting = 'repeat this with --wait-for-client, and connect from the client'
+  return clientConnections === undefined ? `run this on the client; or ${waiting}` : waiting
+}
+
 function hasListened({ captured }: ServiceSubject): boolean {
   return (captured?.answers.length ?? 0) > 0
 }
@@ -149,7 +154,7 @@ export function returnedTrips(subject: ServiceSubject): RoundTrip[] {
 
 /** For each address to which nothing at all has come from the host. */
 function unreturned(subject: ServiceSubject): RoundTrip[][] {
-  if (isClientServed(subject)) return []
+  if (isClientServed(subject) || hasClientConnected(subject)) return []
   const resets = resetsOf(subject)
   const hasReturned = ({ arrivedOn, address }: RoundTrip) =>
     arrivedOn !== undefined || resets.some(reset => reset.address === address)

@@ -27,9 +27,10 @@ export function outsideOf(subject: ServiceSubject): string[] {
   const limited = `only clients in ${ranges.join(', ')} are let in (loadBalancerSourceRanges): test one with --client`
   // The reply to a ping has taken the client's way, so only what depends on protocol and port remains.
   const isReached = subject.client !== undefined && returnedTrips(subject).length > 0
+  const sameHost = 'the host that has answered the client must be the Service, and no other with its address'
   const areAllPortsTried = subject.clientConnections?.length === subject.service.spec?.ports?.length
   if (hasClientConnected(subject) && areAllPortsTried)
-    return [...(isReached ? [] : [largePackets(subject)]), application(subject)]
+    return [...(isReached ? [] : [sameHost, largePackets(subject)]), application(subject)]
   return [
     ...(ranges.length > 0 && subject.client === undefined ? [limited] : []),
     ...(isReached

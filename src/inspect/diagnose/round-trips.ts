@@ -22,13 +22,15 @@ export function roundTripsOf(
   const arrivals = traces.flatMap(({ node, sightings }) =>
     sightings.filter(({ isOutgoing }) => !isOutgoing).map(one => ({ ...one, node })),
   )
-  const replyTo = (id: number) => arrivals.find(one => one.id === id && one.kind === 'echoReply')
+  const repliesTo = (id: number) => arrivals.filter(one => one.id === id && one.kind === 'echoReply')
   const isWatched = announcing.every(node =>
     traces.some(trace => trace.node === node && !trace.isBypassed && !trace.isIncomplete),
   )
   return pings.flatMap(({ node, host, address, id, ownId }) => {
-    const arrivedOn = replyTo(id)?.node
+    // No node has the address, so one that gets the reply may pass it on to another.
+    const nodes = repliesTo(id).map(reply => reply.node)
+    const arrivedOn = nodes.includes(node) ? node : nodes[0]
     if (arrivedOn === undefined && !isWatched) return []
-    return { node, host, address, arrivedOn, answersNode: replyTo(ownId) !== undefined }
+    return { node, host, address, arrivedOn, answersNode: repliesTo(ownId).length > 0 }
   })
 }

@@ -162,8 +162,9 @@ export function byProxy(loss: Loss, subject: ServiceSubject): Finding | undefine
   return report(loss, subject, `a netfilter rule on ${node} stops ${flow}, also those of the node itself`, {
     fix: `on ${node}, look for that address in ${RULES}`,
     candidates: [
-      { cause: `a firewall on ${node} drops or rejects them`, test: "the rule is not in one of kube-proxy's chains" },
-      { cause: "kube-proxy's rules are out of date, such as those for source ranges", test: 'it is' },
+      { cause: `a firewall on ${node} drops or rejects them`, test: "that rule is in none of kube-proxy's chains" },
+      { cause: "kube-proxy's rules are out of date, such as those for source ranges", test: 'it is in one of them' },
+      { cause: 'a NAT rule, perhaps left by another mode of kube-proxy, misdirects them', test: 'it is DNAT' },
     ],
   })
 }

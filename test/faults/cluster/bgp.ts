@@ -187,8 +187,7 @@ export const BGP: readonly Fault[] = [
     provoke: scene => scene.filter('router', 'forward', 'ct state invalid drop'),
     service: 'routed',
     client: NEAR_CLIENT,
-    says: /the way between the client .* is broken/,
-    advises: /stateful firewall/,
+    says: /stall after the handshake.*stateful firewall/,
   },
   {
     name: 'a NAT rule of the router redirects the connections of the client',

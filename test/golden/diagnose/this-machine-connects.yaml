@@ -1,2 +1,2 @@
 base: client-replies-to-nobody
-clientConnections: [{ address: 192.168.10.200, port: 80 }]
+clientConnections: [{ address: 192.168.10.200, port: 80, reaction: answers }]

@@ -6,6 +6,7 @@ import { setTimeout as pause } from 'node:timers/promises'
 import { systemClock } from '../../../adapters/system/clock.ts'
 import { systemStreams } from '../../../adapters/system/tcp.ts'
 import { print } from '../../../adapters/system/terminal.ts'
+import { sourceFor } from '../../../adapters/system/udp.ts'
 import { formatAddress, parseAddress } from '../../../core/ip/index.ts'
 import {
   aboutConfig,
@@ -156,8 +157,8 @@ async function aboutService(words: readonly string[], values: Values): Promise<n
 }
 
 function thisMachine() {
-  const addresses = Object.values(networkInterfaces()).flatMap((all = []) => all.map(({ address }) => address))
-  return { addresses, streams: systemStreams, clock: systemClock }
+  const interfaces = Object.values(networkInterfaces()).map((all = []) => all.map(({ address }) => address))
+  return { interfaces, sourceFor, streams: systemStreams, clock: systemClock }
 }
 
 /** In the spelling that speakers use. */

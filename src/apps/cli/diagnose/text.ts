@@ -37,7 +37,9 @@ export function diagnosisText({ subject, verdict, phases, checks, unread }: Diag
     const own = checks.filter(check => check.phase === phase && !repeatsItsCause(check, checks))
     if (own.length === 0) continue
     const [word, as] = WORDS[status]
-    lines.push(`${phase.padEnd(14)} ${style(word, as)}`, ...own.flatMap(check => checkLines(check, verdict)))
+    // Tests from several nodes may find the same.
+    const texts = new Set(own.map(check => checkLines(check, verdict).join('\n')))
+    lines.push(`${phase.padEnd(14)} ${style(word, as)}`, ...texts)
   }
   if (unread.length > 0) lines.push('', `Not known, because you may not list them: ${unread.join(', ')}`)
   return `${lines.join('\n')}\n`

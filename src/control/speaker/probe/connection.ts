@@ -1,4 +1,4 @@
-import type { Clock, StreamEndpoint, StreamPort, StreamTarget } from '../../../ports/index.ts'
+import type { Clock, StreamPort, StreamTarget } from '../../../ports/index.ts'
 import type { Connection } from '../../../speaker-api/index.ts'
 
 /** A SYN that is lost is sent again after a second, so this is enough for two. */
@@ -38,14 +38,17 @@ export function tryConnection(
   })
 }
 
+/** `fails`: with a reset, or before the handshake. */
+export type Reaction = 'answers' | 'ignores' | 'fails'
+
 /**
  * The kernel completes the handshake even for a program that hangs. One that runs reads the end of the stream, and
  * closes its side too.
  */
-export function isIgnored(to: StreamEndpoint, { streams, clock }: Options): Promise<boolean> {
+export function reactionOf(to: StreamTarget, { streams, clock }: Options): Promise<Reaction> {
   return new Promise(resolve => {
     let isOpen = false
-    const end = (result: boolean) => {
+    const end = (result: Reaction) => {
       timer.cancel()
       stream.destroy()
       resolve(result)
@@ -53,14 +56,14 @@ export function isIgnored(to: StreamEndpoint, { streams, clock }: Options): Prom
     const stream = streams.connect(to, {
       connected: () => {
         isOpen = true
-        if (stream.stopWriting === undefined) end(false)
+        if (stream.stopWriting === undefined) end('answers')
         else stream.stopWriting()
       },
-      data: () => end(false),
+      data: () => end('answers'),
       drained: () => {},
-      closed: () => end(false),
+      closed: (_, code) => end(code === undefined ? 'answers' : 'fails'),
     })
-    const timer = clock.after(CLOSE_MS, () => end(isOpen))
+    const timer = clock.after(CLOSE_MS, () => end(isOpen ? 'ignores' : 'fails'))
   })
 }
 

@@ -3,7 +3,7 @@ import { parseEndpoints } from '../../../api/index.ts'
 import { type Address, formatAddress, parseAddress, sameAddress } from '../../../core/ip/index.ts'
 import type { Service } from '../../../core/service.ts'
 import type { Connection } from '../../../speaker-api/index.ts'
-import { isIgnored, tryConnection } from './connection.ts'
+import { reactionOf, tryConnection } from './connection.ts'
 import type { ProbeOptions, ProbeSubject } from './options.ts'
 import { sizesFor } from './packet-size.ts'
 import { defaultGatewayFor, SHORT } from './reach.ts'
@@ -27,7 +27,8 @@ export async function tryTarget(target: Target, options: ProbeOptions): Promise<
   if (target.to !== 'endpoint') return { ...target, isOpen: failure === undefined, ...failure }
   const [by, gateway] = [network.routeTo(address), network.gatewayTo(address)]
   if (failure !== undefined) return { ...target, isOpen: false, ...failure, ...(await wayTo(address, options)) }
-  if (await isIgnored({ address, port: target.port }, options)) return { ...connection, isIgnored: true }
+  if ((await reactionOf({ address, port: target.port }, options)) === 'ignores')
+    return { ...connection, isIgnored: true }
   const routed = { ...connection, ...(by && { interface: by }), ...(gateway && { gateway: formatAddress(gateway) }) }
   if (!(await client.echo(address, SHORT))) return routed
   return { ...routed, ...(await sizesFor(network.mtuOf(by ?? ''), length => client.echo(address, length))) }
