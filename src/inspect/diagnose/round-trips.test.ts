@@ -26,3 +26,8 @@ test('a missing reply says nothing while an announcing node was not watched', ()
   assert.deepEqual(roundTripsOf([ping], [own], ['n1', 'n2']), [])
   assert.deepEqual(roundTripsOf([ping], [own, { ...trace('n2'), isIncomplete: true }], ['n1', 'n2']), [])
 })
+
+test('a reply that several nodes see counts on the node that sent the ping', () => {
+  const [trip] = roundTripsOf([ping], [trace('n2', reply(1)), trace('n1', reply(1))], ['n1'])
+  assert.equal(trip?.arrivedOn, 'n1')
+})
