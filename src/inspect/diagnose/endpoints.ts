@@ -43,11 +43,14 @@ export const ENDPOINTS: Rows = [
       const all = testedIn(subject).filter(({ node = '', answered }) => answered.includes(node))
       const hanging = all.filter(({ node, tried }) => tried.some(({ from, isIgnored }) => isIgnored && from === node))
       return hanging.map(({ place, port, node }) => {
-        // A few programs keep a connection open that the client has closed.
-        const report = all.some(other => other.port === port && !hanging.includes(other)) ? fail : warn
-        return report(`the program of ${place} hangs or is stopped: it ignores connections that its kernel accepts`, {
+        const restart = 'read its log and restart it; an HTTP readiness probe would notice this, one by TCP does not'
+        const ignores = 'it ignores connections that its kernel accepts'
+        if (all.some(other => other.port === port && !hanging.includes(other)))
+          return fail(`the program of ${place} hangs or is stopped: ${ignores}`, { node, fix: restart })
+        // A few programs are slow, or keep a connection open that the client has closed.
+        return unknown(`the program of ${place} may hang: it neither answers nor closes a test connection`, {
           node,
-          fix: 'read its log and restart it; an HTTP readiness probe would notice this, one by TCP does not',
+          fix: `if a real request gets no answer either, ${restart}`,
         })
       })
     },

@@ -91,11 +91,10 @@ export const LAYER2: Rows = [
     service: subject =>
       unanswered(subject).flatMap(({ ip, protocol, nodes: [node], ignoredOn, isCounted }) => {
         if (ignoredOn === undefined) return []
-        const { interfaces = 'all' } = subject.answers.views.find(view => view.node === node)?.verdict?.layer2 ?? {}
-        if (interfaces !== 'all' && !interfaces.includes(ignoredOn))
+        if (isLeftOut(ignoredOn, node!, subject))
           return fail(`${protocol} requests for ${ip} arrive on ${ignoredOn} of ${node}, where it is not announced`, {
             node,
-            fix: `add ${ignoredOn} to spec.interfaces of ${advertisementOf('L2Advertisement', subject)}`,
+            fix: `see that spec.interfaces of ${advertisementOf('L2Advertisement', subject)} has ${ignoredOn}`,
           })
         const summary = isCounted
           ? `replies for ${ip}: the speaker gets the requests, and no reply leaves by ${ignoredOn}`
@@ -175,6 +174,13 @@ export const LAYER2: Rows = [
     service: subject => answered(subject).map(found => ({ ...found, check: 'answers' })),
   },
 ]
+
+/** By the L2Advertisement, or by `excludel2.yaml`. */
+function isLeftOut(name: string, node: string, { answers, probes }: ServiceSubject): boolean {
+  const { interfaces = 'all' } = answers.views.find(view => view.node === node)?.verdict?.layer2 ?? {}
+  const own = probes?.answers.find(answer => answer.node === node)?.interfaces.find(one => one.name === name)
+  return (interfaces !== 'all' && !interfaces.includes(name)) || own?.isExcluded === true
+}
 
 /** What is to be said about the addresses that have none of the problems above. */
 function answered(subject: ServiceSubject) {

@@ -99,18 +99,30 @@ export function isOnLink({ end, isAnswer, node, to }: Fate, { through }: Traced)
   return end === 'network' && (isAnswer ? node === through : to === undefined)
 }
 
-/** If the packets of another node do pass the link, the fault is at the sender, which clients do not need. */
 function sparesClients({ all }: Loss, subject: ServiceSubject): boolean {
-  return all.every(
-    ({ fate, series: lost }) =>
-      isOnLink(fate, lost) &&
-      tracedIn(subject).some(
-        ({ from, via, port, protocol, fates }) =>
-          from !== lost.from &&
-          [via, port, protocol].join() === [lost.via, lost.port, lost.protocol].join() &&
-          fates.every(({ end }) => end === 'passed'),
-      ),
+  return all.every(({ fate, series }) => isFaultOfSender(fate, series, subject) || podAdmitsClient(fate, subject))
+}
+
+/** If the packets of another node do pass the link, the fault is at the sender, which clients do not need. */
+function isFaultOfSender(fate: Fate, lost: Traced, subject: ServiceSubject): boolean {
+  return (
+    isOnLink(fate, lost) &&
+    tracedIn(subject).some(
+      ({ from, via, port, protocol, fates }) =>
+        from !== lost.from &&
+        [via, port, protocol].join() === [lost.via, lost.port, lost.protocol].join() &&
+        fates.every(({ end }) => end === 'passed'),
+    )
   )
+}
+
+/** With the policy Local a Pod sees the source of packets, and may admit `--client` but no node. */
+function podAdmitsClient({ end, to }: Fate, subject: ServiceSubject): boolean {
+  const ofClient = tracedIn(subject)
+    .flatMap(({ kind, fates }) => (kind === 'client' ? fates : []))
+    .filter(fate => fate.to?.address === to?.address && fate.to?.port === to?.port)
+  const hasPassed = ofClient.length > 0 && ofClient.every(fate => fate.end === 'passed')
+  return end === 'pod' && hasLocalPolicy(subject) && hasPassed
 }
 
 /** The gateway only stands for hosts that are no nodes, and a rule against it may be meant. */

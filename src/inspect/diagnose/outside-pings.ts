@@ -4,7 +4,7 @@ import type { Rejection } from '../../ports/index.ts'
 import { hasClientArrived, isClientServed } from './captured.ts'
 import { type Candidate, fail, pass, unknown } from './check.ts'
 import { notPassedOn } from './communities.ts'
-import { hasClientConnected, layer2Nodes, type ServiceSubject } from './facts.ts'
+import { hasClientConnected, isInRange, layer2Nodes, type ServiceSubject } from './facts.ts'
 import { macOfAddress, protocolOf } from './neighbor-answers.ts'
 import { nodeWith } from './probers.ts'
 import type { RoundTrip } from './round-trips.ts'
@@ -197,7 +197,7 @@ function candidatesFor({ node, host, address }: RoundTrip, subject: ServiceSubje
   const isNear = host !== subject.client || reach.some(one => one.address === host && one.gateway === undefined)
   const isRouted = layer2Nodes(subject).length === 0
   const taken = {
-    cause: `its netmask, routes (VPN, Docker network, static route) or own addresses misdirect ${address}`,
+    cause: `the netmask, routes (VPN, Docker network, static route) or addresses of ${host} misdirect ${address}`,
     test: `ip route get ${address} shows another way than ${isRouted || !isNear ? 'by its router' : `to ${node}`}`,
   }
   const filtered = {
@@ -219,7 +219,20 @@ function candidatesFor({ node, host, address }: RoundTrip, subject: ServiceSubje
       test: "the router's log shows that",
     }
     if (isNear) return [triangle, unrouted, taken, filtered]
-    return [...notPassedOn(subject), ...first, unrouted, ...asLoop(subject), taken, filtered]
+    const ownSubnet = {
+      cause: `${address} is in the client's own subnet, so the client does not send to its router`,
+      test: `ip route get ${address} shows no gateway`,
+    }
+    const isAlike = isInRange(address, [`${host}/${host.includes(':') ? 64 : 24}`])
+    return [
+      ...(isAlike ? [ownSubnet] : []),
+      ...notPassedOn(subject),
+      ...first,
+      unrouted,
+      ...asLoop(subject),
+      taken,
+      filtered,
+    ]
   }
   const show = `ip neighbor show ${address} on ${isNear ? host : 'the router'}`
   const wrongEntry = {

@@ -80,7 +80,7 @@ function untranslated(loss: Loss, subject: ServiceSubject): Finding {
       subject,
       `a rule on ${node} keeps packets ${flowOf(series)} from the endpoints: they seem to get no DNAT`,
       {
-        fix: `on ${node}, look for the address in ${RULES}`,
+        fix: `on ${node}, look for the address, the port and notrack in ${RULES}`,
         candidates: [
           { cause: exempts, test: "the rule comes before kube-proxy's in PREROUTING" },
           {

@@ -40,9 +40,10 @@ export function verdictOf(checks: readonly Check[]): Verdict {
       .filter(effect => !rowOf(effect)?.yieldsToOthers),
   )
   const yields = (other: Check) => rowOf(other)?.yieldsToOthers && node !== undefined && other.node === node
-  const others = onePerProblem(
-    rest.map(({ cause }) => cause).filter(cause => cause.problem !== problem && !yields(cause)),
-  )
+  const addsNothing = ({ cause, effects }: Cause) =>
+    cause.status === 'unknown' && effects.every(effect => first!.effects.includes(effect))
+  const causes = rest.filter(other => !addsNothing(other)).map(({ cause }) => cause)
+  const others = onePerProblem(causes.filter(cause => cause.problem !== problem && !yields(cause)))
   const alsoOn = rest.flatMap(({ cause }) => (isSameOnOtherNode(first!.cause, cause) ? cause.node! : []))
   return {
     status,

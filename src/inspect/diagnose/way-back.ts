@@ -162,7 +162,8 @@ export const WAY_BACK: Rows = [
         if (loses === undefined || (to === 'default' && !isOwnFault) || lossesOf(subject).length > 0) return []
         const host = to === 'client' ? `the client ${address}` : `its gateway ${gateway}`
         const summary = `large packets are lost between ${node} and ${host}: ${sizesOf({ passes, loses })}`
-        return severity(subject.client)(summary, { node, fix: mtuAdvice(subject) })
+        const harmless = to === 'client' ? '. TCP is not affected if the client has that MTU or its MSS is clamped' : ''
+        return severity(subject.client)(summary, { node, fix: mtuAdvice(subject) + harmless })
       }),
   },
   {
