@@ -1,9 +1,8 @@
 /** Connects to the Service from the machine that runs `metallbctl`, if that is the client. */
 import { reactionOf, tryConnection } from '../../control/speaker/probe/index.ts'
 import { parseAddress } from '../../core/ip/index.ts'
-import { objectKey } from '../../core/object.ts'
 import type { Clock, StreamPort, StreamTarget } from '../../ports/index.ts'
-import type { ClientConnection, Gathered } from './facts.ts'
+import { addressesOf, type ClientConnection, type Gathered, serviceNamed } from './facts.ts'
 import { isAnnouncing, nodeWith } from './probers.ts'
 
 export interface ThisMachine {
@@ -26,10 +25,9 @@ export async function connectAsClient(
   if (ofInterface === undefined || nodeWith(client, cluster.snapshot.nodes) !== undefined) return undefined
   if (probes === undefined || !answers.views.some(isAnnouncing)) return undefined
 
-  const { spec, status } = cluster.services.find(({ metadata }) => objectKey(metadata) === key) ?? {}
-  const addresses = (status?.loadBalancer?.ingress ?? []).flatMap(({ ip }) => ip ?? [])
-  const address = addresses.find(ip => ip.includes(':') === client.includes(':'))
-  const ports = (spec?.ports ?? []).filter(({ protocol = 'TCP' }) => protocol === 'TCP').slice(0, MOST_PORTS)
+  const service = serviceNamed(key, cluster)
+  const address = service && addressesOf({ service }).find(ip => ip.includes(':') === client.includes(':'))
+  const ports = (service?.spec?.ports ?? []).filter(({ protocol = 'TCP' }) => protocol === 'TCP').slice(0, MOST_PORTS)
   if (address === undefined || ports.length === 0) return undefined
 
   const source = await machine.sourceFor(address)

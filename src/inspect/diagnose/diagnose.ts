@@ -1,10 +1,15 @@
-/** Goes through the table of problems for one subject. Makes no decision of its own: see `../explain`. */
-import { objectKey } from '../../core/object.ts'
 import { type ExplainOptions, explainService } from '../explain/index.ts'
 import type { Cluster } from '../source/index.ts'
 import { howServed } from './captured.ts'
 import { type Check, PHASES, type Phase, type Status, worstOf } from './check.ts'
-import type { ConfigSubject, Gathered, NodeSubject, PeerSubject, ServiceSubject } from './facts.ts'
+import {
+  type ConfigSubject,
+  type Gathered,
+  type NodeSubject,
+  type PeerSubject,
+  type ServiceSubject,
+  serviceNamed,
+} from './facts.ts'
 import { captureOn, outsideOf } from './outside.ts'
 import { checksOf } from './row.ts'
 import { TABLE } from './table.ts'
@@ -32,7 +37,7 @@ export function diagnoseService(
   const subject: ServiceSubject = {
     ...gathered,
     key,
-    service: cluster.services.find(({ metadata }) => objectKey(metadata) === key)!,
+    service: serviceNamed(key, cluster)!,
     explanation,
     explained: explanation.kind === 'explained' ? explanation : undefined,
   }

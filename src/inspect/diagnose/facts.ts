@@ -133,8 +133,12 @@ export function announcingNodes(subject: ServiceSubject): string[] {
   return [...new Set([...layer2Nodes(subject), ...announcersIn(decisionsOf(subject, 'bgp'))])].sort()
 }
 
+export function serviceNamed(key: string, { services }: Pick<Cluster, 'services'>): ServiceResource | undefined {
+  return services.find(({ metadata }) => objectKey(metadata) === key)
+}
+
 /** The addresses in the Service's status. */
-export function addressesOf({ service }: ServiceSubject): string[] {
+export function addressesOf({ service }: Pick<ServiceSubject, 'service'>): string[] {
   return parseService(service).ingress.map(({ text }) => text)
 }
 

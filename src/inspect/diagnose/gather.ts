@@ -9,7 +9,7 @@ import {
   pods,
 } from '../../api/index.ts'
 import { ANY_ENDPOINT } from '../../control/speaker/probe/index.ts'
-import { objectKey, type ResourceType } from '../../core/object.ts'
+import type { ResourceType } from '../../core/object.ts'
 import type { SessionView } from '../../speaker-api/index.ts'
 import {
   type Answers,
@@ -35,7 +35,7 @@ import {
   isWaiting,
   joined,
 } from './clues.ts'
-import { type Gathered, layer2OwnersIn, slicesOf } from './facts.ts'
+import { type Gathered, layer2OwnersIn, serviceNamed, slicesOf } from './facts.ts'
 import { podEndpoints } from './pod-endpoints.ts'
 import { probePath } from './probe-path.ts'
 import { cluesAboutFrrK8s, withFrrK8sPods } from './read-frr-k8s.ts'
@@ -157,8 +157,8 @@ async function testPath(live: LiveCluster, gathered: Gathered, key: string, prob
 }
 
 /** The Pods that the Service selects. Absent if it has no selector, or if the user may not list them. */
-async function backendsOf(key: string, { services }: Cluster, live: Reading) {
-  const service = services.find(({ metadata }) => objectKey(metadata) === key)
+async function backendsOf(key: string, cluster: Cluster, live: Reading) {
+  const service = serviceNamed(key, cluster)
   const labels = Object.entries(service?.spec?.selector ?? {}).map(([name, value]) => `${name}=${value}`)
   if (service === undefined || labels.length === 0) return {}
   const { namespace } = service.metadata

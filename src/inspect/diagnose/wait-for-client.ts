@@ -1,9 +1,8 @@
-/** Lets the speakers listen while the user connects to the Service. */
-import { objectKey } from '../../core/object.ts'
 import { KubeError, sleep } from '../../ports/index.ts'
 import type { CaptureAnswer } from '../../speaker-api/index.ts'
 import { answeredAmong, type LiveCluster, type SpeakerAnswer, silentAmong } from '../source/index.ts'
-import type { Captured, Gathered } from './facts.ts'
+import { addressesOf, type Captured, type Gathered, serviceNamed } from './facts.ts'
+import { isAnnouncing } from './probers.ts'
 
 export interface Waiting {
   /** Tells this capture from those of other users. */
@@ -26,7 +25,7 @@ export async function waitForClient(
 ): Promise<Captured | undefined> {
   const { cluster, client, answers } = gathered
   const target = targetOf(key, gathered)
-  const isAnnounced = answers.views.some(({ verdict }) => verdict?.layer2.announces || verdict?.bgp.announces)
+  const isAnnounced = answers.views.some(isAnnouncing)
   if (target === undefined || (!isAnnounced && answers.views.length > 0 && answers.silent.length === 0))
     return undefined
   const silent = [...answers.silent]
@@ -48,9 +47,9 @@ export async function waitForClient(
 }
 
 function targetOf(key: string, { cluster }: Gathered): string | undefined {
-  const { spec, status } = cluster.services.find(({ metadata }) => objectKey(metadata) === key) ?? {}
-  const addresses = (status?.loadBalancer?.ingress ?? []).flatMap(({ ip }) => ip ?? [])
-  const ports = new Set((spec?.ports ?? []).map(({ port }) => port))
+  const service = serviceNamed(key, cluster)
+  const addresses = service ? addressesOf({ service }) : []
+  const ports = new Set((service?.spec?.ports ?? []).map(({ port }) => port))
   return addresses.length === 0 ? undefined : `${addresses.join(' or ')}, port ${[...ports].join(' or ')},`
 }
 

@@ -67,7 +67,7 @@ export class Connections {
   /** The peer's connection while ours is being opened, or one that may replace a session with a new password. */
   #second: Machine | undefined
   #restarting: boolean
-  /** That of the established session. */
+  /** The password that the established session uses. */
   #password: string | undefined
   /** Runs from a change of the password until the peer sends a message with the new one. */
   #redial: Timer | undefined
@@ -119,8 +119,8 @@ export class Connections {
 
   /**
    * Some routers keep their session when they get the new password, and others, such as BIRD, close it with the old
-   * one. The kernel drops those segments, so only the hold timer would end the session here. A router that accepts a
-   * second connection shows it sooner; the others refuse that (RFC 4271 section 6.8).
+   * one. The kernel drops those segments, so only the hold timer would end the session here. So a second connection is
+   * tried: a router accepts it only if it has closed the session (RFC 4271 section 6.8).
    */
   #redialUntilHeard(messagesBefore: number): void {
     this.#endRedial()
@@ -155,6 +155,7 @@ export class Connections {
     const { state } = this.#main
     if (!this.#options.settings.listens || state.at === 'idle') return 'connection rejected' // RFC 4486 section 4
     // RFC 4271 section 6.8: an established connection is kept, and there are at most two unfinished ones
+    // After a change of the password, the peer may have closed the established one unnoticed.
     const established = state.at === 'established' && !state.agreed.gracefulRestart && this.#redial === undefined
     const taken = established || (state.at !== 'active' && this.#second !== undefined)
     return taken ? 'collision resolution' : undefined
