@@ -43,6 +43,9 @@ const CLUSTERS: readonly TestCluster[] = [
   { name: 'prefix', nodes: 2, proxy: 'nftables', scenarios: ['ipv6-prefix'], isOnRequest: true },
   { name: 'diagnose', nodes: 3, proxy: 'nftables', scenarios: ['diagnose', 'diagnose-pods'], isOnRequest: true },
   { name: 'versions', nodes: 1, proxy: 'nftables', scenarios: ['helm-versions'], isOnRequest: true },
+  { name: 'upstream', nodes: 3, proxy: 'nftables', scenarios: ['upstream-programs'], isOnRequest: true },
+  { name: 'rollout', nodes: 3, proxy: 'nftables', scenarios: ['rollout'], isOnRequest: true },
+  { name: 'returning', nodes: 3, proxy: 'nftables', scenarios: ['returning-node'], isOnRequest: true },
   { name: 'release', nodes: 3, proxy: 'nftables', hasFrr: true, scenarios: ['registry', 'rights'], isOnRequest: true },
   {
     name: 'modes',
