@@ -154,6 +154,12 @@ spec:
                 description: Length of the IPv6 prefix announced for an address.
                 format: int32
                 type: integer
+              asPathPrepend:
+                description: How many more times the local AS is prepended to the
+                  AS path for peers in another AS.
+                maximum: 10
+                minimum: 1
+                type: integer
               communities:
                 description: 'BGP communities to attach: A:B, large:A:B:C, or an alias
                   of a Community.'

@@ -8,6 +8,7 @@ export interface BGPAdvertisementResource extends KubeObject {
   spec?: {
     aggregationLength?: number
     aggregationLengthV6?: number
+    asPathPrepend?: number
     localPref?: number
     communities?: string[]
     ipAddressPools?: string[]
@@ -40,6 +41,12 @@ const spec = record(
   {
     aggregationLength: int32('Length of the IPv4 prefix announced for an address.', { default: 32, minimum: 1 }),
     aggregationLengthV6: int32('Length of the IPv6 prefix announced for an address.', { default: 128 }),
+    asPathPrepend: {
+      type: 'integer',
+      description: 'How many more times the local AS is prepended to the AS path for peers in another AS.',
+      minimum: 1,
+      maximum: 10,
+    },
     communities: texts('BGP communities to attach: A:B, large:A:B:C, or an alias of a Community.'),
     ipAddressPoolSelectors: selectors('Pools to announce, by label.'),
     ipAddressPools: texts('Pools to announce, by name. Without names and selectors every pool is announced.'),

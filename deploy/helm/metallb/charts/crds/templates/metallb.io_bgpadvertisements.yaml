@@ -58,6 +58,11 @@ spec:
                   format: int32
                   description: Length of the IPv6 prefix announced for an address.
                   default: 128
+                asPathPrepend:
+                  type: integer
+                  description: How many more times the local AS is prepended to the AS path for peers in another AS.
+                  minimum: 1
+                  maximum: 10
                 communities:
                   type: array
                   items:
