@@ -98,12 +98,12 @@ const sessionView = fields({
 })
 export type SessionView = TypeOf<typeof sessionView>
 
-/** Packets of other speakers that were refused within the last minute, one entry for each kind of error. */
+/** Packets that were refused within the last minute, by kind of error and, for memberlist, by speaker. */
 const refusedPacket = fields({
   protocol: word<'memberlist' | 'heartbeat'>(),
   /** The protocol's error code, such as `BAD_KEY`. */
   code: text,
-  /** The source of the last one. */
+  /** The source address of the last one. Earlier releases add the port for TCP. */
   from: text,
 })
 export type RefusedPacket = TypeOf<typeof refusedPacket>

@@ -1,7 +1,10 @@
 /** Reads the keys of memberlist and heartbeats from the mounted Secret, and reloads them after changes. */
+import { hash } from 'node:crypto'
 import { type FSWatcher, readdirSync, readFileSync, watch } from 'node:fs'
 import { join } from 'node:path'
+import { aesGcm } from '../../adapters/system/aead.ts'
 import type { Logger, Task } from '../../ports/index.ts'
+import { type Keyring, keyOf, type MemberlistConfig } from '../../protocols/memberlist/index.ts'
 import { Fatal } from '../daemon.ts'
 
 const SECRET = 'secretkey'
@@ -19,6 +22,17 @@ export function readSecrets(directory: string): Uint8Array[] {
   } catch (error) {
     throw new Fatal({ op: 'startup', error, msg: 'failed to read memberlist secret key file' })
   }
+}
+
+/**
+ * Each secret gives memberlist two keys. The first is that of all our releases, and of upstream's up to 0.16.1. From
+ * 0.16.2 on, upstream uses the secret's SHA-256.
+ */
+export function keyringOf(secrets: readonly Uint8Array[], config: MemberlistConfig): Keyring | undefined {
+  if (secrets.length === 0) return undefined
+  const { verifyIncoming, sealOutgoing } = config
+  const keys = secrets.flatMap(secret => [keyOf(secret), hash('sha256', secret, 'buffer')]).map(aesGcm)
+  return { keys, verifyIncoming, sealOutgoing }
 }
 
 /** Watches the mounted Secret. kubelet updates it by replacing a symbolic link. */

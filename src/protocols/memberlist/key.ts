@@ -4,9 +4,7 @@ const FILLER = [
   0xe4, 0x64, 0x9b, 0x93, 0x4c, 0xa4, 0x95, 0x99, 0x1b, 0x78, 0x52, 0xb8, 0x55,
 ]
 
-/**
- * Derives the AES-256 key from a secret as MetalLB does: its first 32 bytes, padded with the SHA-256 of empty input.
- */
+/** The AES-256 key of a secret as up to MetalLB 0.16.1: its first 32 bytes, padded with the SHA-256 of empty input. */
 export function keyOf(secret: Uint8Array): Uint8Array {
   return Uint8Array.from([...secret.subarray(0, 32), ...FILLER]).slice(0, 32)
 }

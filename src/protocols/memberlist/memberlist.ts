@@ -25,6 +25,7 @@ import {
   type Source,
 } from './message/index.ts'
 import { Packets } from './packets.ts'
+import { PeerKeys } from './peer-keys.ts'
 import { type FailedProbe, Prober } from './prober.ts'
 import { Streams } from './streams.ts'
 import { incompatibility } from './versions.ts'
@@ -44,6 +45,8 @@ export interface MemberlistOptions {
   readonly meta?: Uint8Array
   /** Whether a node's meta says that it uses the fast timing. */
   readonly isFast?: (meta: Uint8Array) => boolean
+  /** Whether a node's meta says that it accepts the keyring's first key. Others get the key that they send with. */
+  readonly acceptsFirstKey?: (meta: Uint8Array) => boolean
   readonly acceptsName?: (name: string) => boolean
   /**
    * Whether heartbeats arrive from the node. Such a node is neither suspected nor declared dead for missing answers.
@@ -101,7 +104,13 @@ export class Memberlist {
       ...(options.changed && { changed: options.changed }),
       event: (kind, { name: node, address }) => options.event?.({ kind, node, address: formatAddress(address) }),
     })
+    const keys = new PeerKeys({
+      keyring: () => this.#keyring,
+      members: this.#members,
+      acceptsFirstKey: options.acceptsFirstKey ?? (() => false),
+    })
     this.#packets = new Packets({
+      keys,
       socket,
       clock,
       log,
@@ -125,6 +134,7 @@ export class Memberlist {
       pingStream: ({ address, port: to }, ping, within, done) => this.#streams.ping(address, to, ping, within, done),
     })
     this.#streams = new Streams({
+      keys,
       clock,
       log,
       connect: options.connect,

@@ -1,11 +1,12 @@
 import { formatAddress } from '../../core/ip/index.ts'
-import type { Clock, Datagram, DatagramSocket, Logger } from '../../ports/index.ts'
+import type { Aead, Clock, Datagram, DatagramSocket, Logger } from '../../ports/index.ts'
 import type { Broadcasts } from './broadcasts.ts'
 import type { MemberlistConfig } from './config.ts'
 import { type EnvelopeOptions, PART_OVERHEAD, packetBudget, unwrapPacket, wrapPacket } from './envelope/index.ts'
 import { PacketError } from './errors.ts'
 import { type Member, MIN_VERSION, maxVersion } from './member.ts'
 import { decodeMessage, encodeMessage, type Message } from './message/index.ts'
+import type { PeerKeys } from './peer-keys.ts'
 
 export interface PacketsOptions {
   readonly socket: DatagramSocket
@@ -13,6 +14,7 @@ export interface PacketsOptions {
   readonly log: Logger
   readonly config: Pick<MemberlistConfig, 'retransmitMult' | 'udpBufferSize'>
   readonly envelope: () => EnvelopeOptions
+  readonly keys: PeerKeys
   readonly broadcasts: Broadcasts
   /** Number of known nodes. With more nodes each update is sent more often. */
   readonly size: () => number
@@ -67,14 +69,19 @@ export class Packets {
   }
 
   #transmit({ address, port }: Endpoint, parts: readonly Uint8Array[], checksum: boolean): void {
-    const { socket, envelope } = this.#options
-    socket.send(wrapPacket(parts, checksum, envelope()), formatAddress(address), port)
+    const { socket, envelope, keys } = this.#options
+    // A peer drops a packet in the wrong key without an answer, so one whose key is not known gets a copy in each.
+    const [first, ...others] = keys.candidates(address)
+    for (const key of [first, ...others])
+      socket.send(wrapPacket(parts, checksum, { ...envelope(), key }), formatAddress(address), port)
   }
 
   #receive({ data, from, port }: Datagram): void {
     if (this.#stopped) return
+    const { envelope, keys } = this.#options
+    const decrypted = (key: Aead) => keys.received(from, key)
     try {
-      for (const bytes of unwrapPacket(data, this.#options.envelope())) this.#handle(bytes, from, port)
+      for (const bytes of unwrapPacket(data, { ...envelope(), decrypted })) this.#handle(bytes, from, port)
     } catch (error) {
       this.#refuse(error, from)
     }

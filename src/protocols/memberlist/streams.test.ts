@@ -60,6 +60,7 @@ beforeEach(() => {
     state: join => ({ ...state(join), nodes }),
     timeoutMs: 10_000,
     envelope: () => ENVELOPE,
+    keys: { received: () => {}, candidates: () => [] },
     connect: (target, events) => {
       dialled = { end: new FakeConnection(), events, target }
       return dialled.end

@@ -1,13 +1,15 @@
 import { type Address, formatAddress } from '../../core/ip/index.ts'
-import type { Clock, Logger, Stream, StreamEvents, StreamPort } from '../../ports/index.ts'
+import type { Aead, Clock, Logger, Stream, StreamEvents, StreamPort } from '../../ports/index.ts'
 import { type EnvelopeOptions, unwrapStream, wrapStream } from './envelope/index.ts'
 import { PacketError } from './errors.ts'
 import { decodeMessage, encodeMessage, type Message, type Ping, type PushPull } from './message/index.ts'
+import type { PeerKeys } from './peer-keys.ts'
 
 export interface StreamsOptions {
   readonly clock: Clock
   readonly log: Logger
   readonly envelope: () => EnvelopeOptions
+  readonly keys: Pick<PeerKeys, 'received' | 'candidates'>
   readonly connect: StreamPort['connect']
   readonly source?: Address
   readonly timeoutMs: number
@@ -86,10 +88,10 @@ export class Streams {
       return undefined
     }
     this.#inbound++
-    const exchange = this.#exchange(this.#options.timeoutMs, message => {
+    const exchange = this.#exchange(stream.remote.address, this.#options.timeoutMs, message => {
       this.#inbound--
       if (typeof message === 'string') this.#refuse(stream, message, exchange.error)
-      else this.#answer(stream, message)
+      else this.#answer(stream, message, exchange.key)
     })
     exchange.stream = stream
     return exchange.events
@@ -105,16 +107,18 @@ export class Streams {
     return sum
   }
 
-  #answer(stream: Stream, message: Message): void {
+  /** Answers in the key of the request. */
+  #answer(stream: Stream, message: Message, key: Aead | undefined): void {
     const { state, merge, isForMe, log } = this.#options
     if (message.kind === 'pushPull') {
-      this.#write(stream, state(message.join))
+      this.#write(stream, state(message.join), key)
       try {
         merge(message)
       } catch (error) {
         log.error({ msg: `memberlist: Failed push/pull merge: ${(error as Error).message}`, from: textOf(stream) })
       }
-    } else if (message.kind === 'ping' && isForMe(message)) this.#write(stream, { kind: 'ack', seqNo: message.seqNo })
+    } else if (message.kind === 'ping' && isForMe(message))
+      this.#write(stream, { kind: 'ack', seqNo: message.seqNo }, key)
     stream.end()
   }
 
@@ -123,18 +127,18 @@ export class Streams {
       stream.destroy() // the peer closed the connection or was too slow
       return
     }
-    this.#options.refused?.(error.code, textOf(stream))
     this.#options.log.error({ msg: `memberlist: failed to receive: ${reason}`, from: textOf(stream) })
     this.#write(stream, { kind: 'error', error: reason })
     stream.end()
   }
 
-  #write(stream: Stream, message: Message): void {
-    stream.write(wrapStream(encodeMessage(message), this.#options.envelope()))
+  #write(stream: Stream, message: Message, key?: Aead): void {
+    stream.write(wrapStream(encodeMessage(message), { ...this.#options.envelope(), key }))
   }
 
   /**
    * The request is built when the connection is established, which may take long: an older state would be out of date.
+   * A peer that cannot decrypt it answers with an error in its own key. Then it is repeated once, in that key.
    */
   #request(
     address: Address,
@@ -142,20 +146,30 @@ export class Streams {
     request: () => Message,
     withinMs: number,
     done: (answer: Message | string) => void,
+    retryKey?: Aead,
   ): void {
-    const { connect, source } = this.#options
-    const exchange = this.#exchange(withinMs, answer => {
+    const { connect, source, keys, clock } = this.#options
+    const key = retryKey ?? keys.candidates(address)[0]
+    const deadlineMs = clock.monotonic() + withinMs
+    const exchange = this.#exchange(address, withinMs, answer => {
       stream.destroy()
-      done(answer)
+      const isError = typeof answer !== 'string' && answer.kind === 'error'
+      const hasOtherKey = exchange.key !== undefined && exchange.key !== key
+      if (isError && hasOtherKey && retryKey === undefined)
+        this.#request(address, port, request, Math.max(0, deadlineMs - clock.monotonic()), done, exchange.key)
+      else done(answer)
     })
-    const events = { ...exchange.events, connected: () => this.#write(stream, request()) }
+    const events = { ...exchange.events, connected: () => this.#write(stream, request(), key) }
     const stream = connect({ address, port, ...(source && { source }) }, events)
     exchange.stream = stream
   }
 
-  #exchange(withinMs: number, done: (message: Message | string) => void): Exchange {
+  #exchange(peer: Address, withinMs: number, done: (message: Message | string) => void): Exchange {
+    const { keys, refused } = this.#options
     const exchange = new Exchange(this.#options, withinMs, message => {
       this.#exchanges.delete(exchange)
+      if (exchange.key !== undefined) keys.received(formatAddress(peer), exchange.key)
+      if (exchange.error !== undefined) refused?.(exchange.error.code, formatAddress(peer))
       done(message)
     })
     exchange.grown = () => this.#limitBuffers()
@@ -177,6 +191,8 @@ class Exchange {
   stream: Stream | undefined
   /** Set if the message was invalid. */
   error: PacketError | undefined
+  /** The key that decrypted the message. */
+  key: Aead | undefined
   /** Called after data arrived. */
   grown = () => {}
   length = 0
@@ -238,8 +254,11 @@ class Exchange {
 
   #decode(): void {
     this.#triedLength = this.length
+    const decrypted = (key: Aead): void => {
+      this.key = key
+    }
     try {
-      const plain = unwrapStream(this.#bytes.subarray(0, this.length), this.#options.envelope())
+      const plain = unwrapStream(this.#bytes.subarray(0, this.length), { ...this.#options.envelope(), decrypted })
       if (plain !== undefined) this.end(decodeMessage(plain))
     } catch (error) {
       if (!(error instanceof PacketError)) throw error

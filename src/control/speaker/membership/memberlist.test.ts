@@ -405,7 +405,7 @@ test('a speaker remembers for a minute that it could not decrypt another one', a
   const [a, b] = [await net.speaker('a', withKey(1)), await net.speaker('b', withKey(2))]
   await net.clock.advanceAsync(70_000, 500)
   const refused = a.memberlist.refused.recent().map(({ protocol, code, from }) => `${protocol} ${code} ${from}`)
-  assert.match(refused.join(), /^memberlist BAD_KEY 10\.0\.0\.2:\d+$/)
+  assert.match(refused.join(), /^memberlist BAD_KEY 10\.0\.0\.2$/)
   void b.speaker.stop()
   await net.clock.advanceAsync(65_000, 500)
   assert.deepEqual(a.memberlist.refused.recent(), [])

@@ -85,7 +85,7 @@ export class MemberlistMembership implements Task {
 
   constructor(options: MemberlistMembershipOptions) {
     this.#options = options
-    this.refused = new RefusedPackets('memberlist', options)
+    this.refused = new RefusedPackets('memberlist', options, from => this.#isSpeaker(from))
     this.#whenJoined = new Promise(resolve => {
       this.#resolveJoined = resolve
     })
@@ -98,7 +98,7 @@ export class MemberlistMembership implements Task {
     const { refused } = this
     const tooMany = { code: 'RATE_LIMITED', detail: 'more packets than a peer sends', times: 1 }
     const refuse = (from: string) => refused.note({ ...tooMany, from })
-    const knows = (from: string) => this.#joiner?.expects(from) || this.#readRecords().addresses.has(from)
+    const knows = (from: string) => this.#isSpeaker(from)
     const socket = limited(await open(), { clock, knows, refuse })
     const listener = await streams
       .listen({ address, port }, stream => this.#list?.accept(stream))
@@ -119,6 +119,8 @@ export class MemberlistMembership implements Task {
     }
     const rules = {
       isFast: (meta: Uint8Array) => readMeta(meta).fast,
+      // Upstream's speakers have no meta, and only one key.
+      acceptsFirstKey: (meta: Uint8Array) => meta.length > 0,
       acceptsName: (text: string) => NODE_NAME.test(text),
       hasHeartbeat: (name: string) => this.#hasHeartbeat(name),
     }
@@ -239,6 +241,10 @@ export class MemberlistMembership implements Task {
   get #meta(): Uint8Array {
     const { config, heartbeats = false } = this.#options
     return writeMeta({ ...this.#status, fast: config.fast !== undefined, heartbeats })
+  }
+
+  #isSpeaker(address: string): boolean {
+    return this.#joiner?.expects(address) || this.#readRecords().addresses.has(address)
   }
 
   /** Cached until memberlist changes. */

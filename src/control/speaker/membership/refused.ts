@@ -23,12 +23,16 @@ export class RefusedPackets {
   readonly #log: Logger
   readonly #counter: Counter | undefined
   readonly #loggedMs = new Map<string, number>()
-  readonly #last = new Map<string, { readonly from: string; readonly atMs: number }>()
+  readonly #isSpeaker: (address: string) => boolean
+  /** By code and speaker. All other sources share one entry for each code, so that they displace no speaker's. */
+  readonly #last = new Map<string, { readonly code: string; readonly from: string; readonly atMs: number }>()
 
   constructor(
     protocol: 'heartbeat' | 'memberlist',
     { clock, log, metrics }: { readonly clock: Clock; readonly log: Logger; readonly metrics?: Metrics },
+    isSpeaker: (address: string) => boolean = () => false,
   ) {
+    this.#isSpeaker = isSpeaker
     this.#protocol = protocol
     this.#clock = clock
     this.#log = log
@@ -38,13 +42,14 @@ export class RefusedPackets {
   /** Counts packets without logging them. */
   count(code: string, from: string, times = 1): void {
     this.#counter?.inc({ reason: camelCase(code) }, times)
-    if (!HARMLESS.has(code)) this.#last.set(code, { from, atMs: this.#clock.monotonic() })
+    const source = this.#isSpeaker(from) ? from : 'other'
+    if (!HARMLESS.has(code)) this.#last.set(`${code} ${source}`, { code, from, atMs: this.#clock.monotonic() })
   }
 
-  /** For `metallbctl diagnose`. */
+  /** For `metallbctl diagnose` and `status`. */
   recent(): RefusedPacket[] {
     const since = this.#clock.monotonic() - RECENT_MS
-    return [...this.#last].flatMap(([code, { from, atMs }]) =>
+    return [...this.#last.values()].flatMap(({ code, from, atMs }) =>
       atMs > since ? { protocol: this.#protocol, code, from } : [],
     )
   }

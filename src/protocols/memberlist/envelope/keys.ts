@@ -2,8 +2,9 @@ import type { Aead, Random } from '../../../ports/index.ts'
 import { PacketError } from '../errors.ts'
 
 /**
- * The keys of a cluster: the first encrypts, and all decrypt. Without `verifyIncoming` plain messages are accepted too,
- * and without `sealOutgoing` messages are sent plain. These two steps turn encryption on in a running cluster.
+ * The keys of a cluster: all decrypt, and the first encrypts unless a peer needs another. Without `verifyIncoming`
+ * plain messages are accepted too, and without `sealOutgoing` messages are sent plain. These two steps turn encryption
+ * on in a running cluster.
  */
 export interface Keyring {
   readonly keys: readonly Aead[]
@@ -19,9 +20,15 @@ const VERSION = 1
 export const SEAL_OVERHEAD = 1 + NONCE + TAG
 
 /** `version | nonce | ciphertext | tag` */
-export function seal({ keys }: Keyring, random: Random, plaintext: Uint8Array, additional: Uint8Array): Uint8Array {
+export function seal(
+  { keys }: Keyring,
+  random: Random,
+  plaintext: Uint8Array,
+  additional: Uint8Array,
+  key: Aead = keys[0]!,
+): Uint8Array {
   const nonce = random.bytes(NONCE)
-  const sealed = keys[0]!.seal(nonce, plaintext, additional)
+  const sealed = key.seal(nonce, plaintext, additional)
   const out = new Uint8Array(1 + NONCE + sealed.length)
   out[0] = VERSION
   out.set(nonce, 1)
@@ -30,7 +37,12 @@ export function seal({ keys }: Keyring, random: Random, plaintext: Uint8Array, a
 }
 
 /** @throws PacketError BAD_KEY if no key decrypts it */
-export function unseal({ keys }: Keyring, bytes: Uint8Array, additional: Uint8Array): Uint8Array {
+export function unseal(
+  { keys }: Keyring,
+  bytes: Uint8Array,
+  additional: Uint8Array,
+  decrypted?: (key: Aead) => void,
+): Uint8Array {
   const version = bytes[0]
   if (version === undefined || bytes.length < SEAL_OVERHEAD)
     throw new PacketError('TRUNCATED', 'too short to be encrypted')
@@ -38,7 +50,9 @@ export function unseal({ keys }: Keyring, bytes: Uint8Array, additional: Uint8Ar
   const nonce = bytes.subarray(1, 1 + NONCE)
   for (const key of keys) {
     const plaintext = key.open(nonce, bytes.subarray(1 + NONCE), additional)
-    if (plaintext !== undefined) return version === 0 ? unpad(plaintext) : plaintext
+    if (plaintext === undefined) continue
+    decrypted?.(key)
+    return version === 0 ? unpad(plaintext) : plaintext
   }
   throw new PacketError('BAD_KEY', 'no configured key decrypts it')
 }

@@ -1,4 +1,4 @@
-import type { Random } from '../../../ports/index.ts'
+import type { Aead, Random } from '../../../ports/index.ts'
 import { PacketError } from '../errors.ts'
 import { TYPE } from '../message/kind.ts'
 import { utf8 } from '../msgpack.ts'
@@ -13,6 +13,10 @@ export interface EnvelopeOptions {
   readonly compression: boolean
   readonly keyring: Keyring | undefined
   readonly random: Random
+  /** Encrypts instead of the keyring's first key. */
+  readonly key?: Aead
+  /** Called with the key that decrypted the input. */
+  readonly decrypted?: (key: Aead) => void
 }
 
 /** Most bytes of a UDP packet after decompression, all parts together. */
@@ -21,14 +25,14 @@ const MAX_DEPTH = 4
 
 /** Puts the messages into one packet. Only receivers of protocol version 5 and later understand `checksum`. */
 export function wrapPacket(messages: readonly Uint8Array[], checksum: boolean, options: EnvelopeOptions): Uint8Array {
-  const { label, compression, keyring, random } = options
+  const { label, compression, keyring, random, key } = options
   let bytes = messages.length === 1 ? messages[0]! : packCompound(messages)
   if (compression) {
     const smaller = pack(bytes)
     if (smaller.length < bytes.length) bytes = smaller
   }
   if (checksum) bytes = addChecksum(bytes)
-  if (keyring?.sealOutgoing) bytes = seal(keyring, random, bytes, utf8(label))
+  if (keyring?.sealOutgoing) bytes = seal(keyring, random, bytes, utf8(label), key)
   return addLabel(label, bytes)
 }
 
@@ -40,14 +44,15 @@ export function packetBudget(size: number, { label, keyring }: EnvelopeOptions):
 /** Returns the encoded messages of a packet. @throws PacketError */
 export function unwrapPacket(bytes: Uint8Array, options: EnvelopeOptions): Uint8Array[] {
   const labelled = stripLabel(options.label, bytes)
-  const plain = options.keyring ? openPacket(labelled, options.keyring, options.label) : labelled
+  const plain = openPacket(labelled, options)
   const budget = { left: MAX_UNPACKED }
   return messagesIn(checkChecksum(plain), budget, 0)
 }
 
-function openPacket(bytes: Uint8Array, keyring: Keyring, label: string): Uint8Array {
+function openPacket(bytes: Uint8Array, { keyring, label, decrypted }: EnvelopeOptions): Uint8Array {
+  if (keyring === undefined) return bytes
   try {
-    return unseal(keyring, bytes, utf8(label))
+    return unseal(keyring, bytes, utf8(label), decrypted)
   } catch (error) {
     if (keyring.verifyIncoming) throw error
     return bytes // a peer that does not encrypt yet

@@ -12,11 +12,11 @@ const FRAME_HEADER = 5
 
 /** Encodes a message for TCP. */
 export function wrapStream(message: Uint8Array, options: EnvelopeOptions): Uint8Array {
-  const { label, compression, keyring, random } = options
+  const { label, compression, keyring, random, key } = options
   const bytes = compression ? pack(message) : message
   if (!keyring?.sealOutgoing) return addLabel(label, bytes)
   const header = frameHeader(29 + bytes.length)
-  const sealed = seal(keyring, random, bytes, concat(header, utf8(label)))
+  const sealed = seal(keyring, random, bytes, concat(header, utf8(label)), key)
   return addLabel(label, concat(header, sealed))
 }
 
@@ -35,7 +35,7 @@ export function unwrapStream(bytes: Uint8Array, options: EnvelopeOptions): Uint8
   return plain?.[0] === TYPE.compressed ? unpack(plain.subarray(1), MAX_STREAM_BYTES) : plain
 }
 
-function openStream(content: Uint8Array, { label, keyring }: EnvelopeOptions): Uint8Array | undefined {
+function openStream(content: Uint8Array, { label, keyring, decrypted }: EnvelopeOptions): Uint8Array | undefined {
   if (content[0] !== TYPE.encrypted) {
     if (keyring?.verifyIncoming)
       throw new PacketError('NOT_ENCRYPTED', 'encryption is configured but remote state is not encrypted')
@@ -48,7 +48,7 @@ function openStream(content: Uint8Array, { label, keyring }: EnvelopeOptions): U
   if (length > MAX_STREAM_BYTES) throw new PacketError('TOO_LARGE', `a frame of ${length} bytes`)
   if (content.length < FRAME_HEADER + length) return undefined
   const header = content.subarray(0, FRAME_HEADER)
-  return unseal(keyring, content.subarray(FRAME_HEADER, FRAME_HEADER + length), concat(header, utf8(label)))
+  return unseal(keyring, content.subarray(FRAME_HEADER, FRAME_HEADER + length), concat(header, utf8(label)), decrypted)
 }
 
 function frameHeader(length: number): Uint8Array {
