@@ -143,24 +143,28 @@ test('an alive message without versions keeps the known ones, and may have 512 b
   assert.deepEqual(members.get('b')!.vsn, other)
 })
 
-test('a new address is a conflict while the node lives or is dead, and a move once it left or is 30 s dead', () => {
+test('a new address is a conflict while the node lives, and a move once it is dead or has left', () => {
   members.alive(aliveAs('b', 5, { addr: addr(99) }))
-  dead('c', 1)
   members.alive(aliveAs('c', 5, { port: 7999 }))
   assert.equal(log.lines.filter(({ level }) => level === 'error').length, 2)
-  assert.deepEqual([members.get('b')!.incarnation, stateOf('c')], [1, 'dead'])
+  assert.deepEqual([members.get('b')!.incarnation, members.get('c')!.incarnation], [1, 1])
+  dead('c', 1)
   dead('d', 1, 'd')
   take()
-  members.alive(aliveAs('d', 1, { addr: addr(99) }))
-  assert.deepEqual([take().events, members.get('d')!.address.value & 0xffn], [['NodeJoin d'], 99n])
+  for (const name of ['c', 'd']) {
+    members.alive(aliveAs(name, 1, { addr: addr(99) }))
+    assert.deepEqual([take().events, members.get(name)!.address.value & 0xffn], [[`NodeJoin ${name}`], 99n])
+  }
+})
+
+test('a dead node is forgotten after 30 s', () => {
+  dead('c', 1)
   clock.advance(29_999)
   members.reap()
-  members.alive(aliveAs('c', 6, { addr: addr(99) }))
   assert.equal(stateOf('c'), 'dead')
   clock.advance(2)
   members.reap()
-  members.alive(aliveAs('c', 6, { addr: addr(99) }))
-  assert.deepEqual([take().events, members.get('c')!.address.value & 0xffn], [['NodeJoin c'], 99n])
+  assert.equal(members.get('c'), undefined)
 })
 
 test('a suspicion ends with a refutation, or with the node declared dead after the timeout', () => {

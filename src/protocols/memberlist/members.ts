@@ -98,8 +98,8 @@ export class Members {
     const known = this.#records.get(message.node) ?? this.#newNode(next)
     if (known === undefined) return
     const moved = !hasSameAddress(known, next)
-    // A dead node keeps its address until it is forgotten, as in Go's library with DeadNodeReclaimTime 0.
-    if (moved && known.state !== 'left') this.#logConflict(known, next)
+    // Unlike in Go's default, a dead node may move at once: one that has lost its address could not say that it leaves.
+    if (moved && !isGone(known)) this.#logConflict(known, next)
     else if (isSelf ? next.incarnation < known.incarnation : next.incarnation <= known.incarnation && !moved) return
     else if (isSelf && !own) this.#refuteAlive(known, next)
     else this.#accept(known, next, message)

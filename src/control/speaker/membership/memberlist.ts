@@ -218,6 +218,11 @@ export class MemberlistMembership implements Task {
     if (this.#list !== undefined) this.#list.meta = this.#meta
   }
 
+  /** Nodes by the MACs that their speakers answer with. A lost speaker is still known for a while. */
+  speakers(): ReadonlyMap<Mac, string> {
+    return this.#readRecords().speakers
+  }
+
   /** The node whose speaker answers with the MAC. A lost speaker is still known for a while. */
   speakerOf(mac: Mac): string | undefined {
     return this.#readRecords().speakers.get(mac)
