@@ -113,6 +113,8 @@ const common = {
   speaker: speakerView,
   configuration: configStatus,
   refusedPackets: z.optional(z.array(refusedPacket)),
+  /** The address that memberlist is bound to, if no interface of the node has it any more. */
+  lostAddress: z.optional(text),
   /** Speakers whose last probe by memberlist got no answer by UDP, and whose heartbeats do not arrive. */
   failedProbes: z.optional(z.array(fields({ node: text, answersByTcp: flag }))),
 }
