@@ -13,6 +13,8 @@ export const CONTAINER_PACKAGES = join(CACHE, 'containers')
 export const FRR_10 = join(CACHE, 'frr-10')
 /** The programs of frr-k8s and its reloader script. */
 export const FRR_K8S = join(CACHE, 'frr-k8s')
+/** Speaker, controller and metallb-native.yaml of a release of upstream. */
+export const upstreamFolder = (version: string): string => join(CACHE, `upstream-${version}`)
 /** cosign and actionlint from conda-forge. */
 export const RELEASE_TOOLS = join(CACHE, 'release/bin')
 /** Debian's registry for images. */

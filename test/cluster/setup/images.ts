@@ -5,9 +5,9 @@ import { NODE_FLAGS } from '../../../src/adapters/system/node-flags.ts'
 import { must } from '../../../src/lab/index.ts'
 import { VERSION } from '../../../tools/manifests/version.ts'
 import { IMAGES, OWN } from '../../e2e/image-root.ts'
-import { CONTAINER_PACKAGES, FRR_10, FRR_K8S } from '../../programs.ts'
+import { CONTAINER_PACKAGES, FRR_10, FRR_K8S, upstreamFolder } from '../../programs.ts'
 import { BUSYBOX_IMAGE } from './components.ts'
-import { buildRelease, RELEASES } from './releases.ts'
+import { buildRelease, RELEASES, UPSTREAM_VERSIONS } from './releases.ts'
 
 const DIR = resolve('build/cluster-images')
 const SLOW = { timeoutMs: 900_000 }
@@ -73,6 +73,21 @@ export async function frrArchive(): Promise<string> {
   }
   for (const [built, name] of Object.entries(files)) cpSync(join(FRR_K8S, built), join(root, name))
   await addImage(layout, root, namesInManifests('metallb/frr-k8s'))
+  return await archive(layout)
+}
+
+/** Images of upstream's programs, under the names in its manifests. The first call compiles them, for some minutes. */
+export async function upstreamArchive(): Promise<string> {
+  const layout = join(emptyFolder('upstream'), 'layout')
+  await must(['umoci', 'init', `--layout=${layout}`])
+  for (const version of UPSTREAM_VERSIONS) {
+    await must(['bash', '-c', `source tools/setup.sh; install_upstream ${version}`], { timeoutMs: 3_600_000 })
+    for (const daemon of DAEMONS) {
+      const root = emptyFolder('upstream-root')
+      cpSync(join(upstreamFolder(version), daemon), join(root, daemon))
+      await addImage(layout, root, [`quay.io/metallb/${daemon}:v${version}`], [`/${daemon}`])
+    }
+  }
   return await archive(layout)
 }
 

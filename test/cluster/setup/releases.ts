@@ -13,7 +13,11 @@ export interface Release {
 export const RELEASES: readonly Release[] = [
   { commit: 'afd9adb', bundle: 'dist/metallb.js' },
   { commit: '910fd07', bundle: 'dist/daemons/metallb.js' },
+  { commit: 'cf5a8bad', bundle: 'dist/daemons/metallb.js' },
 ]
+
+/** Releases of upstream whose programs are tested beside ours. These two differ in the key of memberlist. */
+export const UPSTREAM_VERSIONS: readonly string[] = ['0.15.2', '0.16.2']
 
 /** What a build needs; a configuration of the linter, for one, would count for this checkout as well. */
 const SOURCES = ['deploy', 'src', 'tools', 'package.json', 'package-lock.json']
