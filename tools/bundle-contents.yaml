@@ -48,6 +48,7 @@ controller:
   - apps
   - apps/controller
   - control/controller/certificates
+  - control/controller/memberlist-secret
   - control/controller/notices
   - control/controller/pool-status
   - control/controller/services

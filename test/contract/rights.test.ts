@@ -24,7 +24,7 @@ const CODE: Readonly<Record<Daemon, readonly string[]>> = {
   controller: [
     'src/apps/controller/*.ts',
     'src/adapters/kube/lease.ts',
-    'src/control/controller/{services,pool-status,link-prefix,dhcp}/*.ts',
+    'src/control/controller/{services,pool-status,link-prefix,dhcp,memberlist-secret}/*.ts',
     'src/control/{controller/certificates,controller/webhooks,shared/cluster-use}/*.ts',
   ],
   speaker: [
@@ -50,7 +50,6 @@ const ALIASES: Readonly<Record<string, readonly ResourceType[]>> = {
     api.validatingWebhookConfigurations,
     api.customResourceDefinitions,
   ].map(named),
-  'src/apps/controller/memberlist-secret.ts deployments': [{ ...ofGroup('apps', 'deployments'), namespaced: true }],
   'src/control/shared/cluster-use/cluster-use.ts serviceCidrs': [ofGroup('networking.k8s.io', 'servicecidrs')],
   'src/adapters/http/access-review.ts type': [
     ofGroup('authentication.k8s.io', 'tokenreviews'),

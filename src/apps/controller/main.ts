@@ -29,7 +29,7 @@ import { composeEndpointRemover } from './dead-nodes.ts'
 import { composeDhcp } from './dhcp.ts'
 import { type ControllerFlags, controllerFlags, readDuration } from './flags.ts'
 import { composeLinkPrefixes } from './link-prefix.ts'
-import { ensureMemberlistSecret } from './memberlist-secret.ts'
+import { composeMemberlistSecret } from './memberlist-secret.ts'
 import { webhookTasks } from './webhooks.ts'
 
 /**
@@ -52,7 +52,8 @@ export const controller: Daemon<typeof controllerFlags> = {
 }
 
 async function compose(platform: Platform<ControllerFlags>): Promise<Composition> {
-  await ensureMemberlistSecret(platform)
+  const further = furtherCaches(platform)
+  const restorer = await composeMemberlistSecret(platform, further)
   const parse = parseOptions(platform.flags, process.env.METALLB_BGP_TYPE)
   const notes: StateNotes = { annotations: {}, changed: () => {} }
   const { kube, informers, clock, log, namespace, pod } = platform
@@ -64,14 +65,13 @@ async function compose(platform: Platform<ControllerFlags>): Promise<Composition
   }
   if (platform.flags['webhook-mode'] === 'onlywebhook')
     return { serves, tasks: [note, ...webhookTasks(platform, parse), configurationReport(platform, parse, notes)] }
-  const further = furtherCaches(platform)
   const clusterUse = clusterUseOf(platform, further)
   const webhooks = webhookTasks(platform, parse, () => clusterUse.ranges)
   const removesEndpoints = platform.flags['fast-endpoint-removal']
   notes.annotations[FAST_ENDPOINT_REMOVAL_ANNOTATION] = removesEndpoints ? 'true' : undefined
   const removal = removesEndpoints ? [composeEndpointRemover(platform, further)] : []
   const allocation = allocationTasks(platform, parse, notes, further, clusterUse)
-  return { serves, tasks: [note, ...webhooks, ...removal, ...allocation] }
+  return { serves, tasks: [note, ...webhooks, ...restorer, ...removal, ...allocation] }
 }
 
 /** What the ConfigurationState of the controller has beside its status. */

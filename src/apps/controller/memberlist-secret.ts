@@ -1,61 +1,29 @@
-import { type SecretResource, secrets } from '../../api/index.ts'
-import type { KubeObject, ResourceType } from '../../core/object.ts'
-import { type KubeApi, KubeError } from '../../ports/index.ts'
+import type { Informers } from '../../adapters/kube/index.ts'
+import { secrets } from '../../api/index.ts'
+import { ensureSecret, SecretRestorer } from '../../control/controller/memberlist-secret/index.ts'
+import type { Task } from '../../ports/index.ts'
 import { Fatal, type Platform } from '../daemon.ts'
 import type { ControllerFlags } from './flags.ts'
 
-const deployments: ResourceType<KubeObject> = {
-  group: 'apps',
-  version: 'v1',
-  kind: 'Deployment',
-  plural: 'deployments',
-  namespaced: true,
-}
+/** So that an unreachable API server does not hold up the shutdown. */
+const REQUEST_MS = 4_000
 
-/**
- * Creates the Secret with the speakers' common key if a flag names it and it does not exist: 16 random bytes in
- * unpadded base64, owned by the controller's Deployment. @throws Fatal
- */
-export async function ensureMemberlistSecret(platform: Platform<ControllerFlags>): Promise<void> {
-  if (platform.flags['ml-secret-name'] === '') return
-  try {
-    await platform.contact.ask(kube => ensure(kube, platform))
-  } catch (error) {
-    throw new Fatal({ op: 'startup', error, msg: 'failed to create memberlist secret' })
-  }
-}
-
-async function ensure(kube: KubeApi, options: Platform<ControllerFlags>): Promise<void> {
-  const { flags, log, namespace } = options
-  const name = flags['ml-secret-name']
-  const present = await kube.list(secrets, { namespace, fieldSelector: `metadata.name=${name}` })
-  if (present.length > 0) {
-    log.debug({ op: 'CreateMlSecret', msg: 'secret already exists, nothing to do' })
-    return
-  }
-  try {
-    await kube.create(secrets, await newSecret(kube, options))
-    log.info({ op: 'CreateMlSecret', msg: 'secret successfully created' })
-  } catch (error) {
-    if (!(error instanceof KubeError && error.code === 'ALREADY_EXISTS')) throw error // another controller was faster
-  }
-}
-
-async function newSecret(
-  kube: KubeApi,
-  { flags, namespace, random }: Platform<ControllerFlags>,
-): Promise<SecretResource> {
-  const name = flags['ml-secret-name']
-  const owner = await kube.get(deployments, { namespace, name: flags.deployment })
-  const uid = owner.metadata.uid ?? ''
-  const key = Buffer.from(random.bytes(16)).toString('base64').replaceAll('=', '')
-  return {
-    metadata: {
-      name,
-      namespace,
-      ownerReferences: [{ apiVersion: 'apps/v1', kind: 'Deployment', name: flags.deployment, uid }],
-    },
-    type: 'Opaque',
-    data: { secretkey: Buffer.from(key).toString('base64') },
-  }
+/** Creates the Secret with the speakers' key if a flag names it. Returns the task that restores it. @throws Fatal */
+export async function composeMemberlistSecret(
+  platform: Platform<ControllerFlags>,
+  further: Informers,
+): Promise<Task[]> {
+  const { flags, log, namespace, random, clock } = platform
+  const { 'ml-secret-name': name, deployment } = flags
+  if (name === '') return []
+  const options = { log, namespace, name, deployment }
+  const initial = await platform.contact
+    .ask(kube => ensureSecret({ ...options, kube }, random))
+    .catch(error => {
+      throw new Fatal({ op: 'startup', error, msg: 'failed to create memberlist secret' })
+    })
+  // Without an owner for it, no controller can create a Secret with another key.
+  if (deployment === '') return []
+  const cache = further.of(secrets, { namespace, fieldSelector: `metadata.name=${name}` })
+  return [new SecretRestorer({ ...options, kube: platform.kube.within(REQUEST_MS), clock, secrets: cache, initial })]
 }

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { type TestContext, test } from 'node:test'
 import { selfSigned } from '../../adapters/http/index.ts'
-import { configurationStates, crds, services } from '../../api/index.ts'
+import { configurationStates, crds, secrets, services } from '../../api/index.ts'
 import { startApiServer } from '../../lab/apiserver/index.ts'
 import { waitFor } from '../../lab/index.ts'
 import { NAMESPACE, startController } from '../../testing/controller-process.ts'
@@ -106,4 +106,17 @@ test('writes that a busy API server refused are repeated later, with at most one
     .split('\n')
     .filter(line => /"level":"(error|warn)"/.test(line))
   assert.ok(problems.length <= 1, problems.join('\n'))
+})
+
+test('a deleted memberlist Secret comes back with the same key', async t => {
+  const server = await cluster(t)
+  const metadata = { namespace: NAMESPACE, name: 'controller' }
+  server.objects.put({ apiVersion: 'apps/v1', kind: 'Deployment', metadata })
+  const flags = ['--webhook-mode=disabled', '--ml-secret-name=memberlist', '--deployment=controller']
+  const { untilLogged } = await startController(t, { kubeconfig: server.kubeconfig(), pod: 'a', flags })
+  await untilLogged(/became leader/)
+  const [original] = server.objects.list(secrets)
+  server.objects.delete(secrets, original!.metadata)
+  const restored = await waitFor(() => server.objects.list(secrets)[0], 'the Secret')
+  assert.deepEqual(restored.data, original!.data)
 })

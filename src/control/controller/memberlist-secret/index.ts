@@ -1,0 +1,1 @@
+export { ensureSecret, SecretRestorer } from './secret.ts'
