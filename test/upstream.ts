@@ -1,7 +1,7 @@
 /**
  * What upstream installs, from the folder UPSTREAM_MANIFESTS: its manifests, and its charts as they render by default.
  */
-import { existsSync, readFileSync } from 'node:fs'
+import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { resolve } from 'node:path'
 
 const pathOf = (file: string) => resolve(process.env.UPSTREAM_MANIFESTS ?? '.', file)
@@ -19,3 +19,9 @@ export function canTestUpstream(what: string): boolean {
 }
 
 export const readUpstream = (file: string) => readFileSync(pathOf(file), 'utf8')
+
+/** The newest release whose chart is there, such as `0.16.2`. */
+export function newestUpstream(): string {
+  const versions = readdirSync(pathOf('helm')).flatMap(file => /^v(.+)-rendered\.yaml$/.exec(file)?.[1] ?? [])
+  return versions.sort(new Intl.Collator('en', { numeric: true }).compare).at(-1)!
+}

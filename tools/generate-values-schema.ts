@@ -105,9 +105,11 @@ const daemon = {
   enabled: flag,
   command: orNone(text),
   terminationGracePeriodSeconds: count,
+  revisionHistoryLimit: orNone(count),
   extraContainers: list,
   securityContext: any,
 }
+const frr = { image, resources: any, tiniPath: text, dockerStartPath: text, securityContext: any }
 const resources = record({ resources: any })
 
 const interval = { type: ['string', 'integer', 'null'], pattern: '^([0-9]+(ms|[smhdwy]))+$' }
@@ -140,7 +142,7 @@ const frrK8s = record({
     disableCertRotation: flag,
     restartOnRotatorSecretRefresh: flag,
     bgpDebounceTimeout: orNone(count),
-    frr: record({ image, resources: any, secureMetricsPort: port, acceptIncomingBGPConnections: flag }),
+    frr: record({ ...frr, secureMetricsPort: port, acceptIncomingBGPConnections: flag }),
     reloader: resources,
     frrMetrics: resources,
     frrStatus: record({ resources: any, pollInterval: text }),
@@ -202,7 +204,7 @@ const schema = {
       memberlist: record({ enabled: flag, mlBindPort: port, mlBindAddrOverride: text, mlSecretKeyPath: text }),
       excludeInterfaces: record({ enabled: flag }),
       capabilities: { type: 'array', items: text },
-      frr: record({ enabled: flag, image, metricsPort: port, resources: any }),
+      frr: record({ ...frr, enabled: flag, metricsPort: port }),
       reloader: resources,
       frrMetrics: resources,
       initContainers: record({ cpFrrFiles: resources, cpReloader: resources, cpMetrics: resources }),

@@ -1098,6 +1098,146 @@ spec:
                           maximum: 4294967295
                           minimum: 0
                           type: integer
+                        evpn:
+                          description: EVPN (RFC 7432) over VXLAN.
+                          properties:
+                            advertiseSVI:
+                              description: Send the IP and MAC address of the switched
+                                virtual interface as a type 2 route.
+                              type: boolean
+                            advertiseVNIs:
+                              description: The VNIs that EVPN neighbors get.
+                              enum:
+                              - Disabled
+                              - All
+                              type: string
+                            l2vnis:
+                              description: For a router with EVPN neighbors.
+                              items:
+                                description: A layer 2 VNI.
+                                properties:
+                                  exportRTs:
+                                    description: Route targets of exported routes.
+                                    items:
+                                      description: ASN:N or A.B.C.D:N.
+                                      maxLength: 21
+                                      pattern: ^([0-9.]+):[0-9]+$
+                                      type: string
+                                      x-kubernetes-validations:
+                                      - message: the number after the colon has 2
+                                          bytes after an IPv4 address or a 4-byte
+                                          AS number, and else 4
+                                        rule: 'uint(self.split('':'')[1]) <= (self.startsWith(''*'')
+                                          || (!self.contains(''.'') && uint(self.split('':'')[0])
+                                          <= 65535u) ? 4294967295u : 65535u)'
+                                    maxItems: 100
+                                    type: array
+                                  importRTs:
+                                    description: Route targets to import.
+                                    items:
+                                      description: ASN:N, A.B.C.D:N or *:N.
+                                      maxLength: 21
+                                      pattern: ^([0-9.]+|[*]):[0-9]+$
+                                      type: string
+                                      x-kubernetes-validations:
+                                      - message: the number after the colon has 2
+                                          bytes after an IPv4 address or a 4-byte
+                                          AS number, and else 4
+                                        rule: 'uint(self.split('':'')[1]) <= (self.startsWith(''*'')
+                                          || (!self.contains(''.'') && uint(self.split('':'')[0])
+                                          <= 65535u) ? 4294967295u : 65535u)'
+                                    maxItems: 100
+                                    type: array
+                                  rd:
+                                    description: 'Route distinguisher: ASN:N or A.B.C.D:N.'
+                                    maxLength: 21
+                                    pattern: ^([0-9.]+):[0-9]+$
+                                    type: string
+                                    x-kubernetes-validations:
+                                    - message: the number after the colon has 2 bytes
+                                        after an IPv4 address or a 4-byte AS number,
+                                        and else 4
+                                      rule: 'uint(self.split('':'')[1]) <= (self.startsWith(''*'')
+                                        || (!self.contains(''.'') && uint(self.split('':'')[0])
+                                        <= 65535u) ? 4294967295u : 65535u)'
+                                  vni:
+                                    description: VXLAN network identifier.
+                                    format: int32
+                                    maximum: 16777215
+                                    minimum: 1
+                                    type: integer
+                                required:
+                                - vni
+                                type: object
+                              maxItems: 10
+                              type: array
+                            l3vni:
+                              description: The layer 3 VNI, for a router without neighbors.
+                              properties:
+                                advertisePrefixes:
+                                  description: The prefixes that become type 5 routes.
+                                  items:
+                                    enum:
+                                    - unicast
+                                    type: string
+                                  maxItems: 1
+                                  minItems: 1
+                                  type: array
+                                exportRTs:
+                                  description: Route targets of exported routes.
+                                  items:
+                                    description: ASN:N or A.B.C.D:N.
+                                    maxLength: 21
+                                    pattern: ^([0-9.]+):[0-9]+$
+                                    type: string
+                                    x-kubernetes-validations:
+                                    - message: the number after the colon has 2 bytes
+                                        after an IPv4 address or a 4-byte AS number,
+                                        and else 4
+                                      rule: 'uint(self.split('':'')[1]) <= (self.startsWith(''*'')
+                                        || (!self.contains(''.'') && uint(self.split('':'')[0])
+                                        <= 65535u) ? 4294967295u : 65535u)'
+                                  maxItems: 100
+                                  type: array
+                                importRTs:
+                                  description: Route targets to import.
+                                  items:
+                                    description: ASN:N, A.B.C.D:N or *:N.
+                                    maxLength: 21
+                                    pattern: ^([0-9.]+|[*]):[0-9]+$
+                                    type: string
+                                    x-kubernetes-validations:
+                                    - message: the number after the colon has 2 bytes
+                                        after an IPv4 address or a 4-byte AS number,
+                                        and else 4
+                                      rule: 'uint(self.split('':'')[1]) <= (self.startsWith(''*'')
+                                        || (!self.contains(''.'') && uint(self.split('':'')[0])
+                                        <= 65535u) ? 4294967295u : 65535u)'
+                                  maxItems: 100
+                                  type: array
+                                rd:
+                                  description: 'Route distinguisher: ASN:N or A.B.C.D:N.'
+                                  maxLength: 21
+                                  pattern: ^([0-9.]+):[0-9]+$
+                                  type: string
+                                  x-kubernetes-validations:
+                                  - message: the number after the colon has 2 bytes
+                                      after an IPv4 address or a 4-byte AS number,
+                                      and else 4
+                                    rule: 'uint(self.split('':'')[1]) <= (self.startsWith(''*'')
+                                      || (!self.contains(''.'') && uint(self.split('':'')[0])
+                                      <= 65535u) ? 4294967295u : 65535u)'
+                                vni:
+                                  description: VXLAN network identifier.
+                                  format: int32
+                                  maximum: 16777215
+                                  minimum: 1
+                                  type: integer
+                              required:
+                              - advertisePrefixes
+                              - vni
+                              type: object
+                          type: object
                         id:
                           description: Router ID.
                           type: string
@@ -1118,6 +1258,35 @@ spec:
                             properties:
                               address:
                                 description: IP address; empty for an unnumbered neighbor.
+                                type: string
+                              addressFamilies:
+                                default:
+                                - unicast
+                                description: The address families of the session.
+                                items:
+                                  enum:
+                                  - unicast
+                                  - evpn
+                                  type: string
+                                maxItems: 2
+                                type: array
+                              allowAsIn:
+                                description: 'Accept paths that contain the local
+                                  AS: this many times, or as their origin.'
+                                enum:
+                                - ""
+                                - none
+                                - origin
+                                - "1"
+                                - "2"
+                                - "3"
+                                - "4"
+                                - "5"
+                                - "6"
+                                - "7"
+                                - "8"
+                                - "9"
+                                - "10"
                                 type: string
                               asn:
                                 description: AS number of the neighbor.
@@ -1221,6 +1390,41 @@ spec:
                                           type: string
                                         type: array
                                     type: object
+                                  nextHop:
+                                    description: The next hop that prefixes are sent
+                                      with.
+                                    properties:
+                                      ipv4:
+                                        description: For IPv4 prefixes.
+                                        format: ipv4
+                                        type: string
+                                      ipv6:
+                                        description: For IPv6 prefixes.
+                                        format: ipv6
+                                        type: string
+                                    type: object
+                                  withAsPathPrepend:
+                                    description: Longer AS paths of prefixes.
+                                    items:
+                                      description: A count and the prefixes that are
+                                        sent with it.
+                                      properties:
+                                        asPathPrepend:
+                                          description: How often the local AS is prepended.
+                                          maximum: 10
+                                          minimum: 1
+                                          type: integer
+                                        prefixes:
+                                          description: The prefixes, as CIDRs.
+                                          items:
+                                            type: string
+                                          minItems: 1
+                                          type: array
+                                      required:
+                                      - asPathPrepend
+                                      - prefixes
+                                      type: object
+                                    type: array
                                   withCommunity:
                                     description: Communities of prefixes.
                                     items:
@@ -1310,6 +1514,7 @@ spec:
                       required:
                       - asn
                       type: object
+                    maxItems: 50
                     type: array
                 type: object
               nodeSelector:

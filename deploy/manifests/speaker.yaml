@@ -131,7 +131,7 @@ spec:
         - name: metallb-excludel2
           configMap:
             name: metallb-excludel2
-            defaultMode: 256
+            defaultMode: 292
         - name: memberlist-config
           configMap:
             name: metallb-memberlist-config

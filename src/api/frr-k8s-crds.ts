@@ -1,6 +1,7 @@
 /** The kinds of frr-k8s that MetalLB does not define itself, for installations that bring frr-k8s. */
 import { bfdProfileSpec } from './bfd-profile.ts'
 import { frrConfigurations, frrNodeStates } from './frr-configuration.ts'
+import { evpn } from './frr-k8s-evpn.ts'
 import {
   type CustomResourceDefinition,
   crdVersion,
@@ -27,6 +28,26 @@ const toAdvertise = record(
     allowed: record(
       { mode, prefixes: texts('Prefixes of the router, as CIDRs.') },
       'The prefixes that the neighbor gets.',
+    ),
+    nextHop: record(
+      { ipv4: text('For IPv4 prefixes.', { format: 'ipv4' }), ipv6: text('For IPv6 prefixes.', { format: 'ipv6' }) },
+      'The next hop that prefixes are sent with.',
+    ),
+    withAsPathPrepend: list(
+      record(
+        {
+          asPathPrepend: {
+            type: 'integer',
+            description: 'How often the local AS is prepended.',
+            minimum: 1,
+            maximum: 10,
+          },
+          prefixes: cidrs,
+        },
+        'A count and the prefixes that are sent with it.',
+        { required: ['asPathPrepend', 'prefixes'] },
+      ),
+      'Longer AS paths of prefixes.',
     ),
     withCommunity: list(
       record(
@@ -73,6 +94,13 @@ const connectTime = text('Time between attempts to connect, a duration such as 1
 const neighbor = record(
   {
     address: text('IP address; empty for an unnumbered neighbor.'),
+    addressFamilies: list({ type: 'string', enum: ['unicast', 'evpn'] }, 'The address families of the session.', {
+      default: ['unicast'],
+      maxItems: 2,
+    }),
+    allowAsIn: text('Accept paths that contain the local AS: this many times, or as their origin.', {
+      enum: ['', 'none', 'origin', '1', '2', '3', '4', '5', '6', '7', '8', '9', '10'],
+    }),
     asn: int64('AS number of the neighbor.', AS_NUMBER),
     bfdProfile: text('Name of a profile of this object; empty: no BFD.'),
     connectTime,
@@ -102,6 +130,7 @@ const neighbor = record(
 const router = record(
   {
     asn: int64('AS number of the router.', AS_NUMBER),
+    evpn,
     id: text('Router ID.'),
     imports: list(record({ vrf: text('Name of the VRF.') }, 'A VRF.'), 'VRFs whose routes the router imports.'),
     neighbors: list(neighbor, 'Neighbors of the router.'),
@@ -121,7 +150,7 @@ const bfdProfile = record(
 const configuration = record(
   {
     bgp: record(
-      { bfdProfiles: list(bfdProfile, 'BFD profiles.'), routers: list(router, 'BGP routers.') },
+      { bfdProfiles: list(bfdProfile, 'BFD profiles.'), routers: list(router, 'BGP routers.', { maxItems: 50 }) },
       'Configuration of BGP.',
     ),
     nodeSelector: selector('The nodes that get this configuration; empty: all.'),

@@ -11,7 +11,7 @@ export interface ValidationRule {
 export interface Schema {
   type: 'object' | 'array' | 'string' | 'integer' | 'boolean'
   description?: string
-  format?: 'int32' | 'int64' | 'date-time'
+  format?: 'int32' | 'int64' | 'date-time' | 'ipv4' | 'ipv6'
   default?: unknown
   enum?: string[]
   minimum?: number
@@ -19,6 +19,7 @@ export interface Schema {
   minLength?: number
   maxLength?: number
   minItems?: number
+  maxItems?: number
   pattern?: string
   required?: string[]
   properties?: Record<string, Schema>

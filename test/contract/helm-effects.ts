@@ -34,6 +34,17 @@ export const target = (object: string, given: Values): Effects => ({
   'tlsConfig.insecureSkipVerify': [false, 'tlsConfig.insecureSkipVerify: false', given],
 })
 
+/** How the container of FRR starts, beside a speaker or in frr-k8s. */
+export const frrStart = (container: string, given?: Values): Effects => ({
+  tiniPath: ['/bin/tini', `${container}.command[]: /bin/tini`, given],
+  dockerStartPath: ['/start', `${container}.command[]: /start`, given],
+  ...under('securityContext', {
+    allowPrivilegeEscalation: [true, `${container}.securityContext.allowPrivilegeEscalation: true`, given],
+    readOnlyRootFilesystem: [false, `${container}.securityContext.readOnlyRootFilesystem: false`, given],
+    'capabilities.add': [['CHOWN'], `${container}.securityContext.capabilities.add[]: CHOWN`, given],
+  }),
+})
+
 /** The common values of controller, speaker and frr-k8s. `program` is the name of the container. */
 export const workload = (object: string, program: string): Effects => ({
   logLevel: ['warn', `${object} spec.template.spec.containers[${program}].args[]: --log-level=warn`],

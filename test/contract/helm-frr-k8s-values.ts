@@ -1,5 +1,15 @@
 /** The effects of all values of the frr-k8s chart. They are below `frr-k8s` in the values of MetalLB. */
-import { type Effect, type Effects, monitor, numbers, RESOURCES, target, under, workload } from './helm-effects.ts'
+import {
+  type Effect,
+  type Effects,
+  frrStart,
+  monitor,
+  numbers,
+  RESOURCES,
+  target,
+  under,
+  workload,
+} from './helm-effects.ts'
 
 const DAEMON = 'DaemonSet metallb-frr-k8s'
 const CLEANER = 'Deployment metallb-frr-k8s-statuscleaner'
@@ -44,7 +54,8 @@ export const FRR_K8S_VALUES: Effects = under('frr-k8s', {
     bgpDebounceTimeout: [500, `${pod}.containers[controller].args[]: --bgp-debounce-timeout=500`],
     disableCertRotation: [true, `${cleaner}.args[]: --disable-cert-rotation=true`],
     restartOnRotatorSecretRefresh: [true, `${cleaner}.args[]: --restart-on-rotator-secret-refresh=true`],
-    'frr.image.repository': ['mirror/frr', `${pod}.containers[frr].image: mirror/frr:10.4.3`],
+    ...under('frr', frrStart(`${pod}.containers[frr]`)),
+    'frr.image.repository': ['mirror/frr', `${pod}.containers[frr].image: mirror/frr:10.6.2`],
     'frr.image.tag': ['9', `${pod}.containers[frr-status].image: quay.io/frrouting/frr:9`],
     'frr.image.pullPolicy': ['Never', `${pod}.containers[reloader].imagePullPolicy: Never`],
     'frr.secureMetricsPort': [9999, `${pod}.containers[frr-metrics].args[]: --metrics-port=9999`],

@@ -1,6 +1,16 @@
 /** The effects of all values of the chart. */
 import { alertsOf, KUSTOMIZE } from '../../tools/monitoring/alerts.ts'
-import { type Effect, type Effects, monitor, numbers, RESOURCES, target, under, workload } from './helm-effects.ts'
+import {
+  type Effect,
+  type Effects,
+  frrStart,
+  monitor,
+  numbers,
+  RESOURCES,
+  target,
+  under,
+  workload,
+} from './helm-effects.ts'
 
 const CONTROLLER = 'Deployment metallb-controller'
 const SPEAKER = 'DaemonSet metallb-speaker'
@@ -28,6 +38,7 @@ const daemon = (name: string, object: string): Effects => ({
   command: ['/other', `${object} spec.template.spec.containers[${name}].command[]: /other`],
   flags: [{ 'pprof-bind-address': 'a:1' }, `spec.containers[${name}].args[]: --pprof-bind-address=a:1`],
   terminationGracePeriodSeconds: [77, `${object} spec.template.spec.terminationGracePeriodSeconds: 77`],
+  revisionHistoryLimit: [0, `${object} spec.revisionHistoryLimit: 0`],
   extraContainers: [[{ name: 'more' }], `${object} spec.template.spec.containers[more].name: more`],
   'livenessProbe.port': [17000, `${object} spec.template.spec.containers[${name}].args[]: --health-probe-port=17000`],
   'readinessProbe.port': [17000, `spec.containers[${name}].readinessProbe.httpGet.port: 17000`],
@@ -120,6 +131,7 @@ export const METALLB_VALUES: Effects = {
       numbers(`${speakerPod}.containers[frr].startupProbe`, ['failureThreshold', 'periodSeconds'], FRR),
     ),
     'frr.enabled': [true, `${speakerPod}.containers[frr].name: frr`, NATIVE],
+    ...under('frr', frrStart(`${speakerPod}.containers[frr]`, FRR)),
     'frr.image.repository': ['mirror/frr', `${speakerPod}.containers[frr].image: mirror/frr:10.5.3`, FRR],
     'frr.image.tag': ['9', `${speakerPod}.initContainers[cp-frr-files].image: quay.io/frrouting/frr:9`, FRR],
     'frr.image.pullPolicy': ['Never', `${speakerPod}.containers[reloader].imagePullPolicy: Never`, FRR],

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { describe, test } from 'node:test'
-import { canTestUpstream, readUpstream } from '../upstream.ts'
+import { canTestUpstream, newestUpstream, readUpstream } from '../upstream.ts'
 import { CHART, helm, helmMissing, linesOf, merged, render, type Values, valueAt } from './helm.ts'
 import { containerOf, type Manifest, parseManifests } from './manifests.ts'
 
@@ -30,6 +30,14 @@ describe("the values of upstream's chart", { skip: helmMissing(), concurrency: 2
     const nulls = { controller: { strategy: null, logLevel: null, webhookMode: null }, speaker: { logLevel: null } }
     const all = merged(NATIVE, { networkpolicies: { enabled: true }, returnPath: { enabled: true } })
     assert.deepEqual(await render(merged(all, nulls)), await render(all))
+  })
+
+  test('a speaker that is not root may read the excluded interfaces', () =>
+    assertLines(NATIVE, [`${SPEAKER}.volumes[metallb-excludel2].configMap.defaultMode: ${0o444}`]))
+
+  test('FRR starts as by default without the values that --reuse-values from the chart 0.1.0 lacks', async () => {
+    const nulls = valueAt('speaker.frr', { tiniPath: null, dockerStartPath: null, securityContext: null })
+    assert.deepEqual(await render(merged(FRR, nulls)), await render(FRR))
   })
 
   test('in FRR mode the TLS values reach frr-metrics', async () => {
@@ -101,5 +109,5 @@ if (canTestUpstream("upstream's Pods of frr-k8s"))
     }
     const ours = templatesIn(readFileSync('deploy/all-in-one/metallb-frr-k8s.yaml', 'utf8'))
     assert.equal(ours.length, 2)
-    assert.deepEqual(ours, templatesIn(readUpstream('metallb-frr-k8s.yaml')))
+    assert.deepEqual(ours, templatesIn(readUpstream(`manifests/v${newestUpstream()}-frr-k8s.yaml`)))
   })

@@ -50,14 +50,14 @@ export function merged(one: Values, other: Values): Values {
 const isRecord = (value: unknown): value is Values =>
   typeof value === 'object' && value !== null && !Array.isArray(value)
 
-/** The paths of all values of a chart that hold no further ones. */
-export function valuesOf(chart: string): string[] {
-  const paths = (values: Values, prefix: string): string[] =>
-    Object.entries(values).flatMap(([key, value]) =>
-      isRecord(value) && Object.keys(value).length > 0 ? paths(value, `${prefix}${key}.`) : `${prefix}${key}`,
-    )
-  return paths(parse(readFileSync(`${chart}/values.yaml`, 'utf8')), '')
+/** The paths of the values that hold no further ones. */
+export function pathsOf(values: Values, prefix = ''): string[] {
+  return Object.entries(values).flatMap(([key, value]) =>
+    isRecord(value) && Object.keys(value).length > 0 ? pathsOf(value, `${prefix}${key}.`) : `${prefix}${key}`,
+  )
 }
+
+export const valuesOf = (chart: string): string[] => pathsOf(parse(readFileSync(`${chart}/values.yaml`, 'utf8')))
 
 /**
  * Each field of each object as a line: `DaemonSet metallb-speaker spec.template.spec.containers[speaker].args[]:

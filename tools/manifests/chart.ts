@@ -12,6 +12,8 @@ const VALUES = [
   'controller.readinessProbe.initialDelaySeconds=null',
   'controller.readinessProbe.periodSeconds=5',
   'controller.readinessProbe.timeoutSeconds=5',
+  'controller.revisionHistoryLimit=3',
+  'speaker.revisionHistoryLimit=null',
   'speaker.readinessProbe.initialDelaySeconds=null',
   'prometheus.scrapeAnnotations=true',
   // The Prometheus of kube-prometheus.

@@ -12,7 +12,7 @@ frr-k8s:
         requiredDuringSchedulingIgnoredDuringExecution:
           nodeSelectorTerms:
             - matchExpressions:
-                - { key: kubernetes.io/arch, operator: In, values: [amd64, arm64, ppc64le, s390x] }
+                - { key: kubernetes.io/arch, operator: In, values: [amd64, arm64, ppc64le, riscv64, s390x] }
                 - { key: kubernetes.io/os, operator: In, values: [linux] }
   prometheus:
     serviceMonitor:

@@ -14,6 +14,7 @@ interface Probe {
 interface Container {
   name: string
   imagePullPolicy?: string
+  command: string[]
   args: string[]
   ports: Fields[]
   livenessProbe: Probe
@@ -65,6 +66,7 @@ function adjustDaemonContainers(containers: Container[]): void {
   adjustGoContainer(controller)
   controller.args.unshift(...take(controller.args, arg => arg.startsWith('--metrics-bind-address=')))
   delete controller.securityContext.capabilities.add
+  frr.command = ['/bin/sh', '-c', frr.command.join(' ')]
   frr.livenessProbe.periodSeconds = 5
   for (const { httpGet } of [frr.livenessProbe, frr.startupProbe]) httpGet.host = '127.0.0.1'
   named('frr-metrics').ports.push({ name: 'frr-metrics', containerPort: 7573 })

@@ -42,6 +42,7 @@ spec:
                       - amd64
                       - arm64
                       - ppc64le
+                      - riscv64
                       - s390x
                   - key: kubernetes.io/os
                     operator: In
@@ -51,7 +52,7 @@ spec:
       shareProcessNamespace: true
       initContainers:
         - name: cp-frr-files
-          image: quay.io/frrouting/frr:10.4.3
+          image: quay.io/frrouting/frr:10.6.2
           command:
             - /bin/sh
             - -c
@@ -65,7 +66,7 @@ spec:
             - name: frr-conf
               mountPath: /etc/frr
         - name: cp-reloader
-          image: quay.io/metallb/frr-k8s:v0.0.25
+          image: quay.io/metallb/frr-k8s:v0.0.27
           command:
             - /bin/sh
             - -c
@@ -74,7 +75,7 @@ spec:
             - name: reloader
               mountPath: /etc/frr_reloader
         - name: cp-metrics
-          image: quay.io/metallb/frr-k8s:v0.0.25
+          image: quay.io/metallb/frr-k8s:v0.0.27
           command:
             - /bin/sh
             - -c
@@ -83,7 +84,7 @@ spec:
             - name: metrics
               mountPath: /etc/frr_metrics
         - name: cp-frr-status
-          image: quay.io/metallb/frr-k8s:v0.0.25
+          image: quay.io/metallb/frr-k8s:v0.0.27
           command:
             - /bin/sh
             - -c
@@ -93,7 +94,7 @@ spec:
               mountPath: /etc/frr_status
       containers:
         - name: controller
-          image: quay.io/metallb/frr-k8s:v0.0.25
+          image: quay.io/metallb/frr-k8s:v0.0.27
           command:
             - /frr-k8s
           args:
@@ -149,7 +150,7 @@ spec:
               mountPath: /etc/frr_reloader
           imagePullPolicy: IfNotPresent
         - name: frr
-          image: quay.io/frrouting/frr:10.4.3
+          image: quay.io/frrouting/frr:10.6.2
           command:
             - /bin/sh
             - -c
@@ -192,7 +193,7 @@ spec:
             - name: frr-tmp
               mountPath: /var/tmp/frr
         - name: frr-metrics
-          image: quay.io/frrouting/frr:10.4.3
+          image: quay.io/frrouting/frr:10.6.2
           command:
             - /etc/frr_metrics/frr-metrics
           args:
@@ -211,7 +212,7 @@ spec:
             - name: metrics
               mountPath: /etc/frr_metrics
         - name: frr-status
-          image: quay.io/frrouting/frr:10.4.3
+          image: quay.io/frrouting/frr:10.6.2
           command:
             - /etc/frr_status/frr-status
           args:
@@ -240,7 +241,7 @@ spec:
             - name: frr-status
               mountPath: /etc/frr_status
         - name: reloader
-          image: quay.io/frrouting/frr:10.4.3
+          image: quay.io/frrouting/frr:10.6.2
           command:
             - /etc/frr_reloader/frr-reloader.sh
           volumeMounts:

@@ -59,7 +59,7 @@ spec:
       terminationGracePeriodSeconds: 10
       containers:
         - name: frr-k8s-statuscleaner
-          image: quay.io/metallb/frr-k8s:v0.0.25
+          image: quay.io/metallb/frr-k8s:v0.0.27
           command:
             - /statuscleaner
           args:

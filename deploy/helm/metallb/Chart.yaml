@@ -7,4 +7,4 @@ appVersion: 0.1.0
 kubeVersion: '>= 1.21.0-0'
 dependencies:
   - { name: crds, version: 0.1.0, condition: crds.enabled }
-  - { name: frr-k8s, version: 0.0.25, condition: frrk8s.enabled }
+  - { name: frr-k8s, version: 0.0.27, condition: frrk8s.enabled }

@@ -128,6 +128,7 @@ controller:
     repository: metallb-ts/controller
     tag: # the appVersion of the chart
     pullPolicy:
+  revisionHistoryLimit: 10
   strategy:
     type: RollingUpdate
   # Upstream's chart has 0. The controller answers webhooks for 5 s more, while the cluster learns that it ends.
@@ -193,6 +194,7 @@ speaker:
     repository: metallb-ts/speaker
     tag:
     pullPolicy:
+  revisionHistoryLimit: 10
   updateStrategy:
     type: RollingUpdate
   # Upstream's chart has 0. The speaker tells others that it ends, so that they take over at once.
@@ -241,6 +243,13 @@ speaker:
       tag: 10.5.3
       pullPolicy:
     metricsPort: 9121
+    tiniPath: /sbin/tini # for an image that has these two elsewhere
+    dockerStartPath: /usr/lib/frr/docker-start
+    securityContext: # of the container frr
+      allowPrivilegeEscalation: false
+      readOnlyRootFilesystem: true
+      capabilities:
+        add: [NET_ADMIN, NET_RAW, SYS_ADMIN, NET_BIND_SERVICE]
     resources: {}
   reloader:
     resources: {}

@@ -34,7 +34,11 @@ initContainers:
 {{- with .Values.speaker -}}
 - name: frr
   {{- $image | nindent 2 }}
-  command: [/sbin/tini, --, /usr/lib/frr/docker-start]
+  {{- /* The paths and the security context have defaults here too: --reuse-values from the chart 0.1.0 has none. */}}
+  command:
+    - {{ .frr.tiniPath | default "/sbin/tini" | quote }}
+    - --
+    - {{ .frr.dockerStartPath | default "/usr/lib/frr/docker-start" | quote }}
   env:
     - { name: TINI_SUBREAPER, value: 'true' }
   {{- if .livenessProbe.enabled }}
@@ -49,10 +53,14 @@ initContainers:
     failureThreshold: {{ .startupProbe.failureThreshold }}
   {{- end }}
   resources: {{ toJson .frr.resources }}
+  {{- with .frr.securityContext }}
+  securityContext: {{ toJson . }}
+  {{- else }}
   securityContext:
     allowPrivilegeEscalation: false
     capabilities: { add: [NET_ADMIN, NET_RAW, SYS_ADMIN, NET_BIND_SERVICE] }
     readOnlyRootFilesystem: true
+  {{- end }}
   volumeMounts:
     - { name: frr-sockets, mountPath: /var/run/frr }
     - { name: frr-conf, mountPath: /etc/frr }

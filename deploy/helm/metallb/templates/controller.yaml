@@ -21,7 +21,9 @@ spec:
   replicas: {{ $replicas }}
   # A rollout ends only after kube-proxy has learnt of the Pods, so that the webhook answers then.
   minReadySeconds: 2
-  revisionHistoryLimit: 3
+  {{- if not (kindIs "invalid" .revisionHistoryLimit) }}
+  revisionHistoryLimit: {{ int .revisionHistoryLimit }}
+  {{- end }}
   strategy:
     {{- toYaml $strategy | nindent 4 }}
     {{- if and (gt (int $replicas) 1) (eq (toString $strategy.type) "RollingUpdate") (not $strategy.rollingUpdate) }}

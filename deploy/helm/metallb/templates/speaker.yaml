@@ -16,6 +16,9 @@ metadata:
     {{- include "metallb.texts" . | nindent 4 }}
     {{- end }}
 spec:
+  {{- if not (kindIs "invalid" .revisionHistoryLimit) }}
+  revisionHistoryLimit: {{ int .revisionHistoryLimit }}
+  {{- end }}
   updateStrategy: {{- toYaml .updateStrategy | nindent 4 }}
   selector:
     matchLabels: {{- include "metallb.component.selector" $me | nindent 6 }}
@@ -111,7 +114,7 @@ spec:
         - { name: memberlist, secret: { secretName: {{ include "metallb.memberlist" $ }}, defaultMode: 420 } }
         {{- end }}
         {{- if .excludeInterfaces.enabled }}
-        - { name: metallb-excludel2, configMap: { name: metallb-excludel2, defaultMode: 256 } }
+        - { name: metallb-excludel2, configMap: { name: metallb-excludel2, defaultMode: 292 } } # 0444: any user may read it
         {{- end }}
         - { name: memberlist-config, configMap: { name: metallb-memberlist-config, optional: true } }
         {{- with include "metallb.metricsSecret" $me }}

@@ -87,10 +87,17 @@ frrk8s:
   frr:
     image:
       repository: quay.io/frrouting/frr
-      tag: 10.4.3
+      tag: 10.6.2
       pullPolicy:
     resources: {}
     secureMetricsPort: 9141
+    tiniPath: /sbin/tini # for an image that has these two elsewhere
+    dockerStartPath: /usr/lib/frr/docker-start
+    securityContext: # of the container frr
+      allowPrivilegeEscalation: false
+      readOnlyRootFilesystem: true
+      capabilities:
+        add: [NET_ADMIN, NET_RAW, SYS_ADMIN, NET_BIND_SERVICE]
     acceptIncomingBGPConnections: false
   reloader:
     resources: {}

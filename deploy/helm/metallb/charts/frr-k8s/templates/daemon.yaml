@@ -129,7 +129,7 @@ spec:
             {{- end }}
         - name: frr
           {{- $frr | nindent 10 }}
-          command: [/bin/sh, -c, /sbin/tini -- /usr/lib/frr/docker-start]
+          command: [{{ quote .frr.tiniPath }}, --, {{ quote .frr.dockerStartPath }}]
           env:
             - { name: TINI_SUBREAPER, value: 'true' }
           {{- range $name := list "livenessProbe" "startupProbe" }}
@@ -142,10 +142,7 @@ spec:
           {{- end }}
           {{- end }}
           resources: {{ toJson .frr.resources }}
-          securityContext:
-            allowPrivilegeEscalation: false
-            capabilities: { add: [NET_ADMIN, NET_RAW, SYS_ADMIN, NET_BIND_SERVICE] }
-            readOnlyRootFilesystem: true
+          securityContext: {{ toJson .frr.securityContext }}
           volumeMounts:
             - { name: frr-sockets, mountPath: /var/run/frr }
             - { name: frr-conf, mountPath: /etc/frr }

@@ -92,6 +92,87 @@ spec:
                             description: AS number of the router.
                             minimum: 0
                             maximum: 4294967295
+                          evpn:
+                            type: object
+                            properties:
+                              advertiseSVI:
+                                type: boolean
+                                description: Send the IP and MAC address of the switched virtual interface as a type 2 route.
+                              advertiseVNIs:
+                                type: string
+                                description: The VNIs that EVPN neighbors get.
+                                enum:
+                                  - Disabled
+                                  - All
+                              l2vnis:
+                                type: array
+                                items:
+                                  type: object
+                                  properties:
+                                    vni: &a2
+                                      type: integer
+                                      format: int32
+                                      description: VXLAN network identifier.
+                                      minimum: 1
+                                      maximum: 16777215
+                                    rd: &a3
+                                      type: string
+                                      description: "Route distinguisher: ASN:N or A.B.C.D:N."
+                                      maxLength: 21
+                                      pattern: ^([0-9.]+):[0-9]+$
+                                      x-kubernetes-validations:
+                                        - &a1
+                                          rule: "uint(self.split(':')[1]) <= (self.startsWith('*') || (!self.contains('.') && uint(self.split(':')[0]) <= 65535u)
+                                            ? 4294967295u : 65535u)"
+                                          message: the number after the colon has 2 bytes after an IPv4 address or a 4-byte AS number, and else 4
+                                    exportRTs: &a4
+                                      type: array
+                                      items:
+                                        type: string
+                                        description: ASN:N or A.B.C.D:N.
+                                        maxLength: 21
+                                        pattern: ^([0-9.]+):[0-9]+$
+                                        x-kubernetes-validations:
+                                          - *a1
+                                      description: Route targets of exported routes.
+                                      maxItems: 100
+                                    importRTs: &a5
+                                      type: array
+                                      items:
+                                        type: string
+                                        description: ASN:N, A.B.C.D:N or *:N.
+                                        maxLength: 21
+                                        pattern: ^([0-9.]+|[*]):[0-9]+$
+                                        x-kubernetes-validations:
+                                          - *a1
+                                      description: Route targets to import.
+                                      maxItems: 100
+                                  description: A layer 2 VNI.
+                                  required:
+                                    - vni
+                                description: For a router with EVPN neighbors.
+                                maxItems: 10
+                              l3vni:
+                                type: object
+                                properties:
+                                  vni: *a2
+                                  rd: *a3
+                                  exportRTs: *a4
+                                  importRTs: *a5
+                                  advertisePrefixes:
+                                    type: array
+                                    items:
+                                      type: string
+                                      enum:
+                                        - unicast
+                                    description: The prefixes that become type 5 routes.
+                                    minItems: 1
+                                    maxItems: 1
+                                description: The layer 3 VNI, for a router without neighbors.
+                                required:
+                                  - advertisePrefixes
+                                  - vni
+                            description: EVPN (RFC 7432) over VXLAN.
                           id:
                             type: string
                             description: Router ID.
@@ -113,6 +194,34 @@ spec:
                                 address:
                                   type: string
                                   description: IP address; empty for an unnumbered neighbor.
+                                addressFamilies:
+                                  type: array
+                                  items:
+                                    type: string
+                                    enum:
+                                      - unicast
+                                      - evpn
+                                  description: The address families of the session.
+                                  default:
+                                    - unicast
+                                  maxItems: 2
+                                allowAsIn:
+                                  type: string
+                                  description: "Accept paths that contain the local AS: this many times, or as their origin."
+                                  enum:
+                                    - ""
+                                    - none
+                                    - origin
+                                    - "1"
+                                    - "2"
+                                    - "3"
+                                    - "4"
+                                    - "5"
+                                    - "6"
+                                    - "7"
+                                    - "8"
+                                    - "9"
+                                    - "10"
                                 asn:
                                   type: integer
                                   format: int64
@@ -193,7 +302,7 @@ spec:
                                     allowed:
                                       type: object
                                       properties:
-                                        mode: &a2
+                                        mode: &a7
                                           type: string
                                           description: "all, or filtered: only the prefixes listed."
                                           default: filtered
@@ -206,6 +315,39 @@ spec:
                                             type: string
                                           description: Prefixes of the router, as CIDRs.
                                       description: The prefixes that the neighbor gets.
+                                    nextHop:
+                                      type: object
+                                      properties:
+                                        ipv4:
+                                          type: string
+                                          description: For IPv4 prefixes.
+                                          format: ipv4
+                                        ipv6:
+                                          type: string
+                                          description: For IPv6 prefixes.
+                                          format: ipv6
+                                      description: The next hop that prefixes are sent with.
+                                    withAsPathPrepend:
+                                      type: array
+                                      items:
+                                        type: object
+                                        properties:
+                                          asPathPrepend:
+                                            type: integer
+                                            description: How often the local AS is prepended.
+                                            minimum: 1
+                                            maximum: 10
+                                          prefixes: &a6
+                                            type: array
+                                            items:
+                                              type: string
+                                            description: The prefixes, as CIDRs.
+                                            minItems: 1
+                                        description: A count and the prefixes that are sent with it.
+                                        required:
+                                          - asPathPrepend
+                                          - prefixes
+                                      description: Longer AS paths of prefixes.
                                     withCommunity:
                                       type: array
                                       items:
@@ -214,12 +356,7 @@ spec:
                                           community:
                                             type: string
                                             description: A:B, or large:A:B:C.
-                                          prefixes: &a1
-                                            type: array
-                                            items:
-                                              type: string
-                                            description: The prefixes, as CIDRs.
-                                            minItems: 1
+                                          prefixes: *a6
                                         description: A community and the prefixes that are sent with it.
                                       description: Communities of prefixes.
                                     withLocalPref:
@@ -231,7 +368,7 @@ spec:
                                             type: integer
                                             format: int32
                                             description: The local preference.
-                                          prefixes: *a1
+                                          prefixes: *a6
                                         description: A local preference and the prefixes that are sent with it.
                                       description: Local preferences of prefixes.
                                   description: What is sent to the neighbor.
@@ -241,7 +378,7 @@ spec:
                                     allowed:
                                       type: object
                                       properties:
-                                        mode: *a2
+                                        mode: *a7
                                         prefixes:
                                           type: array
                                           items:
@@ -280,6 +417,7 @@ spec:
                         required:
                           - asn
                       description: BGP routers.
+                      maxItems: 50
                   description: Configuration of BGP.
                 nodeSelector:
                   type: object
