@@ -106,13 +106,12 @@ test('gratuitous frames, to the byte', () => {
 })
 
 test('a host that sends from an announced address claims it, in requests and replies', () => {
-  const claim = (frame: Uint8Array, name = 'eth0') => claimedAddress(frame, frame.length, { ...eth0, name }, claims)
+  const claim = (frame: Uint8Array) => claimedAddress(frame, frame.length, claims)
   assert.equal(claim(gratuitousRequest), VIP)
   assert.equal(claim(gratuitousReply), VIP)
   assert.equal(claim(request), undefined)
   assert.equal(claim(patch(28, 0, 0, 0, 0)), undefined, 'a probe')
-  assert.equal(claim(patch(31, 0xf1)), undefined, '192.168.1.241 is announced on eth1 only')
-  assert.equal(claim(patch(28, 0xc0, 0xa8, 0x01, 0xf1), 'eth1'), ELSEWHERE)
+  assert.equal(claim(patch(28, 0xc0, 0xa8, 0x01, 0xf1)), ELSEWHERE, 'on whichever interface it is announced')
 })
 
 /** What `answer` does, written with the codecs. */

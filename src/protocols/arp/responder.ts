@@ -56,20 +56,14 @@ export function answer(
 }
 
 /**
- * The address announced on this interface that the sender of the frame claims as its own (RFC 5227 section 2.4). The
+ * The announced address that the sender of the frame claims as its own (RFC 5227 section 2.4). The
  * caller checks whether the sender is another interface of this node.
  */
-export function claimedAddress(
-  frame: Uint8Array,
-  length: number,
-  on: InterfaceIdentity,
-  addresses: AnnouncedAddresses,
-): number | undefined {
+export function claimedAddress(frame: Uint8Array, length: number, addresses: AnnouncedAddresses): number | undefined {
   const at = arpOffset(frame, length)
   if (at < 0) return undefined
   const sender = int32(frame, at + SENDER_IP)
-  const address = addresses.get(sender)
-  return address !== undefined && matches(address, on.name) ? sender : undefined
+  return addresses.has(sender) ? sender : undefined
 }
 
 /** Which address the sender of a reply says it has; undefined for other frames. */

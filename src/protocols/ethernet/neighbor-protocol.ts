@@ -14,13 +14,8 @@ export interface NeighborProtocol<K> {
   /** The reply to the last frame with the verdict 'answer', and the address that it requested. */
   readonly reply: Uint8Array
   readonly requested: K
-  /** The address announced on this interface that the sender of the frame claims as its own. */
-  claimed(
-    frame: Uint8Array,
-    length: number,
-    on: InterfaceIdentity,
-    addresses: ReadonlyMap<K, AnnouncedOn>,
-  ): K | undefined
+  /** The announced address that the sender of the frame claims as its own. */
+  claimed(frame: Uint8Array, length: number, addresses: ReadonlyMap<K, AnnouncedOn>): K | undefined
   /** For events; `ip` is the address that the frame requests, or claims. */
   describe(frame: Uint8Array, length: number, on: InterfaceIdentity, ip: 'requested' | 'claimed'): PacketDetails
   /** How many packets one gratuitous announcement has. */

@@ -34,14 +34,9 @@ export class NdpProtocol implements NeighborProtocol<bigint> {
     return 'answer'
   }
 
-  claimed(
-    frame: Uint8Array,
-    length: number,
-    on: InterfaceIdentity,
-    addresses: AnnouncedIpv6Addresses,
-  ): bigint | undefined {
+  claimed(frame: Uint8Array, length: number, addresses: AnnouncedIpv6Addresses): bigint | undefined {
     if (!mayClaim(frame, length)) return undefined
-    return claimedAddressNdp(frame.subarray(0, length), on, addresses)
+    return claimedAddressNdp(frame.subarray(0, length), addresses)
   }
 
   /** The target field holds the address that is requested or claimed. */

@@ -103,24 +103,23 @@ test('other frames, cut frames and damaged frames are dropped', () => {
   )
 })
 
-test('an advertisement of an announced address is a claim, on its interfaces', () => {
-  const claim = (target: bigint, name = 'eth0') =>
-    claimedAddressNdp(frame({ message: { kind: 'advertisement', target } }), { ...eth0, name }, claims)
+test('an advertisement of an announced address is a claim, on any interface', () => {
+  const claim = (target: bigint) => claimedAddressNdp(frame({ message: { kind: 'advertisement', target } }), claims)
   assert.equal(claim(VIP), VIP)
-  assert.equal(claim(ip('2001:db8::10')), undefined)
-  assert.equal(claim(ip('2001:db8::10'), 'eth1'), ip('2001:db8::10'))
-  assert.equal(claimedAddressNdp(frame(), eth0, claims), undefined, 'a solicitation claims nothing')
+  assert.equal(claim(ip('2001:db8::dead')), undefined)
+  assert.equal(claim(ip('2001:db8::10')), ip('2001:db8::10'))
+  assert.equal(claimedAddressNdp(frame(), claims), undefined, 'a solicitation claims nothing')
 })
 
 test('duplicate address detection for an announced address is a claim, and is answered', () => {
   const probe = (change: Change = {}) => frame({ source: '::', message: { linkLayer: undefined }, ...change })
-  const claimed = (bytes: Uint8Array) => new NdpProtocol().claimed(bytes, bytes.length, eth0, claims)
+  const claimed = (bytes: Uint8Array) => new NdpProtocol().claimed(bytes, bytes.length, claims)
   assert.equal(claimed(probe()), VIP)
   assert.equal(
     claimed(
       probe({
-        destination: solicitedNode(ip('2001:db8::10')),
-        message: { linkLayer: undefined, target: ip('2001:db8::10') },
+        destination: solicitedNode(ip('2001:db8::dead')),
+        message: { linkLayer: undefined, target: ip('2001:db8::dead') },
       }),
     ),
     undefined,
@@ -200,7 +199,7 @@ test('the fast path answers exactly as the responder does', () => {
         assert.deepEqual(protocol.reply, expected)
         assert.equal(protocol.requested, target)
       }
-      assert.equal(protocol.claimed(bytes, bytes.length, eth0, claims), claimedAddressNdp(bytes, eth0, claims))
+      assert.equal(protocol.claimed(bytes, bytes.length, claims), claimedAddressNdp(bytes, claims))
     }),
     { numRuns: 20_000 },
   )

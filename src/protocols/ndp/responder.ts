@@ -99,17 +99,12 @@ function advertisement(
   return encodeFrame({ destination: toMac, source: mac, etherType: ETHERTYPE_IPV6, payload })
 }
 
-/** The address announced on this interface that the sender advertises, or checks before it configures it. */
-export function claimedAddressNdp(
-  bytes: Uint8Array,
-  on: InterfaceIdentity,
-  addresses: AnnouncedIpv6Addresses,
-): bigint | undefined {
+/** The announced address that the sender advertises, or checks before it configures it. */
+export function claimedAddressNdp(bytes: Uint8Array, addresses: AnnouncedIpv6Addresses): bigint | undefined {
   const packet = readFrame(bytes)?.packet
   if (packet === undefined || !(packet.message.kind === 'advertisement' || isProbe(packet))) return undefined
   const { target } = packet.message
-  const address = addresses.get(target)
-  return address !== undefined && matches(address, on.name) ? target : undefined
+  return addresses.has(target) ? target : undefined
 }
 
 /** A solicitation of duplicate address detection (RFC 4862 section 5.4.3), valid by RFC 4861 section 7.1.1. */

@@ -132,7 +132,7 @@ export class NeighborResponder<K, L extends Link> {
       if (this.takeovers.receive(index, frame, length, isAnswered)) return
     if (isAnswered) this.#answer(on, frame, length)
     else this.#ignore(on, frame, length, verdict)
-    if (protocol.claimed(frame, length, on, this.#addresses) !== undefined) this.#reportConflict(frame, length, on)
+    if (protocol.claimed(frame, length, this.#addresses) !== undefined) this.#reportConflict(frame, length, on)
   }
 
   /** What was not answered since the last call, for each interface with such frames. */
