@@ -189,7 +189,7 @@ export const USER_ANNOTATIONS: readonly Annotation[] = [
     name: 'as-path-prepend',
     on: 'BGPAdvertisement',
     value: [0, 10],
-    help: 'Prepends the local AS this many more times, which makes the path less preferred.',
+    help: 'Prepends the local AS this many more times. `spec.asPathPrepend` does the same, and wins.',
   },
   { name: 'med', on: 'BGPAdvertisement', value: [0, 4_294_967_295], help: 'The MULTI_EXIT_DISC of the routes.' },
   {

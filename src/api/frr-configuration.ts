@@ -28,6 +28,8 @@ export interface FrrNeighbor {
     allowed?: { mode?: 'all' | 'filtered'; prefixes?: string[] }
     /** `A:B` or `large:A:B:C`. */
     withCommunity?: { community: string; prefixes: string[] }[]
+    /** Since frr-k8s 0.0.27. */
+    withAsPathPrepend?: { asPathPrepend: number; prefixes: string[] }[]
     withLocalPref?: { localPref: number; prefixes: string[] }[]
   }
   toReceive?: { allowed?: { mode?: 'all' | 'filtered'; prefixes?: { prefix: string; ge?: number; le?: number }[] } }

@@ -1,7 +1,7 @@
 /** From a Service to a route at a router, through the Pods of frr-k8s. */
 import assert from 'node:assert/strict'
 import { after, before, describe, test } from 'node:test'
-import { frrConfigurations, frrNodeStates } from '../../src/api/index.ts'
+import { bgpAdvertisements, frrConfigurations, frrNodeStates } from '../../src/api/index.ts'
 import { ip } from '../../src/lab/network.ts'
 import { BFD_MS, BGP_GUIDE, linkLocalOn } from '../e2e/bgp-router.ts'
 import { eventually } from '../e2e/eventually.ts'
@@ -86,6 +86,9 @@ async function portsAt(frr: Frr): Promise<Record<string, number>> {
   return Object.fromEntries(established.map(([name, { portForeign }]) => [name, portForeign]))
 }
 
+const PREPEND_FIELD = ['spec', 'bgp', 'routers/items', 'neighbors/items', 'toAdvertise', 'withAsPathPrepend']
+const setPrepend = (asPathPrepend: number | null) =>
+  kubectl('patch', 'bgpadvertisement', 'bgp', '--type=merge', '-p', JSON.stringify({ spec: { asPathPrepend } }))
 const events = () => kubectl('get', 'events', '-o', 'jsonpath={.items[*].message}')
 const vtysh = (command: string) =>
   kubectl('exec', 'daemonset/frr-k8s-daemon', '-c', 'frr', '--', 'vtysh', '-c', command)
@@ -119,6 +122,29 @@ describe('frr-k8s mode', () => {
     assert.match(await router.ask(`show bgp ipv4 unicast ${prefix}`), /Community: 64512:7/)
     await until(async () => /Status: up/.test(await vtysh('show bfd peers')), 'BFD to be up')
     assert.doesNotMatch(await kubectl('logs', 'daemonset/speaker'), /too old/)
+  })
+
+  const pathBecomes = (path: string) =>
+    until(async () => (await router.table('ipv4'))[prefix]?.[0]?.path === path, `the AS path ${path}`)
+
+  test('asPathPrepend lengthens the AS path at the router, and the webhook refuses a second value', async () => {
+    await setPrepend(3)
+    await pathBecomes('64512 64512 64512 64512')
+    assert.match((await metallbctl('explain', 'service', 'default/web')).stdout, /with AS path prepend 3/)
+    const second = { metadata: { name: 'second', namespace: NAMESPACE }, spec: { asPathPrepend: 2 } }
+    await assert.rejects(kube.create(bgpAdvertisements, second), /invalid as path prepend 2: as path prepend 3 was/)
+  })
+
+  test('with a CRD that lacks withAsPathPrepend the route stays, and an event names the field', async () => {
+    const path = ['/spec/versions/0/schema/openAPIV3Schema', ...PREPEND_FIELD].join('/properties/')
+    const patch = JSON.stringify([{ op: 'remove', path }])
+    await kubectl('patch', 'crd', 'frrconfigurations.frrk8s.metallb.io', '--type=json', '-p', patch)
+    await until(async () => !/withAsPathPrepend:/.test(await kubectl('get', 'frrconfigurations', '-o=yaml')), 'the CRD')
+    await kubectl('annotate', 'bgpadvertisement', 'bgp', 'metallb.io/as-path-prepend=1')
+    await setPrepend(null)
+    await until(async () => /lacks withAsPathPrepend/.test(await events()), 'the event')
+    await pathBecomes('64512')
+    await kubectl('annotate', 'bgpadvertisement', 'bgp', 'metallb.io/as-path-prepend-')
   })
 
   test('an unnumbered peer gets IPv6 routes too, and a VRF has a router of its own', async () => {

@@ -104,6 +104,15 @@ describe('BGP options and state', { skip }, () => {
     await waitFor(async () => (await used()) === 'node1,node2', 'the router to use both nodes again', 30_000)
   })
 
+  test('asPathPrepend lengthens the AS path at the router, and wins over the annotation', async () => {
+    const pathBecomes = (path: string) =>
+      waitFor(async () => (await frr.table('ipv4'))[PREFIX]?.every(one => one.path === path), `the AS path ${path}`)
+    await kubectl('annotate', 'bgpadvertisement', 'bgp', ...NAMESPACE, 'metallb.io/as-path-prepend=1')
+    await pathBecomes('64512 64512')
+    await kubectl('patch', 'bgpadvertisement', 'bgp', ...NAMESPACE, '--type=merge', '-p={"spec":{"asPathPrepend":2}}')
+    await pathBecomes('64512 64512 64512')
+  })
+
   test('a node with its own AS number has a session, and running-config shows the number', async () => {
     const established = async () => (await show('summary')).text.match(/192\.168\.10\.1 .* \d\d:\d\d:\d\d /g)?.length
     await waitFor(async () => (await established()) === 3, 'three sessions', 30_000)

@@ -15,8 +15,12 @@ const NETNS = `frr-mode-${process.pid}`
 const PEER = aPeer('ipv4', { connectMs: 1000, keepaliveMs: 3000, bfdProfile: FAST.name })
 const WEB = '203.0.113.7/32'
 
-async function scene(t: TestContext, root?: string): Promise<{ pod: FrrPod; router: Frr; speaker: FrrSpeaker }> {
-  const [pod, router] = [new FrrPod(undefined, root), frrRouter({ ...plain(NETNS), bfd: true })]
+async function scene(
+  t: TestContext,
+  root?: string,
+  asn = 64501,
+): Promise<{ pod: FrrPod; router: Frr; speaker: FrrSpeaker }> {
+  const [pod, router] = [new FrrPod(undefined, root), frrRouter({ ...plain(NETNS), asn, bfd: true })]
   t.after(async () => {
     await speaker.protocol.stop()
     await pod.stop()
@@ -25,11 +29,23 @@ async function scene(t: TestContext, root?: string): Promise<{ pod: FrrPod; rout
   const speaker = new FrrSpeaker(pod)
   await pod.start()
   await router.start()
-  speaker.follow([PEER])
+  speaker.follow([{ ...PEER, remoteAs: asn }])
   return { pod, router, speaker }
 }
 
 besideRouter('FRR mode', NETNS, () => {
+  for (const [asn, path] of [
+    [64501, '64500 64500 64500'],
+    [64500, ''],
+  ] as const)
+    test(`with prepend 2 a router in AS ${asn} has the AS path "${path}"`, async t => {
+      const { router, speaker } = await scene(t, undefined, asn)
+      await speaker.announceWith({ prepend: 2 }, 'web', WEB)
+      speaker.protocol.complete()
+      await has(router, 'ipv4', [WEB])
+      assert.equal((await router.table('ipv4'))[WEB]?.[0]?.path, path)
+    })
+
   for (const [release, root] of RELEASES) {
     test(`${release}: a Service is announced and withdrawn; its route takes no reload`, async t => {
       const { pod, router, speaker } = await scene(t, root)

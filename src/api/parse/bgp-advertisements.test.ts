@@ -28,8 +28,50 @@ const RACK = (rack: string) => `nodeSelectors: [{matchLabels: {rack: ${rack}}}]`
 const withOptions = (annotations: string) =>
   `${WEB}{kind: BGPAdvertisement, metadata: {name: a, annotations: {${annotations}}}, spec: {}}\n---\n`
 const tooMany = 'metadata.annotations[metallb.io/as-path-prepend] invalid number "11", must be from 0 to 10'
+const annotated = (name: string, times: number, spec = '') =>
+  adv(`${name}, annotations: {metallb.io/as-path-prepend: '${times}'}`, spec)
+const prepends =
+  (...expected: number[]) =>
+  (config: Config) =>
+    assert.deepEqual(
+      config.bgp!.advertisements.map(({ prepend }) => prepend),
+      expected,
+    )
+const prependConflict = (given: number, before: number) =>
+  `spec.asPathPrepend invalid as path prepend ${given}: as path prepend ${before} was already set for the ` +
+  'same type of BGP update. Check existing BGP advertisements with common pools and aggregation lengths'
 
 testExamples([
+  {
+    name: 'asPathPrepend wins over the annotation',
+    yaml: WEB + annotated('a', 5, 'asPathPrepend: 2'),
+    accepted: prepends(2),
+  },
+  {
+    name: 'two values of asPathPrepend for one update',
+    yaml: WEB + NODES + adv('a', 'asPathPrepend: 3') + adv('b', 'asPathPrepend: 2'),
+    refused: [prependConflict(2, 3)],
+  },
+  {
+    name: 'asPathPrepend and none for one update',
+    yaml: WEB + NODES + adv('a', 'asPathPrepend: 3') + adv('b', ''),
+    refused: [prependConflict(0, 3)],
+  },
+  {
+    name: 'two values of asPathPrepend for different peers',
+    yaml: WEB + NODES + adv('a', 'asPathPrepend: 3, peers: [x]') + adv('b', 'asPathPrepend: 2, peers: [z]'),
+    accepted: prepends(3, 2),
+  },
+  {
+    name: 'asPathPrepend beside an annotation of the same value',
+    yaml: WEB + NODES + adv('a', 'asPathPrepend: 3') + annotated('b', 3),
+    accepted: prepends(3, 3),
+  },
+  {
+    name: 'two prepend annotations may differ',
+    yaml: WEB + NODES + annotated('a', 3) + annotated('b', 2),
+    accepted: prepends(3, 2),
+  },
   {
     name: 'AS path prepend and MED',
     yaml: withOptions("metallb.io/as-path-prepend: '3', metallb.io/med: '50'"),

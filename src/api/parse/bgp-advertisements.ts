@@ -8,7 +8,7 @@ import {
   type Pool,
   parseCommunity,
 } from '../../core/config/index.ts'
-import { aggregationConflicts, localPreferencesConflict } from '../../core/config/rules/index.ts'
+import { aggregationConflicts, attributeConflict, attributesKey } from '../../core/config/rules/index.ts'
 import { excerpt } from '../../core/excerpt.ts'
 import type { Family } from '../../core/ip/index.ts'
 import { type BGPAdvertisementResource, bgpAdvertisementCrd } from '../bgp-advertisement.ts'
@@ -59,31 +59,33 @@ export function parseBgpAdvertisements(
     const pools = [...advertisement.pools].map(name => byName.get(name)!)
     for (const pool of pools) checkAggregation(advertisement, pool, on)
     if (advertisement.serviceSelectors.length > 0) continue // compared for each Service when it is announced
-    for (const earlier of preferringOtherwise(advertisement, attached))
-      checkLocalPreference(advertisement, advertisements[earlier]!, pools, on)
+    for (const earlier of withOtherAttributes(advertisement, attached))
+      checkAttributes(advertisement, advertisements[earlier]!, pools, on)
     attach(advertisement, index, attached)
   }
   return advertisements
 }
 
-/** For each pool and local preference: the indexes of the advertisements that apply. */
-type Attached = Map<string, Map<number, number[]>>
+/** For each pool and `attributesKey`: the indexes of the advertisements that apply. */
+type Attached = Map<string, Map<string, number[]>>
 
-/** The indexes of earlier advertisements that share a pool but have another local preference, in ascending order. */
-function preferringOtherwise({ pools, localPref = 0 }: BgpAdvertisement, attached: Attached): number[] {
+/** The indexes of earlier advertisements that share a pool but have other attributes, in ascending order. */
+function withOtherAttributes(advertisement: BgpAdvertisement, attached: Attached): number[] {
+  const own = attributesKey(advertisement)
   const found = new Set<number>()
-  for (const pool of pools)
-    for (const [preference, indexes] of attached.get(pool) ?? [])
-      if (preference !== localPref) for (const index of indexes) found.add(index)
+  for (const pool of advertisement.pools)
+    for (const [key, indexes] of attached.get(pool) ?? [])
+      if (key !== own) for (const index of indexes) found.add(index)
   return [...found].sort((a, b) => a - b)
 }
 
-function attach({ pools, localPref = 0 }: BgpAdvertisement, index: number, attached: Attached): void {
-  for (const pool of pools) {
-    const preferences = attached.get(pool) ?? new Map<number, number[]>()
-    attached.set(pool, preferences)
-    const indexes = preferences.get(localPref)
-    if (indexes === undefined) preferences.set(localPref, [index])
+function attach(advertisement: BgpAdvertisement, index: number, attached: Attached): void {
+  const key = attributesKey(advertisement)
+  for (const pool of advertisement.pools) {
+    const byKey = attached.get(pool) ?? new Map<string, number[]>()
+    attached.set(pool, byKey)
+    const indexes = byKey.get(key)
+    if (indexes === undefined) byKey.set(key, [index])
     else indexes.push(index)
   }
 }
@@ -93,7 +95,7 @@ function parseAdvertisement(
   { pools, nodes, aliases }: AdvertisementContext,
   on: ObjectReport,
 ): BgpAdvertisement {
-  const { communities = [], peers = [], serviceSelectors = [], localPref } = spec
+  const { communities = [], peers = [], serviceSelectors = [], localPref, asPathPrepend } = spec
   checkUnique(communities, 'spec.communities', 'community', on)
   checkUnique(peers, 'spec.peers', 'peers', on)
   const { nodeSelectors, poolNames } = checkAdvertisementSelectors(name, spec, pools, on)
@@ -107,6 +109,7 @@ function parseAdvertisement(
     aggregationLength: lengthsOf(name, spec, on),
     ...(localPref === undefined ? {} : { localPref }),
     ...parseAdvertisementOptions(annotations, on),
+    ...(asPathPrepend && { prepend: asPathPrepend, isPrependInSpec: true }),
     communities: communitiesOf(communities, aliases, on),
     serviceSelectors,
   }
@@ -171,25 +174,26 @@ function checkAggregation({ aggregationLength }: BgpAdvertisement, pool: Pool, o
   }
 }
 
-function checkLocalPreference(
+const ATTRIBUTE_NAMES = { localPref: 'local preference', asPathPrepend: 'as path prepend' } as const
+
+function checkAttributes(
   advertisement: BgpAdvertisement,
   earlier: BgpAdvertisement,
   pools: readonly Pool[],
   on: ObjectReport,
 ): void {
-  const [given, before] = [advertisement.localPref ?? 0, earlier.localPref ?? 0]
-  const shared = pools.find(
-    ({ name, ranges }) =>
-      earlier.pools.has(name) &&
-      localPreferencesConflict(advertisement, earlier, new Set(ranges.map(({ family }) => family))),
-  )
-  if (shared === undefined) return
-  const why = `local preference ${before} was already set for the same type of BGP update`
-  on.error({
-    path: 'spec.localPref',
-    message:
-      `invalid local preference ${given}: ${why}. ` +
-      'Check existing BGP advertisements with common pools and aggregation lengths',
-    hint: `BGPAdvertisement ${earlier.name} announces pool ${shared.name} too`,
-  })
+  for (const { name, ranges } of pools) {
+    if (!earlier.pools.has(name)) continue
+    const conflict = attributeConflict(advertisement, earlier, new Set(ranges.map(({ family }) => family)))
+    if (conflict === undefined) continue
+    const [given, before] = conflict.values.map(value => `${ATTRIBUTE_NAMES[conflict.field]} ${value}`)
+    on.error({
+      path: `spec.${conflict.field}`,
+      message:
+        `invalid ${given}: ${before} was already set for the same type of BGP update. ` +
+        'Check existing BGP advertisements with common pools and aggregation lengths',
+      hint: `BGPAdvertisement ${earlier.name} announces pool ${name} too`,
+    })
+    return
+  }
 }

@@ -4,7 +4,7 @@ import type { BGPPeerResource } from '../bgp-peer.ts'
 import { type Report, reportOn } from './objects.ts'
 
 const PEER_ANNOTATIONS = ['passive', 'bgp-role', 'long-lived-graceful-restart', 'add-path']
-const ADVERTISEMENT_ANNOTATIONS = ['as-path-prepend', 'med', 'link-bandwidth']
+const ADVERTISEMENT_ANNOTATIONS = ['med', 'link-bandwidth']
 /** Settings that protect a session. A peer with one of them gets no session. */
 const PROTECTION_ANNOTATIONS = ['ttl-security', 'tcp-ao-secret']
 

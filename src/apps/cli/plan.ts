@@ -1,6 +1,7 @@
 /** `metallbctl plan`: predicts addresses and announcements from files or a cluster, before and after a change. */
 
 import { print, printError, style, table } from '../../adapters/system/terminal.ts'
+import { prependText } from '../../core/announcement/index.ts'
 import { formatProblem, formatWithHint, type Problem } from '../../core/config/index.ts'
 import { formatReason } from '../../core/reason.ts'
 import { Failed } from '../../inspect/failed.ts'
@@ -91,7 +92,7 @@ function serviceLines({ namespace, name, addresses, pool, reasons, announcements
   const from = pool === null ? '' : ` from pool ${pool}`
   const announced = announcements.map(one =>
     one.protocol === 'bgp'
-      ? `  bgp: node ${one.node} announces ${one.prefix} to ${one.peers.join(', ')}` +
+      ? `  bgp: node ${one.node} announces ${one.prefix}${prependText(one.prepend)} to ${one.peers.join(', ')}` +
         (one.drained ? ', as the last choice' : '')
       : `  layer2: node ${one.node} answers for ${one.address}${one.drained ? ', although it is drained' : ''}`,
   )

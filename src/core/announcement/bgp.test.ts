@@ -92,6 +92,18 @@ test('the message of a conflict', () => {
   assert.equal(reasons()[0].message, "advertisements 'A' and 'B' have conflicting LOCAL_PREF (100 vs 200)")
 })
 
+test('advertisements that select the Service conflict in asPathPrepend too', () => {
+  const bgp = [aBgpAdvertisement({ prepend: 3, isPrependInSpec: true }), aBgpAdvertisement({ name: 'B' })]
+  const [{ message, field }] = decide({ bgp }).reasons()
+  assert.equal(message, "advertisements 'A' and 'B' have conflicting as-path prepend (3 vs 0)")
+  assert.equal(field, 'spec.asPathPrepend')
+})
+
+test('the reason to announce names the prepend', () => {
+  const [{ message }] = decide({ bgp: [aBgpAdvertisement({ prepend: 3 })] }).reasons()
+  assert.equal(message, 'announces 203.0.113.7/32 with AS path prepend 3')
+})
+
 test('preferences for different peers do not conflict', () => {
   const bgp = [
     aBgpAdvertisement({ localPref: 100, peers: new Set(['tor-a']) }),

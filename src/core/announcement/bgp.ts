@@ -1,6 +1,6 @@
 /** Whether a node announces a Service by BGP, and which prefixes to which peers. */
 import { type BgpAdvertisement, type Community, formatCommunity, type Pool } from '../config/index.ts'
-import { localPreferencesConflict } from '../config/rules/index.ts'
+import { attributeConflict } from '../config/rules/index.ts'
 import { type Address, formatPrefix, prefixOf } from '../ip/index.ts'
 import { selects } from '../labels.ts'
 import type { Reason, ReasonCode } from '../reason.ts'
@@ -118,18 +118,21 @@ function skipped(
   return selected.every(isLabelled) ? skippedByLabel(selected, node) : []
 }
 
-/** One prefix cannot have two preferences for one peer. */
+const ATTRIBUTE_NAMES = { localPref: 'LOCAL_PREF', asPathPrepend: 'as-path prepend' } as const
+
+/** One prefix cannot have two values of an attribute for one peer. */
 function conflictOf(ads: readonly BgpAdvertisement[], { ranges }: Pool): Reason | undefined {
   const families = new Set(ranges.map(({ family }) => family))
   for (const [index, a] of ads.entries())
     for (const b of ads.slice(index + 1)) {
-      if (!localPreferencesConflict(a, b, families)) continue
-      const values = `${a.localPref ?? 0} vs ${b.localPref ?? 0}`
+      const conflict = attributeConflict(a, b, families)
+      if (conflict === undefined) continue
+      const what = `${ATTRIBUTE_NAMES[conflict.field]} (${conflict.values.join(' vs ')})`
       return {
         code: 'conflictingAdvertisements',
-        message: `advertisements '${a.name}' and '${b.name}' have conflicting LOCAL_PREF (${values})`,
+        message: `advertisements '${a.name}' and '${b.name}' have conflicting ${what}`,
         object: { kind: 'BGPAdvertisement', name: b.name },
-        field: 'spec.localPref',
+        field: `spec.${conflict.field}`,
       }
     }
   return undefined
@@ -173,8 +176,13 @@ function countOf({ family }: Address, behind: readonly Endpoint[]): number {
 }
 
 function announces(routes: readonly ServiceRoute[]): Reason {
-  const prefixes = [...new Set(routes.map(({ prefix }) => formatPrefix(prefix)))]
+  const prefixes = [...new Set(routes.map(({ prefix, prepend }) => formatPrefix(prefix) + prependText(prepend)))]
   return { code: 'owner', message: `announces ${prefixes.join(' and ')}` }
+}
+
+/** Follows the prefix in a sentence. */
+export function prependText(prepend: number | undefined): string {
+  return prepend ? ` with AS path prepend ${prepend}` : ''
 }
 
 /** Equal for equal routes only. */

@@ -72,6 +72,16 @@ export function familiesOf({ endpoint, dualStackAddressFamily }: ConfiguredPeer)
   return [endpoint.address.family]
 }
 
+/** Whether the peer is in another AS than `myAsn`. Only then can FRR replace the AS of the session. */
+export function isExternal({ remoteAs, myAsn }: Peer): boolean {
+  return remoteAs !== 'internal' && remoteAs !== myAsn
+}
+
+/** A peer that finds its own AS in a path drops the route as a loop: RFC 4271 section 9.1.2. */
+export function acceptsPrepend(peer: Peer): boolean {
+  return isExternal(peer) && peer.remoteAs !== peer.localAsn
+}
+
 /** Absent fields use the default of the implementation. */
 export interface BfdProfile {
   readonly name: string
@@ -99,6 +109,8 @@ export interface BgpAdvertisement {
   readonly localPref?: number
   /** How often the AS is repeated in the path, 1 to 10. Absent: not repeated. */
   readonly prepend?: number
+  /** `prepend` comes from `spec.asPathPrepend`, not from the annotation. */
+  readonly isPrependInSpec?: true
   /** Absent: not sent. */
   readonly med?: number
   /** Bytes per second for each endpoint, sent as link bandwidth. Absent: not sent. */

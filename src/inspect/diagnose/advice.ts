@@ -32,7 +32,10 @@ const ADVICE: Readonly<Record<string, Advice>> = {
   announceFailed: INTERFACES,
   announceSkipped: LABEL,
   apiServerLost: ['node', 'let the speaker reach the API server again'],
-  conflictingAdvertisements: ['advertisement', 'give the BGPAdvertisements the same localPref, or different peers'],
+  conflictingAdvertisements: [
+    'advertisement',
+    'give the BGPAdvertisements the same localPref and asPathPrepend, or different peers',
+  ],
   electionLost: EXPLAIN,
   endpointNotForwarded: EXPLAIN,
   heldDown: EXPLAIN,

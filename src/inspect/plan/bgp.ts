@@ -13,6 +13,7 @@ export interface BgpAnnouncement {
   /** BGPPeers, sorted by name. */
   readonly peers: readonly string[]
   readonly advertisement: string
+  readonly prepend?: number
   /** The peers are asked to prefer other nodes (RFC 8326). */
   readonly drained?: true
 }
@@ -41,9 +42,9 @@ function planAddress(admitted: Admitted, address: Address, node: string, state: 
   const drained = routes.length > 0 && reasons().some(({ code }) => code === 'nodeDrained')
   const announcements = routes.flatMap(route => {
     const peers = (state.config.bgp?.peers ?? []).filter(peer => reaches(route, peer)).map(({ name }) => name)
-    const { prefix, advertisement } = route
+    const { prefix, advertisement, prepend } = route
     const announcement = { node, address, prefix: formatPrefix(prefix), peers: peers.sort(), advertisement }
-    return peers.length === 0 ? [] : [{ ...announcement, ...(drained && { drained }) }]
+    return peers.length === 0 ? [] : [{ ...announcement, ...(prepend && { prepend }), ...(drained && { drained }) }]
   })
   return { announcements, warnings }
 }

@@ -8,7 +8,7 @@ export interface PlannedChange {
   readonly what: 'addresses' | 'layer2' | 'bgp'
   /** `gains`: had none before. `loses`: has none afterwards. `moves`: has others. */
   readonly kind: 'gains' | 'loses' | 'moves'
-  /** Addresses, or `address@node` (BGP: `prefix@node`, with ` drained` if peers are asked to prefer others), sorted. */
+  /** Addresses, or `address@node` (BGP: `prefix@node`, then ` prepend N` and ` drained` if they apply), sorted. */
   readonly before: readonly string[]
   readonly after: readonly string[]
 }
@@ -48,5 +48,6 @@ function placeOf(announcement: PlannedAnnouncement): string {
   const { node } = announcement
   // A drained node that keeps its layer 2 address changes nothing for clients.
   if (announcement.protocol === 'layer2') return `${announcement.address}@${node}`
-  return `${announcement.prefix}@${node}${announcement.drained ? ' drained' : ''}`
+  const { prefix, prepend, drained } = announcement
+  return `${prefix}@${node}${prepend ? ` prepend ${prepend}` : ''}${drained ? ' drained' : ''}`
 }

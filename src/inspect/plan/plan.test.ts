@@ -147,6 +147,12 @@ test('with --drain-cordoned a cordoned node is drained, and the change shows tha
   assert.deepEqual(comparePlans(now, without), [], 'without the flag a cordon has no effect')
 })
 
+test('a new asPathPrepend is a change', () => {
+  const now = planned([...bgp, nodes[1]!]).services
+  const then = planned([...bgp.with(1, ours('BGPAdvertisement', 'bgp', { asPathPrepend: 2 })), nodes[1]!]).services
+  assert.deepEqual(comparePlans(now, then)[0]?.after, ['10.0.0.0/32@n2 prepend 2'])
+})
+
 test('a layer 2 address leaves a drained node, and is marked if it cannot', () => {
   const rest = [pool(['10.0.0.0/24']), ours('L2Advertisement', 'l2', {}), ...bgp.slice(3)]
   const drained = (name: string) => object('v1', 'Node', name, {}, { labels: { 'metallb.io/drain': '' } })

@@ -28,6 +28,8 @@ export type PlannedAnnouncement =
       prefix: string
       peers: readonly string[]
       advertisement: string
+      /** How many more times the local AS is in the path for external peers. */
+      prepend?: number
       /** The peers are asked to prefer other nodes. */
       drained?: true
     }

@@ -116,6 +116,7 @@ const AD_FIELDS: { readonly [field in keyof Required<BgpAdvertisement>]: readonl
     [{ localPref: 100 }, 'nothing'], // the default
   ],
   prepend: [[{ prepend: 2 }, 'sent again', 'nothing']],
+  isPrependInSpec: [[{ isPrependInSpec: true }, 'nothing']],
   med: [[{ med: 0 }, 'sent again']],
   bandwidthPerEndpoint: [[{ bandwidthPerEndpoint: 1000 }, 'sent again']],
   communities: [[{ communities: [{ kind: 'standard', parts: [64500, 7] }] }, 'sent again']],

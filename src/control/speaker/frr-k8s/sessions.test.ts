@@ -472,3 +472,32 @@ test('an older frr-k8s that drops a field causes one warning, which names the fi
   const older = withOtherCrd(neighbor => Object.assign(neighbor, { sourceaddress: undefined }))
   assert.deepEqual(await warningsAfterTwoWrites(older), [['sourceaddress']])
 })
+
+for (const [remoteAs, expected] of [
+  [64501, [{ asPathPrepend: 2, prefixes: ['203.0.113.7/32'] }]],
+  [64500, undefined],
+] as const)
+  test(`AS 64500 is ${expected ? '' : 'not '}prepended for a peer in AS ${remoteAs}`, async () => {
+    const setup = new Setup()
+    await setup.announce('default/web', '203.0.113.7/32', { prepend: 2 })
+    await setup.announce('default/other', '203.0.113.8/32')
+    await setup.begin(aBgpPeer({ remoteAs }))
+    assert.deepEqual(setup.neighbor?.toAdvertise?.withAsPathPrepend, expected)
+  })
+
+test('an frr-k8s without withAsPathPrepend gets the route and an event, and the prepend after its upgrade', async () => {
+  let isOld = true
+  const kube = withOtherCrd(({ toAdvertise }) => isOld && delete toAdvertise?.withAsPathPrepend)
+  const setup = new Setup({ kube })
+  const shown = () => setup.sessions.state()[0]!.routes!.map(({ prefix, prepend }) => [prefix, prepend])
+  await setup.announce('default/web', '203.0.113.7/32', { prepend: 2 })
+  await setup.begin(aBgpPeer())
+  assert.deepEqual(setup.neighbor?.toAdvertise, { allowed: { mode: 'filtered', prefixes: ['203.0.113.7/32'] } })
+  assert.deepEqual(shown(), [['203.0.113.7/32', undefined]])
+  assert.match(setup.recorder.events.join(), /^Warning frrFieldsDropped .*withAsPathPrepend/)
+
+  isOld = false
+  setup.clock.advance(300_000)
+  await settle()
+  assert.deepEqual([shown(), setup.writes.length], [[['203.0.113.7/32', 2]], 2])
+})

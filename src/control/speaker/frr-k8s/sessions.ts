@@ -3,7 +3,7 @@
  */
 
 import { type FRRConfigurationResource, frrConfigurations, type NodeResource } from '../../../api/index.ts'
-import { familiesOf, type Peer, routerOf } from '../../../core/config/index.ts'
+import { acceptsPrepend, familiesOf, type Peer, routerOf } from '../../../core/config/index.ts'
 import { formatPrefix, type Prefix, parsePrefix } from '../../../core/ip/index.ts'
 import { Listeners } from '../../../core/listeners.ts'
 import { apiVersionOf, type OwnerReference } from '../../../core/object.ts'
@@ -92,6 +92,10 @@ export class FrrK8sSessions implements BgpBackend, Task {
       log,
       ref: { name: configurationName(node), namespace: frrNamespace },
       desired: () => this.#desired(),
+      onDropped: fields => {
+        const message = `Node "${node}": the CRD of frr-k8s lacks ${fields.join(', ')}: upgrade frr-k8s`
+        options.recorder.event(targetOf(options), 'Warning', 'frrFieldsDropped', message)
+      },
       onResult: error => {
         if (error === undefined) this.#written = this.#writing
         this.#unwritten = error && `the FRRConfiguration cannot be written: ${error.message}`
@@ -176,10 +180,11 @@ export class FrrK8sSessions implements BgpBackend, Task {
   state(): NeighborState[] {
     const states = this.#peers.peers.map((peer): NeighborState => {
       const { state, bfd, why, cause } = this.#sessionWith(peer)
+      const prepends = acceptsPrepend(peer) && !this.#writer.dropped.includes('withAsPathPrepend')
       const routes = [...this.#options.routes.routesFor(peer.name)].map(({ prefix, attributes }) => {
-        const { communities, localPref } = attributes // the others have no field in an FRRConfiguration
-        const written = { prefix, attributes: { communities, ...(localPref && { localPref }) } }
-        return routeState(written, this.#whyNot(peer, prefix))
+        const { communities, localPref, prepend } = attributes // the others have no field in an FRRConfiguration
+        const written = { communities, ...(localPref && { localPref }), ...(prepends && prepend && { prepend }) }
+        return routeState({ prefix, attributes: written }, this.#whyNot(peer, prefix))
       })
       const profile = this.#peers.bfdProfiles.find(({ name }) => name === peer.bfdProfile)
       return {
@@ -267,7 +272,7 @@ export class FrrK8sSessions implements BgpBackend, Task {
   }
 
   #reportProblem(problem: string | undefined): void {
-    const { log, recorder, node, frrNamespace: namespace } = this.#options
+    const { log, recorder, node } = this.#options
     if (problem === undefined) {
       log.info({ op: 'frr-k8s', event: 'configurationAccepted', msg: 'frr-k8s uses the configuration again' })
       return
@@ -277,12 +282,15 @@ export class FrrK8sSessions implements BgpBackend, Task {
       error: problem,
       msg: 'frr-k8s does not use the new configuration and keeps the last good one',
     })
-    const apiVersion = apiVersionOf(frrConfigurations)
-    const targets: EventTarget[] = [{ apiVersion, kind: 'FRRConfiguration', namespace, name: configurationName(node) }]
     const named = this.#peers.peers.filter(peer => isNamedIn(problem, peer))
-    for (const target of [...targets, ...named.map(peer => this.#reporter.targetOf(peer))])
+    for (const target of [targetOf(this.#options), ...named.map(peer => this.#reporter.targetOf(peer))])
       recorder.event(target, 'Warning', 'frrConfigurationRefused', `Node "${node}": ${problem}`)
   }
+}
+
+function targetOf({ node, frrNamespace: namespace }: FrrK8sOptions): EventTarget {
+  const apiVersion = apiVersionOf(frrConfigurations)
+  return { apiVersion, kind: 'FRRConfiguration', namespace, name: configurationName(node) }
 }
 
 /** A peer whose protection frr-k8s does not support gets no session, rather than an unprotected one. */

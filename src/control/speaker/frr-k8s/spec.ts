@@ -1,11 +1,13 @@
 /** The FRRConfiguration of a node: its peers, and which of them gets which routes. */
 import type { FRRConfigurationResource, FrrBfdProfile, FrrNeighbor, FrrRouter } from '../../../api/index.ts'
 import {
+  acceptsPrepend,
   type BfdProfile,
   type Community,
   familiesOf,
   formatCommunity,
   formatDuration,
+  isExternal,
   type Peer,
 } from '../../../core/config/index.ts'
 import { formatAddress, formatPrefix } from '../../../core/ip/index.ts'
@@ -84,7 +86,7 @@ function neighborOf(peer: Peer, advertised: readonly Route[], { secretsByName }:
     disableMP: peer.disableMP,
     ...(reference === undefined && password !== undefined && { password }),
     passwordSecret: reference ?? {},
-    toAdvertise: advertiseOf(advertised),
+    toAdvertise: advertiseOf(peer, advertised),
     toReceive: { allowed: { mode: 'filtered' } },
   }
 }
@@ -93,14 +95,10 @@ function endpointOf({ endpoint }: Peer): Pick<FrrNeighbor, 'address' | 'interfac
   return 'interface' in endpoint ? { interface: endpoint.interface } : { address: formatAddress(endpoint.address) }
 }
 
-/** The AS of a session can only be replaced towards another AS. */
-export function isExternal({ remoteAs, myAsn }: Peer): boolean {
-  return remoteAs !== 'internal' && remoteAs !== myAsn
-}
-
-function advertiseOf(advertised: readonly Route[]): NonNullable<FrrNeighbor['toAdvertise']> {
+function advertiseOf(peer: Peer, advertised: readonly Route[]): NonNullable<FrrNeighbor['toAdvertise']> {
   const byCommunity = new Map<string, string[]>()
   const byLocalPref = new Map<number, string[]>()
+  const byPrepend = new Map<number, string[]>()
   const put = <Key>(map: Map<Key, string[]>, key: Key, prefix: string) => {
     const prefixes = map.get(key)
     if (prefixes === undefined) map.set(key, [prefix])
@@ -108,12 +106,14 @@ function advertiseOf(advertised: readonly Route[]): NonNullable<FrrNeighbor['toA
   }
   const routes = advertised.map(({ prefix, attributes }) => ({ prefix: formatPrefix(prefix), ...attributes }))
   routes.sort((a, b) => (a.prefix < b.prefix ? -1 : 1))
-  for (const { prefix, communities, localPref } of routes) {
+  for (const { prefix, communities, localPref, prepend } of routes) {
     for (const community of communities) put(byCommunity, communityText(community), prefix)
     if (localPref) put(byLocalPref, localPref, prefix) // upstream's FRR modes treat 0 as not set
+    if (prepend && acceptsPrepend(peer)) put(byPrepend, prepend, prefix)
   }
   const withCommunity = [...byCommunity].sort(([a], [b]) => (a < b ? -1 : 1))
   const withLocalPref = [...byLocalPref].sort(([a], [b]) => a - b)
+  const withPrepend = [...byPrepend].sort(([a], [b]) => a - b)
   return {
     allowed: { mode: 'filtered', ...(routes.length > 0 && { prefixes: routes.map(({ prefix }) => prefix) }) },
     ...(withCommunity.length > 0 && {
@@ -121,6 +121,9 @@ function advertiseOf(advertised: readonly Route[]): NonNullable<FrrNeighbor['toA
     }),
     ...(withLocalPref.length > 0 && {
       withLocalPref: withLocalPref.map(([localPref, prefixes]) => ({ localPref, prefixes })),
+    }),
+    ...(withPrepend.length > 0 && {
+      withAsPathPrepend: withPrepend.map(([asPathPrepend, prefixes]) => ({ asPathPrepend, prefixes })),
     }),
   }
 }

@@ -2,6 +2,7 @@
 import { type FRRConfigurationResource, frrConfigurations } from '../../../api/index.ts'
 import type { ObjectRef, OwnerReference } from '../../../core/object.ts'
 import { type Clock, type Informer, type KubeApi, KubeError, type Logger, type Task } from '../../../ports/index.ts'
+import { Alarm } from '../../shared/alarm.ts'
 import { WorkQueue } from '../../shared/queue.ts'
 import { canonical } from './same.ts'
 import type { FrrSpec } from './spec.ts'
@@ -13,6 +14,8 @@ import type { FrrSpec } from './spec.ts'
 const GATHER_MS = 1000
 /** Short, so that the write follows soon after an outage of the API server, however long it was. */
 const LONGEST_BACKOFF_MS = 5000
+/** Dropped fields are written again after this time, because frr-k8s may have been upgraded. */
+const REWRITE_MS = 300_000
 
 const KEY = 'configuration'
 
@@ -33,12 +36,15 @@ export interface WriterOptions {
   readonly desired: () => Desired | undefined
   /** Called without an error when the object is as desired, and with one when it could not be written. */
   readonly onResult: (error?: KubeError) => void
+  /** Called when the API server begins to drop a field, because the CRD lacks it. */
+  readonly onDropped: (fields: readonly string[]) => void
 }
 
 export class ConfigurationWriter implements Task {
   readonly name = 'FRRConfiguration'
   readonly #options: WriterOptions
   readonly #queue: WorkQueue
+  readonly #rewrite: Alarm
   #writtenAt = Number.NEGATIVE_INFINITY
   /**
    * Our last write, as sent and as the API server answered: an older frr-k8s drops fields, a newer one adds defaults.
@@ -46,8 +52,7 @@ export class ConfigurationWriter implements Task {
   #last: { readonly sent: string; readonly kept: string } | undefined
   /** The answer to our last write, until the cache has it. */
   #ahead: FRRConfigurationResource | undefined
-  /** The fields that a warning has named. */
-  readonly #dropped = new Set<string>()
+  #dropped: readonly string[] = []
   #events = 0
   #unsubscribe = () => {}
 
@@ -56,6 +61,15 @@ export class ConfigurationWriter implements Task {
     const { clock, log } = options
     const backoffMs = (failures: number) => Math.min(LONGEST_BACKOFF_MS, 100 * 2 ** failures)
     this.#queue = new WorkQueue({ name: this.name, clock, log, backoffMs, handle: () => this.#sync() })
+    this.#rewrite = new Alarm(clock, () => {
+      this.#last = undefined
+      this.#queue.add(KEY)
+    })
+  }
+
+  /** The fields that the API server dropped from the last write. */
+  get dropped(): readonly string[] {
+    return this.#dropped
   }
 
   start(): void {
@@ -72,6 +86,7 @@ export class ConfigurationWriter implements Task {
   async stop(): Promise<void> {
     this.#unsubscribe()
     await this.#queue.stop()
+    this.#rewrite.set(undefined)
   }
 
   ready(): true {
@@ -120,16 +135,20 @@ export class ConfigurationWriter implements Task {
     const isChanged = answer.metadata.resourceVersion !== current?.metadata.resourceVersion
     if (isChanged && this.#events === events) this.#ahead = answer
     this.#last = { sent, kept: canonical(answer.spec) }
-    this.#warnOfDropped(missingFields(spec, answer.spec))
+    this.#noteDropped(missingFields(spec, answer.spec))
     log.info({ op: 'frr-k8s', event: 'configurationWritten', msg: 'wrote the FRRConfiguration of this node' })
   }
 
   /** Only fields that the API server dropped are a problem. Those that it added are defaults. */
-  #warnOfDropped(fields: readonly string[]): void {
-    if (fields.every(field => this.#dropped.has(field))) return
-    for (const field of fields) this.#dropped.add(field)
+  #noteDropped(fields: readonly string[]): void {
+    const { clock, log, onDropped } = this.#options
+    const isKnown = fields.every(field => this.#dropped.includes(field))
+    this.#dropped = fields
+    this.#rewrite.set(fields.length > 0 ? clock.monotonic() + REWRITE_MS : undefined)
+    if (isKnown) return
     const msg = 'the installed CRD of FRRConfiguration lacks fields that are written: frr-k8s may be too old'
-    this.#options.log.warn({ op: 'frr-k8s', fields, msg })
+    log.warn({ op: 'frr-k8s', fields, msg })
+    onDropped(fields)
   }
 
   #isSame({ spec }: FRRConfigurationResource, sent: string): boolean {

@@ -2,7 +2,7 @@
  * Which prefixes a neighbor gets, and with which attributes: its prefix lists and route maps. Routes from the neighbor
  * are refused.
  */
-import { type Community, familiesOf, type Peer } from '../../../core/config/index.ts'
+import { acceptsPrepend, type Community, familiesOf, type Peer } from '../../../core/config/index.ts'
 import { type Family, formatPrefix } from '../../../core/ip/index.ts'
 import type { Route } from '../../../protocols/bgp/index.ts'
 import { type Block, plain } from './block.ts'
@@ -75,7 +75,7 @@ function markedBy(peer: Peer, routes: readonly Route[]): Marked[] {
 /** What the list of its prefixes is called, for `ip` or `ipv6`, and the command that sets the attribute. */
 type Mark = readonly [name: (family: string) => string, set: string]
 
-function marksOf({ myAsn, localAsn }: Peer, attributes: Route['attributes']): Mark[] {
+function marksOf(peer: Peer, attributes: Route['attributes']): Mark[] {
   const { localPref, med, prepend, linkBandwidth, communities } = attributes
   const marks: Mark[] = communities.map(communityMark)
   if (localPref !== undefined)
@@ -85,8 +85,8 @@ function marksOf({ myAsn, localAsn }: Peer, attributes: Route['attributes']): Ma
     const megabits = Math.min(MOST_MEGABITS, Math.max(1, Math.round((linkBandwidth * 8) / 1e6)))
     marks.push([family => `${megabits}-${family}-bandwidth`, `set extcommunity bandwidth ${megabits}`])
   }
-  if (prepend) {
-    const path = Array(prepend).fill(localAsn ?? myAsn)
+  if (prepend && acceptsPrepend(peer)) {
+    const path = Array(prepend).fill(peer.localAsn ?? peer.myAsn)
     marks.push([family => `${prepend}-${family}-prepend`, `set as-path prepend ${path.join(' ')}`])
   }
   return marks

@@ -1,5 +1,5 @@
 /** The lines of a BGPPeer in `router bgp`. */
-import { familiesOf, keyProblem, type Peer } from '../../../core/config/index.ts'
+import { familiesOf, isExternal, keyProblem, type Peer } from '../../../core/config/index.ts'
 import { type Family, formatAddress } from '../../../core/ip/index.ts'
 import { type Block, plain } from './block.ts'
 
@@ -76,10 +76,6 @@ export function addressFamily(family: Family, lines: readonly string[]): Block {
 function needsConnectedCheckOff(peer: Peer): boolean {
   const { endpoint, ebgpMultiHop } = peer
   return 'address' in endpoint && endpoint.address.family === 'ipv6' && !ebgpMultiHop && isExternal(peer)
-}
-
-function isExternal({ remoteAs, myAsn }: Peer): boolean {
-  return remoteAs === 'external' || (typeof remoteAs === 'number' && remoteAs !== myAsn)
 }
 
 function seconds(ms: number): number {

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { localPreferencesConflict, type Preferring } from './local-preference.ts'
+import { attributeConflict, type Preferring } from './attribute-conflicts.ts'
 
 const FIRST: Preferring = {
   localPref: 100,
@@ -8,7 +8,7 @@ const FIRST: Preferring = {
   peers: new Set(['router-1', 'router-2']),
   nodes: new Set(['a', 'b']),
 }
-const conflict = (a: Preferring, b: Preferring) => localPreferencesConflict(a, b, new Set(['ipv4', 'ipv6']))
+const conflict = (a: Preferring, b: Preferring) => attributeConflict(a, b, new Set(['ipv4', 'ipv6'])) !== undefined
 
 const cases: [name: string, second: Partial<Preferring>, conflicts: boolean][] = [
   ['another preference', {}, true],
