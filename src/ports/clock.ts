@@ -11,6 +11,8 @@ export interface Clock {
   monotonic(): number
   /** Runs the callback once after `ms` milliseconds, never synchronously. */
   after(ms: number, callback: () => void): Timer
+  /** Runs the callback when the event loop has read pending input. Absent in simulations, where work takes no time. */
+  nextTurn?(callback: () => void): void
 }
 
 export function sleep(clock: Clock, ms: number): Promise<void> {

@@ -4,6 +4,7 @@ import type { Clock } from '../../ports/index.ts'
 export const systemClock: Clock = {
   now: () => Date.now(),
   monotonic: () => performance.now(),
+  nextTurn: callback => void setImmediate(callback),
   after: (ms, callback) => {
     const timer = setTimeout(callback, Math.max(0, ms)) // Node warns about negative times
     return { cancel: () => clearTimeout(timer) }

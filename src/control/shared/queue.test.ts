@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { systemClock } from '../../adapters/system/clock.ts'
 import { silent } from '../../ports/index.ts'
 import { FakeClock } from '../../testing/fake-clock.ts'
 import { WorkQueue, type WorkQueueOptions } from './queue.ts'
@@ -101,4 +102,22 @@ test('stop waits for running keys and drops the others', async () => {
   queue.add('c')
   assert.deepEqual(seen, ['a'])
   assert.equal(clock.armed, 0)
+})
+
+test('after a long run the queue lets timers and events through, and merges what they add', async () => {
+  let workedMs = 0
+  const clock = { ...systemClock, monotonic: () => workedMs }
+  const handle = async () => {
+    workedMs += 300
+    return 'done' as const
+  }
+  const queue = new WorkQueue({ name: 'test', clock, log: silent, handle })
+  queue.start()
+  for (let event = 0; event < 500; event++) {
+    queue.add('everything')
+    await Promise.resolve()
+  }
+  assert.equal(workedMs, 300)
+  await queue.whenIdle()
+  assert.equal(workedMs, 600)
 })

@@ -12,6 +12,9 @@ export interface WorkQueueOptions {
   readonly backoffMs?: (failures: number) => number
 }
 
+/** No further key is started after this time in one turn of the event loop. */
+const MAX_TURN_MS = 10
+
 /** Starts at 5 ms and doubles, as upstream. The limit is 30 s, so that a repaired fault is noticed soon. */
 function defaultBackoffMs(failures: number): number {
   return Math.min(30_000, 5 * 2 ** (failures - 1))
@@ -20,6 +23,9 @@ function defaultBackoffMs(failures: number): number {
 /**
  * A queue of keys to process. A key is in the queue at most once. A key added while it is processed is processed again
  * afterwards. A failed key returns after a delay, or at once if it is added again.
+ *
+ * Promises alone never return to the event loop. So a busy queue waits for its next turn: meanwhile the process
+ * answers probes and reads further events, whose keys are merged.
  */
 export class WorkQueue {
   readonly #options: Required<WorkQueueOptions>
@@ -28,6 +34,8 @@ export class WorkQueue {
   readonly #failures = new Map<string, number>()
   readonly #delayed = new Map<string, Timer>()
   #state: 'new' | 'running' | 'stopped' = 'new'
+  /** When the first key was started in this turn of the event loop. */
+  #turnStartMs: number | undefined
   #idle: (() => void)[] = []
 
   constructor(options: WorkQueueOptions) {
@@ -58,6 +66,10 @@ export class WorkQueue {
     )
   }
 
+  isWaiting(key: string): boolean {
+    return this.#waiting.has(key)
+  }
+
   /** The number of waiting keys, without those delayed after a failure. */
   get depth(): number {
     return this.#waiting.size
@@ -75,6 +87,7 @@ export class WorkQueue {
     for (const timer of this.#delayed.values()) timer.cancel()
     this.#delayed.clear()
     this.#waiting.clear()
+    this.#notifyIfIdle()
     await this.whenIdle()
   }
 
@@ -83,10 +96,25 @@ export class WorkQueue {
     for (const key of this.#waiting) {
       if (this.#running.size >= this.#options.workers) return
       if (this.#running.has(key)) continue
+      if (this.#msInTurn() >= MAX_TURN_MS) return
       this.#waiting.delete(key)
       this.#running.add(key)
       void this.#handle(key)
     }
+  }
+
+  #msInTurn(): number {
+    const { clock } = this.#options
+    if (clock.nextTurn === undefined) return 0
+    if (this.#turnStartMs !== undefined) return clock.monotonic() - this.#turnStartMs
+    this.#turnStartMs = clock.monotonic()
+    clock.nextTurn(() => this.#endTurn())
+    return 0
+  }
+
+  #endTurn(): void {
+    this.#turnStartMs = undefined
+    this.#dispatch()
   }
 
   async #handle(key: string): Promise<void> {
@@ -95,6 +123,10 @@ export class WorkQueue {
     if (outcome === 'done') this.#failures.delete(key)
     else this.#retry(key)
     this.#dispatch()
+    this.#notifyIfIdle()
+  }
+
+  #notifyIfIdle(): void {
     if (this.#waiting.size + this.#running.size > 0) return
     for (const resolve of this.#idle.splice(0)) resolve()
   }
