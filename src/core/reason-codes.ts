@@ -53,6 +53,7 @@ export type AnnouncementCode =
   | 'announceFailed'
   | 'announceSkipped'
   | 'apiServerLost'
+  | 'memberlistAddressLost'
   | 'conflictingAdvertisements'
   | 'electionLost'
   | 'endpointNotForwarded'

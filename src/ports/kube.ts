@@ -93,6 +93,8 @@ export interface Informer<T extends KubeObject> {
   /** True when the first complete list has arrived, and from then on. */
   readonly synced: boolean
   whenSynced(): Promise<void>
+  /** True from a failed or reopened watch until the missed changes have arrived. Absent: never. */
+  readonly isBehind?: boolean
   get(ref: ObjectRef): T | undefined
   list(): T[]
   /**
@@ -100,6 +102,19 @@ export interface Informer<T extends KubeObject> {
    * subscription.
    */
   subscribe(listener: (change: Change<T>) => void): () => void
+}
+
+/** The watches of all informers of a process. */
+export interface Watches {
+  /** Whether any cache may lack changes. */
+  isBehind(): boolean
+  /** Reports that `isBehind` may have become true. */
+  onBehind(listener: () => void): () => void
+  /**
+   * Opens every watch again at once, on a new connection. After a network fault the old one looks healthy, but TCP may
+   * wait many seconds before it retransmits the missed changes (RFC 6298 section 5).
+   */
+  reconnect(): void
 }
 
 /** Records Kubernetes events. Limits their rate, combines similar ones, and never blocks the caller. */

@@ -48,6 +48,8 @@ export interface Membership {
   report(report: NodeReport): void
   /** Whether this speaker misses at least as many speakers as it reaches. A change causes a NodeUpdate of this node. */
   isCutOff(): boolean
+  /** Whether every speaker that this one misses is missed by another one too. A change causes no event. */
+  isSettled(): boolean
   /** Publishes the MACs with which this node answers, the important ones first. */
   identify?(macs: readonly Mac[]): void
   /** Publishes whether this speaker has lost the API server. */

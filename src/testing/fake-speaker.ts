@@ -12,6 +12,7 @@ import type {
   Membership,
   NetworkInterface,
   PreviousOwner,
+  Watches,
 } from '../ports/index.ts'
 
 export class FakeResponder implements Layer2Responder {
@@ -43,6 +44,7 @@ export class FakeMembership implements Membership {
   joined = true
   activated = false
   rejoins = 0
+  settled = true
   /** The interfaces that this speaker published last. */
   published: readonly string[] | undefined
   retirements = new Map<string, number>()
@@ -120,6 +122,10 @@ export class FakeMembership implements Membership {
     return this.#isCutOff
   }
 
+  isSettled(): boolean {
+    return this.settled
+  }
+
   setCutOff(isCutOff: boolean): void {
     this.#isCutOff = isCutOff
     this.#listeners.notify({ kind: 'NodeUpdate', node: this.#self, address: '' })
@@ -184,5 +190,34 @@ export class FakeClaims implements AddressClaims {
 
   receive(claim: AddressClaim): void {
     this.#listener?.(claim)
+  }
+}
+
+/** Watches that are behind after a failure or a reconnect, until the test lets them catch up. */
+export class FakeWatches implements Watches {
+  reconnects = 0
+  #isBehind = false
+  readonly #listeners = new Listeners()
+
+  isBehind(): boolean {
+    return this.#isBehind
+  }
+
+  onBehind(listener: () => void): () => void {
+    return this.#listeners.add(listener)
+  }
+
+  reconnect(): void {
+    this.reconnects++
+    this.fail()
+  }
+
+  fail(): void {
+    this.#isBehind = true
+    this.#listeners.notify()
+  }
+
+  catchUp(): void {
+    this.#isBehind = false
   }
 }

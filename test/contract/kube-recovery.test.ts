@@ -68,12 +68,12 @@ for (const [name, disturb] of disturbances)
       stored.map(({ metadata }) => metadata.name).sort(),
     )
     assert.equal(informers.ready(), true)
-    let isCutOff = false
-    informers.onFailure(() => {
-      isCutOff = informers.isCutOff()
+    let isBehind = false
+    informers.onBehind(() => {
+      isBehind = informers.isBehind()
     })
     await server.stop()
-    await until(() => isCutOff)
+    await until(() => isBehind)
   })
 
 async function until(condition: () => boolean): Promise<void> {

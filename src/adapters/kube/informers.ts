@@ -1,18 +1,18 @@
 import { Listeners } from '../../core/listeners.ts'
 import { apiVersionOf, type KubeObject, type ResourceType } from '../../core/object.ts'
-import type { Informer, Task } from '../../ports/index.ts'
+import type { Informer, Task, Watches } from '../../ports/index.ts'
 import { type InformerOptions, type InformerStatus, Reflector, type ReflectorContext } from './reflector.ts'
 
 /** One informer per kind and selection. All are started and stopped together. */
-export class Informers implements Task {
+export class Informers implements Task, Watches {
   readonly name = 'informers'
   readonly #context: ReflectorContext
   readonly #reflectors = new Map<string, Reflector<KubeObject>>()
-  readonly #failureListeners = new Listeners()
+  readonly #behindListeners = new Listeners()
   #started = false
 
-  constructor(context: Omit<ReflectorContext, 'failed'>) {
-    this.#context = { ...context, failed: () => this.#failureListeners.notify() }
+  constructor(context: Omit<ReflectorContext, 'fellBehind'>) {
+    this.#context = { ...context, fellBehind: () => this.#behindListeners.notify() }
   }
 
   /** Returns the same informer for the same kind and selection. The other options are those of the first call. */
@@ -42,15 +42,17 @@ export class Informers implements Task {
     return `waiting for ${missing.map(({ type, error }) => (error ? `${type} (${error})` : type)).join(', ')}`
   }
 
-  /** Whether a cache that was filled can no longer be updated. */
-  isCutOff(): boolean {
-    for (const reflector of this.#reflectors.values()) if (reflector.isCutOff) return true
-    return false
+  isBehind(): boolean {
+    return [...this.#reflectors.values()].some(reflector => reflector.isBehind)
   }
 
-  /** Calls the listener whenever a list or watch has failed. */
-  onFailure(listener: () => void): () => void {
-    return this.#failureListeners.add(listener)
+  onBehind(listener: () => void): () => void {
+    return this.#behindListeners.add(listener)
+  }
+
+  reconnect(): void {
+    this.#context.client.connection.close()
+    for (const reflector of this.#reflectors.values()) reflector.reopen()
   }
 
   status(): InformerStatus[] {

@@ -10,7 +10,8 @@ import { systemClock } from '../system/clock.ts'
 import { systemRandom } from '../system/random.ts'
 import { KubeClient } from './client.ts'
 import { Connection } from './connection.ts'
-import { type InformerOptions, isOlder, Reflector, type ReflectorTiming } from './reflector.ts'
+import { type InformerOptions, Reflector, type ReflectorTiming } from './reflector.ts'
+import { isOlder } from './resource-version.ts'
 
 const type = services as ResourceType<KubeObject>
 
@@ -301,7 +302,7 @@ test('a watch without data from a server that no longer answers is a failure', a
   api.once('any', () => {})
   await until(() => {
     clock.advance(1000)
-    return reflector.isCutOff
+    return reflector.isBehind
   }, 'the failure')
   assert.match(String(log.lines[0]?.fields.error), /no answer within/)
 })
@@ -449,3 +450,31 @@ for (const allowed of [true, false])
     api.put('c')
     await until(() => changes.includes('added c'), 'the change was seen')
   })
+
+test('a reopened watch is behind until it has the changes that the stalled one did not deliver', async t => {
+  const { api, reflector, names, lists, log } = await started(t, {}, new FakeClock())
+  api.watches.clear()
+  api.put('c')
+  api.put('d')
+  reflector.reopen()
+  assert.equal(reflector.isBehind, true)
+  await until(() => !reflector.isBehind, 'the missed changes')
+  assert.deepEqual([names(), lists(), log.lines], [['a', 'b', 'c', 'd'], 1, []])
+})
+
+test('a reopened watch that missed nothing is current when it stays quiet', async t => {
+  const { api, reflector } = await started(t)
+  api.version += 10 // changes of other kinds
+  reflector.reopen()
+  assert.equal(reflector.isBehind, true)
+  await until(() => !reflector.isBehind, 'the end of the wait')
+})
+
+test('reopening ends the delay after a failure', async t => {
+  const { api, reflector, names } = await started(t, { backoffMs: () => 3_600_000 })
+  api.resetWatches()
+  await until(() => reflector.isBehind, 'the failure')
+  api.put('c')
+  reflector.reopen()
+  await until(() => names().includes('c'), 'the missed change')
+})

@@ -13,9 +13,11 @@ import {
   type Random,
 } from '../../ports/index.ts'
 import { unlessAborted } from './abort.ts'
+import { Backlog } from './backlog.ts'
 import { ObjectCache } from './cache.ts'
 import { type KubeClient, PAGE_SIZE } from './client.ts'
 import { collectionPath, formatQuery } from './paths.ts'
+import { isOlder } from './resource-version.ts'
 import { backoffMs, pause } from './retry.ts'
 import { type WatchEvent, watch } from './watch.ts'
 
@@ -69,8 +71,8 @@ export interface ReflectorContext {
   readonly clock: Clock
   readonly random: Random
   readonly log: Logger
-  /** Called when a list or watch has failed. */
-  readonly failed?: () => void
+  /** Called when a list or watch has failed, or is opened again. */
+  readonly fellBehind?: () => void
 }
 
 export interface InformerStatus {
@@ -90,8 +92,9 @@ export class Reflector<T extends KubeObject> implements Informer<T> {
   readonly #timing: ReflectorTiming
   readonly #cache: ObjectCache<T>
   readonly #stopping = new AbortController()
-  /** Without retries, because this class has its own delays. */
-  readonly #once = { attempts: 1, signal: this.#stopping.signal }
+  /** Ends the current list, watch or delay. */
+  #attempt = new AbortController()
+  readonly #backlog: Backlog
   #running: Promise<void> | undefined
   /** The version from which the next watch continues. Undefined: start with a list. */
   #version: string | undefined
@@ -112,6 +115,7 @@ export class Reflector<T extends KubeObject> implements Informer<T> {
     this.#options = options
     this.#timing = { ...TIMING, ...options.timing }
     this.#cache = new ObjectCache(context.log)
+    this.#backlog = new Backlog(context.clock)
     const { namespace } = options
     this.#watchRight = new MissingRight(context.client, context.clock, { type, verbs: ['watch'], namespace })
   }
@@ -143,11 +147,29 @@ export class Reflector<T extends KubeObject> implements Informer<T> {
   /** After this, no listener is called. The objects can still be read. */
   async stop(): Promise<void> {
     this.#stopping.abort()
+    this.#attempt.abort()
     await this.#running
+    this.#backlog.end()
   }
 
-  get isCutOff(): boolean {
-    return this.#synced && this.#error !== undefined
+  get isBehind(): boolean {
+    return this.#synced && this.#backlog.isPending
+  }
+
+  /** Ends the watch or the delay after a failure, and continues from the last version. */
+  reopen(): void {
+    this.#attempt.abort()
+    this.#fallBehind()
+  }
+
+  #fallBehind(): void {
+    this.#backlog.begin()
+    this.#context.fellBehind?.()
+  }
+
+  /** Without retries, because this class has its own delays. */
+  get #once(): { attempts: number; signal: AbortSignal } {
+    return { attempts: 1, signal: this.#attempt.signal }
   }
 
   status(): InformerStatus {
@@ -169,13 +191,17 @@ export class Reflector<T extends KubeObject> implements Informer<T> {
     if (after !== undefined) await unlessAborted(after, signal).catch(() => {})
     let failures = 0
     while (!signal.aborted) {
+      if (this.#attempt.signal.aborted) {
+        this.#attempt = new AbortController()
+        failures = 0
+      }
       this.#openedAt = Number.POSITIVE_INFINITY
       const error = await this.#round()
       if (signal.aborted) return
       const hasLasted = clock.monotonic() - this.#openedAt >= SHORT_WATCH_MS
       if (hasLasted) failures = 0
       if (error === undefined && hasLasted) continue
-      await pause(clock, this.#timing.backoffMs(++failures, random, error?.retryAfterMs), signal)
+      await pause(clock, this.#timing.backoffMs(++failures, random, error?.retryAfterMs), this.#attempt.signal)
     }
   }
 
@@ -187,7 +213,7 @@ export class Reflector<T extends KubeObject> implements Informer<T> {
       await this.#watch()
       return undefined
     } catch (error) {
-      if (this.#stopping.signal.aborted) return undefined
+      if (this.#attempt.signal.aborted) return undefined
       if (error instanceof KubeError && error.status === HTTP_GONE) return this.#expired(error)
       return this.#failed(error)
     }
@@ -203,6 +229,7 @@ export class Reflector<T extends KubeObject> implements Informer<T> {
       this.#apiAnswered()
     }
     this.#cache.replace(objects)
+    this.#backlog.end()
     this.#version = version
     this.#relistAt = clock.monotonic() + this.#timing.relistMs * (1 + random.next())
     this.#synced = true
@@ -217,6 +244,7 @@ export class Reflector<T extends KubeObject> implements Informer<T> {
     const { client } = this.#context
     const { resourceVersion } = await client.page(this.type, this.#options, { limit: 1 }, this.#once)
     this.#apiAnswered()
+    this.#backlog.expect(resourceVersion)
     if (isOlder(resourceVersion, version)) await this.#list()
   }
 
@@ -236,8 +264,9 @@ export class Reflector<T extends KubeObject> implements Informer<T> {
       this.#openedAt = clock.monotonic()
       this.#watchRight.granted()
       this.#polling = false
+      this.#backlog.reached(this.#version!)
     }
-    const options = { path, idleMs: this.#timing.idleMs, signal: this.#stopping.signal, opened }
+    const options = { path, idleMs: this.#timing.idleMs, signal: this.#attempt.signal, opened }
     try {
       await watch(client.connection, options, event => this.#handle(event))
     } catch (error) {
@@ -254,6 +283,7 @@ export class Reflector<T extends KubeObject> implements Informer<T> {
     if (event.type === 'DELETED') this.#cache.remove(this.#reduce(event.object as T))
     else if (event.type !== 'BOOKMARK') this.#cache.put(this.#reduce(event.object as T))
     this.#version = version ?? this.#version
+    if (!this.#attempt.signal.aborted) this.#backlog.reached(this.#version!)
   }
 
   /** Removes unused fields, which are half of a typical object. */
@@ -278,7 +308,7 @@ export class Reflector<T extends KubeObject> implements Informer<T> {
     if (!this.#polling) log.warn({ op: 'watch', resource: this.type.plural, error, msg })
     this.#polling = true
     this.#version = undefined
-    await pause(clock, this.#timing.pollMs, this.#stopping.signal)
+    await pause(clock, this.#timing.pollMs, this.#attempt.signal)
     this.#openedAt = Number.NEGATIVE_INFINITY // not a failure, so no delay
   }
 
@@ -287,6 +317,7 @@ export class Reflector<T extends KubeObject> implements Informer<T> {
    */
   #expired(error: KubeError): KubeError {
     this.#version = undefined
+    if (this.#backlog.isPending) this.#backlog.begin() // only the next list ends it
     this.#context.log.debug({ op: 'watch', resource: this.type.plural, error, msg: 'version expired, listing again' })
     return error
   }
@@ -298,13 +329,7 @@ export class Reflector<T extends KubeObject> implements Informer<T> {
     if (this.#error?.message !== failure.message)
       this.#context.log.warn({ op: 'watch', resource: this.type.plural, error: failure, msg: 'list or watch failed' })
     this.#error = failure
-    this.#context.failed?.()
+    this.#fallBehind()
     return failure
   }
-}
-
-/** The resource versions of a collection are increasing numbers (KEP-5504). Others never count as older. */
-export function isOlder(version: string, than: string): boolean {
-  if (!/^\d+$/.test(version) || !/^\d+$/.test(than)) return false
-  return version.length === than.length ? version < than : version.length < than.length
 }

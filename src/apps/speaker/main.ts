@@ -31,17 +31,9 @@ import {
   services,
 } from '../../api/index.ts'
 import { ConfigLoader } from '../../control/shared/config/index.ts'
-import {
-  ConflictWatch,
-  Layer2Protocol,
-  OldPrefixTimer,
-  OutageRule,
-  ReturningLinks,
-  SpeakerController,
-} from '../../control/speaker/announce/index.ts'
+import { OldPrefixTimer, SpeakerController } from '../../control/speaker/announce/index.ts'
 import { SessionStateWriter } from '../../control/speaker/bgp/index.ts'
 import { bgpStatus, layer2Status, ServiceStatusController } from '../../control/speaker/service-status/index.ts'
-import { Takeovers } from '../../control/speaker/takeover/index.ts'
 import { parseAddress } from '../../core/ip/index.ts'
 import type { Task } from '../../ports/index.ts'
 import { PROBE_PATH, STATE_PATH } from '../../speaker-api/index.ts'
@@ -52,6 +44,7 @@ import { composeNodeReporter } from './dead-nodes.ts'
 import { composeDhcp } from './dhcp.ts'
 import { checkArpRate, DURATIONS, readDuration, type SpeakerFlags, speakerFlags } from './flags.ts'
 import { composeForwardingCheck, proxyOptions, readHealthAddress } from './forwarding.ts'
+import { composeLayer2 } from './layer2.ts'
 import { composeLinkPrefixes } from './link-prefix.ts'
 import { checkMembership, composeMembership } from './membership.ts'
 import { probeRoute } from './probe.ts'
@@ -87,7 +80,14 @@ async function compose(platform: Platform<SpeakerFlags>): Promise<Composition> {
   const { flags, log, metrics, kube, informers, recorder, namespace, pod, clock, random } = platform
   const node = flags['node-name']
   const exclusions = await readExclusions()
-  const { membership, troubles, tasks: membershipTasks, heartbeatTask } = composeMembership(platform)
+  const {
+    membership,
+    troubles,
+    tasks: membershipTasks,
+    heartbeatTask,
+    onProgress,
+    watchAddress,
+  } = composeMembership(platform)
   const responder = new LinuxLayer2Responder({
     worker: responderWorkerUrl,
     ...(heartbeatTask && { coScheduledTask: heartbeatTask }),
@@ -101,26 +101,6 @@ async function compose(platform: Platform<SpeakerFlags>): Promise<Composition> {
     arpFramesPerSecond: flags['arp-frames-per-second'],
   })
   const excludes = (name: string) => exclusions.some(pattern => pattern.test(name))
-  const takeovers = new Takeovers({ node, clock, metrics, log, quietMs: readDuration(flags, 'quiet-takeover') })
-  const outage = new OutageRule({
-    node,
-    claims: responder,
-    membership,
-    clock,
-    log,
-    isCutOff: () => informers.isCutOff(),
-    onCutOff: listener => informers.onFailure(listener),
-  })
-  const layer2 = new Layer2Protocol({
-    node,
-    responder,
-    interfaces: responder,
-    excludes,
-    takeovers,
-    membership,
-    outage,
-    returningLinks: new ReturningLinks({ interfaces: responder, membership, clock }),
-  })
   const bgpSide = composeBgp(platform, responder, membership, process.env.METALLB_BGP_TYPE)
   const { bgp, sessions, parse } = bgpSide
   const nodeInformer = informers.of(nodes, { project: keepOf.node })
@@ -132,6 +112,14 @@ async function compose(platform: Platform<SpeakerFlags>): Promise<Composition> {
     membership,
     onLeasedChange: () => announcing.reprocessAll(),
   })
+  const bindAddress = watchAddress?.(responder)
+  const { layer2, tasks: layer2Tasks } = composeLayer2(platform, {
+    responder,
+    membership,
+    services: serviceInformer,
+    excludes,
+    hasLostAddress: () => bindAddress?.isLost ?? false,
+  })
   const announcing = new SpeakerController({
     node,
     services: serviceInformer,
@@ -141,6 +129,7 @@ async function compose(platform: Platform<SpeakerFlags>): Promise<Composition> {
     forwarding,
     leases: dhcp,
     protocols: [bgp, layer2],
+    onProgress,
     plan: {
       ignoreExcludeLb: flags['ignore-exclude-lb'],
       lbClass: flags['lb-class'],
@@ -156,15 +145,6 @@ async function compose(platform: Platform<SpeakerFlags>): Promise<Composition> {
   // Compiling the program and reading the first lists leave several MB of freed memory behind.
   void announcing.whenLoaded().then(trimHeap)
   const setPeers = followPeers(bgpSide, announcing)
-  const reporting = { recorder, metrics, clock, log }
-  const conflicts = new ConflictWatch({
-    ...reporting,
-    node,
-    layer2,
-    membership,
-    claims: responder,
-    services: serviceInformer,
-  })
   // An undefined one removes what the previous process wrote.
   const annotations: Record<string, string | undefined> = { [LINK_PREFIXES_ANNOTATION]: undefined }
   const annotate = (name: string) => (text: string | undefined) => {
@@ -262,7 +242,7 @@ async function compose(platform: Platform<SpeakerFlags>): Promise<Composition> {
         announcing,
         config,
         bgp,
-        troubles,
+        troubles: () => ({ ...troubles(), lostAddress: bindAddress?.isLost ? flags['ml-bindaddr'] : undefined }),
         frrK8s: bgpSide.frrK8s,
         connections: linuxRouterWatch,
       }),
@@ -278,13 +258,13 @@ async function compose(platform: Platform<SpeakerFlags>): Promise<Composition> {
       forwarding,
       dhcp,
       announcing,
-      conflicts,
-      outage,
+      ...layer2Tasks,
       prefixes,
       oldPrefixes,
       config,
       ...statuses,
       ...membershipTasks,
+      ...(bindAddress ? [bindAddress] : []),
       leaving,
     ],
   }

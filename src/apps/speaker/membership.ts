@@ -1,10 +1,10 @@
 /** Builds the speaker's membership from flags and files: memberlist and heartbeats. */
 import { LinuxHeartbeats, type LinuxLayer2Options } from '../../adapters/linux/index.ts'
-import { aesGcm } from '../../adapters/system/aead.ts'
 import { systemStreams } from '../../adapters/system/tcp.ts'
 import { openUdp } from '../../adapters/system/udp.ts'
 import { pods } from '../../api/index.ts'
 import {
+  BindAddressWatch,
   CombinedMembership,
   disabledMembership,
   followSpeakers,
@@ -14,20 +14,19 @@ import {
   RefusedPackets,
 } from '../../control/speaker/membership/index.ts'
 import { type Address, parseAddress } from '../../core/ip/index.ts'
-import type { Membership, Task } from '../../ports/index.ts'
-import { type Keyring, keyOf, type MemberlistConfig } from '../../protocols/memberlist/index.ts'
+import type { Interfaces, Membership, Task } from '../../ports/index.ts'
 import type { SpeakerState } from '../../speaker-api/index.ts'
 import { Fatal, type Platform } from '../daemon.ts'
 import { keepOf } from './caches.ts'
 import { readDuration, type SpeakerFlags } from './flags.ts'
 import { readMemberlistConfig } from './memberlist-config.ts'
-import { KeyReload, readSecrets } from './memberlist-keys.ts'
+import { KeyReload, keyringOf, readSecrets } from './memberlist-keys.ts'
 
 const DEFAULT_ML_PORT = 7946
 /** Missing heartbeats count for at least this long although memberlist still reaches the node. */
 const TRUST_MS = 10_000
 
-export type MembershipTroubles = Pick<SpeakerState, 'refusedPackets' | 'failedProbes'>
+export type MembershipTroubles = Pick<SpeakerState, 'refusedPackets' | 'failedProbes' | 'lostAddress'>
 
 export interface ComposedMembership {
   readonly membership: Membership
@@ -36,6 +35,9 @@ export interface ComposedMembership {
   readonly tasks: readonly Task[]
   /** The heartbeats, which run in the thread of the layer 2 responder. */
   readonly heartbeatTask?: LinuxLayer2Options['coScheduledTask']
+  /** Tells the watchdog of the heartbeats that the main thread is busy, and not blocked. */
+  readonly onProgress?: () => void
+  readonly watchAddress?: (interfaces: Interfaces) => BindAddressWatch
 }
 
 const hasMembership = (flags: SpeakerFlags) => flags['ml-bindaddr'] !== '' && flags['ml-labels'] !== ''
@@ -122,6 +124,19 @@ export function composeMembership(platform: Platform<SpeakerFlags>): ComposedMem
     },
     tasks: [memberlistMetrics, ...(secrets.length > 0 ? [reload] : []), orFatal(membership)],
     ...(heartbeatPort > 0 && { heartbeatTask: () => heartbeats.taskData() }),
+    onProgress: () => heartbeats.pulse(),
+    watchAddress: interfaces =>
+      new BindAddressWatch({
+        address,
+        interfaces,
+        membership,
+        watches: informers,
+        pods: peers.pods,
+        pod: { namespace, name: platform.pod.name },
+        restart: () => process.kill(process.pid, 'SIGTERM'),
+        clock,
+        log,
+      }),
   }
 }
 
@@ -154,10 +169,4 @@ function readPort(flag: string, text: string, byDefault: number, min = 1): numbe
   if (text === '') return byDefault
   if (/^[0-9]{1,5}$/.test(text) && Number(text) >= min && Number(text) < 65_536) return Number(text)
   throw new Fatal({ op: 'startup', error: `unable to parse ${flag}`, msg: `"${text}" is not a port number` })
-}
-
-function keyringOf(secrets: readonly Uint8Array[], config: MemberlistConfig): Keyring | undefined {
-  if (secrets.length === 0) return undefined
-  const { verifyIncoming, sealOutgoing } = config
-  return { keys: secrets.map(secret => aesGcm(keyOf(secret))), verifyIncoming, sealOutgoing }
 }

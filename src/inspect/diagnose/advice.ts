@@ -31,6 +31,7 @@ const ADVICE: Readonly<Record<string, Advice>> = {
   aggregateWithLocalPolicy: ['advertisement', 'add a BGPAdvertisement without aggregation'],
   announceFailed: INTERFACES,
   announceSkipped: LABEL,
+  memberlistAddressLost: ['node', "restart kubelet with the node's new address, or give the node its address back"],
   apiServerLost: ['node', 'let the speaker reach the API server again'],
   conflictingAdvertisements: [
     'advertisement',

@@ -104,9 +104,15 @@ export class Machine {
       clock: this.process,
       log: silent,
       claims,
-      isCutOff: () => options.kube.isCutOff,
-      // The timer does not run while the process is stopped or dead.
-      onCutOff: listener => options.kube.cutOffListeners.add(() => this.process.after(0, listener)),
+      watches: {
+        isBehind: () => options.kube.isCutOff,
+        // The timer does not run while the process is stopped or dead.
+        onBehind: listener => options.kube.cutOffListeners.add(() => this.process.after(0, listener)),
+        reconnect: () => {},
+      },
+      announces: ip => this.#conflicts.announces(ip),
+      isPaused: () => false,
+      hasLostAddress: () => false,
     })
     this.#forwarding = options.health && composeForwarding(options, options.health, this.#membership, this.process)
     const layer2 = this.#composeLayer2()

@@ -111,6 +111,10 @@ export class UpstreamMembership implements Membership, Task {
 
   report(): void {}
 
+  isSettled(): boolean {
+    return true
+  }
+
   isCutOff(): boolean {
     return false
   }

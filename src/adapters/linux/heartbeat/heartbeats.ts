@@ -168,9 +168,13 @@ export class LinuxHeartbeats implements Heartbeats {
     this.#post({ kind: 'open', options })
   }
 
-  /** Shows the thread's watchdog that the main thread is running. */
-  #beatOn(): void {
+  /** Shows the thread's watchdog that the main thread makes progress. Work that delays timers must call it. */
+  pulse(): void {
     Atomics.add(this.#pulse, 0, 1)
+  }
+
+  #beatOn(): void {
+    this.pulse()
     this.#beat = this.#options.clock.after(PULSE_MS, () => this.#beatOn())
   }
 

@@ -176,3 +176,14 @@ test('a speaker that yields an address that both announced asks the other to rep
     assert.equal(requests, expected)
   }
 })
+
+test('a claim on an interface on which the address is not announced is no conflict', () => {
+  const addresses = [{ address: parseAddress(VIP)!, interfaces: new Set(['eth0']) }]
+  layer2.setBalancer('default/web', { pool: 'p', addresses })
+  layer2.reportBalancer('default/web')
+  clock.advance(TAKEOVER_MS)
+  claims.receive({ ip: VIP, mac: MAC, interface: 'eth1', count: 5 })
+  hear()
+  clock.advance(TAKEOVER_MS)
+  assert.equal(detected(), 1)
+})

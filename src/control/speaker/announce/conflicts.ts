@@ -94,6 +94,10 @@ export class ConflictWatch implements Task {
     return true
   }
 
+  announces(ip: string): boolean {
+    return this.#holders.has(ip)
+  }
+
   #announceAll(): void {
     const { claims, log } = this.#options
     if (this.#holders.size === 0) return
@@ -138,9 +142,15 @@ export class ConflictWatch implements Task {
     return holders && this.#options.clock.monotonic() - Math.min(...holders.values())
   }
 
+  /** Another network may use the same address. */
+  #isOnAnnouncedLink({ ip, interface: name }: AddressClaim): boolean {
+    const links = [...this.#holders.get(ip)!.keys()].map(service => this.#options.layer2.announcedOn(service))
+    return links.some(names => names === 'all' || names?.includes(name))
+  }
+
   #receive(claim: AddressClaim): void {
     const heldMs = this.#heldMs(claim.ip)
-    if (heldMs === undefined || heldMs < TAKEOVER_MS) return
+    if (heldMs === undefined || heldMs < TAKEOVER_MS || !this.#isOnAnnouncedLink(claim)) return
     const key = `${claim.ip} ${claim.mac}`
     const known = this.#conflicts.get(key)
     if (known !== undefined) known.claim = { ...claim, count: known.claim.count + claim.count }

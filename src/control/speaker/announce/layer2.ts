@@ -38,7 +38,7 @@ export interface Layer2Options {
   readonly membership?: Pick<Membership, 'publish' | 'identify'>
   /** Suppresses gratuitous ARP while the former node forwards. Without it, gratuitous ARP is sent at every takeover. */
   readonly takeovers?: Takeovers
-  /** Leaves addresses to other speakers while the API server is away. */
+  /** Leaves addresses to other speakers while this one may decide on stale information. */
   readonly outage?: Pick<OutageRule, 'reasonAgainst' | 'subscribe'>
   /** Without it, a link is used as soon as its carrier is back. */
   readonly returningLinks?: ReturningLinks
@@ -52,6 +52,8 @@ export class Layer2Protocol implements AnnounceProtocol {
   readonly #listeners = new Listeners<string>()
   /** Interfaces that advertisements select, on any node. */
   #named: readonly string[] = []
+  /** As at the start of the last pass: a link must not resume with what was decided while it was cut off. */
+  #paused: ReadonlySet<string> = new Set()
   #dirty = false
   #released: Promise<void> | undefined
 
@@ -62,6 +64,9 @@ export class Layer2Protocol implements AnnounceProtocol {
   prepare({ l2Advertisements }: Config): void {
     this.#named = namedInterfaces(l2Advertisements)
     this.#publish()
+    const paused = this.#options.returningLinks?.paused ?? this.#paused
+    if ([...paused].join() !== [...this.#paused].join()) this.#dirty = true
+    this.#paused = paused
   }
 
   planner(state: ClusterState): AnnouncePlanner {
@@ -131,13 +136,8 @@ export class Layer2Protocol implements AnnounceProtocol {
   /** Called when interfaces changed and announcements may depend on them, and when a takeover is to be reviewed. */
   subscribe(listener: () => void): () => void {
     let known = JSON.stringify(this.#local())
-    const subscriptions = [this.#options.takeovers, this.#options.outage].map(one => one?.subscribe(listener))
-    subscriptions.push(
-      this.#options.returningLinks?.subscribe(() => {
-        this.#dirty = true
-        listener()
-      }),
-    )
+    const { takeovers, outage, returningLinks } = this.#options
+    const subscriptions = [takeovers, outage, returningLinks].map(one => one?.subscribe(listener))
     const unfollow = this.#options.interfaces.subscribe(() => {
       const now = JSON.stringify(this.#local())
       if (now === known) return
@@ -200,8 +200,8 @@ export class Layer2Protocol implements AnnounceProtocol {
   }
 
   #withoutPausedLinks(rows: AnnouncedAddress[]): AnnouncedAddress[] {
-    const paused = this.#options.returningLinks?.paused
-    if (paused === undefined || paused.size === 0) return rows
+    const paused = this.#paused
+    if (paused.size === 0) return rows
     const open = new Set(this.#local().flatMap(({ name }) => (paused.has(name) ? [] : name)))
     return rows.map(({ interfaces, ...row }) => ({
       ...row,

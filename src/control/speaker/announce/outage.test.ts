@@ -1,11 +1,10 @@
 import assert from 'node:assert/strict'
 import { beforeEach, test } from 'node:test'
 import { type Mac, parseAddress } from '../../../core/ip/index.ts'
-import { Listeners } from '../../../core/listeners.ts'
 import { FakeClock } from '../../../testing/fake-clock.ts'
 import { FakeLog } from '../../../testing/fake-log.ts'
-import { FakeClaims, FakeMembership } from '../../../testing/fake-speaker.ts'
-import { OutageRule } from './index.ts'
+import { FakeClaims, FakeMembership, FakeWatches } from '../../../testing/fake-speaker.ts'
+import { OutageRule, SEARCH_MS } from './index.ts'
 
 const VIP = '192.168.1.240'
 /** MACs of speakers. The rule under test runs on node-b. */
@@ -36,18 +35,27 @@ let claims: FakeClaims
 let members: Members
 let log: FakeLog
 let rule: OutageRule
-let isCutOff: boolean
-let failures: Listeners
+let watches: FakeWatches
+let own: { announces: boolean; isPaused: boolean; hasLostAddress: boolean }
 
 beforeEach(() => {
   clock = new FakeClock()
   claims = new FakeClaims()
   members = new Members(['node-a', 'node-b', 'node-c', 'node-d'], 'node-b')
   log = new FakeLog()
-  isCutOff = false
-  failures = new Listeners()
-  const onCutOff = (listener: () => void) => failures.add(listener)
-  rule = new OutageRule({ node: 'node-b', claims, membership: members, isCutOff: () => isCutOff, onCutOff, clock, log })
+  watches = new FakeWatches()
+  own = { announces: true, isPaused: false, hasLostAddress: false }
+  rule = new OutageRule({
+    node: 'node-b',
+    claims,
+    membership: members,
+    watches,
+    announces: () => own.announces,
+    isPaused: () => own.isPaused,
+    hasLostAddress: () => own.hasLostAddress,
+    clock,
+    log,
+  })
   rule.start()
 })
 
@@ -58,10 +66,7 @@ async function pass(ms: number): Promise<void> {
     await new Promise(resolve => setImmediate(resolve))
   }
 }
-function cutOff(): void {
-  isCutOff = true
-  failures.notify()
-}
+const cutOff = () => watches.fail()
 function answers(mac: Mac | undefined, ip = VIP): void {
   claims.owners.set(ip, mac === undefined ? [] : [mac])
   if (mac !== undefined) claims.receive({ ip, mac, interface: 'eth0', count: 1 })
@@ -69,19 +74,16 @@ function answers(mac: Mac | undefined, ip = VIP): void {
 const against = (ip = VIP) => rule.reasonAgainst(parseAddress(ip)!)?.message.split(',')[0]
 const leftTo = (node: string, ip = VIP) => `node ${node} answers for ${ip}`
 
-test('an address that another speaker answers for is left to it only during an outage, as the log says', async () => {
+test('a second owner makes the speaker reopen its watches, and it yields while they do not catch up', async () => {
   answers(C)
-  await pass(30_000)
-  assert.equal(against(), undefined)
-  cutOff()
-  await pass(4000)
-  assert.deepEqual([against(), members.isolatedStates], [undefined, []], 'it may be a restart')
-  await pass(3000)
+  await pass(1000)
+  assert.deepEqual([watches.reconnects, against(), members.isolatedStates], [1, undefined, []])
+  await pass(600)
   assert.deepEqual([against(), members.isolatedStates], [leftTo('node-c'), [true]])
   const { event, ip, owner } = log.lines.at(-1)!.fields
   assert.deepEqual([event, ip, owner], ['apiServerLost', VIP, 'node-c'])
-  isCutOff = false
-  await pass(7000)
+  watches.catchUp()
+  await pass(200)
   assert.deepEqual([against(), members.isolatedStates], [undefined, [true, false]])
 })
 
@@ -89,7 +91,7 @@ test('this node keeps the address if the other speaker no longer answers, or is 
   cutOff()
   await pass(7000)
   answers(C)
-  await pass(5000)
+  await pass(200)
   answers(undefined)
   answers(STRANGER, '192.168.1.241')
   await pass(30_000)
@@ -137,10 +139,45 @@ test('of two speakers without the API server the first by name keeps the address
   assert.equal(against('192.168.1.242'), leftTo('node-d', '192.168.1.242'))
 })
 
-test('while the API server answers, a timer runs only until claims are forgotten', async () => {
+test('a speaker whose watches catch up keeps the address, and does not reopen them for each claim', async () => {
   assert.equal(clock.armed, 0)
+  for (let round = 0; round < 16; round++) {
+    answers(C)
+    await pass(500)
+    watches.catchUp()
+  }
+  assert.deepEqual([watches.reconnects, against(), members.isolatedStates], [2, undefined, []])
+  own.announces = false
+  await pass(1000)
+  assert.equal(clock.armed, 0)
+})
+
+test('an ordinary takeover reopens no watch', async () => {
   answers(C)
-  assert.equal(clock.armed, 1)
-  await pass(122_000)
-  assert.equal(clock.armed, 0)
+  await pass(200)
+  own.announces = false
+  await pass(1000)
+  assert.deepEqual([watches.reconnects, clock.armed], [0, 0])
+})
+
+const MANY = Array.from({ length: 40 }, (_, n) => `192.168.1.${n + 1}`)
+
+test('a node that returns without the API server leaves what it hears from others, before its pause ends', async () => {
+  own.isPaused = true
+  members.withoutApiServer.add('node-c')
+  watches.reconnect()
+  for (const ip of MANY) answers(C, ip)
+  await pass(SEARCH_MS - 500)
+  assert.ok(MANY.every(ip => against(ip) === leftTo('node-c', ip)))
+  assert.equal(against(VIP), undefined, 'it takes what nobody else serves')
+})
+
+test('a speaker that has lost its memberlist address leaves to others what they take over', async () => {
+  own.hasLostAddress = true
+  for (const ip of MANY) answers(C, ip)
+  await pass(400)
+  assert.ok(MANY.every(ip => rule.reasonAgainst(parseAddress(ip)!)?.code === 'memberlistAddressLost'))
+  own.hasLostAddress = false
+  await pass(200)
+  assert.equal(against(MANY[0]), undefined)
 })

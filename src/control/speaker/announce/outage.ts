@@ -1,5 +1,5 @@
 import { type Address, formatAddress, parseAddress } from '../../../core/ip/index.ts'
-import { Listeners, type Subscribe } from '../../../core/listeners.ts'
+import { Listeners } from '../../../core/listeners.ts'
 import type { Reason } from '../../../core/reason.ts'
 import {
   type AddressClaim,
@@ -10,6 +10,7 @@ import {
   type Membership,
   type Task,
   type Timer,
+  type Watches,
   withinASecond,
 } from '../../../ports/index.ts'
 
@@ -17,20 +18,23 @@ export interface OutageRuleOptions {
   readonly node: string
   readonly claims: AddressClaims
   readonly membership: Membership
-  /** Whether requests to the API server fail at the moment. */
-  readonly isCutOff: () => boolean
-  /** Reports that `isCutOff` may have become true. */
-  readonly onCutOff?: Subscribe
+  readonly watches: Watches
+  /** Whether this node has decided to announce the address. */
+  readonly announces: (ip: string) => boolean
+  /** Whether this node only listens on the interface, because its link has just returned. */
+  readonly isPaused: (name: string) => boolean
+  /** Whether this node has lost the address at which the other speakers know it. */
+  readonly hasLostAddress: () => boolean
   readonly clock: Clock
   readonly log: Logger
 }
 
-/** The API server must be away, or back, for this long. */
-const OUTAGE_MS = 5000
-/** Speakers that only missed each other's packets agree again within this time. */
-const PATIENCE_MS = 10_000
-/** It can take a minute to notice that the API server is away. The new owner may have claimed the address before. */
-const REMEMBER_MS = 120_000
+/** Watches that are behind for this long have lost the API server. */
+const OUTAGE_MS = 1000
+/** In an ordinary takeover the former owner gives the address up within this time after the claim. */
+const PATIENCE_MS = 300
+/** A lasting conflict makes a speaker reopen its watches at most this often. */
+const RECONNECT_MS = 5000
 /** A former owner that yielded answers again this soon after the new owner gives the address up. */
 const ASK_AGAIN_MS = 500
 /** Between questions about different addresses. Each is a broadcast, and switches limit ARP frames. */
@@ -43,11 +47,22 @@ const GIVEN_UP = 3
 /** Another node may take over from a failed owner within this time. */
 const NEW_OWNER_MS = 1000
 
+const API_SERVER_LOST: Reason = {
+  code: 'apiServerLost',
+  message: 'this speaker has lost the API server and may have missed a change',
+}
+const ADDRESS_LOST: Reason = {
+  code: 'memberlistAddressLost',
+  message: 'this speaker has lost its memberlist address and cannot reach the others',
+}
+
 /** An address of this node that another speaker claimed. */
 interface Contested {
   /** The interface on which the claim arrived. */
   readonly interface: string
-  claimedMs: number
+  readonly claimedMs: number
+  /** A claimant that gets the address without a question, because clients use it already. */
+  readonly incumbent?: string
   /** When to ask who answers for it. */
   askMs: number
   /** The node that this one leaves the address to. */
@@ -55,9 +70,10 @@ interface Contested {
 }
 
 /**
- * A speaker that has lost the API server decides by old rules. If another speaker answers for one of its addresses too,
- * it leaves the address to that speaker, and asks regularly whether that one still answers. Of two speakers without the
- * API server, the one whose node name comes first keeps the address.
+ * A speaker that has lost the API server or its memberlist address is isolated: it decides on stale information. If
+ * another speaker answers for one of its addresses too, it leaves the address to that speaker, and asks regularly
+ * whether that one still answers. Of two speakers without the API server, the one whose node name comes first keeps the
+ * address.
  */
 export class OutageRule implements Task {
   readonly name = 'API server outage'
@@ -66,10 +82,10 @@ export class OutageRule implements Task {
   readonly #listeners = new Listeners()
   #subscriptions: (() => void)[] = []
   #timer: Timer | undefined
-  #cutOff = false
-  /** Since when `#cutOff` has its value. */
-  #sinceMs = 0
-  #isolated = false
+  #behindSinceMs: number | undefined
+  #reconnectedMs = Number.NEGATIVE_INFINITY
+  /** Why this speaker is isolated; undefined if it is not. */
+  #isolation: Reason | undefined
   #isAsking = false
   /** The node that was last found not to answer, and for how many addresses in a row. */
   #silent = { node: '', count: 0 }
@@ -103,9 +119,9 @@ export class OutageRule implements Task {
     if (this.#contested.size === 0) return undefined
     const ip = formatAddress(address)
     const owner = this.#contested.get(ip)?.owner
-    if (owner === undefined) return undefined
-    const why = 'this speaker has lost the API server and may have missed a change'
-    return { code: 'apiServerLost', message: `node ${owner} answers for ${ip}, and ${why}` }
+    if (owner === undefined || this.#isolation === undefined) return undefined
+    const { code, message } = this.#isolation
+    return { code, message: `node ${owner} answers for ${ip}, and ${message}` }
   }
 
   /** Called when `reasonAgainst` has changed for some address. */
@@ -114,53 +130,80 @@ export class OutageRule implements Task {
   }
 
   #remember({ ip, mac, interface: name }: AddressClaim): void {
-    const { node, membership, clock } = this.#options
+    const { node, membership, clock, isPaused, hasLostAddress } = this.#options
     const claimant = membership.speakerOf?.(mac)
-    if (claimant === undefined || claimant === node) return
+    if (claimant === undefined || claimant === node || this.#contested.has(ip)) return
     const nowMs = clock.monotonic()
-    const known = this.#contested.get(ip)
-    const wasIdle = this.#isIdle
-    if (known !== undefined) known.claimedMs = nowMs
-    else this.#contested.set(ip, { interface: name, claimedMs: nowMs, askMs: nowMs + PATIENCE_MS })
-    if (wasIdle) this.#scheduleTick()
-  }
-
-  get #isIdle(): boolean {
-    return !this.#cutOff && !this.#isolated && this.#contested.size === 0
+    this.#contested.set(ip, {
+      interface: name,
+      claimedMs: nowMs,
+      askMs: nowMs + PATIENCE_MS,
+      incumbent: isPaused(name) || hasLostAddress() ? claimant : undefined,
+    })
+    if (this.#contested.size === 1) this.#scheduleTick()
   }
 
   #tick(): void {
-    this.#checkApiServer()
-    if (this.#isolated) void this.#askNext()
-    else this.#forget()
+    this.#forgetReleased()
+    if (!this.#options.watches.isBehind() && !this.#options.hasLostAddress()) this.#checkWatches()
+    this.#updateIsolation()
+    if (this.#isolation !== undefined) {
+      this.#yieldToIncumbents()
+      void this.#askNext()
+    }
     this.#scheduleTick()
   }
 
   #scheduleTick(): void {
-    const { clock, onCutOff } = this.#options
+    const { clock, watches } = this.#options
     const again = () => this.#tick()
     this.#timer?.cancel()
-    if (this.#isIdle) this.#timer = atNextEvent(onCutOff, clock, again)
-    else if (this.#isolated && this.#contested.size > 0) this.#timer = clock.after(PAUSE_MS, again)
-    else this.#timer = withinASecond(clock, again)
+    if (this.#contested.size > 0) this.#timer = clock.after(PAUSE_MS, again)
+    else if (watches.isBehind() || this.#isolation !== undefined) this.#timer = withinASecond(clock, again)
+    else this.#timer = atNextEvent(listener => watches.onBehind(listener), clock, again)
   }
 
-  #checkApiServer(): void {
-    const { isCutOff, clock, membership } = this.#options
-    const [cutOff, nowMs] = [isCutOff(), clock.monotonic()]
-    if (cutOff !== this.#cutOff) this.#sinceMs = nowMs
-    this.#cutOff = cutOff
-    if (cutOff === this.#isolated || nowMs - this.#sinceMs < OUTAGE_MS) return
-    this.#isolated = cutOff
-    membership.setIsolated?.(cutOff)
-    if (cutOff) return
+  /** The contested addresses that this node has not yielded, and whose takeover should be over. */
+  #overdue(): [string, Contested][] {
+    const nowMs = this.#options.clock.monotonic()
+    return [...this.#contested].filter(([, { owner, askMs }]) => owner === undefined && askMs <= nowMs)
+  }
+
+  #forgetReleased(): void {
+    for (const [ip] of this.#overdue()) if (!this.#options.announces(ip)) this.#contested.delete(ip)
+  }
+
+  /** Two owners mean that one of them has missed a change. A dead watch looks like a quiet one for up to 45 s. */
+  #checkWatches(): void {
+    const { watches, clock } = this.#options
+    for (const [ip, { claimedMs }] of this.#overdue()) if (claimedMs <= this.#reconnectedMs) this.#contested.delete(ip)
+    if (this.#overdue().length === 0 || clock.monotonic() - this.#reconnectedMs < RECONNECT_MS) return
+    this.#reconnectedMs = clock.monotonic()
+    watches.reconnect()
+  }
+
+  #updateIsolation(): void {
+    const { watches, hasLostAddress, clock, membership } = this.#options
+    const nowMs = clock.monotonic()
+    this.#behindSinceMs = watches.isBehind() ? (this.#behindSinceMs ?? nowMs) : undefined
+    const hasLostApiServer = nowMs - (this.#behindSinceMs ?? nowMs) >= OUTAGE_MS
+    const before = this.#isolation
+    if (hasLostAddress()) this.#isolation = ADDRESS_LOST
+    else this.#isolation = hasLostApiServer ? API_SERVER_LOST : undefined
+    if (this.#isolation === before) return
+    membership.setIsolated?.(this.#isolation !== undefined)
+    if (this.#isolation !== undefined || this.#contested.size === 0) return
     this.#contested.clear()
     this.#listeners.notify()
   }
 
-  #forget(): void {
-    const nowMs = this.#options.clock.monotonic()
-    for (const [ip, { claimedMs }] of this.#contested) if (nowMs - claimedMs > REMEMBER_MS) this.#contested.delete(ip)
+  #yieldToIncumbents(): void {
+    const yielded = this.#overdue().filter(([, { incumbent }]) => incumbent !== undefined)
+    for (const [ip, contested] of yielded) {
+      contested.owner = contested.incumbent
+      this.#log(ip, contested.owner)
+    }
+    if (yielded.length > 0) this.#listeners.notify()
   }
 
   /** Asks about the address that has waited longest. */
@@ -172,7 +215,7 @@ export class OutageRule implements Task {
     this.#isAsking = true
     const macs = await claims.whoHas(parseAddress(ip)!, contested.interface)
     this.#isAsking = false
-    if (this.#contested.get(ip) !== contested) return
+    if (this.#contested.get(ip) !== contested || this.#isolation === undefined) return
     const owner = macs.flatMap(mac => membership.speakerOf?.(mac) ?? []).find(node => this.#yieldsTo(node, contested))
     contested.askMs = clock.monotonic() + ASK_AGAIN_MS
     if (owner === undefined) this.#contested.delete(ip)
@@ -211,11 +254,11 @@ export class OutageRule implements Task {
   }
 
   #log(ip: string, owner: string | undefined): void {
+    const { code, message } = this.#isolation!
     const msg =
       owner === undefined
         ? 'no other speaker answers for the service IP any more'
-        : 'another speaker answers for the service IP too, ' +
-          'and this one has lost the API server: leaving it to that speaker'
-    this.#options.log.warn({ event: 'apiServerLost', ip, ...(owner !== undefined && { owner }), msg })
+        : `another speaker answers for the service IP too, and ${message}: leaving it to that speaker`
+    this.#options.log.warn({ event: code, ip, ...(owner !== undefined && { owner }), msg })
   }
 }

@@ -3,7 +3,13 @@ import { test } from 'node:test'
 import { parseAddress } from '../../../core/ip/index.ts'
 import { NODES } from '../../../testing/cluster-state.ts'
 import { FakeClock } from '../../../testing/fake-clock.ts'
-import { anInterface, FakeInterfaces, FakeMembership, FakeResponder } from '../../../testing/fake-speaker.ts'
+import {
+  anInterface,
+  FakeInterfaces,
+  FakeMembership,
+  FakeResponder,
+  FakeWatches,
+} from '../../../testing/fake-speaker.ts'
 import { Layer2Protocol } from './layer2.ts'
 import { ReturningLinks, SEARCH_MS } from './returning-links.ts'
 
@@ -11,23 +17,83 @@ import { ReturningLinks, SEARCH_MS } from './returning-links.ts'
 function open() {
   const [clock, responder] = [new FakeClock(), new FakeResponder()]
   const [interfaces, membership] = [new FakeInterfaces('eth0', 'eth1'), new FakeMembership(NODES)]
-  const returningLinks = new ReturningLinks({ interfaces, membership, clock })
+  const watches = new FakeWatches()
+  const returningLinks = new ReturningLinks({ interfaces, membership, watches, clock })
   const layer2 = new Layer2Protocol({ node: 'node-a', responder, interfaces, returningLinks })
-  layer2.subscribe(() => void layer2.commit())
+  const speaker = { isBusy: false }
+  layer2.subscribe(() => {
+    if (speaker.isBusy) return
+    layer2.prepare({ l2Advertisements: [] } as never)
+    void layer2.commit()
+  })
   const addresses = [{ address: parseAddress('192.0.2.1')!, interfaces: 'all' as const }]
   layer2.setBalancer('default/web', { pool: 'p', addresses })
-  const setCarrier = (carrier: boolean) => interfaces.set(anInterface('eth0', { carrier }), anInterface('eth1'))
-  return { clock, responder, membership, setCarrier }
+  const setCarrier = (carrier: boolean, isSilent?: true) =>
+    interfaces.set(anInterface('eth0', { carrier, isSilent }), anInterface('eth1'))
+  return { clock, responder, membership, watches, speaker, layer2, addresses, setCarrier }
 }
 
-test('a speaker that is cut off announces on a link that is back when it has found the others', () => {
-  const { responder, membership, setCarrier } = open()
+/** The link of eth0 is back, and the speaker has found a first other one. */
+function returned() {
+  const all = open()
+  all.setCarrier(false)
+  all.membership.setCutOff(true)
+  all.setCarrier(true)
+  all.membership.settled = false
+  all.membership.setCutOff(false)
+  return all
+}
+
+test('a link that is back stays paused until the speaker has found all others', () => {
+  const { clock, responder, membership, watches } = returned()
+  watches.catchUp()
+  clock.advance(500)
+  assert.deepEqual(responder.table, ['192.0.2.1 eth1'])
+  membership.settled = true
+  clock.advance(50)
+  assert.deepEqual([responder.table, clock.armed], [['192.0.2.1'], 0])
+})
+
+test('a link that is back stays paused until the watches have caught up', () => {
+  const { clock, responder, membership, watches } = returned()
+  membership.settled = true
+  clock.advance(500)
+  assert.deepEqual(responder.table, ['192.0.2.1 eth1'])
+  watches.catchUp()
+  clock.advance(50)
+  assert.deepEqual(responder.table, ['192.0.2.1'])
+})
+
+test('without the API server the pause ends after the time of the search', () => {
+  const { clock, responder, membership } = returned()
+  membership.settled = true
+  clock.advance(SEARCH_MS)
+  assert.deepEqual(responder.table, ['192.0.2.1'])
+})
+
+test('a link does not resume before the speaker has decided again', async () => {
+  const { clock, responder, speaker, layer2, addresses } = returned()
+  speaker.isBusy = true
+  clock.advance(SEARCH_MS)
+  layer2.setBalancer('default/web', { pool: 'p', addresses })
+  await layer2.commit()
+  assert.deepEqual(responder.table, ['192.0.2.1 eth1'])
+})
+
+test('the search begins only when the switch port forwards', () => {
+  const { clock, responder, membership, setCarrier } = open()
   setCarrier(false)
   membership.setCutOff(true)
+  setCarrier(true, true)
+  clock.advance(30_000)
   setCarrier(true)
   assert.deepEqual(responder.table, ['192.0.2.1 eth1'])
-  membership.setCutOff(false)
-  assert.deepEqual(responder.table, ['192.0.2.1'])
+})
+
+test('after a partition the speaker reopens its watches once', () => {
+  const { membership, watches } = open()
+  for (const isCutOff of [false, true, true, false, false]) membership.setCutOff(isCutOff)
+  assert.equal(watches.reconnects, 1)
 })
 
 test('if it finds nobody, it announces when the link has been back for the time of the search', () => {

@@ -1,33 +1,40 @@
 /**
- * A speaker that is cut off takes every address for its own. If it announced them as soon as its link is back, it would
- * take all clients from the real owners for a moment, even if its node cannot forward. So it first looks for the other
- * speakers.
+ * A speaker that is cut off takes every address for its own, and may miss changes of the cluster. If it announced as
+ * soon as its link is back, it would take clients from the real owners and reset their connections. So it first finds
+ * the other speakers and catches up with the API server. Meanwhile clients stay with the nodes that they know.
  */
 import { Listeners } from '../../../core/listeners.ts'
-import type { Clock, Interfaces, Membership, Timer } from '../../../ports/index.ts'
+import type { Clock, Interfaces, Membership, NetworkInterface, Watches } from '../../../ports/index.ts'
+import { Alarm } from '../../shared/alarm.ts'
 
-/** Speakers find each other again in less than this. */
+/** Speakers find each other again in less than this, and a reachable API server answers. */
 export const SEARCH_MS = 2000
+const POLL_MS = 20
+const NEVER = Number.POSITIVE_INFINITY
 
 export interface ReturningLinksOptions {
   readonly interfaces: Interfaces
-  readonly membership: Pick<Membership, 'isCutOff' | 'subscribe'>
+  readonly membership: Pick<Membership, 'isCutOff' | 'isSettled' | 'subscribe'>
+  readonly watches: Watches
   readonly clock: Clock
 }
 
 export class ReturningLinks {
   readonly #options: ReturningLinksOptions
   readonly #listeners = new Listeners()
-  /** Each has a timer from the moment when its carrier is back. */
-  readonly #paused = new Map<string, Timer | undefined>()
+  readonly #poll: Alarm
+  /** When the pause of each link ends at the latest: the others or the API server may be gone for good. */
+  #deadlines: ReadonlyMap<string, number> = new Map()
+  #isCutOff = false
 
   constructor(options: ReturningLinksOptions) {
     this.#options = options
+    this.#poll = new Alarm(options.clock, () => this.#update())
   }
 
   /** Interfaces on which nothing is announced for now. */
   get paused(): ReadonlySet<string> {
-    return new Set(this.#paused.keys())
+    return new Set(this.#deadlines.keys())
   }
 
   /** Follows interfaces and membership, and calls the listener when `paused` has changed. */
@@ -40,34 +47,38 @@ export class ReturningLinks {
     ]
     return () => {
       for (const unsubscribe of subscriptions) unsubscribe()
-      for (const timer of this.#paused.values()) timer?.cancel()
+      this.#poll.set(undefined)
     }
   }
 
   #update(): void {
-    const { interfaces, membership, clock } = this.#options
-    const links = membership.isCutOff() ? interfaces.current() : []
-    for (const name of this.#paused.keys()) if (!links.some(link => link.name === name)) this.#resume(name)
-    for (const { name, carrier } of links) {
-      if (!carrier) this.#pause(name)
-      else if (this.#paused.has(name) && this.#paused.get(name) === undefined)
-        this.#paused.set(
-          name,
-          clock.after(SEARCH_MS, () => this.#resume(name)),
-        )
-    }
+    const { interfaces, membership, watches, clock } = this.#options
+    const wasCutOff = this.#isCutOff
+    this.#isCutOff = membership.isCutOff()
+    const hasRejoined = wasCutOff && !this.#isCutOff
+    if (hasRejoined || interfaces.current().some(link => this.#hasReturned(link))) watches.reconnect()
+
+    const before = [...this.paused].join()
+    const isCurrent = !this.#isCutOff && membership.isSettled() && !watches.isBehind()
+    const links = isCurrent ? [] : interfaces.current()
+    const deadlines = links.map(link => [link.name, this.#deadlineOf(link, hasRejoined)] as const)
+    this.#deadlines = new Map(deadlines.filter(([, deadline]) => deadline > clock.monotonic()))
+
+    const next = Math.min(...this.#deadlines.values())
+    this.#poll.set(next === NEVER ? undefined : Math.min(next, clock.monotonic() + POLL_MS))
+    if ([...this.paused].join() !== before) this.#listeners.notify()
   }
 
-  #pause(name: string): void {
-    const isNew = !this.#paused.has(name)
-    this.#paused.get(name)?.cancel()
-    this.#paused.set(name, undefined)
-    if (isNew) this.#listeners.notify()
+  /** In the past for a link that is not paused. */
+  #deadlineOf(link: NetworkInterface, hasRejoined: boolean): number {
+    if (this.#isCutOff && !link.carrier) return NEVER
+    const deadline = this.#deadlines.get(link.name)
+    if (deadline === undefined) return Number.NEGATIVE_INFINITY
+    return hasRejoined || this.#hasReturned(link) ? this.#options.clock.monotonic() + SEARCH_MS : deadline
   }
 
-  #resume(name: string): void {
-    this.#paused.get(name)?.cancel()
-    this.#paused.delete(name)
-    this.#listeners.notify()
+  /** Carrier is not enough: spanning tree may still block the switch port. */
+  #hasReturned({ name, carrier, isSilent }: NetworkInterface): boolean {
+    return this.#deadlines.get(name) === NEVER && carrier && !isSilent
   }
 }

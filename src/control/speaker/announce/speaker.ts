@@ -45,6 +45,8 @@ export interface SpeakerOptions extends ReportOptions {
   /** In order: bgp, then layer2. */
   readonly protocols: readonly AnnounceProtocol[]
   readonly plan: AnnouncementOptions
+  /** Called after each Service, so that a watchdog can tell a long pass from a blocked process. */
+  readonly onProgress?: () => void
   readonly hash: Hash
   readonly clock: Clock
   readonly log: Logger
@@ -193,10 +195,11 @@ export class SpeakerController implements Task {
     return this.#config === undefined ? 'waiting for a valid configuration' : undefined
   }
 
-  /** Endpoints in the first list are not new: their age is not known. */
+  /** Endpoints in the first list, or in changes that arrive late, are not new: their age is not known. */
   #endpointsChanged(change: Change<EndpointSliceResource>): void {
-    const { node, forwarding } = this.#options
-    const service = this.#synced ? this.#services.get(serviceOf(change.object) ?? '') : undefined
+    const { node, forwarding, endpointSlices } = this.#options
+    const isNew = this.#synced && !endpointSlices.isBehind
+    const service = isNew ? this.#services.get(serviceOf(change.object) ?? '') : undefined
     const isLocal = service?.localTrafficPolicy === true
     const before = isLocal ? this.#endpoints.endpointsOf(service.key) : []
     const affected = this.#endpoints.apply(change)
@@ -225,7 +228,8 @@ export class SpeakerController implements Task {
     if (this.#config === undefined) log.debug({ event: 'noConfig', msg: 'not processing, still waiting for config' })
     // Each of these reloads everything when it is ready.
     if (this.#config === undefined || !this.#synced || !membership.joined) return 'done'
-    if (key !== RELOAD && !this.#loaded) return 'done'
+    // The next pass over all Services includes this one.
+    if (key !== RELOAD && (!this.#loaded || this.#queue.isWaiting(RELOAD))) return 'done'
     const controller = key === RELOAD ? 'ServiceReconciler - reprocessAll' : 'ServiceReconciler'
     log.info({ controller, 'start reconcile': key })
     if (key === RELOAD) await this.#takeOverOrphans(this.#config)
@@ -281,6 +285,7 @@ export class SpeakerController implements Task {
       this.#options.log.debug({ event: 'startUpdate', msg: 'start of service update', service: key })
       this.#sync(key, state, planners)
       this.#options.log.debug({ event: 'endUpdate', msg: 'end of service update', service: key })
+      this.#options.onProgress?.()
     }
   }
 

@@ -31,9 +31,12 @@ export class AnnounceAgain {
   readonly listeners = new Listeners()
   readonly #clock: Clock
   readonly #askOthers: () => void
+  readonly #isSettled: () => boolean
   #waiting: { readonly timer: Timer; readonly latestMs: number; readonly isForAll: boolean } | undefined
 
-  constructor(clock: Clock, askOthers: () => void) {
+  /** Until `isSettled`, this speaker may still hold addresses of nodes that it has not found again. */
+  constructor(clock: Clock, askOthers: () => void, isSettled: () => boolean) {
+    this.#isSettled = isSettled
     this.#clock = clock
     this.#askOthers = askOthers
   }
@@ -45,6 +48,7 @@ export class AnnounceAgain {
     this.cancel()
     const inMs = Math.max(0, Math.min(SETTLE_MS, latestMs - nowMs))
     const timer = this.#clock.after(inMs, () => {
+      if (!this.#isSettled() && this.#clock.monotonic() < latestMs) return this.schedule(who)
       this.#waiting = undefined
       if (isForAll) this.#askOthers()
       this.listeners.notify()

@@ -18,7 +18,16 @@ import { logMinority, type Majority, sameMinority } from './majority.ts'
 import type { MemberStatus } from './member-status.ts'
 import type { MemberlistMembership } from './memberlist.ts'
 import { OwnStatus } from './own-status.ts'
-import { changesOf, firstView, type Known, nextReviewMs, type View, viewOf } from './view.ts'
+import {
+  changesOf,
+  firstView,
+  isSettled,
+  type Known,
+  nextReviewMs,
+  type Observations,
+  type View,
+  viewOf,
+} from './view.ts'
 
 export interface CombinedOptions {
   readonly node: string
@@ -59,6 +68,7 @@ export class CombinedMembership implements Membership, Task {
   #view: View
   /** The input of the current view; undefined before the first. */
   #known: Known | undefined
+  #pinned: Observations | undefined
   /** Changes that listeners do not know yet, the latest of each node. */
   readonly #changes = new Map<string, MemberEvent>()
   #minorityChanged = false
@@ -83,7 +93,7 @@ export class CombinedMembership implements Membership, Task {
     if (holdDownMs > 0) this.#holdDown = new HoldDown(holdDownMs, clock, () => this.#notifyHold())
     // The time, unlike a count, also differs from the requests before a restart.
     const askOthers = () => this.#own.change({ announceRequest: Math.floor(clock.now()).toString(36) })
-    this.#announceAgain = new AnnounceAgain(clock, askOthers)
+    this.#announceAgain = new AnnounceAgain(clock, askOthers, () => this.isSettled())
   }
 
   async start(): Promise<void> {
@@ -202,6 +212,27 @@ export class CombinedMembership implements Membership, Task {
     return this.#current().isCutOff
   }
 
+  isSettled(): boolean {
+    return isSettled(this.observations())
+  }
+
+  observations(): Observations {
+    const { memberlist, heartbeats } = this.#options
+    if (this.#pinned !== undefined) return this.#pinned
+    return {
+      listed: memberlist.present(),
+      gone: memberlist.gone(),
+      direct: heartbeats?.evidence() ?? NO_EVIDENCE,
+      speakers: memberlist.speakers(),
+    }
+  }
+
+  /** Uses these observations in place of the current ones, until it is called with undefined. */
+  pin(observations: Observations | undefined): void {
+    this.#pinned = observations
+    this.#changed()
+  }
+
   identify(macs: readonly Mac[]): void {
     if (macs.join() !== this.#own.current.macs.join()) this.#own.change({ macs })
   }
@@ -216,7 +247,7 @@ export class CombinedMembership implements Membership, Task {
   }
 
   speakerOf(mac: Mac): string | undefined {
-    return this.#options.memberlist.speakerOf(mac)
+    return this.observations().speakers.get(mac)
   }
 
   onAnnounceAgain(listener: () => void): () => void {
@@ -272,16 +303,11 @@ export class CombinedMembership implements Membership, Task {
   }
 
   #gather(): Known {
-    const { memberlist, heartbeats, majority, node: self, clock, trustMs, gracefulStopMs = 0 } = this.#options
-    const heard = {
-      listed: memberlist.present(),
-      gone: memberlist.gone(),
-      direct: heartbeats?.evidence() ?? NO_EVIDENCE,
-    }
+    const { majority, node: self, clock, trustMs, gracefulStopMs = 0 } = this.#options
     return {
       self,
       own: this.#own.current.interfaces,
-      ...heard,
+      ...this.observations(),
       majority,
       nowMs: clock.monotonic(),
       trustMs,

@@ -16,6 +16,7 @@ export function disabledMembership(log: Logger): Membership {
     publish: () => {},
     reports: () => new Map(),
     report: () => {},
+    isSettled: () => true,
     isCutOff: () => false,
   }
 }

@@ -1,3 +1,4 @@
+export * from './bind-address.ts'
 export * from './combined.ts'
 export * from './config.ts'
 export * from './disabled.ts'

@@ -223,11 +223,6 @@ export class MemberlistMembership implements Task {
     return this.#readRecords().speakers
   }
 
-  /** The node whose speaker answers with the MAC. A lost speaker is still known for a while. */
-  speakerOf(mac: Mac): string | undefined {
-    return this.#readRecords().speakers.get(mac)
-  }
-
   /** Whether heartbeats arrive from a node. */
   set hasHeartbeat(hasHeartbeat: (node: string) => boolean) {
     this.#hasHeartbeat = hasHeartbeat

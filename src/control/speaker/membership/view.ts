@@ -1,5 +1,6 @@
 /** The state of all speakers as this one sees it. Each rule is a function in a file of its own. */
 import type { Minority, NodeReport } from '../../../core/announcement/index.ts'
+import type { Mac } from '../../../core/ip/index.ts'
 import type { DirectEvidence, MemberEvent } from '../../../ports/index.ts'
 import { endsOf, gracefulStops } from '../takeover/index.ts'
 import { heldOf } from './hold-down.ts'
@@ -9,14 +10,20 @@ import { combine, counted, type MemberStatus, reviewMs } from './member-status.t
 import type { ListedMember } from './memberlist.ts'
 import { interfacesIn, reportsIn } from './node-reports.ts'
 
-export interface Known {
-  readonly self: string
-  /** The interfaces and the report that this node publishes. */
-  readonly own: readonly string[] | undefined
+/** What memberlist and heartbeats say about the other speakers. */
+export interface Observations {
   /** Nodes that memberlist lists as alive or suspect, and those that it dropped. */
   readonly listed: ReadonlyMap<string, ListedMember>
   readonly gone: ReadonlyMap<string, 'left' | 'dead'>
   readonly direct: ReadonlyMap<string, DirectEvidence>
+  /** Nodes by the MACs that they answer with. */
+  readonly speakers: ReadonlyMap<Mac, string>
+}
+
+export interface Known extends Observations {
+  readonly self: string
+  /** The interfaces and the report that this node publishes. */
+  readonly own: readonly string[] | undefined
   /** Monotonic. */
   readonly nowMs: number
   /** How long missing heartbeats count although memberlist still reaches the node. */
@@ -92,6 +99,14 @@ function isCutOff({ direct, listed }: Known, members: ReadonlySet<string>, dead:
   )
   const missed = new Set([...dead, ...unlisted.map(([node]) => node)])
   return missed.size >= [...members].filter(node => !missed.has(node)).length
+}
+
+/** A speaker that returns finds the others one by one. A node that only this speaker misses is probably alive. */
+export function isSettled({ direct, listed }: Observations): boolean {
+  return [...direct].every(
+    ([node, { state, joining, confirmedBy }]) =>
+      listed.has(node) || joining || state === 'left' || (state === 'dead' && confirmedBy.length > 0),
+  )
 }
 
 /**

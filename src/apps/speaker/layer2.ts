@@ -1,0 +1,58 @@
+/** Builds the layer 2 side of the speaker, with the rules that keep an address from having two owners. */
+import type { LinuxLayer2Responder } from '../../adapters/linux/index.ts'
+import type { ServiceResource } from '../../api/index.ts'
+import { ConflictWatch, Layer2Protocol, OutageRule, ReturningLinks } from '../../control/speaker/announce/index.ts'
+import { Takeovers } from '../../control/speaker/takeover/index.ts'
+import type { Informer, Membership, Task } from '../../ports/index.ts'
+import type { Platform } from '../daemon.ts'
+import { readDuration, type SpeakerFlags } from './flags.ts'
+
+interface Layer2Parts {
+  readonly responder: LinuxLayer2Responder
+  readonly membership: Membership
+  readonly services: Informer<ServiceResource>
+  readonly excludes: (name: string) => boolean
+  readonly hasLostAddress: () => boolean
+}
+
+export function composeLayer2(
+  { flags, informers: watches, recorder, metrics, clock, log }: Platform<SpeakerFlags>,
+  { responder, membership, services, excludes, hasLostAddress }: Layer2Parts,
+): { layer2: Layer2Protocol; tasks: Task[] } {
+  const node = flags['node-name']
+  const takeovers = new Takeovers({ node, clock, metrics, log, quietMs: readDuration(flags, 'quiet-takeover') })
+  const returningLinks = new ReturningLinks({ interfaces: responder, membership, watches, clock })
+  const outage: OutageRule = new OutageRule({
+    node,
+    claims: responder,
+    membership,
+    watches,
+    announces: ip => conflicts.announces(ip),
+    isPaused: name => returningLinks.paused.has(name),
+    hasLostAddress,
+    clock,
+    log,
+  })
+  const layer2 = new Layer2Protocol({
+    node,
+    responder,
+    interfaces: responder,
+    excludes,
+    takeovers,
+    membership,
+    outage,
+    returningLinks,
+  })
+  const conflicts = new ConflictWatch({
+    node,
+    layer2,
+    membership,
+    claims: responder,
+    services,
+    recorder,
+    metrics,
+    clock,
+    log,
+  })
+  return { layer2, tasks: [conflicts, outage] }
+}

@@ -1,0 +1,115 @@
+/**
+ * Memberlist and heartbeats are bound to one address. If the node loses it, the speaker hears no other one, and would
+ * take all their addresses on a link that works. So it keeps its last view of them. That is safe even if all nodes lose
+ * their addresses at once. It restarts only when that helps: when its Pod has an address that the node has.
+ */
+import type { PodResource } from '../../../api/kubernetes/index.ts'
+import { type Address, formatAddress, parseAddress, sameAddress } from '../../../core/ip/index.ts'
+import type { ObjectRef } from '../../../core/object.ts'
+import type { Clock, Informer, Interfaces, Logger, NetworkInterface, Task, Watches } from '../../../ports/index.ts'
+import { Alarm } from '../../shared/alarm.ts'
+import { SEARCH_MS } from '../announce/index.ts'
+import type { CombinedMembership } from './combined.ts'
+import type { Observations } from './view.ts'
+
+export interface BindAddressOptions {
+  readonly address: Address
+  readonly interfaces: Interfaces
+  readonly membership: Pick<CombinedMembership, 'observations' | 'pin'>
+  readonly watches: Pick<Watches, 'reconnect'>
+  readonly pods: Informer<PodResource>
+  readonly pod: ObjectRef
+  /** Ends the process, so that kubelet starts it with the Pod's new address. */
+  readonly restart: () => void
+  readonly clock: Clock
+  readonly log: Logger
+}
+
+export class BindAddressWatch implements Task {
+  readonly name = 'memberlist address'
+  readonly #options: BindAddressOptions
+  /** Gives the speakers time to find each other after the address is back. */
+  readonly #recovery: Alarm
+  #subscriptions: (() => void)[] = []
+  /** The interface that last had the address. */
+  #interface: string | undefined
+  /** From the moment when the address or its carrier went. */
+  #lastObserved: Observations | undefined
+  #isLost = false
+  /** An address that does not come from the Pod's status would be the same after a restart. */
+  #isFromPod = false
+
+  constructor(options: BindAddressOptions) {
+    this.#options = options
+    this.#recovery = new Alarm(options.clock, () => this.#recover())
+  }
+
+  get isLost(): boolean {
+    return this.#isLost
+  }
+
+  start(): void {
+    const { interfaces, pods } = this.#options
+    this.#followInterfaces()
+    this.#subscriptions = [
+      interfaces.subscribe(() => this.#followInterfaces()),
+      pods.subscribe(() => this.#followPod()),
+    ]
+  }
+
+  stop(): void {
+    for (const unsubscribe of this.#subscriptions.splice(0)) unsubscribe()
+    this.#recovery.set(undefined)
+  }
+
+  ready(): true | string {
+    return !this.#isLost || `the node has lost the memberlist address ${formatAddress(this.#options.address)}`
+  }
+
+  #followInterfaces(): void {
+    const { address, interfaces, membership, clock } = this.#options
+    const holder = this.#interfaceWith(address)
+    this.#interface = holder?.name ?? this.#interface
+    if (this.#interface === undefined) return
+    this.#lastObserved = holder?.carrier ? undefined : (this.#lastObserved ?? membership.observations())
+    // Network managers remove addresses with the carrier. On a direct cable that means that the other node is dead.
+    const lacksCarrier = interfaces.current().some(({ name, carrier }) => name === this.#interface && !carrier)
+    if (holder === undefined && !lacksCarrier) this.#lose()
+    else if (this.#isLost && !this.#recovery.armed) this.#recovery.set(clock.monotonic() + SEARCH_MS)
+    this.#followPod()
+  }
+
+  #lose(): void {
+    const { membership, watches, log } = this.#options
+    this.#recovery.set(undefined)
+    if (this.#isLost) return
+    this.#isLost = true
+    membership.pin(this.#lastObserved)
+    watches.reconnect() // their connection may have had the same source address
+    const msg = `${this.ready()}: this speaker takes no address over, and leaves its own to others that answer`
+    log.error({ event: 'memberlistAddressLost', msg })
+  }
+
+  #recover(): void {
+    this.#isLost = false
+    this.#options.membership.pin(undefined)
+    this.#options.log.info({ op: 'memberDiscovery', msg: 'following the other speakers again' })
+  }
+
+  #followPod(): void {
+    const { address, pods, pod, restart, log } = this.#options
+    const podAddress = parseAddress(pods.get(pod)?.status?.podIP ?? '')
+    if (podAddress === undefined) return
+    this.#isFromPod ||= sameAddress(podAddress, address)
+    if (!this.#isFromPod || this.#interfaceWith(address) || !this.#interfaceWith(podAddress)) return
+    this.stop()
+    const msg = `the node's address has changed from ${formatAddress(address)} to ${formatAddress(podAddress)}, restarting`
+    log.warn({ event: 'memberlistAddressLost', msg })
+    restart()
+  }
+
+  #interfaceWith(wanted: Address): NetworkInterface | undefined {
+    const links = this.#options.interfaces.current()
+    return links.find(({ addresses }) => addresses.some(({ address }) => sameAddress(address, wanted)))
+  }
+}
