@@ -16,7 +16,7 @@ export async function addSpeakers(lab: Lab, count: number): Promise<() => void> 
     address: `10.250.${1 + (n >> 8)}.${n & 0xff}`,
   }))
   await must([...inside(lab.router.netns), 'ip', 'route', 'add', 'local', '10.250.0.0/16', 'dev', 'lo'])
-  const setup: Setup = { extra, real: lab.plan.nodes, keyDirectory: join(lab.dir, 'ml_secret_key') }
+  const setup: Setup = { extra, real: lab.plan.nodes, keyDirectory: join(lab.dir, 'ml_secret_key/node1') }
   const child = lab.router.start([process.execPath, PROGRAM, JSON.stringify(setup)])
   child.stderr!.pipe(process.stderr)
   const hasJoined = await Promise.race([

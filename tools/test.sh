@@ -4,6 +4,7 @@
 #   test.sh all [--without-quick]   npm run test:all
 #   test.sh slow [FILE …]           npm run test:slow
 #   test.sh cluster [ARGUMENTS]     npm run test:cluster; test/cluster/run.ts has the arguments
+#   test.sh robustness [ARGUMENTS]  npm run test:robustness; test/robustness/run.ts has the arguments
 source "$(dirname "$0")/setup.sh"
 
 install_for_lab() {
@@ -50,6 +51,12 @@ case $1 in
     # The scenarios of CI do not need frr-k8s, whose build takes minutes.
     [ $# = 1 ] || (install_frr_k8s) || stop "frr-k8s could not be built: see the message above"
     node test/cluster/run.ts "${@:2}"
+    ;;
+  robustness)
+    as_root || stop "this test starts network namespaces: run it as root"
+    if [[ " $* " = *" --cluster "* ]]; then install_for_cluster; else install_for_lab; fi
+    node tools/build.ts --if-stale >/dev/null
+    node test/robustness/run.ts "${@:2}"
     ;;
   slow)
     install_for_long

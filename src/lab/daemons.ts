@@ -64,7 +64,7 @@ export class Daemons {
       'node-name': node.name,
       'ml-bindaddr': node.address,
       'ml-labels': SPEAKER_LABELS,
-      'ml-secret-key-path': await this.#mountSecret(),
+      'ml-secret-key-path': await this.#mountSecret(node),
     }
     const argv = nodeCommand('metallb', ['speaker', ...flagList(flags), ...SPEAKER_FLAGS, ...speakerFlags])
     const place = { name: speakerPod(node.name), netns: node.netns, node: node.name }
@@ -95,7 +95,8 @@ export class Daemons {
     return `${name} did not become ready: ${failure.trim()}\n  ${end}`
   }
 
-  async #mountSecret(): Promise<string> {
+  /** Each node has its own copy, which is updated only when its speaker starts. */
+  async #mountSecret(node: NodePlan): Promise<string> {
     const { plane, dir } = this.#options
     const secret = await waitFor(
       () =>
@@ -105,7 +106,7 @@ export class Daemons {
         }),
       `the controller to create the Secret ${NAMESPACE}/${ML_SECRET}`,
     )
-    const path = join(dir, 'ml_secret_key')
+    const path = join(dir, 'ml_secret_key', node.name)
     mkdirSync(path, { recursive: true, mode: 0o700 })
     writeFileSync(join(path, 'secretkey'), Buffer.from(secret.data?.secretkey ?? '', 'base64'), { mode: 0o600 })
     return path

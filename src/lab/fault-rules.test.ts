@@ -24,3 +24,8 @@ test('loss applies to frames from a machine and to it', () => {
     '    oifname "node1" numgen random mod 100 < 30 drop',
   ])
 })
+
+test('one-way loss leaves the other direction alone', () => {
+  const rules = faultRules({ ...NO_FAULTS, oneWay: [['node1', 'node2']] })
+  assert.deepEqual(drops(rules), ['    iifname "node1" oifname "node2" drop'])
+})

@@ -4,19 +4,22 @@ export interface LanFaults {
   readonly groups: readonly (readonly string[])[]
   /** Percentage of frames dropped in each direction on a machine's link, by the name of the machine. */
   readonly loss: ReadonlyMap<string, number>
+  /** Frames from the first machine to the second are dropped. */
+  readonly oneWay: readonly (readonly [from: string, to: string])[]
 }
 
-export const NO_FAULTS: LanFaults = { groups: [], loss: new Map() }
+export const NO_FAULTS: LanFaults = { groups: [], loss: new Map(), oneWay: [] }
 
 /** Input for `nft -f`, which replaces the previous rules in one transaction. */
-export function faultRules({ groups, loss }: LanFaults): string {
+export function faultRules({ groups, loss, oneWay }: LanFaults): string {
   const partitions = groups.flatMap((group, i) =>
     groups.filter((_, j) => j !== i).map(other => `iifname ${portSet(group)} oifname ${portSet(other)} drop`),
   )
   const losses = [...loss].flatMap(([name, percent]) =>
     ['iifname', 'oifname'].map(side => `${side} "${name}" numgen random mod 100 < ${percent} drop`),
   )
-  const rules = ['type filter hook forward priority 0; policy accept;', ...partitions, ...losses]
+  const directed = oneWay.map(([from, to]) => `iifname "${from}" oifname "${to}" drop`)
+  const rules = ['type filter hook forward priority 0; policy accept;', ...partitions, ...losses, ...directed]
   return [
     'add table bridge faults',
     'delete table bridge faults',

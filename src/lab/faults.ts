@@ -64,6 +64,11 @@ export class Faults {
     await this.#setCarrier(name, networks, false)
   }
 
+  async reconnect(name: string, networks: readonly Network[]): Promise<void> {
+    await this.#setCarrier(name, networks, true)
+    this.#cut.set(name, new Set([...(this.#cut.get(name) ?? [])].filter(network => !networks.includes(network))))
+  }
+
   /** Splits the LAN into groups. A machine without a group reaches all. The management network is not affected. */
   async partition(groups: LanFaults['groups']): Promise<void> {
     await this.#apply({ ...this.#lan, groups })

@@ -21,6 +21,7 @@ const BATCH_MS = 10
 export class KubeProxy {
   readonly #options: KubeProxyOptions
   readonly #written = new Map<string, string>()
+  readonly #stoppedOn = new Set<string>()
   readonly #subscriptions: (() => void)[] = []
   #timer: NodeJS.Timeout | undefined
   #isPaused = false
@@ -44,6 +45,18 @@ export class KubeProxy {
     for (const unsubscribe of this.#subscriptions) unsubscribe()
     clearTimeout(this.#timer)
     await this.#work
+  }
+
+  /** The rules of the node stay as they are. */
+  stopOn(node: string): void {
+    this.#stoppedOn.add(node)
+  }
+
+  /** Writes all rules of the node again. */
+  startOn(node: string): Promise<void> {
+    this.#stoppedOn.delete(node)
+    this.#written.delete(node)
+    return this.sync()
   }
 
   /** Updates the rules once after the work, not after each of its changes. */
@@ -85,7 +98,7 @@ export class KubeProxy {
   }
 
   async #writeNode(node: NodePlan, rules: string): Promise<void> {
-    if (this.#written.get(node.name) === rules) return
+    if (this.#stoppedOn.has(node.name) || this.#written.get(node.name) === rules) return
     try {
       await must([...inside(node.netns), 'nft', '-f', '-'], { input: rules })
       this.#written.set(node.name, rules)

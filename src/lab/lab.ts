@@ -7,7 +7,7 @@ import { ControlPlane } from './control-plane.ts'
 import type { LanFaults } from './fault-rules.ts'
 import { Faults, type Network } from './faults.ts'
 import { Host } from './machine.ts'
-import { buildNetwork } from './network.ts'
+import { buildNetwork, renumberNode } from './network.ts'
 import { speakerPod } from './objects.ts'
 import { ownerOf } from './owner.ts'
 import { type LabOptions, type Parts, startParts } from './parts.ts'
@@ -215,6 +215,22 @@ export class Lab {
     if (plan !== undefined && networks.includes('mgmt')) this.#startedParts.nodeController.nodeUnreachable(plan)
   }
 
+  /** Undoes `cut` for these links, and leaves other faults as they are. */
+  async reconnect(node: string, networks: readonly Network[] = ['lan']): Promise<void> {
+    const { nodeController, proxy } = this.#startedParts
+    const plan = this.#planOf(node)
+    await this.#faults.reconnect(node, networks)
+    if (this.#faults.reachesApi(plan)) await nodeController.nodeReachable(plan)
+    await proxy.sync()
+  }
+
+  /** Gives a node another IPv4 address, while its processes keep running. */
+  async renumber(node: string, address: string): Promise<void> {
+    const plan = this.#planOf(node)
+    await renumberNode(this.plan, plan, address)
+    await this.#startedParts.nodeController.report(plan, this.#faults.reachesApi(plan))
+  }
+
   /** Splits the LAN into groups that cannot reach each other. A machine without a group reaches all. */
   async partition(groups: LanFaults['groups']): Promise<void> {
     this.#ensureMachines(groups.flat())
@@ -265,6 +281,11 @@ export class Lab {
       await this.apiserver.stop()
       await this.apiserver.start()
     },
+  }
+
+  readonly kubeProxy = {
+    stop: (node: string) => this.#startedParts.proxy.stopOn(node),
+    start: (node: string) => this.#startedParts.proxy.startOn(node),
   }
 
   // ── internals ──

@@ -56,9 +56,20 @@ export async function addPod(node: NodePlan, { netns, address, address6, mac }: 
   await ip(netns, ['link set dev lo up', ...lanLinks({ address, address6 }), ...defaultRoutes(gateway)])
 }
 
-/** Removes the namespace of a Pod, and with it the link. */
+/** The link goes first: sockets that are still closing keep the namespace, and the next Pod needs the link's name. */
 export async function removePod(netns: string): Promise<void> {
+  await ip(netns, ['link delete eth0'])
   await ip(undefined, [`netns delete ${netns}`])
+}
+
+/** Replaces the IPv4 address of a node, in the plan too. The routes to its Pods follow. */
+export async function renumberNode(plan: Plan, node: NodePlan, address: string): Promise<void> {
+  await must([...inside(node.netns), 'sh', '-c', 'echo 1 >/proc/sys/net/ipv4/conf/eth0/promote_secondaries'])
+  await ip(node.netns, [`addr add ${address}/24 dev eth0`, `addr delete ${node.address}/24 dev eth0`])
+  node.address = address
+  await ip(plan.control, [`route replace ${address} via ${node.mgmt}`])
+  for (const other of plan.nodes.filter(other => other !== node))
+    await ip(other.netns, [`route replace ${node.podCidr} via ${address} dev eth0 onlink`])
 }
 
 /**

@@ -26,7 +26,7 @@ export class NodeController {
     if (this.#timers.has(node.name)) return
     const { graceMs, log } = this.#options
     const timer = setTimeout(() => {
-      this.#report(node, false).catch(error => log(`node controller: ${node.name}: ${error.message}`))
+      this.report(node, false).catch(error => log(`node controller: ${node.name}: ${error.message}`))
     }, graceMs)
     this.#timers.set(node.name, timer)
   }
@@ -36,14 +36,15 @@ export class NodeController {
     if (timer === undefined) return
     clearTimeout(timer)
     this.#timers.delete(node.name)
-    await this.#report(node, true)
+    await this.report(node, true)
   }
 
   stop(): void {
     for (const timer of this.#timers.values()) clearTimeout(timer)
   }
 
-  async #report(node: NodePlan, ready: boolean): Promise<void> {
+  /** Writes the status of the node and of its Pods. */
+  async report(node: NodePlan, ready: boolean): Promise<void> {
     const { kube, kubelet } = this.#options
     const speaker = { namespace: NAMESPACE, name: speakerPod(node.name) }
     await kube.patch(nodes, { name: node.name }, { type: 'merge', body: nodeStatus(node, ready) }, 'status')

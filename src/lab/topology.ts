@@ -18,6 +18,8 @@ export interface Machine {
 }
 
 export interface NodePlan extends Machine {
+  /** Changes when the node is renumbered. */
+  address: string
   /** Counted from 1. */
   readonly index: number
   readonly mgmt: string

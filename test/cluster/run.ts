@@ -13,12 +13,13 @@ import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { parseArgs } from 'node:util'
 import { labDirectory } from '../../src/lab/index.ts'
-import { frrArchive, metallbArchive } from './setup/images.ts'
+import { frrArchive, metallbArchive, upstreamArchive } from './setup/images.ts'
 import { publishReleases } from './setup/published.ts'
 import { type ClusterOptions, onClient, planOf, removeCluster, startCluster } from './setup/start.ts'
 
 interface TestCluster extends ClusterOptions {
   readonly hasFrr?: boolean
+  readonly hasUpstream?: boolean
   readonly scenarios: readonly string[]
   /** CI has no time for its scenarios. They run when they are named, and with --all. */
   readonly isOnRequest?: boolean
@@ -43,7 +44,14 @@ const CLUSTERS: readonly TestCluster[] = [
   { name: 'prefix', nodes: 2, proxy: 'nftables', scenarios: ['ipv6-prefix'], isOnRequest: true },
   { name: 'diagnose', nodes: 3, proxy: 'nftables', scenarios: ['diagnose', 'diagnose-pods'], isOnRequest: true },
   { name: 'versions', nodes: 1, proxy: 'nftables', scenarios: ['helm-versions'], isOnRequest: true },
-  { name: 'upstream', nodes: 3, proxy: 'nftables', scenarios: ['upstream-programs'], isOnRequest: true },
+  {
+    name: 'upstream',
+    nodes: 3,
+    proxy: 'nftables',
+    hasUpstream: true,
+    isOnRequest: true,
+    scenarios: ['upstream-programs'],
+  },
   { name: 'rollout', nodes: 3, proxy: 'nftables', scenarios: ['rollout'], isOnRequest: true },
   { name: 'returning', nodes: 3, proxy: 'nftables', scenarios: ['returning-node'], isOnRequest: true },
   { name: 'release', nodes: 3, proxy: 'nftables', hasFrr: true, scenarios: ['registry', 'rights'], isOnRequest: true },
@@ -87,15 +95,17 @@ if (values.remove) await removeAll()
 else {
   for (const signal of ['SIGINT', 'SIGTERM']) process.once(signal, () => removeAll().finally(() => process.exit(1)))
   console.log('metallb: building the images')
-  const [metallb, frr] = await Promise.all([
+  const [metallb, frr, upstream] = await Promise.all([
     metallbArchive(),
     clusters.some(({ hasFrr }) => hasFrr) ? frrArchive() : '',
+    clusters.some(({ hasUpstream }) => hasUpstream) ? upstreamArchive() : '',
     clusters.some(({ scenarios }) => scenarios.includes('registry')) && publishReleases(),
   ])
   const results: boolean[] = []
   for (const cluster of clusters) {
     if (removals.has(cluster)) break // a signal has ended the run
-    results.push(await runOn(cluster, cluster.hasFrr ? [metallb, frr] : [metallb]))
+    const archives = [metallb, ...(cluster.hasFrr ? [frr] : []), ...(cluster.hasUpstream ? [upstream] : [])]
+    results.push(await runOn(cluster, archives))
   }
   if (kept !== undefined) explainKept(kept)
   process.exitCode = results.every(Boolean) ? 0 : 1

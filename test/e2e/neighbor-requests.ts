@@ -4,9 +4,10 @@
 import { NdpSocket } from '../../src/adapters/linux/sockets/ndp-socket.ts'
 import { HOST_AND_BROADCAST, PacketSocket } from '../../src/adapters/linux/sockets/packet-socket.ts'
 import { type Mac, parseAddress } from '../../src/core/ip/index.ts'
-import { decodeArp, encodeArp, REPLY, REQUEST } from '../../src/protocols/arp/index.ts'
-import { decodeFrame, ETHERTYPE_ARP, ETHERTYPE_IPV6, encodeFrame } from '../../src/protocols/ethernet/index.ts'
-import { encodePacket, groupMac, readFrame, senderMac, solicitedNode } from '../../src/protocols/ndp/index.ts'
+import { decodeArp, REPLY } from '../../src/protocols/arp/index.ts'
+import { decodeFrame, ETHERTYPE_ARP } from '../../src/protocols/ethernet/index.ts'
+import { readFrame, senderMac } from '../../src/protocols/ndp/index.ts'
+import { requestFrame } from './request-frame.ts'
 
 export interface RequestStatistics {
   /** Number of requests by the number of their replies: [0] got none. */
@@ -32,12 +33,7 @@ function arpRequester(): Requester {
   const first = parseAddress('10.0.0.1')!.value
   return {
     socket: new PacketSocket(Number(index), ETHERTYPE_ARP, HOST_AND_BROADCAST),
-    request(number) {
-      const senderIp = { family: 'ipv4', value: first + BigInt(number) } as const
-      const targetMac = '00:00:00:00:00:00' as Mac
-      const payload = encodeArp({ operation: REQUEST, senderMac: source, senderIp, targetMac, targetIp: target })
-      return encodeFrame({ destination: 'ff:ff:ff:ff:ff:ff' as Mac, source, etherType: ETHERTYPE_ARP, payload })
-    },
+    request: number => requestFrame(source, { family: 'ipv4', value: first + BigInt(number) }, target),
     answered(frame) {
       const { operation, targetIp, senderIp, senderMac } = decodeArp(decodeFrame(frame).payload)
       if (operation !== REPLY || senderIp.value !== target.value) return undefined
@@ -48,14 +44,9 @@ function arpRequester(): Requester {
 
 function ndpRequester(): Requester {
   const first = parseAddress('fe80::a5c:0:1')!.value
-  const destination = solicitedNode(target.value)
-  const message = { kind: 'solicitation', target: target.value, linkLayer: source } as const
   return {
     socket: new NdpSocket(Number(index)),
-    request(number) {
-      const payload = encodePacket({ source: first + BigInt(number), destination, message })
-      return encodeFrame({ destination: groupMac(destination), source, etherType: ETHERTYPE_IPV6, payload })
-    },
+    request: number => requestFrame(source, { family: 'ipv6', value: first + BigInt(number) }, target),
     answered(frame) {
       const received = readFrame(frame)
       if (received?.packet.message.kind !== 'advertisement') return undefined

@@ -1,4 +1,7 @@
-/** The web server in every Pod of the lab. It returns the names of Pod and node and the address of the client. */
+/**
+ * The web server in every Pod of the lab. It returns the names of Pod and node and the address of the client. After a
+ * request for an upgrade it keeps the connection open, and echoes.
+ */
 import { createServer } from 'node:http'
 
 const { POD_NAME, NODE_NAME, PORT } = process.env
@@ -7,4 +10,6 @@ createServer((request, response) => {
   const client = request.socket.remoteAddress?.replace(/^::ffff:/, '')
   response.writeHead(200, { 'content-type': 'text/plain', connection: 'close' })
   response.end(`pod=${POD_NAME} node=${NODE_NAME} client=${client}\n`)
-}).listen(Number(PORT), () => process.send?.('listening'))
+})
+  .on('upgrade', (_, socket) => socket.on('error', () => {}).pipe(socket))
+  .listen(Number(PORT), () => process.send?.('listening'))

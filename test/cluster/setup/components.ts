@@ -11,7 +11,7 @@ export type ProxyMode = 'nftables' | 'iptables'
 
 export const BUSYBOX_IMAGE = 'docker.io/library/busybox:test'
 const SERVICE_CIDRS = '10.96.0.0/16,fd00:10:96::/112'
-const API_SERVICE = '10.96.0.1'
+export const API_SERVICE = '10.96.0.1'
 const ETCD = 'http://127.0.0.1:2379'
 
 /** The file in the first node's folder with the API requests of MetalLB's accounts. */

@@ -1,0 +1,226 @@
+/** The guarantees of docs/guide/guarantees.md, each as a function of the moments of a history. */
+import { createHash } from 'node:crypto'
+import { type FaultKind, POWER_OFF } from '../faults.ts'
+import type { Header, WatchedService } from '../history.ts'
+import { NODES } from '../scenario.ts'
+import { boundMs } from './bounds.ts'
+import { canServe, hasRules, isHealthy, isOutdated, isResponsive } from './health.ts'
+import { type Moment, throughout } from './moments.ts'
+
+/**
+ * Says what is wrong at a moment; undefined if the guarantee does not apply then. A problem breaks the guarantee if the
+ * same text lasts for its bound.
+ */
+export type Judge = (moment: Moment, index: number) => readonly string[] | undefined
+
+interface Run extends Header {
+  readonly moments: readonly Moment[]
+}
+
+interface Subject {
+  readonly service: WatchedService
+  readonly address: string
+}
+
+/** The recorder may see a cause this much later than its effect. */
+const LAG_MS = 1000
+/** Hold-down doubles up to this factor for a node that fails repeatedly. */
+const MAX_HOLD_DOWN_FACTOR = 8
+const PAIRS = NODES.flatMap((a, i) => NODES.slice(i + 1).map(b => [a, b] as const))
+
+const problemIf = (isWrong: boolean, text: string) => (isWrong ? [text] : [])
+const announces = (node: string, address: string, { announcers }: Moment) =>
+  announcers[address]?.includes(node) ?? false
+const settleMs = ({ options }: Run) => boundMs('settled') + 1000 * MAX_HOLD_DOWN_FACTOR * options.holdDownSeconds
+
+function stableAddress({ moments }: Run): Judge {
+  return ({ event, assigned }, i) => {
+    if (event?.kind !== 'assigned') return []
+    const { service, addresses } = event
+    const before = moments[i - 1]?.assigned[service] ?? []
+    const shares = (other: string) => other !== service && assigned[other]!.some(each => addresses.includes(each))
+    return [
+      ...before.filter(address => !addresses.includes(address)).map(address => `${service} lost ${address}`),
+      ...Object.keys(assigned)
+        .filter(shares)
+        .map(other => `${service} got an address of ${other}`),
+    ]
+  }
+}
+
+function noCrash({ moments }: Run): Judge {
+  const isLeftAlone = byNode(node =>
+    throughout(moments, [LAG_MS, LAG_MS], moment => {
+      const isEnded = moment.faults.hit(node, 'speaker-killed', ...POWER_OFF)
+      const { speaker, renumberedUntil } = moment.nodes[node]!
+      return !isEnded && speaker !== 'replaced' && moment.clockMs >= renumberedUntil
+    }),
+  )
+  return ({ event }, i) =>
+    event?.kind === 'speaker' && event.state === 'ended' && isLeftAlone[event.node]![i]
+      ? [`the speaker of ${event.node} ended by itself`]
+      : []
+}
+
+function oneOwner(_: Run, { service, address }: Subject): Judge {
+  return moment => {
+    const isInformed = (node: string) => isResponsive(node, moment) && !isOutdated(node, service, moment)
+    const pairs = PAIRS.filter(pair => moment.faults.reach(...pair) && pair.every(isInformed))
+    if (pairs.length === 0) return undefined
+    return pairs
+      .filter(pair => pair.every(node => announces(node, address, moment)))
+      .map(pair => `${pair.join(' and ')} both answer`)
+  }
+}
+
+function served(run: Run, { service, address }: Subject): Judge {
+  return moment => {
+    const { faults, nodes, announcers, connects } = moment
+    const able = NODES.filter(node => canServe(node, service, moment, run))
+    const connected = NODES.filter(node => faults.reach(node, 'client'))
+    // The others elect an outdated node for an endpoint that it does not know yet.
+    const isElectable = (node: string) =>
+      service.protocol === 'layer2' && moment.endpoints[service.name]?.includes(node)
+    if (able.length === 0 || connected.some(node => isOutdated(node, service, moment) && isElectable(node)))
+      return undefined
+    const showsHealth = run.options.hasHealthPort && able.some(node => faults.runsKubeProxy(node))
+    const hasWrongRules = (node: string) =>
+      hasRules(node, moment) ? nodes[node]!.proxyView.missed.includes(service.name) : !showsHealth
+    const isKubeProxyWrong = announcers[address]?.some(hasWrongRules) ?? false
+    const although = `although ${able.join(', ')} can serve it`
+    return [
+      ...problemIf(!announcers[address]?.length, `no node announces it, ${although}`),
+      ...problemIf(!connects[address] && !isKubeProxyWrong, `no connection succeeds, ${although}`),
+    ]
+  }
+}
+
+/** For each node and moment: whether the node announced the address when it was settled, and is still settled. */
+function settledAnnouncers(run: Run, { service, address }: Subject): Record<string, boolean[]> {
+  const { moments } = run
+  // A session can end up to its hold time after a fault.
+  const beforeMs = service.protocol === 'bgp' ? boundMs('served') : settleMs(run)
+  return byNode(node => {
+    const isFit = (moment: Moment) =>
+      !moment.isStalled && canServe(node, service, moment, run) && moment.faults.runsKubeProxy(node)
+    let holds = false
+    return throughout(moments, [beforeMs, LAG_MS], isFit).map((isSettled, i) => {
+      const moment = moments[i]!
+      const hasSuccessor = NODES.some(
+        other => isPreferred(other, node, service, run) && announces(other, address, moment),
+      )
+      holds = isSettled && !hasSuccessor && (holds || announces(node, address, moment))
+      return holds
+    })
+  })
+}
+
+function noTakeover(run: Run, subject: Subject): Judge {
+  const { service, address } = subject
+  const owns = settledAnnouncers(run, subject)
+  // Without link a node knows that it is cut off. Behind a partition, or frozen, it needs time to find the owner again.
+  const knows = (node: string, owner: string, moment: Moment) =>
+    !moment.faults.hasLink(node) ||
+    (moment.faults.reach(node, owner) && isResponsive(node, moment) && !isOutdated(node, service, moment))
+  const knowsOwner = byNode(node =>
+    byNode(owner => throughout(run.moments, [boundMs('settled'), LAG_MS], moment => knows(node, owner, moment))),
+  )
+  return (moment, i) => {
+    const { event, faults } = moment
+    const owner = NODES.find(node => owns[node]![i])
+    if (owner === undefined || run.options.balancedPlacement) return undefined
+    const claims = (node: string) =>
+      (faults.hasLink(node) && announces(node, address, moment)) ||
+      (event?.kind === 'gratuitous' && event.address === address && event.node === node)
+    return NODES.filter(
+      node => isPreferred(owner, node, service, run) && claims(node) && knowsOwner[node]![owner]![i],
+    ).map(node => `${node} claims it, although the election prefers its healthy owner ${owner}`)
+  }
+}
+
+function noWithdrawal(run: Run, subject: Subject): Judge {
+  const { service, address } = subject
+  const holds = settledAnnouncers(run, subject)
+  // The client does not see the successor if that cannot reach it.
+  const isHidden = (node: string, { faults }: Moment) => faults.hasLink(node) && !faults.reach(node, 'client')
+  return (moment, i) => {
+    const mayYield = (node: string) =>
+      NODES.some(
+        other =>
+          isPreferred(other, node, service, run) && (isHidden(other, moment) || isOutdated(other, service, moment)),
+      )
+    const holders = NODES.filter(node => holds[node]![i] && !mayYield(node))
+    if (holders.length === 0) return undefined
+    return holders.filter(node => !announces(node, address, moment)).map(node => `healthy ${node} withdrew it`)
+  }
+}
+
+const HARMLESS: readonly FaultKind[] = [
+  'node-burst',
+  'service-burst',
+  'api-unreachable',
+  'controller-killed',
+  'health-port-opens',
+  'peer-secret-missing',
+  'memberlist-secret-deleted',
+  'invalid-configuration',
+]
+
+function undisturbed(run: Run, { service, address }: Subject): Judge {
+  const isCalm = throughout(run.moments, [boundMs('served') + settleMs(run), LAG_MS], moment => {
+    const { event, faults, nodes, isStalled } = moment
+    const isFit = (node: string) => isHealthy(node, moment) && !nodes[node]!.proxyView.missed.includes(service.name)
+    const isRebalanced = run.options.balancedPlacement && faults.has('service-burst')
+    if (isStalled || isRebalanced || event?.kind === 'endpoints' || !NODES.every(isFit)) return false
+    return (
+      faults.all.every(({ kind }) => HARMLESS.includes(kind)) &&
+      NODES.some(node => canServe(node, service, moment, run))
+    )
+  })
+  return ({ event, connects }, i) => {
+    if (!isCalm[i]) return undefined
+    return [
+      ...problemIf(!connects[address], 'a new connection failed'),
+      ...problemIf(event?.kind === 'reset' && event.address === address, 'an open connection broke'),
+    ]
+  }
+}
+
+const digests = new Map<string, string>()
+
+/** As the layer 2 guide describes the election, without the product's code. Balanced placement may prefer any node. */
+function isPreferred(
+  node: string,
+  other: string,
+  { protocol, addresses }: WatchedService,
+  { options }: Header,
+): boolean {
+  if (protocol === 'bgp' || node === other) return false
+  const digestOf = (name: string) => {
+    const text = `${name}#${addresses[0]}`
+    if (!digests.has(text)) digests.set(text, createHash('sha256').update(text).digest('hex'))
+    return digests.get(text)!
+  }
+  return options.balancedPlacement || digestOf(node) < digestOf(other)
+}
+
+function byNode<T>(make: (node: string) => T): Record<string, T> {
+  return Object.fromEntries(NODES.map(node => [node, make(node)]))
+}
+
+/** The judges of each guarantee, with the address that each looks at. */
+export function judgesOf(run: Run): Record<string, { address?: string; judge: Judge }[]> {
+  const all = run.services.flatMap(service => service.addresses.map(address => ({ service, address })))
+  const layer2 = all.filter(({ service }) => service.protocol === 'layer2')
+  const each = (subjects: readonly Subject[], make: (run: Run, subject: Subject) => Judge) =>
+    subjects.map(subject => ({ address: subject.address, judge: make(run, subject) }))
+  return {
+    'stable-address': [{ judge: stableAddress(run) }],
+    'one-owner': each(layer2, oneOwner),
+    served: each(all, served),
+    'no-takeover': each(layer2, noTakeover),
+    'no-withdrawal': each(all, noWithdrawal),
+    undisturbed: each(all, undisturbed),
+    'no-crash': [{ judge: noCrash(run) }],
+  }
+}

@@ -1,0 +1,109 @@
+/** What the faults so far have done to a node. Nothing here depends on what MetalLB says about itself. */
+import { type ActiveFaults, POWER_OFF } from '../faults.ts'
+import type { Event, Header } from '../history.ts'
+import { boundMs } from './bounds.ts'
+
+/** Times are those of `Moment.clockMs`. */
+export interface NodeState {
+  readonly speaker: 'started' | 'replaced' | 'ended'
+  /** Its predecessor was not killed: a rollout has replaced it. */
+  readonly isFromRollout: boolean
+  /** When the speaker has had its time to start. */
+  readonly startedAt: number
+  /** The configuration has been invalid since the speaker's process began. */
+  readonly isUnconfigured: boolean
+  /** A rollout has replaced the speaker, although another new one had no valid configuration. */
+  readonly isReplacedWrongly: boolean
+  readonly renumberedUntil: number
+  /** Until when the speaker's watches may be dead without a sign, and the Services that have changed meanwhile. */
+  readonly speakerView: View
+  readonly proxyView: View
+  /** From when kube-proxy's rules are back after a reboot. */
+  readonly rulesAt: number
+}
+
+interface View {
+  readonly currentAt: number
+  readonly missed: readonly string[]
+}
+
+interface Step {
+  readonly clockMs: number
+  readonly event?: Event
+  readonly faults: ActiveFaults
+  /** Before the event. */
+  readonly nodes: Readonly<Record<string, NodeState>>
+}
+
+const CURRENT: View = { currentAt: 0, missed: [] }
+
+export const AT_START: NodeState = {
+  speaker: 'started',
+  isFromRollout: false,
+  startedAt: 0,
+  isUnconfigured: false,
+  isReplacedWrongly: false,
+  renumberedUntil: 0,
+  speakerView: CURRENT,
+  proxyView: CURRENT,
+  rulesAt: 0,
+}
+
+export function nextNodeState(node: string, step: Step, header: Header): NodeState {
+  const { clockMs, faults } = step
+  const state = { ...step.nodes[node]!, ...speakerChanges(node, step) }
+  const hasApi = faults.reachesApi(node, header.apiNode)
+  const isInvalid = faults.has('invalid-configuration')
+  const isStuck = !hasApi || faults.hit(node, 'speaker-frozen')
+  const isProxyStuck = !hasApi || !faults.runsKubeProxy(node)
+  const changed = changedServices(step, header)
+  /** The end of a period that begins with its cause, and begins again while something hinders it. */
+  const endOf = (period: string, end: number, begins: boolean, isHindered: boolean) =>
+    begins || (clockMs < end && isHindered) ? clockMs + boundMs(period) : end
+  // In a cluster a speaker reaches the API server through kube-proxy's rules.
+  const lacksRules = header.apiNode !== undefined && clockMs < state.rulesAt
+  const cannotStart = isStuck || lacksRules || (isInvalid && !state.isReplacedWrongly)
+  return {
+    ...state,
+    isUnconfigured: state.isUnconfigured && isInvalid,
+    startedAt: endOf('starting', state.startedAt, state.speaker !== 'started', cannotStart),
+    renumberedUntil: endOf('renumbered', state.renumberedUntil, faults.hit(node, 'node-renumbered'), isStuck),
+    rulesAt: endOf('starting', state.rulesAt, !faults.hasPower(node), isProxyStuck),
+    // A speaker sees its link return, and must catch up before it announces.
+    speakerView: nextView(state.speakerView, clockMs, { isCutOff: !hasApi, isSilent: faults.hasLink(node), changed }),
+    proxyView: nextView(state.proxyView, clockMs, { isCutOff: isProxyStuck, isSilent: true, changed }),
+  }
+}
+
+function speakerChanges(node: string, { event, faults, nodes }: Step): Partial<NodeState> {
+  if (event?.kind !== 'speaker' || event.node !== node) return {}
+  const { speaker, isReplacedWrongly, isUnconfigured } = nodes[node]!
+  if (event.state === 'started')
+    return { speaker: 'started', isUnconfigured: faults.has('invalid-configuration'), speakerView: CURRENT }
+  if (event.state === 'ended') {
+    const isFromRollout = speaker === 'replaced' && !faults.hit(node, 'speaker-killed', ...POWER_OFF)
+    return { speaker: 'ended', isFromRollout, isReplacedWrongly: isReplacedWrongly && isFromRollout }
+  }
+  const mustWait = Object.values(nodes).some(other => other.isFromRollout && other.isUnconfigured)
+  const isByRollout = !faults.has('memberlist-secret-deleted')
+  return { speaker: 'replaced', isReplacedWrongly: mustWait && isByRollout && speaker === 'started' && !isUnconfigured }
+}
+
+function changedServices({ event, faults }: Step, { services, options }: Header): string[] {
+  const changesPlacement = event?.kind === 'endpoints' || event?.kind === 'assigned' || event?.kind === 'deleted'
+  if (faults.has('node-removed') || (options.balancedPlacement && changesPlacement))
+    return services.map(({ name }) => name)
+  return event?.kind === 'endpoints' ? [event.service] : []
+}
+
+function nextView(
+  view: View,
+  clockMs: number,
+  { isCutOff, isSilent, changed }: { isCutOff: boolean; isSilent: boolean; changed: readonly string[] },
+): View {
+  if (!isCutOff && clockMs >= view.currentAt) return CURRENT
+  return {
+    currentAt: isCutOff && isSilent ? clockMs + boundMs('outdated') : view.currentAt,
+    missed: changed.length === 0 ? view.missed : [...new Set([...view.missed, ...changed])],
+  }
+}

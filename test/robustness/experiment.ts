@@ -1,0 +1,98 @@
+/** One run on a testbed: sets up the workload, injects the faults, and writes history and logs into a folder. */
+import { appendFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { type PodResource, pods, services, validatingWebhookConfigurations } from '../../src/api/index.ts'
+import { Applier, Host, run, waitFor } from '../../src/lab/index.ts'
+import { until } from '../cluster/until.ts'
+import { prepareRouter } from '../e2e/bgp-router.ts'
+import { Bird } from '../interop/bird.ts'
+import { boundMs } from './check/bounds.ts'
+import type { Header, Recorder, WatchedService } from './history.ts'
+import { Injector } from './injector.ts'
+import { assignedTo, startRecording } from './record/index.ts'
+import { runsSpeaker } from './record/speakers.ts'
+import { NODES, type Options, type Scenario } from './scenario.ts'
+import type { Testbed } from './testbed/testbed.ts'
+import { configuration, pod, routerConfig, SERVICES, service, UNCHECKED } from './workload.ts'
+
+export const HISTORY_FILE = 'history.jsonl'
+
+export interface Experiment extends Scenario {
+  readonly command: string
+  readonly folder: string
+  readonly startTestbed: (record: Recorder) => Promise<Testbed>
+}
+
+export async function runExperiment({ command, folder, options, schedule, startTestbed }: Experiment): Promise<void> {
+  const file = join(folder, HISTORY_FILE)
+  const record: Recorder = event => appendFileSync(file, `${JSON.stringify({ at: Date.now(), ...event })}\n`)
+  await using stack = new AsyncDisposableStack()
+  const testbed = stack.adopt(await startTestbed(record), started => started.close())
+  stack.defer(() => testbed.saveLogs(folder))
+  stack.adopt(await startRouter(testbed, options, folder), router => router.stop())
+  const header: Header = { command, options, services: await deploy(testbed, options), apiNode: testbed.apiNode }
+  const first = await waitForStatus(testbed)
+  if (!first.isClean) throw new Error(`the status is not clean before the first fault:\n${first.output}`)
+
+  writeFileSync(file, `${JSON.stringify(header)}\n`)
+  stack.use(await startRecording(testbed, header.services, record))
+  await sleep(boundMs('settled') + 1000)
+  await new Injector(testbed, record).run(schedule)
+  // A Pod that has crashed several times waits for minutes, which is kubelet's decision.
+  await until(() => testbed.plan.nodes.every(runsSpeaker), 'a speaker to run on each node')
+  await until(() => testbed.isRolledOut(), 'the rollout to end').catch(() => {}) // the status says why it did not
+  // What the last fault has left behind needs this time to exceed its bound.
+  const [status] = await Promise.all([waitForStatus(testbed), sleep(boundMs('served') + 2000)])
+  record({ kind: 'status', ...status })
+  record({ kind: 'end' })
+}
+
+async function startRouter({ plan }: Testbed, options: Options, folder: string): Promise<Bird> {
+  const router = new Host(plan.router)
+  await prepareRouter({ router })
+  await router.exec(['sysctl', '-qw', 'net.ipv6.fib_multipath_hash_policy=1'])
+  const bird = new Bird({ netns: router.netns, config: routerConfig(plan, options, join(folder, 'router.log')) })
+  await bird.start()
+  return bird
+}
+
+async function deploy(testbed: Testbed, options: Options): Promise<WatchedService[]> {
+  const { kube, plan } = testbed
+  const applier = new Applier(kube)
+  await applier.apply(NODES.flatMap(node => [pod(`web-${node}`, 'Cluster', node), pod(`local-${node}`, 'Local', node)]))
+  const unlessEarly = (error: Error) => (/failed calling webhook/.test(error.message) ? false : Promise.reject(error))
+  await until(() => applier.apply(configuration(plan, options)).then(() => true, unlessEarly), 'the webhook to answer')
+  await exemptFromWebhooks(testbed)
+  const watched: WatchedService[] = []
+  // One after the other, so that each run has the same addresses, and so the same owners.
+  for (const planned of SERVICES) {
+    const object = service(planned)
+    await applier.apply([object])
+    const addresses = await waitFor(async () => {
+      const assigned = assignedTo(await kube.get(services, object.metadata))
+      return assigned.length > 0 && assigned
+    }, `addresses for ${planned.name}`)
+    watched.push({ ...planned, addresses })
+  }
+  const isReady = ({ status }: PodResource) =>
+    status?.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True')
+  await until(async () => (await kube.list(pods, { namespace: 'default' })).every(isReady), 'the Pods to be ready')
+  await until(() => testbed.isRolledOut(), 'the speakers to be ready')
+  return watched
+}
+
+async function exemptFromWebhooks({ kube }: Testbed): Promise<void> {
+  const value = { matchExpressions: [{ key: UNCHECKED, operator: 'DoesNotExist' }] }
+  for (const { metadata, webhooks = [] } of await kube.list(validatingWebhookConfigurations)) {
+    const body = webhooks.map((_, i) => ({ op: 'add', path: `/webhooks/${i}/objectSelector`, value }))
+    await kube.patch(validatingWebhookConfigurations, metadata, { type: 'json', body })
+  }
+}
+
+async function waitForStatus({ kubeconfig }: Testbed): Promise<{ isClean: boolean; output: string }> {
+  const timeoutMs = boundMs('clean-status')
+  const argv = [process.execPath, 'bin/metallbctl.js', 'status', '--wait', `--timeout=${timeoutMs / 1000}s`]
+  const { code, stdout, stderr } = await run(argv, { env: { KUBECONFIG: kubeconfig }, timeoutMs: 2 * timeoutMs })
+  return { isClean: code === 0, output: stdout + stderr }
+}

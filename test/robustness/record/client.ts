@@ -1,0 +1,91 @@
+/**
+ * The client: sends ARP and NDP requests, opens new connections, keeps others open, and prints what it sees as events.
+ * Run in the client's namespace: client.ts SETUP_AS_JSON
+ */
+import { connect } from 'node:net'
+import { onlyChanges, type Recorder, type WatchedService } from '../history.ts'
+import { NeighborProbe, type ProbeLink } from './neighbors.ts'
+import { MIN_STALL_MS } from './stalls.ts'
+
+export interface ClientSetup {
+  readonly link: ProbeLink
+  readonly services: readonly WatchedService[]
+  readonly nodeByMac: Readonly<Record<string, string>>
+}
+
+const TICK_MS = 50
+const ROUND_MS = 200
+const CONNECT_EVERY_MS = 400
+/** Less than the time after which TCP repeats a SYN. */
+const CONNECT_TIMEOUT_MS = 900
+
+const { link, services, nodeByMac }: ClientSetup = JSON.parse(process.argv[2]!)
+const record: Recorder = observation => console.log(JSON.stringify({ at: Date.now(), ...observation }))
+const recordChange = onlyChanges(record)
+
+function watchNeighbors(addresses: readonly string[]): void {
+  const probe = new NeighborProbe(link, addresses)
+  let round: { at: number; replies: { address: string; node: string }[] } | undefined
+  setInterval(() => {
+    const claims = probe.receive().map(claim => ({ ...claim, node: nodeByMac[claim.mac] ?? claim.mac }))
+    for (const { address, node, isReply } of claims) {
+      if (isReply) round?.replies.push({ address, node })
+      else record({ kind: 'gratuitous', address, node })
+    }
+    if (round !== undefined) {
+      if (Date.now() - round.at < ROUND_MS) return
+      for (const address of addresses) {
+        const nodes = new Set(round.replies.filter(reply => reply.address === address).map(({ node }) => node))
+        recordChange(`announcers ${address}`, { kind: 'announcers', address, nodes: [...nodes].sort() }, round.at)
+      }
+    }
+    round = { at: Date.now(), replies: [] }
+    probe.request()
+  }, TICK_MS)
+}
+
+function watchStalls(): void {
+  let last = Date.now()
+  setInterval(() => {
+    const ms = Date.now() - last - TICK_MS
+    last = Date.now()
+    if (ms >= MIN_STALL_MS) record({ kind: 'stall', ms })
+  }, TICK_MS)
+}
+
+function connectOnce(address: string): void {
+  const socket = connect({ host: address, port: 80, timeout: CONNECT_TIMEOUT_MS })
+  const finish = (succeeds: boolean) => {
+    recordChange(`connects ${address}`, { kind: 'connects', address, succeeds })
+    if (succeeds) socket.resetAndDestroy()
+    else socket.destroy()
+  }
+  socket.on('connect', () => finish(true))
+  socket.on('error', () => finish(false))
+  socket.on('timeout', () => finish(false))
+}
+
+/** A connection counts as broken after this silence. TCP would report its reset long after the cause. */
+const MAX_SILENCE_MS = 3000
+
+function keepOpen(address: string): void {
+  const socket = connect({ host: address, port: 80 })
+  const silence = setTimeout(() => socket.destroy(), MAX_SILENCE_MS)
+  const writing = setInterval(() => socket.write('.'), CONNECT_EVERY_MS)
+  socket.write('GET / HTTP/1.1\r\nHost: echo\r\nConnection: upgrade\r\nUpgrade: echo\r\n\r\n')
+  socket.on('data', () => silence.refresh())
+  socket.on('error', () => {}) // `close` follows
+  socket.on('close', () => {
+    clearTimeout(silence)
+    clearInterval(writing)
+    if (socket.bytesRead > 0) record({ kind: 'reset', address })
+    setTimeout(() => keepOpen(address), CONNECT_EVERY_MS)
+  })
+}
+
+watchStalls()
+watchNeighbors(services.filter(({ protocol }) => protocol === 'layer2').flatMap(({ addresses }) => addresses))
+for (const address of services.flatMap(({ addresses }) => addresses)) {
+  setInterval(() => connectOnce(address), CONNECT_EVERY_MS)
+  keepOpen(address)
+}

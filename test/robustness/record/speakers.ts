@@ -1,0 +1,54 @@
+/** Finds the speakers' processes by the network namespaces of their nodes, and records their starts, ends and stalls. */
+import { readdirSync, readFileSync, statSync } from 'node:fs'
+import type { NodePlan } from '../../../src/lab/index.ts'
+import type { Recorder } from '../history.ts'
+import { MIN_STALL_MS, StallMeter } from './stalls.ts'
+
+const POLL_MS = 200
+
+/** Undefined if the process has ended meanwhile. */
+function unlessGone<T>(use: () => T): T | undefined {
+  try {
+    return use()
+  } catch (error) {
+    if (['ENOENT', 'ESRCH', 'EACCES'].includes((error as NodeJS.ErrnoException).code ?? '')) return undefined
+    throw error
+  }
+}
+
+function isSpeaker(pid: number): boolean {
+  return /metallb\.[jt]s\0speaker\0/.test(unlessGone(() => readFileSync(`/proc/${pid}/cmdline`, 'utf8')) ?? '')
+}
+
+function speakerOn({ netns }: NodePlan): number | undefined {
+  const { ino } = statSync(`/run/netns/${netns}`)
+  const pids = readdirSync('/proc').map(Number).filter(Boolean)
+  return pids.find(pid => unlessGone(() => statSync(`/proc/${pid}/ns/net`).ino) === ino && isSpeaker(pid))
+}
+
+/** Does nothing if no speaker runs on the node. */
+export function signalSpeaker(node: NodePlan, signal: NodeJS.Signals): void {
+  const pid = speakerOn(node)
+  if (pid !== undefined) unlessGone(() => process.kill(pid, signal))
+}
+
+export function runsSpeaker(node: NodePlan): boolean {
+  return speakerOn(node) !== undefined
+}
+
+export function watchSpeaker(node: NodePlan, record: Recorder): Disposable {
+  const stalls = new StallMeter()
+  let pid: number | undefined
+  return setInterval(() => {
+    if (pid === undefined) {
+      pid = speakerOn(node)
+      if (pid !== undefined) record({ kind: 'speaker', node: node.name, state: 'started' })
+    } else if (isSpeaker(pid)) {
+      const ms = unlessGone(() => stalls.read(pid!)) ?? 0
+      if (ms >= MIN_STALL_MS) record({ kind: 'stall', ms })
+    } else {
+      pid = undefined
+      record({ kind: 'speaker', node: node.name, state: 'ended' })
+    }
+  }, POLL_MS)
+}

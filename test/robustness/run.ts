@@ -1,0 +1,111 @@
+/**
+ * Runs MetalLB under random faults, and checks the history against docs/guide/guarantees.md.
+ *
+ *   node test/robustness/run.ts [--seed N] [--minutes M] [--faults KIND,…] [--cluster] [--dry-run]
+ *   node test/robustness/run.ts --check FOLDER [--timeline]
+ */
+import { spawn } from 'node:child_process'
+import { randomInt } from 'node:crypto'
+import { once } from 'node:events'
+import { mkdirSync, rmSync } from 'node:fs'
+import { setPriority } from 'node:os'
+import { join, resolve } from 'node:path'
+import { parseArgs } from 'node:util'
+import { inside, tearDown } from '../../src/lab/index.ts'
+import { metallbArchive } from '../cluster/setup/images.ts'
+import { type ClusterOptions, onClient, planOf, removeCluster, startCluster } from '../cluster/setup/start.ts'
+import { check } from './check/index.ts'
+import { report, timeline } from './check/report.ts'
+import { type Experiment, HISTORY_FILE, runExperiment } from './experiment.ts'
+import { describeFault, FAULT_KINDS, type FaultKind } from './faults.ts'
+import { readHistory } from './history.ts'
+import { NODES, scenarioOf } from './scenario.ts'
+import { startLabTestbed } from './testbed/lab.ts'
+
+const LAB_ONLY: readonly FaultKind[] = ['node-renumbered', 'health-port-opens']
+
+const { values } = parseArgs({
+  options: {
+    seed: { type: 'string', default: String(randomInt(1e6)) },
+    minutes: { type: 'string', default: '3' },
+    faults: { type: 'string' },
+    cluster: { type: 'boolean' },
+    'dry-run': { type: 'boolean' },
+    check: { type: 'string' },
+    timeline: { type: 'boolean' },
+  },
+})
+const known = FAULT_KINDS.filter(kind => !values.cluster || !LAB_ONLY.includes(kind))
+const kinds = (values.faults?.split(',') ?? known) as FaultKind[]
+if (!/^\d{1,9}$/.test(values.seed)) refuse('--seed must be a number of up to nine digits')
+if (!kinds.every(kind => known.includes(kind))) refuse(`--faults must be some of ${known.join(',')}`)
+if (!/^\d*\.?\d+$/.test(values.minutes)) refuse('--minutes must be a number')
+const scenario = scenarioOf(Number(values.seed), Number(values.minutes) * 60_000, kinds)
+if (scenario.schedule.length === 0) refuse('these arguments give a schedule without a fault')
+
+const args = [`--seed=${values.seed}`, `--minutes=${values.minutes}`]
+if (values.faults) args.push(`--faults=${values.faults}`)
+if (values.cluster) args.push('--cluster')
+const name = `rb-${process.pid}`
+
+if (values.check !== undefined) checkFolder(values.check)
+else if (values['dry-run']) printScenario()
+else if (!values.cluster) await inLab()
+else if (process.env.TEST_CLUSTER === undefined) await inNewCluster()
+else await runAndCheck(async () => (await import('./testbed/cluster.ts')).startClusterTestbed(scenario.options))
+
+function refuse(message: string): never {
+  console.error(`metallb: ${message}`)
+  process.exit(2)
+}
+
+function printScenario(): void {
+  console.log(JSON.stringify(scenario.options))
+  for (const fault of scenario.schedule)
+    console.log(`${fault.beginMs / 1000} to ${fault.endMs / 1000} s: ${describeFault(fault)}`)
+}
+
+function checkFolder(folder: string): void {
+  const history = readHistory(join(folder, HISTORY_FILE))
+  const result = check(history)
+  console.log(values.timeline ? timeline(history.events).join('\n') : report(history, result))
+  process.exitCode = result.violations.length === 0 ? 0 : 1
+}
+
+async function runAndCheck(startTestbed: Experiment['startTestbed']): Promise<void> {
+  const folder = resolve(`build/robustness/${values.cluster ? 'cluster' : 'lab'}-${values.seed}`)
+  rmSync(folder, { recursive: true, force: true })
+  mkdirSync(folder, { recursive: true })
+  console.log(`metallb: seed ${values.seed} has ${scenario.schedule.length} faults; history and logs: ${folder}`)
+  try {
+    setPriority(-10) // child processes inherit it
+  } catch {
+    console.log('metallb: without the capability SYS_NICE, other work on this machine causes more stalls')
+  }
+  await runExperiment({ ...scenario, command: args.join(' '), folder, startTestbed })
+  checkFolder(folder)
+}
+
+function onSignal(cleanUp: () => Promise<void>): void {
+  for (const signal of ['SIGINT', 'SIGTERM']) process.once(signal, () => cleanUp().finally(() => process.exit(1)))
+}
+
+function inLab(): Promise<void> {
+  onSignal(() => tearDown(name))
+  return runAndCheck(record => startLabTestbed(name, scenario.options, record))
+}
+
+/** Runs this program again inside the cluster's network. */
+async function inNewCluster(): Promise<void> {
+  const cluster: ClusterOptions = { name, nodes: NODES.length, proxy: 'nftables' }
+  onSignal(() => removeCluster(cluster))
+  try {
+    await startCluster(cluster, [await metallbArchive()])
+    const [program = '', ...enter] = [...onClient(cluster), ...inside(planOf(cluster).nodes[0]!.netns)]
+    const child = spawn(program, [...enter, process.execPath, import.meta.filename, ...args], { stdio: 'inherit' })
+    const [code] = await once(child, 'exit')
+    process.exitCode = code ?? 1
+  } finally {
+    await removeCluster(cluster)
+  }
+}

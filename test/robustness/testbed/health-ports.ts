@@ -1,0 +1,7 @@
+/** Plays the health ports of kube-proxy, which the lab lacks. Prints a line when they are open: health-ports.ts PORT … */
+import { once } from 'node:events'
+import { createServer } from 'node:http'
+
+for (const port of process.argv.slice(2))
+  await once(createServer((_, response) => response.end('{}')).listen(Number(port)), 'listening')
+console.log('listening')

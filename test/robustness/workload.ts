@@ -1,0 +1,139 @@
+/** The configuration of MetalLB and of the router, and the Services that clients use. */
+import type { KubeObject } from '../../src/core/object.ts'
+import { type NodePlan, type Plan, SERVICE_RANGE, SERVICE_RANGE6 } from '../../src/lab/index.ts'
+import type { WatchedService } from './history.ts'
+import type { Options } from './scenario.ts'
+
+export const NAMESPACE = 'metallb-system'
+const PASSWORD = 'secret'
+
+export type ServicePlan = Omit<WatchedService, 'addresses'> & { readonly healthCheckNodePort?: number }
+
+/** Those with policy Cluster have a Pod on each node. The Pods of the others move. */
+export const SERVICES: readonly ServicePlan[] = [
+  { name: 'lan-1', protocol: 'layer2', policy: 'Cluster' },
+  { name: 'lan-2', protocol: 'layer2', policy: 'Cluster' },
+  { name: 'lan-3', protocol: 'layer2', policy: 'Cluster' },
+  { name: 'lan-4', protocol: 'layer2', policy: 'Cluster' },
+  { name: 'lan-local-1', protocol: 'layer2', policy: 'Local', healthCheckNodePort: 30_001 },
+  { name: 'lan-local-2', protocol: 'layer2', policy: 'Local', healthCheckNodePort: 30_002 },
+  { name: 'routed', protocol: 'bgp', policy: 'Cluster' },
+  { name: 'routed-local', protocol: 'bgp', policy: 'Local', healthCheckNodePort: 30_003 },
+]
+
+type Manifest = KubeObject & { readonly [field: string]: unknown }
+
+export function service({ name, protocol, policy, healthCheckNodePort }: ServicePlan): Manifest {
+  return {
+    apiVersion: 'v1',
+    kind: 'Service',
+    metadata: { name, namespace: 'default', annotations: { 'metallb.io/address-pool': protocol } },
+    spec: {
+      type: 'LoadBalancer',
+      selector: { policy },
+      ports: [{ port: 80, targetPort: 8080 }],
+      ipFamilyPolicy: 'RequireDualStack',
+      externalTrafficPolicy: policy,
+      allocateLoadBalancerNodePorts: false,
+      healthCheckNodePort,
+    },
+  }
+}
+
+/** The lab runs its own web server instead of the command, which echoes too. */
+export function pod(name: string, policy: ServicePlan['policy'], nodeName: string): Manifest {
+  const container = {
+    name: 'echo',
+    image: 'docker.io/metallb-ts/speaker:next',
+    command: ['node', '-e', "net.createServer(socket => socket.on('error', () => {}).pipe(socket)).listen(8080)"],
+    ports: [{ containerPort: 8080 }],
+    resources: { requests: { cpu: '100m' } },
+    readinessProbe: { tcpSocket: { port: 8080 }, periodSeconds: 1, timeoutSeconds: 5 },
+  }
+  return {
+    apiVersion: 'v1',
+    kind: 'Pod',
+    metadata: { name, namespace: 'default', labels: { policy } },
+    spec: { nodeName, terminationGracePeriodSeconds: 0, containers: [container] },
+  }
+}
+
+function resource(kind: string, name: string, spec: object, labels = {}): Manifest {
+  const apiVersion = `metallb.io/${kind === 'BGPPeer' ? 'v1beta2' : 'v1beta1'}`
+  return { apiVersion, kind, metadata: { name, namespace: NAMESPACE, labels }, spec }
+}
+
+export const PEER_SECRET: Manifest = {
+  apiVersion: 'v1',
+  kind: 'Secret',
+  metadata: { name: 'second-peer', namespace: NAMESPACE },
+  type: 'kubernetes.io/basic-auth',
+  data: { password: btoa(PASSWORD) },
+}
+
+/** The test's webhooks skip objects with this label. */
+export const UNCHECKED = 'unchecked'
+export const OVERLAPPING_POOL = resource(
+  'IPAddressPool',
+  'overlap',
+  { addresses: [SERVICE_RANGE] },
+  { [UNCHECKED]: '' },
+)
+
+export function configuration({ router }: Plan, { namesInterface, bfd, bgpNodes }: Options): Manifest[] {
+  const peer = {
+    myASN: 64_512,
+    peerASN: 64_513,
+    holdTime: '6s',
+    connectTime: '2s',
+    nodeSelectors: bgpNodes.map(node => ({ matchLabels: { 'kubernetes.io/hostname': node } })),
+  }
+  return [
+    PEER_SECRET,
+    resource('IPAddressPool', 'layer2', { addresses: [SERVICE_RANGE, SERVICE_RANGE6] }),
+    resource('IPAddressPool', 'bgp', { addresses: ['203.0.113.16/28', '2001:db8:113::10/124'] }),
+    resource('L2Advertisement', 'layer2', { ipAddressPools: ['layer2'], interfaces: namesInterface ? ['eth0'] : [] }),
+    resource('BGPAdvertisement', 'bgp', { ipAddressPools: ['bgp'] }),
+    resource('BFDProfile', 'bfd', { receiveInterval: 700, transmitInterval: 700, detectMultiplier: 3 }),
+    resource('BGPPeer', 'first', {
+      ...peer,
+      peerAddress: router.address,
+      dualStackAddressFamily: true,
+      bfdProfile: bfd ? 'bfd' : undefined,
+    }),
+    resource('BGPPeer', 'second', { ...peer, peerAddress: router.address6, passwordSecret: PEER_SECRET.metadata }),
+  ]
+}
+
+/** The two IPv4 addresses between which a node is renumbered. */
+export function addressesOf({ index }: NodePlan): string[] {
+  return [10, 110].map(first => `192.168.10.${first + index}`)
+}
+
+/** The router is both peers. It uses the routes of the first only, so the loss of the second must change nothing. */
+export function routerConfig({ router, nodes }: Plan, { bfd }: Options, logFile: string): string {
+  const sessions = nodes.flatMap(node => [
+    ...addressesOf(node).map(
+      (address, i) => `protocol bgp ${node.name}_first${i} from speaker {
+  neighbor ${address} as 64512;
+  bfd ${bfd ? 'on' : 'off'};
+  ipv4 { import all; export none; };
+  ipv6 { import all; export none; };
+}`,
+    ),
+    `protocol bgp ${node.name}_second from speaker {
+  neighbor ${node.address6} as 64512;
+  password "${PASSWORD}";
+  ipv6 { import none; export none; };
+}`,
+  ])
+  return `router id ${router.address};
+log "${logFile}" all;
+protocol device {}
+protocol bfd { interface "eth0" { interval 700 ms; multiplier 3; }; }
+protocol kernel { merge paths on; ipv4 { export all; }; }
+protocol kernel { merge paths on; ipv6 { export all; }; }
+template bgp speaker { local as 64513; passive on; error wait time 1, 2; debug { states, events }; }
+${sessions.join('\n')}
+`
+}
