@@ -36,7 +36,7 @@ export type Observation =
   /** The nodes that have a ready endpoint of each family. */
   | { readonly kind: 'endpoints'; readonly service: string; readonly nodes: readonly string[] }
   /** A speaker's thread or the client has waited for a processor, until now. */
-  | { readonly kind: 'stall'; readonly ms: number }
+  | { readonly kind: 'stall'; readonly ms: number; readonly delaysHeartbeats: boolean }
   | { readonly kind: 'status'; readonly isClean: boolean; readonly output: string }
   | { readonly kind: 'end' }
 

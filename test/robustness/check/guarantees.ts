@@ -102,7 +102,7 @@ function settledAnnouncers(run: Run, { service, address }: Subject): Record<stri
   const beforeMs = service.protocol === 'bgp' ? boundMs('served') : settleMs(run)
   return byNode(node => {
     const isFit = (moment: Moment) =>
-      !moment.isStalled && canServe(node, service, moment, run) && moment.faults.runsKubeProxy(node)
+      !moment.areHeartbeatsLate && canServe(node, service, moment, run) && moment.faults.runsKubeProxy(node)
     let holds = false
     return throughout(moments, [beforeMs, LAG_MS], isFit).map((isSettled, i) => {
       const moment = moments[i]!

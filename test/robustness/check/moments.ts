@@ -13,6 +13,7 @@ export interface Moment {
   /** A clock that stands still during stalls. Bounds are measured with it. */
   readonly clockMs: number
   readonly isStalled: boolean
+  readonly areHeartbeatsLate: boolean
   readonly event?: Event
   readonly faults: ActiveFaults
   readonly nodes: ByName<NodeState>
@@ -31,6 +32,7 @@ export function momentsOf(history: History): Moment[] {
     at: history.events[0]!.at,
     clockMs: 0,
     isStalled: false,
+    areHeartbeatsLate: false,
     faults: new ActiveFaults(),
     nodes: Object.fromEntries(NODES.map(node => [node, AT_START])),
     announcers: {},
@@ -39,9 +41,11 @@ export function momentsOf(history: History): Moment[] {
     assigned: {},
   }
   const advance = (at: number, event?: Event) => {
-    const isStalled = stalls.some(stall => at > stall.at - stall.ms && at <= stall.at)
+    const current = stalls.filter(stall => at > stall.at - stall.ms && at <= stall.at)
+    const isStalled = current.length > 0
+    const areHeartbeatsLate = current.some(({ delaysHeartbeats }) => delaysHeartbeats)
     const clockMs = last.clockMs + (isStalled ? 0 : at - last.at)
-    const next = { ...last, at, clockMs, isStalled, event, ...changesBy(event, last) }
+    const next = { ...last, at, clockMs, isStalled, areHeartbeatsLate, event, ...changesBy(event, last) }
     last = { ...next, nodes: Object.fromEntries(NODES.map(node => [node, nextNodeState(node, next, history)])) }
     moments.push(last)
   }

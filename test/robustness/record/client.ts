@@ -5,7 +5,7 @@
 import { connect } from 'node:net'
 import { onlyChanges, type Recorder, type WatchedService } from '../history.ts'
 import { NeighborProbe, type ProbeLink } from './neighbors.ts'
-import { MIN_STALL_MS } from './stalls.ts'
+import { watchOwnStalls } from './stalls.ts'
 
 export interface ClientSetup {
   readonly link: ProbeLink
@@ -44,15 +44,6 @@ function watchNeighbors(addresses: readonly string[]): void {
   }, TICK_MS)
 }
 
-function watchStalls(): void {
-  let last = Date.now()
-  setInterval(() => {
-    const ms = Date.now() - last - TICK_MS
-    last = Date.now()
-    if (ms >= MIN_STALL_MS) record({ kind: 'stall', ms })
-  }, TICK_MS)
-}
-
 function connectOnce(address: string): void {
   const socket = connect({ host: address, port: 80, timeout: CONNECT_TIMEOUT_MS })
   const finish = (succeeds: boolean) => {
@@ -83,7 +74,7 @@ function keepOpen(address: string): void {
   })
 }
 
-watchStalls()
+watchOwnStalls(record)
 watchNeighbors(services.filter(({ protocol }) => protocol === 'layer2').flatMap(({ addresses }) => addresses))
 for (const address of services.flatMap(({ addresses }) => addresses)) {
   setInterval(() => connectOnce(address), CONNECT_EVERY_MS)

@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync, statSync } from 'node:fs'
 import type { NodePlan } from '../../../src/lab/index.ts'
 import type { Recorder } from '../history.ts'
-import { MIN_STALL_MS, StallMeter } from './stalls.ts'
+import { stallMeter } from './stalls.ts'
 
 const POLL_MS = 200
 
@@ -37,15 +37,14 @@ export function runsSpeaker(node: NodePlan): boolean {
 }
 
 export function watchSpeaker(node: NodePlan, record: Recorder): Disposable {
-  const stalls = new StallMeter()
+  const recordStall = stallMeter(record)
   let pid: number | undefined
   return setInterval(() => {
     if (pid === undefined) {
       pid = speakerOn(node)
       if (pid !== undefined) record({ kind: 'speaker', node: node.name, state: 'started' })
     } else if (isSpeaker(pid)) {
-      const ms = unlessGone(() => stalls.read(pid!)) ?? 0
-      if (ms >= MIN_STALL_MS) record({ kind: 'stall', ms })
+      unlessGone(() => recordStall(pid!))
     } else {
       pid = undefined
       record({ kind: 'speaker', node: node.name, state: 'ended' })
