@@ -161,8 +161,8 @@ describe('an IPv6 prefix that changes', { skip }, () => {
     await scene.servicesHave(8)
   })
 
-  test('a speaker of the previous release gets no such address, and a change works beside it', async t => {
-    const release = RELEASES.at(-1)!
+  test('a speaker of a release without link prefixes gets no such address, and a change works beside it', async t => {
+    const release = RELEASES.find(({ commit }) => commit === '910fd07')!
     const folder = await buildRelease(release)
     if (folder === undefined) return t.skip(`this clone lacks the commit ${release.commit}`)
     await scene.advertise(prefixOf(8))

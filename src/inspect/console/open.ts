@@ -4,7 +4,7 @@ import { cluesAboutPods } from '../diagnose/index.ts'
 import type { ExplainOptions } from '../explain/index.ts'
 import { Failed } from '../failed.ts'
 import { factOf, followCluster, type LiveCluster, type Watches } from '../source/index.ts'
-import { lookUpAddress, type RouterSessions } from '../status/index.ts'
+import { askAboutMembers, lookUpAddress, type Observed, type RouterSessions } from '../status/index.ts'
 import { previewText } from './change-preview.ts'
 import { Feed, type Send } from './feed.ts'
 import { currentPath, followPath } from './service-paths.ts'
@@ -30,8 +30,9 @@ export async function openConsole({ live, server, own, options }: ConsoleSources
   const { current: cluster, checkHealth } = await followCluster(live, watches, own)
   const speakers = live.speakers.withGrace(GRACE_MS)
   let sessions: readonly RouterSessions[] = []
+  let views: Observed['views']
   let clues = await cluesAboutPods(live, cluster())
-  const feed = new Feed(() => ({ server, namespace, cluster: cluster(), sessions, clues }), clock, options)
+  const feed = new Feed(() => ({ server, namespace, cluster: cluster(), sessions, views, clues }), clock, options)
   const askForSessions = async () => {
     const { snapshot, pods = [] } = cluster()
     if ((snapshot.peers ?? []).length === 0) sessions = []
@@ -46,6 +47,7 @@ export async function openConsole({ live, server, own, options }: ConsoleSources
   const checkPods = async () => {
     await checkHealth()
     clues = (await factOf(cluesAboutPods(live, cluster()))).value ?? clues
+    views = (await factOf(askAboutMembers(live, cluster()))).value
   }
   return {
     feed,

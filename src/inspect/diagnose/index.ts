@@ -15,6 +15,7 @@ export {
 export type { ConfigSubject, Gathered, NodeSubject, PeerSubject } from './facts.ts'
 export { askAbout, gatherAbout, type ProbeOptions } from './gather.ts'
 export type { Clues } from './known.ts'
+export { differingKeys } from './memberlist-keys.ts'
 export type { Probes } from './probers.ts'
 export { routerName } from './sessions.ts'
 export { PROBLEMS } from './table.ts'

@@ -2,28 +2,16 @@
 import type { PodResource } from '../../api/index.ts'
 import { groupBy } from '../../core/sets.ts'
 import { shortList } from '../../core/words.ts'
-import type { ServiceView, SpeakerState, SpeakerView } from '../../speaker-api/index.ts'
+import type { ServiceView, SpeakerView } from '../../speaker-api/index.ts'
 import { membersOf } from '../explain/index.ts'
-import { podsOf, settingOf } from '../source/index.ts'
+import { type Cluster, podsOf, settingOf } from '../source/index.ts'
 import { adviceAgainst, LINK_ADVICE, MEMBERLIST_PORTS } from './advice.ts'
-import { fail, warn } from './check.ts'
+import { type Finding, fail, warn } from './check.ts'
 import { announcersIn, decisionsOf, layer2Nodes, type ServiceSubject, stateOf } from './facts.ts'
+import { differingKeys, keyRefusals, SAME_KEY } from './memberlist-keys.ts'
 import { GUIDE, type Rows } from './row.ts'
 import { labelsUnder } from './selectors.ts'
 import type { Fault } from './sentence.ts'
-
-/** Codes of refused packets that were encrypted or signed with another key, or with none. */
-const OTHER_KEY = [
-  'BAD_KEY',
-  'NOT_ENCRYPTED',
-  'UNEXPECTED_ENCRYPTION',
-  'BAD_HMAC',
-  'NOT_AUTHENTICATED',
-  'UNEXPECTED_HMAC',
-]
-const SAME_KEY =
-  'if the Secret of memberlist has just changed, wait two minutes until kubelet has updated it in all Pods; ' +
-  'else see that each Pod mounts it, and restart those with another key'
 
 const FLAGS = {
   lbClass: '--lb-class',
@@ -38,25 +26,29 @@ export const MEMBERSHIP: Rows = [
     seen: 'a speaker refuses packets of others for their key, and does not see them',
     anchor: GUIDE.layer2,
     explains: ['twoOwners', 'membersUnseen', 'inMinority', 'speakerWaits', 'speakerNotReady'],
-    service({ answers: { views } }) {
-      const answering = views.map(({ node }) => node)
-      const refusing = views.filter(view => keyRefusals(view).length > 0 && unseenBy(view.speaker, answering))
-      if (refusing[0] === undefined) return undefined
-      // The speaker that sees the fewest others is the one whose key differs.
-      const seen = ({ speaker: { members = answering } }: ServiceView) => members.length
-      const [odd] = views.toSorted((a, b) => seen(a) - seen(b))
-      const summary =
-        `the speaker on ${odd!.node} has another memberlist key than those on ` +
-        `${unseenBy(odd!.speaker, answering)}, so they cannot read each other's packets`
-      const evidence = refusing.flatMap(view => keyRefusals(view).map(line => `${view.node} ${line}`))
-      return warn(summary, { evidence, fix: SAME_KEY })
-    },
+    service: ({ answers, cluster }) => differingKeys(answers.views, cluster),
     node(subject) {
       const state = stateOf(subject)
       const unseen = state && unseenBy(state.speaker, runningOn(subject))
-      if (!unseen || keyRefusals(state).length === 0) return undefined
+      const evidence = unseen ? keyRefusals(state, subject.cluster).map(refusal => refusal.evidence) : []
+      if (evidence.length === 0) return undefined
       const summary = `its speaker has another memberlist key than those on ${unseen}, and cannot read their packets`
-      return fail(summary, { evidence: keyRefusals(state), fix: SAME_KEY })
+      return fail(summary, { evidence, fix: SAME_KEY })
+    },
+  },
+  {
+    code: 'memberlistAddressLost',
+    check: 'members',
+    seen: 'a speaker reports that its node has lost its memberlist address, or is not seen and its Node has another one',
+    anchor: GUIDE.layer2,
+    explains: ['twoOwners', 'membersUnseen', 'inMinority', 'speakerNotReady'],
+    service: ({ cluster, answers: { views } }) =>
+      podsOf('speaker', cluster.pods).flatMap(pod => lostAddressOf(pod, views, cluster) ?? []),
+    node(subject) {
+      const { lostAddress } = stateOf(subject) ?? {}
+      if (lostAddress === undefined) return undefined
+      const summary = `its speaker is cut off from the others: the node has lost its memberlist address ${lostAddress}`
+      return fail(summary, { fix: adviceAgainst('memberlistAddressLost') })
     },
   },
   {
@@ -246,6 +238,25 @@ function openPorts(views: readonly ServiceView[]): string {
   return `let the firewall of ${odd} pass ${MEMBERLIST_PORTS}: the other speakers see each other`
 }
 
+function lostAddressOf(pod: PodResource, views: readonly ServiceView[], cluster: Cluster): Finding | undefined {
+  const node = pod.spec?.nodeName ?? ''
+  const cutOff = `the speaker on ${node} is cut off from the others`
+  const { lostAddress } = views.find(view => view.node === node) ?? {}
+  if (lostAddress !== undefined)
+    return warn(`${cutOff}: the node has lost its memberlist address ${lostAddress}`, {
+      fix: adviceAgainst('memberlistAddressLost'),
+    })
+  // Earlier releases and upstream do not report it.
+  const { podIP } = pod.status ?? {}
+  const addresses = cluster.snapshot.nodes?.find(({ metadata }) => metadata.name === node)?.status?.addresses ?? []
+  const current = addresses.find(({ type }) => type === 'InternalIP')?.address
+  if (!podIP || !current || addresses.some(({ address }) => address === podIP)) return undefined
+  if (!views.some(({ speaker }) => unseenBy(speaker, [node]))) return undefined
+  return warn(`${cutOff}: its memberlist address is ${podIP}, and its Node has ${current}`, {
+    fix: `kubectl -n ${pod.metadata.namespace} delete pod ${pod.metadata.name}`,
+  })
+}
+
 function foreignAddress(pods: readonly PodResource[]): string | undefined {
   for (const pod of pods) {
     const given = settingOf(pod, 'ml-bindaddr', 'METALLB_ML_BIND_ADDR')
@@ -286,10 +297,4 @@ function runningOn({ cluster }: Pick<ServiceSubject, 'cluster'>): string[] {
 
 function unseenBy({ members }: SpeakerView, nodes: readonly string[]): string {
   return nodes.filter(node => members?.includes(node) === false).join(', ')
-}
-
-function keyRefusals({ refusedPackets = [] }: Pick<SpeakerState, 'refusedPackets'>): string[] {
-  return refusedPackets
-    .filter(({ code }) => OTHER_KEY.includes(code))
-    .map(({ protocol, code, from }) => `refuses ${protocol} packets from ${from}: ${code}`)
 }

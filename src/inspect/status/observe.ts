@@ -1,6 +1,8 @@
 /** Reads from a running cluster what the status is made from. */
+import type { ServiceView } from '../../speaker-api/index.ts'
 import { cluesAboutPods } from '../diagnose/index.ts'
-import { type Cluster, type KindName, type LiveCluster, readHealth } from '../source/index.ts'
+import { membersOf } from '../explain/index.ts'
+import { type Cluster, type KindName, type LiveCluster, podsOf, readHealth } from '../source/index.ts'
 import type { Observed } from './observed.ts'
 import { type RouterSessions, sessionRows } from './routers.ts'
 
@@ -11,12 +13,33 @@ export const NOT_FOR_POOLS: readonly KindName[] = [...NOT_FOR_ROWS, 'l2Statuses'
 
 /** How much later than the first speaker the others may answer. */
 const GRACE_MS = 1000
+/** So many of the oldest speakers, and so many of the newest, are queried about the members. */
+const SAMPLE = 3
+/** No Service has this name. In every release the answer about a Service is the one without routes. */
+const NO_SERVICE = '-/-'
 
 /** Adds to the lists what they do not show. @throws KubeError, CredentialsError */
 export async function observe(live: LiveCluster, listing: Promise<Cluster>): Promise<Observed> {
   const [cluster, health] = await Promise.all([listing, readHealth(live, 'always')])
-  const [sessions, clues] = await Promise.all([askAboutSessions(live, cluster), cluesAboutPods(live, cluster)])
-  return { cluster: { ...cluster, ...health }, sessions, clues }
+  const [sessions, views, clues] = await Promise.all([
+    askAboutSessions(live, cluster),
+    askAboutMembers(live, cluster),
+    cluesAboutPods(live, cluster),
+  ])
+  return { cluster: { ...cluster, ...health }, sessions, views, clues }
+}
+
+/**
+ * A few speakers suffice, because each one tries to join all that it misses. During a switch from upstream or back,
+ * only the newest or only the oldest can answer. @throws KubeError, CredentialsError
+ */
+export async function askAboutMembers({ speakers }: LiveCluster, cluster: Cluster): Promise<readonly ServiceView[]> {
+  const { absent } = membersOf(cluster)
+  const sample = podsOf('speaker', cluster.pods)
+    .filter(({ spec }) => !absent.has(spec?.nodeName ?? ''))
+    .sort((a, b) => ((a.metadata.creationTimestamp ?? '') < (b.metadata.creationTimestamp ?? '') ? -1 : 1))
+    .filter((_, index, { length }) => index < SAMPLE || index >= length - SAMPLE)
+  return (await speakers.withCertificatesOf(cluster).withGrace(GRACE_MS).aboutService(NO_SERVICE, sample)).views
 }
 
 /**

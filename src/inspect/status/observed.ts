@@ -1,4 +1,5 @@
 import type { LabelTest } from '../../core/selector-text.ts'
+import type { ServiceView } from '../../speaker-api/index.ts'
 import type { Clues } from '../diagnose/index.ts'
 import type { Cluster } from '../source/index.ts'
 import type { NodeRow } from './nodes.ts'
@@ -16,6 +17,8 @@ export interface Observed {
   readonly cluster: Cluster
   /** The answers of the speakers that were asked. */
   readonly sessions?: readonly RouterSessions[]
+  /** Whom some of the speakers see, and whose packets they refuse. */
+  readonly views?: readonly ServiceView[]
   /** Events and logs of MetalLB's Pods that do not run. They make the remedies exact. */
   readonly clues?: Clues
   /** Limits the Services that are listed and judged. Pools and nodes still count all. */

@@ -12,6 +12,7 @@ import {
 } from '../diagnose/index.ts'
 import type { ExplainOptions } from '../explain/index.ts'
 import { allLeases, areUnread, type Cluster, misplacedReasons, NOT_ASKED } from '../source/index.ts'
+import { keyProblems, ownerProblems } from './membership.ts'
 import type { Observed, Rows } from './observed.ts'
 import type { PoolRow } from './pools.ts'
 import { type Found, foundBy, merged, type ProblemRow } from './problem-row.ts'
@@ -28,9 +29,11 @@ export function problemRows(observed: Observed, rows: Rows, options: ExplainOpti
   const byRouter = groupBy(rows.sessions, ({ router }) => router)
   return merged([
     ...ofInstallation(observed),
+    ...keyProblems(observed),
     ...ofConfiguration(observed.cluster),
     ...rows.routers.flatMap(router => ofRouter(router, byRouter.get(router.id) ?? [], observed)),
     ...serviceProblems(observed, rows.services, options),
+    ...ownerProblems(rows.services),
     ...ofPools(rows.pools, observed.cluster),
     ...ofLeases(observed.cluster, rows.services),
     ...notKnown(observed, rows),

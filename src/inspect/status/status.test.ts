@@ -170,13 +170,13 @@ async function observed(live: FakeLiveCluster): Promise<ClusterStatus> {
   return statusOf(await observe(live, listCluster(live.kube, { namespace }, [], 'status')), OPTIONS)
 }
 
-test('only the speaker whose session is down is asked, and it gives the cause', async () => {
+test('only the speaker whose session is down is asked for its routes, and it gives the cause', async () => {
   const live = new FakeLiveCluster([...ROUTED, sessionState('n1', 'Established'), sessionState('n2', 'Active')])
   const neighbor = { ...aSession({}), name: 'tor', state: 'active', cause: 'connectionRefused', missing: 'refused' }
   live.podAnswer = () => ({ node: 'n2', bgp: { neighbors: [neighbor] } })
   const { problems } = await observed(live)
   assert.deepEqual(
-    live.requests.filter(request => request.startsWith('speaker')),
+    live.requests.filter(request => request.startsWith('speaker') && !request.includes('?service=')),
     ['speaker-n2 /debug/v1/state'],
   )
   assert.deepEqual(

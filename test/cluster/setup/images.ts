@@ -7,7 +7,7 @@ import { VERSION } from '../../../tools/manifests/version.ts'
 import { IMAGES, OWN } from '../../e2e/image-root.ts'
 import { CONTAINER_PACKAGES, FRR_10, FRR_K8S, upstreamFolder } from '../../programs.ts'
 import { BUSYBOX_IMAGE } from './components.ts'
-import { buildRelease, RELEASES, UPSTREAM_VERSIONS } from './releases.ts'
+import { buildRelease, RELEASES, type Release, UPSTREAM_VERSIONS } from './releases.ts'
 
 const DIR = resolve('build/cluster-images')
 const SLOW = { timeoutMs: 900_000 }
@@ -26,8 +26,8 @@ source /usr/lib/frr/frrcommon.sh
 exec /usr/lib/frr/watchfrr $(daemon_list)
 `
 
-/** The images of this checkout and of the earlier releases, and busybox. */
-export async function metallbArchive(): Promise<string> {
+/** The images of this checkout and of these earlier releases, and busybox. */
+export async function metallbArchive(releases: readonly Release[] = RELEASES): Promise<string> {
   await must([process.execPath, 'tools/image.ts', `--arch=${OWN}`], SLOW)
   const layout = emptyFolder('metallb')
   cpSync(IMAGES, layout, { recursive: true })
@@ -36,7 +36,7 @@ export async function metallbArchive(): Promise<string> {
     const names = [VERSION, 'next', 'upstream'].map(tag => `docker.io/metallb-ts/${daemon}:${tag}`)
     await addNames(`${layout}:${daemon}`, [...names, `${REGISTRY}/metallb-ts/${daemon}:${VERSION}`])
   }
-  for (const release of RELEASES) {
+  for (const release of releases) {
     const files = await buildRelease(release)
     if (files === undefined) continue
     const image = `${layout}:${release.commit}`

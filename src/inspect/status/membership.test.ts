@@ -1,0 +1,78 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { sha256 } from '../../adapters/system/hash.ts'
+import type { KubeObject } from '../../core/object.ts'
+import { advertisement, announcement, node, pod, pool, service, withMetadata } from '../../testing/cluster-objects.ts'
+import { aView } from '../../testing/diagnosis.ts'
+import { FakeLiveCluster } from '../../testing/fake-live-cluster.ts'
+import { listCluster } from '../source/index.ts'
+import { type ClusterStatus, observe, statusOf } from './index.ts'
+
+/** The speaker on n1 is the oldest. */
+function clusterWith(nodes: number, ...objects: KubeObject[]): FakeLiveCluster {
+  const live = new FakeLiveCluster([pod('controller', 'controller'), pool('lan', ['192.0.2.0/28']), advertisement])
+  for (let index = 1; index <= nodes; index++) {
+    const status = { phase: 'Running', podIPs: [{ ip: `10.0.0.${index}` }, { ip: `fd00::${index}` }] }
+    const speaker = pod('speaker', `speaker-n${index}`, status, { nodeName: `n${index}` })
+    live.put(node(`n${index}`), withMetadata(speaker, { creationTimestamp: new Date(1000 * index).toISOString() }))
+  }
+  live.put(...objects)
+  return live
+}
+
+async function statusIn(live: FakeLiveCluster): Promise<ClusterStatus> {
+  const listing = listCluster(live.kube, { namespace: live.namespace }, [], 'status')
+  return statusOf(await observe(live, listing), { hash: sha256 })
+}
+
+const failuresOf = ({ problems }: ClusterStatus) => problems.map(({ status, summary }) => `${status}: ${summary}`)
+
+/** Only this speaker answers, as beside upstream's. */
+function refuse(live: FakeLiveCluster, name: string, members: string[], code: string, from: string): void {
+  const view = { ...aView(name, { speaker: { members } }), refusedPackets: [{ protocol: 'memberlist', code, from }] }
+  live.podAnswer = server => (server.name === `speaker-${name}` ? view : undefined)
+}
+
+const DIFFERS =
+  "fail: the speaker on n1 has another memberlist key than those on n2, so they cannot read each other's packets"
+const REFUSALS: [what: string, members: string[], code: string, from: string, failures: string[]][] = [
+  ['a speaker with another key', ['n1'], 'BAD_KEY', '10.0.0.2', [DIFFERS]],
+  ['a speaker without a key', ['n1'], 'NOT_ENCRYPTED', 'fd00::2', [DIFFERS]],
+  ['a speaker with another key, as 0.1.0 reports it', ['n1'], 'BAD_KEY', '10.0.0.2:40122', [DIFFERS]],
+  ['a stranger, while a speaker is missing', ['n1'], 'BAD_KEY', '10.0.0.22', []],
+  ['a speaker that has become a member since', ['n1', 'n2'], 'BAD_KEY', '10.0.0.2', []],
+  ['a speaker, for another reason', ['n1'], 'RATE_LIMITED', '10.0.0.2', []],
+]
+for (const [what, members, code, from, failures] of REFUSALS)
+  test(`status ${failures.length > 0 ? 'fails' : 'passes'} after refused packets of ${what}`, async () => {
+    const live = clusterWith(2)
+    refuse(live, 'n1', members, code, from)
+    assert.deepEqual(failuresOf(await statusIn(live)), failures)
+  })
+
+for (const name of ['n1', 'n30'])
+  test(`of 30 speakers six are queried, and ${name} is among them`, async () => {
+    const live = clusterWith(30)
+    refuse(live, name, [name], 'BAD_KEY', '10.0.0.15')
+    assert.equal((await statusIn(live)).problems[0]?.code, 'memberlistKeysDiffer')
+    assert.equal(live.requests.filter(request => request.startsWith('speaker')).length, 6)
+  })
+
+const TWO = 'fail: several nodes announce the same address by layer 2, so connections to it break'
+const OWNERS: [what: string, web: string[], dns: string[], failures: string[]][] = [
+  ['two nodes announce a Service', ['n1', 'n2'], ['n1'], [TWO]],
+  ['Services that share an address have different nodes', ['n1'], ['n2'], [TWO]],
+  ['they have the same node', ['n1'], ['n1'], []],
+  ['the status of a removed node is left', ['n1', 'n9'], ['n1'], []],
+]
+for (const [what, web, dns, failures] of OWNERS)
+  test(`status ${failures.length > 0 ? 'fails' : 'passes'} if ${what}`, async () => {
+    const objects = Object.entries({ web, dns }).flatMap(([name, nodes]) => [
+      service(name, '192.0.2.10'),
+      ...nodes.map(one => announcement('ServiceL2Status', name, one)),
+    ])
+    const result = await statusIn(clusterWith(2, ...objects))
+    assert.deepEqual(failuresOf(result), failures)
+    for (const { services, nodes } of result.problems)
+      assert.deepEqual([services.join(), nodes.join()], ['default/dns,default/web', 'n1,n2'])
+  })
