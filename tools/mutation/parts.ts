@@ -52,4 +52,19 @@ export const PARTS: readonly Part[] = [
     sources: sources('src/control/speaker/probe/**/*.ts', 'src/apps/speaker/probe.ts'),
     tests: tests('src/control/speaker/probe/**/*', 'src/apps/speaker/probe*'),
   },
+  {
+    name: 'dead-nodes',
+    sources: sources('src/control/shared/dead-nodes/*.ts'),
+    tests: tests('src/control/shared/dead-nodes/*'),
+  },
+  {
+    name: 'membership',
+    sources: sources('src/control/speaker/membership/*.ts'),
+    tests: tests('src/control/speaker/membership/*'),
+  },
+  {
+    name: 'announce',
+    sources: sources('src/control/speaker/announce/*.ts'),
+    tests: tests('src/control/speaker/announce/*'),
+  },
 ]

@@ -34,8 +34,9 @@ function mutate(part: Part, files: readonly string[]): Mutant[] {
     incremental: true,
     incrementalFile: report,
     concurrency: process.env.CONCURRENCY === undefined ? undefined : Number(process.env.CONCURRENCY),
-    // The runner has limits of its own. This one is for the few loops that it cannot stop.
-    timeoutMS: 20_000,
+    // The runner has limits of its own. This one is for the few loops that it cannot stop. It counts as a kill,
+    // so a busy machine must not reach it.
+    timeoutMS: 120_000,
     timeoutFactor: 0,
     dryRunTimeoutMinutes: 15,
     testRunnerNodeArgs: ['--max-old-space-size=2048'],
