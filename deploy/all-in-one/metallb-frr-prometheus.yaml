@@ -1647,6 +1647,15 @@ metadata:
   namespace: metallb-system
 ---
 apiVersion: v1
+automountServiceAccountToken: false
+kind: ServiceAccount
+metadata:
+  labels:
+    app: metallb
+  name: metallbctl
+  namespace: metallb-system
+---
+apiVersion: v1
 kind: ServiceAccount
 metadata:
   labels:
@@ -1703,6 +1712,53 @@ rules:
   - create
   - get
   - update
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  labels:
+    app: metallb
+  name: metallbctl-connect
+  namespace: metallb-system
+rules:
+- apiGroups:
+  - ""
+  resources:
+  - pods
+  verbs:
+  - get
+  - list
+- apiGroups:
+  - ""
+  resources:
+  - pods/portforward
+  verbs:
+  - get
+  - create
+- apiGroups:
+  - metallb.io
+  resources:
+  - configurationstates
+  verbs:
+  - get
+  - list
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  labels:
+    app: metallb
+  name: metallbctl-token
+  namespace: metallb-system
+rules:
+- apiGroups:
+  - ""
+  resourceNames:
+  - metallbctl
+  resources:
+  - serviceaccounts/token
+  verbs:
+  - create
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
@@ -1925,6 +1981,24 @@ kind: ClusterRole
 metadata:
   labels:
     app: metallb
+  name: metallb-system:metallbctl
+rules:
+- nonResourceURLs:
+  - /debug/v1/state
+  - /metrics
+  verbs:
+  - get
+- nonResourceURLs:
+  - /debug/v1/probe
+  verbs:
+  - get
+  - post
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  labels:
+    app: metallb
   name: metallb-system:metrics-reader
 rules:
 - nonResourceURLs:
@@ -2080,6 +2154,21 @@ roleRef:
 subjects:
 - kind: ServiceAccount
   name: controller
+  namespace: metallb-system
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRoleBinding
+metadata:
+  labels:
+    app: metallb
+  name: metallb-system:metallbctl
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: ClusterRole
+  name: metallb-system:metallbctl
+subjects:
+- kind: ServiceAccount
+  name: metallbctl
   namespace: metallb-system
 ---
 apiVersion: rbac.authorization.k8s.io/v1

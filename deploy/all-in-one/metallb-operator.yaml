@@ -2583,6 +2583,15 @@ metadata:
   namespace: metallb-system
 ---
 apiVersion: v1
+automountServiceAccountToken: false
+kind: ServiceAccount
+metadata:
+  labels:
+    app: metallb
+  name: metallbctl
+  namespace: metallb-system
+---
+apiVersion: v1
 kind: ServiceAccount
 metadata:
   labels:
@@ -2699,6 +2708,53 @@ rules:
   - list
   - watch
   - delete
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  labels:
+    app: metallb
+  name: metallbctl-connect
+  namespace: metallb-system
+rules:
+- apiGroups:
+  - ""
+  resources:
+  - pods
+  verbs:
+  - get
+  - list
+- apiGroups:
+  - ""
+  resources:
+  - pods/portforward
+  verbs:
+  - get
+  - create
+- apiGroups:
+  - metallb.io
+  resources:
+  - configurationstates
+  verbs:
+  - get
+  - list
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  labels:
+    app: metallb
+  name: metallbctl-token
+  namespace: metallb-system
+rules:
+- apiGroups:
+  - ""
+  resourceNames:
+  - metallbctl
+  resources:
+  - serviceaccounts/token
+  verbs:
+  - create
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
@@ -3087,6 +3143,24 @@ kind: ClusterRole
 metadata:
   labels:
     app: metallb
+  name: metallb-system:metallbctl
+rules:
+- nonResourceURLs:
+  - /debug/v1/state
+  - /metrics
+  verbs:
+  - get
+- nonResourceURLs:
+  - /debug/v1/probe
+  verbs:
+  - get
+  - post
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  labels:
+    app: metallb
   name: metallb-system:operator
 rules:
 - apiGroups:
@@ -3361,6 +3435,21 @@ roleRef:
 subjects:
 - kind: ServiceAccount
   name: controller
+  namespace: metallb-system
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRoleBinding
+metadata:
+  labels:
+    app: metallb
+  name: metallb-system:metallbctl
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: ClusterRole
+  name: metallb-system:metallbctl
+subjects:
+- kind: ServiceAccount
+  name: metallbctl
   namespace: metallb-system
 ---
 apiVersion: rbac.authorization.k8s.io/v1

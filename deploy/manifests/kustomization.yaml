@@ -3,6 +3,7 @@ kind: Kustomization
 resources:
   - namespace.yaml
   - rbac.yaml
+  - metallbctl-rbac.yaml
   - webhooks.yaml
   - controller.yaml
   - speaker.yaml

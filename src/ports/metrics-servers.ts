@@ -15,10 +15,14 @@ export const HEALTH_PORT = 17472
 /** At that port, without authorization: what keeps the daemon from the API server. */
 export const CONTACT_PATH = '/debug/v1/contact'
 
-/** Has a code for the cause of a status 500. The body is for people, and stays as in upstream's MetalLB. */
+/** Has a code for the cause of a status 403 or 500. The body is for people, and stays as in upstream's MetalLB. */
 export const ERROR_HEADER = 'metallb-error'
 /** The server could not ask the API server who the caller is, or what the caller may do. */
 export const ACCESS_NOT_CHECKED = 'accessNotChecked'
+/** The request needs the verb `post` on its path, which the caller lacks. */
+export const NEEDS_POST = 'needsPost'
+/** A flag has turned this off, so no permission would help. */
+export const TURNED_OFF = 'turnedOff'
 
 export interface MetricsServers {
   /** The body of the answer. Rejects with a KubeError, or with the error of the connection. */

@@ -27,6 +27,7 @@ export function filesOfChart(): Record<string, readonly object[]> {
     'manifests/controller.yaml': controller,
     'manifests/speaker.yaml': speaker,
     'manifests/rbac.yaml': [...render('service-accounts'), ...render('rbac')],
+    'manifests/metallbctl-rbac.yaml': render('metallbctl-rbac'),
     'manifests/webhooks.yaml': render('webhooks'),
     'frr/controller.yaml': patches(controller, render('controller', FRR)),
     'frr/speaker.yaml': patches(speaker, render('speaker', FRR)),

@@ -11,7 +11,7 @@ import { reviewAccess } from './access-review.ts'
 type Review = { spec: Record<string, unknown> } & KubeObject
 
 /** A cluster with the token `good` of user U. `allowed`: whether U has the permission. */
-function open({ allowed = true, self = 'other' } = {}) {
+function open({ allowed = true, self = 'other', decide = (_request: string): object => ({ allowed }) } = {}) {
   const clock = new FakeClock()
   const log = new FakeLog()
   const api = new FakeKube()
@@ -21,13 +21,16 @@ function open({ allowed = true, self = 'other' } = {}) {
     const review = object as unknown as Review
     asked.push(review)
     if (type.kind === fail.kind && fail.times-- > 0) throw fail.error
+    const asks = review.spec.nonResourceAttributes as { verb: string; path: string }
     const user = { username: 'U', groups: ['g'], extra: { a: ['b'] } }
     const status =
-      type.kind === 'TokenReview' ? { authenticated: review.spec.token === 'good', user } : { allowed: allowed }
+      type.kind === 'TokenReview'
+        ? { authenticated: review.spec.token === 'good', user }
+        : decide(`${asks.verb} ${asks.path}`)
     return { ...object, status }
   }
   const authorize = reviewAccess({ api, clock, random: { next: () => 0, bytes: n => new Uint8Array(n) }, log, self })
-  return { api, clock, log, asked, fail, ask: (token?: string) => authorize(token, 'get', '/metrics') }
+  return { api, clock, log, asked, fail, authorize, ask: (token?: string) => authorize(token, 'get', '/metrics') }
 }
 
 test('a request needs a valid token and the permission', async () => {
@@ -125,4 +128,29 @@ test('an API server that does not answer leads to 500 before a scrape times out'
   assert.equal(clock.next, 8000)
   clock.advance(8000)
   assert.deepEqual(await answer, { status: 500, text: 'Authentication failed' })
+})
+
+for (const [role, rule, isAllowed] of [
+  ['get on all paths', /^get /, false],
+  ['get on all that begin with the path', /^get \/probe/, false],
+  ['get on another path', /^get \/metrics$/, false],
+  ['get on exactly the path', /^get \/probe$/, true],
+  ['post', /^post /, true],
+] as const)
+  test(`a role with ${role} ${isAllowed ? 'may' : 'may not'} post, and the user is logged`, async () => {
+    const { authorize, log } = open({ decide: request => ({ allowed: rule.test(request) }) })
+    assert.equal((await authorize('good', 'post', '/probe', { query: '?a' })) === 'ok', isAllowed)
+    const msg = isAllowed ? 'request allowed' : 'request denied'
+    assert.deepEqual(log.lines[0]?.fields, { op: 'audit', user: 'U', verb: 'post', path: '/probe', query: '?a', msg })
+  })
+
+test('a wildcard that was revoked, or could not be checked, does not pass for the exact path', async () => {
+  let decide = (request: string): object => ({ allowed: request.startsWith('get') })
+  const { authorize, clock } = open({ decide: request => decide(request) })
+  assert.equal(await authorize('good', 'get', '/probe'), 'ok')
+  decide = () => ({ allowed: false })
+  assert.partialDeepStrictEqual(await authorize('good', 'post', '/probe'), { status: 403 })
+  clock.advance(30_000)
+  decide = request => (request === 'get /probe' ? { allowed: true } : { evaluationError: 'the webhook is down' })
+  assert.partialDeepStrictEqual(await authorize('good', 'post', '/probe'), { status: 403 })
 })

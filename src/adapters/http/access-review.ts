@@ -1,7 +1,15 @@
-/** Checks by TokenReview and SubjectAccessReview who may read metrics. Caches the results. */
+/** Checks by TokenReview and SubjectAccessReview who may request a path. Caches the results. */
 import { createHash } from 'node:crypto'
 import type { KubeObject, ResourceType } from '../../core/object.ts'
-import { type Clock, isTransient, type KubeApi, type Logger, type Random, sleep } from '../../ports/index.ts'
+import {
+  type Clock,
+  isTransient,
+  type KubeApi,
+  type LogFields,
+  type Logger,
+  type Random,
+  sleep,
+} from '../../ports/index.ts'
 
 interface UserInfo {
   username?: string
@@ -46,7 +54,13 @@ export interface AccessReviewOptions {
 
 /** `ok`, or the answer to send instead. */
 export type AccessDecision = 'ok' | { readonly status: 401 | 403 | 500; readonly text: string }
-export type Authorize = (token: string | undefined, verb: string, path: string) => Promise<AccessDecision>
+/** With `audit`, the user and the decision are logged beside its fields. */
+export type Authorize = (
+  token: string | undefined,
+  verb: string,
+  path: string,
+  audit?: LogFields,
+) => Promise<AccessDecision>
 
 const TOKEN_MS = 60_000
 const ALLOW_MS = 300_000
@@ -60,19 +74,34 @@ const REVIEW_MS = 8000
 export function reviewAccess(options: AccessReviewOptions): Authorize {
   const users = new ExpiringCache<UserInfo | undefined>(options.clock)
   const verdicts = new ExpiringCache<boolean>(options.clock)
-  return async (token, verb, path) => {
+  return async (token, verb, path, audit) => {
     if (token === undefined) return { status: 401, text: 'Unauthorized' }
     const user = await users
       .get(hash(token), () => authenticate(options, token))
       .catch(failed(options.log, 'TokenReview'))
     if (user === FAILED) return { status: 500, text: 'Authentication failed' }
     if (user === undefined) return { status: 401, text: 'Unauthorized' }
-    if (options.self !== undefined && user.username === options.self) return 'ok'
+    const isSelf = options.self !== undefined && user.username === options.self
     const question = hash(JSON.stringify([user, verb, path]))
-    const allowed = await verdicts
-      .get(question, () => mayDo(options, user, verb, path))
-      .catch(failed(options.log, 'SubjectAccessReview'))
+    const allowed =
+      isSelf ||
+      (await verdicts
+        .get(question, () => mayDo(options, user, verb, path))
+        .catch(failed(options.log, 'SubjectAccessReview')))
     if (allowed === FAILED) return { status: 500, text: `Authorization for user ${user.username} failed` }
+    if (audit !== undefined) {
+      // The API server's audit log has this ID where it records who requested the token of a service account.
+      const credential = user.extra?.['authentication.kubernetes.io/credential-id']?.[0]
+      const who = { user: user.username, ...(credential && { credential }) }
+      options.log.info({
+        op: 'audit',
+        ...who,
+        verb,
+        path,
+        ...audit,
+        msg: allowed ? 'request allowed' : 'request denied',
+      })
+    }
     return allowed ? 'ok' : { status: 403, text: `Authorization denied for user ${user.username}` }
   }
 }
@@ -94,13 +123,35 @@ async function authenticate(options: AccessReviewOptions, token: string): Promis
 }
 
 async function mayDo(options: AccessReviewOptions, user: UserInfo, verb: string, path: string): Promise<Kept<boolean>> {
+  const status = await reviewPath(options, user, verb, path)
+  const allowed = status.allowed === true || (verb === 'post' && (await mayGetExactly(options, user, path)))
+  return { value: allowed, forMs: allowed ? ALLOW_MS : DENY_MS }
+}
+
+/**
+ * A role that names the path was written for MetalLB, whose release 0.1.0 asked only for `get`. A wildcard would match
+ * a longer path too. Neither answer comes from the cache, where a revoked wildcard could look like an exact rule.
+ */
+async function mayGetExactly(options: AccessReviewOptions, user: UserInfo, path: string): Promise<boolean> {
+  const [exact, longer] = await Promise.all([
+    reviewPath(options, user, 'get', path),
+    reviewPath(options, user, 'get', `${path}-wildcard`),
+  ])
+  return exact.allowed === true && !longer.allowed && !longer.evaluationError
+}
+
+async function reviewPath(
+  options: AccessReviewOptions,
+  user: UserInfo,
+  verb: string,
+  path: string,
+): Promise<NonNullable<SubjectAccessReview['status']>> {
   const { username, uid, groups, extra } = user
   const review: SubjectAccessReview = {
     spec: { user: username, uid, groups, extra, nonResourceAttributes: { path, verb } },
   }
   const { status } = (await create(options, subjectAccessReviews, review)) as SubjectAccessReview
-  const allowed = status?.allowed === true
-  return { value: allowed, forMs: allowed ? ALLOW_MS : DENY_MS }
+  return status ?? {}
 }
 
 function create(options: AccessReviewOptions, type: ResourceType, review: object): Promise<unknown> {

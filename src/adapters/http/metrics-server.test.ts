@@ -30,6 +30,9 @@ async function open(t: TestContext, given: { flags?: TlsFlags; certDir?: string;
     authorize: given.authorize ?? allow,
     routes: {
       '/metrics': () => ({ body: 'metallb_x 1\n', type: 'text/plain; version=0.0.4' }),
+      '/guarded': Object.assign(() => assert.fail('refused'), {
+        access: ({ search }: URL) => ({ verb: 'post' as const, audit: { search } }),
+      }),
       '/broken': () => {
         throw new Error('broken')
       },
@@ -121,6 +124,8 @@ test('token, verb and path are checked, and a refusal is the answer', async t =>
     ['abc', 'get', '/metrics'],
     [undefined, 'get', '/metrics'],
   ])
+  assert.equal((await get(server.port, '/guarded?a', 'abc')).code, 'needsPost')
+  assert.deepEqual(asked.at(-1), ['abc', 'post', '/guarded', { search: '?a' }])
 })
 
 test('a status 500 has a code if the access could not be checked', async t => {

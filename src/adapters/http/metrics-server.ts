@@ -9,7 +9,9 @@ import {
   type Clock,
   ERROR_HEADER,
   type KeyPair,
+  type LogFields,
   type Logger,
+  NEEDS_POST,
   type Task,
 } from '../../ports/index.ts'
 import type { Authorize } from './access-review.ts'
@@ -18,7 +20,18 @@ import { selfSigned } from './self-signed.ts'
 import { type Answer, close, listen, openServer } from './server.ts'
 import type { TlsOptions } from './tls-options.ts'
 
-export type HttpHandler = (url: URL) => Answer | Promise<Answer>
+export interface HttpHandler {
+  (url: URL): Answer | Promise<Answer>
+  /** Without it, every request needs `get`, and none is logged. */
+  readonly access?: (url: URL) => AccessRule
+}
+
+export interface AccessRule {
+  /** What the caller's role must allow on the path, whatever the HTTP method. Read-only roles lack `post`. */
+  readonly verb: 'get' | 'post'
+  /** If set, the request is logged with its user and these fields. */
+  readonly audit?: LogFields
+}
 
 export interface MetricsServerOptions {
   readonly clock: Clock
@@ -87,10 +100,13 @@ export class MetricsServer implements Task {
     const { routes, authorize, log } = this.#options
     const route = Object.hasOwn(routes, url.pathname) ? routes[url.pathname] : undefined
     if (route === undefined) return { status: 404, body: '404 page not found\n' }
-    const decision = await authorize(token, 'get', url.pathname)
+    const { verb, audit } = route.access?.(url) ?? { verb: 'get' }
+    const question = [token, verb, url.pathname] as const
+    const decision = await (audit ? authorize(...question, audit) : authorize(...question))
     if (decision !== 'ok') {
       const { status, text } = decision
-      return { status, body: text, headers: status === 500 ? { [ERROR_HEADER]: ACCESS_NOT_CHECKED } : {} }
+      const code = status === 500 ? ACCESS_NOT_CHECKED : status === 403 && verb === 'post' && NEEDS_POST
+      return { status, body: text, headers: code ? { [ERROR_HEADER]: code } : {} }
     }
     try {
       return await route(url)

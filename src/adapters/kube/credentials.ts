@@ -10,9 +10,8 @@ import { FollowedAccess } from './followed-access.ts'
 import type { FollowedFiles } from './followed-files.ts'
 import { type Kubeconfig, readKubeconfig, type Section } from './kubeconfig.ts'
 import { identityOf, NOBODY } from './kubeconfig-user.ts'
+import { type Env, type PluginPolicy, pluginPolicy } from './kuberc.ts'
 import { parseProxy, proxyFor } from './proxy.ts'
-
-type Env = Readonly<Record<string, string | undefined>>
 
 export interface CredentialOptions {
   /** Value of --kubeconfig. */
@@ -40,7 +39,7 @@ export async function loadAccess(options: CredentialOptions = {}): Promise<Acces
     if (paths === undefined) return inCluster(env, serviceAccountDir, files)
     const config = await readKubeconfig(paths, files)
     context ??= config.currentContext // a later `kubectl config use-context` must not change the cluster
-    return fromKubeconfig(config, context, env)
+    return fromKubeconfig(config, context, env, pluginPolicy(env, options.home ?? homedir()))
   }
   return await FollowedAccess.open(read, complain, checkEveryMs)
 }
@@ -90,7 +89,7 @@ function readText(files: FollowedFiles, path: string): string {
   return text
 }
 
-function fromKubeconfig(config: Kubeconfig, name: string | undefined, env: Env): Access {
+function fromKubeconfig(config: Kubeconfig, name: string | undefined, env: Env, policy: PluginPolicy): Access {
   if (name === undefined) throw new CredentialsError(`kubeconfig ${config.files}: current-context is not set`)
   const context = config.contexts.get(name)
   if (context === undefined) {
@@ -109,7 +108,7 @@ function fromKubeconfig(config: Kubeconfig, name: string | undefined, env: Env):
     tls: trustOf(cluster, server),
     proxy: proxy === undefined ? proxyFor(server, env) : parseProxy(proxy, `${cluster.where}.proxy-url`),
     namespace: context.text('namespace'),
-    ...(user === undefined ? NOBODY : identityOf(user, cluster)),
+    ...(user === undefined ? NOBODY : identityOf(user, cluster, policy)),
   }
 }
 

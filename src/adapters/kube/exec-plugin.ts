@@ -4,11 +4,13 @@
  */
 import { CredentialsError, type Identity } from './access.ts'
 import { type Fields, isFields } from './json.ts'
+import type { PluginPolicy } from './kuberc.ts'
 
 export interface ExecPlugin {
   /** File and field, for messages. */
   readonly where: string
   readonly command: string
+  readonly policy: PluginPolicy
   readonly args: readonly string[]
   readonly env: Readonly<Record<string, string>>
   readonly apiVersion: string
@@ -58,7 +60,8 @@ export class ExecIdentity {
   }
 }
 
-async function runPlugin({ where, command, args, env, apiVersion, cluster }: ExecPlugin): Promise<string> {
+async function runPlugin({ where, command, policy, args, env, apiVersion, cluster }: ExecPlugin): Promise<string> {
+  const program = await policy(command)
   const info = { apiVersion, kind: 'ExecCredential', spec: { interactive: false, ...(cluster && { cluster }) } }
   const options = {
     env: { ...process.env, ...env, KUBERNETES_EXEC_INFO: JSON.stringify(info) },
@@ -67,7 +70,7 @@ async function runPlugin({ where, command, args, env, apiVersion, cluster }: Exe
   }
   const { execFile } = await import('node:child_process')
   return await new Promise((resolve, reject) => {
-    execFile(command, [...args], options, (error, stdout) => {
+    execFile(program, [...args], options, (error, stdout) => {
       // output and environment are not quoted, because both may contain secrets
       if (error === null) resolve(stdout)
       else reject(new CredentialsError(`${where}: ${command} failed: ${error.killed ? 'time-out' : error.code}`))

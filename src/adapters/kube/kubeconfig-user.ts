@@ -4,6 +4,7 @@ import type { Access, Identity } from './access.ts'
 import { ExecIdentity } from './exec-plugin.ts'
 import { type Fields, isFields } from './json.ts'
 import type { Section } from './kubeconfig.ts'
+import type { PluginPolicy } from './kuberc.ts'
 
 type Who = Pick<Access, 'identity' | 'renew'>
 
@@ -11,11 +12,11 @@ type Who = Pick<Access, 'identity' | 'renew'>
 export const NOBODY: Who = { identity: async () => ({}), renew: () => false }
 
 /** @throws CredentialsError */
-export function identityOf(user: Section, cluster: Section): Who {
+export function identityOf(user: Section, cluster: Section, policy: PluginPolicy): Who {
   if (user.has('auth-provider')) user.fail('auth-provider', 'is not supported, use exec')
   const headers = impersonation(user)
   if (user.has('exec')) {
-    const exec = execOf(user, cluster)
+    const exec = execOf(user, cluster, policy)
     const identity = async (): Promise<Identity> => ({ ...(await exec.identity()), headers })
     return {
       identity,
@@ -71,7 +72,7 @@ function basic(user: Section, headers: Identity['headers']): Pick<Identity, 'hea
   return { headers: { ...headers, authorization } }
 }
 
-function execOf(user: Section, cluster: Section): ExecIdentity {
+function execOf(user: Section, cluster: Section, policy: PluginPolicy): ExecIdentity {
   const section = user.child('exec')
   const apiVersion = section.text('apiVersion') ?? ''
   if (!/^client\.authentication\.k8s\.io\/v1(beta1)?$/.test(apiVersion))
@@ -86,6 +87,7 @@ function execOf(user: Section, cluster: Section): ExecIdentity {
     {
       where: section.where,
       command: /[/\\]/.test(command) ? section.path('command')! : command,
+      policy,
       args: section.texts('args'),
       env: Object.fromEntries(env),
       apiVersion,

@@ -8,6 +8,8 @@ import {
   KubeError,
   type MetricsServer,
   type MetricsServers,
+  NEEDS_POST,
+  TURNED_OFF,
 } from '../../ports/index.ts'
 import { http } from '../system/node-http.ts'
 import type { Connection } from './connection.ts'
@@ -104,8 +106,13 @@ function refusal({ statusCode: status = 0, headers }: IncomingMessage, path: str
   switch (status) {
     case 401:
       return new TokenRefused('UNAUTHORIZED', 'the speaker does not accept the token: 401 Unauthorized', { status })
-    case 403:
-      return new KubeError('FORBIDDEN', `${text}: 403, the user needs the right to get the path ${path}`, { status })
+    case 403: {
+      if (headers[ERROR_HEADER] === TURNED_OFF) return new KubeError('FORBIDDEN', text, { status })
+      const verb = headers[ERROR_HEADER] === NEEDS_POST ? 'post' : 'get'
+      return new KubeError('FORBIDDEN', `${text}: 403, the user needs the right to ${verb} the path ${path}`, {
+        status,
+      })
+    }
     case 404:
       return new KubeError(
         'NOT_FOUND',

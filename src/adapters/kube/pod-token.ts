@@ -1,7 +1,7 @@
 /**
  * The token for a request to a Pod. Only the API server can check client certificates, passwords and impersonation, and
- * only a proxy like Rancher's its own tokens. With these, a short-lived token of the Pod's service account is
- * requested, which needs the right to do so.
+ * only a proxy like Rancher's its own tokens. With these, a short-lived token of a service account is requested,
+ * which needs permission.
  */
 import { KubeError, type MetricsServer } from '../../ports/index.ts'
 import { requestAccountToken } from './account-token.ts'
@@ -9,6 +9,8 @@ import type { Connection } from './connection.ts'
 
 type Request = (token: string) => Promise<string>
 
+/** It may query speakers and controllers, and has no permission for any object. */
+const QUERY_ACCOUNT = 'metallbctl'
 /** A tenth of the time for which a token is valid. */
 const KEEP_MS = 60_000
 
@@ -21,8 +23,8 @@ export function withPodToken(connection: Connection): (server: MetricsServer, re
     const { token, endMs = -Infinity } = requested.get(key) ?? {}
     return connection.clock.monotonic() < endMs ? token : undefined
   }
-  const newToken = (key: string, { namespace, serviceAccount: name }: MetricsServer) => {
-    const token = requestAccountToken(connection, { namespace, name })
+  const newToken = (key: string, server: MetricsServer) => {
+    const token = requestToken(connection, server)
     requested.set(key, { token, endMs: connection.clock.monotonic() + KEEP_MS })
     token.catch(() => requested.delete(key))
     return token
@@ -39,6 +41,18 @@ export function withPodToken(connection: Connection): (server: MetricsServer, re
       return request(await accountToken().catch(error => withRefusedToken(refusal, error)))
     })
   }
+}
+
+/**
+ * Installations and roles made for 0.1.0 know only the Pod's own account. If that is refused too, the error names the
+ * smaller permission.
+ */
+async function requestToken(connection: Connection, { namespace, serviceAccount }: MetricsServer): Promise<string> {
+  const tokenOf = (name: string) => requestAccountToken(connection, { namespace, name })
+  return await tokenOf(QUERY_ACCOUNT).catch((error: KubeError) => {
+    if (error.code !== 'NOT_FOUND' && error.code !== 'FORBIDDEN') throw error
+    return tokenOf(serviceAccount).catch((next: KubeError) => Promise.reject(next.code === 'FORBIDDEN' ? error : next))
+  })
 }
 
 /** The Pod itself has answered 401. */

@@ -9,7 +9,8 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { after, before, describe, type TestContext, test } from 'node:test'
 import { selfSigned } from '../../adapters/http/index.ts'
-import { loadAccess } from '../../adapters/kube/index.ts'
+import { Connection, loadAccess } from '../../adapters/kube/index.ts'
+import { systemClock } from '../../adapters/system/clock.ts'
 import { configurationStateCrd, type PodResource } from '../../api/index.ts'
 import { type ApiServer, startApiServer } from '../../lab/apiserver/index.ts'
 import { KubeError } from '../../ports/index.ts'
@@ -129,6 +130,46 @@ describe('asking speakers', () => {
     assert.deepEqual(result, JSON.parse(SESSIONS))
     assert.match(tokens[0]!, /^Bearer (?!admin-token)\S{20,}$/)
   })
+
+  test("the account metallbctl comes first, the Pod's only if it is missing or forbidden", async t => {
+    publish(published)
+    const admin = join(dir, 'admin')
+    writeFileSync(admin, api.kubeconfig())
+    const accountOf = async (user: string, groups: string[] = []) => {
+      const { result, tokens } = await ask(t, { kubeconfig: await api.certificateKubeconfig(user, groups) })
+      assert.deepEqual(result, JSON.parse(SESSIONS))
+      const connection = new Connection({ access: await loadAccess({ kubeconfig: admin }), clock: systemClock })
+      const body = JSON.stringify({ spec: { token: tokens[0]!.replace('Bearer ', '') } })
+      const { text } = await connection.request({
+        method: 'POST',
+        path: '/apis/authentication.k8s.io/v1/tokenreviews',
+        body,
+      })
+      return JSON.parse(text).status.user.username.split(':').at(-1)
+    }
+    assert.equal(await accountOf('root', ['system:masters']), 'speaker')
+    api.objects.put({
+      apiVersion: 'v1',
+      kind: 'ServiceAccount',
+      metadata: { name: 'metallbctl', namespace: NAMESPACE },
+    })
+    assert.equal(await accountOf('root', ['system:masters']), 'metallbctl')
+    const named = { apiGroups: [''], resources: ['*'], resourceNames: ['speaker', 'speaker-n1'], verbs: ['*'] }
+    const listing = { apiGroups: ['metallb.io'], resources: ['*'], verbs: ['list'] }
+    for (const object of [...role('named', named, 'jim'), ...role('list', listing, 'jim')]) api.objects.put(object)
+    assert.equal(await accountOf('jim'), 'speaker')
+  })
+
+  for (const [code, message] of [
+    ['needsPost', /^FORBIDDEN no: 403, the user needs the right to post the path/],
+    ['turnedOff', /^FORBIDDEN no$/],
+  ] as const)
+    test(`a refusal with the code ${code} does not advise the permission to get`, async t => {
+      publish(published)
+      const answer: RequestListener = (_request, response) =>
+        response.writeHead(403, { 'metallb-error': code }).end('no')
+      assert.match(String((await ask(t, { answer })).result), message)
+    })
 
   test('without the right to request a token nothing is sent, and the error says so', async t => {
     publish(published)

@@ -161,6 +161,11 @@ export const speakerFlags = {
     default: false,
     help: 'pass references to password Secrets on to frr-k8s',
   },
+  'active-tests': {
+    type: 'bool',
+    default: true,
+    help: 'let metallbctl send test packets from this node and capture those of clients',
+  },
 } as const satisfies FlagSpecs
 
 const MAX_FRAMES_PER_SECOND = 10_000

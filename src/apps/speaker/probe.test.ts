@@ -32,7 +32,7 @@ const link = {
 } as unknown as NetworkInterface
 
 /** Every endpoint claims to be a Pod on the node, as a tenant can write it. */
-function speakerFor(addresses: readonly string[]) {
+function speakerFor(addresses: readonly string[], activeTests = true) {
   const reached = new Set<string>()
   const reach = <T>(address: Address, result: T) => {
     reached.add(formatAddress(address))
@@ -55,6 +55,7 @@ function speakerFor(addresses: readonly string[]) {
   const log = new FakeLog()
   const route = probeRoute({
     node: 'n1',
+    activeTests,
     clock: new FakeClock(),
     log,
     services: { get: ref => (objectKey(ref) === 'shop/web' ? service : undefined) },
@@ -90,7 +91,7 @@ function speakerFor(addresses: readonly string[]) {
     },
   })
   const get = async (query: string) => route(new URL(`https://localhost/${query}`))
-  return { reached, log, get, ask: async (query: string) => JSON.parse((await get(query)).body) }
+  return { route, reached, log, get, ask: async (query: string) => JSON.parse((await get(query)).body) }
 }
 
 async function probe(addresses: readonly string[], query = '') {
@@ -162,4 +163,33 @@ test('the fifth question at a time is refused', async () => {
     [200, 200, 200, 200],
   )
   assert.deepEqual(answers[4], { status: 429, body: 'too many probes at a time, ask again\n' })
+})
+
+const ACTIVE_TESTS = [
+  [`?ip=${ADDRESS}`, 'get'],
+  ['?routers=true', 'get'],
+  ['?service=shop/web&step=read', 'get'],
+  [`?service=shop/web&via=${NODE}`, 'get'],
+  ['?trace=shop/web&step=start', 'get'],
+  [`?service=shop/web&via=${NODE}&as=${OUTSIDE}`, 'post'],
+  [`?service=shop/web&%61s=${OUTSIDE}`, 'post'],
+  ['?capture=shop/web&step=start', 'post'],
+] as const
+
+for (const [query, verb] of ACTIVE_TESTS)
+  test(`${query} needs ${verb}, is audited, and is refused without active tests`, async () => {
+    const { route, get, reached } = speakerFor([POD], false)
+    assert.deepEqual(route.access?.(new URL(`https://localhost/${query}`)), { verb, audit: { query } })
+    const { status, body } = await get(query)
+    assert.deepEqual([status, reached.size], [403, 0])
+    assert.match(body, /--active-tests=false/)
+  })
+
+test('polling a capture needs post too, but does not fill the log', () => {
+  const url = new URL('https://localhost/?capture=shop/web&step=read')
+  assert.deepEqual(speakerFor([]).route.access?.(url), { verb: 'post' })
+})
+
+test('the settings of the kernel are served without active tests', async () => {
+  assert.equal((await speakerFor([], false).get('')).status, 200)
 })

@@ -3,7 +3,7 @@
  * server.
  */
 
-import type { HttpHandler } from '../../adapters/http/index.ts'
+import type { AccessRule, HttpHandler } from '../../adapters/http/index.ts'
 import {
   type EndpointSliceResource,
   type NodeResource,
@@ -31,7 +31,7 @@ import {
   whoAnswers,
 } from '../../control/speaker/probe/index.ts'
 import { parseAddress } from '../../core/ip/index.ts'
-import type { Informer, Logger, Random } from '../../ports/index.ts'
+import { ERROR_HEADER, type Informer, type Logger, type Random, TURNED_OFF } from '../../ports/index.ts'
 import {
   type AddressProbe,
   type ClientAnswer,
@@ -42,6 +42,8 @@ import {
 } from '../../speaker-api/index.ts'
 
 export interface ProbeSources extends ProbeOptions, CaptureOptions {
+  /** False refuses every query that sends or captures packets. */
+  readonly activeTests?: boolean
   readonly random: Random
   readonly tracing: TraceOptions['tracing']
   readonly services: Pick<Informer<ServiceResource>, 'get'>
@@ -69,8 +71,9 @@ export function probeRoute(sources: ProbeSources): HttpHandler {
     if (query.has('ip')) return addressProbe(query, sources)
     return ADDRESS_LISTS.some(name => query.has(name)) ? clientProbe(query, sending) : serviceProbe(query, sources)
   }
-  return async ({ searchParams: query, search }) => {
+  const route: HttpHandler = async ({ searchParams: query, search }) => {
     if (search === '') return json(withFormerName(nodeFacts(sources)))
+    if (sources.activeTests === false) return NO_ACTIVE_TESTS
     if (query.has('capture')) return capture(query, captures, sources)
     if (query.has('trace')) return trace(query, traces, sources)
     const probe = probeFor(query)
@@ -82,6 +85,20 @@ export function probeRoute(sources: ProbeSources): HttpHandler {
     if (answer === undefined) return { status: 429, body: 'too many probes at a time, ask again\n' }
     return json(await answer)
   }
+  return Object.assign(route, { access: accessRule })
+}
+
+const NO_ACTIVE_TESTS = {
+  status: 403,
+  headers: { [ERROR_HEADER]: TURNED_OFF },
+  body: 'the speaker runs with --active-tests=false\n',
+}
+
+/** Sending in another host's name and seeing the addresses of clients is more than a read-only role should allow. */
+function accessRule({ searchParams: query, search }: URL): AccessRule {
+  const verb = query.has('as') || query.has('capture') ? 'post' : 'get'
+  const isPoll = search === '' || (query.has('capture') && query.get('step') === 'read')
+  return isPoll ? { verb } : { verb, audit: { query: search } }
 }
 
 async function routerProbe(sources: ProbeSources): Promise<RouterTests> {

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { setImmediate } from 'node:timers/promises'
 import type { KubeObject } from '../../core/object.ts'
+import { KubeError } from '../../ports/index.ts'
 import type { ProbeAnswer } from '../../speaker-api/index.ts'
 import { object, pod, service, slice } from '../../testing/cluster-objects.ts'
 import { answeredBy, aView, BY_BGP, IP, objectsWith, probed, VIEWS } from '../../testing/diagnosis.ts'
@@ -271,4 +272,18 @@ test('--watch does not wait for a speaker that hangs', async () => {
   live.clock.advance(3000)
   await watching
   assert.equal(said.at(-1), 'the speaker on n3 does not answer: no answer within 3000 ms after the first speaker')
+})
+
+test("a user who may not send in another host's name still gets the other test packets", async () => {
+  const { live, speakers, asked } = running()
+  const { podAnswer } = live
+  speakers.views = VIEWS.map(({ node }) => ({ ...VIEWS[0]!, node }))
+  live.podAnswer = (pod, path) => {
+    if (path.includes('&as=')) throw new KubeError('FORBIDDEN', 'the user needs the right to post')
+    return path.includes('step=start') ? {} : podAnswer(pod, path)
+  }
+  const { probes } = await gatherAbout(live, 'default/web', 'never', { client: '198.51.100.7' })
+  const [refused = '', repeated] = asked('speaker-n2').filter(path => path.includes('via='))
+  assert.equal(repeated, refused.split('&as=')[0])
+  assert.ok(probes?.attempts.some(({ from }) => from === 'n2'))
 })

@@ -144,8 +144,12 @@ interface Plan {
 /** Lets a node send what clients send. Older speakers ignore `via`, and their answer counts as none. */
 async function carryOut(service: string, { from, firstId, routes, standIns }: Plan, asking: Asking) {
   const [via, as] = [routes.map(({ via }) => via).join(','), standIns.map(({ source }) => source).join(',')]
-  const question = { service, endpoints: asking.endpoints?.join(','), via, as, id: `${asking.id}`, first: `${firstId}` }
-  const replies = via || as ? await asking.speakers.tryAsClient(podsOn([from], asking), question) : []
+  const question = { service, endpoints: asking.endpoints?.join(','), via, id: `${asking.id}`, first: `${firstId}` }
+  const send = async (as: string) =>
+    via || as ? asking.speakers.tryAsClient(podsOn([from], asking), { ...question, as }) : []
+  let replies = await send(as)
+  // Packets in another host's name need a further permission. The others are worth sending without it.
+  if (as && replies.some(({ state }) => state instanceof Error && state.code === 'FORBIDDEN')) replies = await send('')
   const { attempts = [], series = [], unresolved = [] }: Partial<ClientAnswer> = answeredAmong(replies)[0] ?? {}
   const routeBy = (via: string | undefined) => routes.find(route => route.via === via)
   return {
