@@ -31,17 +31,32 @@ class Setup {
   readonly log = new FakeLog()
   readonly metrics = new FakeMetrics()
   readonly recorder = new FakeRecorder()
+  readonly remover: EndpointRemover
 
   constructor() {
     for (const node of ['a', 'b', 'c']) this.report(node, [])
     this.service('web', ['a1', 'b1', 'c1'])
-    this.addReplica()
+    this.remover = this.addReplica()
   }
 
-  addReplica(slices = this.kube.informer(endpointSlices)): void {
+  addReplica(
+    slices = this.kube.informer(endpointSlices),
+    serviceCache = this.kube.informer(services),
+  ): EndpointRemover {
     const { kube, clock, log, metrics, recorder } = this
-    const sources = { states: kube.informer(configurationStates), services: kube.informer(services), slices }
-    new EndpointRemover({ ...sources, kube, namespace: NAMESPACE, lbClass: '', recorder, metrics, clock, log }).start()
+    const sources = { states: kube.informer(configurationStates), services: serviceCache, slices }
+    const remover = new EndpointRemover({
+      ...sources,
+      kube,
+      namespace: NAMESPACE,
+      lbClass: '',
+      recorder,
+      metrics,
+      clock,
+      log,
+    })
+    remover.start()
+    return remover
   }
 
   report(speaker: string, nodes: readonly string[], { ageMs = 0, namespace = NAMESPACE } = {}): void {
@@ -202,9 +217,10 @@ test('of two replicas only one writes', async () => {
   assert.ok(setup.log.lines.every(({ level }) => level !== 'error'))
 })
 
-test('a replica that has not read all slices does nothing', async () => {
+test('a replica that has not read all slices or Services does nothing', async () => {
   const setup = new Setup()
   setup.addReplica({ ...setup.kube.informer(endpointSlices), synced: false })
+  setup.addReplica(undefined, { ...setup.kube.informer(services), synced: false })
   await setup.agreeOn('c')
   assert.deepEqual(setup.kube.calls, ['get pods default/c1', 'patch/status pods default/c1'])
 })
@@ -253,4 +269,48 @@ test('a withdrawn report stops the marking after the current batch', async () =>
   setup.kube.fail = () => setup.report('a', [])
   await setup.agreeOn('c')
   assert.equal(setup.notReady.length, 32)
+})
+
+test('slices without a Service, and endpoints that are no Pods, are skipped', async () => {
+  const setup = new Setup()
+  setup.pod('c2')
+  setup.slice('deleted', ['a1', 'c2'])
+  setup.service('invalid', ['a1', 'c2'], {}, 'no address')
+  setup.kube.put(endpointSlices, onlyEndpoints({ metadata: { namespace: 'default', name: 'bare' } }))
+  const targets = [
+    undefined,
+    { kind: 'Node', name: 'c2', uid: 'uid-c2' },
+    { kind: 'Pod', name: 'c2' },
+    { kind: 'Pod', uid: 'uid-c2' },
+  ]
+  setup.kube.put(endpointSlices, {
+    metadata: { namespace: 'default', name: 'manual', labels: { 'kubernetes.io/service-name': 'web' } },
+    addressType: 'IPv4',
+    endpoints: targets.map(targetRef => ({ nodeName: 'c', targetRef })),
+  })
+  await setup.agreeOn('c')
+  assert.deepEqual(setup.kube.calls, ['get pods default/c1', 'patch/status pods default/c1'])
+})
+
+test('if a whole batch is refused, the errors are logged and the next attempt waits', async () => {
+  const setup = new Setup()
+  setup.service('web', ['a1', ...MANY])
+  setup.kube.fail = () => {
+    if (setup.kube.calls.length <= 32) throw new KubeError('TOO_MANY_REQUESTS', 'overloaded')
+  }
+  setup.report('a', ['c'])
+  await setup.clock.advanceAsync(1)
+  setup.report('b', ['c'])
+  await setup.clock.advanceAsync(150, 50)
+  assert.equal(setup.log.lines.filter(({ level }) => level === 'error').length, 32)
+  assert.deepEqual(setup.notReady, [])
+  await setup.clock.advanceAsync(100, 50)
+  assert.equal(setup.notReady.length, MANY.length)
+})
+
+test('a stopped replica marks nothing', async () => {
+  const setup = new Setup()
+  await setup.remover.stop()
+  await setup.agreeOn('c')
+  assert.deepEqual(setup.kube.calls, [])
 })

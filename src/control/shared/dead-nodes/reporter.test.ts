@@ -29,6 +29,7 @@ class Setup {
   readonly listeners = new Listeners<MemberEvent>()
   /** Connection attempts as `address port`. */
   readonly probes: string[] = []
+  reporter!: NodeReporter
   open = 0
   answer: (target: string) => Answer = () => 'accepted'
 
@@ -56,7 +57,7 @@ class Setup {
     if (kube.peek(configurationStates, OWN) === undefined) kube.put(configurationStates, { metadata: OWN })
     this.setNode('True')
     this.setOption(enabled)
-    new NodeReporter({
+    this.reporter = new NodeReporter({
       node: 'a',
       namespace,
       membership: { members: () => this.members, subscribe: listener => this.listeners.add(listener) },
@@ -66,14 +67,15 @@ class Setup {
       streams,
       clock,
       log,
-    }).start()
+    })
+    this.reporter.start()
     await this.wait(1000)
     return this
   }
 
-  setNode(ready: string): void {
+  setNode(ready: string, name = 'b'): void {
     const status = { addresses: ADDRESSES, conditions: [{ type: 'Ready', status: ready }] }
-    this.kube.put(nodes, { metadata: { name: 'b' }, status })
+    this.kube.put(nodes, { metadata: { name }, status })
   }
 
   setOption(enabled: boolean): void {
@@ -227,3 +229,72 @@ test('a report of the previous process is removed, also after a failed write', a
   await setup.start(false)
   assert.deepEqual(setup.reported, [])
 })
+
+test('a speaker never probes its own node', async () => {
+  const setup = await new Setup().start()
+  setup.probes.length = 0
+  setup.setNode('True', 'a')
+  await setup.wait(1000)
+  assert.deepEqual(setup.probes, [])
+})
+
+test('a Node that becomes ready again is reported only if it has answered since', async () => {
+  for (const hasAnswered of [false, true]) {
+    const setup = await new Setup().start()
+    setup.setNode('Unknown')
+    await setup.wait(100)
+    setup.setNode('True')
+    if (hasAnswered) await setup.wait(100)
+    await setup.die()
+    await setup.wait(1000)
+    assert.deepEqual(setup.reported, hasAnswered ? ['b'] : [])
+  }
+})
+
+test('a node that dies just after its speaker has rejoined is not taken for one behind a firewall', async () => {
+  const setup = await new Setup().start()
+  setup.answer = () => undefined
+  setup.setMember(true)
+  await setup.wait(200)
+  await setup.die()
+  await setup.wait(1000)
+  assert.deepEqual(setup.reported, ['b'])
+})
+
+test('a restart of its speaker long ago does not hide the death of a node', async () => {
+  const setup = await new Setup().start()
+  for (const isMember of [false, true]) {
+    setup.setMember(isMember)
+    await setup.wait(100)
+  }
+  await setup.clock.advanceAsync(700_000)
+  await setup.die()
+  assert.deepEqual(setup.reported, ['b'])
+})
+
+test("a report stays when the controller's state is written or deleted", async () => {
+  const setup = await new Setup().start()
+  await setup.die()
+  setup.setOption(true)
+  setup.kube.remove(configurationStates, { namespace, name: 'controller' })
+  await setup.wait(1000)
+  assert.deepEqual(setup.reported, ['b'])
+})
+
+test('a report that arrives late, when the node is back, is removed', async () => {
+  const setup = await new Setup().start()
+  const annotations = { 'metallb.io/unreachable-nodes': '{"b":1}' }
+  setup.kube.put(configurationStates, { metadata: { ...OWN, annotations } })
+  await setup.wait(100)
+  assert.deepEqual(setup.reported, [])
+})
+
+for (const enabled of [true, false])
+  test(`a speaker that has stopped with the option ${enabled ? 'on' : 'off'} probes and reports nothing`, async () => {
+    const setup = await new Setup().start(enabled)
+    await setup.reporter.stop()
+    setup.probes.length = 0
+    setup.setOption(true)
+    await setup.die()
+    assert.deepEqual([setup.probes, setup.reported], [[], []])
+  })
