@@ -14,7 +14,7 @@ import { parseL2Advertisements } from './l2-advertisements.ts'
 import { strictNativeProblems } from './native.ts'
 import { type Report, readObjects, reportOn } from './objects.ts'
 import { readSecrets } from './password.ts'
-import { parsePeers, readPeers } from './peers.ts'
+import { parseOtherPeers, parsePeers, readPeers } from './peers.ts'
 import { parsePools } from './pools.ts'
 import type { ConfigSnapshot, Labelled, ParseOptions } from './snapshot.ts'
 
@@ -24,6 +24,7 @@ export { BGP_EXTRAS } from './extras.ts'
 export { groupObjects, LISTS } from './group.ts'
 export { PREFIX_FROM_INTERFACE } from './link-prefix.ts'
 export type { BgpMode, ConfigSnapshot, ParseOptions } from './snapshot.ts'
+export { TCP_AO_SECRET } from './tcp-ao.ts'
 
 export type ParsedConfig = { config: Config; warnings: Problem[] } | { problems: Problem[] }
 
@@ -86,7 +87,8 @@ function build(snapshot: ConfigSnapshot, read: Read, options: ParseOptions) {
   const extras = parseExtras(snapshot.configMaps ?? [], report)
   if (options.mode === 'frr') warnFrr(read.peers, peers, report)
   if (options.mode === 'frr-k8s') warnFrrK8s(read.peers, read.bgpAdvertisements, extras, report)
-  const bgp: BgpConfig = { peers, advertisements, bfdProfiles, extras }
+  const otherPeers = read.own === undefined ? [] : parseOtherPeers(snapshot.peers ?? [], read.own)
+  const bgp: BgpConfig = { peers, advertisements, bfdProfiles, extras, ...(otherPeers.length > 0 && { otherPeers }) }
   checkEcho(pools, bgp, read, report)
   return { problems, pools, l2Advertisements, bgp }
 }

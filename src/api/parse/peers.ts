@@ -53,6 +53,16 @@ export function parsePeers(
   return resources.map(resource => parseVariants(resource, references, reportOn(READING.kind, resource, report)))
 }
 
+/** The valid peers that only other nodes have. Their speakers report the errors. */
+export function parseOtherPeers(objects: readonly BGPPeerResource[], node: Labelled): ConfiguredPeer[] {
+  const invalid = new Set<string>()
+  const report: Report = ({ name, severity }) => {
+    if (severity === 'error') invalid.add(name)
+  }
+  const others = readPeers(objects, undefined, report).filter(({ spec }) => !concerns(node, spec?.nodeSelectors))
+  return parsePeers(others, {}, report).flatMap(({ password: _, ...peer }) => (invalid.has(peer.name) ? [] : peer))
+}
+
 function parseVariants(resource: BGPPeerResource, references: PeerReferences, on: ObjectReport): ConfiguredPeer {
   const [first, ...others] = specVariants(resource, references.node, on)
   const peer = parsePeer(resource, first, references)

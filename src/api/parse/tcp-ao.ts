@@ -12,7 +12,7 @@ import type { BGPPeerResource } from '../bgp-peer.ts'
 import type { ObjectReport } from './objects.ts'
 import { entryOf, type Secrets, type WrittenSecret, withoutFinalLineBreak } from './password.ts'
 
-const TCP_AO_SECRET = 'metallb.io/tcp-ao-secret'
+export const TCP_AO_SECRET = 'metallb.io/tcp-ao-secret'
 
 const PATH = `metadata.annotations[${TCP_AO_SECRET}]`
 const TYPE = 'metallb.io/tcp-ao'

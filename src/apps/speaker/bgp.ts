@@ -74,14 +74,14 @@ export function composeBgp(
 
 /**
  * Returns a function that applies the configured peers. The routes are complete when all Services have been processed
- * with a BGP configuration. That may be late, because a speaker starts without one while a peer's password Secret is
- * missing.
+ * with a BGP configuration. That may be late, because a speaker starts without one while a BGPAdvertisement is invalid.
  */
 export function followPeers(
   { bgp, firstRoutes, former }: { bgp: BgpProtocol; firstRoutes: FirstRoutes; former?: FormerConfiguration },
   announcing: Pick<SpeakerController, 'whenLoaded' | 'whenIdle'>,
 ): (config: BgpConfig) => void {
   let isLoaded = false
+  let hadAllPeers = false
   let released: Promise<void> | undefined
   void announcing.whenLoaded().then(() => {
     isLoaded = true
@@ -90,10 +90,11 @@ export function followPeers(
     const isFirst = released === undefined
     released ??= former?.whenReleased(bgp.resolve(config)) ?? Promise.resolve()
     const applied = released.then(() => bgp.setPeers(config))
-    if (!isFirst) return
-    const processed = isLoaded ? announcing.whenIdle() : announcing.whenLoaded()
-    const complete = Promise.all([applied, processed]).then(() => bgp.complete())
-    // A speaker that has processed all Services without peers has been ready already.
-    if (!isLoaded && config.peers.length > 0) firstRoutes.expect(complete)
+    if (hadAllPeers) return
+    hadAllPeers = config.invalidPeers === undefined
+    const processed = Promise.all([applied, isLoaded ? announcing.whenIdle() : announcing.whenLoaded()])
+    const complete = processed.then(() => (isFirst ? bgp.complete() : undefined))
+    // An invalid peer has stopped the rollout. That must not go on before the repaired peer has the routes.
+    if (hadAllPeers && config.peers.length > 0) firstRoutes.expect(complete)
   }
 }

@@ -39,8 +39,14 @@ export const composeFrr: ComposeBackend = ({ flags, log, recorder, namespace, cl
     debounceMs: Number(flags['bgp-debounce-timeout']),
   }
   const backend = new FrrBackend(options, routes)
+  let refusal: string | undefined
+  backend.onRefusal(why => {
+    refusal = why
+  })
   return {
     backend,
+    // The FRR of the previous Pod may have had earlier settings that worked, so a refusal must stop a rollout.
+    daemon: { whyNotRunning: () => refusal, refresh: () => {} },
     parse: { mode: 'frr' },
     tasks: [],
     sessions: () => backend.seen(),

@@ -124,6 +124,10 @@ export interface BgpAdvertisement {
 export interface BgpConfig {
   /** Sorted by name, like the other lists. */
   readonly peers: readonly ConfiguredPeer[]
+  /** In a speaker: the peers of other nodes only, without passwords. Absent if there are none. */
+  readonly otherPeers?: readonly ConfiguredPeer[]
+  /** In a speaker: the names of its BGPPeers that are left out because of errors. Absent if there are none. */
+  readonly invalidPeers?: readonly string[]
   readonly advertisements: readonly BgpAdvertisement[]
   /** All profiles, used or not. */
   readonly bfdProfiles: readonly BfdProfile[]

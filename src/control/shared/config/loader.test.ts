@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import {
+  type BgpMode,
   bfdProfiles,
   bgpAdvertisements,
   bgpPeers,
@@ -42,7 +43,7 @@ class Setup {
   reversed = false
   result: SyncResult | Error = 'reprocess all'
 
-  constructor(node?: string) {
+  constructor(node?: string, mode?: BgpMode) {
     const { kube } = this
     this.stateName = node === undefined ? 'controller' : `speaker-${node}`
     if (node !== undefined) kube.put(nodes, { metadata: { name: node } })
@@ -56,6 +57,7 @@ class Setup {
       ...(node === undefined ? {} : { node }),
       pod: { name: 'pod-1', uid: 'pod-uid-1' },
       states: kube.informer(configurationStates),
+      parse: { mode },
       annotations: () => this.annotations,
       sources: {
         pools: {
@@ -424,9 +426,9 @@ test('nothing happens after the stop', async () => {
 
 const BASIC_AUTH = 'kubernetes.io/basic-auth'
 
-function putPeer(setup: Setup, spec: object): Promise<void> {
+function putPeer(setup: Setup, spec: object, name = 'tor1'): Promise<void> {
   const base = { myASN: 64600, peerASN: 64700, peerAddress: '192.0.2.1' }
-  setup.kube.put(bgpPeers, { metadata: { name: 'tor1', namespace: NAMESPACE }, spec: { ...base, ...spec } })
+  setup.kube.put(bgpPeers, { metadata: { name, namespace: NAMESPACE }, spec: { ...base, ...spec } })
   return setup.settle()
 }
 
@@ -562,8 +564,73 @@ test('a start with an error in a BGP object applies everything else', async () =
   await putL2Advertisement(setup, {})
   await setup.start()
   assert.deepEqual([setup.applied.length, setup.applied[0]!.l2Advertisements.length], [1, 1])
-  assert.equal(setup.applied[0]!.bgp, undefined)
+  assert.deepEqual(setup.applied[0]!.bgp?.peers, [])
   assert.deepEqual([setup.verdict.result, setup.series(STALE), setup.series(LOADED)], ['Invalid', 1, 0])
+})
+
+const SECOND = { peerAddress: '192.0.2.2', passwordSecret: { name: 'bgp-auth' } }
+const passwordsIn = ({ applied }: Setup) =>
+  applied.at(-1)!.bgp?.peers.map(({ name, password }) => `${name} ${password}`)
+
+for (const mode of ['native', 'frr', 'frr-k8s'] as const) {
+  test(`${mode}: a new speaker leaves out only the invalid peer, and is unready until that is valid`, async () => {
+    const setup = new Setup('w1', mode)
+    await putPeer(setup, { password: 'one' })
+    await putPeer(setup, SECOND, 'tor2')
+    await setup.start()
+    assert.deepEqual(passwordsIn(setup), ['tor1 one'])
+    assert.deepEqual(setup.applied.at(-1)!.bgp!.invalidPeers, ['tor2'])
+    assert.match(String(setup.loader.ready()), /BGPPeer metallb-system.tor2 .*there is no Secret bgp-auth/)
+    assert.deepEqual(setup.loader.status().differs, ['BGPPeer metallb-system/tor2 added'])
+    await putSecret(setup, 'bgp-auth', 'czNjcg==')
+    assert.deepEqual([passwordsIn(setup), setup.loader.ready()], [['tor1 one', 'tor2 s3cr'], true])
+  })
+
+  test(`${mode}: a running speaker keeps a peer that lost its Secret and profile, and follows the others`, async () => {
+    const setup = await new Setup('w1', mode).start()
+    const profile = { namespace: NAMESPACE, name: 'fast' }
+    setup.kube.put(bfdProfiles, { metadata: profile, spec: {} })
+    await putSecret(setup, 'bgp-auth', 'czNjcg==')
+    await putPeer(setup, { ...SECOND, bfdProfile: 'fast' }, 'tor2')
+    setup.kube.remove(secrets, { namespace: NAMESPACE, name: 'bgp-auth' })
+    setup.kube.remove(bfdProfiles, profile)
+    await putPeer(setup, { password: 'one' })
+    await putPeer(setup, { ...SECOND, peerAddress: '192.0.2.3' }, 'tor3')
+    assert.deepEqual(passwordsIn(setup), ['tor1 one', 'tor2 s3cr'])
+    assert.deepEqual([setup.loader.ready(), setup.verdict.result], [true, 'Invalid'])
+    setup.kube.remove(bgpPeers, { namespace: NAMESPACE, name: 'tor2' })
+    await setup.settle()
+    assert.deepEqual(passwordsIn(setup), ['tor1 one'])
+  })
+}
+
+test('a change of one peer that conflicts with another one in FRR changes neither', async () => {
+  const setup = await new Setup('w1', 'frr').start()
+  await putPeer(setup, {})
+  await putPeer(setup, { peerAddress: '192.0.2.2' }, 'tor2')
+  const { bgp } = setup.applied.at(-1)!
+  await putPeer(setup, { myASN: 64601 })
+  await setup.pool('web', ['172.20.8.0/24'])
+  assert.deepEqual([setup.applied.at(-1)!.bgp, setup.verdict.result], [bgp, 'Invalid'])
+})
+
+test('an invalid pool keeps a new speaker unready, but not one that has had a valid configuration', async () => {
+  const [running, starting] = [await new Setup('w1').start(), new Setup('w1')]
+  assert.equal(running.loader.ready(), true, 'without any configuration')
+  for (const setup of [running, starting]) await setup.pool('web', ['x'])
+  await starting.start()
+  assert.equal(running.loader.ready(), true)
+  assert.match(String(starting.loader.ready()), /invalid CIDR "x"/)
+})
+
+test('a speaker knows the valid peers of other nodes, without their passwords', async () => {
+  const setup = await new Setup('w1').start()
+  const nodeSelectors = [{ matchLabels: { rack: 'other' } }]
+  await putPeer(setup, { nodeSelectors, password: 'one' })
+  await putPeer(setup, { nodeSelectors, peerAddress: 'x' }, 'tor2')
+  const { peers, otherPeers } = setup.applied.at(-1)!.bgp!
+  assert.deepEqual([peers, otherPeers?.map(({ name, password }) => [name, password])], [[], [['tor1', undefined]]])
+  assert.deepEqual(setup.verdict, VALID)
 })
 
 test('an error in an L2Advertisement keeps the old ones, and BGP is applied', async () => {

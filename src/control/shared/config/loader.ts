@@ -15,7 +15,7 @@ import { type ClientMetrics, clientMetrics, type OutcomeTimes, outcomeTimes } fr
 import { parseValidParts, type ValidParts } from './parts.ts'
 import { type ConfigSources, changeMatters, snapshotOf, sourcesOf } from './sources.ts'
 import { StateReporter } from './state.ts'
-import { differences, type Generations, generationsOf, partlyNew } from './status.ts'
+import { differences, type Generations, generationsOf } from './status.ts'
 
 export interface ConfigLoaderOptions {
   readonly kube: KubeApi
@@ -70,8 +70,10 @@ export class ConfigLoader implements Task {
   /** The last configuration passed to `apply`. Undefined after a temporary failure. */
   #last: { config: Config; applied: boolean } | undefined
   #reporting = true
-  /** The last configuration ever passed to `apply`. A speaker uses parts even of those that it answers with `error`. */
-  #given: Config | undefined
+  /** The newest result of parsing. A speaker uses parts even of a configuration that it answers with `error`. */
+  #parsed: ValidParts | undefined
+  /** The stored configuration was valid as a whole at some time since the start. */
+  #wasValid = false
   #attempted = false
   #trigger = ''
   /** The configuration in force, the objects that it comes from, and since when it is in force. */
@@ -123,8 +125,15 @@ export class ConfigLoader implements Task {
     await this.#queue.stop()
   }
 
+  /**
+   * A speaker that has never had a valid configuration may lack what its predecessor served. It stays unready, so that
+   * a rollout leaves the other speakers running. The controller must be ready, or its webhook would refuse the repair.
+   */
   ready(): true | string {
-    if (this.#attempted) return true
+    if (this.#attempted) {
+      if (this.#wasValid || this.#options.node === undefined) return true
+      return `no valid configuration since the start: ${this.#refused?.split('\n', 1)[0]}`
+    }
     const missing = sourcesOf(this.#options.sources).filter(([, informer]) => !informer.synced)
     if (missing.length === 0) return 'the configuration has not been loaded yet'
     return `waiting for the first list of ${missing.map(([source]) => source).join(', ')}`
@@ -195,12 +204,14 @@ export class ConfigLoader implements Task {
     if (node !== undefined && !snapshot.nodes?.some(({ metadata }) => metadata.name === node))
       return this.#missing(node)
     const options = { ...parse, ...(node === undefined ? {} : { node }) }
-    const parsed = parseValidParts(snapshot, options, this.#given)
+    const parsed = parseValidParts(snapshot, options, this.#parsed)
     this.#logProblems(parsed.problems)
     if (!('config' in parsed)) {
       this.#refuse(parsed.problems)
       return 'done' // any change of a watched object starts the next attempt
     }
+    this.#parsed = parsed
+    this.#wasValid ||= parsed.problems.length === 0
     this.#log.debug(() => ({ 'rendered config': dumpOf(parsed.config) }))
     if (this.#last === undefined || !sameConfig(this.#last.config, parsed.config)) {
       for (const warning of parsed.warnings) this.#logProblem(warning)
@@ -208,7 +219,7 @@ export class ConfigLoader implements Task {
     }
     this.#log.debug({ event: 'configuration did not change, ignoring' })
     // A configuration that was not applied stays stale until something changes.
-    if (this.#last.applied) this.#settle(parsed, snapshot)
+    if (this.#last.applied) this.#settle(parsed)
     else this.#fail()
     return 'done'
   }
@@ -232,7 +243,7 @@ export class ConfigLoader implements Task {
     return 'done'
   }
 
-  /** The configuration is invalid, as a whole or for one protocol. */
+  /** The configuration is invalid, as a whole or in a part. */
   #refuse(problems: readonly Problem[]): void {
     const why = errorsOf(problems).map(formatProblem).join('\n')
     this.#metrics.configStale.set(1)
@@ -247,7 +258,7 @@ export class ConfigLoader implements Task {
       case 'success':
       case 'reprocess all':
         this.#last = { config, applied: true }
-        this.#settle(parsed, snapshot)
+        this.#settle(parsed)
         if (result === 'reprocess all') {
           this.#log.info({ event: 'force service reload' })
           this.#options.reprocessAll()
@@ -268,7 +279,6 @@ export class ConfigLoader implements Task {
   }
 
   async #attempt(config: Config): Promise<SyncResult> {
-    this.#given = config
     try {
       return await this.#options.apply(config)
     } catch (error) {
@@ -278,13 +288,12 @@ export class ConfigLoader implements Task {
   }
 
   /** If the objects changed but mean the same, the configuration in force keeps its age. */
-  #settle({ config, kept, problems }: ValidParts, snapshot: ConfigSnapshot): void {
+  #settle({ config, objects, problems }: ValidParts): void {
     const before = this.#inForce
     const isSame = before !== undefined && sameConfig(before.config, config)
     const sinceMs = isSame ? before.sinceMs : this.#options.clock.now()
-    const generations = partlyNew(before?.generations, generationsOf(snapshot), kept)
-    this.#inForce = { config, generations, sinceMs }
-    if (kept.length > 0) this.#refuse(problems)
+    this.#inForce = { config, generations: generationsOf(objects), sinceMs }
+    if (problems.length > 0) this.#refuse(problems)
     else this.#succeed()
   }
 

@@ -1,43 +1,120 @@
 /**
- * An error in the objects of one protocol keeps the old configuration of that protocol. Pools and the other protocol
- * are updated.
+ * Limits an error to the smallest part of the configuration: one BGPPeer, or else one protocol. That part stays as it
+ * was, and the rest is updated.
  */
-import { type ConfigSnapshot, type ParseOptions, parseConfig } from '../../../api/index.ts'
+import {
+  bgpPeers,
+  type ConfigSnapshot,
+  type ParsedConfig,
+  type ParseOptions,
+  parseConfig,
+  TCP_AO_SECRET,
+} from '../../../api/index.ts'
 import type { Config, Problem } from '../../../core/config/index.ts'
+import type { KubeObject } from '../../../core/object.ts'
+
+type List = keyof ConfigSnapshot
 
 export interface ValidParts {
   readonly config: Config
   readonly warnings: readonly Problem[]
-  /** Errors in the objects of a protocol. Empty if everything is valid. */
+  /** Why a part is not as stored. Empty if everything is valid. */
   readonly problems: readonly Problem[]
-  /** The lists with these objects, whose old configuration stays in force. */
-  readonly kept: readonly (keyof ConfigSnapshot)[]
+  /** The lists of that part. */
+  readonly kept: readonly List[]
+  /** What `config` is made of: the stored objects, and earlier ones for the invalid part. */
+  readonly objects: ConfigSnapshot
 }
 
-const LAYER2 = ['l2Advertisements'] as const
-const BGP = ['peers', 'bgpAdvertisements', 'bfdProfiles', 'communities', 'secrets', 'configMaps'] as const
+type Repaired = Omit<ValidParts, 'problems'> | undefined
 
-/** `before` is the configuration in force. A protocol that is not in it gets none. */
+const LAYER2: readonly List[] = ['l2Advertisements']
+const BGP: readonly List[] = ['peers', 'bgpAdvertisements', 'bfdProfiles', 'communities', 'secrets', 'configMaps']
+
+/** `before` is in force. An invalid part that is not in it is left out. */
 export function parseValidParts(
   snapshot: ConfigSnapshot,
   options: ParseOptions,
-  before: Config | undefined,
+  before: ValidParts | undefined,
 ): ValidParts | { readonly problems: readonly Problem[] } {
   const whole = parseConfig(snapshot, options)
-  if ('config' in whole) return { ...whole, problems: [], kept: [] }
-  const { problems } = whole
-  const withoutBgp = parseConfig(without(snapshot, BGP), options)
-  if ('config' in withoutBgp) {
-    const { config, warnings } = withoutBgp
-    return { config: { ...config, ...(before?.bgp && { bgp: before.bgp }) }, warnings, problems, kept: BGP }
-  }
-  // A speaker without a layer 2 configuration must not take part in elections.
-  const withoutLayer2 = before && parseConfig(without(snapshot, LAYER2), options)
-  if (withoutLayer2 === undefined || 'problems' in withoutLayer2) return { problems }
-  const { config, warnings } = withoutLayer2
-  return { config: { ...config, l2Advertisements: before!.l2Advertisements }, warnings, problems, kept: LAYER2 }
+  if ('config' in whole) return { ...whole, problems: [], kept: [], objects: snapshot }
+  const repaired =
+    keepPeers(invalidPeersIn(whole), snapshot, options, before?.objects) ??
+    keepBgp(snapshot, options, before) ??
+    // A speaker without a layer 2 configuration must not take part in elections.
+    (before && keepLayer2(snapshot, options, before))
+  return repaired === undefined ? whole : { ...repaired, problems: whole.problems }
 }
 
-function without(snapshot: ConfigSnapshot, lists: readonly (keyof ConfigSnapshot)[]): ConfigSnapshot {
-  return Object.fromEntries(Object.entries(snapshot).filter(([list]) => !lists.some(other => other === list)))
+/** The earlier peers are parsed together with the stored objects, because they may conflict with those. */
+function keepPeers(
+  names: readonly string[],
+  snapshot: ConfigSnapshot,
+  options: ParseOptions,
+  earlier: ConfigSnapshot = {},
+): Repaired {
+  if (names.length === 0) return undefined
+  const reverted = { ...snapshot, peers: revert(names, snapshot.peers, earlier.peers) }
+  // If the earlier version of a peer is invalid too, the cause is in an object that it refers to.
+  const objects = revertReferences(invalidPeersIn(parseConfig(reverted, options)), reverted, earlier)
+  const parsed = parseConfig(objects, options)
+  if ('problems' in parsed) return undefined
+  const bgp = parsed.config.bgp!
+  const invalidPeers = names.filter(name => !bgp.peers.some(peer => peer.name === name))
+  const config = invalidPeers.length === 0 ? parsed.config : { ...parsed.config, bgp: { ...bgp, invalidPeers } }
+  return { config, warnings: parsed.warnings, kept: ['peers'], objects }
+}
+
+function invalidPeersIn(parsed: ParsedConfig): string[] {
+  if ('config' in parsed) return []
+  const errors = parsed.problems.filter(({ kind, severity }) => kind === bgpPeers.kind && severity === 'error')
+  return [...new Set(errors.map(({ name }) => name))]
+}
+
+/** Reverts the Secrets and BFDProfiles of the named peers. */
+function revertReferences(names: readonly string[], snapshot: ConfigSnapshot, earlier: ConfigSnapshot): ConfigSnapshot {
+  const peers = (snapshot.peers ?? []).filter(({ metadata }) => names.includes(metadata.name))
+  const secrets = peers.flatMap(
+    ({ metadata, spec }) => spec?.passwordSecret?.name || metadata.annotations?.[TCP_AO_SECRET] || [],
+  )
+  const profiles = peers.flatMap(({ spec }) => spec?.bfdProfile ?? [])
+  return {
+    ...snapshot,
+    secrets: revert(secrets, snapshot.secrets, earlier.secrets),
+    bfdProfiles: revert(profiles, snapshot.bfdProfiles, earlier.bfdProfiles),
+  }
+}
+
+/** The stored objects, but the named ones as they were earlier, or not at all. */
+function revert<T extends KubeObject>(
+  names: readonly string[],
+  stored: readonly T[] = [],
+  earlier: readonly T[] = [],
+): T[] {
+  const isNamed = ({ metadata }: T) => names.includes(metadata.name)
+  return [...stored.filter(object => !isNamed(object)), ...earlier.filter(isNamed)]
+}
+
+function keepBgp(snapshot: ConfigSnapshot, options: ParseOptions, before: ValidParts | undefined): Repaired {
+  const rest = parseWithout(BGP, snapshot, options, before?.objects)
+  const bgp = before?.config.bgp
+  return rest && bgp ? { ...rest, config: { ...rest.config, bgp } } : rest
+}
+
+function keepLayer2(snapshot: ConfigSnapshot, options: ParseOptions, before: ValidParts): Repaired {
+  const rest = parseWithout(LAYER2, snapshot, options, before.objects)
+  return rest && { ...rest, config: { ...rest.config, l2Advertisements: before.config.l2Advertisements } }
+}
+
+function parseWithout(
+  lists: readonly List[],
+  snapshot: ConfigSnapshot,
+  options: ParseOptions,
+  earlier: ConfigSnapshot = {},
+): Repaired {
+  const rest = Object.entries(snapshot).filter(([list]) => !lists.includes(list as List))
+  const parsed = parseConfig(Object.fromEntries(rest), options)
+  if ('problems' in parsed) return undefined
+  return { ...parsed, kept: lists, objects: Object.fromEntries([...rest, ...lists.map(list => [list, earlier[list]])]) }
 }

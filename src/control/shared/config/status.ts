@@ -23,17 +23,6 @@ export function generationsOf(snapshot: ConfigSnapshot): Generations {
   return generations
 }
 
-/** `now`, but with the old generations for lists that are still in force as before. */
-export function partlyNew(
-  before: Generations = new Map(),
-  now: Generations,
-  kept: readonly (keyof ConfigSnapshot)[],
-): Generations {
-  const keptKinds = Object.entries(KINDS).flatMap(([list, kind]) => (kept.some(other => other === list) ? kind : []))
-  const isKept = ([name]: [string, string]) => keptKinds.includes(name.split(' ', 1)[0] as (typeof keptKinds)[number])
-  return new Map([...[...before].filter(isKept), ...[...now].filter(entry => !isKept(entry))])
-}
-
 export function differences(inForce: Generations, now: Generations): string[] {
   const added = [...now.keys()].filter(name => !inForce.has(name)).map(name => `${name} added`)
   const removed = [...inForce.keys()].filter(name => !now.has(name)).map(name => `${name} removed`)

@@ -9,7 +9,7 @@ import type { NeighborState } from '../../../speaker-api/index.ts'
 import { Alarm } from '../../shared/alarm.ts'
 import type { BgpBackend, Routes } from './backend.ts'
 
-/** A routing daemon that starts independently of the speaker's Pod. */
+/** A routing daemon that may fail while the speaker runs. */
 export interface SeparateDaemon {
   /** Why it cannot announce any of the prefixes yet. */
   whyNotRunning(prefixes: readonly Prefix[]): string | undefined
