@@ -41,6 +41,8 @@ const speakerView = fields({
         forwarding: word<Forwarding>(),
         failingPorts: z.array(count),
         drainCordoned: flag,
+        portless: z.optional(z.literal(true)),
+        downPeers: z.optional(texts),
         ignoresLinkPrefix: z.optional(z.literal(true)),
       }),
     ),

@@ -9,7 +9,12 @@ import type { SpeakerFlags } from './flags.ts'
 
 export function composeForwardingCheck(
   { flags, recorder, metrics, clock, log }: Platform<SpeakerFlags>,
-  { membership, services, nodes }: Pick<ForwardingCheckOptions, 'services' | 'nodes'> & { membership: Membership },
+  {
+    membership,
+    sessions,
+    services,
+    nodes,
+  }: Pick<ForwardingCheckOptions, 'sessions' | 'services' | 'nodes'> & { membership: Membership },
 ): ForwardingCheck {
   return new ForwardingCheck({
     node: flags['node-name'],
@@ -18,6 +23,7 @@ export function composeForwardingCheck(
     drainCordoned: flags['drain-cordoned'],
     get: httpGet(systemStreams, clock),
     membership,
+    sessions,
     services,
     nodes,
     recorder,

@@ -106,7 +106,12 @@ async function compose(platform: Platform<SpeakerFlags>): Promise<Composition> {
   const nodeInformer = informers.of(nodes, { project: keepOf.node })
   const serviceInformer = informers.of(services, { project: keepOf.service })
   const sliceInformer = informers.of(endpointSlices, { project: keepOf.endpointSlice })
-  const forwarding = composeForwardingCheck(platform, { membership, services: serviceInformer, nodes: nodeInformer })
+  const forwarding = composeForwardingCheck(platform, {
+    membership,
+    sessions: bgp,
+    services: serviceInformer,
+    nodes: nodeInformer,
+  })
   const dhcp = composeDhcp(platform, {
     interfaces: responder,
     membership,

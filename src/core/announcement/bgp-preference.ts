@@ -2,6 +2,7 @@
 import type { BgpAdvertisement } from '../config/index.ts'
 import type { Reason } from '../reason.ts'
 import type { Admitted } from './admission.ts'
+import { BgpPaths } from './bgp-paths.ts'
 import type { ClusterState } from './cluster-state.ts'
 import { drainReason } from './drain.ts'
 import { eligibleNodes } from './eligibility.ts'
@@ -30,11 +31,18 @@ export function bgpPreference(
   cached.set(state, preferences)
   const rules = [...preferences.forwarding, ...preferences.newEndpoints(admitted), ...preferences.terminating(admitted)]
   const isObjectedTo = rules.some(rule => rule(node))
-  const passedOver = isObjectedTo ? choose(candidatesOf(admitted, ads, state), rules).passedOver.get(node) : undefined
+  const paths = new BgpPaths(admitted, ads, state)
+  const competing = isObjectedTo
+    ? candidatesOf(admitted, ads, state).filter(one => one === node || paths.reachesRouter(one))
+    : []
+  const choice = choose(new Set(competing), rules)
+  const passedOver = choice.passedOver.get(node)
+  // The rules of a stopped kube-proxy may well work, and a router without a route delivers nothing.
+  const isNeeded = passedOver?.code === 'nodeNotForwarding' && paths.isLastPath(node, choice.candidates)
   // Routers that honour the community move the traffic first, so that the withdrawal loses no packet.
   const isLeaving =
     passedOver?.code === 'localEndpointsTerminating' && state.recentChanges?.(admitted.service.key)?.leaving.has(node)
-  if (passedOver !== undefined && !isLeaving) return { withdrawn: passedOver, lowered: [], warnings: [] }
+  if (passedOver !== undefined && !isLeaving && !isNeeded) return { withdrawn: passedOver, lowered: [], warnings: [] }
   const lowered = [passedOver, drainReason(state.nodes.get(node), state.options)].filter(one => one !== undefined)
   return {
     lowered: lowered.map(one => ({ ...one, message: `${one.message}: ${EFFECT}` })),
@@ -44,9 +52,9 @@ export function bgpPreference(
 
 const EFFECT = 'routers should prefer other nodes (GRACEFUL_SHUTDOWN)'
 
-function candidatesOf(admitted: Admitted, ads: readonly BgpAdvertisement[], state: ClusterState): Set<string> {
+function candidatesOf(admitted: Admitted, ads: readonly BgpAdvertisement[], state: ClusterState): string[] {
   const local = new Set(servingEndpoints(admitted, state).map(({ nodeName }) => nodeName))
   const canAnnounce = (node: string) =>
     ads.some(({ nodes }) => nodes.has(node)) && (!admitted.service.localTrafficPolicy || local.has(node))
-  return new Set(eligibleNodes(state).filter(canAnnounce))
+  return eligibleNodes(state).filter(canAnnounce)
 }

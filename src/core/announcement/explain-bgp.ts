@@ -63,11 +63,12 @@ function explainNode(admission: Admission, node: string, state: ClusterState): B
   }
 }
 
-/** A speaker knows only the peers of its own node. */
+/** A speaker tells the peers of its own node from the others. */
 export function asSeenBy(node: string, state: ClusterState): ClusterState {
   const { bgp } = state.config
   if (bgp === undefined) return state
   const labels = state.nodes.get(node)?.labels ?? {}
   const peers = bgp.peers.filter(({ nodeSelectors }) => selects(nodeSelectors, labels))
-  return { ...state, config: { ...state.config, bgp: { ...bgp, peers } } }
+  const otherPeers = [...bgp.peers.filter(peer => !peers.includes(peer)), ...(bgp.otherPeers ?? [])]
+  return { ...state, config: { ...state.config, bgp: { ...bgp, peers, otherPeers } } }
 }

@@ -1,12 +1,14 @@
 /** What a speaker tells the others about its node, so that all of them decide the same. */
+import { shortenName } from '../labels.ts'
 
 /**
  * Whether the node forwards Service traffic, by kube-proxy's health port.
  *
  * - `confirmed`: kube-proxy has written its rules, and is healthy.
  * - `assumed`: it was confirmed a short time ago. The rules keep working while kube-proxy restarts.
- * - `unknown`: it was confirmed, but now kube-proxy answers on no node. Or the check is turned off.
- * - `failed`: it was never confirmed, or not for too long. This is normal in a cluster without kube-proxy.
+ * - `unknown`: it was confirmed, but now kube-proxy answers on no node. Or the node serves without the port, or the
+ *   check is turned off.
+ * - `failed`: it was never confirmed, or not for too long.
  */
 export type Forwarding = (typeof FORWARDING)[number]
 
@@ -16,10 +18,26 @@ export interface NodeReport {
   readonly forwarding: Forwarding
   /** The `healthCheckNodePort` of each Service whose new endpoint on this node kube-proxy does not use yet. */
   readonly failingPorts: readonly number[]
+  /** It serves without kube-proxy's health port, as with Cilium. */
+  readonly portless?: true
+  /** The `peerTag` of each of its BGPPeers that has no session. Absent if there is none, and in earlier releases. */
+  readonly downPeers?: readonly string[]
   /** Its speaker has `--drain-cordoned`. */
   readonly drainCordoned: boolean
   /** Its speaker is of a release that does not announce addresses with a prefix from a link. */
   readonly ignoresLinkPrefix?: true
+}
+
+/** In `downPeers`: the node has no BGP configuration, or too many sessions are down to list them. */
+export const ALL_PEERS = '*'
+
+/** A BGPPeer's name, short enough for a heartbeat. */
+export function peerTag(name: string): string {
+  return shortenName(name, 13)
+}
+
+export function isPeerDown(report: NodeReport | undefined, name: string): boolean {
+  return report?.downPeers?.some(tag => tag === ALL_PEERS || tag === peerTag(name)) ?? false
 }
 
 export function passesCheck(report: NodeReport | undefined): boolean {

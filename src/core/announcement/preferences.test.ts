@@ -2,10 +2,12 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { aClusterState, aNode, anEndpoint, aService, NODES, type Scenario } from '../../testing/cluster-state.ts'
 import { formatCommunity } from '../config/index.ts'
+import { parseAddress } from '../ip/index.ts'
 import { DRAIN_LABEL, PREFERRED_NODE_ANNOTATION } from '../service.ts'
 import {
   type Admitted,
   admit,
+  asSeenBy,
   type ClusterState,
   decideBgp,
   explainLayer2,
@@ -18,21 +20,31 @@ const PORT = 31000
 const LOCAL = aService({ localTrafficPolicy: true, healthCheckNodePort: PORT })
 const READY = NODES.map(node => anEndpoint(node))
 
+/** A BGPPeer of these nodes, or of all. */
+const peer = (name: string, address: string, ...nodes: string[]) => ({
+  name,
+  endpoint: { address: parseAddress(address) },
+  nodeSelectors: nodes.map(node => ({ matchLabels: { node } })),
+})
+const TOR = peer('tor', '10.0.0.1')
+
 interface Given extends Scenario {
   /** What differs from a node that passes the check. Null: its speaker publishes no report. */
   reports?: Record<string, Partial<NodeReport> | null>
   gained?: string[]
   leaving?: string[]
+  peers?: (typeof TOR)[]
+  advertisedTo?: string[]
 }
 
-function stateOf({ reports = {}, gained, leaving, ...scenario }: Given) {
+function stateOf({ reports = {}, gained, leaving, peers = [TOR], advertisedTo, ...scenario }: Given) {
   const state = aClusterState({ endpoints: READY, ...scenario })
   const healthy: NodeReport = { forwarding: 'confirmed', failingPorts: [], drainCordoned: false }
   const advertisement = {
     name: 'bgp',
     pools: new Set(['p']),
     nodes: new Set(NODES),
-    peers: 'all',
+    peers: advertisedTo ? new Set(advertisedTo) : 'all',
     serviceSelectors: [],
     aggregationLength: { ipv4: 32, ipv6: 128 },
     communities: [],
@@ -40,7 +52,7 @@ function stateOf({ reports = {}, gained, leaving, ...scenario }: Given) {
   const publishing = [...(state.members ?? [])].filter(node => reports[node] !== null)
   return {
     ...state,
-    config: { ...state.config, bgp: { peers: [], advertisements: [advertisement] } },
+    config: { ...state.config, bgp: { peers, advertisements: [advertisement] } },
     reports: new Map(publishing.map(node => [node, { ...healthy, ...reports[node] }])),
     recentChanges: () => ({ gained: new Set(gained), leaving: new Set(leaving) }),
   } as unknown as ClusterState & { service: typeof LOCAL }
@@ -55,7 +67,10 @@ const [FIRST, SECOND, THIRD] = orderOf({}) as [string, string, string]
 function decisions(given: Given, node = FIRST) {
   const state = stateOf(given)
   const admitted = admit(state.service, state.config) as Admitted
-  return { layer2: new Layer2Planner(state).decide(admitted, node), bgp: decideBgp(admitted, node, state) }
+  return {
+    layer2: new Layer2Planner(state).decide(admitted, node),
+    bgp: decideBgp(admitted, node, asSeenBy(node, state)),
+  }
 }
 
 const all = (forwarding: Forwarding) => Object.fromEntries(NODES.map(node => [node, { forwarding }]))
@@ -153,6 +168,37 @@ for (const [name, given, layer2, bgp] of CASES)
     assert.deepEqual([decided.layer2.announces ? 'owner' : decided.layer2.cause(), decided.bgp.cause()], [layer2, bgp])
     assert.ok(decided.layer2.reasons().some(({ code }) => code === layer2))
     assert.equal(NODES.filter(node => decisions(given, node).layer2.announces).length, 1)
+  })
+
+const EDGE = peer('edge', '10.0.0.2', FIRST)
+const othersLack = (name: string) => ({ [SECOND]: { downPeers: [name] }, [THIRD]: { downPeers: [name] } })
+
+const ROUTERS: [name: string, given: Given, route: 'kept' | 'lowered' | 'withdrawn'][] = [
+  ['no other node has a peer', { peers: [EDGE] }, 'kept'],
+  ['the peer of the others is not advertised to', { peers: [EDGE, TOR], advertisedTo: ['edge'] }, 'kept'],
+  ['the peer of the others has another family', { peers: [EDGE, peer('six', 'fd00::1')] }, 'kept'],
+  ['the sessions of the others are down', { reports: othersLack('tor') }, 'kept'],
+  ['the others have no BGP configuration', { reports: othersLack('*') }, 'kept'],
+  ['one of its routers has no other node', { peers: [EDGE, TOR] }, 'lowered'],
+  ['another BGPPeer has the same router', { peers: [EDGE, peer('same', '10.0.0.2', SECOND)] }, 'withdrawn'],
+  [
+    'a second router is down for all',
+    {
+      peers: [TOR, peer('off', '10.0.0.3')],
+      reports: { ...othersLack('off'), [FIRST]: { ...failed, downPeers: ['off'] } },
+    },
+    'withdrawn',
+  ],
+]
+for (const [name, given, route] of ROUTERS)
+  test(`the route of a node that fails the check is ${route} if ${name}`, () => {
+    const nodes = NODES.map(node => aNode(node, { labels: { node } }))
+    const { routes } = decisions({ ...given, nodes, reports: { [FIRST]: failed, ...given.reports } }).bgp
+    const expected = { kept: [[]], lowered: [['65535:0']], withdrawn: [] }
+    assert.deepEqual(
+      routes.map(({ communities }) => communities.map(formatCommunity)),
+      expected[route],
+    )
   })
 
 test('the preferred node owns the address', () => {

@@ -38,6 +38,7 @@ export function composeForwarding(
         membership.report(report)
       },
     },
+    sessions: { downPeers: () => [] },
     services: kube.informer(services),
     nodes: kube.informer(nodes),
     recorder: new FakeRecorder(),

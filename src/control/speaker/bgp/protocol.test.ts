@@ -357,3 +357,13 @@ test('listeners for the peers are called after the sessions have changed', () =>
   setup.setPeers()
   assert.deepEqual(sessions, [1, 0])
 })
+
+test('peers are down without a configuration, before their session, and if they are invalid', async () => {
+  const setup = new BgpSetup()
+  await setup.router()
+  assert.deepEqual(setup.bgp.downPeers(), ['*'])
+  setup.bgp.setPeers({ peers: [aBgpPeer()], bfdProfiles: [], invalidPeers: ['tor-b'] })
+  assert.deepEqual(setup.bgp.downPeers(), ['tor-a', 'tor-b'])
+  setup.untilEstablished()
+  assert.deepEqual(setup.bgp.downPeers(), ['tor-b'])
+})

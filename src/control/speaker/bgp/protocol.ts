@@ -1,6 +1,12 @@
 /** Connects the speaker to BGP: decides which routes a Service has, and passes them to the back end. */
 
-import { type Announcement, type ClusterState, decideBgp, notForwarding } from '../../../core/announcement/index.ts'
+import {
+  ALL_PEERS,
+  type Announcement,
+  type ClusterState,
+  decideBgp,
+  notForwarding,
+} from '../../../core/announcement/index.ts'
 import { type BgpConfig, bgpPeerOf, gatewayOf, hasOwnEndpoint, type Peer } from '../../../core/config/index.ts'
 import type { Prefix } from '../../../core/ip/index.ts'
 import { Listeners } from '../../../core/listeners.ts'
@@ -13,7 +19,7 @@ import { goesTo, type Rib } from './rib.ts'
 import { RouteHold, type RouteHoldOptions } from './route-hold.ts'
 import { peerText } from './settings.ts'
 
-type ConfiguredPeers = Omit<Peers, 'peers'> & Pick<BgpConfig, 'peers'>
+type ConfiguredPeers = Omit<Peers, 'peers'> & Pick<BgpConfig, 'peers' | 'invalidPeers'>
 
 /** How often changed weights are sent: a rollout changes the number of endpoints many times in a row. */
 const REWEIGH_MS = 1000
@@ -53,7 +59,7 @@ export class BgpProtocol implements AnnounceProtocol {
     this.#rib = options.rib
     this.#backend = options.backend
     const { node, membership, clock } = options
-    this.#hold = membership && new RouteHold({ node, membership, hasSession: () => this.#hasSession(), clock })
+    this.#hold = membership && new RouteHold({ node, membership, hasSession: () => this.#upPeers().length > 0, clock })
     this.#backend.subscribe(() => {
       for (const service of this.#rib.services()) this.#notify(service)
     })
@@ -108,9 +114,18 @@ export class BgpProtocol implements AnnounceProtocol {
     return this.#hold?.subscribe(listener) ?? (() => {})
   }
 
-  /** frr-k8s may have a session that it does not report. */
-  #hasSession(): boolean {
-    return this.#peers.some(({ name }) => ['established', 'unknown'].includes(this.#backend.view(name, []).state))
+  /** The BGPPeers with a session. frr-k8s may have one that it does not report. */
+  #upPeers(): string[] {
+    const isUp = ({ name }: Peer) => ['established', 'unknown'].includes(this.#backend.view(name, []).state)
+    return this.#peers.filter(isUp).map(({ name }) => bgpPeerOf(name))
+  }
+
+  /** The names of this node's BGPPeers that have no session. */
+  downPeers(): string[] {
+    if (this.#config === undefined) return [ALL_PEERS]
+    const { peers, invalidPeers = [] } = this.#config
+    const up = this.#upPeers()
+    return [...peers.map(({ name }) => name).filter(name => !up.includes(name)), ...invalidPeers]
   }
 
   async stop(): Promise<void> {

@@ -19,18 +19,20 @@ const SERVICE = aService({ ips: ['192.0.2.1', '2001:db8::1'], localTrafficPolicy
 const SERVICE_PORTS = ['10.0.0.1 31000', 'fd00::1 31000']
 
 /**
- * The check of node-a. `passing` has the ports that answer 200, `hanging` those that never answer; `other` is what
- * node-b reports.
+ * The check of node-a. `passing` has the ports that answer 200, `hanging` those that never answer, `slow` those
+ * that time out; `other` is what node-b reports.
  */
-async function open(passing: Set<string>, other: Forwarding, hanging = new Set<string>()) {
+async function open(passing: Set<string>, other: Forwarding, hanging = new Set<string>(), slow = new Set<string>()) {
   const [clock, kube, metrics] = [new FakeClock(), new FakeKube(), new FakeMetrics()]
   const addresses = ['10.0.0.1', 'fd00::1', '10.0.0.2'].map(address => ({ type: 'InternalIP', address }))
+  addresses.unshift({ type: 'ExternalIP', address: '198.51.100.1' })
   kube.put(nodes, { metadata: { name: 'node-a' }, status: { addresses } })
   const membership = new FakeMembership(NODES)
   const setOther = (forwarding: Forwarding) =>
     membership.report({ forwarding, failingPorts: [], drainCordoned: false }, 'node-b')
   setOther(other)
   const events: string[] = []
+  const downPeers: string[] = []
   const check = new ForwardingCheck({
     node: 'node-a',
     target: { address: parseAddress('127.0.0.1')!, port: 10256 },
@@ -38,9 +40,11 @@ async function open(passing: Set<string>, other: Forwarding, hanging = new Set<s
     get: async ({ address, port }) => {
       const target = `${formatAddress(address)} ${port}`
       if (hanging.has(target)) return new Promise(() => {})
+      if (slow.has(target)) return { error: 'no answer' }
       return passing.has(target) ? { status: 200, body: 'kubeproxy_' } : { error: 'refused', code: 'ECONNREFUSED' }
     },
     membership,
+    sessions: { downPeers: () => downPeers },
     services: kube.informer(services),
     nodes: kube.informer(nodes),
     recorder: { event: (_on, _type, reason) => void events.push(reason) },
@@ -55,7 +59,7 @@ async function open(passing: Set<string>, other: Forwarding, hanging = new Set<s
     return membership.reports().get('node-a')!
   }
   const verdictAfter = async (ms: number) => (await after(ms)).forwarding
-  return { check, membership, metrics, events, setOther, after, verdictAfter }
+  return { check, downPeers, membership, metrics, events, setOther, after, verdictAfter }
 }
 
 test('a starting node fails until kube-proxy has synced, and says so once', async () => {
@@ -79,8 +83,62 @@ test('a starting node fails until kube-proxy has synced, and says so once', asyn
 
 test('a cluster without kube-proxy gets no event and no series', async () => {
   const { verdictAfter, events, metrics } = await open(new Set(), 'failed')
-  assert.equal(await verdictAfter(2 * GRACE_MS), 'failed')
+  assert.equal(await verdictAfter(2 * GRACE_MS), 'unknown')
   assert.deepEqual([events, metrics.series.size], [[], 0])
+})
+
+test('a node that has long served without the port does not fail when another node opens it', async () => {
+  const passing = new Set<string>()
+  const { verdictAfter, events, setOther, membership } = await open(passing, 'failed')
+  await verdictAfter(GRACE_MS + 1000)
+  setOther('confirmed')
+  assert.equal(await verdictAfter(3 * GRACE_MS), 'unknown')
+  membership.setCutOff(true)
+  assert.equal(await verdictAfter(GRACE_MS), 'unknown')
+  membership.setCutOff(false)
+  assert.deepEqual(events, [])
+  passing.add(HEALTH)
+  assert.equal(await verdictAfter(CHECK_INTERVAL_MS), 'confirmed')
+  passing.clear()
+  assert.equal(await verdictAfter(2 * GRACE_MS), 'failed', 'from then on the port counts')
+})
+
+test('a new speaker learns from the others that nodes serve without the port', async () => {
+  const { after, membership, check } = await open(new Set(), 'confirmed')
+  membership.report({ forwarding: 'unknown', failingPorts: [], drainCordoned: false, portless: true }, 'node-c')
+  const { forwarding, portless } = await after(50)
+  assert.deepEqual([forwarding, portless, check.problem], ['unknown', true, undefined])
+})
+
+test('a node does not fail if kube-proxy was removed long before another node opens the port', async () => {
+  const passing = new Set([HEALTH])
+  const { verdictAfter, setOther } = await open(passing, 'unknown')
+  passing.clear()
+  await verdictAfter(11 * 60_000)
+  setOther('confirmed')
+  assert.equal(await verdictAfter(2 * GRACE_MS), 'unknown')
+})
+
+test('time without the port does not count while other nodes have it, or the node is cut off', async () => {
+  const beside = await open(new Set(), 'confirmed')
+  assert.equal(await beside.verdictAfter(11 * 60_000), 'failed')
+  const alone = await open(new Set(), 'failed')
+  alone.membership.setCutOff(true)
+  assert.equal(await alone.verdictAfter(2 * GRACE_MS), 'failed')
+})
+
+test('metrics that cannot be read do not fail a healthy node for good', async () => {
+  const { verdictAfter } = await open(new Set([HEALTH]), 'confirmed', new Set(), new Set([METRICS]))
+  assert.equal(await verdictAfter(GRACE_MS - 1000), 'failed')
+  assert.equal(await verdictAfter(2000), 'confirmed')
+})
+
+test('while another node fails the check, a BGP session that ends or returns is published within a second', async () => {
+  const { after, downPeers } = await open(new Set([HEALTH]), 'failed')
+  downPeers.push('tor')
+  assert.deepEqual((await after(1000)).downPeers, ['tor'])
+  downPeers.pop()
+  assert.equal((await after(1000)).downPeers, undefined)
 })
 
 test('the rules are trusted for a while without kube-proxy', async () => {

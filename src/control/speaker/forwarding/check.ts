@@ -1,15 +1,17 @@
 /** Checks whether this node forwards Service traffic, as cloud load balancers do, and tells the other speakers. */
-import { type NodeResource, parseNode, type ServiceResource } from '../../../api/kubernetes/index.ts'
-import { type NodeReport, passesCheck } from '../../../core/announcement/index.ts'
+import type { NodeResource, ServiceResource } from '../../../api/kubernetes/index.ts'
+import { type NodeReport, nodesNotForwarding, passesCheck, peerTag } from '../../../core/announcement/index.ts'
 import { type Family, parseAddress } from '../../../core/ip/index.ts'
 import type { Reason } from '../../../core/reason.ts'
 import type { Service } from '../../../core/service.ts'
 import type { Clock, Informer, Membership, StreamTarget, Task, Timer } from '../../../ports/index.ts'
-import type { HttpGet } from './http-get.ts'
-import { firstSyncProblem, healthProblem } from './kube-proxy.ts'
+import { Alarm } from '../../shared/alarm.ts'
+import { type HttpGet, isRefused } from './http-get.ts'
+import { firstSyncProblem, healthProblem, NOT_SYNCED, primaryAddress } from './kube-proxy.ts'
+import { PortHistory } from './portless.ts'
 import { ForwardingReport, type ForwardingReportOptions } from './report.ts'
 import { ServiceChecks } from './service-checks.ts'
-import { AT_START, nextVerdict, type Verdict } from './verdict.ts'
+import { AT_START, GRACE_MS, nextVerdict, UNCHECKED, type Verdict } from './verdict.ts'
 
 export interface ForwardingCheckOptions extends ForwardingReportOptions {
   /** kube-proxy's health port; undefined turns the check off. */
@@ -17,6 +19,8 @@ export interface ForwardingCheckOptions extends ForwardingReportOptions {
   readonly drainCordoned: boolean
   readonly get: HttpGet
   readonly membership: Pick<Membership, 'report' | 'reports' | 'isCutOff' | 'subscribe'>
+  /** A node that fails the check leaves its routes only to nodes that have a session. */
+  readonly sessions: { downPeers(): readonly string[] }
   readonly services: Informer<ServiceResource>
   readonly nodes: Informer<NodeResource>
   readonly clock: Clock
@@ -32,7 +36,11 @@ export class ForwardingCheck implements Task {
   readonly #options: ForwardingCheckOptions
   readonly #report: ForwardingReport
   readonly #serviceChecks: ServiceChecks
+  readonly #port = new PortHistory()
+  readonly #sessionPoll: Alarm
   #verdict: Verdict
+  /** Since when the health port passes and the metrics cannot be read. */
+  #unreadableSinceMs: number | undefined
   #wasCutOff = false
   #firstCheck: Promise<void> = Promise.resolve()
   /** Undefined while a check runs. */
@@ -42,7 +50,8 @@ export class ForwardingCheck implements Task {
 
   constructor(options: ForwardingCheckOptions) {
     this.#options = options
-    this.#verdict = options.target === undefined ? { forwarding: 'unknown' } : AT_START
+    this.#verdict = options.target === undefined ? UNCHECKED : AT_START
+    this.#sessionPoll = new Alarm(options.clock, () => this.#publish())
     this.#report = new ForwardingReport(options)
     this.#serviceChecks = new ServiceChecks({
       get: options.get,
@@ -55,15 +64,18 @@ export class ForwardingCheck implements Task {
   start(): void {
     const { target, services, membership } = this.#options
     this.#publish()
-    if (target === undefined) return
-    this.#firstCheck = services.whenSynced().then(() => this.#check(target))
-    this.#unsubscribe = membership.subscribe(() => this.#membershipChanged(target))
+    this.#unsubscribe = membership.subscribe(() => {
+      this.#pollSessions()
+      if (target !== undefined) this.#membershipChanged(target)
+    })
+    if (target !== undefined) this.#firstCheck = services.whenSynced().then(() => this.#check(target))
   }
 
   stop(): void {
     this.#isStopped = true
     this.#unsubscribe()
     this.#timer?.cancel()
+    this.#sessionPoll.set(undefined)
     this.#serviceChecks.stop()
   }
 
@@ -87,9 +99,7 @@ export class ForwardingCheck implements Task {
     const resource = nodes.get({ name: node })
     const hasKubeProxy = passesCheck(membership.reports().get(node))
     if (healthCheckNodePort === undefined || resource === undefined || !hasKubeProxy) return
-    // In nftables mode kube-proxy listens on the node's first address of each family only.
-    const own = parseNode(resource).addresses
-    const addresses = ingress.flatMap(({ address }) => own.find(({ family }) => family === address?.family) ?? [])
+    const addresses = ingress.flatMap(({ address }) => primaryAddress(resource, address?.family) ?? [])
     this.#serviceChecks.begin(healthCheckNodePort, addresses)
   }
 
@@ -105,33 +115,65 @@ export class ForwardingCheck implements Task {
   }
 
   async #check(target: StreamTarget): Promise<void> {
-    const { membership, clock } = this.#options
+    const { get, membership, clock } = this.#options
     this.#timer = undefined
     const isCutOff = membership.isCutOff()
-    const problem = await this.#askKubeProxy(target)
+    const startMs = clock.monotonic()
+    const health = await get(target, '/healthz')
+    const unhealthy = await healthProblem(async () => health, target)
+    if (unhealthy !== undefined) this.#unreadableSinceMs = undefined
+    const problem = unhealthy ?? (await this.#syncProblem(target))
     if (this.#isStopped) return
-    const others = this.#otherReports()
-    this.#verdict = nextVerdict(this.#verdict, {
-      passes: problem === undefined,
-      isAnotherConfirmed: others.some(({ forwarding }) => forwarding === 'confirmed'),
-      wasCutOff: this.#wasCutOff,
-      nowMs: clock.monotonic(),
-    })
+    this.#judge(problem, isRefused(health))
     if (problem === undefined) this.#wasCutOff = isCutOff || membership.isCutOff()
-    this.#publish()
-    this.#report.show({ forwarding: this.#verdict.forwarding, problem, hasKubeProxy: others.some(passesCheck) })
-    this.#timer = clock.after(this.#isUrgent() ? SHORT_INTERVAL_MS : CHECK_INTERVAL_MS, () => void this.#check(target))
+    // Metrics that are slow to collect are not requested without a pause.
+    const pauseMs = Math.max(SHORT_INTERVAL_MS, clock.monotonic() - startMs)
+    this.#timer = clock.after(
+      this.#isUrgent() ? Math.min(pauseMs, CHECK_INTERVAL_MS) : CHECK_INTERVAL_MS,
+      () => void this.#check(target),
+    )
   }
 
-  /** The metrics are large, and are read only while kube-proxy may be starting. */
-  async #askKubeProxy(target: StreamTarget): Promise<string | undefined> {
-    const { get } = this.#options
-    const problem = await healthProblem(get, target)
-    if (problem !== undefined || this.#verdict.forwarding === 'confirmed') return problem
-    return firstSyncProblem(get, target, this.#familiesInUse())
+  #judge(problem: string | undefined, isClosed: boolean): void {
+    const { membership, clock } = this.#options
+    const others = this.#otherReports()
+    const observation = {
+      passes: problem === undefined,
+      isClosed,
+      others,
+      isAnotherConfirmed: others.some(({ forwarding }) => forwarding === 'confirmed'),
+      isCutOff: membership.isCutOff(),
+      wasCutOff: this.#wasCutOff,
+      nowMs: clock.monotonic(),
+    }
+    this.#port.observe(observation)
+    const { isPortless } = this.#port
+    this.#verdict = isPortless ? UNCHECKED : nextVerdict(this.#verdict, observation)
+    this.#publish()
+    this.#report.show({
+      forwarding: this.#verdict.forwarding,
+      problem,
+      isPortless,
+      hasKubeProxy: others.some(passesCheck),
+    })
+  }
+
+  /**
+   * The metrics are large, and are read only while kube-proxy may be starting. If they cannot be read for long, the
+   * health port has to be believed.
+   */
+  async #syncProblem(target: StreamTarget): Promise<string | undefined> {
+    const { get, clock } = this.#options
+    if (this.#verdict.forwarding === 'confirmed') return undefined
+    const problem = await firstSyncProblem(get, target, this.#familiesInUse())
+    const nowMs = clock.monotonic()
+    const isRead = problem === undefined || problem === NOT_SYNCED
+    this.#unreadableSinceMs = isRead ? undefined : (this.#unreadableSinceMs ?? nowMs)
+    return nowMs - (this.#unreadableSinceMs ?? nowMs) >= GRACE_MS ? undefined : problem
   }
 
   #isUrgent(): boolean {
+    if (this.#port.isPortless) return false
     const { forwarding } = this.#verdict
     if (forwarding === 'confirmed') return this.#wasCutOff
     return forwarding === 'assumed' || this.#otherReports().some(passesCheck)
@@ -148,8 +190,30 @@ export class ForwardingCheck implements Task {
   }
 
   #publish(): void {
-    const { membership, drainCordoned } = this.#options
-    const { forwarding } = this.#verdict
-    membership.report({ forwarding, failingPorts: this.#serviceChecks.failingPorts, drainCordoned })
+    const { membership, sessions, drainCordoned } = this.#options
+    const downPeers = this.#sessionsMatter() ? sessions.downPeers().map(peerTag) : []
+    membership.report({
+      forwarding: this.#verdict.forwarding,
+      failingPorts: this.#serviceChecks.failingPorts,
+      drainCordoned,
+      ...(this.#port.isPortless && { portless: true }),
+      ...(downPeers.length > 0 && { downPeers }),
+    })
+    this.#pollSessions()
+  }
+
+  /**
+   * Each change of a report makes all speakers decide again, so sessions are published only while a node fails the
+   * check or is about to.
+   */
+  #sessionsMatter(): boolean {
+    const reports = this.#options.membership.reports()
+    return nodesNotForwarding(reports).size > 0 || [...reports.values()].some(one => one.forwarding === 'assumed')
+  }
+
+  /** Routing daemons do not tell when a session changes. */
+  #pollSessions(): void {
+    if (this.#sessionPoll.armed || !this.#sessionsMatter()) return
+    this.#sessionPoll.set(this.#options.clock.monotonic() + SHORT_INTERVAL_MS)
   }
 }

@@ -1,18 +1,20 @@
 /**
- * Asks kube-proxy whether it has written its rules and keeps them up to date. Each function returns a problem, or
- * undefined.
+ * Asks kube-proxy whether it has written its rules and keeps them up to date. A problem is a text, or undefined.
  */
-import type { Family } from '../../../core/ip/index.ts'
+import type { NodeResource } from '../../../api/kubernetes/index.ts'
+import { type Address, type Family, parseAddress } from '../../../core/ip/index.ts'
 import type { StreamTarget } from '../../../ports/index.ts'
-import type { HttpGet } from './http-get.ts'
+import { type HttpGet, isRefused, type LargeBody } from './http-get.ts'
 
 const METRICS_PORT = 10_249
+/** k3s serves the metrics of all its components on that port: megabytes, which take it seconds to collect. */
+const METRICS: LargeBody = { linePrefix: 'kubeproxy_', timeoutMs: 10_000 }
 /**
  * It has a series for each address family, from the first sync on. Older releases have one without labels, which is 0
  * until then.
  */
 const LAST_SYNC = /^kubeproxy_sync_proxy_rules_last_timestamp_seconds(?:\{ip_family="(\w+)"\})? [1-9]/gm
-const NOT_SYNCED = 'kube-proxy has not written its rules yet'
+export const NOT_SYNCED = 'kube-proxy has not written its rules yet'
 
 /** Replacements of kube-proxy may answer with any body. */
 export async function healthProblem(get: HttpGet, target: StreamTarget): Promise<string | undefined> {
@@ -34,12 +36,23 @@ export async function firstSyncProblem(
   { address }: StreamTarget,
   families: readonly Family[],
 ): Promise<string | undefined> {
-  const result = await get({ address, port: METRICS_PORT }, '/metrics')
+  const result = await get({ address, port: METRICS_PORT }, '/metrics', METRICS)
   if ('error' in result)
-    return result.code === 'ECONNREFUSED' ? undefined : `kube-proxy's metrics port does not answer: ${result.error}`
-  if (!result.body.includes('kubeproxy_')) return undefined
+    return isRefused(result) ? undefined : `kube-proxy's metrics port does not answer: ${result.error}`
+  if (!result.body.includes(METRICS.linePrefix)) return undefined
   const synced = [...result.body.matchAll(LAST_SYNC)].map(([, family = 'any']) => family.toLowerCase())
   // A family without Services is synced at once, long before the other.
   const isComplete = synced.includes('any') || (synced.length > 0 && families.every(family => synced.includes(family)))
   return isComplete ? undefined : NOT_SYNCED
+}
+
+/**
+ * Where kube-proxy serves a `healthCheckNodePort`. In nftables mode that is only the node's primary address of each
+ * family. An ExternalIP is primary only without an InternalIP, and often belongs to a NAT gateway.
+ */
+export function primaryAddress({ status }: NodeResource, family: Family | undefined): Address | undefined {
+  return ['InternalIP', 'ExternalIP']
+    .flatMap(wanted => (status?.addresses ?? []).filter(({ type }) => type === wanted))
+    .map(({ address }) => parseAddress(address))
+    .find(address => address?.family === family)
 }

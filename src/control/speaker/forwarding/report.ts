@@ -24,6 +24,7 @@ export interface Finding {
   readonly problem: string | undefined
   /** Whether another node passes the check. If none ever does, the cluster has no kube-proxy, and nothing is wrong. */
   readonly hasKubeProxy: boolean
+  readonly isPortless: boolean
 }
 
 export class ForwardingReport {
@@ -45,13 +46,16 @@ export class ForwardingReport {
     const { node } = this.#options
     const before = this.#reason
     const reason = reasonOf(node, finding)
-    // The end of a problem is reported only when a check has passed.
-    if (reason === undefined && finding.problem !== undefined) return
+    // The end of a problem is reported only when a check has passed, or the node is known to need none.
+    if (reason === undefined && finding.problem !== undefined && !finding.isPortless) return
     this.#reason = reason
     if (reason?.code === before?.code) return
     if (before !== undefined) this.#gauge.remove({ node, reason: before.code })
     if (reason !== undefined) this.#gauge.set(1, { node, reason: reason.code })
-    const healthy = { code: 'nodeForwarding', message: `kube-proxy on node ${node} passes its health check` }
+    const message = finding.isPortless
+      ? `node ${node} serves without kube-proxy's health port`
+      : `kube-proxy on node ${node} passes its health check`
+    const healthy = { code: 'nodeForwarding', message }
     this.#tell(reason === undefined ? 'Normal' : 'Warning', reason ?? healthy)
   }
 
@@ -63,8 +67,8 @@ export class ForwardingReport {
   }
 }
 
-function reasonOf(node: string, { forwarding, problem, hasKubeProxy }: Finding): Reason | undefined {
-  if (problem === undefined) return undefined
+function reasonOf(node: string, { forwarding, problem, hasKubeProxy, isPortless }: Finding): Reason | undefined {
+  if (problem === undefined || isPortless) return undefined
   const reason = notForwarding(node)
   if (forwarding === 'failed' && hasKubeProxy) return { ...reason, message: `${reason.message} (${problem})` }
   if (forwarding !== 'unknown') return undefined

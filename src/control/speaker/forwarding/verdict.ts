@@ -23,6 +23,7 @@ export interface Observation {
 }
 
 export const AT_START: Verdict = { forwarding: 'failed' }
+export const UNCHECKED: Verdict = { forwarding: 'unknown' }
 
 export function nextVerdict(before: Verdict, { passes, isAnotherConfirmed, wasCutOff, nowMs }: Observation): Verdict {
   if (passes) return { forwarding: 'confirmed' }

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import type { NodeReport } from '../../../core/announcement/index.ts'
+import { type NodeReport, peerTag } from '../../../core/announcement/index.ts'
 import { interfacesIn, reportsIn, withReport } from './node-reports.ts'
 
 const REPORT: NodeReport = { forwarding: 'assumed', failingPorts: [31000], drainCordoned: true }
@@ -26,4 +26,10 @@ test('if there is little room, the ports are left out first', () => {
   const many = { ...REPORT, failingPorts: Array.from({ length: 100 }, (_, i) => 31000 + i) }
   assert.equal(received([], many).report?.failingPorts.length, 16)
   assert.deepEqual(received(names(28), many), { interfaces: names(28), report: { ...REPORT, failingPorts: [] } })
+})
+
+test('a missing health port and peers without a session arrive, and many peers count as all', () => {
+  const report: NodeReport = { ...REPORT, portless: true, downPeers: ['1', 'the-top-of-rack-router'].map(peerTag) }
+  assert.deepEqual(received(['eth0'], report), { interfaces: ['eth0'], report })
+  assert.deepEqual(received([], { ...REPORT, downPeers: [...'abcde'] }).report?.downPeers, ['*'])
 })

@@ -3,11 +3,15 @@
  * `:31234`. Heartbeats have no other room that earlier releases accept, and Linux allows no colon in the name of an
  * interface.
  */
-import { FORWARDING, type NodeReport } from '../../../core/announcement/index.ts'
+import { ALL_PEERS, FORWARDING, type NodeReport } from '../../../core/announcement/index.ts'
 import type { Published } from './interfaces.ts'
 import { publishable } from './meta.ts'
 
 const CORDON = ':cordon'
+const PORTLESS = ':portless'
+/** Followed by the tag of a BGPPeer. */
+const PEER_DOWN = ':!'
+const MAX_DOWN_PEERS = 4
 /** Every speaker that announces addresses with a prefix from a link says so. */
 const LINK_PREFIX = ':prefix'
 /**
@@ -16,8 +20,8 @@ const LINK_PREFIX = ':prefix'
 const MAX_PORTS = 16
 
 /**
- * The list to publish; undefined if the interfaces cannot be published. Ports are left out first, then the whole
- * report.
+ * The list to publish; undefined if the interfaces cannot be published. Ports and peers are left out first, then the
+ * whole report.
  */
 export function withReport(
   interfaces: readonly string[] | undefined,
@@ -25,8 +29,11 @@ export function withReport(
 ): readonly string[] | undefined {
   if (interfaces === undefined || report === undefined) return publishable(interfaces)
   const entries = [...interfaces, `:${report.forwarding}`, LINK_PREFIX, ...(report.drainCordoned ? [CORDON] : [])]
+  if (report.portless) entries.push(PORTLESS)
+  const { downPeers = [] } = report
+  const peers = (downPeers.length > MAX_DOWN_PEERS ? [ALL_PEERS] : downPeers).map(tag => PEER_DOWN + tag)
   const ports = report.failingPorts.slice(0, MAX_PORTS).map(port => `:${port}`)
-  return publishable([...entries, ...ports]) ?? publishable(entries) ?? publishable(interfaces)
+  return publishable([...entries, ...peers, ...ports]) ?? publishable(entries) ?? publishable(interfaces)
 }
 
 /** Nodes without a report are absent. Unknown entries are ignored, since later releases may add some. */
@@ -36,10 +43,13 @@ export function reportsIn(published: Published): Map<string, NodeReport> {
     const forwarding = FORWARDING.find(word => entries.has(`:${word}`))
     if (forwarding === undefined) continue
     const failingPorts = [...entries].filter(entry => /^:\d+$/.test(entry)).map(entry => Number(entry.slice(1)))
+    const downPeers = [...entries].flatMap(entry => (entry.startsWith(PEER_DOWN) ? entry.slice(PEER_DOWN.length) : []))
     reports.set(node, {
       forwarding,
       failingPorts,
       drainCordoned: entries.has(CORDON),
+      ...(entries.has(PORTLESS) && { portless: true }),
+      ...(downPeers.length > 0 && { downPeers }),
       ...(!entries.has(LINK_PREFIX) && { ignoresLinkPrefix: true }),
     })
   }

@@ -1,7 +1,7 @@
 /** Asks kube-proxy on this node whether it works, and whether it knows the node's endpoints. */
-import { parseNode, parseService } from '../../../api/index.ts'
+import { parseService } from '../../../api/index.ts'
 import type { ProbeAnswer } from '../../../speaker-api/index.ts'
-import { healthProblem } from '../forwarding/index.ts'
+import { healthProblem, isRefused, primaryAddress } from '../forwarding/index.ts'
 import type { ProbeSubject, ProxyOptions } from './options.ts'
 
 export async function askProxy(
@@ -10,8 +10,7 @@ export async function askProxy(
 ): Promise<Pick<ProbeAnswer, 'proxyProblem' | 'proxyKnowsNoEndpoint'>> {
   const { healthCheckNodePort: port, ingress } = parseService(service)
   const node = ownNode()
-  // In nftables mode kube-proxy listens on the node's first address of each family only.
-  const address = node && parseNode(node).addresses.find(({ family }) => family === ingress[0]?.address?.family)
+  const address = node && primaryAddress(node, ingress[0]?.address?.family)
   const askOwn = async () => {
     if (address === undefined || port === undefined) return undefined
     const answer = await get({ address, port }, '/healthz')
@@ -20,7 +19,7 @@ export async function askProxy(
   }
   const [health, own] = await Promise.all([get(healthPort, '/healthz'), askOwn()])
   const why = await healthProblem(async () => health, healthPort)
-  const isAbsent = 'error' in health && health.code === 'ECONNREFUSED'
+  const isAbsent = isRefused(health)
   return {
     ...(why !== undefined && { proxyProblem: { why, isAbsent } }),
     ...(own && 'body' in own && /"localEndpoints": ?0\b/.test(own.body) && { proxyKnowsNoEndpoint: true }),

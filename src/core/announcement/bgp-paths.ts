@@ -1,0 +1,70 @@
+/** Which routers get the routes of a Service from which nodes. */
+import { type BgpAdvertisement, type ConfiguredPeer, familiesOf, hasOwnEndpoint, routerOf } from '../config/index.ts'
+import { selects } from '../labels.ts'
+import type { Admitted } from './admission.ts'
+import type { ClusterState } from './cluster-state.ts'
+import { isPeerDown } from './node-report.ts'
+
+/** The peers of each node, once for each state: a cluster may have a BGPPeer for each of its nodes. */
+const cached = new WeakMap<ClusterState, Map<string, ConfiguredPeer[]>>()
+
+export class BgpPaths {
+  readonly #admitted: Admitted
+  readonly #ads: readonly BgpAdvertisement[]
+  readonly #state: ClusterState
+
+  /** `ads`: the advertisements that match the Service. */
+  constructor(admitted: Admitted, ads: readonly BgpAdvertisement[], state: ClusterState) {
+    this.#admitted = admitted
+    this.#ads = ads
+    this.#state = state
+  }
+
+  /** Whether any router gets a route if the node announces. */
+  reachesRouter(node: string): boolean {
+    return this.#pathsOf(node).some(({ isUp }) => isUp)
+  }
+
+  /** Whether a router gets a route from this node that it gets from none of the others. */
+  isLastPath(node: string, others: Iterable<string>): boolean {
+    const remaining = [...others].flatMap(other => this.#pathsOf(other)).filter(({ isUp }) => isUp)
+    const own = this.#pathsOf(node)
+    const last = own.filter(
+      ({ peer, family }) => !remaining.some(path => path.family === family && isSameRouter(path.peer, peer)),
+    )
+    // A router that is down for all nodes must not keep the route on the routers that have a choice.
+    return last.length === own.length ? last.length > 0 : last.some(({ isUp }) => isUp)
+  }
+
+  #pathsOf(node: string) {
+    const ads = this.#ads.filter(({ nodes }) => nodes.has(node))
+    const peers = peersOf(node, this.#state).filter(({ name }) =>
+      ads.some(ad => ad.peers === 'all' || ad.peers.has(name)),
+    )
+    return peers.flatMap(peer => {
+      const isUp = !isPeerDown(this.#state.reports?.get(node), peer.name)
+      return this.#admitted.addresses.flatMap(({ family }) =>
+        familiesOf(peer).includes(family) ? { peer, family, isUp } : [],
+      )
+    })
+  }
+}
+
+function peersOf(node: string, state: ClusterState): ConfiguredPeer[] {
+  const byNode = cached.get(state) ?? new Map<string, ConfiguredPeer[]>()
+  cached.set(state, byNode)
+  if (!byNode.has(node)) {
+    const { peers = [], otherPeers = [] } = state.config.bgp ?? {}
+    const labels = state.nodes.get(node)?.labels ?? {}
+    byNode.set(
+      node,
+      [...peers, ...otherPeers].filter(({ nodeSelectors }) => selects(nodeSelectors, labels)),
+    )
+  }
+  return byNode.get(node)!
+}
+
+/** The routers that one BGPPeer stands for on different nodes, such as their gateways, count as one. */
+function isSameRouter(a: ConfiguredPeer, b: ConfiguredPeer): boolean {
+  return a === b || (hasOwnEndpoint(a) && hasOwnEndpoint(b) && routerOf(a) === routerOf(b))
+}
