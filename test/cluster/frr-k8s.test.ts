@@ -18,12 +18,13 @@ import {
   NAMESPACE,
   plan,
   reach,
+  rolledOut,
   setServiceType,
   shell,
   signalOn,
   webServers,
 } from './cluster.ts'
-import { hasRoutes, install, restartSpeaker, startRouter } from './installation.ts'
+import { hasRoutes, INVALID_PEER, install, restartSpeaker, restartSpeakerUnready, startRouter } from './installation.ts'
 import { until } from './until.ts'
 
 const USERS = { name: 'mine', namespace: NAMESPACE }
@@ -249,12 +250,18 @@ describe('frr-k8s mode', () => {
     await hasRoutes(router, prefix)
   })
 
-  test('a speaker that starts without the Secret of a peer leaves the FRRConfiguration as it is', async () => {
+  test('a speaker that starts with an invalid second peer serves the first, and is unready meanwhile', async () => {
+    await apply(INVALID_PEER)
+    await restartSpeakerUnready('node1', /no Secret absent/)
+    await withdrawAndAnnounce()
+    await kubectl('delete', 'bgppeer/invalid')
+    await rolledOut()
+  })
+
+  test('a speaker that starts without the Secret of its only peer leaves the FRRConfiguration as it is', async () => {
     const before = await generation()
     await kubectl('delete', 'secret', 'tor-password')
-    await restartSpeaker('node1')
-    const states = () => kubectl('get', 'configurationstates', '-o', 'yaml')
-    await until(async () => /secret ref not found/.test(await states()), 'the speaker to miss the Secret')
+    await restartSpeakerUnready('node1', /secret ref not found/)
     await apply(BGP_GUIDE)
     await withdrawAndAnnounce(before)
   })

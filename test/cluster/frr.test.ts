@@ -15,12 +15,13 @@ import {
   metallbctl,
   NAMESPACE as namespace,
   reach,
+  rolledOut,
   setServiceType,
   shell,
   signalOn,
   webServers,
 } from './cluster.ts'
-import { hasRoutes, install, startRouter } from './installation.ts'
+import { hasRoutes, INVALID_PEER, install, restartSpeakerUnready, startRouter } from './installation.ts'
 import { until } from './until.ts'
 
 const KEY = 'planted-key'
@@ -86,6 +87,14 @@ describe('FRR mode', () => {
     await withdrawAndAnnounce()
   })
 
+  test('a speaker that starts with an invalid second peer serves the first, and is unready meanwhile', async () => {
+    await apply(INVALID_PEER)
+    await restartSpeakerUnready('node1', /no Secret absent/)
+    await withdrawAndAnnounce()
+    await kubectl('delete', 'bgppeer/invalid')
+    await rolledOut()
+  })
+
   test('extras that FRR refuses are named in the ConfigurationState and by explain, and the route stays', async () => {
     await setExtras('no such command')
     await until(async () => /Unknown command.*no such command/.test((await errorSummary()) ?? ''), 'the refusal')
@@ -106,5 +115,12 @@ describe('FRR mode', () => {
     const { text } = await takeBundle()
     assert.match(text, /Unknown command/)
     assertLacks(text, KEY)
+  })
+
+  test('a new speaker is unready while FRR refuses its configuration', async () => {
+    await setExtras('no such command')
+    await restartSpeakerUnready('node1', /no such command/)
+    await setExtras('')
+    await rolledOut()
   })
 })

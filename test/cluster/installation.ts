@@ -6,7 +6,7 @@ import { writeAllInOne } from '../../tools/manifests/release.ts'
 import { VERSION } from '../../tools/manifests/version.ts'
 import { frrConfig, prepareRouter } from '../e2e/bgp-router.ts'
 import { Frr } from '../interop/frr.ts'
-import { dir, emptyCluster, kubectl, NAMESPACE, plan, rolledOut, router, shell } from './cluster.ts'
+import { dir, emptyCluster, kubectl, NAMESPACE, plan, podOn, rolledOut, router, shell } from './cluster.ts'
 import { until } from './until.ts'
 
 export const LAYER_2 = `
@@ -64,9 +64,30 @@ export async function hasRoutes(frr: Frr, ...prefixes: string[]): Promise<void> 
   await until(async () => (await frr.prefixes('ipv4')).sort().join() === wanted, `the router to have [${wanted}]`)
 }
 
-/** Deletes the speaker's Pod, and waits until the next one is ready. */
-export async function restartSpeaker(node: string): Promise<void> {
+async function replaceSpeaker(node: string): Promise<void> {
   await kubectl('delete', 'pod', '--selector=component=speaker', `--field-selector=spec.nodeName=${node}`)
   await kubectl('wait', '--for=create', 'pod', '--selector=component=speaker', `--field-selector=spec.nodeName=${node}`)
+}
+
+/** Deletes the speaker's Pod, and waits until the next one is ready. */
+export async function restartSpeaker(node: string): Promise<void> {
+  await replaceSpeaker(node)
   await kubectl('wait', '--for=condition=Ready', '--timeout=4m', 'pod', '--selector=component=speaker')
 }
+
+/** Deletes the speaker's Pod, and waits until the next one fails its readiness probe for this cause. */
+export async function restartSpeakerUnready(node: string, cause: RegExp): Promise<void> {
+  await replaceSpeaker(node)
+  const pod = await podOn(node, 'speaker')
+  await until(async () => {
+    const log = await kubectl('logs', pod, '--container=speaker').catch(() => '') // the container may not run yet
+    return log.split('\n').some(line => line.includes('"not ready"') && cause.test(line))
+  }, `a speaker that is unready because of ${cause}`)
+}
+
+/** The Secret of this BGPPeer does not exist. */
+export const INVALID_PEER = `
+apiVersion: metallb.io/v1beta2
+kind: BGPPeer
+metadata: { name: invalid, namespace: ${NAMESPACE} }
+spec: { myASN: 64512, peerASN: 64513, peerAddress: ${plan.client.address}, passwordSecret: { name: absent } }`

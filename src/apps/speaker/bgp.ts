@@ -72,12 +72,18 @@ export function composeBgp(
   }
 }
 
+interface PeerUsers {
+  readonly bgp: Pick<BgpProtocol, 'resolve' | 'setPeers' | 'complete'>
+  readonly firstRoutes: Pick<FirstRoutes, 'expect'>
+  readonly former?: FormerConfiguration
+}
+
 /**
  * Returns a function that applies the configured peers. The routes are complete when all Services have been processed
  * with a BGP configuration. That may be late, because a speaker starts without one while a BGPAdvertisement is invalid.
  */
 export function followPeers(
-  { bgp, firstRoutes, former }: { bgp: BgpProtocol; firstRoutes: FirstRoutes; former?: FormerConfiguration },
+  { bgp, firstRoutes, former }: PeerUsers,
   announcing: Pick<SpeakerController, 'whenLoaded' | 'whenIdle'>,
 ): (config: BgpConfig) => void {
   let isLoaded = false
@@ -88,6 +94,8 @@ export function followPeers(
   })
   return config => {
     const isFirst = released === undefined
+    // A routing daemon may still have these sessions from the previous speaker, and no valid peer waits for routes.
+    if (isFirst && config.peers.length === 0 && config.invalidPeers !== undefined) return
     released ??= former?.whenReleased(bgp.resolve(config)) ?? Promise.resolve()
     const applied = released.then(() => bgp.setPeers(config))
     if (hadAllPeers) return
