@@ -253,7 +253,7 @@ describe('frr-k8s mode', () => {
   test('a speaker that starts with an invalid second peer serves the first, and is unready meanwhile', async () => {
     await apply(INVALID_PEER)
     await restartSpeakerUnready('node1', /no Secret absent/)
-    await withdrawAndAnnounce()
+    await withdrawAndAnnounce(await generation())
     await kubectl('delete', 'bgppeer/invalid')
     await rolledOut()
   })
