@@ -1,122 +1,24 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { sha256 } from '../../../adapters/system/hash.ts'
-import {
-  type EndpointSliceResource,
-  endpointSlices,
-  type NodeResource,
-  nodes,
-  type ServiceResource,
-  services,
-} from '../../../api/kubernetes/index.ts'
+import { endpointSlices, nodes, services } from '../../../api/kubernetes/index.ts'
 import type { Config } from '../../../core/config/index.ts'
 import { parseAddress } from '../../../core/ip/index.ts'
 import { EXCLUDE_LABEL } from '../../../core/service.ts'
+import {
+  announcing,
+  type Bench,
+  bench,
+  config,
+  NAMESPACED,
+  node,
+  service,
+  slice,
+  standingBy,
+} from '../../../testing/announce-setup.ts'
 import { anAdvertisement, aPool, NODES } from '../../../testing/cluster-state.ts'
-import { FakeClock } from '../../../testing/fake-clock.ts'
-import { FakeKube, FakeRecorder } from '../../../testing/fake-kube.ts'
-import { FakeLog } from '../../../testing/fake-log.ts'
-import { FakeMetrics } from '../../../testing/fake-metrics.ts'
-import { anInterface, FakeInterfaces, FakeMembership, FakeResponder } from '../../../testing/fake-speaker.ts'
+import { anInterface, FakeInterfaces, FakeResponder } from '../../../testing/fake-speaker.ts'
 import { FIRST, followingPool, SECOND } from '../../../testing/link-prefix.ts'
-import { Layer2Protocol, SpeakerController, type SpeakerOptions } from './index.ts'
-
-const NAMESPACED = { namespace: 'default' }
-
-function service(name: string, ips: string[], spec: ServiceResource['spec'] = {}): ServiceResource {
-  return {
-    metadata: { name, ...NAMESPACED },
-    spec: { type: 'LoadBalancer', ...spec },
-    status: { loadBalancer: { ingress: ips.map(ip => ({ ip })) } },
-  }
-}
-
-function slice(name: string, on: string[], conditions = {}): EndpointSliceResource {
-  return {
-    metadata: { name: `${name}-x`, ...NAMESPACED, labels: { 'kubernetes.io/service-name': name } },
-    endpoints: on.map((nodeName, place) => ({ addresses: [`10.244.${place}.1`], nodeName, conditions })),
-  }
-}
-
-function node(name: string, change: Partial<NodeResource['metadata']> = {}, unavailable = 'False'): NodeResource {
-  return {
-    metadata: { name, ...change },
-    status: { conditions: [{ type: 'NetworkUnavailable', status: unavailable }] },
-  }
-}
-
-function config(change: Partial<Config> = {}): Config {
-  return { pools: [aPool()], l2Advertisements: [anAdvertisement()], ...change }
-}
-
-interface Bench {
-  kube: FakeKube
-  responder: FakeResponder
-  membership: FakeMembership
-  interfaces: FakeInterfaces
-  recorder: FakeRecorder
-  metrics: FakeMetrics
-  log: FakeLog
-  clock: FakeClock
-  speaker: SpeakerController
-  layer2: Layer2Protocol
-  /** Lets the queue run empty. */
-  settle: () => Promise<void>
-}
-
-/**
- * A running speaker on node-a; the cluster has three nodes and `default/web` with an endpoint, no configuration yet.
- */
-async function bench(change: Partial<SpeakerOptions> & { members?: string[] | undefined; joined?: boolean } = {}) {
-  const kube = new FakeKube()
-  for (const name of NODES) kube.put(nodes, node(name))
-  kube.put(services, service('web', ['192.168.1.240']))
-  kube.put(endpointSlices, slice('web', ['node-a']))
-  const membership = new FakeMembership('members' in change ? change.members : NODES)
-  membership.joined = change.joined ?? true
-  const parts = {
-    kube,
-    membership,
-    responder: new FakeResponder(),
-    interfaces: new FakeInterfaces('eth0', 'eth1'),
-    recorder: new FakeRecorder(),
-    metrics: new FakeMetrics(),
-    log: new FakeLog(),
-    clock: new FakeClock(),
-  }
-  const layer2 = new Layer2Protocol({
-    node: 'node-a',
-    responder: parts.responder,
-    interfaces: parts.interfaces,
-    membership: parts.membership,
-  })
-  const speaker = new SpeakerController({
-    node: 'node-a',
-    services: kube.informer(services),
-    endpointSlices: kube.informer(endpointSlices),
-    nodes: kube.informer(nodes),
-    protocols: [layer2],
-    plan: { ignoreExcludeLb: false, lbClass: '' },
-    hash: sha256,
-    ...parts,
-    ...change,
-  })
-  speaker.start()
-  const settle = async () => {
-    await new Promise(resolve => setImmediate(resolve))
-    await speaker.whenIdle()
-  }
-  await settle()
-  return { ...parts, speaker, layer2, settle } satisfies Bench
-}
-
-async function announcing(change: Parameters<typeof bench>[0] = {}): Promise<Bench> {
-  const setup = await bench(change)
-  assert.equal(setup.speaker.setConfig(config()), 'reprocess all')
-  await setup.settle()
-  assert.deepEqual(setup.responder.table, ['192.168.1.240'])
-  return setup
-}
+import { Layer2Protocol } from './index.ts'
 
 function withdrawals({ log }: Bench): unknown[] {
   return log.lines.filter(({ fields }) => fields.event === 'serviceWithdrawn').map(({ fields }) => fields.reason)
@@ -157,17 +59,6 @@ test('the responder gets its table before gauge, event and log line are written'
   assert.deepEqual(atUpdate, [[false, false, false]])
   assert.deepEqual(reports(), [true, true, true])
 })
-
-/** node-c is first for `default/second`, and node-a is next. `current`: the nodes with a speaker of this release. */
-async function standingBy(current: readonly string[]): Promise<Bench> {
-  const setup = await announcing()
-  for (const name of current)
-    setup.membership.report({ forwarding: 'confirmed', failingPorts: [], drainCordoned: false }, name)
-  setup.kube.put(services, service('second', ['192.168.1.241']))
-  setup.kube.put(endpointSlices, slice('second', ['node-b']))
-  await setup.settle()
-  return setup
-}
 
 for (const [when, current, elected] of [
   ['without an election', NODES, []],

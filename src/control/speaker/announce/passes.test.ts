@@ -1,0 +1,74 @@
+/** When a speaker decides on which Services, and when the others may count on it. */
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { endpointSlices, services } from '../../../api/index.ts'
+import { announcing, bench, config, service, slice } from '../../../testing/announce-setup.ts'
+import { FakeKube } from '../../../testing/fake-kube.ts'
+
+const FORWARDING = { whenChecked: async () => {}, checkService: () => {}, problem: undefined }
+
+test('progress is reported for each Service, and one that the next pass includes is not decided twice', async t => {
+  const onProgress = t.mock.fn()
+  const { kube, speaker, settle } = await announcing({ onProgress })
+  kube.put(services, service('first', []))
+  onProgress.mock.resetCalls()
+  for (const name of ['second', 'third']) kube.put(services, service(name, []))
+  speaker.reprocessAll()
+  await settle()
+  assert.equal(onProgress.mock.callCount(), 4)
+})
+
+for (const [name, externalTrafficPolicy, gainer, isBehind, checks] of [
+  ['a new local endpoint', 'Local', 'node-a', false, 1],
+  ['an endpoint that arrives while the watch catches up', 'Local', 'node-a', true, 0],
+  ['an endpoint on another node', 'Local', 'node-c', false, 0],
+  ['an endpoint with the policy Cluster', 'Cluster', 'node-a', false, 0],
+] as const)
+  test(`${name} causes ${checks} checks of kube-proxy`, async t => {
+    const slices = new FakeKube()
+    const checkService = t.mock.fn()
+    const { kube } = await bench({
+      endpointSlices: { ...slices.informer(endpointSlices), isBehind },
+      forwarding: { ...FORWARDING, checkService },
+    })
+    kube.put(services, service('web', ['192.168.1.240'], { externalTrafficPolicy }))
+    slices.put(endpointSlices, slice('web', [gainer]))
+    slices.put(endpointSlices, slice('web', [gainer, 'node-b']))
+    assert.equal(checkService.mock.callCount(), checks)
+  })
+
+const PREREQUISITES = {
+  'the check of kube-proxy': (wait: () => Promise<void>) => ({ forwarding: { ...FORWARDING, whenChecked: wait } }),
+  'the leases': (wait: () => Promise<void>) => ({ leases: { isLeased: () => true, whenKnown: wait } }),
+  'the list of endpoints': (wait: () => Promise<void>) => {
+    const kube = new FakeKube()
+    kube.put(endpointSlices, slice('web', ['node-a']))
+    return { endpointSlices: { ...kube.informer(endpointSlices), whenSynced: wait } }
+  },
+}
+for (const [name, optionsWith] of Object.entries(PREREQUISITES))
+  test(`a speaker waits for ${name} before it announces, counts, or is ready`, async () => {
+    const { promise, resolve } = Promise.withResolvers<void>()
+    const { speaker, responder, membership, settle } = await bench(optionsWith(() => promise))
+    const state = () => [responder.table.length, membership.activated, speaker.ready() === true]
+    speaker.setConfig(config())
+    await settle()
+    assert.deepEqual(state(), [0, false, false])
+    resolve()
+    await settle()
+    await speaker.whenLoaded()
+    assert.deepEqual(state(), [1, true, true])
+  })
+
+test('the others do not count on a speaker without pools, or whose responder fails', async () => {
+  const { speaker, responder, membership, clock, settle } = await bench()
+  speaker.setConfig(config({ pools: [] }))
+  await settle()
+  responder.fail = true
+  speaker.setConfig(config())
+  await settle()
+  assert.equal(membership.activated, false)
+  responder.fail = false
+  await clock.advanceAsync(100)
+  assert.equal(membership.activated, true)
+})

@@ -1,0 +1,58 @@
+/** What a speaker tells the others about itself. */
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { parseMac } from '../../../core/ip/index.ts'
+import { MembershipSetup } from '../../../testing/membership-setup.ts'
+
+test('interfaces, report and MACs are published once, and count for this speaker at once', async () => {
+  const setup = await new MembershipSetup({ heartbeats: undefined }).start()
+  const { membership, gossip } = setup
+  const report = { forwarding: 'confirmed', failingPorts: [31_000], drainCordoned: false } as const
+  const mac = parseMac('02:00:00:00:00:01')!
+  for (const events of [['NodeUpdate a'], []]) {
+    membership.publish(['eth0'])
+    assert.deepEqual(membership.interfaces().get('a'), new Set(['eth0']))
+    membership.report(report)
+    assert.deepEqual(membership.reports().get('a'), report)
+    membership.identify([mac])
+    assert.deepEqual([membership.speakerOf(mac), gossip.length, setup.eventsIn(10)], ['a', 3, events])
+  }
+  assert.partialDeepStrictEqual(gossip.at(-1), { stable: false, joining: false })
+})
+
+test('a report waits for the interfaces: an empty list would exclude the node from elections', async () => {
+  const { membership, gossip } = await new MembershipSetup().start()
+  membership.report({ forwarding: 'confirmed', failingPorts: [], drainCordoned: false })
+  assert.deepEqual(gossip, [])
+})
+
+test('speakers tell each other that they are isolated', async () => {
+  const setup = await new MembershipSetup().start()
+  setup.membership.setIsolated(true)
+  setup.list('b', setup.gossip[0])
+  assert.deepEqual([...setup.membership.isolated()], ['b'])
+})
+
+for (const [holdDownMs, held] of [
+  [0, []],
+  [60_000, ['a']],
+] as const)
+  test(`hold-down of ${holdDownMs} ms: the first reader after a partition sees ${held.length} held nodes`, async () => {
+    const setup = await new MembershipSetup({ holdDownMs }).start('ab')
+    assert.equal(setup.membership.held().size, 0)
+    setup.drop('b')
+    setup.eventsIn(10)
+    assert.equal(setup.membership.held().size, 0)
+    setup.list('b')
+    assert.deepEqual([...setup.membership.held()], held)
+  })
+
+test('a held node takes its addresses back before it tells the others to release them', async () => {
+  const setup = await new MembershipSetup({ holdDownMs: 1000 }).start()
+  const after = (ms: number) => [setup.eventsIn(ms), setup.membership.held().has('a'), setup.gossip.at(-1)?.held]
+  for (const interfaces of [['eth0'], [], ['eth0']]) setup.membership.publish(interfaces)
+  setup.list('a', { held: true })
+  assert.deepEqual(after(0), [['NodeUpdate a'], true, true])
+  assert.deepEqual(after(1000), [['NodeUpdate a'], false, true])
+  assert.deepEqual(after(50), [[], false, false])
+})
