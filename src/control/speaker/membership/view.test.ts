@@ -16,7 +16,7 @@ const UNLISTED: [DirectEvidence['state'], Partial<DirectEvidence>, isSettled: bo
   ['left', {}, true, false],
 ]
 for (const [state, evidence, isSettled, isCutOff] of UNLISTED)
-  test(`an unlisted node is ${state} ${JSON.stringify(evidence)}: settled ${isSettled}, cut off ${isCutOff}`, async () => {
+  test(`unlisted and ${state} ${JSON.stringify(evidence)}: settled ${isSettled}, cut off ${isCutOff}`, async () => {
     const setup = await new MembershipSetup().start('a')
     setup.hear('x', 'left')
     setup.hear('b', state, evidence)
