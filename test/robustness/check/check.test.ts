@@ -1,0 +1,158 @@
+import assert from 'node:assert/strict'
+import { describe, test } from 'node:test'
+import type { FaultKind } from '../faults.ts'
+import type { Event, History, Observation, WatchedService } from '../history.ts'
+import { NODES, type Options } from '../scenario.ts'
+import { check } from './index.ts'
+import { report } from './report.ts'
+
+const address = '192.168.10.200'
+/** In the order of `printf NODE#192.168.10.200 | sha256sum`. */
+const [first, second, third] = ['node2','node1','node3'] as const
+
+const at = (seconds: number, observation: Observation): Event => ({ ...observation, at: seconds * 1000 })
+const announced = (seconds: number, ...nodes: string[]) => at(seconds, { kind: 'announcers', address, nodes })
+const gratuitous = (seconds: number, node: string) => at(seconds, { kind: 'gratuitous', address, node })
+const connects = (seconds: number, succeeds: boolean) => at(seconds, { kind: 'connects', address, succeeds })
+const endpoints = (seconds: number, ...nodes: string[]) => at(seconds, { kind: 'endpoints', service: 'web', nodes })
+const assigned = (seconds: number, service: string, ...addresses: string[]) =>
+  at(seconds, { kind: 'assigned', service, addresses })
+const stall = (seconds: number, ms: number, delaysHeartbeats = true) => at(seconds, { kind: 'stall', ms, delaysHeartbeats })
+const replaced = (seconds: number, node: string) =>
+  (['replaced', 'ended', 'started'] as const).map((state, i) => at(seconds + i, { kind: 'speaker', node, state }))
+
+function during(from: number, to: number, kind: FaultKind, on: string[] = [], towards?: string[]): Event[] {
+  const fault = { id: from, kind, on, towards }
+  return [at(from, { kind: 'fault', fault }), at(to, { kind: 'repair', fault })]
+}
+
+type Events = readonly (Event | Event[])[]
+type Setting = Partial<Options & Pick<WatchedService, 'protocol' | 'policy'>>
+
+/** Two minutes of one Service that `first` announces. */
+function historyOf(events: Events, { protocol = 'layer2', policy = 'Cluster', ...options }: Setting = {}): History {
+  const start = [assigned(0, 'web', address), endpoints(0, ...NODES), announced(0, first), connects(0, true)]
+  return {
+    command: '--seed=7',
+    options: {
+      requireMajority: false,
+      balancedPlacement: false,
+      holdDownSeconds: 0,
+      namesInterface: false,
+      bfd: false,
+      bgpNodes: NODES,
+      hasHealthPort: true,
+      ...options,
+    },
+    services: [{ name: 'web', protocol, policy, addresses: [address] }],
+    events: [...start, ...events.flat(), at(120, { kind: 'status', isClean: true, output: '' })].sort((a, b) => a.at - b.at),
+  }
+}
+
+type Case = (name: string, events: Events, setting?: Setting) => void
+
+function guarantee(name: string, cases: (breaks: Case, holds: Case) => void): void {
+  const expecting =
+    (isBroken: boolean): Case =>
+    (title, events, setting) =>
+      test(`${isBroken ? 'breaks' : 'holds'}: ${title}`, () => {
+        const found = check(historyOf(events, setting)).violations.filter(({ guarantee }) => guarantee === name)
+        assert.equal(found.length > 0, isBroken, JSON.stringify(found))
+      })
+  describe(name, () => cases(expecting(true), expecting(false)))
+}
+
+test('a history without faults breaks nothing, and every guarantee applies to most of it', () => {
+  const { violations, coverage } = check(historyOf([]))
+  assert.deepEqual(violations, [])
+  for (const { guarantee, share } of coverage) assert.ok(share > 0.8, guarantee)
+})
+
+guarantee('stable-address', (breaks, holds) => {
+  breaks('a second Service gets the address', [assigned(10, 'other', address)])
+  breaks('the address changes', [assigned(10, 'web', '192.168.10.201')])
+  holds('a deleted Service had it', [at(9, { kind: 'deleted', service: 'web' }), assigned(10, 'other', address)])
+})
+
+guarantee('one-owner', (breaks, holds) => {
+  const both = (from: number, to: number) => [announced(from, first, second), announced(to, first)]
+  const partition = during(10, 20, 'partition', [first], [second])
+  breaks('two answer for 3 s', both(10, 13))
+  holds('the machine stalls for half of that', [both(10, 13), stall(12, 1500)])
+  holds('two answer until 1 s after a partition', [partition, both(11, 21)])
+  breaks('two answer until 3 s after a partition', [partition, both(11, 23)])
+  breaks('the partition is between other nodes', [during(10, 20, 'partition', [first], [third]), both(11, 20)])
+  holds('one does not hear the other', [during(10, 20, 'one-way-loss', [first], [second]), both(11, 20)])
+  breaks('Pods moved while a link was down', [during(10, 20, 'link-down', [first]), endpoints(15, second), both(20, 25)])
+  const outage = during(10, 20, 'api-unreachable', [first])
+  holds('Pods moved while only the API server was lost', [outage, endpoints(15, second), both(15, 25)])
+  breaks('that lasts for good', [outage, endpoints(15, second), both(15, 119)])
+  breaks('the API server was lost, and nothing changed', [outage, both(15, 25)])
+  breaks('a renumbered node answers for good', [during(10, 11, 'node-renumbered', [first]), both(11, 119)])
+})
+
+guarantee('served', (breaks, holds) => {
+  const cut = during(10, 40, 'link-down', [first])
+  const gap = [announced(10), announced(40, first)]
+  const failures = [connects(10, false), connects(40, true)]
+  breaks('nobody takes over', [cut, gap])
+  holds('another node takes over', [cut, gap, announced(11, second)])
+  breaks('the client does not follow', [cut, announced(11, second), failures])
+  breaks('nobody takes over without the API server', [during(5, 50, 'api-unreachable', NODES), cut, gap])
+  holds('no other node has a local endpoint', [endpoints(1, first), cut, gap], { policy: 'Local' })
+  holds('no majority is left', [during(9, 41, 'link-down', [second]), cut, gap], { requireMajority: true })
+  const edge = { protocol: 'bgp', bgpNodes: [first] } as const
+  const stopped = during(5, 50, 'kube-proxy-stopped', [first])
+  holds('the only node with a peer is cut off', [cut, gap], edge)
+  breaks('the only node with a peer withdraws without kube-proxy', [stopped, gap], edge)
+  holds('a stopped kube-proxy has missed a change', [stopped, endpoints(9, second), failures], edge)
+  const invalid = during(5, 110, 'invalid-configuration')
+  const rollout = [...replaced(10, first), ...replaced(15, second), ...replaced(20, third)]
+  holds('a rollout stops at its first speaker', [invalid, replaced(10, first), announced(10), announced(112, first)], edge)
+  breaks('a rollout goes on with invalid configuration', [invalid, rollout, announced(20), announced(110, first)])
+  breaks('a rollout drops all peers for one Secret', [during(5, 110, 'peer-secret-missing'), rollout, gap], edge)
+})
+
+guarantee('no-takeover', (breaks, holds) => {
+  breaks('a node claims once when its link returns', [during(10, 20, 'link-down', [third]), gratuitous(20.1, third)])
+  holds('it claims just after a partition', [during(10, 20, 'partition', [third], [first]), gratuitous(20.1, third)])
+  holds('the owner is frozen', [during(10, 121, 'speaker-frozen', [first]), announced(11, second)])
+  holds('the preferred node returns', [during(1, 20, 'link-down', [first]), announced(2, second), announced(21, first)])
+  breaks('a node takes all when its health port opens', [during(10, 20, 'health-port-opens', [third]), announced(11, third)])
+  holds('heartbeats have stalled', [gratuitous(10, second), stall(10.2, 600)])
+  breaks('only a main thread has stalled', [gratuitous(10, second), stall(10.2, 600, false)])
+})
+
+guarantee('no-withdrawal', (breaks, holds) => {
+  const loses = [announced(1, first, second), announced(30, first)]
+  breaks('the router loses one of two healthy nodes', loses, { protocol: 'bgp' })
+  holds('that node has lost its endpoint', [loses, endpoints(30.1, first)], { protocol: 'bgp', policy: 'Local' })
+  breaks('the owner is silent for 3 s', [announced(30), announced(33, first)])
+  holds('the preferred node takes over', [announced(1, second), announced(30, first)])
+})
+
+guarantee('undisturbed', (breaks, holds) => {
+  const reset = at(40, { kind: 'reset', address })
+  breaks('a connection breaks without the controller', [during(35, 45, 'controller-killed'), reset])
+  breaks('one new connection fails', [connects(40, false), connects(40.4, true)])
+  holds('a connection breaks with a link', [during(35, 45, 'link-down', [third]), reset])
+})
+
+guarantee('no-crash', (breaks, holds) => {
+  const ends = at(10.2, { kind: 'speaker', node: first, state: 'ended' })
+  breaks('a speaker ends in a burst', [during(10, 11, 'node-burst'), ends])
+  holds('it is killed', [during(10, 11, 'speaker-killed', [first]), ends])
+  holds('it is replaced', replaced(10, first))
+})
+
+guarantee('clean-status', breaks => {
+  breaks('the status has a problem', [at(119, { kind: 'status', isClean: false, output: '1 problem' })])
+})
+
+test('a report has the violation, the faults before it, and the seed', () => {
+  const history = historyOf([during(10, 20, 'link-down', [third]), gratuitous(20.1, third)])
+  const text = report(history, check(history))
+  assert.match(text, /^✖ no-takeover at 00:00:20.100 .*192.168.10.200 \(web\)/)
+  assert.match(text, /00:00:10.000 FAULT link-down node\d\n {2}00:00:20.000 REPAIR/)
+  assert.match(text, /FAILED.* -- --seed=7$/)
+})
