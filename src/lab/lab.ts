@@ -108,6 +108,7 @@ export class Lab {
     })
     if (this.#options.metallb === false) return
     await this.#step('the controller', () => this.restartController())
+    await Promise.all(plan.nodes.map(node => this.#options.prepareNode?.(node)))
     await this.#step('the speakers', () => Promise.all(plan.nodes.map(({ name }) => this.restartSpeaker(name))))
   }
 

@@ -25,6 +25,8 @@ export interface LabOptions {
   readonly speakerEnv?: Readonly<Record<string, string>>
   /** Manifest files that are applied before the daemons start, such as CustomResourceDefinitions. */
   readonly manifests?: readonly string[]
+  /** Runs before the first speaker of the node starts. */
+  readonly prepareNode?: (node: NodePlan) => Promise<void>
   readonly controllerFlags?: readonly string[]
   /** Adds a direct link without addresses, `uplink`, from each node to the router, for BGP unnumbered. */
   readonly uplinks?: boolean

@@ -15,6 +15,7 @@ import { parseArgs } from 'node:util'
 import { labDirectory } from '../../src/lab/index.ts'
 import { frrArchive, metallbArchive, upstreamArchive } from './setup/images.ts'
 import { publishReleases } from './setup/published.ts'
+import { RELEASES } from './setup/releases.ts'
 import { type ClusterOptions, onClient, planOf, removeCluster, startCluster } from './setup/start.ts'
 
 interface TestCluster extends ClusterOptions {
@@ -66,6 +67,9 @@ const CLUSTERS: readonly TestCluster[] = [
   },
 ]
 
+/** Each earlier release takes a build of its own. */
+const needsReleases = (scenario: string) => ['releases', 'dhcp'].includes(scenario)
+
 const { values, positionals: wanted } = parseArgs({
   options: {
     all: { type: 'boolean' },
@@ -97,7 +101,7 @@ else {
   for (const signal of ['SIGINT', 'SIGTERM']) process.once(signal, () => removeAll().finally(() => process.exit(1)))
   console.log('metallb: building the images')
   const [metallb, frr, upstream] = await Promise.all([
-    metallbArchive(),
+    metallbArchive(clusters.some(({ scenarios }) => scenarios.some(needsReleases)) ? RELEASES : []),
     clusters.some(({ hasFrr }) => hasFrr) ? frrArchive() : '',
     clusters.some(({ hasUpstream }) => hasUpstream) ? upstreamArchive() : '',
     clusters.some(({ scenarios }) => scenarios.includes('registry')) && publishReleases(),

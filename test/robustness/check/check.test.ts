@@ -8,7 +8,7 @@ import { report } from './report.ts'
 
 const address = '192.168.10.200'
 /** In the order of `printf NODE#192.168.10.200 | sha256sum`. */
-const [first, second, third] = ['node2','node1','node3'] as const
+const [first, second, third] = ['node2', 'node1', 'node3'] as const
 
 const at = (seconds: number, observation: Observation): Event => ({ ...observation, at: seconds * 1000 })
 const announced = (seconds: number, ...nodes: string[]) => at(seconds, { kind: 'announcers', address, nodes })
@@ -17,7 +17,8 @@ const connects = (seconds: number, succeeds: boolean) => at(seconds, { kind: 'co
 const endpoints = (seconds: number, ...nodes: string[]) => at(seconds, { kind: 'endpoints', service: 'web', nodes })
 const assigned = (seconds: number, service: string, ...addresses: string[]) =>
   at(seconds, { kind: 'assigned', service, addresses })
-const stall = (seconds: number, ms: number, delaysHeartbeats = true) => at(seconds, { kind: 'stall', ms, delaysHeartbeats })
+const stall = (seconds: number, ms: number, delaysHeartbeats = true) =>
+  at(seconds, { kind: 'stall', ms, delaysHeartbeats })
 const replaced = (seconds: number, node: string) =>
   (['replaced', 'ended', 'started'] as const).map((state, i) => at(seconds + i, { kind: 'speaker', node, state }))
 
@@ -45,7 +46,9 @@ function historyOf(events: Events, { protocol = 'layer2', policy = 'Cluster', ..
       ...options,
     },
     services: [{ name: 'web', protocol, policy, addresses: [address] }],
-    events: [...start, ...events.flat(), at(120, { kind: 'status', isClean: true, output: '' })].sort((a, b) => a.at - b.at),
+    events: [...start, ...events.flat(), at(120, { kind: 'status', isClean: true, output: '' })].sort(
+      (a, b) => a.at - b.at,
+    ),
   }
 }
 
@@ -83,7 +86,11 @@ guarantee('one-owner', (breaks, holds) => {
   breaks('two answer until 3 s after a partition', [partition, both(11, 23)])
   breaks('the partition is between other nodes', [during(10, 20, 'partition', [first], [third]), both(11, 20)])
   holds('one does not hear the other', [during(10, 20, 'one-way-loss', [first], [second]), both(11, 20)])
-  breaks('Pods moved while a link was down', [during(10, 20, 'link-down', [first]), endpoints(15, second), both(20, 25)])
+  breaks('Pods moved while a link was down', [
+    during(10, 20, 'link-down', [first]),
+    endpoints(15, second),
+    both(20, 25),
+  ])
   const outage = during(10, 20, 'api-unreachable', [first])
   holds('Pods moved while only the API server was lost', [outage, endpoints(15, second), both(15, 25)])
   breaks('that lasts for good', [outage, endpoints(15, second), both(15, 119)])
@@ -108,7 +115,11 @@ guarantee('served', (breaks, holds) => {
   holds('a stopped kube-proxy has missed a change', [stopped, endpoints(9, second), failures], edge)
   const invalid = during(5, 110, 'invalid-configuration')
   const rollout = [...replaced(10, first), ...replaced(15, second), ...replaced(20, third)]
-  holds('a rollout stops at its first speaker', [invalid, replaced(10, first), announced(10), announced(112, first)], edge)
+  holds(
+    'a rollout stops at its first speaker',
+    [invalid, replaced(10, first), announced(10), announced(112, first)],
+    edge,
+  )
   breaks('a rollout goes on with invalid configuration', [invalid, rollout, announced(20), announced(110, first)])
   breaks('a rollout drops all peers for one Secret', [during(5, 110, 'peer-secret-missing'), rollout, gap], edge)
 })
@@ -118,7 +129,10 @@ guarantee('no-takeover', (breaks, holds) => {
   holds('it claims just after a partition', [during(10, 20, 'partition', [third], [first]), gratuitous(20.1, third)])
   holds('the owner is frozen', [during(10, 121, 'speaker-frozen', [first]), announced(11, second)])
   holds('the preferred node returns', [during(1, 20, 'link-down', [first]), announced(2, second), announced(21, first)])
-  breaks('a node takes all when its health port opens', [during(10, 20, 'health-port-opens', [third]), announced(11, third)])
+  breaks('a node takes all when its health port opens', [
+    during(10, 20, 'health-port-opens', [third]),
+    announced(11, third),
+  ])
   holds('heartbeats have stalled', [gratuitous(10, second), stall(10.2, 600)])
   breaks('only a main thread has stalled', [gratuitous(10, second), stall(10.2, 600, false)])
 })

@@ -14,19 +14,15 @@ import type { Testbed } from './testbed.ts'
 const HEALTH_PORTS = [10_256, ...SERVICES.flatMap(({ healthCheckNodePort }) => healthCheckNodePort ?? [])]
 
 export async function startLabTestbed(name: string, options: Options, record: Recorder): Promise<Testbed> {
+  const setHealthPort = healthPorts()
   const lab = await startLab({
     name,
     sysNice: true,
     notReadyAfterMs: 20_000,
     speakerFlags: [...speakerFlags(options), '--bgp-ready-timeout=60s'],
+    prepareNode: node => setHealthPort(node, options.hasHealthPort),
   })
   const speakers = new DaemonSet(lab, record)
-  const setHealthPort = healthPorts()
-  if (options.hasHealthPort) {
-    await Promise.all(lab.plan.nodes.map(node => setHealthPort(node, true)))
-    // Speakers that have started without the port would find it only at their next check.
-    await Promise.all(lab.plan.nodes.map(({ name }) => lab.stopSpeaker(name)))
-  }
   return {
     plan: lab.plan,
     kube: lab.kube,
