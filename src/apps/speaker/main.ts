@@ -224,6 +224,7 @@ async function compose(platform: Platform<SpeakerFlags>): Promise<Composition> {
     clock,
     log,
     membership,
+    activeTests: flags['active-tests'],
     neighbors: responder,
     interfaces: responder,
     network: new LinuxNodeNetwork(),
