@@ -4,7 +4,7 @@ import { pods } from '../../../api/index.ts'
 import { parseAddress } from '../../../core/ip/index.ts'
 import { silent } from '../../../ports/index.ts'
 import { FakeClock } from '../../../testing/fake-clock.ts'
-import { FakeKube } from '../../../testing/fake-kube.ts'
+import { FakeKube, FakeRecorder } from '../../../testing/fake-kube.ts'
 import { anInterface, FakeInterfaces, FakeWatches } from '../../../testing/fake-speaker.ts'
 import { SEARCH_MS } from '../announce/index.ts'
 import { BindAddressWatch } from './bind-address.ts'
@@ -38,6 +38,7 @@ function open({ onLink = OLD, ofPod = OLD } = {}) {
     watches,
     pods: kube.informer(pods),
     pod,
+    recorder: new FakeRecorder(),
     restart: () => state.restarts++,
     clock,
     log: silent,

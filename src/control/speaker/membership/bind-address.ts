@@ -3,10 +3,20 @@
  * take all their addresses on a link that works. So it keeps its last view of them. That is safe even if all nodes lose
  * their addresses at once. It restarts only when that helps: when its Pod has an address that the node has.
  */
-import type { PodResource } from '../../../api/kubernetes/index.ts'
+import { type PodResource, pods as podType } from '../../../api/kubernetes/index.ts'
 import { type Address, formatAddress, parseAddress, sameAddress } from '../../../core/ip/index.ts'
 import type { ObjectRef } from '../../../core/object.ts'
-import type { Clock, Informer, Interfaces, Logger, NetworkInterface, Task, Watches } from '../../../ports/index.ts'
+import {
+  type Clock,
+  type EventRecorder,
+  eventTarget,
+  type Informer,
+  type Interfaces,
+  type Logger,
+  type NetworkInterface,
+  type Task,
+  type Watches,
+} from '../../../ports/index.ts'
 import { Alarm } from '../../shared/alarm.ts'
 import { SEARCH_MS } from '../announce/index.ts'
 import type { CombinedMembership } from './combined.ts'
@@ -18,7 +28,9 @@ export interface BindAddressOptions {
   readonly membership: Pick<CombinedMembership, 'observations' | 'pin'>
   readonly watches: Pick<Watches, 'reconnect'>
   readonly pods: Informer<PodResource>
-  readonly pod: ObjectRef
+  readonly pod: ObjectRef & { readonly uid?: string }
+  /** `metallbctl diagnose` reads the Pod's events, because port-forward goes to the lost address. */
+  readonly recorder: EventRecorder
   /** Ends the process, so that kubelet starts it with the Pod's new address. */
   readonly restart: () => void
   readonly clock: Clock
@@ -80,7 +92,7 @@ export class BindAddressWatch implements Task {
   }
 
   #lose(): void {
-    const { membership, watches, log } = this.#options
+    const { membership, watches, log, recorder, pod } = this.#options
     this.#recovery.set(undefined)
     if (this.#isLost) return
     this.#isLost = true
@@ -88,12 +100,16 @@ export class BindAddressWatch implements Task {
     watches.reconnect() // their connection may have had the same source address
     const msg = `${this.ready()}: this speaker takes no address over, and leaves its own to others that answer`
     log.error({ event: 'memberlistAddressLost', msg })
+    recorder.event(eventTarget(podType, pod), 'Warning', 'memberlistAddressLost', msg)
   }
 
   #recover(): void {
+    const { membership, log, recorder, pod } = this.#options
     this.#isLost = false
-    this.#options.membership.pin(undefined)
-    this.#options.log.info({ op: 'memberDiscovery', msg: 'following the other speakers again' })
+    membership.pin(undefined)
+    const msg = 'following the other speakers again'
+    log.info({ event: 'memberlistAddressRestored', msg })
+    recorder.event(eventTarget(podType, pod), 'Normal', 'memberlistAddressRestored', msg)
   }
 
   #followPod(): void {
