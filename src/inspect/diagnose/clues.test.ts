@@ -7,6 +7,7 @@ import { object, pod, service } from '../../testing/cluster-objects.ts'
 import { aCluster, byNode, type Fault } from '../../testing/diagnosis.ts'
 import { FakeClock } from '../../testing/fake-clock.ts'
 import { cluesAboutApiServer, cluesAboutBackends, cluesAboutComplaints, cluesAboutPods } from './clues.ts'
+import { podsWithoutAddress } from './events.ts'
 import { complaintsOf, logOf } from './logs.ts'
 
 /** Kinds that are not given may not be listed. Without `log`, logs may not be read. */
@@ -128,6 +129,17 @@ test('logs of ready Pods are read for a Service without address, and for a silen
   const { complaints = {} } = await cluesAboutComplaints(reading({}, log), cluster, 'shop/web', silent)
   assert.deepEqual(Object.values(complaints), [['no watch', 'not written'], ['no watch']])
   assert.deepEqual(await cluesAboutComplaints(reading({}, log), aCluster(), 'shop/web', { views: [], silent: [] }), {})
+})
+
+test('a memberlist address counts as lost until it is restored or the speaker restarts', async () => {
+  const later = { a: 'Unhealthy', b: 'memberlistAddressRestored', c: 'Started' }
+  const events = Object.entries(later).flatMap(([name, reason]) => [
+    { involvedObject: { name }, reason, lastTimestamp: '2026-07-01T08:01:00Z' },
+    { involvedObject: { name }, reason: 'memberlistAddressLost', lastTimestamp: '2026-07-01T08:00:00Z' },
+  ])
+  const pods = ['a', 'b', 'c', 'd'].map(name => ({ metadata: { name } }))
+  assert.deepEqual(await podsWithoutAddress(pods, reading({ events })), ['a'])
+  assert.deepEqual(await podsWithoutAddress(pods, reading({})), [])
 })
 
 test('without a controller, a Deployment of it with no replicas is named', async () => {

@@ -22,8 +22,8 @@ import {
   type Silent,
   tried,
 } from '../source/index.ts'
-import { warningAbout, warningsIn } from './events.ts'
-import { endpointsOf } from './facts.ts'
+import { podsWithoutAddress, warningAbout, warningsIn } from './events.ts'
+import { endpointsOf, speakerOn } from './facts.ts'
 import type { Backend, Clues } from './known.ts'
 import { complaintsOf, isLogServed, logOf } from './logs.ts'
 import { controllersNotDeleted, hasRestarted } from './pod-trouble.ts'
@@ -89,7 +89,10 @@ export async function cluesAboutSilence(
   const refusals = found.flatMap(({ node, refused }) => (refused ? [[node, refused] as const] : []))
   const unrouted = found.flatMap(({ node, unrouted }) => (unrouted ? [[node, unrouted] as const] : []))
   const hung = found.filter(({ isHung }) => isHung).map(({ node }) => node)
+  const pods = silent.flatMap(({ node }) => speakerOn(node, cluster) ?? [])
+  const withoutAddress = await podsWithoutAddress(pods, live)
   return {
+    ...(withoutAddress.length > 0 && { withoutAddress }),
     ...(refusals.length > 0 && { refusedCertificates: Object.fromEntries(refusals) }),
     ...(unrouted.length > 0 && { unrouted: Object.fromEntries(unrouted) }),
     ...(hung.length > 0 && { hung }),

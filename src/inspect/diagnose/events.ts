@@ -1,5 +1,5 @@
 /** Reads the warnings that Kubernetes has about Pods, and about the workloads that create them. */
-import { type EventResource, events } from '../../api/index.ts'
+import { type EventResource, events, type PodResource } from '../../api/index.ts'
 import { type LiveCluster, tried } from '../source/index.ts'
 import { oneLine } from './logs.ts'
 
@@ -15,7 +15,7 @@ const KINDS = ['Pod', 'DaemonSet', 'ReplicaSet', 'StatefulSet']
 export async function warningsIn(namespace: string | undefined, { kube }: Pick<LiveCluster, 'kube'>) {
   const all = (await tried(kube.list(events, { namespace })))
     ?.filter(({ involvedObject: { kind = '' } }) => KINDS.includes(kind))
-    .sort((a, b) => (a.lastTimestamp ?? '').localeCompare(b.lastTimestamp ?? ''))
+    .sort(byTime)
   const successes = new Map(all?.flatMap((event, index) => (isSuccess(event) ? [[subjectOf(event), index]] : [])))
   return all
     ?.filter(({ type, reason }, index) => {
@@ -38,6 +38,25 @@ function isSuccess({ reason }: EventResource): boolean {
 
 function subjectOf({ involvedObject: { kind, name } }: EventResource): string {
   return `${kind} ${name}`
+}
+
+/** The reasons of a speaker's events about its memberlist address, and that of kubelet for a new container. */
+const ADDRESS_REASONS = ['memberlistAddressLost', 'memberlistAddressRestored', 'Started']
+
+/** Those of the Pods whose speaker has lost its memberlist address. It cannot be queried there, but writes an event. */
+export async function podsWithoutAddress(
+  pods: readonly PodResource[],
+  { kube, namespace }: Pick<LiveCluster, 'kube' | 'namespace'>,
+): Promise<string[]> {
+  if (pods.length === 0) return []
+  const all = (await tried(kube.list(events, { namespace }))) ?? []
+  const relevant = all.filter(({ reason = '' }) => ADDRESS_REASONS.includes(reason)).sort(byTime)
+  const newest = new Map(relevant.map(({ involvedObject, reason }) => [involvedObject.name, reason]))
+  return pods.map(({ metadata }) => metadata.name).filter(name => newest.get(name) === 'memberlistAddressLost')
+}
+
+function byTime(a: EventResource, b: EventResource): number {
+  return (a.lastTimestamp ?? '').localeCompare(b.lastTimestamp ?? '')
 }
 
 export type ProbeName = 'readinessProbe' | 'livenessProbe' | 'startupProbe'

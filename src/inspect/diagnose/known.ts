@@ -32,6 +32,8 @@ export interface Clues extends Access {
   readonly unrouted?: Readonly<Record<string, string>>
   /** Nodes whose speaker answers at none of its ports, while their kubelet does. */
   readonly hung?: readonly string[]
+  /** Pods of speakers that give no answer, and whose events say that the node has lost the memberlist address. */
+  readonly withoutAddress?: readonly string[]
   /** The name of a ConfigMap from before 0.13, if the Service is announced to nobody. */
   readonly oldConfigMap?: string
   /** What nodes have found out about their sessions that are down. */

@@ -4,10 +4,11 @@ import { groupBy } from '../../core/sets.ts'
 import { shortList } from '../../core/words.ts'
 import type { ServiceView, SpeakerView } from '../../speaker-api/index.ts'
 import { membersOf } from '../explain/index.ts'
-import { type Cluster, podsOf, settingOf } from '../source/index.ts'
+import { podsOf, settingOf } from '../source/index.ts'
 import { adviceAgainst, LINK_ADVICE, MEMBERLIST_PORTS } from './advice.ts'
-import { type Finding, fail, warn } from './check.ts'
+import { fail, warn } from './check.ts'
 import { announcersIn, decisionsOf, layer2Nodes, type ServiceSubject, stateOf } from './facts.ts'
+import { ADDRESS_LOST } from './memberlist-address.ts'
 import { differingKeys, keyRefusals, SAME_KEY } from './memberlist-keys.ts'
 import { GUIDE, type Rows } from './row.ts'
 import { labelsUnder } from './selectors.ts'
@@ -36,21 +37,7 @@ export const MEMBERSHIP: Rows = [
       return fail(summary, { evidence, fix: SAME_KEY })
     },
   },
-  {
-    code: 'memberlistAddressLost',
-    check: 'members',
-    seen: 'a speaker reports that its node has lost its memberlist address, or is not seen and its Node has another one',
-    anchor: GUIDE.layer2,
-    explains: ['twoOwners', 'membersUnseen', 'inMinority', 'speakerNotReady'],
-    service: ({ cluster, answers: { views } }) =>
-      podsOf('speaker', cluster.pods).flatMap(pod => lostAddressOf(pod, views, cluster) ?? []),
-    node(subject) {
-      const { lostAddress } = stateOf(subject) ?? {}
-      if (lostAddress === undefined) return undefined
-      const summary = `its speaker is cut off from the others: the node has lost its memberlist address ${lostAddress}`
-      return fail(summary, { fix: adviceAgainst('memberlistAddressLost') })
-    },
-  },
+  ADDRESS_LOST,
   {
     code: 'memberlistLabelsWrong',
     check: 'members',
@@ -236,25 +223,6 @@ function openPorts(views: readonly ServiceView[]): string {
   const odd = oddNode(views)
   if (odd === undefined) return adviceAgainst('memberMissing')
   return `let the firewall of ${odd} pass ${MEMBERLIST_PORTS}: the other speakers see each other`
-}
-
-function lostAddressOf(pod: PodResource, views: readonly ServiceView[], cluster: Cluster): Finding | undefined {
-  const node = pod.spec?.nodeName ?? ''
-  const cutOff = `the speaker on ${node} is cut off from the others`
-  const { lostAddress } = views.find(view => view.node === node) ?? {}
-  if (lostAddress !== undefined)
-    return warn(`${cutOff}: the node has lost its memberlist address ${lostAddress}`, {
-      fix: adviceAgainst('memberlistAddressLost'),
-    })
-  // Earlier releases and upstream do not report it.
-  const { podIP } = pod.status ?? {}
-  const addresses = cluster.snapshot.nodes?.find(({ metadata }) => metadata.name === node)?.status?.addresses ?? []
-  const current = addresses.find(({ type }) => type === 'InternalIP')?.address
-  if (!podIP || !current || addresses.some(({ address }) => address === podIP)) return undefined
-  if (!views.some(({ speaker }) => unseenBy(speaker, [node]))) return undefined
-  return warn(`${cutOff}: its memberlist address is ${podIP}, and its Node has ${current}`, {
-    fix: `kubectl -n ${pod.metadata.namespace} delete pod ${pod.metadata.name}`,
-  })
 }
 
 function foreignAddress(pods: readonly PodResource[]): string | undefined {
