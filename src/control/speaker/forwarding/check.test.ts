@@ -133,7 +133,7 @@ test('metrics that cannot be read do not fail a healthy node for good', async ()
   assert.equal(await verdictAfter(2000), 'confirmed')
 })
 
-test('while another node fails the check, a BGP session that ends or returns is published within a second', async () => {
+test('while another node fails, a BGP session that ends or returns is published within a second', async () => {
   const { after, downPeers } = await open(new Set([HEALTH]), 'failed')
   downPeers.push('tor')
   assert.deepEqual((await after(1000)).downPeers, ['tor'])

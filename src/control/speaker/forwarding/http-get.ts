@@ -63,8 +63,9 @@ function request(
         stream.write(Uint8Array.from(`GET ${path} HTTP/1.0\r\n\r\n`, one => one.charCodeAt(0)))
       },
       data: bytes => {
+        // Spreading the bytes takes several times as long.
         for (let at = 0; at < bytes.length; at += PIECE_BYTES)
-          reader.add(String.fromCharCode(...bytes.subarray(at, at + PIECE_BYTES)))
+          reader.add(Reflect.apply(String.fromCharCode, undefined, bytes.subarray(at, at + PIECE_BYTES)))
         if (reader.size >= MAX_BYTES) abort('the answer is too long')
       },
       drained: () => {},

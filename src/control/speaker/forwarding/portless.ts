@@ -28,7 +28,7 @@ export class PortHistory {
 
   observe({ passes, isClosed, isCutOff, others, nowMs }: PortObservation): void {
     const hasServedLong = nowMs - (this.#closedSinceMs ?? nowMs) >= (this.#wasOpenAnywhere ? REPLACED_MS : GRACE_MS)
-    // A new speaker has no history. Without that of the others, a rollout would move all traffic to nodes with the port.
+    // A new speaker has no history. Without this rule, a rollout would empty all nodes without the port.
     const isLikeOthers = !this.#wasOpenHere && others.some(({ portless }) => portless)
     this.#isPortless = !passes && (this.#isPortless || (isClosed && (hasServedLong || isLikeOthers)))
     const isOpenAnywhere = passes || others.some(passesCheck)
