@@ -3,9 +3,10 @@
 import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { stringify } from 'yaml'
 import { crds } from '../src/api/crds.ts'
+import { configurationKinds } from '../src/api/dropped-fields.ts'
 import { frrK8sCrds } from '../src/api/frr-k8s-crds.ts'
 import { metalLBCrd } from '../src/api/metallb.ts'
-import type { CustomResourceDefinition } from '../src/api/schema.ts'
+import type { CustomResourceDefinition, Schema } from '../src/api/schema.ts'
 
 const deploy = new URL('../deploy/', import.meta.url)
 const NOTE = '# Written by tools/generate-crds.ts from src/api; change it there.\n'
@@ -36,12 +37,28 @@ function forHelm(list: readonly CustomResourceDefinition[]): Map<string, string>
   return new Map(list.map(crd => [fileOf(crd), template(crd)]))
 }
 
+/** The paths of all fields in a schema. Lists add nothing to a path. */
+function pathsOf(schema: Schema, parent: string): string[] {
+  const { properties = {} } = schema.items ?? schema
+  return Object.entries(properties).flatMap(([name, inner]) => [
+    `${parent}.${name}`,
+    ...pathsOf(inner, `${parent}.${name}`),
+  ])
+}
+
+/** The chart compares them with the CRDs in the cluster. It cannot read the templates of its subcharts. */
+const specs = configurationKinds().map(({ type: { plural, group }, spec }) => [
+  `${plural}.${group}`,
+  { group, fields: pathsOf(spec, 'spec') },
+])
+
 const FOLDERS: Readonly<Record<string, Map<string, string>>> = {
   crds: forKubectl(crds),
   'frr-k8s/daemon/crds': forKubectl(frrK8sCrds),
   'helm/metallb/charts/crds/templates': forHelm(crds.filter(crd => !isShared(crd))),
   'helm/metallb/charts/frr-k8s/charts/crds/templates': forHelm([...crds.filter(isShared), ...frrK8sCrds]),
   'helm/metallb/files/crds': forHelm(crds.filter(isShared)),
+  'helm/metallb/files/fields': new Map([['specs.yaml', written(Object.fromEntries(specs))]]),
   'operator/crds': forKubectl([metalLBCrd]),
 }
 

@@ -162,6 +162,7 @@ const schema = {
     imagePullSecrets,
     ...names,
     loadBalancerClass: text,
+    allowDowngrade: flag,
     rbac: record({ create: flag }),
     tls: record({ ...tls, controllerMetricsTLSSecret: text, speakerMetricsTLSSecret: text }),
     prometheus: record({
@@ -197,6 +198,7 @@ const schema = {
       startupProbe: probe,
       secretName: orNone(text),
       tolerateMaster: flag,
+      prioritize: orNone(flag),
       ignoreExcludeLB: flag,
       wanConfig: orNone(flag),
       bgpDebounceTimeout: orNone(count),

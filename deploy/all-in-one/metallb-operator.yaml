@@ -2195,6 +2195,10 @@ spec:
           spec:
             description: What to install.
             properties:
+              allowDowngrade:
+                description: Replace a newer release even if that downgrades frr-k8s
+                  or drops fields of stored objects.
+                type: boolean
               bgpBackend:
                 description: 'Which component runs BGP. Empty: the operator''s default.'
                 enum:
@@ -2818,6 +2822,24 @@ rules:
   - pods
   verbs:
   - get
+- apiGroups:
+  - metallb.io
+  resources:
+  - bfdprofiles
+  - bgpadvertisements
+  - bgppeers
+  - communities
+  - ipaddresspools
+  - l2advertisements
+  verbs:
+  - list
+- apiGroups:
+  - ""
+  resources:
+  - limitranges
+  - resourcequotas
+  verbs:
+  - list
 - apiGroups:
   - coordination.k8s.io
   resources:
@@ -3481,6 +3503,16 @@ subjects:
 - kind: ServiceAccount
   name: speaker
   namespace: metallb-system
+---
+apiVersion: scheduling.k8s.io/v1
+description: The speakers of MetalLB, which bring the traffic of load balancers to
+  a node.
+kind: PriorityClass
+metadata:
+  labels:
+    app: metallb
+  name: metallb-system-speaker
+value: 1000000000
 ---
 apiVersion: apps/v1
 kind: Deployment

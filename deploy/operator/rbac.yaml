@@ -12,6 +12,12 @@ rules:
   - { apiGroups: [''], resources: [configmaps, secrets, services], verbs: [create, delete, get, list, patch] }
   - { apiGroups: [policy], resources: [poddisruptionbudgets], verbs: [create, delete, get, list, patch] }
   - { apiGroups: [''], resources: [pods], verbs: [get] }
+  # To find fields of a newer release.
+  - apiGroups: [metallb.io]
+    resources: [bfdprofiles, bgpadvertisements, bgppeers, communities, ipaddresspools, l2advertisements]
+    verbs: [list]
+  # To see whether speakers with a priority class and a CPU request would be admitted.
+  - { apiGroups: [''], resources: [limitranges, resourcequotas], verbs: [list] }
   - { apiGroups: [coordination.k8s.io], resources: [leases], verbs: [create, get, update] }
 ---
 apiVersion: rbac.authorization.k8s.io/v1

@@ -18,6 +18,7 @@ export interface PodSettings {
 }
 
 export interface MetalLBSpec {
+  allowDowngrade?: boolean
   logLevel?: string
   bgpBackend?: BgpBackend
   loadBalancerClass?: string
@@ -95,6 +96,7 @@ const frrk8sConfig = record(
 
 const spec = record(
   {
+    allowDowngrade: flag('Replace a newer release even if that downgrades frr-k8s or drops fields of stored objects.'),
     bgpBackend: text("Which component runs BGP. Empty: the operator's default.", { enum: [...BGP_BACKENDS] }),
     controllerConfig: podSettings('controller'),
     controllerNodeSelector: labels('Labels of the nodes that may run the controller.'),

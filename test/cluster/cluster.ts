@@ -144,7 +144,7 @@ function commandLineOf(pid: string): string {
   }
 }
 
-const GLOBAL_KINDS = 'validatingwebhookconfigurations,namespaces,crds,clusterroles,clusterrolebindings'
+const GLOBAL_KINDS = 'validatingwebhookconfigurations,namespaces,crds,clusterroles,clusterrolebindings,priorityclasses'
 
 /** MetalLB's objects outside namespaces, and its namespace. */
 export async function globalObjects(): Promise<string[]> {

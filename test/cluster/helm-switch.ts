@@ -6,13 +6,13 @@ import { run } from '../../src/lab/index.ts'
 import { VERSION } from '../../tools/manifests/version.ts'
 import { CHART, HELM } from '../contract/helm.ts'
 import { HELM_3 } from '../programs.ts'
-import { canTestUpstream } from '../upstream.ts'
+import { canTestUpstream, newestUpstream } from '../upstream.ts'
 import { configure, dir, emptyCluster, kubectl, NAMESPACE } from './cluster.ts'
 import { writeUpstreamChart } from './upstream-release.ts'
 
 const KINDS = [
   'deployments,daemonsets,poddisruptionbudgets,services,configmaps,secrets,serviceaccounts',
-  'roles,rolebindings,clusterroles,clusterrolebindings,crds,validatingwebhookconfigurations',
+  'roles,rolebindings,clusterroles,clusterrolebindings,crds,priorityclasses,validatingwebhookconfigurations',
 ].join()
 
 interface Stored {
@@ -27,6 +27,25 @@ export const POOL = {
   metadata: { name: 'first', namespace: NAMESPACE },
   spec: { addresses: ['192.0.2.10-192.0.2.20'] },
 }
+
+const neighbor = {
+  address: '192.0.2.1',
+  asn: 64513,
+  addressFamilies: ['unicast', 'evpn'],
+  allowAsIn: 'origin',
+  toAdvertise: { nextHop: { ipv4: '192.0.2.2' } },
+}
+const evpn = { l2vnis: [{ vni: 7, rd: '192.0.2.2:65535', importRTs: ['*:70000', '64512:70000', '70000:7'] }] }
+
+/** A user's own, with fields that frr-k8s 0.0.25 lacks. */
+export const FRR_CONFIGURATION = {
+  apiVersion: 'frrk8s.metallb.io/v1beta1',
+  kind: 'FRRConfiguration',
+  metadata: { name: 'own', namespace: 'default' },
+  spec: { bgp: { routers: [{ asn: 64512, evpn, neighbors: [neighbor] }] } },
+}
+
+const ADVERTISEMENT = { ...POOL, kind: 'BGPAdvertisement', spec: { asPathPrepend: 3 } }
 
 /** Each test of the suite starts with an empty namespace, on nodes that take no Pods. */
 export function withoutPods(): void {
@@ -89,18 +108,27 @@ async function addCertificate(secret: string): Promise<void> {
 /** What later versions of upstream's chart have dropped too. */
 const ONLY_IN_0_13 = ['CustomResourceDefinition addresspools.metallb.io', 'Secret webhook-server-cert']
 
-export function switchTests(version: string, major: 3 | 4): void {
+type HelmCommand = (...args: string[]) => Promise<string>
+
+/** `succeeds` returns Helm's output, and `refusal` its error. */
+export function helmOf(major: 3 | 4): { succeeds: HelmCommand; refusal: HelmCommand } {
   const helm = (...args: string[]) =>
     run([major === 3 ? HELM_3 : HELM, `--namespace=${NAMESPACE}`, ...args], { timeoutMs: 300_000 })
   const succeeds = async (...args: string[]) => {
-    const { code, stderr } = await helm(...args)
+    const { code, stdout, stderr } = await helm(...args)
     assert.equal(code, 0, stderr)
+    return stdout
   }
   const refusal = async (...args: string[]) => {
     const { code, stderr } = await helm(...args)
     assert.notEqual(code, 0)
     return stderr
   }
+  return { succeeds, refusal }
+}
+
+export function switchTests(version: string, major: 3 | 4): void {
+  const { succeeds, refusal } = helmOf(major)
   const upgrade = ['upgrade', 'metallb', CHART, '--reset-then-reuse-values']
 
   /** Before 0.16 the default is FRR mode: the chart refuses, and names the option that keeps it. */
@@ -111,13 +139,17 @@ export function switchTests(version: string, major: 3 | 4): void {
     return ['--set', values!]
   }
 
-  const title = `Helm ${major} switches from upstream ${version} and back, and keeps objects, mode and frr-k8s`
+  const title = `Helm ${major} switches from upstream ${version} and back, and keeps objects and mode`
   if (!canTestUpstream(title)) return
   test(title, async () => {
     // No controller runs that could answer the webhooks.
     const lenient = (text: string) => text.replaceAll('failurePolicy: Fail', 'failurePolicy: Ignore')
     await succeeds('install', 'metallb', writeUpstreamChart(join(dir, `upstream-${version}`), version, lenient))
-    await configure(JSON.stringify(POOL))
+    const isNewest = version === newestUpstream()
+    const own = isNewest ? [POOL, ADVERTISEMENT, FRR_CONFIGURATION] : [POOL]
+    await configure(own.map(object => JSON.stringify(object)).join('\n---\n'))
+    const specs = () => kubectl('get', own.map(({ kind }) => kind).join(), '-A', '-o', 'jsonpath={.items[*].spec}')
+    const written = await specs()
     const secret = version < '0.14' ? 'secret/webhook-server-cert' : 'secret/metallb-webhook-cert'
     await addCertificate(secret)
     const [stored, upstream, frrK8s] = [await objects(), await running(), await templatesOfFrrK8s()]
@@ -126,12 +158,15 @@ export function switchTests(version: string, major: 3 | 4): void {
     const keepsObjects = async () => {
       const now = await objects()
       for (const [name, object] of stored) assert.deepEqual(now.get(name), object, name)
-      assert.deepEqual(await templatesOfFrrK8s(), frrK8s)
+      assert.equal(await specs(), written)
+      // Earlier releases have an older frr-k8s, which is upgraded.
+      if (isNewest) assert.deepEqual(await templatesOfFrrK8s(), frrK8s)
       return without(now, stored).filter(name => !ONLY_IN_0_13.includes(name))
     }
 
     assert.match(await refusal('upgrade', 'metallb', CHART, '--reuse-values'), /Use --reset-then-reuse-values/)
-    await succeeds(...upgrade, ...(await advice()))
+    const notes = await succeeds(...upgrade, ...(await advice()))
+    assert.equal(/from HTTP on port 7472 to HTTPS on port 9120/.test(notes), version < '0.16', notes)
     await keepsObjects()
     assert.deepEqual(await running(), { image: `metallb-ts/speaker:${VERSION}`, mode: upstream.mode, controllers: '2' })
     if (version >= '0.14') assert.equal(await read(secret, '.data.ca\\.crt'), 'QQ==')

@@ -16,7 +16,6 @@ describe('Helm', () => {
     return stdout
   }
 
-  switchTests('0.16.1', 4)
   switchTests('0.15.3', 3)
 
   test('in every mode it installs, changes to another one, and leaves nothing when it is removed', async () => {

@@ -31,7 +31,7 @@ describe('the installation guide', () => {
   before(() => {
     symlinkSync(resolve('deploy'), join(directory, 'deploy'))
     symlinkSync(resolve('deploy/all-in-one/metallb-native.yaml'), join(directory, 'metallb-native.yaml'))
-    if (hasUpstream) writeUpstreamChart(join(directory, 'upstream'), '0.16.1')
+    if (hasUpstream) writeUpstreamChart(join(directory, 'upstream'), '0.16.2')
   })
 
   const possible = Object.entries(SECTIONS).filter(

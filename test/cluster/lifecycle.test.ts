@@ -72,7 +72,7 @@ const ENV = {
 
 if (canTestUpstream('the switch from upstream')) {
   writeFileSync(ENV.UPSTREAM_MANIFEST, withOurImages(readUpstream('metallb-native.yaml')))
-  writeUpstreamChart(ENV.UPSTREAM_CHART, '0.16.1', inNativeMode)
+  writeUpstreamChart(ENV.UPSTREAM_CHART, '0.16.2', inNativeMode)
 }
 
 /** Runs the commands, and waits until the rollout of this tag is complete. */

@@ -5,6 +5,7 @@ import { daemonSets, deployments, metalLBs, validatingWebhookConfigurations } fr
 import { run } from '../../src/lab/index.ts'
 import { apply, kube, kubectl, NAMESPACE as namespace } from './cluster.ts'
 import { install, metallbResource } from './installation.ts'
+import { addField, store } from './newer-release.ts'
 import { until } from './until.ts'
 
 const WITH_FRR_K8S = 'controller,frr-k8s-daemon,frr-k8s-statuscleaner,speaker'
@@ -43,6 +44,33 @@ describe('the operator', () => {
     assert.match(await conditions(), /^Available=False/)
     await reports('Available=True/RolledOut')
     assert.equal(await workloads(), WITH_FRR_K8S)
+  })
+
+  test('gives new speakers a priority and a CPU request', async () => {
+    const path = 'jsonpath={.items[0].spec.priority} {.items[0].status.qosClass}'
+    assert.equal(await kubectl('get', 'pods', '-l', 'component=speaker', '-o', path), '1000000000 Burstable')
+  })
+
+  test('does not replace a newer release unasked, although its own CRDs hide the newer field', async () => {
+    const addWide = () => addField('communities.metallb.io', '', 'wide', { type: 'boolean' })
+    const shows = (spec: string) =>
+      until(async () => (await kubectl('get', 'community/own', '-o', 'jsonpath={.spec}')) === spec, `the spec ${spec}`)
+    await addWide()
+    await store({
+      apiVersion: 'metallb.io/v1beta1',
+      kind: 'Community',
+      metadata: { namespace, name: 'own' },
+      spec: { wide: true },
+    })
+    await kubectl('apply', '-f', 'deploy/crds/metallb.io_communities.yaml')
+    await shows('{}')
+    await kubectl('set', 'image', 'daemonset/speaker', 'speaker=metallb-ts/speaker:upstream')
+    await reports('Degraded=True/WouldDowngrade')
+    await addWide()
+    await shows('{"wide":true}')
+    await apply(metallbResource({ bgpBackend: 'frr-k8s', allowDowngrade: true }))
+    await reports('Degraded=False')
+    await reports('Available=True')
   })
 
   test('keeps frr-k8s until the last speaker that needs it has gone', async () => {

@@ -54,6 +54,10 @@ describe('the Roles', () => {
     await uses('operator', 'create daemonsets')
     await kubectl('apply', '-k', 'deploy/return-path')
     await rolledOut()
+    // Before it replaces speakers of another release, the operator reads the configuration.
+    await kubectl('set', 'image', 'daemonset/speaker', 'speaker=metallb-ts/speaker:upstream')
+    await until(async () => !/:upstream/.test(await kubectl('get', 'daemonset/speaker', '-o', 'wide')), 'our image')
+    await rolledOut()
   }
 
   /** Status objects come and go with the address, and the second time repeats the events. */

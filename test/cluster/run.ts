@@ -28,6 +28,7 @@ interface TestCluster extends ClusterOptions {
 
 const CLUSTERS: readonly TestCluster[] = [
   { name: 'main', nodes: 3, proxy: 'nftables', scenarios: ['return-path', 'containers', 'traffic', 'dead-node'] },
+  { name: 'switch', nodes: 1, proxy: 'nftables', scenarios: ['helm-newest'] },
   { name: 'health', nodes: 3, proxy: 'nftables', scenarios: ['releases', 'node-health'], isOnRequest: true },
   { name: 'iptables', nodes: 2, proxy: 'iptables', scenarios: ['return-path', 'lifecycle'], isOnRequest: true },
   { name: 'frr', nodes: 1, proxy: 'nftables', hasFrr: true, scenarios: ['frr', 'frr-k8s'], isOnRequest: true },
@@ -44,7 +45,7 @@ const CLUSTERS: readonly TestCluster[] = [
   { name: 'dhcp', nodes: 2, proxy: 'nftables', scenarios: ['dhcp'], isOnRequest: true },
   { name: 'prefix', nodes: 2, proxy: 'nftables', scenarios: ['ipv6-prefix'], isOnRequest: true },
   { name: 'diagnose', nodes: 3, proxy: 'nftables', scenarios: ['diagnose', 'diagnose-pods'], isOnRequest: true },
-  { name: 'versions', nodes: 1, proxy: 'nftables', scenarios: ['helm-versions'], isOnRequest: true },
+  { name: 'versions', nodes: 1, proxy: 'nftables', scenarios: ['helm-versions', 'helm-guards'], isOnRequest: true },
   {
     name: 'upstream',
     nodes: 3,

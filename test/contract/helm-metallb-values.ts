@@ -113,6 +113,7 @@ export const METALLB_VALUES: Effects = {
     ...daemon('speaker', SPEAKER),
     securityContext: [{ runAsUser: 77 }, `${speakerPod}.securityContext.runAsUser: 77`],
     capabilities: [['NET_RAW', 'SYS_NICE'], `${speaker}.securityContext.capabilities.add[]: SYS_NICE`],
+    prioritize: [true, `${speaker}.resources.requests.cpu: 100m`],
     tolerateMaster: [false, `-${speakerPod}.tolerations[].key: node-role.kubernetes.io/master`],
     'memberlist.enabled': [false, `-${speaker}.env[METALLB_ML_BIND_ADDR].name: `],
     'memberlist.mlBindPort': [7000, `${speaker}.env[METALLB_ML_BIND_PORT].value: 7000`],

@@ -5,7 +5,12 @@ import { test } from 'node:test'
 import { parse, parseAllDocuments } from 'yaml'
 import type { DaemonSetResource, DeploymentResource, MetalLBSpec, PodTemplate } from '../../src/api/index.ts'
 import { readFlavours } from '../../src/apps/operator/flavours.ts'
-import { desiredObjects, type OperatorSettings, withModeChange } from '../../src/control/operator/index.ts'
+import {
+  desiredObjects,
+  type OperatorSettings,
+  withModeChange,
+  withPriority,
+} from '../../src/control/operator/index.ts'
 import type { KubeObject } from '../../src/core/object.ts'
 
 const NAMESPACE = 'metallb-system'
@@ -61,6 +66,13 @@ for (const flavour of ['native', 'frr', 'frr-k8s'] as const)
 const withLabels = (object: KubeObject) => ({
   ...object,
   metadata: { ...object.metadata, labels: object.metadata.labels ?? {} },
+})
+
+test('new speakers get the settings of deploy/speaker-priority, whose class the operator brings', () => {
+  const patch = parse(readFileSync('deploy/speaker-priority/speaker.yaml', 'utf8'))
+  const speaker = desired({}).find(object => nameOf(object) === 'DaemonSet speaker')!
+  assert.partialDeepStrictEqual(withPriority(speaker, {}), patch)
+  assert.ok(manifest('operator').map(nameOf).includes(`PriorityClass ${patch.spec.template.spec.priorityClassName}`))
 })
 
 test('fast endpoint removal adds the binding of deploy/fast-endpoint-removal, whose role the operator brings', () => {

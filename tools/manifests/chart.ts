@@ -28,6 +28,7 @@ const VALUES = [
 /** Texts that differ by more than the prefix. */
 const RENAMED = new Map([
   [`${PREFIX}-prometheus`, 'prometheus-k8s'],
+  [`${NAMESPACE}-${PREFIX}-speaker`, `${NAMESPACE}-speaker`],
   ['bgppeervalidationwebhook.metallb.io', 'bgppeersvalidationwebhook.metallb.io'],
   ['app.kubernetes.io/name=metallb,app.kubernetes.io/component=speaker', 'app=metallb,component=speaker'],
 ])

@@ -7,6 +7,9 @@ fullnameOverride: ''
 # Handle only Services with this spec.loadBalancerClass. Empty: only Services without one.
 loadBalancerClass: ''
 
+# Replace a newer release even if that downgrades frr-k8s or drops fields of stored objects. Not in upstream's chart.
+allowDowngrade: false
+
 rbac:
   create: true
 
@@ -206,6 +209,9 @@ speaker:
   securityContext: {}
   # Of the container. SYS_NICE helps on a busy node, NET_BIND_SERVICE to listen on port 179. Not in upstream's chart.
   capabilities: [NET_RAW]
+  # A CPU request of 100m and a PriorityClass, unless resources and priorityClassName have your own: true or false. Empty: where Helm
+  # sees no quota and no full node in the way. Not in upstream's chart.
+  prioritize:
   resources: {}
   nodeSelector: {}
   tolerations: []

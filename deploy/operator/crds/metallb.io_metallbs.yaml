@@ -43,6 +43,9 @@ spec:
             spec:
               type: object
               properties:
+                allowDowngrade:
+                  type: boolean
+                  description: Replace a newer release even if that downgrades frr-k8s or drops fields of stored objects.
                 bgpBackend:
                   type: string
                   description: "Which component runs BGP. Empty: the operator's default."

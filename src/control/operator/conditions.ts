@@ -9,7 +9,7 @@ import { formatTimestamp } from '../../core/timestamp.ts'
 
 /** Why the resource is not installed as requested. */
 export interface InstallProblem {
-  readonly reason: 'IncorrectMetalLBResourceName' | 'InvalidSpec' | 'SyncFailed'
+  readonly reason: 'IncorrectMetalLBResourceName' | 'InvalidSpec' | 'SyncFailed' | 'WouldDowngrade'
   readonly message: string
 }
 

@@ -47,7 +47,7 @@ export function desiredObjects(spec: MetalLBSpec, flavours: Flavours, settings: 
 /** Excludes the objects of frr-k8s, which the flavour includes. */
 const isOfMetalLB = ({ metadata }: KubeObject) => metadata.labels?.app !== 'frr-k8s'
 
-function withPods(object: KubeObject, change: (pod: PodTemplate) => PodTemplate): KubeObject {
+export function withPods(object: KubeObject, change: (pod: PodTemplate) => PodTemplate): KubeObject {
   const { spec } = object as KubeObject & { spec?: { template?: PodTemplate } }
   return spec?.template === undefined
     ? object

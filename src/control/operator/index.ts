@@ -2,4 +2,5 @@ export { desiredObjects, type Flavours, type OperatorSettings } from './desired.
 export { appliedType } from './kinds.ts'
 export { withModeChange } from './mode-change.ts'
 export { Operator, type OperatorOptions } from './operator.ts'
+export { withPriority } from './priority.ts'
 export { problemsOf } from './problems.ts'

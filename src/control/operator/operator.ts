@@ -21,8 +21,10 @@ import {
   sameConditions,
 } from './conditions.ts'
 import { desiredObjects, type Flavours, MANAGED_BY, type OperatorSettings } from './desired.ts'
+import { downgradeOf } from './downgrade.ts'
 import { APPLIED, appliedType } from './kinds.ts'
 import { withModeChange } from './mode-change.ts'
+import { mayPrioritize, withPriority } from './priority.ts'
 import { problemsOf } from './problems.ts'
 import { orUndefined } from './requests.ts'
 import { FIELD_MANAGER, takeOver, takeOverFields } from './upstream.ts'
@@ -134,9 +136,10 @@ export class Operator implements Task {
         return 'done'
       }
       const problems = problemsOf(resource.spec ?? {})
-      this.#refusal = problems.length > 0 ? { reason: 'InvalidSpec', message: problems.join('; ') } : undefined
-      if (this.#refusal === undefined) await this.#apply(resource)
-      else log.error({ op: 'install', error: this.#refusal.message, msg: 'the MetalLB resource cannot be installed' })
+      this.#refusal =
+        problems.length > 0 ? { reason: 'InvalidSpec', message: problems.join('; ') } : await this.#apply(resource)
+      if (this.#refusal !== undefined)
+        log.error({ op: 'install', error: this.#refusal.message, msg: 'the MetalLB resource cannot be installed' })
       this.#queue.addAfter('install', REPEAT_MS)
       return 'done'
     } catch (error) {
@@ -158,17 +161,24 @@ export class Operator implements Task {
     return resource?.metadata.deletionTimestamp === undefined ? resource : undefined
   }
 
-  async #apply(resource: MetalLBResource): Promise<void> {
+  /** Returns the reason if it applies nothing. */
+  async #apply(resource: MetalLBResource): Promise<InstallProblem | undefined> {
     const { kube, flavours, settings, log } = this.#options
     const owners = await this.#owners(resource)
-    const desired = desiredObjects(resource.spec ?? {}, flavours, settings)
+    const { spec = {} } = resource
+    const objects = desiredObjects(spec, flavours, settings)
     const running = await kube.list(daemonSets, { namespace: settings.namespace })
+    const downgrade = spec.allowDowngrade ? undefined : await downgradeOf(kube, settings.namespace, objects, running)
+    if (downgrade !== undefined) return downgrade
+    const isPrioritized = await mayPrioritize(kube, settings.namespace, running)
+    const desired = isPrioritized ? objects.map(object => withPriority(object, spec)) : objects
     const applied = new Map<string, number>()
     for (const object of await takeOver(kube, settings.namespace, desired))
       applied.set(keyOf(object), await this.#applyOne(withModeChange(object, running), owners))
     this.#applied = applied
     this.#isPruned = false
     log.info({ op: 'install', objects: applied.size, msg: 'MetalLB applied' })
+    return undefined
   }
 
   /** Returns the object's generation. */

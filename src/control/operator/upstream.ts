@@ -9,11 +9,11 @@ import { orUndefined } from './requests.ts'
 export const FIELD_MANAGER = 'metallb-operator'
 /** Upstream's operator up to v0.14.2 writes by create and update, under the name of its program. */
 const OLD_FIELD_MANAGER = 'manager'
-const UPSTREAM_FRR_K8S = 'frr-k8s'
+export const UPSTREAM_FRR_K8S = 'frr-k8s'
 /** A Pod of frr-k8s is ready before FRR has its sessions. */
 const FRR_K8S_SETTLE_SECONDS = 20
 
-type FieldSet = { readonly [field: string]: FieldSet }
+export type FieldSet = { readonly [field: string]: FieldSet }
 
 interface ManagedFields {
   readonly manager?: string
@@ -22,7 +22,7 @@ interface ManagedFields {
   readonly fieldsV1?: FieldSet
 }
 
-const managedFieldsOf = ({ metadata }: KubeObject) =>
+export const managedFieldsOf = ({ metadata }: KubeObject): ManagedFields[] =>
   (metadata as { managedFields?: ManagedFields[] }).managedFields ?? []
 
 const isOfAnOperator = ({ manager, subresource }: ManagedFields) =>

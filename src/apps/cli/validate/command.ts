@@ -11,6 +11,7 @@ import {
   difference,
   requireObjects,
   type Verdict,
+  withDroppedFields,
 } from '../../../inspect/validate/index.ts'
 import { type Command, EXIT, type Flags, type Given, UsageError } from '../command.ts'
 import { readFiles } from '../files.ts'
@@ -64,7 +65,7 @@ async function validate(values: Values & { file: string[] }): Promise<Verdict> {
   if (!values.live) requireObjects(written, notes)
   if (kube === undefined) return printVerdict(withNotes(check(written, options), notes), values)
   const live = await readLive(kube, namespace)
-  if (!values.diff) return printVerdict(checkCluster(live, options), values)
+  if (!values.diff) return printVerdict(await withDroppedFields(checkCluster(live, options), kube), values)
   const found = difference(live, written, options)
   return printDifference({ ...found, after: withNotes(found.after, notes) }, values)
 }

@@ -7,8 +7,7 @@
 
 {{- /* Until 0.15 the default was FRR mode, without frr-k8s. Values that do not name a mode would now mean another one. */}}
 {{- $running := lookup "apps/v1" "DaemonSet" .Release.Namespace (include "metallb.component.fullname" (list . "speaker")) }}
-{{- $isOld := dig "metadata" "labels" "helm.sh/chart" "" $running | regexMatch `^metallb-0\.1[345]\.` }}
-{{- if and $isOld .Values.speaker.enabled }}
+{{- if and (include "metallb.isBefore016" $running) .Values.speaker.enabled }}
 {{- $old := "native" }}
 {{- range $running.spec.template.spec.containers }}
 {{- range .env }}
@@ -24,6 +23,11 @@ To keep %[1]s mode, add: %[3]s
 To change to %[2]s mode, first switch with that option, and then upgrade again with: %[4]s`
   $old $new (include "metallb.modeOption" $old) (include "metallb.modeOption" $new)) }}
 {{- end }}
+{{- end }}
+
+{{- /* Not empty for an object of upstream's charts 0.13 to 0.15. */}}
+{{- define "metallb.isBefore016" -}}
+{{ dig "metadata" "labels" "helm.sh/chart" "" . | regexFind `^metallb-0\.1[345]\.` }}
 {{- end }}
 
 {{- define "metallb.modeOption" -}}

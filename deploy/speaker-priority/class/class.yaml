@@ -1,0 +1,9 @@
+# Written by tools/generate-manifests.ts from deploy/helm/metallb; change it there.
+apiVersion: scheduling.k8s.io/v1
+kind: PriorityClass
+metadata:
+  name: metallb-system-speaker
+  labels:
+    app: metallb
+description: The speakers of MetalLB, which bring the traffic of load balancers to a node.
+value: 1000000000

@@ -1,0 +1,42 @@
+/** Names the fields of stored objects that a switch to this release would drop. */
+import { configurationKinds, droppedFields } from '../../api/index.ts'
+import type { Problem } from '../../core/config/index.ts'
+import type { KubeObject } from '../../core/object.ts'
+import type { KubeApi } from '../../ports/index.ts'
+import { factOf } from '../source/index.ts'
+import type { Verdict } from './check.ts'
+
+/**
+ * Reads all namespaces, because a CRD holds for all of them. The findings are warnings: a newer frr-k8s that was
+ * installed separately keeps its own CRDs.
+ */
+export async function withDroppedFields(verdict: Verdict, kube: Pick<KubeApi, 'list'>): Promise<Verdict> {
+  const lists = await Promise.all(
+    configurationKinds().map(async ({ type }) => ({ kind: type.kind, ...(await factOf(kube.list(type, {}))) })),
+  )
+  const dropped = lists.flatMap(({ value = [] }) => value).flatMap(problemsOf)
+  // The check of the schema takes the same fields for typing errors.
+  const keys = new Set(dropped.map(keyOf))
+  const others = verdict.problems.filter(problem => !keys.has(keyOf(problem)))
+  const unread = lists.filter(({ state }) => state !== 'read' && state !== 'missing').map(({ kind }) => kind)
+  const note = `${unread.join(', ')} could not be listed in all namespaces to look for fields of a newer release`
+  return {
+    ...verdict,
+    problems: [...others, ...dropped],
+    notes: unread.length === 0 ? verdict.notes : [...verdict.notes, note],
+  }
+}
+
+const keyOf = ({ kind, namespace, name, path }: Problem): string => `${kind} ${namespace}/${name} ${path}`
+
+function problemsOf(object: KubeObject): Problem[] {
+  return droppedFields(object).map(path => ({
+    severity: 'warning',
+    kind: object.kind ?? '',
+    namespace: object.metadata.namespace,
+    name: object.metadata.name,
+    path,
+    message: 'the CRDs of this release lack this field, and applying them drops it',
+    hint: 'if you need it, switch to a release that has it',
+  }))
+}
