@@ -1,16 +1,10 @@
 /** Reads and encodes policy rules, routes and neighbors (rtnetlink(7)). */
-import {
-  type Address,
-  addressBytes,
-  addressFromBytes,
-  type Family,
-  macBytes,
-  macFromBytes,
-} from '../../../core/ip/index.ts'
+import { addressBytes, addressFromBytes, type Family, macBytes, macFromBytes } from '../../../core/ip/index.ts'
 import type { Neighbor } from '../../../core/return-path/index.ts'
 import type { DefaultNextHop } from '../../../ports/index.ts'
 import { AF_INET, AF_INET6 } from '../ffi.ts'
 import { domainOf } from '../sockets/socket-options.ts'
+import { type NextHop, NexthopObjects } from './nexthop-objects.ts'
 import {
   type Attribute,
   attributesOf,
@@ -44,7 +38,7 @@ export interface Rule {
 export interface KernelRoute {
   readonly family: Family
   readonly table: number
-  readonly via: readonly { readonly index: number; readonly gateway?: Address }[]
+  readonly via: readonly NextHop[]
 }
 
 /** An entry as the kernel lists it. `body` also serves to delete it. */
@@ -60,7 +54,7 @@ export type Kind = keyof typeof TYPES
 /** struct rtmsg, ndmsg and fib_rule_hdr have the same size. */
 const HEADER = 12
 const FRA = { iifname: 3, priority: 6, fwmark: 10, suppressPrefixlen: 14, table: 15, fwmask: 16, protocol: 21 } as const
-const RTA = { oif: 4, gateway: 5, priority: 6, multipath: 9, table: 15, via: 18 } as const
+const RTA = { oif: 4, gateway: 5, priority: 6, multipath: 9, table: 15, via: 18, nexthopId: 30 } as const
 const NDA = { dst: 1, lladdr: 2, protocol: 12 } as const
 const FR_ACT_TO_TBL = 1
 const FR_ACT_NOP = 3
@@ -89,51 +83,59 @@ export function listRules(netlink: NetlinkClient): Listed<Rule>[] {
 
 export type ListedRoute = Listed<KernelRoute> & { readonly isDefault: boolean; readonly metric: number }
 
-/** Leaves out the specific routes of the main table, which may be very many. */
+/** Leaves out the specific routes of the main table, which may be very many, and gateways of the other family. */
 export function listRoutes(netlink: NetlinkClient): ListedRoute[] {
-  const routes: ListedRoute[] = []
-  for (const [family, body, values] of list(netlink, 'route')) {
-    const [, prefixLength, , , , protocol = 0, , type] = body
-    const table = readUint32(values.get(RTA.table))
-    const isDefault = prefixLength === 0 && type === RTN_UNICAST
-    if (!isDefault && table === MAIN_TABLE) continue
-    routes.push({
-      family,
-      table,
-      via: nextHopsOf(values),
-      isDefault,
-      metric: readUint32(values.get(RTA.priority)),
-      protocol,
-      body,
-    })
-  }
-  return routes
+  const routes = routesWhere(
+    netlink,
+    new NexthopObjects(netlink),
+    (isDefault, table) => isDefault || table !== MAIN_TABLE,
+  )
+  return routes.map(route => ({
+    ...route,
+    via: route.via.map(hop => (hop.gateway?.family === route.family ? hop : { index: hop.index })),
+  }))
 }
 
 /** Those without a gateway, as on a point-to-point link, are left out. */
-export function listDefaultNextHops(netlink: NetlinkClient): DefaultNextHop[] {
+export function listDefaultNextHops(netlink: NetlinkClient, objects: NexthopObjects): DefaultNextHop[] {
   const hops: DefaultNextHop[] = []
-  for (const [family, [, prefixLength, , , , , , type], values] of list(netlink, 'route')) {
-    if (prefixLength !== 0 || type !== RTN_UNICAST) continue
-    const isInMainTable = readUint32(values.get(RTA.table)) === MAIN_TABLE
-    for (const { index, gateway } of nextHopsOf(values, gatewayOfAnyFamily))
-      if (gateway !== undefined) hops.push({ family, gateway, interfaceIndex: index, isInMainTable })
-  }
+  for (const { family, table, via } of routesWhere(netlink, objects, isDefault => isDefault))
+    for (const { index, gateway } of via)
+      if (gateway !== undefined)
+        hops.push({ family, gateway, interfaceIndex: index, isInMainTable: table === MAIN_TABLE })
   return hops
 }
 
 type Attributes = ReadonlyMap<number, Uint8Array>
 
-/** struct rtvia {u16 family; u8 address[]} */
-function gatewayOfAnyFamily(hop: Attributes): Uint8Array | undefined {
-  return hop.get(RTA.gateway) ?? hop.get(RTA.via)?.subarray(2)
+function routesWhere(
+  netlink: NetlinkClient,
+  objects: NexthopObjects,
+  isWanted: (isDefault: boolean, table: number) => boolean,
+): ListedRoute[] {
+  const found: [Omit<ListedRoute, 'via'>, Attributes][] = []
+  for (const [family, body, values] of list(netlink, 'route')) {
+    const [, prefixLength, , , , protocol = 0, , type] = body
+    const table = readUint32(values.get(RTA.table))
+    const isDefault = prefixLength === 0 && type === RTN_UNICAST
+    if (!isWanted(isDefault, table)) continue
+    const metric = readUint32(values.get(RTA.priority))
+    found.push([{ family, table, isDefault, metric, protocol, body }, values])
+  }
+  return found.map(([route, values]) => ({ ...route, via: nextHopsOf(values, objects) }))
 }
 
-function nextHopsOf(route: Attributes, gatewayIn = (hop: Attributes) => hop.get(RTA.gateway)): KernelRoute['via'] {
-  const hop = (index: number, gateway?: Uint8Array) => ({ index, gateway: gateway && addressFromBytes(gateway) })
-  if (!route.has(RTA.multipath)) return [hop(readUint32(route.get(RTA.oif)), gatewayIn(route))]
+function nextHopsOf(route: Attributes, objects: NexthopObjects): NextHop[] {
+  if (route.has(RTA.nexthopId)) return objects.resolve(readUint32(route.get(RTA.nexthopId)))
+  if (!route.has(RTA.multipath)) return [nextHop(readUint32(route.get(RTA.oif)), route)]
   // struct rtnexthop {u16 length; u8 flags; u8 hops; int index}, then attributes
-  return recordsOf(route.get(RTA.multipath)).map(one => hop(readUint32(one, 4), gatewayIn(attributesOf(one, 8))))
+  return recordsOf(route.get(RTA.multipath)).map(one => nextHop(readUint32(one, 4), attributesOf(one, 8)))
+}
+
+function nextHop(index: number, values: Attributes): NextHop {
+  // struct rtvia {u16 family; u8 address[]}
+  const gateway = values.get(RTA.gateway) ?? values.get(RTA.via)?.subarray(2)
+  return { index, gateway: gateway && addressFromBytes(gateway) }
 }
 
 export function listNeighbors(netlink: NetlinkClient): Listed<Neighbor>[] {

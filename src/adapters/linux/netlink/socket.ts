@@ -24,7 +24,7 @@ import { dumpRequest } from './message.ts'
 const NETLINK_ROUTE = 0
 export const GROUP = {
   interfaces: 0x1 | 0x10 | 0x100, // RTMGRP_LINK, RTMGRP_IPV4_IFADDR, RTMGRP_IPV6_IFADDR
-  routes: 0x40 | 0x400, // RTMGRP_IPV4_ROUTE, RTMGRP_IPV6_ROUTE
+  routes: 0x40 | 0x400 | 0x8000_0000, // RTMGRP_IPV4_ROUTE, RTMGRP_IPV6_ROUTE, the bit of RTNLGRP_NEXTHOP
 }
 /** The message of a link with many virtual functions fills half of it. */
 const BUFFER_BYTES = 65536
