@@ -6,8 +6,10 @@ import { ServiceController } from '../control/controller/services/index.ts'
 import { DhcpClients } from '../control/speaker/dhcp/index.ts'
 import type { Pool } from '../core/config/index.ts'
 import { type Address, formatAddress, type Mac } from '../core/ip/index.ts'
-import { type KubeApi, type NetworkInterface, silent } from '../ports/index.ts'
+import { type InterfaceAddress, type KubeApi, type Link, type NetworkInterface, silent, sleep } from '../ports/index.ts'
+import { decodeArp, encodeArp, REPLY } from '../protocols/arp/index.ts'
 import { decodeDhcpFrame, encodeDhcpFrame, type Message } from '../protocols/dhcp/index.ts'
+import { decodeFrame, encodeFrame } from '../protocols/ethernet/index.ts'
 import { address, range } from './allocator.ts'
 import { FakeClock } from './fake-clock.ts'
 import { FakeKube, FakeRecorder } from './fake-kube.ts'
@@ -18,6 +20,8 @@ import { FakeRandom } from './fake-random.ts'
 const NAMESPACE = 'metallb-system'
 const SERVER = address('192.0.2.1')
 const SERVER_MAC = '02:00:00:00:00:01' as Mac
+
+export const macOf = (node: string): Mac => `02:00:00:00:01:0${node.at(-1)}` as Mac
 
 export function dhcpPool(change: Partial<Pool> = {}, entries = ['192.0.2.10-192.0.2.99']): Pool {
   const common = { name: 'lan', namespace: NAMESPACE, autoAssign: true, avoidBuggyIPs: false }
@@ -30,6 +34,8 @@ export class FakeDhcpServer {
   readonly leases = new Map<string, string>()
   range = range('192.0.2.10-192.0.2.99')
   isUp = true
+  /** Otherwise it ignores the renewal of a lease that it does not know. */
+  isAuthoritative = true
 
   answer(message: Message): Message | undefined {
     const { type, xid, mac, clientId = '', requestedAddress } = message
@@ -41,6 +47,7 @@ export class FakeDhcpServer {
       return yourAddress && { type: 'offer', ...common, yourAddress }
     }
     if (type !== 'request' || requestedAddress === undefined) return undefined
+    if (!this.isAuthoritative && message.server === undefined && !this.leases.has(clientId)) return undefined
     if (!this.#isFreeFor(clientId, requestedAddress)) return { type: 'nak', ...common }
     this.leases.set(clientId, formatAddress(requestedAddress))
     return { type: 'ack', ...common, yourAddress: requestedAddress }
@@ -68,6 +75,13 @@ export class DhcpSetup {
   readonly speakers = new Map<string, DhcpClients>()
   /** Nodes whose messages do not reach the server. */
   readonly cutOff = new Set<string>()
+  readonly sent: { readonly node: string; readonly atMs: number; readonly type: Message['type'] | 'probe' }[] = []
+  /** By address: the MAC of a host that answers ARP probes for it. */
+  readonly hosts = new Map<string, Mac>()
+  /** On the interface of every speaker. */
+  readonly ownAddresses: InterfaceAddress[] = []
+  /** How long the limit of ARP frames holds each probe back. */
+  probeDelayMs = 0
   #pools: readonly Pool[]
   #controller: { readonly allocation: ServiceController; readonly leases: LeaseController } | undefined
 
@@ -106,9 +120,9 @@ export class DhcpSetup {
   }
 
   startSpeaker(node: string, interfaceName = 'eth0', kube: KubeApi = this.kube): void {
-    const mac = `02:00:00:00:01:0${node.at(-1)}` as Mac
+    const mac = macOf(node)
     const flags = { up: true, carrier: true, broadcast: true, noArp: false }
-    const link: NetworkInterface = { index: 2, name: interfaceName, mac, addresses: [], ...flags }
+    const link: NetworkInterface = { index: 2, name: interfaceName, mac, addresses: this.ownAddresses, ...flags }
     const clients = new DhcpClients({
       node,
       namespace: NAMESPACE,
@@ -116,8 +130,13 @@ export class DhcpSetup {
       leases: this.kube.informer(dhcpLeases),
       nodes: this.kube.informer(nodes),
       interfaces: { current: () => [link], subscribe: () => () => {} },
-      membership: { members: () => new Set([...this.speakers.keys()]), subscribe: () => () => {} },
-      openLinks: () => ({ dhcp: this.#linkToServer(node), arp: FakeLink.pair().left }),
+      membership: {
+        members: () => new Set([...this.speakers.keys()]),
+        subscribe: () => () => {},
+        speakerOf: mac => [...this.speakers.keys()].find(name => macOf(name) === mac),
+      },
+      openLinks: () => ({ dhcp: this.#linkToServer(node), arp: this.#linkToHosts(node) }),
+      probes: { sendProbe: () => sleep(this.clock, this.probeDelayMs).then(() => false) },
       pools: () => this.#pools,
       onLeasedChange: () => {},
       clock: this.clock,
@@ -134,16 +153,25 @@ export class DhcpSetup {
     this.speakers.delete(node)
   }
 
-  #linkToServer(node: string) {
-    const { left, right } = FakeLink.pair()
-    return {
-      receive: (into: Uint8Array) => left.receive(into),
-      close: () => left.close(),
-      send: (frame: Uint8Array) => {
-        const answer = this.cutOff.has(node) ? undefined : this.server.answer(decodeDhcpFrame(frame).message)
-        if (answer !== undefined) right.send(encodeDhcpFrame(answer, SERVER_MAC))
-      },
-    }
+  #linkToServer(node: string): Link {
+    return answeredLink(frame => {
+      const { message } = decodeDhcpFrame(frame)
+      this.sent.push({ node, atMs: this.clock.monotonic(), type: message.type })
+      const answer = this.cutOff.has(node) ? undefined : this.server.answer(message)
+      return answer && encodeDhcpFrame(answer, SERVER_MAC)
+    })
+  }
+
+  #linkToHosts(node: string): Link {
+    return answeredLink(bytes => {
+      this.sent.push({ node, atMs: this.clock.monotonic(), type: 'probe' })
+      const frame = decodeFrame(bytes)
+      const { senderIp: targetIp, senderMac: targetMac, targetIp: senderIp } = decodeArp(frame.payload)
+      const senderMac = this.hosts.get(formatAddress(senderIp))
+      if (senderMac === undefined) return undefined
+      const payload = encodeArp({ operation: REPLY, senderMac, senderIp, targetMac, targetIp })
+      return encodeFrame({ ...frame, source: senderMac, destination: targetMac, payload })
+    })
   }
 
   /** `annotations` are without `metallb.io/`. Keeps the status of a Service that exists. */
@@ -186,5 +214,17 @@ export class DhcpSetup {
       const ms = Math.min(this.clock.next ?? Number.POSITIVE_INFINITY, end - this.clock.monotonic())
       await this.clock.advanceAsync(Math.max(1, ms))
     }
+  }
+}
+
+function answeredLink(answerTo: (frame: Uint8Array) => Uint8Array | undefined): Link {
+  const { left, right } = FakeLink.pair()
+  return {
+    receive: into => left.receive(into),
+    close: () => left.close(),
+    send: frame => {
+      const answer = answerTo(frame)
+      if (answer !== undefined) right.send(answer)
+    },
   }
 }

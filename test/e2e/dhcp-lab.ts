@@ -113,8 +113,13 @@ export class DhcpScene {
 export class DhcpLab extends DhcpScene {
   readonly lab: Lab
 
-  static async start(name: string, kind: ServerKind, nodes = 3): Promise<DhcpLab> {
-    const scene = new DhcpLab(await startLab({ name, nodes }), kind)
+  static async start(
+    name: string,
+    kind: ServerKind,
+    nodes = 3,
+    speakerEnv: Record<string, string> = {},
+  ): Promise<DhcpLab> {
+    const scene = new DhcpLab(await startLab({ name, nodes, speakerEnv }), kind)
     await scene.lab.apply(podYaml('web', 'web', 'node1'))
     return scene
   }

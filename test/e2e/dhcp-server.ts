@@ -14,6 +14,9 @@ export interface ServerSettings {
   /** dnsmasq grants at least 120. */
   readonly leaseSeconds?: number
   readonly renewSeconds?: number
+  readonly rebindSeconds?: number
+  /** False: it stays silent about a lease that it does not know. Default true. */
+  readonly authoritative?: boolean
   /** The server ignores client identifiers. */
   readonly byMac?: boolean
   /** dnsmasq pings an address before it offers it, as it does by default. That takes 3 s each time. */
@@ -70,16 +73,18 @@ export class DhcpServer {
 
   #dnsmasq(settings: ServerSettings): string[] {
     const { range, leaseSeconds = 120, renewSeconds, byMac, pings, reservation, flags = [] } = settings
+    const { rebindSeconds, authoritative = true } = settings
     return [
       'dnsmasq',
       '--no-daemon',
       '--conf-file=/dev/null',
       '--port=0',
       '--interface=eth0',
-      '--dhcp-authoritative',
+      ...(authoritative ? ['--dhcp-authoritative'] : []),
       `--dhcp-leasefile=${this.leaseFile}`,
       `--dhcp-range=${range.map(lan).join()},${leaseSeconds}`,
       ...(renewSeconds === undefined ? [] : [`--dhcp-option=option:T1,${renewSeconds}`]),
+      ...(rebindSeconds === undefined ? [] : [`--dhcp-option=option:T2,${rebindSeconds}`]),
       ...(reservation ? [`--dhcp-host=id:${hexOf(reservation.clientId)},${reservation.address}`] : []),
       ...(byMac ? ['--dhcp-ignore-clid'] : []),
       ...(pings ? [] : ['--no-ping']),
@@ -87,7 +92,8 @@ export class DhcpServer {
     ]
   }
 
-  #kea({ range, leaseSeconds = 120, renewSeconds, byMac = false, reservation }: ServerSettings): string[] {
+  #kea(settings: ServerSettings): string[] {
+    const { range, leaseSeconds = 120, renewSeconds, rebindSeconds, byMac = false, reservation } = settings
     const { dir } = this.#daemons
     const reservations = reservation && [
       { 'client-id': hexOf(reservation.clientId), 'ip-address': reservation.address },
@@ -97,8 +103,9 @@ export class DhcpServer {
       'lease-database': { type: 'memfile', name: this.leaseFile, 'lfc-interval': 0 },
       'valid-lifetime': leaseSeconds,
       'renew-timer': renewSeconds,
+      'rebind-timer': rebindSeconds,
       'match-client-id': !byMac,
-      authoritative: true,
+      authoritative: settings.authoritative ?? true,
       subnet4: [{ id: 1, subnet: `${lan(0)}/24`, pools: [{ pool: range.map(lan).join('-') }], reservations }],
     }
     writeFileSync(join(dir, 'kea.json'), JSON.stringify({ Dhcp4 }))

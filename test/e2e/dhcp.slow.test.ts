@@ -43,7 +43,7 @@ for (const kind of SERVERS)
     test('200 Services get addresses, all leases are renewed, and all are released', async t => {
       const scene = await DhcpLab.start('dhcpslow', kind)
       t.after(() => scene.close())
-      await scene.server.start({ range: RANGE, leaseSeconds: 120, renewSeconds: 20, pings: true })
+      await scene.server.start({ range: RANGE, leaseSeconds: 120, renewSeconds: 60, pings: true })
       const names = Array.from({ length: 200 }, (_, index) => `s${index}`)
       await scene.lab.inBulk(async () => {
         // Without endpoints, because the lab's API server would spend most of the time on them.

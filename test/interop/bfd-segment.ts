@@ -2,7 +2,6 @@
 import { type ChildProcess, execFileSync, fork, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs'
-import { createInterface } from 'node:readline'
 import { enterFreshNetwork } from '../contract/fresh-network.ts'
 import type { Command, CommandResult } from './command-runner.ts'
 import { inRelease } from './frr-releases.ts'
@@ -63,19 +62,6 @@ export function cable(name: string, namespace: string, subnet: number, from?: st
     ip(`${at}addr add fd77:${subnet}::${host}/64 dev ${name} nodad`)
     ip(`${at}link set ${name} up`)
   }
-}
-
-/** Starts tcpdump on eth0 with the filter. Resolves when it is listening, and collects its lines. */
-export async function capture(filter: string): Promise<{ readonly lines: string[]; readonly end: () => void }> {
-  const tcpdump = spawn('tcpdump', ['-i', 'eth0', '-nnql', '--immediate-mode', filter])
-  const lines: string[] = []
-  createInterface({ input: tcpdump.stdout }).on('line', line => void lines.push(line))
-  let messages = ''
-  tcpdump.stderr.on('data', text => {
-    messages += text
-  })
-  await until('tcpdump to listen', () => messages.includes('listening on'))
-  return { lines, end: () => void tcpdump.kill('SIGKILL') }
 }
 
 export interface FrrPeer {

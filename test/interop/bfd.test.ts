@@ -16,7 +16,8 @@ import { FakeLog } from '../../src/testing/fake-log.ts'
 import { FakeMetrics } from '../../src/testing/fake-metrics.ts'
 import { whyNoRoot } from '../skip.ts'
 import { underLoad } from './bfd-load.ts'
-import { addNamespace, becomeNode, cable, capture, type Frr, ip, router, tearDown, until } from './bfd-segment.ts'
+import { addNamespace, becomeNode, cable, type Frr, ip, router, tearDown, until } from './bfd-segment.ts'
+import { capture } from './capture.ts'
 import { RELEASES } from './frr-releases.ts'
 
 const options = { skip: whyNoRoot() ?? false }

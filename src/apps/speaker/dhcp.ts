@@ -5,7 +5,7 @@ import { DHCP_INTERFACE_ANNOTATION, dhcpLeases, ipAddressPools, nodes } from '..
 import type { DhcpClients, DhcpClientsOptions } from '../../control/speaker/dhcp/index.ts'
 import type { Pool } from '../../core/config/index.ts'
 import type { Address } from '../../core/ip/index.ts'
-import type { Task } from '../../ports/index.ts'
+import type { ArpProbes, Interfaces, Task } from '../../ports/index.ts'
 import type { Platform } from '../daemon.ts'
 import { keepOf } from './caches.ts'
 import type { SpeakerFlags } from './flags.ts'
@@ -14,7 +14,9 @@ import type { SpeakerFlags } from './flags.ts'
 const WAIT_MS = 5000
 const WRITE_MS = 5000
 
-type Parts = Pick<DhcpClientsOptions, 'interfaces' | 'membership' | 'onLeasedChange'>
+type Parts = Pick<DhcpClientsOptions, 'membership' | 'onLeasedChange'> & {
+  readonly interfaces: Interfaces & ArpProbes
+}
 
 export interface SpeakerDhcp extends Task {
   setPools(pools: readonly Pool[]): void
@@ -45,6 +47,7 @@ export function composeDhcp(platform: Platform<SpeakerFlags>, parts: Parts): Spe
       kube: kube.within(WRITE_MS),
       leases: leases(),
       nodes: informers.of(nodes, { project: keepOf.node }),
+      probes: parts.interfaces,
       openLinks: openDhcpLinks,
       clock,
       random,

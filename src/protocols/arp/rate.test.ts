@@ -2,9 +2,10 @@
 // 10 that are not replies. By default only gratuitous ARP is exempt from it.
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { type Mac, parseAddress } from '../../core/ip/index.ts'
+import { type Mac, macBytes, parseAddress } from '../../core/ip/index.ts'
 import type { NetworkInterface, Random } from '../../ports/index.ts'
 import { FakeLink } from '../../testing/fake-link.ts'
+import { peakRate } from '../../testing/peak-rate.ts'
 import { type AnnouncedOn, decodeFrame, ETHERTYPE_ARP, encodeFrame } from '../ethernet/index.ts'
 import { COUNTERS, FRAMES_PER_SECOND, NeighborResponder } from '../responder/index.ts'
 import { arpTakeoverMessages } from '../takeover/index.ts'
@@ -86,15 +87,11 @@ function aResponder(nodes: Record<string, Mac> = {}, heard = new Set<string>(), 
   return { responder, sent, run, link: left }
 }
 
-/** The most frames in any second. */
-const peak = (sent: readonly Sent[]) =>
-  Math.max(0, ...sent.map(({ atMs }) => sent.filter(other => other.atMs >= atMs && other.atMs < atMs + 1000).length))
-
 test('30 new addresses: each is announced once before any is announced again, with at most 9 frames a second', () => {
   const { responder, sent, run } = aResponder()
   responder.change(claims(30), [], 0)
   run(0, 60_000)
-  assert.equal(peak(sent), 9)
+  assert.equal(peakRate(sent), 9)
   assert.equal(sent.filter(({ atMs }) => atMs <= 1).length, 9)
   assert.equal(new Set(sent.slice(0, 30).map(({ ip }) => ip)).size, 30)
   assert.ok(sent[29]!.atMs <= 3300, `${sent[29]!.atMs} ms`)
@@ -109,7 +106,7 @@ test('at most 9 frames in a second while a link flaps and another host claims an
     responder.reannounce(vip(3), now + 2)
     run(now + 2, now + 500)
   }
-  assert.equal(peak(sent), 9)
+  assert.equal(peakRate(sent), 9)
 })
 
 const NODES = { '192.168.1.2': '02:42:ac:11:00:02' as Mac, '192.168.1.3': '02:42:ac:11:00:03' as Mac }
@@ -130,7 +127,7 @@ for (const limitsGratuitous of [true, false])
   test(`at most 9 frames a second during takeovers and their checks (limitsGratuitous: ${limitsGratuitous})`, () => {
     const { sent, run } = takeOver(20, undefined, limitsGratuitous)
     run(0, 60_000)
-    assert.ok(peak(sent) <= 9, `${peak(sent)}`)
+    assert.ok(peakRate(sent) <= 9, `${peakRate(sent)}`)
     assert.ok(
       sent.every(({ isGratuitous }) => !isGratuitous),
       'both nodes forward all the time',
@@ -171,7 +168,7 @@ test('a question who has an address goes before gratuitous packets, with at most
   run(500, 10_000)
   const question = sent.findIndex(({ isGratuitous }) => !isGratuitous)
   assert.deepEqual([question, sent[question]!.ip], [9, '192.168.1.9'])
-  assert.equal(peak(sent), 9)
+  assert.equal(peakRate(sent), 9)
 })
 
 const byDefault = () => aResponder({}, new Set(), false)
@@ -225,3 +222,20 @@ for (const code of ['EWOULDBLOCK', 'ENOBUFS']) {
     assert.equal(responder.nextAt(), undefined)
   })
 }
+
+test('a probe counts in the limit, after first announcements and before their repetitions', () => {
+  const { responder, sent, run } = aResponder()
+  const results: boolean[] = []
+  const frame = new ArpProtocol().request(number('192.168.1.77'), {
+    name: 'eth0',
+    mac: macBytes(OWN),
+    linkLocal: undefined,
+  })
+  responder.change(claims(10), [], 0)
+  responder.sendProbe({ link: 1, frame, done: isSent => results.push(isSent) })
+  run(0, 60_000)
+  assert.deepEqual([sent.findIndex(({ isGratuitous }) => !isGratuitous), peakRate(sent)], [20, 9])
+  responder.sendProbe({ link: 2, frame, done: isSent => results.push(isSent) })
+  run(60_000, 60_001)
+  assert.deepEqual(results, [true, false], 'the second interface is not open')
+})

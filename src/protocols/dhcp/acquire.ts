@@ -14,7 +14,7 @@ import {
   type Selecting,
   type Step,
 } from './state.ts'
-import { leaseTimes, restartMs, retransmitMs, SHORTEST_LEASE_SECONDS } from './timing.ts'
+import { leaseTimes, restartMs, retransmitMs, SHORTEST_LEASE_SECONDS, secsSince } from './timing.ts'
 
 /** After so many unanswered requests the client starts again, section 3.1 step 5. */
 const REQUESTS = 3
@@ -25,14 +25,15 @@ const PROBE_MS = 200
 const AFTER_DECLINE_MS = 10_000
 
 export function discover(failures: number, context: Context): Step {
-  return sendDiscover({ xid: newXid(context), failures, unanswered: 0 }, context)
+  return sendDiscover({ xid: newXid(context), startedAt: context.now, failures, unanswered: 0 }, context)
 }
 
-function sendDiscover(state: Omit<Selecting, 'at' | 'timeoutAt'>, context: Context): Step {
-  const { xid, failures, unanswered, refused } = state
+function sendDiscover(state: Omit<Selecting, 'at' | 'secs' | 'timeoutAt'>, context: Context): Step {
+  const { xid, startedAt, failures, unanswered, refused } = state
+  const secs = secsSince(startedAt, context.now)
   const timeoutAt = context.now + retransmitMs(unanswered, context.random.next())
-  const message = ask('discover', xid, { requestedAddress: context.suggestion(refused?.reason) }, context)
-  return [{ at: 'selecting', xid, failures, unanswered, timeoutAt }, [message]]
+  const message = ask('discover', xid, { secs, requestedAddress: context.suggestion(refused?.reason) }, context)
+  return [{ at: 'selecting', xid, startedAt, secs, failures, unanswered, timeoutAt }, [message]]
 }
 
 /**
@@ -59,7 +60,8 @@ export function selecting(state: Selecting, event: Event, context: Context): Ste
     return [{ ...state, refused, timeoutAt }, []]
   }
   const offer = { address, server, serverMac: event.source }
-  return request({ xid: state.xid, failures: state.failures, offer, sentAt: context.now, requests: 0 }, context)
+  const { xid, secs, failures } = state
+  return request({ xid, secs, failures, offer, sentAt: context.now, requests: 0 }, context)
 }
 
 const NO_OFFER: LeaseProblem = {
@@ -73,11 +75,14 @@ function tooShort({ leaseSeconds = SHORTEST_LEASE_SECONDS }: Message): LeaseProb
   return { reason: 'LeaseTooShort', message }
 }
 
-/** The server identifier tells other servers that their offers were not taken, section 3.1 step 3. */
+/**
+ * The server identifier tells other servers that their offers were not taken, and `secs` is that of the DHCPDISCOVER:
+ * section 3.1 step 3.
+ */
 function request(state: Omit<Requesting, 'at' | 'timeoutAt'>, context: Context): Step {
-  const { xid, offer, requests } = state
+  const { xid, secs, offer, requests } = state
   const timeoutAt = context.now + retransmitMs(requests, context.random.next())
-  const message = ask('request', xid, { requestedAddress: offer.address, server: offer.server }, context)
+  const message = ask('request', xid, { secs, requestedAddress: offer.address, server: offer.server }, context)
   return [{ ...state, at: 'requesting', requests: requests + 1, timeoutAt }, [message]]
 }
 
@@ -92,7 +97,8 @@ export function requesting(state: Requesting, event: Event, context: Context): S
   // Another lease may have got the address since the offer. It is not released, because that might end the other lease.
   const problem = context.objection(offer.address) ?? tooShort(message)
   if (problem !== undefined) return restart(failures, problem, context)
-  return probe({ binding: { ...offer, ...leaseTimes(message, state.sentAt) }, failures, probes: 0 }, context)
+  const binding = { ...offer, ...leaseTimes(message, state.sentAt, context.random.next()) }
+  return probe({ binding, failures, probes: 0 }, context)
 }
 
 /** A DHCPACK must have a lease time, table 3. */

@@ -10,6 +10,7 @@ const MAC = '02:01:02:03:04:05' as Mac
 const REQUEST: Message = {
   type: 'request',
   xid: 0xdeadbeef,
+  secs: 260,
   broadcast: true,
   mac: MAC,
   clientId: 'id',
@@ -31,7 +32,7 @@ function answer(options: Uint8Array, file: Uint8Array = new Uint8Array()): Uint8
 test('a request, byte by byte', () => {
   const bytes = new Uint8Array(300)
   bytes.set(hex`01 01 06 00       # request, Ethernet, 6-byte MAC, no hops
-                deadbeef 0000     # xid, secs
+                deadbeef 0104     # xid, secs
                 8000              # broadcast
                 00000000 00000000 # ciaddr, yiaddr
                 00000000 00000000 # siaddr, giaddr

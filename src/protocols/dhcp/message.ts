@@ -14,6 +14,8 @@ export interface Message {
   readonly type: MessageType
   /** Chosen by the client, and repeated in the answer. */
   readonly xid: number
+  /** Seconds since the client began to acquire or renew. Relays and standby servers may wait for a minimum. */
+  readonly secs?: number
   /** Asks the server to broadcast its answer. */
   readonly broadcast: boolean
   /** chaddr. */
@@ -70,7 +72,7 @@ export function encodeMessage(message: Message): Uint8Array {
     .u16(ETHERNET)
     .u8(0) // hops
     .u32(message.xid)
-    .u16(0) // secs
+    .u16(message.secs ?? 0)
     .u16(message.broadcast ? BROADCAST_FLAG : 0)
     .put(clientAddress ? addressBytes(clientAddress) : NO_ADDRESS)
     .put(yourAddress ? addressBytes(yourAddress) : NO_ADDRESS)
@@ -105,7 +107,7 @@ export function decodeMessage(bytes: Uint8Array): Message {
   if (reader.u16() !== ETHERNET) throw malformed('the hardware is not Ethernet', 1)
   reader.skip(1)
   const xid = reader.u32()
-  reader.skip(2)
+  const secs = reader.u16()
   const broadcast = (reader.u16() & BROADCAST_FLAG) !== 0
   const [clientAddress, yourAddress] = [addressOf(reader.take(4)), addressOf(reader.take(4))]
   reader.skip(8)
@@ -123,6 +125,7 @@ export function decodeMessage(bytes: Uint8Array): Message {
   return {
     type,
     xid,
+    secs,
     broadcast,
     mac,
     clientAddress,

@@ -1,6 +1,6 @@
 /** Extending and releasing a lease: RFC 2131 sections 4.4.5 and 4.4.6. */
 import type { Binding } from '../../core/dhcp/index.ts'
-import { formatAddress, sameAddress } from '../../core/ip/index.ts'
+import { type Address, formatAddress, sameAddress } from '../../core/ip/index.ts'
 import { acknowledges, refusal } from './acquire.ts'
 import {
   ask,
@@ -13,35 +13,69 @@ import {
   type Renewing,
   type Step,
 } from './state.ts'
-import { leaseTimes, renewalRetryMs, SHORTEST_LEASE_SECONDS } from './timing.ts'
+import { leaseTimes, renewalRetryMs, SHORTEST_LEASE_SECONDS, secsSince } from './timing.ts'
 
 /**
  * The server has this long to answer, even if the lease has ended while no speaker ran. It usually grants the address
  * again (section 3.2), and the Service keeps it.
  */
 const LAST_CHANCE_MS = 10_000
+/** A server that knows the lease has answered the request by then. */
+const DISCOVER_AFTER_MS = 500
 
 /**
  * The request is that of INIT-REBOOT (section 4.3.2), without ciaddr. With ciaddr the server would send its answer to
  * the Service's address, and so to whichever node announces that, or to none.
  */
-export function renew(binding: Binding, context: Context, giveUpAt?: number): Step {
+export function renew(binding: Binding, context: Context, startedAt = context.now): Step {
   const { now } = context
   const xid = newXid(context)
-  const end = giveUpAt ?? Math.max(binding.expiresAt, now + LAST_CHANCE_MS)
-  const retryMs = now < binding.expiresAt ? renewalRetryMs(binding, now) : LAST_CHANCE_MS / 4
+  const secs = secsSince(startedAt, now)
+  // After the end another host may have the address, so an offer for it needs the check by ARP of a new lease.
+  const last = binding.rebindAt <= now && now < binding.expiresAt ? 'rebinding' : 'renewal'
+  const timeoutAt = last === 'rebinding' ? now + DISCOVER_AFTER_MS : retryAt(binding, now)
   return [
-    { at: 'renewing', xid, binding, sentAt: now, giveUpAt: end, timeoutAt: Math.min(end, now + retryMs) },
-    [ask('request', xid, { requestedAddress: binding.address }, context)],
+    { at: 'renewing', xid, startedAt, secs, binding, sentAt: now, last, timeoutAt },
+    [ask('request', xid, { secs, requestedAddress: binding.address }, context)],
+  ]
+}
+
+function retryAt(binding: Binding, now: number): number {
+  return now + (now < binding.expiresAt ? renewalRetryMs(binding, now) : LAST_CHANCE_MS / 4)
+}
+
+function retry(state: Renewing, context: Context): Step {
+  const { binding, startedAt, last } = state
+  if (context.now >= Math.max(binding.expiresAt, startedAt + LAST_CHANCE_MS)) return expire(binding)
+  return last === 'rebinding' ? rediscover(state, context) : renew(binding, context, startedAt)
+}
+
+/** A server that has forgotten the lease must ignore the request (section 4.3.2), but may offer the address again. */
+function rediscover(state: Renewing, context: Context): Step {
+  const { xid, binding, startedAt } = state
+  const secs = secsSince(startedAt, context.now)
+  return [
+    { ...state, secs, last: 'discover', timeoutAt: retryAt(binding, context.now) },
+    [ask('discover', xid, { secs, requestedAddress: binding.address }, context)],
+  ]
+}
+
+function select(state: Renewing, server: Address, context: Context): Step {
+  const { xid, secs, binding } = state
+  return [
+    { ...state, sentAt: context.now, last: 'selection', timeoutAt: retryAt(binding, context.now) },
+    [ask('request', xid, { secs, requestedAddress: binding.address, server }, context)],
   ]
 }
 
 export function renewing(state: Renewing, event: Event, context: Context): Step {
-  const { binding, giveUpAt } = state
-  if (event.kind === 'timeout') return context.now < giveUpAt ? renew(binding, context, giveUpAt) : expire(binding)
+  const { binding } = state
+  if (event.kind === 'timeout') return retry(state, context)
   if (event.kind !== 'message' || event.message.server === undefined) return [state, []]
   const { message, source } = event
   const { server } = event.message
+  const offersSame = message.type === 'offer' && message.yourAddress?.value === binding.address.value
+  if (offersSame && state.last === 'discover') return select(state, server, context)
   const isOwnServer = sameAddress(server, binding.server)
   // Every server hears the broadcast, and an authoritative one refuses addresses that it does not know.
   if (message.type === 'nak' && isOwnServer)
@@ -49,7 +83,8 @@ export function renewing(state: Renewing, event: Event, context: Context): Step 
   const mayExtend = isOwnServer || context.now >= binding.rebindAt
   if (!mayExtend || !acknowledges(message, binding) || message.leaseSeconds! < SHORTEST_LEASE_SECONDS)
     return [state, []]
-  const renewed = { address: binding.address, server, serverMac: source, ...leaseTimes(message, state.sentAt) }
+  const times = leaseTimes(message, state.sentAt, context.random.next())
+  const renewed = { address: binding.address, server, serverMac: source, ...times }
   return [{ at: 'bound', binding: renewed, timeoutAt: renewed.renewAt }, [{ kind: 'renewed', binding: renewed }]]
 }
 

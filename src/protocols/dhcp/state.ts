@@ -18,20 +18,29 @@ interface Acquiring extends Timed {
   readonly failures: number
 }
 
+interface Exchange {
+  readonly xid: number
+  /** When its first message was sent. */
+  readonly startedAt: number
+  /** As in its last message. */
+  readonly secs: number
+}
+
 export type Idle = { readonly at: 'idle' }
 /** Waits before the next DHCPDISCOVER. */
 export type Init = Acquiring & { readonly at: 'init' }
-export type Selecting = Acquiring & {
-  readonly at: 'selecting'
-  readonly xid: number
-  /** Earlier discovers in a row that got no answer. */
-  readonly unanswered: number
-  /** Why the last offer was not taken. */
-  readonly refused?: LeaseProblem
-}
+export type Selecting = Acquiring &
+  Exchange & {
+    readonly at: 'selecting'
+    /** Earlier discovers in a row that got no answer. */
+    readonly unanswered: number
+    /** Why the last offer was not taken. */
+    readonly refused?: LeaseProblem
+  }
 export type Requesting = Acquiring & {
   readonly at: 'requesting'
   readonly xid: number
+  readonly secs: number
   readonly offer: Offer
   readonly sentAt: number
   readonly requests: number
@@ -40,13 +49,15 @@ export type Requesting = Acquiring & {
 export type Checking = Acquiring & { readonly at: 'checking'; readonly binding: Binding; readonly probes: number }
 export type Bound = Timed & { readonly at: 'bound'; readonly binding: Binding }
 /** RENEWING and, after T2, REBINDING. */
-export type Renewing = Timed & {
-  readonly at: 'renewing'
-  readonly xid: number
-  readonly binding: Binding
-  readonly sentAt: number
-  readonly giveUpAt: number
-}
+export type Renewing = Timed &
+  Exchange & {
+    readonly at: 'renewing'
+    readonly binding: Binding
+    /** Of the last DHCPREQUEST. */
+    readonly sentAt: number
+    /** The last message. A rebinding is a renewal after T2, and a selection answers an offer. */
+    readonly last: 'renewal' | 'rebinding' | 'discover' | 'selection'
+  }
 
 export type State = Idle | Init | Selecting | Requesting | Checking | Bound | Renewing
 
@@ -58,6 +69,8 @@ export type Event =
   /** Go on with a lease that another node or an earlier process got. */
   | { readonly kind: 'adopt'; readonly binding: Binding }
   | { readonly kind: 'timeout' }
+  /** The last message or probe has left, after waiting for its turn. No timeout is due before that. */
+  | { readonly kind: 'sent'; readonly waitedMs: number }
   | { readonly kind: 'message'; readonly message: Message; readonly source: Mac }
   /** Another host has sent ARP from the address. */
   | { readonly kind: 'claimed'; readonly address: Address; readonly by: Mac }
@@ -88,7 +101,7 @@ export function newXid({ random }: Context): number {
   return Math.floor(random.next() * 2 ** 32)
 }
 
-type Details = Pick<Message, 'requestedAddress' | 'server'>
+type Details = Pick<Message, 'secs' | 'requestedAddress' | 'server'>
 
 /** A message that the server answers. Its answer must be a broadcast: no interface has the address, or even the MAC. */
 export function ask(type: 'discover' | 'request', xid: number, details: Details, { client }: Context): Effect {

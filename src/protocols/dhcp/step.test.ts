@@ -35,6 +35,10 @@ class Client {
     })
   }
 
+  get sent(): Message {
+    return this.effects.find(effect => effect.kind === 'send')!.message
+  }
+
   timeout(): string[] {
     assert.ok(this.state.at !== 'idle')
     this.now = this.state.timeoutAt
@@ -59,7 +63,7 @@ class Client {
   }
 }
 
-test('discover, request, two probes, bound until T1', () => {
+test('discover, request, two probes, bound until T1 less its jitter', () => {
   const client = new Client()
   const effects = [client.step({ kind: 'start' }), client.receive('offer'), client.receive('ack')]
   assert.deepEqual([...effects, client.timeout(), client.timeout()].flat(), [
@@ -69,9 +73,9 @@ test('discover, request, two probes, bound until T1', () => {
     'probe',
     'acquired',
   ])
-  const times = { renewedAt: 0, renewAt: 400_000, rebindAt: 700_000, expiresAt: 800_000 }
+  const times = { renewedAt: 0, renewAt: 380_000, rebindAt: 700_000, expiresAt: 800_000 }
   const binding = { address: OWN, server: SERVER, serverMac: SERVER_MAC, ...times }
-  assert.deepEqual(client.state, { at: 'bound', binding, timeoutAt: 400_000 })
+  assert.deepEqual(client.state, { at: 'bound', binding, timeoutAt: 380_000 })
 })
 
 test('discovers are repeated after 4, 8, 16, 32 and then 64 s, and silence is reported from the second', () => {
@@ -135,15 +139,36 @@ test('an address in use is declined, and the next attempt waits 10 s', () => {
 
 test('a renewal is a broadcast that needs no unicast answer', () => {
   const identity = { clientId: 'id', hostName: 'web', mac: MAC }
-  const message = { type: 'request', xid: XID, broadcast: true, ...identity, requestedAddress: OWN }
+  const message = { type: 'request', xid: XID, secs: 0, broadcast: true, ...identity, requestedAddress: OWN }
   assert.deepEqual(Client.at('renewing').effects, [{ kind: 'send', message }])
 })
 
-test('renewals are repeated at half of the remaining time, until the lease ends', () => {
+test('renewals are repeated at half of the remaining time until the lease ends, from T2 on with a discover', () => {
   const client = Client.at('renewing')
-  const seconds = []
-  while (client.timeout()[0] === 'request') seconds.push(client.now / 1000)
-  assert.deepEqual([seconds, client.now, client.state], [[550, 625, 675, 725, 775], 800_000, IDLE])
+  const seen = []
+  while (client.state.at === 'renewing') seen.push(`${client.timeout()} ${client.now / 1000}`)
+  const rebinding = ['request 700', 'discover 700.5', 'request 750.5', 'discover 751']
+  assert.deepEqual(seen, ['request 540', 'request 620', 'request 670', ...rebinding, 'lost Expired 800'])
+})
+
+test('after that discover only the first offer of the same address is requested', () => {
+  const client = Client.at('renewing')
+  assert.deepEqual(client.receive('offer'), [])
+  while (client.now <= 700_000) client.timeout()
+  assert.deepEqual([client.sent.type, client.sent.requestedAddress, client.sent.secs], ['discover', OWN, 320])
+  assert.deepEqual([client.receive('offer', { yourAddress: OTHER }), client.receive('offer')], [[], ['request']])
+  assert.deepEqual([client.sent.server, client.sent.secs], [SERVER, 320])
+  assert.deepEqual([client.receive('offer', { server: OTHER }), client.receive('ack')], [[], ['renewed']])
+})
+
+test('secs counts from when the first discover left, and the request repeats that of the last', () => {
+  const client = Client.at('selecting')
+  client.step({ kind: 'sent', waitedMs: 30_000 })
+  client.timeout()
+  assert.deepEqual([client.now, client.sent.secs], [34_000, 4])
+  client.now += 3000
+  client.receive('offer')
+  assert.deepEqual([client.sent.type, client.sent.secs], ['request', 4])
 })
 
 test('another server can extend the lease only after T2, and never end it', () => {
@@ -173,6 +198,6 @@ for (const [leaseSeconds, renewSeconds, rebindSeconds, expected] of [
 ] as const)
   test(`a lease of ${leaseSeconds} s with T1 ${renewSeconds} and T2 ${rebindSeconds}`, () => {
     const ack: Message = { type: 'ack', xid: 0, broadcast: true, mac: MAC, leaseSeconds, renewSeconds, rebindSeconds }
-    const { renewAt, rebindAt, expiresAt } = leaseTimes(ack, 999)
+    const { renewAt, rebindAt, expiresAt } = leaseTimes(ack, 999, 0)
     assert.deepEqual([renewAt / 1000, rebindAt / 1000, expiresAt / 1000], expected)
   })

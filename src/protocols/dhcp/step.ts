@@ -7,6 +7,7 @@ import { type Context, type Event, IDLE, type Offer, type State, type Step } fro
 export function step(state: State, event: Event, context: Context): Step {
   if (event.kind === 'start') return discover(0, context)
   if (event.kind === 'adopt') return [{ at: 'bound', binding: event.binding, timeoutAt: event.binding.renewAt }, []]
+  if (event.kind === 'sent') return [postponed(state, event.waitedMs), []]
   if (event.kind === 'release') {
     const held = addressHeld(state)
     return [IDLE, held === undefined ? [] : [release(held, context)]]
@@ -28,6 +29,15 @@ export function step(state: State, event: Event, context: Context): Step {
     case 'renewing':
       return renewing(state, event, context)
   }
+}
+
+/** Servers and hosts have their full time to answer, however long the frame has waited. */
+function postponed(state: State, ms: number): State {
+  if (state.at === 'idle' || state.at === 'bound') return state
+  const next = { ...state, timeoutAt: state.timeoutAt + ms }
+  if ('startedAt' in next && next.secs === 0) next.startedAt += ms
+  if (next.at === 'renewing' && next.last !== 'discover') next.sentAt += ms
+  return next
 }
 
 /** What the server may have on record for this client. */

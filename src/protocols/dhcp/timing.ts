@@ -6,6 +6,13 @@ import type { Message } from './message.ts'
 export const SHORTEST_LEASE_SECONDS = 10
 /** A longer lease, or an infinite one, is renewed as if it were this long. */
 const LONGEST_LEASE_SECONDS = 7 * 86_400
+/** T1 is up to this share earlier, so that leases that began together drift apart: RFC 2131 section 4.4.5. */
+const T1_JITTER = 0.1
+
+/** The field `secs` has 16 bits, and the clock may be set back. */
+export function secsSince(startedAt: number, now: number): number {
+  return Math.max(0, Math.min(0xffff, Math.floor((now - startedAt) / 1000)))
+}
 
 /** 4 s, doubled up to 64 s, plus or minus a second: RFC 2131 section 4.1. `earlier`: attempts so far. */
 export function retransmitMs(earlier: number, random: number): number {
@@ -23,20 +30,25 @@ export function restartMs(failures: number, random: number): number {
  */
 export function renewalRetryMs({ renewedAt, rebindAt, expiresAt }: Binding, now: number): number {
   const least = Math.max(1000, Math.min(60_000, (expiresAt - renewedAt) / 16))
-  const half = ((now < rebindAt ? rebindAt : expiresAt) - now) / 2
-  return Math.min(300_000, Math.max(least, half))
+  const remaining = (now < rebindAt ? rebindAt : expiresAt) - now
+  return Math.min(300_000, remaining, Math.max(least, remaining / 2))
 }
 
 /**
  * The lease counts from when the request was sent, RFC 2131 section 4.4.1. All times are whole seconds, as they are
  * stored. T1 and T2 are the server's if they are in order, or else 0.5 and 0.875 of the lease: section 4.4.5.
  */
-export function leaseTimes(ack: Message, sentAt: number): Omit<Binding, 'address' | 'server' | 'serverMac'> {
+export function leaseTimes(
+  ack: Message,
+  sentAt: number,
+  random: number,
+): Omit<Binding, 'address' | 'server' | 'serverMac'> {
   const lease = Math.min(ack.leaseSeconds ?? 0, LONGEST_LEASE_SECONDS)
   const defaults = { t1: Math.floor(lease / 2), t2: Math.floor(lease * 0.875) }
   const given = { t1: ack.renewSeconds ?? defaults.t1, t2: ack.rebindSeconds ?? defaults.t2 }
   const isInOrder = SHORTEST_LEASE_SECONDS / 2 <= given.t1 && given.t1 < given.t2 && given.t2 < lease
   const { t1, t2 } = isInOrder ? given : defaults
+  const jitter = Math.floor(t1 * T1_JITTER * random)
   const after = (seconds: number) => (Math.floor(sentAt / 1000) + seconds) * 1000
-  return { renewedAt: after(0), renewAt: after(t1), rebindAt: after(t2), expiresAt: after(lease) }
+  return { renewedAt: after(0), renewAt: after(t1 - jitter), rebindAt: after(t2), expiresAt: after(lease) }
 }

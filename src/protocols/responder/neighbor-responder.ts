@@ -8,7 +8,7 @@ import { type ForwardingCheckEnd, TakeoverCoordinator } from '../takeover/index.
 import { COUNTERS, GRATUITOUS, RECEIVED, SENT } from './counters.ts'
 import type { Due } from './gratuitous-schedule.ts'
 import { OpenInterface } from './open-interface.ts'
-import type { NeighborResponderOptions } from './options.ts'
+import type { NeighborResponderOptions, Probe } from './options.ts'
 import { Outbox } from './outbox.ts'
 import { Question } from './question.ts'
 import { ReplyQuota } from './reply-quota.ts'
@@ -23,6 +23,7 @@ export class NeighborResponder<K, L extends Link> {
   readonly #question: Question<K>
   readonly #addresses = new Map<K, AnnouncedOn>()
   readonly #quota = new ReplyQuota()
+  readonly #probes: Probe[] = []
   #interfaces: readonly NetworkInterface[] = []
   #failed = false
   /** At the last call of `setTime`. */
@@ -116,6 +117,11 @@ export class NeighborResponder<K, L extends Link> {
     this.#question.ask(name, key)
   }
 
+  /** Probes leave in order, as the limit of frames allows. */
+  sendProbe(probe: Probe): void {
+    this.#probes.push(probe)
+  }
+
   /** One frame that arrived on the interface. */
   receive(index: number, frame: Uint8Array, length: number): void {
     const on = this.#open.get(index)
@@ -152,6 +158,7 @@ export class NeighborResponder<K, L extends Link> {
     if (this.takeovers.isActive) this.takeovers.act(nowMs, limit)
     this.#question.send()
     for (let count = 0; count < limit; count++) {
+      this.#sendNextProbe()
       const due = this.#outbox.take(nowMs, this.#isAsking)
       if (due === undefined) return
       const on = this.#open.get(due.link)
@@ -171,7 +178,7 @@ export class NeighborResponder<K, L extends Link> {
 
   /** Whether `announce` needs regular calls, because `nextAt` does not know all that may become due. */
   get needsPolling(): boolean {
-    return this.takeovers.isMoving || this.#question.isWaiting
+    return this.takeovers.isMoving || this.#question.isWaiting || this.#probes.length > 0
   }
 
   /** Whether it has questions for other hosts. Gratuitous packets then leave room. */
@@ -299,6 +306,16 @@ export class NeighborResponder<K, L extends Link> {
     for (const [key, address] of addresses) this.#apply(link, on, key, address, nowMs)
     const count = { addresses: addresses.length }
     this.#options.report({ kind: 'suppressionEnded', interface: on.name, node, reason, ...count })
+  }
+
+  #sendNextProbe(): void {
+    const probe = this.#probes[0]
+    if (probe === undefined) return
+    const isOpen = this.#open.has(probe.link)
+    if (isOpen && !this.#outbox.mayProbe(probe.link, this.#nowMs, this.#isAsking)) return
+    this.#probes.shift()
+    this.#trySend(probe.link, probe.frame)
+    probe.done(isOpen)
   }
 
   #trySend(link: number, frame: Uint8Array): void {

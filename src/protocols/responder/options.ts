@@ -32,3 +32,12 @@ export interface NeighborResponderOptions<K, L extends Link> {
   speakers?: Speakers
   random: Random
 }
+
+/** A frame of the DHCP client, which shares the limit of frames. */
+export interface Probe {
+  /** The index of the interface. */
+  readonly link: number
+  readonly frame: Uint8Array
+  /** It is not sent if the interface is not open. */
+  done(isSent: boolean): void
+}

@@ -109,6 +109,13 @@ export class Outbox<K> {
     return true
   }
 
+  /** The same for a probe. Clients wait for first announcements, so those go before it. */
+  mayProbe(link: number, nowMs: number, isTakingOver: boolean): boolean {
+    const { schedule, limit } = this.#port(link)
+    if (schedule.hasFirstAnnouncement || limit.freeAt(isTakingOver ? SPARE : 0) > nowMs) return false
+    return this.mayAsk(link, nowMs)
+  }
+
   /** When the interface may send its next gratuitous packet. */
   #freeAt({ schedule, limit, repetitions, retry }: Port<K>, isTakingOver: boolean): number {
     const allowedAt = this.#options.limitsGratuitous ? limit.freeAt(isTakingOver ? SPARE : 0) : -Infinity

@@ -24,6 +24,7 @@ export type ToWorker =
   | { readonly kind: 'change'; readonly change: TableChange; readonly id?: number }
   | { readonly kind: 'reannounce'; readonly key: Key }
   | { readonly kind: 'ask'; readonly key: Key; readonly interface: string }
+  | { readonly kind: 'probe'; readonly link: number; readonly frame: Uint8Array }
   | { readonly kind: 'release' }
 
 export type FromWorker =
@@ -34,6 +35,8 @@ export type FromWorker =
   | { readonly kind: 'claim'; readonly claim: AddressClaim }
   | Asked
   | Found
+  /** One for each probe, in their order. */
+  | { readonly kind: 'probed'; readonly isSent: boolean }
   /** The shared counters may have changed too. */
   | { readonly kind: 'counted'; readonly ignored: readonly Ignored[] }
   /** Addresses are released to new owners from now on; later, that each was released. */

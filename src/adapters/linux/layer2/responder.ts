@@ -9,6 +9,7 @@ import {
   type AddressClaim,
   type AddressClaims,
   type AnnouncedAddress,
+  type ArpProbes,
   type Clock,
   type Interfaces,
   type Layer2Responder,
@@ -81,7 +82,9 @@ class Deferred {
   })
 }
 
-export class LinuxLayer2Responder implements Layer2Responder, AddressClaims, RequestCounts, Interfaces, Task {
+export class LinuxLayer2Responder
+  implements Layer2Responder, AddressClaims, ArpProbes, RequestCounts, Interfaces, Task
+{
   readonly name = 'layer2 responder'
   readonly #options: LinuxLayer2Options
   readonly #counts: CountCollector
@@ -90,6 +93,8 @@ export class LinuxLayer2Responder implements Layer2Responder, AddressClaims, Req
   readonly #claimListeners = new Listeners<AddressClaim>()
   readonly #foundListeners = new Listeners<Found>()
   readonly #listeners = new Listeners()
+  /** Callers of `sendProbe` that wait for the thread. */
+  readonly #probing: ((isSent: boolean) => void)[] = []
   readonly #thread: SupervisedWorker<FromWorker, ToWorker>
   /** The interfaces that the running thread has reported so far, and the last complete list. */
   #incoming = new InterfaceTable()
@@ -182,6 +187,12 @@ export class LinuxLayer2Responder implements Layer2Responder, AddressClaims, Req
     return [...macs]
   }
 
+  sendProbe(link: number, frame: Uint8Array): Promise<boolean> {
+    if (!this.#thread.isRunning) return Promise.resolve(false)
+    this.#thread.post({ kind: 'probe', link, frame })
+    return new Promise(resolve => this.#probing.push(resolve))
+  }
+
   requestsFor(address: Address): number | undefined {
     const slot = this.#table.slotOf(address)
     return slot === undefined ? undefined : this.#counts.counts[COUNTERS * slot + RECEIVED]
@@ -218,6 +229,7 @@ export class LinuxLayer2Responder implements Layer2Responder, AddressClaims, Req
   #threadDied(): void {
     // A restarted thread does not know what was released.
     for (const promise of [this.#releasing, this.#released]) promise.resolve()
+    for (const resolve of this.#probing.splice(0)) resolve(false)
     this.#collect()
   }
 
@@ -266,6 +278,9 @@ export class LinuxLayer2Responder implements Layer2Responder, AddressClaims, Req
         break
       case 'asked':
         this.#asked.resolve()
+        break
+      case 'probed':
+        this.#probing.shift()?.(message.isSent)
         break
       case 'found':
         this.#foundListeners.notify(message)

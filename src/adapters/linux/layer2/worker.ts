@@ -228,6 +228,8 @@ class ResponderLoop {
       const { key, interface: name } = received.message
       if (isIPv4(key)) this.#arp.ask(name, key)
       else this.#ndp.ask(name, key)
+    } else if (received.message.kind === 'probe') {
+      this.#arp.sendProbe({ ...received.message, done: isSent => this.#post({ kind: 'probed', isSent }) })
     } else if (received.message.kind === 'release') this.#release(now)
     else {
       const { change, id } = received.message

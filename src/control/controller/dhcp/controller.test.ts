@@ -262,8 +262,8 @@ test('a silent server gets few discovers, and all Services have addresses soon a
   setup.server.isUp = false
   for (let index = 0; index < 60; index++) setup.put(`shop/s${index}`)
   await setup.run(5)
-  assert.ok(setup.metrics.series.get('metallb_dhcp_messages_sent_total{type="discover"}')! <= 16 + 5 * 4)
+  assert.ok(setup.metrics.series.get('metallb_dhcp_messages_sent_total{type="discover"}')! <= 1 + 5 * 4)
   setup.server.isUp = true
-  await setup.run(9)
+  await setup.run(60 / 4 + 1)
   assert.equal(setup.server.leases.size, 60)
 })

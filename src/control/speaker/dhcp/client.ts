@@ -14,8 +14,17 @@ import {
 } from '../../../core/dhcp/index.ts'
 import { type Address, formatAddress, sameAddress } from '../../../core/ip/index.ts'
 import type { Clock, Logger, Random } from '../../../ports/index.ts'
-import { type Context, type Effect, type Event, IDLE, type State, step } from '../../../protocols/dhcp/index.ts'
+import {
+  type Context,
+  type Effect,
+  type Event,
+  IDLE,
+  type Message,
+  type State,
+  step,
+} from '../../../protocols/dhcp/index.ts'
 import { Alarm } from '../../shared/alarm.ts'
+import type { Pacer, Transmission } from './pacer.ts'
 import type { Heard, Segment } from './segment.ts'
 
 export interface ClientOptions {
@@ -23,6 +32,7 @@ export interface ClientOptions {
   readonly clock: Clock
   readonly random: Random
   readonly log: Logger
+  readonly pacer: Pacer
   members(): ReadonlySet<string>
   /** Undefined if the node has no such interface that is up. */
   segmentOf(name: string): Segment | undefined
@@ -47,7 +57,9 @@ export class LeaseClient {
   #lost: { readonly binding: Binding; readonly problem: LeaseProblem } | undefined
   /** Why this node's attempts to get a lease fail. */
   #problem: LeaseProblem | undefined
-  #hasReleased = false
+  /** `spare`: it waits, and another node's release does as well. `needed`: it waits, and must follow a renewal. */
+  #release: 'spare' | 'needed' | 'sent' | undefined
+  #isStopped = false
 
   constructor(lease: DhcpLease, options: ClientOptions) {
     this.#options = options
@@ -96,7 +108,7 @@ export class LeaseClient {
     const { node, clock } = this.#options
     const { binding: stored, previous, problem, release } = this.#lease
     const own = this.#ownBinding
-    if (release) return this.#hasReleased && stored !== undefined ? { node } : undefined
+    if (release) return this.#release === 'sent' && stored !== undefined ? { node } : undefined
     if (this.#lost !== undefined) return { node, previous: this.#lost.binding.address, problem: this.#lost.problem }
     if (own !== undefined && own.renewedAt > (stored?.renewedAt ?? 0)) return { node, binding: own }
     if (own !== undefined && problem === undefined && clock.now() >= overdueAt(own))
@@ -141,19 +153,27 @@ export class LeaseClient {
     return true
   }
 
-  /** The object is gone. A lease that was granted in the last moment is given back, since no other node knows of it. */
+  /**
+   * The object is gone. A lease that was granted in the last moment is given back, since no other node knows of it. A
+   * release that waits is still sent.
+   */
   deleted(): void {
+    if (this.#release === undefined) this.#cancel()
     if (this.#lease.binding === undefined) this.#step({ kind: 'release' })
     this.stop()
   }
 
   stop(): void {
-    this.#forget()
+    this.#isStopped = true
     this.#alarm.set(undefined)
   }
 
+  #cancel(): void {
+    this.#options.pacer.cancel(this.#lease.clientId)
+  }
+
   #forget(): void {
-    this.#segment?.cancel(this.#lease.clientId)
+    if (this.#release !== 'needed') this.#cancel()
     this.#state = IDLE
     this.#lost = undefined
     this.#problem = undefined
@@ -174,19 +194,20 @@ export class LeaseClient {
 
   #releaseInTurn(): void {
     const { binding } = this.#lease
-    if (this.#hasReleased || binding === undefined) return
+    if (this.#release !== undefined || binding === undefined) return
     // A renewal that reaches the server after another node's release would begin the lease again.
     const hasRenewed = this.#state.at === 'renewing' || (this.#ownBinding?.renewedAt ?? 0) > binding.renewedAt
     if (this.#segment === undefined || (!hasRenewed && this.#options.clock.now() < this.#turnAt)) return
     this.#step({ kind: 'adopt', binding })
     this.#step({ kind: 'release' })
-    this.#hasReleased = true
+    this.#release = hasRenewed ? 'needed' : 'spare'
     this.#log('dhcpLeaseReleased', binding, 'released the DHCP lease')
   }
 
   get #timeoutAt(): number {
     const state = this.#state
     if (state.at === 'idle' || this.#lease.release || this.#segment === undefined) return Number.POSITIVE_INFINITY
+    if (this.#options.pacer.has(this.#lease.clientId)) return Number.POSITIVE_INFINITY
     const standsBy = state.at === 'bound' && this.#lease.node !== this.#options.node
     return state.timeoutAt + (standsBy ? standbyDelayMs(state.binding, this.#share) : 0)
   }
@@ -206,8 +227,10 @@ export class LeaseClient {
     const segment = this.#segment
     if (segment === undefined) return
     const [state, effects] = step(this.#state, event, this.#context(segment))
+    // A late answer makes a retransmission that still waits needless.
+    if (state.at !== this.#state.at) this.#cancel()
     this.#state = state
-    for (const effect of effects) this.#perform(effect, segment)
+    for (const effect of effects) this.#perform(effect)
   }
 
   #context({ port }: Segment): Context {
@@ -222,13 +245,25 @@ export class LeaseClient {
     }
   }
 
-  #perform(effect: Effect, segment: Segment): void {
+  #enqueue(kind: Transmission['kind'], send: Transmission['send']): void {
+    const { clock, pacer } = this.#options
+    const since = clock.monotonic()
+    const sent = () => {
+      if (this.#isStopped) return
+      if (kind === 'release') this.#release = 'sent'
+      this.#step({ kind: 'sent', waitedMs: clock.monotonic() - since })
+      this.#settle()
+    }
+    pacer.add(this.#lease.clientId, { kind, send, sent })
+  }
+
+  #perform(effect: Effect): void {
     switch (effect.kind) {
       case 'send':
-        segment.send(effect)
+        this.#enqueue(kindOf(effect.message, this.#state), () => this.#segment?.send(effect))
         return
       case 'probe':
-        segment.probe(effect.address)
+        this.#enqueue('probe', () => this.#segment?.probe(effect.address))
         return
       case 'acquired':
         this.#log('dhcpLeaseAcquired', effect.binding, 'got a DHCP lease')
@@ -250,4 +285,10 @@ export class LeaseClient {
     const { name: lease, service } = this.#lease
     this.#options.log[level]({ event, lease, service, ip: formatAddress(address), server: formatAddress(server), msg })
   }
+}
+
+function kindOf({ type, server }: Message, state: State): Transmission['kind'] {
+  if (type === 'release') return 'release'
+  if (server !== undefined) return 'reply'
+  return state.at === 'renewing' ? 'renewal' : 'discover'
 }

@@ -21,6 +21,7 @@ import type {
 } from '../../../ports/index.ts'
 import { WorkQueue } from '../../shared/queue.ts'
 import { type ClientOptions, LeaseClient } from './client.ts'
+import { Pacer } from './pacer.ts'
 import { type Heard, Segment, type SegmentOptions } from './segment.ts'
 
 export interface DhcpClientsOptions extends SegmentOptions {
@@ -64,6 +65,7 @@ export class DhcpClients {
     this.#options = options
     this.#clientOptions = {
       ...options,
+      pacer: new Pacer(clock),
       members: () => membership.members() ?? new Set(nodes.list().map(({ metadata }) => metadata.name)),
       segmentOf: name => this.#segmentOf(name),
       surroundingsOf: lease => this.#surroundingsOf(lease),
@@ -93,6 +95,7 @@ export class DhcpClients {
   async stop(): Promise<void> {
     for (const unsubscribe of this.#subscriptions.splice(0)) unsubscribe()
     for (const client of this.#clients.values()) client.stop()
+    this.#clientOptions.pacer.stop()
     for (const segment of this.#segments.values()) segment.close()
     this.#clients.clear()
     await this.#queue.stop()

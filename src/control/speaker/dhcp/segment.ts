@@ -1,6 +1,7 @@
 /** Sends and receives for all DHCP clients of one interface. Its sockets are open only while answers are expected. */
 import { type Address, BROADCAST, type Mac } from '../../../core/ip/index.ts'
 import {
+  type ArpProbes,
   type Clock,
   type Counter,
   DHCP_CLIENT_METRICS,
@@ -23,6 +24,7 @@ export interface Port {
 
 export interface SegmentOptions {
   readonly openLinks: OpenDhcpLinks
+  readonly probes: ArpProbes
   readonly clock: Clock
   readonly log: Logger
   readonly metrics: Metrics
@@ -37,14 +39,6 @@ const BUSY_MS = 1000
 const SLOW_TICK_MS = 100
 /** A server that pings each address before it offers it answers seconds later. */
 const LISTEN_MS = 20_000
-/** Small routers drop bursts. With one DHCPDISCOVER a tick, a server also rarely offers one address to two clients. */
-const RENEWALS_PER_TICK = 3
-/**
- * dnsmasq reads nothing while it pings an address, for up to 18 s in a row, and its socket overflows. So after this
- * many discovers without an answer only a few a second are sent.
- */
-const MOST_UNANSWERED = 16
-const SLOW_DISCOVER_MS = 250
 /** A flood must not keep the speaker from its other work. */
 const FRAMES_PER_TICK = 256
 
@@ -57,13 +51,10 @@ export class Segment {
   readonly #sent: Counter
   readonly #received: Counter
   readonly #buffer = new Uint8Array(1514)
-  /** By client identifier: a retransmission replaces a message that still waits. */
-  readonly #discovers = new Map<string | undefined, Send>()
-  readonly #renewals = new Map<string | undefined, Send>()
   #links: ReturnType<OpenDhcpLinks> | undefined
   #sentAt = 0
-  #discoveredAt = 0
-  #unanswered = 0
+  #isProbing = false
+  #isClosed = false
   #lastError: string | undefined
 
   constructor(port: Port, options: SegmentOptions, hear: (heard: Heard) => boolean) {
@@ -75,30 +66,29 @@ export class Segment {
     this.#received = options.metrics.counter(DHCP_CLIENT_METRICS.received)
   }
 
-  /** Messages that begin an exchange wait for their turn. Those that name a server follow its answer at once. */
-  send(effect: Send): void {
-    const { type, server, clientId } = effect.message
-    if (server === undefined) (type === 'discover' ? this.#discovers : this.#renewals).set(clientId, effect)
-    else {
-      this.cancel(clientId)
-      this.#sendNow(effect)
-    }
-    this.#wake()
-  }
-
-  /** Drops what the client has yet to send. */
-  cancel(clientId: string | undefined): void {
-    this.#discovers.delete(clientId)
-    this.#renewals.delete(clientId)
+  /** The frame always comes from the node's MAC: switches, hypervisors and access points may drop any other. */
+  send({ message, to }: Send): void {
+    this.#withLinks(({ dhcp }) => {
+      dhcp.send(encodeDhcpFrame(message, this.port.mac, to))
+      this.#sent.inc({ type: message.type })
+    })
   }
 
   /** An ARP probe has no sender address, so it changes no host's cache: RFC 5227 section 2.1.1. */
-  probe(targetIp: Address): void {
-    const { mac } = this.port
+  async probe(targetIp: Address): Promise<void> {
+    const { index, mac } = this.port
     const sender = { senderMac: mac, senderIp: { family: 'ipv4', value: 0n } } as const
     const payload = encodeArp({ operation: REQUEST, ...sender, targetMac: '00:00:00:00:00:00' as Mac, targetIp })
-    this.#transmit('arp', encodeFrame({ destination: BROADCAST, source: mac, etherType: ETHERTYPE_ARP, payload }))
-    this.#wake()
+    const frame = encodeFrame({ destination: BROADCAST, source: mac, etherType: ETHERTYPE_ARP, payload })
+    // The sockets must be open for the answer, however long the probe waits.
+    this.#withLinks(() => {
+      this.#isProbing = true
+    })
+    const isSent = await this.#options.probes.sendProbe(index, frame)
+    this.#isProbing = false
+    this.#withLinks(({ arp }) => {
+      if (!isSent) arp.send(frame)
+    })
   }
 
   /** Passes on what has arrived. */
@@ -107,9 +97,7 @@ export class Segment {
     const { dhcp, arp } = this.#links
     this.#drain(dhcp, frame => {
       const { message, source } = decodeDhcpFrame(frame)
-      if (!this.#hear({ kind: 'message', message, source })) return
-      this.#received.inc({ type: message.type })
-      this.#unanswered = Math.max(0, this.#unanswered - 1)
+      if (this.#hear({ kind: 'message', message, source })) this.#received.inc({ type: message.type })
     })
     this.#drain(arp, frame => {
       const { senderIp, senderMac } = decodeArp(decodeFrame(frame).payload)
@@ -118,6 +106,11 @@ export class Segment {
   }
 
   close(): void {
+    this.#isClosed = true
+    this.#closeLinks()
+  }
+
+  #closeLinks(): void {
     this.#alarm.set(undefined)
     this.#links?.dhcp.close()
     this.#links?.arp.close()
@@ -133,46 +126,24 @@ export class Segment {
   #tick(): void {
     this.read()
     const now = this.#options.clock.monotonic()
-    const mayDiscover = this.#unanswered < MOST_UNANSWERED || now - this.#discoveredAt >= SLOW_DISCOVER_MS
-    if (mayDiscover && this.#discovers.size > 0) {
-      this.#sendSome(this.#discovers, 1)
-      this.#discoveredAt = now
-      this.#unanswered = Math.min(MOST_UNANSWERED, this.#unanswered + 1)
-    }
-    this.#sendSome(this.#renewals, RENEWALS_PER_TICK)
     const quietMs = now - this.#sentAt
-    if (quietMs > LISTEN_MS) this.close()
+    if (quietMs > LISTEN_MS && !this.#isProbing) this.#closeLinks()
     else this.#alarm.set(now + (quietMs > BUSY_MS ? SLOW_TICK_MS : TICK_MS))
   }
 
-  #sendSome(waiting: Map<string | undefined, Send>, most: number): void {
-    let left = most
-    for (const [clientId, effect] of waiting) {
-      if (left-- === 0) return
-      waiting.delete(clientId)
-      this.#sendNow(effect)
-      this.#wake()
-    }
-  }
-
-  /** The frame always comes from the node's MAC: switches, hypervisors and access points may drop any other. */
-  #sendNow({ message, to }: Send): void {
-    if (this.#transmit('dhcp', encodeDhcpFrame(message, this.port.mac, to))) this.#sent.inc({ type: message.type })
-  }
-
-  /** A frame that cannot be sent counts as lost on the way. */
-  #transmit(by: 'dhcp' | 'arp', frame: Uint8Array): boolean {
+  /** Opens the sockets, and listens on them afterwards. A frame that cannot be sent counts as lost on the way. */
+  #withLinks(use: (links: ReturnType<OpenDhcpLinks>) => void): void {
+    if (this.#isClosed) return
+    this.#wake()
     const { openLinks, log } = this.#options
     try {
       this.#links ??= openLinks(this.port.index)
-      this.#links[by].send(frame)
+      use(this.#links)
       this.#lastError = undefined
-      return true
     } catch (error) {
       const { message } = error as Error
       if (message !== this.#lastError) log.warn({ op: 'dhcp', interface: this.port.name, error, msg: 'failed to send' })
       this.#lastError = message
-      return false
     }
   }
 
