@@ -1,0 +1,112 @@
+/** What reaches the responder and the other speakers. */
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { type Mac, parseAddress } from '../../../core/ip/index.ts'
+import { Listeners } from '../../../core/listeners.ts'
+import type { Reason } from '../../../core/reason.ts'
+import { announcing, config } from '../../../testing/announce-setup.ts'
+import { anAdvertisement } from '../../../testing/cluster-state.ts'
+import { anInterface, FakeInterfaces, FakeResponder } from '../../../testing/fake-speaker.ts'
+import type { Takeovers } from '../takeover/index.ts'
+import { type Layer2Options, Layer2Protocol } from './layer2.ts'
+import type { ReturningLinks } from './returning-links.ts'
+
+const IP = '192.168.1.240'
+
+function open(options: Partial<Layer2Options> = {}) {
+  const responder = new FakeResponder()
+  const interfaces = new FakeInterfaces('eth0', 'eth1', 'eth2')
+  const layer2 = new Layer2Protocol({ node: 'node-a', responder, interfaces, ...options })
+  /** Without names, on all interfaces. Returns the responder's table. */
+  const announce = async (service: string, ...names: string[]) => {
+    const interfaces = names.length === 0 ? 'all' : new Set(names)
+    layer2.prepare(config())
+    layer2.setBalancer(service, { pool: 'p', addresses: [{ address: parseAddress(IP)!, interfaces }] })
+    await layer2.commit()
+    return responder.table
+  }
+  return { layer2, responder, interfaces, announce }
+}
+
+test('an address that is left to another speaker leaves the table, and returns afterwards', async () => {
+  const listeners = new Listeners()
+  let reason: Reason | undefined
+  const outage = { reasonAgainst: () => reason, subscribe: (listener: () => void) => listeners.add(listener) }
+  const { responder, settle } = await announcing({ layer2: { outage } })
+  for (reason of [{ code: 'apiServerLost', message: 'node-b answers' }, undefined]) {
+    listeners.notify()
+    await settle()
+    assert.deepEqual(responder.table, reason ? [] : [IP])
+  }
+})
+
+test('a speaker that stops answers until its addresses are taken over', async () => {
+  const { layer2, responder, announce } = open()
+  const { promise: released, resolve } = Promise.withResolvers<void>()
+  Object.assign(responder, { releaseAddresses: async () => ({ released }) })
+  await announce('web')
+  await layer2.releaseAddresses()
+  const stopped = layer2.stop()
+  await new Promise(setImmediate)
+  assert.deepEqual(responder.table, [IP])
+  resolve()
+  await stopped
+  assert.deepEqual([responder.table, layer2.announcedOn('web')], [[], undefined])
+})
+
+test('a paused link is left out also where an advertisement names it', async () => {
+  const paused: ReadonlySet<string> = new Set(['eth0'])
+  const { announce } = open({ returningLinks: { paused } as ReturningLinks })
+  assert.deepEqual(await announce('web', 'eth0', 'eth1'), [`${IP} eth1`])
+})
+
+test('a shared address is answered everywhere if one Service wants that, and quietly only if all do', async () => {
+  const takeovers: Partial<Takeovers> = {
+    previousOwnersOf: service => ['node-b', `node-of-${service}`],
+    previousOwners: () => [],
+    report: () => {},
+  }
+  const { announce } = open({ takeovers: takeovers as Takeovers })
+  assert.deepEqual(await announce('web', 'eth0'), [`${IP} eth0 after node-b,node-of-web`])
+  assert.deepEqual(await announce('dns'), [`${IP} after node-b`])
+  assert.deepEqual(await announce('ntp', 'eth1'), [`${IP} after node-b`])
+})
+
+test('the others learn at once which links work, and the MACs of uplinks but not of Pods', () => {
+  const told: { usable?: readonly string[]; macs?: readonly Mac[] } = {}
+  const { layer2, interfaces } = open({
+    excludes: name => name === 'excluded',
+    membership: { publish: usable => Object.assign(told, { usable }), identify: macs => Object.assign(told, { macs }) },
+  })
+  const link = (name: string, ...ips: string[]) =>
+    anInterface(name, { mac: name as Mac, addresses: ips.map(ip => ({ address: parseAddress(ip)!, length: 24 })) })
+  layer2.prepare(
+    config({ l2Advertisements: [anAdvertisement({ interfaces: ['named', 'blocked', 'down', 'excluded'] })] }),
+  )
+  layer2.subscribe(() => {})
+  interfaces.set(
+    link('named'),
+    link('uplink', '192.0.2.1'),
+    link('pod', 'fe80::1'),
+    link('excluded', '192.0.2.2'),
+    { ...link('blocked'), isSilent: true },
+    { ...link('down'), up: false },
+  )
+  assert.deepEqual(told, { usable: ['named'], macs: ['named', 'uplink', 'blocked'] })
+})
+
+test('listeners learn of Services that are announced already, whose named interfaces change, or that end', async () => {
+  const { layer2, interfaces, announce } = open()
+  const changed: string[] = []
+  await announce('web')
+  await announce('dns', 'eth1')
+  layer2.onChange(service => changed.push(service))
+  const unsubscribe = layer2.subscribe(() => changed.push('all'))
+  assert.deepEqual(changed.splice(0), ['web', 'dns'])
+  for (const _ of [1, 2]) interfaces.set(anInterface('eth0'))
+  assert.deepEqual(changed.splice(0), ['all', 'dns'])
+  unsubscribe()
+  interfaces.set()
+  for (const _ of [1, 2]) layer2.deleteBalancer('web')
+  assert.deepEqual(changed, ['web'])
+})
