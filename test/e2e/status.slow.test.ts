@@ -69,6 +69,31 @@ describe('metallbctl status and get', { skip: whyNoLab() ?? whyNotInstalled(BIRD
     assert.deepEqual([status.code, addresses.code, (await ctl('explain 192.168.10.207', developer)).code], [2, 2, 2])
   })
 
+  test('status fails while one speaker has another memberlist key', async t => {
+    const file = join(lab.dir, 'ml_secret_key/node3/secretkey')
+    const key = readFileSync(file)
+    writeFileSync(file, 'another key')
+    const expected = /The speaker on node3 has another memberlist key.*Several nodes announce the same address/s
+    const { code, stdout } = await waitFor(async () => {
+      const output = await ctl('status')
+      return expected.test(output.stdout) && output
+    }, 'both problems')
+    t.diagnostic(stdout)
+    assert.equal(code, 1)
+    writeFileSync(file, key)
+    assert.equal((await ctl('status --wait --timeout 2m')).code, 0)
+  })
+
+  test('diagnose names the memberlist address that a renumbered node has lost', async () => {
+    const renumber = (from: string, to: string) =>
+      lab.node('node2').exec(['sh', '-c', `ip address delete ${from}/24 dev eth0; ip address add ${to}/24 dev eth0`])
+    await renumber('192.168.10.12', '192.168.10.42')
+    const headline = async () => (await ctl('diagnose service default/web')).stdout.split('\nNext:')[0]!
+    await waitFor(async () => /lost its memberlist address 192\.168\.10\.12/.test(await headline()), 'the cause')
+    await renumber('192.168.10.42', '192.168.10.12')
+    assert.equal((await ctl('status --wait --timeout 2m')).code, 0)
+  })
+
   test('when a node dies, get --watch prints the next owner, and status names the node', async t => {
     const owner = (await lab.owner(WEB))!
     const [program = '', ...args] = command(`get address ${WEB} --watch --no-headers`, lab.kubeconfig)
