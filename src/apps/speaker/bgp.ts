@@ -52,7 +52,7 @@ export function composeBgp(
   const { backend, tasks, daemon, ...composition } = BACKENDS[type as BgpMode](platform, rib, interfaces, former)
   const gateways = new GatewayPeers({ ...platform, node, interfaces, openRoutes: () => new LinuxDefaultRoutes() })
   const testPorts = { streams: linuxStreams, clock, routerWatch: linuxRouterWatch }
-  const bgp = new BgpProtocol({ node, clock, log, rib, backend, membership, gateways, testPorts })
+  const bgp = new BgpProtocol({ node, clock, log, rib, backend, membership, watches: informers, gateways, testPorts })
   const timeoutMs = readDuration(flags, 'bgp-ready-timeout')
   const firstRoutes = new FirstRoutes({ timeoutMs, routes: rib, backend, daemon, clock, log })
   const sources = {

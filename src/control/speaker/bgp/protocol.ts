@@ -10,11 +10,14 @@ import {
 import { type BgpConfig, bgpPeerOf, gatewayOf, hasOwnEndpoint, type Peer } from '../../../core/config/index.ts'
 import type { Prefix } from '../../../core/ip/index.ts'
 import { Listeners } from '../../../core/listeners.ts'
-import type { Clock, Logger, Timer } from '../../../ports/index.ts'
+import type { Reason } from '../../../core/reason.ts'
+import type { Service } from '../../../core/service.ts'
+import type { Clock, Logger, Timer, Watches } from '../../../ports/index.ts'
 import type { NeighborState, RouterTests, SessionView } from '../../../speaker-api/index.ts'
 import type { AnnouncePlanner, AnnounceProtocol } from '../announce/index.ts'
 import type { BgpBackend, Peers, StateOptions } from './backend.ts'
 import type { GatewayPeers } from './gateways.ts'
+import { CATCHING_UP, LocalRouteHold } from './local-route-hold.ts'
 import { goesTo, type Rib } from './rib.ts'
 import { RouteHold, type RouteHoldOptions } from './route-hold.ts'
 import { peerText } from './settings.ts'
@@ -35,6 +38,8 @@ export interface BgpOptions {
   readonly backend: BgpBackend
   /** Without it, routes are never held back (`RouteHold`). */
   readonly membership?: RouteHoldOptions['membership']
+  /** Without them, routes do not wait for missed changes (`LocalRouteHold`). */
+  readonly watches?: Watches
   /** Without it, BGPPeers with `metallb.io/peer-from` have no sessions. */
   readonly gateways?: GatewayPeers
   /** Without them, the routers of a routing daemon are not tested. */
@@ -47,6 +52,7 @@ export class BgpProtocol implements AnnounceProtocol {
   readonly #rib: Rib
   readonly #backend: BgpBackend
   readonly #hold: RouteHold | undefined
+  readonly #localHold: LocalRouteHold | undefined
   readonly #peerListeners = new Listeners()
   readonly #listeners = new Listeners<string>()
   #config: ConfiguredPeers | undefined
@@ -58,8 +64,11 @@ export class BgpProtocol implements AnnounceProtocol {
     this.#options = options
     this.#rib = options.rib
     this.#backend = options.backend
-    const { node, membership, clock } = options
-    this.#hold = membership && new RouteHold({ node, membership, hasSession: () => this.#upPeers().length > 0, clock })
+    const { node, membership, watches, clock } = options
+    const hasSession = () => this.#upPeers().length > 0
+    const hasLostRouters = () => this.#peers.length > 0 && !hasSession()
+    this.#hold = membership && new RouteHold({ node, membership, hasSession, clock })
+    this.#localHold = membership && watches && new LocalRouteHold({ membership, watches, hasLostRouters, clock })
     this.#backend.subscribe(() => {
       for (const service of this.#rib.services()) this.#notify(service)
     })
@@ -72,15 +81,18 @@ export class BgpProtocol implements AnnounceProtocol {
       shouldAnnounce: admitted => {
         const decision = decideBgp(admitted, node, state)
         if (!decision.announces) return decision
-        if (this.#hold?.isHolding) {
-          const reason = notForwarding(node)
-          return { code: reason.code, reasons: () => [reason], cause: () => reason.code }
-        }
+        const reason = this.#whyHeld(admitted.service)
+        if (reason !== undefined) return { code: reason.code, reasons: () => [reason], cause: () => reason.code }
         const { routes, warnings } = decision
         const addresses = admitted.addresses.map(address => ({ address, interfaces: 'all' as const }))
         return { pool: admitted.pool.name, addresses, routes, warnings }
       },
     }
+  }
+
+  #whyHeld({ localTrafficPolicy }: Service): Reason | undefined {
+    if (this.#hold?.isHolding) return notForwarding(this.#options.node)
+    return localTrafficPolicy && this.#localHold?.isHolding ? CATCHING_UP : undefined
   }
 
   setBalancer(service: string, { routes = [] }: Announcement): void {
@@ -111,7 +123,10 @@ export class BgpProtocol implements AnnounceProtocol {
   }
 
   subscribe(listener: () => void): () => void {
-    return this.#hold?.subscribe(listener) ?? (() => {})
+    const subscriptions = [this.#hold, this.#localHold].map(hold => hold?.subscribe(listener))
+    return () => {
+      for (const unsubscribe of subscriptions) unsubscribe?.()
+    }
   }
 
   /** The BGPPeers with a session. frr-k8s may have one that it does not report. */
