@@ -285,5 +285,5 @@ test("a user who may not send in another host's name still gets the other test p
   const { probes } = await gatherAbout(live, 'default/web', 'never', { client: '198.51.100.7' })
   const [refused = '', repeated] = asked('speaker-n2').filter(path => path.includes('via='))
   assert.equal(repeated, refused.split('&as=')[0])
-  assert.ok(probes?.attempts.some(({ from }) => from === 'n2'))
+  assert.ok(probes?.attempts?.some(({ from }) => from === 'n2'))
 })

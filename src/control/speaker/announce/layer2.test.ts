@@ -4,8 +4,10 @@ import { test } from 'node:test'
 import { type Mac, parseAddress } from '../../../core/ip/index.ts'
 import { Listeners } from '../../../core/listeners.ts'
 import type { Reason } from '../../../core/reason.ts'
+import { sleep } from '../../../ports/index.ts'
 import { announcing, config } from '../../../testing/announce-setup.ts'
 import { anAdvertisement } from '../../../testing/cluster-state.ts'
+import { FakeClock } from '../../../testing/fake-clock.ts'
 import { anInterface, FakeInterfaces, FakeResponder } from '../../../testing/fake-speaker.ts'
 import type { Takeovers } from '../takeover/index.ts'
 import { type Layer2Options, Layer2Protocol } from './layer2.ts'
@@ -42,14 +44,14 @@ test('an address that is left to another speaker leaves the table, and returns a
 
 test('a speaker that stops answers until its addresses are taken over', async () => {
   const { layer2, responder, announce } = open()
-  const { promise: released, resolve } = Promise.withResolvers<void>()
-  Object.assign(responder, { releaseAddresses: async () => ({ released }) })
+  const clock = new FakeClock()
+  Object.assign(responder, { releaseAddresses: async () => ({ released: sleep(clock, 2) }) })
   await announce('web')
   await layer2.releaseAddresses()
   const stopped = layer2.stop()
-  await new Promise(setImmediate)
+  await clock.advanceAsync(1)
   assert.deepEqual(responder.table, [IP])
-  resolve()
+  clock.advance(1)
   await stopped
   assert.deepEqual([responder.table, layer2.announcedOn('web')], [[], undefined])
 })

@@ -2,7 +2,9 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { endpointSlices, services } from '../../../api/index.ts'
+import { sleep } from '../../../ports/index.ts'
 import { announcing, bench, config, service, slice } from '../../../testing/announce-setup.ts'
+import { FakeClock } from '../../../testing/fake-clock.ts'
 import { FakeKube } from '../../../testing/fake-kube.ts'
 
 const FORWARDING = { whenChecked: async () => {}, checkService: () => {}, problem: undefined }
@@ -48,13 +50,13 @@ const PREREQUISITES = {
 }
 for (const [name, optionsWith] of Object.entries(PREREQUISITES))
   test(`a speaker waits for ${name} before it announces, counts, or is ready`, async () => {
-    const { promise, resolve } = Promise.withResolvers<void>()
-    const { speaker, responder, membership, settle } = await bench(optionsWith(() => promise))
+    const clock = new FakeClock()
+    const { speaker, responder, membership, settle } = await bench(optionsWith(() => sleep(clock, 1)))
     const state = () => [responder.table.length, membership.activated, speaker.ready() === true]
     speaker.setConfig(config())
     await settle()
     assert.deepEqual(state(), [0, false, false])
-    resolve()
+    clock.advance(1)
     await settle()
     await speaker.whenLoaded()
     assert.deepEqual(state(), [1, true, true])

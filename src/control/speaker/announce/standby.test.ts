@@ -26,7 +26,7 @@ function watchOrphan({ responder }: Bench): () => boolean {
   return () => wasAnnounced
 }
 
-for (const [name, change] of Object.entries({ ...CHANGES, 'nothing else changes': () => {} }))
+for (const [name, change] of Object.entries({ ...CHANGES, 'nothing else changes': (_: Bench) => {} }))
   test(`the owner dies while ${name}: ${name in CHANGES ? 'no' : 'a'} takeover`, async () => {
     const setup = await standingBy(NODES)
     const wasAnnounced = watchOrphan(setup)
