@@ -83,16 +83,23 @@ export class Injector {
   async #changeNode(node: NodePlan, before: ActiveFaults, after: ActiveFaults): Promise<void> {
     const testbed = this.#testbed
     const { name } = node
-    const switches: [isOn: (faults: ActiveFaults) => boolean, set: (isOn: boolean) => unknown][] = [
-      [faults => faults.hasPower(name), isOn => this.#setPower(node, isOn)],
-      [faults => faults.reachesApi(name, testbed.apiNode), isOn => testbed.setApiAccess(node, isOn)],
-      [faults => faults.hasLink(name), isOn => ip(testbed.plan.switch, [`link set ${name} ${isOn ? 'up' : 'down'}`])],
-      [faults => faults.runsKubeProxy(name), isOn => testbed.setKubeProxy(node, isOn)],
-      [faults => faults.hasPower(name), isOn => isOn || must([...inside(node.netns), 'nft', DELETE_RULES])],
-      [faults => faults.hit(name, 'health-port-opens'), isOn => testbed.setHealthPort!(node, isOn)],
-      [faults => faults.hit(name, 'speaker-frozen'), isOn => signalSpeaker(node, isOn ? 'SIGSTOP' : 'SIGCONT')],
-    ]
-    for (const [isOn, set] of switches) if (isOn(before) !== isOn(after)) await set(isOn(after))
+    const follow = (isOn: (faults: ActiveFaults) => boolean) => (set: (isOn: boolean) => unknown) =>
+      isOn(before) === isOn(after) ? undefined : set(isOn(after))
+    const power = follow(faults => faults.hasPower(name))
+    const link = follow(faults => faults.hasLink(name))
+    const api = follow(faults => faults.reachesApi(name, testbed.apiNode))
+    const kubeProxy = follow(faults => faults.runsKubeProxy(name))
+    const healthPort = follow(faults => faults.hit(name, 'health-port-opens'))
+    const frozen = follow(faults => faults.hit(name, 'speaker-frozen'))
+    await power(isOn => this.#setPower(node, isOn))
+    await Promise.all([
+      api(isOn => testbed.setApiAccess(node, isOn)),
+      link(isOn => ip(testbed.plan.switch, [`link set ${name} ${isOn ? 'up' : 'down'}`])),
+    ])
+    await kubeProxy(isOn => testbed.setKubeProxy(node, isOn))
+    await power(isOn => isOn || must([...inside(node.netns), 'nft', DELETE_RULES]))
+    await healthPort(isOn => testbed.setHealthPort!(node, isOn))
+    frozen(isOn => signalSpeaker(node, isOn ? 'SIGSTOP' : 'SIGCONT'))
   }
 
   async #setPower(node: NodePlan, isOn: boolean): Promise<void> {

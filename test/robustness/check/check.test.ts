@@ -130,9 +130,13 @@ guarantee('no-takeover', (breaks, holds) => {
   holds('the owner is frozen', [during(10, 121, 'speaker-frozen', [first]), announced(11, second)])
   holds('the preferred node returns', [during(1, 20, 'link-down', [first]), announced(2, second), announced(21, first)])
   breaks('a node takes all when its health port opens', [
-    during(10, 20, 'health-port-opens', [third]),
-    announced(11, third),
+    during(60, 70, 'health-port-opens', [third]),
+    announced(61, third),
   ])
+  holds('the owner had only just started', [during(10, 20, 'health-port-opens', [third]), announced(11, third)])
+  const moved = [during(1, 30, 'link-down', [first]), announced(2, second), endpoints(9, second)]
+  for (const protocol of ['layer2', 'bgp'] as const)
+    breaks(`a node returns without its endpoint: ${protocol}`, [...moved, announced(31, first, second)], { protocol, policy: 'Local' })
   holds('heartbeats have stalled', [gratuitous(10, second), stall(10.2, 600)])
   breaks('only a main thread has stalled', [gratuitous(10, second), stall(10.2, 600, false)])
 })

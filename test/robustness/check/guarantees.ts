@@ -4,7 +4,7 @@ import { type FaultKind, POWER_OFF } from '../faults.ts'
 import type { Header, WatchedService } from '../history.ts'
 import { NODES } from '../scenario.ts'
 import { boundMs } from './bounds.ts'
-import { canServe, hasRules, isHealthy, isOutdated, isResponsive } from './health.ts'
+import { canServe, hasRules, isHealthy, isOutdated, isResponsive, passesCheck } from './health.ts'
 import { type Moment, throughout } from './moments.ts'
 
 /**
@@ -102,7 +102,7 @@ function settledAnnouncers(run: Run, { service, address }: Subject): Record<stri
   const beforeMs = service.protocol === 'bgp' ? boundMs('served') : settleMs(run)
   return byNode(node => {
     const isFit = (moment: Moment) =>
-      !moment.areHeartbeatsLate && canServe(node, service, moment, run) && moment.faults.runsKubeProxy(node)
+      !moment.areHeartbeatsLate && canServe(node, service, moment, run) && passesCheck(node, moment)
     let holds = false
     return throughout(moments, [beforeMs, LAG_MS], isFit).map((isSettled, i) => {
       const moment = moments[i]!
@@ -117,24 +117,30 @@ function settledAnnouncers(run: Run, { service, address }: Subject): Record<stri
 
 function noTakeover(run: Run, subject: Subject): Judge {
   const { service, address } = subject
+  const { moments } = run
   const owns = settledAnnouncers(run, subject)
   // Without link a node knows that it is cut off. Behind a partition, or frozen, it needs time to find the owner again.
   const knows = (node: string, owner: string, moment: Moment) =>
     !moment.faults.hasLink(node) ||
     (moment.faults.reach(node, owner) && isResponsive(node, moment) && !isOutdated(node, service, moment))
   const knowsOwner = byNode(node =>
-    byNode(owner => throughout(run.moments, [boundMs('settled'), LAG_MS], moment => knows(node, owner, moment))),
+    byNode(owner => throughout(moments, [boundMs('settled'), LAG_MS], moment => knows(node, owner, moment))),
+  )
+  const lacksEndpoint = byNode(node =>
+    throughout(moments, [boundMs('settled'), LAG_MS], ({ endpoints }) => !endpoints[service.name]?.includes(node)),
   )
   return (moment, i) => {
-    const { event, faults } = moment
+    const { event } = moment
     const owner = NODES.find(node => owns[node]![i])
-    if (owner === undefined || run.options.balancedPlacement) return undefined
+    if (owner === undefined) return undefined
     const claims = (node: string) =>
-      (faults.hasLink(node) && announces(node, address, moment)) ||
+      (announces(node, address, moment) && !announces(node, address, moments[i - 1]!)) ||
       (event?.kind === 'gratuitous' && event.address === address && event.node === node)
-    return NODES.filter(
-      node => isPreferred(owner, node, service, run) && claims(node) && knowsOwner[node]![owner]![i],
-    ).map(node => `${node} claims it, although the election prefers its healthy owner ${owner}`)
+    return NODES.filter(node => claims(node) && knowsOwner[node]![owner]![i]).flatMap(node => {
+      if (service.policy === 'Local' && lacksEndpoint[node]![i]) return `${node} claims it without a local endpoint`
+      const isWorse = !run.options.balancedPlacement && isPreferred(owner, node, service, run)
+      return problemIf(isWorse, `${node} claims it, although the election prefers its healthy owner ${owner}`)
+    })
   }
 }
 
@@ -169,7 +175,7 @@ const HARMLESS: readonly FaultKind[] = [
 function undisturbed(run: Run, { service, address }: Subject): Judge {
   const isCalm = throughout(run.moments, [boundMs('served') + settleMs(run), LAG_MS], moment => {
     const { event, faults, nodes, isStalled } = moment
-    const isFit = (node: string) => isHealthy(node, moment) && !nodes[node]!.proxyView.missed.includes(service.name)
+    const isFit = (node: string) => isHealthy(node, moment) && passesCheck(node, moment) && !nodes[node]!.proxyView.missed.includes(service.name)
     const isRebalanced = run.options.balancedPlacement && faults.has('service-burst')
     if (isStalled || isRebalanced || event?.kind === 'endpoints' || !NODES.every(isFit)) return false
     return (
@@ -218,7 +224,7 @@ export function judgesOf(run: Run): Record<string, { address?: string; judge: Ju
     'stable-address': [{ judge: stableAddress(run) }],
     'one-owner': each(layer2, oneOwner),
     served: each(all, served),
-    'no-takeover': each(layer2, noTakeover),
+    'no-takeover': each(all, noTakeover),
     'no-withdrawal': each(all, noWithdrawal),
     undisturbed: each(all, undisturbed),
     'no-crash': [{ judge: noCrash(run) }],

@@ -25,6 +25,12 @@ export function isHealthy(node: string, moment: Moment): boolean {
   return isConnected && hasSpeaker(node, moment) && hasRules(node, moment)
 }
 
+/** The check of kube-proxy has no reason to prefer another node. */
+export function passesCheck(node: string, { faults, nodes, clockMs }: Moment): boolean {
+  const { portlessAt, portSeenUntil } = nodes[node]!
+  return faults.runsKubeProxy(node) && (clockMs >= portlessAt || clockMs >= portSeenUntil)
+}
+
 export function canServe(node: string, service: WatchedService, moment: Moment, { options }: Header): boolean {
   const { faults, endpoints } = moment
   const isUsable = (other: string) => (service.policy === 'Local' ? other === node : faults.reach(node, other))

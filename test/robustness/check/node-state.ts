@@ -20,6 +20,10 @@ export interface NodeState {
   readonly proxyView: View
   /** From when kube-proxy's rules are back after a reboot. */
   readonly rulesAt: number
+  /** When the speaker has served long enough in a cluster without health ports. */
+  readonly portlessAt: number
+  /** Until when it may count that some node has opened its health port. */
+  readonly portSeenUntil: number
 }
 
 interface View {
@@ -47,6 +51,8 @@ export const AT_START: NodeState = {
   speakerView: CURRENT,
   proxyView: CURRENT,
   rulesAt: 0,
+  portlessAt: boundMs('portless'),
+  portSeenUntil: 0,
 }
 
 export function nextNodeState(node: string, step: Step, header: Header): NodeState {
@@ -63,12 +69,15 @@ export function nextNodeState(node: string, step: Step, header: Header): NodeSta
   // In a cluster a speaker reaches the API server through kube-proxy's rules.
   const lacksRules = header.apiNode !== undefined && clockMs < state.rulesAt
   const cannotStart = isStuck || lacksRules || (isInvalid && !state.isReplacedWrongly)
+  const expectsPort = clockMs < state.startedAt || faults.hit(node, 'health-port-opens')
   return {
     ...state,
     isUnconfigured: state.isUnconfigured && isInvalid,
     startedAt: endOf('starting', state.startedAt, state.speaker !== 'started', cannotStart),
     renumberedUntil: endOf('renumbered', state.renumberedUntil, faults.hit(node, 'node-renumbered'), isStuck),
     rulesAt: endOf('starting', state.rulesAt, !faults.hasPower(node), isProxyStuck),
+    portlessAt: endOf('portless', state.portlessAt, expectsPort, clockMs < state.portSeenUntil),
+    portSeenUntil: endOf('portless', state.portSeenUntil, faults.has('health-port-opens'), false),
     // A speaker sees its link return, and must catch up before it announces.
     speakerView: nextView(state.speakerView, clockMs, { isCutOff: !hasApi, isSilent: faults.hasLink(node), changed }),
     proxyView: nextView(state.proxyView, clockMs, { isCutOff: isProxyStuck, isSilent: true, changed }),
