@@ -42,8 +42,9 @@ export async function runExperiment({ command, folder, options, schedule, startT
   // A Pod that has crashed several times waits for minutes, which is kubelet's decision.
   await until(() => testbed.plan.nodes.every(runsSpeaker), 'a speaker to run on each node')
   await until(() => testbed.isRolledOut(), 'the rollout to end').catch(() => {}) // the status says why it did not
-  // What the last fault has left behind needs this time to exceed its bound.
-  const [status] = await Promise.all([waitForStatus(testbed), sleep(boundMs('served') + 2000)])
+  // What the last faults have left behind needs this time to exceed its bound.
+  const exemptMs = schedule.slice(-3).some(({ kind }) => kind === 'node-renumbered') ? boundMs('renumbered') : 0
+  const [status] = await Promise.all([waitForStatus(testbed), sleep(exemptMs + boundMs('served') + 2000)])
   record({ kind: 'status', ...status })
   record({ kind: 'end' })
 }
