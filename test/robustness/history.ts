@@ -35,8 +35,8 @@ export type Observation =
   | { readonly kind: 'deleted'; readonly service: string }
   /** The nodes that have a ready endpoint of each family. */
   | { readonly kind: 'endpoints'; readonly service: string; readonly nodes: readonly string[] }
-  /** A speaker's thread or the client has waited for a processor, until now. */
-  | { readonly kind: 'stall'; readonly ms: number; readonly delaysHeartbeats: boolean }
+  /** A thread of the node's speaker, or else the client, has waited for a processor, until now. */
+  | { readonly kind: 'stall'; readonly node?: string; readonly ms: number; readonly delaysHeartbeats: boolean }
   | { readonly kind: 'status'; readonly isClean: boolean; readonly output: string }
   | { readonly kind: 'end' }
 

@@ -65,10 +65,10 @@ function guarantee(name: string, cases: (breaks: Case, holds: Case) => void): vo
   describe(name, () => cases(expecting(true), expecting(false)))
 }
 
-test('a history without faults breaks nothing, and every guarantee applies to most of it', () => {
+test('a history without faults breaks nothing, and each guarantee of layer 2 applies to most of it', () => {
   const { violations, coverage } = check(historyOf([]))
   assert.deepEqual(violations, [])
-  for (const { guarantee, share } of coverage) assert.ok(share > 0.8, guarantee)
+  for (const { guarantee, share } of coverage) assert.ok(share > 0.8 || guarantee === 'safe-rollout', guarantee)
 })
 
 guarantee('stable-address', (breaks, holds) => {
@@ -108,6 +108,7 @@ guarantee('served', (breaks, holds) => {
   breaks('nobody takes over without the API server', [during(5, 50, 'api-unreachable', NODES), cut, gap])
   holds('no other node has a local endpoint', [endpoints(1, first), cut, gap], { policy: 'Local' })
   holds('no majority is left', [during(9, 41, 'link-down', [second]), cut, gap], { requireMajority: true })
+  breaks('one healthy node sends no route', [announced(1, first, second)], { protocol: 'bgp' })
   const edge = { protocol: 'bgp', bgpNodes: [first] } as const
   const stopped = during(5, 50, 'kube-proxy-stopped', [first])
   holds('the only node with a peer is cut off', [cut, gap], edge)
@@ -136,8 +137,15 @@ guarantee('no-takeover', (breaks, holds) => {
   holds('the owner had only just started', [during(10, 20, 'health-port-opens', [third]), announced(11, third)])
   const moved = [during(1, 30, 'link-down', [first]), announced(2, second), endpoints(9, second)]
   for (const protocol of ['layer2', 'bgp'] as const)
-    breaks(`a node returns without its endpoint: ${protocol}`, [...moved, announced(31, first, second)], { protocol, policy: 'Local' })
+    breaks(`a node returns without its endpoint: ${protocol}`, [...moved, announced(31, first, second)], {
+      protocol,
+      policy: 'Local',
+    })
   holds('heartbeats have stalled', [gratuitous(10, second), stall(10.2, 600)])
+  breaks('those of a third node have', [
+    gratuitous(10, second),
+    at(10.2, { kind: 'stall', node: third, ms: 600, delaysHeartbeats: true }),
+  ])
   breaks('only a main thread has stalled', [gratuitous(10, second), stall(10.2, 600, false)])
 })
 
@@ -154,6 +162,19 @@ guarantee('undisturbed', (breaks, holds) => {
   breaks('a connection breaks without the controller', [during(35, 45, 'controller-killed'), reset])
   breaks('one new connection fails', [connects(40, false), connects(40.4, true)])
   holds('a connection breaks with a link', [during(35, 45, 'link-down', [third]), reset])
+})
+
+guarantee('safe-rollout', (breaks, holds) => {
+  const begun = [
+    during(20, 60, 'peer-secret-missing'),
+    announced(1, ...NODES),
+    replaced(30, first),
+    announced(30, second, third),
+  ]
+  const bgp = { protocol: 'bgp' } as const
+  holds('it stops at a speaker without routes', begun, bgp)
+  breaks('it goes on', [...begun, replaced(35, second), announced(35, third)], bgp)
+  holds('it goes on when the routes are back', [...begun, replaced(35, second), announced(35, first, third)], bgp)
 })
 
 guarantee('no-crash', (breaks, holds) => {

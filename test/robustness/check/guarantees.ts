@@ -88,7 +88,11 @@ function served(run: Run, { service, address }: Subject): Judge {
       hasRules(node, moment) ? nodes[node]!.proxyView.missed.includes(service.name) : !showsHealth
     const isKubeProxyWrong = announcers[address]?.some(hasWrongRules) ?? false
     const although = `although ${able.join(', ')} can serve it`
+    const owesRoute = (node: string) =>
+      service.protocol === 'bgp' && passesCheck(node, moment) && nodes[node]!.proxyView.missed.length === 0
+    const withoutRoute = able.filter(node => owesRoute(node) && !announces(node, address, moment))
     return [
+      ...withoutRoute.map(node => `the router has no route by healthy ${node}`),
       ...problemIf(!announcers[address]?.length, `no node announces it, ${although}`),
       ...problemIf(!connects[address] && !isKubeProxyWrong, `no connection succeeds, ${although}`),
     ]
@@ -102,7 +106,7 @@ function settledAnnouncers(run: Run, { service, address }: Subject): Record<stri
   const beforeMs = service.protocol === 'bgp' ? boundMs('served') : settleMs(run)
   return byNode(node => {
     const isFit = (moment: Moment) =>
-      !moment.areHeartbeatsLate && canServe(node, service, moment, run) && passesCheck(node, moment)
+      !moment.lateNodes.includes(node) && canServe(node, service, moment, run) && passesCheck(node, moment)
     let holds = false
     return throughout(moments, [beforeMs, LAG_MS], isFit).map((isSettled, i) => {
       const moment = moments[i]!
@@ -175,7 +179,8 @@ const HARMLESS: readonly FaultKind[] = [
 function undisturbed(run: Run, { service, address }: Subject): Judge {
   const isCalm = throughout(run.moments, [boundMs('served') + settleMs(run), LAG_MS], moment => {
     const { event, faults, nodes, isStalled } = moment
-    const isFit = (node: string) => isHealthy(node, moment) && passesCheck(node, moment) && !nodes[node]!.proxyView.missed.includes(service.name)
+    const isFit = (node: string) =>
+      isHealthy(node, moment) && passesCheck(node, moment) && !nodes[node]!.proxyView.missed.includes(service.name)
     const isRebalanced = run.options.balancedPlacement && faults.has('service-burst')
     if (isStalled || isRebalanced || event?.kind === 'endpoints' || !NODES.every(isFit)) return false
     return (
@@ -189,6 +194,22 @@ function undisturbed(run: Run, { service, address }: Subject): Judge {
       ...problemIf(!connects[address], 'a new connection failed'),
       ...problemIf(event?.kind === 'reset' && event.address === address, 'an open connection broke'),
     ]
+  }
+}
+
+function safeRollout({ moments, options }: Run, { address }: Subject): Judge {
+  // These keep a new speaker from its routes, or replace one out of turn.
+  const hindering: FaultKind[] = ['api-unreachable', 'health-port-opens', 'memberlist-secret-deleted']
+  const isAllowed = (kind: FaultKind) => kind === 'rollout' || (HARMLESS.includes(kind) && !hindering.includes(kind))
+  const applies = throughout(
+    moments,
+    [boundMs('served'), LAG_MS],
+    moment => moment.faults.all.every(({ kind }) => isAllowed(kind)) && NODES.every(node => passesCheck(node, moment)),
+  )
+  return (moment, i) => {
+    if (!applies[i]) return undefined
+    const lost = options.bgpNodes.filter(node => moment.nodes[node]!.isFromRollout && !announces(node, address, moment))
+    return problemIf(lost.length > 1, 'a rollout has taken the routes of several nodes')
   }
 }
 
@@ -218,6 +239,7 @@ function byNode<T>(make: (node: string) => T): Record<string, T> {
 export function judgesOf(run: Run): Record<string, { address?: string; judge: Judge }[]> {
   const all = run.services.flatMap(service => service.addresses.map(address => ({ service, address })))
   const layer2 = all.filter(({ service }) => service.protocol === 'layer2')
+  const routedByAll = all.filter(({ service }) => service.protocol === 'bgp' && service.policy === 'Cluster')
   const each = (subjects: readonly Subject[], make: (run: Run, subject: Subject) => Judge) =>
     subjects.map(subject => ({ address: subject.address, judge: make(run, subject) }))
   return {
@@ -227,6 +249,7 @@ export function judgesOf(run: Run): Record<string, { address?: string; judge: Ju
     'no-takeover': each(all, noTakeover),
     'no-withdrawal': each(all, noWithdrawal),
     undisturbed: each(all, undisturbed),
+    'safe-rollout': each(routedByAll, safeRollout),
     'no-crash': [{ judge: noCrash(run) }],
   }
 }

@@ -13,7 +13,8 @@ export interface Moment {
   /** A clock that stands still during stalls. Bounds are measured with it. */
   readonly clockMs: number
   readonly isStalled: boolean
-  readonly areHeartbeatsLate: boolean
+  /** The nodes whose heartbeats a stall may delay. */
+  readonly lateNodes: readonly string[]
   readonly event?: Event
   readonly faults: ActiveFaults
   readonly nodes: ByName<NodeState>
@@ -32,7 +33,7 @@ export function momentsOf(history: History): Moment[] {
     at: history.events[0]!.at,
     clockMs: 0,
     isStalled: false,
-    areHeartbeatsLate: false,
+    lateNodes: [],
     faults: new ActiveFaults(),
     nodes: Object.fromEntries(NODES.map(node => [node, AT_START])),
     announcers: {},
@@ -43,9 +44,9 @@ export function momentsOf(history: History): Moment[] {
   const advance = (at: number, event?: Event) => {
     const current = stalls.filter(stall => at > stall.at - stall.ms && at <= stall.at)
     const isStalled = current.length > 0
-    const areHeartbeatsLate = current.some(({ delaysHeartbeats }) => delaysHeartbeats)
+    const lateNodes = current.flatMap(({ delaysHeartbeats, node }) => (delaysHeartbeats ? (node ?? NODES) : []))
     const clockMs = last.clockMs + (isStalled ? 0 : at - last.at)
-    const next = { ...last, at, clockMs, isStalled, areHeartbeatsLate, event, ...changesBy(event, last) }
+    const next = { ...last, at, clockMs, isStalled, lateNodes, event, ...changesBy(event, last) }
     last = { ...next, nodes: Object.fromEntries(NODES.map(node => [node, nextNodeState(node, next, history)])) }
     moments.push(last)
   }

@@ -89,7 +89,7 @@ function describe(event: Event): string {
     case 'endpoints':
       return `${event.service} has endpoints on [${event.nodes}]`
     case 'stall':
-      return `stall of ${event.ms} ms${event.delaysHeartbeats ? ', of heartbeats too' : ''}`
+      return `${event.node ?? 'client'}: stall of ${event.ms} ms${event.delaysHeartbeats ? ', of heartbeats too' : ''}`
     case 'status':
       return `status is ${event.isClean ? 'clean' : 'not clean'}`
     case 'end':

@@ -37,7 +37,7 @@ export function runsSpeaker(node: NodePlan): boolean {
 }
 
 export function watchSpeaker(node: NodePlan, record: Recorder): Disposable {
-  const recordStall = stallMeter(record)
+  const recordStall = stallMeter(node.name, record)
   let pid: number | undefined
   return setInterval(() => {
     if (pid === undefined) {

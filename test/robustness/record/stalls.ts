@@ -17,7 +17,7 @@ function isRealTime(thread: string): boolean {
 }
 
 /** Returns a function that records a speaker's stall since its last call, and throws if a thread has just ended. */
-export function stallMeter(record: Recorder): (pid: number) => void {
+export function stallMeter(node: string, record: Recorder): (pid: number) => void {
   const totals = new Map<string, number>()
   return pid => {
     const threads = readdirSync(`/proc/${pid}/task`).map(id => `/proc/${pid}/task/${id}`)
@@ -29,7 +29,7 @@ export function stallMeter(record: Recorder): (pid: number) => void {
     })
     if (stalls.length === 0) return
     const delaysHeartbeats = !threads.some(isRealTime) || stalls.some(({ thread }) => isRealTime(thread))
-    record({ kind: 'stall', ms: Math.max(...stalls.map(({ ms }) => ms)), delaysHeartbeats })
+    record({ kind: 'stall', node, ms: Math.max(...stalls.map(({ ms }) => ms)), delaysHeartbeats })
   }
 }
 
