@@ -121,7 +121,7 @@ export class SecretRestorer implements Task {
   /** Without the Deployment, MetalLB is being uninstalled. But it may only be replaced, so the attempts go on. */
   async #restoreIfMissing(): Promise<'done' | 'retry'> {
     if (!this.#isMissing) return 'done'
-    const log = this.#options.log.with({ op: 'RestoreMlSecret', secret: this.#options.name })
+    const log = this.#options.log.with({ op: 'RestoreMlSecret', name: this.#options.name })
     try {
       const owner = await getOwner(this.#options)
       if (owner.metadata.deletionTimestamp !== undefined) return 'retry'
