@@ -78,6 +78,7 @@ export async function bench(
     members?: string[] | undefined
     joined?: boolean
     layer2?: Partial<Layer2Options>
+    bgp?: SpeakerOptions['protocols'][number]
   } = {},
 ) {
   const kube = new FakeKube()
@@ -108,7 +109,7 @@ export async function bench(
     services: kube.informer(services),
     endpointSlices: kube.informer(endpointSlices),
     nodes: kube.informer(nodes),
-    protocols: [layer2],
+    protocols: change.bgp ? [change.bgp, layer2] : [layer2],
     plan: { ignoreExcludeLb: false, lbClass: '' },
     hash: sha256,
     ...parts,
@@ -132,8 +133,8 @@ export async function announcing(change: Parameters<typeof bench>[0] = {}): Prom
 }
 
 /** node-c is first for `default/second`, and node-a is next. `current`: the nodes with a speaker of this release. */
-export async function standingBy(current: readonly string[]): Promise<Bench> {
-  const setup = await announcing()
+export async function standingBy(current: readonly string[], change?: Parameters<typeof bench>[0]): Promise<Bench> {
+  const setup = await announcing(change)
   for (const name of current)
     setup.membership.report({ forwarding: 'confirmed', failingPorts: [], drainCordoned: false }, name)
   setup.kube.put(services, service('second', ['192.168.1.241']))

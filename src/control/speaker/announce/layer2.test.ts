@@ -5,7 +5,7 @@ import { type Mac, parseAddress } from '../../../core/ip/index.ts'
 import { Listeners } from '../../../core/listeners.ts'
 import type { Reason } from '../../../core/reason.ts'
 import { sleep } from '../../../ports/index.ts'
-import { announcing, config } from '../../../testing/announce-setup.ts'
+import { announcing, bench, config } from '../../../testing/announce-setup.ts'
 import { anAdvertisement } from '../../../testing/cluster-state.ts'
 import { FakeClock } from '../../../testing/fake-clock.ts'
 import { anInterface, FakeInterfaces, FakeResponder } from '../../../testing/fake-speaker.ts'
@@ -111,4 +111,26 @@ test('listeners learn of Services that are announced already, whose named interf
   interfaces.set()
   for (const _ of [1, 2]) layer2.deleteBalancer('web')
   assert.deepEqual(changed, ['web'])
+})
+
+test('the end of a quiet takeover reaches the responder, although the announcement is the same', async () => {
+  let isQuiet = false
+  const announces = (_: unknown, isNew: boolean) => {
+    isQuiet = isNew
+    return true
+  }
+  const takeovers = {
+    review: () => ({ announces }),
+    previousOwnersOf: () => (isQuiet ? ['node-b'] : []),
+    previousOwners: () => [],
+    subscribe: () => () => {},
+    report: () => {},
+  } as unknown as Takeovers
+  const { speaker, responder, settle } = await bench({ layer2: { takeovers } })
+  speaker.setConfig(config())
+  await settle()
+  assert.deepEqual(responder.table, [`${IP} after node-b`])
+  speaker.reprocessAll()
+  await settle()
+  assert.deepEqual(responder.table, [IP])
 })

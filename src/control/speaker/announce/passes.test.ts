@@ -4,8 +4,10 @@ import { test } from 'node:test'
 import { endpointSlices, services } from '../../../api/index.ts'
 import { sleep } from '../../../ports/index.ts'
 import { announcing, bench, config, service, slice } from '../../../testing/announce-setup.ts'
+import { NODES } from '../../../testing/cluster-state.ts'
 import { FakeClock } from '../../../testing/fake-clock.ts'
 import { FakeKube } from '../../../testing/fake-kube.ts'
+import { NEW_ENDPOINT_MS } from './recent-changes.ts'
 
 const FORWARDING = { whenChecked: async () => {}, checkService: () => {}, problem: undefined }
 
@@ -74,3 +76,55 @@ test('the others do not count on a speaker without pools, or whose responder fai
   await clock.advanceAsync(100)
   assert.equal(membership.activated, true)
 })
+
+test('a node with a new local endpoint takes the address only after kube-proxy has had time', async () => {
+  const { kube, membership, responder, speaker, clock, settle } = await announcing()
+  for (const name of NODES) membership.report({ forwarding: 'confirmed', failingPorts: [], drainCordoned: false }, name)
+  kube.put(endpointSlices, slice('web', ['node-b']))
+  kube.put(services, service('web', ['192.168.1.240'], { externalTrafficPolicy: 'Local', healthCheckNodePort: 31_000 }))
+  kube.put(endpointSlices, slice('web', ['node-b', 'node-a']))
+  await settle()
+  assert.deepEqual(responder.table, [])
+  await clock.advanceAsync(NEW_ENDPOINT_MS)
+  assert.deepEqual(responder.table, ['192.168.1.240'])
+  kube.put(endpointSlices, slice('web', ['node-c']))
+  await speaker.stop()
+  kube.put(endpointSlices, slice('web', ['node-b']))
+  assert.equal(clock.armed, 0)
+})
+
+test('`whenLoaded` waits for the first pass, and an unchanged configuration causes no other', async t => {
+  const [onProgress, loaded] = [t.mock.fn(), t.mock.fn()]
+  const { speaker, settle } = await bench({ onProgress })
+  void speaker.whenLoaded().then(loaded)
+  for (const count of [0, 1, 1]) {
+    await settle()
+    assert.deepEqual([onProgress.mock.callCount(), loaded.mock.callCount()], [count, count])
+    speaker.setConfig(config())
+  }
+})
+
+test('a withdrawal that fails is counted and repeated', async () => {
+  const { kube, responder, metrics, clock, settle } = await announcing()
+  const count = (name: string) => metrics.series.get(`metallb_k8s_client_${name}_total`) ?? 0
+  const updates = count('updates')
+  responder.fail = true
+  kube.put(services, service('web', []))
+  await settle()
+  assert.deepEqual([count('updates') - updates, count('update_errors')], [1, 1])
+  responder.fail = false
+  await clock.advanceAsync(100)
+  assert.deepEqual(responder.table, [])
+})
+
+for (const [ip, msg] of [
+  ['no address', 'invalid IP allocated by controller'],
+  ['203.0.113.1', 'IP allocated by controller not allowed by config'],
+] as const)
+  test(`a status with ${ip} is not announced, and one error says why`, async () => {
+    const { kube, responder, log, settle } = await announcing()
+    kube.put(services, service('web', [ip]))
+    await settle()
+    const errors = log.lines.filter(({ level }) => level === 'error').map(({ fields }) => [fields.ips, fields.msg])
+    assert.deepEqual([responder.table, errors], [[], [[[ip], msg]]])
+  })

@@ -4,6 +4,7 @@ import { test } from 'node:test'
 import { nodes, services } from '../../../api/index.ts'
 import { type Bench, config, node, service, standingBy } from '../../../testing/announce-setup.ts'
 import { NODES } from '../../../testing/cluster-state.ts'
+import type { AnnounceProtocol } from './protocol.ts'
 
 const ORPHAN = '192.168.1.241'
 
@@ -60,4 +61,25 @@ test("a gracefully stopped speaker's address gets an election first, which can k
   membership.set('node-a', 'node-b')
   await settle()
   assert.deepEqual(elected, ['default/second'])
+})
+
+test('a takeover goes to layer 2 and not to BGP, which comes first', async t => {
+  const setBalancer = t.mock.fn()
+  const reason = { code: 'notOwner', message: 'there is no peer' } as const
+  const bgp: AnnounceProtocol = {
+    name: 'bgp',
+    planner: () => ({
+      shouldAnnounce: () => ({ code: reason.code, reasons: () => [reason], cause: () => 'notAdvertised' }),
+    }),
+    setBalancer,
+    deleteBalancer: () => {},
+    commit: async () => {},
+    subscribe: () => () => {},
+    stop: async () => {},
+  }
+  const { membership, speaker, settle } = await standingBy(NODES, { bgp })
+  membership.set('node-a', 'node-b')
+  await settle()
+  assert.deepEqual(speaker.verdict('default/second')?.announced, { bgp: [], layer2: [ORPHAN] })
+  assert.equal(setBalancer.mock.callCount(), 0)
 })
