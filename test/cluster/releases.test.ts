@@ -17,8 +17,9 @@ for (const release of RELEASES) {
 
 function tests(release: Release): void {
   const { commit } = release
+  const retag = `s#(image: metallb-ts/[a-z]+):.*#\\1:${commit}#`
   const applyRelease = () =>
-    shell(`kubectl kustomize '${folderOf(release)}/deploy' | sed 's/:dev$/:${commit}/' | kubectl apply -f -`)
+    shell(`kubectl kustomize '${folderOf(release)}/deploy' | sed -E '${retag}' | kubectl apply -f -`)
   let load: Load
 
   before(async () => {
