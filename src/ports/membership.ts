@@ -1,6 +1,9 @@
 import type { NodeReport } from '../core/announcement/index.ts'
 import type { Mac } from '../core/ip/index.ts'
 
+/** Speakers find each other again in less than this, and a reachable API server answers. */
+export const SEARCH_MS = 2000
+
 /** Which nodes have a live speaker. */
 export interface Membership {
   /** Names of the nodes, with this one. Undefined if membership is off and every known Node counts. */

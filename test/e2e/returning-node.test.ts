@@ -97,7 +97,12 @@ describe('node2', { skip: whyNoLab() ?? false }, () => {
     for (const address of addresses) await answersAlone(address, 'node1', 'node3')
     assert.doesNotMatch(lab.logs('speaker-node2'), /starting shutdown/)
     const body = { status: { podIP, podIPs: [{ ip: podIP }] } }
-    await lab.kube.patch(pods, { namespace: 'metallb-system', name: 'speaker-node2' }, { type: 'merge', body }, 'status')
+    await lab.kube.patch(
+      pods,
+      { namespace: 'metallb-system', name: 'speaker-node2' },
+      { type: 'merge', body },
+      'status',
+    )
     await waitFor(() => lab.logs('speaker-node2').includes('starting shutdown'), 'the speaker to end')
   })
 })

@@ -1,10 +1,11 @@
 import assert from 'node:assert/strict'
 import { beforeEach, test } from 'node:test'
 import { type Mac, parseAddress } from '../../../core/ip/index.ts'
+import { SEARCH_MS } from '../../../ports/index.ts'
 import { FakeClock } from '../../../testing/fake-clock.ts'
 import { FakeLog } from '../../../testing/fake-log.ts'
 import { FakeClaims, FakeMembership, FakeWatches } from '../../../testing/fake-speaker.ts'
-import { OutageRule, SEARCH_MS } from './index.ts'
+import { OutageRule } from './index.ts'
 
 const VIP = '192.168.1.240'
 /** MACs of speakers. The rule under test runs on node-b. */

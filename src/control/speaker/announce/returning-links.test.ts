@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { parseAddress } from '../../../core/ip/index.ts'
+import { SEARCH_MS } from '../../../ports/index.ts'
 import { NODES } from '../../../testing/cluster-state.ts'
 import { FakeClock } from '../../../testing/fake-clock.ts'
 import {
@@ -11,7 +12,7 @@ import {
   FakeWatches,
 } from '../../../testing/fake-speaker.ts'
 import { Layer2Protocol } from './layer2.ts'
-import { ReturningLinks, SEARCH_MS } from './returning-links.ts'
+import { ReturningLinks } from './returning-links.ts'
 
 /** Announces 192.0.2.1 on eth0 and eth1. */
 function open() {

@@ -4,11 +4,16 @@
  * the other speakers and catches up with the API server. Meanwhile clients stay with the nodes that they know.
  */
 import { Listeners } from '../../../core/listeners.ts'
-import type { Clock, Interfaces, Membership, NetworkInterface, Watches } from '../../../ports/index.ts'
+import {
+  type Clock,
+  type Interfaces,
+  type Membership,
+  type NetworkInterface,
+  SEARCH_MS,
+  type Watches,
+} from '../../../ports/index.ts'
 import { Alarm } from '../../shared/alarm.ts'
 
-/** Speakers find each other again in less than this, and a reachable API server answers. */
-export const SEARCH_MS = 2000
 const POLL_MS = 20
 const NEVER = Number.POSITIVE_INFINITY
 

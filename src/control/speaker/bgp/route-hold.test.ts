@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { type Admitted, admit, type Forwarding } from '../../../core/announcement/index.ts'
+import { SEARCH_MS } from '../../../ports/index.ts'
 import { aBgpAdvertisement, aBgpPeer } from '../../../testing/bgp-peer.ts'
 import { BgpSetup } from '../../../testing/bgp-setup.ts'
 import { aClusterState, aPool, aService, NODES } from '../../../testing/cluster-state.ts'
 import { FakeClock } from '../../../testing/fake-clock.ts'
 import { FakeMembership } from '../../../testing/fake-speaker.ts'
-import { SEARCH_MS } from '../announce/index.ts'
 import { BgpProtocol, Rib } from './index.ts'
 import { RouteHold } from './route-hold.ts'
 

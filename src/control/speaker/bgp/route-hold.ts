@@ -4,9 +4,8 @@
  * that it cannot forward. So the routes are held back until a session has been up for as long as that search takes.
  */
 import { passesCheck } from '../../../core/announcement/index.ts'
-import type { Clock, Membership } from '../../../ports/index.ts'
+import { type Clock, type Membership, SEARCH_MS } from '../../../ports/index.ts'
 import { Alarm } from '../../shared/alarm.ts'
-import { SEARCH_MS } from '../announce/index.ts'
 
 const LOOK_MS = 200
 

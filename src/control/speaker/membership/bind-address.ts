@@ -14,11 +14,11 @@ import {
   type Interfaces,
   type Logger,
   type NetworkInterface,
+  SEARCH_MS,
   type Task,
   type Watches,
 } from '../../../ports/index.ts'
 import { Alarm } from '../../shared/alarm.ts'
-import { SEARCH_MS } from '../announce/index.ts'
 import type { CombinedMembership } from './combined.ts'
 import type { Observations } from './view.ts'
 
