@@ -135,7 +135,7 @@ function noTakeover(run: Run, subject: Subject): Judge {
   )
   return (moment, i) => {
     const { event } = moment
-    const owner = NODES.find(node => owns[node]![i])
+    const owner = NODES.find(node => owns[node]![i - 1])
     if (owner === undefined) return undefined
     const claims = (node: string) =>
       (announces(node, address, moment) && !announces(node, address, moments[i - 1]!)) ||
