@@ -35,7 +35,7 @@ test('an address that is left to another speaker leaves the table, and returns a
   let reason: Reason | undefined
   const outage = { reasonAgainst: () => reason, subscribe: (listener: () => void) => listeners.add(listener) }
   const { responder, settle } = await announcing({ layer2: { outage } })
-  for (reason of [{ code: 'apiServerLost', message: 'node-b answers' }, undefined]) {
+  for (reason of [{ code: 'apiServerLost', message: 'node-b answers' }, undefined] as const) {
     listeners.notify()
     await settle()
     assert.deepEqual(responder.table, reason ? [] : [IP])
@@ -83,7 +83,7 @@ test('the others learn at once which links work, and the MACs of uplinks but not
   const link = (name: string, ...ips: string[]) =>
     anInterface(name, { mac: name as Mac, addresses: ips.map(ip => ({ address: parseAddress(ip)!, length: 24 })) })
   layer2.prepare(
-    config({ l2Advertisements: [anAdvertisement({ interfaces: ['named', 'blocked', 'down', 'excluded'] })] }),
+    config({ l2Advertisements: [anAdvertisement({ interfaces: new Set(['named', 'blocked', 'down', 'excluded']) })] }),
   )
   layer2.subscribe(() => {})
   interfaces.set(

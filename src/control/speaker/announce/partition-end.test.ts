@@ -52,7 +52,7 @@ test('an address is defended once its takeover is over, even if its interfaces h
     ['eth1', []],
     ['eth2', [IP]],
   ] as const) {
-    speaker.setConfig(config({ l2Advertisements: [anAdvertisement({ interfaces: ['eth0', other] })] }))
+    speaker.setConfig(config({ l2Advertisements: [anAdvertisement({ interfaces: new Set(['eth0', other]) })] }))
     await settle()
     claims.receive({ ip: IP, mac: '02:00:00:00:00:09' as Mac, interface: 'eth0', count: 1 })
     clock.advance(TAKEOVER_MS)

@@ -138,3 +138,17 @@ test('the majority follows Pods and silences, and each change is notified and lo
   assert.deepEqual(seen(), [['NodeUpdate a'], { seen: 3, expected: 7 }, ['warn']])
   assert.equal(setup.membership.statuses().get('d'), 'silent')
 })
+
+test('each node that is heard but not listed yet counts as missed', async () => {
+  const setup = await new MembershipSetup().start('ab')
+  for (const node of 'cd') setup.hear(node, 'alive')
+  assert.equal(setup.membership.isCutOff(), true)
+})
+
+test('a graceful stop that is remembered for long does not delay the notice of a death', async () => {
+  const setup = await new MembershipSetup({ gracefulStopMs: 60_000 }).start()
+  setup.drop('c', 'left')
+  setup.hear('b', 'dead')
+  setup.eventsIn(999)
+  assert.deepEqual(setup.eventsIn(1), ['NodeLeave b'])
+})
