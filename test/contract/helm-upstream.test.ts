@@ -109,5 +109,10 @@ if (canTestUpstream("upstream's Pods of frr-k8s"))
     }
     const ours = templatesIn(readFileSync('deploy/all-in-one/metallb-frr-k8s.yaml', 'utf8'))
     assert.equal(ours.length, 2)
-    assert.deepEqual(ours, templatesIn(readUpstream(`manifests/v${newestUpstream()}-frr-k8s.yaml`)))
+    // The manifest is older than 0.16.2, which differs from it in its images and in one more architecture.
+    const chart = readUpstream(`helm/v${newestUpstream()}-rendered.yaml`)
+    const manifest = readUpstream('metallb-frr-k8s.yaml')
+      .replaceAll(/(\/frr(?:-k8s)?):v?[\d.]+/g, (_, image) => chart.match(`${image}:v?[\\d.]+`)![0])
+      .replace(/( +- )ppc64le\n/, '$&$1riscv64\n')
+    assert.deepEqual(ours, templatesIn(manifest))
   })

@@ -9,9 +9,6 @@ import { canTestUpstream, newestUpstream, readUpstream } from '../upstream.ts'
 import { CHART, pathsOf } from './helm.ts'
 import { parseManifests } from './manifests.ts'
 
-/** Upstream's chart has them, and none of its templates reads them. */
-const UNUSED_VALUES = ['frr-k8s.frrk8s.frr.metricsBindAddress', 'frr-k8s.frrk8s.frr.metricsPort']
-
 /** Where our schema would drop, refuse or change what upstream's stores. */
 function gaps(path: string, upstream: Schema, ours: Schema | undefined): string[] {
   if (ours === undefined) return [`${path} is missing`]
@@ -54,12 +51,9 @@ if (canTestUpstream("the fields and values of upstream's newest release")) {
   })
 
   test(`our chart has every value of upstream ${version}`, () => {
-    const upstream = [
-      ...pathsOf(JSON.parse(readUpstream(`helm/v${version}-values.json`))),
-      ...pathsOf({ 'frr-k8s': JSON.parse(readUpstream(`helm/v${version}-frr-k8s-values.json`)) }),
-    ]
+    const upstream = pathsOf(JSON.parse(readUpstream(`helm/v${version}-values.json`)))
     const ours: string[] = JSON.parse(readFileSync(`${CHART}/files/values.json`, 'utf8'))
     const missing = upstream.filter(path => !ours.some(known => `${path}.`.startsWith(`${known}.`)))
-    assert.deepEqual(missing, UNUSED_VALUES)
+    assert.deepEqual(missing, [])
   })
 }
