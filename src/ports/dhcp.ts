@@ -8,6 +8,6 @@ export type OpenDhcpLinks = (interfaceIndex: number) => { readonly dhcp: Link; r
 
 /** The layer 2 responder, which keeps the limit of ARP frames on each interface. */
 export interface ArpProbes {
-  /** Resolves when the limit has let the frame leave. False: not sent, since the responder does not use the interface. */
+  /** Resolves when the limit has let the frame leave. False: not sent, as the responder does not use the interface. */
   sendProbe(interfaceIndex: number, frame: Uint8Array): Promise<boolean>
 }

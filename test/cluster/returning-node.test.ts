@@ -26,7 +26,7 @@ describe('node2', () => {
     load = await Load.start()
   })
 
-  test('claims only its own addresses when its link returns, although it has missed a change of endpoints', async () => {
+  test('claims only its own addresses when its link returns, although it missed a change of endpoints', async () => {
     const servers = ['node2', 'node3'].map(name => webServers(name, { 'kubernetes.io/hostname': name }))
     await apply(servers.join('') + localService('node2'))
     const [local = ''] = await addressesOf('local')

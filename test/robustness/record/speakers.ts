@@ -1,4 +1,4 @@
-/** Finds the speakers' processes by the network namespaces of their nodes, and records their starts, ends and stalls. */
+/** Finds the speakers' processes by their nodes' network namespaces, and records their starts, ends and stalls. */
 import { readdirSync, readFileSync, statSync } from 'node:fs'
 import type { NodePlan } from '../../../src/lab/index.ts'
 import type { Recorder } from '../history.ts'

@@ -1,4 +1,4 @@
-/** Plays kubelet and the DaemonSet controller for the speakers of a lab: restarts, and rollouts that respect readiness. */
+/** Plays kubelet and the DaemonSet controller for a lab's speakers: restarts, and rollouts that respect readiness. */
 import type { Lab } from '../../../src/lab/index.ts'
 import type { Recorder } from '../history.ts'
 

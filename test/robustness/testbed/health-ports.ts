@@ -1,4 +1,4 @@
-/** Plays the health ports of kube-proxy, which the lab lacks. Prints a line when they are open: health-ports.ts PORT … */
+/** Plays kube-proxy's health ports, which the lab lacks. Prints a line when they are open: health-ports.ts PORT … */
 import { once } from 'node:events'
 import { createServer } from 'node:http'
 

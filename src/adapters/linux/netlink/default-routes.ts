@@ -42,7 +42,7 @@ export class LinuxDefaultRoutes implements DefaultRoutes {
     this.#changes.close()
   }
 
-  /** IPv4 routes also vanish without a notification of their own, with their link, its address or their nexthop object. */
+  /** IPv4 routes also vanish without a notification, with their link, its address or their nexthop object. */
   #matters(message: Uint8Array): boolean {
     const [type = 0] = new Uint16Array(Uint8Array.from(message.subarray(4, 6)).buffer)
     if (ROUTE_MESSAGES.includes(type)) return message[HEADER + 1] === 0 // the prefix length of struct rtmsg

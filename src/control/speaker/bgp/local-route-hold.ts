@@ -1,5 +1,5 @@
 /**
- * A node that has lost both its routers and the other speakers has probably missed changes of endpoints too. With policy
+ * A node that has lost its routers and the other speakers has probably missed changes of endpoints too. With policy
  * Local, a route for an endpoint that is gone drops traffic. So these routes wait until the watches have caught up.
  * Nothing is held back while a session lasts.
  */

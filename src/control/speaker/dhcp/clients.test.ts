@@ -66,7 +66,7 @@ for (const [who, mac, expected] of [
   ['another host', STRANGER, ''],
   ['a speaker', macOf('n2'), TOP],
 ] as const)
-  test(`an address for which ${who} answers is ${expected ? 'used' : 'declined'}, however long probes wait`, async () => {
+  test(`an address for which ${who} answers is ${expected ? 'used' : 'declined'}, even if probes wait`, async () => {
     const setup = new DhcpSetup()
     setup.probeDelayMs = 25_000
     setup.hosts.set(TOP, mac)

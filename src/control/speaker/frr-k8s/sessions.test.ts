@@ -485,7 +485,7 @@ for (const [remoteAs, expected] of [
     assert.deepEqual(setup.neighbor?.toAdvertise?.withAsPathPrepend, expected)
   })
 
-test('an frr-k8s without withAsPathPrepend gets the route and an event, and the prepend after its upgrade', async () => {
+test('frr-k8s without withAsPathPrepend gets the route and an event, and the prepend after its upgrade', async () => {
   let isOld = true
   const kube = withOtherCrd(({ toAdvertise }) => isOld && delete toAdvertise?.withAsPathPrepend)
   const setup = new Setup({ kube })

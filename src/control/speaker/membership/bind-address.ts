@@ -119,7 +119,7 @@ export class BindAddressWatch implements Task {
     this.#isFromPod ||= sameAddress(podAddress, address)
     if (!this.#isFromPod || this.#interfaceWith(address) || !this.#interfaceWith(podAddress)) return
     this.stop()
-    const msg = `the node's address has changed from ${formatAddress(address)} to ${formatAddress(podAddress)}, restarting`
+    const msg = `the node's address changed from ${formatAddress(address)} to ${formatAddress(podAddress)}, restarting`
     log.warn({ event: 'memberlistAddressLost', msg })
     restart()
   }
