@@ -40,6 +40,13 @@ run_suite() {
   node tools/run-tests.ts "$@"
 }
 
+# A node returns after its Pods have moved; rollouts without a Secret; faults of any kind.
+run_fixed_seeds() {
+  node test/robustness/run.ts --seed 3342 --minutes 0.4 --faults link-down,pods-move
+  node test/robustness/run.ts --seed 10 --minutes 0.4 --faults peer-secret-missing,rollout
+  node test/robustness/run.ts --seed 102 --minutes 0.6
+}
+
 install_packages
 case $1 in
   quick)
@@ -67,6 +74,7 @@ case $1 in
     install_for_cluster
     [ "${2:-}" = --without-quick ] || run_suite quick
     run_suite long
+    run_fixed_seeds
     node test/cluster/run.ts
     ;;
 esac

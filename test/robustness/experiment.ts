@@ -38,14 +38,16 @@ export async function runExperiment({ command, folder, options, schedule, startT
   writeFileSync(file, `${JSON.stringify(header)}\n`)
   stack.use(await startRecording(testbed, header.services, record))
   await sleep(boundMs('settled') + 1000)
-  await new Injector(testbed, record).run(schedule)
+  const injector = new Injector(testbed, record)
+  await injector.run(schedule)
   // A Pod that has crashed several times waits for minutes, which is kubelet's decision.
   await until(() => testbed.plan.nodes.every(runsSpeaker), 'a speaker to run on each node')
   await until(() => testbed.isRolledOut(), 'the rollout to end').catch(() => {}) // the status says why it did not
   // What the last faults have left behind needs this time to exceed its bound.
   const exemptMs = schedule.slice(-3).some(({ kind }) => kind === 'node-renumbered') ? boundMs('renumbered') : 0
-  const [status] = await Promise.all([waitForStatus(testbed), sleep(exemptMs + boundMs('served') + 2000)])
-  record({ kind: 'status', ...status })
+  await sleep(exemptMs + boundMs('served') + 1000)
+  await injector.restorePods()
+  record({ kind: 'status', ...(await waitForStatus(testbed)) })
   record({ kind: 'end' })
 }
 

@@ -34,6 +34,18 @@ export interface Fault {
 
 export const POWER_OFF: readonly FaultKind[] = ['reboot', 'node-removed']
 
+/** These leave every node healthy. */
+export const HARMLESS: readonly FaultKind[] = [
+  'node-burst',
+  'service-burst',
+  'api-unreachable',
+  'controller-killed',
+  'health-port-opens',
+  'peer-secret-missing',
+  'memberlist-secret-deleted',
+  'invalid-configuration',
+]
+
 export class ActiveFaults {
   readonly all: readonly Fault[]
 

@@ -45,8 +45,11 @@ export class Injector {
       await this.#inTurn(queue, () => this.#inject(fault, endMs - beginMs))
     })
     await Promise.all(runs)
-    // The status is not clean while no node with a BGPPeer has a local endpoint.
-    await this.#movePods({ id: 0, kind: 'pods-move', on: NODES }, async () => {})
+  }
+
+  /** The status is not clean while no node with a BGPPeer has a local endpoint. */
+  restorePods(): Promise<void> {
+    return this.#movePods({ id: 0, kind: 'pods-move', on: NODES }, async () => {})
   }
 
   #inTurn(queue: string, work: () => Promise<void>): Promise<void> {

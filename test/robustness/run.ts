@@ -17,7 +17,7 @@ import { type ClusterOptions, onClient, planOf, removeCluster, startCluster } fr
 import { check } from './check/index.ts'
 import { report, timeline } from './check/report.ts'
 import { type Experiment, HISTORY_FILE, runExperiment } from './experiment.ts'
-import { describeFault, FAULT_KINDS, type FaultKind } from './faults.ts'
+import { describeFault, FAULT_KINDS, type FaultKind, HARMLESS } from './faults.ts'
 import { readHistory } from './history.ts'
 import { NODES, scenarioOf } from './scenario.ts'
 import { startLabTestbed } from './testbed/lab.ts'
@@ -36,7 +36,10 @@ const { values } = parseArgs({
   },
 })
 const known = FAULT_KINDS.filter(kind => !values.cluster || !LAB_ONLY.includes(kind))
-const kinds = (values.faults?.split(',') ?? known) as FaultKind[]
+/** Among all faults it is seldom calm enough for `undisturbed` and `safe-rollout`, so every fifth seed is mild. */
+const isMild = Number(values.seed) % 5 === 0
+const usual = known.filter(kind => !isMild || kind === 'rollout' || HARMLESS.includes(kind))
+const kinds = (values.faults?.split(',') ?? usual) as FaultKind[]
 if (!/^\d{1,9}$/.test(values.seed)) refuse('--seed must be a number of up to nine digits')
 if (!kinds.every(kind => known.includes(kind))) refuse(`--faults must be some of ${known.join(',')}`)
 if (!/^\d*\.?\d+$/.test(values.minutes)) refuse('--minutes must be a number')

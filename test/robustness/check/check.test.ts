@@ -153,6 +153,12 @@ guarantee('no-withdrawal', (breaks, holds) => {
   const loses = [announced(1, first, second), announced(30, first)]
   breaks('the router loses one of two healthy nodes', loses, { protocol: 'bgp' })
   holds('that node has lost its endpoint', [loses, endpoints(30.1, first)], { protocol: 'bgp', policy: 'Local' })
+  holds('its kube-proxy has started without the API server', [
+    during(2, 6, 'kube-proxy-stopped', [first]),
+    during(5, 29, 'api-unreachable', [first]),
+    announced(30),
+    announced(33, first),
+  ])
   breaks('the owner is silent for 3 s', [announced(30), announced(33, first)])
   holds('the preferred node takes over', [announced(1, second), announced(30, first)])
 })

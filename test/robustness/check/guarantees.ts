@@ -1,6 +1,6 @@
 /** The guarantees of docs/guide/guarantees.md, each as a function of the moments of a history. */
 import { createHash } from 'node:crypto'
-import { type FaultKind, POWER_OFF } from '../faults.ts'
+import { type FaultKind, HARMLESS, POWER_OFF } from '../faults.ts'
 import type { Header, WatchedService } from '../history.ts'
 import { NODES } from '../scenario.ts'
 import { boundMs } from './bounds.ts'
@@ -83,7 +83,7 @@ function served(run: Run, { service, address }: Subject): Judge {
       service.protocol === 'layer2' && moment.endpoints[service.name]?.includes(node)
     if (able.length === 0 || connected.some(node => isOutdated(node, service, moment) && isElectable(node)))
       return undefined
-    const showsHealth = run.options.hasHealthPort && able.some(node => faults.runsKubeProxy(node))
+    const showsHealth = run.options.hasHealthPort && able.some(node => passesCheck(node, moment))
     const hasWrongRules = (node: string) =>
       hasRules(node, moment) ? nodes[node]!.proxyView.missed.includes(service.name) : !showsHealth
     const isKubeProxyWrong = announcers[address]?.some(hasWrongRules) ?? false
@@ -164,17 +164,6 @@ function noWithdrawal(run: Run, subject: Subject): Judge {
     return holders.filter(node => !announces(node, address, moment)).map(node => `healthy ${node} withdrew it`)
   }
 }
-
-const HARMLESS: readonly FaultKind[] = [
-  'node-burst',
-  'service-burst',
-  'api-unreachable',
-  'controller-killed',
-  'health-port-opens',
-  'peer-secret-missing',
-  'memberlist-secret-deleted',
-  'invalid-configuration',
-]
 
 function undisturbed(run: Run, { service, address }: Subject): Judge {
   const isCalm = throughout(run.moments, [boundMs('served') + settleMs(run), LAG_MS], moment => {

@@ -26,9 +26,9 @@ export function isHealthy(node: string, moment: Moment): boolean {
 }
 
 /** The check of kube-proxy has no reason to prefer another node. */
-export function passesCheck(node: string, { faults, nodes, clockMs }: Moment): boolean {
-  const { portlessAt, portSeenUntil } = nodes[node]!
-  return faults.runsKubeProxy(node) && (clockMs >= portlessAt || clockMs >= portSeenUntil)
+export function passesCheck(node: string, { nodes, clockMs }: Moment): boolean {
+  const { syncedAt, portlessAt, portSeenUntil } = nodes[node]!
+  return clockMs >= syncedAt && (clockMs >= portlessAt || clockMs >= portSeenUntil)
 }
 
 export function canServe(node: string, service: WatchedService, moment: Moment, { options }: Header): boolean {

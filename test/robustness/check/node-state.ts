@@ -20,6 +20,8 @@ export interface NodeState {
   readonly proxyView: View
   /** From when kube-proxy's rules are back after a reboot. */
   readonly rulesAt: number
+  /** When a restarted kube-proxy has had the time for its first sync. */
+  readonly syncedAt: number
   /** When the speaker has served long enough in a cluster without health ports. */
   readonly portlessAt: number
   /** Until when it may count that some node has opened its health port. */
@@ -51,6 +53,7 @@ export const AT_START: NodeState = {
   speakerView: CURRENT,
   proxyView: CURRENT,
   rulesAt: 0,
+  syncedAt: 0,
   portlessAt: boundMs('portless'),
   portSeenUntil: 0,
 }
@@ -69,6 +72,8 @@ export function nextNodeState(node: string, step: Step, header: Header): NodeSta
   // In a cluster a speaker reaches the API server through kube-proxy's rules.
   const lacksRules = header.apiNode !== undefined && clockMs < state.rulesAt
   const cannotStart = isStuck || lacksRules || (isInvalid && !state.isReplacedWrongly)
+  // The real kube-proxy backs off if it starts without the API server.
+  const proxyStart = header.apiNode !== undefined && !hasApi && faults.runsKubeProxy(node) ? 'outdated' : 'starting'
   const expectsPort = clockMs < state.startedAt || faults.hit(node, 'health-port-opens')
   return {
     ...state,
@@ -76,6 +81,7 @@ export function nextNodeState(node: string, step: Step, header: Header): NodeSta
     startedAt: endOf('starting', state.startedAt, state.speaker !== 'started', cannotStart),
     renumberedUntil: endOf('renumbered', state.renumberedUntil, faults.hit(node, 'node-renumbered'), isStuck),
     rulesAt: endOf('starting', state.rulesAt, !faults.hasPower(node), isProxyStuck),
+    syncedAt: Math.max(state.syncedAt, endOf(proxyStart, state.syncedAt, !faults.runsKubeProxy(node), !hasApi)),
     portlessAt: endOf('portless', state.portlessAt, expectsPort, clockMs < state.portSeenUntil),
     portSeenUntil: endOf('portless', state.portSeenUntil, faults.has('health-port-opens'), false),
     // A speaker sees its link return, and must catch up before it announces.
