@@ -162,3 +162,14 @@ for (const [name, isListed, evidence, ms] of REVIEWS)
     const { listed, ...rest } = input(new Map(isListed ? [['b', speaker]] : []), evidence)
     assert.equal(reviewMs({ ...rest, listed }), ms)
   })
+
+test('a silent node does not count again because a third speaker joins, unless memberlist reaches it', () => {
+  const statusOfB = (suspect: boolean, before: MemberStatus) => {
+    const listed = new Map(Object.entries({ a: speaker, b: { ...speaker, suspect }, c: speaker }))
+    const input = { self: 'a', listed, direct: new Map([['b', direct('dead', 2000)]]), nowMs: NOW, trustMs: 10_000 }
+    return combine(input, new Map([['b', before]])).get('b')
+  }
+  assert.equal(statusOfB(true, 'silent'), 'silent')
+  assert.equal(statusOfB(false, 'silent'), 'unconfirmed')
+  assert.equal(statusOfB(true, 'unconfirmed'), 'unconfirmed')
+})

@@ -41,7 +41,10 @@ const REVIEW_MS = 500
  * The status of each node. Memberlist lists the nodes, and it alone decides about those that send no heartbeats, as
  * upstream's speakers. A node that sends them is dropped early when this node and another one miss them.
  */
-export function combine({ self, listed, direct, nowMs, trustMs }: CombineInput): ReadonlyMap<string, MemberStatus> {
+export function combine(
+  { self, listed, direct, nowMs, trustMs }: CombineInput,
+  before?: ReadonlyMap<string, MemberStatus>,
+): ReadonlyMap<string, MemberStatus> {
   const statuses = new Map<string, MemberStatus>([[self, 'listed']])
   for (const [node, member] of listed) {
     if (node === self) continue
@@ -52,8 +55,10 @@ export function combine({ self, listed, direct, nowMs, trustMs }: CombineInput):
     const status = evidence ? statusOf(evidence, member.suspect, node, { listed, direct, nowMs, trustMs }) : 'listed'
     // The majority rule counts a joining node as reached, so outdated gossip must not hide a silence.
     const isMissed = status === 'silent' || status === 'unconfirmed'
+    // A speaker that joins later has never heard the node, and cannot confirm the silence.
+    const isStillSilent = isMissed && member.suspect && before?.get(node) === 'silent'
     if (joining) statuses.set(node, isMissed ? 'silent' : 'joining')
-    else statuses.set(node, status)
+    else statuses.set(node, isStillSilent ? 'silent' : status)
   }
   return statuses
 }

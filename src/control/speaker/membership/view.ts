@@ -72,7 +72,7 @@ export function firstView(self: string): View {
 
 export function viewOf(known: Known, before: View): View {
   const { listed, direct, nowMs, gracefulStopMs, majority } = known
-  const statuses = combine(known)
+  const statuses = combine(known, before.statuses)
   const members = counted(statuses)
   const stops = { before: before.gracefullyStopped, membersBefore: before.members, members }
   const lists = published({ ...known, members })
