@@ -70,12 +70,16 @@ export class DhcpScene {
   }
 
   /** Waits until exactly so many Services have an address. */
-  served(count: number): Promise<Record<string, string>> {
-    return waitFor(async () => {
-      await sleep(count) // listing hundreds of Services all the time would slow the lab down
-      const addresses = await this.addresses()
-      return Object.keys(addresses).length === count && addresses
-    }, `${count} Services with an address`)
+  served(count: number, timeoutMs?: number): Promise<Record<string, string>> {
+    return waitFor(
+      async () => {
+        await sleep(count) // listing hundreds of Services all the time would slow the lab down
+        const addresses = await this.addresses()
+        return Object.keys(addresses).length === count && addresses
+      },
+      `${count} Services with an address`,
+      timeoutMs,
+    )
   }
 
   leases(): Promise<DHCPLeaseResource[]> {

@@ -43,7 +43,7 @@ for (const kind of SERVERS)
     test('200 Services get addresses, all leases are renewed, and all are released', async t => {
       const scene = await DhcpLab.start('dhcpslow', kind)
       t.after(() => scene.close())
-      await scene.server.start({ range: RANGE, leaseSeconds: 120, renewSeconds: 60, pings: true })
+      await scene.server.start({ range: RANGE, leaseSeconds: 600, renewSeconds: 90, pings: true })
       const names = Array.from({ length: 200 }, (_, index) => `s${index}`)
       await scene.lab.inBulk(async () => {
         // Without endpoints, because the lab's API server would spend most of the time on them.
@@ -52,7 +52,8 @@ for (const kind of SERVERS)
           await scene.lab.kube.create(services, { metadata: { namespace: 'default', name }, spec })
         const start = performance.now()
         await scene.lab.apply(dhcpPoolYaml(RANGE))
-        const addresses = await scene.served(200)
+        // 50 s at four a second, but dnsmasq spends 18 of every 30 s waiting for its pings.
+        const addresses = await scene.served(200, 400_000)
         t.diagnostic(`200 Services had addresses after ${Math.round(performance.now() - start)} ms`)
         assert.equal(new Set(Object.values(addresses)).size, 200)
         await scene.agree()
