@@ -134,3 +134,13 @@ test('the end of a quiet takeover reaches the responder, although the announceme
   await settle()
   assert.deepEqual(responder.table, [IP])
 })
+
+test('a pause reaches the responder although no announcement changes', async () => {
+  const returningLinks: { paused: ReadonlySet<string> } = { paused: new Set() }
+  const { layer2, responder, announce } = open({ returningLinks: returningLinks as ReturningLinks })
+  await announce('web')
+  returningLinks.paused = new Set(['eth0'])
+  layer2.prepare(config())
+  await layer2.commit()
+  assert.deepEqual(responder.table, [`${IP} eth1,eth2`])
+})
