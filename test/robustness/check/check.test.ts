@@ -187,6 +187,11 @@ guarantee('no-crash', (breaks, holds) => {
   const ends = at(10.2, { kind: 'speaker', node: first, state: 'ended' })
   breaks('a speaker ends in a burst', [during(10, 11, 'node-burst'), ends])
   holds('it is killed', [during(10, 11, 'speaker-killed', [first]), ends])
+  breaks('its successor ends', [replaced(5, first), ends])
+  const restarted = (['ended', 'replaced', 'started'] as const).map((state, i) =>
+    at(3 + i, { kind: 'speaker', node: first, state }),
+  )
+  holds('its Pod was deleted just before it started', [during(2, 4, 'reboot', [first]), restarted, ends])
   holds('it is replaced', replaced(10, first))
 })
 

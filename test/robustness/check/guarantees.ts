@@ -56,8 +56,21 @@ function noCrash({ moments }: Run): Judge {
       return !isEnded && speaker !== 'replaced' && moment.clockMs >= renumberedUntil
     }),
   )
-  return ({ event }, i) =>
-    event?.kind === 'speaker' && event.state === 'ended' && isLeftAlone[event.node]![i]
+  // A kubelet may still start the container of a Pod that has just been deleted, and ends it after the grace period.
+  const deletedWhileDown = moments.filter(
+    ({ event }, i) =>
+      event?.kind === 'speaker' && event.state === 'replaced' && moments[i - 1]?.nodes[event.node]?.speaker === 'ended',
+  )
+  const isOfDeletedPod = (node: string, nowMs: number) =>
+    deletedWhileDown.some(
+      ({ nodes, clockMs }) =>
+        nodes[node]!.speaker === 'replaced' && clockMs < nowMs && nowMs < clockMs + boundMs('starting'),
+    )
+  return ({ event, clockMs }, i) =>
+    event?.kind === 'speaker' &&
+    event.state === 'ended' &&
+    isLeftAlone[event.node]![i] &&
+    !isOfDeletedPod(event.node, clockMs)
       ? [`the speaker of ${event.node} ended by itself`]
       : []
 }
