@@ -9,18 +9,22 @@ export function whyNoLab(): string | undefined {
   return whyNoRoot() ?? whyNotInstalled(...TOOLS)
 }
 
-/** A pool of IPv6 addresses, announced by layer 2. */
-export const POOL_SIX = `
+/** A pool that is announced by layer 2. */
+export function layer2Yaml(name: string, range: string): string {
+  return `
 apiVersion: metallb.io/v1beta1
 kind: IPAddressPool
-metadata: { name: six, namespace: metallb-system }
-spec: { addresses: ["${SERVICE_RANGE6}"] }
+metadata: { name: ${name}, namespace: metallb-system }
+spec: { addresses: ["${range}"] }
 ---
 apiVersion: metallb.io/v1beta1
 kind: L2Advertisement
-metadata: { name: six, namespace: metallb-system }
-spec: { ipAddressPools: [six] }
+metadata: { name: ${name}, namespace: metallb-system }
+spec: { ipAddressPools: [${name}] }
 ---`
+}
+
+export const POOL_SIX = layer2Yaml('six', SERVICE_RANGE6)
 
 /** A Pod with a web server and the label `app`. */
 export function podYaml(name: string, app: string, node?: string): string {

@@ -4,18 +4,9 @@ import { after, before, describe, test } from 'node:test'
 import { pods, services } from '../../src/api/index.ts'
 import { type Lab, must, SERVICE_RANGE, startLab, waitFor } from '../../src/lab/index.ts'
 import { claimsDuring } from './arp-claims.ts'
-import { arp, podYaml, serviceYaml, whyNoLab } from './harness.ts'
+import { arp, layer2Yaml, podYaml, serviceYaml, whyNoLab } from './harness.ts'
 
-const POOL = `
-apiVersion: metallb.io/v1beta1
-kind: IPAddressPool
-metadata: { name: lan, namespace: metallb-system }
-spec: { addresses: [${SERVICE_RANGE}] }
----
-apiVersion: metallb.io/v1beta1
-kind: L2Advertisement
-metadata: { name: lan, namespace: metallb-system }
----`
+const POOL = layer2Yaml('lan', SERVICE_RANGE)
 /** With so many, each node has an address. */
 const SERVICES = ['a', 'b', 'c', 'd', 'e', 'f']
 
