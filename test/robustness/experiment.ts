@@ -42,7 +42,7 @@ export async function runExperiment({ command, folder, options, schedule, startT
   await injector.run(schedule)
   // A Pod that has crashed several times waits for minutes, which is kubelet's decision.
   await until(() => testbed.plan.nodes.every(runsSpeaker), 'a speaker to run on each node')
-  await until(() => testbed.isRolledOut(), 'the rollout to end').catch(() => {}) // the status says why it did not
+  await until(() => testbed.isRolledOut(), 'the rollout to end')
   // What the last faults have left behind needs this time to exceed its bound.
   const exemptMs = schedule.slice(-3).some(({ kind }) => kind === 'node-renumbered') ? boundMs('renumbered') : 0
   await sleep(exemptMs + boundMs('served') + 1000)
