@@ -95,3 +95,18 @@ test('a held node takes over if no other node is left', async () => {
   assert.deepEqual(heldIn(cluster), [back])
   assert.deepEqual(new Set(ownersOf(cluster)), new Set([back]))
 })
+
+for (const [speakers, expected] of [
+  [3, ['node-000']],
+  [2, []],
+] as const)
+  test(`one of ${speakers} nodes returns, and is held only beside nodes that were not alone`, async () => {
+    const cluster = new Cluster({ seed: 1, speakers, holdDownMs: HOLD_MS })
+    await cluster.boot()
+    await cluster.run(HOLD_MS)
+    cluster.partition(['node-000'])
+    await cluster.run(15_000)
+    cluster.heal()
+    await cluster.run(3000)
+    assert.deepEqual(heldIn(cluster), expected)
+  })

@@ -12,7 +12,7 @@ import type {
   Timer,
 } from '../../../ports/index.ts'
 import { AnnounceAgain, hasRequest, hasReunion } from './announce-again.ts'
-import { HoldDown } from './hold-down.ts'
+import { HoldDown, hasStable } from './hold-down.ts'
 import type { Published } from './interfaces.ts'
 import { logMinority, type Majority, sameMinority } from './majority.ts'
 import type { MemberStatus } from './member-status.ts'
@@ -110,7 +110,7 @@ export class CombinedMembership implements Membership, Task {
     }
     this.#unfollow = majority?.subscribe(() => this.#changed()) ?? (() => {})
     void memberlist.whenJoined().then(() => {
-      this.#holdDown?.joined([...memberlist.present().values()].some(({ stable }) => stable))
+      this.#holdDown?.joined(hasStable(memberlist.present()))
       this.#changed()
     })
     await memberlist.start()
@@ -158,7 +158,7 @@ export class CombinedMembership implements Membership, Task {
     const { node } = this.#options
     const view = this.#current()
     const held = new Set(view.held)
-    if (this.#holdDown?.isHeldWith(view.members.size)) held.add(node)
+    if (this.#holdDown?.isHeldWith(view.members.size, hasStable(view.listed))) held.add(node)
     else held.delete(node)
     return held
   }
@@ -332,7 +332,7 @@ export class CombinedMembership implements Membership, Task {
       this.#rejoinMissing(this.#known)
       this.#scheduleReview(this.#known, view)
     }
-    this.#holdDown?.setSpeakerCount(view.members.size)
+    this.#holdDown?.setSpeakerCount(view.members.size, hasStable(view.listed))
     const changes = [...this.#changes.values()]
     this.#changes.clear()
     for (const event of changes) {

@@ -7,7 +7,7 @@ const PERIOD_MS = 60_000
 
 /** The node is cut off, and sees the others again. */
 function disturb(holdDown: HoldDown): void {
-  for (const count of [3, 1, 3]) holdDown.setSpeakerCount(count)
+  for (const count of [3, 1, 3]) holdDown.setSpeakerCount(count, true)
 }
 
 function subject() {
@@ -95,7 +95,7 @@ test('disturbances are seeing other nodes again, and a lost interface that is ba
   const { clock, holdDown, state } = subject()
   holdDown.joined(false)
   clock.advance(PERIOD_MS)
-  for (const count of [1, 3, 2, 3]) holdDown.setSpeakerCount(count)
+  for (const count of [1, 3, 2, 3]) holdDown.setSpeakerCount(count, true)
   for (const names of [['eth0'], ['eth0', 'eth1'], ['eth0']]) holdDown.setUsableInterfaces(names)
   assert.equal(state(), 'stable')
   holdDown.setUsableInterfaces(['eth0', 'eth2'])
@@ -105,8 +105,8 @@ test('disturbances are seeing other nodes again, and a lost interface that is ba
   clock.advance(PERIOD_MS)
   clock.advance(PERIOD_MS)
   assert.equal(state(), 'stable')
-  holdDown.setSpeakerCount(1)
-  assert.equal(state(), 'stable', 'a node that sees no other one continues')
-  holdDown.setSpeakerCount(2)
+  holdDown.setSpeakerCount(1, true)
+  assert.equal(state(), '', 'a node that sees no other one is not held, and holds no other')
+  holdDown.setSpeakerCount(2, true)
   assert.equal(state(), 'held')
 })

@@ -5,7 +5,7 @@ import type { ListedMember } from './memberlist.ts'
 export interface Hold {
   /** It leaves addresses to other nodes for now, if one of them can announce them. */
   readonly held: boolean
-  /** It has been stable for the whole period: nodes that join later are held. */
+  /** It has been stable for the whole period, and is not cut off: nodes that join later are held. */
   readonly stable: boolean
 }
 
@@ -15,9 +15,11 @@ export interface Hold {
 const MAX_FACTOR = 8
 
 /**
- * Keeps addresses where they are when a node returns. A node that joins stable ones, or that was cut off, is held: it
- * announces only what no other node can. If all nodes start together, none is held. After the period the node is stable
- * and takes part in elections. Repeated disturbances lengthen the period.
+ * Keeps addresses where they are when a node returns. A node that joins stable ones, at its start or after it was cut
+ * off, is held: it announces only what no other node can. After the period the node is stable and takes part in
+ * elections. Repeated disturbances lengthen the period.
+ *
+ * If all nodes start together or all were alone, none is held: the first whose period ended would take every address.
  */
 export class HoldDown {
   readonly #periodMs: number
@@ -44,8 +46,8 @@ export class HoldDown {
   }
 
   /** Whether the node is held, or will be once `setSpeakerCount` gets this count. */
-  isHeldWith(count: number): boolean {
-    return this.#hold.held || (this.#alone && count > 1)
+  isHeldWith(count: number, othersStable: boolean): boolean {
+    return this.#alone && count > 1 ? othersStable : this.#hold.held
   }
 
   /** This speaker has joined others, which may be stable. */
@@ -54,12 +56,15 @@ export class HoldDown {
   }
 
   /** How many speakers this node sees, itself included. One that saw none and sees others again was cut off. */
-  setSpeakerCount(count: number): void {
-    if (count === 1 && this.#seen > 1) this.#alone = true
+  setSpeakerCount(count: number, othersStable: boolean): void {
+    if (count === 1 && this.#seen > 1) {
+      this.#alone = true
+      this.#set({ ...this.#hold, stable: false })
+    }
     this.#seen = count
     if (!this.#alone || count === 1) return
     this.#alone = false
-    this.#disturbed()
+    this.#disturbed(othersStable)
   }
 
   /** The usable interfaces. A node that regains one could not announce on it for a while. */
@@ -67,15 +72,15 @@ export class HoldDown {
     for (const name of this.#usable) if (!interfaces.includes(name)) this.#lost.add(name)
     this.#usable = new Set(interfaces)
     const regained = interfaces.filter(name => this.#lost.delete(name))
-    if (regained.length > 0) this.#disturbed()
+    if (regained.length > 0) this.#disturbed(true)
   }
 
   /** Other nodes have taken over the addresses of this one. */
-  #disturbed(): void {
+  #disturbed(held: boolean): void {
     const stableMs = this.#clock.monotonic() - this.#stableSinceMs
     if (this.#hold.held || stableMs < MAX_FACTOR * this.#periodMs) this.#factor = Math.min(2 * this.#factor, MAX_FACTOR)
     else this.#factor = 1
-    this.#begin(true)
+    this.#begin(held)
   }
 
   stop(): void {
@@ -86,7 +91,7 @@ export class HoldDown {
     this.#timer?.cancel()
     this.#timer = this.#clock.after(this.#factor * this.#periodMs, () => {
       this.#stableSinceMs = this.#clock.monotonic()
-      this.#set({ held: false, stable: true })
+      this.#set({ held: false, stable: !this.#alone })
     })
     this.#set({ held, stable: false })
   }
@@ -96,6 +101,10 @@ export class HoldDown {
     this.#hold = hold
     if (hold.held !== held || hold.stable !== stable) this.#changed()
   }
+}
+
+export function hasStable(listed: ReadonlyMap<string, Pick<ListedMember, 'stable'>>): boolean {
+  return [...listed.values()].some(({ stable }) => stable)
 }
 
 /** Nodes that are held. Heartbeats take precedence over gossip. */

@@ -43,7 +43,7 @@ for (const [holdDownMs, held] of [
     setup.drop('b')
     setup.eventsIn(10)
     assert.equal(setup.membership.held().size, 0)
-    setup.list('b')
+    setup.list('b', { stable: true })
     assert.deepEqual([...setup.membership.held()], held)
   })
 
