@@ -158,9 +158,14 @@ export class CombinedMembership implements Membership, Task {
     const { node } = this.#options
     const view = this.#current()
     const held = new Set(view.held)
-    if (this.#holdDown?.isHeldWith(view.members.size, hasStable(view.listed))) held.add(node)
+    if (this.#holdDown?.isHeldWith(view.members.size, this.#meetsStableNodes(view))) held.add(node)
     else held.delete(node)
     return held
+  }
+
+  /** A single other speaker that misses all the rest was alone too, even if gossip still calls it stable. */
+  #meetsStableNodes({ members, listed }: View): boolean {
+    return hasStable(listed) && (members.size > 2 || !this.isSettled())
   }
 
   minority(): Minority | undefined {
@@ -332,7 +337,7 @@ export class CombinedMembership implements Membership, Task {
       this.#rejoinMissing(this.#known)
       this.#scheduleReview(this.#known, view)
     }
-    this.#holdDown?.setSpeakerCount(view.members.size, hasStable(view.listed))
+    this.#holdDown?.setSpeakerCount(view.members.size, this.#meetsStableNodes(view))
     const changes = [...this.#changes.values()]
     this.#changes.clear()
     for (const event of changes) {

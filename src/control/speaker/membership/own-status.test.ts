@@ -33,17 +33,19 @@ test('speakers tell each other that they are isolated', async () => {
   assert.deepEqual([...setup.membership.isolated()], ['b'])
 })
 
-for (const [holdDownMs, held] of [
-  [0, []],
-  [60_000, ['a']],
+// With two nodes both were alone, although gossip still calls the other one stable.
+for (const [holdDownMs, others, held] of [
+  [0, 'bc', []],
+  [60_000, 'bc', ['a']],
+  [60_000, 'b', []],
 ] as const)
-  test(`hold-down of ${holdDownMs} ms: the first reader after a partition sees ${held.length} held nodes`, async () => {
-    const setup = await new MembershipSetup({ holdDownMs }).start('ab')
+  test(`hold-down of ${holdDownMs} ms: the first reader after a partition from ${others} sees [${held}]`, async () => {
+    const setup = await new MembershipSetup({ holdDownMs }).start(`a${others}`)
     assert.equal(setup.membership.held().size, 0)
-    setup.drop('b')
+    for (const node of others) setup.drop(node)
     setup.eventsIn(10)
     assert.equal(setup.membership.held().size, 0)
-    setup.list('b', { stable: true })
+    for (const node of others) setup.list(node, { stable: true })
     assert.deepEqual([...setup.membership.held()], held)
   })
 
