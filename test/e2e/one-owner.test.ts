@@ -60,6 +60,13 @@ describe('exactly one node answers', { skip }, () => {
     waitFor(async () => (await answering()).join() === lab.node(node).mac, `${node} alone to answer`, 10_000)
   const stateOf = (node: string) => lab.kube.get(configurationStates, { namespace: NAMESPACE, name: `speaker-${node}` })
 
+  /** Waits for the node that wins the pool's first address, because the former owner still answers for a moment. */
+  async function selectAllNodes(): Promise<string> {
+    await lab.apply(advertisement(''))
+    await isAlone('node2')
+    return 'node2'
+  }
+
   test('while a speaker lacks the Secret of its BGP peer, which its ConfigurationState reports', async () => {
     await lab.kubectl(['delete', 'secret', 'tor-password', '-n', NAMESPACE])
     const isInvalid = async () => (await stateOf('node2')).status?.result === 'Invalid'
@@ -71,8 +78,7 @@ describe('exactly one node answers', { skip }, () => {
   })
 
   test('while the Node object of the owner is deleted, and after it is created again', async () => {
-    await lab.apply(advertisement(''))
-    const owner = await waitFor(() => lab.owner(address), 'an owner')
+    const owner = await selectAllNodes()
     const { metadata, spec, status } = await lab.kube.get(nodes, { name: owner })
     await lab.kubectl(['delete', 'node', owner])
     const others = lab.plan.nodes.filter(({ name }) => name !== owner).map(({ name }) => lab.node(name).mac)
@@ -93,7 +99,7 @@ describe('exactly one node answers', { skip }, () => {
     assert.match(lab.logs('speaker-node2'), /"event":"apiServerLost".*"owner":"node1"/)
     await lab.heal()
     await isAlone('node1')
-    await lab.apply(advertisement(''))
+    await selectAllNodes()
   })
 
   /** The MAC addresses in all address conflicts that speakers have logged. */
@@ -144,6 +150,7 @@ describe('exactly one node answers', { skip }, () => {
 
   test('when all speakers restart together, without reports of address conflicts between speakers', async () => {
     const owner = await waitFor(() => lab.owner(address), 'an owner')
+    await lab.apply(PEER) // a speaker that starts without the Secret stays unready
     await Promise.all(lab.plan.nodes.map(({ name }) => lab.restartSpeaker(name)))
     await isAlone(owner)
     await expectConflictWithClientOnly()
