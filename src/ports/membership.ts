@@ -4,10 +4,29 @@ import type { Mac } from '../core/ip/index.ts'
 /** Speakers find each other again in less than this, and a reachable API server answers. */
 export const SEARCH_MS = 2000
 
+/** Changes of any part of the membership. */
+export interface MemberEvents {
+  /** The listener is called when members or gracefully stopped nodes have changed. */
+  subscribe(listener: (event: MemberEvent) => void): () => void
+}
+
 /** Which nodes have a live speaker. */
-export interface Membership {
+export interface Members extends MemberEvents {
   /** Names of the nodes, with this one. Undefined if membership is off and every known Node counts. */
   members(): ReadonlySet<string> | undefined
+}
+
+/** The health of all nodes. */
+export interface NodeReports extends MemberEvents {
+  /**
+   * What each member says about its node, with this one. Members that say nothing are absent. A change causes a
+   * NodeUpdate.
+   */
+  reports(): ReadonlyMap<string, NodeReport>
+}
+
+/** Everything about the speakers that an election depends on. */
+export interface ElectionInputs extends Members, NodeReports {
   /**
    * Nodes whose speaker stopped gracefully and has not returned, and when: monotonic milliseconds. Absent if this is
    * not known.
@@ -20,8 +39,15 @@ export interface Membership {
   minority?(): { readonly seen: number; readonly expected: number } | undefined
   /** Members in hold-down. They get addresses only if no other node can have them. Absent: none. */
   held?(): ReadonlySet<string>
-  /** The listener is called when members or gracefully stopped nodes have changed. */
-  subscribe(listener: (event: MemberEvent) => void): () => void
+  /**
+   * The usable interfaces of each member, with this one. Members that do not publish them are absent. A change of
+   * another member's interfaces causes a NodeUpdate.
+   */
+  interfaces(): ReadonlyMap<string, ReadonlySet<string>>
+}
+
+/** How a speaker that starts becomes a member. */
+export interface Joining {
   /** Searches for speakers to join now, e.g. because nodes changed. */
   rejoin(): void
   /**
@@ -33,41 +59,66 @@ export interface Membership {
   whenJoined(): Promise<void>
   /** This speaker can announce from now on, so the others include it in their elections. */
   activate(): void
-  /**
-   * The usable interfaces of each member, with this one. Members that do not publish them are absent. A change of
-   * another member's interfaces causes a NodeUpdate.
-   */
-  interfaces(): ReadonlyMap<string, ReadonlySet<string>>
-  /**
-   * Publishes the usable interfaces among those that advertisements name. The other speakers learn a change at once.
-   */
-  publish(interfaces: readonly string[]): void
-  /**
-   * What each member says about its node, with this one. Members that say nothing are absent. A change causes a
-   * NodeUpdate.
-   */
-  reports(): ReadonlyMap<string, NodeReport>
-  /** Publishes this node's report, together with its interfaces. */
-  report(report: NodeReport): void
+}
+
+/** Whether this speaker reaches the others, for rules that hold announcements back after a partition. */
+export interface Connectivity extends MemberEvents {
   /** Whether this speaker misses at least as many speakers as it reaches. A change causes a NodeUpdate of this node. */
   isCutOff(): boolean
   /** Whether every speaker that this one misses is missed by another one too. A change causes no event. */
   isSettled(): boolean
+}
+
+/** Tells the other speakers about the interfaces of this node. */
+export interface LinkPublisher {
+  /**
+   * Publishes the usable interfaces among those that advertisements name. The other speakers learn a change at once.
+   */
+  publish(interfaces: readonly string[]): void
   /** Publishes the MACs with which this node answers, the important ones first. */
   identify?(macs: readonly Mac[]): void
-  /** Publishes whether this speaker has lost the API server. */
-  setIsolated?(isolated: boolean): void
-  /** Other members that have lost the API server. */
-  isolated?(): ReadonlySet<string>
+}
+
+/** Tells the other speakers whether this node forwards. */
+export interface HealthPublisher {
+  /** Publishes this node's report, together with its interfaces. */
+  report(report: NodeReport): void
+}
+
+/** Tells speakers from other hosts on a link. */
+export interface SpeakerLookup {
   /**
    * The node whose speaker answers with the MAC, also for a while after the speaker failed. Undefined for other hosts.
    */
   speakerOf?(mac: Mac): string | undefined
+}
+
+/** Which speakers have lost the API server. */
+export interface ApiIsolation {
+  /** Publishes whether this speaker has lost the API server. */
+  setIsolated?(isolated: boolean): void
+  /** Other members that have lost the API server. */
+  isolated?(): ReadonlySet<string>
+}
+
+/** Corrects the neighbours' caches after two nodes have announced one address. */
+export interface Reannouncement {
   /** The listener is called when another node may have announced addresses of this one, and no longer does. */
   onAnnounceAgain?(listener: () => void): () => void
   /** This speaker has announced an address of another node. Calls `onAnnounceAgain` on all speakers. */
   askToAnnounceAgain?(): void
 }
+
+/** All parts, for implementations and for wiring. Each user names only the parts that it needs. */
+export interface Membership
+  extends ElectionInputs,
+    Joining,
+    Connectivity,
+    LinkPublisher,
+    HealthPublisher,
+    SpeakerLookup,
+    ApiIsolation,
+    Reannouncement {}
 
 export interface MemberEvent {
   readonly kind: 'NodeJoin' | 'NodeLeave' | 'NodeUpdate'

@@ -31,6 +31,7 @@ export function composeForwarding(
     membership: {
       reports: () => membership.reports(),
       isCutOff: () => membership.isCutOff(),
+      isSettled: () => membership.isSettled(),
       subscribe: listener => membership.subscribe(listener),
       report: report => {
         if (report.forwarding === 'failed' && previous !== 'failed') failed()

@@ -1,14 +1,14 @@
 /** Probes the nodes whose speaker is missing, and keeps the list of those that do not answer. */
 import { type NodeResource, parseNode } from '../../../api/index.ts'
 import { type Address, parseAddress } from '../../../core/ip/index.ts'
-import type { Clock, Informer, Logger, Membership, StreamPort } from '../../../ports/index.ts'
+import type { Clock, Informer, Logger, Members, StreamPort } from '../../../ports/index.ts'
 import { WorkQueue } from '../queue.ts'
 import { kernelAnswers, PROBED_PORTS } from './kernel-probe.ts'
 import { isDueForRenewal, type Report } from './report.ts'
 
 export interface NodeWatchOptions {
   readonly node: string
-  readonly membership: Pick<Membership, 'members' | 'subscribe'>
+  readonly membership: Members
   readonly nodes: Informer<NodeResource>
   readonly streams: StreamPort
   readonly clock: Clock

@@ -4,7 +4,7 @@
  * Nothing is held back while a session lasts.
  */
 import type { Reason } from '../../../core/reason.ts'
-import type { Clock, Membership, Watches } from '../../../ports/index.ts'
+import type { Clock, Connectivity, Watches } from '../../../ports/index.ts'
 import { Alarm } from '../../shared/alarm.ts'
 
 /** The API server may be unreachable for all nodes, and this one may have the only endpoint. */
@@ -17,7 +17,7 @@ export const CATCHING_UP: Reason = {
 }
 
 export interface LocalRouteHoldOptions {
-  readonly membership: Pick<Membership, 'isCutOff' | 'subscribe'>
+  readonly membership: Connectivity
   readonly watches: Watches
   /** Whether this node has peers, and a session with none of them. */
   readonly hasLostRouters: () => boolean

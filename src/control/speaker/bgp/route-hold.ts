@@ -4,14 +4,14 @@
  * that it cannot forward. So the routes are held back until a session has been up for as long as that search takes.
  */
 import { passesCheck } from '../../../core/announcement/index.ts'
-import { type Clock, type Membership, SEARCH_MS } from '../../../ports/index.ts'
+import { type Clock, type Connectivity, type NodeReports, SEARCH_MS } from '../../../ports/index.ts'
 import { Alarm } from '../../shared/alarm.ts'
 
 const LOOK_MS = 200
 
 export interface RouteHoldOptions {
   readonly node: string
-  readonly membership: Pick<Membership, 'isCutOff' | 'reports' | 'subscribe'>
+  readonly membership: Connectivity & NodeReports
   readonly hasSession: () => boolean
   readonly clock: Clock
 }

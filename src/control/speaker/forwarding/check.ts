@@ -4,7 +4,16 @@ import { type NodeReport, nodesNotForwarding, passesCheck, peerTag } from '../..
 import { type Family, parseAddress } from '../../../core/ip/index.ts'
 import type { Reason } from '../../../core/reason.ts'
 import type { Service } from '../../../core/service.ts'
-import type { Clock, Informer, Membership, StreamTarget, Task, Timer } from '../../../ports/index.ts'
+import type {
+  Clock,
+  Connectivity,
+  HealthPublisher,
+  Informer,
+  NodeReports,
+  StreamTarget,
+  Task,
+  Timer,
+} from '../../../ports/index.ts'
 import { Alarm } from '../../shared/alarm.ts'
 import { type HttpGet, isRefused } from './http-get.ts'
 import { firstSyncProblem, healthProblem, NOT_SYNCED, primaryAddress } from './kube-proxy.ts'
@@ -18,7 +27,7 @@ export interface ForwardingCheckOptions extends ForwardingReportOptions {
   readonly target: StreamTarget | undefined
   readonly drainCordoned: boolean
   readonly get: HttpGet
-  readonly membership: Pick<Membership, 'report' | 'reports' | 'isCutOff' | 'subscribe'>
+  readonly membership: Connectivity & HealthPublisher & NodeReports
   /** A node that fails the check leaves its routes only to nodes that have a session. */
   readonly sessions: { downPeers(): readonly string[] }
   readonly services: Informer<ServiceResource>

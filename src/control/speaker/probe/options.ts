@@ -1,14 +1,14 @@
 /** What a probe is about, and what it uses. */
 import type { EndpointSliceResource, NodeResource, ServiceResource } from '../../../api/index.ts'
 import type { Address } from '../../../core/ip/index.ts'
-import type { Clock, Membership, RequestCounts, StreamPort, StreamTarget } from '../../../ports/index.ts'
+import type { Clock, RequestCounts, SpeakerLookup, StreamPort, StreamTarget } from '../../../ports/index.ts'
 import type { HttpGet } from '../forwarding/index.ts'
 import type { ReachOptions } from './reach.ts'
 
 export interface ProbeOptions extends ReachOptions {
   readonly node: string
   readonly neighbors: ReachOptions['neighbors'] & RequestCounts
-  readonly membership: Pick<Membership, 'speakerOf'>
+  readonly membership: SpeakerLookup
   readonly streams: Pick<StreamPort, 'connect'>
   readonly clock: Clock
   /** Addresses of the BGP routers of this node. */
