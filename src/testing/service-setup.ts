@@ -153,6 +153,11 @@ export class ServiceSetup {
     await this.controller.whenIdle()
   }
 
+  async advance(ms: number): Promise<void> {
+    await this.clock.advanceAsync(ms)
+    await this.settle()
+  }
+
   resource(name: string): ServiceResource {
     return this.kube.peek(services, refOf(name))!
   }

@@ -42,7 +42,7 @@ export const controllerFlags = {
   'pool-return-grace': {
     type: 'string',
     default: '1m',
-    help: 'how long Services keep addresses without a pool after the first pools were created again',
+    help: 'how long Services keep the addresses of a deleted or missing pool while other pools exist',
   },
   'disable-cert-rotation': { type: 'bool', default: false, help: 'do not create or rotate the webhook certificate' },
   'cert-dir': {

@@ -82,6 +82,10 @@ export class Allocator {
     return this.#states.size > 0
   }
 
+  hasPool(name: string): boolean {
+    return this.#states.has(name)
+  }
+
   allocationOf(key: string): Allocation | undefined {
     return this.#held.get(key)
   }

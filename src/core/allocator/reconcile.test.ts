@@ -47,7 +47,7 @@ const NO_CLUSTER_FAMILY = `Failed to retrieve ClusterIPs IPFamily for ["None"] N
 const TWO_IPV4 = 'IPFamilyForAddresses: same address family ["10.0.0.1" "10.0.0.2"]'
 const ONE_CLUSTER_IP = 'Service requires dual stack but not enough clusterips [10.96.0.10]'
 const NOT_IN_POOL = '["10.9.0.1"] is not allowed in config (10.9.0.1 is in no pool)'
-const KEPT = 'no pool has 10.9.0.1, fd09::1: the service keeps it for 5 minutes, and no node announces it'
+const KEPT = 'no pool has 10.9.0.1, fd09::1: the service keeps it for 5 minutes'
 
 const cases: Case[] = [
   {

@@ -1,5 +1,5 @@
 /** Decides which addresses a Service should have, from its spec and status and from what is assigned already. */
-import { type Address, formatAddress } from '../ip/index.ts'
+import type { Address } from '../ip/index.ts'
 import type { AllocationCode, Reason } from '../reason.ts'
 import { POOL_ANNOTATION, type Service } from '../service.ts'
 import { Adoption } from './adoption.ts'
@@ -7,6 +7,7 @@ import type { Allocation, Allocator } from './allocator.ts'
 import { Assignment } from './assignment.ts'
 import { withHostParts } from './host-parts.ts'
 import { inRequestedFamilies, shownIngress } from './ingress.ts'
+import { missingPool } from './missing-pool.ts'
 import { failedPrecondition } from './preconditions.ts'
 import { AllocationRefusal } from './refusal.ts'
 import {
@@ -25,7 +26,7 @@ import { joinedAmong } from './turns.ts'
 export interface ReconcileOptions {
   /** The Service keeps its address until the requested one is free. Default: it releases it first. */
   readonly keepUntilReplaced?: boolean
-  /** Why addresses without a pool are kept, as the end of a sentence. Default: they are released at once. */
+  /** How long addresses of a missing pool are kept, as the end of a sentence. Default: they are released at once. */
   readonly keepWithoutPool?: string
   /** A hint for the message when there are no pools. */
   readonly noPoolsHint?: string
@@ -67,8 +68,8 @@ class Reconciliation {
   run(): AllocationResult {
     const service = this.#service
     const { keepWithoutPool, noPoolsHint } = this.#options
-    const missing = keepWithoutPool === undefined ? [] : this.#withoutPool()
-    if (keepWithoutPool !== undefined && missing.length > 0) return this.#waitForPool(missing, keepWithoutPool)
+    const missing = keepWithoutPool && missingPool(this.#allocator, this.#stored)
+    if (missing) return this.#waitForPool(`${missing}: the service keeps it ${keepWithoutPool}`)
     const unserved = failedPrecondition(service, this.#allocator.hasPools, this.#result, noPoolsHint)
     if (unserved !== undefined) return this.#clear(unserved.result, unserved.reason)
     const request = familyRequestOf(service)
@@ -81,16 +82,8 @@ class Reconciliation {
     return this.#keep(request)
   }
 
-  /** Addresses in the status of a LoadBalancer that no pool contains. */
-  #withoutPool(): Address[] {
-    const shown = this.#service.type === 'LoadBalancer' ? shownIngress(this.#service) : []
-    return shown.filter(address => address !== undefined).filter(address => !this.#allocator.covers(address))
-  }
-
   /** Leaves the status as it is. Addresses that a pool contains are assigned already. */
-  #waitForPool(missing: readonly Address[], term: string): AllocationResult {
-    const text = missing.map(formatAddress).join(', ')
-    const message = `no pool has ${text}: the service keeps it ${term}, and no node announces it`
+  #waitForPool(message: string): AllocationResult {
     this.#result.event({ type: 'Warning', reason: 'WaitingForPool', message, lasts: true })
     this.#result.reasons.push({ code: 'waitingForPool', message })
     this.#result.condition = { reason: 'WaitingForPool', message }

@@ -2,6 +2,7 @@ import { parseService, type ServiceResource, services } from '../../../api/index
 import {
   type Allocator,
   allocationOrder,
+  missingPool,
   type PoolUsage,
   type ReconcileOptions,
   type RestoredAllocations,
@@ -72,7 +73,7 @@ export class ServiceController implements Task, UsageSource {
         this.#decided()
         this.#decisionListeners.notify(key)
       },
-      optionsFor: key => this.#optionsFor(key),
+      optionsFor: service => this.#optionsFor(service),
       requeue: (key, afterMs) => this.#queue.addAfter(key, afterMs),
     }
     this.#reconciler = new ServiceReconciler(this.#context)
@@ -149,24 +150,25 @@ export class ServiceController implements Task, UsageSource {
   /** Applies the pools of a valid configuration. The first ones start the processing. */
   setPools(pools: readonly Pool[]): SyncResult {
     this.#pools = pools
-    const first = this.#gracePeriods.setPoolCount(pools.length)
-    this.#updatePools(first)
+    this.#gracePeriods.setPools(pools.map(({ name }) => name))
+    this.#updatePools()
     if (!this.#restored) this.#restoreSoon()
     return 'success'
   }
 
   /** Passes the current pools and the addresses that the cluster itself uses to the allocator. */
-  #updatePools(first = false): void {
+  #updatePools(): void {
     const { changed, affected } = this.allocator.setPools(this.#pools ?? [], this.#options.clusterUse?.ranges)
     if (!this.#restored || !changed) return
-    if (this.#gracePeriods.withoutPools) for (const key of affected) this.#reconciler.withoutAddress.add(key)
-    this.#reconsider(affected, first)
+    for (const key of affected)
+      if (this.allocator.allocationOf(key) === undefined) this.#reconciler.withoutAddress.add(key)
+    this.#reconsider(affected)
   }
 
-  #optionsFor(key: string): ReconcileOptions {
+  #optionsFor({ annotations }: Service): ReconcileOptions {
     const { keepUntilReplaced, configMaps } = this.#options
     const noPoolsHint = this.allocator.hasPools ? undefined : oldConfigurationHint(configMaps?.list() ?? [])
-    return { keepUntilReplaced, keepWithoutPool: this.#gracePeriods.keepsAddress(key), noPoolsHint }
+    return { keepUntilReplaced, keepWithoutPool: this.#gracePeriods.termOf(annotations[POOL_ANNOTATION]), noPoolsHint }
   }
 
   /** Whether this process leads. While it does not, it follows the Services but writes nothing. */
@@ -213,7 +215,6 @@ export class ServiceController implements Task, UsageSource {
     this.#log.info({ event: 'addressesLearned', held, refused: refused.length, msg: 'restored the addresses in use' })
     this.#restored = true
     this.#publish()
-    for (const { metadata } of ours) this.#keepUntilPoolReturns(objectKey(metadata), metadata.annotations)
     for (const key of holders) this.#queue.add(key)
     this.#enqueue(others)
     const known = new Set(holders.concat(others.map(({ key }) => key)))
@@ -240,24 +241,20 @@ export class ServiceController implements Task, UsageSource {
       this.#log.warn({ event: 'claimRefused', service: service.key, reason: reasons.map(formatReason).join('; ') })
   }
 
-  /** A Service whose pool is not among the first ones keeps its address for a while. */
-  #keepUntilPoolReturns(key: string, annotations: Service['annotations'] = {}): void {
-    const pool = annotations[POOL_ANNOTATION]
-    if (pool !== undefined && this.allocator.usage(pool) === undefined) this.#gracePeriods.wait(key)
-  }
-
-  /** Without pools, Services with an address are processed a little later, because the pools may return at once. */
+  /** Services that wait for their pool are processed a little later: if it returns at once, nothing is written. */
   #enqueue(list: readonly Service[]): void {
-    for (const { key, ingress } of allocationOrder(this.allocator, list))
-      if (this.#gracePeriods.withoutPools && ingress.length > 0) this.#queue.addAfter(key, BRIEFLY_MS)
-      else this.#queue.add(key)
+    for (const service of allocationOrder(this.allocator, list)) {
+      const hasGrace = this.#gracePeriods.termOf(service.annotations[POOL_ANNOTATION]) !== undefined
+      if (hasGrace && missingPool(this.allocator, service) !== undefined) this.#queue.addAfter(service.key, BRIEFLY_MS)
+      else this.#queue.add(service.key)
+    }
   }
 
   /**
    * After a change of pools, processes the Services of changed pools and all that lack an address. They first get back
    * the addresses in their status that no other Service holds.
    */
-  #reconsider(affected: Iterable<string>, first = false): void {
+  #reconsider(affected: Iterable<string>): void {
     if (!this.#restored) return
     const { withoutAddress } = this.#reconciler
     const again = [...new Set([...affected, ...withoutAddress])].flatMap(key => this.#ownService(key) ?? [])
@@ -266,7 +263,6 @@ export class ServiceController implements Task, UsageSource {
       this.allocator,
       again.filter(({ key }) => withoutAddress.has(key)),
     )
-    if (first) for (const { key, annotations } of again) this.#keepUntilPoolReturns(key, annotations)
     this.#publish()
     this.#enqueue(again)
   }
@@ -329,5 +325,5 @@ export class ServiceController implements Task, UsageSource {
   }
 }
 
-/** The delay for Services with an address when the last pool was removed. */
+/** The delay for Services with an address whose pool was deleted. */
 const BRIEFLY_MS = 5000

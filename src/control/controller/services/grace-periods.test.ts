@@ -95,13 +95,88 @@ test('an address whose pool does not return is replaced after the grace period',
   setup.expectAddresses({ B: '10.1.0.0' })
 })
 
-test('there is no grace period while other pools exist or if a pool changed its addresses', async () => {
-  const setup = await ServiceSetup.of([p, q], forever)
+const r = poolOf('r', ['10.2.0.0/30'])
+
+test('Services of a deleted pool keep their addresses for the grace period, and new ones get none of it', async () => {
+  const setup = await ServiceSetup.of([p, r], forever)
   await setup.put('B')
-  await setup.setPools(q)
+  await setup.setPools(r)
+  await setup.put('new')
+  await setup.advance(59_999)
+  setup.expectAddresses({ B: '10.0.0.0', new: '10.2.0.0' })
+  const waiting = 'no pool has 10.0.0.0: the service keeps it for up to 1m0s, in case pool p returns'
+  setup.expectEvents('B', 'Normal IPAllocated', `Warning WaitingForPool ${waiting}`)
+  await setup.advance(1)
+  setup.expectAddresses({ B: '10.2.0.1' })
+})
+
+test('one of two pools that returns at once causes no write', async () => {
+  const setup = await ServiceSetup.of([p, r], forever)
+  for (const name of ['old', 'shop', 'mail']) await setup.put(name)
+  await setup.remove('old')
+  const { writes } = setup
+  await setup.setPools(r)
+  await setup.advance(3000)
+  await setup.setPools(p, r)
+  await setup.advance(120_000)
+  setup.expectAddresses({ shop: '10.0.0.1', mail: '10.0.0.2' })
+  assert.equal(setup.writes, writes)
+})
+
+test('pools that are deleted one after another move no Service', async () => {
+  const setup = await ServiceSetup.of([p, q, r], forever)
+  await setup.put('B')
+  for (const left of [[q, r], [r], []]) {
+    await setup.setPools(...left)
+    await setup.advance(20_000)
+  }
+  await setup.advance(3_600_000)
+  setup.expectAddresses({ B: '10.0.0.0' })
+})
+
+test('each deleted pool has its own grace period, which a forged pool name does not extend', async () => {
+  const setup = await ServiceSetup.of([p, q, r], forever)
+  await setup.put('P')
+  await setup.put('forger')
+  await setup.put('Q', { pool: 'q' })
+  await setup.setPools(q, r)
+  await setup.advance(30_000)
+  await setup.setPools(r)
+  await setup.put('forger', { annotations: { 'metallb.io/ip-allocated-from-pool': 'invented' } })
+  await setup.advance(30_000)
+  setup.expectAddresses({ forger: '10.2.0.0', P: '10.2.0.1', Q: '10.1.0.0' })
+  await setup.advance(30_000)
+  setup.expectAddresses({ Q: '' })
+})
+
+test('a Service that requests another pool or address does not wait for its deleted pool', async () => {
+  const setup = await ServiceSetup.of([p, r], forever)
+  for (const name of ['A', 'B']) await setup.put(name)
+  await setup.setPools(r)
+  await setup.put('A', { pool: 'r' })
+  await setup.put('B', { ips: '10.2.0.3' })
+  setup.expectAddresses({ A: '10.2.0.0', B: '10.2.0.3' })
+})
+
+test('a Service that requests a renamed pool has the grace period to follow', async () => {
+  const setup = await ServiceSetup.of([p, r], forever)
+  await setup.put('A', { pool: 'p' })
+  await setup.setPools(r)
+  await setup.setPools({ ...p, name: 'new' }, r)
+  await setup.advance(30_000)
+  await setup.put('B')
+  setup.expectAddresses({ A: '10.0.0.0', B: '10.0.0.1' })
+  await setup.put('A', { pool: 'new' })
+  assert.deepEqual([setup.ips('A'), setup.poolOf('A')], ['10.0.0.0', 'new'])
+})
+
+test('there is no grace period if a pool changed its addresses', async () => {
+  const setup = await ServiceSetup.of([p], forever)
+  await setup.put('B')
+  await setup.setPools({ ...q, name: 'p' })
   setup.expectAddresses({ B: '10.1.0.0' })
   await setup.setPools()
-  await setup.setPools(poolOf('q', ['10.2.0.0/32']))
+  await setup.setPools({ ...r, name: 'p' })
   setup.expectAddresses({ B: '10.2.0.0' })
 })
 

@@ -1,4 +1,5 @@
 import { formatDuration } from '../../../core/config/index.ts'
+import { excerpt } from '../../../core/excerpt.ts'
 import type { Clock, Logger } from '../../../ports/index.ts'
 import { Alarm } from '../../shared/alarm.ts'
 
@@ -7,80 +8,82 @@ export interface GracePeriodOptions {
   readonly log: Logger
   /** How long Services keep their addresses while there are no pools. Infinity: until there are pools again. */
   readonly noPoolsMs: number
-  /** How long Services keep their addresses after the first pools appeared, because others may follow. */
+  /** How long Services keep their addresses while their own pool is missing and others exist. */
   readonly returnMs: number
   /** Called when a grace period has ended. */
   readonly ended: () => void
 }
 
 /**
- * Decides which Services keep an address that is in no pool. After a new installation of MetalLB or its CRDs there are
- * no pools at first, and then they appear one after the other. If only some pools are removed, there is no grace
- * period.
+ * Decides how long Services keep the addresses of a pool that is missing. It may return: GitOps tools, Helm hooks and
+ * renames delete a pool and create it again, and an installation deletes or creates its pools one after another.
+ *
+ * Only changes of the pools start a period. Tenants can write the name of a pool on a Service, and gain no time by it.
  */
 export class GracePeriods {
   readonly #options: GracePeriodOptions
   readonly #alarm: Alarm
-  #phase: 'no pools' | 'pools came' | 'over' = 'over'
-  #pools: number | undefined
-  /** Services whose pool was not among the first ones. */
-  readonly #waiting = new Set<string>()
+  #pools: ReadonlySet<string> | undefined
+  /** When each running period ends, by the name of the missing pool. */
+  readonly #ends = new Map<string | typeof ANY_POOL, number>()
 
   constructor(options: GracePeriodOptions) {
     this.#options = options
     this.#alarm = new Alarm(options.clock, () => {
-      this.#phase = 'over'
+      this.#expire()
       options.ended()
     })
   }
 
-  get withoutPools(): boolean {
-    return this.#phase === 'no pools'
-  }
-
-  /** To be called with the number of pools in force. Returns whether they are the first ones. */
-  setPoolCount(pools: number): boolean {
-    const first = pools > 0 && (this.#pools === undefined || this.#phase === 'no pools')
-    if (first) this.#begin('pools came', this.#options.returnMs)
-    else if (pools === 0 && this.#pools !== 0) this.#begin('no pools', this.#options.noPoolsMs)
+  /** To be called with the names of the pools in force. */
+  setPools(names: readonly string[]): void {
+    const { clock, log, noPoolsMs } = this.#options
+    const before = this.#pools
+    const pools = new Set(names)
     this.#pools = pools
-    return first
+    const end = clock.monotonic() + this.#periodMs
+    if (before === undefined || (before.size === 0) !== (pools.size === 0)) {
+      this.#ends.clear()
+      this.#ends.set(ANY_POOL, end)
+      if (pools.size === 0 && noPoolsMs > 0)
+        log.warn({ event: 'noPools', msg: 'there are no address pools, Services keep their addresses' })
+    }
+    for (const name of before ?? []) if (!pools.has(name)) this.#ends.set(name, end)
+    if (this.#periodMs === 0) this.#ends.clear()
+    this.#setAlarm()
   }
 
-  /** The Service shows an address that is not in the first pools. */
-  wait(key: string): void {
-    if (this.#phase === 'pools came') this.#waiting.add(key)
-  }
-
-  /** The Service has an address from a pool, or was deleted. */
-  forget(key: string): void {
-    this.#waiting.delete(key)
-  }
-
-  /** Why the Service keeps an address without a pool, as the end of a sentence. Undefined if it does not. */
-  keepsAddress(key: string): string | undefined {
-    const { noPoolsMs, returnMs } = this.#options
-    if (this.#phase === 'no pools')
-      return noPoolsMs === Number.POSITIVE_INFINITY
-        ? 'until there are pools again'
-        : `for ${text(noPoolsMs)} without pools`
-    if (this.#phase === 'over' || !this.#waiting.has(key)) return undefined
-    return `for ${text(returnMs)} after the first pools appeared, in case its own pool follows`
+  /** How long a Service keeps addresses of this pool, as the end of a sentence. Undefined if no period is running. */
+  termOf(pool: string | undefined): string | undefined {
+    if (!this.#ends.has(ANY_POOL) && !this.#ends.has(pool ?? ANY_POOL)) return undefined
+    const ms = this.#periodMs
+    if (!this.#pools?.size) return Number.isFinite(ms) ? `for ${text(ms)} without pools` : 'until there are pools again'
+    if (pool === undefined || this.#pools.has(pool)) return undefined
+    return `for up to ${text(ms)}, in case pool ${excerpt(pool)} returns`
   }
 
   stop(): void {
     this.#alarm.set(undefined)
   }
 
-  #begin(phase: 'no pools' | 'pools came', ms: number): void {
-    const { clock, log } = this.#options
-    this.#waiting.clear()
-    this.#phase = ms === 0 ? 'over' : phase
-    this.#alarm.set(ms === 0 || ms === Number.POSITIVE_INFINITY ? undefined : clock.monotonic() + ms)
-    if (this.withoutPools)
-      log.warn({ event: 'noPools', msg: 'there are no address pools, Services keep their addresses' })
+  get #periodMs(): number {
+    return this.#pools?.size ? this.#options.returnMs : this.#options.noPoolsMs
+  }
+
+  #expire(): void {
+    const now = this.#options.clock.monotonic()
+    for (const [pool, end] of this.#ends) if (end <= now) this.#ends.delete(pool)
+    this.#setAlarm()
+  }
+
+  #setAlarm(): void {
+    const next = Math.min(...this.#ends.values())
+    this.#alarm.set(Number.isFinite(next) ? next : undefined)
   }
 }
+
+/** After a start, without pools and with the first ones, it is not known which pools are missing. */
+const ANY_POOL = Symbol('any pool')
 
 function text(ms: number): string {
   return formatDuration(BigInt(Math.round(ms)) * 1_000_000n)

@@ -27,9 +27,7 @@ export interface ServiceControllerOptions {
    * How long Services keep their addresses while there are no pools. Infinity: until there are pools again. Default 0.
    */
   readonly noPoolsGraceMs?: number
-  /**
-   * How long Services keep their addresses after the first pools appeared, if their own is still missing. Default 0.
-   */
+  /** How long Services keep their addresses while their own pool is missing and others exist. Default 0. */
   readonly poolReturnGraceMs?: number
   /** ConfigMaps in the MetalLB namespace, to find a configuration from before 0.13. */
   readonly configMaps?: Informer<ConfigMapResource>

@@ -7,7 +7,7 @@ import {
 } from '../../../core/allocator/index.ts'
 import { formatAddress } from '../../../core/ip/index.ts'
 import { objectKey, refOf } from '../../../core/object.ts'
-import { handlesClass, POOL_ANNOTATION } from '../../../core/service.ts'
+import { handlesClass, POOL_ANNOTATION, type Service } from '../../../core/service.ts'
 import { type Counter, eventTarget } from '../../../ports/index.ts'
 import type { AwaitedVersions } from '../../shared/awaited-versions.ts'
 import { isWorthWriting, withConditions } from './conditions.ts'
@@ -27,7 +27,7 @@ export interface ReconcilerContext {
   /** Called after each decision, when its write has started. */
   readonly decided: (key: string) => void
   /** The options for the decision on the Service. */
-  readonly optionsFor: (key: string) => ReconcileOptions
+  readonly optionsFor: (service: Service) => ReconcileOptions
   /** Processes the key again after so many milliseconds. */
   readonly requeue: (key: string, afterMs: number) => void
 }
@@ -110,7 +110,7 @@ export class ServiceReconciler {
     const { options, errors, decided } = this.#context
     const { log, conditions } = options
     const service = parseService(resource)
-    const outcome = reconcileService(this.allocator, service, this.#context.optionsFor(service.key))
+    const outcome = reconcileService(this.allocator, service, this.#context.optionsFor(service))
     this.allocator.wait(service, outcome.needs)
     const { key, type } = service
     const served = outcome.condition?.allocated === true && !this.allocator.waiting.has(key)

@@ -671,21 +671,11 @@ test('a speaker without its Node object applies changes with the last labels', a
   assert.deepEqual([setup.verdict, setup.applied.at(-1)!.l2Advertisements[0]!.nodes.size], [VALID, 0])
 })
 
-test('the controller applies pools that are deleted one after another as one change', async () => {
+test('the controller applies the deletion of a pool at once', async () => {
   const setup = await new Setup().start()
   await setup.pool('a', ['192.0.2.0/25'])
   await setup.pool('b', ['192.0.2.128/25'])
-  const before = setup.applied.length
-  for (const name of ['a', 'b']) {
-    setup.kube.remove(ipAddressPools, { namespace: NAMESPACE, name })
-    setup.kube.put(communities, { metadata: { name, namespace: NAMESPACE }, spec: {} })
-    await setup.clock.advanceAsync(900, 100)
-    await setup.settle()
-  }
-  await setup.clock.advanceAsync(100, 100)
+  setup.kube.remove(ipAddressPools, { namespace: NAMESPACE, name: 'a' })
   await setup.settle()
-  assert.deepEqual(
-    setup.applied.slice(before).map(({ pools }) => [...pools]),
-    [[]],
-  )
+  assert.equal([...setup.applied.at(-1)!.pools].length, 1)
 })

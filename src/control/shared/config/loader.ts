@@ -6,7 +6,6 @@ import { objectKey } from '../../../core/object.ts'
 import { formatTimestamp } from '../../../core/timestamp.ts'
 import type { Clock, Informer, KubeApi, Logger, Metrics, Task } from '../../../ports/index.ts'
 import type { ConfigStatus } from '../../../speaker-api/index.ts'
-import { Alarm } from '../alarm.ts'
 import { WorkQueue } from '../queue.ts'
 import type { SyncResult } from '../sync.ts'
 import { dumpOf } from './dump.ts'
@@ -45,12 +44,6 @@ export interface ConfigLoaderOptions {
 /** How many errors of one configuration are logged. The others are only counted. */
 const LOGGED_PROBLEMS = 20
 
-/**
- * When MetalLB is removed, Kubernetes deletes the pools one after another. The controller waits this long after each,
- * or it would move Services to the pools that are deleted next.
- */
-const NEXT_DELETION_MS = 1000
-
 /** The queue keys: load the configuration, write the ConfigurationState. */
 const CONFIG = 'config'
 const STATE = 'state'
@@ -63,8 +56,6 @@ export class ConfigLoader implements Task {
   readonly #times: OutcomeTimes
   readonly #queue: WorkQueue
   readonly #state: StateReporter
-  /** While it is armed, changes wait. */
-  readonly #deletions: Alarm
   readonly #nodes: KnownNodes | undefined
   readonly #ends: (() => void)[] = []
   /** The last configuration passed to `apply`. Undefined after a temporary failure. */
@@ -91,7 +82,6 @@ export class ConfigLoader implements Task {
     this.#metrics.configLoaded.set(0)
     this.#metrics.configStale.set(0)
     this.#state = new StateReporter({ ...options, log: this.#log })
-    this.#deletions = new Alarm(clock, () => this.#queue.add(CONFIG))
     this.#nodes = options.sources.nodes && new KnownNodes(options.sources.nodes)
     const handle = (key: string) => (key === CONFIG ? this.#reconcile() : this.#report())
     this.#queue = new WorkQueue({ name: this.name, clock, log: this.#log, handle })
@@ -99,12 +89,10 @@ export class ConfigLoader implements Task {
 
   /** Waits until every cache is complete, because half a configuration would remove addresses. */
   start(): void {
-    const { sources, states, node, clock } = this.#options
+    const { sources, states } = this.#options
     if (this.#nodes !== undefined) this.#ends.push(this.#nodes.follow())
     for (const [source, informer] of sourcesOf(sources)) {
       const end = informer.subscribe(change => {
-        if (node === undefined && source === 'pools' && change.kind === 'deleted')
-          this.#deletions.set(clock.monotonic() + NEXT_DELETION_MS)
         if (changeMatters(sources, source, change)) this.#enqueue(objectKey(change.object.metadata))
       })
       this.#ends.push(end)
@@ -121,7 +109,6 @@ export class ConfigLoader implements Task {
 
   async stop(): Promise<void> {
     for (const end of this.#ends.splice(0)) end()
-    this.#deletions.set(undefined)
     await this.#queue.stop()
   }
 
@@ -179,7 +166,7 @@ export class ConfigLoader implements Task {
 
   #enqueue(trigger: string): void {
     this.#trigger = trigger
-    if (!this.#deletions.armed) this.#queue.add(CONFIG)
+    this.#queue.add(CONFIG)
   }
 
   async #report(): Promise<'done' | 'retry'> {

@@ -1,0 +1,31 @@
+import { excerpt } from '../excerpt.ts'
+import { type Address, formatAddress, sameAddress } from '../ip/index.ts'
+import { POOL_ANNOTATION, type Service } from '../service.ts'
+import type { Allocator } from './allocator.ts'
+import { withHostParts } from './host-parts.ts'
+import { shownIngress } from './ingress.ts'
+import { AllocationRefusal } from './refusal.ts'
+import { requestedAddresses, requestedPool } from './request.ts'
+
+/**
+ * Says what the Service lacks if it can keep the addresses in its status only when their pool returns. Undefined if it
+ * has no reason to wait: the pool exists, another one has the addresses, or it requests what another pool has.
+ */
+export function missingPool(allocator: Allocator, service: Service): string | undefined {
+  const own = service.annotations[POOL_ANNOTATION]
+  if (service.type !== 'LoadBalancer' || (own !== undefined && allocator.hasPool(own))) return undefined
+  const shown = shownIngress(withHostParts(allocator, service)).filter(address => address !== undefined)
+  if (shown.length === 0 || requestsOther(allocator, service, shown)) return undefined
+  const uncovered = shown.filter(address => !allocator.covers(address))
+  if (uncovered.length > 0) return `no pool has ${uncovered.map(formatAddress).join(', ')}`
+  const pool = requestedPool(service)
+  return pool && `the requested pool ${excerpt(pool)} is missing for ${shown.map(formatAddress).join(', ')}`
+}
+
+function requestsOther(allocator: Allocator, service: Service, shown: readonly Address[]): boolean {
+  const pool = requestedPool(service)
+  if (pool !== undefined) return allocator.hasPool(pool)
+  const requested = requestedAddresses(service)
+  if (requested instanceof AllocationRefusal) return false
+  return requested.some(address => allocator.covers(address) && !shown.some(one => sameAddress(one, address)))
+}
