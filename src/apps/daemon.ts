@@ -64,7 +64,7 @@ export interface Platform<F> {
   readonly random: typeof random
 }
 
-interface OwnPod {
+export interface OwnPod {
   readonly name: string
   readonly uid: string
   /** Name of its service account. */

@@ -22,20 +22,20 @@ const BOTH = [
 ]
 const CODE: Readonly<Record<Daemon, readonly string[]>> = {
   controller: [
-    'src/apps/controller/*.ts',
+    'src/apps/controller/**/*.ts',
     'src/adapters/kube/lease.ts',
     'src/control/controller/{services,pool-status,link-prefix,dhcp,memberlist-secret}/*.ts',
     'src/control/{controller/certificates,controller/webhooks,shared/cluster-use}/*.ts',
   ],
   speaker: [
-    'src/apps/speaker/*.ts',
+    'src/apps/speaker/**/*.ts',
     'src/control/speaker/{announce,bgp,dhcp,frr,frr-k8s,membership,service-status}/*.ts',
     'src/control/shared/dead-nodes/reporter.ts',
   ],
 }
 
 /** The files whose requests the controller makes only with `--fast-endpoint-removal`. */
-const REMOVAL = ['src/apps/controller/dead-nodes.ts', 'src/control/shared/dead-nodes/not-ready.ts']
+const REMOVAL = ['src/apps/controller/features/dead-nodes.ts', 'src/control/shared/dead-nodes/not-ready.ts']
 
 const named = (type: object) => type as ResourceType
 const ofGroup = (group: string, plural: string) => ({ group, plural, namespaced: false }) as ResourceType
@@ -219,7 +219,7 @@ test('BOTH and CODE include every file with API requests', () => {
     'src/adapters/**/*.ts',
     'src/control/{controller,shared}/**/*.ts',
     'src/control/speaker/{*.ts,!(return-path)/**/*.ts}',
-    'src/apps/{controller,speaker}/*.ts',
+    'src/apps/{controller,speaker}/**/*.ts',
     'src/apps/*.ts',
   ).filter(file => [INFORMERS, CALLS].some(pattern => readFileSync(file, 'utf8').search(pattern) >= 0))
   assert.ok(withRequests.length > 10, `only ${withRequests.length} files found`)

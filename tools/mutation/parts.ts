@@ -49,8 +49,8 @@ export const PARTS: readonly Part[] = [
   },
   {
     name: 'probe',
-    sources: sources('src/control/speaker/probe/**/*.ts', 'src/apps/speaker/probe.ts'),
-    tests: tests('src/control/speaker/probe/**/*', 'src/apps/speaker/probe*'),
+    sources: sources('src/control/speaker/probe/**/*.ts', 'src/apps/speaker/features/probe-route.ts'),
+    tests: tests('src/control/speaker/probe/**/*', 'src/apps/speaker/features/probe*'),
   },
   {
     name: 'dead-nodes',

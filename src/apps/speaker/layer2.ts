@@ -18,7 +18,7 @@ interface Layer2Parts {
 export function composeLayer2(
   { flags, informers: watches, recorder, metrics, clock, log }: Platform<SpeakerFlags>,
   { responder, membership, services, excludes, hasLostAddress }: Layer2Parts,
-): { layer2: Layer2Protocol; tasks: Task[] } {
+): { layer2: Layer2Protocol; tasks: Task[]; release: Task } {
   const node = flags['node-name']
   const takeovers = new Takeovers({ node, clock, metrics, log, quietMs: readDuration(flags, 'quiet-takeover') })
   const returningLinks = new ReturningLinks({ interfaces: responder, membership, watches, clock })
@@ -54,5 +54,11 @@ export function composeLayer2(
     clock,
     log,
   })
-  return { layer2, tasks: [conflicts, outage] }
+  const release: Task = {
+    name: 'layer 2 release',
+    start: () => {},
+    stop: () => layer2.releaseAddresses(),
+    ready: () => true,
+  }
+  return { layer2, tasks: [conflicts, outage], release }
 }

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { parseAddress } from '../../core/ip/index.ts'
-import { Fatal } from '../daemon.ts'
+import { parseAddress } from '../../../core/ip/index.ts'
+import { Fatal } from '../../daemon.ts'
 import { readHealthAddress } from './forwarding.ts'
 
 const read = (text: string) => readHealthAddress({ 'kube-proxy-health-address': text })

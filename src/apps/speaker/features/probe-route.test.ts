@@ -2,15 +2,15 @@
 
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import type { NodeResource, ServiceResource } from '../../api/index.ts'
-import { type Address, formatAddress, type Mac, parseAddress } from '../../core/ip/index.ts'
-import { objectKey } from '../../core/object.ts'
-import type { NetworkInterface, Stream, Tracing } from '../../ports/index.ts'
-import { readNodeFacts, readProbeAnswer } from '../../speaker-api/read.ts'
-import { FakeClock } from '../../testing/fake-clock.ts'
-import { FakeLog } from '../../testing/fake-log.ts'
-import { keepOf } from './caches.ts'
-import { probeRoute } from './probe.ts'
+import type { NodeResource, ServiceResource } from '../../../api/index.ts'
+import { type Address, formatAddress, type Mac, parseAddress } from '../../../core/ip/index.ts'
+import { objectKey } from '../../../core/object.ts'
+import type { NetworkInterface, Stream, Tracing } from '../../../ports/index.ts'
+import { readNodeFacts, readProbeAnswer } from '../../../speaker-api/read.ts'
+import { FakeClock } from '../../../testing/fake-clock.ts'
+import { FakeLog } from '../../../testing/fake-log.ts'
+import { keepOf } from '../caches.ts'
+import { probeRoute } from './probe-route.ts'
 
 const [ADDRESS, CLUSTER_IP, POD, NODE, OUTSIDE] = ['192.0.2.10', '10.96.0.1', '10.244.0.5', '192.0.2.1', '203.0.113.9']
 

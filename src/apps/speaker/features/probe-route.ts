@@ -3,13 +3,13 @@
  * server.
  */
 
-import type { AccessRule, HttpHandler } from '../../adapters/http/index.ts'
+import type { AccessRule, HttpHandler } from '../../../adapters/http/index.ts'
 import {
   type EndpointSliceResource,
   type NodeResource,
   SERVICE_NAME_LABEL,
   type ServiceResource,
-} from '../../api/index.ts'
+} from '../../../api/index.ts'
 import {
   ANY_ENDPOINT,
   type CaptureOptions,
@@ -29,9 +29,9 @@ import {
   tryAsClient,
   unknownEndpoints,
   whoAnswers,
-} from '../../control/speaker/probe/index.ts'
-import { parseAddress } from '../../core/ip/index.ts'
-import { ERROR_HEADER, type Informer, type Logger, type Random, TURNED_OFF } from '../../ports/index.ts'
+} from '../../../control/speaker/probe/index.ts'
+import { parseAddress } from '../../../core/ip/index.ts'
+import { ERROR_HEADER, type Informer, type Logger, type Random, TURNED_OFF } from '../../../ports/index.ts'
 import {
   type AddressProbe,
   type ClientAnswer,
@@ -39,7 +39,7 @@ import {
   type NodeFacts,
   type ProbeAnswer,
   type RouterTests,
-} from '../../speaker-api/index.ts'
+} from '../../../speaker-api/index.ts'
 
 export interface ProbeSources extends ProbeOptions, CaptureOptions {
   /** False refuses every query that sends or captures packets. */

@@ -1,10 +1,7 @@
 /** Builds the controller's part of `--fast-endpoint-removal`. */
-import type { Informers } from '../../adapters/kube/index.ts'
-import { configurationStates, endpointSlices, services } from '../../api/index.ts'
-import { EndpointRemover, onlyEndpoints } from '../../control/shared/dead-nodes/index.ts'
-import type { Task } from '../../ports/index.ts'
-import type { Platform } from '../daemon.ts'
-import type { ControllerFlags } from './flags.ts'
+import { configurationStates, endpointSlices, FAST_ENDPOINT_REMOVAL_ANNOTATION, services } from '../../../api/index.ts'
+import { EndpointRemover, onlyEndpoints } from '../../../control/shared/dead-nodes/index.ts'
+import type { ControllerContext, ControllerFeature } from './feature.ts'
 
 /** Only these slices follow the readiness of Pods. */
 const MANAGED_BY_KUBERNETES = 'endpointslice.kubernetes.io/managed-by=endpointslice-controller.k8s.io'
@@ -15,9 +12,12 @@ const REQUEST_MS = 2500
  * Readiness does not wait for the caches in `further`, so addresses are assigned even if the option's rights are
  * missing.
  */
-export function composeEndpointRemover(platform: Platform<ControllerFlags>, further: Informers): Task {
-  const { flags, kube, informers, namespace, recorder, metrics, clock, log } = platform
-  return new EndpointRemover({
+export function deadNodes(context: ControllerContext): ControllerFeature {
+  const { flags, kube, informers, further, annotations, namespace, recorder, metrics, clock, log } = context
+  const isEnabled = flags['fast-endpoint-removal']
+  annotations.set(FAST_ENDPOINT_REMOVAL_ANNOTATION, isEnabled ? 'true' : undefined)
+  if (!isEnabled) return {}
+  const remover = new EndpointRemover({
     kube: kube.within(REQUEST_MS),
     states: informers.of(configurationStates),
     services: informers.of(services, { whole: true }),
@@ -29,4 +29,5 @@ export function composeEndpointRemover(platform: Platform<ControllerFlags>, furt
     clock,
     log,
   })
+  return { tasks: { beforeAllocation: [remover] } }
 }

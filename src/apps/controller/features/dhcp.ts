@@ -1,21 +1,10 @@
 /** Manages DHCP leases while this controller leads and a pool has needed them. Until then their code is not loaded. */
-import { Informers } from '../../adapters/kube/index.ts'
-import { sha256 } from '../../adapters/system/hash.ts'
-import { dhcpLeases, services } from '../../api/index.ts'
-import type { ServiceController } from '../../control/controller/services/index.ts'
-import type { Pool } from '../../core/config/index.ts'
-import type { Platform } from '../daemon.ts'
-import type { ControllerFlags } from './flags.ts'
+import { Informers } from '../../../adapters/kube/index.ts'
+import { sha256 } from '../../../adapters/system/hash.ts'
+import { dhcpLeases, services } from '../../../api/index.ts'
+import type { ControllerContext, ControllerFeature } from './feature.ts'
 
-const WRITE_MS = 4000
-
-export interface ControllerDhcp {
-  setPools(pools: readonly Pool[]): void
-  /** Resolves when nothing is written any more, if this process has stopped leading. */
-  setActive(active: boolean): Promise<void>
-}
-
-export function composeDhcp(platform: Platform<ControllerFlags>, allocation: ServiceController): ControllerDhcp {
+export function dhcp(context: ControllerContext): ControllerFeature {
   let isNeeded = false
   let isActive = false
   /** Resolves with the function that stops it. */
@@ -23,14 +12,14 @@ export function composeDhcp(platform: Platform<ControllerFlags>, allocation: Ser
 
   /** A new leader lists the leases anew: an older cache may lag behind the leader before it. */
   async function run() {
-    const { kube, informers, namespace, recorder, metrics, clock, random, log } = platform
-    const { LeaseController } = await import('../../control/controller/dhcp/index.ts')
+    const { kube, writer, informers, allocation, namespace, recorder, metrics, clock, random, log } = context
+    const { LeaseController } = await import('../../../control/controller/dhcp/index.ts')
     const further = new Informers({ client: kube, clock, random, log })
     const controller = new LeaseController({
       allocation,
       leases: further.of(dhcpLeases, { namespace }),
       services: informers.of(services, { whole: true }),
-      kube: kube.within(WRITE_MS),
+      kube: writer,
       namespace,
       hash: sha256,
       recorder,

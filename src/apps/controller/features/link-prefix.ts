@@ -1,26 +1,13 @@
 /** Follows the prefixes of links while this controller leads and a pool needs it. Until then no code is loaded. */
-import { Informers } from '../../adapters/kube/index.ts'
-import { configurationStates, ipAddressPools, pods } from '../../api/index.ts'
-import type { PrefixFollower } from '../../control/controller/link-prefix/index.ts'
-import { onlyReadiness } from '../../control/shared/link-reports.ts'
-import type { Pool } from '../../core/config/index.ts'
-import type { KubeApi } from '../../ports/index.ts'
-import type { Platform } from '../daemon.ts'
-import type { ControllerFlags } from './flags.ts'
+import { Informers } from '../../../adapters/kube/index.ts'
+import { configurationStates, ipAddressPools, pods } from '../../../api/index.ts'
+import type { PrefixFollower } from '../../../control/controller/link-prefix/index.ts'
+import { onlyReadiness } from '../../../control/shared/link-reports.ts'
+import type { Pool } from '../../../core/config/index.ts'
+import type { ControllerContext, ControllerFeature } from './feature.ts'
 
-export interface LinkPrefixes {
-  setPools(pools: readonly Pool[]): void
-  /** Resolves when nothing is written any more, if this process has stopped leading. */
-  setActive(active: boolean): Promise<void>
-}
-
-/** `writer` limits the time of each request. */
-export function composeLinkPrefixes(
-  platform: Platform<ControllerFlags>,
-  writer: KubeApi,
-  leads: () => boolean,
-): LinkPrefixes {
-  const { kube, informers, namespace, recorder, metrics, clock, random, log } = platform
+export function linkPrefixes(context: ControllerContext): ControllerFeature {
+  const { kube, writer, informers, leads, namespace, recorder, metrics, clock, random, log } = context
   const pools = informers.of(ipAddressPools, { namespace })
   let inForce: readonly Pool[] = []
   let isActive = false
@@ -28,7 +15,7 @@ export function composeLinkPrefixes(
   let updating = Promise.resolve()
 
   async function start() {
-    const { PrefixFollower } = await import('../../control/controller/link-prefix/index.ts')
+    const { PrefixFollower } = await import('../../../control/controller/link-prefix/index.ts')
     const further = new Informers({ client: kube, clock, random, log })
     const follower = new PrefixFollower({
       kube: writer,

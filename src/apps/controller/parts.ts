@@ -1,0 +1,53 @@
+/** The parts that the controller has in every mode. */
+import { Informers } from '../../adapters/kube/index.ts'
+import { type BgpMode, communities, ipAddressPools, namespaces, type ParseOptions } from '../../api/index.ts'
+import type { KubeApi } from '../../ports/index.ts'
+import type { Platform } from '../daemon.ts'
+import { StateAnnotations } from '../feature.ts'
+import type { ControllerFlags } from './flags.ts'
+
+/**
+ * Another controller takes over five seconds after this one stopped leading, at the earliest. Writes must end before
+ * that.
+ */
+const WRITE_MS = 4_000
+
+export interface ControllerParts extends Platform<ControllerFlags> {
+  /**
+   * Caches that readiness does not wait for. Old BGPPeers are converted by the webhook of a ready controller, so a
+   * controller that waited for them would wait for itself. Listing Nodes may be forbidden.
+   */
+  readonly further: Informers
+  /** For writes that only the leader may make. It limits the time of each request. */
+  readonly writer: KubeApi
+  readonly parse: ParseOptions
+  readonly annotations: StateAnnotations
+}
+
+export function composeParts(platform: Platform<ControllerFlags>): ControllerParts {
+  const { flags, kube, clock, random, log } = platform
+  return {
+    ...platform,
+    further: new Informers({ client: kube, clock, random, log }),
+    writer: kube.within(WRITE_MS),
+    parse: parseOptions(flags, process.env.METALLB_BGP_TYPE),
+    annotations: new StateAnnotations(),
+  }
+}
+
+/** An unknown mode is ignored, and only the common rules apply. */
+function parseOptions({ 'strict-native': strictNative }: ControllerFlags, mode = 'native'): ParseOptions {
+  const known = BGP_MODES.find(name => name === mode)
+  return { strictNative, ...(known ? { mode: known } : {}) }
+}
+
+const BGP_MODES: readonly BgpMode[] = ['native', 'frr', 'frr-k8s']
+
+/** The objects that allocation depends on. */
+export function poolSources({ informers, namespace }: ControllerParts) {
+  return {
+    pools: informers.of(ipAddressPools, { namespace }),
+    communities: informers.of(communities, { namespace }),
+    namespaces: informers.of(namespaces),
+  }
+}

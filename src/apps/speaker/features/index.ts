@@ -1,0 +1,20 @@
+import { deadNodes } from './dead-nodes.ts'
+import { dhcp } from './dhcp.ts'
+import type { SpeakerContext, SpeakerFeature } from './feature.ts'
+import { forwardingCheck } from './forwarding.ts'
+import { linkPrefixes } from './link-prefix.ts'
+import { probe } from './probe.ts'
+import { statuses } from './statuses.ts'
+
+export type { ApplyConfig, SpeakerContext, SpeakerFeature } from './feature.ts'
+export { readHealthAddress } from './forwarding.ts'
+
+/** Tasks of the same stage start in this order. */
+export const FEATURES: readonly ((context: SpeakerContext) => SpeakerFeature)[] = [
+  deadNodes,
+  forwardingCheck,
+  dhcp,
+  linkPrefixes,
+  statuses,
+  probe,
+]

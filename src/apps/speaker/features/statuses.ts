@@ -1,0 +1,37 @@
+/** Writes ServiceL2Statuses, ServiceBGPStatuses and BGPSessionStates. */
+import { sha256 } from '../../../adapters/system/hash.ts'
+import { serviceBGPStatuses, serviceL2Statuses } from '../../../api/index.ts'
+import { SessionStateWriter } from '../../../control/speaker/bgp/index.ts'
+import { bgpStatus, layer2Status, ServiceStatusController } from '../../../control/speaker/service-status/index.ts'
+import { keepOf } from '../caches.ts'
+import type { SpeakerContext, SpeakerFeature } from './feature.ts'
+
+export function statuses(context: SpeakerContext): SpeakerFeature {
+  const { node, namespace, pod, loaded, kube, informers, caches, clock, log } = context
+  const { bgp, sessions } = context.bgpSide
+  const options = {
+    node,
+    namespace,
+    owner: { apiVersion: 'v1', kind: 'Pod', name: pod.name, uid: pod.uid },
+    loaded,
+    kube,
+    hash: sha256,
+    clock,
+    log,
+  }
+  const onPeersChange = (listener: () => void) => bgp.onPeersChange(listener)
+  // Announcements do not need the status objects, which are as many as the Services.
+  const after = Promise.all([caches.services.whenSynced(), caches.endpointSlices.whenSynced()])
+  const writers = [
+    new ServiceStatusController(layer2Status(context.layer2Side.layer2), {
+      ...options,
+      statuses: informers.of(serviceL2Statuses, { project: keepOf.status, after }),
+    }),
+    new ServiceStatusController(bgpStatus(bgp), {
+      ...options,
+      statuses: informers.of(serviceBGPStatuses, { namespace, project: keepOf.status, after }),
+    }),
+    ...(sessions ? [new SessionStateWriter({ ...options, sessions, onPeersChange })] : []),
+  ]
+  return { tasks: { afterConfig: writers } }
+}
