@@ -78,6 +78,8 @@ export type AnnouncementCode =
   | 'nodeMissing'
   | 'nodeNetworkUnavailable'
   | 'nodeNotForwarding'
+  | 'nodeOffNetwork'
+  | 'ownerOffNetwork'
   | 'nodeNotReady'
   | 'nodeShutDown'
   | 'notAdvertised'

@@ -112,6 +112,10 @@ export const SPEAKER_METRICS = {
     '1 while a service that has an address is not announced from this node, with the most specific reason',
     ['service', 'protocol', 'node', 'reason'],
   ),
+  offNetwork: gauge(
+    'metallb_speaker_services_off_network',
+    'Number of Services that this node announces without a working link in their subnet, while another node has one',
+  ),
   notForwarding: gauge(
     'metallb_speaker_node_not_forwarding',
     "1 while this node fails kube-proxy's health check: nodeNotForwarding, or noNodeForwards if all nodes do",

@@ -2,16 +2,19 @@
 import type { Reason } from '../reason.ts'
 import type { ClusterState } from './cluster-state.ts'
 import type { Eligibility } from './eligibility.ts'
+import { NodeSubnets, subnetBoundAddresses } from './node-subnets.ts'
 import { type Choice, choose, noCandidateForwards, Preferences, type Rule } from './preferences.ts'
 
 /** For one state of the cluster. A group is a list of Services that share addresses, the oldest first. */
 export class Layer2Candidates {
   readonly #preferences: Preferences
+  readonly #subnets: NodeSubnets
   /** Why only the rules of earlier releases apply; undefined if all apply. */
   readonly #limitation: string | undefined
 
   constructor(state: ClusterState) {
     this.#preferences = new Preferences(state)
+    this.#subnets = new NodeSubnets(state.reports)
     this.#limitation = limitationOf(state)
   }
 
@@ -20,7 +23,8 @@ export class Layer2Candidates {
     if (this.#limitation === undefined) {
       const preferred = group.flatMap(one => this.#preferences.preferredNode(one))
       const common = commonOf(group.map(({ candidates }) => candidates))
-      return choose(common, [...this.#healthAndDrain(group), ...lastResort, ...preferred])
+      const onNetwork = this.#subnets.limitation === undefined ? this.#onNetwork(group) : []
+      return choose(common, [...onNetwork, ...this.#healthAndDrain(group), ...lastResort, ...preferred])
     }
     // Earlier releases apply this rule to each Service by itself.
     const choices = group.map(({ candidates }) => choose(candidates, lastResort))
@@ -31,14 +35,25 @@ export class Layer2Candidates {
 
   /** The rules that object to the owner, each with the reason why it stays the owner. */
   objectionsTo(owner: string, group: readonly Eligibility[]): Reason[] {
-    const why = this.#limitation ?? 'no other candidate is better'
-    const reasons = this.#healthAndDrain(group).flatMap(rule => rule(owner) ?? [])
-    return reasons.map(reason => ({ ...reason, message: `${reason.message}; it still announces, because ${why}` }))
+    const overruled = (rules: Rule[], why = 'no other candidate is better') =>
+      rules
+        .flatMap(rule => rule(owner) ?? [])
+        .map(reason => ({ ...reason, message: `${reason.message}; it still announces, because ${why}` }))
+    return [
+      ...overruled(this.#onNetwork(group), this.#limitation ?? this.#subnets.limitation),
+      ...overruled(this.#healthAndDrain(group), this.#limitation),
+    ]
   }
 
-  warningsFor(owner: string): Reason[] {
+  warningsFor(owner: string, group: readonly Eligibility[]): Reason[] {
     const fails = this.#limitation === undefined && this.#preferences.forwarding.some(rule => rule(owner))
-    return fails ? [noCandidateForwards(owner)] : []
+    const offNetwork = this.#subnets.warningsFor(owner, group.flatMap(subnetBoundAddresses))
+    return fails ? [...offNetwork, noCandidateForwards(owner)] : offNetwork
+  }
+
+  /** These come first: a node that is unhealthy or drained may still serve, one that clients cannot reach does not. */
+  #onNetwork(group: readonly Eligibility[]): Rule[] {
+    return this.#subnets.rulesFor(group.flatMap(subnetBoundAddresses))
   }
 
   #healthAndDrain(group: readonly Eligibility[]): Rule[] {

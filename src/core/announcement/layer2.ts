@@ -101,7 +101,7 @@ export class Layer2Planner {
         return causeAgainst(eligibility, node, this.#state) ?? passedOver?.code ?? 'electionLost'
       },
       standbyFor,
-      warnings: announces ? this.#candidates.warningsFor(node) : [],
+      warnings: announces ? this.#candidates.warningsFor(node, election.announceable) : [],
       interfaces: selectedInterfaces(eligibility.ads, node),
     }
   }

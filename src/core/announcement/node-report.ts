@@ -26,6 +26,11 @@ export interface NodeReport {
   readonly drainCordoned: boolean
   /** Its speaker is of a release that does not announce addresses with a prefix from a link. */
   readonly ignoresLinkPrefix?: true
+  /**
+   * The subnets of its working links, such as `192.0.2.0/24`; `unknown` if there are too many to list. Absent if its
+   * speaker is of a release that elects without them.
+   */
+  readonly subnets?: readonly string[] | 'unknown'
 }
 
 /** In `downPeers`: the node has no BGP configuration, or too many sessions are down to list them. */

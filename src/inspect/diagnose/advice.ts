@@ -21,6 +21,11 @@ const LABEL: Advice = [
     'or start the speakers with --ignore-exclude-lb',
 ]
 const INTERFACES: Advice = ['node', 'name interfaces that exist and are up in spec.interfaces of the L2Advertisement']
+const SUBNET: Advice = [
+  'node',
+  "connect the node to the address's network; if its link there has no address, " +
+    'name it in spec.interfaces of the L2Advertisement',
+]
 const ADVERTISE: Advice = [
   'advertisement',
   'create an L2Advertisement or BGPAdvertisement that selects the pool, the Service and a node',
@@ -63,6 +68,8 @@ const ADVICE: Readonly<Record<string, Advice>> = {
   nodeMissing: EXPLAIN,
   nodeNetworkUnavailable: ['node', "repair the node's network: its CNI reports NetworkUnavailable"],
   nodeNotForwarding: KUBE_PROXY,
+  nodeOffNetwork: SUBNET,
+  ownerOffNetwork: SUBNET,
   nodeNotReady: EXPLAIN,
   nodeShutDown: ['node', 'start a node, or remove its shutdown taint'],
   notAdvertised: ADVERTISE,
