@@ -4235,6 +4235,7 @@ webhooks:
     apiVersions:
     - v1beta1
     operations:
+    - UPDATE
     - DELETE
     resources:
     - bfdprofiles

@@ -3825,6 +3825,7 @@ webhooks:
     apiVersions:
     - v1beta1
     operations:
+    - UPDATE
     - DELETE
     resources:
     - bfdprofiles

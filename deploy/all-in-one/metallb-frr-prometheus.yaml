@@ -3018,6 +3018,7 @@ webhooks:
     apiVersions:
     - v1beta1
     operations:
+    - UPDATE
     - DELETE
     resources:
     - bfdprofiles

@@ -2651,6 +2651,7 @@ webhooks:
     apiVersions:
     - v1beta1
     operations:
+    - UPDATE
     - DELETE
     resources:
     - bfdprofiles

@@ -2827,6 +2827,7 @@ webhooks:
     apiVersions:
     - v1beta1
     operations:
+    - UPDATE
     - DELETE
     resources:
     - bfdprofiles

@@ -83,6 +83,7 @@ webhooks:
         apiVersions:
           - v1beta1
         operations:
+          - UPDATE
           - DELETE
         resources:
           - bfdprofiles

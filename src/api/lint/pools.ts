@@ -43,6 +43,7 @@ export function lintPools({ pools, names, allAdvertisements, ...known }: Known):
       path: 'metadata.name',
       message: 'no L2Advertisement or BGPAdvertisement announces this pool: nobody can reach its addresses',
       hint: `add an L2Advertisement with ipAddressPools: ["${pool.metadata.name}"]`,
+      transient: true,
     })
   }
   return problems

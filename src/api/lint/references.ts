@@ -8,6 +8,7 @@ import type { AdvertisementSelectors } from '../parse/advertisement-selectors.ts
 import { type ObjectReport, reportOn } from '../parse/objects.ts'
 import { parsePoolOptions } from '../parse/pool-options.ts'
 import type { Labelled } from '../parse/snapshot.ts'
+import { checkInterface } from './interfaces.ts'
 import type { Known } from './known.ts'
 import { rangesOf } from './pools.ts'
 
@@ -46,7 +47,7 @@ export function lintReferences({ names, ...known }: Known): Problem[] {
     checkReach(object.spec ?? {}, report)
     checkNames(object.spec?.peers, 'spec.peers', peers!, report)
     if (names.peers?.length === 0 && !object.spec?.peers?.length)
-      report.warning({ path: 'metadata.name', message: 'there is no BGPPeer to announce it to' })
+      report.warning({ path: 'metadata.name', message: 'there is no BGPPeer to announce it to', transient: true })
   }
   for (const peer of known.peers) checkPeer(peer, nodes!, on('BGPPeer', peer))
   return problems
@@ -63,13 +64,6 @@ function checkPeer({ metadata, spec }: Known['peers'][number], nodes: Target, re
     message: `Secrets of namespace ${excerpt(namespace)} are not read`,
     hint: 'create the Secret in the namespace of the peer',
   })
-}
-
-/** Linux allows 15 characters, and no space or slash. The other characters show a list, a pattern or a variable. */
-function checkInterface(name: string | undefined, path: string, report: ObjectReport): void {
-  if (name === undefined || (name.length <= 15 && !/[\s/,*?^$<{[]/.test(name))) return
-  const hint = 'write one name, as `ip link` shows it: patterns are not supported'
-  report.warning({ path, message: `"${excerpt(name)}" is not the name of an interface`, hint })
 }
 
 function checkPool({ metadata, spec }: Known['pools'][number], namespaces: Target, report: ObjectReport): void {

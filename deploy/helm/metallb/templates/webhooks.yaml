@@ -26,10 +26,11 @@ webhooks:
   {{- $policy := .Values.crds.validationFailurePolicy }}
   {{- $write := list "CREATE" "UPDATE" }}
   {{- /* A profile that a BGPPeer names is kept. Without a controller it can go: who deletes the namespace deletes both. */}}
+  {{- /* An update of a profile can only get a warning, so it needs no controller either. */}}
   {{- range $webhook := list
     (dict "name" "bgppeervalidationwebhook" "kind" "bgppeer" "resource" "bgppeers" "version" "v1beta2" "operations" $write)
     (dict "name" "bfdprofilevalidationwebhook" "kind" "bfdprofile" "resource" "bfdprofiles" "operations" (list "CREATE"))
-    (dict "name" "bfdprofiledeletionwebhook" "kind" "bfdprofile" "resource" "bfdprofiles" "operations" (list "DELETE") "policy" "Ignore")
+    (dict "name" "bfdprofiledeletionwebhook" "kind" "bfdprofile" "resource" "bfdprofiles" "operations" (list "UPDATE" "DELETE") "policy" "Ignore")
     (dict "name" "bgpadvertisementvalidationwebhook" "kind" "bgpadvertisement" "resource" "bgpadvertisements" "operations" $write)
     (dict "name" "communityvalidationwebhook" "kind" "community" "resource" "communities" "operations" $write)
     (dict "name" "ipaddresspoolvalidationwebhook" "kind" "ipaddresspool" "resource" "ipaddresspools" "operations" $write)

@@ -13,7 +13,8 @@ import {
   type ReviewResult,
   requestOf,
 } from './review.ts'
-import { ALLOWED, decode, denied, effectsOnOthers, validate } from './validate.ts'
+import { ALLOWED, decode, denied, validate } from './validate.ts'
+import { warningsAbout } from './warnings.ts'
 
 export interface AdmissionOptions {
   /** Read for each request, not from a cache, because two overlapping pools may be created in quick succession. */
@@ -63,31 +64,39 @@ async function decide(endpoint: Endpoint, request: Json, options: AdmissionOptio
   if (typeof object === 'string') return { allowed: false, code: 400, message: object }
   if (operation === 'CREATE' && !isInNamespace(object, request, options))
     return denied(`resource must be created in ${options.namespace} namespace`)
-  if (operation === 'CREATE' && endpoint.own === undefined) return ALLOWED
   // If this were refused, the finalizers and the object would stay forever.
   if (operation === 'UPDATE' && (isBeingDeleted(object) || losesFinalizers(request))) return ALLOWED
   try {
-    const stored = await readAll(endpoint.reads, options)
-    return operation === 'DELETE' ? mayDelete(object, stored) : await mayWrite(endpoint, object, stored, options)
+    if (operation === 'DELETE') return mayDelete(object, await readAll(endpoint.reads, options))
+    return await mayWrite(endpoint, object, options)
   } catch (error) {
     if (error instanceof KubeError) return denied(error.message)
     throw error
   }
 }
 
-async function mayWrite(
-  endpoint: Endpoint,
-  object: KubeObject,
-  stored: ConfigSnapshot,
-  options: AdmissionOptions,
-): Promise<ReviewResult> {
+async function mayWrite(endpoint: Endpoint, object: KubeObject, options: AdmissionOptions): Promise<ReviewResult> {
+  const stored = endpoint.onlyWarns ? {} : await readAll(endpoint.reads, options)
   const verdict = validate(endpoint, object, stored, options)
-  if (!verdict.allowed || endpoint.affects === undefined) return verdict
-  // They can only add a warning, so the request does not fail without them.
-  const affected = await readAll(endpoint.affects, options).catch(() => undefined)
-  if (affected === undefined) return verdict
-  const effects = effectsOnOthers(endpoint, object, { ...stored, ...affected }, options.parse)
-  return { ...verdict, warnings: [...(verdict.warnings ?? []), ...effects] }
+  if (!verdict.allowed) return verdict
+  // The other lists can only add a warning, so the request does not fail without them.
+  const all = await withOtherLists(stored, object, options).catch(() => undefined)
+  if (all === undefined) return verdict
+  const { warnings = [] } = verdict
+  return { ...verdict, warnings: [...warnings, ...warningsAbout(endpoint, object, all, options.parse, warnings)] }
+}
+
+/** The list of Nodes can be large. It matters for the object's selectors, and for conflicts between advertisements. */
+async function withOtherLists(
+  stored: ConfigSnapshot,
+  { spec }: KubeObject & { spec?: unknown },
+  options: AdmissionOptions,
+): Promise<ConfigSnapshot> {
+  const missing = (Object.keys(TYPES) as Lists[]).filter(list => list !== 'nodes' && stored[list] === undefined)
+  const all = { ...stored, ...(await readAll(missing, options)) }
+  const selectsNodes = isJson(spec) && (spec.nodeSelectors ?? spec.preferredNodeSelectors) !== undefined
+  const needsNodes = selectsNodes || all.bgpAdvertisements!.length > 1
+  return needsNodes && all.nodes === undefined ? { ...all, ...(await readAll(['nodes'], options)) } : all
 }
 
 function isInNamespace({ metadata }: KubeObject, request: Json, { namespace }: AdmissionOptions): boolean {

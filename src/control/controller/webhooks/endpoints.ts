@@ -17,12 +17,12 @@ export interface Endpoint {
   readonly kind: string
   /** The operations that API servers should send. */
   readonly operations: readonly Operation[]
-  /** The snapshot's list for the object. Absent: the content is not validated. */
-  readonly own?: Lists
-  /** Other lists count as absent. */
+  /** The snapshot's list for the object. */
+  readonly own: Lists
+  /** The lists that decide on a refusal, as upstream. An error that shows only with the others is a warning. */
   readonly reads: readonly Lists[]
-  /** Further lists. An error that shows only with them, such as a reference to a missing object, is a warning. */
-  readonly affects?: readonly Lists[]
+  /** Its content is never refused. */
+  readonly onlyWarns?: true
 }
 
 /** The snapshot's lists that validation reads. */
@@ -46,21 +46,18 @@ export const ENDPOINTS: Readonly<Record<string, Endpoint>> = {
     operations: WRITES,
     own: 'pools',
     reads: ['pools'],
-    affects: ['bgpAdvertisements', 'communities'],
   },
   '/validate-metallb-io-v1beta2-bgppeer': {
     kind: 'BGPPeer',
     operations: WRITES,
     own: 'peers',
     reads: ['peers', 'nodes'],
-    affects: ['bfdProfiles'],
   },
   '/validate-metallb-io-v1beta1-bgpadvertisement': {
     kind: 'BGPAdvertisement',
     operations: WRITES,
     own: 'bgpAdvertisements',
     reads: ['bgpAdvertisements', 'pools', 'nodes'],
-    affects: ['communities'],
   },
   '/validate-metallb-io-v1beta1-l2advertisement': {
     kind: 'L2Advertisement',
@@ -73,9 +70,14 @@ export const ENDPOINTS: Readonly<Record<string, Endpoint>> = {
     operations: WRITES,
     own: 'communities',
     reads: ['communities'],
-    affects: ['bgpAdvertisements', 'pools'],
   },
-  '/validate-metallb-io-v1beta1-bfdprofile': { kind: 'BFDProfile', operations: ['CREATE', 'DELETE'], reads: ['peers'] },
+  '/validate-metallb-io-v1beta1-bfdprofile': {
+    kind: 'BFDProfile',
+    operations: [...WRITES, 'DELETE'],
+    own: 'bfdProfiles',
+    reads: ['peers'],
+    onlyWarns: true,
+  },
 }
 
 export const CONVERSION_PATH = '/convert'

@@ -4,17 +4,18 @@ import {
   type BGPAdvertisementResource,
   type BGPPeerResource,
   type ConfigSnapshot,
+  lintPoolInterfaces,
   type ParsedConfig,
   type ParseOptions,
   parseConfig,
 } from '../../../api/index.ts'
 import { clusterUseProblems, type UsedRange } from '../../../core/allocator/index.ts'
 import { unknownAnnotations } from '../../../core/annotation-names.ts'
-import { formatProblem, type Problem, parseDuration } from '../../../core/config/index.ts'
+import { type Problem, parseDuration } from '../../../core/config/index.ts'
 import { excerpt } from '../../../core/excerpt.ts'
 import type { KubeObject } from '../../../core/object.ts'
 import { ENDPOINTS, type Endpoint } from './endpoints.ts'
-import { linesOf, refusalOf } from './message.ts'
+import { refusalOf } from './message.ts'
 import { isJson, type Json, type ReviewResult, textOf } from './review.ts'
 
 export const ALLOWED: ReviewResult = { allowed: true, code: 200 }
@@ -62,7 +63,7 @@ export function validate(
   const parsed = parseWith(endpoint, object, stored, parse)
   const found =
     'problems' in parsed ? parsed.problems : [...parsed.warnings, ...clusterUseProblems(parsed.config.pools, used())]
-  const errors = errorsIn(parsed)
+  const errors = refusalsIn(parsed, endpoint, object)
   const warnings = found
     .filter(problem => problem.severity === 'warning' && problem.kind === kind && problem.name === object.metadata.name)
     .map(({ message }) => message)
@@ -74,25 +75,9 @@ export function validate(
 /** The errors for which the webhook would refuse the object. `all` has the stored objects of every kind. */
 export function refusalsOf(object: KubeObject, all: ConfigSnapshot, parse: ParseOptions): Problem[] {
   const endpoint = Object.values(ENDPOINTS).find(({ kind }) => kind === object.kind)
-  if (endpoint?.own === undefined) return []
+  if (endpoint === undefined) return []
   const stored = Object.fromEntries(endpoint.reads.map(list => [list, all[list]]))
-  return errorsIn(parseWith(endpoint, object, stored, parse))
-}
-
-/**
- * A warning for each error that the object causes together with stored objects of other kinds. It is no refusal, as
- * upstream admits it, and the next request may change those objects. Secrets are not read, and not checked.
- */
-export function effectsOnOthers(
-  endpoint: Endpoint,
-  object: KubeObject,
-  stored: ConfigSnapshot,
-  parse: ParseOptions,
-): string[] {
-  const before = new Set(errorsIn(parseConfig(stored, parse)).map(formatProblem))
-  const after = errorsIn(parseConfig(changedBy(endpoint, object, stored), parse))
-  const caused = after.filter(one => !before.has(formatProblem(one)))
-  return linesOf(caused).map(line => `speakers keep their last valid configuration until this is corrected: ${line}`)
+  return refusalsIn(parseWith(endpoint, object, stored, parse), endpoint, object)
 }
 
 function parseWith(endpoint: Endpoint, object: KubeObject, stored: ConfigSnapshot, parse: ParseOptions): ParsedConfig {
@@ -100,12 +85,14 @@ function parseWith(endpoint: Endpoint, object: KubeObject, stored: ConfigSnapsho
   return parseConfig(withoutTransient(changedBy(endpoint, object, stored)), { ...parse, changedPool })
 }
 
-function changedBy({ own }: Endpoint, object: KubeObject, stored: ConfigSnapshot): ConfigSnapshot {
-  return own === undefined ? stored : { ...stored, [own]: replaced(stored[own] ?? [], object) }
+export function changedBy({ own }: Endpoint, object: KubeObject, stored: ConfigSnapshot): ConfigSnapshot {
+  return { ...stored, [own]: replaced(stored[own] ?? [], object) }
 }
 
-function errorsIn(parsed: ParsedConfig): Problem[] {
-  return 'problems' in parsed ? parsed.problems.filter(({ severity }) => severity === 'error') : []
+function refusalsIn(parsed: ParsedConfig, { own, onlyWarns }: Endpoint, object: KubeObject): Problem[] {
+  if (onlyWarns) return []
+  const errors = 'problems' in parsed ? parsed.problems.filter(({ severity }) => severity === 'error') : []
+  return own === 'pools' ? [...errors, ...lintPoolInterfaces(object)] : errors
 }
 
 /** Replaces the stored object with the same name, whatever its namespace, or adds the object at the end. */

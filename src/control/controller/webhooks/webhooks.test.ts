@@ -261,3 +261,53 @@ test('a pool with addresses that the cluster itself uses is accepted with a warn
   assert.deepEqual(warnings, ['172.20.8.0/24 has addresses that the cluster uses itself: 172.20.8.11 (node n1)'])
   assert.equal((await review('CREATE', at(parse(SIX)))).warnings, undefined)
 })
+
+const ECHO = [
+  SIX,
+  PEER(', bfdProfile: echo'),
+  '{kind: BGPAdvertisement, metadata: {name: all}, spec: {}}',
+  '{kind: BFDProfile, metadata: {name: echo}, spec: {echoMode: true}}',
+].map((text): KubeObject => parse(text))
+for (const last of ECHO)
+  test(`a ${last.kind} that brings BFD echo and an IPv6 pool together is admitted with a warning`, async () => {
+    const { review } = open(ECHO.filter(other => other !== last))
+    for (const operation of ['CREATE', 'UPDATE']) {
+      const { allowed, warnings = [] } = await review(operation, at(last))
+      assert.deepEqual([allowed, warnings.length], [true, 1])
+      assert.match(warnings[0]!, /^speakers keep their last valid configuration .* bfd echo enabled/)
+    }
+  })
+
+const L2 = (spec: string) => `{kind: L2Advertisement, metadata: {name: l2}, spec: {${spec}}}`
+const LOCAL_PREF = (value: number) =>
+  `{kind: BGPAdvertisement, metadata: {name: p${value}}, spec: {localPref: ${value}}}`
+const NODE = '{kind: Node, metadata: {name: n1, labels: {rack: r1}}}'
+const WARNINGS: [what: string, object: string, stored: string[], warnings: RegExp][] = [
+  [
+    'a list as one interface',
+    L2('interfaces: ["eth0,eth1"]'),
+    [],
+    /^[^\n]*"eth0,eth1" is not the name of an interface.*$/,
+  ],
+  ['a selector without a node', L2('nodeSelectors: [{matchLabels: {rack: r2}}]'), [NODE], /no Node has rack=r2/],
+  ['a peer in a pool', PEER(''), [POOL.replace('172.20.8', '192.0.2')], /^IPAddressPool .* address of BGPPeer tor1.*$/],
+  ['a pool for which advertisements conflict', POOL, [LOCAL_PREF(1), LOCAL_PREF(2), NODE], /^speakers keep .*local/],
+  ['an error that the object already had', PEER(', bfdProfile: x'), [PEER(', bfdProfile: x')], /^speakers keep /],
+  ['a pool before its advertisement', POOL, [], /^$/],
+  ['an advertisement before its peer', LOCAL_PREF(1), [], /^$/],
+  ['an earlier mistake in another object', POOL, [L2('interfaces: ["eth*"]')], /^$/],
+]
+for (const [what, object, stored, expected] of WARNINGS)
+  test(`${what} gets ${expected.test('') ? 'no' : 'a'} warning`, async () => {
+    const { allowed, warnings = [] } = await open(stored.map(text => parse(text))).review('UPDATE', at(parse(object)))
+    assert.ok(allowed)
+    assert.match(warnings.join('\n'), expected)
+  })
+
+test('a pool with a list of interfaces is refused, and a stored one does not block others', async () => {
+  const pool = parse(POOL)
+  pool.metadata.annotations = { 'metallb.io/dhcp-interface': 'eth0,enp1s0' }
+  const { status } = await open().review('CREATE', at(pool))
+  assert.match(status.message ?? '', /"eth0,enp1s0" is not the name of an interface/)
+  assert.ok((await open([pool]).review('CREATE', at(parse(SIX)))).allowed)
+})
