@@ -10,6 +10,7 @@ export type AllocationCode =
   | 'differentPoolRequested'
   | 'exclusivePool'
   | 'externalIPConflict'
+  | 'externalIPNotAnnounced'
   | 'familyMissing'
   | 'inPool'
   | 'invalidFamilies'

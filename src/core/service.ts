@@ -44,6 +44,8 @@ export interface Service {
   readonly selector: Labels
   /** `spec.loadBalancerIP` as written. Empty if absent. */
   readonly loadBalancerIP: string
+  /** `spec.externalIPs` as written. */
+  readonly externalIPs?: readonly string[]
   readonly ingress: readonly Ingress[]
   /**
    * By family: when the Service joined an address that another one had, as the number YYYYMMDDhhmmss

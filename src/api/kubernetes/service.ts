@@ -68,6 +68,7 @@ export function parseService(resource: ServiceResource): Service {
     loadBalancerIP: spec.loadBalancerIP ?? '',
     ingress: (status.loadBalancer?.ingress ?? []).map(({ ip = '' }) => ({ text: ip, address: parseAddress(ip) })),
     ...(spec.healthCheckNodePort && { healthCheckNodePort: spec.healthCheckNodePort }),
+    ...(spec.externalIPs && { externalIPs: spec.externalIPs }),
     ...(joined && { joined }),
   }
 }

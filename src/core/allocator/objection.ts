@@ -13,6 +13,7 @@ import { addressesPerFamily, firstOfEachFamily } from './request.ts'
 import type { Holding } from './space.ts'
 import type { Place, PoolState, PoolTable } from './table.ts'
 import { quoteAddresses } from './text.ts'
+import { FOR_DHCP, meansDhcp } from './unread-requests.ts'
 
 /** The addresses that a Service would hold, all from one pool. */
 export interface Assignment {
@@ -45,6 +46,10 @@ export function notInOnePool(table: PoolTable, addresses: readonly Address[]): A
     const pool = table.find(address)?.state.pool
     const text = formatAddress(address)
     if (pool !== undefined) return poolReason(pool, 'inPool', `has ${text}`)
+    if (meansDhcp(address)) {
+      const cause = `${text} means DHCP to other load balancers, and is in no pool`
+      return { code: 'notInAnyPool', message: `${cause}: remove the request; ${FOR_DHCP}` }
+    }
     const hostPart = hostPartOf(address)
     if (address.family === 'ipv6' && table.find(hostPart)?.state.pool.linkPrefix !== undefined) {
       const remedy = `to get it with the prefix of the link, request its host part ${formatAddress(hostPart)}`

@@ -94,3 +94,24 @@ test('a requested address with a prefix length is told so', () => {
   const [reason] = outcome({ annotations: { 'metallb.io/loadBalancerIPs': '192.0.2.9/32' } }).reasons
   assert.match(reason!.message, /"192.0.2.9\/32" \(write it without a prefix length\)$/)
 })
+
+const REQUESTS_OF_OTHERS: [value: string, advice: RegExp][] = [
+  ['192.0.2.14', /^MetalLB does not read .* 192.0.2.14 is in its pool p: to get it, use metallb.io\/loadBalancerIPs;/],
+  ['2001:db8::1, 192.0.2.14', /192.0.2.14 is in its pool p/],
+  ['0.0.0.0', /asks kube-vip for DHCP.*: remove it, and for DHCP use a pool with metallb.io\/dhcp-interface;/],
+]
+for (const [value, advice] of REQUESTS_OF_OTHERS)
+  test(`a Service that asks kube-vip for ${value} is told how to ask MetalLB`, () => {
+    assert.match(outcome({ annotations: { 'kube-vip.io/loadbalancerIPs': value } }).warnings[0]!.message, advice)
+  })
+
+test('spec.loadBalancerIP asks MetalLB too, if the address is in a pool', () => {
+  const codesFor = (ip: string) => outcome({ loadBalancerIP: ip, annotations: { 'lbipam.cilium.io/ips': ip } }).codes
+  assert.deepEqual(codesFor('192.0.2.14'), [])
+  assert.deepEqual(codesFor('198.51.100.9'), ['notInAnyPool', 'otherLoadBalancer'])
+})
+
+test('a Service that requests 0.0.0.0 is told to remove the request', () => {
+  const [event] = outcome({ loadBalancerIP: '0.0.0.0' }).warnings
+  assert.match(event!.message, /0.0.0.0 means DHCP to other load balancers, and is in no pool: remove the request/)
+})

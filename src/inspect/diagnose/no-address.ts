@@ -71,7 +71,7 @@ function refusalOf(summary: string, reasons: readonly Reason[], subject: Service
     const cannotShare = reason.code === 'backendsDiffer' ? 'cannot share it, as ' : ''
     return `the Service has no address: ${request}${request && cannotShare}${clause}`
   }
-  if (reason?.code === 'notInAnyPool') return `the Service has no address: ${reason.message}`
+  if (reason?.code === 'notInAnyPool') return `the Service has no address: ${reason.message.split(': ')[0]}`
   return `the Service has no address: ${quoted([...new Set([summary, reason?.message ?? summary])].join('; '))}`
 }
 
@@ -158,7 +158,8 @@ function adviceFor([reason]: readonly Reason[], subject: ServiceSubject): string
   }
   if (code === 'autoAssignOff')
     return `give the Service the annotation metallb.io/address-pool: ${object?.name}, or change spec.autoAssign`
-  if (code === 'notInAnyPool') return 'add the address to an IPAddressPool, or let the Service request another one'
+  if (code === 'notInAnyPool')
+    return message.split(': ')[1] ?? 'add the address to an IPAddressPool, or let the Service request another one'
   if (code === 'waitingForLease' || code === 'noLease') return 'kubectl get dhcpleases shows the state of the lease'
   if (code === 'poolFull' && isUnused(reason!, subject))
     return `give ${name} addresses that the cluster does not use itself, and that are not reserved`

@@ -1,4 +1,4 @@
-import { parseConfig, parseService } from '../../api/index.ts'
+import { lintPoolInterfaces, parseConfig, parseService } from '../../api/index.ts'
 import { clusterUseProblems, explainAllocation } from '../../core/allocator/index.ts'
 import { admit, type ClusterState, explainBgp, explainLayer2 } from '../../core/announcement/index.ts'
 import type { Problem } from '../../core/config/index.ts'
@@ -55,7 +55,7 @@ export type Plan =
       readonly kind: 'plan'
       readonly services: readonly PlannedService[]
       readonly cluster: Cluster
-      /** Objects that were left out, and pools with addresses of nodes, pods or cluster IPs. */
+      /** Objects that were left out, and probable mistakes in pools. */
       readonly warnings: readonly Problem[]
     }
 
@@ -74,7 +74,12 @@ export function planCluster(cluster: Cluster, options: ExplainOptions): Plan {
     .filter(({ type, ingress }, index) => type === 'LoadBalancer' || ingress.length + before[index]!.ingress.length > 0)
     .map(service => planService(service, prediction, state))
     .sort(byName)
-  const warnings = [...misplacedProblems(cluster), ...assumed, ...clusterUseProblems(config.pools, used)]
+  const warnings = [
+    ...misplacedProblems(cluster),
+    ...assumed,
+    ...(cluster.snapshot.pools ?? []).flatMap(lintPoolInterfaces),
+    ...clusterUseProblems(config.pools, used),
+  ]
   return { kind: 'plan', services, cluster: withStatuses(cluster, prediction), warnings }
 }
 

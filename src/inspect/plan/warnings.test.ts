@@ -5,7 +5,7 @@ import { sha256 as hash } from '../../adapters/system/hash.ts'
 import { ipAddressPools } from '../../api/index.ts'
 import type { KubeObject } from '../../core/object.ts'
 import { KubeError } from '../../ports/index.ts'
-import { advertisement, node, object, pool, service, slice } from '../../testing/cluster-objects.ts'
+import { advertisement, node, object, pool, service, slice, withMetadata } from '../../testing/cluster-objects.ts'
 import { FakeKube } from '../../testing/fake-kube.ts'
 import { explainService, hasRouter } from '../explain/index.ts'
 import { clusterOf, listCluster, misplacedReasons } from '../source/index.ts'
@@ -143,4 +143,19 @@ test('a configuration that is not valid names the objects of other namespaces, w
   const preview = previewChange(clusterOf([withBfd, profile], NAMESPACE), [], NAMESPACE, { hash })
   assert.ok(preview.kind === 'invalid configuration')
   assert.match(preview.problems.at(-1)!.message, /left out 1 object of namespace default \(BFDProfile fast\)/)
+})
+
+test('plan and explain say that an external IP is not announced, unless the Service has or requests it', () => {
+  const externalIPs = ['192.0.2.15']
+  const objects = [lan, service('web', undefined, { externalIPs })]
+  for (const reasons of [plan(objects).services[0]!.reasons, explain(objects).allocation.warnings])
+    assert.match(reasons?.[0]?.message ?? '', /does not announce external IPs.* metallb.io\/loadBalancerIPs$/)
+  const requesting = service('web', undefined, { externalIPs, loadBalancerIP: '192.0.2.15' })
+  for (const web of [service('web', '192.0.2.15', { externalIPs }), requesting])
+    assert.equal(explain([lan, web]).allocation.warnings, undefined)
+})
+
+test('a stored pool with a list of interfaces stays in force, with a warning', () => {
+  const listing = withMetadata(lan, { annotations: { 'metallb.io/dhcp-interface': 'eth0,enp1s0' } })
+  assert.match(plan([listing]).warnings[0]?.message ?? '', /"eth0,enp1s0" is not the name of an interface/)
 })

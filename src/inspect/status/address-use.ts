@@ -1,6 +1,6 @@
 /** Answers "who has this address?". */
 import { parseService, type ServiceResource } from '../../api/index.ts'
-import { isBuggy, requestedAddresses } from '../../core/allocator/index.ts'
+import { isBuggy, requestedAddresses, TO_ANNOUNCE, type UsedRange } from '../../core/allocator/index.ts'
 import { type Address, formatAddress, parseAddress, rangeContains, sameAddress } from '../../core/ip/index.ts'
 import { poolHas, withCurrentPrefix } from '../../core/link-prefix/index.ts'
 import { objectKey } from '../../core/object.ts'
@@ -47,13 +47,8 @@ function withoutService(cluster: Cluster, address: Address, place: ReturnType<ty
     return { state: 'unknown', summary: 'belongs to no Service that you may list, and you may not list all' }
   if (areUnread(cluster, 'ipaddresspools'))
     return { state: 'unknown', summary: 'belongs to no Service; you may not list the pools' }
-  const users = addressesInUse(cluster).flatMap(({ range, by, external }) =>
-    rangeContains(range, address) ? (external ? `spec.externalIPs of Service ${external.key}` : by) : [],
-  )
-  if (users.length > 0) {
-    const notes = place === undefined ? [] : [`it is in pool ${place.name}: a Service gets it only on request`]
-    return { state: 'cluster', summary: `is used by the cluster itself: ${shortList(users)}`, notes }
-  }
+  const users = addressesInUse(cluster).filter(({ range }) => rangeContains(range, address))
+  if (users.length > 0) return usedByCluster(users, place?.name)
   const notes = areUnread(cluster, 'nodes') ? ['not known: whether a node has it; you may not list the nodes'] : []
   const protocol = address.family === 'ipv4' ? 'arp' : 'ndp'
   const fix = `metallbctl probe ${protocol} ${formatAddress(address)} shows who answers for it`
@@ -83,6 +78,17 @@ function withoutService(cluster: Cluster, address: Address, place: ReturnType<ty
   if (!pool.autoAssign) notes.push('a Service gets it only if it requests the pool or the address (autoAssign: false)')
   if (pool.quarantineMs !== undefined) notes.push('not known: whether it is in quarantine; only the controller knows')
   return { state: 'free', summary: `is free, in pool ${name}`, notes }
+}
+
+function usedByCluster(users: readonly UsedRange[], pool: string | undefined): Answer {
+  const names = shortList(
+    users.map(({ by, external }) => (external ? `spec.externalIPs of Service ${external.key}` : by)),
+  )
+  const notes = pool === undefined ? [] : [`it is in pool ${pool}: a Service gets it only on request`]
+  if (users.some(({ external }) => external === undefined))
+    return { state: 'cluster', summary: `is used by the cluster itself: ${names}`, notes }
+  const fix = pool === undefined ? undefined : TO_ANNOUNCE
+  return { state: 'cluster', summary: `is in ${names}, which MetalLB does not announce`, notes, fix }
 }
 
 /** `pool` is absent while the configuration is not valid. */

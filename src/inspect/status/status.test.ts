@@ -293,3 +293,20 @@ test("a peer without an address has the sessions that no other peer has: those w
     ['tor 192.0.2.1 up', 'up 10.0.0.1 down', 'up 2001:db8::1 down'],
   )
 })
+
+test('an external IP in a pool is said not to be announced, with the way to request it', () => {
+  const gateway = service('gateway', undefined, { externalIPs: ['192.0.2.11'] })
+  const use = lookUpAddress(clusterOf([...WORKING, gateway], namespace), parseAddress('192.0.2.11')!)
+  assert.equal(use.summary, 'is in spec.externalIPs of Service default/gateway, which MetalLB does not announce')
+  assert.match(use.fix ?? '', /metallb.io\/loadBalancerIPs/)
+})
+
+test('a Service that requests 0.0.0.0 is not told to add it to a pool', () => {
+  const cluster = clusterOf([...WORKING, service('dhcp', undefined, { loadBalancerIP: '0.0.0.0' })], namespace)
+  const [problem] = statusOf({ cluster }, { hash: sha256 }).problems
+  assert.equal(
+    problem?.summary,
+    'the Service has no address: 0.0.0.0 means DHCP to other load balancers, and is in no pool',
+  )
+  assert.match(problem.fix!, /^remove the request/)
+})

@@ -70,6 +70,18 @@ const cases: [name: string, objects: string[], problems: string[]][] = [
     [LAN, service(''), service('externalIPs: [192.0.2.9]', 'web, namespace: shop'), layer2('all')],
     ['warning 5 spec.externalIPs'],
   ],
+  ...['dhcp-interface', 'prefix-from-interface'].map((key): (typeof cases)[number] => [
+    `a list in ${key}`,
+    [
+      pool(
+        `a, annotations: {metallb.io/${key}: "eth0,enp1s0"}`,
+        key.startsWith('dhcp') ? '192.0.2.0/24' : '"::1000/120"',
+      ),
+      layer2('all'),
+    ],
+    [`error 1 metadata.annotations[metallb.io/${key}]`],
+  ]),
+  ['a request for DHCP', [LAN, service('loadBalancerIP: 0.0.0.0'), layer2('all')], ['warning 3 spec.loadBalancerIP']],
   ['a malformed Service', [LAN, service('externalIPs: 192.0.2.9'), layer2('all')], ['error 3 spec.externalIPs']],
   [
     'a misspelt annotation',

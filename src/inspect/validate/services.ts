@@ -1,10 +1,9 @@
 /** Warnings about Services, with the reasons that the controller and the speakers would give. */
 import { parseService, type ServiceResource } from '../../api/index.ts'
-import { externalAddresses } from '../../control/shared/cluster-use/index.ts'
-import type { UsedRange } from '../../core/allocator/index.ts'
+import { type UsedRange, unannouncedExternalIPs } from '../../core/allocator/index.ts'
 import { admit, poolOf, routeWarnings } from '../../core/announcement/index.ts'
 import type { Config, Finding, Problem } from '../../core/config/index.ts'
-import { formatAddress, prefixOf } from '../../core/ip/index.ts'
+import { prefixOf } from '../../core/ip/index.ts'
 import { selects } from '../../core/labels.ts'
 import { formatReason, type Reason, type ReasonCode } from '../../core/reason.ts'
 import type { Service } from '../../core/service.ts'
@@ -66,16 +65,7 @@ function otherLoadBalancer(reasons: readonly Reason[]): Finding[] {
 }
 
 export function externalIPsInPools(resource: ServiceResource, config: Config): Finding[] {
-  return externalAddresses(resource).flatMap(address => {
-    const pool = poolOf([address], config)
-    if (pool === undefined) return []
-    const effect = 'MetalLB does not announce external IPs, and assigns this one only on request'
-    return {
-      path: 'spec.externalIPs',
-      message: `${formatAddress(address)} is in pool ${pool.name}: ${effect}`,
-      hint: 'to have it announced, use type LoadBalancer and the annotation metallb.io/loadBalancerIPs',
-    }
-  })
+  return unannouncedExternalIPs(parseService(resource), address => poolOf([address], config))
 }
 
 /** Nodes may be unknown, so all advertisements of the pool count as those of one node. */

@@ -94,3 +94,12 @@ test('an address that another load balancer has given out is skipped, and warned
   setup.expectAddresses({ A: '10.0.0.1', B: '10.0.0.0' })
   assert.match(setup.eventsOf('B').join(), /AddressInUse .*a Service of another loadBalancerClass/)
 })
+
+test('a Service with an external IP in a pool gets an event that says how to request it', async () => {
+  const setup = await ServiceSetup.of([lan])
+  putExternal(setup, 'dns', '10.0.0.1')
+  putExternal(setup, 'ntp', '198.51.100.1')
+  await aSecondLater(setup)
+  setup.expectEvents('dns', 'Warning externalIPNotAnnounced in spec.externalIPs, 10.0.0.1 is in pool lan')
+  setup.expectEvents('ntp')
+})

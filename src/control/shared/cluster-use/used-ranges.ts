@@ -1,16 +1,9 @@
 /** Finds the addresses that the cluster itself uses, from Nodes, ServiceCIDRs and Services. */
 import { type NodeResource, parseNode, parseService, type ServiceResource } from '../../../api/index.ts'
-import type { UsedRange } from '../../../core/allocator/index.ts'
-import {
-  type Address,
-  parseAddress,
-  parsePrefix,
-  prefixRange,
-  rangeContains,
-  sameAddress,
-} from '../../../core/ip/index.ts'
+import { externalIPsOf, type UsedRange } from '../../../core/allocator/index.ts'
+import { type Address, parseAddress, parsePrefix, prefixRange, rangeContains } from '../../../core/ip/index.ts'
 import { type KubeObject, objectKey, type ResourceType } from '../../../core/object.ts'
-import { annotationOf, handlesClass } from '../../../core/service.ts'
+import { handlesClass } from '../../../core/service.ts'
 
 /** networking.k8s.io/v1 ServiceCIDR: the ranges of cluster IPs, in Kubernetes 1.33 and later. */
 export interface ServiceCidrResource extends KubeObject {
@@ -68,16 +61,9 @@ function externalRanges(resource: ServiceResource): UsedRange[] {
   })
 }
 
-/** The addresses in `spec.externalIPs`, except those that the Service also has or requests as a load balancer. */
+/** Parses only the few Services that have external IPs. */
 export function externalAddresses(resource: ServiceResource): Address[] {
-  const texts = resource.spec?.externalIPs
-  if (texts === undefined) return []
-  const service = parseService(resource)
-  const requested = `${service.loadBalancerIP},${annotationOf(service, 'loadBalancerIPs') ?? ''}`.split(',')
-  const ownTexts = service.type === 'LoadBalancer' ? [...service.ingress.map(({ text }) => text), ...requested] : []
-  const own = ownTexts.flatMap(text => parseAddress(text.trim()) ?? [])
-  const addresses = texts.flatMap(text => parseAddress(text) ?? [])
-  return addresses.filter(address => !own.some(other => sameAddress(address, other)))
+  return resource.spec?.externalIPs === undefined ? [] : externalIPsOf(parseService(resource))
 }
 
 /** The fields that `usedRanges` reads, to keep the cache of thousands of Nodes small. */
