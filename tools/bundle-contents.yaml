@@ -50,6 +50,7 @@ controller:
   - control/controller/certificates
   - control/controller/memberlist-secret
   - control/controller/notices
+  - control/controller/other-hosts
   - control/controller/pool-status
   - control/controller/services
   - control/controller/webhooks
@@ -93,6 +94,7 @@ speaker:
   - control/speaker/frr
   - control/speaker/frr-k8s
   - control/speaker/membership
+  - control/speaker/other-hosts
   - control/speaker/probe
   - control/speaker/router-link
   - control/speaker/service-status
@@ -258,9 +260,9 @@ tools:
   - apps/configmaptocrs
   - apps/console
   - apps/vtysh
+  - control/controller/link-prefix
   - control/controller/webhooks
   - control/operator
-  - control/shared
   - control/shared/cluster-use
   - control/shared/config
   - control/speaker/bgp

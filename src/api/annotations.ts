@@ -279,6 +279,20 @@ export const WRITTEN_ANNOTATIONS: readonly Annotation[] = [
     guide: 'ipv6-prefix.md#which-prefix-is-used',
   },
   {
+    name: 'host-addresses',
+    on: 'ConfigurationState',
+    value: 'JSON',
+    help: "The gateways and LAN addresses of a speaker's node, which are not assigned automatically.",
+    guide: 'other-hosts.md#gateways-and-addresses-of-nodes',
+  },
+  {
+    name: 'address-conflicts',
+    on: 'ConfigurationState',
+    value: 'JSON',
+    help: 'The addresses that a speaker announces and another host answers for, with its MAC.',
+    guide: 'other-hosts.md#any-other-host',
+  },
+  {
     name: 'refresh-requested',
     on: 'BGPSessionState',
     value: 'time',

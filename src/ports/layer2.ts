@@ -52,6 +52,14 @@ export interface AddressClaims {
   whoHas(address: Address, on: string): Promise<readonly Mac[]>
 }
 
+export interface ConflictProbes {
+  /**
+   * Sends one probe on each link for an address of the table: ARP (RFC 5227) or NDP (RFC 4862 section 5.4).
+   * Until the promise resolves, claims of the address go to `onAnswer` instead of the listeners of `onClaim`.
+   */
+  probe(address: Address, links: readonly NetworkInterface[], onAnswer: (claim: AddressClaim) => void): Promise<void>
+}
+
 export interface RequestCounts {
   /** How many requests for the address have arrived since this node announces it; undefined if it does not. */
   requestsFor(address: Address): number | undefined

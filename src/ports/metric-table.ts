@@ -73,6 +73,11 @@ export const CONTROLLER_METRICS = {
   ipv4InUse: gauge('metallb_allocator_ipv4_addresses_in_use_total', 'Number of IPV4 addresses in use, per pool', POOL),
   ipv6InUse: gauge('metallb_allocator_ipv6_addresses_in_use_total', 'Number of IPV6 addresses in use, per pool', POOL),
   services: gauge('metallb_allocator_services_allocated_total', 'Number of services allocated, per pool', POOL),
+  hostAddressAssigned: gauge(
+    'metallb_allocator_host_address_assigned',
+    '1 while a service has the IP of a gateway, or one that a node has on an interface but not in its status',
+    ['service', 'ip'],
+  ),
   pending: gauge(
     'metallb_allocator_service_pending',
     '1 while a service of type LoadBalancer has no address, with the reason of its condition',
@@ -173,6 +178,11 @@ export const LAYER2_METRICS = {
   conflicts: counter(
     'metallb_layer2_conflicts_total',
     'Number of foreign claims of a service IP announced by this node, by MAC: 16 for each IP, then "other"',
+    ['ip', 'mac'],
+  ),
+  addressConflict: gauge(
+    'metallb_layer2_address_conflict',
+    '1 while another host answers probes for a service IP announced by this node',
     ['ip', 'mac'],
   ),
   leaderChanges: counter(

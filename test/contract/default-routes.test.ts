@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { execFileSync } from 'node:child_process'
 import { type TestContext, test } from 'node:test'
-import { LinuxDefaultRoutes } from '../../src/adapters/linux/index.ts'
+import { LinuxDefaultRoutes, readGateways } from '../../src/adapters/linux/index.ts'
 import { NETLINK_ROUTE, NetlinkClient } from '../../src/adapters/linux/netlink/request.ts'
 import { listRoutes } from '../../src/adapters/linux/netlink/routing-messages.ts'
 import { hasRouteTo } from '../../src/adapters/system/udp.ts'
@@ -84,4 +84,17 @@ test('a host has a route only once the kernel has one for it', { skip: whyNoRoot
   assert.deepEqual([await hasRouteTo('203.0.113.1'), await hasRouteTo('api.example.com')], [false, true])
   execFileSync('ip', ['-batch', '-'], { input: 'link set lo up\naddress add 203.0.113.2/24 dev lo' })
   assert.equal(await hasRouteTo('203.0.113.1'), true)
+})
+
+test('the gateways of default routes are read from a limited number of routes', { skip: whyNoRoot() ?? false }, t => {
+  network(t).after(
+    'nexthop add id 4 via 192.0.2.1 dev left',
+    'route add default nhid 4',
+    'addr add fd00::10/64 dev left nodad',
+    'route add default via fd00::1 table 7',
+    ...Array.from({ length: 200 }, (_, index) => `route add 1.0.${index}.0/24 via 10.0.0.9`),
+    ...Array.from({ length: 200 }, (_, index) => `route add fd01:${index}::/64 via fd00::9 table 7`),
+  )
+  assert.deepEqual(readGateways().map(formatAddress), ['192.0.2.1', 'fd00::1'])
+  assert.deepEqual(readGateways(50).map(formatAddress), ['192.0.2.1'])
 })

@@ -24,7 +24,7 @@ const CODE: Readonly<Record<Daemon, readonly string[]>> = {
   controller: [
     'src/apps/controller/**/*.ts',
     'src/adapters/kube/lease.ts',
-    'src/control/controller/{services,pool-status,link-prefix,dhcp,memberlist-secret}/*.ts',
+    'src/control/controller/{services,pool-status,link-prefix,dhcp,memberlist-secret,other-hosts}/*.ts',
     'src/control/{controller/certificates,controller/webhooks,shared/cluster-use}/*.ts',
   ],
   speaker: [

@@ -132,8 +132,15 @@ function composeLeadership(
   allocation: ServiceController,
   config: ConfigLoader,
 ): LeaderElection {
+  let isActive = false
+  let isPrepared = false
+  void Promise.all(features.map(({ prepared }) => prepared)).then(() => {
+    isPrepared = true
+    allocation.setActive(isActive)
+  })
   function setActive(active: boolean): Promise<unknown> {
-    allocation.setActive(active)
+    isActive = active
+    allocation.setActive(active && isPrepared)
     config.setReporting(active)
     return Promise.all(features.map(feature => feature.setActive?.(active)))
   }

@@ -1,6 +1,6 @@
 /** Problems of pools that take their IPv6 prefix from a link. */
 import { PREFIX_FROM_INTERFACE, parseConfig, prefixStatusOf } from '../../api/index.ts'
-import { reportsOn } from '../../control/shared/link-reports.ts'
+import { reportsOn } from '../../control/controller/link-prefix/index.ts'
 import type { Pool } from '../../core/config/index.ts'
 import {
   choosePrefix,

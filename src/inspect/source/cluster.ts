@@ -6,7 +6,7 @@ import {
   LISTS,
   type PodResource,
 } from '../../api/index.ts'
-import { usedRanges } from '../../control/shared/cluster-use/index.ts'
+import { hostRanges, usedRanges } from '../../control/shared/cluster-use/index.ts'
 import type { UsedRange } from '../../core/allocator/index.ts'
 import type { KubeObject } from '../../core/object.ts'
 import type { KubeApi } from '../../ports/index.ts'
@@ -102,12 +102,12 @@ export function objectsOf(cluster: Cluster, namespace: string): KubeObject[] {
   return [...read, ...(cluster.misplaced?.objects ?? [])]
 }
 
-/** The addresses of nodes, pods and cluster IPs. Services get them only on request. */
+/** The addresses of nodes, their gateways, pods and cluster IPs. Services get them only on request. */
 export function addressesInUse(
-  { snapshot: { nodes }, serviceCidrs, services }: Cluster,
+  { snapshot: { nodes }, serviceCidrs, services, configurationStates }: Cluster,
   lbClass?: string,
 ): UsedRange[] {
-  return usedRanges({ nodes, serviceCidrs, services, lbClass })
+  return usedRanges({ nodes, serviceCidrs, services, hosts: hostRanges(configurationStates), lbClass })
 }
 
 /** What decisions are made from. `needed`: kinds that it is an error not to read. @throws KubeError */

@@ -1,18 +1,11 @@
 /** Finds MetalLB's processes by their Pods, and reads the flags that they run with. */
-import type { PodResource } from '../../api/index.ts'
+import { COMPONENT_LABELS, type Component, type PodResource, podsOf } from '../../api/index.ts'
 import type { AnnouncementOptions } from '../../core/announcement/index.ts'
 import { HEALTH_PORT } from '../../ports/index.ts'
 
-export type Component = 'controller' | 'speaker'
-
-/** The label of the manifests, and that of the Helm chart. */
-export const COMPONENT_LABELS = ['component', 'app.kubernetes.io/component']
+export { COMPONENT_LABELS, type Component, podsOf }
 
 const DEFAULT_PORT = 9120
-
-export function podsOf(component: Component, pods: readonly PodResource[] = []): PodResource[] {
-  return pods.filter(({ metadata }) => COMPONENT_LABELS.some(label => metadata.labels?.[label] === component))
-}
 
 /** The Pod that cleans up the statuses of frr-k8s has the same labels, and no FRR. */
 export function frrK8sPods(pods: readonly PodResource[] = []): PodResource[] {

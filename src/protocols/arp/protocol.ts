@@ -1,5 +1,5 @@
 /** ARP for the `NeighborResponder`. Addresses are signed 32-bit numbers, which need no allocation. */
-import { BROADCAST, formatAddress, type Mac, macFromBytes } from '../../core/ip/index.ts'
+import { type Address, BROADCAST, formatAddress, type Mac, macFromBytes } from '../../core/ip/index.ts'
 import {
   arpIneligible,
   decodeFrame,
@@ -58,10 +58,7 @@ export class ArpProtocol implements NeighborProtocol<number> {
 
   /** If the interface has no address, the request is a probe, without a sender address (RFC 5227 section 1.1). */
   request(target: number, { mac, ipv4 = 0 }: InterfaceIdentity, to = BROADCAST): Uint8Array {
-    const source = macFromBytes(mac)
-    const ips = { senderIp: addressOf(ipv4), targetIp: addressOf(target) }
-    const payload = encodeArp({ operation: REQUEST, senderMac: source, targetMac: NO_MAC, ...ips })
-    return encodeFrame({ destination: to, source, etherType: ETHERTYPE_ARP, payload })
+    return requestFrame(macFromBytes(mac), addressOf(ipv4), addressOf(target), to)
   }
 
   readReply(frame: Uint8Array, length: number): { target: number; mac: Mac } | undefined {
@@ -71,6 +68,16 @@ export class ArpProtocol implements NeighborProtocol<number> {
   text(key: number): string {
     return formatAddress(addressOf(key))
   }
+}
+
+/** An ARP probe has no sender address, so it changes no host's cache (RFC 5227 section 2.1.1). */
+export function arpProbe(targetIp: Address, source: Mac): Uint8Array {
+  return requestFrame(source, addressOf(0), targetIp, BROADCAST)
+}
+
+function requestFrame(source: Mac, senderIp: Address, targetIp: Address, destination: Mac): Uint8Array {
+  const payload = encodeArp({ operation: REQUEST, senderMac: source, senderIp, targetMac: NO_MAC, targetIp })
+  return encodeFrame({ destination, source, etherType: ETHERTYPE_ARP, payload })
 }
 
 const NO_MAC = '00:00:00:00:00:00' as Mac

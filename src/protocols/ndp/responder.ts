@@ -86,6 +86,13 @@ export function requestNdp(target: bigint, on: InterfaceIdentity, to?: Mac): Uin
   return encodeFrame({ destination: to ?? groupMac(destination), source: mac, etherType: ETHERTYPE_IPV6, payload })
 }
 
+/** The solicitation of duplicate address detection, which changes no host's cache (RFC 4862 section 5.4.2). */
+export function ndpProbe(target: bigint, source: Mac): Uint8Array {
+  const destination = solicitedNode(target)
+  const payload = encodePacket({ source: UNSPECIFIED, destination, message: { kind: 'solicitation', target } })
+  return encodeFrame({ destination: groupMac(destination), source, etherType: ETHERTYPE_IPV6, payload })
+}
+
 function advertisement(
   target: bigint,
   flags: { solicited: boolean; override: boolean },

@@ -33,7 +33,7 @@ export interface NeighborResponderOptions<K, L extends Link> {
   random: Random
 }
 
-/** A frame of the DHCP client, which shares the limit of frames. */
+/** A frame that asks whether an address is in use. It shares the limit of frames. */
 export interface Probe {
   /** The index of the interface. */
   readonly link: number

@@ -1,4 +1,5 @@
 /** Messages between the main thread and the layer 2 thread. */
+import type { Family } from '../../../core/ip/index.ts'
 import type { AddressClaim, LogFields } from '../../../ports/index.ts'
 import type { AnnouncedOn } from '../../../protocols/ethernet/index.ts'
 import type { Asked, Found, Ignored } from '../../../protocols/responder/index.ts'
@@ -24,7 +25,7 @@ export type ToWorker =
   | { readonly kind: 'change'; readonly change: TableChange; readonly id?: number }
   | { readonly kind: 'reannounce'; readonly key: Key }
   | { readonly kind: 'ask'; readonly key: Key; readonly interface: string }
-  | { readonly kind: 'probe'; readonly link: number; readonly frame: Uint8Array }
+  | { readonly kind: 'probe'; readonly family: Family; readonly link: number; readonly frame: Uint8Array }
   | { readonly kind: 'release' }
 
 export type FromWorker =
@@ -35,8 +36,8 @@ export type FromWorker =
   | { readonly kind: 'claim'; readonly claim: AddressClaim }
   | Asked
   | Found
-  /** One for each probe, in their order. */
-  | { readonly kind: 'probed'; readonly isSent: boolean }
+  /** One for each probe, in their order within a family. */
+  | { readonly kind: 'probed'; readonly family: Family; readonly isSent: boolean }
   /** The shared counters may have changed too. */
   | { readonly kind: 'counted'; readonly ignored: readonly Ignored[] }
   /** Addresses are released to new owners from now on; later, that each was released. */

@@ -3,7 +3,7 @@
  * reports.
  */
 import type { Transferable } from 'node:worker_threads'
-import { type Address, formatAddress, type Mac } from '../../../core/ip/index.ts'
+import { type Address, type Family, formatAddress, type Mac } from '../../../core/ip/index.ts'
 import { Listeners } from '../../../core/listeners.ts'
 import {
   type AddressClaim,
@@ -11,6 +11,7 @@ import {
   type AnnouncedAddress,
   type ArpProbes,
   type Clock,
+  type ConflictProbes,
   type Interfaces,
   type Layer2Responder,
   type Logger,
@@ -21,6 +22,8 @@ import {
   sleep,
   type Task,
 } from '../../../ports/index.ts'
+import { arpProbe } from '../../../protocols/arp/index.ts'
+import { ndpProbe } from '../../../protocols/ndp/index.ts'
 import { COUNTERS, type Found, RECEIVED } from '../../../protocols/responder/index.ts'
 import { InterfaceTable } from '../netlink/interface-table.ts'
 import { SupervisedWorker } from '../threads/supervised-worker.ts'
@@ -35,6 +38,8 @@ const QUESTIONS = 3
 const ANSWER_MS = 150
 /** A question may wait so long, because the number of ARP frames in a second is limited. */
 const SENT_MS = 1500
+/** RetransTimer (RFC 4861 section 10). A proxy may delay its answer for most of it. */
+const PROBE_ANSWER_MS = 1000
 
 export interface LinuxLayer2Options {
   /** The worker's entry, which calls `runLayer2Worker`. */
@@ -83,7 +88,7 @@ class Deferred {
 }
 
 export class LinuxLayer2Responder
-  implements Layer2Responder, AddressClaims, ArpProbes, RequestCounts, Interfaces, Task
+  implements Layer2Responder, AddressClaims, ArpProbes, ConflictProbes, RequestCounts, Interfaces, Task
 {
   readonly name = 'layer2 responder'
   readonly #options: LinuxLayer2Options
@@ -94,7 +99,9 @@ export class LinuxLayer2Responder
   readonly #foundListeners = new Listeners<Found>()
   readonly #listeners = new Listeners()
   /** Callers of `sendProbe` that wait for the thread. */
-  readonly #probing: ((isSent: boolean) => void)[] = []
+  readonly #probing: Record<Family, ((isSent: boolean) => void)[]> = { ipv4: [], ipv6: [] }
+  /** Callers of `probe` that wait for answers, by address. */
+  readonly #probed = new Map<string, (claim: AddressClaim) => void>()
   readonly #thread: SupervisedWorker<FromWorker, ToWorker>
   /** The interfaces that the running thread has reported so far, and the last complete list. */
   #incoming = new InterfaceTable()
@@ -187,10 +194,23 @@ export class LinuxLayer2Responder
     return [...macs]
   }
 
-  sendProbe(link: number, frame: Uint8Array): Promise<boolean> {
+  sendProbe(link: number, frame: Uint8Array, family: Family = 'ipv4'): Promise<boolean> {
     if (!this.#thread.isRunning) return Promise.resolve(false)
-    this.#thread.post({ kind: 'probe', link, frame })
-    return new Promise(resolve => this.#probing.push(resolve))
+    this.#thread.post({ kind: 'probe', family, link, frame })
+    return new Promise(resolve => this.#probing[family].push(resolve))
+  }
+
+  async probe(
+    address: Address,
+    links: readonly NetworkInterface[],
+    onAnswer: (claim: AddressClaim) => void,
+  ): Promise<void> {
+    const ip = formatAddress(address)
+    const frameFrom = (mac: Mac) => (address.family === 'ipv4' ? arpProbe(address, mac) : ndpProbe(address.value, mac))
+    this.#probed.set(ip, onAnswer)
+    await Promise.all(links.map(({ index, mac }) => mac && this.sendProbe(index, frameFrom(mac), address.family)))
+    await sleep(this.#options.clock, PROBE_ANSWER_MS)
+    if (this.#probed.get(ip) === onAnswer) this.#probed.delete(ip)
   }
 
   requestsFor(address: Address): number | undefined {
@@ -229,7 +249,7 @@ export class LinuxLayer2Responder
   #threadDied(): void {
     // A restarted thread does not know what was released.
     for (const promise of [this.#releasing, this.#released]) promise.resolve()
-    for (const resolve of this.#probing.splice(0)) resolve(false)
+    for (const waiting of Object.values(this.#probing)) for (const resolve of waiting.splice(0)) resolve(false)
     this.#collect()
   }
 
@@ -274,17 +294,23 @@ export class LinuxLayer2Responder
         this.#ignored.add(message.ignored)
         break
       case 'claim':
-        this.#claimListeners.notify(message.claim)
+        this.#receiveClaim(message.claim)
         break
       case 'asked':
         this.#asked.resolve()
         break
       case 'probed':
-        this.#probing.shift()?.(message.isSent)
+        this.#probing[message.family].shift()?.(message.isSent)
         break
       case 'found':
         this.#foundListeners.notify(message)
     }
+  }
+
+  #receiveClaim(claim: AddressClaim): void {
+    const onAnswer = this.#probed.get(claim.ip)
+    if (onAnswer === undefined) this.#claimListeners.notify(claim)
+    else onAnswer(claim)
   }
 
   #receiveInterfaces({ changes, isLast }: Extract<FromWorker, { kind: 'interfaces' }>): void {

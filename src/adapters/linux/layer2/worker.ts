@@ -229,7 +229,9 @@ class ResponderLoop {
       if (isIPv4(key)) this.#arp.ask(name, key)
       else this.#ndp.ask(name, key)
     } else if (received.message.kind === 'probe') {
-      this.#arp.sendProbe({ ...received.message, done: isSent => this.#post({ kind: 'probed', isSent }) })
+      const { family, link, frame } = received.message
+      const responder = family === 'ipv4' ? this.#arp : this.#ndp
+      responder.sendProbe({ link, frame, done: isSent => this.#post({ kind: 'probed', family, isSent }) })
     } else if (received.message.kind === 'release') this.#release(now)
     else {
       const { change, id } = received.message

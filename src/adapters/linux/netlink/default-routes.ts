@@ -1,8 +1,9 @@
 /** Follows the default routes by routing netlink (rtnetlink(7)), which needs no privilege. */
+import type { Address } from '../../../core/ip/index.ts'
 import type { DefaultNextHop, DefaultRoutes } from '../../../ports/index.ts'
 import { NexthopObjects, nexthopIdOf } from './nexthop-objects.ts'
 import { NETLINK_ROUTE, NetlinkClient, readUint32 } from './request.ts'
-import { listDefaultNextHops } from './routing-messages.ts'
+import { listDefaultNextHops, listGateways } from './routing-messages.ts'
 import { GROUP, type NetlinkSocket, RoutingNetlink } from './socket.ts'
 
 /** Room for about a thousand notifications. If more come, the routes are listed again. */
@@ -50,4 +51,22 @@ export class LinuxDefaultRoutes implements DefaultRoutes {
     const index = readUint32(message, HEADER + 4) // in struct ifinfomsg and ifaddrmsg alike
     return this.#known.some(({ interfaceIndex }) => interfaceIndex === index)
   }
+}
+
+/**
+ * The gateways of the default routes. It reads a limited number of routes, because a full Internet table would block
+ * the thread for seconds. The kernel lists the default routes of an IPv4 table first, and those of an IPv6 table last.
+ * @throws SystemError
+ */
+export function readGateways(maxRoutes = 20_000): Address[] {
+  return (['ipv4', 'ipv6'] as const).flatMap(family => {
+    const routes = new NetlinkClient(NETLINK_ROUTE)
+    const nexthops = new NetlinkClient(NETLINK_ROUTE)
+    try {
+      return listGateways(routes, new NexthopObjects(nexthops), family, maxRoutes)
+    } finally {
+      routes.close()
+      nexthops.close()
+    }
+  })
 }

@@ -1,5 +1,12 @@
 /** Reads and encodes policy rules, routes and neighbors (rtnetlink(7)). */
-import { addressBytes, addressFromBytes, type Family, macBytes, macFromBytes } from '../../../core/ip/index.ts'
+import {
+  type Address,
+  addressBytes,
+  addressFromBytes,
+  type Family,
+  macBytes,
+  macFromBytes,
+} from '../../../core/ip/index.ts'
 import type { Neighbor } from '../../../core/return-path/index.ts'
 import type { DefaultNextHop } from '../../../ports/index.ts'
 import { AF_INET, AF_INET6 } from '../ffi.ts'
@@ -104,6 +111,25 @@ export function listDefaultNextHops(netlink: NetlinkClient, objects: NexthopObje
       if (gateway !== undefined)
         hops.push({ family, gateway, interfaceIndex: index, isInMainTable: table === MAIN_TABLE })
   return hops
+}
+
+/** The gateways of the default routes among the first routes of the family. `objects` needs another client. */
+export function listGateways(
+  netlink: NetlinkClient,
+  objects: NexthopObjects,
+  family: Family,
+  maxRoutes: number,
+): Address[] {
+  const header = new Uint8Array(HEADER)
+  header[0] = family === 'ipv4' ? AF_INET : AF_INET6
+  const hops: NextHop[] = []
+  let count = 0
+  for (const body of netlink.dump('list routes', TYPES.route.list, header)) {
+    if (++count > maxRoutes) break
+    const isDefault = body[0] === header[0] && body[1] === 0
+    if (isDefault) hops.push(...nextHopsOf(attributesOf(body, HEADER), objects))
+  }
+  return hops.flatMap(({ gateway }) => gateway ?? [])
 }
 
 type Attributes = ReadonlyMap<number, Uint8Array>

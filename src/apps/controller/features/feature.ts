@@ -12,6 +12,8 @@ export interface ControllerContext extends ControllerParts {
 }
 
 export interface ControllerFeature extends Feature<'beforeAllocation' | 'afterConfig'> {
+  /** No address is assigned before it resolves. Readiness does not wait for it. */
+  readonly prepared?: Promise<void>
   /** This replica starts or stops leading. After a stop, resolves when the feature writes nothing any more. */
   setActive?(active: boolean): Promise<void> | void
 }

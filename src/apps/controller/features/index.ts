@@ -3,6 +3,7 @@ import { dhcp } from './dhcp.ts'
 import type { ControllerContext, ControllerFeature } from './feature.ts'
 import { linkPrefixes } from './link-prefix.ts'
 import { notices } from './notices.ts'
+import { otherHosts } from './other-hosts.ts'
 import { poolStatus } from './pool-status.ts'
 
 export type { ControllerFeature } from './feature.ts'
@@ -12,6 +13,7 @@ export const FEATURES: readonly ((context: ControllerContext) => ControllerFeatu
   deadNodes,
   linkPrefixes,
   dhcp,
+  otherHosts,
   poolStatus,
   notices,
 ]

@@ -2,7 +2,6 @@
 import { Informers } from '../../../adapters/kube/index.ts'
 import { configurationStates, ipAddressPools, pods } from '../../../api/index.ts'
 import type { PrefixFollower } from '../../../control/controller/link-prefix/index.ts'
-import { onlyReadiness } from '../../../control/shared/link-reports.ts'
 import type { Pool } from '../../../core/config/index.ts'
 import type { ControllerContext, ControllerFeature } from './feature.ts'
 
@@ -15,7 +14,7 @@ export function linkPrefixes(context: ControllerContext): ControllerFeature {
   let updating = Promise.resolve()
 
   async function start() {
-    const { PrefixFollower } = await import('../../../control/controller/link-prefix/index.ts')
+    const { onlyReadiness, PrefixFollower } = await import('../../../control/controller/link-prefix/index.ts')
     const further = new Informers({ client: kube, clock, random, log })
     const follower = new PrefixFollower({
       kube: writer,

@@ -3,6 +3,7 @@ import { dhcp } from './dhcp.ts'
 import type { SpeakerContext, SpeakerFeature } from './feature.ts'
 import { forwardingCheck } from './forwarding.ts'
 import { linkPrefixes } from './link-prefix.ts'
+import { otherHosts } from './other-hosts.ts'
 import { probe } from './probe.ts'
 import { statuses } from './statuses.ts'
 
@@ -15,6 +16,7 @@ export const FEATURES: readonly ((context: SpeakerContext) => SpeakerFeature)[] 
   forwardingCheck,
   dhcp,
   linkPrefixes,
+  otherHosts,
   statuses,
   probe,
 ]

@@ -10,9 +10,9 @@ import {
 import type { Pool } from '../../../core/config/index.ts'
 import { choosePrefix, endOf, nextStatus, type PrefixStatus } from '../../../core/link-prefix/index.ts'
 import type { Informer, KubeApi, KubeError } from '../../../ports/index.ts'
-import { reportsOn } from '../../shared/link-reports.ts'
 import { WorkQueue } from '../../shared/queue.ts'
 import { PrefixReporter, type PrefixReporterOptions } from './reporter.ts'
+import { reportsOn } from './reports.ts'
 
 export interface PrefixFollowerOptions extends PrefixReporterOptions {
   readonly kube: KubeApi

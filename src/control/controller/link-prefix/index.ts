@@ -1,1 +1,2 @@
 export { PrefixFollower } from './follower.ts'
+export * from './reports.ts'

@@ -35,6 +35,7 @@ export class ClusterUse implements Task {
   #networks: readonly ServiceCidrResource[] = []
   #known: Promise<void> | undefined
   #ranges: readonly UsedRange[] = []
+  #hosts: () => readonly UsedRange[] = () => []
   #ends: (() => void)[] = []
 
   constructor(options: ClusterUseOptions) {
@@ -48,6 +49,12 @@ export class ClusterUse implements Task {
       nodes.subscribe(change => this.#refreshSoonIf(matters(change))),
       services.subscribe(change => this.#refreshSoonIf(changesExternalAddresses(change, lbClass))),
     ]
+  }
+
+  /** The addresses that speakers report have changed. They are read at the next refresh. */
+  setHosts(hosts: () => readonly UsedRange[]): void {
+    this.#hosts = hosts
+    this.#refreshSoonIf(true)
   }
 
   #refreshSoonIf(isChanged: boolean): void {
@@ -98,7 +105,13 @@ export class ClusterUse implements Task {
   /** Reads the caches now, without waiting for further changes. */
   refresh(): void {
     const { nodes, services, lbClass } = this.#options
-    this.#ranges = usedRanges({ nodes: nodes.list(), serviceCidrs: this.#networks, services: services.list(), lbClass })
+    this.#ranges = usedRanges({
+      nodes: nodes.list(),
+      serviceCidrs: this.#networks,
+      services: services.list(),
+      hosts: this.#hosts(),
+      lbClass,
+    })
     this.#listeners.notify(this.#ranges)
   }
 }

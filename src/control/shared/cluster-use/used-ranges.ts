@@ -1,9 +1,17 @@
-/** Finds the addresses that the cluster itself uses, from Nodes, ServiceCIDRs and Services. */
-import { type NodeResource, parseNode, parseService, type ServiceResource } from '../../../api/index.ts'
+/** Finds the addresses that the cluster itself uses, from Nodes, ServiceCIDRs, Services and the speakers' reports. */
+import {
+  type ConfigurationStateResource,
+  hostAddressesOf,
+  type NodeResource,
+  parseNode,
+  parseService,
+  type ServiceResource,
+} from '../../../api/index.ts'
 import { externalIPsOf, type UsedRange } from '../../../core/allocator/index.ts'
 import { type Address, parseAddress, parsePrefix, prefixRange, rangeContains } from '../../../core/ip/index.ts'
 import { type KubeObject, objectKey, type ResourceType } from '../../../core/object.ts'
 import { handlesClass } from '../../../core/service.ts'
+import { isSpeakerState, nodeOfState } from '../config/index.ts'
 
 /** networking.k8s.io/v1 ServiceCIDR: the ranges of cluster IPs, in Kubernetes 1.33 and later. */
 export interface ServiceCidrResource extends KubeObject {
@@ -24,11 +32,14 @@ export interface ClusterObjects {
   readonly serviceCidrs?: readonly ServiceCidrResource[]
   /** Their external IPs count, and their cluster IPs if no ServiceCIDR contains them. */
   readonly services?: readonly ServiceResource[]
+  /** From `hostRanges`. */
+  readonly hosts?: readonly UsedRange[]
   /** That of the controller. If it is known, the addresses of Services of other classes count. */
   readonly lbClass?: string
 }
 
-export function usedRanges({ nodes = [], serviceCidrs = [], services = [], lbClass }: ClusterObjects): UsedRange[] {
+export function usedRanges(objects: ClusterObjects): UsedRange[] {
+  const { nodes = [], serviceCidrs = [], services = [], hosts = [], lbClass } = objects
   const networks = serviceCidrs.flatMap(({ metadata, spec }) =>
     networksOf(spec?.cidrs, `cluster IPs, ServiceCIDR ${metadata.name}`),
   )
@@ -45,7 +56,35 @@ export function usedRanges({ nodes = [], serviceCidrs = [], services = [], lbCla
       otherClass: objectKey(service.metadata),
     })),
   )
-  return [...nodes.flatMap(ofNode), ...networks, ...outside, ...services.flatMap(externalRanges), ...ofOthers]
+  const ofNodes = nodes.flatMap(ofNode)
+  const ofHosts = withoutRepeats(hosts, ofNodes)
+  return [...ofNodes, ...ofHosts, ...networks, ...outside, ...services.flatMap(externalRanges), ...ofOthers]
+}
+
+/**
+ * The gateways and addresses of interfaces that speakers report. A gateway names no node, so that the report of a
+ * further node changes nothing.
+ */
+export function hostRanges(states: readonly ConfigurationStateResource[] = []): UsedRange[] {
+  return states.filter(isSpeakerState).flatMap(state => {
+    const { gateways, addresses } = hostAddressesOf(state)
+    return [
+      ...gateways.map(address => single(address, 'the gateway of a node')),
+      ...addresses.map(address => single(address, `an interface of node ${nodeOfState(state)}`)),
+    ]
+  })
+}
+
+export function rangeKey({ range: { family, first, last } }: UsedRange): string {
+  return `${family} ${first}-${last}`
+}
+
+/** Nodes share their gateway, and speakers also report the addresses in their Node's status. */
+function withoutRepeats(ranges: readonly UsedRange[], known: readonly UsedRange[]): UsedRange[] {
+  const unique = new Map<string, UsedRange>()
+  for (const used of ranges) if (!unique.has(rangeKey(used))) unique.set(rangeKey(used), used)
+  for (const used of known) unique.delete(rangeKey(used))
+  return [...unique.values()]
 }
 
 /** The addresses that another load balancer has given to the Service. */

@@ -15,9 +15,10 @@ import type {
   Interfaces,
   KubeApi,
   KubeError,
-  Membership,
+  Members,
   NetworkInterface,
   Random,
+  SpeakerLookup,
 } from '../../../ports/index.ts'
 import { WorkQueue } from '../../shared/queue.ts'
 import { type ClientOptions, LeaseClient } from './client.ts'
@@ -31,7 +32,7 @@ export interface DhcpClientsOptions extends SegmentOptions {
   readonly leases: Informer<DHCPLeaseResource>
   readonly nodes: Informer<NodeResource>
   readonly interfaces: Interfaces
-  readonly membership: Pick<Membership, 'members' | 'subscribe' | 'speakerOf'>
+  readonly membership: Members & SpeakerLookup
   readonly random: Random
   /** The pools in force. */
   pools(): readonly Pool[]

@@ -1,5 +1,5 @@
 /** Sends and receives for all DHCP clients of one interface. Its sockets are open only while answers are expected. */
-import { type Address, BROADCAST, type Mac } from '../../../core/ip/index.ts'
+import type { Address, Mac } from '../../../core/ip/index.ts'
 import {
   type ArpProbes,
   type Clock,
@@ -10,10 +10,10 @@ import {
   type Metrics,
   type OpenDhcpLinks,
 } from '../../../ports/index.ts'
-import { decodeArp, encodeArp, REQUEST } from '../../../protocols/arp/index.ts'
+import { arpProbe, decodeArp } from '../../../protocols/arp/index.ts'
 import { DecodeError } from '../../../protocols/bytes/index.ts'
 import { decodeDhcpFrame, type Effect, type Event, encodeDhcpFrame } from '../../../protocols/dhcp/index.ts'
-import { decodeFrame, ETHERTYPE_ARP, encodeFrame } from '../../../protocols/ethernet/index.ts'
+import { decodeFrame } from '../../../protocols/ethernet/index.ts'
 import { Alarm } from '../../shared/alarm.ts'
 
 export interface Port {
@@ -74,12 +74,9 @@ export class Segment {
     })
   }
 
-  /** An ARP probe has no sender address, so it changes no host's cache: RFC 5227 section 2.1.1. */
   async probe(targetIp: Address): Promise<void> {
     const { index, mac } = this.port
-    const sender = { senderMac: mac, senderIp: { family: 'ipv4', value: 0n } } as const
-    const payload = encodeArp({ operation: REQUEST, ...sender, targetMac: '00:00:00:00:00:00' as Mac, targetIp })
-    const frame = encodeFrame({ destination: BROADCAST, source: mac, etherType: ETHERTYPE_ARP, payload })
+    const frame = arpProbe(targetIp, mac)
     // The sockets must be open for the answer, however long the probe waits.
     this.#withLinks(() => {
       this.#isProbing = true

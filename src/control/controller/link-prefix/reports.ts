@@ -1,7 +1,7 @@
 /** Collects what the speakers that run say about a link. */
-import { type ConfigurationStateResource, linkReportOf, type PodResource } from '../../api/index.ts'
-import type { LinkReport } from '../../core/link-prefix/index.ts'
-import { isSpeakerState, nodeOfState } from './config/index.ts'
+import { type ConfigurationStateResource, isPodReady, linkReportOf, type PodResource } from '../../../api/index.ts'
+import type { LinkReport } from '../../../core/link-prefix/index.ts'
+import { isSpeakerState, nodeOfState } from '../../shared/config/index.ts'
 
 /** By node. The report of a dead node stays until its Pod is deleted, so only ready Pods count, if Pods are known. */
 export function reportsOn(
@@ -9,7 +9,7 @@ export function reportsOn(
   states: readonly ConfigurationStateResource[],
   pods: readonly PodResource[] | undefined,
 ): Map<string, LinkReport> {
-  const ready = new Set(pods?.filter(isReady).map(({ metadata }) => metadata.uid))
+  const ready = new Set(pods?.filter(isPodReady).map(({ metadata }) => metadata.uid))
   const runs = ({ metadata: { ownerReferences = [] } }: ConfigurationStateResource) =>
     pods === undefined || ownerReferences.length === 0 || ownerReferences.some(({ uid }) => ready.has(uid))
   const reports = new Map<string, LinkReport>()
@@ -18,10 +18,6 @@ export function reportsOn(
     if (report !== undefined) reports.set(nodeOfState(state), report)
   }
   return reports
-}
-
-function isReady({ status }: PodResource): boolean {
-  return status?.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True') ?? false
 }
 
 /** What a cache has to keep of a Pod. */

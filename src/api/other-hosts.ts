@@ -1,0 +1,62 @@
+/** What a speaker reports in its ConfigurationState about addresses that belong to hosts. */
+import { type Address, formatAddress, type Mac, parseAddress, parseMac } from '../core/ip/index.ts'
+import type { KubeObject } from '../core/object.ts'
+
+export const HOST_ADDRESSES_ANNOTATION = 'metallb.io/host-addresses'
+export const ADDRESS_CONFLICTS_ANNOTATION = 'metallb.io/address-conflicts'
+
+/** Limits each list, and so the size of the object. */
+const MAX_ENTRIES = 256
+
+export interface HostAddresses {
+  /** Of the node's default routes. */
+  readonly gateways: readonly Address[]
+  /** On the node's LAN interfaces. */
+  readonly addresses: readonly Address[]
+}
+
+/** Another host answers for an address that the node announces. */
+export interface AddressConflict {
+  readonly ip: string
+  readonly mac: Mac
+  readonly interface: string
+}
+
+/** Sorted, so that the same addresses cause no write. */
+export function formatHostAddresses({ gateways, addresses }: HostAddresses): string {
+  const textsOf = (list: readonly Address[]) => [...new Set(list.map(formatAddress))].sort().slice(0, MAX_ENTRIES)
+  return JSON.stringify({ gateways: textsOf(gateways), addresses: textsOf(addresses) })
+}
+
+/** Entries that cannot be read are left out. */
+export function hostAddressesOf(state: KubeObject): HostAddresses {
+  const { gateways, addresses } = fieldsOf(jsonIn(state, HOST_ADDRESSES_ANNOTATION))
+  const parse = (list: unknown) => entriesOf(list).flatMap(text => parseAddress(textOf(text)) ?? [])
+  return { gateways: parse(gateways), addresses: parse(addresses) }
+}
+
+export function formatAddressConflicts(conflicts: readonly AddressConflict[]): string | undefined {
+  return conflicts.length === 0 ? undefined : JSON.stringify(conflicts.slice(0, MAX_ENTRIES))
+}
+
+/** Entries that cannot be read are left out. */
+export function addressConflictsOf(state: KubeObject): AddressConflict[] {
+  return entriesOf(jsonIn(state, ADDRESS_CONFLICTS_ANNOTATION)).flatMap(entry => {
+    const fields = fieldsOf(entry)
+    const address = parseAddress(textOf(fields.ip))
+    const mac = parseMac(textOf(fields.mac))
+    return address && mac ? { ip: formatAddress(address), mac, interface: textOf(fields.interface) } : []
+  })
+}
+
+function jsonIn({ metadata }: KubeObject, annotation: string): unknown {
+  try {
+    return JSON.parse(metadata.annotations?.[annotation] ?? 'null')
+  } catch {
+    return undefined
+  }
+}
+
+const fieldsOf = (value: unknown): Record<string, unknown> => Object(value)
+const entriesOf = (value: unknown): unknown[] => (Array.isArray(value) ? value.slice(0, MAX_ENTRIES) : [])
+const textOf = (value: unknown): string => (typeof value === 'string' ? value : '')

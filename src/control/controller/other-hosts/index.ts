@@ -1,0 +1,2 @@
+export * from './first-reports.ts'
+export * from './reported-addresses.ts'
