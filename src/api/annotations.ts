@@ -6,6 +6,8 @@
 export interface Annotation {
   /** Without `metallb.io/`. */
   readonly name: string
+  /** What comes before `metallb.io/`, with its dot. */
+  readonly subdomain?: string
   readonly on: string
   /** A description, or the lowest and the highest whole number. */
   readonly value: string | readonly [number, number]
@@ -220,6 +222,14 @@ const SERVICE_STATUS = 'ServiceL2Status, ServiceBGPStatus'
 
 export const WRITTEN_ANNOTATIONS: readonly Annotation[] = [
   { name: 'ip-allocated-from-pool', on: 'Service', value: 'name of a pool', help: 'Where the addresses come from.' },
+  {
+    name: 'last-ips',
+    subdomain: 'controller.',
+    on: 'Service',
+    value: '`namespace/name=address,…`',
+    help: 'The addresses that the Service has or last had. It gets them again if it may.',
+    guide: 'pools.md#a-service-remembers-its-address',
+  },
   {
     name: 'AddressAllocated',
     on: 'Service',

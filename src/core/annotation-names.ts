@@ -3,7 +3,7 @@ import type { Finding } from './config/index.ts'
 import { excerpt } from './excerpt.ts'
 import type { Labels } from './labels.ts'
 import { nearest } from './nearest.ts'
-import { DRAIN_LABEL } from './service.ts'
+import { DRAIN_LABEL, LAST_IPS_ANNOTATION } from './service.ts'
 
 type Hinted = Required<Pick<Finding, 'path' | 'message' | 'hint'>>
 
@@ -75,6 +75,7 @@ export function misplacedAnnotations(kind: string, annotations: Labels, type = '
 
 /** For a Service that the controller has not seen: people take the controller's annotation for a request. */
 export function copiedAnnotations(annotations: Labels): Hinted[] {
+  if (Object.hasOwn(annotations, LAST_IPS_ANNOTATION)) return [] // a backup, not written by hand
   const keys = Object.keys(annotations).filter(key => isRead('Service', key))
   if (keys.some(key => /address-pool|loadBalancerIPs/.test(key))) return []
   return keys

@@ -113,6 +113,12 @@ export const PREFERRED_NODE_ANNOTATION = 'metallb.io/preferred-node'
 
 export const POOL_ANNOTATION = 'metallb.io/ip-allocated-from-pool'
 
+/**
+ * The addresses that the Service has or last had, as `namespace/name=address,address`. It is an annotation because
+ * backups have no status. It has its own prefix because 0.1.0 warns of every unknown name under `metallb.io/`.
+ */
+export const LAST_IPS_ANNOTATION = 'controller.metallb.io/last-ips'
+
 /** The value of an annotation. The current prefix takes precedence over the deprecated one. */
 export function annotationOf(service: Pick<Service, 'annotations'>, name: string): string | undefined {
   const { annotations } = service

@@ -5,7 +5,7 @@ import { ClusterUse } from '../control/shared/cluster-use/index.ts'
 import type { Pool } from '../core/config/index.ts'
 import { parseAddressEntry } from '../core/ip/index.ts'
 import { type ObjectRef, objectKey } from '../core/object.ts'
-import { POOL_ANNOTATION } from '../core/service.ts'
+import { LAST_IPS_ANNOTATION, POOL_ANNOTATION } from '../core/service.ts'
 import type { EventTarget } from '../ports/index.ts'
 import { FakeClock } from './fake-clock.ts'
 import { FakeKube } from './fake-kube.ts'
@@ -46,6 +46,9 @@ export interface ServiceFields {
   created?: string
   status?: NonNullable<NonNullable<ServiceResource['status']>['loadBalancer']>['ingress']
 }
+
+/** The controller's annotations, which an edit of the Service leaves as they are. */
+const WRITTEN = [POOL_ANNOTATION, LAST_IPS_ANNOTATION]
 
 const V4 = ['10.96.0.1']
 export const V6 = ['fd01::1']
@@ -133,10 +136,10 @@ export class ServiceSetup {
     const merged = { created: this.#created(), ...this.#fields.get(name), ...sketch }
     this.#fields.set(name, { ...merged, status: undefined, annotations: undefined })
     const before = this.kube.peek(services, ref)
-    const pool = before?.metadata.annotations?.[POOL_ANNOTATION]
+    const written = Object.entries(before?.metadata.annotations ?? {}).filter(([key]) => WRITTEN.includes(key))
     const status =
       sketch.status === undefined ? before?.status : { loadBalancer: sketch.status && { ingress: sketch.status } }
-    this.kube.put(services, { ...toResource(ref, merged, pool), status })
+    this.kube.put(services, { ...toResource(ref, merged, Object.fromEntries(written)), status })
   }
 
   #created(): string {
@@ -205,14 +208,10 @@ function refOf(name: string): Required<ObjectRef> {
   return { namespace, name: own }
 }
 
-function toResource(
-  ref: Required<ObjectRef>,
-  sketch: ServiceFields,
-  allocatedFrom: string | undefined,
-): ServiceResource {
+function toResource(ref: Required<ObjectRef>, sketch: ServiceFields, written: Record<string, string>): ServiceResource {
   const { cluster = V4, ports = ['TCP/80'], local = false } = sketch
   const annotations = {
-    ...(allocatedFrom === undefined ? {} : { [POOL_ANNOTATION]: allocatedFrom }),
+    ...written,
     ...(sketch.ips === undefined ? {} : { 'metallb.io/loadBalancerIPs': sketch.ips }),
     ...(sketch.pool === undefined ? {} : { 'metallb.io/address-pool': sketch.pool }),
     ...(sketch.key === undefined ? {} : { 'metallb.io/allow-shared-ip': sketch.key }),

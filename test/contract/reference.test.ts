@@ -27,7 +27,7 @@ test("upstream's flags, annotations and metrics all exist", () => {
 })
 
 test('the table of annotations has exactly the keys of the sources', () => {
-  const keys = /(?<=['`[]metallb\.io\/|annotationOf\(service, ')[A-Za-z][A-Za-z0-9-]*(?=['`\]])/g
+  const keys = /(?<=['`[](?:controller\.)?metallb\.io\/|annotationOf\(service, ')[A-Za-z][A-Za-z0-9-]*(?=['`\]])/g
   // The others are versions of the API, and the type of a Secret.
   const used = new Set(sources.match(keys)!.filter(name => !/^v1beta\d$|^tcp-ao$/.test(name)))
   const listed = [...USER_ANNOTATIONS, ...WRITTEN_ANNOTATIONS].map(({ name }) => name)

@@ -17,8 +17,8 @@ export function annotationsPage(): string[] {
 }
 
 function tableOf(annotations: readonly Annotation[]): string {
-  const rows = annotations.map(({ name, on, type, value, help, guide }) => [
-    marked(`metallb.io/${name}`),
+  const rows = annotations.map(({ name, subdomain = '', on, type, value, help, guide }) => [
+    marked(`${subdomain}metallb.io/${name}`),
     type ? `${on} (${type})` : on,
     typeof value === 'string' ? value : value.join(' to '),
     guide ? `${help} [Guide](../guide/${guide})` : help,

@@ -11,6 +11,7 @@ import { holdersWithoutLease } from './leases.ts'
 import { notInOnePool, objectionTo } from './objection.ts'
 import { endQuarantines, firstEnd, keepQuarantined } from './quarantine.ts'
 import { AllocationRefusal } from './refusal.ts'
+import { RememberedAddresses } from './remembered-addresses.ts'
 import type { FamilyRequest } from './request.ts'
 import { samePool, sameUse } from './same-pool.ts'
 import {
@@ -23,6 +24,7 @@ import {
   passedOver,
   unknownPool,
 } from './selection.ts'
+import { SharingKeys } from './sharing-keys.ts'
 import type { Holding, Turns } from './space.ts'
 import { type Place, PoolState, PoolTable } from './table.ts'
 import { nextTurn } from './turns.ts'
@@ -60,6 +62,8 @@ export interface PoolsChange {
 export class Allocator {
   /** Services that wait for an address. The caller of `reconcileService` adds them. */
   readonly waiting = new WaitingServices()
+  readonly remembered = new RememberedAddresses()
+  readonly sharingKeys = new SharingKeys()
   #states = new Map<string, PoolState>()
   #table = new PoolTable([])
   #candidates: Candidates = { pinned: [], open: [] }
@@ -142,6 +146,7 @@ export class Allocator {
     }
     const states = [...this.#states.values()]
     this.#table = new PoolTable(states)
+    this.remembered.setPools(this.#table)
     this.#candidates = candidatesOf(states)
     const gone = new Set([...before.values()].filter(state => this.#states.get(state.pool.name) !== state))
     const fresh = states.filter(state => before.get(state.pool.name) !== state)
@@ -171,6 +176,7 @@ export class Allocator {
   }
 
   #rehome(held: Held): void {
+    this.sharingKeys.remove(held)
     const covered = [held.addresses, ...held.addresses.map(address => [address])]
     const addresses = covered.find(candidate => this.#table.placesOf(candidate) !== undefined)
     if (addresses === undefined) {
@@ -245,7 +251,7 @@ export class Allocator {
 
   /** Chooses addresses for a Service that holds none, from the named pool or from any. Changes nothing. */
   choose(service: Service, request: FamilyRequest, pool?: string): Address[] | AllocationRefusal {
-    const holding = holdingOf(service)
+    const holding = this.#withLast(service)
     if (pool === undefined) return chooseAny(this.#candidates, service, holding, request)
     const state = this.#states.get(pool)
     return state === undefined
@@ -261,12 +267,16 @@ export class Allocator {
   /** Chooses an address of the missing family from the pool that the Service uses. Changes nothing. */
   chooseOther(service: Service, allocation: Allocation): Address | AllocationRefusal {
     const family = allocation.addresses[0]!.family === 'ipv4' ? 'ipv6' : 'ipv4'
-    return chooseOther(this.#states.get(allocation.pool)!, family, holdingOf(service))
+    return chooseOther(this.#states.get(allocation.pool)!, family, this.#withLast(service))
   }
 
   /** Chooses one more unshared address of the family from the same pool. Changes nothing. */
-  chooseMore(allocation: Allocation, family: Family): Address | AllocationRefusal {
-    return chooseMore(this.#states.get(allocation.pool)!, family, allocation.key)
+  chooseMore(service: Service, allocation: Allocation, family: Family): Address | AllocationRefusal {
+    return chooseMore(this.#states.get(allocation.pool)!, family, this.#withLast(service))
+  }
+
+  #withLast(service: Service): Holding {
+    return { ...holdingOf(service), last: this.remembered.of(service) }
   }
 
   /** Records what the Service waits for. */
@@ -282,6 +292,8 @@ export class Allocator {
     state.services++
     countNamespace(state, held.key, 1)
     this.#held.set(held.key, held)
+    this.remembered.forget(held.key)
+    this.sharingKeys.add(held)
     this.#touched.add(held.pool)
     return held
   }
@@ -305,6 +317,7 @@ export class Allocator {
       // A quota with new room counts as well.
       if (!isQuarantined || state.pool.quotas !== undefined) this.waiting.addressChanged(place)
     }
+    this.sharingKeys.remove(held)
     state.services--
     countNamespace(state, held.key, -1)
     if (state.pool.quotas !== undefined) this.#openAny(state)

@@ -6,6 +6,7 @@ import { AllocationRefusal } from './refusal.ts'
 import { addressesPerFamily, type FamilyRequest, prefersDual } from './request.ts'
 import type { AllocationResult } from './result.ts'
 import type { ResultBuilder } from './result-builder.ts'
+import { lastAddressReasons } from './returning.ts'
 import { selectAddresses } from './select-addresses.ts'
 import { quote, quoteAddresses } from './text.ts'
 
@@ -24,6 +25,11 @@ export class Assignment {
   allocate(request: FamilyRequest | AllocationRefusal): AllocationResult {
     const assigned = this.#chooseAndAssign(request)
     if (assigned instanceof AllocationRefusal) return this.#failed(assigned)
+    for (const reason of lastAddressReasons(this.#allocator, this.#service, assigned.addresses)) {
+      this.#result.reasons.push(reason)
+      if (reason.code === 'lastAddressLost')
+        this.#result.event({ type: 'Warning', reason: 'AddressChanged', message: reason.message })
+    }
     this.#result.assigned(assigned.addresses)
     return this.complete(request)
   }
@@ -100,7 +106,7 @@ export class Assignment {
     let all = held
     for (const family of new Set(held.addresses.map(address => address.family)))
       while (all.addresses.filter(address => address.family === family).length < count) {
-        const more = this.#allocator.chooseMore(all, family)
+        const more = this.#allocator.chooseMore(this.#service, all, family)
         const assigned =
           more instanceof AllocationRefusal ? more : this.#allocator.assign(this.#service, [...all.addresses, more])
         if (assigned instanceof AllocationRefusal)

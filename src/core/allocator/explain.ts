@@ -6,8 +6,10 @@ import type { Service } from '../service.ts'
 import { admits } from './admission.ts'
 import type { Allocator } from './allocator.ts'
 import { withPrefixes } from './host-parts.ts'
+import { graceReasons } from './missing-pool.ts'
 import { AllocationRefusal, poolReason } from './refusal.ts'
 import { familyRequestOf, requestedAddresses, requestedPool } from './request.ts'
+import { lastAddressReasons } from './returning.ts'
 import { selectAddresses } from './select-addresses.ts'
 import { WITHIN_NAMESPACE } from './share.ts'
 
@@ -56,14 +58,21 @@ export function explainAllocation(allocator: Allocator, service: Service): Alloc
       notHandled: 'notLoadBalancer',
     }
   if (!allocator.hasPools) return { ...nothing, summary: withoutPools(service), reasons: [] }
+  const grace = graceReasons(allocator, service)
   const request = familyRequestOf(service)
   const chosen = request instanceof AllocationRefusal ? request : selectAddresses(allocator, service, request)
-  if (chosen instanceof AllocationRefusal) return { ...nothing, summary: chosen.message, reasons: chosen.reasons }
+  if (chosen instanceof AllocationRefusal)
+    return { ...nothing, summary: chosen.message, reasons: [...grace, ...chosen.reasons] }
   const next = withPrefixes(allocator, service, chosen)
-  const summary = `would get ${next.map(formatAddress).join(', ')} now`
+  const summary = `would get ${next.map(formatAddress).join(', ')} ${grace.length > 0 ? 'after the grace period' : 'now'}`
   const pool = allocator.check(service, chosen)
   if (pool instanceof AllocationRefusal) return { ...nothing, summary: pool.message, reasons: pool.reasons }
-  return { ...nothing, next, summary, reasons: poolReasons(allocator, service, pool.name) }
+  const reasons = [
+    ...grace,
+    ...lastAddressReasons(allocator, service, chosen),
+    ...poolReasons(allocator, service, pool.name),
+  ]
+  return { ...nothing, next, summary, reasons }
 }
 
 function withoutPools({ ingress }: Service): string {

@@ -82,3 +82,9 @@ test('the host part of a node is passed over', () => {
   const { events } = reconcileService(allocator, holder('web', '2001:db8:2::1001'))
   assert.match(events[0]!.message, /^2001:db8:2::1001 is also used by the cluster itself/)
 })
+
+test('a restored Service gets its last host part, with the prefix that the link has now', () => {
+  const annotations = { 'controller.metallb.io/last-ips': `${service('web').key}=2001:db8:1::1005` }
+  const allocator = allocatorOf([followingPool([SECOND])])
+  assert.deepEqual(allocate(allocator, service('web', { ...V6, annotations })), ['2001:db8:2::1005'])
+})

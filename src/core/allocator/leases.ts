@@ -30,17 +30,21 @@ export function firstUsable(state: PoolState, family: Family, holding: Holding):
   if (!isLeased(state.pool, family)) return space.firstUsable(holding)
   const shared = space.firstShareable(holding)
   const isShareable = shared !== undefined && !state.leases.isMissing(space.addressAt(shared))
-  return isShareable ? shared : firstUnshared(state, family, holding.key)
+  return isShareable ? shared : firstUnshared(state, family, holding)
 }
 
 /** The same without shared addresses. */
-export function firstUnshared({ pool, spaces, leases }: PoolState, family: Family, key: string): bigint | undefined {
+export function firstUnshared(
+  { pool, spaces, leases }: PoolState,
+  family: Family,
+  holding: Holding,
+): bigint | undefined {
   const space = spaces[family]
-  for (const { address } of isLeased(pool, family) ? leases.of(key) : []) {
+  for (const { address } of isLeased(pool, family) ? leases.of(holding.key) : []) {
     const rank = address && space.offers(address.value) ? space.rankOf(address.value) : undefined
     if (rank !== undefined && !space.uses.has(rank)) return rank
   }
-  return space.lowestFree
+  return space.lastUsable(holding).find(rank => !space.uses.has(rank)) ?? space.lowestFree
 }
 
 /**

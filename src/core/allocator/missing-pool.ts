@@ -1,5 +1,6 @@
 import { excerpt } from '../excerpt.ts'
 import { type Address, formatAddress, sameAddress } from '../ip/index.ts'
+import type { Reason } from '../reason.ts'
 import { POOL_ANNOTATION, type Service } from '../service.ts'
 import type { Allocator } from './allocator.ts'
 import { withHostParts } from './host-parts.ts'
@@ -20,6 +21,16 @@ export function missingPool(allocator: Allocator, service: Service): string | un
   if (uncovered.length > 0) return `no pool has ${uncovered.map(formatAddress).join(', ')}`
   const pool = requestedPool(service)
   return pool && `the requested pool ${excerpt(pool)} is missing for ${shown.map(formatAddress).join(', ')}`
+}
+
+/** For `explain` and `plan`, which show what follows the grace period and do not know when it ends. */
+export function graceReasons(allocator: Allocator, service: Service): Reason[] {
+  const pool = service.annotations[POOL_ANNOTATION]
+  if (pool === undefined || missingPool(allocator, service) === undefined) return []
+  const flag = allocator.hasPools ? '--pool-return-grace' : '--no-pools-grace'
+  const shown = service.ingress.map(({ text }) => text).join(', ')
+  const message = `pool ${excerpt(pool)} is missing: the service keeps ${shown} if it returns within ${flag}`
+  return [{ code: 'waitingForPool', message }]
 }
 
 function requestsOther(allocator: Allocator, service: Service, shown: readonly Address[]): boolean {

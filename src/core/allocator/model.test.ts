@@ -97,7 +97,14 @@ class Simple {
   first(pool: Pool, family: Family, service: Service): string | undefined {
     const shares = service.annotations['metallb.io/allow-shared-ip'] !== undefined
     const own = shares ? [] : (this.held.get(service.key)?.addresses ?? [])
-    return this.addressesOf(pool, family).find(address => !own.includes(address) && this.usable(address, service))
+    const usable = this.addressesOf(pool, family).filter(
+      address => !own.includes(address) && this.usable(address, service),
+    )
+    return usable.find(address => this.isInUse(address)) ?? usable[0]
+  }
+
+  isInUse(address: string): boolean {
+    return Boolean(this.arrivals.get(address)?.length)
   }
 
   choose(service: Service): string[] {
@@ -128,6 +135,12 @@ class Simple {
     for (const pinned of [true, false]) {
       const list = order.filter(pool => (pool.allocation !== undefined) === pinned && pool.autoAssign)
       const offers = list.filter(pool => this.admits(pool, service)).map(offer)
+      const joins = (found: ReturnType<typeof offer>) =>
+        this.possible(
+          service,
+          found.flatMap(one => one ?? []),
+        ).some(address => this.isInUse(address))
+      offers.sort((x, y) => Number(joins(y)) - Number(joins(x)))
       const singles = offers.flatMap(found => one(found) ?? [])
       const best = singles.find(address => familyOf(address) === 'ipv4') ?? singles[0]
       const taken = offers.map(take).find(found => found !== undefined) ?? (best ? [best] : undefined)

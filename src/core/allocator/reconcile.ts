@@ -7,7 +7,7 @@ import type { Allocation, Allocator } from './allocator.ts'
 import { Assignment } from './assignment.ts'
 import { withHostParts } from './host-parts.ts'
 import { inRequestedFamilies, shownIngress } from './ingress.ts'
-import { missingPool } from './missing-pool.ts'
+import { graceReasons, missingPool } from './missing-pool.ts'
 import { failedPrecondition } from './preconditions.ts'
 import { AllocationRefusal } from './refusal.ts'
 import {
@@ -40,7 +40,9 @@ export function reconcileService(
   service: Service,
   options: ReconcileOptions = {},
 ): AllocationResult {
-  return new Reconciliation(allocator, service, options).run()
+  const result = new Reconciliation(allocator, service, options).run()
+  if (allocator.allocationOf(service.key) === undefined) allocator.remembered.add(service)
+  return result
 }
 
 class Reconciliation {
@@ -70,6 +72,7 @@ class Reconciliation {
     const { keepWithoutPool, noPoolsHint } = this.#options
     const missing = keepWithoutPool && missingPool(this.#allocator, this.#stored)
     if (missing) return this.#waitForPool(`${missing}: the service keeps it ${keepWithoutPool}`)
+    this.#result.reasons.push(...graceReasons(this.#allocator, this.#stored))
     const unserved = failedPrecondition(service, this.#allocator.hasPools, this.#result, noPoolsHint)
     if (unserved !== undefined) return this.#clear(unserved.result, unserved.reason)
     const request = familyRequestOf(service)

@@ -14,8 +14,8 @@ export interface RestoredAllocations {
 }
 
 /**
- * After a start, each Service gets back the valid addresses in its status, before new addresses are assigned. Nothing
- * else changes.
+ * After a start, each Service gets back the valid addresses in its status, before new addresses are assigned. The
+ * last addresses of the others are noted.
  */
 export function restoreAllocations(allocator: Allocator, services: readonly Service[]): RestoredAllocations {
   const holders = services.filter(({ type, ingress }) => type === 'LoadBalancer' && ingress.length > 0).sort(byArrival)
@@ -28,6 +28,8 @@ export function restoreAllocations(allocator: Allocator, services: readonly Serv
     if (refusal === undefined) held++
     else refused.push({ service, reasons: refusal.reasons })
   }
+  for (const service of services)
+    if (allocator.allocationOf(service.key) === undefined) allocator.remembered.add(service)
   return { held, refused }
 }
 

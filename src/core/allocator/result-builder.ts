@@ -5,6 +5,7 @@ import { POOL_ANNOTATION, type Service } from '../service.ts'
 import type { Allocator } from './allocator.ts'
 import { prefixChanges, withPrefixes } from './host-parts.ts'
 import { shows } from './ingress.ts'
+import { lastIpsOf } from './last-addresses.ts'
 import type { AllocationRefusal, Need } from './refusal.ts'
 import type { AllocationCondition, AllocationResult, ServiceEvent, ServiceLog } from './result.ts'
 import { quoteAddresses } from './text.ts'
@@ -72,6 +73,7 @@ export class ResultBuilder {
       addresses,
       joined: joinedAmong(assigned, held?.turns),
       pool,
+      lastIps: lastIpsOf(this.#service, addresses),
       changed,
       condition: this.#verdictOn(addresses, pool),
       events,

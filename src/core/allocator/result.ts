@@ -34,9 +34,11 @@ export interface AllocationResult {
   readonly joined: readonly Address[]
   /** The value for POOL_ANNOTATION. Undefined: the annotation is removed. */
   readonly pool: string | undefined
+  /** The value for LAST_IPS_ANNOTATION. Undefined: the annotation is removed. */
+  readonly lastIps: string | undefined
   /** Undefined if the Service is not a LoadBalancer. */
   readonly condition: AllocationCondition | undefined
-  /** Whether the Service's addresses or annotation have to change. */
+  /** Whether the Service's addresses or POOL_ANNOTATION have to change. */
   readonly changed: boolean
   readonly events: readonly ServiceEvent[]
   readonly logs: readonly ServiceLog[]

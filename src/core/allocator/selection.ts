@@ -33,7 +33,10 @@ export function candidatesOf(states: readonly PoolState[]): Candidates {
 /** The first usable address of each family. */
 type Offer = Readonly<Partial<Record<Family, Address>>>
 
-/** Automatic choice. Pools with a serviceAllocation (`pinned`) are all tried before the others (`open`). */
+/**
+ * Automatic choice. The pool that can give the Service its last address is tried first. Then all pools with a
+ * serviceAllocation (`pinned`) are tried, and then the others (`open`).
+ */
 export function chooseAny(
   candidates: Candidates,
   service: Service,
@@ -42,16 +45,27 @@ export function chooseAny(
 ): Address[] | AllocationRefusal {
   const { pinned, open } = candidates
   const owner = pinned.find(({ pool }) => isExclusive(pool, service))
-  const chosen = allowsDual(service, request)
-    ? (tryPools(pinned, service, holding, request) ?? tryPools(owner ? [] : open, service, holding, request))
-    : undefined
-  if (chosen !== undefined) return chosen
+  const tiers = owner ? [pinned] : [pinned, open]
+  const hasLast = ({ spaces }: PoolState) => familiesIn(request).some(one => spaces[one].lastUsable(holding).length > 0)
+  if (holding.last?.length) tiers.unshift(tiers.flat().filter(hasLast))
+  for (const states of allowsDual(service, request) ? tiers : []) {
+    const chosen = tryPools(sharedFirst(states, holding, request), service, holding, request)
+    if (chosen !== undefined) return chosen
+  }
   const others = open.map(state =>
     owner ? closed(state.pool, owner.pool) : passedOver(state, service, holding, request),
   )
   const reasons = [...pinned.map(state => passedOver(state, service, holding, request)), ...others]
   const needs = familiesIn(request).map((family): Need => ({ kind: 'auto', family, both: needsBoth(request) }))
   return new AllocationRefusal('no available IPs', reasons, needs)
+}
+
+/** Puts first the pools in which the Service can join others with its sharing key. */
+function sharedFirst(states: readonly PoolState[], holding: Holding, request: FamilyRequest): readonly PoolState[] {
+  if (holding.share.group === '' || states.length < 2) return states
+  const canJoin = ({ spaces }: PoolState) =>
+    familiesIn(request).some(family => spaces[family].firstShareable(holding) !== undefined)
+  return [...new Set([...states.filter(canJoin), ...states])]
 }
 
 function isExclusive(pool: Pool, service: Service): boolean {
@@ -124,9 +138,9 @@ export function chooseOther(state: PoolState, family: Family, holding: Holding):
 }
 
 /** A free address of the family, for Services that ask for several. */
-export function chooseMore(state: PoolState, family: Family, key: string): Address | AllocationRefusal {
+export function chooseMore(state: PoolState, family: Family, holding: Holding): Address | AllocationRefusal {
   const { pool, spaces } = state
-  const rank = firstUnshared(state, family, key)
+  const rank = firstUnshared(state, family, holding)
   if (rank !== undefined && !unknownPrefix(pool, family)) return { family, value: spaces[family].addressAt(rank) }
   const reasons = [poolReason(pool, ...lack(state, family))]
   const needs: Need[] = [{ kind: 'pool', pool: pool.name, family }]

@@ -1,5 +1,5 @@
 import type { Reservation } from '../config/index.ts'
-import { type Family, type Range, rangeSize } from '../ip/index.ts'
+import { type Address, type Family, type Range, rangeSize } from '../ip/index.ts'
 import { addCounts, isBuggy, rangeCapacity } from './capacity.ts'
 import { MergedIntervals } from './merged-intervals.ts'
 import { QuarantinedAddresses } from './quarantined-addresses.ts'
@@ -18,6 +18,8 @@ export interface Holding {
   readonly ports: readonly string[]
   readonly share: ShareKey
   readonly turns?: Turns | undefined
+  /** While addresses are chosen: those that the Service last had. */
+  readonly last?: readonly Address[]
 }
 
 /** An address in use. */
@@ -44,6 +46,10 @@ export class Space {
   readonly #avoidBuggyIPs: boolean
   readonly #shareWithinNamespace: boolean
   readonly #free: FreeRanks
+  /** By rank: how many Services without an address last had it. */
+  readonly #remembered = new Map<bigint, number>()
+  /** The free ranks that are not among those. */
+  readonly #unremembered: FreeRanks
   readonly #reserved: ReservedRanges
   /** Reserved addresses in use or in quarantine. */
   #takenReserved = 0n
@@ -81,6 +87,8 @@ export class Space {
       used.map(({ first, last }) => ({ first: this.rankOf(first)!, last: this.rankOf(last)! })),
     )
     this.#free = new FreeRanks(rank, candidate => this.#isBlocked(candidate), this.#clusterUse)
+    const isAvoided = (candidate: bigint) => this.#remembered.has(candidate) || this.#isBlocked(candidate)
+    this.#unremembered = new FreeRanks(rank, isAvoided, this.#clusterUse)
   }
 
   #isBlocked(rank: bigint): boolean {
@@ -116,14 +124,18 @@ export class Space {
     return this.#clusterUse.endAt(rank) !== undefined
   }
 
-  /** The free address that is reserved or in quarantine for this Service. */
-  #own(key: string): bigint | undefined {
+  /** The first free address that is reserved for this Service. */
+  #reservedFor(key: string): bigint | undefined {
     for (const range of this.#reserved.rangesOf(key))
       for (let value = range.first; value <= range.last; value++) {
         const rank = this.rankOf(value)
         if (rank === undefined || this.uses.has(rank) || !this.offers(value)) continue
         if ((this.quarantine.get(rank)?.key ?? key) === key) return rank
       }
+    return undefined
+  }
+
+  #quarantinedFor(key: string): bigint | undefined {
     for (const rank of this.quarantine.ranksOf(key))
       if (this.reservationOf(rank) === undefined && !this.isUsedByCluster(rank)) return rank
     return undefined
@@ -144,7 +156,18 @@ export class Space {
   /** Ends the quarantine. */
   expire(rank: bigint): void {
     if (this.quarantine.delete(rank)) this.#count(rank, -1n)
+    this.#release(rank)
+  }
+
+  #release(rank: bigint): void {
     this.#free.release(rank)
+    this.#unremembered.release(rank)
+  }
+
+  countRemembered(rank: bigint, by: 1 | -1): void {
+    const count = (this.#remembered.get(rank) ?? 0) + by
+    if (count > 0) this.#remembered.set(rank, count)
+    else if (this.#remembered.delete(rank)) this.#unremembered.release(rank)
   }
 
   #isExcluded(rank: bigint): boolean {
@@ -186,30 +209,44 @@ export class Space {
     return quarantined?.[0]
   }
 
-  /** The lowest address that any Service may have. */
+  /** The lowest address that any Service may have. Those that a Service remembers come last. */
   get lowestFree(): bigint | undefined {
-    return this.#free.lowest()
+    return this.#unremembered.lowest() ?? this.#free.lowest()
   }
 
-  /** The first rank that the Service can use: free, or shared by its group without a port conflict. */
+  /** The rank that the Service gets: its reserved one, its last one, one that its group shares, or a free one. */
   firstUsable(holding: Holding): bigint | undefined {
-    const own = this.#own(holding.key)
-    if (own !== undefined) return own
-    const free = this.#free.lowest()
-    const shared = this.firstShareable(holding, free)
-    return shared ?? free
+    const { key } = holding
+    const [last] = this.lastUsable(holding)
+    if (last !== undefined && this.reservationOf(last)?.owner === key) return last
+    const own = this.#reservedFor(key) ?? last ?? this.#quarantinedFor(key)
+    return own ?? this.firstShareable(holding) ?? this.lowestFree
+  }
+
+  /** The Service's last addresses that it does not hold, as far as automatic choice could give them to it. */
+  lastUsable(holding: Holding): bigint[] {
+    const { key, last = [] } = holding
+    const offered = last.filter(({ family, value }) => family === this.family && this.offers(value))
+    const ranks = offered.flatMap(({ value }) => this.rankOf(value) ?? [])
+    return ranks.filter(rank => {
+      const use = this.uses.get(rank)
+      if (use !== undefined) return !use.holders.has(key) && this.#canJoin(rank, holding)
+      if ((this.quarantine.get(rank)?.key ?? key) !== key) return false
+      const reservation = this.reservationOf(rank)
+      return reservation === undefined ? !this.isUsedByCluster(rank) : reservation.owner === key
+    })
   }
 
   /** The first rank that the Service's group shares without a port conflict. */
-  firstShareable(holding: Holding, below?: bigint): bigint | undefined {
-    for (const rank of this.#shared.get(holding.share.group) ?? []) {
-      if (below !== undefined && rank > below) return undefined
-      if (this.isUsedByCluster(rank)) continue
-      const use = this.uses.get(rank)!
-      if (this.#shareWithinNamespace && hasOtherNamespace(use, holding)) continue
-      if (clashingPort(use, holding) === undefined) return rank
-    }
-    return undefined
+  firstShareable(holding: Holding): bigint | undefined {
+    return this.#shared.get(holding.share.group)?.find(rank => this.#canJoin(rank, holding))
+  }
+
+  #canJoin(rank: bigint, holding: Holding): boolean {
+    const use = this.uses.get(rank)!
+    if (use.group === '' || use.group !== holding.share.group || this.isUsedByCluster(rank)) return false
+    if (this.#shareWithinNamespace && hasOtherNamespace(use, holding)) return false
+    return clashingPort(use, holding) === undefined
   }
 
   add(rank: bigint, holding: Holding): void {
@@ -237,7 +274,7 @@ export class Space {
     this.#regroup(rank, use, '')
     this.uses.delete(rank)
     this.#count(rank, -1n)
-    this.#free.release(rank)
+    this.#release(rank)
     return undefined
   }
 

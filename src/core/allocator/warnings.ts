@@ -26,5 +26,7 @@ export function allocationWarnings(allocator: Allocator, service: Service, addre
   const unknown = unknownAnnotations('Service', service).map(
     ({ message, hint }): Reason => ({ code: 'unknownAnnotation', message: `${message}: ${hint}` }),
   )
-  return [...used, ...unknown, ...external, ...otherLoadBalancer(service, poolAt)]
+  const held = addresses.map(address => heldAs(allocator, address, service) ?? address)
+  const split = allocator.sharingKeys.splitWarnings(service, allocator.allocationOf(service.key)?.addresses ?? held)
+  return [...used, ...split, ...unknown, ...external, ...otherLoadBalancer(service, poolAt)]
 }

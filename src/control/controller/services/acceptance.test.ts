@@ -510,12 +510,12 @@ const sharing: Example[] = [
     },
   ],
   [
-    'a lower free address is preferred to a shared one',
+    'a shared address is preferred to a lower free one',
     three,
     async setup => {
       await setup.put('A', { key: 'k', lbIP: '10.0.0.2' })
       await setup.put('B', { key: 'k', ports: ['TCP/443'] })
-      setup.expectAddresses({ B: '10.0.0.1' })
+      setup.expectAddresses({ B: '10.0.0.2' })
     },
   ],
   [
@@ -536,7 +536,7 @@ const sharing: Example[] = [
       await setup.put('A', { key: 'k' })
       await setup.put('B', { key: 'k', ports: ['TCP/443'] })
       await setup.put('B', { local: 'b' })
-      setup.expectEvents('B', assigned('10.0.0.1'), cleared('B', clash('d/B', 'd/A')), assigned('10.0.0.2'))
+      setup.expectEvents('B', assigned('10.0.0.1'), cleared('B', clash('d/B', 'd/A')), assigned('10.0.0.2'), 'Warning sharingSplit d/A has the same sharing key')
     },
   ],
   [
@@ -829,7 +829,7 @@ const lifecycle: Example[] = [
       setup.expectAddresses({ B: '' })
       setup.expectEvents('B', 'Warning AllocationFailed Failed to allocate IP for "d/B": there are no address pools')
       await setup.setPools(...p24)
-      setup.expectAddresses({ B: '10.0.0.0' })
+      setup.expectAddresses({ B: '10.0.0.1' })
     },
   ],
   [

@@ -2,6 +2,7 @@ import { parseService, type ServiceResource, services } from '../../../api/index
 import {
   type Allocator,
   allocationOrder,
+  isDisplaced,
   missingPool,
   type PoolUsage,
   type ReconcileOptions,
@@ -12,7 +13,7 @@ import type { Pool } from '../../../core/config/index.ts'
 import { Listeners } from '../../../core/listeners.ts'
 import { isSameVersion, objectKey, refOf } from '../../../core/object.ts'
 import { formatReason } from '../../../core/reason.ts'
-import { handlesClass, POOL_ANNOTATION, type Service } from '../../../core/service.ts'
+import { handlesClass, LAST_IPS_ANNOTATION, POOL_ANNOTATION, type Service } from '../../../core/service.ts'
 import type { Change, Counter, Logger, Task } from '../../../ports/index.ts'
 import { Alarm } from '../../shared/alarm.ts'
 import { AwaitedVersions } from '../../shared/awaited-versions.ts'
@@ -107,6 +108,7 @@ export class ServiceController implements Task, UsageSource {
     this.#active = false
     await Promise.all([this.#restoring.stop(), this.#queue.stop()])
     this.#expiry.set(undefined) // the last Service may have set it
+    this.#reconciler.end()
   }
 
   ready(): true | string {
@@ -245,8 +247,10 @@ export class ServiceController implements Task, UsageSource {
   #enqueue(list: readonly Service[]): void {
     for (const service of allocationOrder(this.allocator, list)) {
       const hasGrace = this.#gracePeriods.termOf(service.annotations[POOL_ANNOTATION]) !== undefined
-      if (hasGrace && missingPool(this.allocator, service) !== undefined) this.#queue.addAfter(service.key, BRIEFLY_MS)
-      else this.#queue.add(service.key)
+      if (hasGrace && missingPool(this.allocator, service) !== undefined) {
+        this.#reconciler.withoutAddress.add(service.key)
+        this.#queue.addAfter(service.key, BRIEFLY_MS)
+      } else this.#queue.add(service.key)
     }
   }
 
@@ -285,7 +289,19 @@ export class ServiceController implements Task, UsageSource {
     if (change.kind !== 'deleted' && this.#claimsPoolAddress(object)) this.#options.clusterUse?.refresh()
     const echo = change.kind === 'updated' && differInConditionsOnly(change.before, object)
     if (!echo) this.#changed.add(key)
-    this.#queue.add(key)
+    if (change.kind === 'added' && object.metadata.annotations?.[LAST_IPS_ANNOTATION]) this.#enqueueFromBackup(key)
+    else this.#queue.add(key)
+  }
+
+  /**
+   * A backup is restored one Service after another. One whose address is taken lets the others go first. Otherwise it
+   * would take the address of the next, that one the address of the third, and so on.
+   */
+  #enqueueFromBackup(key: string): void {
+    const service = this.#ownService(key)
+    if (service !== undefined && !this.allocator.allocationOf(key)) this.allocator.remembered.add(service)
+    if (service !== undefined && isDisplaced(this.allocator, service)) this.#queue.addAfter(key, BRIEFLY_MS)
+    else this.#queue.add(key)
   }
 
   /** Whether the next Service could get one of this one's `spec.externalIPs`, which must then be noted at once. */
@@ -325,5 +341,5 @@ export class ServiceController implements Task, UsageSource {
   }
 }
 
-/** The delay for Services with an address whose pool was deleted. */
+/** How long a Service is left alone while the rest of a `kubectl apply` or of a restore may follow. */
 const BRIEFLY_MS = 5000

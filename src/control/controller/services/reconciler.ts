@@ -7,9 +7,10 @@ import {
 } from '../../../core/allocator/index.ts'
 import { formatAddress } from '../../../core/ip/index.ts'
 import { objectKey, refOf } from '../../../core/object.ts'
-import { handlesClass, POOL_ANNOTATION, type Service } from '../../../core/service.ts'
+import { handlesClass, LAST_IPS_ANNOTATION, POOL_ANNOTATION, type Service } from '../../../core/service.ts'
 import { type Counter, eventTarget } from '../../../ports/index.ts'
 import type { AwaitedVersions } from '../../shared/awaited-versions.ts'
+import { Backfill } from './backfill.ts'
 import { isWorthWriting, withConditions } from './conditions.ts'
 import type { ServiceControllerOptions } from './options.ts'
 import { conflictText, otherWriterOf } from './other-writer.ts'
@@ -42,6 +43,7 @@ export class ServiceReconciler {
   readonly #reporter: ServiceReporter
   readonly #pending: PendingServices
   readonly #rewrites: RewriteLimiter
+  readonly #backfill: Backfill
   readonly #context: ReconcilerContext
   #ended = false
 
@@ -51,13 +53,15 @@ export class ServiceReconciler {
     this.#reporter = new ServiceReporter(recorder, log)
     this.#pending = new PendingServices(metrics)
     this.#rewrites = new RewriteLimiter(clock)
+    this.#backfill = new Backfill(clock, key => context.requeue(key, 0))
     this.allocator = new Allocator(() => clock.monotonic())
   }
 
-  /** Another process leads now. Started decisions are not written. */
+  /** This process stops, or another one leads now. Started decisions are not written. */
   end(): void {
     this.#ended = true
     this.#pending.clear()
+    this.#backfill.stop()
   }
 
   /** A process that was suspended finds out by the clock that it no longer leads. */
@@ -118,7 +122,10 @@ export class ServiceReconciler {
     else this.withoutAddress.add(key)
     this.#reporter.announce(service, outcome)
     this.#pending.show(key, outcome.condition)
-    const changed = outcome.changed || (conditions !== false && isWorthWriting(resource, outcome))
+    const changed =
+      outcome.changed ||
+      (conditions !== false && isWorthWriting(resource, outcome)) ||
+      this.#isRecordDue(service, outcome)
     const written = changed ? this.#write(resource, outcome) : 'done'
     decided(key)
     if (outcome.result !== 'success' && own) {
@@ -127,6 +134,12 @@ export class ServiceReconciler {
     }
     if (!changed) log.debug({ event: 'noChange', service: key, msg: UNCHANGED })
     return written
+  }
+
+  #isRecordDue({ key, annotations }: Service, { lastIps }: AllocationResult): boolean {
+    if (annotations[LAST_IPS_ANNOTATION] !== lastIps) return this.#backfill.takeTurn(key)
+    this.#backfill.forget(key)
+    return false
   }
 
   /** The Service has another class now. Its status is kept, because another implementation may have written it. */
@@ -144,7 +157,14 @@ export class ServiceReconciler {
     const clean = annotations[POOL_ANNOTATION] === undefined && (addresses.length > 0 || ingress.length === 0)
     const written = clean
       ? 'done'
-      : this.#write(resource, { addresses, joined: [], pool: undefined, condition: undefined, changed: true })
+      : this.#write(resource, {
+          addresses,
+          joined: [],
+          pool: undefined,
+          lastIps: undefined,
+          condition: undefined,
+          changed: true,
+        })
     decided(key)
     const result = await written
     if (result === 'done') this.#foreign.delete(key)
@@ -153,12 +173,12 @@ export class ServiceReconciler {
 
   async #write(
     resource: ServiceResource,
-    outcome: Pick<AllocationResult, 'addresses' | 'joined' | 'pool' | 'condition' | 'changed'>,
+    outcome: Pick<AllocationResult, 'addresses' | 'joined' | 'pool' | 'lastIps' | 'condition' | 'changed'>,
   ): Promise<'done' | 'retry'> {
-    const { addresses, pool, changed } = outcome
+    const { addresses, pool, lastIps, changed } = outcome
     const { options, writer } = this.#context
     const conditions = options.conditions === false ? undefined : withConditions(resource, outcome, options.clock.now())
-    const result = await writer.write(resource, { addresses, pool, conditions }, () => !this.#isOver)
+    const result = await writer.write(resource, { addresses, pool, lastIps, conditions }, () => !this.#isOver)
     const restored = changed ? addresses.map(formatAddress).join() : undefined
     if (result === 'done') this.#rewrites.wrote(objectKey(resource.metadata), requestOf(resource), restored)
     return result
@@ -167,14 +187,16 @@ export class ServiceReconciler {
   #forget(key: string): void {
     this.#reporter.forget(key)
     this.#pending.forget(key)
+    this.#backfill.forget(key)
     this.allocator.waiting.forget(key)
+    this.allocator.remembered.forget(key)
     this.withoutAddress.delete(key)
   }
 }
 
 /** The fields that users write. */
 function requestOf({ metadata: { annotations }, spec }: ServiceResource): string {
-  return JSON.stringify([spec, { ...annotations, [POOL_ANNOTATION]: undefined }])
+  return JSON.stringify([spec, { ...annotations, [POOL_ANNOTATION]: undefined, [LAST_IPS_ANNOTATION]: undefined }])
 }
 
 const UNCHANGED = 'service converged, no change'

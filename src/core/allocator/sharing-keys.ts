@@ -1,0 +1,70 @@
+import { type Address, type Family, formatAddress } from '../ip/index.ts'
+import type { Reason } from '../reason.ts'
+import type { Service } from '../service.ts'
+import { holdingOf } from './holding.ts'
+import { choiceOf, firstOfEachFamily } from './request.ts'
+import { shareKeyOf, sharingReason } from './share.ts'
+import type { Holding } from './space.ts'
+
+type Holder = Holding & { readonly addresses: readonly Address[] }
+
+/**
+ * Finds Services that have one sharing key and different addresses. It looks only within a namespace, because a
+ * warning must not tell a tenant that it has guessed the key of another.
+ */
+export class SharingKeys {
+  /** By namespace, family and sharing key; then by address; then by Service. */
+  readonly #holders = new Map<string, Map<bigint, Map<string, Holding>>>()
+
+  add(holder: Holder): void {
+    for (const { family, value } of shareable(holder)) {
+      const id = idOf(holder, family)
+      const byAddress = this.#holders.get(id) ?? new Map<bigint, Map<string, Holding>>()
+      byAddress.set(value, (byAddress.get(value) ?? new Map()).set(holder.key, holder))
+      this.#holders.set(id, byAddress)
+    }
+  }
+
+  remove(holder: Holder): void {
+    for (const { family, value } of shareable(holder)) {
+      const id = idOf(holder, family)
+      const byAddress = this.#holders.get(id)!
+      const holders = byAddress.get(value)!
+      holders.delete(holder.key)
+      if (holders.size === 0) byAddress.delete(value)
+      if (byAddress.size === 0) this.#holders.delete(id)
+    }
+  }
+
+  /** `addresses` are those that the Service has or gets. One that requests them is apart on purpose. */
+  splitWarnings(service: Service, addresses: readonly Address[]): Reason[] {
+    if (shareKeyOf(service).sharing === '' || choiceOf(service) === 0) return []
+    const own = holdingOf(service)
+    for (const { family, value } of firstOfEachFamily(addresses, 1))
+      for (const [other, holders] of this.#holders.get(idOf(own, family)) ?? [])
+        if (other !== value) return [splitReason(service, own, { family, value: other }, [...holders.values()])]
+    return []
+  }
+}
+
+function shareable({ share, addresses }: Holder): Address[] {
+  return share.sharing === '' ? [] : firstOfEachFamily(addresses, 1)
+}
+
+function idOf({ namespace, share }: Holding, family: Family): string {
+  return `${namespace} ${family} ${share.sharing}`
+}
+
+function splitReason(service: Service, own: Holding, address: Address, holders: readonly Holding[]): Reason {
+  const because = ({ key }: Holding, cause: string): Reason => ({
+    code: 'sharingSplit',
+    message: `${key} has the same sharing key but another address, ${formatAddress(address)}: ${cause}`,
+  })
+  for (const other of holders) {
+    if (other.share.group !== own.share.group)
+      return because(other, `it ${sharingReason(service, own.share, other.key, other.share).message}`)
+    const port = own.ports.find(one => other.ports.includes(one))
+    if (port !== undefined) return because(other, `both have port ${port}`)
+  }
+  return because(holders[0]!, 'to share one, request it on both with metallb.io/loadBalancerIPs')
+}
