@@ -148,6 +148,26 @@ webhooks:
         resources:
           - ipaddresspools
     sideEffects: None
+  - name: ipaddresspooldeletionwebhook.metallb.io
+    admissionReviewVersions:
+      - v1
+    clientConfig:
+      service:
+        name: metallb-webhook-service
+        namespace: metallb-system
+        path: /validate-metallb-io-v1beta1-ipaddresspool
+    failurePolicy: Ignore
+    rules:
+      - apiGroups:
+          - metallb.io
+        apiVersions:
+          - v1beta1
+        operations:
+          - DELETE
+        resources:
+          - ipaddresspools
+    sideEffects: None
+    timeoutSeconds: 2
   - name: l2advertisementvalidationwebhook.metallb.io
     admissionReviewVersions:
       - v1

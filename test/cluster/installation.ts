@@ -7,6 +7,7 @@ import { VERSION } from '../../tools/manifests/version.ts'
 import { frrConfig, prepareRouter } from '../e2e/bgp-router.ts'
 import { Frr } from '../interop/frr.ts'
 import { dir, emptyCluster, kubectl, NAMESPACE, plan, podOn, rolledOut, router, shell } from './cluster.ts'
+import { folderOf, type Release } from './setup/releases.ts'
 import { until } from './until.ts'
 
 export const LAYER_2 = `
@@ -32,6 +33,12 @@ export async function install(flavour: string): Promise<void> {
   await emptyCluster()
   await kubectl('apply', '-f', `deploy/all-in-one/metallb-${flavour}.yaml`)
   await rolledOut()
+}
+
+/** Applies the manifests of an earlier release, with its images. */
+export async function applyRelease(release: Release): Promise<void> {
+  const retag = `s#(image: metallb-ts/[a-z]+):.*#\\1:${release.commit}#`
+  await shell(`kubectl kustomize '${folderOf(release)}/deploy' | sed -E '${retag}' | kubectl apply -f -`)
 }
 
 /** The shell examples in a section of a page. */

@@ -4,8 +4,8 @@
  */
 import { existsSync } from 'node:fs'
 import { before, describe, test } from 'node:test'
-import { emptyCluster, kubectl, reach, rolledOut, setPort, shell } from './cluster.ts'
-import { restartSpeaker } from './installation.ts'
+import { emptyCluster, kubectl, reach, rolledOut, setPort } from './cluster.ts'
+import { applyRelease, restartSpeaker } from './installation.ts'
 import { answersAlone, Load, successorOf } from './load.ts'
 import { folderOf, RELEASES, type Release } from './setup/releases.ts'
 
@@ -17,14 +17,11 @@ for (const release of RELEASES) {
 
 function tests(release: Release): void {
   const { commit } = release
-  const retag = `s#(image: metallb-ts/[a-z]+):.*#\\1:${commit}#`
-  const applyRelease = () =>
-    shell(`kubectl kustomize '${folderOf(release)}/deploy' | sed -E '${retag}' | kubectl apply -f -`)
   let load: Load
 
   before(async () => {
     await emptyCluster()
-    await applyRelease()
+    await applyRelease(release)
     await rolledOut()
     load = await Load.start()
   })
@@ -38,7 +35,7 @@ function tests(release: Release): void {
   test(`a rollback to ${commit} moves no address and fails no request`, () =>
     load.isUndisturbedBy(async () => {
       await kubectl('patch', 'daemonset', 'speaker', '--patch={"spec": {"updateStrategy": {"type": "OnDelete"}}}')
-      await applyRelease()
+      await applyRelease(release)
       for (const node of ['node1', 'node2']) await restartSpeaker(node)
       await kubectl('rollout', 'status', 'deployment/controller')
     }))

@@ -43,6 +43,7 @@ const CLUSTERS: readonly TestCluster[] = [
     scenarios: ['operator', 'all-in-one'],
   },
   { name: 'dhcp', nodes: 2, proxy: 'nftables', scenarios: ['dhcp'], isOnRequest: true },
+  { name: 'addresses', nodes: 1, proxy: 'nftables', scenarios: ['last-address'], isOnRequest: true },
   { name: 'prefix', nodes: 2, proxy: 'nftables', scenarios: ['ipv6-prefix'], isOnRequest: true },
   { name: 'diagnose', nodes: 3, proxy: 'nftables', scenarios: ['diagnose', 'diagnose-pods'], isOnRequest: true },
   { name: 'versions', nodes: 1, proxy: 'nftables', scenarios: ['helm-versions', 'helm-guards'], isOnRequest: true },
@@ -69,7 +70,7 @@ const CLUSTERS: readonly TestCluster[] = [
 ]
 
 /** Each earlier release takes a build of its own. */
-const needsReleases = (scenario: string) => ['releases', 'dhcp'].includes(scenario)
+const needsReleases = (scenario: string) => ['releases', 'last-address', 'dhcp'].includes(scenario)
 
 const { values, positionals: wanted } = parseArgs({
   options: {

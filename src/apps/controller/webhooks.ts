@@ -5,6 +5,7 @@ import {
   customResourceDefinitions,
   type ParseOptions,
   secrets,
+  services,
   validatingWebhookConfigurations,
 } from '../../api/index.ts'
 import {
@@ -13,7 +14,7 @@ import {
   ServingPair,
   WEBHOOK_CONFIGURATION,
 } from '../../control/controller/certificates/index.ts'
-import { webhookHandlers } from '../../control/controller/webhooks/index.ts'
+import { type PoolUsers, webhookHandlers } from '../../control/controller/webhooks/index.ts'
 import type { UsedRange } from '../../core/allocator/index.ts'
 import { sleep, type Task } from '../../ports/index.ts'
 import type { Platform } from '../daemon.ts'
@@ -36,13 +37,23 @@ export function webhookTasks(
     tls,
     port: flags['webhook-port'],
     http2: flags['webhook-http2'],
-    handlers: webhookHandlers({ kube, namespace, parse, log, used }),
+    handlers: webhookHandlers({ kube, namespace, parse, log, used, poolUsers: poolUsersOf(platform) }),
   })
   const serving = new ServingPair({ certificates: x509Certificates, metrics, use: pair => server.use(pair) })
   const first = [server, lateRequests(platform, server), mountedFiles(platform, serving)]
   if (flags['disable-cert-rotation']) return first
   log.info({ op: 'startup', action: 'setting up cert rotation' })
   return [...first, rotation(platform, serving)]
+}
+
+function poolUsersOf({ flags, informers }: Platform<ControllerFlags>): PoolUsers | undefined {
+  if (flags['webhook-mode'] === 'onlywebhook') return undefined
+  return {
+    services: informers.of(services, { whole: true }),
+    lbClass: flags['lb-class'],
+    returnGrace: flags['pool-return-grace'],
+    noPoolsGrace: flags['no-pools-grace'],
+  }
 }
 
 /**

@@ -64,7 +64,8 @@ export function explainAllocation(allocator: Allocator, service: Service): Alloc
   if (chosen instanceof AllocationRefusal)
     return { ...nothing, summary: chosen.message, reasons: [...grace, ...chosen.reasons] }
   const next = withPrefixes(allocator, service, chosen)
-  const summary = `would get ${next.map(formatAddress).join(', ')} ${grace.length > 0 ? 'after the grace period' : 'now'}`
+  const when = grace.length > 0 ? 'after the grace period' : 'now'
+  const summary = `would get ${next.map(formatAddress).join(', ')} ${when}`
   const pool = allocator.check(service, chosen)
   if (pool instanceof AllocationRefusal) return { ...nothing, summary: pool.message, reasons: pool.reasons }
   const reasons = [

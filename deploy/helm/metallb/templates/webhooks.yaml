@@ -34,6 +34,7 @@ webhooks:
     (dict "name" "bgpadvertisementvalidationwebhook" "kind" "bgpadvertisement" "resource" "bgpadvertisements" "operations" $write)
     (dict "name" "communityvalidationwebhook" "kind" "community" "resource" "communities" "operations" $write)
     (dict "name" "ipaddresspoolvalidationwebhook" "kind" "ipaddresspool" "resource" "ipaddresspools" "operations" $write)
+    (dict "name" "ipaddresspooldeletionwebhook" "kind" "ipaddresspool" "resource" "ipaddresspools" "operations" (list "DELETE") "policy" "Ignore" "timeout" 2)
     (dict "name" "l2advertisementvalidationwebhook" "kind" "l2advertisement" "resource" "l2advertisements" "operations" $write)
   }}
   {{- $version := $webhook.version | default "v1beta1" }}
@@ -51,5 +52,8 @@ webhooks:
         operations: {{ toJson $webhook.operations }}
         resources: [{{ $webhook.resource }}]
     sideEffects: None
+    {{- with $webhook.timeout }}
+    timeoutSeconds: {{ . }}
+    {{- end }}
   {{- end }}
 {{- end }}

@@ -536,7 +536,13 @@ const sharing: Example[] = [
       await setup.put('A', { key: 'k' })
       await setup.put('B', { key: 'k', ports: ['TCP/443'] })
       await setup.put('B', { local: 'b' })
-      setup.expectEvents('B', assigned('10.0.0.1'), cleared('B', clash('d/B', 'd/A')), assigned('10.0.0.2'), 'Warning sharingSplit d/A has the same sharing key')
+      setup.expectEvents(
+        'B',
+        assigned('10.0.0.1'),
+        cleared('B', clash('d/B', 'd/A')),
+        assigned('10.0.0.2'),
+        'Warning sharingSplit d/A has the same sharing key',
+      )
     },
   ],
   [

@@ -4,6 +4,7 @@ import type { UsedRange } from '../../../core/allocator/index.ts'
 import type { KubeObject, ResourceType } from '../../../core/object.ts'
 import { type KubeApi, KubeError, type Logger } from '../../../ports/index.ts'
 import { ENDPOINTS, type Endpoint, type Lists, TYPES } from './endpoints.ts'
+import { deletionWarnings, type PoolUsers } from './pool-deletion.ts'
 import {
   admissionResponse,
   answerReview,
@@ -25,6 +26,8 @@ export interface AdmissionOptions {
   readonly log: Logger
   /** Addresses that the cluster itself uses. A pool with such addresses is accepted with a warning. */
   readonly used?: (() => readonly UsedRange[]) | undefined
+  /** Absent if this process does not follow the Services. Pools are then deleted without a warning. */
+  readonly poolUsers?: PoolUsers | undefined
 }
 
 const VERSIONS = ['admission.k8s.io/v1', 'admission.k8s.io/v1beta1']
@@ -66,6 +69,10 @@ async function decide(endpoint: Endpoint, request: Json, options: AdmissionOptio
     return denied(`resource must be created in ${options.namespace} namespace`)
   // If this were refused, the finalizers and the object would stay forever.
   if (operation === 'UPDATE' && (isBeingDeleted(object) || losesFinalizers(request))) return ALLOWED
+  if (operation === 'DELETE' && endpoint.own === 'pools') {
+    const users = isInNamespace(object, request, options) ? options.poolUsers : undefined
+    return { ...ALLOWED, warnings: users && deletionWarnings(object.metadata.name, users) }
+  }
   try {
     if (operation === 'DELETE') return mayDelete(object, await readAll(endpoint.reads, options))
     return await mayWrite(endpoint, object, options)

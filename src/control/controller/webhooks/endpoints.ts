@@ -43,7 +43,7 @@ const WRITES = ['CREATE', 'UPDATE'] as const
 export const ENDPOINTS: Readonly<Record<string, Endpoint>> = {
   '/validate-metallb-io-v1beta1-ipaddresspool': {
     kind: 'IPAddressPool',
-    operations: WRITES,
+    operations: [...WRITES, 'DELETE'],
     own: 'pools',
     reads: ['pools'],
   },

@@ -4,6 +4,7 @@ import { CONVERSION_PATH } from './endpoints.ts'
 import type { Handler } from './review.ts'
 
 export { CONVERSION_PATH, ENDPOINTS, type Endpoint } from './endpoints.ts'
+export type { PoolUsers } from './pool-deletion.ts'
 export type { Handler, Reply } from './review.ts'
 export { refusalsOf } from './validate.ts'
 
