@@ -2,9 +2,9 @@
 import type { Model, NodeRow, PoolRow, RouterRow, ServiceRow, SessionRow } from '../inspect/console/index.ts'
 import type { Status } from '../inspect/diagnose/index.ts'
 
-export function statusOfService({ problem, isUnknown }: ServiceRow): Status {
-  if (problem !== undefined) return 'fail'
-  return isUnknown ? 'unknown' : 'pass'
+export function statusOfService({ problem, isUnknown, isScaledToZero, severity }: ServiceRow): Status {
+  if (problem !== undefined) return isScaledToZero ? 'skipped' : 'fail'
+  return severity ?? (isUnknown ? 'unknown' : 'pass')
 }
 
 export const SESSION_STATUS: Readonly<Record<SessionRow['state'], Status>> = {
@@ -28,8 +28,11 @@ const NODE_STATES: Readonly<Record<NodeRow['state'], Shown>> = {
 
 export function stateOfNode({ id, state }: NodeRow, { problems }: Model): Shown {
   const shown = NODE_STATES[state]
-  const problem = problems.find(({ status, nodes }) => status === 'fail' && nodes.includes(id))
+  const problem = problems.find(
+    ({ status, part, nodes }) => (status === 'fail' || part === 'speakers') && nodes.includes(id),
+  )
   if (problem === undefined || state === 'down') return shown
+  if (problem.status === 'warn') return { status: 'warn', word: 'Warning' }
   // The node itself works, and may have other routers.
   if (problem.part === 'bgp') return { status: 'warn', word: 'Session down' }
   return { status: 'fail', word: state === 'no speaker' ? shown.word : 'Problem' }

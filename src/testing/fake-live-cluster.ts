@@ -1,4 +1,5 @@
 /** A running cluster as `metallbctl` reaches it, in memory: the API server, and the servers of MetalLB's Pods. */
+import { statefulSets } from '../api/index.ts'
 import type { KubeObject, ResourceType } from '../core/object.ts'
 import {
   type ApiRequests,
@@ -82,6 +83,6 @@ export class FakeLiveCluster implements LiveCluster {
   }
 
   #typeOf({ kind }: KubeObject): ResourceType {
-    return kindsFor('bundle', this).find(({ type }) => type.kind === kind)!.type
+    return [...kindsFor('bundle', this).map(({ type }) => type), statefulSets].find(type => type.kind === kind)!
   }
 }

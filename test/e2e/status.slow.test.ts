@@ -49,12 +49,15 @@ describe('metallbctl status and get', { skip: whyNoLab() ?? whyNotInstalled(BIRD
     await waitFor(async () => /\] +3 +5 +0$/.test(await row()), 'the counters of the pool')
   })
 
-  test('the ClusterRole of the guide gives the same answers as all rights', async () => {
+  test('the ClusterRole of the guide gives the same answers as all rights, and a note about the speakers', async () => {
     await lab.apply(/```yaml\n(.*?)```/s.exec(readFileSync('docs/guide/status.md', 'utf8'))![1]!)
     const reader = await account('reader')
     assert.equal((await ctl('status', reader)).code, 2)
     await kubectl('create clusterrolebinding reader --clusterrole metallb-status --serviceaccount default:reader')
-    for (const line of ['status', 'get pools', 'get nodes', 'get addresses -o json', 'explain 192.168.10.207'])
+    const [limited, full] = [await ctl('status', reader), await ctl('status')]
+    assert.equal(limited.code, 0)
+    assert.ok(limited.stdout.startsWith(`${full.stdout}\n- Not known: whether the memberlist keys`), limited.stdout)
+    for (const line of ['get pools', 'get nodes', 'get addresses -o json', 'explain 192.168.10.207'])
       assert.deepEqual(await ctl(line, reader), await ctl(line))
   })
 

@@ -1,6 +1,7 @@
 export type {
   AddressUse,
   NodeRow,
+  Note,
   Part,
   PoolRow,
   ProblemRow,

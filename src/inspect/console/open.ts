@@ -4,7 +4,7 @@ import { cluesAboutPods } from '../diagnose/index.ts'
 import type { ExplainOptions } from '../explain/index.ts'
 import { Failed } from '../failed.ts'
 import { factOf, followCluster, type LiveCluster, type Watches } from '../source/index.ts'
-import { askAboutMembers, lookUpAddress, type Observed, type RouterSessions } from '../status/index.ts'
+import { askAboutMembers, lookUpAddress, type Observed, type RouterSessions, readScaling } from '../status/index.ts'
 import { previewText } from './change-preview.ts'
 import { Feed, type Send } from './feed.ts'
 import { currentPath, followPath } from './service-paths.ts'
@@ -30,9 +30,14 @@ export async function openConsole({ live, server, own, options }: ConsoleSources
   const { current: cluster, checkHealth } = await followCluster(live, watches, own)
   const speakers = live.speakers.withGrace(GRACE_MS)
   let sessions: readonly RouterSessions[] = []
-  let views: Observed['views']
+  let answers: Observed['answers']
+  let scaling = await readScaling(live, cluster())
   let clues = await cluesAboutPods(live, cluster())
-  const feed = new Feed(() => ({ server, namespace, cluster: cluster(), sessions, views, clues }), clock, options)
+  const feed = new Feed(
+    () => ({ server, namespace, cluster: cluster(), sessions, answers, clues, scaling }),
+    clock,
+    options,
+  )
   const askForSessions = async () => {
     const { snapshot, pods = [] } = cluster()
     if ((snapshot.peers ?? []).length === 0) sessions = []
@@ -44,10 +49,14 @@ export async function openConsole({ live, server, own, options }: ConsoleSources
         neighbors: state instanceof Error ? state : state.bgp.neighbors,
       }))
   }
+  const askForReports = async () => {
+    scaling = await readScaling(live, cluster())
+    answers = (await factOf(askAboutMembers(live, cluster()))).value
+  }
   const checkPods = async () => {
     await checkHealth()
     clues = (await factOf(cluesAboutPods(live, cluster()))).value ?? clues
-    views = (await factOf(askAboutMembers(live, cluster()))).value
+    await askForReports()
   }
   return {
     feed,
@@ -55,7 +64,7 @@ export async function openConsole({ live, server, own, options }: ConsoleSources
       { everyMs: SESSIONS_EVERY_MS, poll: askForSessions },
       { everyMs: HEALTH_EVERY_MS, poll: () => feed.isWatched && checkPods() },
     ],
-    askForSessions,
+    askSpeakers: () => Promise.all([askForSessions(), askForReports()]),
     followPath: (key: string, send: Send) =>
       followPath(key, send, feed, { live: { ...live, speakers }, cluster, options }),
     // Without a grace period, because probes take longer on some nodes.

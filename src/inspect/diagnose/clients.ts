@@ -1,6 +1,6 @@
 /** Problems that only some clients have: they are not let in, or replies do not find the way back. */
 import type { ClientPath, NodeFacts, ProbeAnswer } from '../../speaker-api/index.ts'
-import { type Finding, fail, warn } from './check.ts'
+import { type Finding, fail, skipped, warn } from './check.ts'
 import {
   addressesOf,
   announcersIn,
@@ -125,6 +125,14 @@ export const CLIENTS: Rows = [
           return severity(client)(summary, { node, reason: 'asymmetricPath', fix })
         })
       }),
+  },
+  {
+    check: 'spoofed-packets',
+    service({ probes }) {
+      if (probes?.spoofingRefused === undefined) return undefined
+      const summary = 'not known: what the nodes do with packets of other hosts, as you may not send any in their name'
+      return skipped(summary, { evidence: [probes.spoofingRefused], isUntested: true })
+    },
   },
 ]
 

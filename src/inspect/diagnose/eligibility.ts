@@ -1,4 +1,5 @@
 /** Problems that keep one node from announcing. */
+
 import { parseNode } from '../../api/index.ts'
 import {
   drainReason,
@@ -10,9 +11,10 @@ import {
 } from '../../core/announcement/index.ts'
 import type { Reason, ReasonCode } from '../../core/reason.ts'
 import { EXCLUDE_LABEL } from '../../core/service.ts'
+import type { ServiceView } from '../../speaker-api/index.ts'
 import { speakerOptions } from '../source/index.ts'
 import { adviceAgainst } from './advice.ts'
-import { fail, pass, unknown, warn } from './check.ts'
+import { type Finding, fail, pass, unknown, warn } from './check.ts'
 import { type NodeSubject, stateOf } from './facts.ts'
 import { GUIDE, type Rows } from './row.ts'
 
@@ -73,18 +75,7 @@ export const ELIGIBILITY: Rows = [
     check: 'eligible',
     seen: "a speaker reports that kube-proxy's health check fails on its node",
     anchor: GUIDE.traffic,
-    service({ answers: { views } }) {
-      // Without kube-proxy's rules a speaker may lose the API server, and then cannot be asked. The other speakers
-      // still know its report.
-      const reasons = new Map<string, Reason>()
-      for (const { speaker } of views)
-        for (const node of nodesNotForwarding(new Map(Object.entries(speaker.reports ?? {}))))
-          reasons.set(node, notForwarding(node))
-      for (const { node, speaker } of views) if (speaker.notForwarding) reasons.set(node, speaker.notForwarding)
-      return [...reasons].map(([node, { code, message }]) =>
-        warn(message, { check: 'kube-proxy', node, ...because(code) }),
-      )
-    },
+    service: ({ answers: { views } }) => unhealthyProxies(views),
     node(subject) {
       const reason = stateOf(subject)?.speaker.notForwarding
       return reason && fail(reason.message, because(reason.code))
@@ -132,4 +123,15 @@ function nodeOf(subject: NodeSubject) {
   const resource = cluster.snapshot.nodes?.find(({ metadata }) => metadata.name === name)
   const pods = cluster.pods?.filter(({ spec }) => spec?.nodeName === name)
   return { node: resource && parseNode(resource), options: stateOf(subject)?.speaker.options ?? speakerOptions(pods) }
+}
+
+export function unhealthyProxies(views: readonly ServiceView[]): Finding[] {
+  // Without kube-proxy's rules a speaker may lose the API server, and then cannot be asked. The other speakers
+  // still know its report.
+  const reasons = new Map<string, Reason>()
+  for (const { speaker } of views)
+    for (const node of nodesNotForwarding(new Map(Object.entries(speaker.reports ?? {}))))
+      reasons.set(node, notForwarding(node))
+  for (const { node, speaker } of views) if (speaker.notForwarding) reasons.set(node, speaker.notForwarding)
+  return [...reasons].map(([node, { code, message }]) => warn(message, { check: 'kube-proxy', node, ...because(code) }))
 }

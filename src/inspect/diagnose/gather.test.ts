@@ -2,13 +2,14 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { setImmediate } from 'node:timers/promises'
+import { sha256 } from '../../adapters/system/hash.ts'
 import type { KubeObject } from '../../core/object.ts'
 import { KubeError } from '../../ports/index.ts'
 import type { ProbeAnswer } from '../../speaker-api/index.ts'
 import { object, pod, service, slice } from '../../testing/cluster-objects.ts'
 import { answeredBy, aView, BY_BGP, IP, objectsWith, probed, VIEWS } from '../../testing/diagnosis.ts'
 import { FakeLiveCluster } from '../../testing/fake-live-cluster.ts'
-import { aboutConfig, aboutNode, aboutPeer, gatherAbout, watchService } from './index.ts'
+import { aboutConfig, aboutNode, aboutPeer, diagnoseService, gatherAbout, watchService } from './index.ts'
 
 const STATE = '/debug/v1/state'
 const PROBE = '/debug/v1/probe'
@@ -282,8 +283,13 @@ test("a user who may not send in another host's name still gets the other test p
     if (path.includes('&as=')) throw new KubeError('FORBIDDEN', 'the user needs the right to post')
     return path.includes('step=start') ? {} : podAnswer(pod, path)
   }
-  const { probes } = await gatherAbout(live, 'default/web', 'never', { client: '198.51.100.7' })
+  const gathered = await gatherAbout(live, 'default/web', 'never', { client: '198.51.100.7' })
   const [refused = '', repeated] = asked('speaker-n2').filter(path => path.includes('via='))
   assert.equal(repeated, refused.split('&as=')[0])
-  assert.ok(probes?.attempts?.some(({ from }) => from === 'n2'))
+  assert.ok(gathered.probes?.attempts?.some(({ from }) => from === 'n2'))
+  const diagnosis = diagnoseService(gathered, 'default/web', { hash: sha256 })
+  assert.ok('checks' in diagnosis)
+  const { summary = '', evidence, isUntested } = diagnosis.checks.find(({ check }) => check === 'spoofed-packets') ?? {}
+  assert.match(summary, /^not known: /)
+  assert.deepEqual([evidence, isUntested], [['the user needs the right to post'], true])
 })

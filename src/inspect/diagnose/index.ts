@@ -1,4 +1,4 @@
-export { culpritOf } from './advice.ts'
+export { adviceAgainst, culpritOf } from './advice.ts'
 export { aboutConfig, aboutNode, aboutPeer } from './ask-topics.ts'
 export { type Candidate, type Check, PHASES, type Phase, type Status, worstOf } from './check.ts'
 export { cluesAboutPods } from './clues.ts'
@@ -12,6 +12,7 @@ export {
   diagnosePeer,
   diagnoseService,
 } from './diagnose.ts'
+export { unhealthyProxies } from './eligibility.ts'
 export type { ConfigSubject, Gathered, NodeSubject, PeerSubject } from './facts.ts'
 export { askAbout, gatherAbout, type ProbeOptions } from './gather.ts'
 export type { Clues } from './known.ts'

@@ -98,6 +98,7 @@ export async function probePath(
   const [viaRouters, unresolved] = [attemptsVia(true), results.flatMap(({ unresolved }) => unresolved)]
   const duplicates = duplicatesAmong(holders, traces)
   const series = results.flatMap(({ series }) => series)
+  const spoofingRefused = results.find(({ refusal }) => refusal !== undefined)?.refusal
   const trips = roundTripsOf(pings.flat(), traces, context.announcing)
   const gatewayTrips = trips.filter(({ host }) => client !== undefined && host !== client)
   const roundTrips = trips.filter(trip => !gatewayTrips.includes(trip))
@@ -106,6 +107,7 @@ export async function probePath(
     attempts: attemptsVia(false),
     ...(viaRouters.length > 0 && { viaRouters }),
     ...(series.length > 0 && { traced: follow(series, traces, context) }),
+    ...(spoofingRefused && { spoofingRefused }),
     ...(roundTrips.length > 0 && { roundTrips }),
     ...(gatewayTrips.length > 0 && { gatewayTrips }),
     ...(unresolved.length > 0 && { unresolved }),
@@ -149,10 +151,13 @@ async function carryOut(service: string, { from, firstId, routes, standIns }: Pl
     via || as ? asking.speakers.tryAsClient(podsOn([from], asking), { ...question, as }) : []
   let replies = await send(as)
   // Packets in another host's name need a further permission. The others are worth sending without it.
-  if (as && replies.some(({ state }) => state instanceof Error && state.code === 'FORBIDDEN')) replies = await send('')
+  const reply = replies[0]?.state
+  const refusal = as && reply instanceof Error && reply.code === 'FORBIDDEN' ? reply.message : undefined
+  if (refusal !== undefined) replies = await send('')
   const { attempts = [], series = [], unresolved = [] }: Partial<ClientAnswer> = answeredAmong(replies)[0] ?? {}
   const routeBy = (via: string | undefined) => routes.find(route => route.via === via)
   return {
+    refusal,
     attempts: attempts.map(one => ({ ...one, from, ...routeBy(one.via)! })),
     unresolved: unresolved.map(via => ({ from, ...routeBy(via)! })).filter(({ isRouter }) => !isRouter),
     series: series.map((one): Sent => {

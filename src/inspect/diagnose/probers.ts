@@ -23,6 +23,8 @@ export interface Probes {
   readonly viaRouters?: readonly Attempt[]
   /** Where series of such packets ended. Absent if the speakers are of an earlier release. */
   readonly traced?: readonly Traced[]
+  /** Why no packets were sent in the name of other hosts. */
+  readonly spoofingRefused?: string
   /** What became of pings from the Service's address. */
   readonly roundTrips?: readonly RoundTrip[]
   /** With `--client`: those to the gateway behind which it is. */

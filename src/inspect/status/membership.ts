@@ -4,8 +4,8 @@ import type { Observed } from './observed.ts'
 import type { Found } from './problem-row.ts'
 import type { ServiceRow } from './services.ts'
 
-export function keyProblems({ cluster, views = [] }: Observed): Found[] {
-  const finding = differingKeys(views, cluster)
+export function keyProblems({ cluster, answers }: Observed): Found[] {
+  const finding = differingKeys(answers?.views ?? [], cluster)
   if (finding === undefined) return []
   const code = 'memberlistKeysDiffer'
   const { summary, fix } = finding

@@ -8,6 +8,7 @@ import { poolRows } from './pools.ts'
 import type { ProblemRow } from './problem-row.ts'
 import { problemRows } from './problems.ts'
 import { routerRows, sessionRows } from './routers.ts'
+import { withScaling } from './scaled-to-zero.ts'
 import { type ServiceRow, serviceRows } from './services.ts'
 import { type Summary, summaryOf } from './summary.ts'
 
@@ -23,14 +24,28 @@ type Smooth = (services: readonly ServiceRow[]) => readonly ServiceRow[]
 export function statusOf(observed: Observed, options: ExplainOptions, smooth?: Smooth): ClusterStatus {
   const rows = rowsOf(observed, options, smooth)
   const problems = problemRows(observed, rows, options)
-  return { summary: summaryOf(observed, rows, problems), problems, ...rows }
+  return {
+    summary: summaryOf(observed, rows, problems),
+    problems,
+    ...rows,
+    services: withSeverity(rows.services, problems),
+  }
+}
+
+function withSeverity(services: readonly ServiceRow[], problems: readonly ProblemRow[]): readonly ServiceRow[] {
+  const worst = new Map<string, ServiceRow['severity']>()
+  for (const { status, services: keys } of problems.toReversed())
+    if (status !== 'unknown') for (const key of keys) worst.set(key, status)
+  return services.map(row =>
+    row.problem === undefined && worst.has(row.id) ? { ...row, severity: worst.get(row.id) } : row,
+  )
 }
 
 /** The tables alone. `flags`: those that the user gave in place of the flags in the Pods. */
 export function rowsOf(observed: Observed, flags: Partial<AnnouncementOptions>, smooth: Smooth = rows => rows): Rows {
   const { cluster } = observed
   const sessions = sessionRows(cluster, observed.sessions ?? [])
-  const services = smooth(serviceRows(cluster, sessions, flags.lbClass))
+  const services = withScaling(smooth(serviceRows(cluster, sessions, flags.lbClass)), observed.scaling)
   return {
     services: selected(services, observed),
     pools: poolRows(cluster, services),

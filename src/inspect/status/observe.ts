@@ -1,10 +1,10 @@
 /** Reads from a running cluster what the status is made from. */
-import type { ServiceView } from '../../speaker-api/index.ts'
 import { cluesAboutPods } from '../diagnose/index.ts'
 import { membersOf } from '../explain/index.ts'
-import { type Cluster, type KindName, type LiveCluster, podsOf, readHealth } from '../source/index.ts'
+import { type Answers, type Cluster, type KindName, type LiveCluster, podsOf, readHealth } from '../source/index.ts'
 import type { Observed } from './observed.ts'
 import { type RouterSessions, sessionRows } from './routers.ts'
+import { readScaling } from './scaled-to-zero.ts'
 
 /** Large lists that `rowsOf` does not look at. */
 export const NOT_FOR_ROWS: readonly KindName[] = ['endpointSlices', 'configurationStates', 'dhcpLeases']
@@ -21,25 +21,26 @@ const NO_SERVICE = '-/-'
 /** Adds to the lists what they do not show. @throws KubeError, CredentialsError */
 export async function observe(live: LiveCluster, listing: Promise<Cluster>): Promise<Observed> {
   const [cluster, health] = await Promise.all([listing, readHealth(live, 'always')])
-  const [sessions, views, clues] = await Promise.all([
+  const [sessions, answers, clues, scaling] = await Promise.all([
     askAboutSessions(live, cluster),
     askAboutMembers(live, cluster),
     cluesAboutPods(live, cluster),
+    readScaling(live, cluster),
   ])
-  return { cluster: { ...cluster, ...health }, sessions, views, clues }
+  return { cluster: { ...cluster, ...health }, sessions, answers, clues, scaling }
 }
 
 /**
  * A few speakers suffice, because each one tries to join all that it misses. During a switch from upstream or back,
  * only the newest or only the oldest can answer. @throws KubeError, CredentialsError
  */
-export async function askAboutMembers({ speakers }: LiveCluster, cluster: Cluster): Promise<readonly ServiceView[]> {
+export async function askAboutMembers({ speakers }: LiveCluster, cluster: Cluster): Promise<Answers> {
   const { absent } = membersOf(cluster)
   const sample = podsOf('speaker', cluster.pods)
     .filter(({ spec }) => !absent.has(spec?.nodeName ?? ''))
     .sort((a, b) => ((a.metadata.creationTimestamp ?? '') < (b.metadata.creationTimestamp ?? '') ? -1 : 1))
     .filter((_, index, { length }) => index < SAMPLE || index >= length - SAMPLE)
-  return (await speakers.withCertificatesOf(cluster).withGrace(GRACE_MS).aboutService(NO_SERVICE, sample)).views
+  return await speakers.withCertificatesOf(cluster).withGrace(GRACE_MS).aboutService(NO_SERVICE, sample)
 }
 
 /**

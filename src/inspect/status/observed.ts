@@ -1,10 +1,10 @@
 import type { LabelTest } from '../../core/selector-text.ts'
-import type { ServiceView } from '../../speaker-api/index.ts'
 import type { Clues } from '../diagnose/index.ts'
-import type { Cluster } from '../source/index.ts'
+import type { Answers, Cluster } from '../source/index.ts'
 import type { NodeRow } from './nodes.ts'
 import type { PoolRow } from './pools.ts'
 import type { RouterRow, RouterSessions, SessionRow } from './routers.ts'
+import type { Scaling } from './scaled-to-zero.ts'
 import type { ServiceRow } from './services.ts'
 
 export interface Selection {
@@ -17,8 +17,9 @@ export interface Observed {
   readonly cluster: Cluster
   /** The answers of the speakers that were asked. */
   readonly sessions?: readonly RouterSessions[]
-  /** Whom some of the speakers see, and whose packets they refuse. */
-  readonly views?: readonly ServiceView[]
+  /** Whom some of the speakers see, what these report, and whose packets they refuse. */
+  readonly answers?: Answers
+  readonly scaling?: Scaling
   /** Events and logs of MetalLB's Pods that do not run. They make the remedies exact. */
   readonly clues?: Clues
   /** Limits the Services that are listed and judged. Pools and nodes still count all. */

@@ -13,6 +13,7 @@ import {
 import type { ExplainOptions } from '../explain/index.ts'
 import { allLeases, areUnread, type Cluster, misplacedReasons, NOT_ASKED } from '../source/index.ts'
 import { keyProblems, ownerProblems } from './membership.ts'
+import { proxyProblems, subnetProblems } from './node-health.ts'
 import type { Observed, Rows } from './observed.ts'
 import type { PoolRow } from './pools.ts'
 import { type Found, foundBy, merged, type ProblemRow } from './problem-row.ts'
@@ -30,10 +31,13 @@ export function problemRows(observed: Observed, rows: Rows, options: ExplainOpti
   return merged([
     ...ofInstallation(observed),
     ...keyProblems(observed),
+    ...proxyProblems(observed),
     ...ofConfiguration(observed.cluster),
     ...rows.routers.flatMap(router => ofRouter(router, byRouter.get(router.id) ?? [], observed)),
+    ...withoutSessions(rows),
     ...serviceProblems(observed, rows.services, options),
     ...ownerProblems(rows.services),
+    ...subnetProblems(observed, rows.services),
     ...ofPools(rows.pools, observed.cluster),
     ...ofLeases(observed.cluster, rows.services),
     ...notKnown(observed, rows),
@@ -104,6 +108,28 @@ function ofRouter(
   const summary = `${share} with router ${name} (${address}) ${condition}`
   const { anchor } = PROBLEMS.get(code)!
   return [{ status: 'fail', ...about, code, summary, fix, anchor, nodes: down.map(({ node }) => node) }, ...warnings]
+}
+
+/** A warning: the rack of a router may have no nodes yet. Services that lack a route fail by themselves. */
+function withoutSessions({ routers, nodes }: Rows): Found[] {
+  if (nodes.length === 0) return []
+  return routers
+    .filter(({ sessions }) => sessions === 0)
+    .map(({ id, nodes: selected }) => {
+      const why =
+        selected.length === 0 ? 'its nodeSelectors select no node' : 'no speaker on the nodes that it selects uses it'
+      return {
+        status: 'warn',
+        part: 'bgp',
+        code: 'peerWithoutSession',
+        summary: `BGPPeer ${id} has no session: ${why}`,
+        fix:
+          selected.length === 0
+            ? `correct spec.nodeSelectors of BGPPeer ${id}, or label the nodes`
+            : `metallbctl diagnose peer ${id}`,
+        routers: [id],
+      }
+    })
 }
 
 function ofPools(pools: readonly PoolRow[], cluster: Cluster): Found[] {

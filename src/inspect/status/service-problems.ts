@@ -18,7 +18,7 @@ function mostDiagnosed({ snapshot: { nodes = [], pools = [] } }: Cluster): numbe
 }
 
 export function serviceProblems(observed: Observed, services: readonly ServiceRow[], options: ExplainOptions): Found[] {
-  const broken = services.filter(({ problem }) => problem !== undefined)
+  const broken = services.filter(({ problem, isScaledToZero }) => problem !== undefined && !isScaledToZero)
   const chosen = mixed(broken.filter(({ problem }) => problem !== NO_ROUTE)).slice(0, mostDiagnosed(observed.cluster))
   const causes = causesOf(chosen, observed, services, options)
   return broken.map(row => ({

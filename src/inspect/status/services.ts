@@ -29,8 +29,13 @@ export interface ServiceRow {
   readonly isPending?: true
   /** The user may not read the statuses that say which nodes announce it. */
   readonly isUnknown?: true
+  /** No node announces it because its workloads have 0 replicas. That is no failure. */
+  readonly isScaledToZero?: true
+  /** It is announced, and a problem of this severity concerns it. Set by `statusOf`. */
+  readonly severity?: 'fail' | 'warn'
 }
 
+export const NOT_ANNOUNCED = 'no node announces it'
 export const NO_ROUTE = 'no router gets its route, because the BGP sessions are down'
 
 /** The Services of type LoadBalancer that this installation handles. */
@@ -80,7 +85,7 @@ function rowOf(
   if (service.metadata.creationTimestamp) row.createdAt = service.metadata.creationTimestamp
   if (addresses.length === 0) return { ...row, ...withoutAddress(service) }
   if (layer2.length + bgp.length > 0) return row
-  if (isKnown) row.problem = 'no node announces it'
+  if (isKnown) row.problem = NOT_ANNOUNCED
   else row.isUnknown = true
   return row
 }

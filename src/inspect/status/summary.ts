@@ -3,6 +3,7 @@ import { counted } from '../../core/words.ts'
 import { type Status, worstOf } from '../diagnose/index.ts'
 import { membersOf, whyIdle } from '../explain/index.ts'
 import { bgpModeOf, type Cluster, podsOf, versionOf } from '../source/index.ts'
+import { type Note, notesOf } from './notes.ts'
 import type { Observed, Rows } from './observed.ts'
 import type { PartId, ProblemRow } from './problem-row.ts'
 import { sessionCounts } from './routers.ts'
@@ -24,6 +25,7 @@ export interface Summary {
   /** The protocols that are configured, and what runs BGP: `layer 2 and BGP (native)`. */
   readonly mode: string
   readonly parts: readonly Part[]
+  readonly notes: readonly Note[]
 }
 
 /** Undefined for a part that is not in use. */
@@ -60,6 +62,7 @@ export function summaryOf(observed: Observed, rows: Rows, problems: readonly Pro
     versions: [...new Set(pods.flatMap(pod => versionOf(pod) ?? []))].sort(),
     mode: modeOf(cluster),
     parts,
+    notes: notesOf(observed, rows.services),
   }
 }
 
@@ -118,7 +121,8 @@ function servicesText(_cluster: Cluster, { services }: Rows): string | undefined
   if (services.length === 0) return undefined
   const announced = services.filter(({ problem, isUnknown }) => problem === undefined && !isUnknown)
   const unknown = notKnownText(services.filter(({ isUnknown }) => isUnknown))
-  return `${announced.length}/${services.length} announced${unknown}`
+  const idle = services.filter(({ isScaledToZero }) => isScaledToZero).length
+  return `${announced.length}/${services.length} announced${idle === 0 ? '' : `, ${idle} scaled to zero`}${unknown}`
 }
 
 function notKnownText({ length }: readonly unknown[]): string {

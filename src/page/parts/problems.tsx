@@ -1,10 +1,10 @@
 /** Problems with cause, remedy, and links to what they concern. */
 import { Layers, type LucideIcon, Router, Server, Waypoints } from 'lucide-preact'
 import { sentence } from '../../core/words.ts'
-import type { ProblemRow } from '../../inspect/console/index.ts'
+import type { Note, ProblemRow } from '../../inspect/console/index.ts'
 import { linkTo } from '../route.ts'
 import { Card, Few } from './layout.tsx'
-import { StatusIcon } from './status.tsx'
+import { type Status, StatusIcon } from './status.tsx'
 
 /** The icon of each kind of thing, by its view. */
 export const ICONS = {
@@ -21,14 +21,25 @@ export function Problems({ problems }: { readonly problems: readonly ProblemRow[
   return (
     <Card title="Needs attention">
       <Few items={problems} most={4} class="problems">
-        {problem => <Problem key={problem.id} problem={problem} />}
+        {problem => <Problem key={problem.id} status={problem.status} problem={problem} />}
       </Few>
     </Card>
   )
 }
 
-function Problem({ problem }: { readonly problem: ProblemRow }) {
-  const { status, summary, fix, services, pools, routers, nodes } = problem
+export function Notes({ notes }: { readonly notes: readonly Note[] }) {
+  if (notes.length === 0) return null
+  return (
+    <Card title="Notes">
+      <Few items={notes} most={4} class="problems">
+        {note => <Problem key={note.code} status="skipped" problem={note} />}
+      </Few>
+    </Card>
+  )
+}
+
+function Problem({ status, problem }: { readonly status: Status; readonly problem: Note & Partial<ProblemRow> }) {
+  const { summary, fix, services, pools = [], routers = [], nodes = [] } = problem
   const ofKind = (kind: Kind, names: readonly string[]) => names.map(name => ({ kind, name }))
   const concerned = [
     ...ofKind('services', services),

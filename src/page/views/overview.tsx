@@ -1,6 +1,6 @@
 /** Answers "is everything fine?": the summary of `metallbctl status`, the problems, and the picture. */
 import type { Model, Part } from '../../inspect/console/index.ts'
-import { Problems } from '../parts/problems.tsx'
+import { Notes, Problems } from '../parts/problems.tsx'
 import { StatusIcon } from '../parts/status.tsx'
 import { Picture } from '../picture/picture.tsx'
 import { linkTo, type View } from '../route.ts'
@@ -13,7 +13,7 @@ const VIEWS: Readonly<Partial<Record<Part['id'], View>>> = {
 }
 
 export function Overview({ model }: { readonly model: Model }) {
-  const { status, headline, versions, mode, parts } = model.summary[0]!
+  const { status, headline, versions, mode, parts, notes } = model.summary[0]!
   return (
     <>
       <div class="verdict">
@@ -33,6 +33,7 @@ export function Overview({ model }: { readonly model: Model }) {
         ))}
       </ul>
       <Problems problems={model.problems} />
+      <Notes notes={notes} />
       <Picture model={model} />
     </>
   )

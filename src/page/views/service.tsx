@@ -6,7 +6,7 @@ import type { Model, PathStep, ServicePath } from '../../inspect/console/index.t
 import { ask, usePath } from '../live.tsx'
 import { Card, Empty, Few, Heading, Loading } from '../parts/layout.tsx'
 import { Link, Links } from '../parts/links.tsx'
-import { Remedy } from '../parts/problems.tsx'
+import { Problems, Remedy } from '../parts/problems.tsx'
 import { Badge, Notice, StatusIcon } from '../parts/status.tsx'
 import { type Column, Table } from '../parts/table.tsx'
 import { linkTo } from '../route.ts'
@@ -56,6 +56,7 @@ export function ServiceView({ model, name }: Props) {
         badge={row && <ServiceBadge row={row} />}
         back={{ title: 'Services', href: linkTo('services') }}
       />
+      {row?.severity && <Problems problems={model.problems.filter(({ services }) => services.includes(name))} />}
       {path === undefined && <Loading>Asking the speakers …</Loading>}
       {path !== undefined && ('error' in path ? <Empty>{path.error}</Empty> : <Path path={path} model={model} />)}
     </>

@@ -60,7 +60,8 @@ export function ServiceTable({
 
 export function ServiceBadge({ row }: { readonly row: ServiceRow }) {
   const status = statusOfService(row)
-  if (status !== 'fail') return <Badge status={status}>{status === 'pass' ? 'Announced' : undefined}</Badge>
+  if (row.isScaledToZero) return <Badge status={status}>Scaled to zero</Badge>
+  if (row.problem === undefined) return <Badge status={status}>{status === 'pass' ? 'Announced' : undefined}</Badge>
   return <Badge status={status}>{row.addresses.length === 0 ? 'No address' : 'Unreachable'}</Badge>
 }
 

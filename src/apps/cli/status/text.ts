@@ -53,6 +53,7 @@ export function statusText(shown: Shown, layout: Layout): string {
     ]),
     ...listed.flatMap(problem => ['', ...problemLines(problem, layout)]),
     ...(listed.length < problems.length ? ['', `and ${problems.length - listed.length} more: -o wide lists all`] : []),
+    ...summary.notes.flatMap(note => ['', ...problemLines({ ...note, status: 'skipped', nodes: [] }, layout)]),
     ...hintLines(problems),
   ]
   return `${lines.join('\n')}\n`
@@ -86,7 +87,10 @@ function poolLines(pools: readonly PoolRow[], { isComplete }: Layout): string[] 
   return lines.map(line => ' '.repeat(TITLE_WIDTH + 2) + line)
 }
 
-function problemLines(problem: ProblemRow, layout: Layout): string[] {
+/** A problem or a note. */
+type Listed = Pick<ProblemRow, 'summary' | 'fix' | 'services' | 'nodes'> & { readonly status: Status }
+
+function problemLines(problem: Listed, layout: Layout): string[] {
   const { status, summary, fix } = problem
   const subjects = subjectsOf(problem, layout)
   const [first, ...rest] = wrapped(
@@ -102,7 +106,7 @@ function problemLines(problem: ProblemRow, layout: Layout): string[] {
   ]
 }
 
-function subjectsOf({ services, nodes }: ProblemRow, { isComplete }: Layout): string[] {
+function subjectsOf({ services, nodes }: Listed, { isComplete }: Layout): string[] {
   const line = (names: readonly string[], what: string) => {
     if (names.length === 0) return []
     const title = names.length === 1 ? what : counted(names.length, what)

@@ -1,0 +1,140 @@
+/** What the daemons know, although the Services look announced; and what is no problem, although they do not. */
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { sha256 } from '../../adapters/system/hash.ts'
+import type { NodeReport } from '../../core/announcement/index.ts'
+import type { KubeObject } from '../../core/object.ts'
+import { KubeError } from '../../ports/index.ts'
+import {
+  advertisement,
+  announcement,
+  node,
+  object,
+  peer,
+  pod,
+  pool,
+  service,
+  slice,
+  speakerPod,
+  withMetadata,
+} from '../../testing/cluster-objects.ts'
+import { aView } from '../../testing/diagnosis.ts'
+import { FakeLiveCluster } from '../../testing/fake-live-cluster.ts'
+import { type Model, openConsole } from '../console/index.ts'
+import { listCluster } from '../source/index.ts'
+import { type ClusterStatus, observe, statusOf } from './index.ts'
+
+const options = { hash: sha256 }
+const HEALTHY: NodeReport = {
+  forwarding: 'confirmed',
+  failingPorts: [],
+  drainCordoned: false,
+  subnets: ['192.0.2.0/24'],
+}
+const OWNER = announcement('ServiceL2Status', 'web', 'n1')
+
+/** n1 announces web. Only the speaker on n2 answers. */
+function clusterWith(objects: KubeObject[], n1: Partial<NodeReport> = {}, n2: Partial<NodeReport> = {}) {
+  const live = new FakeLiveCluster([pod('controller', 'controller'), pool('lan', ['192.0.2.0/24']), advertisement])
+  live.put(...['n1', 'n2'].flatMap(name => [node(name), speakerPod(name)]))
+  live.put(service('web', '192.0.2.1'), slice('web', 'n1'), OWNER, ...objects)
+  const view = aView('n2', { speaker: { reports: { n1: { ...HEALTHY, ...n1 }, n2: { ...HEALTHY, ...n2 } } } })
+  live.podAnswer = ({ name }) => (name === 'speaker-n2' ? view : undefined)
+  return live
+}
+
+async function statusIn(live: FakeLiveCluster): Promise<ClusterStatus> {
+  return statusOf(await observe(live, listCluster(live.kube, live, [], 'status')), options)
+}
+
+async function findingsIn(live: FakeLiveCluster): Promise<string[]> {
+  const { problems, summary } = await statusIn(live)
+  return [
+    ...problems.map(({ status, code, nodes, services }) => [status, code, ...nodes, ...services].join(' ')),
+    ...summary.notes.map(({ code, services }) => ['note', code, ...services].join(' ')),
+  ]
+}
+
+const REPORTS: [what: string, n1: Partial<NodeReport>, n2: Partial<NodeReport>, findings: string[]][] = [
+  ['healthy nodes', {}, {}, []],
+  ['a dead kube-proxy', { forwarding: 'failed' }, {}, ['warn kubeProxyUnhealthy n1']],
+  ['a cluster without kube-proxy', { forwarding: 'failed' }, { forwarding: 'failed' }, []],
+  ['an owner without the subnet', { subnets: [] }, {}, ['warn ownerOffNetwork n1 default/web']],
+  ['another node without the subnet', {}, { subnets: [] }, []],
+  ['a subnet that no node has', { subnets: [] }, { subnets: [] }, []],
+]
+for (const [what, n1, n2, findings] of REPORTS)
+  test(`the status of ${what}`, async () => assert.deepEqual(await findingsIn(clusterWith([], n1, n2)), findings))
+
+test('an owner needs no address on an interface that the advertisement names', async () => {
+  const status = { node: 'n1', serviceName: 'web', serviceNamespace: 'default', interfaces: [{ name: 'eth1' }] }
+  assert.deepEqual(await findingsIn(clusterWith([{ ...OWNER, status } as KubeObject], { subnets: [] })), [])
+})
+
+test('without the permission to query speakers, status passes and says what is not known', async () => {
+  const live = clusterWith([])
+  live.podAnswer = () => Promise.reject(new KubeError('FORBIDDEN', 'no port-forward'))
+  const { status, notes } = (await statusIn(live)).summary
+  assert.equal(status, 'pass')
+  assert.match(notes[0]!.summary, /^not known: whether the memberlist keys agree.*: no port-forward$/)
+})
+
+test('a BGPPeer that selects no node is a warning about BGP', async () => {
+  const spec = { myASN: 1, peerASN: 2, peerAddress: '198.51.100.1', nodeSelectors: [{ matchLabels: { rack: 'a' } }] }
+  const { summary, problems } = await statusIn(clusterWith([peer('tor', spec)]))
+  assert.equal(summary.parts.find(({ id }) => id === 'bgp')!.status, 'warn')
+  assert.equal(problems.at(-1)!.summary, 'BGPPeer tor has no session: its nodeSelectors select no node')
+})
+
+const IDLE = service('idle', '192.0.2.2', { selector: { app: 'idle' } })
+const workload = (kind: string, replicas?: number, app = 'idle', namespace = 'default') =>
+  object('apps/v1', kind, { name: app, namespace }, { spec: { replicas, template: { metadata: { labels: { app } } } } })
+const ZERO = workload('Deployment', 0)
+const endpoint = (conditions: object) => ({
+  ...slice('idle', 'n1'),
+  endpoints: [{ addresses: ['10.0.0.2'], conditions }],
+})
+
+const WORKLOADS: [what: string, objects: KubeObject[], isNote: boolean][] = [
+  ['a Deployment with 0 replicas', [ZERO], true],
+  ['a StatefulSet with 0 replicas', [workload('StatefulSet', 0)], true],
+  ['0 replicas and a last Pod that terminates', [ZERO, endpoint({ ready: false, terminating: true })], true],
+  ['0 replicas and another Pod that is not ready', [ZERO, endpoint({ ready: false })], false],
+  ['0 replicas and a DaemonSet', [ZERO, workload('DaemonSet')], false],
+  ['a Deployment that wants a Pod', [workload('Deployment', 1)], false],
+  ['a selector that fits no workload', [workload('Deployment', 0, 'other')], false],
+  ['0 replicas and no address', [ZERO, service('idle', undefined, { selector: { app: 'idle' } })], false],
+]
+for (const [what, objects, isNote] of WORKLOADS)
+  test(`a Service with ${what} is a ${isNote ? 'note' : 'failure'}`, async () => {
+    const findings = await findingsIn(clusterWith([IDLE, ...objects]))
+    assert.match(findings.join(), isNote ? /^note scaledToZero default\/idle$/ : /^fail \w+ default\/idle$/)
+  })
+
+test('in many namespaces, each Service is compared with the workloads of its own', async () => {
+  const others = [...'abcdef'].flatMap((namespace, index) => [
+    withMetadata(service('idle', `192.0.2.1${index}`, { selector: { app: 'idle' } }), { namespace }),
+    workload('Deployment', 0, 'idle', namespace),
+  ])
+  const { summary, problems } = await statusIn(clusterWith([IDLE, ...others]))
+  assert.equal(summary.parts.at(-1)!.text, '1/8 announced, 6 scaled to zero')
+  assert.deepEqual(problems[0]!.services, ['default/idle'])
+})
+
+test('without the permission to list workloads the Service fails, and a note says why it may not', async () => {
+  const live = clusterWith([IDLE, ZERO])
+  live.refuse('FORBIDDEN', 'deployments')
+  assert.match((await findingsIn(live)).join(), /^fail \w+ default\/idle,note workloadsUnknown default\/idle$/)
+})
+
+test('a new page has the same findings, and the rows of the Services show them', async () => {
+  const live = clusterWith([IDLE, ZERO], { subnets: [] })
+  const { feed, askSpeakers } = await openConsole({ live, server: '', options }, live.watches)
+  await askSpeakers()
+  feed.touch()
+  live.clock.advance(1000)
+  const sent = new Map<string, unknown>()
+  feed.open((event, value) => sent.set(event, value))
+  const [idle, web] = (sent.get('model') as Model).services
+  assert.deepEqual([idle!.isScaledToZero, web!.severity], [true, 'warn'])
+})

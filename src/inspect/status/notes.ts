@@ -1,0 +1,41 @@
+/** What is worth knowing and is no problem. Notes do not change the exit code. */
+import { NOT_ASKED } from '../source/index.ts'
+import type { Observed } from './observed.ts'
+import { NOT_ANNOUNCED, type ServiceRow } from './services.ts'
+import { RIGHTS } from './unread.ts'
+
+export interface Note {
+  readonly code: string
+  readonly summary: string
+  readonly fix?: string
+  readonly services: readonly string[]
+}
+
+export function notesOf(observed: Observed, services: readonly ServiceRow[]): Note[] {
+  return [...aboutSpeakers(observed), ...aboutScaling(observed, services)]
+}
+
+/** Only a note, because the permission to query speakers is optional, and upstream's speakers never answer. */
+function aboutSpeakers({ answers: { views, silent } = NOT_ASKED }: Observed): Note[] {
+  if (views.length > 0 || silent[0] === undefined) return []
+  const unknown = 'whether the memberlist keys agree, kube-proxy is healthy, and layer 2 owners are in the subnet'
+  const summary = `not known: ${unknown}. No speaker could be queried: ${silent[0].error}`
+  return [{ code: 'speakersNotQueried', summary, fix: RIGHTS, services: [] }]
+}
+
+function aboutScaling({ scaling }: Observed, services: readonly ServiceRow[]): Note[] {
+  const unknown = new Set(scaling?.unknown)
+  return [
+    {
+      code: 'scaledToZero',
+      summary: 'the workload is scaled to zero, so no node announces the Service',
+      services: services.filter(({ isScaledToZero }) => isScaledToZero).map(({ id }) => id),
+    },
+    {
+      code: 'workloadsUnknown',
+      summary: 'not known: whether the workload is scaled to zero on purpose, as workloads could not be listed',
+      fix: RIGHTS,
+      services: services.filter(({ id, problem }) => problem === NOT_ANNOUNCED && unknown.has(id)).map(({ id }) => id),
+    },
+  ].filter(note => note.services.length > 0)
+}
