@@ -2607,6 +2607,16 @@ spec:
       for: 5m
       labels:
         severity: warning
+    - alert: MetalLBHostAddressAssigned
+      annotations:
+        description: Traffic for that host may go to the Service. Take the address
+          out of the pool.
+        summary: The Service {{ $labels.service }} has a host's address, {{ $labels.ip
+          }}
+      expr: group by (namespace, service, ip) (metallb_allocator_host_address_assigned{namespace="metallb-system"})
+      for: 1m
+      labels:
+        severity: warning
     - alert: MetalLBServiceNotAnnounced
       annotations:
         description: Clients outside the cluster cannot reach it. `metallbctl diagnose
@@ -2630,6 +2640,15 @@ spec:
       for: 2m
       labels:
         severity: critical
+    - alert: MetalLBLayer2OwnerOffNetwork
+      annotations:
+        description: Clients may not reach these Services. `metallbctl status` names
+          them.
+        summary: '{{ $labels.pod }} announces addresses without a link in their subnet'
+      expr: metallb_speaker_services_off_network{namespace="metallb-system"} > 0
+      for: 5m
+      labels:
+        severity: warning
     - alert: MetalLBLayer2OwnerFlapping
       annotations:
         description: Each change can break connections. Look for an unstable node,
@@ -2644,13 +2663,22 @@ spec:
         description: Clients may send to that host. Give it another address, or take
           this one out of the pool.
         summary: The host {{ $labels.mac }} claims the address {{ $labels.ip }}
-      expr: sum by (namespace, ip, mac) ((metallb_layer2_conflicts_total{namespace="metallb-system"}
-        and count_over_time(metallb_layer2_conflicts_total{namespace="metallb-system"}[10m])
-        < on (pod) group_left () max by (pod) (count_over_time(metallb_build_info{namespace="metallb-system"}[10m])))
-        or increase(metallb_layer2_conflicts_total{namespace="metallb-system"}[10m]))
-        > 0
+      expr: |-
+        sum by (namespace, ip, mac) ((metallb_layer2_conflicts_total{namespace="metallb-system"} and count_over_time(metallb_layer2_conflicts_total{namespace="metallb-system"}[10m]) < on (pod) group_left () max by (pod) (count_over_time(metallb_build_info{namespace="metallb-system"}[10m]))) or increase(metallb_layer2_conflicts_total{namespace="metallb-system"}[10m])) > 0
+        or group by (namespace, ip, mac) (metallb_layer2_address_conflict{namespace="metallb-system"})
       labels:
         severity: critical
+    - alert: MetalLBBGPNoSessions
+      annotations:
+        description: No router gets a route. Compare the nodeSelectors of the BGPPeers
+          with the labels of the nodes.
+        summary: No BGPPeer selects a node with a MetalLB speaker
+      expr: |-
+        max by (namespace) (metallb_speaker_bgp_peers{namespace="metallb-system"}) > 0
+        unless on (namespace) metallb_speaker_bgp_peers{namespace="metallb-system", selected="true"} > 0
+      for: 5m
+      labels:
+        severity: warning
     - alert: MetalLBBGPSessionFlapping
       annotations:
         description: The router moves connections to other nodes each time. The events
@@ -2691,6 +2719,15 @@ spec:
         summary: Prometheus cannot scrape {{ $labels.pod }}
       expr: up{namespace="metallb-system", job=~"controller|speaker", container="speaker"}
         == 0
+      for: 5m
+      labels:
+        severity: warning
+    - alert: MetalLBNodeNotForwarding
+      annotations:
+        description: The node may not forward Service traffic, so healthy nodes announce
+          in its place.
+        summary: kube-proxy on {{ $labels.node }} fails its health check
+      expr: group by (namespace, node) (metallb_speaker_node_not_forwarding{namespace="metallb-system"})
       for: 5m
       labels:
         severity: warning

@@ -126,6 +126,7 @@ export const SPEAKER_METRICS = {
     "1 while this node fails kube-proxy's health check: nodeNotForwarding, or noNodeForwards if all nodes do",
     ['node', 'reason'],
   ),
+  bgpPeers: gauge('metallb_speaker_bgp_peers', 'Number of BGPPeers, by whether they select this node', ['selected']),
   members: gauge(
     'metallb_memberlist_members',
     'Number of speakers that memberlist knows, this one included, by state: alive or suspect',

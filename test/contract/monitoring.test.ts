@@ -64,6 +64,47 @@ const CASES: readonly (readonly [string, History, Record<string, number>])[] = [
     { MetalLBLayer2AddressConflict: 10 },
   ],
   [
+    'a host that keeps answering for an address fires one alert until it stops',
+    { [CONFLICTS]: '_x20 1x40', [CONFLICTS.replace('conflicts_total', 'address_conflict')]: '_x20 1x29 stale' },
+    { MetalLBLayer2AddressConflict: 30 },
+  ],
+  [
+    'two owners fire',
+    { [owner('a', 'd/web')]: '1x60', [owner('b', 'd/web')]: '1x9 stale' },
+    { MetalLBLayer2MultipleOwners: 8 },
+  ],
+  [
+    "a Service with a host's address fires",
+    {
+      'metallb_allocator_host_address_assigned{namespace="metallb-system", service="d/web", ip="192.0.2.1"}':
+        '1x9 stale',
+    },
+    { MetalLBHostAddressAssigned: 9 },
+  ],
+  [
+    'an owner without the subnet fires, and a short loss of the link does not',
+    { [on('a', 'metallb_speaker_services_off_network')]: '3x9 0x9 3 3 0x38' },
+    { MetalLBLayer2OwnerOffNetwork: 5 },
+  ],
+  [
+    'a dead kube-proxy fires, and one that starts late does not',
+    {
+      [on('a', 'metallb_speaker_node_not_forwarding', 'node="a", reason="nodeNotForwarding"')]: '1x9 stale',
+      [on('b', 'metallb_speaker_node_not_forwarding', 'node="b", reason="nodeNotForwarding"')]: '1 1 stale',
+    },
+    { MetalLBNodeNotForwarding: 5 },
+  ],
+  [
+    'BGPPeers fire until one selects a node',
+    {
+      [on('a', 'metallb_speaker_bgp_peers', 'selected="true"')]: '0x9 1x50',
+      [on('a', 'metallb_speaker_bgp_peers', 'selected="false"')]: '1x9 0x50',
+      [on('b', 'metallb_speaker_bgp_peers', 'selected="true"')]: '0x60',
+      [on('b', 'metallb_speaker_bgp_peers', 'selected="false"')]: '1x60',
+    },
+    { MetalLBBGPNoSessions: 5 },
+  ],
+  [
     'an old claim does not fire after a gap in the scrapes',
     { [CONFLICTS]: '1x9 _x20 1x30', [on('a', 'metallb_build_info')]: '1x9 _x20 1x30' },
     {},

@@ -20,6 +20,18 @@ spec: { addresses: [${addresses}], autoAssign: false }
 ---`
 const serviceAt = (name: string, address: string, app = 'web') => serviceYaml(name, app, `loadBalancerIP: ${address}`)
 
+const MISTAKES = `${poolYaml('mistakes', '192.168.10.1/32, 198.18.0.200/29')}
+apiVersion: metallb.io/v1beta1
+kind: L2Advertisement
+metadata: { name: mistakes, namespace: metallb-system }
+spec: { ipAddressPools: [mistakes], nodeSelectors: [{ matchLabels: { kubernetes.io/hostname: node2 } }] }
+---
+apiVersion: metallb.io/v1beta2
+kind: BGPPeer
+metadata: { name: nowhere, namespace: metallb-system }
+spec: { myASN: 1, peerASN: 2, peerAddress: 192.168.10.1, nodeSelectors: [{ matchLabels: { rack: none } }] }
+---${serviceAt('gateway', '192.168.10.1', 'none')}${serviceAt('dark', '198.18.0.200')}`
+
 /** With detection times of more than 10 s, so that a busy machine makes no session flap. */
 const patient = (config: string) =>
   config.replace(/(multiplier:?) 3/i, '$1 250').replace('holdTime: 9s', 'holdTime: 90s')
@@ -233,6 +245,26 @@ describe('alerts and dashboards', { skip }, () => {
     await bird.kill()
     await fires({ MetalLBBGPSessionDown: /192.168.10.1:179/ })
     await kubectl('delete', '-n', 'metallb-system', 'bgppeer', 'tor')
+  })
+
+  test("a BGPPeer selects no node, a Service has the gateway's address, and an owner lacks the subnet", async () => {
+    await lab.node('node1').exec(['ip', 'address', 'add', '198.18.0.11/24', 'dev', 'eth0'])
+    await lab.apply(MISTAKES)
+    await fires({
+      MetalLBBGPNoSessions: /BGPPeer/,
+      MetalLBHostAddressAssigned: /default\/gateway .* 192.168.10.1/,
+      MetalLBLayer2OwnerOffNetwork: /^speaker-node2 /,
+    })
+    await kubectl('delete', 'service', 'gateway', 'dark')
+    await kubectl('delete', '-n', 'metallb-system', 'bgppeer', 'nowhere')
+  })
+
+  test('a speaker starts on a node whose kube-proxy is dead', async () => {
+    await lab.kubeProxy.stop('node2')
+    await lab.restartSpeaker('node2')
+    await fires({ MetalLBNodeNotForwarding: /node2/ })
+    await lab.kubeProxy.start('node2')
+    await forget()
   })
 
   test('the speakers do not reach each other, and then one stops', async () => {

@@ -135,6 +135,16 @@ function serviceAlerts(scope: string): Alert[] {
       description: `Its condition has the reason {{ $labels.reason }}. ${advice}`,
     },
     {
+      name: 'MetalLBHostAddressAssigned',
+      key: 'hostAddressAssigned',
+      severity: 'warning',
+      expr: `group by (namespace, service, ip) (metallb_allocator_host_address_assigned{${scope}})`,
+      for: '1m',
+      firesWhen: "a Service has the address of a node's gateway, or a floating address of a node",
+      summary: "The Service {{ $labels.service }} has a host's address, {{ $labels.ip }}",
+      description: 'Traffic for that host may go to the Service. Take the address out of the pool.',
+    },
+    {
       name: 'MetalLBServiceNotAnnounced',
       key: 'serviceNotAnnounced',
       severity: 'critical',
@@ -163,6 +173,16 @@ function layer2Alerts(scope: string): Alert[] {
       description: 'Connections break when a client changes between them. Check that the speakers reach each other.',
     },
     {
+      name: 'MetalLBLayer2OwnerOffNetwork',
+      key: 'layer2OwnerOffNetwork',
+      severity: 'warning',
+      expr: `metallb_speaker_services_off_network{${scope}} > 0`,
+      for: '5m',
+      firesWhen: 'a node announces an address without a working link in its subnet, which another node has',
+      summary: '{{ $labels.pod }} announces addresses without a link in their subnet',
+      description: 'Clients may not reach these Services. `metallbctl status` names them.',
+    },
+    {
       name: 'MetalLBLayer2OwnerFlapping',
       key: 'layer2OwnerFlapping',
       severity: 'warning',
@@ -176,8 +196,9 @@ function layer2Alerts(scope: string): Alert[] {
       name: 'MetalLBLayer2AddressConflict',
       key: 'layer2AddressConflict',
       severity: 'critical',
-      expr: `sum by (namespace, ip, mac) ${events('metallb_layer2_conflicts_total', scope, '10m')} > 0`,
-      firesWhen: 'another host claimed an announced address in the last 10 minutes',
+      expr: `sum by (namespace, ip, mac) ${events('metallb_layer2_conflicts_total', scope, '10m')} > 0
+or group by (namespace, ip, mac) (metallb_layer2_address_conflict{${scope}})`,
+      firesWhen: 'another host answers for an announced address, or claimed it in the last 10 minutes',
       summary: 'The host {{ $labels.mac }} claims the address {{ $labels.ip }}',
       description: 'Clients may send to that host. Give it another address, or take this one out of the pool.',
     },
@@ -187,6 +208,17 @@ function layer2Alerts(scope: string): Alert[] {
 function bgpAlerts(scope: string): Alert[] {
   const bgpDown = `metallb_bgp_session_up{${scope}} == 0`
   return [
+    {
+      name: 'MetalLBBGPNoSessions',
+      key: 'bgpNoSessions',
+      severity: 'warning',
+      expr: `max by (namespace) (metallb_speaker_bgp_peers{${scope}}) > 0
+unless on (namespace) metallb_speaker_bgp_peers{${scope}, selected="true"} > 0`,
+      for: '5m',
+      firesWhen: 'there are BGPPeers, and none selects a node with a speaker',
+      summary: 'No BGPPeer selects a node with a MetalLB speaker',
+      description: 'No router gets a route. Compare the nodeSelectors of the BGPPeers with the labels of the nodes.',
+    },
     {
       name: 'MetalLBBGPSessionFlapping',
       key: 'bgpSessionFlapping',
@@ -235,6 +267,16 @@ function healthAlerts(scope: string, jobs: string): Alert[] {
       firesWhen: 'Prometheus cannot scrape a speaker',
       summary: 'Prometheus cannot scrape {{ $labels.pod }}',
       description: 'The speaker is down, or it cannot reach the API server to check the token of Prometheus.',
+    },
+    {
+      name: 'MetalLBNodeNotForwarding',
+      key: 'nodeNotForwarding',
+      severity: 'warning',
+      expr: `group by (namespace, node) (metallb_speaker_node_not_forwarding{${scope}})`,
+      for: '5m',
+      firesWhen: 'kube-proxy fails its health check on a node',
+      summary: 'kube-proxy on {{ $labels.node }} fails its health check',
+      description: 'The node may not forward Service traffic, so healthy nodes announce in its place.',
     },
     {
       name: 'MetalLBSpeakersPartitioned',

@@ -96,14 +96,18 @@ prometheus:
       labels:
         severity: critical
     servicePending: { enabled: true, labels: { severity: warning } }
+    hostAddressAssigned: { enabled: true, labels: { severity: warning } }
     serviceNotAnnounced: { enabled: true, labels: { severity: critical } }
     layer2MultipleOwners: { enabled: true, labels: { severity: critical } }
+    layer2OwnerOffNetwork: { enabled: true, labels: { severity: warning } }
     layer2OwnerFlapping: { enabled: true, labels: { severity: warning } }
     layer2AddressConflict: { enabled: true, labels: { severity: critical } }
+    bgpNoSessions: { enabled: true, labels: { severity: warning } }
     bgpSessionFlapping: { enabled: true, labels: { severity: warning } }
     bfdSessionDown: { enabled: true, labels: { severity: warning } }
     controllerDown: { enabled: true, labels: { severity: critical } }
     speakerDown: { enabled: true, labels: { severity: warning } }
+    nodeNotForwarding: { enabled: true, labels: { severity: warning } }
     speakersPartitioned: { enabled: true, labels: { severity: warning } }
     webhookCertificateExpiring: { enabled: true, labels: { severity: warning } }
     extraAlerts: []

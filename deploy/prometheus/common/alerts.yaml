@@ -78,6 +78,14 @@ spec:
             description: Its condition has the reason {{ $labels.reason }}. `metallbctl diagnose service {{ $labels.service }}` says why.
           labels:
             severity: warning
+        - alert: MetalLBHostAddressAssigned
+          expr: group by (namespace, service, ip) (metallb_allocator_host_address_assigned{namespace="metallb-system"})
+          for: 1m
+          annotations:
+            summary: The Service {{ $labels.service }} has a host's address, {{ $labels.ip }}
+            description: Traffic for that host may go to the Service. Take the address out of the pool.
+          labels:
+            severity: warning
         - alert: MetalLBServiceNotAnnounced
           expr: |-
             count by (namespace, service) (group by (namespace, service, node) (metallb_speaker_service_not_announced{namespace="metallb-system"})) >= on (namespace) group_left () count by (namespace) (metallb_build_info{namespace="metallb-system", container="speaker"})
@@ -98,6 +106,14 @@ spec:
             description: Connections break when a client changes between them. Check that the speakers reach each other.
           labels:
             severity: critical
+        - alert: MetalLBLayer2OwnerOffNetwork
+          expr: metallb_speaker_services_off_network{namespace="metallb-system"} > 0
+          for: 5m
+          annotations:
+            summary: '{{ $labels.pod }} announces addresses without a link in their subnet'
+            description: Clients may not reach these Services. `metallbctl status` names them.
+          labels:
+            severity: warning
         - alert: MetalLBLayer2OwnerFlapping
           expr: max by (namespace, ip) (increase(metallb_layer2_leader_changes_total{namespace="metallb-system"}[15m])) > 6
           annotations:
@@ -106,12 +122,24 @@ spec:
           labels:
             severity: warning
         - alert: MetalLBLayer2AddressConflict
-          expr: sum by (namespace, ip, mac) ((metallb_layer2_conflicts_total{namespace="metallb-system"} and count_over_time(metallb_layer2_conflicts_total{namespace="metallb-system"}[10m]) < on (pod) group_left () max by (pod) (count_over_time(metallb_build_info{namespace="metallb-system"}[10m]))) or increase(metallb_layer2_conflicts_total{namespace="metallb-system"}[10m])) > 0
+          expr: |-
+            sum by (namespace, ip, mac) ((metallb_layer2_conflicts_total{namespace="metallb-system"} and count_over_time(metallb_layer2_conflicts_total{namespace="metallb-system"}[10m]) < on (pod) group_left () max by (pod) (count_over_time(metallb_build_info{namespace="metallb-system"}[10m]))) or increase(metallb_layer2_conflicts_total{namespace="metallb-system"}[10m])) > 0
+            or group by (namespace, ip, mac) (metallb_layer2_address_conflict{namespace="metallb-system"})
           annotations:
             summary: The host {{ $labels.mac }} claims the address {{ $labels.ip }}
             description: Clients may send to that host. Give it another address, or take this one out of the pool.
           labels:
             severity: critical
+        - alert: MetalLBBGPNoSessions
+          expr: |-
+            max by (namespace) (metallb_speaker_bgp_peers{namespace="metallb-system"}) > 0
+            unless on (namespace) metallb_speaker_bgp_peers{namespace="metallb-system", selected="true"} > 0
+          for: 5m
+          annotations:
+            summary: No BGPPeer selects a node with a MetalLB speaker
+            description: No router gets a route. Compare the nodeSelectors of the BGPPeers with the labels of the nodes.
+          labels:
+            severity: warning
         - alert: MetalLBBGPSessionFlapping
           expr: ((metallb_bgp_session_flaps_total{namespace="metallb-system"} and count_over_time(metallb_bgp_session_flaps_total{namespace="metallb-system"}[15m]) < on (pod) group_left () max by (pod) (count_over_time(metallb_build_info{namespace="metallb-system"}[15m]))) or increase(metallb_bgp_session_flaps_total{namespace="metallb-system"}[15m])) >= 3
           annotations:
@@ -144,6 +172,14 @@ spec:
           annotations:
             summary: Prometheus cannot scrape {{ $labels.pod }}
             description: The speaker is down, or it cannot reach the API server to check the token of Prometheus.
+          labels:
+            severity: warning
+        - alert: MetalLBNodeNotForwarding
+          expr: group by (namespace, node) (metallb_speaker_node_not_forwarding{namespace="metallb-system"})
+          for: 5m
+          annotations:
+            summary: kube-proxy on {{ $labels.node }} fails its health check
+            description: The node may not forward Service traffic, so healthy nodes announce in its place.
           labels:
             severity: warning
         - alert: MetalLBSpeakersPartitioned

@@ -248,7 +248,8 @@ function answeringNode(node: string, ip: string, { probes }: ServiceSubject): Ca
     return {
       why: `${node} has the address on ${name}`,
       fix:
-        'remove it there and on each other node that answers, ' +
+        "give the Service another address, as this may be the control plane's; " +
+        'or remove it on each node that answers, ' +
         'and stop what has put it there, such as keepalived or kube-vip',
     }
   const show = `ip address show to ${ip} on ${node}`

@@ -86,6 +86,37 @@ test('a BGPPeer that selects no node is a warning about BGP', async () => {
   assert.equal(problems.at(-1)!.summary, 'BGPPeer tor has no session: its nodeSelectors select no node')
 })
 
+function reportOf(node: string, key: string, value: unknown): KubeObject {
+  const metadata = {
+    name: `speaker-${node}`,
+    labels: { 'metallb.io/component-type': 'speaker', 'metallb.io/node-name': node },
+    annotations: { [`metallb.io/${key}`]: JSON.stringify(value) },
+  }
+  return object('metallb.io/v1beta1', 'ConfigurationState', metadata, { status: { result: 'Valid' } })
+}
+const conflict = (node: string, ip: string) =>
+  reportOf(node, 'address-conflicts', [{ ip, mac: '02:00:00:00:00:01', interface: 'eth0' }])
+const gateway = (ip: string) => reportOf('n2', 'host-addresses', { gateways: [ip] })
+const FLOATING = reportOf('n2', 'host-addresses', { addresses: ['192.0.2.1'] })
+const NODE_WITH_IT = { ...node('n2'), status: { addresses: [{ type: 'InternalIP', address: '192.0.2.1' }] } }
+
+const HOSTS: [what: string, objects: KubeObject[], findings: string[]][] = [
+  ['an address for which another host answers', [conflict('n1', '192.0.2.1')], ['fail addressConflict default/web']],
+  ['a conflict that a former owner has left behind', [conflict('n2', '192.0.2.1')], []],
+  ['a conflict about a released address', [conflict('n1', '192.0.2.9')], []],
+  ["a Service with the gateway's address", [gateway('192.0.2.1')], ['fail addressUsedByCluster default/web']],
+  ['a gateway in the pool that no Service has', [gateway('192.0.2.9')], []],
+  ["a Service with a node's floating address", [FLOATING], ['warn addressUsedByCluster default/web']],
+  ["a Service with a node's own address", [FLOATING, NODE_WITH_IT], []],
+]
+for (const [what, objects, findings] of HOSTS)
+  test(`the status of ${what}`, async () => assert.deepEqual(await findingsIn(clusterWith(objects)), findings))
+
+test("a pool shows that its gateway's address is withheld", async () => {
+  const { pools } = await statusIn(clusterWith([gateway('192.0.2.9')]))
+  assert.match(JSON.stringify(pools[0]), /the gateway of a node/)
+})
+
 const IDLE = service('idle', '192.0.2.2', { selector: { app: 'idle' } })
 const workload = (kind: string, replicas?: number, app = 'idle', namespace = 'default') =>
   object('apps/v1', kind, { name: app, namespace }, { spec: { replicas, template: { metadata: { labels: { app } } } } })

@@ -1,6 +1,6 @@
 /** The pools: their addresses, how full they are, and which of their addresses Services cannot get. */
 import type { IPAddressPoolResource } from '../../api/index.ts'
-import { usedRanges } from '../../control/shared/cluster-use/index.ts'
+import { hostRanges, usedRanges } from '../../control/shared/cluster-use/index.ts'
 import { type Config, formatProblem, type Pool, type Problem, type Reservation } from '../../core/config/index.ts'
 import { excerpt } from '../../core/excerpt.ts'
 import { formatAddress, parseAddressEntry, type Range } from '../../core/ip/index.ts'
@@ -42,7 +42,7 @@ export function poolRows(cluster: Cluster, services: readonly ServiceRow[]): Poo
   const parsed = parsedConfig(cluster.snapshot)
   const config = 'config' in parsed ? parsed.config : undefined
   const problems = 'config' in parsed ? parsed.warnings : parsed.problems
-  const used = usedRanges({ nodes: cluster.snapshot.nodes })
+  const used = usedRanges({ nodes: cluster.snapshot.nodes, hosts: hostRanges(cluster.configurationStates) })
   const held = areUnread(cluster, 'services') ? undefined : new HeldAddresses(services)
   return (cluster.snapshot.pools ?? []).map(resource => {
     const { name } = resource.metadata

@@ -15,6 +15,7 @@ import { allLeases, areUnread, type Cluster, misplacedReasons, NOT_ASKED } from 
 import { keyProblems, ownerProblems } from './membership.ts'
 import { proxyProblems, subnetProblems } from './node-health.ts'
 import type { Observed, Rows } from './observed.ts'
+import { hostProblems } from './other-hosts.ts'
 import type { PoolRow } from './pools.ts'
 import { type Found, foundBy, merged, type ProblemRow } from './problem-row.ts'
 import type { RouterRow, SessionRow } from './routers.ts'
@@ -37,6 +38,7 @@ export function problemRows(observed: Observed, rows: Rows, options: ExplainOpti
     ...withoutSessions(rows),
     ...serviceProblems(observed, rows.services, options),
     ...ownerProblems(rows.services),
+    ...hostProblems(observed.cluster, rows.services),
     ...subnetProblems(observed, rows.services),
     ...ofPools(rows.pools, observed.cluster),
     ...ofLeases(observed.cluster, rows.services),

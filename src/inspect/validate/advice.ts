@@ -1,6 +1,6 @@
 /** Warnings that need a valid configuration, and objects beside it: Services, Nodes and FRRConfigurations. */
 import { type BgpMode, frrConfigurations, lintFamilies, lintFrrConfigurations } from '../../api/index.ts'
-import { usedRanges } from '../../control/shared/cluster-use/index.ts'
+import { hostRanges, usedRanges } from '../../control/shared/cluster-use/index.ts'
 import { clusterUseProblems } from '../../core/allocator/index.ts'
 import type { Config, Problem } from '../../core/config/index.ts'
 import type { KubeObject } from '../../core/object.ts'
@@ -10,7 +10,12 @@ import { serviceProblems } from './services.ts'
 export function adviceOn(config: Config, objects: readonly KubeObject[], mode: BgpMode | undefined): Problem[] {
   const ofKind = (kind: string) => objects.filter(object => object.kind === kind)
   const [nodes, services] = [ofKind('Node'), ofKind('Service')]
-  const used = usedRanges({ nodes, services, serviceCidrs: ofKind('ServiceCIDR') })
+  const used = usedRanges({
+    nodes,
+    services,
+    serviceCidrs: ofKind('ServiceCIDR'),
+    hosts: hostRanges(ofKind('ConfigurationState')),
+  })
   const frr = mode === 'frr-k8s' ? ofKind(frrConfigurations.kind) : []
   const labelled = nodes.map(({ metadata: { name, labels = {} } }) => ({ name, labels }))
   return [

@@ -66,6 +66,16 @@
     description: Its condition has the reason {{ `{{ $labels.reason }}` }}. `metallbctl diagnose service {{ `{{ $labels.service }}` }}` says why.
   {{- include "metallb.alert.labels" . | nindent 2 }}
 {{- end }}{{- end }}
+{{- with $alert := .Values.prometheus.prometheusRule.hostAddressAssigned }}
+{{- if .enabled }}
+- alert: MetalLBHostAddressAssigned
+  expr: group by (namespace, service, ip) (metallb_allocator_host_address_assigned{namespace="{{ $.Release.Namespace }}"})
+  for: 1m
+  annotations:
+    summary: The Service {{ `{{ $labels.service }}` }} has a host's address, {{ `{{ $labels.ip }}` }}
+    description: Traffic for that host may go to the Service. Take the address out of the pool.
+  {{- include "metallb.alert.labels" . | nindent 2 }}
+{{- end }}{{- end }}
 {{- with $alert := .Values.prometheus.prometheusRule.serviceNotAnnounced }}
 {{- if .enabled }}
 - alert: MetalLBServiceNotAnnounced
@@ -90,6 +100,16 @@
     description: Connections break when a client changes between them. Check that the speakers reach each other.
   {{- include "metallb.alert.labels" . | nindent 2 }}
 {{- end }}{{- end }}
+{{- with $alert := .Values.prometheus.prometheusRule.layer2OwnerOffNetwork }}
+{{- if .enabled }}
+- alert: MetalLBLayer2OwnerOffNetwork
+  expr: metallb_speaker_services_off_network{namespace="{{ $.Release.Namespace }}"} > 0
+  for: 5m
+  annotations:
+    summary: '{{ `{{ $labels.pod }}` }} announces addresses without a link in their subnet'
+    description: Clients may not reach these Services. `metallbctl status` names them.
+  {{- include "metallb.alert.labels" . | nindent 2 }}
+{{- end }}{{- end }}
 {{- with $alert := .Values.prometheus.prometheusRule.layer2OwnerFlapping }}
 {{- if .enabled }}
 - alert: MetalLBLayer2OwnerFlapping
@@ -102,10 +122,24 @@
 {{- with $alert := .Values.prometheus.prometheusRule.layer2AddressConflict }}
 {{- if .enabled }}
 - alert: MetalLBLayer2AddressConflict
-  expr: sum by (namespace, ip, mac) ((metallb_layer2_conflicts_total{namespace="{{ $.Release.Namespace }}"} and count_over_time(metallb_layer2_conflicts_total{namespace="{{ $.Release.Namespace }}"}[10m]) < on (pod) group_left () max by (pod) (count_over_time(metallb_build_info{namespace="{{ $.Release.Namespace }}"}[10m]))) or increase(metallb_layer2_conflicts_total{namespace="{{ $.Release.Namespace }}"}[10m])) > 0
+  expr: |-
+    sum by (namespace, ip, mac) ((metallb_layer2_conflicts_total{namespace="{{ $.Release.Namespace }}"} and count_over_time(metallb_layer2_conflicts_total{namespace="{{ $.Release.Namespace }}"}[10m]) < on (pod) group_left () max by (pod) (count_over_time(metallb_build_info{namespace="{{ $.Release.Namespace }}"}[10m]))) or increase(metallb_layer2_conflicts_total{namespace="{{ $.Release.Namespace }}"}[10m])) > 0
+    or group by (namespace, ip, mac) (metallb_layer2_address_conflict{namespace="{{ $.Release.Namespace }}"})
   annotations:
     summary: The host {{ `{{ $labels.mac }}` }} claims the address {{ `{{ $labels.ip }}` }}
     description: Clients may send to that host. Give it another address, or take this one out of the pool.
+  {{- include "metallb.alert.labels" . | nindent 2 }}
+{{- end }}{{- end }}
+{{- with $alert := .Values.prometheus.prometheusRule.bgpNoSessions }}
+{{- if .enabled }}
+- alert: MetalLBBGPNoSessions
+  expr: |-
+    max by (namespace) (metallb_speaker_bgp_peers{namespace="{{ $.Release.Namespace }}"}) > 0
+    unless on (namespace) metallb_speaker_bgp_peers{namespace="{{ $.Release.Namespace }}", selected="true"} > 0
+  for: 5m
+  annotations:
+    summary: No BGPPeer selects a node with a MetalLB speaker
+    description: No router gets a route. Compare the nodeSelectors of the BGPPeers with the labels of the nodes.
   {{- include "metallb.alert.labels" . | nindent 2 }}
 {{- end }}{{- end }}
 {{- with $alert := .Values.prometheus.prometheusRule.bgpSessionFlapping }}
@@ -148,6 +182,16 @@
   annotations:
     summary: Prometheus cannot scrape {{ `{{ $labels.pod }}` }}
     description: The speaker is down, or it cannot reach the API server to check the token of Prometheus.
+  {{- include "metallb.alert.labels" . | nindent 2 }}
+{{- end }}{{- end }}
+{{- with $alert := .Values.prometheus.prometheusRule.nodeNotForwarding }}
+{{- if .enabled }}
+- alert: MetalLBNodeNotForwarding
+  expr: group by (namespace, node) (metallb_speaker_node_not_forwarding{namespace="{{ $.Release.Namespace }}"})
+  for: 5m
+  annotations:
+    summary: kube-proxy on {{ `{{ $labels.node }}` }} fails its health check
+    description: The node may not forward Service traffic, so healthy nodes announce in its place.
   {{- include "metallb.alert.labels" . | nindent 2 }}
 {{- end }}{{- end }}
 {{- with $alert := .Values.prometheus.prometheusRule.speakersPartitioned }}

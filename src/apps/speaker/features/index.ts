@@ -4,6 +4,7 @@ import type { SpeakerContext, SpeakerFeature } from './feature.ts'
 import { forwardingCheck } from './forwarding.ts'
 import { linkPrefixes } from './link-prefix.ts'
 import { otherHosts } from './other-hosts.ts'
+import { peerCount } from './peer-count.ts'
 import { probe } from './probe.ts'
 import { statuses } from './statuses.ts'
 
@@ -18,5 +19,6 @@ export const FEATURES: readonly ((context: SpeakerContext) => SpeakerFeature)[] 
   linkPrefixes,
   otherHosts,
   statuses,
+  peerCount,
   probe,
 ]
