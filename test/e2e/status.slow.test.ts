@@ -87,6 +87,16 @@ describe('metallbctl status and get', { skip: whyNoLab() ?? whyNotInstalled(BIRD
     assert.equal((await ctl('status --wait --timeout 2m')).code, 0)
   })
 
+  test('status warns while a node has withdrawn for its dead kube-proxy', async t => {
+    const warns = async () => /^! kube-proxy on node node2 fails/m.test((await ctl('status')).stdout)
+    await lab.kubeProxy.stop('node2')
+    await lab.restartSpeaker('node2')
+    await waitFor(warns, 'the warning')
+    t.diagnostic((await ctl('status')).stdout)
+    await lab.kubeProxy.start('node2')
+    await waitFor(async () => !(await warns()), 'the end of the warning')
+  })
+
   test('diagnose names the memberlist address that a renumbered node has lost', async () => {
     const renumber = (from: string, to: string) =>
       lab.node('node2').exec(['sh', '-c', `ip address delete ${from}/24 dev eth0; ip address add ${to}/24 dev eth0`])
