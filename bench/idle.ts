@@ -11,7 +11,7 @@ import { parseArgs } from 'node:util'
 import { table } from '../src/adapters/system/terminal.ts'
 import { services } from '../src/api/kubernetes/index.ts'
 import { DEMO_MANIFEST, type Lab, SERVICE_RANGE, startLab, waitFor } from '../src/lab/index.ts'
-import { addSpeakers } from './extra-speakers.ts'
+import { addSpeakers } from './extra-speakers/index.ts'
 import { cpuMsOf, difference, memoryOf, quiet, threadsOf } from './usage.ts'
 
 const { values: given } = parseArgs({

@@ -9,6 +9,7 @@ const BENCHES: Readonly<Record<string, string>> = {
   'address-burst': 'ARP latency while 20,000 addresses are added to an interface of the node and removed (root)',
   announce: 'deciding who announces 10,000 Services',
   arp: 'ARP and NDP latency for 10,000 addresses, idle and under load, compared with a C program (root, gcc)',
+  churn: 'CPU time, memory and API requests in a large, busy cluster, compared with upstream (root, tcpdump, bird2)',
   commands: 'metallbctl status, get and explain ADDRESS with 10,000 Services',
   console: 'the page of metallbctl ui with 10,000 Services in Chromium: first view, frames (chromium)',
   'controller-scale': 'the controller with 1k, 10k and 50k Services: time, API calls, CPU, memory',

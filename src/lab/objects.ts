@@ -30,7 +30,7 @@ export function nodeStatus(node: NodePlan, ready: boolean): Pick<NodeResource, '
 }
 
 /** The Pod of a speaker, in the host network. Other speakers find it by its labels and podIP. */
-export function speakerObject(node: NodePlan): PodResource {
+export function speakerObject(node: Pick<NodePlan, 'name'>): PodResource {
   return daemonPod(speakerPod(node.name), 'speaker', { nodeName: node.name, hostNetwork: true })
 }
 

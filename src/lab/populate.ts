@@ -41,7 +41,7 @@ export async function createNode(kube: KubeClient, node: NodePlan): Promise<void
   await createPod(kube, speakerObject(node), 'speaker', node.address)
 }
 
-async function createPod(kube: KubeClient, pod: PodResource, component: string, address: string): Promise<void> {
+export async function createPod(kube: KubeClient, pod: PodResource, component: string, address: string): Promise<void> {
   const { metadata } = await kube.create(pods, pod)
   const body = daemonStatus(component, address, true)
   await kube.patch(pods, metadata, { type: 'merge', body }, 'status')
