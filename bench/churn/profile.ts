@@ -14,9 +14,11 @@ export function hotSpots(directory: string, measurements: readonly Measurement[]
   const profile: Profiler.Profile = JSON.parse(readFileSync(join(directory, file), 'utf8'))
   const lines = measurements.flatMap(({ row, period }) => {
     const names = functionsIn(profile, period)
-    const hottest = [...Map.groupBy(names, name => name)].sort(([, a], [, b]) => b.length - a.length).slice(0, SHOWN)
+    const counts = new Map<string, number>()
+    for (const name of names) counts.set(name, (counts.get(name) ?? 0) + 1)
+    const hottest = [...counts].sort(([, a], [, b]) => b - a).slice(0, SHOWN)
     const share = (samples: number) => ((100 * samples) / names.length).toFixed(0).padStart(5)
-    return [`${basename(directory)}, ${row}`, ...hottest.map(([name, { length }]) => `${share(length)} % ${name}`)]
+    return [`${basename(directory)}, ${row}`, ...hottest.map(([name, count]) => `${share(count)} % ${name}`)]
   })
   return lines.join('\n')
 }

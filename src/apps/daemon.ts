@@ -170,7 +170,7 @@ async function assemble<S extends FlagSpecs>(
   const common = given.flags as unknown as CommonFlags
   const contact = new ApiServerWait({ kube, clock, random, log })
   const pod = await ownPod(contact, namespace, common['pod-name'])
-  const informers = new Informers({ client: kube, clock, random, log })
+  const informers = new Informers({ client: kube, clock, random, log, streamsLists: true })
   const component = `metallb-${daemon.name}`
   const recorder = new KubeEventRecorder({ api: kube, clock, random, log, component, instance: pod.name })
   const platform = { ...given, contact, pod, informers, recorder }

@@ -60,6 +60,8 @@ export interface ListOptions {
   namespace?: string
   labelSelector?: string
   fieldSelector?: string
+  /** The server may answer from its cache, which is as old as a watch. That spares etcd a read of all objects. */
+  cached?: boolean
 }
 
 export type Patch =

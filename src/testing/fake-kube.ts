@@ -1,4 +1,5 @@
 import { apiVersionOf, type KubeObject, type ObjectRef, objectKey, type ResourceType } from '../core/object.ts'
+import { parseLabelSelector } from '../core/selector-text.ts'
 import {
   type Change,
   type EventRecorder,
@@ -49,20 +50,11 @@ export class FakeKube implements KubeApi {
 
   async list<T extends KubeObject>(
     type: ResourceType<T>,
-    { namespace, labelSelector, fieldSelector }: ListOptions = {},
+    options: ListOptions = {},
     keep: (object: T) => T = object => object,
   ): Promise<T[]> {
-    const kind = await this.#request('list', type, { namespace })
-    const labels = (labelSelector ?? '')
-      .split(',')
-      .filter(Boolean)
-      .map(term => term.split('='))
-    const selected = [...kind.objects.values()].filter(
-      ({ metadata }) =>
-        (namespace === undefined || metadata.namespace === namespace) &&
-        (fieldSelector === undefined || fieldSelector === `metadata.name=${metadata.name}`) &&
-        labels.every(([key, value]) => metadata.labels?.[key!] === value),
-    )
+    const kind = await this.#request('list', type, { namespace: options.namespace })
+    const selected = [...kind.objects.values()].filter(selectorOf(options))
     return (structuredClone(selected) as T[]).map(keep)
   }
 
@@ -133,16 +125,22 @@ export class FakeKube implements KubeApi {
     return this.#kind(type).objects.get(objectKey(ref)) as T | undefined
   }
 
-  /** Ignores the options: the informer has the objects of all namespaces. */
-  informer<T extends KubeObject>(type: ResourceType<T>, _options?: ListOptions): Informer<T> {
+  informer<T extends KubeObject>(type: ResourceType<T>, options: ListOptions = {}): Informer<T> {
     const kind = this.#kind(type)
+    const selects = selectorOf(options)
     return {
       synced: true,
       whenSynced: async () => {},
-      get: ref => kind.objects.get(objectKey(ref)) as T | undefined,
-      list: () => [...kind.objects.values()] as T[],
+      get: ref => {
+        const object = this.peek(type, ref)
+        return object && selects(object) ? object : undefined
+      },
+      list: () => [...kind.objects.values()].filter(selects) as T[],
       subscribe: listener => {
-        const add = listener as (change: Change<KubeObject>) => void
+        const add = (change: Change<KubeObject>) => {
+          const selected = selectedChange(change, selects)
+          if (selected !== undefined) listener(selected as Change<T>)
+        }
         for (const object of kind.objects.values()) add({ kind: 'added', object })
         kind.listeners.add(add)
         return () => void kind.listeners.delete(add)
@@ -165,6 +163,27 @@ export class FakeKube implements KubeApi {
     for (const listener of kind.listeners) listener(change)
     return structuredClone(stored)
   }
+}
+
+type Selector = (object: KubeObject) => boolean
+
+/** A field selector has one term, such as `spec.type=LoadBalancer`. */
+function selectorOf({ namespace, labelSelector, fieldSelector }: ListOptions): Selector {
+  const labels = labelSelector ? parseLabelSelector(labelSelector) : { test: () => true }
+  if ('error' in labels) throw new KubeError('INVALID', labels.error, { status: 400 })
+  const [path, value] = fieldSelector?.split('=') ?? []
+  const fieldOf = (object: unknown) => path?.split('.').reduce((part, name) => Object(part)[name], object)
+  return object =>
+    (namespace === undefined || object.metadata.namespace === namespace) &&
+    fieldOf(object) === value &&
+    labels.test(object.metadata.labels ?? {})
+}
+
+/** An object that begins to match is added. One that no longer matches is deleted, in its last matching state. */
+function selectedChange(change: Change<KubeObject>, selects: Selector): Change<KubeObject> | undefined {
+  const isSelected = selects(change.object)
+  if (change.kind !== 'updated' || selects(change.before) === isSelected) return isSelected ? change : undefined
+  return isSelected ? { kind: 'added', object: change.object } : { kind: 'deleted', object: change.before }
 }
 
 /** A write to the status subresource changes only the status, and for built-in kinds also metadata. */

@@ -44,10 +44,12 @@ export class Audit {
   }
 }
 
-function rightsOf({ verb, objectRef, responseStatus }: AuditEvent): string[] {
+function rightsOf({ verb, requestURI, objectRef, responseStatus }: AuditEvent): string[] {
   if (objectRef === undefined) return []
   const resource = [objectRef.resource, objectRef.subresource].filter(Boolean).join('/')
   // Server-side apply is a patch, and also needs `create` for a new object.
   const verbs = responseStatus?.code === CREATED ? [verb, 'create'] : [verb]
+  // A server that streams no lists would have got a list request.
+  if (requestURI.includes('sendInitialEvents=true')) verbs.push('list')
   return verbs.map(name => `${name} ${resource}`)
 }

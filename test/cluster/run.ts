@@ -32,6 +32,7 @@ const CLUSTERS: readonly TestCluster[] = [
   { name: 'health', nodes: 3, proxy: 'nftables', scenarios: ['releases', 'node-health'], isOnRequest: true },
   { name: 'iptables', nodes: 2, proxy: 'iptables', scenarios: ['return-path', 'lifecycle'], isOnRequest: true },
   { name: 'frr', nodes: 1, proxy: 'nftables', hasFrr: true, scenarios: ['frr', 'frr-k8s'], isOnRequest: true },
+  { name: 'api', nodes: 1, proxy: 'nftables', scenarios: ['kube-api'], isOnRequest: true },
   { name: 'quiet', nodes: 1, proxy: 'nftables', scenarios: ['quiet'], isOnRequest: true },
   { name: 'install', nodes: 1, proxy: 'nftables', scenarios: ['helm', 'install-guide', 'removal'], isOnRequest: true },
   {

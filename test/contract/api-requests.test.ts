@@ -51,7 +51,7 @@ test('the controller writes one status and one event for a new Service, and noth
   }
 })
 
-test('a speaker lists its status objects once, writes several at a time, and none after a restart', async t => {
+test('a speaker lists status objects once, writes several at a time, and none after a restart', async t => {
   const { server, owner } = await cluster(t)
   const tls = { ca: server.caPem, rejectUnauthorized: true }
   const identity = async () => ({ token: 'admin-token' })
@@ -73,7 +73,7 @@ test('a speaker lists its status objects once, writes several at a time, and non
   })
   // The API server ignores the status of a new object, so it takes a second request.
   for (const writes of [{ 'create servicel2statuses': COUNT, 'patch servicel2statuses/status': COUNT }, {}]) {
-    const statuses = new Reflector({ client: kube, clock, random, log }, serviceL2Statuses)
+    const statuses = new Reflector({ client: kube, clock, random, log, streamsLists: true }, serviceL2Statuses)
     const options = { node: 'n', namespace, owner, loaded: Promise.resolve(), hash: sha256 }
     const writer = new ServiceStatusController(kind, { ...options, kube, statuses, clock, log })
     const stop = () => Promise.all([writer.stop(), statuses.stop()])

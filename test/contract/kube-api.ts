@@ -3,12 +3,13 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { test } from 'node:test'
-import { Connection, Informers, KubeClient, loadAccess } from '../../src/adapters/kube/index.ts'
+import { type Access, Connection, Informers, KubeClient, loadAccess } from '../../src/adapters/kube/index.ts'
 import { systemClock } from '../../src/adapters/system/clock.ts'
 import { systemRandom } from '../../src/adapters/system/random.ts'
-import { type SecretResource, secrets, services } from '../../src/api/index.ts'
+import { LOAD_BALANCERS, type SecretResource, secrets, services } from '../../src/api/index.ts'
 import type { KubeObject, ResourceType } from '../../src/core/object.ts'
 import { startApiServer } from '../../src/lab/apiserver/index.ts'
+import { waitFor } from '../../src/lab/index.ts'
 import type { Change, Informer, KubeApi, KubeError, ListOptions } from '../../src/ports/index.ts'
 import { silent } from '../../src/ports/index.ts'
 
@@ -20,23 +21,37 @@ export interface KubeUnderTest {
 }
 
 /** The client with the embedded API server, over TLS and with credentials from a kubeconfig. */
-export async function clientAndServer(): Promise<KubeUnderTest> {
+export async function clientAndServer() {
   const server = await startApiServer()
   const dir = mkdtempSync(join(tmpdir(), 'kube-contract-'))
   writeFileSync(join(dir, 'config'), server.kubeconfig())
-  const access = await loadAccess({ kubeconfig: join(dir, 'config') })
+  const client = clientOf(await loadAccess({ kubeconfig: join(dir, 'config') }))
+  const close = async () => {
+    await client.close()
+    await server.stop()
+    rmSync(dir, { recursive: true })
+  }
+  return { ...client, close }
+}
+
+export function clientOf(access: Access): KubeUnderTest & { api: KubeClient; informers: Informers } {
   const connection = new Connection({ access, clock: systemClock })
   const api = new KubeClient(connection, systemRandom)
-  const informers = new Informers({ client: api, clock: systemClock, random: systemRandom, log: silent })
+  const informers = new Informers({
+    client: api,
+    clock: systemClock,
+    random: systemRandom,
+    log: silent,
+    streamsLists: true,
+  })
   informers.start()
   return {
     api,
+    informers,
     informer: (type, options) => informers.of(type, options),
     close: async () => {
       await informers.stop()
       connection.close()
-      await server.stop()
-      rmSync(dir, { recursive: true })
     },
   }
 }
@@ -151,8 +166,23 @@ export function kubeContract(name: string, open: () => Promise<KubeUnderTest>): 
         .join()
     assert.equal(await names({}), 'a,b,c')
     assert.equal(await names({ labelSelector: 'app=x' }), 'a')
+    assert.equal(await names({ labelSelector: '!app' }), 'c')
+    assert.equal(await names({ labelSelector: 'app,app!=x,app in (x,y,y)' }), 'b')
     assert.equal(await names({ fieldSelector: 'metadata.name=b' }), 'b')
     assert.equal((await api.list(secrets, { namespace: 'kube-public' })).length, 0)
+  })
+
+  withApi('a Service is added to a selection by its type, and deleted in its last matching state', async (api, all) => {
+    await api.create(services, { metadata: { ...web }, spec: { type: 'ClusterIP', ports: [{ port: 80 }] } })
+    const informer = all.informer(services, { fieldSelector: LOAD_BALANCERS })
+    await informer.whenSynced()
+    const seen: string[] = []
+    informer.subscribe(({ kind, object }) => void seen.push(`${kind} ${object.spec?.type}`))
+    for (const type of ['NodePort', 'LoadBalancer', 'NodePort'])
+      await api.patch(services, web, { type: 'merge', body: { spec: { type } } })
+    await waitFor(() => seen.length >= 2, 'two changes')
+    assert.deepEqual(seen, ['added LoadBalancer', 'deleted LoadBalancer'])
+    assert.deepEqual([informer.get(web), informer.list()], [undefined, []])
   })
 
   withApi('an informer reports the existing objects, then every change in order', async (api, all) => {

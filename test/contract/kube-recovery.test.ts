@@ -41,7 +41,13 @@ for (const [name, disturb] of disturbances)
     }
     const connection = new Connection({ access, clock: systemClock })
     const client = new KubeClient(connection, systemRandom)
-    const informers = new Informers({ client, clock: systemClock, random: systemRandom, log: silent })
+    const informers = new Informers({
+      client,
+      clock: systemClock,
+      random: systemRandom,
+      log: silent,
+      streamsLists: true,
+    })
     t.after(async () => {
       await informers.stop()
       connection.close()
@@ -51,6 +57,7 @@ for (const [name, disturb] of disturbances)
     informers.start()
     for (const secret of ['kept', 'gone']) await client.create(secrets, secretOf(secret, 'YQ==') as SecretResource)
     await until(() => informer.list().length === 2)
+    assert.equal(server.requests.get('list secrets'), undefined, 'the list was streamed')
     const changes: string[] = []
     informer.subscribe(({ kind, object }) => void changes.push(`${kind} ${object.metadata.name}`))
     changes.length = 0

@@ -45,6 +45,7 @@ const SERVICE_STATUSES = [api.serviceL2Statuses, api.serviceBGPStatuses].map(nam
 const ALIASES: Readonly<Record<string, readonly ResourceType[]>> = {
   'src/control/speaker/service-status/controller.ts this.#kind.type': SERVICE_STATUSES,
   'src/control/speaker/service-status/controller.ts type': SERVICE_STATUSES,
+  'src/control/speaker/service-status/previous-owners.ts type': SERVICE_STATUSES,
   'src/control/controller/webhooks/admission.ts type': Object.values(TYPES).map(named),
   'src/control/controller/certificates/rotation.ts type': [
     api.validatingWebhookConfigurations,

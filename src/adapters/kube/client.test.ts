@@ -310,7 +310,7 @@ test('delays double from 200 ms to 15 s, half of them random, and are at least R
     [1, 50].map(n => backoffMs(n, half)),
     [100, 7_500],
   )
-  assert.equal(backoffMs(1, full, 5_000), 5_000)
+  assert.deepEqual([backoffMs(1, half, 5_000), backoffMs(1, full, 5_000)], [5_000, 10_000])
   assert.equal(backoffMs(1, full, 3_600_000), 60_000)
   assert.equal(readRetryDelayMs(new KubeError('SERVER', ''), 1, full), 200)
   assert.equal(readRetryDelayMs(new KubeError('SERVER', '', { retryAfterMs: 9_000 }), 1, full), undefined)

@@ -96,11 +96,12 @@ export class KubeClient implements KubeApi {
 
   async page<T extends KubeObject>(
     type: ResourceType<T>,
-    { namespace, labelSelector, fieldSelector }: ListOptions,
+    { namespace, labelSelector, fieldSelector, cached }: ListOptions,
     { limit, next }: { limit?: number; next?: string },
     { signal, attempts = READ_ATTEMPTS }: ReadOptions = {},
   ): Promise<Page<T>> {
-    const query = formatQuery({ labelSelector, fieldSelector, limit, continue: next })
+    const resourceVersion = cached && next === undefined ? '0' : undefined
+    const query = formatQuery({ labelSelector, fieldSelector, resourceVersion, limit, continue: next })
     const request: ApiRequest = { method: 'GET', path: collectionPath(type, namespace) + query, signal }
     return toPage(type, request, await this.#send(request, attempts))
   }

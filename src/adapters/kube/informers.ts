@@ -1,7 +1,8 @@
 import { Listeners } from '../../core/listeners.ts'
 import { apiVersionOf, type KubeObject, type ResourceType } from '../../core/object.ts'
 import type { Informer, Task, Watches } from '../../ports/index.ts'
-import { type InformerOptions, type InformerStatus, Reflector, type ReflectorContext } from './reflector.ts'
+import type { InformerOptions } from './informer-options.ts'
+import { type InformerStatus, Reflector, type ReflectorContext } from './reflector.ts'
 
 /** One informer per kind and selection. All are started and stopped together. */
 export class Informers implements Task, Watches {
@@ -17,8 +18,10 @@ export class Informers implements Task, Watches {
 
   /** Returns the same informer for the same kind and selection. The other options are those of the first call. */
   of<T extends KubeObject>(type: ResourceType<T>, options: InformerOptions<T> = {}): Informer<T> {
-    const { namespace, labelSelector, fieldSelector } = options
-    const key = [apiVersionOf(type), type.plural, namespace, labelSelector, fieldSelector].join('|')
+    const { namespace, labelSelector, fieldSelector, optionalFieldSelector } = options
+    const key = [apiVersionOf(type), type.plural, namespace, labelSelector, fieldSelector, optionalFieldSelector].join(
+      '|',
+    )
     const known = this.#reflectors.get(key) as unknown as Reflector<T> | undefined
     if (known !== undefined) return known
     const reflector = new Reflector(this.#context, type, options)

@@ -10,7 +10,8 @@ import { systemClock } from '../system/clock.ts'
 import { systemRandom } from '../system/random.ts'
 import { KubeClient } from './client.ts'
 import { Connection } from './connection.ts'
-import { type InformerOptions, Reflector, type ReflectorTiming } from './reflector.ts'
+import type { InformerOptions, ReflectorTiming } from './informer-options.ts'
+import { Reflector } from './reflector.ts'
 import { isOlder } from './resource-version.ts'
 
 const type = services as ResourceType<KubeObject>
@@ -477,4 +478,72 @@ test('reopening ends the delay after a failure', async t => {
   api.put('c')
   reflector.reopen()
   await until(() => names().includes('c'), 'the missed change')
+})
+
+test('a watch that ran for its whole time continues without a request for the version', async t => {
+  const clock = new FakeClock()
+  const { api, names, count } = await started(t, {}, clock)
+  api.put('c')
+  await until(() => names().includes('c'), 'c, so that the reflector knows of its watch')
+  clock.advance(1000 * Number(/timeoutSeconds=(\d+)/.exec(api.requests.at(-1)!)![1]))
+  api.endWatches()
+  await until(() => count(/watch=true/) === 2, 'the second watch')
+  assert.equal(api.requests.length, 3)
+})
+
+/** A reflector as the speaker has it for Services. The handler answers its first request. */
+async function streaming(t: TestContext, first: Handler, timing: Partial<ReflectorTiming> = {}) {
+  const all = await open(t)
+  const options = { optionalFieldSelector: 'spec.type=LoadBalancer', timing: { backoffMs: () => 5, ...timing } }
+  const reflector = new Reflector({ ...all.context, streamsLists: true }, type, options)
+  t.after(() => reflector.stop())
+  all.api.once('watch', first)
+  reflector.start()
+  return { ...all, reflector, names: () => reflector.list().map(({ metadata }) => metadata.name) }
+}
+
+const lineOf = (type: string, object: object) => `${JSON.stringify({ type, object })}\n`
+const added = (name: string, resourceVersion: string) => lineOf('ADDED', { metadata: { name, resourceVersion } })
+const LIST_END = lineOf('BOOKMARK', {
+  metadata: { resourceVersion: '20', annotations: { 'k8s.io/initial-events-end': 'true' } },
+})
+
+test('a streamed list has its objects in any order, and goes on as a watch in the same request', async t => {
+  const lines = added('x', '9') + added('y', '3') + LIST_END + added('z', '21')
+  const { api, names } = await streaming(t, (_request, response) => response.write(lines))
+  await until(() => names().join() === 'x,y,z', 'x, y and z')
+  assert.equal(api.requests.length, 1)
+  assert.match(api.requests[0]!, /sendInitialEvents=true.*fieldSelector=spec.type/)
+})
+
+const PART = added('x', '9') + lineOf('BOOKMARK', { metadata: { resourceVersion: '10' } })
+const unstreamed: [string, Handler][] = [
+  ['refuses it', (_request, response) => answer(response, 422, status(422, 'Invalid', 'forbidden for watch'))],
+  ['forbids watches', (_request, response) => answer(response, 403, status(403, 'Forbidden', 'cannot watch'))],
+  ['fails within it', (_request, response) => response.end(PART + lineOf('ERROR', status(500, '', 'old etcd')))],
+  ['ends it early', (_request, response) => response.end(PART)],
+  ['never marks its end', (_request, response) => response.write(PART)],
+]
+for (const [what, handler] of unstreamed)
+  test(`pages replace a streamed list if the server ${what}`, async t => {
+    const { reflector, names, log } = await streaming(t, handler, { listIdleMs: 50 })
+    await reflector.whenSynced()
+    assert.deepEqual([names(), log.lines], [['a', 'b'], []])
+  })
+
+test('a server that does not know the field of an optional selector is read without it', async t => {
+  const refuse: Handler = (_request, response) =>
+    answer(response, 400, status(400, 'BadRequest', 'field label not supported: spec.type'))
+  const { api, names, watching, log } = await streaming(t, refuse)
+  api.once('list', refuse)
+  await watching()
+  assert.deepEqual(names(), ['a', 'b'])
+  assert.deepEqual(
+    api.requests.map(request => request.includes('spec.type')),
+    [true, true, false, false],
+  )
+  assert.deepEqual(
+    log.lines.map(({ level }) => level),
+    ['info'],
+  )
 })

@@ -16,61 +16,23 @@ import { unlessAborted } from './abort.ts'
 import { Backlog } from './backlog.ts'
 import { ObjectCache } from './cache.ts'
 import { type KubeClient, PAGE_SIZE } from './client.ts'
-import { collectionPath, formatQuery } from './paths.ts'
+import { type InformerOptions, type ReflectorTiming, reduce, TIMING } from './informer-options.ts'
 import { isOlder } from './resource-version.ts'
-import { backoffMs, pause } from './retry.ts'
-import { type WatchEvent, watch } from './watch.ts'
+import { pause } from './retry.ts'
+import { Selection } from './selection.ts'
+import { type WatchEvent, watch, watchPath } from './watch.ts'
 
-export interface InformerOptions<T extends KubeObject = KubeObject> {
-  readonly namespace?: string
-  readonly labelSelector?: string
-  readonly fieldSelector?: string
-  /** Removes fields that are not needed. May change and return the given object. */
-  readonly project?: (object: T) => T
-  /**
-   * Also keeps `last-applied-configuration`. Needed for objects that are written as a whole, where a missing annotation
-   * would be deleted. Managed fields are always removed, because the API keeps those that are not mentioned.
-   */
-  readonly whole?: boolean
-  /** The first list waits for this, so that more urgent lists are complete sooner. */
-  readonly after?: Promise<unknown>
-  readonly timing?: Partial<ReflectorTiming>
-}
-
-export interface ReflectorTiming {
-  /** The server is asked to end a watch after this time, plus up to a quarter at random. */
-  readonly watchMs: number
-  /**
-   * A watch without data for this time is opened again. Either nothing has changed, or the connection is dead: the
-   * request for the server's version, which comes first, shows which.
-   */
-  readonly idleMs: number
-  /**
-   * All objects are listed again after this time, plus up to the same at random, in case changes were lost unnoticed.
-   */
-  readonly relistMs: number
-  /** The time between two lists if watching is not allowed. */
-  readonly pollMs: number
-  readonly backoffMs: typeof backoffMs
-}
-
-const TIMING: ReflectorTiming = {
-  watchMs: 240_000,
-  idleMs: 150_000,
-  relistMs: 12 * 3_600_000,
-  pollMs: 30_000,
-  backoffMs,
-}
 /** A watch that ends sooner counts as a failure, so that the next one is delayed. */
 const SHORT_WATCH_MS = 1_000
 const HTTP_GONE = 410
-const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration'
 
 export interface ReflectorContext {
   readonly client: KubeClient
   readonly clock: Clock
   readonly random: Random
   readonly log: Logger
+  /** Asks for each list as the beginning of its watch (KEP-3157): one request instead of one for each page. */
+  readonly streamsLists?: boolean
   /** Called when a list or watch has failed, or is opened again. */
   readonly fellBehind?: () => void
 }
@@ -91,6 +53,7 @@ export class Reflector<T extends KubeObject> implements Informer<T> {
   readonly #options: InformerOptions<T>
   readonly #timing: ReflectorTiming
   readonly #cache: ObjectCache<T>
+  readonly #selection: Selection
   readonly #stopping = new AbortController()
   /** Ends the current list, watch or delay. */
   #attempt = new AbortController()
@@ -99,6 +62,11 @@ export class Reflector<T extends KubeObject> implements Informer<T> {
   /** The version from which the next watch continues. Undefined: start with a list. */
   #version: string | undefined
   #relistAt = 0
+  #streamsLists: boolean
+  /** The objects of a streamed list that is not complete yet. */
+  #streamed: T[] | undefined
+  /** The last watch ran for its whole time, so the server has not restarted. */
+  #hasTimedOut = false
   #answeredAt: number | undefined
   /** When the server accepted the current watch. */
   #openedAt = Number.POSITIVE_INFINITY
@@ -115,6 +83,8 @@ export class Reflector<T extends KubeObject> implements Informer<T> {
     this.#options = options
     this.#timing = { ...TIMING, ...options.timing }
     this.#cache = new ObjectCache(context.log)
+    this.#selection = new Selection(options)
+    this.#streamsLists = context.streamsLists ?? false
     this.#backlog = new Backlog(context.clock)
     const { namespace } = options
     this.#watchRight = new MissingRight(context.client, context.clock, { type, verbs: ['watch'], namespace })
@@ -207,27 +177,54 @@ export class Reflector<T extends KubeObject> implements Informer<T> {
 
   /** Lists if necessary, then watches. Returns the error that ended the watch, or undefined if it ended normally. */
   async #round(): Promise<KubeError | undefined> {
+    const isSameServer = this.#hasTimedOut
+    this.#hasTimedOut = false
     try {
-      if (this.#version === undefined || this.#context.clock.monotonic() >= this.#relistAt) await this.#list()
-      else await this.#probe(this.#version)
-      await this.#watch()
+      if (this.#context.clock.monotonic() >= this.#relistAt) this.#version = undefined
+      if (this.#version !== undefined && !isSameServer) await this.#probe(this.#version)
+      const streams = this.#streamsLists && !this.#polling
+      if (this.#version === undefined && streams && (await this.#listAndWatch())) return undefined
+      if (this.#version === undefined) await this.#list()
+      await this.#watch().catch(error => this.#pollIfForbidden(error))
       return undefined
     } catch (error) {
       if (this.#attempt.signal.aborted) return undefined
       if (error instanceof KubeError && error.status === HTTP_GONE) return this.#expired(error)
-      return this.#failed(error)
+      if (!this.#selection.widenAfter(error)) return this.#failed(error)
+      this.#context.log.info({ op: 'watch', resource: this.type.plural, error, msg: 'reading without the selector' })
+      this.#version = undefined
+      return await this.#round()
     }
   }
 
+  /** False if the server did not stream the list: Kubernetes does so by default in 1.32, and from 1.34. */
+  async #listAndWatch(): Promise<boolean> {
+    this.#streamed = []
+    try {
+      await this.#watch()
+    } catch (error) {
+      if (this.#streamed === undefined || !(error instanceof KubeError)) throw error
+      if (error.code === 'NETWORK' || error.code === 'TOO_MANY_REQUESTS') throw error
+      if (error.code === 'INVALID') this.#streamsLists = false
+    } finally {
+      this.#streamed = undefined
+    }
+    return this.#version !== undefined
+  }
+
   async #list(): Promise<void> {
-    const { client, clock, random } = this.#context
     const objects: T[] = []
     let version = ''
-    for await (const page of client.pages(this.type, this.#options, PAGE_SIZE, this.#once)) {
-      for (const object of page.items.splice(0)) objects.push(this.#cache.same(this.#reduce(object)))
+    for await (const page of this.#context.client.pages(this.type, this.#selection.current, PAGE_SIZE, this.#once)) {
+      for (const object of page.items.splice(0)) objects.push(this.#cache.same(reduce(object, this.#options)))
       version = page.resourceVersion
       this.#apiAnswered()
     }
+    this.#listed(objects, version)
+  }
+
+  #listed(objects: readonly T[], version: string): void {
+    const { clock, random } = this.#context
     this.#cache.replace(objects)
     this.#backlog.end()
     this.#version = version
@@ -242,57 +239,56 @@ export class Reflector<T extends KubeObject> implements Informer<T> {
    */
   async #probe(version: string): Promise<void> {
     const { client } = this.#context
-    const { resourceVersion } = await client.page(this.type, this.#options, { limit: 1 }, this.#once)
+    const { resourceVersion } = await client.page(this.type, this.#selection.widest, { limit: 1 }, this.#once)
     this.#apiAnswered()
     this.#backlog.expect(resourceVersion)
-    if (isOlder(resourceVersion, version)) await this.#list()
+    if (isOlder(resourceVersion, version)) this.#version = undefined
   }
 
   async #watch(): Promise<void> {
     const { client, clock, random } = this.#context
-    const { namespace, labelSelector, fieldSelector } = this.#options
-    const query = formatQuery({
-      watch: true,
-      allowWatchBookmarks: true,
-      resourceVersion: this.#version,
-      timeoutSeconds: Math.ceil((this.#timing.watchMs * (1 + random.next() / 4)) / 1000),
-      labelSelector,
-      fieldSelector,
-    })
-    const path = collectionPath(this.type, namespace) + query
-    const opened = () => {
-      this.#openedAt = clock.monotonic()
-      this.#watchRight.granted()
-      this.#polling = false
-      this.#backlog.reached(this.#version!)
+    const { watchMs, idleMs, listIdleMs } = this.#timing
+    const options = {
+      path: watchPath(this.type, this.#selection.current, this.#version, watchMs * (1 + random.next() / 4)),
+      idleMs: () => (this.#streamed === undefined ? idleMs : listIdleMs),
+      signal: this.#attempt.signal,
+      opened: () => {
+        if (this.#streamed === undefined) this.#watchBegan()
+      },
     }
-    const options = { path, idleMs: this.#timing.idleMs, signal: this.#attempt.signal, opened }
-    try {
-      await watch(client.connection, options, event => this.#handle(event))
-    } catch (error) {
-      if (!(await this.#watchRight.explains(error))) throw error
-      await this.#poll(error)
+    const end = await watch(client.connection, options, event => {
+      this.#apiAnswered()
+      if (this.#streamed === undefined) this.#handle(event)
+      else this.#handleInitial(event, this.#streamed)
+    })
+    this.#hasTimedOut = end === 'ended' && clock.monotonic() - this.#openedAt >= watchMs
+  }
+
+  #watchBegan(): void {
+    this.#openedAt = this.#context.clock.monotonic()
+    this.#watchRight.granted()
+    this.#polling = false
+    this.#backlog.reached(this.#version!)
+  }
+
+  #handleInitial(event: WatchEvent, objects: T[]): void {
+    if (event.type === 'ADDED') objects.push(this.#cache.same(reduce(event.object as T, this.#options)))
+    else if (event.type !== 'BOOKMARK') throw new KubeError('MALFORMED', `${event.type} within a streamed list`)
+    else if (event.endsList && !this.#attempt.signal.aborted) {
+      this.#streamed = undefined
+      this.#listed(objects, event.resourceVersion)
+      this.#watchBegan()
     }
   }
 
   #handle(event: WatchEvent): void {
-    this.#apiAnswered()
     const version = event.type === 'BOOKMARK' ? event.resourceVersion : event.object.metadata.resourceVersion
     if (version !== undefined && this.#version !== undefined && isOlder(version, this.#version))
       throw new KubeError('GONE', `${this.type.plural}: resource version went back from ${this.#version} to ${version}`)
-    if (event.type === 'DELETED') this.#cache.remove(this.#reduce(event.object as T))
-    else if (event.type !== 'BOOKMARK') this.#cache.put(this.#reduce(event.object as T))
+    if (event.type === 'DELETED') this.#cache.remove(reduce(event.object as T, this.#options))
+    else if (event.type !== 'BOOKMARK') this.#cache.put(reduce(event.object as T, this.#options))
     this.#version = version ?? this.#version
     if (!this.#attempt.signal.aborted) this.#backlog.reached(this.#version!)
-  }
-
-  /** Removes unused fields, which are half of a typical object. */
-  #reduce(object: T): T {
-    // A copy, because `delete` turns an object into a hash table of several times the size.
-    const { managedFields: _, ...metadata } = object.metadata as T['metadata'] & { managedFields?: unknown }
-    if (this.#options.whole !== true) delete metadata.annotations?.[LAST_APPLIED]
-    object.metadata = metadata
-    return this.#options.project === undefined ? object : this.#options.project(object)
   }
 
   #apiAnswered(): void {
@@ -302,7 +298,8 @@ export class Reflector<T extends KubeObject> implements Informer<T> {
     this.#error = undefined
   }
 
-  async #poll(error: unknown): Promise<void> {
+  async #pollIfForbidden(error: unknown): Promise<void> {
+    if (!(await this.#watchRight.explains(error))) throw error
     const { log, clock } = this.#context
     const msg = 'no right to watch, listing from time to time instead'
     if (!this.#polling) log.warn({ op: 'watch', resource: this.type.plural, error, msg })

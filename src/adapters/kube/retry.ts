@@ -9,11 +9,12 @@ const READ_LONGEST_MS = 5_000
 
 /**
  * The delay after the n-th failure in a row (n from 1): 200 ms, doubling to 15 s. Half of it is random, so that many
- * clients do not return at the same time. It is at least Retry-After, up to a minute.
+ * clients do not return at the same time. It is at least once to twice Retry-After, up to a minute.
  */
 export function backoffMs(failures: number, random: Random, retryAfterMs = 0): number {
   const full = Math.min(LONGEST_MS, FIRST_MS * 2 ** (failures - 1))
-  return Math.max(full * (0.5 + random.next() / 2), Math.min(retryAfterMs, LONGEST_RETRY_AFTER_MS))
+  const share = random.next()
+  return Math.max(full * (0.5 + share / 2), Math.min(retryAfterMs * (1 + share), LONGEST_RETRY_AFTER_MS))
 }
 
 /** The delay before a failed read is repeated. Undefined if a retry cannot help now. */

@@ -1,23 +1,25 @@
 /** One watch: https://kubernetes.io/docs/reference/using-api/api-concepts/#efficient-detection-of-changes */
 import type { Readable } from 'node:stream'
-import type { KubeObject } from '../../core/object.ts'
-import { type Clock, KubeError } from '../../ports/index.ts'
+import { finished } from 'node:stream/promises'
+import type { KubeObject, ResourceType } from '../../core/object.ts'
+import { type Clock, KubeError, type ListOptions } from '../../ports/index.ts'
 import { isObject } from './client.ts'
 import type { Connection } from './connection.ts'
 import { isFields, parseJson } from './json.ts'
 import { LineSplitter } from './lines.ts'
+import { collectionPath, formatQuery } from './paths.ts'
 import { errorOfStatus } from './status.ts'
 
 export type WatchEvent =
   | { type: 'ADDED' | 'MODIFIED' | 'DELETED'; object: KubeObject }
   /** A bookmark: there were no other changes up to this version. */
-  | { type: 'BOOKMARK'; resourceVersion: string }
+  | { type: 'BOOKMARK'; resourceVersion: string; endsList: boolean }
 
 export interface WatchOptions {
   /** The path with its query. */
   readonly path: string
   /** Without data for this time, the watch is ended. That is no error: servers need not send bookmarks. */
-  readonly idleMs: number
+  readonly idleMs: () => number
   readonly signal: AbortSignal
   /** Called when the server has accepted the watch. */
   readonly opened: () => void
@@ -25,6 +27,21 @@ export interface WatchOptions {
 
 /** Large enough for an object of 1.5 MiB, etcd's limit, with JSON escapes. */
 const MAX_LINE_BYTES = 16 << 20
+const LIST_END_ANNOTATION = 'k8s.io/initial-events-end'
+
+/** Without a version the watch begins with all objects, as current as a list has them, and a bookmark. */
+export function watchPath(type: ResourceType, selection: ListOptions, version: string | undefined, timeoutMs: number) {
+  const query = formatQuery({
+    watch: true,
+    allowWatchBookmarks: true,
+    resourceVersion: version,
+    ...(version === undefined && { sendInitialEvents: true, resourceVersionMatch: 'NotOlderThan' }),
+    timeoutSeconds: Math.ceil(timeoutMs / 1000),
+    labelSelector: selection.labelSelector,
+    fieldSelector: selection.fieldSelector,
+  })
+  return collectionPath(type, selection.namespace) + query
+}
 
 /** Passes on the events in order. Resolves when the server ends the watch, or it is idle. Rejects with a KubeError. */
 export async function watch(connection: Connection, options: WatchOptions, handle: (event: WatchEvent) => void) {
@@ -34,13 +51,25 @@ export async function watch(connection: Connection, options: WatchOptions, handl
   options.opened()
   const idle = watchIdle(connection.clock, answer, options.idleMs)
   const lines = new LineSplitter(MAX_LINE_BYTES)
-  try {
-    for await (const chunk of answer) {
-      idle.dataArrived()
+  let failure: unknown
+  // A listener, because `for await` costs several promises and ticks for each event.
+  answer.on('data', chunk => {
+    if (answer.destroyed) return
+    idle.dataArrived()
+    try {
       for (const line of lines.push(chunk)) if (line !== '') handle(readEvent(what, line))
+    } catch (error) {
+      failure = error
+      answer.destroy()
     }
-  } catch (error) {
-    if (idle.hasExpired()) return
+  })
+  try {
+    await finished(answer)
+    if (failure !== undefined) throw failure
+    return 'ended'
+  } catch (closing) {
+    if (idle.hasExpired()) return 'idle'
+    const error = failure ?? closing
     if (error instanceof KubeError && error.status !== undefined) throw error
     const code = error instanceof KubeError ? error.code : 'NETWORK'
     throw new KubeError(code, `${what}: ${(error as Error).message}`)
@@ -51,12 +80,12 @@ export async function watch(connection: Connection, options: WatchOptions, handl
 }
 
 /** Closes the answer if there was no data for `idleMs`. Uses one timer, however much data arrives. */
-function watchIdle(clock: Clock, answer: Readable, idleMs: number) {
+function watchIdle(clock: Clock, answer: Readable, idleMs: () => number) {
   let lastDataAt = clock.monotonic()
   let hasExpired = false
-  let timer = clock.after(idleMs, check)
+  let timer = clock.after(idleMs(), check)
   function check(): void {
-    const left = lastDataAt + idleMs - clock.monotonic()
+    const left = lastDataAt + idleMs() - clock.monotonic()
     hasExpired = left <= 0
     if (hasExpired) answer.destroy()
     else timer = clock.after(left, check)
@@ -76,9 +105,9 @@ function readEvent(what: string, line: string): WatchEvent {
   const { type, object } = event
   if (type === 'ERROR') throw errorOfStatus(what, object)
   if (type === 'BOOKMARK') {
-    const version = isFields(object.metadata) ? object.metadata.resourceVersion : undefined
-    if (typeof version !== 'string') throw garbage(line)
-    return { type, resourceVersion: version }
+    const { resourceVersion, annotations } = isFields(object.metadata) ? object.metadata : {}
+    if (typeof resourceVersion !== 'string') throw garbage(line)
+    return { type, resourceVersion, endsList: isFields(annotations) && annotations[LIST_END_ANNOTATION] === 'true' }
   }
   if ((type !== 'ADDED' && type !== 'MODIFIED' && type !== 'DELETED') || !isObject(object)) throw garbage(line)
   return { type, object }

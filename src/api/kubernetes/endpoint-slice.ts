@@ -23,6 +23,8 @@ export const endpointSlices: ResourceType<EndpointSliceResource> = {
 
 /** The label with the name of the slice's Service. */
 export const SERVICE_NAME_LABEL = 'kubernetes.io/service-name'
+/** The slices of Services without a cluster IP have it. kube-proxy ignores them. */
+export const HEADLESS_LABEL = 'service.kubernetes.io/headless'
 
 /** An endpoint without an address cannot serve, whatever its conditions are. */
 export function parseEndpoints(slice: EndpointSliceResource): Endpoint[] {

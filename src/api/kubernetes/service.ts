@@ -81,3 +81,6 @@ export function joinedOf({ status }: ServiceResource): Service['joined'] {
   })
   return times.length === 0 ? undefined : Object.fromEntries(times)
 }
+
+/** A field selector for Services, which Kubernetes knows from 1.31. */
+export const LOAD_BALANCERS = 'spec.type=LoadBalancer'

@@ -1,7 +1,7 @@
 /** `metallb return-path`: sends the replies of Services to the router that the request came from. */
 import { LinuxNodeNetwork } from '../../adapters/linux/index.ts'
 import { LinuxReturnPath } from '../../adapters/linux/return-path/index.ts'
-import { bgpPeers, nodes, type ServiceResource, services } from '../../api/index.ts'
+import { bgpPeers, LOAD_BALANCERS, nodes, type ServiceResource, services } from '../../api/index.ts'
 import { ReturnPathController, RuleRemoval } from '../../control/speaker/return-path/index.ts'
 import { findClashes, parseReservation, type Reservation } from '../../core/return-path/index.ts'
 import { type Composition, type Daemon, Fatal, type Platform, runDaemon } from '../daemon.ts'
@@ -44,7 +44,7 @@ function compose(platform: Platform<ReturnPathFlags>): Composition {
     reservation,
     network,
     kernel,
-    services: informers.of(services, { project: addressFields }),
+    services: informers.of(services, { optionalFieldSelector: LOAD_BALANCERS, project: addressFields }),
     nodes: ownNode,
     peers: informers.of(bgpPeers, { namespace }),
   })

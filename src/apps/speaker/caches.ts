@@ -1,10 +1,38 @@
-/**
- * What the speaker's caches keep of the objects of others: only what is read. A Node's list of images alone may have 10
- * KB.
- */
-import type { EndpointSliceResource, NodeResource, PodResource, ServiceResource } from '../../api/index.ts'
+/** What the speaker reads of the cluster. Every node pays for each object here, and for each of its changes. */
+import type { Informers } from '../../adapters/kube/index.ts'
+import {
+  configurationStates,
+  type EndpointSliceResource,
+  endpointSlices,
+  HEADLESS_LABEL,
+  LOAD_BALANCERS,
+  type NodeResource,
+  nodes,
+  type PodResource,
+  type ServiceResource,
+  services,
+} from '../../api/index.ts'
+import { stateOf } from '../../control/shared/config/index.ts'
 import type { KubeObject, ObjectMeta } from '../../core/object.ts'
 
+/** The caches that several parts read. */
+export function cachesOf(informers: Informers, namespace: string, node: string) {
+  const state = (name: string) =>
+    informers.of(configurationStates, { namespace, fieldSelector: `metadata.name=${name}` })
+  return {
+    nodes: informers.of(nodes, { project: keepOf.node }),
+    services: informers.of(services, { optionalFieldSelector: LOAD_BALANCERS, project: keepOf.service }),
+    // Every Service but a headless one may become a load balancer, and is then announced without a further request.
+    endpointSlices: informers.of(endpointSlices, {
+      labelSelector: `!${HEADLESS_LABEL}`,
+      project: keepOf.endpointSlice,
+    }),
+    ownState: state(stateOf(namespace, node).name),
+    controllerState: state(stateOf(namespace).name),
+  }
+}
+
+/** Only the fields that are read. A Node's list of images alone may have 10 KB. */
 export const keepOf = {
   service: ({ metadata, spec, status }: ServiceResource): ServiceResource => ({
     metadata: { ...identityOf(metadata), labels: metadata.labels, annotations: metadata.annotations },

@@ -129,7 +129,7 @@ function composeConfig(
       ...bgpSide.sources,
     },
     parse: bgpSide.parse,
-    states: caches.states,
+    states: caches.ownState,
     annotations: () => annotations.current(),
     apply: config => {
       const result = announce(config)

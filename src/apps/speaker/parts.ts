@@ -2,11 +2,10 @@
 import { readFileSync } from 'node:fs'
 import { type Exclusions, exclusionsOf, LinuxLayer2Responder, NO_EXCLUSIONS } from '../../adapters/linux/index.ts'
 import { parseYaml } from '../../adapters/system/yaml.ts'
-import { configurationStates, endpointSlices, nodes, services } from '../../api/index.ts'
 import { Fatal, type Platform } from '../daemon.ts'
 import { StateAnnotations } from '../feature.ts'
 import { composeBgp } from './bgp.ts'
-import { keepOf } from './caches.ts'
+import { cachesOf } from './caches.ts'
 import { readDuration, type SpeakerFlags } from './flags.ts'
 import { composeLayer2 } from './layer2.ts'
 import { composeMembership } from './membership.ts'
@@ -36,7 +35,7 @@ export async function composeParts(platform: Platform<SpeakerFlags>) {
     arpFramesPerSecond: flags['arp-frames-per-second'],
   })
   const bgpSide = composeBgp(platform, responder, membership, process.env.METALLB_BGP_TYPE)
-  const caches = cachesOf(platform)
+  const caches = cachesOf(platform.informers, platform.namespace, flags['node-name'])
   const bindAddress = membershipSide.watchAddress?.(responder)
   const layer2Side = composeLayer2(platform, {
     responder,
@@ -57,16 +56,6 @@ export async function composeParts(platform: Platform<SpeakerFlags>) {
     excludes,
     bgpSide,
     layer2Side,
-  }
-}
-
-/** The caches that several parts read. */
-function cachesOf({ informers }: Platform<SpeakerFlags>) {
-  return {
-    nodes: informers.of(nodes, { project: keepOf.node }),
-    services: informers.of(services, { project: keepOf.service }),
-    endpointSlices: informers.of(endpointSlices, { project: keepOf.endpointSlice }),
-    states: informers.of(configurationStates),
   }
 }
 

@@ -183,7 +183,7 @@ function endpointOf(service: KubeJson, pod: KubeJson, family: string): Fields | 
   }
 }
 
-function newSlice({ metadata }: KubeJson, desired: Fields): KubeJson {
+function newSlice({ metadata, spec }: KubeJson, desired: Fields): KubeJson {
   const { name, namespace, uid } = metadata
   const owner = { apiVersion: 'v1', kind: 'Service', name, uid: uid!, controller: true, blockOwnerDeletion: true }
   return {
@@ -198,6 +198,7 @@ function newSlice({ metadata }: KubeJson, desired: Fields): KubeJson {
       creationTimestamp: timestamp(),
       labels: {
         ...(isFields(metadata.labels) ? metadata.labels : {}),
+        ...(isFields(spec) && spec.clusterIP === 'None' && { 'service.kubernetes.io/headless': '' }),
         'endpointslice.kubernetes.io/managed-by': MANAGER,
         'kubernetes.io/service-name': name,
       },

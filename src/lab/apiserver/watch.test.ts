@@ -98,14 +98,10 @@ describe('watches', () => {
     assert.equal(watch.ended, 'clean')
   })
 
-  test('sendInitialEvents is refused with 422', async () => {
-    const refused = await call(
-      server,
-      'GET',
-      `${MAPS}?watch=1&sendInitialEvents=true&resourceVersionMatch=NotOlderThan`,
-    )
+  test('sendInitialEvents without resourceVersionMatch is refused with 422', async () => {
+    const refused = await call(server, 'GET', `${MAPS}?watch=1&sendInitialEvents=true`)
     assert.equal(refused.code, 422)
-    assert.match(String(refused.body.message), /sendInitialEvents is forbidden for watch/)
+    assert.match(String(refused.body.message), /sendInitialEvents requires setting resourceVersionMatch/)
   })
 
   for (const [how, events] of [

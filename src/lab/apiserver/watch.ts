@@ -37,8 +37,9 @@ export class Watches {
 
   /** Throws before the response starts if the request is invalid. */
   start(request: WatchRequest, response: ServerResponse): void {
-    if (request.query.get('sendInitialEvents')) throw sendInitialEventsRefused()
-    const from = requestedRevision(request.query)
+    const streamsList = request.query.get('sendInitialEvents') === 'true'
+    if (streamsList && request.query.get('resourceVersionMatch') !== 'NotOlderThan') throw matchRequired()
+    const from = streamsList ? 0 : requestedRevision(request.query)
     const backlog = from === 0 ? [] : this.#store.since(request.resource.id, from)
     const watch = new Watch(request, response, this.#store, this.#conversions, this.#bookmarkMs)
     this.#open.add(watch)
@@ -53,6 +54,7 @@ export class Watches {
     }
     watch.setPaused(this.#paused)
     if (from === 0) for (const entry of this.#store.list(request.resource.id)) watch.initial(entry)
+    if (streamsList) watch.bookmark({ 'k8s.io/initial-events-end': 'true' })
     for (const event of backlog) watch.deliver(event)
   }
 
@@ -76,10 +78,10 @@ export class Watches {
   }
 }
 
-function sendInitialEventsRefused(): ApiError {
-  const why = 'sendInitialEvents is forbidden for watch unless the WatchList feature gate is enabled'
-  const causes = [{ reason: 'FieldValueForbidden', field: 'sendInitialEvents', message: `Forbidden: ${why}` }]
-  const message = `ListOptions.meta.k8s.io "" is invalid: sendInitialEvents: Forbidden: ${why}`
+function matchRequired(): ApiError {
+  const why = 'sendInitialEvents requires setting resourceVersionMatch to NotOlderThan'
+  const causes = [{ reason: 'FieldValueForbidden', field: 'resourceVersionMatch', message: `Forbidden: ${why}` }]
+  const message = `ListOptions.meta.k8s.io "" is invalid: resourceVersionMatch: Forbidden: ${why}`
   return new ApiError(422, 'Invalid', message, { group: 'meta.k8s.io', kind: 'ListOptions', causes })
 }
 
@@ -116,7 +118,7 @@ class Watch {
     this.#unfollow = store.follow(request.resource.id, event => this.deliver(event))
     const seconds = wholeNumber(request.query, 'timeoutSeconds') || DEFAULT_TIMEOUT_SECONDS
     this.#timers.push(setTimeout(() => this.#expire(), seconds * 1000))
-    if (this.#bookmarks) this.#timers.push(setInterval(() => this.#bookmark(), bookmarkMs))
+    if (this.#bookmarks) this.#timers.push(setInterval(() => this.bookmark(), bookmarkMs))
   }
 
   get #bookmarks(): boolean {
@@ -163,14 +165,14 @@ class Watch {
   }
 
   #expire(): void {
-    if (this.#bookmarks) this.#bookmark()
+    if (this.#bookmarks) this.bookmark()
     this.#inOrder(() => this.end())
   }
 
-  #bookmark(): void {
+  bookmark(annotations?: Record<string, string>): void {
     if (this.#store.revision < this.#fromRevision) return
     const { resource } = this.#request
-    const metadata = { resourceVersion: String(this.#store.revision), creationTimestamp: null }
+    const metadata = { resourceVersion: String(this.#store.revision), creationTimestamp: null, annotations }
     const text = toJson({ kind: resource.kind, apiVersion: apiVersionOf(resource), metadata })
     this.#inOrder(() => this.#send('BOOKMARK', text))
   }

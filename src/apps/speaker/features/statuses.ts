@@ -2,7 +2,12 @@
 import { sha256 } from '../../../adapters/system/hash.ts'
 import { serviceBGPStatuses, serviceL2Statuses } from '../../../api/index.ts'
 import { SessionStateWriter } from '../../../control/speaker/bgp/index.ts'
-import { bgpStatus, layer2Status, ServiceStatusController } from '../../../control/speaker/service-status/index.ts'
+import {
+  bgpStatus,
+  layer2Status,
+  ServiceStatusController,
+  statusSelector,
+} from '../../../control/speaker/service-status/index.ts'
 import { keepOf } from '../caches.ts'
 import type { SpeakerContext, SpeakerFeature } from './feature.ts'
 
@@ -20,16 +25,17 @@ export function statuses(context: SpeakerContext): SpeakerFeature {
     log,
   }
   const onPeersChange = (listener: () => void) => bgp.onPeersChange(listener)
-  // Announcements do not need the status objects, which are as many as the Services.
+  // Announcements do not need the status objects, which may be as many as the Services.
   const after = Promise.all([caches.services.whenSynced(), caches.endpointSlices.whenSynced()])
+  const labelSelector = statusSelector(node, sha256)
   const writers = [
     new ServiceStatusController(layer2Status(context.layer2Side.layer2), {
       ...options,
-      statuses: informers.of(serviceL2Statuses, { project: keepOf.status, after }),
+      statuses: informers.of(serviceL2Statuses, { labelSelector, project: keepOf.status, after }),
     }),
     new ServiceStatusController(bgpStatus(bgp), {
       ...options,
-      statuses: informers.of(serviceBGPStatuses, { namespace, project: keepOf.status, after }),
+      statuses: informers.of(serviceBGPStatuses, { namespace, labelSelector, project: keepOf.status, after }),
     }),
     ...(sessions ? [new SessionStateWriter({ ...options, sessions, onPeersChange })] : []),
   ]

@@ -5,7 +5,6 @@ import {
   FAST_ENDPOINT_REMOVAL_ANNOTATION,
   UNREACHABLE_NODES_ANNOTATION,
 } from '../../../api/index.ts'
-import { objectKey } from '../../../core/object.ts'
 import type { Informer, KubeApi, Task } from '../../../ports/index.ts'
 import { stateOf } from '../config/index.ts'
 import { WorkQueue } from '../queue.ts'
@@ -14,7 +13,9 @@ import { formatReport } from './report.ts'
 
 export interface NodeReporterOptions extends NodeWatchOptions {
   readonly kube: KubeApi
-  readonly states: Informer<ConfigurationStateResource>
+  readonly ownState: Informer<ConfigurationStateResource>
+  /** Has no other object. */
+  readonly controllerState: Informer<ConfigurationStateResource>
   readonly namespace: string
 }
 
@@ -24,7 +25,7 @@ export class NodeReporter implements Task {
   readonly #queue: WorkQueue
   /** Absent while the option is off. */
   #watch: NodeWatch | undefined
-  #unsubscribe = () => {}
+  #subscriptions: (() => void)[] = []
 
   constructor(options: NodeReporterOptions) {
     const { clock, log } = options
@@ -33,20 +34,19 @@ export class NodeReporter implements Task {
   }
 
   start(): void {
-    const { states, namespace, node } = this.#options
-    const [own, controller] = [objectKey(stateOf(namespace, node)), objectKey(stateOf(namespace))]
+    const { ownState, controllerState } = this.#options
     this.#queue.start()
-    this.#unsubscribe = states.subscribe(({ kind, object: { metadata } }) => {
-      const key = objectKey(metadata)
-      if (key === own) this.#queue.add(this.name)
-      // The object is deleted with the controllers' Pods, which says nothing about the option.
-      if (key === controller && kind !== 'deleted')
-        this.#setEnabled(metadata.annotations?.[FAST_ENDPOINT_REMOVAL_ANNOTATION] === 'true')
-    })
+    this.#subscriptions = [
+      ownState.subscribe(() => this.#queue.add(this.name)),
+      controllerState.subscribe(({ kind, object: { metadata } }) => {
+        // The object is deleted with the controllers' Pods, which says nothing about the option.
+        if (kind !== 'deleted') this.#setEnabled(metadata.annotations?.[FAST_ENDPOINT_REMOVAL_ANNOTATION] === 'true')
+      }),
+    ]
   }
 
   async stop(): Promise<void> {
-    this.#unsubscribe()
+    for (const unsubscribe of this.#subscriptions.splice(0)) unsubscribe()
     await Promise.all([this.#watch?.stop(), this.#queue.stop()])
   }
 
@@ -63,9 +63,9 @@ export class NodeReporter implements Task {
 
   /** Also removes a report of the previous process, and one whose write arrived after its time limit. */
   async #write(): Promise<'done'> {
-    const { kube, states, namespace, node } = this.#options
+    const { kube, ownState, namespace, node } = this.#options
     const own = stateOf(namespace, node)
-    const state = states.get(own)
+    const state = ownState.get(own)
     const text = this.#watch && formatReport(this.#watch.report)
     if (state === undefined || state.metadata.annotations?.[UNREACHABLE_NODES_ANNOTATION] === text) return 'done'
     const metadata = { annotations: { [UNREACHABLE_NODES_ANNOTATION]: text ?? null } }

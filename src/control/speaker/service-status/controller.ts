@@ -20,8 +20,10 @@ import {
   NODE_LABEL,
   nodeLabel,
   type ServiceStatusResource,
+  serviceOf,
 } from './desired.ts'
 import { ExistingStatuses } from './existing.ts'
+import { PreviousOwners } from './previous-owners.ts'
 
 /** The status of one Service. `state` has the fields of this kind, with null for absent ones. */
 export interface StatusKind<State extends object> {
@@ -47,6 +49,7 @@ export interface ServiceStatusOptions {
   /** Resolves when all Services were processed once. Before that, none would seem to be announced. */
   readonly loaded: Promise<void>
   readonly kube: KubeApi
+  /** Only the objects of this node are needed: `statusSelector`. */
   readonly statuses: Informer<ServiceStatusResource>
   readonly hash: Hash
   readonly clock: Clock
@@ -67,9 +70,7 @@ export class ServiceStatusController<State extends object> implements Task {
   /** Services whose last creation failed, perhaps only its answer. */
   readonly #uncertain = new Set<string>()
   readonly #announced = new Set<string>()
-  /** Services announced since the last write. Objects of the previous owner are removed once only: two nodes that both
-   *  announce would otherwise delete each other's objects forever. */
-  readonly #takenOver = new Set<string>()
+  readonly #previousOwners: PreviousOwners
   #subscriptions: (() => void)[] = []
 
   constructor(kind: StatusKind<State>, options: ServiceStatusOptions) {
@@ -80,6 +81,12 @@ export class ServiceStatusController<State extends object> implements Task {
     const { clock, log } = options
     this.#existing = new ExistingStatuses(clock)
     this.#queue = new WorkQueue({ name: kind.noun, clock, log, workers: WRITERS, handle: key => this.#handle(key) })
+    this.#previousOwners = new PreviousOwners({
+      ...options,
+      type: kind.type,
+      label: this.#label,
+      remove: (service, object) => this.#deleteAll(service, [object]),
+    })
   }
 
   start(): void {
@@ -88,55 +95,57 @@ export class ServiceStatusController<State extends object> implements Task {
       this.#kind.onChange(service => this.#follow(service)),
       statuses.subscribe(change => this.#observe(change)),
     ]
-    void Promise.all([loaded, statuses.whenSynced()]).then(() => this.#queue.start())
+    void Promise.all([loaded, statuses.whenSynced()]).then(() => {
+      this.#previousOwners.queue.start()
+      this.#queue.start()
+    })
   }
 
   async stop(): Promise<void> {
     for (const unsubscribe of this.#subscriptions.splice(0)) unsubscribe()
-    await this.#queue.stop()
+    await Promise.all([this.#queue.stop(), this.#previousOwners.queue.stop()])
   }
 
   ready(): true {
     return true
   }
 
-  whenIdle(): Promise<void> {
-    return this.#queue.whenIdle()
+  async whenIdle(): Promise<void> {
+    await Promise.all([this.#queue.whenIdle(), this.#previousOwners.queue.whenIdle()])
   }
 
   #follow(service: string): void {
     const announced = this.#kind.stateOf(service) !== undefined
-    if (this.#kind.exclusive && announced && !this.#announced.has(service)) this.#takenOver.add(service)
+    if (this.#kind.exclusive && announced && !this.#announced.has(service)) this.#previousOwners.takenOver(service)
     if (announced) this.#announced.add(service)
-    else this.#announced.delete(service)
+    else {
+      this.#announced.delete(service)
+      this.#previousOwners.withdrawn(service)
+    }
     this.#queue.add(service)
   }
 
   #observe({ kind, object }: Change<ServiceStatusResource>): void {
-    const { [NODE_LABEL]: node, [NAME_LABEL]: name, [NAMESPACE_LABEL]: namespace } = object.metadata.labels ?? {}
-    const key = objectKey(object.metadata)
-    if (!node || !name || !namespace) {
+    const service = serviceOf(object)
+    if (service === undefined) {
       this.#options.log.error({
         controller: this.#kind.controller,
-        status: key,
+        status: objectKey(object.metadata),
         error: 'object lacks a label',
         msg: 'ignored',
       })
       return
     }
-    const service = objectKey({ namespace, name })
+    if (object.metadata.labels?.[NODE_LABEL] !== this.#label) return
     if (kind === 'deleted') this.#existing.deleted(service, object.metadata)
     else if (!this.#existing.seen(service, object)) return
-    if (node === this.#label) this.#queue.add(service)
+    this.#queue.add(service)
   }
 
   async #handle(service: string): Promise<'done' | 'retry'> {
-    if (this.#isUpToDate(service)) {
-      this.#takenOver.delete(service)
-      return 'done'
-    }
+    if (this.#isUpToDate(service)) return 'done'
     const { log } = this.#options
-    log.info({ controller: this.#kind.controller, 'start reconcile': service })
+    log.debug({ controller: this.#kind.controller, 'start reconcile': service })
     try {
       await this.#reconcile(service)
       return 'done'
@@ -145,7 +154,7 @@ export class ServiceStatusController<State extends object> implements Task {
       log.error({ controller: this.#kind.controller, service, error, msg: `failed to write the ${this.#kind.noun}` })
       return 'retry'
     } finally {
-      log.info({ controller: this.#kind.controller, 'end reconcile': service })
+      log.debug({ controller: this.#kind.controller, 'end reconcile': service })
     }
   }
 
@@ -159,16 +168,11 @@ export class ServiceStatusController<State extends object> implements Task {
 
   async #reconcile(service: string): Promise<void> {
     const desired = this.#desired(service)
-    const existing = this.#existing.of(service)
-    const own = existing.filter(({ metadata }) => metadata.labels?.[NODE_LABEL] === this.#label)
+    const own = this.#existing.of(service)
     if (desired === undefined) return this.#deleteAll(service, own)
     const kept = own.find(object => canBecome(object, desired))
-    const superfluous = this.#takenOver.has(service) ? existing : own
-    await this.#deleteAll(
-      service,
-      superfluous.filter(object => object !== kept),
-    )
-    this.#takenOver.delete(service)
+    const superfluous = own.filter(object => object !== kept)
+    await this.#deleteAll(service, superfluous)
     if (kept !== undefined) await this.#update(service, kept, desired)
     else await this.#create(service, desired)
   }

@@ -1,6 +1,6 @@
 /** The desired content of a ServiceL2Status or ServiceBGPStatus. */
 import type { Hash } from '../../../core/election/index.ts'
-import type { KubeObject, ObjectMeta, OwnerReference } from '../../../core/object.ts'
+import { type KubeObject, type ObjectMeta, type OwnerReference, objectKey } from '../../../core/object.ts'
 
 export const NODE_LABEL = 'metallb.io/node'
 export const NAME_LABEL = 'metallb.io/service-name'
@@ -25,6 +25,17 @@ export function nodeLabel(node: string, hash: Hash): string {
   if (node.length <= LONGEST_LABEL) return node
   const digest = [...hash(node).subarray(0, 5)].map(byte => byte.toString(16).padStart(2, '0')).join('')
   return `${node.slice(0, LONGEST_LABEL - 11)}-${digest}`
+}
+
+/** The label selector for the objects of a node. */
+export function statusSelector(node: string, hash: Hash): string {
+  return `${NODE_LABEL}=${nodeLabel(node, hash)}`
+}
+
+/** The key of the object's Service. Undefined if a label is missing. */
+export function serviceOf({ metadata }: ServiceStatusResource): string | undefined {
+  const { [NAME_LABEL]: name, [NAMESPACE_LABEL]: namespace } = metadata.labels ?? {}
+  return name && namespace ? objectKey({ namespace, name }) : undefined
 }
 
 export function hasMetadata({ metadata }: ServiceStatusResource, { labels, owner }: Desired): boolean {

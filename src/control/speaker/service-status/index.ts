@@ -1,2 +1,3 @@
 export * from './controller.ts'
+export { statusSelector } from './desired.ts'
 export * from './kinds.ts'

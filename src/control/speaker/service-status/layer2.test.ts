@@ -7,7 +7,7 @@ import { KubeError } from '../../../ports/index.ts'
 import { FakeClock } from '../../../testing/fake-clock.ts'
 import { FakeKube } from '../../../testing/fake-kube.ts'
 import { FakeLog } from '../../../testing/fake-log.ts'
-import { nodeLabel } from './desired.ts'
+import { nodeLabel, statusSelector } from './desired.ts'
 import { type Layer2Announcements, layer2Status, ServiceStatusController } from './index.ts'
 
 const SERVICE = 'shop/front'
@@ -43,7 +43,7 @@ function bench({ kube = new FakeKube(), node = 'w1', loaded = Promise.resolve() 
     owner: { ...owner, name: `speaker-${node}`, uid: `pod-${node}` },
     loaded,
     kube,
-    statuses: kube.informer(serviceL2Statuses),
+    statuses: kube.informer(serviceL2Statuses, { labelSelector: statusSelector(node, sha256) }),
     hash: sha256,
     clock,
     log,
@@ -124,6 +124,42 @@ test('the new owner removes the object of a crashed one, and no objects of other
   )
 })
 
+test('one list finds the previous owners of a hundred Services, and spares namesakes in other namespaces', async () => {
+  const { kube, announcements, controller, objects, settle, log } = bench()
+  await settle()
+  for (let n = 0; n < 150; n++) {
+    for (const namespace of ['shop', 'other']) {
+      const labels = {
+        'metallb.io/node': 'w2',
+        'metallb.io/service-name': `s${n}`,
+        'metallb.io/service-namespace': namespace,
+      }
+      kube.put(serviceL2Statuses, { metadata: { name: `${namespace}-${n}`, namespace: 'metallb-system', labels } })
+    }
+    announcements.set(`shop/s${n}`, 'all')
+  }
+  await controller.whenIdle()
+  const count = (prefix: string) => objects().filter(({ metadata }) => metadata.name.startsWith(prefix)).length
+  assert.deepEqual(['shop', 'other', 'l2'].map(count), [0, 150, 150])
+  assert.equal(kube.calls.length - writes(kube).length, 2)
+  assert.ok(log.lines.every(({ level }) => level === 'debug'))
+})
+
+for (const isKept of [true, false])
+  test(`after a failed list the object of another node ${isKept ? 'goes' : 'stays after a withdrawal'}`, async () => {
+    const { kube, objects, announce, settle, clock } = bench()
+    kube.put(serviceL2Statuses, foreign('w2'))
+    kube.fail = verb => {
+      if (verb === 'list') throw new KubeError('SERVER', 'not now')
+    }
+    await announce('all')
+    if (!isKept) await announce(undefined)
+    kube.fail = () => {}
+    clock.advance(5)
+    await settle()
+    assert.deepEqual(nodesOf(objects()), [isKept ? 'w1' : 'w2'])
+  })
+
 test('when the Service is no longer announced, only the objects of this node are deleted', async () => {
   const { kube, objects, announce } = bench()
   await announce('all')
@@ -198,16 +234,16 @@ test('a failed write is repeated', async () => {
   assert.equal(objects().length, 1)
 })
 
-test('a new status costs two requests, an unchanged one after a restart of the container none', async () => {
+test('a new status costs two writes, an unchanged one after a restart of the container none', async () => {
   const { kube, announce } = bench()
   await announce('all')
   assert.deepEqual(
-    kube.calls.map(call => call.split(' ')[0]),
+    writes(kube).map(call => call.split(' ')[0]),
     ['create', 'patch/status'],
   )
   const restarted = bench({ kube })
   await restarted.announce('all')
-  assert.equal(kube.calls.length, 2)
+  assert.equal(writes(kube).length, 2)
 })
 
 /** A cache that gets its changes only when the test calls `arrive`. */
@@ -250,9 +286,11 @@ test('an object is not created twice if the answer to its creation was lost', as
   assert.deepEqual(nodesOf(objects()), ['w1'])
 })
 
-test('an object without labels is ignored', async () => {
+test('an object without the labels of a Service is ignored', async () => {
   const { kube, log, settle } = bench()
-  kube.put(serviceL2Statuses, { metadata: { name: 'x', namespace: 'metallb-system' } })
+  kube.put(serviceL2Statuses, {
+    metadata: { name: 'x', namespace: 'metallb-system', labels: { 'metallb.io/node': 'w1' } },
+  })
   await settle()
   assert.equal(log.lines.filter(({ level }) => level === 'error').length, 1)
 })
