@@ -87,3 +87,11 @@ function fnv1a(text: string): number {
   for (let index = 0; index < text.length; index++) hash = Math.imul(hash ^ text.charCodeAt(index), 0x01000193) >>> 0
   return hash
 }
+
+/** The label keys that the selectors look at. */
+export function selectedKeys(selectors: readonly LabelSelector[]): string[] {
+  return selectors.flatMap(({ matchLabels, matchExpressions }) => [
+    ...Object.keys(matchLabels ?? {}),
+    ...(matchExpressions ?? []).map(({ key }) => key),
+  ])
+}

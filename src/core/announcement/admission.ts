@@ -37,7 +37,11 @@ export function admit(service: Service, config: Config, isLeased?: (address: Add
 }
 
 /** The pool that contains all the addresses. `holder` is a Service that has them. */
-export function poolOf(addresses: readonly Address[], config: Config, holder?: Service): Pool | undefined {
+export function poolOf(
+  addresses: readonly Address[],
+  config: Pick<Config, 'pools'>,
+  holder?: Service,
+): Pool | undefined {
   const find = (allocatedFrom?: string) =>
     config.pools.find(pool => addresses.every(address => poolHas(pool, address, allocatedFrom)))
   return find() ?? find(holder?.annotations[POOL_ANNOTATION])

@@ -1,12 +1,13 @@
 /** Which routers get the routes of a Service from which nodes. */
 import { type BgpAdvertisement, type ConfiguredPeer, familiesOf, hasOwnEndpoint, routerOf } from '../config/index.ts'
 import { selects } from '../labels.ts'
+import { memoized } from '../memoized.ts'
 import type { Admitted } from './admission.ts'
 import type { ClusterState } from './cluster-state.ts'
 import { isPeerDown } from './node-report.ts'
 
 /** The peers of each node, once for each state: a cluster may have a BGPPeer for each of its nodes. */
-const cached = new WeakMap<ClusterState, Map<string, ConfiguredPeer[]>>()
+const peersByNode = memoized((_: ClusterState) => new Map<string, ConfiguredPeer[]>())
 
 export class BgpPaths {
   readonly #admitted: Admitted
@@ -51,8 +52,7 @@ export class BgpPaths {
 }
 
 function peersOf(node: string, state: ClusterState): ConfiguredPeer[] {
-  const byNode = cached.get(state) ?? new Map<string, ConfiguredPeer[]>()
-  cached.set(state, byNode)
+  const byNode = peersByNode(state)
   if (!byNode.has(node)) {
     const { peers = [], otherPeers = [] } = state.config.bgp ?? {}
     const labels = state.nodes.get(node)?.labels ?? {}

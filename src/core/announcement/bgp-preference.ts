@@ -4,10 +4,11 @@ import type { Reason } from '../reason.ts'
 import type { Admitted } from './admission.ts'
 import { BgpPaths } from './bgp-paths.ts'
 import type { ClusterState } from './cluster-state.ts'
+import { type Dependency, INDEPENDENT } from './dependency.ts'
 import { drainReason } from './drain.ts'
 import { eligibleNodes } from './eligibility.ts'
 import { servingEndpoints } from './endpoints.ts'
-import { choose, noCandidateForwards, Preferences } from './preferences.ts'
+import { choose, noCandidateForwards, preferencesIn } from './preferences.ts'
 
 export interface BgpPreference {
   /** Why the node sends no route. */
@@ -15,10 +16,8 @@ export interface BgpPreference {
   /** Why it asks routers to prefer other nodes (RFC 8326). */
   readonly lowered: readonly Reason[]
   readonly warnings: readonly Reason[]
+  readonly dependsOn: Dependency
 }
-
-/** One for each state, because a pass decides on every Service with the same state. */
-const cached = new WeakMap<ClusterState, Preferences>()
 
 /** `ads`: the advertisements that match the Service, on any node. */
 export function bgpPreference(
@@ -27,14 +26,12 @@ export function bgpPreference(
   ads: readonly BgpAdvertisement[],
   state: ClusterState,
 ): BgpPreference {
-  const preferences = cached.get(state) ?? new Preferences(state)
-  cached.set(state, preferences)
+  const preferences = preferencesIn(state)
   const rules = [...preferences.forwarding, ...preferences.newEndpoints(admitted), ...preferences.terminating(admitted)]
-  const isObjectedTo = rules.some(rule => rule(node))
+  const drained = drainReason(state.nodes.get(node), state.options)
+  if (!rules.some(rule => rule(node))) return { lowered: loweredBy(drained), warnings: [], dependsOn: INDEPENDENT }
   const paths = new BgpPaths(admitted, ads, state)
-  const competing = isObjectedTo
-    ? candidatesOf(admitted, ads, state).filter(one => one === node || paths.reachesRouter(one))
-    : []
+  const competing = candidatesOf(admitted, ads, state).filter(one => one === node || paths.reachesRouter(one))
   const choice = choose(new Set(competing), rules)
   const passedOver = choice.passedOver.get(node)
   // The rules of a stopped kube-proxy may well work, and a router without a route delivers nothing.
@@ -42,19 +39,23 @@ export function bgpPreference(
   // Routers that honour the community move the traffic first, so that the withdrawal loses no packet.
   const isLeaving =
     passedOver?.code === 'localEndpointsTerminating' && state.recentChanges?.(admitted.service.key)?.leaving.has(node)
-  if (passedOver !== undefined && !isLeaving && !isNeeded) return { withdrawn: passedOver, lowered: [], warnings: [] }
-  const lowered = [passedOver, drainReason(state.nodes.get(node), state.options)].filter(one => one !== undefined)
+  if (passedOver !== undefined && !isLeaving && !isNeeded)
+    return { withdrawn: passedOver, lowered: [], warnings: [], dependsOn: 'all' }
   return {
-    lowered: lowered.map(one => ({ ...one, message: `${one.message}: ${EFFECT}` })),
+    lowered: loweredBy(passedOver, drained),
     warnings: preferences.forwarding.some(rule => rule(node)) ? [noCandidateForwards(node)] : [],
+    dependsOn: 'all',
   }
 }
 
-const EFFECT = 'routers should prefer other nodes (GRACEFUL_SHUTDOWN)'
+function loweredBy(...reasons: (Reason | undefined)[]): Reason[] {
+  const effect = 'routers should prefer other nodes (GRACEFUL_SHUTDOWN)'
+  return reasons.filter(one => one !== undefined).map(one => ({ ...one, message: `${one.message}: ${effect}` }))
+}
 
 function candidatesOf(admitted: Admitted, ads: readonly BgpAdvertisement[], state: ClusterState): string[] {
   const local = new Set(servingEndpoints(admitted, state).map(({ nodeName }) => nodeName))
   const canAnnounce = (node: string) =>
     ads.some(({ nodes }) => nodes.has(node)) && (!admitted.service.localTrafficPolicy || local.has(node))
-  return eligibleNodes(state).filter(canAnnounce)
+  return [...eligibleNodes(state)].filter(canAnnounce)
 }

@@ -8,6 +8,7 @@ import type { Endpoint } from '../service.ts'
 import { type Admitted, objectOf } from './admission.ts'
 import { bgpPreference } from './bgp-preference.ts'
 import type { ClusterState } from './cluster-state.ts'
+import { anyOf, type Dependency, INDEPENDENT } from './dependency.ts'
 import { leastPreferred } from './drain.ts'
 import { objections } from './eligibility.ts'
 import { servingEndpoints } from './endpoints.ts'
@@ -38,6 +39,7 @@ export interface BgpDecision {
   readonly routes: readonly ServiceRoute[]
   /** Problems that do not keep the Service from being announced. */
   readonly warnings: readonly Reason[]
+  readonly dependsOn: Dependency
 }
 
 /** Every node decides for itself: there is no election. */
@@ -49,11 +51,13 @@ export function decideBgp(admitted: Admitted, node: string, state: ClusterState)
   const everywhere = ofPool.filter(matches)
   const [first, ...others] = reasonsAgainst(admitted, node, state, ofNode, ads)
   if (first !== undefined) {
-    const reasons = () => [first, ...others, ...skipped([first, ...others], node, everywhere, state)] as const
-    return refusal(first.code, reasons, everywhere.length === 0 ? 'notAdvertised' : first.code)
+    const isOnlyExcluded = [first, ...others].every(isExclusion)
+    const reasons = () => [first, ...others, ...(isOnlyExcluded ? skipped(node, everywhere, state) : [])] as const
+    const dependsOn = isOnlyExcluded ? anyOf(notExcluded(everywhere, state)) : INDEPENDENT
+    return refusal(first.code, reasons, dependsOn, everywhere.length === 0 ? 'notAdvertised' : first.code)
   }
-  const { withdrawn, lowered, warnings } = bgpPreference(admitted, node, everywhere, state)
-  if (withdrawn !== undefined) return refusal(withdrawn.code, () => [withdrawn])
+  const { withdrawn, lowered, warnings, dependsOn } = bgpPreference(admitted, node, everywhere, state)
+  if (withdrawn !== undefined) return refusal(withdrawn.code, () => [withdrawn], dependsOn)
   const behind = endpointsBehind(admitted, node, state)
   const copies = weighsByCopies(admitted, state)
   const made = admitted.addresses.flatMap(address => ads.map(ad => routeOf(address, ad, behind, copies)))
@@ -65,11 +69,12 @@ export function decideBgp(admitted: Admitted, node: string, state: ClusterState)
     reasons: () => [announces(routes), ...lowered],
     routes,
     warnings: [...warnings, ...routeWarnings(admitted, routes, state.config.bgp?.peers ?? [])],
+    dependsOn,
   }
 }
 
-function refusal(code: ReasonCode, reasons: BgpDecision['reasons'], cause = code): BgpDecision {
-  return { announces: false, code, reasons, cause: () => cause, routes: [], warnings: [] }
+function refusal(code: ReasonCode, reasons: BgpDecision['reasons'], dependsOn: Dependency, cause = code): BgpDecision {
+  return { announces: false, code, reasons, cause: () => cause, routes: [], warnings: [], dependsOn }
 }
 
 /** In upstream's order; logs use the code of the first. */
@@ -105,17 +110,18 @@ function reasonsAgainst(
   return reasons
 }
 
-/** Only if the label is the only reason, here and on every other node that the advertisements select. */
-function skipped(
-  reasons: readonly Reason[],
-  node: string,
-  ads: readonly BgpAdvertisement[],
-  { nodes, options }: ClusterState,
-): Reason[] {
-  if (!reasons.every(isExclusion)) return []
-  const selected = [...new Set(ads.flatMap(ad => [...ad.nodes]))]
-  const isLabelled = (name: string) => (nodes.has(name) ? objections(nodes.get(name)!, options) : []).some(isExclusion)
-  return selected.every(isLabelled) ? skippedByLabel(selected, node) : []
+/** Only if every node that the advertisements select has the label. */
+function skipped(node: string, ads: readonly BgpAdvertisement[], state: ClusterState): Reason[] {
+  const [other] = notExcluded(ads, state)
+  return other === undefined ? skippedByLabel([...new Set(ads.flatMap(ad => [...ad.nodes]))], node) : []
+}
+
+function* notExcluded(ads: readonly BgpAdvertisement[], { nodes, options }: ClusterState): Iterable<string> {
+  for (const ad of ads)
+    for (const name of ad.nodes) {
+      const node = nodes.get(name)
+      if (node === undefined || !objections(node, options).some(isExclusion)) yield name
+    }
 }
 
 const ATTRIBUTE_NAMES = { localPref: 'LOCAL_PREF', asPathPrepend: 'as-path prepend' } as const

@@ -5,7 +5,10 @@ import type { Endpoint, Node, Service } from '../service.ts'
 import type { Minority } from './majority.ts'
 import type { NodeReport } from './node-report.ts'
 
-/** The state of the cluster: everything that decisions depend on. Speakers with the same state decide the same. */
+/**
+ * The state of the cluster: everything that decisions depend on. Speakers with the same state decide the same. Its maps
+ * and sets never change, so what is derived from them is computed once.
+ */
 export interface ClusterState {
   readonly config: Config
   /** Present Node objects by name. */

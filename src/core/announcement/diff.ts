@@ -2,6 +2,7 @@
 import { type Address, sameAddress } from '../ip/index.ts'
 import type { Reason, ReasonCode } from '../reason.ts'
 import { routeKey, type ServiceRoute } from './bgp.ts'
+import type { Dependency } from './dependency.ts'
 
 export interface AnnouncedAs {
   readonly address: Address
@@ -19,6 +20,8 @@ export interface Announcement {
   readonly routes?: readonly ServiceRoute[]
   /** What the user should know although the Service is announced. */
   readonly warnings?: readonly Reason[]
+  /** Default 'all'. */
+  readonly dependsOn?: Dependency
 }
 
 /** Why a Service is not announced. */
@@ -33,12 +36,14 @@ export interface NotAnnounced {
   readonly cause: () => ReasonCode
   /** If this node is the next in the election. */
   readonly standby?: Standby
+  /** Default 'all'. */
+  readonly dependsOn?: Dependency
 }
 
 export interface Standby {
   readonly owner: string
-  /** What this node announces when the owner is gone, if nothing else changes. Undefined if that is not certain. */
-  readonly announcement: Announcement | undefined
+  /** What this node announces when the owner is gone, if nothing else changes. */
+  readonly announcement: Announcement
 }
 
 export type Step =

@@ -2,13 +2,14 @@
 import type { L2Advertisement } from '../config/index.ts'
 import { selects } from '../labels.ts'
 import { followsLink } from '../link-prefix/index.ts'
+import { memoized } from '../memoized.ts'
 import type { Reason } from '../reason.ts'
 import { annotationOf, EXCLUDE_LABEL, type Node } from '../service.ts'
 import type { Admitted } from './admission.ts'
 import type { AnnouncementOptions, ClusterState } from './cluster-state.ts'
 import { servingEndpoints } from './endpoints.ts'
 
-export interface Eligibility extends Admitted {
+export interface Eligibility extends Admitted, Candidates {
   /** Advertisements of the pool that match the Service. */
   readonly ads: readonly L2Advertisement[]
   readonly hasEndpoints: boolean
@@ -16,6 +17,11 @@ export interface Eligibility extends Admitted {
   readonly localNodes: ReadonlySet<string> | undefined
   /** The advertisement that forbids sharing an address. */
   readonly conflict: L2Advertisement | undefined
+  /** The sum of the advertisements' preferences, by node. */
+  readonly scores: ReadonlyMap<string, number>
+}
+
+interface Candidates {
   /** Nodes that can announce it. Some may be passed over for others (`preferences.ts`). */
   readonly candidates: ReadonlySet<string>
   /** Nodes that would be candidates if they had a usable interface. */
@@ -24,8 +30,9 @@ export interface Eligibility extends Admitted {
   readonly tooOld: readonly string[]
 }
 
-/** `eligible`: the result of `eligibleNodes`. */
-export function eligibilityOf(admitted: Admitted, state: ClusterState, eligible: readonly string[]): Eligibility {
+const NOBODY: Candidates = { candidates: new Set(), withoutInterface: new Set(), tooOld: [] }
+
+export function eligibilityOf(admitted: Admitted, state: ClusterState): Eligibility {
   const { service, pool } = admitted
   const ads = state.config.l2Advertisements.filter(
     ({ pools, serviceSelectors }) => pools.has(pool.name) && selects(serviceSelectors, service.labels),
@@ -35,22 +42,56 @@ export function eligibilityOf(admitted: Admitted, state: ClusterState, eligible:
   const shares = annotationOf(service, 'allow-shared-ip') !== undefined
   const conflict = shares ? ads.find(({ serviceSelectors }) => serviceSelectors.length > 0) : undefined
   const isUnannounceable = serving.length === 0 || conflict !== undefined
-  const selected = isUnannounceable
-    ? []
-    : eligible.filter(node => ads.some(ad => ad.nodes.has(node)) && (local === undefined || local.has(node)))
-  const tooOld = hasLinkPrefix(admitted) ? ignoringLinkPrefix(selected, state) : []
-  const candidates = tooOld.length === 0 ? selected : selected.filter(node => !tooOld.includes(node))
-  const lacking = new Set(withoutInterface(candidates, ads, state.interfaces))
+  const selection = selectionOf(ads, hasLinkPrefix(admitted), state)
+  const { candidates, withoutInterface, tooOld } = isUnannounceable ? NOBODY : selection.among(local)
   return {
-    ...admitted,
+    service,
+    addresses: admitted.addresses,
+    pool,
     ads,
     hasEndpoints: serving.length > 0,
     localNodes: local,
     conflict,
-    candidates: new Set(candidates.filter(node => !lacking.has(node))),
-    withoutInterface: lacking,
+    scores: selection.scores,
+    candidates,
+    withoutInterface,
     tooOld,
   }
+}
+
+/** What all Services with the same advertisements have in common. */
+interface Selection {
+  readonly scores: ReadonlyMap<string, number>
+  /** Undefined: among all nodes. */
+  among(nodes: ReadonlySet<string> | undefined): Candidates
+}
+
+const selectionsIn = memoized((_: ClusterState) => new Map<string, Selection>())
+
+function selectionOf(ads: readonly L2Advertisement[], isFromLink: boolean, state: ClusterState): Selection {
+  const selections = selectionsIn(state)
+  const key = [isFromLink, ...ads.map(ad => state.config.l2Advertisements.indexOf(ad))].join()
+  if (!selections.has(key)) selections.set(key, select(ads, isFromLink, state))
+  return selections.get(key)!
+}
+
+function select(ads: readonly L2Advertisement[], isFromLink: boolean, state: ClusterState): Selection {
+  const eligible = eligibleNodes(state)
+  const candidatesAmong = (nodes: ReadonlySet<string>): Candidates => {
+    const selected = [...nodes].filter(node => eligible.has(node) && ads.some(ad => ad.nodes.has(node)))
+    const tooOld = isFromLink ? ignoringLinkPrefix(selected, state) : []
+    const capable = selected.filter(node => !tooOld.includes(node))
+    const lacking = new Set(withoutInterface(capable, ads, state.interfaces))
+    return { candidates: new Set(capable.filter(node => !lacking.has(node))), withoutInterface: lacking, tooOld }
+  }
+  const all = candidatesAmong(eligible)
+  return { scores: scoresOf(ads), among: nodes => (nodes === undefined ? all : candidatesAmong(nodes)) }
+}
+
+/** Whether the node stays a candidate whichever other nodes become one. */
+export function isUnconditionalCandidate(node: string, eligibility: Eligibility, state: ClusterState): boolean {
+  if (!eligibility.candidates.has(node) || lacksInterface(node, eligibility.ads, state.interfaces)) return false
+  return !hasLinkPrefix(eligibility) || !ignoresLinkPrefix(node, state)
 }
 
 export function hasLinkPrefix({ pool, addresses }: Admitted): boolean {
@@ -61,12 +102,14 @@ export function hasLinkPrefix({ pool, addresses }: Admitted): boolean {
  * To speakers of upstream and of earlier releases such an address is in no pool, so they would not answer if they were
  * elected. Empty if no other candidate would remain, as without memberlist, where no speaker has a report.
  */
-function ignoringLinkPrefix(candidates: readonly string[], { reports, gracefullyStopped }: ClusterState): string[] {
-  if (reports === undefined) return []
-  const ignoring = candidates.filter(node =>
-    reports.has(node) ? reports.get(node)!.ignoresLinkPrefix : !gracefullyStopped?.has(node),
-  )
+function ignoringLinkPrefix(candidates: readonly string[], state: ClusterState): string[] {
+  const ignoring = candidates.filter(node => ignoresLinkPrefix(node, state))
   return ignoring.length < candidates.length ? ignoring : []
+}
+
+function ignoresLinkPrefix(node: string, { reports, gracefullyStopped }: ClusterState): boolean {
+  if (reports === undefined) return false
+  return reports.has(node) ? reports.get(node)!.ignoresLinkPrefix === true : !gracefullyStopped?.has(node)
 }
 
 /**
@@ -80,11 +123,13 @@ function withoutInterface(
 ): string[] {
   if (ads.every(({ interfaces }) => interfaces === 'all')) return []
   if (!candidates.every(node => published.has(node))) return []
-  const without = candidates.filter(node => {
-    const selected = selectedInterfaces(ads, node)
-    return selected !== 'all' && ![...selected].some(name => published.get(node)!.has(name))
-  })
+  const without = candidates.filter(node => lacksInterface(node, ads, published))
   return without.length < candidates.length ? without : []
+}
+
+function lacksInterface(node: string, ads: readonly L2Advertisement[], published: ClusterState['interfaces']): boolean {
+  const selected = selectedInterfaces(ads, node)
+  return selected !== 'all' && ![...selected].some(name => published?.get(node)?.has(name))
 }
 
 /** Why a node is no candidate for any Service. */
@@ -124,12 +169,12 @@ export function objections({ name, networkUnavailable, labels }: Node, options: 
 }
 
 /** Nodes that may be candidates: their speaker runs, and they are reachable and not excluded. */
-export function eligibleNodes(state: ClusterState): string[] {
-  return [...(state.members ?? state.nodes.keys())].filter(node => nodeReasons(node, state).length === 0)
-}
+export const eligibleNodes = memoized(
+  (state: ClusterState): ReadonlySet<string> =>
+    new Set([...(state.members ?? state.nodes.keys())].filter(node => nodeReasons(node, state).length === 0)),
+)
 
-/** The sum of the preferences of all advertisements, by node. */
-export function scoresOf(ads: readonly L2Advertisement[]): Map<string, number> {
+function scoresOf(ads: readonly L2Advertisement[]): Map<string, number> {
   const scores = new Map<string, number>()
   for (const { preferredNodes } of ads)
     for (const [node, score] of preferredNodes) scores.set(node, (scores.get(node) ?? 0) + score)

@@ -2,8 +2,8 @@
 import type { Reason } from '../reason.ts'
 import type { ClusterState } from './cluster-state.ts'
 import type { Eligibility } from './eligibility.ts'
-import { NodeSubnets, subnetBoundAddresses } from './node-subnets.ts'
-import { type Choice, choose, noCandidateForwards, Preferences, type Rule } from './preferences.ts'
+import { type NodeSubnets, subnetBoundAddresses, subnetsIn } from './node-subnets.ts'
+import { type Choice, choose, noCandidateForwards, type Preferences, preferencesIn, type Rule } from './preferences.ts'
 
 /** For one state of the cluster. A group is a list of Services that share addresses, the oldest first. */
 export class Layer2Candidates {
@@ -13,24 +13,28 @@ export class Layer2Candidates {
   readonly #limitation: string | undefined
 
   constructor(state: ClusterState) {
-    this.#preferences = new Preferences(state)
-    this.#subnets = new NodeSubnets(state.reports)
+    this.#preferences = preferencesIn(state)
+    this.#subnets = subnetsIn(state)
     this.#limitation = limitationOf(state)
   }
 
   choose(group: readonly Eligibility[]): Choice {
-    const { lastResort } = this.#preferences
-    if (this.#limitation === undefined) {
-      const preferred = group.flatMap(one => this.#preferences.preferredNode(one))
-      const common = commonOf(group.map(({ candidates }) => candidates))
-      const onNetwork = this.#subnets.limitation === undefined ? this.#onNetwork(group) : []
-      return choose(common, [...onNetwork, ...this.#healthAndDrain(group), ...lastResort, ...preferred])
-    }
-    // Earlier releases apply this rule to each Service by itself.
-    const choices = group.map(({ candidates }) => choose(candidates, lastResort))
+    const rules = this.rulesFor(group)
+    if (this.#limitation === undefined) return choose(commonOf(group.map(({ candidates }) => candidates)), rules)
+    // Earlier releases apply their rule to each Service by itself.
+    const choices = group.map(({ candidates }) => choose(candidates, rules))
     const candidates = commonOf(choices.map(choice => choice.candidates))
     const passedOver = choices.flatMap(choice => [...choice.passedOver]).filter(([node]) => !candidates.has(node))
     return { candidates, passedOver: new Map(passedOver) }
+  }
+
+  /** The most important one first. */
+  rulesFor(group: readonly Eligibility[]): readonly Rule[] {
+    const { lastResort } = this.#preferences
+    if (this.#limitation !== undefined) return lastResort
+    const preferred = group.flatMap(one => this.#preferences.preferredNode(one))
+    const onNetwork = this.#subnets.limitation === undefined ? this.#onNetwork(group) : []
+    return [...onNetwork, ...this.#healthAndDrain(group), ...lastResort, ...preferred]
   }
 
   /** The rules that object to the owner, each with the reason why it stays the owner. */
@@ -89,7 +93,7 @@ export function limitationOf({
 
 /** The nodes that can serve all Services, or if there is none, the nodes that can serve any. */
 function commonOf(sets: readonly ReadonlySet<string>[]): ReadonlySet<string> {
-  const [first, ...others] = sets
+  const [first, ...others] = new Set(sets)
   if (first === undefined || others.length === 0) return first ?? new Set()
   const common = [...first].filter(node => others.every(candidates => candidates.has(node)))
   return new Set(common.length > 0 ? common : sets.flatMap(candidates => [...candidates]))

@@ -35,13 +35,15 @@ export function refusalCode({ hasEndpoints, conflict, ads }: Eligibility, node: 
 /** Every reason why the node does not announce, in upstream's order. The code of the first is upstream's word. */
 export function reasonsAgainst(
   eligibility: Eligibility,
-  result: ElectionResult,
+  resultOf: () => ElectionResult,
   node: string,
   state: ClusterState,
   passedOver: Reason | undefined,
 ): [Reason, ...Reason[]] {
-  const skipped = result.order.length === 0 ? skippedByLabel(labelledNodes(eligibility, state), node) : []
-  const [first = passedOver ?? lost(result, node), ...others] = [...objectionsTo(eligibility, node, state), ...skipped]
+  const objections = objectionsTo(eligibility, node, state)
+  const isSkipped = objections.some(isExclusion) && eligibility.candidates.size === 0 && resultOf().order.length === 0
+  const skipped = isSkipped ? skippedByLabel(labelledNodes(eligibility, state), node) : []
+  const [first = passedOver ?? lost(resultOf(), node), ...others] = [...objections, ...skipped]
   if (first.code === refusalCode(eligibility, node)) return [first, ...others]
   return [{ code: 'notOwner', message: `node ${node} does not answer for the service` }, first, ...others]
 }

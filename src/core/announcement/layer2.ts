@@ -9,16 +9,17 @@ import {
 } from '../election/index.ts'
 import { type Address, formatAddress } from '../ip/index.ts'
 import { followsLink, hostPartOf } from '../link-prefix/index.ts'
+import { memoized } from '../memoized.ts'
 import type { Reason, ReasonCode } from '../reason.ts'
 import { byAge, handlesClass } from '../service.ts'
 import { type Admitted, admit } from './admission.ts'
 import type { ClusterState } from './cluster-state.ts'
+import { anyOf, type Dependency, INDEPENDENT } from './dependency.ts'
 import {
   type Eligibility,
   eligibilityOf,
-  eligibleNodes,
   hasLinkPrefix,
-  scoresOf,
+  isUnconditionalCandidate,
   selectedInterfaces,
 } from './eligibility.ts'
 import { Layer2Candidates } from './layer2-candidates.ts'
@@ -38,6 +39,9 @@ export interface Layer2Decision {
   readonly cause: () => ReasonCode
   /** The owner, if this node is the next in the election. */
   readonly standbyFor: string | undefined
+  /** Whether any node is elected. */
+  readonly hasOwner: boolean
+  readonly dependsOn: Dependency
   /** Problems that do not keep the node from announcing. */
   readonly warnings: readonly Reason[]
   /** Interfaces that the advertisements select on this node; meaningless if it is no candidate. */
@@ -57,33 +61,34 @@ interface Placement extends Balance {
 
 interface Rank {
   readonly wins: boolean
-  readonly standbyFor?: string
+  /** As from `betterCandidates`. Absent if the node is no candidate, and with balanced placement. */
+  readonly better?: readonly string[]
 }
 
 const NO_CANDIDATE: Rank = { wins: false }
 
+const candidatesIn = memoized((state: ClusterState) => new Layer2Candidates(state))
+/** By whether the addresses have a prefix from a link. A Service that changes the placement needs a new state. */
+const placementsIn = memoized((_: ClusterState) => new Map<boolean, Placement>())
+
 /** Decides for one state of the cluster. Services that share an address share one election. */
 export class Layer2Planner {
   readonly #state: ClusterState
-  readonly #eligible: readonly string[]
   readonly #candidates: Layer2Candidates
   readonly #eligibilities = new Map<string, Eligibility>()
   readonly #elections = new Map<string, GroupElection>()
-  /** By whether the addresses have a prefix from a link. */
-  readonly #placements = new Map<boolean, Placement>()
   #lastDecided: GroupElection | undefined
 
   constructor(state: ClusterState) {
     this.#state = state
-    this.#eligible = eligibleNodes(state)
-    this.#candidates = new Layer2Candidates(state)
+    this.#candidates = candidatesIn(state)
   }
 
   decide(admitted: Admitted, node: string): Layer2Decision {
     const eligibility = this.#eligibilityOf(admitted)
     const election = this.#election(eligibility)
     this.#moveOnTo(election)
-    const { wins, standbyFor } = eligibility.candidates.has(node) ? this.#rankOf(node, election) : NO_CANDIDATE
+    const { wins, better } = eligibility.candidates.has(node) ? this.#rankOf(node, election) : NO_CANDIDATE
     const minority = wins ? this.#state.minorities?.get(node) : undefined
     const announces = wins && minority === undefined
     const passedOver = election.passedOver.get(node)
@@ -92,15 +97,19 @@ export class Layer2Planner {
       code: announces ? 'owner' : minority ? 'minorityPartition' : refusalCode(eligibility, node),
       reasons: () => {
         if (minority !== undefined) return [inMinority(node, minority)]
-        const result = this.#resultOf(election)
-        if (announces) return [owns(result), ...this.#candidates.objectionsTo(node, election.announceable)]
-        return reasonsAgainst(eligibility, result, node, this.#state, passedOver)
+        const resultOf = () => this.#resultOf(election)
+        if (announces) return [owns(resultOf()), ...this.#candidates.objectionsTo(node, election.announceable)]
+        return reasonsAgainst(eligibility, resultOf, node, this.#state, passedOver)
       },
       cause: () => {
         if (minority !== undefined) return 'minorityPartition'
         return causeAgainst(eligibility, node, this.#state) ?? passedOver?.code ?? 'electionLost'
       },
-      standbyFor,
+      standbyFor: better?.length === 1 ? better[0] : undefined,
+      hasOwner: election.candidates.size > 0,
+      dependsOn: eligibility.candidates.has(node)
+        ? this.#dependencyOfCandidate(node, election, better)
+        : dependencyOfNonCandidate(node, eligibility, this.#state),
       warnings: announces ? this.#candidates.warningsFor(node, election.announceable) : [],
       interfaces: selectedInterfaces(eligibility.ads, node),
     }
@@ -115,7 +124,7 @@ export class Layer2Planner {
 
   /** Sum of the preferences of all matching advertisements for a node. */
   scoreOf(admitted: Admitted, node: string): number {
-    return scoresOf(this.#eligibilityOf(admitted).ads).get(node) ?? 0
+    return this.#eligibilityOf(admitted).scores.get(node) ?? 0
   }
 
   /**
@@ -134,7 +143,18 @@ export class Layer2Planner {
     if (options.balanced) return { wins: this.#placedOwner(election) === node }
     if (!election.candidates.has(node)) return NO_CANDIDATE
     const better = betterCandidates(node, election, hash)
-    return better.length === 1 ? { wins: false, standbyFor: better[0]! } : { wins: better.length === 0 }
+    return { wins: better.length === 0, better }
+  }
+
+  #dependencyOfCandidate(node: string, election: GroupElection, better: Rank['better']): Dependency {
+    const { address, announceable, candidates, services } = election
+    const served = announceable.filter(one => isUnconditionalCandidate(node, one, this.#state))
+    if (this.#state.options.balanced || served.length < services.length) return 'all'
+    const objections = this.#candidates.rulesFor(announceable).filter(rule => rule(node)).length
+    // A node that is passed over for one reason stays so while any of the chosen nodes does not change.
+    if (better === undefined) return objections === 1 ? anyOf(candidates) : 'all'
+    if (objections > 0) return 'all'
+    return better.length < 2 ? { nodes: better, election: address } : { nodes: better }
   }
 
   #resultOf(election: GroupElection): ElectionResult {
@@ -158,7 +178,7 @@ export class Layer2Planner {
    */
   #placeAll({ announceable }: GroupElection): Placement {
     const isFromLink = announceable.some(hasLinkPrefix)
-    const known = this.#placements.get(isFromLink)
+    const known = placementsIn(this.#state).get(isFromLink)
     if (known !== undefined) return known
     const elections = [...this.#allElections()].filter(one => one.announceable.some(hasLinkPrefix) === isFromLink)
     const items = elections.map(election => ({
@@ -169,7 +189,7 @@ export class Layer2Planner {
     const loads = new Map<string, number>()
     for (const node of owners.values()) loads.set(node, (loads.get(node) ?? 0) + 1)
     const placement = { owners, loads, limits: placementLimits(items) }
-    this.#placements.set(isFromLink, placement)
+    placementsIn(this.#state).set(isFromLink, placement)
     return placement
   }
 
@@ -188,7 +208,7 @@ export class Layer2Planner {
     const { key } = admitted.service
     const known = this.#eligibilities.get(key)
     if (known !== undefined) return known
-    const eligibility = eligibilityOf(admitted, this.#state, this.#eligible)
+    const eligibility = eligibilityOf(admitted, this.#state)
     this.#eligibilities.set(key, eligibility)
     return eligibility
   }
@@ -210,7 +230,7 @@ export class Layer2Planner {
     const first = lead.addresses[0]!
     // A new prefix must not change the owner, through which open connections pass.
     const address = followsLink(lead.pool, first) ? hostPartOf(first) : first
-    const election = { candidates, passedOver, address, scores: scoresOf(lead.ads), services, announceable }
+    const election = { candidates, passedOver, address, scores: lead.scores, services, announceable }
     for (const key of services) this.#elections.set(key, election)
     return election
   }
@@ -224,19 +244,26 @@ export class Layer2Planner {
         const text = formatAddress(address)
         if (seen.has(text)) continue
         seen.add(text)
-        for (const other of this.#holders(address))
-          if (!group.has(other.service.key)) group.set(other.service.key, other)
+        for (const other of this.#holders(address, group)) group.set(other.service.key, other)
       }
     }
     return [...group.values()]
   }
 
-  *#holders(address: Address): Iterable<Eligibility> {
+  *#holders(address: Address, known: ReadonlyMap<string, unknown>): Iterable<Eligibility> {
     const { config, options, holdersOf } = this.#state
     for (const service of holdersOf(address)) {
-      if (!handlesClass(service, options.lbClass)) continue
+      if (known.has(service.key) || !handlesClass(service, options.lbClass)) continue
       const admission = admit(service, config)
       if ('pool' in admission) yield this.#eligibilityOf(admission)
     }
   }
+}
+
+function dependencyOfNonCandidate(node: string, eligibility: Eligibility, state: ClusterState): Dependency {
+  const waitsForNode = eligibility.hasEndpoints && eligibility.ads.length > 0 && eligibility.candidates.size === 0
+  if (waitsForNode || eligibility.tooOld.includes(node)) return 'all'
+  // Without another candidate it would try its interfaces all the same, or warn of its label.
+  const isExcluded = causeAgainst(eligibility, node, state) === 'nodeLabeledExcludeBalancers'
+  return isExcluded || eligibility.withoutInterface.has(node) ? anyOf(eligibility.candidates) : INDEPENDENT
 }

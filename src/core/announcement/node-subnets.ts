@@ -1,6 +1,8 @@
 /** The preference for nodes that have a working link in an address's subnet. */
 import { type Address, type Family, parsePrefix, prefixOf } from '../ip/index.ts'
 import { followsLink } from '../link-prefix/index.ts'
+import { memoized } from '../memoized.ts'
+import type { ClusterState } from './cluster-state.ts'
 import type { Reason } from '../reason.ts'
 import { shortList } from '../words.ts'
 import type { Eligibility } from './eligibility.ts'
@@ -12,10 +14,18 @@ interface Subnet {
   readonly nodes: readonly string[]
 }
 
+export function subnetsIn({ reports }: ClusterState): NodeSubnets {
+  return reports === undefined ? new NodeSubnets() : subnetsOf(reports)
+}
+
+const subnetsOf = memoized((reports: ReadonlyMap<string, NodeReport>) => new NodeSubnets(reports))
+
 /** The subnets of all nodes, for one set of reports. Addresses in the same subnets get the same `Rule` object. */
 export class NodeSubnets {
   /** Why the rule must not decide elections although some speakers know it; undefined if it may. */
   readonly limitation: string | undefined
+  /** Every subnet that some node has. */
+  readonly all: ReadonlySet<string>
   /** Nodes that list their subnets. No other node is passed over, such as one whose speaker restarts. */
   readonly #listing = new Set<string>()
   /** By prefix length, then by network. Each node may have a subnet of its own, but there are few lengths. */
@@ -31,6 +41,7 @@ export class NodeSubnets {
       this.#listing.add(node)
       for (const text of subnets) entryOf(nodesIn, text, () => []).push(node)
     }
+    this.all = new Set(nodesIn.keys())
     for (const [text, nodes] of nodesIn) {
       const prefix = parsePrefix(text)
       if (prefix === undefined) continue

@@ -1,4 +1,5 @@
 /** Rules that pass a candidate over for a better one. No rule removes the last candidate. */
+import { memoized } from '../memoized.ts'
 import type { Reason } from '../reason.ts'
 import { PREFERRED_NODE_ANNOTATION, type Service } from '../service.ts'
 import { type Admitted, objectOf } from './admission.ts'
@@ -19,21 +20,27 @@ const NOBODY: Choice['passedOver'] = new Map()
 
 /** Applies the rules, the most important one first. A rule that objects to all remaining candidates has no effect. */
 export function choose(all: ReadonlySet<string>, rules: readonly Rule[]): Choice {
-  let choice: Choice = { candidates: all, passedOver: NOBODY }
-  for (const rule of rules) {
-    const objections = new Map<string, Reason>()
-    for (const node of choice.candidates) {
-      const reason = rule(node)
-      if (reason !== undefined) objections.set(node, reason)
-    }
-    if (objections.size === 0 || objections.size === choice.candidates.size) continue
-    choice = {
-      candidates: new Set([...choice.candidates].filter(node => !objections.has(node))),
-      passedOver: new Map([...choice.passedOver, ...objections]),
-    }
-  }
-  return choice
+  return rules.reduce((choice, rule) => applying(rule)(choice), choiceOf(all))
 }
+
+// Most Services have the same candidates and rules, so they share each step.
+const choiceOf = memoized((candidates: ReadonlySet<string>): Choice => ({ candidates, passedOver: NOBODY }))
+const applying = memoized((rule: Rule) => memoized((choice: Choice) => apply(rule, choice)))
+
+function apply(rule: Rule, choice: Choice): Choice {
+  const objections = new Map<string, Reason>()
+  for (const node of choice.candidates) {
+    const reason = rule(node)
+    if (reason !== undefined) objections.set(node, reason)
+  }
+  if (objections.size === 0 || objections.size === choice.candidates.size) return choice
+  return {
+    candidates: new Set([...choice.candidates].filter(node => !objections.has(node))),
+    passedOver: new Map([...choice.passedOver, ...objections]),
+  }
+}
+
+export const preferencesIn = memoized((state: ClusterState) => new Preferences(state))
 
 /**
  * The rules for one state of the cluster. Each list is empty if it would object to no node, because most decisions need

@@ -1,11 +1,25 @@
 /**
  * From which nodes a node takes addresses over, if their kernels may still forward. `control/speaker/takeover` asks.
  */
+import { memoized } from '../memoized.ts'
 import type { Reason } from '../reason.ts'
 import type { Node } from '../service.ts'
 import type { Admitted } from './admission.ts'
 import type { ClusterState } from './cluster-state.ts'
 import { Layer2Planner } from './layer2.ts'
+
+const stoppedIn = memoized(({ gracefullyStopped, nodes }: ClusterState): ReadonlySet<string> => {
+  const stopped = [...(gracefullyStopped?.keys() ?? [])]
+  return new Set(stopped.filter(node => whyNotForwarding(node, nodes.get(node)) === undefined))
+})
+
+const withStopped = memoized((state: ClusterState): ClusterState => {
+  const stopped = stoppedIn(state)
+  return stopped.size === 0 ? state : { ...state, members: new Set([...(state.members ?? []), ...stopped]) }
+})
+
+/** By node: the state as if its speaker was away. */
+const statesWithout = memoized((_: ClusterState) => new Map<string, ClusterState>())
 
 /** For one state of the cluster. */
 export class PreviousOwnerPlanner {
@@ -14,15 +28,11 @@ export class PreviousOwnerPlanner {
   readonly #stopped: ReadonlySet<string>
   /** Decides as if the speakers of these nodes still ran. */
   readonly #planner: Layer2Planner
-  /** Decide as if the speaker of one node was away. */
-  readonly #plannersWithout = new Map<string, Layer2Planner>()
 
   constructor(state: ClusterState) {
     this.#state = state
-    const stopped = [...(state.gracefullyStopped?.keys() ?? [])]
-    this.#stopped = new Set(stopped.filter(node => whyNotForwarding(node, state.nodes.get(node)) === undefined))
-    const members = new Set([...(state.members ?? []), ...this.#stopped])
-    this.#planner = new Layer2Planner({ ...state, members })
+    this.#stopped = stoppedIn(state)
+    this.#planner = new Layer2Planner(withStopped(state))
   }
 
   /** The stopped nodes that come before the node in the election. Clients may know any of them as the owner. */
@@ -39,11 +49,10 @@ export class PreviousOwnerPlanner {
   interimOwnerOf(node: string, admitted: Admitted): string | undefined {
     const { members } = this.#state
     if (members === undefined) return undefined // without membership nobody knows which speakers run
-    const others = new Set([...members].filter(name => name !== node))
-    if (others.size === 0) return undefined
-    const planner = this.#plannersWithout.get(node) ?? new Layer2Planner({ ...this.#state, members: others })
-    this.#plannersWithout.set(node, planner)
-    return planner.orderOf(admitted)[0]
+    const states = statesWithout(this.#state)
+    if (!states.has(node))
+      states.set(node, { ...this.#state, members: new Set([...members].filter(name => name !== node)) })
+    return new Layer2Planner(states.get(node)!).orderOf(admitted)[0]
   }
 
   /** Whether the node may forward and could announce the Service. Its speaker runs or was stopped gracefully. */

@@ -1,5 +1,6 @@
 /** Which node answers for an address. Every speaker computes the same result. */
 import { type Address, formatAddress } from '../ip/index.ts'
+import { memoized } from '../memoized.ts'
 import type { Hash } from './hash.ts'
 
 export { placeBalanced, placementLimits } from './placement.ts'
@@ -25,28 +26,40 @@ interface Candidate {
  */
 export function electionOrder(election: Election, hash: Hash): string[] {
   return [...election.candidates]
-    .map(node => candidateOf(node, election, hash))
+    .map(ranking(election, hash))
     .sort(compareCandidates)
     .map(({ node }) => node)
 }
 
 /**
  * Up to two candidates that come before the node in that order: none if it is the owner, one if it is the owner's
- * successor. Each speaker asks this for every address after every membership event. Among many nodes it hashes only a
- * few.
+ * successor. Among many nodes it hashes only a few.
  */
 export function betterCandidates(node: string, election: Election, hash: Hash): string[] {
-  const own = candidateOf(node, election, hash)
+  const candidateOf = ranking(election, hash)
+  const own = candidateOf(node)
+  const all = listOf(election.candidates)
+  // Each address begins elsewhere. Otherwise most results would name the same nodes, and be outdated with them.
+  const start = own.digest.at(-1)! * 256 + own.digest.at(-2)!
   const better: string[] = []
-  for (const other of election.candidates) {
-    if (other !== node && compareCandidates(candidateOf(other, election, hash), own) < 0) better.push(other)
-    if (better.length === 2) break
+  for (let step = 0; step < all.length && better.length < 2; step++) {
+    const other = all[(start + step) % all.length]!
+    if (other !== node && compareCandidates(candidateOf(other), own) < 0) better.push(other)
   }
   return better
 }
 
-function candidateOf(node: string, { address, scores }: Election, hash: Hash): Candidate {
-  return { node, score: scores.get(node) ?? 0, digest: hash(`${node}#${formatAddress(address)}`) }
+const listOf = memoized((nodes: ReadonlySet<string>): string[] => [...nodes])
+
+/** Whether node `a` comes before node `b` if they have the same score. */
+export function hasLowerHash(a: string, b: string, address: Address, hash: Hash): boolean {
+  const candidateOf = ranking({ address, scores: new Map() }, hash)
+  return compareCandidates(candidateOf(a), candidateOf(b)) < 0
+}
+
+function ranking({ address, scores }: Omit<Election, 'candidates'>, hash: Hash): (node: string) => Candidate {
+  const suffix = `#${formatAddress(address)}`
+  return node => ({ node, score: scores.get(node) ?? 0, digest: hash(node + suffix) })
 }
 
 function compareCandidates(a: Candidate, b: Candidate): number {
@@ -62,7 +75,8 @@ function compareBytes(a: Uint8Array, b: Uint8Array): number {
 }
 
 /** Those with the highest score. */
-export function preferredCandidates({ candidates, scores }: Election): string[] {
+export function preferredCandidates({ candidates, scores }: Election): readonly string[] {
+  if (scores.size === 0) return listOf(candidates)
   const scoreOf = (node: string) => scores.get(node) ?? 0
   const best = Math.max(...[...candidates].map(scoreOf))
   return [...candidates].filter(node => scoreOf(node) === best)
