@@ -126,7 +126,7 @@ export async function bench(
 
 export async function announcing(change: Parameters<typeof bench>[0] = {}): Promise<Bench> {
   const setup = await bench(change)
-  assert.equal(setup.speaker.setConfig(config()), 'reprocess all')
+  assert.equal(setup.speaker.setConfig(config()), 'success')
   await setup.settle()
   assert.deepEqual(setup.responder.table, ['192.168.1.240'])
   return setup

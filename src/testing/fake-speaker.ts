@@ -66,7 +66,7 @@ export class FakeMembership implements Membership {
   }
 
   gracefullyStopped(): ReadonlyMap<string, number> {
-    return this.retirements
+    return new Map(this.retirements)
   }
 
   set(...members: string[]): void {
@@ -99,7 +99,7 @@ export class FakeMembership implements Membership {
   }
 
   interfaces(): ReadonlyMap<string, ReadonlySet<string>> {
-    return this.#interfaces
+    return new Map(this.#interfaces)
   }
 
   publish(interfaces: readonly string[]): void {
@@ -108,13 +108,14 @@ export class FakeMembership implements Membership {
   }
 
   reports(): ReadonlyMap<string, NodeReport> {
-    return this.#reports
+    return new Map(this.#reports)
   }
 
   /** Sets the report of this speaker, or of another member. */
-  report(report: NodeReport, node = this.#self): void {
+  report(report: NodeReport | undefined, node = this.#self): void {
     if (JSON.stringify(report) === JSON.stringify(this.#reports.get(node))) return
-    this.#reports.set(node, report)
+    if (report === undefined) this.#reports.delete(node)
+    else this.#reports.set(node, report)
     this.#listeners.notify({ kind: 'NodeUpdate', node, address: '' })
   }
 

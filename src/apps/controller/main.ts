@@ -120,7 +120,6 @@ function composeConfig(parts: ControllerParts, apply: ConfigLoaderOptions['apply
     sources: poolSources(parts),
     states: informers.of(configurationStates),
     annotations: () => annotations.current(),
-    reprocessAll: () => {},
   })
   annotations.onChange(() => loader.annotationsChanged())
   return loader

@@ -138,7 +138,6 @@ function composeConfig(
       return result
     },
     whyNotApplied: announcing.whyNotApplied,
-    reprocessAll: () => announcing.reprocessAll(),
   })
   annotations.onChange(() => loader.annotationsChanged())
   bgpSide.onRefusal?.(why => loader.setRefusal(why))

@@ -1,8 +1,6 @@
 /** The result of applying a change. */
 export type SyncResult =
   | 'success'
-  /** Applied. All Services have to be processed again. */
-  | 'reprocess all'
   /** A temporary failure. Retried after a delay. */
   | 'error'
   /** A permanent failure. Only a change can repair it. */

@@ -4,7 +4,6 @@
  */
 import { type Config, canonicalText, type Pool } from '../config/index.ts'
 import { type Address, type Prefix, parsePrefix, prefixOf } from '../ip/index.ts'
-import { subnetsIn } from './node-subnets.ts'
 import { selectedKeys } from '../labels.ts'
 import { memoized } from '../memoized.ts'
 import { DRAIN_LABEL, EXCLUDE_LABEL, type Node, type Service } from '../service.ts'
@@ -14,6 +13,7 @@ import type { ChangedNode } from './dependency.ts'
 import { namedInterfaces } from './interfaces.ts'
 import { limitationOf } from './layer2-candidates.ts'
 import { type NodeReport, passesCheck } from './node-report.ts'
+import { subnetsIn } from './node-subnets.ts'
 
 export interface Changes {
   /** Other nodes. The `Dependency` of a decision says whether they affect it. */
@@ -50,7 +50,9 @@ export function changesBetween(before: ClusterState, after: ClusterState, node: 
 export function concernedServices({ pools, ports, subnets }: Changes, services: Iterable<Service>): string[] {
   if (pools.length + ports.size + subnets.length === 0) return []
   const isInSubnets = (address: Address) =>
-    subnets.some(({ family, length, network }) => family === address.family && prefixOf(address, length).network === network)
+    subnets.some(
+      ({ family, length, network }) => family === address.family && prefixOf(address, length).network === network,
+    )
   const isConcerned = (service: Service) =>
     ports.has(service.healthCheckNodePort ?? 0) ||
     service.ingress.some(({ address }) => address && (isInSubnets(address) || poolOf([address], { pools }, service)))

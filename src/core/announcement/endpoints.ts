@@ -7,7 +7,10 @@ import type { ClusterState } from './cluster-state.ts'
  * Endpoints that can serve traffic of the Service's addresses, of an address family that these have. A pod may be in
  * several EndpointSlices, because its ports differ or it moves from one to another. It counts once.
  */
-export function servingEndpoints({ service, addresses }: Admitted, { endpointsOf }: ClusterState): Endpoint[] {
+export function servingEndpoints(
+  { service, addresses }: Omit<Admitted, 'pool'>,
+  { endpointsOf }: Pick<ClusterState, 'endpointsOf'>,
+): Endpoint[] {
   const families = new Set(addresses.map(({ family }) => family))
   const serving = new Map<string, Endpoint>()
   for (const endpoint of endpointsOf(service.key)) {

@@ -249,7 +249,6 @@ export class Machine {
         secrets: kube.informer(secrets),
       },
       apply: config => this.#speaker.setConfig(config),
-      reprocessAll: () => this.#speaker.reprocessAll(),
     })
   }
 

@@ -39,9 +39,8 @@ class Setup {
   readonly annotations: Record<string, string | undefined> = {}
   readonly loader: ConfigLoader
   readonly stateName: string
-  reprocessed = 0
   reversed = false
-  result: SyncResult | Error = 'reprocess all'
+  result: SyncResult | Error = 'success'
 
   constructor(node?: string, mode?: BgpMode) {
     const { kube } = this
@@ -83,7 +82,6 @@ class Setup {
         if (this.result instanceof Error) throw this.result
         return this.result
       },
-      reprocessAll: () => void this.reprocessed++,
     })
   }
 
@@ -136,7 +134,7 @@ test('an empty cluster is a valid configuration', async () => {
   await setup.start()
   assert.equal(setup.loader.ready(), true)
   assert.deepEqual(setup.applied, [{ pools: [], l2Advertisements: [] }])
-  assert.deepEqual([setup.series(LOADED), setup.series(STALE), setup.reprocessed], [1, 0, 1])
+  assert.deepEqual([setup.series(LOADED), setup.series(STALE)], [1, 0])
   assert.deepEqual(setup.verdict, VALID)
   assert.equal(setup.state!.status!.conditions![0]!.type, 'poolReconcilerValid')
   assert.deepEqual(setup.state!.metadata.labels, { 'metallb.io/component-type': 'controller' })
@@ -174,7 +172,7 @@ test('an invalid pool leaves the last valid configuration in force, and restorin
   assert.deepEqual([line.kind, line.name, line.field], ['IPAddressPool', 'web', 'spec.addresses[0]'])
   await setup.pool('web', ['172.20.8.0/24'])
   assert.deepEqual(setup.verdict, VALID)
-  assert.deepEqual([setup.series(STALE), setup.applied.length, setup.reprocessed], [0, 2, 2])
+  assert.deepEqual([setup.series(STALE), setup.applied.length], [0, 2])
 })
 
 test('the status has the age of the configuration, the reason of a refusal, and the objects that differ', async () => {
@@ -284,6 +282,25 @@ test('a changed node label reloads the configuration, a heartbeat does not', asy
   assert.equal(count(), before + 1)
 })
 
+test("another node's label reloads the configuration only if a selector has its key", async () => {
+  const setup = await new Setup('w1').start()
+  const preference = { matchExpressions: [{ key: 'edge', operator: 'Exists' as const }] }
+  setup.kube.put(l2Advertisements, {
+    metadata: { name: 'racks', namespace: 'metallb-system' },
+    spec: { nodeSelectors: [{ matchLabels: { rack: 'a' } }], preferredNodeSelectors: [{ weight: 1, preference }] },
+  })
+  const reloadsFor = async (labels: Record<string, string>) => {
+    const before = setup.series(UPDATES)!
+    setup.kube.put(nodes, { metadata: { name: 'other', labels } })
+    await setup.settle()
+    return setup.series(UPDATES)! - before
+  }
+  await reloadsFor({})
+  assert.equal(await reloadsFor({ team: 'x' }), 0)
+  assert.equal(await reloadsFor({ rack: 'b' }), 1)
+  assert.equal(await reloadsFor({ rack: 'b', edge: '' }), 1)
+})
+
 test('objects in other namespaces are ignored', async () => {
   const setup = await new Setup().start()
   await setup.pool('web', ['x'], { namespace: 'default' })
@@ -306,7 +323,7 @@ test('a temporary failure of the handler is retried with increasing delays', asy
   setup.clock.advance(10)
   await setup.settle()
   assert.deepEqual(setup.verdict, VALID)
-  assert.deepEqual([setup.series(STALE), setup.applied.length, setup.reprocessed], [0, 3, 0])
+  assert.deepEqual([setup.series(STALE), setup.applied.length], [0, 3])
 })
 
 test('a configuration that the handler refused for good is not tried again', async () => {

@@ -37,8 +37,6 @@ export interface ConfigLoaderOptions {
   readonly apply: (config: Config) => SyncResult | Promise<SyncResult>
   /** Why `apply` has last answered with an error, if that is known. */
   readonly whyNotApplied?: () => string | undefined
-  /** Called when every Service has to be processed again. */
-  readonly reprocessAll: () => void
 }
 
 /** How many errors of one configuration are logged. The others are only counted. */
@@ -89,11 +87,11 @@ export class ConfigLoader implements Task {
 
   /** Waits until every cache is complete, because half a configuration would remove addresses. */
   start(): void {
-    const { sources, states } = this.#options
+    const { sources, states, node } = this.#options
     if (this.#nodes !== undefined) this.#ends.push(this.#nodes.follow())
     for (const [source, informer] of sourcesOf(sources)) {
       const end = informer.subscribe(change => {
-        if (changeMatters(sources, source, change)) this.#enqueue(objectKey(change.object.metadata))
+        if (changeMatters(sources, source, change, node)) this.#enqueue(objectKey(change.object.metadata))
       })
       this.#ends.push(end)
     }
@@ -175,12 +173,14 @@ export class ConfigLoader implements Task {
 
   async #reconcile(): Promise<'done' | 'retry'> {
     const trigger = this.#trigger
-    this.#log.info({ 'start reconcile': trigger })
+    // A speaker loads again for each Node and Namespace. Its log shows these lines where announcements change.
+    const level = this.#options.node === undefined ? 'info' : 'debug'
+    this.#log[level]({ 'start reconcile': trigger })
     this.#metrics.updates.inc()
     const outcome = await this.#load()
     this.#attempted = true
     if (this.#options.states.synced) this.#queue.add(STATE)
-    this.#log.info({ 'end reconcile': trigger })
+    this.#log[level]({ 'end reconcile': trigger })
     return outcome
   }
 
@@ -243,13 +243,9 @@ export class ConfigLoader implements Task {
     const result = await this.#attempt(config)
     switch (result) {
       case 'success':
-      case 'reprocess all':
         this.#last = { config, applied: true }
         this.#settle(parsed)
-        if (result === 'reprocess all') {
-          this.#log.info({ event: 'force service reload' })
-          this.#options.reprocessAll()
-        }
+        if (this.#options.node !== undefined) this.#log.info({ event: 'force service reload' })
         this.#log.info({ event: 'config reloaded', ...(parsed.kept.length > 0 && { unchanged: parsed.kept }) })
         return 'done'
       case 'error':

@@ -13,6 +13,7 @@ import {
   type NodeResource,
   type SecretResource,
 } from '../../../api/index.ts'
+import { selectedKeys } from '../../../core/labels.ts'
 import type { KubeObject } from '../../../core/object.ts'
 import type { Change, Informer } from '../../../ports/index.ts'
 
@@ -70,12 +71,26 @@ export function changeMatters(
   sources: ConfigSources,
   source: keyof ConfigSources,
   change: Change<KubeObject>,
+  node?: string,
 ): boolean {
   if (change.kind !== 'updated') return true
   const { before, object } = change
   if (source === 'pools' && sources.l2Advertisements === undefined)
     return spec(before, object) || options(before, object) || linkPrefix(before, object)
+  // On the speaker's own node, the overrides of a peer select by labels too.
+  if (source === 'nodes' && object.metadata.name !== node)
+    return nodeLabelsInUse(sources).some(key => before.metadata.labels?.[key] !== object.metadata.labels?.[key])
   return UPDATES[source](before, object)
+}
+
+function nodeLabelsInUse({ l2Advertisements, bgpAdvertisements, peers }: ConfigSources): string[] {
+  const layer2 = l2Advertisements?.list() ?? []
+  const all = [...layer2, ...(bgpAdvertisements?.list() ?? []), ...(peers?.list() ?? [])]
+  const preferred = layer2.flatMap(({ spec }) => spec?.preferredNodeSelectors ?? [])
+  return selectedKeys([
+    ...all.flatMap(({ spec }) => spec?.nodeSelectors ?? []),
+    ...preferred.flatMap(({ preference }) => preference ?? []),
+  ])
 }
 
 /** The objects in the caches. Of namespaced kinds, only those in the MetalLB namespace. */

@@ -1,7 +1,9 @@
 import {
   type Admitted,
   type Announcement,
+  type Dependency,
   diffAnnouncement,
+  INDEPENDENT,
   liveAddresses,
   type NotAnnounced,
   type Standby,
@@ -14,22 +16,33 @@ import type { Service } from '../../../core/service.ts'
 import type { AnnouncePlanner, AnnounceProtocol } from './protocol.ts'
 import type { Report } from './report.ts'
 
-export const DELETED: Reason = { code: 'serviceDeleted', message: 'the service was deleted' }
+export const DELETED: Reason = {
+  code: 'serviceDeleted',
+  message: 'the service was deleted, or is no longer a load balancer',
+}
 export const OTHER_CLASS: Reason = {
   code: 'otherLoadBalancerClass',
   message: 'the service is for another load balancer',
 }
 
+/** The last decisions of one protocol, by Service. */
+interface Decided {
+  readonly protocol: AnnounceProtocol
+  readonly current: Map<string, Announcement>
+  /** Without the independent ones. */
+  readonly dependencies: Map<string, Dependency>
+}
+
 /** What this node announces now, by protocol and Service. Performs the steps to what it should announce. */
 export class Announcements {
-  readonly #protocols: readonly { protocol: AnnounceProtocol; current: Map<string, Announcement> }[]
+  readonly #protocols: readonly Decided[]
   readonly #report: Report
-  readonly #unreported: [Service, AnnounceProtocol, Step & { kind: 'start' | 'change' }][] = []
+  readonly #unreported = new Map<string, [Service, AnnounceProtocol, Step & { kind: 'start' | 'change' }][]>()
   /** The Services for which this node is the next in the election. */
   readonly #standby = new Map<string, Standby & { readonly service: Service }>()
 
   constructor(protocols: readonly AnnounceProtocol[], report: Report) {
-    this.#protocols = protocols.map(protocol => ({ protocol, current: new Map<string, Announcement>() }))
+    this.#protocols = protocols.map(protocol => ({ protocol, current: new Map(), dependencies: new Map() }))
     this.#report = report
   }
 
@@ -43,21 +56,21 @@ export class Announcements {
     return [...this.#standby.keys()].filter(key => members?.has(this.#standby.get(key)!.owner) === false)
   }
 
-  /** Announces an orphan by layer 2, as it was decided while its owner lived. False if it needs an election. */
-  takeOver(orphan: string): boolean {
+  /** Announces an orphan by layer 2, as it was decided while its owner lived. */
+  takeOver(orphan: string): void {
     const { service, announcement } = this.#standby.get(orphan)!
-    if (announcement === undefined) return false
     const { protocol, current } = this.#protocols.find(({ protocol }) => protocol.name === 'layer2')!
     this.#standby.delete(orphan)
     current.set(orphan, announcement)
     for (const step of diffAnnouncement(undefined, announcement)) this.#perform(service, protocol, step)
-    return true
   }
 
-  /** These Services, or all, have to be decided on again before one of them is taken over. */
-  forgetStandby(services?: readonly string[]): void {
-    if (services === undefined) this.#standby.clear()
-    else for (const service of services) this.#standby.delete(service)
+  /** The Services with a decision whose dependency matches. */
+  dependents(matches: (dependency: Dependency) => boolean): string[] {
+    const services: string[] = []
+    for (const { dependencies } of this.#protocols)
+      for (const [service, dependency] of dependencies) if (matches(dependency)) services.push(service)
+    return services
   }
 
   /** The addresses announced for a Service; empty if it is not announced. */
@@ -82,6 +95,7 @@ export class Announcements {
 
   announce(admitted: Admitted, planners: ReadonlyMap<AnnounceProtocol, AnnouncePlanner>): void {
     const { service, addresses, pool } = admitted
+    this.reportAnnounced(service.key) // a report must not follow the withdrawal
     for (const known of this.#knownAddresses(service.key)) {
       if (sameAddresses(known, addresses)) continue
       // A withdrawal would end a quiet takeover, and with it the open connections to the addresses that stay.
@@ -91,9 +105,11 @@ export class Announcements {
     }
     this.#standby.delete(service.key)
     const outcomes: [string, Announcement | NotAnnounced][] = []
-    for (const { protocol, current } of this.#protocols) {
+    for (const { protocol, current, dependencies } of this.#protocols) {
       const desired = planners.get(protocol)!.shouldAnnounce(admitted)
       outcomes.push([protocol.name, desired])
+      if (desired.dependsOn === INDEPENDENT) dependencies.delete(service.key)
+      else dependencies.set(service.key, desired.dependsOn ?? 'all')
       const steps = diffAnnouncement(current.get(service.key), desired)
       if ('addresses' in desired) current.set(service.key, desired)
       else {
@@ -106,9 +122,15 @@ export class Announcements {
     this.#report.decided(service, outcomes)
   }
 
-  /** Reports the announcements that started or changed since the last call. */
-  reportAnnounced(): void {
-    for (const [service, protocol, step] of this.#unreported.splice(0)) {
+  /** Services whose announcement started or changed, and is not reported yet. */
+  unreported(): Set<string> {
+    return new Set(this.#unreported.keys())
+  }
+
+  reportAnnounced(key: string): void {
+    const unreported = this.#unreported.get(key) ?? []
+    this.#unreported.delete(key)
+    for (const [service, protocol, step] of unreported) {
       this.#report.announced(service, protocol.name, step)
       protocol.reportBalancer?.(service.key)
     }
@@ -116,7 +138,9 @@ export class Announcements {
 
   /** The Service has nothing to announce by any protocol. */
   refuse(service: string, reason: Reason): void {
+    this.reportAnnounced(service)
     this.withdraw(service, reason)
+    for (const { dependencies } of this.#protocols) dependencies.delete(service)
     this.#standby.delete(service)
     const protocols = this.#protocols.map(({ protocol }) => protocol.name)
     this.#report.nothingToAnnounce(service, protocols, reason)
@@ -132,16 +156,18 @@ export class Announcements {
   }
 
   #perform(service: Service, protocol: AnnounceProtocol, step: Step): void {
+    this.#report.reconciles.open(service.key)
     if (step.kind === 'fail') this.#report.failed(service, protocol.name, step)
     else if (step.kind === 'stop') this.#stop(service.key, protocol, step.before, step.reason)
     else {
       protocol.setBalancer(service.key, step.announcement)
       if (step.kind === 'change') this.#report.gone(service.key, protocol.name, step.before, step.announcement)
-      this.#unreported.push([service, protocol, step])
+      this.#unreported.set(service.key, [...(this.#unreported.get(service.key) ?? []), [service, protocol, step]])
     }
   }
 
   #stop(service: string, protocol: AnnounceProtocol, before: Announcement, reason: Reason): void {
+    this.#report.reconciles.open(service)
     protocol.deleteBalancer(service)
     this.#report.gone(service, protocol.name, before)
     if (this.addressesOf(service).length === 0) this.#report.withdrawn(service, protocol.name, before, reason)

@@ -10,8 +10,9 @@ import {
   type Informer,
   LAYER2_METRICS,
   type Logger,
-  type Membership,
   type Metrics,
+  type Reannouncement,
+  type SpeakerLookup,
   type Task,
   type Timer,
 } from '../../../ports/index.ts'
@@ -22,7 +23,7 @@ export interface ConflictWatchOptions {
   readonly layer2: Layer2Protocol
   readonly claims: AddressClaims
   /** Tells whether a MAC belongs to another speaker, and when another node may have announced addresses of this one. */
-  readonly membership?: Pick<Membership, 'speakerOf' | 'onAnnounceAgain' | 'askToAnnounceAgain'>
+  readonly membership?: Reannouncement & SpeakerLookup
   readonly services: Informer<ServiceResource>
   readonly recorder: EventRecorder
   readonly metrics: Metrics

@@ -7,22 +7,10 @@ import type { Change } from '../../../ports/index.ts'
 export class EndpointIndex {
   readonly #slices = new Map<string, readonly EndpointSliceResource[]>()
 
-  /** Returns the Services whose endpoints changed. */
-  apply(change: Change<EndpointSliceResource>): string[] {
-    const before = change.kind === 'updated' ? change.before : undefined
-    const affected = new Set<string>()
-    for (const gone of change.kind === 'deleted' ? [change.object] : before ? [before] : []) {
-      const service = serviceOf(gone)
-      if (service === undefined) continue
-      this.#remove(service, gone)
-      affected.add(service)
-    }
+  apply(change: Change<EndpointSliceResource>): void {
+    for (const service of servicesOf(change)) this.#remove(service, change.object)
     const service = change.kind === 'deleted' ? undefined : serviceOf(change.object)
-    if (service !== undefined) {
-      this.#slices.set(service, this.#others(service, change.object).concat(change.object))
-      affected.add(service)
-    }
-    return [...affected]
+    if (service !== undefined) this.#slices.set(service, (this.#slices.get(service) ?? []).concat(change.object))
   }
 
   endpointsOf(service: string): Endpoint[] {
@@ -30,14 +18,17 @@ export class EndpointIndex {
   }
 
   #remove(service: string, slice: EndpointSliceResource): void {
-    const others = this.#others(service, slice)
+    const others = this.#slices.get(service)?.filter(({ metadata }) => metadata.name !== slice.metadata.name) ?? []
     if (others.length === 0) this.#slices.delete(service)
     else this.#slices.set(service, others)
   }
+}
 
-  #others(service: string, { metadata }: EndpointSliceResource): EndpointSliceResource[] {
-    return this.#slices.get(service)?.filter(slice => slice.metadata.name !== metadata.name) ?? []
-  }
+/** The Services whose endpoints change: two if the slice gets another label. */
+export function servicesOf(change: Change<EndpointSliceResource>): string[] {
+  const before = change.kind === 'updated' ? serviceOf(change.before) : undefined
+  const after = serviceOf(change.object)
+  return (before === after ? [after] : [before, after]).filter(key => key !== undefined)
 }
 
 /** The key of the slice's Service. */

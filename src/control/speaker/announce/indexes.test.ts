@@ -4,7 +4,7 @@ import { endpointSlices } from '../../../api/index.ts'
 import { parseAddress } from '../../../core/ip/index.ts'
 import { node, service, slice } from '../../../testing/announce-setup.ts'
 import { FakeKube } from '../../../testing/fake-kube.ts'
-import { EndpointIndex } from './endpoint-index.ts'
+import { EndpointIndex, servicesOf } from './endpoint-index.ts'
 import { NodeIndex } from './node-index.ts'
 import { ServiceIndex } from './service-index.ts'
 
@@ -12,7 +12,10 @@ test('a Service has the endpoints of all its slices, and loses only those of a s
   const kube = new FakeKube()
   const index = new EndpointIndex()
   const affected: string[] = []
-  kube.informer(endpointSlices).subscribe(change => affected.push(...index.apply(change)))
+  kube.informer(endpointSlices).subscribe(change => {
+    index.apply(change)
+    affected.push(...servicesOf(change))
+  })
   const state = () => [affected.splice(0), index.endpointsOf('default/web').map(({ nodeName }) => nodeName)]
   assert.deepEqual(state(), [[], []])
   const first = kube.put(endpointSlices, slice('web', ['a']))

@@ -124,6 +124,7 @@ test('the end of a quiet takeover reaches the responder, although the announceme
     previousOwnersOf: () => (isQuiet ? ['node-b'] : []),
     previousOwners: () => [],
     subscribe: () => () => {},
+    finish: () => {},
     report: () => {},
   } as unknown as Takeovers
   const { speaker, responder, settle } = await bench({ layer2: { takeovers } })

@@ -7,7 +7,6 @@ import {
   type Layer2Decision,
   Layer2Planner,
   type LocalInterface,
-  limitationOf,
   liveAddresses,
   namedInterfaces,
   presentInterfaces,
@@ -19,7 +18,7 @@ import type {
   AnnouncedAddress,
   Interfaces,
   Layer2Responder,
-  Membership,
+  LinkPublisher,
   NetworkInterface,
 } from '../../../ports/index.ts'
 import { arpIneligible, linkLocal } from '../../../protocols/ethernet/index.ts'
@@ -35,7 +34,7 @@ export interface Layer2Options {
   /** Interfaces on which nothing is announced (`excludel2.yaml`). Default none. */
   readonly excludes?: (name: string) => boolean
   /** Gets the selected interfaces that can be used on this node. */
-  readonly membership?: Pick<Membership, 'publish' | 'identify'>
+  readonly membership?: LinkPublisher
   /** Suppresses gratuitous ARP while the former node forwards. Without it, gratuitous ARP is sent at every takeover. */
   readonly takeovers?: Takeovers
   /** Leaves addresses to other speakers while this one may decide on stale information. */
@@ -50,10 +49,12 @@ export class Layer2Protocol implements AnnounceProtocol {
   readonly #options: Layer2Options
   readonly #announced = new Map<string, Announcement>()
   readonly #listeners = new Listeners<string>()
+  readonly #elsewhere = new Listeners<string>()
   /** Interfaces that advertisements select, on any node. */
   #named: readonly string[] = []
-  /** As at the start of the last pass: a link must not resume with what was decided while it was cut off. */
+  /** A link pauses at once. It resumes when all that was decided while it was cut off has been decided again. */
   #paused: ReadonlySet<string> = new Set()
+  #pausedAfterPass: ReadonlySet<string> = new Set()
   #dirty = false
   #released: Promise<void> | undefined
 
@@ -64,7 +65,16 @@ export class Layer2Protocol implements AnnounceProtocol {
   prepare({ l2Advertisements }: Config): void {
     this.#named = namedInterfaces(l2Advertisements)
     this.#publish()
-    const paused = this.#options.returningLinks?.paused ?? this.#paused
+    this.#pausedAfterPass = this.#options.returningLinks?.paused ?? new Set()
+    this.#pause(new Set([...this.#paused, ...this.#pausedAfterPass]))
+  }
+
+  finish(state: ClusterState): void {
+    this.#pause(this.#pausedAfterPass)
+    this.#options.takeovers?.finish(state)
+  }
+
+  #pause(paused: ReadonlySet<string>): void {
     if ([...paused].join() !== [...this.#paused].join()) this.#dirty = true
     this.#paused = paused
   }
@@ -74,8 +84,6 @@ export class Layer2Protocol implements AnnounceProtocol {
     const local = this.#local()
     const { node, takeovers, outage } = this.#options
     const review = takeovers?.review(state)
-    // When the last speaker of an earlier release dies, further rules apply, and another node may be next.
-    const isMixed = limitationOf(state) !== undefined
     const announcementOf = ({ addresses, pool }: Admitted, { interfaces, warnings }: Layer2Decision): Announcement => {
       const announced = announceOn(addresses, interfaces, local, node)
       return {
@@ -90,14 +98,17 @@ export class Layer2Protocol implements AnnounceProtocol {
         const { key } = admitted.service
         if (decision.announces) {
           if (review?.announces(admitted, !this.#announced.has(key))) this.#dirty = true
-          return announcementOf(admitted, decision)
+          // Previous owners may come later in the election, and their changes end a quiet takeover.
+          const dependsOn = takeovers?.previousOwnersOf(key).length ? 'all' : decision.dependsOn
+          return { ...announcementOf(admitted, decision), dependsOn }
         }
         review?.refuses(key)
+        if (decision.hasOwner) this.#elsewhere.notify(key)
         const owner = decision.standbyFor
         if (owner === undefined) return decision
         return {
           ...decision,
-          standby: { owner, announcement: isMixed ? undefined : announcementOf(admitted, decision) },
+          standby: { owner, announcement: announcementOf(admitted, decision) },
         }
       },
     }
@@ -184,6 +195,11 @@ export class Layer2Protocol implements AnnounceProtocol {
   onChange(listener: (service: string) => void): () => void {
     for (const service of this.#announced.keys()) listener(service)
     return this.#listeners.add(listener)
+  }
+
+  /** Called with a Service after each decision that another node announces it. */
+  onAnnouncedElsewhere(listener: (service: string) => void): () => void {
+    return this.#elsewhere.add(listener)
   }
 
   /** One row an address, with the interfaces of every Service that holds it. */

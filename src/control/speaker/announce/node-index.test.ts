@@ -10,7 +10,7 @@ const node = (labels: Record<string, string>, unschedulable = false): NodeResour
 
 for (const [name, before, after, moves] of [
   ['nothing', node({}), node({}), false],
-  ['an unrelated label', node({}), node({ rack: 'a' }), false],
+  ['a label, by which a BGPPeer may select', node({}), node({ rack: 'a' }), true],
   ['drained', node({}), node({ 'metallb.io/drain': '' }), true],
   ['no longer drained', node({ 'metallb.io/drain': '' }), node({}), true],
   ['cordoned, which may drain', node({}), node({}, true), true],

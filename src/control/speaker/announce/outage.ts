@@ -4,10 +4,12 @@ import type { Reason } from '../../../core/reason.ts'
 import {
   type AddressClaim,
   type AddressClaims,
+  type ApiIsolation,
   atNextEvent,
   type Clock,
   type Logger,
-  type Membership,
+  type Members,
+  type SpeakerLookup,
   type Task,
   type Timer,
   type Watches,
@@ -17,7 +19,7 @@ import {
 export interface OutageRuleOptions {
   readonly node: string
   readonly claims: AddressClaims
-  readonly membership: Membership
+  readonly membership: ApiIsolation & Members & SpeakerLookup
   readonly watches: Watches
   /** Whether this node has decided to announce the address. */
   readonly announces: (ip: string) => boolean

@@ -4,7 +4,7 @@ import type { Config } from '../../../core/config/index.ts'
 /** A way to announce addresses to the network: BGP or layer 2. */
 export interface AnnounceProtocol {
   readonly name: 'bgp' | 'layer2'
-  /** Called before each pass, to publish what other speakers need to know. */
+  /** Called before the state of the cluster is read, to publish what other speakers need to know. */
   prepare?(config: Config): void
   /** Decisions for one state of the cluster. */
   planner(state: ClusterState): AnnouncePlanner
@@ -13,6 +13,8 @@ export interface AnnounceProtocol {
   /** Called after the commit that followed `setBalancer`, for work that clients need not wait for. */
   reportBalancer?(service: string): void
   deleteBalancer(service: string): void
+  /** Called before a commit if no decision is older than the last `prepare`. */
+  finish?(state: ClusterState): void
   /** Applies the changes. If it rejects, the next commit tries again. */
   commit(): Promise<void>
   /** The listener is called when every Service must be processed again, e.g. because interfaces changed. */

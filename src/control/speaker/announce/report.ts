@@ -14,6 +14,8 @@ import {
   SPEAKER_METRICS,
 } from '../../../ports/index.ts'
 import { LeaderChanges } from './leader-changes.ts'
+import { OffNetwork } from './off-network.ts'
+import { ReconcileLog } from './reconcile-log.ts'
 import { type Outcomes, Unannounced } from './unannounced.ts'
 
 export interface ReportOptions {
@@ -24,21 +26,26 @@ export interface ReportOptions {
 }
 
 export class Report {
+  readonly reconciles: ReconcileLog
   readonly #options: ReportOptions
   #stranded: Service | undefined
   readonly #announced: Gauge
   readonly #unannounced: Unannounced
+  readonly #offNetwork: OffNetwork
   readonly #leaderChanges: LeaderChanges
 
   constructor(options: ReportOptions) {
     this.#options = options
+    this.reconciles = new ReconcileLog(options.log)
     this.#unannounced = new Unannounced(options.metrics, options.node)
+    this.#offNetwork = new OffNetwork(options.metrics)
     this.#leaderChanges = new LeaderChanges(options.metrics)
     this.#announced = options.metrics.gauge(SPEAKER_METRICS.announced)
   }
 
   /** Called each time a Service was processed. */
   decided(service: Service, outcomes: Outcomes): void {
+    this.#offNetwork.show(service.key, outcomes)
     const skipped = this.#unannounced.show(service.key, outcomes)
     if (skipped !== undefined) this.#event(service, 'Warning', skipped.code, skipped.message)
   }
@@ -46,6 +53,7 @@ export class Report {
   /** For a Service without valid addresses. If it has invalid ones, there is a series. */
   nothingToAnnounce(service: string, protocols: readonly string[], { code }: Reason): void {
     this.#unannounced.refuse(service, protocols, code === 'ipNotAllowed' || code === 'invalidIP' ? code : undefined)
+    this.#offNetwork.show(service, [])
     if (code === 'serviceDeleted') this.#leaderChanges.forget(service)
   }
 
@@ -100,6 +108,11 @@ export class Report {
           : 'LB IP is left to another speaker',
     })
     this.#event(service, 'Warning', reason.code, reason.message)
+  }
+
+  commitFailed(protocol: string, error: unknown): void {
+    this.reconciles.open()
+    this.#options.log.error({ op: 'setBalancer', protocol, error, msg: 'failed to announce service' })
   }
 
   /** Logs an error if the controller assigned an invalid address. */

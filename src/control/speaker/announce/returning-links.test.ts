@@ -25,6 +25,7 @@ function open() {
   layer2.subscribe(() => {
     if (speaker.isBusy) return
     layer2.prepare({ l2Advertisements: [] } as never)
+    layer2.finish({} as never)
     void layer2.commit()
   })
   const addresses = [{ address: parseAddress('192.0.2.1')!, interfaces: 'all' as const }]

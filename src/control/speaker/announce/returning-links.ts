@@ -6,8 +6,8 @@
 import { Listeners } from '../../../core/listeners.ts'
 import {
   type Clock,
+  type Connectivity,
   type Interfaces,
-  type Membership,
   type NetworkInterface,
   SEARCH_MS,
   type Watches,
@@ -19,7 +19,7 @@ const NEVER = Number.POSITIVE_INFINITY
 
 export interface ReturningLinksOptions {
   readonly interfaces: Interfaces
-  readonly membership: Pick<Membership, 'isCutOff' | 'isSettled' | 'subscribe'>
+  readonly membership: Connectivity
   readonly watches: Watches
   readonly clock: Clock
 }

@@ -14,7 +14,7 @@ export class ServiceIndex {
   apply({ kind, object }: Change<ServiceResource>): string[] {
     const key = objectKey({ namespace: object.metadata.namespace, name: object.metadata.name })
     const before = this.#services.get(key)
-    const affected = [key, ...(before === undefined ? [] : this.sharers(key))]
+    const affected = [key, ...(before === undefined ? [] : this.sharers([key]))]
     if (before !== undefined) for (const text of addressesOf(before)) this.#unhold(text, key)
     if (kind === 'deleted') this.#services.delete(key)
     else {
@@ -42,9 +42,9 @@ export class ServiceIndex {
     return (this.#holders.get(formatAddress(address)) ?? []).map(key => this.#services.get(key)!)
   }
 
-  /** The Service and all that share addresses with it, directly or through others. */
-  sharers(key: string): string[] {
-    const group = new Set([key])
+  /** The Services and all that share addresses with them, directly or through others. */
+  sharers(keys: readonly string[]): string[] {
+    const group = new Set(keys)
     for (const member of group) {
       const service = this.#services.get(member)
       if (service === undefined) continue

@@ -74,7 +74,7 @@ for (const [when, current, elected] of [
     await settle()
     assert.deepEqual(atUpdate, [elected])
     assert.equal(update.mock.calls[0]?.arguments[0]?.length, 2)
-    assert.ok(decided().includes('default/web'))
+    assert.ok(decided().slice(elected.length).includes('default/second'))
   })
 
 test("a dead owner's address is not announced if its last endpoint went at the same moment", async t => {
@@ -235,7 +235,7 @@ test('an address that lost its pool is announced until the Service has another; 
   })
   setup.kube.put(services, service('web', ['10.0.0.6']))
   await setup.settle()
-  assert.deepEqual([setup.speaker.setConfig(next), setup.responder.table], ['reprocess all', []])
+  assert.deepEqual([setup.speaker.setConfig(next), setup.responder.table], ['success', []])
   assert.equal(setup.speaker.whyNotApplied(), undefined)
 })
 

@@ -10,12 +10,12 @@ import {
 } from '../../../core/announcement/index.ts'
 import type { Reason } from '../../../core/reason.ts'
 import type { Service } from '../../../core/service.ts'
-import type { Membership } from '../../../ports/index.ts'
+import type { ElectionInputs } from '../../../ports/index.ts'
 import type { SpeakerVerdict, SpeakerView } from '../../../speaker-api/index.ts'
 import type { Announcements } from './announcements.ts'
 
 export function speakerView(
-  membership: Membership,
+  membership: ElectionInputs,
   options: AnnouncementOptions,
   waiting: string | undefined,
   notForwarding?: Reason,

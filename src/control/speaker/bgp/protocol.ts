@@ -81,11 +81,12 @@ export class BgpProtocol implements AnnounceProtocol {
       shouldAnnounce: admitted => {
         const decision = decideBgp(admitted, node, state)
         if (!decision.announces) return decision
+        const { routes, warnings, dependsOn } = decision
         const reason = this.#whyHeld(admitted.service)
-        if (reason !== undefined) return { code: reason.code, reasons: () => [reason], cause: () => reason.code }
-        const { routes, warnings } = decision
+        if (reason !== undefined)
+          return { code: reason.code, reasons: () => [reason], cause: () => reason.code, dependsOn }
         const addresses = admitted.addresses.map(address => ({ address, interfaces: 'all' as const }))
-        return { pool: admitted.pool.name, addresses, routes, warnings }
+        return { pool: admitted.pool.name, addresses, routes, warnings, dependsOn }
       },
     }
   }

@@ -20,11 +20,14 @@ export class ReturnPeriod {
     this.#durationMs = durationMs
   }
 
-  /** Whether this node takes its addresses back now. Call it once for each state of the cluster. */
-  returnsNow(held: ReadonlySet<string> | undefined): boolean {
-    const returns = !this.#hasReturned && this.#durationMs > 0
+  /** Whether this node takes its addresses back now. */
+  get isReturning(): boolean {
+    return !this.#hasReturned && this.#durationMs > 0
+  }
+
+  /** All Services have been decided. */
+  finish(held: ReadonlySet<string> | undefined): void {
     this.#hasReturned ||= held?.has(this.#node) !== true // with --hold-down it returns later
-    return returns
   }
 
   /** The first address was taken back. */

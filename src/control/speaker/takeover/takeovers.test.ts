@@ -37,6 +37,7 @@ function speaker(quietMs = 0) {
     const desired = layer2.planner(state).shouldAnnounce(admission)
     if ('addresses' in desired) layer2.setBalancer(state.service.key, desired)
     else layer2.deleteBalancer(state.service.key)
+    layer2.finish(state)
     await layer2.commit()
     return responder.table
   }
@@ -242,6 +243,7 @@ test('a review answers whether previous owners changed, so that the table is sen
   const one = speaker(QUIET_MS)
   const first = look(one, {})
   assert.deepEqual([first.announces(web, true), first.announces(web, false)], [true, false])
+  one.takeovers.finish(aClusterState())
   assert.equal(look(one, {}).announces(web, false), false)
   assert.equal(look(one, { members: others }).announces(web, false), true)
   assert.equal(look(one, { members: others }).announces(web, false), false)

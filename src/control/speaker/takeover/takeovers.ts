@@ -72,7 +72,7 @@ export class Takeovers {
   /** For one state of the cluster. */
   review(state: ClusterState): TakeoverReview {
     this.#nodes = state.nodes
-    const returns = this.#returnPeriod.returnsNow(state.held)
+    const returns = this.#returnPeriod.isReturning
     const isNeeded = returns || this.#owners.size > 0 || (state.gracefullyStopped?.size ?? 0) > 0
     const planner = isNeeded ? new PreviousOwnerPlanner(state) : undefined
     return {
@@ -96,6 +96,11 @@ export class Takeovers {
         this.forget(service)
       },
     }
+  }
+
+  /** All Services have been reviewed for this state. */
+  finish({ held }: ClusterState): void {
+    this.#returnPeriod.finish(held)
   }
 
   /**
