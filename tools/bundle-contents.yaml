@@ -12,6 +12,8 @@ responder-worker:
   - adapters/system
   - apps/speaker
   - core
+  - core/announcement
+  - core/config
   - core/ip
   - ports
   - protocols/arp
@@ -111,6 +113,7 @@ speaker:
   - protocols/bgp
   - protocols/bytes
   - protocols/ethernet
+  - protocols/heartbeat
   - protocols/memberlist
   - protocols/ndp
   - protocols/responder

@@ -1,11 +1,19 @@
+import type { NodeReport } from '../core/announcement/index.ts'
+
+/** What a speaker publishes about its node. */
+export interface NodeHealth {
+  /** Its usable interfaces. Undefined if it does not publish them. */
+  readonly interfaces: readonly string[] | undefined
+  /** It is published only together with the interfaces. */
+  readonly report?: NodeReport | undefined
+}
+
 /** What a speaker publishes about itself. */
-export interface SpeakerStatus {
+export interface SpeakerStatus extends NodeHealth {
   /** It cannot announce yet. */
   readonly joining: boolean
   /** It is in hold-down, so others keep the addresses. Absent: it is not. */
   readonly held?: boolean
-  /** Its usable interfaces. Undefined if it does not publish them. */
-  readonly interfaces: readonly string[] | undefined
 }
 
 /** The status of a speaker that has just started. */

@@ -25,7 +25,7 @@ export interface NodeReports extends MemberEvents {
   reports(): ReadonlyMap<string, NodeReport>
 }
 
-/** Everything about the speakers that an election depends on. */
+/** Everything about the speakers that an election depends on. Sets and maps keep their identity until they change. */
 export interface ElectionInputs extends Members, NodeReports {
   /**
    * Nodes whose speaker stopped gracefully and has not returned, and when: monotonic milliseconds. Absent if this is
@@ -81,7 +81,7 @@ export interface LinkPublisher {
 
 /** Tells the other speakers whether this node forwards. */
 export interface HealthPublisher {
-  /** Publishes this node's report, together with its interfaces. */
+  /** Publishes this node's report, together with its interfaces and subnets. */
   report(report: NodeReport): void
 }
 

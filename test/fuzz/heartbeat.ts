@@ -17,6 +17,7 @@ const MAX_PEERS = 50
 const hmac = hmacSha256(new Uint8Array(32))
 /** The byte with the flags, and the flag that says that the packet is signed. */
 const FLAGS = 5
+const INTERFACE_COUNT = 34
 const AUTHENTICATED = 8
 
 /**
@@ -61,7 +62,11 @@ function roundTrip(bytes: Uint8Array): Heartbeat {
   const packet = decodeHeartbeat(bytes)
   const again = encodeHeartbeat(packet)
   // The encoder leaves out missing nodes that would make the packet large.
-  if (decodeHeartbeat(again).missing.length === packet.missing.length) assert.deepEqual(again, bytes)
+  const isWhole = decodeHeartbeat(again).missing.length === packet.missing.length
+  // The decoder skips entries of a report that it does not know, and forgets their order.
+  const hasReport = bytes[INTERFACE_COUNT] !== (packet.interfaces?.length ?? 0)
+  if (hasReport) assert.equal(decodeHeartbeat(again).report?.forwarding, packet.report?.forwarding)
+  else if (isWhole) assert.deepEqual(again, bytes)
   return packet
 }
 

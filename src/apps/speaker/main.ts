@@ -63,6 +63,7 @@ async function compose(platform: Platform<SpeakerFlags>): Promise<Composition> {
     // address is taken over.
     tasks: [
       parts.responder,
+      ...(parts.subnets ? [parts.subnets] : []),
       ...tasksAt('beforeBgp', features),
       ...parts.bgpSide.tasks,
       ...tasksAt('beforeAnnouncing', features),

@@ -11,6 +11,7 @@ import {
   Majority,
   MemberlistMembership,
   MemberlistMetrics,
+  OwnSubnets,
   RefusedPackets,
 } from '../../control/speaker/membership/index.ts'
 import { type Address, parseAddress } from '../../core/ip/index.ts'
@@ -38,6 +39,8 @@ export interface ComposedMembership {
   /** Tells the watchdog of the heartbeats that the main thread is busy, and not blocked. */
   readonly onProgress?: () => void
   readonly watchAddress?: (interfaces: Interfaces) => BindAddressWatch
+  /** Must start before the speaker announces: without subnets it counts as one of an earlier release. */
+  readonly watchSubnets?: (interfaces: Interfaces, excludes: (name: string) => boolean) => Task
 }
 
 const hasMembership = (flags: SpeakerFlags) => flags['ml-bindaddr'] !== '' && flags['ml-labels'] !== ''
@@ -125,6 +128,8 @@ export function composeMembership(platform: Platform<SpeakerFlags>): ComposedMem
     tasks: [memberlistMetrics, ...(secrets.length > 0 ? [reload] : []), orFatal(membership)],
     ...(heartbeatPort > 0 && { heartbeatTask: () => heartbeats.taskData() }),
     onProgress: () => heartbeats.pulse(),
+    watchSubnets: (interfaces, excludes) =>
+      new OwnSubnets({ address, interfaces, excludes, publish: subnets => membership.publishSubnets(subnets) }),
     watchAddress: interfaces =>
       new BindAddressWatch({
         address,

@@ -52,6 +52,7 @@ export async function composeParts(platform: Platform<SpeakerFlags>) {
     membership,
     membershipSide,
     bindAddress,
+    subnets: membershipSide.watchSubnets?.(responder, excludes),
     responder,
     excludes,
     bgpSide,

@@ -33,6 +33,17 @@ export interface NodeReport {
   readonly subnets?: readonly string[] | 'unknown'
 }
 
+export function sameReport(a: NodeReport | undefined, b: NodeReport | undefined): boolean {
+  if (a === b || a === undefined || b === undefined) return a === b
+  const isSame = (field: string) => sameValue(a[field as keyof NodeReport], b[field as keyof NodeReport])
+  return Object.keys(a).every(isSame) && Object.keys(b).every(isSame)
+}
+
+function sameValue(a: unknown, b: unknown): boolean {
+  if (!Array.isArray(a) || !Array.isArray(b)) return a === b
+  return a.length === b.length && a.every((element, index) => element === b[index])
+}
+
 /** In `downPeers`: the node has no BGP configuration, or too many sessions are down to list them. */
 export const ALL_PEERS = '*'
 

@@ -70,6 +70,7 @@ function repeats(before: Heartbeat, after: Heartbeat): boolean {
     before.respond === after.respond &&
     before.alert === after.alert &&
     before.missing === after.missing &&
-    before.interfaces === after.interfaces
+    before.interfaces === after.interfaces &&
+    before.report === after.report
   )
 }

@@ -15,12 +15,13 @@ export function evidenceOf(peers: ReadonlyMap<string, Peer>, self: string): Map<
   for (const peer of peers.values())
     if (peer.state === 'left') for (const node of missingWhenItLeft(peer, peers)) append(confirmedBy, node, peer.node)
   const evidence = new Map<string, DirectEvidence>()
-  for (const [node, { state, joining, held, heardMs, interfaces }] of peers) {
+  for (const [node, { state, joining, held, heardMs, interfaces, report }] of peers) {
     evidence.set(node, {
       state,
       joining,
       heardMs,
       interfaces,
+      ...(report && { report }),
       ...(held && { held }),
       cannotHearOthers: withoutReception.has(node),
       confirmedBy: confirmedBy.get(node) ?? [],

@@ -108,7 +108,7 @@ test('any heartbeat is the same after encoding and decoding', () => {
       respond: flag,
       intervalMs: fc.nat(65535),
       missing: fc.array(names, { maxLength: 20 }),
-      interfaces: fc.option(fc.array(fc.stringMatching(/^[!-.0-~]{1,15}$/), { maxLength: 10 }), { nil: undefined }),
+      interfaces: fc.option(fc.array(fc.stringMatching(/^[!-.0-9;-~]{1,15}$/), { maxLength: 10 }), { nil: undefined }),
     },
     { noNullPrototype: true },
   )

@@ -1,6 +1,7 @@
 /**
  * The packet format: 36 bytes, the node name, the names of missing nodes and of usable interfaces, each after its
- * length. With a key, an HMAC-SHA256 of everything before it follows.
+ * length. With a key, an HMAC-SHA256 of everything before it follows. The node's report is among the interfaces
+ * (`node-health.ts`).
  *
  *     0  "MLHB"      4  version (3)       5  flags   6  length of the name   7  count of missing nodes
  *     8  boot        16 receiver's boot   24 sequence
@@ -8,8 +9,9 @@
  *     36 name        missing nodes        interfaces [HMAC]
  */
 import type { Hmac, SpeakerStatus } from '../../ports/index.ts'
+import { decodeHealth, encodeHealth } from './node-health.ts'
 
-/** A packet, including the sender's status. The names of its interfaces take less than 512 bytes. */
+/** A packet, including the sender's status. Its interfaces and report take less than 512 bytes. */
 export interface Heartbeat extends SpeakerStatus {
   /** Name of the sender's node. */
   readonly node: string
@@ -90,7 +92,8 @@ export const seriesOf = (sequence: number): number => Math.floor(sequence / SERI
 
 /** Names must be valid. Missing nodes that do not fit are left out. */
 export function encodeHeartbeat(heartbeat: Heartbeat, hmac?: Hmac): Uint8Array {
-  const { node, boot, receiverBoot, sequence, intervalMs, interfaces = [], ring = 0 } = heartbeat
+  const { node, boot, receiverBoot, sequence, intervalMs, ring = 0 } = heartbeat
+  const interfaces = encodeHealth(heartbeat) ?? []
   const missing = fitting(heartbeat.missing, MAX_NAME_BYTES - lengthOf(interfaces))
   const names = [...missing, ...interfaces]
   const bytes = new Uint8Array(HEADER + node.length + lengthOf(names) + (hmac ? HMAC_LENGTH : 0))
@@ -155,7 +158,7 @@ export function decodeHeartbeat(bytes: Uint8Array, ...hmacs: readonly Hmac[]): H
   return {
     node: nodes[0]!,
     missing: nodes.slice(1),
-    interfaces: interfacesOf(names.slice(1 + missingCount), (flags & PUBLISHES) !== 0),
+    ...decodeHealth(interfacesOf(names.slice(1 + missingCount), (flags & PUBLISHES) !== 0)),
     intervalMs: view.getUint16(32),
     boot: view.getBigUint64(8),
     receiverBoot: view.getBigUint64(16),

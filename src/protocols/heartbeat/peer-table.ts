@@ -269,6 +269,7 @@ export class PeerTable {
       joining: this.#status.joining,
       held: this.#status.held === true,
       interfaces: this.#status.interfaces,
+      report: this.#status.report,
       leaving: false,
       respond: false,
       intervalMs: this.#schedule.intervalFor(to, index),

@@ -1,3 +1,4 @@
+import { sameReport } from '../../core/announcement/index.ts'
 import type { SpeakerStatus } from '../../ports/index.ts'
 import type { Heartbeat } from './packet.ts'
 import {
@@ -81,6 +82,7 @@ export function afterPacket(
     joining: packet.joining,
     held: packet.held === true,
     interfaces: packet.interfaces,
+    report: packet.report,
     missing: packet.missing,
     state: packet.leaving ? 'left' : 'alive',
     isMissing: false,
@@ -164,7 +166,7 @@ export function nextCheckMs(
 export function changesEvidence(before: Peer | undefined, after: Peer): boolean {
   if (before === undefined) return true
   const same = before.state === after.state && before.joining === after.joining && before.address === after.address
-  if (!same || before.held !== after.held) return true
+  if (!same || before.held !== after.held || !sameReport(before.report, after.report)) return true
   return !sameNames(before.missing, after.missing) || !sameInterfaces(before, after)
 }
 

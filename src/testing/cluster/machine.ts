@@ -15,7 +15,12 @@ import { endpointSlices, nodes, pods, services } from '../../api/kubernetes/inde
 import { ConfigLoader } from '../../control/shared/config/index.ts'
 import { ConflictWatch, Layer2Protocol, OutageRule, SpeakerController } from '../../control/speaker/announce/index.ts'
 import type { ForwardingCheck } from '../../control/speaker/forwarding/index.ts'
-import { CombinedMembership, Majority, MemberlistMembership } from '../../control/speaker/membership/index.ts'
+import {
+  CombinedMembership,
+  Majority,
+  MemberlistMembership,
+  OwnSubnets,
+} from '../../control/speaker/membership/index.ts'
 import type { Config } from '../../core/config/index.ts'
 import { formatAddress, type Mac, parseAddress } from '../../core/ip/index.ts'
 import {
@@ -224,7 +229,10 @@ export class Machine {
     })
     const rule = majority ? { majority: new Majority(kube.informer(pods)) } : {}
     const parts = { node, memberlist, heartbeats: hasHeartbeats ? heartbeats : undefined, clock, log: silent }
-    return new CombinedMembership({ ...parts, trustMs: TRUST_MS, holdDownMs, ...rule })
+    const membership = new CombinedMembership({ ...parts, trustMs: TRUST_MS, holdDownMs, ...rule })
+    const publish = (subnets: readonly string[]) => membership.publishSubnets(subnets)
+    new OwnSubnets({ address, interfaces: this.#interfaces, excludes: () => false, publish }).start()
+    return membership
   }
 
   #composeLoader(): ConfigLoader {

@@ -1,6 +1,5 @@
 import type { Minority, NodeReport } from '../../../core/announcement/index.ts'
 import type { Mac } from '../../../core/ip/index.ts'
-import { Listeners } from '../../../core/listeners.ts'
 import type {
   Clock,
   DirectEvidence,
@@ -13,21 +12,14 @@ import type {
 } from '../../../ports/index.ts'
 import { AnnounceAgain, hasRequest, hasReunion } from './announce-again.ts'
 import { HoldDown, hasStable } from './hold-down.ts'
-import type { Published } from './interfaces.ts'
-import { logMinority, type Majority, sameMinority } from './majority.ts'
+import { LiveView } from './live-view.ts'
+import type { Majority } from './majority.ts'
 import type { MemberStatus } from './member-status.ts'
 import type { MemberlistMembership } from './memberlist.ts'
+import { Notifier } from './notifier.ts'
 import { OwnStatus } from './own-status.ts'
-import {
-  changesOf,
-  firstView,
-  isSettled,
-  type Known,
-  nextReviewMs,
-  type Observations,
-  type View,
-  viewOf,
-} from './view.ts'
+import { keepSet } from './unchanged.ts'
+import { isSettled, type Known, type Observations, type View } from './view.ts'
 
 export interface CombinedOptions {
   readonly node: string
@@ -47,50 +39,41 @@ export interface CombinedOptions {
 }
 
 const REJOIN_EVERY_MS = 500
-/** Time between notifications, because a partition among a hundred nodes changes the evidence every millisecond. */
-const NOTIFY_INTERVAL_MS = 5
 /** This node takes its addresses back, which needs some milliseconds, before it tells the others to release them. */
 const RELEASE_DELAY_MS = 50
 const NO_EVIDENCE: ReadonlyMap<string, DirectEvidence> = new Map()
 
-/**
- * Combines memberlist with the direct heartbeats, which detect a crash within half a second. A packet marks the view as
- * outdated, and the next reader makes a new one (`view.ts`). Listeners are notified once per turn of the event loop of
- * every node that changed. That includes nodes that changed back: a reader may have decided by the state in between.
- */
+/** Combines memberlist with the direct heartbeats, which detect a crash within half a second. */
 export class CombinedMembership implements Membership, Task {
   readonly name = 'membership'
   readonly #options: CombinedOptions
-  readonly #listeners = new Listeners<MemberEvent>()
+  readonly #notifier: Notifier
   readonly #holdDown: HoldDown | undefined
   readonly #announceAgain: AnnounceAgain
   readonly #own: OwnStatus
-  #view: View
-  /** The input of the current view; undefined before the first. */
-  #known: Known | undefined
+  readonly #view: LiveView
   #pinned: Observations | undefined
-  /** Changes that listeners do not know yet, the latest of each node. */
-  readonly #changes = new Map<string, MemberEvent>()
-  #minorityChanged = false
-  #loggedMinority: Minority | undefined
-  /** Something has changed since the view was made. */
-  #isOutdated = true
-  #notifyTimer: Timer | undefined
-  #notifiedMs = Number.NEGATIVE_INFINITY
-  #review: Timer | undefined
+  #held: ReadonlySet<string> = new Set()
   #releaseTimer: Timer | undefined
-  /** Nodes whose change memberlist has logged itself. */
-  readonly #reported = new Set<string>()
   #rejoinedMs = Number.NEGATIVE_INFINITY
   #unfollow = () => {}
-  #stopping = false
 
   constructor(options: CombinedOptions) {
     this.#options = options
-    this.#view = firstView(options.node)
+    const { node, holdDownMs = 0, clock, log } = options
+    this.#notifier = new Notifier(node, log)
+    this.#view = new LiveView({
+      node,
+      clock,
+      gather: () => this.#gather(),
+      replaced: (before, after) => {
+        this.#notifier.noteMinority(before.minority, after.minority)
+        this.#announceIfNeeded(before, after)
+      },
+      notify: (view, known) => this.#notify(view, known),
+    })
     this.#own = new OwnStatus(options.memberlist, options.heartbeats)
-    const { holdDownMs = 0, clock } = options
-    if (holdDownMs > 0) this.#holdDown = new HoldDown(holdDownMs, clock, () => this.#notifyHold())
+    if (holdDownMs > 0) this.#holdDown = new HoldDown(holdDownMs, clock, () => this.#holdChanged())
     // The time, unlike a count, also differs from the requests before a restart.
     const askOthers = () => this.#own.change({ announceRequest: Math.floor(clock.now()).toString(36) })
     this.#announceAgain = new AnnounceAgain(clock, askOthers, () => this.isSettled())
@@ -98,20 +81,20 @@ export class CombinedMembership implements Membership, Task {
 
   async start(): Promise<void> {
     const { memberlist, heartbeats, majority } = this.#options
-    memberlist.subscribe(({ node }) => this.#reported.add(node))
-    memberlist.watch(() => this.#changed())
+    memberlist.subscribe(({ node }) => this.#notifier.noteLogged(node))
+    memberlist.watch(() => this.#view.outdate())
     heartbeats?.watch(() => {
       memberlist.heartbeatsChanged()
-      this.#changed()
+      this.#view.outdate()
     })
     memberlist.hasHeartbeat = node => {
       const evidence = heartbeats?.evidence().get(node)
       return evidence?.state === 'alive' && !evidence.cannotHearOthers
     }
-    this.#unfollow = majority?.subscribe(() => this.#changed()) ?? (() => {})
+    this.#unfollow = majority?.subscribe(() => this.#view.outdate()) ?? (() => {})
     void memberlist.whenJoined().then(() => {
       this.#holdDown?.joined(hasStable(memberlist.present()))
-      this.#changed()
+      this.#view.outdate()
     })
     await memberlist.start()
     try {
@@ -128,12 +111,11 @@ export class CombinedMembership implements Membership, Task {
    */
   async stop(): Promise<void> {
     const { memberlist, heartbeats } = this.#options
-    this.#current()
-    this.#stopping = true
+    this.#view.freeze()
     this.#unfollow()
     this.#holdDown?.stop()
     this.#announceAgain.cancel()
-    for (const timer of [this.#notifyTimer, this.#review, this.#releaseTimer]) timer?.cancel()
+    this.#releaseTimer?.cancel()
     await Promise.all([heartbeats?.stop(), memberlist.stop()])
   }
 
@@ -142,25 +124,26 @@ export class CombinedMembership implements Membership, Task {
   }
 
   members(): ReadonlySet<string> {
-    return this.#current().members
+    return this.#view.current().members
   }
 
   /** Every node that memberlist lists as alive or suspect, and why it counts or does not. */
   statuses(): ReadonlyMap<string, MemberStatus> {
-    return this.#current().statuses
+    return this.#view.current().statuses
   }
 
   gracefullyStopped(): ReadonlyMap<string, number> {
-    return this.#current().gracefullyStopped
+    return this.#view.current().gracefullyStopped
   }
 
   held(): ReadonlySet<string> {
     const { node } = this.#options
-    const view = this.#current()
+    const view = this.#view.current()
     const held = new Set(view.held)
     if (this.#holdDown?.isHeldWith(view.members.size, this.#meetsStableNodes(view))) held.add(node)
     else held.delete(node)
-    return held
+    this.#held = keepSet(this.#held, held)
+    return this.#held
   }
 
   /** A single other speaker that misses all the rest was alone too, even if gossip still calls it stable. */
@@ -169,11 +152,11 @@ export class CombinedMembership implements Membership, Task {
   }
 
   minority(): Minority | undefined {
-    return this.#current().minority
+    return this.#view.current().minority
   }
 
-  interfaces(): Published {
-    return this.#current().interfaces
+  interfaces(): View['interfaces'] {
+    return this.#view.current().interfaces
   }
 
   get joined(): boolean {
@@ -185,7 +168,7 @@ export class CombinedMembership implements Membership, Task {
   }
 
   subscribe(listener: (event: MemberEvent) => void): () => void {
-    return this.#listeners.add(listener)
+    return this.#notifier.listeners.add(listener)
   }
 
   rejoin(): void {
@@ -200,21 +183,29 @@ export class CombinedMembership implements Membership, Task {
   publish(interfaces: readonly string[]): void {
     if (!this.#own.setInterfaces(interfaces)) return
     this.#holdDown?.setUsableInterfaces(interfaces)
-    this.#changed()
+    this.#view.outdate()
   }
 
   reports(): ReadonlyMap<string, NodeReport> {
-    return this.#current().reports
+    return this.#view.current().reports
   }
 
   report(report: NodeReport): void {
-    if (!this.#own.setReport(report)) return
-    this.#noteOwnChange()
-    this.#changed()
+    if (this.#own.setReport(report)) this.#reportChanged()
+  }
+
+  /** They become part of this node's report. */
+  publishSubnets(subnets: readonly string[]): void {
+    if (this.#own.setSubnets(subnets)) this.#reportChanged()
+  }
+
+  #reportChanged(): void {
+    this.#view.noteOwnChange()
+    this.#view.outdate()
   }
 
   isCutOff(): boolean {
-    return this.#current().isCutOff
+    return this.#view.current().isCutOff
   }
 
   isSettled(): boolean {
@@ -235,7 +226,7 @@ export class CombinedMembership implements Membership, Task {
   /** Uses these observations in place of the current ones, until it is called with undefined. */
   pin(observations: Observations | undefined): void {
     this.#pinned = observations
-    this.#changed()
+    this.#view.outdate()
   }
 
   identify(macs: readonly Mac[]): void {
@@ -260,35 +251,7 @@ export class CombinedMembership implements Membership, Task {
   }
 
   askToAnnounceAgain(): void {
-    if (!this.#stopping) this.#announceAgain.schedule('all speakers')
-  }
-
-  /** Listeners are notified once per turn of the event loop, however many packets arrive. */
-  #changed(): void {
-    if (this.#stopping) return
-    this.#isOutdated = true
-    const { clock } = this.#options
-    const inMs = Math.max(0, this.#notifiedMs + NOTIFY_INTERVAL_MS - clock.monotonic())
-    this.#notifyTimer ??= clock.after(inMs, () => this.#notify())
-  }
-
-  /** Returns the current view, and makes a new one if necessary. Only `#notify` notifies listeners. */
-  #current(): View {
-    if (!this.#isOutdated || this.#stopping) return this.#view
-    this.#isOutdated = false
-    const [before, known] = [this.#view, this.#gather()]
-    this.#known = known
-    this.#view = viewOf(known, before)
-    for (const event of changesOf(before, this.#view, known.self)) this.#changes.set(event.node, event)
-    if (!sameMinority(before.minority, this.#view.minority)) this.#minorityChanged = true
-    if (before.isCutOff !== this.#view.isCutOff) this.#noteOwnChange()
-    this.#announceIfNeeded(before, this.#view)
-    return this.#view
-  }
-
-  #noteOwnChange(): void {
-    const { node } = this.#options
-    this.#changes.set(node, { kind: 'NodeUpdate', node, address: '' })
+    if (!this.#view.isFrozen) this.#announceAgain.schedule('all speakers')
   }
 
   /** A speaker that is starting meets all others for the first time, and has announced nothing. */
@@ -298,20 +261,11 @@ export class CombinedMembership implements Membership, Task {
     else if (hasRequest(before, after, this.#options.node)) this.#announceAgain.schedule('this speaker')
   }
 
-  /** Schedules the next update for changes that depend only on time. */
-  #scheduleReview(known: Known, view: View): void {
-    const { clock } = this.#options
-    const inMs = nextReviewMs(known, view)
-    this.#review?.cancel()
-    if (inMs === undefined) return
-    this.#review = clock.after(Math.max(0, known.nowMs + inMs - clock.monotonic()), () => this.#changed())
-  }
-
   #gather(): Known {
     const { majority, node: self, clock, trustMs, gracefulStopMs = 0 } = this.#options
     return {
       self,
-      own: this.#own.current.interfaces,
+      own: this.#own.current,
       ...this.observations(),
       majority,
       nowMs: clock.monotonic(),
@@ -329,52 +283,19 @@ export class CombinedMembership implements Membership, Task {
     this.#options.memberlist.rejoin()
   }
 
-  #notify(): void {
-    this.#notifyTimer = undefined
-    this.#notifiedMs = this.#options.clock.monotonic()
-    const view = this.#current()
-    if (this.#known !== undefined) {
-      this.#rejoinMissing(this.#known)
-      this.#scheduleReview(this.#known, view)
-    }
+  #notify(view: View, known: Known): void {
+    this.#rejoinMissing(known)
     this.#holdDown?.setSpeakerCount(view.members.size, this.#meetsStableNodes(view))
-    const changes = [...this.#changes.values()]
-    this.#changes.clear()
-    for (const event of changes) {
-      this.#logChange(event, view)
-      this.#listeners.notify(event)
-    }
-    this.#reported.clear()
-    this.#notifyMinority()
+    this.#notifier.members(this.#view.takeChanges(), view)
+    // Before the first join no other speaker is known, so the majority rule does not apply.
+    if (this.joined) this.#notifier.minority(this.minority())
   }
 
-  /** Logs changes that memberlist has not logged itself. */
-  #logChange({ kind, node, address }: MemberEvent, { statuses }: View): void {
-    if (kind === 'NodeUpdate' || this.#reported.has(node)) return
-    const fields = { 'node addr': address, 'node name': node, 'node event': kind }
-    this.#options.log.info({ msg: 'node event - forcing sync', ...fields, standing: statuses.get(node) })
-  }
-
-  #notifyHold(): void {
-    const { node, log, clock } = this.#options
+  #holdChanged(): void {
     const { hold } = this.#holdDown!
     this.#releaseTimer?.cancel()
     if (hold.held) this.#own.change(hold)
-    else this.#releaseTimer = clock.after(RELEASE_DELAY_MS, () => this.#own.change(hold))
-    const msg = hold.held
-      ? 'hold-down: this node leaves its addresses to others for now'
-      : 'hold-down has ended: this node takes part in elections'
-    log.info({ op: 'holdDown', held: hold.held, settled: hold.stable, msg })
-    this.#listeners.notify({ kind: 'NodeUpdate', node, address: '' })
-  }
-
-  /** Before the first join no other speaker is known, so the majority rule does not apply. */
-  #notifyMinority(): void {
-    const { memberlist, node, log } = this.#options
-    if (!memberlist.joined || !this.#minorityChanged) return
-    this.#minorityChanged = false
-    if (!sameMinority(this.#view.minority, this.#loggedMinority)) logMinority(log, this.#view.minority)
-    this.#loggedMinority = this.#view.minority
-    this.#listeners.notify({ kind: 'NodeUpdate', node, address: '' })
+    else this.#releaseTimer = this.#options.clock.after(RELEASE_DELAY_MS, () => this.#own.change(hold))
+    this.#notifier.hold(hold)
   }
 }

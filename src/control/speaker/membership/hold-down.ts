@@ -1,4 +1,5 @@
 import type { Clock, DirectEvidence, Timer } from '../../../ports/index.ts'
+import { statusFrom } from './member-status.ts'
 import type { ListedMember } from './memberlist.ts'
 
 /** The hold-down state that a speaker publishes. */
@@ -112,10 +113,5 @@ export function heldOf(
   listed: ReadonlyMap<string, Pick<ListedMember, 'heartbeats' | 'held'>>,
   direct: ReadonlyMap<string, DirectEvidence>,
 ): ReadonlySet<string> {
-  const isHeld = ([node, member]: [string, Pick<ListedMember, 'heartbeats' | 'held'>]) => {
-    const evidence = member.heartbeats ? direct.get(node) : undefined
-    const isHeard = evidence?.state === 'alive' || evidence?.state === 'suspect'
-    return isHeard ? evidence.held === true : member.held
-  }
-  return new Set([...listed].filter(isHeld).map(([node]) => node))
+  return new Set([...listed.keys()].filter(node => statusFrom(listed.get(node)!, direct.get(node)).held))
 }

@@ -49,9 +49,7 @@ export function combine(
   for (const [node, member] of listed) {
     if (node === self) continue
     const evidence = member.heartbeats ? direct.get(node) : undefined
-    // Heartbeats come first: gossip may miss this node, and then the speaker would not count until the next push/pull.
-    const isHeard = evidence?.state === 'alive' || evidence?.state === 'suspect'
-    const joining = isHeard ? evidence.joining : member.joining
+    const { joining } = statusFrom(member, evidence)
     const status = evidence ? statusOf(evidence, member.suspect, node, { listed, direct, nowMs, trustMs }) : 'listed'
     // The majority rule counts a joining node as reached, so outdated gossip must not hide a silence.
     const isMissed = status === 'silent' || status === 'unconfirmed'
@@ -61,6 +59,17 @@ export function combine(
     else statuses.set(node, isStillSilent ? 'silent' : status)
   }
   return statuses
+}
+
+/**
+ * The source of what a member publishes. Heartbeats come first while they arrive: gossip is slower, and may miss this
+ * node until the next push/pull.
+ */
+export function statusFrom<Member extends Pick<ListedMember, 'heartbeats'>>(
+  member: Member,
+  evidence: DirectEvidence | undefined,
+): Member | DirectEvidence {
+  return member.heartbeats && (evidence?.state === 'alive' || evidence?.state === 'suspect') ? evidence : member
 }
 
 function statusOf(

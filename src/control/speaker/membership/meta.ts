@@ -1,5 +1,6 @@
 import { type Mac, parseMac } from '../../../core/ip/index.ts'
 import type { SpeakerStatus } from '../../../ports/index.ts'
+import { decodeHealth, encodeHealth } from '../../../protocols/heartbeat/index.ts'
 
 /** The status that a speaker publishes through memberlist. Heartbeats carry a part of it. */
 export interface GossipedStatus extends SpeakerStatus {
@@ -39,7 +40,8 @@ const INTERFACE = /^[!-.0-~]{1,15}$/
  */
 export function writeMeta(meta: SpeakerMeta): Uint8Array {
   const words = FLAGS.flatMap(flag => (meta[flag] ? WORDS[flag] : [])).join(',')
-  const names = meta.interfaces === undefined ? '' : `;${meta.interfaces.join('/')}`
+  const health = encodeHealth(meta)
+  const names = health === undefined ? '' : `;${health.join('/')}`
   const optional = meta.isolated ? [ISOLATED] : []
   if (meta.announceRequest !== undefined) optional.push(`${ANNOUNCE}${meta.announceRequest}`)
   for (const mac of meta.macs) optional.push(`${MAC}${mac.replaceAll(':', '')}`)
@@ -73,7 +75,7 @@ export function readMeta(meta: Uint8Array): SpeakerMeta {
     joining: words.has(WORDS.joining),
     held: words.has(WORDS.held),
     stable: words.has(WORDS.stable),
-    interfaces: interfacesIn(names),
+    ...decodeHealth(interfacesIn(names)),
     macs,
     ...(words.has(ISOLATED) && { isolated: true }),
     ...(announceRequest !== undefined && { announceRequest }),

@@ -58,3 +58,15 @@ test('a held node takes its addresses back before it tells the others to release
   assert.deepEqual(after(1000), [['NodeUpdate a'], false, true])
   assert.deepEqual(after(50), [[], false, false])
 })
+
+test('subnets are part of each later report, and a change makes this speaker decide again', async () => {
+  const setup = await new MembershipSetup().start()
+  const { membership, gossip } = setup
+  membership.publishSubnets(['192.0.2.0/24'])
+  membership.publish([])
+  membership.report({ forwarding: 'confirmed', failingPorts: [], drainCordoned: false })
+  assert.deepEqual(gossip.at(-1)?.report?.subnets, ['192.0.2.0/24'])
+  setup.eventsIn(10)
+  membership.publishSubnets([])
+  assert.deepEqual([setup.eventsIn(10), membership.reports().get('a')?.subnets], [['NodeUpdate a'], []])
+})

@@ -1,9 +1,9 @@
 /** What this speaker says about itself, by memberlist and by heartbeats. */
-import type { NodeReport } from '../../../core/announcement/index.ts'
+import { type NodeReport, sameReport } from '../../../core/announcement/index.ts'
 import { type Heartbeats, STARTING } from '../../../ports/index.ts'
+import { fitHealth } from './fit-health.ts'
 import type { MemberlistMembership } from './memberlist.ts'
 import type { GossipedStatus } from './meta.ts'
-import { withReport } from './node-reports.ts'
 
 export class OwnStatus {
   readonly #memberlist: MemberlistMembership
@@ -11,6 +11,7 @@ export class OwnStatus {
   #status: GossipedStatus = { ...STARTING, stable: false, macs: [] }
   #interfaces: readonly string[] | undefined
   #report: NodeReport | undefined
+  #subnets: readonly string[] | undefined
 
   constructor(memberlist: MemberlistMembership, heartbeats: Heartbeats | undefined) {
     this.#memberlist = memberlist
@@ -31,19 +32,29 @@ export class OwnStatus {
   /** Returns whether anything new was published. */
   setInterfaces(interfaces: readonly string[]): boolean {
     this.#interfaces = interfaces
-    return this.#publishList()
+    return this.#publishHealth()
   }
 
   /** Returns whether anything new was published. */
   setReport(report: NodeReport): boolean {
     this.#report = report
-    return this.#publishList()
+    return this.#publishHealth()
   }
 
-  #publishList(): boolean {
-    const interfaces = withReport(this.#interfaces, this.#report)
-    if (interfaces?.join('/') === this.#status.interfaces?.join('/')) return false
-    this.change({ interfaces })
+  /** Returns whether anything new was published. */
+  setSubnets(subnets: readonly string[]): boolean {
+    this.#subnets = subnets
+    return this.#publishHealth()
+  }
+
+  #publishHealth(): boolean {
+    const { interfaces, report } = fitHealth({
+      interfaces: this.#interfaces,
+      report: this.#report && { ...this.#report, subnets: this.#subnets },
+    })
+    const before = this.#status
+    if (interfaces?.join('/') === before.interfaces?.join('/') && sameReport(report, before.report)) return false
+    this.change({ interfaces, report })
     return true
   }
 }

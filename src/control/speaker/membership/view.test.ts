@@ -152,3 +152,29 @@ test('a graceful stop that is remembered for long does not delay the notice of a
   setup.eventsIn(999)
   assert.deepEqual(setup.eventsIn(1), ['NodeLeave b'])
 })
+
+test('what has not changed keeps its identity', async () => {
+  const setup = await new MembershipSetup().start()
+  const { membership } = setup
+  const hear = (node: string, subnets: string[]) => {
+    const report = { forwarding: 'confirmed', failingPorts: [], drainCordoned: false, subnets } as const
+    setup.hear(node, 'alive', { interfaces: ['eth0'], report })
+  }
+  const read = () => ({
+    members: membership.members(),
+    held: membership.held(),
+    stopped: membership.gracefullyStopped(),
+    interfaces: membership.interfaces(),
+    reports: membership.reports(),
+    b: membership.reports().get('b'),
+    c: membership.reports().get('c'),
+  })
+  for (const node of 'bc') hear(node, ['192.0.2.0/24'])
+  setup.eventsIn(10)
+  const before: Record<string, unknown> = read()
+  const changed = () => Object.entries(read()).flatMap(([name, value]) => (value === before[name] ? [] : name))
+  hear('b', ['192.0.2.0/24'])
+  assert.deepEqual([setup.eventsIn(10), changed()], [[], []])
+  hear('c', ['198.51.100.0/24'])
+  assert.deepEqual([setup.eventsIn(10), changed()], [['NodeUpdate c'], ['reports', 'c']])
+})

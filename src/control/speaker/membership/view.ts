@@ -1,14 +1,14 @@
 /** The state of all speakers as this one sees it. Each rule is a function in a file of its own. */
-import type { Minority, NodeReport } from '../../../core/announcement/index.ts'
+import type { Minority } from '../../../core/announcement/index.ts'
 import type { Mac } from '../../../core/ip/index.ts'
 import type { DirectEvidence, MemberEvent } from '../../../ports/index.ts'
 import { endsOf, gracefulStops } from '../takeover/index.ts'
 import { heldOf } from './hold-down.ts'
-import { changedInterfaces, type Published, published } from './interfaces.ts'
 import type { Majority } from './majority.ts'
+import { type HealthSources, healthOf, type MemberHealth } from './member-health.ts'
 import { combine, counted, type MemberStatus, reviewMs } from './member-status.ts'
 import type { ListedMember } from './memberlist.ts'
-import { interfacesIn, reportsIn } from './node-reports.ts'
+import { changedKeys, keepMap, keepSet, onlyIn } from './unchanged.ts'
 
 /** What memberlist and heartbeats say about the other speakers. */
 export interface Observations {
@@ -20,10 +20,7 @@ export interface Observations {
   readonly speakers: ReadonlyMap<Mac, string>
 }
 
-export interface Known extends Observations {
-  readonly self: string
-  /** The interfaces and the report that this node publishes. */
-  readonly own: readonly string[] | undefined
+export interface Known extends Observations, HealthSources {
   /** Monotonic. */
   readonly nowMs: number
   /** How long missing heartbeats count although memberlist still reaches the node. */
@@ -34,15 +31,11 @@ export interface Known extends Observations {
   readonly majority?: Pick<Majority, 'minority'> | undefined
 }
 
-export interface View {
+export interface View extends MemberHealth {
   readonly listed: ReadonlyMap<string, ListedMember>
   readonly statuses: ReadonlyMap<string, MemberStatus>
   /** Nodes that count in elections. */
   readonly members: ReadonlySet<string>
-  /** The lists that members publish, which have both their interfaces and their report. */
-  readonly lists: Published
-  readonly interfaces: Published
-  readonly reports: ReadonlyMap<string, NodeReport>
   readonly held: ReadonlySet<string>
   readonly gracefullyStopped: ReadonlyMap<string, number>
   /**
@@ -60,7 +53,6 @@ export function firstView(self: string): View {
     listed: new Map(),
     statuses,
     members: counted(statuses),
-    lists: new Map(),
     interfaces: new Map(),
     reports: new Map(),
     held: new Set(),
@@ -73,19 +65,17 @@ export function firstView(self: string): View {
 export function viewOf(known: Known, before: View): View {
   const { listed, direct, nowMs, gracefulStopMs, majority } = known
   const statuses = combine(known, before.statuses)
-  const members = counted(statuses)
+  const members = keepSet(before.members, counted(statuses))
   const stops = { before: before.gracefullyStopped, membersBefore: before.members, members }
-  const lists = published({ ...known, members })
   const ends = endsOf(known)
+  const stopped = gracefulStops({ ...stops, ...ends, nowMs, limitMs: gracefulStopMs })
   return {
     listed,
     statuses,
     members,
-    lists,
-    interfaces: interfacesIn(lists),
-    reports: reportsIn(lists),
-    held: heldOf(listed, direct),
-    gracefullyStopped: gracefulStops({ ...stops, ...ends, nowMs, limitMs: gracefulStopMs }),
+    ...healthOf(members, known, before),
+    held: keepSet(before.held, heldOf(listed, direct)),
+    gracefullyStopped: keepMap(before.gracefullyStopped, stopped),
     expected: expectedOf(known, members, before.expected),
     minority: majority?.minority(statuses),
     isCutOff: isCutOff(known, members, ends.dead),
@@ -134,12 +124,14 @@ export function changesOf(before: View, after: View, self: string): MemberEvent[
     const { address = '' } = after.listed.get(node) ?? before.listed.get(node) ?? {}
     return { kind, node, address }
   }
-  const joined = [...after.members].filter(node => !before.members.has(node))
-  const left = [...before.members].filter(node => !after.members.has(node))
+  const joined = onlyIn(after.members, before.members)
+  const left = onlyIn(before.members, after.members)
   const updated = new Set([
-    ...changedInterfaces(before.lists, after.lists),
-    ...inOneOnly(before.held, after.held),
-    ...inOneOnly(new Set(before.gracefullyStopped.keys()), new Set(after.gracefullyStopped.keys())),
+    ...changedKeys(before.interfaces, after.interfaces),
+    ...changedKeys(before.reports, after.reports),
+    ...onlyIn(before.held, after.held),
+    ...onlyIn(after.held, before.held),
+    ...changedKeys(before.gracefullyStopped, after.gracefullyStopped),
   ])
   for (const node of [...joined, ...left, self]) updated.delete(node)
   return [
@@ -149,6 +141,7 @@ export function changesOf(before: View, after: View, self: string): MemberEvent[
   ]
 }
 
-function inOneOnly(a: ReadonlySet<string>, b: ReadonlySet<string>): string[] {
-  return [...new Set([...a, ...b])].filter(node => a.has(node) !== b.has(node))
+/** The event for a change of this speaker's own node. */
+export function updateOf(self: string): MemberEvent {
+  return { kind: 'NodeUpdate', node: self, address: '' }
 }

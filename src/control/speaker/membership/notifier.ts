@@ -1,0 +1,61 @@
+/** Tells the log and the listeners what has changed in the membership. */
+import type { Minority } from '../../../core/announcement/index.ts'
+import { Listeners } from '../../../core/listeners.ts'
+import type { Logger, MemberEvent } from '../../../ports/index.ts'
+import type { Hold } from './hold-down.ts'
+import { logMinority, sameMinority } from './majority.ts'
+import { updateOf, type View } from './view.ts'
+
+export class Notifier {
+  readonly listeners = new Listeners<MemberEvent>()
+  readonly #node: string
+  readonly #log: Logger
+  readonly #logged = new Set<string>()
+  #minorityChanged = false
+  #loggedMinority: Minority | undefined
+
+  constructor(node: string, log: Logger) {
+    this.#node = node
+    this.#log = log
+  }
+
+  /** Memberlist has logged the node's change itself. */
+  noteLogged(node: string): void {
+    this.#logged.add(node)
+  }
+
+  noteMinority(before: Minority | undefined, after: Minority | undefined): void {
+    if (!sameMinority(before, after)) this.#minorityChanged = true
+  }
+
+  members(changes: readonly MemberEvent[], view: View): void {
+    for (const event of changes) {
+      this.#logChange(event, view)
+      this.listeners.notify(event)
+    }
+    this.#logged.clear()
+  }
+
+  /** Does nothing unless a change was noted. */
+  minority(minority: Minority | undefined): void {
+    if (!this.#minorityChanged) return
+    this.#minorityChanged = false
+    if (!sameMinority(minority, this.#loggedMinority)) logMinority(this.#log, minority)
+    this.#loggedMinority = minority
+    this.listeners.notify(updateOf(this.#node))
+  }
+
+  hold({ held, stable }: Hold): void {
+    const msg = held
+      ? 'hold-down: this node leaves its addresses to others for now'
+      : 'hold-down has ended: this node takes part in elections'
+    this.#log.info({ op: 'holdDown', held, settled: stable, msg })
+    this.listeners.notify(updateOf(this.#node))
+  }
+
+  #logChange({ kind, node, address }: MemberEvent, { statuses }: View): void {
+    if (kind === 'NodeUpdate' || this.#logged.has(node)) return
+    const fields = { 'node addr': address, 'node name': node, 'node event': kind }
+    this.#log.info({ msg: 'node event - forcing sync', ...fields, standing: statuses.get(node) })
+  }
+}

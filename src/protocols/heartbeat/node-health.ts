@@ -1,0 +1,72 @@
+/**
+ * The wire format of a node's health, in heartbeats and in memberlist's meta: one list of names. The report follows the
+ * syntax of interface names, because earlier releases accept nothing else in a heartbeat. Its entries begin with a
+ * colon, which Linux allows in no name: `:confirmed`, `:cordon`, `:31234`. Every release ignores those that it does not
+ * know.
+ */
+import { FORWARDING, type NodeReport } from '../../core/announcement/index.ts'
+import type { NodeHealth } from '../../ports/index.ts'
+import { decodeSubnets, encodeSubnets } from './subnets.ts'
+
+const CORDON = ':cordon'
+const PORTLESS = ':portless'
+/** Followed by the tag of a BGPPeer. */
+const PEER_DOWN = ':!'
+/** Every speaker that announces addresses with a prefix from a link says so. */
+const LINK_PREFIX = ':prefix'
+const FAILING_PORT = /^:\d+$/
+const MAX_CACHED = 2048
+
+/** Each packet repeats the sender's report. */
+const encoded = new WeakMap<NodeReport, readonly string[]>()
+/** By the joined list. Nodes that say the same share one value, which is also copied between threads only once. */
+const decoded = new Map<string, NodeHealth>()
+
+/** Undefined if no interfaces are published: an empty list would mean that none is usable. */
+export function encodeHealth({ interfaces, report }: NodeHealth): readonly string[] | undefined {
+  if (interfaces === undefined || report === undefined) return interfaces
+  if (!encoded.has(report)) encoded.set(report, encodeReport(report))
+  return [...encoded.get(report)!, ...interfaces].sort()
+}
+
+export function decodeHealth(entries: readonly string[] | undefined): NodeHealth {
+  if (!entries?.some(isOfReport)) return { interfaces: entries }
+  const key = entries.join('/') // no name has a slash
+  const cached = decoded.get(key)
+  if (cached !== undefined) return cached
+  const report = decodeReport(entries)
+  const health = { interfaces: entries.filter(entry => !isOfReport(entry)), ...(report && { report }) }
+  if (decoded.size >= MAX_CACHED) decoded.clear()
+  decoded.set(key, health)
+  return health
+}
+
+function isOfReport(entry: string): boolean {
+  return entry.startsWith(':')
+}
+
+function encodeReport(report: NodeReport): string[] {
+  const entries = [`:${report.forwarding}`, ...encodeSubnets(report.subnets)]
+  if (!report.ignoresLinkPrefix) entries.push(LINK_PREFIX)
+  if (report.drainCordoned) entries.push(CORDON)
+  if (report.portless) entries.push(PORTLESS)
+  for (const tag of report.downPeers ?? []) entries.push(PEER_DOWN + tag)
+  for (const port of report.failingPorts) entries.push(`:${port}`)
+  return entries
+}
+
+function decodeReport(entries: readonly string[]): NodeReport | undefined {
+  const forwarding = FORWARDING.find(word => entries.includes(`:${word}`))
+  if (forwarding === undefined) return undefined
+  const downPeers = entries.flatMap(entry => (entry.startsWith(PEER_DOWN) ? entry.slice(PEER_DOWN.length) : []))
+  const subnets = decodeSubnets(entries)
+  return {
+    forwarding,
+    failingPorts: entries.filter(entry => FAILING_PORT.test(entry)).map(entry => Number(entry.slice(1))),
+    drainCordoned: entries.includes(CORDON),
+    ...(entries.includes(PORTLESS) && { portless: true }),
+    ...(downPeers.length > 0 && { downPeers }),
+    ...(!entries.includes(LINK_PREFIX) && { ignoresLinkPrefix: true }),
+    ...(subnets && { subnets }),
+  }
+}
