@@ -1,5 +1,6 @@
 export * from './endpoint.ts'
 export * from './evidence.ts'
+export * from './evidence-feed.ts'
 export * from './node-health.ts'
 export * from './packet.ts'
 export * from './peer.ts'

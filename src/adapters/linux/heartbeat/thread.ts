@@ -3,7 +3,7 @@ import { writeSync } from 'node:fs'
 import { receiveMessageOnPort } from 'node:worker_threads'
 import { parseAddress } from '../../../core/ip/index.ts'
 import type { DirectEvidence } from '../../../ports/index.ts'
-import { Endpoint } from '../../../protocols/heartbeat/index.ts'
+import { Endpoint, EvidenceFeed } from '../../../protocols/heartbeat/index.ts'
 import type { Speakers } from '../../../protocols/takeover/index.ts'
 import { hmacSha256 } from '../../system/hmac.ts'
 import { systemRandom } from '../../system/random.ts'
@@ -33,6 +33,7 @@ const DESTINATIONS = 4096
 interface Open {
   readonly options: OpenOptions
   readonly endpoint: Endpoint
+  readonly feed: EvidenceFeed
   readonly reader: UdpReader
 }
 
@@ -54,7 +55,7 @@ export class HeartbeatThread implements CoScheduledTask {
   readonly #refused = new Map<string, RefusedHeartbeats>()
   #open: Open | undefined
   #fds: readonly number[]
-  #seen = 0
+  #changes = 0
   #evidence: ReadonlyMap<string, DirectEvidence> = new Map()
   #nextReportMs = 0
   #leaves = 0
@@ -71,11 +72,12 @@ export class HeartbeatThread implements CoScheduledTask {
   }
 
   get nextMs(): number {
-    return Math.min(this.#open?.endpoint.nextMs ?? Number.POSITIVE_INFINITY, this.#nextLeaveMs)
+    if (this.#open === undefined) return this.#nextLeaveMs
+    return Math.min(this.#open.endpoint.nextMs, this.#open.feed.nextMs, this.#nextLeaveMs)
   }
 
   get speakerChanges(): number {
-    return this.#seen
+    return this.#changes
   }
 
   turn(nowMs: number, isReady: (place: number) => boolean): void {
@@ -133,7 +135,7 @@ export class HeartbeatThread implements CoScheduledTask {
       },
       nowMs,
     )
-    this.#open = { options, endpoint, reader: new UdpReader(options.family, LARGEST) }
+    this.#open = { options, endpoint, feed: new EvidenceFeed(endpoint), reader: new UdpReader(options.family, LARGEST) }
     this.#fds = [this.#setup.wakeFd, options.fd]
     endpoint.setStatus(options.status)
     endpoint.discover(new Set(options.addresses))
@@ -174,10 +176,10 @@ export class HeartbeatThread implements CoScheduledTask {
   }
 
   #report(nowMs: number): void {
-    const endpoint = this.#open?.endpoint
-    if (endpoint !== undefined && endpoint.changes !== this.#seen) {
-      this.#seen = endpoint.changes
-      this.#evidence = endpoint.evidence()
+    const changed = this.#open?.feed.take(nowMs)
+    if (changed !== undefined) {
+      this.#changes++
+      this.#evidence = changed
       const shift = sharedMs() - nowMs
       const evidence = [...this.#evidence].map(
         ([node, one]) => [node, { ...one, heardMs: one.heardMs + shift }] as const,
