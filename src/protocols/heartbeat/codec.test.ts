@@ -27,6 +27,7 @@ const OTHER: Required<Heartbeat> = {
   intervalMs: 0,
   missing: ['c'],
   interfaces: ['eth1'],
+  report: { forwarding: 'confirmed', failingPorts: [], drainCordoned: false },
   joining: true,
   leaving: true,
   respond: true,
