@@ -27,6 +27,7 @@ export function composeLayer2(
     claims: responder,
     membership,
     watches,
+    interfaces: responder,
     announces: ip => conflicts.announces(ip),
     isPaused: name => returningLinks.paused.has(name),
     hasLostAddress,

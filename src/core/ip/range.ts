@@ -109,3 +109,8 @@ export function isOnLink(
       own.family === address.family && rangeContains(prefixRange(prefixOf(own, length)), address),
   )
 }
+
+/** As `isOnLink`, but a host address does not count: kube-proxy puts the address of every Service on kube-ipvs0. */
+export function isInSubnet(address: Address, { addresses }: Parameters<typeof isOnLink>[1]): boolean {
+  return isOnLink(address, { addresses: addresses.filter(({ length }) => length < BITS[address.family]) })
+}

@@ -116,6 +116,7 @@ export class Machine {
         reconnect: () => {},
       },
       announces: ip => this.#conflicts.announces(ip),
+      interfaces: this.#interfaces,
       isPaused: () => false,
       hasLostAddress: () => false,
     })

@@ -5,7 +5,7 @@ import { type Mac, parseAddress } from '../../../core/ip/index.ts'
 import { sleep } from '../../../ports/index.ts'
 import { FakeClock } from '../../../testing/fake-clock.ts'
 import { FakeLog } from '../../../testing/fake-log.ts'
-import { FakeClaims, FakeMembership, FakeWatches } from '../../../testing/fake-speaker.ts'
+import { anInterface, FakeInterfaces, FakeClaims, FakeMembership, FakeWatches } from '../../../testing/fake-speaker.ts'
 import { OutageRule } from './outage.ts'
 
 const HOSTS = [1, 2, 3, 4, 5, 6]
@@ -20,6 +20,7 @@ class Setup {
   readonly membership = Object.assign(new FakeMembership(['a', 'b', 'c'], 'a'), {
     speakerOf: (mac: string) => (mac === 'stranger' ? undefined : mac),
   })
+  readonly interfaces = new FakeInterfaces('eth0')
   isPaused = false
   /** The addresses that are left to others, at each notification. */
   readonly history: number[][] = []
@@ -32,6 +33,7 @@ class Setup {
     membership: this.membership,
     announces: ip => !this.yielded.map(ipOf).includes(ip),
     isPaused: () => this.isPaused,
+    interfaces: this.interfaces,
     hasLostAddress: () => false,
   })
 
@@ -167,3 +169,11 @@ test('one request runs at a time, and an answer from an earlier outage is ignore
   await setup.wait(2000)
   assert.deepEqual([whoHas.mock.callCount(), setup.log.lines], [1, []])
 })
+
+for (const [lan, expected] of [['eth0', [1]], ['eth1', []]] as const)
+  test(`a speaker that is heard on eth0 gets ${expected.length} addresses of the subnet of ${lan}`, async () => {
+    const setup = await new Setup().isolate()
+    setup.interfaces.set(anInterface(lan, { addresses: [{ address: parseAddress(ipOf(100))!, length: 24 }] }))
+    setup.claim('b', 1)
+    assert.deepEqual(await setup.wait(1000), expected)
+  })

@@ -53,6 +53,7 @@ beforeEach(() => {
     watches,
     announces: () => own.announces,
     isPaused: () => own.isPaused,
+    interfaces: { current: () => [] },
     hasLostAddress: () => own.hasLostAddress,
     clock,
     log,

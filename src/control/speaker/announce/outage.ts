@@ -1,4 +1,4 @@
-import { type Address, formatAddress, parseAddress } from '../../../core/ip/index.ts'
+import { type Address, formatAddress, isInSubnet, parseAddress } from '../../../core/ip/index.ts'
 import { Listeners } from '../../../core/listeners.ts'
 import type { Reason } from '../../../core/reason.ts'
 import {
@@ -7,6 +7,7 @@ import {
   type ApiIsolation,
   atNextEvent,
   type Clock,
+  type Interfaces,
   type Logger,
   type Members,
   type SpeakerLookup,
@@ -21,6 +22,7 @@ export interface OutageRuleOptions {
   readonly claims: AddressClaims
   readonly membership: ApiIsolation & Members & SpeakerLookup
   readonly watches: Watches
+  readonly interfaces: Pick<Interfaces, 'current'>
   /** Whether this node has decided to announce the address. */
   readonly announces: (ip: string) => boolean
   /** Whether this node only listens on the interface, because its link has just returned. */
@@ -135,6 +137,7 @@ export class OutageRule implements Task {
     const { node, membership, clock, isPaused, hasLostAddress } = this.#options
     const claimant = membership.speakerOf?.(mac)
     if (claimant === undefined || claimant === node || this.#contested.has(ip)) return
+    if (!this.#facesClients(name, parseAddress(ip)!)) return
     const nowMs = clock.monotonic()
     this.#contested.set(ip, {
       interface: name,
@@ -143,6 +146,12 @@ export class OutageRule implements Task {
       incumbent: isPaused(name) || hasLostAddress() ? claimant : undefined,
     })
     if (this.#contested.size === 1) this.#scheduleTick()
+  }
+
+  /** Speakers announce on all their links. One that is heard only on a management network may serve no client. */
+  #facesClients(name: string, address: Address): boolean {
+    const inSubnet = this.#options.interfaces.current().filter(link => isInSubnet(address, link))
+    return inSubnet.length === 0 || inSubnet.some(link => link.name === name)
   }
 
   #tick(): void {

@@ -9,7 +9,7 @@ import { echoFrame } from '../../../protocols/tcp/index.ts'
 import type { AddressPing } from '../../../speaker-api/index.ts'
 import { entryOf } from './obstacle.ts'
 import type { ProbeOptions, ProbeSubject } from './options.ts'
-import { isInSubnet } from './service-probe.ts'
+import { isInSubnet } from '../../../core/ip/index.ts'
 import type { Trace } from './trace.ts'
 
 export interface PingPlan {

@@ -7,7 +7,7 @@ import type { ClientAttempt } from '../../../speaker-api/index.ts'
 import type { ProbeOptions, ProbeSubject } from './options.ts'
 import { sizesFor } from './packet-size.ts'
 import { canAsk } from './reach.ts'
-import { isInSubnet } from './service-probe.ts'
+import { isInSubnet } from '../../../core/ip/index.ts'
 
 /** The first of many tell enough. */
 const MOST_PORTS = 4

@@ -9,7 +9,7 @@ import {
   formatAddress,
   formatPrefix,
   isLinkLocal,
-  isOnLink,
+  isInSubnet,
   prefixOf,
   prefixRange,
   sameAddress,
@@ -186,12 +186,6 @@ function reservedAs(address: Address, link: NetworkInterface | undefined): Neigh
     .map(({ address: own, length }) => prefixRange(prefixOf(own, length)))
   if (ranges.some(({ last }) => last === address.value)) return 'broadcast'
   return ranges.some(({ first }) => first === address.value) ? 'network' : undefined
-}
-
-/** A host address does not count: kube-proxy in IPVS mode puts the address of every Service on kube-ipvs0. */
-export function isInSubnet(address: Address, link: NetworkInterface): boolean {
-  const hostLength = address.family === 'ipv4' ? 32 : 128
-  return isOnLink(address, { ...link, addresses: link.addresses.filter(({ length }) => length < hostLength) })
 }
 
 /**
