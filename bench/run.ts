@@ -24,6 +24,7 @@ const BENCHES: Readonly<Record<string, string>> = {
   failover: 'failed requests when a node fails or restarts its speaker, compared with keepalived (root, keepalived)',
   idle: 'CPU time, wake-ups and memory of an idle speaker, and the cost of a start (root)',
   'idle-cluster': 'the same for idle speakers and controllers on real Kubernetes with 1,000 Services (root)',
+  plan: 'metallbctl plan and "Try a change" with 300 nodes and 10,000 Services: time, longest pause of the page',
   'return-path': 'the return path: time per packet, and installing 10,000 addresses (root, iputils-ping)',
   soak: 'false failovers in 10 minutes with every core busy and 1 % packet loss (root)',
   interfaces: 'how soon the responder reacts to a changed interface (root)',

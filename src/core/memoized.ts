@@ -6,3 +6,15 @@ export function memoized<Key extends object, Value>(compute: (key: Key) => Value
     return values.get(key)!
   }
 }
+
+/** The same for each pair of an object and a name. */
+export function memoizedByName<Key extends object, Value>(
+  compute: (name: string, key: Key) => Value,
+): (name: string, key: Key) => Value {
+  const valuesOf = memoized((_: Key) => new Map<string, Value>())
+  return (name, key) => {
+    const values = valuesOf(key)
+    if (!values.has(name)) values.set(name, compute(name, key))
+    return values.get(name)!
+  }
+}

@@ -4,8 +4,16 @@ import { print, printError, style, table } from '../../adapters/system/terminal.
 import { prependText } from '../../core/announcement/index.ts'
 import { formatProblem, formatWithHint, type Problem } from '../../core/config/index.ts'
 import { formatReason } from '../../core/reason.ts'
+import { shortList } from '../../core/words.ts'
 import { Failed } from '../../inspect/failed.ts'
-import { type Plan, type PlannedChange, type PlannedService, previewChange } from '../../inspect/plan/index.ts'
+import {
+  byNode,
+  MAX_LISTED_NODES,
+  type Plan,
+  type PlannedChange,
+  type PlannedService,
+  previewChange,
+} from '../../inspect/plan/index.ts'
 import { clusterOf, ESSENTIAL, installationIn, listCluster } from '../../inspect/source/index.ts'
 import { type Command, EXIT, type Flags, type Given, UsageError } from './command.ts'
 import { DECISION_FLAGS, decisionOptions } from './decision-flags.ts'
@@ -52,7 +60,7 @@ async function plan(values: Values): Promise<number> {
   const given = kube
     ? await listCluster(kube, { namespace }, [...ESSENTIAL, 'services', 'endpointSlices'])
     : clusterOf(readObjectFiles(values.file), namespace)
-  const preview = previewChange(given, change, namespace, options)
+  const preview = previewChange(given, change, namespace, options, values.output === 'json' ? 'full' : 'short')
   if (preview.kind !== 'preview')
     throw invalid(preview.problems, preview.before ? 'the configuration' : 'with the change the configuration')
   return printPlan(values, preview.plan, preview.changes, preview.assumptions)
@@ -71,9 +79,34 @@ function printPlan(
 ): number {
   for (const warning of warnings) printError(`metallbctl plan: warning: ${formatProblem(warning)}\n`)
   for (const assumption of assumptions) printError(`metallbctl plan: assumed: ${assumption}\n`)
-  const json = () => `${JSON.stringify({ services, changes, assumptions }, null, 2)}\n`
-  print(output === 'json' ? json() : textOf(services, changes))
+  if (output === 'json') printJson(services, changes, assumptions)
+  else print(textOf(services, changes))
   return EXIT.ok
+}
+
+/** Element by element: the routes of every node of a large cluster do not fit into one string. */
+function printJson(
+  services: readonly PlannedService[],
+  changes: readonly PlannedChange[],
+  assumptions: readonly string[],
+): void {
+  const printList = <T>(head: string, list: readonly T[], toJson: (element: T) => unknown = element => element) => {
+    print(`${head}: [`)
+    for (const [index, element] of list.entries())
+      print(`${index === 0 ? '' : ','}\n${JSON.stringify(toJson(element), null, 2)}`.replaceAll('\n', '\n    '))
+    print(list.length === 0 ? ']' : '\n  ]')
+  }
+  printList('{\n  "services"', services, service => ({
+    ...service,
+    announcements: byNode(service.announcements).map(({ protocol, nodes: [node], ...rest }) => ({
+      protocol,
+      node,
+      ...rest,
+    })),
+  }))
+  printList(',\n  "changes"', changes)
+  printList(',\n  "assumptions"', assumptions)
+  print('\n}\n')
 }
 
 function textOf(services: readonly PlannedService[], changes: readonly PlannedChange[]): string {
@@ -90,14 +123,19 @@ function textOf(services: readonly PlannedService[], changes: readonly PlannedCh
 function serviceLines({ namespace, name, addresses, pool, reasons, announcements }: PlannedService): string[] {
   const title = style(`Service ${namespace}/${name}`, 'bold')
   const from = pool === null ? '' : ` from pool ${pool}`
-  const announced = announcements.map(one =>
+  const isFew = announcements.reduce((sum, { nodes }) => sum + nodes.length, 0) <= MAX_LISTED_NODES * addresses.length
+  const announced = (isFew ? byNode(announcements) : announcements).map(one =>
     one.protocol === 'bgp'
-      ? `  bgp: node ${one.node} announces ${one.prefix}${prependText(one.prepend)} to ${one.peers.join(', ')}` +
+      ? `  bgp: ${whoAnnounces(one.nodes)} ${one.prefix}${prependText(one.prepend)} to ${one.peers.join(', ')}` +
         (one.drained ? ', as the last choice' : '')
-      : `  layer2: node ${one.node} answers for ${one.address}${one.drained ? ', although it is drained' : ''}`,
+      : `  layer2: node ${one.nodes[0]} answers for ${one.address}${one.drained ? ', although it is drained' : ''}`,
   )
   const why = reasons.map(reason => `  ${reason.code}: ${formatReason(reason)}`)
   return [`${title}: ${listOf(addresses)}${from}`, ...announced, ...why]
+}
+
+function whoAnnounces(nodes: readonly string[]): string {
+  return nodes.length === 1 ? `node ${nodes[0]} announces` : `nodes ${shortList(nodes)} announce`
 }
 
 function listOf(values: readonly string[]): string {

@@ -1,13 +1,10 @@
 /** Which routers get the routes of a Service from which nodes. */
 import { type BgpAdvertisement, type ConfiguredPeer, familiesOf, hasOwnEndpoint, routerOf } from '../config/index.ts'
 import { selects } from '../labels.ts'
-import { memoized } from '../memoized.ts'
+import { memoizedByName } from '../memoized.ts'
 import type { Admitted } from './admission.ts'
 import type { ClusterState } from './cluster-state.ts'
 import { isPeerDown } from './node-report.ts'
-
-/** The peers of each node, once for each state: a cluster may have a BGPPeer for each of its nodes. */
-const peersByNode = memoized((_: ClusterState) => new Map<string, ConfiguredPeer[]>())
 
 export class BgpPaths {
   readonly #admitted: Admitted
@@ -51,18 +48,12 @@ export class BgpPaths {
   }
 }
 
-function peersOf(node: string, state: ClusterState): ConfiguredPeer[] {
-  const byNode = peersByNode(state)
-  if (!byNode.has(node)) {
-    const { peers = [], otherPeers = [] } = state.config.bgp ?? {}
-    const labels = state.nodes.get(node)?.labels ?? {}
-    byNode.set(
-      node,
-      [...peers, ...otherPeers].filter(({ nodeSelectors }) => selects(nodeSelectors, labels)),
-    )
-  }
-  return byNode.get(node)!
-}
+/** Once for each state, because a cluster may have a BGPPeer for each of its nodes. */
+const peersOf = memoizedByName((node, state: ClusterState): ConfiguredPeer[] => {
+  const { peers = [], otherPeers = [] } = state.config.bgp ?? {}
+  const labels = state.nodes.get(node)?.labels ?? {}
+  return [...peers, ...otherPeers].filter(({ nodeSelectors }) => selects(nodeSelectors, labels))
+})
 
 /** The routers that one BGPPeer stands for on different nodes, such as their gateways, count as one. */
 function isSameRouter(a: ConfiguredPeer, b: ConfiguredPeer): boolean {

@@ -1,5 +1,5 @@
 /** On which other nodes a decision depends. A change of any further node cannot alter it. */
-import { type Hash, hasLowerHash } from '../election/index.ts'
+import { type Hash, winnerOf } from '../election/index.ts'
 import type { Address } from '../ip/index.ts'
 
 export type Dependency =
@@ -28,5 +28,5 @@ export interface ChangedNode {
 export function isAffected(dependency: Dependency, changed: ChangedNode, node: string, hash: Hash): boolean {
   if (dependency === 'all' || dependency.nodes.includes(changed.name)) return true
   if (dependency.election === undefined || changed.winsBy === 'nothing') return false
-  return changed.winsBy === 'preference' || hasLowerHash(changed.name, node, dependency.election, hash)
+  return changed.winsBy === 'preference' || winnerOf([node, changed.name], dependency.election, hash) !== node
 }

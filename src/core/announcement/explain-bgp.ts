@@ -1,5 +1,6 @@
 import { formatPrefix } from '../ip/index.ts'
 import { selects } from '../labels.ts'
+import { memoizedByName } from '../memoized.ts'
 import type { Reason } from '../reason.ts'
 import type { Service } from '../service.ts'
 import type { Admission } from './admission.ts'
@@ -64,11 +65,11 @@ function explainNode(admission: Admission, node: string, state: ClusterState): B
 }
 
 /** A speaker tells the peers of its own node from the others. */
-export function asSeenBy(node: string, state: ClusterState): ClusterState {
+export const asSeenBy = memoizedByName((node, state: ClusterState): ClusterState => {
   const { bgp } = state.config
   if (bgp === undefined) return state
   const labels = state.nodes.get(node)?.labels ?? {}
   const peers = bgp.peers.filter(({ nodeSelectors }) => selects(nodeSelectors, labels))
   const otherPeers = [...bgp.peers.filter(peer => !peers.includes(peer)), ...(bgp.otherPeers ?? [])]
   return { ...state, config: { ...state.config, bgp: { ...bgp, peers, otherPeers } } }
-}
+})

@@ -6,6 +6,7 @@ import {
   placeBalanced,
   placementLimits,
   preferredCandidates,
+  type Winners,
 } from '../election/index.ts'
 import { type Address, formatAddress } from '../ip/index.ts'
 import { followsLink, hostPartOf } from '../link-prefix/index.ts'
@@ -120,6 +121,19 @@ export class Layer2Planner {
     const election = this.#election(this.#eligibilityOf(admitted))
     this.#moveOnTo(election)
     return this.#resultOf(election).order
+  }
+
+  /** Undefined if no node announces the Service. */
+  ownerOf(
+    admitted: Admitted,
+    winners: Winners,
+  ): { node: string; interfaces: Layer2Decision['interfaces'] } | undefined {
+    const eligibility = this.#eligibilityOf(admitted)
+    const election = this.#election(eligibility)
+    this.#moveOnTo(election)
+    const node = this.#state.options.balanced ? this.#placedOwner(election) : winners.of(election)
+    if (node === undefined || !eligibility.candidates.has(node)) return undefined
+    return { node, interfaces: selectedInterfaces(eligibility.ads, node) }
   }
 
   /** Sum of the preferences of all matching advertisements for a node. */

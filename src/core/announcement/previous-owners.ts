@@ -1,7 +1,7 @@
 /**
  * From which nodes a node takes addresses over, if their kernels may still forward. `control/speaker/takeover` asks.
  */
-import { memoized } from '../memoized.ts'
+import { memoized, memoizedByName } from '../memoized.ts'
 import type { Reason } from '../reason.ts'
 import type { Node } from '../service.ts'
 import type { Admitted } from './admission.ts'
@@ -18,8 +18,12 @@ const withStopped = memoized((state: ClusterState): ClusterState => {
   return stopped.size === 0 ? state : { ...state, members: new Set([...(state.members ?? []), ...stopped]) }
 })
 
-/** By node: the state as if its speaker was away. */
-const statesWithout = memoized((_: ClusterState) => new Map<string, ClusterState>())
+const withoutSpeaker = memoizedByName(
+  (node, state: ClusterState): ClusterState => ({
+    ...state,
+    members: new Set([...state.members!].filter(name => name !== node)),
+  }),
+)
 
 /** For one state of the cluster. */
 export class PreviousOwnerPlanner {
@@ -49,10 +53,7 @@ export class PreviousOwnerPlanner {
   interimOwnerOf(node: string, admitted: Admitted): string | undefined {
     const { members } = this.#state
     if (members === undefined) return undefined // without membership nobody knows which speakers run
-    const states = statesWithout(this.#state)
-    if (!states.has(node))
-      states.set(node, { ...this.#state, members: new Set([...members].filter(name => name !== node)) })
-    return new Layer2Planner(states.get(node)!).orderOf(admitted)[0]
+    return new Layer2Planner(withoutSpeaker(node, this.#state)).orderOf(admitted)[0]
   }
 
   /** Whether the node may forward and could announce the Service. Its speaker runs or was stopped gracefully. */

@@ -4,14 +4,19 @@ import { formatProblem, formatWithHint } from '../../core/config/index.ts'
 import type { ExplainOptions } from '../explain/index.ts'
 import { Failed } from '../failed.ts'
 import { parseObjects, usable } from '../files/index.ts'
-import { previewChange, type ShownPreview } from '../plan/index.ts'
-import type { Cluster } from '../source/index.ts'
+import { previewSteps, runInSlices, type ShownPreview } from '../plan/index.ts'
+import type { Cluster, LiveCluster } from '../source/index.ts'
 
 /** `text` is YAML or JSON. @throws UnreadableFile, Failed */
-export function previewText(text: string, cluster: Cluster, namespace: string, options: ExplainOptions): ShownPreview {
+export async function previewText(
+  text: string,
+  cluster: Cluster,
+  { namespace, clock }: Pick<LiveCluster, 'namespace' | 'clock'>,
+  options: ExplainOptions,
+): Promise<ShownPreview> {
   const { objects, dropped } = usable(parseObjects(text, 'line'))
   if (objects.length === 0) throw new Failed('There are no Kubernetes objects in the text.')
-  const preview = previewChange(cluster, objects, namespace, options)
+  const preview = await runInSlices(previewSteps(cluster, objects, namespace, options, 'short'), clock)
   if (preview.kind !== 'preview') {
     const what = preview.before ? 'Even without the change, the configuration' : 'With the change, the configuration'
     throw new Failed(

@@ -223,14 +223,14 @@ test('the addresses of all Services are known', async () => {
 
 test('a preview says what a text would change', async () => {
   const { preview } = await consoleOf()
-  const { changes, services, warnings } = preview(JSON.stringify(pool('blue', ['198.51.100.0/24'])))
+  const { changes, services, warnings } = await preview(JSON.stringify(pool('blue', ['198.51.100.0/24'])))
   assert.deepEqual([changes.map(({ what }) => what), services, warnings], [['addresses', 'layer2'], 1, []])
   assert.match(JSON.stringify(changes), /192\.0\.2\.10.*198\.51\.100\.0/)
 })
 
 test('a preview warns of a field that would be dropped', async () => {
   const { preview } = await consoleOf()
-  assert.match(preview(JSON.stringify({ ...BLUE, spce: {} })).warnings.join(), /unknown field "spce"/)
+  assert.match((await preview(JSON.stringify({ ...BLUE, spce: {} }))).warnings.join(), /unknown field "spce"/)
 })
 
 const OVERLAPPING = pool('green', ['192.0.2.0/25'])
@@ -253,7 +253,7 @@ const NO_PREVIEW: [name: string, present: KubeObject[], text: string, message: R
 for (const [name, present, text, message] of NO_PREVIEW)
   test(`there is no preview of ${name}`, async () => {
     const { preview } = await consoleOf(...present)
-    assert.throws(() => preview(text), { message })
+    await assert.rejects(preview(text), { message })
   })
 
 test('an address is looked up, and any other text is refused', async () => {

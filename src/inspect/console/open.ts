@@ -69,7 +69,7 @@ export async function openConsole({ live, server, own, options }: ConsoleSources
       followPath(key, send, feed, { live: { ...live, speakers }, cluster, options }),
     // Without a grace period, because probes take longer on some nodes.
     tryPath: (key: string) => currentPath(key, { live, cluster, options }, {}),
-    preview: (text: string) => previewText(text, cluster(), namespace, options),
+    preview: (text: string) => previewText(text, cluster(), live, options),
     /** @throws Failed */
     lookUp(text: string) {
       const address = parseAddress(text)

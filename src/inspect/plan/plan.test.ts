@@ -4,7 +4,14 @@ import { sha256 } from '../../adapters/system/hash.ts'
 import type { KubeObject } from '../../core/object.ts'
 import { withAssumedFields } from '../explain/index.ts'
 import { clusterOf, locate } from '../source/index.ts'
-import { comparePlans, planAssumptions, planCluster, previewChange, withChange } from './index.ts'
+import {
+  comparePlans as compareSteps,
+  planAssumptions,
+  planCluster,
+  previewChange,
+  runAtOnce,
+  withChange,
+} from './index.ts'
 
 const options = { hash: sha256 }
 const object = (apiVersion: string, kind: string, name: string, rest: object = {}, metadata: object = {}): KubeObject =>
@@ -42,6 +49,8 @@ function planned(objects: readonly KubeObject[], flags: object = {}) {
 function addresses(objects: readonly KubeObject[]): Record<string, string> {
   return Object.fromEntries(planned(objects).services.map(({ name, addresses }) => [name, addresses.join(' ')]))
 }
+
+const comparePlans = (...plans: Parameters<typeof compareSteps>) => runAtOnce(compareSteps(...plans))
 
 test('Services with a valid address keep it, and the others get one in order of age', () => {
   const three = pool(['10.0.0.0-10.0.0.2'])
@@ -84,8 +93,15 @@ test('announcements are the layer 2 owner, and the BGP prefixes of nodes with a 
     ...nodes,
   ]
   assert.deepEqual(planned(objects).services[0]!.announcements, [
-    { protocol: 'layer2', node: 'n2', address: '10.0.0.0', interfaces: 'all' },
-    { protocol: 'bgp', node: 'n2', address: '10.0.0.0', prefix: '10.0.0.0/24', peers: ['tor'], advertisement: 'bgp' },
+    { protocol: 'layer2', nodes: ['n2'], address: '10.0.0.0', interfaces: 'all' },
+    {
+      protocol: 'bgp',
+      nodes: ['n2'],
+      address: '10.0.0.0',
+      prefix: '10.0.0.0/24',
+      peers: ['tor'],
+      advertisement: 'bgp',
+    },
   ])
 })
 
@@ -158,7 +174,7 @@ test('a layer 2 address leaves a drained node, and is marked if it cannot', () =
   const drained = (name: string) => object('v1', 'Node', name, {}, { labels: { 'metallb.io/drain': '' } })
   const ownerAmong = (...all: KubeObject[]) => {
     const [owner] = planned([...rest, ...all]).services[0]!.announcements
-    return [owner!.node, owner!.drained]
+    return [owner!.nodes[0], owner!.drained]
   }
   assert.deepEqual(ownerAmong(drained('n1'), nodes[1]!), ['n2', undefined])
   assert.deepEqual(ownerAmong(nodes[0]!, drained('n2')), ['n1', undefined])
@@ -169,7 +185,7 @@ test('if the speaker Pods are known, only their nodes announce', () => {
   const l2 = ours('L2Advertisement', 'l2', {})
   const { announcements } = planned([...bgp, l2, ...nodes, speakerOn('n1')]).services[0]!
   assert.deepEqual(
-    announcements.map(({ protocol, node }) => `${protocol} ${node}`),
+    announcements.map(({ protocol, nodes }) => `${protocol} ${nodes}`),
     ['layer2 n1', 'bgp n1'],
   )
 })

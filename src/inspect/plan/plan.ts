@@ -1,38 +1,17 @@
 import { lintPoolInterfaces, parseConfig, parseService } from '../../api/index.ts'
 import { clusterUseProblems, explainAllocation } from '../../core/allocator/index.ts'
-import { admit, type ClusterState, explainBgp, explainLayer2 } from '../../core/announcement/index.ts'
+import { admit, type ClusterState, Layer2Planner } from '../../core/announcement/index.ts'
 import type { Problem } from '../../core/config/index.ts'
+import { Winners } from '../../core/election/index.ts'
 import { formatAddress } from '../../core/ip/index.ts'
 import { formatReason, type Reason } from '../../core/reason.ts'
 import { handlesClass, type Service } from '../../core/service.ts'
 import { clusterStateOf, type ExplainOptions } from '../explain/index.ts'
 import { addressesInUse, type Cluster, knownLeases, lbClassOf, misplacedProblems } from '../source/index.ts'
-import { type BgpAnnouncement, type PlannedBgp, planBgp } from './bgp.ts'
+import { type PlannedAnnouncement, planBgp, planLayer2, whyNotAnnounced } from './announcements.ts'
 import { withAssumedPrefixes } from './link-prefix.ts'
 import { type Prediction, predict } from './predict.ts'
-
-/** One address announced by one node. The JSON output has the same field names. */
-export type PlannedAnnouncement =
-  | {
-      protocol: 'layer2'
-      node: string
-      address: string
-      interfaces: readonly string[] | 'all'
-      /** The node is drained, and no other one is better. */
-      drained?: true
-    }
-  | {
-      protocol: 'bgp'
-      node: string
-      address: string
-      prefix: string
-      peers: readonly string[]
-      advertisement: string
-      /** How many more times the local AS is in the path for external peers. */
-      prepend?: number
-      /** The peers are asked to prefer other nodes. */
-      drained?: true
-    }
+import { runAtOnce, type Steps } from './steps.ts'
 
 export interface PlannedService {
   readonly namespace: string
@@ -61,6 +40,10 @@ export type Plan =
 
 /** Calculates the result of a change. `cluster` in the result is the cluster afterwards. */
 export function planCluster(cluster: Cluster, options: ExplainOptions): Plan {
+  return runAtOnce(planSteps(cluster, options, new Winners(options.hash)))
+}
+
+export function* planSteps(cluster: Cluster, options: ExplainOptions, winners: Winners): Steps<Plan> {
   const parsed = parseConfig(cluster.snapshot)
   if ('problems' in parsed)
     return { kind: 'invalid configuration', problems: [...parsed.problems, ...misplacedProblems(cluster)] }
@@ -68,12 +51,18 @@ export function planCluster(cluster: Cluster, options: ExplainOptions): Plan {
   const lbClass = options.lbClass ?? lbClassOf('controller', cluster.pods) ?? lbClassOf('speaker', cluster.pods) ?? ''
   const used = addressesInUse(cluster, lbClass)
   const { config, warnings: assumed } = withAssumedPrefixes(parsed.config, before)
+  yield
   const prediction = predict(config.pools, used, before, lbClass, knownLeases(cluster))
+  yield
   const state = clusterStateOf(cluster, config, prediction.services, options)
-  const services = prediction.services
-    .filter(({ type, ingress }, index) => type === 'LoadBalancer' || ingress.length + before[index]!.ingress.length > 0)
-    .map(service => planService(service, prediction, state))
-    .sort(byName)
+  const planner = new Layer2Planner(state)
+  const services: PlannedService[] = []
+  for (const [index, service] of prediction.services.entries()) {
+    if (service.type !== 'LoadBalancer' && service.ingress.length + before[index]!.ingress.length === 0) continue
+    services.push(planService(service, prediction, state, planner, winners))
+    yield
+  }
+  services.sort(byName)
   const warnings = [
     ...misplacedProblems(cluster),
     ...assumed,
@@ -83,14 +72,23 @@ export function planCluster(cluster: Cluster, options: ExplainOptions): Plan {
   return { kind: 'plan', services, cluster: withStatuses(cluster, prediction), warnings }
 }
 
-function planService(service: Service, { allocator, outcomes }: Prediction, state: ClusterState): PlannedService {
+function planService(
+  service: Service,
+  { allocator, outcomes }: Prediction,
+  state: ClusterState,
+  planner: Layer2Planner,
+  winners: Winners,
+): PlannedService {
   const { namespace, name, key } = service
   const { reasons = [], events = [] } = outcomes.get(key) ?? {}
-  const explained = handlesClass(service, state.options.lbClass) ? explainAllocation(allocator, service).reasons : []
-  const layer2 = explainLayer2(service, state)
-  const bgp = bgpOf(service, state)
-  const announcements = [...layer2Announcements(layer2), ...bgp.announcements.map(bgpAnnouncement)]
-  const silence = announcements.length > 0 ? [] : whyNotAnnounced(service, layer2, state)
+  const isOurs = handlesClass(service, state.options.lbClass)
+  const explained = isOurs ? explainAllocation(allocator, service).reasons : []
+  const admission = admit(service, state.config)
+  const isAdmitted = isOurs && 'pool' in admission
+  const layer2 = isAdmitted ? planLayer2(admission, state, planner, winners) : []
+  const bgp = isAdmitted ? planBgp(admission, state) : { announcements: [], warnings: [] }
+  const announcements = [...layer2, ...bgp.announcements]
+  const silence = announcements.length > 0 ? [] : whyNotAnnounced(service, state)
   const addresses = service.ingress.flatMap(({ address }) => (address ? [formatAddress(address)] : []))
   return {
     namespace,
@@ -101,37 +99,6 @@ function planService(service: Service, { allocator, outcomes }: Prediction, stat
     announcements,
     events: events.map(({ type, reason, message }) => ({ type, reason, message })),
   }
-}
-
-/** The reasons of the protocols that have an advertisement for the pool; without any, those of layer 2. */
-function whyNotAnnounced(service: Service, layer2: ReturnType<typeof explainLayer2>, state: ClusterState): Reason[] {
-  const ofLayer2 = [...layer2.refused, ...layer2.nodes.flatMap(node => node.reasons)]
-  const admission = admit(service, state.config)
-  const hasPool = ({ pools }: { pools: ReadonlySet<string> }) => 'pool' in admission && pools.has(admission.pool.name)
-  if (!state.config.bgp?.advertisements.some(hasPool)) return ofLayer2
-  const ofBgp = explainBgp(service, state).nodes.flatMap(({ announces, reasons }) => (announces ? [] : reasons))
-  return state.config.l2Advertisements.some(hasPool) ? [...ofLayer2, ...ofBgp] : ofBgp
-}
-
-function layer2Announcements(layer2: ReturnType<typeof explainLayer2>): PlannedAnnouncement[] {
-  const announcements: PlannedAnnouncement[] = []
-  for (const { node, announces, interfaces, reasons } of layer2.nodes) {
-    if (!announces) continue
-    const drained = reasons.some(({ code }) => code === 'nodeDrained')
-    for (const address of layer2.addresses.map(formatAddress))
-      announcements.push({ protocol: 'layer2', node, address, interfaces, ...(drained && { drained }) })
-  }
-  return announcements
-}
-
-function bgpOf(service: Service, state: ClusterState): PlannedBgp {
-  const admission = admit(service, state.config)
-  const isOurs = 'pool' in admission && handlesClass(service, state.options.lbClass)
-  return isOurs ? planBgp(admission, state) : { announcements: [], warnings: [] }
-}
-
-function bgpAnnouncement({ node, address, ...rest }: BgpAnnouncement): PlannedAnnouncement {
-  return { protocol: 'bgp', node, address: formatAddress(address), ...rest }
 }
 
 function distinct(reasons: readonly Reason[]): Reason[] {

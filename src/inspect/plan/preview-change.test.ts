@@ -112,7 +112,7 @@ test('a route goes to the peers that its advertisement names, sorted, from the n
     [BLUE, node('n2'), node('n1'), WEB, slice('web', 'n1'), ...peers, routed({ peers: ['c', 'a'] })],
   )
   assert.deepEqual(
-    plan.services[0]!.announcements.map(one => `${one.node} ${'peers' in one && one.peers}`),
+    plan.services[0]!.announcements.map(one => `${one.nodes} ${'peers' in one && one.peers}`),
     ['n1 a,c', 'n2 a,c'],
   )
 })

@@ -1,12 +1,14 @@
 /** What a change of the configuration would do to a cluster. */
 import type { Problem } from '../../core/config/index.ts'
+import { Winners } from '../../core/election/index.ts'
 import { type KubeObject, objectKey } from '../../core/object.ts'
 import { type ExplainOptions, withAssumedFields } from '../explain/index.ts'
 import { type Cluster, clusterOf, locate, objectsOf } from '../source/index.ts'
 import { planAssumptions } from './assumptions.ts'
 import { withChange } from './change.ts'
-import { comparePlans, type PlannedChange } from './compare.ts'
-import { type Plan, type PlannedService, planCluster } from './plan.ts'
+import { comparePlans, type Detail, type PlannedChange } from './compare.ts'
+import { type Plan, type PlannedService, planSteps } from './plan.ts'
+import { runAtOnce, type Steps } from './steps.ts'
 
 type Planned = Extract<Plan, { kind: 'plan' }>
 
@@ -30,27 +32,38 @@ export interface ShownPreview {
 }
 
 /** Without a change, the plan is compared with the statuses. `namespace` is that of MetalLB. */
-export function previewChange(
+export function previewChange(...input: Parameters<typeof previewSteps>): Preview {
+  return runAtOnce(previewSteps(...input))
+}
+
+export function* previewSteps(
   given: Cluster,
   change: readonly KubeObject[],
   namespace: string,
   options: ExplainOptions,
-): Preview {
+  detail: Detail = 'full',
+): Steps<Preview> {
+  const winners = new Winners(options.hash)
   const assumed = withAssumedFields(given)
-  const today = planCluster(assumed.cluster, options)
+  const today = yield* planSteps(assumed.cluster, options, winners)
   if (today.kind !== 'plan') return { ...today, before: true }
-  if (change.length === 0) return previewOf(currentState(given, today), today, assumed.assumptions)
+  if (change.length === 0) return yield* previewOf(currentState(given, today), today, assumed.assumptions, detail)
   const located = change.map(object => locate(object, namespace))
   const changed = sameUnknowns(given, clusterOf(withChange(objectsOf(today.cluster, namespace), located), namespace))
   const { cluster, assumptions } = withAssumedFields(changed)
-  const plan = planCluster(cluster, options)
+  const plan = yield* planSteps(cluster, options, winners)
   if (plan.kind !== 'plan') return { ...plan, before: false }
-  return previewOf(today.services, plan, assumptions)
+  return yield* previewOf(today.services, plan, assumptions, detail)
 }
 
-function previewOf(before: readonly PlannedService[], plan: Planned, assumed: readonly string[]): Preview {
+function* previewOf(
+  before: readonly PlannedService[],
+  plan: Planned,
+  assumed: readonly string[],
+  detail: Detail,
+): Steps<Preview> {
   const assumptions = [...assumed, ...planAssumptions(plan.cluster, plan.services)]
-  return { kind: 'preview', plan, changes: comparePlans(before, plan.services), assumptions }
+  return { kind: 'preview', plan, changes: yield* comparePlans(before, plan.services, detail), assumptions }
 }
 
 /** The addresses in the statuses. The current announcers are not known. */

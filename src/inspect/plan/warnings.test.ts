@@ -40,7 +40,7 @@ test('the warning about an aggregate is given once, however many nodes announce 
   const nodes = [node('n1'), node('n2'), slice('web', 'n1'), second]
   const [web] = plan([lan, peer, bgp({ aggregationLength: 24 }), local, ...nodes]).services
   assert.deepEqual(
-    web!.announcements.map(one => one.node),
+    web!.announcements.flatMap(one => one.nodes),
     ['n1', 'n2'],
   )
   assert.deepEqual(

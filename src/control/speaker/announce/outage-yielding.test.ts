@@ -5,7 +5,7 @@ import { type Mac, parseAddress } from '../../../core/ip/index.ts'
 import { sleep } from '../../../ports/index.ts'
 import { FakeClock } from '../../../testing/fake-clock.ts'
 import { FakeLog } from '../../../testing/fake-log.ts'
-import { anInterface, FakeInterfaces, FakeClaims, FakeMembership, FakeWatches } from '../../../testing/fake-speaker.ts'
+import { anInterface, FakeClaims, FakeInterfaces, FakeMembership, FakeWatches } from '../../../testing/fake-speaker.ts'
 import { OutageRule } from './outage.ts'
 
 const HOSTS = [1, 2, 3, 4, 5, 6]
@@ -170,7 +170,10 @@ test('one request runs at a time, and an answer from an earlier outage is ignore
   assert.deepEqual([whoHas.mock.callCount(), setup.log.lines], [1, []])
 })
 
-for (const [lan, expected] of [['eth0', [1]], ['eth1', []]] as const)
+for (const [lan, expected] of [
+  ['eth0', [1]],
+  ['eth1', []],
+] as const)
   test(`a speaker that is heard on eth0 gets ${expected.length} addresses of the subnet of ${lan}`, async () => {
     const setup = await new Setup().isolate()
     setup.interfaces.set(anInterface(lan, { addresses: [{ address: parseAddress(ipOf(100))!, length: 24 }] }))

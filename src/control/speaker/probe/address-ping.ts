@@ -3,13 +3,12 @@
  * its routers and their filters, and the trace of some node sees where it arrives.
  */
 import { parseService } from '../../../api/index.ts'
-import { type Address, formatAddress, isLinkLocal } from '../../../core/ip/index.ts'
+import { type Address, formatAddress, isInSubnet, isLinkLocal } from '../../../core/ip/index.ts'
 import { type NetworkInterface, sleep, TRACE_MARK, type Tracing } from '../../../ports/index.ts'
 import { echoFrame } from '../../../protocols/tcp/index.ts'
 import type { AddressPing } from '../../../speaker-api/index.ts'
 import { entryOf } from './obstacle.ts'
 import type { ProbeOptions, ProbeSubject } from './options.ts'
-import { isInSubnet } from '../../../core/ip/index.ts'
 import type { Trace } from './trace.ts'
 
 export interface PingPlan {

@@ -1,13 +1,12 @@
 /** Sends the first packet of a client over the network to another node, which should forward it to the endpoints. */
 
 import { parseService } from '../../../api/kubernetes/index.ts'
-import { type Address, formatAddress, type Mac, sameAddress } from '../../../core/ip/index.ts'
+import { type Address, formatAddress, isInSubnet, type Mac, sameAddress } from '../../../core/ip/index.ts'
 import type { NetworkInterface } from '../../../ports/index.ts'
 import type { ClientAttempt } from '../../../speaker-api/index.ts'
 import type { ProbeOptions, ProbeSubject } from './options.ts'
 import { sizesFor } from './packet-size.ts'
 import { canAsk } from './reach.ts'
-import { isInSubnet } from '../../../core/ip/index.ts'
 
 /** The first of many tell enough. */
 const MOST_PORTS = 4

@@ -1,0 +1,132 @@
+/** Which nodes announce a Service in a plan, or why none does. */
+import {
+  type Admitted,
+  admit,
+  asSeenBy,
+  type ClusterState,
+  decideBgp,
+  drainOf,
+  explainBgp,
+  explainLayer2,
+  type Layer2Planner,
+  reaches,
+} from '../../core/announcement/index.ts'
+import type { Winners } from '../../core/election/index.ts'
+import { type Address, formatAddress, formatPrefix } from '../../core/ip/index.ts'
+import type { Reason } from '../../core/reason.ts'
+import type { Service } from '../../core/service.ts'
+import { endpointNodes, type NodeGroup, nodeGroups } from './node-groups.ts'
+
+/** One address, and the nodes that announce it alike. */
+export type PlannedAnnouncement =
+  | {
+      protocol: 'layer2'
+      nodes: NodeGroup
+      address: string
+      interfaces: readonly string[] | 'all'
+      /** The node is drained, and no other one is better. */
+      drained?: true
+    }
+  | {
+      protocol: 'bgp'
+      nodes: NodeGroup
+      address: string
+      prefix: string
+      /** BGPPeers, sorted by name. */
+      peers: readonly string[]
+      advertisement: string
+      /** How many more times the local AS is in the path for external peers. */
+      prepend?: number
+      /** The peers are asked to prefer other nodes (RFC 8326). */
+      drained?: true
+    }
+
+/** Up to so many nodes are listed one by one. */
+export const MAX_LISTED_NODES = 20
+
+/** One announcement for each node: layer 2 first, then by node name. */
+export function byNode(announcements: readonly PlannedAnnouncement[]): PlannedAnnouncement[] {
+  const keyOf = ({ protocol, nodes }: PlannedAnnouncement) => (protocol === 'bgp' ? nodes[0]! : '')
+  return announcements
+    .flatMap(one => one.nodes.map(node => ({ ...one, nodes: [node] })))
+    .sort((a, b) => Number(keyOf(a) > keyOf(b)) - Number(keyOf(a) < keyOf(b)))
+}
+
+export function planLayer2(
+  admitted: Admitted,
+  state: ClusterState,
+  planner: Layer2Planner,
+  winners: Winners,
+): PlannedAnnouncement[] {
+  const owner = planner.ownerOf(admitted, winners)
+  if (owner === undefined) return []
+  const drained = drainOf(owner.node, state) !== undefined
+  return admitted.addresses.map(address => ({
+    protocol: 'layer2',
+    nodes: [owner.node],
+    address: formatAddress(address),
+    interfaces: owner.interfaces === 'all' ? 'all' : [...owner.interfaces].sort(),
+    ...(drained && { drained }),
+  }))
+}
+
+interface PlannedBgp {
+  readonly announcements: readonly PlannedAnnouncement[]
+  /** Those of all nodes, with repetitions. */
+  readonly warnings: readonly Reason[]
+}
+
+/** A node without a speaker or a peer announces nothing. */
+export function planBgp(admitted: Admitted, state: ClusterState): PlannedBgp {
+  if (!hasAdvertisement(admitted, state.config.bgp?.advertisements)) return { announcements: [], warnings: [] }
+  const groups = admitted.service.localTrafficPolicy
+    ? endpointNodes(admitted, state).map(node => [node])
+    : nodeGroups(state)
+  const parts = groups
+    .filter(([node]) => state.members?.has(node!) ?? true)
+    .flatMap(nodes =>
+      admitted.addresses.map(address => planRoutes(admitted, address, nodes, asSeenBy(nodes[0]!, state))),
+    )
+  return { announcements: parts.flatMap(part => part.announcements), warnings: parts.flatMap(part => part.warnings) }
+}
+
+function planRoutes(admitted: Admitted, address: Address, nodes: NodeGroup, state: ClusterState): PlannedBgp {
+  const { routes, warnings } = decideBgp({ ...admitted, addresses: [address] }, nodes[0]!, state)
+  const drained = drainOf(nodes[0]!, state) !== undefined
+  const announcements = routes.flatMap((route): PlannedAnnouncement | [] => {
+    const peers = (state.config.bgp?.peers ?? []).filter(peer => reaches(route, peer)).map(({ name }) => name)
+    if (peers.length === 0) return []
+    const { prefix, advertisement, prepend } = route
+    return {
+      protocol: 'bgp',
+      nodes,
+      address: formatAddress(address),
+      prefix: formatPrefix(prefix),
+      peers: peers.sort(),
+      advertisement,
+      ...(prepend && { prepend }),
+      ...(drained && { drained }),
+    }
+  })
+  return { announcements, warnings }
+}
+
+/** The reasons of the protocols that have an advertisement for the pool; without any, those of layer 2. */
+export function whyNotAnnounced(service: Service, state: ClusterState): Reason[] {
+  const admission = admit(service, state.config)
+  if ('reasons' in admission) return [...explainLayer2(service, state, []).refused]
+  const names = state.nodes.size <= MAX_LISTED_NODES ? undefined : exampleNodes(admission, state)
+  const layer2 = explainLayer2(service, state, names)
+  const ofLayer2 = [...layer2.refused, ...layer2.nodes.flatMap(node => node.reasons)]
+  if (!hasAdvertisement(admission, state.config.bgp?.advertisements)) return ofLayer2
+  const ofBgp = explainBgp(service, state, names).nodes.flatMap(({ announces, reasons }) => (announces ? [] : reasons))
+  return hasAdvertisement(admission, state.config.l2Advertisements) ? [...ofLayer2, ...ofBgp] : ofBgp
+}
+
+function exampleNodes(admitted: Admitted, state: ClusterState): string[] {
+  return [...endpointNodes(admitted, state), ...nodeGroups(state).map(([first]) => first!)].slice(0, MAX_LISTED_NODES)
+}
+
+function hasAdvertisement({ pool }: Admitted, ads: readonly { pools: ReadonlySet<string> }[] = []): boolean {
+  return ads.some(({ pools }) => pools.has(pool.name))
+}

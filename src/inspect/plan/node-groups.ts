@@ -1,0 +1,40 @@
+import {
+  type Admitted,
+  type ClusterState,
+  drainReason,
+  objections,
+  servingEndpoints,
+} from '../../core/announcement/index.ts'
+import { selects } from '../../core/labels.ts'
+import { memoized } from '../../core/memoized.ts'
+
+/** Node names, sorted; never empty. */
+export type NodeGroup = readonly string[]
+
+/** Nodes that only their names tell apart. A plan decides for the first node of each group. */
+export const nodeGroups = memoized((state: ClusterState): NodeGroup[] => {
+  const groups = new Map<string, string[]>()
+  for (const name of [...new Set([...state.nodes.keys(), ...(state.members ?? [])])].sort()) {
+    const traits = traitsOf(name, state)
+    groups.set(traits, [...(groups.get(traits) ?? []), name])
+  }
+  return [...groups.values()]
+})
+
+/** With policy Local: the nodes with an endpoint, each of which needs a decision of its own. */
+export function endpointNodes(admitted: Admitted, state: ClusterState): string[] {
+  if (!admitted.service.localTrafficPolicy) return []
+  return [...new Set(servingEndpoints(admitted, state).flatMap(({ nodeName }) => nodeName ?? []))].sort()
+}
+
+function traitsOf(name: string, { config, nodes, members, options }: ClusterState): string {
+  const node = nodes.get(name)
+  const { advertisements = [], peers = [] } = config.bgp ?? {}
+  return JSON.stringify([
+    members?.has(name),
+    node && objections(node, options).map(({ code }) => code),
+    drainReason(node, options)?.code,
+    [...config.l2Advertisements, ...advertisements].map(ad => ad.nodes.has(name)),
+    peers.map(({ nodeSelectors }) => selects(nodeSelectors, node?.labels ?? {})),
+  ])
+}
