@@ -14,7 +14,7 @@ import {
   withMetadata,
 } from '../../testing/cluster-objects.ts'
 import { type Cluster, clusterOf } from '../source/index.ts'
-import { previewChange, withChange } from './index.ts'
+import { byNode, previewChange, withChange } from './index.ts'
 
 const namespace = 'metallb-system'
 const BLUE = pool('blue', ['192.0.2.10/31', '2001:db8::/127'])
@@ -112,7 +112,7 @@ test('a route goes to the peers that its advertisement names, sorted, from the n
     [BLUE, node('n2'), node('n1'), WEB, slice('web', 'n1'), ...peers, routed({ peers: ['c', 'a'] })],
   )
   assert.deepEqual(
-    plan.services[0]!.announcements.map(one => `${one.nodes} ${'peers' in one && one.peers}`),
+    byNode(plan.services[0]!.announcements).map(one => `${one.nodes} ${'peers' in one && one.peers}`),
     ['n1 a,c', 'n2 a,c'],
   )
 })
