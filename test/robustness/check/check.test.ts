@@ -180,6 +180,8 @@ guarantee('safe-rollout', (breaks, holds) => {
   const bgp = { protocol: 'bgp' } as const
   holds('it stops at a speaker without routes', begun, bgp)
   breaks('it goes on', [...begun, replaced(35, second), announced(35, third)], bgp)
+  const byHand = [during(32, 34, 'memberlist-secret-deleted'), replaced(33, second), announced(33, third)]
+  holds('a second Pod was deleted by hand', [...begun, ...byHand, announced(61, ...NODES)], bgp)
   holds('it goes on when the routes are back', [...begun, replaced(35, second), announced(35, first, third)], bgp)
 })
 

@@ -210,7 +210,9 @@ function safeRollout({ moments, options }: Run, { address }: Subject): Judge {
   )
   return (moment, i) => {
     if (!applies[i]) return undefined
-    const lost = options.bgpNodes.filter(node => moment.nodes[node]!.isFromRollout && !announces(node, address, moment))
+    const isInTurn = (node: string) =>
+      moment.nodes[node]!.isFromRollout && moment.clockMs >= moment.nodes[node]!.outOfTurnUntil
+    const lost = options.bgpNodes.filter(node => isInTurn(node) && !announces(node, address, moment))
     return problemIf(lost.length > 1, 'a rollout has taken the routes of several nodes')
   }
 }

@@ -15,6 +15,8 @@ export interface NodeState {
   /** A rollout has replaced the speaker, although another new one had no valid configuration. */
   readonly isReplacedWrongly: boolean
   readonly renumberedUntil: number
+  /** Its speaker was ended by hand, and none may have become Ready since. Kubernetes replaces such a Pod at once. */
+  readonly outOfTurnUntil: number
   /** Until when the speaker's watches may be dead without a sign, and the Services that have changed meanwhile. */
   readonly speakerView: View
   readonly proxyView: View
@@ -50,6 +52,7 @@ export const AT_START: NodeState = {
   isUnconfigured: false,
   isReplacedWrongly: false,
   renumberedUntil: 0,
+  outOfTurnUntil: 0,
   speakerView: CURRENT,
   proxyView: CURRENT,
   rulesAt: 0,
@@ -74,12 +77,16 @@ export function nextNodeState(node: string, step: Step, header: Header): NodeSta
   const cannotStart = isStuck || lacksRules || (isInvalid && !state.isReplacedWrongly)
   // The real kube-proxy backs off if it starts without the API server.
   const proxyStart = header.apiNode !== undefined && !hasApi && faults.runsKubeProxy(node) ? 'outdated' : 'starting'
+  const isDeleted = state.speaker === 'replaced' && faults.has('memberlist-secret-deleted')
+  const isEndedByHand = isDeleted || faults.hit(node, 'speaker-killed', ...POWER_OFF)
+  const staysUnready = state.speaker !== 'started' || isStuck || isInvalid || faults.has('peer-secret-missing')
   const expectsPort = clockMs < state.startedAt || faults.hit(node, 'health-port-opens')
   return {
     ...state,
     isUnconfigured: state.isUnconfigured && isInvalid,
     startedAt: endOf('starting', state.startedAt, state.speaker !== 'started', cannotStart),
     renumberedUntil: endOf('renumbered', state.renumberedUntil, faults.hit(node, 'node-renumbered'), isStuck),
+    outOfTurnUntil: endOf('unready', state.outOfTurnUntil, isEndedByHand, staysUnready),
     rulesAt: endOf('starting', state.rulesAt, !faults.hasPower(node), isProxyStuck),
     syncedAt: Math.max(state.syncedAt, endOf(proxyStart, state.syncedAt, !faults.runsKubeProxy(node), !hasApi)),
     portlessAt: endOf('portless', state.portlessAt, expectsPort, clockMs < state.portSeenUntil),
@@ -90,9 +97,9 @@ export function nextNodeState(node: string, step: Step, header: Header): NodeSta
   }
 }
 
-function speakerChanges(node: string, { event, faults, nodes }: Step): Partial<NodeState> {
+function speakerChanges(node: string, { event, faults, nodes, clockMs }: Step): Partial<NodeState> {
   if (event?.kind !== 'speaker' || event.node !== node) return {}
-  const { speaker, isReplacedWrongly, isUnconfigured } = nodes[node]!
+  const { speaker, isReplacedWrongly, isUnconfigured, outOfTurnUntil } = nodes[node]!
   if (event.state === 'started')
     return { speaker: 'started', isUnconfigured: faults.has('invalid-configuration'), speakerView: CURRENT }
   if (event.state === 'ended') {
@@ -100,7 +107,7 @@ function speakerChanges(node: string, { event, faults, nodes }: Step): Partial<N
     return { speaker: 'ended', isFromRollout, isReplacedWrongly: isReplacedWrongly && isFromRollout }
   }
   const mustWait = Object.values(nodes).some(other => other.isFromRollout && other.isUnconfigured)
-  const isByRollout = !faults.has('memberlist-secret-deleted')
+  const isByRollout = !faults.has('memberlist-secret-deleted') && clockMs >= outOfTurnUntil
   return { speaker: 'replaced', isReplacedWrongly: mustWait && isByRollout && speaker === 'started' && !isUnconfigured }
 }
 
