@@ -3,10 +3,11 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { endpointSlices, nodes, services } from '../../src/api/index.ts'
+import { EXCLUDE_LABEL } from '../../src/core/service.ts'
 import { type Lab, startLab, waitFor } from '../../src/lab/index.ts'
 import { layer2Yaml, whyNoLab } from './harness.ts'
 
-const SERVICES = 1000
+const SERVICES = 3000
 const NODES = 500
 const SLOW_MS = 900_000
 const POOL = layer2Yaml('large', '10.200.0.0/20')
@@ -34,8 +35,9 @@ test(`a speaker with ${SERVICES} Services follows ${NODES} new Nodes`, { skip: w
     process.kill(lab.pid('speaker-node1')!, 'SIGSTOP')
     for (let n = 1; n <= NODES; n++) await lab.kube.create(nodes, { metadata: { name: `further-${n}` } })
     process.kill(lab.pid('speaker-node1')!, 'SIGCONT')
-    await waitFor(() => hasLogged(`further-${NODES}"`), 'the speaker to see the last Node', SLOW_MS)
     await createService(lab, 'late')
     await waitFor(() => hasLogged('"service":"default/late"'), 'a further announcement', SLOW_MS)
+    await lab.kube.patch(nodes, { name: 'node1' }, { metadata: { labels: { [EXCLUDE_LABEL]: '' } } })
+    await waitFor(() => hasLogged('serviceWithdrawn'), 'the speaker to see the last change of a Node', SLOW_MS)
   })
 })

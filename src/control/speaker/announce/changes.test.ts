@@ -3,8 +3,9 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { endpointSlices, nodes, services } from '../../../api/index.ts'
 import { decideBgp } from '../../../core/announcement/index.ts'
+import { LAST_IPS_ANNOTATION } from '../../../core/service.ts'
 import { silent } from '../../../ports/index.ts'
-import { bench, config, node, service, slice } from '../../../testing/announce-setup.ts'
+import { announcing, bench, config, node, service, slice } from '../../../testing/announce-setup.ts'
 import { ALL_NODES, ChangingCluster } from '../../../testing/changing-cluster.ts'
 import { anAdvertisement, aPool } from '../../../testing/cluster-state.ts'
 import { FakeClock } from '../../../testing/fake-clock.ts'
@@ -40,7 +41,7 @@ function slowMachine() {
 const nextTurn = () => new Promise(resolve => setImmediate(resolve))
 
 test('after any sequence of changes, a pass over all Services changes nothing', async () => {
-  for (let seed = 1; seed <= Number(process.env.SEEDS ?? 80); seed++) {
+  for (let seed = 1; seed <= Number(process.env.FUZZ_RUNS ?? 80); seed++) {
     const routes = new Map()
     const machine = slowMachine()
     const setup = await bench({
@@ -102,6 +103,9 @@ for (const balanced of [false, true])
     assert.equal(await decisionsFor(() => kube.put(nodes, node('node-a', { labels: { team: 'x' } }))), 0)
     assert.equal(await decisionsFor(() => kube.put(endpointSlices, slice('internal', ['node-a']))), 0)
     assert.equal(await decisionsFor(() => kube.put(endpointSlices, slice('s1', ['worker-1']))), 1)
+    const recorded = service('s1', ['10.0.0.1'])
+    recorded.metadata.annotations = { [LAST_IPS_ANNOTATION]: 'default/s1=10.0.0.1' }
+    assert.equal(await decisionsFor(() => kube.put(services, recorded)), 1)
     assert.equal(log.lines.filter(({ level }) => level !== 'debug').length, 0)
   })
 
@@ -132,3 +136,16 @@ for (const [name, isPrepared] of [
     const { decisions, gained } = atCommit[0]!
     assert.ok(gained > 0 && decisions <= (isPrepared ? 0 : gained), `${decisions} decisions for ${gained} addresses`)
   })
+
+test('"start reconcile" and "end reconcile" frame a changed announcement', async () => {
+  const { kube, log, settle } = await announcing()
+  log.lines.length = 0
+  kube.put(endpointSlices, slice('web', []))
+  await settle()
+  const lines = log.lines.filter(({ level }) => level === 'info').map(({ fields }) => fields.event ?? fields)
+  assert.deepEqual(lines, [
+    { controller: 'ServiceReconciler', 'start reconcile': 'default/web' },
+    'serviceWithdrawn',
+    { controller: 'ServiceReconciler', 'end reconcile': 'default/web' },
+  ])
+})

@@ -9,6 +9,7 @@ import {
 import { type Config, canonicalText } from '../../../core/config/index.ts'
 import type { Hash } from '../../../core/election/index.ts'
 import { objectKey } from '../../../core/object.ts'
+import { LAST_IPS_ANNOTATION, type Service } from '../../../core/service.ts'
 import type { Change, Counter, ElectionInputs, Informer, Joining, Task } from '../../../ports/index.ts'
 import type { SpeakerVerdict, SpeakerView } from '../../../speaker-api/index.ts'
 import { clientMetrics } from '../../shared/config/index.ts'
@@ -83,7 +84,7 @@ export class SpeakerController implements Task {
         return this.#state(this.#config!)
       },
     })
-    this.#recentChanges = new RecentChanges(clock, key => this.#enqueue([key], true))
+    this.#recentChanges = new RecentChanges(clock, key => this.#enqueue([key], () => true))
     this.#queue = new WorkQueue({ name: 'services', clock, log, handle: () => this.#pass() })
     this.#loadedOnce = new Promise(resolve => {
       this.#resolveLoaded = resolve
@@ -181,10 +182,9 @@ export class SpeakerController implements Task {
 
   #serviceChanged(change: Change<ServiceResource>): void {
     const key = objectKey(change.object.metadata)
-    const hasAddress = () => Boolean(this.#services.get(key)?.ingress.length)
-    const hadAddress = hasAddress()
+    const before = this.#services.get(key)
     const affected = this.#services.apply(change)
-    this.#enqueue(affected, hadAddress || hasAddress())
+    this.#enqueue(affected, () => placementInputOf(before) !== placementInputOf(this.#services.get(key)))
   }
 
   /** Endpoints in the first list, or in changes that arrive late, are not new: their age is not known. */
@@ -201,7 +201,7 @@ export class SpeakerController implements Task {
       const gained = this.#recentChanges.note(service.key, before, this.#endpoints.endpointsOf(service.key))
       if (gained.includes(node)) forwarding?.checkService(service)
     }
-    this.#enqueue(affected, !(wasAnywhere && affected.every(key => this.#isServedAnywhere(key))))
+    this.#enqueue(affected, () => !(wasAnywhere && affected.every(key => this.#isServedAnywhere(key))))
   }
 
   /** Whether the endpoints of the Service rule out no node. */
@@ -227,11 +227,11 @@ export class SpeakerController implements Task {
   }
 
   /** With balanced placement, new candidates for one Service may move any other. */
-  #enqueue(services: readonly string[], mayHaveNewCandidates: boolean): void {
+  #enqueue(services: readonly string[], mayHaveNewCandidates: () => boolean): void {
     if (services.length === 0) return
     this.#updates.inc()
     if (!this.#synced) return
-    if (this.#options.plan.balanced && mayHaveNewCandidates) this.#passes.outdateAll()
+    if (this.#options.plan.balanced && mayHaveNewCandidates()) this.#passes.outdateAll()
     this.#passes.outdate(services)
     this.#causes.add(services[0]!)
     this.#queue.add(PASS)
@@ -287,4 +287,15 @@ export class SpeakerController implements Task {
     this.#active = true
     this.#options.membership.activate()
   }
+}
+
+/** Leaves out the record of last addresses, which the controller adds to every Service after an upgrade. */
+function placementInputOf(service: Service | undefined): string | undefined {
+  if (service === undefined || service.ingress.length === 0) return undefined
+  return canonicalText({
+    ...service,
+    resourceVersion: undefined,
+    annotations: { ...service.annotations, [LAST_IPS_ANNOTATION]: undefined },
+    ingress: service.ingress.map(({ text }) => text).join(),
+  })
 }
