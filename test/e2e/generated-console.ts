@@ -80,7 +80,7 @@ function speakerOf(node: GeneratedNode, { nodes, services, down }: GeneratedClus
   return (key: string | null) => {
     if (key === null) return { node: name, bgp: { neighbors } }
     const service = services.find(one => one.key === key)
-    if (service === undefined) return undefined
+    if (service === undefined) return { ...aView(name, { speaker }), verdict: undefined }
     const decision = service.nodes.includes(name) || (service.nodes.length === 0 ? NO_ENDPOINTS : NOT_LOCAL)
     const isRouted = service.pool !== 'lan' && decision === true
     const sessions = isRouted ? neighbors.map(one => ({ peer: one.name, state: one.state, notSent: [] })) : []

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import { request } from 'node:http'
 import { after, before, describe, test } from 'node:test'
 import type { Browser, Page } from 'playwright-core'
-import { pool, withMetadata } from '../../src/testing/cluster-objects.ts'
+import { object, pool, withMetadata } from '../../src/testing/cluster-objects.ts'
 import { whyNotInstalled } from '../skip.ts'
 import { accessibilityFaults, go, launchBrowser, layoutFaults, NARROW, openPage, WIDE } from './browser.ts'
 import { eventually } from './eventually.ts'
@@ -105,6 +105,23 @@ describe('the page', { skip: whyNotInstalled('chromium') ?? false }, () => {
       await see('[aria-live]', /198.18.7.7 is in pool big, reserved.*printer/)
       await go(page, '#timeline')
       await see('tr', 'was deleted, and released 198.18.3.3')
+    })
+
+    test('a workload that is scaled to zero is a note, and a Service with two owners has a problem', async () => {
+      const spec = { replicas: 0, template: { metadata: { labels: { app: 'checkout' } } } }
+      const objects = [
+        object('apps/v1', 'Deployment', { namespace: 'shop', name: 'checkout' }, { spec }),
+        ...serviceObjects({ key: 'shop/twice', pool: 'lan', addresses: ['192.168.10.210'], nodes: ['node1', 'node2'] }),
+      ]
+      server.put(...objects)
+      await go(page, '#cluster')
+      await page.reload() // a new page does not wait for the next poll
+      await see('.card:has-text("Notes") .problem', /scaled to zero.*shop\/checkout/)
+      assert.deepEqual(await layoutFaults(page), [])
+      await go(page, '#services')
+      await see('tr:has-text("shop/checkout") .badge.skipped', 'Scaled to zero')
+      await see('tr:has-text("shop/twice") .badge.fail', 'Problem')
+      server.remove(...objects)
     })
 
     test('markup from the cluster stays text', async () => {

@@ -158,6 +158,12 @@ test('without the permission to list workloads the Service fails, and a note say
   assert.match((await findingsIn(live)).join(), /^fail \w+ default\/idle,note workloadsUnknown default\/idle$/)
 })
 
+test('a kind of workload that the API server does not have counts as empty', async () => {
+  const live = clusterWith([IDLE, ZERO])
+  live.refuse('NOT_FOUND', 'statefulsets')
+  assert.deepEqual(await findingsIn(live), ['note scaledToZero default/idle'])
+})
+
 test('a new page has the same findings, and the rows of the Services show them', async () => {
   const live = clusterWith([IDLE, ZERO], { subnets: [] })
   const { feed, askSpeakers } = await openConsole({ live, server: '', options }, live.watches)

@@ -10,7 +10,7 @@ import {
 import { selectorMatches } from '../../core/labels.ts'
 import { objectKey, type ResourceType } from '../../core/object.ts'
 import { groupBy } from '../../core/sets.ts'
-import { type Cluster, type LiveCluster, tried } from '../source/index.ts'
+import { type Cluster, factOf, type LiveCluster } from '../source/index.ts'
 import { NOT_ANNOUNCED, type ServiceRow } from './services.ts'
 
 /** The keys of Services without endpoints. */
@@ -33,11 +33,13 @@ export async function readScaling({ kube }: LiveCluster, cluster: Cluster): Prom
   const zero: string[] = []
   const unknown: string[] = []
   for (const [namespace, services] of scopes) {
-    const lists = await tried(Promise.all(WORKLOADS.map(type => kube.list(type, { namespace }))))
-    const workloads = groupBy(lists?.flat() ?? [], ({ metadata }) => metadata.namespace)
+    const lists = await Promise.all(WORKLOADS.map(type => factOf(kube.list(type, { namespace }))))
+    const isKnown = lists.every(({ state }) => state === 'read' || state === 'missing')
+    const all = lists.flatMap(({ value = [] }) => value)
+    const workloads = groupBy(all, ({ metadata }) => metadata.namespace)
     for (const service of services) {
       const { metadata } = service
-      if (lists === undefined) unknown.push(objectKey(metadata))
+      if (!isKnown) unknown.push(objectKey(metadata))
       else if (wantsNoPods(service, workloads.get(metadata.namespace))) zero.push(objectKey(metadata))
     }
   }
