@@ -1,11 +1,13 @@
 /** Reports the node's gateways and addresses, and other hosts that answer for the address of a Service. */
 import { readGateways } from '../../../adapters/linux/index.ts'
-import { HOST_ADDRESSES_ANNOTATION } from '../../../api/index.ts'
-import { HostReport } from '../../../control/speaker/other-hosts/index.ts'
+import { ADDRESS_CONFLICTS_ANNOTATION, HOST_ADDRESSES_ANNOTATION } from '../../../api/index.ts'
+import { ConflictReport, HostReport, Prober } from '../../../control/speaker/other-hosts/index.ts'
 import type { SpeakerContext, SpeakerFeature } from './feature.ts'
 
 export function otherHosts(context: SpeakerContext): SpeakerFeature {
-  const { responder, excludes, annotations, clock, log } = context
+  const { node, responder, membership, excludes, annotations, recorder, metrics, clock, log } = context
+  const { services } = context.caches
+  const { layer2 } = context.layer2Side
   const hosts = new HostReport({
     interfaces: responder,
     excludes,
@@ -14,5 +16,16 @@ export function otherHosts(context: SpeakerContext): SpeakerFeature {
     clock,
     log,
   })
-  return { tasks: { beforeAnnouncing: [hosts] } }
+  const report = new ConflictReport({
+    node,
+    services,
+    publish: text => annotations.set(ADDRESS_CONFLICTS_ANNOTATION, text),
+    recorder,
+    metrics,
+    log,
+  })
+  const prober = new Prober({ services, layer2, responder, membership, excludes, report, clock })
+  // The report must be part of the first write of the ConfigurationState, and the prober must see a new address before
+  // it is announced.
+  return { tasks: { beforeAnnouncing: [hosts, prober] } }
 }

@@ -1,1 +1,3 @@
+export * from './conflict-report.ts'
 export * from './host-report.ts'
+export * from './prober.ts'
