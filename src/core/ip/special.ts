@@ -1,4 +1,4 @@
-import type { Address } from './address.ts'
+import { type Address, BITS } from './address.ts'
 
 /** 127.0.0.0/8 and ::1 */
 export function isLoopback({ family, value }: Address): boolean {
@@ -14,4 +14,12 @@ export function isRouterId(address: Address): boolean {
 /** fe80::/10 */
 export function isLinkLocal({ family, value }: Address): boolean {
   return family === 'ipv6' && value >> 118n === 0x3fan
+}
+
+/** A smaller subnet has no room for a node, a client and a Service. */
+const MIN_HOST_BITS = 3
+
+/** Whether an interface's address puts it on a network with other hosts. Those of Pods' links and kube-ipvs0 do not. */
+export function hasSubnet({ address, length }: { readonly address: Address; readonly length: number }): boolean {
+  return BITS[address.family] - length >= MIN_HOST_BITS && !isLinkLocal(address)
 }

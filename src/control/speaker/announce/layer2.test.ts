@@ -145,3 +145,14 @@ test('a pause reaches the responder although no announcement changes', async () 
   await layer2.commit()
   assert.deepEqual(responder.table, [`${IP} eth1,eth2`])
 })
+
+test("a link with only a host address is a Pod's, unless the node has no link in a subnet", () => {
+  const told: string[] = []
+  const { layer2, interfaces } = open({ membership: { publish: () => {}, identify: macs => told.push(macs.join()) } })
+  const link = (name: string, length: number) =>
+    anInterface(name, { mac: name as Mac, addresses: [{ address: parseAddress('192.0.2.1')!, length }] })
+  layer2.subscribe(() => {})
+  interfaces.set(link('uplink', 24), link('pod', 32))
+  interfaces.set(link('routed', 32))
+  assert.deepEqual(told, ['uplink', 'routed'])
+})

@@ -12,7 +12,7 @@ import {
   presentInterfaces,
 } from '../../../core/announcement/index.ts'
 import type { Config } from '../../../core/config/index.ts'
-import { type Address, formatAddress, type Mac } from '../../../core/ip/index.ts'
+import { type Address, formatAddress, hasSubnet, isLinkLocal, type Mac } from '../../../core/ip/index.ts'
 import { Listeners } from '../../../core/listeners.ts'
 import type {
   AnnouncedAddress,
@@ -21,7 +21,7 @@ import type {
   LinkPublisher,
   NetworkInterface,
 } from '../../../ports/index.ts'
-import { arpIneligible, linkLocal } from '../../../protocols/ethernet/index.ts'
+import { arpIneligible } from '../../../protocols/ethernet/index.ts'
 import type { Takeovers } from '../takeover/index.ts'
 import type { OutageRule } from './outage.ts'
 import type { AnnouncePlanner, AnnounceProtocol } from './protocol.ts'
@@ -231,13 +231,18 @@ export class Layer2Protocol implements AnnounceProtocol {
     this.#options.membership?.identify?.(this.#macs())
   }
 
-  /** Without the interfaces of pods, of which there may be hundreds. Those have only a link-local address. */
+  /**
+   * Without the interfaces of Pods, of which hundreds may come and go. Those are in no subnet. On a node with only host
+   * addresses, every interface with one counts.
+   */
   #macs(): Mac[] {
     const { interfaces, excludes = () => false } = this.#options
-    const isUplink = (link: NetworkInterface) =>
-      this.#named.includes(link.name) || link.addresses.length > (linkLocal(link) === undefined ? 0 : 1)
-    const answering = interfaces.current().filter(link => arpIneligible(link, excludes) === undefined && isUplink(link))
-    return [...new Set(answering.flatMap(({ mac }) => mac ?? []))]
+    const answering = interfaces.current().filter(link => arpIneligible(link, excludes) === undefined)
+    const isInSubnet = ({ addresses }: NetworkInterface) => addresses.some(hasSubnet)
+    const hasAddress = ({ addresses }: NetworkInterface) => addresses.some(({ address }) => !isLinkLocal(address))
+    const isUplink = answering.some(isInSubnet) ? isInSubnet : hasAddress
+    const uplinks = answering.filter(link => this.#named.includes(link.name) || isUplink(link))
+    return [...new Set(uplinks.flatMap(({ mac }) => mac ?? []))]
   }
 
   #local(): LocalInterface[] {

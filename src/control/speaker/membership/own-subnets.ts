@@ -1,6 +1,6 @@
 /** Publishes the subnets in which this node has a working link. */
-import { type Address, BITS, formatPrefix, isLinkLocal, prefixOf, sameAddress } from '../../../core/ip/index.ts'
-import type { InterfaceAddress, Interfaces, NetworkInterface, Task } from '../../../ports/index.ts'
+import { type Address, formatPrefix, hasSubnet, prefixOf, sameAddress } from '../../../core/ip/index.ts'
+import type { Interfaces, NetworkInterface, Task } from '../../../ports/index.ts'
 import { arpIneligible } from '../../../protocols/ethernet/index.ts'
 
 export interface OwnSubnetsOptions {
@@ -11,9 +11,6 @@ export interface OwnSubnetsOptions {
   readonly excludes: (name: string) => boolean
   readonly publish: (subnets: readonly string[]) => void
 }
-
-/** A smaller subnet has no room for a node, a client and a Service. Pods' links and kube-ipvs0 have such addresses. */
-const MIN_HOST_BITS = 3
 
 /**
  * The list does not depend on the pools. Otherwise each speaker would learn of a new pool before it has the others'
@@ -62,8 +59,4 @@ export class OwnSubnets implements Task {
     if (subnets.length === 0 || !link.carrier || arpIneligible(link, this.#options.excludes) !== undefined) return []
     return link.isSilent ? subnets.filter(subnet => this.#published?.includes(subnet)) : subnets
   }
-}
-
-function hasSubnet({ address, length }: InterfaceAddress): boolean {
-  return BITS[address.family] - length >= MIN_HOST_BITS && !isLinkLocal(address)
 }
