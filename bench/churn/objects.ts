@@ -49,7 +49,10 @@ export function serviceOf(name: string): ServiceResource {
 
 export function balancerOf(n: number): ServiceResource {
   const { metadata, spec } = serviceOf(balancerName(n))
-  const annotations = { 'metallb.io/ip-allocated-from-pool': POOL }
+  const annotations = {
+    'metallb.io/ip-allocated-from-pool': POOL,
+    'controller.metallb.io/last-ips': `default/${balancerName(n)}=${balancerAddress(n)}`,
+  }
   // A cluster has fewer than 3,000 node ports.
   const balancer = { ...spec, type: 'LoadBalancer', allocateLoadBalancerNodePorts: false }
   return { metadata: { ...metadata, annotations }, spec: balancer }
