@@ -109,13 +109,14 @@ function composeConfig(
   features: readonly SpeakerFeature[],
   announcing: SpeakerController,
 ): ConfigLoader {
-  const { node, kube, informers, caches, annotations, bgpSide, namespace, pod, clock, log, metrics } = parts
+  const { node, kube, informers, caches, annotations, bgpSide, namespace, pod, clock, random, log, metrics } = parts
   const setPeers = followPeers(bgpSide, announcing)
   let announce: ApplyConfig = config => announcing.setConfig(config)
   for (const feature of features) announce = feature.filterConfig?.(announce) ?? announce
   const loader = new ConfigLoader({
     kube,
     clock,
+    random,
     log,
     metrics,
     namespace,

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { systemClock } from '../../adapters/system/clock.ts'
+import { systemRandom } from '../../adapters/system/random.ts'
 import { silent } from '../../ports/index.ts'
 import { FakeClock } from '../../testing/fake-clock.ts'
 import { WorkQueue, type WorkQueueOptions } from './queue.ts'
@@ -120,4 +121,22 @@ test('after a long run the queue lets timers and events through, and merges what
   assert.equal(workedMs, 300)
   await queue.whenIdle()
   assert.equal(workedMs, 600)
+})
+
+test('queues that fail at the same time retry at different times', async () => {
+  const clock = new FakeClock()
+  const calls: number[] = []
+  for (const share of [0, 0.8]) {
+    const random = { ...systemRandom, next: () => share }
+    const handle = async () => {
+      calls.push(share)
+      return 'retry' as const
+    }
+    const queue = new WorkQueue({ name: 'test', clock, random, log: silent, handle, backoffMs: () => 1000 })
+    queue.start()
+    queue.add('a')
+    await queue.whenIdle()
+  }
+  clock.advance(600)
+  assert.deepEqual(calls, [0, 0.8, 0.8])
 })

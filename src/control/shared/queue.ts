@@ -1,4 +1,4 @@
-import type { Clock, Logger, Timer } from '../../ports/index.ts'
+import type { Clock, Logger, Random, Timer } from '../../ports/index.ts'
 
 export interface WorkQueueOptions {
   readonly name: string
@@ -10,6 +10,8 @@ export interface WorkQueueOptions {
   readonly workers?: number
   /** The delay after the n-th failure of a key in a row (n from 1), in milliseconds. */
   readonly backoffMs?: (failures: number) => number
+  /** Shortens each delay by up to a half, so that the speakers of all nodes do not retry in step. */
+  readonly random?: Random
 }
 
 /** No further key is started after this time in one turn of the event loop. */
@@ -28,7 +30,7 @@ function defaultBackoffMs(failures: number): number {
  * answers probes and reads further events, whose keys are merged.
  */
 export class WorkQueue {
-  readonly #options: Required<WorkQueueOptions>
+  readonly #options: WorkQueueOptions & Required<Pick<WorkQueueOptions, 'workers' | 'backoffMs'>>
   readonly #waiting = new Set<string>()
   readonly #running = new Set<string>()
   readonly #failures = new Map<string, number>()
@@ -143,6 +145,7 @@ export class WorkQueue {
   #retry(key: string): void {
     const failures = (this.#failures.get(key) ?? 0) + 1
     this.#failures.set(key, failures)
-    this.addAfter(key, this.#options.backoffMs(failures))
+    const { backoffMs, random } = this.#options
+    this.addAfter(key, backoffMs(failures) * (1 - (random?.next() ?? 0) / 2))
   }
 }

@@ -12,7 +12,7 @@ import { keepOf } from '../caches.ts'
 import type { SpeakerContext, SpeakerFeature } from './feature.ts'
 
 export function statuses(context: SpeakerContext): SpeakerFeature {
-  const { node, namespace, pod, loaded, kube, informers, caches, clock, log } = context
+  const { node, namespace, pod, loaded, kube, informers, caches, clock, random, log } = context
   const { bgp, sessions } = context.bgpSide
   const options = {
     node,
@@ -22,6 +22,7 @@ export function statuses(context: SpeakerContext): SpeakerFeature {
     kube,
     hash: sha256,
     clock,
+    random,
     log,
   }
   const onPeersChange = (listener: () => void) => bgp.onPeersChange(listener)

@@ -4,7 +4,7 @@ import type { ConfigSnapshot, ConfigurationStateResource, ParseOptions } from '.
 import { type Config, formatProblem, type Problem, sameConfig } from '../../../core/config/index.ts'
 import { objectKey } from '../../../core/object.ts'
 import { formatTimestamp } from '../../../core/timestamp.ts'
-import type { Clock, Informer, KubeApi, Logger, Metrics, Task } from '../../../ports/index.ts'
+import type { Clock, Informer, KubeApi, Logger, Metrics, Random, Task } from '../../../ports/index.ts'
 import type { ConfigStatus } from '../../../speaker-api/index.ts'
 import { WorkQueue } from '../queue.ts'
 import type { SyncResult } from '../sync.ts'
@@ -19,6 +19,8 @@ import { differences, type Generations, generationsOf } from './status.ts'
 export interface ConfigLoaderOptions {
   readonly kube: KubeApi
   readonly clock: Clock
+  /** For jitter in the delays after failures. */
+  readonly random?: Random
   readonly log: Logger
   readonly metrics: Metrics
   /** The MetalLB namespace. */
@@ -82,7 +84,7 @@ export class ConfigLoader implements Task {
     this.#state = new StateReporter({ ...options, log: this.#log })
     this.#nodes = options.sources.nodes && new KnownNodes(options.sources.nodes)
     const handle = (key: string) => (key === CONFIG ? this.#reconcile() : this.#report())
-    this.#queue = new WorkQueue({ name: this.name, clock, log: this.#log, handle })
+    this.#queue = new WorkQueue({ name: this.name, clock, random: options.random, log: this.#log, handle })
   }
 
   /** Waits until every cache is complete, because half a configuration would remove addresses. */

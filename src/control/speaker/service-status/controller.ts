@@ -7,6 +7,7 @@ import {
   type KubeApi,
   KubeError,
   type Logger,
+  type Random,
   type Task,
 } from '../../../ports/index.ts'
 import { WorkQueue } from '../../shared/queue.ts'
@@ -53,6 +54,8 @@ export interface ServiceStatusOptions {
   readonly statuses: Informer<ServiceStatusResource>
   readonly hash: Hash
   readonly clock: Clock
+  /** For jitter in the delays after failures. */
+  readonly random?: Random
   readonly log: Logger
 }
 
@@ -78,9 +81,16 @@ export class ServiceStatusController<State extends object> implements Task {
     this.#kind = kind
     this.#options = options
     this.#label = nodeLabel(options.node, options.hash)
-    const { clock, log } = options
+    const { clock, random, log } = options
     this.#existing = new ExistingStatuses(clock)
-    this.#queue = new WorkQueue({ name: kind.noun, clock, log, workers: WRITERS, handle: key => this.#handle(key) })
+    this.#queue = new WorkQueue({
+      name: kind.noun,
+      clock,
+      random,
+      log,
+      workers: WRITERS,
+      handle: key => this.#handle(key),
+    })
     this.#previousOwners = new PreviousOwners({
       ...options,
       type: kind.type,

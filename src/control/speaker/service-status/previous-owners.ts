@@ -1,5 +1,5 @@
 import { type ResourceType, refOf } from '../../../core/object.ts'
-import type { Clock, KubeApi, Logger } from '../../../ports/index.ts'
+import type { Clock, KubeApi, Logger, Random } from '../../../ports/index.ts'
 import { WorkQueue } from '../../shared/queue.ts'
 import { NAME_LABEL, NODE_LABEL, type ServiceStatusResource, serviceOf } from './desired.ts'
 
@@ -10,6 +10,7 @@ export interface PreviousOwnersOptions {
   readonly namespace: string
   readonly kube: KubeApi
   readonly clock: Clock
+  readonly random?: Random
   readonly log: Logger
   readonly remove: (service: string, object: ServiceStatusResource) => Promise<void>
 }
@@ -29,7 +30,8 @@ export class PreviousOwners {
 
   constructor(options: PreviousOwnersOptions) {
     this.#options = options
-    this.queue = new WorkQueue({ name: KEY, clock: options.clock, log: options.log, handle: () => this.#removeSome() })
+    const { clock, random, log } = options
+    this.queue = new WorkQueue({ name: KEY, clock, random, log, handle: () => this.#removeSome() })
   }
 
   takenOver(service: string): void {
