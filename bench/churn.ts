@@ -25,7 +25,7 @@ for (const implementation of options.implementations) await run(implementation)
 console.log(`\n${report(rows, lastResults('upstream'), lastResults('ours'))}`)
 
 async function run(implementation: Implementation): Promise<void> {
-  const script = `source tools/setup.sh; install_kubernetes; ${PREPARATION[implementation]}`
+  const script = `source tools/setup.sh; install_kubernetes; (install_etcd); ${PREPARATION[implementation]}`
   execFileSync('bash', ['-ec', script], { cwd: ROOT, stdio: 'inherit' })
   const plan = planLab(options.name, REAL_NODES)
   await tearDown(plan.name)

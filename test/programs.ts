@@ -5,6 +5,8 @@ import { join } from 'node:path'
 export const CACHE = join(homedir(), '.cache/metallb-tests')
 /** Kubernetes, etcd and Helm from conda-forge. */
 export const KUBERNETES = join(CACHE, 'kubernetes/bin')
+/** Debian 13's etcd 3.5. */
+export const ETCD_3_5 = join(CACHE, 'etcd/usr/bin/etcd')
 /** The Helm above is version 4. */
 export const HELM_3 = join(CACHE, 'helm-3/bin/helm')
 /** The files of Debian's containerd, CNI plugins, busybox and tini. */

@@ -162,6 +162,11 @@ install_frr_10() {
   ln -sf mawk "$CACHE/frr-10/usr/bin/awk"
 }
 
+# With conda-forge's etcd 3.4.16 the API server streams no lists, and reads them from etcd instead of its cache.
+install_etcd() {
+  unpack_debian_13 etcd etcd-server
+}
+
 # Packages of Debian 13 and what they need, unpacked and not installed: unpack_debian_13 FOLDER PACKAGE ...
 unpack_debian_13() {
   local root="$CACHE/$1" packages=("${@:2}") uri package

@@ -1,7 +1,7 @@
 /** Kubernetes' own API server and etcd, without kubelets and controllers. */
 import { generateKeyPairSync } from 'node:crypto'
 import { readFileSync, writeFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { basename, join } from 'node:path'
 import { parse } from 'yaml'
 import { Connection, KubeClient, loadAccess } from '../../src/adapters/kube/index.ts'
 import { systemClock } from '../../src/adapters/system/clock.ts'
@@ -11,7 +11,7 @@ import { labDirectory, type Plan, waitFor } from '../../src/lab/index.ts'
 import { NAMESPACE } from '../../src/lab/objects.ts'
 import type { Processes } from '../../src/lab/processes.ts'
 import { CONTROL_ADDRESS } from '../../src/lab/topology.ts'
-import { KUBERNETES } from '../../test/programs.ts'
+import { ETCD_3_5, KUBERNETES } from '../../test/programs.ts'
 
 const ETCD = 'http://127.0.0.1:2379'
 const accountOf = (name: string) => `system:serviceaccount:${NAMESPACE}:${name}`
@@ -62,7 +62,7 @@ export class ApiServer {
   }
 
   async startEtcd(): Promise<void> {
-    await this.#start('etcd', {
+    await this.#start(ETCD_3_5, {
       'data-dir': this.file('etcd'),
       'listen-client-urls': ETCD,
       'advertise-client-urls': ETCD,
@@ -71,7 +71,7 @@ export class ApiServer {
   }
 
   async start(): Promise<void> {
-    await this.#start('kube-apiserver', {
+    await this.#start(join(KUBERNETES, 'kube-apiserver'), {
       'etcd-servers': ETCD,
       'advertise-address': CONTROL_ADDRESS,
       'service-cluster-ip-range': '10.96.0.0/16',
@@ -110,8 +110,8 @@ export class ApiServer {
     return counts
   }
 
-  async #start(name: string, flags: Flags): Promise<void> {
-    const argv = [join(KUBERNETES, name), ...flagList(flags)]
-    await this.#processes.start({ name, netns: this.#plan.control, argv, env: { GOGC: '400' } })
+  async #start(program: string, flags: Flags): Promise<void> {
+    const argv = [program, ...flagList(flags)]
+    await this.#processes.start({ name: basename(program), netns: this.#plan.control, argv, env: { GOGC: '400' } })
   }
 }

@@ -53,6 +53,10 @@ export class Cluster {
     return this.options.bgp ? serviceBGPStatuses : serviceL2Statuses
   }
 
+  get profiled(): string[] {
+    return this.options.profile && this.implementation === 'ours' ? [this.speakers[0]!, 'controller'] : []
+  }
+
   async prepare(): Promise<void> {
     const { server, plan, options } = this
     await server.prepare()
@@ -97,7 +101,9 @@ export class Cluster {
 
   /** Waits until all daemons have been quiet for so many seconds in a row. */
   async settle(seconds = 1): Promise<void> {
-    const read = () => [...this.speakers, 'controller'].map(name => this.cpuMsOf(name))
+    // The profiler never lets a process rest.
+    const names = [...this.speakers, 'controller'].filter(name => !this.profiled.includes(name))
+    const read = () => names.map(name => this.cpuMsOf(name))
     for (let waited = 0, quiet = 0; quiet < seconds; waited++) {
       if (waited > MAX_SETTLE_SECONDS) throw new Error(`the daemons are still busy after ${waited} s`)
       const before = read()
@@ -119,8 +125,7 @@ export class Cluster {
     const flags = flagList({ namespace: NAMESPACE, kubeconfig: this.server.file(`${daemon}.kubeconfig`) })
     if (this.implementation === 'upstream') return [join(UPSTREAM, daemon), ...flags]
     const node = [process.execPath, ...KNOWN_NODE_FLAGS, ...furtherNodeFlags.split(' ').filter(Boolean)]
-    const isProfiled = this.options.profile && [this.speakers[0], 'controller'].includes(name)
-    if (isProfiled) node.push('--cpu-prof', `--cpu-prof-dir=${this.profileOf(name)}`)
+    if (this.profiled.includes(name)) node.push('--cpu-prof', `--cpu-prof-dir=${this.profileOf(name)}`)
     return [...node, join(ROOT, 'dist/daemons/metallb.js'), daemon, ...flags]
   }
 

@@ -28,9 +28,6 @@ for (const row of rowsOf(options)) {
   const seconds = ((period[1] - period[0]) / 1e6).toFixed(0)
   console.log(`${implementation}, ${row.name}: ${seconds} s at load ${load.toFixed(1)}; speakers: ${used}`)
 }
-if (options.profile && implementation === 'ours') {
-  const profiled = [cluster.speakers[0]!, 'controller']
-  await cluster.processes.stop(({ name }) => profiled.includes(name), 60_000) // Node writes the profile at its end
-  for (const name of profiled) console.log(hotSpots(cluster.profileOf(name), measurements))
-}
+await cluster.processes.stop(({ name }) => cluster.profiled.includes(name), 60_000) // Node writes a profile at its end
+for (const name of cluster.profiled) console.log(hotSpots(cluster.profileOf(name), measurements))
 process.exit(0) // the kernel ends the other processes with this one
