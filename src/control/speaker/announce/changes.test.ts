@@ -149,3 +149,19 @@ test('"start reconcile" and "end reconcile" frame a changed announcement', async
     { controller: 'ServiceReconciler', 'end reconcile': 'default/web' },
   ])
 })
+
+test('reports on many announcements follow in later passes, so the other speakers count on this one at once', async t => {
+  const machine = slowMachine()
+  const { kube, speaker, membership, recorder, responder, settle } = await bench({ ...machine, members: ['node-a'] })
+  for (let index = 0; index < 200; index++) {
+    kube.put(services, service(`s${index}`, [`10.0.0.${index}`]))
+    kube.put(endpointSlices, slice(`s${index}`, ['node-a']))
+  }
+  const event = t.mock.method(recorder, 'event', machine.onProgress)
+  speaker.setConfig(config())
+  await speaker.whenLoaded()
+  assert.equal(membership.activated, true)
+  assert.ok(event.mock.callCount() < 20, `${event.mock.callCount()} events came first`)
+  await settle()
+  assert.deepEqual([event.mock.callCount(), responder.table.length], [201, 201])
+})

@@ -81,15 +81,16 @@ export class Passes {
     const services = this.#outdated
     this.#outdated = new Set()
     try {
-      await this.#inSlices(services, () => this.#decider())
+      await this.#decideInSlices(services)
     } finally {
       if (services.size > 0) this.#outdated = new Set([...services, ...this.#outdated])
     }
     const isComplete = services.size === 0
     if (isComplete) for (const protocol of this.#options.protocols) protocol.finish?.(this.#state!)
     const isCommitted = await this.#commit()
-    // Reports come last, because they take as long as the decisions while clients wait.
-    await this.#inSlices(announcements.unreported(), () => key => announcements.reportAnnounced(key))
+    // Reports come last, because they take as long as the decisions while clients wait. Further slices of them are left
+    // to the next passes: until this one ends, no address is handed over to another speaker.
+    if (!this.#hasLostMember()) this.#slice(announcements.unreported(), key => announcements.reportAnnounced(key))
     if (!isCommitted) return 'failed'
     return isComplete ? 'complete' : 'interrupted'
   }
@@ -143,18 +144,22 @@ export class Passes {
     return orphans.length
   }
 
-  /** Handles the keys and removes them from the set. Stops early if a speaker is lost. */
-  async #inSlices(keys: Set<string>, startSlice: () => (key: string) => void): Promise<void> {
-    const { clock } = this.#options
+  /** Stops early if a speaker is lost. */
+  async #decideInSlices(keys: Set<string>): Promise<void> {
     while (keys.size > 0 && !this.#hasLostMember()) {
-      const handle = startSlice()
-      const endMs = clock.monotonic() + SLICE_MS
-      for (const key of keys) {
-        handle(key)
-        keys.delete(key)
-        if (clock.nextTurn !== undefined && clock.monotonic() >= endMs) break
-      }
-      if (keys.size > 0) await new Promise<void>(resolve => clock.nextTurn!(resolve))
+      this.#slice(keys, this.#decider())
+      if (keys.size > 0) await new Promise<void>(resolve => this.#options.clock.nextTurn!(resolve))
+    }
+  }
+
+  /** Handles keys until the time of a slice is over, and removes them from the set. */
+  #slice(keys: Set<string>, handle: (key: string) => void): void {
+    const { clock } = this.#options
+    const endMs = clock.monotonic() + SLICE_MS
+    for (const key of keys) {
+      handle(key)
+      keys.delete(key)
+      if (clock.nextTurn !== undefined && clock.monotonic() >= endMs) return
     }
   }
 

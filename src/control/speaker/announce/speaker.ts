@@ -249,9 +249,12 @@ export class SpeakerController implements Task {
     const outcome = await this.#passes.run()
     this.#report.reconciles.end()
     if (outcome === 'complete') this.#loadedAll(config)
-    if (outcome !== 'failed') return 'done'
-    if (causes.size > 0) this.#errors.inc()
-    return 'retry'
+    if (outcome === 'failed') {
+      if (causes.size > 0) this.#errors.inc()
+      return 'retry'
+    }
+    if (this.#announcements.unreported().size > 0) this.#queue.add(PASS)
+    return 'done'
   }
 
   #state(config: Config): ClusterState {
