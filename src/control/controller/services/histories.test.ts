@@ -5,6 +5,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import fc from 'fast-check'
+import { formatTimestamp } from '../../../core/timestamp.ts'
 import { DUAL, poolOf, type ServiceFields, ServiceSetup } from '../../../testing/service-setup.ts'
 
 const GRACE_MS = 60_000
@@ -23,10 +24,15 @@ const SERVICES: Readonly<Record<string, ServiceFields>> = {
 }
 const NAMES = Object.keys(SERVICES)
 
+const areRivals = (a: string, b: string) => a !== b && !(SERVICES[a]!.key && SERVICES[b]!.key)
+const overlap = (a = '', b = '') => a !== '' && a.split(' ').some(ip => b.split(' ').includes(ip))
+
 class History {
   readonly #options: { noPoolsGraceMs: number; poolReturnGraceMs: number }
   #setup: ServiceSetup
   #nowMs = 0
+  /** Counts across restarts, because age decides between two records of one address. */
+  #created = 0
   /** By deleted pool: when its Services may move at the earliest. */
   readonly #missing = new Map<string, number>()
   readonly #present = new Set<string>()
@@ -34,7 +40,7 @@ class History {
   readonly #expected = new Map<string, { ips: string; pool: string }>()
   /** Services that have had no address since they were deleted, or since a limited time without pools. */
   readonly #cleared = new Set<string>()
-  /** Services whose address another one got while they were deleted. */
+  /** Services whose address another one got while they were deleted, or an older one has recorded too. */
   readonly #displaced = new Set<string>()
 
   constructor(noPoolsGraceMs: number) {
@@ -62,7 +68,8 @@ class History {
       await this.#setup.remove(name)
     } else {
       this.#present.add(name)
-      await this.#setup.put(name, { ...SERVICES[name], annotations: this.#backups.get(name) })
+      const created = formatTimestamp(1000 * this.#created++)
+      await this.#setup.put(name, { ...SERVICES[name], created, annotations: this.#backups.get(name) })
     }
     this.#check()
   }
@@ -87,6 +94,14 @@ class History {
     for (const name of NAMES) assert.equal(this.#setup.ips(name), this.#expected.get(name)?.ips, name)
   }
 
+  /** Backups of different times can record one address twice. `#present` is in the order of age. */
+  #hasOlderRival(name: string): boolean {
+    const older = [...this.#present].slice(0, [...this.#present].indexOf(name))
+    return older.some(
+      other => areRivals(name, other) && overlap(this.#expected.get(name)?.ips, this.#expected.get(other)?.ips),
+    )
+  }
+
   #mayChange(name: string, pool: string): boolean {
     if (this.#displaced.has(name)) return true
     const graceEnd = this.#missing.get(pool)
@@ -97,6 +112,7 @@ class History {
     for (const name of this.#present) {
       const ips = this.#setup.ips(name)
       const before = this.#expected.get(name)
+      if (ips === '' && this.#hasOlderRival(name)) this.#displaced.add(name)
       if (ips === '' && this.#cleared.has(name)) continue
       if (before !== undefined && ips !== before.ips)
         assert.ok(this.#mayChange(name, before.pool), `${name} went from ${before.ips} to "${ips}"`)
@@ -110,11 +126,9 @@ class History {
     assert.ok(!isNew || !this.#missing.has(pool), `${name} got ${ips} from a deleted pool`)
     this.#expected.set(name, { ips, pool })
     this.#displaced.delete(name)
-    const overlaps = (others = '') => others.split(' ').some(ip => ips.split(' ').includes(ip))
-    for (const other of NAMES) {
-      if (other === name || (SERVICES[name]!.key && SERVICES[other]!.key)) continue
-      if (this.#present.has(other)) assert.ok(!overlaps(this.#setup.ips(other)), `${name} and ${other} have ${ips}`)
-      else if (overlaps(this.#expected.get(other)?.ips)) this.#displaced.add(other)
+    for (const other of NAMES.filter(one => areRivals(name, one))) {
+      if (this.#present.has(other)) assert.ok(!overlap(ips, this.#setup.ips(other)), `${name} and ${other} have ${ips}`)
+      else if (overlap(ips, this.#expected.get(other)?.ips)) this.#displaced.add(other)
     }
   }
 }
