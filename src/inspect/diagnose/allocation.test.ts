@@ -1,4 +1,4 @@
-import { object, pool, service } from '../../testing/cluster-objects.ts'
+import { object, pool, service, withMetadata } from '../../testing/cluster-objects.ts'
 import { aboutService, HIDDEN, IP, OVERLAPPING, testPhase } from '../../testing/diagnosis.ts'
 
 const waiting = { service: service('web') }
@@ -21,6 +21,15 @@ function sharing(name: string, port: number, ip?: string) {
 
 testPhase('allocation', [
   ['it has an address', () => aboutService(), /^pass address: .*192\.0\.2\.10.*blue/],
+  [
+    'its pool was deleted',
+    () => {
+      const annotations = { 'metallb.io/ip-allocated-from-pool': 'gone' }
+      return aboutService({ objects: { service: withMetadata(service('web', '10.9.0.1'), { annotations }) } })
+    },
+    /^fail address #waitingForPool: pool gone is missing: the service keeps 10.9.0.1 if it returns/,
+    /create the pool again/,
+  ],
   ['the pools are denied', () => aboutService(HIDDEN), 'pass address: its status shows 192.0.2.10'],
   [
     'the configuration is not valid',

@@ -103,6 +103,9 @@ export const ALLOCATION: Rows = [
     service(subject) {
       const allocation = withoutAddress(subject)
       if (!allocation?.next.length || isManifest(subject)) return undefined
+      const grace = allocation.reasons.find(({ code }) => code === 'waitingForPool')
+      if (grace !== undefined)
+        return fail(grace.message, { reason: grace.code, fix: 'create the pool again, or wait for another address' })
       const { cluster, clues } = subject
       const said = podsOf('controller', cluster.pods).flatMap(
         ({ metadata }) => clues?.complaints?.[metadata.name] ?? [],

@@ -175,3 +175,10 @@ test('a new page has the same findings, and the rows of the Services show them',
   const [idle, web] = (sent.get('model') as Model).services
   assert.deepEqual([idle!.isScaledToZero, web!.severity], [true, 'warn'])
 })
+
+test('a Service that is still announced from a deleted pool is a warning', async () => {
+  const web = withMetadata(service('web'), { annotations: { 'metallb.io/ip-allocated-from-pool': 'gone' } })
+  const conditions = [{ type: 'metallb.io/AddressAllocated', status: 'False', reason: 'WaitingForPool' }]
+  const waiting = { ...web, status: { loadBalancer: { ingress: [{ ip: '10.0.0.1' }] }, conditions } }
+  assert.deepEqual(await findingsIn(clusterWith([waiting])), ['warn waitingForPool default/web'])
+})

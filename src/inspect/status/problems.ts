@@ -13,6 +13,7 @@ import {
 import type { ExplainOptions } from '../explain/index.ts'
 import { allLeases, areUnread, type Cluster, misplacedReasons, NOT_ASKED } from '../source/index.ts'
 import { keyProblems, ownerProblems } from './membership.ts'
+import { missingPoolProblems } from './missing-pools.ts'
 import { proxyProblems, subnetProblems } from './node-health.ts'
 import type { Observed, Rows } from './observed.ts'
 import { hostProblems } from './other-hosts.ts'
@@ -40,6 +41,7 @@ export function problemRows(observed: Observed, rows: Rows, options: ExplainOpti
     ...ownerProblems(rows.services),
     ...hostProblems(observed.cluster, rows.services),
     ...subnetProblems(observed, rows.services),
+    ...missingPoolProblems(observed.cluster, rows.services),
     ...ofPools(rows.pools, observed.cluster),
     ...ofLeases(observed.cluster, rows.services),
     ...notKnown(observed, rows),

@@ -26,7 +26,7 @@ export function serviceProblems(
     const findings = [
       ...badRequests(service, reasons, assumed[index]!),
       ...withoutPool(reasons, resources[index]!),
-      ...otherLoadBalancer(reasons),
+      ...unmetAnnotations(reasons),
       ...externalIPsInPools(assumed[index]!, config),
       ...aggregates(service, config),
     ]
@@ -58,9 +58,11 @@ function withoutPool(reasons: readonly Reason[], { spec }: ServiceResource): Fin
   return [{ path: 'metadata.name', message: `gets no address: ${shortList(reasons.map(formatReason))}` }]
 }
 
-function otherLoadBalancer(reasons: readonly Reason[]): Finding[] {
+const UNMET: readonly ReasonCode[] = ['otherLoadBalancer', 'sharingSplit', 'lastAddressLost']
+
+function unmetAnnotations(reasons: readonly Reason[]): Finding[] {
   return reasons
-    .filter(({ code }) => code === 'otherLoadBalancer')
+    .filter(({ code }) => UNMET.includes(code))
     .map(({ message }) => ({ path: 'metadata.annotations', message }))
 }
 
