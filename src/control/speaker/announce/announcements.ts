@@ -95,7 +95,6 @@ export class Announcements {
 
   announce(admitted: Admitted, planners: ReadonlyMap<AnnounceProtocol, AnnouncePlanner>): void {
     const { service, addresses, pool } = admitted
-    this.reportAnnounced(service.key) // a report must not follow the withdrawal
     for (const known of this.#knownAddresses(service.key)) {
       if (sameAddresses(known, addresses)) continue
       // A withdrawal would end a quiet takeover, and with it the open connections to the addresses that stay.
@@ -138,7 +137,6 @@ export class Announcements {
 
   /** The Service has nothing to announce by any protocol. */
   refuse(service: string, reason: Reason): void {
-    this.reportAnnounced(service)
     this.withdraw(service, reason)
     for (const { dependencies } of this.#protocols) dependencies.delete(service)
     this.#standby.delete(service)
@@ -160,6 +158,7 @@ export class Announcements {
     if (step.kind === 'fail') this.#report.failed(service, protocol.name, step)
     else if (step.kind === 'stop') this.#stop(service.key, protocol, step.before, step.reason)
     else {
+      if (step.kind === 'change') this.reportAnnounced(service.key) // its series may be about to go
       protocol.setBalancer(service.key, step.announcement)
       if (step.kind === 'change') this.#report.gone(service.key, protocol.name, step.before, step.announcement)
       this.#unreported.set(service.key, [...(this.#unreported.get(service.key) ?? []), [service, protocol, step]])
@@ -168,6 +167,10 @@ export class Announcements {
 
   #stop(service: string, protocol: AnnounceProtocol, before: Announcement, reason: Reason): void {
     this.#report.reconciles.open(service)
+    // A report must not follow the withdrawal, and would only delay it.
+    const others = this.#unreported.get(service)?.filter(([, reporter]) => reporter !== protocol) ?? []
+    if (others.length === 0) this.#unreported.delete(service)
+    else this.#unreported.set(service, others)
     protocol.deleteBalancer(service)
     this.#report.gone(service, protocol.name, before)
     if (this.addressesOf(service).length === 0) this.#report.withdrawn(service, protocol.name, before, reason)

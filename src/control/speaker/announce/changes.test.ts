@@ -165,3 +165,34 @@ test('reports on many announcements follow in later passes, so the other speaker
   await settle()
   assert.deepEqual([event.mock.callCount(), responder.table.length], [201, 201])
 })
+
+test('a pass gets its share of a thread that is busy with other work', async () => {
+  const { speaker, work } = await with200Services()
+  let isDone = false
+  speaker.reprocessAll()
+  void speaker.whenIdle().then(() => {
+    isDone = true
+  })
+  let turns = 0
+  for (; !isDone; turns++) {
+    work.decisions += 100 // half a second
+    await nextTurn()
+  }
+  assert.ok(turns < 10, `${turns} turns`)
+})
+
+test('an announcement that ends before its report gets no event and no series', async t => {
+  const { speaker, recorder, metrics, responder, work, settle } = await with200Services(['node-a'])
+  const advertise = (...l2Advertisements: (typeof ADVERTISEMENT)[]) => speaker.setConfig(config({ l2Advertisements }))
+  advertise()
+  await settle()
+  const event = t.mock.method(recorder, 'event', () => {
+    work.decisions++
+    advertise()
+  })
+  advertise(ADVERTISEMENT)
+  await settle()
+  assert.ok(event.mock.callCount() < 20, `${event.mock.callCount()} events`)
+  const series = [...metrics.series.keys()].filter(name => name.startsWith('metallb_speaker_announced'))
+  assert.deepEqual([responder.table, series], [[], []])
+})

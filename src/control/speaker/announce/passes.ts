@@ -144,18 +144,25 @@ export class Passes {
     return orphans.length
   }
 
-  /** Stops early if a speaker is lost. */
+  /**
+   * Stops early if a speaker is lost. A slice may last as long as the other work before it: claims for addresses that
+   * this pass is about to give up would otherwise starve it.
+   */
   async #decideInSlices(keys: Set<string>): Promise<void> {
+    const { clock } = this.#options
+    let pauseMs = 0
     while (keys.size > 0 && !this.#hasLostMember()) {
-      this.#slice(keys, this.#decider())
-      if (keys.size > 0) await new Promise<void>(resolve => this.#options.clock.nextTurn!(resolve))
+      this.#slice(keys, this.#decider(), Math.max(SLICE_MS, pauseMs))
+      const pausedAtMs = clock.monotonic()
+      if (keys.size > 0) await new Promise<void>(resolve => clock.nextTurn!(resolve))
+      pauseMs = clock.monotonic() - pausedAtMs
     }
   }
 
   /** Handles keys until the time of a slice is over, and removes them from the set. */
-  #slice(keys: Set<string>, handle: (key: string) => void): void {
+  #slice(keys: Set<string>, handle: (key: string) => void, sliceMs = SLICE_MS): void {
     const { clock } = this.#options
-    const endMs = clock.monotonic() + SLICE_MS
+    const endMs = clock.monotonic() + sliceMs
     for (const key of keys) {
       handle(key)
       keys.delete(key)
