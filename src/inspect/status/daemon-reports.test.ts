@@ -66,6 +66,15 @@ const REPORTS: [what: string, n1: Partial<NodeReport>, n2: Partial<NodeReport>, 
 for (const [what, n1, n2, findings] of REPORTS)
   test(`the status of ${what}`, async () => assert.deepEqual(await findingsIn(clusterWith([], n1, n2)), findings))
 
+test('a speaker of an earlier release, which knows no subnets, does not hide an owner without one', async () => {
+  const live = clusterWith([node('n3'), speakerPod('n3')], { subnets: [] })
+  const { podAnswer } = live
+  const report = { ...HEALTHY, subnets: undefined }
+  const older = aView('n3', { speaker: { reports: { n1: report, n2: report, n3: report } } })
+  live.podAnswer = (server, path) => (server.name === 'speaker-n3' ? older : podAnswer(server, path))
+  assert.deepEqual(await findingsIn(live), ['warn ownerOffNetwork n1 default/web'])
+})
+
 test('an owner needs no address on an interface that the advertisement names', async () => {
   const status = { node: 'n1', serviceName: 'web', serviceNamespace: 'default', interfaces: [{ name: 'eth1' }] }
   assert.deepEqual(await findingsIn(clusterWith([{ ...OWNER, status } as KubeObject], { subnets: [] })), [])

@@ -28,7 +28,9 @@ export function subnetProblems(
   services: readonly ServiceRow[],
 ): Found[] {
   if (views.length === 0) return []
-  const subnets = new NodeSubnets(new Map(views.flatMap(({ speaker }) => Object.entries(speaker.reports ?? {}))))
+  const reports = views.flatMap(({ speaker }) => Object.entries(speaker.reports ?? {}))
+  // A speaker of an earlier release drops the subnets from the reports of all nodes.
+  const subnets = new NodeSubnets(new Map(reports.filter(([, report]) => report.subnets !== undefined)))
   const withInterfaces = new Set(
     cluster.l2Statuses.flatMap(({ status }) =>
       status?.interfaces?.length ? `${status.serviceNamespace}/${status.serviceName}` : [],
