@@ -13,7 +13,6 @@ responder-worker:
   - apps/speaker
   - core
   - core/announcement
-  - core/config
   - core/ip
   - ports
   - protocols/arp
@@ -45,6 +44,7 @@ controller:
   - adapters/system
   - api
   - api/kubernetes
+  - api/lint
   - api/migration
   - api/parse
   - apps
@@ -127,7 +127,6 @@ controller-dhcp:
   - control/controller/dhcp
   - control/shared
   - core
-  - core/config
   - core/dhcp
   - core/ip
   - ports
@@ -139,7 +138,6 @@ speaker-dhcp:
   - control/speaker/dhcp
   - core
   - core/allocator
-  - core/config
   - core/dhcp
   - core/ip
   - ports
@@ -162,7 +160,6 @@ operator:
   - control/operator
   - control/shared
   - core
-  - core/config
   - core/ip
   - ports
 return-path:
@@ -188,7 +185,6 @@ return-path:
   - control/shared
   - control/speaker/return-path
   - core
-  - core/config
   - core/ip
   - core/return-path
   - ports
@@ -208,7 +204,6 @@ frr-metrics:
   - apps/frr-metrics
   - control/speaker/frr
   - core
-  - core/config
   - core/ip
   - ports
   - protocols/bgp
@@ -224,7 +219,6 @@ vtysh:
   - apps/vtysh
   - control/speaker/bgp
   - core
-  - core/config
   - core/ip
   - ports
   - protocols/bfd
@@ -319,7 +313,6 @@ controller-link-prefix:
   - control/shared
   - control/shared/config
   - core
-  - core/config
   - core/ip
   - core/link-prefix
   - ports
@@ -329,7 +322,6 @@ speaker-link-prefix:
   - api/parse
   - control/speaker/link-prefix
   - control/speaker/router-link
-  - core/config
   - core/ip
   - core/link-prefix
   - protocols/bytes

@@ -37,7 +37,11 @@ test(`a speaker with ${SERVICES} Services follows ${NODES} new Nodes`, { skip: w
     process.kill(lab.pid('speaker-node1')!, 'SIGCONT')
     await createService(lab, 'late')
     await waitFor(() => hasLogged('"service":"default/late"'), 'a further announcement', SLOW_MS)
-    await lab.kube.patch(nodes, { name: 'node1' }, { type: 'merge', body: { metadata: { labels: { [EXCLUDE_LABEL]: '' } } } })
+    await lab.kube.patch(
+      nodes,
+      { name: 'node1' },
+      { type: 'merge', body: { metadata: { labels: { [EXCLUDE_LABEL]: '' } } } },
+    )
     await waitFor(() => hasLogged('serviceWithdrawn'), 'the speaker to see the last change of a Node', SLOW_MS)
   })
 })

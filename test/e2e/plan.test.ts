@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { after, before, describe, test } from 'node:test'
 import { type ServiceResource, services } from '../../src/api/kubernetes/index.ts'
-import type { PlannedService } from '../../src/inspect/plan/index.ts'
+import type { ServiceJson } from '../../src/apps/cli/plan.ts'
 import { type Lab, startLab, waitFor } from '../../src/lab/index.ts'
 import { podsReady, podYaml, serviceYaml, whyNoLab } from './harness.ts'
 
@@ -40,7 +40,7 @@ describe('metallbctl plan', { skip }, () => {
     rmSync(dir, { recursive: true })
   })
 
-  function plan(change?: string): PlannedService[] {
+  function plan(change?: string): ServiceJson[] {
     const args = ['--live', '--kubeconfig', lab.kubeconfig, '-o', 'json']
     if (change !== undefined) {
       writeFileSync(join(dir, 'change.yaml'), change)
@@ -49,11 +49,11 @@ describe('metallbctl plan', { skip }, () => {
     const main = join(import.meta.dirname, '../../src/apps/metallbctl.ts')
     const { status, stdout, stderr } = spawnSync(process.execPath, [main, 'plan', ...args], { encoding: 'utf8' })
     assert.equal(status, 0, stderr)
-    return (JSON.parse(stdout) as { services: PlannedService[] }).services
+    return (JSON.parse(stdout) as { services: ServiceJson[] }).services
   }
 
   /** Waits until the cluster has the planned addresses, pool annotations and owners. */
-  async function matchesCluster(planned: readonly PlannedService[]): Promise<void> {
+  async function matchesCluster(planned: readonly ServiceJson[]): Promise<void> {
     for (const { namespace, name, addresses, pool, announcements } of planned) {
       const shown = () => lab.kube.get(services, { namespace, name })
       await waitFor(async () => ipsOf(await shown()).join() === addresses.join(), `${name} to have ${addresses}`)

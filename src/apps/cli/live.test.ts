@@ -12,10 +12,10 @@ import { describe, type TestContext, test } from 'node:test'
 import type { KubeObject } from '../../core/object.ts'
 import type { Model, ServicePath } from '../../inspect/console/index.ts'
 import type { Diagnosis } from '../../inspect/diagnose/index.ts'
-import type { PlannedService } from '../../inspect/plan/index.ts'
 import { locate } from '../../inspect/source/index.ts'
 import { advertisement, node, object, pool, service, slice } from '../../testing/cluster-objects.ts'
 import { serveObjects } from '../../testing/static-api.ts'
+import type { ServiceJson } from './plan.ts'
 
 const MAIN = join(import.meta.dirname, '..', 'metallbctl.ts')
 const NAMESPACE = 'metallb-system'
@@ -46,7 +46,7 @@ async function clusterWith(t: TestContext, objects: KubeObject[], refusals?: Par
   }
   const json = async <T>(...args: string[]) => JSON.parse(await text(start(...args, '-o', 'json').stdout)) as T
   const plan = (...args: string[]) =>
-    json<{ services: PlannedService[]; assumptions: string[] }>('plan', '--live', ...args)
+    json<{ services: ServiceJson[]; assumptions: string[] }>('plan', '--live', ...args)
   return { api, directory, start, json, plan }
 }
 
@@ -97,7 +97,7 @@ describe("the speakers' flags", () => {
     const excluded = object('v1', 'Node', { name: 'n1', labels }, { spec: { unschedulable: true } })
     const speaker = daemon('speaker', ['--ignore-exclude-lb', '--drain-cordoned=true'])
     const { plan } = await clusterWith(t, [...CONFIGURED, excluded, speaker, service('web')])
-    const [{ announcements }] = (await plan()).services as [PlannedService]
+    const [{ announcements }] = (await plan()).services as [ServiceJson]
     assert.deepEqual(
       announcements.map(({ node, drained }) => [node, drained]),
       [['n1', true]],
@@ -107,7 +107,7 @@ describe("the speakers' flags", () => {
   test('yield to a flag that is given', async t => {
     const edge = service('web', undefined, { loadBalancerClass: 'edge' })
     const { plan } = await clusterWith(t, [...CONFIGURED, node('n1'), daemon('speaker'), edge])
-    const [{ addresses, announcements }] = (await plan('--lb-class', 'edge')).services as [PlannedService]
+    const [{ addresses, announcements }] = (await plan('--lb-class', 'edge')).services as [ServiceJson]
     assert.deepEqual([addresses, announcements.length], [['192.0.2.0'], 1])
   })
 

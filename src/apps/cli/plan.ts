@@ -96,17 +96,21 @@ function printJson(
       print(`${index === 0 ? '' : ','}\n${JSON.stringify(toJson(element), null, 2)}`.replaceAll('\n', '\n    '))
     print(list.length === 0 ? ']' : '\n  ]')
   }
-  printList('{\n  "services"', services, service => ({
-    ...service,
-    announcements: byNode(service.announcements).map(({ protocol, nodes: [node], ...rest }) => ({
-      protocol,
-      node,
-      ...rest,
-    })),
-  }))
+  printList('{\n  "services"', services, serviceJson)
   printList(',\n  "changes"', changes)
   printList(',\n  "assumptions"', assumptions)
   print('\n}\n')
+}
+
+export type ServiceJson = ReturnType<typeof serviceJson>
+
+function serviceJson(service: PlannedService) {
+  const announcements = byNode(service.announcements).map(({ protocol, nodes, ...rest }) => ({
+    protocol,
+    node: nodes[0]!,
+    ...rest,
+  }))
+  return { ...service, announcements }
 }
 
 function textOf(services: readonly PlannedService[], changes: readonly PlannedChange[]): string {
