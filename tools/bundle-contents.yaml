@@ -102,6 +102,7 @@ speaker:
   - control/speaker/service-status
   - control/speaker/takeover
   - core
+  - core/allocator
   - core/announcement
   - core/config
   - core/election

@@ -150,7 +150,7 @@ test('"start reconcile" and "end reconcile" frame a changed announcement', async
   ])
 })
 
-test('reports on many announcements follow in later passes, so the other speakers count on this one at once', async t => {
+test('reports on many announcements follow in later passes, so the others count on this speaker at once', async t => {
   const machine = slowMachine()
   const { kube, speaker, membership, recorder, responder, settle } = await bench({ ...machine, members: ['node-a'] })
   for (let index = 0; index < 200; index++) {
