@@ -13,7 +13,7 @@ import type { Processes } from '../../src/lab/processes.ts'
 import { CONTROL_ADDRESS } from '../../src/lab/topology.ts'
 import { ETCD_3_5, KUBERNETES } from '../../test/programs.ts'
 
-const ETCD = 'http://127.0.0.1:2379'
+export const ETCD = 'http://127.0.0.1:2379'
 const accountOf = (name: string) => `system:serviceaccount:${NAMESPACE}:${name}`
 const AUDIT_POLICY = {
   apiVersion: 'audit.k8s.io/v1',

@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { KubeClient } from '../../src/adapters/kube/index.ts'
 import { KNOWN_NODE_FLAGS } from '../../src/adapters/system/node-flags.ts'
-import { serviceBGPStatuses, serviceL2Statuses } from '../../src/api/index.ts'
+import { nodes, serviceBGPStatuses, serviceL2Statuses } from '../../src/api/index.ts'
 import type { ResourceType } from '../../src/core/object.ts'
 import { Host, type NodePlan, type Plan, planLab } from '../../src/lab/index.ts'
 import { CONTROLLER_POD, NAMESPACE, SPEAKER_LABELS, speakerObject, speakerPod } from '../../src/lab/objects.ts'
@@ -13,10 +13,10 @@ import { createPod } from '../../src/lab/populate.ts'
 import { Processes } from '../../src/lab/processes.ts'
 import { ROOT } from '../../src/lab/programs.ts'
 import { upstreamFolder } from '../../test/programs.ts'
-import { ExtraSpeakers, type Speaker } from '../extra-speakers/index.ts'
+import { ExtraSpeakers, extraSpeaker, type Speaker } from '../extra-speakers/index.ts'
 import { threadsOf } from '../usage.ts'
 import { ApiServer, flagList } from './api-server.ts'
-import { ASN } from './objects.ts'
+import { ASN, nodeOf } from './objects.ts'
 import { type Implementation, type Options, resultsOf } from './options.ts'
 
 export const UPSTREAM_VERSION = '0.16.2'
@@ -67,6 +67,14 @@ export class Cluster {
     if (options.bgp) await this.#startRouter()
     const setup = { real: plan.nodes, keyDirectory, isUpstream: this.implementation === 'upstream' }
     if (options.simulate) this.extra = await ExtraSpeakers.start(new Host(plan.router), setup)
+  }
+
+  /** With a simulated speaker, if the run has them. */
+  async addNode(n: number): Promise<void> {
+    await this.kube.create(nodes, nodeOf(extraSpeaker(n)))
+    if (this.extra === undefined) return
+    this.extra.add(extraSpeaker(n))
+    await this.createSpeakerPod(extraSpeaker(n))
   }
 
   async createSpeakerPod(node: Speaker): Promise<void> {

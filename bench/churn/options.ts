@@ -9,6 +9,7 @@ export function parseOptions(args: string[]) {
     options: {
       services: { type: 'string', default: '1000' },
       nodes: { type: 'string', default: '300' },
+      present: { type: 'string' },
       rows: { type: 'string', default: 'join,label,pools,cluster-ips,their-endpoints,endpoints,node-status' },
       idle: { type: 'string', default: '1200' },
       only: { type: 'string' },
@@ -30,6 +31,7 @@ export function parseOptions(args: string[]) {
     implementations,
     services: positive('services', values.services),
     nodes: positive('nodes', values.nodes),
+    present: values.present === undefined ? 0 : positive('present', values.present),
     idle: positive('idle', values.idle),
     rows: values.rows.split(',').filter(Boolean),
   }
@@ -47,6 +49,6 @@ export function resultsOf(options: Options, implementation: Implementation): str
   const variants = (['bgp', 'simulate', 'crash', 'balanced'] as const).filter(
     variant => options[variant] && (variant !== 'balanced' || implementation === 'ours'),
   )
-  const name = [implementation, options.services, options.nodes, ...variants].join('-')
+  const name = [implementation, options.services, options.present + options.nodes, ...variants].join('-')
   return new URL(`../results/${options.name}/${name}`, import.meta.url).pathname
 }

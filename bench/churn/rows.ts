@@ -6,7 +6,7 @@ import { Applier, type NodePlan, waitFor } from '../../src/lab/index.ts'
 import { NAMESPACE, speakerPod } from '../../src/lab/objects.ts'
 import { extraSpeaker } from '../extra-speakers/index.ts'
 import { type Cluster, REAL_NODES } from './cluster.ts'
-import { balancerName, nodeConditions, nodeOf, poolOf, serviceOf, sliceOf } from './objects.ts'
+import { balancerName, nodeConditions, poolOf, serviceOf, sliceOf } from './objects.ts'
 import type { Options } from './options.ts'
 
 export interface Row {
@@ -44,7 +44,7 @@ const allRows = (options: Options): Row[] => [
     target: 0.3,
     count: options.nodes,
     perSecond: 25,
-    change: join,
+    change: (cluster, n) => cluster.addNode(n),
   },
   {
     name: 'label',
@@ -124,19 +124,13 @@ const allRows = (options: Options): Row[] => [
 async function start(cluster: Cluster): Promise<void> {
   const { plan, options } = cluster
   await Promise.all([cluster.startController(), ...plan.nodes.map(node => cluster.startSpeaker(node))])
-  const expected = options.services * (options.bgp ? REAL_NODES : 1)
+  const byLayer2 = options.simulate && options.present > 0 ? 1 : options.services // simulated speakers write none
+  const expected = options.bgp ? REAL_NODES * options.services : byLayer2
   const isAnnounced = async () => {
     await cluster.settle(2)
     return (await cluster.kube.list(cluster.statusType)).length >= expected
   }
   await waitFor(isAnnounced, `${expected} status objects`, 600_000)
-}
-
-async function join(cluster: Cluster, n: number): Promise<void> {
-  await cluster.kube.create(nodes, nodeOf(extraSpeaker(n)))
-  if (cluster.extra === undefined) return
-  cluster.extra.add(extraSpeaker(n))
-  await cluster.createSpeakerPod(extraSpeaker(n))
 }
 
 /** Does the work of the DaemonSet controller, and that of the garbage collector for status objects. */

@@ -1,6 +1,8 @@
 /** Converts API objects into the configuration, or into a list of all errors. */
+
 import type { BgpConfig, Config, Problem } from '../../core/config/index.ts'
 import { echoConflicts } from '../../core/config/rules/index.ts'
+import { memoized } from '../../core/memoized.ts'
 import type { KubeObject } from '../../core/object.ts'
 import { parseBfdProfiles, readBfdProfiles } from './bfd-profiles.ts'
 import { parseBgpAdvertisements, readBgpAdvertisements } from './bgp-advertisements.ts'
@@ -130,7 +132,20 @@ function hasBgp({ peers, bgpAdvertisements, bfdProfiles }: ConfigSnapshot): bool
   return (peers ?? bgpAdvertisements ?? bfdProfiles) !== undefined
 }
 
+/** Each new Node makes a speaker parse again, so thousands of objects must not be checked each time. */
+const validLabelled = memoized((object: KubeObject): Labelled | undefined => readLabelled('', [object], () => {})[0])
+
 function labelled(kind: string, objects: readonly KubeObject[] = [], report: Report): Labelled[] {
+  const valid = new Map<string, Labelled>()
+  for (const object of objects) {
+    const one = object?.metadata ? validLabelled(object) : undefined
+    if (one === undefined || valid.has(one.name)) return readLabelled(kind, objects, report)
+    valid.set(one.name, one)
+  }
+  return [...valid.keys()].sort().map(name => valid.get(name)!)
+}
+
+function readLabelled(kind: string, objects: readonly KubeObject[], report: Report): Labelled[] {
   const reading = { kind, noun: kind.toLowerCase(), fields: {} }
   return readObjects(reading, objects, report).map(({ metadata: { name, labels = {} } }) => ({ name, labels }))
 }

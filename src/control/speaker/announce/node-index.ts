@@ -8,13 +8,18 @@ export class NodeIndex {
   readonly nodes = new Map<string, Node>()
 
   /** Returns whether the parsed Node differs. Most status updates leave it alone. */
-  apply({ kind, object }: Change<NodeResource>): boolean {
+  apply(change: Change<NodeResource>): boolean {
+    const { kind, object } = change
     const { name } = object.metadata
     const before = this.nodes.get(name)
     if (kind === 'deleted') return this.nodes.delete(name)
+    if (before !== undefined && kind === 'updated' && textOf(change.before) === textOf(object)) return false
     const node = parseNode(object)
     if (before !== undefined && canonicalText(before) === canonicalText(node)) return false
     this.nodes.set(name, node)
     return true
   }
 }
+
+/** Much cheaper than parsing, and the same after a heartbeat: the cache keeps no times. */
+const textOf = ({ metadata, spec, status }: NodeResource) => JSON.stringify([metadata.labels, spec, status])
