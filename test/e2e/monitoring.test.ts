@@ -9,6 +9,7 @@ import { BGP_GUIDE, birdConfig } from './bgp-router.ts'
 import { eventually } from './eventually.ts'
 import { arp, POOL_SIX, serveDemo, serviceYaml, whyNoLab } from './harness.ts'
 import { Prometheus } from './prometheus.ts'
+import { failProxyCheck } from './proxy-health.ts'
 
 const skip = whyNoLab() ?? whyNotInstalled('prometheus', 'openssl', BIRD) ?? false
 
@@ -259,14 +260,6 @@ describe('alerts and dashboards', { skip }, () => {
     await kubectl('delete', '-n', 'metallb-system', 'bgppeer', 'nowhere')
   })
 
-  test('a speaker starts on a node whose kube-proxy is dead', async () => {
-    await lab.kubeProxy.stop('node2')
-    await lab.restartSpeaker('node2')
-    await fires({ MetalLBNodeNotForwarding: /node2/ })
-    await lab.kubeProxy.start('node2')
-    await forget()
-  })
-
   test('the speakers do not reach each other, and then one stops', async () => {
     await lab.partition([['node1'], ['node2']])
     await fires({ MetalLBSpeakersPartitioned: /speakers/, MetalLBLayer2MultipleOwners: new RegExp(`^2 .* ${address}`) })
@@ -301,6 +294,13 @@ describe('alerts and dashboards', { skip }, () => {
     await shows({ 'Webhook certificate expires in': /^8\d{4}\b/ })
     controllerFlags.length = 0
     await lab.restartController()
+  })
+
+  test('a speaker starts on a node whose kube-proxy is dead', async () => {
+    const repair = await failProxyCheck(lab, 'node2')
+    await fires({ MetalLBNodeNotForwarding: /node2/ })
+    repair()
+    await forget()
   })
 
   test('every alert has fired, and every panel was checked', () => assert.deepEqual([...untested], []))

@@ -8,7 +8,9 @@ import { after, before, describe, test } from 'node:test'
 import { type Lab, run, waitFor } from '../../src/lab/index.ts'
 import { BIRD } from '../interop/bird.ts'
 import { whyNotInstalled } from '../skip.ts'
-import { whyNoLab } from './harness.ts'
+import { eventually } from './eventually.ts'
+import { layer2Yaml, serviceYaml, whyNoLab } from './harness.ts'
+import { failProxyCheck } from './proxy-health.ts'
 import { METALLBCTL, startScene } from './status-scene.ts'
 
 const WEB = '192.168.10.200'
@@ -87,14 +89,19 @@ describe('metallbctl status and get', { skip: whyNoLab() ?? whyNotInstalled(BIRD
     assert.equal((await ctl('status --wait --timeout 2m')).code, 0)
   })
 
-  test('status warns while a node has withdrawn for its dead kube-proxy', async t => {
-    const warns = async () => /^! kube-proxy on node node2 fails/m.test((await ctl('status')).stdout)
-    await lab.kubeProxy.stop('node2')
-    await lab.restartSpeaker('node2')
-    await waitFor(warns, 'the warning')
-    t.diagnostic((await ctl('status')).stdout)
-    await lab.kubeProxy.start('node2')
-    await waitFor(async () => !(await warns()), 'the end of the warning')
+  test('status names a host that answers for an address, and an owner without the subnet', async t => {
+    await lab.node('node1').exec(['ip', 'address', 'add', '198.18.0.11/24', 'dev', 'eth0'])
+    await lab.apply(layer2Yaml('taken', '192.168.10.2/32') + layer2Yaml('dark', '198.18.0.200/32'))
+    const spec = { nodeSelectors: [{ matchLabels: { 'kubernetes.io/hostname': 'node2' } }] }
+    await kubectl(`patch -n metallb-system l2advertisement dark --type merge -p ${JSON.stringify({ spec })}`)
+    await lab.apply(serviceYaml('taken', 'web', 'loadBalancerIP: 192.168.10.2'))
+    await lab.apply(serviceYaml('dark', 'web', 'loadBalancerIP: 198.18.0.200'))
+    t.after(() => kubectl('delete service taken dark'))
+    await eventually(async () => {
+      const { stdout } = await ctl('status')
+      assert.match(stdout, new RegExp(`^✗ Another host, ${lab.client.mac}, answers for 192.168.10.2 `, 'm'))
+      assert.match(stdout, /^! Node node2 announces the service without a working link in 198.18.0.0\/24/m)
+    })
   })
 
   test('diagnose names the memberlist address that a renumbered node has lost', async () => {
@@ -126,5 +133,14 @@ describe('metallbctl status and get', { skip: whyNoLab() ?? whyNotInstalled(BIRD
     assert.equal((await ctl('status --wait --timeout 1s')).code, 1)
     await lab.heal()
     assert.equal((await ctl('status --wait --timeout 2m')).code, 0)
+  })
+
+  test('status warns while a node has withdrawn for its dead kube-proxy', async t => {
+    const warns = async () => /^! kube-proxy on node node2 fails/m.test((await ctl('status')).stdout)
+    const repair = await failProxyCheck(lab, 'node2')
+    await waitFor(warns, 'the warning')
+    t.diagnostic((await ctl('status')).stdout)
+    repair()
+    await waitFor(async () => !(await warns()), 'the end of the warning')
   })
 })
