@@ -313,9 +313,11 @@ export class ServiceController implements Task, UsageSource {
   async #handle(key: string): Promise<'done' | 'retry'> {
     if (!this.#restored) return 'done'
     const own = this.#changed.delete(key)
-    if (own) this.#log.info({ controller: 'ServiceReconciler', 'start reconcile': key })
+    const isLoadBalancer = this.#options.services.get(refOf(key))?.spec?.type === 'LoadBalancer'
+    const level = isLoadBalancer || this.allocator.allocationOf(key) !== undefined ? 'info' : 'debug'
+    if (own) this.#log[level]({ controller: 'ServiceReconciler', 'start reconcile': key })
     const result = await this.#reconciler.reconcile(key, own)
-    if (own) this.#log.info({ controller: 'ServiceReconciler', 'end reconcile': key })
+    if (own) this.#log[level]({ controller: 'ServiceReconciler', 'end reconcile': key })
     if (result === 'retry' && own) this.#context.errors.inc()
     return result
   }
