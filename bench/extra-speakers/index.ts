@@ -31,7 +31,11 @@ export class ExtraSpeakers {
   static async start({ netns }: Host, setup: Setup): Promise<ExtraSpeakers> {
     await ip(netns, ['route add local 10.250.0.0/16 dev lo'])
     const [program = '', ...args] = [...inside(netns), process.execPath, join(import.meta.dirname, 'main.ts')]
-    const child = spawn(program, [...args, JSON.stringify(setup)], { stdio: ['ignore', 'inherit', 'inherit', 'ipc'] })
+    // Linux shares CPU time by sessions, and a delay of this process looks like the failure of many nodes.
+    const child = spawn(program, [...args, JSON.stringify(setup)], {
+      detached: true,
+      stdio: ['ignore', 'inherit', 'inherit', 'ipc'],
+    })
     child.on('exit', code => {
       if (code) throw new Error('the simulated speakers have failed')
     })

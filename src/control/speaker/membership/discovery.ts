@@ -1,6 +1,7 @@
 import type { PodResource } from '../../../api/kubernetes/index.ts'
 import type { Family } from '../../../core/ip/index.ts'
 import { parseAddress } from '../../../core/ip/index.ts'
+import { memoized } from '../../../core/memoized.ts'
 import type { Informer } from '../../../ports/index.ts'
 
 /** The other speakers: their Pods, from an informer limited to namespace and labels, or a fixed list of addresses. */
@@ -36,11 +37,17 @@ export function followSpeakers(
 /** Addresses of the running Pods on other nodes that have an address of the family. */
 export function speakerAddresses(pods: readonly PodResource[], ownNode: string, family: Family): Set<string> {
   const addresses = new Set<string>()
-  for (const { spec, status } of pods) {
+  for (const pod of pods) {
+    const { spec, status } = pod
     if (spec?.nodeName === ownNode || status?.phase === 'Succeeded' || status?.phase === 'Failed') continue
-    const candidates = [...(status?.podIPs ?? []).map(({ ip }) => ip), status?.podIP ?? '']
-    const address = candidates.find(text => parseAddress(text)?.family === family)
+    const address = addressesOf(pod)[family]
     if (address !== undefined) addresses.add(address)
   }
   return addresses
 }
+
+const addressesOf = memoized(({ status }: PodResource): Record<Family, string | undefined> => {
+  const candidates = [...(status?.podIPs ?? []).map(({ ip }) => ip), status?.podIP ?? '']
+  const first = (family: Family) => candidates.find(text => parseAddress(text)?.family === family)
+  return { ipv4: first('ipv4'), ipv6: first('ipv6') }
+})

@@ -18,6 +18,7 @@ class Setup {
   readonly #joins: string[] = []
   error: string | undefined
   isJoined = false
+  withinMs = 0
   readonly joiner = new Joiner({
     own: parseAddress(A)!,
     clock: this.clock,
@@ -30,7 +31,8 @@ class Setup {
     joined: () => {
       this.isJoined = true
     },
-    join: async address => {
+    join: async (address, withinMs) => {
+      this.withinMs = withinMs
       this.#joins.push(formatAddress(address))
       await sleep(this.clock, JOIN_MS)
       if (this.error !== undefined) throw new Error(this.error)
@@ -104,4 +106,14 @@ test('a newly discovered speaker must refuse three joins too', async () => {
   assert.deepEqual([await setup.joinsIn(500), setup.isJoined], [[B, C, B, C], false])
   setup.discover(B, C)
   assert.deepEqual([await setup.joinsIn(200), setup.isJoined], [[B, C], true])
+})
+
+test('among 700 speakers a join gets more time, and so does the wait for the first one', async () => {
+  const setup = new Setup()
+  setup.error = 'i/o timeout'
+  setup.discover(...Array.from({ length: 700 }, (_, n) => `10.1.${n >> 8}.${n & 0xff}`))
+  await setup.joinsIn(6900)
+  assert.deepEqual([setup.withinMs, setup.isJoined], [7000, false])
+  await setup.joinsIn(100)
+  assert.equal(setup.isJoined, true)
 })

@@ -34,6 +34,8 @@ const REFUSED = /ECONNREFUSED|connection refused/
 const REJOIN_MS = { fast: 1000, usual: 5000 }
 /** Timeout of a fast join. It is short, so that a healed partition is noticed soon. */
 const FAST_JOIN_MS = 1500
+/** A join transfers all members. With a fixed limit a busy speaker would never join a large cluster. */
+const MS_PER_SPEAKER = 10
 /** Failed joins are logged as errors this often. */
 const LOG_INTERVAL_MS = 60_000
 /** Number of joins at the same time. */
@@ -81,7 +83,7 @@ export class Joiner {
     this.#addresses = addresses
     if (before === undefined && !this.#joined) {
       this.#limit.cancel()
-      this.#limit = this.#options.clock.after(ALONE.afterMs, () => this.#endWait())
+      this.#limit = this.#options.clock.after(Math.max(ALONE.afterMs, this.#transferMs), () => this.#endWait())
     }
     const fresh = [...addresses].some(address => !before?.has(address))
     if (fresh) this.#refusedRounds = 0
@@ -137,6 +139,14 @@ export class Joiner {
     this.#timer = this.#options.clock.after(ms, () => void this.#round())
   }
 
+  get #transferMs(): number {
+    return MS_PER_SPEAKER * (this.#addresses?.size ?? 0)
+  }
+
+  get #joinMs(): number {
+    return this.#options.fast ? Math.max(FAST_JOIN_MS, this.#transferMs) : this.#options.timeoutMs
+  }
+
   get #pauseMs(): number {
     if (!this.#joined) return ALONE.againMs
     return this.#options.fast ? REJOIN_MS.fast : REJOIN_MS.usual
@@ -157,7 +167,7 @@ export class Joiner {
   }
 
   async #joinAll(targets: readonly Address[]): Promise<string[]> {
-    const { present, join, fast, timeoutMs } = this.#options
+    const { present, join } = this.#options
     const failures: string[] = []
     const waiting = [...targets]
     const worker = async () => {
@@ -165,7 +175,7 @@ export class Joiner {
         const text = formatAddress(target)
         if (present().has(text)) continue // learned from the state of another speaker
         const failed = (error: unknown) => void failures.push(`${text}: ${(error as Error).message}`)
-        await join(target, fast ? FAST_JOIN_MS : timeoutMs).catch(failed)
+        await join(target, this.#joinMs).catch(failed)
       }
     }
     await Promise.all(Array.from({ length: PARALLEL_JOINS }, worker))
@@ -177,7 +187,7 @@ export class Joiner {
    * other members know it. Gossip may have missed this node, and the next regular push/pull is up to 30 s away.
    */
   async #askAnotherMember(targets: readonly Address[]): Promise<void> {
-    const { present, own, random, join, fast, timeoutMs } = this.#options
+    const { present, own, random, join } = this.#options
     const unreached = targets.map(formatAddress).filter(address => !present().has(address))
     const addresses = unreached.join()
     const rounds = addresses === this.#unreached.addresses ? this.#unreached.rounds + 1 : 1
@@ -186,7 +196,7 @@ export class Joiner {
     if (this.#stopped || unreached.length === 0 || others.length === 0) return
     if (rounds > ASK_ROUNDS && rounds % ASK_ROUNDS !== 0) return
     const address = parseAddress(others[Math.floor(random.next() * others.length)]!)!
-    await join(address, fast ? FAST_JOIN_MS : timeoutMs).catch(() => {})
+    await join(address, this.#joinMs).catch(() => {})
   }
 
   #report(expected: number, failures: readonly string[]): void {

@@ -1,5 +1,6 @@
 import { type Address, formatAddress, type Mac } from '../../../core/ip/index.ts'
 import { Listeners } from '../../../core/listeners.ts'
+import { memoized } from '../../../core/memoized.ts'
 import {
   type Clock,
   type DatagramSocket,
@@ -16,6 +17,7 @@ import {
 import {
   type FailedProbe,
   type Keyring,
+  type Member,
   Memberlist,
   type MemberlistConfig,
 } from '../../../protocols/memberlist/index.ts'
@@ -288,15 +290,20 @@ const NO_RECORDS: Records = {
   speakers: new Map(),
 }
 
+const listedOf = memoized(({ address, state, meta }: Member): ListedMember => {
+  const { fast: _fast, macs: _macs, ...status } = readMeta(meta)
+  return { ...status, address: formatAddress(address), suspect: state === 'suspect' }
+})
+
 function recordsOf(list: Memberlist): Records {
   const present = new Map<string, ListedMember>()
   const gone = new Map<string, 'left' | 'dead'>()
   const speakers = new Map<Mac, string>()
-  for (const { name, address, state, meta } of list.members()) {
-    const { fast: _, macs, ...status } = readMeta(meta)
-    for (const mac of macs) speakers.set(mac, name)
+  for (const member of list.members()) {
+    const { name, state, meta } = member
+    for (const mac of readMeta(meta).macs) speakers.set(mac, name)
     if (state === 'left' || state === 'dead') gone.set(name, state)
-    else present.set(name, { ...status, address: formatAddress(address), suspect: state === 'suspect' })
+    else present.set(name, listedOf(member))
   }
   const addresses = new Set([...present.values()].map(({ address }) => address))
   return { version: list.version, present, gone, addresses, speakers }
