@@ -178,7 +178,7 @@ test('a pass gets its share of a thread that is busy with other work', async () 
     work.decisions += 100 // half a second
     await nextTurn()
   }
-  assert.ok(turns < 10, `${turns} turns`)
+  assert.ok(turns > 3 && turns < 10, `${turns} turns`)
 })
 
 test('an announcement that ends before its report gets no event and no series', async t => {

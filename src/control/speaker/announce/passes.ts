@@ -34,6 +34,8 @@ interface Parts {
 
 /** After this time a pass returns to the event loop, where the news of a dead node may wait. */
 const SLICE_MS = 20
+/** The same in a thread that is overloaded with other work. */
+const MAX_SLICE_MS = 250
 
 /**
  * After a takeover of so many Services the speaker pauses for this time. Its log lines, events and further decisions
@@ -152,7 +154,7 @@ export class Passes {
     const { clock } = this.#options
     let pauseMs = 0
     while (keys.size > 0 && !this.#hasLostMember()) {
-      this.#slice(keys, this.#decider(), Math.max(SLICE_MS, pauseMs))
+      this.#slice(keys, this.#decider(), Math.min(MAX_SLICE_MS, Math.max(SLICE_MS, pauseMs)))
       const pausedAtMs = clock.monotonic()
       if (keys.size > 0) await new Promise<void>(resolve => clock.nextTurn!(resolve))
       pauseMs = clock.monotonic() - pausedAtMs
