@@ -13,6 +13,8 @@ async function mixed(change: Partial<ClusterOptions> = {}): Promise<Cluster> {
 }
 
 const [OURS, THEIRS] = ['node-001', 'node-002']
+/** Gossip can miss a member. Between upstream's speakers only the next push/pull makes up for it. */
+const PUSH_PULL_MS = 33_000
 
 for (const seed of [1, 2, 3])
   test(`seed ${seed}: all speakers agree on one owner after crashes, stops and restarts of both kinds`, async () => {
@@ -28,7 +30,7 @@ for (const seed of [1, 2, 3])
             "an upstream speaker is dropped only after upstream's timeout",
           )
         await cluster.start(node)
-        await cluster.settle()
+        await cluster.settle(node === THEIRS ? PUSH_PULL_MS : undefined)
         await cluster.calm()
       }
     assert.deepEqual(cluster.invariants.violations, [])
@@ -87,7 +89,7 @@ for (const seed of [1, 2, 3])
 for (const seed of [1, 31])
   test(`seed ${seed}: after a lost packet an upstream speaker agrees at its next push/pull, within 30 s`, async () => {
     const cluster = await mixed({ seed })
-    await partitionAndHeal(cluster, 33_000)
+    await partitionAndHeal(cluster, PUSH_PULL_MS)
     assert.equal(cluster.wrong(), undefined) // before that, it may answer in addition to the owner
   })
 
