@@ -174,8 +174,13 @@ for (const refusals of [{}, { 'GET servicebgpstatuses': FORBIDDEN }] as Record<s
     const { run, directory } = await clusterWith(t, [...WORKING, OLD, service('idle', '192.0.2.9')], refusals)
     const file = join(directory, 'bundle.tgz')
     await run(`bundle --output ${file}`)
+    // Neither can query a speaker, each for its own reason.
+    const answer = async (line: string) => {
+      const result = await run(line)
+      return { ...result, out: result.out.replace(/(could be queried).*\n.*/, '$1') }
+    }
     for (const line of ['status', 'get addresses', 'get nodes', 'explain 192.0.2.11'])
-      assert.deepEqual(await run(`${line} -f ${file}`), await run(line))
+      assert.deepEqual(await answer(`${line} -f ${file}`), await answer(line))
   })
 
 test('files without statuses do not say that nothing is announced', async t => {

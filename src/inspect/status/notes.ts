@@ -16,11 +16,12 @@ export function notesOf(observed: Observed, services: readonly ServiceRow[]): No
 }
 
 /** Only a note, because the permission to query speakers is optional, and upstream's speakers never answer. */
-function aboutSpeakers({ answers: { views, silent } = NOT_ASKED }: Observed): Note[] {
-  if (views.length > 0 || silent[0] === undefined) return []
+function aboutSpeakers({ answers: { views, silent } = NOT_ASKED, isFromFiles }: Observed): Note[] {
+  const cause = isFromFiles ? 'the objects come from files' : silent[0]?.error
+  if (views.length > 0 || cause === undefined) return []
   const unknown = 'whether the memberlist keys agree, kube-proxy is healthy, and layer 2 owners are in the subnet'
-  const summary = `not known: ${unknown}. No speaker could be queried: ${silent[0].error}`
-  return [{ code: 'speakersNotQueried', summary, fix: RIGHTS, services: [] }]
+  const summary = `not known: ${unknown}. No speaker could be queried: ${cause}`
+  return [{ code: 'speakersNotQueried', summary, fix: isFromFiles ? 'run it without -f' : RIGHTS, services: [] }]
 }
 
 function aboutScaling({ scaling }: Observed, services: readonly ServiceRow[]): Note[] {

@@ -19,6 +19,8 @@ export interface Observed {
   readonly sessions?: readonly RouterSessions[]
   /** Whom some of the speakers see, what these report, and whose packets they refuse. */
   readonly answers?: Answers
+  /** No speaker can be queried. */
+  readonly isFromFiles?: boolean
   readonly scaling?: Scaling
   /** Events and logs of MetalLB's Pods that do not run. They make the remedies exact. */
   readonly clues?: Clues

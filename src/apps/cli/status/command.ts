@@ -52,7 +52,7 @@ async function look(values: Values): Promise<Shown> {
   const namespace = isAll ? undefined : values.namespace
   const { live } = source
   const listing = source.list({ own: namespace ?? source.own })
-  const observed = live === undefined ? { cluster: await listing } : await observe(live, listing)
+  const observed = live === undefined ? { cluster: await listing, isFromFiles: true } : await observe(live, listing)
   const { summary, problems, pools, routers } = statusOf(
     { ...observed, selection: { namespace, labels } },
     decisionOptions(values),
