@@ -24,7 +24,7 @@ export const UPSTREAM = upstreamFolder(UPSTREAM_VERSION)
 export const REAL_NODES = 3
 /** A daemon has done its work when it uses less CPU time than this in a second. */
 const QUIET_MS = 25
-const MAX_SETTLE_SECONDS = 240
+const MAX_SETTLE_SECONDS = 600
 
 export class Cluster {
   readonly options: Options
