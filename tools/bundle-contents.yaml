@@ -323,6 +323,7 @@ speaker-link-prefix:
   - api/parse
   - control/speaker/link-prefix
   - control/speaker/router-link
+  - core
   - core/ip
   - core/link-prefix
   - protocols/bytes
