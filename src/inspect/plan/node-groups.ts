@@ -7,18 +7,15 @@ import {
 } from '../../core/announcement/index.ts'
 import { selects } from '../../core/labels.ts'
 import { memoized } from '../../core/memoized.ts'
+import { groupBy } from '../../core/sets.ts'
 
 /** Node names, sorted; never empty. */
 export type NodeGroup = readonly string[]
 
 /** Nodes that only their names tell apart. A plan decides for the first node of each group. */
 export const nodeGroups = memoized((state: ClusterState): NodeGroup[] => {
-  const groups = new Map<string, string[]>()
-  for (const name of [...new Set([...state.nodes.keys(), ...(state.members ?? [])])].sort()) {
-    const traits = traitsOf(name, state)
-    groups.set(traits, [...(groups.get(traits) ?? []), name])
-  }
-  return [...groups.values()]
+  const names = [...new Set([...state.nodes.keys(), ...(state.members ?? [])])].sort()
+  return [...groupBy(names, name => traitsOf(name, state)).values()]
 })
 
 /** With policy Local: the nodes with an endpoint, each of which needs a decision of its own. */

@@ -4,7 +4,9 @@
  * colon, which Linux allows in no name: `:confirmed`, `:cordon`, `:31234`. Every release ignores those that it does not
  * know.
  */
+
 import { FORWARDING, type NodeReport } from '../../core/announcement/index.ts'
+import { memoized } from '../../core/memoized.ts'
 import type { NodeHealth } from '../../ports/index.ts'
 import { decodeSubnets, encodeSubnets } from './subnets.ts'
 
@@ -18,15 +20,14 @@ const FAILING_PORT = /^:\d+$/
 const MAX_CACHED = 2048
 
 /** Each packet repeats the sender's report. */
-const encoded = new WeakMap<NodeReport, readonly string[]>()
+const encoded = /* @__PURE__ */ memoized(encodeReport)
 /** By the joined list. Nodes that say the same share one value, which is also copied between threads only once. */
 const decoded = new Map<string, NodeHealth>()
 
 /** Undefined if no interfaces are published: an empty list would mean that none is usable. */
 export function encodeHealth({ interfaces, report }: NodeHealth): readonly string[] | undefined {
   if (interfaces === undefined || report === undefined) return interfaces
-  if (!encoded.has(report)) encoded.set(report, encodeReport(report))
-  return [...encoded.get(report)!, ...interfaces].sort()
+  return [...encoded(report), ...interfaces].sort()
 }
 
 export function decodeHealth(entries: readonly string[] | undefined): NodeHealth {

@@ -6,7 +6,7 @@ import { Listeners } from '../../../core/listeners.ts'
 import type { Reason } from '../../../core/reason.ts'
 import { sleep } from '../../../ports/index.ts'
 import { announcing, bench, config } from '../../../testing/announce-setup.ts'
-import { anAdvertisement } from '../../../testing/cluster-state.ts'
+import { aClusterState, anAdvertisement } from '../../../testing/cluster-state.ts'
 import { FakeClock } from '../../../testing/fake-clock.ts'
 import { anInterface, FakeInterfaces, FakeResponder } from '../../../testing/fake-speaker.ts'
 import type { Takeovers } from '../takeover/index.ts'
@@ -144,6 +144,19 @@ test('a pause reaches the responder although no announcement changes', async () 
   layer2.prepare(config())
   await layer2.commit()
   assert.deepEqual(responder.table, [`${IP} eth1,eth2`])
+})
+
+test('a link resumes only when the pass has finished, although a takeover commits earlier', async () => {
+  const returningLinks: { paused: ReadonlySet<string> } = { paused: new Set(['eth0']) }
+  const { layer2, responder, announce } = open({ returningLinks: returningLinks as ReturningLinks })
+  layer2.prepare(config())
+  returningLinks.paused = new Set()
+  layer2.prepare(config())
+  await announce('web')
+  assert.deepEqual(responder.table, [`${IP} eth1,eth2`])
+  layer2.finish(aClusterState())
+  await layer2.commit()
+  assert.deepEqual(responder.table, [IP])
 })
 
 test("a link with only a host address is a Pod's, unless the node has no link in a subnet", () => {
