@@ -11,7 +11,7 @@ const PAGES = [
   ['annotations.md', 'src/api/annotations.ts', annotationsPage],
   ['flags.md', 'the flags in src/apps', flagsPage],
   ['metrics.md', 'src/ports/metric-table.ts', metricsPage],
-  ['problems.md', 'src/inspect/diagnose/table.ts', problemsPage],
+  ['problems.md', 'src/inspect/diagnose/problems/table.ts', problemsPage],
 ] as const
 
 const folder = new URL('../docs/reference/', import.meta.url)

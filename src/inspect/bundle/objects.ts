@@ -1,7 +1,7 @@
 /** The objects of a bug report, and the way back from them to the cluster. */
 import type { KubeObject } from '../../core/object.ts'
 import type { KubeApi } from '../../ports/index.ts'
-import type { Clues, Probes } from '../diagnose/index.ts'
+import type { Evidence, Probes } from '../diagnose/index.ts'
 import {
   type Answers,
   type Cluster,
@@ -26,7 +26,7 @@ export interface BundleFacts extends Health, Pick<Cluster, 'unread' | 'missing' 
   readonly service?: string
   readonly answers?: Answers
   readonly probes?: Probes
-  readonly clues?: Clues
+  readonly clues?: Evidence
 }
 
 /** Returns the objects by their plural names, and what could not be read. @throws KubeError without a connection */
@@ -53,7 +53,7 @@ export function recordedIn(
   facts: BundleFacts,
   key?: string,
   reader: Reader = 'explain',
-): { cluster: Cluster; answers: Answers; probes?: Probes; clues?: Clues; isBundle: true } {
+): { cluster: Cluster; answers: Answers; probes?: Probes; clues?: Evidence; isBundle: true } {
   const { namespace, service, answers = NOT_ASKED, probes, clues, backends, ...more } = facts
   const unknown = [...(facts.unread ?? []), ...(facts.missing ?? [])]
   const known = snapshotOf(objects, reader, namespace).filter(({ type }) => !unknown.includes(type.plural))

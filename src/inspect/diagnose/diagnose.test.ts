@@ -16,7 +16,7 @@ import {
   TO,
 } from '../../testing/diagnosis.ts'
 import { NOT_ASKED } from '../source/index.ts'
-import { adviceAgainst } from './advice.ts'
+import { adviceAgainst } from './causes/advice.ts'
 import { culpritOf, type Diagnosis, diagnoseConfig, diagnoseService } from './index.ts'
 
 const noSpeaker = { objects: { 'speaker-n3': undefined } }

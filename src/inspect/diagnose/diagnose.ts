@@ -1,7 +1,5 @@
 import { type ExplainOptions, explainService } from '../explain/index.ts'
 import type { Cluster } from '../source/index.ts'
-import { howServed } from './captured.ts'
-import { type Check, PHASES, type Phase, type Status, worstOf } from './check.ts'
 import {
   type ConfigSubject,
   type Gathered,
@@ -10,10 +8,12 @@ import {
   type ServiceSubject,
   serviceNamed,
 } from './facts.ts'
-import { captureOn, outsideOf } from './outside.ts'
-import { checksOf } from './row.ts'
-import { TABLE } from './table.ts'
-import { type Verdict, verdictOf, withEffectsMarked } from './verdict.ts'
+import { type Check, PHASES, type Phase, type Status, worstOf } from './finding.ts'
+import { captureOn, outsideOf } from './path/outside.ts'
+import { checksOf } from './problem.ts'
+import { howServed } from './problems/node/captured.ts'
+import { TABLE } from './problems/table.ts'
+import { type Verdict, verdictOf, withEffectsMarked } from './verdict/rank.ts'
 
 export interface Diagnosis {
   /** `Service shop/web`. */

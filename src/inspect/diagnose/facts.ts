@@ -20,11 +20,11 @@ import type {
 } from '../../speaker-api/index.ts'
 import type { Explained, Explanation } from '../explain/index.ts'
 import { type Answers, type Cluster, podsOf, type Silent } from '../source/index.ts'
-import { apiServerAdvice } from './advice.ts'
-import { type Details, type Finding, skipped, unknown, warn } from './check.ts'
-import type { Clues } from './known.ts'
-import type { Probes } from './probers.ts'
-import { quoted } from './sentence.ts'
+import { apiServerAdvice } from './causes/advice.ts'
+import type { Probes } from './collect/probers.ts'
+import type { Evidence } from './evidence.ts'
+import { type Details, type Finding, skipped, unknown, warn } from './finding.ts'
+import { quoted } from './foreign/error-chains.ts'
 
 /** What the speakers saw while they waited for a client. */
 export interface Captured {
@@ -51,7 +51,7 @@ export interface Gathered {
   readonly isLive: boolean
   /** The files are a bundle: a running cluster, in which everything could have been tested. */
   readonly isBundle?: boolean
-  readonly clues?: Clues
+  readonly clues?: Evidence
   /** Absent if no speaker was asked for a probe. */
   readonly probes?: Probes
   /** Absent without `--wait-for-client`. */
@@ -79,14 +79,14 @@ export interface NodeSubject {
   readonly cluster: Cluster
   /** Its speaker's answer, or why there is none. */
   readonly state?: Error | SpeakerState
-  readonly clues?: Clues
+  readonly clues?: Evidence
   readonly facts?: NodeFacts | Error
 }
 
 export interface PeerSubject {
   readonly name: string
   readonly cluster: Cluster
-  readonly clues?: Clues
+  readonly clues?: Evidence
   /** By node: the state of its sessions, or why it is not known. */
   readonly nodes: readonly { readonly node: string; readonly neighbors: readonly NeighborState[] | Error }[]
 }

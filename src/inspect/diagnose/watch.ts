@@ -13,7 +13,7 @@ import type { AddressProbe, ServiceView } from '../../speaker-api/index.ts'
 import { type Answers, speakerNodes } from '../source/index.ts'
 import type { Decision } from './facts.ts'
 import { layer2OwnersIn } from './facts.ts'
-import { protocolOf } from './neighbor-answers.ts'
+import { protocolOf } from './path/neighbor-answers.ts'
 
 /** The state of a Service at one moment: facts by subject, such as `endpoint 10.0.0.1 on n1`. */
 export type Observation = ReadonlyMap<string, Fact>

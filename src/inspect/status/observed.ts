@@ -1,5 +1,5 @@
 import type { LabelTest } from '../../core/selector-text.ts'
-import type { Clues } from '../diagnose/index.ts'
+import type { Evidence } from '../diagnose/index.ts'
 import type { Answers, Cluster } from '../source/index.ts'
 import type { NodeRow } from './nodes.ts'
 import type { PoolRow } from './pools.ts'
@@ -23,7 +23,7 @@ export interface Observed {
   readonly isFromFiles?: boolean
   readonly scaling?: Scaling
   /** Events and logs of MetalLB's Pods that do not run. They make the remedies exact. */
-  readonly clues?: Clues
+  readonly clues?: Evidence
   /** Limits the Services that are listed and judged. Pools and nodes still count all. */
   readonly selection?: Selection
 }

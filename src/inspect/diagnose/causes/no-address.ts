@@ -1,0 +1,205 @@
+/** Why the pools give a Service no address, and the remedy. */
+import { type IPAddressPoolResource, parseService } from '../../../api/index.ts'
+import { excerpt } from '../../../core/excerpt.ts'
+import { formatSelector } from '../../../core/labels.ts'
+import { objectKey } from '../../../core/object.ts'
+import { formatReason, type Reason, type ReasonCode } from '../../../core/reason.ts'
+import { annotationOf } from '../../../core/service.ts'
+import { shortList } from '../../../core/words.ts'
+import type { ServiceSubject } from '../facts.ts'
+import { type Finding, fail } from '../finding.ts'
+import { clauseOf, quoted } from '../foreign/error-chains.ts'
+import { wantedAndFound } from './selectors.ts'
+
+type PoolSpec = IPAddressPoolResource['spec']
+
+export function refused(subject: ServiceSubject): Finding | undefined {
+  const allocation = withoutAddress(subject)
+  if (allocation === undefined || allocation.notHandled !== undefined || allocation.next.length > 0) return undefined
+  const { summary } = allocation
+  // What keeps a pool that is meant for the Service says more than why the others are not.
+  const rank = (reason: Reason) => {
+    const isManual = reason.code === 'autoAssignOff'
+    if (lacksFamily(reason, subject)) return OTHER_POOL.length + Number(isManual)
+    return isManual && specOfPool(reason, subject)?.serviceAllocation ? -1 : OTHER_POOL.indexOf(reason.code)
+  }
+  const reasons = allocation.reasons.toSorted((a, b) => rank(a) - rank(b))
+  const considered = reasons.map(formatReason).filter(text => text !== summary)
+  return fail(refusalOf(summary, reasons, subject), {
+    evidence: [summary, ...considered],
+    reason: reasons[0]?.code,
+    fix: adviceFor(reasons, subject),
+  })
+}
+
+/** Reasons that pools have in a healthy cluster too, the least telling last. */
+const OTHER_POOL: readonly ReasonCode[] = [
+  'labelsNotAdmitted',
+  'namespaceNotAdmitted',
+  'autoAssignOff',
+  'familyMissing',
+  'otherPoolRequested',
+  'notNeeded',
+]
+
+/** `summary` is what upstream's controller would say. It names the cause only if no pool or Service is at fault. */
+function refusalOf(summary: string, reasons: readonly Reason[], subject: ServiceSubject): string {
+  const reason = reasons.find(({ code }) => code !== 'inPool')
+  const { annotations, loadBalancerIP } = parseService(subject.service)
+  const requested = annotationOf({ annotations }, 'loadBalancerIPs') || loadBalancerIP
+  const request = requested ? `it requests ${excerpt(requested)}, and ` : ''
+  if (reason === undefined && reasons.length > 0)
+    return `the Service has no address: it requests from two pools, as ${reasons.map(clauseOf).join(', ')}`
+  const pool = annotationOf({ annotations }, 'address-pool')
+  if (reason?.object?.kind === 'IPAddressPool' && requested && pool && pool !== reason.object.name)
+    return (
+      `the Service has no address: it requests ${excerpt(requested)} from pool ${excerpt(pool)}, ` +
+      `but pool ${reason.object.name} has that address`
+    )
+  // The cluster IPs and the remedy, after the colon, have no room here.
+  if (reason?.code === 'requestedFamily')
+    return `the Service has no address: ${request}${reason.message.replace(/ \(.*?\)|: .*/g, '')}`
+  if (needsBothInOnePool(reasons, subject))
+    return `the Service has no address: it requires IPv4 and IPv6, and ${whyNotBoth(subject)}`
+  if (reason?.object?.kind === 'IPAddressPool') {
+    return `IPAddressPool ${reason.object.name} gives the Service no address: ${whyNotFrom(reason, subject)}`
+  }
+  if (reason?.code === 'portInUse') return `the Service has no address: ${request}${clauseOf(reason)} there too`
+  // What follows a colon is the rule, which the remedy has.
+  if (reason?.object !== undefined) {
+    const clause = clauseOf({ ...reason, message: reason.message.split(': ')[0]! })
+    const cannotShare = reason.code === 'backendsDiffer' ? 'cannot share it, as ' : ''
+    return `the Service has no address: ${request}${request && cannotShare}${clause}`
+  }
+  if (reason?.code === 'notInAnyPool') return `the Service has no address: ${reason.message.split(': ')[0]}`
+  return `the Service has no address: ${quoted([...new Set([summary, reason?.message ?? summary])].join('; '))}`
+}
+
+/** These messages are written to follow the name of the pool. */
+const SUBJECTS: Partial<Record<ReasonCode, string>> = {
+  familyMissing: 'it ',
+  namespaceNotAdmitted: 'it ',
+  poolFull: 'it is ',
+}
+
+function whyNotFrom(reason: Reason, subject: ServiceSubject): string {
+  const { code, message } = reason
+  const { cluster, service } = subject
+  if (code === 'autoAssignOff') return 'its spec.autoAssign is false'
+  const spec = specOfPool(reason, subject)
+  if (code === 'familyMissing' && hasOnlyBuggyIPs(spec))
+    return `its spec.avoidBuggyIPs leaves nothing of ${shortList(spec!.addresses!)}`
+  const { namespaceSelectors = [] } = spec?.serviceAllocation ?? {}
+  const own = cluster.snapshot.namespaces?.filter(({ metadata }) => metadata.name === service.metadata.namespace) ?? []
+  if (code !== 'namespaceNotAdmitted' || namespaceSelectors.length === 0 || own.length === 0)
+    return `${SUBJECTS[code] ?? ''}${quoted(message)}`
+  const difference = wantedAndFound(namespaceSelectors, own, 'namespace')
+  return `its serviceAllocation.namespaceSelectors ${difference}`
+}
+
+function specOfPool({ object }: Reason, { cluster }: ServiceSubject): PoolSpec | undefined {
+  return cluster.snapshot.pools?.find(({ metadata }) => metadata.name === object?.name)?.spec
+}
+
+function isUnused({ object }: Reason, { cluster }: ServiceSubject): boolean {
+  const { status } = cluster.snapshot.pools?.find(({ metadata }) => metadata.name === object?.name) ?? {}
+  return status?.assignedIPv4 === 0 && status.assignedIPv6 === 0
+}
+
+function hasOnlyBuggyIPs(spec: PoolSpec | undefined): boolean {
+  return Boolean(spec?.avoidBuggyIPs && spec.addresses?.every(range => /\.(0|255)\/32$/.test(range)))
+}
+
+/** Whether the pool could not serve the Service even without its reason. */
+function lacksFamily(reason: Reason, subject: ServiceSubject): boolean {
+  const { service } = subject
+  const { addresses } = specOfPool(reason, subject) ?? {}
+  const isIpv6 = (text: string) => text.includes(':')
+  const wanted = (service.spec?.clusterIPs ?? []).map(isIpv6)
+  const has = wanted.map(family => addresses?.some(range => isIpv6(range) === family) ?? true)
+  return service.spec?.ipFamilyPolicy === 'RequireDualStack' ? has.includes(false) : !has.includes(true)
+}
+
+function needsBothInOnePool(reasons: readonly Reason[], subject: ServiceSubject): boolean {
+  const isDualStack = subject.service.spec?.ipFamilyPolicy === 'RequireDualStack'
+  const allowed = reasons.filter(({ code }) => code !== 'otherPoolRequested')
+  const lackAll = allowed.length > 1 && allowed.every(one => lacksFamily(one, subject))
+  return isDualStack && reasons[0]?.code === 'familyMissing' && lackAll
+}
+
+function whyNotBoth({ cluster }: ServiceSubject): string {
+  const ranges = cluster.snapshot.pools?.flatMap(({ spec }) => spec?.addresses ?? []) ?? []
+  const ipv6 = ranges.filter(range => range.includes(':'))
+  if (ipv6.length === 0) return 'no pool has IPv6 addresses'
+  return ipv6.length === ranges.length ? 'no pool has IPv4 addresses' : 'no single pool has both'
+}
+
+export function withoutAddress({ explained }: ServiceSubject) {
+  return explained?.allocation.addresses.length === 0 ? explained.allocation : undefined
+}
+
+function adviceFor([reason]: readonly Reason[], subject: ServiceSubject): string {
+  const { cluster } = subject
+  const { code, object, field, message = '' } = reason ?? {}
+  if (code === 'requestedFamily') return message.slice(message.indexOf(': ') + 2)
+  const name = [object?.kind, object?.name].join(' ')
+  const pools = (cluster.snapshot.pools ?? []).map(({ metadata }) => metadata.name)
+  if (code === 'unknownPool' && pools.length > 0)
+    return `create that pool, or let the address-pool annotation of the Service name one of ${shortList(pools)}`
+  if (code === 'unknownPool' || cluster.snapshot.pools?.length === 0)
+    return 'create an IPAddressPool in the namespace of MetalLB'
+  if (code === 'familyMissing' && hasOnlyBuggyIPs(specOfPool(reason!, subject)))
+    return `give ${name} an address that ends in neither .0 nor .255, or remove its spec.avoidBuggyIPs`
+  if (code === 'familyMissing') {
+    const hasIpv6 = specOfPool(reason!, subject)?.addresses?.some(range => range.includes(':'))
+    const field = subject.service.spec?.ipFamilyPolicy === 'RequireDualStack' ? 'ipFamilyPolicy' : 'ipFamilies'
+    const family = hasIpv6 ? 'IPv4' : 'IPv6'
+    return `add ${family} addresses to spec.addresses of ${name}, or change spec.${field} of the Service`
+  }
+  if (code === 'autoAssignOff')
+    return `give the Service the annotation metallb.io/address-pool: ${object?.name}, or change spec.autoAssign`
+  if (code === 'notInAnyPool')
+    return message.split(': ')[1] ?? 'add the address to an IPAddressPool, or let the Service request another one'
+  if (code === 'waitingForLease' || code === 'noLease') return 'kubectl get dhcpleases shows the state of the lease'
+  if (code === 'poolFull' && isUnused(reason!, subject))
+    return `give ${name} addresses that the cluster does not use itself, and that are not reserved`
+  if (code === 'poolFull') {
+    const buggy = specOfPool(reason!, subject)?.avoidBuggyIPs
+      ? '; spec.avoidBuggyIPs leaves out any that end in .0 or .255'
+      : ''
+    return (
+      `add addresses to spec.addresses of ${name}, or delete a Service that has one: ` +
+      `metallbctl get addresses lists them${buggy}`
+    )
+  }
+  if (object === undefined || code === 'inPool' || code === 'otherPoolRequested')
+    return 'correct what the Service requests, in its annotations and spec.loadBalancerIP'
+  if (code === 'namespaceNotAdmitted') return adviceOnNamespace(name, specOfPool(reason!, subject), subject)
+  if (code === 'labelsNotAdmitted')
+    return `give the Service the labels that spec.serviceAllocation.serviceSelectors of ${name} wants, or change that`
+  const [, ...rule] = message.split(': ')
+  const holder = cluster.services.find(({ metadata }) => objectKey(metadata) === objectKey(object))?.metadata
+  if (object.kind === 'Service' && holder?.deletionTimestamp !== undefined)
+    return `Service ${objectKey(holder)} is being deleted: wait, or remove what metadata.finalizers of it lists`
+  if (code === 'noSharingKey')
+    return (
+      `request another address, or free this one; to share it with Service ${objectKey(object)}, ` +
+      'both need different ports and the same annotation metallb.io/allow-shared-ip'
+    )
+  if (object.kind === 'Service') {
+    const change =
+      code === 'backendsDiffer'
+        ? `set ${field} to Cluster in both this Service and ${object.name}`
+        : `change ${field} of this Service or of ${object.name}`
+    return [`${change}, or request another address`, ...rule].join(': ')
+  }
+  return `change ${field ?? 'the spec'} of ${name}; kubectl describe service shows what the controller says`
+}
+
+function adviceOnNamespace(pool: string, spec: PoolSpec | undefined, { service }: ServiceSubject): string {
+  const { namespace } = service.metadata
+  const add = `add ${namespace} to spec.serviceAllocation.namespaces of ${pool}`
+  const [selector] = spec?.serviceAllocation?.namespaceSelectors ?? []
+  if (selector === undefined) return `${add}, or use another pool`
+  return `let the labels of namespace ${namespace} fit ${formatSelector(selector)}, or ${add}`
+}

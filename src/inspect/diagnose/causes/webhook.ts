@@ -1,0 +1,70 @@
+/** Why the API server does not reach the webhook: each object on the way is compared with the controller. */
+import type { PodResource } from '../../../api/index.ts'
+import { shortList } from '../../../core/words.ts'
+import { containerOf, podsOf, settingOf } from '../../source/index.ts'
+import type { Known } from '../facts.ts'
+import { type Fault, startOf } from '../foreign/error-chains.ts'
+import { labelsUnder } from './selectors.ts'
+
+const DEFAULT_PORT = 9443
+
+/** `error` is that of the API server. It has the Service only in the URL that was called, and the cause as text. */
+export function whyWebhookFails(error: string, known: Known): Fault {
+  const [pod] = podsOf('controller', known.cluster.pods)
+  const port = Number(pod && settingOf(pod, 'webhook-port')) || DEFAULT_PORT
+  const why = startOf(error.replace(/^.*"https:[^"]*": /, ''), 120)
+  if (/x509|certificate/.test(error))
+    return {
+      why,
+      fix:
+        "give the ValidatingWebhookConfiguration the caBundle of the controller's certificate: " +
+        'without --disable-cert-rotation, a restart of the controller renews both',
+    }
+  const policies = shortList(known.clues?.isolatedBy?.ingress ?? [])
+  const fault = pod && (whyNotServed(pod) ?? whyMisdirected(error, pod, port, known))
+  if (fault !== undefined) return fault
+  if (policies !== '')
+    return {
+      why: `NetworkPolicy ${policies} does not allow port ${port}`,
+      fix: `allow ingress to the controller's port ${port}`,
+    }
+  return {
+    why,
+    fix: `let the API server reach port ${port} of the controller: a firewall, a proxy or the CNI is between`,
+  }
+}
+
+function whyNotServed(pod: PodResource): Fault | undefined {
+  if (settingOf(pod, 'webhook-mode') !== 'disabled') return undefined
+  return {
+    why: 'the controller has --webhook-mode=disabled',
+    fix: 'remove that flag, or delete the ValidatingWebhookConfiguration',
+  }
+}
+
+function whyMisdirected(error: string, pod: PodResource, port: number, { cluster }: Known): Fault | undefined {
+  const [, name, namespace] = /"https:\/\/([^.]+)\.([^.]+)\.svc/.exec(error) ?? []
+  if (name === undefined || cluster.unread?.some(kind => kind.startsWith('services'))) return undefined
+  const service = cluster.services.find(({ metadata }) => metadata.name === name && metadata.namespace === namespace)
+  if (service === undefined)
+    return {
+      why: `there is no Service ${namespace}/${name}`,
+      fix: 'create it, or correct clientConfig.service in the ValidatingWebhookConfiguration',
+    }
+  const { selector = {}, ports: [{ targetPort = port } = {}] = [] } = service.spec ?? {}
+  const { labels = {} } = pod.metadata
+  const keys = Object.keys(selector).filter(key => selector[key] !== labels[key])
+  if (keys.length > 0)
+    return {
+      why:
+        `Service ${name} selects ${labelsUnder(keys, selector)}, ` +
+        `and the controller has ${labelsUnder(keys, labels)}`,
+      fix: `correct spec.selector of Service ${namespace}/${name}`,
+    }
+  if ((containerOf(pod)?.ports?.find(one => one.name === targetPort)?.containerPort ?? targetPort) === port)
+    return undefined
+  return {
+    why: `Service ${name} has targetPort ${targetPort}, and the controller listens on ${port}`,
+    fix: `correct the targetPort of Service ${namespace}/${name}`,
+  }
+}

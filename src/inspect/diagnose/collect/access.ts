@@ -1,0 +1,140 @@
+/** Reads what may keep a process of MetalLB from the API server: its rights, NetworkPolicies, another's Lease. */
+import { leases, type NetworkPolicyResource, networkPolicies, type PodResource } from '../../../api/index.ts'
+import { selectorMatches } from '../../../core/labels.ts'
+import type { KubeObject, ResourceType } from '../../../core/object.ts'
+import { controllerTrouble, whyIdle } from '../../explain/index.ts'
+import { CONTROLLER_LEASE, type Component, type LiveCluster, podsOf, tried } from '../../source/index.ts'
+import type { Access, Denial, Direction } from '../evidence.ts'
+import type { Gathered } from '../facts.ts'
+import { CONFIGURATION_KINDS } from '../problems/configuration/configuration.ts'
+
+type Right = readonly [verb: string, resource: string, group: string, scope: 'cluster' | 'namespace']
+
+const listing = (kinds: readonly string[]) => kinds.map((kind): Right => ['list', kind, 'metallb.io', 'namespace'])
+const COMMON: readonly Right[] = [
+  ['list', 'services', '', 'cluster'],
+  ['list', 'namespaces', '', 'cluster'],
+  ['get', 'pods', '', 'namespace'],
+]
+
+/** Only those without which the component does no work in any mode. */
+const RIGHTS: Readonly<Record<Component, readonly Right[]>> = {
+  controller: [...COMMON, ['update', 'services/status', '', 'cluster'], ...listing(['ipaddresspools', 'communities'])],
+  speaker: [
+    ...COMMON,
+    ['list', 'nodes', '', 'cluster'],
+    ['list', 'endpointslices', 'discovery.k8s.io', 'cluster'],
+    ...listing(CONFIGURATION_KINDS),
+  ],
+}
+
+type Reading = Pick<LiveCluster, 'kube' | 'namespace'>
+
+/** Reads nothing while both components do their work. `isWaiting`: the Service has no address. */
+export async function cluesAboutAccess(live: Reading, gathered: Gathered, isWaiting: boolean): Promise<Access> {
+  const { kube, namespace } = live
+  const { cluster, answers, clues } = gathered
+  const [controller] = podsOf('controller', cluster.pods)
+  const speakers = podsOf('speaker', cluster.pods)
+  const isFailing = controllerTrouble(cluster) !== undefined
+  const isDoubtful = (pod: PodResource) => whyIdle(pod) !== undefined || clues?.complaints?.[pod.metadata.name]
+  const speaker = speakers.find(isDoubtful) ?? (answers.views.length === 0 ? speakers[0] : undefined)
+  const [ofController, ofSpeaker, lease, policies] = await Promise.all([
+    controller && (isFailing || isWaiting) ? denialOf('controller', controller, live) : undefined,
+    speaker && denialOf('speaker', speaker, live),
+    isWaiting ? tried(kube.get(leases, { namespace, name: CONTROLLER_LEASE })) : undefined,
+    isFailing || cluster.webhookTrouble ? tried(kube.list(networkPolicies, { namespace })) : undefined,
+  ])
+  return {
+    ...((ofController || ofSpeaker) && { denied: { controller: ofController, speaker: ofSpeaker } }),
+    ...(lease?.spec?.holderIdentity && { leaseHolder: lease.spec.holderIdentity }),
+    ...(controller && policies?.length && { isolatedBy: isolationOf(controller, policies) }),
+  }
+}
+
+interface Review extends KubeObject {
+  readonly spec: object
+  readonly status?: { readonly allowed?: boolean }
+}
+
+interface Binding extends KubeObject {
+  readonly roleRef: { readonly kind: string; readonly name: string }
+  readonly subjects?: readonly { readonly kind: string; readonly name: string; readonly namespace?: string }[]
+}
+
+function typeOf<T extends KubeObject>(group: string, kind: string, namespaced = false): ResourceType<T> {
+  return { group, version: 'v1', kind, plural: `${kind.toLowerCase()}s`, namespaced }
+}
+
+const REVIEWS = typeOf<Review>('authorization.k8s.io', 'SubjectAccessReview')
+const ACCOUNTS = typeOf('', 'ServiceAccount', true)
+const BINDINGS = {
+  cluster: typeOf<Binding>('rbac.authorization.k8s.io', 'ClusterRoleBinding'),
+  namespace: typeOf<Binding>('rbac.authorization.k8s.io', 'RoleBinding', true),
+}
+
+/** The API server decides, because other authorizers than RBAC may allow a request. */
+async function denialOf(component: Component, pod: PodResource, live: Reading): Promise<Denial | undefined> {
+  const { kube, namespace } = live
+  const { serviceAccountName: name = 'default' } = pod.spec ?? {}
+  const user = `system:serviceaccount:${namespace}:${name}`
+  const groups = ['system:authenticated', 'system:serviceaccounts', `system:serviceaccounts:${namespace}`]
+  const isDenied = async ([verb, path, group, scope]: Right) => {
+    const [resource, subresource] = path.split('/')
+    const resourceAttributes = { verb, group, resource, subresource, ...(scope === 'namespace' && { namespace }) }
+    const review = { metadata: { name: '' }, spec: { user, groups, resourceAttributes } }
+    return (await tried(kube.create(REVIEWS, review)))?.status?.allowed === false
+  }
+  const account = `${namespace}/${name}`
+  const loss = await lossOf(name, pod, live)
+  if (loss !== undefined) return { account, loss, rights: [] }
+  const answers = await Promise.all(RIGHTS[component].map(isDenied))
+  const denied = RIGHTS[component].filter((_, index) => answers[index])
+  if (denied[0] === undefined) return undefined
+  const binding = await bindingFor(component, account, denied[0][3], live)
+  return { account, rights: denied.map(([verb, resource]) => `${verb} ${resource}`), binding }
+}
+
+/** A token is for the uid of its ServiceAccount. Every namespace has the account `default`. */
+async function lossOf(name: string, pod: PodResource, { kube, namespace }: Reading): Promise<Denial['loss']> {
+  const all = await tried(kube.list(ACCOUNTS, { namespace }))
+  if (!all?.length) return undefined
+  const own = all.find(({ metadata }) => metadata.name === name)
+  if (own === undefined) return 'deleted'
+  const [created, started] = [own, pod].map(({ metadata }) => metadata.creationTimestamp)
+  return created && started && created > started ? 'recreated' : undefined
+}
+
+/** MetalLB's binding that names the account, or else the one that was meant to. */
+async function bindingFor(component: Component, account: string, scope: Right[3], { kube, namespace }: Reading) {
+  const type = BINDINGS[scope]
+  const all = await tried(kube.list(type, type.namespaced ? { namespace } : {}))
+  const isMeant = ({ metadata: { name } }: Binding) =>
+    type.namespaced ? name.endsWith('pod-lister') : name.includes('metallb') && name.endsWith(component)
+  const own = all?.filter(isMeant).map(({ metadata, roleRef, subjects }) => ({
+    name: `${type.kind} ${metadata.name}`,
+    role: `${roleRef.kind} ${roleRef.name}`,
+    accounts: (subjects ?? []).map(subject => `${subject.namespace ?? namespace}/${subject.name}`),
+  }))
+  return own && (own.find(({ accounts }) => accounts.includes(account)) ?? own[0] ?? type.kind)
+}
+
+/** The webhook's port, and the usual ones of the API server. */
+const PORTS = { ingress: [9443, 'webhook-server'], egress: [443, 6443] }
+
+/** Peers are not compared, so a rule with the port counts as enough. */
+function isolationOf({ metadata: { labels = {} } }: PodResource, policies: readonly NetworkPolicyResource[]) {
+  const by = (direction: Direction) => {
+    const limiting = policies.filter(
+      ({ spec: { podSelector = {}, policyTypes = ['Ingress'] } = {} }) =>
+        selectorMatches(podSelector, labels) && policyTypes.some(type => type.toLowerCase() === direction),
+    )
+    const isAllowed = limiting
+      .flatMap(({ spec }) => spec?.[direction] ?? [])
+      .some(({ ports = [{}] }) =>
+        ports.some(({ port }) => port === undefined || PORTS[direction].some(one => one === port)),
+      )
+    return isAllowed ? [] : limiting.map(({ metadata }) => metadata.name)
+  }
+  return { ingress: by('ingress'), egress: by('egress') }
+}

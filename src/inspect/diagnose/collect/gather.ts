@@ -1,0 +1,186 @@
+/** Gathers from a running cluster what is needed to explain and diagnose a Service. */
+import {
+  bfdProfiles,
+  bgpAdvertisements,
+  bgpPeers,
+  communities,
+  ipAddressPools,
+  l2Advertisements,
+  pods,
+} from '../../../api/index.ts'
+import { ANY_ENDPOINT } from '../../../control/speaker/probe/index.ts'
+import type { ResourceType } from '../../../core/object.ts'
+import type { SessionView } from '../../../speaker-api/index.ts'
+import {
+  type Answers,
+  type Cluster,
+  ifReadable,
+  type LiveCluster,
+  listCluster,
+  misplacedIn,
+  readHealth,
+  type WebhookTest,
+} from '../../source/index.ts'
+import type { Reading } from '../causes/workloads.ts'
+import { type Gathered, layer2OwnersIn, serviceNamed, slicesOf } from '../facts.ts'
+import { lacksHostNetwork } from '../problems/installation/setup.ts'
+import { cluesAboutAccess } from './access.ts'
+import { cluesAboutFrr } from './ask-frr.ts'
+import {
+  cluesAboutApiServer,
+  cluesAboutBackends,
+  cluesAboutComplaints,
+  cluesAboutController,
+  cluesAboutOldConfig,
+  cluesAboutPods,
+  cluesAboutRouters,
+  cluesAboutSilence,
+  isWaiting,
+  joined,
+} from './clues.ts'
+import { podEndpoints } from './pod-endpoints.ts'
+import { probePath } from './probe-path.ts'
+import { cluesAboutFrrK8s, withFrrK8sPods } from './read-frr-k8s.ts'
+
+export interface ProbeOptions {
+  /** A client that cannot connect. */
+  readonly client?: string
+  /** Speakers may also connect to endpoints that are neither Pods nor nodes. */
+  readonly anyEndpoint?: boolean
+}
+
+/** `key` is the Service. Without `probe`, speakers send nothing. @throws KubeError, CredentialsError */
+export async function gatherAbout(
+  live: LiveCluster,
+  key: string,
+  webhook: WebhookTest,
+  probe?: ProbeOptions,
+): Promise<Gathered> {
+  const listing = listCluster(live.kube, { namespace: live.namespace, own: key.split('/')[0] })
+  const reading = listing.then(async cluster => readAbout(live, await withFrrK8sPods(cluster, live), key, probe))
+  const health = readHealth(live, webhook)
+  const readAccess = async () => {
+    const [{ cluster, ...rest }, found] = await Promise.all([reading, health])
+    return cluesAboutAccess(live, { ...rest, cluster: { ...cluster, ...found } }, isWaiting(key, cluster))
+  }
+  const [gathered, access, apiServer] = await Promise.all([
+    reading.then(read => withTests(live, read, key, probe)),
+    readAccess(),
+    // Not sooner, because long lists and the answers of many speakers would delay the request that is timed.
+    probe && reading.then(() => cluesAboutApiServer(live)),
+  ])
+  const cluster = { ...gathered.cluster, ...(await health) }
+  return { ...gathered, cluster, clues: joined(gathered.clues, apiServer, access) }
+}
+
+/** Adds to the cluster the Pods of the Service, and what the speakers say. @throws KubeError, CredentialsError */
+export async function askAbout(
+  live: LiveCluster,
+  cluster: Cluster,
+  key: string,
+  probe?: ProbeOptions,
+): Promise<Gathered> {
+  return withTests(live, await readAbout(live, cluster, key, probe), key, probe)
+}
+
+async function readAbout(live: LiveCluster, cluster: Cluster, key: string, probe?: ProbeOptions): Promise<Gathered> {
+  const speakers = live.speakers.withCertificatesOf(cluster)
+  const reading = { kube: live.kube, http: live.http, namespace: live.namespace, mayTry: probe !== undefined }
+  const asking = speakers.aboutService(key, cluster.pods ?? [], { generations: true, refresh: probe !== undefined })
+  const [{ backends, clues }, podClues, controllerClues, answers, answerClues, elsewhere] = await Promise.all([
+    backendsOf(key, cluster, reading),
+    cluesAboutPods(reading, cluster),
+    cluesAboutController(live, cluster),
+    asking,
+    asking.then(answers =>
+      Promise.all([
+        cluesAboutComplaints(live, cluster, key, answers),
+        cluesAboutSilence(live, cluster, answers.silent),
+        answers.views.some(({ verdict }) => verdict?.bgp.announces) ? cluesAboutFrrK8s(live, cluster) : {},
+        isUnadvertised(answers) ? cluesAboutOldConfig(live) : {},
+      ]),
+    ),
+    asking.then(answers => (cluster.misplaced === undefined && isUnadvertised(answers) ? misplaced(live) : {})),
+  ])
+  return {
+    cluster: { ...cluster, backends, ...elsewhere },
+    clues: joined(clues, podClues, controllerClues, ...answerClues),
+    answers,
+    isLive: true,
+  }
+}
+
+/** A node that takes the address over during the tests looks like a foreign host, so then all is asked once more. */
+async function withTests(live: LiveCluster, gathered: Gathered, key: string, probe?: ProbeOptions): Promise<Gathered> {
+  if (probe === undefined) return gathered
+  const tested = await testPath(live, gathered, key, probe)
+  const owners = layer2OwnersIn(tested.answers.views)
+  const answering = tested.probes!.answers.flatMap(({ neighbors }) => neighbors).flatMap(({ answers }) => answers)
+  if (answering.every(({ node }) => node === undefined || owners.includes(node))) return tested
+  const again = await readAbout(live, gathered.cluster, key, probe)
+  const hasNewOwner = layer2OwnersIn(again.answers.views).some(node => !owners.includes(node))
+  return hasNewOwner ? testPath(live, again, key, probe) : tested
+}
+
+/** Lets the speakers test the routers with which they have no session, and then the path to the Service. */
+async function testPath(live: LiveCluster, gathered: Gathered, key: string, probe: ProbeOptions): Promise<Gathered> {
+  const { cluster, answers } = gathered
+  const { pods = [], snapshot } = cluster
+  const speakers = live.speakers.withCertificatesOf(cluster)
+  const isLacking = ({ state, bfd = 'up' }: SessionView) => state !== 'established' || bfd !== 'up'
+  const advertising = answers.views.filter(({ verdict }) => verdict?.bgp.announces)
+  const down = advertising.filter(({ sessions }) => sessions.some(isLacking)).map(({ node }) => node)
+  const questions = advertising
+    .map(({ node, verdict }) => ({ node, prefixes: verdict!.bgp.prefixes }))
+    .sort((a, b) => Number(down.includes(b.node)) - Number(down.includes(a.node)))
+  const [frr, routers, endpoints] = await Promise.all([
+    cluesAboutFrr(live, cluster, questions),
+    cluesAboutRouters({ speakers }, cluster, down),
+    probe.anyEndpoint ? [ANY_ENDPOINT] : podEndpoints(key, cluster, live.kube),
+  ])
+  // The tests have made the sessions try again.
+  const fresh = down.length === 0 ? answers : await speakers.aboutService(key, pods, { generations: true })
+  const { nodes, peers } = snapshot
+  const tracing = { slices: slicesOf({ key, cluster }), id: Math.round(live.clock.monotonic() * 1000) }
+  // A speaker in a network of its own would report that network as the node's.
+  const testers = pods.filter(pod => !lacksHostNetwork(pod))
+  const probes = await probePath(key, probe.client, fresh, {
+    speakers,
+    pods: testers,
+    nodes,
+    peers,
+    frr: frr.frr,
+    endpoints,
+    ...tracing,
+  })
+  return { ...gathered, answers: fresh, clues: joined(gathered.clues, frr, routers), probes }
+}
+
+/** The Pods that the Service selects. Absent if it has no selector, or if the user may not list them. */
+async function backendsOf(key: string, cluster: Cluster, live: Reading) {
+  const service = serviceNamed(key, cluster)
+  const labels = Object.entries(service?.spec?.selector ?? {}).map(([name, value]) => `${name}=${value}`)
+  if (service === undefined || labels.length === 0) return {}
+  const { namespace } = service.metadata
+  const backends = await ifReadable(live.kube.list(pods, { namespace, labelSelector: labels.join(',') }))
+  return { backends, clues: backends && (await cluesAboutBackends(live, service, backends)) }
+}
+
+/** The speakers announce the Service to nobody. */
+function isUnadvertised({ views }: Answers): boolean {
+  return views.length > 0 && views.every(({ verdict, sessions }) => !verdict?.layer2.announces && sessions.length === 0)
+}
+
+/** Objects of the configuration that were created in another namespace. */
+async function misplaced({ kube, namespace }: LiveCluster): Promise<Pick<Cluster, 'misplaced'>> {
+  const kinds: ResourceType[] = [
+    ipAddressPools,
+    l2Advertisements,
+    bgpAdvertisements,
+    bgpPeers,
+    bfdProfiles,
+    communities,
+  ]
+  const lists = await Promise.all(kinds.map(async type => (await ifReadable(kube.list(type))) ?? []))
+  return misplacedIn(lists.flat(), namespace)
+}

@@ -1,0 +1,120 @@
+/** Reads what a process complains about from the end of its log. */
+import type { PodResource } from '../../../api/index.ts'
+import { excerpt } from '../../../core/excerpt.ts'
+import { type ObjectMeta, objectKey } from '../../../core/object.ts'
+import { type Component, type LiveCluster, tried } from '../../source/index.ts'
+
+type Reading = Pick<LiveCluster, 'http' | 'namespace'>
+
+const LINES_READ = 300
+const LINES_KEPT = 3
+const END_KEPT = 100
+
+/** Of the container that is not ready: its last complaints, or the last lines without JSON before it ended. */
+export async function logOf(pod: PodResource, live: Reading): Promise<string[]> {
+  const { initContainerStatuses = [], containerStatuses = [] } = pod.status ?? {}
+  const container = [...initContainerStatuses, ...containerStatuses].find(({ ready }) => ready === false)
+  if (container === undefined) return []
+  const hasCrashed = container.state?.waiting !== undefined && container.restartCount > 0
+  const lines = await linesOf(pod, container.name, `previous=${hasCrashed}`, live)
+  const entries = lines.map(entryOf)
+  const waits = hasCrashed || container.state?.terminated ? [] : waitsIn(entries)
+  const complaints = waits.length > 0 ? waits : entries.flatMap(entry => complaintIn(entry) ?? [])
+  if (complaints.length > 0) return lastOf(complaints)
+  // The last words of a program that still runs are no complaint.
+  if (container.state?.running) return []
+  // A program that refuses its flags says why, and then lists all of them.
+  const usage = lines.findIndex(line => /^usage\b/i.test(line))
+  return lastOf(lines.slice(0, usage > 0 ? usage : undefined).filter(line => entryOf(line) === undefined))
+}
+
+/** What keeps a running process from being ready. Whatever else it logs meanwhile does not keep it waiting. */
+function waitsIn(entries: readonly (Entry | undefined)[]): string[] {
+  const failed = entries.filter(entry => entry?.op === 'watch' || entry?.op === 'startup')
+  const complaints = failed.flatMap(entry => complaintIn(entry) ?? [])
+  const { reason } = entries.findLast(entry => entry?.op === 'readyz') ?? {}
+  return complaints.length > 0 || typeof reason !== 'string' ? complaints : [`not ready: ${reason}`]
+}
+
+/** A process that is ready may have got over what it said earlier. */
+const RECENT_SECONDS = 120
+
+/** A speaker asks the API server whether the user may query it, which shows a fault sooner than its watches do. */
+const WITH_API_SERVER: readonly unknown[] = ['watch', 'leaderElection', 'authorizeScrape']
+
+/** Of a process that is ready and does not do its work: what fails with the API server, or for the Service. */
+export async function complaintsOf(
+  pod: PodResource,
+  component: Component,
+  service: ObjectMeta | undefined,
+  live: Reading,
+): Promise<string[]> {
+  const entries = (await linesOf(pod, component, `sinceSeconds=${RECENT_SECONDS}`, live)).map(entryOf)
+  const general = entries.filter((entry, index) => {
+    const hasRecovered = entries.slice(index).some(later => isRecoveryFrom(entry, later))
+    return WITH_API_SERVER.includes(entry?.op) && !hasRecovered
+  })
+  const own = component === 'controller' && service ? entries.filter(entry => isAbout(entry, service)) : []
+  return lastOf([...general, ...own].flatMap(entry => complaintIn(entry) ?? []))
+}
+
+/** A watch logs when it works again. */
+function isRecoveryFrom(complaint: Entry = {}, later: Entry = {}): boolean {
+  return (
+    [complaint.op, later.op].every(op => op === 'watch') &&
+    later.resource === complaint.resource &&
+    later.level === 'info'
+  )
+}
+
+/** What was logged before its creation is about an earlier Service of the same name. */
+function isAbout({ service, ts }: Entry = {}, metadata: ObjectMeta): boolean {
+  // Times of RFC 3339 in UTC sort as text. Kubernetes writes whole seconds.
+  const isEarlier = typeof ts === 'string' && ts < (metadata.creationTimestamp ?? '').replace('Z', '')
+  return service === objectKey(metadata) && !isEarlier
+}
+
+/** Whether the kubelet of the Pod's node answers. */
+export async function isLogServed(pod: PodResource, live: Reading): Promise<boolean> {
+  return (await linesOf(pod, 'speaker', 'previous=false', live)).length > 0
+}
+
+async function linesOf({ metadata }: PodResource, container: string, which: string, live: Reading): Promise<string[]> {
+  const query = `container=${encodeURIComponent(container)}&tailLines=${LINES_READ}&${which}`
+  const path = `/api/v1/namespaces/${metadata.namespace ?? live.namespace}/pods/${metadata.name}/log?${query}`
+  const answer = await tried(live.http.request({ method: 'GET', path, accept: '*/*' }))
+  return answer?.status === 200 ? answer.text.split('\n').filter(line => line.trim() !== '') : []
+}
+
+type Entry = Readonly<Record<string, unknown>>
+
+/** MetalLB logs JSON. FRR does not, nor does Node.js when it crashes. */
+function entryOf(line: string): Entry | undefined {
+  try {
+    return line.startsWith('{') ? (JSON.parse(line) as Entry) : undefined
+  } catch {
+    return undefined
+  }
+}
+
+/** What a process tries again and again, such as a forbidden request, it logs only as a warning. */
+function complaintIn({ level, msg, error, resource }: Entry = {}): string | undefined {
+  const isComplaint = level === 'error' || (level === 'warn' && error !== undefined)
+  const what = typeof resource === 'string' ? `${msg} for ${resource}` : msg
+  return isComplaint ? [what, error].filter(part => typeof part === 'string').join(': ') : undefined
+}
+
+/** A line that is repeated counts where it came last. */
+function lastOf(lines: readonly string[]): string[] {
+  return lines
+    .filter((line, index) => lines.lastIndexOf(line) === index)
+    .slice(-LINES_KEPT)
+    .map(oneLine)
+}
+
+/** Without control characters, which a terminal would obey. A long error has its cause at its end. */
+export function oneLine(text: string): string {
+  const line = text.replace(/\p{Cc}+/gu, ' ').trim()
+  const end = line.slice(-END_KEPT)
+  return line.length <= END_KEPT ? line : `${excerpt(line.slice(0, -END_KEPT))}${end}`
+}

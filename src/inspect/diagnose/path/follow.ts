@@ -1,0 +1,268 @@
+/** Follows each test packet from node to node: where was it seen last, and where should it have been seen next? */
+import { groupBy } from '../../../core/sets.ts'
+import type { Rejection } from '../../../ports/index.ts'
+import type { Counted, NextHop, Obstacle, Series, Sighting, TraceAnswer } from '../../../speaker-api/index.ts'
+
+export interface Endpoint {
+  readonly address: string
+  readonly port: number
+  readonly node?: string
+  /** It has the address of its node, so its packets pass no interface there. */
+  readonly isOnHost: boolean
+}
+
+/** A series of test packets, and who has sent it. */
+export interface Sent extends Series {
+  readonly from: string
+  /** The node that should forward them to the endpoints, or the name of a BGP peer. */
+  readonly through: string
+  /**
+   * `node` and `router`: over the link, to that host. The others began within the node, with the address of `--client`,
+   * of the default gateway, or for comparison with that of another node.
+   */
+  readonly kind: 'node' | 'router' | 'client' | 'gateway' | 'comparison'
+}
+
+/** What became of some packets of a series. */
+export interface Fate {
+  readonly count: number
+  /**
+   * `passed`: the answer came back, or a datagram got to its endpoint. `network`, `node` and `pod`: it was lost there.
+   * `diverted`: it was sent to what is no endpoint. `unknown`: it went where no trace can follow.
+   */
+  readonly end: 'passed' | 'unknown' | 'network' | 'node' | 'pod' | 'untranslated' | 'diverted' | 'unmasqueraded'
+  /** The last node that saw it, and by which interface it came or left. */
+  readonly node?: string
+  readonly interface?: string
+  /** The node that should have seen it next. */
+  readonly next?: string
+  readonly isAnswer?: true
+  /** The source of the request when it was seen last, and its destination after translation. */
+  readonly source?: string
+  readonly to?: { readonly address: string; readonly port?: number }
+  /** The interface by which the request came to `node`. */
+  readonly arrivedOn?: string
+  readonly nextHop?: NextHop
+  /** The MAC of the next hop is not one of the node that has its address. */
+  readonly hasWrongMac?: true
+  readonly obstacle?: Obstacle
+  /** It was not seen to leave untranslated: the node only asks who has the Service's address. */
+  readonly isInferred?: true
+  /** `interface` is a bridge or bond, and it left by none of its ports. */
+  readonly isHeld?: boolean
+  /** What the kernel of the node has counted as dropped meanwhile. */
+  readonly counted?: readonly Counted[]
+  readonly rejection?: Rejection
+  /** The node at which the client's own reset arrived, and whether it went on to the endpoint. */
+  readonly abort?: { readonly node: string; readonly isForwarded: boolean }
+}
+
+export interface Traced extends Omit<Sent, 'firstId'> {
+  readonly fates: readonly Fate[]
+}
+
+export interface Context {
+  readonly endpoints: readonly Endpoint[]
+  readonly nodeWith: (address: string) => string | undefined
+  readonly announcing: readonly string[]
+}
+
+type Seen = Sighting & { readonly node: string }
+type OneFate = Omit<Fate, 'count'>
+
+export function follow(all: readonly Sent[], traces: readonly TraceAnswer[], context: Context): Traced[] {
+  const sightings = traces.flatMap(({ node, sightings }) => sightings.map(one => ({ ...one, node })))
+  const byId = groupBy(sightings, ({ id }) => id)
+  const reliable = new Map(traces.filter(one => !one.isBypassed && !one.isIncomplete).map(one => [one.node, one]))
+  const packetsOf = ({ firstId, count }: Sent) => Array.from({ length: count }, (_, at) => byId.get(firstId + at) ?? [])
+  const isTranslated = (sent: Sent) =>
+    packetsOf(sent)
+      .flat()
+      .some(({ kind, destination }) => kind === 'request' && destination !== sent.address)
+  const translating = all.filter(isTranslated)
+  return all.map(sent => {
+    const { firstId: _, ...series } = sent
+    // Stray packets of connections that have ended also let a kernel ask who has the Service's address.
+    const isStray = ({ obstacle }: Seen) =>
+      obstacle?.to === sent.address && translating.some(other => entersAlike(other, sent))
+    const fates = packetsOf(sent).map(raw => {
+      const seen = raw.map(one => (isStray(one) ? { ...one, obstacle: undefined } : one))
+      const packet = new Packet(sent, seen, reliable, context)
+      return sent.kind === 'router' ? packet.fateAtRouter() : packet.fate()
+    })
+    const alike = [...groupBy(fates, fate => JSON.stringify(fate)).values()]
+    return { ...series, fates: alike.map(same => ({ count: same.length, ...same[0] })) }
+  })
+}
+
+/** A rule may be for an interface, which packets that begin within the node do not pass. */
+function entersAlike(one: Sent, other: Sent): boolean {
+  const isSameWay = (one.via === undefined) === (other.via === undefined)
+  return isSameWay && one.through === other.through && one.address === other.address
+}
+
+/** A place on the path: the node, and the sighting there if there is one. */
+interface Step {
+  readonly node: string | undefined
+  readonly seen?: Seen
+}
+
+class Packet {
+  readonly #sent: Sent
+  readonly #seen: readonly Seen[]
+  readonly #traces: ReadonlyMap<string, TraceAnswer>
+  readonly #context: Context
+
+  constructor(sent: Sent, seen: readonly Seen[], traces: ReadonlyMap<string, TraceAnswer>, context: Context) {
+    this.#sent = sent
+    this.#seen = seen
+    this.#traces = traces
+    this.#context = context
+  }
+
+  fateAtRouter(): OneFate {
+    const { from, address } = this.#sent
+    const arrival = this.#seen.find(one => one.kind === 'request' && !one.isOutgoing && one.destination === address)
+    if (arrival !== undefined) return { end: 'passed', node: arrival.node }
+    const isSent = this.#step(from, 'request', 'out', address).seen !== undefined
+    const isWatched = this.#context.announcing.every(node => this.#traces.has(node))
+    return isSent && isWatched ? { end: 'network', node: from, rejection: this.#rejection() } : { end: 'unknown' }
+  }
+
+  fate(): OneFate {
+    const { through, address, port, protocol } = this.#sent
+    const requests = this.#seen.filter(({ kind }) => kind === 'request')
+    const endpoint = this.#context.endpoints.find(one =>
+      requests.some(({ destination, port }) => destination === one.address && port === one.port),
+    )
+    const [there, back] = [this.#wayThere(endpoint), this.#wayBack(endpoint)]
+    const steps = protocol === 'TCP' ? [...there, ...back] : there
+    const index = steps.findLastIndex(({ seen }) => seen !== undefined)
+    const [last, next] = [steps[index]?.seen, steps[index + 1]]
+    if (last === undefined) return { end: 'unknown' }
+    const to = endpoint && { address: endpoint.address, port: endpoint.port }
+    if (next === undefined && (endpoint !== undefined || protocol === 'UDP')) return this.#passed(last, to)
+    const stray = requests.findLast(({ node, isOutgoing }) => node === through && isOutgoing)
+    if (endpoint === undefined && stray !== undefined && (stray.destination !== address || stray.port !== port))
+      return this.#diverted({ address: stray.destination, port: stray.port }, next === undefined)
+    if (next === undefined) return stray === undefined ? this.#diverted(undefined, true) : { end: 'passed' }
+    if (endpoint === undefined && stray !== undefined) return { end: 'untranslated', node: through }
+    return this.#lost(last, next.node, endpoint)
+  }
+
+  #wayThere(endpoint: Endpoint | undefined): Step[] {
+    const { from, through, address, via } = this.#sent
+    const entry = [
+      ...(via === undefined ? [] : [this.#step(from, 'request', 'out', address)]),
+      this.#step(through, 'request', 'in', address),
+    ]
+    if (endpoint === undefined) return [...entry, { node: through }]
+    const step = (node: string | undefined, way: 'in' | 'out') => this.#step(node, 'request', way, endpoint.address)
+    if (endpoint.node === through) return [...entry, step(through, 'out')]
+    const toPod = endpoint.isOnHost ? [] : [step(endpoint.node, 'out')]
+    return [...entry, step(through, 'out'), step(endpoint.node, 'in'), ...toPod]
+  }
+
+  #wayBack(endpoint: Endpoint | undefined): Step[] {
+    const { from, through, address, via } = this.#sent
+    const exit = [
+      this.#step(through, 'answer', 'out', address),
+      ...(via === undefined ? [] : [this.#step(from, 'answer', 'in', address)]),
+    ]
+    if (endpoint === undefined) return exit
+    const step = (node: string | undefined, way: 'in' | 'out') => this.#step(node, 'answer', way, endpoint.address)
+    if (endpoint.node === through) return [step(through, 'in'), ...exit]
+    const fromPod = endpoint.isOnHost ? [] : [step(endpoint.node, 'in')]
+    return [...fromPod, step(endpoint.node, 'out'), step(through, 'in'), ...exit]
+  }
+
+  #step(node: string | undefined, kind: 'request' | 'answer', way: 'in' | 'out', server: string): Step {
+    const isHere = (one: Seen) => one.node === node && one.kind === kind && one.isOutgoing === (way === 'out')
+    return {
+      node,
+      seen: this.#seen.find(one => isHere(one) && server === (kind === 'request' ? one.destination : one.source)),
+    }
+  }
+
+  /** No trace follows an answer to a host outside, so the way on which it left is kept. */
+  #passed(last: Seen, to: Fate['to']): OneFate {
+    const { through, via } = this.#sent
+    const left = via === undefined ? last : undefined
+    const aborts = this.#seen.filter(one => one.kind === 'abort' && via === undefined)
+    const node = aborts.find(one => !one.isOutgoing && one.interface !== 'lo' && this.#isFromSource(one))?.node
+    const isForwarded = aborts.some(one => one.node === through && one.isOutgoing)
+    const abort = node === undefined ? undefined : { node, isForwarded }
+    return { end: 'passed', node: through, interface: left?.interface, to, nextHop: left?.nextHop, abort }
+  }
+
+  #isFromSource({ source, destination }: Seen): boolean {
+    return source === this.#sent.source && destination === this.#sent.address
+  }
+
+  /** What answers in place of the endpoints is known only if all of them were watched. */
+  #diverted(to: Fate['to'], isAnswered: boolean): OneFate {
+    const { through } = this.#sent
+    const isWatched = ({ node = '', isOnHost }: Endpoint) => this.#traces.has(node) && !(isOnHost && node === through)
+    if (!this.#traces.has(through)) return { end: isAnswered ? 'passed' : 'unknown' }
+    if (isAnswered && !this.#context.endpoints.every(isWatched)) return { end: 'passed' }
+    return { end: 'diverted', node: through, to, ...(isAnswered && { isAnswer: true }) }
+  }
+
+  #lost(last: Seen, next: string | undefined, endpoint: Endpoint | undefined): OneFate {
+    const { through, address, source, protocol } = this.#sent
+    const { node, isOutgoing, isHeld, nextHop } = last
+    const to = endpoint && { address: endpoint.address, port: endpoint.port }
+    if (!this.#traces.has(node) || !this.#traces.has(next ?? '')) return { end: 'unknown', to }
+    const isAnswer = last.kind === 'answer'
+    const request = this.#seen.findLast(one => one.kind === 'request' && one.node === node)
+    const arrival = this.#seen.findLast(one => one.kind === 'request' && one.node === node && !one.isOutgoing)
+    const rejection = this.#rejection()
+    // Other traffic may be why the kernel waits for a MAC. A packet that is rejected does not wait.
+    const isRejected = rejection === 'reset' || rejection === 'prohibited' || rejection === 'portUnreachable'
+    const obstacle = isRejected && last.obstacle?.why === 'noNeighbor' ? undefined : last.obstacle
+    if (obstacle !== undefined && endpoint === undefined && !isAnswer) {
+      if (obstacle.to === address) return { end: 'untranslated', node, isInferred: true }
+      if (!this.#context.endpoints.some(one => one.address === obstacle.to))
+        return this.#diverted({ address: obstacle.to }, false)
+    }
+    const own = this.#context.endpoints.filter(one => one.node === node && (endpoint ?? one) === one)
+    const host = own.find(({ isOnHost }) => isOnHost)
+    if (host !== undefined && !isOutgoing && !isAnswer && !obstacle)
+      return protocol === 'UDP'
+        ? { end: 'unknown' }
+        : { end: 'pod', node, source: request?.source, to: { address: host.address, port: host.port }, rejection }
+    const translated = this.#step(through, 'request', 'out', endpoint?.address ?? '').seen
+    if (translated?.hasForeignSource) return { end: 'unmasqueraded', node: through, source: translated.source }
+    const keepsSource = translated?.source === source
+    if (keepsSource && node !== through && (isAnswer || node === this.#sent.from))
+      return { end: 'unmasqueraded', node: through }
+    const { counted } = this.#traces.get(node)!
+    const end = !isOutgoing || isHeld ? 'node' : next === node ? 'pod' : 'network'
+    return {
+      end,
+      node,
+      interface: last.interface,
+      ...(end === 'network' && { next }),
+      ...(isAnswer && { isAnswer, arrivedOn: arrival?.interface }),
+      source: request?.source,
+      to,
+      nextHop,
+      ...(this.#isWrong(nextHop) && { hasWrongMac: true }),
+      obstacle,
+      isHeld,
+      ...(end === 'node' && counted.length > 0 && { counted }),
+      rejection,
+    }
+  }
+
+  #isWrong(nextHop: NextHop | undefined): boolean {
+    const macs = this.#traces.get(this.#context.nodeWith(nextHop?.address ?? '') ?? '')?.macs
+    return macs !== undefined && nextHop?.mac !== undefined && !macs.includes(nextHop.mac)
+  }
+
+  #rejection(): Rejection | undefined {
+    return this.#seen.flatMap(({ kind }) =>
+      kind === 'request' || kind === 'answer' || kind === 'abort' || kind === 'echoReply' ? [] : kind,
+    )[0]
+  }
+}

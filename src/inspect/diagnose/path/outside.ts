@@ -1,0 +1,148 @@
+/** What is left to test when everything inside the cluster works: the client and the router. */
+import { shortList } from '../../../core/words.ts'
+import { notPassedOn } from '../causes/communities.ts'
+import { internalAddresses } from '../collect/probers.ts'
+import {
+  addressesOf,
+  announcingNodes,
+  hasClientConnected,
+  layer2Nodes,
+  type ServiceSubject,
+  sourceRanges,
+} from '../facts.ts'
+import { returnedTrips } from '../problems/node/outside-pings.ts'
+import { macOfAddress, protocolOf } from './neighbor-answers.ts'
+
+export function captureOn(subject: ServiceSubject): string {
+  const [node = 'NODE'] = announcingNodes(subject)
+  const { ip = 'ADDRESS', port } = clientPathOf(subject)
+  const command = `tcpdump -n -i any host ${ip} and port ${port}`
+  const flags = subject.client === undefined ? '--client or --wait-for-client' : '--wait-for-client'
+  return `if a client gets no answer, test its way with ${flags}, or on ${node} with ${command}`
+}
+
+/** A line for each test, with the values to expect and the command that shows them. */
+export function outsideOf(subject: ServiceSubject): string[] {
+  const ranges = sourceRanges(subject)
+  const limited = `only clients in ${ranges.join(', ')} are let in (loadBalancerSourceRanges): test one with --client`
+  // The reply to a ping has taken the client's way, so only what depends on protocol and port remains.
+  const isReached = subject.client !== undefined && returnedTrips(subject).length > 0
+  const sameHost = 'the host that has answered the client must be the Service, and no other with its address'
+  const areAllPortsTried = subject.clientConnections?.length === subject.service.spec?.ports?.length
+  if (hasClientConnected(subject) && areAllPortsTried)
+    return [...(isReached ? [] : [sameHost, largePackets(subject)]), application(subject)]
+  return [
+    ...(ranges.length > 0 && subject.client === undefined ? [limited] : []),
+    ...(isReached
+      ? []
+      : [...neighborEntries(subject), ...routes(subject), ...limitsOfRoute(subject), ...wayOfClient(subject)]),
+    ...filtersByPort(subject),
+    application(subject),
+  ]
+}
+
+/** The address and port to which the client connects, and whether a router is between. */
+export function clientPathOf(subject: ServiceSubject) {
+  const { client, probes, service } = subject
+  const addresses = addressesOf(subject)
+  const ip = addresses.find(one => one.includes(':') === client?.includes(':')) ?? addresses[0]!
+  const { port = 'PORT', protocol = 'TCP' } = service.spec?.ports?.[0] ?? {}
+  const [answer] = probes?.answers ?? []
+  const reach = answer?.reach?.find(({ to }) => to === 'client')
+  // A route into a VPN has no gateway either.
+  const isNear = reach?.gateway === undefined && !!answer?.interfaces.some(({ name }) => name === reach?.interface)
+  const isRouted = layer2Nodes(subject).length === 0
+  return { ip, port, protocol, answer, isNear, isRouted, passesRouter: isRouted || !isNear }
+}
+
+/** What decides whether any packet gets from the client to the nodes and back. */
+function wayOfClient(subject: ServiceSubject): string[] {
+  const { ip, isNear, isRouted, passesRouter } = clientPathOf(subject)
+  const isIpv6 = ip.includes(':')
+  const way = isNear && !isRouted ? "on the nodes' link" : isNear ? 'via the BGP router' : 'by its link or its router'
+  const routers =
+    `each router must forward to ${ip} and back to the client, with no other route, NAT rule or rp_filter ` +
+    'in the way: ip route get for both'
+  const nodes = shortList(announcingNodes(subject))
+  const wayBack = `replies must leave the nodes towards the client, and not into a VPN: ip route get CLIENT on ${nodes}`
+  return [
+    `the client must have an ${isIpv6 ? 'IPv6' : 'IPv4'} address and reach ${ip} ${way}, ` +
+      `not by a VPN, Docker network or static route: ip route get ${ip}`,
+    ...(passesRouter ? [routers] : []),
+    ...(subject.client === undefined ? [wayBack] : []),
+    `the client's switch port must pass ${protocolOf(ip)} and ${ip} (VLAN, isolation, access list): ` +
+      `tcpdump -n -e host ${ip} on client and node`,
+    largePackets(subject),
+  ]
+}
+
+function largePackets(subject: ServiceSubject): string {
+  const { ip, answer } = clientPathOf(subject)
+  const isIpv6 = ip.includes(':')
+  const { mtu = 1500 } = answer?.interfaces[0] ?? {}
+  const addresses = internalAddresses(answer?.node ?? '', subject.cluster.snapshot.nodes)
+  const node = addresses.find(one => one.includes(':') === isIpv6) ?? 'NODE'
+  return `packets of ${mtu} bytes (MTU) must pass both ways: ping -M do -s ${mtu - (isIpv6 ? 48 : 28)} ${node}`
+}
+
+/** What can stop a connection where a ping passes. */
+function filtersByPort(subject: ServiceSubject): string[] {
+  const { ip, port, protocol, isNear, isRouted, passesRouter } = clientPathOf(subject)
+  const flow = `${protocol} to ${ip} port ${port}`
+  const triangle =
+    `a stateful firewall on the router must not drop ${flow} as invalid, although replies to clients in the ` +
+    `nodes' subnet bypass it: read its log, or conntrack -L -d ${ip}`
+  const routers =
+    `no firewall, access list or NAT rule of a router may drop or redirect ${flow}: ` +
+    `traceroute --${protocol.toLowerCase()} -p ${port} ${ip}`
+  const stale =
+    'no old conntrack entry on the announcing node may hold the UDP flow on a Pod that is gone: ' +
+    `conntrack -L -p udp -d ${ip}`
+  return [
+    ...(isRouted && (isNear || subject.client === undefined) ? [triangle] : []),
+    ...(passesRouter ? [routers] : []),
+    ...(protocol === 'UDP' ? [stale] : []),
+    `the client's firewall, and the access list or security group of each switch port, must pass ${flow} and the ` +
+      'answers: nft list ruleset',
+  ]
+}
+
+/** What can fail although a connection is made. */
+function application(subject: ServiceSubject): string {
+  const { ip, port, protocol } = clientPathOf(subject)
+  const curl = `, curl -v --noproxy '*' ${ip.includes(':') ? `[${ip}]` : ip}:${port}`
+  return (
+    `the client must use ${protocol} to ${ip} port ${port}, with no proxy or old DNS entry, and speak what the ` +
+    `program does (TLS, PROXY protocol): getent hosts NAME${protocol === 'TCP' ? curl : ''}`
+  )
+}
+
+function neighborEntries(subject: ServiceSubject): string[] {
+  if (layer2Nodes(subject).length === 0) return []
+  return addressesOf(subject).map(
+    ip => `the client, or its router, must have ${macOfAddress(ip, subject)} for ${ip}: ip neighbor show ${ip}`,
+  )
+}
+
+function limitsOfRoute(subject: ServiceSubject): string[] {
+  return notPassedOn(subject).map(({ cause }) => `a client behind another router needs a route of its own: ${cause}`)
+}
+
+function routes(subject: ServiceSubject): string[] {
+  const { answers, cluster } = subject
+  const announcing = answers.views.filter(({ verdict }) => verdict?.bgp.announces)
+  const prefixes = new Set(announcing.flatMap(({ verdict }) => verdict!.bgp.prefixes))
+  return [...prefixes].map(prefix => {
+    const isIpv6 = prefix.includes(':')
+    const isOfFamily = (ip: string) => ip.includes(':') === isIpv6
+    const hops = announcing.flatMap(({ node, sessions }) => {
+      const used = new Set(sessions.flatMap(({ localAddress }) => localAddress ?? []).filter(isOfFamily))
+      return used.size > 0 ? [...used] : (internalAddresses(node, cluster.snapshot.nodes).find(isOfFamily) ?? node)
+    })
+    const command = `show bgp ${isIpv6 ? 'ipv6' : 'ipv4'} unicast ${prefix}`
+    return (
+      `the router's import filter must accept ${prefix}, ` +
+      `and it must reach the next hops ${shortList(hops)}: ${command}`
+    )
+  })
+}

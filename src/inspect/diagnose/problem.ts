@@ -1,0 +1,86 @@
+/** The form in which problems are declared, and how the rows of a phase become checks. */
+
+import type { ConfigSubject, Gathered, NodeSubject, PeerSubject, ServiceSubject } from './facts.ts'
+import { type Check, type Finding, type Phase, unknown } from './finding.ts'
+import { quoted } from './foreign/error-chains.ts'
+
+export type Findings = Finding | readonly Finding[] | undefined
+
+/** What a diagnosis can be about. `cluster` is what concerns every Service. */
+export interface Subjects {
+  readonly cluster: Gathered
+  readonly service: ServiceSubject
+  readonly node: NodeSubject
+  readonly peer: PeerSubject
+  readonly config: ConfigSubject
+}
+
+/** For each kind of subject: weighs the evidence, and returns the sentence and the remedy. */
+type Finders = { readonly [Kind in keyof Subjects]?: (subject: Subjects[Kind]) => Findings }
+
+/** Headings of docs/guide/troubleshooting.md. */
+export const GUIDE = {
+  running: 'does-metallb-run',
+  configuration: '1-is-the-configuration-valid',
+  address: '2-no-address',
+  announcing: '3-an-address-and-no-node-announces-it',
+  layer2: '4-announced-by-layer-2-and-not-reachable',
+  apiServer: 'a-node-without-the-api-server',
+  bgp: '5-announced-by-bgp',
+  traffic: '6-announced-answered-and-still-no-traffic',
+  rights: 'rbac-for-querying-speakers',
+} as const
+
+export interface Problem<Code extends string = string> extends Finders {
+  readonly code: Code
+  /** The name of the check that it fails. */
+  readonly check: string
+  /** The evidence for it, as the guide lists it. */
+  readonly seen: string
+  /** The evidence against it. */
+  readonly unless?: string
+  readonly anchor: (typeof GUIDE)[keyof typeof GUIDE]
+  /** The codes of problems that follow from this one. If it is found on a node, only of those on the same node. */
+  readonly explains?: readonly string[]
+  /** It must be repaired, but by itself it keeps no client from a Service that is announced already. */
+  readonly sparesTraffic?: true
+  /** It shows only where the packets of a client end. Any other failure that hurts clients explains it. */
+  readonly isSymptom?: true
+  /** Beside another cause it would mislead or add nothing, so the verdict has it only as the headline. */
+  readonly yieldsToOthers?: true
+}
+
+/** What a check says if none of its problems is found: that it passes, or why it was not made. */
+export interface Otherwise extends Finders {
+  readonly code?: undefined
+  readonly check: string
+  /** Other checks of the phase whose problems leave nothing to say either. */
+  readonly after?: readonly string[]
+}
+
+/** In the order in which their checks are printed. */
+export type Rows<Code extends string = string> = readonly (Problem<Code> | Otherwise)[]
+
+/** Keeps the codes as types, from which the table derives their union. */
+export function defineProblems<Code extends string = never>(rows: Rows<Code>): Rows<Code> {
+  return rows
+}
+
+export function checksOf(phase: Phase, rows: Rows, find: (row: Finders) => Findings): Check[] {
+  const run = (row: Rows[number]): Check[] => {
+    const { check, code } = row
+    try {
+      return [find(row) ?? []].flat().map(found => ({ phase, check, ...(code && { problem: code }), ...found }))
+    } catch (error) {
+      // An object of a form that one row does not expect must not cost the findings of all others.
+      const summary = `metallbctl failed in its check ${code ?? check}: ${quoted((error as Error).message)}`
+      return [{ phase, check, ...unknown(summary, { fix: 'report this as a bug, with metallbctl bundle' }) }]
+    }
+  }
+  const problems = new Map(rows.map(row => [row, row.code === undefined ? [] : run(row)]))
+  const troubled = new Set(rows.filter(row => problems.get(row)!.length > 0).map(({ check }) => check))
+  return rows.flatMap(row => {
+    if (row.code !== undefined) return problems.get(row)!
+    return [row.check, ...(row.after ?? [])].some(check => troubled.has(check)) ? [] : run(row)
+  })
+}

@@ -1,0 +1,220 @@
+/** Problems of a Service that no node announces. */
+import type { ReasonCode } from '../../../../core/reason.ts'
+import { counted, shortList } from '../../../../core/words.ts'
+import { whyIdle } from '../../../explain/index.ts'
+import { limitedToNodes, whyNoInterface, whyNotSelected } from '../../causes/advertisements.ts'
+import { adviceAgainst } from '../../causes/advice.ts'
+import { LACKS, type Lack, lackOfEndpoints } from '../../causes/no-endpoints.ts'
+import { ailmentOf } from '../../causes/pod-trouble.ts'
+import {
+  causesIn,
+  LABELS_AND_CONDITIONS,
+  NOT_SELECTED,
+  PROTOCOLS,
+  type Refusal,
+  refusalOf,
+} from '../../causes/refusal.ts'
+import {
+  announcersIn,
+  type Decision,
+  decisionsOf,
+  endpointNodes,
+  isUndecidable,
+  layer2Nodes,
+  noAnnouncer,
+  type ServiceSubject,
+  unconfirmed,
+} from '../../facts.ts'
+import { type Details, type Finding, fail, pass, skipped, unknown, warn } from '../../finding.ts'
+import { type Fault, quoted } from '../../foreign/error-chains.ts'
+import { defineProblems, GUIDE, type Problem } from '../../problem.ts'
+import { runningOn } from '../installation/speakers.ts'
+
+export const ANNOUNCEMENT = defineProblems([
+  ...(Object.keys(LACKS) as Lack[]).map(
+    (code): Problem => ({
+      code,
+      check: 'announced',
+      seen: LACKS[code].seen,
+      anchor: GUIDE.announcing,
+      service(subject) {
+        if (lackOf(subject) !== code) return undefined
+        const { summary, ...details } = LACKS[code].describe(subject)
+        return fail(summary, { reason: 'noEndpoints', ...details })
+      },
+    }),
+  ),
+  {
+    code: 'endpointsOnOtherNodes',
+    check: 'announced',
+    seen: 'with `externalTrafficPolicy: Local`, the advertisements select only nodes without an endpoint',
+    anchor: GUIDE.announcing,
+    service(subject) {
+      const { selected, passedOver } = apartIn(subject) ?? {}
+      if (selected === undefined) return undefined
+      const name = limitedToNodes(subject) ?? 'the advertisement'
+      const why = `with externalTrafficPolicy Local only ${passedOver} could, and ${name} selects ${selected}`
+      const fix = `let spec.nodeSelectors of ${name} select ${passedOver}, or run a Pod on ${selected}`
+      return nobody(why, 'noLocalEndpoints', { fix })
+    },
+  },
+  {
+    code: 'notAdvertised',
+    check: 'announced',
+    seen: 'no advertisement selects the pool, the Service and a node',
+    anchor: GUIDE.announcing,
+    service(subject) {
+      const refusal = refusalOf(subject)
+      if (refusal === undefined || !NOT_SELECTED.includes(refusal.code) || apartIn(subject)) return undefined
+      const { why = refusal.text, fix = adviceAgainst('noMatchingAdvertisement') } = whyNotSelected(subject) ?? {}
+      return nobody(why, refusal.code, { fix })
+    },
+  },
+  {
+    code: 'notAnnounced',
+    check: 'announced',
+    seen: 'every node has a reason against announcing: a label, a condition, no local endpoint, no such interface',
+    anchor: GUIDE.announcing,
+    service(subject) {
+      const refusal = refusalOf(subject)
+      if (refusal === undefined || NOT_SELECTED.includes(refusal.code) || lackOf(subject)) return undefined
+      if (apartIn(subject)) return undefined
+      const { text, code, nodes, evidence } = refusal
+      const unready = code === 'noLocalEndpoints' ? unreadyOn(nodes, subject) : undefined
+      if (unready !== undefined) return unready
+      const lacksInterface = code === 'noUsableInterface' || code === 'announceFailed'
+      const found = lacksInterface ? whyNoInterface(nodes[0]!, text, subject) : whyNodesRefuse(refusal, subject)
+      const { why = text, fix = adviceAgainst(code) } = found ?? {}
+      return nobody(why, code, { nodes, evidence, fix })
+    },
+  },
+  {
+    check: 'announced',
+    after: ['owners'],
+    service(subject) {
+      const [layer2, bgp] = [decisionsOf(subject, 'layer2'), decisionsOf(subject, 'bgp')]
+      const isAnnounced = announcersIn([...layer2, ...bgp]).length > 0
+      if (subject.explained?.allocation.addresses.length === 0 && !isAnnounced)
+        return skipped('there is no address to announce')
+      if (isUndecidable(subject)) return byStatus(subject)
+      if (subject.cluster.pods && runningOn(subject).length === 0) return skipped('no speaker could announce it')
+      return isAnnounced
+        ? announced(subject, layer2, bgp)
+        : unknown('it is not known whether a node announces the Service')
+    },
+  },
+  {
+    code: 'onlyRouted',
+    check: 'on-link',
+    seen: "the address is in the nodes' own subnet, only BGP announces it, and nobody answers ARP or NDP for it",
+    anchor: GUIDE.announcing,
+    service(subject) {
+      const { answers = [] } = subject.probes ?? {}
+      if (layer2Nodes(subject).length > 0 || announcersIn(decisionsOf(subject, 'bgp')).length === 0) return undefined
+      const asked = answers.flatMap(({ neighbors }) => neighbors).filter(({ onLink }) => onLink)
+      if (asked[0] === undefined || asked.some(one => one.answers.length > 0)) return undefined
+      const isNear = answers.some(({ reach = [] }) => reach.some(({ to, gateway }) => to === 'client' && !gateway))
+      const summary =
+        `clients in the nodes' subnet do not reach ${asked[0].ip}: ` +
+        'it lies in that subnet, and only BGP announces it, so nobody answers ARP or NDP'
+      return (isNear ? fail : warn)(summary, {
+        fix: 'add an L2Advertisement for its pool, or use another subnet for BGP',
+      })
+    },
+  },
+  {
+    code: 'statusDiffers',
+    check: 'status',
+    seen: 'the ServiceL2Status names a node that does not announce; it may be a moment behind',
+    anchor: GUIDE.announcing,
+    service({ explained }) {
+      if (explained === undefined) return undefined
+      const { reported, layer2 } = explained
+      const { nodes, summary } = layer2.announcers
+      if (reported.length === 0 || reported.some(node => nodes.includes(node))) return undefined
+      return warn(`ServiceL2Status names ${reported.join(', ')}, but: ${summary}`)
+    },
+  },
+])
+
+function nobody(why: string, reason: ReasonCode, details: Details): Finding {
+  return fail(`no node announces the Service: ${quoted(why)}`, { reason, ...details })
+}
+
+/** If no advertisement selects a node with an endpoint, and others lack only that: the names of both. */
+function apartIn(subject: ServiceSubject): { selected: string; passedOver: string } | undefined {
+  const nodes = endpointNodes(subject)
+  const causes = PROTOCOLS.flatMap(protocol => causesIn(subject, protocol))
+  const own = causes.filter(({ node }) => nodes.includes(node))
+  const lacking = causes.filter(({ code }) => code === 'noLocalEndpoints')
+  const selected = new Set(lacking.map(({ node }) => node))
+  if (refusalOf(subject) === undefined || selected.size === 0 || own.length === 0) return undefined
+  if (!own.every(({ code }) => NOT_SELECTED.includes(code))) return undefined
+  return { selected: shortList([...selected]), passedOver: shortList(nodes) }
+}
+
+/** If a label or a condition is the cause: the nodes that have it, and what keeps the others from announcing. */
+function whyNodesRefuse({ code, nodes, others }: Refusal, subject: ServiceSubject): Fault | undefined {
+  if (!Object.hasOwn(LABELS_AND_CONDITIONS, code)) return undefined
+  const names = shortList(nodes)
+  const cause = `${nodes.length === 1 ? `Node ${names} has` : `Nodes ${names} have`} ${LABELS_AND_CONDITIONS[code]}`
+  const fix = code === 'nodeNetworkUnavailable' ? adviceOnCondition(nodes[0]!, subject) : adviceAgainst(code)
+  if (others.includes('noLocalEndpoints'))
+    return {
+      why: `${cause}, and no other node has an endpoint`,
+      fix: `run a Pod on another node, or set externalTrafficPolicy to Cluster, or ${fix}`,
+    }
+  const limited = others.length > 0 ? limitedToNodes(subject) : undefined
+  if (limited === undefined) return { why: cause, fix }
+  return {
+    why: `${cause}, and ${limited} selects no other`,
+    fix: `let spec.nodeSelectors of ${limited} select another node, or ${fix}`,
+  }
+}
+
+function adviceOnCondition(name: string, { cluster }: ServiceSubject): string {
+  const node = cluster.snapshot.nodes?.find(({ metadata }) => metadata.name === name)
+  const { reason = 'NetworkUnavailable' } =
+    node?.status?.conditions?.find(({ type }) => type === 'NetworkUnavailable') ?? {}
+  return `repair the CNI, which reports ${reason}; if a former CNI has left the condition, remove it from the Node`
+}
+
+/** With policy Local, a Pod that is ready on a node that may not announce does not help. */
+function unreadyOn(nodes: readonly string[], subject: ServiceSubject): Finding | undefined {
+  const pod = subject.cluster.backends?.find(
+    one => whyIdle(one) !== undefined && nodes.includes(one.spec?.nodeName ?? ''),
+  )
+  if (pod === undefined) return undefined
+  const { why, ...details } = ailmentOf(pod, subject)
+  const summary = `with externalTrafficPolicy Local only ${pod.spec!.nodeName} may announce the Service: ${why}`
+  return fail(summary, { reason: 'noLocalEndpoints', ...details })
+}
+
+function byStatus(subject: ServiceSubject): Finding {
+  const { reported = [] } = subject.explained ?? {}
+  if (reported.length === 0) return noAnnouncer(subject)
+  return pass(`its ServiceL2Status says that ${reported.join(', ')} announces it`)
+}
+
+function announced(subject: ServiceSubject, layer2: readonly Decision[], bgp: readonly Decision[]): Finding {
+  const [owners, routed] = [announcersIn(layer2), announcersIn(bgp)]
+  const how = [
+    ...(owners.length > 0 ? [`by layer 2 from ${owners.join(', ')}`] : []),
+    ...(routed.length > 0 ? [`by BGP from ${routed.length} of ${counted(bgp.length, 'node')}`] : []),
+  ].join(', and ')
+  const refusals = routed.length > 0 ? causesIn(subject, 'bgp') : []
+  const evidence = refusals.map(({ node, text }) => `${node} does not: ${text}`)
+  const isReported = owners.some(node => subject.explained?.reported.includes(node))
+  if (isReported || [...layer2, ...bgp].some(({ announces, by }) => announces && by === 'speaker'))
+    return pass(`announced ${how}`, { evidence })
+  return subject.answers.silent.length > 0
+    ? unconfirmed(`it should be announced ${how}, but no speaker confirms that`, subject, { evidence })
+    : pass(`announced ${how} (calculated, because no speaker was asked)`, { evidence })
+}
+
+/** What a Service lacks that is not announced for want of an endpoint. */
+function lackOf(subject: ServiceSubject): Lack | undefined {
+  const { code } = refusalOf(subject) ?? {}
+  if (code === 'noLocalEndpoints' && endpointNodes(subject).length === 0) return 'endpointsWithoutNode'
+  return code === 'noEndpoints' ? lackOfEndpoints(subject) : undefined
+}

@@ -1,0 +1,137 @@
+/** Problems that keep one node from announcing. */
+
+import { parseNode } from '../../../../api/index.ts'
+import {
+  drainReason,
+  type Exclusion,
+  limitationOf,
+  nodesNotForwarding,
+  notForwarding,
+  objections,
+} from '../../../../core/announcement/index.ts'
+import type { Reason, ReasonCode } from '../../../../core/reason.ts'
+import { EXCLUDE_LABEL } from '../../../../core/service.ts'
+import type { ServiceView } from '../../../../speaker-api/index.ts'
+import { speakerOptions } from '../../../source/index.ts'
+import { adviceAgainst } from '../../causes/advice.ts'
+import { type NodeSubject, stateOf } from '../../facts.ts'
+import { type Finding, fail, pass, unknown, warn } from '../../finding.ts'
+import { defineProblems, GUIDE } from '../../problem.ts'
+
+/** The messages of these reasons are upstream's, and speak of "speaker's node". */
+const EXCLUSIONS: Readonly<Record<Exclusion['code'], string>> = {
+  nodeLabeledExcludeBalancers: `it has the label ${EXCLUDE_LABEL}`,
+  nodeNetworkUnavailable: 'its condition NetworkUnavailable is true',
+}
+
+export const ELIGIBILITY = defineProblems([
+  {
+    code: 'speakerWaits',
+    check: 'decides',
+    seen: 'a speaker says what it waits for',
+    anchor: GUIDE.running,
+    explains: ['speakerNotReady'],
+    service: ({ answers: { views } }) =>
+      views.flatMap(({ node, speaker: { waiting } }) =>
+        waiting === undefined ? [] : warn(`the speaker on ${node} announces nothing yet: ${waiting}`, { node }),
+      ),
+    node(subject) {
+      const waiting = stateOf(subject)?.speaker.waiting
+      if (waiting === undefined) return undefined
+      return fail(`its speaker announces nothing yet: ${waiting}`, { fix: adviceAgainst('speakerWaits') })
+    },
+  },
+  {
+    code: 'nodeExcluded',
+    check: 'eligible',
+    seen: `a node has the label \`${EXCLUDE_LABEL}\`, or the condition NetworkUnavailable`,
+    anchor: GUIDE.announcing,
+    node(subject) {
+      const { node, options } = nodeOf(subject)
+      const excluded = node === undefined ? [] : objections(node, options)
+      return excluded.map(({ code }) => fail(`it announces nothing, because ${EXCLUSIONS[code]}`, because(code)))
+    },
+  },
+  {
+    code: 'nodeDrained',
+    check: 'eligible',
+    seen: 'a node has the label `metallb.io/drain`, or is cordoned',
+    anchor: GUIDE.announcing,
+    node(subject) {
+      const { node, options } = nodeOf(subject)
+      if (node === undefined || drainReason(node, options) === undefined) return undefined
+      const view = stateOf(subject)?.speaker
+      const { members, reports = {} } = view ?? {}
+      const limitation =
+        view && limitationOf({ members: members && new Set(members), reports: new Map(Object.entries(reports)) })
+      const effect = limitation
+        ? `but layer 2 ignores that, because ${limitation}`
+        : 'so it answers only for addresses that no other node can take, and asks routers to prefer other nodes'
+      return warn(`it is drained, ${effect}`, { reason: 'nodeDrained' })
+    },
+  },
+  {
+    code: 'kubeProxyUnhealthy',
+    check: 'eligible',
+    seen: "a speaker reports that kube-proxy's health check fails on its node",
+    anchor: GUIDE.traffic,
+    service: ({ answers: { views } }) => unhealthyProxies(views),
+    node(subject) {
+      const reason = stateOf(subject)?.speaker.notForwarding
+      return reason && fail(reason.message, because(reason.code))
+    },
+  },
+  {
+    code: 'inMinority',
+    check: 'eligible',
+    seen: 'a speaker with `--require-majority` sees too few others',
+    anchor: GUIDE.announcing,
+    node(subject) {
+      const minority = stateOf(subject)?.speaker.minority
+      if (minority === undefined) return undefined
+      const summary = `its speaker sees ${minority.seen} of ${minority.expected} speakers, which is not a majority`
+      return fail(summary, because('minorityPartition'))
+    },
+  },
+  {
+    code: 'heldDown',
+    check: 'eligible',
+    seen: 'a node came back within `--hold-down`',
+    anchor: GUIDE.announcing,
+    node: subject =>
+      stateOf(subject)?.speaker.held.includes(subject.name)
+        ? warn('it came back a short time ago, and takes addresses later (--hold-down)')
+        : undefined,
+  },
+  {
+    check: 'eligible',
+    after: ['members', 'decides'],
+    node(subject) {
+      if (nodeOf(subject).node === undefined) return unknown('you may not read its Node object')
+      return pass(stateOf(subject) ? 'it may announce Services' : 'its Node object does not keep it from announcing')
+    },
+  },
+])
+
+function because(reason: ReasonCode) {
+  return { reason, fix: adviceAgainst(reason) }
+}
+
+/** The Node, and the flags of its speaker. */
+function nodeOf(subject: NodeSubject) {
+  const { name, cluster } = subject
+  const resource = cluster.snapshot.nodes?.find(({ metadata }) => metadata.name === name)
+  const pods = cluster.pods?.filter(({ spec }) => spec?.nodeName === name)
+  return { node: resource && parseNode(resource), options: stateOf(subject)?.speaker.options ?? speakerOptions(pods) }
+}
+
+export function unhealthyProxies(views: readonly ServiceView[]): Finding[] {
+  // Without kube-proxy's rules a speaker may lose the API server, and then cannot be asked. The other speakers
+  // still know its report.
+  const reasons = new Map<string, Reason>()
+  for (const { speaker } of views)
+    for (const node of nodesNotForwarding(new Map(Object.entries(speaker.reports ?? {}))))
+      reasons.set(node, notForwarding(node))
+  for (const { node, speaker } of views) if (speaker.notForwarding) reasons.set(node, speaker.notForwarding)
+  return [...reasons].map(([node, { code, message }]) => warn(message, { check: 'kube-proxy', node, ...because(code) }))
+}

@@ -1,0 +1,259 @@
+/** Problems of the configuration: it is not valid, or a process does not use the newest one. */
+import { lintConfig } from '../../../../api/index.ts'
+import { differences, generationsOf } from '../../../../control/shared/config/index.ts'
+import { RELOAD_FAILED } from '../../../../control/speaker/frr-k8s/index.ts'
+import { formatProblem } from '../../../../core/config/index.ts'
+import { groupBy } from '../../../../core/sets.ts'
+import { shortList } from '../../../../core/words.ts'
+import type { ConfigStatus } from '../../../../speaker-api/index.ts'
+import { bgpModeOf, type Cluster, misplacedReasons, parsedConfig } from '../../../source/index.ts'
+import { adviceOnSecrets } from '../../causes/advice.ts'
+import { namesOf } from '../../causes/frr-faults.ts'
+import { sessionsOfService } from '../../causes/sessions.ts'
+import { type ConfigSubject, type Known, type ServiceSubject, stateOf, unreadAmong, warningsOf } from '../../facts.ts'
+import { fail, pass, unknown, warn } from '../../finding.ts'
+import { remedyFor } from '../../foreign/complaints.ts'
+import { endsOf, lastLinkOf } from '../../foreign/error-chains.ts'
+import { defineProblems, GUIDE } from '../../problem.ts'
+import { SESSION_PROBLEMS } from '../bgp-advertise/session-causes.ts'
+
+export const VALIDATE = 'metallbctl validate --live shows what is wrong, and where'
+const CORRECT = 'correct the objects above'
+const CATCH_UP = 'if this lasts, see whether the speaker reaches the API server: its log has "apiServerLost"'
+
+const FIELDS_THAT_MUST_AGREE = 'asn and id in spec.bgp.routers, and the settings of each neighbor that both have'
+
+/** The kinds that make up the configuration, by their plural names. */
+export const CONFIGURATION_KINDS = [
+  'ipaddresspools',
+  'l2advertisements',
+  'bgpadvertisements',
+  'bgppeers',
+  'bfdprofiles',
+  'communities',
+]
+
+/** An older configuration may lack what the Service needs, or what a router expects by now. */
+const EFFECTS = [
+  'addressNotAssigned',
+  'notAnnounced',
+  'notAdvertised',
+  'noPeer',
+  'routeNotSent',
+  'frrWithholdsRoute',
+  ...SESSION_PROBLEMS,
+]
+
+export const CONFIGURATION = defineProblems([
+  {
+    code: 'configurationInvalid',
+    check: 'valid',
+    seen: 'the objects in the cluster break a rule',
+    anchor: GUIDE.configuration,
+    explains: ['configurationRefused', ...EFFECTS],
+    sparesTraffic: true,
+    service({ explanation, cluster, answers: { views } }) {
+      if (explanation.kind !== 'invalid configuration') return undefined
+      const { kind, name, path, message, hint } = explanation.problems[0]!
+      const what = `${path ? `${path} of ` : ''}${kind} ${name}`
+      const hasNone = views.some(({ configuration }) => configuration.refused && configuration.since === undefined)
+      const effect = hasNone
+        ? 'restarted speakers have no configuration'
+        : 'the last valid configuration stays in force'
+      const summary = `${what} is not valid, so ${effect}: ${lastLinkOf(message)}`
+      // What it names may exist in another namespace.
+      const fix = [hint ?? `correct ${what}`, misplacedReasons(cluster)[0]?.message, VALIDATE]
+        .filter(Boolean)
+        .join('; ')
+      return fail(summary, { evidence: explanation.problems.map(formatProblem), fix })
+    },
+    config({ cluster }) {
+      const parsed = parsedConfig(cluster.snapshot)
+      return 'problems' in parsed ? parsed.problems.map(one => fail(formatProblem(one), { fix: one.hint })) : undefined
+    },
+  },
+  {
+    code: 'objectsInOtherNamespace',
+    check: 'namespace',
+    seen: "pools, advertisements or peers are in another namespace than MetalLB's",
+    anchor: GUIDE.configuration,
+    explains: ['noAddress', 'notAdvertised', 'noPeer'],
+    service: subject => warningsOf(subject, 'otherNamespace'),
+  },
+  {
+    code: 'probableMistake',
+    check: 'probably-meant',
+    seen: 'a setting is valid, but `metallbctl validate` warns of it',
+    anchor: GUIDE.configuration,
+    config: ({ cluster }) =>
+      lintConfig(cluster.snapshot).map(problem => warn(formatProblem(problem), { fix: problem.hint })),
+  },
+  {
+    code: 'configurationRefused',
+    check: 'in-force',
+    seen: 'a process says that it refuses the newest configuration',
+    unless: 'frr-k8s reports a failed reload, no FRRConfiguration has `spec.raw`, and the routes are sent',
+    anchor: GUIDE.configuration,
+    explains: EFFECTS,
+    sparesTraffic: true,
+    service(subject) {
+      const { stale } = subject.explanation
+      const speakers = subject.answers.views.flatMap(({ node, configuration: { refused } }) =>
+        refused ? { process: `speaker-${node}`, refused } : [],
+      )
+      // Processes with the same complaint are one check.
+      return [...groupBy([...speakers, ...stale], ({ refused }) => refused)].map(([refused, group]) => {
+        const processes = group.map(({ process }) => process)
+        const evidence = [`${shortList(processes)}: ${refused}`]
+        if (mayBeOver(refused, subject))
+          return unknown(`frr-k8s reports an error of its last reload, which may be over: ${lastLinkOf(refused)}`, {
+            evidence,
+            fix:
+              'no FRRConfiguration has spec.raw now, so repeat this in a minute; ' +
+              'if it lasts, read the log of the container reloader of frr-k8s',
+          })
+        return fail(`the newest configuration is refused by ${namesOfProcesses(processes)}: ${endsOf(refused)}`, {
+          evidence,
+          fix: adviceOnSecret(refused, subject) ?? adviceOnRefusal(refused, subject),
+        })
+      })
+    },
+    node(subject) {
+      const refused = stateOf(subject)?.configuration.refused
+      if (refused === undefined) return undefined
+      return fail(`it refuses the newest configuration: ${endsOf(refused)}`, { fix: 'metallbctl diagnose config' })
+    },
+    config: subject => [
+      ...answered(subject).flatMap(({ node, status: { since, refused, differs } }) => {
+        if (refused === undefined) return []
+        const evidence = [`in force is ${since === undefined ? 'none' : `that of ${since}`}`, ...differs]
+        return fail(`speaker-${node} refuses the newest configuration: ${endsOf(refused)}`, { evidence, fix: CORRECT })
+      }),
+      ...notAsked(subject)
+        .filter(({ result }) => result !== 'Valid')
+        .map(({ name, errorSummary }) =>
+          fail(`${name} refuses the newest configuration: ${errorSummary}`, { fix: CORRECT }),
+        ),
+    ],
+  },
+  {
+    code: 'configurationBehind',
+    check: 'in-force',
+    seen: 'the objects that a speaker runs with are not those in the cluster',
+    unless: 'it refuses the newest ones',
+    anchor: GUIDE.apiServer,
+    explains: ['notAnnounced'],
+    service: ({ cluster, answers: { views } }) =>
+      views.flatMap(({ node, configuration }) =>
+        behind(`the speaker on ${node} does not use the newest configuration yet`, configuration, cluster, node),
+      ),
+    node(subject) {
+      const status = stateOf(subject)?.configuration
+      return status && behind('it does not use the newest configuration yet', status, subject.cluster)
+    },
+    config: subject =>
+      answered(subject).flatMap(({ node, status }) =>
+        status.since === undefined && status.refused === undefined
+          ? warn(`speaker-${node} has no configuration yet`)
+          : behind(`speaker-${node} does not use the newest one yet`, status, subject.cluster),
+      ),
+  },
+  {
+    check: 'in-force',
+    node: subject => stateOf(subject) && pass('it uses the newest configuration'),
+  },
+  {
+    check: 'processes',
+    config: subject =>
+      [
+        ...subject.speakers.flatMap(({ node, status }) => {
+          if (status instanceof Error) return unknown(`speaker-${node} cannot be asked: ${status.message}`)
+          const { since, refused } = status
+          if (since === undefined || refused !== undefined || missedBy(status, subject.cluster).length > 0) return []
+          return pass(`speaker-${node} uses the newest one, since ${since}`)
+        }),
+        ...notAsked(subject)
+          .filter(({ result }) => result === 'Valid')
+          .map(({ name }) => pass(`${name} uses the newest one, as its ConfigurationState says`)),
+      ].map(found => ({ ...found, check: 'in-force' })),
+  },
+  {
+    check: 'configuration',
+    after: ['valid', 'in-force'],
+    service: ({ cluster }) =>
+      unreadAmong(cluster, CONFIGURATION_KINDS).length > 0
+        ? unknown('you may not read the configuration')
+        : pass('the newest configuration is valid'),
+    config({ cluster }) {
+      const unread = unreadAmong(cluster, [...CONFIGURATION_KINDS, 'configurationstates'])
+      return unread.length > 0 ? unknown(`you may not read ${unread.join(', ')}`) : undefined
+    },
+  },
+])
+
+function namesOfProcesses(processes: readonly string[]): string {
+  const speakers = processes.filter(name => name.startsWith('speaker-'))
+  if (speakers.length < 2) return processes.join(' and ')
+  return [...processes.filter(name => !speakers.includes(name)), `${speakers.length} speakers`].join(' and ')
+}
+
+/** FRR refuses only lines that users have written, and frr-k8s reports that for a while after they are gone. */
+function mayBeOver(refused: string, subject: ServiceSubject): boolean {
+  const hasRawLines = subject.clues?.frrAdditions?.some(({ isRaw }) => isRaw) ?? true
+  const areRoutesSent = sessionsOfService(subject).every(
+    ({ state, notSent, withheld = [] }) => state === 'established' && notSent.length + withheld.length === 0,
+  )
+  return refused.startsWith(RELOAD_FAILED) && !hasRawLines && areRoutesSent
+}
+
+/** FRR may refuse what users add to its configuration, although MetalLB's own objects are valid. */
+function adviceOnRefusal(refused: string, { cluster, clues: { frrAdditions } = {} }: Known): string {
+  if (refused.includes(' is forbidden: ')) return remedyFor(refused) ?? VALIDATE
+  const mode = bgpModeOf(cluster.pods)
+  if (mode === 'frr')
+    return (
+      `${VALIDATE}; if it finds nothing, ` +
+      'look at the ConfigMap bgpextras and the log of the container reloader, or restart the Pod'
+    )
+  if (mode !== 'frr-k8s' || frrAdditions?.length === 0) return VALIDATE
+  const raw = namesOf(frrAdditions?.filter(({ isRaw }) => isRaw))
+  if (raw !== undefined && refused.startsWith(RELOAD_FAILED)) return `correct that line in spec.raw of ${raw}`
+  const names = namesOf(frrAdditions)
+  return names === undefined
+    ? `${VALIDATE}; FRRConfigurations of your own must agree with MetalLB's: kubectl get frrconfigurations -A`
+    : `let ${names} agree with the BGPPeers, as frr-k8s merges them: ${FIELDS_THAT_MUST_AGREE}`
+}
+
+/** Only the daemons read Secrets, so `validate` would find nothing. */
+function adviceOnSecret(refused: string, { cluster }: Known): string | undefined {
+  const { peers = [] } = cluster.snapshot
+  const named = peers.filter(({ metadata }) => refused.includes(`/${metadata.name} `))
+  const names = new Set((named.length > 0 ? named : peers).flatMap(({ spec }) => spec?.passwordSecret?.name || []))
+  if (names.size === 0 || !/secret/i.test(refused)) return undefined
+  return adviceOnSecrets([...names])
+}
+
+function behind(summary: string, status: ConfigStatus, cluster: Cluster, node?: string) {
+  const evidence = missedBy(status, cluster)
+  if (evidence.length === 0 || status.refused !== undefined) return []
+  return [warn(summary, { ...(node && { node }), evidence, fix: CATCH_UP })]
+}
+
+/** A speaker that has lost the API server does not know what it misses, so its objects are compared here. */
+function missedBy({ differs, generations }: ConfigStatus, cluster: Cluster): readonly string[] {
+  if (generations === undefined || unreadAmong(cluster, CONFIGURATION_KINDS).length > 0) return differs
+  const { pools, l2Advertisements, bgpAdvertisements, peers, bfdProfiles, communities } = cluster.snapshot
+  const now = generationsOf({ pools, l2Advertisements, bgpAdvertisements, peers, bfdProfiles, communities })
+  return differences(new Map(Object.entries(generations)), now)
+}
+
+function answered({ speakers }: ConfigSubject): { node: string; status: ConfigStatus }[] {
+  return speakers.flatMap(({ node, status }) => (status instanceof Error ? [] : { node, status }))
+}
+
+/** What processes that were not asked, as the controller, have written into their ConfigurationStates. */
+function notAsked({ cluster: { configurationStates = [] }, speakers }: ConfigSubject) {
+  return configurationStates
+    .filter(({ metadata }) => !speakers.some(({ node }) => metadata.name === `speaker-${node}`))
+    .map(({ metadata: { name }, status: { result = 'Valid', errorSummary } = {} }) => ({ name, result, errorSummary }))
+}

@@ -1,0 +1,225 @@
+/** Mistakes in a Service or its Pods for which an endpoint accepts no connection: port, protocol, family, selector. */
+import { type PodResource, parseEndpoints } from '../../../../api/index.ts'
+import { shortList } from '../../../../core/words.ts'
+import { whyIdle } from '../../../explain/index.ts'
+import { ailmentOf } from '../../causes/pod-trouble.ts'
+import { labelsUnder } from '../../causes/selectors.ts'
+import { hasLostItsPod, isOfNoPod, type ServiceSubject, slicesOf } from '../../facts.ts'
+import { fail } from '../../finding.ts'
+import type { Fault } from '../../foreign/error-chains.ts'
+import { endpointAt, lossesOf } from '../../path/losses.ts'
+import { type Tested, testedIn, untestedIn } from '../../path/tested-endpoints.ts'
+import { defineProblems, GUIDE, type Problem } from '../../problem.ts'
+
+export const PORTS = defineProblems([
+  {
+    code: 'portNameMissing',
+    check: 'port',
+    seen: 'no endpoint has a port of the name that the Service wants',
+    anchor: GUIDE.traffic,
+    explains: ['kubeProxyNotForwarding', 'firewallOnNode', 'notTranslated', 'nodeDrops'],
+    service(subject) {
+      // kube-proxy finds the port of an endpoint by the name of the Service's port.
+      const slices = slicesOf(subject)
+      if (!subject.probes?.answers.length) return undefined
+      if (!slices.some(slice => parseEndpoints(slice).some(({ canServe }) => canServe))) return undefined
+      const names = new Set(slices.flatMap(({ ports }) => (ports ?? []).map(({ name }) => name ?? '')))
+      return (subject.service.spec?.ports ?? []).flatMap(({ name = '', port, targetPort, protocol = 'TCP' }) => {
+        const isNamed = typeof targetPort === 'string'
+        if (names.has(name) || (names.size === 0 && !isNamed)) return []
+        const { why, fix } = isNamed ? unknownName(targetPort, protocol, subject) : unlistedName(name, [...names])
+        return fail(`port ${port} of the Service leads nowhere: ${why}`, { fix })
+      })
+    },
+  },
+  {
+    code: 'endpointWithoutPod',
+    check: 'answer',
+    seen: 'an endpoint names a Pod that is gone, and test packets to it are lost, or speakers may not test it',
+    anchor: GUIDE.traffic,
+    explains: ['endpointsUntested'],
+    service(subject) {
+      const lost = lossesOf(subject).flatMap(({ all }) => all.flatMap(({ fate }) => fate.to?.address ?? []))
+      const closed = testedIn(subject).flatMap(({ address, answered }) => (answered.length > 0 ? [] : address))
+      return [...new Set([...untestedIn(subject), ...lost])]
+        .filter(address => hasLostItsPod(address, subject) && !closed.includes(address))
+        .map(address => {
+          const { why, fix } = stale({ address }, subject)!
+          return fail(`the endpoint ${address} of Pod ${endpointAt(address, subject).pod} is stale: ${why}`, { fix })
+        })
+    },
+  },
+  closedFor('endpointStale', 'it is no Pod that the Service selects', stale),
+  closedFor('endpointTerminating', 'its Pod is being deleted', terminating),
+  closedFor('unreadyPodPublished', 'its Pod is not ready, and the Service has `publishNotReadyAddresses`', published),
+  closedFor('familyNotServed', 'its Pod answers at the address of the other family', otherFamily),
+  closedFor('listensOnLoopback', "its Pod's command names a loopback address for the port", loopback),
+  closedFor('podDiffers', 'other Pods answer, and have another owner, image or command', unlike),
+  closedFor('targetPortWrong', 'its Pod shows other ports or another protocol', otherPort),
+])
+
+type Closed = Omit<Tested, 'pod'> & { readonly pod: PodResource | undefined; readonly name: string | undefined }
+type Cause = (closed: Closed, subject: ServiceSubject) => Fault | undefined
+
+/** The first one that fits counts. */
+const CAUSES: readonly Cause[] = [stale, terminating, published, otherFamily, loopback, unlike, otherPort]
+
+function closedFor(code: string, seen: string, cause: Cause): Problem {
+  return {
+    code,
+    check: 'answer',
+    seen: `an endpoint accepts no connection, and ${seen}`,
+    anchor: GUIDE.traffic,
+    explains: ['endpointClosed'],
+    service: subject =>
+      testedIn(subject).flatMap(tested => {
+        if (tested.answered.length > 0) return []
+        const closed = { ...tested, name: tested.pod, pod: podNamed(tested.pod, subject) }
+        // A Pod that does not even refuse the connection is out of reach, whatever its ports are.
+        const isReached = tested.tried.some(
+          ({ hasNoRoute, isRefused, answersPing }) => isRefused ?? (!hasNoRoute && answersPing !== false),
+        )
+        if ((isReached ? CAUSES : [stale]).find(one => one(closed, subject)) !== cause) return []
+        const { why, fix } = cause(closed, subject)!
+        return fail(`${tested.place} accepts no connection (${tested.why}): ${why}`, { node: tested.node, fix })
+      }),
+  }
+}
+
+function podNamed(name: string | undefined, { cluster }: ServiceSubject): PodResource | undefined {
+  return cluster.backends?.find(({ metadata }) => metadata.name === name)
+}
+
+function unknownName(targetPort: string, protocol: string, { clues }: ServiceSubject): Fault {
+  const why = `no ready Pod has a ${protocol} container port named ${targetPort}`
+  const [[pod, { ports }] = ['', { ports: [] }]] = Object.entries(clues?.backends ?? {})
+  const declared = ports.map(one => `${one.containerPort}/${one.protocol ?? 'TCP'} (${one.name ?? 'no name'})`)
+  return {
+    why: pod === '' ? why : `${why}, and Pod ${pod} has ${shortList(declared) || 'no ports'}`,
+    fix: `change targetPort ${targetPort} of the Service to a port of the Pods, or give their port that name`,
+  }
+}
+
+function unlistedName(name: string, names: readonly string[]): Fault {
+  return {
+    why: `its name is "${name}", and the ports of its EndpointSlices are named "${names.join('", "')}"`,
+    fix: 'give the port the same name in the Service and in its EndpointSlices',
+  }
+}
+
+function stale({ address }: Pick<Closed, 'address'>, subject: ServiceSubject): Fault | undefined {
+  const slice = slicesOf(subject).find(({ endpoints }) => endpoints?.some(one => one.addresses?.includes(address)))
+  if (slice === undefined || !isOfNoPod(address, subject)) return undefined
+  const { name, labels = {} } = slice.metadata
+  const isOfKubernetes = labels['endpointslice.kubernetes.io/managed-by'] === 'endpointslice-controller.k8s.io'
+  return {
+    why: `EndpointSlice ${name} lists it, but no Pod of the Service has this address`,
+    fix: isOfKubernetes
+      ? 'if this lasts, see that kube-controller-manager runs: it has not updated the EndpointSlice'
+      : `correct or delete EndpointSlice ${name}, which Kubernetes does not keep up to date`,
+  }
+}
+
+/** kube-proxy uses a Pod that is being deleted as long as it is ready and no other is. */
+function terminating({ pod }: Closed): Fault | undefined {
+  if (pod?.metadata.deletionTimestamp === undefined) return undefined
+  return {
+    why: 'it is Terminating, and still counts as serving',
+    fix:
+      'let another Pod replace it: shorten its preStop hook or terminationGracePeriodSeconds, or delete it with ' +
+      '--grace-period=1; with the strategy Recreate no new Pod comes before',
+  }
+}
+
+function published({ pod }: Closed, subject: ServiceSubject): Fault | undefined {
+  if (!subject.service.spec?.publishNotReadyAddresses || pod === undefined || !whyIdle(pod)) return undefined
+  return {
+    why: 'it is not ready, and an endpoint only by spec.publishNotReadyAddresses of the Service',
+    fix: `remove that field, or repair the Pod: ${ailmentOf(pod, subject).why}`,
+  }
+}
+
+function otherFamily({ name, address, port }: Closed, subject: ServiceSubject): Fault | undefined {
+  const open = testedIn(subject).find(one => name && one.pod === name && one.port === port && one.answered.length > 0)
+  if (open === undefined) return undefined
+  const [served, wanted] = address.includes(':') ? ['IPv4', 'IPv6'] : ['IPv6', 'IPv4']
+  return {
+    why: `it answers at ${open.address}, so it listens on ${served} only`,
+    fix: `let the program listen on ${wanted} too, or take ${wanted} out of spec.ipFamilies of the Service`,
+  }
+}
+
+function loopback({ pod, port, address }: Closed): Fault | undefined {
+  const { host = '' } = listeningIn(pod).find(one => one.port === port) ?? {}
+  const fix = `let the program listen on all addresses${address.includes(':') ? ' of IPv6, [::]' : ', 0.0.0.0'}`
+  if (/^(127\.|localhost$|\[::1\]$)/.test(host)) return { why: `its command listens on localhost only (${host})`, fix }
+  return host === '0.0.0.0' && address.includes(':')
+    ? { why: `its command listens on IPv4 only (${host})`, fix }
+    : undefined
+}
+
+const TRAITS: Readonly<Record<string, (pod: PodResource) => unknown>> = {
+  owner: ({ metadata }) => metadata.ownerReferences?.[0]?.name,
+  image: ({ spec }) => spec?.containers?.map(({ image }) => image),
+  command: ({ spec }) => spec?.containers?.map(({ command, args }) => [command, args]),
+}
+
+function unlike({ pod, port }: Closed, subject: ServiceSubject): Fault | undefined {
+  const open = podNamed(testedIn(subject).find(one => one.port === port && one.answered.length > 0)?.pod, subject)
+  if (pod === undefined || open === undefined) return undefined
+  const traits = Object.entries(TRAITS).filter(([, of]) => JSON.stringify(of(pod)) !== JSON.stringify(of(open)))
+  if (traits.length === 0) return undefined
+  const { selector = {} } = subject.service.spec ?? {}
+  const [wanted, difference] = [labelsUnder(Object.keys(selector), selector), traits.map(([name]) => name).join(', ')]
+  return {
+    why: `the selector ${wanted} matches it too, and it has another ${difference} than Pod ${open.metadata.name}`,
+    fix: `narrow spec.selector if the Pod does not belong to the Service; else let it listen on port ${port}`,
+  }
+}
+
+function otherPort(closed: Closed, subject: ServiceSubject): Fault | undefined {
+  const { port, tried } = closed
+  if (testedIn(subject).some(one => one.port === port && one.answered.length > 0)) return undefined
+  const protocol = tried[0]?.protocol ?? 'TCP'
+  const known = portsOf(closed, subject)
+  const [first] = known.toSorted((a, b) => Number(b.port === port) - Number(a.port === port))
+  if (first === undefined || known.some(one => one.port === port && one.protocol === protocol)) return undefined
+  if (first.port === port)
+    return {
+      why: `the Service has protocol ${protocol}, and ${first.source} ${port}/${first.protocol}`,
+      fix: `change the protocol of the Service's port to ${first.protocol}`,
+    }
+  const ports = shortList([...new Set(known.filter(({ source }) => source === first.source).map(one => `${one.port}`))])
+  return {
+    why: `the Service has targetPort ${port}, and ${first.source} ${ports}`,
+    fix: `change targetPort of the Service from ${port} to ${ports}`,
+  }
+}
+
+/** The ports that a Pod serves by any sign, the surest first. Kubernetes does not need them to be declared. */
+function portsOf({ pod, name = '', address }: Closed, subject: ServiceSubject) {
+  const { cluster, clues } = subject
+  const own = slicesOf(subject)
+  const from = (source: string, port: unknown, protocol = 'TCP') =>
+    typeof port === 'number' ? [{ source, port, protocol }] : []
+  const probes = (pod?.spec?.containers ?? []).map(
+    ({ readinessProbe }) => readinessProbe?.httpGet ?? readinessProbe?.tcpSocket,
+  )
+  const signs = [
+    ...(clues?.backends?.[name]?.ports ?? []).flatMap(one => from('the Pod declares', one.containerPort, one.protocol)),
+    ...probes.flatMap(probe => from("the Pod's readinessProbe passes at", probe?.port)),
+    ...listeningIn(pod).flatMap(({ port }) => from("the Pod's command names", port)),
+  ]
+  const others = cluster.endpointSlices
+    .filter(slice => !own.includes(slice) && slice.endpoints?.some(({ addresses }) => addresses?.includes(address)))
+    .flatMap(({ ports }) => (ports ?? []).flatMap(one => from('other Services use', one.port, one.protocol)))
+  return [...signs, ...others]
+}
+
+/** Such as `-p 8080`, `--port=8080` and `--listen-address 127.0.0.1:8080`. */
+const LISTENING = /(?:^|\s)(?:-p|--?(?:port|listen|bind|addr)[\w-]*)[= ](?:(\S*):)?(\d{2,5})(?=\s|$)/g
+
+function listeningIn(pod: PodResource | undefined): { host?: string; port: number }[] {
+  const words = (pod?.spec?.containers ?? []).flatMap(({ command = [], args = [] }) => [...command, ...args])
+  return [...words.join(' ').matchAll(LISTENING)].map(([, host, port]) => ({ host, port: Number(port) }))
+}

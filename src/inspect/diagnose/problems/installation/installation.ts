@@ -1,0 +1,218 @@
+/** Problems of the installation as a whole, and of the controller. */
+import type { Reason } from '../../../../core/reason.ts'
+import { groupBy } from '../../../../core/sets.ts'
+import { controllerTrouble } from '../../../explain/index.ts'
+import { type Cluster, CONTROLLER_LEASE, podsOf, versionOf } from '../../../source/index.ts'
+import { type Ailment, ailmentOf, controllersNotDeleted } from '../../causes/pod-trouble.ts'
+import { whyWebhookFails } from '../../causes/webhook.ts'
+import { whyNoPod } from '../../causes/workloads.ts'
+import type { Gathered } from '../../facts.ts'
+import { fail, pass, skipped, unknown, warn } from '../../finding.ts'
+import { endsOf, withReason } from '../../foreign/error-chains.ts'
+import { defineProblems, GUIDE } from '../../problem.ts'
+import { isLost } from '../node/silent-node.ts'
+
+/** Without these, controller and speakers wait and do nothing. */
+const NEEDED = ['ipaddresspools', 'l2advertisements', 'bgpadvertisements', 'bgppeers', 'bfdprofiles', 'communities']
+
+export const INSTALLATION = defineProblems([
+  {
+    check: 'processes',
+    cluster: ({ cluster, isLive, isBundle }) => {
+      if (cluster.pods !== undefined) return undefined
+      return isLive || isBundle
+        ? unknown('the Pods of MetalLB cannot be read')
+        : skipped('the files contain no Pods of MetalLB', { isUntested: true })
+    },
+  },
+  {
+    code: 'crdsMissing',
+    check: 'crds',
+    seen: "the API server does not know one of MetalLB's kinds",
+    anchor: GUIDE.running,
+    explains: ['controllerDown', 'speakerDown', 'speakerNotReady', 'noSpeaker', 'noAddress', 'notAdvertised'],
+    cluster({ cluster: { missing = [] } }) {
+      const lacking = NEEDED.filter(kind => missing.includes(kind))
+      if (lacking.length === 0) return undefined
+      const summary =
+        `the API server does not know MetalLB's ${lacking.join(', ')}: ` +
+        `a CustomResourceDefinition is missing or too old`
+      return fail(summary, { fix: 'apply the CustomResourceDefinitions of the installed version: deploy/crds' })
+    },
+  },
+  {
+    code: 'noController',
+    check: 'controller',
+    seen: 'the controller has no Pod, or only such as are being deleted',
+    anchor: GUIDE.running,
+    explains: ['addressNotAssigned', 'webhookUnreachable', 'poolNotCreated'],
+    sparesTraffic: true,
+    cluster({ cluster, clues }) {
+      if (cluster.pods === undefined || controllersNotDeleted(cluster).length > 0) return undefined
+      const { why, fix = describeController(cluster) } =
+        whyNoPod('controller', namespaceOf(cluster), { cluster, clues }) ?? {}
+      return fail(withReason('no controller runs, so no Service gets an address', why), { fix })
+    },
+  },
+  {
+    code: 'controllerNodeLost',
+    check: 'controller',
+    seen: "controller or webhook fail, and the controller's node is not ready, or nobody hears its speaker",
+    anchor: GUIDE.running,
+    explains: ['addressNotAssigned'],
+    sparesTraffic: true,
+    cluster(gathered) {
+      const node = lostControllerNode(gathered)
+      if (node === undefined) return undefined
+      const effect = 'addresses and configuration cannot be changed'
+      const summary = `the controller's node ${node} is down or cut off, so ${effect}`
+      const fix =
+        `repair ${node} or its network; if it stays away, ` +
+        `delete the controller's Pod, so that another node runs it`
+      return fail(summary, { reason: 'nodeNotReady', fix })
+    },
+  },
+  {
+    code: 'controllerDown',
+    check: 'controller',
+    seen: "the controller's Pod is not ready, or nobody renews its Lease",
+    unless: 'its whole node is lost',
+    anchor: GUIDE.running,
+    explains: ['addressNotAssigned', 'poolNotCreated'],
+    sparesTraffic: true,
+    cluster(gathered) {
+      const { cluster } = gathered
+      const trouble = controllerTrouble(cluster)
+      const pods = controllersNotDeleted(cluster)
+      if (trouble === undefined || pods[0] === undefined || lostControllerNode(gathered) !== undefined) return undefined
+      const ailment = trouble.code === 'podNotReady' ? ailmentOf(pods[0], gathered) : abandoned(trouble, gathered)
+      const { why, evidence, fix = describeController(cluster) } = ailment
+      return fail(`the controller is not working: ${why}`, { reason: trouble.code, evidence, fix })
+    },
+  },
+  {
+    code: 'leaseOfAnother',
+    check: 'controller',
+    seen: "the Service waits for an address, and the controller's Lease is held by none of its Pods",
+    anchor: GUIDE.running,
+    explains: ['addressNotAssigned'],
+    cluster({ cluster, clues: { leaseHolder } = {} }) {
+      const names = podsOf('controller', cluster.pods).map(({ metadata }) => metadata.name)
+      if (leaseHolder === undefined || names.length === 0 || controllerTrouble(cluster) !== undefined) return undefined
+      if (names.some(name => leaseHolder.startsWith(name))) return undefined
+      const lease = `Lease ${CONTROLLER_LEASE}`
+      return warn(`no controller leads: ${lease} is held by ${leaseHolder}, which is none of its Pods`, {
+        fix: `stop that process if it still runs, and then delete ${lease} in namespace ${namespaceOf(cluster)}`,
+      })
+    },
+  },
+  {
+    code: 'controllerLate',
+    check: 'controller',
+    seen: "the controller's Lease has expired, but it still answers",
+    anchor: GUIDE.running,
+    cluster({ cluster: { lateLease } }) {
+      if (lateLease === undefined) return undefined
+      const summary =
+        `the controller runs, but renews its Lease late: ` +
+        `it should do so every 2 s, and last did at ${lateLease.spec?.renewTime}`
+      return warn(summary, { fix: 'see whether its node or the API server is overloaded' })
+    },
+  },
+  { check: 'controller', cluster: ({ cluster }) => cluster.pods && pass('the controller runs') },
+  {
+    code: 'apiServerSlow',
+    check: 'api-server',
+    seen: 'the API server takes more than a second for `/version`, twice',
+    anchor: GUIDE.running,
+    explains: ['controllerLate'],
+    cluster({ clues: { slowApiServerMs: ms } = {} }) {
+      if (ms === undefined) return undefined
+      const summary =
+        `the API server takes ${(ms / 1000).toFixed(1)} s to answer: ` +
+        `if it is as slow for MetalLB, addresses and announcements come late`
+      return warn(summary, {
+        fix: 'see whether the API server or etcd is overloaded, or only your way to them is slow',
+      })
+    },
+  },
+  {
+    code: 'webhookUnreachable',
+    check: 'webhook',
+    seen: 'the API server fails to call the webhook in a dry run',
+    unless: 'the controller, which serves it, is not working',
+    anchor: GUIDE.running,
+    explains: ['poolNotCreated'],
+    sparesTraffic: true,
+    cluster(gathered) {
+      const { cluster } = gathered
+      if (cluster.webhookTrouble === undefined) return undefined
+      if (controllerTrouble(cluster) !== undefined || lostControllerNode(gathered) !== undefined) return undefined
+      const lost = controllerNodes(cluster).find(node => isLost(node, gathered))
+      const { why, fix } =
+        lost === undefined
+          ? whyWebhookFails(cluster.webhookTrouble, gathered)
+          : { why: `one controller is on ${lost}, which is down or cut off`, fix: `repair ${lost} or its network` }
+      const summary = `the API server cannot reach the webhook, so the configuration cannot be changed: ${why}`
+      return fail(summary, { evidence: [cluster.webhookTrouble], fix })
+    },
+  },
+  {
+    code: 'versionsDiffer',
+    check: 'versions',
+    seen: 'the images of controller and speakers have different tags',
+    anchor: GUIDE.running,
+    cluster({ cluster: { pods } }) {
+      const running = [...podsOf('controller', pods), ...podsOf('speaker', pods)].filter(versionOf)
+      const versions = groupBy(running, versionOf)
+      if (versions.size < 2) return undefined
+      const evidence = [...versions].map(
+        ([version, group]) => `${version}: ${group.map(({ metadata }) => metadata.name).join(', ')}`,
+      )
+      return warn('controller and speakers are of different versions', { evidence })
+    },
+  },
+  {
+    code: 'secondInstallation',
+    check: 'other-installation',
+    seen: 'another namespace has speakers for the same class of Services',
+    anchor: GUIDE.running,
+    explains: ['addressConflict', 'addressNotAssigned'],
+    cluster({ cluster: { otherInstallations: others = [] } }) {
+      if (others.length === 0) return undefined
+      const summary = `MetalLB is installed a second time, in namespace ${others.join(', ')}, for the same Services`
+      return fail(summary, { fix: 'remove one, or give each a --lb-class of its own' })
+    },
+  },
+])
+
+/** A controller that is ready and does not renew its Lease says why in its log. */
+function abandoned({ message }: Reason, { cluster, clues }: Gathered): Ailment {
+  const said = podsOf('controller', cluster.pods).flatMap(({ metadata }) => clues?.complaints?.[metadata.name] ?? [])
+  if (said.length === 0) return { why: `its Lease is abandoned (${message})` }
+  return {
+    why: `it does not renew its Lease, and logs "${endsOf(said.at(-1)!)}"`,
+    evidence: said.map(line => `log: ${line}`),
+    fix: `let the controller reach the API server, and write its Lease: ${said.at(-1)}`,
+  }
+}
+
+/** The controller's node, if the controller fails and so does everything else on that node. */
+function lostControllerNode(gathered: Gathered): string | undefined {
+  const { cluster } = gathered
+  if (controllerTrouble(cluster) === undefined && cluster.webhookTrouble === undefined) return undefined
+  const nodes = controllerNodes(cluster)
+  return nodes.every(node => isLost(node, gathered)) ? nodes[0] : undefined
+}
+
+function controllerNodes({ pods }: Cluster): string[] {
+  return podsOf('controller', pods).map(({ spec }) => spec?.nodeName ?? '')
+}
+
+function describeController(cluster: Cluster): string {
+  return `kubectl -n ${namespaceOf(cluster)} describe pods -l component=controller, and read its log`
+}
+
+export function namespaceOf({ pods }: Cluster): string {
+  return pods?.[0]?.metadata.namespace ?? 'metallb-system'
+}

@@ -1,0 +1,328 @@
+/** Problems of the speakers' Pods. One missing speaker is only a warning, unless it explains a later failure. */
+import type { PodResource } from '../../../../api/index.ts'
+import type { Reason } from '../../../../core/reason.ts'
+import { counted } from '../../../../core/words.ts'
+import { membersOf } from '../../../explain/index.ts'
+import { type Cluster, podsOf } from '../../../source/index.ts'
+import { apiServerAdvice } from '../../causes/advice.ts'
+import { expectedOn, nodeOf, type Placement, placementOf, whyExcluded } from '../../causes/placement.ts'
+import { ailmentOf } from '../../causes/pod-trouble.ts'
+import { whyNoPod, workloadOf } from '../../causes/workloads.ts'
+import { probeIn, warningAbout } from '../../collect/events.ts'
+import {
+  announcersIn,
+  complaintsOn,
+  decisionsOf,
+  endpointNodes,
+  type Gathered,
+  hasLocalPolicy,
+  type Known,
+  type ServiceSubject,
+  speakerOn,
+  stateOf,
+} from '../../facts.ts'
+import { type Details, fail, pass, unknown, warn } from '../../finding.ts'
+import { clauseOf, endsOf, quoted, withReason } from '../../foreign/error-chains.ts'
+import { defineProblems, GUIDE } from '../../problem.ts'
+import { SESSION_PROBLEMS } from '../bgp-advertise/session-causes.ts'
+import { namespaceOf } from './installation.ts'
+
+export const SPEAKERS = defineProblems([
+  {
+    code: 'noSpeaker',
+    check: 'speakers',
+    seen: 'no speaker Pod exists, or none is ready',
+    unless: 'a speaker runs in a Pod that is not ready',
+    anchor: GUIDE.running,
+    explains: ['notAnnounced', 'speakerMissing'],
+    cluster(gathered) {
+      const { cluster } = gathered
+      if (cluster.pods === undefined || runningOn(gathered).length > 0) return undefined
+      const isStarted = podsOf('speaker', cluster.pods).some(({ status }) =>
+        status?.containerStatuses?.some(({ name, state }) => name === 'speaker' && state?.running),
+      )
+      const summary = `no speaker ${isStarted ? 'is ready' : 'runs'}, so nothing is announced`
+      const [[node, reason] = []] = membersOf(cluster).absent
+      const { why, ...details } =
+        node === undefined || reason === undefined ? whyMissing(undefined, gathered) : whyDown(node, reason, gathered)
+      return fail(withReason(summary, why), { ...details, nodes: [...membersOf(cluster).absent.keys()] })
+    },
+  },
+  {
+    code: 'noSpeakerAnswers',
+    check: 'speakers',
+    seen: 'nothing comes back from any speaker',
+    anchor: GUIDE.running,
+    cluster(gathered) {
+      if (!areAllSilent(gathered)) return undefined
+      const summary = `no speaker answers, so nothing is announced: ${quoted(gathered.answers.silent[0]!.error)}`
+      return fail(summary, { reason: 'speakerSilent', fix: listPods(gathered.cluster) })
+    },
+  },
+  {
+    code: 'speakerDown',
+    check: 'speakers',
+    seen: "a speaker's Pod or its node is not ready",
+    unless: 'the speaker itself runs',
+    anchor: GUIDE.running,
+    explains: ['notAnnounced'],
+    cluster(gathered) {
+      const running = runningOn(gathered)
+      if (running.length === 0) return undefined
+      return [...membersOf(gathered.cluster).absent]
+        .filter(([node]) => !running.includes(node))
+        .map(([node, reason]) => {
+          const { why, ...details } = whyDown(node, reason, gathered)
+          return warn(`the speaker on ${node} is not working: ${why}`, { node, ...details })
+        })
+    },
+    node(subject) {
+      const reason = membersOf(subject.cluster).absent.get(subject.name)
+      if (reason === undefined || stateOf(subject) !== undefined) return undefined
+      const { why, ...details } = whyDown(subject.name, reason, subject)
+      return fail(`its speaker is not working: ${why}`, { check: 'speaker', ...details })
+    },
+  },
+  {
+    code: 'speakerNotReady',
+    check: 'speakers',
+    seen: 'a speaker runs, but its Pod is not ready',
+    anchor: GUIDE.running,
+    cluster: gathered => notReady(gathered).filter(({ node }) => !isFrrDown(node!, gathered.cluster)),
+    node(subject) {
+      const reason = membersOf(subject.cluster).absent.get(subject.name)
+      if (reason === undefined || stateOf(subject) === undefined) return undefined
+      const { why, ...details } = whyDown(subject.name, reason, subject)
+      return fail(`its speaker runs, but ${why}`, { check: 'speaker', ...details })
+    },
+  },
+  {
+    code: 'frrDown',
+    check: 'speakers',
+    seen: "the container `frr` of a speaker's Pod does not run",
+    anchor: GUIDE.running,
+    explains: SESSION_PROBLEMS,
+    cluster: gathered => notReady(gathered).filter(({ node }) => isFrrDown(node!, gathered.cluster)),
+  },
+  {
+    code: 'speakerMissing',
+    check: 'speakers',
+    seen: 'a node fits the DaemonSet of the speakers, and has no Pod of it',
+    anchor: GUIDE.running,
+    explains: ['notAnnounced'],
+    cluster: gathered =>
+      lacking(gathered).map(node => {
+        const { why, ...details } = whyMissing(node, gathered)
+        return warn(withReason(`no speaker runs on ${node}, so it announces nothing`, why), { node, ...details })
+      }),
+    node(subject) {
+      if (!lacking(subject).includes(subject.name)) return undefined
+      const { why, ...details } = whyMissing(subject.name, subject)
+      return fail(withReason('no speaker runs on it', why), { check: 'speaker', ...details })
+    },
+  },
+  {
+    code: 'speakerExcluded',
+    check: 'speakers',
+    seen:
+      'a label or taint keeps the speakers from a node that alone could announce, ' +
+      'or that has an endpoint with `externalTrafficPolicy: Local`',
+    anchor: GUIDE.running,
+    explains: ['notAnnounced'],
+    service(subject) {
+      const local = hasLocalPolicy(subject) ? endpointNodes(subject) : []
+      return [...new Set([...local, ...onlyCandidates(subject)])].flatMap(node => {
+        const { why, fix } = exclusionOf(node, subject) ?? {}
+        const role = local.includes(node) ? 'has an endpoint' : 'the advertisement selects'
+        return why === undefined ? [] : warn(`no speaker runs on ${node}, which ${role}: ${why}`, { node, fix })
+      })
+    },
+    node(subject) {
+      const { name, cluster } = subject
+      if (cluster.pods === undefined || speakerOn(name, cluster) !== undefined) return undefined
+      if (lacking(subject).includes(name) || membersOf(cluster).absent.has(name)) return undefined
+      const { why, fix } = exclusionOf(name, subject) ?? {
+        why: "the speakers' DaemonSet puts no Pod there",
+        fix: 'look at its affinity, and at its events',
+      }
+      return warn(`no speaker runs on it, because ${why}`, { check: 'speaker', fix })
+    },
+  },
+  {
+    code: 'speakerLacksApiServer',
+    check: 'speakers',
+    seen: 'a speaker whose Pod is ready does not answer or is behind, and logs failed requests to the API server',
+    anchor: GUIDE.apiServer,
+    explains: ['speakerSilent', 'noSpeakerAnswers', 'notAnnounced', 'arpUnanswered'],
+    cluster: known =>
+      podsOf('speaker', known.cluster.pods).flatMap(({ spec: { nodeName: node = '' } = {} }) => {
+        const said = complaintsOn(node, known)
+        if (said.length === 0) return []
+        return warn(`the speaker on ${node} learns of no changes from the API server: ${endsOf(said.at(-1)!)}`, {
+          node,
+          evidence: said.map(line => `log: ${line}`),
+          fix: apiServerAdvice(node),
+        })
+      }),
+  },
+  {
+    code: 'speakerHangs',
+    check: 'speakers',
+    seen: "a speaker answers at none of its ports, and the others do not hear it, while its node's kubelet answers",
+    anchor: GUIDE.running,
+    explains: ['speakerSilent', 'notAnnounced'],
+    cluster: ({ cluster, clues, answers: { views } }) =>
+      (clues?.hung ?? [])
+        .filter(node => views.length > 0 && views.every(({ speaker }) => speaker.members?.includes(node) === false))
+        .map(node =>
+          warn(
+            `the speaker on ${node} hangs: it answers neither at its ports nor other speakers, and its kubelet does`,
+            {
+              node,
+              fix: `kubectl -n ${namespaceOf(cluster)} delete pod ${speakerOn(node, cluster)?.metadata.name}`,
+            },
+          ),
+        ),
+  },
+  {
+    code: 'speakerSilent',
+    check: 'speakers',
+    seen: 'a speaker whose Pod is ready does not answer, or refuses the user',
+    anchor: GUIDE.rights,
+    cluster(gathered) {
+      const { absent } = membersOf(gathered.cluster)
+      if (areAllSilent(gathered)) return undefined
+      return gathered.answers.silent
+        .filter(({ node }) => !absent.has(node))
+        .map(({ node, error, isUnreachable }) =>
+          warn(`the speaker on ${node} cannot be asked: ${quoted(error)}`, {
+            node,
+            reason: 'speakerSilent',
+            fix: adviceOnSilence(node, isUnreachable, gathered),
+          }),
+        )
+    },
+    node: ({ name, cluster, state }) =>
+      state instanceof Error && !membersOf(cluster).absent.has(name)
+        ? unknown(`its speaker cannot be asked: ${quoted(state.message)}`, { check: 'speaker' })
+        : undefined,
+  },
+  {
+    check: 'speakers',
+    cluster: gathered =>
+      gathered.cluster.pods && pass(`speakers run on ${counted(runningOn(gathered).length, 'node')}`),
+    node: ({ cluster }) =>
+      cluster.pods === undefined
+        ? unknown('the Pods of MetalLB cannot be read', { check: 'speaker' })
+        : pass('its speaker runs', { check: 'speaker' }),
+  },
+])
+
+/** Nodes whose speaker runs: it answers, or Kubernetes says that its container is ready. */
+export function runningOn({ cluster, answers: { views } }: Gathered): string[] {
+  const { absent } = membersOf(cluster)
+  const isRunning = ({ spec: { nodeName = '' } = {}, status }: PodResource) =>
+    !absent.has(nodeName) ||
+    views.some(({ node }) => node === nodeName) ||
+    (absent.get(nodeName)?.code === 'podNotReady' && containerIsReady('speaker', status) === true)
+  return [...new Set(podsOf('speaker', cluster.pods).flatMap(pod => (isRunning(pod) && pod.spec?.nodeName) || []))]
+}
+
+/** Undefined if the Pod has no such container. */
+function containerIsReady(container: string, status: PodResource['status']): boolean | undefined {
+  return status?.containerStatuses?.find(({ name }) => name === container)?.ready
+}
+
+function isFrrDown(node: string, cluster: Cluster): boolean {
+  return containerIsReady('frr', speakerOn(node, cluster)?.status) === false
+}
+
+function notReady(gathered: Gathered) {
+  const running = runningOn(gathered)
+  return [...membersOf(gathered.cluster).absent]
+    .filter(([node]) => running.includes(node))
+    .map(([node, reason]) => {
+      const { why, ...details } = withoutDaemon(node, gathered) ?? whyDown(node, reason, gathered)
+      return warn(`the speaker on ${node} runs, but ${why}`, { node, ...details })
+    })
+}
+
+/** The probes of the container frr ask frr-metrics, which answers 404 if a daemon is missing. */
+function withoutDaemon(node: string, { cluster, clues }: Known): Why | undefined {
+  const event = warningAbout(speakerOn(node, cluster)?.metadata.name ?? '', clues?.warnings)
+  if (!isFrrDown(node, cluster) || !probeIn(event) || !event!.message.endsWith('statuscode: 404')) return undefined
+  return {
+    why: 'a daemon of its container frr does not, such as bgpd or bfdd (/livez answers 404)',
+    fix: 'compare the file daemons in the ConfigMap frr-startup with the original, and read the log of the container',
+    evidence: [`event: ${event!.message}`],
+  }
+}
+
+type Why = Details & { readonly why?: string }
+
+function whyDown(node: string, reason: Reason, known: Known): Why {
+  const pod = speakerOn(node, known.cluster)
+  if (reason.code === 'podNotReady' && pod !== undefined)
+    return { reason: reason.code, fix: listPods(known.cluster), ...ailmentOf(pod, known) }
+  const fix = `start ${node} or repair its network: kubectl describe node ${node}`
+  return { why: clauseOf(reason), reason: reason.code, fix }
+}
+
+/** For one node, or for all: the Pod waits for the scheduler, or was never created. */
+function whyMissing(node: string | undefined, known: Known): Why {
+  const { cluster } = known
+  const waiting = podsOf('speaker', cluster.pods).find(
+    pod => !pod.spec?.nodeName && (node ?? nodeOf(pod)) === nodeOf(pod),
+  )
+  const found = waiting ? ailmentOf(waiting, known) : whyNoPod('speaker', namespaceOf(cluster), known)
+  return { fix: listPods(cluster), ...found }
+}
+
+function adviceOnSilence(node: string, isUnreachable: boolean | undefined, known: Known): string {
+  if (complaintsOn(node, known).length > 0) return apiServerAdvice(node)
+  if (isUnreachable) return `see whether ${node} is reachable, and read the log of its speaker`
+  return 'docs/guide/troubleshooting.md has the RBAC for querying speakers'
+}
+
+function areAllSilent(gathered: Gathered): boolean {
+  const running = runningOn(gathered)
+  const isSilent = (name: string) => gathered.answers.silent.some(one => one.node === name && one.isUnreachable)
+  return running.length > 0 && running.every(isSilent)
+}
+
+/** Nodes that should have a Pod of the speakers, and have none. */
+function lacking(known: Known): string[] {
+  const { cluster } = known
+  const { absent } = membersOf(cluster)
+  const placed = new Set(podsOf('speaker', cluster.pods).map(({ spec }) => spec?.nodeName))
+  const expected = placed.size === 0 ? [] : expectedOn(cluster, placementIn(known))
+  return expected.filter(node => !absent.has(node) && !placed.has(node))
+}
+
+function placementIn({ cluster, clues }: Known): Placement | undefined {
+  const workload = workloadOf('speaker', clues)
+  return typeof workload === 'object' ? workload.placement : placementOf(cluster)
+}
+
+function exclusionOf(name: string, known: Known) {
+  const placement = placementIn(known)
+  const node = known.cluster.snapshot.nodes?.find(({ metadata }) => metadata.name === name)
+  return placement && node && !speakerOn(name, known.cluster) ? whyExcluded(placement, node) : undefined
+}
+
+/** While no node announces the Service: those that lack nothing but a speaker. */
+function onlyCandidates(subject: ServiceSubject): string[] {
+  const decisions = [...decisionsOf(subject, 'layer2'), ...decisionsOf(subject, 'bgp')]
+  if (announcersIn(decisions).length > 0 || podsOf('speaker', subject.cluster.pods).length === 0) return []
+  return decisions
+    .filter(
+      ({ reasons }) =>
+        reasons.at(-1)?.code === 'memberMissing' &&
+        !reasons.some(({ code }) => code === 'noMatchingAdvertisement' || code === 'noEndpoints'),
+    )
+    .map(({ node }) => node)
+}
+
+function listPods(cluster: Cluster): string {
+  return `kubectl -n ${namespaceOf(cluster)} get pods -o wide, and read the logs of the speakers`
+}

@@ -1,0 +1,66 @@
+/** Every problem that a diagnosis can name, by phase. */
+
+import { PHASES, type Phase } from '../finding.ts'
+import type { Problem, Rows } from '../problem.ts'
+import { ALLOCATION } from './allocation/allocation.ts'
+import { DHCP } from './allocation/dhcp.ts'
+import { LINK_PREFIX } from './allocation/link-prefix.ts'
+import { ANNOUNCEMENT } from './announcement/announcement.ts'
+import { ELIGIBILITY } from './announcement/eligibility.ts'
+import { MEMBERSHIP } from './announcement/membership.ts'
+import { AGGREGATES } from './bgp-advertise/aggregates.ts'
+import { BFD } from './bgp-advertise/bfd.ts'
+import { BGP } from './bgp-advertise/bgp.ts'
+import { FRR } from './bgp-advertise/frr.ts'
+import { ROUTER_FORWARDING } from './bgp-advertise/router-forwarding.ts'
+import { ROUTERS } from './bgp-advertise/routers.ts'
+import { CONFIGURATION } from './configuration/configuration.ts'
+import { ENDPOINTS } from './endpoints/endpoints.ts'
+import { PORTS } from './endpoints/ports.ts'
+import { API_SERVER_CONTACT } from './installation/api-server-contact.ts'
+import { INSTALLATION } from './installation/installation.ts'
+import { SETUP } from './installation/setup.ts'
+import { SPEAKERS } from './installation/speakers.ts'
+import { INTERFACES } from './l2-answer/interfaces.ts'
+import { LAYER2 } from './l2-answer/layer2.ts'
+import { CAPTURED_CONNECTIONS, CAPTURED_REQUESTS } from './node/captured.ts'
+import { CLIENT_CONNECTIONS } from './node/client-connections.ts'
+import { CLIENTS } from './node/clients.ts'
+import { LOST_IN_NETWORK, LOST_IN_POD } from './node/lost-in-network.ts'
+import { LOST_IN_NODE } from './node/lost-in-node.ts'
+import { NODE } from './node/node.ts'
+import { OUTSIDE_PINGS } from './node/outside-pings.ts'
+import { ROUTING } from './node/routing.ts'
+import { SILENT_NODE } from './node/silent-node.ts'
+import { TRANSLATION } from './node/translation.ts'
+import { WAY_BACK } from './node/way-back.ts'
+
+export const TABLE: Readonly<Record<Phase, Rows>> = {
+  installation: [...INSTALLATION, ...SETUP, ...API_SERVER_CONTACT, ...SPEAKERS],
+  configuration: CONFIGURATION,
+  allocation: [...LINK_PREFIX, ...ALLOCATION, ...DHCP],
+  announcement: [...ANNOUNCEMENT, ...ELIGIBILITY, ...MEMBERSHIP],
+  'l2-answer': [...INTERFACES, ...LAYER2, ...CAPTURED_REQUESTS],
+  'bgp-advertise': [...FRR, ...BGP, ...ROUTERS, ...ROUTER_FORWARDING, ...AGGREGATES, ...BFD],
+  node: [
+    ...CLIENTS,
+    ...WAY_BACK,
+    ...TRANSLATION,
+    ...ROUTING,
+    ...LOST_IN_NODE,
+    ...LOST_IN_NETWORK,
+    ...SILENT_NODE,
+    ...NODE,
+    ...OUTSIDE_PINGS,
+    ...CAPTURED_CONNECTIONS,
+    ...CLIENT_CONNECTIONS,
+  ],
+  endpoints: [...PORTS, ...LOST_IN_POD, ...ENDPOINTS],
+}
+
+/** By code. */
+export const PROBLEMS: ReadonlyMap<string, Problem & { readonly phase: Phase }> = new Map(
+  PHASES.flatMap(phase =>
+    TABLE[phase].flatMap(row => (row.code === undefined ? [] : [[row.code, { ...row, phase }] as const])),
+  ),
+)

@@ -1,0 +1,115 @@
+/** How the headline is chosen among the problems of the table. */
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import type { Check, Status } from '../finding.ts'
+import { PROBLEMS } from '../problems/table.ts'
+import { verdictOf } from './rank.ts'
+
+/** `fail noAddress`, `warn speakerDown n1`, `fail notAnnounced n1,n2`. The code is also the sentence. */
+function checkOf(text: string): Check {
+  const [status, problem, on] = text.split(' ') as [Status, string, string?]
+  const { phase, check } = PROBLEMS.get(problem)!
+  const where = on?.includes(',') ? { nodes: on.split(',') } : { node: on }
+  return { phase, check, status, problem, summary: problem, ...where }
+}
+
+const cases: [name: string, checks: string[], cause: string, effects?: string[], others?: string[]][] = [
+  ['a warning explains a failure', ['warn speakerDown n1', 'fail notAnnounced n1'], 'speakerDown', ['notAnnounced']],
+  ['but not one on another node', ['warn speakerDown n2', 'fail notAnnounced n1'], 'notAnnounced'],
+  ['nor one that more nodes show', ['warn frrDown n1', 'fail sessionDown n1,n2'], 'sessionDown'],
+  ['unless each has it', ['warn frrDown n1', 'warn frrDown n2', 'fail sessionDown n1,n2'], 'frrDown', ['sessionDown']],
+  [
+    'nor one without a node',
+    ['fail forwardingOff n1', 'fail endpointUnreachable'],
+    'forwardingOff',
+    undefined,
+    ['endpointUnreachable'],
+  ],
+  [
+    'a cause on another node is no root',
+    ['warn speakerDown n2', 'warn speakerMissing n1', 'fail notAnnounced n1'],
+    'speakerMissing',
+    ['notAnnounced'],
+  ],
+  [
+    'a lost ping is not mentioned beside an unanswered ARP or NDP request',
+    ['fail addressNotReached', 'fail arpRepliesLost n1'],
+    'arpRepliesLost',
+  ],
+  [
+    'a stale route is not told as the effect of an aggregate',
+    ['fail routerSendsElsewhere', 'fail aggregateWithLocalPolicy'],
+    'aggregateWithLocalPolicy',
+  ],
+  [
+    'causes are followed to the first',
+    ['fail twoOwners', 'warn memberlistKeysDiffer', 'fail addressConflict', 'fail firewallOnNode n1'],
+    'memberlistKeysDiffer',
+    ['twoOwners', 'addressConflict', 'firewallOnNode'],
+  ],
+  [
+    'what explains more comes before what is first on the path',
+    ['fail arpRepliesLost n1', 'fail arpRepliesLost n2', 'fail forwardingOff n1', 'fail firewallOnNode n1'],
+    'forwardingOff',
+    ['firewallOnNode'],
+    ['arpRepliesLost'],
+  ],
+  [
+    'among equals the first on the path',
+    ['fail noAddress', 'fail endpointClosed n1', 'fail endpointClosed n2'],
+    'noAddress',
+    undefined,
+    ['endpointClosed'],
+  ],
+  [
+    'what spares the traffic comes last',
+    ['fail webhookUnreachable', 'fail endpointClosed n1'],
+    'endpointClosed',
+    undefined,
+    ['webhookUnreachable'],
+  ],
+  [
+    'unless it explains the rest',
+    ['fail controllerDown', 'fail addressNotAssigned'],
+    'controllerDown',
+    ['addressNotAssigned'],
+  ],
+  ['among warnings the first', ['warn statusDiffers', 'warn controllerLate', 'warn apiServerSlow'], 'statusDiffers'],
+  [
+    'what passes explains nothing',
+    ['pass noSpeaker', 'skipped crdsMissing', 'fail notAnnounced', 'fail noAddress'],
+    'notAnnounced',
+    undefined,
+    ['noAddress'],
+  ],
+]
+for (const [name, checks, cause, effects, others] of cases)
+  test(`headline: ${name}`, () => {
+    const verdict = verdictOf(checks.map(checkOf))
+    assert.deepEqual([verdict.problem, verdict.effects, verdict.others], [cause, effects, others])
+    assert.equal(verdict.phase, PROBLEMS.get(cause)!.phase)
+  })
+
+test('a long sentence is cut between words', () => {
+  const headlineOf = (summary: string) => verdictOf([{ ...checkOf('fail noAddress'), summary }]).summary
+  const fitting = `${'word '.repeat(47)}last!`
+  assert.equal(headlineOf(fitting), fitting)
+  assert.equal(
+    headlineOf(`it fails: ${'word '.repeat(50)}the cause`),
+    `it fails: ${'word '.repeat(21)}… ${'word '.repeat(21)}the cause`,
+  )
+})
+
+test('a long headline loses its consequence before a word of its cause', () => {
+  const cause = 'word '.repeat(42).trim()
+  const summary = `no speaker runs, so nothing is announced: ${cause}`
+  const verdict = verdictOf([{ phase: 'installation', check: 'speakers', status: 'fail', summary }])
+  assert.equal(verdict.summary, `no speaker runs: ${cause}`)
+})
+
+test('a long headline loses the parentheses of its statement before a word of its cause', () => {
+  const cause = `${'word '.repeat(38)}(refused)`
+  const summary = `Pod web (10.244.3.3 port 8080) accepts no connection: ${cause}`
+  const verdict = verdictOf([{ phase: 'endpoints', check: 'answer', status: 'fail', summary }])
+  assert.equal(verdict.summary, `Pod web accepts no connection: ${cause}`)
+})

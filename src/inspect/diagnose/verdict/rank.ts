@@ -1,0 +1,154 @@
+/** Chooses the headline: the cause that explains most of what fails, and that nothing else explains. */
+import { type Candidate, type Check, type Phase, type Status, worstOf } from '../finding.ts'
+import { PROBLEMS } from '../problems/table.ts'
+
+export interface Verdict {
+  readonly status: Status
+  /** The phase of the cause; without a failure, the first that is not known or has a warning. */
+  readonly phase?: Phase
+  /** The code of the cause. */
+  readonly problem?: string
+  /** One sentence. */
+  readonly summary: string
+  readonly fix?: string
+  /** The heading of the troubleshooting guide that says more. */
+  readonly anchor?: string
+  /** If several causes fit what was seen. */
+  readonly candidates?: readonly Candidate[]
+  /** The other nodes on which the same is wrong. */
+  readonly alsoOn?: readonly string[]
+  /** What fails because of it. */
+  readonly effects?: readonly string[]
+  /** What fails for another cause. */
+  readonly others?: readonly string[]
+  /** If all tests pass: what only the user can test, outside the cluster. */
+  readonly outside?: readonly string[]
+}
+
+/** Two lines of 120 columns. */
+export const LONGEST_HEADLINE = 240
+
+export function verdictOf(checks: readonly Check[]): Verdict {
+  const status = worstOf(checks)
+  if (status === 'pass' || status === 'skipped') return nothingFound(checks)
+  const seen = checks.filter(check => check.status === status)
+  const [first, ...rest] = causesOf(seen, checks)
+  const { phase, problem, summary, fix, candidates, node } = first!.cause
+  const effects = onePerProblem(
+    first!.effects
+      .filter(effect => testOf(effect) !== testOf(first!.cause) && effect.summary !== summary)
+      .filter(effect => !rowOf(effect)?.yieldsToOthers),
+  )
+  const yields = (other: Check) => rowOf(other)?.yieldsToOthers && node !== undefined && other.node === node
+  const addsNothing = ({ cause, effects }: Cause) =>
+    cause.status === 'unknown' && effects.every(effect => first!.effects.includes(effect))
+  const causes = rest.filter(other => !addsNothing(other)).map(({ cause }) => cause)
+  const others = onePerProblem(causes.filter(cause => cause.problem !== problem && !yields(cause)))
+  const alsoOn = rest.flatMap(({ cause }) => (isSameOnOtherNode(first!.cause, cause) ? cause.node! : []))
+  return {
+    status,
+    phase,
+    ...(problem && { problem, anchor: PROBLEMS.get(problem)!.anchor }),
+    summary: shortened(summary),
+    fix,
+    ...(candidates && { candidates }),
+    ...(alsoOn.length > 0 && { alsoOn }),
+    ...(effects.length > 0 && { effects: effects.map(effect => shortened(withoutReasonOf(summary, effect))) }),
+    ...(status === 'fail' && others.length > 0 && { others: others.map(shortened) }),
+  }
+}
+
+function isSameOnOtherNode({ node, summary }: Check, other: Check): boolean {
+  if (node === undefined || other.node === undefined || other.node === node || !summary.includes(node)) return false
+  return summary.replaceAll(node, other.node) === other.summary
+}
+
+/** An effect need not repeat the reason of its cause. */
+function withoutReasonOf(cause: string, effect: string): string {
+  const [reason] = /: .*/.exec(cause) ?? []
+  return reason && effect.endsWith(reason) ? effect.slice(0, -reason.length) : effect
+}
+
+function nothingFound(checks: readonly Check[]): Verdict {
+  const untested = [...new Set(checks.filter(({ isUntested }) => isUntested).map(({ phase }) => phase))]
+  const where = untested.length === 0 ? 'the cluster' : `what was checked; not tested: ${untested.join(', ')}`
+  return { status: 'pass', summary: `no problem was found in ${where}` }
+}
+
+interface Cause {
+  readonly cause: Check
+  /** The observations that it accounts for. It may be one of them. */
+  readonly effects: readonly Check[]
+}
+
+/** Those that account for more of what hurts clients come first; equal ones stay in the order of the path. */
+function causesOf(seen: readonly Check[], checks: readonly Check[]): Cause[] {
+  const found = problemsAmong(checks)
+  const roots = new Map(seen.map(one => [one, rootsOf(one, found)]))
+  return found
+    .map(cause => ({ cause, effects: seen.filter(one => roots.get(one)!.includes(cause)) }))
+    .filter(({ effects }) => effects.length > 0)
+    .sort((a, b) => weightOf(b) - weightOf(a))
+}
+
+/** Marks the checks that others explain. */
+export function withEffectsMarked(checks: readonly Check[]): Check[] {
+  const found = problemsAmong(checks)
+  return checks.map(check => (directCauses(check, found).length > 0 ? { ...check, isEffect: true } : check))
+}
+
+function problemsAmong(checks: readonly Check[]): Check[] {
+  return checks.filter(({ status }) => status !== 'pass' && status !== 'skipped')
+}
+
+/** Follows the causes of a check back to those that have none. The table has no circles. */
+function rootsOf(check: Check, found: readonly Check[]): Check[] {
+  const causes = directCauses(check, found)
+  return causes.length === 0 ? [check] : [...new Set(causes.flatMap(cause => rootsOf(cause, found)))]
+}
+
+/** Causes on single nodes count only if every node that shows the effect has one. */
+function directCauses({ problem = '', node, nodes = node ? [node] : [] }: Check, found: readonly Check[]): Check[] {
+  const possible = found.filter(cause => rowOf(cause)?.explains?.includes(problem))
+  if (PROBLEMS.get(problem)?.isSymptom)
+    return found.filter(one => possible.includes(one) || (hurtsClients(one) && !rowOf(one)?.isSymptom))
+  const isCovered = nodes.every(name => possible.some(cause => cause.node === name))
+  return possible.filter(cause => cause.node === undefined || (isCovered && nodes.includes(cause.node)))
+}
+
+/** A check counts once, on however many nodes and for however many problems it fails. */
+function weightOf({ effects }: Cause): number {
+  return new Set(effects.filter(hurtsClients).map(testOf)).size
+}
+
+function testOf({ phase, check }: Check): string {
+  return `${phase} ${check}`
+}
+
+function hurtsClients(check: Check): boolean {
+  return check.status === 'fail' && !rowOf(check)?.sparesTraffic
+}
+
+function rowOf({ problem = '' }: Check) {
+  return PROBLEMS.get(problem)
+}
+
+function onePerProblem(checks: readonly Check[]): string[] {
+  return checks
+    .filter((check, index) => checks.findIndex(({ problem }) => problem === check.problem) === index)
+    .map(({ summary }) => summary)
+}
+
+/**
+ * Sentences quote what Kubernetes, FRR and routers say, at any length. They begin with what fails and end with the
+ * cause. The consequence is left out first, then what stands in parentheses before the cause, and then the middle. The
+ * check keeps all of it.
+ */
+function shortened(whole: string): string {
+  const withoutEffect = whole.replace(/^([^:]*?), (so|and no router gets) [^:]*(?=: )/, '$1')
+  const sentence = withoutEffect.replace(/^.*?(?=: |$)/, statement => statement.replace(/ \(.*?\)/g, ''))
+  const fitting = [whole, withoutEffect, sentence].find(({ length }) => length <= LONGEST_HEADLINE)
+  if (fitting !== undefined) return fitting
+  const half = Math.floor((LONGEST_HEADLINE - 3) / 2)
+  return `${sentence.slice(0, half).replace(/[\s,:;]+\S*$/, '')} … ${sentence.slice(-half).replace(/^\S*\s+/, '')}`
+}
