@@ -59,6 +59,8 @@ export interface Joining {
   whenJoined(): Promise<void>
   /** This speaker can announce from now on, so the others include it in their elections. */
   activate(): void
+  /** Other nodes whose speaker runs, but is not active yet. */
+  starting?(): ReadonlySet<string>
 }
 
 /** Whether this speaker reaches the others, for rules that hold announcements back after a partition. */

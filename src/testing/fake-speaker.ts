@@ -44,6 +44,8 @@ export class FakeMembership implements Membership {
   joined = true
   activated = false
   rejoins = 0
+  /** Nodes whose speaker runs. Those that are no members are starting. */
+  running: readonly string[] = []
   settled = true
   /** The interfaces that this speaker published last. */
   published: readonly string[] | undefined
@@ -92,6 +94,10 @@ export class FakeMembership implements Membership {
 
   rejoin(): void {
     this.rejoins++
+  }
+
+  starting(): ReadonlySet<string> {
+    return new Set(this.running.filter(node => !this.#members?.has(node)))
   }
 
   activate(): void {

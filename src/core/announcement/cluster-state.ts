@@ -17,6 +17,8 @@ export interface ClusterState {
   readonly members: ReadonlySet<string> | undefined
   /** Nodes whose speaker stopped gracefully and has not come back, and when: monotonic milliseconds. */
   readonly gracefullyStopped?: ReadonlyMap<string, number>
+  /** This speaker started together with all others, so none has answered for it meanwhile. */
+  readonly isColdStart?: boolean
   /** Usable interfaces by node. Nodes whose speaker does not publish them are absent. */
   readonly interfaces?: ReadonlyMap<string, ReadonlySet<string>>
   /**

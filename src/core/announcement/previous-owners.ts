@@ -51,7 +51,8 @@ export class PreviousOwnerPlanner {
    * The node that owns the address while the given node's speaker is away; undefined if no other node can announce it.
    */
   interimOwnerOf(node: string, admitted: Admitted): string | undefined {
-    const { members } = this.#state
+    const { members, isColdStart } = this.#state
+    if (isColdStart) return undefined
     if (members === undefined) return undefined // without membership nobody knows which speakers run
     return new Layer2Planner(withoutSpeaker(node, this.#state)).orderOf(admitted)[0]
   }

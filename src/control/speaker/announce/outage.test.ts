@@ -183,3 +183,14 @@ test('a speaker that has lost its memberlist address leaves to others what they 
   await pass(200)
   assert.equal(against(MANY[0]), undefined)
 })
+
+test('the claim of a starting speaker reopens the watches only if both announce after it became active', async () => {
+  members.running = ['node-c']
+  members.set('node-a', 'node-b')
+  answers(C)
+  await pass(3000)
+  assert.equal(watches.reconnects, 0)
+  members.set('node-a', 'node-b', 'node-c')
+  await pass(1000)
+  assert.equal(watches.reconnects, 1)
+})

@@ -8,6 +8,7 @@ import {
   atNextEvent,
   type Clock,
   type Interfaces,
+  type Joining,
   type Logger,
   type Members,
   type SpeakerLookup,
@@ -20,7 +21,7 @@ import {
 export interface OutageRuleOptions {
   readonly node: string
   readonly claims: AddressClaims
-  readonly membership: ApiIsolation & Members & SpeakerLookup
+  readonly membership: ApiIsolation & Members & SpeakerLookup & Pick<Joining, 'starting'>
   readonly watches: Watches
   readonly interfaces: Pick<Interfaces, 'current'>
   /** Whether this node has decided to announce the address. */
@@ -65,6 +66,7 @@ interface Contested {
   /** The interface on which the claim arrived. */
   readonly interface: string
   readonly claimedMs: number
+  readonly claimant?: string
   /** A claimant that gets the address without a question, because clients use it already. */
   readonly incumbent?: string
   /** When to ask who answers for it. */
@@ -142,6 +144,7 @@ export class OutageRule implements Task {
     this.#contested.set(ip, {
       interface: name,
       claimedMs: nowMs,
+      claimant,
       askMs: nowMs + PATIENCE_MS,
       incumbent: isPaused(name) || hasLostAddress() ? claimant : undefined,
     })
@@ -187,10 +190,20 @@ export class OutageRule implements Task {
   /** Two owners mean that one of them has missed a change. A dead watch looks like a quiet one for up to 45 s. */
   #checkWatches(): void {
     const { watches, clock } = this.#options
+    this.#waitForStartingClaimants()
     for (const [ip, { claimedMs }] of this.#overdue()) if (claimedMs <= this.#reconnectedMs) this.#contested.delete(ip)
     if (this.#overdue().length === 0 || clock.monotonic() - this.#reconnectedMs < RECONNECT_MS) return
     this.#reconnectedMs = clock.monotonic()
     watches.reconnect()
+  }
+
+  /** A starting speaker claims its addresses before it becomes active, and only then does this one give them up. */
+  #waitForStartingClaimants(): void {
+    if (this.#contested.size === 0) return
+    const { membership, clock } = this.#options
+    const starting = membership.starting?.()
+    for (const contested of this.#contested.values())
+      if (starting?.has(contested.claimant ?? '')) contested.askMs = clock.monotonic() + PAUSE_MS + PATIENCE_MS
   }
 
   #updateIsolation(): void {

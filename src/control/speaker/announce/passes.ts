@@ -35,7 +35,7 @@ interface Parts {
 /** After this time a pass returns to the event loop, where the news of a dead node may wait. */
 const SLICE_MS = 20
 /** The same in a thread that is overloaded with other work. */
-const MAX_SLICE_MS = 250
+const MAX_SLICE_MS = 50
 
 /**
  * After a takeover of so many Services the speaker pauses for this time. Its log lines, events and further decisions

@@ -17,6 +17,7 @@ import { WorkQueue } from '../../shared/queue.ts'
 import type { SyncResult } from '../../shared/sync.ts'
 import type { ForwardingCheck } from '../forwarding/index.ts'
 import { Announcements } from './announcements.ts'
+import { ColdStart } from './cold-start.ts'
 import { EndpointIndex, serviceOf, servicesOf } from './endpoint-index.ts'
 import { NodeIndex } from './node-index.ts'
 import { Passes, type PassOptions } from './passes.ts'
@@ -55,6 +56,7 @@ export class SpeakerController implements Task {
   readonly #recentChanges: RecentChanges
   readonly #announcements: Announcements
   readonly #passes: Passes
+  readonly #coldStart: ColdStart
   readonly #report: Report
   /** Why `setConfig` has last returned 'error'. */
   readonly whyNotApplied = (): string | undefined => this.#report.whyStranded
@@ -80,10 +82,11 @@ export class SpeakerController implements Task {
       announcements: this.#announcements,
       report: this.#report,
       readState: () => {
-        for (const protocol of protocols) protocol.prepare?.(this.#config!)
+        this.#prepare()
         return this.#state(this.#config!)
       },
     })
+    this.#coldStart = new ColdStart(options.membership, clock, () => this.#clusterChanged())
     this.#recentChanges = new RecentChanges(clock, key => this.#enqueue([key], () => true))
     this.#queue = new WorkQueue({ name: 'services', clock, log, handle: () => this.#pass() })
     this.#loadedOnce = new Promise(resolve => {
@@ -108,7 +111,7 @@ export class SpeakerController implements Task {
       this.#synced = true
       this.reprocessAll()
     })
-    void membership.whenJoined().then(() => this.reprocessAll())
+    void membership.whenJoined().then(() => this.#clusterChanged())
     this.#queue.start()
   }
 
@@ -116,6 +119,7 @@ export class SpeakerController implements Task {
   async stop(): Promise<void> {
     for (const unsubscribe of this.#subscriptions.splice(0)) unsubscribe()
     this.#recentChanges.stop()
+    this.#coldStart.end()
     await this.#queue.stop()
     for (const protocol of this.#options.protocols) await protocol.stop()
   }
@@ -222,6 +226,7 @@ export class SpeakerController implements Task {
   }
 
   #clusterChanged(): void {
+    this.#coldStart.followMembers()
     this.#passes.clusterChanged()
     this.#queue.add(PASS)
   }
@@ -245,16 +250,33 @@ export class SpeakerController implements Task {
     if (config === undefined) log.debug({ event: 'noConfig', msg: 'not processing, still waiting for config' })
     // Each of these starts a pass when it is ready.
     if (config === undefined || !this.#synced || !membership.joined) return 'done'
+    // Without any pool this speaker can't answer, while others may still answer for addresses that Services have kept.
+    const canAnswer = config.pools.length > 0
+    if (canAnswer && this.#waitsForOthers()) return 'done'
     this.#report.reconciles.start(causes)
     const outcome = await this.#passes.run()
     this.#report.reconciles.end()
-    if (outcome === 'complete') this.#loadedAll(config)
+    if (outcome === 'complete') {
+      this.#resolveLoaded()
+      if (canAnswer) this.#activate()
+    }
     if (outcome === 'failed') {
       if (causes.size > 0) this.#errors.inc()
       return 'retry'
     }
     if (this.#announcements.unreported().size > 0) this.#queue.add(PASS)
     return 'done'
+  }
+
+  #waitsForOthers(): boolean {
+    return this.#coldStart.waitForOthers(() => {
+      this.#prepare() // publishes the interfaces, which the others need for their elections
+      this.#activate()
+    })
+  }
+
+  #prepare(): void {
+    for (const protocol of this.#options.protocols) protocol.prepare?.(this.#config!)
   }
 
   #state(config: Config): ClusterState {
@@ -266,6 +288,7 @@ export class SpeakerController implements Task {
       members: membership.members(),
       interfaces: membership.interfaces(),
       reports: membership.reports(),
+      isColdStart: this.#coldStart.hasTakenPart,
       held: membership.held?.(),
       gracefullyStopped: membership.gracefullyStopped?.(),
       ...(minority && { minorities: new Map([[this.#options.node, minority]]) }),
@@ -279,14 +302,9 @@ export class SpeakerController implements Task {
     }
   }
 
-  /**
-   * From now on other speakers count on this one. Until then they keep answering for the addresses that it will own.
-   * Without any pool this speaker can't answer, while others may still answer for addresses that Services have kept. So
-   * it waits.
-   */
-  #loadedAll({ pools }: Config): void {
-    this.#resolveLoaded()
-    if (this.#active || pools.length === 0) return
+  /** From now on other speakers count on this one. Until then they answer for the addresses that it will own. */
+  #activate(): void {
+    if (this.#active) return
     this.#active = true
     this.#options.membership.activate()
   }

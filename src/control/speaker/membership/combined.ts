@@ -180,6 +180,10 @@ export class CombinedMembership implements Membership, Task {
     this.#own.change({ joining: false })
   }
 
+  starting(): ReadonlySet<string> {
+    return new Set([...this.statuses()].flatMap(([node, status]) => (status === 'joining' ? node : [])))
+  }
+
   publish(interfaces: readonly string[]): void {
     if (!this.#own.setInterfaces(interfaces)) return
     this.#holdDown?.setUsableInterfaces(interfaces)

@@ -57,7 +57,11 @@ function bench({ kube = new FakeKube(), node = 'w1', loaded = Promise.resolve() 
     announcements.set(SERVICE, interfaces)
     await settle()
   }
-  return { kube, announcements, clock, log, controller, settle, objects, announce }
+  const pass = async (ms: number) => {
+    clock.advance(ms)
+    await settle()
+  }
+  return { pass, kube, announcements, clock, log, controller, settle, objects, announce }
 }
 
 function foreign(node: string, change: Partial<ServiceL2StatusResource> = {}): ServiceL2StatusResource {
@@ -111,11 +115,13 @@ test('after a takeover only the object of the new owner remains', async () => {
 })
 
 test('the new owner removes the object of a crashed one, and no objects of other Services', async () => {
-  const { kube, objects, announce } = bench()
+  const { kube, objects, announce, pass } = bench()
   kube.put(serviceL2Statuses, foreign('dead'))
   const labels = { ...foreign('dead').metadata.labels, 'metallb.io/service-name': 'other' }
   kube.put(serviceL2Statuses, foreign('dead', { metadata: { name: 'x', namespace: 'metallb-system', labels } }))
   await announce('all')
+  assert.equal(objects().length, 3, 'a running owner would delete its object itself')
+  await pass(1000)
   assert.deepEqual(
     objects()
       .map(({ metadata }) => metadata.labels?.['metallb.io/node'])
@@ -125,7 +131,7 @@ test('the new owner removes the object of a crashed one, and no objects of other
 })
 
 test('one list finds the previous owners of a hundred Services, and spares namesakes in other namespaces', async () => {
-  const { kube, announcements, controller, objects, settle, log } = bench()
+  const { kube, announcements, controller, objects, settle, pass, log } = bench()
   await settle()
   for (let n = 0; n < 150; n++) {
     for (const namespace of ['shop', 'other']) {
@@ -138,6 +144,7 @@ test('one list finds the previous owners of a hundred Services, and spares names
     }
     announcements.set(`shop/s${n}`, 'all')
   }
+  await pass(1000)
   await controller.whenIdle()
   const count = (prefix: string) => objects().filter(({ metadata }) => metadata.name.startsWith(prefix)).length
   assert.deepEqual(['shop', 'other', 'l2'].map(count), [0, 150, 150])
@@ -147,16 +154,16 @@ test('one list finds the previous owners of a hundred Services, and spares names
 
 for (const isKept of [true, false])
   test(`after a failed list the object of another node ${isKept ? 'goes' : 'stays after a withdrawal'}`, async () => {
-    const { kube, objects, announce, settle, clock } = bench()
+    const { kube, objects, announce, pass } = bench()
     kube.put(serviceL2Statuses, foreign('w2'))
     kube.fail = verb => {
       if (verb === 'list') throw new KubeError('SERVER', 'not now')
     }
     await announce('all')
+    await pass(1000)
     if (!isKept) await announce(undefined)
     kube.fail = () => {}
-    clock.advance(5)
-    await settle()
+    await pass(5)
     assert.deepEqual(nodesOf(objects()), [isKept ? 'w1' : 'w2'])
   })
 

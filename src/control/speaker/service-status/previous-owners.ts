@@ -18,6 +18,8 @@ export interface PreviousOwnersOptions {
 const KEY = 'status of previous owners'
 /** Names have up to 63 characters, and proxies commonly limit a URL to 8 KB. */
 const MAX_NAMES = 100
+/** A previous owner that still runs has deleted its objects by then. */
+const DELAY_MS = 1000
 
 /**
  * Removes the objects of other nodes for Services that this node has taken over, because a crashed node cannot. It does
@@ -35,8 +37,8 @@ export class PreviousOwners {
   }
 
   takenOver(service: string): void {
+    if (this.#takenOver.size === 0) this.queue.addAfter(KEY, DELAY_MS)
     this.#takenOver.add(service)
-    this.queue.add(KEY)
   }
 
   withdrawn(service: string): void {
@@ -45,7 +47,6 @@ export class PreviousOwners {
 
   async #removeSome(): Promise<'done'> {
     const { kube, type, namespace, label, remove } = this.#options
-    await null // lets the current pass add its other Services
     const services = [...this.#takenOver].slice(0, MAX_NAMES)
     if (services.length === 0) return 'done'
     const names = services.map(service => refOf(service).name)
