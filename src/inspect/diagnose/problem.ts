@@ -31,6 +31,9 @@ export const GUIDE = {
   rights: 'rbac-for-querying-speakers',
 } as const
 
+/** A phase, or a part of one that fails by itself. `client` is the end of the path, at which every failure shows. */
+export type Stage = Phase | 'controller' | 'webhook' | 'pool' | 'advertisement' | 'membership' | 'address' | 'client'
+
 export interface Problem<Code extends string = string> extends Finders {
   readonly code: Code
   /** The name of the check that it fails. */
@@ -40,12 +43,17 @@ export interface Problem<Code extends string = string> extends Finders {
   /** The evidence against it. */
   readonly unless?: string
   readonly anchor: (typeof GUIDE)[keyof typeof GUIDE]
-  /** The codes of problems that follow from this one. If it is found on a node, only of those on the same node. */
-  readonly explains?: readonly string[]
+  /** It says what does not work, and another problem may be the reason. Only symptoms are explained. */
+  readonly isSymptom?: true
+  /** What it is a symptom of. By default its phase. */
+  readonly stage?: Stage
+  /**
+   * The stages whose symptoms it explains, even as a warning. By default a failure explains the symptoms after it in
+   * the table, and a warning explains none.
+   */
+  readonly affects?: readonly Stage[]
   /** It must be repaired, but by itself it keeps no client from a Service that is announced already. */
   readonly sparesTraffic?: true
-  /** It shows only where the packets of a client end. Any other failure that hurts clients explains it. */
-  readonly isSymptom?: true
   /** Beside another cause it would mislead or add nothing, so the verdict has it only as the headline. */
   readonly yieldsToOthers?: true
 }

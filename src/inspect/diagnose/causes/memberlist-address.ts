@@ -13,7 +13,7 @@ export const ADDRESS_LOST: Problem = {
   check: 'members',
   seen: 'a speaker reports that its node has lost its memberlist address, or is not seen and its Node has another one',
   anchor: GUIDE.layer2,
-  explains: ['twoOwners', 'membersUnseen', 'inMinority', 'speakerNotReady', 'speakerSilent', 'speakerDown'],
+  affects: ['installation', 'membership'],
   service: subject => podsOf('speaker', subject.cluster.pods).flatMap(pod => findingAbout(pod, subject) ?? []),
   node(subject) {
     const pod = speakerOn(subject.name, subject.cluster)

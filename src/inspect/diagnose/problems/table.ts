@@ -59,8 +59,8 @@ export const TABLE: Readonly<Record<Phase, Rows>> = {
 }
 
 /** By code. */
-export const PROBLEMS: ReadonlyMap<string, Problem & { readonly phase: Phase }> = new Map(
-  PHASES.flatMap(phase =>
-    TABLE[phase].flatMap(row => (row.code === undefined ? [] : [[row.code, { ...row, phase }] as const])),
+export const PROBLEMS: ReadonlyMap<string, Problem & { readonly phase: Phase; readonly position: number }> = new Map(
+  PHASES.flatMap(phase => TABLE[phase].flatMap(row => (row.code === undefined ? [] : { ...row, phase }))).map(
+    (row, position) => [row.code, { ...row, position }],
   ),
 )

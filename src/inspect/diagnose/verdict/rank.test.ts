@@ -77,11 +77,21 @@ const cases: [name: string, checks: string[], cause: string, effects?: string[],
   ['among warnings the first', ['warn statusDiffers', 'warn controllerLate', 'warn apiServerSlow'], 'statusDiffers'],
   [
     'what passes explains nothing',
-    ['pass noSpeaker', 'skipped crdsMissing', 'fail notAnnounced', 'fail noAddress'],
+    ['pass noSpeaker', 'skipped crdsMissing', 'fail notAnnounced', 'fail endpointClosed'],
     'notAnnounced',
     undefined,
-    ['noAddress'],
+    ['endpointClosed'],
   ],
+  ['an earlier phase explains a later symptom', ['fail noAddress', 'fail notAnnounced'], 'noAddress', ['notAnnounced']],
+  [
+    'but no problem with a cause of its own',
+    ['fail noAddress', 'fail podsNotReady'],
+    'noAddress',
+    undefined,
+    ['podsNotReady'],
+  ],
+  ['layer 2 does not explain BGP', ['fail arpFiltered', 'fail sessionDown'], 'arpFiltered', undefined, ['sessionDown']],
+  ['a warning explains nothing by default', ['warn versionsDiffer', 'fail notAnnounced'], 'notAnnounced'],
 ]
 for (const [name, checks, cause, effects, others] of cases)
   test(`headline: ${name}`, () => {

@@ -101,19 +101,48 @@ function problemsAmong(checks: readonly Check[]): Check[] {
   return checks.filter(({ status }) => status !== 'pass' && status !== 'skipped')
 }
 
-/** Follows the causes of a check back to those that have none. The table has no circles. */
+/** Follows the causes of a check back to those that have none. */
 function rootsOf(check: Check, found: readonly Check[]): Check[] {
   const causes = directCauses(check, found)
-  return causes.length === 0 ? [check] : [...new Set(causes.flatMap(cause => rootsOf(cause, found)))]
+  const rest = found.filter(({ problem }) => problem !== check.problem)
+  return causes.length === 0 ? [check] : [...new Set(causes.flatMap(cause => rootsOf(cause, rest)))]
 }
 
 /** Causes on single nodes count only if every node that shows the effect has one. */
-function directCauses({ problem = '', node, nodes = node ? [node] : [] }: Check, found: readonly Check[]): Check[] {
-  const possible = found.filter(cause => rowOf(cause)?.explains?.includes(problem))
-  if (PROBLEMS.get(problem)?.isSymptom)
-    return found.filter(one => possible.includes(one) || (hurtsClients(one) && !rowOf(one)?.isSymptom))
+function directCauses(effect: Check, found: readonly Check[]): Check[] {
+  const { node, nodes = node ? [node] : [] } = effect
+  const possible = found.filter(cause => explains(cause, effect))
+  if (rowOf(effect)?.stage === 'client') return possible
   const isCovered = nodes.every(name => possible.some(cause => cause.node === name))
-  return possible.filter(cause => cause.node === undefined || (isCovered && nodes.includes(cause.node)))
+  const near = possible.filter(cause => cause.node === undefined || (isCovered && nodes.includes(cause.node)))
+  return near.some(cause => affects(cause, effect)) ? near.filter(cause => affects(cause, effect)) : near
+}
+
+/** What a problem declares counts before the order of the table. Of two that affect each other, the earlier wins. */
+function explains(cause: Check, effect: Check): boolean {
+  if (rowOf(cause) === undefined || !rowOf(effect)?.isSymptom) return false
+  if (affects(cause, effect)) return precedes(cause, effect) || !affects(effect, cause)
+  if (!hurtsClients(cause) || affects(effect, cause)) return false
+  if (rowOf(effect)!.stage === 'client') return rowOf(cause)!.stage !== 'client' || precedes(cause, effect)
+  if (rowOf(cause)!.stage === 'client') return false
+  // The problems of one check are alternatives.
+  const areIndependent = testOf(cause) === testOf(effect) || INDEPENDENT_OF[effect.phase]?.includes(cause.phase)
+  return rowOf(cause)!.affects === undefined && precedes(cause, effect) && !areIndependent
+}
+
+/** The two protocols work side by side, and nodes test the endpoints without the Service's address. */
+const INDEPENDENT_OF: Partial<Record<Phase, readonly Phase[]>> = {
+  'bgp-advertise': ['l2-answer'],
+  endpoints: ['allocation', 'announcement', 'bgp-advertise'],
+}
+
+function affects(cause: Check, effect: Check): boolean {
+  const { isSymptom, stage = effect.phase } = rowOf(effect)!
+  return Boolean(isSymptom && rowOf(cause)!.affects?.includes(stage))
+}
+
+function precedes(a: Check, b: Check): boolean {
+  return rowOf(a)!.position < rowOf(b)!.position
 }
 
 /** A check counts once, on however many nodes and for however many problems it fails. */

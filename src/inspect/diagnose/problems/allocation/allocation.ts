@@ -22,7 +22,7 @@ export const ALLOCATION = defineProblems([
     check: 'old-config',
     seen: 'the Service lacks a pool, an advertisement or a peer, and there is a ConfigMap from before version 0.13',
     anchor: GUIDE.address,
-    explains: ['noAddress', 'notAdvertised', 'noPeer'],
+    affects: ['pool', 'advertisement'],
     service(subject) {
       const { oldConfigMap } = subject.clues ?? {}
       const { l2Advertisements = [], bgpAdvertisements = [], peers = [] } = subject.cluster.snapshot
@@ -42,6 +42,7 @@ export const ALLOCATION = defineProblems([
     seen: 'an unknown annotation names addresses or a pool, and the Service has got others',
     unless: 'it also has a request that MetalLB reads',
     anchor: GUIDE.address,
+    affects: [],
     service: ignoredRequests,
   },
   {
@@ -49,7 +50,7 @@ export const ALLOCATION = defineProblems([
     check: 'annotations',
     seen: 'an annotation is unknown to MetalLB or for another load balancer, or is among the labels or on a Pod',
     anchor: GUIDE.address,
-    explains: ['noAddress'],
+    affects: ['pool'],
     service: subject => [
       ...warningsOf(subject, 'unknownAnnotation', 'otherLoadBalancer'),
       ...annotationsOfPod(subject),
@@ -60,7 +61,7 @@ export const ALLOCATION = defineProblems([
     check: 'address-in-use',
     seen: "the address is also a node's, a Pod's, a cluster IP, or in `externalIPs` of another Service",
     anchor: GUIDE.address,
-    explains: ['addressConflict', 'addressOffLink', 'clientCannotConnect'],
+    affects: ['address', 'client'],
     service: subject => warningsOf(subject, 'usedByCluster', 'externalIPConflict'),
   },
   {
@@ -100,6 +101,7 @@ export const ALLOCATION = defineProblems([
     seen: 'a pool has an address for the Service, and the controller has not assigned it',
     unless: 'the Service comes from a manifest, and was never in a cluster',
     anchor: GUIDE.address,
+    isSymptom: true,
     service(subject) {
       const allocation = withoutAddress(subject)
       if (!allocation?.next.length || isManifest(subject)) return undefined
@@ -136,6 +138,8 @@ export const ALLOCATION = defineProblems([
     check: 'address',
     seen: 'the Service needs a pool that does not exist, and the webhook fails, so that none can be created',
     anchor: GUIDE.address,
+    isSymptom: true,
+    stage: 'webhook',
     service: subject => (lacksCreatedPool(subject) ? refused(subject) : undefined),
   },
   {
@@ -143,6 +147,8 @@ export const ALLOCATION = defineProblems([
     check: 'address',
     seen: 'every pool refuses the Service, or what it requests cannot be had',
     anchor: GUIDE.address,
+    isSymptom: true,
+    stage: 'pool',
     service: subject => (lacksCreatedPool(subject) ? undefined : refused(subject)),
   },
   {

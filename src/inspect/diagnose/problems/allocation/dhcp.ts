@@ -14,7 +14,7 @@ export const DHCP = defineProblems([
     check: 'dhcp-lease',
     seen: 'the pool uses DHCP, and the API server does not know the kind DHCPLease',
     anchor: GUIDE.address,
-    explains: ['noAddress'],
+    affects: ['pool'],
     service(subject) {
       if (!usesDhcp(subject) || !subject.cluster.missing?.includes(dhcpLeases.plural)) return undefined
       const fix = 'apply the CustomResourceDefinitions and Roles of the installed version'
@@ -26,7 +26,7 @@ export const DHCP = defineProblems([
     check: 'dhcp-lease',
     seen: 'the DHCPLease of the Service has no address',
     anchor: GUIDE.address,
-    explains: ['noAddress'],
+    affects: ['pool'],
     service: subject =>
       leasesIn(subject)
         .filter(({ binding }) => binding === undefined)

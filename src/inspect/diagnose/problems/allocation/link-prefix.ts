@@ -36,7 +36,7 @@ export const LINK_PREFIX = defineProblems([
     check: 'prefix',
     seen: 'a pool takes its prefix from a link, and most nodes hear none that it can use',
     anchor: GUIDE.address,
-    explains: ['noAddress'],
+    affects: ['pool'],
     ...forEachPool(followed => {
       const reason = missingPrefix(followed, followed.choice)
       if (reason === undefined || !followed.isKnown) return undefined
@@ -53,7 +53,7 @@ export const LINK_PREFIX = defineProblems([
     check: 'prefix',
     seen: 'most nodes hear a new prefix, and the status of the pool does not have it',
     anchor: GUIDE.address,
-    explains: ['noAddress'],
+    affects: ['pool'],
     ...forEachPool(({ pool, link, choice: { next } }) =>
       next === undefined
         ? undefined

@@ -63,6 +63,8 @@ export const ANNOUNCEMENT = defineProblems([
     check: 'announced',
     seen: 'no advertisement selects the pool, the Service and a node',
     anchor: GUIDE.announcing,
+    isSymptom: true,
+    stage: 'advertisement',
     service(subject) {
       const refusal = refusalOf(subject)
       if (refusal === undefined || !NOT_SELECTED.includes(refusal.code) || apartIn(subject)) return undefined
@@ -75,6 +77,7 @@ export const ANNOUNCEMENT = defineProblems([
     check: 'announced',
     seen: 'every node has a reason against announcing: a label, a condition, no local endpoint, no such interface',
     anchor: GUIDE.announcing,
+    isSymptom: true,
     service(subject) {
       const refusal = refusalOf(subject)
       if (refusal === undefined || NOT_SELECTED.includes(refusal.code) || lackOf(subject)) return undefined
@@ -108,6 +111,7 @@ export const ANNOUNCEMENT = defineProblems([
     check: 'on-link',
     seen: "the address is in the nodes' own subnet, only BGP announces it, and nobody answers ARP or NDP for it",
     anchor: GUIDE.announcing,
+    affects: ['client'],
     service(subject) {
       const { answers = [] } = subject.probes ?? {}
       if (layer2Nodes(subject).length > 0 || announcersIn(decisionsOf(subject, 'bgp')).length === 0) return undefined

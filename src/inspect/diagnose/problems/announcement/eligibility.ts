@@ -30,7 +30,9 @@ export const ELIGIBILITY = defineProblems([
     check: 'decides',
     seen: 'a speaker says what it waits for',
     anchor: GUIDE.running,
-    explains: ['speakerNotReady'],
+    isSymptom: true,
+    stage: 'membership',
+    affects: ['installation'],
     service: ({ answers: { views } }) =>
       views.flatMap(({ node, speaker: { waiting } }) =>
         waiting === undefined ? [] : warn(`the speaker on ${node} announces nothing yet: ${waiting}`, { node }),
@@ -86,6 +88,8 @@ export const ELIGIBILITY = defineProblems([
     check: 'eligible',
     seen: 'a speaker with `--require-majority` sees too few others',
     anchor: GUIDE.announcing,
+    isSymptom: true,
+    stage: 'membership',
     node(subject) {
       const minority = stateOf(subject)?.speaker.minority
       if (minority === undefined) return undefined

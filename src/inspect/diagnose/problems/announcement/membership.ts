@@ -26,7 +26,7 @@ export const MEMBERSHIP = defineProblems([
     check: 'members',
     seen: 'a speaker refuses packets of others for their key, and does not see them',
     anchor: GUIDE.layer2,
-    explains: ['twoOwners', 'membersUnseen', 'inMinority', 'speakerWaits', 'speakerNotReady'],
+    affects: ['installation', 'membership'],
     service: ({ answers, cluster }) => differingKeys(answers.views, cluster),
     node(subject) {
       const state = stateOf(subject)
@@ -43,7 +43,7 @@ export const MEMBERSHIP = defineProblems([
     check: 'members',
     seen: 'speakers do not see each other, and their Pods lack a label of `--ml-labels`',
     anchor: GUIDE.layer2,
-    explains: ['twoOwners', 'membersUnseen'],
+    affects: ['membership'],
     service({ cluster, answers: { views } }) {
       const [pod] = podsOf('speaker', cluster.pods)
       if (pod === undefined || !areSplit(views)) return undefined
@@ -63,7 +63,7 @@ export const MEMBERSHIP = defineProblems([
     check: 'members',
     seen: 'speakers do not see each other, and differ in a setting of memberlist, or bind it to a foreign address',
     anchor: GUIDE.layer2,
-    explains: ['twoOwners', 'membersUnseen'],
+    affects: ['membership'],
     service({ cluster, answers: { views } }) {
       if (!areSplit(views)) return undefined
       const pods = podsOf('speaker', cluster.pods)
@@ -80,7 +80,7 @@ export const MEMBERSHIP = defineProblems([
     seen: "a speaker's probes of another get an answer by TCP, and none by UDP",
     unless: 'its heartbeats arrive',
     anchor: GUIDE.layer2,
-    explains: ['twoOwners', 'membersUnseen', 'clientSendsElsewhere'],
+    affects: ['membership'],
     service(subject) {
       const { views } = subject.answers
       const view = layer2Nodes(subject).length > 0 ? views.find(one => onlyByTcp(one).length > 0) : undefined
@@ -109,7 +109,6 @@ export const MEMBERSHIP = defineProblems([
     check: 'members',
     seen: 'the speakers run without memberlist, and the elected node has no speaker that works',
     anchor: GUIDE.layer2,
-    explains: ['arpUnanswered', 'arpRequestsLost'],
     service(subject) {
       const { views } = subject.answers
       const [idle] = layer2Nodes(subject).filter(node => membersOf(subject.cluster).nodes?.has(node) === false)
@@ -125,7 +124,7 @@ export const MEMBERSHIP = defineProblems([
     check: 'flags',
     seen: 'speakers run with different flags that change the election',
     anchor: GUIDE.announcing,
-    explains: ['twoOwners'],
+    affects: ['membership'],
     service: ({ answers: { views } }) =>
       (Object.keys(FLAGS) as (keyof typeof FLAGS)[]).flatMap(option => {
         const values = groupBy(views, ({ speaker }) => String(speaker.options[option] || 'not set'))
@@ -141,7 +140,8 @@ export const MEMBERSHIP = defineProblems([
     check: 'owners',
     seen: 'two speakers say that they announce the address by layer 2',
     anchor: GUIDE.layer2,
-    explains: ['addressConflict', 'arpUnanswered', 'arpRequestsLost', 'arpRepliesLost', 'arpFiltered', 'noCarrier'],
+    isSymptom: true,
+    stage: 'membership',
     service(subject) {
       const owners = announcersIn(decisionsOf(subject, 'layer2').filter(({ by }) => by === 'speaker'))
       if (owners.length < 2) return undefined
@@ -162,7 +162,9 @@ export const MEMBERSHIP = defineProblems([
     check: 'members',
     seen: 'a speaker does not see another one that runs',
     anchor: GUIDE.layer2,
-    explains: ['notAnnounced'],
+    isSymptom: true,
+    stage: 'membership',
+    affects: ['announcement'],
     service({ answers: { views } }) {
       const answering = views.map(({ node }) => node)
       return views.flatMap(({ node, speaker }) => {

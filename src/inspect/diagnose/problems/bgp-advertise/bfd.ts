@@ -44,7 +44,7 @@ export const BFD = defineProblems([
     check: 'flaps',
     seen: 'three sessions in a row have ended for the same reason, each within 15 s',
     anchor: GUIDE.bgp,
-    explains: ['sessionDown'],
+    affects: ['bgp-advertise'],
     service: subject =>
       sessionsOfService(subject).flatMap(session => {
         const { name, flaps, test } = session

@@ -31,6 +31,8 @@ export const BGP = defineProblems([
     check: 'sessions',
     seen: 'no BGPPeer selects a node that announces, or the BGPAdvertisement names other peers',
     anchor: GUIDE.bgp,
+    isSymptom: true,
+    stage: 'advertisement',
     service(subject) {
       const troubles = advertising(subject)
         .filter(view => view.sessions.length === 0 && !lacksFamily(view))
@@ -84,6 +86,7 @@ export const BGP = defineProblems([
     seen: 'a session is up, and the speaker says why a route is not sent in it',
     unless: 'the route is of the family that the peer does not take',
     anchor: GUIDE.bgp,
+    isSymptom: true,
     service(subject) {
       const troubles = sessionsOfService(subject).flatMap(session => {
         const { node } = session
@@ -105,6 +108,7 @@ export const BGP = defineProblems([
     seen: 'a session is up, and FRR does not advertise a route that the speaker has given to it',
     unless: 'the speaker knows why the route is not sent',
     anchor: GUIDE.bgp,
+    isSymptom: true,
     service(subject) {
       const troubles = sessionsOfService(subject).flatMap(session =>
         (session.withheld ?? [])
@@ -123,6 +127,7 @@ export const BGP = defineProblems([
     check: 'sessions',
     seen: 'frr-k8s does not report a session, or its report may be two minutes old',
     anchor: GUIDE.bgp,
+    isSymptom: true,
     service: subject => sessionsOfService(subject).flatMap(notReported),
     node: subject => sessionsOfNode(subject).flatMap(notReported),
     peer: subject => sessionsOfPeer(subject).flatMap(notReported),
@@ -173,6 +178,9 @@ function sessionProblem(down: typeof NO_CAUSE): Problem {
     code: down.code,
     check: 'sessions',
     seen: down.seen,
+    isSymptom: true,
+    // A session with a known cause needs no other, unless its speaker runs with an older BGPPeer.
+    stage: down === NO_CAUSE ? 'bgp-advertise' : 'configuration',
     anchor: GUIDE.bgp,
     service(subject) {
       const troubles = among(sessionsOfService(subject)).map(({ session, ...found }) => ({

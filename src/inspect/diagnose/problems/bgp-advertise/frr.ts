@@ -11,7 +11,6 @@ import type { ServiceSubject } from '../../facts.ts'
 import { fail, warn } from '../../finding.ts'
 import { defineProblems, GUIDE } from '../../problem.ts'
 import { namespaceOf } from '../installation/installation.ts'
-import { SESSION_PROBLEMS } from './session-causes.ts'
 
 const OWNER = 'the DaemonSet of frr-k8s'
 
@@ -22,7 +21,7 @@ export const FRR = defineProblems([
     seen: 'frr-k8s runs in another namespace than `--frrk8s-namespace` names',
     unless: 'a session is reported',
     anchor: GUIDE.running,
-    explains: ['configurationRefused', 'sessionNotReported', 'routeNotSent', 'speakerNotReady', ...SESSION_PROBLEMS],
+    affects: ['installation', 'configuration', 'bgp-advertise'],
     service(subject) {
       const { pods = [] } = subject.cluster
       const [speaker] = podsOf('speaker', pods)
@@ -43,7 +42,7 @@ export const FRR = defineProblems([
     seen: 'a node that announces by BGP has no ready Pod of frr-k8s, and sends no route',
     unless: "frr-k8s runs in another namespace than MetalLB's, and reports the session",
     anchor: GUIDE.running,
-    explains: ['bgpdSilent', 'sessionNotReported', 'frrWithholdsRoute', ...SESSION_PROBLEMS],
+    affects: ['bgp-advertise'],
     service(subject) {
       const { pods = [] } = subject.cluster
       const daemons = frrK8sPods(pods)
@@ -71,7 +70,8 @@ export const FRR = defineProblems([
     check: 'frr',
     seen: 'a session is not established, the container frr runs, and its BGP daemon does not answer vtysh',
     anchor: GUIDE.running,
-    explains: ['sessionNotReported', ...SESSION_PROBLEMS],
+    isSymptom: true,
+    affects: ['bgp-advertise'],
     service: subject =>
       (subject.clues?.frr ?? [])
         .filter(({ sessions }) => sessions === undefined)

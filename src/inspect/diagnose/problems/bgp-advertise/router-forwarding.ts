@@ -41,6 +41,7 @@ export const ROUTER_FORWARDING = defineProblems([
     check: 'router',
     seen: "a packet like a client's is answered if it is sent to an announcing node, and not by way of the router",
     anchor: GUIDE.bgp,
+    isSymptom: true,
     service: subject =>
       byRouter(subject).flatMap(({ via, address, flow, fates, cutOff }) => {
         const lost = fates.filter(({ end }) => end === 'network')
@@ -90,6 +91,7 @@ export const ROUTER_FORWARDING = defineProblems([
     check: 'router',
     seen: 'the router sends test packets to a node that does not announce the address',
     anchor: GUIDE.bgp,
+    isSymptom: true,
     yieldsToOthers: true,
     service: subject =>
       byRouter(subject).flatMap(({ via, address, fates }) => {

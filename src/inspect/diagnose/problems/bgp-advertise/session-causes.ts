@@ -191,5 +191,3 @@ export const NO_CAUSE: Down = {
 export function downFor({ cause }: Session): Down {
   return cause !== undefined && Object.hasOwn(CAUSES, cause) ? CAUSES[cause] : NO_CAUSE
 }
-
-export const SESSION_PROBLEMS = [...Object.values(CAUSES), NO_CAUSE].map(({ code }) => code)

@@ -15,7 +15,6 @@ import { fail, pass, unknown, warn } from '../../finding.ts'
 import { remedyFor } from '../../foreign/complaints.ts'
 import { endsOf, lastLinkOf } from '../../foreign/error-chains.ts'
 import { defineProblems, GUIDE } from '../../problem.ts'
-import { SESSION_PROBLEMS } from '../bgp-advertise/session-causes.ts'
 
 export const VALIDATE = 'metallbctl validate --live shows what is wrong, and where'
 const CORRECT = 'correct the objects above'
@@ -33,24 +32,13 @@ export const CONFIGURATION_KINDS = [
   'communities',
 ]
 
-/** An older configuration may lack what the Service needs, or what a router expects by now. */
-const EFFECTS = [
-  'addressNotAssigned',
-  'notAnnounced',
-  'notAdvertised',
-  'noPeer',
-  'routeNotSent',
-  'frrWithholdsRoute',
-  ...SESSION_PROBLEMS,
-]
-
 export const CONFIGURATION = defineProblems([
   {
     code: 'configurationInvalid',
     check: 'valid',
     seen: 'the objects in the cluster break a rule',
     anchor: GUIDE.configuration,
-    explains: ['configurationRefused', ...EFFECTS],
+    affects: ['configuration', 'allocation', 'advertisement', 'announcement', 'bgp-advertise'],
     sparesTraffic: true,
     service({ explanation, cluster, answers: { views } }) {
       if (explanation.kind !== 'invalid configuration') return undefined
@@ -77,7 +65,7 @@ export const CONFIGURATION = defineProblems([
     check: 'namespace',
     seen: "pools, advertisements or peers are in another namespace than MetalLB's",
     anchor: GUIDE.configuration,
-    explains: ['noAddress', 'notAdvertised', 'noPeer'],
+    affects: ['pool', 'advertisement'],
     service: subject => warningsOf(subject, 'otherNamespace'),
   },
   {
@@ -94,7 +82,8 @@ export const CONFIGURATION = defineProblems([
     seen: 'a process says that it refuses the newest configuration',
     unless: 'frr-k8s reports a failed reload, no FRRConfiguration has `spec.raw`, and the routes are sent',
     anchor: GUIDE.configuration,
-    explains: EFFECTS,
+    isSymptom: true,
+    affects: ['configuration', 'allocation', 'advertisement', 'announcement', 'bgp-advertise'],
     sparesTraffic: true,
     service(subject) {
       const { stale } = subject.explanation
@@ -142,7 +131,7 @@ export const CONFIGURATION = defineProblems([
     seen: 'the objects that a speaker runs with are not those in the cluster',
     unless: 'it refuses the newest ones',
     anchor: GUIDE.apiServer,
-    explains: ['notAnnounced'],
+    affects: ['configuration', 'advertisement', 'membership', 'announcement'],
     service: ({ cluster, answers: { views } }) =>
       views.flatMap(({ node, configuration }) =>
         behind(`the speaker on ${node} does not use the newest configuration yet`, configuration, cluster, node),

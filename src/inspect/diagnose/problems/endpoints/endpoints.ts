@@ -22,6 +22,7 @@ export const ENDPOINTS = defineProblems([
     check: 'answer',
     seen: 'an endpoint answers no node, not even its own',
     anchor: GUIDE.traffic,
+    isSymptom: true,
     service(subject) {
       const all = testedIn(subject)
       return all
@@ -85,7 +86,7 @@ export const ENDPOINTS = defineProblems([
     check: 'answer',
     seen: 'an endpoint answers only its own node, and a NetworkPolicy selects its Pod',
     anchor: GUIDE.traffic,
-    explains: ['firewallOnNode'],
+    affects: ['node'],
     service: subject =>
       cutOff(subject, 'policy').map(one => {
         const policies = shortList(one.policies!)
@@ -101,7 +102,7 @@ export const ENDPOINTS = defineProblems([
     seen: 'with `externalTrafficPolicy: Local`, an endpoint answers its own node, but neither clients nor other nodes',
     unless: 'a NetworkPolicy selects its Pod',
     anchor: GUIDE.traffic,
-    explains: ['firewallOnNode'],
+    affects: ['node'],
     service: subject =>
       cutOff(subject, 'local').map(one =>
         fail(`${one.place} answers its own node, but neither clients nor other nodes`, {
@@ -123,6 +124,7 @@ export const ENDPOINTS = defineProblems([
     seen: 'one node reaches no endpoint on other nodes, or no other node reaches those on one node',
     unless: 'only one endpoint shows it',
     anchor: GUIDE.traffic,
+    isSymptom: true,
     service(subject) {
       const all = cutOff(subject, 'network')
       const worst = all.find(one => severityOf(one, subject) === fail) ?? all[0]
@@ -146,6 +148,7 @@ export const ENDPOINTS = defineProblems([
     check: 'answer',
     seen: 'an endpoint answers some nodes, and not others',
     anchor: GUIDE.traffic,
+    isSymptom: true,
     service: subject =>
       cutOff(subject, 'unclear').map(one =>
         severityOf(one, subject)(`${answersSome(one)}: ${one.why}`, {
@@ -190,6 +193,7 @@ export const ENDPOINTS = defineProblems([
     check: 'untested',
     seen: 'an endpoint is neither a Pod nor a node, so speakers do not connect to it',
     anchor: GUIDE.traffic,
+    isSymptom: true,
     service(subject) {
       const addresses = untestedIn(subject)
       if (addresses.length === 0) return undefined

@@ -17,7 +17,7 @@ export const PORTS = defineProblems([
     check: 'port',
     seen: 'no endpoint has a port of the name that the Service wants',
     anchor: GUIDE.traffic,
-    explains: ['kubeProxyNotForwarding', 'firewallOnNode', 'notTranslated', 'nodeDrops'],
+    affects: ['node'],
     service(subject) {
       // kube-proxy finds the port of an endpoint by the name of the Service's port.
       const slices = slicesOf(subject)
@@ -37,7 +37,6 @@ export const PORTS = defineProblems([
     check: 'answer',
     seen: 'an endpoint names a Pod that is gone, and test packets to it are lost, or speakers may not test it',
     anchor: GUIDE.traffic,
-    explains: ['endpointsUntested'],
     service(subject) {
       const lost = lossesOf(subject).flatMap(({ all }) => all.flatMap(({ fate }) => fate.to?.address ?? []))
       const closed = testedIn(subject).flatMap(({ address, answered }) => (answered.length > 0 ? [] : address))
@@ -70,7 +69,7 @@ function closedFor(code: string, seen: string, cause: Cause): Problem {
     check: 'answer',
     seen: `an endpoint accepts no connection, and ${seen}`,
     anchor: GUIDE.traffic,
-    explains: ['endpointClosed'],
+    affects: ['endpoints'],
     service: subject =>
       testedIn(subject).flatMap(tested => {
         if (tested.answered.length > 0) return []

@@ -4,7 +4,6 @@ import type { Evidence } from '../../evidence.ts'
 import { announcingNodes } from '../../facts.ts'
 import { fail, warn } from '../../finding.ts'
 import { defineProblems, GUIDE } from '../../problem.ts'
-import { OF_SPEAKERS } from './setup.ts'
 
 export const API_SERVER_CONTACT = defineProblems([
   {
@@ -12,7 +11,7 @@ export const API_SERVER_CONTACT = defineProblems([
     check: 'api-route',
     seen: 'a speaker says that its node has no route to the API server',
     anchor: GUIDE.apiServer,
-    explains: [...OF_SPEAKERS, 'silentNodeDrops'],
+    affects: ['installation', 'announcement', 'node'],
     service: subject =>
       unroutedIn(subject.clues).map(({ node, summary, fix }) =>
         (announcingNodes(subject).includes(node) ? fail : warn)(summary, { node, fix }),
@@ -27,7 +26,7 @@ export const API_SERVER_CONTACT = defineProblems([
     check: 'api-certificate',
     seen: "a speaker says that it does not accept the API server's certificate",
     anchor: GUIDE.running,
-    explains: OF_SPEAKERS,
+    affects: ['installation', 'announcement'],
     cluster: ({ clues }) => refusalsIn(clues).map(({ node, summary, fix }) => warn(summary, { node, fix })),
     node: ({ name, clues }) =>
       refusalsIn(clues)
@@ -39,7 +38,7 @@ export const API_SERVER_CONTACT = defineProblems([
     check: 'api-certificate',
     seen: "the controller says that it does not accept the API server's certificate",
     anchor: GUIDE.running,
-    explains: ['controllerDown'],
+    affects: ['controller'],
     sparesTraffic: true,
     cluster({ clues: { controllerCertificate: refused } = {} }) {
       if (refused === undefined) return undefined

@@ -30,7 +30,7 @@ export const INSTALLATION = defineProblems([
     check: 'crds',
     seen: "the API server does not know one of MetalLB's kinds",
     anchor: GUIDE.running,
-    explains: ['controllerDown', 'speakerDown', 'speakerNotReady', 'noSpeaker', 'noAddress', 'notAdvertised'],
+    affects: ['controller', 'installation', 'pool', 'advertisement'],
     cluster({ cluster: { missing = [] } }) {
       const lacking = NEEDED.filter(kind => missing.includes(kind))
       if (lacking.length === 0) return undefined
@@ -45,7 +45,7 @@ export const INSTALLATION = defineProblems([
     check: 'controller',
     seen: 'the controller has no Pod, or only such as are being deleted',
     anchor: GUIDE.running,
-    explains: ['addressNotAssigned', 'webhookUnreachable', 'poolNotCreated'],
+    affects: ['webhook', 'allocation'],
     sparesTraffic: true,
     cluster({ cluster, clues }) {
       if (cluster.pods === undefined || controllersNotDeleted(cluster).length > 0) return undefined
@@ -59,7 +59,7 @@ export const INSTALLATION = defineProblems([
     check: 'controller',
     seen: "controller or webhook fail, and the controller's node is not ready, or nobody hears its speaker",
     anchor: GUIDE.running,
-    explains: ['addressNotAssigned'],
+    affects: ['allocation'],
     sparesTraffic: true,
     cluster(gathered) {
       const node = lostControllerNode(gathered)
@@ -78,7 +78,9 @@ export const INSTALLATION = defineProblems([
     seen: "the controller's Pod is not ready, or nobody renews its Lease",
     unless: 'its whole node is lost',
     anchor: GUIDE.running,
-    explains: ['addressNotAssigned', 'poolNotCreated'],
+    isSymptom: true,
+    stage: 'controller',
+    affects: ['webhook', 'allocation'],
     sparesTraffic: true,
     cluster(gathered) {
       const { cluster } = gathered
@@ -95,7 +97,7 @@ export const INSTALLATION = defineProblems([
     check: 'controller',
     seen: "the Service waits for an address, and the controller's Lease is held by none of its Pods",
     anchor: GUIDE.running,
-    explains: ['addressNotAssigned'],
+    affects: ['allocation'],
     cluster({ cluster, clues: { leaseHolder } = {} }) {
       const names = podsOf('controller', cluster.pods).map(({ metadata }) => metadata.name)
       if (leaseHolder === undefined || names.length === 0 || controllerTrouble(cluster) !== undefined) return undefined
@@ -111,6 +113,8 @@ export const INSTALLATION = defineProblems([
     check: 'controller',
     seen: "the controller's Lease has expired, but it still answers",
     anchor: GUIDE.running,
+    isSymptom: true,
+    stage: 'controller',
     cluster({ cluster: { lateLease } }) {
       if (lateLease === undefined) return undefined
       const summary =
@@ -125,7 +129,7 @@ export const INSTALLATION = defineProblems([
     check: 'api-server',
     seen: 'the API server takes more than a second for `/version`, twice',
     anchor: GUIDE.running,
-    explains: ['controllerLate'],
+    affects: ['controller', 'allocation'],
     cluster({ clues: { slowApiServerMs: ms } = {} }) {
       if (ms === undefined) return undefined
       const summary =
@@ -142,7 +146,9 @@ export const INSTALLATION = defineProblems([
     seen: 'the API server fails to call the webhook in a dry run',
     unless: 'the controller, which serves it, is not working',
     anchor: GUIDE.running,
-    explains: ['poolNotCreated'],
+    isSymptom: true,
+    stage: 'webhook',
+    affects: ['webhook'],
     sparesTraffic: true,
     cluster(gathered) {
       const { cluster } = gathered
@@ -177,7 +183,7 @@ export const INSTALLATION = defineProblems([
     check: 'other-installation',
     seen: 'another namespace has speakers for the same class of Services',
     anchor: GUIDE.running,
-    explains: ['addressConflict', 'addressNotAssigned'],
+    affects: ['allocation', 'address'],
     cluster({ cluster: { otherInstallations: others = [] } }) {
       if (others.length === 0) return undefined
       const summary = `MetalLB is installed a second time, in namespace ${others.join(', ')}, for the same Services`

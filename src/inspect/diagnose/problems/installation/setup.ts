@@ -8,19 +8,6 @@ import type { Gathered } from '../../facts.ts'
 import { type Finding, fail, warn } from '../../finding.ts'
 import type { Fault } from '../../foreign/error-chains.ts'
 import { defineProblems, GUIDE } from '../../problem.ts'
-import { SESSION_PROBLEMS } from '../bgp-advertise/session-causes.ts'
-
-const OF_CONTROLLER = ['controllerDown', 'addressNotAssigned', 'webhookUnreachable']
-/** What follows from a speaker that cannot work. */
-export const OF_SPEAKERS = [
-  'noSpeaker',
-  'noSpeakerAnswers',
-  'speakerDown',
-  'speakerNotReady',
-  'speakerSilent',
-  'speakerLacksApiServer',
-  'notAnnounced',
-]
 
 export const SETUP = defineProblems([
   {
@@ -28,7 +15,7 @@ export const SETUP = defineProblems([
     check: 'controller-setup',
     seen: "a flag or a field of the controller's Pods, or a NetworkPolicy, keeps it from its work",
     anchor: GUIDE.running,
-    explains: OF_CONTROLLER,
+    affects: ['controller', 'webhook', 'allocation'],
     cluster(gathered) {
       const pods = podsOf('controller', gathered.cluster.pods)
       // One controller that is set up right is enough.
@@ -42,19 +29,14 @@ export const SETUP = defineProblems([
     check: 'speaker-setup',
     seen: "a flag or a field of a speaker's Pod keeps it from its work",
     anchor: GUIDE.running,
-    explains: [
-      ...OF_SPEAKERS,
-      'frrDown',
-      'speakerWaits',
-      'configurationRefused',
-      'notAdvertised',
-      'twoOwners',
-      'membersUnseen',
-      'arpUnanswered',
-      'arpRequestsLost',
-      'forwardingOff',
-      ...SESSION_PROBLEMS,
-      'sessionNotReported',
+    affects: [
+      'installation',
+      'configuration',
+      'advertisement',
+      'membership',
+      'announcement',
+      'l2-answer',
+      'bgp-advertise',
     ],
     cluster(gathered) {
       const rules = [otherNodeName, withoutHostNetwork, withoutRoot, withoutFrr, frrWithoutCapability, ...COMMON]
@@ -72,7 +54,7 @@ export const SETUP = defineProblems([
     check: 'rights',
     seen: 'the controller does not do its work, and its ServiceAccount is gone or lacks a right',
     anchor: GUIDE.running,
-    explains: OF_CONTROLLER,
+    affects: ['controller', 'webhook', 'allocation'],
     cluster: ({ clues }) => denied('controller', clues?.denied?.controller),
   },
   {
@@ -80,7 +62,7 @@ export const SETUP = defineProblems([
     check: 'rights',
     seen: 'a speaker does not do its work, and its ServiceAccount is gone or lacks a right',
     anchor: GUIDE.running,
-    explains: OF_SPEAKERS,
+    affects: ['installation', 'announcement'],
     cluster: ({ clues }) => denied('speaker', clues?.denied?.speaker),
   },
 ])

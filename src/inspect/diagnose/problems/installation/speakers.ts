@@ -24,7 +24,6 @@ import {
 import { type Details, fail, pass, unknown, warn } from '../../finding.ts'
 import { clauseOf, endsOf, quoted, withReason } from '../../foreign/error-chains.ts'
 import { defineProblems, GUIDE } from '../../problem.ts'
-import { SESSION_PROBLEMS } from '../bgp-advertise/session-causes.ts'
 import { namespaceOf } from './installation.ts'
 
 export const SPEAKERS = defineProblems([
@@ -34,7 +33,8 @@ export const SPEAKERS = defineProblems([
     seen: 'no speaker Pod exists, or none is ready',
     unless: 'a speaker runs in a Pod that is not ready',
     anchor: GUIDE.running,
-    explains: ['notAnnounced', 'speakerMissing'],
+    isSymptom: true,
+    affects: ['installation', 'announcement'],
     cluster(gathered) {
       const { cluster } = gathered
       if (cluster.pods === undefined || runningOn(gathered).length > 0) return undefined
@@ -53,6 +53,7 @@ export const SPEAKERS = defineProblems([
     check: 'speakers',
     seen: 'nothing comes back from any speaker',
     anchor: GUIDE.running,
+    isSymptom: true,
     cluster(gathered) {
       if (!areAllSilent(gathered)) return undefined
       const summary = `no speaker answers, so nothing is announced: ${quoted(gathered.answers.silent[0]!.error)}`
@@ -65,7 +66,8 @@ export const SPEAKERS = defineProblems([
     seen: "a speaker's Pod or its node is not ready",
     unless: 'the speaker itself runs',
     anchor: GUIDE.running,
-    explains: ['notAnnounced'],
+    isSymptom: true,
+    affects: ['announcement'],
     cluster(gathered) {
       const running = runningOn(gathered)
       if (running.length === 0) return undefined
@@ -88,6 +90,7 @@ export const SPEAKERS = defineProblems([
     check: 'speakers',
     seen: 'a speaker runs, but its Pod is not ready',
     anchor: GUIDE.running,
+    isSymptom: true,
     cluster: gathered => notReady(gathered).filter(({ node }) => !isFrrDown(node!, gathered.cluster)),
     node(subject) {
       const reason = membersOf(subject.cluster).absent.get(subject.name)
@@ -101,7 +104,8 @@ export const SPEAKERS = defineProblems([
     check: 'speakers',
     seen: "the container `frr` of a speaker's Pod does not run",
     anchor: GUIDE.running,
-    explains: SESSION_PROBLEMS,
+    isSymptom: true,
+    affects: ['bgp-advertise'],
     cluster: gathered => notReady(gathered).filter(({ node }) => isFrrDown(node!, gathered.cluster)),
   },
   {
@@ -109,7 +113,8 @@ export const SPEAKERS = defineProblems([
     check: 'speakers',
     seen: 'a node fits the DaemonSet of the speakers, and has no Pod of it',
     anchor: GUIDE.running,
-    explains: ['notAnnounced'],
+    isSymptom: true,
+    affects: ['announcement'],
     cluster: gathered =>
       lacking(gathered).map(node => {
         const { why, ...details } = whyMissing(node, gathered)
@@ -128,7 +133,7 @@ export const SPEAKERS = defineProblems([
       'a label or taint keeps the speakers from a node that alone could announce, ' +
       'or that has an endpoint with `externalTrafficPolicy: Local`',
     anchor: GUIDE.running,
-    explains: ['notAnnounced'],
+    affects: ['announcement'],
     service(subject) {
       const local = hasLocalPolicy(subject) ? endpointNodes(subject) : []
       return [...new Set([...local, ...onlyCandidates(subject)])].flatMap(node => {
@@ -153,7 +158,8 @@ export const SPEAKERS = defineProblems([
     check: 'speakers',
     seen: 'a speaker whose Pod is ready does not answer or is behind, and logs failed requests to the API server',
     anchor: GUIDE.apiServer,
-    explains: ['speakerSilent', 'noSpeakerAnswers', 'notAnnounced', 'arpUnanswered'],
+    affects: ['installation', 'configuration', 'membership', 'announcement', 'l2-answer'],
+    isSymptom: true,
     cluster: known =>
       podsOf('speaker', known.cluster.pods).flatMap(({ spec: { nodeName: node = '' } = {} }) => {
         const said = complaintsOn(node, known)
@@ -170,7 +176,7 @@ export const SPEAKERS = defineProblems([
     check: 'speakers',
     seen: "a speaker answers at none of its ports, and the others do not hear it, while its node's kubelet answers",
     anchor: GUIDE.running,
-    explains: ['speakerSilent', 'notAnnounced'],
+    affects: ['installation', 'announcement'],
     cluster: ({ cluster, clues, answers: { views } }) =>
       (clues?.hung ?? [])
         .filter(node => views.length > 0 && views.every(({ speaker }) => speaker.members?.includes(node) === false))
@@ -189,6 +195,7 @@ export const SPEAKERS = defineProblems([
     check: 'speakers',
     seen: 'a speaker whose Pod is ready does not answer, or refuses the user',
     anchor: GUIDE.rights,
+    isSymptom: true,
     cluster(gathered) {
       const { absent } = membersOf(gathered.cluster)
       if (areAllSilent(gathered)) return undefined

@@ -17,18 +17,13 @@ import { fail, warn } from '../../finding.ts'
 import { defineProblems, GUIDE } from '../../problem.ts'
 import { entries } from '../node/clients.ts'
 
-/** What follows if the announcing node does not answer. */
-export const UNANSWERED = ['arpUnanswered', 'arpRequestsLost', 'arpRepliesLost', 'arpFiltered']
-/** What follows if its interface carries no packets. */
-const CUT_OFF = ['nodesCannotReachPods', 'endpointUnreachable', 'routingDrops', 'networkDrops']
-
 export const INTERFACES = defineProblems([
   {
     code: 'noCarrier',
     check: 'interface',
     seen: 'the interface of the announcing node has no carrier',
     anchor: GUIDE.layer2,
-    explains: [...UNANSWERED, ...CUT_OFF],
+    isSymptom: true,
     service: subject =>
       ownInterfaces(subject)
         .filter(({ carrier }) => !carrier)
@@ -41,7 +36,7 @@ export const INTERFACES = defineProblems([
     check: 'interface',
     seen: 'the Service has an IPv6 address, and `disable_ipv6` is set on the interface of a node that it needs',
     anchor: GUIDE.layer2,
-    explains: [...UNANSWERED, ...CUT_OFF, 'nodeDrops'],
+    affects: ['l2-answer', 'node', 'endpoints'],
     service(subject) {
       const announcing = announcingNodes(subject)
       const needed = [...announcing, ...endpointNodes(subject)]
@@ -61,7 +56,7 @@ export const INTERFACES = defineProblems([
     check: 'interface',
     seen: 'the interface of the announcing node has no link-local address, and the Service an IPv6 address',
     anchor: GUIDE.layer2,
-    explains: [...UNANSWERED, ...CUT_OFF],
+    affects: ['l2-answer', 'node', 'endpoints'],
     service: subject =>
       ownInterfaces(subject)
         .filter(({ lacksLinkLocal, carrier }) => lacksLinkLocal && carrier)
@@ -77,7 +72,7 @@ export const INTERFACES = defineProblems([
     check: 'duplicate',
     seen: 'a second host answers ARP or NDP for the address of a node that announces the Service or has an endpoint',
     anchor: GUIDE.layer2,
-    explains: [...CUT_OFF, 'twoOwners', 'sessionDown', 'routerNotForwarding', 'speakerSilent', 'endpointClosed'],
+    affects: ['installation', 'membership', 'bgp-advertise', 'node', 'endpoints'],
     service: subject =>
       (subject.probes?.duplicates ?? [])
         .filter(({ node }) => [...announcingNodes(subject), ...endpointNodes(subject)].includes(node))
@@ -92,7 +87,7 @@ export const INTERFACES = defineProblems([
     check: 'on-link',
     seen: 'an address that is announced by layer 2 is in the Pod range of a node',
     anchor: GUIDE.layer2,
-    explains: ['ownerInOtherNetwork', 'addressOffLink', ...UNANSWERED],
+    affects: ['address', 'l2-answer'],
     service: subject =>
       (layer2Nodes(subject).length > 0 ? addressesOf(subject) : []).flatMap(ip => {
         const node = subject.cluster.snapshot.nodes?.find(({ spec }) => isInRange(ip, spec?.podCIDRs ?? []))
@@ -108,7 +103,8 @@ export const INTERFACES = defineProblems([
     check: 'interface',
     seen: 'other nodes have an interface in the subnet of the address, and the announcing node has none',
     anchor: GUIDE.layer2,
-    explains: [...UNANSWERED, 'routerCannotReachClient', 'clientCutOff', 'addressNotReached', 'clientSilent'],
+    isSymptom: true,
+    affects: ['l2-answer', 'node', 'client'],
     service(subject) {
       const { answers = [] } = subject.probes ?? {}
       const near = answers.filter(({ neighbors }) => neighbors.some(({ onLink }) => onLink)).map(({ node }) => node)
@@ -130,7 +126,7 @@ export const INTERFACES = defineProblems([
     check: 'interface',
     seen: 'the interface of the announcing node has the flag NOARP',
     anchor: GUIDE.layer2,
-    explains: [...UNANSWERED, ...CUT_OFF, 'twoOwners'],
+    affects: ['membership', 'l2-answer', 'node', 'endpoints'],
     service: subject =>
       entries(subject).flatMap(({ node, interfaces }) => {
         const [first] = interfaces
@@ -145,7 +141,7 @@ export const INTERFACES = defineProblems([
     check: 'interface',
     seen: 'the interface of the announcing node is wireless, and not promiscuous',
     anchor: GUIDE.layer2,
-    explains: ['arpUnanswered', 'arpRequestsLost'],
+    affects: ['l2-answer'],
     service: subject =>
       ownInterfaces(subject)
         .filter(({ carrier, dropsBroadcasts }) => carrier && dropsBroadcasts)
@@ -161,7 +157,6 @@ export const INTERFACES = defineProblems([
     check: 'interface',
     seen: "the container of the announcing node's speaker lacks the capability `NET_RAW`",
     anchor: GUIDE.running,
-    explains: UNANSWERED,
     service: subject =>
       layer2Nodes(subject)
         .filter(node => lacksNetRaw(speakerOn(node, subject.cluster)))
@@ -177,7 +172,6 @@ export const INTERFACES = defineProblems([
     check: 'interface',
     seen: "`excludel2.yaml` excludes the announcing node's interface in the network of the address",
     anchor: GUIDE.layer2,
-    explains: UNANSWERED,
     service: subject =>
       entries(subject).flatMap(({ node, interfaces }) => {
         if (!layer2Nodes(subject).includes(node) || interfaces.length === 0) return []

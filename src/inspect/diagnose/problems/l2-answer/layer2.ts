@@ -8,10 +8,6 @@ import { askedIn, protocolOf, unanswered, undisputed } from '../../path/neighbor
 import { defineProblems, GUIDE } from '../../problem.ts'
 import { hasPrefixOfLink } from '../allocation/link-prefix.ts'
 import { returnedTrips } from '../node/outside-pings.ts'
-import { UNANSWERED } from './interfaces.ts'
-
-/** What follows if test packets go to another host, or to all. */
-const MISDELIVERED = ['firewallOnNode', 'kubeProxyNotForwarding', 'networkDrops', 'notTranslated', 'nodeDrops']
 
 export const LAYER2 = defineProblems([
   {
@@ -19,7 +15,8 @@ export const LAYER2 = defineProblems([
     check: 'duplicate',
     seen: 'a host answers for the address although it does not announce it',
     anchor: GUIDE.layer2,
-    explains: MISDELIVERED,
+    stage: 'address',
+    isSymptom: true,
     service: subject =>
       askedIn(subject).flatMap(({ ip, others }) => {
         if (others.size === 0) return []
@@ -39,7 +36,7 @@ export const LAYER2 = defineProblems([
     check: 'reserved',
     seen: "the address is the first or the last of the nodes' subnet",
     anchor: GUIDE.layer2,
-    explains: [...MISDELIVERED, 'clientSendsElsewhere'],
+    affects: ['node'],
     service: subject =>
       askedIn(subject).flatMap(({ ip, others, reserved }) => {
         if (reserved === undefined || others.size > 0) return []
@@ -60,7 +57,9 @@ export const LAYER2 = defineProblems([
     seen: 'the address is in no subnet of the nodes',
     unless: 'the reply of `--client` or of the gateway to a ping from the address arrives',
     anchor: GUIDE.layer2,
-    explains: ['addressNotReached', 'clientCannotConnect'],
+    stage: 'address',
+    isSymptom: true,
+    affects: ['client'],
     service: subject =>
       undisputed(subject)
         .filter(({ ip, isOnLink }) => !isOnLink && !hasPrefixOfLink(subject, ip))
@@ -87,6 +86,7 @@ export const LAYER2 = defineProblems([
     check: 'answers',
     seen: 'a request gets no answer, although a trace sees it arrive on the announcing node, and no reply leave',
     anchor: GUIDE.layer2,
+    isSymptom: true,
     yieldsToOthers: true,
     service: subject =>
       unanswered(subject).flatMap(({ ip, protocol, nodes: [node], ignoredOn, isCounted }) => {
@@ -110,6 +110,7 @@ export const LAYER2 = defineProblems([
     check: 'answers',
     seen: 'a request gets no answer, although the announcing node counts it',
     anchor: GUIDE.layer2,
+    isSymptom: true,
     service: subject =>
       unanswered(subject)
         .filter(({ hasArrived, ignoredOn }) => hasArrived && ignoredOn === undefined)
@@ -125,6 +126,7 @@ export const LAYER2 = defineProblems([
     check: 'answers',
     seen: 'a request gets no answer, and the announcing node does not count it',
     anchor: GUIDE.layer2,
+    isSymptom: true,
     service: subject =>
       unanswered(subject)
         .filter(({ hasArrived }) => hasArrived === false)
@@ -137,6 +139,7 @@ export const LAYER2 = defineProblems([
     check: 'answers',
     seen: 'a request gets no answer, and it is not known whether it arrives',
     anchor: GUIDE.layer2,
+    isSymptom: true,
     service: subject =>
       unanswered(subject)
         .filter(({ hasArrived }) => hasArrived === undefined)
@@ -154,7 +157,7 @@ export const LAYER2 = defineProblems([
     check: 'answers',
     seen: "the L2Advertisement names interfaces, and the address's subnet is on another one",
     anchor: GUIDE.layer2,
-    explains: [...UNANSWERED, 'addressNotReached'],
+    affects: ['l2-answer', 'client'],
     service: subject =>
       subject.answers.views.flatMap(({ node, verdict }) => {
         if (!verdict?.layer2.announces || verdict.layer2.interfaces === 'all') return []

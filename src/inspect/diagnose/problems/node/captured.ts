@@ -29,6 +29,7 @@ export const CAPTURED_REQUESTS = defineProblems([
     seen: "with `--wait-for-client`: a host's ARP or NDP request reaches other nodes, but not the announcing one",
     anchor: GUIDE.layer2,
     isSymptom: true,
+    stage: 'client',
     service(subject) {
       const owners = layer2Nodes(subject)
       const lost = unansweredRequests(subject).find(({ nodes }) => !nodes.some(node => owners.includes(node)))
@@ -46,6 +47,7 @@ export const CAPTURED_REQUESTS = defineProblems([
     seen: "with `--wait-for-client`: a host's ARP or NDP request reaches the announcing node, and no reply leaves",
     anchor: GUIDE.layer2,
     isSymptom: true,
+    stage: 'client',
     service(subject) {
       const owners = layer2Nodes(subject)
       const [ignored] = unansweredRequests(subject).flatMap(({ what, seen }) =>
@@ -66,6 +68,7 @@ export const CAPTURED_REQUESTS = defineProblems([
     seen: 'with `--wait-for-client`: `--client` asks by ARP or NDP, the reply leaves, and no connection arrives',
     anchor: GUIDE.layer2,
     isSymptom: true,
+    stage: 'client',
     service(subject) {
       const asked = settledRequests(subject).find(({ from, reply }) => from === subject.client && reply !== undefined)
       if (asked === undefined) return undefined
@@ -94,6 +97,7 @@ export const CAPTURED_CONNECTIONS = defineProblems([
     seen: "with `--wait-for-client`: a client's SYN or datagram arrives on a node, and no answer leaves any node",
     anchor: GUIDE.traffic,
     isSymptom: true,
+    stage: 'client',
     service: subject =>
       firstWith('unanswered', subject).map(({ arrival, text }) => {
         const { node, from, ip, protocol } = arrival
@@ -115,6 +119,7 @@ export const CAPTURED_CONNECTIONS = defineProblems([
     seen: "with `--wait-for-client`: a client's SYN is answered with a reset",
     anchor: GUIDE.traffic,
     isSymptom: true,
+    stage: 'client',
     service: subject =>
       firstWith('refused', subject).map(({ arrival: { node, from }, text }) =>
         broken(subject, `${text}, and is refused with a reset`, {
@@ -129,6 +134,7 @@ export const CAPTURED_CONNECTIONS = defineProblems([
     seen: "with `--wait-for-client`: the answer to a client's SYN leaves again and again",
     anchor: GUIDE.traffic,
     isSymptom: true,
+    stage: 'client',
     service: subject =>
       firstWith('unacknowledged', subject).map(({ arrival: { from, ip, port }, answer }) => {
         const { node, answeredOn, answers } = answer!
@@ -147,6 +153,7 @@ export const CAPTURED_CONNECTIONS = defineProblems([
     seen: 'with `--wait-for-client`: no connection arrives on any node that listens',
     anchor: GUIDE.traffic,
     isSymptom: true,
+    stage: 'client',
     service(subject) {
       const { captured, client = 'a client' } = subject
       if (!captured?.answers.length || hasClientArrived(subject)) return undefined

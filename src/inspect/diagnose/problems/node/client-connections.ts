@@ -17,7 +17,6 @@ export const CLIENT_CONNECTIONS = defineProblems([
     check: CHECK,
     seen: '`--client` is the machine that runs `metallbctl`, and its kernel has no route to the address',
     anchor: GUIDE.traffic,
-    explains: ['addressNotReached', 'clientSilent'],
     service(subject) {
       const { address, why } = subject.clientConnections?.find(({ hasNoRoute }) => hasNoRoute) ?? {}
       if (address === undefined) return undefined
@@ -32,8 +31,9 @@ export const CLIENT_CONNECTIONS = defineProblems([
     seen: '`--client` is the machine that runs `metallbctl`, cannot connect, and its route leaves by another interface',
     unless: "its reply to a ping from the Service's address arrives",
     anchor: GUIDE.traffic,
-    explains: ['addressNotReached', 'clientSilent', 'clientCannotConnect'],
     isSymptom: true,
+    stage: 'client',
+    affects: ['node', 'client'],
     service(subject) {
       const { address, otherSource } = subject.clientConnections?.find(({ why }) => why !== undefined) ?? {}
       if (otherSource === undefined || returnedTrips(subject).length > 0) return undefined
@@ -51,8 +51,9 @@ export const CLIENT_CONNECTIONS = defineProblems([
     seen: '`--client` is the machine that runs `metallbctl`, and its connections stall after the handshake',
     unless: 'an endpoint ignores the connections of its own node too',
     anchor: GUIDE.traffic,
-    explains: ['addressNotReached', 'clientSilent'],
     isSymptom: true,
+    stage: 'client',
+    affects: ['node', 'client'],
     service(subject) {
       const { address, port } = subject.clientConnections?.find(({ reaction }) => reaction === 'ignores') ?? {}
       const tried = testedIn(subject).flatMap(({ tried }) => tried)
@@ -72,6 +73,7 @@ export const CLIENT_CONNECTIONS = defineProblems([
     seen: '`--client` is the machine that runs `metallbctl`, and two connections to a TCP port of the Service fail',
     anchor: GUIDE.traffic,
     isSymptom: true,
+    stage: 'client',
     service(subject) {
       const failed = subject.clientConnections?.find(({ why, hasNoRoute }) => why !== undefined && !hasNoRoute)
       if (failed === undefined) return undefined

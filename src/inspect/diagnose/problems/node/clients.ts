@@ -24,7 +24,7 @@ export const CLIENTS = defineProblems([
     check: 'client',
     seen: 'the Service has no address of the family of `--client`',
     anchor: GUIDE.traffic,
-    explains: ['clientNotAllowed'],
+    affects: ['node'],
     service(subject) {
       const { client } = subject
       const addresses = addressesOf(subject)
@@ -41,6 +41,7 @@ export const CLIENTS = defineProblems([
     check: 'client',
     seen: "`--client` is in none of the Service's `loadBalancerSourceRanges`",
     anchor: GUIDE.traffic,
+    isSymptom: true,
     service(subject) {
       const { client, service } = subject
       if (client === undefined || isLetIn(client, service)) return undefined
@@ -58,15 +59,6 @@ export const CLIENTS = defineProblems([
     check: 'return-path',
     seen: '`--client` answers no ping, and is in the Pod range of a node or has the route of its Pods',
     anchor: GUIDE.traffic,
-    explains: [
-      'clientNotOnLink',
-      'asymmetricPath',
-      'reversePathFilter',
-      'routingDrops',
-      'notTranslated',
-      'networkDrops',
-      'routerCannotReachClient',
-    ],
     service(subject) {
       const { client, probes } = subject
       const pings = (probes?.answers ?? []).flatMap(({ reach = [] }) => reach.filter(({ to }) => to === 'client'))
@@ -84,7 +76,7 @@ export const CLIENTS = defineProblems([
     seen: 'an announcing node has no route to `--client`, or lacks the default route that other nodes have',
     unless: 'the return path leads replies back',
     anchor: GUIDE.traffic,
-    explains: ['routingDrops'],
+    affects: ['node'],
     service: subject =>
       entries(subject).flatMap(({ node, clients, hasReturnPath }) =>
         clients
@@ -98,7 +90,7 @@ export const CLIENTS = defineProblems([
     check: 'return-path',
     seen: '`rp_filter` drops requests, because replies would leave by another interface',
     anchor: GUIDE.traffic,
-    explains: ['clientCutOff', 'repliesMisrouted', 'routingDrops'],
+    affects: ['node'],
     service: subject => entries(subject).flatMap(facts => filtered(facts, subject.client)),
     node: ({ facts }) => (facts === undefined || facts instanceof Error ? undefined : filtered(facts, undefined)),
   },
@@ -108,7 +100,8 @@ export const CLIENTS = defineProblems([
     seen: 'replies leave by an interface on which no request for the address arrives',
     unless: 'the return path leads replies back',
     anchor: GUIDE.traffic,
-    explains: ['clientSilent'],
+    affects: ['client'],
+    isSymptom: true,
     service: subject =>
       entries(subject).flatMap(({ node, clients, hasReturnPath }) => {
         if (hasReturnPath) return []

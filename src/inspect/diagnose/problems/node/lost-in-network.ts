@@ -21,7 +21,6 @@ import { askedIn } from '../../path/neighbor-answers.ts'
 import { policiesAgainst, reportPolicy } from '../../path/policies.ts'
 import { testedIn } from '../../path/tested-endpoints.ts'
 import { defineProblems, GUIDE } from '../../problem.ts'
-import { UNANSWERED } from '../l2-answer/interfaces.ts'
 import { isTunnel, TUNNEL_ADVICE, withoutOwnRoute } from './routing.ts'
 
 const LOSS_ADVICE =
@@ -34,12 +33,8 @@ export const LOST_IN_NETWORK = defineProblems([
     check: 'client-path',
     seen: 'of test packets that take the same way between two nodes, some arrive and some do not',
     anchor: GUIDE.traffic,
+    affects: ['installation', 'membership', 'l2-answer', 'bgp-advertise', 'node'],
     // Each of these rests on a few packets.
-    explains: [
-      ...UNANSWERED,
-      ...['twoOwners', 'sessionDown', 'bfdDown', 'nextHopSilent', 'routerMissing', 'speakerSilent'],
-      ...['gatewayMissing', 'clientNotOnLink', 'networkDrops', 'routingDrops', 'silentNodeDrops'],
-    ],
     service: subject => [
       ...lossesOnPath(subject)
         .filter(isSporadic)
@@ -56,6 +51,7 @@ export const LOST_IN_NETWORK = defineProblems([
     seen: 'test packets leave one node, and do not arrive on the next',
     unless: 'another host answers for the address, and gets them',
     anchor: GUIDE.traffic,
+    isSymptom: true,
     yieldsToOthers: true,
     service: subject =>
       lossesOnPath(subject)

@@ -19,7 +19,8 @@ export const LOST_IN_NODE = defineProblems([
     check: 'client-path',
     seen: 'test packets do not leave a node, although its kernel has a route for them',
     anchor: GUIDE.traffic,
-    explains: ['clientCannotConnect'],
+    isSymptom: true,
+    affects: ['client'],
     yieldsToOthers: true,
     service: subject =>
       lossesOnPath(subject)

@@ -24,9 +24,6 @@ import { entries } from './clients.ts'
 /** From this share on, a burst can fill the table. */
 const NEARLY_FULL = 0.95
 
-/** What other tests see of a node that drops what it should forward. */
-const DROPPED = ['nodeDrops', 'routingDrops', 'firewallOnNode', 'nodesCannotReachPods', 'endpointUnreachable']
-
 const IGNORED_BY_KUBE_PROXY = ['service.kubernetes.io/service-proxy-name', 'service.kubernetes.io/headless']
 
 export const NODE = defineProblems([
@@ -35,7 +32,8 @@ export const NODE = defineProblems([
     check: 'client-path',
     seen: 'a node that announces by BGP answers no ARP or NDP request of other nodes for its own address',
     anchor: GUIDE.bgp,
-    explains: ['routingDrops', 'routerNotForwarding'],
+    isSymptom: true,
+    affects: ['bgp-advertise', 'node'],
     service({ probes, service }) {
       const { unresolved = [], attempts = [], traced = [], answers = [] } = probes ?? {}
       const own = service.status?.loadBalancer?.ingress?.map(({ ip }) => ip) ?? []
@@ -56,7 +54,7 @@ export const NODE = defineProblems([
     check: 'forwarding',
     seen: 'the kernel does not forward packets that arrive on the interface',
     anchor: GUIDE.traffic,
-    explains: DROPPED,
+    affects: ['node', 'endpoints'],
     service: subject => [
       ...entries(subject).flatMap(facts => forwardingOff(facts, addressesOf(subject))),
       // It hurts only if packets of other nodes do not reach its Pods, which this then explains.
@@ -72,7 +70,7 @@ export const NODE = defineProblems([
     check: 'conntrack',
     seen: 'the table of tracked connections is at least 95 % full',
     anchor: GUIDE.traffic,
-    explains: [...DROPPED, 'kubeProxyNotForwarding', 'endpointClosed'],
+    affects: ['node', 'endpoints'],
     service: subject =>
       entries(subject).flatMap(({ node, tracked }) => {
         if (tracked === undefined || tracked.count < NEARLY_FULL * tracked.most) return []
@@ -89,7 +87,7 @@ export const NODE = defineProblems([
     seen: 'the Service has a label for which kube-proxy makes no rules',
     unless: 'another proxy forwards its connections',
     anchor: GUIDE.traffic,
-    explains: ['kubeProxyNotForwarding', 'firewallOnNode', 'notTranslated', 'nodeDrops'],
+    affects: ['node'],
     service(subject) {
       const { labels = {} } = subject.service.metadata
       const label = IGNORED_BY_KUBE_PROXY.find(name => Object.hasOwn(labels, name))
@@ -106,6 +104,7 @@ export const NODE = defineProblems([
     seen: "the node reaches every endpoint, but not the Service's address or cluster IP",
     unless: 'an endpoint does not answer the node: kube-proxy may have chosen that one',
     anchor: GUIDE.traffic,
+    isSymptom: true,
     service: subject =>
       entries(subject).flatMap(answer => {
         const found = notForwarded(answer, subject)
@@ -119,6 +118,7 @@ export const NODE = defineProblems([
     seen: "a packet like a client's, from another node, gets no answer through the announcing node",
     unless: 'a trace shows where it ends, or the node itself does not reach the Service or one of its endpoints',
     anchor: GUIDE.traffic,
+    isSymptom: true,
     service: subject =>
       entries(subject).flatMap(answer => {
         const broken = attemptsThrough(answer, subject).find(attempt => attempt.answer !== 'accepted')

@@ -25,7 +25,7 @@ export const OUTSIDE_PINGS = defineProblems([
     check: 'round-trip',
     seen: 'a router answers a ping to `--client` with an ICMP error that says there is no way',
     anchor: GUIDE.traffic,
-    explains: ['clientCutOff'],
+    isSymptom: true,
     service: subject =>
       unreturned(subject).flatMap(trips => {
         const [error] = routingErrors(trips, subject)
@@ -42,8 +42,8 @@ export const OUTSIDE_PINGS = defineProblems([
     seen: "`--client` or the gateway answers a ping from a node's address, and no reply comes to the Service's address",
     unless: 'its reset of a test connection arrives, or `metallbctl` runs on the client and connects',
     anchor: GUIDE.traffic,
-    explains: ['clientCannotConnect'],
     isSymptom: true,
+    stage: 'client',
     yieldsToOthers: true,
     service: subject =>
       unreturned(subject).flatMap(trips => {
@@ -66,7 +66,9 @@ export const OUTSIDE_PINGS = defineProblems([
     seen: '`--client` answers neither pings nor a test connection, so its way to the address is not known',
     unless: '`metallbctl` runs on it, and connects',
     anchor: GUIDE.traffic,
-    explains: ['clientCannotConnect'],
+    stage: 'client',
+    isSymptom: true,
+    affects: ['client'],
     service: subject =>
       unreturned(subject).flatMap(trips => {
         const isKnown = firstBroken(trips, subject) !== undefined || routingErrors(trips, subject).length > 0

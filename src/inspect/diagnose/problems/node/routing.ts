@@ -13,6 +13,7 @@ export const ROUTING = defineProblems([
     check: 'client-path',
     seen: 'test packets do not leave a node, and its kernel has no route or no MAC for them',
     anchor: GUIDE.traffic,
+    isSymptom: true,
     service: subject =>
       lossesOnPath(subject).flatMap(loss => {
         const { obstacle } = loss.fate

@@ -14,7 +14,7 @@ export const SILENT_NODE = defineProblems([
     seen: 'neither the API server nor another speaker reaches a node, and a Pod there is still an endpoint',
     unless: 'its kubelet answers',
     anchor: GUIDE.traffic,
-    explains: ['endpointClosed', 'speakerSilent'],
+    affects: ['installation', 'endpoints'],
     service: subject =>
       [...new Set(testedIn(subject).flatMap(({ node, answered }) => (answered.length === 0 && node) || []))]
         .filter(node => isLost(node, subject) && !subject.clues?.hung?.includes(node))
@@ -35,7 +35,7 @@ export const SILENT_NODE = defineProblems([
     check: 'kube-proxy',
     seen: "a speaker cannot be asked, and kube-proxy's health port fails on its node and not on another",
     anchor: GUIDE.traffic,
-    explains: ['silentNodeDrops', 'speakerSilent', 'speakerLacksApiServer'],
+    affects: ['installation', 'node'],
     service: ({ probes }) =>
       (probes?.withoutProxy ?? []).map(node =>
         warn(`kube-proxy does not work on ${node}: its health port fails there, and not on other nodes`, {
@@ -49,6 +49,7 @@ export const SILENT_NODE = defineProblems([
     check: 'client-path',
     seen: 'test packets through an announcing node get no answer, and its speaker cannot be asked where they end',
     anchor: GUIDE.traffic,
+    isSymptom: true,
     service: subject => silentAnnouncers(subject).flatMap(node => lostAt(node, subject) ?? []),
   },
 ])

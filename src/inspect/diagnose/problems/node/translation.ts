@@ -13,6 +13,7 @@ export const TRANSLATION = defineProblems([
     check: 'kube-proxy',
     seen: "a node passes test packets on with the Service's address, or sends them to what is no endpoint",
     anchor: GUIDE.traffic,
+    isSymptom: true,
     yieldsToOthers: true,
     service: subject =>
       lossesOnPath(subject).flatMap(loss => {

@@ -15,7 +15,8 @@ export const WAY_BACK = defineProblems([
     seen: 'the gateway of an announcing node towards clients answers neither a ping nor ARP or NDP',
     unless: 'the return path leads replies back',
     anchor: GUIDE.traffic,
-    explains: ['routingDrops'],
+    isSymptom: true,
+    affects: ['node'],
     service: subject =>
       waysBack(subject).flatMap(({ node, to, address, gateway, interface: name, isNextHopMissing }) => {
         if (gateway === undefined || !isNextHopMissing) return []
@@ -34,7 +35,8 @@ export const WAY_BACK = defineProblems([
     check: 'return-path',
     seen: '`--client` is in a subnet of an announcing node, and does not answer its ARP or NDP requests',
     anchor: GUIDE.layer2,
-    explains: ['asymmetricPath', 'routingDrops'],
+    affects: ['node'],
+    isSymptom: true,
     service: subject =>
       waysBack(subject).flatMap(({ node, to, address, gateway, interface: name, isNextHopMissing }) => {
         if (to !== 'client' || gateway !== undefined || !isNextHopMissing) return []
@@ -68,7 +70,7 @@ export const WAY_BACK = defineProblems([
     check: 'return-path',
     seen: 'an announcing node sends replies to a MAC that does not answer for the client or its gateway, or two do',
     anchor: GUIDE.traffic,
-    explains: ['clientCutOff', 'sessionDown'],
+    affects: ['bgp-advertise', 'node'],
     service: subject =>
       waysBack(subject).flatMap(({ node, address, gateway, interface: name, nextHopMacs: macs = [] }) => {
         const hop = gateway ?? address
@@ -93,6 +95,7 @@ export const WAY_BACK = defineProblems([
     check: 'return-path',
     seen: 'an announcing node sends the answers of Pods to a client another way than its own packets',
     anchor: GUIDE.traffic,
+    isSymptom: true,
     service: subject =>
       waysBack(subject).flatMap(way => {
         const { node, to, address, gateway = address } = way
@@ -114,7 +117,6 @@ export const WAY_BACK = defineProblems([
     seen: 'the reset with which `--client` ends a test connection arrives on the announcing node, and does not go on',
     unless: 'the test packets of other nodes are lost too, or `rp_filter` drops those of the client',
     anchor: GUIDE.traffic,
-    explains: ['clientCutOff'],
     yieldsToOthers: true,
     service: subject =>
       entries(subject).flatMap(({ node, clients }) => {
@@ -136,6 +138,7 @@ export const WAY_BACK = defineProblems([
     check: 'client',
     seen: 'with layer 2, the reset with which `--client` or the gateway ends a test connection arrives on another node',
     anchor: GUIDE.layer2,
+    isSymptom: true,
     service: subject =>
       layer2Nodes(subject).flatMap(owner => {
         const { source, address, abort } =
@@ -172,7 +175,7 @@ export const WAY_BACK = defineProblems([
     seen: '`--client` answers the pings of other nodes, and not those of an announcing node',
     unless: 'the next hop towards it does not answer either',
     anchor: GUIDE.traffic,
-    explains: ['asymmetricPath'],
+    isSymptom: true,
     service: subject =>
       waysBack(subject).flatMap(way => {
         const { node, address, answersPing, isNextHopMissing } = way
