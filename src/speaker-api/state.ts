@@ -9,6 +9,9 @@ import { count, fields, flag, type TypeOf, text, texts, word } from './fields.ts
 const reason = fields({
   code: word<Reason['code']>(),
   message: text,
+  statement: z.optional(text),
+  cause: z.optional(text),
+  fix: z.optional(text),
   object: z.optional(fields({ kind: text, name: text, namespace: z.optional(text) })),
   field: z.optional(text),
 })

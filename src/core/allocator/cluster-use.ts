@@ -4,7 +4,7 @@
  */
 import type { Pool, Problem } from '../config/index.ts'
 import { type Address, type Family, formatAddress, type Range } from '../ip/index.ts'
-import type { Reason } from '../reason.ts'
+import { type Reason, worded } from '../reason.ts'
 import type { Service } from '../service.ts'
 import { shortList } from '../words.ts'
 import { portNames } from './share.ts'
@@ -104,19 +104,24 @@ export function clusterUseWarning(address: Address, service: Service, users: rea
     if (otherClass === service.key) continue
     const text = formatAddress(address)
     if (external === undefined) {
-      const remedy = 'name another address, or take this one out of the pool'
-      const message = `${text} is also used by the cluster itself (${by}), and two hosts may answer for it: ${remedy}`
-      return { code: 'usedByCluster', message }
+      const statement = `${text} is also used by the cluster itself (${by}), and two hosts may answer for it`
+      return {
+        code: 'usedByCluster',
+        ...worded({ statement, fix: 'name another address, or take this one out of the pool' }),
+      }
     }
     const port = portNames(service).find(name => portNames(external).includes(name))
     if (port === undefined || external.key === service.key) continue
-    const effect = `both have port ${port}, and kube-proxy sends its traffic to only one of them`
     const naming = (other: string) =>
-      `${text} is also in the spec.externalIPs of ${other}: ${effect}: remove it there, or name another address`
-    const message = naming(`Service ${external.key}`)
+      worded({
+        statement: `${text} is also in the spec.externalIPs of ${other}`,
+        cause: `both have port ${port}, and kube-proxy sends its traffic to only one of them`,
+        fix: 'remove it there, or name another address',
+      })
+    const named = naming(`Service ${external.key}`)
     const isNeighbor = external.key.startsWith(`${service.namespace}/`)
-    const forTenant = isNeighbor ? message : naming('a Service in another namespace')
-    return { code: 'externalIPConflict', message, forTenant }
+    const forTenant = (isNeighbor ? named : naming('a Service in another namespace')).message
+    return { code: 'externalIPConflict', ...named, forTenant }
   }
   return undefined
 }

@@ -1,6 +1,6 @@
 /** Explains why requested addresses do not match the families of the Service. */
 import { type Address, type Family, formatAddress } from '../ip/index.ts'
-import type { Reason } from '../reason.ts'
+import { type Reason, worded } from '../reason.ts'
 import type { Service } from '../service.ts'
 import type { FamilyRequest } from './request.ts'
 
@@ -12,12 +12,12 @@ export function familyMismatch(service: Service, { families }: FamilyRequest, re
   const shown = `cluster ${clusterIPs.length === 1 ? 'IP' : 'IPs'} ${clusterIPs.join(', ')}`
   if (families === 'dual') {
     const has = `the service has IPv4 and IPv6 (${shown})`
-    return reason(`${has} with ipFamilyPolicy ${ipFamilyPolicy}: name one address of each`)
+    return reason(`${has} with ipFamilyPolicy ${ipFamilyPolicy}`, 'name one address of each')
   }
   const has = `the service has ${NAMES[families]} only (${shown})`
   const fitting = requested.find(({ family }) => family === families)
   const remedy = fitting === undefined ? `name an ${NAMES[families]} address` : `name ${formatAddress(fitting)} alone`
-  return reason(`${has}: ${remedy}, or ${widening(service, families, requested)}`)
+  return reason(has, `${remedy}, or ${widening(service, families, requested)}`)
 }
 
 function widening({ ipFamilyPolicy }: Service, family: Family, requested: readonly Address[]): string {
@@ -28,6 +28,6 @@ function widening({ ipFamilyPolicy }: Service, family: Family, requested: readon
   return `create the service with spec.ipFamilies [${other}]`
 }
 
-function reason(message: string): Reason {
-  return { code: 'requestedFamily', message, field: 'spec.ipFamilies' }
+function reason(statement: string, fix: string): Reason {
+  return { code: 'requestedFamily', ...worded({ statement, fix }), field: 'spec.ipFamilies' }
 }

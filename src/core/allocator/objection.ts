@@ -2,7 +2,7 @@
 
 import { type Address, formatAddress } from '../ip/index.ts'
 import { hostPartOf } from '../link-prefix/index.ts'
-import type { Reason } from '../reason.ts'
+import { type Reason, worded } from '../reason.ts'
 import type { Service } from '../service.ts'
 import { admissionRefusal } from './admission.ts'
 import { sharingObjection, useAt } from './holding.ts'
@@ -47,13 +47,13 @@ export function notInOnePool(table: PoolTable, addresses: readonly Address[]): A
     const text = formatAddress(address)
     if (pool !== undefined) return poolReason(pool, 'inPool', `has ${text}`)
     if (meansDhcp(address)) {
-      const cause = `${text} means DHCP to other load balancers, and is in no pool`
-      return { code: 'notInAnyPool', message: `${cause}: remove the request; ${FOR_DHCP}` }
+      const statement = `${text} means DHCP to other load balancers, and is in no pool`
+      return { code: 'notInAnyPool', ...worded({ statement, fix: `remove the request; ${FOR_DHCP}` }) }
     }
     const hostPart = hostPartOf(address)
     if (address.family === 'ipv6' && table.find(hostPart)?.state.pool.linkPrefix !== undefined) {
-      const remedy = `to get it with the prefix of the link, request its host part ${formatAddress(hostPart)}`
-      return { code: 'notInAnyPool', message: `${text} is in no pool; ${remedy}` }
+      const fix = `to get it with the prefix of the link, request its host part ${formatAddress(hostPart)}`
+      return { code: 'notInAnyPool', ...worded({ statement: `${text} is in no pool`, fix }) }
     }
     const avoiding = table.avoiding(address)
     if (avoiding === undefined) return { code: 'notInAnyPool', message: `${text} is in no pool` }

@@ -2,7 +2,7 @@
 import type { Pool } from '../config/index.ts'
 import { excerpt } from '../excerpt.ts'
 import { type Address, formatAddress } from '../ip/index.ts'
-import type { AllocationCode, Reason } from '../reason.ts'
+import { type AllocationCode, type Reason, type Wording, worded } from '../reason.ts'
 import { annotationOf, type Service } from '../service.ts'
 import { poolReason } from './refusal.ts'
 import { quote } from './text.ts'
@@ -58,7 +58,7 @@ export function sharingReason(service: Service, mine: ShareKey, other: string, t
   const field = 'metadata.annotations[metallb.io/allow-shared-ip]'
   const [namespace, name] = other.split('/') as [string, string]
   const object = { kind: 'Service', namespace, name }
-  const because = (code: AllocationCode, message: string, at = field): Reason => ({ code, message, object, field: at })
+  const because = (code: AllocationCode, message: string): Reason => ({ code, message, object, field })
   if (mine.sharing === '') {
     const hint = annotationInLabels(service) ? ' (the key is among its labels, it must be an annotation)' : ''
     return because('noSharingKey', `holds the address and ${service.key} has no sharing key${hint}`)
@@ -68,20 +68,29 @@ export function sharingReason(service: Service, mine: ShareKey, other: string, t
     if (namespace !== service.namespace) return because('sharingKeyDiffers', 'has another sharing key')
     return because('sharingKeyDiffers', `has sharing key ${quote(theirs.sharing)}, not ${quote(mine.sharing)}`)
   }
-  return because('backendsDiffer', backendDifference(service, mine, namespace, theirs), 'spec.externalTrafficPolicy')
+  return {
+    code: 'backendsDiffer',
+    ...worded(backendDifference(service, mine, namespace, theirs)),
+    object,
+    field: 'spec.externalTrafficPolicy',
+  }
 }
 
 /** With traffic policy Local, the traffic of both must go to the same pods. */
-function backendDifference({ key, namespace }: Service, mine: ShareKey, other: string, theirs: ShareKey): string {
+function backendDifference({ key, namespace }: Service, mine: ShareKey, other: string, theirs: ShareKey): Wording {
   const policy = ({ backend }: ShareKey) => (backend === '' ? 'Cluster' : 'Local')
   if (policy(mine) !== policy(theirs))
-    return (
-      `has externalTrafficPolicy ${policy(theirs)} and ${key} has ${policy(mine)}: ` +
-      'to share, both need Cluster, or both Local with one selector'
-    )
+    return {
+      statement: `has externalTrafficPolicy ${policy(theirs)} and ${key} has ${policy(mine)}`,
+      fix: 'to share, both need Cluster, or both Local with one selector',
+    }
   const both = 'with externalTrafficPolicy Local both need the same'
-  if (namespace !== other) return `is in namespace ${other} and ${key} in ${namespace}: ${both} namespace`
-  return `selects ${excerpt(theirs.backend)} and ${key} selects ${excerpt(mine.backend)}: ${both} selector`
+  if (namespace !== other)
+    return { statement: `is in namespace ${other} and ${key} in ${namespace}`, fix: `${both} namespace` }
+  return {
+    statement: `selects ${excerpt(theirs.backend)} and ${key} selects ${excerpt(mine.backend)}`,
+    fix: `${both} selector`,
+  }
 }
 
 function annotationInLabels({ labels }: Service): boolean {

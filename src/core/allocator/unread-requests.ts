@@ -1,7 +1,7 @@
 /** Requests for an address that are written where MetalLB does not take them as one. */
 import type { Finding, Pool } from '../config/index.ts'
 import { type Address, formatAddress, parseAddress, sameAddress } from '../ip/index.ts'
-import type { Reason } from '../reason.ts'
+import { type Reason, worded } from '../reason.ts'
 import { annotationOf, type Service } from '../service.ts'
 
 type PoolAt = (address: Address) => Pool | undefined
@@ -34,8 +34,8 @@ export function otherLoadBalancer(service: Service, poolAt: PoolAt): Reason[] {
   const other = OTHER_LOAD_BALANCERS[key]
   const requested = addressesIn(service.annotations[key])
   const leave = `create the service with the spec.loadBalancerClass of ${other}, or start MetalLB with --lb-class`
-  const warning = (cause: string, remedy: string): Reason[] => [
-    { code: 'otherLoadBalancer', message: `${cause}: ${remedy}` },
+  const warning = (statement: string, fix: string): Reason[] => [
+    { code: 'otherLoadBalancer', ...worded({ statement, fix }) },
   ]
   const ours = requested.find(poolAt)
   if (ours !== undefined) {

@@ -1,7 +1,7 @@
 /** What is probably a mistake in a Service, although it may get an address. */
 import { unknownAnnotations } from '../annotation-names.ts'
 import type { Address } from '../ip/index.ts'
-import type { Reason } from '../reason.ts'
+import { type Reason, worded } from '../reason.ts'
 import type { Service } from '../service.ts'
 import type { Allocator } from './allocator.ts'
 import { clusterUseWarning } from './cluster-use.ts'
@@ -24,7 +24,7 @@ export function allocationWarnings(allocator: Allocator, service: Service, addre
       [],
   )
   const unknown = unknownAnnotations('Service', service).map(
-    ({ message, hint }): Reason => ({ code: 'unknownAnnotation', message: `${message}: ${hint}` }),
+    ({ message, hint }): Reason => ({ code: 'unknownAnnotation', ...worded({ statement: message, fix: hint }) }),
   )
   const held = addresses.map(address => heldAs(allocator, address, service) ?? address)
   const split = allocator.sharingKeys.splitWarnings(service, allocator.allocationOf(service.key)?.addresses ?? held)

@@ -26,7 +26,7 @@ export function announceOn(
   return addresses.map(address => {
     if (problem === undefined) return { address, interfaces: selected }
     const text = `the interfaces specified by LB IP "${formatAddress(address)}" ${problem} in assigned node "${node}"`
-    const failure: Reason = { code: 'announceFailed', message: `${text} with protocol "layer2"` }
+    const failure: Reason = { code: 'announceFailed', message: `${text} with protocol "layer2"`, cause: problem }
     return { address, interfaces: selected, failure, localInterfaces: local.map(({ name }) => name).sort() }
   })
 }

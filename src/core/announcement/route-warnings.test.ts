@@ -61,6 +61,10 @@ test('the warning about an aggregate names the prefix, the field and the remedy'
       'externalTrafficPolicy is Local, but routers get only the aggregate 203.0.113.0/24, so nodes that announce it ' +
       'for other services drop the traffic of this one if they have no endpoint: add a BGPAdvertisement with ' +
       'aggregationLength 32, or use policy Cluster',
+    statement:
+      'externalTrafficPolicy is Local, but routers get only the aggregate 203.0.113.0/24, so nodes that announce it ' +
+      'for other services drop the traffic of this one if they have no endpoint',
+    fix: 'add a BGPAdvertisement with aggregationLength 32, or use policy Cluster',
     object: { kind: 'BGPAdvertisement', name: 'wide' },
     field: 'spec.aggregationLength',
   })

@@ -2,7 +2,7 @@
 import { type ConfiguredPeer, familiesOf, type Pool } from '../config/index.ts'
 import { BITS, type Family, formatAddress, formatPrefix, type Prefix, prefixRange } from '../ip/index.ts'
 import { rangesInUse } from '../link-prefix/index.ts'
-import type { Reason } from '../reason.ts'
+import { type Reason, worded } from '../reason.ts'
 import { shortList } from '../words.ts'
 import type { Admitted } from './admission.ts'
 
@@ -66,7 +66,7 @@ function aggregatesAlone(routes: readonly AdvertisedPrefix[], peers: readonly Co
     const remedy = `add a BGPAdvertisement with ${field} ${BITS[prefix.family]}, or use policy Cluster`
     return {
       code: 'aggregateWithLocalPolicy',
-      message: `${cause}, so ${effect}: ${remedy}`,
+      ...worded({ statement: `${cause}, so ${effect}`, fix: remedy }),
       object: { kind: 'BGPAdvertisement', name: advertisement },
       field: `spec.${field}`,
     }
@@ -91,5 +91,8 @@ export function noPeerForFamily(family: Family, peers: readonly ConfiguredPeer[]
   const names = shortList(peers.map(peer => peer.name))
   const remedy = `set spec.dualStackAddressFamily: true on BGPPeer ${names}, or add a peer with an ${name} address`
   const cause = 'a session carries only the family of its peer address'
-  return { code: 'noPeerForFamily', message: `no BGP peer gets ${name} routes, because ${cause}: ${remedy}` }
+  return {
+    code: 'noPeerForFamily',
+    ...worded({ statement: `no BGP peer gets ${name} routes, because ${cause}`, fix: remedy }),
+  }
 }

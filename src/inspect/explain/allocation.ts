@@ -125,7 +125,7 @@ function otherClass({ loadBalancerClass }: Service, lbClass: string): string {
 }
 
 /** The controller's own message in the Service's condition. */
-function complaintOf(service: ServiceResource | undefined): string | undefined {
+export function complaintOf(service: ServiceResource | undefined): string | undefined {
   return service?.status?.conditions?.find(({ type, status }) => type === ALLOCATED_CONDITION && status === 'False')
     ?.message
 }

@@ -1,4 +1,4 @@
-export { allocatorOf, controllerTrouble } from './allocation.ts'
+export { allocatorOf, complaintOf, controllerTrouble } from './allocation.ts'
 export { announcedFrom, isHidden } from './announcers.ts'
 export { withAssumedFields } from './assumed-fields.ts'
 export { gatewayAssumptions } from './assumptions.ts'

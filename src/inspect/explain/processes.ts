@@ -1,6 +1,6 @@
 /** Says why a Pod of MetalLB is not working. */
 import type { PodResource } from '../../api/index.ts'
-import type { Reason } from '../../core/reason.ts'
+import { type Reason, worded } from '../../core/reason.ts'
 import { times } from '../../core/words.ts'
 
 /** Why the process in a Pod cannot be working. Undefined if there is no such sign. */
@@ -8,12 +8,12 @@ export function whyIdle({ metadata, status = {} }: PodResource): Reason | undefi
   const { phase = 'Running', conditions = [] } = status
   const ready = conditions.find(({ type }) => type === 'Ready')
   if (phase === 'Running' && (ready === undefined || ready.status === 'True')) return undefined
-  const message = phase === 'Running' ? 'is not ready' : `is ${phase}`
+  const statement = phase === 'Running' ? 'is not ready' : `is ${phase}`
   const { namespace, name } = metadata
   const cause = causeIn(status)
   return {
     code: 'podNotReady',
-    message: cause === undefined ? message : `${message}: ${cause}`,
+    ...worded({ statement, ...(cause && { cause }) }),
     object: { kind: 'Pod', ...(namespace && { namespace }), name },
   }
 }

@@ -93,6 +93,10 @@ test('objects of other namespaces are named, those of other programs are not', (
       'left out 2 objects of namespace net (IPAddressPool lan, L2Advertisement all), because MetalLB reads only its ' +
       'own namespace metallb-system: create objects in metallb-system, ' +
       'or give --metallb-namespace net if you mean a MetalLB that runs there',
+    statement:
+      'left out 2 objects of namespace net (IPAddressPool lan, L2Advertisement all), because MetalLB reads only its ' +
+      'own namespace metallb-system',
+    fix: 'create objects in metallb-system, or give --metallb-namespace net if you mean a MetalLB that runs there',
     object: { kind: 'IPAddressPool', namespace: 'net', name: 'lan' },
     field: 'metadata.namespace',
   })

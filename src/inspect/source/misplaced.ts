@@ -2,7 +2,7 @@
 import { ipAddressPools, isOurs, LISTS } from '../../api/index.ts'
 import type { Problem } from '../../core/config/index.ts'
 import type { KubeObject } from '../../core/object.ts'
-import type { Reason } from '../../core/reason.ts'
+import { type Reason, worded } from '../../core/reason.ts'
 import { counted, shortList } from '../../core/words.ts'
 import type { KubeApi } from '../../ports/index.ts'
 import { ifReadable } from './fact.ts'
@@ -36,12 +36,15 @@ export function misplacedReasons({ misplaced }: { readonly misplaced?: Misplaced
     const objects = misplaced.objects.filter(({ metadata }) => metadata.namespace === namespace)
     const names = shortList(objects.map(({ kind, metadata }) => `${kind} ${metadata.name}`))
     const what = `${counted(objects.length, 'object')} of namespace ${namespace} (${names})`
-    const remedy =
+    const fix =
       `create objects in ${misplaced.namespace}, ` +
       `or give --metallb-namespace ${namespace} if you mean a MetalLB that runs there`
     return {
       code: 'otherNamespace',
-      message: `left out ${what}, because MetalLB reads only its own namespace ${misplaced.namespace}: ${remedy}`,
+      ...worded({
+        statement: `left out ${what}, because MetalLB reads only its own namespace ${misplaced.namespace}`,
+        fix,
+      }),
       object: { kind: objects[0]!.kind!, namespace, name: objects[0]!.metadata.name },
       field: 'metadata.namespace',
     }
