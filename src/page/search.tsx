@@ -10,7 +10,7 @@ import { ICONS } from './parts/problems.tsx'
 import { linkTo } from './route.ts'
 import { count } from './text.ts'
 
-const MOST_SHOWN = 8
+const MAX_SHOWN = 8
 
 interface Choice {
   readonly Icon: LucideIcon
@@ -91,7 +91,7 @@ function useChoices(model: Model, typed: string): Choice[] {
   const about = useAddress(address, model)
   const text = address ?? typed
   const found = find(model, text)
-  const choices = found.slice(0, MOST_SHOWN).map(({ kind, name, title, addresses }) => ({
+  const choices = found.slice(0, MAX_SHOWN).map(({ kind, name, title, addresses }) => ({
     Icon: ICONS[kind],
     title: name,
     detail: [title, shortList(addresses)].filter(Boolean).join(' · '),
@@ -105,7 +105,7 @@ function useChoices(model: Model, typed: string): Choice[] {
       href: about?.pool === undefined ? linkTo('pools') : linkTo('pools', about.pool, { address }),
     })
   const services = found.filter(({ kind }) => kind === 'services').length
-  if (found.length > MOST_SHOWN && services > 0)
+  if (found.length > MAX_SHOWN && services > 0)
     choices.push({
       Icon: Glass,
       title: 'Filter the list of Services',

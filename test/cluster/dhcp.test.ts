@@ -39,7 +39,7 @@ describe('addresses by DHCP', () => {
 
   /** The server refuses the renewal of addresses outside the range. */
   const serve = (first: number, last: number) => scene.server.start({ range: [first, last], renewSeconds: 10 })
-  const diagnose = async () => (await metallbctl('diagnose', 'service', 'default/web')).stdout
+  const diagnose = async () => (await metallbctl('diagnose', 'service', 'default/web', '--verbose')).stdout
   const hasNoOwner = (address: string) =>
     until(async () => (await owner(address)) === undefined, `no node to answer for ${address}`)
 
@@ -132,7 +132,7 @@ describe('addresses by DHCP', () => {
     })
 
     test('diagnose warns', () =>
-      eventually(async () => assert.match(await diagnose(), /warning: a speaker of an earlier release runs on node2:/)))
+      eventually(async () => assert.match(await diagnose(), /Warning: a speaker of an earlier release runs on node2:/)))
 
     test('the controller makes it give up a refused address, and it announces the next one', async () => {
       const address = await announceFrom('node2')

@@ -128,7 +128,7 @@ test('diagnose sends the other test packets for a read-only role, and names what
   await kubectl('create', 'rolebinding', 'wildcard', '--role=metallbctl-connect', subject)
   const token = await tokenOf('wildcard')
   const flags = [`--client=${plan.client.address}`, '--wait-for-client', await kubeconfigFlag(() => ({ token }))]
-  const { stdout, stderr } = await metallbctl('diagnose', 'service', 'default/web', ...flags)
+  const { stdout, stderr } = await metallbctl('diagnose', 'service', 'default/web', '--verbose', ...flags)
   assert.match(stdout, /\spost\s/, stdout + stderr)
   assert.match(await speakerLogs(), /^(?=.*default:wildcard")(?=.*via=).*request allowed/m)
 })
@@ -146,7 +146,7 @@ test('--active-tests=false refuses everybody, and diagnose says so', async () =>
   await rolledOut()
   assert.deepEqual(await statusesFor('poster', ['', PROBE, SPOOF, CAPTURE]), [200, 403, 403, 403])
   await eventually(async () =>
-    assert.match((await metallbctl('diagnose', 'service', 'default/web')).stdout, /--active-tests=false/),
+    assert.match((await metallbctl('diagnose', 'service', 'default/web', '--verbose')).stdout, /--active-tests=false/),
   )
 })
 

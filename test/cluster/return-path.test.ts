@@ -103,7 +103,14 @@ describe('an asymmetric path', () => {
   const logOfNode1 = async () => kubectl('logs', await podOn('node1', 'return-path'))
 
   async function diagnose(): Promise<string> {
-    const { stdout } = await metallbctl('diagnose', 'service', 'default/cluster', '--client', outside.address)
+    const { stdout } = await metallbctl(
+      'diagnose',
+      'service',
+      'default/cluster',
+      '--client',
+      outside.address,
+      '--verbose',
+    )
     return stdout.replace(/\s+/g, ' ')
   }
 

@@ -64,7 +64,7 @@ describe('an IPv6 prefix that changes', { skip }, () => {
     await Promise.all(NODES.map(node => lab.restartSpeaker(node)))
     await lab.restartController()
     await eventually(async () => {
-      const text = await scene.metallbctl('diagnose', 'service', 'default/web-100')
+      const text = await scene.metallbctl('diagnose', 'service', 'default/web-100', '--verbose')
       assert.match(text, /pool lan has the prefix 2001:db8:4::\/64 of eth0; 3 of 3 nodes hear it/)
       assert.doesNotMatch(text, /is not in a subnet of the nodes/)
     })

@@ -101,7 +101,12 @@ for (const mode of ['native', 'frr'])
     })
 
     test('a node without a default route is named', async () => {
-      await prints(/node3.*has no IPv4 or IPv6 default route.*\nNext: give node3 a default/, 'diagnose', 'peer', 'tor')
+      await prints(
+        /node3.*\n.*has no IPv4 or IPv6 default route.*\n +Next +give node3 a default/,
+        'diagnose',
+        'peer',
+        'tor',
+      )
       await hasEvent(/Warning +noDefaultGateway .*node "node3"/)
     })
 
@@ -149,7 +154,14 @@ for (const mode of ['native', 'frr'])
       // The hold time is 90 s. The margin is for a busy machine.
       assert.ok(lost.length > 0 && lostMs < 2 * DETECTION_MS, `${lostMs} ms`)
       await sessionsBecome(ALL.filter(name => name !== 'a1 node1'))
-      await prints(/on node1, peer tor at 10\.1\.0\.1 is down/, 'diagnose', 'service', 'default/web', '--passive')
+      await prints(
+        /on node1, peer tor at 10\.1\.0\.1 is down/,
+        'diagnose',
+        'service',
+        'default/web',
+        '--passive',
+        '--verbose',
+      )
       await racks.setUplink('a1', 1, 'up')
       await sessionsBecome(ALL)
     })

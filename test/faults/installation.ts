@@ -80,7 +80,7 @@ spec: { nodeName: node1, hostNetwork: true, containers: [{ name: speaker, image:
     },
     status: 'warn',
     phase: 'installation',
-    says: /the speaker on node2 cannot be asked/,
+    says: /the speaker on node2 cannot be queried/,
   },
   {
     name: 'the speaker of the owner is frozen',
@@ -88,7 +88,7 @@ spec: { nodeName: node1, hostNetwork: true, containers: [{ name: speaker, image:
     provoke: async scene => frozen(scene, [`speaker-${await scene.ownerOf()}`]),
     status: 'warn',
     phase: 'installation',
-    says: /cannot be asked/,
+    says: /cannot be queried/,
   },
   {
     name: 'every speaker is frozen',

@@ -154,5 +154,5 @@ test('the summary names the phase that fails', async () => {
   live.put(...WEB)
   live.remove(pod('controller', 'controller-1'))
   const { files } = await collectBundle(live, { ...OPTIONS, service: 'default/web' })
-  assert.match(files.get('summary.md')!, /^\*\*.*default\/web\*\*: installation fails: no controller runs/m)
+  assert.match(files.get('summary.md')!, /^\*\*.*default\/web\*\*: installation check failed: no controller runs/m)
 })

@@ -46,5 +46,5 @@ export function summaryOf({ objects, unread, version, diagnosis }: Summarized): 
 }
 
 function verdictLine({ subject, verdict: { status, phase, summary } }: Diagnosis): string {
-  return `**${subject}**: ${status === 'fail' ? `${phase} fails: ` : ''}${summary}`
+  return `**${subject}**: ${status === 'fail' ? `${phase} check failed: ` : ''}${summary}`
 }

@@ -12,7 +12,7 @@ export type Send = (event: string, value: unknown) => void
 
 /** Changes within this time reach the page together. */
 const GATHER_MS = 50
-const LONGEST_TIMELINE = 1000
+const MAX_TIMELINE_ENTRIES = 1000
 
 export class Feed {
   readonly #observe: () => Observed
@@ -57,7 +57,7 @@ export class Feed {
     if (changes !== undefined) this.#send('changes', changes)
     const entries = happeningsBetween(before, after).map(one => ({ ...one, id: ++this.#count, at }))
     if (entries.length > 0) this.#send('timeline', entries)
-    this.#timeline = [...this.#timeline, ...entries].slice(-LONGEST_TIMELINE)
+    this.#timeline = [...this.#timeline, ...entries].slice(-MAX_TIMELINE_ENTRIES)
     this.#model = after
     for (const listener of this.#listeners) listener()
     this.#tookMs = this.#clock.monotonic() - began

@@ -1,5 +1,6 @@
 import { type ExplainOptions, explainService } from '../explain/index.ts'
 import type { Cluster } from '../source/index.ts'
+import { captureOn, outsideOf } from './causes/outside.ts'
 import {
   type ConfigSubject,
   type Gathered,
@@ -8,12 +9,11 @@ import {
   type ServiceSubject,
   serviceNamed,
 } from './facts.ts'
-import { type Check, PHASES, type Phase, type Status, worstOf } from './finding.ts'
-import { captureOn, outsideOf } from './path/outside.ts'
+import { PHASES, type Phase, pass, type Status, worstOf } from './finding.ts'
 import { checksOf } from './problem.ts'
 import { howServed } from './problems/node/captured.ts'
 import { TABLE } from './problems/table.ts'
-import { type Verdict, verdictOf, withEffectsMarked } from './verdict/rank.ts'
+import { type Check, type Verdict, verdictOf, withEffectsMarked } from './verdict/rank.ts'
 
 export interface Diagnosis {
   /** `Service shop/web`. */
@@ -45,7 +45,7 @@ export function diagnoseService(
   const { verdict } = diagnosis
   if (verdict.status !== 'pass') return diagnosis
   const served = howServed(subject)
-  if (served !== undefined) return { ...diagnosis, verdict: { ...verdict, summary: `no problem was found: ${served}` } }
+  if (served !== undefined) return { ...diagnosis, verdict: pass('no problem was found', { cause: served }) }
   if (probes === undefined) return diagnosis
   return { ...diagnosis, verdict: { ...verdict, fix: captureOn(subject), outside: outsideOf(subject) } }
 }

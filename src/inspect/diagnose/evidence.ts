@@ -4,7 +4,7 @@ import type { Labels } from '../../core/labels.ts'
 import type { RefusedCertificate, RouterTests, SessionView } from '../../speaker-api/index.ts'
 import type { Component } from '../source/index.ts'
 import type { Placement } from './causes/placement.ts'
-import type { Warning } from './collect/events.ts'
+import type { Warning } from './foreign/kubernetes.ts'
 
 export interface Evidence extends Access {
   /** Warning events of Pods and workloads, the newest last. */

@@ -18,7 +18,7 @@ import type {
   NodeFacts,
   SpeakerState,
 } from '../../speaker-api/index.ts'
-import type { Explained, Explanation } from '../explain/index.ts'
+import { type Explained, type Explanation, membersOf } from '../explain/index.ts'
 import { type Answers, type Cluster, podsOf, type Silent } from '../source/index.ts'
 import { apiServerAdvice } from './causes/advice.ts'
 import type { Probes } from './collect/probers.ts'
@@ -197,14 +197,11 @@ export function isUndecidable({ cluster, answers }: ServiceSubject): boolean {
   return answers.views.length === 0 && unreadAmong(cluster, DECIDING).length > 0
 }
 
-/** The warnings of `explain` with these codes. Their messages end with the remedy, after the last colon. */
+/** The warnings of `explain` with these codes. */
 export function warningsOf({ explained }: ServiceSubject, ...codes: ReasonCode[]): Finding[] {
   return (explained?.allocation.warnings ?? [])
     .filter(({ code }) => codes.includes(code))
-    .map(({ code, message }) => {
-      const [, summary = message, fix] = /^(.*): (.*)$/.exec(message) ?? []
-      return warn(summary, { reason: code, fix })
-    })
+    .map(({ code, message, statement = message, cause, fix }) => warn(statement, { cause, reason: code, fix }))
 }
 
 /** For a check that needs an announcing node, if none is known. */
@@ -229,14 +226,15 @@ export function notProbed(subject: ServiceSubject): Finding {
   const why = lacksNetRaw(speakerOn(first.node, subject.cluster))
     ? 'its container lacks the capability NET_RAW'
     : quoted(first.error)
-  return unknown(`the speaker on ${first.node} did not test it: ${why}`)
+  return unknown(`the speaker on ${first.node} did not test it`, { cause: why })
 }
 
 /** For what only a speaker that gives no answer could say. Without the API server it cannot check the user's rights. */
 export function unconfirmed(summary: string, subject: ServiceSubject, details: Details = {}): Finding {
   const cut = announcingNodes(subject).find(node => complaintsOn(node, subject).length > 0)
   if (cut === undefined) return unknown(summary, details)
-  return unknown(`${summary}: the one on ${cut} does not reach the API server`, {
+  return unknown(summary, {
+    cause: `the one on ${cut} does not reach the API server`,
     ...details,
     fix: apiServerAdvice(cut),
   })
@@ -277,4 +275,20 @@ export function isInRange(text: string, cidrs: readonly string[]): boolean {
   const address = parseAddress(text)
   const ranges = cidrs.flatMap(cidr => parsePrefix(cidr) ?? []).map(prefixRange)
   return address !== undefined && ranges.some(range => rangeContains(range, address))
+}
+
+/** The speakers notice it long before Kubernetes does. */
+export function isLost(node: string, { cluster, answers: { views, silent } }: Gathered): boolean {
+  if (membersOf(cluster).absent.get(node)?.code === 'nodeNotReady') return true
+  const others = views.filter(view => view.node !== node)
+  const isAnswering = !silent.some(one => one.node === node && one.isUnreachable)
+  return !isAnswering && others.length > 0 && others.every(({ speaker }) => speaker.members?.includes(node) === false)
+}
+
+export function namespaceOf({ pods }: Cluster): string {
+  return pods?.[0]?.metadata.namespace ?? 'metallb-system'
+}
+
+export function lacksHostNetwork({ spec, status: { podIP, hostIP } = {} }: PodResource): boolean {
+  return !spec?.hostNetwork && podIP !== undefined && hostIP !== undefined && podIP !== hostIP
 }

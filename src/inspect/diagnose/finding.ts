@@ -24,6 +24,12 @@ export interface Candidate {
   readonly test: string
 }
 
+/** A cause, as a clause, and its remedy. */
+export interface Fault {
+  readonly cause: string
+  readonly fix: string
+}
+
 export interface Details {
   /** Why the statement holds, as a clause. */
   readonly cause?: string
@@ -42,6 +48,8 @@ export interface Details {
   /** What to do next. */
   readonly fix?: string
   readonly candidates?: readonly Candidate[]
+  /** Something did not happen in time, and nothing says why. */
+  readonly isTimeout?: boolean
   /** It was skipped although it applies to the Service. */
   readonly isUntested?: true
 }
@@ -54,12 +62,12 @@ export interface Finding extends Details {
   readonly summary: string
 }
 
-export interface Check extends Finding {
+export interface Check<Code extends string = string> extends Finding {
   readonly phase: Phase
   /** A stable name for programs. */
   readonly check: string
   /** The code of the problem that was found. */
-  readonly problem?: string
+  readonly problem?: Code
   /** Another check explains it, and has the remedy. */
   readonly isEffect?: true
 }
@@ -79,6 +87,7 @@ function findingOf(status: Status) {
     statement: inOneLine(statement),
     summary: inOneLine(sentenceOf({ ...details, statement })),
     ...details,
+    ...(details.cause && { cause: inOneLine(details.cause) }),
     ...(evidence?.length && { evidence: evidence.map(inOneLine) }),
   })
 }

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { test } from 'node:test'
 import { stripVTControlCharacters } from 'node:util'
 import { sha256 } from '../../adapters/system/hash.ts'
-import { diagnosisText } from '../../apps/cli/diagnose/text.ts'
+import { diagnosisText, type Layout } from '../../apps/cli/diagnose/text.ts'
 import { assertMatchesFile } from '../../testing/expected-file.ts'
 import { caseNames, GOLDEN, type Recording, recordingOf } from '../../testing/recordings.ts'
 import { type Check, type Diagnosis, diagnoseConfig, diagnoseNode, diagnosePeer, diagnoseService } from './index.ts'
@@ -43,6 +43,10 @@ function codesOf({ verdict: { status, problem }, checks }: Diagnosis): string {
   return [`verdict: ${status} ${problem ?? '-'}`, ...found, `others: ${[...quiet].join(' ')}`].join('\n')
 }
 
+function linesOf(diagnosis: Diagnosis, layout: Layout): string[] {
+  return stripVTControlCharacters(diagnosisText(diagnosis, layout)).trimEnd().split('\n')
+}
+
 const NAMES = caseNames()
 
 test('there are golden cases', () => assert.ok(NAMES.length > 0))
@@ -50,12 +54,11 @@ test('there are golden cases', () => assert.ok(NAMES.length > 0))
 for (const name of NAMES)
   test(`golden case ${name}`, () => {
     const diagnosis = diagnose(recordingOf(name))
-    const text = stripVTControlCharacters(diagnosisText(diagnosis))
-    assertMatchesFile(`${text}\n--- codes\n${codesOf(diagnosis)}\n`, join(GOLDEN, `${name}.txt`))
-    assert.doesNotMatch(text, /metallbctl failed|undefined/)
-    const { summary } = diagnosis.verdict
-    assert.doesNotMatch(summary, /…/)
-    assert.ok(summary.split(/: |\bbecause /).length <= 2, `the headline has at most one reason: ${summary}`)
+    const [short, verbose] = [linesOf(diagnosis, {}), linesOf(diagnosis, { isVerbose: true })]
+    const more = verbose.filter(line => !short.some(shown => shown.endsWith(line.trim())) && !line.startsWith('✓'))
+    const text = [...short, '', '--- more with --verbose', ...more, '', '--- codes', codesOf(diagnosis), ''].join('\n')
+    assertMatchesFile(text, join(GOLDEN, `${name}.txt`))
+    assert.doesNotMatch(text, /metallbctl failed|undefined|\d\.\d{4,} ms/)
   })
 
 /** The recordings have shorter names than most clusters. */
@@ -67,9 +70,12 @@ function withLongNames(recording: Recording): Recording {
   return JSON.parse(text)
 }
 
-test('no headline is cut if nodes, Pods and Services have long names', () => {
-  const texts = NAMES.map(name => stripVTControlCharacters(diagnosisText(diagnose(withLongNames(recordingOf(name))))))
-  const headlines = texts.map(text => /^.*?[^:]$/ms.exec(text)![0])
-  const isTooLong = (headline: string) => headline.split('\n').some(line => line.length > 240 || line.includes('…'))
-  assert.deepEqual(headlines.filter(isTooLong), [])
+test('with long names a healthy answer has at most 12 lines, and any other fits a screen', () => {
+  const width = 100
+  const tooLarge = NAMES.filter(name => {
+    const diagnosis = diagnose(withLongNames(recordingOf(name)))
+    const lines = linesOf(diagnosis, { width })
+    return lines.length > (diagnosis.verdict.status === 'pass' ? 12 : 24) || lines.some(line => line.length > width)
+  })
+  assert.deepEqual(tooLarge, [])
 })

@@ -28,7 +28,7 @@ export const GUIDE = {
   apiServer: 'a-node-without-the-api-server',
   bgp: '5-announced-by-bgp',
   traffic: '6-announced-answered-and-still-no-traffic',
-  rights: 'rbac-for-querying-speakers',
+  permissions: 'rbac-for-querying-speakers',
 } as const
 
 /** A phase, or a part of one that fails by itself. `client` is the end of the path, at which every failure shows. */
@@ -51,7 +51,7 @@ export interface Problem<Code extends string = string> extends Finders {
    * The stages whose symptoms it explains, even as a warning. By default a failure explains the symptoms after it in
    * the table, and a warning explains none.
    */
-  readonly affects?: readonly Stage[]
+  readonly affects?: readonly (Stage | 'timeouts')[]
   /** It must be repaired, but by itself it keeps no client from a Service that is announced already. */
   readonly sparesTraffic?: true
   /** Beside another cause it would mislead or add nothing, so the verdict has it only as the headline. */
@@ -69,26 +69,40 @@ export interface Otherwise extends Finders {
 /** In the order in which their checks are printed. */
 export type Rows<Code extends string = string> = readonly (Problem<Code> | Otherwise)[]
 
+export type CodeOf<Row> = Row extends { readonly code: infer Code extends string } ? Code : never
+
 /** Keeps the codes as types, from which the table derives their union. */
-export function defineProblems<Code extends string = never>(rows: Rows<Code>): Rows<Code> {
-  return rows
+export function defineProblems<const Declared extends Rows>(rows: Declared): Rows<CodeOf<Declared[number]>> {
+  return rows as Rows<CodeOf<Declared[number]>>
 }
 
-export function checksOf(phase: Phase, rows: Rows, find: (row: Finders) => Findings): Check[] {
-  const run = (row: Rows[number]): Check[] => {
+export function checksOf<Code extends string>(
+  phase: Phase,
+  rows: Rows<Code>,
+  find: (row: Finders) => Findings,
+): Check<Code>[] {
+  const run = (row: Rows<Code>[number]): Check<Code>[] => {
     const { check, code } = row
     try {
       return [find(row) ?? []].flat().map(found => ({ phase, check, ...(code && { problem: code }), ...found }))
     } catch (error) {
       // An object of a form that one row does not expect must not cost the findings of all others.
-      const summary = `metallbctl failed in its check ${code ?? check}: ${quoted((error as Error).message)}`
-      return [{ phase, check, ...unknown(summary, { fix: 'report this as a bug, with metallbctl bundle' }) }]
+      return [
+        {
+          phase,
+          check,
+          ...unknown(`metallbctl failed in its check ${code ?? check}`, {
+            cause: quoted((error as Error).message),
+            fix: 'report this as a bug, with metallbctl bundle',
+          }),
+        },
+      ]
     }
   }
   const problems = new Map(rows.map(row => [row, row.code === undefined ? [] : run(row)]))
   const troubled = new Set(rows.filter(row => problems.get(row)!.length > 0).map(({ check }) => check))
   return rows.flatMap(row => {
     if (row.code !== undefined) return problems.get(row)!
-    return [row.check, ...(row.after ?? [])].some(check => troubled.has(check)) ? [] : run(row)
+    return [row.check, ...((row as Otherwise).after ?? [])].some(check => troubled.has(check)) ? [] : run(row)
   })
 }

@@ -1,5 +1,5 @@
 /** Problems of speakers that do not form one cluster. */
-import { differingKeys, PROBLEMS } from '../diagnose/index.ts'
+import { differingKeys } from '../diagnose/index.ts'
 import type { Observed } from './observed.ts'
 import type { Found } from './problem-row.ts'
 import type { ServiceRow } from './services.ts'
@@ -9,7 +9,7 @@ export function keyProblems({ cluster, answers }: Observed): Found[] {
   if (finding === undefined) return []
   const code = 'memberlistKeysDiffer'
   const { summary, fix } = finding
-  return [{ status: 'fail', part: 'speakers', code, summary, fix, anchor: PROBLEMS.get(code)!.anchor }]
+  return [{ status: 'fail', part: 'speakers', code, summary, fix }]
 }
 
 /** Compares by address, because Services may share one. */
@@ -32,7 +32,6 @@ export function ownerProblems(services: readonly ServiceRow[]): Found[] {
       code,
       summary: 'several nodes announce the same address by layer 2, so connections to it break',
       fix: `metallbctl diagnose service ${affected[0]!.id}`,
-      anchor: PROBLEMS.get(code)!.anchor,
       services: affected.map(({ id }) => id),
       nodes: affected.flatMap(({ layer2 }) => layer2).sort(),
     },

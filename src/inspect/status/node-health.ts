@@ -2,7 +2,7 @@
 import { NodeSubnets } from '../../core/announcement/index.ts'
 import { parseAddress } from '../../core/ip/index.ts'
 import { groupBy } from '../../core/sets.ts'
-import { adviceAgainst, PROBLEMS, unhealthyProxies } from '../diagnose/index.ts'
+import { adviceAgainst, unhealthyProxies } from '../diagnose/index.ts'
 import { NOT_ASKED } from '../source/index.ts'
 import type { Observed } from './observed.ts'
 import type { Found } from './problem-row.ts'
@@ -17,7 +17,6 @@ export function proxyProblems({ answers: { views } = NOT_ASKED }: Observed): Fou
     code,
     summary: group[0].summary,
     fix: group[0].fix,
-    anchor: PROBLEMS.get(code)!.anchor,
     nodes: group.map(({ node }) => node!).sort(),
   }))
 }
@@ -43,7 +42,7 @@ export function subnetProblems(
       ({ code, message }): Found => ({
         status: 'warn',
         part: 'services',
-        code,
+        code: 'ownerOffNetwork',
         summary: message,
         fix: adviceAgainst(code),
         services: [id],

@@ -3,7 +3,6 @@ import { addressConflictsOf, hostAddressesOf, parseNode } from '../../api/index.
 import { isSpeakerState, nodeOfState } from '../../control/shared/config/index.ts'
 import { formatAddress } from '../../core/ip/index.ts'
 import { labelValue } from '../../core/labels.ts'
-import { PROBLEMS } from '../diagnose/index.ts'
 import type { Cluster } from '../source/index.ts'
 import type { Found } from './problem-row.ts'
 import type { ServiceRow } from './services.ts'
@@ -20,7 +19,7 @@ export function hostProblems(cluster: Cluster, services: readonly ServiceRow[]):
       const claim = claims.find(({ status }) => status === 'fail') ?? claims[0]
       if (claim === undefined) return []
       const fix = `give the Service another address, and take ${ip} out of its pool`
-      return [{ ...claim, part: 'services', fix, anchor: PROBLEMS.get(claim.code)!.anchor, services: [id] }]
+      return [{ ...claim, part: 'services', fix, services: [id] }]
     }),
   )
 }

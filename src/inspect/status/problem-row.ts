@@ -1,6 +1,6 @@
 /** The form of a problem, and how equal ones become one. */
 import { groupBy } from '../../core/sets.ts'
-import { type Check, PROBLEMS } from '../diagnose/index.ts'
+import { type Check, PROBLEMS, type ProblemCode } from '../diagnose/index.ts'
 
 /** The lines of the summary. */
 export type PartId = 'controller' | 'speakers' | 'configuration' | 'pools' | 'bgp' | 'services'
@@ -9,8 +9,8 @@ export interface ProblemRow {
   readonly id: string
   readonly status: 'fail' | 'warn' | 'unknown'
   readonly part: PartId
-  /** For programs. Where `metallbctl diagnose` finds the same problem, it has the same code. */
-  readonly code: string
+  /** For programs. From the table of `metallbctl diagnose`. */
+  readonly code: ProblemCode
   /** The cause, in one sentence. */
   readonly summary: string
   /** The remedy. */
@@ -24,14 +24,13 @@ export interface ProblemRow {
   readonly routers: readonly string[]
 }
 
-export type Found = Pick<ProblemRow, 'status' | 'part' | 'code' | 'summary'> & Partial<Omit<ProblemRow, 'id'>>
+export type Found = Pick<ProblemRow, 'status' | 'part' | 'code' | 'summary'> &
+  Partial<Omit<ProblemRow, 'id' | 'anchor'>>
 
 /** Nothing if the check passes or does not apply. */
-export function foundBy({ status, check, problem = check, summary, fix, node }: Check, part: PartId): Found[] {
-  if (status === 'pass' || status === 'skipped') return []
-  return [
-    { status, part, code: problem, summary, fix, anchor: PROBLEMS.get(problem)?.anchor, nodes: node ? [node] : [] },
-  ]
+export function foundBy({ status, problem, summary, fix, node }: Check, part: PartId): Found[] {
+  if (status === 'pass' || status === 'skipped' || problem === undefined) return []
+  return [{ status, part, code: problem, summary, fix, nodes: node ? [node] : [] }]
 }
 
 const SEVERITY: readonly ProblemRow['status'][] = ['fail', 'unknown', 'warn']
@@ -40,7 +39,7 @@ const SEVERITY: readonly ProblemRow['status'][] = ['fail', 'unknown', 'warn']
 export function merged(found: readonly Found[]): ProblemRow[] {
   const bySeverity = found.toSorted((a, b) => SEVERITY.indexOf(a.status) - SEVERITY.indexOf(b.status))
   return [...groupBy(bySeverity, ({ summary, fix = '' }) => `${summary} ${fix}`)].map(([id, group]) => {
-    const { status, part, code, summary, fix, anchor } = group[0]
+    const { status, part, code, summary, fix } = group[0]
     const all = (field: 'services' | 'nodes' | 'pools' | 'routers') => [
       ...new Set(group.flatMap(one => one[field] ?? [])),
     ]
@@ -51,7 +50,7 @@ export function merged(found: readonly Found[]): ProblemRow[] {
       code,
       summary,
       ...(fix !== undefined && { fix }),
-      ...(anchor !== undefined && { anchor }),
+      anchor: PROBLEMS.get(code)!.anchor,
       services: all('services'),
       nodes: all('nodes'),
       pools: all('pools'),

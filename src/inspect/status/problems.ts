@@ -2,14 +2,7 @@
 import { formatAddress } from '../../core/ip/index.ts'
 import { groupBy } from '../../core/sets.ts'
 import { counted } from '../../core/words.ts'
-import {
-  CONFIGURATION_KINDS,
-  checkInstallation,
-  diagnoseConfig,
-  diagnosePeer,
-  PROBLEMS,
-  VALIDATE,
-} from '../diagnose/index.ts'
+import { CONFIGURATION_KINDS, checkInstallation, diagnoseConfig, diagnosePeer, VALIDATE } from '../diagnose/index.ts'
 import type { ExplainOptions } from '../explain/index.ts'
 import { allLeases, areUnread, type Cluster, misplacedReasons, NOT_ASKED } from '../source/index.ts'
 import { keyProblems, ownerProblems } from './membership.ts'
@@ -50,9 +43,7 @@ export function problemRows(observed: Observed, rows: Rows, options: ExplainOpti
 
 function ofInstallation({ cluster, clues }: Observed): Found[] {
   const checks = checkInstallation({ cluster, clues, answers: NOT_ASKED, isLive: true })
-  const found = checks
-    .filter(({ problem }) => problem !== undefined)
-    .flatMap(check => foundBy(check, check.check === 'speakers' ? 'speakers' : 'controller'))
+  const found = checks.flatMap(check => foundBy(check, check.check === 'speakers' ? 'speakers' : 'controller'))
   // One missing speaker is only a warning for a Service, which has other nodes. The installation is not complete.
   return [...groupBy(found, ({ code }) => code).values()].map(([first, ...others]) => ({
     ...first,
@@ -65,9 +56,9 @@ function ofConfiguration(cluster: Cluster): Found[] {
   // Rules about a part of the configuration would report what is only hidden.
   if (areUnread(cluster, ...CONFIGURATION_KINDS)) return []
   const { checks } = diagnoseConfig({ cluster, speakers: [] })
-  const found = checks
-    .filter(({ problem, phase }) => problem !== undefined || phase === 'allocation')
-    .flatMap(check => foundBy(check, check.phase === 'allocation' ? 'pools' : 'configuration'))
+  const found = checks.flatMap(check =>
+    check.phase === 'allocation' ? foundBy({ problem: 'prefix', ...check }, 'pools') : foundBy(check, 'configuration'),
+  )
   const invalid = found.filter(({ code }) => code === 'configurationInvalid')
   if (invalid.length > 0)
     return invalid.map(one => ({
@@ -110,8 +101,7 @@ function ofRouter(
   const share = `${down.length} of ${counted(sessions.length, 'session')}`
   const condition = `${down.length === 1 ? 'is' : 'are'} down${why ? `: ${why}` : ''}`
   const summary = `${share} with router ${name} (${address}) ${condition}`
-  const { anchor } = PROBLEMS.get(code)!
-  return [{ status: 'fail', ...about, code, summary, fix, anchor, nodes: down.map(({ node }) => node) }, ...warnings]
+  return [{ status: 'fail', ...about, code, summary, fix, nodes: down.map(({ node }) => node) }, ...warnings]
 }
 
 /** A warning: the rack of a router may have no nodes yet. Services that lack a route fail by themselves. */
@@ -162,7 +152,7 @@ function ofLeases(cluster: Cluster, services: readonly ServiceRow[]): Found[] {
   const code = 'dhcpLeaseNotRenewed'
   const leases = counted(late.length, 'DHCP lease is', 'DHCP leases are')
   const summary = `${leases} not renewed: ${late[0]!.problem!.message}`
-  const about = { services: keys, pools: late.map(({ pool }) => pool), anchor: PROBLEMS.get(code)!.anchor }
+  const about = { services: keys, pools: late.map(({ pool }) => pool) }
   return [{ status: 'warn', part: 'pools', code, summary, fix: `metallbctl diagnose service ${keys[0]}`, ...about }]
 }
 

@@ -37,7 +37,7 @@ function mixed(rows: readonly ServiceRow[]): ServiceRow[] {
     .map(({ row }) => row)
 }
 
-type Cause = Pick<Found, 'code' | 'summary' | 'fix' | 'anchor'>
+type Cause = Pick<Found, 'code' | 'summary' | 'fix'>
 
 function symptomOf({ addresses, problem = '' }: ServiceRow): Cause {
   const fix = 'metallbctl diagnose service NAMESPACE/NAME finds the cause'
@@ -60,8 +60,8 @@ function causesOf(
     if (own === undefined) continue
     const diagnosis = diagnoseService({ cluster: narrow(row), clues, answers: NOT_ASKED, isLive: true }, row.id, own)
     if ('namesakes' in diagnosis || !findsSymptom(diagnosis)) continue
-    const { problem: code = '', summary, fix, anchor } = diagnosis.verdict
-    causes.set(row.id, { code, summary, fix, anchor })
+    const { problem: code, summary, fix } = diagnosis.verdict
+    if (code !== undefined) causes.set(row.id, { code, summary, fix })
   }
   return causes
 }

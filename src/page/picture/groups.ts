@@ -1,7 +1,7 @@
 /** Sorts nodes into groups with the same routers. In most clusters these are the racks. */
 
 /** With more groups the picture would be a list, as when each node has a router of its own. */
-const MOST_GROUPS = 16
+const MAX_GROUPS = 16
 
 export interface Group<N, R> {
   readonly nodes: readonly N[]
@@ -21,7 +21,7 @@ export function groupsOf<N extends { readonly id: string }, R extends { readonly
     group.nodes.push(node)
     groups.set(own.join(), group)
   }
-  if (groups.size > MOST_GROUPS) return [{ nodes, routers }]
+  if (groups.size > MAX_GROUPS) return [{ nodes, routers }]
   const connected = new Set([...groups.values()].flatMap(group => group.routers))
   const alone = routers.filter(router => !connected.has(router))
   return [...groups.values(), ...(alone.length > 0 ? [{ nodes: [], routers: alone }] : [])]

@@ -88,7 +88,7 @@ interface RoutersProps {
   readonly isBrief: boolean
 }
 
-const MOST_ROUTERS = 4
+const MAX_ROUTERS = 4
 
 function Routers({ routers, sessions, isBrief }: RoutersProps) {
   const links = routers.map(router => {
@@ -97,9 +97,9 @@ function Routers({ routers, sessions, isBrief }: RoutersProps) {
     return { router, status, text: sessionsUpText(own) }
   })
   if (links.length === 0) return <div class="routers" />
-  const ordered = links.length > MOST_ROUTERS ? sorted(links, ({ status }) => STATUSES.indexOf(status)) : links
+  const ordered = links.length > MAX_ROUTERS ? sorted(links, ({ status }) => STATUSES.indexOf(status)) : links
   return (
-    <Few items={ordered} most={MOST_ROUTERS} class="routers">
+    <Few items={ordered} most={MAX_ROUTERS} class="routers">
       {({ router: { id, address, asn }, status, text }) => (
         <div class={`box router thing ${status} ${isBrief ? 'brief' : ''}`}>
           {!isBrief && <ICONS.bgp />}

@@ -30,6 +30,7 @@ import { runCommand } from '../run-command.ts'
 import { serviceOrAddress } from '../service-name.ts'
 import { CLUSTER, FILES, INSTALLATION, OUTPUT, SPEAKERS } from '../shared-flags.ts'
 import { liveSource, openSource } from '../source.ts'
+import { withProgress } from './progress.ts'
 import { diagnosisJson, diagnosisText } from './text.ts'
 
 const TOPICS = ['node', 'peer', 'config']
@@ -41,7 +42,7 @@ const FLAGS = {
   client: {
     type: 'string',
     value: 'ADDRESS',
-    help: 'a client that cannot connect: tests its way, and connects if it is this machine',
+    help: 'a client that cannot connect: tests its path, and connects if it is this machine',
   },
   'wait-for-client': {
     type: 'boolean',
@@ -58,6 +59,7 @@ const FLAGS = {
     default: false,
     help: 'let speakers also connect to endpoints that are neither Pods nor nodes',
   },
+  verbose: { type: 'boolean', default: false, help: 'print every check, and what to test outside the cluster' },
   watch: { type: 'boolean', short: 'w', default: false, help: 'print what changes about the Service, until Ctrl-C' },
   for: {
     type: 'string',
@@ -97,7 +99,7 @@ export const DIAGNOSE: Command<typeof FLAGS> = {
       throw new UsageError('--wait-for-client is for a Service in a running cluster, and not for --watch')
     if (values.watch) return await watch(positionals, values)
     if (!TOPICS.includes(positionals[0] ?? '')) return await aboutService(positionals, values)
-    return printReport(reportOf(await aboutTopic(positionals, values)), values.output)
+    return printReport(reportOf(await aboutTopic(positionals, values), values), values.output)
   },
 }
 
@@ -132,8 +134,8 @@ async function aboutTopic(words: readonly string[], values: Values): Promise<Dia
   if (topic === 'config' && name !== undefined) throw new UsageError(`diagnose config ${name}: it takes no name`)
   if (topic !== 'config' && name === undefined) throw new UsageError(`which ${topic}?`)
   const live = await openInstallation(values, values['metallb-namespace'] ?? values.namespace)
-  if (name === undefined) return await aboutConfig(live)
-  return await (topic === 'node' ? aboutNode(live, name, values.passive) : aboutPeer(live, name, values.passive))
+  if (name === undefined) return await withProgress(() => aboutConfig(live))
+  return await withProgress(() => (topic === 'node' ? aboutNode : aboutPeer)(live, name, values.passive))
 }
 
 async function aboutService(words: readonly string[], values: Values): Promise<number> {
@@ -145,12 +147,15 @@ async function aboutService(words: readonly string[], values: Values): Promise<n
   if (waiting && process.stderr.isTTY) waiting.ask('Checking the cluster first. Do not connect yet.')
   const source = await openSource(values, subject.installation)
   return await reportOn(subject, source, values.output, 'diagnoses', async key => {
-    const gathered = { ...(await source.gather(key, passive ? 'never' : 'always', probe)), client }
+    const read = await withProgress(onStep =>
+      source.gather(key, passive ? 'never' : 'always', probe && { ...probe, ...{ onStep } }),
+    )
+    const gathered = { ...read, client }
     const captured =
       waiting && (await waitForClient(await openInstallation(values, subject.installation), key, gathered, waiting))
     const clientConnections = waiting ? undefined : await connectAsClient(thisMachine(), key, gathered)
     const diagnosis = diagnoseService({ ...gathered, captured, clientConnections }, key, decisionOptions(values))
-    if (!('namesakes' in diagnosis)) return reportOf(diagnosis)
+    if (!('namesakes' in diagnosis)) return reportOf(diagnosis, values)
     const others = diagnosis.namesakes.length === 0 ? '' : `, but ${diagnosis.namesakes.join(', ')}`
     throw new Failed(`there is no Service ${key}${others}`)
   })
@@ -176,6 +181,10 @@ function waitingFor(duration: string) {
   return { id: randomUUID(), forMs, ask: (request: string) => process.stderr.write(`${request}\n`) }
 }
 
-function reportOf(diagnosis: Diagnosis): Report {
-  return { text: diagnosisText(diagnosis), json: diagnosisJson(diagnosis), exitCode: exitCodeFor(diagnosis.verdict) }
+function reportOf(diagnosis: Diagnosis, { verbose }: Values): Report {
+  return {
+    text: diagnosisText(diagnosis, { isVerbose: verbose, width: process.stdout.columns }),
+    json: diagnosisJson(diagnosis),
+    exitCode: exitCodeFor(diagnosis.verdict),
+  }
 }

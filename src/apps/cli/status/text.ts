@@ -1,5 +1,5 @@
 /** What `metallbctl status` prints: one screen, with the summary first. */
-import { type Style, style } from '../../../adapters/system/terminal.ts'
+import { style } from '../../../adapters/system/terminal.ts'
 import { counted, shortList } from '../../../core/words.ts'
 import type { Status } from '../../../inspect/diagnose/index.ts'
 import { plain } from '../../../inspect/maintenance/index.ts'
@@ -7,6 +7,7 @@ import { type ClusterStatus, type PoolRow, type ProblemRow, usageText } from '..
 import { BUILD } from '../../version.ts'
 import { Columns } from '../get/columns.ts'
 import { barOf } from '../listing.ts'
+import { MARKS, TITLE_WIDTH, wrapped } from '../marked-lines.ts'
 
 export interface Shown extends Pick<ClusterStatus, 'summary' | 'problems' | 'pools' | 'routers'> {
   /** Of MetalLB. */
@@ -24,23 +25,13 @@ interface Layout {
   readonly width?: number
 }
 
-/** They differ in shape too, for pipes and for readers who do not tell the colours apart. */
-const MARKS: Readonly<Record<Status, readonly [mark: string, as: Style]>> = {
-  pass: ['✓', 'green'],
-  warn: ['!', 'yellow'],
-  fail: ['✗', 'red'],
-  unknown: ['?', 'yellow'],
-  skipped: ['-', 'dim'],
-}
-
-const TITLE_WIDTH = 15
-const MOST_POOLS = 5
-const MOST_PROBLEMS = 8
+const MAX_POOLS = 5
+const MAX_PROBLEMS = 8
 
 export function statusText(shown: Shown, layout: Layout): string {
   const { namespace, summary, problems } = shown
   const { status, headline, versions, mode, parts } = summary
-  const listed = layout.isComplete ? problems : problems.slice(0, MOST_PROBLEMS)
+  const listed = layout.isComplete ? problems : problems.slice(0, MAX_PROBLEMS)
   const lines = [
     `${style('MetalLB:', 'bold')} ${style(style(headline, MARKS[status][1]), 'bold')}`,
     '',
@@ -76,7 +67,7 @@ function selectionText({ selection: { namespace, selector } = {} }: Shown): stri
 /** The fullest ones. */
 function poolLines(pools: readonly PoolRow[], { isComplete }: Layout): string[] {
   const sorted = pools.toSorted((a, b) => (b.percent ?? 0) - (a.percent ?? 0))
-  const listed = isComplete ? sorted : sorted.slice(0, MOST_POOLS)
+  const listed = isComplete ? sorted : sorted.slice(0, MAX_POOLS)
   const rows = listed.map(pool =>
     pool.percent === undefined
       ? [pool.id, usageText(pool)]
@@ -113,16 +104,4 @@ function subjectsOf({ services, nodes }: Listed, { isComplete }: Layout): string
     return `${title}: ${isComplete ? names.join(', ') : shortList(names)}`
   }
   return [line(nodes, 'Node'), line(services, 'Service')].flat()
-}
-
-/** Breaks at spaces, and leaves room for the indentation. */
-function wrapped(text: string, { width }: Layout): string[] {
-  const lines = ['']
-  for (const word of plain(text).split(' ')) {
-    const line = lines.pop()!
-    if (line === '') lines.push(word)
-    else if (width && line.length + word.length + 3 > width) lines.push(line, word)
-    else lines.push(`${line} ${word}`)
-  }
-  return lines
 }

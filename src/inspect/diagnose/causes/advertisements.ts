@@ -5,7 +5,7 @@ import { poolHas } from '../../../core/link-prefix/index.ts'
 import { shortList } from '../../../core/words.ts'
 import { parsedConfig } from '../../source/index.ts'
 import type { ServiceSubject } from '../facts.ts'
-import type { Fault } from '../foreign/error-chains.ts'
+import type { Fault } from '../finding.ts'
 import { missedNodes, wantedAndFound } from './selectors.ts'
 
 /** The Service's pool, and every advertisement. */
@@ -54,8 +54,8 @@ export function limitedToNodes(subject: ServiceSubject): string | undefined {
   return all.find(({ ad, spec }) => ad.pools.has(pool) && spec.nodeSelectors?.length)?.name
 }
 
-/** The interfaces that an L2Advertisement of the Service's pool names, with what the speaker has `said` about them. */
-export function whyNoInterface(node: string, said: string, subject: ServiceSubject): Fault | undefined {
+/** The interfaces that an L2Advertisement of the Service's pool names, with their `state` if the speaker gives it. */
+export function whyNoInterface(node: string, subject: ServiceSubject, state = 'is missing or down'): Fault | undefined {
   const { pool = '', all = [] } = advertisementsFor(subject) ?? {}
   const [found] = all.flatMap(({ ad, name, spec }) =>
     ad.pools.has(pool) && 'interfaces' in spec && spec.interfaces ? { name, wanted: spec.interfaces as string[] } : [],
@@ -67,10 +67,8 @@ export function whyNoInterface(node: string, said: string, subject: ServiceSubje
     near === undefined || found.wanted.includes(near)
       ? 'an interface that exists, is up and is no port of a bridge or bond'
       : `${near}, which has the subnet of the address`
-  // Around the state of the interface, the speaker's sentence has the words of upstream's event.
-  const state = /" (.*) in assigned node/.exec(said)?.[1] ?? 'is missing or down'
   return {
-    why: `spec.interfaces of ${found.name} has ${shortList(found.wanted)}, which ${state} on ${node}`,
+    cause: `spec.interfaces of ${found.name} has ${shortList(found.wanted)}, which ${state} on ${node}`,
     fix: `let spec.interfaces of ${found.name} name ${instead}`,
   }
 }
@@ -88,14 +86,14 @@ export function whyNotSelected(subject: ServiceSubject): Fault | undefined {
     if (!spec.nodeSelectors?.length) return undefined
     const missed = missedNodes(spec.nodeSelectors, cluster)
     return {
-      why: `spec.nodeSelectors of ${name} selects no node, as it ${missed.first}`,
+      cause: `spec.nodeSelectors of ${name} selects no node, as it ${missed.first}`,
       fix: `correct the selector or the labels: it ${missed.all}`,
     }
   }
   if (ofPool[0] !== undefined) {
     const difference = wantedAndFound(ofPool[0].ad.serviceSelectors, [service], 'Service')
     return {
-      why: `spec.serviceSelectors of ${ofPool[0].name} ${difference}`,
+      cause: `spec.serviceSelectors of ${ofPool[0].name} ${difference}`,
       fix: 'correct the selector, or the labels of the Service',
     }
   }
@@ -110,13 +108,13 @@ export function whyNotSelected(subject: ServiceSubject): Fault | undefined {
   if (others.length === 0) return undefined
   if (sorted[0]!.ad.pools.size === 0)
     return {
-      why: `nothing advertises pool ${pool}, and ${others[0]}`,
+      cause: `nothing advertises pool ${pool}, and ${others[0]}`,
       fix: sorted[0]!.spec.ipAddressPoolSelectors?.length
         ? `correct that selector, or give IPAddressPool ${pool} the labels that it wants`
         : `put ${pool} into spec.ipAddressPools of ${sorted[0]!.name}`,
     }
   return {
-    why: `no L2Advertisement or BGPAdvertisement selects its pool ${pool}`,
+    cause: `no L2Advertisement or BGPAdvertisement selects its pool ${pool}`,
     fix: `create one for pool ${pool}, or add it to one: ${shortList(others, '; ')}`,
   }
 }
@@ -125,7 +123,7 @@ export function whyNotSelected(subject: ServiceSubject): Fault | undefined {
 function notInForce(name: string, { answers: { views } }: ServiceSubject): Fault | undefined {
   if (views.length === 0 || views.some(({ configuration }) => configuration.refused === undefined)) return undefined
   return {
-    why: `${name} selects it only in the newest configuration, which the speakers refuse`,
+    cause: `${name} selects it only in the newest configuration, which the speakers refuse`,
     fix: 'correct what they refuse: metallbctl diagnose config',
   }
 }

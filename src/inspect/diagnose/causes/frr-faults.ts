@@ -2,7 +2,8 @@
 import { configurationName } from '../../../control/speaker/frr-k8s/index.ts'
 import { shortList } from '../../../core/words.ts'
 import type { FrrAddition, Withheld } from '../evidence.ts'
-import type { Fault } from '../foreign/error-chains.ts'
+import type { Fault } from '../finding.ts'
+import { isBfdReset } from '../foreign/bgp.ts'
 import type { Session } from './sessions.ts'
 
 /** The objects by which users add to FRR's configuration in frr-k8s mode. Undefined if there is none. */
@@ -26,7 +27,7 @@ export function notApplied(what: string, session: Session): Fault {
   const source = mode === 'frr' ? 'the speaker has written' : `FRRConfiguration ${configurationName(node)} has`
   const containers = mode === 'frr' ? 'container reloader' : 'containers controller and reloader of frr-k8s'
   return {
-    why: `FRR does not have ${what}, although ${source} it`,
+    cause: `FRR does not have ${what}, although ${source} it`,
     fix: `if that lasts, read the log of the ${containers} on ${node}, and restart the Pod${removed}`,
   }
 }
@@ -37,24 +38,24 @@ export function whyWithheld({ prefix, reason }: Withheld, session: Session): Fau
   if (reason === 'familyRefused') {
     const family = prefix.includes(':') ? 'IPv6' : 'IPv4'
     return {
-      why: `the router has not enabled ${family} unicast for the session`,
+      cause: `the router has not enabled ${family} unicast for the session`,
       fix: `on the router, activate ${family} unicast for the neighbor ${session.localAddress ?? node}`,
     }
   }
   const lines = addedLines(session)
   return {
-    why: `a route map or another line ${lines ? `in ${lines}` : 'of FRR'} keeps it back`,
+    cause: `a route map or another line ${lines ? `in ${lines}` : 'of FRR'} keeps it back`,
     fix:
       `remove that from ${lines ?? "FRR's configuration"}: ` +
       `vtysh -c "show running-config" in the container frr on ${node} shows what applies to ${address}`,
   }
 }
 
-/** The text is one of FRR's fixed reasons for a reset. If the router answers nothing, BFD has only noticed that. */
+/** If the router answers nothing, BFD has only noticed that. */
 export function endedByBfd({ node, why, test, spec }: Session): Fault | undefined {
-  if (!why?.startsWith('BFD down') || (test?.answer !== 'open' && test?.answer !== 'closed')) return undefined
+  if (!isBfdReset(why) || (test?.answer !== 'open' && test?.answer !== 'closed')) return undefined
   return {
-    why: 'BFD has ended the session, although the router takes TCP connections',
+    cause: 'BFD has ended the session, although the router takes TCP connections',
     fix:
       `let UDP ${spec.ebgpMultiHop ? 4784 : 3784} pass both ways, and keep BFD enabled on the router; ` +
       `if FRR then stays idle, run vtysh -c "clear bgp *" in its container on ${node}`,

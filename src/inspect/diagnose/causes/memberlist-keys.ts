@@ -49,11 +49,12 @@ export function differingKeys(answers: readonly Answer[], cluster: Cluster): Fin
   if (odd === undefined) return undefined
   const known = new Set([...answers.map(({ node }) => node), ...odd.refusals.map(({ sender }) => sender)])
   const others = [...known].filter(node => node !== odd.node && !odd.members.includes(node)).sort()
-  const summary =
-    `the speaker on ${odd.node} has another memberlist key than those on ${shortList(others)}, ` +
-    "so they cannot read each other's packets"
   const evidence = refusing.flatMap(({ node, refusals }) => refusals.map(one => `${node} ${one.evidence}`))
-  return warn(summary, { evidence, fix: SAME_KEY })
+  return warn(`the speaker on ${odd.node} has another memberlist key than those on ${shortList(others)}`, {
+    impact: "they cannot read each other's packets",
+    evidence,
+    fix: SAME_KEY,
+  })
 }
 
 function senderOf({ from }: RefusedPacket, { pods }: Cluster): string | undefined {

@@ -3,12 +3,11 @@ import { type IPAddressPoolResource, parseService } from '../../../api/index.ts'
 import { excerpt } from '../../../core/excerpt.ts'
 import { formatSelector } from '../../../core/labels.ts'
 import { objectKey } from '../../../core/object.ts'
-import { formatReason, type Reason, type ReasonCode } from '../../../core/reason.ts'
+import { formatReason, type Reason, type ReasonCode, type Wording, wordingOf } from '../../../core/reason.ts'
 import { annotationOf } from '../../../core/service.ts'
 import { shortList } from '../../../core/words.ts'
 import type { ServiceSubject } from '../facts.ts'
 import { type Finding, fail } from '../finding.ts'
-import { clauseOf, quoted } from '../foreign/error-chains.ts'
 import { wantedAndFound } from './selectors.ts'
 
 type PoolSpec = IPAddressPoolResource['spec']
@@ -25,7 +24,9 @@ export function refused(subject: ServiceSubject): Finding | undefined {
   }
   const reasons = allocation.reasons.toSorted((a, b) => rank(a) - rank(b))
   const considered = reasons.map(formatReason).filter(text => text !== summary)
-  return fail(refusalOf(summary, reasons, subject), {
+  const { statement = 'the Service has no address', cause } = refusalOf(summary, reasons, subject)
+  return fail(statement, {
+    cause,
     evidence: [summary, ...considered],
     reason: reasons[0]?.code,
     fix: adviceFor(reasons, subject),
@@ -43,36 +44,33 @@ const OTHER_POOL: readonly ReasonCode[] = [
 ]
 
 /** `summary` is what upstream's controller would say. It names the cause only if no pool or Service is at fault. */
-function refusalOf(summary: string, reasons: readonly Reason[], subject: ServiceSubject): string {
+function refusalOf(summary: string, reasons: readonly Reason[], subject: ServiceSubject): Partial<Wording> {
   const reason = reasons.find(({ code }) => code !== 'inPool')
   const { annotations, loadBalancerIP } = parseService(subject.service)
   const requested = annotationOf({ annotations }, 'loadBalancerIPs') || loadBalancerIP
   const request = requested ? `it requests ${excerpt(requested)}, and ` : ''
   if (reason === undefined && reasons.length > 0)
-    return `the Service has no address: it requests from two pools, as ${reasons.map(clauseOf).join(', ')}`
+    return { cause: `it requests from two pools, as ${reasons.map(clauseOf).join(', ')}` }
   const pool = annotationOf({ annotations }, 'address-pool')
   if (reason?.object?.kind === 'IPAddressPool' && requested && pool && pool !== reason.object.name)
-    return (
-      `the Service has no address: it requests ${excerpt(requested)} from pool ${excerpt(pool)}, ` +
-      `but pool ${reason.object.name} has that address`
-    )
-  // The cluster IPs and the remedy, after the colon, have no room here.
-  if (reason?.code === 'requestedFamily')
-    return `the Service has no address: ${request}${reason.message.replace(/ \(.*?\)|: .*/g, '')}`
-  if (needsBothInOnePool(reasons, subject))
-    return `the Service has no address: it requires IPv4 and IPv6, and ${whyNotBoth(subject)}`
-  if (reason?.object?.kind === 'IPAddressPool') {
-    return `IPAddressPool ${reason.object.name} gives the Service no address: ${whyNotFrom(reason, subject)}`
-  }
-  if (reason?.code === 'portInUse') return `the Service has no address: ${request}${clauseOf(reason)} there too`
-  // What follows a colon is the rule, which the remedy has.
-  if (reason?.object !== undefined) {
-    const clause = clauseOf({ ...reason, message: reason.message.split(': ')[0]! })
-    const cannotShare = reason.code === 'backendsDiffer' ? 'cannot share it, as ' : ''
-    return `the Service has no address: ${request}${request && cannotShare}${clause}`
-  }
-  if (reason?.code === 'notInAnyPool') return `the Service has no address: ${reason.message.split(': ')[0]}`
-  return `the Service has no address: ${quoted([...new Set([summary, reason?.message ?? summary])].join('; '))}`
+    return {
+      cause:
+        `it requests ${excerpt(requested)} from pool ${excerpt(pool)}, ` +
+        `but pool ${reason.object.name} has that address`,
+    }
+  if (reason?.code === 'requestedFamily') return { cause: request + wordingOf(reason).statement }
+  if (needsBothInOnePool(reasons, subject)) return { cause: `it requires IPv4 and IPv6, and ${whyNotBoth(subject)}` }
+  if (reason?.object?.kind === 'IPAddressPool')
+    return {
+      statement: `IPAddressPool ${reason.object.name} gives the Service no address`,
+      cause: whyNotFrom(reason, subject),
+    }
+  if (reason?.code === 'portInUse') return { cause: `${request}${clauseOf(reason)} there too` }
+  if (reason?.code === 'backendsDiffer' && request)
+    return { cause: `${request}cannot share it, as ${clauseOf(reason)}` }
+  if (reason?.object !== undefined) return { cause: request + clauseOf(reason) }
+  if (reason?.code === 'notInAnyPool') return { cause: clauseOf(reason) }
+  return { cause: [...new Set([summary, reason?.message ?? summary])].join('; ') }
 }
 
 /** These messages are written to follow the name of the pool. */
@@ -92,7 +90,7 @@ function whyNotFrom(reason: Reason, subject: ServiceSubject): string {
   const { namespaceSelectors = [] } = spec?.serviceAllocation ?? {}
   const own = cluster.snapshot.namespaces?.filter(({ metadata }) => metadata.name === service.metadata.namespace) ?? []
   if (code !== 'namespaceNotAdmitted' || namespaceSelectors.length === 0 || own.length === 0)
-    return `${SUBJECTS[code] ?? ''}${quoted(message)}`
+    return `${SUBJECTS[code] ?? ''}${message}`
   const difference = wantedAndFound(namespaceSelectors, own, 'namespace')
   return `its serviceAllocation.namespaceSelectors ${difference}`
 }
@@ -140,8 +138,8 @@ export function withoutAddress({ explained }: ServiceSubject) {
 
 function adviceFor([reason]: readonly Reason[], subject: ServiceSubject): string {
   const { cluster } = subject
-  const { code, object, field, message = '' } = reason ?? {}
-  if (code === 'requestedFamily') return message.slice(message.indexOf(': ') + 2)
+  const { code, object, field, fix } = reason ?? {}
+  if (fix !== undefined && object === undefined) return fix
   const name = [object?.kind, object?.name].join(' ')
   const pools = (cluster.snapshot.pools ?? []).map(({ metadata }) => metadata.name)
   if (code === 'unknownPool' && pools.length > 0)
@@ -158,8 +156,7 @@ function adviceFor([reason]: readonly Reason[], subject: ServiceSubject): string
   }
   if (code === 'autoAssignOff')
     return `give the Service the annotation metallb.io/address-pool: ${object?.name}, or change spec.autoAssign`
-  if (code === 'notInAnyPool')
-    return message.split(': ')[1] ?? 'add the address to an IPAddressPool, or let the Service request another one'
+  if (code === 'notInAnyPool') return 'add the address to an IPAddressPool, or let the Service request another one'
   if (code === 'waitingForLease' || code === 'noLease') return 'kubectl get dhcpleases shows the state of the lease'
   if (code === 'poolFull' && isUnused(reason!, subject))
     return `give ${name} addresses that the cluster does not use itself, and that are not reserved`
@@ -177,7 +174,6 @@ function adviceFor([reason]: readonly Reason[], subject: ServiceSubject): string
   if (code === 'namespaceNotAdmitted') return adviceOnNamespace(name, specOfPool(reason!, subject), subject)
   if (code === 'labelsNotAdmitted')
     return `give the Service the labels that spec.serviceAllocation.serviceSelectors of ${name} wants, or change that`
-  const [, ...rule] = message.split(': ')
   const holder = cluster.services.find(({ metadata }) => objectKey(metadata) === objectKey(object))?.metadata
   if (object.kind === 'Service' && holder?.deletionTimestamp !== undefined)
     return `Service ${objectKey(holder)} is being deleted: wait, or remove what metadata.finalizers of it lists`
@@ -191,7 +187,7 @@ function adviceFor([reason]: readonly Reason[], subject: ServiceSubject): string
       code === 'backendsDiffer'
         ? `set ${field} to Cluster in both this Service and ${object.name}`
         : `change ${field} of this Service or of ${object.name}`
-    return [`${change}, or request another address`, ...rule].join(': ')
+    return `${change}, or request another address${fix ? `: ${fix}` : ''}`
   }
   return `change ${field ?? 'the spec'} of ${name}; kubectl describe service shows what the controller says`
 }
@@ -202,4 +198,11 @@ function adviceOnNamespace(pool: string, spec: PoolSpec | undefined, { service }
   const [selector] = spec?.serviceAllocation?.namespaceSelectors ?? []
   if (selector === undefined) return `${add}, or use another pool`
   return `let the labels of namespace ${namespace} fit ${formatSelector(selector)}, or ${add}`
+}
+
+/** The message of a reason that has an object says what that object is or does. */
+function clauseOf({ object, message, statement = message }: Reason): string {
+  if (object === undefined) return statement
+  const name = object.kind === 'Service' ? `${object.namespace}/${object.name}` : object.name
+  return `${object.kind} ${name} ${statement}`
 }

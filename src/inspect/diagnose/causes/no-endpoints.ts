@@ -5,22 +5,18 @@ import type { Labels } from '../../../core/labels.ts'
 import { nearest } from '../../../core/nearest.ts'
 import { whyIdle } from '../../explain/index.ts'
 import { endpointsOf, type ServiceSubject, slicesOf } from '../facts.ts'
-import type { Details } from '../finding.ts'
-import type { Fault } from '../foreign/error-chains.ts'
+import { type Fault, type Finding, fail } from '../finding.ts'
 import { ailmentOf, hasRestarted, staying } from './pod-trouble.ts'
 import { labelsUnder } from './selectors.ts'
 import { whyNoPod, workloadOf } from './workloads.ts'
 
 interface Described {
   readonly seen: string
-  readonly describe: (subject: ServiceSubject) => Details & { readonly summary: string }
+  readonly describe: (subject: ServiceSubject) => Finding
 }
 
 function nobody(find: (subject: ServiceSubject) => Fault): Described['describe'] {
-  return subject => {
-    const { why, fix } = find(subject)
-    return { summary: `no node announces the Service: ${why}`, fix }
-  }
+  return subject => fail('no node announces the Service', find(subject))
 }
 
 /** By the code of the problem. */
@@ -48,7 +44,9 @@ export const LACKS = {
   endpointsWithoutNode: {
     seen: 'with `externalTrafficPolicy: Local`, no endpoint names its node',
     describe: nobody(subject => ({
-      why: `externalTrafficPolicy is Local, and the endpoints of EndpointSlice ${firstSlice(subject)} have no nodeName`,
+      cause:
+        `externalTrafficPolicy is Local, ` +
+        `and the endpoints of EndpointSlice ${firstSlice(subject)} have no nodeName`,
       fix: 'set externalTrafficPolicy to Cluster, or give each endpoint the nodeName of its node',
     })),
   },
@@ -77,11 +75,11 @@ function whyNotCreated(subject: ServiceSubject): Fault | undefined {
   const { namespace = '' } = subject.service.metadata
   const workload = workloadOf('service', subject.clues)
   if (typeof workload !== 'object') return undefined
-  const { why, fix } = whyNoPod('service', namespace, subject) ?? {
-    why: `${workload.kind} ${workload.name} has created none`,
+  const { cause, fix } = whyNoPod('service', namespace, subject) ?? {
+    cause: `${workload.kind} ${workload.name} has created none`,
     fix: `kubectl -n ${namespace} describe ${workload.kind} ${workload.name}; see that kube-controller-manager runs`,
   }
-  return { why: `it has no Pod, as ${why.replace('its Pod', `that of ${workload.kind} ${workload.name}`)}`, fix }
+  return { cause: `it has no Pod, as ${cause}`, fix }
 }
 
 function whyNotSelected({ service, clues: { nearestPod, podElsewhere } = {}, cluster }: ServiceSubject): Fault {
@@ -91,7 +89,7 @@ function whyNotSelected({ service, clues: { nearestPod, podElsewhere } = {}, clu
   const isNear = nearestPod !== undefined && isAlike(selector, nearestPod.labels)
   if (podElsewhere !== undefined && !isNear)
     return {
-      why: `${none}, but Pod ${podElsewhere.name} in namespace ${podElsewhere.namespace} does`,
+      cause: `${none}, but Pod ${podElsewhere.name} in namespace ${podElsewhere.namespace} does`,
       fix: 'put the Service and its Pods into one namespace: a Service selects only Pods of its own',
     }
   const isTaken = cluster.endpointSlices.some(({ endpoints }) =>
@@ -100,7 +98,7 @@ function whyNotSelected({ service, clues: { nearestPod, podElsewhere } = {}, clu
   // The Pod of another Service with an unlike label is no near miss.
   if (nearestPod === undefined || (isTaken && !isNear))
     return {
-      why: none,
+      cause: none,
       fix:
         'correct spec.selector of the Service or the labels of the Pods, ' +
         'and see that the Pods exist in its namespace',
@@ -112,7 +110,7 @@ function whyNotSelected({ service, clues: { nearestPod, podElsewhere } = {}, clu
   const fitsPartly = wrong.length < Object.keys(selector).length
   const miss = fitsPartly ? `no Pod matches ${excerpt(labelsUnder(wrong, selector))} of its selector` : none
   return {
-    why: `${miss}, and Pod ${name} has ${labelsUnder([...new Set([...wrong, ...moved])], labels)}`,
+    cause: `${miss}, and Pod ${name} has ${labelsUnder([...new Set([...wrong, ...moved])], labels)}`,
     fix: `correct spec.selector of the Service, or the labels of Pod ${name} and its workload`,
   }
 }
@@ -126,25 +124,27 @@ function isAlike(selector: Labels, labels: Labels): boolean {
   })
 }
 
-function whyNotReady(subject: ServiceSubject): ReturnType<Described['describe']> {
+function whyNotReady(subject: ServiceSubject): Finding {
   const pods = subject.cluster.backends!
   const first = pods.find(({ metadata }) => subject.clues?.logs?.[metadata.name]?.length) ?? staying(pods)
   const look = 'kubectl describe pod shows the events and the readiness probe, kubectl logs what the container says'
-  const { why, evidence = [], fix = look } = ailmentOf(first, subject)
+  const { cause, evidence = [], fix = look } = ailmentOf(first, subject)
   const statement =
     pods.length === 1
       ? 'the only Pod that the Service selects is not ready'
       : `none of the ${pods.length} Pods that the Service selects is ready`
-  const others = pods.filter(pod => pod !== first).map(pod => ailmentOf(pod, subject).why)
-  return { summary: `${statement}: ${why}`, evidence: [...evidence, ...others], fix }
+  const others = pods.filter(pod => pod !== first).map(pod => ailmentOf(pod, subject).cause)
+  return fail(statement, { cause, evidence: [...evidence, ...others], fix })
 }
 
 /** The Pod was read between two restarts, so it is described as it is after each. */
-function whyRestarting(subject: ServiceSubject): ReturnType<Described['describe']> {
+function whyRestarting(subject: ServiceSubject): Finding {
   const pod = subject.cluster.backends!.find(isServing)!
   const containerStatuses = pod.status!.containerStatuses!.map(one => ({ ...one, ready: one.restartCount === 0 }))
-  const { why, ...details } = ailmentOf({ ...pod, status: { ...pod.status, containerStatuses } }, subject)
-  return { summary: `the Service has an endpoint only for moments: ${why}`, ...details }
+  return fail(
+    'the Service has an endpoint only for moments',
+    ailmentOf({ ...pod, status: { ...pod.status, containerStatuses } }, subject),
+  )
 }
 
 function whyNotListed({ service, cluster }: ServiceSubject): Fault {
@@ -154,11 +154,11 @@ function whyNotListed({ service, cluster }: ServiceSubject): Fault {
   const isOfService = (ip: string) => ipFamilies.includes(ip.includes(':') ? 'IPv6' : 'IPv4')
   if (addresses.length > 0 && ipFamilies.length > 0 && !addresses.some(isOfService))
     return {
-      why: `its spec.ipFamilies is ${ipFamilies[0]}, and Pod ${metadata.name} has only ${addresses.join(', ')}`,
+      cause: `its spec.ipFamilies is ${ipFamilies[0]}, and Pod ${metadata.name} has only ${addresses.join(', ')}`,
       fix: `give the Pods an ${ipFamilies[0]} address, or the Service their family`,
     }
   return {
-    why: `Pod ${metadata.name} is ready, and kube-controller-manager has not made it an endpoint`,
+    cause: `Pod ${metadata.name} is ready, and kube-controller-manager has not made it an endpoint`,
     fix: 'if this lasts, see that kube-controller-manager runs, and may write EndpointSlices',
   }
 }
@@ -168,7 +168,7 @@ function whyNotWritten(subject: ServiceSubject): Fault {
   const { services, endpointSlices } = subject.cluster
   if (endpointsOf(subject).length > 0)
     return {
-      why: `the Service has no selector, and the endpoints of EndpointSlice ${firstSlice(subject)} are not ready`,
+      cause: `the Service has no selector, and the endpoints of EndpointSlice ${firstSlice(subject)} are not ready`,
       fix: 'set conditions.ready of its endpoints to true',
     }
   const names = new Set(services.filter(one => one.metadata.namespace === namespace).map(one => one.metadata.name))
@@ -177,12 +177,12 @@ function whyNotWritten(subject: ServiceSubject): Fault {
     .find(one => one.namespace === namespace && !names.has(one.labels?.[SERVICE_NAME_LABEL] ?? ''))
   if (orphan === undefined)
     return {
-      why: 'the Service has no selector, and no EndpointSlice written for it has an endpoint that is ready',
+      cause: 'the Service has no selector, and no EndpointSlice written for it has an endpoint that is ready',
       fix: `give the Service a selector, or write EndpointSlices with the label ${SERVICE_NAME_LABEL}`,
     }
   const label = labelsUnder([SERVICE_NAME_LABEL], orphan.labels ?? {})
   return {
-    why: `the Service has no selector, and EndpointSlice ${orphan.name} has ${label}`,
+    cause: `the Service has no selector, and EndpointSlice ${orphan.name} has ${label}`,
     fix: `give EndpointSlice ${orphan.name} the label ${SERVICE_NAME_LABEL}=${name}`,
   }
 }

@@ -3,7 +3,7 @@ import type { NodeResource, PodResource } from '../../../api/index.ts'
 import { formatSelector, selectorMatches } from '../../../core/labels.ts'
 import { shortList } from '../../../core/words.ts'
 import { type Cluster, podsOf } from '../../source/index.ts'
-import type { Fault } from '../foreign/error-chains.ts'
+import type { Fault } from '../finding.ts'
 import { foundUnder, keysOf, nearestFirst } from './selectors.ts'
 
 export type Placement = Pick<NonNullable<PodResource['spec']>, 'nodeSelector' | 'tolerations' | 'affinity'>
@@ -43,7 +43,9 @@ export function whyCordoned({ metadata, spec = {} }: PodResource, { snapshot }: 
   const isTolerated = spec.tolerations?.some(({ key }) => key === 'node.kubernetes.io/unschedulable')
   if (names.length === 0 || isTolerated || !fitting.every(node => node.spec?.unschedulable)) return undefined
   return {
-    why: `Pod ${metadata.name} can run only on ${shortList(names)}, which ${names.length > 1 ? 'are' : 'is'} cordoned`,
+    cause:
+      `Pod ${metadata.name} can run only on ${shortList(names)}, ` +
+      `which ${names.length > 1 ? 'are' : 'is'} cordoned`,
     fix: `kubectl uncordon ${names[0]}`,
   }
 }
@@ -55,7 +57,7 @@ export function whyExcluded(placement: Placement, node: NodeResource, owner?: st
   if (unselected !== undefined || taint === undefined) return unselected
   const text = `${taint.key}${taint.value ? `=${taint.value}` : ''}:${taint.effect}`
   return {
-    why: `${owner ? `${owner} does` : 'the speakers do'} not tolerate the taint ${text} of ${node.metadata.name}`,
+    cause: `${owner ? `${owner} does` : 'the speakers do'} not tolerate the taint ${text} of ${node.metadata.name}`,
     fix: `add a toleration for ${text} to ${owner ?? SPEAKERS}`,
   }
 }
@@ -70,7 +72,7 @@ function whyUnselected(placement: Placement, node: NodeResource, owner?: string)
   const [key, value] = Object.entries(placement.nodeSelector ?? {}).find(([key, value]) => labels[key] !== value) ?? []
   if (key !== undefined)
     return {
-      why: wants('nodeSelector', `${key}=${value}`, [key]),
+      cause: wants('nodeSelector', `${key}=${value}`, [key]),
       // A role says what a node is, and is not given to it for the sake of a Pod.
       fix: key.startsWith('node-role.kubernetes.io/')
         ? `change nodeSelector of ${owner ?? SPEAKERS}`
@@ -82,7 +84,7 @@ function whyUnselected(placement: Placement, node: NodeResource, owner?: string)
   }))
   if (terms.length === 0 || terms.some(term => selectorMatches(term, labels))) return undefined
   return {
-    why: wants('nodeAffinity', terms.map(formatSelector).join(' or '), keysOf(terms)),
+    cause: wants('nodeAffinity', terms.map(formatSelector).join(' or '), keysOf(terms)),
     fix: `change affinity.nodeAffinity of ${owner ?? SPEAKERS}, or the labels of ${name}`,
   }
 }

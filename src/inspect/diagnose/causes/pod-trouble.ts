@@ -2,17 +2,25 @@
 import type { PodResource } from '../../../api/index.ts'
 import { times } from '../../../core/words.ts'
 import { type Cluster, podsOf } from '../../source/index.ts'
-import { probeIn, type Warning, warningAbout } from '../collect/events.ts'
 import type { Known } from '../facts.ts'
 import { remedyFor } from '../foreign/complaints.ts'
-import { endsOf, lastLinkOf, quoted, startOf } from '../foreign/error-chains.ts'
+import { endsOf, quoted, startOf } from '../foreign/error-chains.ts'
+import {
+  crashIn,
+  probeIn,
+  probeResultIn,
+  schedulingIn,
+  startErrorIn,
+  type Warning,
+  warningAbout,
+} from '../foreign/kubernetes.ts'
 import { nodeOf, whyCordoned, whyNowhere } from './placement.ts'
 
 type ContainerStatus = NonNullable<NonNullable<PodResource['status']>['containerStatuses']>[number]
 
 export interface Ailment {
   /** A clause. */
-  readonly why: string
+  readonly cause: string
   /** Absent if there is no clue. */
   readonly fix?: string
   readonly evidence?: readonly string[]
@@ -34,7 +42,7 @@ export function ailmentOf(pod: PodResource, { cluster, clues = {} }: Known): Ail
   const patient = { cluster, pod, name: `Pod ${metadata.name}`, event, said: log.at(-1) }
   const found = ofNode(patient) ?? ofScheduler(patient) ?? ofContainers(patient) ?? ofReports(patient)
   return {
-    ...(found ?? { why: `${patient.name} is ${phase === 'Running' ? 'not ready' : phase}` }),
+    ...(found ?? { cause: `${patient.name} is ${phase === 'Running' ? 'not ready' : phase}` }),
     evidence: [...(event ? [`event: ${event.message}`] : []), ...log.map(line => `log: ${line}`)],
   }
 }
@@ -59,41 +67,39 @@ function ofNode({ pod: { metadata, spec, status = {} }, name, cluster }: Patient
   const ready = node?.status?.conditions?.find(({ type }) => type === 'Ready')
   if (ready !== undefined && ready.status !== 'True')
     return {
-      why: `${name} is on ${spec!.nodeName}, which is not ready (${startOf(ready.message ?? ready.status, 80)})`,
+      cause: `${name} is on ${spec!.nodeName}, which is not ready (${startOf(ready.message ?? ready.status, 80)})`,
       fix: `start ${spec!.nodeName} and its kubelet, or repair its network: kubectl describe node ${spec!.nodeName}`,
     }
   if (status.reason !== undefined)
     return {
-      why: `the kubelet has ended ${name} (${status.reason}, ${startOf(status.message ?? 'no reason given', 110)})`,
+      cause: `the kubelet has ended ${name} (${status.reason}, ${startOf(status.message ?? 'no reason given', 110)})`,
       fix: `correct that, and replace ${name}`,
     }
   if (metadata.deletionTimestamp === undefined) return undefined
   const held = metadata.finalizers?.length ? `, and remove its finalizer ${metadata.finalizers.join(', ')}` : ''
-  return { why: `${name} is being deleted`, fix: `let another Pod replace it${held}` }
+  return { cause: `${name} is being deleted`, fix: `let another Pod replace it${held}` }
 }
 
 function ofScheduler({ pod, name, cluster }: Patient): Ailment | undefined {
   const { spec = {}, status = {} } = pod
   const scheduled = status.conditions?.find(({ type }) => type === 'PodScheduled')
   const gates = (spec.schedulingGates ?? []).map(gate => gate.name).join(', ')
-  if (gates !== '') return { why: `${name} waits at the scheduling gate ${gates}`, fix: 'remove spec.schedulingGates' }
+  if (gates !== '')
+    return { cause: `${name} waits at the scheduling gate ${gates}`, fix: 'remove spec.schedulingGates' }
   if (scheduled === undefined && spec.schedulerName !== undefined && spec.nodeName === undefined)
     return {
-      why: `the scheduler ${spec.schedulerName} has not looked at ${name}`,
+      cause: `the scheduler ${spec.schedulerName} has not looked at ${name}`,
       fix: 'see that this scheduler runs, or correct spec.schedulerName',
     }
   if (scheduled?.status !== 'False') return undefined
   const { message = 'no reason given' } = scheduled
-  // The scheduler writes `0/3 nodes are available: 3 Insufficient cpu. preemption: …`.
-  const all = quoted(/available: (.*?)\.( |$)/.exec(message)?.[1] ?? message).split(/, (?=\d)/)
-  // The Pod of a DaemonSet is for one node, so what the others say does not count.
-  const objections = all.filter(one => all.length === 1 || !nodeOf(pod) || !/affinity/i.test(one)).join(', ')
+  const { objections, lacksPorts, isUnbound } = schedulingIn(message, nodeOf(pod) !== undefined)
   const ports = new Set(
     (spec.containers ?? []).flatMap(({ ports = [] }) => ports.flatMap(({ hostPort }) => hostPort ?? [])),
   )
-  if (ports.size > 0 && objections.includes('free ports'))
+  if (ports.size > 0 && lacksPorts)
     return {
-      why: `${name} is not scheduled, as another Pod has one of its host ports ${[...ports].join(', ')}`,
+      cause: `${name} is not scheduled, as another Pod has one of its host ports ${[...ports].join(', ')}`,
       fix:
         'move that Pod or change its hostPort: ' +
         `kubectl get pods -A -o wide lists those of ${nodeOf(pod) ?? 'each node'}`,
@@ -102,16 +108,16 @@ function ofScheduler({ pod, name, cluster }: Patient): Ailment | undefined {
     .flatMap(({ resources }) => Object.entries(resources?.requests ?? {}))
     .flatMap(([resource, amount]) => (objections.includes(resource) ? `${resource}=${amount}` : []))
   const claims = (spec.volumes ?? []).flatMap(({ persistentVolumeClaim }) => persistentVolumeClaim?.claimName ?? [])
-  if (claims.length > 0 && /unbound/.test(message))
+  if (claims.length > 0 && isUnbound)
     return {
-      why: `${name} waits for PersistentVolumeClaim ${claims.join(', ')}, which is unbound`,
+      cause: `${name} waits for PersistentVolumeClaim ${claims.join(', ')}, which is unbound`,
       fix: 'give the claim a volume, or a storageClassName that provides one: kubectl describe pvc',
     }
   const wanted = requests.length > 0 ? `, which requests ${requests.join(', ')}` : ''
   return (
     whyNowhere(spec, cluster, ownerOf(pod)) ??
     whyCordoned(pod, cluster) ?? {
-      why: `no node takes ${name}${wanted} (${objections})`,
+      cause: `no node takes ${name}${wanted} (${objections})`,
       fix:
         remedyFor(message) ??
         `change ${requests.length > 0 ? 'resources.requests of ' : ''}${ownerOf(pod)}, or the nodes: ` +
@@ -132,7 +138,7 @@ function ofContainers(patient: Patient): Ailment | undefined {
   const failing = initContainerStatuses.filter(({ state }) => state?.terminated?.exitCode !== 0)
   for (const container of [...failing, ...containerStatuses].filter(({ ready }) => !ready)) {
     const found = whyNotStarted(container, patient) ?? whyEnded(container, patient)
-    if (found !== undefined) return { ...found, why: `container ${container.name} of ${patient.name} ${found.why}` }
+    if (found !== undefined) return { ...found, cause: `container ${container.name} of ${patient.name} ${found.cause}` }
   }
   return undefined
 }
@@ -146,19 +152,17 @@ function whyNotStarted(container: ContainerStatus, patient: Patient): Ailment | 
   if (reason === undefined || NO_TROUBLES.includes(reason)) return undefined
   if (IMAGE_TROUBLES.includes(reason))
     return {
-      why: `cannot get ${specOf(container, patient)?.image ?? 'its image'} (${reason})`,
+      cause: `cannot get ${specOf(container, patient)?.image ?? 'its image'} (${reason})`,
       fix: `correct the image of container ${container.name}, or let the node pull it: registry, imagePullSecrets`,
     }
-  // The runtime's errors begin with the steps that it took, and may end with its own code, `unknown`.
-  const cause = (message ?? reason).replace(/^failed to create .*?(container process|container init): |: unknown$/g, '')
+  const { error, isOutOfMemory } = startErrorIn(message ?? reason)
   const limit = specOf(container, patient)?.resources?.limits?.memory
   return {
-    // The kubelet appends the names of Pod and container, which would fill the headline.
-    why: `does not start (${quoted(cause.replace(/ \(pod: .*/, ''))})`,
+    cause: `does not start (${quoted(error)})`,
     fix:
-      limit && /OOM/.test(cause)
+      limit && isOutOfMemory
         ? `raise resources.limits.memory of container ${container.name}, which is ${limit}${limitRangeOf(patient.pod)}`
-        : (remedyFor(cause) ?? `correct the spec of container ${container.name} in ${ownerOf(patient.pod)}`),
+        : (remedyFor(error) ?? `correct the spec of container ${container.name} in ${ownerOf(patient.pod)}`),
   }
 }
 
@@ -175,30 +179,29 @@ function whyEnded(container: ContainerStatus, patient: Patient): Ailment | undef
   const plain = `${how} (${[...words, times(restartCount, 'restarted')].join(', ')})`
   if (ended?.reason === 'OOMKilled') {
     const limit = specOf(container, patient)?.resources?.limits?.memory
-    const why = limit === undefined ? plain : `needs more than its memory limit of ${limit} (OOMKilled)`
-    return { why, fix: `raise resources.limits.memory of container ${name}${limitRangeOf(pod)}` }
+    const cause = limit === undefined ? plain : `needs more than its memory limit of ${limit} (OOMKilled)`
+    return { cause, fix: `raise resources.limits.memory of container ${name}${limitRangeOf(pod)}` }
   }
   const probe = probeIn(event)
   if (probe !== undefined && probe !== 'readinessProbe' && STOPPED.includes(ended?.exitCode ?? 0))
-    return { why: `is restarted for its ${probe}${failedProbe(patient)}`, fix: probeRemedy(patient) }
-  // The kernel's ENOEXEC, which the runtime writes to the log.
-  if (said?.endsWith('exec format error'))
+    return { cause: `is restarted for its ${probe}${failedProbe(patient)}`, fix: probeRemedy(patient) }
+  const { isOtherArchitecture, port } = crashIn(said)
+  if (isOtherArchitecture)
     return {
-      why: 'cannot run its program, which is for another processor architecture (exec format error)',
+      cause: 'cannot run its program, which is for another processor architecture (exec format error)',
       fix: `use an image for the architecture of ${pod.spec?.nodeName ?? 'its node'}, or keep the Pod from such nodes`,
     }
-  const port = /EADDRINUSE.*:(\d+)$/.exec(said ?? '')?.[1]
   if (port !== undefined && pod.spec?.hostNetwork)
     return {
-      why: `cannot listen on port ${port}, which another program on ${pod.spec.nodeName} has (EADDRINUSE)`,
+      cause: `cannot listen on port ${port}, which another program on ${pod.spec.nodeName} has (EADDRINUSE)`,
       fix: `on ${pod.spec.nodeName}, ss -lntup sport = :${port} names it: give one of the two another port`,
     }
   // A container that is killed has no last words.
   if (ended?.reason === 'Error' && said !== undefined)
-    return { why: `${how} and "${endsOf(said)}"`, fix: logRemedy(patient) }
+    return { cause: `${how} and "${endsOf(said)}"`, fix: logRemedy(patient) }
   const logs = logsCommand(pod)
   return {
-    why: plain,
+    cause: plain,
     fix:
       ended?.exitCode === 0
         ? `give it a command that keeps running, as a server in the foreground: ${logs}`
@@ -214,18 +217,18 @@ function ofReports(patient: Patient): Ailment | undefined {
   const gate = spec?.readinessGates?.find(({ conditionType }) => !isMet(conditionType))?.conditionType
   if (gate !== undefined && isMet('ContainersReady'))
     return {
-      why: `${name} waits at the readiness gate ${gate}`,
+      cause: `${name} waits at the readiness gate ${gate}`,
       fix: 'run the controller that sets this condition, or remove it from spec.readinessGates',
     }
-  if (said !== undefined) return { why: `${name} logs "${endsOf(said)}"`, fix: logRemedy(patient) }
+  if (said !== undefined) return { cause: `${name} logs "${endsOf(said)}"`, fix: logRemedy(patient) }
   if (probeIn(event)) {
     const container = (spec?.containers?.length ?? 0) > 1 ? probedIn(patient)?.name : undefined
     const who = container === undefined ? name : `container ${container} of ${name}`
-    return { why: `${who} fails its ${probeIn(event)}${failedProbe(patient)}`, fix: probeRemedy(patient) }
+    return { cause: `${who} fails its ${probeIn(event)}${failedProbe(patient)}`, fix: probeRemedy(patient) }
   }
   if (event === undefined) return whyWaiting(patient)
   return {
-    why: `${name} has the event "${endsOf(event.message)}"`,
+    cause: `${name} has the event "${endsOf(event.message)}"`,
     fix:
       remedyFor(event.message) ??
       `read the whole event: kubectl -n ${metadata.namespace} describe pod ${metadata.name}`,
@@ -237,13 +240,13 @@ function whyWaiting({ pod: { metadata, spec, status }, name }: Patient): Ailment
   const init = status?.initContainerStatuses?.find(({ ready }) => !ready)?.name
   if (init !== undefined)
     return {
-      why: `init container ${init} of ${name} has not finished`,
+      cause: `init container ${init} of ${name} has not finished`,
       fix: `read what it waits for: kubectl -n ${metadata.namespace} logs ${metadata.name} -c ${init}`,
     }
   const delays = (spec?.containers ?? []).flatMap(({ readinessProbe, startupProbe }) => [startupProbe, readinessProbe])
   const delay = Math.max(0, ...delays.map(probe => probe?.initialDelaySeconds ?? 0))
   if (delay === 0 || status?.phase !== 'Running') return undefined
-  return { why: `${name} is first probed after ${delay} s`, fix: 'wait, or lower initialDelaySeconds of its probe' }
+  return { cause: `${name} is first probed after ${delay} s`, fix: 'wait, or lower initialDelaySeconds of its probe' }
 }
 
 /** ` for /health at port 8080 (HTTP probe failed with statuscode 404)`. */
@@ -251,8 +254,8 @@ function failedProbe(patient: Patient): string {
   const { httpGet, tcpSocket } = probedIn(patient)?.[probeIn(patient.event)!] ?? {}
   const port = (httpGet ?? tcpSocket)?.port
   const target = `${httpGet?.path ? ` for ${httpGet.path}` : ''}${port ? ` at port ${port}` : ''}`
-  const result = patient.event!.message.replace(/^[^:]*:\s*/, '')
-  return result === '' ? target : `${target} (${lastLinkOf(result)})`
+  const result = probeResultIn(patient.event!)
+  return result === '' ? target : `${target} (${result})`
 }
 
 function probeRemedy(patient: Patient): string {

@@ -1,13 +1,14 @@
 /** Chooses, among the reasons of all nodes against announcing a Service, the one that is the cause. */
-import { formatReason, type Reason, type ReasonCode } from '../../../core/reason.ts'
+import { formatReason, type Reason, type ReasonCode, wordingOf } from '../../../core/reason.ts'
 import { EXCLUDE_LABEL } from '../../../core/service.ts'
 import { groupBy } from '../../../core/sets.ts'
 import { announcersIn, decisionsOf, isUndecidable, type Protocol, type ServiceSubject } from '../facts.ts'
-import { runningOn } from '../problems/installation/speakers.ts'
+import { runningOn } from './processes.ts'
 
 export interface Refusal {
   readonly code: ReasonCode
   readonly text: string
+  readonly reason: Reason
   /** The nodes that have this reason. */
   readonly nodes: readonly string[]
   /** The reasons of the other nodes. */
@@ -19,6 +20,7 @@ interface Cause {
   readonly node: string
   readonly code: ReasonCode
   readonly text: string
+  readonly reason: Reason
 }
 
 export const PROTOCOLS: readonly Protocol[] = ['layer2', 'bgp']
@@ -56,6 +58,7 @@ export function refusalOf(subject: ServiceSubject): Refusal | undefined {
   const groups = [...groupBy((inUse.length > 0 ? inUse : all).flat(), ({ text }) => text)].map(([text, causes]) => ({
     text,
     code: causes[0].code,
+    reason: causes[0].reason,
     nodes: [...new Set(causes.map(({ node }) => node))],
   }))
   const [main] = groups.toSorted(
@@ -80,14 +83,14 @@ export function causesIn(subject: ServiceSubject, protocol: Protocol): Cause[] {
     // With layer 2, `notOwner` only says that the node does not announce.
     const telling = reasons.filter(({ code }) => protocol === 'bgp' || code !== 'notOwner')
     const [reason] = [...DECISIVE.flatMap(code => telling.filter(one => one.code === code)), ...telling, ...reasons]
-    return announces || reason === undefined ? [] : { node, code: reason.code, text: textOf(reason) }
+    return announces || reason === undefined ? [] : { node, code: reason.code, text: textOf(reason), reason }
   })
 }
 
 /** Neither the Service nor the node need be named again. */
 function textOf(reason: Reason): string {
   if (Object.hasOwn(LABELS_AND_CONDITIONS, reason.code)) return `the Node has ${LABELS_AND_CONDITIONS[reason.code]}`
-  if (reason.object?.kind === 'Pod') return `Pod ${reason.object.name} ${reason.message.split(': ')[0]}`
+  if (reason.object?.kind === 'Pod') return `Pod ${reason.object.name} ${wordingOf(reason).statement}`
   if (reason.code === 'memberMissing') return `${reason.object?.name} has no live speaker`
   if (reason.object?.kind !== 'Service') return formatReason(reason)
   return reason.code === 'otherLoadBalancerClass' ? `it ${reason.message}` : reason.message

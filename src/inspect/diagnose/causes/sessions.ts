@@ -7,6 +7,7 @@ import { bgpModeOf, type Cluster } from '../../source/index.ts'
 import { internalAddresses, nodeWith } from '../collect/probers.ts'
 import type { Evidence, FrrAddition, Withheld } from '../evidence.ts'
 import { type Known, type NodeSubject, type PeerSubject, type ServiceSubject, stateOf } from '../facts.ts'
+import type { Details } from '../finding.ts'
 
 export const BGP_PORT = 179
 
@@ -213,4 +214,8 @@ export function portOf({ spec: { peerPort = BGP_PORT }, neighbor }: Session): nu
 
 export function placeOf(session: Session): string {
   return `${addressOf(session)} port ${portOf(session)}`
+}
+
+export function detailsOf(session: Session): Details {
+  return { ...(session.neighbor && { check: 'session' }), node: session.node, evidence: evidenceOf(session) }
 }

@@ -4,9 +4,6 @@ import type { Candidate, Details } from '../finding.ts'
 import { endedByBfd, notApplied } from './frr-faults.ts'
 import { addressOf, BGP_PORT, hasOtherDaemon, isSigned, placeOf, portOf, type Session } from './sessions.ts'
 
-/** `why` replaces what the speaker says. */
-export type Remedy = Details & { readonly why?: string }
-
 const PASSIVE = 'metallb.io/passive'
 const TTL_SECURITY = 'metallb.io/ttl-security'
 
@@ -16,7 +13,7 @@ const NOT_DIRECT = {
 }
 
 /** `all`: the sessions of every node. */
-export function whySilent(session: Session, all: readonly Session[]): Remedy {
+export function whySilent(session: Session, all: readonly Session[]): Details {
   const { test, state, annotations } = session
   if (session.isUnknownToFrr) return notApplied('the neighbor', session)
   if (annotations[PASSIVE] === 'true') return passive(session)
@@ -38,7 +35,7 @@ export function whySilent(session: Session, all: readonly Session[]): Remedy {
 }
 
 /** What the node itself does to the connection. It says more than any answer that a test got. */
-export function faultOfNode(session: Session): Remedy | undefined {
+export function faultOfNode(session: Session): Details | undefined {
   const { node, peer, test } = session
   if (hasOtherDaemon(session)) return otherDaemon(session)
   if (test === undefined) return undefined
@@ -47,12 +44,12 @@ export function faultOfNode(session: Session): Remedy | undefined {
   if (answer === 'noDevice') return withoutVrf(session)
   if (answer === 'noSource')
     return {
-      why: `spec.sourceAddress of BGPPeer ${peer} is ${test.source}, which ${node} does not have`,
+      cause: `spec.sourceAddress of BGPPeer ${peer} is ${test.source}, which ${node} does not have`,
       fix: `remove spec.sourceAddress, or let spec.nodeSelectors of BGPPeer ${peer} select only the node that has it`,
     }
   if (answer === 'refused' && session.nodeWithPeerAddress !== undefined)
     return {
-      why:
+      cause:
         `spec.peerAddress of BGPPeer ${peer} is the address of node ${session.nodeWithPeerAddress}, ` +
         'which runs no router',
       fix: `set spec.peerAddress of BGPPeer ${peer} to the address of the router: speakers do not peer with each other`,
@@ -61,30 +58,30 @@ export function faultOfNode(session: Session): Remedy | undefined {
   const hasNextHop = session.reach !== undefined && !session.reach.isNextHopMissing
   if (synLeaves === false && hasNextHop)
     return {
-      why: `a firewall on ${node} ${answer === 'none' ? 'drops' : 'rejects'} outgoing TCP to port ${portOf(session)}`,
+      cause: `a firewall on ${node} ${answer === 'none' ? 'drops' : 'rejects'} outgoing TCP to port ${portOf(session)}`,
       fix: `let the output chain pass TCP to ${placeOf(session)}: ${rules}`,
     }
   if (!answerArrives || answer !== 'none' || withAnyTtl !== 'none' || (test.unsigned ?? 'none') !== 'none')
     return undefined
   return {
-    why: `the router's answers from TCP port ${portOf(session)} arrive, and a firewall on ${node} drops them`,
+    cause: `the router's answers from TCP port ${portOf(session)} arrive, and a firewall on ${node} drops them`,
     fix: `let the input chain pass TCP from ${placeOf(session)}: ${rules}`,
   }
 }
 
-function otherDaemon(session: Session): Remedy {
+function otherDaemon(session: Session): Details {
   return {
-    why: `another BGP daemon on ${session.node}, such as Calico's, has the session with ${addressOf(session)}`,
+    cause: `another BGP daemon on ${session.node}, such as Calico's, has the session with ${addressOf(session)}`,
     fix:
       'a router takes one session from an address: ' +
       `end the other, or give BGPPeer ${session.peer} another spec.sourceAddress`,
   }
 }
 
-export function notListening(session: Session): Remedy {
+export function notListening(session: Session): Details {
   return (
     faultOfNode(session) ?? {
-      ...(session.test && { why: `nothing listens at ${placeOf(session)} (ECONNREFUSED)` }),
+      ...(session.test && { cause: `nothing listens at ${placeOf(session)} (ECONNREFUSED)` }),
       fix: adviceOnPort(session),
       ...(session.mayBeOld && { candidates: whyDisabled(session) }),
     }
@@ -107,32 +104,32 @@ function whyDisabled(session: Session): Candidate[] {
 }
 
 /** TTL security lets the handshake pass on many systems, and drops what follows (RFC 5082 section 3). */
-export function whyOpenUnanswered(session: Session): Remedy {
+export function whyOpenUnanswered(session: Session): Details {
   const { peer, state, annotations, test } = session
   if (annotations[TTL_SECURITY] !== undefined) return wrongTtl(session)
   if (session.reach?.gateway !== undefined && test?.answer === 'mute')
     return {
-      why: `the router is behind the gateway ${session.reach.gateway}, and its OPEN is lost, as without multihop`,
+      cause: `the router is behind the gateway ${session.reach.gateway}, and its OPEN is lost, as without multihop`,
       fix: multihop(session),
     }
   if (test ? test.answer === 'mute' : state === 'open sent')
     return {
-      why: `${placeOf(session)} accepts the connection, and sends no OPEN`,
+      cause: `${placeOf(session)} accepts the connection, and sends no OPEN`,
       fix: `see that this is the router's BGP and that it works, or correct spec.peerPort of BGPPeer ${peer}`,
     }
   return {
-    why: "the router sends its OPEN and ignores the node's, as with TTL security on the router only",
+    cause: "the router sends its OPEN and ignores the node's, as with TTL security on the router only",
     fix: ttlSecurityAdvice(peer),
   }
 }
 
 /** FRR does not even connect to an external peer that is not on a link of the node. */
-function withoutMultihop(session: Session): Remedy | undefined {
+function withoutMultihop(session: Session): Details | undefined {
   const { peer, mode, reach, spec } = session
   const isExternal = spec.dynamicASN ? spec.dynamicASN === 'external' : spec.peerASN !== spec.myASN
   if (mode === 'native' || !isExternal || spec.ebgpMultiHop || reach?.gateway === undefined) return undefined
   return {
-    why: `the router is behind the gateway ${reach.gateway}, and BGPPeer ${peer} lacks spec.ebgpMultiHop`,
+    cause: `the router is behind the gateway ${reach.gateway}, and BGPPeer ${peer} lacks spec.ebgpMultiHop`,
     fix: multihop(session),
   }
 }
@@ -150,27 +147,27 @@ function ttlSecurityAdvice(peer: string): string {
   )
 }
 
-function wrongTtl({ peer, annotations }: Session): Remedy {
+function wrongTtl({ peer, annotations }: Session): Details {
   const hops = annotations[TTL_SECURITY]
   if (hops === undefined)
     return {
-      why: `the router answers only a TTL of 255, and BGPPeer ${peer} has no TTL security`,
+      cause: `the router answers only a TTL of 255, and BGPPeer ${peer} has no TTL security`,
       fix: ttlSecurityAdvice(peer),
     }
   return {
-    why: `BGPPeer ${peer} has ${TTL_SECURITY}=${hops}, and the router's packets have too low a TTL for it`,
+    cause: `BGPPeer ${peer} has ${TTL_SECURITY}=${hops}, and the router's packets have too low a TTL for it`,
     fix: 'turn TTL security (GTSM) on on the router, or remove the annotation, or raise it to the number of hops',
   }
 }
 
-export function whyUnacknowledged(session: Session): Remedy {
+export function whyUnacknowledged(session: Session): Details {
   const { peer } = session
   const password = {
     cause: `BGPPeer ${peer} has got another password than the router`,
     test: 'that logs bad signatures',
   }
   return {
-    why: "the router does not acknowledge the node's TCP segments, although the session counts as established",
+    cause: "the router does not acknowledge the node's TCP segments, although the session counts as established",
     fix: "on the router, look at the neighbor's state and settings, and at the log",
     candidates: [
       {
@@ -186,17 +183,17 @@ export function whyUnacknowledged(session: Session): Remedy {
   }
 }
 
-export function withoutVrf({ peer, spec: { vrf } }: Session): Remedy {
+export function withoutVrf({ peer, spec: { vrf } }: Session): Details {
   return {
-    ...(vrf && { why: `the node has no VRF ${vrf}` }),
+    ...(vrf && { cause: `the node has no VRF ${vrf}` }),
     fix: `create the VRF on each node that lacks it, or correct spec.vrf of BGPPeer ${peer}`,
   }
 }
 
 /** FRR learns the address of an unnumbered peer from its router advertisements (RFC 4861 section 4.2). */
-function unnumbered({ node, peer, spec }: Session): Remedy {
+function unnumbered({ node, peer, spec }: Session): Details {
   return {
-    why: `no unnumbered router answers on ${spec.interface} (spec.interface of BGPPeer ${peer})`,
+    cause: `no unnumbered router answers on ${spec.interface} (spec.interface of BGPPeer ${peer})`,
     fix: `on ${node}, run ip -6 neighbor show dev ${spec.interface}`,
     candidates: [
       { cause: `${node} has no such interface, or it is down`, test: 'that fails' },
@@ -205,22 +202,22 @@ function unnumbered({ node, peer, spec }: Session): Remedy {
   }
 }
 
-function passive({ peer }: Session): Remedy {
+function passive({ peer }: Session): Details {
   return {
-    why: `BGPPeer ${peer} has ${PASSIVE}, and no connection of the router arrives`,
+    cause: `BGPPeer ${peer} has ${PASSIVE}, and no connection of the router arrives`,
     fix: 'remove the annotation; or start the speakers with --bgp-listen-port, and let the router connect to that port',
   }
 }
 
 /** A router has keys only for its neighbors, so it takes an unsigned connection of any other host, and closes it. */
-function unknownNeighbor({ node, nodeAddresses, peer, spec: { sourceAddress }, test }: Session): Remedy {
+function unknownNeighbor({ node, nodeAddresses, peer, spec: { sourceAddress }, test }: Session): Details {
   const { source = `of ${node}` } = test!
   const instead =
     sourceAddress === source ? '(spec.sourceAddress)' : `(spec.sourceAddress ${sourceAddress} is not on it)`
   const isOther = test?.source !== undefined && nodeAddresses.length > 0 && !nodeAddresses.includes(source)
   const note = sourceAddress ? ` ${instead}` : isOther ? ` (the source on ${node}, not ${nodeAddresses[0]})` : ''
   return {
-    why: `the router has no neighbor ${source}${note}, or has shut it down`,
+    cause: `the router has no neighbor ${source}${note}, or has shut it down`,
     fix:
       `on the router, add the neighbor ${source}, or enable it and its address family if it is there; ` +
       `or correct spec.sourceAddress or spec.peerAddress of BGPPeer ${peer}`,
@@ -228,11 +225,11 @@ function unknownNeighbor({ node, nodeAddresses, peer, spec: { sourceAddress }, t
 }
 
 /** The router knows the node: it has its key, or had a session with it. */
-function heldBack(session: Session): Remedy {
+function heldBack(session: Session): Details {
   const { node, peer, bfd = 'up', test } = session
   if (bfd !== 'up' && test?.endedBy === 'silence') return betweenAttempts(session)
   return {
-    why: `the router knows ${node}, and closes its connection at once`,
+    cause: `the router knows ${node}, and closes its connection at once`,
     fix: `read the router's state of the neighbor ${test?.source ?? node}`,
     candidates: [
       { cause: 'the neighbor is disabled, or waits after an error', test: 'it is idle' },
@@ -244,10 +241,10 @@ function heldBack(session: Session): Remedy {
   }
 }
 
-function unreachable({ node, peer, test }: Session): Remedy {
+function unreachable({ node, peer, test }: Session): Details {
   const { address, source } = test!
   return {
-    why:
+    cause:
       source === undefined
         ? `${node} has no route to ${address}, which is unreachable`
         : `an ICMP error says that ${address} is unreachable or prohibited`,
@@ -257,15 +254,15 @@ function unreachable({ node, peer, test }: Session): Remedy {
   }
 }
 
-function betweenAttempts({ peer, bfd = 'up', spec, mode, node }: Session): Remedy {
+function betweenAttempts({ peer, bfd = 'up', spec, mode, node }: Session): Details {
   if (bfd !== 'up')
     return {
-      why: `the router takes connections, but does not answer BFD (spec.bfdProfile ${spec.bfdProfile})`,
+      cause: `the router takes connections, but does not answer BFD (spec.bfdProfile ${spec.bfdProfile})`,
       fix: `enable BFD on the router and let its UDP ports pass, or remove spec.bfdProfile of BGPPeer ${peer}`,
     }
   if (mode !== 'native')
     return {
-      why: 'the router takes connections now, and FRR does not connect to it',
+      cause: 'the router takes connections now, and FRR does not connect to it',
       fix:
         `unless FRR connects within 2 minutes, read its reason on ${node}: vtysh -c "show bgp neighbors"; ` +
         'FRR 10.3 may stay idle after BFD was down, until vtysh -c "clear bgp *"',
@@ -277,22 +274,22 @@ function betweenAttempts({ peer, bfd = 'up', spec, mode, node }: Session): Remed
   }
 }
 
-function needlessPassword({ peer }: Session): Remedy {
+function needlessPassword({ peer }: Session): Details {
   return {
-    why: `the router answers only without a signature, and BGPPeer ${peer} has a password`,
+    cause: `the router answers only without a signature, and BGPPeer ${peer} has a password`,
     fix: `configure that password on the router, or remove spec.password or spec.passwordSecret of BGPPeer ${peer}`,
   }
 }
 
 /** A router drops segments with a missing or wrong signature in silence, as a filter does (RFC 2385 section 2.0). */
-function unanswered(session: Session, all: readonly Session[]): Remedy {
+function unanswered(session: Session, all: readonly Session[]): Details {
   const { node, peer, test } = session
   const working = all.filter(one => one.peer === peer && one.state === 'established').map(one => one.node)
   const password = isSigned(session)
     ? 'the passwords differ'
     : `the router wants a password, and BGPPeer ${peer} has none`
   const others = working.length > 0 ? `, unlike those of ${shortList(working)}` : ''
-  if (session.reach?.isNextHopMissing) return { why: 'the next hop to it does not answer ARP or NDP' }
+  if (session.reach?.isNextHopMissing) return { cause: 'the next hop to it does not answer ARP or NDP' }
   const known = test && (byRoute(session) ?? byLastSession(session, others))
   if (known !== undefined) return known
   const untested = {
@@ -300,7 +297,7 @@ function unanswered(session: Session, all: readonly Session[]): Remedy {
     test: 'it closes the connection at once, or SYNs with a lower TTL arrive unanswered',
   }
   return {
-    ...(test && { why: `SYNs get no answer${others}, so port ${portOf(session)} is filtered, or ${password}` }),
+    ...(test && { cause: `SYNs get no answer${others}, so port ${portOf(session)} is filtered, or ${password}` }),
     fix: `on the router, capture TCP port ${portOf(session)} while ${node} connects to ${addressOf(session)}`,
     candidates: [
       { cause: 'a firewall or a missing route is between node and router', test: 'no SYN arrives' },
@@ -311,11 +308,11 @@ function unanswered(session: Session, all: readonly Session[]): Remedy {
   }
 }
 
-function byRoute({ peer, reach }: Session): Remedy | undefined {
+function byRoute({ peer, reach }: Session): Details | undefined {
   if (reach?.gateway === undefined || reach.answersPing !== false) return undefined
   const { address, gateway } = reach
   return {
-    why: `${address} behind the gateway ${gateway} answers neither a SYN nor a ping`,
+    cause: `${address} behind the gateway ${gateway} answers neither a SYN nor a ping`,
     fix: `see whether spec.peerAddress of BGPPeer ${peer} is right: traceroute ${address}`,
     candidates: [
       { cause: 'no router has that address, or there is no route to it or back', test: 'the trace ends early' },
@@ -325,16 +322,16 @@ function byRoute({ peer, reach }: Session): Remedy | undefined {
 }
 
 /** A key that changes during a session shows as dropped signatures, or the router ends the session for it. */
-function byLastSession(session: Session, others: string): Remedy | undefined {
+function byLastSession(session: Session, others: string): Details | undefined {
   const { node, peer, test } = session
   if (test?.endedBy === 'reconfiguration')
     return {
-      why: `the router drops SYNs since it was reconfigured, so its password is not that of BGPPeer ${peer}`,
+      cause: `the router drops SYNs since it was reconfigured, so its password is not that of BGPPeer ${peer}`,
       fix: `give BGPPeer ${peer} the password that the router has for ${node} now`,
     }
   if (test?.endedBy !== 'silence' || !test.synLeaves) return undefined
   return {
-    why: `SYNs leave and get no answer${others}, so a filter at or before the router drops port ${portOf(session)}`,
+    cause: `SYNs leave and get no answer${others}, so a filter at or before the router drops port ${portOf(session)}`,
     fix: `let the access lists of router and switch pass TCP from ${test.source} to ${placeOf(session)}`,
   }
 }

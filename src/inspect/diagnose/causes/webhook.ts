@@ -3,19 +3,20 @@ import type { PodResource } from '../../../api/index.ts'
 import { shortList } from '../../../core/words.ts'
 import { containerOf, podsOf, settingOf } from '../../source/index.ts'
 import type { Known } from '../facts.ts'
-import { type Fault, startOf } from '../foreign/error-chains.ts'
+import type { Fault } from '../finding.ts'
+import { webhookErrorIn } from '../foreign/kubernetes.ts'
 import { labelsUnder } from './selectors.ts'
 
 const DEFAULT_PORT = 9443
 
-/** `error` is that of the API server. It has the Service only in the URL that was called, and the cause as text. */
+/** `error` is that of the API server. */
 export function whyWebhookFails(error: string, known: Known): Fault {
   const [pod] = podsOf('controller', known.cluster.pods)
   const port = Number(pod && settingOf(pod, 'webhook-port')) || DEFAULT_PORT
-  const why = startOf(error.replace(/^.*"https:[^"]*": /, ''), 120)
-  if (/x509|certificate/.test(error))
+  const { cause, isAboutCertificate } = webhookErrorIn(error)
+  if (isAboutCertificate)
     return {
-      why,
+      cause,
       fix:
         "give the ValidatingWebhookConfiguration the caBundle of the controller's certificate: " +
         'without --disable-cert-rotation, a restart of the controller renews both',
@@ -25,11 +26,11 @@ export function whyWebhookFails(error: string, known: Known): Fault {
   if (fault !== undefined) return fault
   if (policies !== '')
     return {
-      why: `NetworkPolicy ${policies} does not allow port ${port}`,
+      cause: `NetworkPolicy ${policies} does not allow port ${port}`,
       fix: `allow ingress to the controller's port ${port}`,
     }
   return {
-    why,
+    cause,
     fix: `let the API server reach port ${port} of the controller: a firewall, a proxy or the CNI is between`,
   }
 }
@@ -37,18 +38,18 @@ export function whyWebhookFails(error: string, known: Known): Fault {
 function whyNotServed(pod: PodResource): Fault | undefined {
   if (settingOf(pod, 'webhook-mode') !== 'disabled') return undefined
   return {
-    why: 'the controller has --webhook-mode=disabled',
+    cause: 'the controller has --webhook-mode=disabled',
     fix: 'remove that flag, or delete the ValidatingWebhookConfiguration',
   }
 }
 
 function whyMisdirected(error: string, pod: PodResource, port: number, { cluster }: Known): Fault | undefined {
-  const [, name, namespace] = /"https:\/\/([^.]+)\.([^.]+)\.svc/.exec(error) ?? []
+  const { name, namespace } = webhookErrorIn(error)
   if (name === undefined || cluster.unread?.some(kind => kind.startsWith('services'))) return undefined
   const service = cluster.services.find(({ metadata }) => metadata.name === name && metadata.namespace === namespace)
   if (service === undefined)
     return {
-      why: `there is no Service ${namespace}/${name}`,
+      cause: `there is no Service ${namespace}/${name}`,
       fix: 'create it, or correct clientConfig.service in the ValidatingWebhookConfiguration',
     }
   const { selector = {}, ports: [{ targetPort = port } = {}] = [] } = service.spec ?? {}
@@ -56,7 +57,7 @@ function whyMisdirected(error: string, pod: PodResource, port: number, { cluster
   const keys = Object.keys(selector).filter(key => selector[key] !== labels[key])
   if (keys.length > 0)
     return {
-      why:
+      cause:
         `Service ${name} selects ${labelsUnder(keys, selector)}, ` +
         `and the controller has ${labelsUnder(keys, labels)}`,
       fix: `correct spec.selector of Service ${namespace}/${name}`,
@@ -64,7 +65,7 @@ function whyMisdirected(error: string, pod: PodResource, port: number, { cluster
   if ((containerOf(pod)?.ports?.find(one => one.name === targetPort)?.containerPort ?? targetPort) === port)
     return undefined
   return {
-    why: `Service ${name} has targetPort ${targetPort}, and the controller listens on ${port}`,
+    cause: `Service ${name} has targetPort ${targetPort}, and the controller listens on ${port}`,
     fix: `correct the targetPort of Service ${namespace}/${name}`,
   }
 }

@@ -4,9 +4,9 @@ import { selectorMatches } from '../../../core/labels.ts'
 import type { KubeObject, ResourceType } from '../../../core/object.ts'
 import { controllerTrouble, whyIdle } from '../../explain/index.ts'
 import { CONTROLLER_LEASE, type Component, type LiveCluster, podsOf, tried } from '../../source/index.ts'
+import { CONFIGURATION_KINDS } from '../causes/processes.ts'
 import type { Access, Denial, Direction } from '../evidence.ts'
 import type { Gathered } from '../facts.ts'
-import { CONFIGURATION_KINDS } from '../problems/configuration/configuration.ts'
 
 type Right = readonly [verb: string, resource: string, group: string, scope: 'cluster' | 'namespace']
 

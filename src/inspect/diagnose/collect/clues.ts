@@ -23,11 +23,12 @@ import {
   tried,
 } from '../../source/index.ts'
 import { controllersNotDeleted, hasRestarted } from '../causes/pod-trouble.ts'
-import { cluesAboutWorkload, type Reading } from '../causes/workloads.ts'
 import type { Backend, Evidence } from '../evidence.ts'
 import { endpointsOf, speakerOn } from '../facts.ts'
-import { podsWithoutAddress, warningAbout, warningsIn } from './events.ts'
+import { warningAbout } from '../foreign/kubernetes.ts'
+import { podsWithoutAddress, warningsIn } from './events.ts'
 import { complaintsOf, isLogServed, logOf } from './logs.ts'
+import { cluesAboutWorkload, type Reading } from './workloads.ts'
 
 /** All of the clues. Some fields have entries from several of them. */
 export function joined(...all: readonly (Evidence | undefined)[]): Evidence {

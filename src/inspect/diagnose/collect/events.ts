@@ -1,13 +1,8 @@
 /** Reads the warnings that Kubernetes has about Pods, and about the workloads that create them. */
 import { type EventResource, events, type PodResource } from '../../../api/index.ts'
 import { type LiveCluster, tried } from '../../source/index.ts'
+import type { Warning } from '../foreign/kubernetes.ts'
 import { oneLine } from './logs.ts'
-
-export interface Warning {
-  readonly kind: string
-  readonly name: string
-  readonly message: string
-}
 
 const KINDS = ['Pod', 'DaemonSet', 'ReplicaSet', 'StatefulSet']
 
@@ -57,19 +52,4 @@ export async function podsWithoutAddress(
 
 function byTime(a: EventResource, b: EventResource): number {
   return (a.lastTimestamp ?? '').localeCompare(b.lastTimestamp ?? '')
-}
-
-export type ProbeName = 'readinessProbe' | 'livenessProbe' | 'startupProbe'
-
-/** The kubelet gives all probes the reason `Unhealthy`, and names the probe only in the message. */
-export function probeIn(warning: Warning | undefined): ProbeName | undefined {
-  const kind = /^(Readiness|Liveness|Startup) probe /.exec(warning?.message ?? '')?.[1]
-  return kind === undefined ? undefined : (`${kind.toLowerCase()}Probe` as ProbeName)
-}
-
-/** The newest, unless a probe restarts the container: then it is not ready for that reason. */
-export function warningAbout(pod: string, warnings: readonly Warning[] = []): Warning | undefined {
-  const own = warnings.filter(({ kind, name }) => kind === 'Pod' && name === pod)
-  const restarting = own.findLast(one => probeIn(one) === 'livenessProbe' || probeIn(one) === 'startupProbe')
-  return (probeIn(own.at(-1)) && restarting) ?? own.at(-1)
 }

@@ -161,7 +161,10 @@ test('about a node only its speaker is asked, and about the kernel only if that 
   const state = `${STATE}?generations=true`
   assert.deepEqual([asked('speaker-n2'), asked('speaker-n1')], [[`${state}&refresh=true`, PROBE, state], []])
   speakers.views = []
-  assert.equal((await aboutNode(live, 'n1', false)).verdict.summary, 'its speaker cannot be asked: connection refused')
+  assert.equal(
+    (await aboutNode(live, 'n1', false)).verdict.summary,
+    'its speaker cannot be queried: connection refused',
+  )
   assert.equal(asked('speaker-n1').length, 1)
 })
 
@@ -184,7 +187,7 @@ test('about a peer and the configuration every speaker is asked', async () => {
   speakers.views = VIEWS.slice(0, 2)
   assert.equal(
     (await aboutPeer(live, 'tor', false)).verdict.summary,
-    'the speaker on n3 cannot be asked: connection refused',
+    'the speaker on n3 cannot be queried: connection refused',
   )
   assert.deepEqual(
     (await aboutConfig(live)).checks.map(({ status }) => status),
@@ -226,7 +229,7 @@ test('--watch says how things are, then each change once, and outlasts speakers 
     'endpoint 10.0.0.1 on n2 is gone',
     'container controller of Pod c is gone',
     'the speaker on n1 does not answer: connection refused',
-    'the cluster cannot be asked: cannot get services',
+    'the cluster cannot be queried: cannot get services',
     'the cluster answers again',
     'the speaker on n1 answers: it does not announce the Service',
     'n1, by layer 2, does not announce it: another node comes first',

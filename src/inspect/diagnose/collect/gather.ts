@@ -21,9 +21,7 @@ import {
   readHealth,
   type WebhookTest,
 } from '../../source/index.ts'
-import type { Reading } from '../causes/workloads.ts'
-import { type Gathered, layer2OwnersIn, serviceNamed, slicesOf } from '../facts.ts'
-import { lacksHostNetwork } from '../problems/installation/setup.ts'
+import { type Gathered, lacksHostNetwork, layer2OwnersIn, serviceNamed, slicesOf } from '../facts.ts'
 import { cluesAboutAccess } from './access.ts'
 import { cluesAboutFrr } from './ask-frr.ts'
 import {
@@ -41,6 +39,7 @@ import {
 import { podEndpoints } from './pod-endpoints.ts'
 import { probePath } from './probe-path.ts'
 import { cluesAboutFrrK8s, withFrrK8sPods } from './read-frr-k8s.ts'
+import type { Reading } from './workloads.ts'
 
 export interface ProbeOptions {
   /** A client that cannot connect. */

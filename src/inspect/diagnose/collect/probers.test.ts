@@ -29,7 +29,7 @@ test('by layer 2 two other nodes play the client, if the address is answered', (
   assert.deepEqual([...clientRoutes(VIEWS, answers.slice(0, 1))], [])
 })
 
-test('they do so also if the speaker of the owner cannot be asked', () =>
+test('they do so also if the speaker of the owner cannot be queried', () =>
   assert.deepEqual([...clientRoutes(VIEWS.slice(1), answers.slice(1))], TO_OWNER))
 
 test('by BGP they send to the internal address of each announcing node', () => {

@@ -5,10 +5,10 @@ import { selectorMatches } from '../../../core/labels.ts'
 import { objectKey } from '../../../core/object.ts'
 import { whyIdle } from '../../explain/index.ts'
 import { bgpModeOf, type Cluster, frrK8sPods, type LiveCluster, podsOf, tried } from '../../source/index.ts'
-import { cluesAboutWorkload } from '../causes/workloads.ts'
 import type { Evidence, FrrAddition } from '../evidence.ts'
 import { logsOf } from './clues.ts'
 import { warningsIn } from './events.ts'
+import { cluesAboutWorkload } from './workloads.ts'
 
 /** frr-k8s often has a namespace of its own. Any tenant could give a Pod its label, but not the node's network. */
 export async function withFrrK8sPods(cluster: Cluster, { kube }: Pick<LiveCluster, 'kube'>): Promise<Cluster> {

@@ -50,7 +50,7 @@ export async function watchService(live: LiveCluster, key: string, options: Watc
   while (await next()) {
     const { value: after, error } = await factOf(lookAt(live, key, passive))
     if (isLost !== (error !== undefined))
-      say(error ? `the cluster cannot be asked: ${error.message}` : 'the cluster answers again')
+      say(error ? `the cluster cannot be queried: ${error.message}` : 'the cluster answers again')
     isLost = error !== undefined
     for (const text of after === undefined ? [LOST] : unknownIn(after)) unknown.add(text)
     if (after === undefined) continue

@@ -1,7 +1,4 @@
-/** A headline is one statement and at most one reason, after a colon. These make reasons that have no colon. */
-import type { Reason } from '../../../core/reason.ts'
-
-/** For what Kubernetes, FRR and routers say. Their errors are chains: `dial: connect: refused`. */
+/** The whole chain as one clause. */
 export function quoted(text: string): string {
   return text.replaceAll(': ', ', ')
 }
@@ -29,19 +26,6 @@ export function lastLinkOf(chain: string): string {
 
 export function withReason(statement: string, reason: string | undefined): string {
   return reason === undefined ? statement : `${statement}: ${quoted(reason)}`
-}
-
-/** The message of a reason that has an object says what that object is or does. */
-export function clauseOf({ object, message }: Reason): string {
-  if (object === undefined) return quoted(message)
-  const name = object.kind === 'Service' ? `${object.namespace}/${object.name}` : object.name
-  return `${object.kind} ${name} ${quoted(message)}`
-}
-
-/** A cause, as a clause without a colon, and its remedy. */
-export interface Fault {
-  readonly why: string
-  readonly fix: string
 }
 
 /** As many parts of a long list of reasons as have room in a headline, and at least the first. */

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { pass } from '../finding.ts'
 import { checksOf, GUIDE, type Rows } from '../problem.ts'
-import { PROBLEMS, TABLE } from './table.ts'
+import { PROBLEMS, type ProblemCode, TABLE } from './table.ts'
 
 test('each code is declared once', () => {
   const codes = Object.values(TABLE).flatMap(rows => rows.flatMap(({ code }) => code ?? []))
@@ -25,4 +25,10 @@ test('a row that throws is one unknown check, and the others are made', () => {
       ['pass', 'fine'],
     ],
   )
+})
+
+test('codes are a union', () => {
+  // @ts-expect-error: it would compile if a row had widened its code to string
+  const misspelt: ProblemCode = 'noAdress'
+  assert.ok(!PROBLEMS.has(misspelt))
 })

@@ -1,12 +1,13 @@
 /** Every problem that a diagnosis can name, by phase. */
 
 import { PHASES, type Phase } from '../finding.ts'
-import type { Problem, Rows } from '../problem.ts'
+import type { CodeOf, Problem, Rows } from '../problem.ts'
 import { ALLOCATION } from './allocation/allocation.ts'
 import { DHCP } from './allocation/dhcp.ts'
 import { LINK_PREFIX } from './allocation/link-prefix.ts'
 import { ANNOUNCEMENT } from './announcement/announcement.ts'
 import { ELIGIBILITY } from './announcement/eligibility.ts'
+import { MEMBERLIST_ADDRESS } from './announcement/memberlist-address.ts'
 import { MEMBERSHIP } from './announcement/membership.ts'
 import { AGGREGATES } from './bgp-advertise/aggregates.ts'
 import { BFD } from './bgp-advertise/bfd.ts'
@@ -34,14 +35,15 @@ import { ROUTING } from './node/routing.ts'
 import { SILENT_NODE } from './node/silent-node.ts'
 import { TRANSLATION } from './node/translation.ts'
 import { WAY_BACK } from './node/way-back.ts'
+import { OF_STATUS } from './of-status.ts'
 
-export const TABLE: Readonly<Record<Phase, Rows>> = {
-  installation: [...INSTALLATION, ...SETUP, ...API_SERVER_CONTACT, ...SPEAKERS],
+const ROWS = {
+  installation: [...INSTALLATION, ...SETUP, ...API_SERVER_CONTACT, ...SPEAKERS, ...OF_STATUS.installation],
   configuration: CONFIGURATION,
-  allocation: [...LINK_PREFIX, ...ALLOCATION, ...DHCP],
-  announcement: [...ANNOUNCEMENT, ...ELIGIBILITY, ...MEMBERSHIP],
+  allocation: [...LINK_PREFIX, ...ALLOCATION, ...DHCP, ...OF_STATUS.allocation],
+  announcement: [...ANNOUNCEMENT, ...ELIGIBILITY, ...MEMBERLIST_ADDRESS, ...MEMBERSHIP, ...OF_STATUS.announcement],
   'l2-answer': [...INTERFACES, ...LAYER2, ...CAPTURED_REQUESTS],
-  'bgp-advertise': [...FRR, ...BGP, ...ROUTERS, ...ROUTER_FORWARDING, ...AGGREGATES, ...BFD],
+  'bgp-advertise': [...FRR, ...BGP, ...ROUTERS, ...ROUTER_FORWARDING, ...AGGREGATES, ...BFD, ...OF_STATUS.bgp],
   node: [
     ...CLIENTS,
     ...WAY_BACK,
@@ -57,6 +59,10 @@ export const TABLE: Readonly<Record<Phase, Rows>> = {
   ],
   endpoints: [...PORTS, ...LOST_IN_POD, ...ENDPOINTS],
 }
+
+export type ProblemCode = CodeOf<(typeof ROWS)[Phase][number]>
+
+export const TABLE: Readonly<Record<Phase, Rows<ProblemCode>>> = ROWS
 
 /** By code. */
 export const PROBLEMS: ReadonlyMap<string, Problem & { readonly phase: Phase; readonly position: number }> = new Map(

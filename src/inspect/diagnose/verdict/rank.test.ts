@@ -1,16 +1,16 @@
 /** How the headline is chosen among the problems of the table. */
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import type { Check, Status } from '../finding.ts'
-import { PROBLEMS } from '../problems/table.ts'
-import { verdictOf } from './rank.ts'
+import type { Status } from '../finding.ts'
+import { PROBLEMS, type ProblemCode } from '../problems/table.ts'
+import { type Check, verdictOf } from './rank.ts'
 
 /** `fail noAddress`, `warn speakerDown n1`, `fail notAnnounced n1,n2`. The code is also the sentence. */
 function checkOf(text: string): Check {
-  const [status, problem, on] = text.split(' ') as [Status, string, string?]
+  const [status, problem, on] = text.split(' ') as [Status, ProblemCode, string?]
   const { phase, check } = PROBLEMS.get(problem)!
   const where = on?.includes(',') ? { nodes: on.split(',') } : { node: on }
-  return { phase, check, status, problem, summary: problem, ...where }
+  return { phase, check, status, problem, statement: problem, summary: problem, ...where }
 }
 
 const cases: [name: string, checks: string[], cause: string, effects?: string[], others?: string[]][] = [
@@ -99,27 +99,3 @@ for (const [name, checks, cause, effects, others] of cases)
     assert.deepEqual([verdict.problem, verdict.effects, verdict.others], [cause, effects, others])
     assert.equal(verdict.phase, PROBLEMS.get(cause)!.phase)
   })
-
-test('a long sentence is cut between words', () => {
-  const headlineOf = (summary: string) => verdictOf([{ ...checkOf('fail noAddress'), summary }]).summary
-  const fitting = `${'word '.repeat(47)}last!`
-  assert.equal(headlineOf(fitting), fitting)
-  assert.equal(
-    headlineOf(`it fails: ${'word '.repeat(50)}the cause`),
-    `it fails: ${'word '.repeat(21)}… ${'word '.repeat(21)}the cause`,
-  )
-})
-
-test('a long headline loses its consequence before a word of its cause', () => {
-  const cause = 'word '.repeat(42).trim()
-  const summary = `no speaker runs, so nothing is announced: ${cause}`
-  const verdict = verdictOf([{ phase: 'installation', check: 'speakers', status: 'fail', summary }])
-  assert.equal(verdict.summary, `no speaker runs: ${cause}`)
-})
-
-test('a long headline loses the parentheses of its statement before a word of its cause', () => {
-  const cause = `${'word '.repeat(38)}(refused)`
-  const summary = `Pod web (10.244.3.3 port 8080) accepts no connection: ${cause}`
-  const verdict = verdictOf([{ phase: 'endpoints', check: 'answer', status: 'fail', summary }])
-  assert.equal(verdict.summary, `Pod web accepts no connection: ${cause}`)
-})

@@ -1,16 +1,22 @@
 /** Chooses the headline: the cause that explains most of what fails, and that nothing else explains. */
-import { type Candidate, type Check, type Phase, type Status, worstOf } from '../finding.ts'
-import { PROBLEMS } from '../problems/table.ts'
+import {
+  type Check as AnyCheck,
+  type Candidate,
+  type Finding,
+  type Phase,
+  pass,
+  sentenceOf,
+  worstOf,
+} from '../finding.ts'
+import { PROBLEMS, type ProblemCode } from '../problems/table.ts'
 
-export interface Verdict {
-  readonly status: Status
+export type Check = AnyCheck<ProblemCode>
+
+export interface Verdict extends Pick<Finding, 'status' | 'statement' | 'impact' | 'cause' | 'summary' | 'fix'> {
   /** The phase of the cause; without a failure, the first that is not known or has a warning. */
   readonly phase?: Phase
   /** The code of the cause. */
-  readonly problem?: string
-  /** One sentence. */
-  readonly summary: string
-  readonly fix?: string
+  readonly problem?: ProblemCode
   /** The heading of the troubleshooting guide that says more. */
   readonly anchor?: string
   /** If several causes fit what was seen. */
@@ -25,15 +31,12 @@ export interface Verdict {
   readonly outside?: readonly string[]
 }
 
-/** Two lines of 120 columns. */
-export const LONGEST_HEADLINE = 240
-
 export function verdictOf(checks: readonly Check[]): Verdict {
   const status = worstOf(checks)
   if (status === 'pass' || status === 'skipped') return nothingFound(checks)
   const seen = checks.filter(check => check.status === status)
   const [first, ...rest] = causesOf(seen, checks)
-  const { phase, problem, summary, fix, candidates, node } = first!.cause
+  const { phase, problem, statement, impact, cause, summary, fix, candidates, node } = first!.cause
   const effects = onePerProblem(
     first!.effects
       .filter(effect => testOf(effect) !== testOf(first!.cause) && effect.summary !== summary)
@@ -44,35 +47,34 @@ export function verdictOf(checks: readonly Check[]): Verdict {
     cause.status === 'unknown' && effects.every(effect => first!.effects.includes(effect))
   const causes = rest.filter(other => !addsNothing(other)).map(({ cause }) => cause)
   const others = onePerProblem(causes.filter(cause => cause.problem !== problem && !yields(cause)))
-  const alsoOn = rest.flatMap(({ cause }) => (isSameOnOtherNode(first!.cause, cause) ? cause.node! : []))
+  const alsoOn = [
+    ...new Set(causes.flatMap(other => (node && other.node !== node && other.problem === problem && other.node) || [])),
+  ]
   return {
     status,
     phase,
     ...(problem && { problem, anchor: PROBLEMS.get(problem)!.anchor }),
-    summary: shortened(summary),
+    statement,
+    impact,
+    cause,
+    summary,
     fix,
     ...(candidates && { candidates }),
     ...(alsoOn.length > 0 && { alsoOn }),
-    ...(effects.length > 0 && { effects: effects.map(effect => shortened(withoutReasonOf(summary, effect))) }),
-    ...(status === 'fail' && others.length > 0 && { others: others.map(shortened) }),
+    ...(effects.length > 0 && {
+      effects: effects.map(effect =>
+        effect.cause === cause ? sentenceOf({ ...effect, cause: undefined }) : effect.summary,
+      ),
+    }),
+    ...(status === 'fail' && others.length > 0 && { others: others.map(other => other.summary) }),
   }
-}
-
-function isSameOnOtherNode({ node, summary }: Check, other: Check): boolean {
-  if (node === undefined || other.node === undefined || other.node === node || !summary.includes(node)) return false
-  return summary.replaceAll(node, other.node) === other.summary
-}
-
-/** An effect need not repeat the reason of its cause. */
-function withoutReasonOf(cause: string, effect: string): string {
-  const [reason] = /: .*/.exec(cause) ?? []
-  return reason && effect.endsWith(reason) ? effect.slice(0, -reason.length) : effect
 }
 
 function nothingFound(checks: readonly Check[]): Verdict {
   const untested = [...new Set(checks.filter(({ isUntested }) => isUntested).map(({ phase }) => phase))]
-  const where = untested.length === 0 ? 'the cluster' : `what was checked; not tested: ${untested.join(', ')}`
-  return { status: 'pass', summary: `no problem was found in ${where}` }
+  if (untested.length === 0) return pass('no problem was found in the cluster')
+  const statement = 'no problem was found in what was checked'
+  return { status: 'pass', statement, summary: `${statement}; not tested: ${untested.join(', ')}` }
 }
 
 interface Cause {
@@ -120,6 +122,7 @@ function directCauses(effect: Check, found: readonly Check[]): Check[] {
 
 /** What a problem declares counts before the order of the table. Of two that affect each other, the earlier wins. */
 function explains(cause: Check, effect: Check): boolean {
+  if (effect.isTimeout && rowOf(cause)?.affects?.includes('timeouts')) return true
   if (rowOf(cause) === undefined || !rowOf(effect)?.isSymptom) return false
   if (affects(cause, effect)) return precedes(cause, effect) || !affects(effect, cause)
   if (!hurtsClients(cause) || affects(effect, cause)) return false
@@ -158,26 +161,10 @@ function hurtsClients(check: Check): boolean {
   return check.status === 'fail' && !rowOf(check)?.sparesTraffic
 }
 
-function rowOf({ problem = '' }: Check) {
-  return PROBLEMS.get(problem)
+function rowOf({ problem }: Check) {
+  return PROBLEMS.get(problem ?? '')
 }
 
-function onePerProblem(checks: readonly Check[]): string[] {
-  return checks
-    .filter((check, index) => checks.findIndex(({ problem }) => problem === check.problem) === index)
-    .map(({ summary }) => summary)
-}
-
-/**
- * Sentences quote what Kubernetes, FRR and routers say, at any length. They begin with what fails and end with the
- * cause. The consequence is left out first, then what stands in parentheses before the cause, and then the middle. The
- * check keeps all of it.
- */
-function shortened(whole: string): string {
-  const withoutEffect = whole.replace(/^([^:]*?), (so|and no router gets) [^:]*(?=: )/, '$1')
-  const sentence = withoutEffect.replace(/^.*?(?=: |$)/, statement => statement.replace(/ \(.*?\)/g, ''))
-  const fitting = [whole, withoutEffect, sentence].find(({ length }) => length <= LONGEST_HEADLINE)
-  if (fitting !== undefined) return fitting
-  const half = Math.floor((LONGEST_HEADLINE - 3) / 2)
-  return `${sentence.slice(0, half).replace(/[\s,:;]+\S*$/, '')} … ${sentence.slice(-half).replace(/^\S*\s+/, '')}`
+function onePerProblem(checks: readonly Check[]): Check[] {
+  return checks.filter((check, index) => checks.findIndex(({ problem }) => problem === check.problem) === index)
 }

@@ -5,10 +5,11 @@ import { formatAddress, parseAddress } from '../../../../core/ip/index.ts'
 import type { Reason } from '../../../../core/reason.ts'
 import { annotationOf } from '../../../../core/service.ts'
 import { shortList } from '../../../../core/words.ts'
-import { parsedConfig, podsOf } from '../../../source/index.ts'
+import { parsedConfig } from '../../../source/index.ts'
 import { externalIPsInPools } from '../../../validate/index.ts'
 import { adviceAgainst } from '../../causes/advice.ts'
 import { refused, withoutAddress } from '../../causes/no-address.ts'
+import { controllerComplaints } from '../../causes/processes.ts'
 import { nodeWith } from '../../collect/probers.ts'
 import { addressesOf, type ServiceSubject, warningsOf } from '../../facts.ts'
 import { type Finding, fail, pass, unknown, warn } from '../../finding.ts'
@@ -28,12 +29,10 @@ export const ALLOCATION = defineProblems([
       const { l2Advertisements = [], bgpAdvertisements = [], peers = [] } = subject.cluster.snapshot
       const lacksOthers = l2Advertisements.length === 0 && (bgpAdvertisements.length === 0 || peers.length === 0)
       if (oldConfigMap === undefined || !(lacksPool(subject) ?? lacksOthers)) return undefined
-      return warn(
-        `ConfigMap ${oldConfigMap} is not read: since version 0.13 objects such as IPAddressPool configure MetalLB`,
-        {
-          fix: 'convert it with metallbctl convert configmap, and apply the result',
-        },
-      )
+      return warn(`ConfigMap ${oldConfigMap} is not read`, {
+        cause: 'since version 0.13 objects such as IPAddressPool configure MetalLB',
+        fix: 'convert it with metallbctl convert configmap, and apply the result',
+      })
     },
   },
   {
@@ -75,7 +74,9 @@ export const ALLOCATION = defineProblems([
       const externalIPs = subject.service.spec?.externalIPs?.filter(ip => !own.includes(ip))
       const found =
         'config' in parsed ? externalIPsInPools({ ...subject.service, spec: { externalIPs } }, parsed.config) : []
-      return found.map(({ path, message, hint }) => warn(`in ${path} of the Service, ${message}`, { fix: hint }))
+      return found.map(({ path, message, hint }) =>
+        warn(`an address in ${path} of the Service is not announced`, { cause: message, fix: hint }),
+      )
     },
   },
   {
@@ -91,8 +92,8 @@ export const ALLOCATION = defineProblems([
           ? 'let spec.loadBalancerClass of the Service equal --lb-class of controller and speakers, or set neither; ' +
             'to change that field, create the Service anew'
           : adviceAgainst(notHandled)
-      const why = notHandled === 'notLoadBalancer' ? `it ${summary}` : summary
-      return fail(`the Service has no address: ${why}`, { reason: notHandled, fix })
+      const cause = notHandled === 'notLoadBalancer' ? `it ${summary}` : summary
+      return fail('the Service has no address', { cause, reason: notHandled, fix })
     },
   },
   {
@@ -108,18 +109,16 @@ export const ALLOCATION = defineProblems([
       const grace = allocation.reasons.find(({ code }) => code === 'waitingForPool')
       if (grace !== undefined)
         return fail(grace.message, { reason: grace.code, fix: 'create the pool again, or wait for another address' })
-      const { cluster, clues } = subject
-      const said = podsOf('controller', cluster.pods).flatMap(
-        ({ metadata }) => clues?.complaints?.[metadata.name] ?? [],
-      )
+      const said = controllerComplaints(subject)
       if (said.length > 0)
         return fail(`the controller assigns no address, and logs "${endsOf(said.at(-1)!)}"`, {
           evidence: [allocation.summary, ...said.map(line => `log: ${line}`)],
           fix: remedyFor(said.at(-1)!) ?? "read the controller's log, and kubectl describe service",
         })
       const shown = addressesOf(subject)
-      if (shown.length > 0 && shown.every(ip => nodeWith(ip, cluster.snapshot.nodes) !== undefined))
-        return fail(`another load balancer writes the addresses of nodes into the status: ${shortList(shown)}`, {
+      if (shown.length > 0 && shown.every(ip => nodeWith(ip, subject.cluster.snapshot.nodes) !== undefined))
+        return fail('another load balancer writes the addresses of nodes into the status', {
+          cause: shortList(shown),
           fix: 'turn it off (k3s: --disable=servicelb), or give MetalLB and the Service a loadBalancerClass',
         })
       return fail(
@@ -128,7 +127,7 @@ export const ALLOCATION = defineProblems([
           reason: allocation.reasons[0]?.code,
           fix:
             "if this lasts, read the controller's log and kubectl describe service: " +
-            'it may not reach the API server, or lack a right',
+            'it may not reach the API server, or lack a permission',
         },
       )
     },
@@ -191,7 +190,8 @@ function ignoredRequests(subject: ServiceSubject): Finding[] {
     const isOtherAddress = address !== undefined && !own.includes(formatAddress(address))
     if (found === undefined || !(isOtherAddress || (pool !== undefined && otherPools.includes(value)))) return []
     const got = isOtherAddress ? own.join(', ') : `an address of pool ${pool}`
-    return fail(`the Service requests ${excerpt(value)} and has ${got}: MetalLB knows no annotation ${excerpt(key)}`, {
+    return fail(`the Service requests ${excerpt(value)} and has ${got}`, {
+      cause: `MetalLB knows no annotation ${excerpt(key)}`,
       fix: `rename it to metallb.io/${isOtherAddress ? 'loadBalancerIPs' : 'address-pool'}`,
     })
   })

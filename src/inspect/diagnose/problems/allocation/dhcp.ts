@@ -5,7 +5,6 @@ import { shortList } from '../../../../core/words.ts'
 import { leasesOf } from '../../../source/index.ts'
 import type { ServiceSubject } from '../../facts.ts'
 import { type Details, fail, pass, unknown, warn } from '../../finding.ts'
-import { withReason } from '../../foreign/error-chains.ts'
 import { defineProblems, GUIDE } from '../../problem.ts'
 
 export const DHCP = defineProblems([
@@ -32,7 +31,7 @@ export const DHCP = defineProblems([
         .filter(({ binding }) => binding === undefined)
         .map(lease => {
           const finding = subject.explained?.allocation.addresses.length ? warn : fail
-          return finding(withReason('the Service has no DHCP lease', leaseText(lease)), detailsOf(lease))
+          return finding('the Service has no DHCP lease', { cause: leaseText(lease), ...detailsOf(lease) })
         }),
   },
   {
@@ -43,7 +42,9 @@ export const DHCP = defineProblems([
     sparesTraffic: true,
     service: subject =>
       leasesIn(subject).flatMap(lease =>
-        lease.binding && lease.problem ? warn(lease.problem.message, detailsOf(lease)) : [],
+        lease.binding && lease.problem
+          ? warn('the DHCP server does not renew the lease', { cause: lease.problem.message, ...detailsOf(lease) })
+          : [],
       ),
   },
   {
@@ -56,10 +57,10 @@ export const DHCP = defineProblems([
       // Reports came with the same release as DHCP.
       const older = subject.answers.views.filter(({ speaker }) => speaker.reports === undefined)
       if (older.length === 0 || !usesDhcp(subject)) return undefined
-      const summary =
-        `a speaker of an earlier release runs on ${shortList(older.map(({ node }) => node))}: ` +
-        'if a lease ends while the controller is away, it goes on announcing the address'
-      return warn(summary, { fix: 'upgrade all speakers' })
+      return warn(`a speaker of an earlier release runs on ${shortList(older.map(({ node }) => node))}`, {
+        cause: 'if a lease ends while the controller is down, it goes on announcing the address',
+        fix: 'upgrade all speakers',
+      })
     },
   },
   {
@@ -93,7 +94,7 @@ function detailsOf(lease: DhcpLease): Details {
   const fix =
     node === undefined
       ? `see that a node has the interface ${lease.interface}, that it is up, and that its speaker is of this release`
-      : 'ask again in 15 seconds'
+      : 'try again in 15 seconds'
   return { evidence, fix }
 }
 

@@ -49,7 +49,7 @@ testPhase('allocation', [
   [
     'the prefix is withdrawn',
     () => about(FIRST, reportOf()),
-    /^fail prefix #prefixWithdrawn: pool p: 2001:db8:1::\/64 is no longer advertised on eth0/,
+    /^fail prefix #prefixWithdrawn: pool p gets no prefix .*: 2001:db8:1::\/64 is no longer advertised on eth0/,
     /^next: look at the router's connection/,
     ADDRESS,
   ],

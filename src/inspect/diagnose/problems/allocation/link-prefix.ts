@@ -1,26 +1,15 @@
-/** Problems of pools that take their IPv6 prefix from a link. */
-import { PREFIX_FROM_INTERFACE, parseConfig, prefixStatusOf } from '../../../../api/index.ts'
-import { reportsOn } from '../../../../control/controller/link-prefix/index.ts'
 import type { Pool } from '../../../../core/config/index.ts'
 import {
-  choosePrefix,
   describePrefixes,
   ignoredPrefixes,
   type MissingPrefixCode,
   missingPrefix,
-  type PrefixChoice,
-  type PrefixQuestion,
 } from '../../../../core/link-prefix/index.ts'
 import type { Cluster } from '../../../source/index.ts'
+import { type FollowedPool, followedPools } from '../../causes/link-prefixes.ts'
 import type { ServiceSubject } from '../../facts.ts'
 import { type Finding, fail, pass, unknown, warn } from '../../finding.ts'
 import { defineProblems, type Findings, GUIDE, type Problem } from '../../problem.ts'
-
-interface FollowedPool extends PrefixQuestion {
-  readonly choice: PrefixChoice
-  /** Whether the reports of the speakers could be read. */
-  readonly isKnown: boolean
-}
 
 const REMEDIES: Readonly<Record<MissingPrefixCode, string>> = {
   noReports: 'see that speakers of this release run and are ready',
@@ -42,7 +31,8 @@ export const LINK_PREFIX = defineProblems([
       if (reason === undefined || !followed.isKnown) return undefined
       // With a prefix, silent speakers only mean that the next change would be missed.
       const finding = followed.status === undefined || reason.code === 'prefixWithdrawn' ? fail : warn
-      return finding(`pool ${followed.pool.name}: ${reason.message}`, {
+      return finding(`pool ${followed.pool.name} gets no prefix from its link`, {
+        cause: reason.message,
         reason: reason.code,
         fix: REMEDIES[reason.code],
       })
@@ -69,7 +59,8 @@ export const LINK_PREFIX = defineProblems([
     anchor: GUIDE.address,
     ...forEachPool(({ pool, choice }) =>
       ignoredPrefixes(choice).map(({ code, message }) =>
-        warn(`pool ${pool.name} ignores a prefix: ${message}`, {
+        warn(`pool ${pool.name} ignores a prefix`, {
+          cause: message,
           reason: code,
           fix:
             code === 'prefixOverlapsPool'
@@ -91,11 +82,6 @@ export const LINK_PREFIX = defineProblems([
   },
 ])
 
-/** Routers advertise such an address as a part of the link, even if the nodes take no address with its prefix. */
-export function hasPrefixOfLink({ cluster, explained }: ServiceSubject, ip: string): boolean {
-  return ip.includes(':') && followedPools(cluster).some(({ pool }) => pool.name === explained?.allocation.pool)
-}
-
 function forEachPool(find: (followed: FollowedPool) => Findings): Pick<Problem, 'service' | 'config'> {
   const findAll = (cluster: Cluster, matters: (pool: Pool) => boolean): Finding[] =>
     followedPools(cluster)
@@ -113,18 +99,4 @@ function servesIpv6({ name }: Pool, { explained }: ServiceSubject): boolean {
   const { pool, addresses, reasons } = explained.allocation
   if (pool !== undefined) return pool === name && explained.service.clusterIPs.some(text => text.includes(':'))
   return addresses.length === 0 && reasons.some(({ code, object }) => code === 'prefixUnknown' && object?.name === name)
-}
-
-function followedPools({ snapshot, configurationStates: states = [], pods, unread = [] }: Cluster): FollowedPool[] {
-  if (!snapshot.pools?.some(({ metadata }) => metadata.annotations?.[PREFIX_FROM_INTERFACE] !== undefined)) return []
-  const parsed = parseConfig({ pools: snapshot.pools })
-  const pools = 'config' in parsed ? parsed.config.pools : []
-  return pools.flatMap(pool => {
-    const link = pool.linkPrefix
-    if (link === undefined) return []
-    const status = prefixStatusOf(snapshot.pools!.find(({ metadata }) => metadata.name === pool.name)!)
-    const question = { pool, link, pools, status, reports: reportsOn(link.interface, states, pods) }
-    const isKnown = states.length > 0 && !unread.includes('configurationstates')
-    return { ...question, choice: choosePrefix(question), isKnown }
-  })
 }

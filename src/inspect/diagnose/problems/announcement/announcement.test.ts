@@ -69,12 +69,12 @@ testPhase('announcement', [
   [
     'no speaker confirms it',
     () => aboutService({ objects: local }),
-    'pass announced: announced by layer 2 from n2 (calculated, because no speaker was asked)',
+    'pass announced: announced by layer 2 from n2 (calculated, no speaker was queried)',
   ],
   [
     'by BGP from some nodes',
     () => aboutService({ objects: { ...BY_BGP, ...local } }),
-    'pass announced: announced by BGP from 1 of 3 nodes (calculated, because no speaker was asked)',
+    'pass announced: announced by BGP from 1 of 3 nodes (calculated, no speaker was queried)',
     '- n1 does not: externalTrafficPolicy is Local and no endpoint on node n1 can serve',
     /^- n3 does not: /,
   ],
@@ -102,8 +102,8 @@ testPhase('announcement', [
   [
     'two owners',
     () => aboutService({ views: split }),
-    'fail owners #membershipSplit: n1 and n2 both announce the address by layer 2, ' +
-      'because their speakers do not see each other',
+    'fail owners #membershipSplit: n1 and n2 both announce the address by layer 2: ' +
+      'their speakers do not see each other',
     ...SEEN,
     OPEN_PORTS,
     ...UNSEEN,
@@ -111,7 +111,7 @@ testPhase('announcement', [
   [
     'three owners',
     () => aboutService({ views: NODES.map(name => aView(name, { layer2: true })) }),
-    /^fail owners #membershipSplit: n1, n2, n3 all announce .*, although their speakers see each other$/,
+    /^fail owners #membershipSplit: n1, n2, n3 all announce .*: their speakers see each other, but/,
     /^- n1/,
     /^- n2/,
     /^- n3/,
@@ -127,7 +127,7 @@ testPhase('announcement', [
         }),
         views: split,
       }),
-    /^fail owners #membershipSplit: n1 and n2 both .*, because interface eth0 of n2 has no carrier$/,
+    /^fail owners #membershipSplit: n1 and n2 both .*: interface eth0 of n2 has no carrier$/,
     ...SEEN,
     /^next: repair the link/,
     ...UNSEEN,

@@ -6,6 +6,7 @@ import { limitedToNodes, whyNoInterface, whyNotSelected } from '../../causes/adv
 import { adviceAgainst } from '../../causes/advice.ts'
 import { LACKS, type Lack, lackOfEndpoints } from '../../causes/no-endpoints.ts'
 import { ailmentOf } from '../../causes/pod-trouble.ts'
+import { runningOn } from '../../causes/processes.ts'
 import {
   causesIn,
   LABELS_AND_CONDITIONS,
@@ -25,23 +26,18 @@ import {
   type ServiceSubject,
   unconfirmed,
 } from '../../facts.ts'
-import { type Details, type Finding, fail, pass, skipped, unknown, warn } from '../../finding.ts'
-import { type Fault, quoted } from '../../foreign/error-chains.ts'
+import { type Details, type Fault, type Finding, fail, pass, skipped, unknown, warn } from '../../finding.ts'
 import { defineProblems, GUIDE, type Problem } from '../../problem.ts'
-import { runningOn } from '../installation/speakers.ts'
 
 export const ANNOUNCEMENT = defineProblems([
   ...(Object.keys(LACKS) as Lack[]).map(
-    (code): Problem => ({
+    (code): Problem<Lack> => ({
       code,
       check: 'announced',
       seen: LACKS[code].seen,
       anchor: GUIDE.announcing,
-      service(subject) {
-        if (lackOf(subject) !== code) return undefined
-        const { summary, ...details } = LACKS[code].describe(subject)
-        return fail(summary, { reason: 'noEndpoints', ...details })
-      },
+      service: subject =>
+        lackOf(subject) === code ? { ...LACKS[code].describe(subject), reason: 'noEndpoints' } : undefined,
     }),
   ),
   {
@@ -53,9 +49,9 @@ export const ANNOUNCEMENT = defineProblems([
       const { selected, passedOver } = apartIn(subject) ?? {}
       if (selected === undefined) return undefined
       const name = limitedToNodes(subject) ?? 'the advertisement'
-      const why = `with externalTrafficPolicy Local only ${passedOver} could, and ${name} selects ${selected}`
+      const cause = `with externalTrafficPolicy Local only ${passedOver} could, and ${name} selects ${selected}`
       const fix = `let spec.nodeSelectors of ${name} select ${passedOver}, or run a Pod on ${selected}`
-      return nobody(why, 'noLocalEndpoints', { fix })
+      return nobody(cause, 'noLocalEndpoints', { fix })
     },
   },
   {
@@ -68,8 +64,8 @@ export const ANNOUNCEMENT = defineProblems([
     service(subject) {
       const refusal = refusalOf(subject)
       if (refusal === undefined || !NOT_SELECTED.includes(refusal.code) || apartIn(subject)) return undefined
-      const { why = refusal.text, fix = adviceAgainst('noMatchingAdvertisement') } = whyNotSelected(subject) ?? {}
-      return nobody(why, refusal.code, { fix })
+      const { cause = refusal.text, fix = adviceAgainst('noMatchingAdvertisement') } = whyNotSelected(subject) ?? {}
+      return nobody(cause, refusal.code, { fix })
     },
   },
   {
@@ -86,9 +82,11 @@ export const ANNOUNCEMENT = defineProblems([
       const unready = code === 'noLocalEndpoints' ? unreadyOn(nodes, subject) : undefined
       if (unready !== undefined) return unready
       const lacksInterface = code === 'noUsableInterface' || code === 'announceFailed'
-      const found = lacksInterface ? whyNoInterface(nodes[0]!, text, subject) : whyNodesRefuse(refusal, subject)
-      const { why = text, fix = adviceAgainst(code) } = found ?? {}
-      return nobody(why, code, { nodes, evidence, fix })
+      const found = lacksInterface
+        ? whyNoInterface(nodes[0]!, subject, refusal.reason.cause)
+        : whyNodesRefuse(refusal, subject)
+      const { cause = text, fix = adviceAgainst(code) } = found ?? {}
+      return nobody(cause, code, { nodes, evidence, fix })
     },
   },
   {
@@ -118,10 +116,8 @@ export const ANNOUNCEMENT = defineProblems([
       const asked = answers.flatMap(({ neighbors }) => neighbors).filter(({ onLink }) => onLink)
       if (asked[0] === undefined || asked.some(one => one.answers.length > 0)) return undefined
       const isNear = answers.some(({ reach = [] }) => reach.some(({ to, gateway }) => to === 'client' && !gateway))
-      const summary =
-        `clients in the nodes' subnet do not reach ${asked[0].ip}: ` +
-        'it lies in that subnet, and only BGP announces it, so nobody answers ARP or NDP'
-      return (isNear ? fail : warn)(summary, {
+      return (isNear ? fail : warn)(`clients in the nodes' subnet do not reach ${asked[0].ip}`, {
+        cause: 'it lies in that subnet, and only BGP announces it, so nobody answers ARP or NDP',
         fix: 'add an L2Advertisement for its pool, or use another subnet for BGP',
       })
     },
@@ -136,13 +132,13 @@ export const ANNOUNCEMENT = defineProblems([
       const { reported, layer2 } = explained
       const { nodes, summary } = layer2.announcers
       if (reported.length === 0 || reported.some(node => nodes.includes(node))) return undefined
-      return warn(`ServiceL2Status names ${reported.join(', ')}, but: ${summary}`)
+      return warn(`ServiceL2Status names ${reported.join(', ')}, but`, { cause: summary })
     },
   },
 ])
 
-function nobody(why: string, reason: ReasonCode, details: Details): Finding {
-  return fail(`no node announces the Service: ${quoted(why)}`, { reason, ...details })
+function nobody(cause: string, reason: ReasonCode, details: Details): Finding {
+  return fail('no node announces the Service', { cause, reason, ...details })
 }
 
 /** If no advertisement selects a node with an endpoint, and others lack only that: the names of both. */
@@ -165,13 +161,13 @@ function whyNodesRefuse({ code, nodes, others }: Refusal, subject: ServiceSubjec
   const fix = code === 'nodeNetworkUnavailable' ? adviceOnCondition(nodes[0]!, subject) : adviceAgainst(code)
   if (others.includes('noLocalEndpoints'))
     return {
-      why: `${cause}, and no other node has an endpoint`,
+      cause: `${cause}, and no other node has an endpoint`,
       fix: `run a Pod on another node, or set externalTrafficPolicy to Cluster, or ${fix}`,
     }
   const limited = others.length > 0 ? limitedToNodes(subject) : undefined
-  if (limited === undefined) return { why: cause, fix }
+  if (limited === undefined) return { cause: cause, fix }
   return {
-    why: `${cause}, and ${limited} selects no other`,
+    cause: `${cause}, and ${limited} selects no other`,
     fix: `let spec.nodeSelectors of ${limited} select another node, or ${fix}`,
   }
 }
@@ -189,9 +185,10 @@ function unreadyOn(nodes: readonly string[], subject: ServiceSubject): Finding |
     one => whyIdle(one) !== undefined && nodes.includes(one.spec?.nodeName ?? ''),
   )
   if (pod === undefined) return undefined
-  const { why, ...details } = ailmentOf(pod, subject)
-  const summary = `with externalTrafficPolicy Local only ${pod.spec!.nodeName} may announce the Service: ${why}`
-  return fail(summary, { reason: 'noLocalEndpoints', ...details })
+  return fail(`with externalTrafficPolicy Local only ${pod.spec!.nodeName} may announce the Service`, {
+    reason: 'noLocalEndpoints',
+    ...ailmentOf(pod, subject),
+  })
 }
 
 function byStatus(subject: ServiceSubject): Finding {
@@ -213,7 +210,7 @@ function announced(subject: ServiceSubject, layer2: readonly Decision[], bgp: re
     return pass(`announced ${how}`, { evidence })
   return subject.answers.silent.length > 0
     ? unconfirmed(`it should be announced ${how}, but no speaker confirms that`, subject, { evidence })
-    : pass(`announced ${how} (calculated, because no speaker was asked)`, { evidence })
+    : pass(`announced ${how} (calculated, no speaker was queried)`, { evidence })
 }
 
 /** What a Service lacks that is not announced for want of an endpoint. */

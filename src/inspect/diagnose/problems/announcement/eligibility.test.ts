@@ -28,7 +28,7 @@ testPhase('announcement', [
   [
     'it is labelled',
     () => aboutNode({ objects: { n1: labelled('n1') }, state: new Error('no answer') }),
-    `fail eligible #nodeLabeledExcludeBalancers: it announces nothing, because it has the label ${EXCLUDE}`,
+    `fail eligible #nodeLabeledExcludeBalancers: it announces nothing: it has the label ${EXCLUDE}`,
     REMOVE_LABEL,
   ],
   [
@@ -49,7 +49,7 @@ testPhase('announcement', [
           ),
         },
       }),
-    'fail eligible #nodeNetworkUnavailable: it announces nothing, because its condition NetworkUnavailable is true',
+    'fail eligible #nodeNetworkUnavailable: it announces nothing: its condition NetworkUnavailable is true',
     /^next: repair the node's network/,
   ],
   ['it is drained', () => aboutNode({ objects: drained }), TAKES_LESS],

@@ -35,12 +35,12 @@ export const ELIGIBILITY = defineProblems([
     affects: ['installation'],
     service: ({ answers: { views } }) =>
       views.flatMap(({ node, speaker: { waiting } }) =>
-        waiting === undefined ? [] : warn(`the speaker on ${node} announces nothing yet: ${waiting}`, { node }),
+        waiting === undefined ? [] : warn(`the speaker on ${node} announces nothing yet`, { cause: waiting, node }),
       ),
     node(subject) {
       const waiting = stateOf(subject)?.speaker.waiting
       if (waiting === undefined) return undefined
-      return fail(`its speaker announces nothing yet: ${waiting}`, { fix: adviceAgainst('speakerWaits') })
+      return fail('its speaker announces nothing yet', { cause: waiting, fix: adviceAgainst('speakerWaits') })
     },
   },
   {
@@ -51,7 +51,7 @@ export const ELIGIBILITY = defineProblems([
     node(subject) {
       const { node, options } = nodeOf(subject)
       const excluded = node === undefined ? [] : objections(node, options)
-      return excluded.map(({ code }) => fail(`it announces nothing, because ${EXCLUSIONS[code]}`, because(code)))
+      return excluded.map(({ code }) => fail('it announces nothing', { cause: EXCLUSIONS[code], ...because(code) }))
     },
   },
   {
@@ -93,8 +93,10 @@ export const ELIGIBILITY = defineProblems([
     node(subject) {
       const minority = stateOf(subject)?.speaker.minority
       if (minority === undefined) return undefined
-      const summary = `its speaker sees ${minority.seen} of ${minority.expected} speakers, which is not a majority`
-      return fail(summary, because('minorityPartition'))
+      return fail(
+        `its speaker sees ${minority.seen} of ${minority.expected} speakers, which is not a majority`,
+        because('minorityPartition'),
+      )
     },
   },
   {

@@ -6,12 +6,10 @@ import type { ServiceView, SpeakerView } from '../../../../speaker-api/index.ts'
 import { membersOf } from '../../../explain/index.ts'
 import { podsOf, settingOf } from '../../../source/index.ts'
 import { adviceAgainst, LINK_ADVICE, MEMBERLIST_PORTS } from '../../causes/advice.ts'
-import { ADDRESS_LOST } from '../../causes/memberlist-address.ts'
 import { differingKeys, keyRefusals, SAME_KEY } from '../../causes/memberlist-keys.ts'
 import { labelsUnder } from '../../causes/selectors.ts'
 import { announcersIn, decisionsOf, layer2Nodes, type ServiceSubject, stateOf } from '../../facts.ts'
-import { fail, warn } from '../../finding.ts'
-import type { Fault } from '../../foreign/error-chains.ts'
+import { type Fault, fail, warn } from '../../finding.ts'
 import { defineProblems, GUIDE } from '../../problem.ts'
 
 const FLAGS = {
@@ -33,11 +31,12 @@ export const MEMBERSHIP = defineProblems([
       const unseen = state && unseenBy(state.speaker, runningOn(subject))
       const evidence = unseen ? keyRefusals(state, subject.cluster).map(refusal => refusal.evidence) : []
       if (evidence.length === 0) return undefined
-      const summary = `its speaker has another memberlist key than those on ${unseen}, and cannot read their packets`
-      return fail(summary, { evidence, fix: SAME_KEY })
+      return fail(`its speaker has another memberlist key than those on ${unseen}, and cannot read their packets`, {
+        evidence,
+        fix: SAME_KEY,
+      })
     },
   },
-  ADDRESS_LOST,
   {
     code: 'memberlistLabelsWrong',
     check: 'members',
@@ -67,9 +66,10 @@ export const MEMBERSHIP = defineProblems([
     service({ cluster, answers: { views } }) {
       if (!areSplit(views)) return undefined
       const pods = podsOf('speaker', cluster.pods)
-      const why = foreignAddress(pods) ?? differingSetting(pods) ?? otherLabel(views)
-      if (why === undefined) return undefined
-      return warn(`the speakers do not see each other: ${why}`, {
+      const cause = foreignAddress(pods) ?? differingSetting(pods) ?? otherLabel(views)
+      if (cause === undefined) return undefined
+      return warn('the speakers do not see each other', {
+        cause,
         fix: "give all speakers the same settings for memberlist, and each its Pod's address (status.podIP)",
       })
     },
@@ -94,12 +94,14 @@ export const MEMBERSHIP = defineProblems([
       )
       const others = shortList(onlyByTcp(view))
       if (isUnreachable)
-        return fail(
-          `a filter drops what other speakers send to ${node}, so two nodes announce at times: ` +
-            `its speaker reaches those on ${others} by TCP, and they do not reach it`,
-          { fix: `let the firewall of ${node} pass ${MEMBERLIST_PORTS}` },
-        )
-      return warn(`the speaker on ${node} reaches those on ${others} only by TCP, so failover is slow: UDP is lost`, {
+        return fail(`a filter drops what other speakers send to ${node}`, {
+          impact: 'two nodes announce at times',
+          cause: `its speaker reaches those on ${others} by TCP, and they do not reach it`,
+          fix: `let the firewall of ${node} pass ${MEMBERLIST_PORTS}`,
+        })
+      return warn(`the speaker on ${node} reaches those on ${others} only by TCP`, {
+        impact: 'failover is slow',
+        cause: 'UDP is lost',
         fix: `let ${MEMBERLIST_PORTS} pass between the nodes`,
       })
     },
@@ -114,7 +116,8 @@ export const MEMBERSHIP = defineProblems([
       const [idle] = layer2Nodes(subject).filter(node => membersOf(subject.cluster).nodes?.has(node) === false)
       if (idle === undefined || views.length === 0 || views.some(({ speaker }) => speaker.members)) return undefined
       if (views.some(({ node }) => node === idle)) return undefined
-      return fail(`${idle} has no working speaker, and no other node takes over: memberlist is turned off`, {
+      return fail(`${idle} has no working speaker, and no other node takes over`, {
+        cause: 'memberlist is turned off',
         fix: `set METALLB_ML_LABELS and METALLB_ML_BIND_ADDR in the speakers' DaemonSet, or run a speaker on ${idle}`,
       })
     },
@@ -130,7 +133,8 @@ export const MEMBERSHIP = defineProblems([
         const values = groupBy(views, ({ speaker }) => String(speaker.options[option] || 'not set'))
         if (values.size < 2) return []
         const found = [...values].map(([value, group]) => `${value} on ${shortList(group.map(({ node }) => node))}`)
-        return warn(`the speakers differ in ${FLAGS[option]}: ${found.join('; ')}`, {
+        return warn(`the speakers differ in ${FLAGS[option]}`, {
+          cause: found.join('; '),
           fix: 'let the rollout of the DaemonSet finish, or give all speakers the same flags',
         })
       }),
@@ -146,9 +150,10 @@ export const MEMBERSHIP = defineProblems([
       const owners = announcersIn(decisionsOf(subject, 'layer2').filter(({ by }) => by === 'speaker'))
       if (owners.length < 2) return undefined
       const views = subject.answers.views.filter(({ node }) => owners.includes(node))
-      const { why, fix } = whySplit(views, subject)
+      const { cause, fix } = whySplit(views, subject)
       const who = owners.length > 2 ? `${shortList(owners)} all` : `${owners.join(' and ')} both`
-      return fail(`${who} announce the address by layer 2, ${why}`, {
+      return fail(`${who} announce the address by layer 2`, {
+        cause,
         evidence: views.map(
           ({ node, speaker }) => `${node} sees the speakers on ${speaker.members?.join(', ') ?? 'every node'}`,
         ),
@@ -190,14 +195,13 @@ function whySplit(owners: readonly ServiceView[], { probes, answers }: ServiceSu
     .flatMap(({ node, interfaces }) =>
       interfaces.flatMap(({ name, carrier }) => (carrier ? [] : `interface ${name} of ${node} has no carrier`)),
     )
-  if (unplugged.length > 0) return { why: `because ${unplugged.join(', and ')}`, fix: LINK_ADVICE }
+  if (unplugged.length > 0) return { cause: unplugged.join(', and '), fix: LINK_ADVICE }
   const odd = oddNode(answers.views)
   const who =
     odd === undefined ? 'their speakers do not see each other' : `the speaker on ${odd} is cut off from the others`
-  if (owners.some(({ speaker }) => unseenBy(speaker, names)))
-    return { why: `because ${who}`, fix: openPorts(answers.views) }
+  if (owners.some(({ speaker }) => unseenBy(speaker, names))) return { cause: who, fix: openPorts(answers.views) }
   return {
-    why: 'although their speakers see each other',
+    cause: 'their speakers see each other, but decide differently',
     fix: 'see whether they reach the API server: one decides by an older state of the cluster',
   }
 }

@@ -31,11 +31,15 @@ export const AGGREGATES = defineProblems([
         .map(({ node }) => node)
       const [rival] = rivalsOn(without, own.prefixes, subject)
       if (rival === undefined)
-        return warn(`routers get only ${aggregate}: another Service in it would draw traffic to other nodes`, details)
-      const summary =
+        return warn(`routers get only ${aggregate}`, {
+          cause: 'another Service in it would draw traffic to other nodes',
+          ...details,
+        })
+      return fail(
         `Service ${rival.key} draws the traffic for ${aggregate} to ` +
-        `${shortList(rival.nodes)}, where this Service has no endpoint`
-      return fail(summary, details)
+          `${shortList(rival.nodes)}, where this Service has no endpoint`,
+        details,
+      )
     },
   },
 ])

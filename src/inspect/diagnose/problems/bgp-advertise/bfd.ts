@@ -1,10 +1,9 @@
 /** Problems of BFD. BGP comes up without it too, but then the router notices a dead node only after the hold time. */
 import type { Cluster } from '../../../source/index.ts'
-import { type Session, sessionsOfNode, sessionsOfPeer, sessionsOfService } from '../../causes/sessions.ts'
-import { type Finding, warn } from '../../finding.ts'
-import { type Fault, quoted } from '../../foreign/error-chains.ts'
+import { detailsOf, type Session, sessionsOfNode, sessionsOfPeer, sessionsOfService } from '../../causes/sessions.ts'
+import { type Fault, type Finding, warn } from '../../finding.ts'
+import { quoted } from '../../foreign/error-chains.ts'
 import { defineProblems, GUIDE, type Problem } from '../../problem.ts'
-import { detailsOf } from './bgp.ts'
 
 export const BFD = defineProblems([
   {
@@ -21,8 +20,13 @@ export const BFD = defineProblems([
           `${least} to ${ttl}, or let the router send with TTL 255`
         : `let the router send with TTL 255; if it is several hops away, ` +
           `set spec.ebgpMultiHop in BGPPeer ${session.peer}`
-      const summary = `${name} has no BFD: the router's packets arrive with TTL ${ttl}, below the minimum of ${least}`
-      return [warn(summary, { ...detailsOf(session), fix })]
+      return [
+        warn(`${name} has no BFD`, {
+          cause: `the router's packets arrive with TTL ${ttl}, below the minimum of ${least}`,
+          ...detailsOf(session),
+          fix,
+        }),
+      ]
     }),
   },
   {
@@ -35,8 +39,12 @@ export const BFD = defineProblems([
       const { name, state, bfd = 'up', bfdLowTtl } = session
       if (state !== 'established' || bfd === 'up' || bfdLowTtl !== undefined) return []
       if (isStarting(session)) return []
-      const { why, fix } = faultOfNode(session) ?? whyNoBfd(session, cluster)
-      return [warn(`${name} is up, but BFD is ${bfd}: ${why}`, { ...detailsOf(session), fix })]
+      return [
+        warn(`${name} is up, but BFD is ${bfd}`, {
+          ...detailsOf(session),
+          ...(faultOfNode(session) ?? whyNoBfd(session, cluster)),
+        }),
+      ]
     }),
   },
   {
@@ -50,8 +58,10 @@ export const BFD = defineProblems([
         const { name, flaps, test } = session
         // A router that no longer answers at all has another cause.
         if (flaps === undefined || (test !== undefined && test.answer !== 'open')) return []
-        const { why, fix } = whyFlapping(session, flaps, subject.cluster)
-        return warn(`${name} has ended ${flaps.count} times in a row: ${why}`, { ...detailsOf(session), fix })
+        return warn(`${name} has ended ${flaps.count} times in a row`, {
+          ...detailsOf(session),
+          ...whyFlapping(session, flaps, subject.cluster),
+        })
       }),
   },
 ])
@@ -70,25 +80,25 @@ function faultOfNode({ node, peer, bfd, bfdTest, spec }: Session): Fault | undef
   const open = (chain: string) => `let the ${chain} chain of ${node} pass UDP ${port}`
   if (isPortTaken)
     return {
-      why: `another BFD daemon on ${node} has UDP port ${port}`,
+      cause: `another BFD daemon on ${node} has UDP port ${port}`,
       fix: `stop it (ss -lunp shows it), or remove spec.bfdProfile of BGPPeer ${peer}`,
     }
   if (arrivesAt === undefined) return undefined
   if (arrivesAt !== port)
     return {
-      why:
+      cause:
         `the router sends to UDP ${arrivesAt}, and the node to ${port}, ` +
         `with spec.ebgpMultiHop ${spec.ebgpMultiHop ?? false}`,
       fix: `let BGPPeer ${peer} and the router agree on BFD over one hop (3784) or several (4784)`,
     }
   if (isAuthenticated)
     return {
-      why: 'the router uses BFD authentication, which MetalLB does not have',
+      cause: 'the router uses BFD authentication, which MetalLB does not have',
       fix: 'turn it off on the router for the nodes',
     }
   if (bfd === 'down')
-    return { why: `the router's packets arrive, and a firewall on ${node} drops them`, fix: open('input') }
-  return leaves ? undefined : { why: `a firewall on ${node} drops the packets that it sends`, fix: open('output') }
+    return { cause: `the router's packets arrive, and a firewall on ${node} drops them`, fix: open('input') }
+  return leaves ? undefined : { cause: `a firewall on ${node} drops the packets that it sends`, fix: open('output') }
 }
 
 /** A session leaves the state Down with the first packet of the other side (RFC 5880 section 6.2). */
@@ -96,19 +106,19 @@ function whyNoBfd({ node, peer, bfd, bfdTest, spec }: Session, cluster: Cluster)
   const ports = `UDP ${spec.ebgpMultiHop ? '4784' : '3784 and 3785'}`
   if (bfd === 'init')
     return {
-      why: "the router's packets arrive, and a filter keeps those of the node from it",
+      cause: "the router's packets arrive, and a filter keeps those of the node from it",
       fix: `let ${ports} pass from ${node} to the router`,
     }
   if (profileOf(spec, cluster).passiveMode)
     return {
-      why: `BFDProfile ${spec.bfdProfile} has spec.passiveMode, and the router does not begin`,
+      cause: `BFDProfile ${spec.bfdProfile} has spec.passiveMode, and the router does not begin`,
       fix: 'remove spec.passiveMode, or let the router begin: both sides must not be passive',
     }
   if (bfdTest?.leaves === false)
-    return { why: `a firewall on ${node} drops the packets that it sends`, fix: `let ${ports} pass on ${node}` }
+    return { cause: `a firewall on ${node} drops the packets that it sends`, fix: `let ${ports} pass on ${node}` }
   const hops = spec.ebgpMultiHop ? `, also over several hops (spec.ebgpMultiHop of BGPPeer ${peer})` : ''
   return {
-    why: 'no BFD packet of the router arrives, so it has no BFD for the node, or a filter drops it',
+    cause: 'no BFD packet of the router arrives, so it has no BFD for the node, or a filter drops it',
     fix: `enable BFD on the router${hops}, and let ${ports} pass`,
   }
 }
@@ -118,16 +128,16 @@ function whyFlapping({ spec }: Session, { why, byBfd }: NonNullable<Session['fla
   const profile = `BFDProfile ${spec.bfdProfile}`
   if (!byBfd)
     return {
-      why: quoted(why),
+      cause: quoted(why),
       fix: `read the router's log; look for lost packets, a short spec.holdTime, or two nodes with one spec.routerID`,
     }
   if (echoMode)
     return {
-      why: `BFD goes down, and ${profile} has spec.echoMode`,
+      cause: `BFD goes down, and ${profile} has spec.echoMode`,
       fix: 'let the router send the echo packets back (UDP 3785), or remove spec.echoMode',
     }
   return {
-    why: `BFD goes down after ${detectMultiplier} times ${receiveInterval} ms without a packet`,
+    cause: `BFD goes down after ${detectMultiplier} times ${receiveInterval} ms without a packet`,
     fix: `raise spec.receiveInterval or spec.detectMultiplier of ${profile}, or look for lost packets`,
   }
 }

@@ -75,7 +75,7 @@ testPhase('bgp-advertise', [
   [
     'no speaker answers',
     () => aboutService({ objects: BY_BGP, silent: [{ node: 'n1', error: '403' }] }),
-    'unknown sessions: no announcing speaker could be asked',
+    'unknown sessions: no announcing speaker could be queried',
   ],
   ['one node advertises', () => withSessions([{ bfd: 'up' }]), 'pass sessions: 1 node advertises it to its BGP peers'],
   [
@@ -145,7 +145,7 @@ testPhase('bgp-advertise', [
   [
     'the speaker is silent',
     () => aboutPeer(new Error('no answer')),
-    'unknown session @n1: the speaker on n1 cannot be asked: no answer',
+    'unknown session @n1: the speaker on n1 cannot be queried: no answer',
   ],
   [
     'frr-k8s does not report it',

@@ -7,9 +7,10 @@ import type { Cluster } from '../../../source/index.ts'
 import { adviceAgainst } from '../../causes/advice.ts'
 import { whyWithheld } from '../../causes/frr-faults.ts'
 import { missedNodes, wantedAndFound } from '../../causes/selectors.ts'
+import { CAUSES, type Down, downFor, NO_CAUSE } from '../../causes/session-causes.ts'
 import {
   advertising,
-  evidenceOf,
+  detailsOf,
   isDown,
   isStuck,
   routerName,
@@ -21,9 +22,9 @@ import {
 } from '../../causes/sessions.ts'
 import { announcersIn, decisionsOf, noAnnouncer, notAsked, type ServiceSubject } from '../../facts.ts'
 import { type Details, type Finding, fail, pass, unknown, warn } from '../../finding.ts'
-import { endsOf, withReason } from '../../foreign/error-chains.ts'
+import { notSentIn } from '../../foreign/bgp.ts'
+import { quoted } from '../../foreign/error-chains.ts'
 import { defineProblems, GUIDE, type Problem } from '../../problem.ts'
-import { CAUSES, downFor, NO_CAUSE } from './session-causes.ts'
 
 export const BGP = defineProblems([
   {
@@ -55,7 +56,7 @@ export const BGP = defineProblems([
       }
       const { first, all } = missedNodes(nodeSelectors, cluster)
       const fix = `correct the selector or the labels: it ${all}`
-      return fail(`${summary}: its spec.nodeSelectors ${first}`, { check: 'session', fix })
+      return fail(summary, { cause: `its spec.nodeSelectors ${first}`, check: 'session', fix })
     },
   },
   {
@@ -71,7 +72,8 @@ export const BGP = defineProblems([
       return unrouted(subject)
         .filter(prefix => !sessions.some(session => takes(session, prefix)))
         .map(prefix =>
-          fail(`no router gets the route to ${prefix}, because no BGPPeer takes ${familyOf(prefix)} routes`, {
+          fail(`no router gets the route to ${prefix}`, {
+            cause: `no BGPPeer takes ${familyOf(prefix)} routes`,
             fix:
               `set spec.dualStackAddressFamily: true in BGPPeer ${peer} (${spec.peerAddress}), ` +
               `or add a BGPPeer with an ${familyOf(prefix)} address`,
@@ -79,7 +81,7 @@ export const BGP = defineProblems([
         )
     },
   },
-  ...[...Object.values(CAUSES), NO_CAUSE].map(sessionProblem),
+  ...[...Object.values(CAUSES), NO_CAUSE].map(down => sessionProblem(down)),
   {
     code: 'routeNotSent',
     check: 'sessions',
@@ -89,13 +91,14 @@ export const BGP = defineProblems([
     isSymptom: true,
     service(subject) {
       const troubles = sessionsOfService(subject).flatMap(session => {
-        const { node } = session
-        const notSent = session.notSent.filter(line => takes(session, prefixIn(line)))
-        if (isDown(session) || notSent.length === 0) return []
-        const reasons = [...new Set(notSent.map(reasonIn))]
-        const fix = adviceOnNotSent(notSent[0]!, session)
-        const what = `peer ${routerName(session)} does not get ${notSent.map(prefixIn).join(', ')}`
-        return { node, what, why: reasons.map(endsOf).join('; '), details: { fix } }
+        const routes = session.notSent.map(notSentIn).filter(({ prefix }) => takes(session, prefix))
+        if (isDown(session) || routes[0] === undefined) return []
+        return {
+          node: session.node,
+          what: `peer ${routerName(session)} does not get ${routes.map(({ prefix }) => prefix).join(', ')}`,
+          cause: [...new Set(routes.map(({ cause }) => cause))].join('; '),
+          fix: adviceOnNotSent(routes[0], session),
+        }
       })
       return report(troubles, subject)
     },
@@ -112,12 +115,14 @@ export const BGP = defineProblems([
     service(subject) {
       const troubles = sessionsOfService(subject).flatMap(session =>
         (session.withheld ?? [])
-          .filter(({ prefix }) => takes(session, prefix) && !session.notSent.map(prefixIn).includes(prefix))
-          .map(route => {
-            const { why, fix } = whyWithheld(route, session)
-            const what = `peer ${routerName(session)} does not get ${route.prefix}`
-            return { node: session.node, what, why, details: { fix } }
-          }),
+          .filter(
+            ({ prefix }) => takes(session, prefix) && !session.notSent.some(one => notSentIn(one).prefix === prefix),
+          )
+          .map(route => ({
+            node: session.node,
+            what: `peer ${routerName(session)} does not get ${route.prefix}`,
+            ...whyWithheld(route, session),
+          })),
       )
       return report(troubles, subject)
     },
@@ -140,7 +145,7 @@ export const BGP = defineProblems([
       if (length > 1) return pass(`${length} nodes advertise it to their BGP peers`)
       if (announcersIn(decisionsOf(subject, 'bgp')).length === 0) return noAnnouncer(subject, ' by BGP')
       return subject.answers.silent.length > 0
-        ? unknown('no announcing speaker could be asked')
+        ? unknown('no announcing speaker could be queried')
         : notAsked(subject, 'only running speakers know their BGP sessions')
     },
   },
@@ -151,26 +156,25 @@ export const BGP = defineProblems([
       ...sessionsOfPeer(subject).flatMap(working),
       ...subject.nodes.flatMap(({ node, neighbors }) =>
         neighbors instanceof Error
-          ? unknown(`the speaker on ${node} cannot be asked: ${neighbors.message}`, { node })
+          ? unknown(`the speaker on ${node} cannot be queried`, { cause: neighbors.message, node })
           : [],
       ),
-      ...(subject.nodes.length === 0 ? [unknown('no running speaker is known that could be asked')] : []),
+      ...(subject.nodes.length === 0 ? [unknown('no running speaker is known that could be queried')] : []),
     ],
   },
 ])
 
 /** The row for sessions that are down for one cause. */
-function sessionProblem(down: typeof NO_CAUSE): Problem {
-  // A NOTIFICATION says more than the time-outs after it.
-  const among = (sessions: readonly Session[]) =>
+function sessionProblem<Code extends string>(down: Down<Code>): Problem<Code> {
+  const among = <T>(sessions: readonly Session[], describe: (session: Session, details: Details) => T) =>
     sessions
       .filter(one => isDown(one) && downFor(one) === down)
-      .map(session => {
-        const { why = session.notification ?? session.why, ...details } = down.remedy(session, sessions)
-        return { session, why, details }
-      })
-  const each = ({ session, why, details }: ReturnType<typeof among>[number]) =>
-    fail(withReason(`${session.name} is ${isStuck(session) ? 'stuck' : `down (${stateWord(session.state)})`}`, why), {
+      // A NOTIFICATION says more than the time-outs after it.
+      .map(one =>
+        describe(one, { cause: quoted(one.notification ?? one.why ?? '') || undefined, ...down.remedy(one, sessions) }),
+      )
+  const each = (session: Session, details: Details) =>
+    fail(`${session.name} is ${isStuck(session) ? 'stuck' : `down (${stateWord(session.state)})`}`, {
       ...detailsOf(session),
       ...details,
     })
@@ -183,23 +187,21 @@ function sessionProblem(down: typeof NO_CAUSE): Problem {
     stage: down === NO_CAUSE ? 'bgp-advertise' : 'configuration',
     anchor: GUIDE.bgp,
     service(subject) {
-      const troubles = among(sessionsOfService(subject)).map(({ session, ...found }) => ({
+      const troubles = among(sessionsOfService(subject), (session, found) => ({
         node: session.node,
         what: `peer ${routerName(session)} is ${isStuck(session) ? 'stuck' : 'down'}`,
         ...found,
       }))
       return report(troubles, subject)
     },
-    node: subject => among(sessionsOfNode(subject)).map(each),
-    peer: subject => among(sessionsOfPeer(subject)).map(each),
+    node: subject => among(sessionsOfNode(subject), each),
+    peer: subject => among(sessionsOfPeer(subject), each),
   }
 }
 
-interface Trouble {
+interface Trouble extends Details {
   readonly node: string
   readonly what: string
-  readonly why?: string
-  readonly details: Details
 }
 
 /** One failure if an address is left without a route. While other sessions carry it, a warning for each. */
@@ -208,28 +210,30 @@ function report(troubles: readonly Trouble[], subject: ServiceSubject): Finding[
   if (first === undefined) return []
   const sessions = sessionsOfService(subject)
   const lost = unrouted(subject).filter(prefix => sessions.length === 0 || sessions.some(one => takes(one, prefix)))
-  const sentenceOf = ({ node, what, why }: Trouble) => withReason(`on ${node}, ${what}`, why)
-  if (lost.length === 0) return troubles.map(one => warn(sentenceOf(one), { node: one.node, ...one.details }))
+  const warningOf = ({ what, ...details }: Trouble) => warn(`on ${details.node}, ${what}`, details)
+  if (lost.length === 0) return troubles.map(warningOf)
   const alike = new Set(troubles.filter(({ what }) => what === first.what).map(({ node }) => node))
   const which = lost.length === prefixesOf(subject).length ? '' : ` to ${lost.join(', ')}`
-  const statement = `on ${nodesIn(alike, subject)}, ${first.what}, and no router gets the route${which}`
+  const { node: _, what, ...details } = first
   return [
-    fail(withReason(statement, first.why), {
+    fail(`on ${nodesIn(alike, subject)}, ${what}, and no router gets the route${which}`, {
       nodes: [...new Set(troubles.map(({ node }) => node))],
-      evidence: others.filter(({ what, why }) => what !== first.what || why !== first.why).map(sentenceOf),
-      ...first.details,
+      evidence: others
+        .filter(({ what, cause }) => what !== first.what || cause !== first.cause)
+        .map(one => warningOf(one).summary),
+      ...details,
     }),
   ]
 }
 
-function adviceOnNotSent(entry: string, { peer, mode }: Session): string {
-  const family = familyOf(prefixIn(entry))
+function adviceOnNotSent({ prefix, isWebhookDown }: ReturnType<typeof notSentIn>, { peer, mode }: Session): string {
+  const family = familyOf(prefix)
   if (mode !== 'frr-k8s')
     return (
       `see that the router has ${family} unicast enabled for the nodes, and that they have an ${family} address; ` +
       `metallbctl diagnose peer ${peer} shows the session`
     )
-  return entry.includes('failed calling webhook')
+  return isWebhookDown
     ? 'see that Deployment frr-k8s-statuscleaner, which serves that webhook, has a replica and a ready Pod'
     : "see that the Pods of frr-k8s run, and read their log and the speaker's"
 }
@@ -253,20 +257,11 @@ function unrouted(subject: ServiceSubject): string[] {
   const prefixes = prefixesOf(subject)
   const sessions = sessionsOfService(subject).filter(session => !isDown(session))
   const missed = sessions.map(({ notSent, withheld = [] }) => [
-    ...notSent.map(prefixIn),
+    ...notSent.map(one => notSentIn(one).prefix),
     ...withheld.map(({ prefix }) => prefix),
   ])
   const sent = prefixes.filter(prefix => missed.some(some => !some.includes(prefix)))
   return prefixes.filter(prefix => !sent.some(other => familyOf(other) === familyOf(prefix)))
-}
-
-/** An entry of `notSent` is the prefix, a colon and a space, and the reason. */
-function prefixIn(entry: string): string {
-  return entry.split(': ')[0]!
-}
-
-function reasonIn(entry: string): string {
-  return entry.slice(`${prefixIn(entry)}: `.length)
 }
 
 function familyOf(text: string): 'IPv4' | 'IPv6' {
@@ -278,31 +273,27 @@ function takes({ spec: { peerAddress, dualStackAddressFamily } }: Session, prefi
   return peerAddress === undefined || dualStackAddressFamily === true || familyOf(peerAddress) === familyOf(prefix)
 }
 
-function whyNoPeer(node: string, { snapshot }: Cluster): Pick<Trouble, 'why' | 'details'> {
+function whyNoPeer(node: string, { snapshot }: Cluster): Details {
   const { peers = [], nodes = [], bgpAdvertisements = [] } = snapshot
   const own = nodes.filter(({ metadata }) => metadata.name === node)
   const selecting = peers.filter(({ spec: { nodeSelectors = [] } = {} }) =>
     selects(nodeSelectors, own[0]?.metadata.labels),
   )
-  if (snapshot.peers?.length === 0) return { why: 'no BGPPeer exists', details: { fix: 'create one for the router' } }
+  if (snapshot.peers?.length === 0) return { cause: 'no BGPPeer exists', fix: 'create one for the router' }
   if (peers[0] !== undefined && selecting.length === 0) {
     const { metadata, spec } = peers[0]
-    const why = `spec.nodeSelectors of BGPPeer ${metadata.name} ${wantedAndFound(spec!.nodeSelectors!, own)}`
+    const cause = `spec.nodeSelectors of BGPPeer ${metadata.name} ${wantedAndFound(spec!.nodeSelectors!, own)}`
     const fix = `if ${node} should have a session, correct its labels or the selector, or add a BGPPeer for it`
-    return { why, details: { fix } }
+    return { cause, fix }
   }
   const names = selecting.map(({ metadata }) => metadata.name)
   const naming = bgpAdvertisements.find(
     ({ spec }) => spec?.peers?.length && !spec.peers.some(one => names.includes(one)),
   )
-  if (naming === undefined || names.length === 0) return { details: { fix: adviceAgainst('noMatchingPeer') } }
+  if (naming === undefined || names.length === 0) return { fix: adviceAgainst('noMatchingPeer') }
   const [advertisement, named] = [`BGPAdvertisement ${naming.metadata.name}`, naming.spec!.peers!.join(', ')]
-  const why = `spec.peers of ${advertisement} has ${named}, and the node's peers are ${names.join(', ')}`
-  return { why, details: { fix: `correct spec.peers of ${advertisement}, which takes names of BGPPeers` } }
-}
-
-export function detailsOf(session: Session): Details {
-  return { ...(session.neighbor && { check: 'session' }), node: session.node, evidence: evidenceOf(session) }
+  const cause = `spec.peers of ${advertisement} has ${named}, and the node's peers are ${names.join(', ')}`
+  return { cause, fix: `correct spec.peers of ${advertisement}, which takes names of BGPPeers` }
 }
 
 function notReported(session: Session): Finding[] {
@@ -329,8 +320,12 @@ function isPartlySent({ state, neighbor }: Session): boolean {
 function partlySent(session: Session): Finding[] {
   if (!isPartlySent(session)) return []
   const { prefixesSent, prefixesWanted } = session.neighbor!
-  const summary = `${session.name} is up, but the peer gets ${prefixesSent} of ${counted(prefixesWanted, 'route')}`
-  return [warn(summary, { ...detailsOf(session), evidence: missedBy(session) })]
+  return [
+    warn(`${session.name} is up, but the peer gets ${prefixesSent} of ${counted(prefixesWanted, 'route')}`, {
+      ...detailsOf(session),
+      evidence: missedBy(session),
+    }),
+  ]
 }
 
 function working(session: Session): Finding[] {

@@ -7,10 +7,9 @@ import { type Ailment, ailmentOf } from '../../causes/pod-trouble.ts'
 import { advertising, sessionsOfService } from '../../causes/sessions.ts'
 import { refused } from '../../causes/workloads.ts'
 import type { Workload } from '../../evidence.ts'
-import type { ServiceSubject } from '../../facts.ts'
+import { namespaceOf, type ServiceSubject } from '../../facts.ts'
 import { fail, warn } from '../../finding.ts'
 import { defineProblems, GUIDE } from '../../problem.ts'
-import { namespaceOf } from '../installation/installation.ts'
 
 const OWNER = 'the DaemonSet of frr-k8s'
 
@@ -59,10 +58,9 @@ export const FRR = defineProblems([
         )
         .filter(({ node }) => !daemons.some(pod => nodeOf(pod) === node && whyIdle(pod) === undefined))
       const report = lacking.length === views.length ? fail : warn
-      return lacking.map(({ node }) => {
-        const { why, ...details } = whyNotOn(node, daemons, subject)
-        return report(`frr-k8s does not work on ${node}: ${why}`, { node, ...details })
-      })
+      return lacking.map(({ node }) =>
+        report(`frr-k8s does not work on ${node}`, { node, ...whyNotOn(node, daemons, subject) }),
+      )
     },
   },
   {
@@ -77,7 +75,8 @@ export const FRR = defineProblems([
         .filter(({ sessions }) => sessions === undefined)
         .filter(({ node }) => sessionsOfService(subject).some(one => one.node === node && one.state !== 'established'))
         .map(({ node }) =>
-          warn(`FRR's BGP daemon on ${node} hangs or does not run: it does not answer vtysh`, {
+          warn(`FRR's BGP daemon on ${node} hangs or does not run`, {
+            cause: 'it does not answer vtysh',
             node,
             fix: `read the log of the container frr on ${node}, and restart its Pod`,
           }),
@@ -94,7 +93,7 @@ function whyNotOn(name: string, daemons: readonly PodResource[], subject: Servic
   const placement = daemonSet?.placement ?? daemons[0]?.spec
   if (placement === undefined)
     return {
-      why: 'it reports no session, and does not connect to the router, which takes connections',
+      cause: 'it reports no session, and does not connect to the router, which takes connections',
       fix: `install frr-k8s, which has no Pod in ${namespaceOf(cluster)}, or correct --frrk8s-namespace`,
     }
   const node = cluster.snapshot.nodes?.find(({ metadata }) => metadata.name === name)
@@ -102,7 +101,7 @@ function whyNotOn(name: string, daemons: readonly PodResource[], subject: Servic
   return (
     (node && whyExcluded(placement, node, OWNER)) ??
     (daemonSet && refused('frr', daemonSet.name, namespace, clues)) ?? {
-      why: 'it has no Pod there',
+      cause: 'it has no Pod there',
       fix: `read the events of ${OWNER}`,
     }
   )

@@ -3,6 +3,7 @@ import { groupBy } from '../../../../core/sets.ts'
 import { shortList } from '../../../../core/words.ts'
 import { advertisementOf } from '../../causes/advertisements.ts'
 import { blackhole } from '../../causes/communities.ts'
+import { downFor } from '../../causes/session-causes.ts'
 import { advertising, isDown, sessionsOfService } from '../../causes/sessions.ts'
 import {
   announcingNodes,
@@ -18,7 +19,6 @@ import type { Fate, Traced } from '../../path/follow.ts'
 import { countOf, LEAST_LOST, lossesOf } from '../../path/losses.ts'
 import { defineProblems, GUIDE } from '../../problem.ts'
 import { severity } from '../node/clients.ts'
-import { downFor } from './session-causes.ts'
 
 const NO_ROUTE: readonly Candidate[] = [
   {
@@ -159,7 +159,7 @@ function lostSession(router: string | undefined, subject: ServiceSubject): Candi
   const sessions = sessionsOfService(subject).filter(({ spec }) => spec.peerAddress === router)
   const down = sessions.find(isDown)
   if (down === undefined) return []
-  const { why = down.notification ?? down.why } = downFor(down).remedy(down, sessions)
+  const { cause: why = down.notification ?? down.why } = downFor(down).remedy(down, sessions)
   const cause = `the router has lost all sessions, like that of ${down.node}${why ? ` (${quoted(why)})` : ''}`
   return [{ cause, test: 'show bgp summary has none established' }]
 }

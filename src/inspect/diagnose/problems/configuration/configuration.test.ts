@@ -12,7 +12,7 @@ import {
 import { type ConfigSubject, diagnoseConfig } from '../../index.ts'
 
 const VALIDATE = 'next: metallbctl validate --live shows what is wrong, and where'
-const CORRECT = 'next: correct the objects above'
+const CORRECT = 'next: correct the objects that it names'
 const REFUSED = 'the newest configuration is refused by'
 const CATCH_UP = /^next: if this lasts, see whether the speaker reaches the API server/
 const differs = ['IPAddressPool green added']
@@ -136,7 +136,7 @@ testPhase('configuration', [
     () => aboutConfig(new Error('no answer'), states('Invalid', 'speaker-n1', 'controller')),
     'fail in-force: controller refuses the newest configuration: no Secret',
     CORRECT,
-    'unknown in-force: speaker-n1 cannot be asked: no answer',
+    'unknown in-force: speaker-n1 cannot be queried: no answer',
   ],
   [
     'the controller has the newest',

@@ -1,7 +1,5 @@
 /** Problems of the configuration: it is not valid, or a process does not use the newest one. */
 import { lintConfig } from '../../../../api/index.ts'
-import { differences, generationsOf } from '../../../../control/shared/config/index.ts'
-import { RELOAD_FAILED } from '../../../../control/speaker/frr-k8s/index.ts'
 import { formatProblem } from '../../../../core/config/index.ts'
 import { groupBy } from '../../../../core/sets.ts'
 import { shortList } from '../../../../core/words.ts'
@@ -9,28 +7,20 @@ import type { ConfigStatus } from '../../../../speaker-api/index.ts'
 import { bgpModeOf, type Cluster, misplacedReasons, parsedConfig } from '../../../source/index.ts'
 import { adviceOnSecrets } from '../../causes/advice.ts'
 import { namesOf } from '../../causes/frr-faults.ts'
+import { CONFIGURATION_KINDS, missedBy } from '../../causes/processes.ts'
 import { sessionsOfService } from '../../causes/sessions.ts'
 import { type ConfigSubject, type Known, type ServiceSubject, stateOf, unreadAmong, warningsOf } from '../../facts.ts'
 import { fail, pass, unknown, warn } from '../../finding.ts'
+import { configErrorIn } from '../../foreign/bgp.ts'
 import { remedyFor } from '../../foreign/complaints.ts'
 import { endsOf, lastLinkOf } from '../../foreign/error-chains.ts'
 import { defineProblems, GUIDE } from '../../problem.ts'
 
 export const VALIDATE = 'metallbctl validate --live shows what is wrong, and where'
-const CORRECT = 'correct the objects above'
+const CORRECT = 'correct the objects that it names'
 const CATCH_UP = 'if this lasts, see whether the speaker reaches the API server: its log has "apiServerLost"'
 
 const FIELDS_THAT_MUST_AGREE = 'asn and id in spec.bgp.routers, and the settings of each neighbor that both have'
-
-/** The kinds that make up the configuration, by their plural names. */
-export const CONFIGURATION_KINDS = [
-  'ipaddresspools',
-  'l2advertisements',
-  'bgpadvertisements',
-  'bgppeers',
-  'bfdprofiles',
-  'communities',
-]
 
 export const CONFIGURATION = defineProblems([
   {
@@ -48,12 +38,16 @@ export const CONFIGURATION = defineProblems([
       const effect = hasNone
         ? 'restarted speakers have no configuration'
         : 'the last valid configuration stays in force'
-      const summary = `${what} is not valid, so ${effect}: ${lastLinkOf(message)}`
       // What it names may exist in another namespace.
       const fix = [hint ?? `correct ${what}`, misplacedReasons(cluster)[0]?.message, VALIDATE]
         .filter(Boolean)
         .join('; ')
-      return fail(summary, { evidence: explanation.problems.map(formatProblem), fix })
+      return fail(`${what} is not valid`, {
+        impact: effect,
+        cause: lastLinkOf(message),
+        evidence: explanation.problems.map(formatProblem),
+        fix,
+      })
     },
     config({ cluster }) {
       const parsed = parsedConfig(cluster.snapshot)
@@ -95,13 +89,15 @@ export const CONFIGURATION = defineProblems([
         const processes = group.map(({ process }) => process)
         const evidence = [`${shortList(processes)}: ${refused}`]
         if (mayBeOver(refused, subject))
-          return unknown(`frr-k8s reports an error of its last reload, which may be over: ${lastLinkOf(refused)}`, {
+          return unknown('frr-k8s reports an error of its last reload, which may be over', {
+            cause: lastLinkOf(refused),
             evidence,
             fix:
               'no FRRConfiguration has spec.raw now, so repeat this in a minute; ' +
               'if it lasts, read the log of the container reloader of frr-k8s',
           })
-        return fail(`the newest configuration is refused by ${namesOfProcesses(processes)}: ${endsOf(refused)}`, {
+        return fail(`the newest configuration is refused by ${namesOfProcesses(processes)}`, {
+          cause: endsOf(refused),
           evidence,
           fix: adviceOnSecret(refused, subject) ?? adviceOnRefusal(refused, subject),
         })
@@ -110,18 +106,22 @@ export const CONFIGURATION = defineProblems([
     node(subject) {
       const refused = stateOf(subject)?.configuration.refused
       if (refused === undefined) return undefined
-      return fail(`it refuses the newest configuration: ${endsOf(refused)}`, { fix: 'metallbctl diagnose config' })
+      return fail('it refuses the newest configuration', { cause: endsOf(refused), fix: 'metallbctl diagnose config' })
     },
     config: subject => [
       ...answered(subject).flatMap(({ node, status: { since, refused, differs } }) => {
         if (refused === undefined) return []
         const evidence = [`in force is ${since === undefined ? 'none' : `that of ${since}`}`, ...differs]
-        return fail(`speaker-${node} refuses the newest configuration: ${endsOf(refused)}`, { evidence, fix: CORRECT })
+        return fail(`speaker-${node} refuses the newest configuration`, {
+          cause: endsOf(refused),
+          evidence,
+          fix: CORRECT,
+        })
       }),
       ...notAsked(subject)
         .filter(({ result }) => result !== 'Valid')
         .map(({ name, errorSummary }) =>
-          fail(`${name} refuses the newest configuration: ${errorSummary}`, { fix: CORRECT }),
+          fail(`${name} refuses the newest configuration`, { cause: errorSummary, fix: CORRECT }),
         ),
     ],
   },
@@ -156,7 +156,7 @@ export const CONFIGURATION = defineProblems([
     config: subject =>
       [
         ...subject.speakers.flatMap(({ node, status }) => {
-          if (status instanceof Error) return unknown(`speaker-${node} cannot be asked: ${status.message}`)
+          if (status instanceof Error) return unknown(`speaker-${node} cannot be queried`, { cause: status.message })
           const { since, refused } = status
           if (since === undefined || refused !== undefined || missedBy(status, subject.cluster).length > 0) return []
           return pass(`speaker-${node} uses the newest one, since ${since}`)
@@ -192,12 +192,12 @@ function mayBeOver(refused: string, subject: ServiceSubject): boolean {
   const areRoutesSent = sessionsOfService(subject).every(
     ({ state, notSent, withheld = [] }) => state === 'established' && notSent.length + withheld.length === 0,
   )
-  return refused.startsWith(RELOAD_FAILED) && !hasRawLines && areRoutesSent
+  return configErrorIn(refused).isFailedReload && !hasRawLines && areRoutesSent
 }
 
 /** FRR may refuse what users add to its configuration, although MetalLB's own objects are valid. */
 function adviceOnRefusal(refused: string, { cluster, clues: { frrAdditions } = {} }: Known): string {
-  if (refused.includes(' is forbidden: ')) return remedyFor(refused) ?? VALIDATE
+  if (configErrorIn(refused).isForbidden) return remedyFor(refused) ?? VALIDATE
   const mode = bgpModeOf(cluster.pods)
   if (mode === 'frr')
     return (
@@ -206,7 +206,7 @@ function adviceOnRefusal(refused: string, { cluster, clues: { frrAdditions } = {
     )
   if (mode !== 'frr-k8s' || frrAdditions?.length === 0) return VALIDATE
   const raw = namesOf(frrAdditions?.filter(({ isRaw }) => isRaw))
-  if (raw !== undefined && refused.startsWith(RELOAD_FAILED)) return `correct that line in spec.raw of ${raw}`
+  if (raw !== undefined && configErrorIn(refused).isFailedReload) return `correct that line in spec.raw of ${raw}`
   const names = namesOf(frrAdditions)
   return names === undefined
     ? `${VALIDATE}; FRRConfigurations of your own must agree with MetalLB's: kubectl get frrconfigurations -A`
@@ -216,9 +216,9 @@ function adviceOnRefusal(refused: string, { cluster, clues: { frrAdditions } = {
 /** Only the daemons read Secrets, so `validate` would find nothing. */
 function adviceOnSecret(refused: string, { cluster }: Known): string | undefined {
   const { peers = [] } = cluster.snapshot
-  const named = peers.filter(({ metadata }) => refused.includes(`/${metadata.name} `))
+  const named = peers.filter(({ metadata }) => configErrorIn(refused).names(metadata.name))
   const names = new Set((named.length > 0 ? named : peers).flatMap(({ spec }) => spec?.passwordSecret?.name || []))
-  if (names.size === 0 || !/secret/i.test(refused)) return undefined
+  if (names.size === 0 || !configErrorIn(refused).isAboutSecret) return undefined
   return adviceOnSecrets([...names])
 }
 
@@ -226,14 +226,6 @@ function behind(summary: string, status: ConfigStatus, cluster: Cluster, node?: 
   const evidence = missedBy(status, cluster)
   if (evidence.length === 0 || status.refused !== undefined) return []
   return [warn(summary, { ...(node && { node }), evidence, fix: CATCH_UP })]
-}
-
-/** A speaker that has lost the API server does not know what it misses, so its objects are compared here. */
-function missedBy({ differs, generations }: ConfigStatus, cluster: Cluster): readonly string[] {
-  if (generations === undefined || unreadAmong(cluster, CONFIGURATION_KINDS).length > 0) return differs
-  const { pools, l2Advertisements, bgpAdvertisements, peers, bfdProfiles, communities } = cluster.snapshot
-  const now = generationsOf({ pools, l2Advertisements, bgpAdvertisements, peers, bfdProfiles, communities })
-  return differences(new Map(Object.entries(generations)), now)
 }
 
 function answered({ speakers }: ConfigSubject): { node: string; status: ConfigStatus }[] {

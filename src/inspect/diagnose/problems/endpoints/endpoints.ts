@@ -280,7 +280,7 @@ function aboutClosed(closed: Tested, all: readonly Tested[], { clues }: ServiceS
   const own = tried.find(({ from }) => from === node)
   if (node !== undefined && own === undefined && tried.every(one => one.isRefused === false && !one.answersPing))
     return {
-      fix: `look at ${node}, whose speaker cannot be asked either`,
+      fix: `look at ${node}, whose speaker cannot be queried either`,
       candidates: whyOutOfReach(node),
     }
   // A kernel refuses a port on which nobody listens.

@@ -5,8 +5,7 @@ import { whyIdle } from '../../../explain/index.ts'
 import { ailmentOf } from '../../causes/pod-trouble.ts'
 import { labelsUnder } from '../../causes/selectors.ts'
 import { hasLostItsPod, isOfNoPod, type ServiceSubject, slicesOf } from '../../facts.ts'
-import { fail } from '../../finding.ts'
-import type { Fault } from '../../foreign/error-chains.ts'
+import { type Fault, fail } from '../../finding.ts'
 import { endpointAt, lossesOf } from '../../path/losses.ts'
 import { type Tested, testedIn, untestedIn } from '../../path/tested-endpoints.ts'
 import { defineProblems, GUIDE, type Problem } from '../../problem.ts'
@@ -27,8 +26,8 @@ export const PORTS = defineProblems([
       return (subject.service.spec?.ports ?? []).flatMap(({ name = '', port, targetPort, protocol = 'TCP' }) => {
         const isNamed = typeof targetPort === 'string'
         if (names.has(name) || (names.size === 0 && !isNamed)) return []
-        const { why, fix } = isNamed ? unknownName(targetPort, protocol, subject) : unlistedName(name, [...names])
-        return fail(`port ${port} of the Service leads nowhere: ${why}`, { fix })
+        const { cause, fix } = isNamed ? unknownName(targetPort, protocol, subject) : unlistedName(name, [...names])
+        return fail(`port ${port} of the Service leads nowhere: ${cause}`, { fix })
       })
     },
   },
@@ -43,8 +42,8 @@ export const PORTS = defineProblems([
       return [...new Set([...untestedIn(subject), ...lost])]
         .filter(address => hasLostItsPod(address, subject) && !closed.includes(address))
         .map(address => {
-          const { why, fix } = stale({ address }, subject)!
-          return fail(`the endpoint ${address} of Pod ${endpointAt(address, subject).pod} is stale: ${why}`, { fix })
+          const { cause, fix } = stale({ address }, subject)!
+          return fail(`the endpoint ${address} of Pod ${endpointAt(address, subject).pod} is stale: ${cause}`, { fix })
         })
     },
   },
@@ -63,7 +62,7 @@ type Cause = (closed: Closed, subject: ServiceSubject) => Fault | undefined
 /** The first one that fits counts. */
 const CAUSES: readonly Cause[] = [stale, terminating, published, otherFamily, loopback, unlike, otherPort]
 
-function closedFor(code: string, seen: string, cause: Cause): Problem {
+function closedFor<Code extends string>(code: Code, seen: string, cause: Cause): Problem<Code> {
   return {
     code,
     check: 'answer',
@@ -79,7 +78,7 @@ function closedFor(code: string, seen: string, cause: Cause): Problem {
           ({ hasNoRoute, isRefused, answersPing }) => isRefused ?? (!hasNoRoute && answersPing !== false),
         )
         if ((isReached ? CAUSES : [stale]).find(one => one(closed, subject)) !== cause) return []
-        const { why, fix } = cause(closed, subject)!
+        const { cause: why, fix } = cause(closed, subject)!
         return fail(`${tested.place} accepts no connection (${tested.why}): ${why}`, { node: tested.node, fix })
       }),
   }
@@ -90,18 +89,18 @@ function podNamed(name: string | undefined, { cluster }: ServiceSubject): PodRes
 }
 
 function unknownName(targetPort: string, protocol: string, { clues }: ServiceSubject): Fault {
-  const why = `no ready Pod has a ${protocol} container port named ${targetPort}`
+  const cause = `no ready Pod has a ${protocol} container port named ${targetPort}`
   const [[pod, { ports }] = ['', { ports: [] }]] = Object.entries(clues?.backends ?? {})
   const declared = ports.map(one => `${one.containerPort}/${one.protocol ?? 'TCP'} (${one.name ?? 'no name'})`)
   return {
-    why: pod === '' ? why : `${why}, and Pod ${pod} has ${shortList(declared) || 'no ports'}`,
+    cause: pod === '' ? cause : `${cause}, and Pod ${pod} has ${shortList(declared) || 'no ports'}`,
     fix: `change targetPort ${targetPort} of the Service to a port of the Pods, or give their port that name`,
   }
 }
 
 function unlistedName(name: string, names: readonly string[]): Fault {
   return {
-    why: `its name is "${name}", and the ports of its EndpointSlices are named "${names.join('", "')}"`,
+    cause: `its name is "${name}", and the ports of its EndpointSlices are named "${names.join('", "')}"`,
     fix: 'give the port the same name in the Service and in its EndpointSlices',
   }
 }
@@ -112,7 +111,7 @@ function stale({ address }: Pick<Closed, 'address'>, subject: ServiceSubject): F
   const { name, labels = {} } = slice.metadata
   const isOfKubernetes = labels['endpointslice.kubernetes.io/managed-by'] === 'endpointslice-controller.k8s.io'
   return {
-    why: `EndpointSlice ${name} lists it, but no Pod of the Service has this address`,
+    cause: `EndpointSlice ${name} lists it, but no Pod of the Service has this address`,
     fix: isOfKubernetes
       ? 'if this lasts, see that kube-controller-manager runs: it has not updated the EndpointSlice'
       : `correct or delete EndpointSlice ${name}, which Kubernetes does not keep up to date`,
@@ -123,7 +122,7 @@ function stale({ address }: Pick<Closed, 'address'>, subject: ServiceSubject): F
 function terminating({ pod }: Closed): Fault | undefined {
   if (pod?.metadata.deletionTimestamp === undefined) return undefined
   return {
-    why: 'it is Terminating, and still counts as serving',
+    cause: 'it is Terminating, and still counts as serving',
     fix:
       'let another Pod replace it: shorten its preStop hook or terminationGracePeriodSeconds, or delete it with ' +
       '--grace-period=1; with the strategy Recreate no new Pod comes before',
@@ -133,8 +132,8 @@ function terminating({ pod }: Closed): Fault | undefined {
 function published({ pod }: Closed, subject: ServiceSubject): Fault | undefined {
   if (!subject.service.spec?.publishNotReadyAddresses || pod === undefined || !whyIdle(pod)) return undefined
   return {
-    why: 'it is not ready, and an endpoint only by spec.publishNotReadyAddresses of the Service',
-    fix: `remove that field, or repair the Pod: ${ailmentOf(pod, subject).why}`,
+    cause: 'it is not ready, and an endpoint only by spec.publishNotReadyAddresses of the Service',
+    fix: `remove that field, or repair the Pod: ${ailmentOf(pod, subject).cause}`,
   }
 }
 
@@ -143,7 +142,7 @@ function otherFamily({ name, address, port }: Closed, subject: ServiceSubject): 
   if (open === undefined) return undefined
   const [served, wanted] = address.includes(':') ? ['IPv4', 'IPv6'] : ['IPv6', 'IPv4']
   return {
-    why: `it answers at ${open.address}, so it listens on ${served} only`,
+    cause: `it answers at ${open.address}, so it listens on ${served} only`,
     fix: `let the program listen on ${wanted} too, or take ${wanted} out of spec.ipFamilies of the Service`,
   }
 }
@@ -151,9 +150,10 @@ function otherFamily({ name, address, port }: Closed, subject: ServiceSubject): 
 function loopback({ pod, port, address }: Closed): Fault | undefined {
   const { host = '' } = listeningIn(pod).find(one => one.port === port) ?? {}
   const fix = `let the program listen on all addresses${address.includes(':') ? ' of IPv6, [::]' : ', 0.0.0.0'}`
-  if (/^(127\.|localhost$|\[::1\]$)/.test(host)) return { why: `its command listens on localhost only (${host})`, fix }
+  if (/^(127\.|localhost$|\[::1\]$)/.test(host))
+    return { cause: `its command listens on localhost only (${host})`, fix }
   return host === '0.0.0.0' && address.includes(':')
-    ? { why: `its command listens on IPv4 only (${host})`, fix }
+    ? { cause: `its command listens on IPv4 only (${host})`, fix }
     : undefined
 }
 
@@ -171,7 +171,7 @@ function unlike({ pod, port }: Closed, subject: ServiceSubject): Fault | undefin
   const { selector = {} } = subject.service.spec ?? {}
   const [wanted, difference] = [labelsUnder(Object.keys(selector), selector), traits.map(([name]) => name).join(', ')]
   return {
-    why: `the selector ${wanted} matches it too, and it has another ${difference} than Pod ${open.metadata.name}`,
+    cause: `the selector ${wanted} matches it too, and it has another ${difference} than Pod ${open.metadata.name}`,
     fix: `narrow spec.selector if the Pod does not belong to the Service; else let it listen on port ${port}`,
   }
 }
@@ -185,12 +185,12 @@ function otherPort(closed: Closed, subject: ServiceSubject): Fault | undefined {
   if (first === undefined || known.some(one => one.port === port && one.protocol === protocol)) return undefined
   if (first.port === port)
     return {
-      why: `the Service has protocol ${protocol}, and ${first.source} ${port}/${first.protocol}`,
+      cause: `the Service has protocol ${protocol}, and ${first.source} ${port}/${first.protocol}`,
       fix: `change the protocol of the Service's port to ${first.protocol}`,
     }
   const ports = shortList([...new Set(known.filter(({ source }) => source === first.source).map(one => `${one.port}`))])
   return {
-    why: `the Service has targetPort ${port}, and ${first.source} ${ports}`,
+    cause: `the Service has targetPort ${port}, and ${first.source} ${ports}`,
     fix: `change targetPort of the Service from ${port} to ${ports}`,
   }
 }

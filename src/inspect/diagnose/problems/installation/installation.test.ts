@@ -114,7 +114,7 @@ testPhase('installation', [
     READ_LOG,
     /^warn speakers @n2/,
     READ_LOG,
-    'warn speakers @n3 #speakerSilent: the speaker on n3 cannot be asked: 403',
+    'warn speakers @n3 #speakerSilent: the speaker on n3 cannot be queried: 403',
     /^next: .* has the RBAC/,
   ],
   [
@@ -205,12 +205,12 @@ testPhase('installation', [
           n1: object('v1', 'Node', { name: 'n1' }, { spec: { taints: [{ key: 'gpu', effect: 'NoSchedule' }] } }),
         },
       }),
-    'warn speaker: no speaker runs on it, because the speakers do not tolerate the taint gpu:NoSchedule of n1',
+    'warn speaker: no speaker runs on it: the speakers do not tolerate the taint gpu:NoSchedule of n1',
     /^next: add a toleration for gpu:NoSchedule/,
   ],
   [
     'its speaker is silent',
     () => aboutNode({ state: new Error('no answer') }),
-    'unknown speaker: its speaker cannot be asked: no answer',
+    'unknown speaker: its speaker cannot be queried: no answer',
   ],
 ])

@@ -4,13 +4,13 @@ import { groupBy } from '../../../../core/sets.ts'
 import { controllerTrouble } from '../../../explain/index.ts'
 import { type Cluster, CONTROLLER_LEASE, podsOf, versionOf } from '../../../source/index.ts'
 import { type Ailment, ailmentOf, controllersNotDeleted } from '../../causes/pod-trouble.ts'
+import { controllerComplaints } from '../../causes/processes.ts'
 import { whyWebhookFails } from '../../causes/webhook.ts'
 import { whyNoPod } from '../../causes/workloads.ts'
-import type { Gathered } from '../../facts.ts'
+import { type Gathered, isLost, namespaceOf } from '../../facts.ts'
 import { fail, pass, skipped, unknown, warn } from '../../finding.ts'
-import { endsOf, withReason } from '../../foreign/error-chains.ts'
+import { endsOf } from '../../foreign/error-chains.ts'
 import { defineProblems, GUIDE } from '../../problem.ts'
-import { isLost } from '../node/silent-node.ts'
 
 /** Without these, controller and speakers wait and do nothing. */
 const NEEDED = ['ipaddresspools', 'l2advertisements', 'bgpadvertisements', 'bgppeers', 'bfdprofiles', 'communities']
@@ -34,10 +34,10 @@ export const INSTALLATION = defineProblems([
     cluster({ cluster: { missing = [] } }) {
       const lacking = NEEDED.filter(kind => missing.includes(kind))
       if (lacking.length === 0) return undefined
-      const summary =
-        `the API server does not know MetalLB's ${lacking.join(', ')}: ` +
-        `a CustomResourceDefinition is missing or too old`
-      return fail(summary, { fix: 'apply the CustomResourceDefinitions of the installed version: deploy/crds' })
+      return fail(`the API server does not know MetalLB's ${lacking.join(', ')}`, {
+        cause: 'a CustomResourceDefinition is missing or too old',
+        fix: 'apply the CustomResourceDefinitions of the installed version: deploy/crds',
+      })
     },
   },
   {
@@ -49,9 +49,11 @@ export const INSTALLATION = defineProblems([
     sparesTraffic: true,
     cluster({ cluster, clues }) {
       if (cluster.pods === undefined || controllersNotDeleted(cluster).length > 0) return undefined
-      const { why, fix = describeController(cluster) } =
-        whyNoPod('controller', namespaceOf(cluster), { cluster, clues }) ?? {}
-      return fail(withReason('no controller runs, so no Service gets an address', why), { fix })
+      return fail('no controller runs', {
+        impact: 'no Service gets an address',
+        fix: describeController(cluster),
+        ...whyNoPod('controller', namespaceOf(cluster), { cluster, clues }),
+      })
     },
   },
   {
@@ -64,12 +66,14 @@ export const INSTALLATION = defineProblems([
     cluster(gathered) {
       const node = lostControllerNode(gathered)
       if (node === undefined) return undefined
-      const effect = 'addresses and configuration cannot be changed'
-      const summary = `the controller's node ${node} is down or cut off, so ${effect}`
       const fix =
-        `repair ${node} or its network; if it stays away, ` +
+        `repair ${node} or its network; if it stays unreachable, ` +
         `delete the controller's Pod, so that another node runs it`
-      return fail(summary, { reason: 'nodeNotReady', fix })
+      return fail(`the controller's node ${node} is down or cut off`, {
+        impact: 'addresses and configuration cannot be changed',
+        reason: 'nodeNotReady',
+        fix,
+      })
     },
   },
   {
@@ -88,8 +92,11 @@ export const INSTALLATION = defineProblems([
       const pods = controllersNotDeleted(cluster)
       if (trouble === undefined || pods[0] === undefined || lostControllerNode(gathered) !== undefined) return undefined
       const ailment = trouble.code === 'podNotReady' ? ailmentOf(pods[0], gathered) : abandoned(trouble, gathered)
-      const { why, evidence, fix = describeController(cluster) } = ailment
-      return fail(`the controller is not working: ${why}`, { reason: trouble.code, evidence, fix })
+      return fail('the controller is not working', {
+        reason: trouble.code,
+        fix: describeController(cluster),
+        ...ailment,
+      })
     },
   },
   {
@@ -103,7 +110,8 @@ export const INSTALLATION = defineProblems([
       if (leaseHolder === undefined || names.length === 0 || controllerTrouble(cluster) !== undefined) return undefined
       if (names.some(name => leaseHolder.startsWith(name))) return undefined
       const lease = `Lease ${CONTROLLER_LEASE}`
-      return warn(`no controller leads: ${lease} is held by ${leaseHolder}, which is none of its Pods`, {
+      return warn('no controller leads', {
+        cause: `${lease} is held by ${leaseHolder}, which is none of its Pods`,
         fix: `stop that process if it still runs, and then delete ${lease} in namespace ${namespaceOf(cluster)}`,
       })
     },
@@ -117,10 +125,10 @@ export const INSTALLATION = defineProblems([
     stage: 'controller',
     cluster({ cluster: { lateLease } }) {
       if (lateLease === undefined) return undefined
-      const summary =
-        `the controller runs, but renews its Lease late: ` +
-        `it should do so every 2 s, and last did at ${lateLease.spec?.renewTime}`
-      return warn(summary, { fix: 'see whether its node or the API server is overloaded' })
+      return warn('the controller runs, but renews its Lease late', {
+        cause: `it should do so every 2 s, and last did at ${lateLease.spec?.renewTime}`,
+        fix: 'see whether its node or the API server is overloaded',
+      })
     },
   },
   { check: 'controller', cluster: ({ cluster }) => cluster.pods && pass('the controller runs') },
@@ -132,11 +140,9 @@ export const INSTALLATION = defineProblems([
     affects: ['controller', 'allocation'],
     cluster({ clues: { slowApiServerMs: ms } = {} }) {
       if (ms === undefined) return undefined
-      const summary =
-        `the API server takes ${(ms / 1000).toFixed(1)} s to answer: ` +
-        `if it is as slow for MetalLB, addresses and announcements come late`
-      return warn(summary, {
-        fix: 'see whether the API server or etcd is overloaded, or only your way to them is slow',
+      return warn(`the API server takes ${(ms / 1000).toFixed(1)} s to answer`, {
+        cause: 'if it is as slow for MetalLB, addresses and announcements come late',
+        fix: 'see whether the API server or etcd is overloaded, or only your connection to them is slow',
       })
     },
   },
@@ -155,12 +161,16 @@ export const INSTALLATION = defineProblems([
       if (cluster.webhookTrouble === undefined) return undefined
       if (controllerTrouble(cluster) !== undefined || lostControllerNode(gathered) !== undefined) return undefined
       const lost = controllerNodes(cluster).find(node => isLost(node, gathered))
-      const { why, fix } =
+      const { cause, fix } =
         lost === undefined
           ? whyWebhookFails(cluster.webhookTrouble, gathered)
-          : { why: `one controller is on ${lost}, which is down or cut off`, fix: `repair ${lost} or its network` }
-      const summary = `the API server cannot reach the webhook, so the configuration cannot be changed: ${why}`
-      return fail(summary, { evidence: [cluster.webhookTrouble], fix })
+          : { cause: `one controller is on ${lost}, which is down or cut off`, fix: `repair ${lost} or its network` }
+      return fail('the API server cannot reach the webhook', {
+        impact: 'the configuration cannot be changed',
+        cause,
+        evidence: [cluster.webhookTrouble],
+        fix,
+      })
     },
   },
   {
@@ -186,18 +196,19 @@ export const INSTALLATION = defineProblems([
     affects: ['allocation', 'address'],
     cluster({ cluster: { otherInstallations: others = [] } }) {
       if (others.length === 0) return undefined
-      const summary = `MetalLB is installed a second time, in namespace ${others.join(', ')}, for the same Services`
-      return fail(summary, { fix: 'remove one, or give each a --lb-class of its own' })
+      return fail(`MetalLB is installed a second time, in namespace ${others.join(', ')}, for the same Services`, {
+        fix: 'remove one, or give each a --lb-class of its own',
+      })
     },
   },
 ])
 
 /** A controller that is ready and does not renew its Lease says why in its log. */
-function abandoned({ message }: Reason, { cluster, clues }: Gathered): Ailment {
-  const said = podsOf('controller', cluster.pods).flatMap(({ metadata }) => clues?.complaints?.[metadata.name] ?? [])
-  if (said.length === 0) return { why: `its Lease is abandoned (${message})` }
+function abandoned({ message }: Reason, gathered: Gathered): Ailment {
+  const said = controllerComplaints(gathered)
+  if (said.length === 0) return { cause: `its Lease is abandoned (${message})` }
   return {
-    why: `it does not renew its Lease, and logs "${endsOf(said.at(-1)!)}"`,
+    cause: `it does not renew its Lease, and logs "${endsOf(said.at(-1)!)}"`,
     evidence: said.map(line => `log: ${line}`),
     fix: `let the controller reach the API server, and write its Lease: ${said.at(-1)}`,
   }
@@ -217,8 +228,4 @@ function controllerNodes({ pods }: Cluster): string[] {
 
 function describeController(cluster: Cluster): string {
   return `kubectl -n ${namespaceOf(cluster)} describe pods -l component=controller, and read its log`
-}
-
-export function namespaceOf({ pods }: Cluster): string {
-  return pods?.[0]?.metadata.namespace ?? 'metallb-system'
 }

@@ -1,12 +1,11 @@
-/** Mistakes in how controller and speakers are set up: flags, fields of their Pods, rights. */
+/** Mistakes in how controller and speakers are set up: flags, fields of their Pods, permissions. */
 import type { PodResource } from '../../../../api/index.ts'
 import { shortList } from '../../../../core/words.ts'
 import { whyIdle } from '../../../explain/index.ts'
 import { bgpModeOf, type Component, containerOf, healthPortOf, podsOf, settingOf } from '../../../source/index.ts'
 import type { Denial } from '../../evidence.ts'
-import type { Gathered } from '../../facts.ts'
-import { type Finding, fail, warn } from '../../finding.ts'
-import type { Fault } from '../../foreign/error-chains.ts'
+import { type Gathered, lacksHostNetwork } from '../../facts.ts'
+import { type Fault, type Finding, fail, warn } from '../../finding.ts'
 import { defineProblems, GUIDE } from '../../problem.ts'
 
 export const SETUP = defineProblems([
@@ -21,7 +20,7 @@ export const SETUP = defineProblems([
       // One controller that is set up right is enough.
       const faults = pods.map(pod => faultOf(pod, [...COMMON, onlyWebhook, withoutEgress], gathered))
       if (faults[0] === undefined || faults.includes(undefined)) return undefined
-      return warn(`the controller is set up wrong: ${faults[0].why}`, { fix: faults[0].fix })
+      return warn('the controller is set up wrong', { cause: faults[0].cause, fix: faults[0].fix })
     },
   },
   {
@@ -46,13 +45,13 @@ export const SETUP = defineProblems([
       })
       if (first === undefined) return undefined
       const who = others.length === 0 ? `the speaker on ${first.node} is` : `${others.length + 1} speakers are`
-      return (first.isFatal ? fail : warn)(`${who} set up wrong: ${first.why}`, { fix: first.fix })
+      return (first.isFatal ? fail : warn)(`${who} set up wrong`, { cause: first.cause, fix: first.fix })
     },
   },
   {
     code: 'controllerLacksRights',
     check: 'rights',
-    seen: 'the controller does not do its work, and its ServiceAccount is gone or lacks a right',
+    seen: 'the controller does not do its work, and its ServiceAccount is gone or lacks a permission',
     anchor: GUIDE.running,
     affects: ['controller', 'webhook', 'allocation'],
     cluster: ({ clues }) => denied('controller', clues?.denied?.controller),
@@ -60,7 +59,7 @@ export const SETUP = defineProblems([
   {
     code: 'speakersLackRights',
     check: 'rights',
-    seen: 'a speaker does not do its work, and its ServiceAccount is gone or lacks a right',
+    seen: 'a speaker does not do its work, and its ServiceAccount is gone or lacks a permission',
     anchor: GUIDE.running,
     affects: ['installation', 'announcement'],
     cluster: ({ clues }) => denied('speaker', clues?.denied?.speaker),
@@ -81,7 +80,7 @@ function otherNamespace(pod: PodResource): Fault | undefined {
   const given = settingOf(pod, 'namespace', 'METALLB_NAMESPACE')
   if (!given || given === pod.metadata.namespace) return undefined
   return {
-    why: `--namespace (METALLB_NAMESPACE) is ${given}, and the Pod is in ${pod.metadata.namespace}`,
+    cause: `--namespace (METALLB_NAMESPACE) is ${given}, and the Pod is in ${pod.metadata.namespace}`,
     fix: 'remove that setting, and keep the configuration in the namespace of the Pods',
   }
 }
@@ -95,7 +94,7 @@ function wrongProbe(pod: PodResource): ReturnType<Rule> {
     const number = container.ports?.find(one => one.name === port)?.containerPort ?? port
     if (port === undefined || (number === served && /^\/(healthz|readyz)\b/.test(path))) continue
     return {
-      why: `the ${name} asks for ${path} at port ${number}, and the process serves /healthz and /readyz at ${served}`,
+      cause: `the ${name} asks for ${path} at port ${number}, and the process serves /healthz and /readyz at ${served}`,
       fix: `correct the ${name} of container ${container.name}, or --health-probe-port`,
       ...(name === 'livenessProbe' && { isFatal: true }),
     }
@@ -106,7 +105,7 @@ function wrongProbe(pod: PodResource): ReturnType<Rule> {
 function withoutToken(pod: PodResource): Fault | undefined {
   if (pod.spec?.automountServiceAccountToken !== false || whyIdle(pod) === undefined) return undefined
   return {
-    why: 'automountServiceAccountToken is false, so there is no token for the API server',
+    cause: 'automountServiceAccountToken is false, so there is no token for the API server',
     fix: 'remove automountServiceAccountToken from the template of the Pods',
   }
 }
@@ -121,14 +120,17 @@ function otherApiServer(pod: PodResource, { clues }: Gathered): Fault | undefine
   if (given.length === 0 || said === undefined || pod.status?.containerStatuses?.some(one => one.state?.waiting))
     return undefined
   return {
-    why: `the Pod has ${given.join(' and ')}, and does not get ready with that API server`,
+    cause: `the Pod has ${given.join(' and ')}, and does not get ready with that API server`,
     fix: `correct or remove these variables: the log ends with ${said}`,
   }
 }
 
 function onlyWebhook(pod: PodResource): Fault | undefined {
   if (settingOf(pod, 'webhook-mode') !== 'onlywebhook') return undefined
-  return { why: 'with --webhook-mode=onlywebhook it assigns no addresses', fix: 'remove that flag from its Deployment' }
+  return {
+    cause: 'with --webhook-mode=onlywebhook it assigns no addresses',
+    fix: 'remove that flag from its Deployment',
+  }
 }
 
 function withoutEgress(pod: PodResource, { clues }: Gathered): Fault | undefined {
@@ -136,7 +138,7 @@ function withoutEgress(pod: PodResource, { clues }: Gathered): Fault | undefined
   const hasComplaint = (clues?.logs?.[pod.metadata.name] ?? clues?.complaints?.[pod.metadata.name])?.length
   if (policies === '' || !hasComplaint) return undefined
   return {
-    why: `NetworkPolicy ${policies} allows it no egress to the API server`,
+    cause: `NetworkPolicy ${policies} allows it no egress to the API server`,
     fix: "allow the controller's Pods to reach the port of the API server, mostly TCP 6443",
   }
 }
@@ -148,20 +150,16 @@ function otherNodeName(pod: PodResource): ReturnType<Rule> {
   const [given, node] = [settingOf(pod, 'node-name', 'METALLB_NODE_NAME') || otherField, pod.spec?.nodeName]
   if (!given || node === undefined || given === node) return undefined
   return {
-    why: `--node-name (METALLB_NODE_NAME) is ${given}, and the Pod runs on ${node}`,
+    cause: `--node-name (METALLB_NODE_NAME) is ${given}, and the Pod runs on ${node}`,
     fix: "take METALLB_NODE_NAME from the field spec.nodeName in the speakers' DaemonSet",
     isFatal: true,
   }
 }
 
-export function lacksHostNetwork({ spec, status: { podIP, hostIP } = {} }: PodResource): boolean {
-  return !spec?.hostNetwork && podIP !== undefined && hostIP !== undefined && podIP !== hostIP
-}
-
 function withoutHostNetwork(pod: PodResource): ReturnType<Rule> {
   if (!lacksHostNetwork(pod)) return undefined
   return {
-    why: "hostNetwork is not set, so the node's interfaces are out of reach",
+    cause: "hostNetwork is not set, so the node's interfaces are out of reach",
     fix: "set hostNetwork: true in the speakers' DaemonSet",
     isFatal: true,
   }
@@ -172,7 +170,7 @@ function withoutRoot(pod: PodResource, { cluster }: Gathered): ReturnType<Rule> 
   const user = containerOf(pod)?.securityContext?.runAsUser ?? pod.spec?.securityContext?.runAsUser
   if (!user || !cluster.snapshot.l2Advertisements?.length) return undefined
   return {
-    why: `securityContext.runAsUser is ${user}, and only root gets the capability NET_RAW for ARP and NDP`,
+    cause: `securityContext.runAsUser is ${user}, and only root gets the capability NET_RAW for ARP and NDP`,
     fix: "remove runAsUser and runAsNonRoot from the speakers' DaemonSet",
     isFatal: true,
   }
@@ -183,7 +181,7 @@ function withoutFrr(pod: PodResource, { cluster }: Gathered): Fault | undefined 
   if (bgpModeOf([pod]) !== 'frr' || containers.some(({ name }) => name === 'frr')) return undefined
   if (!cluster.snapshot.peers?.length) return undefined
   return {
-    why: 'METALLB_BGP_TYPE is frr, and the Pod has no container frr',
+    cause: 'METALLB_BGP_TYPE is frr, and the Pod has no container frr',
     fix: 'remove that variable, or install the manifests of FRR mode',
   }
 }
@@ -199,7 +197,7 @@ function frrWithoutCapability(pod: PodResource): Fault | undefined {
   const lacking = FRR_CAPABILITIES.filter(name => !add.includes(name) && (name !== 'NET_RAW' || drop.length > 0))
   if (lacking.length === 0) return undefined
   return {
-    why: `the container frr lacks the capability ${lacking.join(', ')}, without which FRR does not start`,
+    cause: `the container frr lacks the capability ${lacking.join(', ')}, without which FRR does not start`,
     fix: "add it to securityContext.capabilities.add of the container frr in the speakers' DaemonSet",
   }
 }
@@ -209,23 +207,25 @@ function denied(component: Component, denial: Denial | undefined): Finding | und
   const { account, loss, rights } = denial
   if (loss !== undefined) {
     const what = loss === 'deleted' ? 'does not exist' : 'was deleted and created again after its Pod'
-    return warn(`the ${component}'s ServiceAccount ${account} ${what}, so the API server refuses its token`, {
+    return warn(`the ${component}'s ServiceAccount ${account} ${what}`, {
+      impact: 'the API server refuses its token',
       fix: `${loss === 'deleted' ? 'create it, and ' : ''}replace the Pods of the ${component}`,
     })
   }
-  const { why, fix } = whyDenied(denial)
-  const summary = `the ${component}'s ServiceAccount ${account} is forbidden to ${shortList(rights.slice(0, 2))}`
-  return warn(why === undefined ? summary : `${summary}: ${why}`, { evidence: [`denied: ${rights.join(', ')}`], fix })
+  return warn(`the ${component}'s ServiceAccount ${account} is forbidden to ${shortList(rights.slice(0, 2))}`, {
+    evidence: [`denied: ${rights.join(', ')}`],
+    ...whyDenied(denial),
+  })
 }
 
 function whyDenied({ account, binding }: Denial): Partial<Fault> {
   const fix = "apply the Roles and bindings of MetalLB's installed version again"
   if (binding === undefined) return { fix }
-  if (typeof binding === 'string') return { why: `its ${binding} is missing`, fix }
+  if (typeof binding === 'string') return { cause: `its ${binding} is missing`, fix }
   const { name, role, accounts } = binding
-  if (accounts.includes(account)) return { why: `${role} is missing, or lacks that rule`, fix }
+  if (accounts.includes(account)) return { cause: `${role} is missing, or lacks that rule`, fix }
   return {
-    why: `${name} is for ${shortList(accounts) || 'nobody'}`,
+    cause: `${name} is for ${shortList(accounts) || 'nobody'}`,
     fix: `add ${account} to the subjects of ${name}, or correct serviceAccountName of the Pods`,
   }
 }

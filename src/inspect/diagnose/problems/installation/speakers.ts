@@ -1,5 +1,3 @@
-/** Problems of the speakers' Pods. One missing speaker is only a warning, unless it explains a later failure. */
-import type { PodResource } from '../../../../api/index.ts'
 import type { Reason } from '../../../../core/reason.ts'
 import { counted } from '../../../../core/words.ts'
 import { membersOf } from '../../../explain/index.ts'
@@ -7,8 +5,8 @@ import { type Cluster, podsOf } from '../../../source/index.ts'
 import { apiServerAdvice } from '../../causes/advice.ts'
 import { expectedOn, nodeOf, type Placement, placementOf, whyExcluded } from '../../causes/placement.ts'
 import { ailmentOf } from '../../causes/pod-trouble.ts'
+import { containerIsReady, runningOn } from '../../causes/processes.ts'
 import { whyNoPod, workloadOf } from '../../causes/workloads.ts'
-import { probeIn, warningAbout } from '../../collect/events.ts'
 import {
   announcersIn,
   complaintsOn,
@@ -17,14 +15,16 @@ import {
   type Gathered,
   hasLocalPolicy,
   type Known,
+  namespaceOf,
   type ServiceSubject,
   speakerOn,
   stateOf,
 } from '../../facts.ts'
 import { type Details, fail, pass, unknown, warn } from '../../finding.ts'
-import { clauseOf, endsOf, quoted, withReason } from '../../foreign/error-chains.ts'
+import { lacksFrrDaemon } from '../../foreign/bgp.ts'
+import { endsOf, quoted } from '../../foreign/error-chains.ts'
+import { warningAbout } from '../../foreign/kubernetes.ts'
 import { defineProblems, GUIDE } from '../../problem.ts'
-import { namespaceOf } from './installation.ts'
 
 export const SPEAKERS = defineProblems([
   {
@@ -41,11 +41,15 @@ export const SPEAKERS = defineProblems([
       const isStarted = podsOf('speaker', cluster.pods).some(({ status }) =>
         status?.containerStatuses?.some(({ name, state }) => name === 'speaker' && state?.running),
       )
-      const summary = `no speaker ${isStarted ? 'is ready' : 'runs'}, so nothing is announced`
       const [[node, reason] = []] = membersOf(cluster).absent
-      const { why, ...details } =
+      const { cause, ...details } =
         node === undefined || reason === undefined ? whyMissing(undefined, gathered) : whyDown(node, reason, gathered)
-      return fail(withReason(summary, why), { ...details, nodes: [...membersOf(cluster).absent.keys()] })
+      return fail(`no speaker ${isStarted ? 'is ready' : 'runs'}`, {
+        impact: 'nothing is announced',
+        cause,
+        ...details,
+        nodes: [...membersOf(cluster).absent.keys()],
+      })
     },
   },
   {
@@ -56,8 +60,12 @@ export const SPEAKERS = defineProblems([
     isSymptom: true,
     cluster(gathered) {
       if (!areAllSilent(gathered)) return undefined
-      const summary = `no speaker answers, so nothing is announced: ${quoted(gathered.answers.silent[0]!.error)}`
-      return fail(summary, { reason: 'speakerSilent', fix: listPods(gathered.cluster) })
+      return fail('no speaker answers', {
+        impact: 'nothing is announced',
+        cause: quoted(gathered.answers.silent[0]!.error),
+        reason: 'speakerSilent',
+        fix: listPods(gathered.cluster),
+      })
     },
   },
   {
@@ -73,16 +81,14 @@ export const SPEAKERS = defineProblems([
       if (running.length === 0) return undefined
       return [...membersOf(gathered.cluster).absent]
         .filter(([node]) => !running.includes(node))
-        .map(([node, reason]) => {
-          const { why, ...details } = whyDown(node, reason, gathered)
-          return warn(`the speaker on ${node} is not working: ${why}`, { node, ...details })
-        })
+        .map(([node, reason]) =>
+          warn(`the speaker on ${node} is not working`, { node, ...whyDown(node, reason, gathered) }),
+        )
     },
     node(subject) {
       const reason = membersOf(subject.cluster).absent.get(subject.name)
       if (reason === undefined || stateOf(subject) !== undefined) return undefined
-      const { why, ...details } = whyDown(subject.name, reason, subject)
-      return fail(`its speaker is not working: ${why}`, { check: 'speaker', ...details })
+      return fail('its speaker is not working', { check: 'speaker', ...whyDown(subject.name, reason, subject) })
     },
   },
   {
@@ -95,8 +101,7 @@ export const SPEAKERS = defineProblems([
     node(subject) {
       const reason = membersOf(subject.cluster).absent.get(subject.name)
       if (reason === undefined || stateOf(subject) === undefined) return undefined
-      const { why, ...details } = whyDown(subject.name, reason, subject)
-      return fail(`its speaker runs, but ${why}`, { check: 'speaker', ...details })
+      return fail('its speaker runs, but is not ready', { check: 'speaker', ...whyDown(subject.name, reason, subject) })
     },
   },
   {
@@ -116,14 +121,12 @@ export const SPEAKERS = defineProblems([
     isSymptom: true,
     affects: ['announcement'],
     cluster: gathered =>
-      lacking(gathered).map(node => {
-        const { why, ...details } = whyMissing(node, gathered)
-        return warn(withReason(`no speaker runs on ${node}, so it announces nothing`, why), { node, ...details })
-      }),
+      lacking(gathered).map(node =>
+        warn(`no speaker runs on ${node}`, { impact: 'it announces nothing', node, ...whyMissing(node, gathered) }),
+      ),
     node(subject) {
       if (!lacking(subject).includes(subject.name)) return undefined
-      const { why, ...details } = whyMissing(subject.name, subject)
-      return fail(withReason('no speaker runs on it', why), { check: 'speaker', ...details })
+      return fail('no speaker runs on it', { check: 'speaker', ...whyMissing(subject.name, subject) })
     },
   },
   {
@@ -137,20 +140,20 @@ export const SPEAKERS = defineProblems([
     service(subject) {
       const local = hasLocalPolicy(subject) ? endpointNodes(subject) : []
       return [...new Set([...local, ...onlyCandidates(subject)])].flatMap(node => {
-        const { why, fix } = exclusionOf(node, subject) ?? {}
+        const { cause, fix } = exclusionOf(node, subject) ?? {}
         const role = local.includes(node) ? 'has an endpoint' : 'the advertisement selects'
-        return why === undefined ? [] : warn(`no speaker runs on ${node}, which ${role}: ${why}`, { node, fix })
+        return cause === undefined ? [] : warn(`no speaker runs on ${node}, which ${role}`, { cause, node, fix })
       })
     },
     node(subject) {
       const { name, cluster } = subject
       if (cluster.pods === undefined || speakerOn(name, cluster) !== undefined) return undefined
       if (lacking(subject).includes(name) || membersOf(cluster).absent.has(name)) return undefined
-      const { why, fix } = exclusionOf(name, subject) ?? {
-        why: "the speakers' DaemonSet puts no Pod there",
+      const { cause, fix } = exclusionOf(name, subject) ?? {
+        cause: "the speakers' DaemonSet puts no Pod there",
         fix: 'look at its affinity, and at its events',
       }
-      return warn(`no speaker runs on it, because ${why}`, { check: 'speaker', fix })
+      return warn('no speaker runs on it', { cause, check: 'speaker', fix })
     },
   },
   {
@@ -164,7 +167,8 @@ export const SPEAKERS = defineProblems([
       podsOf('speaker', known.cluster.pods).flatMap(({ spec: { nodeName: node = '' } = {} }) => {
         const said = complaintsOn(node, known)
         if (said.length === 0) return []
-        return warn(`the speaker on ${node} learns of no changes from the API server: ${endsOf(said.at(-1)!)}`, {
+        return warn(`the speaker on ${node} learns of no changes from the API server`, {
+          cause: endsOf(said.at(-1)!),
           node,
           evidence: said.map(line => `log: ${line}`),
           fix: apiServerAdvice(node),
@@ -181,20 +185,18 @@ export const SPEAKERS = defineProblems([
       (clues?.hung ?? [])
         .filter(node => views.length > 0 && views.every(({ speaker }) => speaker.members?.includes(node) === false))
         .map(node =>
-          warn(
-            `the speaker on ${node} hangs: it answers neither at its ports nor other speakers, and its kubelet does`,
-            {
-              node,
-              fix: `kubectl -n ${namespaceOf(cluster)} delete pod ${speakerOn(node, cluster)?.metadata.name}`,
-            },
-          ),
+          warn(`the speaker on ${node} hangs`, {
+            cause: 'it answers neither at its ports nor other speakers, and its kubelet does',
+            node,
+            fix: `kubectl -n ${namespaceOf(cluster)} delete pod ${speakerOn(node, cluster)?.metadata.name}`,
+          }),
         ),
   },
   {
     code: 'speakerSilent',
     check: 'speakers',
     seen: 'a speaker whose Pod is ready does not answer, or refuses the user',
-    anchor: GUIDE.rights,
+    anchor: GUIDE.permissions,
     isSymptom: true,
     cluster(gathered) {
       const { absent } = membersOf(gathered.cluster)
@@ -202,7 +204,8 @@ export const SPEAKERS = defineProblems([
       return gathered.answers.silent
         .filter(({ node }) => !absent.has(node))
         .map(({ node, error, isUnreachable }) =>
-          warn(`the speaker on ${node} cannot be asked: ${quoted(error)}`, {
+          warn(`the speaker on ${node} cannot be queried`, {
+            cause: quoted(error),
             node,
             reason: 'speakerSilent',
             fix: adviceOnSilence(node, isUnreachable, gathered),
@@ -211,7 +214,7 @@ export const SPEAKERS = defineProblems([
     },
     node: ({ name, cluster, state }) =>
       state instanceof Error && !membersOf(cluster).absent.has(name)
-        ? unknown(`its speaker cannot be asked: ${quoted(state.message)}`, { check: 'speaker' })
+        ? unknown('its speaker cannot be queried', { cause: quoted(state.message), check: 'speaker' })
         : undefined,
   },
   {
@@ -225,21 +228,6 @@ export const SPEAKERS = defineProblems([
   },
 ])
 
-/** Nodes whose speaker runs: it answers, or Kubernetes says that its container is ready. */
-export function runningOn({ cluster, answers: { views } }: Gathered): string[] {
-  const { absent } = membersOf(cluster)
-  const isRunning = ({ spec: { nodeName = '' } = {}, status }: PodResource) =>
-    !absent.has(nodeName) ||
-    views.some(({ node }) => node === nodeName) ||
-    (absent.get(nodeName)?.code === 'podNotReady' && containerIsReady('speaker', status) === true)
-  return [...new Set(podsOf('speaker', cluster.pods).flatMap(pod => (isRunning(pod) && pod.spec?.nodeName) || []))]
-}
-
-/** Undefined if the Pod has no such container. */
-function containerIsReady(container: string, status: PodResource['status']): boolean | undefined {
-  return status?.containerStatuses?.find(({ name }) => name === container)?.ready
-}
-
 function isFrrDown(node: string, cluster: Cluster): boolean {
   return containerIsReady('frr', speakerOn(node, cluster)?.status) === false
 }
@@ -248,35 +236,34 @@ function notReady(gathered: Gathered) {
   const running = runningOn(gathered)
   return [...membersOf(gathered.cluster).absent]
     .filter(([node]) => running.includes(node))
-    .map(([node, reason]) => {
-      const { why, ...details } = withoutDaemon(node, gathered) ?? whyDown(node, reason, gathered)
-      return warn(`the speaker on ${node} runs, but ${why}`, { node, ...details })
-    })
+    .map(([node, reason]) =>
+      warn(`the speaker on ${node} runs, but is not ready`, {
+        node,
+        ...(withoutDaemon(node, gathered) ?? whyDown(node, reason, gathered)),
+      }),
+    )
 }
 
-/** The probes of the container frr ask frr-metrics, which answers 404 if a daemon is missing. */
-function withoutDaemon(node: string, { cluster, clues }: Known): Why | undefined {
+function withoutDaemon(node: string, { cluster, clues }: Known): Details | undefined {
   const event = warningAbout(speakerOn(node, cluster)?.metadata.name ?? '', clues?.warnings)
-  if (!isFrrDown(node, cluster) || !probeIn(event) || !event!.message.endsWith('statuscode: 404')) return undefined
+  if (!isFrrDown(node, cluster) || !lacksFrrDaemon(event)) return undefined
   return {
-    why: 'a daemon of its container frr does not, such as bgpd or bfdd (/livez answers 404)',
+    cause: 'a daemon of its container frr does not run, such as bgpd or bfdd (/livez answers 404)',
     fix: 'compare the file daemons in the ConfigMap frr-startup with the original, and read the log of the container',
     evidence: [`event: ${event!.message}`],
   }
 }
 
-type Why = Details & { readonly why?: string }
-
-function whyDown(node: string, reason: Reason, known: Known): Why {
+function whyDown(node: string, reason: Reason, known: Known): Details {
   const pod = speakerOn(node, known.cluster)
   if (reason.code === 'podNotReady' && pod !== undefined)
     return { reason: reason.code, fix: listPods(known.cluster), ...ailmentOf(pod, known) }
   const fix = `start ${node} or repair its network: kubectl describe node ${node}`
-  return { why: clauseOf(reason), reason: reason.code, fix }
+  return { cause: `${reason.object?.kind} ${reason.object?.name} ${reason.message}`, reason: reason.code, fix }
 }
 
 /** For one node, or for all: the Pod waits for the scheduler, or was never created. */
-function whyMissing(node: string | undefined, known: Known): Why {
+function whyMissing(node: string | undefined, known: Known): Details {
   const { cluster } = known
   const waiting = podsOf('speaker', cluster.pods).find(
     pod => !pod.spec?.nodeName && (node ?? nodeOf(pod)) === nodeOf(pod),

@@ -1,12 +1,12 @@
 /** Problems of ARP and NDP: other nodes have asked who has the address. */
 import { advertisementOf, poolOf } from '../../causes/advertisements.ts'
+import { hasPrefixOfLink } from '../../causes/link-prefixes.ts'
 import { layer2Nodes, noAnnouncer, notProbed, type ServiceSubject } from '../../facts.ts'
 import { type Details, fail, pass, skipped, unknown, warn } from '../../finding.ts'
 import { withReason } from '../../foreign/error-chains.ts'
 import { standInsOf } from '../../path/losses.ts'
 import { askedIn, protocolOf, unanswered, undisputed } from '../../path/neighbor-answers.ts'
 import { defineProblems, GUIDE } from '../../problem.ts'
-import { hasPrefixOfLink } from '../allocation/link-prefix.ts'
 import { returnedTrips } from '../node/outside-pings.ts'
 
 export const LAYER2 = defineProblems([

@@ -1,8 +1,8 @@
 /** Problems that only a real connection of `--client` shows, because NAT and firewalls decide by its first packet. */
 import { shortList } from '../../../../core/words.ts'
+import { clientPathOf } from '../../causes/outside.ts'
 import { type ClientConnection, isLetIn, type ServiceSubject, sourceRanges } from '../../facts.ts'
 import { type Candidate, fail, pass, unknown } from '../../finding.ts'
-import { clientPathOf } from '../../path/outside.ts'
 import { testedIn } from '../../path/tested-endpoints.ts'
 import { defineProblems, GUIDE } from '../../problem.ts'
 import { hasClientArrived } from './captured.ts'

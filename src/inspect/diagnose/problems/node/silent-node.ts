@@ -1,7 +1,6 @@
 /** Problems of a node whose speaker cannot be asked, often for the very fault that hurts clients. Others test it. */
 import { shortList } from '../../../../core/words.ts'
-import { membersOf } from '../../../explain/index.ts'
-import { announcingNodes, type Gathered, type ServiceSubject } from '../../facts.ts'
+import { announcingNodes, isLost, type ServiceSubject } from '../../facts.ts'
 import { type Candidate, fail, warn } from '../../finding.ts'
 import { countOf, flowOf, LEAST_LOST, tracedIn } from '../../path/losses.ts'
 import { testedIn } from '../../path/tested-endpoints.ts'
@@ -60,14 +59,6 @@ export function whyOutOfReach(node: string): Candidate[] {
     { cause: `a firewall on ${node} drops the packets`, test: 'tcpdump there shows them' },
     { cause: `${node} has lost its routes or its address`, test: 'ip route shows that' },
   ]
-}
-
-/** The speakers notice it long before Kubernetes does. */
-export function isLost(node: string, { cluster, answers: { views, silent } }: Gathered): boolean {
-  if (membersOf(cluster).absent.get(node)?.code === 'nodeNotReady') return true
-  const others = views.filter(view => view.node !== node)
-  const isAnswering = !silent.some(one => one.node === node && one.isUnreachable)
-  return !isAnswering && others.length > 0 && others.every(({ speaker }) => speaker.members?.includes(node) === false)
 }
 
 function silentAnnouncers(subject: ServiceSubject): string[] {

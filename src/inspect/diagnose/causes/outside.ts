@@ -1,6 +1,5 @@
 /** What is left to test when everything inside the cluster works: the client and the router. */
 import { shortList } from '../../../core/words.ts'
-import { notPassedOn } from '../causes/communities.ts'
 import { internalAddresses } from '../collect/probers.ts'
 import {
   addressesOf,
@@ -10,22 +9,23 @@ import {
   type ServiceSubject,
   sourceRanges,
 } from '../facts.ts'
+import { macOfAddress, protocolOf } from '../path/neighbor-answers.ts'
 import { returnedTrips } from '../problems/node/outside-pings.ts'
-import { macOfAddress, protocolOf } from './neighbor-answers.ts'
+import { notPassedOn } from './communities.ts'
 
 export function captureOn(subject: ServiceSubject): string {
   const [node = 'NODE'] = announcingNodes(subject)
   const { ip = 'ADDRESS', port } = clientPathOf(subject)
   const command = `tcpdump -n -i any host ${ip} and port ${port}`
   const flags = subject.client === undefined ? '--client or --wait-for-client' : '--wait-for-client'
-  return `if a client gets no answer, test its way with ${flags}, or on ${node} with ${command}`
+  return `if a client gets no answer, test its path with ${flags}, or on ${node} with ${command}`
 }
 
 /** A line for each test, with the values to expect and the command that shows them. */
 export function outsideOf(subject: ServiceSubject): string[] {
   const ranges = sourceRanges(subject)
   const limited = `only clients in ${ranges.join(', ')} are let in (loadBalancerSourceRanges): test one with --client`
-  // The reply to a ping has taken the client's way, so only what depends on protocol and port remains.
+  // The reply to a ping has taken the client's path, so only what depends on protocol and port remains.
   const isReached = subject.client !== undefined && returnedTrips(subject).length > 0
   const sameHost = 'the host that has answered the client must be the Service, and no other with its address'
   const areAllPortsTried = subject.clientConnections?.length === subject.service.spec?.ports?.length
@@ -35,7 +35,7 @@ export function outsideOf(subject: ServiceSubject): string[] {
     ...(ranges.length > 0 && subject.client === undefined ? [limited] : []),
     ...(isReached
       ? []
-      : [...neighborEntries(subject), ...routes(subject), ...limitsOfRoute(subject), ...wayOfClient(subject)]),
+      : [...neighborEntries(subject), ...routes(subject), ...limitsOfRoute(subject), ...pathOfClient(subject)]),
     ...filtersByPort(subject),
     application(subject),
   ]
@@ -56,20 +56,20 @@ export function clientPathOf(subject: ServiceSubject) {
 }
 
 /** What decides whether any packet gets from the client to the nodes and back. */
-function wayOfClient(subject: ServiceSubject): string[] {
+function pathOfClient(subject: ServiceSubject): string[] {
   const { ip, isNear, isRouted, passesRouter } = clientPathOf(subject)
   const isIpv6 = ip.includes(':')
   const way = isNear && !isRouted ? "on the nodes' link" : isNear ? 'via the BGP router' : 'by its link or its router'
   const routers =
     `each router must forward to ${ip} and back to the client, with no other route, NAT rule or rp_filter ` +
-    'in the way: ip route get for both'
+    'between: ip route get for both'
   const nodes = shortList(announcingNodes(subject))
-  const wayBack = `replies must leave the nodes towards the client, and not into a VPN: ip route get CLIENT on ${nodes}`
+  const returnPath = `replies must leave the nodes towards the client, not into a VPN: ip route get CLIENT on ${nodes}`
   return [
     `the client must have an ${isIpv6 ? 'IPv6' : 'IPv4'} address and reach ${ip} ${way}, ` +
       `not by a VPN, Docker network or static route: ip route get ${ip}`,
     ...(passesRouter ? [routers] : []),
-    ...(subject.client === undefined ? [wayBack] : []),
+    ...(subject.client === undefined ? [returnPath] : []),
     `the client's switch port must pass ${protocolOf(ip)} and ${ip} (VLAN, isolation, access list): ` +
       `tcpdump -n -e host ${ip} on client and node`,
     largePackets(subject),

@@ -1,27 +1,28 @@
 /** The problems for which a BGP session is down, by the cause that the speaker gives. */
-import type { SessionCause } from '../../../../speaker-api/index.ts'
-import { adviceOnSecrets } from '../../causes/advice.ts'
-import { addedLines, namesOf } from '../../causes/frr-faults.ts'
-import { hasOtherDaemon, isSigned, placeOf, type Session } from '../../causes/sessions.ts'
+import type { SessionCause } from '../../../speaker-api/index.ts'
+import type { Details } from '../finding.ts'
+import { configErrorIn } from '../foreign/bgp.ts'
+import { endsOf } from '../foreign/error-chains.ts'
+import { adviceOnSecrets } from './advice.ts'
+import { addedLines, namesOf } from './frr-faults.ts'
+import { hasOtherDaemon, isSigned, placeOf, type Session } from './sessions.ts'
 import {
   faultOfNode,
   notListening,
-  type Remedy,
   whyOpenUnanswered,
   whySilent,
   whyUnacknowledged,
   withoutVrf,
-} from '../../causes/silent-router.ts'
-import { endsOf } from '../../foreign/error-chains.ts'
+} from './silent-router.ts'
 
-interface Down {
-  readonly code: string
+export interface Down<Code extends string = string> {
+  readonly code: Code
   readonly seen: string
-  readonly remedy: (session: Session, all: readonly Session[]) => Remedy
+  readonly remedy: (session: Session, all: readonly Session[]) => Details
 }
 
 /** By the cause that the speaker gives. */
-export const CAUSES: Readonly<Record<SessionCause, Down>> = {
+export const CAUSES = {
   notStarted: {
     code: 'sessionNotStarted',
     seen: 'the node cannot use the BGPPeer, or its interface',
@@ -38,8 +39,8 @@ export const CAUSES: Readonly<Record<SessionCause, Down>> = {
     code: 'frrRefusesConfiguration',
     seen: 'FRR or frr-k8s refuses its configuration',
     remedy: ({ additions, why = '', spec: { passwordSecret } }) => {
-      if (passwordSecret?.name && /secret/i.test(why))
-        return { why: endsOf(why), fix: adviceOnSecrets([passwordSecret.name]) }
+      if (passwordSecret?.name && configErrorIn(why).isAboutSecret)
+        return { cause: endsOf(why), fix: adviceOnSecrets([passwordSecret.name]) }
       const added = namesOf(additions) ?? 'what you add to its configuration'
       return { fix: `correct what FRR refuses, in the BGPPeer or in ${added}` }
     },
@@ -67,21 +68,21 @@ export const CAUSES: Readonly<Record<SessionCause, Down>> = {
       const own = `${field} ${localASN || (myASN ?? '')}`.trim()
       if (notifiedBy === 'router')
         return {
-          why: `the router expects another AS number than ${own} (Bad peer AS)`,
+          cause: `the router expects another AS number than ${own} (Bad peer AS)`,
           fix:
             `read the remote-as that the router has for the nodes, and change it or ${field} of BGPPeer ${peer}, ` +
             'so that they are equal',
         }
       if (notifiedBy === 'node' && peerASN && test?.routerAsn !== undefined)
         return {
-          why: `the router has AS ${test.routerAsn}, and BGPPeer ${peer} has spec.peerASN ${peerASN} (Bad peer AS)`,
+          cause: `the router has AS ${test.routerAsn}, and BGPPeer ${peer} has spec.peerASN ${peerASN} (Bad peer AS)`,
           fix:
             `set spec.peerASN of BGPPeer ${peer} to ${test.routerAsn}` +
             (test.routerAsn === myASN ? `; spec.myASN has that number, so the two may be swapped` : ''),
         }
       if (notifiedBy === 'node' && dynamicASN)
         return {
-          why:
+          cause:
             `the router has ${test?.routerAsn ? `AS ${test.routerAsn}` : 'an AS number'} that does not fit ` +
             `spec.dynamicASN ${dynamicASN} and ${own} (Bad peer AS)`,
           fix: `set spec.dynamicASN of BGPPeer ${peer} to ${dynamicASN === 'internal' ? 'external' : 'internal'}`,
@@ -94,7 +95,7 @@ export const CAUSES: Readonly<Record<SessionCause, Down>> = {
         }
       const values = myASN === undefined ? '' : `: they are ${peerASN ?? dynamicASN} and ${myASN}`
       return {
-        why: notification ?? 'one side does not expect the AS number of the other (Bad peer AS)',
+        cause: notification ?? 'one side does not expect the AS number of the other (Bad peer AS)',
         fix: `compare spec.peerASN and spec.myASN of BGPPeer ${peer} with the router${values}`,
       }
     },
@@ -103,7 +104,7 @@ export const CAUSES: Readonly<Record<SessionCause, Down>> = {
     code: 'holdTimeRefused',
     seen: 'the router has sent the NOTIFICATION Unacceptable Hold Time',
     remedy: ({ peer, spec: { holdTime = 'not set' } }) => ({
-      why: `the router does not take the hold time of BGPPeer ${peer} (Unacceptable Hold Time)`,
+      cause: `the router does not take the hold time of BGPPeer ${peer} (Unacceptable Hold Time)`,
       fix: `raise spec.holdTime of BGPPeer ${peer}, which is ${holdTime}, to the router's minimum`,
     }),
   },
@@ -111,7 +112,7 @@ export const CAUSES: Readonly<Record<SessionCause, Down>> = {
     code: 'routerIdRefused',
     seen: 'one side has sent the NOTIFICATION Bad BGP Identifier',
     remedy: ({ peer, spec: { routerID } }) => ({
-      why: "the node's router ID is refused, as when the router has the same (Bad BGP Identifier)",
+      cause: "the node's router ID is refused, as when the router has the same (Bad BGP Identifier)",
       fix:
         `change spec.routerID of BGPPeer ${peer}, which is ${routerID ?? 'not set'}: ` +
         "it must differ from the router's",
@@ -139,7 +140,7 @@ export const CAUSES: Readonly<Record<SessionCause, Down>> = {
     code: 'passwordsDiffer',
     seen: "the node's kernel has dropped segments for their TCP signature",
     remedy: session => ({
-      why: isSigned(session)
+      cause: isSigned(session)
         ? `the router signs with another password than that of BGPPeer ${session.peer}`
         : `the router wants a password, and BGPPeer ${session.peer} has none`,
       fix: `give BGPPeer ${session.peer} the router's password, in spec.password or spec.passwordSecret`,
@@ -165,9 +166,9 @@ export const CAUSES: Readonly<Record<SessionCause, Down>> = {
     seen: 'the router has refused the OPEN for another reason, or has shut the session down',
     remedy: whyRefused,
   },
-}
+} as const satisfies Record<SessionCause, Down>
 
-function whyRefused(session: Session): Remedy {
+function whyRefused(session: Session): Details {
   const own = hasOtherDaemon(session) && faultOfNode(session)
   if (own) return own
   const fix =
@@ -182,7 +183,7 @@ function whyRefused(session: Session): Remedy {
 }
 
 /** For a session without a cause, or with one of a later release. */
-export const NO_CAUSE: Down = {
+export const NO_CAUSE: Down<'sessionDown'> = {
   code: 'sessionDown',
   seen: 'a session is down, and the router has given no reason',
   remedy: whySilent,

@@ -1,28 +1,31 @@
 /** Finds speakers whose node no longer has the address that memberlist is bound to. */
-import type { PodResource } from '../../../api/index.ts'
-import { podsOf, settingOf } from '../../source/index.ts'
-import type { Evidence } from '../evidence.ts'
-import { type ServiceSubject, speakerOn, stateOf } from '../facts.ts'
-import { type Finding, fail, warn } from '../finding.ts'
-import { GUIDE, type Problem } from '../problem.ts'
-import { lacksHostNetwork } from '../problems/installation/setup.ts'
-import { adviceAgainst } from './advice.ts'
+import type { PodResource } from '../../../../api/index.ts'
+import { podsOf, settingOf } from '../../../source/index.ts'
+import { adviceAgainst } from '../../causes/advice.ts'
+import type { Evidence } from '../../evidence.ts'
+import { lacksHostNetwork, type ServiceSubject, speakerOn, stateOf } from '../../facts.ts'
+import { type Finding, fail, warn } from '../../finding.ts'
+import { defineProblems, GUIDE } from '../../problem.ts'
 
-export const ADDRESS_LOST: Problem = {
-  code: 'memberlistAddressLost',
-  check: 'members',
-  seen: 'a speaker reports that its node has lost its memberlist address, or is not seen and its Node has another one',
-  anchor: GUIDE.layer2,
-  affects: ['installation', 'membership'],
-  service: subject => podsOf('speaker', subject.cluster.pods).flatMap(pod => findingAbout(pod, subject) ?? []),
-  node(subject) {
-    const pod = speakerOn(subject.name, subject.cluster)
-    const address = stateOf(subject)?.lostAddress ?? (pod && lostByEvents(pod, subject.clues))
-    if (address === undefined) return undefined
-    const summary = `its speaker is cut off from the others: the node has lost its memberlist address ${address}`
-    return fail(summary, { fix: adviceAgainst('memberlistAddressLost') })
+export const MEMBERLIST_ADDRESS = defineProblems([
+  {
+    code: 'memberlistAddressLost',
+    check: 'members',
+    seen: 'a speaker reports the loss of its memberlist address, or is not seen and its Node has another one',
+    anchor: GUIDE.layer2,
+    affects: ['installation', 'membership'],
+    service: subject => podsOf('speaker', subject.cluster.pods).flatMap(pod => findingAbout(pod, subject) ?? []),
+    node(subject) {
+      const pod = speakerOn(subject.name, subject.cluster)
+      const address = stateOf(subject)?.lostAddress ?? (pod && lostByEvents(pod, subject.clues))
+      if (address === undefined) return undefined
+      return fail('its speaker is cut off from the others', {
+        cause: `the node has lost its memberlist address ${address}`,
+        fix: adviceAgainst('memberlistAddressLost'),
+      })
+    },
   },
-}
+])
 
 function findingAbout(pod: PodResource, { cluster, clues, answers: { views } }: ServiceSubject): Finding | undefined {
   const node = pod.spec?.nodeName ?? ''
@@ -32,7 +35,8 @@ function findingAbout(pod: PodResource, { cluster, clues, answers: { views } }: 
   const scope = view === undefined ? node : undefined
   const lost = view?.lostAddress ?? lostByEvents(pod, clues)
   if (lost !== undefined)
-    return warn(`${cutOff}: the node has lost its memberlist address ${lost}`, {
+    return warn(cutOff, {
+      cause: `the node has lost its memberlist address ${lost}`,
       node: scope,
       fix: adviceAgainst('memberlistAddressLost'),
     })
@@ -43,7 +47,8 @@ function findingAbout(pod: PodResource, { cluster, clues, answers: { views } }: 
   const current = addresses.find(({ type }) => type === 'InternalIP')?.address
   if (!podIP || !current || lacksHostNetwork(pod) || addresses.some(({ address }) => address === podIP))
     return undefined
-  return warn(`${cutOff}: its memberlist address is ${podIP}, and its Node has ${current}`, {
+  return warn(cutOff, {
+    cause: `its memberlist address is ${podIP}, and its Node has ${current}`,
     node: scope,
     fix: `kubectl -n ${pod.metadata.namespace} delete pod ${pod.metadata.name}`,
   })

@@ -1,0 +1,44 @@
+/** Which processes of MetalLB run, and what they complain about. */
+import type { PodResource } from '../../../api/index.ts'
+import { differences, generationsOf } from '../../../control/shared/config/index.ts'
+import type { ConfigStatus } from '../../../speaker-api/index.ts'
+import { membersOf } from '../../explain/index.ts'
+import { type Cluster, podsOf } from '../../source/index.ts'
+import { type Gathered, type Known, unreadAmong } from '../facts.ts'
+
+/** Nodes whose speaker runs: it answers, or Kubernetes says that its container is ready. */
+export function runningOn({ cluster, answers: { views } }: Gathered): string[] {
+  const { absent } = membersOf(cluster)
+  const isRunning = ({ spec: { nodeName = '' } = {}, status }: PodResource) =>
+    !absent.has(nodeName) ||
+    views.some(({ node }) => node === nodeName) ||
+    (absent.get(nodeName)?.code === 'podNotReady' && containerIsReady('speaker', status) === true)
+  return [...new Set(podsOf('speaker', cluster.pods).flatMap(pod => (isRunning(pod) && pod.spec?.nodeName) || []))]
+}
+
+/** Undefined if the Pod has no such container. */
+export function containerIsReady(container: string, status: PodResource['status']): boolean | undefined {
+  return status?.containerStatuses?.find(({ name }) => name === container)?.ready
+}
+
+export function controllerComplaints({ cluster, clues }: Known): string[] {
+  return podsOf('controller', cluster.pods).flatMap(({ metadata }) => clues?.complaints?.[metadata.name] ?? [])
+}
+
+/** The kinds that make up the configuration, by their plural names. */
+export const CONFIGURATION_KINDS = [
+  'ipaddresspools',
+  'l2advertisements',
+  'bgpadvertisements',
+  'bgppeers',
+  'bfdprofiles',
+  'communities',
+]
+
+/** A speaker that has lost the API server does not know what it misses, so its objects are compared here. */
+export function missedBy({ differs, generations }: ConfigStatus, cluster: Cluster): readonly string[] {
+  if (generations === undefined || unreadAmong(cluster, CONFIGURATION_KINDS).length > 0) return differs
+  const { pools, l2Advertisements, bgpAdvertisements, peers, bfdProfiles, communities } = cluster.snapshot
+  const now = generationsOf({ pools, l2Advertisements, bgpAdvertisements, peers, bfdProfiles, communities })
+  return differences(new Map(Object.entries(generations)), now)
+}

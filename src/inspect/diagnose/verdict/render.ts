@@ -1,0 +1,103 @@
+/** Chooses what is shown of a diagnosis: the verdict, a line for each phase, and details only for what fails. */
+import { sentence, shortList } from '../../../core/words.ts'
+import type { Diagnosis } from '../diagnose.ts'
+import { type Phase, type Status, sentenceOf } from '../finding.ts'
+import type { Check, Verdict } from './rank.ts'
+
+export interface Line {
+  readonly status?: Status
+  readonly label?: string
+  readonly text: string
+  /** It may be cut off at the edge of the terminal. */
+  readonly isBrief?: boolean
+}
+
+const TITLES: Readonly<Record<Phase, string>> = {
+  installation: 'Installation',
+  configuration: 'Configuration',
+  allocation: 'Allocation',
+  announcement: 'Announcement',
+  'l2-answer': 'Layer 2',
+  'bgp-advertise': 'BGP',
+  node: 'Forwarding',
+  endpoints: 'Endpoints',
+}
+
+const MAX_CANDIDATES = 3
+const MAX_FINDINGS_OF_PHASE = 2
+
+export function headlineOf({ status, phase, problem, statement, impact }: Verdict): string {
+  const text = sentenceOf({ statement, impact })
+  if (status === 'warn') return `Warning (${TITLES[phase!]}): ${text}`
+  if (status === 'unknown') return `${problem ? 'Possible problem' : 'Not fully checked'}: ${text}`
+  return status === 'fail' ? sentence(text) : text
+}
+
+/** What follows the headline. */
+export function render(diagnosis: Diagnosis, isVerbose: boolean): Record<'verdict' | 'phases' | 'notes', Line[]> {
+  const { verdict, phases, checks, unread } = diagnosis
+  const { status, cause, alsoOn = [], candidates = [], fix, anchor, outside = [] } = verdict
+  const limit = isVerbose ? Infinity : MAX_CANDIDATES
+  const isHealthy = status === 'pass'
+  return {
+    verdict: [
+      ...labelled(isHealthy ? 'Seen' : 'Cause', cause),
+      ...labelled('Also on', shortList(alsoOn)),
+      ...labelled('Next', (isVerbose || !isHealthy) && fix),
+      ...candidates
+        .slice(0, limit)
+        .flatMap((one, index) => labelled(index ? 'Or' : 'Possibly', `${one.cause} (if ${one.test})`)),
+      ...labelled('Or', candidates.length > limit && `${candidates.length - limit} more: --verbose lists all`),
+      ...labelled('Guide', anchor && `docs/guide/troubleshooting.md#${anchor}`),
+    ],
+    phases: phases.flatMap(({ phase, status }) => {
+      // Tests from several nodes may find the same.
+      const own = [...new Map(checks.filter(one => one.phase === phase).map(one => [one.summary, one])).values()]
+      const lines = isVerbose ? own.flatMap(check => inFull(check, verdict)) : inBrief(own, verdict)
+      return lines.map((line, index) => (index === 0 ? { ...line, status, label: TITLES[phase] } : line))
+    }),
+    notes: [
+      ...labelled('No permission', unread.length > 0 && `to list ${unread.join(', ')}`),
+      ...(isVerbose
+        ? outside.map((text, index) => ({ label: index ? '' : 'Check outside', text: `- ${text}` }))
+        : labelled('Still failing?', outside.length > 0 && 'try --client ADDRESS, --wait-for-client or --verbose')),
+    ],
+  }
+}
+
+function labelled(label: string, text: string | false | undefined): Line[] {
+  return text ? [{ label, text }] : []
+}
+
+function inBrief(checks: readonly Check[], verdict: Verdict): Line[] {
+  const found = ['fail', 'unknown', 'warn'].flatMap(wanted => checks.filter(({ status }) => status === wanted))
+  const isInHeadline = ({ summary, problem, node }: Check) =>
+    summary === verdict.summary || (problem === verdict.problem && verdict.alsoOn?.includes(node!))
+  const others = found.filter(check => !check.isEffect && !isInHeadline(check))
+  const shown = others
+    .filter(one => !one.node || one === others.find(({ problem }) => problem === one.problem))
+    .slice(0, MAX_FINDINGS_OF_PHASE)
+  const lines = [
+    ...(found.some(isInHeadline) ? [{ text: 'see above' }] : []),
+    ...shown.flatMap(check =>
+      check.status === 'fail' ? inFull({ ...check, evidence: [] }, verdict) : { text: textOf(check) },
+    ),
+    ...(others.length > shown.length
+      ? [{ text: `and ${others.length - shown.length} more: --verbose lists all` }]
+      : []),
+  ]
+  const main = found[0] ?? checks.findLast(({ status }) => status === 'pass') ?? checks[0]
+  return lines.length > 0 || main === undefined ? lines : [{ text: main.statement, isBrief: !found[0] }]
+}
+
+function inFull(check: Check, verdict: Verdict): Line[] {
+  const { evidence = [], fix, isEffect } = check
+  const next = fix === undefined || fix === verdict.fix || isEffect ? [] : [`Next: ${fix}`]
+  return [textOf(check), ...[...evidence, ...next].map(text => `  ${text}`)].map(text => ({ text }))
+}
+
+const PREFIXES: Partial<Record<Status, string>> = { fail: 'Failed: ', warn: 'Warning: ', unknown: 'Unknown: ' }
+
+function textOf({ status, summary, isEffect }: Check): string {
+  return `${isEffect ? 'As a result: ' : (PREFIXES[status] ?? '')}${summary}`
+}
