@@ -31,6 +31,8 @@ export interface DirectEvidence extends SpeakerStatus {
   readonly heardMs: number
   /** Other live nodes that do not receive its packets either. */
   readonly confirmedBy: readonly string[]
+  /** Its speaker is suspect or dead, but its kernel answers echo requests. */
+  readonly kernelAnswers?: true
 }
 
 /** Packets that the speakers send to each other directly. They show a failure earlier than memberlist does. */

@@ -10,6 +10,8 @@ export interface AnnouncedAddress {
    * and sends no gratuitous packets as long as each of them still forwards.
    */
   readonly previousOwners?: readonly string[]
+  /** The MACs of the previous owner whose speaker is away. Meanwhile replies name the one that answers on the link. */
+  readonly previousMacs?: readonly Mac[]
 }
 
 /** A node that owned addresses before. Its kernel may still forward, and answers for the node's own addresses. */
@@ -32,6 +34,8 @@ export interface Layer2Responder {
    * Until `update` or the end of the process, addresses without a new owner are still answered.
    */
   releaseAddresses?(): Promise<{ readonly released: Promise<void> }>
+  /** Called when a previous owner answers on no link any more, so that gratuitous packets are sent on all. */
+  onPreviousOwnerLost?(listener: (node: string) => void): () => void
 }
 
 /** Another host claims an address that this node announces on the interface. */

@@ -93,6 +93,8 @@ export interface SpeakerLookup {
    * The node whose speaker answers with the MAC, also for a while after the speaker failed. Undefined for other hosts.
    */
   speakerOf?(mac: Mac): string | undefined
+  /** The reverse. Upstream's speakers publish no MACs. */
+  macsOf?(node: string): readonly Mac[]
 }
 
 /** Which speakers have lost the API server. */

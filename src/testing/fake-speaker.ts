@@ -25,6 +25,13 @@ export class FakeResponder implements Layer2Responder {
   updates = 0
   /** While true, updates fail. */
   fail = false
+  /** Reports that a previous owner no longer answers. */
+  losePreviousOwner = (_node: string) => {}
+
+  onPreviousOwnerLost(listener: (node: string) => void): () => void {
+    this.losePreviousOwner = listener
+    return () => {}
+  }
 
   async update(table: readonly AnnouncedAddress[], previousOwners: readonly PreviousOwner[] = []): Promise<void> {
     this.updates++

@@ -33,6 +33,8 @@ interface ReceivedFrame {
   /** The number of the client, if the frame is a reply to it for the Service address. */
   readonly answers?: number
   readonly isGratuitous?: boolean
+  /** The MAC in the ARP or NDP message. */
+  readonly names: Mac | undefined
   /** The frame is a takeover request, or the release in reply to one. */
   readonly isRequest?: boolean
   readonly isRelease?: boolean
@@ -76,11 +78,12 @@ export const ARP: Dialect<number> = {
   own: (host, to) => arp(REPLY, host, '192.168.1.11', to),
   read: frame => {
     const { destination, source, payload } = decodeFrame(frame)
-    const { operation, senderIp, targetIp, targetMac } = decodeArp(payload)
+    const { operation, senderIp, senderMac, targetIp, targetMac } = decodeArp(payload)
     const isMarked = targetMac.startsWith('4d:48')
     return {
       destination,
       source,
+      names: senderMac,
       ...(senderIp.value === numberOf(ARP.vip) && answered(destination)),
       isGratuitous: senderIp.value === numberOf(ARP.vip) && destination === BROADCAST,
       isRequest: isMarked && operation === REQUEST,
@@ -117,6 +120,7 @@ export const NDP: Dialect<bigint> = {
     return {
       destination,
       source,
+      names: message.linkLayer,
       ...(isAdvertised && answered(destination)),
       isGratuitous: isAdvertised && destination === '33:33:00:00:00:01',
       isRequest: hasOption(1),
@@ -197,9 +201,13 @@ export class TakeoverSegment<K> {
     return { responder, wire: right, mac }
   }
 
-  takeOver(): void {
+  takeOver(previousMacs: readonly Mac[] = []): void {
     this.new.responder.takeovers.setPreviousOwners(new Map([['old', [this.dialect.key(this.dialect.old.ip)]]]))
-    this.new.responder.change([[this.key, { interfaces: 'all', slot: 0, previousOwners: ['old'] }]], [], this.now)
+    this.new.responder.change(
+      [[this.key, { interfaces: 'all', slot: 0, previousOwners: ['old'], previousMacs }]],
+      [],
+      this.now,
+    )
   }
 
   /** Sends a request each millisecond, from a different client each time. */

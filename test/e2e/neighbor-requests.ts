@@ -6,7 +6,7 @@ import { HOST_AND_BROADCAST, PacketSocket } from '../../src/adapters/linux/socke
 import { type Mac, parseAddress } from '../../src/core/ip/index.ts'
 import { decodeArp, REPLY } from '../../src/protocols/arp/index.ts'
 import { decodeFrame, ETHERTYPE_ARP } from '../../src/protocols/ethernet/index.ts'
-import { readFrame, senderMac } from '../../src/protocols/ndp/index.ts'
+import { readFrame } from '../../src/protocols/ndp/index.ts'
 import { requestFrame } from './request-frame.ts'
 
 export interface RequestStatistics {
@@ -28,22 +28,24 @@ const PRINT_EVERY = 100
 const [index = '', mac = '', text = ''] = process.argv.slice(2)
 const target = parseAddress(text)!
 const source = mac as Mac
+/** Another run has other senders, or its requests would count as retries. */
+const offset = BigInt(Date.now() % 2 ** 23)
 
 function arpRequester(): Requester {
-  const first = parseAddress('10.0.0.1')!.value
+  const first = parseAddress('10.0.0.1')!.value + offset
   return {
     socket: new PacketSocket(Number(index), ETHERTYPE_ARP, HOST_AND_BROADCAST),
     request: number => requestFrame(source, { family: 'ipv4', value: first + BigInt(number) }, target),
     answered(frame) {
-      const { operation, targetIp, senderIp, senderMac } = decodeArp(decodeFrame(frame).payload)
+      const { operation, targetIp, senderIp } = decodeArp(decodeFrame(frame).payload)
       if (operation !== REPLY || senderIp.value !== target.value) return undefined
-      return { request: Number(targetIp.value - first), mac: senderMac }
+      return { request: Number(targetIp.value - first), mac: decodeFrame(frame).source }
     },
   }
 }
 
 function ndpRequester(): Requester {
-  const first = parseAddress('fe80::a5c:0:1')!.value
+  const first = parseAddress('fe80::a5c:0:1')!.value + offset
   return {
     socket: new NdpSocket(Number(index)),
     request: number => requestFrame(source, { family: 'ipv6', value: first + BigInt(number) }, target),
@@ -51,7 +53,7 @@ function ndpRequester(): Requester {
       const received = readFrame(frame)
       if (received?.packet.message.kind !== 'advertisement') return undefined
       if (received.packet.message.target !== target.value) return undefined
-      return { request: Number(received.packet.destination - first), mac: senderMac(received) }
+      return { request: Number(received.packet.destination - first), mac: received.frame.source }
     },
   }
 }

@@ -1,4 +1,4 @@
-/** The speaker that owns an address is restarted: clients must not lose requests or connections. */
+/** The speaker that owns an address is restarted: clients must not lose requests. */
 import assert from 'node:assert/strict'
 import type { ChildProcess } from 'node:child_process'
 import { once } from 'node:events'
@@ -11,17 +11,6 @@ import type { RequestStatistics } from './neighbor-requests.ts'
 
 const skip = whyNoLab() ?? false
 const REQUESTS = fileURLToPath(new URL('neighbor-requests.ts', import.meta.url))
-/** Sends one HTTP request line by line until SIGTERM, then completes it and prints the response. */
-const SLOW_CLIENT = `
-const socket = require('node:net').connect(80, process.argv[1], () => {
-  socket.write('GET / HTTP/1.0\\r\\n')
-  console.log('connected')
-})
-const timer = setInterval(() => socket.write('X-Still: here\\r\\n'), 50)
-process.on('SIGTERM', () => { clearInterval(timer); socket.write('\\r\\n') })
-socket.on('error', error => { console.log(error.message); process.exit(1) })
-socket.on('data', text => console.log(String(text))).on('end', () => process.exit(0))`
-
 const SIX = `---${POOL_SIX}${serviceYaml('six', 'web', 'ipFamilies: [IPv6]')}`
 
 describe('a graceful restart of the owner', { skip }, () => {
@@ -71,27 +60,10 @@ describe('a graceful restart of the owner', { skip }, () => {
     )
     assert.equal(took.length, 1)
     assert.notEqual(took[0]!.name, owner)
+    assert.match(lab.logs(`speaker-${owner}`), new RegExp(`took back from ${took[0]!.name}, gratuitous ARP suppressed`))
   })
 
-  test('a connection survives a restart of the speaker', async () => {
-    const client = lab.client.start([process.execPath, '-e', SLOW_CLIENT, address])
-    const text = output(client)
-    await waitFor(() => text() === 'connected\n', 'the connection')
-    await lab.restartSpeaker(owner)
-    await ownerIsBack()
-    assert.equal(client.exitCode, null, text())
-    client.kill('SIGTERM')
-    await once(client, 'close')
-    assert.match(text(), /^connected\nHTTP\/1\.1 200 /)
-  })
-
-  const otherOwner = (node: string, ip: string) =>
-    waitFor(async () => {
-      const found = await lab.owner(ip)
-      return found === node ? undefined : found
-    }, `a node other than ${node} to answer for ${ip}`)
-
-  /** Sends 1,000 ARP or NDP requests per second while `during` runs. */
+  /** Sends 1,000 ARP or NDP requests per second while `during` runs, and until another node replies. */
   async function requestDuring(ip: string, during: () => Promise<void>): Promise<RequestStatistics> {
     const { stdout } = await lab.client.exec(['ip', '-j', 'link', 'show', 'eth0'])
     const [link] = JSON.parse(stdout) as [{ ifindex: number; address: string }]
@@ -105,6 +77,7 @@ describe('a graceful restart of the owner', { skip }, () => {
     }
     await moreReplies(500)
     await during()
+    await waitFor(() => latest().macs.length > 1, 'another node to reply')
     await moreReplies(300)
     requests.kill('SIGTERM')
     await once(requests, 'close')
@@ -118,55 +91,14 @@ describe('a graceful restart of the owner', { skip }, () => {
     test(`each of 1,000 ${protocol} requests per second gets exactly one reply`, async () => {
       const ip = await addressOf(service)
       const from = await ownerOf(ip)
-      const stop = await requestDuring(ip, async () => {
-        await lab.stopSpeaker(from)
-        await otherOwner(from, ip)
-      })
-      const back = await requestDuring(ip, async () => {
-        await lab.restartSpeaker(from)
-        await waitFor(async () => (await lab.owner(ip)) === from, `${from} to answer again`)
-      })
+      const stop = await requestDuring(ip, () => lab.stopSpeaker(from))
+      const back = await requestDuring(ip, () => lab.restartSpeaker(from))
       for (const { answers, macs } of [stop, back]) {
         assert.equal(macs.length, 2, 'both nodes must have replied')
         assert.deepEqual(answers.slice(2), [0], String(answers))
         assert.ok(answers[1]! > 100 && answers[0] === 0, String(answers))
       }
       assert.deepEqual([stop.macs[0], back.macs[1]], [lab.node(from).mac, lab.node(from).mac])
-    })
-
-  for (const service of ['web', 'six'])
-    test(`clients of ${service} leave the interim for the returned owner only at their next resolution`, async () => {
-      const ip = await addressOf(service)
-      const from = await ownerOf(ip)
-      const neighbour = async () => {
-        const { stdout } = await lab.client.exec(['ip', '-j', 'neigh', 'show', ip, 'dev', 'eth0'])
-        return (JSON.parse(stdout || '[]') as { lladdr?: string }[])[0]?.lladdr
-      }
-      const url = ip.includes(':') ? `http://[${ip}]/` : `http://${ip}/`
-      const served = async (during: () => Promise<unknown>) => {
-        const probe = new Probe(lab.client, url, 1, 2000)
-        try {
-          await waitFor(() => probe.responsesSince(0).length >= 300, 'responses')
-          await during()
-          const later = Date.now()
-          await waitFor(() => probe.responsesSince(later).length >= 300, 'further responses')
-        } finally {
-          await probe.stop()
-        }
-        assert.deepEqual(
-          probe.attempts.flatMap(({ error }) => error ?? []),
-          [],
-        )
-      }
-      await lab.stopSpeaker(from)
-      const interim = await otherOwner(from, ip)
-      await lab.client.exec(['ip', 'neigh', 'flush', 'to', ip])
-      await served(() => lab.restartSpeaker(from))
-      assert.equal(await neighbour(), lab.node(interim).mac, 'the interim owner still forwards')
-      await lab.client.exec(['ip', 'neigh', 'flush', 'to', ip])
-      await served(async () => {})
-      assert.equal(await neighbour(), lab.node(from).mac)
-      assert.match(lab.logs(`speaker-${from}`), new RegExp(`took back from ${interim}, gratuitous ARP suppressed`))
     })
 
   /** Waits until the new owner checks by unicast ARP requests whether the node still forwards. */

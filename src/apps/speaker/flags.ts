@@ -1,4 +1,5 @@
 import { parseDuration } from '../../core/config/index.ts'
+import { DEFAULT_DETECTION_MS } from '../../protocols/heartbeat/index.ts'
 import { FRAMES_PER_SECOND } from '../../protocols/responder/index.ts'
 import { commonFlags } from '../common-flags.ts'
 import { Fatal } from '../daemon.ts'
@@ -38,12 +39,19 @@ export const speakerFlags = {
     env: 'METALLB_HEARTBEAT_PORT',
     help: 'UDP port of the heartbeats; empty: the port after ml-bindport; 0 turns them off',
   },
+  'failure-detection-time': {
+    type: 'string',
+    default: `${DEFAULT_DETECTION_MS}ms`,
+    help:
+      'layer 2: a node is dead after this time without heartbeats, from the default up to 30s; ' +
+      'for hypervisors that pause machines, set it to the longest pause plus the default',
+  },
   'fast-failover': {
     type: 'bool',
     default: false,
     help:
       'layer 2: send heartbeats five times as often, so that 3 to 16 speakers detect a crash in 80 ms; ' +
-      'a stall of 50 ms can then move addresses, so use it on quiet nodes, with SYS_NICE',
+      'a machine that stalls for 50 ms can then lose its addresses, so use it on quiet nodes, with SYS_NICE',
   },
   'kube-proxy-health-address': {
     type: 'string',
@@ -97,7 +105,7 @@ export const speakerFlags = {
     default: '5m',
     env: 'METALLB_QUIET_TAKEOVER',
     help:
-      'how long gratuitous ARP is suppressed after a speaker stopped gracefully or returned, ' +
+      'how long gratuitous ARP is suppressed after a speaker stopped, fell silent or returned, ' +
       'so that clients stay with a node that still forwards; 0: not at all',
   },
   'bgp-listen-port': {
@@ -177,6 +185,7 @@ export const DURATIONS = [
   'gratuitous-arp-interval',
   'quiet-takeover',
   'hold-down',
+  'failure-detection-time',
   'bgp-ready-timeout',
   'bgp-shutdown-grace',
 ] as const

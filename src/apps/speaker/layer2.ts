@@ -20,7 +20,14 @@ export function composeLayer2(
   { responder, membership, services, excludes, hasLostAddress }: Layer2Parts,
 ): { layer2: Layer2Protocol; tasks: Task[]; release: Task } {
   const node = flags['node-name']
-  const takeovers = new Takeovers({ node, clock, metrics, log, quietMs: readDuration(flags, 'quiet-takeover') })
+  const takeovers = new Takeovers({
+    node,
+    membership,
+    clock,
+    metrics,
+    log,
+    quietMs: readDuration(flags, 'quiet-takeover'),
+  })
   const returningLinks = new ReturningLinks({ interfaces: responder, membership, watches, clock })
   const outage: OutageRule = new OutageRule({
     node,

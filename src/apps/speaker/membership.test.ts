@@ -35,6 +35,16 @@ test('--fast-failover is refused without heartbeats', () => {
   checkMembership(parse(flags))
 })
 
+test('--failure-detection-time needs heartbeats, a time in its range, and no --fast-failover', () => {
+  const check = (time: string, ...flags: string[]) =>
+    checkMembership(parse([`--failure-detection-time=${time}`, ...flags]))
+  for (const time of ['400ms', '30s']) check(time, ...MEMBERLIST)
+  for (const time of ['399ms', '31s', 'soon']) assert.throws(() => check(time, ...MEMBERLIST), Fatal)
+  for (const flag of ['--heartbeat-port=0', '--fast-failover'])
+    assert.throws(() => check('2s', ...MEMBERLIST, flag), Fatal)
+  assert.throws(() => check('2s'), Fatal)
+})
+
 test('without these flags, memberlist may be off', () => checkMembership(parse(['--hold-down=0'])))
 
 test('an invalid duration for hold-down is refused', () => {

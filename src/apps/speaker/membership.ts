@@ -16,6 +16,7 @@ import {
 } from '../../control/speaker/membership/index.ts'
 import { type Address, parseAddress } from '../../core/ip/index.ts'
 import type { Interfaces, Membership, Task } from '../../ports/index.ts'
+import { DEFAULT_DETECTION_MS } from '../../protocols/heartbeat/index.ts'
 import type { SpeakerState } from '../../speaker-api/index.ts'
 import { Fatal, type Platform } from '../daemon.ts'
 import { keepOf } from './caches.ts'
@@ -26,6 +27,8 @@ import { KeyReload, keyringOf, readSecrets } from './memberlist-keys.ts'
 const DEFAULT_ML_PORT = 7946
 /** Missing heartbeats count for at least this long although memberlist still reaches the node. */
 const TRUST_MS = 10_000
+/** Kubernetes itself reports a node as not ready after 40 to 50 s. */
+const MAX_DETECTION_MS = 30_000
 
 export type MembershipTroubles = Pick<SpeakerState, 'refusedPackets' | 'failedProbes' | 'lostAddress'>
 
@@ -49,8 +52,9 @@ const hasMembership = (flags: SpeakerFlags) => flags['ml-bindaddr'] !== '' && fl
 export function checkMembership(flags: SpeakerFlags): void {
   if (hasMembership(flags)) {
     const { heartbeatPort } = readEndpoint(flags)
-    if (heartbeatPort > 0 || !flags['fast-failover']) return
-    const error = 'fast-failover needs heartbeats'
+    const flag = flagThatNeedsHeartbeats(flags)
+    if (heartbeatPort > 0 || flag === undefined) return
+    const error = `${flag} needs heartbeats`
     throw new Fatal({ op: 'startup', error, msg: 'heartbeat-port=0 turns heartbeats off' })
   }
   const flag = flagThatNeedsMemberlist(flags)
@@ -61,8 +65,24 @@ export function checkMembership(flags: SpeakerFlags): void {
 
 function flagThatNeedsMemberlist(flags: SpeakerFlags): string | undefined {
   if (flags['require-majority']) return 'require-majority'
-  if (flags['fast-failover']) return 'fast-failover'
-  return readDuration(flags, 'hold-down') > 0 ? 'hold-down' : undefined
+  return flagThatNeedsHeartbeats(flags) ?? (readDuration(flags, 'hold-down') > 0 ? 'hold-down' : undefined)
+}
+
+function flagThatNeedsHeartbeats(flags: SpeakerFlags): string | undefined {
+  if (readDetectionMs(flags) !== DEFAULT_DETECTION_MS) return 'failure-detection-time'
+  return flags['fast-failover'] ? 'fast-failover' : undefined
+}
+
+/** @throws Fatal */
+function readDetectionMs(flags: SpeakerFlags): number {
+  const ms = readDuration(flags, 'failure-detection-time')
+  const provided = flags['failure-detection-time']
+  if (ms < DEFAULT_DETECTION_MS || ms > MAX_DETECTION_MS) {
+    const msg = `invalid --failure-detection-time, must be ${DEFAULT_DETECTION_MS}ms to ${MAX_DETECTION_MS / 1000}s`
+    throw new Fatal({ op: 'startup', msg, provided })
+  }
+  if (ms === DEFAULT_DETECTION_MS || !flags['fast-failover']) return ms
+  throw new Fatal({ op: 'startup', msg: '--failure-detection-time and --fast-failover exclude each other', provided })
 }
 
 /** @throws Fatal if flags, key or file are invalid */
@@ -91,17 +111,19 @@ export function composeMembership(platform: Platform<SpeakerFlags>): ComposedMem
     ...(keyring && { keyring }),
   })
   const refused = new RefusedPackets('heartbeat', { clock, log, metrics })
+  const detectionMs = readDetectionMs(flags)
   const heartbeats = new LinuxHeartbeats({
     node: common.node,
     address,
     port: heartbeatPort,
     fastFailover: flags['fast-failover'],
+    detectionMs,
     secrets,
     clock,
     follow: found => followSpeakers(peers, common.node, found),
     refused: packets => refused.note(packets),
   })
-  const trustMs = Math.max(TRUST_MS, 10 * config.probeIntervalMs)
+  const trustMs = Math.max(TRUST_MS, 10 * config.probeIntervalMs) + detectionMs - DEFAULT_DETECTION_MS
   const membership = new CombinedMembership({
     node: common.node,
     memberlist,

@@ -1,3 +1,5 @@
+import type { Mac } from '../../core/ip/index.ts'
+
 /** One row of a responder's table: where an announced address is answered. */
 export interface AnnouncedOn {
   /** Names of interfaces. */
@@ -9,6 +11,8 @@ export interface AnnouncedOn {
    * longer does. The first was the last owner, and is asked to release the address.
    */
   readonly previousOwners?: readonly string[]
+  /** The MACs of the one that clients are to stay with. */
+  readonly previousMacs?: readonly Mac[]
 }
 
 /** What packets say about the interface that sends them. */

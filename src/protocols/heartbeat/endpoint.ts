@@ -1,9 +1,10 @@
 import { SourceLimit } from '../../core/source-limit.ts'
 import type { DirectEvidence, Hmac, SpeakerStatus } from '../../ports/index.ts'
 import { Codec } from './codec.ts'
+import { KernelChecks } from './kernel-checks.ts'
 import { type Heartbeat, HeartbeatError, type HeartbeatErrorCode } from './packet.ts'
 import { type Effect, PeerTable, type RefusalCode } from './peer-table.ts'
-import { DEFAULT_TIMING, FAST_FAILOVER_TIMING } from './timing.ts'
+import { DEFAULT_DETECTION_MS, FAST_FAILOVER_TIMING, timingOf } from './timing.ts'
 
 /** Why a packet was refused. */
 export type RefusedPacket = HeartbeatErrorCode | RefusalCode | 'RATE_LIMITED'
@@ -19,7 +20,11 @@ export interface EndpointOptions {
   readonly hmacs: readonly Hmac[]
   /** Default false. */
   readonly fastFailover?: boolean
+  /** Without effect beside `fastFailover`. */
+  readonly detectionMs?: number | undefined
   readonly send: (data: Uint8Array, to: string) => void
+  /** Sends an ICMP echo request. Without it, the node of a silent speaker counts as dead. */
+  readonly sendEcho?: (to: string) => void
   readonly refused?: (code: RefusedPacket, from: string, detail: string) => void
 }
 
@@ -34,29 +39,40 @@ const UNKNOWN = ''
 export class Endpoint {
   readonly #options: EndpointOptions
   readonly #peers: PeerTable
+  readonly #kernels: KernelChecks
+  /** The changes of the peers that `#kernels` knows. */
+  #checkedChanges = 0
   readonly #limit = new SourceLimit(LIMIT)
   #codec: Codec
 
   constructor(options: EndpointOptions, nowMs: number) {
     this.#options = options
     this.#codec = new Codec(options.hmacs)
-    const { node, boot, hmacs, fastFailover } = options
-    const timing = fastFailover ? FAST_FAILOVER_TIMING : DEFAULT_TIMING
+    const { node, boot, hmacs, fastFailover, detectionMs = DEFAULT_DETECTION_MS, sendEcho = () => {} } = options
+    const timing = fastFailover ? FAST_FAILOVER_TIMING : timingOf(detectionMs)
+    this.#kernels = new KernelChecks(timing, sendEcho)
     this.#peers = new PeerTable({ node, boot, authenticated: hmacs.length > 0, timing }, nowMs)
   }
 
   evidence(): ReadonlyMap<string, DirectEvidence> {
-    return this.#peers.evidence()
+    const evidence = this.#peers.evidence()
+    for (const { node, address } of this.#peers.silent())
+      if (this.#kernels.answers(address)) evidence.set(node, { ...evidence.get(node)!, kernelAnswers: true })
+    return evidence
   }
 
   /** Increases with each change of the evidence. */
   get changes(): number {
-    return this.#peers.changes
+    return this.#peers.changes + this.#kernels.changes
   }
 
   /** When `tick` is due, monotonic milliseconds. */
   get nextMs(): number {
-    return this.#peers.nextMs
+    return Math.min(this.#peers.nextMs, this.#kernels.nextMs)
+  }
+
+  get expectsEchoReplies(): boolean {
+    return this.#kernels.nextMs < Number.POSITIVE_INFINITY
   }
 
   /** Applies from the next packet on. */
@@ -76,6 +92,14 @@ export class Endpoint {
 
   tick(nowMs: number): void {
     this.#perform(this.#peers.tick(nowMs))
+    if (this.#checkedChanges === this.#peers.changes && nowMs < this.#kernels.nextMs) return
+    this.#checkedChanges = this.#peers.changes
+    this.#kernels.tick(this.#peers.silent(), nowMs)
+  }
+
+  /** A reply may wait until just before the next `tick`. */
+  receiveEchoReply(from: string): void {
+    this.#kernels.receiveReply(from, this.#peers.size)
   }
 
   /** Sets the addresses of the other speakers' nodes. New ones get a packet at once. */

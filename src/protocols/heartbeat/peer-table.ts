@@ -69,6 +69,15 @@ export class PeerTable {
     return evidenceOf(this.#peers, this.#options.node)
   }
 
+  get size(): number {
+    return this.#peers.size
+  }
+
+  /** The peers whose heartbeats are overdue. */
+  silent(): Peer[] {
+    return [...this.#watched.values()].filter(({ state }) => state === 'suspect' || state === 'dead')
+  }
+
   /** Increases with each change of the evidence. */
   get changes(): number {
     return this.#changes

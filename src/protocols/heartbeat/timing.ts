@@ -9,6 +9,8 @@ export interface Timing {
   readonly deadAfterMs: number
   /** After this silence a dead or left peer is forgotten, unless its address is still discovered. */
   readonly forgetAfterMs: number
+  /** A peer may pause for this time before its silence counts. Default 0. */
+  readonly pauseMs?: number
 }
 
 /** A peer is suspect after two and a half missing packets, and dead after four unanswered requests. */
@@ -46,6 +48,8 @@ const ALERT = { rounds: 4, ms: 1000 }
  * jitter.
  */
 const RING = { interval: 3.4, request: 0.4, answer: 2.3, jitter: 0.2 }
+/** Times of echo requests, in the same unit. An interval and three retries are less than the ring needs for a crash. */
+const ECHO = { interval: 4, retry: 1.2 }
 /** A slow node answers all its peers in this share of a round. */
 const ANSWER_SHARE = 0.1
 /** In the ring, a delay up to this many times the longest recent one is normal. */
@@ -74,6 +78,12 @@ export const ringRequestMs = ({ intervalMs }: Timing): number => RING.request * 
  */
 export const ringJitterMs = ({ intervalMs }: Timing): number => RING.jitter * intervalMs
 
+/** Between echo requests that are answered. All speakers together send a kernel at most 1,000 a second. */
+export const echoIntervalMs = (peers: number, { intervalMs }: Timing): number =>
+  Math.max(ECHO.interval * intervalMs, peers)
+
+export const echoRetryMs = ({ intervalMs }: Timing): number => ECHO.retry * intervalMs
+
 export interface SilenceLimits {
   readonly suspectMs: number
   readonly missingMs: number
@@ -86,7 +96,7 @@ export interface SilenceLimits {
  */
 export function silenceLimits(peerIntervalMs: number, gapMs: number, timing: Timing): SilenceLimits {
   const factor = Math.min(Math.max(1, peerIntervalMs / timing.intervalMs), MAX_INTERVAL_FACTOR)
-  const suspectMs = Math.max(timing.suspectAfterMs * factor, NORMAL_GAPS * gapMs)
+  const suspectMs = Math.max(timing.suspectAfterMs * factor + (timing.pauseMs ?? 0), NORMAL_GAPS * gapMs)
   const requestsMs = timing.deadAfterMs - timing.suspectAfterMs
   return { suspectMs, missingMs: suspectMs + CONFIRMATION_SHARE * requestsMs, deadMs: suspectMs + requestsMs }
 }
@@ -96,7 +106,7 @@ export function silenceLimits(peerIntervalMs: number, gapMs: number, timing: Tim
  * ask it too.
  */
 export function predecessorLimits(delayMs: number, timing: Timing): SilenceLimits {
-  const dueMs = ringIntervalMs(timing)
+  const dueMs = ringIntervalMs(timing) + (timing.pauseMs ?? 0)
   const answerMs = RING.answer * timing.intervalMs
   const missingMs = dueMs + Math.max(answerMs, NORMAL_DELAYS * delayMs)
   return { suspectMs: dueMs + ringRequestMs(timing), missingMs, deadMs: missingMs + answerMs }
@@ -109,6 +119,14 @@ export function predecessorLimits(delayMs: number, timing: Timing): SilenceLimit
 export function reportedLimits(roundMs: number, { intervalMs }: Timing): SilenceLimits {
   const deadMs = RING.answer * intervalMs + ANSWER_SHARE * (roundMs - intervalMs)
   return { suspectMs: 0, missingMs: CONFIRMATION_SHARE * deadMs, deadMs }
+}
+
+/** How long after its last heartbeat a peer in a small ring is dead. */
+export const DEFAULT_DETECTION_MS = predecessorLimits(0, DEFAULT_TIMING).deadMs
+
+/** `--failure-detection-time`: the same packets, and longer limits. */
+export function timingOf(detectionMs: number): Timing {
+  return { ...DEFAULT_TIMING, pauseMs: detectionMs - DEFAULT_DETECTION_MS }
 }
 
 /** What is left of the longest recent gap after `elapsedMs`. */

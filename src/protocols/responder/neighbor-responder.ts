@@ -2,6 +2,7 @@
  * Answers ARP or NDP requests for the announced addresses, on all interfaces of a node, and sends gratuitous packets.
  * It has no loop, clock or socket: the caller brings interfaces, frames and the time.
  */
+import { macFromBytes } from '../../core/ip/index.ts'
 import { isQueueFull, type Link, type NetworkInterface } from '../../ports/index.ts'
 import { type AnnouncedOn, type InterfaceIdentity, matches } from '../ethernet/index.ts'
 import { type ForwardingCheckEnd, TakeoverCoordinator } from '../takeover/index.ts'
@@ -89,16 +90,21 @@ export class NeighborResponder<K, L extends Link> {
   change(set: Iterable<readonly [key: K, address: AnnouncedOn]>, removed: Iterable<K>, nowMs: number): void {
     for (const key of removed) this.#giveUp(key)
     for (const [key, address] of set) {
-      const isNew = !this.#addresses.has(key)
+      const before = this.#addresses.get(key)
+      const isNew = before === undefined
       if (isNew) this.takeovers.added(key)
       this.#addresses.set(key, address)
-      for (const [index, on] of this.#open) this.#apply(index, on, key, address, nowMs, isNew)
+      for (const [index, on] of this.#open) {
+        // Gratuitous packets that named another MAC do not count as sent.
+        if (this.takeovers.previousMac(index, before) !== undefined) this.#outbox.remove(index, key)
+        this.#apply(index, on, key, address, nowMs, isNew)
+      }
     }
   }
 
   /**
    * Sends gratuitous packets for the address again, also if they are suppressed: other hosts may have believed another
-   * one.
+   * one. Those of an interim owner name the previous owner.
    */
   reannounce(key: K, nowMs: number): void {
     const address = this.#addresses.get(key)
@@ -136,7 +142,7 @@ export class NeighborResponder<K, L extends Link> {
     // Takeover requests are unicast. Without a takeover under way, broadcast requests need no second look.
     if (this.takeovers.isActive || isUnicast(frame))
       if (this.takeovers.receive(index, frame, length, isAnswered)) return
-    if (isAnswered) this.#answer(on, frame, length)
+    if (isAnswered) this.#answer(index, on, frame, length)
     else this.#ignore(on, frame, length, verdict)
     if (protocol.claimed(frame, length, this.#addresses) !== undefined) this.#reportConflict(frame, length, on)
   }
@@ -255,10 +261,10 @@ export class NeighborResponder<K, L extends Link> {
     }
   }
 
-  #answer(on: OpenInterface<L>, request: Uint8Array, length: number): void {
+  #answer(index: number, on: OpenInterface<L>, request: Uint8Array, length: number): void {
     const { protocol, counts } = this.#options
     const slot = this.#addresses.get(protocol.requested)?.slot // an address that was given up has none any more
-    const isSent = this.#sendReply(on, request, length)
+    const isSent = this.#sendReply(index, on, request, length)
     if (slot === undefined) return
     counts[COUNTERS * slot + RECEIVED]!++
     if (isSent) counts[COUNTERS * slot + SENT]!++
@@ -271,10 +277,15 @@ export class NeighborResponder<K, L extends Link> {
       report({ kind: 'ignored', packet: protocol.describe(frame, length, on, 'requested') })
   }
 
-  #sendReply(on: OpenInterface<L>, request: Uint8Array, length: number): boolean {
+  #sendReply(index: number, on: OpenInterface<L>, request: Uint8Array, length: number): boolean {
     const { protocol, report, verbose } = this.#options
     try {
-      on.link.send(protocol.reply)
+      // A host that asks this node alone uses it already.
+      const interim = isUnicast(request)
+        ? undefined
+        : this.takeovers.interimReplies(index, request, length, this.#nowMs)
+      if (interim === undefined) on.link.send(protocol.reply)
+      else for (const reply of interim) on.link.send(reply)
       if (verbose) report({ kind: 'answered', packet: protocol.describe(request, length, on, 'requested') })
       return true
     } catch (error) {
@@ -284,11 +295,13 @@ export class NeighborResponder<K, L extends Link> {
     }
   }
 
-  #sendGratuitous(on: OpenInterface<L>, due: Due<K>, { slot }: AnnouncedOn): void {
-    const { protocol, counts } = this.#options
+  #sendGratuitous(on: OpenInterface<L>, due: Due<K>, address: AnnouncedOn): void {
+    const { protocol, takeoverMessages, counts } = this.#options
     try {
-      on.link.send(protocol.gratuitous(due.frame, due.key, on))
-      counts[COUNTERS * slot + GRATUITOUS]!++
+      const packet = protocol.gratuitous(due.frame, due.key, on)
+      const mac = this.takeovers.previousMac(due.link, address)
+      on.link.send(mac === undefined ? packet : takeoverMessages.onBehalfOf(mac, packet))
+      counts[COUNTERS * address.slot + GRATUITOUS]!++
       this.#outbox.count(due.link, this.#nowMs)
     } catch (error) {
       if (isQueueFull(error) && this.#outbox.putBack(due, this.#nowMs)) return
@@ -303,7 +316,10 @@ export class NeighborResponder<K, L extends Link> {
     const addresses = [...this.#addresses].filter(
       ([, address]) => address.previousOwners?.includes(node) && matches(address, on.name),
     )
-    for (const [key, address] of addresses) this.#apply(link, on, key, address, nowMs)
+    for (const [key, address] of addresses) {
+      this.#outbox.remove(link, key) // earlier packets may have named that node
+      this.#apply(link, on, key, address, nowMs)
+    }
     const count = { addresses: addresses.length }
     this.#options.report({ kind: 'suppressionEnded', interface: on.name, node, reason, ...count })
   }
@@ -333,7 +349,8 @@ export class NeighborResponder<K, L extends Link> {
   /** Interfaces of this node on one segment receive each other's frames: those are no conflict. */
   #reportConflict(frame: Uint8Array, length: number, on: OpenInterface<L>): void {
     const packet = this.#options.protocol.describe(frame, length, on, 'claimed')
-    if (this.#interfaces.some(({ mac }) => mac === packet.senderMAC)) return
+    const source = macFromBytes(frame, 6)
+    if (this.#interfaces.some(({ mac }) => mac === packet.senderMAC || mac === source)) return
     this.#options.report({ kind: 'conflict', packet })
   }
 }

@@ -1,3 +1,4 @@
+import { macFromBytes } from '../../core/ip/index.ts'
 import type { InterfaceIdentity, NeighborProtocol } from '../ethernet/index.ts'
 import type { Asked, Found } from './responder-events.ts'
 
@@ -50,6 +51,8 @@ export class Question<K> {
     if (this.#address === undefined) return
     const { protocol, report } = this.#options
     const reply = protocol.readReply(frame, length)
-    if (reply?.target === this.#address) report({ kind: 'found', ip: protocol.text(reply.target), mac: reply.mac })
+    if (reply?.target !== this.#address) return
+    // The Ethernet source is the host that answers. An interim owner names another one.
+    report({ kind: 'found', ip: protocol.text(this.#address), mac: macFromBytes(frame, 6) })
   }
 }

@@ -40,6 +40,12 @@ export const arpTakeoverMessages: TakeoverMessages<number> = {
     const { mark, target: key, at } = read
     return { key, from: macFromBytes(frame, at), id: mark >>> 24, last: mark & 0xffffff }
   },
+  onBehalfOf: (mac, packet) => {
+    const copy = Uint8Array.from(packet)
+    copy.set(macBytes(mac), HEADER_LENGTH + SENDER_MAC)
+    return copy
+  },
+  fallback: reply => reply, // ARP has no such form. Linux keeps the first of two replies (`locktime` in arp(7)).
   fingerprint,
 }
 

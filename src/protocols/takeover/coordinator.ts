@@ -5,6 +5,7 @@ import type { ForwardingCheckEnd } from './forwarding-check.ts'
 import { GratuitousSuppression, type Speakers } from './gratuitous-suppression.ts'
 import type { TakeoverMessages } from './messages.ts'
 import { AddressRelease } from './release.ts'
+import { RepeatedRequests } from './repeated-requests.ts'
 import { AddressTakeover, type TakeoverStep } from './takeover.ts'
 
 export interface TakeoverOptions<K> {
@@ -32,6 +33,7 @@ export class TakeoverCoordinator<K> {
   readonly #suppression: GratuitousSuppression<K>
   readonly #takeover: AddressTakeover<K>
   readonly #release = new AddressRelease<K>()
+  readonly #repeated = new RepeatedRequests()
 
   constructor(options: TakeoverOptions<K>) {
     this.#options = options
@@ -45,6 +47,7 @@ export class TakeoverCoordinator<K> {
    */
   setPreviousOwners(nodes: ReadonlyMap<string, readonly K[]>): void {
     this.#suppression.setPreviousOwners(nodes)
+    if (nodes.size === 0) this.#repeated.clear()
   }
 
   /** This speaker stops: from now on each address is released to the node that asks for it. */
@@ -92,6 +95,34 @@ export class TakeoverCoordinator<K> {
     if (formerOwner === undefined) this.#takeover.finish(link, key)
     else if (isNew) this.#takeover.start(link, key, formerOwner, nowMs)
     return isSuppressed
+  }
+
+  /** Whether the node may still forward on some interface. */
+  isChecking(node: string): boolean {
+    return this.#suppression.isChecking(node)
+  }
+
+  /** The MAC that this node names instead of its own, as the interim owner of the address. */
+  previousMac(link: number, address: AnnouncedOn | undefined): Mac | undefined {
+    return address?.previousMacs?.length ? this.#suppression.previousMac(link, address) : undefined
+  }
+
+  /**
+   * What replaces the protocol's reply to a broadcast, if this node is the interim owner. A network that filters forged
+   * addresses drops the reply with the previous owner's MAC, so a host that asks again also gets this node's.
+   */
+  interimReplies(link: number, request: Uint8Array, length: number, nowMs: number): Uint8Array[] | undefined {
+    if (!this.isActive) return undefined
+    const { protocol, messages, addresses, interfaceOf } = this.#options
+    const address = addresses.get(protocol.requested) ?? this.givenUp.get(protocol.requested)!
+    const mac = this.previousMac(link, address)
+    if (mac === undefined) return undefined
+    const { ip, senderIP, senderMAC } = protocol.describe(request, length, interfaceOf(link)!, 'requested')
+    if (senderMAC === mac) return undefined
+    this.#suppression.hasten(link, address)
+    const reply = messages.onBehalfOf(mac, protocol.reply)
+    const isRepeated = this.#repeated.isRepeated(`${link} ${senderMAC} ${senderIP} ${ip}`, nowMs)
+    return isRepeated ? [reply, messages.fallback(protocol.reply)] : [reply]
   }
 
   /** Ends suppression on the interface. Returns whether gratuitous ARP was suppressed there. */

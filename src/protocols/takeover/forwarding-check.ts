@@ -1,5 +1,5 @@
 /**
- * Whether a node whose speaker stopped gracefully still forwards: its kernel then answers for the node's own address.
+ * Whether a node whose speaker is away still forwards: its kernel then answers for the node's own address.
  * As long as it does, clients that send to this node lose nothing, and gratuitous packets of the new owner can wait.
  */
 import type { Mac } from '../../core/ip/index.ts'
@@ -30,6 +30,7 @@ const SEEK_AGAIN_MS = 100
  */
 const ASK_MS = 300
 const ASK_MS_PER_SPEAKER = 125
+const MAX_ASK_MS_IN_USE = 1000
 /** After a request that was not answered. */
 const RETRY_MS = 60
 /**
@@ -61,4 +62,9 @@ export function answered<K>(check: ForwardingCheck<K>, target: K, mac: Mac, spea
   if (check.at === 'seeking')
     return check.targets.includes(target) ? { at: 'watching', target, mac, unanswered: 0, askedMs, askAtMs } : check
   return check.target === target && check.mac === mac ? { ...check, unanswered: 0, askAtMs } : check
+}
+
+/** A client was sent to the node, so its next check does not wait for the long interval of a large cluster. */
+export function hastened<K>(check: ForwardingCheck<K>): ForwardingCheck<K> {
+  return { ...check, askAtMs: Math.min(check.askAtMs, check.askedMs + MAX_ASK_MS_IN_USE) }
 }

@@ -4,7 +4,14 @@
  */
 import type { Mac } from '../../core/ip/index.ts'
 import type { AnnouncedOn } from '../ethernet/index.ts'
-import { answered, ask, type ForwardingCheck, type ForwardingCheckEnd, forwardingCheck } from './forwarding-check.ts'
+import {
+  answered,
+  ask,
+  type ForwardingCheck,
+  type ForwardingCheckEnd,
+  forwardingCheck,
+  hastened,
+} from './forwarding-check.ts'
 import type { Location } from './takeover.ts'
 
 /** What heartbeats tell of other speakers. */
@@ -35,6 +42,8 @@ export class GratuitousSuppression<K> {
   #previousOwners: ReadonlyMap<string, readonly K[]> = new Map()
   /** By interface and node. 'ended' stays, so that gratuitous packets are not suppressed again after they were sent. */
   readonly #checks = new Map<number, Map<string, ForwardingCheck<K> | 'ended'>>()
+  /** By interface and node: where it was when its check was forgotten. Its addresses are answered a moment longer. */
+  readonly #lastLocations = new Map<number, Map<string, Location>>()
   readonly #speakers: Speakers
   readonly #mayAsk: (link: number) => boolean
   #isActive = false
@@ -47,8 +56,12 @@ export class GratuitousSuppression<K> {
   /** Replaces the previous owners, and forgets the checks of all other nodes. */
   setPreviousOwners(nodes: ReadonlyMap<string, readonly K[]>): void {
     this.#previousOwners = nodes
-    for (const checks of this.#checks.values())
-      for (const node of checks.keys()) if (!nodes.has(node)) checks.delete(node)
+    for (const [link, checks] of this.#checks) {
+      const forgotten = [...checks.keys()].filter(node => !nodes.has(node))
+      if (forgotten.length === 0) continue
+      this.#lastLocations.set(link, new Map(forgotten.map(node => [node, this.locate(link, node)])))
+      for (const node of forgotten) checks.delete(node)
+    }
     this.#updateActive()
   }
 
@@ -68,12 +81,17 @@ export class GratuitousSuppression<K> {
     const steps: SuppressionStep<K>[] = []
     for (const [link, node, check] of this.#running()) {
       if (check.askAtMs > nowMs || this.#isHeard(node, check)) continue
-      const next = this.#next(link, check, nowMs)
+      const next = ask(check, nowMs)
+      if (typeof next !== 'string' && !this.#mayAsk(link)) {
+        this.#checks.get(link)!.set(node, { ...check, askAtMs: nowMs + LOOK_MS })
+        continue
+      }
       this.#checks.get(link)!.set(node, typeof next === 'string' ? 'ended' : next)
       if (typeof next === 'string') steps.push({ kind: 'end', link, node, reason: next })
-      else if (next.askedMs !== nowMs) continue
       else if (next.at === 'watching') steps.push({ kind: 'ask', link, target: next.target, mac: next.mac })
-      else for (const target of next.targets) if (this.#mayAsk(link)) steps.push({ kind: 'ask', link, target })
+      else
+        for (const [place, target] of next.targets.entries())
+          if (place === 0 || this.#mayAsk(link)) steps.push({ kind: 'ask', link, target })
     }
     this.#updateActive()
     return steps
@@ -82,13 +100,6 @@ export class GratuitousSuppression<K> {
   /** A node that was found is not asked while its heartbeats arrive. */
   #isHeard(node: string, check: ForwardingCheck<K>): boolean {
     return check.at === 'watching' && check.unanswered === 0 && this.#speakers.hears(node)
-  }
-
-  /** The request to a node that was found waits while none may be sent. */
-  #next(link: number, check: ForwardingCheck<K>, nowMs: number): ForwardingCheck<K> | ForwardingCheckEnd {
-    const next = ask(check, nowMs)
-    if (typeof next === 'string' || next.at === 'seeking') return next
-    return this.#mayAsk(link) ? next : { ...check, askAtMs: nowMs + LOOK_MS }
   }
 
   /** A host on the interface said that it has the address. */
@@ -102,6 +113,30 @@ export class GratuitousSuppression<K> {
     const check = this.#checks.get(link)?.get(node)
     if (check === undefined || check === 'ended') return 'gone'
     return check.at === 'seeking' ? 'seeking' : check.mac
+  }
+
+  /**
+   * The MAC that clients of the address are to stay with. Its speaker must have published it: a router with proxy ARP
+   * also answers for a node's address.
+   */
+  previousMac(link: number, { previousOwners = [], previousMacs = [] }: AnnouncedOn): Mac | undefined {
+    const locations = previousOwners.map(node =>
+      this.#checks.get(link)?.has(node) ? this.locate(link, node) : this.#lastLocations.get(link)?.get(node),
+    )
+    return locations.includes('gone') ? undefined : previousMacs.find(mac => locations.includes(mac))
+  }
+
+  /** A client was sent to a previous owner of the address. */
+  hasten(link: number, { previousOwners = [] }: AnnouncedOn): void {
+    const checks = this.#checks.get(link)
+    for (const node of previousOwners) {
+      const check = checks?.get(node)
+      if (typeof check === 'object') checks!.set(node, hastened(check))
+    }
+  }
+
+  isChecking(node: string): boolean {
+    return [...this.#running()].some(([, checked]) => checked === node)
   }
 
   get isActive(): boolean {
@@ -119,6 +154,7 @@ export class GratuitousSuppression<K> {
 
   removeInterface(link: number): void {
     this.#checks.delete(link)
+    this.#lastLocations.delete(link)
     this.#updateActive()
   }
 

@@ -16,6 +16,13 @@ export interface TakeoverMessages<K> {
   /** The former owner has not answered for the address since it read the request. */
   release(key: K, to: Mac, release: Release, from: InterfaceIdentity): Uint8Array
   readRelease(frame: Uint8Array, length: number): (Release & { readonly key: K; readonly from: Mac }) | undefined
+  /**
+   * A copy of this node's reply or gratuitous packet that names another host's MAC. The Ethernet source stays, because
+   * switches learn from it where a MAC is.
+   */
+  onBehalfOf(mac: Mac, packet: Uint8Array): Uint8Array
+  /** This node's reply, in the form that is least likely to replace the one that the host has just received. */
+  fallback(reply: Uint8Array): Uint8Array
   /** A hash of who sent an ordinary request, 24 bits; never 0. */
   fingerprint(request: Uint8Array, length: number): number
 }

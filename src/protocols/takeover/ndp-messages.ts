@@ -12,6 +12,7 @@ import {
   addressAt,
   bytesOf,
   encodeNdp,
+  encodePacket,
   mayBe,
   type NdpMessage,
   readFrame,
@@ -59,7 +60,14 @@ export const ndpTakeoverMessages: TakeoverMessages<bigint> = {
     const key = addressAt(frame.subarray(read.at + 8, read.at + 24))
     return { key, from: senderMac(received), id: read.id, last: read.last }
   },
+  onBehalfOf: (mac, packet) => changed(packet, { linkLayer: mac }),
+  fallback: reply => changed(reply, { override: false }), // RFC 4861 section 7.2.5
   fingerprint,
+}
+
+function changed(advertisement: Uint8Array, change: { linkLayer: Mac } | { override: boolean }): Uint8Array {
+  const { frame, packet } = readFrame(advertisement)!
+  return encodeFrame({ ...frame, payload: encodePacket({ ...packet, message: { ...packet.message, ...change } }) })
 }
 
 /**

@@ -28,6 +28,7 @@ export interface LinuxHeartbeatOptions {
   readonly port: number
   /** Default false. */
   readonly fastFailover?: boolean
+  readonly detectionMs?: number
   /** The first key signs. Without keys only packets from known addresses are accepted. */
   readonly secrets: readonly Uint8Array[]
   /** Calls `found` with the addresses of the other speakers, now and after each change. The result ends that. */
@@ -154,13 +155,14 @@ export class LinuxHeartbeats implements Heartbeats {
   }
 
   #open(): void {
-    const { node, address, port, fastFailover = false } = this.#options
+    const { node, address, port, fastFailover = false, detectionMs } = this.#options
     const options = {
       node,
-      family: address.family,
+      address,
       fd: this.#fd,
       port,
       fastFailover,
+      detectionMs,
       secrets: this.#secrets,
       addresses: this.#addresses,
       status: this.#status,

@@ -1,6 +1,6 @@
 /** Messages between the main thread and the heartbeats in the layer 2 thread. */
 import type { MessagePort } from 'node:worker_threads'
-import type { Family } from '../../../core/ip/index.ts'
+import type { Address } from '../../../core/ip/index.ts'
 import type { DirectEvidence, SpeakerStatus } from '../../../ports/index.ts'
 
 /** Passed to the thread at each start. */
@@ -22,12 +22,13 @@ export type ToHeartbeats =
 /** Everything that a restarted thread needs to continue. */
 export interface OpenOptions {
   readonly node: string
-  readonly family: Family
+  readonly address: Address
   /** The bound socket. The main thread owns it, so it survives a restart of this thread. */
   readonly fd: number
   /** The port of the peers. */
   readonly port: number
   readonly fastFailover: boolean
+  readonly detectionMs: number | undefined
   readonly secrets: readonly Uint8Array[]
   readonly addresses: readonly string[]
   readonly status: SpeakerStatus

@@ -10,6 +10,7 @@ import { systemRandom } from '../../system/random.ts'
 import { exitNow, MSG_DONTWAIT, read, sendto } from '../ffi.ts'
 import type { CoScheduledTask } from '../layer2/co-scheduled-task.ts'
 import { socketAddress, UdpReader } from '../sockets/udp-message.ts'
+import { EchoSocket } from './echo-socket.ts'
 import { isInspected } from './inspector.ts'
 import {
   type FromHeartbeats,
@@ -35,6 +36,7 @@ interface Open {
   readonly endpoint: Endpoint
   readonly feed: EvidenceFeed
   readonly reader: UdpReader
+  readonly echo: EchoSocket
 }
 
 /** The assumed number of speakers while no heartbeats arrive. */
@@ -84,14 +86,22 @@ export class HeartbeatThread implements CoScheduledTask {
     if (isReady(1)) this.#receive(nowMs)
     if (isReady(0)) this.#readMessage(nowMs)
     if (this.#open === undefined) return
-    if (nowMs >= this.#open.endpoint.nextMs) this.#open.endpoint.tick(nowMs)
+    if (nowMs >= this.#open.endpoint.nextMs) this.#tick(this.#open, nowMs)
     if (nowMs >= this.#nextLeaveMs) this.#leave(nowMs)
     this.#report(nowMs)
     if (this.#watchdog.isDead(nowMs)) this.#end()
   }
 
   close(): void {
+    this.#open?.echo.close()
     this.#setup.port.close()
+  }
+
+  /** Echo replies wake nobody: they matter only when a tick judges a silence. */
+  #tick({ endpoint, echo }: Open, nowMs: number): void {
+    if (endpoint.expectsEchoReplies) echo.receive(from => endpoint.receiveEchoReply(from))
+    endpoint.tick(nowMs)
+    if (!endpoint.expectsEchoReplies) echo.close()
   }
 
   #receive(nowMs: number): void {
@@ -124,18 +134,27 @@ export class HeartbeatThread implements CoScheduledTask {
 
   #start(options: OpenOptions, nowMs: number): void {
     const boot = new DataView(systemRandom.bytes(8).buffer).getBigUint64(0) | 1n // never 0
+    const echo = new EchoSocket(options.address)
     const endpoint = new Endpoint(
       {
         node: options.node,
         boot,
         hmacs: options.secrets.map(hmacSha256),
         fastFailover: options.fastFailover,
+        detectionMs: options.detectionMs,
         send: (data, to) => this.#send(data, to),
+        sendEcho: to => echo.send(parseAddress(to)!),
         refused: (code, from, detail) => this.#note({ code, from, detail, times: 1 }),
       },
       nowMs,
     )
-    this.#open = { options, endpoint, feed: new EvidenceFeed(endpoint), reader: new UdpReader(options.family, LARGEST) }
+    this.#open = {
+      options,
+      endpoint,
+      feed: new EvidenceFeed(endpoint),
+      reader: new UdpReader(options.address.family, LARGEST),
+      echo,
+    }
     this.#fds = [this.#setup.wakeFd, options.fd]
     endpoint.setStatus(options.status)
     endpoint.discover(new Set(options.addresses))
@@ -151,15 +170,16 @@ export class HeartbeatThread implements CoScheduledTask {
   }
 
   #destination(to: string): Uint8Array {
-    const { family, port } = this.#open!.options
+    const { address, port } = this.#open!.options
     if (this.#destinations.size >= DESTINATIONS) this.#destinations.clear()
-    const destination = socketAddress(family, parseAddress(to), port)
+    const destination = socketAddress(address.family, parseAddress(to), port)
     this.#destinations.set(to, destination)
     return destination
   }
 
   #leave(nowMs: number): void {
     if (this.#leaves === LEAVES) {
+      this.#open?.echo.close()
       this.#open = undefined
       this.#fds = [this.#setup.wakeFd]
       this.#nextLeaveMs = Number.POSITIVE_INFINITY

@@ -1,5 +1,5 @@
 /** Messages between the main thread and the layer 2 thread. */
-import type { Family } from '../../../core/ip/index.ts'
+import type { Family, Mac } from '../../../core/ip/index.ts'
 import type { AddressClaim, LogFields } from '../../../ports/index.ts'
 import type { AnnouncedOn } from '../../../protocols/ethernet/index.ts'
 import type { Asked, Found, Ignored } from '../../../protocols/responder/index.ts'
@@ -34,6 +34,7 @@ export type FromWorker =
   | { readonly kind: 'applied'; readonly id: number }
   | { readonly kind: 'log'; readonly level: 'debug' | 'info' | 'warn' | 'error'; readonly fields: LogFields }
   | { readonly kind: 'claim'; readonly claim: AddressClaim }
+  | { readonly kind: 'previousOwnerLost'; readonly node: string }
   | Asked
   | Found
   /** One for each probe, in their order within a family. */
@@ -57,6 +58,9 @@ export interface TableChange {
   /** For each of them its index in `previousOwnerLists`. */
   readonly previousOwnersOf: readonly number[]
   readonly previousOwnerLists: readonly (readonly string[])[]
+  /** For each of them its index in `previousMacLists`. */
+  readonly previousMacsOf: readonly number[]
+  readonly previousMacLists: readonly (readonly Mac[])[]
   /** Addresses no longer announced. */
   readonly removed: readonly Key[]
   /** Own addresses of all previous owners in the whole table. */
@@ -70,6 +74,7 @@ export function announcedAddressesOf(change: TableChange): [key: Key, address: A
       interfaces: change.interfaceSets[change.interfacesOf[index]!]!,
       slot: change.slots[index]!,
       previousOwners: change.previousOwnerLists[change.previousOwnersOf[index]!]!,
+      previousMacs: change.previousMacLists[change.previousMacsOf[index]!]!,
     },
   ])
 }

@@ -97,6 +97,7 @@ export class LinuxLayer2Responder
   readonly #table = new Layer2Table()
   readonly #claimListeners = new Listeners<AddressClaim>()
   readonly #foundListeners = new Listeners<Found>()
+  readonly #lostListeners = new Listeners<string>()
   readonly #listeners = new Listeners()
   /** Callers of `sendProbe` that wait for the thread. */
   readonly #probing: Record<Family, ((isSent: boolean) => void)[]> = { ipv4: [], ipv6: [] }
@@ -222,6 +223,10 @@ export class LinuxLayer2Responder
     return this.#claimListeners.add(listener)
   }
 
+  onPreviousOwnerLost(listener: (node: string) => void): () => void {
+    return this.#lostListeners.add(listener)
+  }
+
   current(): readonly NetworkInterface[] {
     return this.#interfaces ?? []
   }
@@ -295,6 +300,9 @@ export class LinuxLayer2Responder
         break
       case 'claim':
         this.#receiveClaim(message.claim)
+        break
+      case 'previousOwnerLost':
+        this.#lostListeners.notify(message.node)
         break
       case 'asked':
         this.#asked.resolve()

@@ -2,7 +2,7 @@
  * The main thread's copy of the table that the layer 2 thread has. It finds what changed, and gives each address a slot
  * for its counters.
  */
-import { type Address, formatAddress } from '../../../core/ip/index.ts'
+import { type Address, formatAddress, type Mac } from '../../../core/ip/index.ts'
 import type { AnnouncedAddress, PreviousOwner } from '../../../ports/index.ts'
 import type { AnnouncedOn } from '../../../protocols/ethernet/index.ts'
 import { isIPv4, type Key, type TableChange } from './messages.ts'
@@ -38,8 +38,8 @@ export class Layer2Table {
     for (const [key, row] of desired) {
       const before = this.#rows.get(key)
       if (before !== undefined && sameRow(before, row)) continue
-      const { interfaces, previousOwners = [] } = row
-      this.#rows.set(key, { interfaces, previousOwners, slot: before?.slot ?? this.#takeSlot(key) })
+      const { interfaces, previousOwners = [], previousMacs = [] } = row
+      this.#rows.set(key, { interfaces, previousOwners, previousMacs, slot: before?.slot ?? this.#takeSlot(key) })
       set.push(key)
     }
     return { parts: this.#parts(set, removed), freed }
@@ -78,6 +78,7 @@ export class Layer2Table {
       interfaces === 'all' ? '' : JSON.stringify([...interfaces].sort()),
     )
     const previousOwnerLists = new Distinct<readonly string[]>(nodes => nodes.join()) // the order matters
+    const previousMacLists = new Distinct<readonly Mac[]>(macs => macs.join())
     return {
       set,
       slots: rows.map(({ slot }) => slot),
@@ -85,6 +86,8 @@ export class Layer2Table {
       interfaceSets: interfaceSets.all,
       previousOwnersOf: rows.map(({ previousOwners = [] }) => previousOwnerLists.of(previousOwners)),
       previousOwnerLists: previousOwnerLists.all,
+      previousMacsOf: rows.map(({ previousMacs = [] }) => previousMacLists.of(previousMacs)),
+      previousMacLists: previousMacLists.all,
       removed,
       previousOwners: this.#previousOwners,
     }
@@ -117,7 +120,15 @@ function addressOf(key: Key): Address {
 }
 
 function sameRow(a: AnnouncedOn, b: AnnouncedAddress): boolean {
-  return sameSet(a.interfaces, b.interfaces) && (a.previousOwners ?? []).join() === (b.previousOwners ?? []).join()
+  return (
+    sameSet(a.interfaces, b.interfaces) &&
+    sameList(a.previousOwners, b.previousOwners) &&
+    sameList(a.previousMacs, b.previousMacs)
+  )
+}
+
+function sameList(a: readonly string[] = [], b: readonly string[] = []): boolean {
+  return a.join() === b.join()
 }
 
 function sameSet(a: AnnouncedOn['interfaces'], b: AnnouncedOn['interfaces']): boolean {

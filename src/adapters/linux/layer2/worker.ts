@@ -317,6 +317,8 @@ class ResponderLoop {
   }
 
   #report(protocol: Protocol, event: ResponderEvent): void {
+    if (event.kind === 'suppressionEnded' && !this.#responders.some(one => one.takeovers.isChecking(event.node)))
+      this.#post({ kind: 'previousOwnerLost', node: event.node })
     if (event.kind === 'conflict') {
       const claim = this.#claims.count(event.packet, monotonicMs())
       if (claim !== undefined) this.#post({ kind: 'claim', claim })

@@ -64,6 +64,7 @@ test('a paused link is left out also where an advertisement names it', async () 
 
 test('a shared address is answered everywhere if one Service wants that, and quietly only if all do', async () => {
   const takeovers: Partial<Takeovers> = {
+    previousMacsOf: () => undefined,
     previousOwnersOf: service => ['node-b', `node-of-${service}`],
     previousOwners: () => [],
     report: () => {},
@@ -121,6 +122,7 @@ test('the end of a quiet takeover reaches the responder, although the announceme
   }
   const takeovers = {
     review: () => ({ announces }),
+    previousMacsOf: () => undefined,
     previousOwnersOf: () => (isQuiet ? ['node-b'] : []),
     previousOwners: () => [],
     subscribe: () => () => {},

@@ -97,7 +97,9 @@ export class Layer2Protocol implements AnnounceProtocol {
         const decision = planner.decide(admitted, node)
         const { key } = admitted.service
         if (decision.announces) {
+          const wasInterimOwner = this.isInterimOwner(key)
           if (review?.announces(admitted, !this.#announced.has(key))) this.#dirty = true
+          if (wasInterimOwner && !this.isInterimOwner(key)) this.#listeners.notify(key)
           // Previous owners may come later in the election, and their changes end a quiet takeover.
           const dependsOn = takeovers?.previousOwnersOf(key).length ? 'all' : decision.dependsOn
           return { ...announcementOf(admitted, decision), dependsOn }
@@ -149,6 +151,11 @@ export class Layer2Protocol implements AnnounceProtocol {
     let known = JSON.stringify(this.#local())
     const { takeovers, outage, returningLinks } = this.#options
     const subscriptions = [takeovers, outage, returningLinks].map(one => one?.subscribe(listener))
+    subscriptions.push(
+      this.#options.responder.onPreviousOwnerLost?.(node => {
+        for (const service of takeovers?.previousOwnerLost(node) ?? []) this.#listeners.notify(service)
+      }),
+    )
     const unfollow = this.#options.interfaces.subscribe(() => {
       const now = JSON.stringify(this.#local())
       if (now === known) return
@@ -186,6 +193,11 @@ export class Layer2Protocol implements AnnounceProtocol {
     return first.interfaces === 'all' ? 'all' : presentInterfaces(first.interfaces, this.#local())
   }
 
+  /** Whether clients still use a node whose speaker is away, for which this one answers. `onChange` reports the end. */
+  isInterimOwner(service: string): boolean {
+    return this.#options.takeovers?.previousMacsOf(service) !== undefined
+  }
+
   /** Addresses the Service is announced with. */
   addressesOf(service: string): Address[] {
     return liveAddresses(this.#announced.get(service)).map(({ address }) => address)
@@ -207,9 +219,10 @@ export class Layer2Protocol implements AnnounceProtocol {
     const rows = new Map<string, AnnouncedAddress>()
     for (const [service, announcement] of this.#announced) {
       const previousOwners = this.#options.takeovers?.previousOwnersOf(service) ?? []
+      const previousMacs = this.#options.takeovers?.previousMacsOf(service) ?? []
       for (const { address, interfaces } of liveAddresses(announcement)) {
         const text = formatAddress(address)
-        rows.set(text, merge({ address, interfaces, previousOwners }, rows.get(text)))
+        rows.set(text, merge({ address, interfaces, previousOwners, previousMacs }, rows.get(text)))
       }
     }
     return this.#withoutPausedLinks([...rows.values()])
@@ -274,5 +287,6 @@ function merge(row: AnnouncedAddress, other: AnnouncedAddress | undefined): Anno
     address: row.address,
     interfaces: all ? 'all' : new Set([...row.interfaces, ...other.interfaces]),
     previousOwners: (row.previousOwners ?? []).filter(node => other.previousOwners?.includes(node)),
+    previousMacs: (row.previousMacs ?? []).filter(mac => other.previousMacs?.includes(mac)),
   }
 }

@@ -250,6 +250,10 @@ export class CombinedMembership implements Membership, Task {
     return this.observations().speakers.get(mac)
   }
 
+  macsOf(node: string): Mac[] {
+    return [...this.observations().speakers].flatMap(([mac, speaker]) => (speaker === node ? mac : []))
+  }
+
   onAnnounceAgain(listener: () => void): () => void {
     return this.#announceAgain.listeners.add(listener)
   }

@@ -68,7 +68,7 @@ export function viewOf(known: Known, before: View): View {
   const members = keepSet(before.members, counted(statuses))
   const stops = { before: before.gracefullyStopped, membersBefore: before.members, members }
   const ends = endsOf(known)
-  const stopped = gracefulStops({ ...stops, ...ends, nowMs, limitMs: gracefulStopMs })
+  const stopped = gracefulStops({ ...stops, ...ends, direct, nowMs, limitMs: gracefulStopMs })
   return {
     listed,
     statuses,

@@ -9,10 +9,14 @@ const base: GracefulStopsInput = {
   members: new Set(['a']),
   left: new Set(['b']),
   dead: none,
+  direct: new Map(),
   nowMs: 1000,
   limitMs: 5000,
 }
 const stopped = { before: new Map([['b', 1000]]), membersBefore: new Set(['a']) }
+const lost = { left: none, dead: new Set(['b']) }
+const frozen = new Map([['b', { state: 'dead', joining: false, kernelAnswers: true } as const]])
+const starting = new Map([['b', { state: 'alive', joining: true } as const]])
 
 const CASES: [name: string, change: Partial<GracefulStopsInput>, expected: [string, number][]][] = [
   ['a member that says it stops is added', {}, [['b', 1000]]],
@@ -24,6 +28,11 @@ const CASES: [name: string, change: Partial<GracefulStopsInput>, expected: [stri
   ['a stopped node is forgotten after the limit', { ...stopped, nowMs: 6000 }, []],
   ['a stopped node is removed when it is a member again', { ...stopped, members: new Set(['a', 'b']) }, []],
   ['a stopped node is removed when its next speaker dies', { ...stopped, left: none, dead: new Set(['b']) }, []],
+  ['a silent member whose kernel answers is added', { ...lost, direct: frozen }, [['b', 1000]]],
+  ['it is remembered while its kernel answers', { ...stopped, ...lost, direct: frozen }, [['b', 1000]]],
+  ['and while its next speaker is heard, but not listed', { ...stopped, ...lost, direct: starting }, [['b', 1000]]],
+  ['a member that is replaced before it is missed is added', { left: none, direct: starting }, [['b', 1000]]],
+  ['a node that has rebooted is not added', { ...lost, membersBefore: new Set(['a']), direct: starting }, []],
   ['with a limit of 0 no node is added', { limitMs: 0 }, []],
 ]
 for (const [name, change, expected] of CASES)

@@ -1,4 +1,4 @@
-/** Nodes whose speaker stopped gracefully: their kernels may still forward traffic. */
+/** Nodes whose speaker is away, because it has stopped or is silent, while their kernels may still forward traffic. */
 import type { DirectEvidence } from '../../../ports/index.ts'
 
 export interface GracefulStopsInput {
@@ -9,14 +9,15 @@ export interface GracefulStopsInput {
   /** Nodes whose speaker announced that it stops, and dead ones. */
   readonly left: ReadonlySet<string>
   readonly dead: ReadonlySet<string>
+  readonly direct: ReadonlyMap<string, Pick<DirectEvidence, 'state' | 'joining' | 'kernelAnswers'>>
   readonly nowMs: number
   /** A node is forgotten after this time. With 0 none is remembered. */
   readonly limitMs: number
 }
 
 /**
- * Adds members that stopped gracefully. Removes nodes that are members again, whose next speaker died, or whose time is
- * over.
+ * Adds members whose speaker has stopped, or is lost while its kernel runs. Removes nodes that are members again, that
+ * died, or whose time is over.
  */
 export function gracefulStops({
   before,
@@ -24,15 +25,22 @@ export function gracefulStops({
   members,
   left,
   dead,
+  direct,
   nowMs,
   limitMs,
 }: GracefulStopsInput): Map<string, number> {
+  const kernelRuns = (node: string) => {
+    const evidence = direct.get(node)
+    return evidence?.kernelAnswers === true || evidence?.state === 'alive' || evidence?.state === 'suspect'
+  }
+  const isDead = (node: string) => dead.has(node) && !kernelRuns(node)
+  // The successor of a killed speaker may start before the silence is noticed.
+  const isAway = (node: string) => left.has(node) || direct.get(node)?.kernelAnswers || direct.get(node)?.joining
   const stopped = new Map(
-    [...before].filter(([node, since]) => !members.has(node) && !dead.has(node) && nowMs - since < limitMs),
+    [...before].filter(([node, since]) => !members.has(node) && !isDead(node) && nowMs - since < limitMs),
   )
   if (limitMs === 0) return stopped
-  for (const node of membersBefore)
-    if (!members.has(node) && left.has(node) && !dead.has(node)) stopped.set(node, nowMs)
+  for (const node of membersBefore) if (!members.has(node) && isAway(node) && !isDead(node)) stopped.set(node, nowMs)
   return stopped
 }
 

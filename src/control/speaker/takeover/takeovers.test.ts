@@ -54,6 +54,20 @@ test('addresses of a node whose speaker stopped gracefully are taken over withou
   assert.equal(metrics.series.get('metallb_layer2_quiet_takeovers_total'), 1)
 })
 
+for (const end of ['stops answering', 'is not ready'])
+  test(`this node is the interim owner until the previous one ${end}, and listeners learn of it`, async () => {
+    const { pass, responder, layer2 } = speaker()
+    layer2.subscribe(() => {})
+    await pass({ members: others }, { 'node-a': 0 })
+    const seen: boolean[] = []
+    layer2.onChange(service => seen.push(layer2.isInterimOwner(service)))
+    responder.losePreviousOwner('node-b')
+    if (end === 'stops answering') responder.losePreviousOwner('node-a')
+    await pass({ members: others }, { 'node-a': 0 }, { ready: end !== 'is not ready' })
+    assert.deepEqual(seen, [true, false])
+    assert.equal(layer2.isInterimOwner('default/web'), false)
+  })
+
 test('addresses of a dead node are announced at once', async () => {
   const { pass } = speaker()
   await pass({})
@@ -92,7 +106,7 @@ test('the forwarding check uses the current addresses of the Node object', async
 })
 
 const ENDS: [why: string, stopped: Record<string, number>, change: Partial<Node>, scenario?: Scenario][] = [
-  ['--quiet-takeover has passed, or its next speaker died', {}, {}],
+  ['--quiet-takeover has passed, or the node died', {}, {}],
   ['the node is not ready', { 'node-a': 0 }, { ready: false }],
   ['the node is tainted as shut down', { 'node-a': 0 }, { shutDown: true }],
   ['no such node', { 'node-a': 0 }, {}, { nodes: others.map(name => aNode(name)) }],

@@ -4,6 +4,7 @@ import {
   PreviousOwnerPlanner,
   whyNotForwarding,
 } from '../../../core/announcement/index.ts'
+import type { Mac } from '../../../core/ip/index.ts'
 import {
   type Clock,
   type Counter,
@@ -11,6 +12,7 @@ import {
   type Logger,
   type Metrics,
   type PreviousOwner,
+  type SpeakerLookup,
 } from '../../../ports/index.ts'
 import { ReturnPeriod } from './return-period.ts'
 
@@ -21,12 +23,13 @@ export interface TakeoverOptions {
   readonly log: Logger
   /** After a restart: how long clients may go on using interim owners (`--quiet-takeover`). Default 0: not at all. */
   readonly quietMs?: number
+  readonly membership?: SpeakerLookup
 }
 
 /** A node that owned a Service's addresses before this one, and may still forward. */
 interface Owner {
   readonly node: string
-  /** Its speaker stopped gracefully; or it answered while the speaker of this node was away. */
+  /** Its speaker has stopped or is silent; or it answered while the speaker of this node was away. */
   readonly kind: 'stopped' | 'interim'
 }
 
@@ -55,6 +58,8 @@ export class Takeovers {
   readonly #returnPeriod: ReturnPeriod
   /** By Service, the last owner first; never empty lists. */
   readonly #owners = new Map<string, readonly Owner[]>()
+  /** The Services for which this node is the interim owner, with the MACs of the node that their clients use. */
+  readonly #previousMacs = new Map<string, readonly Mac[]>()
   /** Since the last report, by message. */
   readonly #begun = new Map<string, Begun>()
   /** Since the last report, by former node. */
@@ -80,10 +85,15 @@ export class Takeovers {
         const { key } = admitted.service
         const before = this.#owners.get(key) ?? []
         if (planner === undefined || (!isNew && before.length === 0)) return false
+        const stopped = this.#stoppedOwners(admitted, isNew, state, planner)
         const after = [
           ...this.#interimOwner(admitted, isNew && returns, planner),
-          ...this.#stoppedOwners(admitted, isNew, state, planner),
+          ...[...stopped].sort((a, b) => stoppedAt(b.node, state) - stoppedAt(a.node, state)),
         ]
+        // The others were interim owners themselves.
+        const [elected] = stopped
+        if (isNew && elected) this.#previousMacs.set(key, this.#options.membership?.macsOf?.(elected.node) ?? [])
+        else if (after.length !== before.length) this.#previousMacs.delete(key)
         for (const owner of after) if (!includes(before, owner)) this.#begin(owner)
         for (const owner of before) if (!includes(after, owner)) this.#end(owner, this.#whyEnded(owner, state))
         if (after.length === 0) this.#owners.delete(key)
@@ -119,6 +129,19 @@ export class Takeovers {
 
   forget(service: string): void {
     this.#owners.delete(service)
+    this.#previousMacs.delete(service)
+  }
+
+  /** The MACs of the node for which this one is the Service's interim owner; undefined if there is no such node. */
+  previousMacsOf(service: string): readonly Mac[] | undefined {
+    return this.#previousMacs.get(service)
+  }
+
+  /** The responder has moved the node's clients. Returns the Services for which this node was its interim owner. */
+  previousOwnerLost(node: string): string[] {
+    const services = [...this.#previousMacs.keys()].filter(key => this.previousOwnersOf(key).includes(node))
+    for (const key of services) this.#previousMacs.delete(key)
+    return services
   }
 
   /** Called when a review is due although the cluster has not changed. */
@@ -141,13 +164,12 @@ export class Takeovers {
     this.#ended.clear()
   }
 
+  /** In the order of the election. */
   #stoppedOwners(admitted: Admitted, isNew: boolean, state: ClusterState, planner: PreviousOwnerPlanner): Owner[] {
     const known = this.#owners.get(admitted.service.key) ?? []
-    const stoppedAt = (node: string) => state.gracefullyStopped?.get(node) ?? 0
-    const isFresh = (node: string) => this.#options.clock.monotonic() - stoppedAt(node) < FRESH_MS
+    const isFresh = (node: string) => this.#options.clock.monotonic() - stoppedAt(node, state) < FRESH_MS
     return planner
       .stoppedBefore(this.#options.node, admitted)
-      .sort((a, b) => stoppedAt(b) - stoppedAt(a))
       .map(node => ({ node, kind: 'stopped' }) as const)
       .filter(owner => (isNew ? isFresh(owner.node) : includes(known, owner)))
   }
@@ -177,7 +199,7 @@ export class Takeovers {
     const objection = whyNotForwarding(node, nodes.get(node))
     if (objection !== undefined) return { reason: objection.code, message: objection.message }
     if (kind === 'stopped' && !isStopped)
-      return { reason: 'expired', message: '--quiet-takeover has passed, or its next speaker died' }
+      return { reason: 'expired', message: '--quiet-takeover has passed, or the node died' }
     if (kind === 'interim' && !this.#returnPeriod.isRunning)
       return { reason: 'expired', message: '--quiet-takeover has passed' }
     if (kind === 'interim' && !isMember && !isStopped) return { reason: 'dead', message: 'its speaker died' }
@@ -193,6 +215,10 @@ export interface TakeoverReview {
 }
 
 const NOT_ANNOUNCED: End = { reason: 'notOwner', message: 'this node no longer announces the service' }
+
+function stoppedAt(node: string, { gracefullyStopped }: ClusterState): number {
+  return gracefullyStopped?.get(node) ?? 0
+}
 
 function includes(owners: readonly Owner[], { node, kind }: Owner): boolean {
   return owners.some(owner => owner.node === node && owner.kind === kind)

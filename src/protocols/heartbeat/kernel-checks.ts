@@ -1,0 +1,76 @@
+/**
+ * Tells a silent speaker from a dead node. A kernel answers echo requests and forwards, also while its speaker is
+ * frozen, throttled or killed. It is asked as soon as a heartbeat is overdue, so the check does not delay a failover.
+ */
+import { isGone, type Peer } from './peer.ts'
+import { echoIntervalMs, echoRetryMs, type Timing } from './timing.ts'
+
+/** After so many requests in a row without a reply, the kernel no longer counts as answering. */
+const MAX_MISSES = 3
+
+interface Check {
+  answers: boolean
+  unanswered: number
+  sentMs: number
+  nextMs: number
+}
+
+export class KernelChecks {
+  /** Increases whenever `answers` changes for a silent peer. */
+  changes = 0
+  /** When `tick` is due; infinite while no kernel is checked. */
+  nextMs = Number.POSITIVE_INFINITY
+  readonly #timing: Timing
+  readonly #sendEcho: (address: string) => void
+  /** By address. */
+  #checks = new Map<string, Check>()
+
+  constructor(timing: Timing, sendEcho: (address: string) => void) {
+    this.#timing = timing
+    this.#sendEcho = sendEcho
+  }
+
+  answers(address: string): boolean {
+    return this.#checks.get(address)?.answers ?? false
+  }
+
+  /** Sends the requests that are due, and forgets the peers that are no longer silent. Pass waiting replies first. */
+  tick(silent: readonly Peer[], nowMs: number): void {
+    const before = this.#checks
+    this.#checks = new Map()
+    this.nextMs = Number.POSITIVE_INFINITY
+    for (const peer of silent) {
+      const check = before.get(peer.address) ?? { answers: false, unanswered: 0, sentMs: nowMs, nextMs: nowMs }
+      if (check.nextMs <= nowMs) this.#request(peer, check, nowMs)
+      this.#checks.set(peer.address, check)
+      this.nextMs = Math.min(this.nextMs, check.nextMs)
+    }
+  }
+
+  receiveReply(address: string, peerCount: number): void {
+    const check = this.#checks.get(address)
+    if (check === undefined || check.nextMs === Number.POSITIVE_INFINITY) return
+    this.#setAnswers(check, true)
+    check.unanswered = 0
+    check.nextMs = check.sentMs + echoIntervalMs(peerCount, this.#timing)
+  }
+
+  #request(peer: Peer, check: Check, nowMs: number): void {
+    const isUnreachable = check.unanswered >= MAX_MISSES
+    if (isUnreachable) this.#setAnswers(check, false)
+    // A kernel that answers later has rebooted or was cut off, and its clients have moved.
+    if (isUnreachable && isGone(peer)) {
+      check.nextMs = Number.POSITIVE_INFINITY
+      return
+    }
+    check.unanswered++
+    check.sentMs = nowMs
+    check.nextMs = nowMs + echoRetryMs(this.#timing)
+    this.#sendEcho(peer.address)
+  }
+
+  #setAnswers(check: Check, answers: boolean): void {
+    if (check.answers !== answers) this.changes++
+    check.answers = answers
+  }
+}

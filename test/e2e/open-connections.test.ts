@@ -1,0 +1,113 @@
+/** Open connections stay with their node while its speaker is away, behind a router that repeats ARP and NDP. */
+import assert from 'node:assert/strict'
+import { after, before, describe, type TestContext, test } from 'node:test'
+import { services } from '../../src/api/kubernetes/index.ts'
+import { inside, ip, type Lab, must, SERVICE_RANGE, SERVICE_RANGE6, startLab, waitFor } from '../../src/lab/index.ts'
+import { clientBehindRouter, OpenConnections, repeatResolution } from '../connections/index.ts'
+import { layer2Yaml, podsReady, podYaml, serviceYaml, whyNoLab } from './harness.ts'
+
+const MANIFEST = [
+  layer2Yaml('lan', `${SERVICE_RANGE}", "${SERVICE_RANGE6}`),
+  podYaml('web', 'web', 'node1'),
+  serviceYaml('web', 'web', 'ipFamilyPolicy: RequireDualStack'),
+].join('')
+const ALL_ALIVE = { alive: 100, broken: 0, hung: 0 }
+
+describe('open connections', { skip: whyNoLab() ?? false }, () => {
+  let lab: Lab
+  let addresses: string[]
+  let owner: string
+
+  before(async () => {
+    lab = await startLab({ name: 'open-connections' })
+    await lab.apply(MANIFEST)
+    await podsReady(lab, ['web'])
+    addresses = await waitFor(async () => {
+      const { status } = await lab.kube.get(services, { namespace: 'default', name: 'web' })
+      return status?.loadBalancer?.ingress?.map(({ ip }) => ip!)
+    }, 'the addresses')
+    owner = await waitFor(() => lab.owner(addresses[0]!), 'an owner')
+  })
+  after(() => lab?.close())
+
+  const askOwner = () => lab.owner(addresses[0]!)
+  const ownerIsBack = () => waitFor(async () => (await askOwner()) === owner, `${owner} to answer again`)
+  const interimOwner = () =>
+    waitFor(async () => {
+      const found = await askOwner()
+      return found !== owner && found
+    }, 'an interim owner')
+  const flushRouter = () =>
+    ip(
+      lab.router.netns,
+      addresses.map(address => `neigh flush to ${address}`),
+    )
+
+  async function open(t: TestContext): Promise<OpenConnections> {
+    await ownerIsBack()
+    const connections = await OpenConnections.open(await clientBehindRouter(lab.plan), addresses)
+    t.after(() => connections.close())
+    return connections
+  }
+
+  async function routerUses(node: string): Promise<void> {
+    for (const address of addresses) {
+      const entry = async () => (await lab.router.exec(['ip', 'neigh', 'show', address])).stdout
+      await waitFor(async () => (await entry()).includes(lab.node(node).mac), `the router to use ${node}`, 30_000)
+    }
+  }
+
+  const freeze = () => lab.freeze(`speaker-${owner}`)
+  const restart = () => lab.restartSpeaker(owner)
+  const ABSENCES: [name: string, begin: () => unknown, end: () => Promise<void>][] = [
+    ['frozen', freeze, () => lab.heal()],
+    ['killed', () => process.kill(lab.pid(`speaker-${owner}`)!, 'SIGKILL'), restart],
+    ['stopped', () => lab.stopSpeaker(owner), restart],
+  ]
+  for (const [name, begin, end] of ABSENCES)
+    test(`none breaks while the owner's speaker is ${name}, or when it is back`, async t => {
+      const connections = await open(t)
+      t.after(repeatResolution(lab.plan, addresses, 'flush', 300))
+      await begin()
+      await interimOwner()
+      await flushRouter()
+      const meanwhile = await connections.count()
+      await end()
+      await ownerIsBack()
+      await flushRouter()
+      assert.deepEqual([meanwhile, await connections.count()], [ALL_ALIVE, ALL_ALIVE], connections.errors[0])
+    })
+
+  test('behind a switch that drops replies with the MAC of another port, clients get the interim owner', async t => {
+    await open(t)
+    const nft = (input: string) => must([...inside(lab.plan.switch), 'nft', '-f', '-'], { input })
+    const { mac } = lab.node(owner)
+    await nft(`table bridge spoofing {
+      chain forward {
+        type filter hook forward priority 0
+        iifname != ${owner} arp saddr ether ${mac} drop
+        iifname != ${owner} icmpv6 type nd-neighbor-advert @th,208,48 0x${mac.replaceAll(':', '')} drop
+      }
+    }`)
+    t.after(() => nft('delete table bridge spoofing'))
+    freeze()
+    const interim = await interimOwner()
+    await flushRouter()
+    await routerUses(interim)
+    await lab.heal()
+    await routerUses(owner)
+  })
+
+  test('clients move when the node of a frozen speaker dies, and no connection hangs', async t => {
+    const connections = await open(t)
+    freeze()
+    const interim = await interimOwner()
+    await lab.cut(owner)
+    await routerUses(interim)
+    assert.deepEqual(await connections.count(), { alive: 0, broken: 100, hung: 0 })
+  })
+
+  test('no speaker has reported a conflict', () => {
+    for (const { name } of lab.plan.nodes) assert.doesNotMatch(lab.logs(`speaker-${name}`), /addressConflict/)
+  })
+})
