@@ -166,6 +166,8 @@ export class TakeoverSegment<K> {
   gratuitous = 0
   requests = 0
   asked = 0
+  /** How often a speaker has reported that another host claims the address. */
+  conflicts = 0
 
   /** The old node has announced the address for some time. */
   constructor(dialect: Dialect<K>) {
@@ -185,7 +187,9 @@ export class TakeoverSegment<K> {
       takeoverMessages: this.dialect.takeoverMessages,
       open: () => left,
       excluded: () => false,
-      report: () => {},
+      report: ({ kind }) => {
+        if (kind === 'conflict') this.conflicts++
+      },
       verbose: false,
       counts: new Uint32Array(COUNTERS),
       refreshMs: 0,

@@ -35,6 +35,7 @@ function takesOver<K>(dialect: Dialect<K>, earlyMs: number): void {
     segment.takeOver()
     segment.stream(100)
     assert.deepEqual([segment.by('old'), segment.by('new')], [100, 0])
+    assert.equal(segment.conflicts, 0)
     segment.old.responder.takeovers.releaseAll()
     segment.stream(100)
     everyoneOnce()

@@ -141,14 +141,11 @@ export class TakeoverCoordinator<K> {
   }
 
   /**
-   * Reads a frame that the protocol would answer if `isAnswered`. Answers whether this node must not answer it: it is a
-   * takeover request, the address is not taken over yet, or it was released.
+   * Reads a frame that the protocol would answer if `isAnswered`. Answers whether this node is done with it: it is a
+   * takeover request or its refusal, the address is not taken over yet, or it was released.
    */
   receive(link: number, frame: Uint8Array, length: number, isAnswered: boolean): boolean {
-    if (!isAnswered) {
-      this.#readReply(link, frame, length)
-      return false
-    }
+    if (!isAnswered) return this.#readReply(link, frame, length)
     const { messages } = this.#options
     const { requested } = this.#options.protocol
     const isKept =
@@ -172,16 +169,16 @@ export class TakeoverCoordinator<K> {
     return false
   }
 
-  /** The frame may be the reply to a request of this node. */
-  #readReply(link: number, frame: Uint8Array, length: number): void {
-    if (!this.#suppression.isActive) return
+  /** The frame may be the reply to a request of this node. Returns true for a refusal, which is no conflict. */
+  #readReply(link: number, frame: Uint8Array, length: number): boolean {
+    if (!this.#suppression.isActive) return false
     const { protocol, messages } = this.#options
     const release = messages.readRelease(frame, length)
     if (release !== undefined) this.#takeover.released(link, release.key, release.from, release)
     const reply = release === undefined ? protocol.readReply(frame, length) : undefined
-    if (reply === undefined) return
+    if (reply === undefined) return false
     this.#suppression.heard(link, reply.target, reply.mac)
-    this.#takeover.refused(link, reply.target, reply.mac)
+    return this.#takeover.refused(link, reply.target, reply.mac)
   }
 
   /** Does what is due, at most `limit` steps of takeovers. */

@@ -104,10 +104,13 @@ export class AddressTakeover<K> {
     return true
   }
 
-  /** The former owner keeps the address, and has answered the requests before the last takeover request. */
-  refused(link: number, key: K, mac: Mac): void {
+  /**
+   * The former owner keeps the address, and has answered the requests before the last takeover request. Returns false
+   * if this node has not asked that host.
+   */
+  refused(link: number, key: K, mac: Mac): boolean {
     const pending = this.#pending.get(link)?.get(key)
-    if (pending === undefined || this.#locate(link, pending.formerOwner) !== mac) return
+    if (pending === undefined || this.#locate(link, pending.formerOwner) !== mac) return false
     const { requestsBefore } = pending
     if (pending.unanswered > 0)
       pending.nextMs += Math.min(LONGEST_REQUEST_MS, REQUEST_MS * 2 ** (requestsBefore.length - 1)) - REQUEST_MS
@@ -115,6 +118,7 @@ export class AddressTakeover<K> {
     const later = pending.requests.slice(placeOf(pending, requestsBefore.length - 1))
     pending.dropped += pending.requests.length - later.length
     pending.requests = later
+    return true
   }
 
   /** The former owner released the address when it read the takeover request. */
