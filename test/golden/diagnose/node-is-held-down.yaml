@@ -1,0 +1,2 @@
+base: healthy-node
+states node2 speaker held: [node2]

@@ -1,0 +1,5 @@
+base: healthy-layer2
+probes: null
+answers views: []
+cluster l2Statuses: []
+cluster endpointSlices * endpoints: []

@@ -1,0 +1,2 @@
+base: healthy-layer2
+cluster otherInstallations: [metallb]

@@ -1,0 +1,2 @@
+base: ready-pod-is-no-endpoint
+cluster services web spec selector: null

@@ -1,0 +1,2 @@
+base: new-service
+cluster services web spec loadBalancerClass: example.com/other

@@ -1,0 +1,2 @@
+base: new-service
+clues slowApiServerMs: 4000

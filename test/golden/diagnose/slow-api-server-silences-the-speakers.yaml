@@ -1,0 +1,2 @@
+base: no-speaker-answers
+clues slowApiServerMs: 4000
