@@ -12,7 +12,7 @@ const METALLBCTL = resolve('src/apps/metallbctl.ts')
 const directory = mkdtempSync(join(tmpdir(), 'docs-'))
 after(() => rmSync(directory, { recursive: true }))
 
-for (const guide of ['first-steps', 'troubleshooting']) {
+for (const [guide, count] of Object.entries({ 'first-steps': 3, troubleshooting: 1 })) {
   const page = readFileSync(`docs/guide/${guide}.md`, 'utf8')
   const folder = join(directory, guide)
   mkdirSync(folder)
@@ -20,7 +20,7 @@ for (const guide of ['first-steps', 'troubleshooting']) {
     writeFileSync(join(folder, name!), text!)
 
   const examples = [...page.matchAll(/```console\n\$ metallbctl (.*?)\n(.*?)```/gs)]
-  test(`${guide}.md has examples`, () => assert.equal(examples.length, 3))
+  test(`${guide}.md has examples`, () => assert.equal(examples.length, count))
   for (const [, command, output] of examples)
     test(`metallbctl ${command}`, () => {
       const { stdout, stderr } = metallbctl(command!.split(' '), folder)

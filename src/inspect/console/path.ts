@@ -29,6 +29,8 @@ export interface ServicePath {
   readonly service: string
   readonly verdict: Diagnosis['verdict']
   readonly links: readonly PathStep[]
+  /** The hops of the test packets, if the nodes have sent some. */
+  readonly route?: Diagnosis['path']
   /** The decision of every node. */
   readonly decisions: readonly NodeDecision[]
   /** Those for which an advertisement selects the Service. */
@@ -60,7 +62,14 @@ export function pathOf(gathered: Gathered, key: string, options: ExplainOptions)
     const status = broken >= 0 && index > broken ? 'unreached' : statusOf(link, own, names[link])
     return { link, status, names: names[link], checks: own }
   })
-  return { service: key, verdict, links, decisions: decisionsIn(explanation), protocols: names.protocols }
+  return {
+    service: key,
+    verdict,
+    links,
+    route: diagnosis.path,
+    decisions: decisionsIn(explanation),
+    protocols: names.protocols,
+  }
 }
 
 function placeOf({ phase, check, reason = '' }: Check): PathStep['link'] {

@@ -10,6 +10,7 @@ import {
   serviceNamed,
 } from './facts.ts'
 import { PHASES, type Phase, pass, type Status, worstOf } from './finding.ts'
+import type { Route } from './path/route.ts'
 import { checksOf } from './problem.ts'
 import { howServed } from './problems/node/captured.ts'
 import { TABLE } from './problems/table.ts'
@@ -21,6 +22,8 @@ export interface Diagnosis {
   readonly verdict: Verdict
   readonly phases: readonly { readonly phase: Phase; readonly status: Status }[]
   readonly checks: readonly Check[]
+  /** Absent without probes. */
+  readonly path?: Route
   /** Kinds that the user may not list. */
   readonly unread: readonly string[]
 }

@@ -76,6 +76,8 @@ export interface Access {
   readonly leaseHolder?: string
   /** By direction: the NetworkPolicies that select a failing controller, if no rule of them has the port it needs. */
   readonly isolatedBy?: Readonly<Record<Direction, readonly string[]>>
+  /** The ports behind the Service kubernetes, which are those that a NetworkPolicy sees. */
+  readonly apiServerPorts?: readonly number[]
 }
 
 export interface Denial {

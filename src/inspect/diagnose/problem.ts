@@ -49,7 +49,7 @@ export interface Problem<Code extends string = string> extends Finders {
   readonly stage?: Stage
   /**
    * The stages whose symptoms it explains, even as a warning. By default a failure explains the symptoms after it in
-   * the table, and a warning explains none.
+   * the table, and a warning explains none. `timeouts` are the findings with `isTimeout`, in any stage.
    */
   readonly affects?: readonly (Stage | 'timeouts')[]
   /** It must be repaired, but by itself it keeps no client from a Service that is announced already. */

@@ -14,6 +14,9 @@ export interface Part {
   readonly title: string
   /** `skipped`: it is not in use. */
   readonly status: Status
+  /** The main figure, and then the others. */
+  readonly facts: readonly string[]
+  /** All facts in one line. */
   readonly text: string
 }
 
@@ -28,8 +31,9 @@ export interface Summary {
   readonly notes: readonly Note[]
 }
 
-/** Undefined for a part that is not in use. */
-type TextOf = (cluster: Cluster, rows: Rows, problems: readonly ProblemRow[]) => string | undefined
+/** Empty for a part that is not in use. */
+type TextOf = (cluster: Cluster, rows: Rows, problems: readonly ProblemRow[]) => Facts
+type Facts = readonly (string | false)[]
 
 const PARTS: Readonly<Record<PartId, { title: string; textOf: TextOf }>> = {
   controller: { title: 'Controller', textOf: controllerText },
@@ -45,15 +49,21 @@ export function summaryOf(observed: Observed, rows: Rows, problems: readonly Pro
   const parts = (Object.keys(PARTS) as PartId[]).map((id): Part => {
     const { title, textOf } = PARTS[id]
     const own = problems.filter(({ part, services }) => part === id || (id === 'services' && services.length > 0))
+    const factsOf = () => textOf(cluster, rows, own).filter(fact => fact !== false)
     if (!isKnown(id, observed)) {
-      const visible =
-        id === 'services' && rows.services.length > 0
-          ? `; of those that you may list, ${textOf(cluster, rows, own)}`
-          : ''
-      return { id, title, status: worstOf([...own, { status: 'unknown' }]), text: `not known${visible}` }
+      const isPartly = id === 'services' && rows.services.length > 0
+      const facts = ['not known', ...(isPartly ? [`of those that you may list, ${factsOf().join(', ')}`] : [])]
+      return { id, title, status: worstOf([...own, { status: 'unknown' }]), facts, text: facts.join('; ') }
     }
-    const text = textOf(cluster, rows, own)
-    return { id, title, status: worstOf([...own, { status: text ? 'pass' : 'skipped' }]), text: text ?? 'none' }
+    const found = factsOf()
+    const facts = found.length > 0 ? found : ['none']
+    return {
+      id,
+      title,
+      status: worstOf([...own, { status: found[0] ? 'pass' : 'skipped' }]),
+      facts,
+      text: facts.join(', '),
+    }
   })
   const pods = [...podsOf('controller', cluster.pods), ...podsOf('speaker', cluster.pods)]
   return {
@@ -83,48 +93,48 @@ function modeOf({ snapshot: { l2Advertisements, peers }, pods }: Cluster): strin
   return protocols.join(' and ') || 'no protocol configured'
 }
 
-function controllerText({ pods, abandonedLease }: Cluster): string {
+function controllerText({ pods, abandonedLease }: Cluster): Facts {
   const controllers = podsOf('controller', pods)
   const ready = controllers.filter(pod => whyIdle(pod) === undefined)
-  return `${ready.length}/${controllers.length} ready${abandonedLease === undefined ? '' : ', no leader'}`
+  return [`${ready.length}/${controllers.length} ready`, abandonedLease !== undefined && 'no leader']
 }
 
-function speakersText(cluster: Cluster, { nodes }: Rows, problems: readonly ProblemRow[]): string {
+function speakersText(cluster: Cluster, { nodes }: Rows, problems: readonly ProblemRow[]): Facts {
   const placed = podsOf('speaker', cluster.pods).flatMap(({ spec }) => spec?.nodeName ?? [])
   const wanted = new Set([...placed, ...problems.flatMap(problem => problem.nodes)])
   const { absent } = membersOf(cluster)
   const ready = new Set(placed.filter(node => !absent.has(node)))
   const drained = nodes.filter(({ state }) => state === 'drained').length
-  return `${ready.size}/${wanted.size} ready${drained === 0 ? '' : `, ${drained} drained`}`
+  return [`${ready.size}/${wanted.size} ready`, drained > 0 && `${drained} drained`]
 }
 
-function configurationText(_cluster: Cluster, _rows: Rows, problems: readonly ProblemRow[]): string {
-  if (problems.some(({ code }) => code === 'configurationInvalid')) return 'not valid'
-  if (problems.some(({ code }) => code === 'configurationRefused')) return 'not in force everywhere'
-  return problems.length === 0 ? 'valid' : `valid, ${counted(problems.length, 'warning')}`
+function configurationText(_cluster: Cluster, _rows: Rows, problems: readonly ProblemRow[]): Facts {
+  if (problems.some(({ code }) => code === 'configurationInvalid')) return ['not valid']
+  if (problems.some(({ code }) => code === 'configurationRefused')) return ['not in force everywhere']
+  return ['valid', problems.length > 0 && counted(problems.length, 'warning')]
 }
 
-function poolsText(_cluster: Cluster, { pools }: Rows): string | undefined {
-  if (pools.length === 0) return undefined
+function poolsText(_cluster: Cluster, { pools }: Rows): Facts {
+  if (pools.length === 0) return []
   const used = pools.flatMap(({ usage }) => usage).reduce((sum, { used = 0 }) => sum + used, 0)
-  return `${counted(pools.length, 'pool')}, ${counted(used, 'address', 'addresses')} in use`
+  return [counted(pools.length, 'pool'), `${counted(used, 'address', 'addresses')} in use`]
 }
 
-function sessionsText(_cluster: Cluster, { routers, sessions: rows }: Rows): string | undefined {
-  if (routers.length === 0) return undefined
+function sessionsText(_cluster: Cluster, { routers, sessions: rows }: Rows): Facts {
+  if (routers.length === 0) return []
   const { sessions, sessionsUp } = sessionCounts(rows)
   const unknown = notKnownText(rows.filter(({ state }) => state === 'unknown'))
-  return `${sessionsUp}/${sessions} established${unknown}, ${counted(routers.length, 'router')}`
+  return [`${sessionsUp}/${sessions} established`, unknown, counted(routers.length, 'router')]
 }
 
-function servicesText(_cluster: Cluster, { services }: Rows): string | undefined {
-  if (services.length === 0) return undefined
+function servicesText(_cluster: Cluster, { services }: Rows): Facts {
+  if (services.length === 0) return []
   const announced = services.filter(({ problem, isUnknown }) => problem === undefined && !isUnknown)
   const unknown = notKnownText(services.filter(({ isUnknown }) => isUnknown))
   const idle = services.filter(({ isScaledToZero }) => isScaledToZero).length
-  return `${announced.length}/${services.length} announced${idle === 0 ? '' : `, ${idle} scaled to zero`}${unknown}`
+  return [`${announced.length}/${services.length} announced`, idle > 0 && `${idle} scaled to zero`, unknown]
 }
 
-function notKnownText({ length }: readonly unknown[]): string {
-  return length === 0 ? '' : `, ${length} not known`
+function notKnownText({ length }: readonly unknown[]): string | false {
+  return length > 0 && `${length} not known`
 }

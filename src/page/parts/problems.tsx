@@ -38,7 +38,13 @@ export function Notes({ notes }: { readonly notes: readonly Note[] }) {
   )
 }
 
-function Problem({ status, problem }: { readonly status: Status; readonly problem: Note & Partial<Omit<ProblemRow, 'code'>> }) {
+function Problem({
+  status,
+  problem,
+}: {
+  readonly status: Status
+  readonly problem: Note & Partial<Omit<ProblemRow, 'code'>>
+}) {
   const { summary, fix, services, pools = [], routers = [], nodes = [] } = problem
   const ofKind = (kind: Kind, names: readonly string[]) => names.map(name => ({ kind, name }))
   const concerned = [

@@ -39,9 +39,9 @@ export function Overview({ model }: { readonly model: Model }) {
   )
 }
 
-function Tile({ part: { id, title, status, text } }: { readonly part: Part }) {
+function Tile({ part: { id, title, status, facts } }: { readonly part: Part }) {
   const view = VIEWS[id]
-  const [value, ...details] = text.split(/[,;] /)
+  const [value, ...details] = facts
   const content = (
     <>
       <span class="part-title">

@@ -11,6 +11,7 @@ import { Badge, Notice, StatusIcon } from '../parts/status.tsx'
 import { type Column, Table } from '../parts/table.tsx'
 import { linkTo } from '../route.ts'
 import { type Decided, groupDecisions } from './decisions.ts'
+import { Hops } from './hops.tsx'
 import { ServiceBadge } from './services.tsx'
 
 const TITLES: Readonly<Record<PathStep['link'], string>> = {
@@ -57,7 +58,7 @@ export function ServiceView({ model, name }: Props) {
         back={{ title: 'Services', href: linkTo('services') }}
       />
       {row?.severity && <Problems problems={model.problems.filter(({ services }) => services.includes(name))} />}
-      {path === undefined && <Loading>Asking the speakers …</Loading>}
+      {path === undefined && <Loading>Querying the speakers …</Loading>}
       {path !== undefined && ('error' in path ? <Empty>{path.error}</Empty> : <Path path={path} model={model} />)}
     </>
   )
@@ -84,8 +85,9 @@ function Path({ path, model }: { readonly path: ServicePath; readonly model: Mod
         <p class="cause">
           {verdict.status === 'pass'
             ? 'Nothing is wrong as far as it can be seen from the cluster.'
-            : sentence(verdict.summary)}
+            : sentence(verdict.statement + (verdict.impact ? `, so ${verdict.impact}` : ''))}
         </p>
+        {verdict.cause !== undefined && <p>{sentence(verdict.cause)}</p>}
         {verdict.fix !== undefined && <Remedy fix={verdict.fix} />}
       </Notice>
       <ol class="path" aria-label="Path">
@@ -100,6 +102,7 @@ function Path({ path, model }: { readonly path: ServicePath; readonly model: Mod
         <span class="quiet">They send ARP requests for the address, and connect to the endpoints.</span>
       </div>
       {result?.error !== undefined && <Notice status="fail">{result.error}</Notice>}
+      {shown.route && <Hops route={shown.route} />}
       <Findings path={shown} />
       <Card title="What the nodes decide">
         <Table

@@ -4,3 +4,4 @@ cluster services web status conditions:
     status: "False"
     reason: AllocationFailed
     message: "no available IPs (IPAddressPool metallb-system/lan: exhausted (1/31 ipv4 addresses in use, 30 reserved or in quarantine))"
+cluster snapshot pools lan metadata annotations: { metallb.io/quarantine: 1h }

@@ -8,7 +8,7 @@ import { annotationOf } from '../../../core/service.ts'
 import { shortList } from '../../../core/words.ts'
 import type { ServiceSubject } from '../facts.ts'
 import { type Finding, fail } from '../finding.ts'
-import { wantedAndFound } from './selectors.ts'
+import { isAlike, wantedAndFound } from './selectors.ts'
 
 type PoolSpec = IPAddressPoolResource['spec']
 
@@ -20,6 +20,7 @@ export function refused(subject: ServiceSubject): Finding | undefined {
   const rank = (reason: Reason) => {
     const isManual = reason.code === 'autoAssignOff'
     if (lacksFamily(reason, subject)) return OTHER_POOL.length + Number(isManual)
+    if (isNearMiss(reason, subject)) return -0.5
     return isManual && specOfPool(reason, subject)?.serviceAllocation ? -1 : OTHER_POOL.indexOf(reason.code)
   }
   const reasons = allocation.reasons.toSorted((a, b) => rank(a) - rank(b))
@@ -31,6 +32,21 @@ export function refused(subject: ServiceSubject): Finding | undefined {
     reason: reasons[0]?.code,
     fix: adviceFor(reasons, subject),
   })
+}
+
+/** A namespace whose labels nearly fit the pool's selector was most likely meant for that pool. */
+function isNearMiss(reason: Reason, subject: ServiceSubject): boolean {
+  const { labels = {} } = namespacesOf(subject)[0]?.metadata ?? {}
+  const { namespaceSelectors = [] } = specOfPool(reason, subject)?.serviceAllocation ?? {}
+  return (
+    reason.code === 'namespaceNotAdmitted' &&
+    namespaceSelectors.some(({ matchLabels = {} }) => isAlike(matchLabels, labels))
+  )
+}
+
+/** That of the Service, if it could be read. */
+function namespacesOf({ cluster, service }: ServiceSubject) {
+  return cluster.snapshot.namespaces?.filter(({ metadata }) => metadata.name === service.metadata.namespace) ?? []
 }
 
 /** Reasons that pools have in a healthy cluster too, the least telling last. */
@@ -82,13 +98,12 @@ const SUBJECTS: Partial<Record<ReasonCode, string>> = {
 
 function whyNotFrom(reason: Reason, subject: ServiceSubject): string {
   const { code, message } = reason
-  const { cluster, service } = subject
   if (code === 'autoAssignOff') return 'its spec.autoAssign is false'
   const spec = specOfPool(reason, subject)
   if (code === 'familyMissing' && hasOnlyBuggyIPs(spec))
     return `its spec.avoidBuggyIPs leaves nothing of ${shortList(spec!.addresses!)}`
   const { namespaceSelectors = [] } = spec?.serviceAllocation ?? {}
-  const own = cluster.snapshot.namespaces?.filter(({ metadata }) => metadata.name === service.metadata.namespace) ?? []
+  const own = namespacesOf(subject)
   if (code !== 'namespaceNotAdmitted' || namespaceSelectors.length === 0 || own.length === 0)
     return `${SUBJECTS[code] ?? ''}${message}`
   const difference = wantedAndFound(namespaceSelectors, own, 'namespace')

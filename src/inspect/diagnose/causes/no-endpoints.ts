@@ -1,13 +1,11 @@
 /** Why a Service has no endpoint: from its selector to the workload, the Pods and the EndpointSlices. */
 import { type PodResource, SERVICE_NAME_LABEL } from '../../../api/index.ts'
 import { excerpt } from '../../../core/excerpt.ts'
-import type { Labels } from '../../../core/labels.ts'
-import { nearest } from '../../../core/nearest.ts'
 import { whyIdle } from '../../explain/index.ts'
 import { endpointsOf, type ServiceSubject, slicesOf } from '../facts.ts'
 import { type Fault, type Finding, fail } from '../finding.ts'
 import { ailmentOf, hasRestarted, staying } from './pod-trouble.ts'
-import { labelsUnder } from './selectors.ts'
+import { isAlike, labelsUnder } from './selectors.ts'
 import { whyNoPod, workloadOf } from './workloads.ts'
 
 interface Described {
@@ -113,15 +111,6 @@ function whyNotSelected({ service, clues: { nearestPod, podElsewhere } = {}, clu
     cause: `${miss}, and Pod ${name} has ${labelsUnder([...new Set([...wrong, ...moved])], labels)}`,
     fix: `correct spec.selector of the Service, or the labels of Pod ${name} and its workload`,
   }
-}
-
-/** Whether a wanted value is there under any key, or nearly so under its own. */
-function isAlike(selector: Labels, labels: Labels): boolean {
-  return Object.entries(selector).some(([key, wanted]) => {
-    const value = labels[key] ?? ''
-    const isPart = value !== '' && (value.includes(wanted) || wanted.includes(value))
-    return isPart || Object.values(labels).includes(wanted) || nearest(wanted, [value]) !== undefined
-  })
 }
 
 function whyNotReady(subject: ServiceSubject): Finding {

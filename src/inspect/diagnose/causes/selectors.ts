@@ -1,5 +1,6 @@
 /** Says what a selector wants, and what is there instead. */
 import { formatSelector, type LabelSelector, type Labels } from '../../../core/labels.ts'
+import { nearest } from '../../../core/nearest.ts'
 import type { KubeObject } from '../../../core/object.ts'
 import { EXCLUDE_LABEL } from '../../../core/service.ts'
 import { shortList } from '../../../core/words.ts'
@@ -45,4 +46,13 @@ export function keysOf(selectors: readonly LabelSelector[]): string[] {
     ...matchExpressions.map(({ key }) => key),
   ])
   return [...new Set(keys)]
+}
+
+/** Whether a wanted value is there under any key, or nearly so under its own. */
+export function isAlike(selector: Labels, labels: Labels): boolean {
+  return Object.entries(selector).some(([key, wanted]) => {
+    const value = labels[key] ?? ''
+    const isPart = value !== '' && (value.includes(wanted) || wanted.includes(value))
+    return isPart || Object.values(labels).includes(wanted) || nearest(wanted, [value]) !== undefined
+  })
 }

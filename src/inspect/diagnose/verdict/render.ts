@@ -2,6 +2,7 @@
 import { sentence, shortList } from '../../../core/words.ts'
 import type { Diagnosis } from '../diagnose.ts'
 import { type Phase, type Status, sentenceOf } from '../finding.ts'
+import type { Stop } from '../path/route.ts'
 import type { Check, Verdict } from './rank.ts'
 
 export interface Line {
@@ -35,13 +36,14 @@ export function headlineOf({ status, phase, problem, statement, impact }: Verdic
 
 /** What follows the headline. */
 export function render(diagnosis: Diagnosis, isVerbose: boolean): Record<'verdict' | 'phases' | 'notes', Line[]> {
-  const { verdict, phases, checks, unread } = diagnosis
+  const { verdict, phases, checks, path, unread } = diagnosis
   const { status, cause, alsoOn = [], candidates = [], fix, anchor, outside = [] } = verdict
   const limit = isVerbose ? Infinity : MAX_CANDIDATES
   const isHealthy = status === 'pass'
   return {
     verdict: [
       ...labelled(isHealthy ? 'Seen' : 'Cause', cause),
+      ...labelled('Path', (isVerbose || path?.disposition === 'lost') && path?.stops.map(stopText).join(' → ')),
       ...labelled('Also on', shortList(alsoOn)),
       ...labelled('Next', (isVerbose || !isHealthy) && fix),
       ...candidates
@@ -63,6 +65,10 @@ export function render(diagnosis: Diagnosis, isVerbose: boolean): Record<'verdic
         : labelled('Still failing?', outside.length > 0 && 'try --client ADDRESS, --wait-for-client or --verbose')),
     ],
   }
+}
+
+function stopText({ name, state }: Stop): string {
+  return { reached: name, lost: `✗ ${name}`, unknown: `(${name})` }[state]
 }
 
 function labelled(label: string, text: string | false | undefined): Line[] {

@@ -5,6 +5,7 @@ import { formatAddress, parseAddress } from '../../../../core/ip/index.ts'
 import type { Reason } from '../../../../core/reason.ts'
 import { annotationOf } from '../../../../core/service.ts'
 import { shortList } from '../../../../core/words.ts'
+import { complaintOf } from '../../../explain/index.ts'
 import { parsedConfig } from '../../../source/index.ts'
 import { externalIPsInPools } from '../../../validate/index.ts'
 import { adviceAgainst } from '../../causes/advice.ts'
@@ -110,6 +111,15 @@ export const ALLOCATION = defineProblems([
       if (grace !== undefined)
         return fail(grace.message, { reason: grace.code, fix: 'create the pool again, or wait for another address' })
       const said = controllerComplaints(subject)
+      // Only the controller knows which addresses are in quarantine. Its condition is old if its requests fail.
+      const refusal = complaintOf(subject.service)
+      if (refusal !== undefined && !said.some(remedyFor))
+        return fail('the controller refuses the Service an address', {
+          cause: refusal,
+          fix: subject.cluster.snapshot.pools?.some(({ metadata }) => metadata.annotations?.['metallb.io/quarantine'])
+            ? 'wait until the quarantine of the pool ends (metallb.io/quarantine), or add addresses to it'
+            : "if that is no longer true, read the controller's log: it may not see the newest objects",
+        })
       if (said.length > 0)
         return fail(`the controller assigns no address, and logs "${endsOf(said.at(-1)!)}"`, {
           evidence: [allocation.summary, ...said.map(line => `log: ${line}`)],
@@ -125,6 +135,7 @@ export const ALLOCATION = defineProblems([
         `the Service has no address, although ${allocation.next.map(formatAddress).join(', ')} is free for it`,
         {
           reason: allocation.reasons[0]?.code,
+          isTimeout: true,
           fix:
             "if this lasts, read the controller's log and kubectl describe service: " +
             'it may not reach the API server, or lack a permission',

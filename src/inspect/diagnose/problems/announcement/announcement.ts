@@ -65,7 +65,7 @@ export const ANNOUNCEMENT = defineProblems([
       const refusal = refusalOf(subject)
       if (refusal === undefined || !NOT_SELECTED.includes(refusal.code) || apartIn(subject)) return undefined
       const { cause = refusal.text, fix = adviceAgainst('noMatchingAdvertisement') } = whyNotSelected(subject) ?? {}
-      return nobody(cause, refusal.code, { fix })
+      return nobody(cause, refusal.code, { nodes: refusal.nodes, fix })
     },
   },
   {
@@ -86,7 +86,7 @@ export const ANNOUNCEMENT = defineProblems([
         ? whyNoInterface(nodes[0]!, subject, refusal.reason.cause)
         : whyNodesRefuse(refusal, subject)
       const { cause = text, fix = adviceAgainst(code) } = found ?? {}
-      return nobody(cause, code, { nodes, evidence, fix })
+      return nobody(cause, code, { nodes, evidence, fix, isTimeout: code === 'noIPAllocated' })
     },
   },
   {

@@ -7,9 +7,10 @@ import { membersOf } from '../../../explain/index.ts'
 import { podsOf, settingOf } from '../../../source/index.ts'
 import { adviceAgainst, LINK_ADVICE, MEMBERLIST_PORTS } from '../../causes/advice.ts'
 import { differingKeys, keyRefusals, SAME_KEY } from '../../causes/memberlist-keys.ts'
+import { missedBy } from '../../causes/processes.ts'
 import { labelsUnder } from '../../causes/selectors.ts'
 import { announcersIn, decisionsOf, layer2Nodes, type ServiceSubject, stateOf } from '../../facts.ts'
-import { type Fault, fail, warn } from '../../finding.ts'
+import { type Details, fail, warn } from '../../finding.ts'
 import { defineProblems, GUIDE } from '../../problem.ts'
 
 const FLAGS = {
@@ -150,15 +151,13 @@ export const MEMBERSHIP = defineProblems([
       const owners = announcersIn(decisionsOf(subject, 'layer2').filter(({ by }) => by === 'speaker'))
       if (owners.length < 2) return undefined
       const views = subject.answers.views.filter(({ node }) => owners.includes(node))
-      const { cause, fix } = whySplit(views, subject)
       const who = owners.length > 2 ? `${shortList(owners)} all` : `${owners.join(' and ')} both`
       return fail(`${who} announce the address by layer 2`, {
-        cause,
         evidence: views.map(
           ({ node, speaker }) => `${node} sees the speakers on ${speaker.members?.join(', ') ?? 'every node'}`,
         ),
         reason: 'membershipSplit',
-        fix,
+        ...whySplit(views, subject),
       })
     },
   },
@@ -188,7 +187,7 @@ export const MEMBERSHIP = defineProblems([
   },
 ])
 
-function whySplit(owners: readonly ServiceView[], { probes, answers }: ServiceSubject): Fault {
+function whySplit(owners: readonly ServiceView[], { probes, answers, cluster }: ServiceSubject): Details {
   const names = owners.map(({ node }) => node)
   const unplugged = (probes?.answers ?? [])
     .filter(({ node }) => names.includes(node))
@@ -202,6 +201,7 @@ function whySplit(owners: readonly ServiceView[], { probes, answers }: ServiceSu
   if (owners.some(({ speaker }) => unseenBy(speaker, names))) return { cause: who, fix: openPorts(answers.views) }
   return {
     cause: 'their speakers see each other, but decide differently',
+    nodes: owners.filter(({ configuration }) => missedBy(configuration, cluster).length > 0).map(({ node }) => node),
     fix: 'see whether they reach the API server: one decides by an older state of the cluster',
   }
 }

@@ -225,7 +225,7 @@ function adviceOnSecret(refused: string, { cluster }: Known): string | undefined
 function behind(summary: string, status: ConfigStatus, cluster: Cluster, node?: string) {
   const evidence = missedBy(status, cluster)
   if (evidence.length === 0 || status.refused !== undefined) return []
-  return [warn(summary, { ...(node && { node }), evidence, fix: CATCH_UP })]
+  return [warn(summary, { ...(node && { node }), evidence, isTimeout: true, fix: CATCH_UP })]
 }
 
 function answered({ speakers }: ConfigSubject): { node: string; status: ConfigStatus }[] {

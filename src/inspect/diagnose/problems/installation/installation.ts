@@ -94,6 +94,7 @@ export const INSTALLATION = defineProblems([
       const ailment = trouble.code === 'podNotReady' ? ailmentOf(pods[0], gathered) : abandoned(trouble, gathered)
       return fail('the controller is not working', {
         reason: trouble.code,
+        isTimeout: trouble.code === 'leaseAbandoned',
         fix: describeController(cluster),
         ...ailment,
       })
@@ -127,6 +128,7 @@ export const INSTALLATION = defineProblems([
       if (lateLease === undefined) return undefined
       return warn('the controller runs, but renews its Lease late', {
         cause: `it should do so every 2 s, and last did at ${lateLease.spec?.renewTime}`,
+        isTimeout: true,
         fix: 'see whether its node or the API server is overloaded',
       })
     },
@@ -137,11 +139,11 @@ export const INSTALLATION = defineProblems([
     check: 'api-server',
     seen: 'the API server takes more than a second for `/version`, twice',
     anchor: GUIDE.running,
-    affects: ['controller', 'allocation'],
+    affects: ['timeouts'],
     cluster({ clues: { slowApiServerMs: ms } = {} }) {
       if (ms === undefined) return undefined
       return warn(`the API server takes ${(ms / 1000).toFixed(1)} s to answer`, {
-        cause: 'if it is as slow for MetalLB, addresses and announcements come late',
+        impact: 'addresses and announcements may come late',
         fix: 'see whether the API server or etcd is overloaded, or only your connection to them is slow',
       })
     },

@@ -136,10 +136,11 @@ function onlyWebhook(pod: PodResource): Fault | undefined {
 function withoutEgress(pod: PodResource, { clues }: Gathered): Fault | undefined {
   const policies = shortList(clues?.isolatedBy?.egress ?? [])
   const hasComplaint = (clues?.logs?.[pod.metadata.name] ?? clues?.complaints?.[pod.metadata.name])?.length
+  const ports = clues?.apiServerPorts?.join(', ') || 'as in kubectl -n default get endpointslice kubernetes'
   if (policies === '' || !hasComplaint) return undefined
   return {
     cause: `NetworkPolicy ${policies} allows it no egress to the API server`,
-    fix: "allow the controller's Pods to reach the port of the API server, mostly TCP 6443",
+    fix: `allow egress from the controller's Pods to the API server, TCP port ${ports}`,
   }
 }
 

@@ -60,10 +60,13 @@ export const SPEAKERS = defineProblems([
     isSymptom: true,
     cluster(gathered) {
       if (!areAllSilent(gathered)) return undefined
-      return fail('no speaker answers', {
-        impact: 'nothing is announced',
+      // Queries go through the API server.
+      const isSlow = gathered.clues?.slowApiServerMs !== undefined
+      return (isSlow ? unknown : fail)('no speaker answers', {
+        impact: isSlow ? undefined : 'nothing is announced',
         cause: quoted(gathered.answers.silent[0]!.error),
         reason: 'speakerSilent',
+        isTimeout: true,
         fix: listPods(gathered.cluster),
       })
     },
@@ -208,6 +211,7 @@ export const SPEAKERS = defineProblems([
             cause: quoted(error),
             node,
             reason: 'speakerSilent',
+            isTimeout: isUnreachable,
             fix: adviceOnSilence(node, isUnreachable, gathered),
           }),
         )
