@@ -13,7 +13,8 @@ const lab = await startScene('recording')
 async function record(words: string): Promise<Take> {
   const line = `stty cols ${COLUMNS}; ${METALLBCTL.join(' ')} ${words} --kubeconfig ${lab.kubeconfig}`
   const { stdout } = await run(['script', '--quiet', '--command', line, '/dev/null'])
-  return { command: `metallbctl ${words}`, output: stdout }
+  // The progress comes first, and is erased.
+  return { command: `metallbctl ${words}`, output: stdout.split('\r\x1b[K').at(-1)! }
 }
 
 try {

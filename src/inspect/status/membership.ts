@@ -7,9 +7,8 @@ import type { ServiceRow } from './services.ts'
 export function keyProblems({ cluster, answers }: Observed): Found[] {
   const finding = differingKeys(answers?.views ?? [], cluster)
   if (finding === undefined) return []
-  const code = 'memberlistKeysDiffer'
   const { summary, fix } = finding
-  return [{ status: 'fail', part: 'speakers', code, summary, fix }]
+  return [{ status: 'fail', part: 'speakers', code: 'memberlistKeysDiffer', summary, fix }]
 }
 
 /** Compares by address, because Services may share one. */
@@ -24,12 +23,11 @@ export function ownerProblems(services: readonly ServiceRow[]): Found[] {
       }
   if (contested.size === 0) return []
   const affected = services.filter(({ addresses }) => addresses.some(address => contested.has(address)))
-  const code = 'twoOwners'
   return [
     {
       status: 'fail',
       part: 'services',
-      code,
+      code: 'twoOwners',
       summary: 'several nodes announce the same address by layer 2, so connections to it break',
       fix: `metallbctl diagnose service ${affected[0]!.id}`,
       services: affected.map(({ id }) => id),

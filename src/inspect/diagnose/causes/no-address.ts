@@ -6,7 +6,7 @@ import { objectKey } from '../../../core/object.ts'
 import { formatReason, type Reason, type ReasonCode, type Wording, wordingOf } from '../../../core/reason.ts'
 import { annotationOf } from '../../../core/service.ts'
 import { shortList } from '../../../core/words.ts'
-import type { ServiceSubject } from '../facts.ts'
+import { type ServiceSubject, serviceNamed } from '../facts.ts'
 import { type Finding, fail } from '../finding.ts'
 import { isAlike, wantedAndFound } from './selectors.ts'
 
@@ -151,60 +151,63 @@ export function withoutAddress({ explained }: ServiceSubject) {
   return explained?.allocation.addresses.length === 0 ? explained.allocation : undefined
 }
 
+const CORRECT_REQUEST = 'correct what the Service requests, in its annotations and spec.loadBalancerIP'
+const SHOW_LEASE = 'kubectl get dhcpleases shows the state of the lease'
+
 function adviceFor([reason]: readonly Reason[], subject: ServiceSubject): string {
-  const { cluster } = subject
-  const { code, object, field, fix } = reason ?? {}
-  if (fix !== undefined && object === undefined) return fix
-  const name = [object?.kind, object?.name].join(' ')
-  const pools = (cluster.snapshot.pools ?? []).map(({ metadata }) => metadata.name)
-  if (code === 'unknownPool' && pools.length > 0)
-    return `create that pool, or let the address-pool annotation of the Service name one of ${shortList(pools)}`
-  if (code === 'unknownPool' || cluster.snapshot.pools?.length === 0)
-    return 'create an IPAddressPool in the namespace of MetalLB'
-  if (code === 'familyMissing' && hasOnlyBuggyIPs(specOfPool(reason!, subject)))
-    return `give ${name} an address that ends in neither .0 nor .255, or remove its spec.avoidBuggyIPs`
-  if (code === 'familyMissing') {
-    const hasIpv6 = specOfPool(reason!, subject)?.addresses?.some(range => range.includes(':'))
-    const field = subject.service.spec?.ipFamilyPolicy === 'RequireDualStack' ? 'ipFamilyPolicy' : 'ipFamilies'
-    const family = hasIpv6 ? 'IPv4' : 'IPv6'
-    return `add ${family} addresses to spec.addresses of ${name}, or change spec.${field} of the Service`
+  const pools = subject.cluster.snapshot.pools?.map(({ metadata }) => metadata.name)
+  if (pools?.length === 0) return 'create an IPAddressPool in the namespace of MetalLB'
+  if (reason === undefined) return CORRECT_REQUEST
+  if (reason.object?.kind === 'Service') return adviceOnSharing(reason, subject)
+  const { code, object, field = 'the spec', fix } = reason
+  const name = `${object?.kind} ${object?.name}`
+  const spec = specOfPool(reason, subject)
+  const remedies: Partial<Record<ReasonCode, string>> = {
+    autoAssignOff:
+      `give the Service the annotation metallb.io/address-pool: ${object?.name}, ` + `or change spec.autoAssign`,
+    familyMissing: hasOnlyBuggyIPs(spec)
+      ? `give ${name} an address that ends in neither .0 nor .255, or remove its spec.avoidBuggyIPs`
+      : adviceOnFamily(name, spec, subject),
+    inPool: CORRECT_REQUEST,
+    labelsNotAdmitted:
+      `give the Service the labels that spec.serviceAllocation.serviceSelectors of ${name} wants, ` + `or change that`,
+    namespaceNotAdmitted: adviceOnNamespace(name, spec, subject),
+    noLease: SHOW_LEASE,
+    notInAnyPool: 'add the address to an IPAddressPool, or let the Service request another one',
+    otherPoolRequested: CORRECT_REQUEST,
+    poolFull: isUnused(reason, subject)
+      ? `give ${name} addresses that the cluster does not use itself, and that are not reserved`
+      : `add addresses to spec.addresses of ${name}, or delete a Service that has one: ` +
+        'metallbctl get addresses lists them' +
+        (spec?.avoidBuggyIPs ? '; spec.avoidBuggyIPs leaves out any that end in .0 or .255' : ''),
+    unknownPool:
+      `create that pool, or let the address-pool annotation of the Service ` + `name one of ${shortList(pools ?? [])}`,
+    waitingForLease: SHOW_LEASE,
   }
-  if (code === 'autoAssignOff')
-    return `give the Service the annotation metallb.io/address-pool: ${object?.name}, or change spec.autoAssign`
-  if (code === 'notInAnyPool') return 'add the address to an IPAddressPool, or let the Service request another one'
-  if (code === 'waitingForLease' || code === 'noLease') return 'kubectl get dhcpleases shows the state of the lease'
-  if (code === 'poolFull' && isUnused(reason!, subject))
-    return `give ${name} addresses that the cluster does not use itself, and that are not reserved`
-  if (code === 'poolFull') {
-    const buggy = specOfPool(reason!, subject)?.avoidBuggyIPs
-      ? '; spec.avoidBuggyIPs leaves out any that end in .0 or .255'
-      : ''
-    return (
-      `add addresses to spec.addresses of ${name}, or delete a Service that has one: ` +
-      `metallbctl get addresses lists them${buggy}`
-    )
-  }
-  if (object === undefined || code === 'inPool' || code === 'otherPoolRequested')
-    return 'correct what the Service requests, in its annotations and spec.loadBalancerIP'
-  if (code === 'namespaceNotAdmitted') return adviceOnNamespace(name, specOfPool(reason!, subject), subject)
-  if (code === 'labelsNotAdmitted')
-    return `give the Service the labels that spec.serviceAllocation.serviceSelectors of ${name} wants, or change that`
-  const holder = cluster.services.find(({ metadata }) => objectKey(metadata) === objectKey(object))?.metadata
-  if (object.kind === 'Service' && holder?.deletionTimestamp !== undefined)
-    return `Service ${objectKey(holder)} is being deleted: wait, or remove what metadata.finalizers of it lists`
+  const general = `change ${field} of ${name}; kubectl describe service shows what the controller says`
+  return fix ?? remedies[code] ?? (object ? general : CORRECT_REQUEST)
+}
+
+function adviceOnFamily(pool: string, spec: PoolSpec | undefined, { service }: ServiceSubject): string {
+  const family = spec?.addresses?.some(range => range.includes(':')) ? 'IPv4' : 'IPv6'
+  const field = service.spec?.ipFamilyPolicy === 'RequireDualStack' ? 'ipFamilyPolicy' : 'ipFamilies'
+  return `add ${family} addresses to spec.addresses of ${pool}, or change spec.${field} of the Service`
+}
+
+function adviceOnSharing({ code, object, field, fix }: Reason, { cluster }: ServiceSubject): string {
+  const key = objectKey(object!)
+  if (serviceNamed(key, cluster)?.metadata.deletionTimestamp !== undefined)
+    return `Service ${key} is being deleted: wait, or remove what metadata.finalizers of it lists`
   if (code === 'noSharingKey')
     return (
-      `request another address, or free this one; to share it with Service ${objectKey(object)}, ` +
+      `request another address, or free this one; to share it with Service ${key}, ` +
       'both need different ports and the same annotation metallb.io/allow-shared-ip'
     )
-  if (object.kind === 'Service') {
-    const change =
-      code === 'backendsDiffer'
-        ? `set ${field} to Cluster in both this Service and ${object.name}`
-        : `change ${field} of this Service or of ${object.name}`
-    return `${change}, or request another address${fix ? `: ${fix}` : ''}`
-  }
-  return `change ${field ?? 'the spec'} of ${name}; kubectl describe service shows what the controller says`
+  const change =
+    code === 'backendsDiffer'
+      ? `set ${field} to Cluster in both this Service and ${object!.name}`
+      : `change ${field} of this Service or of ${object!.name}`
+  return `${change}, or request another address${fix ? `: ${fix}` : ''}`
 }
 
 function adviceOnNamespace(pool: string, spec: PoolSpec | undefined, { service }: ServiceSubject): string {

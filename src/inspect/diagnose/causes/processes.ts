@@ -4,7 +4,7 @@ import { differences, generationsOf } from '../../../control/shared/config/index
 import type { ConfigStatus } from '../../../speaker-api/index.ts'
 import { membersOf } from '../../explain/index.ts'
 import { type Cluster, podsOf } from '../../source/index.ts'
-import { type Gathered, type Known, unreadAmong } from '../facts.ts'
+import { type Gathered, type Known, namespaceOf, unreadAmong } from '../facts.ts'
 
 /** Nodes whose speaker runs: it answers, or Kubernetes says that its container is ready. */
 export function runningOn({ cluster, answers: { views } }: Gathered): string[] {
@@ -41,4 +41,8 @@ export function missedBy({ differs, generations }: ConfigStatus, cluster: Cluste
   const { pools, l2Advertisements, bgpAdvertisements, peers, bfdProfiles, communities } = cluster.snapshot
   const now = generationsOf({ pools, l2Advertisements, bgpAdvertisements, peers, bfdProfiles, communities })
   return differences(new Map(Object.entries(generations)), now)
+}
+
+export function listPods(cluster: Cluster): string {
+  return `kubectl -n ${namespaceOf(cluster)} get pods -o wide, and read the logs of the speakers`
 }

@@ -21,6 +21,7 @@ import { PORTS } from './endpoints/ports.ts'
 import { API_SERVER_CONTACT } from './installation/api-server-contact.ts'
 import { INSTALLATION } from './installation/installation.ts'
 import { SETUP } from './installation/setup.ts'
+import { SILENT_SPEAKERS } from './installation/silent-speakers.ts'
 import { SPEAKERS } from './installation/speakers.ts'
 import { INTERFACES } from './l2-answer/interfaces.ts'
 import { LAYER2 } from './l2-answer/layer2.ts'
@@ -38,7 +39,14 @@ import { WAY_BACK } from './node/way-back.ts'
 import { OF_STATUS } from './of-status.ts'
 
 const ROWS = {
-  installation: [...INSTALLATION, ...SETUP, ...API_SERVER_CONTACT, ...SPEAKERS, ...OF_STATUS.installation],
+  installation: [
+    ...INSTALLATION,
+    ...SETUP,
+    ...API_SERVER_CONTACT,
+    ...SPEAKERS,
+    ...SILENT_SPEAKERS,
+    ...OF_STATUS.installation,
+  ],
   configuration: CONFIGURATION,
   allocation: [...LINK_PREFIX, ...ALLOCATION, ...DHCP, ...OF_STATUS.allocation],
   announcement: [...ANNOUNCEMENT, ...ELIGIBILITY, ...MEMBERLIST_ADDRESS, ...MEMBERSHIP, ...OF_STATUS.announcement],

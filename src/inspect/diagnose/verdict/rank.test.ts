@@ -91,6 +91,19 @@ const cases: [name: string, checks: string[], cause: string, effects?: string[],
     ['podsNotReady'],
   ],
   ['layer 2 does not explain BGP', ['fail arpFiltered', 'fail sessionDown'], 'arpFiltered', undefined, ['sessionDown']],
+  ['an aggregate ends no session', ['warn aggregateWithLocalPolicy', 'fail sessionDown'], 'sessionDown'],
+  [
+    'a key stops no speaker',
+    ['warn memberlistKeysDiffer', 'warn speakerDown n1', 'fail notAnnounced n1'],
+    'speakerDown',
+    ['notAnnounced'],
+  ],
+  [
+    'FRR that is down explains any session',
+    ['warn frrDown n1', 'fail sessionNotStarted n1'],
+    'frrDown',
+    ['sessionNotStarted'],
+  ],
   ['a warning explains nothing by default', ['warn versionsDiffer', 'fail notAnnounced'], 'notAnnounced'],
 ]
 for (const [name, checks, cause, effects, others] of cases)

@@ -24,6 +24,7 @@ const TITLES: Readonly<Record<Phase, string>> = {
   endpoints: 'Endpoints',
 }
 
+const WORST_FIRST: readonly Status[] = ['fail', 'unknown', 'warn', 'pass', 'skipped']
 const MAX_CANDIDATES = 3
 const MAX_FINDINGS_OF_PHASE = 2
 
@@ -55,6 +56,7 @@ export function render(diagnosis: Diagnosis, isVerbose: boolean): Record<'verdic
     phases: phases.flatMap(({ phase, status }) => {
       // Tests from several nodes may find the same.
       const own = [...new Map(checks.filter(one => one.phase === phase).map(one => [one.summary, one])).values()]
+      own.sort((a, b) => WORST_FIRST.indexOf(a.status) - WORST_FIRST.indexOf(b.status))
       const lines = isVerbose ? own.flatMap(check => inFull(check, verdict)) : inBrief(own, verdict)
       return lines.map((line, index) => (index === 0 ? { ...line, status, label: TITLES[phase] } : line))
     }),
@@ -76,7 +78,7 @@ function labelled(label: string, text: string | false | undefined): Line[] {
 }
 
 function inBrief(checks: readonly Check[], verdict: Verdict): Line[] {
-  const found = ['fail', 'unknown', 'warn'].flatMap(wanted => checks.filter(({ status }) => status === wanted))
+  const found = checks.filter(({ status }) => status !== 'pass' && status !== 'skipped')
   const isInHeadline = ({ summary, problem, node }: Check) =>
     summary === verdict.summary || (problem === verdict.problem && verdict.alsoOn?.includes(node!))
   const others = found.filter(check => !check.isEffect && !isInHeadline(check))

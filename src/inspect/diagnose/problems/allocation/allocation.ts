@@ -88,13 +88,15 @@ export const ALLOCATION = defineProblems([
     service(subject) {
       const { notHandled, summary } = withoutAddress(subject) ?? {}
       if (notHandled === undefined) return undefined
-      const fix =
-        notHandled === 'otherLoadBalancerClass'
-          ? 'let spec.loadBalancerClass of the Service equal --lb-class of controller and speakers, or set neither; ' +
-            'to change that field, create the Service anew'
-          : adviceAgainst(notHandled)
-      const cause = notHandled === 'notLoadBalancer' ? `it ${summary}` : summary
-      return fail('the Service has no address', { cause, reason: notHandled, fix })
+      return fail('the Service has no address', {
+        cause: notHandled === 'notLoadBalancer' ? `it ${summary}` : summary,
+        reason: notHandled,
+        fix:
+          notHandled === 'otherLoadBalancerClass'
+            ? 'let spec.loadBalancerClass of the Service equal --lb-class of controller and speakers, ' +
+              'or set neither; to change that field, create the Service anew'
+            : adviceAgainst(notHandled),
+      })
     },
   },
   {

@@ -16,8 +16,9 @@ export const DHCP = defineProblems([
     affects: ['pool'],
     service(subject) {
       if (!usesDhcp(subject) || !subject.cluster.missing?.includes(dhcpLeases.plural)) return undefined
-      const fix = 'apply the CustomResourceDefinitions and Roles of the installed version'
-      return fail('the pool uses DHCP, and the CustomResourceDefinition of DHCPLease is missing', { fix })
+      return fail('the pool uses DHCP, and the CustomResourceDefinition of DHCPLease is missing', {
+        fix: 'apply the CustomResourceDefinitions and Roles of the installed version',
+      })
     },
   },
   {
@@ -91,38 +92,35 @@ function detailsOf(lease: DhcpLease): Details {
   const { problem, node, clientId, mac } = lease
   const evidence = [`DHCPLease ${lease.name}: client identifier ${clientId}, MAC ${mac ?? 'of the node'}`]
   if (problem !== undefined) return { evidence, reason: problem.reason, fix: fixFor(problem.reason, lease) }
-  const fix =
-    node === undefined
-      ? `see that a node has the interface ${lease.interface}, that it is up, and that its speaker is of this release`
-      : 'try again in 15 seconds'
-  return { evidence, fix }
+  return {
+    evidence,
+    fix:
+      node === undefined
+        ? `see that a node has the interface ${lease.interface}, that it is up, and that its speaker is of this release`
+        : 'try again in 15 seconds',
+  }
 }
 
 function fixFor(reason: LeaseProblem['reason'], { pool, mac, interface: name }: DhcpLease): string {
   const server = `see that a DHCP server runs on the network of ${name}`
-  switch (reason) {
-    case 'NoOffer':
-      return mac === undefined
+  const taken =
+    mac === undefined
+      ? `remove the annotation metallb.io/dhcp-mac from IPAddressPool ${pool}`
+      : "compare the DHCP server's range and leases with the nodes' addresses and with kubectl get dhcpleases"
+  return {
+    NoOffer:
+      mac === undefined
         ? `${server} and has free addresses`
         : `${server} and has free addresses; if the network drops other MACs than the node's, ` +
-            `set metallb.io/dhcp-mac: node on IPAddressPool ${pool}`
-    case 'NotRenewed':
-    case 'Expired':
-      return server
-    case 'OutsidePool':
-      return `make spec.addresses of IPAddressPool ${pool} agree with the range of the DHCP server`
-    case 'NotRequestedAddress':
-      return 'reserve the address on the DHCP server, or let the Service request none'
-    case 'NodeAddress':
-    case 'LeasedToOther':
-      return mac === undefined
-        ? `remove the annotation metallb.io/dhcp-mac from IPAddressPool ${pool}`
-        : "compare the DHCP server's range and leases with the nodes' addresses and with kubectl get dhcpleases"
-    case 'AddressInUse':
-      return "take the addresses of other hosts out of the DHCP server's range"
-    case 'LeaseTooShort':
-      return 'set a longer lease time on the DHCP server'
-    case 'Refused':
-      return "read the DHCP server's log"
-  }
+          `set metallb.io/dhcp-mac: node on IPAddressPool ${pool}`,
+    NotRenewed: server,
+    Expired: server,
+    OutsidePool: `make spec.addresses of IPAddressPool ${pool} agree with the range of the DHCP server`,
+    NotRequestedAddress: 'reserve the address on the DHCP server, or let the Service request none',
+    NodeAddress: taken,
+    LeasedToOther: taken,
+    AddressInUse: "take the addresses of other hosts out of the DHCP server's range",
+    LeaseTooShort: 'set a longer lease time on the DHCP server',
+    Refused: "read the DHCP server's log",
+  }[reason]
 }

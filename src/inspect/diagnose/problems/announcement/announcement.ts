@@ -49,9 +49,10 @@ export const ANNOUNCEMENT = defineProblems([
       const { selected, passedOver } = apartIn(subject) ?? {}
       if (selected === undefined) return undefined
       const name = limitedToNodes(subject) ?? 'the advertisement'
-      const cause = `with externalTrafficPolicy Local only ${passedOver} could, and ${name} selects ${selected}`
-      const fix = `let spec.nodeSelectors of ${name} select ${passedOver}, or run a Pod on ${selected}`
-      return nobody(cause, 'noLocalEndpoints', { fix })
+      return nobody('noLocalEndpoints', {
+        cause: `with externalTrafficPolicy Local only ${passedOver} could, and ${name} selects ${selected}`,
+        fix: `let spec.nodeSelectors of ${name} select ${passedOver}, or run a Pod on ${selected}`,
+      })
     },
   },
   {
@@ -64,8 +65,12 @@ export const ANNOUNCEMENT = defineProblems([
     service(subject) {
       const refusal = refusalOf(subject)
       if (refusal === undefined || !NOT_SELECTED.includes(refusal.code) || apartIn(subject)) return undefined
-      const { cause = refusal.text, fix = adviceAgainst('noMatchingAdvertisement') } = whyNotSelected(subject) ?? {}
-      return nobody(cause, refusal.code, { nodes: refusal.nodes, fix })
+      return nobody(refusal.code, {
+        cause: refusal.text,
+        nodes: refusal.nodes,
+        fix: adviceAgainst('noMatchingAdvertisement'),
+        ...whyNotSelected(subject),
+      })
     },
   },
   {
@@ -85,8 +90,14 @@ export const ANNOUNCEMENT = defineProblems([
       const found = lacksInterface
         ? whyNoInterface(nodes[0]!, subject, refusal.reason.cause)
         : whyNodesRefuse(refusal, subject)
-      const { cause = text, fix = adviceAgainst(code) } = found ?? {}
-      return nobody(cause, code, { nodes, evidence, fix, isTimeout: code === 'noIPAllocated' })
+      return nobody(code, {
+        cause: text,
+        nodes,
+        evidence,
+        fix: adviceAgainst(code),
+        isTimeout: code === 'noIPAllocated',
+        ...found,
+      })
     },
   },
   {
@@ -137,8 +148,8 @@ export const ANNOUNCEMENT = defineProblems([
   },
 ])
 
-function nobody(cause: string, reason: ReasonCode, details: Details): Finding {
-  return fail('no node announces the Service', { cause, reason, ...details })
+function nobody(reason: ReasonCode, details: Details): Finding {
+  return fail('no node announces the Service', { reason, ...details })
 }
 
 /** If no advertisement selects a node with an endpoint, and others lack only that: the names of both. */

@@ -49,7 +49,7 @@ testPhase('announcement', [
           ),
         },
       }),
-    'fail eligible #nodeNetworkUnavailable: it announces nothing: its condition NetworkUnavailable is true',
+    'fail eligible #nodeNetworkUnavailable: it announces nothing: it has the condition NetworkUnavailable',
     /^next: repair the node's network/,
   ],
   ['it is drained', () => aboutNode({ objects: drained }), TAKES_LESS],

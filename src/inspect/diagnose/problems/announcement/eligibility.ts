@@ -3,7 +3,6 @@
 import { parseNode } from '../../../../api/index.ts'
 import {
   drainReason,
-  type Exclusion,
   limitationOf,
   nodesNotForwarding,
   notForwarding,
@@ -14,15 +13,10 @@ import { EXCLUDE_LABEL } from '../../../../core/service.ts'
 import type { ServiceView } from '../../../../speaker-api/index.ts'
 import { speakerOptions } from '../../../source/index.ts'
 import { adviceAgainst } from '../../causes/advice.ts'
+import { LABELS_AND_CONDITIONS } from '../../causes/refusal.ts'
 import { type NodeSubject, stateOf } from '../../facts.ts'
 import { type Finding, fail, pass, unknown, warn } from '../../finding.ts'
 import { defineProblems, GUIDE } from '../../problem.ts'
-
-/** The messages of these reasons are upstream's, and speak of "speaker's node". */
-const EXCLUSIONS: Readonly<Record<Exclusion['code'], string>> = {
-  nodeLabeledExcludeBalancers: `it has the label ${EXCLUDE_LABEL}`,
-  nodeNetworkUnavailable: 'its condition NetworkUnavailable is true',
-}
 
 export const ELIGIBILITY = defineProblems([
   {
@@ -51,7 +45,9 @@ export const ELIGIBILITY = defineProblems([
     node(subject) {
       const { node, options } = nodeOf(subject)
       const excluded = node === undefined ? [] : objections(node, options)
-      return excluded.map(({ code }) => fail('it announces nothing', { cause: EXCLUSIONS[code], ...because(code) }))
+      return excluded.map(({ code }) =>
+        fail('it announces nothing', { cause: `it has ${LABELS_AND_CONDITIONS[code]}`, ...because(code) }),
+      )
     },
   },
   {

@@ -25,7 +25,7 @@ export const MEMBERSHIP = defineProblems([
     check: 'members',
     seen: 'a speaker refuses packets of others for their key, and does not see them',
     anchor: GUIDE.layer2,
-    affects: ['installation', 'membership'],
+    affects: ['membership'],
     service: ({ answers, cluster }) => differingKeys(answers.views, cluster),
     node(subject) {
       const state = stateOf(subject)

@@ -15,7 +15,7 @@ export const AGGREGATES = defineProblems([
       'with `externalTrafficPolicy: Local` routers get only an aggregate, ' +
       'which nodes without an endpoint may send too',
     anchor: GUIDE.bgp,
-    affects: ['bgp-advertise', 'client'],
+    affects: ['router', 'client'],
     service(subject) {
       const nodes = subject.explained?.bgp.nodes ?? []
       const own = nodes.find(({ warnings }) => warnings.some(({ code }) => code === 'aggregateWithLocalPolicy'))

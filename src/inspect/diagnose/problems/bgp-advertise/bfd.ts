@@ -15,16 +15,15 @@ export const BFD = defineProblems([
       const { name, bfdLowTtl, spec } = session
       if (bfdLowTtl === undefined) return []
       const { ttl, least } = bfdLowTtl
-      const fix = spec.ebgpMultiHop
-        ? `lower spec.minimumTtl of BFDProfile ${spec.bfdProfile} from ` +
-          `${least} to ${ttl}, or let the router send with TTL 255`
-        : `let the router send with TTL 255; if it is several hops away, ` +
-          `set spec.ebgpMultiHop in BGPPeer ${session.peer}`
       return [
         warn(`${name} has no BFD`, {
           cause: `the router's packets arrive with TTL ${ttl}, below the minimum of ${least}`,
           ...detailsOf(session),
-          fix,
+          fix: spec.ebgpMultiHop
+            ? `lower spec.minimumTtl of BFDProfile ${spec.bfdProfile} from ` +
+              `${least} to ${ttl}, or let the router send with TTL 255`
+            : `let the router send with TTL 255; if it is several hops away, ` +
+              `set spec.ebgpMultiHop in BGPPeer ${session.peer}`,
         }),
       ]
     }),

@@ -51,12 +51,17 @@ export const BGP = defineProblems([
       const { nodeSelectors = [] } = specOf(name, cluster)
       const summary = 'no node has a session with it'
       if (nodeSelectors.length === 0) {
-        const fix = 'metallbctl diagnose config shows whether the speakers use the newest configuration'
-        return fail(summary, { check: 'session', fix })
+        return fail(summary, {
+          check: 'session',
+          fix: 'metallbctl diagnose config shows whether the speakers use the newest configuration',
+        })
       }
       const { first, all } = missedNodes(nodeSelectors, cluster)
-      const fix = `correct the selector or the labels: it ${all}`
-      return fail(summary, { cause: `its spec.nodeSelectors ${first}`, check: 'session', fix })
+      return fail(summary, {
+        cause: `its spec.nodeSelectors ${first}`,
+        check: 'session',
+        fix: `correct the selector or the labels: it ${all}`,
+      })
     },
   },
   {
@@ -282,9 +287,10 @@ function whyNoPeer(node: string, { snapshot }: Cluster): Details {
   if (snapshot.peers?.length === 0) return { cause: 'no BGPPeer exists', fix: 'create one for the router' }
   if (peers[0] !== undefined && selecting.length === 0) {
     const { metadata, spec } = peers[0]
-    const cause = `spec.nodeSelectors of BGPPeer ${metadata.name} ${wantedAndFound(spec!.nodeSelectors!, own)}`
-    const fix = `if ${node} should have a session, correct its labels or the selector, or add a BGPPeer for it`
-    return { cause, fix }
+    return {
+      cause: `spec.nodeSelectors of BGPPeer ${metadata.name} ${wantedAndFound(spec!.nodeSelectors!, own)}`,
+      fix: `if ${node} should have a session, correct its labels or the selector, or add a BGPPeer for it`,
+    }
   }
   const names = selecting.map(({ metadata }) => metadata.name)
   const naming = bgpAdvertisements.find(
@@ -292,20 +298,30 @@ function whyNoPeer(node: string, { snapshot }: Cluster): Details {
   )
   if (naming === undefined || names.length === 0) return { fix: adviceAgainst('noMatchingPeer') }
   const [advertisement, named] = [`BGPAdvertisement ${naming.metadata.name}`, naming.spec!.peers!.join(', ')]
-  const cause = `spec.peers of ${advertisement} has ${named}, and the node's peers are ${names.join(', ')}`
-  return { cause, fix: `correct spec.peers of ${advertisement}, which takes names of BGPPeers` }
+  return {
+    cause: `spec.peers of ${advertisement} has ${named}, and the node's peers are ${names.join(', ')}`,
+    fix: `correct spec.peers of ${advertisement}, which takes names of BGPPeers`,
+  }
 }
 
 function notReported(session: Session): Finding[] {
   const { name, state } = session
   if (state === 'established' || isDown(session)) return []
   if (state === 'unknown') {
-    const fix = `see that frr-k8s runs on ${session.node}, and read its log`
-    return [unknown(`${name} belongs to frr-k8s, which does not report it`, { ...detailsOf(session), fix })]
+    return [
+      unknown(`${name} belongs to frr-k8s, which does not report it`, {
+        ...detailsOf(session),
+        fix: `see that frr-k8s runs on ${session.node}, and read its log`,
+      }),
+    ]
   }
   const summary = `${name} was not established (${state}) when frr-k8s last looked, which may be two minutes ago`
-  const fix = 'run vtysh -c "show bgp summary" in the Pod of frr-k8s; unless you give --passive, diagnose tests it too'
-  return [unknown(summary, { ...detailsOf(session), fix })]
+  return [
+    unknown(summary, {
+      ...detailsOf(session),
+      fix: 'run vtysh -c "show bgp summary" in the Pod of frr-k8s; unless you give --passive, diagnose tests it too',
+    }),
+  ]
 }
 
 /** The routes that the peer should get and does not, each with the reason. */

@@ -41,7 +41,7 @@ export const FRR = defineProblems([
     seen: 'a node that announces by BGP has no ready Pod of frr-k8s, and sends no route',
     unless: "frr-k8s runs in another namespace than MetalLB's, and reports the session",
     anchor: GUIDE.running,
-    affects: ['bgp-advertise'],
+    affects: ['configuration', 'bgp-advertise'],
     service(subject) {
       const { pods = [] } = subject.cluster
       const daemons = frrK8sPods(pods)
@@ -68,8 +68,8 @@ export const FRR = defineProblems([
     check: 'frr',
     seen: 'a session is not established, the container frr runs, and its BGP daemon does not answer vtysh',
     anchor: GUIDE.running,
+    affects: ['configuration', 'bgp-advertise'],
     isSymptom: true,
-    affects: ['bgp-advertise'],
     service: subject =>
       (subject.clues?.frr ?? [])
         .filter(({ sessions }) => sessions === undefined)

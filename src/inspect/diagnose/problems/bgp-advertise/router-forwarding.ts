@@ -91,6 +91,7 @@ export const ROUTER_FORWARDING = defineProblems([
     check: 'router',
     seen: 'the router sends test packets to a node that does not announce the address',
     anchor: GUIDE.bgp,
+    stage: 'router',
     isSymptom: true,
     yieldsToOthers: true,
     service: subject =>

@@ -39,14 +39,11 @@ export const CONFIGURATION = defineProblems([
         ? 'restarted speakers have no configuration'
         : 'the last valid configuration stays in force'
       // What it names may exist in another namespace.
-      const fix = [hint ?? `correct ${what}`, misplacedReasons(cluster)[0]?.message, VALIDATE]
-        .filter(Boolean)
-        .join('; ')
       return fail(`${what} is not valid`, {
         impact: effect,
         cause: lastLinkOf(message),
         evidence: explanation.problems.map(formatProblem),
-        fix,
+        fix: [hint ?? `correct ${what}`, misplacedReasons(cluster)[0]?.message, VALIDATE].filter(Boolean).join('; '),
       })
     },
     config({ cluster }) {
@@ -111,10 +108,9 @@ export const CONFIGURATION = defineProblems([
     config: subject => [
       ...answered(subject).flatMap(({ node, status: { since, refused, differs } }) => {
         if (refused === undefined) return []
-        const evidence = [`in force is ${since === undefined ? 'none' : `that of ${since}`}`, ...differs]
         return fail(`speaker-${node} refuses the newest configuration`, {
           cause: endsOf(refused),
-          evidence,
+          evidence: [`in force is ${since === undefined ? 'none' : `that of ${since}`}`, ...differs],
           fix: CORRECT,
         })
       }),

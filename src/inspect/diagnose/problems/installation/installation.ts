@@ -66,13 +66,12 @@ export const INSTALLATION = defineProblems([
     cluster(gathered) {
       const node = lostControllerNode(gathered)
       if (node === undefined) return undefined
-      const fix =
-        `repair ${node} or its network; if it stays unreachable, ` +
-        `delete the controller's Pod, so that another node runs it`
       return fail(`the controller's node ${node} is down or cut off`, {
         impact: 'addresses and configuration cannot be changed',
         reason: 'nodeNotReady',
-        fix,
+        fix:
+          `repair ${node} or its network; if it stays unreachable, ` +
+          `delete the controller's Pod, so that another node runs it`,
       })
     },
   },
@@ -184,10 +183,11 @@ export const INSTALLATION = defineProblems([
       const running = [...podsOf('controller', pods), ...podsOf('speaker', pods)].filter(versionOf)
       const versions = groupBy(running, versionOf)
       if (versions.size < 2) return undefined
-      const evidence = [...versions].map(
-        ([version, group]) => `${version}: ${group.map(({ metadata }) => metadata.name).join(', ')}`,
-      )
-      return warn('controller and speakers are of different versions', { evidence })
+      return warn('controller and speakers are of different versions', {
+        evidence: [...versions].map(
+          ([version, group]) => `${version}: ${group.map(({ metadata }) => metadata.name).join(', ')}`,
+        ),
+      })
     },
   },
   {

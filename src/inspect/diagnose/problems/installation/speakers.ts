@@ -2,14 +2,12 @@ import type { Reason } from '../../../../core/reason.ts'
 import { counted } from '../../../../core/words.ts'
 import { membersOf } from '../../../explain/index.ts'
 import { type Cluster, podsOf } from '../../../source/index.ts'
-import { apiServerAdvice } from '../../causes/advice.ts'
 import { expectedOn, nodeOf, type Placement, placementOf, whyExcluded } from '../../causes/placement.ts'
 import { ailmentOf } from '../../causes/pod-trouble.ts'
-import { containerIsReady, runningOn } from '../../causes/processes.ts'
+import { containerIsReady, listPods, runningOn } from '../../causes/processes.ts'
 import { whyNoPod, workloadOf } from '../../causes/workloads.ts'
 import {
   announcersIn,
-  complaintsOn,
   decisionsOf,
   endpointNodes,
   type Gathered,
@@ -22,7 +20,6 @@ import {
 } from '../../facts.ts'
 import { type Details, fail, pass, unknown, warn } from '../../finding.ts'
 import { lacksFrrDaemon } from '../../foreign/bgp.ts'
-import { endsOf, quoted } from '../../foreign/error-chains.ts'
 import { warningAbout } from '../../foreign/kubernetes.ts'
 import { defineProblems, GUIDE } from '../../problem.ts'
 
@@ -42,32 +39,10 @@ export const SPEAKERS = defineProblems([
         status?.containerStatuses?.some(({ name, state }) => name === 'speaker' && state?.running),
       )
       const [[node, reason] = []] = membersOf(cluster).absent
-      const { cause, ...details } =
-        node === undefined || reason === undefined ? whyMissing(undefined, gathered) : whyDown(node, reason, gathered)
       return fail(`no speaker ${isStarted ? 'is ready' : 'runs'}`, {
         impact: 'nothing is announced',
-        cause,
-        ...details,
+        ...(node && reason ? whyDown(node, reason, gathered) : whyMissing(undefined, gathered)),
         nodes: [...membersOf(cluster).absent.keys()],
-      })
-    },
-  },
-  {
-    code: 'noSpeakerAnswers',
-    check: 'speakers',
-    seen: 'nothing comes back from any speaker',
-    anchor: GUIDE.running,
-    isSymptom: true,
-    cluster(gathered) {
-      if (!areAllSilent(gathered)) return undefined
-      // Queries go through the API server.
-      const isSlow = gathered.clues?.slowApiServerMs !== undefined
-      return (isSlow ? unknown : fail)('no speaker answers', {
-        impact: isSlow ? undefined : 'nothing is announced',
-        cause: quoted(gathered.answers.silent[0]!.error),
-        reason: 'speakerSilent',
-        isTimeout: true,
-        fix: listPods(gathered.cluster),
       })
     },
   },
@@ -112,8 +87,8 @@ export const SPEAKERS = defineProblems([
     check: 'speakers',
     seen: "the container `frr` of a speaker's Pod does not run",
     anchor: GUIDE.running,
+    affects: ['configuration', 'bgp-advertise'],
     isSymptom: true,
-    affects: ['bgp-advertise'],
     cluster: gathered => notReady(gathered).filter(({ node }) => isFrrDown(node!, gathered.cluster)),
   },
   {
@@ -152,74 +127,13 @@ export const SPEAKERS = defineProblems([
       const { name, cluster } = subject
       if (cluster.pods === undefined || speakerOn(name, cluster) !== undefined) return undefined
       if (lacking(subject).includes(name) || membersOf(cluster).absent.has(name)) return undefined
-      const { cause, fix } = exclusionOf(name, subject) ?? {
+      return warn('no speaker runs on it', {
+        check: 'speaker',
         cause: "the speakers' DaemonSet puts no Pod there",
         fix: 'look at its affinity, and at its events',
-      }
-      return warn('no speaker runs on it', { cause, check: 'speaker', fix })
+        ...exclusionOf(name, subject),
+      })
     },
-  },
-  {
-    code: 'speakerLacksApiServer',
-    check: 'speakers',
-    seen: 'a speaker whose Pod is ready does not answer or is behind, and logs failed requests to the API server',
-    anchor: GUIDE.apiServer,
-    affects: ['installation', 'configuration', 'membership', 'announcement', 'l2-answer'],
-    isSymptom: true,
-    cluster: known =>
-      podsOf('speaker', known.cluster.pods).flatMap(({ spec: { nodeName: node = '' } = {} }) => {
-        const said = complaintsOn(node, known)
-        if (said.length === 0) return []
-        return warn(`the speaker on ${node} learns of no changes from the API server`, {
-          cause: endsOf(said.at(-1)!),
-          node,
-          evidence: said.map(line => `log: ${line}`),
-          fix: apiServerAdvice(node),
-        })
-      }),
-  },
-  {
-    code: 'speakerHangs',
-    check: 'speakers',
-    seen: "a speaker answers at none of its ports, and the others do not hear it, while its node's kubelet answers",
-    anchor: GUIDE.running,
-    affects: ['installation', 'announcement'],
-    cluster: ({ cluster, clues, answers: { views } }) =>
-      (clues?.hung ?? [])
-        .filter(node => views.length > 0 && views.every(({ speaker }) => speaker.members?.includes(node) === false))
-        .map(node =>
-          warn(`the speaker on ${node} hangs`, {
-            cause: 'it answers neither at its ports nor other speakers, and its kubelet does',
-            node,
-            fix: `kubectl -n ${namespaceOf(cluster)} delete pod ${speakerOn(node, cluster)?.metadata.name}`,
-          }),
-        ),
-  },
-  {
-    code: 'speakerSilent',
-    check: 'speakers',
-    seen: 'a speaker whose Pod is ready does not answer, or refuses the user',
-    anchor: GUIDE.permissions,
-    isSymptom: true,
-    cluster(gathered) {
-      const { absent } = membersOf(gathered.cluster)
-      if (areAllSilent(gathered)) return undefined
-      return gathered.answers.silent
-        .filter(({ node }) => !absent.has(node))
-        .map(({ node, error, isUnreachable }) =>
-          warn(`the speaker on ${node} cannot be queried`, {
-            cause: quoted(error),
-            node,
-            reason: 'speakerSilent',
-            isTimeout: isUnreachable,
-            fix: adviceOnSilence(node, isUnreachable, gathered),
-          }),
-        )
-    },
-    node: ({ name, cluster, state }) =>
-      state instanceof Error && !membersOf(cluster).absent.has(name)
-        ? unknown('its speaker cannot be queried', { cause: quoted(state.message), check: 'speaker' })
-        : undefined,
   },
   {
     check: 'speakers',
@@ -262,8 +176,11 @@ function whyDown(node: string, reason: Reason, known: Known): Details {
   const pod = speakerOn(node, known.cluster)
   if (reason.code === 'podNotReady' && pod !== undefined)
     return { reason: reason.code, fix: listPods(known.cluster), ...ailmentOf(pod, known) }
-  const fix = `start ${node} or repair its network: kubectl describe node ${node}`
-  return { cause: `${reason.object?.kind} ${reason.object?.name} ${reason.message}`, reason: reason.code, fix }
+  return {
+    cause: `${reason.object?.kind} ${reason.object?.name} ${reason.message}`,
+    reason: reason.code,
+    fix: `start ${node} or repair its network: kubectl describe node ${node}`,
+  }
 }
 
 /** For one node, or for all: the Pod waits for the scheduler, or was never created. */
@@ -274,18 +191,6 @@ function whyMissing(node: string | undefined, known: Known): Details {
   )
   const found = waiting ? ailmentOf(waiting, known) : whyNoPod('speaker', namespaceOf(cluster), known)
   return { fix: listPods(cluster), ...found }
-}
-
-function adviceOnSilence(node: string, isUnreachable: boolean | undefined, known: Known): string {
-  if (complaintsOn(node, known).length > 0) return apiServerAdvice(node)
-  if (isUnreachable) return `see whether ${node} is reachable, and read the log of its speaker`
-  return 'docs/guide/troubleshooting.md has the RBAC for querying speakers'
-}
-
-function areAllSilent(gathered: Gathered): boolean {
-  const running = runningOn(gathered)
-  const isSilent = (name: string) => gathered.answers.silent.some(one => one.node === name && one.isUnreachable)
-  return running.length > 0 && running.every(isSilent)
 }
 
 /** Nodes that should have a Pod of the speakers, and have none. */
@@ -319,8 +224,4 @@ function onlyCandidates(subject: ServiceSubject): string[] {
         !reasons.some(({ code }) => code === 'noMatchingAdvertisement' || code === 'noEndpoints'),
     )
     .map(({ node }) => node)
-}
-
-function listPods(cluster: Cluster): string {
-  return `kubectl -n ${namespaceOf(cluster)} get pods -o wide, and read the logs of the speakers`
 }

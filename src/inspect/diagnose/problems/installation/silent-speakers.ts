@@ -1,0 +1,106 @@
+/** Problems of speakers whose Pods are ready, and that do not answer. */
+
+import { membersOf } from '../../../explain/index.ts'
+import { podsOf } from '../../../source/index.ts'
+import { apiServerAdvice } from '../../causes/advice.ts'
+import { listPods, runningOn } from '../../causes/processes.ts'
+import { complaintsOn, type Gathered, type Known, namespaceOf, speakerOn } from '../../facts.ts'
+import { fail, unknown, warn } from '../../finding.ts'
+import { endsOf, quoted } from '../../foreign/error-chains.ts'
+import { defineProblems, GUIDE } from '../../problem.ts'
+
+export const SILENT_SPEAKERS = defineProblems([
+  {
+    code: 'noSpeakerAnswers',
+    check: 'speakers',
+    seen: 'nothing comes back from any speaker',
+    anchor: GUIDE.running,
+    isSymptom: true,
+    cluster(gathered) {
+      if (!areAllSilent(gathered)) return undefined
+      // Queries go through the API server.
+      const isSlow = gathered.clues?.slowApiServerMs !== undefined
+      return (isSlow ? unknown : fail)('no speaker answers', {
+        impact: isSlow ? undefined : 'nothing is announced',
+        cause: quoted(gathered.answers.silent[0]!.error),
+        reason: 'speakerSilent',
+        isTimeout: true,
+        fix: listPods(gathered.cluster),
+      })
+    },
+  },
+  {
+    code: 'speakerLacksApiServer',
+    check: 'speakers',
+    seen: 'a speaker whose Pod is ready does not answer or is behind, and logs failed requests to the API server',
+    anchor: GUIDE.apiServer,
+    affects: ['installation', 'configuration', 'membership', 'announcement', 'l2-answer'],
+    isSymptom: true,
+    cluster: known =>
+      podsOf('speaker', known.cluster.pods).flatMap(({ spec: { nodeName: node = '' } = {} }) => {
+        const said = complaintsOn(node, known)
+        if (said.length === 0) return []
+        return warn(`the speaker on ${node} learns of no changes from the API server`, {
+          cause: endsOf(said.at(-1)!),
+          node,
+          evidence: said.map(line => `log: ${line}`),
+          fix: apiServerAdvice(node),
+        })
+      }),
+  },
+  {
+    code: 'speakerHangs',
+    check: 'speakers',
+    seen: "a speaker answers at none of its ports, and the others do not hear it, while its node's kubelet answers",
+    anchor: GUIDE.running,
+    affects: ['installation', 'announcement'],
+    cluster: ({ cluster, clues, answers: { views } }) =>
+      (clues?.hung ?? [])
+        .filter(node => views.length > 0 && views.every(({ speaker }) => speaker.members?.includes(node) === false))
+        .map(node =>
+          warn(`the speaker on ${node} hangs`, {
+            cause: 'it answers neither at its ports nor other speakers, and its kubelet does',
+            node,
+            fix: `kubectl -n ${namespaceOf(cluster)} delete pod ${speakerOn(node, cluster)?.metadata.name}`,
+          }),
+        ),
+  },
+  {
+    code: 'speakerSilent',
+    check: 'speakers',
+    seen: 'a speaker whose Pod is ready does not answer, or refuses the user',
+    anchor: GUIDE.permissions,
+    isSymptom: true,
+    cluster(gathered) {
+      const { absent } = membersOf(gathered.cluster)
+      if (areAllSilent(gathered)) return undefined
+      return gathered.answers.silent
+        .filter(({ node }) => !absent.has(node))
+        .map(({ node, error, isUnreachable }) =>
+          warn(`the speaker on ${node} cannot be queried`, {
+            cause: quoted(error),
+            node,
+            reason: 'speakerSilent',
+            isTimeout: isUnreachable,
+            fix: adviceOnSilence(node, isUnreachable, gathered),
+          }),
+        )
+    },
+    node: ({ name, cluster, state }) =>
+      state instanceof Error && !membersOf(cluster).absent.has(name)
+        ? unknown('its speaker cannot be queried', { cause: quoted(state.message), check: 'speaker' })
+        : undefined,
+  },
+])
+
+function adviceOnSilence(node: string, isUnreachable: boolean | undefined, known: Known): string {
+  if (complaintsOn(node, known).length > 0) return apiServerAdvice(node)
+  if (isUnreachable) return `see whether ${node} is reachable, and read the log of its speaker`
+  return 'docs/guide/troubleshooting.md has the RBAC for querying speakers'
+}
+
+function areAllSilent(gathered: Gathered): boolean {
+  const running = runningOn(gathered)
+  const isSilent = (name: string) => gathered.answers.silent.some(one => one.node === name && one.isUnreachable)
+  return running.length > 0 && running.every(isSilent)
+}
