@@ -220,6 +220,7 @@ const schema = {
       probePort: port,
       resources: any,
     }),
+    keepConnections: record({ enabled: flag, port }),
     fastEndpointRemoval: record({ enabled: flag }),
     crds: record({ ...crds, keep: flag }),
     frrk8s: record({ enabled: flag, standby: flag, external: flag, namespace: text, secretPassthrough: flag }),

@@ -2285,6 +2285,10 @@ spec:
               image:
                 description: Not used. The operator knows the images.
                 type: string
+              keepConnections:
+                description: Keep TCP connections open when their address moves. Adds
+                  a DaemonSet with NET_ADMIN.
+                type: boolean
               loadBalancerClass:
                 description: 'Handle only Services of this load balancer class; empty:
                   only Services without one.'
@@ -2305,6 +2309,10 @@ spec:
                   type: string
                 description: Labels of the nodes that run a speaker.
                 type: object
+              returnPath:
+                description: Send replies to the router that the request came from.
+                  Uses the same DaemonSet.
+                type: boolean
               speakerConfig:
                 description: How the Pods of the speaker run.
                 properties:
@@ -2601,6 +2609,15 @@ metadata:
   labels:
     app: metallb
   name: operator
+  namespace: metallb-system
+---
+apiVersion: v1
+kind: ServiceAccount
+metadata:
+  labels:
+    app: metallb
+    component: return-path
+  name: return-path
   namespace: metallb-system
 ---
 apiVersion: v1
@@ -2933,6 +2950,43 @@ rules:
   - patch
 ---
 apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  labels:
+    app: metallb
+    component: return-path
+  name: return-path
+  namespace: metallb-system
+rules:
+- apiGroups:
+  - ""
+  resources:
+  - pods
+  verbs:
+  - get
+- apiGroups:
+  - apps
+  resourceNames:
+  - return-path
+  resources:
+  - daemonsets
+  verbs:
+  - get
+- apiGroups:
+  - ""
+  resources:
+  - namespaces
+  verbs:
+  - get
+- apiGroups:
+  - metallb.io
+  resources:
+  - bgppeers
+  verbs:
+  - list
+  - watch
+---
+apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
   labels:
@@ -3252,6 +3306,42 @@ kind: ClusterRole
 metadata:
   labels:
     app: metallb
+    component: return-path
+  name: metallb-system:return-path
+rules:
+- apiGroups:
+  - ""
+  resources:
+  - services
+  - nodes
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - ""
+  resources:
+  - events
+  verbs:
+  - create
+  - patch
+- apiGroups:
+  - authentication.k8s.io
+  resources:
+  - tokenreviews
+  verbs:
+  - create
+- apiGroups:
+  - authorization.k8s.io
+  resources:
+  - subjectaccessreviews
+  verbs:
+  - create
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  labels:
+    app: metallb
   name: metallb-system:speaker
 rules:
 - apiGroups:
@@ -3415,6 +3505,23 @@ subjects:
   namespace: metallb-system
 ---
 apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  labels:
+    app: metallb
+    component: return-path
+  name: return-path
+  namespace: metallb-system
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: Role
+  name: return-path
+subjects:
+- kind: ServiceAccount
+  name: return-path
+  namespace: metallb-system
+---
+apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
 metadata:
   labels:
@@ -3487,6 +3594,22 @@ roleRef:
 subjects:
 - kind: ServiceAccount
   name: operator
+  namespace: metallb-system
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRoleBinding
+metadata:
+  labels:
+    app: metallb
+    component: return-path
+  name: metallb-system:return-path
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: ClusterRole
+  name: metallb-system:return-path
+subjects:
+- kind: ServiceAccount
+  name: return-path
   namespace: metallb-system
 ---
 apiVersion: rbac.authorization.k8s.io/v1

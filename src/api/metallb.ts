@@ -23,6 +23,8 @@ export interface MetalLBSpec {
   bgpBackend?: BgpBackend
   loadBalancerClass?: string
   fastEndpointRemoval?: boolean
+  keepConnections?: boolean
+  returnPath?: boolean
   nodeSelector?: Record<string, string>
   speakerTolerations?: Toleration[]
   speakerConfig?: PodSettings
@@ -102,6 +104,8 @@ const spec = record(
     controllerNodeSelector: labels('Labels of the nodes that may run the controller.'),
     controllerTolerations: list(toleration, 'Taints that the controller tolerates.'),
     fastEndpointRemoval: flag('Mark the Pods behind load balancers as not ready as soon as their node is dead.'),
+    keepConnections: flag('Keep TCP connections open when their address moves. Adds a DaemonSet with NET_ADMIN.'),
+    returnPath: flag('Send replies to the router that the request came from. Uses the same DaemonSet.'),
     frrk8sConfig,
     image: text('Not used. The operator knows the images.'),
     loadBalancerClass: text('Handle only Services of this load balancer class; empty: only Services without one.', {

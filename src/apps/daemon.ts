@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs'
 import {
   type HttpHandler,
   MetricsServer,
+  type ProbeOptions,
   ProbeServer,
   parseTlsFlags,
   reviewAccess,
@@ -43,6 +44,12 @@ export class Fatal extends Error {
     super(String(fields.msg ?? fields.error))
     this.fields = fields
   }
+}
+
+/** @throws Fatal */
+export function checkPort(flag: string, provided: number): void {
+  if (provided < 0 || provided > 65_535)
+    throw new Fatal({ op: 'startup', msg: `invalid --${flag}, must be from 0 to 65535`, provided })
 }
 
 /** What a daemon builds its tasks from. */
@@ -86,6 +93,8 @@ export interface Composition {
   readonly tasks: readonly Task[]
   /** Further GET handlers of the metrics server. */
   readonly routes?: Readonly<Record<string, HttpHandler>>
+  /** Further GET handlers of the probe port, which has no authorization. */
+  readonly probeRoutes?: ProbeOptions['routes']
   /** Called with the fingerprint of the metrics server's certificate after each change. */
   readonly serves?: (fingerprint: string) => void
 }
@@ -152,8 +161,10 @@ async function run<S extends FlagSpecs>(
   const probes = new ProbeServer({ port, host: daemon.probeHost, log, readyz: readiness.checks, routes })
   await probes.start()
   const composed = assemble(daemon, { flags, log, metrics, kube, namespace, tls, clock, random })
-  const tasks = await Promise.race([composed, whenAborted(ending)])
-  if (tasks === undefined) return // a signal came before the start
+  const composition = await Promise.race([composed, whenAborted(ending)])
+  if (composition === undefined) return // a signal came before the start
+  const { tasks, probeRoutes } = composition
+  Object.assign(routes, probeRoutes)
   readiness.follow(tasks)
   log.info({ op: 'Run', msg: 'Starting Manager' })
   await startAll(tasks, log)
@@ -165,7 +176,7 @@ async function run<S extends FlagSpecs>(
 async function assemble<S extends FlagSpecs>(
   daemon: Daemon<S>,
   given: Omit<Platform<FlagValues<S>>, 'contact' | 'pod' | 'informers' | 'recorder'>,
-): Promise<Task[]> {
+): Promise<Composition> {
   const { kube, log, namespace } = given
   const common = given.flags as unknown as CommonFlags
   const contact = new ApiServerWait({ kube, clock, random, log })
@@ -176,7 +187,8 @@ async function assemble<S extends FlagSpecs>(
   const platform = { ...given, contact, pod, informers, recorder }
   const composition = await daemon.compose(platform)
   const reach: Task = { name: 'API server', start: () => {}, stop: () => {}, ready: () => kube.connection.ready() }
-  return [...metricsServer(platform, common, composition), recorder, informers, reach, ...composition.tasks]
+  const tasks = [...metricsServer(platform, common, composition), recorder, informers, reach, ...composition.tasks]
+  return { ...composition, tasks }
 }
 
 function addBuildInfo(metrics: PrometheusMetrics): void {

@@ -314,3 +314,14 @@ export const RETURN_PATH_METRICS = {
   nextHops: gauge('metallb_return_path_next_hops', 'Routers to which this node returns replies'),
   problems: gauge('metallb_return_path_problems', 'Current problems of the return path; the log names them'),
 }
+
+export const KEEP_CONNECTIONS_METRICS = {
+  addresses: gauge(
+    'metallb_keep_connections_addresses',
+    'Service addresses whose unknown connections this node passes on',
+  ),
+  problems: gauge(
+    'metallb_keep_connections_problems',
+    'Current reasons why connections are not kept; the log names them',
+  ),
+}

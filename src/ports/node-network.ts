@@ -31,3 +31,6 @@ export interface NodeNetwork {
 export function rpFilterOf(name: string, network: Pick<NodeNetwork, 'setting'>): number {
   return Math.max(...['all', name].map(conf => Number(network.setting(`net/ipv4/conf/${conf}/rp_filter`) ?? 0)))
 }
+
+/** Cilium and Calico create these when they forward by eBPF. */
+export const EBPF_INTERFACES: readonly string[] = ['cilium_host', 'bpfin.cali']

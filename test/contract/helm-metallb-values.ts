@@ -155,6 +155,12 @@ export const METALLB_VALUES: Effects = {
     resources: [RESOURCES, 'containers[return-path].resources.limits.memory: 77Mi', RETURN_PATH],
   }),
 
+  'keepConnections.enabled': [true, 'containers[return-path].args[]: --keep-connections-port=7948'],
+  'keepConnections.port': [
+    77,
+    'containers[speaker].args[]: --keep-connections-port=77',
+    { keepConnections: { enabled: true } },
+  ],
   'fastEndpointRemoval.enabled': [true, 'args[]: --fast-endpoint-removal=true'],
 
   'crds.enabled': [true, 'CustomResourceDefinition ipaddresspools.metallb.io kind: '],

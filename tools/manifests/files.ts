@@ -8,6 +8,7 @@ const FRR = ['speaker.frr.enabled=true']
 const FRR_K8S = ['frrk8s.enabled=true']
 const EXTERNAL = ['frrk8s.external=true', 'frrk8s.namespace=frr-k8s-system']
 const REMOVAL = ['fastEndpointRemoval.enabled=true']
+const KEEP = ['keepConnections.enabled=true']
 const PRIORITY = ['speaker.prioritize=true']
 const SERVICE_MONITORS = ['prometheus.serviceMonitor.enabled=true']
 const POD_MONITORS = ['prometheus.podMonitor.enabled=true', 'prometheus.rbacPrometheus=false']
@@ -51,6 +52,8 @@ export function filesOfChart(): Record<string, readonly object[]> {
     'networkpolicies/operator.yaml': [operatorPolicy()],
     'return-path/rbac.yaml': ofKind(returnPath, /ServiceAccount|Role/),
     'return-path/return-path.yaml': ofKind(returnPath, /DaemonSet/),
+    'keep-connections/return-path.yaml': [addedArguments(returnPath, render('return-path', KEEP))],
+    'keep-connections/speaker.yaml': [addedArguments(speaker, render('speaker', KEEP))],
     'prometheus/common/rbac.yaml': render('prometheus-rbac', SERVICE_MONITORS),
     'prometheus/service-monitors/controller.yaml': named(monitors, 'controller'),
     'prometheus/service-monitors/speaker.yaml': named(monitors, 'speaker'),

@@ -15,7 +15,7 @@ export function patches(before: readonly Rendered[], after: readonly Rendered[])
 }
 
 /**
- * A JSON patch that adds the new arguments of the Deployment. A merge patch would replace those that a user has added.
+ * A JSON patch that adds the new arguments of the workload. A merge patch would replace those that a user has added.
  */
 export function addedArguments(before: readonly Rendered[], after: readonly Rendered[]): Fields[] {
   const old = argumentsOf(before)
@@ -25,7 +25,9 @@ export function addedArguments(before: readonly Rendered[], after: readonly Rend
 }
 
 function argumentsOf(objects: readonly Rendered[]): string[] {
-  const spec = objects.find(({ kind }) => kind === 'Deployment')!.spec as { template: PodTemplate }
+  const spec = objects.find(({ kind }) => kind === 'Deployment' || kind === 'DaemonSet')!.spec as {
+    template: PodTemplate
+  }
   return spec.template.spec.containers[0]!.args ?? []
 }
 

@@ -15,6 +15,7 @@ const HEADINGS: Record<keyof typeof tables, string> = {
   DHCP_CLIENT_METRICS: 'Speaker, if a pool uses DHCP',
   CONFIG_METRICS: 'Configuration, in controller and speaker',
   RETURN_PATH_METRICS: 'Return path',
+  KEEP_CONNECTIONS_METRICS: 'Keeping connections',
   PROCESS_METRICS: 'Every daemon',
 }
 

@@ -285,6 +285,12 @@ returnPath:
   probePort: 17474
   resources: {}
 
+# Open TCP connections survive when their address moves: a node passes their packets to the node that has them. It runs in the
+# DaemonSet of returnPath, with its ports and resources, also while that is not enabled. Not in upstream's chart.
+keepConnections:
+  enabled: false
+  port: 7948 # UDP, between the nodes of a link
+
 # The controller marks the Pods behind load balancers as not ready as soon as the speakers find their node dead. It gets the right
 # to read all Pods and to patch their status. Not in upstream's chart.
 fastEndpointRemoval:

@@ -107,6 +107,12 @@ spec:
                 fastEndpointRemoval:
                   type: boolean
                   description: Mark the Pods behind load balancers as not ready as soon as their node is dead.
+                keepConnections:
+                  type: boolean
+                  description: Keep TCP connections open when their address moves. Adds a DaemonSet with NET_ADMIN.
+                returnPath:
+                  type: boolean
+                  description: Send replies to the router that the request came from. Uses the same DaemonSet.
                 frrk8sConfig:
                   type: object
                   properties:

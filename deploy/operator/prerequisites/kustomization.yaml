@@ -4,6 +4,7 @@ apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:
   - ../../frr-k8s
+  - ../../return-path
 patches:
   - target: { kind: ConfigMap|Secret|Service|PodDisruptionBudget|Deployment|DaemonSet|ValidatingWebhookConfiguration }
     patch: |

@@ -9,18 +9,28 @@ export interface UdpOptions {
   readonly address: string
   /** 0: the system chooses a port. */
   readonly port: number
+  /** Makes it a socket for one family on whole links: it may broadcast, and all its packets have this TTL. */
+  readonly linkTtl?: number
   /** Called if a packet could not be sent, e.g. without a route. Default: ignored, because UDP loses packets anyway. */
   readonly onSendError?: (error: Error) => void
 }
 
 /** A bound UDP socket. Rejects if the address or port is not available. */
 export async function openUdp(options: UdpOptions): Promise<DatagramSocket & { readonly port: number }> {
-  const { address, port, onSendError = () => {} } = options
-  const socket = createSocket({ type: isIPv6(address) ? 'udp6' : 'udp4' })
+  const { address, port, linkTtl, onSendError = () => {} } = options
+  const socket = createSocket({
+    type: isIPv6(address) ? 'udp6' : 'udp4',
+    ipv6Only: isIPv6(address) && linkTtl !== undefined,
+  })
   await new Promise<void>((resolve, reject) => {
     socket.once('error', reject)
     socket.bind({ address, port, exclusive: true }, resolve)
   })
+  if (linkTtl !== undefined) {
+    socket.setBroadcast(true)
+    socket.setTTL(linkTtl)
+    socket.setMulticastTTL(linkTtl)
+  }
   socket.removeAllListeners('error')
   socket.on('error', onSendError) // after the bind, errors come only from sending, e.g. ICMP unreachable
   let closed = false

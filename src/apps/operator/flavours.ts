@@ -6,12 +6,17 @@ import type { KubeObject } from '../../core/object.ts'
 
 /** Without the objects that are installed with the operator. */
 export function readFlavours(): Flavours {
-  const read = (flavour: string): KubeObject[] => {
-    const file = new URL(`../../../deploy/all-in-one/metallb-${flavour}.yaml`, import.meta.url)
+  const read = (path: string): KubeObject[] => {
+    const file = new URL(`../../../deploy/${path}.yaml`, import.meta.url)
     const objects = parseAllDocuments(readFileSync(file, 'utf8')).map(document => document.toJS() as KubeObject)
     return objects.filter(object => appliedType(object) !== undefined)
   }
-  return { native: read('native'), frr: read('frr'), 'frr-k8s': read('frr-k8s') }
+  return {
+    native: read('all-in-one/metallb-native'),
+    frr: read('all-in-one/metallb-frr'),
+    'frr-k8s': read('all-in-one/metallb-frr-k8s'),
+    'return-path': read('return-path/return-path'),
+  }
 }
 
 export function flavours(): Flavours {

@@ -9,6 +9,12 @@ export const returnPathFlags = {
   port: { ...shared.port, default: 9122 },
   'health-probe-port': { ...shared['health-probe-port'], default: 17474 },
   'node-name': { type: 'string', default: '', env: 'METALLB_NODE_NAME', help: 'name of this Kubernetes node' },
+  'return-path': { type: 'bool', default: true, help: 'send replies to the router that the request came from' },
+  'keep-connections-port': {
+    type: 'int',
+    default: 0,
+    help: 'pass packets of open connections to the node that has them; nodes find each other on this UDP port; 0: off',
+  },
   'mark-mask': {
     type: 'string',
     default: '0x7c',

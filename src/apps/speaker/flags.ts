@@ -58,6 +58,11 @@ export const speakerFlags = {
     default: '127.0.0.1:10256',
     help: "kube-proxy's health port, which shows whether this node forwards Service traffic; empty: do not check it",
   },
+  'keep-connections-port': {
+    type: 'int',
+    default: 0,
+    help: 'as for the return path: after a start, other nodes are preferred until its rules work, for 30 s at most',
+  },
   'ml-wan-config': { type: 'bool', default: false, help: 'timing for wide-area networks' },
   'ignore-exclude-lb': {
     type: 'bool',

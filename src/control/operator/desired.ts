@@ -3,10 +3,10 @@ import type { BgpBackend, MetalLBSpec, PodTemplate } from '../../api/index.ts'
 import type { KubeObject } from '../../core/object.ts'
 import { removalBinding } from './fast-endpoint-removal.ts'
 import { APPLIED, appliedType } from './kinds.ts'
-import { mapContainers, onNodes, withFlag, withSettings, withVariable } from './pods.ts'
+import { type Container, mapContainers, onNodes, withFlag, withSettings, withVariable } from './pods.ts'
 
-/** The objects of each flavour in deploy. */
-export type Flavours = Readonly<Record<Exclude<BgpBackend, 'frr-k8s-external'>, readonly KubeObject[]>>
+/** The objects of each flavour in deploy, and of the return path. */
+export type Flavours = Readonly<Record<Exclude<BgpBackend, 'frr-k8s-external'> | 'return-path', readonly KubeObject[]>>
 
 /** What the operator was started with. */
 export interface OperatorSettings {
@@ -33,7 +33,8 @@ export function desiredObjects(spec: MetalLBSpec, flavours: Flavours, settings: 
   const objects = backend === 'frr-k8s-external' ? flavours['frr-k8s'].filter(isOfMetalLB) : flavours[backend]
   const order = (object: KubeObject) => APPLIED.indexOf(appliedType(object)!)
   const rights = spec.fastEndpointRemoval ? [removalBinding(settings.namespace)] : []
-  return [...objects, ...rights]
+  const returnPath = spec.keepConnections || spec.returnPath ? flavours['return-path'] : []
+  return [...returnPath, ...objects, ...rights]
     .filter(object => appliedType(object) !== undefined)
     .map(object =>
       inNamespace(
@@ -62,6 +63,7 @@ function adapt(given: PodTemplate, workload: string, spec: MetalLBSpec, settings
   })
   if (workload === 'controller') return controllerPod(pod, spec, settings)
   if (workload === 'speaker') return speakerPod(pod, spec, settings)
+  if (workload === 'return-path') return returnPathPod(pod, spec, settings)
   if (workload === FRR_K8S) return frrK8sPod(pod, spec)
   return pod
 }
@@ -83,7 +85,9 @@ function speakerPod(pod: PodTemplate, spec: MetalLBSpec, settings: OperatorSetti
   const placed = onNodes(pod, spec.nodeSelector, spec.speakerTolerations)
   const interval = spec.speakerGratuitousARPInterval || undefined
   const flagged = mapContainers(withDaemonFlags(placed, 'speaker', spec, settings), container =>
-    container.name === 'speaker' ? withFlag(container, 'gratuitous-arp-interval', interval) : container,
+    container.name === 'speaker'
+      ? withKeeping(withFlag(container, 'gratuitous-arp-interval', interval), spec)
+      : container,
   )
   const configured = withSettings(flagged, 'speaker', spec.speakerConfig)
   if ((spec.bgpBackend ?? settings.bgpBackend) !== 'frr-k8s-external') return configured
@@ -95,7 +99,20 @@ function speakerPod(pod: PodTemplate, spec: MetalLBSpec, settings: OperatorSetti
   })
 }
 
-/** Flags that controller and speaker share. */
+/** It runs wherever a speaker does. */
+function returnPathPod(pod: PodTemplate, spec: MetalLBSpec, settings: OperatorSettings): PodTemplate {
+  const placed = withSettings(onNodes(pod, spec.nodeSelector, spec.speakerTolerations), 'speaker', spec.speakerConfig)
+  return mapContainers(withDaemonFlags(placed, 'return-path', spec, settings), container =>
+    withKeeping(withFlag(container, 'return-path', spec.returnPath ? undefined : 'false'), spec),
+  )
+}
+
+/** The port is the chart's default. */
+function withKeeping(container: Container, { keepConnections }: MetalLBSpec): Container {
+  return withFlag(container, 'keep-connections-port', keepConnections ? '7948' : undefined)
+}
+
+/** Flags that the daemons share. */
 function withDaemonFlags(pod: PodTemplate, name: string, spec: MetalLBSpec, settings: OperatorSettings): PodTemplate {
   const flags = Object.entries({ 'lb-class': spec.loadBalancerClass, ...settings.tls })
   return mapContainers(pod, container =>

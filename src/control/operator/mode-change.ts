@@ -11,11 +11,14 @@ import type { KubeObject } from '../../core/object.ts'
 const GENERATION_ANNOTATION = 'deprecated.daemonset.template.generation'
 const GENERATION_LABEL = 'pod-template-generation'
 
+const OWN_DAEMON_SETS = ['speaker', 'return-path']
+
 /** The object as it is to be applied beside the running DaemonSets. Only that of frr-k8s changes. */
 export function withModeChange(object: KubeObject, running: readonly DaemonSetResource[]): KubeObject {
   const named = (name: string) => running.find(({ metadata }) => metadata.name === name)
   const speaker = named('speaker')
-  if (speaker === undefined || object.kind !== 'DaemonSet' || object.metadata.name === 'speaker') return object
+  if (speaker === undefined || object.kind !== 'DaemonSet' || OWN_DAEMON_SETS.includes(object.metadata.name))
+    return object
   const present = named(object.metadata.name)
   const term = present === undefined ? oldPodsOf(speaker) : keptTerm(present, speaker)
   return term === undefined ? object : withTerm(object as DaemonSetResource, term)

@@ -1,7 +1,7 @@
 /** Applies the settings of a MetalLB resource to the Pods of a workload. All functions return copies. */
 import type { PodSettings, PodTemplate, Toleration } from '../../api/index.ts'
 
-type Container = PodTemplate['spec']['containers'][number]
+export type Container = PodTemplate['spec']['containers'][number]
 
 /** Sets the flag, in its old place or at the end. An undefined value changes nothing. */
 export function withFlag(container: Container, name: string, value: string | undefined): Container {

@@ -133,3 +133,8 @@ tolerations:
 affinity: {{- toYaml . | nindent 2 }}
 {{- end }}
 {{- end }}
+
+{{/* For the speaker and the return path. With --reuse-values, the values of an earlier release have no port. */}}
+{{- define "metallb.keepConnections.flag" -}}
+--keep-connections-port={{ .Values.keepConnections.port | default 7948 }}
+{{- end }}

@@ -1,4 +1,4 @@
-{{- if .Values.returnPath.enabled }}
+{{- if or .Values.returnPath.enabled (.Values.keepConnections).enabled }}
 {{- $me := list . "return-path" }}
 {{- $name := include "metallb.component.fullname" $me }}
 {{- $labels := include "metallb.component.labels" $me }}
@@ -37,6 +37,12 @@ spec:
             - --mark-mask={{ .markMask }}
             - --first-table={{ int64 .firstTable }}
             - --rule-priority={{ .rulePriority }}
+            {{- if not .enabled }}
+            - --return-path=false
+            {{- end }}
+            {{- if ($.Values.keepConnections).enabled }}
+            - {{ include "metallb.keepConnections.flag" $ }}
+            {{- end }}
             {{- include "metallb.sharedFlags" $ | trim | nindent 12 }}
           env:
             - { name: METALLB_NODE_NAME, valueFrom: { fieldRef: { fieldPath: spec.nodeName } } }

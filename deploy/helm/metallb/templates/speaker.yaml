@@ -47,6 +47,9 @@ spec:
             {{- with .gratuitousARPInterval }}
             - --gratuitous-arp-interval={{ include "metallb.text" . }}
             {{- end }}
+            {{- if ($.Values.keepConnections).enabled }}
+            - {{ include "metallb.keepConnections.flag" $ }}
+            {{- end }}
             {{- if .wanConfig }}
             - --ml-wan-config
             {{- end }}

@@ -1,8 +1,9 @@
 /** Finds the mark bits that other nftables tables use, including those that iptables-nft wrote. */
 import { comparedBits, type ForeignUse, writtenBits } from '../../../core/return-path/index.ts'
 import { attributesOf, type NetlinkClient, readText, readUint32, recordsOf } from '../netlink/request.ts'
-import { be32, EXPRESSION, FIELDS, KEY_MARK, NFTA_DATA_VALUE } from './nft-expressions.ts'
-import { GETRULE, RULE, TABLE } from './nft-table.ts'
+import { be32, EXPRESSION, FIELDS, KEY_MARK, NFTA_DATA_VALUE } from '../nftables/expressions.ts'
+import { GETRULE, RULE } from '../nftables/table.ts'
+import { TABLE } from './table.ts'
 
 const FAMILIES: Readonly<Record<number, string>> = { 1: 'inet', 2: 'ip', 3: 'arp', 5: 'netdev', 7: 'bridge', 10: 'ip6' }
 const XTABLES = { name: 1, info: 3 } as const

@@ -21,9 +21,9 @@ import {
   OWN_PROTOCOL,
 } from '../netlink/routing-messages.ts'
 import { foreignMarks } from './foreign-marks.ts'
-import { NftTable } from './nft-table.ts'
 import { describeRule, routingOf, syncRouting } from './policy-routing.ts'
 import { chainsOf } from './ruleset.ts'
+import { ReturnPathTable } from './table.ts'
 
 /**
  * A NetlinkReader reads only a few dozen messages in one call, and kube-proxy may add thousands of addresses at once.
@@ -39,7 +39,7 @@ export class LinuxReturnPath implements ReturnPathKernel {
   readonly #routing = new NetlinkClient(NETLINK_ROUTE)
   readonly #netfilter = new NetlinkClient(NETLINK_NETFILTER)
   readonly #interfaces = new NetlinkReader()
-  readonly #tables = [new NftTable(this.#netfilter, 'ipv4'), new NftTable(this.#netfilter, 'ipv6')]
+  readonly #tables = [new ReturnPathTable(this.#netfilter, 'ipv4'), new ReturnPathTable(this.#netfilter, 'ipv6')]
   #senders: (Sender[] | undefined)[] = []
   /** Interfaces that have had a next hop. Changes of others, such as those of Pods, are not urgent. */
   readonly #watched = new Set<number>()

@@ -1,13 +1,10 @@
 /** The chains that mark connections and their replies. They drop nothing. */
 import type { Family } from '../../../core/ip/index.ts'
 import { markOf, type Reservation, type ReturnPaths } from '../../../core/return-path/index.ts'
-import * as nft from './nft-expressions.ts'
-
-export interface Chain {
-  readonly name: string
-  readonly hook?: { readonly type: 'filter' | 'route'; readonly number: number; readonly priority: number }
-  readonly rules: readonly (readonly nft.Statement[])[]
-}
+import { isPassed } from '../keep-connections/index.ts'
+import * as nft from '../nftables/expressions.ts'
+import { state } from '../nftables/packets.ts'
+import type { Chain } from '../nftables/table.ts'
 
 /** Addresses of Services. */
 export const ADDRESSES = 'addresses'
@@ -22,7 +19,6 @@ const PREROUTING = { type: 'filter', number: 0, priority } as const
 /** A chain of the type `route` repeats the route lookup if the mark has changed. */
 const OUTPUT = { type: 'route', number: 3, priority } as const
 const POSTROUTING = { type: 'filter', number: 4, priority } as const
-const LOOPBACK = 1
 
 export function chainsOf(family: Family, paths: ReturnPaths, reservation: Reservation): Chain[] {
   const { mask } = reservation
@@ -34,7 +30,7 @@ export function chainsOf(family: Family, paths: ReturnPaths, reservation: Reserv
   const request = [
     nft.destinationIn(family, ADDRESSES),
     nft.direction('original'),
-    nft.iif('!=', LOOPBACK),
+    nft.iif('!=', nft.LOOPBACK),
     nft.goto('request'),
   ]
   const reply = [nft.mark('ct', mask, '!=', 0), nft.direction('reply'), nft.goto('reply')]
@@ -52,12 +48,14 @@ export function chainsOf(family: Family, paths: ReturnPaths, reservation: Reserv
     ])
   // A connection that has left a known router must not keep that router's mark.
   const unmark = [nft.setMark('ct', mask, 0)]
+  // The node that has passed a packet on is no router: the replies keep their path.
+  const passed = [isPassed(family), state('established', 'related'), nft.accept]
   return [
     { name: 'prerouting', hook: PREROUTING, rules: [request, reply] },
     { name: 'output', hook: OUTPUT, rules: [reply] },
     // A tunnel would route its outer packet by the same mark, back into itself.
     { name: 'postrouting', hook: POSTROUTING, rules: [[nft.mark('ct', mask, '!=', 0), nft.setMark('meta', mask, 0)]] },
-    { name: 'request', rules: [...byMac, ...onUplinks, [nft.asymmetric, nft.goto('routed')], unmark] },
+    { name: 'request', rules: [passed, ...byMac, ...onUplinks, [nft.asymmetric, nft.goto('routed')], unmark] },
     {
       name: 'routed',
       rules: [[nft.ethernet('!='), nft.record(TUNNELS, 'iif')], ...byLink, unmark, [nft.ethernet('=='), recordRouter]],

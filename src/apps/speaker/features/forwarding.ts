@@ -1,20 +1,25 @@
 /** Builds the check of kube-proxy's health port from the flags. */
 import { systemStreams } from '../../../adapters/system/tcp.ts'
-import { ForwardingCheck, httpGet } from '../../../control/speaker/forwarding/index.ts'
+import { openUdp } from '../../../adapters/system/udp.ts'
+import { ForwardingCheck, httpGet, passingCheck } from '../../../control/speaker/forwarding/index.ts'
 import { parseAddress } from '../../../core/ip/index.ts'
 import type { StreamTarget } from '../../../ports/index.ts'
-import { Fatal } from '../../daemon.ts'
+import { checkPort, Fatal } from '../../daemon.ts'
 import type { SpeakerFlags } from '../flags.ts'
 import type { SpeakerContext, SpeakerFeature } from './feature.ts'
 
 export function forwardingCheck(context: SpeakerContext): SpeakerFeature {
   const { node, flags, membership, caches, recorder, metrics, clock, log } = context
+  const port = flags['keep-connections-port']
+  checkPort('keep-connections-port', port)
+  const openSocket = () => openUdp({ address: '127.0.0.1', port: 0 })
   const forwarding = new ForwardingCheck({
     node,
     // Without memberlist a speaker cannot tell whether the check fails on all nodes.
     target: membership.members() === undefined ? undefined : readHealthAddress(flags),
     drainCordoned: flags['drain-cordoned'],
     get: httpGet(systemStreams, clock),
+    passingProblem: port === 0 ? undefined : passingCheck(openSocket, port, clock),
     membership,
     sessions: context.bgpSide.bgp,
     services: caches.services,

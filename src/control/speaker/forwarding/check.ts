@@ -27,6 +27,8 @@ export interface ForwardingCheckOptions extends ForwardingReportOptions {
   readonly target: StreamTarget | undefined
   readonly drainCordoned: boolean
   readonly get: HttpGet
+  /** Why the node would reset the connections of other nodes, where they are to be kept. */
+  readonly passingProblem?: () => Promise<string | undefined>
   readonly membership: Connectivity & HealthPublisher & NodeReports
   /** A node that fails the check leaves its routes only to nodes that have a session. */
   readonly sessions: { downPeers(): readonly string[] }
@@ -131,7 +133,7 @@ export class ForwardingCheck implements Task {
     const health = await get(target, '/healthz')
     const unhealthy = await healthProblem(async () => health, target)
     if (unhealthy !== undefined) this.#unreadableSinceMs = undefined
-    const problem = unhealthy ?? (await this.#syncProblem(target))
+    const problem = unhealthy ?? (await this.#syncProblem(target)) ?? (await this.#options.passingProblem?.())
     if (this.#isStopped) return
     this.#judge(problem, isRefused(health))
     if (problem === undefined) this.#wasCutOff = isCutOff || membership.isCutOff()

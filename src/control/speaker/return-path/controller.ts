@@ -1,11 +1,5 @@
 /** Keeps the return path of a node in step with Services, BGP peers and the routers that send requests. */
-import {
-  type BGPPeerResource,
-  type NodeResource,
-  parseService,
-  peerAddressesOf,
-  type ServiceResource,
-} from '../../../api/index.ts'
+import { type BGPPeerResource, type NodeResource, peerAddressesOf, type ServiceResource } from '../../../api/index.ts'
 import { type Address, parseAddress } from '../../../core/ip/index.ts'
 import {
   findClashes,
@@ -16,9 +10,7 @@ import {
   type ReturnPathProblem,
   slotCount,
 } from '../../../core/return-path/index.ts'
-import { handlesClass } from '../../../core/service.ts'
 import {
-  type Change,
   type Clock,
   type Informer,
   type NodeNetwork,
@@ -27,6 +19,7 @@ import {
   type Task,
 } from '../../../ports/index.ts'
 import { Alarm } from '../../shared/alarm.ts'
+import { ServiceAddresses } from './addresses.ts'
 import { type ReportOptions, ReturnPathReport } from './report.ts'
 
 export interface ReturnPathOptions extends ReportOptions {
@@ -55,12 +48,7 @@ export class ReturnPathController implements Task {
   readonly #options: ReturnPathOptions
   readonly #report: ReturnPathReport
   readonly #alarm: Alarm
-  /**
-   * By Service. Every node has all addresses, not only those that it announces: the rules must be there before a
-   * failover, which needs no API server, and must stay while the speaker restarts.
-   */
-  readonly #addresses = new Map<string, readonly Address[]>()
-  #hasNewAddresses = false
+  readonly #addresses = new ServiceAddresses()
   #nextHops: readonly NextHop[] = []
   #clashes: readonly ReturnPathProblem[] = []
   #resyncAt = -Infinity
@@ -75,15 +63,11 @@ export class ReturnPathController implements Task {
   }
 
   start(): void {
-    const { services, nodes, peers, clock } = this.#options
+    const { services, nodes, peers, clock, lbClass } = this.#options
     const resync = () => {
       this.#resyncAt = -Infinity
     }
-    this.#subscriptions = [
-      services.subscribe(change => this.#follow(change)),
-      nodes.subscribe(resync),
-      peers.subscribe(resync),
-    ]
+    this.#subscriptions = [this.#addresses.follow(services, lbClass), nodes.subscribe(resync), peers.subscribe(resync)]
     this.#clashCheckAt = clock.monotonic() + CLASH_CHECK_MS
     this.#poll()
   }
@@ -97,15 +81,6 @@ export class ReturnPathController implements Task {
     return this.#readiness
   }
 
-  #follow({ kind, object }: Change<ServiceResource>): void {
-    const service = parseService(object)
-    if (kind !== 'deleted' && service.type === 'LoadBalancer' && handlesClass(service, this.#options.lbClass)) {
-      const addresses = service.ingress.flatMap(({ address }) => address ?? [])
-      this.#addresses.set(service.key, addresses)
-    } else if (!this.#addresses.delete(service.key)) return
-    this.#hasNewAddresses = true
-  }
-
   #poll(): void {
     const { kernel, clock, services, nodes, peers } = this.#options
     const now = clock.monotonic()
@@ -114,7 +89,7 @@ export class ReturnPathController implements Task {
     if (![services, nodes, peers].every(({ synced }) => synced)) return
     try {
       if (now >= this.#resyncAt || kernel.hasChanged()) this.#resync(now)
-      else if (this.#hasNewAddresses) kernel.setAddresses(this.#takeAddresses())
+      else if (this.#addresses.hasChanged) kernel.setAddresses(this.#takeAddresses())
     } catch (error) {
       this.#readiness = `cannot install the rules: ${(error as Error).message}`
       this.#report.problems([{ code: 'kernelError', message: this.#readiness }])
@@ -152,8 +127,7 @@ export class ReturnPathController implements Task {
   }
 
   #takeAddresses(): Address[] {
-    const addresses = [...this.#addresses.values()].flat()
-    this.#hasNewAddresses = false
+    const addresses = this.#addresses.take()
     this.#report.addresses(addresses.length)
     return addresses
   }

@@ -2,10 +2,12 @@
 import { nodes } from '../../../api/index.ts'
 import { formatAddress } from '../../../core/ip/index.ts'
 import { LastingProblems } from '../../../core/lasting-problems.ts'
+import type { Reason } from '../../../core/reason.ts'
 import type { NextHop, ReturnPathProblem } from '../../../core/return-path/index.ts'
 import {
   type EventRecorder,
   eventTarget,
+  type Gauge,
   type Logger,
   type Metrics,
   RETURN_PATH_METRICS,
@@ -22,11 +24,13 @@ const op = 'returnPath'
 
 export class ReturnPathReport {
   readonly #options: ReportOptions
-  readonly #lasting = new LastingProblems()
+  readonly #problems: NodeProblems
   #nextHops: readonly string[] = []
 
   constructor(options: ReportOptions) {
     this.#options = options
+    const gauge = options.metrics.gauge(RETURN_PATH_METRICS.problems)
+    this.#problems = new NodeProblems(options, { op, event: 'ReturnPathProblem', gauge })
   }
 
   addresses(count: number): void {
@@ -43,15 +47,40 @@ export class ReturnPathReport {
   }
 
   problems(problems: readonly ReturnPathProblem[]): void {
-    const { log, metrics, recorder, node } = this.#options
+    this.#problems.update(problems)
+  }
+}
+
+interface ProblemOutputs {
+  /** In the log. */
+  readonly op: string
+  /** The reason of the events. */
+  readonly event: string
+  readonly gauge: Gauge
+}
+
+/** Warnings in the log and on the Node, and their number. */
+export class NodeProblems {
+  readonly #options: ReportOptions
+  readonly #outputs: ProblemOutputs
+  readonly #lasting = new LastingProblems()
+
+  constructor(options: ReportOptions, outputs: ProblemOutputs) {
+    this.#options = options
+    this.#outputs = outputs
+  }
+
+  update(problems: readonly Reason<string>[]): void {
+    const { log, recorder, node } = this.#options
+    const { op, event, gauge } = this.#outputs
     // `kubectl describe node` looks for events whose uid is the node's name, as the kubelet writes them.
     const target = eventTarget(nodes, { name: node, uid: node })
     const codes = new Map(problems.map(({ message, code }) => [message, code]))
     for (const message of this.#lasting.update(node, [...codes.keys()])) {
       log.warn({ op, reason: codes.get(message), msg: message })
-      recorder.event(target, 'Warning', 'ReturnPathProblem', message)
+      recorder.event(target, 'Warning', event, message)
     }
-    metrics.gauge(RETURN_PATH_METRICS.problems).set(codes.size)
+    gauge.set(codes.size)
   }
 }
 

@@ -23,36 +23,50 @@ const NFTA_DATA_VERDICT = 2
 export const FIELDS = {
   meta: { dreg: 1, key: 2, sreg: 3 },
   ct: { dreg: 1, key: 2, sreg: 4 },
-  payload: { dreg: 1, base: 2, offset: 3, length: 4 },
+  payload: { dreg: 1, base: 2, offset: 3, length: 4, sreg: 5, checksumType: 6, checksumOffset: 7, checksumFlags: 8 },
   cmp: { sreg: 1, op: 2, data: 3 },
   bitwise: { sreg: 1, dreg: 2, length: 3, mask: 4, xor: 5 },
   immediate: { dreg: 1, data: 2 },
-  lookup: { set: 1, sreg: 2 },
+  lookup: { set: 1, sreg: 2, dreg: 3 },
   dynset: { set: 1, op: 3, sreg: 4 },
   fib: { dreg: 1, result: 2, flags: 3 },
+  dup: { address: 1, device: 2 },
+  reject: { type: 1 },
+  counter: {},
 } as const
 
 /** NFT_META_MARK and NFT_CT_MARK have the same number. */
 export const KEY_MARK = 3
-const NFT_META_IIF = 4
+export const NFT_META_IIF = 4
 const NFT_META_IIFTYPE = 8
 const NFT_CT_DIRECTION = 1
 const NFT_PAYLOAD_LL_HEADER = 0
-const NFT_PAYLOAD_NETWORK_HEADER = 1
-const NFT_DYNSET_OP_UPDATE = 1
+export const NFT_PAYLOAD_NETWORK_HEADER = 1
+export const NFT_DYNSET_OPS = { add: 0, update: 1 } as const
 const NFT_FIB_RESULT_OIF = 1
 const FIB_SADDR_IIF = 0x1 | 0x8
+const NF_DROP = 0
 const NF_ACCEPT = 1
 const NFT_GOTO = -4
 const ARPHRD_ETHER = 1
 const VERDICT_REGISTER = 0
-const REGISTER = 1
+export const REGISTER = 1
 /** NFT_REG32_01 begins four bytes into REGISTER, where the second part of a concatenation goes. */
-const SECOND_REGISTER = 9
-const OPERATORS = { '==': 0, '!=': 1 } as const
+export const SECOND_REGISTER = 9
+const OPERATORS = { '==': 0, '!=': 1, '<=': 3, '>=': 5 } as const
 const OFFSETS = { ipv4: { saddr: 12, daddr: 16 }, ipv6: { saddr: 8, daddr: 24 } } as const
 
-type Operator = keyof typeof OPERATORS
+/** The index of `lo` in every network namespace. */
+export const LOOPBACK = 1
+
+/** A part of a packet, in bytes from the start of a header. */
+export interface Field {
+  readonly base: number
+  readonly offset: number
+  readonly length: number
+}
+
+export type Operator = keyof typeof OPERATORS
 type MarkKind = 'meta' | 'ct'
 
 /** Numbers in nftables attributes are big-endian. Marks and interface indexes in registers are not. */
@@ -64,39 +78,42 @@ export function be32(value: number): Buffer {
 
 export const data = (bytes: Uint8Array): Attribute[] => [[NFTA_DATA_VALUE, bytes]]
 
-/** Attributes from their names. */
+/** Attributes from their names, without those that are undefined. */
 export function fields<Name extends string>(
   numbers: Readonly<Record<Name, number>>,
   values: Partial<Record<NoInfer<Name>, number | Attribute[1]>>,
 ): Attribute[] {
-  const entries = Object.entries(values) as [Name, number | Attribute[1]][]
+  const entries = Object.entries(values).filter(([, value]) => value !== undefined) as [Name, number | Attribute[1]][]
   return entries.map(([name, value]) => [numbers[name], typeof value === 'number' ? be32(value) : value])
 }
 
 export const EXPRESSION = { name: 1, data: 2 } as const
 
-function expression<Name extends keyof typeof FIELDS>(
+export function expression<Name extends keyof typeof FIELDS>(
   name: Name,
   values: Partial<Record<keyof (typeof FIELDS)[Name], number | Attribute[1]>>,
 ): Attribute {
   return [NFTA_LIST_ELEM, fields(EXPRESSION, { name, data: fields<string>(FIELDS[name], values) })]
 }
 
-const load = (kind: MarkKind, key: number): Attribute => expression(kind, { dreg: REGISTER, key })
+export const load = (kind: MarkKind, key: number): Attribute => expression(kind, { dreg: REGISTER, key })
 
 const loadMac = (dreg: number): Attribute =>
   expression('payload', { dreg, base: NFT_PAYLOAD_LL_HEADER, offset: 6, length: 6 })
 
-function loadAddress(family: Family, which: 'saddr' | 'daddr'): Attribute {
-  const place = { offset: OFFSETS[family][which], length: BITS[family] / 8 }
-  return expression('payload', { dreg: REGISTER, base: NFT_PAYLOAD_NETWORK_HEADER, ...place })
+export function addressField(family: Family, which: 'saddr' | 'daddr'): Field {
+  return { base: NFT_PAYLOAD_NETWORK_HEADER, offset: OFFSETS[family][which], length: BITS[family] / 8 }
 }
 
-function compare(operator: Operator, bytes: Uint8Array): Attribute {
+function loadAddress(family: Family, which: 'saddr' | 'daddr'): Attribute {
+  return expression('payload', { dreg: REGISTER, ...addressField(family, which) })
+}
+
+export function compare(operator: Operator, bytes: Uint8Array): Attribute {
   return expression('cmp', { sreg: REGISTER, op: OPERATORS[operator], data: data(bytes) })
 }
 
-function bitwise(mask: Uint8Array, xor: Uint8Array = new Uint8Array(mask.length)): Attribute {
+export function bitwise(mask: Uint8Array, xor: Uint8Array = new Uint8Array(mask.length)): Attribute {
   return expression('bitwise', {
     sreg: REGISTER,
     dreg: REGISTER,
@@ -113,6 +130,9 @@ function verdict(values: { code: number; chain?: string }): Statement {
 
 /** `accept`. The packet still passes the chains of other tables. */
 export const accept: Statement = verdict({ code: NF_ACCEPT })
+
+/** `drop` */
+export const drop: Statement = verdict({ code: NF_DROP })
 
 /** `goto CHAIN` */
 export const goto = (chain: string): Statement => verdict({ code: NFT_GOTO, chain })
@@ -170,6 +190,6 @@ export function setMark(kind: MarkKind, mask: number, value: number): Statement 
 
 /** `update @SET { iif }`, or `update @SET { iif . ether saddr }` */
 export function record(set: string, key: 'iif' | 'iif . ether saddr'): Statement {
-  const update = expression('dynset', { set, op: NFT_DYNSET_OP_UPDATE, sreg: REGISTER })
+  const update = expression('dynset', { set, op: NFT_DYNSET_OPS.update, sreg: REGISTER })
   return [load('meta', NFT_META_IIF), ...(key === 'iif' ? [] : [loadMac(SECOND_REGISTER)]), update]
 }

@@ -1,0 +1,132 @@
+/** The rules that pass on the packets of unknown connections. They never change: the sets have all that does. */
+import { addressBytes, BITS, type Family, parseAddress } from '../../../core/ip/index.ts'
+import { ECHO_ADDRESS_OFFSET, headerOf, MAGIC, MAX_HOPS, type MessageType } from '../../../protocols/holders/index.ts'
+import {
+  accept,
+  addressField,
+  destinationIn,
+  drop,
+  goto,
+  iif,
+  LOOPBACK,
+  type Statement,
+} from '../nftables/expressions.ts'
+import * as nft from '../nftables/packets.ts'
+import { type Chain, interfaceAnd, type NftSet, TYPES } from '../nftables/table.ts'
+
+/**
+ * Packets are passed on only while the process renews this lease. Otherwise a node that dies later would get them for
+ * ever, and its clients would hang.
+ */
+const LEASE_MS = 10_000
+const MAX_HELD = 65_536
+
+/**
+ * The TTL marks a passed packet and counts its hops. Hosts begin with 64, 128 or 255, so no client's packet arrives
+ * with one from 129 to 191. The lower half of that range is not passed on.
+ */
+const START_TTL = 192
+const MIN_PASSED_TTL = 129
+/** A message that arrives with it has crossed no router (RFC 5082). */
+export const ON_LINK_TTL = 255
+
+/**
+ * A probe has a source that is not the node's, as passed packets have, so that it is lost where they would be. These
+ * addresses belong to no host (RFC 7600 section 4.8, RFC 6666).
+ */
+const PROBE_SOURCES = { ipv4: '192.0.0.8', ipv6: '100::1' } as const
+
+/** After conntrack (-200), and before the return path (-140) and kube-proxy's DNAT (-100). */
+const PREROUTING = { type: 'filter', number: 0, priority: -150 } as const
+/** After the node's firewall (0). */
+const OUTPUT = { type: 'filter', number: 3, priority: 150 } as const
+
+const TCP = { fin: 0x01, syn: 0x02, rst: 0x04, ack: 0x10 } as const
+const UDP_HEADER = 8
+/** RFC 1191 section 4, RFC 4443 section 3.2 */
+const TOO_BIG = {
+  ipv4: [nft.protocol('icmp'), nft.field(nft.transport(0, 2), '==', Uint8Array.of(3, 4))],
+  ipv6: [nft.protocol('icmpv6'), nft.field(nft.transport(0, 1), '==', Uint8Array.of(2))],
+}
+
+const isLeased = nft.isIn(nft.KEYS.family, 'lease')
+const beginsWith = (bytes: Uint8Array): Statement => nft.field(nft.transport(UDP_HEADER, bytes.length), '==', bytes)
+const hasType = (type: MessageType): Statement => beginsWith(headerOf(type))
+
+export const isPassed = (family: Family): Statement => nft.ttl(family, MIN_PASSED_TTL, START_TTL - 1)
+
+export function setsOf(family: Family): NftSet[] {
+  const address = TYPES[family]
+  const key = interfaceAnd(address)
+  return [
+    { name: 'addresses', key: address },
+    { name: 'links', key: TYPES.interface },
+    { name: 'held', key, dynamicSize: MAX_HELD },
+    { name: 'first_hop', key, value: address },
+    { name: 'next_hop', key, value: address },
+    // An element that has expired counts until the kernel collects it.
+    { name: 'lease', key: TYPES.family, dynamicSize: 8, timeoutMs: LEASE_MS },
+  ]
+}
+
+export function chainsOf(family: Family, port: number): Chain[] {
+  const toPort = [nft.protocol('udp'), nft.field(nft.transport(2, 2), '==', Uint8Array.of(port >> 8, port & 0xff))]
+  const isProbe = [hasType('echo'), nft.ttl(family, ON_LINK_TTL, ON_LINK_TTL)]
+  const probeSource = addressBytes(parseAddress(PROBE_SOURCES[family])!)
+  const prerouting = [
+    [...toPort, beginsWith(MAGIC), goto('message')],
+    [destinationIn(family, 'addresses'), nft.isIn(nft.KEYS.interface, 'links'), goto('service')],
+  ]
+  return [
+    { name: 'prerouting', hook: PREROUTING, rules: prerouting },
+    { name: 'output', hook: OUTPUT, rules: [[...toPort, ...isProbe, nft.setAddress(family, 'saddr', probeSource)]] },
+    { name: 'message', rules: messageRules(family, isProbe) },
+    ...passingChains(family),
+  ]
+}
+
+function messageRules(family: Family, isProbe: readonly Statement[]): Chain['rules'] {
+  const prober = nft.transport(UDP_HEADER + ECHO_ADDRESS_OFFSET, BITS[family] / 8)
+  const turnAround = [
+    nft.setAddress(family, 'saddr', addressField(family, 'daddr')),
+    nft.setAddress(family, 'daddr', prober),
+  ]
+  return [
+    // A packet renews the lease, because each transaction makes `nft` and `iptables-restore` read all rules again.
+    [iif('==', LOOPBACK), hasType('renewal'), nft.store('update', 'lease', nft.KEYS.family), drop],
+    [iif('==', LOOPBACK), hasType('query'), isLeased, nft.toSourcePort, accept],
+    [...isProbe, nft.isIn(nft.KEYS.interface, 'links'), ...turnAround, nft.duplicate(family), drop],
+    [hasType('echo'), nft.ttl(family, ON_LINK_TTL - 1, ON_LINK_TTL - 1), accept],
+    [hasType('claim'), nft.ttl(family, ON_LINK_TTL, ON_LINK_TTL), nft.isIn(nft.KEYS.interface, 'links'), accept],
+    [drop],
+  ]
+}
+
+function passingChains(family: Family): Chain[] {
+  const key = nft.KEYS.interfaceAndDestination(family)
+  const passTo = (map: string) => [nft.duplicate(family, map), nft.counter, drop]
+  const service = [
+    // Where conntrack does not translate Services, no node becomes a holder, and so nothing is passed on.
+    [nft.state('established'), nft.protocol('tcp'), nft.translated, nft.store('add', 'held', key), accept],
+    // Conntrack takes an unknown ACK for `new`. An `invalid` one is of a known connection, but outside its window.
+    [nft.state('new'), nft.tcpFlags(TCP.syn | TCP.ack, '==', TCP.ack), goto('unknown')],
+    [nft.state('invalid'), nft.tcpFlags(TCP.fin | TCP.rst, '!=', 0), goto('unknown')],
+    [nft.state('invalid'), ...TOO_BIG[family], goto('unknown')],
+    // Without DNAT it would be routed back to the node that has passed it on.
+    [nft.state('invalid'), isPassed(family), drop],
+  ]
+  const unknown = [
+    [isPassed(family), goto('passed')],
+    [isLeased, nft.isIn(key, 'first_hop'), nft.setTtl(family, START_TTL), ...passTo('first_hop')],
+  ]
+  const passed = [
+    [isLeased, nft.ttl(family, START_TTL - MAX_HOPS + 1, START_TTL), ...passTo('next_hop')],
+    [nft.state('new'), nft.counter, nft.reset],
+    [drop],
+  ]
+  return [
+    { name: 'service', rules: service },
+    { name: 'unknown', rules: unknown },
+    { name: 'passed', rules: passed },
+  ]
+}

@@ -1,0 +1,159 @@
+/** Statements that read, change, copy and refuse packets. Each export has its `nft` syntax in the comment. */
+import type { Family } from '../../../core/ip/index.ts'
+import { type Attribute, uint32 } from '../netlink/request.ts'
+import {
+  addressField,
+  bitwise,
+  compare,
+  data,
+  expression,
+  type Field,
+  load,
+  NFT_DYNSET_OPS,
+  NFT_META_IIF,
+  NFT_PAYLOAD_NETWORK_HEADER,
+  type Operator,
+  REGISTER,
+  SECOND_REGISTER,
+  type Statement,
+} from './expressions.ts'
+
+const NFT_META_NFPROTO = 15
+const NFT_META_L4PROTO = 16
+const NFT_CT_STATE = 0
+const NFT_CT_STATUS = 2
+const NFT_PAYLOAD_TRANSPORT_HEADER = 2
+const NFT_PAYLOAD_CSUM_INET = 1
+const NFT_PAYLOAD_L4CSUM_PSEUDOHDR = 1
+const NFT_REJECT_TCP_RST = 1
+export const IPS_DST_NAT = 0x20
+const NEXT_HOP_REGISTER = 3
+
+const PROTOCOLS = { icmp: 1, tcp: 6, udp: 17, icmpv6: 58 } as const
+const STATES = { invalid: 1, established: 2, related: 4, new: 8 } as const
+const IPV4_CHECKSUM = { checksumType: NFT_PAYLOAD_CSUM_INET, checksumOffset: 10 }
+const UDP_CHECKSUM = { checksumType: NFT_PAYLOAD_CSUM_INET, checksumOffset: 6 }
+
+/** `@th,OFFSET,LENGTH`, but in bytes. */
+export const transport = (offset: number, length: number): Field => ({
+  base: NFT_PAYLOAD_TRANSPORT_HEADER,
+  offset,
+  length,
+})
+
+function ttlField(family: Family): Field {
+  return { base: NFT_PAYLOAD_NETWORK_HEADER, offset: family === 'ipv4' ? 8 : 7, length: 1 }
+}
+
+function read(source: Field | Uint8Array, dreg = REGISTER): Attribute {
+  return source instanceof Uint8Array
+    ? expression('immediate', { dreg, data: data(source) })
+    : expression('payload', { dreg, ...source })
+}
+
+/** `FIELD OPERATOR BYTES` */
+export const field = (which: Field, operator: Operator, bytes: Uint8Array): Statement => [
+  read(which),
+  compare(operator, bytes),
+]
+
+/** `meta l4proto NAME` */
+export function protocol(name: keyof typeof PROTOCOLS): Statement {
+  return [load('meta', NFT_META_L4PROTO), compare('==', Uint8Array.of(PROTOCOLS[name]))]
+}
+
+/** `tcp flags & MASK OPERATOR VALUE` */
+export function tcpFlags(mask: number, operator: Operator, value: number): Statement {
+  return [
+    ...protocol('tcp'),
+    read(transport(13, 1)),
+    bitwise(Uint8Array.of(mask)),
+    compare(operator, Uint8Array.of(value)),
+  ]
+}
+
+/** `ip ttl MIN-MAX`, or `ip6 hoplimit MIN-MAX` */
+export function ttl(family: Family, min: number, max: number): Statement {
+  return [...field(ttlField(family), '>=', Uint8Array.of(min)), compare('<=', Uint8Array.of(max))]
+}
+
+const anyBit = (key: number, bits: number): Statement => [
+  load('ct', key),
+  bitwise(uint32(bits)),
+  compare('!=', uint32(0)),
+]
+
+/** `ct state NAMES` */
+export function state(...names: (keyof typeof STATES)[]): Statement {
+  const bits = names.reduce((sum, name) => sum | STATES[name], 0)
+  return anyBit(NFT_CT_STATE, bits)
+}
+
+/** `ct status dnat` */
+export const translated: Statement = anyBit(NFT_CT_STATUS, IPS_DST_NAT)
+
+/** Keys for sets: `iif`, `meta nfproto`, `iif . ip daddr` */
+export const KEYS = {
+  interface: [load('meta', NFT_META_IIF)],
+  family: [load('meta', NFT_META_NFPROTO)],
+  interfaceAndDestination: (family: Family): Statement => [
+    load('meta', NFT_META_IIF),
+    read(addressField(family, 'daddr'), SECOND_REGISTER),
+  ],
+}
+
+/** `KEY @SET` */
+export const isIn = (key: Statement, set: string): Statement => [...key, expression('lookup', { set, sreg: REGISTER })]
+
+/** `OPERATION @SET { KEY }` */
+export function store(operation: keyof typeof NFT_DYNSET_OPS, set: string, key: Statement): Statement {
+  return [...key, expression('dynset', { set, op: NFT_DYNSET_OPS[operation], sreg: REGISTER })]
+}
+
+/** `ip ttl set VALUE`, or `ip6 hoplimit set VALUE` */
+export function setTtl(family: Family, value: number): Statement {
+  if (family === 'ipv6')
+    return [read(Uint8Array.of(value)), expression('payload', { sreg: REGISTER, ...ttlField(family) })]
+  // The checksum is updated in words of 16 bits (RFC 1624).
+  const word = { ...ttlField(family), length: 2 }
+  return [
+    read(word),
+    bitwise(Uint8Array.of(0, 0xff), Uint8Array.of(value, 0)),
+    expression('payload', { sreg: REGISTER, ...word, ...IPV4_CHECKSUM }),
+  ]
+}
+
+/** `ip saddr set SOURCE` */
+export function setAddress(family: Family, which: 'saddr' | 'daddr', source: Field | Uint8Array): Statement {
+  const write = expression('payload', {
+    sreg: REGISTER,
+    ...addressField(family, which),
+    ...(family === 'ipv4' && IPV4_CHECKSUM),
+    checksumFlags: NFT_PAYLOAD_L4CSUM_PSEUDOHDR,
+  })
+  return [read(source), write]
+}
+
+/** `udp dport set udp sport` */
+export const toSourcePort: Statement = [
+  read(transport(0, 2)),
+  expression('payload', { sreg: REGISTER, ...transport(2, 2), ...UDP_CHECKSUM }),
+]
+
+/** `dup to iif . ip daddr map @MAP device iif`, or without a map `dup to ip daddr device iif`. Lowers the TTL by 1. */
+export function duplicate(family: Family, map?: string): Statement {
+  const nextHop =
+    map === undefined
+      ? [read(addressField(family, 'daddr'), NEXT_HOP_REGISTER)]
+      : [
+          ...KEYS.interfaceAndDestination(family),
+          expression('lookup', { set: map, sreg: REGISTER, dreg: NEXT_HOP_REGISTER }),
+        ]
+  return [...nextHop, ...KEYS.interface, expression('dup', { address: NEXT_HOP_REGISTER, device: REGISTER })]
+}
+
+/** `counter` */
+export const counter: Statement = [expression('counter', {})]
+
+/** `reject with tcp reset` */
+export const reset: Statement = [...protocol('tcp'), expression('reject', { type: NFT_REJECT_TCP_RST })]

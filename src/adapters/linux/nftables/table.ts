@@ -1,0 +1,217 @@
+/** Netlink requests for one nftables table, because the images have no `nft`. */
+import type { Family } from '../../../core/ip/index.ts'
+import { SystemError } from '../ffi.ts'
+import {
+  type Attribute,
+  attributesOf,
+  encodeRequest,
+  type NetlinkClient,
+  NLM_F_APPEND,
+  NLM_F_CREATE,
+  recordsOf,
+  uint32,
+} from '../netlink/request.ts'
+import { domainOf } from '../sockets/socket-options.ts'
+import { be32, data, fields, NFTA_DATA_VALUE, NFTA_LIST_ELEM, type Statement } from './expressions.ts'
+
+export interface Chain {
+  readonly name: string
+  readonly hook?: { readonly type: 'filter' | 'route'; readonly number: number; readonly priority: number }
+  readonly rules: readonly (readonly Statement[])[]
+}
+
+export interface SetType {
+  /** Only `nft list` reads it. */
+  readonly id: number
+  readonly length: number
+}
+
+export interface NftSet {
+  readonly name: string
+  readonly key: SetType
+  /** Makes it a map. */
+  readonly value?: SetType
+  /** Lets rules add elements, up to this number. */
+  readonly dynamicSize?: number
+  readonly timeoutMs?: number
+}
+
+export interface Element {
+  readonly key: Uint8Array
+  readonly value?: Uint8Array
+  /** Replaces the set's. Only written. */
+  readonly timeoutMs?: number
+}
+
+export const TYPES = {
+  family: { id: 2, length: 1 },
+  ipv4: { id: 7, length: 4 },
+  ipv6: { id: 8, length: 16 },
+  mac: { id: 9, length: 6 },
+  interface: { id: 20, length: 4 },
+} as const satisfies Record<string, SetType>
+
+/** `iface_index . TYPE`. Each part of a concatenation has six bits of the id, and a multiple of four bytes. */
+export function interfaceAnd({ id, length }: SetType): SetType {
+  return { id: (TYPES.interface.id << 6) | id, length: 4 + 4 * Math.ceil(length / 4) }
+}
+
+const NFNL_SUBSYS_NFTABLES = 10
+const BATCH_BEGIN = 16
+const BATCH_END = 17
+const NEWTABLE = 0xa00
+const DELTABLE = 0xa02
+const NEWCHAIN = 0xa03
+const NEWRULE = 0xa06
+export const GETRULE = 0xa07
+const DELRULE = 0xa08
+const NEWSET = 0xa09
+const NEWSETELEM = 0xa0c
+const GETSETELEM = 0xa0d
+const DELSETELEM = 0xa0e
+
+export const RULE = { table: 1, chain: 2, expressions: 4 } as const
+const CHAIN = { name: 3, hook: 4, type: 7 } as const
+const HOOK = { number: 1, priority: 2 } as const
+const SET = {
+  name: 2,
+  flags: 3,
+  keyType: 4,
+  keyLength: 5,
+  valueType: 6,
+  valueLength: 7,
+  description: 9,
+  id: 10,
+  timeout: 11,
+  userData: 13,
+} as const
+const ELEMENTS = { set: 2, list: 3 } as const
+const ELEMENT = { key: 1, value: 2, timeout: 4 } as const
+const NFT_SET_MAP = 0x8
+const NFT_SET_TIMEOUT = 0x10
+const NFT_SET_EVAL = 0x20
+/** A note for `nft list`. */
+const HOST_BYTE_ORDER = Uint8Array.of(0, 4, ...uint32(1))
+/** An attribute holds at most 64 KiB. */
+const ELEMENTS_PER_MESSAGE = 1000
+
+/** The methods that return messages change nothing: `commit` sends those as one transaction. */
+export class NftTable {
+  readonly #netlink: NetlinkClient
+  readonly #name: string
+  /** struct nfgenmsg */
+  readonly #header: Uint8Array
+
+  constructor(netlink: NetlinkClient, family: Family, name: string) {
+    this.#netlink = netlink
+    this.#name = name
+    this.#header = Uint8Array.of(domainOf(family), 0, 0, 0)
+  }
+
+  /** A firewall that reloads may flush every table. */
+  hasRulesOf(chains: readonly Chain[]): boolean {
+    const present = [...this.#dump('list nftables rules', GETRULE)]
+    return present.length === chains.flatMap(({ rules }) => rules).length
+  }
+
+  /** Sorted by key. Undefined if the set does not exist. */
+  elementsOf(set: string): Element[] | undefined {
+    const bytesOf = (nested: Uint8Array | undefined) => nested && attributesOf(nested).get(NFTA_DATA_VALUE)
+    try {
+      return [...this.#dump('list an nftables set', GETSETELEM, [[ELEMENTS.set, set]])]
+        .flatMap(body => recordsOf(attributesOf(body, 4).get(ELEMENTS.list)))
+        .map(record => attributesOf(record, 4))
+        .map(parts => ({ key: bytesOf(parts.get(ELEMENT.key))!, value: bytesOf(parts.get(ELEMENT.value)) }))
+        .sort((a, b) => Buffer.compare(a.key, b.key))
+    } catch (error) {
+      if (error instanceof SystemError && error.code === 'ENOENT') return undefined
+      throw error
+    }
+  }
+
+  /** Creates the table first, because deleting a missing table would fail the transaction. */
+  deletion(): Buffer[] {
+    return [this.#message(NEWTABLE), this.#message(DELTABLE)]
+  }
+
+  /** Replaces the whole table. The sets are empty. */
+  replacement(sets: readonly NftSet[], chains: readonly Chain[]): Buffer[] {
+    return [
+      ...this.deletion(),
+      this.#message(NEWTABLE),
+      ...sets.map((set, id) => this.#message(NEWSET, setFields(set, id), NLM_F_CREATE)),
+      ...chains.map(({ name, hook }) => {
+        const base = hook && { type: hook.type, hook: fields(HOOK, { number: hook.number, priority: hook.priority }) }
+        return this.#message(NEWCHAIN, fields(CHAIN, { name, ...base }))
+      }),
+      ...this.ruleReplacement(chains),
+    ]
+  }
+
+  ruleReplacement(chains: readonly Chain[]): Buffer[] {
+    const flags = NLM_F_CREATE | NLM_F_APPEND
+    const additions = chains.flatMap(({ name, rules }) =>
+      rules.map(rule => this.#message(NEWRULE, fields(RULE, { chain: name, expressions: rule.flat() }), flags)),
+    )
+    return [this.#message(DELRULE), ...additions]
+  }
+
+  additions(set: string, elements: readonly Element[]): Buffer[] {
+    return this.#elements(NEWSETELEM, set, elements)
+  }
+
+  removals(set: string, elements: readonly Element[]): Buffer[] {
+    const keys = elements.map(({ key }) => ({ key }))
+    return this.#elements(DELSETELEM, set, keys)
+  }
+
+  flush(set: string): Buffer {
+    return this.#message(DELSETELEM, fields(ELEMENTS, { set }))
+  }
+
+  commit(messages: readonly Buffer[]): void {
+    if (messages.length === 0) return
+    const batch = (type: number) => encodeRequest(type, be32(NFNL_SUBSYS_NFTABLES), [])
+    const requests = Buffer.concat([batch(BATCH_BEGIN), ...messages, batch(BATCH_END)])
+    this.#netlink.change(`write the nftables table ${this.#name}`, requests)
+  }
+
+  #elements(type: number, set: string, elements: readonly Element[]): Buffer[] {
+    const all = elements.map(({ key, value, timeoutMs }): Attribute => {
+      const parts = { key: data(key), value: value && data(value), timeout: timeoutOf(timeoutMs) }
+      return [NFTA_LIST_ELEM, fields(ELEMENT, parts)]
+    })
+    const messages: Buffer[] = []
+    for (let at = 0; at < all.length; at += ELEMENTS_PER_MESSAGE)
+      messages.push(this.#message(type, fields(ELEMENTS, { set, list: all.slice(at, at + ELEMENTS_PER_MESSAGE) })))
+    return messages
+  }
+
+  /** The table is attribute 1 in every message. */
+  #message(type: number, attributes: readonly Attribute[] = [], flags = 0): Buffer {
+    return encodeRequest(type, this.#header, [[1, this.#name], ...attributes], flags)
+  }
+
+  #dump(what: string, type: number, attributes: readonly Attribute[] = []): Iterable<Uint8Array> {
+    return this.#netlink.dump(what, type, this.#header, [[1, this.#name], ...attributes])
+  }
+}
+
+function setFields({ name, key, value, dynamicSize, timeoutMs }: NftSet, id: number): Attribute[] {
+  return fields(SET, {
+    name,
+    id,
+    flags: (value ? NFT_SET_MAP : 0) | (timeoutMs ? NFT_SET_TIMEOUT : 0) | (dynamicSize ? NFT_SET_EVAL : 0),
+    keyType: key.id,
+    keyLength: key.length,
+    valueType: value?.id,
+    valueLength: value?.length,
+    description: dynamicSize && fields({ size: 1 }, { size: dynamicSize }),
+    timeout: timeoutOf(timeoutMs),
+    userData: key === TYPES.interface ? HOST_BYTE_ORDER : undefined,
+  })
+}
+
+function timeoutOf(ms: number | undefined): Buffer | undefined {
+  return ms === undefined ? undefined : Buffer.concat([be32(0), be32(ms)])
+}

@@ -1,0 +1,201 @@
+/** Keeps the rules that pass packets on in step with Services, interfaces and the claims of other nodes. */
+import type { NodeResource, ServiceResource } from '../../../api/index.ts'
+import {
+  type Address,
+  parsePrefix,
+  prefixRange,
+  type Range,
+  rangeContains,
+  sameAddress,
+} from '../../../core/ip/index.ts'
+import {
+  type Clock,
+  type DatagramSocket,
+  type Informer,
+  KEEP_CONNECTIONS_METRICS,
+  type NetworkInterface,
+  type NodeNetwork,
+  type PassingKernel,
+  type PassingRoute,
+  type Task,
+  type TrackedConnection,
+} from '../../../ports/index.ts'
+import { headerOf, TICK_MS } from '../../../protocols/holders/index.ts'
+import { Alarm } from '../../shared/alarm.ts'
+import { NodeProblems, type ReportOptions, ServiceAddresses } from '../return-path/index.ts'
+import { HeldAddresses } from './held.ts'
+import { isOn, Links } from './links.ts'
+import { type Problem, problemsOf, whyOff } from './problems.ts'
+
+export interface KeepConnectionsOptions extends ReportOptions {
+  readonly kernel: PassingKernel
+  readonly network: Pick<NodeNetwork, 'setting'>
+  readonly socket: DatagramSocket
+  readonly port: number
+  readonly clock: Clock
+  readonly lbClass: string
+  readonly services: Informer<ServiceResource>
+  readonly nodes: Informer<NodeResource>
+}
+
+const op = 'keepConnections'
+
+/** The lease begins when every holder has been heard. The node's speaker waits for it. */
+const LISTEN_TICKS = 8
+const RENEWAL_TICKS = 4
+/** Repairs what others have removed. */
+const RESYNC_TICKS = 40
+const RELEASE_TICKS = 240
+/** The kernel does not notify of a new held address. A longer list is read less often. */
+const HELD_PER_TICK = 250
+const RETRY_MS = 2000
+
+export class KeepConnections implements Task {
+  readonly name = 'keeping connections'
+  readonly #options: KeepConnectionsOptions
+  readonly #alarm: Alarm
+  readonly #links: Links
+  readonly #held: HeldAddresses
+  readonly #problems: NodeProblems
+  readonly #services = new ServiceAddresses()
+  #addresses: ReadonlyMap<bigint, Address> = new Map()
+  #interfaces: readonly NetworkInterface[] = []
+  #podRanges: readonly Range[] = []
+  #routes: readonly PassingRoute[] = []
+  #off: Problem | undefined
+  #ticks = 0
+  #leaseTick = LISTEN_TICKS
+  #heldTick = 0
+  #failure: string | undefined
+  #unsubscribe = () => {}
+
+  constructor(options: KeepConnectionsOptions) {
+    const { clock, socket, port, kernel, metrics } = options
+    this.#options = options
+    this.#alarm = new Alarm(clock, () => this.#poll())
+    this.#links = new Links({ socket, port, isService: ({ value }) => this.#addresses.has(value) })
+    this.#held = new HeldAddresses(kernel, connection => this.#isOfClient(connection))
+    const gauge = metrics.gauge(KEEP_CONNECTIONS_METRICS.problems)
+    this.#problems = new NodeProblems(options, { op, event: 'KeepConnectionsProblem', gauge })
+  }
+
+  start(): void {
+    const { services, lbClass, socket } = this.#options
+    this.#unsubscribe = this.#services.follow(services, lbClass)
+    socket.receive(datagram => this.#links.receive(datagram))
+    this.#poll()
+  }
+
+  async stop(): Promise<void> {
+    const { socket, kernel } = this.#options
+    this.#unsubscribe()
+    this.#alarm.set(undefined)
+    await socket.close()
+    // A process that has not looked after the rules must not prolong them.
+    if (this.ready() === true) kernel.extendLease()
+  }
+
+  ready(): true | string {
+    return this.#failure ?? (this.#ticks > this.#leaseTick || 'the claims of other nodes are not known yet')
+  }
+
+  /** The number of clients' open connections through this node, by Service address. Rejects if it is not known. */
+  async connections(): Promise<Record<string, number>> {
+    if (this.#ticks === 0) throw new Error('the Services are not known yet')
+    return await this.#held.count()
+  }
+
+  #poll(): void {
+    const { clock, services, nodes } = this.#options
+    this.#alarm.set(clock.monotonic() + TICK_MS)
+    // The rules of the previous process keep working until the caches are complete.
+    if (!services.synced || !nodes.synced) return
+    try {
+      this.#tick()
+      this.#ticks++
+      this.#failure = undefined
+    } catch (error) {
+      this.#failure = `cannot install the rules: ${(error as Error).message}`
+      this.#problems.update([{ code: 'kernelError', message: this.#failure }])
+      this.#alarm.set(clock.monotonic() + RETRY_MS)
+    }
+  }
+
+  #tick(): void {
+    const { kernel, socket, port } = this.#options
+    const ticks = this.#ticks
+    const isResync = ticks % RESYNC_TICKS === 0 || this.#failure !== undefined
+    const isOutdated = isResync || this.#services.hasChanged || kernel.interfaces() !== this.#interfaces
+    if (isOutdated) this.#readNode()
+    if (ticks === 0) this.#restore()
+    if (ticks >= this.#heldTick) this.#readHeld()
+    for (const { holders } of this.#links.all) holders.tick()
+    const changed = this.#links.all.filter(({ holders }) => holders.takeChange())
+    if (isOutdated || changed.length > 0) this.#install()
+    if (ticks >= this.#leaseTick && ticks % RENEWAL_TICKS === 0)
+      for (const loopback of ['127.0.0.1', '::1']) socket.send(headerOf('renewal'), loopback, port)
+    if (ticks % RELEASE_TICKS === 0) void this.#compareHeld()
+  }
+
+  #readNode(): void {
+    const { kernel, network, nodes, node } = this.#options
+    const podCidrs = nodes.get({ name: node })?.spec?.podCIDRs ?? []
+    this.#podRanges = podCidrs.flatMap(text => parsePrefix(text) ?? []).map(prefixRange)
+    this.#addresses = new Map(this.#services.take().map(address => [address.value, address]))
+    this.#interfaces = kernel.interfaces()
+    this.#off = whyOff(this.#interfaces, network)
+    this.#links.update(this.#off ? [] : this.#interfaces, address => this.#isOfPods(address))
+  }
+
+  #restore(): void {
+    const routes = this.#options.kernel.leasedRoutes()
+    if (routes === undefined) return
+    this.#leaseTick = 0
+    for (const route of routes) {
+      const link = this.#links.all.find(one => isOn(one, route))
+      for (const holder of [route.first, route.next]) if (holder) link?.holders.restore(holder, route.address)
+    }
+  }
+
+  #readHeld(): void {
+    const held = this.#options.kernel.held()
+    for (const link of this.#links.all) link.holders.hold(held.filter(one => isOn(link, one)).map(one => one.address))
+    this.#heldTick = this.#ticks + held.length / HELD_PER_TICK
+  }
+
+  #install(): void {
+    const { kernel, metrics, port } = this.#options
+    const { all } = this.#links
+    this.#routes = all.flatMap(({ holders }) => holders.routes())
+    kernel.install({ addresses: [...this.#addresses.values()], links: this.#indexes(), routes: this.#routes })
+    metrics.gauge(KEEP_CONNECTIONS_METRICS.addresses).set(new Set(this.#routes.map(one => one.address.value)).size)
+    this.#problems.update(this.#off ? [this.#off] : [...problemsOf(this.#interfaces, all, port)])
+  }
+
+  /** The only holder of an address is in no packet's way, so it keeps the claim and saves the search. */
+  async #compareHeld(): Promise<void> {
+    const { kernel, log } = this.#options
+    const shared = new Set(this.#routes.map(({ address }) => address.value))
+    const mayEnd = ({ value }: Address) => shared.has(value) || !this.#addresses.has(value)
+    try {
+      if (this.#ticks === 0) await this.#held.adopt([...this.#addresses.values()], this.#indexes())
+      else await this.#held.release(kernel.held().filter(({ address }) => mayEnd(address)))
+    } catch (error) {
+      log.warn({ op, error, msg: "cannot compare this node's claims with its connections" })
+    }
+  }
+
+  #indexes(): number[] {
+    return [...new Set(this.#links.all.map(({ device }) => device.index))]
+  }
+
+  /** Connections of the node itself and of its Pods do not depend on who announces the address. */
+  #isOfClient({ source, destination }: TrackedConnection): boolean {
+    if (!this.#addresses.has(destination.value) || this.#isOfPods(source)) return false
+    return !this.#links.all.some(({ device }) => device.addresses.some(({ address }) => sameAddress(address, source)))
+  }
+
+  #isOfPods(address: Address): boolean {
+    return this.#podRanges.some(range => rangeContains(range, address))
+  }
+}

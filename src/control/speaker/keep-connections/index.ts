@@ -1,0 +1,1 @@
+export { KeepConnections } from './controller.ts'

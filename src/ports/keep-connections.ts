@@ -1,0 +1,51 @@
+/** The kernel's part of keeping connections. Every method throws if the kernel refuses. */
+import type { Address } from '../core/ip/index.ts'
+import type { NetworkInterface } from './layer2.ts'
+
+/** On the probe port of `metallb return-path`: the number of open connections by Service address, as JSON. */
+export const CONNECTIONS_PATH = '/connections'
+
+/** A Service address, and the interface on which its packets arrive. */
+export interface LinkAddress {
+  readonly index: number
+  readonly address: Address
+}
+
+/** The nodes that get the packets of connections that this node does not know. */
+export interface PassingRoute extends LinkAddress {
+  /** For a packet from a client. */
+  readonly first: Address
+  /** For a packet that another node has passed on. Without it, the connection is reset. */
+  readonly next?: Address
+}
+
+export interface PassingRules {
+  readonly addresses: readonly Address[]
+  readonly links: readonly number[]
+  readonly routes: readonly PassingRoute[]
+}
+
+/** A TCP connection whose destination the node translates. */
+export interface TrackedConnection {
+  readonly source: Address
+  readonly destination: Address
+  readonly isEstablished: boolean
+}
+
+export interface PassingKernel {
+  /** The same array until an interface changes. */
+  interfaces(): readonly NetworkInterface[]
+  /** The routes of an earlier process. Undefined if its lease has ended. */
+  leasedRoutes(): PassingRoute[] | undefined
+  /** Also repairs. Keeps the lease and what is held. */
+  install(rules: PassingRules): void
+  /** Where the node has had a connection. The kernel adds to them. */
+  held(): LinkAddress[]
+  changeHeld(change: { readonly add?: readonly LinkAddress[]; readonly remove?: readonly LinkAddress[] }): void
+  /** Reads the whole conntrack table, with pauses for other work. */
+  connections(): AsyncIterable<TrackedConnection>
+  /** Lets a running lease last until the next Pod has started. */
+  extendLease(): void
+  /** Removes everything that this or an earlier process installed. */
+  remove(): void
+}

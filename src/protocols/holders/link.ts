@@ -1,0 +1,114 @@
+/** This node on one link, in one IP family: sends its claims, and follows those of the others. */
+import { type Address, sameAddress } from '../../core/ip/index.ts'
+import { routesOf } from './chain.ts'
+import { encodeClaims, encodeEcho, type Message } from './message.ts'
+import { Peer } from './peer.ts'
+
+export interface HolderLinkOptions {
+  readonly index: number
+  /** The source of this node's messages. */
+  readonly own: Address
+  /** Claims of other addresses are ignored: they belong to another cluster. */
+  readonly isService: (address: Address) => boolean
+  /** Without `to`, to all hosts of the link and to this one. */
+  readonly send: (message: Uint8Array, to?: Address) => void
+}
+
+const CLAIM_TICKS = 4
+/** After a change the claims are sent in every tick, for a node that is just coming back. */
+const BURST_TICKS = 20
+const MAX_UNHEARD_ROUNDS = 20
+/** Any host of the link can send claims. */
+const MAX_PEERS = 1024
+
+export class HolderLink {
+  readonly #options: HolderLinkOptions
+  readonly #peers = new Map<bigint, Peer>()
+  #held: readonly Address[] = []
+  #claims = encodeClaims([])
+  #ticks = 0
+  #burstEnd = 0
+  #unheardRounds = 0
+  #hasChanged = false
+
+  constructor(options: HolderLinkOptions) {
+    this.#options = options
+  }
+
+  /** The node does not even receive its own claims, so its firewall drops them. */
+  get isBlocked(): boolean {
+    return this.#unheardRounds > MAX_UNHEARD_ROUNDS
+  }
+
+  peers(state: Peer['state']): Peer[] {
+    return [...this.#peers.values()].filter(peer => peer.state === state)
+  }
+
+  routes(): ReturnType<typeof routesOf> {
+    return routesOf(this.#options.index, this.#options.own, this.peers('reachable'))
+  }
+
+  /** Whether `routes` may have changed since the last call. */
+  takeChange(): boolean {
+    const hasChanged = this.#hasChanged
+    this.#hasChanged = false
+    return hasChanged
+  }
+
+  /** The addresses to which this node has connections. */
+  hold(addresses: readonly Address[]): void {
+    if (addresses.length === this.#held.length && addresses.every((one, at) => sameAddress(one, this.#held[at]!)))
+      return
+    this.#held = addresses
+    this.#claims = encodeClaims(addresses)
+    this.#burstEnd = this.#ticks + BURST_TICKS
+  }
+
+  /** Takes over a holder from the previous process. Its own process may be restarting too, and send no claims. */
+  restore(holder: Address, address: Address): void {
+    this.#update(this.#peers.get(holder.value) ?? this.#add(holder), peer => {
+      peer.claimed([address.value])
+      peer.echoed()
+    })
+  }
+
+  receive(message: Message, from: Address): void {
+    const { own, isService, send } = this.#options
+    this.#unheardRounds = 0
+    if (sameAddress(from, own)) return
+    const known = this.#peers.get(from.value)
+    if (message.type === 'echo') {
+      if (known !== undefined) this.#update(known, peer => peer.echoed())
+      return
+    }
+    const claims = message.addresses.filter(isService).map(({ value }) => value)
+    if (known === undefined && (claims.length === 0 || this.#peers.size >= MAX_PEERS)) return
+    this.#update(known ?? this.#add(from), peer => peer.claimed(claims))
+    if (known === undefined) send(encodeEcho(own), from)
+  }
+
+  tick(): void {
+    const { own, send } = this.#options
+    for (const peer of this.#peers.values()) {
+      this.#update(peer, () => peer.tick() && send(encodeEcho(own), peer.address))
+      if (peer.isGone) this.#peers.delete(peer.address.value)
+    }
+    const ticks = this.#ticks++
+    if (ticks >= this.#burstEnd && (this.#held.length === 0 || ticks % CLAIM_TICKS !== 0)) return
+    this.#unheardRounds++
+    for (const message of this.#claims) send(message)
+  }
+
+  #add(address: Address): Peer {
+    const peer = new Peer(address)
+    this.#peers.set(address.value, peer)
+    if (this.#held.length > 0) this.#burstEnd = this.#ticks + BURST_TICKS
+    return peer
+  }
+
+  #update(peer: Peer, change: (peer: Peer) => void): void {
+    const { version } = peer
+    change(peer)
+    this.#hasChanged ||= peer.version !== version
+  }
+}

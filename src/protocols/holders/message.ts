@@ -1,0 +1,50 @@
+/** The UDP messages: three bytes of magic, one of type, and addresses of the packet's own IP family. */
+import { type Address, addressBytes, addressFromBytes, BITS, type Family } from '../../core/ip/index.ts'
+
+export const MAGIC = Uint8Array.of(0x6d, 0x6b, 0x63)
+
+const TYPES = {
+  /** To all hosts of a link: the sender has connections to these addresses. */
+  claim: 1,
+  /** To one node, whose rules send it back to the address in it. */
+  echo: 2,
+  /** Over loopback: renews the lease of the rules. */
+  renewal: 3,
+  /** Over loopback: the rules send it back while they have a lease. */
+  query: 4,
+} as const
+
+export type MessageType = keyof typeof TYPES
+export type Message = { readonly type: 'echo' } | { readonly type: 'claim'; readonly addresses: readonly Address[] }
+
+const HEADER_BYTES = 4
+export const ECHO_ADDRESS_OFFSET = HEADER_BYTES
+/** With the headers it fits IPv6's minimum MTU (RFC 8200 section 5). */
+const MAX_ADDRESS_BYTES = 1200
+
+export const headerOf = (type: MessageType): Uint8Array => Uint8Array.of(...MAGIC, TYPES[type])
+
+export const encodeEcho = (sender: Address): Uint8Array => Uint8Array.of(...headerOf('echo'), ...addressBytes(sender))
+
+/** At least one message: an empty one withdraws earlier claims. */
+export function encodeClaims(addresses: readonly Address[]): Uint8Array[] {
+  const bytes = addresses.flatMap(address => [...addressBytes(address)])
+  const messages: Uint8Array[] = []
+  for (let at = 0; at === 0 || at < bytes.length; at += MAX_ADDRESS_BYTES)
+    messages.push(Uint8Array.of(...headerOf('claim'), ...bytes.slice(at, at + MAX_ADDRESS_BYTES)))
+  return messages
+}
+
+/** Undefined for what is malformed, unknown, or meant for the rules. */
+export function decodeMessage(bytes: Uint8Array, family: Family): Message | undefined {
+  const size = BITS[family] / 8
+  const length = bytes.length - HEADER_BYTES
+  if (MAGIC.some((byte, at) => bytes[at] !== byte) || length > MAX_ADDRESS_BYTES || length % size !== 0)
+    return undefined
+  if (bytes[MAGIC.length] === TYPES.echo) return { type: 'echo' }
+  if (bytes[MAGIC.length] !== TYPES.claim) return undefined
+  const addresses: Address[] = []
+  for (let at = HEADER_BYTES; at < bytes.length; at += size)
+    addresses.push(addressFromBytes(bytes.subarray(at, at + size))!)
+  return { type: 'claim', addresses }
+}
