@@ -23,6 +23,7 @@ const ENTRIES = {
     relay: 'src/lab/programs/relay.ts',
     probe: 'src/lab/programs/probe.ts',
     fetch: 'src/lab/programs/fetch.ts',
+    download: 'src/lab/programs/download.ts',
   },
 }
 

@@ -6,7 +6,7 @@ export type Component = 'controller' | 'speaker'
 /** The label of the manifests, and that of the Helm chart. */
 export const COMPONENT_LABELS = ['component', 'app.kubernetes.io/component']
 
-export function podsOf(component: Component, pods: readonly PodResource[] = []): PodResource[] {
+export function podsOf(component: Component | 'return-path', pods: readonly PodResource[] = []): PodResource[] {
   return pods.filter(({ metadata }) => COMPONENT_LABELS.some(label => metadata.labels?.[label] === component))
 }
 

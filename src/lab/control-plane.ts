@@ -26,6 +26,7 @@ const USERS = {
   admin: 'admin',
   controller: `system:serviceaccount:${NAMESPACE}:controller`,
   speaker: `system:serviceaccount:${NAMESPACE}:speaker`,
+  'return-path': `system:serviceaccount:${NAMESPACE}:return-path`,
 }
 export type UserName = keyof typeof USERS
 
@@ -100,7 +101,7 @@ function kubeconfigPath(dir: string, user: UserName): string {
 }
 
 function writeTokens(dir: string): void {
-  const accounts = [USERS.controller, USERS.speaker]
+  const accounts = [USERS.controller, USERS.speaker, USERS['return-path']]
   const users = accounts.map(user => ({ token: randomBytes(24).toString('base64url'), user }))
   writeFileSync(join(dir, 'tokens.json'), JSON.stringify(users), { mode: 0o600 })
 }

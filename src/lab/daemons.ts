@@ -8,7 +8,7 @@ import { KubeError } from '../ports/index.ts'
 import { run } from './command.ts'
 import type { ControlPlane } from './control-plane.ts'
 import { inside } from './network.ts'
-import { CONTROLLER_POD, NAMESPACE, SPEAKER_LABELS, speakerPod } from './objects.ts'
+import { CONTROLLER_POD, NAMESPACE, returnPathPod, SPEAKER_LABELS, speakerPod } from './objects.ts'
 import type { Processes, ProcessSpec } from './processes.ts'
 import { nodeCommand } from './programs.ts'
 import type { NodePlan, Plan } from './topology.ts'
@@ -72,14 +72,26 @@ export class Daemons {
     await this.#start({ ...place, argv, env, capabilities })
   }
 
+  async startReturnPath(node: NodePlan, moreFlags: readonly string[]): Promise<void> {
+    const name = returnPathPod(node.name)
+    const flags = {
+      namespace: NAMESPACE,
+      'pod-name': name,
+      kubeconfig: this.#options.plane.kubeconfig('return-path'),
+      'node-name': node.name,
+    }
+    const argv = nodeCommand('metallb', ['return-path', ...flagList(flags), ...moreFlags])
+    await this.#start({ name, netns: node.netns, node: node.name, argv, capabilities: ['+net_admin'] }, 17474)
+  }
+
   /** Like a kubelet: sends SIGTERM, then SIGKILL after the grace period. */
   async stop(name: string): Promise<void> {
     await this.#options.processes.stop(spec => spec.name === name, 5000)
   }
 
-  async #start(spec: ProcessSpec): Promise<void> {
+  async #start(spec: ProcessSpec, probePort = 17472): Promise<void> {
     const child = await this.#options.processes.start(spec)
-    const url = 'http://127.0.0.1:17472/readyz'
+    const url = `http://127.0.0.1:${probePort}/readyz`
     const fetching = [...inside(spec.netns), ...nodeCommand('fetch', [url, String(READY_MS)])]
     const ready = run(fetching, { timeoutMs: 2 * READY_MS }) // `fetch` ends after READY_MS with the reason
     const failure = await reportWaiting(

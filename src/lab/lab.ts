@@ -82,6 +82,10 @@ export class Lab {
     return this.#startedParts.plane.kubeconfig('admin')
   }
 
+  get keepConnections(): Parts['returnPath'] {
+    return this.#startedParts.returnPath
+  }
+
   get #startedParts(): Parts {
     if (this.#parts === undefined) throw new Error(`the control plane of lab '${this.plan.name}' has not started yet`)
     return this.#parts
@@ -248,6 +252,7 @@ export class Lab {
   async heal(): Promise<void> {
     const { kubelet, nodeController, proxy } = this.#startedParts
     const booting = await this.#faults.heal()
+    await Promise.all(booting.map(({ name }) => this.keepConnections.startOn(name)))
     const speakers = this.#options.metallb === false ? [] : booting.map(({ name }) => this.restartSpeaker(name))
     await Promise.all([...speakers, ...booting.map(node => kubelet.restartNode(node))])
     await Promise.all(this.plan.nodes.map(node => nodeController.nodeReachable(node)))

@@ -6,6 +6,7 @@ export const NAMESPACE = 'metallb-system'
 export const SPEAKER_LABELS = 'app=metallb,component=speaker'
 
 export const speakerPod = (node: string) => `speaker-${node}`
+export const returnPathPod = (node: string) => `return-path-${node}`
 export const CONTROLLER_POD = 'controller-0'
 
 export function nodeObject(node: NodePlan): NodeResource {
@@ -34,6 +35,10 @@ export function speakerObject(node: Pick<NodePlan, 'name'>): PodResource {
   return daemonPod(speakerPod(node.name), 'speaker', { nodeName: node.name, hostNetwork: true })
 }
 
+export function returnPathObject({ name }: NodePlan, args: string[]): PodResource {
+  return daemonPod(returnPathPod(name), 'return-path', { nodeName: name, hostNetwork: true }, args)
+}
+
 export function controllerObject(): PodResource {
   return daemonPod(CONTROLLER_POD, 'controller', { nodeName: 'control', hostNetwork: true })
 }
@@ -45,8 +50,14 @@ export function daemonStatus(component: string, address: string, ready: boolean)
   return { status: { ...status, containerStatuses } as PodResource['status'] }
 }
 
-function daemonPod(name: string, component: string, place: { nodeName: string; hostNetwork: boolean }): PodResource {
+function daemonPod(
+  name: string,
+  component: string,
+  place: { nodeName: string; hostNetwork: boolean },
+  args?: string[],
+): PodResource {
   const labels = { app: 'metallb', component }
-  const spec = { ...place, serviceAccountName: component, containers: [{ name: component, image: 'metallb:lab' }] }
+  const containers = [{ name: component, image: 'metallb:lab', args }]
+  const spec = { ...place, serviceAccountName: component, containers }
   return { metadata: { name, namespace: NAMESPACE, labels }, spec }
 }

@@ -7,6 +7,7 @@ import { KubeProxy } from './kube-proxy.ts'
 import { Kubelet } from './kubelet.ts'
 import { NodeController } from './node-controller.ts'
 import type { Processes } from './processes.ts'
+import { ReturnPathPods } from './return-path-pods.ts'
 import type { NodePlan, Plan } from './topology.ts'
 
 export interface LabOptions {
@@ -40,6 +41,7 @@ export interface Parts {
   readonly proxy: KubeProxy
   readonly nodeController: NodeController
   readonly daemons: Daemons
+  readonly returnPath: ReturnPathPods
 }
 
 interface Environment {
@@ -64,5 +66,5 @@ export function startParts({ plan, dir, plane, processes, faults }: Environment,
   const daemons = new Daemons({ plan, dir, plane, processes, speakerFlags, controllerFlags, sysNice })
   kubelet.start()
   proxy.start()
-  return { plane, kubelet, proxy, nodeController, daemons }
+  return { plane, kubelet, proxy, nodeController, daemons, returnPath: new ReturnPathPods(kube, daemons, plan.nodes) }
 }

@@ -13,6 +13,7 @@ const PROGRAMS = {
   web: 'src/lab/programs/web.ts',
   relay: 'src/lab/programs/relay.ts',
   probe: 'src/lab/programs/probe.ts',
+  download: 'src/lab/programs/download.ts',
   fetch: 'src/lab/programs/fetch.ts',
 }
 

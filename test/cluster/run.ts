@@ -43,6 +43,8 @@ const CLUSTERS: readonly TestCluster[] = [
     isOnRequest: true,
     scenarios: ['operator', 'all-in-one'],
   },
+  { name: 'keeping', nodes: 3, proxy: 'nftables', scenarios: ['keep-connections'], isOnRequest: true },
+  { name: 'keeping-ipt', nodes: 3, proxy: 'iptables', scenarios: ['keep-connections-iptables'], isOnRequest: true },
   { name: 'dhcp', nodes: 2, proxy: 'nftables', scenarios: ['dhcp'], isOnRequest: true },
   { name: 'addresses', nodes: 1, proxy: 'nftables', scenarios: ['last-address'], isOnRequest: true },
   { name: 'prefix', nodes: 2, proxy: 'nftables', scenarios: ['ipv6-prefix'], isOnRequest: true },

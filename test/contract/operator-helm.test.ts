@@ -74,3 +74,14 @@ for (const [name, { values, ...wish }] of Object.entries(WISHES))
     const [before, after] = await Promise.all([render(NATIVE), render(merged(NATIVE, values))])
     assert.deepEqual(changes, added(podLines(before), podLines(after)))
   })
+
+for (const spec of [{ keepConnections: true }, { returnPath: true }, { keepConnections: true, returnPath: true }])
+  test(`${Object.keys(spec)}: both set the same flags and nodes`, { skip: helmMissing() }, async () => {
+    const nodeSelector = { edge: 'true' }
+    const options = Object.fromEntries(Object.keys(spec).map(name => [name, { enabled: true }]))
+    const chart = await render({ ...NATIVE, ...options, loadBalancerClass: 'a/b', speaker: { nodeSelector } })
+    const settings = (lines: Set<string>) => [...lines].filter(line => /--(keep-|return-|lb-)|edge/.test(line)).sort()
+    const ofOperator = settings(operatorLines({ spec: { ...spec, nodeSelector, loadBalancerClass: 'a/b' } }))
+    assert.match(ofOperator.join(), /DaemonSet return-path/)
+    assert.deepEqual(ofOperator, settings(podLines(chart)))
+  })

@@ -135,6 +135,7 @@ describe('metallbctl demo', { skip }, () => {
       /has the address 192\.168\.10\.200/,
       /pod=web-3 node=node3 client=/,
       /02:00:00:00:00:1\d is node\d, the only node that answered/,
+      /MB {2}the address is on node\d, which passes the client's packets to node\d/,
       /\+0 ms {2}node\d is killed/,
       /outage +\d+ ms/,
       /no process, no namespace, no file is left/,

@@ -46,6 +46,8 @@ const CASES: [name: string, MetalLBSpec, changes: object, Partial<OperatorSettin
   [
     'fast endpoint removal',
     { fastEndpointRemoval: true },
+    { keepConnections: true },
+    { returnPath: true },
     { [`${CONTROLLER}/args/2`]: '--fast-endpoint-removal=true' },
   ],
   [

@@ -64,7 +64,7 @@ test('each change waits for its own end', () => {
   const changes = [labelChange('n3', true), labelChange('n1', false), move('n1'), move(undefined)]
   const moved = 'Service default/web is announced by layer 2 from n1'
   assert.deepEqual(
-    changes.map(change => change.progress(now, now)),
+    changes.map(change => change.progress(now, now, { connections: async () => undefined })),
     ['node n3 is drained', 'node n1 is in service', moved, moved].map(message => ({
       moves: [],
       stays: [],

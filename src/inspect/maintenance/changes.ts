@@ -7,6 +7,7 @@ import { shortList } from '../../core/words.ts'
 import type { KubeApi } from '../../ports/index.ts'
 import type { ExplainOptions } from '../explain/index.ts'
 import { Failed } from '../failed.ts'
+import type { SpeakerClient } from '../source/index.ts'
 import { drainProgress } from './drain.ts'
 import { moveProgress, whyNotMovable } from './move.ts'
 import { plain } from './plain.ts'
@@ -19,7 +20,7 @@ export interface Change {
   check(before: Situation): void
   /** Returns a sentence that says what was changed. */
   apply(kube: Pick<KubeApi, 'patch'>): Promise<string>
-  progress(before: Situation, now: Situation): Progress
+  progress(before: Situation, now: Situation, client: Pick<SpeakerClient, 'connections'>): Progress | Promise<Progress>
 }
 
 export function labelChange(node: string, drains: boolean): Change {

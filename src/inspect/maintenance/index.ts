@@ -1,4 +1,5 @@
 export { annotationChange, type Change, labelChange, situationOf } from './changes.ts'
+export { withConnections } from './connections.ts'
 export { drainProgress } from './drain.ts'
 export { readFacts } from './facts.ts'
 export { moveProgress, whyNotMovable } from './move.ts'

@@ -27,6 +27,13 @@ export interface RouteChange {
   readonly staysInUse: boolean
 }
 
+/** Clients' TCP connections that pass through a node. */
+export interface OpenConnections {
+  readonly address: string
+  readonly services: readonly string[]
+  readonly count: number
+}
+
 export interface Outcome {
   /** `blocked`: waiting would not help. `unknown`: it cannot be found out whether it is done. */
   readonly kind: 'done' | 'waiting' | 'blocked' | 'unknown'
@@ -38,6 +45,8 @@ export interface Progress {
   readonly moves: readonly Move[]
   readonly stays: readonly Stay[]
   readonly routes: readonly RouteChange[]
+  /** Once a node is drained, if connections are kept and could be counted. */
+  readonly connections?: readonly OpenConnections[]
   readonly outcome: Outcome
 }
 

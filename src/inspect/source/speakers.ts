@@ -8,6 +8,7 @@ import {
 } from '../../api/index.ts'
 import {
   type Clock,
+  CONNECTIONS_PATH,
   CONTACT_PATH,
   type KubeApi,
   KubeError,
@@ -152,6 +153,14 @@ export class SpeakerClient {
     const { name, namespace = '' } = pod.metadata
     const answer = this.#options.servers.getPlain({ namespace, name, port: healthPortOf(pod) }, CONTACT_PATH)
     return await answer.then(text => readContact(JSON.parse(text))).catch(() => undefined)
+  }
+
+  /** Asks a return-path Pod for the open connections of its node, by address. Undefined if it does not say. */
+  async connections(pod: PodResource): Promise<ReadonlyMap<string, number> | undefined> {
+    const { name, namespace = '' } = pod.metadata
+    const answer = this.#options.servers.getPlain({ namespace, name, port: healthPortOf(pod) }, CONNECTIONS_PATH)
+    const counts = await answer.then(text => Object.entries<number>(JSON.parse(text))).catch(() => undefined)
+    return counts?.every(([, count]) => Number.isInteger(count)) ? new Map(counts) : undefined
   }
 
   /** Speakers have the network of their node, so their Pods also lead to kube-proxy's usual health port. */

@@ -7,6 +7,7 @@ import type { Lab } from '../lab.ts'
 import { nodeCommand } from '../programs.ts'
 import { isInstalled } from '../tools.ts'
 import { waitFor } from '../wait.ts'
+import { moveDuringDownload } from './download.ts'
 import { BACK_ENDS, DEMO_MANIFEST } from './manifest.ts'
 
 /** `fetch` retries for this long. A new process for each attempt would be too slow on a busy machine. */
@@ -19,6 +20,8 @@ export async function runDemo(lab: Lab, print: Print): Promise<void> {
   const address = await waitForAddress(lab, print)
   await fetchPages(lab, print, address)
   await showOwner(lab, print, address)
+  print(heading('A download goes on while its address moves (the option keepConnections)'))
+  await moveDuringDownload(lab, line => print(indent(line)), address)
   await loseOwner(lab, print, address)
 }
 

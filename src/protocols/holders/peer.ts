@@ -36,14 +36,14 @@ export class Peer {
     return [...this.#claims.keys()]
   }
 
-  /** `filtered`: its claims arrive, but no echo. */
-  get state(): 'new' | 'reachable' | 'filtered' {
-    if (this.#unanswered > MAX_UNANSWERED) return 'filtered'
+  /** `filtered`: its claims arrive, but no echo. `dead`: neither does. */
+  get state(): 'new' | 'reachable' | 'filtered' | 'dead' {
+    if (this.#unanswered > MAX_UNANSWERED) return this.#silentTicks > MAX_UNANSWERED ? 'dead' : 'filtered'
     return this.#hasEchoed ? 'reachable' : 'new'
   }
 
   get isGone(): boolean {
-    return this.#claims.size === 0 || (this.state === 'filtered' && this.#silentTicks >= SILENT_TICKS + MAX_UNANSWERED)
+    return this.#claims.size === 0 || this.state === 'dead'
   }
 
   claimed(addresses: readonly bigint[]): void {

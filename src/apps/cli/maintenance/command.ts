@@ -52,7 +52,7 @@ export async function changeAndWait(
   print(`${plain(await change.apply(live.kube))}\n`)
   if (before.facts.speakers.length === 0) complain(`warning: ${unaskedText(before.facts)}`)
   const progress = await waitForChange({
-    look: async () => change.progress(before, await look()),
+    look: async () => change.progress(before, await look(), live.speakers),
     timeoutMs,
     onProgress: progressPrinter(print),
     clock: live.clock,

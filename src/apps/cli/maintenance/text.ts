@@ -5,14 +5,18 @@ import { type Move, type Progress, plain, type RouteChange } from '../../../insp
 
 const MOST_ROWS = 10
 
-/** Prints what moves once, and each new thing that is waited for. */
+/** Prints what moves and the open connections once, and each new thing that is waited for. */
 export function progressPrinter(print: (text: string) => void): (progress: Progress, isLast: boolean) => void {
   let hasShownChanges = false
+  let hasShownConnections = false
   let previous: string | undefined
   return (progress, isLast) => {
     const changes = hasShownChanges ? '' : changesText(progress)
     print(changes)
     hasShownChanges ||= changes !== ''
+    const open = (progress.connections ?? []).map(one => [one.services.join(', '), one.address, String(one.count)])
+    if (!hasShownConnections) print(section('Connections that still pass through the node', open))
+    hasShownConnections ||= open.length > 0
     const { kind, message } = progress.outcome
     if (!isLast && kind === 'waiting' && message !== previous) print(`waiting for ${plain(message)}\n`)
     previous = message

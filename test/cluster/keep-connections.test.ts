@@ -1,0 +1,176 @@
+/**
+ * With the component deploy/keep-connections, 100 open connections survive every planned move. They use IPv4 and IPv6,
+ * behind a router that repeats ARP and NDP.
+ */
+import assert from 'node:assert/strict'
+import { mkdirSync, writeFileSync } from 'node:fs'
+import { join, relative } from 'node:path'
+import { after, before, describe, type TestContext, test } from 'node:test'
+import type { Host } from '../../src/lab/index.ts'
+import { clientBehindRouter, echoServers, OpenConnections, repeatResolution } from '../connections/index.ts'
+import type { Frr } from '../interop/frr.ts'
+import {
+  addressesOf,
+  apply,
+  configure,
+  dir,
+  emptyCluster,
+  kubectl,
+  metallbctl,
+  node,
+  owner,
+  plan,
+  rolledOut,
+  signalOn,
+} from './cluster.ts'
+import { reboot, speakerLog } from './daemons.ts'
+import { DUAL_STACK_POOLS, dualStackService, isRoutedTo, NODES, startDualStackRouter } from './dual-stack.ts'
+import { until } from './until.ts'
+
+const RETURN_PATH = /metallb\.js return-path/
+
+/** These Pods keep serving while they terminate. */
+const LINGERING = echoServers('lingering')
+  .replace('terminationGracePeriodSeconds: 0', 'terminationGracePeriodSeconds: 300')
+  .replace('resources:', 'lifecycle: { preStop: { sleep: { seconds: 300 } } }\n          resources:')
+
+async function installWithComponent(): Promise<void> {
+  const folder = join(dir, 'keep-connections')
+  const deploy = relative(folder, 'deploy')
+  mkdirSync(folder, { recursive: true })
+  writeFileSync(
+    join(folder, 'kustomization.yaml'),
+    `{ resources: [${deploy}/native], components: [${deploy}/keep-connections] }`,
+  )
+  await emptyCluster()
+  await kubectl('apply', '-k', folder)
+  await rolledOut()
+}
+
+async function ctl(...args: string[]): Promise<string> {
+  const { code, stdout, stderr } = await metallbctl(...args)
+  assert.equal(code, 0, stdout + stderr)
+  return stdout
+}
+
+const move = (service: string, to: string) => ctl('move', 'service', `default/${service}`, '--to', to)
+
+async function isOwnedBy(service: string, ...nodes: string[]): Promise<void> {
+  const [address] = await addressesOf(service)
+  await until(async () => nodes.includes((await owner(address!)) ?? ''), `${service} to be on ${nodes.join(' or ')}`)
+}
+
+async function noneBreaks(...all: OpenConnections[]): Promise<void> {
+  for (const open of all) assert.deepEqual(await open.count(), { alive: 100, broken: 0, hung: 0 }, open.errors.join())
+}
+
+describe('keeping connections', () => {
+  let frr: Frr
+  let client: Host
+
+  async function openTo(t: TestContext, ...services: string[]): Promise<OpenConnections> {
+    const addresses = (await Promise.all(services.map(addressesOf))).flat()
+    t.after(repeatResolution(plan, addresses))
+    const open = await OpenConnections.open(client, addresses)
+    t.after(() => {
+      open.close()
+      t.diagnostic(`longest delay ${open.longestDelayMs} ms`)
+    })
+    return open
+  }
+
+  before(async () => {
+    await installWithComponent()
+    frr = await startDualStackRouter()
+    client = await clientBehindRouter(plan)
+    await configure(DUAL_STACK_POOLS + echoServers('echo', { 'kubernetes.io/hostname': 'node1' }) + LINGERING)
+    for (const app of ['echo', 'lingering'])
+      await kubectl('rollout', 'status', '--namespace=default', `daemonset/${app}`)
+    for (const pool of ['lan', 'bgp'] as const) {
+      await apply(dualStackService(pool, 'echo', pool))
+      await apply(dualStackService(`${pool}-local`, 'lingering', pool, 'Local'))
+    }
+    for (const service of ['bgp', 'bgp-local']) await isRoutedTo(frr, service, NODES)
+    for (const service of ['lan', 'lan-local']) await move(service, 'node3')
+  })
+  after(async () => {
+    await frr?.stop()
+    await kubectl('delete', 'daemonset/lingering', '--namespace=default', '--ignore-not-found')
+    await kubectl('delete', 'pods', '--namespace=default', '--selector=app=lingering', '--force')
+  })
+
+  test('moves in a row, drain and undrain break none, with both policies', async t => {
+    const all = [await openTo(t, 'lan', 'lan-local'), await openTo(t, 'bgp', 'bgp-local')]
+    for (const to of ['node2', 'node1', 'node3']) {
+      await Promise.all(['lan', 'lan-local'].map(service => move(service, to)))
+      if (to === 'node2') all.push(await openTo(t, 'lan', 'lan-local'))
+      await noneBreaks(...all)
+    }
+    const output = await ctl('drain', 'node3')
+    t.diagnostic(output)
+    assert.match(output, /default\/lan +192\.168\.10\.\d+ +25\n/)
+    await noneBreaks(...all)
+    await ctl('undrain', 'node3')
+    await noneBreaks(...all)
+  })
+
+  test('a rolling update of speakers and return path breaks none, with ECMP and without graceful restart', async t => {
+    const all = [await openTo(t, 'bgp', 'bgp-local'), await openTo(t, 'lan', 'lan-local')]
+    await kubectl('rollout', 'restart', 'daemonset/speaker', 'daemonset/return-path')
+    await rolledOut()
+    await isRoutedTo(frr, 'bgp', NODES)
+    await noneBreaks(...all)
+  })
+
+  test('a Pod that terminates keeps its connections, with policy Local', async t => {
+    const open = await openTo(t, 'lan-local', 'bgp-local')
+    const pod = ['--namespace=default', '--selector=app=lingering', '--field-selector=spec.nodeName=node3']
+    await kubectl('delete', 'pod', '--wait=false', ...pod)
+    await isOwnedBy('lan-local', 'node1', 'node2')
+    await isRoutedTo(frr, 'bgp-local', ['node1', 'node2'])
+    await noneBreaks(open)
+  })
+
+  test('drain waits for the connections of a node, and its reboot then breaks none', async t => {
+    const old = await openTo(t, 'lan')
+    const { code, stderr } = await metallbctl('drain', 'node3', '--wait-for-connections', '--timeout=8s')
+    assert.match(`${code} ${stderr}`, /^1 .*still waiting for 100 connections through node3 to end/)
+    const open = await openTo(t, 'lan', 'bgp')
+    old.close()
+    assert.match(await ctl('drain', 'node3', '--wait-for-connections'), /no connection passes through it/)
+    await signalOn('node3', RETURN_PATH, 'SIGSTOP')
+    await reboot('node3', () => Promise.all([signalOn('node3', RETURN_PATH, 'SIGKILL'), noneBreaks(open)]))
+    await ctl('undrain', 'node3')
+    await isOwnedBy('lan', 'node3')
+    await isRoutedTo(frr, 'bgp', NODES)
+    await noneBreaks(open)
+  })
+
+  test('a reboot without drain resets connections once, although the speaker is back before the rules', async t => {
+    await move('lan', 'node2')
+    const old = await openTo(t, 'lan')
+    const reopened: OpenConnections[] = []
+    await signalOn('node2', RETURN_PATH, 'SIGSTOP')
+    const began = Date.now()
+    await reboot('node2', async () => {
+      assert.deepEqual(await old.count(), { alive: 0, broken: 100, hung: 0 })
+      t.diagnostic(`all were reset after ${Date.now() - began} ms`)
+      reopened.push(await openTo(t, 'lan', 'bgp'))
+    })
+    const waits = (line: string) => /rules that keep connections/.test(line) && Date.parse(line.split(' ')[0]!) > began
+    await until(() => speakerLog('node2').some(waits), 'the speaker to wait for the rules')
+    await signalOn('node2', RETURN_PATH, 'SIGKILL')
+    await isOwnedBy('lan', 'node2')
+    await isRoutedTo(frr, 'bgp', NODES)
+    await noneBreaks(...reopened)
+  })
+
+  test('without the DaemonSet no rule stays, and a move resets connections again', async t => {
+    const open = await openTo(t, 'lan')
+    await kubectl('delete', 'daemonset/return-path', '--cascade=foreground')
+    for (const name of NODES) assert.doesNotMatch((await node(name).exec(['nft', 'list', 'tables'])).stdout, /metallb/)
+    await noneBreaks(open)
+    await move('lan', 'node3')
+    assert.deepEqual(await open.count(), { alive: 0, broken: 100, hung: 0 })
+  })
+})
