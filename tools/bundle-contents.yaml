@@ -115,6 +115,7 @@ speaker:
   - protocols/bytes
   - protocols/ethernet
   - protocols/heartbeat
+  - protocols/holders
   - protocols/memberlist
   - protocols/ndp
   - protocols/responder
@@ -169,8 +170,10 @@ return-path:
   - adapters/linux
   - adapters/linux/bfd
   - adapters/linux/heartbeat
+  - adapters/linux/keep-connections
   - adapters/linux/layer2
   - adapters/linux/netlink
+  - adapters/linux/nftables
   - adapters/linux/return-path
   - adapters/linux/sockets
   - adapters/linux/threads
@@ -184,6 +187,7 @@ return-path:
   - apps
   - apps/return-path
   - control/shared
+  - control/speaker/keep-connections
   - control/speaker/return-path
   - core
   - core/ip
@@ -191,6 +195,7 @@ return-path:
   - ports
   - protocols/arp
   - protocols/ethernet
+  - protocols/holders
   - protocols/ndp
 frr-metrics:
   - adapters/http

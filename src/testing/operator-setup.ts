@@ -51,7 +51,7 @@ export const FLAVOURS: Flavours = {
   native: flavour('native'),
   frr: flavour('frr'),
   'frr-k8s': [...flavour('frr-k8s'), FRR_K8S],
-  'return-path': [workload('DaemonSet', 'return-path', { containers: [{ name: 'return-path', image: 'speaker:1' }] })],
+  'return-path': [],
 }
 
 type Stored = KubeObject & { spec?: object; status?: object; metadata: { managedFields?: { manager: string }[] } }

@@ -1,4 +1,4 @@
-/** Nodes that keep connections, without speakers: tests move the addresses by the router's routes. node4 has the Pod. */
+/** Nodes that keep connections, without speakers: the router's routes move the addresses. node4 has the Pod. */
 import assert from 'node:assert/strict'
 import type { TestContext } from 'node:test'
 import { services } from '../../src/api/index.ts'
@@ -13,7 +13,11 @@ const OBJECTS = `
 apiVersion: v1
 kind: Service
 metadata: { name: web, namespace: default }
-spec: { type: LoadBalancer, ipFamilyPolicy: RequireDualStack, selector: { app: web }, ports: [{ port: 80, targetPort: 8080 }] }
+spec:
+  type: LoadBalancer
+  ipFamilyPolicy: RequireDualStack
+  selector: { app: web }
+  ports: [{ port: 80, targetPort: 8080 }]
 ---
 apiVersion: v1
 kind: Pod

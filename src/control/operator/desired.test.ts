@@ -46,8 +46,6 @@ const CASES: [name: string, MetalLBSpec, changes: object, Partial<OperatorSettin
   [
     'fast endpoint removal',
     { fastEndpointRemoval: true },
-    { keepConnections: true },
-    { returnPath: true },
     { [`${CONTROLLER}/args/2`]: '--fast-endpoint-removal=true' },
   ],
   [

@@ -1,4 +1,4 @@
-/** Compares the addresses that this node claims with its connections. The rules only add claims, when a packet comes. */
+/** Compares this node's claims with its connections. The rules only add claims, when a packet comes. */
 import { type Address, formatAddress } from '../../../core/ip/index.ts'
 import type { LinkAddress, PassingKernel, TrackedConnection } from '../../../ports/index.ts'
 
