@@ -1,7 +1,7 @@
 /** The UDP messages: three bytes of magic, one of type, and addresses of the packet's own IP family. */
 import { type Address, addressBytes, addressFromBytes, BITS, type Family } from '../../core/ip/index.ts'
 
-export const MAGIC = Uint8Array.of(0x6d, 0x6b, 0x63)
+export const MAGIC: readonly number[] = [0x6d, 0x6b, 0x63]
 
 const TYPES = {
   /** To all hosts of a link: the sender has connections to these addresses. */

@@ -74,7 +74,7 @@ export function chainsOf(family: Family, port: number): Chain[] {
   const isProbe = [hasType('echo'), nft.ttl(family, ON_LINK_TTL, ON_LINK_TTL)]
   const probeSource = addressBytes(parseAddress(PROBE_SOURCES[family])!)
   const prerouting = [
-    [...toPort, beginsWith(MAGIC), goto('message')],
+    [...toPort, beginsWith(Uint8Array.from(MAGIC)), goto('message')],
     [destinationIn(family, 'addresses'), nft.isIn(nft.KEYS.interface, 'links'), goto('service')],
   ]
   return [
