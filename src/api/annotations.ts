@@ -231,6 +231,14 @@ export const WRITTEN_ANNOTATIONS: readonly Annotation[] = [
     guide: 'pools.md#a-service-remembers-its-address',
   },
   {
+    name: 'layer2-owner',
+    subdomain: 'controller.',
+    on: 'Service',
+    value: 'name of a node',
+    help: 'With `--no-fail-back`: the node that keeps the addresses while no candidate is better.',
+    guide: 'high-availability.md#no-fail-back',
+  },
+  {
     name: 'AddressAllocated',
     on: 'Service',
     type: 'condition',
@@ -250,6 +258,14 @@ export const WRITTEN_ANNOTATIONS: readonly Annotation[] = [
   { name: 'node', on: SERVICE_STATUS, type: 'label', value: 'name of a node', help: 'The announcing node.' },
   { name: 'service-name', on: SERVICE_STATUS, type: 'label', value: 'name', help: 'The announced Service.' },
   { name: 'service-namespace', on: SERVICE_STATUS, type: 'label', value: 'namespace', help: 'Its namespace.' },
+  {
+    name: 'interim-owner',
+    on: 'ServiceL2Status',
+    type: 'label',
+    value: '`true`',
+    help: 'The node answers in place of an absent speaker, whose node still gets the traffic.',
+    guide: 'high-availability.md#no-fail-back',
+  },
   {
     name: 'component-type',
     on: 'ConfigurationState',

@@ -13,6 +13,9 @@ export interface ServiceL2StatusResource extends KubeObject {
   }
 }
 
+/** The node answers in place of an absent speaker, whose node still gets the traffic. */
+export const INTERIM_OWNER_LABEL = 'metallb.io/interim-owner'
+
 export const serviceL2Statuses: ResourceType<ServiceL2StatusResource> = {
   group: 'metallb.io',
   version: 'v1beta1',

@@ -119,6 +119,20 @@ export const POOL_ANNOTATION = 'metallb.io/ip-allocated-from-pool'
  */
 export const LAST_IPS_ANNOTATION = 'controller.metallb.io/last-ips'
 
+/** With `--no-fail-back`: the node that announces the Service by layer 2, and goes on doing so. */
+export const OWNER_ANNOTATION = 'controller.metallb.io/layer2-owner'
+
+const RECORDS = [LAST_IPS_ANNOTATION, OWNER_ANNOTATION]
+
+/** The annotations in which the controller remembers something about the Service. */
+export function recordsIn(annotations: Service['annotations'] = {}): Service['annotations'] {
+  return Object.fromEntries(Object.entries(annotations).filter(([name]) => RECORDS.includes(name)))
+}
+
+export function withoutRecords(annotations: Service['annotations'] = {}): Service['annotations'] {
+  return Object.fromEntries(Object.entries(annotations).filter(([name]) => !RECORDS.includes(name)))
+}
+
 /** The value of an annotation. The current prefix takes precedence over the deprecated one. */
 export function annotationOf(service: Pick<Service, 'annotations'>, name: string): string | undefined {
   const { annotations } = service

@@ -3,7 +3,7 @@ import { endpointSlices, nodes, services } from '../api/kubernetes/index.ts'
 import type { NodeReport } from '../core/announcement/index.ts'
 import type { BgpAdvertisement, ConfiguredPeer, L2Advertisement, Pool } from '../core/config/index.ts'
 import { parseAddress } from '../core/ip/index.ts'
-import { DRAIN_LABEL, EXCLUDE_LABEL, PREFERRED_NODE_ANNOTATION } from '../core/service.ts'
+import { DRAIN_LABEL, EXCLUDE_LABEL, OWNER_ANNOTATION, PREFERRED_NODE_ANNOTATION } from '../core/service.ts'
 import { type Bench, node, service, slice } from './announce-setup.ts'
 import { anAdvertisement, aPool } from './cluster-state.ts'
 import { FakeRandom } from './fake-random.ts'
@@ -96,7 +96,9 @@ export class ChangingCluster {
       externalTrafficPolicy: this.#pick(['Local', 'Cluster']),
       healthCheckNodePort: FIRST_PORT + index,
     })
-    const annotations = this.#has('moved') ? { [PREFERRED_NODE_ANNOTATION]: this.#pick(ALL_NODES) } : undefined
+    const annotations: Record<string, string> = {}
+    if (this.#has('moved')) annotations[PREFERRED_NODE_ANNOTATION] = this.#pick(ALL_NODES)
+    if (this.#has('recorded owner')) annotations[OWNER_ANNOTATION] = this.#pick(ALL_NODES)
     this.#bench.kube.put(services, { ...resource, metadata: { ...resource.metadata, annotations } })
     if (this.#has('Service deleted')) this.#bench.kube.remove(services, resource.metadata)
   }

@@ -13,7 +13,7 @@ import { aBgpPeer } from './bgp-peer.ts'
 const NODES = ['n1', 'n2', 'n3']
 const OPTIONS = { ignoreExcludeLb: false, lbClass: '' }
 
-export const HEALTHY: NodeReport = { forwarding: 'confirmed', failingPorts: [], drainCordoned: false }
+export const HEALTHY: NodeReport = { forwarding: 'confirmed', failingPorts: [], drainCordoned: false, subnets: [] }
 
 export function anObject(apiVersion: string, kind: string, name: string, rest = {}, metadata = {}): KubeObject {
   return { apiVersion, kind, metadata: { name, ...metadata }, ...rest }
@@ -32,6 +32,7 @@ export interface ServiceSketch {
   /** Makes the policy Local. */
   readonly localOn?: readonly string[]
   readonly prefers?: string
+  readonly recordedOwner?: string
   readonly created?: string
 }
 
@@ -88,14 +89,24 @@ function nodeOf(name: string, { drained = [], cordoned = [] }: Sketch): KubeObje
   return anObject('v1', 'Node', name, { spec: { unschedulable: cordoned.includes(name) } }, { labels })
 }
 
-function objectsOf({ name, ip, localOn, prefers, created = '2026-01-01T00:00:00Z' }: ServiceSketch): KubeObject[] {
+function objectsOf({
+  name,
+  ip,
+  localOn,
+  prefers,
+  recordedOwner,
+  created = '2026-01-01T00:00:00Z',
+}: ServiceSketch): KubeObject[] {
   const spec = {
     type: 'LoadBalancer',
     clusterIP: '10.96.0.1',
     externalTrafficPolicy: localOn ? 'Local' : 'Cluster',
   }
   const status = { loadBalancer: { ingress: [{ ip }] } }
-  const annotations = prefers === undefined ? {} : { 'metallb.io/preferred-node': prefers }
+  const annotations = {
+    ...(prefers && { 'metallb.io/preferred-node': prefers }),
+    ...(recordedOwner && { 'controller.metallb.io/layer2-owner': recordedOwner }),
+  }
   const endpoints = (localOn ?? NODES).map((nodeName, index) => ({ addresses: [`10.244.0.${index + 1}`], nodeName }))
   const labels = { 'kubernetes.io/service-name': name }
   return [

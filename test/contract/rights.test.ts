@@ -24,7 +24,7 @@ const CODE: Readonly<Record<Daemon, readonly string[]>> = {
   controller: [
     'src/apps/controller/**/*.ts',
     'src/adapters/kube/lease.ts',
-    'src/control/controller/{services,pool-status,link-prefix,dhcp,memberlist-secret,other-hosts}/*.ts',
+    'src/control/controller/{services,pool-status,link-prefix,dhcp,memberlist-secret,other-hosts,owners}/*.ts',
     'src/control/{controller/certificates,controller/webhooks,shared/cluster-use}/*.ts',
   ],
   speaker: [
@@ -161,6 +161,7 @@ const NOT_PERMITTED_UPSTREAM: Readonly<Record<Daemon, readonly string[]>> = {
     ...REVIEWS,
     ...['create', 'get', 'update'].map(verb => `${verb} leases`), // works without leader election
     ...['create', 'delete', 'list', 'patch', 'watch'].map(verb => `${verb} dhcpleases`), // only for pools with DHCP
+    ...['list', 'watch'].map(verb => `${verb} servicel2statuses`), // only for --no-fail-back
     'watch nodes', // polls them instead
     'watch pods', // polls them instead
     'list servicecidrs', // uses only the cluster IPs of existing Services

@@ -34,6 +34,11 @@ export const controllerFlags = {
       'mark the Pods behind our Services as not ready when most speakers find their node dead; ' +
       'needs further permissions',
   },
+  'no-fail-back': {
+    type: 'bool',
+    default: false,
+    help: 'a node keeps its layer 2 addresses when an equally good node returns or joins',
+  },
   'no-pools-grace': {
     type: 'string',
     default: 'unlimited',

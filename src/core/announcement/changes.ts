@@ -64,6 +64,7 @@ const clusterWideText = memoized((state: ClusterState): string =>
   canonicalText({
     isLimited: limitationOf(state) !== undefined,
     ignoresSubnets: subnetsIn(state).limitation !== undefined,
+    ignoresRecordedOwners: subnetsIn(state).hasOlderSpeakers,
     hasKubeProxy: [...(state.reports?.values() ?? [])].some(passesCheck),
     minorities: state.minorities,
     peers: peersText(state.config),

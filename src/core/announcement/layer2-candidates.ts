@@ -1,5 +1,6 @@
 /** The candidates of one election, which all Services that share an address have in common. */
 import type { Reason } from '../reason.ts'
+import { OWNER_ANNOTATION } from '../service.ts'
 import type { ClusterState } from './cluster-state.ts'
 import type { Eligibility } from './eligibility.ts'
 import { type NodeSubnets, subnetBoundAddresses, subnetsIn } from './node-subnets.ts'
@@ -35,6 +36,12 @@ export class Layer2Candidates {
     const preferred = group.flatMap(one => this.#preferences.preferredNode(one))
     const onNetwork = this.#subnets.limitation === undefined ? this.#onNetwork(group) : []
     return [...onNetwork, ...this.#healthAndDrain(group), ...lastResort, ...preferred]
+  }
+
+  /** Speakers that ignore subnets ignore this record too. */
+  recordedOwnerOf(group: readonly Eligibility[]): string | undefined {
+    if (this.#limitation !== undefined || this.#subnets.hasOlderSpeakers) return undefined
+    return group.map(({ service }) => service.annotations[OWNER_ANNOTATION]).find(node => node !== undefined)
   }
 
   /** The rules that object to the owner, each with the reason why it stays the owner. */

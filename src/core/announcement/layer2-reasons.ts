@@ -15,6 +15,8 @@ export interface ElectionResult {
   readonly order: readonly string[]
   /** Services elected together. */
   readonly services: readonly string[]
+  /** The owner wins because it has the address already. */
+  readonly isKept?: boolean
   /** With `--balanced-placement` only. */
   readonly balance?: Balance & { readonly preferred: ReadonlySet<string> }
 }
@@ -24,6 +26,8 @@ export interface Balance {
   readonly loads: ReadonlyMap<string, number>
   readonly limits: ReadonlyMap<string, number>
 }
+
+const UNTIL_BETTER = 'while no candidate is better (--no-fail-back)'
 
 /** Upstream's word for why the node does not announce. */
 export function refusalCode({ hasEndpoints, conflict, ads }: Eligibility, node: string): ReasonCode {
@@ -85,8 +89,9 @@ function labelledNodes(eligibility: Eligibility, state: ClusterState): string[] 
   })
 }
 
-export function owns({ order, address, services, balance }: ElectionResult): Reason {
+export function owns({ order, address, services, isKept, balance }: ElectionResult): Reason {
   const shared = services.length > 1 ? `, shared by ${services.length} services` : ''
+  if (isKept) return { code: 'owner', message: `keeps ${formatAddress(address)}${shared} ${UNTIL_BETTER}` }
   if (balance) {
     const candidates = counted(order.length, 'candidate')
     const message = `owns ${formatAddress(address)}${shared} by balanced placement on ${candidates}`
@@ -97,8 +102,9 @@ export function owns({ order, address, services, balance }: ElectionResult): Rea
 }
 
 function lost(result: ElectionResult, node: string): Reason {
-  const { order, address, services, balance } = result
+  const { order, address, services, isKept, balance } = result
   const text = formatAddress(address)
+  if (isKept) return { code: 'electionLost', message: `node ${order[0]} keeps ${text} ${UNTIL_BETTER}` }
   if (balance) return { code: 'electionLost', message: `node ${order[0]} owns ${text}: ${whyNotPlaced(balance, node)}` }
   const shared = services.length > 1 ? ` (elected for ${services.length} services that share addresses)` : ''
   return { code: 'electionLost', message: `node ${order[0]} comes first of ${order.length} for ${text}${shared}` }

@@ -3,6 +3,7 @@ import {
   betterCandidates,
   type Election,
   electionOrder,
+  keptOwner,
   placeBalanced,
   placementLimits,
   preferredCandidates,
@@ -161,20 +162,23 @@ export class Layer2Planner {
   }
 
   #dependencyOfCandidate(node: string, election: GroupElection, better: Rank['better']): Dependency {
-    const { address, announceable, candidates, services } = election
+    const { address, announceable, candidates, services, recordedOwner } = election
     const served = announceable.filter(one => isUnconditionalCandidate(node, one, this.#state))
     if (this.#state.options.balanced || served.length < services.length) return 'all'
     const objections = this.#candidates.rulesFor(announceable).filter(rule => rule(node)).length
     // A node that is passed over for one reason stays so while any of the chosen nodes does not change.
     if (better === undefined) return objections === 1 ? anyOf(candidates) : 'all'
     if (objections > 0) return 'all'
-    return better.length < 2 ? { nodes: better, election: address } : { nodes: better }
+    if (better.length === 2) return { nodes: better }
+    // A recorded owner that returns comes before this node, whatever its hash.
+    return { nodes: better.concat(recordedOwner ?? []), election: address }
   }
 
   #resultOf(election: GroupElection): ElectionResult {
     const { address, services } = election
     const order = electionOrder(election, this.#state.hash)
-    if (!this.#state.options.balanced) return { address, services, order }
+    const isKept = keptOwner(election) !== undefined
+    if (isKept || !this.#state.options.balanced) return { address, services, order, isKept }
     const owner = this.#placedOwner(election)
     const others = order.filter(node => node !== owner)
     const preferred = new Set(preferredCandidates(election))
@@ -182,8 +186,9 @@ export class Layer2Planner {
     return { address, services, order: owner === undefined ? others : [owner, ...others], balance }
   }
 
+  /** Records do not enter the placement: each new one would move addresses that have none yet. */
   #placedOwner(election: GroupElection): string | undefined {
-    return this.#placeAll(election).owners.get(formatAddress(election.address))
+    return keptOwner(election) ?? this.#placeAll(election).owners.get(formatAddress(election.address))
   }
 
   /**
@@ -244,7 +249,8 @@ export class Layer2Planner {
     const first = lead.addresses[0]!
     // A new prefix must not change the owner, through which open connections pass.
     const address = followsLink(lead.pool, first) ? hostPartOf(first) : first
-    const election = { candidates, passedOver, address, scores: lead.scores, services, announceable }
+    const recordedOwner = this.#candidates.recordedOwnerOf(announceable)
+    const election = { candidates, passedOver, address, scores: lead.scores, recordedOwner, services, announceable }
     for (const key of services) this.#elections.set(key, election)
     return election
   }

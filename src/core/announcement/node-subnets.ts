@@ -24,6 +24,8 @@ const subnetsOf = memoized((reports: ReadonlyMap<string, NodeReport>) => new Nod
 export class NodeSubnets {
   /** Why the rule must not decide elections although some speakers know it; undefined if it may. */
   readonly limitation: string | undefined
+  /** Some speaker is of a release that does not know the rule. */
+  readonly hasOlderSpeakers: boolean
   /** Every subnet that some node has. */
   readonly all: ReadonlySet<string>
   /** Nodes that list their subnets. No other node is passed over, such as one whose speaker restarts. */
@@ -48,7 +50,8 @@ export class NodeSubnets {
       const networks = entryOf(this.#subnets[prefix.family], prefix.length, () => new Map())
       networks.set(prefix.network, { text, nodes })
     }
-    if (older.length > 0 && this.#listing.size > 0)
+    this.hasOlderSpeakers = older.length > 0
+    if (this.hasOlderSpeakers && this.#listing.size > 0)
       this.limitation = `the speakers on ${shortList(older.sort())} are of an earlier release, and ignore subnets`
   }
 

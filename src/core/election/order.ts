@@ -9,17 +9,20 @@ export interface Election {
   readonly address: Address
   /** Preference of each node; 0 if it is missing. */
   readonly scores: ReadonlyMap<string, number>
+  /** Comes first among the candidates with its score. */
+  readonly recordedOwner?: string | undefined
 }
 
 interface Candidate {
   readonly node: string
   readonly score: number
+  readonly isRecorded: boolean
   readonly digest: Uint8Array
 }
 
 /**
- * The candidates in order: highest score first, then the lowest SHA-256 of `node#address`, as unsigned bytes. The first
- * is the owner. If it fails the next takes over, and other addresses stay where they are.
+ * The candidates in order: highest score first, then the recorded owner, then the lowest SHA-256 of `node#address`, as
+ * unsigned bytes. The first is the owner. If it fails the next takes over, and other addresses stay where they are.
  */
 export function electionOrder(election: Election, hash: Hash): string[] {
   return [...election.candidates]
@@ -59,13 +62,21 @@ export function winnerOf(nodes: Iterable<string>, address: Address, hash: Hash):
   return best?.node
 }
 
-function ranking({ address, scores }: Omit<Election, 'candidates'>, hash: Hash): (node: string) => Candidate {
+function ranking(
+  { address, scores, recordedOwner }: Omit<Election, 'candidates'>,
+  hash: Hash,
+): (node: string) => Candidate {
   const suffix = `#${formatAddress(address)}`
-  return node => ({ node, score: scores.get(node) ?? 0, digest: hash(node + suffix) })
+  return node => ({
+    node,
+    score: scores.get(node) ?? 0,
+    isRecorded: node === recordedOwner,
+    digest: hash(node + suffix),
+  })
 }
 
 function compareCandidates(a: Candidate, b: Candidate): number {
-  return b.score - a.score || compareBytes(a.digest, b.digest)
+  return b.score - a.score || Number(b.isRecorded) - Number(a.isRecorded) || compareBytes(a.digest, b.digest)
 }
 
 function compareBytes(a: Uint8Array, b: Uint8Array): number {
@@ -74,6 +85,12 @@ function compareBytes(a: Uint8Array, b: Uint8Array): number {
     if (difference !== 0) return difference
   }
   return 0
+}
+
+/** The recorded owner, if it is a candidate and none is preferred to it. */
+export function keptOwner(election: Election): string | undefined {
+  const { recordedOwner } = election
+  return recordedOwner !== undefined && bestScored(election).has(recordedOwner) ? recordedOwner : undefined
 }
 
 /** Those with the highest score. */

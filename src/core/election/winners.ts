@@ -1,7 +1,7 @@
 import { formatAddress } from '../ip/index.ts'
 import { memoized } from '../memoized.ts'
 import type { Hash } from './hash.ts'
-import { bestScored, type Election, winnerOf } from './order.ts'
+import { bestScored, type Election, keptOwner, winnerOf } from './order.ts'
 
 /** The candidates of one election that another one lacks. Most addresses have the same two sets. */
 const newSince = memoized((before: ReadonlySet<string>) =>
@@ -18,6 +18,8 @@ export class Winners {
   }
 
   of(election: Election): string | undefined {
+    const kept = keptOwner(election)
+    if (kept !== undefined) return kept
     const { address } = election
     const candidates = bestScored(election)
     const last = this.#last.get(formatAddress(address))

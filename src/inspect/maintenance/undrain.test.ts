@@ -87,3 +87,12 @@ for (const [name, sketch, expected] of sessions)
     const { kind, message } = progress({ mode: 'bgp', ...sketch }).outcome
     assert.equal(`${kind}: ${message}`.slice(0, expected.length), expected)
   })
+
+for (const owner of ['n2', 'n3'])
+  test(`undrain does not wait for an address that ${owner} keeps, and says so`, () => {
+    const services = [{ name: 'web', ip: '10.0.0.1', recordedOwner: owner }]
+    assert.deepEqual(progress({ services, announces: { [owner]: ['web'] } }).outcome, {
+      kind: 'done',
+      message: 'node n1 is in service; other nodes keep 1 layer 2 Service (--no-fail-back)',
+    })
+  })

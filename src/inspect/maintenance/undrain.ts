@@ -1,7 +1,8 @@
 /** Does a node that lost the drain label take traffic again? */
-import { drainReason, nodesNotForwarding } from '../../core/announcement/index.ts'
+import { type Admitted, drainReason, nodesNotForwarding } from '../../core/announcement/index.ts'
 import { formatReason } from '../../core/reason.ts'
-import { shortList } from '../../core/words.ts'
+import { OWNER_ANNOTATION } from '../../core/service.ts'
+import { counted, shortList } from '../../core/words.ts'
 import { membersOf } from '../explain/index.ts'
 import { movesOf, nothingMoves, type Outcome, type Progress, pendingMoves } from './progress.ts'
 import { pendingRoutes, type Routes, sentRoutes, stateOf, unconfirmedRoutes, wantedRoutes } from './routes.ts'
@@ -14,13 +15,22 @@ export function undrainProgress(node: string, before: Situation, now: Situation)
   const keys = [...now.services.keys()].filter(key => now.ownerOf(key) === node)
   const wanted = wantedRoutes(node, now)
   const restored = [...wanted].flatMap(([prefix, isLowered]) => (isLowered ? [] : prefix))
-  const done: Outcome = { kind: 'done', message: `node ${node} is in service` }
+  const done: Outcome = { kind: 'done', message: `node ${node} is in service${keptByOthers(node, now)}` }
   return {
     moves: movesOf(keys, before, now),
     stays: [],
     routes: restored.map(prefix => ({ prefix, gracefulShutdown: false, staysInUse: false })),
     outcome: pendingMoves(keys, now) ?? routesNotSent(wanted, node, now) ?? done,
   }
+}
+
+function keptByOthers(node: string, now: Situation): string {
+  const isKept = ({ service }: Admitted) => {
+    const recorded = service.annotations[OWNER_ANNOTATION]
+    return recorded !== undefined && recorded !== node && recorded === now.ownerOf(service.key)
+  }
+  const count = [...now.services.values()].filter(isKept).length
+  return count === 0 ? '' : `; other nodes keep ${counted(count, 'layer 2 Service')} (--no-fail-back)`
 }
 
 function waitingFor(message: string | undefined): Outcome | undefined {

@@ -1,10 +1,11 @@
 /** Applies objects to a cluster, like `kubectl apply`. */
 import type { IPAddressPoolResource, ServiceResource } from '../../api/index.ts'
 import { type KubeObject, objectKey } from '../../core/object.ts'
+import { recordsIn } from '../../core/service.ts'
 
 /**
  * Replaces objects with those of the change. `$patch: delete` deletes an object. Fields that only the cluster knows
- * (status, uid, age, cluster IPs) are kept.
+ * (status, uid, age, cluster IPs, the controller's records) are kept.
  */
 export function withChange(objects: readonly KubeObject[], change: readonly KubeObject[]): KubeObject[] {
   const result = new Map(objects.map(object => [identityOf(object), object]))
@@ -28,6 +29,7 @@ function applied(before: KubeObject | undefined, object: KubeObject): KubeObject
   if (object.kind === 'IPAddressPool' && stored?.linkPrefix)
     return { status: stored, ...object, metadata } as KubeObject
   if (object.kind !== 'Service') return { ...object, metadata }
+  metadata.annotations &&= { ...recordsIn(before.metadata.annotations), ...metadata.annotations }
   const { spec: old = {}, status } = before as ServiceResource
   const { spec = {} } = object as ServiceResource
   const { clusterIP = old.clusterIP, clusterIPs = old.clusterIPs, ipFamilies = old.ipFamilies } = spec

@@ -49,6 +49,7 @@ rules:
   - { apiGroups: [''], resources: [secrets], verbs: [create, patch, update] }
   - { apiGroups: [apps], resources: [deployments], resourceNames: [{{ include "metallb.component.fullname" (list . "controller") }}], verbs: [get] }
   - { apiGroups: [metallb.io], resources: [ipaddresspools/status], verbs: [update] }
+  - { apiGroups: [metallb.io], resources: [servicel2statuses], verbs: [list, watch] }
   - { apiGroups: [metallb.io], resources: [dhcpleases], verbs: [create, delete, list, patch, watch] }
   - { apiGroups: [coordination.k8s.io], resources: [leases], verbs: [create, get, update] }
 ---

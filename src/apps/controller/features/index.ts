@@ -2,6 +2,7 @@ import { deadNodes } from './dead-nodes.ts'
 import { dhcp } from './dhcp.ts'
 import type { ControllerContext, ControllerFeature } from './feature.ts'
 import { linkPrefixes } from './link-prefix.ts'
+import { noFailBack } from './no-fail-back.ts'
 import { notices } from './notices.ts'
 import { otherHosts } from './other-hosts.ts'
 import { poolStatus } from './pool-status.ts'
@@ -16,4 +17,5 @@ export const FEATURES: readonly ((context: ControllerContext) => ControllerFeatu
   otherHosts,
   poolStatus,
   notices,
+  noFailBack,
 ]

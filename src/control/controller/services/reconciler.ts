@@ -7,7 +7,13 @@ import {
 } from '../../../core/allocator/index.ts'
 import { formatAddress } from '../../../core/ip/index.ts'
 import { objectKey, refOf } from '../../../core/object.ts'
-import { handlesClass, LAST_IPS_ANNOTATION, POOL_ANNOTATION, type Service } from '../../../core/service.ts'
+import {
+  handlesClass,
+  LAST_IPS_ANNOTATION,
+  POOL_ANNOTATION,
+  type Service,
+  withoutRecords,
+} from '../../../core/service.ts'
 import { type Counter, eventTarget } from '../../../ports/index.ts'
 import type { AwaitedVersions } from '../../shared/awaited-versions.ts'
 import { Backfill } from './backfill.ts'
@@ -196,7 +202,7 @@ export class ServiceReconciler {
 
 /** The fields that users write. */
 function requestOf({ metadata: { annotations }, spec }: ServiceResource): string {
-  return JSON.stringify([spec, { ...annotations, [POOL_ANNOTATION]: undefined, [LAST_IPS_ANNOTATION]: undefined }])
+  return JSON.stringify([spec, { ...withoutRecords(annotations), [POOL_ANNOTATION]: undefined }])
 }
 
 const UNCHANGED = 'service converged, no change'

@@ -9,7 +9,7 @@ import {
 import { type Config, canonicalText } from '../../../core/config/index.ts'
 import type { Hash } from '../../../core/election/index.ts'
 import { objectKey } from '../../../core/object.ts'
-import { LAST_IPS_ANNOTATION, type Service } from '../../../core/service.ts'
+import { type Service, withoutRecords } from '../../../core/service.ts'
 import type { Change, Counter, ElectionInputs, Informer, Joining, Task } from '../../../ports/index.ts'
 import type { SpeakerVerdict, SpeakerView } from '../../../speaker-api/index.ts'
 import { clientMetrics } from '../../shared/config/index.ts'
@@ -310,13 +310,13 @@ export class SpeakerController implements Task {
   }
 }
 
-/** Leaves out the record of last addresses, which the controller adds to every Service after an upgrade. */
+/** Leaves out the controller's records, which change often and do not affect other Services. */
 function placementInputOf(service: Service | undefined): string | undefined {
   if (service === undefined || service.ingress.length === 0) return undefined
   return canonicalText({
     ...service,
     resourceVersion: undefined,
-    annotations: { ...service.annotations, [LAST_IPS_ANNOTATION]: undefined },
+    annotations: withoutRecords(service.annotations),
     ingress: service.ingress.map(({ text }) => text).join(),
   })
 }

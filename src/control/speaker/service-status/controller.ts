@@ -1,3 +1,4 @@
+import { INTERIM_OWNER_LABEL } from '../../../api/index.ts'
 import type { Hash } from '../../../core/election/index.ts'
 import { type ObjectRef, type OwnerReference, objectKey, type ResourceType } from '../../../core/object.ts'
 import {
@@ -37,6 +38,7 @@ export interface StatusKind<State extends object> {
   readonly exclusive: boolean
   /** Undefined if the Service is not announced. */
   stateOf(service: string): State | undefined
+  isInterimOwner?(service: string): boolean
   /** Calls the listener at once for each Service that is announced now. */
   onChange(listener: (service: string) => void): () => void
 }
@@ -192,13 +194,19 @@ export class ServiceStatusController<State extends object> implements Task {
     const state = this.#kind.stateOf(service)
     if (state === undefined) return undefined
     const [serviceNamespace, serviceName] = service.split('/') as [string, string]
-    const labels = { [NODE_LABEL]: this.#label, [NAME_LABEL]: serviceName, [NAMESPACE_LABEL]: serviceNamespace }
+    const labels = {
+      [NODE_LABEL]: this.#label,
+      [NAME_LABEL]: serviceName,
+      [NAMESPACE_LABEL]: serviceNamespace,
+      ...(this.#kind.isInterimOwner?.(service) && { [INTERIM_OWNER_LABEL]: 'true' }),
+    }
     return { labels, owner, status: { node, serviceName, serviceNamespace, ...state } }
   }
 
   /** Writes only what differs. */
   async #update(service: string, current: ServiceStatusResource, desired: Desired): Promise<void> {
-    const { labels, owner, status } = desired
+    const { owner, status } = desired
+    const labels = { [INTERIM_OWNER_LABEL]: null, ...desired.labels }
     const { name, namespace } = current.metadata
     if (!hasMetadata(current, desired))
       await this.#patch(service, { name, namespace }, { metadata: { labels, ownerReferences: [owner] } })

@@ -1,4 +1,5 @@
 /** The desired content of a ServiceL2Status or ServiceBGPStatus. */
+import { INTERIM_OWNER_LABEL } from '../../../api/index.ts'
 import type { Hash } from '../../../core/election/index.ts'
 import { type KubeObject, type ObjectMeta, type OwnerReference, objectKey } from '../../../core/object.ts'
 
@@ -39,7 +40,8 @@ export function serviceOf({ metadata }: ServiceStatusResource): string | undefin
 }
 
 export function hasMetadata({ metadata }: ServiceStatusResource, { labels, owner }: Desired): boolean {
-  return ownedBy(metadata, owner) && Object.entries(labels).every(([key, value]) => metadata.labels?.[key] === value)
+  const keys = [...Object.keys(labels), INTERIM_OWNER_LABEL]
+  return ownedBy(metadata, owner) && keys.every(key => metadata.labels?.[key] === labels[key])
 }
 
 /** Null in the desired fields means absent. */

@@ -14,6 +14,7 @@ const SERVICE = 'shop/front'
 const owner: OwnerReference = { apiVersion: 'v1', kind: 'Pod', name: 'speaker-w1', uid: 'pod-w1' }
 
 class FakeAnnouncements implements Layer2Announcements {
+  isInterimOwner = () => false
   readonly #announced = new Map<string, readonly string[] | 'all'>()
   readonly #listeners = new Set<(service: string) => void>()
 
@@ -307,4 +308,15 @@ test('a node name that is too long for a label is shortened and gets a hash', ()
   assert.equal(nodeLabel('w1', sha256), 'w1')
   assert.match(nodeLabel(long, sha256), /^n{52}-[0-9a-f]{10}$/)
   assert.notEqual(nodeLabel(long, sha256), nodeLabel(`${long}x`, sha256))
+})
+
+test('the object of an interim owner has a label until the node becomes the owner', async () => {
+  const { announcements, objects, announce } = bench()
+  const labels = () => objects().map(({ metadata }) => metadata.labels?.['metallb.io/interim-owner'])
+  announcements.isInterimOwner = () => true
+  await announce('all')
+  assert.deepEqual(labels(), ['true'])
+  announcements.isInterimOwner = () => false
+  await announce('all')
+  assert.deepEqual(labels(), [undefined])
 })

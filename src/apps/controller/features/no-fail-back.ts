@@ -1,0 +1,18 @@
+/** Builds `--no-fail-back`. Without the flag it removes the records, so that addresses return. */
+import { serviceL2Statuses, services } from '../../../api/index.ts'
+import { OwnerRecorder } from '../../../control/controller/owners/index.ts'
+import type { ControllerContext, ControllerFeature } from './feature.ts'
+
+export function noFailBack(context: ControllerContext): ControllerFeature {
+  const { flags, writer, informers, further, leads, namespace, clock, log } = context
+  const recorder = new OwnerRecorder({
+    services: informers.of(services, { whole: true }),
+    statuses: flags['no-fail-back'] ? further.of(serviceL2Statuses, { namespace }) : undefined,
+    lbClass: flags['lb-class'],
+    leads,
+    api: writer,
+    clock,
+    log,
+  })
+  return { tasks: { afterConfig: [recorder] }, setActive: () => recorder.writePending() }
+}
