@@ -116,3 +116,12 @@ test('a speaker that reaches the others uses a link that is back at once', () =>
   setCarrier(true)
   assert.deepEqual(responder.table, ['192.0.2.1'])
 })
+
+test('a speaker that finds the others for the first time keeps its watches', () => {
+  const { membership, watches } = open()
+  membership.joined = false
+  membership.setCutOff(true)
+  membership.join()
+  membership.setCutOff(false)
+  assert.equal(watches.reconnects, 0)
+})

@@ -8,6 +8,7 @@ import {
   type Clock,
   type Connectivity,
   type Interfaces,
+  type Joining,
   type NetworkInterface,
   SEARCH_MS,
   type Watches,
@@ -19,7 +20,7 @@ const NEVER = Number.POSITIVE_INFINITY
 
 export interface ReturningLinksOptions {
   readonly interfaces: Interfaces
-  readonly membership: Connectivity
+  readonly membership: Connectivity & Pick<Joining, 'joined'>
   readonly watches: Watches
   readonly clock: Clock
 }
@@ -59,7 +60,8 @@ export class ReturningLinks {
   #update(): void {
     const { interfaces, membership, watches, clock } = this.#options
     const wasCutOff = this.#isCutOff
-    this.#isCutOff = membership.isCutOff()
+    // A starting speaker hears the heartbeats of others before it has joined them.
+    this.#isCutOff = membership.joined && membership.isCutOff()
     const hasRejoined = wasCutOff && !this.#isCutOff
     if (hasRejoined || interfaces.current().some(link => this.#hasReturned(link))) watches.reconnect()
 
