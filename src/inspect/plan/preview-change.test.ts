@@ -154,3 +154,10 @@ test('a Service of another class gets no route', () => {
   const { plan } = planned([], [BLUE, node('n1'), other, slice('web', 'n1'), peer('tor'), routed({})])
   assert.deepEqual(plan.services[0]!.announcements, [])
 })
+
+for (const owner of ['n1', 'n2'])
+  test(`applying a Service with other annotations leaves it with its recorded owner ${owner}`, () => {
+    const recorded = withMetadata(WEB, { annotations: { 'controller.metallb.io/layer2-owner': owner } })
+    const today = withChange(TODAY, [node('n2'), speakerPod('n2'), recorded])
+    assert.deepEqual(planned([withMetadata(WEB, { annotations: { team: 'shop' } })], today).changes, [])
+  })
