@@ -1697,6 +1697,13 @@ rules:
 - apiGroups:
   - metallb.io
   resources:
+  - servicel2statuses
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - metallb.io
+  resources:
   - dhcpleases
   verbs:
   - create
