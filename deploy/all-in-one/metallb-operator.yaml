@@ -2304,6 +2304,10 @@ spec:
                 - error
                 - none
                 type: string
+              noFailBack:
+                description: A node keeps its layer 2 addresses when an equally good
+                  node returns or joins.
+                type: boolean
               nodeSelector:
                 additionalProperties:
                   type: string

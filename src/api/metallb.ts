@@ -24,6 +24,7 @@ export interface MetalLBSpec {
   loadBalancerClass?: string
   fastEndpointRemoval?: boolean
   keepConnections?: boolean
+  noFailBack?: boolean
   returnPath?: boolean
   nodeSelector?: Record<string, string>
   speakerTolerations?: Toleration[]
@@ -104,6 +105,7 @@ const spec = record(
     controllerNodeSelector: labels('Labels of the nodes that may run the controller.'),
     controllerTolerations: list(toleration, 'Taints that the controller tolerates.'),
     fastEndpointRemoval: flag('Mark the Pods behind load balancers as not ready as soon as their node is dead.'),
+    noFailBack: flag('A node keeps its layer 2 addresses when an equally good node returns or joins.'),
     keepConnections: flag('Keep TCP connections open when their address moves. Adds a DaemonSet with NET_ADMIN.'),
     returnPath: flag('Send replies to the router that the request came from. Uses the same DaemonSet.'),
     frrk8sConfig,

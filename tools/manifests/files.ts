@@ -9,6 +9,7 @@ const FRR_K8S = ['frrk8s.enabled=true']
 const EXTERNAL = ['frrk8s.external=true', 'frrk8s.namespace=frr-k8s-system']
 const REMOVAL = ['fastEndpointRemoval.enabled=true']
 const KEEP = ['keepConnections.enabled=true']
+const NO_FAIL_BACK = ['controller.flags.no-fail-back=true']
 const PRIORITY = ['speaker.prioritize=true']
 const SERVICE_MONITORS = ['prometheus.serviceMonitor.enabled=true']
 const POD_MONITORS = ['prometheus.podMonitor.enabled=true', 'prometheus.rbacPrometheus=false']
@@ -45,6 +46,7 @@ export function filesOfChart(): Record<string, readonly object[]> {
     'fast-endpoint-removal/controller.yaml': [addedArguments(controller, render('controller', REMOVAL))],
     'fast-endpoint-removal/role/role.yaml': ofKind(removal, /Role$/),
     'fast-endpoint-removal/binding.yaml': ofKind(removal, /Binding$/),
+    'high-availability/controller.yaml': [addedArguments(controller, render('controller', NO_FAIL_BACK))],
     'speaker-priority/class/class.yaml': render('priority-class', PRIORITY),
     'speaker-priority/speaker.yaml': patches(speaker, render('speaker', PRIORITY)),
     'networkpolicies/controller.yaml': named(policies, 'controller'),

@@ -107,6 +107,9 @@ spec:
                 fastEndpointRemoval:
                   type: boolean
                   description: Mark the Pods behind load balancers as not ready as soon as their node is dead.
+                noFailBack:
+                  type: boolean
+                  description: A node keeps its layer 2 addresses when an equally good node returns or joins.
                 keepConnections:
                   type: boolean
                   description: Keep TCP connections open when their address moves. Adds a DaemonSet with NET_ADMIN.

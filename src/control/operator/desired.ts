@@ -75,9 +75,10 @@ function imageOf(image: string, images: OperatorSettings['images']): string {
 
 function controllerPod(pod: PodTemplate, spec: MetalLBSpec, settings: OperatorSettings): PodTemplate {
   const placed = onNodes(pod, spec.controllerNodeSelector, spec.controllerTolerations)
-  const flagged = mapContainers(withDaemonFlags(placed, 'controller', spec, settings), container =>
-    withFlag(container, 'fast-endpoint-removal', spec.fastEndpointRemoval ? 'true' : undefined),
-  )
+  const flagged = mapContainers(withDaemonFlags(placed, 'controller', spec, settings), container => {
+    const withRemoval = withFlag(container, 'fast-endpoint-removal', spec.fastEndpointRemoval ? 'true' : undefined)
+    return withFlag(withRemoval, 'no-fail-back', spec.noFailBack ? 'true' : undefined)
+  })
   return withSettings(flagged, 'controller', spec.controllerConfig)
 }
 

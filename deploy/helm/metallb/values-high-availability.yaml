@@ -1,0 +1,8 @@
+# The recommended options for three nodes or more. See docs/guide/high-availability.md.
+keepConnections:
+  enabled: true
+fastEndpointRemoval:
+  enabled: true
+controller:
+  flags:
+    no-fail-back: true

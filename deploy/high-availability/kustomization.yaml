@@ -1,0 +1,9 @@
+# An addition to any flavour: list it under `components` of your kustomization. See docs/guide/high-availability.md.
+apiVersion: kustomize.config.k8s.io/v1alpha1
+kind: Component
+components:
+  - ../keep-connections
+  - ../fast-endpoint-removal
+patches:
+  - target: { kind: Deployment, labelSelector: 'app=metallb,component=controller' }
+    path: controller.yaml
