@@ -1,6 +1,6 @@
 /** Installations and configurations that several scenarios start from. */
-import { readFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { join, relative } from 'node:path'
 import { SERVICE_RANGE } from '../../src/lab/index.ts'
 import { writeAllInOne } from '../../tools/manifests/release.ts'
 import { VERSION } from '../../tools/manifests/version.ts'
@@ -32,6 +32,19 @@ export function metallbResource(spec: object = {}, name = 'metallb'): string {
 export async function install(flavour: string): Promise<void> {
   await emptyCluster()
   await kubectl('apply', '-f', `deploy/all-in-one/metallb-${flavour}.yaml`)
+  await rolledOut()
+}
+
+/** Applies deploy/native with a kustomize component of deploy/. */
+export async function applyComponent(name: string): Promise<void> {
+  const folder = join(dir, name)
+  const deploy = relative(folder, 'deploy')
+  mkdirSync(folder, { recursive: true })
+  writeFileSync(
+    join(folder, 'kustomization.yaml'),
+    `{ resources: [${deploy}/native], components: [${deploy}/${name}] }`,
+  )
+  await kubectl('apply', '-k', folder)
   await rolledOut()
 }
 

@@ -3,8 +3,6 @@
  * behind a router that repeats ARP and NDP.
  */
 import assert from 'node:assert/strict'
-import { mkdirSync, writeFileSync } from 'node:fs'
-import { join, relative } from 'node:path'
 import { after, before, describe, type TestContext, test } from 'node:test'
 import type { Host } from '../../src/lab/index.ts'
 import { clientBehindRouter, echoServers, OpenConnections, repeatResolution } from '../connections/index.ts'
@@ -13,7 +11,6 @@ import {
   addressesOf,
   apply,
   configure,
-  dir,
   emptyCluster,
   kubectl,
   metallbctl,
@@ -25,6 +22,7 @@ import {
 } from './cluster.ts'
 import { reboot, speakerLog } from './daemons.ts'
 import { DUAL_STACK_POOLS, dualStackService, isRoutedTo, NODES, startDualStackRouter } from './dual-stack.ts'
+import { applyComponent } from './installation.ts'
 import { until } from './until.ts'
 
 const RETURN_PATH = /metallb\.js return-path/
@@ -33,19 +31,6 @@ const RETURN_PATH = /metallb\.js return-path/
 const LINGERING = echoServers('lingering')
   .replace('terminationGracePeriodSeconds: 0', 'terminationGracePeriodSeconds: 300')
   .replace('resources:', 'lifecycle: { preStop: { sleep: { seconds: 300 } } }\n          resources:')
-
-async function installWithComponent(): Promise<void> {
-  const folder = join(dir, 'keep-connections')
-  const deploy = relative(folder, 'deploy')
-  mkdirSync(folder, { recursive: true })
-  writeFileSync(
-    join(folder, 'kustomization.yaml'),
-    `{ resources: [${deploy}/native], components: [${deploy}/keep-connections] }`,
-  )
-  await emptyCluster()
-  await kubectl('apply', '-k', folder)
-  await rolledOut()
-}
 
 async function ctl(...args: string[]): Promise<string> {
   const { code, stdout, stderr } = await metallbctl(...args)
@@ -80,7 +65,8 @@ describe('keeping connections', () => {
   }
 
   before(async () => {
-    await installWithComponent()
+    await emptyCluster()
+    await applyComponent('keep-connections')
     frr = await startDualStackRouter()
     client = await clientBehindRouter(plan)
     await configure(DUAL_STACK_POOLS + echoServers('echo', { 'kubernetes.io/hostname': 'node1' }) + LINGERING)

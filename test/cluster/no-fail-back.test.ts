@@ -8,7 +8,7 @@ import { clientBehindRouter, echoServers, OpenConnections, repeatResolution } fr
 import { serviceYaml } from '../e2e/harness.ts'
 import { addressesOf, configure, kube, kubectl, metallbctl, plan, rolledOut } from './cluster.ts'
 import { reboot } from './daemons.ts'
-import { install, LAYER_2 } from './installation.ts'
+import { applyComponent, install, LAYER_2 } from './installation.ts'
 import { answersAlone } from './load.ts'
 import { until } from './until.ts'
 
@@ -90,5 +90,17 @@ describe('--no-fail-back', () => {
   test('addresses return when the option is turned off', async () => {
     await setFlag(false)
     await answeredBy(firstOwners)
+  })
+
+  test('with all recommended options, a drain breaks no connection and the addresses stay away', async t => {
+    await applyComponent('high-availability')
+    await until(async () => !(await records()).includes(undefined), 'the records')
+    const drained = (await records())[0]!
+    const open = await OpenConnections.open(client, addresses)
+    t.after(() => open.close())
+    assert.equal((await metallbctl('drain', drained)).code, 0)
+    await until(async () => !(await records()).includes(drained), 'the records of the new owners')
+    assert.match((await metallbctl('undrain', drained)).stdout, /other nodes keep 6/)
+    assert.deepEqual(await open.count(), ALL_ALIVE)
   })
 })

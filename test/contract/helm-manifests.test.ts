@@ -2,13 +2,13 @@
 import assert from 'node:assert/strict'
 import { globSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { join } from 'node:path'
+import { basename, join } from 'node:path'
 import { test } from 'node:test'
 import { must } from '../../src/lab/command.ts'
 import { render } from '../../tools/manifests/chart.ts'
 import { writeAllInOne, writeChart } from '../../tools/manifests/release.ts'
-import { HELM, helmMissing, linesOf } from './helm.ts'
-import { parseManifests } from './manifests.ts'
+import { CHART, HELM, helmMissing, linesOf } from './helm.ts'
+import { containerOf, parseManifests } from './manifests.ts'
 
 const skip = helmMissing()
 
@@ -43,6 +43,22 @@ for (const [flavour, values] of Object.entries({
     )
     assert.deepEqual(linesOf(found), linesOf(JSON.parse(JSON.stringify(wanted))))
   })
+
+test('the values for high availability give the daemons the flags that its component gives them', {
+  skip,
+}, async () => {
+  const values = ['--values', `${CHART}/values-high-availability.yaml`]
+  const objects = parseManifests(await must([HELM, 'template', 'metallb', CHART, ...values]))
+  const patches = globSync(
+    'deploy/{high-availability,keep-connections,fast-endpoint-removal}/{controller,speaker,return-path}.yaml',
+  )
+  assert.equal(patches.length, 4)
+  for (const file of patches) {
+    const daemon = basename(file, '.yaml')
+    const { args } = containerOf(objects, `metallb-${daemon}`, daemon)
+    for (const flag of readFileSync(file, 'utf8').match(/(?<=value: )--\S+/g)!) assert.ok(args?.includes(flag), flag)
+  }
+})
 
 test('the chart and the files of a release name only its images', { skip }, async t => {
   const folder = mkdtempSync(join(tmpdir(), 'metallb-release-'))

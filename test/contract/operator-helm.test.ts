@@ -33,6 +33,10 @@ const WISHES: Readonly<Record<string, Wish>> = {
     spec: { fastEndpointRemoval: true },
     values: { fastEndpointRemoval: { enabled: true } },
   },
+  'no fail-back': {
+    spec: { noFailBack: true },
+    values: { controller: { flags: { 'no-fail-back': true } } },
+  },
   TLS: { spec: {}, values: { tls: { minVersion: 'VersionTLS12' } }, tls: { 'tls-min-version': 'VersionTLS12' } },
   'nodes of the speakers': {
     spec: { nodeSelector: { edge: 'true' }, speakerTolerations: tolerations },
