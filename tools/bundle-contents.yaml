@@ -53,6 +53,7 @@ controller:
   - control/controller/memberlist-secret
   - control/controller/notices
   - control/controller/other-hosts
+  - control/controller/owners
   - control/controller/pool-status
   - control/controller/services
   - control/controller/webhooks
