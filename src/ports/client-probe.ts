@@ -20,7 +20,10 @@ export interface ClientProbe {
    * node as the next hop.
    */
   syn(question: ClientSyn): Promise<'accepted' | 'refused' | 'returned' | undefined>
-  /** Whether an ICMP echo request of this length, headers included, is answered. `onError` gets ICMP errors for it. */
+  /**
+   * Whether an ICMP echo request of this length, headers included, is answered. "Fragmentation needed" is an answer
+   * too, because senders adapt to it. `onError` gets other ICMP errors for it.
+   */
   echo(address: Address, length: number, onError?: (from: Address, kind: Rejection) => void): Promise<boolean>
   /**
    * Whether the host says that nobody listens on the UDP port, to which an empty datagram is sent. Silence says

@@ -22,7 +22,13 @@ describe('metallbctl diagnose with faults', { skip: whyNoLab() ?? whyNotInstalle
   after(() => scene?.close())
 
   for (const fault of CATALOGUE.filter(({ isTypical }) => isTypical))
-    test(fault.name, async () => expectRight(await tryFault(scene, fault)))
+    test(fault.name, { skip: fault.isImpossible }, async () => expectRight(await tryFault(scene, fault)))
+
+  test('of six diagnoses at once, none calls an unreachable Service healthy', async t => {
+    t.after(await scene.filter(await scene.ownerOf(), 'prerouting', 'iifname eth0 tcp dport 80 drop', -300))
+    const all = await Promise.all(Array.from({ length: 6 }, () => scene.diagnose(['service', 'default/web'])))
+    for (const { verdict } of all) assert.match(verdict.status, /fail|unknown/, verdict.summary)
+  })
 
   test('all faults are repaired again', becomesHealthy)
 })

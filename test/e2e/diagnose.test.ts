@@ -3,8 +3,9 @@ import assert from 'node:assert/strict'
 import { spawn } from 'node:child_process'
 import { join } from 'node:path'
 import { after, before, describe, test } from 'node:test'
-import { must, run, waitFor } from '../../src/lab/index.ts'
+import { inside, must, run, waitFor } from '../../src/lab/index.ts'
 import { askOnce, HEALTHY, type Outcome } from '../faults/fault.ts'
+import { service } from '../faults/objects.ts'
 import { buildLabScene, type LabScene, METALLBCTL, SERVICES } from '../faults/scene.ts'
 import { hasAddress } from '../faults/symptoms.ts'
 import { BIRD } from '../interop/bird.ts'
@@ -37,6 +38,35 @@ describe('metallbctl diagnose', { skip: whyNoLab() ?? whyNotInstalled(BIRD) ?? f
       const probe = scene.command('probe', protocol, await scene.addressOf(service))
       await waitFor(async () => (await run(probe)).stdout.includes(mac), `an answer from ${mac}`)
     })
+
+  test('the program of a healthy Service sees at most three connections and three datagrams', async t => {
+    const [program = '', ...args] = inside(scene.lab.netns('pod.default.web-1'))
+    const server = spawn(program, [...args, process.execPath, 'test/faults/count-visits.ts'])
+    t.after(() => server.kill('SIGKILL'))
+    let visits = ''
+    server.stdout.on('data', chunk => {
+      visits += chunk
+    })
+    await waitFor(() => visits.includes('listening'), 'the server')
+    await scene.kubectl('label', 'pod', 'web-1', 'role=syslog')
+    const ports = ['TCP', 'UDP'].map(protocol => ({ name: protocol.toLowerCase(), port: 514, protocol }))
+    t.after(await scene.create(service('syslog', { selector: { role: 'syslog' }, ports })))
+    const connect = `: > /dev/tcp/${await scene.addressOf('syslog')}/514`
+    await waitFor(
+      async () => (await scene.attempt('client', 'timeout', '2', 'bash', '-c', connect)).code === 0,
+      'syslog',
+    )
+    await waitFor(() => visits.includes('connection'), 'the first visit')
+    await eventually(async () => {
+      visits = ''
+      expectRight(await askOnce(scene, ['service', 'default/syslog'], HEALTHY))
+    })
+    const counts = ['connection', 'datagram'].map(kind => visits.split(kind).length - 1)
+    assert.ok(
+      counts.every(count => count > 0 && count <= 3),
+      `${counts}`,
+    )
+  })
 
   test('a bundle has no password, and gives the same verdict without the cluster', async t => {
     const password = 'correct-horse-battery'

@@ -59,7 +59,7 @@ describe('diagnose --wait-for-client', { skip: whyNoLab() ?? whyNotInstalled(BIR
       const { code, verdict, seen } = await diagnose(t, service, [], () => connect(service))
       assert.match(
         seen,
-        new RegExp(`^pass: the SYN from .* on eth0 of ${owner}, and the answer leaves by eth0 of ${owner}`),
+        new RegExp(`^pass: the SYN from .* on eth0 of ${owner}, and the reply leaves by eth0 of ${owner}`),
       )
       assert.match(
         seen,

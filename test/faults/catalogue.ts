@@ -3,6 +3,7 @@ import { ANNOUNCEMENT } from './announcement.ts'
 import { BGP } from './bgp.ts'
 import { ENDPOINTS } from './endpoints.ts'
 import type { Fault } from './fault.ts'
+import { HEALTHY_SET_UPS } from './healthy.ts'
 import { INSTALLATION } from './installation.ts'
 import { LAYER2 } from './layer2.ts'
 import { NODE } from './node.ts'
@@ -16,4 +17,5 @@ export const CATALOGUE: readonly Fault<LabScene>[] = [
   ...NODE,
   ...ENDPOINTS,
   ...INSTALLATION,
+  ...HEALTHY_SET_UPS,
 ]

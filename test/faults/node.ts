@@ -1,14 +1,21 @@
 /** Nodes that announce an address, and do not lead its packets to the endpoints. */
 import { inside, must } from '../../src/lab/index.ts'
+import { isInstalled } from '../../src/lab/tools.ts'
 import { FAR_CLIENT } from './configuration.ts'
+import { CLANG, forwardByEbpf } from './ebpf.ts'
 import type { Fault } from './fault.ts'
-import { all, type Scene, type Undo } from './scene.ts'
+import { all, type LabScene, type Scene, type Undo } from './scene.ts'
 import { atOnce } from './symptoms.ts'
 
-async function withoutRules(scene: Scene, node: string): Promise<Undo> {
+/** Removes the rules of kube-proxy that contain `about`, or all. */
+async function withoutRules(scene: Scene, node: string, about?: string): Promise<Undo> {
   const nft = [...inside(scene.lab.netns(node)), 'nft']
   const rules = await must([...nft, 'list', 'table', 'ip', 'kube-proxy'])
-  await must([...nft, 'flush', 'table', 'ip', 'kube-proxy'])
+  const kept = rules
+    .split('\n')
+    .filter(line => about !== undefined && !line.includes(about))
+    .join('\n')
+  await must([...nft, '-f', '-'], { input: `flush table ip kube-proxy\n${kept}` })
   return async () => {
     await must([...nft, 'delete', 'table', 'ip', 'kube-proxy'])
     await must([...nft, '-f', '-'], { input: rules })
@@ -23,13 +30,26 @@ const drop = async (scene: Scene, hook: string, condition: string, owner?: strin
     ` chain ${hook} {\n type filter hook ${hook} priority -300\n iifname "eth0" ${condition} drop\n }`,
   )
 
-export const NODE: readonly Fault[] = [
+export const NODE: readonly Fault<LabScene>[] = [
   {
     name: 'kube-proxy has no rules',
     provoke: async scene => withoutRules(scene, await scene.ownerOf()),
     phase: 'node',
     says: /to no endpoint: kube-proxy('s rule .* is missing| has no rule)/,
     isTypical: true,
+  },
+  {
+    name: 'kube-proxy lacks only the rule for the address',
+    provoke: async scene => withoutRules(scene, await scene.ownerOf(), await scene.addressOf('web')),
+    phase: 'node',
+    says: /kube-proxy.*(is missing|has no working rule)/,
+  },
+  {
+    name: 'eBPF loses the requests',
+    provoke: scene => forwardByEbpf(scene, true),
+    service: 'near',
+    advises: /CNI's eBPF data path/,
+    isImpossible: !isInstalled(CLANG),
   },
   {
     name: 'the owner does not forward packets',

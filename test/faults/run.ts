@@ -19,7 +19,7 @@ const isOnCluster = process.env.TEST_CLUSTER !== undefined
 /** The recordings of which the others store their differences. */
 const BASES = isOnCluster
   ? { layer2: 'healthy-cluster', bgp: 'healthy-cluster-bgp' }
-  : { layer2: 'healthy-layer2', bgp: 'healthy-bgp' }
+  : { layer2: 'healthy-lab', bgp: 'healthy-lab-bgp' }
 
 const seconds = (ms: number) => `${(ms / 1000).toFixed(1)} s`
 let wrong = 0
@@ -49,6 +49,10 @@ async function provokeAll<S extends Scene>(faults: readonly Fault<S>[], build: (
       await record(scene, BASES.bgp, ['service', 'default/routed'], BASES.layer2)
     }
     for (const fault of chosen) {
+      if (fault.isImpossible) {
+        console.log(`skipped ${fault.name}`)
+        continue
+      }
       const base = fault.service === 'routed' ? BASES.bgp : BASES.layer2
       const recording = (words: readonly string[]) => record(scene, fault.name, words, base)
       report(fault.name, await tryFault(scene, fault, flags.record ? recording : undefined))

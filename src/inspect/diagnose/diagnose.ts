@@ -10,9 +10,9 @@ import {
   serviceNamed,
 } from './facts.ts'
 import { PHASES, type Phase, pass, type Status, worstOf } from './finding.ts'
-import type { Route } from './path/route.ts'
+import { howServed } from './path/clients.ts'
+import { type Route, routeOf } from './path/route.ts'
 import { checksOf } from './problem.ts'
-import { howServed } from './problems/node/captured.ts'
 import { TABLE } from './problems/table.ts'
 import { type Check, type Verdict, verdictOf, withEffectsMarked } from './verdict/rank.ts'
 
@@ -22,7 +22,7 @@ export interface Diagnosis {
   readonly verdict: Verdict
   readonly phases: readonly { readonly phase: Phase; readonly status: Status }[]
   readonly checks: readonly Check[]
-  /** Absent without probes. */
+  /** Only for a Service whose path was tested. */
   readonly path?: Route
   /** Kinds that the user may not list. */
   readonly unread: readonly string[]
@@ -44,7 +44,10 @@ export function diagnoseService(
     explanation,
     explained: explanation.kind === 'explained' ? explanation : undefined,
   }
-  const diagnosis = diagnosisOf(`Service ${key}`, cluster, row => (row.service ?? row.cluster)?.(subject))
+  const diagnosis = {
+    ...diagnosisOf(`Service ${key}`, cluster, row => (row.service ?? row.cluster)?.(subject)),
+    path: routeOf(subject),
+  }
   const { verdict } = diagnosis
   if (verdict.status !== 'pass') return diagnosis
   const served = howServed(subject)

@@ -16,6 +16,7 @@ import type {
   Connection,
   NeighborState,
   NodeFacts,
+  ProbeAnswer,
   SpeakerState,
 } from '../../speaker-api/index.ts'
 import { type Explained, type Explanation, membersOf } from '../explain/index.ts'
@@ -74,6 +75,9 @@ export interface ServiceSubject extends Gathered {
   readonly explained?: Explained
 }
 
+/** What the path is located from. Between two rounds of tests there is no explanation yet. */
+export type Tests = Omit<ServiceSubject, 'explanation'>
+
 export interface NodeSubject {
   readonly name: string
   readonly cluster: Cluster
@@ -107,7 +111,7 @@ export interface Decision {
 }
 
 /** Without a valid configuration only the speakers know. */
-export function decisionsOf({ explained, answers }: ServiceSubject, protocol: Protocol): readonly Decision[] {
+export function decisionsOf({ explained, answers }: Tests, protocol: Protocol): readonly Decision[] {
   return (
     explained?.[protocol].nodes ??
     answers.views.flatMap(({ verdict }) => (verdict ? { ...verdict[protocol], by: 'speaker' as const } : []))
@@ -124,12 +128,12 @@ export function layer2OwnersIn(views: Answers['views']): string[] {
 }
 
 /** Nodes that announce the Service by layer 2, sorted. */
-export function layer2Nodes(subject: ServiceSubject): readonly string[] {
+export function layer2Nodes(subject: Tests): readonly string[] {
   return subject.explained?.layer2.announcers.nodes ?? announcersIn(decisionsOf(subject, 'layer2'))
 }
 
 /** Nodes that receive client traffic: those that announce the Service by any protocol. */
-export function announcingNodes(subject: ServiceSubject): string[] {
+export function announcingNodes(subject: Tests): string[] {
   return [...new Set([...layer2Nodes(subject), ...announcersIn(decisionsOf(subject, 'bgp'))])].sort()
 }
 
@@ -142,7 +146,7 @@ export function addressesOf({ service }: Pick<ServiceSubject, 'service'>): strin
   return parseService(service).ingress.map(({ text }) => text)
 }
 
-export function hasLocalPolicy({ service }: ServiceSubject): boolean {
+export function hasLocalPolicy({ service }: Tests): boolean {
   return service.spec?.externalTrafficPolicy === 'Local'
 }
 
@@ -176,7 +180,11 @@ function targetOf(address: string, subject: ServiceSubject) {
   return endpointsOf(subject).find(({ addresses }) => addresses?.includes(address))?.targetRef
 }
 
-export function endpointNodes(subject: ServiceSubject): string[] {
+export function probeOn(node: string | undefined, { probes }: Gathered): ProbeAnswer | undefined {
+  return probes?.answers.find(answer => answer.node === node)
+}
+
+export function endpointNodes(subject: Tests): string[] {
   return [...new Set(endpointsOf(subject).flatMap(({ nodeName }) => nodeName ?? []))]
 }
 

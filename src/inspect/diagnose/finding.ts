@@ -1,4 +1,5 @@
 /** What a diagnosis consists of: checks, grouped into the phases that a Service goes through. */
+import type { Span } from './path/model.ts'
 
 /** In the order in which a Service goes through them. A later phase cannot work if an earlier one fails. */
 export const PHASES = [
@@ -50,6 +51,8 @@ export interface Details {
   readonly candidates?: readonly Candidate[]
   /** Something did not happen in time, and nothing says why. */
   readonly isTimeout?: boolean
+  /** Its place on the path of packets. */
+  readonly breaks?: Span
   /** It was skipped although it applies to the Service. */
   readonly isUntested?: true
 }

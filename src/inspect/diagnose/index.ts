@@ -20,6 +20,7 @@ export {
 export type { Evidence } from './evidence.ts'
 export type { ConfigSubject, Gathered, NodeSubject, PeerSubject } from './facts.ts'
 export { type Candidate, PHASES, type Phase, type Status, worstOf } from './finding.ts'
+export type { Route, Stop } from './path/route.ts'
 export { unhealthyProxies } from './problems/announcement/eligibility.ts'
 export { VALIDATE } from './problems/configuration/configuration.ts'
 export { PROBLEMS, type ProblemCode } from './problems/table.ts'

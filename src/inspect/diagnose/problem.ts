@@ -1,8 +1,8 @@
 /** The form in which problems are declared, and how the rows of a phase become checks. */
-
 import type { ConfigSubject, Gathered, NodeSubject, PeerSubject, ServiceSubject } from './facts.ts'
 import { type Check, type Finding, type Phase, unknown } from './finding.ts'
 import { quoted } from './foreign/error-chains.ts'
+import type { Span } from './path/model.ts'
 
 export type Findings = Finding | readonly Finding[] | undefined
 
@@ -61,10 +61,10 @@ export interface Problem<Code extends string = string> extends Finders {
    * the table, and a warning explains none. `timeouts` are the findings with `isTimeout`, in any stage.
    */
   readonly affects?: readonly (Stage | 'timeouts')[]
+  /** The hops that packets miss because of it. Between two problems of the path, only their hops decide. */
+  readonly breaks?: Span
   /** It must be repaired, but by itself it keeps no client from a Service that is announced already. */
   readonly sparesTraffic?: true
-  /** Beside another cause it would mislead or add nothing, so the verdict has it only as the headline. */
-  readonly yieldsToOthers?: true
 }
 
 /** What a check says if none of its problems is found: that it passes, or why it was not made. */
@@ -93,7 +93,13 @@ export function checksOf<Code extends string>(
   const run = (row: Rows<Code>[number]): Check<Code>[] => {
     const { check, code } = row
     try {
-      return [find(row) ?? []].flat().map(found => ({ phase, check, ...(code && { problem: code }), ...found }))
+      return [find(row) ?? []].flat().map(found => ({
+        phase,
+        check,
+        ...(code && { problem: code }),
+        ...('breaks' in row && { breaks: row.breaks }),
+        ...found,
+      }))
     } catch (error) {
       // An object of a form that one row does not expect must not cost the findings of all others.
       return [

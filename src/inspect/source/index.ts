@@ -17,7 +17,7 @@ export { type Fact, factOf, ifReadable, tried } from './fact.ts'
 export { followCluster } from './follow.ts'
 export { readHealth, type WebhookTest } from './health.ts'
 export { installationIn } from './installation.ts'
-export { type KindName, kindsFor, type Reader, type Scope } from './kinds.ts'
+export { type KindName, kindsFor, listKind, type Reader, type Scope, typeOfKind } from './kinds.ts'
 export { CONTROLLER_LEASE } from './lease.ts'
 export type { ApiRequests, LiveCluster } from './live.ts'
 export { misplacedIn, misplacedProblems, misplacedReasons } from './misplaced.ts'
@@ -46,5 +46,5 @@ export {
   type Watches,
   watchSnapshot,
 } from './snapshot.ts'
-export { answeredAmong, type SpeakerAnswer, SpeakerClient, silentAmong } from './speakers.ts'
+export { answeredAmong, type PacketQuestion, type SpeakerAnswer, SpeakerClient, silentAmong } from './speakers.ts'
 export { messageIn } from './webhook.ts'

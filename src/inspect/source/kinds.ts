@@ -1,7 +1,8 @@
 /** The kinds of objects that metallbctl and the page read. A row here is all that a new kind needs. */
 import * as api from '../../api/index.ts'
 import { serviceCidrs } from '../../control/shared/cluster-use/index.ts'
-import type { ResourceType } from '../../core/object.ts'
+import type { KubeObject, ResourceType } from '../../core/object.ts'
+import type { KubeApi } from '../../ports/index.ts'
 
 /**
  * `explain` stands for all commands that repeat decisions: also `diagnose`, `plan`, `drain` and `move`. `status` stands
@@ -48,6 +49,41 @@ const ROWS = {
   events: { type: api.events, in: 'metallb', only: ['bundle'] },
   serviceEvents: { type: api.events, in: 'service', only: ['bundle'] },
 } as const satisfies Record<string, Row>
+
+interface Binding extends KubeObject {
+  readonly roleRef: { readonly kind: string; readonly name: string }
+  readonly subjects?: readonly { readonly kind: string; readonly name: string; readonly namespace?: string }[]
+}
+
+function builtIn<T extends KubeObject>(group: string, kind: string, namespaced: boolean): ResourceType<T> {
+  return { group, version: 'v1', kind, plural: `${kind.toLowerCase()}s`, namespaced }
+}
+
+/** With the kinds that are in no snapshot: `diagnose` reads them only to say why something is broken. */
+const ALL_ROWS = {
+  ...ROWS,
+  statefulSets: { type: api.statefulSets },
+  networkPolicies: { type: api.networkPolicies },
+  serviceAccounts: { type: builtIn('', 'ServiceAccount', true) },
+  roleBindings: { type: builtIn<Binding>('rbac.authorization.k8s.io', 'RoleBinding', true) },
+  clusterRoleBindings: { type: builtIn<Binding>('rbac.authorization.k8s.io', 'ClusterRoleBinding', false) },
+} as const
+
+type AnyKind = keyof typeof ALL_ROWS
+type ObjectOf<K extends AnyKind> = NonNullable<(typeof ALL_ROWS)[K]['type']['reads']>
+
+export function typeOfKind<K extends AnyKind>(name: K): ResourceType<ObjectOf<K>> {
+  return ALL_ROWS[name].type as ResourceType<ObjectOf<K>>
+}
+
+/** For a reader that needs one kind, later or elsewhere than its snapshot. @throws KubeError */
+export function listKind<K extends AnyKind>(
+  kube: Pick<KubeApi, 'list'>,
+  name: K,
+  where?: Parameters<KubeApi['list']>[1],
+) {
+  return kube.list(typeOfKind(name), where)
+}
 
 export type KindName = keyof typeof ROWS
 

@@ -55,6 +55,8 @@ export interface SpeakerAnswer<T> {
 /** The question about the path to a Service. Lists of addresses are separated by commas. */
 type PathQuestion = { readonly service: string; readonly endpoints?: string }
 
+export type PacketQuestion = Partial<Record<'via' | 'as' | 'ping' | 'id' | 'first' | 'syns' | 'udpPaths', string>>
+
 /** What only `diagnose` needs. Earlier releases ignore it. */
 export interface StateQuestion {
   /** Adds the objects that the speaker's configuration was made from. */
@@ -120,12 +122,12 @@ export class SpeakerClient {
     return this.#askForJson(pods, withQuery(PROBE_PATH, question), readAddressProbe)
   }
 
-  probeService(pods: Pods, question: PathQuestion & { readonly client?: string }) {
+  probeService(pods: Pods, question: PathQuestion & Partial<Record<'client' | 'connect' | 'interfaces', string>>) {
     return this.#askForJson(pods, withQuery(PROBE_PATH, question), readProbeAnswer)
   }
 
   /** Lets the nodes send the first packet of a client, by the hosts with the addresses `via`. */
-  tryAsClient(pods: Pods, question: PathQuestion & Partial<Record<'via' | 'as' | 'ping' | 'id' | 'first', string>>) {
+  tryAsClient(pods: Pods, question: PathQuestion & PacketQuestion) {
     return this.#askForJson(pods, withQuery(PROBE_PATH, question), readClientAnswer)
   }
 

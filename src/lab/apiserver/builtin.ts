@@ -148,6 +148,7 @@ export const BUILT_IN: readonly Resource[] = [
     { kind: 'Deployment', plural: 'deployments', shortNames: ['deploy'], ...workload },
     { kind: 'DaemonSet', plural: 'daemonsets', shortNames: ['ds'], ...workload },
   ]),
+  ...group('networking.k8s.io', 'v1', [{ kind: 'NetworkPolicy', plural: 'networkpolicies', shortNames: ['netpol'] }]),
   ...group('policy', 'v1', [
     {
       kind: 'PodDisruptionBudget',

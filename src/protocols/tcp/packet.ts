@@ -81,3 +81,8 @@ function ipv4Header(ends: Uint8Array, protocol: number, length: number, id: numb
 function ipv6Header(ends: Uint8Array, protocol: number, length: number, id: number): Uint8Array {
   return new Writer(40).u16(0x6000).u16(id).u16(length).u8(protocol).u8(TTL).put(ends).finish()
 }
+
+/** Whether the ICMP message asks for shorter packets (RFC 1191 section 4, RFC 4443 section 3.2). */
+export function isTooBig([type, code]: Uint8Array, family: Address['family']): boolean {
+  return family === 'ipv4' ? type === 3 && code === 4 : type === 2
+}

@@ -57,3 +57,12 @@ test('IPv6', () => {
   const frame = synFrame({ ...syn, ...six })
   assert.deepEqual([frame.length, frame[12], frame[13], frame[20]], [74, 0x86, 0xdd, 6])
 })
+
+test('"fragmentation needed" answers the SYN that it quotes, and other ICMP errors do not', () => {
+  const error = (code: number) =>
+    Uint8Array.from([...BYTES.slice(0, 34).with(23, 1), 3, code, 0, 0, 0, 0, 5, 120, ...BYTES.slice(14, 42)])
+  assert.equal(answerIn(error(4), syn), 'refused')
+  assert.equal(answerIn(error(4), { ...syn, sequence: 7 }), undefined)
+  assert.equal(answerIn(error(4).slice(0, -1), syn), undefined)
+  assert.equal(answerIn(error(1), syn), undefined)
+})

@@ -2,9 +2,12 @@
 import { type Address, addressBytes } from '../../core/ip/index.ts'
 import { Writer } from '../bytes/index.ts'
 import { HEADER_LENGTH } from '../ethernet/index.ts'
-import { type Flow, ipFrame } from './packet.ts'
+import { type Flow, ipFrame, isTooBig } from './packet.ts'
 
 const TCP_HEADER = 20
+const ICMP = 1
+/** An error quotes the IPv4 header and the first eight bytes of the segment (RFC 792). */
+const QUOTED_SEQUENCE = 8 + 20 + 4
 const SYN = 0x02
 const RST = 0x04
 const ACK = 0x10
@@ -45,7 +48,10 @@ function segmentFrame(packet: SynPacket, flags: number): Uint8Array {
   return ipFrame(packet, 'TCP', segment)
 }
 
-/** What the frame answers to the SYN. `returned`: it is the SYN itself. Undefined for any other frame. */
+/**
+ * What the frame answers to the SYN. `refused`: by a reset, or as too long. `returned`: it is the SYN itself. Undefined
+ * for any other frame.
+ */
 export function answerIn(
   frame: Uint8Array,
   { source, destination, port, sourcePort, sequence }: SynPacket,
@@ -53,6 +59,10 @@ export function answerIn(
   const at = HEADER_LENGTH + (source.family === 'ipv4' ? (frame[HEADER_LENGTH]! & 15) * 4 : 40)
   if (frame.length < at + TCP_HEADER) return undefined
   const view = new DataView(frame.buffer, frame.byteOffset + at)
+  if (source.family === 'ipv4' && frame[HEADER_LENGTH + 9] === ICMP) {
+    const isQuoted = frame.length >= at + QUOTED_SEQUENCE + 4 && view.getUint32(QUOTED_SEQUENCE) === sequence
+    return isQuoted && isTooBig(frame.subarray(at), 'ipv4') ? 'refused' : undefined
+  }
   // With another destination it has been translated, and is on its way to a Pod of this node.
   if (view.getUint16(0) === sourcePort && view.getUint32(4) === sequence && isFor(destination, frame)) return 'returned'
   const isAnswer = view.getUint16(0) === port && view.getUint16(2) === sourcePort

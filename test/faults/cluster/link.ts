@@ -13,7 +13,7 @@ export const LINK: readonly Fault[] = [
       return scene.exec('client', `ip neighbor replace ${entry} lladdr 02:00:00:00:00:99`, `ip neighbor del ${entry}`)
     },
     client: NEAR_CLIENT,
-    says: /the way between the client .* is broken/,
+    says: /no path from client 192\.168\.10\.2 to/,
     advises: /ARP entry/,
   },
   {
@@ -75,7 +75,7 @@ export const LINK: readonly Fault[] = [
       return scene.exec('client', `ip route add ${route}`, `ip route del ${route}`)
     },
     client: NEAR_CLIENT,
-    says: /the way between the client .* is broken/,
+    says: /no path from client 192\.168\.10\.2 to/,
     advises: /routes \(VPN, Docker network, static route\)/,
   },
   {

@@ -24,6 +24,8 @@ const ERRORS: [family: Family, type: number, code: number, expected: string | un
   ['ipv6', 1, 0, 'noRoute'], // RFC 4443 section 3.1
   ['ipv6', 1, 1, 'prohibited'],
   ['ipv6', 1, 3, 'noHost'],
+  ['ipv4', 3, 4, 'tooBig'],
+  ['ipv6', 2, 0, 'tooBig'],
   ['ipv6', 3, 0, 'timeExceeded'],
 ]
 for (const [family, type, code, expected] of ERRORS)

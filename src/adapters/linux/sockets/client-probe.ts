@@ -10,7 +10,7 @@ import {
   sleep,
 } from '../../../ports/index.ts'
 import { internetChecksum } from '../../../protocols/bytes/index.ts'
-import { answerIn, ECHO, echoRequest, synFrame } from '../../../protocols/tcp/index.ts'
+import { answerIn, ECHO, echoRequest, isTooBig, synFrame } from '../../../protocols/tcp/index.ts'
 import { close, MSG_DONTWAIT, recvfrom, SOCK_NONBLOCK, SOCK_RAW, sendto, socket } from '../ffi.ts'
 import { type Instruction, PACKET_TYPE, PacketSocket } from './packet-socket.ts'
 import { addressIn, domainOf, socketAddress } from './socket-options.ts'
@@ -28,12 +28,13 @@ const LOOK_MS = 10
 const ATTEMPTS = 3
 const ANSWER_MS = 400
 
-/** TCP frames for this host, with the first 128 bytes. */
+/** TCP and ICMP frames for this host, with the first 128 bytes. */
 function tcpFrames(family: Address['family']): readonly Instruction[] {
   return [
     PACKET_TYPE,
-    [0x15, 0, 3, 0], // jump if equal
+    [0x15, 0, 4, 0], // jump if equal
     [0x30, 0, 0, 14 + (family === 'ipv4' ? 9 : 6)], // load the byte with the protocol
+    [0x15, 1, 0, ICMP.ipv4],
     [0x15, 0, 1, 6],
     [0x06, 0, 0, 128],
     [0x06, 0, 0, 0],
@@ -93,7 +94,7 @@ export class LinuxClientProbe implements ClientProbe {
           const received = recvfrom(fd, buffer, buffer.length, MSG_DONTWAIT, from, [from.length])
           if (received <= 0) return 'nothing'
           const found = echoAnswerIn(buffer.subarray(0, received), family, identifier)
-          if (found === 'reply') return true
+          if (found === 'reply' || found === 'tooBig') return true
           if (found !== undefined) onError?.(addressIn(from, family), found)
           return undefined
         },
@@ -142,10 +143,11 @@ export function echoAnswerIn(
   packet: Uint8Array,
   family: Address['family'],
   identifier: number,
-): 'reply' | Rejection | undefined {
+): 'reply' | 'tooBig' | Rejection | undefined {
   const message = packet.subarray(family === 'ipv4' ? (packet[0]! & 15) * 4 : 0) // only IPv4 has its header here
   const isOwnAt = (at: number) => message.length > at + 5 && ((message[at + 4]! << 8) | message[at + 5]!) === identifier
   if (message[0] === ECHO[family].reply) return isOwnAt(0) ? 'reply' : undefined
   // An error quotes the request with its IP header.
-  return isOwnAt(ICMP_HEADER + HEADER[family]) ? rejectionIn(message, family) : undefined
+  if (!isOwnAt(ICMP_HEADER + HEADER[family])) return undefined
+  return isTooBig(message, family) ? 'tooBig' : rejectionIn(message, family)
 }

@@ -161,7 +161,7 @@ async function aboutService(words: readonly string[], values: Values): Promise<n
   })
 }
 
-function thisMachine() {
+export function thisMachine() {
   const interfaces = Object.values(networkInterfaces()).map((all = []) => all.map(({ address }) => address))
   return { interfaces, sourceFor, streams: systemStreams, clock: systemClock }
 }

@@ -190,7 +190,10 @@ function addressProbe(query: URLSearchParams, sources: ProbeSources): Probe {
   })
 }
 
-/** `service=NAMESPACE/NAME[&client=ADDRESS]` tests the path to a Service. */
+/**
+ * `service=NAMESPACE/NAME[&client=ADDRESS]` tests the path to a Service. `connect=` limits the connections, and
+ * `interfaces=` says where the address is announced.
+ */
 function serviceProbe(query: URLSearchParams, sources: ProbeSources): Probe {
   const subject = testedService(query, sources)
   return typeof subject === 'string' ? subject : async () => withFormerName(await probeService(subject, sources))
@@ -204,7 +207,13 @@ function testedService(query: URLSearchParams, sources: ProbeSources): string | 
   const allowed = query.get('endpoints') ?? ''
   const forbidden =
     allowed === ANY_ENDPOINT ? [] : unknownEndpoints(endpointSlices, sources.nodes.list(), allowed.split(','))
-  return { ...named, endpointSlices, forbidden }
+  return {
+    ...named,
+    endpointSlices,
+    forbidden,
+    connectTo: query.get('connect')?.split(','),
+    announcedOn: query.get('interfaces')?.split(','),
+  }
 }
 
 const ADDRESS_LISTS = ['via', 'as', 'ping']
@@ -212,7 +221,8 @@ const ADDRESS_LISTS = ['via', 'as', 'ping']
 /**
  * `service=NAMESPACE/NAME&via=ADDRESS,…` sends the first packet of a client by the hosts with these addresses. With the
  * `id` of a trace it also sends series, numbered from `first`. Then `as=ADDRESS,…` sends series from these addresses
- * within the node, and `ping=ADDRESS,…` pings these hosts from the Service's address.
+ * within the node, and `ping=ADDRESS,…` pings these hosts from the Service's address. `syns=` and `udpPaths=` shorten
+ * the series.
  */
 function clientProbe(
   query: URLSearchParams,
@@ -227,6 +237,9 @@ function clientProbe(
   if (!Number.isInteger(firstId) || firstId < 1 || firstId > LAST_FIRST_ID)
     return `first=${query.get('first')}: this is no number from 1 to ${LAST_FIRST_ID}`
   const addressesIn = (name: string) => listed(name).flatMap(address => address ?? [])
+  const [maxSyns, udpPaths] = ['syns', 'udpPaths'].map(name => (query.has(name) ? Number(query.get(name)) : undefined))
+  if (![maxSyns, udpPaths].every((limit = 0) => Number.isInteger(limit) && limit >= 0))
+    return 'syns and udpPaths must be whole numbers from 0'
   return async () => {
     const { node, traces } = sources
     const running = traces.get(`${query.get('service')} ${query.get('id')}`)
@@ -238,7 +251,8 @@ function clientProbe(
     const { paths, unresolved } = await pathsBy(addressesIn('via'), subject, sources)
     const [attempts, series] = await Promise.all([
       tryAsClient(subject, paths, sources),
-      running && sendSeries(subject, { paths, standIns: addressesIn('as'), firstId }, running, sources),
+      running &&
+        sendSeries(subject, { paths, spoofedSources: addressesIn('as'), firstId, maxSyns, udpPaths }, running, sources),
     ])
     return { node, attempts, series, ...(unresolved.length > 0 && { unresolved }) }
   }

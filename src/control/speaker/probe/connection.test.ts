@@ -102,3 +102,17 @@ for (const [name, mtu, longestAnswered, loses] of LOSSES)
       loses ? [['endpoint', 8080, loses]] : [],
     )
   })
+
+test('a gentle probe connects only to what it is told to, and to each once', async () => {
+  const { streams } = node().options
+  let opened = 0
+  const connect: StreamPort['connect'] = (...args) => {
+    opened++
+    return streams.connect(...args)
+  }
+  const targetsOn = async (name: string) => {
+    const subject = { endpointSlices: [slice], connectTo: ['own', 'address'] }
+    return (await connectionsOf(subject, node({ node: name, streams: { connect } }).options)).map(({ port }) => port)
+  }
+  assert.deepEqual([await targetsOn('n1'), await targetsOn('n2'), opened], [[80], [80, 8080, 5353], 3])
+})

@@ -11,60 +11,45 @@ interface Options {
   readonly clock: Clock
 }
 
-/** Opens the connection and closes it at once. Resolves with why it failed, or undefined. */
-export function tryConnection(
-  to: StreamTarget,
-  { streams, clock }: Options,
-): Promise<Pick<Connection, 'why' | 'hasNoRoute' | 'isRefused'> | undefined> {
+/** What follows the handshake. `fails`: with a reset. */
+export type Reaction = 'answers' | 'ignores' | 'fails'
+
+/** It has `reaction` if the handshake completed, and otherwise `why`. */
+interface Outcome extends Pick<Connection, 'why' | 'hasNoRoute' | 'isRefused'> {
+  readonly reaction?: Reaction
+}
+
+/**
+ * Opens one connection, and closes its own side at once. The kernel completes the handshake even for a program that
+ * hangs. One that runs reads the end of the stream, and closes its side too.
+ */
+export function tryConnection(to: StreamTarget, { streams, clock }: Options): Promise<Outcome> {
   return new Promise(resolve => {
-    const end = (why?: string, code = '') => {
+    let isOpen = false
+    const end = (outcome: Outcome) => {
       timer.cancel()
-      const kind = NO_ROUTE.includes(code) ? { hasNoRoute: true } : { isRefused: code === 'ECONNREFUSED' }
-      resolve(why === undefined ? undefined : { why, ...kind })
+      stream.destroy()
+      resolve(outcome)
     }
     const stream = streams.connect(to, {
       connected: () => {
-        stream.destroy()
-        end()
+        if (stream.stopWriting === undefined) return end({ reaction: 'answers' })
+        isOpen = true
+        timer.cancel()
+        timer = clock.after(CLOSE_MS, () => end({ reaction: 'ignores' }))
+        stream.stopWriting()
       },
-      data: () => {},
+      data: () => end({ reaction: 'answers' }),
       drained: () => {},
-      closed: (message, code = '') => end(WORDS[code] ?? message, code),
+      closed: (message, code) => end(isOpen ? { reaction: code ? 'fails' : 'answers' } : failure(message, code)),
     })
-    const timer = clock.after(ANSWER_MS, () => {
-      stream.destroy()
-      end('no answer')
-    })
+    let timer = clock.after(ANSWER_MS, () => end(failure('no answer')))
   })
 }
 
-/** `fails`: with a reset, or before the handshake. */
-export type Reaction = 'answers' | 'ignores' | 'fails'
-
-/**
- * The kernel completes the handshake even for a program that hangs. One that runs reads the end of the stream, and
- * closes its side too.
- */
-export function reactionOf(to: StreamTarget, { streams, clock }: Options): Promise<Reaction> {
-  return new Promise(resolve => {
-    let isOpen = false
-    const end = (result: Reaction) => {
-      timer.cancel()
-      stream.destroy()
-      resolve(result)
-    }
-    const stream = streams.connect(to, {
-      connected: () => {
-        isOpen = true
-        if (stream.stopWriting === undefined) end('answers')
-        else stream.stopWriting()
-      },
-      data: () => end('answers'),
-      drained: () => {},
-      closed: (_, code) => end(code === undefined ? 'answers' : 'fails'),
-    })
-    const timer = clock.after(CLOSE_MS, () => end(isOpen ? 'ignores' : 'fails'))
-  })
+function failure(message: string, code = ''): Outcome {
+  const why = WORDS[code] ?? message
+  return NO_ROUTE.includes(code) ? { why, hasNoRoute: true } : { why, isRefused: code === 'ECONNREFUSED' }
 }
 
 /** Linux refuses at once if it has no route, a blackhole route or a prohibit route. */

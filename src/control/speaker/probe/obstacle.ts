@@ -55,7 +55,11 @@ export function entryOf(address: Address, index: number, all: readonly NeighborE
   return all.find(entry => entry.interfaceIndex === index && sameAddress(entry.address, address))
 }
 
-/** For IPv6 the setting of an interface only decides whether it behaves as a router in NDP. */
+/**
+ * For IPv6, `forwarding` of an interface only decides whether it behaves as a router in NDP. Since Linux 6.17 there is
+ * `force_forwarding` for a single interface.
+ */
 export function forwards(name: string, family: Address['family'], network: Kernel['network']): boolean {
-  return Number(network.setting(`net/${family}/conf/${family === 'ipv4' ? name : 'all'}/forwarding`) ?? 0) !== 0
+  const settings = family === 'ipv4' ? [`${name}/forwarding`] : ['all/forwarding', `${name}/force_forwarding`]
+  return settings.some(path => Number(network.setting(`net/${family}/conf/${path}`) ?? 0) !== 0)
 }

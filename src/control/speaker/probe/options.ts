@@ -24,6 +24,10 @@ export interface ProbeSubject {
   readonly client?: Address
   /** Addresses of endpoints that no packet may reach (`unknownEndpoints`). */
   readonly forbidden?: readonly string[]
+  /** Any of `address`, `clusterIP`, `endpoint`, and `own` for the endpoints on this node. Absent: all. */
+  readonly connectTo?: readonly string[]
+  /** The interfaces that the L2Advertisements name. */
+  readonly announcedOn?: readonly string[]
 }
 
 export interface ProxyOptions {

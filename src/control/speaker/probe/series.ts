@@ -1,6 +1,7 @@
 /** Sends many test packets during a trace: enough to meet every endpoint, and to show that some are lost. */
 import { parseService } from '../../../api/index.ts'
 import { type Address, formatAddress, type Mac, sameAddress } from '../../../core/ip/index.ts'
+import { groupBy } from '../../../core/sets.ts'
 import { type Clock, sleep, TRACE_MARK } from '../../../ports/index.ts'
 import { datagramFrame, resetFrame, type SynPacket, synFrame } from '../../../protocols/tcp/index.ts'
 import { IDS_OF_SERIES, type Series } from '../../../speaker-api/index.ts'
@@ -14,9 +15,13 @@ export interface SeriesPlan {
    * Hosts in whose name packets are given to this node's own kernel, by the loopback interface. On a link, a switch
    * might learn the wrong port for their addresses.
    */
-  readonly standIns: readonly Address[]
+  readonly spoofedSources: readonly Address[]
   /** The caller gives each node other numbers. */
   readonly firstId: number
+  /** The most SYNs of a series. No program sees them, because no handshake completes. */
+  readonly maxSyns?: number
+  /** Programs do see datagrams. If set, only so many paths to an address get any, and only one for each port. */
+  readonly udpPaths?: number
 }
 
 interface Options {
@@ -29,7 +34,7 @@ interface Options {
 const LONGEST_SERIES = 48
 const SHORTEST_SERIES = 4
 /** The answers go to a host that has not asked for them. */
-const LONGEST_STAND_IN = 12
+const MAX_SPOOFED = 12
 /** What is divided among the series. */
 const PACKETS = 192
 const MOST_SERIES = IDS_OF_SERIES / SHORTEST_SERIES
@@ -38,8 +43,8 @@ const ANSWER_MS = 1000
 /** For the reset of a client, and for datagrams, which may have no answer. */
 const SETTLE_MS = 150
 const LOOK_MS = 20
-/** Below the ports that hosts give to connections by themselves. A stand-in may have the address of another sender. */
-const FIRST_PORT = { link: 10_000, standIn: 20_000 }
+/** Below the ports that hosts give to connections by themselves. A spoofed source may be another sender's. */
+const FIRST_PORT = { link: 10_000, spoofed: 20_000 }
 const PORTS = 10_000
 const OF_CLIENT = ['request', 'abort']
 const LOOPBACK = { index: LOOPBACK_INDEX, mac: '00:00:00:00:00:00' as Mac }
@@ -52,20 +57,22 @@ interface Sent extends SynPacket {
 
 export async function sendSeries(
   { service, forbidden = [] }: ProbeSubject,
-  { paths, standIns, firstId: start }: SeriesPlan,
+  { paths, spoofedSources, firstId: start, maxSyns = LONGEST_SERIES, udpPaths }: SeriesPlan,
   trace: Trace,
   options: Options,
 ): Promise<Series[]> {
   if (forbidden.length > 0) return []
   const { ingress, ports } = parseService(service)
-  const inside = (trace.isBypassed ? [] : standIns).flatMap(source =>
+  const inside = (trace.isBypassed ? [] : spoofedSources).flatMap(source =>
     ingress.flatMap(({ address }) =>
       address?.family === source.family ? { on: LOOPBACK, to: LOOPBACK.mac, hop: undefined, source, address } : [],
     ),
   )
+  const forUdp = [...groupBy(paths, ({ address }) => address.value).values()].flatMap(same => same.slice(0, udpPaths))
+  const limits = { TCP: maxSyns, UDP: udpPaths === undefined ? LONGEST_SERIES : 1 }
   const planned = ports
     .flatMap(({ port, protocol }) =>
-      (protocol === 'TCP' ? [...paths, ...inside] : protocol === 'UDP' ? paths : []).map(path => ({
+      (protocol === 'TCP' ? [...paths, ...inside] : protocol === 'UDP' ? forUdp : []).map(path => ({
         ...path,
         port,
         protocol: protocol as Series['protocol'],
@@ -75,11 +82,11 @@ export async function sendSeries(
   const share = Math.max(SHORTEST_SERIES, Math.floor(PACKETS / planned.length))
   const packets: Sent[] = []
   const all = planned.map(({ on, to, hop, source, address, port, protocol }): Series => {
-    const count = Math.min(share, hop === undefined ? LONGEST_STAND_IN : LONGEST_SERIES)
+    const count = Math.min(share, limits[protocol], hop === undefined ? MAX_SPOOFED : LONGEST_SERIES)
     const firstId = start + packets.length
     const flow = { macs: { source: on.mac!, destination: to }, source, destination: address, port, protocol }
     for (let id = firstId; id < firstId + count; id++) {
-      const sourcePort = FIRST_PORT[hop ? 'link' : 'standIn'] + (options.nextPort() % PORTS)
+      const sourcePort = FIRST_PORT[hop ? 'link' : 'spoofed'] + (options.nextPort() % PORTS)
       const numbers = { id, sourcePort, sequence: TRACE_MARK * 0x10000 + id }
       packets.push({ ...flow, ...numbers, interfaceIndex: on.index })
     }

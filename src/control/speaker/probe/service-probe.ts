@@ -33,7 +33,7 @@ export async function probeService(subject: ProbeSubject, options: ProbeOptions)
   const service = parseService(subject.service)
   const addresses = service.ingress.flatMap(({ address }) => address ?? [])
   const [connections, { answers, reach }, proxy] = await Promise.all([
-    Promise.all(targetsOf(subject, service).map(target => tryTarget(target, options))),
+    Promise.all(targetsOf(subject, service, node).map(target => tryTarget(target, options))),
     askNeighbors(subject, addresses, options),
     options.proxy && askProxy(subject, options.proxy),
   ])
@@ -62,7 +62,13 @@ export async function probeService(subject: ProbeSubject, options: ProbeOptions)
 /** One after the other, because the responder sends one request at a time. */
 async function askNeighbors(subject: ProbeSubject, addresses: readonly Address[], options: ProbeOptions) {
   const answers: NeighborAnswer[] = []
-  for (const address of addresses) answers.push(...(await whoAnswers(address, options)))
+  const links = options.interfaces.current()
+  for (const address of addresses) {
+    // No subnet or route leads to an interface without an address.
+    const isNear = links.some(link => isInSubnet(address, link))
+    const named = isNear ? undefined : links.find(({ name }) => subject.announcedOn?.includes(name))
+    answers.push(...(await whoAnswers(address, options, named?.name)))
+  }
   return { answers, reach: await reachOf(destinationsOf(subject, addresses, options), options) }
 }
 

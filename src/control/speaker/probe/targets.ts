@@ -3,7 +3,7 @@ import { parseEndpoints } from '../../../api/index.ts'
 import { type Address, formatAddress, parseAddress, sameAddress } from '../../../core/ip/index.ts'
 import type { Service } from '../../../core/service.ts'
 import type { Connection } from '../../../speaker-api/index.ts'
-import { reactionOf, tryConnection } from './connection.ts'
+import { tryConnection } from './connection.ts'
 import type { ProbeOptions, ProbeSubject } from './options.ts'
 import { sizesFor } from './packet-size.ts'
 import { defaultGatewayFor, SHORT } from './reach.ts'
@@ -23,12 +23,11 @@ export async function tryTarget(target: Target, options: ProbeOptions): Promise<
     return (await client.refusesDatagrams(address, target.port))
       ? closed('nobody listens on this UDP port')
       : connection
-  const failure = await tryConnection({ address, port: target.port }, options)
-  if (target.to !== 'endpoint') return { ...target, isOpen: failure === undefined, ...failure }
+  const { reaction, ...failure } = await tryConnection({ address, port: target.port }, options)
+  if (target.to !== 'endpoint') return { ...target, isOpen: reaction !== undefined, ...failure }
   const [by, gateway] = [network.routeTo(address), network.gatewayTo(address)]
-  if (failure !== undefined) return { ...target, isOpen: false, ...failure, ...(await wayTo(address, options)) }
-  if ((await reactionOf({ address, port: target.port }, options)) === 'ignores')
-    return { ...connection, isIgnored: true }
+  if (reaction === undefined) return { ...target, isOpen: false, ...failure, ...(await wayTo(address, options)) }
+  if (reaction === 'ignores') return { ...connection, isIgnored: true }
   const routed = { ...connection, ...(by && { interface: by }), ...(gateway && { gateway: formatAddress(gateway) }) }
   if (!(await client.echo(address, SHORT))) return routed
   return { ...routed, ...(await sizesFor(network.mtuOf(by ?? ''), length => client.echo(address, length))) }
@@ -46,8 +45,9 @@ async function wayTo(endpoint: Address, { network, client }: ProbeOptions): Prom
 
 /** The endpoints, and the Service's addresses, which kube-proxy forwards to them: only TCP shows whether it does. */
 export function targetsOf(
-  { endpointSlices, forbidden = [] }: ProbeSubject,
+  { endpointSlices, forbidden = [], connectTo }: ProbeSubject,
   { clusterIPs, ingress, ports }: Service,
+  node: string,
 ): Target[] {
   const endpoints: Target[] = endpointSlices.flatMap(slice =>
     (slice.ports ?? []).flatMap(({ port, protocol = 'TCP' }) =>
@@ -64,13 +64,16 @@ export function targetsOf(
             })),
     ),
   )
-  // kube-proxy would forward a connection to the Service to a forbidden endpoint too.
-  if (forbidden.length > 0)
-    return endpoints.filter(({ address }) => !forbidden.includes(address)).slice(0, MOST_CONNECTIONS)
   const tcp = ports.filter(({ protocol }) => protocol === 'TCP')
   const through = (to: Target['to'], addresses: readonly string[]) =>
     addresses.flatMap(address => tcp.map(({ port }) => ({ address, port, to })))
   const known = clusterIPs.filter(address => parseAddress(address) !== undefined)
   const given = ingress.map(({ text }) => text)
-  return [...through('address', given), ...through('clusterIP', known), ...endpoints].slice(0, MOST_CONNECTIONS)
+  // kube-proxy would forward a connection to the Service to a forbidden endpoint too.
+  const proxied = forbidden.length > 0 ? [] : [...through('address', given), ...through('clusterIP', known)]
+  const isWanted = ({ to, on }: Target) =>
+    connectTo === undefined || connectTo.includes(to) || (on === node && connectTo.includes('own'))
+  return [...proxied, ...endpoints.filter(({ address }) => !forbidden.includes(address))]
+    .filter(isWanted)
+    .slice(0, MOST_CONNECTIONS)
 }

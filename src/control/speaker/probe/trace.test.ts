@@ -157,7 +157,7 @@ test('a trace that nobody stops ends by itself, and at most four run', () => {
 async function send({ traces, clock }: ReturnType<typeof tracingNode>, forbidden: string[] = []) {
   const path = { on: LINKS[0]!, to: LINKS[1]!.mac!, hop: ip(ADDRESS), source: ip('192.0.2.1'), address: ip(ADDRESS) }
   let [port, isDone] = [0, false]
-  const plan = { paths: [path], standIns: [ip(CLIENT), ip('2001:db8::2')], firstId: 100 }
+  const plan = { paths: [path], spoofedSources: [ip(CLIENT), ip('2001:db8::2')], firstId: 100 }
   const sending = sendSeries({ ...subject, forbidden }, plan, traces.get('a')!, { clock, nextPort: () => port++ })
   sending.finally(() => (isDone = true))
   while (!isDone) await setImmediate(clock.advance(20))

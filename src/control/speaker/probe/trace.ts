@@ -37,7 +37,7 @@ const MOST_SIGHTINGS = 16
 const MOST_REQUESTS = 64
 /** Each costs a question to the kernel. */
 const MOST_ENDPOINTS = 64
-/** Cilium and Calico create these when they forward by eBPF. */
+/** Cilium and Calico create these when they forward by eBPF. With tcx they need no qdisc. */
 const OF_EBPF = ['cilium_host', 'bpfin.cali']
 
 /** The traces that run, by a name that the caller chooses. While there is none, no socket or timer exists. */
@@ -105,8 +105,10 @@ export class Trace {
     this.#timer = clock.after(READ_MS, tick)
   }
 
+  /** A data path on tc hooks into at least two interfaces: that of the node, and that of a Pod. */
   get isBypassed(): boolean {
-    return this.#options.interfaces.current().some(({ name }) => OF_EBPF.includes(name))
+    const hooks = this.#before.queues.filter(({ kind }) => kind === 'clsact')
+    return hooks.length > 1 || this.#options.interfaces.current().some(({ name }) => OF_EBPF.includes(name))
   }
 
   /** Does nothing after the end. */

@@ -9,8 +9,8 @@ import {
   type ServiceSubject,
   sourceRanges,
 } from '../facts.ts'
+import { returnedTrips } from '../path/clients.ts'
 import { macOfAddress, protocolOf } from '../path/neighbor-answers.ts'
-import { returnedTrips } from '../problems/node/outside-pings.ts'
 import { notPassedOn } from './communities.ts'
 
 export function captureOn(subject: ServiceSubject): string {

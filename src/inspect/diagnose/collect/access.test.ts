@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import type { ResourceType } from '../../../core/object.ts'
 import { type KubeApi, KubeError } from '../../../ports/index.ts'
-import { pod, withMetadata } from '../../../testing/cluster-objects.ts'
+import { pod, slice, withMetadata } from '../../../testing/cluster-objects.ts'
 import { aCluster, type Fault, VIEWS } from '../../../testing/diagnosis.ts'
 import { cluesAboutAccess } from './access.ts'
 
@@ -73,4 +73,13 @@ test('NetworkPolicies isolate the controller only if none of them has the port t
   ]
   const { isolatedBy } = await accessWith(CONTROLLER, 'none', { networkpolicies })
   assert.deepEqual(isolatedBy, { ingress: [], egress: ['deny', 'dns'] })
+})
+
+test('egress must be open to the port on which the API server really listens', async () => {
+  const objects = { ...CONTROLLER.objects, api: { ...slice('kubernetes', 'n1'), ports: [{ port: 16443 }] } }
+  const spec = { policyTypes: ['Egress'], egress: [{ ports: [{ port: 443 }] }] }
+  const { isolatedBy, apiServerPorts } = await accessWith({ objects }, 'none', {
+    networkpolicies: [{ metadata: { name: 'https' }, spec }],
+  })
+  assert.deepEqual([isolatedBy?.egress, apiServerPorts], [['https'], [16443]])
 })

@@ -1,12 +1,20 @@
 /** Reads what may keep a process of MetalLB from the API server: its rights, NetworkPolicies, another's Lease. */
-import { leases, type NetworkPolicyResource, networkPolicies, type PodResource } from '../../../api/index.ts'
+import type { NetworkPolicyResource, PodResource } from '../../../api/index.ts'
 import { selectorMatches } from '../../../core/labels.ts'
 import type { KubeObject, ResourceType } from '../../../core/object.ts'
 import { controllerTrouble, whyIdle } from '../../explain/index.ts'
-import { CONTROLLER_LEASE, type Component, type LiveCluster, podsOf, tried } from '../../source/index.ts'
+import {
+  CONTROLLER_LEASE,
+  type Component,
+  type LiveCluster,
+  listKind,
+  podsOf,
+  tried,
+  typeOfKind,
+} from '../../source/index.ts'
 import { CONFIGURATION_KINDS } from '../causes/processes.ts'
 import type { Access, Denial, Direction } from '../evidence.ts'
-import type { Gathered } from '../facts.ts'
+import { type Gathered, slicesOf } from '../facts.ts'
 
 type Right = readonly [verb: string, resource: string, group: string, scope: 'cluster' | 'namespace']
 
@@ -42,13 +50,16 @@ export async function cluesAboutAccess(live: Reading, gathered: Gathered, isWait
   const [ofController, ofSpeaker, lease, policies] = await Promise.all([
     controller && (isFailing || isWaiting) ? denialOf('controller', controller, live) : undefined,
     speaker && denialOf('speaker', speaker, live),
-    isWaiting ? tried(kube.get(leases, { namespace, name: CONTROLLER_LEASE })) : undefined,
-    isFailing || cluster.webhookTrouble ? tried(kube.list(networkPolicies, { namespace })) : undefined,
+    isWaiting ? tried(kube.get(typeOfKind('leases'), { namespace, name: CONTROLLER_LEASE })) : undefined,
+    isFailing || cluster.webhookTrouble ? tried(listKind(kube, 'networkPolicies', { namespace })) : undefined,
   ])
+  // Policies apply after the cluster IP is translated.
+  const apiServerPorts = slicesOf({ key: 'default/kubernetes', cluster })[0]?.ports?.flatMap(({ port }) => port ?? [])
   return {
     ...((ofController || ofSpeaker) && { denied: { controller: ofController, speaker: ofSpeaker } }),
     ...(lease?.spec?.holderIdentity && { leaseHolder: lease.spec.holderIdentity }),
-    ...(controller && policies?.length && { isolatedBy: isolationOf(controller, policies) }),
+    ...(controller &&
+      policies?.length && { isolatedBy: isolationOf(controller, policies, apiServerPorts), apiServerPorts }),
   }
 }
 
@@ -57,20 +68,13 @@ interface Review extends KubeObject {
   readonly status?: { readonly allowed?: boolean }
 }
 
-interface Binding extends KubeObject {
-  readonly roleRef: { readonly kind: string; readonly name: string }
-  readonly subjects?: readonly { readonly kind: string; readonly name: string; readonly namespace?: string }[]
-}
-
-function typeOf<T extends KubeObject>(group: string, kind: string, namespaced = false): ResourceType<T> {
-  return { group, version: 'v1', kind, plural: `${kind.toLowerCase()}s`, namespaced }
-}
-
-const REVIEWS = typeOf<Review>('authorization.k8s.io', 'SubjectAccessReview')
-const ACCOUNTS = typeOf('', 'ServiceAccount', true)
-const BINDINGS = {
-  cluster: typeOf<Binding>('rbac.authorization.k8s.io', 'ClusterRoleBinding'),
-  namespace: typeOf<Binding>('rbac.authorization.k8s.io', 'RoleBinding', true),
+/** Creating one stores nothing. */
+const REVIEWS: ResourceType<Review> = {
+  group: 'authorization.k8s.io',
+  version: 'v1',
+  kind: 'SubjectAccessReview',
+  plural: 'subjectaccessreviews',
+  namespaced: false,
 }
 
 /** The API server decides, because other authorizers than RBAC may allow a request. */
@@ -97,7 +101,7 @@ async function denialOf(component: Component, pod: PodResource, live: Reading): 
 
 /** A token is for the uid of its ServiceAccount. Every namespace has the account `default`. */
 async function lossOf(name: string, pod: PodResource, { kube, namespace }: Reading): Promise<Denial['loss']> {
-  const all = await tried(kube.list(ACCOUNTS, { namespace }))
+  const all = await tried(listKind(kube, 'serviceAccounts', { namespace }))
   if (!all?.length) return undefined
   const own = all.find(({ metadata }) => metadata.name === name)
   if (own === undefined) return 'deleted'
@@ -107,9 +111,10 @@ async function lossOf(name: string, pod: PodResource, { kube, namespace }: Readi
 
 /** MetalLB's binding that names the account, or else the one that was meant to. */
 async function bindingFor(component: Component, account: string, scope: Right[3], { kube, namespace }: Reading) {
-  const type = BINDINGS[scope]
-  const all = await tried(kube.list(type, type.namespaced ? { namespace } : {}))
-  const isMeant = ({ metadata: { name } }: Binding) =>
+  const kind = scope === 'cluster' ? 'clusterRoleBindings' : 'roleBindings'
+  const type = typeOfKind(kind)
+  const all = await tried(listKind(kube, kind, type.namespaced ? { namespace } : {}))
+  const isMeant = ({ metadata: { name } }: KubeObject) =>
     type.namespaced ? name.endsWith('pod-lister') : name.includes('metallb') && name.endsWith(component)
   const own = all?.filter(isMeant).map(({ metadata, roleRef, subjects }) => ({
     name: `${type.kind} ${metadata.name}`,
@@ -119,11 +124,16 @@ async function bindingFor(component: Component, account: string, scope: Right[3]
   return own && (own.find(({ accounts }) => accounts.includes(account)) ?? own[0] ?? type.kind)
 }
 
-/** The webhook's port, and the usual ones of the API server. */
-const PORTS = { ingress: [9443, 'webhook-server'], egress: [443, 6443] }
+const WEBHOOK_PORTS = [9443, 'webhook-server']
+const USUAL_API_SERVER_PORTS = [443, 6443]
 
 /** Peers are not compared, so a rule with the port counts as enough. */
-function isolationOf({ metadata: { labels = {} } }: PodResource, policies: readonly NetworkPolicyResource[]) {
+function isolationOf(
+  { metadata: { labels = {} } }: PodResource,
+  policies: readonly NetworkPolicyResource[],
+  apiServerPorts = USUAL_API_SERVER_PORTS,
+) {
+  const needed = { ingress: WEBHOOK_PORTS, egress: apiServerPorts }
   const by = (direction: Direction) => {
     const limiting = policies.filter(
       ({ spec: { podSelector = {}, policyTypes = ['Ingress'] } = {} }) =>
@@ -132,7 +142,7 @@ function isolationOf({ metadata: { labels = {} } }: PodResource, policies: reado
     const isAllowed = limiting
       .flatMap(({ spec }) => spec?.[direction] ?? [])
       .some(({ ports = [{}] }) =>
-        ports.some(({ port }) => port === undefined || PORTS[direction].some(one => one === port)),
+        ports.some(({ port }) => port === undefined || needed[direction].some(one => one === port)),
       )
     return isAllowed ? [] : limiting.map(({ metadata }) => metadata.name)
   }

@@ -1,12 +1,5 @@
 /** Reads the clues about Pods, logs, certificates, routers and the API server, each only if something is wrong. */
-import {
-  configMaps,
-  isOldConfigMap,
-  networkPolicies,
-  type PodResource,
-  pods,
-  type ServiceResource,
-} from '../../../api/index.ts'
+import { isOldConfigMap, type PodResource, type ServiceResource } from '../../../api/index.ts'
 import { formatSelector, type Labels, selectorMatches } from '../../../core/labels.ts'
 import { objectKey } from '../../../core/object.ts'
 import type { Reason } from '../../../core/reason.ts'
@@ -18,6 +11,7 @@ import {
   type Cluster,
   type Component,
   type LiveCluster,
+  listKind,
   podsOf,
   type Silent,
   tried,
@@ -115,7 +109,7 @@ export async function cluesAboutController(
 
 /** The ConfigMap that configured MetalLB before 0.13. */
 export async function cluesAboutOldConfig({ kube, namespace }: Reading): Promise<Evidence> {
-  const old = (await tried(kube.list(configMaps, { namespace })))?.find(isOldConfigMap)
+  const old = (await tried(listKind(kube, 'configMaps', { namespace })))?.find(isOldConfigMap)
   return old === undefined ? {} : { oldConfigMap: old.metadata.name }
 }
 
@@ -176,7 +170,7 @@ export async function cluesAboutBackends(
   const live = { ...reading, namespace }
   const { kube } = live
   if (selected.length === 0) return cluesAboutSelector(live, service)
-  const policies = (await tried(kube.list(networkPolicies, { namespace })))?.filter(
+  const policies = (await tried(listKind(kube, 'networkPolicies', { namespace })))?.filter(
     // Without policyTypes a policy limits ingress.
     ({ spec }) => spec?.policyTypes?.includes('Ingress') ?? true,
   )
@@ -212,8 +206,8 @@ async function cluesAboutSelector(live: Reading, { metadata, spec }: ServiceReso
   const { kube, namespace } = live
   const { selector = {} } = spec ?? {}
   const [near = [], [far] = [], warnings, workload] = await Promise.all([
-    tried(kube.list(pods, { namespace })),
-    tried(kube.list(pods, { labelSelector: formatSelector({ matchLabels: selector }) })),
+    tried(listKind(kube, 'pods', { namespace })),
+    tried(listKind(kube, 'pods', { labelSelector: formatSelector({ matchLabels: selector }) })),
     warningsIn(namespace, live),
     cluesAboutWorkload('service', live, selector),
   ])

@@ -1,7 +1,7 @@
 /** Connects to the Service from the machine that runs `metallbctl`, if that is the client. */
-import { reactionOf, tryConnection } from '../../../control/speaker/probe/index.ts'
+import { tryConnection } from '../../../control/speaker/probe/index.ts'
 import { parseAddress } from '../../../core/ip/index.ts'
-import type { Clock, StreamPort, StreamTarget } from '../../../ports/index.ts'
+import type { Clock, StreamPort } from '../../../ports/index.ts'
 import { addressesOf, type ClientConnection, type Gathered, serviceNamed } from '../facts.ts'
 import { isAnnouncing, nodeWith } from './probers.ts'
 
@@ -35,14 +35,10 @@ export async function connectAsClient(
   return Promise.all(
     ports.map(async ({ port }) => {
       const target = { address: parseAddress(address)!, port, source: parseAddress(client)! }
-      const first = await outcomeOf(target, machine)
+      const first = await tryConnection(target, machine)
       // One lost connection is no proof, for instance over Wi-Fi.
-      const outcome = first.reaction === 'answers' ? first : await outcomeOf(target, machine)
+      const outcome = first.reaction === 'answers' ? first : await tryConnection(target, machine)
       return { address, port, ...route, ...outcome }
     }),
   )
-}
-
-async function outcomeOf(target: StreamTarget, machine: ThisMachine): Promise<Partial<ClientConnection>> {
-  return (await tryConnection(target, machine)) ?? { reaction: await reactionOf(target, machine) }
 }

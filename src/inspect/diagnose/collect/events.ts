@@ -1,6 +1,6 @@
 /** Reads the warnings that Kubernetes has about Pods, and about the workloads that create them. */
-import { type EventResource, events, type PodResource } from '../../../api/index.ts'
-import { type LiveCluster, tried } from '../../source/index.ts'
+import type { EventResource, PodResource } from '../../../api/index.ts'
+import { type LiveCluster, listKind, tried } from '../../source/index.ts'
 import type { Warning } from '../foreign/kubernetes.ts'
 import { oneLine } from './logs.ts'
 
@@ -8,7 +8,7 @@ const KINDS = ['Pod', 'DaemonSet', 'ReplicaSet', 'StatefulSet']
 
 /** The newest last. `BackOff` is left out: it follows every failure of a container, and never says which. */
 export async function warningsIn(namespace: string | undefined, { kube }: Pick<LiveCluster, 'kube'>) {
-  const all = (await tried(kube.list(events, { namespace })))
+  const all = (await tried(listKind(kube, 'events', { namespace })))
     ?.filter(({ involvedObject: { kind = '' } }) => KINDS.includes(kind))
     .sort(byTime)
   const successes = new Map(all?.flatMap((event, index) => (isSuccess(event) ? [[subjectOf(event), index]] : [])))
@@ -44,7 +44,7 @@ export async function podsWithoutAddress(
   { kube, namespace }: Pick<LiveCluster, 'kube' | 'namespace'>,
 ): Promise<string[]> {
   if (pods.length === 0) return []
-  const all = (await tried(kube.list(events, { namespace }))) ?? []
+  const all = (await tried(listKind(kube, 'events', { namespace }))) ?? []
   const relevant = all.filter(({ reason = '' }) => ADDRESS_REASONS.includes(reason)).sort(byTime)
   const newest = new Map(relevant.map(({ involvedObject, reason }) => [involvedObject.name, reason]))
   return pods.map(({ metadata }) => metadata.name).filter(name => newest.get(name) === 'memberlistAddressLost')

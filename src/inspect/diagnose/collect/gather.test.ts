@@ -27,10 +27,10 @@ function running(
     const isOwn = ({ node }: { node: string }) => name === `speaker-${node}`
     const view = speakers.views.find(isOwn)
     if (path.startsWith(STATE)) return view && { ...view, bgp: { neighbors: [] } }
-    if (path.includes('trace=')) return undefined // as speakers of earlier releases, these have no trace
+    if (path.includes('trace=')) throw new KubeError('NOT_FOUND', 'no trace') // as in earlier releases
     const answer = probed(changes).probes.answers.find(isOwn)!
-    if (path.includes('via=')) return { ...answer, attempts: [{ via: IP, address: IP, port: 80, answer: 'none' }] }
-    if (path.includes('interface=')) speakers.arpRequests += 2
+    if (path.includes('via=')) return { ...answer, attempts: [{ via: IP, address: IP, port: 80, answer: 'accepted' }] }
+    if (answer.node === 'n1' && path.includes(WEB)) speakers.arpRequests += 2
     return { ...answer, requests: answer.node === 'n1' ? { [IP]: speakers.arpRequests } : {} }
   }
   const asked = (name: string) =>
@@ -51,13 +51,14 @@ test('with probes, two other nodes send what a client sends', async () => {
   assert.deepEqual(asked('speaker-n2'), [
     `${STATE}?${WEB}&generations=true&refresh=true`,
     START_TRACE,
-    `${PROBE}?${WEB}&endpoints=any&client=198.51.100.7`,
-    `${PROBE}?${WEB}&endpoints=any&via=${IP}`,
+    `${PROBE}?${WEB}&endpoints=any&client=198.51.100.7&connect=none`,
+    `${PROBE}?${WEB}&endpoints=any&syns=8&udpPaths=1&via=${IP}`,
+    START_TRACE,
   ])
-  assert.deepEqual([asked('speaker-n3').length, asked('GET')], [4, ['/version']])
+  assert.deepEqual([asked('speaker-n3').length, asked('GET')], [5, ['/version']])
   assert.deepEqual(
     probes?.attempts,
-    ['n2', 'n3'].map(from => ({ via: IP, address: IP, port: 80, answer: 'none', from, through: 'n1' })),
+    ['n2', 'n3'].map(from => ({ via: IP, address: IP, port: 80, answer: 'accepted', from, through: 'n1' })),
   )
   assert.deepEqual([probes.arrived, probes.silent], [undefined, []])
 })
@@ -72,14 +73,14 @@ test('if a node takes the address over between the question and the probe, both 
   }
   const { answers } = await gatherAbout(live, 'default/web', 'never', {})
   assert.equal(answers.views[0]?.verdict?.layer2.announces, true)
-  assert.equal(asked('speaker-n1').filter(path => path === `${PROBE}?${WEB}`).length, 2)
+  assert.equal(asked('speaker-n1').filter(path => path.startsWith(`${PROBE}?${WEB}`)).length, 2)
 })
 
 test('the probe is not repeated for a node that answers without announcing', async () => {
   const { live, asked } = running({}, { n2: { neighbors: [answeredBy('n1', 'n3')] } })
   await gatherAbout(live, 'default/web', 'never', {})
   const timesAsked = (start: string) => asked('speaker-n1').filter(path => path.startsWith(start)).length
-  assert.deepEqual([timesAsked(STATE), timesAsked(START_TRACE)], [2, 1])
+  assert.deepEqual([timesAsked(STATE), timesAsked(`${PROBE}?${WEB}`)], [2, 1])
 })
 
 test('a speaker without the network of its node tests nothing', async () => {
@@ -111,12 +112,16 @@ test('the path is tested while the API server is timed', async () => {
   assert.ok(askedMeanwhile.includes(START_TRACE))
 })
 
-test('an unanswered request is repeated, and counted on the node that should answer', async () => {
+test('after a loss all is repeated without limits, and ARP requests are counted meanwhile', async () => {
   const { live, asked } = running({}, { n3: { neighbors: [answeredBy()] } })
   const { probes } = await gatherAbout(live, 'default/web', 'never', {})
   assert.deepEqual(probes?.arrived, { [IP]: 2 })
-  assert.ok(asked('speaker-n3').includes(`${PROBE}?ip=${IP}&interface=eth0`))
-  assert.deepEqual(asked('speaker-n1').slice(2), [`${PROBE}?${WEB}`, `${PROBE}?ip=${IP}`])
+  assert.deepEqual(
+    asked('speaker-n3')
+      .filter(path => path.startsWith(`${PROBE}?${WEB}`))
+      .slice(2),
+    [`${PROBE}?${WEB}`, `${PROBE}?${WEB}&via=${IP}`],
+  )
 })
 
 test('the Pods that the Service selects are read, and speakers may connect to them', async () => {
@@ -135,7 +140,7 @@ test('the Pods that the Service selects are read, and speakers may connect to th
     [cluster.backends?.map(({ metadata }) => metadata.name), Object.keys(clues!.backends!)],
     [['own'], ['own']],
   )
-  assert.equal(asked('speaker-n1')[2], `${PROBE}?${WEB}&endpoints=10.0.0.1`)
+  assert.equal(asked('speaker-n1')[2], `${PROBE}?${WEB}&endpoints=10.0.0.1&connect=endpoint%2CclusterIP%2Caddress`)
   assert.equal((await gatherAbout(live, 'default/none', 'never')).cluster.backends, undefined)
 })
 
@@ -287,12 +292,56 @@ test("a user who may not send in another host's name still gets the other test p
     return path.includes('step=start') ? {} : podAnswer(pod, path)
   }
   const gathered = await gatherAbout(live, 'default/web', 'never', { client: '198.51.100.7' })
-  const [refused = '', repeated] = asked('speaker-n2').filter(path => path.includes('via='))
-  assert.equal(repeated, refused.split('&as=')[0])
+  assert.ok(asked('speaker-n1').some(path => path.includes('&as=')))
   assert.ok(gathered.probes?.attempts?.some(({ from }) => from === 'n2'))
   const diagnosis = diagnoseService(gathered, 'default/web', { hash: sha256 })
   assert.ok('checks' in diagnosis)
   const { summary = '', evidence, isUntested } = diagnosis.checks.find(({ check }) => check === 'spoofed-packets') ?? {}
-  assert.match(summary, /^not known: /)
+  assert.match(summary, /were not tested/)
   assert.deepEqual([evidence, isUntested], [['the user needs the right to post'], true])
+})
+
+async function verdictIn(live: FakeLiveCluster) {
+  const diagnosis = diagnoseService(await gatherAbout(live, 'default/web', 'never', {}), 'default/web', {
+    hash: sha256,
+  })
+  assert.ok('verdict' in diagnosis)
+  return diagnosis.verdict
+}
+
+test('if test packets are not sent in time, the verdict is unknown', async () => {
+  const { live, asked } = running()
+  assert.equal((await verdictIn(live)).status, 'pass')
+  const { podAnswer } = live
+  live.podAnswer = (pod, path) => {
+    if (path.includes('via=')) throw new KubeError('NETWORK', 'no answer')
+    return podAnswer(pod, path)
+  }
+  const { status, problem } = await verdictIn(live)
+  assert.deepEqual([status, problem], ['unknown', 'testUnfinished'])
+  assert.match(asked('speaker-n2').at(-1)!, /via=/, 'a speaker that has timed out is not queried again')
+})
+
+test('a node without a speaker is known by its MAC, and has the kube-proxy of the others', async () => {
+  const n4 = object(
+    'v1',
+    'Node',
+    { name: 'n4' },
+    { status: { addresses: [{ type: 'InternalIP', address: '192.0.2.4' }] } },
+  )
+  const neighbors = [{ ...answeredBy(), answers: [{ mac: '02:00:00:00:00:04' }] }]
+  const { live } = running({ n4 }, { n1: { neighbors, kernelAnswers: [{ ip: IP, interface: 'kube-ipvs0' }] } })
+  assert.match((await verdictIn(live)).summary, /^n4 .* without strictARP$/)
+})
+
+test('the verdict is unknown if the senders refuse the probe, or give up waiting for the MAC', async () => {
+  for (const isRefused of [true, false]) {
+    const { live } = running()
+    const { podAnswer } = live
+    live.podAnswer = (pod, path) => {
+      if (isRefused && path.includes('connect=none')) throw new KubeError('FORBIDDEN', 'refused')
+      return path.includes('via=') ? { node: 'n2', attempts: [], unresolved: [IP] } : podAnswer(pod, path)
+    }
+    assert.equal((await verdictIn(live)).problem, 'testUnfinished')
+  }
 })

@@ -1,15 +1,4 @@
-/** Gathers from a running cluster what is needed to explain and diagnose a Service. */
-import {
-  bfdProfiles,
-  bgpAdvertisements,
-  bgpPeers,
-  communities,
-  ipAddressPools,
-  l2Advertisements,
-  pods,
-} from '../../../api/index.ts'
 import { ANY_ENDPOINT } from '../../../control/speaker/probe/index.ts'
-import type { ResourceType } from '../../../core/object.ts'
 import type { SessionView } from '../../../speaker-api/index.ts'
 import {
   type Answers,
@@ -17,11 +6,12 @@ import {
   ifReadable,
   type LiveCluster,
   listCluster,
+  listKind,
   misplacedIn,
   readHealth,
   type WebhookTest,
 } from '../../source/index.ts'
-import { type Gathered, lacksHostNetwork, layer2OwnersIn, serviceNamed, slicesOf } from '../facts.ts'
+import { type Gathered, lacksHostNetwork, layer2OwnersIn, serviceNamed } from '../facts.ts'
 import { cluesAboutAccess } from './access.ts'
 import { cluesAboutFrr } from './ask-frr.ts'
 import {
@@ -46,6 +36,8 @@ export interface ProbeOptions {
   readonly client?: string
   /** Speakers may also connect to endpoints that are neither Pods nor nodes. */
   readonly anyEndpoint?: boolean
+  /** Gets the name of each step that takes a while. */
+  readonly onStep?: (what: string) => void
 }
 
 /** `key` is the Service. Without `probe`, speakers send nothing. @throws KubeError, CredentialsError */
@@ -124,7 +116,7 @@ async function withTests(live: LiveCluster, gathered: Gathered, key: string, pro
 /** Lets the speakers test the routers with which they have no session, and then the path to the Service. */
 async function testPath(live: LiveCluster, gathered: Gathered, key: string, probe: ProbeOptions): Promise<Gathered> {
   const { cluster, answers } = gathered
-  const { pods = [], snapshot } = cluster
+  const { pods = [] } = cluster
   const speakers = live.speakers.withCertificatesOf(cluster)
   const isLacking = ({ state, bfd = 'up' }: SessionView) => state !== 'established' || bfd !== 'up'
   const advertising = answers.views.filter(({ verdict }) => verdict?.bgp.announces)
@@ -139,20 +131,21 @@ async function testPath(live: LiveCluster, gathered: Gathered, key: string, prob
   ])
   // The tests have made the sessions try again.
   const fresh = down.length === 0 ? answers : await speakers.aboutService(key, pods, { generations: true })
-  const { nodes, peers } = snapshot
-  const tracing = { slices: slicesOf({ key, cluster }), id: Math.round(live.clock.monotonic() * 1000) }
-  // A speaker in a network of its own would report that network as the node's.
-  const testers = pods.filter(pod => !lacksHostNetwork(pod))
-  const probes = await probePath(key, probe.client, fresh, {
-    speakers,
-    pods: testers,
-    nodes,
-    peers,
-    frr: frr.frr,
-    endpoints,
-    ...tracing,
-  })
-  return { ...gathered, answers: fresh, clues: joined(gathered.clues, frr, routers), probes }
+  const tested = { ...gathered, answers: fresh, clues: joined(gathered.clues, frr, routers) }
+  const service = serviceNamed(key, cluster)
+  if (service === undefined) return { ...tested, probes: { answers: [], silent: [] } }
+  const probes = await probePath(
+    { ...tested, key, service, client: probe.client },
+    {
+      speakers,
+      // A speaker in a network of its own would report that network as the node's.
+      pods: pods.filter(pod => !lacksHostNetwork(pod)),
+      endpoints,
+      id: Math.round(live.clock.monotonic() * 1000),
+      onStep: probe.onStep,
+    },
+  )
+  return { ...tested, probes }
 }
 
 /** The Pods that the Service selects. Absent if it has no selector, or if the user may not list them. */
@@ -161,7 +154,7 @@ async function backendsOf(key: string, cluster: Cluster, live: Reading) {
   const labels = Object.entries(service?.spec?.selector ?? {}).map(([name, value]) => `${name}=${value}`)
   if (service === undefined || labels.length === 0) return {}
   const { namespace } = service.metadata
-  const backends = await ifReadable(live.kube.list(pods, { namespace, labelSelector: labels.join(',') }))
+  const backends = await ifReadable(listKind(live.kube, 'pods', { namespace, labelSelector: labels.join(',') }))
   return { backends, clues: backends && (await cluesAboutBackends(live, service, backends)) }
 }
 
@@ -172,14 +165,7 @@ function isUnadvertised({ views }: Answers): boolean {
 
 /** Objects of the configuration that were created in another namespace. */
 async function misplaced({ kube, namespace }: LiveCluster): Promise<Pick<Cluster, 'misplaced'>> {
-  const kinds: ResourceType[] = [
-    ipAddressPools,
-    l2Advertisements,
-    bgpAdvertisements,
-    bgpPeers,
-    bfdProfiles,
-    communities,
-  ]
-  const lists = await Promise.all(kinds.map(async type => (await ifReadable(kube.list(type))) ?? []))
+  const kinds = ['pools', 'l2Advertisements', 'bgpAdvertisements', 'peers', 'bfdProfiles', 'communities'] as const
+  const lists = await Promise.all(kinds.map(async kind => (await ifReadable(listKind(kube, kind))) ?? []))
   return misplacedIn(lists.flat(), namespace)
 }

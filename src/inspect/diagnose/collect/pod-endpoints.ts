@@ -2,10 +2,10 @@
  * Speakers may not read the Pods of Services, and many network plugins ignore the Pod ranges of Nodes. The user's
  * rights fill the gap.
  */
-import { type PodResource, pods } from '../../../api/index.ts'
+import type { PodResource } from '../../../api/index.ts'
 import { unknownEndpoints } from '../../../control/speaker/probe/index.ts'
 import type { KubeApi } from '../../../ports/index.ts'
-import { type Cluster, ifReadable } from '../../source/index.ts'
+import { type Cluster, ifReadable, listKind } from '../../source/index.ts'
 import { slicesOf } from '../facts.ts'
 
 /** So many IPv6 addresses fit into the 16 KiB that a speaker takes as the head of a request. */
@@ -20,7 +20,7 @@ export async function podEndpoints(key: string, cluster: Cluster, kube: Pick<Kub
   const { nodes = [] } = cluster.snapshot
   const unknown = unknownEndpoints(slices, nodes)
   if (unknown.length === 0) return []
-  const found = (await ifReadable(kube.list(pods, { namespace: key.split('/')[0]! }))) ?? []
+  const found = (await ifReadable(listKind(kube, 'pods', { namespace: key.split('/')[0]! }))) ?? []
   const strangers = new Set(unknownEndpoints(slices, nodes, found.flatMap(addressesOf)))
   return unknown.filter(address => !strangers.has(address)).slice(0, MOST)
 }

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { answeredBy, aView, BY_BGP, byNode, IP, probed, VIEWS } from '../../../testing/diagnosis.ts'
-import { clientRoutes, hostsToPing, probersFor, routerRoutes, unansweredIn } from './probers.ts'
+import { clientRoutes, hostsToPing, probersFor, routerRoutes } from './probers.ts'
 
 const { answers } = probed().probes
 const unanswered = probed(byNode(() => ({ neighbors: [answeredBy()] }))).probes.answers
@@ -11,11 +11,6 @@ test('twelve nodes probe, and those that announce are among them', () => {
   const others = Array.from({ length: 20 }, (_, index) => aView(`other${index}`))
   const probers = probersFor([...others, aView('n1', { layer2: true }), aView('n2', { bgp: true })])
   assert.deepEqual([probers.slice(0, 3), probers.length], [['n1', 'n2', 'other0'], 12])
-})
-
-test('a request without an answer is repeated by the same node', () => {
-  assert.equal(unansweredIn(answers), undefined)
-  assert.deepEqual(unansweredIn(unanswered), { asker: 'n2', owner: 'n1', found: answeredBy() })
 })
 
 test('by layer 2 two other nodes play the client, if the address is answered', () => {

@@ -1,12 +1,7 @@
 import type { BGPPeerResource, NodeResource } from '../../../api/index.ts'
 import { groupBy } from '../../../core/sets.ts'
-import type {
-  ClientAttempt,
-  NeighborAnswer,
-  NeighborRequest,
-  ProbeAnswer,
-  ServiceView,
-} from '../../../speaker-api/index.ts'
+import type { ClientAttempt, NeighborRequest, ProbeAnswer, ServiceView } from '../../../speaker-api/index.ts'
+import type { Silent } from '../../source/index.ts'
 import type { FrrReport } from '../evidence.ts'
 import type { Traced } from '../path/follow.ts'
 import type { RoundTrip } from '../path/round-trips.ts'
@@ -15,7 +10,11 @@ import type { RoundTrip } from '../path/round-trips.ts'
 export interface Probes {
   readonly answers: readonly ProbeAnswer[]
   readonly silent: readonly { readonly node: string; readonly error: string }[]
-  /** By address that nobody answered for: how many requests reached the announcing node when it was asked for again. */
+  /** Speakers that have refused a later test, or not finished it. */
+  readonly unfinished?: Probes['silent']
+  /** Nodes on which eBPF programs move packets past the places where a trace sees them. */
+  readonly bypassed?: readonly string[]
+  /** By address, if the tests were repeated: how many ARP or NDP requests reached its speaker meanwhile. */
   readonly arrived?: Readonly<Record<string, number>>
   /** What became of packets that another node sent as clients do. */
   readonly attempts?: readonly Attempt[]
@@ -35,7 +34,7 @@ export interface Probes {
   readonly duplicates?: readonly { readonly node: string; readonly address: string; readonly mac: string }[]
   /** Nodes whose speaker cannot be asked, and whose kube-proxy is not healthy although that of another node is. */
   readonly withoutProxy?: readonly string[]
-  /** By node, if a request for an address or a speaker gave no answer: the requests that its trace has seen. */
+  /** By node, if the tests were repeated: the ARP or NDP requests that its trace has seen. */
   readonly requests?: Readonly<Record<string, readonly NeighborRequest[]>>
 }
 
@@ -52,14 +51,8 @@ export interface ClientRoute {
   readonly isRouter?: true
 }
 
-/** A host in whose name a node gives packets to its own kernel. */
-export interface StandIn {
-  readonly source: string
-  readonly kind: 'client' | 'gateway' | 'comparison'
-}
-
 /** Probes from more speakers would give no further information. */
-const MOST = 12
+export const MAX_PROBERS = 12
 
 /** Two tell a fault of the announcing node's link from one of the sender's. */
 const SENDERS = 2
@@ -71,24 +64,12 @@ export function probersFor(views: readonly ServiceView[], hosts: readonly string
   const rank = (view: ServiceView) => 2 * Number(isAnnouncing(view)) + Number(hosts.includes(view.node))
   return [...views]
     .sort((a, b) => rank(b) - rank(a))
-    .slice(0, MOST)
+    .slice(0, MAX_PROBERS)
     .map(({ node }) => node)
 }
 
 export function isAnnouncing({ verdict }: ServiceView): boolean {
   return verdict?.layer2.announces || verdict?.bgp.announces || false
-}
-
-/** A request that got no answer, and the node that should have answered it. Undefined if there is none. */
-export function unansweredIn(
-  answers: readonly ProbeAnswer[],
-): { readonly asker: string; readonly owner: string; readonly found: NeighborAnswer } | undefined {
-  for (const { node: asker, neighbors } of answers)
-    for (const found of neighbors) {
-      const owner = answers.find(({ node, requests }) => node !== asker && requests[found.ip] !== undefined)?.node
-      if (owner !== undefined && found.answers.length === 0) return { asker, owner, found }
-    }
-  return undefined
 }
 
 /** By testing node: the paths of clients to other nodes, which announce the Service. */
@@ -102,11 +83,12 @@ export function clientRoutes(
   const byLayer2 = [...groupBy(found, ({ ip }) => ip)].flatMap(([via, [{ answers: hosts }]]) => {
     const owners = answers.filter(({ requests }) => requests[via] !== undefined).map(({ node }) => node)
     // The owner's speaker may be out of reach for the very fault that the test would show.
-    const silent = hosts.flatMap(({ node }) => (views.some(view => view.node === node) ? [] : (node ?? [])))
+    const mayOwn = (node: string) => views.find(view => view.node === node)?.verdict?.layer2.announces ?? true
+    const silent = hosts.flatMap(({ node }) => (node && mayOwn(node) && !owners.includes(node) ? node : []))
     return [...owners, ...silent].map((through): ClientRoute => ({ via, through }))
   })
   const routed = views.filter(({ verdict }) => verdict?.bgp.announces)
-  const byBgp = [...routed, ...(routed.length > 0 ? unasked.slice(0, MOST) : [])].flatMap(({ node }) =>
+  const byBgp = [...routed, ...(routed.length > 0 ? unasked.slice(0, MAX_PROBERS) : [])].flatMap(({ node }) =>
     internalAddresses(node, nodes).map(via => ({ via, through: node })),
   )
   const routes = new Map<string, ClientRoute[]>()
@@ -147,25 +129,32 @@ export function routerRoutes(
 }
 
 /**
- * For an announcing node: the client, or else the gateway. None unless the node translates its own connections, because
- * the packets would leave it with a foreign source. The return path does not know what begins within the node.
+ * The hosts in whose name an announcing node gives packets to its own kernel: the client, or else the gateway, and as a
+ * control another node. None if they might leave it untranslated, with a foreign source. The return path does not know
+ * what begins within the node.
  */
-export function standInsFor(
+export function spoofedSources(
   { node, connections, reach = [], hasReturnPath }: ProbeAnswer,
+  traced: readonly Traced[],
   client: string | undefined,
   nodes: readonly NodeResource[] = [],
-): StandIn[] {
-  if (hasReturnPath || !connections.some(({ to, isOpen }) => to === 'clusterIP' && isOpen)) return []
+): ReadonlyMap<string, Traced['kind']> {
+  const endings = traced.flatMap(({ through, fates }) => (through === node ? fates : []))
+  const staysInside =
+    endings.some(({ end, to }) => to !== undefined || end === 'node') ||
+    connections.some(({ to, isOpen }) => to === 'clusterIP' && isOpen)
+  if (hasReturnPath || !staysInside || endings.some(({ end }) => end === 'untranslated')) return new Map()
   const gateways = reach.flatMap(({ to, gateway }) => (to === 'default' && gateway) || [])
   const sources = (client === undefined ? gateways : [client]).filter(
     one => !/^fe80:/.test(one) && !nodeWith(one, nodes),
   )
   const other = nodes.find(({ metadata }) => metadata.name !== node)?.metadata.name ?? ''
-  return sources.flatMap((source): StandIn[] => [
-    { source, kind: client === undefined ? 'gateway' : 'client' },
-    ...internalAddresses(other, nodes)
-      .filter(address => address.includes(':') === source.includes(':'))
-      .map((source): StandIn => ({ source, kind: 'comparison' })),
+  const controls = internalAddresses(other, nodes).filter(one =>
+    sources.some(source => one.includes(':') === source.includes(':')),
+  )
+  return new Map([
+    ...sources.map(source => [source, client === undefined ? 'gateway' : 'client'] as const),
+    ...controls.map(source => [source, 'comparison'] as const),
   ])
 }
 
@@ -198,4 +187,9 @@ export function nodeWith(address: string, nodes: readonly NodeResource[] = []): 
 export function internalAddresses(name: string, nodes: readonly NodeResource[] = []): string[] {
   const node = nodes.find(({ metadata }) => metadata.name === name)
   return (node?.status?.addresses ?? []).flatMap(({ type, address }) => (type === 'InternalIP' ? address : []))
+}
+
+/** The speakers that have missed a test. */
+export function gapsIn(probes: Probes | undefined): Silent[] {
+  return [...(probes?.silent ?? []), ...(probes?.unfinished ?? [])]
 }

@@ -1,10 +1,8 @@
-/** Reads the objects of frr-k8s: its Pods, its DaemonSet, and what users add to FRR's configuration. */
-import { frrConfigurations, pods } from '../../../api/index.ts'
 import { configurationName } from '../../../control/speaker/frr-k8s/index.ts'
 import { selectorMatches } from '../../../core/labels.ts'
 import { objectKey } from '../../../core/object.ts'
 import { whyIdle } from '../../explain/index.ts'
-import { bgpModeOf, type Cluster, frrK8sPods, type LiveCluster, podsOf, tried } from '../../source/index.ts'
+import { bgpModeOf, type Cluster, frrK8sPods, type LiveCluster, listKind, podsOf, tried } from '../../source/index.ts'
 import type { Evidence, FrrAddition } from '../evidence.ts'
 import { logsOf } from './clues.ts'
 import { warningsIn } from './events.ts'
@@ -13,7 +11,7 @@ import { cluesAboutWorkload } from './workloads.ts'
 /** frr-k8s often has a namespace of its own. Any tenant could give a Pod its label, but not the node's network. */
 export async function withFrrK8sPods(cluster: Cluster, { kube }: Pick<LiveCluster, 'kube'>): Promise<Cluster> {
   if (bgpModeOf(cluster.pods) !== 'frr-k8s' || frrK8sPods(cluster.pods).length > 0) return cluster
-  const found = await tried(kube.list(pods, { labelSelector: 'app.kubernetes.io/component=frr-k8s' }))
+  const found = await tried(listKind(kube, 'pods', { labelSelector: 'app.kubernetes.io/component=frr-k8s' }))
   return { ...cluster, pods: [...cluster.pods!, ...frrK8sPods(found).filter(({ spec }) => spec?.hostNetwork)] }
 }
 
@@ -36,7 +34,7 @@ export async function cluesAboutFrrK8s(live: LiveCluster, cluster: Cluster): Pro
 async function additionsIn({ kube }: LiveCluster, { snapshot }: Cluster): Promise<FrrAddition[] | undefined> {
   const { nodes = [] } = snapshot
   const own = new Set(nodes.map(({ metadata }) => configurationName(metadata.name)))
-  return (await tried(kube.list(frrConfigurations)))
+  return (await tried(listKind(kube, 'frrConfigurations')))
     ?.filter(({ metadata }) => !own.has(metadata.name))
     .map(({ metadata, spec = {} }) => ({
       key: objectKey(metadata),

@@ -2,6 +2,7 @@ import { KubeError, sleep } from '../../../ports/index.ts'
 import type { CaptureAnswer } from '../../../speaker-api/index.ts'
 import { answeredAmong, type LiveCluster, type SpeakerAnswer, silentAmong } from '../../source/index.ts'
 import { addressesOf, type Captured, type Gathered, serviceNamed } from '../facts.ts'
+import { SETTLED_MS } from '../path/sources/capture.ts'
 import { isAnnouncing } from './probers.ts'
 
 export interface Waiting {
@@ -12,8 +13,6 @@ export interface Waiting {
   readonly ask: (request: string) => void
 }
 
-/** By then TCP has repeated an unanswered packet twice, after 1 s and 3 s (RFC 6298 sections 2.1 and 5.5). */
-export const SETTLED_MS = 4000
 const ASK_EVERY_MS = 1000
 
 /** Undefined if the Service has no address, or if the speakers say that none of them announces it. */

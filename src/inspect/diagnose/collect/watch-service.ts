@@ -1,14 +1,14 @@
 /** Looks at a Service again and again, and says what changes. */
+import { type PodResource, parseService, SERVICE_NAME_LABEL, type ServiceResource } from '../../../api/index.ts'
 import {
-  endpointSlices,
-  type PodResource,
-  parseService,
-  pods,
-  SERVICE_NAME_LABEL,
-  type ServiceResource,
-  services,
-} from '../../../api/index.ts'
-import { type Answers, answeredAmong, factOf, ifReadable, type LiveCluster } from '../../source/index.ts'
+  type Answers,
+  answeredAmong,
+  factOf,
+  ifReadable,
+  type LiveCluster,
+  listKind,
+  typeOfKind,
+} from '../../source/index.ts'
 import {
   type Change,
   changesBetween,
@@ -68,9 +68,9 @@ async function lookAt(live: LiveCluster, key: string, passive: boolean): Promise
   const { kube, speakers } = live
   const [namespace, name] = key.split('/') as [string, string]
   const [service, slices, found = []] = await Promise.all([
-    factOf(kube.get(services, { namespace, name })),
-    kube.list(endpointSlices, { namespace, labelSelector: `${SERVICE_NAME_LABEL}=${name}` }),
-    ifReadable(kube.list(pods, { namespace: live.namespace })),
+    factOf(kube.get(typeOfKind('services'), { namespace, name })),
+    listKind(kube, 'endpointSlices', { namespace, labelSelector: `${SERVICE_NAME_LABEL}=${name}` }),
+    ifReadable(listKind(kube, 'pods', { namespace: live.namespace })),
   ])
   if (service.error && service.state !== 'missing') throw service.error
   const answers = await speakers.withGrace(GRACE_MS).aboutService(key, found)

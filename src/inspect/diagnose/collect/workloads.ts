@@ -1,9 +1,7 @@
 /** Finds the Deployment, StatefulSet or DaemonSet that should create a missing Pod. */
-
-import { type DeploymentResource, daemonSets, deployments, statefulSets } from '../../../api/index.ts'
+import type { DeploymentResource } from '../../../api/index.ts'
 import { type Labels, selectorMatches } from '../../../core/labels.ts'
-import type { ResourceType } from '../../../core/object.ts'
-import { type LiveCluster, messageIn, tried } from '../../source/index.ts'
+import { type LiveCluster, listKind, messageIn, tried, typeOfKind } from '../../source/index.ts'
 import type { Evidence, Role, Workload } from '../evidence.ts'
 import { oneLine } from './logs.ts'
 
@@ -14,19 +12,23 @@ export interface Reading extends Pick<LiveCluster, 'kube' | 'http' | 'namespace'
 
 type Found = DeploymentResource & { readonly kind: string }
 
-const KINDS: Readonly<Record<Role, readonly ResourceType<DeploymentResource>[]>> = {
-  controller: [deployments],
-  speaker: [daemonSets],
-  frr: [daemonSets],
-  service: [deployments, statefulSets, daemonSets],
+const KINDS: Readonly<Record<Role, readonly ('deployments' | 'statefulSets' | 'daemonSets')[]>> = {
+  controller: ['deployments'],
+  speaker: ['daemonSets'],
+  frr: ['daemonSets'],
+  service: ['deployments', 'statefulSets', 'daemonSets'],
 }
 
 /** `selector` is that of the Service. MetalLB's own workloads are known by the name of their container. */
 export async function cluesAboutWorkload(role: Role, live: Reading, selector: Labels = {}): Promise<Evidence> {
   const { kube, namespace } = live
-  const list = async (type: ResourceType<DeploymentResource>) =>
-    (await tried(kube.list(type, { namespace })))?.map((one): Found => ({ ...one, kind: type.kind }))
-  const lists = await Promise.all(KINDS[role].map(list))
+  const lists = await Promise.all(
+    KINDS[role].map(async name =>
+      (await tried(listKind(kube, name, { namespace })))?.map(
+        (one): Found => ({ ...one, kind: typeOfKind(name).kind }),
+      ),
+    ),
+  )
   const isMeant = ({ spec }: Partial<Found>) =>
     role === 'service'
       ? selectorMatches({ matchLabels: selector }, spec?.template.metadata?.labels ?? {})

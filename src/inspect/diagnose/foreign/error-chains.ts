@@ -24,10 +24,6 @@ export function lastLinkOf(chain: string): string {
   return links.slice(links.at(-1)!.includes(' ') ? -1 : -2).join(' ')
 }
 
-export function withReason(statement: string, reason: string | undefined): string {
-  return reason === undefined ? statement : `${statement}: ${quoted(reason)}`
-}
-
 /** As many parts of a long list of reasons as have room in a headline, and at least the first. */
 export function startOf(chain: string, room: number): string {
   const [first = '', ...rest] = quoted(chain).split(/(?=, )/)

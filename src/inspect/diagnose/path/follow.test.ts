@@ -25,9 +25,15 @@ const sent: Sent = {
 
 type Seen = Sighting & { readonly node: string }
 
-function seen(node: string, way: 'in' | 'out', kind: Sighting['kind'], source: string, destination: string): Seen {
+function seen(
+  node: string,
+  direction: 'in' | 'out',
+  kind: Sighting['kind'],
+  source: string,
+  destination: string,
+): Seen {
   const port = [source, destination].includes(POD) ? 8080 : 80
-  return { node, id: 1, kind, isOutgoing: way === 'out', interface: 'eth0', source, destination, port }
+  return { node, id: 1, kind, isOutgoing: direction === 'out', interface: 'eth0', source, destination, port }
 }
 
 /** From n1 through n2 to the Pod on n3, and back. */
@@ -62,7 +68,7 @@ function tracesOf(all: readonly Seen[], changes: Changes = {}) {
   }))
 }
 
-function fateOf(all: readonly Seen[], changes: Changes = {}): string {
+function endingOf(all: readonly Seen[], changes: Changes = {}): string {
   const traces = tracesOf(all, changes)
   const [traced] = follow([{ ...sent, ...changes.sent }], traces, { ...context, ...changes.context })
   const { end, node, next, isAnswer, rejection, hasWrongMac } = traced!.fates[0]!
@@ -73,7 +79,7 @@ const upTo = (count: number, last: Partial<Seen> = {}) =>
   PATH.slice(0, count).with(-1, { ...PATH[count - 1]!, ...last })
 
 test('the last sighting of a packet says where it is lost', () => {
-  const fates = PATH.map((_, index) => fateOf(upTo(index + 1)))
+  const fates = PATH.map((_, index) => endingOf(upTo(index + 1)))
   assert.deepEqual(fates, [
     ...['network n1 n2', 'node n2', 'network n2 n3', 'node n3', 'pod n3'],
     ...['node n3 answer', 'network n3 n2 answer', 'node n2 answer', 'network n2 n1 answer', 'passed n2'],
@@ -88,8 +94,8 @@ const unmasqueraded = upTo(7).with(2, { ...PATH[2]!, source: '192.0.2.1' })
 const udp = { sent: { protocol: 'UDP' } } as const
 const viaRouter = { sent: { kind: 'router', through: 'tor' } } as const
 
-const CASES: [name: string, sightings: readonly Seen[], fate: string, changes?: Changes][] = [
-  ['has not left the sender', [], 'unknown'],
+const CASES: [name: string, sightings: readonly Seen[], ending: string, changes?: Changes][] = [
+  ['is handed to its Pod unseen', [...upTo(2), ...PATH.slice(5)], 'passed n2'],
   ['is rejected', [...upTo(2), rejected], 'node n2 prohibited'],
   ['leaves with the address of the Service', upTo(3, { destination: ADDRESS, port: 80 }), 'untranslated n2'],
   ['waits for the MAC of that address', waitsFor(ADDRESS), 'untranslated n2'],
@@ -119,8 +125,8 @@ const CASES: [name: string, sightings: readonly Seen[], fate: string, changes?: 
   ['is not forwarded by a router', upTo(1), 'network n1', viaRouter],
   ['may have been forwarded by a router', upTo(1), 'unknown', { ...viaRouter, context: { announcing: ['n4'] } }],
 ]
-for (const [name, sightings, fate, changes] of CASES)
-  test(`a packet ${name}`, () => assert.equal(fateOf(sightings, changes), fate))
+for (const [name, sightings, ending, changes] of CASES)
+  test(`a packet ${name}`, () => assert.equal(endingOf(sightings, changes), ending))
 
 test('a node that waits for the MAC of the address is believed, unless it translates packets that enter alike', () => {
   const translated = PATH.map(one => ({ ...one, id: 2 }))
@@ -128,4 +134,23 @@ test('a node that waits for the MAC of the address is believed, unless it transl
   const endBeside = (other: Sent) => follow([sent, { ...other, firstId: 2 }], traces, context)[0]!.fates[0]!.end
   assert.equal(endBeside(sent), 'node')
   assert.equal(endBeside({ ...sent, kind: 'client', via: undefined }), 'untranslated')
+})
+
+test('a packet says nothing if it was not seen to leave, or its sender may have missed the reply', () => {
+  assert.deepEqual(follow([sent], tracesOf([]), context)[0]!.fates, [])
+  assert.deepEqual(follow([sent], tracesOf(upTo(9), { traces: { n1: { isIncomplete: true } } }), context), [])
+})
+
+test('with eBPF, the last sighting is still a hop that was reached', () => {
+  const traces = { n2: { isBypassed: true }, n3: { isBypassed: true } }
+  const reached = (count: number) => follow([sent], tracesOf(upTo(count), { traces }), context)[0]!.fates[0]!.reached
+  assert.deepEqual([1, 2, 3, 4, 5, 6, 9].map(reached), [
+    'link',
+    'node',
+    'forwarded',
+    'podNode',
+    'pod',
+    'podReply',
+    'replySent',
+  ])
 })

@@ -2,6 +2,7 @@
 import { groupBy } from '../../../core/sets.ts'
 import type { Rejection } from '../../../ports/index.ts'
 import type { Counted, NextHop, Obstacle, Series, Sighting, TraceAnswer } from '../../../speaker-api/index.ts'
+import type { Hop } from './model.ts'
 
 export interface Endpoint {
   readonly address: string
@@ -24,13 +25,15 @@ export interface Sent extends Series {
 }
 
 /** What became of some packets of a series. */
-export interface Fate {
+export interface Ending {
   readonly count: number
   /**
    * `passed`: the answer came back, or a datagram got to its endpoint. `network`, `node` and `pod`: it was lost there.
    * `diverted`: it was sent to what is no endpoint. `unknown`: it went where no trace can follow.
    */
   readonly end: 'passed' | 'unknown' | 'network' | 'node' | 'pod' | 'untranslated' | 'diverted' | 'unmasqueraded'
+  /** With `unknown`: the last hop at which it was seen. */
+  readonly reached?: Hop
   /** The last node that saw it, and by which interface it came or left. */
   readonly node?: string
   readonly interface?: string
@@ -58,7 +61,7 @@ export interface Fate {
 }
 
 export interface Traced extends Omit<Sent, 'firstId'> {
-  readonly fates: readonly Fate[]
+  readonly fates: readonly Ending[]
 }
 
 export interface Context {
@@ -68,7 +71,7 @@ export interface Context {
 }
 
 type Seen = Sighting & { readonly node: string }
-type OneFate = Omit<Fate, 'count'>
+type OneEnding = Omit<Ending, 'count'>
 
 export function follow(all: readonly Sent[], traces: readonly TraceAnswer[], context: Context): Traced[] {
   const sightings = traces.flatMap(({ node, sightings }) => sightings.map(one => ({ ...one, node })))
@@ -80,25 +83,29 @@ export function follow(all: readonly Sent[], traces: readonly TraceAnswer[], con
       .flat()
       .some(({ kind, destination }) => kind === 'request' && destination !== sent.address)
   const translating = all.filter(isTranslated)
-  return all.map(sent => {
+  // Without the sender's trace, a reply may have come unseen.
+  const watched = all.filter(({ from }) => traces.some(({ node, isIncomplete }) => node === from && !isIncomplete))
+  return watched.map(sent => {
     const { firstId: _, ...series } = sent
     // Stray packets of connections that have ended also let a kernel ask who has the Service's address.
     const isStray = ({ obstacle }: Seen) =>
       obstacle?.to === sent.address && translating.some(other => entersAlike(other, sent))
-    const fates = packetsOf(sent).map(raw => {
-      const seen = raw.map(one => (isStray(one) ? { ...one, obstacle: undefined } : one))
-      const packet = new Packet(sent, seen, reliable, context)
-      return sent.kind === 'router' ? packet.fateAtRouter() : packet.fate()
-    })
-    const alike = [...groupBy(fates, fate => JSON.stringify(fate)).values()]
+    const fates = packetsOf(sent)
+      .filter(raw => raw.length > 0)
+      .map(raw => {
+        const seen = raw.map(one => (isStray(one) ? { ...one, obstacle: undefined } : one))
+        const packet = new Packet(sent, seen, reliable, context)
+        return sent.kind === 'router' ? packet.endingAtRouter() : packet.ending()
+      })
+    const alike = [...groupBy(fates, ending => JSON.stringify(ending)).values()]
     return { ...series, fates: alike.map(same => ({ count: same.length, ...same[0] })) }
   })
 }
 
 /** A rule may be for an interface, which packets that begin within the node do not pass. */
 function entersAlike(one: Sent, other: Sent): boolean {
-  const isSameWay = (one.via === undefined) === (other.via === undefined)
-  return isSameWay && one.through === other.through && one.address === other.address
+  const isSameEntrance = (one.via === undefined) === (other.via === undefined)
+  return isSameEntrance && one.through === other.through && one.address === other.address && one.port === other.port
 }
 
 /** A place on the path: the node, and the sighting there if there is one. */
@@ -120,7 +127,7 @@ class Packet {
     this.#context = context
   }
 
-  fateAtRouter(): OneFate {
+  endingAtRouter(): OneEnding {
     const { from, address } = this.#sent
     const arrival = this.#seen.find(one => one.kind === 'request' && !one.isOutgoing && one.destination === address)
     if (arrival !== undefined) return { end: 'passed', node: arrival.node }
@@ -129,13 +136,16 @@ class Packet {
     return isSent && isWatched ? { end: 'network', node: from, rejection: this.#rejection() } : { end: 'unknown' }
   }
 
-  fate(): OneFate {
+  ending(): OneEnding {
     const { through, address, port, protocol } = this.#sent
     const requests = this.#seen.filter(({ kind }) => kind === 'request')
+    // eBPF hands a request to the Pod unseen, and then only the reply shows the endpoint.
+    const serverOf = ({ kind, source, destination }: Seen) =>
+      kind === 'request' ? destination : kind === 'answer' && source
     const endpoint = this.#context.endpoints.find(one =>
-      requests.some(({ destination, port }) => destination === one.address && port === one.port),
+      this.#seen.some(seen => serverOf(seen) === one.address && seen.port === one.port),
     )
-    const [there, back] = [this.#wayThere(endpoint), this.#wayBack(endpoint)]
+    const [there, back] = [this.#requestSteps(endpoint), this.#replySteps(endpoint)]
     const steps = protocol === 'TCP' ? [...there, ...back] : there
     const index = steps.findLastIndex(({ seen }) => seen !== undefined)
     const [last, next] = [steps[index]?.seen, steps[index + 1]]
@@ -150,34 +160,36 @@ class Packet {
     return this.#lost(last, next.node, endpoint)
   }
 
-  #wayThere(endpoint: Endpoint | undefined): Step[] {
+  #requestSteps(endpoint: Endpoint | undefined): Step[] {
     const { from, through, address, via } = this.#sent
     const entry = [
       ...(via === undefined ? [] : [this.#step(from, 'request', 'out', address)]),
       this.#step(through, 'request', 'in', address),
     ]
     if (endpoint === undefined) return [...entry, { node: through }]
-    const step = (node: string | undefined, way: 'in' | 'out') => this.#step(node, 'request', way, endpoint.address)
+    const step = (node: string | undefined, direction: 'in' | 'out') =>
+      this.#step(node, 'request', direction, endpoint.address)
     if (endpoint.node === through) return [...entry, step(through, 'out')]
     const toPod = endpoint.isOnHost ? [] : [step(endpoint.node, 'out')]
     return [...entry, step(through, 'out'), step(endpoint.node, 'in'), ...toPod]
   }
 
-  #wayBack(endpoint: Endpoint | undefined): Step[] {
+  #replySteps(endpoint: Endpoint | undefined): Step[] {
     const { from, through, address, via } = this.#sent
     const exit = [
       this.#step(through, 'answer', 'out', address),
       ...(via === undefined ? [] : [this.#step(from, 'answer', 'in', address)]),
     ]
     if (endpoint === undefined) return exit
-    const step = (node: string | undefined, way: 'in' | 'out') => this.#step(node, 'answer', way, endpoint.address)
+    const step = (node: string | undefined, direction: 'in' | 'out') =>
+      this.#step(node, 'answer', direction, endpoint.address)
     if (endpoint.node === through) return [step(through, 'in'), ...exit]
     const fromPod = endpoint.isOnHost ? [] : [step(endpoint.node, 'in')]
     return [...fromPod, step(endpoint.node, 'out'), step(through, 'in'), ...exit]
   }
 
-  #step(node: string | undefined, kind: 'request' | 'answer', way: 'in' | 'out', server: string): Step {
-    const isHere = (one: Seen) => one.node === node && one.kind === kind && one.isOutgoing === (way === 'out')
+  #step(node: string | undefined, kind: 'request' | 'answer', direction: 'in' | 'out', server: string): Step {
+    const isHere = (one: Seen) => one.node === node && one.kind === kind && one.isOutgoing === (direction === 'out')
     return {
       node,
       seen: this.#seen.find(one => isHere(one) && server === (kind === 'request' ? one.destination : one.source)),
@@ -185,7 +197,7 @@ class Packet {
   }
 
   /** No trace follows an answer to a host outside, so the way on which it left is kept. */
-  #passed(last: Seen, to: Fate['to']): OneFate {
+  #passed(last: Seen, to: Ending['to']): OneEnding {
     const { through, via } = this.#sent
     const left = via === undefined ? last : undefined
     const aborts = this.#seen.filter(one => one.kind === 'abort' && via === undefined)
@@ -200,7 +212,7 @@ class Packet {
   }
 
   /** What answers in place of the endpoints is known only if all of them were watched. */
-  #diverted(to: Fate['to'], isAnswered: boolean): OneFate {
+  #diverted(to: Ending['to'], isAnswered: boolean): OneEnding {
     const { through } = this.#sent
     const isWatched = ({ node = '', isOnHost }: Endpoint) => this.#traces.has(node) && !(isOnHost && node === through)
     if (!this.#traces.has(through)) return { end: isAnswered ? 'passed' : 'unknown' }
@@ -208,11 +220,12 @@ class Packet {
     return { end: 'diverted', node: through, to, ...(isAnswered && { isAnswer: true }) }
   }
 
-  #lost(last: Seen, next: string | undefined, endpoint: Endpoint | undefined): OneFate {
+  #lost(last: Seen, next: string | undefined, endpoint: Endpoint | undefined): OneEnding {
     const { through, address, source, protocol } = this.#sent
     const { node, isOutgoing, isHeld, nextHop } = last
     const to = endpoint && { address: endpoint.address, port: endpoint.port }
-    if (!this.#traces.has(node) || !this.#traces.has(next ?? '')) return { end: 'unknown', to }
+    if (!this.#traces.has(node) || !this.#traces.has(next ?? ''))
+      return { end: 'unknown', to, reached: this.#hopOf(last, endpoint), rejection: this.#rejection() }
     const isAnswer = last.kind === 'answer'
     const request = this.#seen.findLast(one => one.kind === 'request' && one.node === node)
     const arrival = this.#seen.findLast(one => one.kind === 'request' && one.node === node && !one.isOutgoing)
@@ -253,6 +266,12 @@ class Packet {
       ...(end === 'node' && counted.length > 0 && { counted }),
       rejection,
     }
+  }
+
+  #hopOf({ kind, node, isOutgoing }: Seen, endpoint: Endpoint | undefined): Hop {
+    if (kind === 'answer') return node === this.#sent.through && isOutgoing ? 'replySent' : 'podReply'
+    if (endpoint === undefined) return isOutgoing ? 'link' : 'node'
+    return node !== endpoint.node ? 'forwarded' : isOutgoing ? 'pod' : 'podNode'
   }
 
   #isWrong(nextHop: NextHop | undefined): boolean {

@@ -1,23 +1,24 @@
 /** Who answered when the nodes asked by ARP or NDP for the addresses of a Service. */
 import { groupBy } from '../../../core/sets.ts'
-import { shortList } from '../../../core/words.ts'
-import type { NeighborAnswer } from '../../../speaker-api/index.ts'
-import { layer2Nodes, type ServiceSubject } from '../facts.ts'
+import type { NeighborAnswer, ServiceView } from '../../../speaker-api/index.ts'
+import { layer2Nodes, type Tests } from '../facts.ts'
 
 /** What the nodes found when they asked for one address. */
 interface Asked {
   readonly ip: string
-  /** Those of nodes that do not announce it. */
+  /** Those of nodes that do not announce it, on the link where clients ask. */
   readonly requests: readonly (NeighborAnswer & { readonly node: string })[]
   /** The MACs that answered and are not an announcing node's, with their node if they have one. */
   readonly others: ReadonlyMap<string, string | undefined>
   readonly reserved: NeighborAnswer['reserved']
   readonly isOnLink: boolean
+  /** It is announced on an interface without an address, so the nodes do not know its subnet. */
+  readonly isUnnumbered: boolean
   /** That of the nodes, if the address is outside it. */
   readonly subnet: string | undefined
 }
 
-export function askedIn(subject: ServiceSubject): Asked[] {
+export function askedIn(subject: Tests): Asked[] {
   const owners = layer2Nodes(subject)
   const { answers = [] } = subject.probes ?? {}
   if (owners.length === 0) return []
@@ -25,39 +26,29 @@ export function askedIn(subject: ServiceSubject): Asked[] {
   const asked = answers.flatMap(({ node, neighbors }) => neighbors.map(found => ({ ...found, node })))
   return [...groupBy(asked, ({ ip }) => ip)].map(([ip, all]) => {
     const hosts = all.flatMap(one => one.answers).map(({ mac, node = holderOf(mac) }) => [mac, node] as const)
+    const isOnLink = all.some(({ onLink }) => onLink)
+    const named = namedInterfaces(subject.answers.views)
+    const meant = all.filter(one => (isOnLink ? one.onLink : (named?.includes(one.interface) ?? true)))
     return {
       ip,
-      requests: all.filter(({ node }) => !owners.includes(node)),
+      requests: meant.filter(({ node }) => !owners.includes(node)),
       others: new Map(hosts.filter(([, node = '']) => !owners.includes(node))),
       reserved: all.find(({ reserved }) => reserved)?.reserved,
-      isOnLink: all.some(({ onLink }) => onLink),
+      isOnLink,
+      isUnnumbered: named !== undefined && meant.some(({ onLink, subnet }) => !onLink && subnet === undefined),
       subnet: all[0].subnet,
     }
   })
 }
 
-export function undisputed(subject: ServiceSubject): Asked[] {
+export function undisputed(subject: Tests): Asked[] {
   return askedIn(subject).filter(({ others, reserved }) => others.size === 0 && reserved === undefined)
 }
 
-export function unanswered(subject: ServiceSubject) {
-  const nodes = layer2Nodes(subject)
-  return undisputed(subject).flatMap(({ ip, requests }) => {
-    const askers = requests.filter(({ answers }) => answers.length === 0).map(({ node }) => node)
-    if (askers.length === 0) return []
-    const protocol = protocolOf(ip)
-    const summary =
-      `${shortList(nodes)} should answer ${protocol} requests for ${ip}, ` + `but ${shortList(askers)} got no answer`
-    const { arrived, requests: traced, answers = [] } = subject.probes ?? {}
-    const macs = answers.flatMap(({ node, interfaces }) =>
-      askers.includes(node) ? interfaces.map(one => one.mac) : [],
-    )
-    const seen = traced?.[nodes[0]!]?.filter(one => one.ip === ip && macs.includes(one.mac))
-    const isCounted = arrived?.[ip] === undefined ? undefined : arrived[ip] > 0
-    const ignoredOn = seen?.some(({ isAnswered }) => isAnswered) ? undefined : seen?.[0]?.arrivedOn
-    const hasArrived = seen === undefined || macs.length === 0 ? isCounted : seen.length > 0
-    return { ip, summary, protocol, nodes, hasArrived, isCounted, ignoredOn, isTraced: seen !== undefined }
-  })
+/** Undefined if the address is announced on all interfaces. */
+export function namedInterfaces(views: readonly ServiceView[]): readonly string[] | undefined {
+  const { interfaces } = views.find(({ verdict }) => verdict?.layer2.announces)?.verdict?.layer2 ?? {}
+  return interfaces === 'all' ? undefined : interfaces
 }
 
 export function protocolOf(ip: string): 'ARP' | 'NDP' {
@@ -65,7 +56,7 @@ export function protocolOf(ip: string): 'ARP' | 'NDP' {
 }
 
 /** What a neighbor entry for the address must have. */
-export function macOfAddress(ip: string, subject: ServiceSubject): string {
+export function macOfAddress(ip: string, subject: Tests): string {
   const [owner] = layer2Nodes(subject)
   const asked = (subject.probes?.answers ?? []).flatMap(({ neighbors }) => neighbors)
   const [found] = asked.filter(one => one.ip === ip).flatMap(({ answers }) => answers)

@@ -22,6 +22,6 @@ for (const [name, ingress, isLetIn] of CASES)
   test(`a NetworkPolicy with ${name} ${isLetIn ? 'lets a packet in' : 'keeps a packet out'}`, () => {
     const web = { ports: [{ name: 'http', containerPort: 8080 }], policies: ['only'], ingress }
     const subject = { clues: { backends: { web } } } as unknown as ServiceSubject
-    const packet = { source: '192.0.2.7', protocol: 'TCP', port: 8080 }
+    const packet = { source: '192.0.2.7', protocol: 'TCP', to: { address: '10.0.0.1', port: 8080 } }
     assert.deepEqual(policiesAgainst([{ pod: 'web' }], packet, subject), isLetIn ? [] : ['only'])
   })

@@ -1,10 +1,11 @@
-/** Which NetworkPolicies keep a packet from outside the Pod network away from an endpoint. */
+/** What may treat the test packets of nodes differently from those of clients: NetworkPolicies, and filters in Pods. */
 import type { PolicyRule } from '../../../api/index.ts'
 import { shortList } from '../../../core/words.ts'
 import type { Backend } from '../evidence.ts'
-import { hasLocalPolicy, isInRange, type ServiceSubject, slicesOf } from '../facts.ts'
-import { type Finding, pass, unknown } from '../finding.ts'
-import { type Loss, report } from './losses.ts'
+import { hasLocalPolicy, isInRange, slicesOf, type Tests } from '../facts.ts'
+import type { Details } from '../finding.ts'
+import { type Loss, mayEndAt, type Observation } from './model.ts'
+import { type Tested, testedIn } from './tested-endpoints.ts'
 
 interface Packet {
   readonly source: string
@@ -16,7 +17,12 @@ interface Packet {
 type Endpoints = readonly { readonly pod: string | undefined }[]
 
 /** Empty unless every one of the endpoints is closed to the packet. */
-export function policiesAgainst(endpoints: Endpoints, packet: Packet, subject: ServiceSubject): string[] {
+export function policiesAgainst(
+  endpoints: Endpoints,
+  flow: Pick<Observation, 'source' | 'protocol' | 'to'>,
+  subject: Tests,
+): string[] {
+  const packet = { source: flow.source ?? '', protocol: flow.protocol ?? 'TCP', port: flow.to?.port }
   const ports = packet.port ? [packet.port] : slicesOf(subject).flatMap(({ ports }) => ports?.map(({ port }) => port))
   const backends = endpoints.map(({ pod = '' }) => subject.clues?.backends?.[pod])
   const isClosed = (backend: Backend | undefined) =>
@@ -25,30 +31,50 @@ export function policiesAgainst(endpoints: Endpoints, packet: Packet, subject: S
   return backends.every(isClosed) ? [...new Set(backends.flatMap(backend => backend!.policies!))] : []
 }
 
-/** With the policy Local, Pods see the addresses of clients, which a policy may admit while it refuses the nodes. */
-export function reportPolicy(loss: Loss, subject: ServiceSubject, summary: string, endpoints: Endpoints): Finding {
-  const { series, fate } = loss
+/** For a flow that had the address of its sender to the end. Its loss is in doubt if that address may be the reason. */
+export function withSourceDoubt(flow: Observation, subject: Tests): Observation {
+  const { sender, through = flow.from, to, end = 'node', obstacle } = flow
+  const isFiltered = mayEndAt(flow, 'podReply') || (mayEndAt(flow, 'forwarded') && end === 'node' && !obstacle)
+  if (sender !== 'node' || !isFiltered) return flow
+  const pods = testedIn(subject).filter(({ node, address }) => node === through && address === (to?.address ?? address))
+  // A policy is applied before the node masquerades. A filter in the Pod sees the source only with the policy Local.
   const { client } = subject
-  const against = (source: string) => policiesAgainst(endpoints, { ...series, source, port: fate.to?.port }, subject)
-  const policies = against(fate.source!)
-  const isAdmitted = client !== undefined && hasLocalPolicy(subject) && against(client).length === 0
-  if (isAdmitted) return pass(`NetworkPolicy ${shortList(policies)} admits ${client}, and not the nodes`)
-  const admitted = endpoints
-    .flatMap(({ pod = '' }) => subject.clues?.backends?.[pod]?.ingress ?? [])
-    .flatMap(({ from = [] }) => from.flatMap(({ ipBlock }) => ipBlock?.cidr ?? []))
-  const fix = policyAdvice(policies, subject)
-  if (client !== undefined || !hasLocalPolicy(subject) || admitted.length === 0)
-    return report(loss, subject, summary, { fix })
-  return unknown(`NetworkPolicy ${shortList(policies)} admits only ${shortList(admitted)}, and drops test packets`, {
-    fix: `test a client with --client; if it is not admitted, ${fix}`,
-  })
+  const admitsClients =
+    client === undefined
+      ? admittedRanges(pods, subject).length > 0
+      : policiesAgainst(pods, { ...flow, source: client }, subject).length === 0
+  const isByPolicy = flow.test !== 'local' && policiesAgainst(pods, flow, subject).length > 0
+  const isByPod = hasLocalPolicy(subject) && mayEndAt(flow, 'podReply') && pods.some(mayFilterBySource)
+  return (isByPolicy ? admitsClients : isByPod) ? { ...flow, doubt: 'notRepresentative' } : flow
 }
 
-export function policyAdvice(policies: readonly string[], subject: ServiceSubject): string {
-  const sources = hasLocalPolicy(subject)
-    ? "the clients' addresses"
-    : "the nodes' addresses, which replace the clients'"
-  return `let NetworkPolicy ${shortList(policies)} allow the Pods' port from an ipBlock with ${sources}`
+/** It answers no other node, and nothing shows that it is broken. */
+function mayFilterBySource({ node, own, answered, unanswered }: Tested): boolean {
+  return unanswered.length > 0 && answered.every(from => from === node) && (own?.isOpen || own?.isRefused === false)
+}
+
+function admittedRanges(endpoints: Endpoints, { clues }: Tests): string[] {
+  return endpoints
+    .flatMap(({ pod = '' }) => clues?.backends?.[pod]?.ingress ?? [])
+    .flatMap(({ from = [] }) => from.flatMap(({ ipBlock }) => ipBlock?.cidr ?? []))
+}
+
+export function aboutPolicy(policies: readonly string[], loss: Loss, subject: Tests): Details {
+  // On an overlay, a node masquerades with the address of its tunnel.
+  const seen = loss.all.find(({ node, through, source }) => source && node !== through)
+  const masqueraded = `the nodes' masquerade addresses${seen ? ` (${seen.through} uses ${seen.source})` : ''}`
+  const sources = hasLocalPolicy(subject) ? (subject.client ?? "the clients' addresses") : masqueraded
+  const fix = `let NetworkPolicy ${shortList(policies)} allow the Pods' port from an ipBlock with ${sources}`
+  const admitted = shortList([...new Set(admittedRanges(testedIn(subject), subject))])
+  return {
+    fix: withClientAdvice(fix, loss, subject),
+    ...(loss.status === 'unknown' && admitted && { cause: `it admits ${admitted}, and not the nodes that test` }),
+  }
+}
+
+export function withClientAdvice(fix: string, { status }: Loss, { client }: Tests): string {
+  const flag = client === undefined ? '--client' : '--wait-for-client'
+  return status === 'unknown' ? `test a real client with ${flag}; if it fails too, ${fix}` : fix
 }
 
 function letsIn({ from, ports }: PolicyRule, { source, protocol, port = 0 }: Packet, backend: Backend): boolean {

@@ -1,78 +1,56 @@
-/** What the nodes found when they connected to the endpoints. */
+/** What the nodes found when they connected to the endpoints. It helps to name the cause of a loss. */
 import { groupBy } from '../../../core/sets.ts'
-import type { Connection } from '../../../speaker-api/index.ts'
-import { endpointsOf, hasLocalPolicy, type ServiceSubject } from '../facts.ts'
-import type { Fate } from './follow.ts'
-import { lossesOf, tracedIn } from './losses.ts'
+import { endpointsOf, hasLocalPolicy, type Tests } from '../facts.ts'
+import { type Loss, mayEndAt, type Observation } from './model.ts'
 
-interface Tried extends Connection {
-  readonly from: string
-}
+/** One port of an endpoint. */
+export type Tested = ReturnType<typeof testedIn>[number]
 
-/** One port of an endpoint, and what the nodes found. */
-export interface Tested {
-  readonly address: string
-  readonly port: number
-  readonly node: string | undefined
-  readonly pod: string | undefined
-  /** The NetworkPolicies that select its Pod. Undefined if they are not known. */
-  readonly policies: readonly string[] | undefined
-  /** Its name in a sentence. */
-  readonly place: string
-  readonly tried: readonly Tried[]
-  readonly answered: readonly string[]
-  readonly unanswered: readonly string[]
-  readonly why: string | undefined
-}
-
-/**
- * With policy Local, clients reach an endpoint only through its own node. What other nodes find counts only if packets
- * like those of clients fail there too: then it shows that the cause is not the Service's address.
- */
-export function testedIn(subject: ServiceSubject): Tested[] {
-  const tried = (subject.probes?.answers ?? [])
-    .flatMap(({ node, connections }) => connections.map((one): Tried => ({ ...one, from: node })))
+export function testedIn(subject: Tests) {
+  const all = (subject.probes?.answers ?? [])
+    .flatMap(({ node, connections }) => connections.map(one => ({ ...one, from: node })))
     .filter(({ to }) => to === 'endpoint')
-    .filter(({ on, from }) => !hasLocalPolicy(subject) || on === undefined || on === from || dropsClients(on, subject))
   const endpoints = endpointsOf(subject)
-  const all = [...groupBy(tried, ({ address, port }) => `${address} port ${port}`)].map(([name, own]) => {
-    const { address, port, on: node } = own[0]
+  return [...groupBy(all, ({ address, port, protocol }) => [address, port, protocol].join()).values()].map(tried => {
+    const { address, port, protocol = 'TCP', on: node } = tried[0]
     const pod = endpoints.find(({ addresses }) => addresses?.includes(address))?.targetRef?.name
-    const closed = own.filter(({ isOpen }) => !isOpen)
+    const name = pod === undefined ? `the endpoint ${address} port ${port}` : `Pod ${pod} (${address} port ${port})`
+    const closed = tried.filter(({ isOpen }) => !isOpen)
+    // Kernels limit the rate of ICMP errors, so one refusal of a datagram outweighs any silence.
+    const open =
+      protocol === 'UDP' && closed.some(({ from }) => from === node) ? [] : tried.filter(({ isOpen }) => isOpen)
     return {
       address,
       port,
+      protocol,
       node,
       pod,
-      policies: subject.clues?.backends?.[pod ?? '']?.policies,
-      place: `${pod === undefined ? `the endpoint ${name}` : `Pod ${pod} (${name})`}${node ? ` on ${node}` : ''}`,
-      tried: own,
-      answered: nodesOf(own.filter(({ isOpen }) => isOpen)),
-      unanswered: nodesOf(closed),
+      /** Its name in a sentence. */
+      place: node ? `${name} on ${node}` : name,
+      tried,
+      /** The connection of its own node. */
+      own: tried.find(({ from }) => from === node),
+      answered: open.map(({ from }) => from),
+      unanswered: closed.map(({ from }) => from),
       why: (closed.find(({ from }) => from === node) ?? closed[0])?.why,
     }
   })
-  return all.filter(one => one.answered.length > 0 || !isLostElsewhere(one, subject))
 }
 
-/** Test packets show that it is not the Pod: they are lost before it, or it answers them. */
-function isLostElsewhere({ address, port, tried }: Tested, subject: ServiceSubject): boolean {
-  const fates = tracedIn(subject).flatMap(({ protocol, fates }) => (protocol === 'TCP' ? fates : []))
-  const own = fates.filter(({ to }) => to?.address === address && to.port === port)
-  const isSentAway = ({ nextHop }: Fate) => tried.some(({ defaultGateway = '' }) => defaultGateway === nextHop?.address)
-  if (tried[0]!.protocol === 'UDP') return false
-  if (own.some(fate => fate.end === 'pod' && !isSentAway(fate))) return false
-  return own.some(({ end }) => end === 'passed') || lossesOf(subject).some(({ series }) => series.kind === 'node')
+/** The endpoints of the flows. */
+export function testedBy(flows: readonly Observation[], subject: Tests): Tested[] {
+  return testedIn(subject).filter(({ address, port, protocol }) =>
+    flows.some(one => one.to?.address === address && one.to.port === port && one.protocol === protocol),
+  )
 }
 
-function dropsClients(node: string, { probes }: ServiceSubject): boolean {
-  return (probes?.attempts ?? []).some(({ through, answer }) => through === node && answer === 'none')
+/** The endpoints in which the packets may have ended, and which answer no node that clients need. */
+export function closedBehind(loss: Loss, subject: Tests): Tested[] {
+  const isClosed = ({ answered, own }: Tested) =>
+    answered.length === 0 || (hasLocalPolicy(subject) && own?.isOpen === false)
+  return mayEndAt(loss, 'podReply') ? testedBy(loss.all, subject).filter(isClosed) : []
 }
 
-export function nodesOf(tried: readonly Tried[]): string[] {
-  return [...new Set(tried.map(({ from }) => from))]
-}
-
-export function untestedIn({ probes }: ServiceSubject): string[] {
+export function untestedIn({ probes }: Tests): string[] {
   return [...new Set(probes?.answers.flatMap(({ untested = [] }) => untested))]
 }

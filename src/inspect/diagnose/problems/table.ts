@@ -1,5 +1,4 @@
 /** Every problem that a diagnosis can name, by phase. */
-
 import { PHASES, type Phase } from '../finding.ts'
 import type { CodeOf, Problem, Rows } from '../problem.ts'
 import { ALLOCATION } from './allocation/allocation.ts'
@@ -18,6 +17,7 @@ import { ROUTERS } from './bgp-advertise/routers.ts'
 import { CONFIGURATION } from './configuration/configuration.ts'
 import { ENDPOINTS } from './endpoints/endpoints.ts'
 import { PORTS } from './endpoints/ports.ts'
+import { UNREACHABLE } from './endpoints/unreachable.ts'
 import { API_SERVER_CONTACT } from './installation/api-server-contact.ts'
 import { INSTALLATION } from './installation/installation.ts'
 import { SETUP } from './installation/setup.ts'
@@ -25,17 +25,19 @@ import { SILENT_SPEAKERS } from './installation/silent-speakers.ts'
 import { SPEAKERS } from './installation/speakers.ts'
 import { INTERFACES } from './l2-answer/interfaces.ts'
 import { LAYER2 } from './l2-answer/layer2.ts'
-import { CAPTURED_CONNECTIONS, CAPTURED_REQUESTS } from './node/captured.ts'
+import { UNANSWERED } from './l2-answer/unanswered.ts'
+import { CAPTURED_CONNECTIONS } from './node/captured.ts'
 import { CLIENT_CONNECTIONS } from './node/client-connections.ts'
 import { CLIENTS } from './node/clients.ts'
-import { LOST_IN_NETWORK, LOST_IN_POD } from './node/lost-in-network.ts'
+import { LOST_IN_NETWORK } from './node/lost-in-network.ts'
 import { LOST_IN_NODE } from './node/lost-in-node.ts'
+import { NO_REPLY } from './node/no-reply.ts'
 import { NODE } from './node/node.ts'
 import { OUTSIDE_PINGS } from './node/outside-pings.ts'
+import { RETURN_ROUTES } from './node/return-routes.ts'
 import { ROUTING } from './node/routing.ts'
 import { SILENT_NODE } from './node/silent-node.ts'
 import { TRANSLATION } from './node/translation.ts'
-import { WAY_BACK } from './node/way-back.ts'
 import { OF_STATUS } from './of-status.ts'
 
 const ROWS = {
@@ -50,22 +52,23 @@ const ROWS = {
   configuration: CONFIGURATION,
   allocation: [...LINK_PREFIX, ...ALLOCATION, ...DHCP, ...OF_STATUS.allocation],
   announcement: [...ANNOUNCEMENT, ...ELIGIBILITY, ...MEMBERLIST_ADDRESS, ...MEMBERSHIP, ...OF_STATUS.announcement],
-  'l2-answer': [...INTERFACES, ...LAYER2, ...CAPTURED_REQUESTS],
+  'l2-answer': [...INTERFACES, ...LAYER2, ...UNANSWERED],
   'bgp-advertise': [...FRR, ...BGP, ...ROUTERS, ...ROUTER_FORWARDING, ...AGGREGATES, ...BFD, ...OF_STATUS.bgp],
   node: [
     ...CLIENTS,
-    ...WAY_BACK,
+    ...RETURN_ROUTES,
     ...TRANSLATION,
     ...ROUTING,
     ...LOST_IN_NODE,
     ...LOST_IN_NETWORK,
     ...SILENT_NODE,
+    ...NO_REPLY,
     ...NODE,
     ...OUTSIDE_PINGS,
     ...CAPTURED_CONNECTIONS,
     ...CLIENT_CONNECTIONS,
   ],
-  endpoints: [...PORTS, ...LOST_IN_POD, ...ENDPOINTS],
+  endpoints: [...PORTS, ...UNREACHABLE, ...ENDPOINTS],
 }
 
 export type ProblemCode = CodeOf<(typeof ROWS)[Phase][number]>

@@ -8,6 +8,7 @@ import {
   sentenceOf,
   worstOf,
 } from '../finding.ts'
+import { explainsOnPath } from '../path/order.ts'
 import { PROBLEMS, type ProblemCode } from '../problems/table.ts'
 
 export type Check = AnyCheck<ProblemCode>
@@ -38,15 +39,12 @@ export function verdictOf(checks: readonly Check[]): Verdict {
   const [first, ...rest] = causesOf(seen, checks)
   const { phase, problem, statement, impact, cause, summary, fix, candidates, node } = first!.cause
   const effects = onePerProblem(
-    first!.effects
-      .filter(effect => testOf(effect) !== testOf(first!.cause) && effect.summary !== summary)
-      .filter(effect => !rowOf(effect)?.yieldsToOthers),
+    first!.effects.filter(effect => testOf(effect) !== testOf(first!.cause) && effect.summary !== summary),
   )
-  const yields = (other: Check) => rowOf(other)?.yieldsToOthers && node !== undefined && other.node === node
   const addsNothing = ({ cause, effects }: Cause) =>
     cause.status === 'unknown' && effects.every(effect => first!.effects.includes(effect))
   const causes = rest.filter(other => !addsNothing(other)).map(({ cause }) => cause)
-  const others = onePerProblem(causes.filter(cause => cause.problem !== problem && !yields(cause)))
+  const others = onePerProblem(causes.filter(cause => cause.problem !== problem))
   const alsoOn = [
     ...new Set(causes.flatMap(other => (node && other.node !== node && other.problem === problem && other.node) || [])),
   ]
@@ -123,6 +121,7 @@ function directCauses(effect: Check, found: readonly Check[]): Check[] {
 /** What a problem declares counts before the order of the table. Of two that affect each other, the earlier wins. */
 function explains(cause: Check, effect: Check): boolean {
   if (effect.isTimeout && rowOf(cause)?.affects?.includes('timeouts')) return true
+  if (cause.breaks && effect.breaks) return explainsOnPath(cause, effect, precedes(cause, effect))
   if (rowOf(cause) === undefined || !rowOf(effect)?.isSymptom) return false
   if (affects(cause, effect)) return precedes(cause, effect) || !affects(effect, cause)
   if (!hurtsClients(cause) || affects(effect, cause)) return false

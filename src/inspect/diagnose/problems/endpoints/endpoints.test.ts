@@ -3,13 +3,13 @@ import type { Connection } from '../../../../speaker-api/index.ts'
 import { service, slice } from '../../../../testing/cluster-objects.ts'
 import { aboutService, byNode, closed, type Fault, IP, probed, TO, testPhase } from '../../../../testing/diagnosis.ts'
 
-const ANSWERS = 'pass answer: 1 endpoint answers, tested from n1, n2, n3'
+const ANSWERS = 'pass answer: 1 endpoint answers'
 const ENDPOINT = 'answer @n2: the endpoint 10.0.0.1 port 8080 on n2'
-const NETWORK = /^next: run tcpdump -n -i any host 10.0.0.1 on n2/
+const NETWORK = /^next: run tcpdump -n -i any host 10.0.0.1 on .*n3 and n2/
 const LOOK_AT_POD = 'next: see whether the endpoint listens on port 8080'
 const COMPARE = /^next: give the port the same name/
 const UNTESTED = [
-  'unknown untested: endpoints that are not known as Pods or nodes were not tested: 203.0.113.9',
+  'unknown untested: endpoints that are not known as Pods or nodes were not tested (203.0.113.9)',
   /^next: .*--any-endpoint$/,
 ]
 
@@ -36,11 +36,7 @@ const withPorts = (port: object, names: string[], changes: object = {}) =>
 
 testPhase('endpoints', [
   ['one answers', () => aboutService(probed()), ANSWERS],
-  [
-    'two answer',
-    () => fromAll(TO.endpoint, { ...TO.endpoint, port: 8081 }),
-    'pass answer: 2 endpoints answer, tested from n1, n2, n3',
-  ],
+  ['two answer', () => fromAll(TO.endpoint, { ...TO.endpoint, port: 8081 }), 'pass answer: 2 endpoints answer'],
   ['nobody probed', () => aboutService(), 'skipped answer: only the speakers of a running cluster can test it'],
   [
     'no speaker can probe',
@@ -81,7 +77,7 @@ testPhase('endpoints', [
   [
     'with policy Local only its own node counts',
     () => cutOff(['n1', 'n3'], { objects: { service: service('web', IP, { externalTrafficPolicy: 'Local' }) } }),
-    'pass answer: 1 endpoint answers, tested from n2',
+    'pass answer: 1 endpoint answers',
   ],
   [
     'large packets are lost',

@@ -6,8 +6,9 @@ import { ailmentOf } from '../../causes/pod-trouble.ts'
 import { labelsUnder } from '../../causes/selectors.ts'
 import { hasLostItsPod, isOfNoPod, type ServiceSubject, slicesOf } from '../../facts.ts'
 import { type Fault, fail } from '../../finding.ts'
-import { endpointAt, lossesOf } from '../../path/losses.ts'
-import { type Tested, testedIn, untestedIn } from '../../path/tested-endpoints.ts'
+import { endpointAt } from '../../path/losses.ts'
+import { pathOf } from '../../path/observe.ts'
+import { closedBehind, type Tested, testedIn, untestedIn } from '../../path/tested-endpoints.ts'
 import { defineProblems, GUIDE, type Problem } from '../../problem.ts'
 
 export const PORTS = defineProblems([
@@ -16,7 +17,7 @@ export const PORTS = defineProblems([
     check: 'port',
     seen: 'no endpoint has a port of the name that the Service wants',
     anchor: GUIDE.traffic,
-    affects: ['node'],
+    breaks: { first: 'forwarded', last: 'forwarded' },
     service(subject) {
       // kube-proxy finds the port of an endpoint by the name of the Service's port.
       const slices = slicesOf(subject)
@@ -26,8 +27,8 @@ export const PORTS = defineProblems([
       return (subject.service.spec?.ports ?? []).flatMap(({ name = '', port, targetPort, protocol = 'TCP' }) => {
         const isNamed = typeof targetPort === 'string'
         if (names.has(name) || (names.size === 0 && !isNamed)) return []
-        const { cause, fix } = isNamed ? unknownName(targetPort, protocol, subject) : unlistedName(name, [...names])
-        return fail(`port ${port} of the Service leads nowhere: ${cause}`, { fix })
+        const fault = isNamed ? unknownName(targetPort, protocol, subject) : unlistedName(name, [...names])
+        return fail(`port ${port} of the Service leads nowhere`, fault)
       })
     },
   },
@@ -36,15 +37,18 @@ export const PORTS = defineProblems([
     check: 'answer',
     seen: 'an endpoint names a Pod that is gone, and test packets to it are lost, or speakers may not test it',
     anchor: GUIDE.traffic,
+    breaks: { first: 'forwarded', last: 'podReply' },
     service(subject) {
-      const lost = lossesOf(subject).flatMap(({ all }) => all.flatMap(({ fate }) => fate.to?.address ?? []))
-      const closed = testedIn(subject).flatMap(({ address, answered }) => (answered.length > 0 ? [] : address))
+      const lost = pathOf(subject).losses.flatMap(({ all }) => all.flatMap(({ to }) => to?.address ?? []))
+      const closed = closedIn(subject).map(({ address }) => address)
       return [...new Set([...untestedIn(subject), ...lost])]
         .filter(address => hasLostItsPod(address, subject) && !closed.includes(address))
-        .map(address => {
-          const { cause, fix } = stale({ address }, subject)!
-          return fail(`the endpoint ${address} of Pod ${endpointAt(address, subject).pod} is stale: ${cause}`, { fix })
-        })
+        .map(address =>
+          fail(
+            `the endpoint ${address} of Pod ${endpointAt(address, subject).pod} is stale`,
+            stale({ address }, subject),
+          ),
+        )
     },
   },
   closedFor('endpointStale', 'it is no Pod that the Service selects', stale),
@@ -62,24 +66,29 @@ type Cause = (closed: Closed, subject: ServiceSubject) => Fault | undefined
 /** The first one that fits counts. */
 const CAUSES: readonly Cause[] = [stale, terminating, published, otherFamily, loopback, unlike, otherPort]
 
+function closedIn(subject: ServiceSubject): Tested[] {
+  return pathOf(subject).losses.flatMap(loss => (loss.status === 'fail' ? closedBehind(loss, subject) : []))
+}
+
 function closedFor<Code extends string>(code: Code, seen: string, cause: Cause): Problem<Code> {
   return {
     code,
     check: 'answer',
     seen: `an endpoint accepts no connection, and ${seen}`,
     anchor: GUIDE.traffic,
-    affects: ['endpoints'],
+    breaks: { first: 'podReply', last: 'podReply' },
     service: subject =>
-      testedIn(subject).flatMap(tested => {
-        if (tested.answered.length > 0) return []
+      closedIn(subject).flatMap(tested => {
         const closed = { ...tested, name: tested.pod, pod: podNamed(tested.pod, subject) }
         // A Pod that does not even refuse the connection is out of reach, whatever its ports are.
-        const isReached = tested.tried.some(
-          ({ hasNoRoute, isRefused, answersPing }) => isRefused ?? (!hasNoRoute && answersPing !== false),
-        )
+        const isReached = tested.tried
+          .filter(({ isOpen }) => !isOpen)
+          .some(({ hasNoRoute, isRefused, answersPing }) => isRefused ?? (!hasNoRoute && answersPing !== false))
         if ((isReached ? CAUSES : [stale]).find(one => one(closed, subject)) !== cause) return []
-        const { cause: why, fix } = cause(closed, subject)!
-        return fail(`${tested.place} accepts no connection (${tested.why}): ${why}`, { node: tested.node, fix })
+        return fail(`${tested.place} accepts no connection (${tested.why})`, {
+          node: tested.node,
+          ...cause(closed, subject),
+        })
       }),
   }
 }
@@ -138,7 +147,9 @@ function published({ pod }: Closed, subject: ServiceSubject): Fault | undefined 
 }
 
 function otherFamily({ name, address, port }: Closed, subject: ServiceSubject): Fault | undefined {
-  const open = testedIn(subject).find(one => name && one.pod === name && one.port === port && one.answered.length > 0)
+  const open = testedIn(subject).find(
+    one => name && one.pod === name && one.address !== address && one.port === port && one.answered.length > 0,
+  )
   if (open === undefined) return undefined
   const [served, wanted] = address.includes(':') ? ['IPv4', 'IPv6'] : ['IPv6', 'IPv4']
   return {

@@ -1,5 +1,4 @@
 /** Problems of the interfaces on which a node should answer ARP and NDP. */
-import { groupBy } from '../../../../core/sets.ts'
 import { shortList } from '../../../../core/words.ts'
 import { advertisementOf, poolOf } from '../../causes/advertisements.ts'
 import { LINK_ADVICE } from '../../causes/advice.ts'
@@ -14,8 +13,9 @@ import {
   speakerOn,
 } from '../../facts.ts'
 import { fail, warn } from '../../finding.ts'
+import { entries } from '../../path/entry-nodes.ts'
+import { differingMtus } from '../../path/mtu.ts'
 import { defineProblems, GUIDE } from '../../problem.ts'
-import { entries } from '../node/clients.ts'
 
 export const INTERFACES = defineProblems([
   {
@@ -23,6 +23,7 @@ export const INTERFACES = defineProblems([
     check: 'interface',
     seen: 'the interface of the announcing node has no carrier',
     anchor: GUIDE.layer2,
+    breaks: { first: 'arpRequest', last: 'clientReply' },
     isSymptom: true,
     service: subject =>
       ownInterfaces(subject)
@@ -36,7 +37,7 @@ export const INTERFACES = defineProblems([
     check: 'interface',
     seen: 'the Service has an IPv6 address, and `disable_ipv6` is set on the interface of a node that it needs',
     anchor: GUIDE.layer2,
-    affects: ['l2-answer', 'node', 'endpoints'],
+    breaks: { first: 'arpRequest', last: 'clientReply' },
     service(subject) {
       const announcing = announcingNodes(subject)
       const needed = [...announcing, ...endpointNodes(subject)]
@@ -56,12 +57,13 @@ export const INTERFACES = defineProblems([
     check: 'interface',
     seen: 'the interface of the announcing node has no link-local address, and the Service an IPv6 address',
     anchor: GUIDE.layer2,
-    affects: ['l2-answer', 'node', 'endpoints'],
+    breaks: { first: 'arpRequest', last: 'clientReply' },
     service: subject =>
       ownInterfaces(subject)
         .filter(({ lacksLinkLocal, carrier }) => lacksLinkLocal && carrier)
         .map(({ node, name }) =>
-          warn(`the speaker on ${node} cannot answer NDP on ${name}: the interface has no link-local address`, {
+          warn(`the speaker on ${node} cannot answer NDP on ${name}`, {
+            cause: 'the interface has no link-local address',
             node,
             fix: `let ${name} of ${node} have an address in fe80::/64: addr_gen_mode, or link-local in netplan`,
           }),
@@ -72,7 +74,8 @@ export const INTERFACES = defineProblems([
     check: 'duplicate',
     seen: 'a second host answers ARP or NDP for the address of a node that announces the Service or has an endpoint',
     anchor: GUIDE.layer2,
-    affects: ['installation', 'membership', 'bgp-advertise', 'node', 'endpoints'],
+    breaks: { first: 'node', last: 'clientReply' },
+    affects: ['installation', 'membership', 'bgp-advertise'],
     service: subject =>
       (subject.probes?.duplicates ?? [])
         .filter(({ node }) => [...announcingNodes(subject), ...endpointNodes(subject)].includes(node))
@@ -87,7 +90,7 @@ export const INTERFACES = defineProblems([
     check: 'on-link',
     seen: 'an address that is announced by layer 2 is in the Pod range of a node',
     anchor: GUIDE.layer2,
-    affects: ['address', 'l2-answer'],
+    breaks: { first: 'router', last: 'link' },
     service: subject =>
       (layer2Nodes(subject).length > 0 ? addressesOf(subject) : []).flatMap(ip => {
         const node = subject.cluster.snapshot.nodes?.find(({ spec }) => isInRange(ip, spec?.podCIDRs ?? []))
@@ -103,8 +106,8 @@ export const INTERFACES = defineProblems([
     check: 'interface',
     seen: 'other nodes have an interface in the subnet of the address, and the announcing node has none',
     anchor: GUIDE.layer2,
+    breaks: { first: 'arpRequest', last: 'clientReply' },
     isSymptom: true,
-    affects: ['l2-answer', 'node', 'client'],
     service(subject) {
       const { answers = [] } = subject.probes ?? {}
       const near = answers.filter(({ neighbors }) => neighbors.some(({ onLink }) => onLink)).map(({ node }) => node)
@@ -126,7 +129,8 @@ export const INTERFACES = defineProblems([
     check: 'interface',
     seen: 'the interface of the announcing node has the flag NOARP',
     anchor: GUIDE.layer2,
-    affects: ['membership', 'l2-answer', 'node', 'endpoints'],
+    breaks: { first: 'arpRequest', last: 'clientReply' },
+    affects: ['membership'],
     service: subject =>
       entries(subject).flatMap(({ node, interfaces }) => {
         const [first] = interfaces
@@ -141,7 +145,7 @@ export const INTERFACES = defineProblems([
     check: 'interface',
     seen: 'the interface of the announcing node is wireless, and not promiscuous',
     anchor: GUIDE.layer2,
-    affects: ['l2-answer'],
+    breaks: { first: 'arpRequest', last: 'arpRequest' },
     service: subject =>
       ownInterfaces(subject)
         .filter(({ carrier, dropsBroadcasts }) => carrier && dropsBroadcasts)
@@ -157,11 +161,13 @@ export const INTERFACES = defineProblems([
     check: 'interface',
     seen: "the container of the announcing node's speaker lacks the capability `NET_RAW`",
     anchor: GUIDE.running,
+    breaks: { first: 'arpRequest', last: 'link' },
     service: subject =>
       layer2Nodes(subject)
         .filter(node => lacksNetRaw(speakerOn(node, subject.cluster)))
         .map(node =>
-          fail(`the speaker on ${node} cannot answer ARP or NDP: its container lacks the capability NET_RAW`, {
+          fail(`the speaker on ${node} cannot answer ARP or NDP`, {
+            cause: 'its container lacks the capability NET_RAW',
             node,
             fix: "add NET_RAW to securityContext.capabilities.add of the container speaker in the speakers' DaemonSet",
           }),
@@ -172,6 +178,7 @@ export const INTERFACES = defineProblems([
     check: 'interface',
     seen: "`excludel2.yaml` excludes the announcing node's interface in the network of the address",
     anchor: GUIDE.layer2,
+    breaks: { first: 'arpRequest', last: 'link' },
     service: subject =>
       entries(subject).flatMap(({ node, interfaces }) => {
         if (!layer2Nodes(subject).includes(node) || interfaces.length === 0) return []
@@ -203,17 +210,4 @@ function ownInterfaces(subject: ServiceSubject) {
   return (subject.probes?.answers ?? [])
     .filter(({ node }) => owners.includes(node))
     .flatMap(({ node, interfaces }) => interfaces.map(one => ({ ...one, node })))
-}
-
-/** A node with a larger MTU sends packets that the others drop: small requests work, and large answers stop. */
-export function differingMtus({ probes }: ServiceSubject): string | undefined {
-  const onLink = (probes?.answers ?? []).flatMap(({ node, neighbors, interfaces }) => {
-    const on = neighbors.find(({ onLink }) => onLink)?.interface
-    const mtu = interfaces.find(({ name }) => name === on)?.mtu
-    return mtu === undefined ? [] : { mtu, name: `${on} of ${node}` }
-  })
-  const sizes = [...groupBy(onLink, ({ mtu }) => mtu)].map(
-    ([mtu, group]) => `${mtu} on ${group.map(({ name }) => name).join(', ')}`,
-  )
-  return sizes.length < 2 ? undefined : sizes.join('; ')
 }

@@ -12,15 +12,15 @@ import {
   VIEWS,
 } from '../../../../testing/diagnosis.ts'
 
-const ANSWERED = 'pass answers: ARP requests for 192.0.2.10 are answered by n1 (02:00:00:00:00:01)'
-const UNANSWERED = 'fail answers: n1 should answer ARP requests for 192.0.2.10, but n3 got no answer'
+const ANSWERED = 'pass answers: n1 (02:00:00:00:00:01) answers ARP for 192.0.2.10'
+const UNANSWERED = 'fail answers @n1: n1 should answer ARP requests for 192.0.2.10, but n2, n3 got no answer'
 const FILTERS = /^next: look for what filters ARP between the nodes/
 const AVOID = /^next: take it out of IPAddressPool blue, or set spec.avoidBuggyIPs/
 const DUPLICATE = 'fail duplicate #addressConflict'
 const ON_N3 = 'next: look for what else answers on n3'
 
 const about = (...probe: Parameters<typeof probed>) => aboutService(probed(...probe))
-const unheard = { n3: { neighbors: [answeredBy()] } }
+const unheard = byNode(() => ({ neighbors: [answeredBy()] }))
 const alsoFrom = (...macs: string[]) => ({
   n2: { neighbors: [{ ...answeredBy(), answers: [macOf('n1'), ...macs].map(mac => ({ mac })) }] },
 })
@@ -54,9 +54,16 @@ testPhase('l2-answer', [
   [
     'no other node can ask',
     () => about({ n2: { neighbors: [] }, n3: { neighbors: [] } }),
-    /^skipped answers: no other node could ask who has 192.0.2.10: try arping/,
+    /^skipped answers: no other node could ask who has 192.0.2.10$/,
+    /^next: try arping/,
   ],
-  ['one node gets no answer', () => about(unheard), UNANSWERED, FILTERS],
+  ['one node gets no answer', () => about({ n3: unheard.n3! }), /^warn answers @n1: .* but n3 got no answer$/, FILTERS],
+  [
+    'a node in another subnet needs none',
+    () => about({ n3: { neighbors: [{ ...answeredBy(), onLink: false }] } }),
+    ANSWERED,
+  ],
+  ['no node gets an answer', () => about(unheard), UNANSWERED, FILTERS],
   [
     'requests are lost',
     () => about(unheard, { arrived: { [IP]: 0 } }),
@@ -72,9 +79,9 @@ testPhase('l2-answer', [
   [
     'only the IPv6 address is not answered',
     () => about({ n2: { neighbors: [answeredBy('n1'), { ...answeredBy(), ip: 'fd00::1' }] } }),
-    'fail answers: n1 should answer NDP requests for fd00::1, but n2 got no answer',
-    /^next: look for what filters NDP/,
     ANSWERED,
+    'fail answers @n1: n1 should answer NDP requests for fd00::1, but n2 got no answer',
+    /^next: look for what filters NDP/,
   ],
   [
     'another host answers',

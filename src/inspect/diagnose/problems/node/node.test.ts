@@ -1,6 +1,6 @@
 import type { KubeObject } from '../../../../core/object.ts'
 import type { ProbeAnswer } from '../../../../speaker-api/index.ts'
-import { service } from '../../../../testing/cluster-objects.ts'
+import { service, slice } from '../../../../testing/cluster-objects.ts'
 import {
   aboutNode,
   aboutService,
@@ -20,15 +20,14 @@ import {
 } from '../../../../testing/diagnosis.ts'
 import type { Attempt } from '../../collect/probers.ts'
 
-const FORWARDS = 'pass forwarding: packets for the Service are accepted and forwarded to its endpoints on n1'
-const ACCEPTS = 'pass forwarding: packets for the Service are accepted on n1'
-const NOT_EVERY = 'skipped kube-proxy: not every endpoint answers n1, so kube-proxy cannot be tested there'
+const FORWARDS = 'pass forwarding: packets are forwarded to the endpoints by n1'
+const UNTESTED = 'skipped forwarding: no test packet was followed to an endpoint'
 const NOT_FORWARDING = [
   'fail forwarding @n1: n1 does not forward packets that arrive on eth0',
   /^next: on n1, run sysctl -w net.ipv4.ip_forward=1/,
 ]
-const KUBE_PROXY = /^next: look at kube-proxy on n1/
-const FIREWALL = /^next: on n1, run .*nft list ruleset/
+const KUBE_PROXY = /^next: check that kube-proxy on n1/
+const FIREWALL = /^next: on n1, run tcpdump/
 const ADD_ROUTE =
   /^next: add a route to the clients by eth0, or enable the return path .* sysctl -w net.ipv4.conf.eth0.rp_filter=2$/
 const NO_ROUTE = [
@@ -153,19 +152,10 @@ testPhase('node', [
     /^warn return-path @n1 #asymmetricPath/,
     /^next: .* or enable the return path/,
   ],
-  [
-    'an endpoint is outside',
-    () => about({ untested: ['203.0.113.9'] }),
-    ACCEPTS,
-    /^skipped kube-proxy: kube-proxy was not tested, because an endpoint is outside/,
-  ],
-  [
-    'the endpoints are UDP',
-    () => about({ connections: [{ ...TO.endpoint, protocol: 'UDP' }] }),
-    ACCEPTS,
-    'skipped kube-proxy: only TCP endpoints can be tested',
-  ],
-  ['no endpoint answers', () => about({ connections: [TO.address, closed(TO.endpoint)] }), ACCEPTS, NOT_EVERY],
+  ['an endpoint is outside', () => about({ untested: ['203.0.113.9'], connections: [TO.endpoint] }), UNTESTED],
+  ['the endpoints are UDP', () => about({ connections: [{ ...TO.endpoint, protocol: 'UDP' }] }), UNTESTED],
+  ['no endpoint answers', () => about({ connections: [closed(TO.address), closed(TO.endpoint)] }), UNTESTED],
+  ['packets pass, whatever the setting', () => sent({}, { interfaces: [{ ...ETH0, isForwarding: false }] }), FORWARDS],
   [
     'kube-proxy lacks the address',
     () => sent({ answer: 'none' }, noAddress),
@@ -194,13 +184,13 @@ testPhase('node', [
   [
     'a firewall drops',
     () => sent({ answer: 'none' }),
-    /^fail client-path @n1: n1 drops what clients send to 192.0.2.10 port 80, as a test from n2 shows/,
+    /^fail client-path @n1: packets from n2 to 192.0.2.10 port 80 get no reply through n1/,
     FIREWALL,
   ],
   [
     'a firewall rejects',
     () => sent({ answer: 'refused' }),
-    /^fail client-path @n1: n1 refuses what clients send/,
+    /^fail client-path @n1: .* are refused through n1/,
     FIREWALL,
   ],
   [
@@ -215,10 +205,13 @@ testPhase('node', [
     FORWARDS,
   ],
   ['the packet went to another node', () => sent({ answer: 'none', through: 'n3' }), FORWARDS],
-  ['a closed endpoint may have lost the packet', () => sent({ answer: 'none' }, oneClosed), ACCEPTS, NOT_EVERY],
+  ['a closed endpoint may have lost the packet', () => sent({ answer: 'none' }, oneClosed), FORWARDS],
   [
     'but not one of another node, with policy Local',
-    () => sent({ answer: 'none' }, oneClosed, withSpec({ externalTrafficPolicy: 'Local' })),
+    () =>
+      sent({ answer: 'none' }, oneClosed, {
+        objects: { ...withSpec({ externalTrafficPolicy: 'Local' }).objects, slice: slice('web', 'n1') },
+      }),
     /^fail client-path/,
     FIREWALL,
   ],
@@ -234,7 +227,7 @@ testPhase('node', [
   [
     'the probe is denied',
     () => aboutNode({ facts: new Error('403') }),
-    'unknown forwarding: its speaker cannot be asked about the kernel: 403',
+    'unknown forwarding: its speaker cannot be queried about the kernel: 403',
   ],
   [
     'it forwards',

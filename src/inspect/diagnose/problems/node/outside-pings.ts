@@ -1,104 +1,104 @@
 /** Problems outside the cluster, which pings from the Service's address to the client or the gateway show. */
-import { groupBy } from '../../../../core/sets.ts'
 import type { Rejection } from '../../../../ports/index.ts'
 import { notPassedOn } from '../../causes/communities.ts'
 import { nodeWith } from '../../collect/probers.ts'
-import { hasClientConnected, isInRange, layer2Nodes, type ServiceSubject } from '../../facts.ts'
+import { isInRange, layer2Nodes, probeOn, type ServiceSubject } from '../../facts.ts'
 import { type Candidate, fail, pass, unknown } from '../../finding.ts'
-import { withReason } from '../../foreign/error-chains.ts'
+import { capturedConnections, isClientReached, portWithoutReset, returnedTrips } from '../../path/clients.ts'
+import { reachOfAll, returnRoutes } from '../../path/entry-nodes.ts'
+import { lossProblem } from '../../path/losses.ts'
+import type { Loss } from '../../path/model.ts'
 import { macOfAddress, protocolOf } from '../../path/neighbor-answers.ts'
-import type { RoundTrip } from '../../path/round-trips.ts'
+import { pathOf } from '../../path/observe.ts'
 import { defineProblems, GUIDE } from '../../problem.ts'
-import { hasClientArrived, isClientServed } from './captured.ts'
-import { portWithoutReset, resetsOf } from './way-back.ts'
 
 /** A router that only forbids a ping may let connections pass. */
 const ROUTING_ERRORS: Partial<Record<Rejection, string>> = {
   noRoute: 'has no route back to',
   noHost: 'cannot reach',
-  timeExceeded: 'is part of a routing loop on the way to',
+  timeExceeded: 'is part of a routing loop before',
 }
 
 export const OUTSIDE_PINGS = defineProblems([
   {
     code: 'routerCannotReachClient',
     check: 'round-trip',
-    seen: 'a router answers a ping to `--client` with an ICMP error that says there is no way',
+    seen: 'a router answers a ping to `--client` with an ICMP error that says there is no route',
     anchor: GUIDE.traffic,
-    isSymptom: true,
-    service: subject =>
-      unreturned(subject).flatMap(trips => {
-        const [error] = routingErrors(trips, subject)
-        if (error === undefined) return []
-        const { node, host, from, kind } = error
-        return fail(`the router ${from} ${ROUTING_ERRORS[kind]} the client ${host}, as its ICMP error says`, {
-          fix: `correct the route of ${from} to ${host}, or give ${node} one that leads past it: ip route get ${host}`,
-        })
-      }),
+    breaks: { first: 'router', last: 'clientReply', isExternal: true },
+    service(subject) {
+      // A node's own kernel sends such errors too.
+      const { node, address, error } =
+        returnRoutes(subject).find(
+          ({ error }) => error && ROUTING_ERRORS[error.kind] && !nodeWith(error.from, subject.cluster.snapshot.nodes),
+        ) ?? {}
+      if (error === undefined || isClientReached(subject)) return undefined
+      return fail(`the router ${error.from} ${ROUTING_ERRORS[error.kind]} client ${address}, as its ICMP error says`, {
+        fix: `correct the route of ${error.from} to ${address}, or give ${node} one that leads past it`,
+      })
+    },
   },
-  {
+  lossProblem({
     code: 'addressNotReached',
     check: 'round-trip',
     seen: "`--client` or the gateway answers a ping from a node's address, and no reply comes to the Service's address",
     unless: 'its reset of a test connection arrives, or `metallbctl` runs on the client and connects',
-    anchor: GUIDE.traffic,
-    isSymptom: true,
     stage: 'client',
-    yieldsToOthers: true,
-    service: subject =>
-      unreturned(subject).flatMap(trips => {
-        const trip = firstBroken(trips, subject)
-        if (trip === undefined) return []
-        const { node, host, address } = trip
-        const role = host === subject.client ? 'client' : 'gateway'
-        const summary =
-          `the way between ${nameOf(trip, subject)} and ${address} is broken: ` +
-          `the ${role} answers a ping that ${node} sends from its own address, and not one sent from ${address}`
-        return fail(summary, {
-          fix: `on ${host}, see where packets to ${address} go: ip route get ${address}, ip neighbor show`,
-          candidates: candidatesFor(trip, subject),
-        })
-      }),
-  },
+    matches: ({ test }) => test === 'roundTrip',
+    describe(loss, subject) {
+      const { sender, from, address, node } = loss
+      return {
+        statement: `no path from ${sender} ${from} to ${address}`,
+        cause: `it answers a ping from ${node}, and not one from that address`,
+        node: undefined,
+        nodes: undefined,
+        fix: `on ${from}, run ip route get ${address}, and ip neighbor show`,
+        candidates: candidatesFor(loss, subject),
+      }
+    },
+  }),
   {
     code: 'clientSilent',
     check: 'round-trip',
-    seen: '`--client` answers neither pings nor a test connection, so its way to the address is not known',
+    seen: '`--client` answers neither pings nor a test connection, so its path to the address is not known',
     unless: '`metallbctl` runs on it, and connects',
     anchor: GUIDE.traffic,
-    stage: 'client',
+    breaks: { first: 'router', last: 'router', isExternal: true },
     isSymptom: true,
-    affects: ['client'],
-    service: subject =>
-      unreturned(subject).flatMap(trips => {
-        const isKnown = firstBroken(trips, subject) !== undefined || routingErrors(trips, subject).length > 0
-        if (subject.client === undefined || isKnown || hasListened(subject)) return []
-        const { node, host, address } = trips[0]!
-        const { gateway, defaultGateway } = wayToClient(node, subject) ?? {}
-        const detour = defaultGateway && `${node} sends to it via ${gateway}, not its default gateway ${defaultGateway}`
-        const wrongRoute = {
-          cause: `that route, static or learnt by BGP, is wrong, and ${gateway} does not forward the answers`,
-          test: `traceroute ${host} on ${node} ends there`,
-        }
-        const firewall =
-          subject.clientConnections === undefined
-            ? { cause: 'a firewall on it or in front of it ignores the tests', test: 'its connection works' }
-            : { cause: 'a firewall on it or in front of it drops its packets', test: 'its route is right' }
-        const summary = `the client ${host} answers neither pings nor a test connection from ${address}`
-        return unknown(withReason(summary, detour), {
-          fix: realConnection(subject),
-          candidates: [
-            ...(detour ? [wrongRoute] : []),
-            ...(gateway === undefined ? [] : notPassedOn(subject)),
-            firewall,
-            { cause: 'a router has no route back to it, or drops the answers', test: 'its SYN arrives' },
-            {
-              cause: `it is off, or its netmask or routes (VPN, Docker network) misdirect ${address}`,
-              test: `nothing arrives: see ip route get ${address} there`,
-            },
-          ],
-        })
-      }),
+    stage: 'client',
+    service(subject) {
+      const trips = subject.probes?.roundTrips ?? []
+      const isKnown =
+        pathOf(subject).losses.some(({ test, missed }) => test === 'roundTrip' || missed === 'sent') ||
+        isClientReached(subject) ||
+        hasListened(subject)
+      if (subject.client === undefined || trips[0] === undefined || isKnown) return undefined
+      const { node, host, address } = trips[0]
+      const { gateway, defaultGateway } = reachOfAll(subject).find(one => one.node === node) ?? {}
+      const detour = defaultGateway && `${node} sends to it via ${gateway}, not its default gateway ${defaultGateway}`
+      const wrongRoute = {
+        cause: `that route, static or learnt by BGP, is wrong, and ${gateway} does not forward the answers`,
+        test: `traceroute ${host} on ${node} ends there`,
+      }
+      const firewall =
+        subject.clientConnections === undefined
+          ? { cause: 'a firewall on it or in front of it ignores the tests', test: 'its connection works' }
+          : { cause: 'a firewall on it or in front of it drops its packets', test: 'its route is right' }
+      return unknown(`client ${host} answers neither pings nor a test connection from ${address}`, {
+        cause: detour,
+        fix: realConnection(subject),
+        candidates: [
+          ...(detour ? [wrongRoute] : []),
+          ...(gateway === undefined ? [] : notPassedOn(subject)),
+          firewall,
+          { cause: 'a router has no route back to it, or drops the answers', test: 'its SYN arrives' },
+          {
+            cause: `it is off, or its netmask or routes (VPN, Docker network) misdirect ${address}`,
+            test: `nothing arrives: see ip route get ${address} there`,
+          },
+        ],
+      })
+    },
   },
   {
     code: 'portUnconfirmed',
@@ -109,18 +109,20 @@ export const OUTSIDE_PINGS = defineProblems([
     service(subject) {
       if (subject.clientConnections !== undefined) return undefined
       const silent = portWithoutReset(subject)
-      if (silent === undefined || returnedTrips(subject).length === 0 || hasClientArrived(subject)) return undefined
-      const { source, address, port } = silent
-      const summary =
-        `the client ${source} reaches ${address} by ping, and not in a test of TCP port ${port}: ` +
-        'a firewall or access list may drop that port'
+      if (silent === undefined || returnedTrips(subject).length === 0 || capturedConnections(subject).length > 0)
+        return undefined
+      const { from, address, port } = silent
+      const statement = `client ${from} reaches ${address} by ping, and not in a test of TCP port ${port}`
+      const cause = 'a firewall or access list may drop that port'
       if (hasListened(subject))
-        return unknown(summary, {
+        return unknown(statement, {
+          cause,
           fix:
             'no SYN of it has arrived either: if you have connected, ' +
             `let the filters of routers, switches and the client pass TCP to ${address} port ${port}`,
         })
-      return unknown(summary, {
+      return unknown(statement, {
+        cause,
         fix: realConnection(subject),
         candidates: [
           { cause: `a filter on a router, a switch or the client drops TCP port ${port}`, test: 'no SYN arrives' },
@@ -132,10 +134,8 @@ export const OUTSIDE_PINGS = defineProblems([
   {
     check: 'round-trip',
     service: subject =>
-      returnedTrips(subject).map(trip =>
-        pass(
-          `${nameOf(trip, subject)} replies to a ping from ${trip.address}, and the reply arrives on ${trip.arrivedOn}`,
-        ),
+      returnedTrips(subject).map(({ host, address, arrivedOn }) =>
+        pass(`${host === subject.client ? 'client' : 'gateway'} ${host} reaches ${address} on ${arrivedOn}`),
       ),
   },
 ])
@@ -149,58 +149,13 @@ function hasListened({ captured }: ServiceSubject): boolean {
   return (captured?.answers.length ?? 0) > 0
 }
 
-/** One for each address. */
-export function returnedTrips(subject: ServiceSubject): RoundTrip[] {
-  return byAddress(subject).flatMap(trips => trips.find(({ arrivedOn }) => arrivedOn !== undefined) ?? [])
-}
-
-/** For each address to which nothing at all has come from the host. */
-function unreturned(subject: ServiceSubject): RoundTrip[][] {
-  if (isClientServed(subject) || hasClientConnected(subject)) return []
-  const resets = resetsOf(subject)
-  const hasReturned = ({ arrivedOn, address }: RoundTrip) =>
-    arrivedOn !== undefined || resets.some(reset => reset.address === address)
-  return byAddress(subject).filter(trips => !trips.some(hasReturned))
-}
-
-/** The trips are those to one address. The client's way leads through its gateway, so that comes first. */
-function firstBroken(trips: readonly RoundTrip[], subject: ServiceSubject): RoundTrip | undefined {
-  const ofGateway = gatewayTripTo(trips[0]!.address, subject)
-  return [...(ofGateway ? [ofGateway] : []), ...trips].find(trip => trip.answersNode && trip.arrivedOn === undefined)
-}
-
-function gatewayTripTo(address: string, { probes }: ServiceSubject): RoundTrip | undefined {
-  return probes?.gatewayTrips?.find(trip => trip.address === address)
-}
-
-function byAddress({ probes }: ServiceSubject): RoundTrip[][] {
-  return [...groupBy(probes?.roundTrips ?? [], ({ address }) => address).values()]
-}
-
-/** Routers send few ICMP errors, so these come from the probe's first ping. A node's own kernel sends them too. */
-function routingErrors(trips: readonly RoundTrip[], subject: ServiceSubject) {
-  return trips.flatMap(({ node, host }) => {
-    const { error } = wayToClient(node, subject) ?? {}
-    if (error === undefined || nodeWith(error.from, subject.cluster.snapshot.nodes) !== undefined) return []
-    return ROUTING_ERRORS[error.kind] === undefined ? [] : { node, host, ...error }
-  })
-}
-
-function wayToClient(node: string, { probes }: ServiceSubject) {
-  return probes!.answers.find(answer => answer.node === node)!.reach?.find(({ to }) => to === 'client')
-}
-
-function nameOf({ host }: RoundTrip, { client }: ServiceSubject): string {
-  return `${host === client ? 'the client' : "the nodes' gateway"} ${host}`
-}
-
-function candidatesFor({ node, host, address }: RoundTrip, subject: ServiceSubject): Candidate[] {
-  const { reach = [] } = subject.probes!.answers.find(answer => answer.node === node)!
+function candidatesFor({ node, from: host, address = '' }: Loss, subject: ServiceSubject): Candidate[] {
+  const { reach = [] } = probeOn(node, subject)!
   const isNear = host !== subject.client || reach.some(one => one.address === host && one.gateway === undefined)
   const isRouted = layer2Nodes(subject).length === 0
   const taken = {
     cause: `the netmask, routes (VPN, Docker network, static route) or addresses of ${host} misdirect ${address}`,
-    test: `ip route get ${address} shows another way than ${isRouted || !isNear ? 'by its router' : `to ${node}`}`,
+    test: `ip route get ${address} shows another route than ${isRouted || !isNear ? 'by its router' : `to ${node}`}`,
   }
   const filtered = {
     cause: `its firewall, or a ${isNear ? 'switch' : 'switch or router'}, drops packets from or to ${address}`,
@@ -241,8 +196,11 @@ function candidatesFor({ node, host, address }: RoundTrip, subject: ServiceSubje
     cause: `${isNear ? 'its' : "its router's"} ${protocolOf(address)} entry for ${address} is static, old or failed`,
     test: `${show} has an entry without ${macOfAddress(address, subject)}`,
   }
-  const misrouted = { cause: 'a router on the way has a wrong route or none', test: `traceroute ${address} ends early` }
-  const isEntryRight = gatewayTripTo(address, subject)?.arrivedOn !== undefined
+  const misrouted = {
+    cause: 'a router on the path has a wrong route or none',
+    test: `traceroute ${address} ends early`,
+  }
+  const isEntryRight = subject.probes!.gatewayTrips?.some(trip => trip.address === address && trip.arrivedOn)
   return [...first, ...(isEntryRight ? [] : [wrongEntry]), taken, ...(isNear ? [] : [misrouted]), filtered]
 }
 
@@ -251,5 +209,5 @@ function asLoop({ cluster }: ServiceSubject): Candidate[] {
   const { myASN } = cluster.snapshot.peers?.find(({ spec }) => spec?.myASN !== spec?.peerASN)?.spec ?? {}
   if (myASN === undefined) return []
   const cause = `a router behind the BGP peer is in the nodes' AS ${myASN} too, and drops the route as a loop`
-  return [{ cause, test: 'a router on the way has that AS, and no allowas-in' }]
+  return [{ cause, test: 'a router on the path has that AS, and no allowas-in' }]
 }

@@ -1,0 +1,56 @@
+/** What is known about the path of hosts outside the cluster. */
+import type { Tests } from '../facts.ts'
+import { fail, warn } from '../finding.ts'
+import { crosses, type Observation } from './model.ts'
+import { pathOf } from './observe.ts'
+import type { RoundTrip } from './round-trips.ts'
+
+/** Whether packets of the client itself have got to the Service's address, and the replies back. */
+export function isClientReached(subject: Tests, node?: string): boolean {
+  return pathOf(subject).observations.some(
+    one => one.address && (node === undefined || one.through === node) && crosses(one, 'client', 'clientReply'),
+  )
+}
+
+/** For a setting of a node that would lose replies. It fails only for a named client that is not seen to get them. */
+export function severityOn(node: string, subject: Tests) {
+  const own = pathOf(subject).observations.filter(
+    ({ sender, start, port }) => sender === 'client' && start === 'client' && port,
+  )
+  const isServed = own.length > 0 && own.every(({ missed }) => !missed) && isClientReached(subject, node)
+  return subject.client === undefined || isServed ? warn : fail
+}
+
+/** The pings from the Service's address whose reply has arrived: one for each address. */
+export function returnedTrips({ probes }: Tests): RoundTrip[] {
+  return (probes?.roundTrips ?? [])
+    .filter(({ arrivedOn }) => arrivedOn !== undefined)
+    .filter((trip, _, all) => all.find(({ address }) => address === trip.address) === trip)
+}
+
+/** How the replies of Pods to SYNs in the name of the client or the gateway have left the node. */
+export function spoofedReplies(subject: Tests): Observation[] {
+  return pathOf(subject).observations.filter(one => one.isSpoofed && one.sender !== 'node' && !one.missed && one.to)
+}
+
+/** A port of which such replies went to `--client`, and no reset came back. */
+export function portWithoutReset(subject: Tests): Observation | undefined {
+  const replies = spoofedReplies(subject).filter(({ sender }) => sender === 'client')
+  return replies.find(({ port }) => !replies.some(other => other.port === port && other.abort !== undefined))
+}
+
+/** The connections of real clients that speakers saw arrive. */
+export function capturedConnections(subject: Tests): Observation[] {
+  return pathOf(subject).observations.filter(({ test, port }) => test === 'capture' && port !== undefined)
+}
+
+export function arrivalOf({ protocol, from, address, port, arrivedOn, through }: Observation): string {
+  const what = protocol === 'TCP' ? 'the SYN' : 'a datagram'
+  return `${what} from ${from} to ${address} port ${port} arrives on ${arrivedOn} of ${through}`
+}
+
+/** Undefined if no real client has got its reply. */
+export function howServed(subject: Tests): string | undefined {
+  const served = capturedConnections(subject).find(({ reached }) => reached === 'clientReply')
+  return served && `${arrivalOf(served)}, and the reply leaves by ${served.interface} of ${served.node}`
+}

@@ -1,0 +1,40 @@
+/** What the probes say about the announcing nodes, through which the traffic of clients enters. */
+import type { ProbeAnswer, Reach } from '../../../speaker-api/index.ts'
+import { announcersIn, announcingNodes, decisionsOf, type Tests } from '../facts.ts'
+
+/** The probes of the announcing nodes, with the interfaces on which requests for this Service arrive. */
+export function entries(subject: Tests): ProbeAnswer[] {
+  const announcing = announcingNodes(subject)
+  const routed = announcersIn(decisionsOf(subject, 'bgp'))
+  return (subject.probes?.answers ?? [])
+    .filter(({ node }) => announcing.includes(node))
+    .map(answer => {
+      const near = answer.neighbors.filter(({ onLink }) => onLink).map(one => one.interface)
+      if (routed.includes(answer.node) || near.length === 0) return answer
+      // Speakers also describe the interfaces towards their BGP peers, which have nothing to do with this address.
+      return {
+        ...answer,
+        interfaces: answer.interfaces.filter(({ name }) => near.includes(name)),
+        clients: answer.clients.filter(path => near.includes(path.interface)),
+      }
+    })
+}
+
+export type NodeReach = Reach & { readonly node: string }
+
+/** The routes of all nodes to `--client`, or else their default routes. */
+export function reachOfAll({ probes }: Tests): NodeReach[] {
+  return (probes?.answers ?? []).flatMap(({ node, reach = [] }) =>
+    reach.filter(({ to }) => to !== 'router').map(one => ({ ...one, node })),
+  )
+}
+
+/** Those that replies take. With the return path, they do not follow the routes that the probe has tested. */
+export function returnRoutes(subject: Tests): NodeReach[] {
+  const routed = entries(subject).filter(({ hasReturnPath }) => !hasReturnPath)
+  return reachOfAll(subject).filter(({ node }) => routed.some(one => one.node === node))
+}
+
+export function routeText({ gateway, interface: name }: Reach): string {
+  return gateway === undefined ? `on ${name}` : `via ${gateway} on ${name}`
+}

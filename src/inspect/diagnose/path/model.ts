@@ -1,0 +1,122 @@
+/** The path from a client to a Pod and back, and the one form in which every test reports on it. */
+import type { Ending } from './follow.ts'
+
+/** What a connection goes through, in order. A flow skips what it does not need, such as a second node. */
+export const HOPS = [
+  'client',
+  'sent', // the request leaves the client
+  'router', // it is at the last router before the nodes
+  'arpRequest', // the ARP or NDP request arrives on the announcing node
+  'arpReply', // the reply leaves that node
+  'link', // the sender has the MAC, and sends the request
+  'node', // it arrives on the announcing node
+  'forwarded', // it leaves with the address of an endpoint
+  'podNode', // it arrives on the node of the Pod
+  'pod', // it is passed to the Pod
+  'podReply', // the reply leaves the Pod
+  'podNodeReply', // it leaves the node of the Pod
+  'nodeReply', // it arrives on the announcing node
+  'replySent', // it leaves that node
+  'clientReply', // it arrives at the sender
+  'data', // the program reacts after the handshake
+  'fullSize', // packets of the full MTU pass
+] as const
+
+export type Hop = (typeof HOPS)[number]
+
+export const indexOf = (hop: Hop): number => HOPS.indexOf(hop)
+
+/** Of two that show the same loss, the earlier one says more about it. */
+export const TESTS = [
+  'arp', // nodes ask who has the address, or the next hop of its route
+  'trace', // numbered packets, which every node looks for
+  'router', // packets that nodes send to their BGP routers
+  'local', // a node connects to its own endpoint
+  'syn', // a node sends a SYN to the announcing node, and waits for the reply
+  'remote', // a node connects to an endpoint elsewhere
+  'proxy', // a node connects to the Service
+  'reset', // a host outside resets a test connection
+  'ping', // a node pings a host outside from its own address
+  'roundTrip', // it does so from the Service's address
+  'capture', // speakers listen for a real client
+  'connect', // metallbctl runs on the client, and connects
+] as const
+
+export type Test = (typeof TESTS)[number]
+
+/** The `count` of a packet that was sent again before it was given up. One lost packet is no loss. */
+export const REPEATED = 2
+
+/** This flow reached that hop, and not the next one at which it could have been seen. */
+export interface Observation extends Partial<Ending> {
+  readonly test: Test
+  /** Whose address the flow has. */
+  readonly sender: 'client' | 'gateway' | 'node'
+  /** The announcing node gave it to its own kernel. With the address of a node, it is the control for the others. */
+  readonly isSpoofed?: boolean
+  /** The name of the sending node, or the address of a host outside. */
+  readonly from: string
+  /** The announcing node. Like the following fields and `to`, it is absent if it is not known. */
+  readonly through?: string
+  /** The address whose MAC the sender needs. */
+  readonly via?: string
+  readonly address?: string
+  readonly port?: number
+  readonly protocol?: string
+  /** A sender has a series for each MAC that has answered it. */
+  readonly series?: number
+
+  readonly start: Hop
+  readonly reached: Hop
+  /** Absent: it got as far as its test can see. */
+  readonly missed?: Hop
+  readonly count: number
+  /** Why its loss proves nothing: clients may be treated differently, or they do not need that path. */
+  readonly doubt?: 'notRepresentative' | 'notNeeded'
+
+  /** The error of a connection. */
+  readonly why?: string
+  /** With `fullSize`: the length that is lost, and the longest that passes. */
+  readonly loses?: number
+  readonly passes?: number
+}
+
+/** Flows that are lost alike. Its own fields are those of the gravest and most frequent one. */
+export interface Loss extends Observation {
+  readonly missed: Hop
+  readonly all: readonly Observation[]
+  /** The nodes that saw the packets last. */
+  readonly nodes: readonly string[]
+  readonly lost: number
+  /** How many took the same path and were not lost. */
+  readonly passed: number
+  /** What it means for clients. */
+  readonly status: 'fail' | 'unknown' | 'warn' | 'pass'
+}
+
+/** The hops that packets may fail to reach. */
+export interface Span {
+  readonly first: Hop
+  readonly last: Hop
+  /** It is about the packets of hosts outside the cluster, and not about those of nodes. */
+  readonly isExternal?: boolean
+  /** Packets were seen to end there. Otherwise it is a setting or state that would end them. */
+  readonly isLoss?: true
+}
+
+export function spanOf({ reached, missed, sender }: Loss): Span {
+  return { first: HOPS[indexOf(reached) + 1]!, last: missed, isExternal: sender !== 'node', isLoss: true }
+}
+
+/** Whether the flow may have been lost just before the hop. */
+export function mayEndAt({ reached, missed }: Observation, hop: Hop): boolean {
+  return missed !== undefined && indexOf(reached) < indexOf(hop) && indexOf(hop) <= indexOf(missed)
+}
+
+export function crosses({ start, reached }: Observation, from: Hop, to: Hop): boolean {
+  return indexOf(start) <= indexOf(from) && indexOf(to) <= indexOf(reached)
+}
+
+export function countOf(all: readonly Observation[]): number {
+  return all.reduce((sum, { count }) => sum + count, 0)
+}

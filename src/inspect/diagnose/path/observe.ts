@@ -1,0 +1,39 @@
+/** The observations of all tests of a Service, located. */
+import { gapsIn } from '../collect/probers.ts'
+import type { Tests } from '../facts.ts'
+import { type Located, locate } from './locate.ts'
+import { fromCapture } from './sources/capture.ts'
+import { fromConnections } from './sources/connections.ts'
+import { fromNeighbors } from './sources/neighbors.ts'
+import { fromOwnConnections } from './sources/own-connections.ts'
+import { fromPings, fromRoundTrips } from './sources/pings.ts'
+import { fromRouters } from './sources/routers.ts'
+import { fromSyns } from './sources/syns.ts'
+import { fromResets, fromTraces } from './sources/traces.ts'
+
+const SOURCES = [
+  fromNeighbors,
+  fromTraces,
+  fromRouters,
+  fromConnections,
+  fromSyns,
+  fromResets,
+  fromPings,
+  fromRoundTrips,
+  fromCapture,
+  fromOwnConnections,
+]
+
+const located = new WeakMap<Tests, Located>()
+
+export function pathOf(subject: Tests): Located {
+  if (!located.has(subject))
+    located.set(
+      subject,
+      locate(
+        SOURCES.flatMap(source => source(subject)),
+        gapsIn(subject.probes).length === 0,
+      ),
+    )
+  return located.get(subject)!
+}

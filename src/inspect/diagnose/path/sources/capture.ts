@@ -1,0 +1,80 @@
+/** The packets of real clients, which the speakers have captured (`--wait-for-client`). */
+import { groupBy } from '../../../../core/sets.ts'
+import { layer2Nodes, type Tests } from '../../facts.ts'
+import { type Observation, REPEATED } from '../model.ts'
+
+/** By then TCP has repeated an unanswered packet twice, after 1 s and 3 s (RFC 6298 sections 2.1 and 5.5). */
+export const SETTLED_MS = 4000
+/** One repetition is a lost packet. */
+const UNACKNOWLEDGED = 3
+
+const FLOW = { test: 'capture', sender: 'client', start: 'client', count: REPEATED } as const
+
+/** ARP and NDP count only if no connection has followed. */
+export function fromCapture(subject: Tests): Observation[] {
+  const connections = connectionsIn(subject)
+  if (connections.length === 0) return unfollowedRequests(subject)
+  // Beside clients that are served, an unnamed one that is not may be a port scanner.
+  const isServed = subject.client === undefined && connections.some(({ reached }) => reached === 'clientReply')
+  return isServed ? connections.map(one => ({ ...one, doubt: one.doubt ?? 'notNeeded' })) : connections
+}
+
+/** All nodes together see one connection. With direct server return the reply leaves another node. */
+function connectionsIn(subject: Tests): Observation[] {
+  const all = (subject.captured?.answers ?? []).flatMap(({ node, clients }) => clients.map(one => ({ ...one, node })))
+  const groups = groupBy(all, ({ protocol, from, fromPort, ip, port }) => [protocol, from, fromPort, ip, port].join())
+  return [...groups.values()].flatMap((seen): Observation | [] => {
+    const arrival = seen.find(({ arrivedOn }) => arrivedOn !== undefined)
+    const reply = seen.find(({ answeredOn }) => answeredOn !== undefined)
+    if (arrival === undefined) return []
+    const { protocol, from, ip: address, port, arrivedOn, node: through, ageMs } = arrival
+    const flow = {
+      ...FLOW,
+      from,
+      through,
+      address,
+      port,
+      protocol,
+      arrivedOn,
+      node: reply?.node ?? through,
+      interface: reply?.answeredOn,
+    }
+    if (reply?.isRefused) return { ...flow, reached: 'node', missed: 'replySent', rejection: 'reset' }
+    if (reply?.protocol === 'TCP' && reply.answers >= UNACKNOWLEDGED)
+      return { ...flow, reached: 'replySent', missed: 'clientReply', count: reply.answers }
+    if (ageMs < SETTLED_MS) return { ...flow, reached: 'node' }
+    if (reply !== undefined) return { ...flow, reached: 'clientReply' }
+    // Not every UDP server replies.
+    const doubt = protocol === 'UDP' || hasMissedPackets(subject) ? 'notRepresentative' : undefined
+    return { ...flow, reached: 'node', missed: 'replySent', doubt }
+  })
+}
+
+function unfollowedRequests(subject: Tests): Observation[] {
+  const owners = layer2Nodes(subject)
+  const hasListened = (owner: string) => subject.captured?.answers.some(({ node }) => node === owner)
+  if (owners.length === 0 || !owners.every(hasListened) || hasMissedPackets(subject)) return []
+  return capturedRequests(subject)
+    .filter(seen => seen.some(({ ageMs }) => ageMs >= SETTLED_MS))
+    .flatMap((seen): Observation | [] => {
+      const { from, ip: address } = seen[0]!
+      const own = seen.find(({ node }) => owners.includes(node))
+      const flow = { ...FLOW, from, address, node: own?.node ?? owners[0], arrivedOn: own?.arrivedOn }
+      // Routers also ask for addresses by themselves.
+      if (seen.some(({ answeredOn }) => answeredOn))
+        return from === subject.client ? { ...flow, reached: 'arpReply', missed: 'node' } : []
+      return own
+        ? { ...flow, reached: 'arpRequest', missed: 'arpReply' }
+        : { ...flow, reached: 'router', missed: 'arpRequest' }
+    })
+}
+
+/** For each host and address: what the nodes saw of its ARP or NDP requests. */
+export function capturedRequests({ captured }: Tests) {
+  const all = (captured?.answers ?? []).flatMap(({ node, neighbors }) => neighbors.map(one => ({ ...one, node })))
+  return [...groupBy(all, ({ from, ip }) => `${from} ${ip}`).values()]
+}
+
+export function hasMissedPackets({ captured }: Tests): boolean {
+  return captured?.answers.some(({ isIncomplete }) => isIncomplete) ?? false
+}

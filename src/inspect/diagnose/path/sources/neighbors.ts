@@ -1,0 +1,58 @@
+/** ARP and NDP requests of nodes: for the Service's address, and with BGP for the next hop of its route. */
+import { addressesOf, layer2Nodes, probeOn, type Tests } from '../../facts.ts'
+import { type Observation, REPEATED } from '../model.ts'
+import { undisputed } from '../neighbor-answers.ts'
+
+const FLOW = { test: 'arp', sender: 'node', start: 'router', count: REPEATED } as const
+
+export function fromNeighbors(subject: Tests): Observation[] {
+  const [through] = layer2Nodes(subject)
+  const forAddress = undisputed(subject).flatMap(({ ip, requests }) =>
+    requests.map(
+      ({ node: from, answers }): Observation => ({
+        ...FLOW,
+        from,
+        through,
+        node: through,
+        via: ip,
+        address: ip,
+        ...(answers.length > 0 ? { reached: 'link' } : endOfRequest(ip, from, through!, subject)),
+      }),
+    ),
+  )
+  return [...forAddress, ...forNextHops(subject)]
+}
+
+/** A trace sees a request before the node's filters, and the speaker counts it behind them. */
+function endOfRequest(
+  ip: string,
+  asker: string,
+  owner: string,
+  subject: Tests,
+): Pick<Observation, 'reached' | 'missed' | 'arrivedOn'> {
+  const { arrived, requests } = subject.probes!
+  const macs = probeOn(asker, subject)!.interfaces.map(({ mac }) => mac)
+  const seen = macs.length === 0 ? undefined : requests?.[owner]?.filter(one => one.ip === ip && macs.includes(one.mac))
+  if (seen?.some(({ isAnswered }) => isAnswered)) return { reached: 'arpReply', missed: 'link' }
+  if (seen?.[0]) return { reached: 'arpRequest', missed: 'arpReply', arrivedOn: seen[0].arrivedOn }
+  if (seen !== undefined || arrived?.[ip] === 0) return { reached: 'router', missed: 'arpRequest' }
+  return { reached: arrived?.[ip] === undefined ? 'router' : 'arpRequest', missed: 'link' }
+}
+
+function forNextHops(subject: Tests): Observation[] {
+  const { unresolved = [], attempts = [], traced = [] } = subject.probes ?? {}
+  const answered = [...addressesOf(subject), ...[...attempts, ...traced].map(({ via }) => via)]
+  return unresolved
+    .filter(({ via, through }) => !answered.includes(via) && probeOn(through, subject))
+    .map(({ from, via, through }) => ({
+      ...FLOW,
+      from,
+      through,
+      node: through,
+      via,
+      reached: 'router',
+      missed: 'link',
+      // With one sender, the fault may be its own.
+      doubt: unresolved.some(other => other.via === via && other.from !== from) ? undefined : 'notNeeded',
+    }))
+}

@@ -1,0 +1,64 @@
+/** Pings of announcing nodes to the client or the gateway. */
+import type { Tests } from '../../facts.ts'
+import { reachOfAll, returnRoutes } from '../entry-nodes.ts'
+import { type Observation, REPEATED } from '../model.ts'
+import { fromTraces } from './traces.ts'
+
+/** From the node's own address. Many hosts ignore pings, so one is lost only if that of another node is answered. */
+export function fromPings(subject: Tests): Observation[] {
+  return returnRoutes(subject).flatMap(
+    ({ node, to, address, gateway, answersPing, loses, passes }): Observation | [] => {
+      const others = reachOfAll(subject).filter(one => one.address === address)
+      const flow = {
+        test: 'ping',
+        sender: 'client',
+        from: address,
+        through: node,
+        node,
+        start: 'client',
+        count: REPEATED,
+      } as const
+      if (answersPing === false && others.some(one => one.answersPing))
+        return { ...flow, reached: 'client', missed: 'clientReply' }
+      if (loses === undefined) return []
+      const cut = { ...flow, reached: 'data', missed: 'fullSize', loses, passes } as const
+      if (to === 'client') return cut
+      const isOwnFault = others.some(one => one.gatewayAnswersPing && one.loses === undefined)
+      return isOwnFault ? { ...cut, sender: 'gateway', from: gateway!, doubt: 'notNeeded' } : []
+    },
+  )
+}
+
+/** From the Service's address: the reply takes the path of the host's requests. So does its reset of a spoofed SYN. */
+export function fromRoundTrips(subject: Tests): Observation[] {
+  const { roundTrips = [], gatewayTrips = [] } = subject.probes ?? {}
+  const trips = [...gatewayTrips, ...roundTrips]
+  const resets = fromTraces(subject).filter(({ abort, sender }) => abort && sender !== 'node')
+  const arrivals = [
+    ...trips
+      .filter(({ arrivedOn }) => arrivedOn)
+      .map(({ host, node, address }) => ({ from: host, through: node, address })),
+    ...resets.map(({ from, through, address }) => ({ from, through, address })),
+  ]
+  const flowOf = (from: string) =>
+    from === subject.client
+      ? ({ test: 'roundTrip', sender: 'client', from, start: 'client', count: REPEATED } as const)
+      : ({ test: 'roundTrip', sender: 'gateway', from, start: 'sent', count: REPEATED } as const)
+  return [
+    ...arrivals.map((one): Observation => ({ ...one, ...flowOf(one.from), reached: 'clientReply' })),
+    ...trips
+      .filter(
+        ({ answersNode, host, address }) =>
+          answersNode && !arrivals.some(one => one.from === host && one.address === address),
+      )
+      .map(
+        ({ host, node, address }): Observation => ({
+          ...flowOf(host),
+          node,
+          address,
+          reached: flowOf(host).start,
+          missed: 'clientReply',
+        }),
+      ),
+  ]
+}

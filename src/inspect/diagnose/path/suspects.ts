@@ -1,0 +1,99 @@
+/** What can keep a packet from each hop. The less is known of a loss, the more of these remain. */
+import { hasLocalPolicy, probeOn, type Tests } from '../facts.ts'
+import type { Candidate } from '../finding.ts'
+import { isSporadic } from './locate.ts'
+import { endpointsBehind, RULES } from './losses.ts'
+import { HOPS, type Hop, indexOf, type Loss, mayEndAt } from './model.ts'
+import { closedBehind, type Tested, testedBy, testedIn } from './tested-endpoints.ts'
+
+/**
+ * What to call a loss that may be at several hops, as with eBPF or a speaker that does not trace. Undefined for any
+ * other loss, and if its endpoint answers nobody.
+ */
+export function wideKindOf(loss: Loss, subject: Tests) {
+  const { test, end, reached, through } = loss
+  const isWide =
+    test === 'trace' ? end === 'unknown' && !isSporadic(loss) : ['syn', 'proxy', 'remote', 'local'].includes(test)
+  if (!isWide || indexOf(reached) >= indexOf('clientReply') || closedBehind(loss, subject).length > 0) return undefined
+  if (test === 'proxy') return 'proxy'
+  const [first, ...others] = cutOffBehind(loss, subject)
+  if (first === undefined) return probeOn(through, subject) ? 'entry' : 'silent'
+  // A NetworkPolicy cannot keep a Pod from its own node.
+  if (first.answered.join() === first.node && subject.clues?.backends?.[first.pod ?? '']?.policies?.length)
+    return 'policy'
+  if (hasLocalPolicy(subject)) return 'local'
+  return others.some(({ address }) => address !== first.address) ? 'network' : 'endpoint'
+}
+
+/** The endpoints of the lost flows that answer some nodes, and not others. */
+export function cutOffBehind({ all, through, start }: Loss, subject: Tests): Tested[] {
+  const local = testedIn(subject).filter(({ node }) => hasLocalPolicy(subject) && node === through)
+  return (start === 'link' ? local : testedBy(all, subject)).filter(
+    one => one.answered.length * one.unanswered.length > 0,
+  )
+}
+
+/** What forwards Services on the node. */
+export function proxyName(node: string, { probes }: Tests): string {
+  return probes?.bypassed?.includes(node) ? "the CNI's eBPF data path" : 'kube-proxy'
+}
+
+export function suspectsOf(loss: Loss, subject: Tests): Candidate[] {
+  const { through = loss.from, address, port, rejection } = loss
+  const host = endpointsBehind(loss, subject).find(({ node }) => node !== through)?.node
+  const verb = rejection ? 'rejects' : 'drops'
+  const isBypassed = subject.probes?.bypassed?.includes(through)
+  const isTranslating = probeOn(through, subject)?.connections.some(({ to, isOpen }) => to === 'address' && isOpen)
+  const suspects: Partial<Record<Hop, (Candidate | false | undefined)[]>> = {
+    node: [
+      { cause: `the switch, hypervisor or cloud ${verb} packets to ${address}`, test: `none arrives on ${through}` },
+    ],
+    forwarded: [
+      isBypassed && {
+        cause: `the CNI's eBPF data path on ${through} ${verb} them`,
+        test: "the CNI's monitor or log shows that",
+      },
+      { cause: `a firewall on ${through} ${verb} them`, test: 'they arrive, and do not go on' },
+      port !== undefined &&
+        !isBypassed &&
+        (isTranslating
+          ? {
+              cause: `another rule takes port ${port} before kube-proxy (a hostPort, NOTRACK)`,
+              test: `${RULES} has one`,
+            }
+          : { cause: `kube-proxy on ${through} has no rule for them`, test: `${RULES} lacks the address` }),
+    ],
+    podNode: [
+      host !== undefined && {
+        cause: `the CNI's route or tunnel from ${through} to ${host} is broken`,
+        test: `none arrives on ${host}`,
+      },
+    ],
+    pod: [
+      host !== undefined && {
+        cause: `a firewall on ${host} ${verb} them in the FORWARD chain`,
+        test: 'they do not go on to the Pod',
+      },
+    ],
+    podReply: [
+      { cause: 'the Pod has no route back, or filters by source', test: 'they reach it, and no reply leaves' },
+    ],
+    clientReply: [
+      !rejection && {
+        cause: `protection against spoofing drops replies from ${address}`,
+        test: `they leave ${through}`,
+      },
+    ],
+  }
+  return HOPS.filter(hop => mayEndAt(loss, hop))
+    .flatMap(hop => suspects[hop] ?? [])
+    .flatMap(one => one || [])
+}
+
+export function whyOutOfReach(node: string): Candidate[] {
+  return [
+    { cause: `${node} is down, or its link or switch port is`, test: 'it does not answer arping' },
+    { cause: `a firewall on ${node} drops the packets`, test: 'tcpdump there shows them' },
+    { cause: `${node} has lost its routes or its address`, test: 'ip route shows that' },
+  ]
+}
