@@ -244,7 +244,7 @@ describe('frr-k8s mode', () => {
     const rawConfig = `route-map ${TOR}-out deny 1`
     await kube.create(frrConfigurations, { metadata: USERS, spec: { raw: { rawConfig } } })
     await hasRoutes(router)
-    const { stdout } = await metallbctl('diagnose', 'service', 'default/web')
+    const { stdout } = await metallbctl('diagnose', 'service', 'default/web', '--verbose')
     assert.match(stdout, new RegExp(`FRRConfiguration \\S+/${USERS.name} keeps it back`))
     await kube.delete(frrConfigurations, USERS)
     await hasRoutes(router, prefix)

@@ -207,7 +207,7 @@ describe('the health of nodes', () => {
         assert.doesNotMatch(log, /serviceWithdrawn/)
         await successorOf('node3', await addressOn('node3'))
         await isRoutedTo(frr, 'routed', ['node1', 'node2'])
-        assert.match((await metallbctl('diagnose', 'node', 'node3')).stdout, /health port does not answer/)
+        assert.match((await metallbctl('diagnose', 'node', 'node3', '--verbose')).stdout, /health port does not answer/)
       } finally {
         startKubeProxy('node3')
       }

@@ -82,7 +82,11 @@ async function readyNodes(): Promise<string[]> {
 }
 
 async function commandsName(cause: RegExp, node: string): Promise<void> {
-  for (const command of [['status'], ['diagnose', 'node', node], ['diagnose', 'service', 'default/routed']]) {
+  for (const command of [
+    ['status'],
+    ['diagnose', 'node', node, '--verbose'],
+    ['diagnose', 'service', 'default/routed', '--verbose'],
+  ]) {
     const { stdout } = await metallbctl(...command)
     assert.match(stdout, cause)
   }

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { after, before, describe, test } from 'node:test'
 import { answerRequest } from '../../src/apps/cli/lab/requests.ts'
-import { type Lab, serveRequests, startLab } from '../../src/lab/index.ts'
+import { type Lab, run, serveRequests, startLab } from '../../src/lab/index.ts'
 import { BIRD, Bird } from '../interop/bird.ts'
 import { whyNotInstalled } from '../skip.ts'
 import { BGP_GUIDE, birdConfig } from './bgp-router.ts'
@@ -58,6 +58,23 @@ describe('metallbctl ui', { skip: whyNoLab() ?? whyNotInstalled('chromium', BIRD
       await Promise.all([page.waitForResponse(/\/try\?/), button('Try it from the nodes').click()])
       await page.locator('.path > .pass', { hasText: 'Network' }).waitFor({ timeout: 3000 })
     })
+  })
+
+  test('the path of the test packets ends at the node whose firewall drops them', async t => {
+    const { page } = opened
+    const owner = await lab.waitFor(() => lab.owner(address), 'an owner')
+    const { netns } = lab.node(owner)
+    const nft = (rules: string) => run(['ip', 'netns', 'exec', netns, 'nft', rules])
+    await nft('table inet wall { chain forward { type filter hook forward priority 0; policy drop; }; }')
+    t.after(() => nft('delete table inet wall'))
+    await eventually(async () => {
+      await Promise.all([page.waitForResponse(/\/try\?/), button('Try it from the nodes').click()])
+      await page.locator('.lost-hop', { hasText: owner }).waitFor({ timeout: 3000 })
+    })
+    for (const viewport of [NARROW, WIDE]) {
+      await page.setViewportSize(viewport)
+      assert.deepEqual([...(await layoutFaults(page)), ...(await accessibilityFaults(page))], [])
+    }
   })
 
   test('a button kills its node: it turns red, the lanes show the failover, and the address moves', async () => {

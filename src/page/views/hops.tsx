@@ -7,7 +7,7 @@ const STATUSES = { reached: 'pass', lost: 'fail', unknown: 'skipped' } as const
 
 export function Hops({ route: { stops } }: { readonly route: NonNullable<ServicePath['route']> }) {
   const first = stops.findIndex(({ state }) => state === 'lost')
-  const isExact = stops[first + 1]?.state !== 'lost'
+  const isExact = stops.findLastIndex(({ state }) => state === 'lost') === first
   const wordsAt = (index: number) => ({
     reached: 'Reached',
     lost: isExact ? 'Packets end here' : 'May end here',

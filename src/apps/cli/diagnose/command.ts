@@ -148,7 +148,7 @@ async function aboutService(words: readonly string[], values: Values): Promise<n
   const source = await openSource(values, subject.installation)
   return await reportOn(subject, source, values.output, 'diagnoses', async key => {
     const read = await withProgress(onStep =>
-      source.gather(key, passive ? 'never' : 'always', probe && { ...probe, ...{ onStep } }),
+      source.gather(key, passive ? 'never' : 'always', probe && { ...probe, onStep }),
     )
     const gathered = { ...read, client }
     const captured =

@@ -163,14 +163,12 @@ function adviceFor([reason]: readonly Reason[], subject: ServiceSubject): string
   const name = `${object?.kind} ${object?.name}`
   const spec = specOfPool(reason, subject)
   const remedies: Partial<Record<ReasonCode, string>> = {
-    autoAssignOff:
-      `give the Service the annotation metallb.io/address-pool: ${object?.name}, ` + `or change spec.autoAssign`,
+    autoAssignOff: `annotate the Service with metallb.io/address-pool: ${object?.name}, or change spec.autoAssign`,
     familyMissing: hasOnlyBuggyIPs(spec)
       ? `give ${name} an address that ends in neither .0 nor .255, or remove its spec.avoidBuggyIPs`
       : adviceOnFamily(name, spec, subject),
     inPool: CORRECT_REQUEST,
-    labelsNotAdmitted:
-      `give the Service the labels that spec.serviceAllocation.serviceSelectors of ${name} wants, ` + `or change that`,
+    labelsNotAdmitted: `label the Service to fit spec.serviceAllocation.serviceSelectors of ${name}, or change that`,
     namespaceNotAdmitted: adviceOnNamespace(name, spec, subject),
     noLease: SHOW_LEASE,
     notInAnyPool: 'add the address to an IPAddressPool, or let the Service request another one',
@@ -180,8 +178,7 @@ function adviceFor([reason]: readonly Reason[], subject: ServiceSubject): string
       : `add addresses to spec.addresses of ${name}, or delete a Service that has one: ` +
         'metallbctl get addresses lists them' +
         (spec?.avoidBuggyIPs ? '; spec.avoidBuggyIPs leaves out any that end in .0 or .255' : ''),
-    unknownPool:
-      `create that pool, or let the address-pool annotation of the Service ` + `name one of ${shortList(pools ?? [])}`,
+    unknownPool: `create that pool, or name one of ${shortList(pools ?? [])} in the address-pool annotation`,
     waitingForLease: SHOW_LEASE,
   }
   const general = `change ${field} of ${name}; kubectl describe service shows what the controller says`

@@ -1,4 +1,6 @@
 import assert from 'node:assert/strict'
+import { globSync, readFileSync } from 'node:fs'
+import { dirname, join } from 'node:path'
 import { test } from 'node:test'
 import { pass } from '../finding.ts'
 import { checksOf, GUIDE, type Rows } from '../problem.ts'
@@ -31,4 +33,15 @@ test('codes are a union', () => {
   // @ts-expect-error: it would compile if a row had widened its code to string
   const misspelt: ProblemCode = 'noAdress'
   assert.ok(!PROBLEMS.has(misspelt))
+})
+
+test('only the table imports problems, so they do not import each other', () => {
+  const root = dirname(import.meta.dirname)
+  const files = globSync('*/**/*.ts', { cwd: root }).filter(file => !file.endsWith('.test.ts'))
+  const importers = files.filter(file =>
+    [...readFileSync(join(root, file), 'utf8').matchAll(/from '(\..*)'/g)].some(([, target]) =>
+      /^problems\/(?!table\.ts)/.test(join(dirname(file), target!)),
+    ),
+  )
+  assert.deepEqual(importers, ['problems/table.ts'])
 })

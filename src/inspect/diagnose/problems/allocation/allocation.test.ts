@@ -79,6 +79,6 @@ testPhase('allocation', [
     /^- IPAddressPool \S+q /,
     /^- IPAddressPool \S+r /,
     /^- IPAddressPool \S+s /,
-    'next: give the Service the annotation metallb.io/address-pool: pool, or change spec.autoAssign',
+    'next: annotate the Service with metallb.io/address-pool: pool, or change spec.autoAssign',
   ],
 ])
