@@ -9,7 +9,15 @@ import {
   rangeContains,
   sameAddress,
 } from '../../../core/ip/index.ts'
-import type { Capture, NeighborEntry, PacketTrace, Timer, TracedPacket, Tracing } from '../../../ports/index.ts'
+import {
+  type Capture,
+  EBPF_INTERFACES,
+  type NeighborEntry,
+  type PacketTrace,
+  type Timer,
+  type TracedPacket,
+  type Tracing,
+} from '../../../ports/index.ts'
 import type { NeighborRequest, Sighting, TraceAnswer } from '../../../speaker-api/index.ts'
 import type { CaptureOptions } from './capture.ts'
 import { type Counters, countersOf, lossesSince } from './counters.ts'
@@ -37,8 +45,6 @@ const MOST_SIGHTINGS = 16
 const MOST_REQUESTS = 64
 /** Each costs a question to the kernel. */
 const MOST_ENDPOINTS = 64
-/** Cilium and Calico create these when they forward by eBPF. With tcx they need no qdisc. */
-const OF_EBPF = ['cilium_host', 'bpfin.cali']
 
 /** The traces that run, by a name that the caller chooses. While there is none, no socket or timer exists. */
 export class Traces {
@@ -108,7 +114,7 @@ export class Trace {
   /** A data path on tc hooks into at least two interfaces: that of the node, and that of a Pod. */
   get isBypassed(): boolean {
     const hooks = this.#before.queues.filter(({ kind }) => kind === 'clsact')
-    return hooks.length > 1 || this.#options.interfaces.current().some(({ name }) => OF_EBPF.includes(name))
+    return hooks.length > 1 || this.#options.interfaces.current().some(({ name }) => EBPF_INTERFACES.includes(name))
   }
 
   /** Does nothing after the end. */
