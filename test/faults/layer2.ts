@@ -7,7 +7,7 @@ import { arpAnswers, atOnce, newClientFails, until } from './symptoms.ts'
 const lose = (scene: Scene, condition: string) =>
   scene.nft('switch', 'bridge', ` chain forward {\n type filter hook forward priority 0\n ${condition} drop\n }`)
 
-/** A Service with an address of its own pool, announced by layer 2. */
+/** A Service that requests the address of its own pool: automatic assignment would skip that of a gateway. */
 const served = (name: string, addresses: string) => `
 apiVersion: metallb.io/v1beta1
 kind: IPAddressPool
@@ -21,7 +21,7 @@ spec: { ipAddressPools: [${name}] }
 ---
 apiVersion: v1
 kind: Service
-metadata: { name: ${name}, annotations: { metallb.io/address-pool: ${name} } }
+metadata: { name: ${name}, annotations: { metallb.io/loadBalancerIPs: ${addresses.replace('/32', '')} } }
 spec: { type: LoadBalancer, selector: { app: web }, ports: [{ port: 80, targetPort: 8080 }] }
 ---`
 
