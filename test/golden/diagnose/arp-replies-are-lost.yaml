@@ -9,3 +9,4 @@ probes answers node3 neighbors: [ { ip: 192.168.10.200, interface: eth0, onLink:
 probes answers node3 tracked count: 229
 probes attempts: []
 probes arrived: { 192.168.10.200: 3 }
+probes traced: null

@@ -76,3 +76,40 @@ probes attempts:
     answer: accepted
     from: node1
     through: node3
+probes traced:
+  - { via: 192.168.10.12, source: 192.168.10.11, address: 203.0.113.0, port: 80, protocol: TCP, count: 8, from: node1, through: node2, kind: node,
+      fates: [
+        { count: 5, end: passed, node: node2, to: { address: 10.244.1.2, port: 8080 } },
+        { count: 2, end: passed, node: node2, to: { address: 10.244.3.2, port: 8080 } },
+        { count: 1, end: passed, node: node2, to: { address: 10.244.2.2, port: 8080 } },
+      ] }
+  - { via: 192.168.10.13, source: 192.168.10.11, address: 203.0.113.0, port: 80, protocol: TCP, count: 8, from: node1, through: node3, kind: node,
+      fates: [
+        { count: 3, end: passed, node: node3, to: { address: 10.244.2.2, port: 8080 } },
+        { count: 3, end: passed, node: node3, to: { address: 10.244.3.2, port: 8080 } },
+        { count: 2, end: passed, node: node3, to: { address: 10.244.1.2, port: 8080 } },
+      ] }
+  - { via: 192.168.10.13, source: 192.168.10.12, address: 203.0.113.0, port: 80, protocol: TCP, count: 8, from: node2, through: node3, kind: node,
+      fates: [
+        { count: 4, end: passed, node: node3, to: { address: 10.244.1.2, port: 8080 } },
+        { count: 3, end: passed, node: node3, to: { address: 10.244.3.2, port: 8080 } },
+        { count: 1, end: passed, node: node3, to: { address: 10.244.2.2, port: 8080 } },
+      ] }
+  - { via: 192.168.10.11, source: 192.168.10.12, address: 203.0.113.0, port: 80, protocol: TCP, count: 8, from: node2, through: node1, kind: node,
+      fates: [
+        { count: 2, end: passed, node: node1, to: { address: 10.244.2.2, port: 8080 } },
+        { count: 3, end: passed, node: node1, to: { address: 10.244.1.2, port: 8080 } },
+        { count: 3, end: passed, node: node1, to: { address: 10.244.3.2, port: 8080 } },
+      ] }
+  - { via: 192.168.10.11, source: 192.168.10.13, address: 203.0.113.0, port: 80, protocol: TCP, count: 8, from: node3, through: node1, kind: node,
+      fates: [
+        { count: 2, end: passed, node: node1, to: { address: 10.244.2.2, port: 8080 } },
+        { count: 4, end: passed, node: node1, to: { address: 10.244.1.2, port: 8080 } },
+        { count: 2, end: passed, node: node1, to: { address: 10.244.3.2, port: 8080 } },
+      ] }
+  - { via: 192.168.10.12, source: 192.168.10.13, address: 203.0.113.0, port: 80, protocol: TCP, count: 8, from: node3, through: node2, kind: node,
+      fates: [
+        { count: 4, end: passed, node: node2, to: { address: 10.244.2.2, port: 8080 } },
+        { count: 3, end: passed, node: node2, to: { address: 10.244.3.2, port: 8080 } },
+        { count: 1, end: passed, node: node2, to: { address: 10.244.1.2, port: 8080 } },
+      ] }

@@ -767,6 +767,18 @@ answers:
   silent: []
 isLive: true
 probes:
+  traced:
+    - { via: 192.168.10.200, source: 192.168.10.11, address: 192.168.10.200, port: 80, protocol: TCP, count: 8, from: node1, through: node2, kind: node,
+        fates: [
+          { count: 2, end: passed, node: node2, to: { address: 10.244.3.2, port: 8080 } },
+          { count: 6, end: passed, node: node2, to: { address: 10.244.1.2, port: 8080 } },
+        ] }
+    - { via: 192.168.10.200, source: 192.168.10.13, address: 192.168.10.200, port: 80, protocol: TCP, count: 8, from: node3, through: node2, kind: node,
+        fates: [
+          { count: 4, end: passed, node: node2, to: { address: 10.244.2.2, port: 8080 } },
+          { count: 2, end: passed, node: node2, to: { address: 10.244.3.2, port: 8080 } },
+          { count: 2, end: passed, node: node2, to: { address: 10.244.1.2, port: 8080 } },
+        ] }
   answers:
     - node: node1
       neighbors:

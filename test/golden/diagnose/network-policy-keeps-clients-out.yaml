@@ -3,3 +3,4 @@ base: healthy-layer2
 cluster services web spec externalTrafficPolicy: Local
 clues backends web-2 policies: [same-namespace]
 probes attempts * answer: none
+probes traced: null

@@ -261,3 +261,4 @@ probes attempts:
     answer: accepted
     from: node1
     through: node3
+probes traced: null

@@ -6,3 +6,4 @@ answers silent: [{ node: node3, error: Opening handshake has timed out, isUnreac
 probes answers node3: null
 probes answers * connections 4:
   { address: 10.244.3.2, port: 8080, to: endpoint, on: node3, isOpen: false, why: no answer, isRefused: false, answersPing: false }
+probes traced: null

@@ -3,3 +3,4 @@ base: healthy-layer2
 probes answers node1: null
 probes answers node3: null
 probes attempts: []
+probes traced: null

@@ -1,2 +1,3 @@
 base: healthy-layer2
 probes attempts * answer: refused
+probes traced: null

@@ -8,3 +8,4 @@ probes answers node2 connections 4:
   why: no answer
   answersPing: false
   defaultGateway: 192.168.10.1
+probes traced: null

@@ -98,3 +98,4 @@ probes answers node3 connections:
   - { address: 10.96.0.15, port: 80, to: clusterIP, isOpen: false, why: no answer }
 probes answers node3 tracked count: 164
 probes attempts: []
+probes traced: null

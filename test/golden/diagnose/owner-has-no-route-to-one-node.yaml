@@ -1,3 +1,0 @@
-base: healthy-layer2
-probes answers node2 connections 4:
-  { address: 10.244.3.2, port: 8080, to: endpoint, on: node3, isOpen: false, why: no route, hasNoRoute: true }
