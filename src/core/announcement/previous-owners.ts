@@ -44,7 +44,8 @@ export class PreviousOwnerPlanner {
     if (this.#stopped.size === 0) return []
     const order = this.#planner.orderOf(admitted)
     const own = order.indexOf(node)
-    return order.slice(0, own < 0 ? 0 : own).filter(name => this.#stopped.has(name))
+    // The order lacks a node that is passed over for them.
+    return order.slice(0, own < 0 ? undefined : own).filter(name => this.#stopped.has(name))
   }
 
   /**

@@ -3,7 +3,7 @@ import { test } from 'node:test'
 import { admit } from '../../../core/announcement/index.ts'
 import { parseAddress } from '../../../core/ip/index.ts'
 import type { Node, Service } from '../../../core/service.ts'
-import { EXCLUDE_LABEL } from '../../../core/service.ts'
+import { DRAIN_LABEL, EXCLUDE_LABEL, PREFERRED_NODE_ANNOTATION } from '../../../core/service.ts'
 import {
   aClusterState,
   aNode,
@@ -68,6 +68,11 @@ for (const end of ['stops answering', 'is not ready'])
     assert.equal(layer2.isInterimOwner('default/web'), false)
   })
 
+test('clients also stay with a node to which the Service was moved', async () => {
+  const service = aService({ annotations: { [PREFERRED_NODE_ANNOTATION]: 'node-a' } })
+  assert.deepEqual(await speaker().pass({ service, members: others }, { 'node-a': 0 }), ['192.168.1.240 after node-a'])
+})
+
 test('addresses of a dead node are announced at once', async () => {
   const { pass } = speaker()
   await pass({})
@@ -112,6 +117,7 @@ const ENDS: [why: string, stopped: Record<string, number>, change: Partial<Node>
   ['no such node', { 'node-a': 0 }, {}, { nodes: others.map(name => aNode(name)) }],
   ['the node can no longer announce the service', { 'node-a': 0 }, { labels: { [EXCLUDE_LABEL]: '' } }],
   ['the node can no longer announce the service', { 'node-a': 0 }, { networkUnavailable: true }],
+  ['the node can no longer announce the service', { 'node-a': 0 }, { labels: { [DRAIN_LABEL]: '' } }],
 ]
 for (const [why, stopped, change, scenario = {}] of ENDS)
   test(`suppression ends and does not start again: ${why} (${JSON.stringify(change)})`, async () => {
