@@ -1,16 +1,18 @@
 // Counts the requests that fail when a node fails, and measures the time until the last one. A client sends requests to
 // all addresses in turn, in a lab with a Pod on every node. Needs root, and keepalived for the comparison.
+// It also counts how many of 100 open connections break, behind a router that repeats ARP every second.
 // Run: node bench/failover.ts [--runs=10] [--scenario=kill] [--nodes=3,10] …
 //
 // --scenario   kill      all processes of the node get SIGKILL, and its links are cut
 //              carrier   the service interface of the node loses its carrier
 //              drain     the speaker gets SIGTERM, and the node fails a second later, as in a node shutdown
 //              sigterm   the speaker is restarted with SIGTERM; no request may fail
+//              freeze    the speaker is suspended for 2 s; no request may fail
 // --balancer   metallb (default), metallb-fast (--fast-failover and SYS_NICE), metallb-removal
 //              (--fast-endpoint-removal), keepalived, keepalived-20ms
 // --nodes      default: 3, and also 10 for `kill`
 // --addresses  default: 1
-// --policy     Local (default), Cluster (default for `sigterm`)
+// --policy     Local (default), Cluster (default for `sigterm` and `freeze`)
 //
 // Each of these takes a list. Without any of them it runs every scenario, and `kill` with every balancer, both
 // policies, and 1, 100 and 1,000 addresses. That takes about an hour.
@@ -30,8 +32,8 @@ import { report, titleOf, verdictOf } from './failover/report.ts'
 
 /** Linux drops ARP entries beyond this number, counted over all network namespaces. */
 const ARP_LIMIT = 'net.ipv4.neigh.default.gc_thresh2'
-/** For the entries of nodes and Pods. */
-const SPARE_ENTRIES = 200
+/** For the entries of nodes, Pods and router. */
+const SPARE_ENTRIES = 300
 
 const { cases, settings } = readOrExit()
 const results: Result[] = []

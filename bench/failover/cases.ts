@@ -1,7 +1,7 @@
 /** What the failover benchmark can measure, and which of it the arguments select. */
 import { parseArgs } from 'node:util'
 
-const SCENARIOS = ['kill', 'carrier', 'drain', 'sigterm'] as const
+const SCENARIOS = ['kill', 'carrier', 'drain', 'sigterm', 'freeze'] as const
 const POLICIES = ['Local', 'Cluster'] as const
 const BALANCERS = ['metallb', 'metallb-fast', 'metallb-removal', 'keepalived', 'keepalived-20ms'] as const
 /** The size of the pool. */
@@ -30,9 +30,13 @@ export interface Settings {
 
 export const isKeepalived = ({ balancer }: Case): boolean => balancer.startsWith('keepalived')
 
+/** Whether only the speaker is away. */
+export const nodeGoesOn = (scenario: string): scenario is 'sigterm' | 'freeze' =>
+  scenario === 'sigterm' || scenario === 'freeze'
+
 /** Whether requests go to the Pod of the failed node until Kubernetes reports the node as not ready. */
 export const waitsForKubernetes = ({ balancer, policy, scenario }: Case): boolean =>
-  policy === 'Cluster' && scenario !== 'sigterm' && balancer !== 'metallb-removal'
+  policy === 'Cluster' && !nodeGoesOn(scenario) && balancer !== 'metallb-removal'
 
 /** @throws RangeError, TypeError for invalid arguments */
 export function readArguments(args: string[]): { cases: Case[]; settings: Settings } {
@@ -71,7 +75,7 @@ type Selection = Partial<Record<keyof Case, readonly string[]>>
 const EVERYTHING: readonly Selection[] = [
   { scenario: ['kill'], nodes: ['3'], balancer: BALANCERS, addresses: ['1', '100', '1000'], policy: POLICIES },
   { scenario: ['kill'], nodes: ['10'] },
-  { scenario: ['carrier', 'drain', 'sigterm'] },
+  { scenario: ['carrier', 'drain', 'sigterm', 'freeze'] },
 ]
 
 function casesOf(selection: Selection): Case[] {
@@ -79,7 +83,7 @@ function casesOf(selection: Selection): Case[] {
     selection[option]?.flatMap(text => text.split(',')) ?? byDefault
   const cases: Case[] = []
   for (const scenario of listOf('scenario', SCENARIOS))
-    for (const policy of listOf('policy', [scenario === 'sigterm' ? 'Cluster' : 'Local']))
+    for (const policy of listOf('policy', [nodeGoesOn(scenario) ? 'Cluster' : 'Local']))
       for (const balancer of listOf('balancer', ['metallb']))
         for (const nodes of listOf('nodes', scenario === 'kill' ? ['3', '10'] : ['3']))
           for (const addresses of listOf('addresses', ['1']))

@@ -8,7 +8,7 @@ import { Keepalived } from './keepalived.ts'
 
 /** The default of `--node-monitor-grace-period` since Kubernetes 1.32. */
 export const NOT_READY_MS = 50_000
-/** The LAN's own prefix is too small, so the client gets a route that puts this one on its link. */
+/** The LAN's own prefix is too small, so client and router get a route that puts this one on their link. */
 const POOL = '10.200.0.0/20'
 const REMOVAL_RIGHTS = ['deploy/fast-endpoint-removal/role/role.yaml', 'deploy/fast-endpoint-removal/binding.yaml']
 /** A thousand Services take minutes on a busy machine. */
@@ -38,7 +38,7 @@ export async function withCluster<T>(one: Case, use: (cluster: Cluster) => Promi
   try {
     if (isFast) console.log(`  ${schedulingOf(lab)}`)
     const addresses = Array.from({ length: one.addresses }, (_, n) => `10.200.${(n + 1) >> 8}.${(n + 1) & 255}`)
-    await lab.client.exec(['ip', 'route', 'add', POOL, 'dev', 'eth0'])
+    for (const host of [lab.client, lab.router]) await host.exec(['ip', 'route', 'add', POOL, 'dev', 'eth0'])
     await lab.apply(manifestOf(lab))
     // Speakers learn many Services much faster at their start than one by one.
     const speakers = isKeepalived(one) || addresses.length === 1 ? [] : lab.plan.nodes.map(({ name }) => name)

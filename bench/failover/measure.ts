@@ -1,17 +1,20 @@
 /** Runs one case: lets the owner of the first address fail again and again while the client sends requests. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { type Host, waitFor } from '../../src/lab/index.ts'
+import { clientBehindRouter, OpenConnections, repeatResolution } from '../../test/connections/index.ts'
 import { difference, quiet, threadsOf } from '../usage.ts'
-import { type Case, type Settings, waitsForKubernetes } from './cases.ts'
+import { type Case, nodeGoesOn, type Settings, waitsForKubernetes } from './cases.ts'
 import { Client, type Request } from './client.ts'
 import { type Cluster, NOT_READY_MS } from './cluster.ts'
 
 /** TCP repeats a lost SYN after 1 s. A request that would need that has failed. */
 export const TIMEOUT_MS = 900
-/** The timeout in the scenario `sigterm`, so that an overloaded machine does not look like a lost request. */
+/** The timeout while the node goes on, so that an overloaded machine does not look like a lost request. */
 const PATIENCE_MS = 3000
 /** The time between the end of the speaker and the failure of its node. */
 const DRAIN_MS = 1000
+const FREEZE_MS = 2000
+export const CONNECTIONS = 100
 /** A random wait of up to this time spreads the failures over the interval between two heartbeats or advertisements. */
 const PHASE_MS = 1000
 /** A run ends after this time although requests still fail. */
@@ -21,7 +24,7 @@ const SERVED_MS = 600_000
 /** Gratuitous ARP for new addresses has ended after this time. */
 const BEFORE_IDLE_MS = 15_000
 
-export interface Run {
+interface RequestCounts {
   /** The number of addresses that the client reached through the failed node. */
   readonly affected: number
   readonly failed: number
@@ -37,6 +40,11 @@ export interface Run {
   readonly clientPauseMs: number
   /** The number of failed requests for each error. */
   readonly errors: Readonly<Record<string, number>>
+}
+
+export interface Run extends RequestCounts {
+  /** Open connections that were reset or hang. */
+  readonly broken: number
 }
 
 export interface Result extends Case {
@@ -56,14 +64,17 @@ export async function measure(cluster: Cluster, one: Case, settings: Settings): 
   while (runs.length < count) {
     if (runs.length > 0) await balancer.heal()
     await backAt(cluster, lab.client, owner)
-    const timeoutMs = one.scenario === 'sigterm' ? PATIENCE_MS : TIMEOUT_MS
-    const run = await withClient(cluster, settings.rate, timeoutMs, async (client, startedAt) => {
-      await sleep(Math.max(0, startedAt + settings.pauseMs - Date.now()) + Math.random() * PHASE_MS)
-      if (settings.stallMs > 0) await stall(balancer.pids(owner)[0]!, settings.stallMs)
-      return await watchFault(cluster, client, one, owner)
-    })
+    const timeoutMs = nodeGoesOn(one.scenario) ? PATIENCE_MS : TIMEOUT_MS
+    const run = await withClient(cluster, settings.rate, timeoutMs, (client, startedAt) =>
+      withConnections(cluster, async () => {
+        await sleep(Math.max(0, startedAt + settings.pauseMs - Date.now()) + Math.random() * PHASE_MS)
+        if (settings.stallMs > 0) await stall(balancer.pids(owner)[0]!, settings.stallMs)
+        return await watchFault(cluster, client, one, owner)
+      }),
+    )
     console.log(
-      `  ${run.failed} failed, the last after ${run.lastFailureMs} ms; addresses on the node: ${run.affected}`,
+      `  ${run.failed} failed, the last after ${run.lastFailureMs} ms; addresses on the node: ${run.affected}; ` +
+        `${run.broken} connections broke`,
     )
     runs.push(run)
   }
@@ -89,7 +100,21 @@ async function withClient<T>(
   }
 }
 
-async function watchFault(cluster: Cluster, client: Client, { scenario }: Case, owner: string): Promise<Run> {
+async function withConnections({ lab, addresses }: Cluster, run: () => Promise<RequestCounts>): Promise<Run> {
+  await lab.router.exec(['ip', 'neigh', 'flush', 'dev', 'eth0'])
+  const connections = await OpenConnections.open(await clientBehindRouter(lab.plan), addresses, CONNECTIONS)
+  const stopRouter = repeatResolution(lab.plan, addresses, 'flush')
+  try {
+    const requests = await run()
+    const { broken, hung } = await connections.count()
+    return { ...requests, broken: broken + hung }
+  } finally {
+    stopRouter()
+    connections.close()
+  }
+}
+
+async function watchFault(cluster: Cluster, client: Client, { scenario }: Case, owner: string): Promise<RequestCounts> {
   const { mac } = cluster.lab.node(owner)
   const affected = cluster.addresses.filter(address => client.neighbors.get(address)?.mac === mac)
   const begunAt = Date.now()
@@ -136,10 +161,10 @@ async function injectFault(cluster: Cluster, scenario: Case['scenario'], node: s
   }
   const faultAt = Date.now()
   if (scenario === 'carrier') await lab.cut(node)
-  else if (scenario === 'sigterm') {
-    await lab.restartSpeaker(node)
-    // Asked from the router, because the replies would change the ARP table of the client, and move its connections.
-    await backAt(cluster, lab.router, node)
+  else if (nodeGoesOn(scenario)) {
+    await (scenario === 'freeze' ? stall(balancer.pids(node)[0]!, FREEZE_MS) : lab.restartSpeaker(node))
+    // Asked from another node, because the replies would change the ARP table of client or router.
+    await backAt(cluster, lab.node(lab.plan.nodes.find(({ name }) => name !== node)!.name), node)
   } else await balancer.kill(node)
   return faultAt
 }

@@ -1,7 +1,7 @@
 /** Compares the results with their targets, and prints them. */
 import { table } from '../../src/adapters/system/terminal.ts'
-import { type Case, isKeepalived, waitsForKubernetes } from './cases.ts'
-import { type Result, type Run, TIMEOUT_MS } from './measure.ts'
+import { type Case, isKeepalived, nodeGoesOn, waitsForKubernetes } from './cases.ts'
+import { CONNECTIONS, type Result, type Run, TIMEOUT_MS } from './measure.ts'
 
 /** Limits for the time of the last failure. */
 const LIMITS_MS = { kill: 700, carrier: 500, drain: 700 } as const
@@ -26,7 +26,8 @@ const hasPaused = ({ clientPauseMs }: Run): boolean => clientPauseMs > CLIENT_PA
 
 function compare(result: Result): Verdict | undefined {
   const { balancer, scenario, nodes, policy, runs } = result
-  if (scenario === 'sigterm') return { target: 'none fails', met: runs.every(({ failed }) => failed === 0) }
+  if (nodeGoesOn(scenario))
+    return { target: 'none fails or breaks', met: runs.every(({ failed, broken }) => failed + broken === 0) }
   if (isKeepalived(result) || waitsForKubernetes(result)) return undefined
   const { median, max } = summaryOf(runs.map(({ lastFailureMs }) => lastFailureMs))
   if (policy === 'Cluster') return { target: `< ${REMOVAL_LIMIT_MS}`, met: max < REMOVAL_LIMIT_MS }
@@ -48,6 +49,7 @@ export function report(results: readonly Result[], rate: number): string {
     'failed requests',
     'last failure, ms',
     'ARP table updated, ms',
+    `broken of ${CONNECTIONS} connections`,
     'target',
     '',
   ]
@@ -68,6 +70,7 @@ function rowOf(result: Result): string[] {
     cellOf(runs.map(({ failed }) => failed)),
     cellOf(runs.map(({ lastFailureMs }) => lastFailureMs)),
     moved.length === runs.length ? cellOf(moved) : '',
+    cellOf(runs.map(({ broken }) => broken)),
     ...(verdict === undefined ? [] : [verdict.target, wordOf(verdict)]),
   ]
 }
@@ -87,7 +90,7 @@ function notesOf({ scenario, runs, idleCpuMs }: Result): string[] {
   if (unrecovered > 0) notes.push(`requests still failed at the end of ${unrecovered} runs`)
   if (late > 0) notes.push(`${late} responses took longer than ${TIMEOUT_MS} ms`)
   if (idleCpuMs !== undefined) notes.push(`idle, ${idleCpuMs} ms of CPU time in a minute`)
-  if (scenario === 'sigterm')
+  if (nodeGoesOn(scenario))
     for (const { errors } of runs)
       for (const [error, count] of Object.entries(errors)) notes.push(`${count} × ${error}`)
   return notes
