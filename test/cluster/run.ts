@@ -60,6 +60,7 @@ const CLUSTERS: readonly TestCluster[] = [
   },
   { name: 'access', nodes: 2, proxy: 'nftables', scenarios: ['permissions'], isOnRequest: true },
   { name: 'rollout', nodes: 3, proxy: 'nftables', scenarios: ['rollout'], isOnRequest: true },
+  { name: 'open', nodes: 3, proxy: 'nftables', scenarios: ['open-connections'], isOnRequest: true },
   { name: 'returning', nodes: 3, proxy: 'nftables', scenarios: ['returning-node'], isOnRequest: true },
   { name: 'fail-back', nodes: 3, proxy: 'nftables', scenarios: ['no-fail-back'], isOnRequest: true },
   { name: 'release', nodes: 3, proxy: 'nftables', hasFrr: true, scenarios: ['registry', 'rights'], isOnRequest: true },

@@ -170,6 +170,22 @@ guarantee('undisturbed', (breaks, holds) => {
   holds('a connection breaks with a link', [during(35, 45, 'link-down', [third]), reset])
 })
 
+guarantee('connections-stay', (breaks, holds) => {
+  const reset = at(40, { kind: 'reset', address })
+  const frozen = during(39, 41, 'speaker-frozen', [first])
+  breaks('a connection breaks while a speaker is frozen', [frozen, reset])
+  breaks('it breaks while a speaker waits for a processor', [
+    at(40, { kind: 'stall', node: first, ms: 900, delaysHeartbeats: true }),
+    reset,
+  ])
+  breaks('it breaks in a rollout', [during(30, 40, 'rollout'), replaced(32, second), replaced(38, first), reset])
+  holds('its node loses its link', [during(39, 45, 'link-down', [first]), reset])
+  holds('its Pod goes', [frozen, endpoints(39, first, second), reset])
+  holds('two speakers are away', [frozen, replaced(38, second), reset])
+  holds('no other node may answer', [endpoints(1, first), frozen, reset], { policy: 'Local' })
+  holds('hold-down moves the address', [frozen, reset], { holdDownSeconds: 1 })
+})
+
 guarantee('safe-rollout', (breaks, holds) => {
   const begun = [
     during(20, 60, 'peer-secret-missing'),

@@ -199,6 +199,35 @@ function undisturbed(run: Run, { service, address }: Subject): Judge {
   }
 }
 
+function connectionsStay(run: Run, { service, address }: Subject): Judge {
+  if (run.options.holdDownSeconds > 0 || run.options.balancedPlacement) return () => undefined
+  // Without the API server a Node becomes not ready, and a deleted Secret replaces a speaker out of turn.
+  const hindering: FaultKind[] = ['api-unreachable', 'memberlist-secret-deleted']
+  const allowed: FaultKind[] = ['speaker-frozen', 'speaker-killed', 'rollout', ...HARMLESS]
+  const applies = throughout(run.moments, [boundMs('served') + settleMs(run), LAG_MS], moment => {
+    const { event, faults, nodes, lateNodes, clockMs } = moment
+    const forwards = (node: string) =>
+      hasRules(node, moment) &&
+      passesCheck(node, moment) &&
+      clockMs >= nodes[node]!.renumberedUntil &&
+      !isOutdated(node, service, moment) &&
+      !nodes[node]!.proxyView.missed.includes(service.name)
+    const away = NODES.filter(node => !isHealthy(node, moment) || lateNodes.includes(node))
+    // A rollout waits for each speaker, which takes less than the time that it gets here for its start.
+    const isInTurn = (node: string) =>
+      isResponsive(node, moment) && !lateNodes.includes(node) && clockMs >= nodes[node]!.outOfTurnUntil
+    return (
+      event?.kind !== 'endpoints' &&
+      faults.all.every(({ kind }) => allowed.includes(kind) && !hindering.includes(kind)) &&
+      NODES.every(forwards) &&
+      (away.length <= 1 || away.every(isInTurn)) &&
+      (away.length === 0 || service.policy === 'Cluster' || moment.endpoints[service.name]?.length !== 1)
+    )
+  })
+  return ({ event }, i) =>
+    applies[i] ? problemIf(event?.kind === 'reset' && event.address === address, 'an open connection broke') : undefined
+}
+
 function safeRollout({ moments, options }: Run, { address }: Subject): Judge {
   // These keep a new speaker from its routes, or replace one out of turn.
   const hindering: FaultKind[] = ['api-unreachable', 'health-port-opens', 'memberlist-secret-deleted']
@@ -253,6 +282,7 @@ export function judgesOf(run: Run): Record<string, { address?: string; judge: Ju
     'no-takeover': each(all, noTakeover),
     'no-withdrawal': each(all, noWithdrawal),
     undisturbed: each(all, undisturbed),
+    'connections-stay': each(layer2, connectionsStay),
     'safe-rollout': each(routedByAll, safeRollout),
     'no-crash': [{ judge: noCrash(run) }],
   }

@@ -1,5 +1,5 @@
 /**
- * The client: sends ARP and NDP requests, opens new connections, keeps others open, and prints what it sees as events.
+ * The client: sends ARP and NDP requests, opens new connections, and prints what it sees as events.
  * Run in the client's namespace: client.ts SETUP_AS_JSON
  */
 import { connect } from 'node:net'
@@ -56,27 +56,7 @@ function connectOnce(address: string): void {
   socket.on('timeout', () => finish(false))
 }
 
-/** A connection counts as broken after this silence. TCP would report its reset long after the cause. */
-const MAX_SILENCE_MS = 3000
-
-function keepOpen(address: string): void {
-  const socket = connect({ host: address, port: 80 })
-  const silence = setTimeout(() => socket.destroy(), MAX_SILENCE_MS)
-  const writing = setInterval(() => socket.write('.'), CONNECT_EVERY_MS)
-  socket.write('GET / HTTP/1.1\r\nHost: echo\r\nConnection: upgrade\r\nUpgrade: echo\r\n\r\n')
-  socket.on('data', () => silence.refresh())
-  socket.on('error', () => {}) // `close` follows
-  socket.on('close', () => {
-    clearTimeout(silence)
-    clearInterval(writing)
-    if (socket.bytesRead > 0) record({ kind: 'reset', address })
-    setTimeout(() => keepOpen(address), CONNECT_EVERY_MS)
-  })
-}
-
 watchOwnStalls(record)
 watchNeighbors(services.filter(({ protocol }) => protocol === 'layer2').flatMap(({ addresses }) => addresses))
-for (const address of services.flatMap(({ addresses }) => addresses)) {
+for (const address of services.flatMap(({ addresses }) => addresses))
   setInterval(() => connectOnce(address), CONNECT_EVERY_MS)
-  keepOpen(address)
-}

@@ -7,6 +7,7 @@ import { systemRandom } from '../../../src/adapters/system/random.ts'
 import { endpointSlices, pods, SERVICE_NAME_LABEL, type ServiceResource, services } from '../../../src/api/index.ts'
 import { Host, ip, type NodePlan, type Plan } from '../../../src/lab/index.ts'
 import { silent } from '../../../src/ports/index.ts'
+import { clientBehindRouter, repeatResolution } from '../../connections/index.ts'
 import { onlyChanges, type Recorder, type WatchedService } from '../history.ts'
 import { NODES } from '../scenario.ts'
 import type { Testbed } from '../testbed/testbed.ts'
@@ -27,6 +28,10 @@ export async function startRecording(
   stack.defer(() => informers.stop())
   stack.use(watchRoutes(plan, record))
   stack.use(await startClient(plan, watched, record))
+  const addresses = watched.flatMap(service => service.addresses)
+  const holder = [process.execPath, `${import.meta.dirname}/open-connections.ts`, ...addresses]
+  stack.use(follow((await clientBehindRouter(plan)).start(holder), line => record(JSON.parse(line))))
+  stack.defer(repeatResolution(plan, addresses))
   for (const node of plan.nodes) stack.use(watchSpeaker(node, record))
   return stack
 }

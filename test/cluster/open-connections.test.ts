@@ -1,0 +1,84 @@
+/** With default settings no open connection breaks while speakers are away, although the router repeats ARP and NDP. */
+import assert from 'node:assert/strict'
+import { before, describe, type TestContext, test } from 'node:test'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { ownerOf } from '../../src/lab/index.ts'
+import {
+  clientBehindRouter,
+  echoServers,
+  OpenConnections,
+  type Repetition,
+  repeatResolution,
+} from '../connections/index.ts'
+import { addressesOf, client, configure, kubectl, plan, rolledOut, signalOn } from './cluster.ts'
+import { DUAL_STACK_POOLS, dualStackService, NODES, ON_LAN } from './dual-stack.ts'
+import { install } from './installation.ts'
+import { until } from './until.ts'
+
+const SPEAKER = /metallb\.js speaker/
+const FROZEN_MS = 2000
+/** In this time the router checks each entry again, and speakers send the gratuitous ARP that follows a return. */
+const AFTERMATH_MS = 5000
+
+describe('100 open connections by layer 2, with both families and both policies', () => {
+  let addresses: string[]
+  /** An IPv4 address of each node. */
+  const addressOn = new Map<string | undefined, string>()
+  // The client on the LAN asks, so that the router's table stays as it is.
+  const answers = async (node: string) => (await ownerOf(addressOn.get(node)!, client, plan.nodes)) === node
+
+  before(async () => {
+    await install('native')
+    await configure(DUAL_STACK_POOLS + echoServers('echo'))
+    await kubectl('delete', 'bgppeers', '--all')
+    await kubectl('rollout', 'status', '--namespace=default', 'daemonset/echo')
+    await configure(
+      ON_LAN.map((name, n) => dualStackService(name, 'echo', 'lan', n % 2 ? 'Local' : 'Cluster')).join(''),
+    )
+    addresses = (await Promise.all(ON_LAN.map(addressesOf))).flat()
+    await sleep(AFTERMATH_MS) // with policy Local, new addresses move until kube-proxy has confirmed the endpoints
+    for (const address of addresses.filter(one => !one.includes(':')))
+      addressOn.set(await until(() => ownerOf(address, client, plan.nodes), `an owner of ${address}`), address)
+    assert.deepEqual([...addressOn.keys()].sort(), NODES)
+  })
+
+  async function survive(t: TestContext, how: Repetition, change: () => Promise<void>): Promise<void> {
+    const connections = await OpenConnections.open(await clientBehindRouter(plan), addresses)
+    t.after(() => connections.close())
+    t.after(repeatResolution(plan, addresses, how))
+    await change()
+    await sleep(AFTERMATH_MS)
+    const counts = await connections.count()
+    t.diagnostic(`${JSON.stringify(counts)}, the slowest echo took ${connections.longestDelayMs} ms`)
+    assert.deepEqual(counts, { alive: 100, broken: 0, hung: 0 }, connections.errors.join('\n'))
+  }
+
+  async function onEachNode(fault: (node: string) => Promise<void>): Promise<void> {
+    for (const node of NODES) {
+      await fault(node)
+      await until(() => answers(node), `${node} to answer again`)
+      await sleep(AFTERMATH_MS)
+    }
+  }
+
+  async function freeze(node: string): Promise<void> {
+    await signalOn(node, SPEAKER, 'SIGSTOP')
+    await sleep(FROZEN_MS)
+    await signalOn(node, SPEAKER, 'SIGCONT')
+  }
+
+  async function rollOut(): Promise<void> {
+    await kubectl('rollout', 'restart', 'daemonset/speaker')
+    await rolledOut()
+  }
+
+  for (const [how, router] of [
+    ['probe', 'checks its entries'],
+    ['flush', 'forgets its entries'],
+  ] as const) {
+    test(`each speaker is frozen for 2 s, and the router ${router}`, t => survive(t, how, () => onEachNode(freeze)))
+    test(`a rolling update, and the router ${router}`, t => survive(t, how, rollOut))
+  }
+
+  test('each speaker is killed', t => survive(t, 'flush', () => onEachNode(node => signalOn(node, SPEAKER, 'SIGKILL'))))
+})
