@@ -20,6 +20,8 @@ const FROZEN_MS = 2000
 /** In this time the router checks each entry again, and speakers send the gratuitous ARP that follows a return. */
 const AFTERMATH_MS = 5000
 
+const policyOf = (service: number) => (service % 2 ? 'Local' : 'Cluster')
+
 describe('100 open connections by layer 2, with both families and both policies', () => {
   let addresses: string[]
   /** An IPv4 address of each node. */
@@ -32,9 +34,7 @@ describe('100 open connections by layer 2, with both families and both policies'
     await configure(DUAL_STACK_POOLS + echoServers('echo'))
     await kubectl('delete', 'bgppeers', '--all')
     await kubectl('rollout', 'status', '--namespace=default', 'daemonset/echo')
-    await configure(
-      ON_LAN.map((name, n) => dualStackService(name, 'echo', 'lan', n % 2 ? 'Local' : 'Cluster')).join(''),
-    )
+    await configure(ON_LAN.map((name, n) => dualStackService(name, 'echo', 'lan', policyOf(n))).join(''))
     addresses = (await Promise.all(ON_LAN.map(addressesOf))).flat()
     await sleep(AFTERMATH_MS) // with policy Local, new addresses move until kube-proxy has confirmed the endpoints
     for (const address of addresses.filter(one => !one.includes(':')))
@@ -81,4 +81,22 @@ describe('100 open connections by layer 2, with both families and both policies'
   }
 
   test('each speaker is killed', t => survive(t, 'flush', () => onEachNode(node => signalOn(node, SPEAKER, 'SIGKILL'))))
+
+  test('if kube-proxy hangs too, the clients of policy Local leave the node, and the others stay', async t => {
+    const local = await addressesOf(ON_LAN[1]!)
+    const node = await until(() => ownerOf(local[0]!, client, plan.nodes), 'an owner')
+    const behind = await clientBehindRouter(plan)
+    const cluster = await Promise.all(ON_LAN.filter((_, n) => policyOf(n) === 'Cluster').map(addressesOf))
+    const leaving = await OpenConnections.open(behind, local, 2)
+    t.after(() => leaving.close())
+    const staying = await OpenConnections.open(behind, cluster.flat())
+    t.after(() => staying.close())
+    const programs = /^kube-proxy |metallb\.js speaker/
+    await signalOn(node, programs, 'SIGSTOP')
+    t.after(() => signalOn(node, programs, 'SIGCONT'))
+    const since = Date.now()
+    await until(() => leaving.errors.length === 2, 'the addresses to move')
+    t.diagnostic(`they left after ${Date.now() - since} ms`)
+    assert.deepEqual(await staying.count(), { alive: 100, broken: 0, hung: 0 })
+  })
 })

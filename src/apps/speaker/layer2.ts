@@ -1,10 +1,13 @@
 /** Builds the layer 2 side of the speaker, with the rules that keep an address from having two owners. */
 import type { LinuxLayer2Responder } from '../../adapters/linux/index.ts'
+import { systemStreams } from '../../adapters/system/tcp.ts'
 import type { ServiceResource } from '../../api/index.ts'
 import { ConflictWatch, Layer2Protocol, OutageRule, ReturningLinks } from '../../control/speaker/announce/index.ts'
-import { Takeovers } from '../../control/speaker/takeover/index.ts'
+import { httpGet } from '../../control/speaker/forwarding/index.ts'
+import { HungNodes, Takeovers } from '../../control/speaker/takeover/index.ts'
 import type { Informer, Membership, Task } from '../../ports/index.ts'
 import type { Platform } from '../daemon.ts'
+import { readHealthAddress } from './features/forwarding.ts'
 import { readDuration, type SpeakerFlags } from './flags.ts'
 
 interface Layer2Parts {
@@ -20,12 +23,14 @@ export function composeLayer2(
   { responder, membership, services, excludes, hasLostAddress }: Layer2Parts,
 ): { layer2: Layer2Protocol; tasks: Task[]; release: Task } {
   const node = flags['node-name']
+  const health = membership.members() && readHealthAddress(flags)
   const takeovers = new Takeovers({
     node,
     membership,
     clock,
     metrics,
     log,
+    hungNodes: health && new HungNodes({ get: httpGet(systemStreams, clock), port: health.port, clock }),
     quietMs: readDuration(flags, 'quiet-takeover'),
   })
   const returningLinks = new ReturningLinks({ interfaces: responder, membership, watches, clock })

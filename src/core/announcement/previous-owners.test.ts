@@ -23,13 +23,14 @@ function plannerOf(stopped: string[], scenario: Scenario = {}) {
   }
 }
 
+const drained = (name: string) => aNode(name, { labels: { 'metallb.io/drain': '' } })
 const firstIs = (change: Parameters<typeof aNode>[1]) => ({ nodes: [aNode(A, change), aNode(B), aNode(C)] })
 
 test('clients may know the stopped nodes that come earlier in the election', () => {
   assert.deepEqual(plannerOf([A, B]).stoppedBefore(C), [A, B])
   assert.deepEqual(plannerOf([B]).stoppedBefore(C), [B])
   assert.deepEqual(plannerOf([A, C]).stoppedBefore(B), [A])
-  assert.deepEqual(plannerOf([A]).stoppedBefore('no-candidate'), [])
+  assert.deepEqual(plannerOf([A], { nodes: [aNode(A), drained(B), drained(C)] }).stoppedBefore(B), [A])
   assert.deepEqual(plannerOf([A, B], firstIs({ ready: false })).stoppedBefore(C), [B])
 })
 

@@ -39,7 +39,7 @@ export class PreviousOwnerPlanner {
     this.#planner = new Layer2Planner(withStopped(state))
   }
 
-  /** The stopped nodes that come before the node in the election. Clients may know any of them as the owner. */
+  /** The stopped nodes that come before the present owner in the election. Clients may use any of them. */
   stoppedBefore(node: string, admitted: Admitted): string[] {
     if (this.#stopped.size === 0) return []
     const order = this.#planner.orderOf(admitted)

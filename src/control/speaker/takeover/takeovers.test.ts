@@ -8,6 +8,7 @@ import {
   aClusterState,
   aNode,
   anAdvertisement,
+  anEndpoint,
   aService,
   NODES,
   type Scenario,
@@ -17,7 +18,8 @@ import { FakeLog } from '../../../testing/fake-log.ts'
 import { FakeMetrics } from '../../../testing/fake-metrics.ts'
 import { FakeInterfaces, FakeResponder } from '../../../testing/fake-speaker.ts'
 import { Layer2Protocol } from '../announce/index.ts'
-import { Takeovers } from './index.ts'
+import { NO_RESPONSE } from '../forwarding/index.ts'
+import { HungNodes, Takeovers } from './index.ts'
 
 // The order for 192.168.1.240 is node-a, node-c, node-b; this is node-c.
 const ADDRESS = parseAddress('192.168.1.10')!
@@ -25,7 +27,10 @@ const others = ['node-b', 'node-c']
 
 function speaker(quietMs = 0) {
   const [clock, log, metrics, responder] = [new FakeClock(), new FakeLog(), new FakeMetrics(), new FakeResponder()]
-  const takeovers = new Takeovers({ node: 'node-c', clock, metrics, log, quietMs })
+  /** The errors of the next requests to kube-proxy on node-a. */
+  const proxyErrors: (string | undefined)[] = []
+  const hungNodes = new HungNodes({ get: async () => ({ error: '', code: proxyErrors.shift() }), port: 10_256, clock })
+  const takeovers = new Takeovers({ node: 'node-c', clock, metrics, log, quietMs, hungNodes })
   const interfaces = new FakeInterfaces('eth0')
   const layer2 = new Layer2Protocol({ node: 'node-c', responder, interfaces, takeovers })
   /** One pass over `default/web` as the speaker controller does it. */
@@ -42,7 +47,7 @@ function speaker(quietMs = 0) {
     return responder.table
   }
   const logged = () => log.lines.map(({ fields }) => String(fields.msg))
-  return { takeovers, clock, metrics, log, responder, layer2, pass, logged }
+  return { takeovers, clock, metrics, log, responder, layer2, pass, logged, proxyErrors }
 }
 
 test('addresses of a node whose speaker stopped gracefully are taken over without gratuitous ARP', async () => {
@@ -72,6 +77,31 @@ test('clients also stay with a node to which the Service was moved', async () =>
   const service = aService({ annotations: { [PREFERRED_NODE_ANNOTATION]: 'node-a' } })
   assert.deepEqual(await speaker().pass({ service, members: others }, { 'node-a': 0 }), ['192.168.1.240 after node-a'])
 })
+
+for (const [name, localTrafficPolicy, errors, moves] of [
+  ['with policy Local, clients leave a node whose kube-proxy hangs too', true, [NO_RESPONSE, NO_RESPONSE], true],
+  ['with policy Cluster they stay', false, [NO_RESPONSE, NO_RESPONSE], false],
+  ['they stay if its port is closed or filtered', true, [NO_RESPONSE, 'ECONNREFUSED', NO_RESPONSE, undefined], false],
+] as const)
+  test(name, async () => {
+    const { pass, clock, takeovers, proxyErrors, logged } = speaker()
+    const scenario = {
+      service: aService({ localTrafficPolicy }),
+      endpoints: NODES.map(node => anEndpoint(node)),
+      members: others,
+    }
+    let isReviewDue = false
+    takeovers.subscribe(() => {
+      isReviewDue = true
+    })
+    proxyErrors.push(...errors)
+    for (let second = 0; second < 6; second++) {
+      await pass(scenario, { 'node-a': 0 })
+      clock.advance(1000)
+    }
+    assert.deepEqual(takeovers.previousOwnersOf('default/web'), moves ? [] : ['node-a'])
+    assert.deepEqual([isReviewDue, logged().at(-1)!.includes('Pods probably hang')], [moves, moves])
+  })
 
 test('addresses of a dead node are announced at once', async () => {
   const { pass } = speaker()

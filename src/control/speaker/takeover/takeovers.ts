@@ -14,6 +14,7 @@ import {
   type PreviousOwner,
   type SpeakerLookup,
 } from '../../../ports/index.ts'
+import type { HungNodes } from './hung-nodes.ts'
 import { ReturnPeriod } from './return-period.ts'
 
 export interface TakeoverOptions {
@@ -24,6 +25,8 @@ export interface TakeoverOptions {
   /** After a restart: how long clients may go on using interim owners (`--quiet-takeover`). Default 0: not at all. */
   readonly quietMs?: number
   readonly membership?: SpeakerLookup
+  /** Absent if kube-proxy is not checked. */
+  readonly hungNodes?: HungNodes | undefined
 }
 
 /** A node that owned a Service's addresses before this one, and may still forward. */
@@ -95,7 +98,9 @@ export class Takeovers {
         if (isNew && elected) this.#previousMacs.set(key, this.#options.membership?.macsOf?.(elected.node) ?? [])
         else if (after.length !== before.length) this.#previousMacs.delete(key)
         for (const owner of after) if (!includes(before, owner)) this.#begin(owner)
-        for (const owner of before) if (!includes(after, owner)) this.#end(owner, this.#whyEnded(owner, state))
+        for (const owner of before)
+          if (!includes(after, owner))
+            this.#end(owner, this.#podsHang(owner, admitted) ? HANGS : this.#whyEnded(owner, state))
         if (after.length === 0) this.#owners.delete(key)
         else this.#owners.set(key, after)
         return after.length !== before.length // owners are added only to a new Service
@@ -109,7 +114,8 @@ export class Takeovers {
   }
 
   /** All Services have been reviewed for this state. */
-  finish({ held }: ClusterState): void {
+  finish({ held, gracefullyStopped }: ClusterState): void {
+    this.#options.hungNodes?.keep(new Set(gracefullyStopped?.keys()))
     this.#returnPeriod.finish(held)
   }
 
@@ -146,7 +152,12 @@ export class Takeovers {
 
   /** Called when a review is due although the cluster has not changed. */
   subscribe(listener: () => void): () => void {
-    return this.#returnPeriod.subscribe(listener)
+    const { hungNodes } = this.#options
+    const subscriptions = [this.#returnPeriod.subscribe(listener), hungNodes?.listeners.add(listener)]
+    return () => {
+      for (const unsubscribe of subscriptions) unsubscribe?.()
+      hungNodes?.keep(new Set())
+    }
   }
 
   /** Logs what began and ended since the last report: one line for each node, however many Services it had. */
@@ -172,6 +183,14 @@ export class Takeovers {
       .stoppedBefore(this.#options.node, admitted)
       .map(node => ({ node, kind: 'stopped' }) as const)
       .filter(owner => (isNew ? isFresh(owner.node) : includes(known, owner)))
+      .filter(owner => !this.#podsHang(owner, admitted))
+  }
+
+  /** With policy Cluster another node would use the same Pods, so moving the clients would not help them. */
+  #podsHang({ node, kind }: Owner, { service }: Admitted): boolean {
+    const address = this.#nodes.get(node)?.addresses[0]
+    if (kind !== 'stopped' || !service.localTrafficPolicy || address === undefined) return false
+    return this.#options.hungNodes?.hangs(node, address) ?? false
   }
 
   /** At most one. */
@@ -214,6 +233,7 @@ export interface TakeoverReview {
   refuses(service: string): void
 }
 
+const HANGS: End = { reason: 'hung', message: 'its kube-proxy does not respond either, so its Pods probably hang' }
 const NOT_ANNOUNCED: End = { reason: 'notOwner', message: 'this node no longer announces the service' }
 
 function stoppedAt(node: string, { gracefullyStopped }: ClusterState): number {
