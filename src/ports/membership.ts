@@ -6,7 +6,7 @@ export const SEARCH_MS = 2000
 
 /** Changes of any part of the membership. */
 export interface MemberEvents {
-  /** The listener is called when members or gracefully stopped nodes have changed. */
+  /** The listener is called when members or absent speakers have changed. */
   subscribe(listener: (event: MemberEvent) => void): () => void
 }
 
@@ -28,10 +28,10 @@ export interface NodeReports extends MemberEvents {
 /** Everything about the speakers that an election depends on. Sets and maps keep their identity until they change. */
 export interface ElectionInputs extends Members, NodeReports {
   /**
-   * Nodes whose speaker stopped gracefully and has not returned, and when: monotonic milliseconds. Absent if this is
-   * not known.
+   * Nodes whose speaker has stopped, or is silent on a live kernel, and since when: monotonic milliseconds. Absent
+   * if this is not known.
    */
-  gracefullyStopped?(): ReadonlyMap<string, number>
+  absentSpeakers?(): ReadonlyMap<string, number>
   /**
    * The number of speakers that this one reaches, if the majority rule is on and they are too few. A change causes a
    * NodeUpdate of this node.

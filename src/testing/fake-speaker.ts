@@ -74,7 +74,7 @@ export class FakeMembership implements Membership {
     return this.#members
   }
 
-  gracefullyStopped(): ReadonlyMap<string, number> {
+  absentSpeakers(): ReadonlyMap<string, number> {
     return new Map(this.retirements)
   }
 

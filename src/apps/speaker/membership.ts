@@ -130,7 +130,7 @@ export function composeMembership(platform: Platform<SpeakerFlags>): ComposedMem
     trustMs,
     clock,
     log,
-    gracefulStopMs: readDuration(flags, 'quiet-takeover'),
+    absenceMs: readDuration(flags, 'quiet-takeover'),
     holdDownMs: readDuration(flags, 'hold-down'),
     ...(flags['require-majority'] && { majority: new Majority(peers.pods) }),
     ...(heartbeatPort > 0 && { heartbeats }),

@@ -74,10 +74,10 @@ const clusterWideText = memoized((state: ClusterState): string =>
 const peersText = memoized(({ bgp }: Config): string => canonicalText({ ...bgp, advertisements: undefined }))
 
 /** A Node without a speaker matters only to an excluded node, which warns if all Nodes are excluded. */
-function competitorsOf(node: string, { nodes, members, gracefullyStopped }: ClusterState): string[] {
+function competitorsOf(node: string, { nodes, members, absentSpeakers }: ClusterState): string[] {
   const isExcluded = nodes.get(node)?.labels[EXCLUDE_LABEL] !== undefined
   const objects = members === undefined || isExcluded ? nodes.keys() : []
-  return [...objects, ...(members ?? []), ...(gracefullyStopped?.keys() ?? [])]
+  return [...objects, ...(members ?? []), ...(absentSpeakers?.keys() ?? [])]
 }
 
 /** One such candidate makes all speakers elect without regard to interfaces. */
@@ -95,7 +95,7 @@ function isSameNode(name: string, a: ClusterState, b: ClusterState): boolean {
   return (
     a.members?.has(name) === b.members?.has(name) &&
     a.held?.has(name) === b.held?.has(name) &&
-    a.gracefullyStopped?.get(name) === b.gracefullyStopped?.get(name) &&
+    a.absentSpeakers?.get(name) === b.absentSpeakers?.get(name) &&
     isSame(a.interfaces?.get(name), b.interfaces?.get(name), names => names) &&
     isSame(a.reports?.get(name), b.reports?.get(name), withoutPorts) &&
     isSame(a.nodes.get(name), b.nodes.get(name), node => withLabelsInUse(node, b.config))

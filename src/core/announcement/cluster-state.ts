@@ -15,8 +15,8 @@ export interface ClusterState {
   readonly nodes: ReadonlyMap<string, Node>
   /** Nodes whose speaker runs; undefined if membership is off and every Node counts. */
   readonly members: ReadonlySet<string> | undefined
-  /** Nodes whose speaker stopped gracefully and has not come back, and when: monotonic milliseconds. */
-  readonly gracefullyStopped?: ReadonlyMap<string, number>
+  /** Nodes whose speaker has stopped, or is silent on a live kernel, and since when: monotonic milliseconds. */
+  readonly absentSpeakers?: ReadonlyMap<string, number>
   /** This speaker started together with all others, so none has answered for it meanwhile. */
   readonly isColdStart?: boolean
   /** Usable interfaces by node. Nodes whose speaker does not publish them are absent. */

@@ -107,9 +107,9 @@ function ignoringLinkPrefix(candidates: readonly string[], state: ClusterState):
   return ignoring.length < candidates.length ? ignoring : []
 }
 
-function ignoresLinkPrefix(node: string, { reports, gracefullyStopped }: ClusterState): boolean {
+function ignoresLinkPrefix(node: string, { reports, absentSpeakers }: ClusterState): boolean {
   if (reports === undefined) return false
-  return reports.has(node) ? reports.get(node)!.ignoresLinkPrefix === true : !gracefullyStopped?.has(node)
+  return reports.has(node) ? reports.get(node)!.ignoresLinkPrefix === true : !absentSpeakers?.has(node)
 }
 
 /**

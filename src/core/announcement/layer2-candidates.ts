@@ -86,11 +86,11 @@ export class Layer2Candidates {
 export function limitationOf({
   members,
   reports,
-  gracefullyStopped,
-}: Pick<ClusterState, 'members' | 'reports' | 'gracefullyStopped'>): string | undefined {
+  absentSpeakers,
+}: Pick<ClusterState, 'members' | 'reports' | 'absentSpeakers'>): string | undefined {
   if (reports === undefined) return undefined
   if (members === undefined) return 'speakers without memberlist cannot agree on another node'
-  const older = [...members].filter(node => !reports.has(node) && !gracefullyStopped?.has(node))
+  const older = [...members].filter(node => !reports.has(node) && !absentSpeakers?.has(node))
   if (older.length === 0) return undefined
   return (
     `the speakers on ${older.sort().join(', ')} are upstream's or of an earlier release, ` +

@@ -92,7 +92,7 @@ for (const [third, why] of [
 
 test('a node whose speaker restarts may still forward', () => {
   const { state, admitted } = plan([null, [V4], []], { members: ['node-b', 'node-c'] })
-  const planner = new PreviousOwnerPlanner({ ...state, gracefullyStopped: new Map([['node-a', 0]]) })
+  const planner = new PreviousOwnerPlanner({ ...state, absentSpeakers: new Map([['node-a', 0]]) })
   assert.deepEqual(
     NODES.filter(node => planner.mayForward(node, admitted)),
     ['node-a', 'node-b'],

@@ -14,7 +14,7 @@ const preferredNodes = new Map([
 function plannerOf(stopped: string[], scenario: Scenario = {}) {
   const members = NODES.filter(node => !stopped.includes(node))
   const state = aClusterState({ members, ads: [anAdvertisement({ preferredNodes })], ...scenario })
-  const planner = new PreviousOwnerPlanner({ ...state, gracefullyStopped: new Map(stopped.map(node => [node, 0])) })
+  const planner = new PreviousOwnerPlanner({ ...state, absentSpeakers: new Map(stopped.map(node => [node, 0])) })
   const admitted = admit(state.service, state.config) as Admitted
   return {
     stoppedBefore: (node: string) => planner.stoppedBefore(node, admitted),

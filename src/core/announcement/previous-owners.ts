@@ -8,8 +8,8 @@ import type { Admitted } from './admission.ts'
 import type { ClusterState } from './cluster-state.ts'
 import { Layer2Planner } from './layer2.ts'
 
-const stoppedIn = memoized(({ gracefullyStopped, nodes }: ClusterState): ReadonlySet<string> => {
-  const stopped = [...(gracefullyStopped?.keys() ?? [])]
+const stoppedIn = memoized(({ absentSpeakers, nodes }: ClusterState): ReadonlySet<string> => {
+  const stopped = [...(absentSpeakers?.keys() ?? [])]
   return new Set(stopped.filter(node => whyNotForwarding(node, nodes.get(node)) === undefined))
 })
 
@@ -28,7 +28,7 @@ const withoutSpeaker = memoizedByName(
 /** For one state of the cluster. */
 export class PreviousOwnerPlanner {
   readonly #state: ClusterState
-  /** Nodes whose speaker stopped gracefully, and that may still forward. */
+  /** Nodes whose speaker is away, and that may still forward. */
   readonly #stopped: ReadonlySet<string>
   /** Decides as if the speakers of these nodes still ran. */
   readonly #planner: Layer2Planner
@@ -58,7 +58,7 @@ export class PreviousOwnerPlanner {
     return new Layer2Planner(withoutSpeaker(node, this.#state)).orderOf(admitted)[0]
   }
 
-  /** Whether the node may forward and could announce the Service. Its speaker runs or was stopped gracefully. */
+  /** Whether the node may forward and could announce the Service. Its speaker runs or is away. */
   mayForward(node: string, admitted: Admitted): boolean {
     const isKnown = this.#state.members?.has(node) || this.#stopped.has(node)
     if (!isKnown || whyNotForwarding(node, this.#state.nodes.get(node)) !== undefined) return false

@@ -18,7 +18,7 @@ export function report(history: History, { violations, coverage, stalledMs }: Re
     `options: ${JSON.stringify(history.options)}`,
     ...coverage.map(
       ({ guarantee, share, longestMs }) =>
-        `${guarantee.padEnd(15)} applied ${Math.round(100 * share)} % of the time, longest fault ${seconds(longestMs)}`,
+        `${guarantee.padEnd(16)} applied ${Math.round(100 * share)} % of the time, longest fault ${seconds(longestMs)}`,
     ),
     `stalls: ${seconds(stalledMs)}`,
     `${verdict}: npm run test:robustness -- ${history.command}`,

@@ -132,12 +132,12 @@ export class Passes {
     for (const key of affected) this.#outdated.add(key)
   }
 
-  #takeOverOrphans({ members, minorities, gracefullyStopped }: ClusterState): number {
+  #takeOverOrphans({ members, minorities, absentSpeakers }: ClusterState): number {
     const { announcements } = this.#parts
     const orphans = announcements.orphans(members)
     if (orphans.length === 0) return 0
     // A minority takes over nothing, and a stopped speaker's node keeps its clients. Neither was known in advance.
-    const isCrash = minorities === undefined && !gracefullyStopped?.size
+    const isCrash = minorities === undefined && !absentSpeakers?.size
     const decide = this.#decider()
     for (const key of orphans) {
       if (isCrash && !this.#outdated.has(key)) announcements.takeOver(key)

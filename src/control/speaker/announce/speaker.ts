@@ -290,7 +290,7 @@ export class SpeakerController implements Task {
       reports: membership.reports(),
       isColdStart: this.#coldStart.hasTakenPart,
       held: membership.held?.(),
-      gracefullyStopped: membership.gracefullyStopped?.(),
+      absentSpeakers: membership.absentSpeakers?.(),
       ...(minority && { minorities: new Map([[this.#options.node, minority]]) }),
       endpointsOf: service => this.#endpoints.endpointsOf(service),
       recentChanges: service => this.#recentChanges.of(service),

@@ -28,8 +28,8 @@ export interface CombinedOptions {
   readonly heartbeats?: Heartbeats | undefined
   /** How long missing heartbeats count although memberlist still reaches the node: a few of its probes. */
   readonly trustMs: number
-  /** How long a node whose speaker stopped gracefully is remembered; default 0, not at all. */
-  readonly gracefulStopMs?: number
+  /** How long a node whose speaker is away is remembered; default 0, not at all. */
+  readonly absenceMs?: number
   /** How long a node that returns leaves its addresses to others; default 0, not at all. */
   readonly holdDownMs?: number
   /** Absent if a minority may announce. */
@@ -132,8 +132,8 @@ export class CombinedMembership implements Membership, Task {
     return this.#view.current().statuses
   }
 
-  gracefullyStopped(): ReadonlyMap<string, number> {
-    return this.#view.current().gracefullyStopped
+  absentSpeakers(): ReadonlyMap<string, number> {
+    return this.#view.current().absentSpeakers
   }
 
   held(): ReadonlySet<string> {
@@ -270,7 +270,7 @@ export class CombinedMembership implements Membership, Task {
   }
 
   #gather(): Known {
-    const { majority, node: self, clock, trustMs, gracefulStopMs = 0 } = this.#options
+    const { majority, node: self, clock, trustMs, absenceMs = 0 } = this.#options
     return {
       self,
       own: this.#own.current,
@@ -278,7 +278,7 @@ export class CombinedMembership implements Membership, Task {
       majority,
       nowMs: clock.monotonic(),
       trustMs,
-      gracefulStopMs,
+      absenceMs,
     }
   }
 

@@ -66,13 +66,13 @@ test('a speaker whose heartbeats cannot start leaves memberlist', async () => {
 })
 
 test('graceful stops and silences end on time without a further packet', async () => {
-  const setup = await new MembershipSetup({ gracefulStopMs: 3000 }).start('abcd')
+  const setup = await new MembershipSetup({ absenceMs: 3000 }).start('abcd')
   setup.drop('d', 'left')
   setup.hear('b', 'dead', { confirmedBy: ['c'] })
   assert.deepEqual(setup.eventsIn(2999), ['NodeLeave b', 'NodeLeave d'])
   assert.partialDeepStrictEqual(setup.log.lines[0]?.fields, { 'node addr': 'ip-b', standing: 'silent' })
-  assert.deepEqual([...setup.membership.gracefullyStopped().keys()], ['d'])
-  assert.deepEqual([setup.eventsIn(1), setup.membership.gracefullyStopped().size], [['NodeUpdate d'], 0])
+  assert.deepEqual([...setup.membership.absentSpeakers().keys()], ['d'])
+  assert.deepEqual([setup.eventsIn(1), setup.membership.absentSpeakers().size], [['NodeUpdate d'], 0])
   assert.deepEqual([setup.eventsIn(TRUST_MS - 3000), setup.eventsIn(1)], [[], ['NodeJoin b']])
   assert.deepEqual([setup.eventsIn(1000), setup.clock.armed, setup.log.lines.length], [['announce'], 0, 3])
 })
@@ -146,7 +146,7 @@ test('each node that is heard but not listed yet counts as missed', async () => 
 })
 
 test('a graceful stop that is remembered for long does not delay the notice of a death', async () => {
-  const setup = await new MembershipSetup({ gracefulStopMs: 60_000 }).start()
+  const setup = await new MembershipSetup({ absenceMs: 60_000 }).start()
   setup.drop('c', 'left')
   setup.hear('b', 'dead')
   setup.eventsIn(999)
@@ -163,7 +163,7 @@ test('what has not changed keeps its identity', async () => {
   const read = () => ({
     members: membership.members(),
     held: membership.held(),
-    stopped: membership.gracefullyStopped(),
+    stopped: membership.absentSpeakers(),
     interfaces: membership.interfaces(),
     reports: membership.reports(),
     b: membership.reports().get('b'),

@@ -2,7 +2,7 @@
 import type { Minority } from '../../../core/announcement/index.ts'
 import type { Mac } from '../../../core/ip/index.ts'
 import type { DirectEvidence, MemberEvent } from '../../../ports/index.ts'
-import { endsOf, gracefulStops } from '../takeover/index.ts'
+import { absences, endsOf } from '../takeover/index.ts'
 import { heldOf } from './hold-down.ts'
 import type { Majority } from './majority.ts'
 import { type HealthSources, healthOf, type MemberHealth } from './member-health.ts'
@@ -25,8 +25,8 @@ export interface Known extends Observations, HealthSources {
   readonly nowMs: number
   /** How long missing heartbeats count although memberlist still reaches the node. */
   readonly trustMs: number
-  /** How long nodes whose speaker stopped gracefully are remembered. */
-  readonly gracefulStopMs: number
+  /** How long nodes whose speaker is away are remembered. */
+  readonly absenceMs: number
   /** Absent where the majority rule is off. */
   readonly majority?: Pick<Majority, 'minority'> | undefined
 }
@@ -37,7 +37,7 @@ export interface View extends MemberHealth {
   /** Nodes that count in elections. */
   readonly members: ReadonlySet<string>
   readonly held: ReadonlySet<string>
-  readonly gracefullyStopped: ReadonlyMap<string, number>
+  readonly absentSpeakers: ReadonlyMap<string, number>
   /**
    * Nodes that do not count because their speaker stopped gracefully or is starting. Their return ends no partition.
    */
@@ -56,26 +56,26 @@ export function firstView(self: string): View {
     interfaces: new Map(),
     reports: new Map(),
     held: new Set(),
-    gracefullyStopped: new Map(),
+    absentSpeakers: new Map(),
     expected: new Set(),
     isCutOff: false,
   }
 }
 
 export function viewOf(known: Known, before: View): View {
-  const { listed, direct, nowMs, gracefulStopMs, majority } = known
+  const { listed, direct, nowMs, absenceMs, majority } = known
   const statuses = combine(known, before.statuses)
   const members = keepSet(before.members, counted(statuses))
-  const stops = { before: before.gracefullyStopped, membersBefore: before.members, members }
+  const stops = { before: before.absentSpeakers, membersBefore: before.members, members }
   const ends = endsOf(known)
-  const stopped = gracefulStops({ ...stops, ...ends, direct, nowMs, limitMs: gracefulStopMs })
+  const stopped = absences({ ...stops, ...ends, direct, nowMs, limitMs: absenceMs })
   return {
     listed,
     statuses,
     members,
     ...healthOf(members, known, before),
     held: keepSet(before.held, heldOf(listed, direct)),
-    gracefullyStopped: keepMap(before.gracefullyStopped, stopped),
+    absentSpeakers: keepMap(before.absentSpeakers, stopped),
     expected: expectedOf(known, members, before.expected),
     minority: majority?.minority(statuses),
     isCutOff: isCutOff(known, members, ends.dead),
@@ -111,8 +111,8 @@ function expectedOf(known: Known, members: ReadonlySet<string>, before: Readonly
 }
 
 /** Milliseconds until the view may change without an event; undefined if it will not. */
-export function nextReviewMs(known: Known, { gracefullyStopped }: View): number | undefined {
-  const ends = [...gracefullyStopped.values()].map(since => since + known.gracefulStopMs - known.nowMs)
+export function nextReviewMs(known: Known, { absentSpeakers }: View): number | undefined {
+  const ends = [...absentSpeakers.values()].map(since => since + known.absenceMs - known.nowMs)
   const review = reviewMs(known)
   if (review !== undefined) ends.push(review)
   return ends.length === 0 ? undefined : Math.min(...ends)
@@ -131,7 +131,7 @@ export function changesOf(before: View, after: View, self: string): MemberEvent[
     ...changedKeys(before.reports, after.reports),
     ...onlyIn(before.held, after.held),
     ...onlyIn(after.held, before.held),
-    ...changedKeys(before.gracefullyStopped, after.gracefullyStopped),
+    ...changedKeys(before.absentSpeakers, after.absentSpeakers),
   ])
   for (const node of [...joined, ...left, self]) updated.delete(node)
   return [

@@ -36,7 +36,7 @@ function speaker(quietMs = 0) {
   /** One pass over `default/web` as the speaker controller does it. */
   const pass = async (scenario: Scenario, stopped: Record<string, number> = {}, change: Partial<Node> = {}) => {
     const nodes = NODES.map(name => aNode(name, name === 'node-a' ? { addresses: [ADDRESS], ...change } : {}))
-    const state = { ...aClusterState({ nodes, ...scenario }), gracefullyStopped: new Map(Object.entries(stopped)) }
+    const state = { ...aClusterState({ nodes, ...scenario }), absentSpeakers: new Map(Object.entries(stopped)) }
     const admission = admit(state.service, state.config)
     assert.ok('pool' in admission)
     const desired = layer2.planner(state).shouldAnnounce(admission)
@@ -275,7 +275,7 @@ test('suppression ends when this node no longer announces the address', async ()
 /** One review of Services, as the planner does it. */
 function look({ takeovers }: ReturnType<typeof speaker>, scenario: Scenario, stopped: Record<string, number> = {}) {
   const nodes = NODES.map(name => aNode(name, { addresses: [ADDRESS] }))
-  const state = { ...aClusterState({ nodes, ...scenario }), gracefullyStopped: new Map(Object.entries(stopped)) }
+  const state = { ...aClusterState({ nodes, ...scenario }), absentSpeakers: new Map(Object.entries(stopped)) }
   const review = takeovers.review(state)
   return {
     announces: (service: Service, isNew: boolean) => {

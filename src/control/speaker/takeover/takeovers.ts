@@ -81,7 +81,7 @@ export class Takeovers {
   review(state: ClusterState): TakeoverReview {
     this.#nodes = state.nodes
     const returns = this.#returnPeriod.isReturning
-    const isNeeded = returns || this.#owners.size > 0 || (state.gracefullyStopped?.size ?? 0) > 0
+    const isNeeded = returns || this.#owners.size > 0 || (state.absentSpeakers?.size ?? 0) > 0
     const planner = isNeeded ? new PreviousOwnerPlanner(state) : undefined
     return {
       announces: (admitted, isNew) => {
@@ -114,8 +114,8 @@ export class Takeovers {
   }
 
   /** All Services have been reviewed for this state. */
-  finish({ held, gracefullyStopped }: ClusterState): void {
-    this.#options.hungNodes?.keep(new Set(gracefullyStopped?.keys()))
+  finish({ held, absentSpeakers }: ClusterState): void {
+    this.#options.hungNodes?.keep(new Set(absentSpeakers?.keys()))
     this.#returnPeriod.finish(held)
   }
 
@@ -211,9 +211,9 @@ export class Takeovers {
     this.#ended.set(node, { ...why, services: (this.#ended.get(node)?.services ?? 0) + 1 })
   }
 
-  #whyEnded({ node, kind }: Owner, { members, nodes, gracefullyStopped }: ClusterState): End {
+  #whyEnded({ node, kind }: Owner, { members, nodes, absentSpeakers }: ClusterState): End {
     const isMember = members?.has(node) ?? false
-    const isStopped = gracefullyStopped?.has(node) ?? false
+    const isStopped = absentSpeakers?.has(node) ?? false
     if (kind === 'stopped' && isMember) return { reason: 'returned', message: 'its speaker is back' }
     const objection = whyNotForwarding(node, nodes.get(node))
     if (objection !== undefined) return { reason: objection.code, message: objection.message }
@@ -236,8 +236,8 @@ export interface TakeoverReview {
 const HANGS: End = { reason: 'hung', message: 'its kube-proxy does not respond either, so its Pods probably hang' }
 const NOT_ANNOUNCED: End = { reason: 'notOwner', message: 'this node no longer announces the service' }
 
-function stoppedAt(node: string, { gracefullyStopped }: ClusterState): number {
-  return gracefullyStopped?.get(node) ?? 0
+function stoppedAt(node: string, { absentSpeakers }: ClusterState): number {
+  return absentSpeakers?.get(node) ?? 0
 }
 
 function includes(owners: readonly Owner[], { node, kind }: Owner): boolean {

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { type GracefulStopsInput, gracefulStops } from './graceful-stops.ts'
+import { type AbsencesInput, absences } from './absences.ts'
 
 const none = new Set<string>()
-const base: GracefulStopsInput = {
+const base: AbsencesInput = {
   before: new Map(),
   membersBefore: new Set(['a', 'b']),
   members: new Set(['a']),
@@ -18,7 +18,7 @@ const lost = { left: none, dead: new Set(['b']) }
 const frozen = new Map([['b', { state: 'dead', joining: false, kernelAnswers: true } as const]])
 const starting = new Map([['b', { state: 'alive', joining: true } as const]])
 
-const CASES: [name: string, change: Partial<GracefulStopsInput>, expected: [string, number][]][] = [
+const CASES: [name: string, change: Partial<AbsencesInput>, expected: [string, number][]][] = [
   ['a member that says it stops is added', {}, [['b', 1000]]],
   ['a dead member is not added', { left: none, dead: new Set(['b']) }, []],
   ['a member that no longer counts for another reason is not added', { left: none }, []],
@@ -36,4 +36,4 @@ const CASES: [name: string, change: Partial<GracefulStopsInput>, expected: [stri
   ['with a limit of 0 no node is added', { limitMs: 0 }, []],
 ]
 for (const [name, change, expected] of CASES)
-  test(name, () => assert.deepEqual([...gracefulStops({ ...base, ...change })], expected))
+  test(name, () => assert.deepEqual([...absences({ ...base, ...change })], expected))

@@ -1,7 +1,7 @@
 /** Nodes whose speaker is away, because it has stopped or is silent, while their kernels may still forward traffic. */
 import type { DirectEvidence } from '../../../ports/index.ts'
 
-export interface GracefulStopsInput {
+export interface AbsencesInput {
   /** Nodes known so far, with the monotonic milliseconds at which each stopped. */
   readonly before: ReadonlyMap<string, number>
   readonly membersBefore: ReadonlySet<string>
@@ -19,7 +19,7 @@ export interface GracefulStopsInput {
  * Adds members whose speaker has stopped, or is lost while its kernel runs. Removes nodes that are members again, that
  * died, or whose time is over.
  */
-export function gracefulStops({
+export function absences({
   before,
   membersBefore,
   members,
@@ -28,7 +28,7 @@ export function gracefulStops({
   direct,
   nowMs,
   limitMs,
-}: GracefulStopsInput): Map<string, number> {
+}: AbsencesInput): Map<string, number> {
   const kernelRuns = (node: string) => {
     const evidence = direct.get(node)
     return evidence?.kernelAnswers === true || evidence?.state === 'alive' || evidence?.state === 'suspect'
@@ -51,7 +51,7 @@ export function endsOf({
 }: {
   readonly gone: ReadonlyMap<string, 'left' | 'dead'>
   readonly direct: ReadonlyMap<string, DirectEvidence>
-}): Pick<GracefulStopsInput, 'left' | 'dead'> {
+}): Pick<AbsencesInput, 'left' | 'dead'> {
   const ends = new Map<string, string>(gone)
   for (const [node, { state }] of direct) if (state === 'left' || state === 'dead') ends.set(node, state)
   const nodesIn = (state: string) => new Set([...ends].filter(([, end]) => end === state).map(([node]) => node))
