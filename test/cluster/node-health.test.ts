@@ -132,9 +132,9 @@ describe('the health of nodes', () => {
     await stopKubeProxy('node3')
     await deleteRules('node3')
     const summary = await noRequestFails(await reachable(...serviceOf.values(), 'routed'), async () => {
-      const staysAway = async (command: string) => {
+      const staysAway = async (command: string, ...flags: string[]) => {
         await eventually(async () => {
-          const { stdout } = await metallbctl(command, 'service', `default/${serviceOf.get('node3')}`)
+          const { stdout } = await metallbctl(command, 'service', `default/${serviceOf.get('node3')}`, ...flags)
           assert.match(stdout, /kube-proxy on node node3 fails its health check/)
         })
         await isRoutedTo(frr, 'routed', ['node1', 'node2'])
@@ -144,7 +144,7 @@ describe('the health of nodes', () => {
         await setPort('node3', 'up')
         await staysAway('explain').finally(() => startKubeProxy('node3'))
         await until(() => answersHealthy('node3'), "kube-proxy's health port to answer 200")
-        await staysAway('diagnose')
+        await staysAway('diagnose', '--verbose')
       })
       await answersAlone('node3', address)
       await isRoutedTo(frr, 'routed', NODES)

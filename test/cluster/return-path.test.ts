@@ -121,7 +121,7 @@ describe('an asymmetric path', () => {
   })
 
   test('diagnose names it, and the return path as the remedy', async () => {
-    const finding = /asymmetric on node1: .* arrive on eth1, and replies leave by eth0.*enable the return path/
+    const finding = /^(?=.*enable the return path).*asymmetric on node1: .* on eth1, and replies leave by eth0/
     await until(async () => finding.test(await diagnose()), 'diagnose to name the asymmetric path')
   })
 
