@@ -49,4 +49,4 @@ __attribute__((section("reply"))) int from_pod(void *skb) {
   return redirect_neigh(UPLINK, 0, 0, 0);
 }
 
-char license[] __attribute__((section("license"))) = "Apache-2.0";
+char LICENSE[] __attribute__((section("license"))) = "Apache-2.0";
