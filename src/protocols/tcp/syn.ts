@@ -6,8 +6,8 @@ import { type Flow, ipFrame, isTooBig } from './packet.ts'
 
 const TCP_HEADER = 20
 const ICMP = 1
-/** An error quotes the IPv4 header and the first eight bytes of the segment (RFC 792). */
-const QUOTED_SEQUENCE = 8 + 20 + 4
+/** After 8 bytes of its own, an error quotes the IPv4 header and the first eight bytes of the segment (RFC 792). */
+const QUOTED_SEQUENCE = 32
 const SYN = 0x02
 const RST = 0x04
 const ACK = 0x10
