@@ -19,14 +19,15 @@ export async function forwardByEbpf(scene: LabScene, isBroken = false): Promise<
   const pod = await nearPod(scene)
   const vip = await scene.addressOf('near')
   const show = async (where: string, what: string) => JSON.parse(await scene.shell(where, `ip -j ${what}`))[0]
-  const { dev } = await show(pod.node, `route get ${pod.address}`)
+  const { link_index: port, address: mac } = await show(pod.machine, 'link show eth0')
+  const dev = `if${port}` // iproute2 takes this for the interface with that index
   const defines = {
     VIP: parseAddress(vip)!.value,
     POD: parseAddress(pod.address)!.value,
     NODE: parseAddress(scene.lab.node(pod.node).address)!.value,
     UPLINK: (await show(pod.node, 'link show eth0')).ifindex,
-    PODLINK: isBroken ? 9999 : (await show(pod.node, `link show ${dev}`)).ifindex,
-    PODMAC: `0x${(await show(pod.machine, 'link show eth0')).address.replaceAll(':', ',0x')}`,
+    PODLINK: isBroken ? 9999 : port,
+    PODMAC: `0x${mac.replaceAll(':', ',0x')}`,
   }
   const object = join(scene.lab.dir, 'service.o')
   const flags = Object.entries(defines).map(([name, value]) => `-D${name}=${value}`)

@@ -34,7 +34,7 @@ async function refuseLargePackets(scene: LabScene): Promise<Undo> {
 /** Turning forwarding off for all interfaces also clears the setting of each. */
 async function forwardIpv6ByInterface(scene: LabScene): Promise<Undo> {
   const set = (value: number) =>
-    `for at in /proc/sys/net/ipv6/conf/*eth*; do echo ${value} > $at/force_forwarding; done`
+    `sysctl -qw net.ipv6.conf.eth0.force_forwarding=${value} net.ipv6.conf.cni0.force_forwarding=${value}`
   const node = await scene.ownerOf('six')
   return all(await scene.sysctl(node, 'net.ipv6.conf.all.forwarding', 0), await scene.exec(node, set(1), set(0)))
 }

@@ -7,7 +7,15 @@ import { sha256 } from '../../adapters/system/hash.ts'
 import { diagnosisText, type Layout } from '../../apps/cli/diagnose/text.ts'
 import { assertMatchesFile } from '../../testing/expected-file.ts'
 import { caseNames, GOLDEN, type Recording, recordingOf } from '../../testing/recordings.ts'
-import { type Check, type Diagnosis, diagnoseConfig, diagnoseNode, diagnosePeer, diagnoseService } from './index.ts'
+import {
+  type Check,
+  type Diagnosis,
+  diagnoseConfig,
+  diagnoseNode,
+  diagnosePeer,
+  diagnoseService,
+  PROBLEMS,
+} from './index.ts'
 
 function diagnose(recording: Recording): Diagnosis {
   const { about, cluster, clues, states, probes } = recording
@@ -60,6 +68,17 @@ for (const name of NAMES)
     assertMatchesFile(text, join(GOLDEN, `${name}.txt`))
     assert.doesNotMatch(text, /metallbctl failed|undefined|\d\.\d{4,} ms/)
   })
+
+test('every problem has a golden case', () => {
+  const found = new Set<unknown>(
+    NAMES.flatMap(name => diagnose(recordingOf(name)).checks.map(({ problem }) => problem)),
+  )
+  const missing = [...PROBLEMS.values()].filter(({ code, check }) => check !== 'overview' && !found.has(code))
+  assert.deepEqual(
+    missing.map(({ code }) => code),
+    [],
+  )
+})
 
 /** The recordings have shorter names than most clusters. */
 function withLongNames(recording: Recording): Recording {

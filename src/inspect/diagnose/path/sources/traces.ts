@@ -21,8 +21,9 @@ function observe(ending: Ending, series: Traced, subject: Tests): Observation | 
   if (ending.end === 'unknown' && (isSpoofed || flow.protocol === 'UDP')) return undefined
   // A node whose speaker is silent gets test packets in case it announces.
   if (ending.end === 'unknown' && !announcingNodes(subject).includes(flow.through)) return undefined
-  // No client's packet arrives on the loopback interface.
-  if (ending.interface === 'lo' && ending.obstacle?.why === 'reversePath') return undefined
+  // No client's packet arrives on the loopback interface, so its settings say nothing.
+  if (ending.interface === 'lo' && ['reversePath', 'notForwarding'].includes(ending.obstacle?.why ?? ''))
+    return undefined
   const [reached, missed] = hopsOf(ending, series, subject)
   // A proxy on the node answers in place of the endpoints too. A rule against the gateway may be meant.
   const isProxied = ending.end === 'diverted' && ending.to === undefined
