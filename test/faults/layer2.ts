@@ -99,8 +99,8 @@ export const LAYER2: readonly Fault[] = [
       }
     },
     service: 'gateway',
-    phase: 'l2-answer',
-    says: /the nodes' gateway \(02:00:00:00:00:01\) answers for/,
+    phase: 'allocation',
+    says: /192\.168\.10\.1 is also used .*the gateway of a node/,
   },
   {
     name: 'the address is in no subnet of the nodes',

@@ -345,3 +345,13 @@ test('the verdict is unknown if the senders refuse the probe, or give up waiting
     assert.equal((await verdictIn(live)).problem, 'testUnfinished')
   }
 })
+
+test('a loss at an owner whose speaker is silent is located too', async () => {
+  const { live, speakers, asked } = running()
+  const { podAnswer } = live
+  speakers.views = VIEWS.slice(1)
+  const attempts = [{ via: IP, address: IP, port: 80, answer: 'none' }]
+  live.podAnswer = (pod, path) => (path.includes('via=') ? { node: 'n2', attempts } : podAnswer(pod, path))
+  await gatherAbout(live, 'default/web', 'never', {})
+  assert.ok(asked('speaker-n2').includes(`${PROBE}?${WEB}`))
+})

@@ -38,3 +38,9 @@ export function returnRoutes(subject: Tests): NodeReach[] {
 export function routeText({ gateway, interface: name }: Reach): string {
   return gateway === undefined ? `on ${name}` : `via ${gateway} on ${name}`
 }
+
+/** A node whose speaker is silent gets test packets in case it announces. Only the explanation can rule that out. */
+export function mayAnnounce(node: string, subject: Tests): boolean {
+  const isUndecided = subject.explained === undefined && subject.answers.silent.some(one => one.node === node)
+  return isUndecided || announcingNodes(subject).includes(node)
+}

@@ -1,5 +1,6 @@
 /** Single SYNs that nodes have sent to an announcing node, short and long. Only the sender sees what comes of them. */
-import { announcingNodes, endpointNodes, hasLocalPolicy, sourceRanges, type Tests } from '../../facts.ts'
+import { endpointNodes, hasLocalPolicy, sourceRanges, type Tests } from '../../facts.ts'
+import { mayAnnounce } from '../entry-nodes.ts'
 import { type Observation, REPEATED } from '../model.ts'
 import { withSourceDoubt } from '../policies.ts'
 
@@ -17,8 +18,8 @@ export function fromSyns(subject: Tests): Observation[] {
     if (attempt.loses !== undefined) return { ...flow, reached: 'data', missed: 'fullSize' }
     if (answer === 'accepted') return { ...flow, reached: 'clientReply' }
     // Only a node that announces has to forward, and with the policy Local only one that has an endpoint.
-    const needed = [announcingNodes(subject), ...(hasLocalPolicy(subject) ? [endpointNodes(subject)] : [])]
-    if (sourceRanges(subject).length > 0 || !needed.every(nodes => nodes.includes(attempt.through))) return []
+    const lacksEndpoint = hasLocalPolicy(subject) && !endpointNodes(subject).includes(attempt.through)
+    if (sourceRanges(subject).length > 0 || lacksEndpoint || !mayAnnounce(attempt.through, subject)) return []
     const rejection = answer === 'refused' ? 'reset' : undefined
     return withSourceDoubt({ ...flow, reached: 'link', missed: 'clientReply', rejection }, subject)
   })

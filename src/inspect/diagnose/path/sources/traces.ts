@@ -1,5 +1,6 @@
 /** Numbered packets, which `follow.ts` has followed from node to node. */
-import { announcingNodes, isLetIn, probeOn, type Tests } from '../../facts.ts'
+import { isLetIn, probeOn, type Tests } from '../../facts.ts'
+import { mayAnnounce } from '../entry-nodes.ts'
 import type { Ending, Traced } from '../follow.ts'
 import { type Hop, type Observation, REPEATED } from '../model.ts'
 import { withSourceDoubt } from '../policies.ts'
@@ -19,8 +20,7 @@ function observe(ending: Ending, series: Traced, subject: Tests): Observation | 
   const isSpoofed = kind !== 'node'
   // Only the sender of a SYN over a link is sure to see the reply.
   if (ending.end === 'unknown' && (isSpoofed || flow.protocol === 'UDP')) return undefined
-  // A node whose speaker is silent gets test packets in case it announces.
-  if (ending.end === 'unknown' && !announcingNodes(subject).includes(flow.through)) return undefined
+  if (ending.end === 'unknown' && !mayAnnounce(flow.through, subject)) return undefined
   // No client's packet arrives on the loopback interface, so its settings say nothing.
   if (ending.interface === 'lo' && ['reversePath', 'notForwarding'].includes(ending.obstacle?.why ?? ''))
     return undefined
