@@ -26,6 +26,7 @@ const BENCHES: Readonly<Record<string, string>> = {
   'idle-cluster': 'the same for idle speakers and controllers on real Kubernetes with 1,000 Services (root)',
   plan: 'metallbctl plan and "Try a change" with 300 nodes and 10,000 Services: time, longest pause of the page',
   'return-path': 'the return path: time per packet, and installing 10,000 addresses (root, iputils-ping)',
+  'keep-connections': 'keeping connections: time per packet, and CPU time of the idle process (root)',
   soak: 'false failovers in 10 minutes with every core busy and 1 % packet loss (root)',
   interfaces: 'how soon the responder reacts to a changed interface (root)',
   validate: 'validating 1,000 pools with 1,000 advertisements of each kind and 100 peers',

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import { before, describe, test } from 'node:test'
 import { daemonSets, deployments, metalLBs, validatingWebhookConfigurations } from '../../src/api/index.ts'
 import { run } from '../../src/lab/index.ts'
-import { apply, kube, kubectl, NAMESPACE as namespace } from './cluster.ts'
+import { apply, kube, kubectl, NAMESPACE as namespace, node } from './cluster.ts'
 import { install, metallbResource } from './installation.ts'
 import { addField, store } from './newer-release.ts'
 import { until } from './until.ts'
@@ -112,6 +112,16 @@ describe('the operator', () => {
     await until(async () => (await mayPatch()) === 'yes', 'the right to be granted')
     await apply(metallbResource({ bgpBackend: 'native' }))
     await until(async () => (await mayPatch()) === 'no', 'the right to be revoked')
+    await reports('Available=True')
+  })
+
+  test('has the rules that keep connections only while the field is set', async () => {
+    const hasRules = async () => /metallb-keep/.test((await node('node1').exec(['nft', 'list', 'tables'])).stdout)
+    await apply(metallbResource({ bgpBackend: 'native', keepConnections: true }))
+    await until(hasRules, 'the rules')
+    await reports('Available=True')
+    await apply(metallbResource({ bgpBackend: 'native' }))
+    await until(async () => !(await hasRules()), 'the rules to go')
     await reports('Available=True')
   })
 
