@@ -20,7 +20,7 @@ import {
   rolledOut,
   signalOn,
 } from './cluster.ts'
-import { reboot, speakerLog } from './daemons.ts'
+import { answersHealthy, reboot, speakerLog } from './daemons.ts'
 import { DUAL_STACK_POOLS, dualStackService, isRoutedTo, NODES, startDualStackRouter } from './dual-stack.ts'
 import { applyComponent } from './installation.ts'
 import { until } from './until.ts'
@@ -143,8 +143,13 @@ describe('keeping connections', () => {
       t.diagnostic(`all were reset after ${Date.now() - began} ms`)
       reopened.push(await openTo(t, 'lan', 'bgp'))
     })
-    const waits = (line: string) => /rules that keep connections/.test(line) && Date.parse(line.split(' ')[0]!) > began
-    await until(() => speakerLog('node2').some(waits), 'the speaker to wait for the rules')
+    const waits = (line: string) => line.includes('nodeNotForwarding') && Date.parse(line.split(' ')[0]!) > began
+    await until(() => speakerLog('node2').some(waits), 'the speaker to start')
+    await until(() => answersHealthy('node2'), 'kube-proxy to start')
+    const { stdout } = await metallbctl('explain', 'service', 'default/lan')
+    assert.match(stdout, /node2 fails its health check/)
+    t.diagnostic(speakerLog('node2').find(waits)!)
+    await noneBreaks(...reopened)
     await signalOn('node2', RETURN_PATH, 'SIGKILL')
     await isOwnedBy('lan', 'node2')
     await isRoutedTo(frr, 'bgp', NODES)

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { describe, type TestContext, test } from 'node:test'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { waitFor } from '../../src/lab/index.ts'
+import { startLab, waitFor } from '../../src/lab/index.ts'
 import { whyNoRoot, whyNotInstalled } from '../skip.ts'
 import { ADDRESSES, allAre, KeepingLab, TABLE } from './keep-connections-lab.ts'
 
@@ -125,6 +125,22 @@ describe('keeping connections', { skip: whyNoRoot() ?? whyNotInstalled('nft', 'c
     await waitFor(async () => /dport=80 /.test(await net.sh('node1', 'conntrack -L -f ipv6')), 'the connections')
     await net.lab.keepConnections.start()
     await net.hasHop(2, 'first_hop', 1)
+  })
+
+  test('a speaker waits for the rules of its node, and asks the kernel for them', async t => {
+    const lab = await startLab({ name: 'keeping-slow', nodes: 2, speakerFlags: ['--keep-connections-port=7948'] })
+    t.after(() => lab.close())
+    await lab.keepConnections.start()
+    const waitsAfter = async (node: string, signal: NodeJS.Signals) => {
+      await lab.stopSpeaker(node)
+      const { length } = lab.logs(`speaker-${node}`)
+      process.kill(lab.pid(`return-path-${node}`)!, signal)
+      await lab.restartSpeaker(node)
+      await sleep(SILENCE_MS)
+      return lab.logs(`speaker-${node}`).includes('the rules that keep connections are not in place', length)
+    }
+    assert.equal(await waitsAfter('node1', 'SIGKILL'), false)
+    assert.equal(await waitsAfter('node2', 'SIGTERM'), true)
   })
 
   test('they pass through 16 nodes', async t => {
