@@ -5,6 +5,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { startLab, waitFor } from '../../src/lab/index.ts'
 import { whyNoRoot, whyNotInstalled } from '../skip.ts'
 import { ADDRESSES, allAre, KeepingLab, TABLE } from './keep-connections-lab.ts'
+import { failProxyCheck } from './proxy-health.ts'
 
 /** Longer than a silent node counts as a holder. */
 const SILENCE_MS = 5000
@@ -127,20 +128,21 @@ describe('keeping connections', { skip: whyNoRoot() ?? whyNotInstalled('nft', 'c
     await net.hasHop(2, 'first_hop', 1)
   })
 
-  test('a speaker waits for the rules of its node, and asks the kernel for them', async t => {
+  test('a speaker waits for the rules of its node', async t => {
     const lab = await startLab({ name: 'keeping-slow', nodes: 2, speakerFlags: ['--keep-connections-port=7948'] })
     t.after(() => lab.close())
     await lab.keepConnections.start()
-    const waitsAfter = async (node: string, signal: NodeJS.Signals) => {
-      await lab.stopSpeaker(node)
-      const { length } = lab.logs(`speaker-${node}`)
-      process.kill(lab.pid(`return-path-${node}`)!, signal)
-      await lab.restartSpeaker(node)
-      await sleep(SILENCE_MS)
-      return lab.logs(`speaker-${node}`).includes('the rules that keep connections are not in place', length)
-    }
-    assert.equal(await waitsAfter('node1', 'SIGKILL'), false)
-    assert.equal(await waitsAfter('node2', 'SIGTERM'), true)
+    const repair = await failProxyCheck(lab, 'node1')
+    repair()
+    await lab.stopSpeaker('node2')
+    const { length } = lab.logs('speaker-node2')
+    const logs = (text: string) => waitFor(() => lab.logs('speaker-node2').includes(text, length), text)
+    process.kill(lab.pid('return-path-node2')!)
+    await waitFor(() => lab.pid('return-path-node2') === undefined, 'the rules to go')
+    await lab.restartSpeaker('node2')
+    await logs('the rules that keep connections are not in place')
+    await lab.keepConnections.startOn('node2')
+    await logs('"nodeForwarding"')
   })
 
   test('they pass through 16 nodes', async t => {

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { whyNoRoot, whyNotInstalled } from '../skip.ts'
-import { ADDRESSES, allAre, COUNT, KeepingLab, urlOf } from './keep-connections-lab.ts'
+import { ADDRESSES, allAre, COUNT, KeepingLab, TABLE, urlOf } from './keep-connections-lab.ts'
 
 test('keeping connections', { skip: whyNoRoot() ?? whyNotInstalled('nft', 'curl', 'conntrack') }, async t => {
   const net = await KeepingLab.start('keeping')
@@ -27,6 +27,15 @@ test('keeping connections', { skip: whyNoRoot() ?? whyNotInstalled('nft', 'curl'
     await net.routeTo(3)
     await allAre('alive', first, second)
     assert.doesNotMatch(await net.sh('node2', 'nft list set ip metallb-return-path routers'), /02:00:00:00:00:1/)
+  })
+
+  await t.test("the rules answer a speaker's query", async () => {
+    const query = `dgram.createSocket('udp4', () => process.exit()).send('mkc\\x04', 7948, '127.0.0.1')`
+    assert.equal((await lab.node(1).exec([process.execPath, '-e', query])).code, 0)
+  })
+
+  await t.test('a firewall that was saved with the rules can be loaded', async () => {
+    for (const family of ['ip', 'ip6']) await net.sh('node1', `nft list table ${family} ${TABLE} | nft --check -f -`)
   })
 
   await t.test('a node counts the connections that pass through it', async () => {

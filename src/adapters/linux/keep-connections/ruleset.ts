@@ -49,7 +49,8 @@ const TOO_BIG = {
   ipv6: [nft.protocol('icmpv6'), nft.field(nft.transport(0, 1), '==', Uint8Array.of(2))],
 }
 
-const isLeased = nft.isIn(nft.KEYS.family, 'lease')
+/** The key is the same for all packets of a table. */
+const isLeased = nft.isIn(nft.KEYS.etherType, 'lease')
 const beginsWith = (bytes: Uint8Array): Statement => nft.field(nft.transport(UDP_HEADER, bytes.length), '==', bytes)
 const hasType = (type: MessageType): Statement => beginsWith(headerOf(type))
 
@@ -65,7 +66,7 @@ export function setsOf(family: Family): NftSet[] {
     { name: 'first_hop', key, value: address },
     { name: 'next_hop', key, value: address },
     // An element that has expired counts until the kernel collects it.
-    { name: 'lease', key: TYPES.family, dynamicSize: 8, timeoutMs: LEASE_MS },
+    { name: 'lease', key: TYPES.etherType, dynamicSize: 8, timeoutMs: LEASE_MS },
   ]
 }
 
@@ -93,7 +94,7 @@ function messageRules(family: Family, isProbe: readonly Statement[]): Chain['rul
   ]
   return [
     // A packet renews the lease, because each transaction makes `nft` and `iptables-restore` read all rules again.
-    [iif('==', LOOPBACK), hasType('renewal'), nft.store('update', 'lease', nft.KEYS.family), drop],
+    [iif('==', LOOPBACK), hasType('renewal'), nft.store('update', 'lease', nft.KEYS.etherType), drop],
     [iif('==', LOOPBACK), hasType('query'), isLeased, nft.toSourcePort, accept],
     [...isProbe, nft.isIn(nft.KEYS.interface, 'links'), ...turnAround, nft.duplicate(family), drop],
     [hasType('echo'), nft.ttl(family, ON_LINK_TTL - 1, ON_LINK_TTL - 1), accept],

@@ -18,7 +18,7 @@ import {
   type Statement,
 } from './expressions.ts'
 
-const NFT_META_NFPROTO = 15
+const NFT_META_PROTOCOL = 1
 const NFT_META_L4PROTO = 16
 const NFT_CT_STATE = 0
 const NFT_CT_STATUS = 2
@@ -92,10 +92,10 @@ export function state(...names: (keyof typeof STATES)[]): Statement {
 /** `ct status dnat` */
 export const translated: Statement = anyBit(NFT_CT_STATUS, IPS_DST_NAT)
 
-/** Keys for sets: `iif`, `meta nfproto`, `iif . ip daddr` */
+/** Keys for sets: `iif`, `meta protocol`, `iif . ip daddr` */
 export const KEYS = {
   interface: [load('meta', NFT_META_IIF)],
-  family: [load('meta', NFT_META_NFPROTO)],
+  etherType: [load('meta', NFT_META_PROTOCOL)],
   interfaceAndDestination: (family: Family): Statement => [
     load('meta', NFT_META_IIF),
     read(addressField(family, 'daddr'), SECOND_REGISTER),

@@ -44,7 +44,7 @@ export interface Element {
 }
 
 export const TYPES = {
-  family: { id: 2, length: 1 },
+  etherType: { id: 10, length: 2 },
   ipv4: { id: 7, length: 4 },
   ipv6: { id: 8, length: 16 },
   mac: { id: 9, length: 6 },
