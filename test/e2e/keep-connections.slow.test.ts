@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { describe, type TestContext, test } from 'node:test'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { startLab, waitFor } from '../../src/lab/index.ts'
+import { DEMO_MANIFEST, startLab, waitFor } from '../../src/lab/index.ts'
 import { whyNoRoot, whyNotInstalled } from '../skip.ts'
 import { ADDRESSES, allAre, KeepingLab, TABLE } from './keep-connections-lab.ts'
 import { failProxyCheck } from './proxy-health.ts'
@@ -131,6 +131,7 @@ describe('keeping connections', { skip: whyNoRoot() ?? whyNotInstalled('nft', 'c
   test('a speaker waits for the rules of its node', async t => {
     const lab = await startLab({ name: 'keeping-slow', nodes: 2, speakerFlags: ['--keep-connections-port=7948'] })
     t.after(() => lab.close())
+    await lab.apply(DEMO_MANIFEST) // without a pool, speakers do not count each other
     await lab.keepConnections.start()
     const repair = await failProxyCheck(lab, 'node1')
     repair()
