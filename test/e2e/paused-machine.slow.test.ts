@@ -20,7 +20,7 @@ test('a paused machine keeps its connections, and a dead one loses its address',
   const connections = await OpenConnections.open(lab.client, [address])
   t.after(() => connections.close())
   lab.freeze(owner)
-  await lab.loss(owner, 100)
+  await lab.partition([[owner], lab.machines.map(({ name }) => name).filter(name => name !== owner)])
   await sleep(PAUSE_MS)
   await lab.heal()
   assert.deepEqual(await connections.count(60_000), { alive: 100, broken: 0, hung: 0 })
