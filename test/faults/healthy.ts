@@ -20,6 +20,18 @@ async function admitByPolicy(scene: LabScene): Promise<Undo> {
   return all(await scene.create(policy), await scene.onEveryNode(node => scene.filter(node, 'forward', rule)))
 }
 
+/** With the policy Cluster too, the announcing node applies NetworkPolicies to its own Pods before it masquerades. */
+async function admitOnOwner(scene: LabScene): Promise<Undo> {
+  const pod = (await scene.ownerOf()).replace('node', 'pod web-')
+  const labelled = (only: string | null) => ({ metadata: { labels: { only } } })
+  const selecting = (only: string | null) => ({ spec: { selector: { only } } })
+  return all(
+    await scene.patch(pod, labelled('this'), labelled(null)),
+    await scene.patch('service web', selecting('this'), selecting(null)),
+    await admitByPolicy(scene),
+  )
+}
+
 async function admitByFilter(scene: LabScene): Promise<Undo> {
   return scene.filter((await nearPod(scene)).machine, 'input', `tcp dport 8080 ip saddr != ${NEAR_CLIENT} drop`)
 }
@@ -75,6 +87,8 @@ const SET_UPS: readonly Fault<LabScene>[] = [
     client: NEAR_CLIENT,
   },
   { name: 'a filter in the Pod admits clients and no node', provoke: admitByFilter, service: 'near', ...NAMES_CLIENT },
+  { name: 'with policy Cluster, a NetworkPolicy admits the named client', provoke: admitOnOwner, client: NEAR_CLIENT },
+  { name: 'with policy Cluster, a NetworkPolicy admits clients', provoke: admitOnOwner, ...NAMES_CLIENT },
   { name: 'ICMP asks for smaller packets', provoke: refuseLargePackets },
   {
     name: 'IPv6 forwarding is set for each interface',

@@ -4,8 +4,9 @@ import { isInstalled } from '../../src/lab/tools.ts'
 import { FAR_CLIENT } from './configuration.ts'
 import { CLANG, forwardByEbpf } from './ebpf.ts'
 import type { Fault } from './fault.ts'
+import { service } from './objects.ts'
 import { all, type LabScene, type Scene, type Undo } from './scene.ts'
-import { atOnce } from './symptoms.ts'
+import { answers, atOnce } from './symptoms.ts'
 
 /** Removes the rules of kube-proxy that contain `about`, or all. */
 async function withoutRules(scene: Scene, node: string, about?: string): Promise<Undo> {
@@ -41,6 +42,21 @@ export const NODE: readonly Fault<LabScene>[] = [
   {
     name: 'kube-proxy lacks only the rule for the address',
     provoke: async scene => withoutRules(scene, await scene.ownerOf(), await scene.addressOf('web')),
+    phase: 'node',
+    says: /kube-proxy.*(is missing|has no working rule)/,
+  },
+  {
+    name: 'kube-proxy lacks the rule for one of two ports',
+    async provoke(scene) {
+      const ports = [80, 81].map(port => ({ name: `p${port}`, port, targetPort: 8080 }))
+      const remove = await scene.create(service('two', { ports }))
+      await answers(scene, 'two')
+      return all(
+        remove,
+        await withoutRules(scene, await scene.ownerOf('two'), `${await scene.addressOf('two')} tcp dport 80`),
+      )
+    },
+    service: 'two',
     phase: 'node',
     says: /kube-proxy.*(is missing|has no working rule)/,
   },
