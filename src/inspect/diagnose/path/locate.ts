@@ -128,6 +128,8 @@ function isFaultOfSender(lost: Observation, related: readonly Observation[]): bo
 
 /** Whether the loss says more exactly where the flow has ended. */
 function narrows(loss: Loss, one: Observation): boolean {
+  // The user has asked what becomes of that very connection.
+  if (one.test === 'capture') return false
   // On a lossy link, a test of a few packets ends anywhere.
   if (isSporadic(loss) && loss.status === 'fail' && one.test !== 'trace') return true
   const isAsGrave = (own: Observation) =>

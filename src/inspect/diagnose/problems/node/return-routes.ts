@@ -51,14 +51,18 @@ export const RETURN_ROUTES = defineProblems([
               `see why ${name} of ${node} has the client's subnet, and correct its address, netmask or route: ` +
               `ip route get ${address}`,
           })
+        // Requests arrive by this link too.
+        const breaks = { first: 'arpRequest', last: 'clientReply', isExternal: true } as const
         if (others.length === 0)
           return fail(summary, {
+            breaks,
             node,
             fix:
               "see whether the client is on, in the nodes' VLAN and not on an isolated switch port, " +
               "or whether the nodes' netmask is too wide",
           })
         return fail(`${summary}, although ${namesOf(others)} can find it there`, {
+          breaks,
           node,
           fix: `look at the switch between ${node} and the client: VLANs, port isolation`,
         })
