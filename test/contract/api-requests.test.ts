@@ -59,6 +59,7 @@ test('a speaker lists status objects once, writes several at a time, and none af
   const kube = new KubeClient(new Connection({ access, clock }), random)
   t.after(() => kube.connection.close())
   const create = t.mock.method(kube, 'create')
+  const list = t.mock.method(kube, 'list')
   let createsBeforeFirstAnswer: number | undefined
   server.faults.failWhen(({ verb }) => {
     if (verb === 'create') createsBeforeFirstAnswer ??= create.mock.callCount()
@@ -66,6 +67,7 @@ test('a speaker lists status objects once, writes several at a time, and none af
   })
   const kind = layer2Status({
     announcedOn: () => 'all',
+    isInterimOwner: () => false,
     onChange: listener => {
       for (const name of NAMES) listener(`default/${name}`)
       return () => {}
@@ -81,6 +83,8 @@ test('a speaker lists status objects once, writes several at a time, and none af
     statuses.start()
     writer.start()
     await waitFor(async () => statuses.list().filter(({ status }) => status?.node).length === COUNT, 'all statuses')
+    await waitFor(() => list.mock.callCount() > 0, 'the search for previous owners')
+    list.mock.resetCalls()
     await writer.whenIdle()
     await stop()
     assert.deepEqual(takeRequests(server, /^(?!watch)/), { 'list servicel2statuses': 1, ...writes })

@@ -212,7 +212,7 @@ test('a time-out is a network error', async t => {
         setImmediate(resolve)
       })
     })
-    const request = connection.request({ method: 'PUT', path: '/x', timeoutMs: 1_000 })
+    const request = connection.request({ method: 'PUT', path: '/x', timeoutMs: 999.9979 })
     await Promise.race([asked, request])
     clock.advance(1_000)
     await assert.rejects(request, { code: 'NETWORK', message: 'PUT /x: no answer within 1000 ms' })

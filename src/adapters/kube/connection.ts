@@ -109,7 +109,7 @@ export class Connection {
     const aborter = requestAborter(signal)
     let late: Error | undefined
     const timer = this.clock.after(timeoutMs, () => {
-      late = new Error(`no answer within ${timeoutMs} ms`)
+      late = new Error(`no answer within ${Math.round(timeoutMs)} ms`)
       aborter.abort(late)
       this.#transport.suspect()
     })
