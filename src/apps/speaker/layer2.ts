@@ -7,8 +7,8 @@ import { httpGet } from '../../control/speaker/forwarding/index.ts'
 import { HungNodes, Takeovers } from '../../control/speaker/takeover/index.ts'
 import type { Informer, Membership, Task } from '../../ports/index.ts'
 import type { Platform } from '../daemon.ts'
-import { readHealthAddress } from './features/forwarding.ts'
 import { readDuration, type SpeakerFlags } from './flags.ts'
+import { readHealthAddress } from './health-address.ts'
 
 interface Layer2Parts {
   readonly responder: LinuxLayer2Responder

@@ -9,14 +9,9 @@ import { STATE_PATH } from '../../speaker-api/index.ts'
 import { type Composition, type Daemon, Fatal, type Platform, runDaemon } from '../daemon.ts'
 import { tasksAt } from '../feature.ts'
 import { checkBgpType, followPeers } from './bgp.ts'
-import {
-  type ApplyConfig,
-  FEATURES,
-  readHealthAddress,
-  type SpeakerContext,
-  type SpeakerFeature,
-} from './features/index.ts'
+import { type ApplyConfig, FEATURES, type SpeakerContext, type SpeakerFeature } from './features/index.ts'
 import { checkArpRate, DURATIONS, readDuration, type SpeakerFlags, speakerFlags } from './flags.ts'
+import { readHealthAddress } from './health-address.ts'
 import { checkMembership } from './membership.ts'
 import { composeParts, type SpeakerParts } from './parts.ts'
 import { stateRoute } from './state.ts'

@@ -9,7 +9,6 @@ import { probe } from './probe.ts'
 import { statuses } from './statuses.ts'
 
 export type { ApplyConfig, SpeakerContext, SpeakerFeature } from './feature.ts'
-export { readHealthAddress } from './forwarding.ts'
 
 /** Tasks of the same stage start in this order. */
 export const FEATURES: readonly ((context: SpeakerContext) => SpeakerFeature)[] = [

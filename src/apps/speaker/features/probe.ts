@@ -4,8 +4,8 @@ import { systemStreams } from '../../../adapters/system/tcp.ts'
 import { httpGet } from '../../../control/speaker/forwarding/index.ts'
 import { parseAddress } from '../../../core/ip/index.ts'
 import { PROBE_PATH } from '../../../speaker-api/index.ts'
+import { readHealthAddress } from '../health-address.ts'
 import type { SpeakerContext, SpeakerFeature } from './feature.ts'
-import { readHealthAddress } from './forwarding.ts'
 import { probeRoute } from './probe-route.ts'
 
 export function probe(context: SpeakerContext): SpeakerFeature {

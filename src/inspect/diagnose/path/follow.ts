@@ -1,8 +1,8 @@
 /** Follows each test packet from node to node: where was it seen last, and where should it have been seen next? */
 import { groupBy } from '../../../core/sets.ts'
 import type { Rejection } from '../../../ports/index.ts'
-import type { Counted, NextHop, Obstacle, Series, Sighting, TraceAnswer } from '../../../speaker-api/index.ts'
-import type { Hop } from './model.ts'
+import type { NextHop, Series, Sighting, TraceAnswer } from '../../../speaker-api/index.ts'
+import type { Ending, Hop } from './model.ts'
 
 export interface Endpoint {
   readonly address: string
@@ -22,42 +22,6 @@ export interface Sent extends Series {
    * of the default gateway, or for comparison with that of another node.
    */
   readonly kind: 'node' | 'router' | 'client' | 'gateway' | 'comparison'
-}
-
-/** What became of some packets of a series. */
-export interface Ending {
-  readonly count: number
-  /**
-   * `passed`: the answer came back, or a datagram got to its endpoint. `network`, `node` and `pod`: it was lost there.
-   * `diverted`: it was sent to what is no endpoint. `unknown`: it went where no trace can follow.
-   */
-  readonly end: 'passed' | 'unknown' | 'network' | 'node' | 'pod' | 'untranslated' | 'diverted' | 'unmasqueraded'
-  /** With `unknown`: the last hop at which it was seen. */
-  readonly reached?: Hop
-  /** The last node that saw it, and by which interface it came or left. */
-  readonly node?: string
-  readonly interface?: string
-  /** The node that should have seen it next. */
-  readonly next?: string
-  readonly isAnswer?: true
-  /** The source of the request when it was seen last, and its destination after translation. */
-  readonly source?: string
-  readonly to?: { readonly address: string; readonly port?: number }
-  /** The interface by which the request came to `node`. */
-  readonly arrivedOn?: string
-  readonly nextHop?: NextHop
-  /** The MAC of the next hop is not one of the node that has its address. */
-  readonly hasWrongMac?: true
-  readonly obstacle?: Obstacle
-  /** It was not seen to leave untranslated: the node only asks who has the Service's address. */
-  readonly isInferred?: true
-  /** `interface` is a bridge or bond, and it left by none of its ports. */
-  readonly isHeld?: boolean
-  /** What the kernel of the node has counted as dropped meanwhile. */
-  readonly counted?: readonly Counted[]
-  readonly rejection?: Rejection
-  /** The node at which the client's own reset arrived, and whether it went on to the endpoint. */
-  readonly abort?: { readonly node: string; readonly isForwarded: boolean }
 }
 
 export interface Traced extends Omit<Sent, 'firstId'> {

@@ -1,5 +1,6 @@
 /** The path from a client to a Pod and back, and the one form in which every test reports on it. */
-import type { Ending } from './follow.ts'
+import type { Rejection } from '../../../ports/index.ts'
+import type { Counted, NextHop, Obstacle } from '../../../speaker-api/index.ts'
 
 /** What a connection goes through, in order. A flow skips what it does not need, such as a second node. */
 export const HOPS = [
@@ -46,6 +47,42 @@ export type Test = (typeof TESTS)[number]
 
 /** The `count` of a packet that was sent again before it was given up. One lost packet is no loss. */
 export const REPEATED = 2
+
+/** What became of some packets of a series. */
+export interface Ending {
+  readonly count: number
+  /**
+   * `passed`: the answer came back, or a datagram got to its endpoint. `network`, `node` and `pod`: it was lost there.
+   * `diverted`: it was sent to what is no endpoint. `unknown`: it went where no trace can follow.
+   */
+  readonly end: 'passed' | 'unknown' | 'network' | 'node' | 'pod' | 'untranslated' | 'diverted' | 'unmasqueraded'
+  /** With `unknown`: the last hop at which it was seen. */
+  readonly reached?: Hop
+  /** The last node that saw it, and by which interface it came or left. */
+  readonly node?: string
+  readonly interface?: string
+  /** The node that should have seen it next. */
+  readonly next?: string
+  readonly isAnswer?: true
+  /** The source of the request when it was seen last, and its destination after translation. */
+  readonly source?: string
+  readonly to?: { readonly address: string; readonly port?: number }
+  /** The interface by which the request came to `node`. */
+  readonly arrivedOn?: string
+  readonly nextHop?: NextHop
+  /** The MAC of the next hop is not one of the node that has its address. */
+  readonly hasWrongMac?: true
+  readonly obstacle?: Obstacle
+  /** It was not seen to leave untranslated: the node only asks who has the Service's address. */
+  readonly isInferred?: true
+  /** `interface` is a bridge or bond, and it left by none of its ports. */
+  readonly isHeld?: boolean
+  /** What the kernel of the node has counted as dropped meanwhile. */
+  readonly counted?: readonly Counted[]
+  readonly rejection?: Rejection
+  /** The node at which the client's own reset arrived, and whether it went on to the endpoint. */
+  readonly abort?: { readonly node: string; readonly isForwarded: boolean }
+}
 
 /** This flow reached that hop, and not the next one at which it could have been seen. */
 export interface Observation extends Partial<Ending> {

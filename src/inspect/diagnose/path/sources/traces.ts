@@ -1,7 +1,8 @@
 /** Numbered packets, which `follow.ts` has followed from node to node. */
 import { isLetIn, probeOn, type Tests } from '../../facts.ts'
 import { mayAnnounce } from '../entry-nodes.ts'
-import type { Ending, Traced } from '../follow.ts'
+import type { Traced } from '../follow.ts'
+import type { Ending } from '../model.ts'
 import { type Hop, type Observation, REPEATED } from '../model.ts'
 import { withSourceDoubt } from '../policies.ts'
 

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { parseAddress } from '../../../core/ip/index.ts'
-import { Fatal } from '../../daemon.ts'
-import { readHealthAddress } from './forwarding.ts'
+import { parseAddress } from '../../core/ip/index.ts'
+import { Fatal } from '../daemon.ts'
+import { readHealthAddress } from './health-address.ts'
 
 const read = (text: string) => readHealthAddress({ 'kube-proxy-health-address': text })
 
