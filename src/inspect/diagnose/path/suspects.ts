@@ -1,9 +1,11 @@
 /** What can keep a packet from each hop. The less is known of a loss, the more of these remain. */
+import { shortList } from '../../../core/words.ts'
 import { hasLocalPolicy, probeOn, type Tests } from '../facts.ts'
 import type { Candidate } from '../finding.ts'
 import { isSporadic } from './locate.ts'
 import { endpointsBehind, RULES } from './losses.ts'
 import { HOPS, type Hop, indexOf, type Loss, mayEndAt } from './model.ts'
+import { policiesAgainst } from './policies.ts'
 import { closedBehind, type Tested, testedBy, testedIn } from './tested-endpoints.ts'
 
 /**
@@ -85,9 +87,20 @@ export function suspectsOf(loss: Loss, subject: Tests): Candidate[] {
       },
     ],
   }
-  return HOPS.filter(hop => mayEndAt(loss, hop))
+  const unseen = HOPS.filter(hop => mayEndAt(loss, hop))
     .flatMap(hop => suspects[hop] ?? [])
     .flatMap(one => one || [])
+  return [...closedPolicies(loss, subject), ...unseen]
+}
+
+/** Unlike the other suspects, a NetworkPolicy is known to exist, so it comes first. */
+function closedPolicies(loss: Loss, subject: Tests): Candidate[] {
+  // If the endpoints answer only some nodes, `wideKindOf` has already weighed the policy.
+  if (!mayEndAt(loss, 'pod') || cutOffBehind(loss, subject).length > 0) return []
+  const policies = policiesAgainst(endpointsBehind(loss, subject), loss, subject)
+  if (policies.length === 0) return []
+  const test = "it allows neither their addresses nor the nodes'"
+  return [{ cause: `NetworkPolicy ${shortList(policies)} does not let clients in`, test }]
 }
 
 export function whyOutOfReach(node: string): Candidate[] {
