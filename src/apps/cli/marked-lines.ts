@@ -17,7 +17,7 @@ export const TITLE_WIDTH = 15
 /** Breaks at spaces, and leaves room for the indentation. */
 export function wrapped(text: string, { width }: { readonly width?: number }, indent = 2): string[] {
   const lines = ['']
-  for (const word of plain(text).split(' ')) {
+  for (const word of plain(escapeControls(text, false)).split(' ')) {
     const line = lines.pop()!
     if (line === '') lines.push(word)
     else if (width && line.length + word.length + indent + 1 > width) lines.push(line, word)
