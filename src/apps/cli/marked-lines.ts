@@ -1,6 +1,5 @@
 /** The layout that `status` and `diagnose` share. */
-import type { Style } from '../../adapters/system/terminal.ts'
-import { escapeControls } from '../../adapters/system/terminal.ts'
+import { escapeControls, type Style } from '../../adapters/system/terminal.ts'
 import type { Status } from '../../inspect/diagnose/index.ts'
 import { plain } from '../../inspect/maintenance/index.ts'
 
