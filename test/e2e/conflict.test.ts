@@ -45,11 +45,11 @@ describe('an address conflict with another host', { skip }, () => {
         .split('\n')
         .filter(line => line.includes('"event":"addressConflict"') && line.includes(`"ip":"${address}"`)),
     )
-  /** The metric metallb_layer2_conflicts_detected of the owner's speaker. */
-  async function counted({ address, owner }: Claimed): Promise<number> {
+  /** The value that the owner's speaker has for the address. */
+  async function metric(name: string, { address, owner }: Claimed): Promise<number> {
     const args = ['-sk', '-H', 'Authorization: Bearer admin-token', 'https://127.0.0.1:9120/metrics']
     const { stdout } = await lab.node(owner).exec(['curl', ...args])
-    const line = stdout.split('\n').find(text => text.startsWith(`metallb_layer2_conflicts_detected{ip="${address}"`))
+    const line = stdout.split('\n').find(text => text.startsWith(`${name}{`) && text.includes(`ip="${address}"`))
     return Number(line?.split(' ').at(-1) ?? 0)
   }
   /** The MAC address in the router's neighbor table, which changes with every gratuitous packet. */
@@ -66,14 +66,19 @@ describe('an address conflict with another host', { skip }, () => {
     assert.ok(found.includes(words), found)
     assert.equal((await warnings(name)).length, 1, 'the earlier takeovers were not reported')
     assert.equal(logged(of.address).length, 1)
-    assert.ok((await counted(of)) > 0)
+    assert.ok((await metric('metallb_layer2_conflicts_detected', of)) > 0)
   }
 
   test('the takeovers of a speaker restart are no conflict', async () => {
-    for (const name of ['web', 'six']) {
-      const { address, owner } = await claimed(name)
+    const all = [await claimed('web'), await claimed('six'), await claimed('probed')]
+    for (const owner of new Set(all.map(of => of.owner))) {
       await lab.restartSpeaker(owner)
-      await waitFor(async () => (await lab.owner(address)) === owner, `${owner} to own ${address} again`)
+      // ARP does not show that the speaker is back: meanwhile another node answers with the owner's MAC.
+      for (const of of all)
+        await waitFor(
+          async () => (await metric('metallb_speaker_announced', of)) === 1,
+          `${of.owner} to announce ${of.address}`,
+        )
     }
   })
 
