@@ -46,7 +46,8 @@ describe('the Roles', () => {
     return until(hasUsedAll, `the ${account} to ${permissions.join(', ')}`)
   }
 
-  const specify = (spec: MetalLBSpec) => apply(metallbResource({ ...spec, fastEndpointRemoval: true }))
+  const specify = (spec: MetalLBSpec) =>
+    apply(metallbResource({ ...spec, fastEndpointRemoval: true, noFailBack: true }))
 
   async function installEverything(): Promise<void> {
     await install('operator')
