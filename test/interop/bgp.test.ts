@@ -52,13 +52,13 @@ besideRouter('BGP with other implementations', NETNS, () => {
       await speaker.announce('dns', '203.0.113.8/32')
       speaker.peer(peer)
       await has(router, 'ipv4', ['203.0.113.7/32', '203.0.113.8/32'])
-      const seen: number[] = []
+      const seen: string[][] = []
       let watching = true
       t.after(() => {
         watching = false
       })
       const watch = async () => {
-        while (watching) seen.push((await router.prefixes('ipv4')).length)
+        while (watching) seen.push((await router.prefixes('ipv4')).sort())
       }
       const watched = watch()
       await speaker.protocol.stop()
@@ -72,7 +72,8 @@ besideRouter('BGP with other implementations', NETNS, () => {
       await has(router, 'ipv4', ['203.0.113.7/32', '203.0.113.8/32', '203.0.113.9/32'])
       watching = false
       await watched
-      assert.ok(Math.min(...seen) === 2, `${seen}: both routes stay until End-of-RIB`)
+      for (const prefixes of seen)
+        assert.deepEqual(prefixes.slice(0, 2), ['203.0.113.7/32', '203.0.113.8/32'], 'both stay until End-of-RIB')
       next.protocol.complete()
       await has(router, 'ipv4', ['203.0.113.7/32', '203.0.113.9/32']) // End-of-RIB has removed the other one
     })

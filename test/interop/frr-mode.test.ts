@@ -174,6 +174,8 @@ besideRouter('FRR mode', NETNS, () => {
     const { router, speaker } = await scene(t)
     const logged = (msg: string) => speaker.log.lines.find(({ fields }) => fields.msg === msg)
     const hasEvent = (reason: string) => speaker.recorder.events.some(event => event.includes(reason))
+    // The shutdown would end BFD too, and FRR names whichever it notices first.
+    speaker.follow([{ ...PEER, bfdProfile: undefined }])
     speaker.protocol.complete()
     await waitFor(() => hasEvent('bgpSessionUp'), 'the session')
     await router.ask('configure terminal', 'router bgp', 'bgp shutdown')
