@@ -52,8 +52,11 @@ describe('--no-fail-back', { skip: whyNoLab() ?? false }, () => {
     await waitFor(async () => (await arp(lab.client, address)).length === 2, 'an owner on each side')
     await lab.heal()
     const healedAt = Date.now()
-    await waitFor(async () => (await arp(lab.client, address)).length === 1, 'one owner')
+    await waitFor(
+      async () => (await arp(lab.client, address)).join() === lab.node(owner).mac,
+      `only ${owner} to answer`,
+    )
     t.diagnostic(`one owner after ${Date.now() - healedAt} ms`)
-    assert.equal(await lab.owner(address), owner)
+    assert.equal(await recordedOwner(), owner)
   })
 })
