@@ -15,6 +15,9 @@ export const NEEDS_UPSTREAM = {
     "this clone lacks upstream's manifests and charts: set UPSTREAM_MANIFESTS to their folder (see CONTRIBUTING.md)",
 }
 
+/** The objects that upstream's operator creates in frr-k8s mode. */
+export const INSTALLED_BY_OPERATOR = 'operator/2026-08-installed-frr-k8s.yaml'
+
 export const readUpstream = (file: string) => readFileSync(pathOf(file), 'utf8')
 
 /** The newest release whose chart is there, such as `0.16.2`. */

@@ -8,7 +8,7 @@ import { parseAllDocuments, stringify } from 'yaml'
 import { daemonSets, secrets } from '../../src/api/index.ts'
 import { must } from '../../src/lab/index.ts'
 import type { Frr } from '../interop/frr.ts'
-import { NEEDS_UPSTREAM, readUpstream } from '../upstream.ts'
+import { INSTALLED_BY_OPERATOR, NEEDS_UPSTREAM, readUpstream } from '../upstream.ts'
 import { apply, configure, emptyCluster, kube, kubectl, NAMESPACE as namespace, rolledOut, shell } from './cluster.ts'
 import { commandsOf, LAYER_2, metallbResource, startRouter } from './installation.ts'
 import { serveByBgp } from './modes.ts'
@@ -52,7 +52,7 @@ describe("in place of upstream's operator of August 2026, with frr-k8s", NEEDS_U
     const spec = { bgpBackend: 'frr-k8s', speakerConfig: { priorityClassName: 'system-node-critical' } }
     await installOperator('2026-08', spec, async () => {
       const images = /quay.io\/metallb\/(controller|speaker):\S+/g
-      const input = read('2026-08-installed-frr-k8s.yaml').replaceAll(images, 'metallb-ts/$1:upstream')
+      const input = readUpstream(INSTALLED_BY_OPERATOR).replaceAll(images, 'metallb-ts/$1:upstream')
       await must(['kubectl', 'apply', '--server-side', '--field-manager=metallb-operator', '-f', '-'], { input })
       router = await startRouter()
       address = await serveByBgp()

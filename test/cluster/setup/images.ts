@@ -6,6 +6,7 @@ import { must, run } from '../../../src/lab/index.ts'
 import { VERSION } from '../../../tools/manifests/version.ts'
 import { IMAGES, labelOf, OWN } from '../../e2e/image-root.ts'
 import { CONTAINER_PACKAGES, FRR_10, FRR_K8S, upstreamFolder } from '../../programs.ts'
+import { hasUpstream, INSTALLED_BY_OPERATOR, readUpstream } from '../../upstream.ts'
 import { BUSYBOX_IMAGE } from './components.ts'
 import { buildRelease, type Release, UPSTREAM_VERSIONS } from './releases.ts'
 
@@ -70,7 +71,7 @@ async function addBusybox(layout: string): Promise<void> {
   await addImage(layout, root, [BUSYBOX_IMAGE], ['/bin/sh', '-c', 'trap exit TERM; sleep 2147483647 & wait'])
 }
 
-/** Images of Debian's FRR and of frr-k8s, under the names that deploy/ has for them. */
+/** Images of Debian's FRR and of frr-k8s, under the names that deploy/ and upstream's operator have for them. */
 export async function frrArchive(): Promise<string> {
   await setUp('install_frr_k8s')
   const layout = join(emptyFolder('frr'), 'layout')
@@ -118,6 +119,7 @@ export async function setUp(command: string): Promise<void> {
 
 function namesInManifests(repository: string): string[] {
   const text = globSync('deploy/all-in-one/*.yaml').map(file => readFileSync(file, 'utf8'))
+  if (hasUpstream) text.push(readUpstream(INSTALLED_BY_OPERATOR))
   return [...new Set(text.join().match(new RegExp(`(?<=image: )\\S+/${repository}:\\S+`, 'g')))]
 }
 
