@@ -14,7 +14,7 @@ export class OwnerWatch {
   static async start(addresses: readonly string[]): Promise<OwnerWatch> {
     const watch = new OwnerWatch()
     // The filter leaves out gratuitous ARP, which is broadcast.
-    const tcpdump = router.start(['tcpdump', '-lni', 'eth0', `arp and ether host ${router.mac}`])
+    const tcpdump = router.start(['tcpdump', '-elnti', 'eth0', `arp and ether host ${router.mac}`])
     watch.#processes.push(tcpdump)
     createInterface({ input: tcpdump.stdout! }).on('line', line => watch.#record(line))
     await once(tcpdump.stderr!, 'data') // "listening on eth0"
@@ -54,7 +54,8 @@ export class OwnerWatch {
 
   #record(line: string): void {
     const [, requested = ''] = /who-has (\S+)/.exec(line) ?? []
-    const [, answered = '', mac = ''] = /Reply (\S+) is-at ([0-9a-f:]{17})/.exec(line) ?? []
+    // The Ethernet source tells which node answered: an interim owner also sends replies that name the owner's MAC.
+    const [, mac = '', answered = ''] = /^([0-9a-f:]{17}) > .* Reply (\S+) is-at/.exec(line) ?? []
     this.#answers.get(requested)?.push(new Set())
     this.#answers.get(answered)?.at(-1)?.add(mac)
   }
