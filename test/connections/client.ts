@@ -17,16 +17,19 @@ const INTERVAL_MS = 200
 /** Makes the lab's web server echo. It contains no `PING`, so a server may echo it too. */
 const UPGRADE = 'GET / HTTP/1.1\r\nHost: echo\r\nConnection: upgrade\r\nUpgrade: echo\r\n\r\n'
 const PING = '#'
+/** Sent while an echo is late. If `PING` was acknowledged, TCP has nothing to repeat, and would never get a reset. */
+const FILLER = '.'
 
 function hold(address: string): ConnectionState {
   const state: ConnectionState = { address, confirmedAt: 0, longestDelayMs: 0 }
   const socket = connect({ host: address, port: 80, noDelay: true }, () => socket.write(UPGRADE))
   let sentAt: number | undefined
   const timer = setInterval(() => {
+    if (socket.connecting) return
     // The web server drops what it reads together with the request, so the first byte is repeated.
-    if (socket.connecting || (sentAt !== undefined && state.confirmedAt > 0)) return
-    sentAt = Date.now()
-    socket.write(PING)
+    const isWaiting = sentAt !== undefined && state.confirmedAt > 0
+    if (!isWaiting) sentAt = Date.now()
+    socket.write(isWaiting ? FILLER : PING)
   }, INTERVAL_MS)
   socket.on('data', data => {
     if (sentAt === undefined || !data.includes(PING)) return
