@@ -2,7 +2,6 @@
 import assert from 'node:assert/strict'
 import { before, describe, test } from 'node:test'
 import { configurationStates } from '../../src/api/index.ts'
-import { buildInfo } from '../../tools/build-info.ts'
 import { serviceYaml } from '../e2e/harness.ts'
 import { labelOf } from '../e2e/image-root.ts'
 import { assertLacks, readFromBundle, takeBundle } from './bundle.ts'
@@ -102,7 +101,7 @@ describe('the Pods', () => {
     for (const daemon of DAEMONS) {
       const { version, commit } = JSON.parse((await logsOf(daemon)).split('\n', 1)[0]!)
       assert.deepEqual([version, commit], [await labelOf(daemon, 'version'), await labelOf(daemon, 'revision')])
-      assert.ok(commit.startsWith(buildInfo('.').commit), commit)
+      assert.match(commit, /^[0-9a-f]{40}/) // not always HEAD: images are reused while their sources are unchanged
     }
   })
 
