@@ -3,7 +3,7 @@
 // It also counts how many of 100 open connections break, behind a router that repeats ARP every second.
 // Run: node bench/failover.ts [--runs=10] [--scenario=kill] [--nodes=3,10] …
 //
-// --scenario   kill      all processes of the node get SIGKILL, and its links are cut
+// --scenario   kill      the links of the node are cut, and all its processes get SIGKILL
 //              carrier   the service interface of the node loses its carrier
 //              drain     the speaker gets SIGTERM, and the node fails a second later, as in a node shutdown
 //              sigterm   the speaker is restarted with SIGTERM; no request may fail

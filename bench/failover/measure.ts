@@ -165,7 +165,11 @@ async function injectFault(cluster: Cluster, scenario: Case['scenario'], node: s
     await (scenario === 'freeze' ? stall(balancer.pids(node)[0]!, FREEZE_MS) : lab.restartSpeaker(node))
     // Asked from another node, because the replies would change the ARP table of client or router.
     await backAt(cluster, lab.node(lab.plan.nodes.find(({ name }) => name !== node)!.name), node)
-  } else await balancer.kill(node)
+  } else {
+    // The links go first: a kernel that still answers pings makes the crash look like that of the speaker alone.
+    await lab.cut(node, ['lan', 'mgmt'])
+    await balancer.kill(node)
+  }
   return faultAt
 }
 
