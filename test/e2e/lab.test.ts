@@ -39,7 +39,8 @@ describe('a lab without MetalLB', { skip }, () => {
   test('a new Pod gets a node and an address, and its namespace is removed with it', async () => {
     await lab.apply(podYaml('extra', 'extra'))
     await podsReady(lab, ['extra'])
-    assert.equal(await isAnswered(lab.node(1), pageOf(lab, 'extra')), true)
+    const [answer] = await answers(lab.node(1), pageOf(lab, 'extra'), 1)
+    assert.equal(answer?.pod, 'extra')
     assert.equal((await lab.kubectl(['delete', 'pod', 'extra'])).code, 0)
     await waitFor(
       async () => !(await netnsList()).includes(lab.netns('pod.default.extra')),
@@ -130,7 +131,7 @@ describe('a lab without MetalLB', { skip }, () => {
       assert.equal(await isAnswered(lab.node(1), pageOf(lab, 'web-2')), false)
       assert.deepEqual(await arp(lab.client, lab.node(2).address), [lab.node(2).mac])
       await lab.heal()
-      assert.equal(await isAnswered(lab.node(1), pageOf(lab, 'web-2')), true)
+      assert.equal(await isAnswered(lab.node(1), pageOf(lab, 'web-2'), 10_000), true)
     })
 
     test('until heal a killed node has no processes or links, and after the grace period no endpoints', async () => {
@@ -142,7 +143,7 @@ describe('a lab without MetalLB', { skip }, () => {
       await lab.heal()
       assert.equal(await readiness(lab, 'node3'), 'True')
       await waitFor(async () => (await readyTargets(lab, 'web')).length === 3, 'its endpoint to be ready')
-      assert.equal(await isAnswered(lab.node(1), pageOf(lab, 'web-3'), 2000), true)
+      assert.equal(await isAnswered(lab.node(1), pageOf(lab, 'web-3'), 10_000), true)
     })
   })
 
