@@ -21,8 +21,8 @@ const PHASE_MS = 1000
 const GIVE_UP_MS = 2 * NOT_READY_MS
 /** The lab's kube-proxy takes long for thousands of Services. */
 const SERVED_MS = 600_000
-/** Gratuitous ARP for new addresses has ended after this time. */
-const BEFORE_IDLE_MS = 15_000
+/** Speakers change their health report in their first 40 s, and each change causes a burst of heartbeats. */
+const BEFORE_IDLE_MS = 45_000
 
 interface RequestCounts {
   /** The number of addresses that the client reached through the failed node. */
