@@ -5,9 +5,9 @@
 import { once } from 'node:events'
 import { type PodResource, pods as podType } from '../api/kubernetes/index.ts'
 import { objectKey } from '../core/object.ts'
-import type { Change, Informer, KubeApi } from '../ports/index.ts'
+import { type Change, type Informer, KUBELET_PORT, type KubeApi } from '../ports/index.ts'
 import { addPod, removePod } from './network.ts'
-import type { Processes } from './processes.ts'
+import type { Processes, ProcessSpec } from './processes.ts'
 import { nodeCommand } from './programs.ts'
 import { type Machine, type NodePlan, netnsOf } from './topology.ts'
 
@@ -60,6 +60,11 @@ export class Kubelet {
   async stop(): Promise<void> {
     this.#unsubscribe()
     await this.#work
+  }
+
+  /** Speakers probe kubelet's port to see that programs run on a node. A server that rejects TLS shows that too. */
+  async openPort({ name, netns }: NodePlan): Promise<void> {
+    await this.#serve({ name: `kubelet-${name}`, netns, node: name, env: { PORT: String(KUBELET_PORT) } })
   }
 
   /** Starts the Pods of a node again, as a kubelet does after a boot. */
@@ -124,14 +129,20 @@ export class Kubelet {
     throw new Error(`${node.name} has no address left for a pod`)
   }
 
-  /** Starts the web server. Returns false if it ends before it listens, as when its node is killed. */
-  async #run({ pod: { metadata, spec }, node, machine }: Sandbox): Promise<boolean> {
-    const child = await this.#options.processes.start({
+  #run({ pod: { metadata, spec }, node, machine }: Sandbox): Promise<boolean> {
+    return this.#serve({
       name: processName(metadata),
       netns: machine.netns,
       node: node.name,
-      argv: nodeCommand('web'),
       env: { POD_NAME: metadata.name, NODE_NAME: node.name, PORT: String(portOf(spec)) },
+    })
+  }
+
+  /** Starts a web server. Returns false if it ends before it listens, as when its node is killed. */
+  async #serve(spec: Omit<ProcessSpec, 'argv'>): Promise<boolean> {
+    const child = await this.#options.processes.start({
+      ...spec,
+      argv: nodeCommand('web'),
       capabilities: ['+net_bind_service'],
       ipc: true,
     })

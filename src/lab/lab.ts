@@ -109,6 +109,7 @@ export class Lab {
       const { metallb, manifests = [] } = this.#options
       await populate(plane.kube, plan, { webhooks: metallb !== false, manifests })
       plane.informers.start()
+      await Promise.all(plan.nodes.map(node => this.#startedParts.kubelet.openPort(node)))
     })
     if (this.#options.metallb === false) return
     await this.#step('the controller', () => this.restartController())
@@ -252,6 +253,7 @@ export class Lab {
   async heal(): Promise<void> {
     const { kubelet, nodeController, proxy } = this.#startedParts
     const booting = await this.#faults.heal()
+    await Promise.all(booting.map(node => kubelet.openPort(node)))
     await Promise.all(booting.map(({ name }) => this.keepConnections.startOn(name)))
     const speakers = this.#options.metallb === false ? [] : booting.map(({ name }) => this.restartSpeaker(name))
     await Promise.all([...speakers, ...booting.map(node => kubelet.restartNode(node))])

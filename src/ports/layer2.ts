@@ -14,6 +14,8 @@ export interface AnnouncedAddress {
    * The MACs of the previous owner whose speaker is absent. Meanwhile replies name the one that answers on the link.
    */
   readonly previousMacs?: readonly Mac[]
+  /** This node takes the address back, so gratuitous packets wait only for its release. */
+  readonly isReclaimed?: boolean
 }
 
 /** A node that owned addresses before. Its kernel may still forward, and answers for the node's own addresses. */

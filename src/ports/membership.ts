@@ -16,6 +16,14 @@ export interface Members extends MemberEvents {
   members(): ReadonlySet<string> | undefined
 }
 
+/** Of a process on another node. `left`: it has announced that it stops. */
+export type Presence = 'heard' | 'left' | 'silent'
+
+export interface SpeakerPresence {
+  /** A speaker that is starting is heard, although it is no member yet. */
+  presenceOf(node: string): Presence
+}
+
 /** The health of all nodes. */
 export interface NodeReports extends MemberEvents {
   /**
@@ -28,8 +36,8 @@ export interface NodeReports extends MemberEvents {
 /** Everything about the speakers that an election depends on. Sets and maps keep their identity until they change. */
 export interface ElectionInputs extends Members, NodeReports {
   /**
-   * Nodes whose speaker has stopped, or is silent on a live kernel, and since when: monotonic milliseconds. Absent
-   * if this is not known.
+   * Nodes whose speaker has stopped, or is silent on a live kernel, and since when: monotonic milliseconds. A
+   * speaker that is back stays here while its node's first checks are pending. Absent if this is not known.
    */
   absentSpeakers?(): ReadonlyMap<string, number>
   /**
@@ -121,6 +129,7 @@ export interface Membership
     LinkPublisher,
     HealthPublisher,
     SpeakerLookup,
+    SpeakerPresence,
     ApiIsolation,
     Reannouncement {}
 

@@ -193,7 +193,7 @@ export const LAYER2_METRICS = {
   ),
   quietTakeovers: counter(
     'metallb_layer2_quiet_takeovers_total',
-    'Services taken over or back without a gratuitous packet, because their former node went on forwarding',
+    'Services taken over without a gratuitous packet, because their former node went on forwarding',
   ),
 }
 

@@ -11,6 +11,7 @@ import type {
   MemberEvent,
   Membership,
   NetworkInterface,
+  Presence,
   PreviousOwner,
   Watches,
 } from '../ports/index.ts'
@@ -72,6 +73,10 @@ export class FakeMembership implements Membership {
 
   members(): ReadonlySet<string> | undefined {
     return this.#members
+  }
+
+  presenceOf(node: string): Presence {
+    return this.members()?.has(node) === false ? 'silent' : 'heard'
   }
 
   absentSpeakers(): ReadonlyMap<string, number> {

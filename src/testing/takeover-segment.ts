@@ -205,10 +205,10 @@ export class TakeoverSegment<K> {
     return { responder, wire: right, mac }
   }
 
-  takeOver(previousMacs: readonly Mac[] = []): void {
+  takeOver(previousMacs: readonly Mac[] = [], isReclaimed = false): void {
     this.new.responder.takeovers.setPreviousOwners(new Map([['old', [this.dialect.key(this.dialect.old.ip)]]]))
     this.new.responder.change(
-      [[this.key, { interfaces: 'all', slot: 0, previousOwners: ['old'], previousMacs }]],
+      [[this.key, { interfaces: 'all', slot: 0, previousOwners: ['old'], previousMacs, isReclaimed }]],
       [],
       this.now,
     )

@@ -63,6 +63,14 @@ test('keeping connections', { skip: whyNoRoot() ?? whyNotInstalled('nft', 'curl'
     await allAre('alive', second)
   })
 
+  await t.test('those of a node whose programs hang are reset', async t => {
+    t.after(() => lab.heal())
+    lab.freeze('node2')
+    await net.reports(1, 'hung')
+    await net.hasHop(1, 'next_hop', undefined)
+    await allAre('broken', second)
+  })
+
   await t.test('nothing stays when the DaemonSet is gone, or only the option is turned off', async () => {
     await net.endProcess(1, 'SIGTERM')
     assert.doesNotMatch(await net.sh('node1', 'nft list tables'), /metallb/)

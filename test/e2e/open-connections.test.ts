@@ -98,6 +98,21 @@ describe('open connections', { skip: whyNoLab() ?? false }, () => {
     await routerUses(owner)
   })
 
+  for (const [name, signal, reason] of [
+    ['hang', 'SIGSTOP', 'hung'],
+    ['are killed', 'SIGKILL', 'stopped'],
+  ] as const)
+    test(`clients move when kubelet and speaker ${name}, although the Node is ready and its kernel answers`, async t => {
+      await open(t)
+      for (const program of ['kubelet', 'speaker']) process.kill(lab.pid(`${program}-${owner}`)!, signal)
+      const interim = await interimOwner()
+      await routerUses(interim)
+      await waitFor(() => lab.logs(`speaker-${interim}`).includes(`"reason":"${reason}"`), 'the reason')
+      await lab.kill(owner)
+      await lab.heal()
+      await routerUses(owner)
+    })
+
   test('clients move when the node of a frozen speaker dies, and no connection hangs', async t => {
     const connections = await open(t)
     freeze()

@@ -60,7 +60,7 @@ describe('a graceful restart of the owner', { skip }, () => {
     )
     assert.equal(took.length, 1)
     assert.notEqual(took[0]!.name, owner)
-    assert.match(lab.logs(`speaker-${owner}`), new RegExp(`took back from ${took[0]!.name}, gratuitous ARP suppressed`))
+    assert.match(lab.logs(`speaker-${owner}`), new RegExp(`took back from ${took[0]!.name}`))
   })
 
   /** Sends 1,000 ARP or NDP requests per second while `during` runs, and until another node replies. */

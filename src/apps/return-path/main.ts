@@ -6,6 +6,7 @@
 import { LinuxNodeNetwork } from '../../adapters/linux/index.ts'
 import { LinuxPassing, openLinkSocket } from '../../adapters/linux/keep-connections/index.ts'
 import { LinuxReturnPath } from '../../adapters/linux/return-path/index.ts'
+import { systemPortProbe } from '../../adapters/system/port-probe.ts'
 import { bgpPeers, LOAD_BALANCERS, nodes, type ServiceResource, services } from '../../api/index.ts'
 import { KeepConnections } from '../../control/speaker/keep-connections/index.ts'
 import { ReturnPathController, RuleRemoval } from '../../control/speaker/return-path/index.ts'
@@ -66,7 +67,7 @@ async function compose(platform: Platform<ReturnPathFlags>): Promise<Composition
   const socket = await openLinkSocket(port).catch(error => {
     throw new Fatal({ op: 'startup', error, msg: `cannot open UDP port ${port} (--keep-connections-port)` })
   })
-  const keeping = new KeepConnections({ ...shared, socket, port, kernel: kernels.passing })
+  const keeping = new KeepConnections({ ...shared, socket, port, portProbe: systemPortProbe, kernel: kernels.passing })
   const count = async () => ({ body: `${JSON.stringify(await keeping.connections())}\n`, type: 'application/json' })
   return { tasks: [...tasks, keeping], probeRoutes: { [CONNECTIONS_PATH]: count } }
 }

@@ -110,8 +110,15 @@ export const speakerFlags = {
     default: '5m',
     env: 'METALLB_QUIET_TAKEOVER',
     help:
-      'how long gratuitous ARP is suppressed after a speaker stopped, fell silent or returned, ' +
-      'so that clients stay with a node that still forwards; 0: not at all',
+      'how long gratuitous ARP is suppressed after a speaker stopped or fell silent, ' +
+      'so that clients stay with a node that still serves; 0: not at all',
+  },
+  'reply-with-previous-mac': {
+    type: 'bool',
+    default: true,
+    help:
+      "layer 2: while another node's speaker is absent, name that node's MAC in ARP and NDP replies; " +
+      'turn it off for switches and gateways that expect a reply on the port of its MAC',
   },
   'bgp-listen-port': {
     type: 'int',

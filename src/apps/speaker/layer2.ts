@@ -1,18 +1,17 @@
 /** Builds the layer 2 side of the speaker, with the rules that keep an address from having two owners. */
 import type { LinuxLayer2Responder } from '../../adapters/linux/index.ts'
-import { systemStreams } from '../../adapters/system/tcp.ts'
 import type { ServiceResource } from '../../api/index.ts'
+import type { VerdictSource } from '../../control/shared/node-verdict/index.ts'
 import { ConflictWatch, Layer2Protocol, OutageRule, ReturningLinks } from '../../control/speaker/announce/index.ts'
-import { httpGet } from '../../control/speaker/forwarding/index.ts'
-import { HungNodes, Takeovers } from '../../control/speaker/takeover/index.ts'
+import { Takeovers } from '../../control/speaker/takeover/index.ts'
 import type { Informer, Membership, Task } from '../../ports/index.ts'
 import type { Platform } from '../daemon.ts'
 import { readDuration, type SpeakerFlags } from './flags.ts'
-import { readHealthAddress } from './health-address.ts'
 
 interface Layer2Parts {
   readonly responder: LinuxLayer2Responder
   readonly membership: Membership
+  readonly verdicts: VerdictSource
   readonly services: Informer<ServiceResource>
   readonly excludes: (name: string) => boolean
   readonly hasLostAddress: () => boolean
@@ -20,18 +19,17 @@ interface Layer2Parts {
 
 export function composeLayer2(
   { flags, informers: watches, recorder, metrics, clock, log }: Platform<SpeakerFlags>,
-  { responder, membership, services, excludes, hasLostAddress }: Layer2Parts,
+  { responder, membership, verdicts, services, excludes, hasLostAddress }: Layer2Parts,
 ): { layer2: Layer2Protocol; tasks: Task[]; release: Task } {
   const node = flags['node-name']
-  const health = membership.members() && readHealthAddress(flags)
   const takeovers = new Takeovers({
     node,
-    membership,
+    macsOf: previous => (flags['reply-with-previous-mac'] && membership.macsOf?.(previous)) || [],
     clock,
     metrics,
     log,
-    hungNodes: health && new HungNodes({ get: httpGet(systemStreams, clock), port: health.port, clock }),
-    quietMs: readDuration(flags, 'quiet-takeover'),
+    verdicts,
+    reclaims: readDuration(flags, 'quiet-takeover') > 0,
   })
   const returningLinks = new ReturningLinks({ interfaces: responder, membership, watches, clock })
   const outage: OutageRule = new OutageRule({

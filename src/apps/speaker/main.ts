@@ -59,6 +59,7 @@ async function compose(platform: Platform<SpeakerFlags>): Promise<Composition> {
     tasks: [
       parts.responder,
       ...(parts.subnets ? [parts.subnets] : []),
+      parts.verdicts,
       ...tasksAt('beforeBgp', features),
       ...parts.bgpSide.tasks,
       ...tasksAt('beforeAnnouncing', features),

@@ -1,12 +1,15 @@
 /** The parts of the speaker that its features build on: caches, membership, responder and the two protocols. */
 import { readFileSync } from 'node:fs'
 import { type Exclusions, exclusionsOf, LinuxLayer2Responder, NO_EXCLUSIONS } from '../../adapters/linux/index.ts'
+import { systemPortProbe } from '../../adapters/system/port-probe.ts'
 import { parseYaml } from '../../adapters/system/yaml.ts'
+import { SpeakerNodes } from '../../control/shared/node-verdict/index.ts'
 import { Fatal, type Platform } from '../daemon.ts'
 import { StateAnnotations } from '../feature.ts'
 import { composeBgp } from './bgp.ts'
 import { cachesOf } from './caches.ts'
 import { readDuration, type SpeakerFlags } from './flags.ts'
+import { readHealthAddress } from './health-address.ts'
 import { composeLayer2 } from './layer2.ts'
 import { composeMembership } from './membership.ts'
 import { responderWorkerUrl } from './responder-worker-url.ts'
@@ -37,9 +40,19 @@ export async function composeParts(platform: Platform<SpeakerFlags>) {
   const bgpSide = composeBgp(platform, responder, membership, process.env.METALLB_BGP_TYPE)
   const caches = cachesOf(platform.informers, platform.namespace, flags['node-name'])
   const bindAddress = membershipSide.watchAddress?.(responder)
+  const verdicts = new SpeakerNodes({
+    node: flags['node-name'],
+    membership,
+    nodes: caches.nodes,
+    portProbe: systemPortProbe,
+    kubeProxyPort: readHealthAddress(flags)?.port,
+    clock,
+    log,
+  })
   const layer2Side = composeLayer2(platform, {
     responder,
     membership,
+    verdicts,
     services: caches.services,
     excludes,
     hasLostAddress: () => bindAddress?.isLost ?? false,
@@ -51,6 +64,7 @@ export async function composeParts(platform: Platform<SpeakerFlags>) {
     annotations: new StateAnnotations(),
     membership,
     membershipSide,
+    verdicts,
     bindAddress,
     subnets: membershipSide.watchSubnets?.(responder, excludes),
     responder,

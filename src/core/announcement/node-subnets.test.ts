@@ -93,10 +93,7 @@ for (const [third, why] of [
 test('a node whose speaker restarts may still forward', () => {
   const { state, admitted } = plan([null, [V4], []], { members: ['node-b', 'node-c'] })
   const planner = new PreviousOwnerPlanner({ ...state, absentSpeakers: new Map([['node-a', 0]]) })
-  assert.deepEqual(
-    NODES.filter(node => planner.mayForward(node, admitted)),
-    ['node-a', 'node-b'],
-  )
+  assert.deepEqual(planner.stoppedBefore('node-b', admitted), ['node-a'])
 })
 
 test('addresses of one subnet share a rule, and a subnet of all nodes has none', () => {

@@ -19,7 +19,6 @@ function plannerOf(stopped: string[], scenario: Scenario = {}) {
   return {
     stoppedBefore: (node: string) => planner.stoppedBefore(node, admitted),
     interimOwnerOf: (node: string) => planner.interimOwnerOf(node, admitted),
-    forwarding: NODES.filter(node => planner.mayForward(node, admitted)),
   }
 }
 
@@ -40,10 +39,10 @@ test('the interim owner is the first of the other speakers', () => {
   assert.equal(plannerOf([], { members: undefined }).interimOwnerOf(A), undefined)
 })
 
-test('a node may forward if it is a ready candidate whose speaker runs or was stopped gracefully', () => {
-  assert.deepEqual(plannerOf([A], { members: [B] }).forwarding, [A, B])
-  assert.deepEqual(plannerOf([], firstIs({ ready: false })).forwarding, [B, C])
-  assert.deepEqual(plannerOf([], firstIs({ networkUnavailable: true })).forwarding, [B, C])
+test('a speaker that is back is still the previous owner while its first check is pending', () => {
+  const report = { forwarding: 'confirmed', failingPorts: [], drainCordoned: false } as const
+  const reports = { [A]: { ...report, forwarding: 'failed' }, [B]: report, [C]: report } as const
+  assert.deepEqual(plannerOf([A], { members: NODES, reports }).stoppedBefore(B), [A])
 })
 
 for (const [node, expected] of [

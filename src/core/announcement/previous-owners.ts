@@ -15,7 +15,13 @@ const stoppedIn = memoized(({ absentSpeakers, nodes }: ClusterState): ReadonlySe
 
 const withStopped = memoized((state: ClusterState): ClusterState => {
   const stopped = stoppedIn(state)
-  return stopped.size === 0 ? state : { ...state, members: new Set([...(state.members ?? []), ...stopped]) }
+  if (stopped.size === 0) return state
+  return {
+    ...state,
+    members: new Set([...(state.members ?? []), ...stopped]),
+    // A speaker that is back reports a failure until its first check has passed.
+    reports: state.reports && new Map([...state.reports].filter(([node]) => !stopped.has(node))),
+  }
 })
 
 const withoutSpeaker = memoizedByName(
@@ -57,13 +63,6 @@ export class PreviousOwnerPlanner {
     if (isColdStart) return undefined
     if (members === undefined) return undefined // without membership nobody knows which speakers run
     return new Layer2Planner(withoutSpeaker(node, this.#state)).orderOf(admitted)[0]
-  }
-
-  /** Whether the node may forward and could announce the Service. Its speaker runs or is absent. */
-  mayForward(node: string, admitted: Admitted): boolean {
-    const isKnown = this.#state.members?.has(node) || this.#stopped.has(node)
-    if (!isKnown || whyNotForwarding(node, this.#state.nodes.get(node)) !== undefined) return false
-    return this.#planner.orderOf(admitted).includes(node)
   }
 }
 

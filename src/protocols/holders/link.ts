@@ -72,6 +72,11 @@ export class HolderLink {
     })
   }
 
+  /** Passes nothing to the holder until it sends claims again. */
+  remove(holder: Address): void {
+    if (this.#peers.delete(holder.value)) this.#hasChanged = true
+  }
+
   receive(message: Message, from: Address): void {
     const { own, isService, send } = this.#options
     this.#unheardRounds = 0

@@ -25,6 +25,7 @@ export class Peer {
   #hasClaimed = false
   #hasEchoed = false
   #silentTicks = 0
+  #ticksSinceClaim = 0
   #ticksSinceProbe = RECHECK_TICKS
   #unanswered = 0
 
@@ -42,6 +43,11 @@ export class Peer {
     return this.#hasEchoed ? 'reachable' : 'new'
   }
 
+  /** Its process is stopped or replaced, or the whole node has failed. */
+  get areClaimsOverdue(): boolean {
+    return this.#ticksSinceClaim > SILENT_TICKS
+  }
+
   get isGone(): boolean {
     return this.#claims.size === 0 || this.state === 'dead'
   }
@@ -53,6 +59,7 @@ export class Peer {
     // Probes that were lost together with the claims say nothing about a filter.
     if (this.#silentTicks > SILENT_TICKS && this.state === 'reachable') this.#unanswered = Math.min(this.#unanswered, 1)
     this.#hasClaimed = true
+    this.#ticksSinceClaim = 0
     this.#silentTicks = 0
   }
 
@@ -68,6 +75,7 @@ export class Peer {
   tick(): boolean {
     if (this.#hasClaimed) this.#endRound()
     this.#silentTicks++
+    this.#ticksSinceClaim++
     this.#ticksSinceProbe++
     const isInDoubt = this.state !== 'filtered' && (this.#unanswered > 0 || this.#silentTicks >= SILENT_TICKS)
     if (!isInDoubt && this.#ticksSinceProbe < RECHECK_TICKS) return false

@@ -47,6 +47,7 @@ export class NeighborResponder<K, L extends Link> {
       send,
       answer: (link, frame) => this.receive(link, frame, frame.length),
       suppressionEnded: (link, node, reason, nowMs) => this.#announceAfter(link, node, reason, nowMs),
+      announce: (link, key) => this.#outbox.add(link, key, this.#nowMs),
       stopAnswering: key => {
         for (const [index, on] of this.#open) this.#remove(index, on, key)
       },

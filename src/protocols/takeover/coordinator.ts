@@ -24,6 +24,8 @@ export interface TakeoverOptions<K> {
   readonly answer: (link: number, frame: Uint8Array) => void
   /** Gratuitous packets for the node's former addresses are no longer suppressed on the interface. */
   readonly suppressionEnded: (link: number, node: string, reason: ForwardingCheckEnd, nowMs: number) => void
+  /** Starts the gratuitous packets for an address that this node has taken back. */
+  readonly announce: (link: number, key: K) => void
   /** An address that this node gave up needs no more answers. */
   readonly stopAnswering: (key: K) => void
 }
@@ -201,9 +203,14 @@ export class TakeoverCoordinator<K> {
   }
 
   #takeOver(step: TakeoverStep<K>): void {
-    const { messages, answer } = this.#options
-    if (step.kind === 'own') for (const frame of step.requests) answer(step.link, frame)
-    else this.#send(step.link, from => messages.request(step.key, step.to, step, from))
+    const { messages, addresses, answer, announce } = this.#options
+    if (step.kind === 'request') {
+      this.#send(step.link, from => messages.request(step.key, step.to, step, from))
+      return
+    }
+    for (const frame of step.requests) answer(step.link, frame)
+    // A gateway that stores a port with each ARP entry may have that of the interim owner.
+    if (addresses.get(step.key)?.isReclaimed) announce(step.link, step.key)
   }
 
   #send(link: number, frame: (from: InterfaceIdentity) => Uint8Array): void {

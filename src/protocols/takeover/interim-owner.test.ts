@@ -61,6 +61,15 @@ function answersForPreviousOwner<K>(dialect: Dialect<K>): void {
     assert.deepEqual(repliesTo(), [previous])
   })
 
+  test('a speaker that takes its address back sends gratuitous packets as soon as it answers', () => {
+    for (const isReclaimed of [false, true]) {
+      segment = new TakeoverSegment(dialect)
+      segment.old.responder.takeovers.releaseAll()
+      segment.takeOver([], isReclaimed)
+      assert.deepEqual(namedWithin(200), isReclaimed ? [own] : [])
+    }
+  })
+
   const ENDS = {
     'the previous owner dies': () => {
       segment.oldForwards = false

@@ -78,6 +78,10 @@ export class UpstreamMembership implements Membership, Task {
     return true
   }
 
+  presenceOf(node: string): 'heard' | 'silent' {
+    return this.members().has(node) ? 'heard' : 'silent'
+  }
+
   members(): ReadonlySet<string> {
     const present = this.#list?.present() ?? []
     return new Set([this.#options.node, ...present.map(({ name }) => name)])

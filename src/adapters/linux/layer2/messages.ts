@@ -61,6 +61,7 @@ export interface TableChange {
   /** For each of them its index in `previousMacLists`. */
   readonly previousMacsOf: readonly number[]
   readonly previousMacLists: readonly (readonly Mac[])[]
+  readonly isReclaimed: readonly boolean[]
   /** Addresses no longer announced. */
   readonly removed: readonly Key[]
   /** Own addresses of all previous owners in the whole table. */
@@ -75,6 +76,7 @@ export function announcedAddressesOf(change: TableChange): [key: Key, address: A
       slot: change.slots[index]!,
       previousOwners: change.previousOwnerLists[change.previousOwnersOf[index]!]!,
       previousMacs: change.previousMacLists[change.previousMacsOf[index]!]!,
+      isReclaimed: change.isReclaimed[index]!,
     },
   ])
 }

@@ -38,8 +38,8 @@ export class Layer2Table {
     for (const [key, row] of desired) {
       const before = this.#rows.get(key)
       if (before !== undefined && sameRow(before, row)) continue
-      const { interfaces, previousOwners = [], previousMacs = [] } = row
-      this.#rows.set(key, { interfaces, previousOwners, previousMacs, slot: before?.slot ?? this.#takeSlot(key) })
+      const { address: _, ...announcedOn } = row
+      this.#rows.set(key, { ...announcedOn, slot: before?.slot ?? this.#takeSlot(key) })
       set.push(key)
     }
     return { parts: this.#parts(set, removed), freed }
@@ -88,6 +88,7 @@ export class Layer2Table {
       previousOwnerLists: previousOwnerLists.all,
       previousMacsOf: rows.map(({ previousMacs = [] }) => previousMacLists.of(previousMacs)),
       previousMacLists: previousMacLists.all,
+      isReclaimed: rows.map(({ isReclaimed = false }) => isReclaimed),
       removed,
       previousOwners: this.#previousOwners,
     }
@@ -123,7 +124,8 @@ function sameRow(a: AnnouncedOn, b: AnnouncedAddress): boolean {
   return (
     sameSet(a.interfaces, b.interfaces) &&
     sameList(a.previousOwners, b.previousOwners) &&
-    sameList(a.previousMacs, b.previousMacs)
+    sameList(a.previousMacs, b.previousMacs) &&
+    a.isReclaimed === b.isReclaimed
   )
 }
 

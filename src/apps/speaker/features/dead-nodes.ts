@@ -1,5 +1,4 @@
 /** Builds the speaker's part of the controller's `--fast-endpoint-removal`. */
-import { systemStreams } from '../../../adapters/system/tcp.ts'
 import { NodeReporter } from '../../../control/shared/dead-nodes/index.ts'
 import type { SpeakerContext, SpeakerFeature } from './feature.ts'
 
@@ -16,10 +15,10 @@ export function deadNodes(context: SpeakerContext): SpeakerFeature {
     ownState: caches.ownState,
     controllerState: caches.controllerState,
     kube: kube.within(WRITE_MS),
-    streams: systemStreams,
+    verdicts: context.verdicts,
     clock,
     log,
   })
-  // It stops late, because it may wait for a probe.
+  // It stops late, because it may wait for a write.
   return { tasks: { beforeBgp: [reporter] } }
 }

@@ -1,7 +1,7 @@
 /** What a speaker tells the controllers about unreachable nodes, in an annotation of its ConfigurationState. */
 import { type ConfigurationStateResource, UNREACHABLE_NODES_ANNOTATION } from '../../../api/index.ts'
 
-/** By node: when the probe began that it did not answer, in milliseconds since 1970. */
+/** By node: when the probe ended that it did not answer, in milliseconds since 1970. */
 export type Report = ReadonlyMap<string, number>
 
 /** A write or a watch event can be delayed until the node is back, for example if the API server ran on it. */

@@ -1,12 +1,13 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { configurationStates, nodes } from '../../../api/index.ts'
-import { formatAddress } from '../../../core/ip/index.ts'
 import { Listeners } from '../../../core/listeners.ts'
-import { KubeError, type MemberEvent, type Stream, type StreamPort } from '../../../ports/index.ts'
+import { KubeError, type MemberEvent } from '../../../ports/index.ts'
 import { FakeClock } from '../../../testing/fake-clock.ts'
 import { FakeKube } from '../../../testing/fake-kube.ts'
 import { FakeLog } from '../../../testing/fake-log.ts'
+import { FakeNodePorts } from '../../../testing/fake-node-ports.ts'
+import { SpeakerNodes } from '../node-verdict/index.ts'
 import { reportOf } from './report.ts'
 import { NodeReporter } from './reporter.ts'
 
@@ -18,8 +19,6 @@ const ADDRESSES = [
   { type: 'ExternalIP', address: '198.51.100.2' },
 ]
 
-type Answer = 'accepted' | 'ECONNREFUSED' | 'EHOSTUNREACH' | undefined
-
 /** The speaker on node a, which watches node b. */
 class Setup {
   readonly kube = new FakeKube()
@@ -27,47 +26,34 @@ class Setup {
   readonly log = new FakeLog()
   readonly members = new Set(['a', 'b'])
   readonly listeners = new Listeners<MemberEvent>()
-  /** Connection attempts as `address port`. */
-  readonly probes: string[] = []
+  readonly ports = new FakeNodePorts(this.clock)
   reporter!: NodeReporter
-  open = 0
-  answer: (target: string) => Answer = () => 'accepted'
-
-  readonly streams: StreamPort = {
-    listen: () => assert.fail('nothing listens'),
-    connect: ({ address, port }, events) => {
-      const target = `${formatAddress(address)} ${port}`
-      const answer = this.answer(target)
-      this.probes.push(target)
-      this.open++
-      const timer = this.clock.after(1, () => {
-        if (answer === 'accepted') events.connected()
-        else if (answer !== undefined) events.closed(`connect ${answer} ${target}`, answer)
-      })
-      const destroy = () => {
-        this.open--
-        timer.cancel()
-      }
-      return { destroy } as Stream
-    },
-  }
 
   async start(enabled = true): Promise<this> {
-    const { kube, clock, log, streams } = this
+    const { kube, clock, log } = this
     if (kube.peek(configurationStates, OWN) === undefined) kube.put(configurationStates, { metadata: OWN })
     this.setNode('True')
     this.setOption(enabled)
-    this.reporter = new NodeReporter({
+    const common = {
       node: 'a',
-      namespace,
-      membership: { members: () => this.members, subscribe: listener => this.listeners.add(listener) },
+      membership: {
+        members: () => this.members,
+        presenceOf: (node: string) => (this.members.has(node) ? ('heard' as const) : ('silent' as const)),
+        subscribe: (listener: (event: MemberEvent) => void) => this.listeners.add(listener),
+      },
       nodes: kube.informer(nodes),
+      clock,
+      log,
+    }
+    const verdicts = new SpeakerNodes({ ...common, portProbe: this.ports.portProbe })
+    verdicts.start()
+    this.reporter = new NodeReporter({
+      ...common,
+      namespace,
       ownState: kube.informer(configurationStates, { fieldSelector: 'metadata.name=speaker-a' }),
       controllerState: kube.informer(configurationStates, { fieldSelector: 'metadata.name=controller' }),
       kube,
-      streams,
-      clock,
-      log,
+      verdicts,
     })
     this.reporter.start()
     await this.wait(1000)
@@ -91,7 +77,7 @@ class Setup {
   }
 
   async die(): Promise<void> {
-    this.answer = () => undefined
+    this.ports.answer = () => undefined
     this.setMember(false)
     await this.wait(500)
   }
@@ -107,27 +93,32 @@ class Setup {
 
 test('with the option off, a dead node causes no probe, no request and no timer', async () => {
   const setup = await new Setup().start(false)
+  setup.ports.probes.length = 0
   await setup.die()
-  assert.deepEqual([setup.probes, setup.kube.calls, setup.clock.armed], [[], [], 0])
+  assert.deepEqual([setup.ports.probes, setup.kube.calls, setup.clock.armed], [[], [], 0])
 })
 
-test('a member is probed once, on its internal addresses', async () => {
+test('a member is probed once, on its first internal address', async () => {
   const setup = await new Setup().start()
   setup.setNode('True')
   await setup.wait(1000)
-  assert.deepEqual(setup.probes, ['192.0.2.2 10256', '2001:db8::2 10256'])
-  assert.deepEqual([setup.kube.calls, setup.clock.armed, setup.open], [[], 0, 0])
+  assert.deepEqual(setup.ports.probes, ['192.0.2.2 10250', '192.0.2.2 10256'])
+  assert.deepEqual([setup.kube.calls, setup.clock.armed, setup.ports.open], [[], 0, 0])
 })
 
-for (const answer of [undefined, 'EHOSTUNREACH'] as const)
-  test(`a node that gives ${answer ?? 'no answer'} is reported after half a second`, async () => {
+for (const [name, answer, earliestMs, latestMs] of [
+  ['gives no answer', undefined, 450, 500],
+  ['hangs', 'accepted', 3450, 3500],
+  ['was reset', 'refused', 3450, 4000],
+] as const)
+  test(`a node that ${name} is reported within ${latestMs} ms`, async () => {
     const setup = await new Setup().start()
-    setup.answer = () => answer
+    setup.ports.answer = () => answer
     setup.setMember(false)
-    await setup.wait(450)
+    await setup.wait(earliestMs)
     assert.deepEqual(setup.reported, [])
-    await setup.wait(50)
-    assert.deepEqual([setup.reported, setup.open], [['b'], 0])
+    await setup.wait(latestMs - earliestMs)
+    assert.deepEqual(setup.reported, ['b'])
   })
 
 test('a report is renewed when the time of day reaches a multiple of 5 s', async () => {
@@ -138,32 +129,32 @@ test('a report is renewed when the time of day reaches a multiple of 5 s', async
   await setup.wait(10_000)
   assert.deepEqual(
     times.map(time => time % 60_000),
-    [1000, 5000, 10_000],
+    [1500, 5000, 10_000],
   )
 })
 
-const ALIVE: Readonly<Record<string, Setup['answer']>> = {
-  'accepts connections': () => 'accepted',
-  'refuses connections': () => 'ECONNREFUSED',
-  "answers only on kubelet's port": target => (target.endsWith(' 10250') ? 'accepted' : undefined),
-  'answers only by IPv6': target => (target.includes(':') ? 'ECONNREFUSED' : 'EHOSTUNREACH'),
+const ALIVE: Readonly<Record<string, FakeNodePorts['answer']>> = {
+  responds: () => 'responded',
+  'restarts its kubelet': target => (target.endsWith(' 10250') ? 'refused' : 'responded'),
+  "answers only on kubelet's port": target => (target.endsWith(' 10250') ? 'responded' : undefined),
+  'answers only by IPv6': target => (target.includes(':') ? 'responded' : undefined),
 }
 
 for (const [name, answer] of Object.entries(ALIVE))
   test(`a node without a speaker that ${name} is reported only when it dies later`, async () => {
     const setup = await new Setup().start()
-    setup.answer = answer
+    setup.ports.answer = answer
     setup.setMember(false)
     await setup.wait(5000)
     assert.deepEqual(setup.kube.calls, [])
-    setup.answer = () => undefined
+    setup.ports.answer = () => undefined
     await setup.wait(1100)
     assert.deepEqual(setup.reported, ['b'])
   })
 
 test('lost packets at the start of a probe cause no report', async () => {
   const setup = await new Setup().start()
-  setup.answer = () => (setup.clock.monotonic() < 1250 ? undefined : 'accepted')
+  setup.ports.answer = () => (setup.clock.monotonic() < 1250 ? undefined : 'responded')
   setup.setMember(false)
   await setup.wait(2000)
   assert.deepEqual(setup.kube.calls, [])
@@ -171,7 +162,7 @@ test('lost packets at the start of a probe cause no report', async () => {
 
 test('a node behind a firewall is never reported, and the log says so once', async () => {
   const setup = new Setup()
-  setup.answer = () => undefined
+  setup.ports.answer = () => undefined
   await setup.start()
   await setup.wait(62_000)
   await setup.die()
@@ -183,7 +174,7 @@ test('a node behind a firewall is never reported, and the log says so once', asy
 
 test('a node whose speaker returns during the probe is not reported', async () => {
   const setup = await new Setup().start()
-  setup.answer = () => undefined
+  setup.ports.answer = () => undefined
   setup.setMember(false)
   await setup.wait(300)
   setup.setMember(true)
@@ -192,8 +183,8 @@ test('a node whose speaker returns during the probe is not reported', async () =
 })
 
 const ENDS: Readonly<Record<string, (setup: Setup) => void>> = {
-  'the kernel answers': setup => {
-    setup.answer = () => 'ECONNREFUSED'
+  'the node responds': setup => {
+    setup.ports.answer = () => 'responded'
   },
   'the speaker is back': setup => setup.setMember(true),
   'Kubernetes has noticed': setup => setup.setNode('Unknown'),
@@ -233,30 +224,27 @@ test('a report of the previous process is removed, also after a failed write', a
 
 test('a speaker never probes its own node', async () => {
   const setup = await new Setup().start()
-  setup.probes.length = 0
+  setup.ports.probes.length = 0
   setup.setNode('True', 'a')
   await setup.wait(1000)
-  assert.deepEqual(setup.probes, [])
+  assert.deepEqual(setup.ports.probes, [])
 })
 
-test('a Node that becomes ready again is reported only if it has answered since', async () => {
-  for (const hasAnswered of [false, true]) {
-    const setup = await new Setup().start()
-    setup.setNode('Unknown')
-    await setup.wait(100)
-    setup.setNode('True')
-    if (hasAnswered) await setup.wait(100)
-    await setup.die()
-    await setup.wait(1000)
-    assert.deepEqual(setup.reported, hasAnswered ? ['b'] : [])
-  }
+test('a new firewall rule is learned when the speaker returns', async () => {
+  const setup = await new Setup().start()
+  await setup.die()
+  setup.setMember(true)
+  await setup.wait(1000)
+  await setup.die()
+  await setup.wait(5000)
+  assert.deepEqual(setup.reported, [])
 })
 
 test('a node that dies just after its speaker has rejoined is not taken for one behind a firewall', async () => {
   const setup = await new Setup().start()
-  setup.answer = () => undefined
+  await setup.die()
   setup.setMember(true)
-  await setup.wait(200)
+  await setup.wait(300)
   await setup.die()
   await setup.wait(1000)
   assert.deepEqual(setup.reported, ['b'])
@@ -294,8 +282,8 @@ for (const enabled of [true, false])
   test(`a speaker that has stopped with the option ${enabled ? 'on' : 'off'} probes and reports nothing`, async () => {
     const setup = await new Setup().start(enabled)
     await setup.reporter.stop()
-    setup.probes.length = 0
+    setup.ports.probes.length = 0
     setup.setOption(true)
     await setup.die()
-    assert.deepEqual([setup.probes, setup.reported], [[], []])
+    assert.deepEqual([setup.ports.probes, setup.reported], [[], []])
   })

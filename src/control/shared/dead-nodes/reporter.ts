@@ -47,7 +47,8 @@ export class NodeReporter implements Task {
 
   async stop(): Promise<void> {
     for (const unsubscribe of this.#subscriptions.splice(0)) unsubscribe()
-    await Promise.all([this.#watch?.stop(), this.#queue.stop()])
+    this.#watch?.stop()
+    await this.#queue.stop()
   }
 
   ready(): true {
@@ -56,7 +57,7 @@ export class NodeReporter implements Task {
 
   #setEnabled(enabled: boolean): void {
     if (enabled === (this.#watch !== undefined)) return
-    void this.#watch?.stop()
+    this.#watch?.stop()
     this.#watch = enabled ? new NodeWatch(this.#options, () => this.#queue.add(this.name)) : undefined
     this.#queue.add(this.name)
   }

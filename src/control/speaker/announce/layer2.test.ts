@@ -67,7 +67,8 @@ test('a shared address is answered everywhere if one Service wants that, and qui
     previousMacsOf: () => undefined,
     previousOwnersOf: service => ['node-b', `node-of-${service}`],
     previousOwners: () => [],
-    report: () => {},
+    isReclaimed: () => false,
+    committed: () => {},
   }
   const { announce } = open({ takeovers: takeovers as Takeovers })
   assert.deepEqual(await announce('web', 'eth0'), [`${IP} eth0 after node-b,node-of-web`])
@@ -127,7 +128,8 @@ test('the end of a quiet takeover reaches the responder, although the announceme
     previousOwners: () => [],
     subscribe: () => () => {},
     finish: () => {},
-    report: () => {},
+    isReclaimed: () => false,
+    committed: () => {},
   } as unknown as Takeovers
   const { speaker, responder, settle } = await bench({ layer2: { takeovers } })
   speaker.setConfig(config())

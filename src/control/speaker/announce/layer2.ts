@@ -139,7 +139,7 @@ export class Layer2Protocol implements AnnounceProtocol {
     try {
       const { responder, takeovers } = this.#options
       await responder.update(this.#table(), takeovers?.previousOwners())
-      takeovers?.report()
+      takeovers?.committed()
     } catch (error) {
       this.#dirty = true
       throw error
@@ -222,9 +222,10 @@ export class Layer2Protocol implements AnnounceProtocol {
     for (const [service, announcement] of this.#announced) {
       const previousOwners = this.#options.takeovers?.previousOwnersOf(service) ?? []
       const previousMacs = this.#options.takeovers?.previousMacsOf(service) ?? []
+      const isReclaimed = this.#options.takeovers?.isReclaimed(service) ?? false
       for (const { address, interfaces } of liveAddresses(announcement)) {
         const text = formatAddress(address)
-        rows.set(text, merge({ address, interfaces, previousOwners, previousMacs }, rows.get(text)))
+        rows.set(text, merge({ address, interfaces, previousOwners, previousMacs, isReclaimed }, rows.get(text)))
       }
     }
     return this.#withoutPausedLinks([...rows.values()])
@@ -290,5 +291,6 @@ function merge(row: AnnouncedAddress, other: AnnouncedAddress | undefined): Anno
     interfaces: all ? 'all' : new Set([...row.interfaces, ...other.interfaces]),
     previousOwners: (row.previousOwners ?? []).filter(node => other.previousOwners?.includes(node)),
     previousMacs: (row.previousMacs ?? []).filter(mac => other.previousMacs?.includes(mac)),
+    isReclaimed: row.isReclaimed || other.isReclaimed,
   }
 }

@@ -36,7 +36,7 @@ test('status and body of an answer that arrives in pieces', async () => {
 
 test('a refused connection, a silent server and another protocol are errors', async () => {
   assert.match(JSON.stringify(await ask(undefined)), /"error":.*refused.*"code":"ECONNREFUSED"/i)
-  assert.deepEqual(await ask(''), { error: 'no answer within 2 s', code: 'NO_RESPONSE' })
+  assert.deepEqual(await ask(''), { error: 'no answer within 2 s' })
   assert.deepEqual(await ask('x'.repeat(5000)), { error: 'the answer is not HTTP' })
 })
 

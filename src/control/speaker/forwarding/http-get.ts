@@ -15,9 +15,6 @@ export interface LargeBody {
 
 export type HttpGet = (target: StreamTarget, path: string, large?: LargeBody) => Promise<HttpResult>
 
-/** The code of a timeout after the connection was accepted. */
-export const NO_RESPONSE = 'NO_RESPONSE'
-
 const TIMEOUT_MS = 2000
 /** kube-proxy's own metrics have about 100 KB. */
 const MAX_BYTES = 1_000_000
@@ -55,16 +52,14 @@ function request(
       stream.destroy()
       resolve({ result, wasConnected })
     }
-    const abort = (error: string, code?: string) =>
-      end((large ? undefined : reader.response()) ?? { error, ...(code && { code }) })
-    const abortAfter = (ms: number, code?: string) =>
-      clock.after(ms, () => abort(`no answer within ${ms / 1000} s`, code))
+    const abort = (error: string) => end((large ? undefined : reader.response()) ?? { error })
+    const abortAfter = (ms: number) => clock.after(ms, () => abort(`no answer within ${ms / 1000} s`))
     let timer = abortAfter(TIMEOUT_MS)
     const stream = streams.connect(target, {
       connected: () => {
         wasConnected = true
         timer.cancel()
-        timer = abortAfter(large?.timeoutMs ?? TIMEOUT_MS, NO_RESPONSE)
+        timer = abortAfter(large?.timeoutMs ?? TIMEOUT_MS)
         stream.write(Uint8Array.from(`GET ${path} HTTP/1.0\r\n\r\n`, one => one.charCodeAt(0)))
       },
       data: bytes => {

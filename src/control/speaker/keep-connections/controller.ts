@@ -17,6 +17,7 @@ import {
   type NodeNetwork,
   type PassingKernel,
   type PassingRoute,
+  type PortProbe,
   type Task,
   type TrackedConnection,
 } from '../../../ports/index.ts'
@@ -26,12 +27,14 @@ import { NodeProblems, type ReportOptions, ServiceAddresses } from '../return-pa
 import { HeldAddresses } from './held.ts'
 import { isOn, Links } from './links.ts'
 import { type Problem, problemsOf, whyOff } from './problems.ts'
+import { SilentHolders } from './silent-holders.ts'
 
 export interface KeepConnectionsOptions extends ReportOptions {
   readonly kernel: PassingKernel
   readonly network: Pick<NodeNetwork, 'setting'>
   readonly socket: DatagramSocket
   readonly port: number
+  readonly portProbe: PortProbe
   readonly clock: Clock
   readonly lbClass: string
   readonly services: Informer<ServiceResource>
@@ -56,6 +59,7 @@ export class KeepConnections implements Task {
   readonly #alarm: Alarm
   readonly #links: Links
   readonly #held: HeldAddresses
+  readonly #silentHolders: SilentHolders
   readonly #problems: NodeProblems
   readonly #services = new ServiceAddresses()
   #addresses: ReadonlyMap<bigint, Address> = new Map()
@@ -75,6 +79,7 @@ export class KeepConnections implements Task {
     this.#alarm = new Alarm(clock, () => this.#poll())
     this.#links = new Links({ socket, port, isService: ({ value }) => this.#addresses.has(value) })
     this.#held = new HeldAddresses(kernel, connection => this.#isOfClient(connection))
+    this.#silentHolders = new SilentHolders(options)
     const gauge = metrics.gauge(KEEP_CONNECTIONS_METRICS.problems)
     this.#problems = new NodeProblems(options, { op, event: 'KeepConnectionsProblem', gauge })
   }
@@ -90,6 +95,7 @@ export class KeepConnections implements Task {
     const { socket, kernel } = this.#options
     this.#unsubscribe()
     this.#alarm.set(undefined)
+    this.#silentHolders.update([])
     await socket.close()
     // A process that has not looked after the rules must not prolong them.
     if (this.ready() === true) kernel.extendLease()
@@ -130,6 +136,7 @@ export class KeepConnections implements Task {
     if (ticks === 0) this.#restore()
     if (ticks >= this.#heldTick) this.#readHeld()
     for (const { holders } of this.#links.all) holders.tick()
+    this.#silentHolders.update(this.#links.all)
     const changed = this.#links.all.filter(({ holders }) => holders.takeChange())
     if (isOutdated || changed.length > 0) this.#install()
     if (ticks >= this.#leaseTick && ticks % RENEWAL_TICKS === 0)

@@ -7,6 +7,7 @@ import type {
   Logger,
   MemberEvent,
   Membership,
+  Presence,
   Task,
   Timer,
 } from '../../../ports/index.ts'
@@ -19,6 +20,7 @@ import type { MemberlistMembership } from './memberlist.ts'
 import { Notifier } from './notifier.ts'
 import { OwnStatus } from './own-status.ts'
 import { keepSet } from './unchanged.ts'
+import { UnheardSpeakers } from './unheard.ts'
 import { isSettled, type Known, type Observations, type View } from './view.ts'
 
 export interface CombinedOptions {
@@ -50,6 +52,7 @@ export class CombinedMembership implements Membership, Task {
   readonly #notifier: Notifier
   readonly #holdDown: HoldDown | undefined
   readonly #announceAgain: AnnounceAgain
+  readonly #unheard: UnheardSpeakers | undefined
   readonly #own: OwnStatus
   readonly #view: LiveView
   #pinned: Observations | undefined
@@ -73,6 +76,7 @@ export class CombinedMembership implements Membership, Task {
       notify: (view, known) => this.#notify(view, known),
     })
     this.#own = new OwnStatus(options.memberlist, options.heartbeats)
+    this.#unheard = options.heartbeats && new UnheardSpeakers(node, clock, log)
     if (holdDownMs > 0) this.#holdDown = new HoldDown(holdDownMs, clock, () => this.#holdChanged())
     // The time, unlike a count, also differs from the requests before a restart.
     const notifyOthers = () => this.#own.change({ announceRequest: Math.floor(clock.now()).toString(36) })
@@ -114,6 +118,7 @@ export class CombinedMembership implements Membership, Task {
     this.#view.freeze()
     this.#unfollow()
     this.#holdDown?.stop()
+    this.#unheard?.stop()
     this.#announceAgain.cancel()
     this.#releaseTimer?.cancel()
     await Promise.all([heartbeats?.stop(), memberlist.stop()])
@@ -130,6 +135,12 @@ export class CombinedMembership implements Membership, Task {
   /** Every node that memberlist lists as alive or suspect, and why it counts or does not. */
   statuses(): ReadonlyMap<string, MemberStatus> {
     return this.#view.current().statuses
+  }
+
+  presenceOf(node: string): Presence {
+    const { members, statuses, expected } = this.#view.current()
+    if (members.has(node) || statuses.get(node) === 'joining') return 'heard'
+    return expected.has(node) ? 'left' : 'silent'
   }
 
   absentSpeakers(): ReadonlyMap<string, number> {
@@ -293,6 +304,7 @@ export class CombinedMembership implements Membership, Task {
 
   #notify(view: View, known: Known): void {
     this.#rejoinMissing(known)
+    this.#unheard?.update(known)
     this.#holdDown?.setSpeakerCount(view.members.size, this.#meetsStableNodes(view))
     this.#notifier.members(this.#view.takeChanges(), view)
     // Before the first join no other speaker is known, so the majority rule does not apply.

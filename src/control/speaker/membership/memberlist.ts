@@ -53,6 +53,8 @@ export interface MemberlistMembershipOptions {
 export interface ListedMember extends SpeakerStatus {
   readonly address: string
   readonly suspect: boolean
+  /** Its speaker uses the fast timing. */
+  readonly fast?: boolean
   /** Its speaker sends heartbeats. */
   readonly heartbeats: boolean
   /** It has been stable for the whole hold-down period. */
@@ -291,7 +293,7 @@ const NO_RECORDS: Records = {
 }
 
 const listedOf = memoized(({ address, state, meta }: Member): ListedMember => {
-  const { fast: _fast, macs: _macs, ...status } = readMeta(meta)
+  const { macs: _macs, ...status } = readMeta(meta)
   return { ...status, address: formatAddress(address), suspect: state === 'suspect' }
 })
 

@@ -74,7 +74,8 @@ test('graceful stops and silences end on time without a further packet', async (
   assert.deepEqual([...setup.membership.absentSpeakers().keys()], ['d'])
   assert.deepEqual([setup.eventsIn(1), setup.membership.absentSpeakers().size], [['NodeUpdate d'], 0])
   assert.deepEqual([setup.eventsIn(TRUST_MS - 3000), setup.eventsIn(1)], [[], ['NodeJoin b']])
-  assert.deepEqual([setup.eventsIn(1000), setup.clock.armed, setup.log.lines.length], [['announce'], 0, 3])
+  assert.deepEqual([setup.eventsIn(1000), setup.log.lines.length], [['announce'], 3])
+  assert.deepEqual([setup.eventsIn(5000), setup.clock.armed], [[], 0])
 })
 
 test('a burst of changes notifies listeners every 5 ms', async () => {
@@ -177,4 +178,36 @@ test('what has not changed keeps its identity', async () => {
   assert.deepEqual([setup.eventsIn(10), changed()], [[], []])
   hear('c', ['198.51.100.0/24'])
   assert.deepEqual([setup.eventsIn(10), changed()], [['NodeUpdate c'], ['reports', 'c']])
+})
+
+for (const [name, passesAfterMs] of [
+  ['until its first check passes', 5000],
+  ['for 30 s at most', undefined],
+] as const)
+  test(`clients stay with the node of a speaker that returns, ${name}`, async () => {
+    const setup = await new MembershipSetup({ absenceMs: 300_000 }).start()
+    const reports = (node: string, forwarding: 'confirmed' | 'failed') =>
+      setup.hear(node, 'alive', { interfaces: [], report: { forwarding, failingPorts: [], drainCordoned: false } })
+    reports('c', 'confirmed')
+    setup.hear('b', 'left')
+    setup.eventsIn(1000)
+    assert.equal(setup.membership.presenceOf('b'), 'left')
+    reports('b', 'failed')
+    setup.eventsIn(passesAfterMs ?? 29_995)
+    assert.deepEqual([setup.membership.presenceOf('b'), ...setup.membership.absentSpeakers().keys()], ['heard', 'b'])
+    if (passesAfterMs !== undefined) reports('b', 'confirmed')
+    assert.deepEqual([setup.eventsIn(10), setup.membership.absentSpeakers().size], [['NodeUpdate b'], 0])
+  })
+
+test('a member whose heartbeats never arrive gets one warning', async () => {
+  const setup = await new MembershipSetup().start('abcd')
+  setup.list('d', { heartbeats: false })
+  for (let round = 0; round < 3; round++) {
+    setup.hear('c', 'alive')
+    setup.eventsIn(20_000)
+  }
+  assert.deepEqual(
+    setup.log.lines.map(({ fields }) => [fields.event, fields.node]),
+    [['heartbeatsMissing', 'b']],
+  )
 })

@@ -2,7 +2,7 @@
 import type { Minority } from '../../../core/announcement/index.ts'
 import type { Mac } from '../../../core/ip/index.ts'
 import type { DirectEvidence, MemberEvent } from '../../../ports/index.ts'
-import { absences, endsOf } from '../takeover/index.ts'
+import { absences, endsOf, FIRST_CHECK_MS, pendingReturns } from '../takeover/index.ts'
 import { heldOf } from './hold-down.ts'
 import type { Majority } from './majority.ts'
 import { type HealthSources, healthOf, type MemberHealth } from './member-health.ts'
@@ -38,6 +38,7 @@ export interface View extends MemberHealth {
   readonly members: ReadonlySet<string>
   readonly held: ReadonlySet<string>
   readonly absentSpeakers: ReadonlyMap<string, number>
+  readonly pendingReturns: ReadonlyMap<string, number>
   /**
    * Nodes that do not count because their speaker stopped gracefully or is starting. Their return ends no partition.
    */
@@ -57,6 +58,7 @@ export function firstView(self: string): View {
     reports: new Map(),
     held: new Set(),
     absentSpeakers: new Map(),
+    pendingReturns: new Map(),
     expected: new Set(),
     isCutOff: false,
   }
@@ -66,16 +68,28 @@ export function viewOf(known: Known, before: View): View {
   const { listed, direct, nowMs, absenceMs, majority } = known
   const statuses = combine(known, before.statuses)
   const members = keepSet(before.members, counted(statuses))
-  const stops = { before: before.absentSpeakers, membersBefore: before.members, members }
+  const health = healthOf(members, known, before)
+  const pending = pendingReturns(before, health.reports, nowMs)
   const ends = endsOf(known)
-  const stopped = absences({ ...stops, ...ends, direct, nowMs, limitMs: absenceMs })
+  const stopped = absences({
+    ...ends,
+    before: before.absentSpeakers,
+    membersBefore: before.members,
+    members,
+    pending,
+    hasFastTiming: node => before.listed.get(node)?.fast === true,
+    direct,
+    nowMs,
+    limitMs: absenceMs,
+  })
   return {
     listed,
     statuses,
     members,
-    ...healthOf(members, known, before),
+    ...health,
     held: keepSet(before.held, heldOf(listed, direct)),
     absentSpeakers: keepMap(before.absentSpeakers, stopped),
+    pendingReturns: pending,
     expected: expectedOf(known, members, before.expected),
     minority: majority?.minority(statuses),
     isCutOff: isCutOff(known, members, ends.dead),
@@ -111,8 +125,9 @@ function expectedOf(known: Known, members: ReadonlySet<string>, before: Readonly
 }
 
 /** Milliseconds until the view may change without an event; undefined if it will not. */
-export function nextReviewMs(known: Known, { absentSpeakers }: View): number | undefined {
-  const ends = [...absentSpeakers.values()].map(since => since + known.absenceMs - known.nowMs)
+export function nextReviewMs(known: Known, view: View): number | undefined {
+  const ends = [...view.absentSpeakers.values()].map(since => since + known.absenceMs - known.nowMs)
+  for (const since of view.pendingReturns.values()) ends.push(since + FIRST_CHECK_MS - known.nowMs)
   const review = reviewMs(known)
   if (review !== undefined) ends.push(review)
   return ends.length === 0 ? undefined : Math.min(...ends)

@@ -1,13 +1,22 @@
 /**
  * Nodes whose speaker is absent, because it has stopped or is silent, while their kernels may still forward traffic.
  */
+import { type NodeReport, nodesNotForwarding } from '../../../core/announcement/index.ts'
 import type { DirectEvidence } from '../../../ports/index.ts'
+import { GRACE_MS } from '../forwarding/index.ts'
+
+/** A speaker that returns gives kube-proxy as much time as one that has been running. */
+export const FIRST_CHECK_MS = GRACE_MS
 
 export interface AbsencesInput {
   /** Nodes known so far, with the monotonic milliseconds at which each stopped. */
   readonly before: ReadonlyMap<string, number>
   readonly membersBefore: ReadonlySet<string>
   readonly members: ReadonlySet<string>
+  /** The result of `pendingReturns`. */
+  readonly pending: ReadonlyMap<string, number>
+  /** Whether memberlist drops the node sooner than upstream would. */
+  readonly hasFastTiming: (node: string) => boolean
   /** Nodes whose speaker announced that it stops, and dead ones. */
   readonly left: ReadonlySet<string>
   readonly dead: ReadonlySet<string>
@@ -25,6 +34,8 @@ export function absences({
   before,
   membersBefore,
   members,
+  pending,
+  hasFastTiming,
   left,
   dead,
   direct,
@@ -35,15 +46,38 @@ export function absences({
     const evidence = direct.get(node)
     return evidence?.kernelAnswers === true || evidence?.state === 'alive' || evidence?.state === 'suspect'
   }
-  const isDead = (node: string) => dead.has(node) && !kernelRuns(node)
-  // The successor of a killed speaker may start before the silence is noticed.
-  const isAbsent = (node: string) => left.has(node) || direct.get(node)?.kernelAnswers || direct.get(node)?.joining
+  // The kernel is pinged only when heartbeats stop. If none has ever arrived, the probes of the node decide.
+  const isDead = (node: string) => dead.has(node) && direct.has(node) && !kernelRuns(node)
+  const isAbsent = (node: string) => {
+    const evidence = direct.get(node)
+    // The successor of a killed speaker may start before the silence is noticed.
+    return left.has(node) || (evidence ? evidence.kernelAnswers || evidence.joining : hasFastTiming(node))
+  }
+  const isBack = (node: string) => members.has(node) && !pending.has(node)
   const stopped = new Map(
-    [...before].filter(([node, since]) => !members.has(node) && !isDead(node) && nowMs - since < limitMs),
+    [...before].filter(([node, since]) => !isBack(node) && !isDead(node) && nowMs - since < limitMs),
   )
   if (limitMs === 0) return stopped
   for (const node of membersBefore) if (!members.has(node) && isAbsent(node) && !isDead(node)) stopped.set(node, nowMs)
   return stopped
+}
+
+/**
+ * Speakers that are back from an absence, and whose node has not passed a check since, with the time of their return.
+ * The node has served all along, so a late check must not move its clients away and back.
+ */
+export function pendingReturns(
+  before: Record<'absentSpeakers' | 'pendingReturns', ReadonlyMap<string, number>>,
+  reports: ReadonlyMap<string, NodeReport>,
+  nowMs: number,
+): Map<string, number> {
+  const pending = new Map<string, number>()
+  if (before.absentSpeakers.size === 0) return pending
+  for (const node of nodesNotForwarding(reports)) {
+    const sinceMs = before.pendingReturns.get(node) ?? nowMs
+    if (before.absentSpeakers.has(node) && nowMs - sinceMs < FIRST_CHECK_MS) pending.set(node, sinceMs)
+  }
+  return pending
 }
 
 /** Nodes that left and nodes that are dead. Heartbeats take precedence over memberlist. */

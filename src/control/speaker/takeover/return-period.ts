@@ -1,44 +1,45 @@
 import type { Clock, Timer } from '../../../ports/index.ts'
 
+/** The responder waits half as long for the release of an address. */
+const DURATION_MS = 2000
+
 /**
- * The time after this speaker has started and taken its addresses back. Meanwhile clients may go on using the interim
- * owners, which answered for the addresses while the speaker was absent.
+ * The time in which a speaker that has started takes its addresses back. It asks the interim owners, which answered
+ * while it was absent, to release them, so that each request gets one answer.
  */
 export class ReturnPeriod {
   readonly #node: string
   readonly #clock: Clock
-  readonly #durationMs: number
-  #hasReturned = false
-  #untilMs = 0
+  #isReturning: boolean
   #timer: Timer | undefined
   #listener = () => {}
 
-  /** A duration of 0 means that there is no such time. */
-  constructor(node: string, clock: Clock, durationMs: number) {
+  constructor(node: string, clock: Clock, isEnabled: boolean) {
     this.#node = node
     this.#clock = clock
-    this.#durationMs = durationMs
+    this.#isReturning = isEnabled
   }
 
   /** Whether this node takes its addresses back now. */
   get isReturning(): boolean {
-    return !this.#hasReturned && this.#durationMs > 0
+    return this.#isReturning
   }
 
   /** All Services have been decided. */
   finish(held: ReadonlySet<string> | undefined): void {
-    this.#hasReturned ||= held?.has(this.#node) !== true // with --hold-down it returns later
+    this.#isReturning &&= held?.has(this.#node) === true // with --hold-down it returns later
   }
 
-  /** The first address was taken back. */
+  /** An address is taken back. */
   start(): void {
-    if (this.#timer !== undefined) return
-    this.#untilMs = this.#clock.monotonic() + this.#durationMs
-    this.#timer = this.#clock.after(this.#durationMs, () => this.#listener())
+    this.#timer ??= this.#clock.after(DURATION_MS, () => {
+      this.#timer = undefined
+      this.#listener()
+    })
   }
 
   get isRunning(): boolean {
-    return this.#clock.monotonic() < this.#untilMs
+    return this.#timer !== undefined
   }
 
   /** Called when the time is over. */

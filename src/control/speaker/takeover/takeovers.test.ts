@@ -8,7 +8,6 @@ import {
   aClusterState,
   aNode,
   anAdvertisement,
-  anEndpoint,
   aService,
   NODES,
   type Scenario,
@@ -17,20 +16,30 @@ import { FakeClock } from '../../../testing/fake-clock.ts'
 import { FakeLog } from '../../../testing/fake-log.ts'
 import { FakeMetrics } from '../../../testing/fake-metrics.ts'
 import { FakeInterfaces, FakeResponder } from '../../../testing/fake-speaker.ts'
+import type { VerdictListener } from '../../shared/node-verdict/index.ts'
 import { Layer2Protocol } from '../announce/index.ts'
-import { NO_RESPONSE } from '../forwarding/index.ts'
-import { HungNodes, Takeovers } from './index.ts'
+import { Takeovers } from './index.ts'
 
 // The order for 192.168.1.240 is node-a, node-c, node-b; this is node-c.
 const ADDRESS = parseAddress('192.168.1.10')!
 const others = ['node-b', 'node-c']
 
-function speaker(quietMs = 0) {
+function speaker(reclaims = false) {
   const [clock, log, metrics, responder] = [new FakeClock(), new FakeLog(), new FakeMetrics(), new FakeResponder()]
-  /** The errors of the next requests to kube-proxy on node-a. */
-  const proxyErrors: (string | undefined)[] = []
-  const hungNodes = new HungNodes({ get: async () => ({ error: '', code: proxyErrors.shift() }), port: 10_256, clock })
-  const takeovers = new Takeovers({ node: 'node-c', clock, metrics, log, quietMs, hungNodes })
+  const watchers = new Map<string, VerdictListener>()
+  const watch = (node: string, listener: VerdictListener) => {
+    watchers.set(node, listener)
+    return () => watchers.delete(node)
+  }
+  const takeovers = new Takeovers({
+    node: 'node-c',
+    clock,
+    metrics,
+    log,
+    reclaims,
+    verdicts: { watch },
+    macsOf: () => [],
+  })
   const interfaces = new FakeInterfaces('eth0')
   const layer2 = new Layer2Protocol({ node: 'node-c', responder, interfaces, takeovers })
   /** One pass over `default/web` as the speaker controller does it. */
@@ -47,7 +56,7 @@ function speaker(quietMs = 0) {
     return responder.table
   }
   const logged = () => log.lines.map(({ fields }) => String(fields.msg))
-  return { takeovers, clock, metrics, log, responder, layer2, pass, logged, proxyErrors }
+  return { takeovers, clock, metrics, log, responder, layer2, pass, logged, watchers }
 }
 
 test('addresses of a node whose speaker stopped gracefully are taken over without gratuitous ARP', async () => {
@@ -78,29 +87,18 @@ test('clients also stay with a node to which the Service was moved', async () =>
   assert.deepEqual(await speaker().pass({ service, members: others }, { 'node-a': 0 }), ['192.168.1.240 after node-a'])
 })
 
-for (const [name, localTrafficPolicy, errors, moves] of [
-  ['with policy Local, clients leave a node whose kube-proxy hangs too', true, [NO_RESPONSE, NO_RESPONSE], true],
-  ['with policy Cluster they stay', false, [NO_RESPONSE, NO_RESPONSE], false],
-  ['they stay if its port is closed or filtered', true, [NO_RESPONSE, 'ECONNREFUSED', NO_RESPONSE, undefined], false],
-] as const)
-  test(name, async () => {
-    const { pass, clock, takeovers, proxyErrors, logged } = speaker()
-    const scenario = {
-      service: aService({ localTrafficPolicy }),
-      endpoints: NODES.map(node => anEndpoint(node)),
-      members: others,
-    }
-    let isReviewDue = false
-    takeovers.subscribe(() => {
-      isReviewDue = true
-    })
-    proxyErrors.push(...errors)
-    for (let second = 0; second < 6; second++) {
-      await pass(scenario, { 'node-a': 0 })
-      clock.advance(1000)
-    }
-    assert.deepEqual(takeovers.previousOwnersOf('default/web'), moves ? [] : ['node-a'])
-    assert.deepEqual([isReviewDue, logged().at(-1)!.includes('Pods probably hang')], [moves, moves])
+for (const code of ['serving', 'unproven', 'hung', 'stopped', 'unreachable'] as const)
+  test(`clients stay only with a node that proves that it serves: ${code}`, async () => {
+    const { pass, takeovers, watchers, log } = speaker()
+    let reviews = 0
+    takeovers.subscribe(() => reviews++)
+    await pass({ members: others }, { 'node-a': 0 })
+    watchers.get('node-a')!({ code, message: 'why' })
+    const [row] = await pass({ members: others }, { 'node-a': 0 })
+    assert.deepEqual(
+      [row, reviews, watchers.size, log.lines.at(-1)!.fields.reason],
+      code === 'serving' ? ['192.168.1.240 after node-a', 0, 1, undefined] : ['192.168.1.240', 1, 0, code],
+    )
   })
 
 test('addresses of a dead node are announced at once', async () => {
@@ -184,92 +182,58 @@ test('only stopped nodes that come earlier in the election count, the last one t
 })
 
 // The order for 192.168.1.241 is node-c, node-a, node-b: while this one was absent node-a had it.
-const QUIET_MS = 300_000
 const mine = { service: aService({ ips: ['192.168.1.241'] }) }
 
-test('a speaker that starts takes its addresses back from the interim owner without gratuitous ARP', async () => {
-  const { pass, responder, logged, metrics } = speaker(QUIET_MS)
+test('a speaker that starts asks the interim owner for its addresses', async () => {
+  const { pass, responder, logged, takeovers } = speaker(true)
   assert.deepEqual(await pass(mine), ['192.168.1.241 after node-a'])
   assert.deepEqual(responder.previousOwners, ['node-a 192.168.1.10'])
-  assert.deepEqual(logged(), ['took back from node-a, gratuitous ARP suppressed'])
-  assert.equal(metrics.series.get('metallb_layer2_quiet_takeovers_total'), 1)
+  assert.deepEqual(logged(), ['took back from node-a'])
+  assert.ok(takeovers.isReclaimed('default/web'))
   assert.deepEqual(await pass(mine), ['192.168.1.241 after node-a'])
   assert.equal(logged().length, 1)
 })
 
 test('with --quiet-takeover=0, or without an interim owner, a speaker that starts announces at once', async () => {
-  const unsuppressed = speaker(0)
+  const unsuppressed = speaker(false)
   let calls = 0
   unsuppressed.layer2.subscribe(() => calls++)
   assert.deepEqual(await unsuppressed.pass(mine), ['192.168.1.241'])
   unsuppressed.clock.advance(1)
   assert.equal(calls, 0)
-  assert.deepEqual(await speaker(QUIET_MS).pass({ ...mine, members: ['node-c'] }), ['192.168.1.241'])
-  assert.deepEqual(await speaker(QUIET_MS).pass({ ...mine, members: undefined }), ['192.168.1.241'])
+  assert.deepEqual(await speaker(true).pass({ ...mine, members: ['node-c'] }), ['192.168.1.241'])
+  assert.deepEqual(await speaker(true).pass({ ...mine, members: undefined }), ['192.168.1.241'])
 })
 
 test('an address that it gets later is announced at once', async () => {
-  const { pass } = speaker(QUIET_MS)
+  const { pass } = speaker(true)
   await pass({})
   assert.deepEqual(await pass(mine), ['192.168.1.241'])
 })
 
 test('an address that it gets later is announced at once, also beside one that it took back', async () => {
-  const { pass } = speaker(QUIET_MS)
+  const { pass } = speaker(true)
   await pass(mine)
   const service = aService({ name: 'later', ips: ['10.0.0.9'] })
   const ads = [anAdvertisement({ preferredNodes: new Map([['node-c', 10]]) })]
   assert.deepEqual(await pass({ service, ads }), ['10.0.0.9', '192.168.1.241 after node-a'])
 })
 
-test('with --hold-down it takes addresses back without gratuitous ARP when that time is over', async () => {
-  const { pass } = speaker(QUIET_MS)
+test('with --hold-down it asks for its addresses when that time is over', async () => {
+  const { pass } = speaker(true)
   assert.deepEqual(await pass({ ...mine, held: ['node-c'] }), [])
   assert.deepEqual(await pass(mine), ['192.168.1.241 after node-a'])
 })
 
-const INTERIM_ENDS: [why: string, stopped: Record<string, number>, change: Partial<Node>, scenario?: Scenario][] = [
-  ['its speaker died', {}, {}, { members: others }],
-  ['the node is not ready', {}, { ready: false }],
-  ['the node can no longer announce the service', {}, { labels: { [EXCLUDE_LABEL]: '' } }],
-]
-for (const [why, stopped, change, scenario = {}] of INTERIM_ENDS)
-  test(`suppression for an interim owner ends: ${why}`, async () => {
-    const { pass, logged } = speaker(QUIET_MS)
-    await pass(mine)
-    assert.deepEqual(await pass({ ...mine, ...scenario }, stopped, change), ['192.168.1.241'])
-    assert.equal(logged().at(-1), `gratuitous ARP no longer suppressed for node-a: ${why}`)
-    assert.deepEqual(await pass(mine), ['192.168.1.241'])
-  })
-
-test('suppression goes on when the speaker of the interim owner stops gracefully', async () => {
-  const { pass } = speaker(QUIET_MS)
-  await pass(mine)
-  assert.deepEqual(await pass({ ...mine, members: others }, { 'node-a': 0 }), ['192.168.1.241 after node-a'])
-})
-
-test('when --quiet-takeover has passed, the address is announced', async () => {
-  const { clock, layer2, pass, logged } = speaker(QUIET_MS)
+test('the interim owner is forgotten after 2 s', async () => {
+  const { clock, layer2, pass, responder } = speaker(true)
   let calls = 0
-  const unsubscribe = layer2.subscribe(() => calls++)
+  layer2.subscribe(() => calls++)
   await pass(mine)
-  clock.advance(QUIET_MS - 1)
+  clock.advance(1999)
   assert.deepEqual([calls, await pass(mine)], [0, ['192.168.1.241 after node-a']])
   clock.advance(1)
-  assert.deepEqual([calls, await pass(mine)], [1, ['192.168.1.241']])
-  assert.equal(logged().at(-1), 'gratuitous ARP no longer suppressed for node-a: --quiet-takeover has passed')
-  unsubscribe()
-})
-
-test('suppression ends when this node no longer announces the address', async () => {
-  const { pass, logged, responder } = speaker(QUIET_MS)
-  await pass(mine)
-  assert.deepEqual(await pass({ ...mine, nodes: [aNode('node-a'), aNode('node-c', { networkUnavailable: true })] }), [])
-  assert.deepEqual(responder.previousOwners, [])
-  assert.equal(
-    logged().at(-1),
-    'gratuitous ARP no longer suppressed for node-a: this node no longer announces the service',
-  )
+  assert.deepEqual([calls, await pass(mine), responder.previousOwners], [1, ['192.168.1.241'], []])
 })
 
 /** One review of Services, as the planner does it. */
@@ -290,38 +254,37 @@ const web = aService({ ips: ['192.168.1.241'] })
 const other = aService({ name: 'other', ips: ['192.168.1.243'] })
 
 test('a review answers whether previous owners changed, so that the table is sent only then', () => {
-  const one = speaker(QUIET_MS)
+  const one = speaker(true)
   const first = look(one, {})
   assert.deepEqual([first.announces(web, true), first.announces(web, false)], [true, false])
   one.takeovers.finish(aClusterState())
   assert.equal(look(one, {}).announces(web, false), false)
-  assert.equal(look(one, { members: others }).announces(web, false), true)
-  assert.equal(look(one, { members: others }).announces(web, false), false)
+  one.clock.advance(2000)
+  assert.equal(look(one, {}).announces(web, false), true)
+  assert.equal(look(one, {}).announces(web, false), false)
   assert.equal(look(one, {}).announces(other, true), false)
 })
 
-test('one of two stopped speakers comes back: that is a change', () => {
+test('clients move when one of two nodes without a speaker dies', () => {
   const one = speaker()
   const ads = [anAdvertisement({ preferredNodes: new Map([['node-b', 10]]) })]
   const vip = aService()
   assert.equal(look(one, { ads, members: ['node-c'] }, { 'node-a': 1, 'node-b': 0 }).announces(vip, true), true)
   assert.deepEqual(one.takeovers.previousOwnersOf('default/web'), ['node-a', 'node-b'])
   assert.equal(look(one, { ads, members: ['node-c'] }, { 'node-a': 1 }).announces(vip, false), true)
-  assert.deepEqual(one.takeovers.previousOwnersOf('default/web'), ['node-a'])
+  assert.deepEqual(one.takeovers.previousOwnersOf('default/web'), [])
 })
 
 test('there is one log line for each node, with the number of its Services', () => {
-  const one = speaker(QUIET_MS)
-  let calls = 0
-  one.layer2.subscribe(() => calls++)
-  const twin = aService({ name: 'twin', ips: ['192.168.1.241'] })
-  const first = look(one, {})
+  const one = speaker()
+  const [web, twin] = [aService(), aService({ name: 'twin' })]
+  const first = look(one, { members: others }, { 'node-a': 0 })
   for (const service of [web, twin]) first.announces(service, true)
-  one.takeovers.report()
+  one.takeovers.committed()
   const later = look(one, {})
   for (const service of [web, twin, web]) later.refuses(service)
-  one.takeovers.report()
-  one.takeovers.report()
+  one.takeovers.committed()
+  one.takeovers.committed()
   assert.deepEqual(
     one.log.lines.map(({ fields }) => [fields.event, fields.node, fields.services]),
     [
@@ -330,6 +293,4 @@ test('there is one log line for each node, with the number of its Services', () 
     ],
   )
   assert.equal(one.metrics.series.get('metallb_layer2_quiet_takeovers_total'), 2)
-  one.clock.advance(2 * QUIET_MS)
-  assert.equal(calls, 1)
 })

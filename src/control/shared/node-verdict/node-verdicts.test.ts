@@ -1,0 +1,82 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { parseAddress } from '../../../core/ip/index.ts'
+import type { PortAnswer, Presence } from '../../../ports/index.ts'
+import { FakeClock } from '../../../testing/fake-clock.ts'
+import { FakeNodePorts } from '../../../testing/fake-node-ports.ts'
+import { NodeVerdicts } from './index.ts'
+
+type Ports = [kubelet?: PortAnswer | undefined, kubeProxy?: PortAnswer]
+
+const HEALTHY: Ports = ['responded', 'responded']
+const K3S: Ports = ['responded', 'refused']
+const CLOSED: Ports = ['refused', 'refused']
+const DROPPED: Ports = []
+
+async function watching(before: Ports, after: Ports, presence: Presence = 'silent', count = 3) {
+  const clock = new FakeClock()
+  const ports = new FakeNodePorts(clock)
+  const node = { ports: before, presence: 'heard' as Presence }
+  ports.answer = target => node.ports[target.endsWith(' 10250') ? 0 : 1]
+  const verdicts = new NodeVerdicts(
+    { hostsOf: () => [{ address: parseAddress('192.0.2.2')! }], processOn: () => node.presence, count: () => count },
+    { portProbe: ports.portProbe, clock },
+  )
+  const wait = (ms: number) => clock.advanceAsync(ms, 50)
+  await Promise.all([verdicts.learn('b'), wait(1000)])
+  Object.assign(node, { ports: after, presence })
+  ports.probes.length = 0
+  const seen: string[] = []
+  const end = verdicts.watch('b', ({ code }) => seen.push(code))
+  return { node, verdicts, ports, clock, seen, wait, end }
+}
+
+const CASES: [name: string, before: Ports, after: Ports, Presence, code: string, isPrompt: boolean][] = [
+  ['only the speaker is frozen', HEALTHY, HEALTHY, 'silent', 'serving', true],
+  ['the same on k3s', K3S, K3S, 'silent', 'serving', true],
+  ["a firewall rejects kubelet's port", ['refused', 'responded'], ['refused', 'responded'], 'left', 'serving', true],
+  ['kube-proxy restarts', HEALTHY, ['responded', 'refused'], 'left', 'serving', true],
+  ['the next speaker starts behind a firewall', DROPPED, DROPPED, 'heard', 'serving', true],
+  ['power is lost', HEALTHY, DROPPED, 'silent', 'unreachable', true],
+  ['all programs hang', HEALTHY, ['accepted', 'accepted'], 'silent', 'hung', false],
+  ['they hang on k3s', K3S, ['accepted', 'refused'], 'silent', 'hung', false],
+  ['all programs are killed', K3S, CLOSED, 'silent', 'stopped', false],
+  ['the node shuts down', HEALTHY, CLOSED, 'left', 'stopped', true],
+  ['only the Pods hang', HEALTHY, ['responded', 'accepted'], 'silent', 'unproven', false],
+  ['kubelet stays away', HEALTHY, ['refused', 'responded'], 'left', 'unproven', false],
+  ['a firewall drops both ports', DROPPED, DROPPED, 'silent', 'unproven', false],
+  ['a firewall rejects both ports', CLOSED, CLOSED, 'left', 'unproven', true],
+]
+for (const [name, before, after, presence, code, isPrompt] of CASES)
+  test(`${name}: ${code}, ${isPrompt ? 'at once' : 'after 3.5 to 4 s'}`, async () => {
+    const { seen, wait } = await watching(before, after, presence)
+    await wait(isPrompt ? 500 : 3400)
+    assert.equal(seen[0], isPrompt ? code : undefined)
+    await wait(600)
+    assert.deepEqual(new Set(seen), new Set([code]))
+  })
+
+test('short restarts of kubelet do not add up', async () => {
+  const { node, seen, wait } = await watching(K3S, K3S)
+  for (const ports of [CLOSED, K3S, CLOSED, K3S]) {
+    node.ports = ports
+    await wait(3000)
+  }
+  assert.deepEqual(new Set(seen), new Set(['serving']))
+})
+
+test('watchers share the probes, which end with the last of them', async () => {
+  const { verdicts, ports, clock, wait, end } = await watching(HEALTHY, HEALTHY)
+  const endSecond = verdicts.watch('b', () => {})
+  await wait(400)
+  end()
+  await wait(400)
+  endSecond()
+  assert.deepEqual([ports.probes.length, ports.open, clock.armed], [4, 0, 0])
+})
+
+test('each of 1,000 speakers probes a node every 5 s', async () => {
+  const { seen, wait } = await watching(HEALTHY, HEALTHY, 'left', 1000)
+  await wait(12_000)
+  assert.equal(seen.length, 3)
+})

@@ -1,0 +1,56 @@
+/** Decides from a probe whether a node still serves. */
+import type { Reason } from '../../../core/reason.ts'
+import { PROGRAMS, type ProbeResult, type Program, RESPONSE_MS } from './probe.ts'
+
+/** `unproven`: nothing shows that the node serves, nor that it has failed, as behind a firewall. */
+export type NodeVerdict = Reason<'serving' | 'unproven' | 'hung' | 'stopped' | 'unreachable'>
+
+/** What has answered in earlier probes of a node. Only the silence or refusal of these means something. */
+export type Baseline = ReadonlySet<Program | 'kernel'>
+
+export interface Evidence {
+  readonly result: ProbeResult
+  readonly baseline: Baseline
+  /** The time since the first of the probes that have failed in a row began. */
+  readonly failingMs: number
+  /** The node's speaker has announced that it stops. Upstream then moves its addresses at once. */
+  readonly hasLeft: boolean
+}
+
+/** Whether the node is known not to serve. */
+export const hasFailed = ({ code }: NodeVerdict): boolean => code !== 'serving' && code !== 'unproven'
+
+export function extendBaseline(baseline: Baseline, result: ProbeResult): Baseline {
+  return isSilent(result) ? baseline : new Set([...baseline, 'kernel' as const, ...programsWith('responded', result)])
+}
+
+/** Undefined while the node still has time to answer. */
+export function judge({ result, baseline, failingMs, hasLeft }: Evidence): NodeVerdict | undefined {
+  if (isSilent(result) && baseline.has('kernel')) return { code: 'unreachable', message: 'the node no longer answers' }
+  const responding = programsWith('responded', result)
+  const hanging = programsWith('accepted', result)
+  if (hanging.length > 0) {
+    const message = `the node accepts connections, but there is no response from its ${hanging.join(' and ')}`
+    return { code: responding.length === 0 ? 'hung' : 'unproven', message }
+  }
+  const isOverdue = failingMs >= RESPONSE_MS
+  if (responding.length === 0) return isOverdue || hasLeft ? withoutResponse(result, baseline) : undefined
+  // kube-proxy's rules work without it. But without kubelet, nobody would report that the node's Pods have ended.
+  if (responding.includes('kubelet') || !baseline.has('kubelet'))
+    return { code: 'serving', message: `the node's ${responding.join(' and ')} responded` }
+  return isOverdue ? { code: 'unproven', message: "the node's kubelet no longer responds" } : undefined
+}
+
+function withoutResponse(result: ProbeResult, baseline: Baseline): NodeVerdict {
+  const stopped = programsWith('refused', result).filter(program => baseline.has(program))
+  if (stopped.length > 0) return { code: 'stopped', message: `the node's ${stopped.join(' and ')} stopped` }
+  return { code: 'unproven', message: "neither the node's kubelet nor its kube-proxy can be reached" }
+}
+
+function programsWith(answer: ProbeResult[Program], result: ProbeResult): Program[] {
+  return PROGRAMS.filter(program => result[program] === answer)
+}
+
+function isSilent(result: ProbeResult): boolean {
+  return PROGRAMS.every(program => result[program] === 'silent')
+}

@@ -1,0 +1,59 @@
+/** A kernel echoes probes also while its node hangs. So a holder that sends no claims has to prove that it serves. */
+import { formatAddress } from '../../../core/ip/index.ts'
+import type { Logger } from '../../../ports/index.ts'
+import { type Host, NodeVerdicts, type ProbeOptions } from '../../shared/node-verdict/index.ts'
+import type { Link } from './links.ts'
+
+export class SilentHolders {
+  readonly #verdicts: NodeVerdicts
+  readonly #log: Logger
+  /** By address and interface. */
+  #silent = new Map<string, { readonly host: Host; readonly link: Link }>()
+  readonly #watches = new Map<string, () => void>()
+  #holders = 0
+
+  constructor(options: ProbeOptions & { readonly log: Logger }) {
+    this.#log = options.log
+    this.#verdicts = new NodeVerdicts(
+      {
+        hostsOf: holder => [this.#silent.get(holder)!.host],
+        processOn: holder => (this.#silent.has(holder) ? 'silent' : 'heard'),
+        count: () => this.#holders,
+      },
+      options,
+    )
+  }
+
+  /** Call it in every tick. */
+  update(links: readonly Link[]): void {
+    this.#silent = new Map()
+    this.#holders = 0
+    for (const link of links)
+      for (const { address, areClaimsOverdue } of link.holders.peers('reachable')) {
+        this.#holders++
+        if (!areClaimsOverdue) continue
+        const host = address.family === 'ipv6' ? { address, scope: link.device.name } : { address }
+        this.#silent.set(`${formatAddress(address)} on ${link.device.name}`, { host, link })
+      }
+    for (const holder of this.#watches.keys()) if (!this.#silent.has(holder)) this.#forget(holder)
+    for (const holder of this.#silent.keys()) if (!this.#watches.has(holder)) this.#watch(holder)
+  }
+
+  #watch(holder: string): void {
+    const end = this.#verdicts.watch(holder, ({ code, message }) => {
+      // The echoes decide about a node that is cut off: they give it time to return with its connections.
+      if (code === 'serving' || code === 'unreachable') return
+      const { host, link } = this.#silent.get(holder)!
+      link.holders.remove(host.address)
+      const msg = `the connections of ${holder} are no longer kept: ${message}`
+      this.#log.info({ op: 'keepConnections', reason: code, msg })
+    })
+    this.#watches.set(holder, end)
+  }
+
+  #forget(holder: string): void {
+    this.#watches.get(holder)?.()
+    this.#watches.delete(holder)
+    this.#verdicts.forget(holder)
+  }
+}
