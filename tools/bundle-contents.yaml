@@ -91,6 +91,7 @@ speaker:
   - control/shared/cluster-use
   - control/shared/config
   - control/shared/dead-nodes
+  - control/shared/node-verdict
   - control/speaker/announce
   - control/speaker/bgp
   - control/speaker/forwarding
@@ -186,10 +187,11 @@ return-path:
   - api/migration
   - api/parse
   - apps
-  - apps/return-path
+  - apps/node-agent
+  - control/node-agent/keep-connections
+  - control/node-agent/return-path
   - control/shared
-  - control/speaker/keep-connections
-  - control/speaker/return-path
+  - control/shared/node-verdict
   - core
   - core/ip
   - core/return-path

@@ -35,7 +35,7 @@ const ON_DEMAND = {
   controller: 'src/apps/controller/main.ts',
   speaker: 'src/apps/speaker/main.ts',
   operator: 'src/apps/operator/main.ts',
-  'return-path': 'src/apps/return-path/main.ts',
+  'return-path': 'src/apps/node-agent/main.ts',
   'frr-metrics': 'src/apps/frr-metrics/main.ts',
   vtysh: 'src/apps/vtysh/main.ts',
   configmaptocrs: 'src/apps/configmaptocrs/main.ts',

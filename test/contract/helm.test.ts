@@ -4,7 +4,7 @@ import { spawnSync } from 'node:child_process'
 import { before, describe, test } from 'node:test'
 import { controllerFlags } from '../../src/apps/controller/flags.ts'
 import { parseFlags } from '../../src/apps/flags.ts'
-import { returnPathFlags } from '../../src/apps/return-path/flags.ts'
+import { nodeAgentFlags } from '../../src/apps/node-agent/flags.ts'
 import { speakerFlags } from '../../src/apps/speaker/flags.ts'
 import { CHART, helm, helmMissing, linesOf, merged, render, template, type Values, valueAt, valuesOf } from './helm.ts'
 import { FRR_K8S_VALUES } from './helm-frr-k8s-values.ts'
@@ -146,7 +146,7 @@ describe('the objects of the chart', { skip }, () => {
   test('the arguments of the return path are valid', async () => {
     const chart = await render({ ...NATIVE, returnPath: { enabled: true } })
     const { args = [] } = containerOf(chart, 'metallb-return-path', 'return-path')
-    assert.equal(parseFlags(returnPathFlags, args, {}).kind, 'run')
+    assert.equal(parseFlags(nodeAgentFlags, args, {}).kind, 'run')
   })
 
   test('fast endpoint removal binds its role to the controller', async () => {

@@ -10,7 +10,7 @@ import { after, afterEach, before, beforeEach, describe, type TestContext, test 
 import { LinuxNodeNetwork } from '../../src/adapters/linux/index.ts'
 import { LinuxReturnPath } from '../../src/adapters/linux/return-path/index.ts'
 import { bgpPeers, nodes, services } from '../../src/api/index.ts'
-import { ReturnPathController } from '../../src/control/speaker/return-path/index.ts'
+import { ReturnPathController } from '../../src/control/node-agent/return-path/index.ts'
 import type { Family } from '../../src/core/ip/index.ts'
 import { findClashes, GATEWAYS_ANNOTATION, parseReservation } from '../../src/core/return-path/index.ts'
 import { nodeCommand, waitFor } from '../../src/lab/index.ts'

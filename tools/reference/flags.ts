@@ -2,8 +2,8 @@ import { commonFlags } from '../../src/apps/common-flags.ts'
 import { controllerFlags } from '../../src/apps/controller/flags.ts'
 import type { FlagSpecs } from '../../src/apps/flags.ts'
 import { frrMetricsFlags } from '../../src/apps/frr-metrics/main.ts'
+import { nodeAgentFlags } from '../../src/apps/node-agent/flags.ts'
 import { operatorFlags } from '../../src/apps/operator/flags.ts'
-import { returnPathFlags } from '../../src/apps/return-path/flags.ts'
 import { speakerFlags } from '../../src/apps/speaker/flags.ts'
 import { code, table } from './markdown.ts'
 import { ADDED, marked } from './upstream.ts'
@@ -28,8 +28,8 @@ export function flagsPage(): string[] {
     sharedBy(operatorFlags),
     tableOf(own(operatorFlags)),
     '## Return path',
-    sharedBy(returnPathFlags),
-    tableOf(own(returnPathFlags)),
+    sharedBy(nodeAgentFlags),
+    tableOf(own(nodeAgentFlags)),
     '## frr-metrics',
     tableOf(frrMetricsFlags),
   ]

@@ -8,16 +8,16 @@ import { LinuxPassing, openLinkSocket } from '../../adapters/linux/keep-connecti
 import { LinuxReturnPath } from '../../adapters/linux/return-path/index.ts'
 import { systemPortProbe } from '../../adapters/system/port-probe.ts'
 import { bgpPeers, LOAD_BALANCERS, nodes, type ServiceResource, services } from '../../api/index.ts'
-import { KeepConnections } from '../../control/speaker/keep-connections/index.ts'
-import { ReturnPathController, RuleRemoval } from '../../control/speaker/return-path/index.ts'
+import { KeepConnections } from '../../control/node-agent/keep-connections/index.ts'
+import { ReturnPathController, RuleRemoval } from '../../control/node-agent/return-path/index.ts'
 import { findClashes, parseReservation, type Reservation } from '../../core/return-path/index.ts'
 import { CONNECTIONS_PATH, type Task } from '../../ports/index.ts'
 import { type Composition, checkPort, type Daemon, Fatal, type Platform, runDaemon } from '../daemon.ts'
-import { type ReturnPathFlags, returnPathFlags } from './flags.ts'
+import { type NodeAgentFlags, nodeAgentFlags } from './flags.ts'
 
-const returnPath: Daemon<typeof returnPathFlags> = {
+const returnPath: Daemon<typeof nodeAgentFlags> = {
   name: 'return-path',
-  flags: returnPathFlags,
+  flags: nodeAgentFlags,
   probeHost: '127.0.0.1',
   check(flags) {
     reservationOf(flags)
@@ -28,7 +28,7 @@ const returnPath: Daemon<typeof returnPathFlags> = {
   compose,
 }
 
-function reservationOf(flags: ReturnPathFlags): Reservation {
+function reservationOf(flags: NodeAgentFlags): Reservation {
   try {
     return parseReservation(flags['mark-mask'], flags['first-table'], flags['rule-priority'])
   } catch (error) {
@@ -36,7 +36,7 @@ function reservationOf(flags: ReturnPathFlags): Reservation {
   }
 }
 
-async function compose(platform: Platform<ReturnPathFlags>): Promise<Composition> {
+async function compose(platform: Platform<NodeAgentFlags>): Promise<Composition> {
   const { flags, log, metrics, recorder, informers, namespace, kube, clock } = platform
   const { 'node-name': node, 'keep-connections-port': port } = flags
   const reservation = reservationOf(flags)
@@ -81,7 +81,7 @@ interface Kernels {
  * Removes the rules of the previous process that this one will not look after.
  * @throws Fatal if another program uses a part of the reservation
  */
-function openKernels(flags: ReturnPathFlags, reservation: Reservation, network: LinuxNodeNetwork): Kernels {
+function openKernels(flags: NodeAgentFlags, reservation: Reservation, network: LinuxNodeNetwork): Kernels {
   const { 'return-path': routesReplies, 'keep-connections-port': port } = flags
   let clashes: string[]
   try {

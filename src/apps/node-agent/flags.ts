@@ -3,7 +3,7 @@ import type { FlagSpecs, FlagValues } from '../flags.ts'
 
 const { 'pprof-bind-address': _, ...shared } = commonFlags
 
-export const returnPathFlags = {
+export const nodeAgentFlags = {
   ...shared,
   // The speaker has the usual ports on the same node.
   port: { ...shared.port, default: 9122 },
@@ -24,4 +24,4 @@ export const returnPathFlags = {
   'rule-priority': { type: 'int', default: 90, help: 'priority of the routing rules; the next one is used too' },
 } as const satisfies FlagSpecs
 
-export type ReturnPathFlags = FlagValues<typeof returnPathFlags>
+export type NodeAgentFlags = FlagValues<typeof nodeAgentFlags>
