@@ -113,6 +113,33 @@ describe('open connections', { skip: whyNoLab() ?? false }, () => {
       await routerUses(owner)
     })
 
+  test('none breaks while a speaker is frozen whose heartbeats a firewall has always dropped', async t => {
+    const nft = (input: string) => must([...inside(lab.netns(owner)), 'nft', '-f', '-'], { input })
+    for (const { name } of lab.plan.nodes) await lab.stopSpeaker(name)
+    await nft('table inet firewall { chain output { type filter hook output priority 0; udp dport 7947 drop; }; }')
+    t.after(() => nft('delete table inet firewall'))
+    await Promise.all(lab.plan.nodes.map(({ name }) => lab.restartSpeaker(name)))
+    const connections = await open(t)
+    t.after(() => lab.heal())
+    freeze()
+    await interimOwner()
+    await flushRouter()
+    assert.deepEqual(await connections.count(), ALL_ALIVE)
+  })
+
+  test('with --reply-with-previous-mac=false, only a client that asks moves', async t => {
+    const others = lab.plan.nodes.filter(({ name }) => name !== owner)
+    for (const { name } of others) await lab.restartSpeaker(name, { METALLB_REPLY_WITH_PREVIOUS_MAC: 'false' })
+    const connections = await open(t)
+    await lab.stopSpeaker(owner)
+    const interim = await interimOwner()
+    assert.deepEqual(await connections.count(), ALL_ALIVE)
+    await flushRouter()
+    await routerUses(interim)
+    await restart()
+    await routerUses(owner)
+  })
+
   test('clients move when the node of a frozen speaker dies, and no connection hangs', async t => {
     const connections = await open(t)
     freeze()

@@ -116,6 +116,7 @@ export const speakerFlags = {
   'reply-with-previous-mac': {
     type: 'bool',
     default: true,
+    env: 'METALLB_REPLY_WITH_PREVIOUS_MAC',
     help:
       "layer 2: while another node's speaker is absent, name that node's MAC in ARP and NDP replies; " +
       'turn it off for switches and gateways that expect a reply on the port of its MAC',
