@@ -149,6 +149,9 @@ export class ServiceStatusController<State extends object> implements Task {
       return
     }
     if (object.metadata.labels?.[NODE_LABEL] !== this.#label) return
+    // An object that is neither here nor beside its Service belongs to another installation.
+    const { namespace, labels } = object.metadata
+    if (namespace !== this.#options.namespace && namespace !== labels[NAMESPACE_LABEL]) return
     if (kind === 'deleted') this.#existing.deleted(service, object.metadata)
     else if (!this.#existing.seen(service, object)) return
     this.#queue.add(service)

@@ -320,3 +320,14 @@ test('the object of an interim owner has a label until the node becomes the owne
   await announce('all')
   assert.deepEqual(labels(), [undefined])
 })
+
+test("an outdated object beside the Service is deleted, but not one of another installation's namespace", async () => {
+  const { kube, objects, settle } = bench()
+  for (const namespace of ['shop', 'metallb-second'])
+    kube.put(serviceL2Statuses, foreign('w1', { metadata: { ...foreign('w1').metadata, namespace } }))
+  await settle()
+  assert.deepEqual(
+    objects().map(({ metadata }) => metadata.namespace),
+    ['metallb-second'],
+  )
+})
