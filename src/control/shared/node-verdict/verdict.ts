@@ -35,10 +35,10 @@ export function judge({ result, baseline, failingMs, hasLeft }: Evidence): NodeV
   }
   const isOverdue = failingMs >= RESPONSE_MS
   if (responding.length === 0) return isOverdue || hasLeft ? withoutResponse(result, baseline) : undefined
-  // kube-proxy's rules work without it. But without kubelet, nobody would report that the node's Pods have ended.
-  if (responding.includes('kubelet') || !baseline.has('kubelet'))
-    return { code: 'serving', message: `the node's ${responding.join(' and ')} responded` }
-  return isOverdue ? { code: 'unproven', message: "the node's kubelet no longer responds" } : undefined
+  // Without kubelet, nobody reports that the node's Pods have ended. kube-proxy is usually one of these Pods.
+  const missing = PROGRAMS.find(program => baseline.has(program) && !responding.includes(program))
+  if (missing === undefined) return { code: 'serving', message: `the node's ${responding.join(' and ')} responded` }
+  return isOverdue ? { code: 'unproven', message: `the node's ${missing} no longer responds` } : undefined
 }
 
 function withoutResponse(result: ProbeResult, baseline: Baseline): NodeVerdict {
