@@ -41,6 +41,7 @@ export class PeerSession {
   #peer: AddressedPeer
   readonly #watch: PeerWatch
   #showing: Timer | undefined
+  #unfollowLink = () => {}
   #lost: string | undefined
   /** Our address in the last session, if the router opened it. */
   #dialledAt: Address | undefined
@@ -110,12 +111,14 @@ export class PeerSession {
     this.bgp.replace(routes)
     this.bgp.start()
     this.#show()
+    this.#unfollowLink = this.#dialWhenLinkReturns()
   }
 
   stop(stopReason: StopReason): void {
     this.#watch.close()
     this.bgp.stop(stopReason)
     this.#showing?.cancel()
+    this.#unfollowLink()
     this.#report.remove()
   }
 
@@ -187,6 +190,16 @@ export class PeerSession {
   async #tryNow(): Promise<void> {
     this.bgp.reconfigure() // ends the wait, and unlike start() leaves a stopped session alone
     await sleep(this.#context.clock, ANSWER_MS)
+  }
+
+  /** The attempts that failed without the link say nothing about the router. */
+  #dialWhenLinkReturns(): () => void {
+    const hasLink = () => this.#interfaces().some(link => link.carrier && isOnLink(this.#peer.endpoint.address, [link]))
+    let hadLink = hasLink()
+    return this.#context.interfaces.subscribe(() => {
+      if (!hadLink && hasLink()) this.bgp.livenessFound()
+      hadLink = hasLink()
+    })
   }
 
   /** Message counters, our own addresses and routes change without an event, so they are read from time to time. */

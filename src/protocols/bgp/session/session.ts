@@ -109,7 +109,7 @@ export class Session {
     this.#connections.livenessLost(why)
   }
 
-  /** BFD reaches the peer again, so the next attempt starts at once, regardless of earlier failures. */
+  /** BFD reaches the peer again, or its link is back. The next attempt starts at once, despite earlier failures. */
   livenessFound(): void {
     this.#connections.livenessFound()
   }
