@@ -8,6 +8,7 @@
 #   test.sh cluster [ARGUMENTS]     npm run test:cluster; test/cluster/run.ts has the arguments
 #   test.sh kernel [FILE …]         npm run test:kernel
 #   test.sh robustness [ARGUMENTS]  npm run test:robustness; test/robustness/run.ts has the arguments
+#   test.sh upstream [ARGUMENTS]    npm run test:upstream; test/upstream/run.ts has the arguments
 source "$(dirname "$0")/setup.sh"
 
 install_for_lab() {
@@ -70,6 +71,10 @@ case $1 in
   cluster)
     install_for_cluster
     node test/cluster/run.ts "${@:2}"
+    ;;
+  upstream)
+    install_for_cluster
+    node test/upstream/run.ts "${@:2}"
     ;;
   kernel)
     install_for_kernel

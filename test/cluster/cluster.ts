@@ -136,7 +136,7 @@ export async function signalOn(nodeName: string, commandLine: RegExp, signal: No
   for (const pid of matching) process.kill(Number(pid), signal)
 }
 
-function commandLineOf(pid: string): string {
+export function commandLineOf(pid: string): string {
   try {
     return readFileSync(`/proc/${pid}/cmdline`, 'utf8').replaceAll('\0', ' ')
   } catch {

@@ -35,8 +35,8 @@ export async function install(flavour: string): Promise<void> {
   await rolledOut()
 }
 
-/** Applies deploy/native with a kustomize component of deploy/. */
-export async function applyComponent(name: string): Promise<void> {
+/** Returns the folder of a kustomization that has deploy/native and a component of deploy/. */
+export function writeKustomization(name: string): string {
   const folder = join(dir, name)
   const deploy = relative(folder, 'deploy')
   mkdirSync(folder, { recursive: true })
@@ -44,7 +44,11 @@ export async function applyComponent(name: string): Promise<void> {
     join(folder, 'kustomization.yaml'),
     `{ resources: [${deploy}/native], components: [${deploy}/${name}] }`,
   )
-  await kubectl('apply', '-k', folder)
+  return folder
+}
+
+export async function applyComponent(name: string): Promise<void> {
+  await kubectl('apply', '-k', writeKustomization(name))
   await rolledOut()
 }
 

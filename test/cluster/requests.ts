@@ -24,11 +24,11 @@ interface Result {
   readonly outcome: 'answered' | 'failed' | 'broken'
 }
 
-function request(address: string): Promise<Result> {
+export function request(address: string, options: { timeout?: number; localPort?: number } = {}): Promise<Result> {
   const sent = new Date().toISOString()
   return new Promise(resolve => {
     let outcome: Result['outcome'] = 'failed'
-    const socket = connect({ host: address, port: 80, timeout: RESPONSE_MS }, () => {
+    const socket = connect({ host: address, port: 80, timeout: RESPONSE_MS, ...options }, () => {
       outcome = 'broken'
       socket.write('GET /static HTTP/1.0\r\n\r\n')
     })
@@ -50,7 +50,7 @@ function request(address: string): Promise<Result> {
 /** Rejects if a new connection fails during the change, or in the two seconds after it. Returns a summary. */
 export async function noRequestFails(addresses: readonly string[], change: () => Promise<void>): Promise<string> {
   const requests: Promise<Result>[] = []
-  const timer = setInterval(() => requests.push(...addresses.map(request)), INTERVAL_MS)
+  const timer = setInterval(() => requests.push(...addresses.map(address => request(address))), INTERVAL_MS)
   try {
     await change()
     const wanted = requests.length + 20 * addresses.length

@@ -12,6 +12,7 @@ const CONTROLLERS = ['cpuset', 'cpu', 'io', 'memory', 'pids']
 /** With cgroup v2, the child group that takes over the processes of a group. */
 const LEAF = 'system'
 const MAX_ATTEMPTS = 100
+const CPU_PERIOD_US = 100_000
 
 /** The hierarchies of cgroup v1, such as `cpu,cpuacct`, and the group of this process in each. */
 function hierarchies(): { options: string; folder: string; own: string }[] {
@@ -87,6 +88,31 @@ export function cgroupMounts(): string[] {
     ({ options, folder }) => `mkdir ${folder}; mount -t cgroup -o ${options} cgroup ${folder}`,
   )
   return [`mount -t tmpfs tmpfs ${ROOT}`, ...mounts]
+}
+
+/** With cgroup v1, only one of the group's folders has a controller's file. */
+function fileOf(name: string, file: string): string | undefined {
+  return foldersOf(name)
+    .map(folder => join(folder, file))
+    .find(path => existsSync(path))
+}
+
+/** Stops or resumes all processes of the group. Does nothing if there is no such group. */
+export function setFrozen(name: string, isFrozen: boolean): void {
+  const file = fileOf(name, IS_V2 ? 'cgroup.freeze' : 'freezer.state')
+  const [frozen, thawed] = IS_V2 ? ['1', '0'] : ['FROZEN', 'THAWED']
+  if (file !== undefined) writeFileSync(file, isFrozen ? frozen : thawed)
+}
+
+export function limitCpu(name: string, cores: number | 'unlimited'): void {
+  const [file, unlimited] = IS_V2 ? ['cpu.max', 'max'] : ['cpu.cfs_quota_us', '-1']
+  writeFileSync(fileOf(name, file)!, cores === 'unlimited' ? unlimited : String(cores * CPU_PERIOD_US))
+}
+
+/** The processes of the group and of the groups in it. */
+export async function pidsOf(name: string): Promise<string[]> {
+  const { stdout } = await run(['find', foldersOf(name)[0]!, '-name', 'cgroup.procs', '-exec', 'cat', '{}', '+'])
+  return stdout.match(/^[1-9]\d*$/gm) ?? []
 }
 
 /** The kernel refuses until the last process of the group has ended. */

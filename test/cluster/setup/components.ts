@@ -3,7 +3,7 @@ import { generateKeyPairSync } from 'node:crypto'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { createPki, issueUser, kubeconfig, type Pki } from '../../../src/lab/apiserver/index.ts'
-import { POD_CIDR, POD_CIDR6 } from '../../../src/lab/index.ts'
+import { type NodePlan, POD_CIDR, POD_CIDR6 } from '../../../src/lab/index.ts'
 import { CONTAINER_PACKAGES } from '../../programs.ts'
 import type { Node } from './node.ts'
 
@@ -49,35 +49,46 @@ function write(node: Node, name: string, content: string | object): string {
 
 export class Components {
   readonly #pki: Pki
-  readonly #address: string
+  readonly #servers: readonly NodePlan[]
   readonly #port: number
+  readonly #accountKey = generateKeyPairSync('rsa', { modulusLength: 2048 }).privateKey
 
-  /** The address and the port are those of the API server. */
-  static async create(address: string, port: number): Promise<Components> {
-    return new Components(await createPki([address, API_SERVICE]), address, port)
+  /** Each of the servers runs etcd, and an API server on this port. */
+  static async create(servers: readonly NodePlan[], port: number): Promise<Components> {
+    const addresses = servers.map(({ address }) => address)
+    return new Components(await createPki([...addresses, API_SERVICE]), servers, port)
   }
 
-  private constructor(pki: Pki, address: string, port: number) {
+  private constructor(pki: Pki, servers: readonly NodePlan[], port: number) {
     this.#pki = pki
-    this.#address = address
+    this.#servers = servers
     this.#port = port
   }
 
-  async kubeconfig(user: string, groups: readonly string[] = []): Promise<string> {
+  async kubeconfig(user: string, groups: readonly string[] = [], server = this.#servers[0]!): Promise<string> {
     const credentials = await issueUser(this.#pki, user, groups)
-    return kubeconfig({ url: `https://${this.#address}:${this.#port}`, caPem: this.#pki.ca.certPem, user, credentials })
+    return kubeconfig({
+      url: `https://${server.address}:${this.#port}`,
+      caPem: this.#pki.ca.certPem,
+      user,
+      credentials,
+    })
   }
 
   /** It runs on a node, because it calls webhooks at the addresses of Services. */
   async startApiServer(node: Node): Promise<void> {
-    const { privateKey } = generateKeyPairSync('rsa', { modulusLength: 2048 })
-    const accountKey = write(node, 'accounts.key', privateKey.export({ type: 'pkcs1', format: 'pem' }))
+    const accountKey = write(node, 'accounts.key', this.#accountKey.export({ type: 'pkcs1', format: 'pem' }))
     const client = await issueUser(this.#pki, 'kube-apiserver', ['system:masters'])
     // etcd keeps its default progress interval, with which quiet watches get no bookmarks.
-    node.start('etcd', { 'data-dir': '/run/etcd', 'listen-client-urls': ETCD, 'advertise-client-urls': ETCD })
+    node.start('etcd', {
+      'data-dir': '/run/etcd',
+      'listen-client-urls': ETCD,
+      'advertise-client-urls': ETCD,
+      ...this.#etcdPeers(node),
+    })
     node.start('kube-apiserver', {
       'etcd-servers': ETCD,
-      'advertise-address': this.#address,
+      'advertise-address': node.plan.address,
       'secure-port': this.#port,
       'service-cluster-ip-range': SERVICE_CIDRS,
       'allow-privileged': true,
@@ -97,9 +108,14 @@ export class Components {
     })
   }
 
-  /** On the node of the API server. */
+  /** On the node of an API server. */
   async startControllers(node: Node): Promise<void> {
-    const common = { 'leader-elect': false, 'secure-port': 0, 'kube-api-qps': 200, 'kube-api-burst': 400 }
+    const common = {
+      'leader-elect': this.#servers.length > 1,
+      'secure-port': 0,
+      'kube-api-qps': 200,
+      'kube-api-burst': 400,
+    }
     node.start('kube-controller-manager', {
       ...common,
       kubeconfig: await this.#kubeconfigFile(node, 'system:kube-controller-manager'),
@@ -149,12 +165,24 @@ export class Components {
     })
   }
 
+  #etcdPeers({ plan }: Node): Record<string, string> {
+    if (this.#servers.length === 1) return {}
+    const urlOf = ({ address }: NodePlan) => `http://${address}:2380`
+    return {
+      name: plan.name,
+      'listen-peer-urls': urlOf(plan),
+      'initial-advertise-peer-urls': urlOf(plan),
+      'initial-cluster': this.#servers.map(server => `${server.name}=${urlOf(server)}`).join(),
+    }
+  }
+
   #authority(node: Node): string {
     return write(node, 'ca.crt', this.#pki.ca.certPem)
   }
 
   async #kubeconfigFile(node: Node, user: string, groups?: readonly string[]): Promise<string> {
-    return write(node, `${user.split(':')[1]}.kubeconfig`, await this.kubeconfig(user, groups))
+    const ownServer = this.#servers.find(({ name }) => name === node.plan.name)
+    return write(node, `${user.split(':')[1]}.kubeconfig`, await this.kubeconfig(user, groups, ownServer))
   }
 }
 

@@ -91,10 +91,10 @@ export async function frrArchive(): Promise<string> {
 }
 
 /** Images of upstream's programs, under the names in its manifests. The first call compiles them, for some minutes. */
-export async function upstreamArchive(): Promise<string> {
+export async function upstreamArchive(versions = UPSTREAM_VERSIONS): Promise<string> {
   const layout = join(emptyFolder('upstream'), 'layout')
   await must(['umoci', 'init', `--layout=${layout}`])
-  for (const version of UPSTREAM_VERSIONS) {
+  for (const version of versions) {
     await setUp(`install_upstream ${version}`)
     for (const daemon of DAEMONS) {
       const root = emptyFolder('upstream-root')

@@ -57,10 +57,12 @@ function startDetached([program = '', ...args]: readonly string[], log: string):
 }
 
 const commandFile = (dir: string, program: string) => join(dir, `${program}.command`)
+const commandOf = (dir: string, program: string): string[] =>
+  JSON.parse(readFileSync(commandFile(dir, program), 'utf8'))
 
 /** Starts a daemon as `Node.start` did, also from another process. `dir` is the node's folder. */
 export function startAgain(dir: string, program: string): void {
-  startDetached(JSON.parse(readFileSync(commandFile(dir, program), 'utf8')), join(dir, 'log', `${program}.log`))
+  startDetached(commandOf(dir, program), join(dir, 'log', `${program}.log`))
 }
 
 export class Node {
@@ -80,13 +82,16 @@ export class Node {
       return existsSync(join(dir, 'started'))
     }, `${plan.name} to boot`)
     const namespaces = ['--net', '--mount', '--uts', '--ipc', '--cgroup', `--pid=/proc/${parent}/ns/pid_for_children`]
-    return new Node(plan, dir, [...joining(delegateCgroup(plan.netns)), 'nsenter', `--target=${parent}`, ...namespaces])
+    const enter = [...joining(delegateCgroup(plan.netns)), 'nsenter', `--target=${parent}`, ...namespaces]
+    writeFileSync(commandFile(dir, 'nsenter'), JSON.stringify(enter))
+    return new Node(plan, dir)
   }
 
-  private constructor(plan: NodePlan, dir: string, enter: readonly string[]) {
+  /** A node that has booted, also in another process. */
+  constructor(plan: NodePlan, dir: string) {
     this.plan = plan
     this.dir = dir
-    this.#enter = enter
+    this.#enter = commandOf(dir, 'nsenter')
   }
 
   /** Starts a daemon. Its output goes to log/PROGRAM.log. */
@@ -94,6 +99,11 @@ export class Node {
     const args = Object.entries(flags).map(([name, value]) => `--${name}=${value}`)
     writeFileSync(commandFile(this.dir, program), JSON.stringify([...this.#enter, program, ...args]))
     startAgain(this.dir, program)
+  }
+
+  /** Whether `start` was ever called for this daemon. */
+  has(program: string): boolean {
+    return existsSync(commandFile(this.dir, program))
   }
 
   must(argv: readonly string[]): Promise<string> {

@@ -23,6 +23,7 @@ export const LAST_RELEASE: Release = RELEASES.at(-1)!
 
 /** Releases of upstream whose programs are tested beside ours. These two differ in the key of memberlist. */
 export const UPSTREAM_VERSIONS: readonly string[] = ['0.15.2', '0.16.2']
+export const NEWEST_UPSTREAM: string = UPSTREAM_VERSIONS.at(-1)!
 
 /** What a build needs; a configuration of the linter, for one, would count for this checkout as well. */
 const SOURCES = ['deploy', 'src', 'tools', 'package.json', 'package-lock.json']

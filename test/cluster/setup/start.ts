@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { buildNetwork, inside, labDirectory, type Plan, planLab, run, tearDown } from '../../../src/lab/index.ts'
 import { PATH } from '../../programs.ts'
 import { until } from '../until.ts'
-import { removeCgroup } from './cgroups.ts'
+import { removeCgroup, setFrozen } from './cgroups.ts'
 import { Components, type ProxyMode, startContainerd } from './components.ts'
 import { Node } from './node.ts'
 import { addOverlay, OVERLAY_MTU } from './overlay.ts'
@@ -12,6 +12,8 @@ import { addOverlay, OVERLAY_MTU } from './overlay.ts'
 export interface ClusterOptions {
   readonly name: string
   readonly nodes: number
+  /** How many of the nodes run etcd and the control plane. Default: 1. */
+  readonly servers?: number
   readonly proxy: ProxyMode
   readonly apiPort?: number
   /** Pods are connected by VXLAN, kube-proxy listens only on loopback, and kube-router enforces NetworkPolicies. */
@@ -38,7 +40,7 @@ export function onClient(options: ClusterOptions): string[] {
 /** Replaces a cluster of the same name. `archives` have the images, since the nodes reach no registry. */
 export async function startCluster(options: ClusterOptions, archives: readonly string[]): Promise<void> {
   await removeCluster(options)
-  const { isLikeK3s, apiPort = 6443 } = options
+  const { isLikeK3s, apiPort = 6443, servers = 1 } = options
   const plan = planOf(options)
   const dir = labDirectory(plan.name)
   const kubectl = (what: string, ...args: string[]) =>
@@ -46,16 +48,16 @@ export async function startCluster(options: ClusterOptions, archives: readonly s
   mkdirSync(dir, { mode: 0o700 })
   await buildNetwork(plan, { uplinks: true })
   if (isLikeK3s) await addOverlay(plan)
-  const components = await Components.create(plan.nodes[0]!.address, apiPort)
+  const components = await Components.create(plan.nodes.slice(0, servers), apiPort)
   writeFileSync(join(dir, 'admin.kubeconfig'), await components.kubeconfig('admin', ['system:masters']), {
     mode: 0o600,
   })
 
   const nodes = await Promise.all(plan.nodes.map(node => Node.boot(node, join(dir, node.name))))
-  await components.startApiServer(nodes[0]!)
+  for (const node of nodes.slice(0, servers)) await components.startApiServer(node)
   await Promise.all(nodes.map(node => startRuntime(node, archives, isLikeK3s ? OVERLAY_MTU : undefined)))
   await kubectl('the API server to be ready', 'get', '--raw=/readyz')
-  await components.startControllers(nodes[0]!)
+  for (const node of nodes.slice(0, servers)) await components.startControllers(node)
   for (const node of nodes) await components.startKubelet(node)
   for (const node of nodes) {
     await kubectl(`${node.plan.name} to be ready`, 'wait', '--for=condition=Ready', `node/${node.plan.name}`)
@@ -74,6 +76,7 @@ export async function startRuntime(node: Node, archives: readonly string[], podM
 /** Does nothing if there is no such cluster. */
 export async function removeCluster(options: ClusterOptions): Promise<void> {
   const { name, nodes } = planOf(options)
+  for (const { netns } of nodes) setFrozen(netns, false) // with cgroup v1, a frozen process cannot be killed
   await tearDown(name)
   for (const { netns } of nodes) await removeCgroup(netns)
 }

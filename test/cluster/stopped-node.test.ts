@@ -1,0 +1,40 @@
+/** Clients leave a node whose kernel still answers ARP and NDP. test/upstream runs the same events beside upstream. */
+import assert from 'node:assert/strict'
+import { after, before, describe, test } from 'node:test'
+import { EVENTS } from '../upstream/events.ts'
+import { Experiment } from '../upstream/experiment.ts'
+import { onAllMachines } from '../upstream/machine.ts'
+import { failingSeconds } from '../upstream/results.ts'
+import { emptyCluster } from './cluster.ts'
+
+/** Upstream needs 5 to 8 s, and Kubernetes at least 40 s. The rest is for a busy machine. */
+const MAX_FAILING_SECONDS = 12
+
+describe('a node that stops serving', () => {
+  const experiment = new Experiment([
+    { installation: 'default', protocol: 'layer2', policy: 'Local' },
+    { installation: 'ha', protocol: 'layer2', policy: 'Local' },
+  ])
+
+  before(async () => {
+    await emptyCluster()
+    await onAllMachines(machine => machine.bindProxyHealth('127.0.0.1')) // as in k3s, which is the harder case
+    await experiment.start()
+  })
+  after(async () => {
+    await experiment.stop()
+    await onAllMachines(machine => machine.bindProxyHealth('0.0.0.0'))
+  })
+
+  for (const event of ['hang', 'kubeadm-reset'] as const)
+    test(`${event}: new connections succeed within seconds, and no open one hangs`, async t => {
+      const [phase] = await experiment.measure(EVENTS[event])
+      for (const measurement of phase!.measurements) {
+        const summary = JSON.stringify(measurement)
+        t.diagnostic(summary)
+        assert.ok(failingSeconds(measurement) > 0, `the node had no clients: ${summary}`)
+        assert.ok(failingSeconds(measurement) <= MAX_FAILING_SECONDS, summary)
+        assert.equal(measurement.open?.hung, 0, summary)
+      }
+    })
+})

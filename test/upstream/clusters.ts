@@ -1,0 +1,45 @@
+/** The clusters of the comparison. An event runs in a second cluster only if its outcome can differ there. */
+import type { ClusterOptions } from '../cluster/setup/start.ts'
+import type { EventName } from './events.ts'
+
+export interface ComparedCluster extends ClusterOptions {
+  /** kube-proxy's health port listens only on loopback, as in k3s. */
+  readonly hidesProxyHealth?: boolean
+  readonly events: readonly EventName[]
+}
+
+export const COMPARED_CLUSTERS: readonly ComparedCluster[] = [
+  {
+    name: 'workers',
+    nodes: 3,
+    proxy: 'nftables',
+    hidesProxyHealth: true,
+    events: [
+      'hang',
+      'kubeadm-reset',
+      'reboot',
+      'k3s-killall',
+      'frozen-speaker',
+      'kubelet-restart',
+      'rollout',
+      'link-flap',
+      'drain',
+      'delete-node',
+      'server-hang',
+    ],
+  },
+  {
+    name: 'three-servers',
+    nodes: 3,
+    servers: 3,
+    proxy: 'nftables',
+    events: ['kubelet-restart', 'hang', 'power-loss', 'switch-reboot', 'power-loss-all'],
+  },
+  {
+    name: 'two-nodes',
+    nodes: 2,
+    proxy: 'iptables',
+    events: ['api-restart', 'kubeadm-reset', 'power-loss', 'cpu-shortage'],
+  },
+  { name: 'one-node', nodes: 1, proxy: 'nftables', events: ['rollout', 'power-loss-all', 'router-reboot'] },
+]

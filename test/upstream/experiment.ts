@@ -1,0 +1,216 @@
+/** Installs once, and then for each event: brings the cluster to the same state, runs the event and measures. */
+import { setTimeout as sleep } from 'node:timers/promises'
+import { type PodResource, pods } from '../../src/api/index.ts'
+import { apply, client, kube, kubectl } from '../cluster/cluster.ts'
+import { OwnerWatch } from '../cluster/owner-watch.ts'
+import { until } from '../cluster/until.ts'
+import { OpenConnections } from '../connections/index.ts'
+import type { ClusterEvent } from './events.ts'
+import { install, namespaceOf } from './installations.ts'
+import { MACHINES, type Machine, onAllMachines } from './machine.ts'
+import { NewConnections } from './new-connections.ts'
+import {
+  type Installation,
+  type Measurement,
+  OPEN_CONNECTIONS,
+  outagesOf,
+  type Phase,
+  type Service,
+} from './results.ts'
+import { Router } from './router.ts'
+import { addressesOn, workload } from './workload.ts'
+
+/** Clients count as served after this time without a failure, and a connection as hung after it without an echo. */
+const QUIET_MS = 4000
+/** Longer than memberlist and the hold timer take to react. */
+const MIN_EVENT_MS = 15_000
+/** TCP repeats a segment after about 13 and 26 s, so a connection that is going to be reset has been by then. */
+const MAX_FAULT_SECONDS = 30
+const MAX_RECOVERY_MS = 150_000
+
+export class Experiment {
+  readonly #services: readonly Service[]
+  readonly #installations: readonly Installation[]
+  readonly #router = new Router()
+  #node: Machine = MACHINES.at(-1)!
+
+  constructor(services: readonly Service[]) {
+    this.#services = services
+    this.#installations = [...new Set(services.map(({ installation }) => installation))]
+  }
+
+  async start(): Promise<void> {
+    await this.#router.start()
+    await install(this.#installations)
+    await this.#placeServicesOn(this.#node)
+  }
+
+  stop(): Promise<void> {
+    return this.#router.stop()
+  }
+
+  async measure(event: ClusterEvent, shortageMs = 0): Promise<Phase[]> {
+    const node = MACHINES.at(event.hitsServer ? 0 : -1)!
+    if (node !== this.#node) await this.#placeServicesOn(node)
+    await this.#prepare()
+    const scene = { node, router: this.#router, installations: this.#installations, shortageMs }
+    const fresh = new NewConnections(this.#addresses())
+    let open: OpenConnections | undefined
+    try {
+      await until(() => fresh.servedForMs >= QUIET_MS, 'all Services to answer before the event')
+      open = await this.#openConnections()
+      const podsBefore = await this.#pods()
+      const startedAt = Date.now()
+      let phase: Phase
+      try {
+        await event.run(scene)
+        await this.#awaitOutcome(event, startedAt, fresh, open)
+        const podsAfter = event.countsRestarts ? await this.#pods() : undefined
+        phase = this.#phase('event', startedAt, fresh, service => ({
+          open: countLost(open!, this.#addressesOf(service)),
+          restarts: podsAfter && speakerRestarts(podsAfter, service) - speakerRestarts(podsBefore, service),
+        }))
+      } catch (error) {
+        await event.repair?.(scene)
+        throw error
+      }
+      open.close()
+      if (event.repair === undefined) return [phase]
+      const repairedAt = Date.now()
+      await event.repair(scene)
+      await this.#awaitRecovery(fresh)
+      return [phase, this.#phase('return', repairedAt, fresh)]
+    } finally {
+      fresh.stop()
+      open?.close()
+    }
+  }
+
+  async #placeServicesOn(node: Machine): Promise<void> {
+    await apply(workload(this.#services, node.name))
+    this.#node = node
+  }
+
+  async #prepare(): Promise<void> {
+    await onAllMachines(machine => machine.startDaemons()) // a controller manager exits when it loses its Lease
+    await this.#awaitPodsAndRoutes()
+    const addresses = this.#addresses('layer2').filter(address => !address.includes(':'))
+    const owners = new Map(addresses.map(address => [address, this.#node.name]))
+    const watch = await OwnerWatch.start(addresses)
+    try {
+      await until(
+        async () => {
+          // Without fail-back, the addresses would stay where the last event has left them.
+          await kubectl(
+            'annotate',
+            'services',
+            '--all',
+            `--namespace=${namespaceOf('ha')}`,
+            'controller.metallb.io/layer2-owner-',
+          )
+          return await holdsBy(Date.now() + QUIET_MS, () => watch.answeredOnlyBy(owners, 10))
+        },
+        `only ${this.#node.name} to answer for ${addresses.join(', ')}`,
+      )
+    } finally {
+      await watch.stop()
+    }
+    await client.exec(['ip', 'neighbor', 'flush', 'dev', 'eth0'])
+  }
+
+  #openConnections(): Promise<OpenConnections> {
+    const targets = this.#services.flatMap(service => {
+      const addresses = this.#addressesOf(service)
+      return Array.from({ length: OPEN_CONNECTIONS }, (_, i) => addresses[i % addresses.length]!)
+    })
+    return OpenConnections.open(client, targets, targets.length)
+  }
+
+  async #awaitOutcome(
+    event: ClusterEvent,
+    startedAt: number,
+    fresh: NewConnections,
+    open: OpenConnections,
+  ): Promise<void> {
+    if (event.repair === undefined) await this.#awaitRecovery(fresh)
+    const deadline = (event.repair ? startedAt : Date.now()) + (event.maxSeconds ?? MAX_FAULT_SECONDS) * 1000
+    const addresses = this.#addresses()
+    const isServed = () => fresh.servedForMs >= QUIET_MS && countLost(open, addresses).hung === 0
+    await holdsBy(deadline, () => Date.now() >= startedAt + MIN_EVENT_MS && isServed())
+  }
+
+  async #awaitRecovery(fresh: NewConnections): Promise<void> {
+    await this.#awaitPodsAndRoutes()
+    const readyAt = Date.now()
+    const isServed = () => fresh.knownUntil >= readyAt + QUIET_MS && fresh.servedForMs >= QUIET_MS
+    await holdsBy(readyAt + MAX_RECOVERY_MS, isServed)
+  }
+
+  async #awaitPodsAndRoutes(): Promise<void> {
+    const routed = this.#addresses('bgp')
+    let missing: string[] = []
+    await until(async () => {
+      const unready = (await this.#pods()).filter(pod => !isReady(pod))
+      missing = unready.map(({ metadata }) => `${metadata.namespace}/${metadata.name}`)
+      if (missing.length === 0) missing = await this.#router.lacksRoutes(routed)
+      return missing.length === 0 || (await sleep(700, false)) // a list of all Pods takes CPU time from those that start
+    }, 'Pods and routes').catch(error => {
+      throw new Error(`${error.message}: ${missing.join(', ')}`)
+    })
+  }
+
+  #pods(): Promise<PodResource[]> {
+    return until(() => kube.list(pods, {}).catch(() => undefined), 'the API server to answer')
+  }
+
+  #addressesOf(service: Service): string[] {
+    return addressesOn(this.#node.name, service)
+  }
+
+  #addresses(only?: Service['protocol']): string[] {
+    const services = this.#services.filter(({ protocol }) => only === undefined || protocol === only)
+    return services.flatMap(service => this.#addressesOf(service))
+  }
+
+  #phase(
+    name: Phase['name'],
+    from: number,
+    fresh: NewConnections,
+    more?: (service: Service) => Partial<Measurement>,
+  ): Phase {
+    const to = fresh.knownUntil
+    const measurements = this.#services.map(service => {
+      const outages = this.#addressesOf(service).map(address => [address, outagesOf(fresh.failures(address, from, to))])
+      return { ...service, outages: Object.fromEntries(outages), ...more?.(service) }
+    })
+    return { name, startedAt: new Date(from).toISOString(), seconds: (to - from) / 1000, measurements }
+  }
+}
+
+/** Waits for the condition until the deadline. To miss it is a result, not an error. */
+async function holdsBy(deadline: number, condition: () => boolean): Promise<boolean> {
+  await until(() => condition() || Date.now() >= deadline, 'a deadline')
+  return condition()
+}
+
+function isReady({ metadata, status }: PodResource): boolean {
+  const ready = status?.conditions?.find(({ type }) => type === 'Ready')
+  return metadata.deletionTimestamp === undefined && ready?.status === 'True'
+}
+
+function countLost({ states }: OpenConnections, addresses: readonly string[]): { reset: number; hung: number } {
+  const all = states.filter(({ address }) => addresses.includes(address))
+  const open = all.filter(({ error }) => error === undefined)
+  return {
+    reset: all.length - open.length,
+    hung: open.filter(({ confirmedAt }) => confirmedAt < Date.now() - QUIET_MS).length,
+  }
+}
+
+function speakerRestarts(all: readonly PodResource[], { installation }: Service): number {
+  return all
+    .filter(
+      ({ metadata }) => metadata.namespace === namespaceOf(installation) && metadata.labels?.component === 'speaker',
+    )
+    .reduce((sum, { status }) => sum + (status?.containerStatuses?.[0]?.restartCount ?? 0), 0)
+}

@@ -1,0 +1,41 @@
+/** Runs the events of one cluster, and writes the result of each. run.ts starts it on the cluster's client. */
+import { mkdirSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { kube } from '../cluster/cluster.ts'
+import type { ComparedCluster } from './clusters.ts'
+import { EVENTS, type EventName } from './events.ts'
+import { Experiment } from './experiment.ts'
+import { keepLogs, saveLogs } from './logs.ts'
+import { onAllMachines } from './machine.ts'
+import { rowsOf } from './report.ts'
+import { type EventResult, SERVICES } from './results.ts'
+
+const cluster: ComparedCluster = JSON.parse(process.env.TEST_CLUSTER!)
+const [output = '', shortageMs] = process.argv.slice(2)
+const experiment = new Experiment(SERVICES)
+
+async function resultOf(event: EventName): Promise<EventResult> {
+  try {
+    return { cluster: cluster.name, event, phases: await experiment.measure(EVENTS[event], Number(shortageMs)) }
+  } catch (error) {
+    return { cluster: cluster.name, event, phases: [], error: (error as Error).message }
+  }
+}
+
+setInterval(keepLogs, 2000).unref()
+try {
+  if (cluster.hidesProxyHealth) await onAllMachines(machine => machine.bindProxyHealth('127.0.0.1'))
+  await experiment.start()
+  for (const event of cluster.events) {
+    const since = new Date()
+    const result = await resultOf(event)
+    const folder = join(output, event)
+    mkdirSync(folder, { recursive: true })
+    writeFileSync(join(folder, 'result.json'), JSON.stringify(result))
+    saveLogs(folder, since)
+    console.log(rowsOf(result).join('\n'))
+  }
+} finally {
+  await experiment.stop()
+  kube.connection.close()
+}

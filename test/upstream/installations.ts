@@ -1,0 +1,72 @@
+/** Three installations in one cluster. Their manifests are the shipped ones, but for namespace, class, ports and webhooks. */
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { apply, kubectl, NAMESPACE } from '../cluster/cluster.ts'
+import { writeKustomization } from '../cluster/installation.ts'
+import { NEWEST_UPSTREAM } from '../cluster/setup/releases.ts'
+import { type Manifest, parseManifests } from '../contract/manifests.ts'
+import { upstreamFolder } from '../programs.ts'
+import { INSTALLATIONS, type Installation } from './results.ts'
+
+interface Role extends Manifest {
+  readonly rules?: { resources: string[]; verbs: string[] }[]
+}
+
+const PORTS = { metrics: 9120, health: 17472, memberlist: 7946, heartbeat: 7947 }
+const ANY_PORT = new RegExp(`\\b(${Object.values(PORTS).join('|')})\\b`, 'g')
+
+const MANIFESTS: Record<Installation, () => string | Promise<string>> = {
+  upstream: () => readFileSync(join(upstreamFolder(NEWEST_UPSTREAM), 'metallb-native.yaml'), 'utf8'),
+  default: () => kubectl('kustomize', 'deploy/native'),
+  ha: () => kubectl('kustomize', writeKustomization('high-availability')),
+}
+
+export const namespaceOf = (installation: Installation): string => `metallb-${installation}`
+export const classOf = (installation: Installation): string => `example.com/${installation}`
+
+/** The installation's own port in place of a standard one. */
+export function portOf(installation: Installation, standard: number): number {
+  return standard + 10 * INSTALLATIONS.indexOf(installation)
+}
+
+function applyObjects(objects: readonly object[]): Promise<string> {
+  return apply(objects.map(object => JSON.stringify(object)).join('\n---\n'))
+}
+
+const isCrd = ({ kind }: Manifest) => kind === 'CustomResourceDefinition'
+
+/** All share our CRDs, which have upstream's fields too. */
+export async function install(installations: readonly Installation[]): Promise<void> {
+  const crds = parseManifests(await MANIFESTS.default()).filter(isCrd)
+  await applyObjects(crds.map(crd => ({ ...crd, spec: { ...crd.spec, conversion: undefined } })))
+  for (const installation of installations) await applyObjects(await objectsOf(installation))
+  await kubectl('wait', '--for=condition=Established', 'crds', '--all')
+}
+
+async function objectsOf(installation: Installation): Promise<Manifest[]> {
+  const text = (await MANIFESTS[installation]())
+    .replaceAll(NAMESPACE, namespaceOf(installation))
+    .replaceAll(ANY_PORT, port => String(portOf(installation, Number(port))))
+  const objects = parseManifests(text).filter(one => !isCrd(one) && one.kind !== 'ValidatingWebhookConfiguration')
+  const healthPort = `--health-probe-port=${portOf(installation, PORTS.health)}`
+  const flags: Record<string, string[]> = {
+    controller: [healthPort, '--webhook-mode=disabled'],
+    speaker: [healthPort],
+  }
+  for (const container of objects.flatMap(({ spec }) => spec?.template?.spec.containers ?? [])) {
+    const added = [`--lb-class=${classOf(installation)}`, ...(flags[container.name] ?? [])]
+    Object.assign(container, { args: [...container.args!, ...added] })
+  }
+  confineStatusWrites(objects, namespaceOf(installation))
+  return objects
+}
+
+/** Speakers would delete the ServiceL2Statuses of other installations without end, so each may write only its own. */
+function confineStatusWrites(objects: readonly Role[], namespace: string): void {
+  const rulesOf = (name: string) => objects.find(({ metadata, rules }) => rules && metadata.name === name)!.rules!
+  for (const rule of rulesOf(`${namespace}:speaker`)) {
+    if (!rule.resources.includes('servicel2statuses')) continue
+    rulesOf('pod-lister').push({ ...rule })
+    rule.verbs = ['get', 'list', 'watch']
+  }
+}

@@ -1,0 +1,60 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { failuresOf, rowsOf } from './report.ts'
+import { type EventResult, type Measurement, outagesOf } from './results.ts'
+
+/** An outage in which every nth connection fails. */
+const failing = (seconds: number, nth = 1) =>
+  outagesOf(Array.from({ length: (seconds * 10) / nth }, (_, i) => i * nth * 100))
+
+function resultOf(upstream: Partial<Measurement>, ours: Partial<Measurement>): EventResult {
+  const service = { protocol: 'layer2', policy: 'Local', outages: { ipv4: [] } } as const
+  const measurements: Measurement[] = [
+    { ...service, installation: 'upstream', ...upstream },
+    { ...service, installation: 'default', ...ours },
+  ]
+  return { cluster: 'workers', event: 'hang', phases: [{ name: 'event', startedAt: '', seconds: 30, measurements }] }
+}
+
+const SIX_SECONDS = { outages: { ipv4: failing(6) } }
+const KEPT = { open: { reset: 0, hung: 0 } }
+const RESET = { open: { reset: 5, hung: 0 } }
+const HUNG = { open: { reset: 0, hung: 5 } }
+
+const CASES: [name: string, upstream: Partial<Measurement>, ours: Partial<Measurement>, failure?: RegExp][] = [
+  ['an outage within the margin', SIX_SECONDS, { outages: { ipv4: failing(8) } }],
+  ['a longer outage', SIX_SECONDS, { outages: { ipv4: failing(8.5) } }, /8\.5 s, upstream's for 6\.0 s/],
+  ['an outage of IPv6 alone', SIX_SECONDS, { outages: { ipv4: [], ipv6: failing(9) } }, /ipv6 failed for 9\.0 s/],
+  [
+    'a full outage beside a partial one',
+    { outages: { ipv4: failing(30, 3) } },
+    { outages: { ipv4: failing(30) } },
+    /300 new/,
+  ],
+  ['a reset where upstream keeps connections', KEPT, RESET, /5 open connections were reset/],
+  ['a hang where upstream resets', RESET, HUNG, /5 open connections hang/],
+  ['a reset where upstream hangs', HUNG, RESET],
+  ['one more restart', { restarts: 1 }, { restarts: 2 }, /restarted 2 times/],
+]
+
+for (const [name, upstream, ours, failure] of CASES)
+  test(`${name} ${failure ? 'fails' : 'passes'}`, () => {
+    assert.match(failuresOf(resultOf(upstream, ours)).join(), failure ?? /^$/)
+  })
+
+test('failures less than 2 s apart are one outage', () => {
+  assert.deepEqual(outagesOf([1500, 0, 9000]), [
+    { fromMs: 0, toMs: 1600, failed: 2 },
+    { fromMs: 9000, toMs: 9100, failed: 1 },
+  ])
+})
+
+test('the table shows a worse figure in bold', () => {
+  const [row] = rowsOf(resultOf({ ...SIX_SECONDS, ...RESET }, HUNG))
+  assert.match(row!, /^\| workers \| hang \| 6 R \/ \*\*0 H\*\* \|/)
+})
+
+test('an event that could not be measured fails', () => {
+  const result = { cluster: 'workers', event: 'hang', phases: [], error: 'no routes' }
+  assert.deepEqual(failuresOf(result), ['workers, hang: not measured: no routes'])
+})

@@ -1,0 +1,112 @@
+/** What is measured, and when ours counts as worse than upstream. */
+
+/** `default` is ours as shipped, and `ha` is ours with deploy/high-availability. */
+export const INSTALLATIONS = ['upstream', 'default', 'ha'] as const
+export const PROTOCOLS = ['layer2', 'bgp'] as const
+export const POLICIES = ['Local', 'Cluster'] as const
+export type Installation = (typeof INSTALLATIONS)[number]
+export type Protocol = (typeof PROTOCOLS)[number]
+
+export interface Service {
+  readonly installation: Installation
+  readonly protocol: Protocol
+  readonly policy: (typeof POLICIES)[number]
+}
+
+export const SERVICES: readonly Service[] = PROTOCOLS.flatMap(protocol =>
+  POLICIES.flatMap(policy => INSTALLATIONS.map(installation => ({ installation, protocol, policy }))),
+)
+
+export const CONNECT_INTERVAL_MS = 100
+/** For each Service. With so many, it is all but certain that each of three nodes has one. */
+export const OPEN_CONNECTIONS = 16
+export const HOLD_TIME_SECONDS = 9
+/** Failures that are closer belong to one outage: with one dead Pod of three, two connections in three succeed. */
+const MAX_GAP_MS = 2000
+/** A hold timer runs from the last keepalive, so chance adds up to a third of the hold time. */
+const MARGIN_SECONDS: Record<Protocol, number> = { layer2: 2, bgp: 2 + HOLD_TIME_SECONDS / 3 }
+/** In outages of equal length, chance decides how many connections meet the dead Pod or next hop. */
+const MARGIN_FACTOR = 1.5
+/** With policy Cluster, any node sends a random share of the connections to a dead Pod, where they hang. */
+const MARGIN_HUNG = { Local: 0, Cluster: OPEN_CONNECTIONS / 2 }
+
+/** A time in which new connections failed, counted from the start of the phase. */
+export interface Outage {
+  fromMs: number
+  toMs: number
+  failed: number
+}
+
+export interface Measurement extends Service {
+  /** By address, IPv4 first. */
+  readonly outages: Readonly<Record<string, readonly Outage[]>>
+  /** Of the connections that were open before the event. */
+  readonly open?: { readonly reset: number; readonly hung: number }
+  /** Of the installation's speakers, if the event counts them. */
+  readonly restarts?: number
+}
+
+/** An event itself, or the return to normal after it. */
+export interface Phase {
+  readonly name: 'event' | 'return'
+  readonly startedAt: string
+  readonly seconds: number
+  readonly measurements: readonly Measurement[]
+}
+
+export interface EventResult {
+  readonly cluster: string
+  readonly event: string
+  readonly phases: readonly Phase[]
+  /** Why the event could not be measured. */
+  readonly error?: string
+}
+
+export function outagesOf(failuresMs: readonly number[]): Outage[] {
+  const outages: Outage[] = []
+  for (const ms of failuresMs.toSorted((a, b) => a - b)) {
+    const last = outages.at(-1)
+    const toMs = ms + CONNECT_INTERVAL_MS
+    if (last === undefined || ms - last.toMs >= MAX_GAP_MS) outages.push({ fromMs: ms, toMs, failed: 1 })
+    else Object.assign(last, { toMs, failed: last.failed + 1 })
+  }
+  return outages
+}
+
+const secondsOf = (outages: readonly Outage[]) => outages.reduce((sum, one) => sum + one.toMs - one.fromMs, 0) / 1000
+const failedIn = (outages: readonly Outage[]) => outages.reduce((sum, { failed }) => sum + failed, 0)
+
+/** For how long new connections failed, in the worse of the address families. */
+export function failingSeconds({ outages }: Measurement): number {
+  return Math.max(...Object.values(outages).map(secondsOf))
+}
+
+/** The reasons for which ours is worse than upstream; none if it is not. */
+export function whyWorse(ours: Measurement, upstream: Measurement): string[] {
+  const reasons = whyNewConnectionsAreWorse(ours, upstream)
+  if (ours.open !== undefined && upstream.open !== undefined) {
+    // Chance decides how many connections pass through a node, so only "some" and "none" are compared.
+    const { reset, hung } = ours.open
+    if (hung > MARGIN_HUNG[ours.policy] && upstream.open.hung === 0)
+      reasons.push(`${hung} open connections hang, and none of upstream's`)
+    if (reset > 0 && upstream.open.reset + upstream.open.hung === 0)
+      reasons.push(`${reset} open connections were reset, and none of upstream's`)
+  }
+  if ((ours.restarts ?? 0) > (upstream.restarts ?? 0))
+    reasons.push(`speakers restarted ${ours.restarts} times, upstream's ${upstream.restarts} times`)
+  return reasons
+}
+
+/** Where upstream has no IPv6, its IPv4 is the measure for both families. */
+function whyNewConnectionsAreWorse(ours: Measurement, upstream: Measurement): string[] {
+  const margin = MARGIN_SECONDS[ours.protocol]
+  const families = Object.values(upstream.outages)
+  return Object.entries(ours.outages).flatMap(([address, own], family) => {
+    const theirs = families[family] ?? families[0]!
+    if (secondsOf(own) > secondsOf(theirs) + margin)
+      return `new connections to ${address} failed for ${secondsOf(own).toFixed(1)} s, upstream's for ${secondsOf(theirs).toFixed(1)} s`
+    if (failedIn(own) > failedIn(theirs) * MARGIN_FACTOR + (margin * 1000) / CONNECT_INTERVAL_MS)
+      return `${failedIn(own)} new connections to ${address} failed, and ${failedIn(theirs)} of upstream's`
+    return []
+  })
+}

@@ -1,0 +1,62 @@
+/** BIRD on the router. Each installation has sessions of its own, on a port of its own. */
+import { writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { inside, must } from '../../src/lab/index.ts'
+import { dir, plan, router } from '../cluster/cluster.ts'
+import { prepareRouter } from '../e2e/bgp-router.ts'
+import { Daemons } from '../interop/daemon.ts'
+import { INSTALLATIONS } from './results.ts'
+import { ASN, bgpPortOf } from './workload.ts'
+
+/** ECMP by addresses and ports. Policy 1 would reuse the hash of the client's socket, which changes at a retransmission. */
+const HASH_BY_FLOW = ['ipv4', 'ipv6'].flatMap(family => [
+  `net.${family}.fib_multipath_hash_fields=0x37`,
+  `net.${family}.fib_multipath_hash_policy=3`,
+])
+
+function configuration(): string {
+  const sessions = INSTALLATIONS.flatMap(installation =>
+    plan.nodes.map(
+      ({ name, address }) => `protocol bgp ${installation}_${name} {
+  local ${router.address} port ${bgpPortOf(installation)} as ${ASN.router};
+  neighbor ${address} port ${bgpPortOf(installation)} as ${ASN.nodes};
+  passive on;
+  error wait time 1, 1;
+  debug { states, routes };
+  ipv4 { import all; export none; };
+  ipv6 { import all; export none; };
+}`,
+    ),
+  )
+  return `log "${dir}/router.log" all;
+router id ${router.address};
+protocol device {}
+protocol kernel { merge paths on; ipv4 { export all; }; }
+protocol kernel { merge paths on; ipv6 { export all; }; }
+${sessions.join('\n')}
+`
+}
+
+export class Router extends Daemons {
+  constructor() {
+    super(router.netns)
+  }
+
+  async start(): Promise<void> {
+    await prepareRouter({ router })
+    await must([...inside(this.netns), 'sysctl', '-qw', ...HASH_BY_FLOW])
+    for (const family of ['-4', '-6']) await this.output(['ip', family, 'route', 'flush', 'proto', 'bird'])
+    const file = join(this.dir, 'bird.conf')
+    writeFileSync(file, configuration())
+    await must(['bird', '-p', '-c', file])
+    this.spawn(['bird', '-f', '-c', file, '-s', join(this.dir, 'bird.ctl')])
+  }
+
+  /** Those of the addresses that are not routed to every node. */
+  async lacksRoutes(addresses: readonly string[]): Promise<string[]> {
+    const text = await must(['ip', '-n', this.netns, '-json', 'route', 'show', 'table', 'all', 'proto', 'bird'])
+    const routes: { dst: string; nexthops?: unknown[] }[] = JSON.parse(text)
+    const complete = routes.filter(({ nexthops }) => (nexthops?.length ?? 1) === plan.nodes.length)
+    return addresses.filter(address => !complete.some(({ dst }) => dst === address))
+  }
+}

@@ -1,0 +1,94 @@
+/**
+ * Compares this checkout with upstream, one cluster after another. See README.md.
+ *
+ *   node test/upstream/run.ts [--cluster NAME] [--shortage-minutes N] [EVENT …]
+ */
+import { spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { cpus } from 'node:os'
+import { join } from 'node:path'
+import { parseArgs } from 'node:util'
+import { appendReport } from '../../tools/test-report.ts'
+import { metallbArchive, upstreamArchive } from '../cluster/setup/images.ts'
+import { NEWEST_UPSTREAM } from '../cluster/setup/releases.ts'
+import { onClient, removeCluster, startCluster } from '../cluster/setup/start.ts'
+import { COMPARED_CLUSTERS, type ComparedCluster } from './clusters.ts'
+import { failuresOf, tableOf } from './report.ts'
+import type { EventResult } from './results.ts'
+
+const OUTPUT = 'build/upstream'
+
+const { values, positionals: wanted } = parseArgs({
+  options: {
+    cluster: { type: 'string' },
+    'shortage-minutes': { type: 'string', default: '2' },
+  },
+  allowPositionals: true,
+})
+const shortageMs = Number(values['shortage-minutes']) * 60_000
+if (!(shortageMs > 0)) refuse(`--shortage-minutes must be a positive number, not '${values['shortage-minutes']}'`)
+const clusters = chooseClusters()
+
+console.log('metallb: building the images')
+const archives = [await metallbArchive(), await upstreamArchive([NEWEST_UPSTREAM])]
+const interrupt = new AbortController()
+for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => interrupt.abort())
+for (const { name, events } of clusters)
+  for (const event of events) rmSync(join(OUTPUT, name, event), { recursive: true, force: true })
+for (const cluster of clusters) if (!interrupt.signal.aborted) await runOn(cluster)
+report(clusters.flatMap(({ name, events }) => events.map(event => readResult(name, event))))
+
+function refuse(message: string): never {
+  console.error(`metallb: ${message}`)
+  process.exit(2)
+}
+
+function chooseClusters(): ComparedCluster[] {
+  const named = COMPARED_CLUSTERS.filter(({ name }) => values.cluster === undefined || name === values.cluster)
+  if (named.length === 0)
+    refuse(`there is no cluster '${values.cluster}', only ${COMPARED_CLUSTERS.map(({ name }) => name).join(', ')}`)
+  const known = new Set<string>(named.flatMap(({ events }) => events))
+  for (const event of wanted)
+    if (!known.has(event)) refuse(`there is no event '${event}', only ${[...known].join(', ')}`)
+  return named
+    .map(cluster => ({
+      ...cluster,
+      events: cluster.events.filter(event => wanted.length === 0 || wanted.includes(event)),
+    }))
+    .filter(({ events }) => events.length > 0)
+}
+
+async function runOn(cluster: ComparedCluster): Promise<void> {
+  try {
+    await startCluster(cluster, archives)
+    console.log(`metallb: the cluster '${cluster.name}' is up and runs ${cluster.events.join(', ')}`)
+    const script = ['test/upstream/in-cluster.ts', join(OUTPUT, cluster.name), String(shortageMs)]
+    const [program = '', ...args] = [...onClient(cluster), process.execPath, ...script]
+    await once(spawn(program, args, { stdio: 'inherit', signal: interrupt.signal }), 'exit')
+  } catch (error) {
+    console.error(`metallb: the cluster '${cluster.name}' failed: ${(error as Error).message}`)
+  } finally {
+    await removeCluster(cluster)
+  }
+}
+
+function readResult(cluster: string, event: string): EventResult {
+  const file = join(OUTPUT, cluster, event, 'result.json')
+  if (!existsSync(file)) return { cluster, event, phases: [], error: 'the run ended early' }
+  return JSON.parse(readFileSync(file, 'utf8'))
+}
+
+function report(results: readonly EventResult[]): void {
+  const failures = results.flatMap(failuresOf)
+  const hardware = `${cpus().length} × ${cpus()[0]?.model}`
+  const summary = { upstream: NEWEST_UPSTREAM, hardware, failures, results }
+  mkdirSync(OUTPUT, { recursive: true })
+  writeFileSync(join(OUTPUT, 'results.json'), JSON.stringify(summary, null, 2))
+  console.log(`\n${tableOf(results)}\n`)
+  for (const failure of failures) console.error(`failed: ${failure}`)
+  const failed = results.filter(result => failuresOf(result).length > 0).length
+  appendReport({ passed: results.length - failed, failed, skipped: [] })
+  console.log(`upstream: ${results.length - failed} passed, ${failed} failed; results and logs are in ${OUTPUT}`)
+  process.exitCode = failed > 0 ? 1 : 0
+}

@@ -1,0 +1,123 @@
+/** The configuration, Pods and Services of each installation. They share no Pod, since one of them marks Pods as not ready. */
+import { hash } from 'node:crypto'
+import { plan } from '../cluster/cluster.ts'
+import { classOf, namespaceOf, portOf } from './installations.ts'
+import {
+  HOLD_TIME_SECONDS,
+  INSTALLATIONS,
+  type Installation,
+  POLICIES,
+  type Protocol,
+  type Service,
+} from './results.ts'
+
+export const ASN = { nodes: 64512, router: 64513 }
+export const bgpPortOf = (installation: Installation): number => portOf(installation, 179)
+
+const POOL_SIZE = 30
+const PREFIXES: Record<Protocol, string[]> = {
+  layer2: ['192.168.10.', 'fd00:192:168:10::'],
+  bgp: ['203.0.113.', '2001:db8:113::'],
+}
+const ECHO_SERVER = `process.on('SIGTERM', () => process.exit());
+net.createServer(socket => socket.on('error', () => {}).pipe(socket)).listen(8080)`
+
+/** The addresses of a pool, as pairs of IPv4 and IPv6. Upstream's native BGP has no IPv6. */
+function poolOf({ installation, protocol }: Service): string[][] {
+  const families = installation === 'upstream' && protocol === 'bgp' ? 1 : 2
+  const prefixes = PREFIXES[protocol].slice(0, families)
+  const first = 100 + POOL_SIZE * INSTALLATIONS.indexOf(installation)
+  return Array.from({ length: POOL_SIZE }, (_, i) => prefixes.map(prefix => prefix + (first + i)))
+}
+
+/** Addresses for which the node wins the layer 2 election, so that an event on it hits all installations alike. */
+export function addressesOn(node: string, service: Service): string[] {
+  const wins = (address: string) => {
+    const rankOf = (name: string) => hash('sha256', `${name}#${address}`)
+    return plan.nodes.every(({ name }) => rankOf(node) <= rankOf(name))
+  }
+  return poolOf(service).filter(([ipv4]) => wins(ipv4!))[POLICIES.indexOf(service.policy)]!
+}
+
+/** The Services, announced by this node, and all that they need. */
+export function workload(services: readonly Service[], node: string): string {
+  const objects = services.flatMap(service => [
+    echoServers(service.installation),
+    advertisedPool(service),
+    ...(service.protocol === 'bgp' ? [peer(service.installation)] : []),
+    loadBalancer(service, addressesOn(node, service)),
+  ])
+  return [...new Set(objects)].join('\n---')
+}
+
+function advertisedPool(service: Service): string {
+  const { installation, protocol } = service
+  const pool = poolOf(service)
+  const ranges = pool[0]!.map((first, family) => `${first}-${pool.at(-1)![family]}`)
+  return `
+apiVersion: metallb.io/v1beta1
+kind: IPAddressPool
+metadata: { name: ${protocol}, namespace: ${namespaceOf(installation)} }
+spec: { addresses: ${JSON.stringify(ranges)} }
+---
+apiVersion: metallb.io/v1beta1
+kind: ${protocol === 'bgp' ? 'BGPAdvertisement' : 'L2Advertisement'}
+metadata: { name: ${protocol}, namespace: ${namespaceOf(installation)} }
+spec: { ipAddressPools: [${protocol}] }`
+}
+
+function peer(installation: Installation): string {
+  return `
+apiVersion: metallb.io/v1beta2
+kind: BGPPeer
+metadata: { name: router, namespace: ${namespaceOf(installation)} }
+spec:
+  myASN: ${ASN.nodes}
+  peerASN: ${ASN.router}
+  peerAddress: ${plan.router.address}
+  peerPort: ${bgpPortOf(installation)}
+  holdTime: ${HOLD_TIME_SECONDS}s
+  dualStackAddressFamily: ${installation !== 'upstream'}`
+}
+
+function loadBalancer({ installation, protocol, policy }: Service, addresses: readonly string[]): string {
+  return `
+apiVersion: v1
+kind: Service
+metadata:
+  name: ${protocol}-${policy.toLowerCase()}
+  namespace: ${namespaceOf(installation)}
+  annotations: { metallb.io/loadBalancerIPs: '${addresses.join()}' }
+spec:
+  type: LoadBalancer
+  loadBalancerClass: ${classOf(installation)}
+  ipFamilyPolicy: ${addresses.length === 2 ? 'RequireDualStack' : 'SingleStack'}
+  externalTrafficPolicy: ${policy}
+  selector: { app: echo }
+  ports: [{ port: 80, targetPort: 8080 }]`
+}
+
+/** One on each node. They are no DaemonSet, because `kubectl drain` would leave that alone. */
+function echoServers(installation: Installation): string {
+  return `
+apiVersion: apps/v1
+kind: Deployment
+metadata: { name: echo, namespace: ${namespaceOf(installation)} }
+spec:
+  replicas: ${plan.nodes.length}
+  selector: { matchLabels: { app: echo } }
+  template:
+    metadata: { labels: { app: echo } }
+    spec:
+      affinity:
+        podAntiAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+            - { topologyKey: kubernetes.io/hostname, labelSelector: { matchLabels: { app: echo } } }
+      terminationGracePeriodSeconds: 5
+      containers:
+        - name: echo
+          image: docker.io/metallb-ts/speaker:next
+          command: [node, -e, ${JSON.stringify(ECHO_SERVER)}]
+          lifecycle: { preStop: { sleep: { seconds: 3 } } }
+          resources: { requests: { cpu: 100m } }`
+}
