@@ -15,6 +15,7 @@ export const CI_CLUSTERS: readonly TestCluster[] = [
 
 export const CLUSTERS: readonly TestCluster[] = [
   ...CI_CLUSTERS,
+  { name: 'stopped', nodes: 3, proxy: 'nftables', scenarios: ['stopped-node'] },
   { name: 'health', nodes: 3, proxy: 'nftables', scenarios: ['releases', 'node-health'] },
   { name: 'iptables', nodes: 2, proxy: 'iptables', scenarios: ['return-path', 'lifecycle'] },
   { name: 'frr', nodes: 1, proxy: 'nftables', images: 'frr', scenarios: ['frr', 'frr-k8s'] },

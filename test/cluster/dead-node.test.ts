@@ -3,7 +3,7 @@
  * stay.
  */
 import assert from 'node:assert/strict'
-import { mkdirSync, writeFileSync } from 'node:fs'
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join, relative } from 'node:path'
 import { after, before, describe, test } from 'node:test'
 import { setTimeout as sleep } from 'node:timers/promises'
@@ -174,11 +174,15 @@ describe('fast endpoint removal', () => {
     assert.deepEqual(await conditions(), atStart)
   }
 
-  test('a frozen speaker on a living node causes no report, and no Pod is touched', () =>
-    isHarmless(
+  test('a frozen speaker on a living node causes no report, touches no Pod, and leaves no error in the log of kubelet', async () => {
+    const errors = () => readFileSync(join(dir, lost, 'log/kubelet.log'), 'utf8').match(/TLS handshake error.*/g)
+    const atStart = errors()
+    await isHarmless(
       () => signalOn(lost, SPEAKER, 'SIGSTOP'),
       () => signalOn(lost, SPEAKER, 'SIGCONT'),
-    ))
+    )
+    assert.deepEqual(errors(), atStart)
+  })
 
   test('a killed speaker on a living node causes no report, and no Pod is touched', () =>
     isHarmless(

@@ -7,13 +7,17 @@ import { onAllMachines } from '../upstream/machine.ts'
 import { failingSeconds } from '../upstream/results.ts'
 import { emptyCluster } from './cluster.ts'
 
-/** Upstream needs 5 to 8 s, and Kubernetes at least 40 s. The rest is for a busy machine. */
-const MAX_FAILING_SECONDS = 12
+/**
+ * With policy Local upstream needs 5 to 8 s. With Cluster the node must also lose its endpoints, perhaps after its
+ * controller has lost the Lease. Kubernetes alone needs at least 40 s.
+ */
+const MAX_FAILING_SECONDS = { Local: 12, Cluster: 20 }
 
 describe('a node that stops serving', () => {
   const experiment = new Experiment([
     { installation: 'default', protocol: 'layer2', policy: 'Local' },
     { installation: 'ha', protocol: 'layer2', policy: 'Local' },
+    { installation: 'ha', protocol: 'layer2', policy: 'Cluster' },
   ])
 
   before(async () => {
@@ -27,14 +31,14 @@ describe('a node that stops serving', () => {
   })
 
   for (const event of ['hang', 'kubeadm-reset'] as const)
-    test(`${event}: new connections succeed within seconds, and no open one hangs`, async t => {
+    test(`${event}: new connections succeed within seconds, and with policy Local no open one hangs`, async t => {
       const [phase] = await experiment.measure(EVENTS[event])
       for (const measurement of phase!.measurements) {
         const summary = JSON.stringify(measurement)
         t.diagnostic(summary)
         assert.ok(failingSeconds(measurement) > 0, `the node had no clients: ${summary}`)
-        assert.ok(failingSeconds(measurement) <= MAX_FAILING_SECONDS, summary)
-        assert.equal(measurement.open?.hung, 0, summary)
+        assert.ok(failingSeconds(measurement) <= MAX_FAILING_SECONDS[measurement.policy], summary)
+        if (measurement.policy === 'Local') assert.equal(measurement.open?.hung, 0, summary)
       }
     })
 })

@@ -39,7 +39,7 @@ export const COMPARED_CLUSTERS: readonly ComparedCluster[] = [
     name: 'two-nodes',
     nodes: 2,
     proxy: 'iptables',
-    events: ['api-restart', 'kubeadm-reset', 'power-loss', 'cpu-shortage'],
+    events: ['api-restart', 'kubeadm-reset', 'power-loss', 'shutdown-evpn', 'cpu-shortage'],
   },
   { name: 'one-node', nodes: 1, proxy: 'nftables', events: ['rollout', 'power-loss-all', 'router-reboot'] },
 ]

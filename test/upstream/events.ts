@@ -2,7 +2,8 @@
 import assert from 'node:assert/strict'
 import { availableParallelism } from 'node:os'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { apply, kubectl, plan, setPort } from '../cluster/cluster.ts'
+import { ip, must } from '../../src/lab/index.ts'
+import { apply, kubectl, owner, plan, setPort } from '../cluster/cluster.ts'
 import { deleteRules } from '../cluster/daemons.ts'
 import { limitCpu, setFrozen } from '../cluster/setup/cgroups.ts'
 import { BUSYBOX_IMAGE } from '../cluster/setup/components.ts'
@@ -64,6 +65,19 @@ export const EVENTS = {
     },
     repair: ({ node }) => node.powerOn(),
   },
+  'shutdown-evpn': {
+    async run({ node }) {
+      await setArpSuppression(node, true)
+      await node.signal(ALL_PROCESSES, 'SIGTERM')
+      await sleep(1000)
+      await node.powerOff()
+      assert.equal(await owner(node.plan.address), node.name, 'the switch does not answer for the node')
+    },
+    async repair({ node }) {
+      await setArpSuppression(node, false)
+      await node.powerOn()
+    },
+  },
   'power-loss': {
     run: ({ node }) => node.powerOff(),
     repair: ({ node }) => node.powerOn(),
@@ -121,6 +135,18 @@ async function cutLinks(machines: readonly { name: string }[], downMs: number): 
   await Promise.all(machines.map(({ name }) => setPort(name, 'down')))
   await sleep(downMs)
   await Promise.all(machines.map(({ name }) => setPort(name, 'up')))
+}
+
+/** The switch answers ARP and NDP for the node's own addresses, also when the node is off (RFC 9161). */
+async function setArpSuppression(node: Machine, isOn: boolean): Promise<void> {
+  const { name, mac, address, address6 } = node.plan
+  const verb = isOn ? 'replace' : 'delete'
+  await must(['bridge', '-n', plan.switch, 'fdb', verb, mac, 'dev', name, 'master', 'static'])
+  await ip(
+    plan.switch,
+    [address, address6].map(one => `neighbor ${verb} ${one} lladdr ${mac} dev br0`),
+  )
+  await setPort(name, 'type', 'bridge_slave', 'neigh_suppress', isOn ? 'on' : 'off')
 }
 
 async function restart(node: Machine, daemons: RegExp, downMs: number): Promise<void> {
