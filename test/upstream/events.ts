@@ -25,8 +25,9 @@ export interface ClusterEvent {
   readonly hitsServer?: boolean
   readonly countsRestarts?: boolean
   run(scene: Scene): unknown
-  /** Ends a fault that would last. It is called when clients are served again, or after `maxSeconds`. */
+  /** Ends a fault that would last. */
   repair?(scene: Scene): unknown
+  /** How long to wait for all clients to be served: with `repair` before it, otherwise after the cluster has recovered. */
   readonly maxSeconds?: number
 }
 
@@ -87,8 +88,10 @@ export const EVENTS = {
     async run() {
       await onAllMachines(node => node.powerOff())
       await sleep(10_000)
+      await ip(plan.client.netns, ['neighbor flush dev eth0']) // the entries would expire at random times
       await onAllMachines(node => node.powerOn())
     },
+    maxSeconds: 90, // TCP's back-off has grown to a minute
   },
   'link-flap': { run: ({ node }) => cutLinks([node], 2000) },
   'switch-reboot': { run: () => cutLinks([...plan.nodes, plan.router, plan.client], 20_000) },
@@ -100,6 +103,7 @@ export const EVENTS = {
       await router.start()
       await setPort(plan.router.name, 'up')
     },
+    maxSeconds: 90,
   },
   'frozen-speaker': {
     run: async ({ node, installations }) => assert.equal(await node.signal(SPEAKER, 'SIGSTOP'), installations.length),

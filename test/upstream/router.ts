@@ -49,7 +49,7 @@ export class Router extends Daemons {
     const file = join(this.dir, 'bird.conf')
     writeFileSync(file, configuration())
     await must(['bird', '-p', '-c', file])
-    this.spawn(['bird', '-f', '-c', file, '-s', join(this.dir, 'bird.ctl')])
+    this.spawn(['nice', '-n', '-15', 'bird', '-f', '-c', file, '-s', join(this.dir, 'bird.ctl')]) // a real router has its own CPU
   }
 
   /** Those of the addresses that are not routed to every node. */

@@ -18,6 +18,8 @@ import { failuresOf, tableOf } from './report.ts'
 import type { EventResult } from './results.ts'
 
 const OUTPUT = 'build/upstream'
+/** The client keeps its pace while nodes boot. What it starts has the normal priority. */
+const HIGH_PRIORITY = ['chrt', '--reset-on-fork', '--other', '0', 'nice', '-n', '-15']
 
 const { values, positionals: wanted } = parseArgs({
   options: {
@@ -64,7 +66,7 @@ async function runOn(cluster: ComparedCluster): Promise<void> {
     await startCluster(cluster, archives)
     console.log(`metallb: the cluster '${cluster.name}' is up and runs ${cluster.events.join(', ')}`)
     const script = ['test/upstream/in-cluster.ts', join(OUTPUT, cluster.name), String(shortageMs)]
-    const [program = '', ...args] = [...onClient(cluster), process.execPath, ...script]
+    const [program = '', ...args] = [...onClient(cluster), ...HIGH_PRIORITY, process.execPath, ...script]
     await once(spawn(program, args, { stdio: 'inherit', signal: interrupt.signal }), 'exit')
   } catch (error) {
     console.error(`metallb: the cluster '${cluster.name}' failed: ${(error as Error).message}`)
