@@ -227,7 +227,7 @@ export const WRITTEN_ANNOTATIONS: readonly Annotation[] = [
     subdomain: 'controller.',
     on: 'Service',
     value: '`namespace/name=address,…`',
-    help: 'The addresses that the Service has or last had. It gets them again if it may.',
+    help: 'A copy of `LastAddresses`. A Service from a backup gets these addresses again if it may.',
     guide: 'pools.md#a-service-remembers-its-address',
   },
   {
@@ -235,7 +235,7 @@ export const WRITTEN_ANNOTATIONS: readonly Annotation[] = [
     subdomain: 'controller.',
     on: 'Service',
     value: 'name of a node',
-    help: 'With `--no-fail-back`: the node that keeps the addresses while no candidate is better.',
+    help: 'A copy of `Layer2Owner`. Removing only this annotation lets the addresses fail back.',
     guide: 'high-availability.md#no-fail-back',
   },
   {
@@ -245,6 +245,30 @@ export const WRITTEN_ANNOTATIONS: readonly Annotation[] = [
     value: '`True` or `False`',
     help: 'Whether the Service has an address, and if not, why.',
     guide: 'pools.md#the-condition-of-a-service',
+  },
+  {
+    name: 'AllocatedFromPool',
+    on: 'Service',
+    type: 'condition',
+    value: '`True`',
+    help: 'Its message is the pool of the addresses.',
+    guide: 'service-records.md',
+  },
+  {
+    name: 'LastAddresses',
+    on: 'Service',
+    type: 'condition',
+    value: '`True`',
+    help: 'Its message has the addresses that the Service has or last had.',
+    guide: 'service-records.md',
+  },
+  {
+    name: 'Layer2Owner',
+    on: 'Service',
+    type: 'condition',
+    value: '`True`',
+    help: 'With `--no-fail-back`: its message is the node that keeps the addresses.',
+    guide: 'service-records.md',
   },
   {
     name: 'JoinedIPv4Address',

@@ -64,6 +64,10 @@ const PROGRAMS: Readonly<Record<CommandName, () => Promise<Program>>> = {
     const { SHOW, showCommand } = await import('./cli/show.ts')
     return { description: SHOW, main: showCommand }
   },
+  async spread() {
+    const { SPREAD, spreadCommand } = await import('./cli/maintenance/spread.ts')
+    return { description: SPREAD, main: spreadCommand }
+  },
   async status() {
     const { STATUS, statusCommand } = await import('./cli/status/command.ts')
     return { description: STATUS, main: statusCommand }

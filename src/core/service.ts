@@ -52,7 +52,22 @@ export interface Service {
    * (JOINED_CONDITIONS).
    */
   readonly joined?: Readonly<Partial<Record<Family, number>>>
+  /** The controller's records in the status. Decisions read them with `recordOf`. */
+  readonly records?: Readonly<Partial<Record<RecordName, StatusRecord>>>
 }
+
+export type RecordName = 'pool' | 'lastIps' | 'layer2Owner'
+
+export interface StatusRecord {
+  readonly value: string
+  readonly copy: CopyState
+}
+
+/**
+ * Whether the controller copies a record to its annotation; the reason of the record's condition.
+ * `AnnotationOverridden`: it has stopped, because the owner of the Service removed or changed the annotation.
+ */
+export type CopyState = 'Annotated' | 'AnnotationDisabled' | 'AnnotationOverridden'
 
 /**
  * The conditions that record when a Service joined an address, so that the order survives a restart of the controller.
@@ -114,23 +129,23 @@ export const PREFERRED_NODE_ANNOTATION = 'metallb.io/preferred-node'
 export const POOL_ANNOTATION = 'metallb.io/ip-allocated-from-pool'
 
 /**
- * The addresses that the Service has or last had, as `namespace/name=address,address`. It is an annotation because
- * backups have no status. It has its own prefix because 0.1.0 warns of every unknown name under `metallb.io/`.
+ * The addresses that the Service has or last had, as `namespace/name=address,address`. Backups need this copy, because
+ * they have no status. It has its own prefix because 0.1.0 warns of every unknown name under `metallb.io/`.
  */
 export const LAST_IPS_ANNOTATION = 'controller.metallb.io/last-ips'
 
 /** With `--no-fail-back`: the node that announces the Service by layer 2, and goes on doing so. */
 export const OWNER_ANNOTATION = 'controller.metallb.io/layer2-owner'
 
-const RECORDS = [LAST_IPS_ANNOTATION, OWNER_ANNOTATION]
+const COPIES = [LAST_IPS_ANNOTATION, OWNER_ANNOTATION]
 
-/** The annotations in which the controller remembers something about the Service. */
+/** The copies of the controller's records that upstream does not write. */
 export function recordsIn(annotations: Service['annotations'] = {}): Service['annotations'] {
-  return Object.fromEntries(Object.entries(annotations).filter(([name]) => RECORDS.includes(name)))
+  return Object.fromEntries(Object.entries(annotations).filter(([name]) => COPIES.includes(name)))
 }
 
 export function withoutRecords(annotations: Service['annotations'] = {}): Service['annotations'] {
-  return Object.fromEntries(Object.entries(annotations).filter(([name]) => !RECORDS.includes(name)))
+  return Object.fromEntries(Object.entries(annotations).filter(([name]) => !COPIES.includes(name)))
 }
 
 /** The value of an annotation. The current prefix takes precedence over the deprecated one. */

@@ -47,6 +47,7 @@ const speakerView = fields({
         portless: z.optional(z.literal(true)),
         downPeers: z.optional(texts),
         ignoresLinkPrefix: z.optional(z.literal(true)),
+        ignoresStatusRecords: z.optional(z.literal(true)),
         subnets: z.optional(z.union([texts, z.literal('unknown')])),
       }),
     ),

@@ -7,7 +7,7 @@ import { LAYER_2 } from './installation.ts'
 import { until } from './until.ts'
 
 /** With so many, each of three nodes has an address. */
-const SERVICES = ['web', 'web-2', 'web-3', 'web-4', 'web-5', 'web-6']
+export const SERVICES = ['web', 'web-2', 'web-3', 'web-4', 'web-5', 'web-6']
 const MANIFEST = [LAYER_2, webServers('web'), ...SERVICES.map(name => serviceYaml(name, 'web'))].join('')
 
 const addresses = async () => (await Promise.all(SERVICES.map(addressesOf))).flat()

@@ -24,6 +24,7 @@ const RELEASES_OF: Readonly<Record<string, readonly Release[]>> = {
   releases: RELEASES,
   'helm-upgrade': [LAST_RELEASE],
   'last-address': [releaseAt('cf5a8bad')],
+  'service-records': [releaseAt('6a136a20')],
   dhcp: [releaseAt('910fd07')],
 }
 

@@ -1,7 +1,15 @@
 /** core/v1 Service: the fields that this project reads or writes, and the parser for the core's Service type. */
 import { type Family, parseAddress } from '../../core/ip/index.ts'
 import { type KubeObject, objectKey, type ResourceType } from '../../core/object.ts'
-import { type IPFamilyPolicy, JOINED_CONDITIONS, type Service } from '../../core/service.ts'
+import {
+  type CopyState,
+  type IPFamilyPolicy,
+  JOINED_CONDITIONS,
+  type RecordName,
+  type Service,
+  type StatusRecord,
+} from '../../core/service.ts'
+import { RECORD_NAMES, RECORDS, type ServiceRecords } from '../../core/service-records.ts'
 
 export interface IngressResource {
   ip?: string
@@ -48,6 +56,7 @@ export function parseService(resource: ServiceResource): Service {
   const { metadata, spec = {}, status = {} } = resource
   const namespace = metadata.namespace ?? ''
   const joined = joinedOf(resource)
+  const { annotations, records } = recordsOf(resource)
   return {
     key: objectKey({ namespace, name: metadata.name }),
     namespace,
@@ -56,7 +65,7 @@ export function parseService(resource: ServiceResource): Service {
     resourceVersion: metadata.resourceVersion ?? '',
     created: metadata.creationTimestamp ?? '',
     labels: metadata.labels ?? {},
-    annotations: metadata.annotations ?? {},
+    annotations,
     type: spec.type ?? 'ClusterIP',
     loadBalancerClass: spec.loadBalancerClass,
     clusterIPs: spec.clusterIPs?.length ? spec.clusterIPs : spec.clusterIP ? [spec.clusterIP] : [],
@@ -70,7 +79,19 @@ export function parseService(resource: ServiceResource): Service {
     ...(spec.healthCheckNodePort && { healthCheckNodePort: spec.healthCheckNodePort }),
     ...(spec.externalIPs && { externalIPs: spec.externalIPs }),
     ...(joined && { joined }),
+    ...(records && { records }),
   }
+}
+
+export function recordsOf({ metadata, status }: ServiceResource): ServiceRecords {
+  let records: Partial<Record<RecordName, StatusRecord>> | undefined
+  for (const name of RECORD_NAMES) {
+    const condition = status?.conditions?.find(({ type }) => type === RECORDS[name].condition)
+    if (condition === undefined) continue
+    records ??= {}
+    records[name] = { value: condition.message, copy: condition.reason as CopyState }
+  }
+  return { annotations: metadata.annotations ?? {}, records }
 }
 
 /** Undefined if the Service has joined no address. */

@@ -20,7 +20,12 @@ export const controllerFlags = {
   'service-conditions': {
     type: 'bool',
     default: true,
-    help: 'set the condition metallb.io/AddressAllocated on Services, with the reason if there is no address',
+    help: 'set conditions on Services: why there is no address, and the records of pool, addresses and layer 2 owner',
+  },
+  'service-annotations': {
+    type: 'bool',
+    default: true,
+    help: "copy the records in a Service's status to the annotations controller.metallb.io/*, for backups and 0.2.0",
   },
   'keep-until-replaced': {
     type: 'bool',

@@ -22,6 +22,8 @@ export const controller: Daemon<typeof controllerFlags> = {
   check(flags) {
     const value = flags['webhook-mode']
     if (!WEBHOOK_MODES.includes(value)) throw new Fatal({ error: 'invalid webhookmode value', value })
+    if (flags['no-fail-back'] && !flags['service-conditions'] && !flags['service-annotations'])
+      throw new Fatal({ op: 'startup', msg: '--no-fail-back needs --service-conditions or --service-annotations' })
     graceTimes(flags)
     readDuration(flags, 'webhook-shutdown-delay')
   },
@@ -99,6 +101,7 @@ function composeAllocation(parts: ControllerParts, clusterUse: ClusterUse, leads
     active: false,
     leads,
     conditions: flags['service-conditions'],
+    annotations: flags['service-annotations'],
     keepUntilReplaced: flags['keep-until-replaced'],
     ...graceTimes(flags),
     clusterUse,

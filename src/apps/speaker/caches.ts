@@ -14,6 +14,7 @@ import {
 } from '../../api/index.ts'
 import { stateOf } from '../../control/shared/config/index.ts'
 import type { KubeObject, ObjectMeta } from '../../core/object.ts'
+import { RECORDS } from '../../core/service-records.ts'
 
 /** The caches that several parts read. */
 export function cachesOf(informers: Informers, namespace: string, node: string) {
@@ -48,7 +49,7 @@ export const keepOf = {
       healthCheckNodePort: spec?.healthCheckNodePort,
       selector: spec?.selector,
     },
-    status: { loadBalancer: status?.loadBalancer },
+    status: { loadBalancer: status?.loadBalancer, conditions: recordsWithoutCopy({ metadata, status }) },
   }),
 
   endpointSlice: ({ metadata, endpoints, ports }: EndpointSliceResource): EndpointSliceResource => ({
@@ -78,6 +79,16 @@ export const keepOf = {
     spec: { nodeName: spec?.nodeName },
     status: { phase: status?.phase, podIP: status?.podIP, podIPs: status?.podIPs },
   }),
+}
+
+/** Most Services have each record in an annotation too, and need no memory for its condition. */
+function recordsWithoutCopy({ metadata, status }: ServiceResource) {
+  const needed = status?.conditions?.filter(({ type, message }) =>
+    Object.values(RECORDS).some(
+      ({ condition, annotation }) => condition === type && metadata.annotations?.[annotation] !== message,
+    ),
+  )
+  return needed?.length ? needed : undefined
 }
 
 function identityOf({ name, namespace, uid, resourceVersion, creationTimestamp }: ObjectMeta): ObjectMeta {

@@ -14,7 +14,8 @@ import {
   withNetwork,
 } from '../link-prefix/index.ts'
 import type { Reason } from '../reason.ts'
-import { type Ingress, POOL_ANNOTATION, type Service } from '../service.ts'
+import type { Ingress, Service } from '../service.ts'
+import { recordOf } from '../service-records.ts'
 import { formatTimestamp } from '../timestamp.ts'
 import type { UsedRange } from './cluster-use.ts'
 import { shownIngress } from './ingress.ts'
@@ -39,10 +40,10 @@ export function withHostParts(pools: Pools, service: Service): Service {
 }
 
 /** The host part of an address that the Service has with a prefix from a link; undefined for other addresses. */
-export function heldAs(pools: Pools, address: Address, { annotations }: Service): Address | undefined {
+export function heldAs(pools: Pools, address: Address, service: Service): Address | undefined {
   if (address.family !== 'ipv6' || pools.poolAt(address) !== undefined) return undefined
   const pool = pools.poolAt(hostPartOf(address))
-  const isOfPool = pool?.linkPrefix !== undefined && poolHas(pool, address, annotations[POOL_ANNOTATION])
+  const isOfPool = pool?.linkPrefix !== undefined && poolHas(pool, address, recordOf(service, 'pool'))
   return isOfPool ? hostPartOf(address) : undefined
 }
 

@@ -1,7 +1,8 @@
 import { excerpt } from '../excerpt.ts'
 import { type Address, formatAddress, sameAddress } from '../ip/index.ts'
 import type { Reason } from '../reason.ts'
-import { POOL_ANNOTATION, type Service } from '../service.ts'
+import type { Service } from '../service.ts'
+import { recordOf } from '../service-records.ts'
 import type { Allocator } from './allocator.ts'
 import { withHostParts } from './host-parts.ts'
 import { shownIngress } from './ingress.ts'
@@ -13,7 +14,7 @@ import { requestedAddresses, requestedPool } from './request.ts'
  * has no reason to wait: the pool exists, another one has the addresses, or it requests what another pool has.
  */
 export function missingPool(allocator: Allocator, service: Service): string | undefined {
-  const own = service.annotations[POOL_ANNOTATION]
+  const own = recordOf(service, 'pool')
   if (service.type !== 'LoadBalancer' || (own !== undefined && allocator.hasPool(own))) return undefined
   const shown = shownIngress(withHostParts(allocator, service)).filter(address => address !== undefined)
   if (shown.length === 0 || requestsOther(allocator, service, shown)) return undefined
@@ -25,7 +26,7 @@ export function missingPool(allocator: Allocator, service: Service): string | un
 
 /** For `explain` and `plan`, which show what follows the grace period and do not know when it ends. */
 export function graceReasons(allocator: Allocator, service: Service): Reason[] {
-  const pool = service.annotations[POOL_ANNOTATION]
+  const pool = recordOf(service, 'pool')
   if (pool === undefined || missingPool(allocator, service) === undefined) return []
   const flag = allocator.hasPools ? '--pool-return-grace' : '--no-pools-grace'
   const shown = service.ingress.map(({ text }) => text).join(', ')

@@ -1,7 +1,8 @@
 /** Decides which addresses a Service should have, from its spec and status and from what is assigned already. */
 import type { Address } from '../ip/index.ts'
 import type { AllocationCode, Reason } from '../reason.ts'
-import { POOL_ANNOTATION, type Service } from '../service.ts'
+import type { Service } from '../service.ts'
+import { recordOf } from '../service-records.ts'
 import { Adoption } from './adoption.ts'
 import type { Allocation, Allocator } from './allocator.ts'
 import { Assignment } from './assignment.ts'
@@ -110,7 +111,7 @@ class Reconciliation {
       ...this.#result.build([], result),
       addresses: shownIngress(this.#stored).filter(address => address !== undefined),
       joined: joinedAmong(addresses, this.#service.joined),
-      pool: this.#service.annotations[POOL_ANNOTATION],
+      pool: recordOf(this.#service, 'pool'),
       changed: false,
     }
   }

@@ -1,7 +1,8 @@
 import { isDeprecatedAnnotation } from '../annotation-names.ts'
 import { type Address, formatAddress } from '../ip/index.ts'
 import type { Reason } from '../reason.ts'
-import { POOL_ANNOTATION, type Service } from '../service.ts'
+import type { Service } from '../service.ts'
+import { recordOf } from '../service-records.ts'
 import type { Allocator } from './allocator.ts'
 import { prefixChanges, withPrefixes } from './host-parts.ts'
 import { shows } from './ingress.ts'
@@ -66,7 +67,7 @@ export class ResultBuilder {
     }
     const held = this.#allocator.allocationOf(this.#service.key)
     const pool = held?.pool
-    const changed = pool !== this.#service.annotations[POOL_ANNOTATION] || !shows(this.#service, addresses)
+    const changed = pool !== recordOf(this.#service, 'pool') || !shows(this.#service, addresses)
     if (changed) this.#warnDeprecated()
     const [events, logs, reasons, needs] = [this.#events, this.#logs, this.reasons, this.#needs]
     return {

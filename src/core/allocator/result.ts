@@ -32,13 +32,13 @@ export interface AllocationResult {
   readonly addresses: readonly Address[]
   /** Those of them that another Service had first, one of each family at most. */
   readonly joined: readonly Address[]
-  /** The value for POOL_ANNOTATION. Undefined: the annotation is removed. */
+  /** The pool to record. Undefined: the record is removed. */
   readonly pool: string | undefined
-  /** The value for LAST_IPS_ANNOTATION. Undefined: the annotation is removed. */
+  /** The last addresses to record. Undefined: the record is removed. */
   readonly lastIps: string | undefined
   /** Undefined if the Service is not a LoadBalancer. */
   readonly condition: AllocationCondition | undefined
-  /** Whether the Service's addresses or POOL_ANNOTATION have to change. */
+  /** Whether the Service's addresses or its recorded pool have to change. */
   readonly changed: boolean
   readonly events: readonly ServiceEvent[]
   readonly logs: readonly ServiceLog[]

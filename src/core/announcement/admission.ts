@@ -3,7 +3,8 @@ import type { Config, Pool } from '../config/index.ts'
 import { type Address, formatAddress, sameAddress } from '../ip/index.ts'
 import { addressesToAnnounce, poolHas } from '../link-prefix/index.ts'
 import type { AnnouncementCode, Reason } from '../reason.ts'
-import { POOL_ANNOTATION, type Service } from '../service.ts'
+import type { Service } from '../service.ts'
+import { recordOf } from '../service-records.ts'
 
 /** A Service whose addresses are valid and lie in one pool. */
 export interface Admitted {
@@ -44,7 +45,7 @@ export function poolOf(
 ): Pool | undefined {
   const find = (allocatedFrom?: string) =>
     config.pools.find(pool => addresses.every(address => poolHas(pool, address, allocatedFrom)))
-  return find() ?? find(holder?.annotations[POOL_ANNOTATION])
+  return find() ?? find(holder && recordOf(holder, 'pool'))
 }
 
 /** Whether both have the same addresses, in any order. */

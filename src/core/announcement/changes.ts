@@ -11,7 +11,7 @@ import { poolOf } from './admission.ts'
 import type { ClusterState } from './cluster-state.ts'
 import type { ChangedNode } from './dependency.ts'
 import { namedInterfaces } from './interfaces.ts'
-import { limitationOf } from './layer2-candidates.ts'
+import { ignoresStatusRecords, limitationOf } from './layer2-candidates.ts'
 import { type NodeReport, passesCheck } from './node-report.ts'
 import { subnetsIn } from './node-subnets.ts'
 
@@ -65,6 +65,7 @@ const clusterWideText = memoized((state: ClusterState): string =>
     isLimited: limitationOf(state) !== undefined,
     ignoresSubnets: subnetsIn(state).limitation !== undefined,
     ignoresRecordedOwners: subnetsIn(state).hasOlderSpeakers,
+    ignoresStatusRecords: ignoresStatusRecords(state),
     hasKubeProxy: [...(state.reports?.values() ?? [])].some(passesCheck),
     minorities: state.minorities,
     peers: peersText(state.config),

@@ -1,6 +1,6 @@
 /** The candidates of one election, which all Services that share an address have in common. */
 import type { Reason } from '../reason.ts'
-import { OWNER_ANNOTATION } from '../service.ts'
+import { copyOf, recordOf } from '../service-records.ts'
 import type { ClusterState } from './cluster-state.ts'
 import type { Eligibility } from './eligibility.ts'
 import { type NodeSubnets, subnetBoundAddresses, subnetsIn } from './node-subnets.ts'
@@ -12,11 +12,13 @@ export class Layer2Candidates {
   readonly #subnets: NodeSubnets
   /** Why only the rules of builds before 0.1.0 apply; undefined if all apply. */
   readonly #limitation: string | undefined
+  readonly #ignoresStatusRecords: boolean
 
   constructor(state: ClusterState) {
     this.#preferences = preferencesIn(state)
     this.#subnets = subnetsIn(state)
     this.#limitation = limitationOf(state)
+    this.#ignoresStatusRecords = ignoresStatusRecords(state)
   }
 
   choose(group: readonly Eligibility[]): Choice {
@@ -41,7 +43,8 @@ export class Layer2Candidates {
   /** Speakers that ignore subnets ignore this record too. */
   recordedOwnerOf(group: readonly Eligibility[]): string | undefined {
     if (this.#limitation !== undefined || this.#subnets.hasOlderSpeakers) return undefined
-    return group.map(({ service }) => service.annotations[OWNER_ANNOTATION]).find(node => node !== undefined)
+    const read = this.#ignoresStatusRecords ? copyOf : recordOf
+    return group.map(({ service }) => read(service, 'layer2Owner')).find(node => node !== undefined)
   }
 
   /** The rules that object to the owner, each with the reason why it stays the owner. */
@@ -96,6 +99,11 @@ export function limitationOf({
     `the speakers on ${older.sort().join(', ')} are upstream's or of an earlier release, ` +
     'and elect without this rule'
   )
+}
+
+/** While one speaker knows the recorded owner only from its annotation, all go by that, and elect the same node. */
+export function ignoresStatusRecords({ reports }: ClusterState): boolean {
+  return [...(reports?.values() ?? [])].some(report => report.ignoresStatusRecords)
 }
 
 /** The nodes that can serve all Services, or if there is none, the nodes that can serve any. */

@@ -2,7 +2,13 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { aClusterState, aNode, anAdvertisement, aService, NODES } from '../../testing/cluster-state.ts'
 import { Winners } from '../election/index.ts'
-import { DRAIN_LABEL, OWNER_ANNOTATION, PREFERRED_NODE_ANNOTATION } from '../service.ts'
+import {
+  DRAIN_LABEL,
+  LAST_IPS_ANNOTATION,
+  OWNER_ANNOTATION,
+  PREFERRED_NODE_ANNOTATION,
+  type Service,
+} from '../service.ts'
 import { type Admitted, admit, type ClusterState, explainLayer2, Layer2Planner, type NodeReport } from './index.ts'
 
 const PLAIN = aClusterState({})
@@ -10,8 +16,8 @@ const [FIRST, SECOND, LAST] = explainLayer2(PLAIN.service, PLAIN).order as [stri
 const OLD_RELEASE: NodeReport = { forwarding: 'confirmed', failingPorts: [], drainCordoned: false }
 
 /** Checks that speakers, `explain` and `plan` agree. */
-function elect(annotations: Record<string, string>, change: Partial<ClusterState> = {}) {
-  const state = { ...aClusterState({ service: aService({ annotations }) }), ...change }
+function elect(annotations: Record<string, string>, change: Partial<ClusterState> = {}, records?: Service['records']) {
+  const state = { ...aClusterState({ service: { ...aService({ annotations }), records } }), ...change }
   const admitted = admit(state.service, state.config) as Admitted
   const planner = new Layer2Planner(state)
   const [owner] = planner.orderOf(admitted)
@@ -54,3 +60,22 @@ for (const [name, change] of Object.entries(LOSSES))
 test('the preferred node of the Service comes before the recorded owner', () => {
   assert.equal(elect({ [OWNER_ANNOTATION]: LAST, [PREFERRED_NODE_ANNOTATION]: SECOND }).owner, SECOND)
 })
+
+const IN_STATUS: Service['records'] = {
+  lastIps: { value: 'current', copy: 'Annotated' },
+  layer2Owner: { value: LAST, copy: 'Annotated' },
+}
+const WITH_0_2_0 = new Map<string, NodeReport>(NODES.map(node => [node, { ...OLD_RELEASE, subnets: [] }]))
+WITH_0_2_0.set(SECOND, { ...OLD_RELEASE, subnets: [], ignoresStatusRecords: true })
+
+const COPIES: [name: string, annotations: Record<string, string>, owner: string, ownerWithOldSpeaker: string][] = [
+  ['all annotations were removed', {}, LAST, FIRST],
+  ['the copy is outdated', { [OWNER_ANNOTATION]: SECOND }, LAST, SECOND],
+  ['an old manifest has replaced the Service', { [LAST_IPS_ANNOTATION]: 'outdated' }, LAST, FIRST],
+  ["only the owner's annotation was removed", { [LAST_IPS_ANNOTATION]: 'current' }, FIRST, FIRST],
+]
+for (const [name, annotations, owner, ownerWithOldSpeaker] of COPIES)
+  test(`the owner, without and with a speaker of 0.2.0, when ${name}`, () => {
+    assert.equal(elect(annotations, {}, IN_STATUS).owner, owner)
+    assert.equal(elect(annotations, { reports: WITH_0_2_0 }, IN_STATUS).owner, ownerWithOldSpeaker)
+  })

@@ -12,7 +12,7 @@ const map = (properties: Record<string, Schema>, ...required: string[]): Schema 
   properties,
   required,
 })
-const CONDITIONS = list(map({ type: TEXT, status: TEXT, lastTransitionTime: TEXT }))
+const CONDITIONS = list(map({ type: TEXT, status: TEXT, reason: TEXT, message: TEXT, lastTransitionTime: TEXT }))
 
 const SERVICE_PORT = map(
   { name: TEXT, protocol: TEXT, appProtocol: TEXT, port: NUMBER, targetPort: TEXT, nodePort: NUMBER },

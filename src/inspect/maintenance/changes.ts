@@ -16,10 +16,10 @@ import { type Facts, Situation } from './situation.ts'
 import { undrainProgress } from './undrain.ts'
 
 export interface Change {
-  /** Throws Failed if the change must not be made. */
+  /** Called first. Throws Failed if the change must not be made. */
   check(before: Situation): void
   /** Returns a sentence that says what was changed. */
-  apply(kube: Pick<KubeApi, 'patch'>): Promise<string>
+  apply(kube: Pick<KubeApi, 'get' | 'patch' | 'replace'>): Promise<string>
   progress(before: Situation, now: Situation, client: Pick<SpeakerClient, 'connections'>): Progress | Promise<Progress>
 }
 

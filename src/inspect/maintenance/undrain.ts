@@ -1,7 +1,7 @@
 /** Does a node that lost the drain label take traffic again? */
 import { type Admitted, drainReason, nodesNotForwarding } from '../../core/announcement/index.ts'
 import { formatReason } from '../../core/reason.ts'
-import { OWNER_ANNOTATION } from '../../core/service.ts'
+import { recordOf } from '../../core/service-records.ts'
 import { counted, shortList } from '../../core/words.ts'
 import { membersOf } from '../explain/index.ts'
 import { movesOf, nothingMoves, type Outcome, type Progress, pendingMoves } from './progress.ts'
@@ -26,7 +26,7 @@ export function undrainProgress(node: string, before: Situation, now: Situation)
 
 function keptByOthers(node: string, now: Situation): string {
   const isKept = ({ service }: Admitted) => {
-    const recorded = service.annotations[OWNER_ANNOTATION]
+    const recorded = recordOf(service, 'layer2Owner')
     return recorded !== undefined && recorded !== node && recorded === now.ownerOf(service.key)
   }
   const count = [...now.services.values()].filter(isKept).length

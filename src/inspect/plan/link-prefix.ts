@@ -1,7 +1,8 @@
 /** A pool that takes its prefix from a link has none until it is applied. A plan assumes one. */
 import type { Config, Pool, Problem } from '../../core/config/index.ts'
 import { formatNetwork, networkOf, poolHas } from '../../core/link-prefix/index.ts'
-import { POOL_ANNOTATION, type Service } from '../../core/service.ts'
+import type { Service } from '../../core/service.ts'
+import { recordOf } from '../../core/service-records.ts'
 
 /** 2001:db8::/64, which is reserved for documentation (RFC 3849). */
 const EXAMPLE = 0x2001_0db8n << 96n
@@ -26,8 +27,8 @@ export function withAssumedPrefixes(
 
 /** The prefix that Services have from the pool, if it was a pool of whole addresses so far. */
 function prefixInUse(pool: Pool, services: readonly Service[]): bigint | undefined {
-  for (const { ingress, annotations } of services)
-    for (const { address } of ingress)
-      if (address?.family === 'ipv6' && poolHas(pool, address, annotations[POOL_ANNOTATION])) return networkOf(address)
+  for (const service of services)
+    for (const { address } of service.ingress)
+      if (address?.family === 'ipv6' && poolHas(pool, address, recordOf(service, 'pool'))) return networkOf(address)
   return undefined
 }

@@ -1,4 +1,5 @@
 import {
+  recordsOf,
   type ServiceBGPStatusResource,
   type ServiceL2StatusResource,
   type ServiceResource,
@@ -7,7 +8,7 @@ import {
 import { ALLOCATED_CONDITION } from '../../core/allocator/index.ts'
 import { excerpt } from '../../core/excerpt.ts'
 import { objectKey } from '../../core/object.ts'
-import { POOL_ANNOTATION } from '../../core/service.ts'
+import { recordOf } from '../../core/service-records.ts'
 import { membersOf } from '../explain/index.ts'
 import { type Cluster, lbClassOf } from '../source/index.ts'
 import type { SessionRow } from './routers.ts'
@@ -80,7 +81,7 @@ function rowOf(
   const addresses: string[] = []
   for (const { ip } of service.status?.loadBalancer?.ingress ?? []) if (ip !== undefined) addresses.push(ip)
   const row: { -readonly [F in keyof ServiceRow]: ServiceRow[F] } = { id, addresses, layer2, bgp }
-  const pool = service.metadata.annotations?.[POOL_ANNOTATION]
+  const pool = recordOf(recordsOf(service), 'pool')
   if (pool !== undefined) row.pool = excerpt(pool)
   if (service.metadata.creationTimestamp) row.createdAt = service.metadata.creationTimestamp
   if (addresses.length === 0) return { ...row, ...withoutAddress(service) }

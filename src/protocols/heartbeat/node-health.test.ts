@@ -18,13 +18,14 @@ const PACKET: Heartbeat = {
 }
 
 const CASES: [entries: string, report: Partial<NodeReport>][] = [
-  [':confirmed', { ignoresLinkPrefix: true }],
-  [':31000 :assumed :cordon :prefix', { forwarding: 'assumed', failingPorts: [31000], drainCordoned: true }],
-  [':!tor :confirmed :portless :prefix', { portless: true, downPeers: ['tor'] }],
-  [':=0 :confirmed :prefix', { subnets: [] }],
-  [':=? :confirmed :prefix', { subnets: 'unknown' }],
-  [':=0+1c00002+1c6 :=13364 :confirmed :prefix', { subnets: ['192.0.2.0/24', '198.51.100.0/24'] }],
-  [':=0*120010db800 :=1000000+215 :confirmed :prefix', { subnets: ['2001:db8::/64', '10.128.0.0/9'] }],
+  [':confirmed', { ignoresLinkPrefix: true, ignoresStatusRecords: true }],
+  [':confirmed :prefix', { ignoresStatusRecords: true }],
+  [':31000 :assumed :cordon :prefix :rec', { forwarding: 'assumed', failingPorts: [31000], drainCordoned: true }],
+  [':!tor :confirmed :portless :prefix :rec', { portless: true, downPeers: ['tor'] }],
+  [':=0 :confirmed :prefix :rec', { subnets: [] }],
+  [':=? :confirmed :prefix :rec', { subnets: 'unknown' }],
+  [':=0+1c00002+1c6 :=13364 :confirmed :prefix :rec', { subnets: ['192.0.2.0/24', '198.51.100.0/24'] }],
+  [':=0*120010db800 :=1000000+215 :confirmed :prefix :rec', { subnets: ['2001:db8::/64', '10.128.0.0/9'] }],
 ]
 for (const [entries, change] of CASES)
   test(`the report ${entries} travels among the interfaces`, () => {
@@ -43,7 +44,10 @@ test('subnets of every length arrive', () => {
 })
 
 test('entries of later releases are neither interfaces nor errors', () => {
-  assert.deepEqual(decodeHealth([':confirmed', ':later', ':prefix', 'eth0']), { interfaces: ['eth0'], report: REPORT })
+  assert.deepEqual(decodeHealth([':confirmed', ':later', ':prefix', ':rec', 'eth0']), {
+    interfaces: ['eth0'],
+    report: REPORT,
+  })
   assert.deepEqual(decodeHealth([':later']), { interfaces: [] })
 })
 

@@ -16,6 +16,8 @@ const PORTLESS = ':portless'
 const PEER_DOWN = ':!'
 /** Every speaker that announces addresses with a prefix from a link says so. */
 const LINK_PREFIX = ':prefix'
+/** Every speaker that reads the controller's records from a Service's status says so. */
+const STATUS_RECORDS = ':rec'
 const FAILING_PORT = /^:\d+$/
 const MAX_CACHED = 2048
 
@@ -49,6 +51,7 @@ function isOfReport(entry: string): boolean {
 function encodeReport(report: NodeReport): string[] {
   const entries = [`:${report.forwarding}`, ...encodeSubnets(report.subnets)]
   if (!report.ignoresLinkPrefix) entries.push(LINK_PREFIX)
+  if (!report.ignoresStatusRecords) entries.push(STATUS_RECORDS)
   if (report.drainCordoned) entries.push(CORDON)
   if (report.portless) entries.push(PORTLESS)
   for (const tag of report.downPeers ?? []) entries.push(PEER_DOWN + tag)
@@ -68,6 +71,7 @@ function decodeReport(entries: readonly string[]): NodeReport | undefined {
     ...(entries.includes(PORTLESS) && { portless: true }),
     ...(downPeers.length > 0 && { downPeers }),
     ...(!entries.includes(LINK_PREFIX) && { ignoresLinkPrefix: true }),
+    ...(!entries.includes(STATUS_RECORDS) && { ignoresStatusRecords: true }),
     ...(subnets && { subnets }),
   }
 }

@@ -46,7 +46,9 @@ export async function metallbArchive(releases: readonly Release[] = []): Promise
       const entrypoint = ['node', ...NODE_FLAGS, `/metallb/${release.bundle}`, daemon]
       const name = `docker.io/metallb-ts/${daemon}:${release.commit}`
       await umoci('config', image, `--tag=${name}`, ...entrypoint.map(word => `--config.entrypoint=${word}`))
-      if (release.version) await addNames(`${layout}:${name}`, [`docker.io/metallb-ts/${daemon}:${release.version}`])
+      // Until package.json gets the next version, that tag belongs to this checkout.
+      if (release.version && release.version !== VERSION)
+        await addNames(`${layout}:${name}`, [`docker.io/metallb-ts/${daemon}:${release.version}`])
     }
   }
   // containerd cannot start an image that also has a name without a registry.

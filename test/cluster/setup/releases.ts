@@ -3,6 +3,7 @@ import { spawnSync } from 'node:child_process'
 import { cpSync, existsSync, mkdirSync, renameSync, rmSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { must } from '../../../src/lab/index.ts'
+import { VERSION } from '../../../tools/manifests/version.ts'
 
 export interface Release {
   readonly commit: string
@@ -12,14 +13,16 @@ export interface Release {
   readonly bundle: string
 }
 
-/** The newest last. A release is added here when package.json gets the next version. */
+/** The newest last. */
 export const RELEASES: readonly Release[] = [
   { commit: 'afd9adb', bundle: 'dist/metallb.js' },
   { commit: '910fd07', bundle: 'dist/daemons/metallb.js' },
   { commit: 'cf5a8bad', version: '0.1.0', bundle: 'dist/daemons/metallb.js' },
+  { commit: '6a136a20', version: '0.2.0', bundle: 'dist/daemons/metallb.js' },
 ]
 
-export const LAST_RELEASE: Release = RELEASES.at(-1)!
+/** The newest one whose images have another tag than those of this checkout. */
+export const LAST_RELEASE: Release = RELEASES.findLast(({ version }) => version !== VERSION)!
 
 /** Releases of upstream whose programs are tested beside ours. These two differ in the key of memberlist. */
 export const UPSTREAM_VERSIONS: readonly string[] = ['0.15.2', '0.16.2']

@@ -1,4 +1,4 @@
-/** What `drain`, `undrain` and `move` have in common: their flags, and how they wait and end. */
+/** What `drain`, `undrain`, `move` and `spread` have in common: their flags, and how they wait and end. */
 
 import { escapeControls } from '../../../core/controls.ts'
 import { type Change, type Facts, readFacts, situationOf, waitForChange } from '../../../inspect/maintenance/index.ts'

@@ -1,4 +1,4 @@
-/** Prints what `drain`, `undrain` and `move` change. */
+/** Prints what `drain`, `undrain`, `move` and `spread` change. */
 import { style, table } from '../../../adapters/system/terminal.ts'
 import { escapeControls } from '../../../core/controls.ts'
 import { counted, shortList } from '../../../core/words.ts'

@@ -9,6 +9,8 @@ export function noFailBack(context: ControllerContext): ControllerFeature {
     services: informers.of(services, { whole: true }),
     statuses: flags['no-fail-back'] ? further.of(serviceL2Statuses, { namespace }) : undefined,
     lbClass: flags['lb-class'],
+    conditions: flags['service-conditions'],
+    annotations: flags['service-annotations'],
     leads,
     api: writer,
     clock,

@@ -1,19 +1,24 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { INTERIM_OWNER_LABEL, serviceL2Statuses, services } from '../../../api/index.ts'
-import { OWNER_ANNOTATION } from '../../../core/service.ts'
+import { INTERIM_OWNER_LABEL, recordsOf, serviceL2Statuses, services } from '../../../api/index.ts'
+import { LAST_IPS_ANNOTATION, OWNER_ANNOTATION } from '../../../core/service.ts'
+import { recordOf } from '../../../core/service-records.ts'
 import { FakeClock } from '../../../testing/fake-clock.ts'
 import { FakeKube } from '../../../testing/fake-kube.ts'
 import { FakeLog } from '../../../testing/fake-log.ts'
 import { OwnerRecorder, type OwnerRecorderOptions, STABLE_MS } from './index.ts'
 
 const WEB = { namespace: 'default', name: 'web' }
+const LAST_IPS = { [LAST_IPS_ANNOTATION]: 'default/web=10.0.0.1' }
 
-/** The Service has the record `old`. */
+/** The Service has the record `old`, as 0.2.0 wrote it. */
 function setUp(options: Partial<OwnerRecorderOptions> = {}) {
   const kube = new FakeKube()
   const clock = new FakeClock()
-  kube.put(services, { metadata: { ...WEB, annotations: { [OWNER_ANNOTATION]: 'old' } } })
+  const edit = (annotations: Record<string, string>, type = 'LoadBalancer') =>
+    kube.put(services, { ...kube.peek(services, WEB), metadata: { ...WEB, annotations }, spec: { type } })
+  const stored = () => recordsOf(kube.peek(services, WEB)!)
+  edit({ ...LAST_IPS, [OWNER_ANNOTATION]: 'old' })
   const recorder = new OwnerRecorder({
     services: kube.informer(services),
     statuses: kube.informer(serviceL2Statuses),
@@ -27,6 +32,8 @@ function setUp(options: Partial<OwnerRecorderOptions> = {}) {
   recorder.start()
   return {
     recorder,
+    edit,
+    stored,
     announce: (node: string, labels = {}) =>
       kube.put(serviceL2Statuses, {
         metadata: { name: node, namespace: 'metallb-system', labels },
@@ -36,7 +43,7 @@ function setUp(options: Partial<OwnerRecorderOptions> = {}) {
     async recordAfter(ms: number) {
       clock.advance(ms)
       await new Promise(resolve => setImmediate(resolve))
-      return kube.informer(services).get(WEB)?.metadata.annotations?.[OWNER_ANNOTATION]
+      return recordOf(stored(), 'layer2Owner')
     },
   }
 }
@@ -73,4 +80,47 @@ test('a replica records what happened before it became the leader', async () => 
 test('without the option records are removed, except those of another load balancer class', async () => {
   assert.equal(await setUp({ statuses: undefined }).recordAfter(STABLE_MS), undefined)
   assert.equal(await setUp({ statuses: undefined, lbClass: 'other' }).recordAfter(STABLE_MS), 'old')
+})
+
+test('the record survives the removal of all annotations, and is not copied again', async () => {
+  const { announce, recordAfter, edit, stored } = setUp()
+  await recordAfter(STABLE_MS)
+  edit({})
+  assert.equal(await recordAfter(STABLE_MS), 'old')
+  announce('new')
+  assert.equal(await recordAfter(STABLE_MS), 'new')
+  assert.deepEqual(stored().annotations, {})
+})
+
+test("the removal of only the owner's annotation voids the record, and the next one is copied", async () => {
+  const { announce, recordAfter, edit, stored } = setUp()
+  await recordAfter(STABLE_MS)
+  edit(LAST_IPS)
+  assert.equal(await recordAfter(0), undefined)
+  announce('new')
+  await recordAfter(STABLE_MS)
+  assert.equal(stored().annotations[OWNER_ANNOTATION], 'new')
+})
+
+test("an operator that keeps removing only the owner's annotation has its way", async () => {
+  const { announce, recordAfter, edit, stored } = setUp()
+  announce('new')
+  for (let count = 0; count < 6; count++) {
+    edit(LAST_IPS)
+    assert.equal(await recordAfter(STABLE_MS), 'new')
+  }
+  assert.deepEqual(stored().annotations, LAST_IPS)
+})
+
+test('without copies the record moves from the annotation to the status', async () => {
+  const { recordAfter, stored } = setUp({ annotations: false })
+  assert.equal(await recordAfter(STABLE_MS), 'old')
+  assert.deepEqual(stored().annotations, LAST_IPS)
+})
+
+test('the record ends with the type LoadBalancer', async () => {
+  const { recordAfter, edit } = setUp()
+  await recordAfter(STABLE_MS)
+  edit({}, 'ClusterIP')
+  assert.equal(await recordAfter(STABLE_MS), undefined)
 })

@@ -5,24 +5,19 @@
  */
 import {
   INTERIM_OWNER_LABEL,
+  recordsOf,
   type ServiceL2StatusResource,
   type ServiceResource,
   services,
 } from '../../../api/index.ts'
 import { objectKey, refOf } from '../../../core/object.ts'
-import { handlesClass, OWNER_ANNOTATION } from '../../../core/service.ts'
-import {
-  type Change,
-  type Clock,
-  type Informer,
-  type KubeApi,
-  KubeError,
-  type Logger,
-  type Task,
-} from '../../../ports/index.ts'
+import { handlesClass } from '../../../core/service.ts'
+import { recordOf } from '../../../core/service-records.ts'
+import { type Change, type Informer, type KubeApi, KubeError, type Task } from '../../../ports/index.ts'
 import { WorkQueue } from '../../shared/queue.ts'
+import { RecordKeeper, type RecordKeeperOptions } from '../records/index.ts'
 
-export interface OwnerRecorderOptions {
+export interface OwnerRecorderOptions extends RecordKeeperOptions {
   /** Whole objects, because they are written back. */
   readonly services: Informer<ServiceResource>
   /** Absent if the option is off: all records are then removed. */
@@ -30,8 +25,6 @@ export interface OwnerRecorderOptions {
   readonly lbClass: string
   readonly leads: () => boolean
   readonly api: KubeApi
-  readonly clock: Clock
-  readonly log: Logger
 }
 
 /** A status may lag behind a move. Recording it at once could send the address back and forth. */
@@ -41,6 +34,7 @@ export class OwnerRecorder implements Task {
   readonly name = 'layer 2 owners'
   readonly #options: OwnerRecorderOptions
   readonly #queue: WorkQueue
+  readonly #records: RecordKeeper
   readonly #statuses = new Map<string, readonly ServiceL2StatusResource[]>()
   /** For each Service whose record is outdated: the right one, and from when on it may be written. */
   readonly #pending = new Map<string, { readonly owner: string | undefined; readonly dueMs: number }>()
@@ -48,6 +42,7 @@ export class OwnerRecorder implements Task {
 
   constructor(options: OwnerRecorderOptions) {
     this.#options = options
+    this.#records = new RecordKeeper(options)
     const { clock, log } = options
     this.#queue = new WorkQueue({ name: this.name, clock, log, handle: key => this.#write(key) })
   }
@@ -87,17 +82,22 @@ export class OwnerRecorder implements Task {
   }
 
   #review(key: string): void {
-    const { services, statuses, lbClass, clock } = this.#options
+    const { services, lbClass, clock } = this.#options
     const service = services.get(refOf(key))
     const isOurs = service !== undefined && handlesClass(service.spec ?? {}, lbClass)
-    const recorded = service?.metadata.annotations?.[OWNER_ANNOTATION]
-    const owner = statuses && (soleOwner(this.#statuses.get(key) ?? []) ?? recorded)
+    const owner = service && this.#ownerOf(key, service)
     const pending = this.#pending.get(key)
-    if (!isOurs || owner === recorded) this.#pending.delete(key)
+    if (!isOurs || this.#records.withRecord(service, 'layer2Owner', owner) === service) this.#pending.delete(key)
     else if (pending === undefined || pending.owner !== owner) {
       this.#pending.set(key, { owner, dueMs: clock.monotonic() + STABLE_MS })
       this.#queue.addAfter(key, STABLE_MS)
     }
+  }
+
+  #ownerOf(key: string, service: ServiceResource): string | undefined {
+    // The API server keeps the conditions of a Service whose type changes.
+    if (this.#options.statuses === undefined || service.spec?.type !== 'LoadBalancer') return undefined
+    return soleOwner(this.#statuses.get(key) ?? []) ?? recordOf(recordsOf(service), 'layer2Owner')
   }
 
   async #write(key: string): Promise<'done' | 'retry'> {
@@ -107,12 +107,14 @@ export class OwnerRecorder implements Task {
     const { owner, dueMs } = pending
     if (clock.monotonic() < dueMs) return 'retry'
     const service = this.#options.services.get(refOf(key))!
+    const updated = this.#records.withRecord(service, 'layer2Owner', owner)
     try {
-      await api.replace(services, withOwner(service, owner), 'status')
+      await api.replace(services, updated, 'status')
     } catch (error) {
       if (error instanceof KubeError && (error.code === 'CONFLICT' || error.code === 'NOT_FOUND')) return 'retry'
       throw error
     }
+    this.#records.wrote(service, updated)
     const msg = owner === undefined ? 'removed the record of the layer 2 owner' : 'recorded the layer 2 owner'
     log.info({ event: 'ownerRecorded', service: key, node: owner, msg })
     return 'done'
@@ -123,10 +125,4 @@ export class OwnerRecorder implements Task {
 function soleOwner([first, ...others]: readonly ServiceL2StatusResource[]): string | undefined {
   if (others.length > 0 || first?.metadata.labels?.[INTERIM_OWNER_LABEL] !== undefined) return undefined
   return first?.status?.node
-}
-
-function withOwner(service: ServiceResource, owner: string | undefined): ServiceResource {
-  const { [OWNER_ANNOTATION]: _, ...annotations } = service.metadata.annotations ?? {}
-  if (owner !== undefined) annotations[OWNER_ANNOTATION] = owner
-  return { ...service, metadata: { ...service.metadata, annotations } }
 }

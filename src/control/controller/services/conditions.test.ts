@@ -15,6 +15,8 @@ test('the condition names every reason while the Service is pending, then says t
   await setup.put('B')
   assert.deepEqual(conditionsOf(setup, 'A'), [
     { type: TYPE, status: 'True', reason: 'Allocated', message: 'holds 10.0.0.1 from pool p' },
+    { type: 'metallb.io/AllocatedFromPool', status: 'True', reason: 'Annotated', message: 'p' },
+    { type: 'metallb.io/LastAddresses', status: 'True', reason: 'Annotated', message: 'd/A=10.0.0.1' },
   ])
   assert.deepEqual(conditionsOf(setup, 'B'), [
     { type: TYPE, status: 'False', reason: 'AllocationFailed', message: FULL },

@@ -1,4 +1,4 @@
-/** The conditions that the controller writes to a Service. Conditions of others are kept. */
+/** The conditions that describe a Service's allocation. Other conditions are kept. */
 import type { ServiceResource } from '../../../api/index.ts'
 import { ALLOCATED_CONDITION, type AllocationResult } from '../../../core/allocator/index.ts'
 import { formatAddress } from '../../../core/ip/index.ts'
@@ -19,7 +19,7 @@ export function withConditions({ status }: ServiceResource, outcome: Outcome, no
     const before = conditions.find(old => isSameState(old, content))
     return { ...content, lastTransitionTime: before?.lastTransitionTime ?? formatTimestamp(nowMs) }
   })
-  return [...conditions.filter(({ type }) => !OURS.includes(type)), ...ours]
+  return [...ours, ...conditions.filter(({ type }) => !OURS.includes(type))]
 }
 
 function contentsOf({ condition, joined }: Outcome): Content[] {

@@ -13,7 +13,8 @@ import type { Pool } from '../../../core/config/index.ts'
 import { Listeners } from '../../../core/listeners.ts'
 import { isSameVersion, objectKey, refOf } from '../../../core/object.ts'
 import { formatReason } from '../../../core/reason.ts'
-import { handlesClass, LAST_IPS_ANNOTATION, POOL_ANNOTATION, type Service } from '../../../core/service.ts'
+import { handlesClass, LAST_IPS_ANNOTATION, type Service } from '../../../core/service.ts'
+import { recordOf } from '../../../core/service-records.ts'
 import type { Change, Counter, Logger, Task } from '../../../ports/index.ts'
 import { Alarm } from '../../shared/alarm.ts'
 import { AwaitedVersions } from '../../shared/awaited-versions.ts'
@@ -167,10 +168,10 @@ export class ServiceController implements Task, UsageSource {
     this.#reconsider(affected)
   }
 
-  #optionsFor({ annotations }: Service): ReconcileOptions {
+  #optionsFor(service: Service): ReconcileOptions {
     const { keepUntilReplaced, configMaps } = this.#options
     const noPoolsHint = this.allocator.hasPools ? undefined : oldConfigurationHint(configMaps?.list() ?? [])
-    return { keepUntilReplaced, keepWithoutPool: this.#gracePeriods.termOf(annotations[POOL_ANNOTATION]), noPoolsHint }
+    return { keepUntilReplaced, keepWithoutPool: this.#gracePeriods.termOf(recordOf(service, 'pool')), noPoolsHint }
   }
 
   /** Whether this process leads. While it does not, it follows the Services but writes nothing. */
@@ -246,7 +247,7 @@ export class ServiceController implements Task, UsageSource {
   /** Services that wait for their pool are processed a little later: if it returns at once, nothing is written. */
   #enqueue(list: readonly Service[]): void {
     for (const service of allocationOrder(this.allocator, list)) {
-      const hasGrace = this.#gracePeriods.termOf(service.annotations[POOL_ANNOTATION]) !== undefined
+      const hasGrace = this.#gracePeriods.termOf(recordOf(service, 'pool')) !== undefined
       if (hasGrace && missingPool(this.allocator, service) !== undefined) {
         this.#reconciler.withoutAddress.add(service.key)
         this.#queue.addAfter(service.key, BRIEFLY_MS)

@@ -1,15 +1,14 @@
 import type { ConfigMapResource, ServiceResource } from '../../../api/index.ts'
 import type { PoolUsage } from '../../../core/allocator/index.ts'
-import type { Clock, EventRecorder, Informer, KubeApi, Logger, Metrics } from '../../../ports/index.ts'
+import type { EventRecorder, Informer, KubeApi, Metrics } from '../../../ports/index.ts'
 import type { ClusterUse } from '../../shared/cluster-use/index.ts'
+import type { RecordKeeperOptions } from '../records/index.ts'
 
-export interface ServiceControllerOptions {
+export interface ServiceControllerOptions extends RecordKeeperOptions {
   readonly services: Informer<ServiceResource>
   readonly api: KubeApi
   readonly recorder: EventRecorder
-  readonly log: Logger
   readonly metrics: Metrics
-  readonly clock: Clock
   /** `--lb-class`. Empty: Services without a class. */
   readonly lbClass: string
   /** Whether this process leads from the start. False if it first has to get the Lease. Default true. */
@@ -19,8 +18,6 @@ export interface ServiceControllerOptions {
    * Lease.
    */
   readonly leads?: () => boolean
-  /** Whether Services get the condition metallb.io/AddressAllocated. Default true. */
-  readonly conditions?: boolean
   /** A Service keeps its address until the requested one is free. Default false. */
   readonly keepUntilReplaced?: boolean
   /**

@@ -2,6 +2,9 @@
 import { type ServiceResource, services } from '../../../api/index.ts'
 import type { KubeApi } from '../../../ports/index.ts'
 
+/** The API server takes the name from our User-Agent. */
+const OWN_MANAGER = 'metallb-controller'
+
 interface ManagedFields {
   readonly manager?: string
   readonly subresource?: string
@@ -17,7 +20,7 @@ export async function otherWriterOf(
   const { managedFields = [] } = current as { managedFields?: ManagedFields[] }
   const writes = ({ fieldsV1 }: ManagedFields) =>
     fieldsV1?.['f:status']?.['f:loadBalancer']?.['f:ingress'] !== undefined
-  return managedFields.find(fields => fields.manager !== 'metallb' && writes(fields))?.manager
+  return managedFields.find(fields => fields.manager !== OWN_MANAGER && writes(fields))?.manager
 }
 
 export function conflictText(manager: string | undefined): string {

@@ -4,18 +4,15 @@ import {
   Allocator,
   type ReconcileOptions,
   reconcileService,
+  shows,
 } from '../../../core/allocator/index.ts'
 import { formatAddress } from '../../../core/ip/index.ts'
 import { objectKey, refOf } from '../../../core/object.ts'
-import {
-  handlesClass,
-  LAST_IPS_ANNOTATION,
-  POOL_ANNOTATION,
-  type Service,
-  withoutRecords,
-} from '../../../core/service.ts'
+import { handlesClass, POOL_ANNOTATION, type Service, withoutRecords } from '../../../core/service.ts'
+import { recordOf } from '../../../core/service-records.ts'
 import { type Counter, eventTarget } from '../../../ports/index.ts'
 import type { AwaitedVersions } from '../../shared/awaited-versions.ts'
+import { RecordKeeper } from '../records/index.ts'
 import { Backfill } from './backfill.ts'
 import { isWorthWriting, withConditions } from './conditions.ts'
 import type { ServiceControllerOptions } from './options.ts'
@@ -23,7 +20,10 @@ import { conflictText, otherWriterOf } from './other-writer.ts'
 import { PendingServices } from './pending.ts'
 import { ServiceReporter } from './reporter.ts'
 import { RewriteLimiter } from './rewrite-limiter.ts'
+import { withResult } from './write-back.ts'
 import type { ServiceWriter } from './writer.ts'
+
+type Outcome = Pick<AllocationResult, 'addresses' | 'joined' | 'pool' | 'lastIps' | 'condition' | 'changed'>
 
 /** The parts that stay the same when leadership changes. */
 export interface ReconcilerContext {
@@ -44,12 +44,13 @@ export class ServiceReconciler {
   readonly allocator: Allocator
   /** LoadBalancer Services without an address. They are processed again after each change of pools. */
   readonly withoutAddress = new Set<string>()
-  /** Services of another class now, whose annotation still has to be removed. */
+  /** Services of another class now, whose records still have to be removed. */
   readonly #foreign = new Set<string>()
   readonly #reporter: ServiceReporter
   readonly #pending: PendingServices
   readonly #rewrites: RewriteLimiter
   readonly #backfill: Backfill
+  readonly #records: RecordKeeper
   readonly #context: ReconcilerContext
   #ended = false
 
@@ -60,6 +61,7 @@ export class ServiceReconciler {
     this.#pending = new PendingServices(metrics)
     this.#rewrites = new RewriteLimiter(clock)
     this.#backfill = new Backfill(clock, key => context.requeue(key, 0))
+    this.#records = new RecordKeeper(context.options)
     this.allocator = new Allocator(() => clock.monotonic())
   }
 
@@ -118,7 +120,7 @@ export class ServiceReconciler {
 
   async #decide(resource: ServiceResource, own: boolean): Promise<'done' | 'retry'> {
     const { options, errors, decided } = this.#context
-    const { log, conditions } = options
+    const { log } = options
     const service = parseService(resource)
     const outcome = reconcileService(this.allocator, service, this.#context.optionsFor(service))
     this.allocator.wait(service, outcome.needs)
@@ -128,11 +130,8 @@ export class ServiceReconciler {
     else this.withoutAddress.add(key)
     this.#reporter.announce(service, outcome)
     this.#pending.show(key, outcome.condition)
-    const changed =
-      outcome.changed ||
-      (conditions !== false && isWorthWriting(resource, outcome)) ||
-      this.#isRecordDue(service, outcome)
-    const written = changed ? this.#write(resource, outcome) : 'done'
+    const changed = this.#changesAllocation(resource, service, outcome) || this.#areRecordsDue(resource, outcome)
+    const written = changed ? this.#write(resource, service, outcome) : 'done'
     decided(key)
     if (outcome.result !== 'success' && own) {
       errors.inc()
@@ -142,15 +141,33 @@ export class ServiceReconciler {
     return written
   }
 
-  #isRecordDue({ key, annotations }: Service, { lastIps }: AllocationResult): boolean {
-    if (annotations[LAST_IPS_ANNOTATION] !== lastIps) return this.#backfill.takeTurn(key)
-    this.#backfill.forget(key)
-    return false
+  /** Whether the addresses in the status, or the conditions that describe them, have to change. */
+  #changesAllocation(resource: ServiceResource, service: Service, outcome: Outcome): boolean {
+    if (changesAddresses(service, outcome)) return true
+    return this.#context.options.conditions !== false && isWorthWriting(resource, outcome)
+  }
+
+  /** The pool is written at once, as upstream does it. Other records wait for their turn. */
+  #areRecordsDue(resource: ServiceResource, outcome: Outcome): boolean {
+    const key = objectKey(resource.metadata)
+    const recorded = this.#withRecords(resource, outcome)
+    if (recorded === resource) {
+      this.#backfill.forget(key)
+      return false
+    }
+    const [before, after] = [resource, recorded].map(({ metadata }) => metadata.annotations?.[POOL_ANNOTATION])
+    return outcome.changed || before !== after || this.#backfill.takeTurn(key)
+  }
+
+  #withRecords(resource: ServiceResource, { pool, lastIps }: Outcome): ServiceResource {
+    const withPool = this.#records.withRecord(resource, 'pool', pool)
+    return this.#records.withRecord(withPool, 'lastIps', lastIps)
   }
 
   /** The Service has another class now. Its status is kept, because another implementation may have written it. */
   async #releaseForeign(resource: ServiceResource): Promise<'done' | 'retry'> {
-    const { key, type, ingress, annotations } = parseService(resource)
+    const service = parseService(resource)
+    const { key, type, ingress } = service
     const { options, decided } = this.#context
     this.#forget(key)
     if (this.allocator.release(key)) this.#foreign.add(key)
@@ -160,10 +177,10 @@ export class ServiceReconciler {
       return 'done'
     }
     const addresses = type === 'LoadBalancer' ? ingress.flatMap(({ address }) => address ?? []) : []
-    const clean = annotations[POOL_ANNOTATION] === undefined && (addresses.length > 0 || ingress.length === 0)
+    const clean = recordOf(service, 'pool') === undefined && (addresses.length > 0 || ingress.length === 0)
     const written = clean
       ? 'done'
-      : this.#write(resource, {
+      : this.#write(resource, service, {
           addresses,
           joined: [],
           pool: undefined,
@@ -177,17 +194,19 @@ export class ServiceReconciler {
     return result
   }
 
-  async #write(
-    resource: ServiceResource,
-    outcome: Pick<AllocationResult, 'addresses' | 'joined' | 'pool' | 'lastIps' | 'condition' | 'changed'>,
-  ): Promise<'done' | 'retry'> {
-    const { addresses, pool, lastIps, changed } = outcome
+  async #write(resource: ServiceResource, service: Service, outcome: Outcome): Promise<'done' | 'retry'> {
+    const { addresses } = outcome
     const { options, writer } = this.#context
     const conditions = options.conditions === false ? undefined : withConditions(resource, outcome, options.clock.now())
-    const result = await writer.write(resource, { addresses, pool, lastIps, conditions }, () => !this.#isOver)
-    const restored = changed ? addresses.map(formatAddress).join() : undefined
-    if (result === 'done') this.#rewrites.wrote(objectKey(resource.metadata), requestOf(resource), restored)
-    return result
+    const updated = this.#withRecords(withResult(resource, addresses, conditions), outcome)
+    if ((await writer.write(resource, updated, () => !this.#isOver)) === 'retry') return 'retry'
+    this.#records.wrote(resource, updated)
+    // Writes of records alone do not count, so that a dispute over an annotation delays no allocation.
+    if (this.#changesAllocation(resource, service, outcome)) {
+      const restored = changesAddresses(service, outcome) ? addresses.map(formatAddress).join() : undefined
+      this.#rewrites.wrote(service.key, requestOf(resource), restored)
+    }
+    return 'done'
   }
 
   #forget(key: string): void {
@@ -198,6 +217,10 @@ export class ServiceReconciler {
     this.allocator.remembered.forget(key)
     this.withoutAddress.delete(key)
   }
+}
+
+function changesAddresses(service: Service, { changed, addresses }: Outcome): boolean {
+  return changed && !shows(service, addresses)
 }
 
 /** The fields that users write. */

@@ -48,7 +48,10 @@ test('the event names the other controller if the API knows it', async () => {
   const setup = await ServiceSetup.of([lan])
   const get = setup.kube.get.bind(setup.kube)
   const fieldsV1 = { 'f:status': { 'f:loadBalancer': { 'f:ingress': {} } } }
-  const managedFields = [{ manager: 'metallb' }, { manager: 'k3s', subresource: 'status', fieldsV1 }]
+  const managedFields = [
+    { manager: 'metallb-controller', fieldsV1 },
+    { manager: 'k3s', subresource: 'status', fieldsV1 },
+  ]
   setup.kube.get = async (type, ref) => {
     const object = await get(type, ref)
     return { ...object, metadata: { ...object.metadata, managedFields } }

@@ -104,11 +104,12 @@ test('when the first Service is gone, the second comes before the third', async 
 
 test('only a Service that has joined an address has the condition that says so', async () => {
   const setup = await shared()
-  const types = (name: string) => setup.resource(name).status!.conditions!.map(({ type }) => type)
-  assert.deepEqual(types('owner'), ['metallb.io/AddressAllocated'])
-  assert.deepEqual(types('other/guest'), ['metallb.io/AddressAllocated', 'metallb.io/JoinedIPv4Address'])
+  const types = (name: string) =>
+    setup.resource(name).status!.conditions!.flatMap(({ type }) => (type.includes('Joined') ? type : []))
+  assert.deepEqual(types('owner'), [])
+  assert.deepEqual(types('other/guest'), ['metallb.io/JoinedIPv4Address'])
   await setup.put('other/guest', { key: 'own' })
-  assert.deepEqual(types('other/guest'), ['metallb.io/AddressAllocated'])
+  assert.deepEqual(types('other/guest'), [])
 })
 
 test('share-within-namespace: other namespaces cannot join, and do not learn whether their key is right', async () => {

@@ -25,14 +25,15 @@ const cases: [name: string, before: Ingress, addresses: string[], after: Ingress
 
 for (const [name, ingress, addresses, after] of cases)
   test(name, () => {
-    const metadata = { name: 'a', annotations: { other: 'x', 'metallb.io/ip-allocated-from-pool': 'old' } }
+    const metadata = { name: 'a', annotations: { other: 'x' } }
     const conditions = [{ type: 'x', status: 'True', reason: '', message: '', lastTransitionTime: '' }]
     const resource = { metadata, status: { loadBalancer: { ingress }, conditions } }
     const untouched = structuredClone(resource)
-    const pool = after && 'p'
-    const written = withResult(resource, { addresses: addresses.map(text => parseAddress(text)!), pool })
+    const written = withResult(
+      resource,
+      addresses.map(text => parseAddress(text)!),
+    )
     assert.deepEqual(written.status, { loadBalancer: after ? { ingress: after } : {}, conditions })
-    const expected = after ? { other: 'x', 'metallb.io/ip-allocated-from-pool': 'p' } : { other: 'x' }
-    assert.deepEqual(written.metadata.annotations, expected)
+    assert.deepEqual(written.metadata, metadata)
     assert.deepEqual(resource, untouched)
   })

@@ -1,12 +1,11 @@
 import { type ServiceResource, services } from '../../../api/index.ts'
-import { type Address, formatAddress, parseAddress } from '../../../core/ip/index.ts'
+import { formatAddress, parseAddress } from '../../../core/ip/index.ts'
 import { objectKey } from '../../../core/object.ts'
 import { type KubeApi, KubeError, type Logger } from '../../../ports/index.ts'
 import type { AwaitedVersions } from '../../shared/awaited-versions.ts'
-import { type Written, withResult } from './write-back.ts'
 
 /**
- * Writes status and annotation. If a Service gets an address from another one, its write waits until the other Service
+ * Writes status and annotations. If a Service gets an address from another one, its write waits until the other Service
  * no longer shows the address. So two Services never show an address that they do not share.
  */
 export class ServiceWriter {
@@ -23,10 +22,10 @@ export class ServiceWriter {
   }
 
   /** Calls `mayWrite` right before the request, because this process may no longer lead. */
-  async write(resource: ServiceResource, outcome: Written, mayWrite: () => boolean): Promise<'done' | 'retry'> {
-    const { leaving, coming } = difference(resource, outcome.addresses)
+  async write(resource: ServiceResource, updated: ServiceResource, mayWrite: () => boolean): Promise<'done' | 'retry'> {
+    const { leaving, coming } = difference(resource, updated)
     const before = coming.flatMap(address => this.#leaving.get(address) ?? [])
-    const writing = this.#replace(withResult(resource, outcome), before, mayWrite)
+    const writing = this.#replace(updated, before, mayWrite)
     for (const address of leaving) this.#leaving.set(address, writing)
     const result = await writing
     for (const address of leaving) if (this.#leaving.get(address) === writing) this.#leaving.delete(address)
@@ -51,10 +50,14 @@ export class ServiceWriter {
   }
 }
 
-function difference({ status }: ServiceResource, addresses: readonly Address[]) {
+function addressesOf({ status }: ServiceResource): Set<string> {
   const shown = (status?.loadBalancer?.ingress ?? []).flatMap(({ ip = '' }) => parseAddress(ip) ?? [])
-  const before = new Set(shown.map(formatAddress))
-  const after = new Set(addresses.map(formatAddress))
+  return new Set(shown.map(formatAddress))
+}
+
+function difference(resource: ServiceResource, updated: ServiceResource) {
+  const before = addressesOf(resource)
+  const after = addressesOf(updated)
   return {
     leaving: [...before].filter(address => !after.has(address)),
     coming: [...after].filter(address => !before.has(address)),

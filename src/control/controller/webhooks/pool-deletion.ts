@@ -1,6 +1,7 @@
-import type { ServiceResource } from '../../../api/index.ts'
+import { recordsOf, type ServiceResource } from '../../../api/index.ts'
 import { objectKey } from '../../../core/object.ts'
-import { handlesClass, POOL_ANNOTATION } from '../../../core/service.ts'
+import { handlesClass } from '../../../core/service.ts'
+import { recordOf } from '../../../core/service-records.ts'
 import { shortList } from '../../../core/words.ts'
 import type { Informer } from '../../../ports/index.ts'
 
@@ -15,10 +16,10 @@ export interface PoolUsers {
 
 /** The warnings for the deletion of a pool. It is never refused: that would block the removal of MetalLB. */
 export function deletionWarnings(pool: string, { services, lbClass, returnGrace, noPoolsGrace }: PoolUsers): string[] {
-  const isUser = ({ metadata, spec = {}, status }: ServiceResource) =>
-    metadata.annotations?.[POOL_ANNOTATION] === pool &&
-    handlesClass(spec, lbClass) &&
-    status?.loadBalancer?.ingress?.length
+  const isUser = (service: ServiceResource) =>
+    recordOf(recordsOf(service), 'pool') === pool &&
+    handlesClass(service.spec ?? {}, lbClass) &&
+    service.status?.loadBalancer?.ingress?.length
   const users = services.list().filter(isUser)
   if (users.length === 0) return []
   const names = shortList(users.map(({ metadata }) => objectKey(metadata)).sort())

@@ -10,6 +10,7 @@ import { type Config, canonicalText } from '../../../core/config/index.ts'
 import type { Hash } from '../../../core/election/index.ts'
 import { objectKey } from '../../../core/object.ts'
 import { type Service, withoutRecords } from '../../../core/service.ts'
+import { recordOf } from '../../../core/service-records.ts'
 import type { Change, Counter, ElectionInputs, Informer, Joining, Task } from '../../../ports/index.ts'
 import type { SpeakerVerdict, SpeakerView } from '../../../speaker-api/index.ts'
 import { clientMetrics } from '../../shared/config/index.ts'
@@ -310,13 +311,14 @@ export class SpeakerController implements Task {
   }
 }
 
-/** Leaves out the controller's records, which change often and do not affect other Services. */
+/** Of the controller's records it has only the pool. The others change often and do not affect other Services. */
 function placementInputOf(service: Service | undefined): string | undefined {
   if (service === undefined || service.ingress.length === 0) return undefined
   return canonicalText({
     ...service,
     resourceVersion: undefined,
     annotations: withoutRecords(service.annotations),
+    records: recordOf(service, 'pool'),
     ingress: service.ingress.map(({ text }) => text).join(),
   })
 }

@@ -1,0 +1,124 @@
+/** Tools that own a Service remove or change its annotations. */
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { isDeepStrictEqual } from 'node:util'
+import { recordsOf, services } from '../../../api/index.ts'
+import { LAST_IPS_ANNOTATION, POOL_ANNOTATION } from '../../../core/service.ts'
+import { poolOf, ServiceSetup } from '../../../testing/service-setup.ts'
+
+type Options = Parameters<typeof ServiceSetup.of>[1]
+
+const lan = poolOf('lan', ['10.0.0.0/24'])
+const POOL_ONLY = { [POOL_ANNOTATION]: 'lan' }
+const BOTH = { ...POOL_ONLY, [LAST_IPS_ANNOTATION]: 'd/A=10.0.0.0' }
+
+const stored = (setup: ServiceSetup) => recordsOf(setup.resource('A'))
+
+async function setUp(options?: Options): Promise<ServiceSetup> {
+  const setup = await ServiceSetup.of([lan], options)
+  await setup.put('A')
+  return setup
+}
+
+/** Like an operator: for some seconds, undoes each change of the annotations. */
+async function enforce(setup: ServiceSetup, annotations: Record<string, string>, seconds = 20): Promise<void> {
+  for (let second = 0; second < seconds; second++) {
+    const resource = setup.resource('A')
+    if (!isDeepStrictEqual(resource.metadata.annotations, annotations))
+      setup.kube.put(services, { ...resource, metadata: { ...resource.metadata, annotations } })
+    await setup.settle()
+    await setup.advance(1000)
+  }
+}
+
+async function restart({ controller, kube }: ServiceSetup, options?: Options): Promise<ServiceSetup> {
+  await controller.stop()
+  const next = await ServiceSetup.of([lan], { ...options, kube })
+  await next.advance(1000)
+  return next
+}
+
+const OPERATORS: [name: string, annotations: Record<string, string>, writes: number][] = [
+  ["tolerates upstream's annotation", POOL_ONLY, 2],
+  ['insists on an outdated copy', { ...POOL_ONLY, [LAST_IPS_ANNOTATION]: 'd/A=10.0.0.9' }, 2],
+  ['tolerates no annotation', {}, 6],
+]
+for (const [name, annotations, writes] of OPERATORS)
+  test(`an operator that ${name} has its way, also after a restart`, async () => {
+    const setup = await setUp()
+    await enforce(setup, annotations)
+    const next = await restart(setup)
+    assert.equal(next.writes, writes)
+    assert.deepEqual(stored(next).annotations, annotations)
+    assert.deepEqual(stored(next).records?.lastIps, { value: 'd/A=10.0.0.0', copy: 'AnnotationOverridden' })
+  })
+
+for (const conditions of [true, false])
+  test(`a Service follows its renumbered pool at once during a dispute; conditions: ${conditions}`, async () => {
+    const setup = await setUp({ conditions })
+    await enforce(setup, {})
+    assert.ok(setup.writes <= 6, `${setup.writes} writes`)
+    await setup.setPools(poolOf('lan', ['10.1.0.0/24']))
+    assert.equal(setup.ips('A'), '10.1.0.0')
+    assert.doesNotMatch(setup.eventsOf('A').join(), /StatusContested/)
+  })
+
+test('a Service without annotations has the grace of its deleted pool', async () => {
+  const setup = await setUp({ poolReturnGraceMs: 60_000 })
+  await enforce(setup, {}, 70)
+  await setup.setPools(poolOf('other', ['10.1.0.0/24']))
+  await setup.advance(59_000)
+  assert.equal(setup.ips('A'), '10.0.0.0')
+  await setup.advance(1000)
+  assert.equal(setup.ips('A'), '10.1.0.0')
+})
+
+test('a Service without annotations gets its last address back after a restart', async () => {
+  const setup = await ServiceSetup.of([lan])
+  await setup.put('A', { ips: '10.0.0.7' })
+  await enforce(setup, {})
+  await setup.setPools()
+  assert.equal(setup.ips('A'), '')
+  assert.equal((await restart(setup)).ips('A'), '10.0.0.7')
+})
+
+test("upstream's annotation returns after each occasional replacement", async () => {
+  const setup = await setUp()
+  for (let count = 0; count < 10; count++) {
+    await enforce(setup, {}, 1)
+    assert.deepEqual(stored(setup).annotations, POOL_ONLY)
+    await setup.advance(60_000)
+  }
+})
+
+test('a copy that is set to the right value is kept up to date again', async () => {
+  const setup = await setUp()
+  await enforce(setup, POOL_ONLY)
+  await enforce(setup, BOTH)
+  await setup.put('A', { ips: '10.0.0.7' })
+  assert.equal(stored(setup).annotations[LAST_IPS_ANNOTATION], 'd/A=10.0.0.7')
+})
+
+test('copies can be turned off, and on again', async () => {
+  const off = await restart(await setUp(), { annotations: false })
+  assert.deepEqual(stored(off).annotations, POOL_ONLY)
+  assert.deepEqual(stored(off).records?.lastIps, { value: 'd/A=10.0.0.0', copy: 'AnnotationDisabled' })
+  assert.deepEqual(stored(await restart(off)).annotations, BOTH)
+})
+
+test('without conditions no record stays in the status, where it would become outdated', async () => {
+  const setup = await restart(await setUp(), { conditions: false })
+  assert.deepEqual(stored(setup), { annotations: BOTH, records: undefined })
+})
+
+test('a copy that 0.2.0 has updated after a rollback is no dispute', async () => {
+  const setup = await setUp()
+  await setup.controller.stop()
+  const { metadata, spec, status } = setup.resource('A')
+  setup.kube.put(services, {
+    metadata: { ...metadata, annotations: { ...POOL_ONLY, [LAST_IPS_ANNOTATION]: 'd/A=10.0.0.7' } },
+    spec,
+    status: { ...status, loadBalancer: { ingress: [{ ip: '10.0.0.7' }] } },
+  })
+  assert.deepEqual(stored(await restart(setup)).records?.lastIps, { value: 'd/A=10.0.0.7', copy: 'Annotated' })
+})
