@@ -116,7 +116,7 @@ test('a refused review leads to 500 without retries', async () => {
   ]) {
     const { ask, fail } = open()
     Object.assign(fail, { kind, times: 1, error: new KubeError('FORBIDDEN', 'no') })
-    assert.deepEqual(await ask('good'), { status: 500, text })
+    assert.deepEqual(await ask('good'), { status: 500, text, isReviewForbidden: true })
   }
 })
 

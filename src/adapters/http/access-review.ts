@@ -5,6 +5,7 @@ import {
   type Clock,
   isTransient,
   type KubeApi,
+  KubeError,
   type LogFields,
   type Logger,
   type Random,
@@ -53,7 +54,9 @@ export interface AccessReviewOptions {
 }
 
 /** `ok`, or the answer to send instead. */
-export type AccessDecision = 'ok' | { readonly status: 401 | 403 | 500; readonly text: string }
+export type AccessDecision =
+  | 'ok'
+  | { readonly status: 401 | 403 | 500; readonly text: string; readonly isReviewForbidden?: true }
 /** With `audit`, the user and the decision are logged beside its fields. */
 export type Authorize = (
   token: string | undefined,
@@ -79,7 +82,7 @@ export function reviewAccess(options: AccessReviewOptions): Authorize {
     const user = await users
       .get(hash(token), () => authenticate(options, token))
       .catch(failed(options.log, 'TokenReview'))
-    if (user === FAILED) return { status: 500, text: 'Authentication failed' }
+    if (typeof user === 'string') return unchecked(user, 'Authentication failed')
     if (user === undefined) return { status: 401, text: 'Unauthorized' }
     const isSelf = options.self !== undefined && user.username === options.self
     const key = hash(JSON.stringify([user, verb, path]))
@@ -88,7 +91,7 @@ export function reviewAccess(options: AccessReviewOptions): Authorize {
       (await verdicts
         .get(key, () => mayDo(options, user, verb, path))
         .catch(failed(options.log, 'SubjectAccessReview')))
-    if (allowed === FAILED) return { status: 500, text: `Authorization for user ${user.username} failed` }
+    if (typeof allowed === 'string') return unchecked(allowed, `Authorization for user ${user.username} failed`)
     if (audit !== undefined) {
       // The API server's audit log has this ID where it records who requested the token of a service account.
       const credential = user.extra?.['authentication.kubernetes.io/credential-id']?.[0]
@@ -106,13 +109,22 @@ export function reviewAccess(options: AccessReviewOptions): Authorize {
   }
 }
 
-const FAILED = Symbol('failed')
+type Failure = 'forbidden' | 'failed'
 
-function failed(log: Logger, review: string): (error: unknown) => typeof FAILED {
+function failed(log: Logger, review: string): (error: unknown) => Failure {
   return error => {
+    if (error instanceof KubeError && error.code === 'FORBIDDEN') {
+      const msg = 'no permission to check callers: bind the ClusterRole system:auth-delegator to this ServiceAccount'
+      log.warn({ op: 'authorizeScrape', review, reason: error.message, msg })
+      return 'forbidden'
+    }
     log.error({ op: 'authorizeScrape', review, error, msg: 'review failed' })
-    return FAILED
+    return 'failed'
   }
+}
+
+function unchecked(failure: Failure, text: string): AccessDecision {
+  return { status: 500, text, ...(failure === 'forbidden' && { isReviewForbidden: true }) }
 }
 
 async function authenticate(options: AccessReviewOptions, token: string): Promise<Kept<UserInfo | undefined>> {

@@ -12,6 +12,7 @@ import {
   type LogFields,
   type Logger,
   NEEDS_POST,
+  REVIEW_FORBIDDEN,
   type Task,
 } from '../../ports/index.ts'
 import type { Authorize } from './access-review.ts'
@@ -104,8 +105,9 @@ export class MetricsServer implements Task {
     const access = [token, verb, url.pathname] as const
     const decision = await (audit ? authorize(...access, audit) : authorize(...access))
     if (decision !== 'ok') {
-      const { status, text } = decision
-      const code = status === 500 ? ACCESS_NOT_CHECKED : status === 403 && verb === 'post' && NEEDS_POST
+      const { status, text, isReviewForbidden } = decision
+      const unchecked = isReviewForbidden ? REVIEW_FORBIDDEN : ACCESS_NOT_CHECKED
+      const code = status === 500 ? unchecked : status === 403 && verb === 'post' && NEEDS_POST
       return { status, body: text, headers: code ? { [ERROR_HEADER]: code } : {} }
     }
     try {

@@ -205,7 +205,7 @@ export class LeaderElection implements Task {
     this.#deadline?.cancel()
     this.#deadlineMs = Number.POSITIVE_INFINITY
     const msg = 'no permission to use a lease: leading without one, make sure that no second controller runs'
-    log.warn({ op: 'leaderElection', identity, error, msg })
+    log.warn({ op: 'leaderElection', identity, error, fallback: true, msg })
     if (this.#leading) return
     this.#leading = true
     onStarted()

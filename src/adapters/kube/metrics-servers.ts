@@ -9,6 +9,8 @@ import {
   type MetricsServer,
   type MetricsServers,
   NEEDS_POST,
+  REVIEW_FORBIDDEN,
+  ReviewForbidden,
   TURNED_OFF,
 } from '../../ports/index.ts'
 import { http } from '../system/node-http.ts'
@@ -30,7 +32,7 @@ export function forwardedMetricsServers(connection: Connection, given: Trust | u
       const trust = given ?? published(server)
       return await withToken(server, async token => {
         const stream = await forwardPort(connection, server, server.port)
-        return await requestOver(stream, { path, token }, () => secure(stream, trust, server.address))
+        return await requestOver(stream, { path, token, server }, () => secure(stream, trust, server.address))
       })
     },
     async getPlain(server, path) {
@@ -48,6 +50,8 @@ function published({ certificate }: MetricsServer): Trust {
 interface Query {
   readonly path: string
   readonly token?: string
+  /** The server that checks the token. */
+  readonly server?: MetricsServer
 }
 
 /** Returns the body of the answer, and ends the stream. */
@@ -57,6 +61,7 @@ async function requestOver(stream: Duplex, query: Query, open: () => Promise<Dup
     const answer = await get(await open(), query)
     const text = (await answer.setEncoding('utf8').toArray()).join('')
     if (answer.statusCode === 200) return text
+    if (query.server && answer.headers[ERROR_HEADER] === REVIEW_FORBIDDEN) throw new ReviewForbidden(query.server)
     throw refusal(answer, query.path.split('?')[0]!, text.trim())
   } finally {
     clearTimeout(late)

@@ -305,7 +305,7 @@ export class Reflector<T extends KubeObject> implements Informer<T> {
     if (!(await this.#watchPermission.explains(error))) throw error
     const { log, clock } = this.#context
     const msg = 'no permission to watch, listing periodically instead'
-    if (!this.#polling) log.warn({ op: 'watch', resource: this.type.plural, error, msg })
+    if (!this.#polling) log.warn({ op: 'watch', resource: this.type.plural, error, fallback: true, msg })
     this.#polling = true
     this.#version = undefined
     await pause(clock, this.#timing.pollMs, this.#attempt.signal)

@@ -228,6 +228,13 @@ describe('asking speakers', () => {
       assert.match(String((await ask(t, { flags: { 'speaker-ca': ca } })).result), /self-signed certificate/)
     })
 
+  test('the error names the permissions that the speaker lacks to check a token', async t => {
+    publish(published)
+    const answer: RequestListener = (_request, response) =>
+      response.writeHead(500, { 'metallb-error': 'reviewForbidden' }).end('Authentication failed')
+    assert.match(String((await ask(t, { answer })).result), /may not create tokenreviews and subjectaccessreviews/)
+  })
+
   const answers: [string, number, string, RegExp][] = [
     ['401', 401, 'Unauthorized', /^UNAUTHORIZED the speaker does not accept the token: 401/],
     ['403', 403, 'Authorization denied for user U', /^FORBIDDEN Authorization denied for user U: 403, .*debug/],

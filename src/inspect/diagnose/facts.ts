@@ -10,6 +10,7 @@ import type { Reaction } from '../../control/speaker/probe/index.ts'
 import { parseAddress, parsePrefix, prefixRange, rangeContains } from '../../core/ip/index.ts'
 import { objectKey } from '../../core/object.ts'
 import type { Reason, ReasonCode } from '../../core/reason.ts'
+import { ReviewForbidden } from '../../ports/index.ts'
 import type {
   CaptureAnswer,
   ConfigStatus,
@@ -233,18 +234,29 @@ export function notProbed(subject: ServiceSubject): Finding {
   const why = lacksNetRaw(speakerOn(first.node, subject.cluster))
     ? 'its container lacks the capability NET_RAW'
     : quoted(first.error)
-  return unknown(`the speaker on ${first.node} did not test it`, { cause: why })
+  return unknown(`the speaker on ${first.node} did not test it`, { cause: why, ...refusalIn(subject) })
 }
 
 /** For what only a speaker that gives no answer could say. Without the API server it cannot authorize the user. */
 export function unconfirmed(summary: string, subject: ServiceSubject, details: Details = {}): Finding {
   const cut = announcingNodes(subject).find(node => complaintsOn(node, subject).length > 0)
-  if (cut === undefined) return unknown(summary, details)
+  if (cut === undefined) return unknown(summary, { ...details, ...refusalIn(subject) })
   return unknown(summary, {
     cause: `the one on ${cut} does not reach the API server`,
     ...details,
     fix: apiServerAdvice(cut),
   })
+}
+
+/** Cause and remedy, if the speakers refuse every query. */
+function refusalIn({ answers }: Gathered): Details {
+  const refusing = answers.silent.find(({ fix }) => fix !== undefined)
+  return refusing === undefined ? {} : { cause: refusing.error, fix: refusing.fix }
+}
+
+/** The remedy for a failed query of a speaker, if one is known. */
+export function remedyOf(error: Error): Pick<Details, 'fix'> {
+  return error instanceof ReviewForbidden ? { fix: error.fix } : {}
 }
 
 export function speakerOn(node: string, { pods }: Cluster): PodResource | undefined {

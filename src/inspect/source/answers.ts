@@ -13,6 +13,8 @@ export interface Silent {
   readonly error: string
   /** Nothing came back from it at all. Absent if the user may not query it, or its answer cannot be read. */
   readonly isUnreachable?: true
+  /** The command that lets it answer, if that is known. */
+  readonly fix?: string
 }
 
 export const NOT_QUERIED: Answers = { views: [], silent: [] }

@@ -20,6 +20,8 @@ export interface Health {
   readonly abandonedLease?: LeaseResource
   /** The same, if the controller gives other signs of life and has renewed it not long ago. */
   readonly lateLease?: LeaseResource
+  /** The same, if the controller that runs now works without a Lease. */
+  readonly leftoverLease?: LeaseResource
   /** Other namespaces with speakers that handle the same Services. */
   readonly otherInstallations?: readonly string[]
   /** Why the API server cannot call MetalLB's webhook, so that no configuration can be changed. */

@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { CERTIFICATE_ANNOTATION, pods } from '../../api/index.ts'
 import { sleep } from '../../ports/index.ts'
-import { object, speakerPod, withMetadata } from '../../testing/cluster-objects.ts'
+import { object, pod, speakerPod, withMetadata } from '../../testing/cluster-objects.ts'
 import { FakeLiveCluster } from '../../testing/fake-live-cluster.ts'
 import { readHealth, type WebhookTest } from './index.ts'
 
@@ -86,6 +87,31 @@ for (const [name, { ageSeconds, spec, webhook = 'if late', isWebhookBroken, mean
     live.clock.advance(1)
     const { otherInstallations, webhookTrouble, ...lease } = await reading
     assert.deepEqual(Object.keys(lease), found ? [found] : [])
+  })
+
+const CONTROLLERS: [what: string, pod: string, mayRenew: boolean | undefined, isOurs: boolean, found: string][] = [
+  ['may not renew it', 'controller-0', false, true, 'leftoverLease'],
+  ["is upstream's", 'controller-1', true, false, 'leftoverLease'],
+  ['never held it, and its permissions are not known', 'controller-1', undefined, true, 'leftoverLease'],
+  ['holds it, and its permissions are not known', 'controller-0', undefined, true, 'abandonedLease'],
+  ['should have taken it over', 'controller-1', true, true, 'abandonedLease'],
+]
+for (const [what, name, allowed, isOurs, found] of CONTROLLERS)
+  test(`an expired Lease is ${found} if the controller ${what}`, async () => {
+    const live = new FakeLiveCluster([pod('controller', name)])
+    const { uid } = live.kube.peek(pods, { namespace: live.namespace, name })!.metadata
+    const published = {
+      name: 'controller',
+      ownerReferences: [{ apiVersion: 'v1', kind: 'Pod', name, uid: uid! }],
+      annotations: { [CERTIFICATE_ANNOTATION]: 'AB' },
+    }
+    if (isOurs) live.put(object('metallb.io/v1beta1', 'ConfigurationState', published))
+    live.put(leaseOf(live, 3600))
+    live.kube.create = async (_type, review) => ({ ...review, status: { allowed } })
+    const reading = readHealth(live, 'if late')
+    await live.clock.advanceAsync(10_000)
+    const { otherInstallations, webhookTrouble, ...lease } = await reading
+    assert.deepEqual(Object.keys(lease), [found])
   })
 
 for (const isRenewed of [false, true])

@@ -22,6 +22,7 @@ export { CONTROLLER_LEASE } from './lease.ts'
 export type { ApiRequests, LiveCluster } from './live.ts'
 export { misplacedIn, misplacedProblems, misplacedReasons } from './misplaced.ts'
 export { parsedConfig } from './parsed.ts'
+export { isPodAllowed } from './permission.ts'
 export {
   bgpModeOf,
   type Component,

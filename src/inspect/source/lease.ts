@@ -1,7 +1,11 @@
-import { type LeaseResource, leases } from '../../api/index.ts'
-import { type Clock, type KubeApi, sleep } from '../../ports/index.ts'
+import { configurationStates, type LeaseResource, leases, pods } from '../../api/index.ts'
+import { type Clock, sleep } from '../../ports/index.ts'
 import type { Health } from './cluster.ts'
-import { ifReadable } from './fact.ts'
+import { ifReadable, tried } from './fact.ts'
+import type { LiveCluster } from './live.ts'
+import { isPodAllowed } from './permission.ts'
+import { podsOf } from './pods.ts'
+import { certificateOf } from './speakers.ts'
 
 /** The controller renews its Lease every 2 to 2.4 seconds. */
 const RENEWAL_MS = 5000
@@ -10,16 +14,18 @@ const LATE_MS = 45_000
 
 export const CONTROLLER_LEASE = 'metallb-controller'
 
+type Reading = Pick<LiveCluster, 'kube' | 'clock' | 'namespace'>
+
 /**
- * The controller's Lease if it has expired and is not renewed: `abandonedLease`, or `lateLease` while the controller
- * gives other signs of life and has renewed it not long ago. This machine's clock may be wrong, so an expired Lease is
- * read a second time. Empty too if the user may not read the Lease. @throws KubeError
+ * The controller's Lease if it has expired and is not renewed. This machine's clock may be wrong, so an expired Lease
+ * is read a second time. Empty too if the user may not read the Lease. @throws KubeError
  */
 export async function leaseTroubleIn(
-  { kube, clock, namespace }: { kube: Pick<KubeApi, 'get'>; clock: Clock; namespace: string },
+  live: Reading,
   isAlive: () => Promise<boolean>,
   webhookTrouble?: Promise<string | undefined>,
-): Promise<Pick<Health, 'abandonedLease' | 'lateLease'>> {
+): Promise<Pick<Health, 'abandonedLease' | 'lateLease' | 'leftoverLease'>> {
+  const { kube, clock, namespace } = live
   const read = () => ifReadable(kube.get(leases, { namespace, name: CONTROLLER_LEASE }))
   const before = await read()
   if (before === undefined) return {}
@@ -32,8 +38,25 @@ export async function leaseTroubleIn(
   const [answers] = await Promise.all([isAlive(), sleep(clock, RENEWAL_MS)])
   const after = await read()
   if (after === undefined || after.spec?.renewTime !== before.spec?.renewTime) return {}
+  if (answers && (await isLeftOver(after, live))) return { leftoverLease: after }
   const isHeld = (after.spec?.holderIdentity ?? '') !== ''
   return answers && isHeld && expiredFor(after, clock) < LATE_MS ? { lateLease: after } : { abandonedLease: after }
+}
+
+/** Upstream's controller works without a Lease, and so does ours with upstream's Roles. */
+async function isLeftOver({ spec }: LeaseResource, live: Reading): Promise<boolean> {
+  const { kube, namespace } = live
+  const controllers = podsOf('controller', await tried(kube.list(pods, { namespace })))
+  if (controllers[0] === undefined) return false
+  const renewal = { verb: 'update', group: leases.group, resource: leases.plural, namespace, name: CONTROLLER_LEASE }
+  const mayRenew = await isPodAllowed(live, controllers[0], renewal)
+  if (mayRenew === false) return true
+  if (controllers.some(({ metadata }) => spec?.holderIdentity?.startsWith(metadata.name))) return false
+  // A controller that answers would have taken over the Lease of a Pod that is gone, if it used one.
+  if (mayRenew === undefined) return true
+  const states = await tried(kube.list(configurationStates, { namespace }))
+  const isOurProgram = controllers.some(pod => 'fingerprint' in certificateOf(pod, states))
+  return !isOurProgram
 }
 
 /** In milliseconds; negative while it is valid. */

@@ -14,6 +14,7 @@ import {
   KubeError,
   type MetricsServer,
   type MetricsServers,
+  ReviewForbidden,
 } from '../../ports/index.ts'
 import { type Contact, PROBE_PATH, STATE_PATH } from '../../speaker-api/index.ts'
 import {
@@ -207,11 +208,15 @@ export function answeredAmong<T>(replies: readonly SpeakerAnswer<T>[]): T[] {
 
 /** The speakers that did not answer, and why. */
 export function silentAmong(replies: readonly SpeakerAnswer<unknown>[]): Silent[] {
-  return replies.flatMap(({ node, state }) =>
-    state instanceof KubeError
-      ? { node, error: state.message, ...(state.code === 'NETWORK' && { isUnreachable: true as const }) }
-      : [],
-  )
+  return replies.flatMap(({ node, state }): Silent | [] => {
+    if (!(state instanceof KubeError)) return []
+    return {
+      node,
+      error: state.message,
+      ...(state.code === 'NETWORK' && { isUnreachable: true }),
+      ...(state instanceof ReviewForbidden && { fix: state.fix }),
+    }
+  })
 }
 
 /** Leaves out empty values. */
@@ -251,7 +256,7 @@ function serverOf(pod: PodResource, states: Published, port: number | undefined)
 }
 
 /** From the ConfigurationState that the Pod owns. */
-function certificateOf(pod: PodResource, states: Published): MetricsServer['certificate'] {
+export function certificateOf(pod: PodResource, states: Published): MetricsServer['certificate'] {
   const { uid } = pod.metadata
   const component = podsOf('controller', [pod]).length > 0 ? 'controller' : 'speaker'
   if (states === undefined)

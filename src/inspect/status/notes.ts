@@ -12,7 +12,14 @@ export interface Note {
 }
 
 export function notesOf(observed: Observed, services: readonly ServiceRow[]): Note[] {
-  return [...aboutSpeakers(observed), ...aboutScaling(observed, services)]
+  return [...aboutLease(observed), ...aboutSpeakers(observed), ...aboutScaling(observed, services)]
+}
+
+function aboutLease({ cluster: { leftoverLease } }: Observed): Note[] {
+  if (leftoverLease === undefined) return []
+  const { namespace, name } = leftoverLease.metadata
+  const summary = `Lease ${name} is left over: the controller works without leader election, so run only one replica`
+  return [{ code: 'leftoverLease', summary, fix: `kubectl -n ${namespace} delete lease ${name}`, services: [] }]
 }
 
 /** Only a note, because the permission to query speakers is optional, and upstream's speakers never answer. */
@@ -22,7 +29,12 @@ function aboutSpeakers({ answers: { views, silent } = NOT_QUERIED, isFromFiles }
   const unknown = 'whether the memberlist keys agree, kube-proxy is healthy, and layer 2 owners are in the subnet'
   const summary = `not known: ${unknown}. No speaker could be queried: ${cause}`
   return [
-    { code: 'speakersNotQueried', summary, fix: isFromFiles ? 'run it without -f' : PERMISSIONS_HINT, services: [] },
+    {
+      code: 'speakersNotQueried',
+      summary,
+      fix: isFromFiles ? 'run it without -f' : (silent[0]?.fix ?? PERMISSIONS_HINT),
+      services: [],
+    },
   ]
 }
 

@@ -44,7 +44,7 @@ export function notKnown(observed: Observed, { services, sessions }: Rows): Foun
       part: 'bgp',
       code: 'sessionNotReported',
       summary: `neither a speaker nor a BGPSessionState reports the state of ${counted(unreported.length, 'session')}`,
-      fix: `metallbctl diagnose peer ${unreported[0]!.router}`,
+      fix: observed.answers?.silent[0]?.fix ?? `metallbctl diagnose peer ${unreported[0]!.router}`,
       nodes: unreported.map(({ node }) => node),
       routers: unreported.map(({ router }) => router),
     })

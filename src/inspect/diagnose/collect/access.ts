@@ -1,11 +1,12 @@
 /** Reads what may keep a process of MetalLB from the API server: its permissions, NetworkPolicies, another's Lease. */
 import type { NetworkPolicyResource, PodResource } from '../../../api/index.ts'
 import { selectorMatches } from '../../../core/labels.ts'
-import type { KubeObject, ResourceType } from '../../../core/object.ts'
+import type { KubeObject } from '../../../core/object.ts'
 import { controllerTrouble, whyIdle } from '../../explain/index.ts'
 import {
   CONTROLLER_LEASE,
   type Component,
+  isPodAllowed,
   type LiveCluster,
   listKind,
   podsOf,
@@ -50,7 +51,9 @@ export async function evidenceAboutAccess(live: Reading, gathered: Gathered, isW
   const [ofController, ofSpeaker, lease, policies] = await Promise.all([
     controller && (isFailing || isWaiting) ? denialOf('controller', controller, live) : undefined,
     speaker && denialOf('speaker', speaker, live),
-    isWaiting ? tried(kube.get(typeOfKind('leases'), { namespace, name: CONTROLLER_LEASE })) : undefined,
+    isWaiting && !cluster.leftoverLease
+      ? tried(kube.get(typeOfKind('leases'), { namespace, name: CONTROLLER_LEASE }))
+      : undefined,
     isFailing || cluster.webhookTrouble ? tried(listKind(kube, 'networkPolicies', { namespace })) : undefined,
   ])
   // Policies apply after the cluster IP is translated.
@@ -63,31 +66,13 @@ export async function evidenceAboutAccess(live: Reading, gathered: Gathered, isW
   }
 }
 
-interface Review extends KubeObject {
-  readonly spec: object
-  readonly status?: { readonly allowed?: boolean }
-}
-
-/** Creating one stores nothing. */
-const REVIEWS: ResourceType<Review> = {
-  group: 'authorization.k8s.io',
-  version: 'v1',
-  kind: 'SubjectAccessReview',
-  plural: 'subjectaccessreviews',
-  namespaced: false,
-}
-
-/** The API server decides, because other authorizers than RBAC may allow a request. */
 async function denialOf(component: Component, pod: PodResource, live: Reading): Promise<Denial | undefined> {
-  const { kube, namespace } = live
+  const { namespace } = live
   const { serviceAccountName: name = 'default' } = pod.spec ?? {}
-  const user = `system:serviceaccount:${namespace}:${name}`
-  const groups = ['system:authenticated', 'system:serviceaccounts', `system:serviceaccounts:${namespace}`]
   const isDenied = async ([verb, path, group, scope]: Permission) => {
     const [resource, subresource] = path.split('/')
     const resourceAttributes = { verb, group, resource, subresource, ...(scope === 'namespace' && { namespace }) }
-    const review = { metadata: { name: '' }, spec: { user, groups, resourceAttributes } }
-    return (await tried(kube.create(REVIEWS, review)))?.status?.allowed === false
+    return (await isPodAllowed(live, pod, resourceAttributes)) === false
   }
   const account = `${namespace}/${name}`
   const loss = await lossOf(name, pod, live)

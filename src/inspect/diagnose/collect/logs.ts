@@ -100,9 +100,9 @@ function entryOf(line: string): Entry | undefined {
   }
 }
 
-/** What a process tries again and again, such as a forbidden request, it logs only as a warning. */
-function complaintIn({ level, msg, error, resource }: Entry = {}): LoggedError | undefined {
-  const isComplaint = level === 'error' || (level === 'warn' && error !== undefined)
+/** What a process tries again and again it logs only as a warning. With `fallback` it has found another way. */
+function complaintIn({ level, msg, error, resource, fallback }: Entry = {}): LoggedError | undefined {
+  const isComplaint = level === 'error' || (level === 'warn' && error !== undefined && !fallback)
   const what = typeof resource === 'string' ? `${msg} for ${resource}` : msg
   if (!isComplaint) return undefined
   return {

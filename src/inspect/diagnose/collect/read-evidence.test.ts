@@ -306,11 +306,12 @@ test('what the controller said about an earlier Service of the same name is left
   assert.deepEqual(said, [{ msg: 'at 2026-07-01T08:00:00Z' }])
 })
 
-test('a watch that works again is no complaint', async () => {
+test('a watch that works again, or that lists instead, is no complaint', async () => {
   const failed = (resource: string) => ({ level: 'warn', op: 'watch', resource, msg: 'failed', error: 'no answer' })
   const entries = [
     failed('secrets'),
     failed('nodes'),
+    { ...failed('pods'), fallback: true },
     { level: 'info', op: 'watch', resource: 'secrets', msg: 'works' },
   ]
   const log = entries.map(entry => JSON.stringify(entry)).join('\n')

@@ -11,7 +11,7 @@ import {
   sessionsOfPeer,
   sessionsOfService,
 } from '../../causes/sessions.ts'
-import { announcersIn, decisionsOf, noAnnouncer, notQueried } from '../../facts.ts'
+import { announcersIn, decisionsOf, noAnnouncer, notQueried, remedyOf } from '../../facts.ts'
 import { type Finding, pass, unknown } from '../../finding.ts'
 import { defineProblems, GUIDE } from '../../problem.ts'
 
@@ -45,7 +45,11 @@ export const SESSION_STATES = defineProblems([
       ...sessionsOfPeer(subject).flatMap(working),
       ...subject.nodes.flatMap(({ node, neighbors }) =>
         neighbors instanceof Error
-          ? unknown(`the speaker on ${node} cannot be queried`, { cause: neighbors.message, node })
+          ? unknown(`the speaker on ${node} cannot be queried`, {
+              cause: neighbors.message,
+              node,
+              ...remedyOf(neighbors),
+            })
           : [],
       ),
       ...(subject.nodes.length === 0 ? [unknown('no running speaker is known that could be queried')] : []),

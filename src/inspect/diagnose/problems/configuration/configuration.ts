@@ -10,7 +10,15 @@ import { shortReason } from '../../causes/daemon-errors.ts'
 import { namesOf } from '../../causes/frr-faults.ts'
 import { CONFIGURATION_KINDS, missedBy } from '../../causes/processes.ts'
 import { sessionsOfService } from '../../causes/sessions.ts'
-import { type ConfigSubject, type Known, type ServiceSubject, stateOf, unreadAmong, warningsOf } from '../../facts.ts'
+import {
+  type ConfigSubject,
+  type Known,
+  remedyOf,
+  type ServiceSubject,
+  stateOf,
+  unreadAmong,
+  warningsOf,
+} from '../../facts.ts'
 import { fail, pass, quoted, unknown, warn } from '../../finding.ts'
 import { remedyFor } from '../../foreign/complaints.ts'
 import { isForbidden } from '../../foreign/error-chains.ts'
@@ -160,7 +168,8 @@ export const CONFIGURATION = defineProblems([
     config: subject =>
       [
         ...subject.speakers.flatMap(({ node, status }) => {
-          if (status instanceof Error) return unknown(`speaker-${node} cannot be queried`, { cause: status.message })
+          if (status instanceof Error)
+            return unknown(`speaker-${node} cannot be queried`, { cause: status.message, ...remedyOf(status) })
           const { since, refused } = status
           if (since === undefined || refused !== undefined || missedBy(status, subject.cluster).length > 0) return []
           return pass(`speaker-${node} uses the newest one, since ${since}`)

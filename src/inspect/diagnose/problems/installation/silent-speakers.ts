@@ -5,7 +5,7 @@ import { podsOf } from '../../../source/index.ts'
 import { apiServerAdvice } from '../../causes/advice.ts'
 import { logEvidence, shortLine } from '../../causes/daemon-errors.ts'
 import { listPods, runningOn } from '../../causes/processes.ts'
-import { complaintsOn, type Gathered, type Known, namespaceOf, speakerOn } from '../../facts.ts'
+import { complaintsOn, type Gathered, type Known, namespaceOf, remedyOf, speakerOn } from '../../facts.ts'
 import { fail, quoted, unknown, warn } from '../../finding.ts'
 import { defineProblems, GUIDE } from '../../problem.ts'
 
@@ -76,19 +76,23 @@ export const SILENT_SPEAKERS = defineProblems([
       if (areAllSilent(gathered)) return undefined
       return gathered.answers.silent
         .filter(({ node }) => !absent.has(node))
-        .map(({ node, error, isUnreachable }) =>
+        .map(({ node, error, isUnreachable, fix }) =>
           warn(`the speaker on ${node} cannot be queried`, {
             cause: quoted(error),
             node,
             reason: 'speakerSilent',
             isTimeout: isUnreachable,
-            fix: adviceOnSilence(node, isUnreachable, gathered),
+            fix: fix ?? adviceOnSilence(node, isUnreachable, gathered),
           }),
         )
     },
     node: ({ name, cluster, state }) =>
       state instanceof Error && !membersOf(cluster).absent.has(name)
-        ? unknown('its speaker cannot be queried', { cause: quoted(state.message), check: 'speaker' })
+        ? unknown('its speaker cannot be queried', {
+            cause: quoted(state.message),
+            check: 'speaker',
+            ...remedyOf(state),
+          })
         : undefined,
   },
 ])

@@ -2,7 +2,7 @@
 import { shortList } from '../../../../core/words.ts'
 import type { NodeFacts } from '../../../../speaker-api/index.ts'
 import { gapsIn } from '../../collect/probers.ts'
-import { addressesOf, announcingNodes, noAnnouncer, notProbed, type ServiceSubject } from '../../facts.ts'
+import { addressesOf, announcingNodes, noAnnouncer, notProbed, remedyOf, type ServiceSubject } from '../../facts.ts'
 import { type Finding, fail, pass, quoted, skipped, unknown, warn } from '../../finding.ts'
 import { entries } from '../../path/entry-nodes.ts'
 import { isForwarded } from '../../path/locate.ts'
@@ -109,7 +109,7 @@ export const NODE = defineProblems([
     node({ facts }) {
       if (facts === undefined) return undefined
       if (facts instanceof Error)
-        return unknown(`its speaker cannot be queried about the kernel`, { cause: facts.message })
+        return unknown(`its speaker cannot be queried about the kernel`, { cause: facts.message, ...remedyOf(facts) })
       const names = facts.interfaces.map(({ name, carrier }) => `${name}${carrier ? '' : ' (no carrier)'}`)
       return pass(`it accepts packets of clients on ${names.join(', ')}, and forwards them`)
     },
