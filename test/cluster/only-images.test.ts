@@ -23,7 +23,6 @@ spec: { holderIdentity: controller-gone, leaseDurationSeconds: 15, renewTime: '2
 /** Checks the exit code, and returns the output as one line. */
 async function outputOf(command: string, exitCode: number): Promise<string> {
   const { code, stdout, stderr } = await metallbctl(...command.split(' '))
-  console.log(command, code, stdout) // DEBUG
   assert.equal(code, exitCode, stdout + stderr)
   return stdout.replace(/\s+/g, ' ')
 }

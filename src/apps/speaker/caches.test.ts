@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { parseEndpoints, parseNode, parseService } from '../../api/index.ts'
 import { speakerAddresses } from '../../control/speaker/membership/discovery.ts'
+import { RECORDS, recordOf } from '../../core/service-records.ts'
 import { keepOf } from './caches.ts'
 
 const metadata = {
@@ -56,3 +57,17 @@ test('what the speaker keeps of an object is read like the whole object', () => 
   const addresses = (kept: typeof pod) => speakerAddresses([kept], 'a', 'ipv4')
   assert.deepEqual(addresses(keepOf.pod(pod) as typeof pod), addresses(pod))
 })
+
+const { condition: type, annotation } = RECORDS.layer2Owner
+const conditions = [{ type, status: 'True', reason: 'Annotated', message: 'n1', lastTransitionTime: '' }]
+
+for (const [copy, annotations, kept] of [
+  ['current', { [annotation]: 'n1' }, undefined],
+  ['outdated', { [annotation]: 'n2' }, conditions],
+  ['missing', {}, conditions],
+] as const)
+  test(`a speaker knows the recorded owner if its copy is ${copy}`, () => {
+    const cached = keepOf.service({ metadata: { name: 'web', annotations }, status: { conditions } })
+    assert.equal(recordOf(parseService(cached), 'layer2Owner'), 'n1')
+    assert.deepEqual(cached.status?.conditions, kept)
+  })
