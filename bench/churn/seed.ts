@@ -4,6 +4,7 @@ import type { KubeClient } from '../../src/adapters/kube/index.ts'
 import { collectionPath } from '../../src/adapters/kube/paths.ts'
 import { endpointSlices, services } from '../../src/api/index.ts'
 import type { KubeObject, ResourceType } from '../../src/core/object.ts'
+import { RECORDS } from '../../src/core/service-records.ts'
 import { ETCD } from './api-server.ts'
 import { balancerAddress, balancerName, balancerOf, sliceOf } from './objects.ts'
 
@@ -14,6 +15,14 @@ const clusterIp = (n: number) => `10.96.${1 + (n >> 8)}.${n & 0xff}`
 export async function seedServices(kube: KubeClient, count: number): Promise<void> {
   const { metadata, spec } = balancerOf(0)
   const service = await completed(kube, services, { metadata, spec: { ...spec, clusterIP: clusterIp(0) } })
+  // Without its records, the controller would write each Service during the measurement.
+  const conditions = [RECORDS.pool, RECORDS.lastIps].map(({ condition, annotation }) => ({
+    type: condition,
+    status: 'True',
+    reason: 'Annotated',
+    message: metadata.annotations![annotation],
+    lastTransitionTime: service.metadata.creationTimestamp,
+  }))
   const first = JSON.stringify({
     [`ipaddresses/${clusterIp(0)}`]: {
       apiVersion: 'networking.k8s.io/v1',
@@ -30,7 +39,7 @@ export async function seedServices(kube: KubeClient, count: number): Promise<voi
     },
     [`services/specs/default/${metadata.name}`]: {
       ...service,
-      status: { loadBalancer: { ingress: [{ ip: balancerAddress(0), ipMode: 'VIP' }] } },
+      status: { loadBalancer: { ingress: [{ ip: balancerAddress(0), ipMode: 'VIP' }] }, conditions },
     },
     [`endpointslices/default/${metadata.name}`]: await completed(kube, endpointSlices, sliceOf(metadata.name)),
   })
