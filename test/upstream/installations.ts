@@ -57,11 +57,11 @@ async function objectsOf(installation: Installation): Promise<Manifest[]> {
     const added = [`--lb-class=${classOf(installation)}`, ...(flags[container.name] ?? [])]
     Object.assign(container, { args: [...container.args!, ...added] })
   }
-  confineStatusWrites(objects, namespaceOf(installation))
+  if (installation === 'upstream') confineStatusWrites(objects, namespaceOf(installation))
   return objects
 }
 
-/** Speakers would delete the ServiceL2Statuses of other installations without end, so each may write only its own. */
+/** Upstream's speaker would delete the ServiceL2Statuses of the others without end, so it may write only its own. */
 function confineStatusWrites(objects: readonly Role[], namespace: string): void {
   const rulesOf = (name: string) => objects.find(({ metadata, rules }) => rules && metadata.name === name)!.rules!
   for (const rule of rulesOf(`${namespace}:speaker`)) {
