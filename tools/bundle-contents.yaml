@@ -20,6 +20,7 @@ responder-worker:
   - protocols/ethernet
   - protocols/heartbeat
   - protocols/ndp
+  - protocols/node-responder
   - protocols/responder
   - protocols/takeover
 bfd-worker:
@@ -120,6 +121,7 @@ speaker:
   - protocols/holders
   - protocols/memberlist
   - protocols/ndp
+  - protocols/node-responder
   - protocols/responder
   - protocols/tcp
   - speaker-api

@@ -1,15 +1,16 @@
 /** Builds the layer 2 side of the speaker, with the rules that keep an address from having two owners. */
-import type { LinuxLayer2Responder } from '../../adapters/linux/index.ts'
+
 import type { ServiceResource } from '../../api/index.ts'
 import type { VerdictSource } from '../../control/shared/node-verdict/index.ts'
 import { ConflictWatch, Layer2Protocol, OutageRule, ReturningLinks } from '../../control/speaker/announce/index.ts'
 import { Takeovers } from '../../control/speaker/takeover/index.ts'
 import type { Informer, Membership, Task } from '../../ports/index.ts'
-import type { Platform } from '../daemon.ts'
-import { readDuration, type SpeakerFlags } from './flags.ts'
+import type { ResponderClient } from '../../protocols/node-responder/index.ts'
+import { readDuration } from './flags.ts'
+import type { SpeakerPlatform } from './platform.ts'
 
 interface Layer2Parts {
-  readonly responder: LinuxLayer2Responder
+  readonly responder: ResponderClient
   readonly membership: Membership
   readonly verdicts: VerdictSource
   readonly services: Informer<ServiceResource>
@@ -18,7 +19,7 @@ interface Layer2Parts {
 }
 
 export function composeLayer2(
-  { flags, informers: watches, recorder, metrics, clock, log }: Platform<SpeakerFlags>,
+  { flags, informers: watches, recorder, metrics, clock, log }: SpeakerPlatform,
   { responder, membership, verdicts, services, excludes, hasLostAddress }: Layer2Parts,
 ): { layer2: Layer2Protocol; tasks: Task[]; release: Task } {
   const node = flags['node-name']

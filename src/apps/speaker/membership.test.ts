@@ -10,6 +10,7 @@ import { FakeRandom } from '../../testing/fake-random.ts'
 import { Fatal, type Platform } from '../daemon.ts'
 import { parseFlags } from '../flags.ts'
 import { type SpeakerFlags, speakerFlags } from './flags.ts'
+import { linuxHost } from './linux.ts'
 import { checkMembership, composeMembership } from './membership.ts'
 
 const MEMBERLIST = ['--ml-bindaddr=192.0.2.1', '--ml-labels=app=metallb']
@@ -76,7 +77,8 @@ for (const [what, flag, other, why] of [
       `--${flag}=${taken.port}`,
       `--${other}`,
     ])
-    const { tasks } = composeMembership(platform(flags))
+    const given = platform(flags)
+    const { tasks } = composeMembership({ ...given, host: await linuxHost(given) })
     const membership = tasks.at(-1)!
     await assert.rejects(
       async () => membership.start(),

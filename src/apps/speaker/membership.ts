@@ -1,7 +1,5 @@
 /** Builds the speaker's membership from flags and files: memberlist and heartbeats. */
-import { LinuxHeartbeats, type LinuxLayer2Options } from '../../adapters/linux/index.ts'
-import { systemStreams } from '../../adapters/system/tcp.ts'
-import { openUdp } from '../../adapters/system/udp.ts'
+
 import { pods } from '../../api/index.ts'
 import {
   BindAddressWatch,
@@ -18,11 +16,12 @@ import { type Address, parseAddress } from '../../core/ip/index.ts'
 import type { Interfaces, Membership, Task } from '../../ports/index.ts'
 import { DEFAULT_DETECTION_MS } from '../../protocols/heartbeat/index.ts'
 import type { SpeakerState } from '../../speaker-api/index.ts'
-import { Fatal, type Platform } from '../daemon.ts'
+import { Fatal } from '../daemon.ts'
 import { keepOf } from './caches.ts'
 import { readDuration, type SpeakerFlags } from './flags.ts'
 import { readMemberlistConfig } from './memberlist-config.ts'
 import { KeyReload, keyringOf, readSecrets } from './memberlist-keys.ts'
+import type { SpeakerPlatform } from './platform.ts'
 
 const DEFAULT_ML_PORT = 7946
 /** Missing heartbeats count for at least this long although memberlist still reaches the node. */
@@ -37,8 +36,6 @@ export interface ComposedMembership {
   readonly troubles: () => MembershipTroubles
   /** In order of their start. */
   readonly tasks: readonly Task[]
-  /** The heartbeats, which run in the thread of the layer 2 responder. */
-  readonly heartbeatTask?: LinuxLayer2Options['coScheduledTask']
   /** Tells the watchdog of the heartbeats that the main thread is busy, and not blocked. */
   readonly onProgress?: () => void
   readonly watchAddress?: (interfaces: Interfaces) => BindAddressWatch
@@ -86,8 +83,8 @@ function readDetectionMs(flags: SpeakerFlags): number {
 }
 
 /** @throws Fatal if flags, key or file are invalid */
-export function composeMembership(platform: Platform<SpeakerFlags>): ComposedMembership {
-  const { flags, log, metrics, informers, namespace, clock, random } = platform
+export function composeMembership(platform: SpeakerPlatform): ComposedMembership {
+  const { flags, host, log, metrics, informers, namespace, clock, random } = platform
   const labelSelector = flags['ml-labels']
   if (!hasMembership(flags)) return { membership: disabledMembership(log), troubles: () => ({}), tasks: [] }
   const { address, port, heartbeatPort } = readEndpoint(flags)
@@ -105,24 +102,27 @@ export function composeMembership(platform: Platform<SpeakerFlags>): ComposedMem
     config,
     peers,
     metrics,
-    streams: systemStreams,
+    streams: host.streams,
     heartbeats: heartbeatPort > 0,
-    open: () => openUdp({ address: text, port }),
+    open: () => host.openUdp({ address: text, port }),
     ...(keyring && { keyring }),
   })
   const refused = new RefusedPackets('heartbeat', { clock, log, metrics })
   const detectionMs = readDetectionMs(flags)
-  const heartbeats = new LinuxHeartbeats({
-    node: common.node,
-    address,
-    port: heartbeatPort,
-    fastFailover: flags['fast-failover'],
-    detectionMs,
-    secrets,
-    clock,
-    follow: found => followSpeakers(peers, common.node, found),
-    refused: packets => refused.note(packets),
-  })
+  const heartbeats =
+    heartbeatPort === 0
+      ? undefined
+      : host.createHeartbeats({
+          node: common.node,
+          address,
+          port: heartbeatPort,
+          fastFailover: flags['fast-failover'],
+          detectionMs,
+          secrets,
+          clock,
+          follow: found => followSpeakers(peers, common.node, found),
+          refused: packets => refused.note(packets),
+        })
   const trustMs = Math.max(TRUST_MS, 10 * config.probeIntervalMs) + detectionMs - DEFAULT_DETECTION_MS
   const membership = new CombinedMembership({
     node: common.node,
@@ -133,11 +133,11 @@ export function composeMembership(platform: Platform<SpeakerFlags>): ComposedMem
     absenceMs: readDuration(flags, 'quiet-takeover'),
     holdDownMs: readDuration(flags, 'hold-down'),
     ...(flags['require-majority'] && { majority: new Majority(peers.pods) }),
-    ...(heartbeatPort > 0 && { heartbeats }),
+    heartbeats,
   })
   const reload = new KeyReload(directory, log, fresh => {
     memberlist.keyring = keyringOf(fresh, config)
-    heartbeats.secrets = fresh
+    if (heartbeats !== undefined) heartbeats.secrets = fresh
   })
   const memberlistMetrics = new MemberlistMetrics(memberlist, metrics, clock, update => metrics.onScrape(update))
   return {
@@ -148,8 +148,7 @@ export function composeMembership(platform: Platform<SpeakerFlags>): ComposedMem
       return { ...(refusedPackets.length > 0 && { refusedPackets }), ...(failedProbes.length > 0 && { failedProbes }) }
     },
     tasks: [memberlistMetrics, ...(secrets.length > 0 ? [reload] : []), orFatal(membership)],
-    ...(heartbeatPort > 0 && { heartbeatTask: () => heartbeats.taskData() }),
-    onProgress: () => heartbeats.pulse(),
+    onProgress: () => heartbeats?.pulse?.(),
     watchSubnets: (interfaces, excludes) =>
       new OwnSubnets({ address, interfaces, excludes, publish: subnets => membership.publishSubnets(subnets) }),
     watchAddress: interfaces =>
@@ -161,7 +160,7 @@ export function composeMembership(platform: Platform<SpeakerFlags>): ComposedMem
         pods: peers.pods,
         pod: { namespace, name: platform.pod.name, uid: platform.pod.uid },
         recorder: platform.recorder,
-        restart: () => process.kill(process.pid, 'SIGTERM'),
+        restart: () => host.restart(),
         clock,
         log,
       }),

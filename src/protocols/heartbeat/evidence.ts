@@ -53,3 +53,18 @@ function cannotHear({ missing, heardMs, intervalMs }: Peer, present: ReadonlyMap
   const wrong = missing.filter(node => (present.get(node) ?? Number.POSITIVE_INFINITY) <= since)
   return wrong.length >= Math.min(2, present.size - 1)
 }
+
+/** The assumed number of speakers while no heartbeats arrive. */
+const UNKNOWN_SPEAKERS = 8
+
+/** What takeovers need to know about the other speakers. */
+export function speakersBy(evidence: () => ReadonlyMap<string, DirectEvidence>): {
+  hears(node: string): boolean
+  count(): number
+} {
+  const countAlive = () => [...evidence().values()].filter(({ state }) => state === 'alive').length
+  return {
+    hears: node => evidence().get(node)?.state === 'alive',
+    count: () => (evidence().size === 0 ? UNKNOWN_SPEAKERS : 1 + countAlive()),
+  }
+}

@@ -143,3 +143,7 @@ export function longestGap(gapMs: number, newGapMs: number): number {
  * not count as their silence. A delay up to one interval is normal.
  */
 export const blockedMs = (lateMs: number, { intervalMs }: Timing): number => (lateMs > intervalMs ? lateMs : 0)
+
+/** A leave is sent several times, because UDP loses packets. */
+export const LEAVES = 3
+export const LEAVE_GAP_MS = 20

@@ -3,7 +3,7 @@ import { writeSync } from 'node:fs'
 import { receiveMessageOnPort } from 'node:worker_threads'
 import { parseAddress } from '../../../core/ip/index.ts'
 import type { DirectEvidence } from '../../../ports/index.ts'
-import { Endpoint, EvidenceFeed } from '../../../protocols/heartbeat/index.ts'
+import { Endpoint, EvidenceFeed, LEAVE_GAP_MS, LEAVES, speakersBy } from '../../../protocols/heartbeat/index.ts'
 import type { Speakers } from '../../../protocols/takeover/index.ts'
 import { hmacSha256 } from '../../system/hmac.ts'
 import { systemRandom } from '../../system/random.ts'
@@ -25,9 +25,6 @@ import { mainThreadWaitedMs, PULSE_MS, Watchdog } from './watchdog.ts'
 /** Most packets read before the thread handles requests again. */
 const MAX_READS = 32
 const MAX_PACKET_BYTES = 1500
-/** A leave is sent several times, because UDP loses packets. */
-const LEAVES = 3
-const LEAVE_GAP_MS = 20
 const REPORT_MS = 1000
 const DESTINATIONS = 4096
 
@@ -39,17 +36,8 @@ interface Open {
   readonly echo: EchoSocket
 }
 
-/** The assumed number of speakers while no heartbeats arrive. */
-const UNKNOWN_SPEAKERS = 8
-
 export class HeartbeatThread implements CoScheduledTask {
-  readonly speakers: Speakers = {
-    hears: node => this.#evidence.get(node)?.state === 'alive',
-    count: () =>
-      this.#evidence.size === 0
-        ? UNKNOWN_SPEAKERS
-        : 1 + [...this.#evidence.values()].filter(({ state }) => state === 'alive').length,
-  }
+  readonly speakers: Speakers = speakersBy(() => this.#evidence)
   readonly #setup: HeartbeatSetup
   readonly #watchdog: Watchdog
   readonly #wakeCount = new Uint8Array(8)

@@ -1,7 +1,7 @@
 /** Copies the counts of the layer 2 thread into the metrics. */
 import { type Counter, type Gauge, LAYER2_METRICS, type Metrics } from '../../../ports/index.ts'
-import { COUNTERS, GRATUITOUS, type Ignored, RECEIVED, SENT } from '../../../protocols/responder/index.ts'
-import { MAX_ADDRESSES } from './table.ts'
+import { MAX_ADDRESSES } from '../../../protocols/node-responder/index.ts'
+import { COUNTERS, GRATUITOUS, RECEIVED, SENT } from '../../../protocols/responder/index.ts'
 
 export class CountCollector {
   /** Shared with the worker. */
@@ -34,35 +34,6 @@ export class CountCollector {
       this.#counters[index % COUNTERS]!.inc({ ip }, (count - reported) >>> 0)
       if (index % COUNTERS === GRATUITOUS) this.#lastGratuitous.set(Math.floor(this.#now() / 1000), { ip })
       this.#reported[index] = count
-    }
-  }
-}
-
-/** Counts frames that were not answered, by reason. The series end with their interface. */
-export class IgnoredCounter {
-  readonly #counter: Counter
-  readonly #reasons = new Map<string, Set<string>>()
-
-  constructor(metrics: Metrics) {
-    this.#counter = metrics.counter(LAYER2_METRICS.ignored)
-  }
-
-  add(ignored: readonly Ignored[]): void {
-    for (const { interface: name, reasons } of ignored) {
-      const known = this.#reasons.get(name) ?? new Set()
-      this.#reasons.set(name, known)
-      for (const [reason, count] of reasons) {
-        known.add(reason)
-        this.#counter.inc({ interface: name, reason }, count)
-      }
-    }
-  }
-
-  keep(interfaces: ReadonlySet<string>): void {
-    for (const [name, reasons] of this.#reasons) {
-      if (interfaces.has(name)) continue
-      this.#reasons.delete(name)
-      for (const reason of reasons) this.#counter.remove({ interface: name, reason })
     }
   }
 }

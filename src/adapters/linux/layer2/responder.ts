@@ -1,47 +1,14 @@
-/**
- * The main thread's side of the layer 2 responder: it starts the thread, sends it tables, and receives what the thread
- * reports.
- */
+/** Runs the layer 2 responder in a worker thread. */
 import type { Transferable } from 'node:worker_threads'
-import { type Address, type Family, formatAddress, type Mac } from '../../../core/ip/index.ts'
-import { Listeners } from '../../../core/listeners.ts'
-import {
-  type AddressClaim,
-  type AddressClaims,
-  type AnnouncedAddress,
-  type ArpProbes,
-  type Clock,
-  type ConflictProbes,
-  type Interfaces,
-  type Layer2Responder,
-  type Logger,
-  type Metrics,
-  type NetworkInterface,
-  type PreviousOwner,
-  type RequestCounts,
-  sleep,
-  type Task,
-} from '../../../ports/index.ts'
-import { arpProbe } from '../../../protocols/arp/index.ts'
-import { ndpProbe } from '../../../protocols/ndp/index.ts'
-import { COUNTERS, type Found, RECEIVED } from '../../../protocols/responder/index.ts'
-import { InterfaceTable } from '../netlink/interface-table.ts'
+import type { Clock, Logger, Metrics } from '../../../ports/index.ts'
+import { type AnnouncementTiming, ResponderClient } from '../../../protocols/node-responder/index.ts'
 import { SupervisedWorker } from '../threads/supervised-worker.ts'
 import type { Supervision } from '../threads/supervision.ts'
-import { CountCollector, IgnoredCounter } from './counts.ts'
+import { CountCollector } from './counts.ts'
 import { type Exclusions, NO_EXCLUSIONS } from './exclusions.ts'
-import type { FromWorker, TableChange, ToWorker, WorkerSetup } from './messages.ts'
-import { keyOf, Layer2Table } from './table.ts'
+import type { WorkerSetup } from './worker.ts'
 
-/** How often hosts are asked who has an address, and how long they have to answer each time. */
-const MAX_QUERIES = 3
-const ANSWER_MS = 150
-/** A query may wait so long, because the number of ARP frames in a second is limited. */
-const SENT_MS = 1500
-/** RetransTimer (RFC 4861 section 10). A proxy may delay its answer for most of it. */
-const PROBE_ANSWER_MS = 1000
-
-export interface LinuxLayer2Options {
+export interface LinuxLayer2Options extends AnnouncementTiming {
   /** The worker's entry, which calls `runLayer2Worker`. */
   readonly worker: URL
   readonly log: Logger
@@ -50,296 +17,47 @@ export interface LinuxLayer2Options {
   readonly exclusions?: Exclusions
   /** Whether the debug level is enabled. Only then the thread reports single requests. */
   readonly debug?: boolean
-  /** Milliseconds between refreshing announcements, 0 for none. */
-  readonly refreshMs?: number
-  /**
-   * The most ARP frames that are not replies, on one interface in a second; 0 for any number. By default gratuitous ARP
-   * leaves at once, and the other frames are limited to `FRAMES_PER_SECOND`.
-   */
-  readonly arpFramesPerSecond?: number | undefined
   /** Whether to request SCHED_FIFO, which needs CAP_SYS_NICE; default true. */
   readonly realtime?: boolean
   /** Data for the task that runs in the same thread; called at each start of the thread. */
   readonly coScheduledTask?: () => { readonly data: unknown; readonly transfer: Transferable[] }
 }
 
-interface Update {
-  readonly rows: readonly AnnouncedAddress[]
-  readonly previousOwners: readonly PreviousOwner[]
-  /** Callers of `update` that wait for the result. */
-  readonly waiting: readonly Waiting[]
-}
-
-interface Waiting {
-  readonly resolve: () => void
-  readonly reject: (error: unknown) => void
-}
-
-interface SentUpdate extends Pick<Update, 'waiting'> {
-  readonly id: number
-  readonly freed: readonly number[]
-}
-
-class Deferred {
-  resolve = () => {}
-  readonly done = new Promise<void>(resolve => {
-    this.resolve = resolve
-  })
-}
-
-export class LinuxLayer2Responder
-  implements Layer2Responder, AddressClaims, ArpProbes, ConflictProbes, RequestCounts, Interfaces, Task
-{
-  readonly name = 'layer2 responder'
-  readonly #options: LinuxLayer2Options
-  readonly #counts: CountCollector
-  readonly #ignored: IgnoredCounter
-  readonly #table = new Layer2Table()
-  readonly #claimListeners = new Listeners<AddressClaim>()
-  readonly #foundListeners = new Listeners<Found>()
-  readonly #lostListeners = new Listeners<string>()
-  readonly #listeners = new Listeners()
-  /** Callers of `sendProbe` that wait for the thread. */
-  readonly #probing: Record<Family, ((isSent: boolean) => void)[]> = { ipv4: [], ipv6: [] }
-  /** Callers of `probe` that wait for answers, by address. */
-  readonly #probed = new Map<string, (claim: AddressClaim) => void>()
-  readonly #thread: SupervisedWorker<FromWorker, ToWorker>
-  /** The interfaces that the running thread has reported so far, and the last complete list. */
-  #incoming = new InterfaceTable()
-  #interfaces: readonly NetworkInterface[] | undefined
-  #lastId = 0
-  /** The latest table to send. While the thread applies one update, all that follow become one. */
-  #pending: Update | undefined
-  #sent: SentUpdate | undefined
-  #releasing = new Deferred()
-  #released = new Deferred()
-  #querySent = new Deferred()
-
+export class LinuxLayer2Responder extends ResponderClient {
   constructor(options: LinuxLayer2Options) {
-    this.#options = options
-    this.#counts = new CountCollector(options.metrics, () => options.clock.now())
-    this.#ignored = new IgnoredCounter(options.metrics)
-    const { worker: url, log, clock } = options
-    this.#thread = new SupervisedWorker({
-      url,
+    const { worker: url, log, metrics, clock } = options
+    const counts = new CountCollector(metrics, () => clock.now())
+    super({
+      counts,
       log,
+      metrics,
       clock,
-      name: 'layer2',
-      op: 'layer2Responder',
-      title: 'layer 2 responder',
-      prepare: supervision => this.#prepare(supervision),
-      started: () => this.#sendEverything(),
-      received: message => this.#receive(message),
-      died: () => this.#threadDied(),
+      thread: events =>
+        new SupervisedWorker({
+          ...events,
+          url,
+          log,
+          clock,
+          name: 'layer2',
+          op: 'layer2Responder',
+          title: 'layer 2 responder',
+          prepare: supervision => prepareWorker(options, supervision, counts.counts),
+        }),
     })
   }
+}
 
-  /** Resolves when the interfaces are known. @throws SystemError */
-  async start(): Promise<void> {
-    this.#thread.open()
-    this.#thread.run()
-    await new Promise<void>(resolve => {
-      const unsubscribe = this.subscribe(() => {
-        unsubscribe()
-        resolve()
-      })
-    })
+function prepareWorker(options: LinuxLayer2Options, supervision: Supervision, counts: Uint32Array) {
+  const task = options.coScheduledTask?.()
+  const data: WorkerSetup = {
+    ...supervision,
+    counts,
+    exclusions: options.exclusions ?? NO_EXCLUSIONS,
+    verbose: options.debug ?? false,
+    realtime: options.realtime ?? true,
+    refreshMs: options.refreshMs,
+    arpFramesPerSecond: options.arpFramesPerSecond,
+    coScheduledTask: task?.data,
   }
-
-  /** When it resolves, nothing is answered or announced any more. */
-  async stop(): Promise<void> {
-    await this.#thread.stop()
-    this.#collect()
-    for (const { resolve } of [...(this.#sent?.waiting ?? []), ...(this.#pending?.waiting ?? [])]) resolve()
-  }
-
-  ready(): true | string {
-    if (this.#interfaces === undefined) return 'the network interfaces are not known yet'
-    return this.#thread.isRunning ? true : 'the layer 2 responder is being restarted'
-  }
-
-  update(rows: readonly AnnouncedAddress[], previousOwners: readonly PreviousOwner[] = []): Promise<void> {
-    return new Promise((resolve, reject) => {
-      this.#pending = { rows, previousOwners, waiting: [...(this.#pending?.waiting ?? []), { resolve, reject }] }
-      this.#sendPending()
-    })
-  }
-
-  async releaseAddresses(): Promise<{ released: Promise<void> }> {
-    if (!this.#thread.isRunning) return { released: Promise.resolve() }
-    this.#releasing = new Deferred() // the old ones are resolved if the thread died before
-    this.#released = new Deferred()
-    this.#thread.post({ kind: 'release' })
-    await this.#releasing.done
-    return { released: this.#released.done }
-  }
-
-  reannounce(address: Address): void {
-    this.#thread.post({ kind: 'reannounce', key: keyOf(address) })
-  }
-
-  /** Queries again if nobody answers: a frame may be lost. */
-  async whoHas(address: Address, on: string): Promise<readonly Mac[]> {
-    const ip = formatAddress(address)
-    const macs = new Set<Mac>()
-    const unsubscribe = this.#foundListeners.add(found => {
-      if (found.ip === ip) macs.add(found.mac)
-    })
-    for (let count = 0; count < MAX_QUERIES && macs.size === 0; count++) {
-      this.#querySent = new Deferred()
-      this.#thread.post({ kind: 'query', key: keyOf(address), interface: on })
-      await Promise.race([this.#querySent.done, sleep(this.#options.clock, SENT_MS)])
-      await sleep(this.#options.clock, ANSWER_MS)
-    }
-    unsubscribe()
-    return [...macs]
-  }
-
-  sendProbe(link: number, frame: Uint8Array, family: Family = 'ipv4'): Promise<boolean> {
-    if (!this.#thread.isRunning) return Promise.resolve(false)
-    this.#thread.post({ kind: 'probe', family, link, frame })
-    return new Promise(resolve => this.#probing[family].push(resolve))
-  }
-
-  async probe(
-    address: Address,
-    links: readonly NetworkInterface[],
-    onAnswer: (claim: AddressClaim) => void,
-  ): Promise<void> {
-    const ip = formatAddress(address)
-    const frameFrom = (mac: Mac) => (address.family === 'ipv4' ? arpProbe(address, mac) : ndpProbe(address.value, mac))
-    this.#probed.set(ip, onAnswer)
-    await Promise.all(links.map(({ index, mac }) => mac && this.sendProbe(index, frameFrom(mac), address.family)))
-    await sleep(this.#options.clock, PROBE_ANSWER_MS)
-    if (this.#probed.get(ip) === onAnswer) this.#probed.delete(ip)
-  }
-
-  requestsFor(address: Address): number | undefined {
-    const slot = this.#table.slotOf(address)
-    return slot === undefined ? undefined : this.#counts.counts[COUNTERS * slot + RECEIVED]
-  }
-
-  onClaim(listener: (claim: AddressClaim) => void): () => void {
-    return this.#claimListeners.add(listener)
-  }
-
-  onPreviousOwnerLost(listener: (node: string) => void): () => void {
-    return this.#lostListeners.add(listener)
-  }
-
-  current(): readonly NetworkInterface[] {
-    return this.#interfaces ?? []
-  }
-
-  subscribe(listener: () => void): () => void {
-    return this.#listeners.add(listener)
-  }
-
-  #prepare(supervision: Supervision) {
-    const { exclusions = NO_EXCLUSIONS, debug = false, refreshMs = 0, realtime = true, coScheduledTask } = this.#options
-    const { arpFramesPerSecond } = this.#options
-    const task = coScheduledTask?.()
-    const announcing = { refreshMs, arpFramesPerSecond }
-    const setup = { ...supervision, counts: this.#counts.counts, exclusions, verbose: debug, realtime, ...announcing }
-    return { data: { ...setup, coScheduledTask: task?.data } satisfies WorkerSetup, transfer: task?.transfer }
-  }
-
-  /** A restarted thread gets the table that the one before had, and what has changed since. */
-  #sendEverything(): void {
-    this.#incoming = new InterfaceTable()
-    this.#sendParts(this.#table.everything())
-    this.#sendPending()
-  }
-
-  #threadDied(): void {
-    // A restarted thread does not know what was released.
-    for (const promise of [this.#releasing, this.#released]) promise.resolve()
-    for (const waiting of Object.values(this.#probing)) for (const resolve of waiting.splice(0)) resolve(false)
-    this.#collect()
-  }
-
-  #sendPending(): void {
-    if (!this.#thread.isRunning || this.#sent !== undefined || this.#pending === undefined) return
-    const { rows, previousOwners, waiting } = this.#pending
-    this.#pending = undefined
-    try {
-      const { parts, freed } = this.#table.replace(rows, previousOwners)
-      this.#sent = { id: ++this.#lastId, waiting, freed }
-      this.#sendParts(parts)
-    } catch (error) {
-      for (const { reject } of waiting) reject(error)
-    }
-  }
-
-  /** The last part asks the thread to confirm the update. */
-  #sendParts(parts: readonly TableChange[]): void {
-    for (const [place, change] of parts.entries())
-      this.#thread.post({ kind: 'change', change, id: place === parts.length - 1 ? this.#sent?.id : undefined })
-  }
-
-  #receive(message: FromWorker): void {
-    switch (message.kind) {
-      case 'interfaces':
-        this.#receiveInterfaces(message)
-        break
-      case 'applied':
-        this.#confirm(message.id)
-        break
-      case 'log':
-        this.#options.log[message.level](message.fields)
-        break
-      case 'releasing':
-        this.#releasing.resolve()
-        break
-      case 'released':
-        this.#released.resolve()
-        break
-      case 'counted':
-        this.#collect()
-        this.#ignored.add(message.ignored)
-        break
-      case 'claim':
-        this.#receiveClaim(message.claim)
-        break
-      case 'previousOwnerLost':
-        this.#lostListeners.notify(message.node)
-        break
-      case 'querySent':
-        this.#querySent.resolve()
-        break
-      case 'probed':
-        this.#probing[message.family].shift()?.(message.isSent)
-        break
-      case 'found':
-        this.#foundListeners.notify(message)
-    }
-  }
-
-  #receiveClaim(claim: AddressClaim): void {
-    const onAnswer = this.#probed.get(claim.ip)
-    if (onAnswer === undefined) this.#claimListeners.notify(claim)
-    else onAnswer(claim)
-  }
-
-  #receiveInterfaces({ changes, isLast }: Extract<FromWorker, { kind: 'interfaces' }>): void {
-    for (const one of changes) this.#incoming.apply(one)
-    if (!isLast) return
-    this.#interfaces = this.#incoming.list()
-    this.#ignored.keep(new Set(this.#interfaces.map(({ name }) => name)))
-    this.#listeners.notify()
-  }
-
-  #confirm(id: number): void {
-    if (this.#sent?.id !== id) return
-    const { waiting, freed } = this.#sent
-    this.#collect() // before another address gets the slots
-    this.#table.release(freed)
-    this.#sent = undefined
-    for (const { resolve } of waiting) resolve()
-    this.#sendPending()
-  }
-
-  #collect(): void {
-    this.#counts.collect(this.#table.texts)
-  }
+  return { data, transfer: task?.transfer }
 }

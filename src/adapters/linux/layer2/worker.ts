@@ -3,64 +3,42 @@
  * answers also while the main thread is blocked. The sleep is finite, because a thread that never returns from `poll`
  * keeps the process from ending.
  */
+
 import { type MessagePort, parentPort, receiveMessageOnPort, workerData } from 'node:worker_threads'
-import { ArpProtocol } from '../../../protocols/arp/index.ts'
-import { type AnnouncedOn, ETHERTYPE_ARP } from '../../../protocols/ethernet/index.ts'
-import { NdpProtocol } from '../../../protocols/ndp/index.ts'
-import { FRAMES_PER_SECOND, NeighborResponder, type ResponderEvent } from '../../../protocols/responder/index.ts'
-import { arpTakeoverMessages, ndpTakeoverMessages } from '../../../protocols/takeover/index.ts'
+import { ETHERTYPE_ARP } from '../../../protocols/ethernet/index.ts'
+import {
+  type AnnouncementTiming,
+  type FromWorker,
+  NodeResponder,
+  type OpenSocket,
+  type ToWorker,
+} from '../../../protocols/node-responder/index.ts'
 import { systemRandom } from '../../system/random.ts'
 import { becomeRealtime, read, takeShortTurns } from '../ffi.ts'
-import type { InterfaceChange } from '../netlink/message.ts'
 import { NetlinkReader } from '../netlink/reader.ts'
 import { NdpSocket } from '../sockets/ndp-socket.ts'
 import { HOST_AND_BROADCAST, PacketSocket } from '../sockets/packet-socket.ts'
 import { PollSet } from '../threads/poll-set.ts'
 import { whyNotRealtime } from '../threads/realtime.ts'
-import { RUN } from '../threads/supervision.ts'
-import { ClaimCounter } from './claims.ts'
+import { RUN, type Supervision } from '../threads/supervision.ts'
 import type { CoScheduledTask } from './co-scheduled-task.ts'
-import { LineLimit } from './line-limit.ts'
-import {
-  announcedAddressesOf,
-  type FromWorker,
-  isIPv4,
-  isIPv6,
-  type TableChange,
-  type ToWorker,
-  type WorkerSetup,
-} from './messages.ts'
-import { type Protocol, responderLogLine } from './responder-log.ts'
-import { SilentLinks } from './silent-links.ts'
+import type { Exclusions } from './exclusions.ts'
 
 const MAX_SLEEP_MS = 1000
-/** The longest sleep during a takeover or a release, whose time limits have no timers of their own. */
-const BUSY_SLEEP_MS = 50
 /** Positions in the poll set. */
 const WAKE = 0
 const NETLINK = 1
 const FIRST_SOCKET = 2
-/** Interfaces that could not be opened are tried again. */
-const RETRY_MS = 5000
 /** How long after a frame the main thread gets the counts. */
 const COUNT_MS = 1000
 /** It gets them this much earlier if the thread is awake anyway. */
 const COUNT_SLACK_MS = 250
 /** How many frames of one interface are answered before those of the next. */
 const DRAIN = 64
-/** How many gratuitous packets are sent before requests are read again. */
-const ANNOUNCE = 8
-/** How many changes of interfaces are sent to the main thread before requests are read again. */
-const CHANGES = 200
 const FRAME_BYTES = 256
 const REALTIME_PRIORITY = 10
 /** The scheduler's time slice; an answer takes a tenth of it. */
 const TURN_NS = 100_000
-const LINES_PER_SECOND = 100
-/** How long new owners have to request addresses when this speaker stops. */
-const RELEASE_MS = 1000
-/** How long they have to ask on further interfaces, once each address was released on one. */
-const OTHER_INTERFACES_MS = 50
 
 const { uptime } = process
 /** Unlike `performance.now`, this runs no JavaScript of Node's, which is slow after a sleep. */
@@ -73,11 +51,15 @@ export function runLayer2Worker(makeTask: (data: unknown) => CoScheduledTask | u
   new ResponderLoop(setup, parentPort, makeTask(setup.coScheduledTask)).run()
 }
 
-/** A socket to read from, and the responder that gets its frames. */
-interface Source {
-  readonly responder: NeighborResponder<number, PacketSocket> | NeighborResponder<bigint, NdpSocket>
-  readonly index: number
-  readonly socket: PacketSocket
+/** Given to the worker at its start. */
+export interface WorkerSetup extends Supervision, AnnouncementTiming {
+  /** COUNTERS numbers for each slot, in shared memory: written by the worker, read by the main thread. */
+  readonly counts: Uint32Array
+  readonly exclusions: Exclusions
+  readonly verbose: boolean
+  readonly realtime: boolean
+  /** For the task that runs in the same thread. */
+  readonly coScheduledTask?: unknown
 }
 
 class ResponderLoop {
@@ -87,52 +69,36 @@ class ResponderLoop {
   #taskFds: readonly number[] = []
   #speakerChanges = 0
   readonly #netlink = new NetlinkReader()
-  readonly #arp: NeighborResponder<number, PacketSocket>
-  readonly #ndp: NeighborResponder<bigint, NdpSocket>
-  readonly #responders: readonly (NeighborResponder<number, PacketSocket> | NeighborResponder<bigint, NdpSocket>)[]
+  readonly #responder: NodeResponder<PacketSocket, NdpSocket>
   readonly #frame = Buffer.allocUnsafeSlow(FRAME_BYTES)
   readonly #wakeCount = new Uint8Array(8)
-  readonly #limit = new LineLimit(LINES_PER_SECOND)
-  readonly #claims = new ClaimCounter(LINES_PER_SECOND)
-  readonly #silent = new SilentLinks()
-  /** Changes of interfaces that the main thread has not got yet. */
-  #unsentChanges: readonly InterfaceChange[] = []
-  #sockets: Source[] = []
+  #sockets: OpenSocket<PacketSocket>[] = []
   #descriptors = new PollSet([])
-  #retryAt = Infinity
   #countAt = Infinity
   /** When the responders need their next turn if nothing arrives for them. */
   #dueMs = 0
-  #releasedAt = Infinity
-  #releaseUntil = Infinity
 
   constructor(setup: WorkerSetup, port: MessagePort, task: CoScheduledTask | undefined) {
     this.#setup = setup
     this.#port = port
     this.#task = task
-    const { counts, exclusions, verbose, refreshMs, arpFramesPerSecond } = setup
-    const excluded = (name: string) => exclusions.some(pattern => pattern.test(name))
-    const speakers = task && { speakers: task.speakers }
-    const common = { excluded, counts, verbose, refreshMs, random: systemRandom, ...speakers }
-    this.#arp = new NeighborResponder({
-      ...common,
-      protocol: new ArpProtocol(),
-      takeoverMessages: arpTakeoverMessages,
-      framesPerSecond: arpFramesPerSecond ?? FRAMES_PER_SECOND,
-      limitsGratuitous: arpFramesPerSecond !== undefined,
-      open: ({ index }) => new PacketSocket(index, ETHERTYPE_ARP, HOST_AND_BROADCAST),
-      report: event => this.#report('ARP', event),
+    this.#responder = new NodeResponder<PacketSocket, NdpSocket>({
+      ...setup,
+      arp: { open: ({ index }) => new PacketSocket(index, ETHERTYPE_ARP, HOST_AND_BROADCAST) },
+      ndp: {
+        open: ({ index }) => new NdpSocket(index),
+        watch: (socket, address) => socket.watch(address),
+        unwatch: (socket, address) => socket.unwatch(address),
+      },
+      socketsChanged: sockets => {
+        this.#sockets = sockets
+        this.#updateDescriptors()
+      },
+      post: message => this.#post(message),
+      excluded: name => setup.exclusions.some(pattern => pattern.test(name)),
+      speakers: task?.speakers,
+      random: systemRandom,
     })
-    this.#ndp = new NeighborResponder({
-      ...common,
-      protocol: new NdpProtocol(),
-      takeoverMessages: ndpTakeoverMessages,
-      open: ({ index }) => new NdpSocket(index),
-      watch: (socket, address) => socket.watch(address),
-      unwatch: (socket, address) => socket.unwatch(address),
-      report: event => this.#report('NDP', event),
-    })
-    this.#responders = [this.#arp, this.#ndp]
   }
 
   run(): void {
@@ -141,7 +107,7 @@ class ResponderLoop {
     try {
       while (Atomics.load(this.#setup.stop, 0) === RUN) this.#turn()
     } finally {
-      for (const responder of this.#responders) responder.close()
+      this.#responder.close()
       this.#netlink.close()
       this.#task?.close()
     }
@@ -175,8 +141,7 @@ class ResponderLoop {
 
   #readInput(now: number): void {
     const descriptors = this.#descriptors
-    this.#arp.setTime(now)
-    this.#ndp.setTime(now)
+    this.#responder.setTime(now)
     for (let place = 0; place < this.#sockets.length; place++)
       if (descriptors.isReady(FIRST_SOCKET + place)) this.#drain(this.#sockets[place]!)
     if (descriptors.isReady(WAKE)) this.#readMessage()
@@ -186,31 +151,20 @@ class ResponderLoop {
   #act(now: number): void {
     if (this.#descriptors.isReady(NETLINK) || now >= this.#netlink.readAt) this.#netlink.read(now)
     if (now >= this.#netlink.changesAt) this.#updateInterfaces(now)
-    if (now >= this.#silent.nextMs) this.#unsentChanges = this.#unsentChanges.concat(this.#silent.over(now))
-    if (this.#unsentChanges.length > 0) this.#sendInterfaces()
-    if (now >= this.#retryAt) this.#retry(now)
-    this.#arp.announce(now, ANNOUNCE)
-    this.#ndp.announce(now, ANNOUNCE)
+    this.#responder.act(now)
     this.#countAt = Math.min(this.#countAt, now + COUNT_MS)
-    if (this.#releaseUntil < Infinity) this.#followRelease(now)
     this.#dueMs = this.#nextDueMs(now)
   }
 
   #nextDueMs(now: number): number {
-    if (this.#unsentChanges.length > 0) return now
-    const isBusy = this.#arp.needsPolling || this.#ndp.needsPolling || this.#releaseUntil < Infinity
-    const responders = Math.min(this.#arp.nextAt() ?? Infinity, this.#ndp.nextAt() ?? Infinity)
-    const interfaces = Math.min(this.#netlink.readAt, this.#netlink.changesAt, this.#silent.nextMs, this.#retryAt)
-    return Math.min(responders, interfaces, isBusy ? now + BUSY_SLEEP_MS : Infinity)
+    return Math.min(this.#responder.nextMs(now), this.#netlink.readAt, this.#netlink.changesAt)
   }
 
-  #drain({ responder, index, socket }: Source): void {
+  #drain({ socket, receive }: OpenSocket<PacketSocket>): void {
     for (let count = 0; count < DRAIN; count++) {
       const length = socket.receive(this.#frame)
       if (length < 0) return
-      responder.receive(index, this.#frame, length)
-      if (!this.#silent.isEmpty)
-        this.#unsentChanges = this.#unsentChanges.concat(this.#silent.received(index, this.#frame))
+      receive(this.#frame, length)
     }
   }
 
@@ -218,78 +172,14 @@ class ResponderLoop {
   #readMessage(): void {
     read(this.#setup.wakeFd, this.#wakeCount, this.#wakeCount.length)
     const received = receiveMessageOnPort(this.#port) as { message: ToWorker } | undefined
-    if (received === undefined) return
-    const now = monotonicMs()
-    if (received.message.kind === 'reannounce') {
-      const { key } = received.message
-      if (isIPv4(key)) this.#arp.reannounce(key, now)
-      else this.#ndp.reannounce(key, now)
-    } else if (received.message.kind === 'query') {
-      const { key, interface: name } = received.message
-      if (isIPv4(key)) this.#arp.query(name, key)
-      else this.#ndp.query(name, key)
-    } else if (received.message.kind === 'probe') {
-      const { family, link, frame } = received.message
-      const responder = family === 'ipv4' ? this.#arp : this.#ndp
-      responder.sendProbe({ link, frame, done: isSent => this.#post({ kind: 'probed', family, isSent }) })
-    } else if (received.message.kind === 'release') this.#release(now)
-    else {
-      const { change, id } = received.message
-      this.#change(change, now)
-      if (id !== undefined) this.#post({ kind: 'applied', id })
-    }
-  }
-
-  #change(change: TableChange, now: number): void {
-    const rows = announcedAddressesOf(change)
-    const ipv4 = rows.filter((entry): entry is [number, AnnouncedOn] => isIPv4(entry[0]))
-    const ipv6 = rows.filter((entry): entry is [bigint, AnnouncedOn] => isIPv6(entry[0]))
-    const targets = change.previousOwners
-    this.#arp.takeovers.setPreviousOwners(new Map(targets.map(([node, keys]) => [node, keys.filter(isIPv4)])))
-    this.#ndp.takeovers.setPreviousOwners(new Map(targets.map(([node, keys]) => [node, keys.filter(isIPv6)])))
-    this.#arp.change(ipv4, change.removed.filter(isIPv4), now)
-    this.#ndp.change(ipv6, change.removed.filter(isIPv6), now)
-    this.#noteFailures()
-  }
-
-  #release(now: number): void {
-    for (const responder of this.#responders) responder.takeovers.releaseAll()
-    this.#releaseUntil = now + RELEASE_MS
-    this.#post({ kind: 'releasing' })
-  }
-
-  #followRelease(now: number): void {
-    if (this.#releasedAt === Infinity && this.#responders.every(responder => responder.takeovers.hasReleasedAll))
-      this.#releasedAt = now + OTHER_INTERFACES_MS
-    if (now < Math.min(this.#releasedAt, this.#releaseUntil)) return
-    this.#releaseUntil = Infinity
-    this.#post({ kind: 'released' })
+    if (received !== undefined) this.#responder.handle(received.message, monotonicMs())
   }
 
   #updateInterfaces(now: number): void {
-    const interfaces = this.#netlink.current()
-    for (const responder of this.#responders) responder.setInterfaces(interfaces, now)
-    this.#updateDescriptors()
-    this.#unsentChanges = this.#unsentChanges.concat(this.#silent.mark(this.#netlink.takeChanges(now), now))
-  }
-
-  #sendInterfaces(): void {
-    const changes = this.#unsentChanges.slice(0, CHANGES)
-    this.#unsentChanges = this.#unsentChanges.slice(CHANGES)
-    this.#post({ kind: 'interfaces', changes, isLast: this.#unsentChanges.length === 0 })
-  }
-
-  #retry(now: number): void {
-    this.#retryAt = Infinity
-    for (const responder of this.#responders) responder.retry(now)
-    this.#updateDescriptors()
+    this.#responder.setInterfaces(this.#netlink.current(), this.#netlink.takeChanges(now), now)
   }
 
   #updateDescriptors(): void {
-    this.#noteFailures()
-    this.#sockets = this.#responders.flatMap(responder =>
-      [...responder.links].map(([index, socket]): Source => ({ responder, index, socket })),
-    )
     this.#taskFds = this.#task?.fds ?? []
     this.#descriptors = new PollSet([
       this.#setup.wakeFd,
@@ -297,11 +187,6 @@ class ResponderLoop {
       ...this.#sockets.map(({ socket }) => socket.fd),
       ...this.#taskFds,
     ])
-  }
-
-  #noteFailures(): void {
-    const failed = this.#responders.some(responder => responder.failed)
-    this.#retryAt = failed ? Math.min(this.#retryAt, monotonicMs() + RETRY_MS) : Infinity
   }
 
   #schedule(): void {
@@ -316,24 +201,9 @@ class ResponderLoop {
     this.#post({ kind: 'log', level: 'info', fields: { op: 'startup', msg } })
   }
 
-  #report(protocol: Protocol, event: ResponderEvent): void {
-    if (event.kind === 'suppressionEnded' && !this.#responders.some(one => one.takeovers.isChecking(event.node)))
-      this.#post({ kind: 'previousOwnerLost', node: event.node })
-    if (event.kind === 'conflict') {
-      const claim = this.#claims.count(event.packet, monotonicMs())
-      if (claim !== undefined) this.#post({ kind: 'claim', claim })
-    } else if (event.kind === 'querySent' || event.kind === 'found') this.#post(event)
-    else {
-      const suppressed = this.#limit.pass(monotonicMs())
-      if (suppressed === undefined) return
-      const { level, fields } = responderLogLine(protocol, event)
-      this.#post({ kind: 'log', level, fields: suppressed > 0 ? { ...fields, suppressed } : fields })
-    }
-  }
-
   #sendCounts(): void {
     this.#countAt = Infinity
-    this.#post({ kind: 'counted', ignored: this.#responders.flatMap(responder => responder.takeIgnored()) })
+    this.#responder.sendCounts()
   }
 
   #post(message: FromWorker): void {

@@ -1,7 +1,7 @@
 import { endianness } from 'node:os'
+import { addressKey, type InterfaceChange, type InterfaceTable } from '../../../protocols/node-responder/index.ts'
 import { SystemError } from '../ffi.ts'
-import { addressKey, type InterfaceTable } from './interface-table.ts'
-import { type InterfaceChange, parseNetlink } from './message.ts'
+import { parseNetlink } from './message.ts'
 import type { Netlink, NetlinkSocket } from './socket.ts'
 
 const LITTLE = endianness() === 'LE'

@@ -2,9 +2,9 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import fc from 'fast-check'
 import { parseAddress } from '../../../core/ip/index.ts'
+import { type InterfaceChange, InterfaceTable } from '../../../protocols/node-responder/index.ts'
 import { hex } from '../../../testing/hex.ts'
-import { InterfaceTable } from './interface-table.ts'
-import { dumpRequest, type InterfaceChange, parseNetlink } from './message.ts'
+import { dumpRequest, parseNetlink } from './message.ts'
 
 // Recorded on Linux 6.18 (x86-64), shortened to the attributes that are read and a few others.
 const up = hex`4c000000 1000 0000 00000000 00000000   # length 76, RTM_NEWLINK

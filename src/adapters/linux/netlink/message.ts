@@ -1,6 +1,7 @@
 /** Routing netlink as bytes: links and addresses (netlink(7), rtnetlink(7)). Fields are in the machine's byte order. */
-import { type Address, addressFromBytes, macFromBytes } from '../../../core/ip/index.ts'
-import type { InterfaceAddress, NetworkInterface } from '../../../ports/index.ts'
+
+import { addressFromBytes, macFromBytes } from '../../../core/ip/index.ts'
+import type { InterfaceChange } from '../../../protocols/node-responder/index.ts'
 
 const NLMSG_ERROR = 2
 const NLMSG_DONE = 3
@@ -34,16 +35,6 @@ const IFA_F_DADFAILED_OR_TENTATIVE = 0x08 | 0x40
 const IFA_F_DEPRECATED = 0x20
 /** Only for IPv6. For an IPv4 address the same bit marks one that is not the first of its subnet. */
 const IFA_F_TEMPORARY = 0x01
-
-/** A link message; `mac` only for Ethernet interfaces. */
-export type LinkRecord = Omit<NetworkInterface, 'addresses'>
-
-/** A change of a link or an address. */
-export type InterfaceChange =
-  | { readonly kind: 'link'; readonly link: LinkRecord }
-  | { readonly kind: 'link gone'; readonly index: number }
-  | ({ readonly kind: 'address'; readonly index: number } & InterfaceAddress)
-  | { readonly kind: 'address gone'; readonly index: number; readonly address: Address; readonly length: number }
 
 export type NetlinkMessage =
   | InterfaceChange

@@ -1,9 +1,9 @@
 /** Follows links and addresses by netlink: first a dump of everything, then notifications. */
 import { endianness } from 'node:os'
 import type { NetworkInterface } from '../../../ports/index.ts'
+import { type InterfaceChange, InterfaceTable } from '../../../protocols/node-responder/index.ts'
 import { InterfaceRefresh } from './interface-refresh.ts'
-import { InterfaceTable } from './interface-table.ts'
-import { type InterfaceChange, parseNetlink } from './message.ts'
+import { parseNetlink } from './message.ts'
 import { type Netlink, type NetlinkSocket, RoutingNetlink } from './socket.ts'
 
 /** How many notifications are read before requests are answered again. */

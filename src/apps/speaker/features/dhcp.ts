@@ -1,5 +1,5 @@
 /** Starts the speaker's DHCP clients when the first pool needs them. Until then their code is not loaded. */
-import { Informers } from '../../../adapters/kube/index.ts'
+import { Informers, type KubeClient } from '../../../adapters/kube/index.ts'
 import { openDhcpLinks } from '../../../adapters/linux/index.ts'
 import { DHCP_INTERFACE_ANNOTATION, dhcpLeases, ipAddressPools } from '../../../api/index.ts'
 import type { DhcpClients } from '../../../control/speaker/dhcp/index.ts'
@@ -11,7 +11,7 @@ import type { SpeakerContext, SpeakerFeature } from './feature.ts'
 const WAIT_MS = 5000
 const WRITE_MS = 5000
 
-export function dhcp(context: SpeakerContext): SpeakerFeature {
+export function dhcp(context: SpeakerContext & { readonly kube: KubeClient }): SpeakerFeature {
   const { node, kube, informers, responder, reprocessAll, namespace, clock, random, log, metrics } = context
   const pools = informers.of(ipAddressPools, { namespace })
   // Readiness does not wait for these, because the CRD may be missing.

@@ -1,22 +1,19 @@
-/** Builds the check of kube-proxy's health port from the flags. */
-import { systemStreams } from '../../../adapters/system/tcp.ts'
-import { openUdp } from '../../../adapters/system/udp.ts'
 import { ForwardingCheck, httpGet, passingCheck } from '../../../control/speaker/forwarding/index.ts'
 import { checkPort } from '../../daemon.ts'
 import { readHealthAddress } from '../health-address.ts'
 import type { SpeakerContext, SpeakerFeature } from './feature.ts'
 
 export function forwardingCheck(context: SpeakerContext): SpeakerFeature {
-  const { node, flags, membership, caches, recorder, metrics, clock, log } = context
+  const { node, flags, host, membership, caches, recorder, metrics, clock, log } = context
   const port = flags['keep-connections-port']
   checkPort('keep-connections-port', port)
-  const openSocket = () => openUdp({ address: '127.0.0.1', port: 0 })
+  const openSocket = () => host.openUdp({ address: '127.0.0.1', port: 0 })
   const forwarding = new ForwardingCheck({
     node,
     // Without memberlist a speaker cannot tell whether the check fails on all nodes.
     target: membership.members() === undefined ? undefined : readHealthAddress(flags),
     drainCordoned: flags['drain-cordoned'],
-    get: httpGet(systemStreams, clock),
+    get: httpGet(host.streams, clock),
     passingProblem: port === 0 ? undefined : passingCheck(openSocket, port, clock),
     membership,
     sessions: context.bgpSide.bgp,

@@ -1,3 +1,4 @@
+import type { KubeClient } from '../../../adapters/kube/index.ts'
 import { deadNodes } from './dead-nodes.ts'
 import { dhcp } from './dhcp.ts'
 import type { SpeakerContext, SpeakerFeature } from './feature.ts'
@@ -11,7 +12,7 @@ import { statuses } from './statuses.ts'
 export type { ApplyConfig, SpeakerContext, SpeakerFeature } from './feature.ts'
 
 /** Tasks of the same stage start in this order. */
-export const FEATURES: readonly ((context: SpeakerContext) => SpeakerFeature)[] = [
+export const FEATURES: readonly ((context: SpeakerContext & { readonly kube: KubeClient }) => SpeakerFeature)[] = [
   deadNodes,
   forwardingCheck,
   dhcp,

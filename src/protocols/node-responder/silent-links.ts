@@ -1,5 +1,5 @@
-import { type Mac, macFromBytes } from '../../../core/ip/index.ts'
-import type { InterfaceChange, LinkRecord } from '../netlink/message.ts'
+import { type Mac, macFromBytes } from '../../core/ip/index.ts'
+import type { InterfaceChange, LinkRecord } from './interface-table.ts'
 
 /** Spanning tree listens and learns for 15 s each before it lets a port forward (IEEE 802.1D). */
 export const SILENCE_MS = 35_000

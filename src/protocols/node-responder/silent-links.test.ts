@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { type Mac, macBytes } from '../../../core/ip/index.ts'
-import type { InterfaceChange } from '../netlink/message.ts'
+import { type Mac, macBytes } from '../../core/ip/index.ts'
+import type { InterfaceChange } from './interface-table.ts'
 import { SILENCE_MS, SilentLinks } from './silent-links.ts'
 
 const OWN = '02:00:00:00:00:01' as Mac

@@ -1,7 +1,7 @@
 /** The log lines for events of the responder's thread. */
-import type { LogFields } from '../../../ports/index.ts'
-import type { PacketDetails } from '../../../protocols/ethernet/index.ts'
-import type { Conflict, Failure, Found, QuerySent, ResponderEvent } from '../../../protocols/responder/index.ts'
+import type { LogFields } from '../../ports/index.ts'
+import type { PacketDetails } from '../ethernet/index.ts'
+import type { Conflict, Failure, Found, QuerySent, ResponderEvent } from '../responder/index.ts'
 
 export interface LogLine {
   readonly level: 'debug' | 'info' | 'warn' | 'error'

@@ -1,5 +1,15 @@
-import type { InterfaceAddress, NetworkInterface } from '../../../ports/index.ts'
-import type { InterfaceChange, LinkRecord } from './message.ts'
+import type { Address } from '../../core/ip/index.ts'
+import type { InterfaceAddress, NetworkInterface } from '../../ports/index.ts'
+
+/** A link message; `mac` only for Ethernet interfaces. */
+export type LinkRecord = Omit<NetworkInterface, 'addresses'>
+
+/** A change of a link or an address. */
+export type InterfaceChange =
+  | { readonly kind: 'link'; readonly link: LinkRecord }
+  | { readonly kind: 'link gone'; readonly index: number }
+  | ({ readonly kind: 'address'; readonly index: number } & InterfaceAddress)
+  | { readonly kind: 'address gone'; readonly index: number; readonly address: Address; readonly length: number }
 
 /** Links and their addresses, from single changes. Addresses may come before their link. */
 export class InterfaceTable {

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { FakeMetrics } from '../../../testing/fake-metrics.ts'
-import { IgnoredCounter } from './counts.ts'
+import { FakeMetrics } from '../../testing/fake-metrics.ts'
+import { IgnoredCounter } from './ignored-counter.ts'
 
 const key = (name: string, reason: string) =>
   `metallb_layer2_requests_ignored_total{interface="${name}",reason="${reason}"}`

@@ -2,9 +2,9 @@
  * The main thread's copy of the table that the layer 2 thread has. It finds what changed, and gives each address a slot
  * for its counters.
  */
-import { type Address, formatAddress, type Mac } from '../../../core/ip/index.ts'
-import type { AnnouncedAddress, PreviousOwner } from '../../../ports/index.ts'
-import type { AnnouncedOn } from '../../../protocols/ethernet/index.ts'
+import { type Address, formatAddress, type Mac } from '../../core/ip/index.ts'
+import type { AnnouncedAddress, PreviousOwner } from '../../ports/index.ts'
+import type { AnnouncedOn } from '../ethernet/index.ts'
 import { isIPv4, type Key, type TableChange } from './messages.ts'
 
 /** Shared memory is reserved for the counters of all slots; pages that are never used cost nothing. */

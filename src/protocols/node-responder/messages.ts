@@ -1,23 +1,19 @@
 /** Messages between the main thread and the layer 2 thread. */
-import type { Family, Mac } from '../../../core/ip/index.ts'
-import type { AddressClaim, LogFields } from '../../../ports/index.ts'
-import type { AnnouncedOn } from '../../../protocols/ethernet/index.ts'
-import type { Found, Ignored, QuerySent } from '../../../protocols/responder/index.ts'
-import type { InterfaceChange } from '../netlink/message.ts'
-import type { Supervision } from '../threads/supervision.ts'
-import type { Exclusions } from './exclusions.ts'
+import type { Family, Mac } from '../../core/ip/index.ts'
+import type { AddressClaim, LogFields } from '../../ports/index.ts'
+import type { AnnouncedOn } from '../ethernet/index.ts'
+import type { Found, Ignored, QuerySent } from '../responder/index.ts'
+import type { InterfaceChange } from './interface-table.ts'
 
-/** Given to the worker at its start. */
-export interface WorkerSetup extends Supervision {
-  /** COUNTERS numbers for each slot, in shared memory: written by the worker, read by the main thread. */
-  readonly counts: Uint32Array
-  readonly exclusions: Exclusions
-  readonly verbose: boolean
-  readonly refreshMs: number
-  readonly arpFramesPerSecond: number | undefined
-  readonly realtime: boolean
-  /** For the task that runs in the same thread. */
-  readonly coScheduledTask?: unknown
+/** When a responder sends frames that nobody has asked for. */
+export interface AnnouncementTiming {
+  /** Milliseconds between refreshing announcements. 0, the default, for none. */
+  readonly refreshMs?: number
+  /**
+   * The most ARP frames that are not replies, on one interface in a second; 0 for any number. By default gratuitous ARP
+   * leaves at once, and the other frames are limited to `FRAMES_PER_SECOND`.
+   */
+  readonly arpFramesPerSecond?: number | undefined
 }
 
 export type ToWorker =

@@ -1,5 +1,5 @@
-import type { AddressClaim } from '../../../ports/index.ts'
-import type { PacketDetails } from '../../../protocols/ethernet/index.ts'
+import type { AddressClaim } from '../../ports/index.ts'
+import type { PacketDetails } from '../ethernet/index.ts'
 import { LineLimit } from './line-limit.ts'
 
 /** Claims of one address by one MAC are reported no more often than this. */

@@ -1,0 +1,5 @@
+export { ResponderClient, type ResponderThread, type ThreadEvents } from './client.ts'
+export * from './interface-table.ts'
+export * from './messages.ts'
+export { NodeResponder, type OpenSocket } from './node-responder.ts'
+export { MAX_ADDRESSES } from './table.ts'
