@@ -1,3 +1,5 @@
+import { LEAVES, LEAVE_GAP_MS } from '../protocols/heartbeat/index.ts'
+import { Listeners } from '../core/listeners.ts'
 import { followSpeakers, type Peers } from '../control/speaker/membership/index.ts'
 import {
   type Clock,
@@ -22,13 +24,14 @@ export interface SimulatedHeartbeatOptions {
   /** The own first; without any only discovered addresses are believed. */
   readonly hmacs: readonly Hmac[]
   readonly fastFailover?: boolean
-  readonly peers: Peers
+  readonly detectionMs?: number
+/** Calls `found` with the addresses of the other speakers, until the result is called. */
+readonly follow: (found: (addresses: ReadonlySet<string>) => void) => () => void
+/** Sends an echo request. Default: no kernel replies. */
+readonly ping?: (to: string, replied: () => void) => void
   readonly refused?: (code: RefusedPacket) => void
 }
 
-/** As `adapters/linux/heartbeat/thread.ts`. */
-const LEAVES = 3
-const LEAVE_GAP_MS = 20
 
 /** What `adapters/linux/heartbeat/heartbeats.ts` and its thread do in a speaker, over any socket and clock. */
 export class SimulatedHeartbeats implements Heartbeats {
@@ -38,13 +41,13 @@ export class SimulatedHeartbeats implements Heartbeats {
   #tick: Timer | undefined
   #tickMs = Number.NEGATIVE_INFINITY
   #unfollow = () => {}
-  #watcher = () => {}
+  readonly #watchers = new Listeners()
   #seen = 0
   #evidence: { changes: number; nodes: ReadonlyMap<string, DirectEvidence> } = { changes: 0, nodes: new Map() }
 
   constructor(options: SimulatedHeartbeatOptions) {
     this.#options = options
-    const { node, random, clock, hmacs, port, refused, fastFailover = false } = options
+    const { node, random, clock, hmacs, port, refused, ping, detectionMs, fastFailover = false } = options
     const boot = new DataView(random.bytes(8).buffer).getBigUint64(0) | 1n // never 0
     this.#endpoint = new Endpoint(
       {
@@ -52,7 +55,7 @@ export class SimulatedHeartbeats implements Heartbeats {
         boot,
         hmacs,
         fastFailover,
-        ...(refused && { refused }),
+        detectionMs, refused, sendEcho: to => ping?.(to, () => this.#endpoint.receiveEchoReply(to)),
         send: (data, to) => this.#socket?.send(data, to, port),
       },
       clock.monotonic(),
@@ -60,15 +63,14 @@ export class SimulatedHeartbeats implements Heartbeats {
   }
 
   async start(): Promise<void> {
-    const { open, peers, node, clock } = this.#options
+    const { open, follow, clock } = this.#options
     this.#socket = await open()
     this.#socket.receive(({ data, from }) => {
       this.#endpoint.receive(data, from, clock.monotonic())
       this.#look()
-      if (this.#endpoint.nextMs < this.#tickMs) this.#schedule()
     })
     this.#turn()
-    this.#unfollow = followSpeakers(peers, node, addresses => this.#endpoint.discover(addresses))
+    this.#unfollow = follow( addresses => this.#endpoint.discover(addresses))
   }
 
   async stop(): Promise<void> {
@@ -93,7 +95,7 @@ export class SimulatedHeartbeats implements Heartbeats {
   }
 
   watch(watcher: () => void): void {
-    this.#watcher = watcher
+    this.#watchers.add(watcher)
   }
 
   rejoin(): void {
@@ -102,6 +104,7 @@ export class SimulatedHeartbeats implements Heartbeats {
 
   setStatus(status: SpeakerStatus): void {
     this.#endpoint.setStatus(status)
+this.#look()
   }
 
   #turn(): void {
@@ -119,9 +122,10 @@ export class SimulatedHeartbeats implements Heartbeats {
   }
 
   #look(): void {
+if (this.#endpoint.nextMs < this.#tickMs) this.#schedule()
     const { changes } = this.#endpoint
     if (changes === this.#seen) return
     this.#seen = changes
-    this.#watcher()
+    this.#watchers.notify()
   }
 }

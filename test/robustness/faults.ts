@@ -1,5 +1,6 @@
 /** The kinds of faults, and what the active ones do to nodes and network. Injector and checker both go by this. */
 
+/** The faults that the injector has for real processes. */
 export const FAULT_KINDS = [
   'link-down',
   'partition',
@@ -21,7 +22,32 @@ export const FAULT_KINDS = [
   'pods-move',
   'service-burst',
 ] as const
-export type FaultKind = (typeof FAULT_KINDS)[number]
+
+/** Only the simulation has these. */
+export const SIMULATED_KINDS = [
+  /** All processes of the node are frozen, and its kernel answers. */
+  'node-hangs',
+  /** They are killed and kube-proxy's rules go, as by k3s-killall.sh. */
+  'node-reset',
+  /** They get SIGTERM, as before a planned reboot. */
+  'node-shutdown',
+  /** The node is new, and the Pod of its speaker is Pending. The repair lets it join. */
+  'speaker-pending',
+  'kubelet-stopped',
+  /** The node has its link, but no IP address. */
+  'address-lost',
+  'node-drained',
+  /** The node has the label that excludes it from load balancers. */
+  'node-excluded',
+  /** The speaker gets each change many seconds late, as on a node that is short of CPU time. */
+  'watches-lag',
+  'router-reboot',
+  /** The speaker pauses for less than the others wait for it. */
+  'speaker-stalls',
+  'clock-jumps',
+] as const
+
+export type FaultKind = (typeof FAULT_KINDS)[number] | (typeof SIMULATED_KINDS)[number]
 
 export interface Fault {
   readonly id: number
@@ -32,7 +58,9 @@ export interface Fault {
   readonly towards?: readonly string[]
 }
 
-export const POWER_OFF: readonly FaultKind[] = ['reboot', 'node-removed']
+export const POWER_OFF: readonly FaultKind[] = ['reboot', 'node-removed', 'router-reboot']
+/** These end all processes of a node. */
+export const ENDS_PROGRAMS: readonly FaultKind[] = [...POWER_OFF, 'node-reset', 'node-shutdown']
 
 /** These leave every node healthy. */
 export const HARMLESS: readonly FaultKind[] = [
@@ -43,11 +71,13 @@ export const HARMLESS: readonly FaultKind[] = [
   'health-port-opens',
   'peer-secret-missing',
   'memberlist-secret-deleted',
-  'invalid-configuration',
+  'invalid-configuration', 'speaker-stalls', 'clock-jumps',
 ]
 
 export class ActiveFaults {
-  readonly all: readonly Fault[]
+readonly all: readonly Fault[]
+/** The simulation asks for each packet. */
+readonly #passes: Record<string, Record<string, boolean>> = {}
 
   constructor(all: readonly Fault[] = []) {
     this.all = all
@@ -77,9 +107,13 @@ export class ActiveFaults {
     return !this.hit(machine, 'link-down', ...POWER_OFF)
   }
 
-  runsKubeProxy(node: string): boolean {
-    return !this.hit(node, 'kube-proxy-stopped', ...POWER_OFF)
-  }
+  runsPrograms(node: string): boolean {
+return !this.all.some(({ kind, on }) => on.includes(node) && (kind === 'node-hangs' || ENDS_PROGRAMS.includes(kind)))
+}
+
+runsKubeProxy(node: string): boolean {
+return this.runsPrograms(node) && !this.hit(node, 'kube-proxy-stopped')
+}
 
   /** The directions in which the switch drops all frames. */
   get dropped(): [from: string, to: string][] {
@@ -90,16 +124,29 @@ export class ActiveFaults {
     )
   }
 
-  /** In both directions. */
-  reach(a: string, b: string): boolean {
-    if (a === b) return true
-    return this.hasLink(a) && this.hasLink(b) && !this.dropped.some(pair => pair.includes(a) && pair.includes(b))
-  }
+  /** Whether frames get through in this direction. */
+passes(from: string, to: string): boolean {
+this.#passes[from] ??= {}
+const known = this.#passes[from]
+known[to] ??= this.hasLink(from) && this.hasLink(to) && !this.dropped.some(([a, b]) => a === from && b === to)
+return known[to]
+}
+
+/** The same for IP packets. */
+routes(from: string, to: string): boolean {
+const lacksAddress = ({ kind, on }: Fault) => kind === 'address-lost' && (on.includes(from) || on.includes(to))
+return this.passes(from, to) && !this.all.some(lacksAddress)
+}
+
+/** In both directions. */
+reach(a: string, b: string): boolean {
+return a === b || (this.routes(a, b) && this.passes(b, a))
+}
 
   /** Without `apiNode` the API server has a network of its own, which a node loses together with its link. */
   reachesApi(node: string, apiNode: string | undefined): boolean {
-    if (this.hit(node, 'api-unreachable', ...POWER_OFF)) return false
-    return apiNode === undefined ? this.hasLink(node) : this.reach(node, apiNode)
+    if (this.hit(node, 'api-unreachable', 'address-lost', ...POWER_OFF)) return false
+    return apiNode === undefined ? this.hasLink(node) : this.reach(node, apiNode) && this.runsPrograms(apiNode)
   }
 }
 

@@ -29,7 +29,10 @@ class Net {
       random: new FakeRandom(this.#seed++),
       hmacs: [hmac],
       open: async () => this.network.open(ADDRESSES[node], PORT),
-      peers: Object.values(ADDRESSES).filter(address => address !== ADDRESSES[node]),
+      follow: found => {
+found(new Set(Object.values(ADDRESSES).filter(address => address !== ADDRESSES[node])))
+return () => {}
+},
       refused: code => refusals.push(code),
     })
     /** The nodes whose speaker is alive and can announce, this one included. */

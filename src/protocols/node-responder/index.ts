@@ -2,4 +2,4 @@ export { ResponderClient, type ResponderThread, type ThreadEvents } from './clie
 export * from './interface-table.ts'
 export * from './messages.ts'
 export { NodeResponder, type OpenSocket } from './node-responder.ts'
-export { MAX_ADDRESSES } from './table.ts'
+export { keyOf, MAX_ADDRESSES } from './table.ts'

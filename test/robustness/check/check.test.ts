@@ -36,7 +36,8 @@ function historyOf(events: Events, { protocol = 'layer2', policy = 'Cluster', ..
   return {
     command: '--seed=7',
     options: {
-      requireMajority: false,
+nodes: NODES,
+requireMajority: false,
       balancedPlacement: false,
       holdDownSeconds: 0,
       namesInterface: false,

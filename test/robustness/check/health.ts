@@ -5,7 +5,7 @@ import type { Moment } from './moments.ts'
 
 /** The node's speaker, if it has one, can tell and hear. */
 export function isResponsive(node: string, { faults, nodes, clockMs }: Moment): boolean {
-  return faults.hasPower(node) && !faults.hit(node, 'speaker-frozen') && clockMs >= nodes[node]!.renumberedUntil
+  return faults.runsPrograms(node) && !faults.hit(node, 'speaker-frozen', 'speaker-pending') && clockMs >= nodes[node]!.renumberedUntil
 }
 
 export function isOutdated(node: string, { name }: WatchedService, { nodes }: Moment): boolean {
@@ -27,16 +27,31 @@ export function isHealthy(node: string, moment: Moment): boolean {
 
 /** The check of kube-proxy has no reason to prefer another node. */
 export function passesCheck(node: string, { nodes, clockMs }: Moment): boolean {
-  const { syncedAt, portlessAt, portSeenUntil } = nodes[node]!
-  return clockMs >= syncedAt && (clockMs >= portlessAt || clockMs >= portSeenUntil)
+  const { syncedAt, trustedUntil, portlessAt, portSeenUntil } = nodes[node]!
+  return (clockMs >= syncedAt || clockMs < trustedUntil) && (clockMs >= portlessAt || clockMs >= portSeenUntil)
 }
 
 export function canServe(node: string, service: WatchedService, moment: Moment, { options }: Header): boolean {
   const { faults, endpoints } = moment
-  const isUsable = (other: string) => (service.policy === 'Local' ? other === node : faults.reach(node, other))
-  if (!isHealthy(node, moment) || isOutdated(node, service, moment)) return false
+  const isUsable = (other: string) => (service.policy === 'Local' ? other === node : faults.reach(node, other) && faults.runsPrograms(other))
+  if (!isHealthy(node, moment) || isOutdated(node, service, moment) || faults.hit(node, 'node-excluded')) return false
   if (!endpoints[service.name]?.some(isUsable)) return false
   if (service.protocol === 'bgp') return options.bgpNodes.includes(node)
-  const seen = NODES.filter(other => hasSpeaker(other, moment) && faults.reach(node, other))
-  return !options.requireMajority || seen.length > NODES.length / 2
+  return !options.requireMajority || hasMajority(node, moment, options.nodes)
+}
+
+/** On an even split, the half with the first node has it. */
+function hasMajority(node: string, moment: Moment, nodes: readonly string[]): boolean {
+const voters = nodes.filter(other => !moment.faults.hit(other, 'speaker-pending'))
+const seen = voters.filter(other => hasSpeaker(other, moment) && moment.faults.reach(node, other))
+return 2 * seen.length > voters.length || (2 * seen.length === voters.length && seen[0] === voters[0])
+}
+
+/** The node's watches may be dead or late, whether or not anything has changed. */
+export function mayMissChanges(node: string, { nodes, clockMs }: Moment): boolean {
+return clockMs < nodes[node]!.speakerView.currentAt
+}
+
+export function hasHeartbeats({ options: { without, closedPorts } }: Header): boolean {
+return !without?.includes('heartbeats') && !closedPorts?.includes('heartbeats')
 }

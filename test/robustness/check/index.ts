@@ -1,7 +1,9 @@
 /** Checks a history against the guarantees. */
+import { type Judge } from './judge.ts'
+import { servedBoundMs } from './served-bound.ts'
 import type { History } from '../history.ts'
 import { boundMs } from './bounds.ts'
-import { type Judge, judgesOf } from './guarantees.ts'
+import {   judgesOf } from './guarantees.ts'
 import { type Moment, momentsOf } from './moments.ts'
 
 export interface Violation {
@@ -27,18 +29,20 @@ interface Episode {
 
 export function check(history: History): Result {
   const moments = momentsOf(history)
-  const end = moments.at(-1)!
+  const run = { ...history, moments }
+const end = moments.at(-1)!
   const violations = statusViolations(history, end.at)
-  const coverage = Object.entries(judgesOf({ ...history, moments })).map(([guarantee, judges]) => {
+  const coverage = Object.entries(judgesOf(run)).map(([guarantee, judges]) => {
     let share = 0
     let longestMs = 0
-    for (const { address, judge } of judges) {
+    for (const { subject, judge } of judges) {
       const { episodes, appliedMs } = episodesOf(moments, judge)
       share += appliedMs / end.clockMs / judges.length
       for (const { problem, first, last } of episodes) {
         const ms = last.clockMs - first.clockMs
         longestMs = Math.max(longestMs, ms)
-        if (ms >= boundMs(guarantee)) violations.push({ guarantee, address, problem, from: first.at, to: last.at })
+        const limitMs = guarantee === 'served' ? servedBoundMs(run, subject!, first, last) : boundMs(guarantee)
+if (ms >= limitMs) violations.push({ guarantee, address: subject?.address, problem, from: first.at, to: last.at })
       }
     }
     return { guarantee, share, longestMs }

@@ -4,7 +4,7 @@ import type { Event, History } from '../history.ts'
 import { NODES } from '../scenario.ts'
 import { AT_START, type NodeState, nextNodeState } from './node-state.ts'
 
-const STEP_MS = 100
+const STEP_MS = 200
 
 type ByName<T> = Readonly<Record<string, T>>
 
@@ -35,7 +35,7 @@ export function momentsOf(history: History): Moment[] {
     isStalled: false,
     lateNodes: [],
     faults: new ActiveFaults(),
-    nodes: Object.fromEntries(NODES.map(node => [node, AT_START])),
+    nodes: Object.fromEntries(history.options.nodes.map(node => [node, AT_START])),
     announcers: {},
     connects: {},
     endpoints: {},
@@ -44,10 +44,10 @@ export function momentsOf(history: History): Moment[] {
   const advance = (at: number, event?: Event) => {
     const current = stalls.filter(stall => at > stall.at - stall.ms && at <= stall.at)
     const isStalled = current.length > 0
-    const lateNodes = current.flatMap(({ delaysHeartbeats, node }) => (delaysHeartbeats ? (node ?? NODES) : []))
+    const lateNodes = current.flatMap(({ delaysHeartbeats, node }) => (delaysHeartbeats ? (node ?? history.options.nodes) : []))
     const clockMs = last.clockMs + (isStalled ? 0 : at - last.at)
     const next = { ...last, at, clockMs, isStalled, lateNodes, event, ...changesBy(event, last) }
-    last = { ...next, nodes: Object.fromEntries(NODES.map(node => [node, nextNodeState(node, next, history)])) }
+    last = { ...next, nodes: Object.fromEntries(history.options.nodes.map(node => [node, nextNodeState(node, next, history)])) }
     moments.push(last)
   }
   for (const event of history.events) {
@@ -83,9 +83,9 @@ function changesBy(event: Event | undefined, before: Moment): Partial<Moment> {
 export function throughout(
   moments: readonly Moment[],
   [beforeMs, afterMs]: readonly [number, number],
-  condition: (moment: Moment) => boolean,
+  condition: (moment: Moment, index: number) => boolean,
 ): boolean[] {
-  const exceptions = moments.filter((moment, i) => i === 0 || !condition(moment)).map(({ clockMs }) => clockMs)
+  const exceptions = moments.filter((moment, i) => i === 0 || !condition(moment, i)).map(({ clockMs }) => clockMs)
   let next = 0
   return moments.map(({ clockMs }) => {
     while (next < exceptions.length && exceptions[next]! < clockMs - beforeMs) next++

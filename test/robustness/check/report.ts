@@ -7,7 +7,7 @@ const BEFORE_MS = { causes: 30_000, effects: 2000 }
 const AFTER_MS = 1000
 const MAX_TIMELINE_LINES = 40
 
-const clock = (at: number) => new Date(at).toISOString().slice(11, 23)
+export const clock = (at: number) => new Date(at).toISOString().slice(11, 23)
 const seconds = (ms: number) => `${(ms / 1000).toFixed(1)} s`
 
 export function report(history: History, { violations, coverage, stalledMs }: Result): string {
@@ -18,10 +18,10 @@ export function report(history: History, { violations, coverage, stalledMs }: Re
     `options: ${JSON.stringify(history.options)}`,
     ...coverage.map(
       ({ guarantee, share, longestMs }) =>
-        `${guarantee.padEnd(16)} applied ${Math.round(100 * share)} % of the time, longest fault ${seconds(longestMs)}`,
+        `${guarantee.padEnd(18)} applied ${Math.round(100 * share)} % of the time, longest fault ${seconds(longestMs)}`,
     ),
     `stalls: ${seconds(stalledMs)}`,
-    `${verdict}: npm run test:robustness -- ${history.command}`,
+    `${verdict}: npm run ${history.simulated ? 'simulate' : 'test:robustness'} -- ${history.command}`,
   ].join('\n')
 }
 

@@ -1,3 +1,4 @@
+import { followSpeakers } from './discovery.ts'
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { aesGcm } from '../../../adapters/system/aead.ts'
@@ -84,7 +85,7 @@ class Net {
     })
     const usual = new SimulatedHeartbeats({
       ...common,
-      port: 7947,
+      port: 7947, follow: found => followSpeakers(common.peers, node, found),
       hmacs: [hmacSha256(new Uint8Array(16))],
       open: async () => this.network.open(ADDRESSES[node], 7947),
     })

@@ -1,0 +1,32 @@
+/** How long an address may be out of service. That depends on its protocol, and on what has failed. */
+import { type FaultKind, HARMLESS } from '../faults.ts'
+import { boundMs } from './bounds.ts'
+import { hasHeartbeats, isHealthy, mayMissChanges } from './health.ts'
+import type { Run, Subject } from './judge.ts'
+import type { Moment } from './moments.ts'
+
+/** The bounds for a single fault in layer 2. */
+const SINGLE: Partial<Record<FaultKind, string>> = {
+  'link-down': 'served-crash', reboot: 'served-crash', 'speaker-killed': 'served-crash', 'speaker-frozen': 'served-crash',
+  rollout: 'served-planned', 'node-drained': 'served-planned', 'node-excluded': 'served-planned',
+  'node-hangs': 'served-hang', 'node-reset': 'served-hang', 'node-shutdown': 'served-hang',
+}
+
+/** A real client needs time to give a connection up, and to repeat ARP. */
+const REAL_CLIENT_MS = 2000
+
+export function servedBoundMs(run: Run, { service }: Subject, first: Moment, last: Moment): number {
+  const { moments, options, simulated } = run
+  if (service.protocol === 'bgp') return boundMs('served')
+  if (options.noFailBack && options.nodes.some(node => mayMissChanges(node, first)))
+    return boundMs('outdated') + boundMs('per-address') * (simulated?.addresses ?? run.services.length)
+  const recent = moments.filter(({ clockMs }) => clockMs > first.clockMs - boundMs('served') && clockMs <= last.clockMs)
+  const faults = [...new Set(recent.flatMap(moment => moment.faults.all))].filter(({ kind }) => !HARMLESS.includes(kind))
+  const single = faults.length === 1 && first.faults.all.includes(faults[0]!) ? SINGLE[faults[0]!.kind] : undefined
+  const hasWitness = hasHeartbeats(run) && options.nodes.filter(node => isHealthy(node, first)).length >= 2
+  // The real kube-proxy sends a random share of the connections to the Pods of a dead node.
+  const isMeasurable = simulated !== undefined || service.policy === 'Local'
+  const detectionMs = 1000 * (options.detectionSeconds ?? 0)
+  if (single === undefined || !hasWitness || !isMeasurable) return boundMs('served') + detectionMs
+  return boundMs(single) + detectionMs + (simulated ? 0 : REAL_CLIENT_MS)
+}

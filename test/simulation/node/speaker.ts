@@ -1,0 +1,111 @@
+/** The speaker that is shipped, on a simulated node. */
+import { composeSpeaker, type Speaker } from '../../../src/apps/speaker/compose.ts'
+import { deadNodes } from '../../../src/apps/speaker/features/dead-nodes.ts'
+import { forwardingCheck } from '../../../src/apps/speaker/features/forwarding.ts'
+import { statuses } from '../../../src/apps/speaker/features/statuses.ts'
+import { readDuration, type SpeakerFlags, speakerFlags as flagSpecs } from '../../../src/apps/speaker/flags.ts'
+import { type Host } from '../../../src/apps/speaker/platform.ts'
+import { parseFlags } from '../../../src/apps/flags.ts'
+import { NativeSessions } from '../../../src/control/speaker/bgp/index.ts'
+import { parseAddress } from '../../../src/core/ip/index.ts'
+import { type PortProbe, type StreamPort, type Task } from '../../../src/ports/index.ts'
+import { speakersBy } from '../../../src/protocols/heartbeat/index.ts'
+import { SimulatedHeartbeats } from '../../../src/testing/simulated-heartbeats.ts'
+import { speakerFlags } from '../../robustness/scenario.ts'
+import { type Process } from '../process.ts'
+import { UNOBSERVED, type World } from '../world.ts'
+import { addressOf } from '../network/plan.ts'
+import { NAMESPACE } from '../kubernetes/objects.ts'
+import { type ApiClient } from '../kubernetes/api-client.ts'
+import { type KubeProxy } from './kube-proxy.ts'
+import { Layer2Thread } from './layer2-thread.ts'
+
+export interface SpeakerSurroundings {
+  readonly world: World
+  readonly node: string
+  readonly podUid: string
+  readonly process: Process
+  readonly api: ApiClient
+  readonly kubeProxy: KubeProxy
+  readonly portProbe: PortProbe
+  /** In addition to those of the setup. */
+  readonly flags: readonly string[]
+}
+
+export interface SpeakerProgram {
+  readonly tasks: readonly Task[]
+  readonly thread: Layer2Thread
+  /** Absent in upstream's speaker. */
+  readonly ours?: Speaker
+}
+
+/** The ports of kube-proxy are above, those of memberlist and BGP below. */
+const FIRST_LOCAL_PORT = 10_000
+
+export function buildSpeaker(surroundings: SpeakerSurroundings): SpeakerProgram {
+  const { world, node, podUid, process, api, portProbe } = surroundings
+  const flags = flagsOf(surroundings)
+  const common = { ...UNOBSERVED, namespace: NAMESPACE, clock: process, random: world.dice, log: world.logOf(node) }
+  const streams = streamsOf(surroundings)
+  let heartbeats: SimulatedHeartbeats | undefined
+  let thread: Layer2Thread | undefined
+  const host: Host = {
+    streams, portProbe, excludes: () => false,
+    openUdp: async ({ address, port }) => world.network.open(process, address, port),
+    createHeartbeats(options) {
+      heartbeats = heartbeatsOf(surroundings, options)
+      heartbeats.watch(() => thread!.act())
+      return heartbeats
+    },
+    createResponder(timing) {
+      thread = new Layer2Thread(world, node, process, timing, heartbeats && speakersBy(() => heartbeats!.evidence()))
+      return thread.client
+    },
+    createBgp(routes, interfaces) {
+      const shutdownGraceMs = readDuration(flags, 'bgp-shutdown-grace')
+      const backend = new NativeSessions({ ...common, node, streams, interfaces, shutdownGraceMs }, routes)
+      return { backend, parse: { mode: 'native' }, tasks: [] }
+    },
+    restart() {
+      throw new Error(`the speaker of ${node} restarts itself, although its address is the same`)
+    },
+  }
+  // Status objects decide nothing, unless the controller makes its records of them.
+  const features = [deadNodes, forwardingCheck, ...(world.setup.noFailBack ? [statuses] : [])]
+  const pod = { name: `speaker-${node}`, uid: podUid, account: 'speaker' }
+  const ours = composeSpeaker({ ...common, flags, pod, kube: api.kube, informers: api, host }, context => features.map(feature => feature(context)))
+  return { tasks: ours.tasks, thread: thread!, ours }
+}
+
+function flagsOf({ world: { setup }, node, flags }: SpeakerSurroundings): SpeakerFlags {
+  const identity = [`--node-name=${node}`, `--ml-bindaddr=${addressOf(node)}`, '--ml-labels=component=speaker']
+  const parsed = parseFlags(flagSpecs, [...identity, ...speakerFlags(setup), ...(setup.flags ?? []), ...flags], {})
+  if (parsed.kind !== 'run') throw new Error(`invalid flags: ${JSON.stringify(parsed)}`)
+  return parsed.flags
+}
+
+function streamsOf({ world, node, process, kubeProxy }: SpeakerSurroundings): StreamPort {
+  const { connect, listen } = world.network.streams(process, addressOf(node))
+  return {
+    listen,
+    connect: (target, events) => target.port < FIRST_LOCAL_PORT ? connect(target, events) : kubeProxy.connect(process, target, events),
+    sourceFor: () => parseAddress(addressOf(node)),
+  }
+}
+
+/** One key for all, whose signatures cost no time. */
+const SIGNATURE = new Uint8Array(32)
+
+function heartbeatsOf({ world, node, process }: SpeakerSurroundings, options: Parameters<Host['createHeartbeats']>[0]): SimulatedHeartbeats {
+  const { closedPorts = [] } = world.setup
+  return new SimulatedHeartbeats({
+    ...options, refused: undefined, random: world.dice, hmacs: [() => SIGNATURE],
+    async open() {
+      const socket = world.network.open(process, addressOf(node), options.port)
+      return closedPorts.includes('heartbeats') ? { ...socket, send: () => {} } : socket
+    },
+    ping(to, replied) {
+      if (!closedPorts.includes('ping') && world.faults.reach(node, world.machineAt(to)!)) process.after(0, replied)
+    },
+  })
+}

@@ -1,0 +1,77 @@
+/** A passive BGP router for IPv4. */
+import { formatAddress, parseAddress } from '../../src/core/ip/index.ts'
+import { type Stream, type StreamEvents } from '../../src/ports/index.ts'
+import { decodeMessage, encodeMessage, Framer, type Message, type Nlri } from '../../src/protocols/bgp/index.ts'
+import { Process } from './process.ts'
+import { type World } from './world.ts'
+import { addressOf } from './network/plan.ts'
+import { BGP } from './kubernetes/objects.ts'
+
+interface Session {
+  readonly stream: Stream
+  readonly routes: Set<string>
+  heardMs: number
+}
+
+const textOf = ({ family, network }: Nlri) => formatAddress({ family, value: network })
+
+export class Router {
+  readonly #world: World
+  readonly #sessions = new Map<string, Session>()
+
+  constructor(world: World) {
+    this.#world = world
+    const streams = world.network.streams(new Process(world.scheduler, world.dice), addressOf('router'))
+    void streams.listen({ port: 179 }, stream => this.#accept(stream))
+    world.every((1000 * BGP.holdSeconds) / 3, () => {
+      for (const { stream } of this.#sessions.values()) stream.write(encodeMessage({ kind: 'keepalive' }))
+    })
+  }
+
+  nextHops(address: string): string[] {
+    return this.#world.setup.nodes.filter(node => this.#sessions.get(node)?.routes.has(address))
+  }
+
+  /** Ends the sessions whose hold time is over, or all in a reboot. */
+  sync(): void {
+    const { faults, now } = this.#world
+    for (const [node, { heardMs }] of this.#sessions)
+      if (now - heardMs >= 1000 * BGP.holdSeconds || !faults.hasPower('router')) this.#end(node)
+  }
+
+  #end(node: string): void {
+    this.#sessions.get(node)?.stream.destroy()
+    this.#sessions.delete(node)
+  }
+
+  #accept(stream: Stream): StreamEvents {
+    const node = this.#world.machineAt(formatAddress(stream.remote.address))!
+    const framer = new Framer()
+    return {
+      connected: () => {}, drained: () => {},
+      data: bytes => {
+        framer.push(bytes)
+        for (let frame = framer.next(); frame !== undefined; frame = framer.next()) this.#receive(node, stream, decodeMessage(frame))
+      },
+      closed: () => {
+        if (this.#sessions.get(node)?.stream === stream) this.#end(node)
+      },
+    }
+  }
+
+  #receive(node: string, stream: Stream, message: Message): void {
+    if (message.kind === 'open') {
+      this.#end(node)
+      this.#sessions.set(node, { stream, routes: new Set(), heardMs: 0 })
+      const identifier = parseAddress(addressOf('router'))!
+      stream.write(encodeMessage({ kind: 'open', myAs: BGP.routerAs, holdTime: BGP.holdSeconds, identifier, capabilities: [{ kind: 'four-octet AS', asn: BGP.routerAs }] }))
+      stream.write(encodeMessage({ kind: 'keepalive' }))
+    }
+    const session = this.#sessions.get(node)
+    if (session?.stream !== stream) return
+    session.heardMs = this.#world.now
+    if (message.kind !== 'update') return
+    for (const prefix of message.withdrawn) session.routes.delete(textOf(prefix))
+    for (const prefix of message.nlri) session.routes.add(textOf(prefix))
+  }
+}

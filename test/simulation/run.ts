@@ -1,0 +1,81 @@
+/** Simulates clusters under random faults, and checks each history against docs/guide/guarantees.md. */
+import { randomInt } from 'node:crypto'
+import { parseArgs } from 'node:util'
+import { check, type Result } from '../robustness/check/index.ts'
+import { clock, report, timeline } from '../robustness/check/report.ts'
+import { type Scenario, scenarioOf } from './scenario.ts'
+import { shrink } from './shrink.ts'
+import { simulate } from './simulate.ts'
+
+const USAGE = `usage: npm run simulate -- --seed N [--timeline]               one seed; a failure is shrunk
+       npm run simulate -- [--seed N] --minutes M | --runs R   consecutive seeds, by default from a random one`
+
+const values = readArguments()
+const first = Number(values.seed ?? randomInt(1e9))
+if (values.minutes !== undefined || values.runs !== undefined) await runMany()
+else if (values.timeline) await printTimeline(scenarioOf(first))
+else await runOne(scenarioOf(first))
+
+function readArguments() {
+  const number = { type: 'string' } as const
+  try {
+    const { values } = parseArgs({ options: { seed: number, minutes: number, runs: number, timeline: { type: 'boolean' } } })
+    if (!/^\d{1,10}$/.test(values.seed ?? '0')) throw new Error('--seed must be a number of up to ten digits')
+    for (const name of ['minutes', 'runs'] as const)
+      if (!(Number(values[name] ?? 1) > 0)) throw new Error(`--${name} must be a number above 0`)
+    return values
+  } catch (error) {
+    console.error(`metallb: ${(error as Error).message}\n${USAGE}`)
+    process.exit(2)
+  }
+}
+
+/** The whole history, with the daemons' logs. */
+async function printTimeline(scenario: Scenario): Promise<void> {
+  const logs: string[] = []
+  const { events } = await simulate(scenario, (atMs, line) => logs.push(`${clock(atMs)} ${line}`))
+  const timeOf = (line: string) => line.slice(0, line.indexOf(' '))
+  console.log([...timeline(events), ...logs].sort((a, b) => timeOf(a).localeCompare(timeOf(b))).join('\n'))
+}
+
+async function runOne(scenario: Scenario): Promise<void> {
+  let history = await simulate(scenario)
+  const [violation] = check(history).violations
+  if (violation !== undefined) {
+    const smaller = await shrink(scenario, async candidate =>
+      check(await simulate(candidate)).violations.some(({ guarantee }) => guarantee === violation.guarantee))
+    console.log(`shrunk from ${scenario.schedule.length} faults to ${smaller.schedule.length}`)
+    history = await simulate(smaller)
+    process.exitCode = 1
+  }
+  console.log(report(history, check(history)))
+}
+
+async function runMany(): Promise<void> {
+  const endMs = performance.now() + 60_000 * Number(values.minutes ?? Infinity)
+  const runs: (Result & { ms: number })[] = []
+  process.on('uncaughtExceptionMonitor', () => console.error(`✖ seed ${first + runs.length} threw an error`))
+  while (runs.length < Number(values.runs ?? Infinity) && performance.now() < endMs) {
+    const seed = first + runs.length
+    const history = await simulate(scenarioOf(seed))
+    const result = check(history)
+    runs.push({ ...result, ms: history.events.at(-1)!.at })
+    const [violation] = result.violations
+    if (violation !== undefined) console.log(`✖ seed ${seed}: ${violation.guarantee}: ${violation.problem}`)
+  }
+  printSummary(runs)
+  const failed = runs.findIndex(({ violations }) => violations.length > 0)
+  if (failed >= 0) await runOne(scenarioOf(first + failed))
+}
+
+function printSummary(runs: readonly (Result & { ms: number })[]): void {
+  const totalMs = runs.reduce((sum, { ms }) => sum + ms, 0)
+  for (const [i, { guarantee }] of runs[0]!.coverage.entries()) {
+    const appliedMs = runs.reduce((sum, { coverage, ms }) => sum + coverage[i]!.share * ms, 0)
+    console.log(`${guarantee.padEnd(18)} applied ${Math.round((100 * appliedMs) / totalMs)} % of the time`)
+  }
+  const { user, system } = process.cpuUsage()
+  const speed = Math.round((1000 * totalMs) / (user + system))
+  const failed = runs.filter(({ violations }) => violations.length > 0).length
+  console.log(`${runs.length} seeds from ${first}, ${failed} failed; ${(totalMs / 3_600_000).toFixed(1)} simulated hours, ${speed} times the CPU time`)
+}

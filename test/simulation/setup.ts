@@ -1,0 +1,44 @@
+/** What a simulated cluster consists of. */
+import { type Options } from '../robustness/scenario.ts'
+import { type WatchedService } from '../robustness/history.ts'
+import { type Conditions } from './network/links.ts'
+import { nodeNames } from './network/plan.ts'
+
+export interface ServicePlan extends WatchedService {
+  /** Services with the same app have the same Pods. Each app starts with one Pod on each node. */
+  readonly app: string
+  readonly annotations?: Readonly<Record<string, string>>
+}
+
+export interface Setup extends Options {
+  /** For delays and losses. */
+  readonly seed: number
+  readonly services: readonly ServicePlan[]
+  /** The node with the API server and the controller. Default: they run elsewhere. */
+  readonly apiNode?: string
+  /** How long watches take to open again. */
+  readonly catchUpMs: number
+  readonly conditions?: Partial<Conditions>
+  /** Flags of the speakers on which no guarantee depends. */
+  readonly flags?: readonly string[]
+  /** The nodes that run upstream's speaker. */
+  readonly upstream?: readonly string[]
+}
+
+export const POOLS = { layer2: ['10.0.16.0/20', '2001:db8::1:0/112'], bgp: ['10.1.16.0/20'] }
+
+/** `index` gives it its name and its address. */
+export function servicePlan(index: number, kind: 'arp' | 'ndp' | 'bgp' = 'arp', policy: ServicePlan['policy'] = 'Cluster'): ServicePlan {
+  const host = `${16 + (index >> 8)}.${index & 255}`
+  const address = { arp: `10.0.${host}`, ndp: `2001:db8::1:${index}`, bgp: `10.1.${host}` }[kind]
+  const app = policy.toLowerCase()
+  return { name: `${kind}-${app}-${index}`, protocol: kind === 'bgp' ? 'bgp' : 'layer2', policy, app, addresses: [address] }
+}
+
+/** A cluster without options, whose Services use ARP and the policy Cluster. */
+export function plainSetup(nodes: number, addresses = 16): Setup {
+  return {
+    seed: 1, nodes: nodeNames(nodes), services: Array.from({ length: addresses }, (_, i) => servicePlan(i)), catchUpMs: 100,
+    requireMajority: false, balancedPlacement: false, holdDownSeconds: 0, namesInterface: false, bfd: false, bgpNodes: [], hasHealthPort: true,
+  }
+}

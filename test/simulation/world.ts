@@ -1,0 +1,85 @@
+/** What all parts of a simulation share: time, chance, the network, the API objects, the faults and the history. */
+import { Scheduler } from '../../src/testing/scheduler.ts'
+import { FakeKube } from '../../src/testing/fake-kube.ts'
+import { type Logger, type LogFields, type Metrics, silent } from '../../src/ports/index.ts'
+import { Dice } from '../robustness/scenario.ts'
+import { ActiveFaults } from '../robustness/faults.ts'
+import { type Event, type Observation } from '../robustness/history.ts'
+import { Network } from './network/network.ts'
+import { CALM } from './network/links.ts'
+import { Segment } from './network/segment.ts'
+import { addressOf, macOf } from './network/plan.ts'
+import { type Setup } from './setup.ts'
+
+const ignore = () => {}
+
+/** Metrics and events decide nothing. */
+export const UNOBSERVED = {
+  recorder: { event: ignore },
+  metrics: {
+    gauge: () => ({ set: ignore, remove: ignore }), counter: () => ({ inc: ignore, remove: ignore }), histogram: () => ({ observe: ignore }), onScrape: () => ignore,
+  },
+}
+
+export class World {
+  readonly setup: Setup
+  readonly scheduler = new Scheduler()
+  readonly dice: Dice
+  readonly network: Network
+  readonly segment: Segment
+  readonly kube = new FakeKube()
+  readonly events: Event[] = []
+  faults = new ActiveFaults()
+  /** Gets the log lines of the daemons. */
+  onLog: (source: string, fields: LogFields) => void = ignore
+  readonly #machines = new Map<string, string>()
+
+  constructor(setup: Setup) {
+    this.setup = setup
+    this.dice = new Dice(setup.seed)
+    for (const name of [...setup.nodes, 'router']) this.#machines.set(addressOf(name), name).set(macOf(name), name)
+    const isCut = (from: string, to: string) => !this.faults.routes(this.machineAt(from)!, this.machineAt(to)!)
+    this.network = new Network(this.scheduler, this.dice, isCut)
+    this.network.links.conditions = { ...CALM, ...setup.conditions }
+    const placeOf = (machine: string) => (machine === 'observer' ? 'client' : machine)
+    this.segment = new Segment(this.scheduler, (from, to) => this.faults.passes(placeOf(from), placeOf(to)))
+  }
+
+  get now(): number {
+    return this.scheduler.now
+  }
+
+  /** By its IPv4 address or its MAC. */
+  machineAt(address: string): string | undefined {
+    return this.#machines.get(address)
+  }
+
+  reachesApi(node: string): boolean {
+    return this.faults.reachesApi(node, this.setup.apiNode)
+  }
+
+  record(observation: Observation): void {
+    this.events.push({ ...observation, at: Math.round(this.now) })
+  }
+
+  logOf(source: string): Logger {
+    const write = (fields: LogFields) => this.onLog(source, fields)
+    const log: Logger = { debug: ignore, info: write, warn: write, error: write, with: () => log }
+    return log
+  }
+
+  every(ms: number, run: () => void): void {
+    this.scheduler.after(ms, () => {
+      run()
+      this.every(ms, run)
+    })
+  }
+
+  /** Lets time pass. All promises settle between two events, because Node runs its tick queue only after them. */
+  async run(ms: number): Promise<void> {
+    const endMs = this.now + ms
+    await undefined
+    do await new Promise(process.nextTick)
+    while (this.scheduler.runNext(endMs))
+  }
+}
