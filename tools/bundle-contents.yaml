@@ -98,6 +98,7 @@ speaker:
   - control/speaker/forwarding
   - control/speaker/frr
   - control/speaker/frr-k8s
+  - control/speaker/lifecycle
   - control/speaker/membership
   - control/speaker/other-hosts
   - control/speaker/probe

@@ -322,6 +322,13 @@ export const WRITTEN_ANNOTATIONS: readonly Annotation[] = [
     guide: 'dead-nodes.md#what-happens',
   },
   {
+    name: 'speaker-state',
+    on: 'ConfigurationState',
+    value: 'text',
+    help: 'The state of a speaker that is isolated or held.',
+    guide: 'layer2.md#the-state-of-a-speaker',
+  },
+  {
     name: 'link-prefixes',
     on: 'ConfigurationState',
     value: 'JSON',

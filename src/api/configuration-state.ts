@@ -34,6 +34,9 @@ export const FAST_ENDPOINT_REMOVAL_ANNOTATION = 'metallb.io/fast-endpoint-remova
 /** Annotation of a speaker's object: the nodes from which it gets no heartbeat and no answer. */
 export const UNREACHABLE_NODES_ANNOTATION = 'metallb.io/unreachable-nodes'
 
+/** Annotation of a speaker's object while the speaker is isolated or held. */
+export const SPEAKER_STATE_ANNOTATION = 'metallb.io/speaker-state'
+
 export const configurationStates: ResourceType<ConfigurationStateResource> = {
   group: 'metallb.io',
   version: 'v1beta1',

@@ -71,12 +71,42 @@ export interface Joining {
   starting?(): ReadonlySet<string>
 }
 
-/** Whether this speaker reaches the others, for rules that hold announcements back after a partition. */
+/** What the membership observes. `control/speaker/lifecycle` decides what follows from it. */
+export interface PeerFacts {
+  /** `few`: this speaker misses at least as many speakers as it reaches, itself included. `none`: it reaches only itself. */
+  readonly reach: 'most' | 'few' | 'none'
+  /** Every speaker that this one misses is missed by another one too. A change causes no event. */
+  readonly hasFoundAll: boolean
+  /** By the rule of `--require-majority`. */
+  readonly isMinority: boolean
+  readonly isAnotherActive: boolean
+  readonly isAnotherStarting: boolean
+  /** A speaker that this one reaches has been stable for its whole hold-down period. */
+  readonly isAnotherStable: boolean
+  /** It reaches other speakers, and each of them says that it is `returning`. */
+readonly areAllReturning: boolean
+/** What this speaker publishes. */
+  readonly usableInterfaces: readonly string[]
+}
+
 export interface Connectivity extends MemberEvents {
-  /** Whether this speaker misses at least as many speakers as it reaches. A change causes a NodeUpdate of this node. */
-  isCutOff(): boolean
-  /** Whether every speaker that this one misses is missed by another one too. A change causes no event. */
-  isSettled(): boolean
+  peers(): PeerFacts
+}
+
+/** What a speaker tells the others about its state. */
+export interface Standing {
+  /** It leaves addresses to other nodes for now, if one of them can announce them. */
+  readonly held: boolean
+  /** It has been stable for the whole hold-down period: nodes that join later are held. */
+  readonly stable: boolean
+  /** It has lost the API server or its address. */
+  readonly isolated: boolean
+/** Its link has just returned, and it has not caught up with the API server. */
+readonly returning?: boolean
+}
+
+export interface StandingPublisher {
+  setStanding?(standing: Standing): void
 }
 
 /** Tells the other speakers about the interfaces of this node. */
@@ -107,17 +137,17 @@ export interface SpeakerLookup {
 
 /** Which speakers have lost the API server. */
 export interface ApiIsolation {
-  /** Publishes whether this speaker has lost the API server. */
-  setIsolated?(isolated: boolean): void
   /** Other members that have lost the API server. */
   isolated?(): ReadonlySet<string>
 }
 
+export type Reannouncers = 'this speaker' | 'all speakers'
+
 /** Corrects the neighbours' caches after two nodes have announced one address. */
 export interface Reannouncement {
-  /** The listener is called when another node may have announced addresses of this one, and no longer does. */
-  onAnnounceAgain?(listener: () => void): () => void
-  /** This speaker has announced an address of another node. Calls `onAnnounceAgain` on all speakers. */
+  /** The listener is called when a running speaker is found again, or another one requests an announcement. */
+  onReunion?(listener: (who: Reannouncers) => void): () => void
+  /** Asks the other speakers to announce their addresses again. */
   requestReannouncement?(): void
 }
 
@@ -131,6 +161,7 @@ export interface Membership
     SpeakerLookup,
     SpeakerPresence,
     ApiIsolation,
+    StandingPublisher,
     Reannouncement {}
 
 export interface MemberEvent {

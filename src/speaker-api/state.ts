@@ -26,6 +26,8 @@ const speakerView = fields({
     drainCordoned: z.optional(flag),
     balanced: z.optional(flag),
   }),
+  /** Absent up to 0.2.0. */
+  state: z.optional(word<SpeakerStateName>()),
   /** Why it decides nothing yet; absent if it does. */
   waiting: z.optional(text),
   /** Nodes whose speaker runs; absent if membership is off and every Node counts. */
@@ -91,6 +93,8 @@ const decision = { node: text, announces: flag, reasons }
 const speakerVerdict = fields({
   layer2: fields({ ...decision, interfaces: z.union([texts, z.literal('all')]), score: count }),
   bgp: fields({ ...decision, warnings: reasons, prefixes: texts, peers: texts }),
+  /** For the Service's layer 2 addresses. Absent up to 0.2.0. */
+  role: z.optional(word<Layer2Role>()),
   /** Addresses announced now. */
   announced: fields({ bgp: texts, layer2: texts }),
 })
@@ -170,3 +174,14 @@ export const contact = fields({
   unrouted: z.optional(text),
 })
 export type Contact = TypeOf<typeof contact>
+
+export type SpeakerStateName =
+  | 'Starting'
+  | 'Active'
+  | `Isolated(${'peers' | 'API' | 'address'})`
+  | 'Rejoining'
+  | 'Held'
+  | 'Stopping'
+
+/** `Interim`: it answers for a node whose speaker is absent. `Yielded`: it is elected, and leaves the address to another. */
+export type Layer2Role = 'Standby' | 'Interim' | 'Owner' | 'Yielded'

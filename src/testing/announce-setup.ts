@@ -1,4 +1,5 @@
 /** One speaker that announces by layer 2, with fakes around it. */
+
 import assert from 'node:assert/strict'
 import { sha256 } from '../adapters/system/hash.ts'
 import {
@@ -21,7 +22,7 @@ import { FakeClock } from './fake-clock.ts'
 import { FakeKube, FakeRecorder } from './fake-kube.ts'
 import { FakeLog } from './fake-log.ts'
 import { FakeMetrics } from './fake-metrics.ts'
-import { FakeInterfaces, FakeMembership, FakeResponder } from './fake-speaker.ts'
+import { FakeInterfaces, FakeMembership, FakeResponder, startLifecycle } from './fake-speaker.ts'
 
 export const NAMESPACED = { namespace: 'default' }
 
@@ -109,6 +110,7 @@ export async function bench(
     services: kube.informer(services),
     endpointSlices: kube.informer(endpointSlices),
     nodes: kube.informer(nodes),
+    lifecycle: startLifecycle({ membership, clock: parts.clock }),
     protocols: change.bgp ? [change.bgp, layer2] : [layer2],
     plan: { ignoreExcludeLb: false, lbClass: '' },
     hash: sha256,

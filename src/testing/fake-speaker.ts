@@ -1,4 +1,6 @@
 /** Fakes for tests of one speaker: layer 2 responder, membership, network interfaces and ARP. */
+import { type Conduct, Lifecycle, type LifecycleOptions, STARTING } from '../control/speaker/lifecycle/index.ts'
+import { ALONE } from '../control/speaker/membership/index.ts'
 import type { NodeReport } from '../core/announcement/index.ts'
 import { type Address, compareAddresses, formatAddress, type Mac } from '../core/ip/index.ts'
 import { Listeners } from '../core/listeners.ts'
@@ -15,6 +17,7 @@ import type {
   PreviousOwner,
   Watches,
 } from '../ports/index.ts'
+import { type PeerFacts, silent } from '../ports/index.ts'
 
 export class FakeResponder implements Layer2Responder {
   /**
@@ -137,12 +140,14 @@ export class FakeMembership implements Membership {
     this.#listeners.notify({ kind: 'NodeUpdate', node, address: '' })
   }
 
-  isCutOff(): boolean {
-    return this.#isCutOff
-  }
-
-  isSettled(): boolean {
-    return this.settled
+  peers(): PeerFacts {
+    return {
+      ...ALONE,
+      reach: this.#isCutOff ? 'none' : 'most',
+      hasFoundAll: this.settled,
+      isAnotherActive: this.#members?.size !== 1,
+      isAnotherStarting: this.starting().size > 0,
+    }
   }
 
   setCutOff(isCutOff: boolean): void {
@@ -238,5 +243,36 @@ export class FakeWatches implements Watches {
 
   catchUp(): void {
     this.#isBehind = false
+  }
+}
+
+/** The real lifecycle of the speaker on node-a, among fakes. */
+export function startLifecycle(
+  options: Pick<LifecycleOptions, 'membership' | 'clock'> & Partial<LifecycleOptions>,
+): Lifecycle {
+  const lifecycle = new Lifecycle({
+    node: 'node-a',
+    interfaces: new FakeInterfaces(),
+    watches: new FakeWatches(),
+    log: silent,
+    ...options,
+  })
+  lifecycle.start()
+  return lifecycle
+}
+
+/** A lifecycle whose conduct the test sets. */
+export class FakeLifecycle {
+  conduct: Conduct = { ...STARTING, name: 'Active' }
+  readonly #listeners = new Listeners()
+
+  set(change: Partial<Conduct>): this {
+    this.conduct = { ...this.conduct, ...change }
+    this.#listeners.notify()
+    return this
+  }
+
+  subscribe(_parts: unknown, listener: () => void): () => void {
+    return this.#listeners.add(listener)
   }
 }

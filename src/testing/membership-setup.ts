@@ -1,4 +1,6 @@
 /** The membership of the speaker on node a. A test says what memberlist and heartbeats observe. */
+
+import type { Lifecycle } from '../control/speaker/lifecycle/index.ts'
 import type { CombinedOptions } from '../control/speaker/membership/combined.ts'
 import { CombinedMembership, type MemberlistMembership } from '../control/speaker/membership/index.ts'
 import type { ListedMember } from '../control/speaker/membership/memberlist.ts'
@@ -6,6 +8,7 @@ import { type GossipedStatus, readMeta, writeMeta } from '../control/speaker/mem
 import type { DirectEvidence, Heartbeats } from '../ports/index.ts'
 import { FakeClock } from './fake-clock.ts'
 import { FakeLog } from './fake-log.ts'
+import { startLifecycle } from './fake-speaker.ts'
 
 export const TRUST_MS = 10_000
 const RUNNING = { joining: false, interfaces: undefined }
@@ -14,6 +17,7 @@ export class MembershipSetup {
   readonly clock = new FakeClock()
   readonly log = new FakeLog()
   readonly membership: CombinedMembership
+  readonly lifecycle: Lifecycle
   /** Each status that the speaker has published, as the others decode it. */
   readonly gossip: GossipedStatus[] = []
   readonly calls: string[] = []
@@ -51,7 +55,8 @@ export class MembershipSetup {
       ...options,
     })
     this.membership.subscribe(({ kind, node }) => this.#events.push(`${kind} ${node}`))
-    this.membership.onAnnounceAgain(() => this.#events.push('announce'))
+    this.lifecycle = startLifecycle({ node: 'a', membership: this.membership, clock: this.clock })
+    this.lifecycle.onAnnounceAgain(() => this.#events.push('announce'))
   }
 
   #protocol(name: 'memberlist' | 'heartbeats') {

@@ -16,7 +16,6 @@ export class Scheduler {
     return this.#now
   }
 
-
   /** Schedules a callback. Returns a function that cancels it. */
   after(ms: number, run: () => void): () => void {
     const entry: Entry = { atMs: this.#now + Math.max(0, ms), order: this.#order++, run }
@@ -28,11 +27,11 @@ export class Scheduler {
 
   /** Runs all callbacks up to this time. Promises do not settle in between. */
   runUntil(endMs: number): void {
-while (this.runNext(endMs));
-}
+    while (this.runNext(endMs));
+  }
 
-/** Runs the next callback. If none is due up to this time, it advances to that and returns false. */
-runNext(endMs: number): boolean {
+  /** Runs the next callback. If none is due up to this time, it advances to that and returns false. */
+  runNext(endMs: number): boolean {
     for (let first = this.#heap[0]; first !== undefined && first.atMs <= endMs; first = this.#heap[0]) {
       this.#pop()
       const { run } = first
@@ -40,10 +39,10 @@ runNext(endMs: number): boolean {
       first.run = undefined
       this.#now = first.atMs
       run()
-return true
-}
-this.#now = endMs
-return false
+      return true
+    }
+    this.#now = endMs
+    return false
   }
 
   #push(entry: Entry): void {

@@ -1,6 +1,4 @@
-import { LEAVES, LEAVE_GAP_MS } from '../protocols/heartbeat/index.ts'
 import { Listeners } from '../core/listeners.ts'
-import { followSpeakers, type Peers } from '../control/speaker/membership/index.ts'
 import {
   type Clock,
   type DatagramSocket,
@@ -12,7 +10,7 @@ import {
   sleep,
   type Timer,
 } from '../ports/index.ts'
-import { Endpoint, type RefusedPacket } from '../protocols/heartbeat/index.ts'
+import { Endpoint, LEAVE_GAP_MS, LEAVES, type RefusedPacket } from '../protocols/heartbeat/index.ts'
 
 export interface SimulatedHeartbeatOptions {
   readonly node: string
@@ -25,13 +23,12 @@ export interface SimulatedHeartbeatOptions {
   readonly hmacs: readonly Hmac[]
   readonly fastFailover?: boolean
   readonly detectionMs?: number
-/** Calls `found` with the addresses of the other speakers, until the result is called. */
-readonly follow: (found: (addresses: ReadonlySet<string>) => void) => () => void
-/** Sends an echo request. Default: no kernel replies. */
-readonly ping?: (to: string, replied: () => void) => void
+  /** Calls `found` with the addresses of the other speakers, until the result is called. */
+  readonly follow: (found: (addresses: ReadonlySet<string>) => void) => () => void
+  /** Sends an echo request. Default: no kernel replies. */
+  readonly ping?: (to: string, replied: () => void) => void
   readonly refused?: (code: RefusedPacket) => void
 }
-
 
 /** What `adapters/linux/heartbeat/heartbeats.ts` and its thread do in a speaker, over any socket and clock. */
 export class SimulatedHeartbeats implements Heartbeats {
@@ -55,7 +52,9 @@ export class SimulatedHeartbeats implements Heartbeats {
         boot,
         hmacs,
         fastFailover,
-        detectionMs, refused, sendEcho: to => ping?.(to, () => this.#endpoint.receiveEchoReply(to)),
+        detectionMs,
+        refused,
+        sendEcho: to => ping?.(to, () => this.#endpoint.receiveEchoReply(to)),
         send: (data, to) => this.#socket?.send(data, to, port),
       },
       clock.monotonic(),
@@ -70,7 +69,7 @@ export class SimulatedHeartbeats implements Heartbeats {
       this.#look()
     })
     this.#turn()
-    this.#unfollow = follow( addresses => this.#endpoint.discover(addresses))
+    this.#unfollow = follow(addresses => this.#endpoint.discover(addresses))
   }
 
   async stop(): Promise<void> {
@@ -104,7 +103,7 @@ export class SimulatedHeartbeats implements Heartbeats {
 
   setStatus(status: SpeakerStatus): void {
     this.#endpoint.setStatus(status)
-this.#look()
+    this.#look()
   }
 
   #turn(): void {
@@ -122,7 +121,7 @@ this.#look()
   }
 
   #look(): void {
-if (this.#endpoint.nextMs < this.#tickMs) this.#schedule()
+    if (this.#endpoint.nextMs < this.#tickMs) this.#schedule()
     const { changes } = this.#endpoint
     if (changes === this.#seen) return
     this.#seen = changes

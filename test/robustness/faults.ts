@@ -71,13 +71,15 @@ export const HARMLESS: readonly FaultKind[] = [
   'health-port-opens',
   'peer-secret-missing',
   'memberlist-secret-deleted',
-  'invalid-configuration', 'speaker-stalls', 'clock-jumps',
+  'invalid-configuration',
+  'speaker-stalls',
+  'clock-jumps',
 ]
 
 export class ActiveFaults {
-readonly all: readonly Fault[]
-/** The simulation asks for each packet. */
-readonly #passes: Record<string, Record<string, boolean>> = {}
+  readonly all: readonly Fault[]
+  /** The simulation asks for each packet. */
+  readonly #passes: Record<string, Record<string, boolean>> = {}
 
   constructor(all: readonly Fault[] = []) {
     this.all = all
@@ -108,12 +110,14 @@ readonly #passes: Record<string, Record<string, boolean>> = {}
   }
 
   runsPrograms(node: string): boolean {
-return !this.all.some(({ kind, on }) => on.includes(node) && (kind === 'node-hangs' || ENDS_PROGRAMS.includes(kind)))
-}
+    return !this.all.some(
+      ({ kind, on }) => on.includes(node) && (kind === 'node-hangs' || ENDS_PROGRAMS.includes(kind)),
+    )
+  }
 
-runsKubeProxy(node: string): boolean {
-return this.runsPrograms(node) && !this.hit(node, 'kube-proxy-stopped')
-}
+  runsKubeProxy(node: string): boolean {
+    return this.runsPrograms(node) && !this.hit(node, 'kube-proxy-stopped')
+  }
 
   /** The directions in which the switch drops all frames. */
   get dropped(): [from: string, to: string][] {
@@ -125,23 +129,23 @@ return this.runsPrograms(node) && !this.hit(node, 'kube-proxy-stopped')
   }
 
   /** Whether frames get through in this direction. */
-passes(from: string, to: string): boolean {
-this.#passes[from] ??= {}
-const known = this.#passes[from]
-known[to] ??= this.hasLink(from) && this.hasLink(to) && !this.dropped.some(([a, b]) => a === from && b === to)
-return known[to]
-}
+  passes(from: string, to: string): boolean {
+    this.#passes[from] ??= {}
+    const known = this.#passes[from]
+    known[to] ??= this.hasLink(from) && this.hasLink(to) && !this.dropped.some(([a, b]) => a === from && b === to)
+    return known[to]
+  }
 
-/** The same for IP packets. */
-routes(from: string, to: string): boolean {
-const lacksAddress = ({ kind, on }: Fault) => kind === 'address-lost' && (on.includes(from) || on.includes(to))
-return this.passes(from, to) && !this.all.some(lacksAddress)
-}
+  /** The same for IP packets. */
+  routes(from: string, to: string): boolean {
+    const lacksAddress = ({ kind, on }: Fault) => kind === 'address-lost' && (on.includes(from) || on.includes(to))
+    return this.passes(from, to) && !this.all.some(lacksAddress)
+  }
 
-/** In both directions. */
-reach(a: string, b: string): boolean {
-return a === b || (this.routes(a, b) && this.passes(b, a))
-}
+  /** In both directions. */
+  reach(a: string, b: string): boolean {
+    return a === b || (this.routes(a, b) && this.passes(b, a))
+  }
 
   /** Without `apiNode` the API server has a network of its own, which a node loses together with its link. */
   reachesApi(node: string, apiNode: string | undefined): boolean {

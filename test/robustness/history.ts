@@ -17,8 +17,8 @@ export interface Header {
   readonly services: readonly WatchedService[]
   /** The node of the API server, if it runs on one. */
   readonly apiNode?: string
-/** Only in a simulation, which watches some of its addresses. */
-readonly simulated?: { readonly addresses: number }
+  /** Only in a simulation, which watches some of its addresses. */
+  readonly simulated?: { readonly addresses: number }
 }
 
 /** States are recorded when they change. */

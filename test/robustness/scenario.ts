@@ -5,7 +5,7 @@ import type { Fault, FaultKind } from './faults.ts'
 export const NODES = ['node1', 'node2', 'node3']
 
 export interface Options {
-readonly nodes: readonly string[]
+  readonly nodes: readonly string[]
   readonly requireMajority: boolean
   readonly balancedPlacement: boolean
   readonly holdDownSeconds: number
@@ -16,21 +16,24 @@ readonly nodes: readonly string[]
   readonly bgpNodes: readonly string[]
   /** False stands for a replacement of kube-proxy without port 10256. */
   readonly hasHealthPort: boolean
-readonly noFailBack?: boolean
-readonly fastEndpointRemoval?: boolean
-/** Only with real processes. */
-readonly keepConnections?: boolean
-/** The remaining options are drawn only by the simulation. */
-readonly fastFailover?: boolean
-readonly detectionSeconds?: number
-/** Features of the speaker that are turned off. */
-readonly without?: readonly (keyof typeof OFF)[]
-/** What a firewall drops between the nodes. */
-readonly closedPorts?: readonly ('heartbeats' | 'kubelet' | 'kube-proxy' | 'ping')[]
+  readonly noFailBack?: boolean
+  readonly fastEndpointRemoval?: boolean
+  /** Only with real processes. */
+  readonly keepConnections?: boolean
+  /** The remaining options are drawn only by the simulation. */
+  readonly fastFailover?: boolean
+  readonly detectionSeconds?: number
+  /** Features of the speaker that are turned off. */
+  readonly without?: readonly (keyof typeof OFF)[]
+  /** What a firewall drops between the nodes. */
+  readonly closedPorts?: readonly ('heartbeats' | 'kubelet' | 'kube-proxy' | 'ping')[]
 }
 
 const OFF = {
-heartbeats: '--heartbeat-port=0', 'quiet-takeover': '--quiet-takeover=0', 'previous-mac': '--reply-with-previous-mac=false' }
+  heartbeats: '--heartbeat-port=0',
+  'quiet-takeover': '--quiet-takeover=0',
+  'previous-mac': '--reply-with-previous-mac=false',
+}
 
 export interface ScheduledFault extends Fault {
   readonly beginMs: number
@@ -52,10 +55,10 @@ export class Dice extends FakeRandom {
   }
 
   some<T>(items: readonly T[], probability: number): T[] {
-return items.filter(() => this.chance(probability))
-}
+    return items.filter(() => this.chance(probability))
+  }
 
-milliseconds(minSeconds: number, maxSeconds: number): number {
+  milliseconds(minSeconds: number, maxSeconds: number): number {
     return Math.round(1000 * (minSeconds + this.next() * (maxSeconds - minSeconds)))
   }
 }
@@ -75,8 +78,8 @@ const except = (all: readonly string[], node: string) => all.filter(other => oth
 const oneNode = (node: string): Target[] => [{ on: [node] }]
 
 function cuts(node: string, { nodes }: Options): Target[] {
-const others = except(nodes, node)
-return [others, [...others, 'client', 'router'], others.slice(1)].map(towards => ({ on: [node], towards }))
+  const others = except(nodes, node)
+  return [others, [...others, 'client', 'router'], others.slice(1)].map(towards => ({ on: [node], towards }))
 }
 
 const RECIPES: Readonly<Record<FaultKind, Recipe>> = {
@@ -85,7 +88,10 @@ const RECIPES: Readonly<Record<FaultKind, Recipe>> = {
   'one-way-loss': {
     weight: 2,
     seconds: [1, 20],
-    targets: (node, options) => [...cuts(node, options), ...cuts(node, options).map(({ on, towards = [] }) => ({ on: towards, towards: on }))],
+    targets: (node, options) => [
+      ...cuts(node, options),
+      ...cuts(node, options).map(({ on, towards = [] }) => ({ on: towards, towards: on })),
+    ],
   },
   reboot: { weight: 1, seconds: [3, 20], targets: oneNode },
   'node-removed': { weight: 1, seconds: [5, 20], targets: oneNode },
@@ -110,20 +116,24 @@ const RECIPES: Readonly<Record<FaultKind, Recipe>> = {
   'peer-secret-missing': { weight: 1, seconds: [30, 60], invites: ['rollout'] },
   'memberlist-secret-deleted': { weight: 1, seconds: [3, 8] },
   'invalid-configuration': { weight: 1, seconds: [30, 60], invites: ['rollout', 'rollout', 'controller-killed'] },
-  'pods-move': { weight: 2, seconds: [2, 2], targets: (node, { nodes }) => [{ on: [node] }, { on: except(nodes, node) }] },
+  'pods-move': {
+    weight: 2,
+    seconds: [2, 2],
+    targets: (node, { nodes }) => [{ on: [node] }, { on: except(nodes, node) }],
+  },
   'service-burst': { weight: 1, seconds: [5, 20], invites: ['controller-killed'] },
-'node-hangs': { weight: 1, seconds: [2, 30], targets: oneNode },
-'node-reset': { weight: 1, seconds: [5, 30], targets: oneNode },
-'node-shutdown': { weight: 1, seconds: [5, 30], targets: oneNode },
-'speaker-pending': { weight: 0, seconds: [0, 0] }, // it can only be there from the start
-'kubelet-stopped': { weight: 1, seconds: [3, 15], targets: oneNode },
-'address-lost': { weight: 1, seconds: [1, 20], targets: oneNode },
-'node-drained': { weight: 1, seconds: [5, 30], targets: oneNode },
-'node-excluded': { weight: 1, seconds: [5, 60], targets: oneNode },
-'watches-lag': { weight: 1, seconds: [20, 60], targets: oneNode, invites: ['node-excluded', 'pods-move'] },
-'router-reboot': { weight: 1, seconds: [3, 40], targets: () => [{ on: ['router'] }] },
-'speaker-stalls': { weight: 1, seconds: [2, 2], targets: oneNode },
-'clock-jumps': { weight: 1, seconds: [1, 20], targets: oneNode },
+  'node-hangs': { weight: 1, seconds: [2, 30], targets: oneNode },
+  'node-reset': { weight: 1, seconds: [5, 30], targets: oneNode },
+  'node-shutdown': { weight: 1, seconds: [5, 30], targets: oneNode },
+  'speaker-pending': { weight: 0, seconds: [0, 0] }, // it can only be there from the start
+  'kubelet-stopped': { weight: 1, seconds: [3, 15], targets: oneNode },
+  'address-lost': { weight: 1, seconds: [1, 20], targets: oneNode },
+  'node-drained': { weight: 1, seconds: [5, 30], targets: oneNode },
+  'node-excluded': { weight: 1, seconds: [5, 60], targets: oneNode },
+  'watches-lag': { weight: 1, seconds: [20, 60], targets: oneNode, invites: ['node-excluded', 'pods-move'] },
+  'router-reboot': { weight: 1, seconds: [3, 40], targets: () => [{ on: ['router'] }] },
+  'speaker-stalls': { weight: 1, seconds: [2, 2], targets: oneNode },
+  'clock-jumps': { weight: 1, seconds: [1, 20], targets: oneNode },
 }
 
 /** With more, there would seldom be a healthy node, and so little to check. */
@@ -132,8 +142,8 @@ const MAX_OVERLAP = 3
 export function scenarioOf(seed: number, durationMs: number, kinds: readonly FaultKind[]): Scenario {
   const dice = new Dice(seed)
   const options = {
-nodes: NODES,
-requireMajority: dice.chance(0.2),
+    nodes: NODES,
+    requireMajority: dice.chance(0.2),
     balancedPlacement: dice.chance(0.15),
     holdDownSeconds: dice.chance(0.15) ? 2 : 0,
     namesInterface: dice.chance(0.4),
@@ -143,12 +153,20 @@ requireMajority: dice.chance(0.2),
   }
   const possible = kinds.filter(kind => kind !== 'health-port-opens' || !options.hasHealthPort)
   const schedule = scheduleOf(dice, options, durationMs, possible)
-const highAvailability = {
-noFailBack: dice.chance(0.4), fastEndpointRemoval: dice.chance(0.4), keepConnections: dice.chance(0.4) }
-return { options: { ...options, ...highAvailability }, schedule }
+  const highAvailability = {
+    noFailBack: dice.chance(0.4),
+    fastEndpointRemoval: dice.chance(0.4),
+    keepConnections: dice.chance(0.4),
+  }
+  return { options: { ...options, ...highAvailability }, schedule }
 }
 
-export function scheduleOf(dice: Dice, options: Options, durationMs: number, kinds: readonly FaultKind[]): ScheduledFault[] {
+export function scheduleOf(
+  dice: Dice,
+  options: Options,
+  durationMs: number,
+  kinds: readonly FaultKind[],
+): ScheduledFault[] {
   const schedule: ScheduledFault[] = []
   const pause = () => (dice.chance(0.2) ? dice.milliseconds(10, 25) : dice.milliseconds(0.2, 7))
   for (let beginMs = 0; beginMs < durationMs; beginMs += pause()) {
@@ -172,13 +190,17 @@ export function scheduleOf(dice: Dice, options: Options, durationMs: number, kin
 }
 
 export function speakerFlags(options: Options): string[] {
-const { requireMajority, balancedPlacement, holdDownSeconds, fastFailover, detectionSeconds, without = [] } = options
-return [`--require-majority=${requireMajority}`, `--balanced-placement=${balancedPlacement}`, `--hold-down=${holdDownSeconds}s`,
-...(fastFailover ? ['--fast-failover'] : []),
-...(detectionSeconds ? [`--failure-detection-time=${detectionSeconds}s`] : []),
-...without.map(feature => OFF[feature])]
+  const { requireMajority, balancedPlacement, holdDownSeconds, fastFailover, detectionSeconds, without = [] } = options
+  return [
+    `--require-majority=${requireMajority}`,
+    `--balanced-placement=${balancedPlacement}`,
+    `--hold-down=${holdDownSeconds}s`,
+    ...(fastFailover ? ['--fast-failover'] : []),
+    ...(detectionSeconds ? [`--failure-detection-time=${detectionSeconds}s`] : []),
+    ...without.map(feature => OFF[feature]),
+  ]
 }
 
 export function controllerFlags({ noFailBack = false, fastEndpointRemoval = false }: Options): string[] {
-return [`--no-fail-back=${noFailBack}`, `--fast-endpoint-removal=${fastEndpointRemoval}`]
+  return [`--no-fail-back=${noFailBack}`, `--fast-endpoint-removal=${fastEndpointRemoval}`]
 }

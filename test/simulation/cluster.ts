@@ -1,13 +1,13 @@
 /** A simulated cluster, in which faults begin and end. */
 import { ipAddressPools, nodes } from '../../src/api/index.ts'
-import { type Fault, type FaultKind } from '../robustness/faults.ts'
-import { World } from './world.ts'
+import type { Fault, FaultKind } from '../robustness/faults.ts'
 import { ControlPlane } from './kubernetes/control-plane.ts'
 import { startController } from './kubernetes/controller.ts'
 import { named } from './kubernetes/objects.ts'
 import { Machine } from './node/machine.ts'
 import { Router } from './router.ts'
-import { POOLS, servicePlan, type Setup } from './setup.ts'
+import { POOLS, type Setup, servicePlan } from './setup.ts'
+import { World } from './world.ts'
 
 const SYNC_MS = 250
 const BURST = 8
@@ -32,7 +32,8 @@ export class Cluster {
     this.world = new World(setup)
     this.controlPlane = new ControlPlane(this.world)
     this.router = new Router(this.world)
-    for (const node of setup.nodes) this.#machines.set(node, new Machine(this.world, node, this.controlPlane, this.#machines))
+    for (const node of setup.nodes)
+      this.#machines.set(node, new Machine(this.world, node, this.controlPlane, this.#machines))
     this.world.every(SYNC_MS, () => this.#sync())
   }
 
@@ -64,8 +65,10 @@ export class Cluster {
     this.router.sync()
     for (const machine of this.#machines.values()) machine.sync()
     const isAvailable = (node: string) => this.controlPlane.hearsKubelet(node) && this.machine(node).ready() === true
-    if (this.isRollingOut && this.world.setup.nodes.every(isAvailable)) this.machine(this.#outdated.shift()!).replaceSpeaker()
-    if (this.controlPlane.isRunning && !this.world.faults.has('controller-killed')) this.#killController ??= startController(this.world)
+    if (this.isRollingOut && this.world.setup.nodes.every(isAvailable))
+      this.machine(this.#outdated.shift()!).replaceSpeaker()
+    if (this.controlPlane.isRunning && !this.world.faults.has('controller-killed'))
+      this.#killController ??= startController(this.world)
     else {
       this.#killController?.()
       this.#killController = undefined

@@ -68,15 +68,15 @@ export class Process implements Clock {
   }
 
   /** As SIGSTOP does. */
-freeze(): void {
-this.#frozen ??= { timers: [], arrivals: [] }
-}
+  freeze(): void {
+    this.#frozen ??= { timers: [], arrivals: [] }
+  }
 
-thaw(): void {
-const { timers = [], arrivals = [] } = this.#frozen ?? {}
-this.#frozen = undefined
-for (const run of [...timers, ...arrivals]) run()
-}
+  thaw(): void {
+    const { timers = [], arrivals = [] } = this.#frozen ?? {}
+    this.#frozen = undefined
+    for (const run of [...timers, ...arrivals]) run()
+  }
 
   kill(): void {
     this.#alive = false

@@ -1,11 +1,11 @@
 /** A passive BGP router for IPv4. */
 import { formatAddress, parseAddress } from '../../src/core/ip/index.ts'
-import { type Stream, type StreamEvents } from '../../src/ports/index.ts'
+import type { Stream, StreamEvents } from '../../src/ports/index.ts'
 import { decodeMessage, encodeMessage, Framer, type Message, type Nlri } from '../../src/protocols/bgp/index.ts'
-import { Process } from './process.ts'
-import { type World } from './world.ts'
-import { addressOf } from './network/plan.ts'
 import { BGP } from './kubernetes/objects.ts'
+import { addressOf } from './network/plan.ts'
+import { Process } from './process.ts'
+import type { World } from './world.ts'
 
 interface Session {
   readonly stream: Stream
@@ -48,10 +48,12 @@ export class Router {
     const node = this.#world.machineAt(formatAddress(stream.remote.address))!
     const framer = new Framer()
     return {
-      connected: () => {}, drained: () => {},
+      connected: () => {},
+      drained: () => {},
       data: bytes => {
         framer.push(bytes)
-        for (let frame = framer.next(); frame !== undefined; frame = framer.next()) this.#receive(node, stream, decodeMessage(frame))
+        for (let frame = framer.next(); frame !== undefined; frame = framer.next())
+          this.#receive(node, stream, decodeMessage(frame))
       },
       closed: () => {
         if (this.#sessions.get(node)?.stream === stream) this.#end(node)
@@ -64,7 +66,15 @@ export class Router {
       this.#end(node)
       this.#sessions.set(node, { stream, routes: new Set(), heardMs: 0 })
       const identifier = parseAddress(addressOf('router'))!
-      stream.write(encodeMessage({ kind: 'open', myAs: BGP.routerAs, holdTime: BGP.holdSeconds, identifier, capabilities: [{ kind: 'four-octet AS', asn: BGP.routerAs }] }))
+      stream.write(
+        encodeMessage({
+          kind: 'open',
+          myAs: BGP.routerAs,
+          holdTime: BGP.holdSeconds,
+          identifier,
+          capabilities: [{ kind: 'four-octet AS', asn: BGP.routerAs }],
+        }),
+      )
       stream.write(encodeMessage({ kind: 'keepalive' }))
     }
     const session = this.#sessions.get(node)

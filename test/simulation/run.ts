@@ -19,7 +19,9 @@ else await runOne(scenarioOf(first))
 function readArguments() {
   const number = { type: 'string' } as const
   try {
-    const { values } = parseArgs({ options: { seed: number, minutes: number, runs: number, timeline: { type: 'boolean' } } })
+    const { values } = parseArgs({
+      options: { seed: number, minutes: number, runs: number, timeline: { type: 'boolean' } },
+    })
     if (!/^\d{1,10}$/.test(values.seed ?? '0')) throw new Error('--seed must be a number of up to ten digits')
     for (const name of ['minutes', 'runs'] as const)
       if (!(Number(values[name] ?? 1) > 0)) throw new Error(`--${name} must be a number above 0`)
@@ -43,7 +45,8 @@ async function runOne(scenario: Scenario): Promise<void> {
   const [violation] = check(history).violations
   if (violation !== undefined) {
     const smaller = await shrink(scenario, async candidate =>
-      check(await simulate(candidate)).violations.some(({ guarantee }) => guarantee === violation.guarantee))
+      check(await simulate(candidate)).violations.some(({ guarantee }) => guarantee === violation.guarantee),
+    )
     console.log(`shrunk from ${scenario.schedule.length} faults to ${smaller.schedule.length}`)
     history = await simulate(smaller)
     process.exitCode = 1
@@ -77,5 +80,7 @@ function printSummary(runs: readonly (Result & { ms: number })[]): void {
   const { user, system } = process.cpuUsage()
   const speed = Math.round((1000 * totalMs) / (user + system))
   const failed = runs.filter(({ violations }) => violations.length > 0).length
-  console.log(`${runs.length} seeds from ${first}, ${failed} failed; ${(totalMs / 3_600_000).toFixed(1)} simulated hours, ${speed} times the CPU time`)
+  console.log(
+    `${runs.length} seeds from ${first}, ${failed} failed; ${(totalMs / 3_600_000).toFixed(1)} simulated hours, ${speed} times the CPU time`,
+  )
 }

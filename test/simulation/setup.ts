@@ -1,7 +1,8 @@
 /** What a simulated cluster consists of. */
-import { type Options } from '../robustness/scenario.ts'
-import { type WatchedService } from '../robustness/history.ts'
-import { type Conditions } from './network/links.ts'
+
+import type { WatchedService } from '../robustness/history.ts'
+import type { Options } from '../robustness/scenario.ts'
+import type { Conditions } from './network/links.ts'
 import { nodeNames } from './network/plan.ts'
 
 export interface ServicePlan extends WatchedService {
@@ -28,17 +29,36 @@ export interface Setup extends Options {
 export const POOLS = { layer2: ['10.0.16.0/20', '2001:db8::1:0/112'], bgp: ['10.1.16.0/20'] }
 
 /** `index` gives it its name and its address. */
-export function servicePlan(index: number, kind: 'arp' | 'ndp' | 'bgp' = 'arp', policy: ServicePlan['policy'] = 'Cluster'): ServicePlan {
+export function servicePlan(
+  index: number,
+  kind: 'arp' | 'ndp' | 'bgp' = 'arp',
+  policy: ServicePlan['policy'] = 'Cluster',
+): ServicePlan {
   const host = `${16 + (index >> 8)}.${index & 255}`
   const address = { arp: `10.0.${host}`, ndp: `2001:db8::1:${index}`, bgp: `10.1.${host}` }[kind]
   const app = policy.toLowerCase()
-  return { name: `${kind}-${app}-${index}`, protocol: kind === 'bgp' ? 'bgp' : 'layer2', policy, app, addresses: [address] }
+  return {
+    name: `${kind}-${app}-${index}`,
+    protocol: kind === 'bgp' ? 'bgp' : 'layer2',
+    policy,
+    app,
+    addresses: [address],
+  }
 }
 
 /** A cluster without options, whose Services use ARP and the policy Cluster. */
 export function plainSetup(nodes: number, addresses = 16): Setup {
   return {
-    seed: 1, nodes: nodeNames(nodes), services: Array.from({ length: addresses }, (_, i) => servicePlan(i)), catchUpMs: 100,
-    requireMajority: false, balancedPlacement: false, holdDownSeconds: 0, namesInterface: false, bfd: false, bgpNodes: [], hasHealthPort: true,
+    seed: 1,
+    nodes: nodeNames(nodes),
+    services: Array.from({ length: addresses }, (_, i) => servicePlan(i)),
+    catchUpMs: 100,
+    requireMajority: false,
+    balancedPlacement: false,
+    holdDownSeconds: 0,
+    namesInterface: false,
+    bfd: false,
+    bgpNodes: [],
+    hasHealthPort: true,
   }
 }

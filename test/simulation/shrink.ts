@@ -1,10 +1,21 @@
 /** Makes a failing scenario smaller. */
-import { type Scenario } from './scenario.ts'
-import { type Setup } from './setup.ts'
+import type { Scenario } from './scenario.ts'
+import type { Setup } from './setup.ts'
 
 const DEFAULTS: Partial<Setup> = {
-  conditions: {}, flags: [], closedPorts: [], without: [], fastFailover: undefined, detectionSeconds: undefined, apiNode: undefined,
-  requireMajority: false, balancedPlacement: false, holdDownSeconds: 0, noFailBack: false, fastEndpointRemoval: false, namesInterface: false,
+  conditions: {},
+  flags: [],
+  closedPorts: [],
+  without: [],
+  fastFailover: undefined,
+  detectionSeconds: undefined,
+  apiNode: undefined,
+  requireMajority: false,
+  balancedPlacement: false,
+  holdDownSeconds: 0,
+  noFailBack: false,
+  fastEndpointRemoval: false,
+  namesInterface: false,
 }
 
 /** Drops faults, first many at a time, and then options, as long as the scenario still fails. */
@@ -17,7 +28,8 @@ export async function shrink(scenario: Scenario, fails: (scenario: Scenario) => 
     }
   for (const [name, value] of Object.entries(DEFAULTS)) {
     const plainer = { ...setup, [name]: value }
-    if (JSON.stringify(plainer) !== JSON.stringify(setup) && (await fails({ setup: plainer, schedule }))) setup = plainer
+    const isSet = JSON.stringify(setup[name as keyof Setup] ?? value) !== JSON.stringify(value)
+    if (isSet && (await fails({ setup: plainer, schedule }))) setup = plainer
   }
   return { setup, schedule }
 }

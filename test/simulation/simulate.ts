@@ -1,16 +1,18 @@
 /** Runs a scenario, and returns its history. The same scenario always gives the same one. */
 import { boundMs } from '../robustness/check/bounds.ts'
-import { type Event, type History } from '../robustness/history.ts'
-import { Cluster } from './cluster.ts'
+import type { Event, History } from '../robustness/history.ts'
 import { Client } from './client/client.ts'
-import { type Scenario } from './scenario.ts'
-import { type World } from './world.ts'
+import { Cluster } from './cluster.ts'
+import type { Scenario } from './scenario.ts'
 
 const BOOT_MS = 4000
 /** The checker's time grows with the square of this number. */
 const MAX_WATCHED = 6
 
-export async function simulate({ setup, schedule }: Scenario, onLog?: (atMs: number, line: string) => void): Promise<History> {
+export async function simulate(
+  { setup, schedule }: Scenario,
+  onLog?: (atMs: number, line: string) => void,
+): Promise<History> {
   const { services: all, apiNode, ...options } = setup
   const services = all.filter((_, i) => (all.length - 1 - i) % Math.ceil(all.length / MAX_WATCHED) === 0)
   const cluster = new Cluster(setup)
@@ -25,12 +27,14 @@ export async function simulate({ setup, schedule }: Scenario, onLog?: (atMs: num
       world.scheduler.after(firstMs + endMs - world.now, cluster.inject(fault))
     })
   const lastMs = Math.max(0, ...schedule.flatMap(({ beginMs, endMs }) => [beginMs, endMs]).filter(Number.isFinite))
-  // What the last fault has left behind needs this time to exceed its bound.
-  await world.run(firstMs + lastMs + boundMs('starting') + boundMs('served') + 1000)
+  // What the last fault has left behind needs this time to exceed its bound, and hold-down to end.
+  const afterwardsMs = Math.max(boundMs('starting') + boundMs('served'), 4000 * setup.holdDownSeconds) + 3000
+await world.run(firstMs + lastMs + afterwardsMs)
   await recordStatus(cluster)
 
   const unwatched = new Set(all.filter(service => !services.includes(service)).map(({ name }) => name))
-  const isKept = (event: Event) => 'service' in event ? !unwatched.has(event.service) : event.kind !== 'gratuitous' || event.at > bootMs
+  const isKept = (event: Event) =>
+    'service' in event ? !unwatched.has(event.service) : event.kind !== 'gratuitous' || event.at > bootMs
   // As with real processes, the history begins when the cluster is up.
   const events = world.events.filter(isKept).map(event => ({ ...event, at: Math.max(event.at, bootMs) }))
   return { command: `--seed ${setup.seed}`, options, services, apiNode, simulated: { addresses: all.length }, events }
@@ -40,10 +44,11 @@ export async function simulate({ setup, schedule }: Scenario, onLog?: (atMs: num
 async function recordStatus(cluster: Cluster): Promise<void> {
   const { world } = cluster
   const expected = world.faults.all.length === 0 ? world.setup.nodes : []
-  const problems = () => expected.flatMap(node => {
-    const ready = cluster.machine(node).ready()
-    return ready === true ? [] : `${node}: ${ready}`
-  })
+  const problems = () =>
+    expected.flatMap(node => {
+      const ready = cluster.machine(node).ready()
+      return ready === true ? [] : `${node}: ${ready}`
+    })
   const endMs = world.now + boundMs('clean-status')
   while (problems().length > 0 && world.now < endMs) await world.run(1000)
   world.record({ kind: 'status', isClean: problems().length === 0, output: problems().join('; ') })

@@ -1,15 +1,16 @@
 /** What all parts of a simulation share: time, chance, the network, the API objects, the faults and the history. */
-import { Scheduler } from '../../src/testing/scheduler.ts'
+
+import type { LogFields, Logger } from '../../src/ports/index.ts'
 import { FakeKube } from '../../src/testing/fake-kube.ts'
-import { type Logger, type LogFields, type Metrics, silent } from '../../src/ports/index.ts'
-import { Dice } from '../robustness/scenario.ts'
+import { Scheduler } from '../../src/testing/scheduler.ts'
 import { ActiveFaults } from '../robustness/faults.ts'
-import { type Event, type Observation } from '../robustness/history.ts'
-import { Network } from './network/network.ts'
+import type { Event, Observation } from '../robustness/history.ts'
+import { Dice } from '../robustness/scenario.ts'
 import { CALM } from './network/links.ts'
-import { Segment } from './network/segment.ts'
+import { Network } from './network/network.ts'
 import { addressOf, macOf } from './network/plan.ts'
-import { type Setup } from './setup.ts'
+import { Segment } from './network/segment.ts'
+import type { Setup } from './setup.ts'
 
 const ignore = () => {}
 
@@ -17,7 +18,10 @@ const ignore = () => {}
 export const UNOBSERVED = {
   recorder: { event: ignore },
   metrics: {
-    gauge: () => ({ set: ignore, remove: ignore }), counter: () => ({ inc: ignore, remove: ignore }), histogram: () => ({ observe: ignore }), onScrape: () => ignore,
+    gauge: () => ({ set: ignore, remove: ignore }),
+    counter: () => ({ inc: ignore, remove: ignore }),
+    histogram: () => ({ observe: ignore }),
+    onScrape: () => ignore,
   },
 }
 

@@ -4,17 +4,18 @@ import { bfdProfiles, bgpAdvertisements, bgpPeers, configMaps, secrets } from '.
 import type { SpeakerController } from '../../control/speaker/announce/index.ts'
 import { BgpProtocol, FirstRoutes, Rib } from '../../control/speaker/bgp/index.ts'
 import type { FormerConfiguration } from '../../control/speaker/frr-k8s/index.ts'
+import type { Lifecycle } from '../../control/speaker/lifecycle/index.ts'
 import type { BgpConfig } from '../../core/config/index.ts'
-import type { Interfaces, Membership } from '../../ports/index.ts'
+import type { Interfaces } from '../../ports/index.ts'
 import { readDuration } from './flags.ts'
 import type { SpeakerPlatform } from './platform.ts'
 
-export function composeBgp(platform: SpeakerPlatform, interfaces: Interfaces, membership: Membership) {
+export function composeBgp(platform: SpeakerPlatform, interfaces: Interfaces, lifecycle: Lifecycle) {
   const { flags, host, log, informers, namespace, clock } = platform
   const node = flags['node-name']
   const rib = new Rib()
   const { backend, tasks, daemon, former, gateways, testPorts, ...composition } = host.createBgp(rib, interfaces)
-  const bgp = new BgpProtocol({ node, clock, log, rib, backend, membership, watches: informers, gateways, testPorts })
+  const bgp = new BgpProtocol({ node, clock, log, rib, backend, lifecycle, gateways, testPorts })
   const timeoutMs = readDuration(flags, 'bgp-ready-timeout')
   const firstRoutes = new FirstRoutes({ timeoutMs, routes: rib, backend, daemon, clock, log })
   const sources = {

@@ -55,6 +55,7 @@ export function composeSpeaker(
       ...parts.membershipSide.tasks,
       ...(parts.bindAddress ? [parts.bindAddress] : []),
       parts.layer2Side.release,
+      parts.lifecycle,
     ],
   }
 }
@@ -68,6 +69,7 @@ function composeAnnouncing(parts: SpeakerParts, features: readonly SpeakerFeatur
     endpointSlices: caches.endpointSlices,
     nodes: caches.nodes,
     membership,
+    lifecycle: parts.lifecycle,
     protocols: [parts.bgpSide.bgp, parts.layer2Side.layer2],
     onProgress: parts.membershipSide.onProgress,
     plan: {

@@ -2,7 +2,8 @@
 
 import type { ServiceResource } from '../../api/index.ts'
 import type { VerdictSource } from '../../control/shared/node-verdict/index.ts'
-import { ConflictWatch, Layer2Protocol, OutageRule, ReturningLinks } from '../../control/speaker/announce/index.ts'
+import { ConflictWatch, Layer2Protocol, OutageRule, UnansweredAddresses } from '../../control/speaker/announce/index.ts'
+import type { Lifecycle } from '../../control/speaker/lifecycle/index.ts'
 import { Takeovers } from '../../control/speaker/takeover/index.ts'
 import type { Informer, Membership, Task } from '../../ports/index.ts'
 import type { ResponderClient } from '../../protocols/node-responder/index.ts'
@@ -15,12 +16,12 @@ interface Layer2Parts {
   readonly verdicts: VerdictSource
   readonly services: Informer<ServiceResource>
   readonly excludes: (name: string) => boolean
-  readonly hasLostAddress: () => boolean
+  readonly lifecycle: Lifecycle
 }
 
 export function composeLayer2(
   { flags, informers: watches, recorder, metrics, clock, log }: SpeakerPlatform,
-  { responder, membership, verdicts, services, excludes, hasLostAddress }: Layer2Parts,
+  { responder, membership, verdicts, services, excludes, lifecycle }: Layer2Parts,
 ): { layer2: Layer2Protocol; tasks: Task[]; release: Task } {
   const node = flags['node-name']
   const takeovers = new Takeovers({
@@ -32,7 +33,6 @@ export function composeLayer2(
     verdicts,
     reclaims: readDuration(flags, 'quiet-takeover') > 0,
   })
-  const returningLinks = new ReturningLinks({ interfaces: responder, membership, watches, clock })
   const outage: OutageRule = new OutageRule({
     node,
     claims: responder,
@@ -40,8 +40,7 @@ export function composeLayer2(
     watches,
     interfaces: responder,
     announces: ip => conflicts.announces(ip),
-    isPaused: name => returningLinks.paused.has(name),
-    hasLostAddress,
+    lifecycle,
     clock,
     log,
   })
@@ -53,12 +52,22 @@ export function composeLayer2(
     takeovers,
     membership,
     outage,
-    returningLinks,
+    lifecycle,
+    unanswered: new UnansweredAddresses({
+      lifecycle,
+      claims: responder,
+      interfaces: responder,
+      membership,
+      clock,
+      log,
+    }),
   })
   const conflicts = new ConflictWatch({
     node,
     layer2,
     membership,
+    lifecycle,
+    watches,
     claims: responder,
     services,
     recorder,

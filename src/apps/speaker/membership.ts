@@ -131,7 +131,6 @@ export function composeMembership(platform: SpeakerPlatform): ComposedMembership
     clock,
     log,
     absenceMs: readDuration(flags, 'quiet-takeover'),
-    holdDownMs: readDuration(flags, 'hold-down'),
     ...(flags['require-majority'] && { majority: new Majority(peers.pods) }),
     heartbeats,
   })

@@ -1,6 +1,7 @@
 /** The parts of the speaker that its features build on: caches, membership, responder and the two protocols. */
 
 import { SpeakerNodes } from '../../control/shared/node-verdict/index.ts'
+import { Lifecycle } from '../../control/speaker/lifecycle/index.ts'
 import { StateAnnotations } from '../feature.ts'
 import { composeBgp } from './bgp.ts'
 import { cachesOf } from './caches.ts'
@@ -22,9 +23,20 @@ export function composeParts(platform: SpeakerPlatform) {
     refreshMs: readDuration(flags, 'gratuitous-arp-interval'),
     arpFramesPerSecond: flags['arp-frames-per-second'],
   })
-  const bgpSide = composeBgp(platform, responder, membership)
-  const caches = cachesOf(platform.informers, platform.namespace, flags['node-name'])
   const bindAddress = membershipSide.watchAddress?.(responder)
+  const lifecycle: Lifecycle = new Lifecycle({
+    node: flags['node-name'],
+    membership,
+    interfaces: responder,
+    watches: platform.informers,
+    hasLostAddress: () => bindAddress?.isLost ?? false,
+    hasLostRouters: () => bgpSide.bgp.hasLostRouters(),
+    holdDownMs: readDuration(flags, 'hold-down'),
+    clock,
+    log,
+  })
+  const bgpSide = composeBgp(platform, responder, lifecycle)
+  const caches = cachesOf(platform.informers, platform.namespace, flags['node-name'])
   const verdicts = new SpeakerNodes({
     node: flags['node-name'],
     membership,
@@ -40,7 +52,7 @@ export function composeParts(platform: SpeakerPlatform) {
     verdicts,
     services: caches.services,
     excludes,
-    hasLostAddress: () => bindAddress?.isLost ?? false,
+    lifecycle,
   })
   return {
     ...platform,
@@ -49,6 +61,7 @@ export function composeParts(platform: SpeakerPlatform) {
     annotations: new StateAnnotations(),
     membership,
     membershipSide,
+    lifecycle,
     verdicts,
     bindAddress,
     subnets: membershipSide.watchSubnets?.(responder, excludes),

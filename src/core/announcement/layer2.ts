@@ -41,6 +41,8 @@ export interface Layer2Decision {
   readonly cause: () => ReasonCode
   /** The owner, if this node is the next in the election. */
   readonly standbyFor: string | undefined
+  /** Another node wins, and with another record of the owner this one could. */
+  readonly losesWithRecord: boolean
   /** Whether any node is elected. */
   readonly hasOwner: boolean
   readonly dependsOn: Dependency
@@ -108,6 +110,11 @@ export class Layer2Planner {
         return causeAgainst(eligibility, node, this.#state) ?? passedOver?.code ?? 'electionLost'
       },
       standbyFor: better?.length === 1 ? better[0] : undefined,
+      losesWithRecord:
+        !wins &&
+        election.recordedOwner !== undefined &&
+        election.candidates.has(node) &&
+        !this.#state.minorities?.has(node),
       hasOwner: election.candidates.size > 0,
       dependsOn: eligibility.candidates.has(node)
         ? this.#dependencyOfCandidate(node, election, better)

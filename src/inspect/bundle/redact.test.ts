@@ -23,6 +23,7 @@ const KEPT_ANNOTATIONS = [
   'metallb.io/ttl-security',
   'metallb.io/as-path-prepend',
   'metallb.io/unreachable-nodes',
+  'metallb.io/speaker-state',
   'prometheus.io/port',
   'meta.helm.sh/release-name',
   'deployment.kubernetes.io/revision',

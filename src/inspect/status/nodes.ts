@@ -1,4 +1,5 @@
-import { parseNode } from '../../api/index.ts'
+import { parseNode, SPEAKER_STATE_ANNOTATION } from '../../api/index.ts'
+import { stateOf as configurationStateOf } from '../../control/shared/config/index.ts'
 import { type AnnouncementOptions, drainReason } from '../../core/announcement/index.ts'
 import { formatReason } from '../../core/reason.ts'
 import { groupBy } from '../../core/sets.ts'
@@ -15,6 +16,8 @@ export interface NodeRow {
   readonly state: 'ready' | 'drained' | 'down' | 'no speaker' | 'unknown'
   /** Of its speaker. */
   readonly version?: string
+  /** What its speaker has last reported, if that is isolated or held. */
+  readonly speakerState?: string
   /** Why it cannot announce. */
   readonly problem?: string
   readonly cordoned: boolean
@@ -45,6 +48,7 @@ export function nodeRows(
   const sessionsByNode = groupBy(sessions, ({ node }) => node)
   const { absent, nodes: members } = membersOf(cluster)
   const [layer2, bgp] = [loadsOf(services, 'layer2'), loadsOf(services, 'bgp')]
+  const annotations = new Map(cluster.configurationStates?.map(({ metadata }) => [metadata.name, metadata.annotations]))
   const areAddressesUnknown = areUnread(cluster, 'services') || !areAnnouncersKnown(cluster)
   return (cluster.snapshot.nodes ?? [])
     .map((node): NodeRow => {
@@ -57,12 +61,14 @@ export function nodeRows(
       const pods = podsByNode.get(name)
       const drained = drainReason(parseNode(node), speakerOptions(pods, flags)) !== undefined
       const version = pods && versionOf(pods[0])
+      const speakerState = annotations.get(configurationStateOf('', name).name)?.[SPEAKER_STATE_ANNOTATION]
       const ownSessions = sessionsByNode.get(name) ?? []
       const areSessionsUnknown = areUnread(cluster, 'bgppeers') || ownSessions.some(({ state }) => state === 'unknown')
       return {
         id: name,
         state: reason === undefined ? stateOf(cluster, pods !== undefined, drained) : 'down',
         ...(version !== undefined && { version }),
+        ...(speakerState !== undefined && problem === undefined && { speakerState }),
         address: status?.addresses?.find(({ type }) => type === 'InternalIP')?.address ?? '',
         ...(problem !== undefined && { problem }),
         cordoned: spec?.unschedulable === true,

@@ -30,9 +30,9 @@ class Net {
       hmacs: [hmac],
       open: async () => this.network.open(ADDRESSES[node], PORT),
       follow: found => {
-found(new Set(Object.values(ADDRESSES).filter(address => address !== ADDRESSES[node])))
-return () => {}
-},
+        found(new Set(Object.values(ADDRESSES).filter(address => address !== ADDRESSES[node])))
+        return () => {}
+      },
       refused: code => refusals.push(code),
     })
     /** The nodes whose speaker is alive and can announce, this one included. */

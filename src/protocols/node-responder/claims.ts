@@ -12,6 +12,10 @@ export class ClaimCounter {
   readonly #limit: LineLimit
   readonly #claimants = new Map<string, { count: number; reportedMs: number }>()
 
+  /** The addresses with a report in the current second. */
+  #reported = { sinceMs: -Infinity, ips: new Set<string>() }
+
+  /** The limit is for further claimants of an address. The first is always reported, because ownership depends on it. */
   constructor(reportsPerSecond: number) {
     this.#limit = new LineLimit(reportsPerSecond)
   }
@@ -20,11 +24,18 @@ export class ClaimCounter {
   count({ ip, senderMAC: mac, interface: name }: PacketDetails, nowMs: number): AddressClaim | undefined {
     const claimant = this.#claimant(`${ip} ${mac}`)
     claimant.count++
-    if (nowMs - claimant.reportedMs < REPORT_MS || this.#limit.pass(nowMs) === undefined) return undefined
+    if (nowMs - claimant.reportedMs < REPORT_MS || !this.#mayReport(ip, nowMs)) return undefined
     const claim = { ip, mac, interface: name, count: claimant.count }
     claimant.count = 0
     claimant.reportedMs = nowMs
     return claim
+  }
+
+  #mayReport(ip: string, nowMs: number): boolean {
+    if (nowMs - this.#reported.sinceMs >= REPORT_MS) this.#reported = { sinceMs: nowMs, ips: new Set() }
+    if (this.#reported.ips.has(ip)) return this.#limit.pass(nowMs) !== undefined
+    this.#reported.ips.add(ip)
+    return true
   }
 
   #claimant(key: string): { count: number; reportedMs: number } {

@@ -36,8 +36,8 @@ function historyOf(events: Events, { protocol = 'layer2', policy = 'Cluster', ..
   return {
     command: '--seed=7',
     options: {
-nodes: NODES,
-requireMajority: false,
+      nodes: NODES,
+      requireMajority: false,
       balancedPlacement: false,
       holdDownSeconds: 0,
       namesInterface: false,

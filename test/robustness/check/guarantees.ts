@@ -1,16 +1,11 @@
 /** The guarantees of docs/guide/guarantees.md, each as a function of the moments of a history. */
-import { fewMoves, noFailBack, noTakeover, noWithdrawal, oneOwner } from './owners.ts'
-import { announces, byNode, holdDownMs, type Judge, LAG_MS, problemIf, type Run, settleMs, type Subject } from './judge.ts'
-import { mayMissChanges, hasHeartbeats } from './health.ts'
-import { createHash } from 'node:crypto'
-import { type FaultKind, HARMLESS, ENDS_PROGRAMS } from '../faults.ts'
-import type { Header, WatchedService } from '../history.ts'
-import { NODES } from '../scenario.ts'
+
+import { ENDS_PROGRAMS, type FaultKind, HARMLESS } from '../faults.ts'
 import { boundMs } from './bounds.ts'
 import { canServe, hasRules, isHealthy, isOutdated, isResponsive, passesCheck } from './health.ts'
-import { type Moment, throughout } from './moments.ts'
-
-
+import { announces, byNode, type Judge, LAG_MS, problemIf, type Run, type Subject, settleMs } from './judge.ts'
+import { throughout } from './moments.ts'
+import { fewMoves, noFailBack, noTakeover, noWithdrawal, oneOwner } from './owners.ts'
 
 function stableAddress({ moments }: Run): Judge {
   return ({ event, assigned }, i) => {
@@ -28,7 +23,7 @@ function stableAddress({ moments }: Run): Judge {
 }
 
 function noCrash(run: Run): Judge {
-const { moments } = run
+  const { moments } = run
   const isLeftAlone = byNode(run, node =>
     throughout(moments, [LAG_MS, LAG_MS], moment => {
       const isEnded = moment.faults.hit(node, 'speaker-killed', ...ENDS_PROGRAMS)
@@ -54,7 +49,6 @@ const { moments } = run
       ? [`the speaker of ${event.node} ended by itself`]
       : []
 }
-
 
 function served(run: Run, { service, address }: Subject): Judge {
   return moment => {
@@ -82,7 +76,6 @@ function served(run: Run, { service, address }: Subject): Judge {
   }
 }
 
-
 function undisturbed(run: Run, { service, address }: Subject): Judge {
   const isCalm = throughout(run.moments, [boundMs('served') + settleMs(run), LAG_MS], moment => {
     const { event, faults, nodes, isStalled } = moment
@@ -105,9 +98,16 @@ function undisturbed(run: Run, { service, address }: Subject): Judge {
 }
 
 function connectionsStay(run: Run, { service, address }: Subject): Judge {
-  const { nodes: all, holdDownSeconds, balancedPlacement, requireMajority, without = [], closedPorts = [] } = run.options
-const hasInterimOwners = all.length > (requireMajority ? 2 : 1) && without.length + closedPorts.length === 0
-if (holdDownSeconds > 0 || balancedPlacement || !hasInterimOwners) return () => undefined
+  const {
+    nodes: all,
+    holdDownSeconds,
+    balancedPlacement,
+    requireMajority,
+    without = [],
+    closedPorts = [],
+  } = run.options
+  const hasInterimOwners = all.length > (requireMajority ? 2 : 1) && without.length + closedPorts.length === 0
+  if (holdDownSeconds > 0 || balancedPlacement || !hasInterimOwners) return () => undefined
   // Without the API server a Node becomes not ready, and a deleted Secret replaces a speaker out of turn.
   const hindering: FaultKind[] = ['api-unreachable', 'memberlist-secret-deleted']
   const allowed: FaultKind[] = ['speaker-frozen', 'speaker-killed', 'rollout', ...HARMLESS]
@@ -136,25 +136,25 @@ if (holdDownSeconds > 0 || balancedPlacement || !hasInterimOwners) return () => 
 }
 
 function safeRollout(run: Run, { address }: Subject): Judge {
-const { moments, options } = run
+  const { moments, options } = run
   // These keep a new speaker from its routes, or replace one out of turn.
   const hindering: FaultKind[] = ['api-unreachable', 'health-port-opens', 'memberlist-secret-deleted']
   const isAllowed = (kind: FaultKind) => kind === 'rollout' || (HARMLESS.includes(kind) && !hindering.includes(kind))
   const applies = throughout(
     moments,
     [boundMs('served'), LAG_MS],
-    moment => moment.faults.all.every(({ kind }) => isAllowed(kind)) && run.options.nodes.every(node => passesCheck(node, moment)),
-)
-return (moment, i) => {
-if (!applies[i]) return undefined
+    moment =>
+      moment.faults.all.every(({ kind }) => isAllowed(kind)) &&
+      run.options.nodes.every(node => passesCheck(node, moment)),
+  )
+  return (moment, i) => {
+    if (!applies[i]) return undefined
     const isInTurn = (node: string) =>
       moment.nodes[node]!.isFromRollout && moment.clockMs >= moment.nodes[node]!.outOfTurnUntil
     const lost = options.bgpNodes.filter(node => isInTurn(node) && !announces(node, address, moment))
     return problemIf(lost.length > 1, 'a rollout has taken the routes of several nodes')
   }
 }
-
-
 
 /** The judges of each guarantee, with the address that each looks at. */
 export function judgesOf(run: Run): Record<string, { subject?: Subject; judge: Judge }[]> {
@@ -167,12 +167,12 @@ export function judgesOf(run: Run): Record<string, { subject?: Subject; judge: J
     'stable-address': [{ judge: stableAddress(run) }],
     'one-owner': each(layer2, oneOwner),
     'one-owner-outdated': each(layer2, (_, subject) => oneOwner(run, subject, 'outdated')),
-served: each(all, served),
+    served: each(all, served),
     'no-takeover': each(all, noTakeover),
     'no-withdrawal': each(all, noWithdrawal),
     'few-moves': each(all, fewMoves),
-'no-fail-back': each(layer2, noFailBack),
-undisturbed: each(all, undisturbed),
+    'no-fail-back': each(layer2, noFailBack),
+    undisturbed: each(all, undisturbed),
     'connections-stay': each(layer2, connectionsStay),
     'safe-rollout': each(routedByAll, safeRollout),
     'no-crash': [{ judge: noCrash(run) }],

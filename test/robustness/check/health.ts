@@ -1,11 +1,14 @@
 /** The terms of docs/guide/guarantees.md: which nodes are healthy, and which can serve a Service. */
 import type { Header, WatchedService } from '../history.ts'
-import { NODES } from '../scenario.ts'
 import type { Moment } from './moments.ts'
 
 /** The node's speaker, if it has one, can tell and hear. */
 export function isResponsive(node: string, { faults, nodes, clockMs }: Moment): boolean {
-  return faults.runsPrograms(node) && !faults.hit(node, 'speaker-frozen', 'speaker-pending') && clockMs >= nodes[node]!.renumberedUntil
+  return (
+    faults.runsPrograms(node) &&
+    !faults.hit(node, 'speaker-frozen', 'speaker-pending') &&
+    clockMs >= nodes[node]!.renumberedUntil
+  )
 }
 
 export function isOutdated(node: string, { name }: WatchedService, { nodes }: Moment): boolean {
@@ -33,7 +36,8 @@ export function passesCheck(node: string, { nodes, clockMs }: Moment): boolean {
 
 export function canServe(node: string, service: WatchedService, moment: Moment, { options }: Header): boolean {
   const { faults, endpoints } = moment
-  const isUsable = (other: string) => (service.policy === 'Local' ? other === node : faults.reach(node, other) && faults.runsPrograms(other))
+  const isUsable = (other: string) =>
+    service.policy === 'Local' ? other === node : faults.reach(node, other) && faults.runsPrograms(other)
   if (!isHealthy(node, moment) || isOutdated(node, service, moment) || faults.hit(node, 'node-excluded')) return false
   if (!endpoints[service.name]?.some(isUsable)) return false
   if (service.protocol === 'bgp') return options.bgpNodes.includes(node)
@@ -42,16 +46,16 @@ export function canServe(node: string, service: WatchedService, moment: Moment, 
 
 /** On an even split, the half with the first node has it. */
 function hasMajority(node: string, moment: Moment, nodes: readonly string[]): boolean {
-const voters = nodes.filter(other => !moment.faults.hit(other, 'speaker-pending'))
-const seen = voters.filter(other => hasSpeaker(other, moment) && moment.faults.reach(node, other))
-return 2 * seen.length > voters.length || (2 * seen.length === voters.length && seen[0] === voters[0])
+  const voters = nodes.filter(other => !moment.faults.hit(other, 'speaker-pending'))
+  const seen = voters.filter(other => hasSpeaker(other, moment) && moment.faults.reach(node, other))
+  return 2 * seen.length > voters.length || (2 * seen.length === voters.length && seen[0] === voters[0])
 }
 
 /** The node's watches may be dead or late, whether or not anything has changed. */
 export function mayMissChanges(node: string, { nodes, clockMs }: Moment): boolean {
-return clockMs < nodes[node]!.speakerView.currentAt
+  return clockMs < nodes[node]!.speakerView.currentAt
 }
 
 export function hasHeartbeats({ options: { without, closedPorts } }: Header): boolean {
-return !without?.includes('heartbeats') && !closedPorts?.includes('heartbeats')
+  return !without?.includes('heartbeats') && !closedPorts?.includes('heartbeats')
 }

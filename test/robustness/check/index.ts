@@ -1,10 +1,11 @@
 /** Checks a history against the guarantees. */
-import { type Judge } from './judge.ts'
-import { servedBoundMs } from './served-bound.ts'
+
 import type { History } from '../history.ts'
 import { boundMs } from './bounds.ts'
-import {   judgesOf } from './guarantees.ts'
+import { judgesOf } from './guarantees.ts'
+import type { Judge } from './judge.ts'
 import { type Moment, momentsOf } from './moments.ts'
+import { servedBoundMs } from './served-bound.ts'
 
 export interface Violation {
   readonly guarantee: string
@@ -30,7 +31,7 @@ interface Episode {
 export function check(history: History): Result {
   const moments = momentsOf(history)
   const run = { ...history, moments }
-const end = moments.at(-1)!
+  const end = moments.at(-1)!
   const violations = statusViolations(history, end.at)
   const coverage = Object.entries(judgesOf(run)).map(([guarantee, judges]) => {
     let share = 0
@@ -42,7 +43,8 @@ const end = moments.at(-1)!
         const ms = last.clockMs - first.clockMs
         longestMs = Math.max(longestMs, ms)
         const limitMs = guarantee === 'served' ? servedBoundMs(run, subject!, first, last) : boundMs(guarantee)
-if (ms >= limitMs) violations.push({ guarantee, address: subject?.address, problem, from: first.at, to: last.at })
+        if (ms >= limitMs)
+          violations.push({ guarantee, address: subject?.address, problem, from: first.at, to: last.at })
       }
     }
     return { guarantee, share, longestMs }

@@ -1,11 +1,6 @@
-/** What the checks of all guarantees have in common. */
-import { createHash } from 'node:crypto'
-import { type FaultKind, HARMLESS, POWER_OFF } from '../faults.ts'
 import type { Header, WatchedService } from '../history.ts'
-import { NODES } from '../scenario.ts'
 import { boundMs } from './bounds.ts'
-import { canServe, hasRules, isHealthy, isOutdated, isResponsive, passesCheck } from './health.ts'
-import { type Moment, throughout } from './moments.ts'
+import type { Moment } from './moments.ts'
 
 /**
  * Says what is wrong at a moment; undefined if the guarantee does not apply then. A problem breaks the guarantee if the
@@ -37,4 +32,3 @@ export const settleMs = (run: Run) => boundMs('settled') + holdDownMs(run)
 export function byNode<T>({ options }: Header, make: (node: string) => T): Record<string, T> {
   return Object.fromEntries(options.nodes.map(node => [node, make(node)]))
 }
-

@@ -1,7 +1,6 @@
 /** Replays a history: the state after each event, and at short intervals between events. */
 import { ActiveFaults } from '../faults.ts'
 import type { Event, History } from '../history.ts'
-import { NODES } from '../scenario.ts'
 import { AT_START, type NodeState, nextNodeState } from './node-state.ts'
 
 const STEP_MS = 200
@@ -44,10 +43,15 @@ export function momentsOf(history: History): Moment[] {
   const advance = (at: number, event?: Event) => {
     const current = stalls.filter(stall => at > stall.at - stall.ms && at <= stall.at)
     const isStalled = current.length > 0
-    const lateNodes = current.flatMap(({ delaysHeartbeats, node }) => (delaysHeartbeats ? (node ?? history.options.nodes) : []))
+    const lateNodes = current.flatMap(({ delaysHeartbeats, node }) =>
+      delaysHeartbeats ? (node ?? history.options.nodes) : [],
+    )
     const clockMs = last.clockMs + (isStalled ? 0 : at - last.at)
     const next = { ...last, at, clockMs, isStalled, lateNodes, event, ...changesBy(event, last) }
-    last = { ...next, nodes: Object.fromEntries(history.options.nodes.map(node => [node, nextNodeState(node, next, history)])) }
+    last = {
+      ...next,
+      nodes: Object.fromEntries(history.options.nodes.map(node => [node, nextNodeState(node, next, history)])),
+    }
     moments.push(last)
   }
   for (const event of history.events) {

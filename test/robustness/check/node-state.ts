@@ -1,6 +1,5 @@
 /** What the faults so far have done to a node. Nothing here depends on what MetalLB says about itself. */
-import { HARMLESS } from '../faults.ts'
-import { type ActiveFaults, ENDS_PROGRAMS } from '../faults.ts'
+import { type ActiveFaults, ENDS_PROGRAMS, HARMLESS } from '../faults.ts'
 import type { Event, Header } from '../history.ts'
 import { boundMs } from './bounds.ts'
 
@@ -25,10 +24,10 @@ export interface NodeState {
   readonly rulesAt: number
   /** When a restarted kube-proxy has had the time for its first sync. */
   readonly syncedAt: number
-/** Until when its rules are trusted without kube-proxy. */
-readonly trustedUntil: number
-/** When the speakers have got over the last change of nodes or network. */
-readonly calmAt: number
+  /** Until when its rules are trusted without kube-proxy. */
+  readonly trustedUntil: number
+  /** When the speakers have got over the last change of nodes or network. */
+  readonly calmAt: number
   /** When the speaker has served long enough in a cluster without health ports. */
   readonly portlessAt: number
   /** Until when it may count that some node has opened its health port. */
@@ -61,7 +60,9 @@ export const AT_START: NodeState = {
   speakerView: CURRENT,
   proxyView: CURRENT,
   rulesAt: 0,
-  syncedAt: 0, trustedUntil: 0, calmAt: boundMs('served'),
+  syncedAt: 0,
+  trustedUntil: 0,
+  calmAt: boundMs('served'),
   portlessAt: boundMs('portless'),
   portSeenUntil: 0,
 }
@@ -87,30 +88,46 @@ export function nextNodeState(node: string, step: Step, header: Header): NodeSta
   const staysUnready = state.speaker !== 'started' || isStuck || isInvalid || faults.has('peer-secret-missing')
   const expectsPort = clockMs < state.startedAt || faults.hit(node, 'health-port-opens')
   const isLate = faults.hit(node, 'watches-lag')
-return {
-...state, ...trustInRules(node, step), isUnconfigured: state.isUnconfigured && isInvalid,
-    startedAt: endOf('starting', state.startedAt, state.speaker !== 'started' || faults.hit(node, 'speaker-pending'), cannotStart),
-    renumberedUntil: endOf('renumbered', state.renumberedUntil, faults.hit(node, 'node-renumbered', 'address-lost'), isStuck),
+  return {
+    ...state,
+    ...trustInRules(node, step),
+    isUnconfigured: state.isUnconfigured && isInvalid,
+    startedAt: endOf(
+      'starting',
+      state.startedAt,
+      state.speaker !== 'started' || faults.hit(node, 'speaker-pending'),
+      cannotStart,
+    ),
+    renumberedUntil: endOf(
+      'renumbered',
+      state.renumberedUntil,
+      faults.hit(node, 'node-renumbered', 'address-lost'),
+      isStuck,
+    ),
     outOfTurnUntil: endOf('unready', state.outOfTurnUntil, isEndedByHand, staysUnready),
     rulesAt: endOf('starting', state.rulesAt, faults.hit(node, ...ENDS_PROGRAMS), isProxyStuck),
     syncedAt: Math.max(state.syncedAt, endOf(proxyStart, state.syncedAt, !faults.runsKubeProxy(node), !hasApi)),
     portlessAt: endOf('portless', state.portlessAt, expectsPort, clockMs < state.portSeenUntil),
     portSeenUntil: endOf('portless', state.portSeenUntil, faults.has('health-port-opens'), false),
     // A speaker sees its link return, and must catch up before it announces.
-    speakerView: nextView(state.speakerView, clockMs, { isCutOff: !hasApi || isLate, isSilent: faults.hasLink(node), changed }),
+    speakerView: nextView(state.speakerView, clockMs, {
+      isCutOff: !hasApi || isLate,
+      isSilent: faults.hasLink(node),
+      changed,
+    }),
     proxyView: nextView(state.proxyView, clockMs, { isCutOff: isProxyStuck, isSilent: true, changed }),
   }
 }
 
 /** A restart of kube-proxy changes nothing, unless its speaker starts or may take itself for cut off meanwhile. */
 function trustInRules(node: string, { event, faults, nodes, clockMs }: Step): Partial<NodeState> {
-const { calmAt, syncedAt } = nodes[node]!
-const kind = event !== undefined && 'fault' in event ? event.fault.kind : undefined
-const disturbs = kind !== undefined && kind !== 'kube-proxy-stopped' && !HARMLESS.includes(kind)
-if (disturbs || event?.kind === 'speaker' || faults.has('partition', 'one-way-loss') || !faults.hasLink(node))
-return { trustedUntil: 0, calmAt: clockMs + boundMs('trusted') }
-const stops = kind === 'kube-proxy-stopped' && !faults.runsKubeProxy(node) && clockMs >= syncedAt
-return stops && clockMs >= calmAt ? { trustedUntil: clockMs + boundMs('trusted') } : {}
+  const { calmAt, syncedAt } = nodes[node]!
+  const kind = event !== undefined && 'fault' in event ? event.fault.kind : undefined
+  const disturbs = kind !== undefined && kind !== 'kube-proxy-stopped' && !HARMLESS.includes(kind)
+  if (disturbs || event?.kind === 'speaker' || faults.has('partition', 'one-way-loss') || !faults.hasLink(node))
+    return { trustedUntil: 0, calmAt: clockMs + boundMs('trusted') }
+  const stops = kind === 'kube-proxy-stopped' && !faults.runsKubeProxy(node) && clockMs >= syncedAt
+  return stops && clockMs >= calmAt ? { trustedUntil: clockMs + boundMs('trusted') } : {}
 }
 
 function speakerChanges(node: string, { event, faults, nodes, clockMs }: Step): Partial<NodeState> {
@@ -129,8 +146,9 @@ function speakerChanges(node: string, { event, faults, nodes, clockMs }: Step): 
 
 function changedServices({ event, faults }: Step, { services, options }: Header): string[] {
   const changesPlacement = event?.kind === 'endpoints' || event?.kind === 'assigned' || event?.kind === 'deleted'
-  const isRelabelled = event !== undefined && 'fault' in event && ['node-drained', 'node-excluded'].includes(event.fault.kind)
-if (isRelabelled || faults.has('node-removed') || (options.balancedPlacement && changesPlacement))
+  const isRelabelled =
+    event !== undefined && 'fault' in event && ['node-drained', 'node-excluded'].includes(event.fault.kind)
+  if (isRelabelled || faults.has('node-removed') || (options.balancedPlacement && changesPlacement))
     return services.map(({ name }) => name)
   return event?.kind === 'endpoints' ? [event.service] : []
 }

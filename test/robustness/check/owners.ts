@@ -1,12 +1,20 @@
 /** The guarantees about which node announces an address. */
-import { announces, byNode, holdDownMs, type Judge, LAG_MS, problemIf, type Run, settleMs, type Subject } from './judge.ts'
-import { mayMissChanges, hasHeartbeats } from './health.ts'
+
 import { createHash } from 'node:crypto'
-import { type FaultKind, HARMLESS, POWER_OFF } from '../faults.ts'
 import type { Header, WatchedService } from '../history.ts'
-import { NODES } from '../scenario.ts'
 import { boundMs } from './bounds.ts'
-import { canServe, hasRules, isHealthy, isOutdated, isResponsive, passesCheck } from './health.ts'
+import { canServe, isHealthy, isOutdated, isResponsive, mayMissChanges, passesCheck } from './health.ts'
+import {
+  announces,
+  byNode,
+  holdDownMs,
+  type Judge,
+  LAG_MS,
+  problemIf,
+  type Run,
+  type Subject,
+  settleMs,
+} from './judge.ts'
 import { type Moment, throughout } from './moments.ts'
 
 /** With `outdated`, it also looks at the pairs of nodes that are exempt otherwise. */
@@ -15,10 +23,13 @@ export function oneOwner(run: Run, { service, address }: Subject, among: 'inform
   const all = nodes.flatMap((a, i) => nodes.slice(i + 1).map(b => [a, b] as const))
   return moment => {
     const applies = (pair: readonly [string, string]) =>
-      moment.faults.reach(...pair) && pair.every(node => isResponsive(node, moment)) &&
+      moment.faults.reach(...pair) &&
+      pair.every(node => isResponsive(node, moment)) &&
       (among === 'outdated' || pair.every(node => isInformed(node, service, moment, run)))
     if (!all.some(applies)) return undefined
-    return all.filter(pair => pair.every(node => announces(node, address, moment)) && applies(pair)).map(pair => `${pair.join(' and ')} both answer`)
+    return all
+      .filter(pair => pair.every(node => announces(node, address, moment)) && applies(pair))
+      .map(pair => `${pair.join(' and ')} both answer`)
   }
 }
 
@@ -30,17 +41,24 @@ function isInformed(node: string, service: WatchedService, moment: Moment, { opt
 /** A node may take an address when the others notice a change, and once more when all of them agree. */
 const MAX_GAINS = 2
 
-export function fewMoves({ moments }: Run, { service, address }: Subject): Judge {
+export function fewMoves(run: Run, { service, address }: Subject): Judge {
+const { moments } = run
   /** The nodes that began to announce it since the last event that explains a move. */
   let gains: string[] = []
-  return ({ event }, i) => {
-    if (event === undefined) return []
+  return (moment, i) => {
+const { event, faults } = moment
+if (event === undefined) return []
     const isOwnChange = event.kind === 'endpoints' && event.service === service.name
     if (isOwnChange || ['fault', 'repair', 'speaker', 'stall'].includes(event.kind)) gains = []
     if (event.kind !== 'announcers' || event.address !== address || i === 0) return []
     const gaining = event.nodes.filter(node => !announces(node, address, moments[i - 1]!))
     gains.push(...gaining)
-    return gaining.filter(node => gains.filter(other => other === node).length > MAX_GAINS).map(node => `${node} takes it again and again`)
+const isLeftToExcluded = event.nodes.length > 0 && event.nodes.every(node => faults.hit(node, 'node-excluded'))
+const rightful = gains.find(node => isFit(node, service, moment, run) && !mayMissChanges(node, moment))
+if (isLeftToExcluded && rightful !== undefined) return [`${rightful} gives it back to an excluded node`]
+    return gaining
+      .filter(node => gains.filter(other => other === node).length > MAX_GAINS)
+      .map(node => `${node} takes it again and again`)
   }
 }
 
@@ -51,22 +69,33 @@ export function noFailBack(run: Run, subject: Subject): Judge {
   const isRecorded = byNode(run, owner =>
     throughout(moments, [boundMs('recorded') + holdDownMs(run), LAG_MS], moment => {
       const { faults } = moment
-      return isFit(owner, service, moment, run) && faults.reachesApi(owner, apiNode) &&
+      return (
+        isFit(owner, service, moment, run) &&
+        faults.reachesApi(owner, apiNode) &&
         !faults.has('controller-killed', 'memberlist-secret-deleted', 'partition', 'one-way-loss') &&
         options.nodes.every(node => !mayMissChanges(node, moment))
+      )
     }),
   )
   // Beside a node that runs without its speaker, the announcer is only the interim owner.
   const isSoleOwner = byNode(run, owner =>
-    throughout(moments, [boundMs('recorded'), 0], moment =>
-      moment.announcers[address]?.join() === owner &&
-      options.nodes.every(node => isHealthy(node, moment) || !moment.faults.hasLink(node) || !moment.faults.runsPrograms(node))),
+    throughout(
+      moments,
+      [boundMs('recorded'), 0],
+      moment =>
+        moment.announcers[address]?.join() === owner &&
+        options.nodes.every(
+          node => isHealthy(node, moment) || !moment.faults.hasLink(node) || !moment.faults.runsPrograms(node),
+        ),
+    ),
   )
   let recorded: string | undefined
   return (moment, i) => {
     const owner = options.nodes.find(node => isRecorded[node]![i] && (node === recorded || isSoleOwner[node]![i]))
     recorded = owner
-    return owner === undefined ? undefined : problemIf(!announces(owner, address, moment), `it has left its recorded owner ${owner}`)
+    return owner === undefined
+      ? undefined
+      : problemIf(!announces(owner, address, moment), `it has left its recorded owner ${owner}`)
   }
 }
 
@@ -79,11 +108,14 @@ function isFit(node: string, service: WatchedService, moment: Moment, run: Run):
 /** For each moment: whether hold-down is over for the node. None is held after all have been without a link. */
 function pastHoldDown(node: string, run: Run, fit: readonly boolean[]): boolean[] {
   const { moments, options } = run
-  const isLongAfterOutage = throughout(moments, [boundMs('settled'), 0], ({ faults }) => options.nodes.some(other => faults.hasLink(other)))
+  const isLongAfterOutage = throughout(moments, [boundMs('settled'), 0], ({ faults }) =>
+    options.nodes.some(other => faults.hasLink(other)),
+  )
   let untilMs = settleMs(run)
   return moments.map(({ clockMs, faults }, i) => {
     const isConnected = options.nodes.every(other => !faults.hasLink(other) || faults.reach(node, other))
-    if (!isLongAfterOutage[i] && clockMs > boundMs('settled') && options.holdDownSeconds * 1000 > boundMs('settled')) untilMs = 0
+    if (!isLongAfterOutage[i] && clockMs > boundMs('settled') && options.holdDownSeconds * 1000 > boundMs('settled'))
+      untilMs = 0
     else if (!fit[i] || !isConnected) untilMs = clockMs + settleMs(run)
     return options.holdDownSeconds === 0 || clockMs >= untilMs
   })
@@ -96,14 +128,18 @@ function settledAnnouncers(run: Run, { service, address }: Subject): Record<stri
   const beforeMs = service.protocol === 'bgp' ? boundMs('served') : boundMs('settled')
   return byNode(run, node => {
     const fit = moments.map(moment => isFit(node, service, moment, run))
-const isFree = pastHoldDown(node, run, fit)
+    const isFree = pastHoldDown(node, run, fit)
     let holds = false
     return throughout(moments, [beforeMs, LAG_MS], (_, i) => fit[i]!).map((isSettled, i) => {
       const moment = moments[i]!
       const hasSuccessor = run.options.nodes.some(
         other => announces(other, address, moment) && isPreferred(other, node, service, run),
       )
-      holds = isSettled && (service.protocol === 'bgp' || isFree[i]!) && !hasSuccessor && (holds || announces(node, address, moment))
+      holds =
+        isSettled &&
+        (service.protocol === 'bgp' || isFree[i]!) &&
+        !hasSuccessor &&
+        (holds || announces(node, address, moment))
       return holds
     })
   })
@@ -118,7 +154,7 @@ export function noTakeover(run: Run, subject: Subject): Judge {
     !moment.faults.hasLink(node) ||
     (moment.faults.reach(node, owner) && isResponsive(node, moment) && !isOutdated(node, service, moment))
   const knowsOwner = (node: string, owner: string, i: number) =>
-throughout(moments, [boundMs('settled'), LAG_MS], moment => knows(node, owner, moment))[i]
+    throughout(moments, [boundMs('settled'), LAG_MS], moment => knows(node, owner, moment))[i]
   const lacksEndpoint = byNode(run, node =>
     throughout(moments, [boundMs('settled'), LAG_MS], ({ endpoints }) => !endpoints[service.name]?.includes(node)),
   )
@@ -129,11 +165,13 @@ throughout(moments, [boundMs('settled'), LAG_MS], moment => knows(node, owner, m
     const claims = (node: string) =>
       (announces(node, address, moment) && !announces(node, address, moments[i - 1]!)) ||
       (event?.kind === 'gratuitous' && event.address === address && event.node === node)
-    return run.options.nodes.filter(node => claims(node) && node !== owner && knowsOwner(node, owner, i)).flatMap(node => {
-      if (service.policy === 'Local' && lacksEndpoint[node]![i]) return `${node} claims it without a local endpoint`
-      const isWorse = isPreferred(owner, node, service, run) && !isPreferred(node, owner, service, run)
-      return problemIf(isWorse, `${node} claims it, although the election prefers its healthy owner ${owner}`)
-    })
+    return run.options.nodes
+      .filter(node => claims(node) && node !== owner && knowsOwner(node, owner, i))
+      .flatMap(node => {
+        if (service.policy === 'Local' && lacksEndpoint[node]![i]) return `${node} claims it without a local endpoint`
+        const isWorse = isPreferred(owner, node, service, run) && !isPreferred(node, owner, service, run)
+        return problemIf(isWorse, `${node} claims it, although the election prefers its healthy owner ${owner}`)
+      })
   }
 }
 
@@ -146,7 +184,8 @@ export function noWithdrawal(run: Run, subject: Subject): Judge {
     const mayYield = (node: string) =>
       run.options.nodes.some(
         other =>
-          (isHidden(other, moment) || !isInformed(other, service, moment, run)) && isPreferred(other, node, service, run),
+          (isHidden(other, moment) || !isInformed(other, service, moment, run)) &&
+          isPreferred(other, node, service, run),
       )
     const holders = run.options.nodes.filter(node => holds[node]![i] && !mayYield(node))
     if (holders.length === 0) return undefined
@@ -171,4 +210,3 @@ function isPreferred(
   }
   return options.balancedPlacement || options.noFailBack || digestOf(node) < digestOf(other)
 }
-

@@ -7,9 +7,16 @@ import type { Moment } from './moments.ts'
 
 /** The bounds for a single fault in layer 2. */
 const SINGLE: Partial<Record<FaultKind, string>> = {
-  'link-down': 'served-crash', reboot: 'served-crash', 'speaker-killed': 'served-crash', 'speaker-frozen': 'served-crash',
-  rollout: 'served-planned', 'node-drained': 'served-planned', 'node-excluded': 'served-planned',
-  'node-hangs': 'served-hang', 'node-reset': 'served-hang', 'node-shutdown': 'served-hang',
+  'link-down': 'served-crash',
+  reboot: 'served-crash',
+  'speaker-killed': 'served-crash',
+  'speaker-frozen': 'served-crash',
+  partition: 'served-partition', rollout: 'served-planned',
+  'node-drained': 'served-planned',
+  'node-excluded': 'served-planned',
+  'node-hangs': 'served-hang',
+  'node-reset': 'served-hang',
+  'node-shutdown': 'served-hang',
 }
 
 /** A real client needs time to give a connection up, and to repeat ARP. */
@@ -19,9 +26,13 @@ export function servedBoundMs(run: Run, { service }: Subject, first: Moment, las
   const { moments, options, simulated } = run
   if (service.protocol === 'bgp') return boundMs('served')
   if (options.noFailBack && options.nodes.some(node => mayMissChanges(node, first)))
-    return boundMs('outdated') + boundMs('per-address') * (simulated?.addresses ?? run.services.length)
+    return (
+      boundMs('outdated') + boundMs('served') + boundMs('per-address') * (simulated?.addresses ?? run.services.length)
+    )
   const recent = moments.filter(({ clockMs }) => clockMs > first.clockMs - boundMs('served') && clockMs <= last.clockMs)
-  const faults = [...new Set(recent.flatMap(moment => moment.faults.all))].filter(({ kind }) => !HARMLESS.includes(kind))
+  const faults = [...new Set(recent.flatMap(moment => moment.faults.all))].filter(
+    ({ kind }) => !HARMLESS.includes(kind),
+  )
   const single = faults.length === 1 && first.faults.all.includes(faults[0]!) ? SINGLE[faults[0]!.kind] : undefined
   const hasWitness = hasHeartbeats(run) && options.nodes.filter(node => isHealthy(node, first)).length >= 2
   // The real kube-proxy sends a random share of the connections to the Pods of a dead node.

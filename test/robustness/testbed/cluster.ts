@@ -1,6 +1,7 @@
 /** Real Kubernetes as a testbed. This process runs on the node of the API server, so that no fault cuts it off. */
-import { cpSync, existsSync, globSync, linkSync, mkdirSync, readFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { controllerFlags } from '../scenario.ts'
+import { cpSync, existsSync, globSync, linkSync, mkdirSync, writeFileSync } from 'node:fs'
+import { join, relative } from 'node:path'
 import { inside, must, type NodePlan, parseManifest } from '../../../src/lab/index.ts'
 import { apply, dir, kube, kubectl, plan, rolledOut, signalOn } from '../../cluster/cluster.ts'
 import { API_SERVICE } from '../../cluster/setup/components.ts'
@@ -44,13 +45,17 @@ export async function startClusterTestbed(options: Options): Promise<Testbed> {
 }
 
 async function install(options: Options): Promise<void> {
-  const objects = parseManifest(readFileSync('deploy/all-in-one/metallb-native.yaml', 'utf8'), 'the manifest')
-  const speaker = objects.find(({ kind }) => kind === 'DaemonSet') as unknown as {
-    spec: { template: { spec: { containers: { args: string[] }[] } } }
-  }
-  speaker.spec.template.spec.containers[0]!.args.push(...speakerFlags(options))
-  await apply(objects.map(object => JSON.stringify(object)).join('\n---\n'))
-  await rolledOut()
+  const deploy = relative(dir, 'deploy')
+const components = [...(options.keepConnections ? ['keep-connections'] : []), ...(options.fastEndpointRemoval ? ['fast-endpoint-removal'] : [])]
+const adding = (kind: string, name: string, flags: readonly string[]) => ({
+target: { kind, name },
+patch: JSON.stringify(flags.map(value => ({ op: 'add', path: '/spec/template/spec/containers/0/args/-', value }))) })
+const kustomization = {
+resources: [`${deploy}/native`], components: components.map(name => `${deploy}/${name}`),
+patches: [adding('DaemonSet', 'speaker', speakerFlags(options)), adding('Deployment', 'controller', controllerFlags(options))] }
+writeFileSync(join(dir, 'kustomization.yaml'), JSON.stringify(kustomization))
+await kubectl('apply', '-k', dir)
+await rolledOut()
 }
 
 async function setDaemon({ name }: NodePlan, program: string, runs: boolean): Promise<void> {

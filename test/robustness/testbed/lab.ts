@@ -1,4 +1,6 @@
 /** The lab as a testbed. */
+
+import { Applier, readManifest } from '../../../src/lab/apply.ts'
 import type { ChildProcess } from 'node:child_process'
 import { once } from 'node:events'
 import { cpSync } from 'node:fs'
@@ -6,12 +8,14 @@ import { join } from 'node:path'
 import { nodes, pods } from '../../../src/api/index.ts'
 import { createNode, Host, type Lab, type NodePlan, startLab } from '../../../src/lab/index.ts'
 import type { Recorder } from '../history.ts'
-import { type Options, speakerFlags } from '../scenario.ts'
+import { controllerFlags, type Options, speakerFlags } from '../scenario.ts'
 import { NAMESPACE, SERVICES } from '../workload.ts'
 import { DaemonSet } from './daemon-set.ts'
 import type { Testbed } from './testbed.ts'
 
 const HEALTH_PORTS = [10_256, ...SERVICES.flatMap(({ healthCheckNodePort }) => healthCheckNodePort ?? [])]
+
+const REMOVAL_ROLE = ['deploy/fast-endpoint-removal/role/role.yaml', 'deploy/fast-endpoint-removal/binding.yaml']
 
 export async function startLabTestbed(name: string, options: Options, record: Recorder): Promise<Testbed> {
   const setHealthPort = healthPorts()
@@ -19,9 +23,16 @@ export async function startLabTestbed(name: string, options: Options, record: Re
     name,
     sysNice: true,
     notReadyAfterMs: 20_000,
-    speakerFlags: [...speakerFlags(options), '--bgp-ready-timeout=60s'],
+    speakerFlags: [
+      ...speakerFlags(options),
+      '--bgp-ready-timeout=60s',
+      `--keep-connections-port=${options.keepConnections ? 7948 : 0}`,
+    ],
+    controllerFlags: controllerFlags(options),
     prepareNode: node => setHealthPort(node, options.hasHealthPort),
   })
+  if (options.fastEndpointRemoval) await new Applier(lab.kube).apply(REMOVAL_ROLE.flatMap(file => readManifest(file)))
+if (options.keepConnections) await lab.keepConnections.start()
   const speakers = new DaemonSet(lab, record)
   return {
     plan: lab.plan,

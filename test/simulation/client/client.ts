@@ -1,9 +1,10 @@
 /** Uses some Services, and records what the client of the robustness test would: answers, routes and connections. */
-import { type World } from '../world.ts'
+
+import type { Cluster } from '../cluster.ts'
 import { NeighborHost } from '../network/neighbor-host.ts'
 import { isToAll } from '../network/segment.ts'
-import { type Cluster } from '../cluster.ts'
-import { type ServicePlan } from '../setup.ts'
+import type { ServicePlan } from '../setup.ts'
+import type { World } from '../world.ts'
 import { NeighborCache } from './neighbor-cache.ts'
 
 const ROUND_MS = 200
@@ -87,7 +88,9 @@ export class Client {
 
   #works(via: string, pod: string, { app }: ServicePlan): boolean {
     const { faults } = this.#world
-    const exists = this.#cluster.controlPlane.endpoints.get(app)?.includes(pod) || this.#cluster.controlPlane.nodesOf(app).includes(pod)
+    const exists =
+      this.#cluster.controlPlane.endpoints.get(app)?.includes(pod) ||
+      this.#cluster.controlPlane.nodesOf(app).includes(pod)
     return exists && faults.runsPrograms(pod) && faults.reach('client', via) && faults.reach(via, pod)
   }
 }

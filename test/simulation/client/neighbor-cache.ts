@@ -1,8 +1,8 @@
 /** The client's ARP and NDP cache (RFC 1122 section 2.3.2.1, RFC 4861 section 7.3). */
-import { type Mac } from '../../../src/core/ip/index.ts'
-import { type World } from '../world.ts'
+import type { Mac } from '../../../src/core/ip/index.ts'
 import { NeighborHost } from '../network/neighbor-host.ts'
 import { isToAll } from '../network/segment.ts'
+import type { World } from '../world.ts'
 
 /** Linux checks an entry after 15 to 45 s. The longer it lasts, the more depends on gratuitous packets. */
 const ENTRY_MS = 60_000

@@ -1,11 +1,20 @@
 /** One process's connection to the API server, with watches that lag, die without a sign, and catch up. */
 import { ObjectCache } from '../../../src/adapters/kube/cache.ts'
-import { type InformerOptions } from '../../../src/adapters/kube/informer-options.ts'
+import type { InformerOptions } from '../../../src/adapters/kube/informer-options.ts'
 import { backoffMs } from '../../../src/adapters/kube/retry.ts'
 import { Listeners } from '../../../src/core/listeners.ts'
-import { type KubeObject, type ResourceType } from '../../../src/core/object.ts'
-import { type Clock, type Informer, type KubeApi, KubeError, silent, sleep, type Timer, type Watches } from '../../../src/ports/index.ts'
-import { type World } from '../world.ts'
+import type { KubeObject, ResourceType } from '../../../src/core/object.ts'
+import {
+  type Clock,
+  type Informer,
+  type KubeApi,
+  KubeError,
+  silent,
+  sleep,
+  type Timer,
+  type Watches,
+} from '../../../src/ports/index.ts'
+import type { World } from '../world.ts'
 
 const LATENCY_MS = 3
 const TIMEOUT_MS = 2500
@@ -17,7 +26,9 @@ const LAG_MS = 15_000
 /** The cache only logs the error of a listener. Here it must end the run. */
 const THROWING = {
   ...silent,
-  error: ({ error }: { error?: unknown }) => { throw error },
+  error: ({ error }: { error?: unknown }) => {
+    throw error
+  },
 }
 
 export class ApiClient implements Watches {
@@ -81,18 +92,29 @@ export class ApiClient implements Watches {
   #watch<T extends KubeObject>(type: ResourceType<T>, options: InformerOptions<T>): Informer<T> {
     const cache = new ObjectCache<T>(THROWING)
     const { project = object => object } = options
-    this.#subscriptions.push(this.#world.kube.informer(type, options).subscribe(({ kind, object }) =>
-      this.#send(() => (kind === 'deleted' ? cache.remove(object) : cache.put(project(object))))))
-    const listed = new Promise<void>(resolve => this.#send(() => {
-      informer.synced = true
-      resolve()
-    }))
+    this.#subscriptions.push(
+      this.#world.kube
+        .informer(type, options)
+        .subscribe(({ kind, object }) =>
+          this.#send(() => (kind === 'deleted' ? cache.remove(object) : cache.put(project(object)))),
+        ),
+    )
+    const listed = new Promise<void>(resolve =>
+      this.#send(() => {
+        informer.synced = true
+        resolve()
+      }),
+    )
     const isBehind = () => this.isBehind()
     const informer = {
       synced: false,
       whenSynced: () => listed,
-      get isBehind() { return isBehind() },
-      get: cache.get.bind(cache), list: cache.list.bind(cache), subscribe: cache.subscribe.bind(cache),
+      get isBehind() {
+        return isBehind()
+      },
+      get: cache.get.bind(cache),
+      list: cache.list.bind(cache),
+      subscribe: cache.subscribe.bind(cache),
     }
     return informer
   }
@@ -116,7 +138,9 @@ export class ApiClient implements Watches {
       return
     }
     this.#failures = 0
-    const late = world.faults.hit(this.#machine, 'watches-lag') ? this.#inFlight.findIndex(({ dueMs }) => dueMs > world.now) : -1
+    const late = world.faults.hit(this.#machine, 'watches-lag')
+      ? this.#inFlight.findIndex(({ dueMs }) => dueMs > world.now)
+      : -1
     if (late >= 0) this.#deliverAfter(Math.min(1000, this.#inFlight[late]!.dueMs - world.now))
     for (const { arrive } of this.#inFlight.splice(0, late < 0 ? Infinity : late)) arrive()
   }

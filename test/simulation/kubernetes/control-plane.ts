@@ -1,8 +1,8 @@
 /** Kubernetes' controllers of Nodes and EndpointSlices, and the status that kubelets report. */
-import { endpointSlices, nodes, pods, services, type PodResource } from '../../../src/api/index.ts'
+import { endpointSlices, nodes, type PodResource, pods, services } from '../../../src/api/index.ts'
+import type { ServicePlan } from '../setup.ts'
+import type { World } from '../world.ts'
 import { appPod, isReady, nodeObject, putConfiguration, serviceObject, sliceObject } from './objects.ts'
-import { type ServicePlan } from '../setup.ts'
-import { type World } from '../world.ts'
 
 const NOT_READY_MS = 40_000
 
@@ -46,7 +46,8 @@ export class ControlPlane {
     world.kube.put(services, serviceObject(service, this.#services.size))
     this.#services.set(service.name, service)
     world.record({ kind: 'assigned', service: service.name, addresses: service.addresses })
-    if (this.endpoints.has(service.app)) world.kube.put(endpointSlices, sliceObject(service, this.#readyPods(service.app)))
+    if (this.endpoints.has(service.app))
+      world.kube.put(endpointSlices, sliceObject(service, this.#readyPods(service.app)))
   }
 
   removeService({ name }: ServicePlan): void {

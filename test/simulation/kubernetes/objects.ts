@@ -1,10 +1,19 @@
 /** The objects of the simulated API server. */
-import { bgpAdvertisements, bgpPeers, type EndpointSliceResource, ipAddressPools, l2Advertisements, type NodeResource, type PodResource, type ServiceResource } from '../../../src/api/index.ts'
+import {
+  bgpAdvertisements,
+  bgpPeers,
+  type EndpointSliceResource,
+  ipAddressPools,
+  l2Advertisements,
+  type NodeResource,
+  type PodResource,
+  type ServiceResource,
+} from '../../../src/api/index.ts'
 import { DRAIN_LABEL, EXCLUDE_LABEL } from '../../../src/core/service.ts'
-import { type ActiveFaults } from '../../robustness/faults.ts'
-import { addressOf, address6Of } from '../network/plan.ts'
+import type { ActiveFaults } from '../../robustness/faults.ts'
+import { address6Of, addressOf } from '../network/plan.ts'
 import { POOLS, type ServicePlan } from '../setup.ts'
-import { type World } from '../world.ts'
+import type { World } from '../world.ts'
 
 export const NAMESPACE = 'metallb-system'
 export const BGP = { speakerAs: 64_512, routerAs: 64_513, holdSeconds: 6 }
@@ -14,20 +23,33 @@ const FIRST_NODE_PORT = 30_000
 export const named = (name: string) => ({ name, namespace: NAMESPACE })
 const selecting = (nodes: readonly string[]) => nodes.map(node => ({ matchLabels: { [HOSTNAME]: node } }))
 export const readiness = (isReady: boolean) => [{ type: 'Ready', status: isReady ? 'True' : 'False' }]
-export const isReady = (object: PodResource | NodeResource | undefined): boolean => object?.status?.conditions?.[0]?.status === 'True'
+export const isReady = (object: PodResource | NodeResource | undefined): boolean =>
+  object?.status?.conditions?.[0]?.status === 'True'
 
 /** If there are `layer2Nodes`, only they may announce by layer 2. */
 export function putConfiguration({ kube, setup }: World, layer2Nodes: readonly string[] = []): void {
-  for (const [name, addresses] of Object.entries(POOLS)) kube.put(ipAddressPools, { metadata: named(name), spec: { addresses } })
+  for (const [name, addresses] of Object.entries(POOLS))
+    kube.put(ipAddressPools, { metadata: named(name), spec: { addresses } })
   kube.put(l2Advertisements, {
     metadata: named('layer2'),
-    spec: { ipAddressPools: ['layer2'], interfaces: setup.namesInterface ? ['eth0'] : [], nodeSelectors: selecting(layer2Nodes) },
+    spec: {
+      ipAddressPools: ['layer2'],
+      interfaces: setup.namesInterface ? ['eth0'] : [],
+      nodeSelectors: selecting(layer2Nodes),
+    },
   })
   if (setup.bgpNodes.length === 0) return
   kube.put(bgpAdvertisements, { metadata: named('bgp'), spec: { ipAddressPools: ['bgp'] } })
   kube.put(bgpPeers, {
     metadata: named('router'),
-    spec: { myASN: BGP.speakerAs, peerASN: BGP.routerAs, peerAddress: addressOf('router'), holdTime: `${BGP.holdSeconds}s`, connectTime: '2s', nodeSelectors: selecting(setup.bgpNodes) },
+    spec: {
+      myASN: BGP.speakerAs,
+      peerASN: BGP.routerAs,
+      peerAddress: addressOf('router'),
+      holdTime: `${BGP.holdSeconds}s`,
+      connectTime: '2s',
+      nodeSelectors: selecting(setup.bgpNodes),
+    },
   })
 }
 
@@ -43,18 +65,32 @@ export function nodeObject(name: string, faults: ActiveFaults, ready: boolean): 
 
 export function speakerPod(nodeName: string, phase: 'Pending' | 'Running'): PodResource {
   return {
-    metadata: { ...named(`speaker-${nodeName}`), labels: { component: 'speaker' } }, spec: { nodeName }, status: { phase, podIP: addressOf(nodeName) } }
+    metadata: { ...named(`speaker-${nodeName}`), labels: { component: 'speaker' } },
+    spec: { nodeName },
+    status: { phase, podIP: addressOf(nodeName) },
+  }
 }
 
 export function appPod(app: string, nodeName: string, ready: boolean): PodResource {
   return {
-    metadata: { name: `${app}-${nodeName}`, namespace: 'default', labels: { app } }, spec: { nodeName }, status: { conditions: readiness(ready) } }
+    metadata: { name: `${app}-${nodeName}`, namespace: 'default', labels: { app } },
+    spec: { nodeName },
+    status: { conditions: readiness(ready) },
+  }
 }
 
-export function serviceObject({ name, app, policy, addresses, annotations }: ServicePlan, index: number): ServiceResource {
+export function serviceObject(
+  { name, app, policy, addresses, annotations }: ServicePlan,
+  index: number,
+): ServiceResource {
   return {
     metadata: { name, namespace: 'default', annotations },
-    spec: { type: 'LoadBalancer', selector: { app }, externalTrafficPolicy: policy, healthCheckNodePort: policy === 'Local' ? FIRST_NODE_PORT + index : undefined },
+    spec: {
+      type: 'LoadBalancer',
+      selector: { app },
+      externalTrafficPolicy: policy,
+      healthCheckNodePort: policy === 'Local' ? FIRST_NODE_PORT + index : undefined,
+    },
     status: { loadBalancer: { ingress: addresses.map(ip => ({ ip })) } },
   }
 }
@@ -65,7 +101,10 @@ export function sliceObject({ name, addresses }: ServicePlan, pods: readonly Pod
     metadata: { name, namespace: 'default', labels: { 'kubernetes.io/service-name': name } },
     addressType: isIpv6 ? 'IPv6' : 'IPv4',
     endpoints: pods.map(({ metadata, spec }) => ({
-      addresses: [(isIpv6 ? address6Of : addressOf)(spec!.nodeName!)], nodeName: spec!.nodeName, conditions: { ready: true }, targetRef: { kind: 'Pod', name: metadata.name, uid: metadata.uid },
+      addresses: [(isIpv6 ? address6Of : addressOf)(spec!.nodeName!)],
+      nodeName: spec!.nodeName,
+      conditions: { ready: true },
+      targetRef: { kind: 'Pod', name: metadata.name, uid: metadata.uid },
     })),
   }
 }

@@ -21,12 +21,12 @@ export class Links {
   conditions: Conditions = CALM
   readonly #random: Random
   /** By IP addresses. */
-readonly isCut: (from: string, to: string) => boolean
+  readonly isCut: (from: string, to: string) => boolean
 
-constructor(random: Random, isCut: Links['isCut']) {
-this.#random = random
-this.isCut = isCut
-}
+  constructor(random: Random, isCut: Links['isCut']) {
+    this.#random = random
+    this.isCut = isCut
+  }
 
   /** The delay of each copy of a packet that arrives; empty if it is lost. */
   delays(from: string, to: string): number[] {

@@ -1,11 +1,11 @@
 /** ARP and NDP as the kernel of a machine speaks them. */
 import { type Family, type Mac, macBytes, parseAddress } from '../../../src/core/ip/index.ts'
 import { ArpProtocol } from '../../../src/protocols/arp/index.ts'
+import type { AnnouncedOn, InterfaceIdentity, NeighborProtocol } from '../../../src/protocols/ethernet/index.ts'
 import { NdpProtocol } from '../../../src/protocols/ndp/index.ts'
-import { type AnnouncedOn, type InterfaceIdentity, type NeighborProtocol } from '../../../src/protocols/ethernet/index.ts'
 import { type Key, keyOf } from '../../../src/protocols/node-responder/index.ts'
 import { interfaceOf } from './plan.ts'
-import { type Frame, type Segment } from './segment.ts'
+import type { Frame, Segment } from './segment.ts'
 
 export class NeighborHost {
   readonly #machine: string
@@ -20,19 +20,26 @@ export class NeighborHost {
     const { name, mac, addresses: own } = interfaceOf(machine)
     this.#machine = machine
     this.#segment = segment
-    this.#identity = { name, mac: macBytes(mac!), ipv4: Number(own[0]!.address.value), linkLocal: own[2]!.address.value }
+    this.#identity = {
+      name,
+      mac: macBytes(mac!),
+      ipv4: Number(own[0]!.address.value),
+      linkLocal: own[2]!.address.value,
+    }
     for (const text of addresses) this.#table.set(keyOf(parseAddress(text)!), { interfaces: 'all', slot: 0, text })
   }
 
   answer({ family, bytes }: Frame): void {
     const protocol = this.#protocols[family]
-    if (protocol.answer(bytes, bytes.length, this.#identity, this.#table) === 'answer') this.#segment.send(this.#machine, family, protocol.reply)
+    if (protocol.answer(bytes, bytes.length, this.#identity, this.#table) === 'answer')
+      this.#segment.send(this.#machine, family, protocol.reply)
   }
 
   request(address: string, to?: Mac): void {
     const family = address.includes(':') ? 'ipv6' : 'ipv4'
     const key = to === undefined ? address : `${address} ${to}`
-    if (!this.#requests.has(key)) this.#requests.set(key, this.#protocols[family].request(keyOf(parseAddress(address)!), this.#identity, to))
+    if (!this.#requests.has(key))
+      this.#requests.set(key, this.#protocols[family].request(keyOf(parseAddress(address)!), this.#identity, to))
     this.#segment.send(this.#machine, family, this.#requests.get(key)!)
   }
 

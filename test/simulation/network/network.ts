@@ -1,7 +1,7 @@
 import type { Datagram, DatagramSocket, Random, StreamPort } from '../../../src/ports/index.ts'
-import { Links } from './links.ts'
-import type { Process } from '../process.ts'
 import type { Scheduler } from '../../../src/testing/scheduler.ts'
+import type { Process } from '../process.ts'
+import { Links } from './links.ts'
 import { Streams } from './streams.ts'
 
 interface Bound {
@@ -45,7 +45,6 @@ export class Network {
   streams(process: Process, address: string): StreamPort {
     return this.#streams.host(process, address)
   }
-
 
   /** Resets all connections of a process that has ended. */
   reset(process: Process): void {

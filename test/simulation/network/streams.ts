@@ -1,8 +1,15 @@
 import { type Address, formatAddress, parseAddress } from '../../../src/core/ip/index.ts'
-import type { Random, Stream, StreamAcceptor, StreamEvents, StreamPort, StreamTarget } from '../../../src/ports/index.ts'
-import type { Links } from './links.ts'
-import type { Process } from '../process.ts'
+import type {
+  Random,
+  Stream,
+  StreamAcceptor,
+  StreamEvents,
+  StreamPort,
+  StreamTarget,
+} from '../../../src/ports/index.ts'
 import type { Scheduler } from '../../../src/testing/scheduler.ts'
+import type { Process } from '../process.ts'
+import type { Links } from './links.ts'
 
 const WINDOW = 65_536
 /** The largest piece that one read returns: several segments that arrived together. */
@@ -42,7 +49,6 @@ export class Streams {
     }
   }
 
-
   reset(process: Process): void {
     for (const end of [...this.#ends]) if (end.process === process) end.destroy()
   }
@@ -53,7 +59,7 @@ export class Streams {
 
   /** Sends a segment with retransmissions. Calls `arrived` when it gets through, `gaveUp` after the last retry. */
   transfer(from: string, to: string, arrived: () => void, gaveUp: () => void, retries = 0): void {
-    if (  !this.links.passes(from, to)) {
+    if (!this.links.passes(from, to)) {
       const again = () => this.transfer(from, to, arrived, gaveUp, retries + 1)
       if (retries < MAX_RETRIES) this.scheduler.after(RETRANSMIT_MS * 2 ** retries, again)
       else gaveUp()

@@ -1,7 +1,7 @@
 /** kube-proxy on one node, and its rules in the kernel, which outlast it. */
-import { type Clock, type Stream, type StreamEvents, type StreamTarget } from '../../../src/ports/index.ts'
+import type { Clock, Stream, StreamEvents, StreamTarget } from '../../../src/ports/index.ts'
 import { ENDS_PROGRAMS, POWER_OFF } from '../../robustness/faults.ts'
-import { type World } from '../world.ts'
+import type { World } from '../world.ts'
 
 const GO_ZERO_TIME = '0001-01-01T00:00:00Z'
 

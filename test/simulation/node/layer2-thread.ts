@@ -1,13 +1,22 @@
 /** Drives the real responder in simulated time, as `adapters/linux/layer2/worker.ts` does on Linux. */
-import { type Family } from '../../../src/core/ip/index.ts'
-import { type Link, type NetworkInterface, type Timer } from '../../../src/ports/index.ts'
-import { type AnnouncementTiming, type InterfaceChange, type Key, NodeResponder, type OpenSocket, ResponderClient, type ThreadEvents, type ToWorker } from '../../../src/protocols/node-responder/index.ts'
+import type { Family } from '../../../src/core/ip/index.ts'
+import type { Link, Timer } from '../../../src/ports/index.ts'
+import {
+  type AnnouncementTiming,
+  type InterfaceChange,
+  type Key,
+  NodeResponder,
+  type OpenSocket,
+  ResponderClient,
+  type ThreadEvents,
+  type ToWorker,
+} from '../../../src/protocols/node-responder/index.ts'
 import { COUNTERS } from '../../../src/protocols/responder/index.ts'
-import { type Speakers } from '../../../src/protocols/takeover/index.ts'
-import { type Process } from '../process.ts'
-import { UNOBSERVED, type World } from '../world.ts'
+import type { Speakers } from '../../../src/protocols/takeover/index.ts'
 import { interfaceOf } from '../network/plan.ts'
-import { type Frame } from '../network/segment.ts'
+import type { Frame } from '../network/segment.ts'
+import type { Process } from '../process.ts'
+import { UNOBSERVED, type World } from '../world.ts'
 
 const SLOTS = 4096
 /** The frames that a socket holds for a frozen process. */
@@ -35,21 +44,42 @@ export class Layer2Thread {
     this.#process = process
     const counts = new Uint32Array(COUNTERS * SLOTS)
     const socketsOf = (family: Family) => ({
-      open: (): Socket => ({ family, send: frame => world.segment.send(node, family, frame), receive: () => -1, close: () => {} }),
+      open: (): Socket => ({
+        family,
+        send: frame => world.segment.send(node, family, frame),
+        receive: () => -1,
+        close: () => {},
+      }),
     })
     this.#responder = new NodeResponder({
-      ...timing, arp: socketsOf('ipv4'), ndp: socketsOf('ipv6'),
-      socketsChanged: sockets => { this.#sockets = sockets },
+      ...timing,
+      arp: socketsOf('ipv4'),
+      ndp: socketsOf('ipv6'),
+      socketsChanged: sockets => {
+        this.#sockets = sockets
+      },
       post: message => this.#soon(() => this.#received(message)),
-      excluded: () => false, counts, verbose: false, speakers, random: world.dice,
+      excluded: () => false,
+      counts,
+      verbose: false,
+      speakers,
+      random: world.dice,
     })
     this.client = new ResponderClient({
       thread: ({ received }) => {
         this.#received = received
         return {
-          isRunning: true, open: () => {}, run: () => this.followLink(), post: message => this.#soon(() => this.#handle(message)), stop: async () => this.#responder.close() }
+          isRunning: true,
+          open: () => {},
+          run: () => this.followLink(),
+          post: message => this.#soon(() => this.#handle(message)),
+          stop: async () => this.#responder.close(),
+        }
       },
-      counts: { counts, collect: () => {} }, metrics: UNOBSERVED.metrics, log: world.logOf(node), clock: process,
+      counts: { counts, collect: () => {} },
+      metrics: UNOBSERVED.metrics,
+      log: world.logOf(node),
+      clock: process,
     })
   }
 
@@ -73,9 +103,19 @@ export class Layer2Thread {
     this.#link = `${carrier} ${isLost}`
     const { addresses: all, ...link } = { ...interfaceOf(this.#node), carrier }
     const addresses = isLost ? all.slice(-1) : all
-    const changes = all.map((one): InterfaceChange => ({ kind: addresses.includes(one) ? 'address' : 'address gone', index: link.index, ...one }))
+    const changes = all.map(
+      (one): InterfaceChange => ({
+        kind: addresses.includes(one) ? 'address' : 'address gone',
+        index: link.index,
+        ...one,
+      }),
+    )
     this.#soon(() => {
-      this.#responder.setInterfaces([{ ...link, addresses }], [{ kind: 'link', link }, ...changes], this.#process.monotonic())
+      this.#responder.setInterfaces(
+        [{ ...link, addresses }],
+        [{ kind: 'link', link }, ...changes],
+        this.#process.monotonic(),
+      )
       this.act()
     })
   }

@@ -1,17 +1,17 @@
 /** One node. Its kernel, its kubelet, its kube-proxy and its speaker fail separately. */
-import { pods, serviceL2Statuses, configurationStates } from '../../../src/api/index.ts'
+import { pods, serviceL2Statuses } from '../../../src/api/index.ts'
 import { startAll, stopAll } from '../../../src/apps/tasks.ts'
 import { formatAddress } from '../../../src/core/ip/index.ts'
 import { KUBELET_PORT, type PortAnswer, type PortProbe } from '../../../src/ports/index.ts'
 import { ENDS_PROGRAMS, POWER_OFF } from '../../robustness/faults.ts'
-import { Process } from '../process.ts'
-import { type World } from '../world.ts'
-import { addressOf, address6Of } from '../network/plan.ts'
-import { speakerPod } from '../kubernetes/objects.ts'
 import { ApiClient } from '../kubernetes/api-client.ts'
-import { type ControlPlane } from '../kubernetes/control-plane.ts'
-import { KubeProxy } from './kube-proxy.ts'
+import type { ControlPlane } from '../kubernetes/control-plane.ts'
+import { speakerPod } from '../kubernetes/objects.ts'
 import { NeighborHost } from '../network/neighbor-host.ts'
+import { address6Of, addressOf } from '../network/plan.ts'
+import { Process } from '../process.ts'
+import type { World } from '../world.ts'
+import { KubeProxy } from './kube-proxy.ts'
 import { buildSpeaker, type SpeakerProgram } from './speaker.ts'
 import { buildUpstreamSpeaker } from './upstream.ts'
 
@@ -88,7 +88,8 @@ export class Machine {
   /** A speaker does nothing before it has read its own Pod, so it starts here only with the API server. */
   #startWhenDue(): void {
     const { faults, dice, now } = this.#world
-    const canStart = this.#controlPlane.hearsKubelet(this.name) && !faults.hit(this.name, 'speaker-pending', 'speaker-killed')
+    const canStart =
+      this.#controlPlane.hearsKubelet(this.name) && !faults.hit(this.name, 'speaker-pending', 'speaker-killed')
     this.#startMs = canStart ? (this.#startMs ?? now + dice.milliseconds(0.2, 3)) : undefined
     if (now >= (this.#startMs ?? Infinity)) this.#start()
   }
@@ -145,7 +146,9 @@ export class Machine {
     const world = this.#world
     return ({ address, port }, answered) => {
       const text = formatAddress(address)
-      const target = [...this.#machines.values()].find(({ name }) => [addressOf(name), address6Of(name)].includes(text))!
+      const target = [...this.#machines.values()].find(({ name }) =>
+        [addressOf(name), address6Of(name)].includes(text),
+      )!
       const program = port === KUBELET_PORT ? 'kubelet' : 'kube-proxy'
       const look = (isAccepted: boolean) => {
         const isReached = world.faults.reach(this.name, target.name) && !world.setup.closedPorts?.includes(program)
@@ -160,7 +163,8 @@ export class Machine {
 
   #answerOf(program: 'kubelet' | 'kube-proxy'): PortAnswer {
     const { faults } = this.#world
-    const listens = program === 'kubelet' ? !faults.hit(this.name, 'kubelet-stopped', ...ENDS_PROGRAMS) : this.kubeProxy.listens
+    const listens =
+      program === 'kubelet' ? !faults.hit(this.name, 'kubelet-stopped', ...ENDS_PROGRAMS) : this.kubeProxy.listens
     if (!listens) return 'refused'
     return faults.hit(this.name, 'node-hangs') ? 'accepted' : 'responded'
   }

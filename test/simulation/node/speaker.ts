@@ -1,23 +1,24 @@
 /** The speaker that is shipped, on a simulated node. */
+
+import { parseFlags } from '../../../src/apps/flags.ts'
 import { composeSpeaker, type Speaker } from '../../../src/apps/speaker/compose.ts'
 import { deadNodes } from '../../../src/apps/speaker/features/dead-nodes.ts'
 import { forwardingCheck } from '../../../src/apps/speaker/features/forwarding.ts'
 import { statuses } from '../../../src/apps/speaker/features/statuses.ts'
-import { readDuration, type SpeakerFlags, speakerFlags as flagSpecs } from '../../../src/apps/speaker/flags.ts'
-import { type Host } from '../../../src/apps/speaker/platform.ts'
-import { parseFlags } from '../../../src/apps/flags.ts'
+import { speakerFlags as flagSpecs, readDuration, type SpeakerFlags } from '../../../src/apps/speaker/flags.ts'
+import type { Host } from '../../../src/apps/speaker/platform.ts'
 import { NativeSessions } from '../../../src/control/speaker/bgp/index.ts'
 import { parseAddress } from '../../../src/core/ip/index.ts'
-import { type PortProbe, type StreamPort, type Task } from '../../../src/ports/index.ts'
+import type { PortProbe, StreamPort, Task } from '../../../src/ports/index.ts'
 import { speakersBy } from '../../../src/protocols/heartbeat/index.ts'
 import { SimulatedHeartbeats } from '../../../src/testing/simulated-heartbeats.ts'
 import { speakerFlags } from '../../robustness/scenario.ts'
-import { type Process } from '../process.ts'
-import { UNOBSERVED, type World } from '../world.ts'
-import { addressOf } from '../network/plan.ts'
+import type { ApiClient } from '../kubernetes/api-client.ts'
 import { NAMESPACE } from '../kubernetes/objects.ts'
-import { type ApiClient } from '../kubernetes/api-client.ts'
-import { type KubeProxy } from './kube-proxy.ts'
+import { addressOf } from '../network/plan.ts'
+import type { Process } from '../process.ts'
+import { UNOBSERVED, type World } from '../world.ts'
+import type { KubeProxy } from './kube-proxy.ts'
 import { Layer2Thread } from './layer2-thread.ts'
 
 export interface SpeakerSurroundings {
@@ -50,7 +51,9 @@ export function buildSpeaker(surroundings: SpeakerSurroundings): SpeakerProgram 
   let heartbeats: SimulatedHeartbeats | undefined
   let thread: Layer2Thread | undefined
   const host: Host = {
-    streams, portProbe, excludes: () => false,
+    streams,
+    portProbe,
+    excludes: () => false,
     openUdp: async ({ address, port }) => world.network.open(process, address, port),
     createHeartbeats(options) {
       heartbeats = heartbeatsOf(surroundings, options)
@@ -73,7 +76,9 @@ export function buildSpeaker(surroundings: SpeakerSurroundings): SpeakerProgram 
   // Status objects decide nothing, unless the controller makes its records of them.
   const features = [deadNodes, forwardingCheck, ...(world.setup.noFailBack ? [statuses] : [])]
   const pod = { name: `speaker-${node}`, uid: podUid, account: 'speaker' }
-  const ours = composeSpeaker({ ...common, flags, pod, kube: api.kube, informers: api, host }, context => features.map(feature => feature(context)))
+  const ours = composeSpeaker({ ...common, flags, pod, kube: api.kube, informers: api, host }, context =>
+    features.map(feature => feature(context)),
+  )
   return { tasks: ours.tasks, thread: thread!, ours }
 }
 
@@ -88,7 +93,8 @@ function streamsOf({ world, node, process, kubeProxy }: SpeakerSurroundings): St
   const { connect, listen } = world.network.streams(process, addressOf(node))
   return {
     listen,
-    connect: (target, events) => target.port < FIRST_LOCAL_PORT ? connect(target, events) : kubeProxy.connect(process, target, events),
+    connect: (target, events) =>
+      target.port < FIRST_LOCAL_PORT ? connect(target, events) : kubeProxy.connect(process, target, events),
     sourceFor: () => parseAddress(addressOf(node)),
   }
 }
@@ -96,10 +102,16 @@ function streamsOf({ world, node, process, kubeProxy }: SpeakerSurroundings): St
 /** One key for all, whose signatures cost no time. */
 const SIGNATURE = new Uint8Array(32)
 
-function heartbeatsOf({ world, node, process }: SpeakerSurroundings, options: Parameters<Host['createHeartbeats']>[0]): SimulatedHeartbeats {
+function heartbeatsOf(
+  { world, node, process }: SpeakerSurroundings,
+  options: Parameters<Host['createHeartbeats']>[0],
+): SimulatedHeartbeats {
   const { closedPorts = [] } = world.setup
   return new SimulatedHeartbeats({
-    ...options, refused: undefined, random: world.dice, hmacs: [() => SIGNATURE],
+    ...options,
+    refused: undefined,
+    random: world.dice,
+    hmacs: [() => SIGNATURE],
     async open() {
       const socket = world.network.open(process, addressOf(node), options.port)
       return closedPorts.includes('heartbeats') ? { ...socket, send: () => {} } : socket

@@ -6,7 +6,7 @@ import { silent, type Task } from '../../../src/ports/index.ts'
 import { LAN, Memberlist } from '../../../src/protocols/memberlist/index.ts'
 import { addressOf } from '../network/plan.ts'
 import { Layer2Thread } from './layer2-thread.ts'
-import { type SpeakerProgram, type SpeakerSurroundings } from './speaker.ts'
+import type { SpeakerProgram, SpeakerSurroundings } from './speaker.ts'
 
 const PORT = 7946
 const REJOIN_MS = 60_000
@@ -17,14 +17,23 @@ export function buildUpstreamSpeaker({ world, node, process }: SpeakerSurroundin
   const own = { address: parseAddress(addressOf(node))!, port: PORT }
   const { connect, listen } = world.network.streams(process, addressOf(node))
   const list = new Memberlist({
-    ...own, name: node, config: LAN, clock: process, random: world.dice, log: silent, socket: world.network.open(process, addressOf(node), PORT), connect,
+    ...own,
+    name: node,
+    config: LAN,
+    clock: process,
+    random: world.dice,
+    log: silent,
+    socket: world.network.open(process, addressOf(node), PORT),
+    connect,
     event: () => process.after(0, elect),
   })
   const members = () => new Set([node, ...list.present().map(({ name }) => name)])
 
   function elect(): void {
     const addresses = world.setup.services.map(service => parseAddress(service.addresses[0]!)!)
-    const won = addresses.filter(address => electionOrder({ candidates: members(), address, scores: new Map() }, sha256)[0] === node)
+    const won = addresses.filter(
+      address => electionOrder({ candidates: members(), address, scores: new Map() }, sha256)[0] === node,
+    )
     void thread.client.update(won.map(address => ({ address, interfaces: 'all' })))
   }
 

@@ -5,6 +5,7 @@ import type { BgpNodeExplanation, NodeExplanation } from '../../../core/announce
 import { formatWithHint } from '../../../core/config/index.ts'
 import { formatAddress } from '../../../core/ip/index.ts'
 import { formatReason, type Reason } from '../../../core/reason.ts'
+import { groupBy } from '../../../core/sets.ts'
 import { routerName } from '../../../inspect/diagnose/index.ts'
 import {
   announcedFrom,
@@ -46,6 +47,14 @@ function reportText({ reported, isReportUnread }: Explained): string {
   return `${reported.join(', ')} report${reported.length === 1 ? 's' : ''} it`
 }
 
+/** Speakers that are in the same state and have the same role share an entry. */
+function stateLines(views: readonly ServiceView[]): string[] {
+  const known = views.filter(({ speaker }) => speaker.state !== undefined)
+  const groups = groupBy(known, ({ speaker, verdict }) => [speaker.state, verdict?.role].filter(Boolean).join(', '))
+  const entries = [...groups].map(([state, group]) => `${group.map(({ node }) => node).join(', ')}: ${state}`)
+  return entries.length === 0 ? [] : [`  Speakers: ${entries.join('; ')}`]
+}
+
 function explainedText(explained: Explained): string {
   const { service, allocation, controller, layer2, bgp, views, stale, assumptions } = explained
   const lines = [style(`Service ${service.key}`, 'bold'), '', `Address: ${allocation.summary}`]
@@ -54,7 +63,7 @@ function explainedText(explained: Explained): string {
   if (allocation.sharedWith.length > 0) lines.push(`  shared with ${allocation.sharedWith.join(', ')}`)
   if (controller) lines.push('', `Controller: not working: ${formatReason(controller)}`)
   lines.push('', `Layer 2: ${layer2.announcers.summary}`, ...reasonsOrRows(layer2.refused, layer2.nodes, nodeRow))
-  lines.push(`  ServiceL2Status: ${reportText(explained)}`)
+  lines.push(`  ServiceL2Status: ${reportText(explained)}`, ...stateLines(views))
   if (bgp.configured) {
     const rowOf = (row: WithSource<BgpNodeExplanation>) => bgpRow(row, views)
     lines.push('', `BGP: ${bgpHeadline(bgp.nodes, views)}`, ...reasonsOrRows(bgp.refused, bgp.nodes, rowOf))

@@ -114,14 +114,14 @@ const NODE_STATES: Readonly<Record<NodeRow['state'], { text: string; style: Styl
 export const NODES: Table<NodeRow> = {
   names: ['nodes', 'node', 'no', 'speakers', 'speaker'],
   needs: ['nodes', 'pods', 'services', 'bgppeers', ...STATUSES],
-  without: NOT_FOR_ROWS,
+  without: NOT_FOR_ROWS.filter(kind => kind !== 'configurationStates'),
   rowsIn: ({ nodes }, { snapshot }, labels) => withLabels(nodes, snapshot.nodes, labels),
   isNamed: ({ id }, name) => id === name,
   hasGap: ({ state, areAddressesUnknown, areSessionsUnknown }) =>
     state === 'unknown' || areAddressesUnknown === true || areSessionsUnknown === true,
   columns: [
     { title: 'NAME', cell: ({ id }) => id },
-    { title: 'STATUS', cell: ({ state }) => NODE_STATES[state] },
+    { title: 'STATUS', cell: nodeStatusCell },
     { title: 'L2-ADDRESSES', cell: node => (node.areAddressesUnknown ? UNKNOWN : String(node.addresses.layer2)) },
     { title: 'BGP-ADDRESSES', cell: node => (node.areAddressesUnknown ? UNKNOWN : String(node.addresses.bgp)) },
     { title: 'SESSIONS', cell: sessionsCell },
@@ -130,6 +130,11 @@ export const NODES: Table<NodeRow> = {
     { title: 'CORDONED', isWide: true, cell: ({ cordoned }) => String(cordoned) },
     { title: 'PROBLEM', isWide: true, cell: ({ problem }) => problem ?? NONE },
   ],
+}
+
+function nodeStatusCell({ state, speakerState }: NodeRow): Cell {
+  const cell = NODE_STATES[state]
+  return speakerState === undefined ? cell : { text: `${cell.text},${speakerState}`, style: 'yellow' }
 }
 
 function sessionsCell({ sessions, sessionsUp, areSessionsUnknown }: NodeRow): Cell {

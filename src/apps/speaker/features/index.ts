@@ -7,6 +7,7 @@ import { linkPrefixes } from './link-prefix.ts'
 import { otherHosts } from './other-hosts.ts'
 import { peerCount } from './peer-count.ts'
 import { probe } from './probe.ts'
+import { stateReport } from './state-report.ts'
 import { statuses } from './statuses.ts'
 
 export type { ApplyConfig, SpeakerContext, SpeakerFeature } from './feature.ts'
@@ -19,6 +20,7 @@ export const FEATURES: readonly ((context: SpeakerContext & { readonly kube: Kub
   linkPrefixes,
   otherHosts,
   statuses,
+  stateReport,
   peerCount,
   probe,
 ]

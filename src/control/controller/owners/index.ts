@@ -30,6 +30,9 @@ export interface OwnerRecorderOptions extends RecordKeeperOptions {
 /** A status may lag behind a move. Recording it at once could send the address back and forth. */
 export const STABLE_MS = 2000
 
+/** A replica that does not lead corrects a record that the leader has left wrong for this time. */
+const LEADER_FIRST_MS = 1000
+
 export class OwnerRecorder implements Task {
   readonly name = 'layer 2 owners'
   readonly #options: OwnerRecorderOptions
@@ -103,11 +106,18 @@ export class OwnerRecorder implements Task {
   async #write(key: string): Promise<'done' | 'retry'> {
     const { api, leads, clock, log } = this.#options
     const pending = this.#pending.get(key)
-    if (pending === undefined || !leads()) return 'done'
-    const { owner, dueMs } = pending
+    if (pending === undefined) return 'done'
+const { owner, dueMs } = pending
     if (clock.monotonic() < dueMs) return 'retry'
     const service = this.#options.services.get(refOf(key))!
-    const updated = this.#records.withRecord(service, 'layer2Owner', owner)
+    if (!leads()) {
+// The leader may have been on the node that failed, and its Lease can outlast a reboot. Of two replicas that write,
+// the resource version lets only one succeed.
+const recorded = recordOf(recordsOf(service), 'layer2Owner')
+if (owner === undefined || recorded === undefined || owner === recorded) return 'done'
+if (clock.monotonic() < dueMs + LEADER_FIRST_MS) return 'retry'
+}
+const updated = this.#records.withRecord(service, 'layer2Owner', owner)
     try {
       await api.replace(services, updated, 'status')
     } catch (error) {

@@ -13,6 +13,7 @@ import {
 import { type Address, formatAddress, sameAddress } from '../../../core/ip/index.ts'
 import type { Reason } from '../../../core/reason.ts'
 import type { Service } from '../../../core/service.ts'
+import type { Layer2Role } from '../../../speaker-api/index.ts'
 import type { AnnouncePlanner, AnnounceProtocol } from './protocol.ts'
 import type { Report } from './report.ts'
 
@@ -91,6 +92,12 @@ export class Announcements {
   failuresBy(name: AnnounceProtocol['name'], service: string): Reason[] {
     const addresses = this.#currentOf(name, service)?.addresses ?? []
     return addresses.flatMap(({ failure }) => failure ?? [])
+  }
+
+  roleOf(service: string): Layer2Role {
+    if (this.failuresBy('layer2', service).some(({ code }) => code !== 'announceFailed')) return 'Yielded'
+    if (this.liveBy('layer2', service).length === 0) return 'Standby'
+    return this.#protocols.some(({ protocol }) => protocol.isInterimOwner?.(service)) ? 'Interim' : 'Owner'
   }
 
   announce(admitted: Admitted, planners: ReadonlyMap<AnnounceProtocol, AnnouncePlanner>): void {

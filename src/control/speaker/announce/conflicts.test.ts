@@ -50,7 +50,8 @@ beforeEach(() => {
     metrics,
     clock,
     log,
-    membership: { speakerOf: mac => (mac === SPEAKER ? 'node-b' : undefined), requestReannouncement: () => requests++ },
+    membership: { speakerOf: mac => (mac === SPEAKER ? 'node-b' : undefined) },
+    lifecycle: { send: () => void requests++, onAnnounceAgain: () => () => {} },
   })
   watch.start()
 })

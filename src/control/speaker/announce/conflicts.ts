@@ -11,19 +11,22 @@ import {
   LAYER2_METRICS,
   type Logger,
   type Metrics,
-  type Reannouncement,
   type SpeakerLookup,
   type Task,
   type Timer,
+  type Watches,
 } from '../../../ports/index.ts'
+import type { Lifecycle } from '../lifecycle/index.ts'
 import type { Layer2Protocol } from './layer2.ts'
 
 export interface ConflictWatchOptions {
   readonly node: string
   readonly layer2: Layer2Protocol
   readonly claims: AddressClaims
-  /** Tells whether a MAC belongs to another speaker, and when another node may have announced addresses of this one. */
-  readonly membership?: Reannouncement & SpeakerLookup
+  /** Tells whether a MAC belongs to another speaker. */
+  readonly membership?: SpeakerLookup
+  readonly lifecycle?: Pick<Lifecycle, 'onAnnounceAgain' | 'send'>
+  readonly watches?: Pick<Watches, 'isBehind'>
   readonly services: Informer<ServiceResource>
   readonly recorder: EventRecorder
   readonly metrics: Metrics
@@ -76,12 +79,12 @@ export class ConflictWatch implements Task {
   }
 
   start(): void {
-    const { layer2, claims, membership } = this.#options
+    const { layer2, claims, lifecycle } = this.#options
     this.#subscriptions = [
       layer2.onChange(service => this.#follow(service)),
       claims.onClaim(claim => this.#receive(claim)),
     ]
-    const unsubscribe = membership?.onAnnounceAgain?.(() => this.#announceAll())
+    const unsubscribe = lifecycle?.onAnnounceAgain(() => this.#announceAll())
     if (unsubscribe !== undefined) this.#subscriptions.push(unsubscribe)
   }
 
@@ -131,7 +134,7 @@ export class ConflictWatch implements Task {
     for (const [key, { claim, timer, isContested }] of this.#conflicts) {
       if (claim.ip !== ip) continue
       // Clients may have heard this node last, and the other speaker does not learn that this one gives up.
-      if (isContested) this.#options.membership?.requestReannouncement?.()
+      if (isContested) this.#options.lifecycle?.send('reannounce all speakers')
       timer.cancel()
       this.#conflicts.delete(key)
     }
@@ -172,6 +175,8 @@ export class ConflictWatch implements Task {
     // After a network partition two speakers may have announced it. Then announcing it again is enough.
     conflict.isContested = this.#options.membership?.speakerOf?.(claim.mac) !== undefined
     if (!conflict.isContested) this.#report(claim)
+    // The other speaker may know better. If it does not, it asks for an announcement when it gives up.
+    else if (this.#options.watches?.isBehind()) return
     this.#options.claims.reannounce(parseAddress(claim.ip)!)
   }
 

@@ -1,4 +1,5 @@
 /** What reaches the responder and the other speakers. */
+
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { type Mac, parseAddress } from '../../../core/ip/index.ts'
@@ -8,10 +9,9 @@ import { sleep } from '../../../ports/index.ts'
 import { announcing, bench, config } from '../../../testing/announce-setup.ts'
 import { aClusterState, anAdvertisement } from '../../../testing/cluster-state.ts'
 import { FakeClock } from '../../../testing/fake-clock.ts'
-import { anInterface, FakeInterfaces, FakeResponder } from '../../../testing/fake-speaker.ts'
+import { anInterface, FakeInterfaces, FakeLifecycle, FakeResponder } from '../../../testing/fake-speaker.ts'
 import type { Takeovers } from '../takeover/index.ts'
 import { type Layer2Options, Layer2Protocol } from './layer2.ts'
-import type { ReturningLinks } from './returning-links.ts'
 
 const IP = '192.168.1.240'
 
@@ -57,8 +57,7 @@ test('a speaker that stops answers until its addresses are taken over', async ()
 })
 
 test('a paused link is left out also where an advertisement names it', async () => {
-  const paused: ReadonlySet<string> = new Set(['eth0'])
-  const { announce } = open({ returningLinks: { paused } as ReturningLinks })
+  const { announce } = open({ lifecycle: new FakeLifecycle().set({ pausedLinks: ['eth0'] }) })
   assert.deepEqual(await announce('web', 'eth0', 'eth1'), [`${IP} eth1`])
 })
 
@@ -141,20 +140,20 @@ test('the end of a quiet takeover reaches the responder, although the announceme
 })
 
 test('a pause reaches the responder although no announcement changes', async () => {
-  const returningLinks: { paused: ReadonlySet<string> } = { paused: new Set() }
-  const { layer2, responder, announce } = open({ returningLinks: returningLinks as ReturningLinks })
+  const lifecycle = new FakeLifecycle()
+  const { layer2, responder, announce } = open({ lifecycle })
   await announce('web')
-  returningLinks.paused = new Set(['eth0'])
+  lifecycle.set({ pausedLinks: ['eth0'] })
   layer2.prepare(config())
   await layer2.commit()
   assert.deepEqual(responder.table, [`${IP} eth1,eth2`])
 })
 
 test('a link resumes only when the pass has finished, although a takeover commits earlier', async () => {
-  const returningLinks: { paused: ReadonlySet<string> } = { paused: new Set(['eth0']) }
-  const { layer2, responder, announce } = open({ returningLinks: returningLinks as ReturningLinks })
+  const lifecycle = new FakeLifecycle().set({ pausedLinks: ['eth0'] })
+  const { layer2, responder, announce } = open({ lifecycle })
   layer2.prepare(config())
-  returningLinks.paused = new Set()
+  lifecycle.set({ pausedLinks: [] })
   layer2.prepare(config())
   await announce('web')
   assert.deepEqual(responder.table, [`${IP} eth1,eth2`])

@@ -22,10 +22,11 @@ import type {
   NetworkInterface,
 } from '../../../ports/index.ts'
 import { arpIneligible } from '../../../protocols/ethernet/index.ts'
+import type { Lifecycle } from '../lifecycle/index.ts'
 import type { Takeovers } from '../takeover/index.ts'
 import type { OutageRule } from './outage.ts'
 import type { AnnouncePlanner, AnnounceProtocol } from './protocol.ts'
-import type { ReturningLinks } from './returning-links.ts'
+import type { UnansweredAddresses } from './unanswered.ts'
 
 export interface Layer2Options {
   readonly node: string
@@ -40,7 +41,9 @@ export interface Layer2Options {
   /** Leaves addresses to other speakers while this one may decide on stale information. */
   readonly outage?: Pick<OutageRule, 'reasonAgainst' | 'subscribe'>
   /** Without it, a link is used as soon as its carrier is back. */
-  readonly returningLinks?: ReturningLinks
+  readonly lifecycle?: Pick<Lifecycle, 'conduct' | 'subscribe'>
+  /** Without it, a speaker trusts the records of owners also while it cannot read them. */
+  readonly unanswered?: UnansweredAddresses
 }
 
 /** Layer 2: turns Services into the responder's table. Several Services may share an address. */
@@ -65,7 +68,7 @@ export class Layer2Protocol implements AnnounceProtocol {
   prepare({ l2Advertisements }: Config): void {
     this.#named = namedInterfaces(l2Advertisements)
     this.#publish()
-    this.#pausedAfterPass = this.#options.returningLinks?.paused ?? new Set()
+    this.#pausedAfterPass = new Set(this.#options.lifecycle?.conduct.pausedLinks)
     this.#pause(new Set([...this.#paused, ...this.#pausedAfterPass]))
   }
 
@@ -82,7 +85,7 @@ export class Layer2Protocol implements AnnounceProtocol {
   planner(state: ClusterState): AnnouncePlanner {
     const planner = new Layer2Planner(state)
     const local = this.#local()
-    const { node, takeovers, outage } = this.#options
+    const { node, takeovers, outage, unanswered } = this.#options
     const review = takeovers?.review(state)
     const announcementOf = ({ addresses, pool }: Admitted, { interfaces, warnings }: Layer2Decision): Announcement => {
       const announced = announceOn(addresses, interfaces, local, node)
@@ -96,7 +99,8 @@ export class Layer2Protocol implements AnnounceProtocol {
       shouldAnnounce: admitted => {
         const decision = planner.decide(admitted, node)
         const { key } = admitted.service
-        if (decision.announces) {
+        unanswered?.note(admitted, decision.losesWithRecord ? decision.interfaces : undefined)
+        if (decision.announces || unanswered?.has(key)) {
           const wasInterimOwner = this.isInterimOwner(key)
           if (review?.announces(admitted, !this.#announced.has(key))) this.#dirty = true
           if (wasInterimOwner && !this.isInterimOwner(key)) this.#listeners.notify(key)
@@ -149,9 +153,10 @@ export class Layer2Protocol implements AnnounceProtocol {
   /** Called when interfaces changed and announcements may depend on them, and when a takeover is to be reviewed. */
   subscribe(listener: () => void): () => void {
     let known = JSON.stringify(this.#local())
-    const { takeovers, outage, returningLinks } = this.#options
-    const subscriptions = [takeovers, outage, returningLinks].map(one => one?.subscribe(listener))
+    const { takeovers, outage, unanswered, lifecycle } = this.#options
+    const subscriptions = [takeovers, outage, unanswered].map(one => one?.subscribe(listener))
     subscriptions.push(
+      lifecycle?.subscribe(['pausedLinks'], listener),
       this.#options.responder.onPreviousOwnerLost?.(node => {
         for (const service of takeovers?.previousOwnerLost(node) ?? []) this.#listeners.notify(service)
       }),

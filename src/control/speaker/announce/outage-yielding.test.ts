@@ -1,11 +1,19 @@
 /** When an isolated speaker stops and resumes answering. It decides again only when the rule notifies it. */
+
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { type Mac, parseAddress } from '../../../core/ip/index.ts'
-import { sleep } from '../../../ports/index.ts'
+import { type Standing, sleep } from '../../../ports/index.ts'
 import { FakeClock } from '../../../testing/fake-clock.ts'
 import { FakeLog } from '../../../testing/fake-log.ts'
-import { anInterface, FakeClaims, FakeInterfaces, FakeMembership, FakeWatches } from '../../../testing/fake-speaker.ts'
+import {
+  anInterface,
+  FakeClaims,
+  FakeInterfaces,
+  FakeMembership,
+  FakeWatches,
+  startLifecycle,
+} from '../../../testing/fake-speaker.ts'
 import { OutageRule } from './outage.ts'
 
 const HOSTS = [1, 2, 3, 4, 5, 6]
@@ -21,7 +29,6 @@ class Setup {
     speakerOf: (mac: string) => (mac === 'stranger' ? undefined : mac),
   })
   readonly interfaces = new FakeInterfaces('eth0')
-  isPaused = false
   /** The addresses that are left to others, at each notification. */
   readonly history: number[][] = []
   readonly rule = new OutageRule({
@@ -32,9 +39,13 @@ class Setup {
     log: this.log,
     membership: this.membership,
     announces: ip => !this.yielded.map(ipOf).includes(ip),
-    isPaused: () => this.isPaused,
     interfaces: this.interfaces,
-    hasLostAddress: () => false,
+    lifecycle: startLifecycle({
+      membership: this.membership,
+      clock: this.clock,
+      watches: this.watches,
+      interfaces: this.interfaces,
+    }),
   })
 
   constructor() {
@@ -62,7 +73,7 @@ class Setup {
 
   async isolate(): Promise<this> {
     this.watches.fail()
-    await this.wait(3000)
+    await this.wait(6000)
     return this
   }
 }
@@ -70,7 +81,7 @@ class Setup {
 test('the others learn of the isolation and its end even if no address is contested', async () => {
   const setup = new Setup()
   const told: boolean[] = []
-  Object.assign(setup.membership, { setIsolated: (isolated: boolean) => told.push(isolated) })
+  Object.assign(setup.membership, { setStanding: ({ isolated }: Standing) => told.push(isolated) })
   await setup.isolate()
   setup.watches.catchUp()
   await setup.wait(1000)
@@ -80,7 +91,9 @@ test('the others learn of the isolation and its end even if no address is contes
 for (const isPaused of [false, true])
   test(`a ${isPaused ? 'returning' : 'running'} speaker yields once, until the API server is back`, async () => {
     const setup = await new Setup().isolate()
-    setup.isPaused = isPaused
+    setup.membership.setCutOff(isPaused)
+    for (const carrier of [false, true]) setup.interfaces.set(anInterface('eth0', { carrier }))
+    setup.membership.setCutOff(false)
     for (let repeats = 0; repeats < 10; repeats++) {
       setup.claim('b', 1)
       await setup.wait(200)

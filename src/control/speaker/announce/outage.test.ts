@@ -1,10 +1,17 @@
 import assert from 'node:assert/strict'
 import { beforeEach, test } from 'node:test'
 import { type Mac, parseAddress } from '../../../core/ip/index.ts'
-import { SEARCH_MS } from '../../../ports/index.ts'
+import { SEARCH_MS, type Standing } from '../../../ports/index.ts'
 import { FakeClock } from '../../../testing/fake-clock.ts'
 import { FakeLog } from '../../../testing/fake-log.ts'
-import { FakeClaims, FakeMembership, FakeWatches } from '../../../testing/fake-speaker.ts'
+import {
+  anInterface,
+  FakeClaims,
+  FakeInterfaces,
+  FakeMembership,
+  FakeWatches,
+  startLifecycle,
+} from '../../../testing/fake-speaker.ts'
 import { OutageRule } from './index.ts'
 
 const VIP = '192.168.1.240'
@@ -20,7 +27,7 @@ const NODES = new Map([
 class Members extends FakeMembership {
   readonly isolatedStates: boolean[] = []
   readonly withoutApiServer = new Set<string>()
-  setIsolated(isolated: boolean): void {
+  setStanding({ isolated }: Standing): void {
     this.isolatedStates.push(isolated)
   }
   isolated(): ReadonlySet<string> {
@@ -37,7 +44,8 @@ let members: Members
 let log: FakeLog
 let rule: OutageRule
 let watches: FakeWatches
-let own: { announces: boolean; isPaused: boolean; hasLostAddress: boolean }
+let own: { announces: boolean; hasLostAddress: boolean }
+let interfaces: FakeInterfaces
 
 beforeEach(() => {
   clock = new FakeClock()
@@ -45,16 +53,22 @@ beforeEach(() => {
   members = new Members(['node-a', 'node-b', 'node-c', 'node-d'], 'node-b')
   log = new FakeLog()
   watches = new FakeWatches()
-  own = { announces: true, isPaused: false, hasLostAddress: false }
+  own = { announces: true, hasLostAddress: false }
+  interfaces = new FakeInterfaces('eth0')
   rule = new OutageRule({
     node: 'node-b',
     claims,
     membership: members,
     watches,
     announces: () => own.announces,
-    isPaused: () => own.isPaused,
     interfaces: { current: () => [] },
-    hasLostAddress: () => own.hasLostAddress,
+    lifecycle: startLifecycle({
+      membership: members,
+      watches,
+      interfaces,
+      hasLostAddress: () => own.hasLostAddress,
+      clock,
+    }),
     clock,
     log,
   })
@@ -78,7 +92,7 @@ const leftTo = (node: string, ip = VIP) => `node ${node} answers for ${ip}`
 
 test('a second owner makes the speaker reopen its watches, and it yields while they do not catch up', async () => {
   answers(C)
-  await pass(1000)
+  await pass(5000)
   assert.deepEqual([watches.reconnects, against(), members.isolatedStates], [1, undefined, []])
   await pass(600)
   assert.deepEqual([against(), members.isolatedStates], [leftTo('node-c'), [true]])
@@ -165,9 +179,9 @@ test('an ordinary takeover reopens no watch', async () => {
 const MANY = Array.from({ length: 40 }, (_, n) => `192.168.1.${n + 1}`)
 
 test('a node that returns without the API server leaves what it hears from others, before its pause ends', async () => {
-  own.isPaused = true
+  members.setCutOff(true)
+  for (const carrier of [false, true]) interfaces.set(anInterface('eth0', { carrier }))
   members.withoutApiServer.add('node-c')
-  watches.reconnect()
   for (const ip of MANY) answers(C, ip)
   await pass(SEARCH_MS - 500)
   assert.ok(MANY.every(ip => against(ip) === leftTo('node-c', ip)))
@@ -176,6 +190,7 @@ test('a node that returns without the API server leaves what it hears from other
 
 test('a speaker that has lost its memberlist address leaves to others what they take over', async () => {
   own.hasLostAddress = true
+  interfaces.set()
   for (const ip of MANY) answers(C, ip)
   await pass(400)
   assert.ok(MANY.every(ip => rule.reasonAgainst(parseAddress(ip)!)?.code === 'memberlistAddressLost'))
@@ -193,4 +208,12 @@ test('the claim of a starting speaker reopens the watches only if both announce 
   members.set('node-a', 'node-b', 'node-c')
   await pass(1000)
   assert.equal(watches.reconnects, 1)
+})
+
+test('after ten answers of a node, all addresses that it has claimed are left to it', async () => {
+  cutOff()
+  await pass(6000)
+  for (const ip of MANY) answers(C, ip)
+  await pass(3000)
+  assert.ok(MANY.every(ip => against(ip) === leftTo('node-c', ip)))
 })

@@ -1,22 +1,21 @@
 import { type Address, formatAddress, isInSubnet, parseAddress } from '../../../core/ip/index.ts'
 import { Listeners } from '../../../core/listeners.ts'
 import type { Reason } from '../../../core/reason.ts'
-import {
-  type AddressClaim,
-  type AddressClaims,
-  type ApiIsolation,
-  atNextEvent,
-  type Clock,
-  type Interfaces,
-  type Joining,
-  type Logger,
-  type Members,
-  type SpeakerLookup,
-  type Task,
-  type Timer,
-  type Watches,
-  withinASecond,
+import type {
+  AddressClaim,
+  AddressClaims,
+  ApiIsolation,
+  Clock,
+  Interfaces,
+  Joining,
+  Logger,
+  Members,
+  SpeakerLookup,
+  Task,
+  Timer,
+  Watches,
 } from '../../../ports/index.ts'
+import type { Lifecycle } from '../lifecycle/index.ts'
 
 export interface OutageRuleOptions {
   readonly node: string
@@ -26,16 +25,11 @@ export interface OutageRuleOptions {
   readonly interfaces: Pick<Interfaces, 'current'>
   /** Whether this node has decided to announce the address. */
   readonly announces: (ip: string) => boolean
-  /** Whether this node only listens on the interface, because its link has just returned. */
-  readonly isPaused: (name: string) => boolean
-  /** Whether this node has lost the address at which the other speakers know it. */
-  readonly hasLostAddress: () => boolean
+  readonly lifecycle: Pick<Lifecycle, 'conduct' | 'subscribe'>
   readonly clock: Clock
   readonly log: Logger
 }
 
-/** Watches that are behind for this long have lost the API server. */
-const OUTAGE_MS = 1000
 /** In an ordinary takeover the former owner gives the address up within this time after the claim. */
 const PATIENCE_MS = 300
 /** A lasting conflict makes a speaker reopen its watches at most this often. */
@@ -49,17 +43,10 @@ const PAUSE_MS = 200
  * it.
  */
 const GIVEN_UP = 3
+/** After so many addresses in a row that a node does answer for, its other claims are believed without a query. */
+const CONFIRMED = 10
 /** Another node may take over from a failed owner within this time. */
 const NEW_OWNER_MS = 1000
-
-const API_SERVER_LOST: Reason = {
-  code: 'apiServerLost',
-  message: 'this speaker cannot reach the API server and may have missed a change',
-}
-const ADDRESS_LOST: Reason = {
-  code: 'memberlistAddressLost',
-  message: 'this speaker has lost its memberlist address and cannot reach the others',
-}
 
 /** An address of this node that another speaker claimed. */
 interface Contested {
@@ -68,7 +55,7 @@ interface Contested {
   readonly claimedMs: number
   readonly claimant?: string
   /** A claimant that gets the address without a query, because clients use it already. */
-  readonly incumbent?: string
+  incumbent?: string
   /** When to ask who answers for it. */
   queryAtMs: number
   /** The node that this one leaves the address to. */
@@ -88,27 +75,26 @@ export class OutageRule implements Task {
   readonly #listeners = new Listeners()
   #subscriptions: (() => void)[] = []
   #timer: Timer | undefined
-  #behindSinceMs: number | undefined
   #reconnectedMs = Number.NEGATIVE_INFINITY
-  /** Why this speaker is isolated; undefined if it is not. */
-  #isolation: Reason | undefined
   #isQuerying = false
   /** The node that was last found not to answer, and for how many addresses in a row. */
   #silent = { node: '', count: 0 }
+  /** The same for the node to which an address was last left. */
+  #answering = { node: '', count: 0 }
 
   constructor(options: OutageRuleOptions) {
     this.#options = options
   }
 
   start(): void {
-    const { claims, membership } = this.#options
+    const { claims, membership, lifecycle } = this.#options
     this.#subscriptions = [
       claims.onClaim(claim => this.#remember(claim)),
       membership.subscribe(({ kind, node }) => {
         if (kind === 'NodeLeave') this.#resume(node)
       }),
+      lifecycle.subscribe(['staleness'], () => this.#endYielding()),
     ]
-    this.#tick()
   }
 
   stop(): void {
@@ -125,8 +111,8 @@ export class OutageRule implements Task {
     if (this.#contested.size === 0) return undefined
     const ip = formatAddress(address)
     const owner = this.#contested.get(ip)?.owner
-    if (owner === undefined || this.#isolation === undefined) return undefined
-    const { code, message } = this.#isolation
+    if (owner === undefined || this.#staleness === undefined) return undefined
+    const { code, message } = this.#staleness
     return { code, message: `node ${owner} answers for ${ip}, and ${message}` }
   }
 
@@ -136,7 +122,7 @@ export class OutageRule implements Task {
   }
 
   #remember({ ip, mac, interface: name }: AddressClaim): void {
-    const { node, membership, clock, isPaused, hasLostAddress } = this.#options
+    const { node, membership, clock, lifecycle } = this.#options
     const claimant = membership.speakerOf?.(mac)
     if (claimant === undefined || claimant === node || this.#contested.has(ip)) return
     if (!this.#facesClients(name, parseAddress(ip)!)) return
@@ -146,7 +132,10 @@ export class OutageRule implements Task {
       claimedMs: nowMs,
       claimant,
       queryAtMs: nowMs + PATIENCE_MS,
-      incumbent: isPaused(name) || hasLostAddress() ? claimant : undefined,
+      incumbent:
+        lifecycle.conduct.pausedLinks.includes(name) || this.#staleness?.code === 'memberlistAddressLost'
+          ? claimant
+          : undefined,
     })
     if (this.#contested.size === 1) this.#scheduleTick()
   }
@@ -159,9 +148,8 @@ export class OutageRule implements Task {
 
   #tick(): void {
     this.#forgetReleased()
-    if (!this.#options.watches.isBehind() && !this.#options.hasLostAddress()) this.#checkWatches()
-    this.#updateIsolation()
-    if (this.#isolation !== undefined) {
+    if (!this.#options.watches.isBehind() && this.#staleness === undefined) this.#checkWatches()
+    if (this.#staleness !== undefined) {
       this.#yieldToIncumbents()
       void this.#queryNext()
     }
@@ -169,12 +157,12 @@ export class OutageRule implements Task {
   }
 
   #scheduleTick(): void {
-    const { clock, watches } = this.#options
-    const again = () => this.#tick()
     this.#timer?.cancel()
-    if (this.#contested.size > 0) this.#timer = clock.after(PAUSE_MS, again)
-    else if (watches.isBehind() || this.#isolation !== undefined) this.#timer = withinASecond(clock, again)
-    else this.#timer = atNextEvent(listener => watches.onBehind(listener), clock, again)
+    if (this.#contested.size > 0) this.#timer = this.#options.clock.after(PAUSE_MS, () => this.#tick())
+  }
+
+  get #staleness(): Reason | undefined {
+    return this.#options.lifecycle.conduct.staleness
   }
 
   /** The contested addresses that this node has not yielded, and whose takeover should be over. */
@@ -206,18 +194,10 @@ export class OutageRule implements Task {
       if (starting?.has(contested.claimant ?? '')) contested.queryAtMs = clock.monotonic() + PAUSE_MS + PATIENCE_MS
   }
 
-  #updateIsolation(): void {
-    const { watches, hasLostAddress, clock, membership } = this.#options
-    const nowMs = clock.monotonic()
-    this.#behindSinceMs = watches.isBehind() ? (this.#behindSinceMs ?? nowMs) : undefined
-    const hasLostApiServer = nowMs - (this.#behindSinceMs ?? nowMs) >= OUTAGE_MS
-    const before = this.#isolation
-    if (hasLostAddress()) this.#isolation = ADDRESS_LOST
-    else this.#isolation = hasLostApiServer ? API_SERVER_LOST : undefined
-    if (this.#isolation === before) return
-    membership.setIsolated?.(this.#isolation !== undefined)
-    if (this.#isolation !== undefined || this.#contested.size === 0) return
+  #endYielding(): void {
+    if (this.#staleness !== undefined || this.#contested.size === 0) return
     this.#contested.clear()
+this.#scheduleTick()
     this.#listeners.notify()
   }
 
@@ -239,7 +219,7 @@ export class OutageRule implements Task {
     this.#isQuerying = true
     const macs = await claims.whoHas(parseAddress(ip)!, contested.interface)
     this.#isQuerying = false
-    if (this.#contested.get(ip) !== contested || this.#isolation === undefined) return
+    if (this.#contested.get(ip) !== contested || this.#staleness === undefined) return
     const owner = macs.flatMap(mac => membership.speakerOf?.(mac) ?? []).find(node => this.#yieldsTo(node, contested))
     contested.queryAtMs = clock.monotonic() + QUERY_AGAIN_MS
     if (owner === undefined) this.#contested.delete(ip)
@@ -250,6 +230,14 @@ export class OutageRule implements Task {
     contested.owner = owner
     this.#listeners.notify()
     if (owner === undefined) this.#countSilence(before!)
+    else this.#countAnswer(owner)
+  }
+
+  #countAnswer(node: string): void {
+    this.#answering = { node, count: this.#answering.node === node ? this.#answering.count + 1 : 1 }
+    if (this.#answering.count < CONFIRMED) return
+    this.#answering.count = 0
+    for (const contested of this.#contested.values()) if (contested.claimant === node) contested.incumbent = node
   }
 
   #countSilence(node: string): void {
@@ -278,7 +266,7 @@ export class OutageRule implements Task {
   }
 
   #log(ip: string, owner: string | undefined): void {
-    const { code, message } = this.#isolation!
+    const { code, message } = this.#staleness!
     const msg =
       owner === undefined
         ? 'no other speaker answers for the service IP any more'

@@ -4,11 +4,10 @@ import { test } from 'node:test'
 import { services } from '../../../api/index.ts'
 import type { Mac } from '../../../core/ip/index.ts'
 import { Listeners } from '../../../core/listeners.ts'
-import { announcing, bench, config } from '../../../testing/announce-setup.ts'
+import { announcing, config } from '../../../testing/announce-setup.ts'
 import { anAdvertisement } from '../../../testing/cluster-state.ts'
-import { anInterface, FakeClaims, FakeWatches } from '../../../testing/fake-speaker.ts'
+import { FakeClaims } from '../../../testing/fake-speaker.ts'
 import { ConflictWatch, TAKEOVER_MS } from './conflicts.ts'
-import { ReturningLinks } from './returning-links.ts'
 
 const IP = '192.168.1.240'
 
@@ -21,7 +20,8 @@ async function watching() {
     node: 'node-a',
     claims,
     services: setup.kube.informer(services),
-    membership: { onAnnounceAgain: listener => requests.add(listener) },
+    membership: {},
+    lifecycle: { onAnnounceAgain: listener => requests.add(listener), send: () => {} },
   })
   setup.clock.advance(60_000)
   watch.start()
@@ -58,17 +58,4 @@ test('an address is defended once its takeover is over, even if its interfaces h
     clock.advance(TAKEOVER_MS)
     assert.deepEqual(claims.reannounced, defended)
   }
-})
-
-test('a link that returns reopens the watches before any other speaker is found', async t => {
-  const { interfaces, membership, clock } = await bench()
-  const watches = new FakeWatches()
-  const listener = t.mock.fn()
-  const unsubscribe = new ReturningLinks({ interfaces, membership, clock, watches }).subscribe(listener)
-  membership.setCutOff(true)
-  for (const carrier of [false, true]) interfaces.set(anInterface('eth0', { carrier }), anInterface('eth1'))
-  clock.advance(100)
-  unsubscribe()
-  membership.setCutOff(false)
-  assert.deepEqual([watches.reconnects, listener.mock.callCount(), clock.armed], [1, 1, 0])
 })

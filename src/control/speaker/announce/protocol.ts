@@ -13,6 +13,8 @@ export interface AnnounceProtocol {
   /** Called after the commit that followed `setBalancer`, for work that clients need not wait for. */
   reportBalancer?(service: string): void
   deleteBalancer(service: string): void
+  /** Whether this node answers for another one, whose speaker is absent. */
+  isInterimOwner?(service: string): boolean
   /** Called before a commit if no decision is older than the last `prepare`. */
   finish?(state: ClusterState): void
   /** Applies the changes. If it rejects, the next commit tries again. */

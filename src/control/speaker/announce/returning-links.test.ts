@@ -10,17 +10,17 @@ import {
   FakeMembership,
   FakeResponder,
   FakeWatches,
+  startLifecycle,
 } from '../../../testing/fake-speaker.ts'
 import { Layer2Protocol } from './layer2.ts'
-import { ReturningLinks } from './returning-links.ts'
 
 /** Announces 192.0.2.1 on eth0 and eth1. */
 function open() {
   const [clock, responder] = [new FakeClock(), new FakeResponder()]
   const [interfaces, membership] = [new FakeInterfaces('eth0', 'eth1'), new FakeMembership(NODES)]
   const watches = new FakeWatches()
-  const returningLinks = new ReturningLinks({ interfaces, membership, watches, clock })
-  const layer2 = new Layer2Protocol({ node: 'node-a', responder, interfaces, returningLinks })
+  const lifecycle = startLifecycle({ interfaces, membership, watches, clock })
+  const layer2 = new Layer2Protocol({ node: 'node-a', responder, interfaces, lifecycle })
   const speaker = { isBusy: false }
   layer2.subscribe(() => {
     if (speaker.isBusy) return

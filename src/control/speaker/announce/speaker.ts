@@ -17,8 +17,8 @@ import { clientMetrics } from '../../shared/config/index.ts'
 import { WorkQueue } from '../../shared/queue.ts'
 import type { SyncResult } from '../../shared/sync.ts'
 import type { ForwardingCheck } from '../forwarding/index.ts'
+import type { Lifecycle } from '../lifecycle/index.ts'
 import { Announcements } from './announcements.ts'
-import { ColdStart } from './cold-start.ts'
 import { EndpointIndex, serviceOf, servicesOf } from './endpoint-index.ts'
 import { NodeIndex } from './node-index.ts'
 import { Passes, type PassOptions } from './passes.ts'
@@ -32,6 +32,7 @@ export interface SpeakerOptions extends ReportOptions, PassOptions {
   readonly endpointSlices: Informer<EndpointSliceResource>
   readonly nodes: Informer<NodeResource>
   readonly membership: ElectionInputs & Joining
+  readonly lifecycle: Lifecycle
   /** Absent if the node is not checked. It must have been started before. */
   readonly forwarding?: Pick<ForwardingCheck, 'whenChecked' | 'checkService' | 'problem'>
   /** Absent: every address in a status counts as leased. */
@@ -57,7 +58,6 @@ export class SpeakerController implements Task {
   readonly #recentChanges: RecentChanges
   readonly #announcements: Announcements
   readonly #passes: Passes
-  readonly #coldStart: ColdStart
   readonly #report: Report
   /** Why `setConfig` has last returned 'error'. */
   readonly whyNotApplied = (): string | undefined => this.#report.whyStranded
@@ -71,7 +71,6 @@ export class SpeakerController implements Task {
   #synced = false
   /** The Services whose own changes wait for the next pass. */
   #causes = new Set<string>()
-  #active = false
 
   constructor(options: SpeakerOptions) {
     this.#options = options
@@ -83,11 +82,11 @@ export class SpeakerController implements Task {
       announcements: this.#announcements,
       report: this.#report,
       readState: () => {
+        options.lifecycle.send('look') // the membership may know more than it has told its listeners
         this.#prepare()
         return this.#state(this.#config!)
       },
     })
-    this.#coldStart = new ColdStart(options.membership, clock, () => this.#clusterChanged())
     this.#recentChanges = new RecentChanges(clock, key => this.#enqueue([key], () => true))
     this.#queue = new WorkQueue({ name: 'services', clock, log, handle: () => this.#pass() })
     this.#loadedOnce = new Promise(resolve => {
@@ -105,6 +104,7 @@ export class SpeakerController implements Task {
       endpointSlices.subscribe(change => this.#endpointsChanged(change)),
       nodes.subscribe(change => this.#nodeChanged(change)),
       membership.subscribe(() => this.#clusterChanged()),
+      this.#options.lifecycle.subscribe(['waitsForOthers', 'standing'], () => this.#clusterChanged()),
       ...protocols.map(protocol => protocol.subscribe(() => this.reprocessAll())),
     ]
     const lists = [services, endpointSlices, nodes].map(informer => informer.whenSynced())
@@ -120,7 +120,6 @@ export class SpeakerController implements Task {
   async stop(): Promise<void> {
     for (const unsubscribe of this.#subscriptions.splice(0)) unsubscribe()
     this.#recentChanges.stop()
-    this.#coldStart.end()
     await this.#queue.stop()
     for (const protocol of this.#options.protocols) await protocol.stop()
   }
@@ -167,8 +166,8 @@ export class SpeakerController implements Task {
 
   /** What this speaker knows about the others, and the flags that change its decisions. */
   view(): SpeakerView {
-    const { membership, plan, forwarding } = this.#options
-    return speakerView(membership, plan, this.#waiting(), forwarding?.problem)
+    const { membership, lifecycle, plan, forwarding } = this.#options
+    return { state: lifecycle.conduct.name, ...speakerView(membership, plan, this.#waiting(), forwarding?.problem) }
   }
 
   /** What this speaker decides for a Service, and why; undefined if there is no such Service. */
@@ -227,7 +226,6 @@ export class SpeakerController implements Task {
   }
 
   #clusterChanged(): void {
-    this.#coldStart.followMembers()
     this.#passes.clusterChanged()
     this.#queue.add(PASS)
   }
@@ -244,7 +242,7 @@ export class SpeakerController implements Task {
   }
 
   async #pass(): Promise<'done' | 'retry'> {
-    const { log, membership } = this.#options
+    const { log, membership, lifecycle } = this.#options
     const config = this.#config
     const causes = this.#causes
     this.#causes = new Set()
@@ -259,7 +257,7 @@ export class SpeakerController implements Task {
     this.#report.reconciles.end()
     if (outcome === 'complete') {
       this.#resolveLoaded()
-      if (canAnswer) this.#activate()
+      if (canAnswer && lifecycle.conduct.name === 'Starting') lifecycle.send('decided')
     }
     if (outcome === 'failed') {
       if (causes.size > 0) this.#errors.inc()
@@ -270,10 +268,12 @@ export class SpeakerController implements Task {
   }
 
   #waitsForOthers(): boolean {
-    return this.#coldStart.waitForOthers(() => {
-      this.#prepare() // publishes the interfaces, which the others need for their elections
-      this.#activate()
-    })
+    const { lifecycle } = this.#options
+    if (lifecycle.conduct.name === 'Starting') lifecycle.send('look')
+    if (!lifecycle.conduct.waitsForOthers) return false
+    this.#prepare() // publishes the interfaces, which the others need for their elections
+    lifecycle.send('ready')
+    return lifecycle.conduct.waitsForOthers
   }
 
   #prepare(): void {
@@ -289,7 +289,7 @@ export class SpeakerController implements Task {
       members: membership.members(),
       interfaces: membership.interfaces(),
       reports: membership.reports(),
-      isColdStart: this.#coldStart.hasTakenPart,
+      isColdStart: this.#options.lifecycle.conduct.isColdStart,
       held: membership.held?.(),
       absentSpeakers: membership.absentSpeakers?.(),
       ...(minority && { minorities: new Map([[this.#options.node, minority]]) }),
@@ -301,13 +301,6 @@ export class SpeakerController implements Task {
       hash: this.#options.hash,
       options: this.#options.plan,
     }
-  }
-
-  /** From now on other speakers count on this one. Until then they answer for the addresses that it will own. */
-  #activate(): void {
-    if (this.#active) return
-    this.#active = true
-    this.#options.membership.activate()
   }
 }
 

@@ -1,3 +1,4 @@
+import { startLifecycle } from '../../../testing/fake-speaker.ts'
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { sha256 } from '../../../adapters/system/hash.ts'
@@ -54,7 +55,7 @@ async function open(interfaces: readonly string[] | 'all' = 'all') {
     ...fakes,
     node: 'node-a',
     recorder: new FakeRecorder(),
-    protocols: [layer2],
+    lifecycle: startLifecycle(fakes), protocols: [layer2],
     hash: sha256,
     services: kube.informer(services),
     endpointSlices: kube.informer(endpointSlices),

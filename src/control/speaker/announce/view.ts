@@ -57,7 +57,7 @@ export function verdictOf(
   }
   const [layer2] = explainLayer2(service, state, [node]).nodes
   const [bgp = noBgp(node)] = explainBgp(service, state, [node]).nodes
-  return { layer2: withFailures(layer2!, failures), bgp, announced }
+  return { layer2: withFailures(layer2!, failures), bgp, role: announcements.roleOf(service.key), announced }
 }
 
 /** An elected node without a usable interface does not announce. */

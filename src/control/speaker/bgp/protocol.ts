@@ -12,14 +12,13 @@ import type { Prefix } from '../../../core/ip/index.ts'
 import { Listeners } from '../../../core/listeners.ts'
 import type { Reason } from '../../../core/reason.ts'
 import type { Service } from '../../../core/service.ts'
-import type { Clock, Logger, Timer, Watches } from '../../../ports/index.ts'
+import type { Clock, Logger, Timer } from '../../../ports/index.ts'
 import type { NeighborState, RouterTests, SessionView } from '../../../speaker-api/index.ts'
 import type { AnnouncePlanner, AnnounceProtocol } from '../announce/index.ts'
+import type { Lifecycle } from '../lifecycle/index.ts'
 import type { BgpBackend, Peers, StateOptions } from './backend.ts'
 import type { GatewayPeers } from './gateways.ts'
-import { CATCHING_UP, LocalRouteHold } from './local-route-hold.ts'
 import { goesTo, type Rib } from './rib.ts'
-import { RouteHold, type RouteHoldOptions } from './route-hold.ts'
 import { peerText } from './settings.ts'
 
 type ConfiguredPeers = Omit<Peers, 'peers'> & Pick<BgpConfig, 'peers' | 'invalidPeers'>
@@ -29,6 +28,11 @@ const REWEIGH_MS = 1000
 
 import { connectedRouters, type TestPorts, testRouterOfDaemon } from './router-test.ts'
 
+const CATCHING_UP: Reason = {
+  code: 'apiServerLost',
+  message: 'this node was cut off, and has not yet read from the API server whether it still has an endpoint',
+}
+
 export interface BgpOptions {
   readonly node: string
   readonly clock: Clock
@@ -36,10 +40,8 @@ export interface BgpOptions {
   /** Empty; the back end reads from it. */
   readonly rib: Rib
   readonly backend: BgpBackend
-  /** Without it, routes are never held back (`RouteHold`). */
-  readonly membership?: RouteHoldOptions['membership']
-  /** Without them, routes do not wait for missed changes (`LocalRouteHold`). */
-  readonly watches?: Watches
+  /** Without it, routes are never held back. */
+  readonly lifecycle?: Pick<Lifecycle, 'conduct' | 'subscribe'>
   /** Without it, BGPPeers with `metallb.io/peer-from` have no sessions. */
   readonly gateways?: GatewayPeers
   /** Without them, the routers of a routing daemon are not tested. */
@@ -51,8 +53,6 @@ export class BgpProtocol implements AnnounceProtocol {
   readonly #options: BgpOptions
   readonly #rib: Rib
   readonly #backend: BgpBackend
-  readonly #hold: RouteHold | undefined
-  readonly #localHold: LocalRouteHold | undefined
   readonly #peerListeners = new Listeners()
   readonly #listeners = new Listeners<string>()
   #config: ConfiguredPeers | undefined
@@ -64,11 +64,6 @@ export class BgpProtocol implements AnnounceProtocol {
     this.#options = options
     this.#rib = options.rib
     this.#backend = options.backend
-    const { node, membership, watches, clock } = options
-    const hasSession = () => this.#upPeers().length > 0
-    const hasLostRouters = () => this.#peers.length > 0 && !hasSession()
-    this.#hold = membership && new RouteHold({ node, membership, hasSession, clock })
-    this.#localHold = membership && watches && new LocalRouteHold({ membership, watches, hasLostRouters, clock })
     this.#backend.subscribe(() => {
       for (const service of this.#rib.services()) this.#notify(service)
     })
@@ -92,8 +87,9 @@ export class BgpProtocol implements AnnounceProtocol {
   }
 
   #whyHeld({ localTrafficPolicy }: Service): Reason | undefined {
-    if (this.#hold?.isHolding) return notForwarding(this.#options.node)
-    return localTrafficPolicy && this.#localHold?.isHolding ? CATCHING_UP : undefined
+    const held = this.#options.lifecycle?.conduct.heldRoutes
+    if (held === 'all') return notForwarding(this.#options.node)
+    return localTrafficPolicy && held === 'local' ? CATCHING_UP : undefined
   }
 
   setBalancer(service: string, { routes = [] }: Announcement): void {
@@ -124,10 +120,12 @@ export class BgpProtocol implements AnnounceProtocol {
   }
 
   subscribe(listener: () => void): () => void {
-    const subscriptions = [this.#hold, this.#localHold].map(hold => hold?.subscribe(listener))
-    return () => {
-      for (const unsubscribe of subscriptions) unsubscribe?.()
-    }
+    return this.#options.lifecycle?.subscribe(['heldRoutes'], listener) ?? (() => {})
+  }
+
+  /** Whether this node has peers, and a session with none of them. */
+  hasLostRouters(): boolean {
+    return this.#peers.length > 0 && this.#upPeers().length === 0
   }
 
   /** The BGPPeers with a session. frr-k8s may have one that it does not report. */

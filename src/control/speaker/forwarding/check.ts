@@ -119,16 +119,16 @@ export class ForwardingCheck implements Task {
    * elsewhere.
    */
   #membershipChanged(target: StreamTarget): void {
-    this.#wasCutOff ||= this.#options.membership.isCutOff()
+    this.#wasCutOff ||= this.#isCutOff()
     if (this.#timer === undefined || !this.#isUrgent()) return
     this.#timer.cancel()
     void this.#check(target)
   }
 
   async #check(target: StreamTarget): Promise<void> {
-    const { get, membership, clock } = this.#options
+    const { get, clock } = this.#options
     this.#timer = undefined
-    const isCutOff = membership.isCutOff()
+    const isCutOff = this.#isCutOff()
     const startMs = clock.monotonic()
     const health = await get(target, '/healthz')
     const unhealthy = await healthProblem(async () => health, target)
@@ -137,7 +137,7 @@ export class ForwardingCheck implements Task {
     const problem = ofKubeProxy ?? (await this.#options.passingProblem?.())
     if (this.#isStopped) return
     this.#judge(problem, isRefused(health), ofKubeProxy === undefined)
-    if (problem === undefined) this.#wasCutOff = isCutOff || membership.isCutOff()
+    if (problem === undefined) this.#wasCutOff = isCutOff || this.#isCutOff()
     // Metrics that are slow to collect are not requested without a pause.
     const pauseMs = Math.max(SHORT_INTERVAL_MS, clock.monotonic() - startMs)
     this.#timer = clock.after(
@@ -147,14 +147,14 @@ export class ForwardingCheck implements Task {
   }
 
   #judge(problem: string | undefined, isClosed: boolean, isKubeProxyHealthy: boolean): void {
-    const { membership, clock } = this.#options
+    const { clock } = this.#options
     const others = this.#otherReports()
     const observation = {
       passes: problem === undefined,
       isClosed,
       others,
       isAnotherConfirmed: others.some(({ forwarding }) => forwarding === 'confirmed'),
-      isCutOff: membership.isCutOff(),
+      isCutOff: this.#isCutOff(),
       wasCutOff: this.#wasCutOff,
       nowMs: clock.monotonic(),
     }
@@ -183,6 +183,10 @@ export class ForwardingCheck implements Task {
     const isRead = problem === undefined || problem === NOT_SYNCED
     this.#unreadableSinceMs = isRead ? undefined : (this.#unreadableSinceMs ?? nowMs)
     return nowMs - (this.#unreadableSinceMs ?? nowMs) >= GRACE_MS ? undefined : problem
+  }
+
+  #isCutOff(): boolean {
+    return this.#options.membership.peers().reach === 'none'
   }
 
   #isUrgent(): boolean {

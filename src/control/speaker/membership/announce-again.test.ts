@@ -42,7 +42,7 @@ for (const [name, steps, announcements, requests] of CASES)
 
 test('reasons in a row become one announcement, 250 ms after the last, and the others are still asked', async () => {
   const setup = await new MembershipSetup().start()
-  setup.membership.requestReannouncement()
+  setup.lifecycle.send('reannounce all speakers')
   assert.deepEqual(setup.eventsIn(200), [])
   asks('1')(setup)
   assert.deepEqual([setup.eventsIn(249), setup.eventsIn(1), setup.eventsIn(5000)], [[], ['announce'], []])
@@ -52,7 +52,7 @@ test('reasons in a row become one announcement, 250 ms after the last, and the o
 test('a speaker announces again only when it has found all nodes that it hears', async () => {
   const setup = await new MembershipSetup().start('ac')
   isHeard(setup)
-  setup.membership.requestReannouncement()
+  setup.lifecycle.send('reannounce all speakers')
   assert.deepEqual(setup.eventsIn(1000), [])
   counts(setup)
   assert.deepEqual(setup.eventsIn(260), ['NodeJoin b', 'announce'])
@@ -61,16 +61,16 @@ test('a speaker announces again only when it has found all nodes that it hears',
 test('a node that is never found delays the announcement by 2 s', async () => {
   const setup = await new MembershipSetup().start('ac')
   isHeard(setup)
-  setup.membership.requestReannouncement()
+  setup.lifecycle.send('reannounce all speakers')
   setup.eventsIn(100)
-  setup.membership.requestReannouncement()
+  setup.lifecycle.send('reannounce all speakers')
   assert.deepEqual([setup.eventsIn(1899), setup.eventsIn(1)], [[], ['announce']])
 })
 
 test('a speaker that stops does not announce again', async () => {
   const setup = await new MembershipSetup().start()
-  setup.membership.requestReannouncement()
-  await setup.membership.stop()
-  setup.membership.requestReannouncement()
+  setup.lifecycle.send('reannounce all speakers')
+  setup.lifecycle.stop()
+  setup.lifecycle.send('reannounce all speakers')
   assert.deepEqual([setup.eventsIn(5000), setup.gossip], [[], []])
 })

@@ -1,5 +1,6 @@
 import type { Minority, NodeReport } from '../../../core/announcement/index.ts'
 import type { Mac } from '../../../core/ip/index.ts'
+import { Listeners } from '../../../core/listeners.ts'
 import type {
   Clock,
   DirectEvidence,
@@ -7,12 +8,14 @@ import type {
   Logger,
   MemberEvent,
   Membership,
+  PeerFacts,
   Presence,
+  Reannouncers,
+  Standing,
   Task,
   Timer,
 } from '../../../ports/index.ts'
-import { AnnounceAgain, hasRequest, hasReunion } from './announce-again.ts'
-import { HoldDown, hasStable } from './hold-down.ts'
+import { hasRequest, hasReunion } from './announce-again.ts'
 import { LiveView } from './live-view.ts'
 import type { Majority } from './majority.ts'
 import type { MemberStatus } from './member-status.ts'
@@ -21,7 +24,7 @@ import { Notifier } from './notifier.ts'
 import { OwnStatus } from './own-status.ts'
 import { keepSet } from './unchanged.ts'
 import { UnheardSpeakers } from './unheard.ts'
-import { isSettled, type Known, type Observations, type View } from './view.ts'
+import type { Known, Observations, View } from './view.ts'
 
 export interface CombinedOptions {
   readonly node: string
@@ -32,8 +35,6 @@ export interface CombinedOptions {
   readonly trustMs: number
   /** How long a node whose speaker is absent is remembered; default 0, not at all. */
   readonly absenceMs?: number
-  /** How long a node that returns leaves its addresses to others; default 0, not at all. */
-  readonly holdDownMs?: number
   /** Absent if a minority may announce. */
   readonly majority?: Majority
   readonly clock: Clock
@@ -50,20 +51,22 @@ export class CombinedMembership implements Membership, Task {
   readonly name = 'membership'
   readonly #options: CombinedOptions
   readonly #notifier: Notifier
-  readonly #holdDown: HoldDown | undefined
-  readonly #announceAgain: AnnounceAgain
+  readonly #reunions = new Listeners<Reannouncers>()
+  /** Who is to announce again. A read of the view may find that out, and must notify nobody. */
+  readonly #reannouncers = new Set<Reannouncers>()
   readonly #unheard: UnheardSpeakers | undefined
   readonly #own: OwnStatus
   readonly #view: LiveView
   #pinned: Observations | undefined
   #held: ReadonlySet<string> = new Set()
+  #isHeld = false
   #releaseTimer: Timer | undefined
   #rejoinedMs = Number.NEGATIVE_INFINITY
   #unfollow = () => {}
 
   constructor(options: CombinedOptions) {
     this.#options = options
-    const { node, holdDownMs = 0, clock, log } = options
+    const { node, clock, log } = options
     this.#notifier = new Notifier(node, log)
     this.#view = new LiveView({
       node,
@@ -77,10 +80,6 @@ export class CombinedMembership implements Membership, Task {
     })
     this.#own = new OwnStatus(options.memberlist, options.heartbeats)
     this.#unheard = options.heartbeats && new UnheardSpeakers(node, clock, log)
-    if (holdDownMs > 0) this.#holdDown = new HoldDown(holdDownMs, clock, () => this.#holdChanged())
-    // The time, unlike a count, also differs from the requests before a restart.
-    const notifyOthers = () => this.#own.change({ announceRequest: Math.floor(clock.now()).toString(36) })
-    this.#announceAgain = new AnnounceAgain(clock, notifyOthers, () => this.isSettled())
   }
 
   async start(): Promise<void> {
@@ -96,10 +95,7 @@ export class CombinedMembership implements Membership, Task {
       return evidence?.state === 'alive' && !evidence.cannotHearOthers
     }
     this.#unfollow = majority?.subscribe(() => this.#view.outdate()) ?? (() => {})
-    void memberlist.whenJoined().then(() => {
-      this.#holdDown?.joined(hasStable(memberlist.present()))
-      this.#view.outdate()
-    })
+    void memberlist.whenJoined().then(() => this.#view.outdate())
     await memberlist.start()
     try {
       await heartbeats?.start()
@@ -117,9 +113,7 @@ export class CombinedMembership implements Membership, Task {
     const { memberlist, heartbeats } = this.#options
     this.#view.freeze()
     this.#unfollow()
-    this.#holdDown?.stop()
     this.#unheard?.stop()
-    this.#announceAgain.cancel()
     this.#releaseTimer?.cancel()
     await Promise.all([heartbeats?.stop(), memberlist.stop()])
   }
@@ -151,15 +145,10 @@ export class CombinedMembership implements Membership, Task {
     const { node } = this.#options
     const view = this.#view.current()
     const held = new Set(view.held)
-    if (this.#holdDown?.isHeldWith(view.members.size, this.#meetsStableNodes(view))) held.add(node)
+    if (this.#isHeld) held.add(node)
     else held.delete(node)
     this.#held = keepSet(this.#held, held)
     return this.#held
-  }
-
-  /** A single other speaker that misses all the rest was alone too, even if gossip still calls it stable. */
-  #meetsStableNodes({ members, listed }: View): boolean {
-    return hasStable(listed) && (members.size > 2 || !this.isSettled())
   }
 
   minority(): Minority | undefined {
@@ -196,9 +185,7 @@ export class CombinedMembership implements Membership, Task {
   }
 
   publish(interfaces: readonly string[]): void {
-    if (!this.#own.setInterfaces(interfaces)) return
-    this.#holdDown?.setUsableInterfaces(interfaces)
-    this.#view.outdate()
+    if (this.#own.setInterfaces(interfaces)) this.#view.outdate()
   }
 
   reports(): ReadonlyMap<string, NodeReport> {
@@ -219,12 +206,8 @@ export class CombinedMembership implements Membership, Task {
     this.#view.outdate()
   }
 
-  isCutOff(): boolean {
-    return this.#view.current().isCutOff
-  }
-
-  isSettled(): boolean {
-    return isSettled(this.observations())
+  peers(): PeerFacts {
+    return this.#view.current().peers
   }
 
   observations(): Observations {
@@ -248,8 +231,12 @@ export class CombinedMembership implements Membership, Task {
     if (macs.join() !== this.#own.current.macs.join()) this.#own.change({ macs })
   }
 
-  setIsolated(isolated: boolean): void {
-    this.#own.change({ isolated })
+  setStanding(standing: Standing): void {
+    this.#isHeld = standing.held
+    this.#releaseTimer?.cancel()
+    if (this.#own.current.held && !standing.held)
+      this.#releaseTimer = this.#options.clock.after(RELEASE_DELAY_MS, () => this.#own.change(standing))
+    else this.#own.change(standing)
   }
 
   isolated(): ReadonlySet<string> {
@@ -265,19 +252,20 @@ export class CombinedMembership implements Membership, Task {
     return [...this.observations().speakers].flatMap(([mac, speaker]) => (speaker === node ? mac : []))
   }
 
-  onAnnounceAgain(listener: () => void): () => void {
-    return this.#announceAgain.listeners.add(listener)
+  onReunion(listener: (who: Reannouncers) => void): () => void {
+    return this.#reunions.add(listener)
   }
 
+  /** The time, unlike a count, also differs from the requests before a restart. */
   requestReannouncement(): void {
-    if (!this.#view.isFrozen) this.#announceAgain.schedule('all speakers')
+    this.#own.change({ announceRequest: Math.floor(this.#options.clock.now()).toString(36) })
   }
 
   /** A speaker that is starting meets all others for the first time, and has announced nothing. */
   #announceIfNeeded(before: View, after: View): void {
     if (this.#own.current.joining) return
-    if (hasReunion(before, after)) this.#announceAgain.schedule('all speakers')
-    else if (hasRequest(before, after, this.#options.node)) this.#announceAgain.schedule('this speaker')
+    if (hasReunion(before, after)) this.#reannouncers.add('all speakers')
+    else if (hasRequest(before, after, this.#options.node)) this.#reannouncers.add('this speaker')
   }
 
   #gather(): Known {
@@ -299,23 +287,16 @@ export class CombinedMembership implements Membership, Task {
     const now = this.#options.clock.monotonic()
     if (now - this.#rejoinedMs < REJOIN_EVERY_MS) return
     this.#rejoinedMs = now
-    this.#options.memberlist.rejoin()
+this.#options.memberlist.rejoin(true)
   }
 
   #notify(view: View, known: Known): void {
     this.#rejoinMissing(known)
     this.#unheard?.update(known)
-    this.#holdDown?.setSpeakerCount(view.members.size, this.#meetsStableNodes(view))
+    for (const who of this.#reannouncers) this.#reunions.notify(who)
+    this.#reannouncers.clear()
     this.#notifier.members(this.#view.takeChanges(), view)
     // Before the first join no other speaker is known, so the majority rule does not apply.
     if (this.joined) this.#notifier.minority(this.minority())
-  }
-
-  #holdChanged(): void {
-    const { hold } = this.#holdDown!
-    this.#releaseTimer?.cancel()
-    if (hold.held) this.#own.change(hold)
-    else this.#releaseTimer = this.#options.clock.after(RELEASE_DELAY_MS, () => this.#own.change(hold))
-    this.#notifier.hold(hold)
   }
 }

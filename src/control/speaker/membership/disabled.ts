@@ -1,4 +1,5 @@
 import type { Logger, Membership } from '../../../ports/index.ts'
+import { ALONE } from './peer-facts.ts'
 
 /** Without membership every Node counts, and dead speakers are not detected. */
 export function disabledMembership(log: Logger): Membership {
@@ -17,7 +18,6 @@ export function disabledMembership(log: Logger): Membership {
     publish: () => {},
     reports: () => new Map(),
     report: () => {},
-    isSettled: () => true,
-    isCutOff: () => false,
+    peers: () => ({ ...ALONE, isAnotherActive: true }),
   }
 }

@@ -80,7 +80,8 @@ export class LiveView {
     this.#known = known
     this.#view = viewOf(known, before)
     for (const event of changesOf(before, this.#view, known.self)) this.#changes.set(event.node, event)
-    if (before.isCutOff !== this.#view.isCutOff) this.noteOwnChange()
+    const { reach, isAnotherStable } = this.#view.peers
+    if (reach !== before.peers.reach || isAnotherStable !== before.peers.isAnotherStable) this.noteOwnChange()
     this.#options.replaced(before, this.#view)
     return known
   }

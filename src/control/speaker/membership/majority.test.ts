@@ -71,3 +71,13 @@ test('the nodes of running speaker Pods are expected', () => {
   assert.deepEqual([majority.minority(alone), notifications - before], [undefined, 2])
   unsubscribe()
 })
+
+test('a node has no vote before its first speaker runs, and keeps it while its Pod is replaced', () => {
+  const kube = new FakeKube()
+  const majority = new Majority(kube.informer(pods))
+  const expectedWith = (phase: string) => {
+    kube.put(pods, pod('one', 'a', phase))
+    return majority.minority(new Map([['c', 'listed']]))?.expected
+  }
+  assert.deepEqual(['Pending', 'Running', 'Pending'].map(expectedWith), [undefined, 2, 2])
+})

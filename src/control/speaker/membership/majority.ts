@@ -27,13 +27,21 @@ export function seenOf(statuses: ReadonlyMap<string, MemberStatus>): Set<string>
 /** Nodes that should have a speaker, by its pods. While the API server is unreachable the last known pods count. */
 export class Majority {
   readonly #pods: Informer<PodResource>
+  /** Nodes on which a speaker has run. */
+  readonly #voters = new Set<string>()
 
   constructor(pods: Informer<PodResource>) {
     this.#pods = pods
   }
 
   minority(statuses: ReadonlyMap<string, MemberStatus>): Minority | undefined {
-    return minorityOf(expectedOf(this.#pods.list()), seenOf(statuses))
+    const pods = this.#pods.list()
+    // A new node has no vote before its speaker runs. An old one keeps it while a rollout replaces its Pod.
+    for (const node of expectedOf(pods.filter(({ status }) => status?.phase !== 'Pending'))) this.#voters.add(node)
+    return minorityOf(
+      expectedOf(pods).filter(node => this.#voters.has(node)),
+      seenOf(statuses),
+    )
   }
 
   /** Called when the set of these nodes may have changed. */

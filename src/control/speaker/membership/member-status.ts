@@ -105,3 +105,11 @@ export function reviewMs({ listed, direct, nowMs, trustMs }: Omit<CombineInput, 
   })
   return times.length === 0 ? undefined : Math.min(...times)
 }
+
+/** Nodes that are held. Heartbeats take precedence over gossip. */
+export function heldOf(
+  listed: ReadonlyMap<string, Pick<ListedMember, 'heartbeats' | 'held'>>,
+  direct: ReadonlyMap<string, DirectEvidence>,
+): ReadonlySet<string> {
+  return new Set([...listed.keys()].filter(node => statusFrom(listed.get(node)!, direct.get(node)).held))
+}

@@ -1,4 +1,3 @@
-import { followSpeakers } from './discovery.ts'
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { aesGcm } from '../../../adapters/system/aead.ts'
@@ -12,8 +11,10 @@ import { FakeKube } from '../../../testing/fake-kube.ts'
 import { FakeLog } from '../../../testing/fake-log.ts'
 import { FakeNetwork } from '../../../testing/fake-network.ts'
 import { FakeRandom } from '../../../testing/fake-random.ts'
+import { startLifecycle } from '../../../testing/fake-speaker.ts'
 import { FakeStreams } from '../../../testing/fake-stream.ts'
 import { SimulatedHeartbeats } from '../../../testing/simulated-heartbeats.ts'
+import { followSpeakers } from './discovery.ts'
 import { CombinedMembership, Majority, MemberlistMembership, type Peers } from './index.ts'
 
 const ADDRESSES = { a: '10.0.0.1', b: '10.0.0.2', c: '10.0.0.3', d: '10.0.0.4' }
@@ -23,7 +24,6 @@ interface SpeakerChange {
   heartbeats?: boolean
   direct?: Heartbeats
   majority?: Majority
-  holdDownMs?: number
   peers?: Peers
   keyring?: Keyring
 }
@@ -85,7 +85,8 @@ class Net {
     })
     const usual = new SimulatedHeartbeats({
       ...common,
-      port: 7947, follow: found => followSpeakers(common.peers, node, found),
+      port: 7947,
+      follow: found => followSpeakers(common.peers, node, found),
       hmacs: [hmacSha256(new Uint8Array(16))],
       open: async () => this.network.open(ADDRESSES[node], 7947),
     })
@@ -209,7 +210,7 @@ test('a reader that saw a state between two notifications is notified when it ha
 test('reading the members notifies neither listeners nor other speakers', async () => {
   const net = new Net()
   const direct = new FakeHeartbeats()
-  const [, , , d] = await net.four({ direct, holdDownMs: 10_000 })
+  const [, , , d] = await net.four({ direct })
   const setOthers = (state: 'alive' | 'left') => {
     const fields = {
       joining: false,
@@ -226,13 +227,10 @@ test('reading the members notifies neither listeners nor other speakers', async 
   assert.equal(d!.members(), 'd')
   ;[d!.events.length, direct.sentHeld.length] = [0, 0]
   setOthers('alive')
-  assert.deepEqual([d!.members(), d!.speaker.held().has('d')], ['abcd', true])
+  assert.equal(d!.members(), 'abcd')
   assert.deepEqual([d!.events, direct.sentHeld], [[], []])
   net.clock.advance(5)
-  assert.deepEqual(
-    [d!.events.sort(), direct.sentHeld],
-    [['NodeJoin a', 'NodeJoin b', 'NodeJoin c', 'NodeUpdate d'], [true]],
-  )
+  assert.deepEqual([d!.events.sort(), direct.sentHeld], [['NodeJoin a', 'NodeJoin b', 'NodeJoin c'], []])
 })
 
 test('a node whose heartbeats arrive but that is no member is joined at once, and again after 0.5 s', async () => {
@@ -378,7 +376,12 @@ test('a node that is cut off alone keeps its members at first, and all agree wit
 test('a node that joins stable ones is held, and none is held when all start together', async () => {
   const net = new Net()
   const HOLD_MS = 30_000
-  const start = (node: Name) => net.speaker(node, { holdDownMs: HOLD_MS })
+  const start = (node: Name) =>
+    net.speaker(node).then(one => {
+      startLifecycle({ node, membership: one.speaker, clock: net.clock, holdDownMs: HOLD_MS })
+void one.speaker.whenJoined().then(() => one.speaker.activate())
+      return one
+    })
   const [a, b] = [await start('a'), await start('b')]
   await net.clock.advanceAsync(2000, 10)
   const held = (...speakers: { speaker: CombinedMembership }[]) =>
@@ -388,9 +391,7 @@ test('a node that joins stable ones is held, and none is held when all start tog
   const c = await start('c')
   await net.clock.advanceAsync(2000, 10)
   assert.deepEqual(held(a, b, c), ['c', 'c', 'c'])
-  c.events.length = 0
   while (held(c).join() !== '') await net.clock.advanceAsync(1)
-  assert.ok(c.events.includes('NodeUpdate c'), 'it takes its addresses back first')
   await net.clock.advanceAsync(45)
   assert.deepEqual(held(a, b), ['c', 'c'], 'the others do not release them yet')
   await net.clock.advanceAsync(10)

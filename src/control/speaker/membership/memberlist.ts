@@ -61,6 +61,8 @@ export interface ListedMember extends SpeakerStatus {
   readonly stable: boolean
   /** It has lost the API server. */
   readonly isolated?: boolean
+/** Its link has just returned. */
+readonly returning?: boolean
   /** Changes when it asks all speakers to announce again. */
   readonly announceRequest?: string
 }
@@ -212,8 +214,8 @@ export class MemberlistMembership implements Task {
     this.#watcher = watcher
   }
 
-  rejoin(): void {
-    this.#joiner?.rejoin()
+  rejoin(isHeard = false): void {
+this.#joiner?.rejoin(isHeard)
   }
 
   /** Publishes the new status of this speaker. */

@@ -10,6 +10,8 @@ export interface GossipedStatus extends SpeakerStatus {
   readonly macs: readonly Mac[]
   /** It has lost the API server. Left out if there is no room. */
   readonly isolated?: boolean
+/** Its link has just returned. Left out if there is no room. */
+readonly returning?: boolean
   /** Letters and digits that change when it asks all speakers to announce again. Left out if there is no room. */
   readonly announceRequest?: string
 }
@@ -27,6 +29,7 @@ const PREFIX = 'metallb.io/speaker;'
 const WORDS = { fast: 'fast', heartbeats: 'heartbeats', joining: 'joining', held: 'held', stable: 'settled' } as const
 const FLAGS = Object.keys(WORDS) as (keyof typeof WORDS)[]
 const ISOLATED = 'isolated'
+const RETURNING = 'returning'
 const ANNOUNCE = 'announce-'
 const MAC = 'mac-'
 const MAX_META = 512
@@ -43,6 +46,7 @@ export function writeMeta(meta: SpeakerMeta): Uint8Array {
   const health = encodeHealth(meta)
   const names = health === undefined ? '' : `;${health.join('/')}`
   const optional = meta.isolated ? [ISOLATED] : []
+if (meta.returning) optional.push(RETURNING)
   if (meta.announceRequest !== undefined) optional.push(`${ANNOUNCE}${meta.announceRequest}`)
   for (const mac of meta.macs) optional.push(`${MAC}${mac.replaceAll(':', '')}`)
   let text = `${PREFIX}${words}`
@@ -78,6 +82,7 @@ export function readMeta(meta: Uint8Array): SpeakerMeta {
     ...decodeHealth(interfacesIn(names)),
     macs,
     ...(words.has(ISOLATED) && { isolated: true }),
+...(words.has(RETURNING) && { returning: true }),
     ...(announceRequest !== undefined && { announceRequest }),
   }
   decoded.set(meta, read)

@@ -2,7 +2,6 @@
 import type { Minority } from '../../../core/announcement/index.ts'
 import { Listeners } from '../../../core/listeners.ts'
 import type { Logger, MemberEvent } from '../../../ports/index.ts'
-import type { Hold } from './hold-down.ts'
 import { logMinority, sameMinority } from './majority.ts'
 import { updateOf, type View } from './view.ts'
 
@@ -42,14 +41,6 @@ export class Notifier {
     this.#minorityChanged = false
     if (!sameMinority(minority, this.#loggedMinority)) logMinority(this.#log, minority)
     this.#loggedMinority = minority
-    this.listeners.notify(updateOf(this.#node))
-  }
-
-  hold({ held, stable }: Hold): void {
-    const msg = held
-      ? 'hold-down: this node leaves its addresses to others for now'
-      : 'hold-down has ended: this node takes part in elections'
-    this.#log.info({ op: 'holdDown', held, settled: stable, msg })
     this.listeners.notify(updateOf(this.#node))
   }
 

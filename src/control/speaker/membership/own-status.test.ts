@@ -28,35 +28,20 @@ test('a report waits for the interfaces: an empty list would exclude the node fr
 
 test('speakers tell each other that they are isolated', async () => {
   const setup = await new MembershipSetup().start()
-  setup.membership.setIsolated(true)
+  setup.membership.setStanding({ held: false, stable: false, isolated: true })
   setup.list('b', setup.gossip[0])
   assert.deepEqual([...setup.membership.isolated()], ['b'])
 })
 
-// With two nodes both were alone, although gossip still calls the other one stable.
-for (const [holdDownMs, others, held] of [
-  [0, 'bc', []],
-  [60_000, 'bc', ['a']],
-  [60_000, 'b', []],
-] as const)
-  test(`hold-down of ${holdDownMs} ms: the first reader after a partition from ${others} sees [${held}]`, async () => {
-    const setup = await new MembershipSetup({ holdDownMs }).start(`a${others}`)
-    assert.equal(setup.membership.held().size, 0)
-    for (const node of others) setup.drop(node)
-    setup.eventsIn(10)
-    assert.equal(setup.membership.held().size, 0)
-    for (const node of others) setup.list(node, { stable: true })
-    assert.deepEqual([...setup.membership.held()], held)
-  })
-
 test('a held node takes its addresses back before it tells the others to release them', async () => {
-  const setup = await new MembershipSetup({ holdDownMs: 1000 }).start()
-  const after = (ms: number) => [setup.eventsIn(ms), setup.membership.held().has('a'), setup.gossip.at(-1)?.held]
-  for (const interfaces of [['eth0'], [], ['eth0']]) setup.membership.publish(interfaces)
-  setup.list('a', { held: true })
-  assert.deepEqual(after(0), [['NodeUpdate a'], true, true])
-  assert.deepEqual(after(1000), [['NodeUpdate a'], false, true])
-  assert.deepEqual(after(50), [[], false, false])
+  const setup = await new MembershipSetup().start()
+  const seen = () => [setup.membership.held().has('a'), setup.gossip.at(-1)?.held]
+  setup.membership.setStanding({ held: true, stable: false, isolated: false })
+  assert.deepEqual(seen(), [true, true])
+  setup.membership.setStanding({ held: false, stable: true, isolated: false })
+  assert.deepEqual(seen(), [false, true])
+  setup.eventsIn(50)
+  assert.deepEqual(seen(), [false, false])
 })
 
 test('subnets are part of each later report, and a change makes this speaker decide again', async () => {

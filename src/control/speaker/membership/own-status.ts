@@ -24,7 +24,7 @@ export class OwnStatus {
 
   change(change: Partial<GossipedStatus>): void {
     this.#status = { ...this.#status, ...change }
-    const { macs, stable, isolated, announceRequest, ...status } = this.#status
+    const { macs, stable, isolated, returning, announceRequest, ...status } = this.#status
     this.#memberlist.setStatus(this.#status)
     this.#heartbeats?.setStatus(status)
   }

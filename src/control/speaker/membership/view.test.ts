@@ -20,14 +20,17 @@ for (const [state, evidence, isSettled, isCutOff] of UNLISTED)
     const setup = await new MembershipSetup().start('a')
     setup.hear('x', 'left')
     setup.hear('b', state, evidence)
-    assert.deepEqual([setup.membership.isSettled(), setup.membership.isCutOff()], [isSettled, isCutOff])
+    assert.deepEqual(
+      [setup.membership.peers().hasFoundAll, setup.membership.peers().reach !== 'most'],
+      [isSettled, isCutOff],
+    )
   })
 
 test('a speaker is cut off while it misses half of the speakers, even if they still count', async () => {
   const setup = await new MembershipSetup().start('abcd')
   const after = (node: string, state: 'alive' | 'dead') => {
     setup.hear(node, state)
-    return [setup.eventsIn(2000), setup.membership.isCutOff(), setup.members]
+    return [setup.eventsIn(2000), setup.membership.peers().reach !== 'most', setup.members]
   }
   assert.deepEqual(after('b', 'dead'), [[], false, 'abcd'])
   assert.deepEqual(after('c', 'dead'), [['NodeUpdate a'], true, 'abcd'])
@@ -143,7 +146,7 @@ test('the majority follows Pods and silences, and each change is notified and lo
 test('each node that is heard but not listed yet counts as missed', async () => {
   const setup = await new MembershipSetup().start('ab')
   for (const node of 'cd') setup.hear(node, 'alive')
-  assert.equal(setup.membership.isCutOff(), true)
+  assert.equal(setup.membership.peers().reach !== 'most', true)
 })
 
 test('a graceful stop that is remembered for long does not delay the notice of a death', async () => {

@@ -1,13 +1,14 @@
 /** The state of all speakers as this one sees it. Each rule is a function in a file of its own. */
+
 import type { Minority } from '../../../core/announcement/index.ts'
 import type { Mac } from '../../../core/ip/index.ts'
-import type { DirectEvidence, MemberEvent } from '../../../ports/index.ts'
+import type { DirectEvidence, MemberEvent, PeerFacts } from '../../../ports/index.ts'
 import { absences, endsOf, FIRST_CHECK_MS, pendingReturns } from '../takeover/index.ts'
-import { heldOf } from './hold-down.ts'
 import type { Majority } from './majority.ts'
 import { type HealthSources, healthOf, type MemberHealth } from './member-health.ts'
-import { combine, counted, type MemberStatus, reviewMs } from './member-status.ts'
+import { combine, counted, heldOf, type MemberStatus, reviewMs } from './member-status.ts'
 import type { ListedMember } from './memberlist.ts'
+import { ALONE, peerFactsOf } from './peer-facts.ts'
 import { changedKeys, keepMap, keepSet, onlyIn } from './unchanged.ts'
 
 /** What memberlist and heartbeats say about the other speakers. */
@@ -44,8 +45,7 @@ export interface View extends MemberHealth {
    */
   readonly expected: ReadonlySet<string>
   readonly minority?: Minority | undefined
-  /** This speaker misses at least as many speakers as it reaches, itself included. */
-  readonly isCutOff: boolean
+  readonly peers: PeerFacts
 }
 
 export function firstView(self: string): View {
@@ -60,7 +60,7 @@ export function firstView(self: string): View {
     absentSpeakers: new Map(),
     pendingReturns: new Map(),
     expected: new Set(),
-    isCutOff: false,
+    peers: ALONE,
   }
 }
 
@@ -82,6 +82,7 @@ export function viewOf(known: Known, before: View): View {
     nowMs,
     limitMs: absenceMs,
   })
+  const minority = majority?.minority(statuses)
   return {
     listed,
     statuses,
@@ -91,26 +92,9 @@ export function viewOf(known: Known, before: View): View {
     absentSpeakers: keepMap(before.absentSpeakers, stopped),
     pendingReturns: pending,
     expected: expectedOf(known, members, before.expected),
-    minority: majority?.minority(statuses),
-    isCutOff: isCutOff(known, members, ends.dead),
+    minority,
+    peers: peerFactsOf(known, { statuses, members, dead: ends.dead, isMinority: minority !== undefined }),
   }
-}
-
-/** After a partition, heartbeats arrive before memberlist lists the nodes again. Until then they count as missed. */
-function isCutOff({ direct, listed }: Known, members: ReadonlySet<string>, dead: ReadonlySet<string>): boolean {
-  const unlisted = [...direct].filter(
-    ([node, { state, joining }]) => state === 'alive' && !joining && !listed.has(node),
-  )
-  const missed = new Set([...dead, ...unlisted.map(([node]) => node)])
-  return missed.size >= [...members].filter(node => !missed.has(node)).length
-}
-
-/** A speaker that returns finds the others one by one. A node that only this speaker misses is probably alive. */
-export function isSettled({ direct, listed }: Observations): boolean {
-  return [...direct].every(
-    ([node, { state, joining, confirmedBy }]) =>
-      listed.has(node) || joining || state === 'left' || (state === 'dead' && confirmedBy.length > 0),
-  )
 }
 
 /**

@@ -4,9 +4,8 @@ import { type Admitted, admit } from '../../../core/announcement/index.ts'
 import { aBgpAdvertisement, aBgpPeer } from '../../../testing/bgp-peer.ts'
 import { BgpSetup } from '../../../testing/bgp-setup.ts'
 import { aClusterState, aPool, aService, NODES } from '../../../testing/cluster-state.ts'
-import { FakeMembership, FakeWatches } from '../../../testing/fake-speaker.ts'
+import { FakeMembership, FakeWatches, startLifecycle } from '../../../testing/fake-speaker.ts'
 import { BgpProtocol, Rib } from './index.ts'
-import { MAX_CATCH_UP_MS } from './local-route-hold.ts'
 
 /** A speaker with a peer whose session is not up yet. `outcomes` has the decision after each change of the hold. */
 async function open(localTrafficPolicy: boolean) {
@@ -14,7 +13,8 @@ async function open(localTrafficPolicy: boolean) {
   const { clock, log, native: backend } = setup
   const membership = new FakeMembership(NODES)
   const watches = new FakeWatches()
-  const bgp = new BgpProtocol({ node: 'node-a', clock, log, rib: new Rib(), backend, membership, watches })
+  const lifecycle = startLifecycle({ membership, watches, clock, hasLostRouters: () => bgp.hasLostRouters() })
+  const bgp: BgpProtocol = new BgpProtocol({ node: 'node-a', clock, log, rib: new Rib(), backend, lifecycle })
   const service = { ...aService({ ips: ['203.0.113.7'] }), localTrafficPolicy }
   const base = aClusterState({ pools: [aPool({ name: 'p4', entries: ['203.0.113.0/24'] })], service })
   const bgpConfig = { peers: [aBgpPeer()], advertisements: [aBgpAdvertisement()], bfdProfiles: [], extras: '' }
@@ -44,7 +44,7 @@ test('without the API server it sends them after a limit', async () => {
   const { clock, membership, outcomes } = await open(true)
   membership.setCutOff(true)
   membership.setCutOff(false)
-  clock.advance(MAX_CATCH_UP_MS)
+  clock.advance(5000)
   assert.deepEqual(outcomes, ['apiServerLost', 'announced'])
 })
 
@@ -61,4 +61,22 @@ test('a node that keeps a session keeps its routes', async () => {
   watches.fail()
   clock.advance(1000)
   assert.deepEqual(outcomes, [])
+})
+
+test('a node that is cut off and fails its check sends any route only when the session has lasted', async () => {
+  const { setup, clock, membership, outcomes } = await open(false)
+  for (const forwarding of ['confirmed', 'failed'] as const)
+    membership.report({ forwarding, failingPorts: [], drainCordoned: false })
+  membership.setCutOff(true)
+  setup.untilEstablished()
+  assert.deepEqual(outcomes, ['nodeNotForwarding'])
+  clock.advance(2500)
+  assert.deepEqual(outcomes, ['nodeNotForwarding', 'announced'])
+})
+
+test('in a cluster without kube-proxy a failed check holds no route back', async () => {
+  const { membership, outcomes } = await open(false)
+  membership.report({ forwarding: 'failed', failingPorts: [], drainCordoned: false })
+  membership.setCutOff(true)
+  assert.deepEqual(outcomes, ['announced'])
 })

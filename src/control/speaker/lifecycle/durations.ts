@@ -1,0 +1,28 @@
+import { SEARCH_MS } from '../../../ports/index.ts'
+
+/** All times of the lifecycle, in milliseconds. */
+export const DURATIONS = {
+  /** Speakers that start together wait for one another. One of them may never get ready. */
+  coldStart: SEARCH_MS,
+  /** A node that is back looks for the others and for the API server. Both may be gone for good. */
+  search: SEARCH_MS,
+  /** Watches that are behind for this long have lost the API server. On a busy node they need seconds to open. */
+  apiLost: 5000,
+  /** The same for a link that is back, which has to know before its search ends. */
+  apiLostAfterReturn: 1000,
+  /** Routes with policy Local wait for the watches. The API server may be down, and this the only endpoint. */
+  localRoutes: 5000,
+  /** The ports of a switch, and the BGP sessions over them, come back within this time of each other. */
+returning: 15_000,
+/** Before announcing again, a node finds the others one by one, and gives up their addresses. */
+  announceAgain: 250,
+  /** Further changes postpone that no longer than this. */
+  announceAgainAtLatest: 2000,
+  /** No event says that watches have caught up or that a session is up, so a speaker that waits for this polls. */
+  pollWhileRejoining: 20,
+  pollRouters: 100,
+  pollWatches: 200,
+} as const
+
+/** Each further return doubles `--hold-down`, up to this factor. After that many quiet periods it is 1 again. */
+export const MAX_HOLD_FACTOR = 8

@@ -1,0 +1,28 @@
+/**
+ * `--hold-down` keeps addresses where they are when a node returns. A node that meets stable ones is held: it announces
+ * only what no other node can. If all nodes start together or all were alone, none is held, because the first whose
+ * period ended would take every address.
+ */
+import { DURATIONS, MAX_HOLD_FACTOR } from './durations.ts'
+import type { Facts, HoldDown } from './state.ts'
+
+export function nextHoldDown(before: HoldDown, facts: Facts): HoldDown {
+  const { holdDownMs, nowMs, usableInterfaces: usable } = facts
+  if (holdDownMs === 0) return before
+  const interfaces = new Map([...before.interfaces.keys(), ...usable].map(name => [name, usable.includes(name)]))
+  const state = { ...before, interfaces }
+  // Memberlist forgets dead nodes, after which this one misses nobody.
+  if (facts.reach === 'none' || (before.at === 'away' && !facts.isAnotherActive)) return { ...state, at: 'away' }
+
+  const at = facts.isAnotherStable ? 'held' : 'settling'
+  if (before.at === 'off' || before.at === 'away' || usable.some(name => before.interfaces.get(name) === false)) {
+    const isRepeated = nowMs - before.untilMs < MAX_HOLD_FACTOR * holdDownMs
+    const grown = isRepeated ? Math.min(2 * before.factor, MAX_HOLD_FACTOR) : 1
+    // A link and the other speakers come back one after the other, which is one return.
+    const factor = nowMs - before.sinceMs < DURATIONS.search ? before.factor : grown
+    return { at, sinceMs: nowMs, untilMs: nowMs + factor * holdDownMs, factor, interfaces }
+  }
+  if (nowMs >= before.untilMs) return { ...state, at: 'stable' }
+  // At first, gossip still says what the others were before the cut.
+  return nowMs - before.sinceMs < DURATIONS.search ? { ...state, at } : state
+}

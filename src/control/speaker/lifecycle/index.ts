@@ -1,0 +1,2 @@
+export { type Conduct, STARTING } from './conduct.ts'
+export { Lifecycle, type LifecycleOptions } from './lifecycle.ts'

@@ -1,0 +1,162 @@
+/** Gathers the facts for `step`, and performs its effects. */
+import { passesCheck } from '../../../core/announcement/index.ts'
+import { Listeners } from '../../../core/listeners.ts'
+import type {
+  Clock,
+  Connectivity,
+  Interfaces,
+  Joining,
+  Logger,
+  NodeReports,
+  Reannouncement,
+  StandingPublisher,
+  Task,
+  Watches,
+} from '../../../ports/index.ts'
+import { Alarm } from '../../shared/alarm.ts'
+import { type Conduct, conductOf, STARTING } from './conduct.ts'
+import { type Effect, type Facts, INITIAL, type Input } from './state.ts'
+import { nextStepMs, step } from './step.ts'
+
+export interface LifecycleOptions {
+  readonly node: string
+  readonly membership: Connectivity & Joining & NodeReports & Reannouncement & StandingPublisher
+  readonly interfaces: Interfaces
+  readonly watches: Watches
+  readonly hasLostAddress?: () => boolean
+  readonly hasLostRouters?: () => boolean
+  /** Default 0: a node that returns takes its addresses back at once. */
+  readonly holdDownMs?: number
+  readonly clock: Clock
+  readonly log: Logger
+}
+
+export class Lifecycle implements Task {
+  readonly name = 'lifecycle'
+  readonly #options: LifecycleOptions
+  readonly #alarm: Alarm
+  readonly #listeners = new Listeners<Conduct>()
+  readonly #announceListeners = new Listeners()
+  /** An effect can cause an input, which waits here for the end of the step. */
+  readonly #inputs: Input[] = []
+  #subscriptions: ((() => void) | undefined)[] = []
+  #state = INITIAL
+  #conduct = STARTING
+  /** Without kube-proxy the check always fails, and that means nothing. */
+  #hasSeenKubeProxy = false
+
+  constructor(options: LifecycleOptions) {
+    this.#options = options
+    this.#alarm = new Alarm(options.clock, () => this.send('look'))
+  }
+
+  get conduct(): Conduct {
+    return this.#conduct
+  }
+
+  start(): void {
+    const { membership, interfaces, watches } = this.#options
+    const look = () => this.send('look')
+    this.#subscriptions = [
+      membership.subscribe(look),
+      interfaces.subscribe(look),
+      watches.onBehind(look),
+      membership.onReunion?.(who => this.send(`reannounce ${who}`)),
+    ]
+    void membership.whenJoined().then(look)
+  }
+
+  stop(): void {
+    for (const unsubscribe of this.#subscriptions.splice(0)) unsubscribe?.()
+    this.send('stop')
+  }
+
+  ready(): true {
+    return true
+  }
+
+  /** The listener is called when one of these parts of the conduct has changed. */
+  subscribe(parts: readonly (keyof Conduct)[], listener: () => void): () => void {
+    return this.#listeners.add(before => {
+      if (parts.some(part => differs(before[part], this.#conduct[part]))) listener()
+    })
+  }
+
+  /** The listener is called when another node may have announced addresses of this one, and no longer does. */
+  onAnnounceAgain(listener: () => void): () => void {
+    return this.#announceListeners.add(listener)
+  }
+
+  send(input: Input): void {
+    if (this.#inputs.push(input) > 1) return
+    try {
+      for (const next of this.#inputs) this.#step(next)
+    } finally {
+      this.#inputs.length = 0
+    }
+  }
+
+  #step(input: Input): void {
+    const facts = this.#gather()
+    const before = this.#conduct
+    const [state, effects] = step(this.#state, facts, input)
+    const nextMs = nextStepMs(state, facts)
+    this.#state = state
+    this.#conduct = conductOf(state, facts)
+    this.#alarm.set(nextMs === Infinity ? undefined : nextMs)
+    this.#publish(before, this.#conduct) // first, so that the others never count on a node that is held
+    for (const effect of effects) this.#perform(effect)
+    if (differs(before, this.#conduct)) this.#listeners.notify(before)
+  }
+
+  #gather(): Facts {
+    const {
+      node,
+      membership,
+      interfaces,
+      watches,
+      hasLostAddress,
+      hasLostRouters,
+      holdDownMs = 0,
+      clock,
+    } = this.#options
+    const peers = membership.peers()
+    const reports = membership.reports()
+    this.#hasSeenKubeProxy ||= [...reports.values()].some(passesCheck)
+    return {
+      ...peers,
+      nowMs: clock.monotonic(),
+      joined: membership.joined,
+      links: interfaces.current(),
+      hasLostAddress: hasLostAddress?.() ?? false,
+      areWatchesBehind: watches.isBehind(),
+      hasLostRouters: peers.reach !== 'most' && (hasLostRouters?.() ?? false),
+      failsCheck: this.#hasSeenKubeProxy && reports.get(node)?.forwarding === 'failed',
+      holdDownMs,
+    }
+  }
+
+  #publish(before: Conduct, { name, standing }: Conduct): void {
+    const { membership, log } = this.#options
+    if (differs(before.standing, standing)) membership.setStanding?.(standing)
+    if (name !== before.name)
+      log.info({
+        event: 'stateChanged',
+        from: before.name,
+        to: name,
+        held: standing.held,
+        msg: `the speaker is ${name}`,
+      })
+  }
+
+  #perform(effect: Effect): void {
+    const { membership, watches } = this.#options
+    if (effect === 'activate') membership.activate()
+    else if (effect === 'search') membership.rejoin()
+else if (effect === 'reopen watches') watches.reconnect()
+    else if (effect === 'ask others to announce') membership.requestReannouncement?.()
+    else this.#announceListeners.notify()
+  }
+}
+
+const differs = (a: unknown, b: unknown) => JSON.stringify(a) !== JSON.stringify(b)

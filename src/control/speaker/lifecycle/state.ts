@@ -1,0 +1,86 @@
+import type { NetworkInterface, PeerFacts, Reannouncers } from '../../../ports/index.ts'
+
+/** What is observed now. All times here are monotonic milliseconds. */
+export interface Facts extends PeerFacts {
+  readonly nowMs: number
+  /** The first join has ended. */
+  readonly joined: boolean
+  readonly links: readonly Pick<NetworkInterface, 'name' | 'carrier' | 'isSilent'>[]
+  /** The node lacks the address at which the other speakers know it. */
+  readonly hasLostAddress: boolean
+  readonly areWatchesBehind: boolean
+  /** The node has BGP peers but no session, and misses half of the speakers too, so the fault may be its own. */
+  readonly hasLostRouters: boolean
+  /** It fails the health check, in a cluster that has kube-proxy. */
+  readonly failsCheck: boolean
+  /** `--hold-down`. */
+  readonly holdDownMs: number
+}
+
+export type Input =
+  /** Facts may have changed, or time has passed. */
+  | 'look'
+  /** Caches and configuration are there, so the speaker could announce. */
+  | 'ready'
+  /** It has decided on all Services. */
+  | 'decided'
+  /** Another node may have announced addresses of this one, or the reverse. */
+  | `reannounce ${Reannouncers}`
+  | 'stop'
+
+export type Effect = 'activate' | 'search' | 'reopen watches' | 'ask others to announce' | 'announce again'
+
+export type Phase =
+  | { readonly at: 'joining' }
+  /** No speaker was active at the join. The time runs from the moment at which the first one is. */
+  | { readonly at: 'cold start'; readonly untilMs?: number }
+  | { readonly at: 'deciding' | 'running' | 'stopping' }
+
+export type Contact =
+  | { readonly at: 'connected' }
+  /** It misses half of the speakers or more. They may be dead, or this node is cut off. */
+  | { readonly at: 'few' | 'none' }
+  | { readonly at: 'rejoining'; readonly untilMs: number }
+
+export type Api = { readonly at: 'current' | 'lost' } | { readonly at: 'behind'; readonly sinceMs: number }
+
+export type Routers =
+  | { readonly at: 'connected' | 'lost' }
+  | { readonly at: 'back'; readonly sinceMs: number; readonly hasCaughtUp: boolean }
+
+export interface HoldDown {
+  /** `away`: the others have taken its addresses. `settling`: it is not held, and not yet a reason to hold others. */
+  readonly at: 'off' | 'away' | 'held' | 'settling' | 'stable'
+  /** The current period, or the last one. */
+  readonly sinceMs: number
+  readonly untilMs: number
+  readonly factor: number
+  /** Each interface of the advertisements that has been usable, and whether it is now. */
+  readonly interfaces: ReadonlyMap<string, boolean>
+}
+
+/** The parts change independently: a speaker can lose the API server while it is held. */
+export interface State {
+  readonly phase: Phase
+  /** It became active together with others, so nobody has answered for its addresses. */
+  readonly isColdStart: boolean
+  readonly contact: Contact
+  /** Links on which it only listens, and until when at the latest. */
+  readonly paused: ReadonlyMap<string, number>
+  /** Until when it tells the others that its link is back, unless its watches catch up before. */
+readonly returningUntilMs?: number
+readonly api: Api
+  readonly routers: Routers
+  readonly holdDown: HoldDown
+  readonly reannouncement?: { readonly dueMs: number; readonly latestMs: number; readonly isForAll: boolean }
+}
+
+export const INITIAL: State = {
+  phase: { at: 'joining' },
+  isColdStart: false,
+  contact: { at: 'connected' },
+  paused: new Map(),
+  api: { at: 'current' },
+  routers: { at: 'connected' },
+  holdDown: { at: 'off', sinceMs: -Infinity, untilMs: -Infinity, factor: 1, interfaces: new Map() },
+}

@@ -1,0 +1,81 @@
+/** Replays transcripts.txt. */
+import assert from 'node:assert/strict'
+import { readFileSync } from 'node:fs'
+import { test } from 'node:test'
+import { ALONE } from '../membership/index.ts'
+import { conductOf } from './conduct.ts'
+import { type Effect, type Facts, INITIAL, type Input } from './state.ts'
+import { nextStepMs, step } from './step.ts'
+
+const HEALTHY: Facts = {
+  ...ALONE,
+  isAnotherActive: true,
+  nowMs: 0,
+  joined: true,
+  links: [],
+  hasLostAddress: false,
+  areWatchesBehind: false,
+  hasLostRouters: false,
+  failsCheck: false,
+  holdDownMs: 0,
+}
+
+function parseFact(word: string): Partial<Facts> {
+  const [name, value] = word.split('=') as [string, string]
+  if (name === 'link')
+    return { links: [{ name: 'eth0', carrier: value !== 'down', isSilent: value === 'silent' || undefined }] }
+  if (name === 'usable') return { usableInterfaces: value === '' ? [] : [value] }
+  assert.ok(name in HEALTHY, `no fact is named ${name}`)
+  return { [name]: name === 'reach' ? value : JSON.parse(value) }
+}
+
+class Replay {
+  #state = INITIAL
+  #facts = HEALTHY
+  readonly #effects: Effect[] = []
+
+  /** A line with only a time causes no step, so it tests the timers. */
+  run(line: string): string {
+    const [command] = line.split(' -> ')
+    const [time, ...words] = command!.split(' ')
+    const nowMs = Number(time)
+    while (nextStepMs(this.#state, this.#facts) <= nowMs) this.#step({ nowMs: nextStepMs(this.#state, this.#facts) })
+    const changes = words.filter(word => word.includes('=')).map(parseFact)
+    if (words.length > 0)
+      this.#step(Object.assign({ nowMs }, ...changes), words.find(word => !word.includes('=')) as Input)
+    return `${command} -> ${this.#describe()}`
+  }
+
+  #step(change: Partial<Facts>, input: Input = 'look'): void {
+    const facts = { ...this.#facts, ...change }
+    const [state, effects] = step(this.#state, facts, input)
+    this.#state = state
+    this.#facts = effects.includes('reopen watches') ? { ...facts, areWatchesBehind: true } : facts
+    this.#effects.push(...effects)
+  }
+
+  #describe(): string {
+    const { name, waitsForOthers, pausedLinks, heldRoutes, standing } = conductOf(this.#state, this.#facts)
+    const flags = {
+      waits: waitsForOthers,
+      paused: pausedLinks.length > 0,
+      [`holds ${heldRoutes} routes`]: heldRoutes !== 'none',
+      ...standing,
+    }
+    const set = Object.entries(flags).flatMap(([flag, isSet]) => (isSet ? flag : []))
+    return [name, ...set, ...this.#effects.splice(0)].join('; ')
+  }
+}
+
+const [, ...transcripts] = readFileSync(new URL('transcripts.txt', import.meta.url), 'utf8')
+  .trim()
+  .split('\n\n')
+assert.ok(transcripts.length > 0)
+for (const [title, ...lines] of transcripts.map(text => text.split('\n')))
+  test(title!.slice('# '.length), () => {
+    const replay = new Replay()
+    assert.deepEqual(
+      lines.map(line => replay.run(line)),
+      lines,
+    )
+  })

@@ -1,0 +1,154 @@
+/** The lifecycle of a speaker as a function: state, facts and input in, state and effects out. */
+import { DURATIONS } from './durations.ts'
+import { nextHoldDown } from './hold-down.ts'
+import type { Api, Contact, Effect, Facts, Input, Routers, State } from './state.ts'
+
+export function step(before: State, observed: Facts, input: Input): [State, Effect[]] {
+  if (input === 'stop' || before.phase.at === 'stopping') return [{ ...before, phase: { at: 'stopping' } }, []]
+  // A starting speaker hears the heartbeats of others before it has joined them.
+  if (!observed.joined) return [before, []]
+  // After a network fault the old connection looks healthy, and may lack changes for many seconds.
+  const hasLinkBack = observed.links.some(link => isBack(link, before))
+const hasRoutersBack = before.routers.at === 'lost' && !observed.hasLostRouters
+const reopens = hasLinkBack || hasRoutersBack || hasFoundOthers(before, observed)
+  const facts = reopens ? { ...observed, areWatchesBehind: true } : observed
+  const [start, startEffects] = nextStart(before, facts, input)
+  const [reannouncement, announceEffects] = nextReannouncement(before, facts, input)
+  const state: State = {
+    ...start,
+    contact: nextContact(before, facts),
+    paused: nextPaused(before, facts),
+    returningUntilMs: hasLinkBack ? facts.nowMs + DURATIONS.returning : stillReturning(before, facts),
+api: nextApi(before, facts),
+    routers: nextRouters(before, facts),
+    holdDown: nextHoldDown(before.holdDown, facts),
+    reannouncement,
+  }
+  const effects = [...startEffects, ...announceEffects]
+if (hasLinkBack) effects.push('search')
+if (reopens) effects.push('reopen watches')
+return [state, effects]
+}
+
+/** When `step` is due without an event; Infinity for never. */
+export function nextStepMs(state: State, { nowMs, hasLostAddress }: Facts): number {
+  const { phase, contact, api, routers, holdDown, reannouncement } = state
+  if (phase.at === 'stopping') return Infinity
+  const times = [holdDown.untilMs, ...state.paused.values()]
+  if (phase.at === 'cold start') times.push(phase.untilMs ?? Infinity)
+  if (reannouncement !== undefined) times.push(reannouncement.dueMs)
+  if (isRejoining(state)) times.push(nowMs + DURATIONS.pollWhileRejoining)
+  if (contact.at !== 'connected' || routers.at !== 'connected') times.push(nowMs + DURATIONS.pollRouters)
+  if (api.at !== 'current' || hasLostAddress) times.push(nowMs + DURATIONS.pollWatches)
+  return Math.min(...times.filter(ms => ms > nowMs))
+}
+
+export function isRejoining({ contact, paused }: State): boolean {
+  return contact.at === 'rejoining' || [...paused.values()].some(Number.isFinite)
+}
+
+/**
+ * A speaker that starts beside active ones announces first, and becomes active afterwards: until then the others answer
+ * for its addresses. If all start together, each would thus announce every address. So in a cold start they become
+ * active first, and wait for one another.
+ */
+function nextStart(
+  { phase, isColdStart }: State,
+  facts: Facts,
+  input: Input,
+): [Pick<State, 'phase' | 'isColdStart'>, Effect[]] {
+  const { nowMs, isAnotherActive, isAnotherStarting } = facts
+  const deciding = { at: 'deciding' } as const
+  if (input === 'decided' && phase.at !== 'running')
+    return [{ phase: { at: 'running' }, isColdStart }, isColdStart ? [] : ['activate']]
+  if (phase.at === 'joining' && isAnotherActive) return [{ phase: deciding, isColdStart }, []]
+  if (phase.at !== 'joining' && phase.at !== 'cold start') return [{ phase, isColdStart }, []]
+
+  let untilMs = phase.at === 'cold start' ? phase.untilMs : undefined
+  if (isAnotherActive || (input === 'ready' && isAnotherStarting)) untilMs ??= nowMs + DURATIONS.coldStart
+  const isOverdue = nowMs >= (untilMs ?? Infinity)
+  const activates = input === 'ready' && untilMs !== undefined && !isOverdue && !isColdStart
+  const isOver = isOverdue || (input === 'ready' && !isAnotherStarting)
+  return [
+    { phase: isOver ? deciding : { at: 'cold start', untilMs }, isColdStart: isColdStart || activates },
+    activates ? ['activate'] : [],
+  ]
+}
+
+function stillReturning({ returningUntilMs: untilMs = -Infinity }: State, facts: Facts): number | undefined {
+return facts.areWatchesBehind && facts.nowMs < untilMs ? untilMs : undefined
+}
+
+/** After a reboot of the switch no node knows more than this one or has its clients, so waiting gains nothing. */
+function hasCaughtUp({ areWatchesBehind, areAllReturning, hasFoundAll, reach }: Facts): boolean {
+return !areWatchesBehind || (areAllReturning && hasFoundAll && reach === 'most')
+}
+
+function hasFoundOthers({ contact }: State, { reach }: Facts): boolean {
+  return (contact.at === 'few' || contact.at === 'none') && reach === 'most'
+}
+
+/** Carrier is not enough: spanning tree may still block the switch port. */
+function isBack({ name, carrier, isSilent }: Facts['links'][number], { paused }: State): boolean {
+  return paused.get(name) === Infinity && carrier && !isSilent
+}
+
+function isUpToDate(facts: Facts): boolean {
+return facts.reach === 'most' && facts.hasFoundAll && hasCaughtUp(facts)
+}
+
+function nextContact(before: State, facts: Facts): Contact {
+  const { contact } = before
+  if (facts.reach !== 'most') return { at: facts.reach }
+  if (hasFoundOthers(before, facts)) return { at: 'rejoining', untilMs: facts.nowMs + DURATIONS.search }
+  const searches = contact.at === 'rejoining' && facts.nowMs < contact.untilMs && !isUpToDate(facts)
+  return searches ? contact : { at: 'connected' }
+}
+
+/**
+ * A speaker that is cut off takes every address for its own. If it announced as soon as its link is back, it would take
+ * clients from the real owners and reset their connections. So it first finds the others and catches up.
+ */
+function nextPaused(before: State, facts: Facts): State['paused'] {
+  const paused = new Map<string, number>()
+  if (isUpToDate(facts)) return paused
+  for (const link of facts.links) {
+    const untilMs = before.paused.get(link.name)
+    if (facts.reach !== 'most' && !link.carrier) paused.set(link.name, Infinity)
+    else if (untilMs === undefined) continue
+    else if (hasFoundOthers(before, facts) || isBack(link, before))
+      paused.set(link.name, facts.nowMs + DURATIONS.search)
+    else if (facts.nowMs < untilMs) paused.set(link.name, untilMs)
+  }
+  return paused
+}
+
+function nextApi({ api, returningUntilMs }: State, { areWatchesBehind, nowMs }: Facts): Api {
+  if (!areWatchesBehind) return { at: 'current' }
+  if (api.at === 'current') return { at: 'behind', sinceMs: nowMs }
+  const limitMs = returningUntilMs !== undefined ? DURATIONS.apiLostAfterReturn : DURATIONS.apiLost
+  return api.at === 'behind' && nowMs - api.sinceMs >= limitMs ? { at: 'lost' } : api
+}
+
+function nextRouters({ routers }: State, facts: Facts): Routers {
+  if (facts.hasLostRouters) return { at: 'lost' }
+  if (routers.at === 'lost') return { at: 'back', sinceMs: facts.nowMs, hasCaughtUp: false }
+  if (routers.at !== 'back' || facts.nowMs - routers.sinceMs >= DURATIONS.localRoutes) return { at: 'connected' }
+  return { ...routers, hasCaughtUp: routers.hasCaughtUp || hasCaughtUp(facts) }
+}
+
+/** Turns a series of reasons into one announcement of this speaker, and at most one request to the others. */
+function nextReannouncement(
+  { reannouncement: waiting }: State,
+  { nowMs, hasFoundAll }: Facts,
+  input: Input,
+): [State['reannouncement'], Effect[]] {
+  const latestMs = waiting?.latestMs ?? nowMs + DURATIONS.announceAgainAtLatest
+  const isForAll = input === 'reannounce all speakers' || waiting?.isForAll === true
+  const isRequested = input.startsWith('reannounce')
+  if (!isRequested && (waiting === undefined || nowMs < waiting.dueMs)) return [waiting, []]
+  // Until it has found all nodes, this speaker may still hold their addresses.
+  if (nowMs < latestMs && (isRequested || !hasFoundAll))
+    return [{ dueMs: Math.min(nowMs + DURATIONS.announceAgain, latestMs), latestMs, isForAll }, []]
+  return [undefined, isForAll ? ['ask others to announce', 'announce again'] : ['announce again']]
+}

@@ -1,0 +1,52 @@
+/** Sums up the other speakers for the lifecycle of this one. */
+import type { PeerFacts } from '../../../ports/index.ts'
+import type { HealthSources } from './member-health.ts'
+import type { MemberStatus } from './member-status.ts'
+
+/** A speaker that knows of no other one. */
+export const ALONE: PeerFacts = {
+  reach: 'most',
+  hasFoundAll: true,
+  isMinority: false,
+  isAnotherActive: false,
+  isAnotherStarting: false,
+  isAnotherStable: false,
+  areAllReturning: false, usableInterfaces: [],
+}
+
+interface Judged {
+  readonly statuses: ReadonlyMap<string, MemberStatus>
+  readonly members: ReadonlySet<string>
+  /** By heartbeats or by memberlist, whether or not another node confirms it. */
+  readonly dead: ReadonlySet<string>
+  readonly isMinority: boolean
+}
+
+export function peerFactsOf(
+  { self, own, listed, direct }: HealthSources,
+  { statuses, members, dead, isMinority }: Judged,
+): PeerFacts {
+  const missed = new Set([...dead].filter(node => statuses.get(node) !== 'contradicted'))
+  const unlisted = [...direct].filter(([node, { joining }]) => !joining && !listed.has(node))
+  // After a partition, heartbeats arrive before memberlist lists the nodes again. Until then they count as missed.
+  for (const [node, { state }] of unlisted) if (state === 'alive') missed.add(node)
+  const reached = [...members].filter(node => node !== self && !missed.has(node))
+  return {
+    reach: reachOf(reached.length, missed.size),
+    // A speaker that returns finds the others one by one. A node that only this speaker misses is probably alive.
+    hasFoundAll: unlisted.every(
+      ([, { state, confirmedBy }]) => state === 'left' || (state === 'dead' && confirmedBy.length > 0),
+    ),
+    isMinority,
+    isAnotherActive: members.size > 1,
+    isAnotherStarting: [...statuses.values()].includes('joining'),
+    isAnotherStable: reached.some(node => listed.get(node)!.stable),
+    areAllReturning: reached.length > 0 && reached.every(node => listed.get(node)!.returning),
+usableInterfaces: own.interfaces ?? [],
+  }
+}
+
+function reachOf(others: number, missed: number): PeerFacts['reach'] {
+  if (missed <= others) return 'most'
+  return others === 0 ? 'none' : 'few'
+}

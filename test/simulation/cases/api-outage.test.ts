@@ -1,0 +1,70 @@
+/** Some speakers have lost the API server, while others follow its changes. */
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { putConfiguration } from '../kubernetes/objects.ts'
+import { LOSSY, QUIET_MS, Trial } from './trial.ts'
+
+const AGREEMENT_MS = 12_000
+
+/** node2 was the only node that may announce, and has missed that these are now. */
+async function outdated(...selected: string[]): Promise<Trial> {
+  const trial = await Trial.start(4, { conditions: LOSSY })
+  putConfiguration(trial.world, ['node2'])
+  await trial.world.run(QUIET_MS)
+  trial.fault('api-unreachable', ['node2'])
+  putConfiguration(trial.world, selected)
+  await trial.world.run(1000)
+  return trial
+}
+
+test('an outdated speaker yields, and answers again within 3 s of being selected again', async () => {
+  const trial = await outdated('node4')
+  await trial.expectOwners(AGREEMENT_MS, 'node4')
+  await trial.expectNoMove(20_000)
+  const roleOn = (node: string) => trial.machine(node).speaker?.ours?.announcing.verdict('default/arp-cluster-0')?.role
+  assert.deepEqual(trial.nodes.map(roleOn), ['Standby', 'Yielded', 'Standby', 'Owner'])
+  assert.deepEqual([trial.stateOf('node2'), trial.used], ['Isolated(API)', trial.owners])
+  putConfiguration(trial.world, ['node2'])
+  await trial.expectOwners(3000, 'node2')
+})
+
+for (const [selected, owner, limitMs] of [
+  [['node4'], 'node2', 700],
+  [['node3', 'node4'], 'node3', AGREEMENT_MS],
+] as const)
+  test(`with ${selected} selected, ${owner} answers when node4 dies`, async () => {
+    const trial = await outdated(...selected)
+    await trial.world.run(AGREEMENT_MS)
+    trial.fault('reboot', ['node4'])
+    await trial.expectOwners(limitMs, owner)
+  })
+
+test('two speakers that have lost the API server at different times agree on one owner', async () => {
+  const trial = await outdated('node1')
+  trial.fault('api-unreachable', ['node1'])
+  await trial.expectOwners(AGREEMENT_MS, 'node1')
+  await trial.expectNoMove(60_000)
+})
+
+test('with --no-fail-back, a speaker with outdated records takes the addresses that nobody answers for', async () => {
+  const trial = await Trial.start(3, { noFailBack: true })
+  await trial.during(QUIET_MS, 'node-drained', ['node2', 'node3'])
+  await trial.world.run(1000)
+  trial.fault('api-unreachable', ['node3'])
+  await trial.expectNoMove(70_000)
+  await trial.during(QUIET_MS, 'node-drained', ['node1', 'node3'])
+  await trial.expectOwners(0, 'node2')
+  trial.fault('reboot', ['node2'])
+  await trial.world.run(1000)
+  assert.ok(trial.owners.includes(''), 'node1 elects node3 for some addresses, which elects node1')
+  await trial.within(25_000, () => trial.isAmong(trial.nodes))
+  await trial.expectNoMove(20_000)
+})
+
+test('with --no-fail-back, addresses stay away from a node that rebooted with the leading controller', async () => {
+const trial = await Trial.start(3, { noFailBack: true })
+assert.ok(trial.owners.includes('node3'))
+await trial.during(10_000, 'reboot', ['node3'])
+await trial.expectNoMove(QUIET_MS)
+assert.equal(trial.stateOf('node3'), 'Active')
+})

@@ -1,0 +1,129 @@
+/** How fast addresses move, and what must not move them. */
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { QUIET_MS, Trial } from './trial.ts'
+
+for (const [count, fastFailover, limitMs] of [
+  [3, false, 420],
+  [20, false, 420],
+  [2, false, 1100],
+  [3, true, 100],
+  [10, true, 100],
+  [20, true, 200],
+  [2, true, 1000],
+] as const)
+  test(`one of ${count} nodes dies, fast failover ${fastFailover}: clients follow within ${limitMs} ms`, async () => {
+    const trial = await Trial.start(count, { fastFailover })
+    const dead = trial.owners[0]!
+    trial.fault('reboot', [dead])
+    await trial.within(limitMs, () => !trial.used.includes(dead))
+    assert.deepEqual(trial.used, trial.owners)
+  })
+
+test('a quiet speaker sends about six packets a second', async () => {
+  const trial = await Trial.start(8)
+  const before = trial.world.network.sent
+  await trial.expectNoMove(2000)
+  const rate = (trial.world.network.sent - before) / 2 / 8
+  assert.ok(rate >= 5 && rate < 7, `${rate}`)
+})
+
+test('a node that dies together with its neighbors in the ring is dropped within a second', async () => {
+  const trial = await Trial.start(8)
+  const dead = trial.nodes.slice(2, 5)
+  trial.fault('reboot', dead)
+  await trial.within(1000, () => trial.isAmong(trial.except(...dead)))
+})
+
+for (const [loss, jitterMs, fastFailover] of [
+  [0.01, 10, false],
+  [0.05, 10, false],
+  [0.01, 2, true],
+] as const)
+  test(`${100 * loss} % loss, stalls and clock changes move nothing, fast failover ${fastFailover}`, async () => {
+    const trial = await Trial.start(5, { fastFailover, conditions: { loss, jitterMs, duplicate: 0.02 } })
+    for (const node of trial.nodes) {
+      trial.fault('speaker-stalls', [node])
+      trial.fault('clock-jumps', [node])
+      await trial.expectNoMove(3011)
+    }
+  })
+
+test('a speaker without --fast-failover may stall beside speakers with it', async () => {
+  const trial = await Trial.start(4)
+  for (const node of trial.except('node4')) {
+    trial.machine(node).flags = ['--fast-failover']
+    trial.machine(node).replaceSpeaker()
+    await trial.world.run(QUIET_MS)
+    trial.fault('speaker-stalls', ['node4'])
+    await trial.expectNoMove(2000)
+  }
+})
+
+for (const kind of ['partition', 'one-way-loss'] as const)
+  test(`${kind} between two nodes moves nothing`, async () => {
+    const trial = await Trial.start(5)
+    const repair = trial.fault(kind, ['node2'], ['node3'])
+    await trial.expectNoMove(12_000)
+    repair()
+    await trial.expectNoMove(3000)
+  })
+
+for (const requireMajority of [false, true])
+  test(`both sides notice a partition and its end, majority rule ${requireMajority}`, async () => {
+    const trial = await Trial.start(7, { requireMajority })
+    const before = trial.owners
+    const [small, large] = [trial.nodes.slice(0, 3), trial.nodes.slice(3)]
+    const repair = trial.fault('partition', small, large)
+    await trial.within(1000, () => trial.isAmong(large) && trial.isAmong(requireMajority ? trial.nodes : small))
+    await trial.expectNoMove(12_000)
+    repair()
+    await trial.expectOwners(2000, before)
+  })
+
+for (const without of [[], ['heartbeats']] as const) {
+  test(`speakers that start together announce only their own addresses, without [${without}]`, async () => {
+    const trial = await Trial.start(5, { without })
+    assert.equal(trial.count('serviceAnnounced'), trial.owners.length)
+  })
+
+  test(`in a rollout each address always has an owner, and no client moves, without [${without}]`, async () => {
+    const trial = await Trial.start(3, { without })
+    const before = trial.owners
+    trial.fault('rollout')
+    await trial.within(20_000, () => {
+      assert.deepEqual([trial.owners.includes(''), trial.used], [false, before])
+      return !trial.isRollingOut && trial.machine('node3').ready() === true
+    })
+    await trial.world.run(3000)
+    assert.equal(trial.count('announcedAgain'), 0)
+  })
+
+  for (const ms of [600, 12_000])
+    test(`clients return to the owners after cuts of ${ms} ms in each direction, without [${without}]`, async () => {
+      const trial = await Trial.start(3, { without })
+      const before = trial.owners
+      const rest = [...trial.except('node1'), 'client']
+      for (const [kind, on, towards] of [
+        ['partition', ['node1'], rest],
+        ['one-way-loss', ['node1'], rest],
+        ['one-way-loss', rest, ['node1']],
+      ] as const) {
+        await trial.during(ms, kind, on, towards)
+        await trial.world.run(4000)
+        assert.deepEqual(trial.used, before, `${kind} ${on}`)
+      }
+    })
+}
+
+for (const count of [2, 3, 5])
+test(`${count} nodes answer within 0.3 s after a reboot of the switch, also without the API server`, async () => {
+const trial = await Trial.start(count)
+const before = trial.owners
+trial.fault('api-unreachable', trial.nodes)
+await trial.during(20_500, 'link-down', trial.nodes)
+await trial.world.run(1)
+trial.world.segment.send('client', 'ipv4', new Uint8Array(60).fill(0xff)) // any frame shows that the ports forward
+await trial.within(300, () => trial.nodes.every(node => trial.stateOf(node) === 'Active'))
+await trial.expectOwners(0, before)
+})

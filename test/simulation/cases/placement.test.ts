@@ -1,0 +1,100 @@
+/** Which node gets an address: hold-down, balance, kube-proxy, drains and the configuration. */
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { ipAddressPools, nodes } from '../../../src/api/index.ts'
+import { named, nodeObject } from '../kubernetes/objects.ts'
+import { plainSetup } from '../setup.ts'
+import { QUIET_MS, Trial } from './trial.ts'
+
+for (const kind of ['reboot', 'speaker-killed'] as const)
+  test(`after ${kind} a node is held, and then takes its addresses back`, async () => {
+    const trial = await Trial.start(4, { holdDownSeconds: 10 })
+    const before = trial.owners
+    await trial.during(2000, kind, ['node2'])
+    await trial.expectNoMove(9500)
+    assert.equal(trial.stateOf('node2'), 'Held')
+    await trial.expectOwners(4500, before)
+  })
+
+for (const [count, state] of [
+  [3, 'Held'],
+  [2, 'Active'],
+] as const)
+  test(`one of ${count} nodes is ${state} after a partition, and takes over if no other is left`, async () => {
+    const trial = await Trial.start(count, { holdDownSeconds: 20 })
+    await trial.during(15_000, 'partition', ['node1'], trial.except('node1'))
+    await trial.world.run(3000)
+    assert.equal(trial.stateOf('node1'), state)
+    trial.fault('reboot', trial.except('node1'))
+    await trial.expectOwners(10_000, 'node1')
+  })
+
+test('balanced placement stays even while nodes die', async () => {
+  const trial = await Trial.start(6, { ...plainSetup(6, 60), balancedPlacement: true })
+  for (const dead of [1, 2, 3]) {
+    trial.fault('reboot', [`node${dead}`])
+    const alive = trial.nodes.slice(dead)
+    await trial.within(1000, () => trial.isAmong(alive))
+    const loads = alive.map(node => trial.owners.filter(owner => owner === node).length)
+    assert.ok(Math.max(...loads) <= 60 / alive.length + 1, `${loads}`)
+  }
+})
+
+test('clients leave a drained node, and return', async () => {
+  const trial = await Trial.start(4)
+  const before = trial.owners
+  const repair = trial.fault('node-drained', [before[0]!])
+  await trial.within(20, () => !trial.used.includes(before[0]))
+  repair()
+  await trial.within(20, () => trial.used.join() === before.join())
+})
+
+test('a node without kube-proxy keeps its addresses for 30 s, and then loses its clients', async () => {
+  const trial = await Trial.start(4)
+  const node = trial.owners[0]!
+  trial.fault('kube-proxy-stopped', [node])
+  await trial.expectNoMove(30_000)
+  await trial.within(15_500, () => !trial.used.includes(node))
+})
+
+for (const kind of ['reboot', 'link-down'] as const)
+  test(`after ${kind} a node takes no client back without kube-proxy`, async () => {
+    const trial = await Trial.start(4)
+    const before = trial.owners
+    const repair = trial.fault('kube-proxy-stopped', [before[0]!])
+    await trial.during(5000, kind, [before[0]!])
+    await trial.world.run(8000)
+    assert.ok(!trial.used.includes(before[0]))
+    repair()
+    await trial.expectOwners(5000, before)
+  })
+
+test('nothing moves when kube-proxy stops on all nodes, and starts again on one after another', async () => {
+  const trial = await Trial.start(4)
+  const repairs = trial.nodes.map(node => trial.fault('kube-proxy-stopped', [node]))
+  await trial.expectNoMove(50_000)
+  for (const repair of repairs) {
+    repair()
+    await trial.expectNoMove(6000)
+  }
+})
+
+test('a node without a Node object loses its addresses, and gets them back with it', async () => {
+  const trial = await Trial.start(4)
+  const before = trial.owners
+  const name = before[0]!
+  trial.world.kube.remove(nodes, { name })
+  await trial.within(2000, () => trial.isAmong(trial.except(name)) && trial.isAmong(trial.nodes))
+  trial.world.kube.put(nodes, nodeObject(name, trial.world.faults, true))
+  await trial.expectOwners(2000, before)
+})
+
+test('addresses whose pools were deleted keep one owner, also after a reboot', async () => {
+  const trial = await Trial.start(4)
+  const node = trial.owners[0]!
+  for (const pool of ['layer2', 'bgp']) trial.world.kube.remove(ipAddressPools, named(pool))
+  await trial.expectNoMove(2000)
+  await trial.during(2000, 'reboot', [node])
+  await trial.expectNoMove(QUIET_MS)
+  assert.deepEqual([trial.stateOf(node), trial.isAmong(trial.nodes)], ['Starting', true])
+})
