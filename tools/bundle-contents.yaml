@@ -176,7 +176,6 @@ return-path:
   - adapters/linux/bfd
   - adapters/linux/heartbeat
   - adapters/linux/keep-connections
-  - adapters/linux/layer2
   - adapters/linux/netlink
   - adapters/linux/nftables
   - adapters/linux/return-path
@@ -203,6 +202,7 @@ return-path:
   - protocols/ethernet
   - protocols/holders
   - protocols/ndp
+  - protocols/node-responder
 frr-metrics:
   - adapters/http
   - adapters/kube

@@ -55,8 +55,9 @@ run_suite() {
   node tools/run-tests.ts "$@"
 }
 
-# A node returns after its Pods have moved; rollouts without a Secret; faults of any kind.
+# In the lab: a node returns after its Pods have moved; rollouts without a Secret; faults of any kind.
 run_fixed_seeds() {
+  node test/simulation/run.ts --seed 1 --runs 100 --minutes 2
   node test/robustness/run.ts --seed 3342 --minutes 0.4 --faults link-down,pods-move
   node test/robustness/run.ts --seed 10 --minutes 0.4 --faults peer-secret-missing,rollout
   node test/robustness/run.ts --seed 102 --minutes 0.6

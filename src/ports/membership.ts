@@ -84,8 +84,8 @@ export interface PeerFacts {
   /** A speaker that this one reaches has been stable for its whole hold-down period. */
   readonly isAnotherStable: boolean
   /** It reaches other speakers, and each of them says that it is `returning`. */
-readonly areAllReturning: boolean
-/** What this speaker publishes. */
+  readonly areAllReturning: boolean
+  /** What this speaker publishes. */
   readonly usableInterfaces: readonly string[]
 }
 
@@ -101,8 +101,8 @@ export interface Standing {
   readonly stable: boolean
   /** It has lost the API server or its address. */
   readonly isolated: boolean
-/** Its link has just returned, and it has not caught up with the API server. */
-readonly returning?: boolean
+  /** Its link has just returned, and it has not caught up with the API server. */
+  readonly returning?: boolean
 }
 
 export interface StandingPublisher {

@@ -25,39 +25,40 @@ const NOT_SIMULATED: readonly FaultKind[] = [
 const KINDS = [...FAULT_KINDS, ...SIMULATED_KINDS].filter(kind => !NOT_SIMULATED.includes(kind))
 
 interface Theme {
-readonly kinds: readonly FaultKind[]
-/** Options that are about these faults. Each is set in some seeds. */
-readonly favors?: readonly Partial<Setup>[]
-/** The shares of seeds in which nodes are missing from the start, and of those with many addresses. */
-readonly degraded?: number
-readonly large?: number
+  readonly kinds: readonly FaultKind[]
+  /** Options that are about these faults. Each is set in some seeds. */
+  readonly favors?: readonly Partial<Setup>[]
+  /** The shares of seeds in which nodes are missing from the start, and of those with many addresses. */
+  readonly degraded?: number
+  readonly large?: number
 }
 
 /** Among all faults and options, those that are hard together seldom meet. So a seed has a theme. */
 const THEMES: readonly Theme[] = [
-{ kinds: KINDS }, { kinds: KINDS },
-{ kinds: KINDS.filter(kind => HARMLESS.includes(kind)), degraded: 0 },
-{ kinds: ['rollout', 'speaker-frozen', 'speaker-killed', 'invalid-configuration'], degraded: 0 },
-{ kinds: ['partition', 'one-way-loss'], favors: [{ requireMajority: true }] },
-{ kinds: ['link-down', 'reboot'], favors: [{ holdDownSeconds: 10 }, { requireMajority: true }] },
-{ kinds: ['reboot', 'node-hangs', 'node-reset', 'node-shutdown', 'api-unreachable'], favors: [{ noFailBack: true }] },
-{ kinds: ['kube-proxy-stopped', 'kubelet-stopped', 'pods-move'], degraded: 0.6 },
-{ kinds: ['api-unreachable', 'watches-lag', 'node-excluded', 'node-drained'], large: 0.15 },
+  { kinds: KINDS },
+  { kinds: KINDS },
+  { kinds: KINDS.filter(kind => HARMLESS.includes(kind)), degraded: 0 },
+  { kinds: ['rollout', 'speaker-frozen', 'speaker-killed', 'invalid-configuration'], degraded: 0 },
+  { kinds: ['partition', 'one-way-loss'], favors: [{ requireMajority: true }] },
+  { kinds: ['link-down', 'reboot'], favors: [{ holdDownSeconds: 10 }, { requireMajority: true }] },
+  { kinds: ['reboot', 'node-hangs', 'node-reset', 'node-shutdown', 'api-unreachable'], favors: [{ noFailBack: true }] },
+  { kinds: ['kube-proxy-stopped', 'kubelet-stopped', 'pods-move'], degraded: 0.6 },
+  { kinds: ['api-unreachable', 'watches-lag', 'node-excluded', 'node-drained'], large: 0.15 },
 ]
 
 export function scenarioOf(seed: number): Scenario {
   const dice = new Dice(seed)
   const { kinds: all, favors = [], degraded = 0.25, large = 0.02 } = dice.pick(THEMES)
-const setup: Setup = Object.assign(setupOf(dice, seed, dice.chance(large)), ...dice.some(favors, 0.4))
-const possible = all.filter(kind => kind !== 'health-port-opens' || !setup.hasHealthPort)
-const kinds = [dice.pick(possible), ...dice.some(possible, 0.6)]
+  const setup: Setup = Object.assign(setupOf(dice, seed, dice.chance(large)), ...dice.some(favors, 0.4))
+  const possible = all.filter(kind => kind !== 'health-port-opens' || !setup.hasHealthPort)
+  const kinds = [dice.pick(possible), ...dice.some(possible, 0.6)]
   const drawn = scheduleOf(dice, setup, DURATION_MS, kinds).slice(0, setup.services.length < MANY_ADDRESSES ? 12 : 4)
   const kept = dice.chance(0.4) ? drawn.filter((_, i) => i % 4 === 1) : drawn
   const varied = kept.flatMap((fault, i) => vary(dice, setup, fault, kept[i - 1]))
   const missing = dice.chance(degraded) ? preconditions(dice, setup) : []
-const waitMs = missing.length === 0 ? 0 : LONG_AGO_MS
-const later = varied.map(fault => ({ ...fault, beginMs: waitMs + fault.beginMs, endMs: waitMs + fault.endMs }))
-const schedule = [...missing, ...later].map((fault, i) => ({ ...fault, id: i + 1 }))
+  const waitMs = missing.length === 0 ? 0 : LONG_AGO_MS
+  const later = varied.map(fault => ({ ...fault, beginMs: waitMs + fault.beginMs, endMs: waitMs + fault.endMs }))
+  const schedule = [...missing, ...later].map((fault, i) => ({ ...fault, id: i + 1 }))
   return { setup, schedule }
 }
 
@@ -104,7 +105,7 @@ function servicesOf(dice: Dice, isLarge: boolean): ServicePlan[] {
 
 /** Nodes that are dead for good, and one that has yet to join. */
 function preconditions(dice: Dice, { nodes, apiNode }: Setup): ScheduledFault[] {
-  if (nodes.length < 3  ) return []
+  if (nodes.length < 3) return []
   const lasting = { id: 0, beginMs: 0, endMs: Infinity }
   const dead = dice.some(nodes.slice(0, -2), 0.6).filter(node => node !== apiNode)
   const faults = dead.map((node): ScheduledFault => ({ ...lasting, kind: 'reboot', on: [node] }))
@@ -129,15 +130,16 @@ function vary(
     return [{ ...fault, on, towards: [...nodes.filter(node => !on.includes(node)), 'client', 'router'] }]
   }
   // The node reaches only one other node.
-if (kind === 'partition' && dice.chance(0.4)) {
-const others = nodes.filter(node => !fault.on.includes(node))
-const reached = dice.pick(others)
-return [{ ...fault, towards: others.filter(node => node !== reached) }]
-}
-if (dice.chance(0.06)) return [{ ...fault, endMs: Infinity }]
+  if (kind === 'partition' && dice.chance(0.4)) {
+    const others = nodes.filter(node => !fault.on.includes(node))
+    const reached = dice.pick(others)
+    return [{ ...fault, towards: others.filter(node => node !== reached) }]
+  }
+  if (dice.chance(0.06)) return [{ ...fault, endMs: Infinity }]
   if (dice.chance(0.2)) return [{ ...fault, endMs: beginMs + dice.milliseconds(0.1, 4) }]
   const isOnOneNode = ({ on, towards }: ScheduledFault) =>
     on.length === 1 && nodes.includes(on[0]!) && towards === undefined
-  if (previous && isOnOneNode(previous) && isOnOneNode(fault) && dice.chance(0.4)) return [{ ...fault, on: previous.on }]
+  if (previous && isOnOneNode(previous) && isOnOneNode(fault) && dice.chance(0.4))
+    return [{ ...fault, on: previous.on }]
   return [fault]
 }

@@ -29,7 +29,7 @@ export async function simulate(
   const lastMs = Math.max(0, ...schedule.flatMap(({ beginMs, endMs }) => [beginMs, endMs]).filter(Number.isFinite))
   // What the last fault has left behind needs this time to exceed its bound, and hold-down to end.
   const afterwardsMs = Math.max(boundMs('starting') + boundMs('served'), 4000 * setup.holdDownSeconds) + 3000
-await world.run(firstMs + lastMs + afterwardsMs)
+  await world.run(firstMs + lastMs + afterwardsMs)
   await recordStatus(cluster)
 
   const unwatched = new Set(all.filter(service => !services.includes(service)).map(({ name }) => name))

@@ -14,6 +14,7 @@ const TEST = 'bash tools/test.sh'
 
 export const PARTS: readonly Part[] = [
   ...['static', 'quick', 'long', 'seeds', 'kernel'].map(name => ({ name, command: `${TEST} ${name}` })),
+  { name: 'simulation', command: 'npm run simulate -- --minutes 30' },
   ...SUITES.slow!.map(file => ({ name: `slow/${basename(file, '.slow.test.ts')}`, command: `${TEST} slow ${file}` })),
   ...CLUSTERS.map(({ name }) => ({ name: `cluster/${name}`, command: `${TEST} cluster --cluster ${name}` })),
   ...COMPARED_CLUSTERS.map(({ name }) => ({ name: `upstream/${name}`, command: `${TEST} upstream --cluster ${name}` })),

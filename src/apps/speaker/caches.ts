@@ -17,7 +17,7 @@ import type { KubeObject, ObjectMeta } from '../../core/object.ts'
 import { RECORDS } from '../../core/service-records.ts'
 
 /** The caches that several parts read. */
-export function cachesOf(informers: Informers, namespace: string, node: string) {
+export function cachesOf(informers: Pick<Informers, 'of'>, namespace: string, node: string) {
   const state = (name: string) =>
     informers.of(configurationStates, { namespace, fieldSelector: `metadata.name=${name}` })
   return {

@@ -69,7 +69,8 @@ function guarantee(name: string, cases: (breaks: Case, holds: Case) => void): vo
 test('a history without faults breaks nothing, and each guarantee of layer 2 applies to most of it', () => {
   const { violations, coverage } = check(historyOf([]))
   assert.deepEqual(violations, [])
-  for (const { guarantee, share } of coverage) assert.ok(share > 0.8 || guarantee === 'safe-rollout', guarantee)
+  for (const { guarantee, share } of coverage)
+    assert.ok(share > 0.8 || ['safe-rollout', 'no-fail-back'].includes(guarantee), guarantee)
 })
 
 guarantee('stable-address', (breaks, holds) => {
@@ -105,6 +106,11 @@ guarantee('served', (breaks, holds) => {
   const failures = [connects(10, false), connects(40, true)]
   breaks('nobody takes over', [cut, gap])
   holds('another node takes over', [cut, gap, announced(11, second)])
+  breaks(
+    'clients stay on a dead node for 11 s',
+    [cut, announced(11, second), connects(10, false), connects(21, true)],
+    { policy: 'Local' },
+  )
   breaks('the client does not follow', [cut, announced(11, second), failures])
   breaks('nobody takes over without the API server', [during(5, 50, 'api-unreachable', NODES), cut, gap])
   holds('no other node has a local endpoint', [endpoints(1, first), cut, gap], { policy: 'Local' })
@@ -162,6 +168,25 @@ guarantee('no-withdrawal', (breaks, holds) => {
   ])
   breaks('the owner is silent for 3 s', [announced(30), announced(33, first)])
   holds('the preferred node takes over', [announced(1, second), announced(30, first)])
+})
+
+guarantee('one-owner-outdated', (breaks, holds) => {
+  const both = [during(10, 100, 'api-unreachable', [first]), endpoints(15, second), announced(15, first, second)]
+  holds('the outdated node yields', [...both, announced(25, second)])
+  breaks('it never does', both)
+})
+
+guarantee('few-moves', (breaks, holds) => {
+  const flaps = [20, 30, 40].flatMap(from => [announced(from, second), announced(from + 5, first)])
+  breaks('the address goes back and forth', flaps)
+  holds('the link does too', [...[20, 30, 40].map(from => during(from, from + 5, 'link-down', [first])), flaps])
+  breaks('it returns to an excluded node', [during(19, 50, 'node-excluded', [first]), flaps.slice(0, 2)])
+})
+
+guarantee('no-fail-back', (breaks, holds) => {
+  const returns = [during(20, 50, 'reboot', [first]), announced(21, second), announced(55, first)]
+  breaks('the address returns after a reboot', returns, { noFailBack: true })
+  holds('no controller ran meanwhile', [during(19, 60, 'controller-killed'), ...returns], { noFailBack: true })
 })
 
 guarantee('undisturbed', (breaks, holds) => {

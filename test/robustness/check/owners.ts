@@ -42,20 +42,20 @@ function isInformed(node: string, service: WatchedService, moment: Moment, { opt
 const MAX_GAINS = 2
 
 export function fewMoves(run: Run, { service, address }: Subject): Judge {
-const { moments } = run
+  const { moments } = run
   /** The nodes that began to announce it since the last event that explains a move. */
   let gains: string[] = []
   return (moment, i) => {
-const { event, faults } = moment
-if (event === undefined) return []
+    const { event, faults } = moment
+    if (event === undefined) return []
     const isOwnChange = event.kind === 'endpoints' && event.service === service.name
     if (isOwnChange || ['fault', 'repair', 'speaker', 'stall'].includes(event.kind)) gains = []
     if (event.kind !== 'announcers' || event.address !== address || i === 0) return []
     const gaining = event.nodes.filter(node => !announces(node, address, moments[i - 1]!))
     gains.push(...gaining)
-const isLeftToExcluded = event.nodes.length > 0 && event.nodes.every(node => faults.hit(node, 'node-excluded'))
-const rightful = gains.find(node => isFit(node, service, moment, run) && !mayMissChanges(node, moment))
-if (isLeftToExcluded && rightful !== undefined) return [`${rightful} gives it back to an excluded node`]
+    const isLeftToExcluded = event.nodes.length > 0 && event.nodes.every(node => faults.hit(node, 'node-excluded'))
+    const rightful = gains.find(node => isFit(node, service, moment, run) && !mayMissChanges(node, moment))
+    if (isLeftToExcluded && rightful !== undefined) return [`${rightful} gives it back to an excluded node`]
     return gaining
       .filter(node => gains.filter(other => other === node).length > MAX_GAINS)
       .map(node => `${node} takes it again and again`)

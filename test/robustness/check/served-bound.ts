@@ -11,7 +11,8 @@ const SINGLE: Partial<Record<FaultKind, string>> = {
   reboot: 'served-crash',
   'speaker-killed': 'served-crash',
   'speaker-frozen': 'served-crash',
-  partition: 'served-partition', rollout: 'served-planned',
+  partition: 'served-partition',
+  rollout: 'served-planned',
   'node-drained': 'served-planned',
   'node-excluded': 'served-planned',
   'node-hangs': 'served-hang',
@@ -22,7 +23,7 @@ const SINGLE: Partial<Record<FaultKind, string>> = {
 /** A real client needs time to give a connection up, and to repeat ARP. */
 const REAL_CLIENT_MS = 2000
 
-export function servedBoundMs(run: Run, { service }: Subject, first: Moment, last: Moment): number {
+export function servedBoundMs(run: Run, { service, address }: Subject, first: Moment, last: Moment): number {
   const { moments, options, simulated } = run
   if (service.protocol === 'bgp') return boundMs('served')
   if (options.noFailBack && options.nodes.some(node => mayMissChanges(node, first)))
@@ -33,6 +34,8 @@ export function servedBoundMs(run: Run, { service }: Subject, first: Moment, las
   const faults = [...new Set(recent.flatMap(moment => moment.faults.all))].filter(
     ({ kind }) => !HARMLESS.includes(kind),
   )
+  const hidesAnnouncements = faults.some(({ on, towards = [] }) => [...on, ...towards].includes('client'))
+  if (hidesAnnouncements && faults.length > 1 && last.announcers[address]?.length) return boundMs('neighbor-cache')
   const single = faults.length === 1 && first.faults.all.includes(faults[0]!) ? SINGLE[faults[0]!.kind] : undefined
   const hasWitness = hasHeartbeats(run) && options.nodes.filter(node => isHealthy(node, first)).length >= 2
   // The real kube-proxy sends a random share of the connections to the Pods of a dead node.

@@ -1,12 +1,12 @@
 /** Real Kubernetes as a testbed. This process runs on the node of the API server, so that no fault cuts it off. */
-import { controllerFlags } from '../scenario.ts'
+
 import { cpSync, existsSync, globSync, linkSync, mkdirSync, writeFileSync } from 'node:fs'
 import { join, relative } from 'node:path'
-import { inside, must, type NodePlan, parseManifest } from '../../../src/lab/index.ts'
-import { apply, dir, kube, kubectl, plan, rolledOut, signalOn } from '../../cluster/cluster.ts'
+import { inside, must, type NodePlan } from '../../../src/lab/index.ts'
+import { dir, kube, kubectl, plan, rolledOut, signalOn } from '../../cluster/cluster.ts'
 import { API_SERVICE } from '../../cluster/setup/components.ts'
 import { startAgain } from '../../cluster/setup/node.ts'
-import { type Options, speakerFlags } from '../scenario.ts'
+import { controllerFlags, type Options, speakerFlags } from '../scenario.ts'
 import type { Testbed } from './testbed.ts'
 
 const API_NODE = plan.nodes[0]!.name
@@ -46,16 +46,25 @@ export async function startClusterTestbed(options: Options): Promise<Testbed> {
 
 async function install(options: Options): Promise<void> {
   const deploy = relative(dir, 'deploy')
-const components = [...(options.keepConnections ? ['keep-connections'] : []), ...(options.fastEndpointRemoval ? ['fast-endpoint-removal'] : [])]
-const adding = (kind: string, name: string, flags: readonly string[]) => ({
-target: { kind, name },
-patch: JSON.stringify(flags.map(value => ({ op: 'add', path: '/spec/template/spec/containers/0/args/-', value }))) })
-const kustomization = {
-resources: [`${deploy}/native`], components: components.map(name => `${deploy}/${name}`),
-patches: [adding('DaemonSet', 'speaker', speakerFlags(options)), adding('Deployment', 'controller', controllerFlags(options))] }
-writeFileSync(join(dir, 'kustomization.yaml'), JSON.stringify(kustomization))
-await kubectl('apply', '-k', dir)
-await rolledOut()
+  const components = [
+    ...(options.keepConnections ? ['keep-connections'] : []),
+    ...(options.fastEndpointRemoval ? ['fast-endpoint-removal'] : []),
+  ]
+  const adding = (kind: string, name: string, flags: readonly string[]) => ({
+    target: { kind, name },
+    patch: JSON.stringify(flags.map(value => ({ op: 'add', path: '/spec/template/spec/containers/0/args/-', value }))),
+  })
+  const kustomization = {
+    resources: [`${deploy}/native`],
+    components: components.map(name => `${deploy}/${name}`),
+    patches: [
+      adding('DaemonSet', 'speaker', speakerFlags(options)),
+      adding('Deployment', 'controller', controllerFlags(options)),
+    ],
+  }
+  writeFileSync(join(dir, 'kustomization.yaml'), JSON.stringify(kustomization))
+  await kubectl('apply', '-k', dir)
+  await rolledOut()
 }
 
 async function setDaemon({ name }: NodePlan, program: string, runs: boolean): Promise<void> {

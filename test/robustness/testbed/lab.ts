@@ -1,11 +1,11 @@
 /** The lab as a testbed. */
 
-import { Applier, readManifest } from '../../../src/lab/apply.ts'
 import type { ChildProcess } from 'node:child_process'
 import { once } from 'node:events'
 import { cpSync } from 'node:fs'
 import { join } from 'node:path'
 import { nodes, pods } from '../../../src/api/index.ts'
+import { Applier, readManifest } from '../../../src/lab/apply.ts'
 import { createNode, Host, type Lab, type NodePlan, startLab } from '../../../src/lab/index.ts'
 import type { Recorder } from '../history.ts'
 import { controllerFlags, type Options, speakerFlags } from '../scenario.ts'
@@ -32,7 +32,7 @@ export async function startLabTestbed(name: string, options: Options, record: Re
     prepareNode: node => setHealthPort(node, options.hasHealthPort),
   })
   if (options.fastEndpointRemoval) await new Applier(lab.kube).apply(REMOVAL_ROLE.flatMap(file => readManifest(file)))
-if (options.keepConnections) await lab.keepConnections.start()
+  if (options.keepConnections) await lab.keepConnections.start()
   const speakers = new DaemonSet(lab, record)
   return {
     plan: lab.plan,

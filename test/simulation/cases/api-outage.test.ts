@@ -62,9 +62,9 @@ test('with --no-fail-back, a speaker with outdated records takes the addresses t
 })
 
 test('with --no-fail-back, addresses stay away from a node that rebooted with the leading controller', async () => {
-const trial = await Trial.start(3, { noFailBack: true })
-assert.ok(trial.owners.includes('node3'))
-await trial.during(10_000, 'reboot', ['node3'])
-await trial.expectNoMove(QUIET_MS)
-assert.equal(trial.stateOf('node3'), 'Active')
+  const trial = await Trial.start(3, { noFailBack: true })
+  assert.ok(trial.owners.includes('node3'))
+  await trial.during(10_000, 'reboot', ['node3'])
+  await trial.expectNoMove(QUIET_MS)
+  assert.equal(trial.stateOf('node3'), 'Active')
 })

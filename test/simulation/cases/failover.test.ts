@@ -117,13 +117,13 @@ for (const without of [[], ['heartbeats']] as const) {
 }
 
 for (const count of [2, 3, 5])
-test(`${count} nodes answer within 0.3 s after a reboot of the switch, also without the API server`, async () => {
-const trial = await Trial.start(count)
-const before = trial.owners
-trial.fault('api-unreachable', trial.nodes)
-await trial.during(20_500, 'link-down', trial.nodes)
-await trial.world.run(1)
-trial.world.segment.send('client', 'ipv4', new Uint8Array(60).fill(0xff)) // any frame shows that the ports forward
-await trial.within(300, () => trial.nodes.every(node => trial.stateOf(node) === 'Active'))
-await trial.expectOwners(0, before)
-})
+  test(`${count} nodes answer within 0.3 s after a reboot of the switch, also without the API server`, async () => {
+    const trial = await Trial.start(count)
+    const before = trial.owners
+    trial.fault('api-unreachable', trial.nodes)
+    await trial.during(20_500, 'link-down', trial.nodes)
+    await trial.world.run(1)
+    trial.world.segment.send('client', 'ipv4', new Uint8Array(60).fill(0xff)) // any frame shows that the ports forward
+    await trial.within(300, () => trial.nodes.every(node => trial.stateOf(node) === 'Active'))
+    await trial.expectOwners(0, before)
+  })

@@ -17,6 +17,8 @@ import {
 import type { World } from '../world.ts'
 
 const LATENCY_MS = 3
+/** The list of Services is the longest. */
+const LIST_MS = 50
 const TIMEOUT_MS = 2500
 /** The real client finds a dead connection after 30 to 45 s. */
 const PING = { everyMs: 15_000, misses: 3 }
@@ -99,12 +101,11 @@ export class ApiClient implements Watches {
           this.#send(() => (kind === 'deleted' ? cache.remove(object) : cache.put(project(object)))),
         ),
     )
-    const listed = new Promise<void>(resolve =>
-      this.#send(() => {
-        informer.synced = true
-        resolve()
-      }),
-    )
+    const arrived = new Promise<void>(resolve => this.#send(resolve))
+    const listed = arrived.then(async () => {
+      if (type.plural === 'services') await sleep(this.#clock, LIST_MS)
+      informer.synced = true
+    })
     const isBehind = () => this.isBehind()
     const informer = {
       synced: false,

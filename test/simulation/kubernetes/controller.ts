@@ -24,9 +24,9 @@ export function startController(world: World): () => void {
   const api = new ApiClient(world, clock, apiNode)
   const common = { ...UNOBSERVED, services: api.of(services), lbClass: '', clock, log: world.logOf('controller') }
   if (noFailBack) {
-let leaderSeenMs = world.now
-let leads = true
-const recorder = new OwnerRecorder({
+    let leaderSeenMs = world.now
+    let leads = true
+    const recorder = new OwnerRecorder({
       ...common,
       statuses: api.of(serviceL2Statuses),
       conditions: true,
@@ -34,15 +34,15 @@ const recorder = new OwnerRecorder({
       leads: () => leads,
       api: api.kube,
     })
-recorder.start()
-world.every(1000, () => {
-const led = leads
-const hasLeader = world.faults.runsPrograms(world.setup.nodes.at(-1)!)
-if (hasLeader) leaderSeenMs = world.now
-leads = hasLeader || world.now - leaderSeenMs >= LEASE_MS
-if (leads && !led) recorder.writePending()
-})
-}
+    recorder.start()
+    world.every(1000, () => {
+      const led = leads
+      const hasLeader = world.faults.runsPrograms(world.setup.nodes.at(-1)!)
+      if (hasLeader) leaderSeenMs = world.now
+      leads = hasLeader || world.now - leaderSeenMs >= LEASE_MS
+      if (leads && !led) recorder.writePending()
+    })
+  }
   if (fastEndpointRemoval) {
     const annotations = { [FAST_ENDPOINT_REMOVAL_ANNOTATION]: 'true' }
     world.kube.put(configurationStates, { metadata: { ...stateOf(NAMESPACE), annotations } })

@@ -2,12 +2,14 @@
  * Reads single routes, links and neighbors from routing netlink (rtnetlink(7)), without listing all of them.
  * `NetlinkReader` reads all.
  */
+
 import { endianness } from 'node:os'
 import { type Address, addressBytes, addressFromBytes, type Mac, macFromBytes } from '../../../core/ip/index.ts'
 import type { ForwardRoute } from '../../../ports/index.ts'
+import type { LinkRecord } from '../../../protocols/node-responder/index.ts'
 import { AF_NETLINK, close, errno, MSG_DONTWAIT, recv, SOCK_RAW, SystemError, send, socket } from '../ffi.ts'
 import { domainOf } from '../sockets/socket-options.ts'
-import { type LinkRecord, parseAttributes, parseNetlink } from './message.ts'
+import { parseAttributes, parseNetlink } from './message.ts'
 import { attributesOf, encodeRequest, NETLINK_ROUTE, readText, uint32 } from './request.ts'
 
 const NLMSG_ERROR = 2

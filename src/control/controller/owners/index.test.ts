@@ -124,3 +124,11 @@ test('the record ends with the type LoadBalancer', async () => {
   edit({}, 'ClusterIP')
   assert.equal(await recordAfter(STABLE_MS), undefined)
 })
+
+test('a replica that does not lead corrects a record that the leader leaves wrong, and removes none', async () => {
+  const { announce, recordAfter } = setUp({ leads: () => false })
+  announce('new')
+  await recordAfter(2 * STABLE_MS)
+  assert.equal(await recordAfter(STABLE_MS), 'new')
+  assert.equal(await setUp({ leads: () => false, statuses: undefined }).recordAfter(2 * STABLE_MS), 'old')
+})

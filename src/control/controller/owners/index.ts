@@ -107,17 +107,17 @@ export class OwnerRecorder implements Task {
     const { api, leads, clock, log } = this.#options
     const pending = this.#pending.get(key)
     if (pending === undefined) return 'done'
-const { owner, dueMs } = pending
+    const { owner, dueMs } = pending
     if (clock.monotonic() < dueMs) return 'retry'
     const service = this.#options.services.get(refOf(key))!
     if (!leads()) {
-// The leader may have been on the node that failed, and its Lease can outlast a reboot. Of two replicas that write,
-// the resource version lets only one succeed.
-const recorded = recordOf(recordsOf(service), 'layer2Owner')
-if (owner === undefined || recorded === undefined || owner === recorded) return 'done'
-if (clock.monotonic() < dueMs + LEADER_FIRST_MS) return 'retry'
-}
-const updated = this.#records.withRecord(service, 'layer2Owner', owner)
+      // The leader may have been on the node that failed, and its Lease can outlast a reboot. Of two replicas that write,
+      // the resource version lets only one succeed.
+      const recorded = recordOf(recordsOf(service), 'layer2Owner')
+      if (owner === undefined || recorded === undefined || owner === recorded) return 'done'
+      if (clock.monotonic() < dueMs + LEADER_FIRST_MS) return 'retry'
+    }
+    const updated = this.#records.withRecord(service, 'layer2Owner', owner)
     try {
       await api.replace(services, updated, 'status')
     } catch (error) {

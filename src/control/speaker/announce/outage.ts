@@ -197,7 +197,7 @@ export class OutageRule implements Task {
   #endYielding(): void {
     if (this.#staleness !== undefined || this.#contested.size === 0) return
     this.#contested.clear()
-this.#scheduleTick()
+    this.#scheduleTick()
     this.#listeners.notify()
   }
 

@@ -1,4 +1,3 @@
-import { startLifecycle } from '../../../testing/fake-speaker.ts'
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { sha256 } from '../../../adapters/system/hash.ts'
@@ -10,7 +9,7 @@ import { FakeClock } from '../../../testing/fake-clock.ts'
 import { FakeKube, FakeRecorder } from '../../../testing/fake-kube.ts'
 import { FakeLog } from '../../../testing/fake-log.ts'
 import { FakeMetrics } from '../../../testing/fake-metrics.ts'
-import { FakeInterfaces, FakeMembership, FakeResponder } from '../../../testing/fake-speaker.ts'
+import { FakeInterfaces, FakeMembership, FakeResponder, startLifecycle } from '../../../testing/fake-speaker.ts'
 import { Layer2Protocol, SpeakerController } from './index.ts'
 
 /** A membership with held nodes and a minority, as with --hold-down and --require-majority. */
@@ -55,7 +54,8 @@ async function open(interfaces: readonly string[] | 'all' = 'all') {
     ...fakes,
     node: 'node-a',
     recorder: new FakeRecorder(),
-    lifecycle: startLifecycle(fakes), protocols: [layer2],
+    lifecycle: startLifecycle(fakes),
+    protocols: [layer2],
     hash: sha256,
     services: kube.informer(services),
     endpointSlices: kube.informer(endpointSlices),
@@ -110,6 +110,7 @@ test('the view has the state of other speakers, and the flags', async () => {
     minority: { seen: 1, expected: 3 },
     interfaces: { 'node-a': ['eth0'], 'node-c': [] },
     reports: {},
+    state: 'Active',
   })
 })
 

@@ -54,7 +54,7 @@ export function conductOf(state: State, facts: Facts): Conduct {
       held: holdDown.at === 'held' || (facts.joined && facts.isMinority),
       stable: holdDown.at === 'stable',
       isolated: staleness !== undefined,
-returning: state.returningUntilMs !== undefined,
+      returning: state.returningUntilMs !== undefined,
     },
   }
 }

@@ -13,8 +13,8 @@ export const DURATIONS = {
   /** Routes with policy Local wait for the watches. The API server may be down, and this the only endpoint. */
   localRoutes: 5000,
   /** The ports of a switch, and the BGP sessions over them, come back within this time of each other. */
-returning: 15_000,
-/** Before announcing again, a node finds the others one by one, and gives up their addresses. */
+  returning: 15_000,
+  /** Before announcing again, a node finds the others one by one, and gives up their addresses. */
   announceAgain: 250,
   /** Further changes postpone that no longer than this. */
   announceAgainAtLatest: 2000,

@@ -153,7 +153,7 @@ export class Lifecycle implements Task {
     const { membership, watches } = this.#options
     if (effect === 'activate') membership.activate()
     else if (effect === 'search') membership.rejoin()
-else if (effect === 'reopen watches') watches.reconnect()
+    else if (effect === 'reopen watches') watches.reconnect()
     else if (effect === 'ask others to announce') membership.requestReannouncement?.()
     else this.#announceListeners.notify()
   }

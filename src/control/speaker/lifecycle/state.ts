@@ -68,8 +68,8 @@ export interface State {
   /** Links on which it only listens, and until when at the latest. */
   readonly paused: ReadonlyMap<string, number>
   /** Until when it tells the others that its link is back, unless its watches catch up before. */
-readonly returningUntilMs?: number
-readonly api: Api
+  readonly returningUntilMs?: number
+  readonly api: Api
   readonly routers: Routers
   readonly holdDown: HoldDown
   readonly reannouncement?: { readonly dueMs: number; readonly latestMs: number; readonly isForAll: boolean }

@@ -9,8 +9,8 @@ export function step(before: State, observed: Facts, input: Input): [State, Effe
   if (!observed.joined) return [before, []]
   // After a network fault the old connection looks healthy, and may lack changes for many seconds.
   const hasLinkBack = observed.links.some(link => isBack(link, before))
-const hasRoutersBack = before.routers.at === 'lost' && !observed.hasLostRouters
-const reopens = hasLinkBack || hasRoutersBack || hasFoundOthers(before, observed)
+  const hasRoutersBack = before.routers.at === 'lost' && !observed.hasLostRouters
+  const reopens = hasLinkBack || hasRoutersBack || hasFoundOthers(before, observed)
   const facts = reopens ? { ...observed, areWatchesBehind: true } : observed
   const [start, startEffects] = nextStart(before, facts, input)
   const [reannouncement, announceEffects] = nextReannouncement(before, facts, input)
@@ -19,15 +19,15 @@ const reopens = hasLinkBack || hasRoutersBack || hasFoundOthers(before, observed
     contact: nextContact(before, facts),
     paused: nextPaused(before, facts),
     returningUntilMs: hasLinkBack ? facts.nowMs + DURATIONS.returning : stillReturning(before, facts),
-api: nextApi(before, facts),
+    api: nextApi(before, facts),
     routers: nextRouters(before, facts),
     holdDown: nextHoldDown(before.holdDown, facts),
     reannouncement,
   }
   const effects = [...startEffects, ...announceEffects]
-if (hasLinkBack) effects.push('search')
-if (reopens) effects.push('reopen watches')
-return [state, effects]
+  if (hasLinkBack) effects.push('search')
+  if (reopens) effects.push('reopen watches')
+  return [state, effects]
 }
 
 /** When `step` is due without an event; Infinity for never. */
@@ -76,12 +76,12 @@ function nextStart(
 }
 
 function stillReturning({ returningUntilMs: untilMs = -Infinity }: State, facts: Facts): number | undefined {
-return facts.areWatchesBehind && facts.nowMs < untilMs ? untilMs : undefined
+  return facts.areWatchesBehind && facts.nowMs < untilMs ? untilMs : undefined
 }
 
 /** After a reboot of the switch no node knows more than this one or has its clients, so waiting gains nothing. */
 function hasCaughtUp({ areWatchesBehind, areAllReturning, hasFoundAll, reach }: Facts): boolean {
-return !areWatchesBehind || (areAllReturning && hasFoundAll && reach === 'most')
+  return !areWatchesBehind || (areAllReturning && hasFoundAll && reach === 'most')
 }
 
 function hasFoundOthers({ contact }: State, { reach }: Facts): boolean {
@@ -94,7 +94,7 @@ function isBack({ name, carrier, isSilent }: Facts['links'][number], { paused }:
 }
 
 function isUpToDate(facts: Facts): boolean {
-return facts.reach === 'most' && facts.hasFoundAll && hasCaughtUp(facts)
+  return facts.reach === 'most' && facts.hasFoundAll && hasCaughtUp(facts)
 }
 
 function nextContact(before: State, facts: Facts): Contact {

@@ -287,7 +287,7 @@ export class CombinedMembership implements Membership, Task {
     const now = this.#options.clock.monotonic()
     if (now - this.#rejoinedMs < REJOIN_EVERY_MS) return
     this.#rejoinedMs = now
-this.#options.memberlist.rejoin(true)
+    this.#options.memberlist.rejoin(true)
   }
 
   #notify(view: View, known: Known): void {

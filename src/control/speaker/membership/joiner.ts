@@ -50,7 +50,7 @@ export class Joiner {
   #addresses: ReadonlySet<string> | undefined
   #busy = false
   #again = false
-#isOvertaking = false
+  #isOvertaking = false
   /** Members changed since the round began. */
   #hasChanged = false
   #loggedMs: number | undefined
@@ -99,22 +99,22 @@ export class Joiner {
   }
 
   /** `isHeard`: heartbeats of a missing speaker arrive, so a join would succeed now. */
-rejoin(isHeard = false): void {
-if (isHeard && this.#busy && this.#joined) void this.#overtake()
+  rejoin(isHeard = false): void {
+    if (isHeard && this.#busy && this.#joined) void this.#overtake()
     const msg = this.#busy ? 'previous discovery in progress - doing nothing' : 'triggering discovery'
     this.#options.log.debug({ op: 'memberDiscovery', msg })
     void this.#round()
   }
 
   /** The joins of the current round may have begun during an outage, and then hang until their timeout. */
-async #overtake(): Promise<void> {
-if (this.#isOvertaking) return
-this.#isOvertaking = true
-await this.#joinAll(this.#missing())
-this.#isOvertaking = false
-}
+  async #overtake(): Promise<void> {
+    if (this.#isOvertaking) return
+    this.#isOvertaking = true
+    await this.#joinAll(this.#missing())
+    this.#isOvertaking = false
+  }
 
-/** Runs one round of joins. Only one runs at a time. */
+  /** Runs one round of joins. Only one runs at a time. */
   async #round(): Promise<void> {
     if (this.#addresses === undefined || this.#stopped) return
     if (this.#busy) {

@@ -379,7 +379,7 @@ test('a node that joins stable ones is held, and none is held when all start tog
   const start = (node: Name) =>
     net.speaker(node).then(one => {
       startLifecycle({ node, membership: one.speaker, clock: net.clock, holdDownMs: HOLD_MS })
-void one.speaker.whenJoined().then(() => one.speaker.activate())
+      void one.speaker.whenJoined().then(() => one.speaker.activate())
       return one
     })
   const [a, b] = [await start('a'), await start('b')]

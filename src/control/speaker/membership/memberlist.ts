@@ -61,8 +61,8 @@ export interface ListedMember extends SpeakerStatus {
   readonly stable: boolean
   /** It has lost the API server. */
   readonly isolated?: boolean
-/** Its link has just returned. */
-readonly returning?: boolean
+  /** Its link has just returned. */
+  readonly returning?: boolean
   /** Changes when it asks all speakers to announce again. */
   readonly announceRequest?: string
 }
@@ -215,7 +215,7 @@ export class MemberlistMembership implements Task {
   }
 
   rejoin(isHeard = false): void {
-this.#joiner?.rejoin(isHeard)
+    this.#joiner?.rejoin(isHeard)
   }
 
   /** Publishes the new status of this speaker. */

@@ -10,8 +10,8 @@ export interface GossipedStatus extends SpeakerStatus {
   readonly macs: readonly Mac[]
   /** It has lost the API server. Left out if there is no room. */
   readonly isolated?: boolean
-/** Its link has just returned. Left out if there is no room. */
-readonly returning?: boolean
+  /** Its link has just returned. Left out if there is no room. */
+  readonly returning?: boolean
   /** Letters and digits that change when it asks all speakers to announce again. Left out if there is no room. */
   readonly announceRequest?: string
 }
@@ -46,7 +46,7 @@ export function writeMeta(meta: SpeakerMeta): Uint8Array {
   const health = encodeHealth(meta)
   const names = health === undefined ? '' : `;${health.join('/')}`
   const optional = meta.isolated ? [ISOLATED] : []
-if (meta.returning) optional.push(RETURNING)
+  if (meta.returning) optional.push(RETURNING)
   if (meta.announceRequest !== undefined) optional.push(`${ANNOUNCE}${meta.announceRequest}`)
   for (const mac of meta.macs) optional.push(`${MAC}${mac.replaceAll(':', '')}`)
   let text = `${PREFIX}${words}`
@@ -82,7 +82,7 @@ export function readMeta(meta: Uint8Array): SpeakerMeta {
     ...decodeHealth(interfacesIn(names)),
     macs,
     ...(words.has(ISOLATED) && { isolated: true }),
-...(words.has(RETURNING) && { returning: true }),
+    ...(words.has(RETURNING) && { returning: true }),
     ...(announceRequest !== undefined && { announceRequest }),
   }
   decoded.set(meta, read)

@@ -11,7 +11,8 @@ export const ALONE: PeerFacts = {
   isAnotherActive: false,
   isAnotherStarting: false,
   isAnotherStable: false,
-  areAllReturning: false, usableInterfaces: [],
+  areAllReturning: false,
+  usableInterfaces: [],
 }
 
 interface Judged {
@@ -42,7 +43,7 @@ export function peerFactsOf(
     isAnotherStarting: [...statuses.values()].includes('joining'),
     isAnotherStable: reached.some(node => listed.get(node)!.stable),
     areAllReturning: reached.length > 0 && reached.every(node => listed.get(node)!.returning),
-usableInterfaces: own.interfaces ?? [],
+    usableInterfaces: own.interfaces ?? [],
   }
 }
 
