@@ -19,7 +19,7 @@ export interface StreamTraits {
   readonly minTtl?: number
   /** DSCP and ECN, the whole byte. */
   readonly trafficClass?: number
-  /** The connection fails if data stays unacknowledged for this time. */
+  /** The connection fails if data stays unacknowledged for this time. Until then a silent peer is probed often. */
   readonly userTimeoutMs?: number
 }
 

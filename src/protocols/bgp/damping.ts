@@ -1,15 +1,27 @@
 /** Calculates the waiting times of a session, in milliseconds. */
 
+/** The default ConnectRetryTimer (RFC 4271 section 10). */
+const DEFAULT_CONNECT_RETRY_MS = 120_000
+
 /** The time in Idle after the n-th failure in a row, to damp reconnects (RFC 4271 section 8.1.3). */
-export function idleHoldMs(failures: number, maxMs: number): number {
+export function idleHoldMs(failures: number, maxMs = DEFAULT_CONNECT_RETRY_MS): number {
   return failures <= 1 ? 0 : Math.min(1000 * 2 ** Math.min(failures - 2, 30), maxMs)
+}
+
+/** Limits `idleHoldMs` to 4 s. */
+const MAX_DIAL_FAILURES = 4
+
+/**
+ * The number of failures after an attempt that got no TCP connection. Damping protects a peer from sessions that fail
+ * again and again. A peer that is down needs none, and has no routes from its return until the next attempt. So the
+ * number stays low, unless a ConnectRetryTimer is configured.
+ */
+export function failuresAfterDial(failures: number, connectRetryMs: number | undefined): number {
+  return connectRetryMs === undefined ? Math.min(failures + 1, MAX_DIAL_FAILURES) : failures + 1
 }
 
 /** After this time in Established earlier failures no longer count. */
 export const STABLE_MS = 30_000
-
-/** The default ConnectRetryTimer (RFC 4271 section 10). */
-export const DEFAULT_CONNECT_RETRY_MS = 120_000
 
 /**
  * The longest time for one connection attempt. TCP waits ever longer between SYNs, so a new attempt finds a returning
@@ -17,7 +29,7 @@ export const DEFAULT_CONNECT_RETRY_MS = 120_000
  */
 const DIAL_MS = 10_000
 
-export function dialMs(connectRetryMs: number): number {
+export function dialMs(connectRetryMs = DEFAULT_CONNECT_RETRY_MS): number {
   return Math.min(connectRetryMs, DIAL_MS)
 }
 

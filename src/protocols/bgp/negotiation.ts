@@ -20,8 +20,8 @@ export interface Settings {
   /** 0, or at least 3000. */
   readonly holdMs: number
   readonly keepaliveMs?: number
-  /** The longest pause between attempts. */
-  readonly connectRetryMs: number
+  /** The longest pause between attempts. Absent: it depends on whether the peer accepts connections. */
+  readonly connectRetryMs?: number
   /** At least one. */
   readonly families: readonly Family[]
   /** IPv4 prefixes may have IPv6 next hops (RFC 8950). */

@@ -8,10 +8,17 @@ const SOL_SOCKET = 1
 const SO_SNDBUF = 7
 const SO_SNDBUFFORCE = 32
 const SO_RCVBUF = 8
+const SO_KEEPALIVE = 9
 const SO_BINDTODEVICE = 25
 const SO_RCVBUFFORCE = 33
 const IPPROTO_TCP = 6
+const TCP_KEEPIDLE = 4
+const TCP_KEEPINTVL = 5
 const TCP_USER_TIMEOUT = 18
+const TCP_RTO_MAX_MS = 44
+const DEFAULT_RTO_MAX_MS = 120_000
+/** The longest time between segments to a silent peer. */
+const PROBE_SECONDS = 10
 
 interface Names {
   readonly level: number
@@ -36,7 +43,24 @@ export function applyTraits(fd: number, family: Family, traits: StreamTraits): v
   if (ttl !== undefined) setsockopt(fd, names.level, names.ttl, int32(ttl))
   if (minTtl !== undefined) setsockopt(fd, names.level, names.minTtl, int32(minTtl))
   if (trafficClass !== undefined) setsockopt(fd, names.level, names.trafficClass, int32(trafficClass))
-  if (userTimeoutMs !== undefined) setsockopt(fd, IPPROTO_TCP, TCP_USER_TIMEOUT, int32(userTimeoutMs))
+  if (userTimeoutMs !== undefined) setUserTimeout(fd, userTimeoutMs)
+}
+
+/**
+ * A peer that has rebooted resets the connection only when it gets a segment (RFC 9293 section 3.5.1), so keep-alives
+ * and retransmissions are frequent. That needs the timeout: without it, Linux gives up after a number of them.
+ */
+function setUserTimeout(fd: number, ms: number): void {
+  const hasTimeout = ms > 0
+  setsockopt(fd, IPPROTO_TCP, TCP_USER_TIMEOUT, int32(ms))
+  setsockopt(fd, IPPROTO_TCP, TCP_KEEPIDLE, int32(PROBE_SECONDS))
+  setsockopt(fd, IPPROTO_TCP, TCP_KEEPINTVL, int32(PROBE_SECONDS))
+  setsockopt(fd, SOL_SOCKET, SO_KEEPALIVE, int32(Number(hasTimeout)))
+  try {
+    setsockopt(fd, IPPROTO_TCP, TCP_RTO_MAX_MS, int32(hasTimeout ? PROBE_SECONDS * 1000 : DEFAULT_RTO_MAX_MS))
+  } catch {
+    // Linux has this option from 6.15 on.
+  }
 }
 
 /** struct sockaddr_in or sockaddr_in6. `scope` is the index of the interface of a link-local address. */

@@ -2,7 +2,7 @@
 import { familiesOf, keyProblem, type Peer } from '../../../core/config/index.ts'
 import { type Address, formatAddress } from '../../../core/ip/index.ts'
 import type { StreamTarget } from '../../../ports/index.ts'
-import { DEFAULT_CONNECT_RETRY_MS, type Settings } from '../../../protocols/bgp/index.ts'
+import type { Settings } from '../../../protocols/bgp/index.ts'
 import { identifierOf } from './router-id.ts'
 
 /** As FRR sends it. */
@@ -51,7 +51,7 @@ export function settingsOf(peer: AddressedPeer, node: string, restarting: boolea
     remoteAs: peer.remoteAs,
     holdMs: peer.holdMs ?? DEFAULT_HOLD_MS,
     keepaliveMs: peer.keepaliveMs,
-    connectRetryMs: peer.connectMs ?? DEFAULT_CONNECT_RETRY_MS,
+    connectRetryMs: peer.connectMs,
     families,
     extendedNextHop: peer.endpoint.address.family === 'ipv6' && families.includes('ipv4'),
     extendedMessage: true,

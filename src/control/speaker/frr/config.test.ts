@@ -77,6 +77,7 @@ test('nothing is advertised to a peer without routes', () => {
     'bgp graceful-restart preserve-fw-state',
     'neighbor 192.0.2.1 remote-as 64501',
     'neighbor 192.0.2.1 port 179',
+    'neighbor 192.0.2.1 timers connect 10',
     'address-family ipv4 unicast',
     'neighbor 192.0.2.1 activate',
     'neighbor 192.0.2.1 route-map 192.0.2.1-in in',

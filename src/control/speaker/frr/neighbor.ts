@@ -32,6 +32,9 @@ function passwordProblem(password: string | undefined): string | undefined {
   return /\s/.test(password) ? 'the password contains a space, which FRR does not accept' : undefined
 }
 
+/** As in FRR's profile for data centres. With its usual 120 s, a router that returns would wait that long for routes. */
+const DEFAULT_CONNECT_MS = 10_000
+
 export function sessionLines(peer: Peer): Block[] {
   const name = neighborName(peer)
   const { myAsn, remoteAs, ebgpMultiHop, ttlSecurityHops, localAsn, port, holdMs, keepaliveMs, connectMs } = peer
@@ -45,7 +48,7 @@ export function sessionLines(peer: Peer): Block[] {
     external && localAsn && localAsn !== myAsn && `local-as ${localAsn} no-prepend replace-as`,
     `port ${port}`,
     timers && `timers ${seconds(keepaliveMs)} ${seconds(holdMs)}`,
-    connectMs && `timers connect ${seconds(connectMs)}`,
+    `timers connect ${seconds(connectMs ?? DEFAULT_CONNECT_MS)}`,
     passive && 'passive',
     external && role && `local-role ${role === 'rs' ? 'rs-server' : role}`,
     password && `password ${password}`,

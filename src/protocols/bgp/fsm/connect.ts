@@ -1,7 +1,7 @@
 import { dialMs, idleHoldMs, OPEN_HOLD_MS } from '../damping.ts'
 import { offeredOpen, type Settings } from '../negotiation.ts'
 import { arm, type CloseReason, type Step, send } from './effect.ts'
-import { rest, stopSilently } from './ending.ts'
+import { countFailure, rest, stopSilently } from './ending.ts'
 import type { Event } from './event.ts'
 import { begin } from './idle.ts'
 import type { Active, Connect, State } from './state.ts'
@@ -47,11 +47,12 @@ function sendOpen({ failures }: State, settings: Settings): Step {
   return [{ at: 'open sent', failures }, effects]
 }
 
-function redial({ failures }: Connect, settings: Settings): Step {
+function redial(state: Connect, settings: Settings): Step {
+  const failures = countFailure(state, settings)
   const retry = arm('connect retry', dialMs(settings.connectRetryMs))
   const reason: CloseReason = { kind: 'transport', message: 'the peer did not answer in time', code: 'ETIMEDOUT' }
   const timedOut = { kind: 'closed', reason, established: false } as const
-  return [{ at: 'connect', failures: failures + 1 }, [{ kind: 'drop' }, timedOut, { kind: 'dial' }, retry]]
+  return [{ at: 'connect', failures }, [{ kind: 'drop' }, timedOut, { kind: 'dial' }, retry]]
 }
 
 /**
@@ -59,7 +60,7 @@ function redial({ failures }: Connect, settings: Settings): Step {
  */
 export function listenOrRest(state: State, settings: Settings, reason: CloseReason): Step {
   if (!settings.listens) return rest(state, settings, reason)
-  const failures = state.failures + 1
+  const failures = countFailure(state, settings)
   const retry = arm('connect retry', idleHoldMs(failures, settings.connectRetryMs))
   const closed = { kind: 'closed', reason, established: false } as const
   return [

@@ -1,5 +1,5 @@
 /** The transitions from any state back to Idle. */
-import { idleHoldMs } from '../damping.ts'
+import { failuresAfterDial, idleHoldMs } from '../damping.ts'
 import { BgpError } from '../errors.ts'
 import type { Message, Notification } from '../message/index.ts'
 import type { Settings } from '../negotiation.ts'
@@ -13,7 +13,12 @@ import { STOPPED, type State } from './state.ts'
  * (RFC 4271 section 8.1.3, DampPeerOscillations).
  */
 export function rest(state: State, settings: Settings, reason: CloseReason, ...last: Message[]): Step {
-  return restAfter(state.failures + 1, state, settings, reason, last)
+  return restAfter(countFailure(state, settings), state, settings, reason, last)
+}
+
+/** The number of failures in a row, after a further one in this state. */
+export function countFailure({ at, failures }: State, settings: Settings): number {
+  return at === 'connect' ? failuresAfterDial(failures, settings.connectRetryMs) : failures + 1
 }
 
 function restAfter(failures: number, state: State, settings: Settings, reason: CloseReason, last: Message[]): Step {

@@ -178,6 +178,38 @@ test('waits grow with each failure in a row, until a session is stable', () => {
   assert.equal(lost(stable), 0)
 })
 
+/** The seconds of waiting after the last of these failed attempts. */
+function lastPause(attempts: readonly (readonly Event[])[], given: typeof settings): number {
+  let state: State = { at: 'connect', failures: 0 }
+  let effects: readonly Effect[] = []
+  for (const event of attempts.flat()) {
+    if (state.at === 'idle') state = step(state, events['idle hold expired'], given)[0]
+    if (state.at === 'active') state = step(state, events['connect retry expired'], given)[0]
+    ;[state, effects] = step(state, event, given)
+  }
+  return Number(Object.values(timers(effects))[0]) / 1000
+}
+
+const often = (...attempt: Event[]) => Array.from({ length: 20 }, () => attempt)
+const refusal = [events.connected, events.notification]
+for (const [peer, attempts, connectRetryMs, seconds] of [
+  ['has a closed port', often(events.disconnected), undefined, 4],
+  [
+    'drops SYNs, then has a closed port',
+    [...often(events['connect retry expired']), [events.disconnected]],
+    undefined,
+    4,
+  ],
+  ['refuses sessions, then has a closed port', [...often(...refusal), [events.disconnected]], undefined, 4],
+  ['drops SYNs, then refuses one session', [...often(events['connect retry expired']), refusal], undefined, 8],
+  ['refuses sessions', often(...refusal), undefined, 120],
+  ['has a closed port and a connect time of 60 s', often(events.disconnected), 60_000, 60],
+] as const)
+  test(`the wait is ${seconds} s for a peer that ${peer}`, () => {
+    for (const listens of [false, true])
+      assert.equal(lastPause(attempts, { ...settings, connectRetryMs, listens }), seconds)
+  })
+
 test('the smaller hold time is used, and a third of it for keepalives', () => {
   const [, effects] = step(states['open sent'], events.open, settings)
   assert.deepEqual(timers(effects), { hold: 30_000, keepalive: 10_000 })
