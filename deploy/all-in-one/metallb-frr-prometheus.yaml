@@ -2386,7 +2386,7 @@ spec:
           initialDelaySeconds: 10
           periodSeconds: 10
           successThreshold: 1
-          timeoutSeconds: 1
+          timeoutSeconds: 10
         name: controller
         ports:
         - containerPort: 9120
@@ -2506,7 +2506,7 @@ spec:
           initialDelaySeconds: 10
           periodSeconds: 10
           successThreshold: 1
-          timeoutSeconds: 1
+          timeoutSeconds: 10
         name: speaker
         ports:
         - containerPort: 9120
@@ -2527,7 +2527,7 @@ spec:
             port: 17472
           periodSeconds: 10
           successThreshold: 1
-          timeoutSeconds: 1
+          timeoutSeconds: 5
         securityContext:
           allowPrivilegeEscalation: false
           capabilities:
@@ -2536,6 +2536,14 @@ spec:
             drop:
             - ALL
           readOnlyRootFilesystem: true
+        startupProbe:
+          failureThreshold: 30
+          httpGet:
+            host: 127.0.0.1
+            path: /healthz
+            port: 17472
+          periodSeconds: 5
+          timeoutSeconds: 10
         volumeMounts:
         - mountPath: /etc/frr_reloader
           name: reloader
@@ -2564,7 +2572,7 @@ spec:
           initialDelaySeconds: 10
           periodSeconds: 10
           successThreshold: 1
-          timeoutSeconds: 1
+          timeoutSeconds: 10
         name: frr
         securityContext:
           allowPrivilegeEscalation: false

@@ -3695,6 +3695,7 @@ spec:
             port: 17472
           initialDelaySeconds: 10
           periodSeconds: 10
+          timeoutSeconds: 10
         name: operator
         ports:
         - containerPort: 9120

@@ -71,7 +71,7 @@ spec:
             initialDelaySeconds: 10
             periodSeconds: 10
             successThreshold: 1
-            timeoutSeconds: 1
+            timeoutSeconds: 10
           startupProbe:
             httpGet:
               path: /livez

@@ -96,7 +96,15 @@ spec:
             initialDelaySeconds: 10
             periodSeconds: 10
             successThreshold: 1
-            timeoutSeconds: 1
+            timeoutSeconds: 10
+          startupProbe:
+            httpGet:
+              path: /healthz
+              port: 17472
+              host: 127.0.0.1
+            failureThreshold: 30
+            periodSeconds: 5
+            timeoutSeconds: 10
           readinessProbe:
             httpGet:
               path: /readyz
@@ -105,7 +113,7 @@ spec:
             failureThreshold: 3
             periodSeconds: 10
             successThreshold: 1
-            timeoutSeconds: 1
+            timeoutSeconds: 5
           securityContext:
             allowPrivilegeEscalation: false
             capabilities:

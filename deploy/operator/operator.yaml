@@ -27,6 +27,7 @@ spec:
             httpGet: { path: /healthz, port: 17472 }
             initialDelaySeconds: 10
             periodSeconds: 10
+            timeoutSeconds: 10
           readinessProbe:
             httpGet: { path: /readyz, port: 17472 }
             periodSeconds: 10

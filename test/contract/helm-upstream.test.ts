@@ -52,6 +52,13 @@ describe("the values of upstream's chart", { skip: helmMissing(), concurrency: 2
     })
   })
 
+  test('the startup probe of the speaker has the port and the timeout of its liveness probe', () =>
+    assertLines(valueAt('speaker.livenessProbe', { port: 17000, timeoutSeconds: 7 }), [
+      `${SPEAKER}.containers[speaker].startupProbe.httpGet.port: 17000`,
+      `${SPEAKER}.containers[speaker].startupProbe.timeoutSeconds: 7`,
+      `${SPEAKER}.containers[speaker].startupProbe.failureThreshold: 30`,
+    ]))
+
   test('in FRR mode FRR has the timing of the liveness probe, and no container may write its root', () =>
     assertLines(merged(FRR, valueAt('speaker.livenessProbe', { initialDelaySeconds: 77, timeoutSeconds: 7 })), [
       `${SPEAKER}.containers[frr].livenessProbe.initialDelaySeconds: 77`,

@@ -11,7 +11,6 @@ const VALUES = [
   'crds.enabled=false',
   'controller.readinessProbe.initialDelaySeconds=null',
   'controller.readinessProbe.periodSeconds=5',
-  'controller.readinessProbe.timeoutSeconds=5',
   'controller.revisionHistoryLimit=3',
   'speaker.revisionHistoryLimit=null',
   'speaker.readinessProbe.initialDelaySeconds=null',

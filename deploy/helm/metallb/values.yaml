@@ -163,7 +163,7 @@ controller:
     initialDelaySeconds: 10
     periodSeconds: 10
     successThreshold: 1
-    timeoutSeconds: 1
+    timeoutSeconds: 10 # a restart does not help on a node that is short of CPU time
   readinessProbe:
     enabled: true
     port: # that of livenessProbe
@@ -171,7 +171,7 @@ controller:
     initialDelaySeconds: 10
     periodSeconds: 10
     successThreshold: 1
-    timeoutSeconds: 1
+    timeoutSeconds: 5
   extraContainers: []
 
 speaker:
@@ -231,7 +231,7 @@ speaker:
     initialDelaySeconds: 10
     periodSeconds: 10
     successThreshold: 1
-    timeoutSeconds: 1
+    timeoutSeconds: 10 # a restart does not help on a node that is short of CPU time
   readinessProbe:
     enabled: true
     port:
@@ -239,8 +239,8 @@ speaker:
     initialDelaySeconds: 10
     periodSeconds: 10
     successThreshold: 1
-    timeoutSeconds: 1
-  # Of the container frr.
+    timeoutSeconds: 5
+  # Of the containers speaker and frr. That of the speaker has the port and the timeout of livenessProbe.
   startupProbe:
     enabled: true
     failureThreshold: 30

@@ -83,6 +83,11 @@ args:
 livenessProbe:
   httpGet: { path: /healthz, port: {{ .port }}{{ with $host }}, host: {{ . }}{{ end }} }
   {{- toYaml (omit . "enabled" "port") | nindent 2 }}
+{{- if ($values.startupProbe).enabled }}
+startupProbe:
+  httpGet: { path: /healthz, port: {{ .port }}{{ with $host }}, host: {{ . }}{{ end }} }
+  {{- toYaml (merge (omit $values.startupProbe "enabled" "port") (pick . "timeoutSeconds")) | nindent 2 }}
+{{- end }}
 {{- end }}
 {{- end }}
 {{- with $values.readinessProbe }}
