@@ -71,6 +71,11 @@ export interface Joining {
   starting?(): ReadonlySet<string>
 }
 
+/** Whether this speaker knows of no other one, active or starting. False if membership is off. */
+export function isAlone(membership: Members & Joining): boolean {
+  return membership.members()?.size === 1 && !membership.starting?.().size
+}
+
 /** What the membership observes. `control/speaker/lifecycle` decides what follows from it. */
 export interface PeerFacts {
   /** `few`: this speaker misses at least as many speakers as it reaches, itself included. `none`: it reaches only itself. */

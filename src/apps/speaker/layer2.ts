@@ -5,7 +5,7 @@ import type { VerdictSource } from '../../control/shared/node-verdict/index.ts'
 import { ConflictWatch, Layer2Protocol, OutageRule, UnansweredAddresses } from '../../control/speaker/announce/index.ts'
 import type { Lifecycle } from '../../control/speaker/lifecycle/index.ts'
 import { Takeovers } from '../../control/speaker/takeover/index.ts'
-import type { Informer, Membership, Task } from '../../ports/index.ts'
+import { type Informer, isAlone, type Membership, type Task } from '../../ports/index.ts'
 import type { ResponderClient } from '../../protocols/node-responder/index.ts'
 import { readDuration } from './flags.ts'
 import type { SpeakerPlatform } from './platform.ts'
@@ -78,7 +78,8 @@ export function composeLayer2(
   const release: Task = {
     name: 'layer 2 release',
     start: () => {},
-    stop: () => layer2.releaseAddresses(),
+    // The next speaker of this node can start only after this one, so it does not wait for new owners in vain.
+    stop: () => (isAlone(membership) ? undefined : layer2.releaseAddresses()),
     ready: () => true,
   }
   return { layer2, tasks: [conflicts, outage], release }

@@ -64,6 +64,14 @@ for (const [name, optionsWith] of Object.entries(PREREQUISITES))
     assert.deepEqual(state(), [1, true, true])
   })
 
+test('a speaker that is alone does not wait for the check of kube-proxy', async () => {
+  const forwarding = { ...FORWARDING, whenChecked: () => new Promise<void>(() => {}) }
+  const { speaker, responder, settle } = await bench({ forwarding, members: ['node-a'] })
+  speaker.setConfig(config())
+  await settle()
+  assert.equal(responder.table.length, 1)
+})
+
 test('the others do not count on a speaker without pools, or whose responder fails', async () => {
   const { speaker, responder, membership, clock, settle } = await bench()
   speaker.setConfig(config({ pools: [] }))

@@ -11,7 +11,15 @@ import type { Hash } from '../../../core/election/index.ts'
 import { objectKey } from '../../../core/object.ts'
 import { type Service, withoutRecords } from '../../../core/service.ts'
 import { recordOf } from '../../../core/service-records.ts'
-import type { Change, Counter, ElectionInputs, Informer, Joining, Task } from '../../../ports/index.ts'
+import {
+  type Change,
+  type Counter,
+  type ElectionInputs,
+  type Informer,
+  isAlone,
+  type Joining,
+  type Task,
+} from '../../../ports/index.ts'
 import type { SpeakerVerdict, SpeakerView } from '../../../speaker-api/index.ts'
 import { clientMetrics } from '../../shared/config/index.ts'
 import { WorkQueue } from '../../shared/queue.ts'
@@ -98,7 +106,7 @@ export class SpeakerController implements Task {
   }
 
   start(): void {
-    const { services, endpointSlices, nodes, membership, forwarding, leases, protocols } = this.#options
+    const { services, endpointSlices, nodes, membership, leases, protocols } = this.#options
     this.#subscriptions = [
       services.subscribe(change => this.#serviceChanged(change)),
       endpointSlices.subscribe(change => this.#endpointsChanged(change)),
@@ -108,12 +116,20 @@ export class SpeakerController implements Task {
       ...protocols.map(protocol => protocol.subscribe(() => this.reprocessAll())),
     ]
     const lists = [services, endpointSlices, nodes].map(informer => informer.whenSynced())
-    void Promise.all([...lists, forwarding?.whenChecked(), leases?.whenKnown()]).then(() => {
+    void Promise.all([...lists, this.#whenForwardingKnown(), leases?.whenKnown()]).then(() => {
       this.#synced = true
       this.reprocessAll()
     })
     void membership.whenJoined().then(() => this.#clusterChanged())
     this.#queue.start()
+  }
+
+  /** The check can take seconds. A speaker that is alone announces whatever the result, so it does not wait. */
+  async #whenForwardingKnown(): Promise<void> {
+    const { forwarding, membership } = this.#options
+    const checked = forwarding?.whenChecked()
+    await Promise.race([checked, membership.whenJoined()])
+    if (!isAlone(membership)) await checked
   }
 
   /** Withdraws every announcement. The membership must leave before, so that other nodes can take over first. */
