@@ -16,7 +16,7 @@ const { metafile, outputFiles } = await build({
 
 /** `src/core/ip/prefix.ts` → `core/ip`. Where a folder only groups others, one level more. Undefined for libraries. */
 function folderOf(file: string): string | undefined {
-  if (file.includes('node_modules/')) return undefined
+  if (file.includes('node_modules/') || file.startsWith('cached:')) return undefined
   const parts = dirname(file)
     .replace(/^src\//, '')
     .split('/')

@@ -16,8 +16,10 @@ import {
   writeFileSync,
 } from 'node:fs'
 import { basename, dirname, join, resolve } from 'node:path'
+import { CODE_CACHE_SUFFIX } from '../../src/adapters/system/code-cache.ts'
 import { NODE_FLAGS } from '../../src/adapters/system/node-flags.ts'
 import { must, run } from '../../src/lab/index.ts'
+import { addCodeCache } from '../code-cache.ts'
 
 /** Architectures by the name that images and Debian have for them, with Node's. */
 export const ARCHITECTURES = { amd64: 'x64', arm64: 'arm64' } as const
@@ -38,6 +40,7 @@ const PROGRAMS = {
 /** For the containers of FRR in deploy/frr. */
 export const FRR_PROGRAMS = ['cp-tool', 'frr-reloader.sh', 'frr-metrics']
 const NODE = '/usr/bin/node'
+const BUNDLES = '/metallb/dist'
 
 /** Requires the bundle in dist/ and Debian's apt-get, dpkg-deb and elfutils. Returns the folders of the layers. */
 export async function writeLayers(architecture: Architecture, dir: string): Promise<string[]> {
@@ -47,6 +50,8 @@ export async function writeLayers(architecture: Architecture, dir: string): Prom
   const [runtime, program] = [join(dir, 'runtime'), join(dir, 'program')]
   await writeRuntime(runtime, { packages, debian, architecture })
   writeProgram(program, join(packages, '@koromix'))
+  // Only the image's own Node can make the cache.
+  if (ARCHITECTURES[architecture] === process.arch) addCodeCache(join(program, BUNDLES), join(runtime, NODE))
   for (const source of ['npm', 'debian']) rmSync(join(dir, source), { recursive: true })
   return [runtime, program]
 }
@@ -154,7 +159,8 @@ async function neededBy(files: readonly string[], provided: ReadonlyMap<string, 
 
 function writeProgram(root: string, nativeLibrary: string): void {
   const home = join(root, 'metallb')
-  cpSync('dist/daemons', join(home, 'dist'), { recursive: true, filter: file => !file.endsWith('.map') })
+  const filter = (file: string) => !file.endsWith('.map') && !file.endsWith(CODE_CACHE_SUFFIX)
+  cpSync('dist/daemons', join(root, BUNDLES), { recursive: true, filter })
   cpSync(nativeLibrary, join(home, 'node_modules/@koromix'), {
     recursive: true,
     filter: file => !file.includes('musl'),
@@ -171,9 +177,9 @@ function writeProgram(root: string, nativeLibrary: string): void {
 }
 
 /** The images have no shell, and a `#!` line takes only one argument. So a short program gives Node its flags. */
-function startProgram(program: string): string {
-  const argv = [NODE, ...NODE_FLAGS, '/metallb/dist/metallb.js', program]
-  return `#!${NODE} --no-warnings
-process.execve('${NODE}', [...${JSON.stringify(argv)}, ...process.argv.slice(2)], process.env)
+export function startProgram(program: string, node = NODE, bundles = BUNDLES): string {
+  const argv = [node, ...NODE_FLAGS, `${bundles}/metallb.js`, program]
+  return `#!${node} --no-warnings
+process.execve('${node}', [...${JSON.stringify(argv)}, ...process.argv.slice(2)], process.env)
 `
 }
