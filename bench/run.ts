@@ -28,6 +28,7 @@ const BENCHES: Readonly<Record<string, string>> = {
   'return-path': 'the return path: time per packet, and installing 10,000 addresses (root, iputils-ping)',
   'keep-connections': 'keeping connections: time per packet, and CPU time of the idle process (root)',
   soak: 'false failovers in 10 minutes with every core busy and 1 % packet loss (root)',
+  start: 'from the start of a speaker to its first ARP reply, and its stop, compared with upstream (root)',
   interfaces: 'how soon the responder reacts to a changed interface (root)',
   validate: 'validating 1,000 pools with 1,000 advertisements of each kind and 100 peers',
   watch: 'list and watch of 10,000 Services: time, event loop delay, memory',

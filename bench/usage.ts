@@ -11,6 +11,8 @@ export interface ThreadUsage {
 
 export interface Memory {
   readonly rssMiB: number
+  /** The part that is not mapped from files. */
+  readonly anonymousMiB: number
   readonly peakMiB: number
 }
 
@@ -41,7 +43,7 @@ export function cpuMsOf(pid: number): number {
 export function memoryOf(pid: number): Memory {
   const status = readFileSync(`/proc/${pid}/status`, 'utf8')
   const mib = (name: string) => Number(new RegExp(`${name}:\\s+(\\d+)`).exec(status)?.[1] ?? 0) / 1024
-  return { rssMiB: mib('VmRSS'), peakMiB: mib('VmHWM') }
+  return { rssMiB: mib('VmRSS'), anonymousMiB: mib('RssAnon'), peakMiB: mib('VmHWM') }
 }
 
 const STEP_MS = 5000

@@ -83,11 +83,12 @@ export class Cluster {
 
   async startController(): Promise<void> {
     const flags = flagList({ 'pod-name': CONTROLLER_POD, 'webhook-mode': 'disabled' })
-    const argv = [...this.#command('controller', 'controller'), ...flags]
+    const argv = [...this.#command('controller', 'controller'), ...this.#accessFlags('controller'), ...flags]
     await this.processes.start({ name: 'controller', netns: this.plan.control, argv, capabilities: [] })
   }
 
-  async startSpeaker(node: NodePlan): Promise<void> {
+  /** `program` replaces the speaker of the implementation. */
+  async startSpeaker(node: NodePlan, program?: readonly string[]): Promise<void> {
     const name = speakerPod(node.name)
     const flags = flagList({
       'pod-name': name,
@@ -97,7 +98,8 @@ export class Cluster {
       'ml-secret-key-path': this.server.file('memberlist'),
     })
     if (this.options.balanced && this.implementation === 'ours') flags.push('--balanced-placement')
-    const argv = [...this.#command('speaker', name, this.options['node-flags'][node.index - 1]), ...flags]
+    const command = program ?? this.#command('speaker', name, this.options['node-flags'][node.index - 1])
+    const argv = [...command, ...this.#accessFlags('speaker'), ...flags]
     await this.processes.start({ name, netns: node.netns, argv, capabilities: ['+net_raw'] })
   }
 
@@ -129,12 +131,15 @@ export class Cluster {
     return join(resultsOf(this.options, this.implementation), name)
   }
 
+  #accessFlags(daemon: string): string[] {
+    return flagList({ namespace: NAMESPACE, kubeconfig: this.server.file(`${daemon}.kubeconfig`) })
+  }
+
   #command(daemon: string, name: string, furtherNodeFlags = ''): string[] {
-    const flags = flagList({ namespace: NAMESPACE, kubeconfig: this.server.file(`${daemon}.kubeconfig`) })
-    if (this.implementation === 'upstream') return [join(UPSTREAM, daemon), ...flags]
+    if (this.implementation === 'upstream') return [join(UPSTREAM, daemon)]
     const node = [process.execPath, ...KNOWN_NODE_FLAGS, ...furtherNodeFlags.split(' ').filter(Boolean)]
     if (this.profiled.includes(name)) node.push('--cpu-prof', `--cpu-prof-dir=${this.profileOf(name)}`)
-    return [...node, join(ROOT, 'dist/daemons/metallb.js'), daemon, ...flags]
+    return [...node, join(ROOT, 'dist/daemons/metallb.js'), daemon]
   }
 
   async #startRouter(): Promise<void> {

@@ -39,7 +39,7 @@ export function parseOptions(args: string[]) {
 
 export type Options = ReturnType<typeof parseOptions>
 
-function positive(option: string, text: string): number {
+export function positive(option: string, text: string): number {
   if (!/^[1-9]\d*$/.test(text)) throw new Error(`--${option} must be a positive number, not '${text}'`)
   return Number(text)
 }

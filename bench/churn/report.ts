@@ -23,7 +23,7 @@ export function report(rows: readonly Row[], upstream: readonly Measurement[], o
   return [usageTable(all), requestTable(all), failoverTable(all)].map(cells => table(cells)).join('\n\n')
 }
 
-const median = (values: number[]) => values.sort((a, b) => a - b)[Math.floor(values.length / 2)]!
+export const median = (values: number[]) => values.sort((a, b) => a - b)[Math.floor(values.length / 2)]!
 
 function usageTable(all: readonly Comparison[]): string[][] {
   const last = all.at(-1)!

@@ -75,7 +75,7 @@ export function arpProbe(targetIp: Address, source: Mac): Uint8Array {
   return requestFrame(source, addressOf(0), targetIp, BROADCAST)
 }
 
-function requestFrame(source: Mac, senderIp: Address, targetIp: Address, destination: Mac): Uint8Array {
+export function requestFrame(source: Mac, senderIp: Address, targetIp: Address, destination: Mac): Uint8Array {
   const payload = encodeArp({ operation: REQUEST, senderMac: source, senderIp, targetMac: NO_MAC, targetIp })
   return encodeFrame({ destination, source, etherType: ETHERTYPE_ARP, payload })
 }
