@@ -5,6 +5,7 @@ metallb:
   - apps
 responder-worker:
   - adapters/linux
+  - adapters/linux/healthz
   - adapters/linux/heartbeat
   - adapters/linux/layer2
   - adapters/linux/netlink
@@ -75,6 +76,7 @@ speaker:
   - adapters/kube
   - adapters/linux
   - adapters/linux/bfd
+  - adapters/linux/healthz
   - adapters/linux/heartbeat
   - adapters/linux/layer2
   - adapters/linux/netlink

@@ -65,6 +65,8 @@ export interface Platform<F> {
   /** The MetalLB namespace. */
   readonly namespace: string
   readonly pod: OwnPod
+  /** It listens already, and stops after all tasks. */
+  readonly probes: ProbeServer
   /** For every port with TLS. */
   readonly tls: TlsOptions
   readonly clock: typeof clock
@@ -160,7 +162,7 @@ async function run<S extends FlagSpecs>(
   const routes = { [CONTACT_PATH]: () => contactOf(kube) }
   const probes = new ProbeServer({ port, host: daemon.probeHost, log, readyz: readiness.checks, routes })
   await probes.start()
-  const composed = assemble(daemon, { flags, log, metrics, kube, namespace, tls, clock, random })
+  const composed = assemble(daemon, { flags, log, metrics, kube, namespace, probes, tls, clock, random })
   const composition = await Promise.race([composed, whenAborted(ending)])
   if (composition === undefined) return // a signal came before the start
   const { tasks, probeRoutes } = composition

@@ -26,13 +26,13 @@ interface Line {
 export class ProbeServer implements Task {
   readonly name = 'probes'
   readonly #options: ProbeOptions
-  readonly #server: Server
+  readonly server: Server
   #port = 0
   #lastProblems = ''
 
   constructor(options: ProbeOptions) {
     this.#options = options
-    this.#server = openServer(async url => (await options.routes?.[url.pathname]?.()) ?? this.#answer(url))
+    this.server = openServer(async url => (await options.routes?.[url.pathname]?.()) ?? this.#answer(url))
   }
 
   /** The port in use, if 0 was requested. */
@@ -41,11 +41,11 @@ export class ProbeServer implements Task {
   }
 
   async start(): Promise<void> {
-    this.#port = await listen(this.#server, this.#options.port, this.#options.host)
+    this.#port = await listen(this.server, this.#options.port, this.#options.host)
   }
 
   async stop(): Promise<void> {
-    await close(this.#server)
+    await close(this.server)
   }
 
   ready(): true {

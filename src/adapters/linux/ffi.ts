@@ -32,6 +32,7 @@ const libcSetsockopt = libc.func('int setsockopt(int fd, int level, int name, co
 const libcGetsockopt = libc.func(
   'int getsockopt(int fd, int level, int name, _Out_ void *value, _Inout_ uint32_t *length)',
 )
+const libcAccept = libc.func('int accept4(int fd, void *address, void *length, int flags)')
 const libcClose = libc.func('int close(int fd)')
 const libcEventfd = libc.func('int eventfd(unsigned int value, int flags)')
 const libcSyscall = libc.func('long syscall(long number, int pid, const void *attributes, unsigned int flags)')
@@ -113,6 +114,11 @@ export function socket(domain: number, type: number, protocol: number): number {
 
 export function bind(fd: number, address: Uint8Array): void {
   checked('bind', libcBind(fd, address, address.length))
+}
+
+/** A file descriptor like that of `socket`, or -1 if there is no connection. */
+export function accept(fd: number): number {
+  return libcAccept(fd, null, null, SOCK_NONBLOCK | SOCK_CLOEXEC)
 }
 
 export function setsockopt(fd: number, level: number, name: number, value: Uint8Array): void {

@@ -1,5 +1,6 @@
 export { LinuxLiveness, type LinuxLivenessOptions } from './bfd/liveness.ts'
 export { trimHeap } from './ffi.ts'
+export { shareProbePort } from './healthz/share.ts'
 export { type LinuxHeartbeatOptions, LinuxHeartbeats } from './heartbeat/heartbeats.ts'
 export { type Exclusions, exclusionsOf, NO_EXCLUSIONS, parseExclusions } from './layer2/exclusions.ts'
 export { type LinuxLayer2Options, LinuxLayer2Responder } from './layer2/responder.ts'

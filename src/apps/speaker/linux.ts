@@ -7,6 +7,7 @@ import {
   type LinuxLayer2Options,
   LinuxLayer2Responder,
   NO_EXCLUSIONS,
+  shareProbePort,
 } from '../../adapters/linux/index.ts'
 import { systemPortProbe } from '../../adapters/system/port-probe.ts'
 import { systemStreams } from '../../adapters/system/tcp.ts'
@@ -32,7 +33,7 @@ export async function linuxHost(platform: Platform<SpeakerFlags>): Promise<Host>
     openUdp,
     createHeartbeats(options) {
       const heartbeats = new LinuxHeartbeats(options)
-      coScheduledTask = () => heartbeats.taskData()
+      coScheduledTask = () => taskDataOf(heartbeats, platform)
       return heartbeats
     },
     createResponder: timing =>
@@ -49,6 +50,13 @@ export async function linuxHost(platform: Platform<SpeakerFlags>): Promise<Host>
     createBgp: (routes, interfaces) => composeBgpMode(platform, routes, interfaces, process.env.METALLB_BGP_TYPE),
     restart: () => process.kill(process.pid, 'SIGTERM'),
   }
+}
+
+/** The heartbeats include the watchdog of the main thread, so their thread may answer liveness probes. */
+function taskDataOf(heartbeats: LinuxHeartbeats, { probes }: Platform<SpeakerFlags>) {
+  const { data, transfer } = heartbeats.taskData()
+  const healthz = shareProbePort(probes.server)
+  return { data: { ...data, healthz }, transfer: [...transfer, healthz.port] }
 }
 
 async function readExclusions(): Promise<Exclusions> {

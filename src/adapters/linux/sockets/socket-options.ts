@@ -14,6 +14,7 @@ const SO_RCVBUFFORCE = 33
 const IPPROTO_TCP = 6
 const TCP_KEEPIDLE = 4
 const TCP_KEEPINTVL = 5
+const TCP_DEFER_ACCEPT = 9
 const TCP_USER_TIMEOUT = 18
 const TCP_RTO_MAX_MS = 44
 const DEFAULT_RTO_MAX_MS = 120_000
@@ -86,6 +87,11 @@ const DEFAULTS = { ttl: -1, minTtl: 0, trafficClass: 0, userTimeoutMs: 0 }
 export function changeTraits(fd: number, family: Family, traits: Omit<StreamTraits, 'device'>): void {
   const { ttl, minTtl, trafficClass, userTimeoutMs } = { ...DEFAULTS, ...traits }
   applyTraits(fd, family, { ttl, minTtl, trafficClass, userTimeoutMs })
+}
+
+/** The listening socket reports a connection when its first data has arrived, or after a second. */
+export function deferAccept(fd: number): void {
+  setsockopt(fd, IPPROTO_TCP, TCP_DEFER_ACCEPT, int32(1))
 }
 
 /** Sets the receive buffer. Without CAP_NET_ADMIN it is at most twice net.core.rmem_max (socket(7)). */

@@ -97,8 +97,8 @@ function adjusting(socket: Socket, peer: Address, listener: Signatures): Stream[
 }
 
 /** Node has no public way to get the descriptor of an accepted socket. */
-function descriptorOf(socket: Socket): number | undefined {
-  const { _handle: handle } = socket as Socket & { readonly _handle?: { readonly fd?: number } | null }
+export function descriptorOf(socket: Socket | Server): number | undefined {
+  const { _handle: handle } = socket as { readonly _handle?: { readonly fd?: number } | null }
   return handle?.fd
 }
 
