@@ -291,6 +291,13 @@ export const WRITTEN_ANNOTATIONS: readonly Annotation[] = [
     guide: 'high-availability.md#no-fail-back',
   },
   {
+    name: 'not-sent',
+    on: 'ServiceBGPStatus',
+    value: 'JSON',
+    help: 'The peers whose established sessions cannot carry a route of the Service, with family and reason.',
+    guide: 'status.md#what-announced-means',
+  },
+  {
     name: 'component-type',
     on: 'ConfigurationState',
     type: 'label',

@@ -1,6 +1,8 @@
 /** What a speaker reports in its ConfigurationState about addresses that belong to hosts. */
+
 import { type Address, formatAddress, type Mac, parseAddress, parseMac } from '../core/ip/index.ts'
 import type { KubeObject } from '../core/object.ts'
+import { fieldsOf, jsonIn, textOf } from './json-annotation.ts'
 
 export const HOST_ADDRESSES_ANNOTATION = 'metallb.io/host-addresses'
 export const ADDRESS_CONFLICTS_ANNOTATION = 'metallb.io/address-conflicts'
@@ -49,14 +51,4 @@ export function addressConflictsOf(state: KubeObject): AddressConflict[] {
   })
 }
 
-function jsonIn({ metadata }: KubeObject, annotation: string): unknown {
-  try {
-    return JSON.parse(metadata.annotations?.[annotation] ?? 'null')
-  } catch {
-    return undefined
-  }
-}
-
-const fieldsOf = (value: unknown): Record<string, unknown> => Object(value)
 const entriesOf = (value: unknown): unknown[] => (Array.isArray(value) ? value.slice(0, MAX_ENTRIES) : [])
-const textOf = (value: unknown): string => (typeof value === 'string' ? value : '')

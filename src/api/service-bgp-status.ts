@@ -1,5 +1,7 @@
 /** metallb.io/v1beta1 ServiceBGPStatus: the peers to which a node announces a Service. */
+import type { Family } from '../core/ip/index.ts'
 import type { KubeObject, ResourceType } from '../core/object.ts'
+import { fieldsOf, jsonIn, textOf } from './json-annotation.ts'
 import { crdVersion, defineCrd, IMMUTABLE, record, text, texts } from './schema.ts'
 
 export interface ServiceBGPStatusResource extends KubeObject {
@@ -11,6 +13,27 @@ export interface ServiceBGPStatusResource extends KubeObject {
     /** Names of BGPPeers, ascending. */
     peers?: string[]
   }
+}
+
+/** An annotation, because the API server would drop a new field of the status while upstream's CRD is installed. */
+export const NOT_SENT_ANNOTATION = 'metallb.io/not-sent'
+
+/** The session with the BGPPeer is established and configured for the family, and cannot carry the Service's routes. */
+export interface NotSent {
+  readonly peer: string
+  readonly family: Family
+  readonly reason: string
+}
+
+/** Entries that cannot be read are left out. */
+export function notSentOf(status: ServiceBGPStatusResource): NotSent[] {
+  const entries = jsonIn(status, NOT_SENT_ANNOTATION)
+  if (!Array.isArray(entries)) return []
+  return entries
+    .map(fieldsOf)
+    .flatMap(({ peer, family, reason }) =>
+      family === 'ipv4' || family === 'ipv6' ? { peer: textOf(peer), family, reason: textOf(reason) } : [],
+    )
 }
 
 export const serviceBGPStatuses: ResourceType<ServiceBGPStatusResource> = {

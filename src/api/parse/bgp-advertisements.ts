@@ -11,6 +11,7 @@ import {
 import { aggregationConflicts, attributeConflict, attributesKey } from '../../core/config/rules/index.ts'
 import { excerpt } from '../../core/excerpt.ts'
 import type { Family } from '../../core/ip/index.ts'
+import { FAMILY_NAMES } from '../../core/ip/index.ts'
 import { type BGPAdvertisementResource, bgpAdvertisementCrd } from '../bgp-advertisement.ts'
 import { checkAdvertisementSelectors } from './advertisement-selectors.ts'
 import { parseAdvertisementOptions } from './bgp-options.ts'
@@ -117,7 +118,6 @@ function parseAdvertisement(
 
 const FULL = { ipv4: 32, ipv6: 128 } as const
 const LENGTH_FIELDS = { ipv4: 'aggregationLength', ipv6: 'aggregationLengthV6' } as const
-const FAMILY_NAMES = { ipv4: 'IPv4', ipv6: 'IPv6' } as const
 
 function lengthsOf(name: string, spec: Spec, on: ObjectReport): BgpAdvertisement['aggregationLength'] {
   const lengthOf = (family: Family): number => {

@@ -70,7 +70,12 @@ export const keepOf = {
   /** A ServiceL2Status or ServiceBGPStatus. */
   status: <T extends KubeObject & { status?: object }>({ metadata, status }: T): T =>
     ({
-      metadata: { ...identityOf(metadata), labels: metadata.labels, ownerReferences: metadata.ownerReferences },
+      metadata: {
+        ...identityOf(metadata),
+        labels: metadata.labels,
+        annotations: metadata.annotations,
+        ownerReferences: metadata.ownerReferences,
+      },
       status,
     }) as T,
 

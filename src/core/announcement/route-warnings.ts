@@ -1,6 +1,6 @@
 /** Routes that are announced, but do not bring the traffic where it should go. */
 import { type ConfiguredPeer, familiesOf, type Pool } from '../config/index.ts'
-import { BITS, type Family, formatAddress, formatPrefix, type Prefix, prefixRange } from '../ip/index.ts'
+import { BITS, FAMILY_NAMES, type Family, formatAddress, formatPrefix, type Prefix, prefixRange } from '../ip/index.ts'
 import { rangesInUse } from '../link-prefix/index.ts'
 import { type Reason, worded } from '../reason.ts'
 import { shortList } from '../words.ts'
@@ -13,8 +13,6 @@ export interface AdvertisedPrefix {
   /** Names of BGPPeers. */
   readonly peers: ReadonlySet<string> | 'all'
 }
-
-const FAMILY_NAMES = { ipv4: 'IPv4', ipv6: 'IPv6' } as const
 
 /** `peers` are those of the announcing node. */
 export function routeWarnings(

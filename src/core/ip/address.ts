@@ -9,6 +9,7 @@ export interface Address {
 
 /** The number of bits in an address of the family. */
 export const BITS: Readonly<Record<Family, number>> = { ipv4: 32, ipv6: 128 }
+export const FAMILY_NAMES = { ipv4: 'IPv4', ipv6: 'IPv6' } as const
 
 const MAPPED_PREFIX = 0xffffn
 

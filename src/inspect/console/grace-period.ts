@@ -18,7 +18,7 @@ export class GracePeriod {
   }
 
   #smooth(before: ServiceRow | undefined, row: ServiceRow, now: number): ServiceRow {
-    if (row.addresses.length === 0 || row.layer2.length + row.bgp.length > 0) {
+    if (row.addresses.length === 0 || row.noRoute !== undefined || row.layer2.length + row.bgp.length > 0) {
       this.#since.delete(row.id)
       return row
     }

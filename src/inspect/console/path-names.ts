@@ -1,12 +1,14 @@
 /** What stands at each link of a Service's path, and what every node decides about it. */
+
 import { parseConfig, parseEndpoints, parseService, SERVICE_NAME_LABEL } from '../../api/index.ts'
-import { poolOf } from '../../core/announcement/index.ts'
+import { type BgpNodeExplanation, poolOf } from '../../core/announcement/index.ts'
 import type { Config } from '../../core/config/index.ts'
 import { selects } from '../../core/labels.ts'
 import { objectKey } from '../../core/object.ts'
 import { formatReason, type Reason } from '../../core/reason.ts'
 import type { Service } from '../../core/service.ts'
-import type { Explanation } from '../explain/index.ts'
+import type { ServiceView } from '../../speaker-api/index.ts'
+import { type Explanation, hasRouter } from '../explain/index.ts'
 import type { Cluster } from '../source/index.ts'
 
 export interface NodeDecision {
@@ -26,13 +28,18 @@ export interface PathNames {
   readonly protocols: readonly NodeDecision['protocol'][]
 }
 
-export function namesOnPath(cluster: Cluster, key: string, explanation: Explanation): PathNames {
+export function namesOnPath(
+  cluster: Cluster,
+  key: string,
+  explanation: Explanation,
+  decisions: readonly NodeDecision[],
+): PathNames {
   const service = parseService(cluster.services.find(({ metadata }) => objectKey(metadata) === key)!)
   const parsed = parseConfig(cluster.snapshot)
   const config = 'config' in parsed ? parsed.config : undefined
   const addresses = service.ingress.flatMap(({ address }) => address ?? [])
   const pool = config && addresses.length > 0 ? poolOf(addresses, config)?.name : undefined
-  const announcing = decisionsIn(explanation).filter(({ announces }) => announces)
+  const announcing = decisions.filter(({ announces }) => announces)
   const advertisements = config === undefined || pool === undefined ? [] : advertisementsOf(config, pool, service)
   return {
     pool: [...(pool === undefined ? [] : [pool]), ...service.ingress.map(({ text }) => text)],
@@ -79,20 +86,26 @@ function endpointsOf({ endpointSlices }: Cluster, key: string): string[] {
 }
 
 /** By layer 2, and by BGP where that is configured. */
-export function decisionsIn(explanation: Explanation): NodeDecision[] {
+export function decisionsIn(explanation: Explanation, views: readonly ServiceView[]): NodeDecision[] {
   if (explanation.kind === 'no such service') return []
   if (explanation.kind === 'invalid configuration') {
     const verdicts = explanation.views.flatMap(({ verdict }) => verdict ?? [])
     return [
       ...verdicts.map(({ layer2 }) => decisionOf('layer 2', layer2)),
-      ...verdicts.filter(({ bgp }) => bgp.announces).map(({ bgp }) => decisionOf('BGP', bgp)),
+      ...verdicts.filter(({ bgp }) => bgp.announces).map(({ bgp }) => bgpDecisionOf(bgp, views)),
     ]
   }
   const { layer2, bgp } = explanation
   return [
     ...layer2.nodes.map(row => decisionOf('layer 2', row)),
-    ...(bgp.configured ? bgp.nodes.map(row => decisionOf('BGP', row)) : []),
+    ...(bgp.configured ? bgp.nodes.map(row => bgpDecisionOf(row, views)) : []),
   ]
+}
+
+function bgpDecisionOf(row: BgpNodeExplanation, views: readonly ServiceView[]): NodeDecision {
+  const decision = decisionOf('BGP', row)
+  if (!row.announces || hasRouter(row, views)) return decision
+  return { ...decision, announces: false, why: `no established session carries ${row.prefixes.join(' or ')}` }
 }
 
 interface Row {

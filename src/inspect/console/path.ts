@@ -55,7 +55,8 @@ export function pathOf(gathered: Gathered, key: string, options: ExplainOptions)
   if ('namesakes' in diagnosis) return undefined
   const explanation = explainService(cluster, key, options, answers)
   const { checks, verdict } = diagnosis
-  const names = namesOnPath(cluster, key, explanation)
+  const decisions = decisionsIn(explanation, answers.views)
+  const names = namesOnPath(cluster, key, explanation, decisions)
   const broken = LINKS.findIndex(link => checks.some(check => check.status === 'fail' && placeOf(check) === link))
   const links = LINKS.map((link, index): PathStep => {
     const own = checks.filter(check => placeOf(check) === link)
@@ -67,7 +68,7 @@ export function pathOf(gathered: Gathered, key: string, options: ExplainOptions)
     verdict,
     links,
     route: diagnosis.path,
-    decisions: decisionsIn(explanation),
+    decisions,
     protocols: names.protocols,
   }
 }

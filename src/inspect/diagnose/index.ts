@@ -1,4 +1,4 @@
-export { adviceAgainst, culpritOf } from './causes/advice.ts'
+export { adviceAgainst, adviceOnUnsentFamily, culpritOf } from './causes/advice.ts'
 export { differingKeys } from './causes/memberlist-keys.ts'
 export { CONFIGURATION_KINDS } from './causes/processes.ts'
 export { routerName } from './causes/sessions.ts'

@@ -7,6 +7,7 @@ import { membersOf } from '../explain/index.ts'
 import { areUnread, type Cluster, podsOf, speakerOptions, versionOf } from '../source/index.ts'
 import { byNumber } from './order.ts'
 import { type SessionRow, sessionCounts } from './routers.ts'
+import { familyOfText } from './routes.ts'
 import { areAnnouncersKnown, type ServiceRow } from './services.ts'
 
 export interface NodeRow {
@@ -97,7 +98,9 @@ function loadsOf(services: readonly ServiceRow[], protocol: 'layer2' | 'bgp') {
     for (const node of service[protocol]) {
       const load = loads.get(node) ?? { services: 0, addresses: new Set() }
       load.services++
-      for (const address of service.addresses) load.addresses.add(address)
+      const byFamily = protocol === 'bgp' ? service.bgpByFamily : undefined
+      for (const address of service.addresses)
+        if (byFamily?.[familyOfText(address)].includes(node) ?? true) load.addresses.add(address)
       loads.set(node, load)
     }
   return loads

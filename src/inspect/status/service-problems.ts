@@ -7,7 +7,7 @@ import { allocatorOf, type ExplainOptions } from '../explain/index.ts'
 import { areUnread, type Cluster, NOT_QUERIED, parsedConfig } from '../source/index.ts'
 import type { Observed } from './observed.ts'
 import type { Found } from './problem-row.ts'
-import { handledServices, NO_ROUTE, type ServiceRow } from './services.ts'
+import { handledServices, type ServiceRow } from './services.ts'
 
 /**
  * A diagnosis weighs every node and every pool, so a large cluster gets fewer. Other Services are listed with their
@@ -19,7 +19,7 @@ function maxDiagnosed({ snapshot: { nodes = [], pools = [] } }: Cluster): number
 
 export function serviceProblems(observed: Observed, services: readonly ServiceRow[], options: ExplainOptions): Found[] {
   const broken = services.filter(({ problem, isScaledToZero }) => problem !== undefined && !isScaledToZero)
-  const chosen = mixed(broken.filter(({ problem }) => problem !== NO_ROUTE)).slice(0, maxDiagnosed(observed.cluster))
+  const chosen = mixed(broken.filter(({ noRoute }) => noRoute === undefined)).slice(0, maxDiagnosed(observed.cluster))
   const causes = causesOf(chosen, observed, services, options)
   return broken.map(row => ({
     status: 'fail',
@@ -39,10 +39,10 @@ function mixed(rows: readonly ServiceRow[]): ServiceRow[] {
 
 type Cause = Pick<Found, 'code' | 'summary' | 'fix'>
 
-function symptomOf({ addresses, problem = '' }: ServiceRow): Cause {
-  const fix = 'metallbctl diagnose service NAMESPACE/NAME finds the cause'
+function symptomOf({ addresses, problem = '', noRoute }: ServiceRow): Cause {
+  const fix = noRoute?.fix ?? 'metallbctl diagnose service NAMESPACE/NAME finds the cause'
   if (addresses.length === 0) return { code: 'noAddress', summary: `the Service has no address: ${problem}`, fix }
-  return { code: 'notAnnounced', summary: `the Service has an address, but ${problem}`, fix }
+  return { code: noRoute?.code ?? 'notAnnounced', summary: `the Service has an address, but ${problem}`, fix }
 }
 
 function causesOf(

@@ -7,11 +7,14 @@ import {
 } from '../../api/index.ts'
 import { ALLOCATED_CONDITION } from '../../core/allocator/index.ts'
 import { excerpt } from '../../core/excerpt.ts'
+import { FAMILY_NAMES, type Family } from '../../core/ip/index.ts'
 import { objectKey } from '../../core/object.ts'
 import { recordOf } from '../../core/service-records.ts'
+import { groupBy } from '../../core/sets.ts'
 import { membersOf } from '../explain/index.ts'
 import { type Cluster, lbClassOf } from '../source/index.ts'
 import type { SessionRow } from './routers.ts'
+import { familyOfText, type NoRoute, SentRoutes } from './routes.ts'
 
 export interface ServiceRow {
   /** `namespace/name`. */
@@ -20,8 +23,12 @@ export interface ServiceRow {
   readonly pool?: string
   /** Nodes that announce it by layer 2. */
   readonly layer2: readonly string[]
-  /** Nodes that announce it by BGP. */
+  /** Nodes that send a router its route. */
   readonly bgp: readonly string[]
+  /** The same for each family, if they differ. */
+  readonly bgpByFamily?: Readonly<Record<Family, readonly string[]>>
+  /** Set with `problem` if nodes have a route to one of its addresses, and no router is sent it. */
+  readonly noRoute?: NoRoute
   /** RFC 3339. */
   readonly createdAt?: string
   /** Why clients cannot reach it, as far as the statuses say. `problemRows` finds the cause. */
@@ -37,7 +44,6 @@ export interface ServiceRow {
 }
 
 export const NOT_ANNOUNCED = 'no node announces it'
-export const NO_ROUTE = 'no router gets its route, because the BGP sessions are down'
 
 /** The Services of type LoadBalancer that this installation handles. */
 export function handledServices({ services, pods }: Cluster, lbClass: string | undefined): ServiceResource[] {
@@ -59,14 +65,14 @@ export function serviceRows(
   const { l2Statuses, bgpStatuses } = cluster
   const { nodes: members } = membersOf(cluster)
   const isWorking = (node: string) => members?.has(node) ?? true
-  const [layer2, bgp] = [announcersIn(l2Statuses, isWorking), announcersIn(bgpStatuses, isWorking)]
+  const [layer2, bgp] = [byService(l2Statuses, isWorking), byService(bgpStatuses, isWorking)]
   const isKnown = areAnnouncersKnown(cluster)
-  const unrouted = unroutedIn(bgpStatuses, sessions, isWorking)
+  const routes = new SentRoutes(cluster, sessions)
   const rows = handledServices(cluster, lbClass).map(service => {
     const id = objectKey(service.metadata)
-    const row = rowOf(id, service, { layer2: layer2.get(id) ?? [], bgp: bgp.get(id) ?? [] }, isKnown)
-    const isCutOff = row.problem === undefined && row.layer2.length === 0 && unrouted.has(id)
-    return isCutOff ? { ...row, problem: NO_ROUTE } : row
+    const statuses = bgp.get(id)
+    const row = rowOf(id, service, { layer2: nodesOf(layer2.get(id)), bgp: nodesOf(statuses) }, isKnown)
+    return statuses === undefined ? row : withSentRoutes(row, statuses, routes)
   })
   return rows.sort((a, b) => (a.id < b.id ? -1 : 1))
 }
@@ -91,44 +97,43 @@ function rowOf(
   return row
 }
 
-/** By Service: the nodes that say they announce it. A dead node cannot take its word back, so it does not count. */
-function announcersIn(
-  statuses: readonly (ServiceL2StatusResource | ServiceBGPStatusResource)[] = [],
+type NodeStatus = ServiceL2StatusResource | ServiceBGPStatusResource
+
+/** A dead node cannot delete its statuses, so they do not count. */
+function byService<S extends NodeStatus>(
+  statuses: readonly S[] = [],
   isWorking: (node: string) => boolean,
-): Map<string, string[]> {
-  const nodes = new Map<string, string[]>()
-  for (const { status: { node, serviceNamespace: namespace, serviceName: name } = {} } of statuses) {
-    if (node === undefined || namespace === undefined || name === undefined || !isWorking(node)) continue
-    const key = objectKey({ namespace, name })
-    const known = nodes.get(key)
-    if (known === undefined) nodes.set(key, [node])
-    else known.push(node)
-  }
-  for (const list of nodes.values()) list.sort()
-  return nodes
+): ReadonlyMap<string, readonly S[]> {
+  return groupBy(
+    statuses.filter(({ status }) => status?.node !== undefined && isWorking(status.node)),
+    ({ status }) => objectKey({ namespace: status?.serviceNamespace, name: status?.serviceName ?? '' }),
+  )
 }
 
-/** A ServiceBGPStatus names the peers that should get the route, also while the sessions with them are down. */
-function unroutedIn(
-  statuses: readonly ServiceBGPStatusResource[] = [],
-  sessions: readonly SessionRow[],
-  isWorking: (node: string) => boolean,
-): Set<string> {
-  const pairsOf = (rows: readonly SessionRow[]) => new Set(rows.map(({ node, router }) => `${node} ${router}`))
-  const down = pairsOf(sessions.filter(({ state }) => state === 'down'))
-  if (down.size === 0) return new Set()
-  for (const pair of pairsOf(sessions.filter(({ state }) => state !== 'down'))) down.delete(pair)
-  const [unrouted, routed] = [new Set<string>(), new Set<string>()]
-  for (const {
-    status: { node = '', serviceNamespace: namespace, serviceName: name = '', peers = [] } = {},
-  } of statuses) {
-    if (!isWorking(node)) continue
-    const isDown = peers.every(peer => down.has(`${node} ${peer}`))
-    const group = isDown ? unrouted : routed
-    group.add(objectKey({ namespace, name }))
-  }
-  for (const key of routed) unrouted.delete(key)
-  return unrouted
+function nodesOf(statuses: readonly NodeStatus[] = []): string[] {
+  return statuses.map(({ status }) => status!.node!).sort()
+}
+
+/** Leaves out the nodes that send no router a route. An address that is then announced by none is a problem. */
+function withSentRoutes(
+  row: ServiceRow,
+  statuses: readonly ServiceBGPStatusResource[],
+  routes: SentRoutes,
+): ServiceRow {
+  const families = [...new Set(row.addresses.map(familyOfText))]
+  if (families.every(family => statuses.every(status => routes.isSent(status, family)))) return row
+
+  const bgpByFamily: Record<Family, string[]> = { ipv4: [], ipv6: [] }
+  for (const family of families) bgpByFamily[family] = nodesOf(statuses.filter(status => routes.isSent(status, family)))
+  const bgp = [...new Set([...bgpByFamily.ipv4, ...bgpByFamily.ipv6])].sort()
+  const familiesDiffer = families.some(family => bgpByFamily[family].length < bgp.length)
+  const sent = { ...row, bgp, ...(familiesDiffer && { bgpByFamily }) }
+
+  const unrouted = families.find(family => bgpByFamily[family].length === 0)
+  if (unrouted === undefined || row.layer2.length > 0) return sent
+  const noRoute = routes.whyNotSent(statuses, unrouted)
+  const route = familiesDiffer ? `${FAMILY_NAMES[unrouted]} route` : 'route'
+  return { ...sent, noRoute, problem: `no router gets its ${route}, because ${noRoute.cause}` }
 }
 
 function withoutAddress({ status }: ServiceResource): Pick<ServiceRow, 'problem' | 'isPending'> {

@@ -12,7 +12,7 @@ import { type Column, Table } from '../parts/table.tsx'
 import { linkTo } from '../route.ts'
 import { type Decided, groupDecisions } from './decisions.ts'
 import { Hops } from './hops.tsx'
-import { ServiceBadge } from './services.tsx'
+import { ServiceBadge, ServiceTable } from './services.tsx'
 
 const TITLES: Readonly<Record<PathStep['link'], string>> = {
   pool: 'Pool',
@@ -50,6 +50,9 @@ interface Props {
 export function ServiceView({ model, name }: Props) {
   const path = usePath(name)
   const row = model.services.find(({ id }) => id === name)
+  // The statuses are known at once. The speakers may take seconds, or not answer at all.
+  const hasPath = path !== undefined && !('error' in path)
+  const problems = model.problems.filter(({ services }) => services.includes(name))
   return (
     <>
       <Heading
@@ -57,7 +60,12 @@ export function ServiceView({ model, name }: Props) {
         badge={row && <ServiceBadge row={row} />}
         back={{ title: 'Services', href: linkTo('services') }}
       />
-      {row?.severity && <Problems problems={model.problems.filter(({ services }) => services.includes(name))} />}
+      {problems.length > 0 && (row?.severity || !hasPath) && <Problems problems={problems} />}
+      {row && !hasPath && (
+        <div class="card">
+          <ServiceTable services={[row]} empty="" />
+        </div>
+      )}
       {path === undefined && <Loading>Querying the speakers …</Loading>}
       {path !== undefined && ('error' in path ? <Empty>{path.error}</Empty> : <Path path={path} model={model} />)}
     </>

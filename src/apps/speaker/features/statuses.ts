@@ -1,7 +1,7 @@
-/** Writes ServiceL2Statuses, ServiceBGPStatuses and BGPSessionStates. */
+/** Writes ServiceL2Statuses, ServiceBGPStatuses and BGPSessionStates, and warns of routes that are not sent. */
 import { sha256 } from '../../../adapters/system/hash.ts'
 import { serviceBGPStatuses, serviceL2Statuses } from '../../../api/index.ts'
-import { SessionStateWriter } from '../../../control/speaker/bgp/index.ts'
+import { SessionStateWriter, warnOfUnsentRoutes } from '../../../control/speaker/bgp/index.ts'
 import {
   bgpStatus,
   layer2Status,
@@ -14,6 +14,7 @@ import type { SpeakerContext, SpeakerFeature } from './feature.ts'
 export function statuses(context: SpeakerContext): SpeakerFeature {
   const { node, namespace, pod, loaded, kube, informers, caches, clock, random, log } = context
   const { bgp, sessions } = context.bgpSide
+  warnOfUnsentRoutes({ node, bgp, serviceCache: caches.services, recorder: context.recorder })
   const options = {
     node,
     namespace,

@@ -32,7 +32,9 @@ export interface BgpBackend {
   complete(): void
   /** Whether the prefix goes to the peer: there is a session, up or not, and the address family is enabled for it. */
   takes(peer: string, prefix: Prefix): boolean
-  /** Calls the listener when the answers of `takes` may have changed. */
+  /** Why an established session cannot carry a prefix that it `takes`. frr-k8s does not report that. */
+  whyNotSent?(peer: string, prefix: Prefix): string | undefined
+  /** Calls the listener when the answers of `takes` or `whyNotSent` may have changed. */
   subscribe(listener: () => void): () => void
   /** All sessions with their routes, for `metallbctl show bgp`. */
   state(options?: StateOptions): NeighborState[]

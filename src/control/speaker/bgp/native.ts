@@ -65,6 +65,11 @@ export class NativeSessions implements BgpBackend {
     return this.#sessions.get(peer)?.takes(prefix) ?? false
   }
 
+  whyNotSent(peer: string, prefix: Prefix): string | undefined {
+    const session = this.#sessions.get(peer)
+    return session?.status.state === 'established' ? session.reasonNotSent(prefix) : undefined
+  }
+
   subscribe(listener: () => void): () => void {
     return this.#listeners.add(listener)
   }
@@ -228,6 +233,7 @@ export class NativeSessions implements BgpBackend {
     log.info({ event: 'peerAdded', peer: peerText(peer.endpoint), bgpPeer: bgpPeerOf(peer.name), msg })
     if (peer.passive && this.#context.listenAt === undefined) this.#reporter.refused(peer, NOT_LISTENING)
     const session = new PeerSession(found, this.#profileOf(peer), this.#context, !this.#complete)
+    session.onObstaclesChange(() => this.#listeners.notify())
     this.#sessions.set(peer.name, session)
     session.start(this.#routesFor(peer))
     if (this.#complete) session.bgp.complete()

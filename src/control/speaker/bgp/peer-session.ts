@@ -1,5 +1,6 @@
 import { type BfdProfile, familiesOf } from '../../../core/config/index.ts'
 import type { Address, Prefix } from '../../../core/ip/index.ts'
+import { Listeners } from '../../../core/listeners.ts'
 import { type NetworkInterface, type StreamTarget, sleep, type Timer } from '../../../ports/index.ts'
 import {
   type Agreed,
@@ -43,6 +44,8 @@ export class PeerSession {
   #showing: Timer | undefined
   #unfollowLink = () => {}
   #lost: string | undefined
+  #obstacles = ''
+  readonly #obstacleListeners = new Listeners()
   /** Our address in the last session, if the router opened it. */
   #dialledAt: Address | undefined
 
@@ -187,6 +190,17 @@ export class PeerSession {
     return this.takes(prefix) ? this.bgp.reasonNotSent(prefix) : OTHER_FAMILY
   }
 
+  /** Calls the listener when the established session begins or ceases to hold routes back. */
+  onObstaclesChange(listener: () => void): void {
+    this.#obstacleListeners.add(listener)
+  }
+
+  #checkObstacles(): void {
+    const before = this.#obstacles
+    this.#obstacles = this.bgp.obstacles.join()
+    if (this.#obstacles !== before) this.#obstacleListeners.notify()
+  }
+
   async #tryNow(): Promise<void> {
     this.bgp.reconfigure() // ends the wait, and unlike start() leaves a stopped session alone
     await sleep(this.#context.clock, ANSWER_MS)
@@ -209,6 +223,7 @@ export class PeerSession {
     // A path that works stays as it is: replacing its BFD session could hide a failure.
     if (this.bgp.status.state !== 'established' && this.bfd?.state !== 'up') this.#watchPeer()
     this.#report.lookAt(this.bgp.status)
+    this.#checkObstacles()
     this.#showing = this.#context.clock.after(SHOW_MS, () => this.#show())
   }
 
@@ -247,7 +262,10 @@ export class PeerSession {
       },
       {
         established: agreed => this.#established(agreed),
-        closed: (reason, established) => this.#report.closed(reason, established, this.bgp.status),
+        closed: (reason, established) => {
+          this.#report.closed(reason, established, this.bgp.status)
+          this.#checkObstacles()
+        },
         notified: (direction, notification) => this.#report.notified(direction, notification),
         advertised: () => this.#report.counts(this.bgp.status),
         faults: faults => this.#report.malformed(faults),
@@ -260,7 +278,10 @@ export class PeerSession {
     const { local } = this.bgp.status
     this.#dialledAt = local?.port === this.#context.listenAt?.port ? local?.address : undefined
     this.#watchPeer()
-    this.#context.clock.after(0, () => this.#logUnsent())
+    this.#context.clock.after(0, () => {
+      this.#logUnsent()
+      this.#checkObstacles()
+    })
   }
 
   /** Logs the prefixes that cannot be sent, among these routes or among all. */

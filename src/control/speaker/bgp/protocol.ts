@@ -1,5 +1,6 @@
 /** Connects the speaker to BGP: decides which routes a Service has, and passes them to the back end. */
 
+import type { NotSent } from '../../../api/index.ts'
 import {
   ALL_PEERS,
   type Announcement,
@@ -18,7 +19,8 @@ import type { AnnouncePlanner, AnnounceProtocol } from '../announce/index.ts'
 import type { Lifecycle } from '../lifecycle/index.ts'
 import type { BgpBackend, Peers, StateOptions } from './backend.ts'
 import type { GatewayPeers } from './gateways.ts'
-import { goesTo, type Rib } from './rib.ts'
+import { isNotSent, type Recipient, recipientsOf } from './not-sent.ts'
+import type { Rib } from './rib.ts'
 import { peerText } from './settings.ts'
 
 type ConfiguredPeers = Omit<Peers, 'peers'> & Pick<BgpConfig, 'peers' | 'invalidPeers'>
@@ -171,11 +173,15 @@ export class BgpProtocol implements AnnounceProtocol {
 
   /** Sorted names of the peers that the Service is to be announced to. */
   peersOf(service: string): string[] {
-    const routes = this.#rib.routesOf(service)
-    const isAdvertisedTo = (name: string) =>
-      routes.some(route => goesTo(route, name) && this.#backend.takes(name, route.prefix))
-    const sessions = this.#peers.map(({ name }) => name).filter(isAdvertisedTo)
-    return [...new Set(sessions.map(bgpPeerOf))].sort()
+    return [...new Set(this.recipientsOf(service).map(({ peer }) => peer))].sort()
+  }
+
+  notSent(service: string): NotSent[] {
+    return this.recipientsOf(service).filter(isNotSent)
+  }
+
+  recipientsOf(service: string): Recipient[] {
+    return recipientsOf(this.#rib.routesOf(service), this.#peers, this.#backend)
   }
 
   /** Calls the listener for each announced Service, and again whenever its peers may have changed. */

@@ -109,6 +109,11 @@ export class FrrBackend implements BgpBackend {
     return peer !== undefined && familiesOf(peer).includes(family)
   }
 
+  whyNotSent(name: string, { family }: Pick<Prefix, 'family'>): string | undefined {
+    const peer = this.#peers.get(name)
+    return peer && whyNotSent(family, peer, neighborOf(this.#sessions, peer))
+  }
+
   subscribe(listener: () => void): () => void {
     return this.#listeners.add(listener)
   }
@@ -134,7 +139,7 @@ export class FrrBackend implements BgpBackend {
       const bfd = bfdPeerOf(this.#sessions, peer)?.status
       return { peer: name, state, ...(why && { why }), ...trouble, notSent: [], ...(bfd && { bfd }) }
     }
-    const unsent = unsentFields(prefixes, text => whyNotSent({ prefix: parsePrefix(text)! }, peer))
+    const unsent = unsentFields(prefixes, text => this.whyNotSent(name, parsePrefix(text)!))
     const { bfd } = seenSession(peer, this.#sessions)
     return { peer: name, state, ...unsent, ...(bfd && { bfd: bfd.state }) }
   }
@@ -163,11 +168,19 @@ export class FrrBackend implements BgpBackend {
     for (const { peer, why } of this.#missing.values()) yield [peer, why]
   }
 
+  /** All answers of `whyNotSent` as one text. */
+  #obstacles(): string {
+    const reasonsOf = (peer: Peer) => familiesOf(peer).map(family => this.whyNotSent(peer.name, { family }))
+    return [...this.#peers.values()].flatMap(reasonsOf).join()
+  }
+
   async #readSessions(): Promise<void> {
     const { reloader, clock, log } = this.#options
     try {
       const text = await reloader.sessions()
+      const before = this.#obstacles()
       this.#sessions = text === undefined ? NO_SESSIONS : readSessions(text)
+      if (this.#obstacles() !== before) this.#listeners.notify()
       for (const peer of this.#peers.values()) {
         const neighbor = neighborOf(this.#sessions, peer)
         const why = neighbor?.lastResetDueTo ?? 'FRR does not have the neighbor'

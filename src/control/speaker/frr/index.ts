@@ -1,6 +1,6 @@
 export * from './backend.ts'
 export { missingDaemons } from './daemons.ts'
-export { sessionState, troubleOf } from './neighbor-state.ts'
+export { isFamilyRefused, sessionState, troubleOf } from './neighbor-state.ts'
 export { countBfdPackets, countBfdPeers, countNeighbors, neighborPorts } from './series.ts'
 export {
   type FrrNeighbor,

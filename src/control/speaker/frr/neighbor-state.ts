@@ -1,6 +1,7 @@
 /** Converts FRR's session states to what `metallbctl show bgp` prints in every mode. */
 
 import { familiesOf, type Peer } from '../../../core/config/index.ts'
+import { FAMILY_NAMES, type Family } from '../../../core/ip/index.ts'
 import { type MessageCounts, notificationText, type Route } from '../../../protocols/bgp/index.ts'
 import type { NeighborState } from '../../../speaker-api/index.ts'
 import { causeIn, missingState, OTHER_FAMILY, routeState, type SeenSession } from '../bgp/index.ts'
@@ -50,7 +51,7 @@ export function neighborState(
   const state = {
     ...missingState(peer, unusable ?? refusal, unusable === undefined ? 'configurationRefused' : 'notStarted'),
     prefixesWanted: routes.length,
-    routes: routes.map(route => routeState(route, whyNotSent(route, peer))),
+    routes: routes.map(route => routeState(route, whyNotSent(route.prefix.family, peer, neighbor))),
   }
   if (neighbor === undefined) return state
   const isUp = sessionState(neighbor) === 'established'
@@ -112,7 +113,14 @@ function messageCounts(stats: Readonly<Record<string, number>>, direction: 'Sent
   }
 }
 
-/** Why FRR does not advertise the route to the peer. Undefined if it does. */
-export function whyNotSent({ prefix }: Pick<Route, 'prefix'>, peer: Peer): string | undefined {
-  return familiesOf(peer).includes(prefix.family) ? undefined : OTHER_FAMILY
+/** Why FRR does not advertise routes of the family to the peer. Undefined if it does. */
+export function whyNotSent(family: Family, peer: Peer, neighbor: FrrNeighbor | undefined): string | undefined {
+  if (!familiesOf(peer).includes(family)) return OTHER_FAMILY
+  if (sessionState(neighbor) !== 'established' || !isFamilyRefused(family, neighbor!)) return undefined
+  return `the router has not enabled ${FAMILY_NAMES[family]} unicast for the session`
+}
+
+/** FRR has offered the family, and the router has not (RFC 4760 section 8). */
+export function isFamilyRefused(family: Family, { neighborCapabilities }: FrrNeighbor): boolean {
+  return neighborCapabilities?.multiprotocolExtensions?.[`${family}Unicast`]?.advertised === true
 }

@@ -1,4 +1,4 @@
-import { INTERIM_OWNER_LABEL } from '../../../api/index.ts'
+import { INTERIM_OWNER_LABEL, NOT_SENT_ANNOTATION } from '../../../api/index.ts'
 import type { Hash } from '../../../core/election/index.ts'
 import { type ObjectRef, type OwnerReference, objectKey, type ResourceType } from '../../../core/object.ts'
 import {
@@ -39,6 +39,7 @@ export interface StatusKind<State extends object> {
   /** Undefined if the Service is not announced. */
   stateOf(service: string): State | undefined
   isInterimOwner?(service: string): boolean
+  annotationsOf?(service: string): Desired['annotations']
   /** Calls the listener at once for each Service that is announced now. */
   onChange(listener: (service: string) => void): () => void
 }
@@ -203,16 +204,18 @@ export class ServiceStatusController<State extends object> implements Task {
       [NAMESPACE_LABEL]: serviceNamespace,
       ...(this.#kind.isInterimOwner?.(service) && { [INTERIM_OWNER_LABEL]: 'true' }),
     }
-    return { labels, owner, status: { node, serviceName, serviceNamespace, ...state } }
+    const annotations = this.#kind.annotationsOf?.(service)
+    return { labels, annotations, owner, status: { node, serviceName, serviceNamespace, ...state } }
   }
 
   /** Writes only what differs. */
   async #update(service: string, current: ServiceStatusResource, desired: Desired): Promise<void> {
     const { owner, status } = desired
     const labels = { [INTERIM_OWNER_LABEL]: null, ...desired.labels }
+    const annotations = { [NOT_SENT_ANNOTATION]: null, ...desired.annotations }
     const { name, namespace } = current.metadata
     if (!hasMetadata(current, desired))
-      await this.#patch(service, { name, namespace }, { metadata: { labels, ownerReferences: [owner] } })
+      await this.#patch(service, { name, namespace }, { metadata: { labels, annotations, ownerReferences: [owner] } })
     if (!hasStatus(current, desired)) await this.#patch(service, { name, namespace }, { status }, 'status')
   }
 
@@ -228,11 +231,18 @@ export class ServiceStatusController<State extends object> implements Task {
 
   async #create(service: string, desired: Desired): Promise<void> {
     const { kube, namespace } = this.#options
-    const { labels, owner, status } = desired
+    const { labels, annotations, owner, status } = desired
     const known = this.#uncertain.has(service) ? await this.#find(labels) : undefined
     if (known !== undefined) return this.#update(service, known, desired)
     const { type, generateName } = this.#kind
-    const metadata = { name: '', generateName, namespace, labels: { ...labels }, ownerReferences: [owner] }
+    const metadata = {
+      name: '',
+      generateName,
+      namespace,
+      labels: { ...labels },
+      ...(annotations && { annotations }),
+      ownerReferences: [owner],
+    }
     this.#uncertain.add(service)
     const created = await kube.create(type, { metadata, spec: {} })
     this.#uncertain.delete(service)

@@ -1,5 +1,5 @@
 /** The desired content of a ServiceL2Status or ServiceBGPStatus. */
-import { INTERIM_OWNER_LABEL } from '../../../api/index.ts'
+import { INTERIM_OWNER_LABEL, NOT_SENT_ANNOTATION } from '../../../api/index.ts'
 import type { Hash } from '../../../core/election/index.ts'
 import { type KubeObject, type ObjectMeta, type OwnerReference, objectKey } from '../../../core/object.ts'
 
@@ -15,6 +15,7 @@ export interface ServiceStatusResource extends KubeObject {
 
 export interface Desired {
   readonly labels: Readonly<Record<string, string>>
+  readonly annotations: Readonly<Record<string, string>> | undefined
   readonly owner: OwnerReference
   readonly status: Required<NonNullable<ServiceStatusResource['status']>>
 }
@@ -39,7 +40,8 @@ export function serviceOf({ metadata }: ServiceStatusResource): string | undefin
   return name && namespace ? objectKey({ namespace, name }) : undefined
 }
 
-export function hasMetadata({ metadata }: ServiceStatusResource, { labels, owner }: Desired): boolean {
+export function hasMetadata({ metadata }: ServiceStatusResource, { labels, annotations, owner }: Desired): boolean {
+  if (metadata.annotations?.[NOT_SENT_ANNOTATION] !== annotations?.[NOT_SENT_ANNOTATION]) return false
   const keys = [...Object.keys(labels), INTERIM_OWNER_LABEL]
   return ownedBy(metadata, owner) && keys.every(key => metadata.labels?.[key] === labels[key])
 }

@@ -1,5 +1,5 @@
 /** The two kinds of status objects and their content. */
-import { serviceBGPStatuses, serviceL2Statuses } from '../../../api/index.ts'
+import { NOT_SENT_ANNOTATION, type NotSent, serviceBGPStatuses, serviceL2Statuses } from '../../../api/index.ts'
 import type { StatusKind } from './controller.ts'
 
 /** What this node announces by layer 2 (`Layer2Protocol`). */
@@ -32,6 +32,7 @@ export function layer2Status(announcements: Layer2Announcements): StatusKind<{ i
 export interface BgpAnnouncements {
   /** Names of BGPPeers, sorted. Empty if the Service is not announced to any peer. */
   peersOf(service: string): readonly string[]
+  notSent(service: string): readonly NotSent[]
   onChange(listener: (service: string) => void): () => void
 }
 
@@ -43,6 +44,10 @@ export function bgpStatus(announcements: BgpAnnouncements): StatusKind<{ peers: 
     controller: 'BGPStatusReconciler',
     noun: 'BGP status',
     exclusive: false,
+    annotationsOf: service => {
+      const notSent = announcements.notSent(service)
+      return notSent.length === 0 ? undefined : { [NOT_SENT_ANNOTATION]: JSON.stringify(notSent) }
+    },
     stateOf: service => {
       const peers = announcements.peersOf(service)
       return peers.length === 0 ? undefined : { peers }

@@ -124,3 +124,10 @@ export function adviceOnSecrets(names: readonly string[]): string {
     'with the type kubernetes.io/basic-auth and the key password'
   )
 }
+
+export function adviceOnUnsentFamily(family: 'IPv4' | 'IPv6', peer: string): string {
+  return (
+    `see that the router has ${family} unicast enabled for the nodes, and that they have an ${family} address; ` +
+    `metallbctl diagnose peer ${peer} shows the session`
+  )
+}

@@ -5,12 +5,13 @@
 import type { PodResource } from '../../../api/index.ts'
 import {
   type FrrNeighbor,
+  isFamilyRefused,
   readAdvertised,
   readNeighbors,
   sessionState,
   troubleOf,
 } from '../../../control/speaker/frr/index.ts'
-import { type Family, formatPrefix, type Prefix, parsePrefix } from '../../../core/ip/index.ts'
+import { formatPrefix, type Prefix, parsePrefix } from '../../../core/ip/index.ts'
 import { groupBy } from '../../../core/sets.ts'
 import { bgpModeOf, type Cluster, frrK8sPods, type LiveCluster, podsOf, tried } from '../../source/index.ts'
 import type { Evidence, FrrReport, FrrSession, Withheld } from '../evidence.ts'
@@ -91,15 +92,10 @@ async function withheldAmong(routes: readonly Prefix[], one: Neighbor, vtysh: Vt
   const { family } = routes[0]!
   const prefixes = routes.map(formatPrefix)
   const allFor = (reason: Withheld['reason']) => prefixes.map(prefix => ({ prefix, reason }))
-  if (isRefused(family, one.neighbor)) return allFor('familyRefused')
+  if (isFamilyRefused(family, one.neighbor)) return allFor('familyRefused')
   const table = `show bgp vrf ${one.vrf} ${family} unicast`
   const advertised = await vtysh(`${table} neighbors ${one.address} advertised-routes json`, readAdvertised)
   if (advertised === undefined || prefixes.some(prefix => advertised.includes(prefix))) return []
   const isInTable = await vtysh(`${table} ${prefixes[0]} json`, output => 'paths' in JSON.parse(output))
   return isInTable === undefined ? [] : allFor(isInTable ? 'filtered' : 'notConfigured')
-}
-
-/** FRR has offered the family, and the router has not (RFC 4760 section 8). */
-function isRefused(family: Family, { neighborCapabilities }: FrrNeighbor): boolean {
-  return neighborCapabilities?.multiprotocolExtensions?.[`${family}Unicast`]?.advertised === true
 }

@@ -203,10 +203,15 @@ export class Outbound {
   /** Why the prefix is not advertised in this session. Undefined if it is, or will be. */
   reasonNotSent(prefix: Prefix): string | undefined {
     if (this.#open === undefined) return 'the session is not established'
-    const hop = this.#open.hops.get(prefix.family)
-    if (hop === undefined) return `${prefix.family} unicast is not agreed on with the peer`
-    if (hop.kind === 'none') return hop.why
-    return this.#tooLarge.has(keyOf(prefix)) ? 'its attributes do not fit into a message' : undefined
+    const tooLarge = this.#tooLarge.has(keyOf(prefix)) ? 'its attributes do not fit into a message' : undefined
+    return familyObstacle(prefix.family, this.#open) ?? tooLarge
+  }
+
+  /** Changes whenever `reasonNotSent` does in an open session, without a look at every route. Usually empty. */
+  obstacles(families: readonly Family[]): string[] {
+    const open = this.#open
+    if (open === undefined) return []
+    return [...families.flatMap(family => familyObstacle(family, open) ?? []), ...this.#tooLarge]
   }
 
   /** Plans the messages for the differences: withdrawals first, then one group for each set of attributes. */
@@ -298,4 +303,10 @@ function add<K>(map: Map<K, string[]>, key: K, value: string): void {
   const list = map.get(key)
   if (list === undefined) map.set(key, [value])
   else list.push(value)
+}
+
+function familyObstacle(family: Family, { hops }: Open): string | undefined {
+  const hop = hops.get(family)
+  if (hop === undefined) return `${family} unicast is not agreed on with the peer`
+  return hop.kind === 'none' ? hop.why : undefined
 }

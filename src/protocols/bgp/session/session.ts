@@ -176,6 +176,11 @@ export class Session {
     return this.#outbound.reasonNotSent(prefix)
   }
 
+  /** See `Outbound.obstacles`. */
+  get obstacles(): string[] {
+    return this.#outbound.obstacles(this.#options.settings.families)
+  }
+
   /** The routes to advertise, including those that cannot be sent. */
   desiredRoutes(): Iterable<Route> {
     return this.#outbound.routes()

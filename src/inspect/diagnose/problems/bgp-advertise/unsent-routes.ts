@@ -2,6 +2,7 @@
 
 import { counted } from '../../../../core/words.ts'
 import { type UnsentRoute, unsentRoutes } from '../../../../speaker-api/index.ts'
+import { adviceOnUnsentFamily } from '../../causes/advice.ts'
 import { shortReason } from '../../causes/daemon-errors.ts'
 import { whyWithheld } from '../../causes/frr-faults.ts'
 import { familyOf, isPartlySent, report, takes } from '../../causes/routes.ts'
@@ -65,12 +66,7 @@ export const UNSENT_ROUTES = defineProblems([
 ])
 
 function adviceOnNotSent({ prefix, reason }: UnsentRoute, { peer, mode }: Session): string {
-  const family = familyOf(prefix)
-  if (mode !== 'frr-k8s')
-    return (
-      `see that the router has ${family} unicast enabled for the nodes, and that they have an ${family} address; ` +
-      `metallbctl diagnose peer ${peer} shows the session`
-    )
+  if (mode !== 'frr-k8s') return adviceOnUnsentFamily(familyOf(prefix), peer)
   return failedWebhookIn(reason.cause ?? reason.message)
     ? 'see that Deployment frr-k8s-statuscleaner, which serves that webhook, has a replica and a ready Pod'
     : "see that the Pods of frr-k8s run, and read their log and the speaker's"
