@@ -6,6 +6,7 @@ import { unknownPrefix } from './host-parts.ts'
 import { familyMismatch } from './mismatch.ts'
 import { AllocationRefusal, poolReason } from './refusal.ts'
 import { type FamilyRequest, requestedAddresses, requestedPool } from './request.ts'
+import { withSharingReasons } from './sharing-refusal.ts'
 import { quoteAddresses } from './text.ts'
 
 /** Chooses the addresses for a Service that holds none. Changes nothing. */
@@ -17,7 +18,10 @@ export function selectAddresses(
   const requested = requestedAddresses(service)
   if (requested instanceof AllocationRefusal) return requested
   const pool = requestedPool(service)
-  if (requested.length === 0) return allocator.choose(service, request, pool)
+  if (requested.length === 0) {
+    const chosen = allocator.choose(service, request, pool)
+    return chosen instanceof AllocationRefusal ? withSharingReasons(chosen, allocator, service, request) : chosen
+  }
   const shown = `requested loadBalancer IP(s) ${quoteAddresses(requested)}`
   const families = requested.length === 2 ? 'dual' : requested[0]!.family
   const oneOfTwo = request.families === 'dual' && request.oneIsEnough

@@ -163,7 +163,7 @@ function satisfying(offer: Offer, { families }: FamilyRequest): Address[] | unde
   return offer.ipv4 && offer.ipv6 && [offer.ipv4, offer.ipv6]
 }
 
-function familiesIn({ families }: FamilyRequest): Family[] {
+export function familiesIn({ families }: FamilyRequest): Family[] {
   return families === 'dual' ? ['ipv4', 'ipv6'] : [families]
 }
 

@@ -43,3 +43,38 @@ test('the warning ends when the other Service has lost its address', () => {
   shrunk.setPools([a])
   for (const allocator of [released, shrunk]) assert.deepEqual(reconcileService(allocator, udp).events, [])
 })
+
+const single = poolOf('single', ['10.1.0.1/32'])
+const LOCAL = { localTrafficPolicy: true, selector: { app: 'x' } }
+
+function refusalOf(pool: typeof single, second: typeof tcp): string {
+  return reconcileService(allocatorOf([pool], [tcp]), second)
+    .events.map(({ message }) => message)
+    .join()
+}
+
+const REFUSALS: [name: string, protocol: string, change: ServiceChange, cause: RegExp][] = [
+  ['another traffic policy', 'UDP', LOCAL, /has externalTrafficPolicy Cluster and \S+ has Local: to share, /],
+  ['the same port', 'TCP', {}, /has port TCP\/53/],
+  ['the same port, in another namespace', 'TCP', { namespace: 'other' }, /has port TCP\/53/],
+  [
+    'the same port, and a requested pool',
+    'TCP',
+    annotated({ 'allow-shared-ip': 'dns', 'address-pool': 'single' }),
+    /has port TCP\/53/,
+  ],
+]
+for (const [name, protocol, change, cause] of REFUSALS)
+  test(`in a full pool, a Service with ${name} is told why it cannot join the address of its key`, () => {
+    const refusal = refusalOf(single, dns('second', protocol, change))
+    assert.match(refusal, /no available IPs.*holds 10.1.0.1 with the same sharing key, but .*exhausted/)
+    assert.match(refusal, cause)
+  })
+
+test('a pool that shares within a namespace, or is closed, does not tell whether a key was guessed', () => {
+  const guess = (key: string) => dns('second', 'TCP', { namespace: 'other', ...annotated({ 'allow-shared-ip': key }) })
+  const limited = { ...single, shareWithinNamespace: true } as const
+  for (const pool of [limited, { ...single, autoAssign: false }])
+    assert.equal(refusalOf(pool, guess('dns')), refusalOf(pool, guess('wrong')))
+  assert.match(refusalOf(limited, guess('dns')), /only within one namespace/)
+})

@@ -6,19 +6,20 @@ import { choiceOf, firstOfEachFamily } from './request.ts'
 import { shareKeyOf, sharingReason } from './share.ts'
 import type { Holding } from './space.ts'
 
+const ANY_NAMESPACE = '*'
+
 type Holder = Holding & { readonly addresses: readonly Address[] }
 
 /**
- * Finds Services that have one sharing key and different addresses. It looks only within a namespace, because a
- * warning must not tell a tenant that it has guessed the key of another.
+ * Finds Services that have one sharing key and different addresses. Warnings look only within a namespace, because they
+ * must not tell a tenant that it has guessed the key of another.
  */
 export class SharingKeys {
-  /** By namespace, family and sharing key; then by address; then by Service. */
+  /** By namespace (also `ANY_NAMESPACE`), family and sharing key; then by address; then by Service. */
   readonly #holders = new Map<string, Map<bigint, Map<string, Holding>>>()
 
   add(holder: Holder): void {
-    for (const { family, value } of shareable(holder)) {
-      const id = idOf(holder, family)
+    for (const { id, value } of entriesOf(holder)) {
       const byAddress = this.#holders.get(id) ?? new Map<bigint, Map<string, Holding>>()
       byAddress.set(value, (byAddress.get(value) ?? new Map()).set(holder.key, holder))
       this.#holders.set(id, byAddress)
@@ -26,14 +27,19 @@ export class SharingKeys {
   }
 
   remove(holder: Holder): void {
-    for (const { family, value } of shareable(holder)) {
-      const id = idOf(holder, family)
+    for (const { id, value } of entriesOf(holder)) {
       const byAddress = this.#holders.get(id)!
       const holders = byAddress.get(value)!
       holders.delete(holder.key)
       if (holders.size === 0) byAddress.delete(value)
       if (byAddress.size === 0) this.#holders.delete(id)
     }
+  }
+
+  /** The addresses of the Services with the same key, in all namespaces. */
+  *addressesOfKey(service: Service, family: Family): Iterable<Address> {
+    const id = idOf({ namespace: ANY_NAMESPACE, share: shareKeyOf(service) }, family)
+    for (const value of this.#holders.get(id)?.keys() ?? []) yield { family, value }
   }
 
   /** `addresses` are those that the Service has or gets. One that requests them is apart on purpose. */
@@ -47,11 +53,15 @@ export class SharingKeys {
   }
 }
 
-function shareable({ share, addresses }: Holder): Address[] {
-  return share.sharing === '' ? [] : firstOfEachFamily(addresses, 1)
+function entriesOf({ namespace, share, addresses }: Holder): { id: string; value: bigint }[] {
+  if (share.sharing === '') return []
+  return firstOfEachFamily(addresses, 1).flatMap(({ family, value }) => [
+    { id: idOf({ namespace, share }, family), value },
+    { id: idOf({ namespace: ANY_NAMESPACE, share }, family), value },
+  ])
 }
 
-function idOf({ namespace, share }: Holding, family: Family): string {
+function idOf({ namespace, share }: Pick<Holding, 'namespace' | 'share'>, family: Family): string {
   return `${namespace} ${family} ${share.sharing}`
 }
 

@@ -154,11 +154,12 @@ export function withoutAddress({ explained }: ServiceSubject) {
 const CORRECT_REQUEST = 'correct what the Service requests, in its annotations and spec.loadBalancerIP'
 const SHOW_LEASE = 'kubectl get dhcpleases shows the state of the lease'
 
-function adviceFor([reason]: readonly Reason[], subject: ServiceSubject): string {
+function adviceFor(reasons: readonly Reason[], subject: ServiceSubject): string {
+  const [reason] = reasons
   const pools = subject.cluster.snapshot.pools?.map(({ metadata }) => metadata.name)
   if (pools?.length === 0) return 'create an IPAddressPool in the namespace of MetalLB'
   if (reason === undefined) return CORRECT_REQUEST
-  if (reason.object?.kind === 'Service') return adviceOnSharing(reason, subject)
+  if (reason.object?.kind === 'Service') return adviceOnSharing(reason, reasons, subject)
   const { code, object, field = 'the spec', fix } = reason
   const name = `${object?.kind} ${object?.name}`
   const spec = specOfPool(reason, subject)
@@ -191,7 +192,11 @@ function adviceOnFamily(pool: string, spec: PoolSpec | undefined, { service }: S
   return `add ${family} addresses to spec.addresses of ${pool}, or change spec.${field} of the Service`
 }
 
-function adviceOnSharing({ code, object, field, fix }: Reason, { cluster }: ServiceSubject): string {
+function adviceOnSharing(
+  { code, object, field, fix }: Reason,
+  all: readonly Reason[],
+  { cluster }: ServiceSubject,
+): string {
   const key = objectKey(object!)
   if (serviceNamed(key, cluster)?.metadata.deletionTimestamp !== undefined)
     return `Service ${key} is being deleted: wait, or remove what metadata.finalizers of it lists`
@@ -204,7 +209,9 @@ function adviceOnSharing({ code, object, field, fix }: Reason, { cluster }: Serv
     code === 'backendsDiffer'
       ? `set ${field} to Cluster in both this Service and ${object!.name}`
       : `change ${field} of this Service or of ${object!.name}`
-  return `${change}, or request another address${fix ? `: ${fix}` : ''}`
+  const full = all.find(one => one.code === 'poolFull')?.object
+  const instead = full ? `add addresses to IPAddressPool ${full.name}` : 'request another address'
+  return `${change}, or ${instead}${fix ? `: ${fix}` : ''}`
 }
 
 function adviceOnNamespace(pool: string, spec: PoolSpec | undefined, { service }: ServiceSubject): string {
