@@ -35,6 +35,8 @@ const connection = fields({
   /** Why there was no connection. */
   why: z.optional(text),
   isRefused: z.optional(flag),
+  /** A firewall has answered with "administratively prohibited". Only IPv6 tells that from a missing host. */
+  isProhibited: z.optional(flag),
   /** The endpoint neither sends anything nor closes a connection that the node has closed. */
   isIgnored: z.optional(flag),
   /** The node's routing table leads nowhere for the address, so no packet was sent. */
@@ -81,6 +83,8 @@ const facingInterface = fields({
   mtu: z.optional(count),
   /** The larger of `all` and of the interface's own: 1 strict, 2 loose. */
   rpFilter: count,
+  /** Without an IPv4 address on the interface, the loose filter is as strict as the strict one. */
+  lacksIpv4: z.optional(flag),
   isForwarding: flag,
   /** Some Wi-Fi drivers do. Also served as `isDeaf`. */
   dropsBroadcasts: flag,

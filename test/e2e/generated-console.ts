@@ -16,6 +16,8 @@ export interface GeneratedConsole {
   address(): string
   put(...objects: KubeObject[]): void
   remove(...objects: KubeObject[]): void
+  /** The speakers answer only after the returned function is called. */
+  delaySpeakers(): () => void
   close(): Promise<void>
 }
 
@@ -26,7 +28,8 @@ export async function serveGenerated(
 ): Promise<GeneratedConsole> {
   const live = new FakeLiveCluster(objectsOf(cluster))
   live.refuse('FORBIDDEN', ...denied)
-  live.podAnswer = speakersOf(cluster)
+  const answer = speakersOf(cluster)
+  live.podAnswer = answer
   const [changes, end] = [new Listeners(), new AbortController()]
   const watches = { ...live.watches, onChange: (listener: () => void) => void changes.add(listener) }
   let address = ''
@@ -48,6 +51,11 @@ export async function serveGenerated(
     remove(...objects) {
       for (const object of objects) live.remove(object)
       changes.notify()
+    },
+    delaySpeakers() {
+      const { promise, resolve } = Promise.withResolvers<void>()
+      live.podAnswer = (server, path) => promise.then(() => answer(server, path))
+      return resolve
     },
     close() {
       end.abort()

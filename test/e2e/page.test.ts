@@ -80,6 +80,15 @@ describe('the page', { skip: whyNotInstalled('chromium') ?? false }, () => {
       await hasTexts('td[data-title=Protocol]', ['layer 2'])
     })
 
+    test("a Service's page has its address and its node before the speakers answer", async () => {
+      const resume = server.delaySpeakers()
+      await go(page, '#services/dns/resolver')
+      await see('tbody tr', /192.168.10.202.*node3/)
+      assert.deepEqual(await layoutFaults(page), [])
+      resume()
+      await see('.path', 'node3')
+    })
+
     test('a change of an address is not told as a move from a node to itself', async () => {
       await go(page, '#plan')
       const spec =

@@ -4,9 +4,9 @@ import { isInstalled } from '../../src/lab/tools.ts'
 import { FAR_CLIENT } from './configuration.ts'
 import { CLANG, forwardByEbpf } from './ebpf.ts'
 import type { Fault } from './fault.ts'
-import { service } from './objects.ts'
+import { poolWithService, resource, service } from './objects.ts'
 import { all, type LabScene, type Scene, type Undo } from './scene.ts'
-import { answers, atOnce } from './symptoms.ts'
+import { answers, atOnce, kubectlShows } from './symptoms.ts'
 
 /** Removes the rules of kube-proxy that contain `about`, or all. */
 async function withoutRules(scene: Scene, node: string, about?: string): Promise<Undo> {
@@ -93,6 +93,36 @@ export const NODE: readonly Fault<LabScene>[] = [
     client: FAR_CLIENT,
     phase: 'node',
     says: /drops packets from 198\.51\.100\.7.*mgmt0.*rp_filter/,
+  },
+  {
+    name: 'rp_filter is on for an announcing interface without an address',
+    shows: kubectlShows('get servicel2statuses -A -o yaml', /serviceName: vlan/),
+    provoke: async scene =>
+      all(
+        await scene.exec(
+          'node1',
+          'ip link add eth1 up type veth peer name far && ip link set far up',
+          'ip link del eth1',
+        ),
+        await scene.sysctl('node1', 'net.ipv4.conf.eth1.rp_filter', 1),
+        await scene.create(
+          poolWithService('vlan', '192.0.2.16/30') +
+            resource('L2Advertisement', 'vlan', { ipAddressPools: ['vlan'], interfaces: ['eth1'] }),
+        ),
+      ),
+    service: 'vlan',
+    client: FAR_CLIENT,
+    says: /drops packets from 198\.51\.100\.7 that arrive on eth1.*rp_filter is 1/,
+    advises: /eth1\.rp_filter=0 net\.ipv4\.conf\.all\.rp_filter=0/,
+  },
+  {
+    name: 'a firewall prohibits the IPv6 connections of the owner',
+    shows: atOnce,
+    provoke: async scene =>
+      scene.filter(await scene.ownerOf('six'), 'output', 'tcp dport 80 reject with icmpv6 admin-prohibited', -200),
+    service: 'six',
+    status: 'warn',
+    says: /^a firewall rejects connections of node/,
   },
   {
     name: 'the connection table of the owner is full',

@@ -46,6 +46,18 @@ besideRouter('FRR mode', NETNS, () => {
       assert.equal((await router.table('ipv4'))[WEB]?.[0]?.path, path)
     })
 
+  test('the speaker learns from FRR that the router lacks the family of a route', async t => {
+    const { router, speaker } = await scene(t)
+    await router.ask('configure', 'router bgp 64501', 'address-family ipv6 unicast', 'no neighbor 10.20.0.1 activate')
+    await speaker.announce('six', '2001:db8::7/128')
+    let reason: string | undefined
+    speaker.protocol.onChange(service => {
+      reason = speaker.protocol.notSent(service)[0]?.reason
+    })
+    speaker.protocol.complete()
+    assert.equal(await waitFor(() => reason, 'the reason'), 'the router has not enabled IPv6 unicast for the session')
+  })
+
   for (const [release, root] of RELEASES) {
     test(`${release}: a Service is announced and withdrawn; its route takes no reload`, async t => {
       const { pod, router, speaker } = await scene(t, root)

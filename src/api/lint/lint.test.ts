@@ -4,6 +4,7 @@ import type { KubeObject } from '../../core/object.ts'
 import { groupObjects } from '../parse/index.ts'
 import { lintConfig } from './index.ts'
 
+const ADD_LABEL = 'correct the selector, or add that label'
 const object = (kind: string, name: string, spec?: object, metadata: object = {}): KubeObject =>
   ({ apiVersion: 'metallb.io/v1beta1', kind, metadata: { name, ...metadata }, ...(spec && { spec }) }) as KubeObject
 const pool = (spec: object = {}, annotations: Record<string, string> = {}) =>
@@ -44,7 +45,7 @@ const dangling: [name: string, objects: KubeObject[], finding: string][] = [
   [
     'a pool by label',
     [pool(), bgp(), peer, l2({ ipAddressPoolSelectors: [{ matchLabels: { zone: 'elsewhere' } }] })],
-    'L2Advertisement spec.ipAddressPoolSelectors[0]: no IPAddressPool has zone=elsewhere; ',
+    `L2Advertisement spec.ipAddressPoolSelectors[0]: no IPAddressPool has zone=elsewhere; ${ADD_LABEL}`,
   ],
   [
     'a node of an advertisement',
@@ -54,12 +55,12 @@ const dangling: [name: string, objects: KubeObject[], finding: string][] = [
   [
     'a preferred node',
     [pool(), node, l2({ preferredNodeSelectors: [{ weight: 1, preference: { matchLabels: { row: '1' } } }] })],
-    'L2Advertisement spec.preferredNodeSelectors[0].preference: no Node has row=1; none has the label row',
+    `L2Advertisement spec.preferredNodeSelectors[0].preference: no Node has row=1; ${ADD_LABEL}`,
   ],
   [
     'a node of a peer',
     [pool(), node, l2(), { ...peer, spec: { myASN: 1, nodeSelectors: [{ matchLabels: { rack: 'x9y8' } }] } } as never],
-    'BGPPeer spec.nodeSelectors[0]: no Node has rack=x9y8; ',
+    `BGPPeer spec.nodeSelectors[0]: no Node has rack=x9y8; ${ADD_LABEL}`,
   ],
   [
     'a peer',
@@ -75,7 +76,7 @@ const dangling: [name: string, objects: KubeObject[], finding: string][] = [
   [
     'a namespace by label',
     [pool({ serviceAllocation: { namespaceSelectors: [{ matchLabels: { tier: 'db' } }] } }), namespace, l2()],
-    'IPAddressPool spec.serviceAllocation.namespaceSelectors[0]: no Namespace has tier=db; ',
+    `IPAddressPool spec.serviceAllocation.namespaceSelectors[0]: no Namespace has tier=db; ${ADD_LABEL}`,
   ],
   [
     'a namespace with a quota',

@@ -85,15 +85,15 @@ function checkNames(names: readonly string[] = [], path: string, target: Target,
 function checkName(name: string, path: string, [kind, objects]: Target, report: ObjectReport): void {
   if (objects === undefined || objects.some(object => object.name === name)) return
   const known = objects.map(object => object.name)
-  const hint = nearest(name, known) ?? thereAre(known)
+  const hint = nearest(name, known) ?? createOrChoose(known)
   report.warning({ path, message: `there is no ${kind} "${excerpt(name)}"`, ...(hint && { hint }) })
 }
 
 const MAX_NAMED = 5
 
-function thereAre(names: readonly string[]): string | undefined {
+function createOrChoose(names: readonly string[]): string | undefined {
   const more = names.length > MAX_NAMED ? ` and ${names.length - MAX_NAMED} more` : ''
-  return names.length === 0 ? undefined : `there are ${names.slice(0, MAX_NAMED).join(', ')}${more}`
+  return names.length === 0 ? undefined : `create it, or choose among ${names.slice(0, MAX_NAMED).join(', ')}${more}`
 }
 
 function checkSelectors(selectors: readonly LabelSelector[] = [], path: string, target: Target, report: ObjectReport) {
@@ -106,12 +106,11 @@ function checkSelector(selector: LabelSelector, path: string, [kind, objects]: T
   report.warning({ path, message: `no ${kind} has ${excerpt(formatSelector(selector))}`, ...(hint && { hint }) })
 }
 
-/** Suggests the value that was probably meant, or says that no object has the label. */
+/** Suggests the value that was probably meant, if there is one. */
 function labelHint({ matchLabels = {} }: LabelSelector, objects: readonly Labelled[]): string | undefined {
   for (const [key, value] of Object.entries(matchLabels)) {
     const values = [...new Set(objects.flatMap(({ labels }) => labels[key] ?? []))]
-    if (!values.includes(value))
-      return nearest(value, values) ?? (values.length === 0 ? `none has the label ${key}` : undefined)
+    if (!values.includes(value)) return nearest(value, values) ?? 'correct the selector, or add that label'
   }
   return undefined
 }

@@ -76,7 +76,11 @@ test('every node has a decision, and one for BGP only where that is configured',
 })
 
 test('with an invalid configuration the decisions are those that the speakers report', () => {
-  const views = [aView('n1', { layer2: true }), aView('n2', { bgp: true }), { ...aView('n3'), verdict: undefined }]
+  const views = [
+    aView('n1', { layer2: true }),
+    aView('n2', { bgp: true, sessions: [{ peer: 'tor', state: 'established', notSent: [] }] }),
+    { ...aView('n3'), verdict: undefined },
+  ]
   assert.deepEqual(decisionsOf({ objects: OVERLAPPING, views }), ['n1 layer 2 true', 'n2 layer 2 false', 'n2 BGP true'])
 })
 
@@ -110,4 +114,11 @@ test('each phase of a diagnosis has its link', () => {
     router: ['l2-answer', 'bgp-advertise'],
     endpoints: ['endpoints'],
   })
+})
+
+test('a node whose only session is down is not on the path', () => {
+  const viewOf = (name: string, state: string) =>
+    aView(name, { bgp: true, sessions: [{ peer: 'tor', state, notSent: [] }] })
+  const views = [viewOf('n1', 'idle'), viewOf('n2', 'established'), viewOf('n3', 'established')]
+  assert.deepEqual(namesAt({ objects: BY_BGP, views }).node, ['n2', 'n3'])
 })

@@ -81,7 +81,13 @@ function diagnosisOf(subject: string, { unread = [] }: Cluster, find: Parameters
   const verdict = verdictOf(checks)
   // What is only a warning by itself may be the cause of a failure in a later phase.
   const statusOf = (phase: Phase) =>
-    phase === verdict.phase ? verdict.status : worstOf(checks.filter(check => check.phase === phase))
+    phase === verdict.phase ? verdict.status : statusOfPhase(checks.filter(check => check.phase === phase))
   const phases = PHASES.map(phase => ({ phase, status: statusOf(phase) }))
   return { subject, verdict, phases, checks: withEffectsMarked(checks), unread }
+}
+
+/** A phase passes only if all tests that apply were made. */
+function statusOfPhase(checks: readonly Check[]): Status {
+  const worst = worstOf(checks)
+  return worst === 'pass' && checks.some(({ isUntested }) => isUntested) ? 'skipped' : worst
 }

@@ -37,7 +37,8 @@ export interface Captured {
 }
 
 /** A connection that `metallbctl` has tried as the client. It has `why` if it failed. */
-export interface ClientConnection extends Pick<Connection, 'address' | 'port' | 'why' | 'hasNoRoute' | 'isRefused'> {
+export interface ClientConnection
+  extends Pick<Connection, 'address' | 'port' | 'why' | 'hasNoRoute' | 'isRefused' | 'isProhibited'> {
   /** What follows the handshake. */
   readonly reaction?: Reaction
   /** The source address of the machine's route, if that leaves by another interface than the client's. */

@@ -46,6 +46,8 @@ export interface Details {
   readonly evidence?: readonly string[]
   /** For programs: the code of a decision's reason, or a word of the check's own. */
   readonly reason?: string
+  /** The field that is at fault, as `BGPPeer tor spec.nodeSelectors`, if other findings may be about it too. */
+  readonly setting?: string
   /** What to do next. */
   readonly fix?: string
   readonly candidates?: readonly Candidate[]

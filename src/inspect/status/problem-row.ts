@@ -25,19 +25,28 @@ export interface ProblemRow {
 }
 
 export type Found = Pick<ProblemRow, 'status' | 'part' | 'code' | 'summary'> &
-  Partial<Omit<ProblemRow, 'id' | 'anchor'>>
+  Partial<Omit<ProblemRow, 'id' | 'anchor'>> &
+  Pick<Check, 'setting'>
 
 /** Nothing if the check passes or does not apply. */
-export function foundBy({ status, problem, summary, fix, node }: Check, part: PartId): Found[] {
+export function foundBy({ status, problem, summary, fix, node, setting }: Check, part: PartId): Found[] {
   if (status === 'pass' || status === 'skipped' || problem === undefined) return []
-  return [{ status, part, code: problem, summary, fix, nodes: node ? [node] : [] }]
+  return [{ status, part, code: problem, summary, fix, setting, nodes: node ? [node] : [] }]
 }
 
 const SEVERITY: readonly ProblemRow['status'][] = ['fail', 'unknown', 'warn']
 
+/** The warning of `validate` about a setting adds nothing to a problem that says what the setting breaks. */
+function withoutRepeats(found: readonly Found[]): Found[] {
+  const named = new Set(found.flatMap(({ code, setting }) => (code === 'probableMistake' ? [] : (setting ?? []))))
+  return found.filter(
+    ({ code, setting = '' }) => code !== 'probableMistake' || !named.has(setting.replace(/\[\d+\]$/, '')),
+  )
+}
+
 /** One row for each cause and remedy, with all that they concern. The worst come first, equal ones as given. */
 export function merged(found: readonly Found[]): ProblemRow[] {
-  const bySeverity = found.toSorted((a, b) => SEVERITY.indexOf(a.status) - SEVERITY.indexOf(b.status))
+  const bySeverity = withoutRepeats(found).toSorted((a, b) => SEVERITY.indexOf(a.status) - SEVERITY.indexOf(b.status))
   return [...groupBy(bySeverity, ({ summary, fix = '' }) => `${summary} ${fix}`)].map(([id, group]) => {
     const { status, part, code, summary, fix } = group[0]
     const all = (field: 'services' | 'nodes' | 'pools' | 'routers') => [

@@ -2,7 +2,15 @@
 import { formatAddress } from '../../core/ip/index.ts'
 import { groupBy } from '../../core/sets.ts'
 import { counted } from '../../core/words.ts'
-import { CONFIGURATION_KINDS, checkInstallation, diagnoseConfig, diagnosePeer, VALIDATE } from '../diagnose/index.ts'
+import {
+  CONFIGURATION_KINDS,
+  checkInstallation,
+  diagnoseConfig,
+  diagnosePeer,
+  missedNodes,
+  specOf,
+  VALIDATE,
+} from '../diagnose/index.ts'
 import type { ExplainOptions } from '../explain/index.ts'
 import { allLeases, areUnread, type Cluster, misplacedReasons, NOT_QUERIED } from '../source/index.ts'
 import { keyProblems, ownerProblems } from './membership.ts'
@@ -29,7 +37,7 @@ export function problemRows(observed: Observed, rows: Rows, options: ExplainOpti
     ...proxyProblems(observed),
     ...ofConfiguration(observed.cluster),
     ...rows.routers.flatMap(router => ofRouter(router, byRouter.get(router.id) ?? [], observed)),
-    ...withoutSessions(rows),
+    ...withoutSessions(rows, observed.cluster),
     ...serviceProblems(observed, rows.services, options),
     ...ownerProblems(rows.services),
     ...hostProblems(observed.cluster, rows.services),
@@ -105,23 +113,24 @@ function ofRouter(
 }
 
 /** A warning: the rack of a router may have no nodes yet. Services that lack a route fail by themselves. */
-function withoutSessions({ routers, nodes }: Rows): Found[] {
+function withoutSessions({ routers, nodes }: Rows, cluster: Cluster): Found[] {
   if (nodes.length === 0) return []
   return routers
     .filter(({ sessions }) => sessions === 0)
     .map(({ id, nodes: selected }) => {
-      const why =
-        selected.length === 0 ? 'its nodeSelectors select no node' : 'no speaker on the nodes that it selects uses it'
+      const about = { status: 'warn', part: 'bgp', code: 'peerWithoutSession', routers: [id] } as const
+      if (selected.length > 0)
+        return {
+          ...about,
+          summary: `BGPPeer ${id} has no session: no speaker on the nodes that it selects uses it`,
+          fix: `metallbctl diagnose peer ${id}`,
+        }
+      const missed = missedNodes(specOf(id, cluster).nodeSelectors ?? [], cluster)
       return {
-        status: 'warn',
-        part: 'bgp',
-        code: 'peerWithoutSession',
-        summary: `BGPPeer ${id} has no session: ${why}`,
-        fix:
-          selected.length === 0
-            ? `correct spec.nodeSelectors of BGPPeer ${id}, or label the nodes`
-            : `metallbctl diagnose peer ${id}`,
-        routers: [id],
+        ...about,
+        summary: `BGPPeer ${id} has no session: its nodeSelectors select no node`,
+        fix: `correct spec.nodeSelectors of BGPPeer ${id}, or label the nodes: it ${missed.first}`,
+        setting: `BGPPeer ${id} spec.nodeSelectors`,
       }
     })
 }

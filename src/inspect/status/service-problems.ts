@@ -37,7 +37,7 @@ function mixed(rows: readonly ServiceRow[]): ServiceRow[] {
     .map(({ row }) => row)
 }
 
-type Cause = Pick<Found, 'code' | 'summary' | 'fix'>
+type Cause = Pick<Found, 'code' | 'summary' | 'fix' | 'setting'>
 
 function symptomOf({ addresses, problem = '', noRoute }: ServiceRow): Cause {
   const fix = noRoute?.fix ?? 'metallbctl diagnose service NAMESPACE/NAME finds the cause'
@@ -61,7 +61,8 @@ function causesOf(
     const diagnosis = diagnoseService({ cluster: narrow(row), clues, answers: NOT_QUERIED, isLive: true }, row.id, own)
     if ('namesakes' in diagnosis || !findsSymptom(diagnosis)) continue
     const { problem: code, summary, fix } = diagnosis.verdict
-    if (code !== undefined) causes.set(row.id, { code, summary, fix })
+    const setting = diagnosis.checks.find(check => check.problem === code)?.setting
+    if (code !== undefined) causes.set(row.id, { code, summary, fix, setting })
   }
   return causes
 }

@@ -54,6 +54,31 @@ test('a cluster that works has no problems, and its status survives JSON', () =>
   assert.deepEqual(JSON.parse(JSON.stringify(result)), result)
 })
 
+test('a Service that cannot join the address of its key is told what to change', () => {
+  const sharing = (one: KubeObject) => withMetadata(one, { annotations: { 'metallb.io/allow-shared-ip': 'home' } })
+  const local = { externalTrafficPolicy: 'Local', selector: { app: 'dns' }, ports: [{ port: 53 }] }
+  const services = [service('web', '192.0.2.10'), service('dns', undefined, local)].map(sharing)
+  const { problems } = status([...RUNNING, pool('lan', ['192.0.2.10/32']), advertisement, ...services])
+  const { summary, fix } = problems.find(one => one.services.includes('default/dns'))!
+  assert.match(
+    summary,
+    /default\/web holds 192.0.2.10 with the same sharing key, but has externalTrafficPolicy Cluster/,
+  )
+  assert.match(fix!, /^set spec.externalTrafficPolicy to Cluster in both .*, or add addresses to IPAddressPool lan/)
+})
+
+test('a selector that misses every node is listed once, with a remedy', () => {
+  const nodeSelectors = [{ matchLabels: { rack: 'a' } }]
+  const router = peer('tor', { myASN: 64512, peerASN: 64513, peerAddress: '192.0.2.1', nodeSelectors })
+  const unused = [...RUNNING, LAN, { ...advertisement, spec: { nodeSelectors } }]
+  for (const objects of [[...WORKING, router], unused, [...unused, service('web', '192.0.2.10'), slice('web', 'n1')]]) {
+    const [problem, ...others] = status(objects).problems
+    assert.deepEqual(others, [])
+    assert.match(problem!.fix!, /^correct /)
+    assert.match(problem!.summary + problem!.fix, /rack=a/)
+  }
+})
+
 const FULL = ['8', '9', '11'].flatMap(last => served(`s${last}`, `192.0.2.${last}`))
 const BROKEN: [name: string, objects: KubeObject[]][] = [
   ['has no endpoint', [...WORKING, service('bad', '192.0.2.9', { selector: { app: 'bad' } })]],

@@ -20,7 +20,8 @@ const ENDINGS: [name: string, happen: (events: Events, clock: FakeClock) => void
   ['ends with EHOSTUNREACH', closing('EHOSTUNREACH'), 'no such host on the network'],
   ['ends with ENETUNREACH', closing('ENETUNREACH'), 'no route', true],
   ['ends with EINVAL', closing('EINVAL'), 'a blackhole route', true],
-  ['ends with EACCES', closing('EACCES'), 'as Node.js says it', true],
+  ['ends with EACCES', closing('EACCES'), 'a prohibit route', true],
+  ['ends with EACCES although there is a route', closing('EACCES'), 'rejected by a firewall'],
   ['ends with ETIMEDOUT', closing('ETIMEDOUT'), 'no answer'],
   ['ends with another error', closing('EPERM'), 'as Node.js says it'],
 ]
@@ -39,7 +40,10 @@ for (const [name, happen, why, hasNoRoute] of ENDINGS)
       queueMicrotask(() => happen({ ...events, closed }, clock))
       return { destroy } as Stream
     }
-    const connecting = tryConnection({ address: ip('10.0.0.1'), port: 80 }, { streams: { connect }, clock })
+    const connecting = tryConnection({ address: ip('10.0.0.1'), port: 80 }, !hasNoRoute, {
+      streams: { connect },
+      clock,
+    })
     assert.deepEqual([...open], ['10.0.0.1:80'])
     const failure = await connecting
     assert.deepEqual([failure?.why, failure?.hasNoRoute, open.size, clock.armed], [why, hasNoRoute, 0, 0])

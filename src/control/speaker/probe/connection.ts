@@ -15,15 +15,15 @@ interface Options {
 export type Reaction = 'answers' | 'ignores' | 'fails'
 
 /** It has `reaction` if the handshake completed, and otherwise `why`. */
-interface Outcome extends Pick<Connection, 'why' | 'hasNoRoute' | 'isRefused'> {
+interface Outcome extends Pick<Connection, 'why' | 'hasNoRoute' | 'isRefused' | 'isProhibited'> {
   readonly reaction?: Reaction
 }
 
 /**
  * Opens one connection, and closes its own side at once. The kernel completes the handshake even for a program that
- * hangs. One that runs reads the end of the stream, and closes its side too.
+ * hangs. One that runs reads the end of the stream, and closes its side too. `hasRoute`: the kernel has a route to it.
  */
-export function tryConnection(to: StreamTarget, { streams, clock }: Options): Promise<Outcome> {
+export function tryConnection(to: StreamTarget, hasRoute: boolean, { streams, clock }: Options): Promise<Outcome> {
   return new Promise(resolve => {
     let isOpen = false
     const end = (outcome: Outcome) => {
@@ -41,13 +41,16 @@ export function tryConnection(to: StreamTarget, { streams, clock }: Options): Pr
       },
       data: () => end({ reaction: 'answers' }),
       drained: () => {},
-      closed: (message, code) => end(isOpen ? { reaction: code ? 'fails' : 'answers' } : failure(message, code)),
+      closed: (message, code) =>
+        end(isOpen ? { reaction: code ? 'fails' : 'answers' } : failure(message, code, hasRoute)),
     })
     let timer = clock.after(ANSWER_MS, () => end(failure('no answer')))
   })
 }
 
-function failure(message: string, code = ''): Outcome {
+function failure(message: string, code = '', hasRoute = true): Outcome {
+  // Linux has one code for a prohibit route and for ICMPv6's "administratively prohibited" (RFC 4443 section 3.1).
+  if (code === 'EACCES' && hasRoute) return { why: 'rejected by a firewall', isRefused: false, isProhibited: true }
   const why = WORDS[code] ?? message
   return NO_ROUTE.includes(code) ? { why, hasNoRoute: true } : { why, isRefused: code === 'ECONNREFUSED' }
 }
@@ -62,5 +65,6 @@ const WORDS: Readonly<Record<string, string>> = {
   EHOSTUNREACH: 'no such host on the network',
   ENETUNREACH: 'no route',
   EINVAL: 'a blackhole route',
+  EACCES: 'a prohibit route',
   ETIMEDOUT: 'no answer',
 }

@@ -190,3 +190,17 @@ test('an interface forwards only if it does so for every family of the Service',
   const { interfaces } = await probeService({ service: dualStackService, endpointSlices: [] }, options)
   assert.equal(interfaces[0]!.isForwarding, false)
 })
+
+test('rp_filter is read on an interface without an address, if the Service is announced there', async () => {
+  const links = [link(1, 'eth0', '203.0.113.1', 24), { ...link(2, 'vlan5', '192.0.2.1', 24), addresses: [] }]
+  const { options } = node({ interfaces: { current: () => links }, routers: () => [] })
+  const { interfaces, clients } = await probeService({ service, endpointSlices: [], announcedOn: ['vlan5'] }, options)
+  assert.deepEqual(
+    interfaces.map(one => [one.name, one.lacksIpv4]),
+    [['vlan5', true]],
+  )
+  assert.deepEqual(
+    clients.map(one => [one.interface, one.isAccepted]),
+    [['vlan5', false]],
+  )
+})

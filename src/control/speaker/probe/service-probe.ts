@@ -37,7 +37,7 @@ export async function probeService(subject: ProbeSubject, options: ProbeOptions)
     queryNeighbors(subject, addresses, options),
     options.proxy && queryProxy(subject, options.proxy),
   ])
-  const facing = facingInterfaces(addresses, options)
+  const facing = facingInterfaces(addresses, subject, options)
   const tunnels = options.interfaces
     .current()
     .flatMap(({ name, addresses }) => (addresses.length > 0 && options.network.isTunnel?.(name) ? name : []))
@@ -123,10 +123,7 @@ function connectionTable({ network }: ProbeOptions): Pick<ProbeAnswer, 'tracked'
 export function nodeFacts(options: ProbeOptions): NodeFacts {
   const links = options.interfaces
     .current()
-    .filter(
-      ({ mac, master, addresses }) =>
-        mac !== undefined && master === undefined && addresses.some(({ address }) => address.family === 'ipv4'),
-    )
+    .filter(({ mac, master, addresses }) => mac !== undefined && master === undefined && hasFamily(addresses, 'ipv4'))
   return {
     node: options.node,
     interfaces: links.map(link => describe(link, EXAMPLES.slice(0, 1), options)),
@@ -197,13 +194,24 @@ function reservedAs(address: Address, link: NetworkInterface | undefined): Neigh
 
 /**
  * Where client traffic arrives: with layer 2 on interfaces whose subnet has the address, with BGP on those towards the
- * routers.
+ * routers. An interface without an address has no subnet, so it counts if the L2Advertisement names it.
  */
-function facingInterfaces(addresses: readonly Address[], options: ProbeOptions): NetworkInterface[] {
+function facingInterfaces(
+  addresses: readonly Address[],
+  { announcedOn = [] }: ProbeSubject,
+  options: ProbeOptions,
+): NetworkInterface[] {
+  const links = options.interfaces.current()
   const towards = new Set(options.routers().map(router => options.network.routeTo(router)))
-  return options.interfaces
-    .current()
-    .filter(link => towards.has(link.name) || addresses.some(address => isInSubnet(address, link)))
+  const faces = (link: NetworkInterface, address: Address) =>
+    links.some(one => isInSubnet(address, one))
+      ? isInSubnet(address, link)
+      : announcedOn.includes(link.name) && !hasFamily(link.addresses, address.family)
+  return links.filter(link => towards.has(link.name) || addresses.some(address => faces(link, address)))
+}
+
+function hasFamily(own: NetworkInterface['addresses'], family: Address['family']): boolean {
+  return own.some(({ address }) => address.family === family)
 }
 
 function describe(
@@ -223,6 +231,7 @@ function describe(
   return {
     ...link,
     rpFilter,
+    ...(!hasFamily(own, 'ipv4') && { lacksIpv4: true }),
     isForwarding,
     dropsBroadcasts: network.dropsBroadcasts(name),
     ...excluded,
@@ -235,11 +244,14 @@ function clientPaths(
   { name, index, addresses: own }: NetworkInterface,
   addresses: readonly Address[],
   client: Address | undefined,
-  { network }: ProbeOptions,
+  { network, interfaces }: ProbeOptions,
 ): ClientPath[] {
+  // The filter looks at the source, so any IPv4 address of the node will do as the destination.
+  const others = interfaces.current().flatMap(link => (link.mac ? link.addresses : []))
+  const destinations = [...own, ...others.filter(({ address }) => address.family === 'ipv4')]
   const clients = client === undefined ? EXAMPLES : [client]
   return clients.flatMap(client => {
-    const to = own.find(({ address }) => address.family === client.family)?.address
+    const to = destinations.find(({ address }) => address.family === client.family)?.address
     if (to === undefined || !addresses.some(({ family }) => family === client.family)) return []
     const back = network.routeTo(client)
     const isFiltered = client.family === 'ipv4' && rpFilterOf(name, network) > 0 // Linux has no such filter for IPv6

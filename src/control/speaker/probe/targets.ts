@@ -23,9 +23,9 @@ export async function tryTarget(target: Target, options: ProbeOptions): Promise<
     return (await client.refusesDatagrams(address, target.port))
       ? closed('nobody listens on this UDP port')
       : connection
-  const { reaction, ...failure } = await tryConnection({ address, port: target.port }, options)
-  if (target.to !== 'endpoint') return { ...target, isOpen: reaction !== undefined, ...failure }
   const [by, gateway] = [network.routeTo(address), network.gatewayTo(address)]
+  const { reaction, ...failure } = await tryConnection({ address, port: target.port }, by !== undefined, options)
+  if (target.to !== 'endpoint') return { ...target, isOpen: reaction !== undefined, ...failure }
   if (reaction === undefined) return { ...target, isOpen: false, ...failure, ...(await pathTo(address, options)) }
   if (reaction === 'ignores') return { ...connection, isIgnored: true }
   const routed = { ...connection, ...(by && { interface: by }), ...(gateway && { gateway: formatAddress(gateway) }) }

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { sha256 } from '../../../adapters/system/hash.ts'
-import { serviceBGPStatuses } from '../../../api/index.ts'
+import { type NotSent, notSentOf, serviceBGPStatuses } from '../../../api/index.ts'
 import { FakeClock } from '../../../testing/fake-clock.ts'
 import { FakeKube } from '../../../testing/fake-kube.ts'
 import { FakeLog } from '../../../testing/fake-log.ts'
@@ -9,9 +9,11 @@ import { bgpStatus, ServiceStatusController } from './index.ts'
 
 function bench(node: string, kube = new FakeKube()) {
   const peers = new Map<string, string[]>()
+  const notSent: NotSent[] = []
   let tell = (_service: string) => {}
   const announcements = {
     peersOf: (service: string) => peers.get(service) ?? [],
+    notSent: () => notSent,
     onChange: (listener: typeof tell) => {
       tell = listener
       return () => {}
@@ -37,7 +39,7 @@ function bench(node: string, kube = new FakeKube()) {
   const settle = async () => {
     for (let round = 0; round < 5; round++) await new Promise(resolve => setImmediate(resolve))
   }
-  return { kube, announce, settle, objects: () => kube.informer(serviceBGPStatuses).list() }
+  return { kube, notSent, announce, settle, objects: () => kube.informer(serviceBGPStatuses).list() }
 }
 
 test('one status names all peers, and is created again after a manual deletion', async () => {
@@ -81,4 +83,14 @@ test('each node has its own status', async () => {
       .sort(),
     ['worker-a', 'worker-b'],
   )
+})
+
+test('the status says which routes a session cannot carry, for as long as that lasts', async () => {
+  const { announce, notSent, objects } = bench('worker-a')
+  const entry: NotSent = { peer: 'tor', family: 'ipv6', reason: 'no next hop' }
+  for (const entries of [[entry], [], [entry]]) {
+    notSent.splice(0, notSent.length, ...entries)
+    await announce('default/web', 'tor')
+    assert.deepEqual(objects().map(notSentOf), [entries])
+  }
 })

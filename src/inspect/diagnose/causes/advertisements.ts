@@ -1,11 +1,14 @@
 /** Finds the field by which the nearest advertisement misses a Service. */
+
 import { formatCommunity } from '../../../core/config/index.ts'
 import { selects } from '../../../core/labels.ts'
 import { poolHas } from '../../../core/link-prefix/index.ts'
 import { shortList } from '../../../core/words.ts'
 import { parsedConfig } from '../../source/index.ts'
 import type { ServiceSubject } from '../facts.ts'
-import type { Fault } from '../finding.ts'
+import type { Details, Fault } from '../finding.ts'
+import { CATCH_UP } from './advice.ts'
+import { causesIn, NOT_SELECTED } from './refusal.ts'
 import { missedNodes, wantedAndFound } from './selectors.ts'
 
 /** The Service's pool, and every advertisement. */
@@ -74,7 +77,7 @@ export function whyNoInterface(node: string, subject: ServiceSubject, state = 'i
 }
 
 /** Undefined if there is no advertisement, or none that misses by its own fields. */
-export function whyNotSelected(subject: ServiceSubject): Fault | undefined {
+export function whyNotSelected(subject: ServiceSubject): Details | undefined {
   const { service, cluster } = subject
   const { snapshot } = cluster
   const { pool = '', all = [] } = advertisementsFor(subject) ?? {}
@@ -82,12 +85,12 @@ export function whyNotSelected(subject: ServiceSubject): Fault | undefined {
   const ofService = ofPool.find(({ ad }) => selects(ad.serviceSelectors, subject.service.metadata.labels))
   if (ofService !== undefined) {
     const { ad, name, spec } = ofService
-    if (ad.nodes.size > 0) return notInForce(name, subject)
-    if (!spec.nodeSelectors?.length) return undefined
+    if (ad.nodes.size > 0 || !spec.nodeSelectors?.length) return undefined
     const missed = missedNodes(spec.nodeSelectors, cluster)
     return {
       cause: `spec.nodeSelectors of ${name} selects no node, as it ${missed.first}`,
       fix: `correct the selector or the labels: it ${missed.all}`,
+      setting: `${name} spec.nodeSelectors`,
     }
   }
   if (ofPool[0] !== undefined) {
@@ -106,12 +109,14 @@ export function whyNotSelected(subject: ServiceSubject): Fault | undefined {
       : `spec.ipAddressPools of ${name} has ${shortList(ipAddressPools)}`,
   )
   if (others.length === 0) return undefined
+  const hasSelectors = Boolean(sorted[0]!.spec.ipAddressPoolSelectors?.length)
   if (sorted[0]!.ad.pools.size === 0)
     return {
       cause: `nothing advertises pool ${pool}, and ${others[0]}`,
-      fix: sorted[0]!.spec.ipAddressPoolSelectors?.length
+      fix: hasSelectors
         ? `correct that selector, or give IPAddressPool ${pool} the labels that it wants`
         : `put ${pool} into spec.ipAddressPools of ${sorted[0]!.name}`,
+      setting: `${sorted[0]!.name} spec.${hasSelectors ? 'ipAddressPoolSelectors' : 'ipAddressPools'}`,
     }
   return {
     cause: `no L2Advertisement or BGPAdvertisement selects its pool ${pool}`,
@@ -119,11 +124,27 @@ export function whyNotSelected(subject: ServiceSubject): Fault | undefined {
   }
 }
 
-/** The advertisement would select the Service, but every speaker runs with an earlier configuration. */
-function notInForce(name: string, { answers: { views } }: ServiceSubject): Fault | undefined {
-  if (views.length === 0 || views.some(({ configuration }) => configuration.refused === undefined)) return undefined
-  return {
-    cause: `${name} selects it only in the newest configuration, which the speakers refuse`,
-    fix: 'correct what they refuse: metallbctl diagnose config',
+/** An advertisement in the cluster selects the Service and a node, and the speaker there says that none does. */
+export function notInForce(subject: ServiceSubject): Details | undefined {
+  const { pool = '', all = [] } = advertisementsFor(subject) ?? {}
+  for (const { ad, name } of all) {
+    if (!ad.pools.has(pool) || !selects(ad.serviceSelectors, subject.service.metadata.labels)) continue
+    const unselected = causesIn(subject, 'communities' in ad ? 'bgp' : 'layer2').filter(({ code }) =>
+      NOT_SELECTED.includes(code),
+    )
+    const outdated = subject.answers.views.filter(
+      ({ node }) => ad.nodes.has(node) && unselected.some(one => one.node === node),
+    )
+    if (outdated.length === 0) continue
+    const nodes = outdated.map(({ node }) => node)
+    const onlyNewest = `${name} selects it only in the newest configuration`
+    if (outdated.some(({ configuration }) => configuration.refused === undefined))
+      return { cause: `${onlyNewest}, which is not in force on ${shortList(nodes)}`, nodes, fix: CATCH_UP }
+    return {
+      cause: `${onlyNewest}, which is refused on ${shortList(nodes)}`,
+      nodes,
+      fix: 'correct what is refused: metallbctl diagnose config',
+    }
   }
+  return undefined
 }

@@ -1,6 +1,8 @@
 /** For each reason why a node does not announce a Service: what is at fault, and what to do about it. */
+
 import type { AnnouncementCode, ReasonCode } from '../../../core/reason.ts'
 import { shortList } from '../../../core/words.ts'
+import type { FacingInterface } from '../../../speaker-api/index.ts'
 
 type Culprit = 'advertisement' | 'node' | 'router' | 'endpoints'
 type Advice = readonly [culprit: Culprit, fix: string]
@@ -113,6 +115,7 @@ export function apiServerAdvice(node: string): string {
   )
 }
 
+export const CATCH_UP = 'if this lasts, see whether the speaker reaches the API server: its log has "apiServerLost"'
 export const LINK_ADVICE = 'repair the link: cable, switch port, virtual network'
 export const MTU_ADVICE =
   'give every interface on the path the same MTU: nodes, switch, routers, VPNs, tunnel of the CNI, Pods; ' +
@@ -130,4 +133,12 @@ export function adviceOnUnsentFamily(family: 'IPv4' | 'IPv6', peer: string): str
     `see that the router has ${family} unicast enabled for the nodes, and that they have an ${family} address; ` +
     `metallbctl diagnose peer ${peer} shows the session`
   )
+}
+
+/** The sysctls with which the interface accepts packets whose replies leave by another one. */
+export function looseRpFilter(name: string, interfaces: readonly FacingInterface[] = []): string {
+  // sysctl writes the dot in the name of a VLAN interface as a slash.
+  const setting = `net.ipv4.conf.${name.replaceAll('.', '/')}.rp_filter`
+  const { lacksIpv4 } = interfaces.find(one => one.name === name) ?? {}
+  return lacksIpv4 ? `${setting}=0 net.ipv4.conf.all.rp_filter=0` : `${setting}=2`
 }

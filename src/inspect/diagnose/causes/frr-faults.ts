@@ -4,7 +4,7 @@ import { shortList } from '../../../core/words.ts'
 import type { FrrAddition, Withheld } from '../evidence.ts'
 import type { Fault } from '../finding.ts'
 import { isBfdReset } from '../foreign/frr.ts'
-import type { Session } from './sessions.ts'
+import { neighborAddress, type Session } from './sessions.ts'
 
 /** The objects by which users add to FRR's configuration in frr-k8s mode. Undefined if there is none. */
 export function namesOf(additions: readonly FrrAddition[] = []): string | undefined {
@@ -39,7 +39,7 @@ export function whyWithheld({ prefix, reason }: Withheld, session: Session): Fau
     const family = prefix.includes(':') ? 'IPv6' : 'IPv4'
     return {
       cause: `the router has not enabled ${family} unicast for the session`,
-      fix: `on the router, activate ${family} unicast for the neighbor ${session.localAddress ?? node}`,
+      fix: `on the router, activate ${family} unicast for the neighbor ${neighborAddress(session)}`,
     }
   }
   const lines = addedLines(session)

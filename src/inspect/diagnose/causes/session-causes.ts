@@ -4,7 +4,7 @@ import type { Details } from '../finding.ts'
 import { isAboutSecret } from '../foreign/frr.ts'
 import { adviceOnSecrets } from './advice.ts'
 import { addedLines, namesOf } from './frr-faults.ts'
-import { hasOtherDaemon, isSigned, placeOf, type Session } from './sessions.ts'
+import { hasOtherDaemon, isSigned, neighborAddress, placeOf, type Session } from './sessions.ts'
 import {
   faultOfNode,
   notListening,
@@ -170,7 +170,7 @@ function whyRefused(session: Session): Details {
   const own = hasOtherDaemon(session) && faultOfNode(session)
   if (own) return own
   const fix =
-    `on the router, look at the neighbor ${session.test?.source ?? session.node}: ` +
+    `on the router, look at the neighbor ${neighborAddress(session)}: ` +
     "enable it if it is shut down, add it if it is missing, and otherwise read the router's log"
   if (session.test?.answer !== 'none') return { fix }
   const candidates = [

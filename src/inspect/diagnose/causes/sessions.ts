@@ -219,3 +219,14 @@ export function placeOf(session: Session): string {
 export function detailsOf(session: Session): Details {
   return { ...(session.neighbor && { check: 'session' }), node: session.node, evidence: evidenceOf(session) }
 }
+
+/** The address by which the router knows the node. Unless a connection has shown it, the Node's own is the best guess. */
+export function neighborAddress(session: Session): string {
+  const { node, test, localAddress, neighbor, spec, nodeAddresses } = session
+  const known =
+    test?.source ?? localAddress ?? neighbor?.localAddress ?? neighbor?.config.sourceAddress ?? spec.sourceAddress
+  if (known) return known
+  const family = parseAddress(addressOf(session))?.family
+  const likely = nodeAddresses.find(address => parseAddress(address)?.family === family)
+  return likely === undefined ? `with the address of ${node}` : `${likely} (or another address of ${node})`
+}

@@ -2,7 +2,16 @@
 import { shortList } from '../../../core/words.ts'
 import type { Candidate, Details } from '../finding.ts'
 import { endedByBfd, notApplied } from './frr-faults.ts'
-import { addressOf, BGP_PORT, hasOtherDaemon, isSigned, placeOf, portOf, type Session } from './sessions.ts'
+import {
+  addressOf,
+  BGP_PORT,
+  hasOtherDaemon,
+  isSigned,
+  neighborAddress,
+  placeOf,
+  portOf,
+  type Session,
+} from './sessions.ts'
 
 const PASSIVE = 'metallb.io/passive'
 const TTL_SECURITY = 'metallb.io/ttl-security'
@@ -210,8 +219,10 @@ function passive({ peer }: Session): Details {
 }
 
 /** A router has keys only for its neighbors, so it takes an unsigned connection of any other host, and closes it. */
-function unknownNeighbor({ node, nodeAddresses, peer, spec: { sourceAddress }, test }: Session): Details {
-  const { source = `of ${node}` } = test!
+function unknownNeighbor(session: Session): Details {
+  const { node, nodeAddresses, peer, spec, test } = session
+  const { sourceAddress } = spec
+  const source = neighborAddress(session)
   const instead =
     sourceAddress === source ? '(spec.sourceAddress)' : `(spec.sourceAddress ${sourceAddress} is not on it)`
   const isOther = test?.source !== undefined && nodeAddresses.length > 0 && !nodeAddresses.includes(source)
@@ -230,7 +241,7 @@ function heldBack(session: Session): Details {
   if (bfd !== 'up' && test?.endedBy === 'silence') return betweenAttempts(session)
   return {
     cause: `the router knows ${node}, and closes its connection at once`,
-    fix: `read the router's state of the neighbor ${test?.source ?? node}`,
+    fix: `read the router's state of the neighbor ${neighborAddress(session)}`,
     candidates: [
       { cause: 'the neighbor is disabled, or waits after an error', test: 'it is idle' },
       { cause: `it expects another local address than spec.peerAddress of BGPPeer ${peer}`, test: 'it is active' },
@@ -323,11 +334,11 @@ function byRoute({ peer, reach }: Session): Details | undefined {
 
 /** A key that changes during a session shows as dropped signatures, or the router ends the session for it. */
 function byLastSession(session: Session, others: string): Details | undefined {
-  const { node, peer, test } = session
+  const { peer, test } = session
   if (test?.endedBy === 'reconfiguration')
     return {
       cause: `the router drops SYNs since it was reconfigured, so its password is not that of BGPPeer ${peer}`,
-      fix: `give BGPPeer ${peer} the password that the router has for ${node} now`,
+      fix: `give BGPPeer ${peer} the password that the router now has for the neighbor ${neighborAddress(session)}`,
     }
   if (test?.endedBy !== 'silence' || !test.synLeaves) return undefined
   return {

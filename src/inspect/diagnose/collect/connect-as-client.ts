@@ -35,9 +35,9 @@ export async function connectAsClient(
   return Promise.all(
     ports.map(async ({ port }) => {
       const target = { address: parseAddress(address)!, port, source: parseAddress(client)! }
-      const first = await tryConnection(target, machine)
+      const first = await tryConnection(target, source !== undefined, machine)
       // One lost connection is no proof, for instance over Wi-Fi.
-      const outcome = first.reaction === 'answers' ? first : await tryConnection(target, machine)
+      const outcome = first.reaction === 'answers' ? first : await tryConnection(target, source !== undefined, machine)
       return { address, port, ...route, ...outcome }
     }),
   )

@@ -17,7 +17,7 @@ export function wideKindOf(loss: Loss, subject: Tests) {
   const isWide =
     test === 'trace' ? end === 'unknown' && !isSporadic(loss) : ['syn', 'proxy', 'remote', 'local'].includes(test)
   if (!isWide || indexOf(reached) >= indexOf('clientReply') || closedBehind(loss, subject).length > 0) return undefined
-  if (test === 'proxy') return 'proxy'
+  if (test === 'proxy') return loss.rejection === 'prohibited' ? 'prohibited' : 'proxy'
   const [first, ...others] = cutOffBehind(loss, subject)
   if (first === undefined) return probeOn(through, subject) ? 'entry' : 'silent'
   // A NetworkPolicy cannot keep a Pod from its own node.

@@ -24,7 +24,7 @@ const TITLES: Readonly<Record<Phase, string>> = {
   endpoints: 'Endpoints',
 }
 
-const WORST_FIRST: readonly Status[] = ['fail', 'unknown', 'warn', 'pass', 'skipped']
+const WORST_FIRST: readonly (Status | 'untested')[] = ['fail', 'unknown', 'warn', 'untested', 'pass', 'skipped']
 const MAX_CANDIDATES = 3
 const MAX_FINDINGS_OF_PHASE = 2
 
@@ -56,7 +56,7 @@ export function render(diagnosis: Diagnosis, isVerbose: boolean): Record<'verdic
     phases: phases.flatMap(({ phase, status }) => {
       // Tests from several nodes may find the same.
       const own = [...new Map(checks.filter(one => one.phase === phase).map(one => [one.summary, one])).values()]
-      own.sort((a, b) => WORST_FIRST.indexOf(a.status) - WORST_FIRST.indexOf(b.status))
+      own.sort((a, b) => rankOf(a) - rankOf(b))
       const lines = isVerbose ? own.flatMap(check => inFull(check, verdict)) : inBrief(own, verdict)
       return lines.map((line, index) => (index === 0 ? { ...line, status, label: TITLES[phase] } : line))
     }),
@@ -67,6 +67,10 @@ export function render(diagnosis: Diagnosis, isVerbose: boolean): Record<'verdic
         : labelled('Still failing?', outside.length > 0 && 'try --client ADDRESS, --wait-for-client or --verbose')),
     ],
   }
+}
+
+function rankOf({ status, isUntested }: Check): number {
+  return WORST_FIRST.indexOf(isUntested ? 'untested' : status)
 }
 
 function stopText({ name, state }: Stop): string {
@@ -94,7 +98,11 @@ function inBrief(checks: readonly Check[], verdict: Verdict): Line[] {
       ? [{ text: `and ${others.length - shown.length} more: --verbose lists all` }]
       : []),
   ]
-  const main = found[0] ?? checks.findLast(({ status }) => status === 'pass') ?? checks[0]
+  const main =
+    found[0] ??
+    checks.find(({ isUntested }) => isUntested) ??
+    checks.findLast(({ status }) => status === 'pass') ??
+    checks[0]
   return lines.length > 0 || main === undefined ? lines : [{ text: main.statement, isBrief: !found[0] }]
 }
 

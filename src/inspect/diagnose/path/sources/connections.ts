@@ -50,7 +50,7 @@ function stalled({ port }: Connection, isLocal: boolean, { probes }: Tests): Par
 }
 
 function toService(
-  { to, address, port, isOpen, why }: Connection,
+  { to, address, port, isOpen, isProhibited, why }: Connection,
   from: string,
   subject: Tests,
 ): Observation | undefined {
@@ -74,5 +74,12 @@ function toService(
   if (isOpen) return { ...flow, reached: 'replySent' }
   // Clients do not use the cluster IP. With the policy Local, the node's own connections also go to other nodes.
   const doubt = hasLocalPolicy(subject) || (to === 'clusterIP' && !isClosedToNodes) ? 'notNeeded' : undefined
-  return { ...flow, reached: 'node', missed: 'replySent', why, doubt }
+  return {
+    ...flow,
+    reached: 'node',
+    missed: 'replySent',
+    why,
+    doubt,
+    rejection: isProhibited ? 'prohibited' : undefined,
+  }
 }

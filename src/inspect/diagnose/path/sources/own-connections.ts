@@ -6,7 +6,7 @@ export function fromOwnConnections(subject: Tests): Observation[] {
   const { clientConnections = [], client, probes } = subject
   const announcing = announcingNodes(subject)
   const through = announcing.length === 1 ? announcing[0] : undefined
-  return clientConnections.map(({ address, port, why, hasNoRoute, isRefused, reaction, otherSource }) => {
+  return clientConnections.map(({ address, port, why, hasNoRoute, isRefused, isProhibited, reaction, otherSource }) => {
     const flow = {
       test: 'connect',
       sender: 'client',
@@ -28,6 +28,7 @@ export function fromOwnConnections(subject: Tests): Observation[] {
     if (hasNoRoute) return { ...flow, reached: 'client', missed: 'sent' }
     if (otherSource !== undefined && !probes?.roundTrips?.some(({ arrivedOn }) => arrivedOn))
       return { ...flow, reached: 'client', missed: 'sent', source: otherSource }
+    if (isProhibited) return { ...flow, reached: 'client', missed: 'clientReply', rejection: 'prohibited' }
     return { ...flow, reached: 'client', missed: 'clientReply', rejection: isRefused ? 'reset' : undefined }
   })
 }

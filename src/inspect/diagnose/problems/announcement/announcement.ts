@@ -2,7 +2,7 @@
 import type { ReasonCode } from '../../../../core/reason.ts'
 import { counted, shortList } from '../../../../core/words.ts'
 import { whyIdle } from '../../../explain/index.ts'
-import { limitedToNodes, whyNoInterface, whyNotSelected } from '../../causes/advertisements.ts'
+import { limitedToNodes, notInForce, whyNoInterface, whyNotSelected } from '../../causes/advertisements.ts'
 import { adviceAgainst } from '../../causes/advice.ts'
 import { LACKS, type Lack, lackOfEndpoints } from '../../causes/no-endpoints.ts'
 import { podTroubleOf } from '../../causes/pod-trouble.ts'
@@ -69,7 +69,7 @@ export const ANNOUNCEMENT = defineProblems([
         cause: refusal.text,
         nodes: refusal.nodes,
         fix: adviceAgainst('noMatchingAdvertisement'),
-        ...whyNotSelected(subject),
+        ...(notInForce(subject) ?? whyNotSelected(subject)),
       })
     },
   },
@@ -160,7 +160,7 @@ function apartIn(subject: ServiceSubject): { selected: string; passedOver: strin
   const lacking = causes.filter(({ code }) => code === 'noLocalEndpoints')
   const selected = new Set(lacking.map(({ node }) => node))
   if (refusalOf(subject) === undefined || selected.size === 0 || own.length === 0) return undefined
-  if (!own.every(({ code }) => NOT_SELECTED.includes(code))) return undefined
+  if (!own.every(({ code }) => NOT_SELECTED.includes(code)) || notInForce(subject)) return undefined
   return { selected: shortList([...selected]), passedOver: shortList(nodes) }
 }
 

@@ -5,7 +5,7 @@ import { groupBy } from '../../../../core/sets.ts'
 import { shortList } from '../../../../core/words.ts'
 import type { ConfigRefusal, ConfigStatus } from '../../../../speaker-api/index.ts'
 import { bgpModeOf, type Cluster, misplacedReasons, parsedConfig } from '../../../source/index.ts'
-import { adviceOnSecrets } from '../../causes/advice.ts'
+import { adviceOnSecrets, CATCH_UP } from '../../causes/advice.ts'
 import { shortReason } from '../../causes/daemon-errors.ts'
 import { namesOf } from '../../causes/frr-faults.ts'
 import { CONFIGURATION_KINDS, missedBy } from '../../causes/processes.ts'
@@ -27,7 +27,6 @@ import { defineProblems, GUIDE } from '../../problem.ts'
 
 export const VALIDATE = 'metallbctl validate --live shows what is wrong, and where'
 const CORRECT = 'correct the objects that it names'
-const CATCH_UP = 'if this lasts, see whether the speaker reaches the API server: its log has "apiServerLost"'
 
 const FIELDS_THAT_MUST_AGREE = 'asn and id in spec.bgp.routers, and the settings of each neighbor that both have'
 
@@ -74,7 +73,9 @@ export const CONFIGURATION = defineProblems([
     seen: 'a setting is valid, but `metallbctl validate` warns of it',
     anchor: GUIDE.configuration,
     config: ({ cluster }) =>
-      lintConfig(cluster.snapshot).map(problem => warn(formatProblem(problem), { fix: problem.hint })),
+      lintConfig(cluster.snapshot).map(problem =>
+        warn(formatProblem(problem), { fix: problem.hint, setting: `${problem.kind} ${problem.name} ${problem.path}` }),
+      ),
   },
   {
     code: 'configurationRefused',

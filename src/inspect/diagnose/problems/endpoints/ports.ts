@@ -1,5 +1,6 @@
 /** Mistakes in a Service or its Pods for which an endpoint accepts no connection: port, protocol, family, selector. */
-import { type PodResource, parseEndpoints } from '../../../../api/index.ts'
+
+import type { PodResource } from '../../../../api/index.ts'
 import { shortList } from '../../../../core/words.ts'
 import { whyIdle } from '../../../explain/index.ts'
 import { podTroubleOf } from '../../causes/pod-trouble.ts'
@@ -8,6 +9,7 @@ import { hasLostItsPod, isOfNoPod, type ServiceSubject, slicesOf } from '../../f
 import { type Fault, fail } from '../../finding.ts'
 import { endpointAt } from '../../path/losses.ts'
 import { pathOf } from '../../path/observe.ts'
+import { endpointPortNames, portsWithoutEndpoint } from '../../path/proxy.ts'
 import { closedBehind, type Tested, testedIn, untestedIn } from '../../path/tested-endpoints.ts'
 import { defineProblems, GUIDE, type Problem } from '../../problem.ts'
 
@@ -19,15 +21,12 @@ export const PORTS = defineProblems([
     anchor: GUIDE.traffic,
     breaks: { first: 'forwarded', last: 'forwarded' },
     service(subject) {
-      // kube-proxy finds the port of an endpoint by the name of the Service's port.
-      const slices = slicesOf(subject)
       if (!subject.probes?.answers.length) return undefined
-      if (!slices.some(slice => parseEndpoints(slice).some(({ canServe }) => canServe))) return undefined
-      const names = new Set(slices.flatMap(({ ports }) => (ports ?? []).map(({ name }) => name ?? '')))
-      return (subject.service.spec?.ports ?? []).flatMap(({ name = '', port, targetPort, protocol = 'TCP' }) => {
-        const isNamed = typeof targetPort === 'string'
-        if (names.has(name) || (names.size === 0 && !isNamed)) return []
-        const fault = isNamed ? unknownName(targetPort, protocol, subject) : unlistedName(name, [...names])
+      return portsWithoutEndpoint(subject).map(({ name = '', port, targetPort, protocol = 'TCP' }) => {
+        const fault =
+          typeof targetPort === 'string'
+            ? unknownName(targetPort, protocol, subject)
+            : unlistedName(name, endpointPortNames(subject))
         return fail(`port ${port} of the Service leads nowhere`, fault)
       })
     },

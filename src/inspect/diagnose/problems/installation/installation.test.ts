@@ -179,7 +179,7 @@ testPhase('installation', [
     () => aboutService({ cluster: { otherInstallations: ['old'] } }),
     CONTROLLER,
     'fail other-installation: MetalLB is installed a second time, in namespace old, for the same Services',
-    'next: remove one, or give each a --lb-class of its own',
+    'next: remove one, and divide the work by the selectors of pools and advertisements',
     SPEAKERS,
   ],
 

@@ -199,7 +199,7 @@ export const INSTALLATION = defineProblems([
     cluster({ cluster: { otherInstallations: others = [] } }) {
       if (others.length === 0) return undefined
       return fail(`MetalLB is installed a second time, in namespace ${others.join(', ')}, for the same Services`, {
-        fix: 'remove one, or give each a --lb-class of its own',
+        fix: 'remove one, and divide the work by the selectors of pools and advertisements',
       })
     },
   },

@@ -1,6 +1,6 @@
 /** Problems that show in the packets of a real client, which the speakers have captured (`--wait-for-client`). */
 import { shortList } from '../../../../core/words.ts'
-import { addressesOf, announcingNodes, layer2Nodes, type ServiceSubject } from '../../facts.ts'
+import { addressesOf, announcingNodes, layer2Nodes, probeOn, type ServiceSubject } from '../../facts.ts'
 import { type Details, pass, quoted, skipped, unknown } from '../../finding.ts'
 import { arrivalOf, capturedConnections, howServed } from '../../path/clients.ts'
 import { flowOf, lossProblem } from '../../path/losses.ts'
@@ -36,7 +36,7 @@ export const CAPTURED_CONNECTIONS = defineProblems([
       return {
         statement,
         cause: doubt === 'notRepresentative' ? why : undefined,
-        ...adviceFor(loss, filtersOn(loss), subject),
+        ...adviceFor(loss, unreadRpFilter(loss, subject) + filtersOn(loss), subject),
       }
     },
   }),
@@ -125,6 +125,12 @@ export const CAPTURED_CONNECTIONS = defineProblems([
 function adviceFor({ status }: Loss, fix: string, subject: ServiceSubject): Details {
   const isAmbiguous = status === 'warn' || (status === 'unknown' && hasMissedPackets(subject))
   return { fix: isAmbiguous ? 'name one client with --client ADDRESS' : fix, evidence: requestLines(subject) }
+}
+
+/** A speaker reads the filter only on the interfaces on which it expects clients. */
+function unreadRpFilter({ node, from, arrivedOn }: Loss, subject: ServiceSubject): string {
+  if (from.includes(':') || probeOn(node, subject)?.interfaces.some(({ name }) => name === arrivedOn)) return ''
+  return `see whether rp_filter drops it on ${arrivedOn} (nstat -az TcpExtIPReversePathFilter grows); if not, `
 }
 
 function filtersOn({ node, from }: Loss): string {

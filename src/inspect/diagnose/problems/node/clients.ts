@@ -1,9 +1,12 @@
 /** Problems that only some clients have: they are not let in, or replies do not find their return path. */
+
+import { shortList } from '../../../../core/words.ts'
 import type { ClientPath, NodeFacts } from '../../../../speaker-api/index.ts'
+import { looseRpFilter } from '../../causes/advice.ts'
 import { nodeWith } from '../../collect/probers.ts'
 import { addressesOf, isInRange, isLetIn, type ServiceSubject, sourceRanges } from '../../facts.ts'
-import { type Finding, fail, skipped, warn } from '../../finding.ts'
-import { severityOn } from '../../path/clients.ts'
+import { type Finding, fail, skipped, unknown, warn } from '../../finding.ts'
+import { capturedConnections, severityOn } from '../../path/clients.ts'
 import { entries, reachOfAll } from '../../path/entry-nodes.ts'
 import { defineProblems, GUIDE } from '../../problem.ts'
 
@@ -115,6 +118,20 @@ export const CLIENTS = defineProblems([
       }),
   },
   {
+    check: 'outside-hosts',
+    after: ['client', 'return-path'],
+    service(subject) {
+      const { client, clientConnections } = subject
+      const nodes = entries(subject).flatMap(({ node, hasReturnPath }) => (hasReturnPath ? node : []))
+      if (nodes.length === 0 || clientConnections !== undefined || capturedConnections(subject).length > 0)
+        return undefined
+      const cause = `the return path on ${shortList(nodes)} routes only the replies to real connections`
+      if (client === undefined) return skipped('the path of clients was not tested', { cause, isUntested: true })
+      const fix = 'run this on the client; or repeat it with --wait-for-client, and connect from the client'
+      return unknown(`the path of client ${client} was not tested`, { cause, fix })
+    },
+  },
+  {
     check: 'spoofed-packets',
     service({ probes }) {
       if (probes?.spoofingRefused === undefined) return undefined
@@ -172,8 +189,7 @@ function filtered(
   return clients.flatMap(({ interface: name, isAccepted, back }) => {
     if (back === undefined || isAccepted) return []
     const strict = interfaces.find(one => one.name === name)?.rpFilter
-    // sysctl writes the dot in the name of a VLAN interface as a slash.
-    const loosen = `sysctl -w net.ipv4.conf.${name.replaceAll('.', '/')}.rp_filter=2`
+    const loosen = `sysctl -w ${looseRpFilter(name, interfaces)}`
     return report(`${node} drops packets from ${client ?? DEFAULT_CLIENTS} that arrive on ${name}`, {
       cause: `replies would leave by ${back}, and rp_filter is ${strict}`,
       node,

@@ -5,7 +5,7 @@ import { type Description, endpointsBehind, flowOf, lossProblem, RULES, share } 
 import type { Loss } from '../../path/model.ts'
 import { workingRoutes } from '../../path/pod-network.ts'
 import { aboutPolicy, policiesAgainst } from '../../path/policies.ts'
-import { proxyOn } from '../../path/proxy.ts'
+import { portsWithoutEndpoint, proxyOn } from '../../path/proxy.ts'
 import { defineProblems } from '../../problem.ts'
 
 export const LOST_IN_NODE = defineProblems([
@@ -108,6 +108,10 @@ function byProxy(loss: Loss, subject: ServiceSubject): Description | undefined {
   const { node, to, rejection, passed, sender, address } = loss
   const { advice, isUnhealthy, failsClusterIP, failsAddress, knowsNoEndpoint, symptom } = proxyOn(node!, subject)
   if (to !== undefined || rejection === 'prohibited' || rejection === 'reset') return undefined
+  if (
+    portsWithoutEndpoint(subject).some(({ port, protocol = 'TCP' }) => port === loss.port && protocol === loss.protocol)
+  )
+    return { statement: `kube-proxy on ${node} rejects packets ${flowOf(loss)}`, cause: 'no endpoint has that port' }
   if (knowsNoEndpoint)
     return {
       statement: `kube-proxy on ${node} drops packets ${flowOf(loss)}`,

@@ -18,6 +18,17 @@ export const NO_REPLY = defineProblems([
     }),
   }),
   lossProblem({
+    code: 'firewallRejectsNode',
+    check: 'client-path',
+    seen: "the node's connection to the Service's IPv6 address or cluster IP is administratively prohibited",
+    matches: (loss, subject) => wideKindOf(loss, subject) === 'prohibited',
+    describe: ({ from, via, port }) => ({
+      statement: `a firewall rejects connections of ${from} to ${via} port ${port}`,
+      cause: 'it answers with the ICMPv6 error "administratively prohibited"',
+      fix: `on ${from} and the nodes of the endpoints, look in nft list ruleset or ip6tables-save for a rule that rejects`,
+    }),
+  }),
+  lossProblem({
     code: 'firewallOnNode',
     check: 'client-path',
     seen: "packets like a client's get no reply through the announcing node, and no trace shows where they end",

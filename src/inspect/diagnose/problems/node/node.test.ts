@@ -132,7 +132,13 @@ testPhase('node', [
     'next: ip route add default via ROUTER dev eth0',
   ],
   ['there is no route to the client', () => about(noRoute(true), given), ...NO_ROUTE],
-  ['the return path needs no route', () => about({ ...noRoute(true), hasReturnPath: true }, given), FORWARDS],
+  [
+    'the return path needs no route',
+    () => about({ ...noRoute(true), hasReturnPath: true }, given),
+    /^unknown outside-hosts: the path of client 198.51.100.1 was not tested/,
+    /--wait-for-client/,
+    FORWARDS,
+  ],
   ['but the filter does', () => about({ ...noRoute(false), hasReturnPath: true }, given), ...NO_ROUTE],
   [
     'the path is asymmetric',
@@ -140,7 +146,12 @@ testPhase('node', [
     /^fail return-path @n1 #asymmetricPath: .* from 198.51.100.1 arrive on eth0, and replies leave by eth1/,
     /^next: .* or enable the return path/,
   ],
-  ['the return path makes it symmetric', () => about({ ...asymmetric, hasReturnPath: true }), FORWARDS],
+  [
+    'the return path makes it symmetric',
+    () => about({ ...asymmetric, hasReturnPath: true }),
+    /^skipped outside-hosts/,
+    FORWARDS,
+  ],
   [
     'replies leave by another uplink',
     () => about(twoUplinks, { objects: BY_BGP, views: VIEWS.with(0, aView('n1', { bgp: true })) }),

@@ -1,5 +1,7 @@
 /** Problems of a node's routes and neighbors, for which test packets do not leave it. */
+
 import { advertisementOf } from '../../causes/advertisements.ts'
+import { looseRpFilter } from '../../causes/advice.ts'
 import { nodeWith } from '../../collect/probers.ts'
 import { probeOn, type ServiceSubject } from '../../facts.ts'
 import { type Description, endpointAt, lossProblem } from '../../path/losses.ts'
@@ -39,7 +41,8 @@ function unrouted(loss: Loss, subject: ServiceSubject): Description {
       statement: `rp_filter on ${node} drops packets from ${sender} that arrive on ${from}`,
       cause: `its route to them is not by ${from}`,
       fix:
-        `on ${node}, correct the route that ip route get ${sender} shows, or set net.${conf}.rp_filter=2` +
+        `on ${node}, correct the route that ip route get ${sender} shows, ` +
+        `or set ${looseRpFilter(from, probeOn(node, subject)?.interfaces)}` +
         (server ? '' : `; or leave ${from} out of spec.interfaces of ${advertisementOf('L2Advertisement', subject)}`),
     }
   if (why === 'noRoute') {

@@ -1,0 +1,3 @@
+base: healthy-layer2
+probes answers * hasReturnPath: true
+probes roundTrips: []
