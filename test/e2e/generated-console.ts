@@ -53,9 +53,12 @@ export async function serveGenerated(
       changes.notify()
     },
     delaySpeakers() {
-      const { promise, resolve } = Promise.withResolvers<void>()
-      live.podAnswer = (server, path) => promise.then(() => answer(server, path))
-      return resolve
+      let resume = () => {}
+      const resumed = new Promise<void>(resolve => {
+        resume = resolve
+      })
+      live.podAnswer = (server, path) => resumed.then(() => answer(server, path))
+      return resume
     },
     close() {
       end.abort()

@@ -82,7 +82,7 @@ describe('the page', { skip: whyNotInstalled('chromium') ?? false }, () => {
 
     test("a Service's page has its address and its node before the speakers answer", async () => {
       const resume = server.delaySpeakers()
-      await go(page, '#services/dns/resolver')
+      await page.evaluate("location.hash = '#services/dns/resolver'") // `go` would wait for the speakers
       await see('tbody tr', /192.168.10.202.*node3/)
       assert.deepEqual(await layoutFaults(page), [])
       resume()

@@ -7,9 +7,11 @@ import { selects } from '../../core/labels.ts'
 import { objectKey } from '../../core/object.ts'
 import { formatReason, type Reason } from '../../core/reason.ts'
 import type { Service } from '../../core/service.ts'
+import { groupBy } from '../../core/sets.ts'
 import type { ServiceView } from '../../speaker-api/index.ts'
 import { type Explanation, hasRouter } from '../explain/index.ts'
 import type { Cluster } from '../source/index.ts'
+import { sessionRows } from '../status/index.ts'
 
 export interface NodeDecision {
   readonly node: string
@@ -86,26 +88,33 @@ function endpointsOf({ endpointSlices }: Cluster, key: string): string[] {
 }
 
 /** By layer 2, and by BGP where that is configured. */
-export function decisionsIn(explanation: Explanation, views: readonly ServiceView[]): NodeDecision[] {
+export function decisionsIn(explanation: Explanation, cluster: Cluster, views: readonly ServiceView[]): NodeDecision[] {
   if (explanation.kind === 'no such service') return []
+  const bgpDecisionOf = bgpDecider(cluster, views)
   if (explanation.kind === 'invalid configuration') {
     const verdicts = explanation.views.flatMap(({ verdict }) => verdict ?? [])
     return [
       ...verdicts.map(({ layer2 }) => decisionOf('layer 2', layer2)),
-      ...verdicts.filter(({ bgp }) => bgp.announces).map(({ bgp }) => bgpDecisionOf(bgp, views)),
+      ...verdicts.filter(({ bgp }) => bgp.announces).map(({ bgp }) => bgpDecisionOf(bgp)),
     ]
   }
   const { layer2, bgp } = explanation
   return [
     ...layer2.nodes.map(row => decisionOf('layer 2', row)),
-    ...(bgp.configured ? bgp.nodes.map(row => bgpDecisionOf(row, views)) : []),
+    ...(bgp.configured ? bgp.nodes.map(bgpDecisionOf) : []),
   ]
 }
 
-function bgpDecisionOf(row: BgpNodeExplanation, views: readonly ServiceView[]): NodeDecision {
-  const decision = decisionOf('BGP', row)
-  if (!row.announces || hasRouter(row, views)) return decision
-  return { ...decision, announces: false, why: `no established session carries ${row.prefixes.join(' or ')}` }
+/** A node announces only if a router gets its route. For a speaker that has not answered, its BGPSessionStates count. */
+function bgpDecider(cluster: Cluster, views: readonly ServiceView[]): (row: BgpNodeExplanation) => NodeDecision {
+  const recorded = groupBy(sessionRows(cluster, []), ({ node }) => node)
+  for (const { node } of views) recorded.delete(node)
+  return row => {
+    const decision = decisionOf('BGP', row)
+    const areAllDown = recorded.get(row.node)?.every(({ state }) => state === 'down')
+    if (!row.announces || (hasRouter(row, views) && !areAllDown)) return decision
+    return { ...decision, announces: false, why: `no established session carries ${row.prefixes.join(' or ')}` }
+  }
 }
 
 interface Row {

@@ -55,7 +55,7 @@ export function pathOf(gathered: Gathered, key: string, options: ExplainOptions)
   if ('namesakes' in diagnosis) return undefined
   const explanation = explainService(cluster, key, options, answers)
   const { checks, verdict } = diagnosis
-  const decisions = decisionsIn(explanation, answers.views)
+  const decisions = decisionsIn(explanation, cluster, answers.views)
   const names = namesOnPath(cluster, key, explanation, decisions)
   const broken = LINKS.findIndex(link => checks.some(check => check.status === 'fail' && placeOf(check) === link))
   const links = LINKS.map((link, index): PathStep => {

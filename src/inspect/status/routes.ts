@@ -70,7 +70,7 @@ export class SentRoutes {
     if (notSent === undefined) return 'sent'
     return {
       code: 'routeNotSent',
-      cause: `the session with ${peer} cannot carry it: ${notSent.reason}`,
+      cause: `the session with BGPPeer ${peer} cannot carry it: ${notSent.reason}`,
       fix: adviceOnUnsentFamily(FAMILY_NAMES[family], peer),
     }
   }
