@@ -9,13 +9,17 @@ export interface TestCluster extends ClusterOptions {
 
 /** CI has time only for these. */
 export const CI_CLUSTERS: readonly TestCluster[] = [
-  { name: 'main', nodes: 3, proxy: 'nftables', scenarios: ['return-path', 'containers', 'traffic', 'dead-node'] },
+  {
+    name: 'main',
+    nodes: 3,
+    proxy: 'nftables',
+    scenarios: ['return-path', 'containers', 'traffic', 'dead-node', 'stopped-node'],
+  },
   { name: 'switch', nodes: 2, proxy: 'nftables', scenarios: ['helm-newest', 'helm-upgrade'] },
 ]
 
 export const CLUSTERS: readonly TestCluster[] = [
   ...CI_CLUSTERS,
-  { name: 'stopped', nodes: 3, proxy: 'nftables', scenarios: ['stopped-node'] },
   { name: 'health', nodes: 3, proxy: 'nftables', scenarios: ['releases', 'node-health'] },
   { name: 'iptables', nodes: 2, proxy: 'iptables', scenarios: ['return-path', 'lifecycle'] },
   { name: 'frr', nodes: 1, proxy: 'nftables', images: 'frr', scenarios: ['frr', 'frr-k8s'] },
