@@ -18,7 +18,7 @@ import {
   type Service,
 } from './results.ts'
 import { Router } from './router.ts'
-import { addressesOn, workload } from './workload.ts'
+import { addressesOn, WORKLOAD_NAMESPACE, workload } from './workload.ts'
 
 /** Clients count as served after this time without a failure, and a connection as hung after it without an echo. */
 const QUIET_MS = 4000
@@ -105,7 +105,7 @@ export class Experiment {
             'annotate',
             'services',
             '--all',
-            `--namespace=${namespaceOf('ha')}`,
+            `--namespace=${WORKLOAD_NAMESPACE}`,
             'controller.metallb.io/layer2-owner-',
           )
           return await holdsBy(Date.now() + QUIET_MS, () => watch.answeredOnlyBy(owners, 10))
@@ -159,8 +159,10 @@ export class Experiment {
     })
   }
 
+  /** Without those that an earlier scenario has left in the default namespace. */
   #pods(): Promise<PodResource[]> {
-    return until(() => kube.list(pods, {}).catch(() => undefined), 'the API server to answer')
+    const query = { fieldSelector: 'metadata.namespace!=default' }
+    return until(() => kube.list(pods, query).catch(() => undefined), 'the API server to answer')
   }
 
   #addressesOf(service: Service): string[] {

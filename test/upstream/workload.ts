@@ -11,6 +11,7 @@ import {
   type Service,
 } from './results.ts'
 
+export const WORKLOAD_NAMESPACE = 'metallb-workload'
 export const ASN = { nodes: 64512, router: 64513 }
 export const bgpPortOf = (installation: Installation): number => portOf(installation, 179)
 
@@ -47,7 +48,8 @@ export function workload(services: readonly Service[], node: string): string {
     ...(service.protocol === 'bgp' ? [peer(service.installation)] : []),
     loadBalancer(service, addressesOn(node, service)),
   ])
-  return [...new Set(objects)].join('\n---')
+  const namespace = `{ apiVersion: v1, kind: Namespace, metadata: { name: ${WORKLOAD_NAMESPACE} } }`
+  return [namespace, ...new Set(objects)].join('\n---')
 }
 
 function advertisedPool(service: Service): string {
@@ -85,15 +87,15 @@ function loadBalancer({ installation, protocol, policy }: Service, addresses: re
 apiVersion: v1
 kind: Service
 metadata:
-  name: ${protocol}-${policy.toLowerCase()}
-  namespace: ${namespaceOf(installation)}
+  name: ${installation}-${protocol}-${policy.toLowerCase()}
+  namespace: ${WORKLOAD_NAMESPACE}
   annotations: { metallb.io/loadBalancerIPs: '${addresses.join()}' }
 spec:
   type: LoadBalancer
   loadBalancerClass: ${classOf(installation)}
   ipFamilyPolicy: ${addresses.length === 2 ? 'RequireDualStack' : 'SingleStack'}
   externalTrafficPolicy: ${policy}
-  selector: { app: echo }
+  selector: { app: ${installation} }
   ports: [{ port: 80, targetPort: 8080 }]`
 }
 
@@ -102,17 +104,17 @@ function echoServers(installation: Installation): string {
   return `
 apiVersion: apps/v1
 kind: Deployment
-metadata: { name: echo, namespace: ${namespaceOf(installation)} }
+metadata: { name: ${installation}, namespace: ${WORKLOAD_NAMESPACE} }
 spec:
   replicas: ${plan.nodes.length}
-  selector: { matchLabels: { app: echo } }
+  selector: { matchLabels: { app: ${installation} } }
   template:
-    metadata: { labels: { app: echo } }
+    metadata: { labels: { app: ${installation} } }
     spec:
       affinity:
         podAntiAffinity:
           requiredDuringSchedulingIgnoredDuringExecution:
-            - { topologyKey: kubernetes.io/hostname, labelSelector: { matchLabels: { app: echo } } }
+            - { topologyKey: kubernetes.io/hostname, labelSelector: { matchLabels: { app: ${installation} } } }
       terminationGracePeriodSeconds: 5
       containers:
         - name: echo
