@@ -57,7 +57,14 @@ export function scenarioOf(seed: number): Scenario {
   const varied = kept.flatMap((fault, i) => vary(dice, setup, fault, kept[i - 1]))
   const missing = dice.chance(degraded) ? preconditions(dice, setup) : []
   const waitMs = missing.length === 0 ? 0 : LONG_AGO_MS
-  const later = varied.map(fault => ({ ...fault, beginMs: waitMs + fault.beginMs, endMs: waitMs + fault.endMs }))
+  const isDead = (node: string) => missing.some(({ kind, on }) => kind === 'reboot' && on.includes(node))
+  const later = varied.map(({ on, beginMs, endMs, ...fault }) => ({
+    ...fault,
+    // The last two nodes are never dead.
+    on: on.length === 1 && isDead(on[0]!) && !fault.towards ? [dice.pick(setup.nodes.slice(-2))] : on,
+    beginMs: waitMs + beginMs,
+    endMs: waitMs + endMs,
+  }))
   const schedule = [...missing, ...later].map((fault, i) => ({ ...fault, id: i + 1 }))
   return { setup, schedule }
 }

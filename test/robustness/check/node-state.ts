@@ -47,6 +47,9 @@ interface Step {
   readonly nodes: Readonly<Record<string, NodeState>>
 }
 
+/** Speakers hear each other as before. */
+const KEEPS_CONTACT: readonly string[] = [...HARMLESS, 'kube-proxy-stopped', 'kubelet-stopped', 'pods-move']
+
 const CURRENT: View = { currentAt: 0, missed: [] }
 
 export const AT_START: NodeState = {
@@ -123,7 +126,7 @@ export function nextNodeState(node: string, step: Step, header: Header): NodeSta
 function trustInRules(node: string, { event, faults, nodes, clockMs }: Step): Partial<NodeState> {
   const { calmAt, syncedAt } = nodes[node]!
   const kind = event !== undefined && 'fault' in event ? event.fault.kind : undefined
-  const disturbs = kind !== undefined && kind !== 'kube-proxy-stopped' && !HARMLESS.includes(kind)
+  const disturbs = kind !== undefined && !KEEPS_CONTACT.includes(kind)
   if (disturbs || event?.kind === 'speaker' || faults.has('partition', 'one-way-loss') || !faults.hasLink(node))
     return { trustedUntil: 0, calmAt: clockMs + boundMs('trusted') }
   const stops = kind === 'kube-proxy-stopped' && !faults.runsKubeProxy(node) && clockMs >= syncedAt

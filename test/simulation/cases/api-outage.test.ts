@@ -1,7 +1,9 @@
 /** Some speakers have lost the API server, while others follow its changes. */
+
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { putConfiguration } from '../kubernetes/objects.ts'
+import { plainSetup } from '../setup.ts'
 import { LOSSY, QUIET_MS, Trial } from './trial.ts'
 
 const AGREEMENT_MS = 12_000
@@ -38,6 +40,18 @@ for (const [selected, owner, limitMs] of [
     trial.fault('reboot', ['node4'])
     await trial.expectOwners(limitMs, owner)
   })
+
+test('a slow speaker leaves 1,000 addresses to their new owner, which keeps them and their clients', async () => {
+  const trial = await Trial.start(2, { ...plainSetup(2, 2000), catchUpMs: 1500 })
+  trial.fault('watches-lag', ['node1'])
+  trial.fault('node-excluded', ['node1'])
+  await trial.world.run(500)
+  for (let passed = 500; passed < 9000; passed += 100) {
+    await trial.world.run(100)
+    assert.ok(trial.isAmong(['node2']) && !trial.used.includes('node1'), `after ${passed} ms`)
+  }
+  await trial.expectOwners(0, 'node2')
+})
 
 test('two speakers that have lost the API server at different times agree on one owner', async () => {
   const trial = await outdated('node1')

@@ -121,9 +121,14 @@ for (const count of [2, 3, 5])
     const trial = await Trial.start(count)
     const before = trial.owners
     trial.fault('api-unreachable', trial.nodes)
-    await trial.during(20_500, 'link-down', trial.nodes)
-    await trial.world.run(1)
-    trial.world.segment.send('client', 'ipv4', new Uint8Array(60).fill(0xff)) // any frame shows that the ports forward
-    await trial.within(300, () => trial.nodes.every(node => trial.stateOf(node) === 'Active'))
-    await trial.expectOwners(0, before)
+    // Joins that began during the outage may hang for any part of their time.
+    for (const ms of [12_000, 12_600, 13_200, 13_800]) {
+      await trial.during(ms, 'link-down', trial.nodes)
+      await trial.broadcast()
+      await trial.within(300, () =>
+        trial.nodes.every(node => trial.machine(node).speaker?.ours?.parts.lifecycle.conduct.pausedLinks.length === 0),
+      )
+      await trial.expectOwners(50, before)
+      await trial.world.run(1000)
+    }
   })

@@ -14,7 +14,9 @@ const STEP_MS = 5
 
 export class Trial extends Cluster {
   readonly nodes = this.world.setup.nodes
-  readonly #addresses = this.world.setup.services.flatMap(({ addresses }) => addresses)
+  readonly #addresses = this.world.setup.services.flatMap(({ protocol, addresses }) =>
+    protocol === 'layer2' ? addresses : [],
+  )
   readonly #keys = this.#addresses.map(address => keyOf(parseAddress(address)!))
   readonly #cache = new NeighborCache(this.world, this.#addresses)
   readonly #logged: unknown[] = []
@@ -60,6 +62,12 @@ export class Trial extends Cluster {
     return this.#logged.filter(logged => logged === event).length
   }
 
+  /** Any frame shows the nodes that their switch ports forward. */
+  async broadcast(): Promise<void> {
+    await this.world.run(1)
+    this.world.segment.send('client', 'ipv4', new Uint8Array(60).fill(0xff))
+  }
+
   /** Returns its repair. */
   fault(kind: FaultKind, on: readonly string[] = [], towards?: readonly string[]): () => void {
     return this.inject({ id: ++this.#faults, kind, on, towards })
@@ -80,6 +88,13 @@ export class Trial extends Cluster {
     await this.within(withinMs, () =>
       this.owners.every((owner, i) => owner === (Array.isArray(owners) ? owners[i] : owners)),
     )
+  }
+
+  async throughout(ms: number, condition: () => boolean): Promise<void> {
+    for (let passed = 0; passed < ms; passed += STEP_MS) {
+      await this.world.run(STEP_MS)
+      assert.ok(condition(), `not after ${passed} ms; owners: ${this.owners.join(' ')}`)
+    }
   }
 
   async expectNoMove(ms: number): Promise<void> {

@@ -16,6 +16,8 @@ const WINDOW = 65_536
 const PIECE = 10 * 1460
 /** The first retransmission timeout, which doubles with each retry (RFC 6298). */
 const RETRANSMIT_MS = 200
+/** A SYN is first repeated after about a second, as if it had been retried this often. */
+const SYN_RETRIES = 2
 const MAX_RETRIES = 8
 
 /** Simulated TCP connections. Lost segments are retransmitted, which delays the data; a cut link ends in a timeout. */
@@ -85,7 +87,7 @@ export class Streams {
       listener.process.arrive(() => accepted.begin(listener.accept(accepted)))
       this.transfer(to, from, () => dialled.connect(), lost('connection timed out'))
     }
-    this.transfer(from, to, syn, lost('connection timed out'))
+    this.transfer(from, to, syn, lost('connection timed out'), SYN_RETRIES)
     return dialled
   }
 }

@@ -152,7 +152,6 @@ export class Lifecycle implements Task {
   #perform(effect: Effect): void {
     const { membership, watches } = this.#options
     if (effect === 'activate') membership.activate()
-    else if (effect === 'search') membership.rejoin()
     else if (effect === 'reopen watches') watches.reconnect()
     else if (effect === 'ask others to announce') membership.requestReannouncement?.()
     else this.#announceListeners.notify()

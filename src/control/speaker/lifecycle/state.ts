@@ -28,7 +28,7 @@ export type Input =
   | `reannounce ${Reannouncers}`
   | 'stop'
 
-export type Effect = 'activate' | 'search' | 'reopen watches' | 'ask others to announce' | 'announce again'
+export type Effect = 'activate' | 'reopen watches' | 'ask others to announce' | 'announce again'
 
 export type Phase =
   | { readonly at: 'joining' }

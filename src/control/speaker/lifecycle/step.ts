@@ -25,7 +25,6 @@ export function step(before: State, observed: Facts, input: Input): [State, Effe
     reannouncement,
   }
   const effects = [...startEffects, ...announceEffects]
-  if (hasLinkBack) effects.push('search')
   if (reopens) effects.push('reopen watches')
   return [state, effects]
 }
@@ -85,7 +84,7 @@ function hasCaughtUp({ areWatchesBehind, areAllReturning, hasFoundAll, reach }: 
 }
 
 function hasFoundOthers({ contact }: State, { reach }: Facts): boolean {
-  return (contact.at === 'few' || contact.at === 'none') && reach === 'most'
+  return (contact.at === 'none' && reach !== 'none') || (contact.at === 'few' && reach === 'most')
 }
 
 /** Carrier is not enough: spanning tree may still block the switch port. */
@@ -94,7 +93,7 @@ function isBack({ name, carrier, isSilent }: Facts['links'][number], { paused }:
 }
 
 function isUpToDate(facts: Facts): boolean {
-  return facts.reach === 'most' && facts.hasFoundAll && hasCaughtUp(facts)
+  return facts.reach !== 'none' && facts.hasFoundAll && hasCaughtUp(facts)
 }
 
 function nextContact(before: State, facts: Facts): Contact {
@@ -111,11 +110,10 @@ function nextContact(before: State, facts: Facts): Contact {
  */
 function nextPaused(before: State, facts: Facts): State['paused'] {
   const paused = new Map<string, number>()
-  if (isUpToDate(facts)) return paused
   for (const link of facts.links) {
     const untilMs = before.paused.get(link.name)
     if (facts.reach !== 'most' && !link.carrier) paused.set(link.name, Infinity)
-    else if (untilMs === undefined) continue
+    else if (untilMs === undefined || isUpToDate(facts)) continue
     else if (hasFoundOthers(before, facts) || isBack(link, before))
       paused.set(link.name, facts.nowMs + DURATIONS.search)
     else if (facts.nowMs < untilMs) paused.set(link.name, untilMs)

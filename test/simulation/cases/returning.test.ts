@@ -1,0 +1,90 @@
+/** A node that returns takes no traffic that it cannot serve, and no clients of other nodes. */
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { nodeNames } from '../network/plan.ts'
+import { servicePlan } from '../setup.ts'
+import { Trial } from './trial.ts'
+
+const OTHERS = ['node2', 'node3']
+const LOCAL = Array.from({ length: 16 }, (_, i) => servicePlan(i, 'arp', 'Local'))
+
+/** The link of node1 is down, and its Pod goes meanwhile. */
+async function loseEndpoint(trial: Trial): Promise<void> {
+  const repair = trial.fault('link-down', ['node1'])
+  await trial.during(1000, 'pods-move', OTHERS)
+  await trial.world.run(20_000)
+  repair()
+}
+
+for (const obstacle of ['nothing', 'no API server', 'spanning tree'])
+  test(`a node whose endpoint has gone takes no client when its link returns, with ${obstacle}`, async () => {
+    const trial = await Trial.start(3, { services: LOCAL })
+    if (obstacle !== 'nothing') trial.fault('api-unreachable', ['node1'])
+    await loseEndpoint(trial)
+    if (obstacle === 'spanning tree') await trial.during(2040, 'partition', ['node1'], [...OTHERS, 'client'])
+    const before = trial.used.join()
+    await trial.broadcast()
+    await trial.throughout(6000, () => trial.used.join() === before)
+  })
+
+for (const policy of ['Local', 'Cluster'] as const)
+  test(`a node that returns sends no route for a ${policy} Service that it cannot serve`, async () => {
+    const service = servicePlan(0, 'bgp', policy)
+    const trial = await Trial.start(3, { services: [service], bgpNodes: nodeNames(3), catchUpMs: 3000 })
+    const hops = () => trial.router.nextHops(service.addresses[0]!).join()
+    if (policy === 'Cluster') trial.fault('kube-proxy-stopped', ['node1'])
+    await loseEndpoint(trial)
+    // The router is back before the other speakers are.
+    const repair = trial.fault('partition', ['node1'], OTHERS)
+    const sessions = trial.count('sessionUp')
+    await trial.within(5000, () => trial.count('sessionUp') > sessions)
+    await trial.throughout(500, () => hops() === OTHERS.join())
+    repair()
+    await trial.throughout(6000, () => hops() === OTHERS.join())
+  })
+
+test('a node that loses its address leaves its clients to the others, and takes none of theirs', async () => {
+  const trial = await Trial.start(3)
+  trial.fault('address-lost', ['node1'])
+  await trial.within(2000, () => trial.owners.every(owner => OTHERS.includes(owner)))
+  await trial.expectNoMove(15_000)
+  assert.equal(trial.stateOf('node1'), 'Isolated(address)')
+})
+
+test('a speaker that restarts together with kube-proxy keeps its clients', async () => {
+  const trial = await Trial.start(3)
+  const before = trial.used.join()
+  trial.machine('node1').replaceSpeaker()
+  await trial.during(1000, 'kube-proxy-stopped', ['node1'])
+  await trial.throughout(10_000, () => trial.used.join() === before)
+})
+
+test('with --hold-down, nothing moves after the ports of a switch have returned a second apart', async () => {
+  const trial = await Trial.start(4, { holdDownSeconds: 5, namesInterface: true })
+  const before = trial.owners
+  const repairs = trial.nodes.map(node => trial.fault('link-down', [node]))
+  for (const repair of repairs) {
+    await trial.world.run(1000)
+    repair()
+    await trial.broadcast()
+  }
+  await trial.world.run(1500)
+  await trial.expectOwners(0, before)
+  await trial.expectNoMove(40_000)
+})
+
+test('a node in a minority leaves its addresses to the one node that still reaches it', async () => {
+  const trial = await Trial.start(5, { requireMajority: true })
+  trial.fault('node-excluded', trial.except('node1', 'node2'))
+  trial.fault('partition', ['node1'], trial.except('node1', 'node2'))
+  await trial.world.run(100)
+  await trial.expectOwners(1500, 'node2')
+})
+
+test('a restart of kube-proxy moves nothing while half of the nodes are dead', async () => {
+  const trial = await Trial.start(4)
+  trial.fault('reboot', ['node1', 'node2'])
+  await trial.world.run(20_000)
+  trial.fault('kube-proxy-stopped', ['node3'])
+  await trial.expectNoMove(20_000)
+})
