@@ -29,7 +29,7 @@ export function composeParts(platform: SpeakerPlatform) {
     membership,
     interfaces: responder,
     watches: platform.informers,
-    hasLostAddress: () => bindAddress?.isLost ?? false,
+    hasLostAddress: () => bindAddress?.isMissing ?? false,
     hasLostRouters: () => bgpSide.bgp.hasLostRouters(),
     holdDownMs: readDuration(flags, 'hold-down'),
     clock,

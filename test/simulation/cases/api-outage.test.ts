@@ -43,6 +43,7 @@ for (const [selected, owner, limitMs] of [
 
 test('a slow speaker leaves 1,000 addresses to their new owner, which keeps them and their clients', async () => {
   const trial = await Trial.start(2, { ...plainSetup(2, 2000), catchUpMs: 1500 })
+  await trial.world.run(10_000) // until the first announcements are no longer repeated
   trial.fault('watches-lag', ['node1'])
   trial.fault('node-excluded', ['node1'])
   await trial.world.run(500)

@@ -45,10 +45,13 @@ for (const policy of ['Local', 'Cluster'] as const)
 
 test('a node that loses its address leaves its clients to the others, and takes none of theirs', async () => {
   const trial = await Trial.start(3)
-  trial.fault('address-lost', ['node1'])
+  const before = trial.owners
+  const repair = trial.fault('address-lost', ['node1'])
   await trial.within(2000, () => trial.owners.every(owner => OTHERS.includes(owner)))
   await trial.expectNoMove(15_000)
   assert.equal(trial.stateOf('node1'), 'Isolated(address)')
+  repair()
+  await trial.expectOwners(1000, before)
 })
 
 test('a speaker that restarts together with kube-proxy keeps its clients', async () => {

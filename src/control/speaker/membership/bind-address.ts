@@ -60,6 +60,11 @@ export class BindAddressWatch implements Task {
     return this.#isLost
   }
 
+  /** Unlike `isLost`, this ends as soon as the address is back: the others then give up what they took over. */
+  get isMissing(): boolean {
+    return this.#isLost && !this.#recovery.armed
+  }
+
   start(): void {
     const { interfaces, pods } = this.#options
     this.#followInterfaces()
@@ -79,7 +84,7 @@ export class BindAddressWatch implements Task {
   }
 
   #followInterfaces(): void {
-    const { address, interfaces, membership, clock } = this.#options
+    const { address, interfaces, membership, watches, clock } = this.#options
     const holder = this.#interfaceWith(address)
     this.#interface = holder?.name ?? this.#interface
     if (this.#interface === undefined) return
@@ -87,7 +92,10 @@ export class BindAddressWatch implements Task {
     // Network managers remove addresses with the carrier. On a direct cable that means that the other node is dead.
     const lacksCarrier = interfaces.current().some(({ name, carrier }) => name === this.#interface && !carrier)
     if (holder === undefined && !lacksCarrier) this.#lose()
-    else if (this.#isLost && !this.#recovery.armed) this.#recovery.set(clock.monotonic() + SEARCH_MS)
+    else if (this.#isLost && !this.#recovery.armed) {
+      this.#recovery.set(clock.monotonic() + SEARCH_MS)
+      watches.reconnect() // their next attempt may be many seconds away
+    }
     this.#followPod()
   }
 
