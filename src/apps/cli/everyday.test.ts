@@ -151,6 +151,15 @@ for (const [line, out] of TABLES)
     assert.deepEqual(await run(line), { code: EXIT.ok, out, err: '' })
   })
 
+test('get nodes shows the state that a speaker has reported', async t => {
+  const metadata = { name: 'speaker-n1', annotations: { 'metallb.io/speaker-state': 'Held' } }
+  const { run } = await clusterWith(t, [
+    ...WORKING,
+    { apiVersion: 'metallb.io/v1beta1', kind: 'ConfigurationState', metadata },
+  ])
+  assert.match((await run('get nodes')).out, /\nn1 +Ready,Held .*\nn2 +Drained /)
+})
+
 test('JSON and YAML have the same values', async t => {
   const { run } = await clusterWith(t, [...WORKING, OLD])
   for (const line of ['status', 'get pools'])

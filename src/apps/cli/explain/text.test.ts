@@ -103,3 +103,19 @@ test('a ServiceL2Status that the user may not list is not known, and not missing
   assert.match(textWithout('servicel2statuses'), /\n {2}ServiceL2Status: not known\n/)
   assert.match(textWithout(), /\n {2}ServiceL2Status: no node reports it\n/)
 })
+
+test('speakers with the same state and role are named together, and older ones not at all', () => {
+  const explained = explainService(aCluster({}), 'default/web', { hash: sha256 })
+  assert.ok(explained.kind === 'explained')
+  const older = view('n4', { differs: [] })
+  const views = (['Owner', 'Standby', 'Standby'] as const).map(
+    (role, i): ServiceView => ({
+      ...older,
+      node: `n${i + 1}`,
+      speaker: { ...older.speaker, state: 'Active' },
+      verdict: { ...older.verdict!, role },
+    }),
+  )
+  const text = explanationText({ ...explained, views: [...views, older] }, 'default/web')
+  assert.match(text, /\n {2}Speakers: n1: Active, Owner; n2, n3: Active, Standby\n/)
+})

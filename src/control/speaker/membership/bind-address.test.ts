@@ -54,7 +54,7 @@ test('without its address the speaker is unready and keeps its last view, until 
   assert.equal(watch.ready(), `the node has lost the memberlist address ${OLD}`)
   setLink([OLD])
   clock.advance(SEARCH_MS - 1)
-  assert.deepEqual([state.pinned, watches.reconnects], ['all alive', 1])
+  assert.deepEqual([state.pinned, watches.reconnects], ['all alive', 2], 'watches reopen at the loss and at the return')
   clock.advance(1)
   assert.deepEqual([watch.ready(), state.pinned, state.restarts], [true, undefined, 0])
 })
