@@ -41,5 +41,5 @@ export const COMPARED_CLUSTERS: readonly ComparedCluster[] = [
     proxy: 'iptables',
     events: ['api-restart', 'kubeadm-reset', 'power-loss', 'shutdown-evpn', 'cpu-shortage'],
   },
-  { name: 'one-node', nodes: 1, proxy: 'nftables', events: ['rollout', 'power-loss-all', 'router-reboot'] },
+  { name: 'one-node', nodes: 1, proxy: 'nftables', events: ['rollout-new-clients', 'power-loss-all', 'router-reboot'] },
 ]

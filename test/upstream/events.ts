@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import { availableParallelism } from 'node:os'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { ip, must } from '../../src/lab/index.ts'
-import { apply, kubectl, owner, plan, setPort } from '../cluster/cluster.ts'
+import { apply, client, kubectl, owner, plan, setPort } from '../cluster/cluster.ts'
 import { deleteRules } from '../cluster/daemons.ts'
 import { limitCpu, setFrozen } from '../cluster/setup/cgroups.ts'
 import { BUSYBOX_IMAGE } from '../cluster/setup/components.ts'
@@ -110,6 +110,12 @@ export const EVENTS = {
     repair: ({ node }) => node.signal(SPEAKER, 'SIGCONT'),
   },
   rollout: { run: ({ installations }) => Promise.all(installations.map(rollOutSpeakers)) },
+  'rollout-new-clients': {
+    async run({ installations }) {
+      const forgetting = client.start(['sh', '-c', 'while sleep 1; do ip neighbor flush dev eth0; done'])
+      await Promise.all(installations.map(rollOutSpeakers)).finally(() => forgetting.kill())
+    },
+  },
   drain: {
     run: ({ node }) => kubectl('drain', node.name, '--ignore-daemonsets', '--timeout=2m'),
     repair: ({ node }) => kubectl('uncordon', node.name),
