@@ -78,7 +78,7 @@ export function isAlone(membership: Members & Joining): boolean {
 
 /** What the membership observes. `control/speaker/lifecycle` decides what follows from it. */
 export interface PeerFacts {
-  /** `few`: this speaker misses at least as many speakers as it reaches, itself included. `none`: it reaches only itself. */
+  /** `few`: this speaker misses at least as many speakers as it reaches, itself included. `none`: all of them. */
   readonly reach: 'most' | 'few' | 'none'
   /** Every speaker that this one misses is missed by another one too. A change causes no event. */
   readonly hasFoundAll: boolean

@@ -183,5 +183,5 @@ export type SpeakerStateName =
   | 'Held'
   | 'Stopping'
 
-/** `Interim`: it answers for a node whose speaker is absent. `Yielded`: it is elected, and leaves the address to another. */
+/** `Interim`: it answers for a node whose speaker is absent. `Yielded`: it is elected, and another answers. */
 export type Layer2Role = 'Standby' | 'Interim' | 'Owner' | 'Yielded'

@@ -35,7 +35,7 @@ const { values } = parseArgs({
     timeline: { type: 'boolean' },
   },
 })
-const known = FAULT_KINDS.filter(kind => !values.cluster || !LAB_ONLY.includes(kind))
+const known: FaultKind[] = FAULT_KINDS.filter(kind => !values.cluster || !LAB_ONLY.includes(kind))
 /** Among all faults it is seldom calm enough for `undisturbed` and `safe-rollout`, so every fifth seed is mild. */
 const isMild = Number(values.seed) % 5 === 0
 const usual = known.filter(kind => !isMild || kind === 'rollout' || HARMLESS.includes(kind))

@@ -80,7 +80,6 @@ function printSummary(runs: readonly (Result & { ms: number })[]): void {
   const { user, system } = process.cpuUsage()
   const speed = Math.round((1000 * totalMs) / (user + system))
   const failed = runs.filter(({ violations }) => violations.length > 0).length
-  console.log(
-    `${runs.length} seeds from ${first}, ${failed} failed; ${(totalMs / 3_600_000).toFixed(1)} simulated hours, ${speed} times the CPU time`,
-  )
+  console.log(`${runs.length} seeds from ${first}, ${failed} failed`)
+  console.log(`${(totalMs / 3_600_000).toFixed(1)} simulated hours, ${speed} times the CPU time`)
 }

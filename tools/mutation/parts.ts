@@ -64,7 +64,7 @@ export const PARTS: readonly Part[] = [
   },
   {
     name: 'announce',
-    sources: sources('src/control/speaker/announce/*.ts'),
-    tests: tests('src/control/speaker/announce/*'),
+    sources: sources('src/control/speaker/{announce,lifecycle}/*.ts'),
+    tests: tests('src/control/speaker/{announce,lifecycle}/*'),
   },
 ]

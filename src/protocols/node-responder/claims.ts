@@ -15,7 +15,7 @@ export class ClaimCounter {
   /** The addresses with a report in the current second. */
   #reported = { sinceMs: -Infinity, ips: new Set<string>() }
 
-  /** The limit is for further claimants of an address. The first is always reported, because ownership depends on it. */
+  /** The limit is for further claimants of an address. The first is always reported: ownership depends on it. */
   constructor(reportsPerSecond: number) {
     this.#limit = new LineLimit(reportsPerSecond)
   }
