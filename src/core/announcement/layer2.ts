@@ -93,9 +93,10 @@ export class Layer2Planner {
     const election = this.#election(eligibility)
     this.#moveOnTo(election)
     const { wins, better } = eligibility.candidates.has(node) ? this.#rankOf(node, election) : NO_CANDIDATE
-    const minority = wins ? this.#state.minorities?.get(node) : undefined
-    const announces = wins && minority === undefined
     const passedOver = election.passedOver.get(node)
+    // A node in a minority says that it is held, so that the others pass it over.
+    const minority = wins || passedOver?.code === 'heldDown' ? this.#state.minorities?.get(node) : undefined
+    const announces = wins && minority === undefined
     return {
       announces,
       code: announces ? 'owner' : minority ? 'minorityPartition' : refusalCode(eligibility, node),

@@ -111,8 +111,8 @@ export class OwnerRecorder implements Task {
     if (clock.monotonic() < dueMs) return 'retry'
     const service = this.#options.services.get(refOf(key))!
     if (!leads()) {
-      // The leader may have been on the node that failed, and its Lease can outlast a reboot. Of two replicas that write,
-      // the resource version lets only one succeed.
+      // The leader may have been on the node that failed, and its Lease can outlast a reboot. Of two replicas that
+      // write, the resource version lets only one succeed.
       const recorded = recordOf(recordsOf(service), 'layer2Owner')
       if (owner === undefined || recorded === undefined || owner === recorded) return 'done'
       if (clock.monotonic() < dueMs + LEADER_FIRST_MS) return 'retry'

@@ -15,7 +15,7 @@ import type {
 } from '../../../ports/index.ts'
 import { Alarm } from '../../shared/alarm.ts'
 import { type Conduct, conductOf, STARTING } from './conduct.ts'
-import { type Effect, type Facts, INITIAL, type Input } from './state.ts'
+import { type Effect, type Facts, type HoldDown, INITIAL, type Input } from './state.ts'
 import { nextStepMs, step } from './step.ts'
 
 export interface LifecycleOptions {
@@ -101,6 +101,7 @@ export class Lifecycle implements Task {
     const before = this.#conduct
     const [state, effects] = step(this.#state, facts, input)
     const nextMs = nextStepMs(state, facts)
+    if (state.holdDown.at !== this.#state.holdDown.at) this.#logHoldDown(state.holdDown)
     this.#state = state
     this.#conduct = conductOf(state, facts)
     this.#alarm.set(nextMs === Infinity ? undefined : nextMs)
@@ -144,9 +145,18 @@ export class Lifecycle implements Task {
         event: 'stateChanged',
         from: before.name,
         to: name,
-        held: standing.held,
+
         msg: `the speaker is ${name}`,
       })
+  }
+
+  #logHoldDown({ at }: HoldDown): void {
+    if (at !== 'held' && at !== 'stable') return
+    const held = at === 'held'
+    const msg = held
+      ? 'hold-down: this node leaves its addresses to others for now'
+      : 'hold-down has ended: this node takes part in elections'
+    this.#options.log.info({ op: 'holdDown', held, settled: !held, msg })
   }
 
   #perform(effect: Effect): void {
