@@ -19,7 +19,7 @@ import { type ObjectReport, type Reading, type Report, readObjects, reportOn, sp
 import { concerns } from './peers.ts'
 import type { LabelledPool } from './pools.ts'
 import { checkUnique, selectedNames } from './selectors.ts'
-import type { Labelled } from './snapshot.ts'
+import type { Labelled, ShareNode } from './snapshot.ts'
 
 type Spec = NonNullable<BGPAdvertisementResource['spec']>
 
@@ -41,6 +41,7 @@ export function readBgpAdvertisements(
 export interface AdvertisementContext {
   readonly pools: readonly LabelledPool[]
   readonly nodes: readonly Labelled[]
+  readonly shareNode?: ShareNode
   /** Absent: the aliases are unknown, so communities that may be aliases are not checked. */
   readonly aliases?: ReadonlyMap<string, Community | undefined>
 }
@@ -54,14 +55,17 @@ export function parseBgpAdvertisements(
     parseAdvertisement(resource, context, reportOn(READING.kind, resource, report)),
   )
   const byName = new Map(context.pools.map(({ name, pool }) => [name, pool]))
+  const selectors = resources.map(({ spec }) => spec?.nodeSelectors ?? [])
   const attached: Attached = new Map()
   for (const [index, advertisement] of advertisements.entries()) {
     const on = reportOn(READING.kind, resources[index]!, report)
     const pools = [...advertisement.pools].map(name => byName.get(name)!)
     for (const pool of pools) checkAggregation(advertisement, pool, on)
     if (advertisement.serviceSelectors.length > 0) continue // compared for each Service when it is announced
-    for (const earlier of withOtherAttributes(advertisement, attached))
-      checkAttributes(advertisement, advertisements[earlier]!, pools, on)
+    for (const earlier of withOtherAttributes(advertisement, attached)) {
+      const shareNode = context.shareNode?.(selectors[index]!, selectors[earlier]!)
+      checkAttributes(advertisement, advertisements[earlier]!, pools, shareNode, on)
+    }
     attach(advertisement, index, attached)
   }
   return advertisements
@@ -180,11 +184,12 @@ function checkAttributes(
   advertisement: BgpAdvertisement,
   earlier: BgpAdvertisement,
   pools: readonly Pool[],
+  shareNode: boolean | undefined,
   on: ObjectReport,
 ): void {
   for (const { name, ranges } of pools) {
     if (!earlier.pools.has(name)) continue
-    const conflict = attributeConflict(advertisement, earlier, new Set(ranges.map(({ family }) => family)))
+    const conflict = attributeConflict(advertisement, earlier, new Set(ranges.map(({ family }) => family)), shareNode)
     if (conflict === undefined) continue
     const [given, before] = conflict.values.map(value => `${ATTRIBUTE_NAMES[conflict.field]} ${value}`)
     on.error({
@@ -193,6 +198,7 @@ function checkAttributes(
         `invalid ${given}: ${before} was already set for the same type of BGP update. ` +
         'Check existing BGP advertisements with common pools and aggregation lengths',
       hint: `BGPAdvertisement ${earlier.name} announces pool ${name} too`,
+      conflictsWith: earlier.name,
     })
     return
   }

@@ -6,7 +6,7 @@ import { type BGPPeerResource, PEER_FROM } from '../bgp-peer.ts'
 import { warnAnnotations } from './frr-k8s.ts'
 import { type Report, reportOn } from './objects.ts'
 import { selectedNames } from './selectors.ts'
-import type { Labelled } from './snapshot.ts'
+import type { Labelled, ShareNode } from './snapshot.ts'
 
 type Spec = NonNullable<BGPPeerResource['spec']>
 
@@ -41,19 +41,35 @@ const RULES: readonly Rule[] = [
 ]
 
 /** For each peer and rule, the first earlier peer that it conflicts with. */
-export function checkFrr(resources: readonly BGPPeerResource[], nodes: readonly Labelled[], report: Report): void {
+export function checkFrr(
+  resources: readonly BGPPeerResource[],
+  nodes: readonly Labelled[],
+  report: Report,
+  shareNode?: ShareNode,
+): void {
   const peers = resources.map(resource => ({
     resource,
     spec: specOf(resource),
     nodes: nodesOf(resource, nodes),
   }))
   for (const [index, { resource, spec, nodes: own }] of peers.entries()) {
-    const onSameNode = peers.slice(0, index).filter(({ nodes: theirs }) => shareNode(own, theirs))
+    const onSameNode = peers
+      .slice(0, index)
+      .filter(
+        earlier =>
+          shareNode?.(spec.nodeSelectors ?? [], earlier.spec.nodeSelectors ?? []) ?? overlap(own, earlier.nodes),
+      )
     for (const { path, differ, message } of RULES) {
       const conflicting = onSameNode.find(({ spec: earlier }) => differ(spec, earlier))
       if (conflicting === undefined) continue
-      const hint = `the other peer is BGPPeer ${conflicting.resource.metadata.name}`
-      reportOn('BGPPeer', resource, report).error({ path, message: message(spec, conflicting.spec), hint })
+      const conflictsWith = conflicting.resource.metadata.name
+      const hint = `the other peer is BGPPeer ${conflictsWith}`
+      reportOn('BGPPeer', resource, report).error({
+        path,
+        message: message(spec, conflicting.spec),
+        hint,
+        conflictsWith,
+      })
     }
   }
 }
@@ -72,7 +88,7 @@ function nodesOf({ spec }: BGPPeerResource, nodes: readonly Labelled[]): Nodes {
   return nodes.length === 0 || selectors.length === 0 ? 'every' : selectedNames(selectors, nodes)
 }
 
-function shareNode(a: Nodes, b: Nodes): boolean {
+function overlap(a: Nodes, b: Nodes): boolean {
   if (a === 'unknown' || b === 'unknown') return false
   if (a === 'every') return b === 'every' || b.size > 0
   return b === 'every' ? a.size > 0 : intersects(a, b)

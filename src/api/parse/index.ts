@@ -84,7 +84,12 @@ function build(snapshot: ConfigSnapshot, read: Read, options: ParseOptions) {
   const aliases = parseCommunities(read.communities, report)
   const pools = parsePools(snapshot.pools ?? [], read.namespaces, report, options.changedPool)
   const l2Advertisements = parseL2Advertisements(snapshot.l2Advertisements ?? [], pools, read.nodes, report)
-  const context = { pools, nodes: read.nodes, ...(snapshot.communities ? { aliases } : {}) }
+  const context = {
+    pools,
+    nodes: read.nodes,
+    shareNode: options.shareNode,
+    ...(snapshot.communities ? { aliases } : {}),
+  }
   const advertisements = parseBgpAdvertisements(read.bgpAdvertisements, context, report)
   const extras = parseExtras(snapshot.configMaps ?? [], report)
   if (options.mode === 'frr') warnFrr(read.peers, peers, report)
@@ -97,10 +102,12 @@ function build(snapshot: ConfigSnapshot, read: Read, options: ParseOptions) {
 
 type Built = ReturnType<typeof build>
 
-function modeProblems(read: Read, { pools, bgp }: Built, { mode, strictNative = false }: ParseOptions): Problem[] {
+function modeProblems(read: Read, { pools, bgp }: Built, options: ParseOptions): Problem[] {
+  const { mode, strictNative = false, shareNode } = options
   const problems: Problem[] = []
-  if (mode === 'frr' || mode === 'frr-k8s') checkFrr(read.peers, read.nodes, problem => void problems.push(problem))
-  if (mode === 'native') warnDuplicateSessions(read.peers, own(read), problem => void problems.push(problem))
+  const report: Report = problem => void problems.push(problem)
+  if (mode === 'frr' || mode === 'frr-k8s') checkFrr(read.peers, read.nodes, report, shareNode)
+  if (mode === 'native') warnDuplicateSessions(read.peers, own(read), report, shareNode)
   if (mode !== 'native' || !strictNative) return problems
   return strictNativeProblems({ ...read, pools, advertisements: bgp.advertisements })
 }

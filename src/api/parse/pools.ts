@@ -147,5 +147,6 @@ function reportOverlaps(pools: readonly LabelledPool[], report: Report): void {
       path: `spec.addresses[${entry.index}]`,
       message: `CIDR "${block}" in pool "${entry.pool}" overlaps with already defined CIDR "${earlierBlock}"`,
       hint: `"${excerpt(earlier.text)}" of pool ${earlier.pool} has these addresses already`,
+      conflictsWith: earlier.pool,
     })
 }

@@ -1,4 +1,5 @@
 /** The objects that the configuration is made of. */
+import type { LabelSelector } from '../../core/labels.ts'
 import type { BFDProfileResource } from '../bfd-profile.ts'
 import type { BGPAdvertisementResource } from '../bgp-advertisement.ts'
 import type { BGPPeerResource } from '../bgp-peer.ts'
@@ -38,7 +39,12 @@ export interface ParseOptions {
   readonly secretPassThrough?: boolean
   /** The pool that is being created or changed. If it overlaps with another one, the error is reported on it. */
   readonly changedPool?: string
+  /** For files without Nodes. Absent: the Nodes decide. */
+  readonly shareNode?: ShareNode
 }
+
+/** Whether two objects with these node selectors are taken to select the same node. */
+export type ShareNode = (a: readonly LabelSelector[], b: readonly LabelSelector[]) => boolean
 
 /** Names and labels, which selectors need. */
 export interface Labelled {

@@ -15,6 +15,8 @@ export interface Problem {
   readonly cause?: string
   /** How to repair it. */
   readonly hint?: string
+  /** The name of the object of the same kind that it conflicts with. */
+  readonly conflictsWith?: string
   readonly severity: 'error' | 'warning'
   /** The object is missing, but may be created later. */
   readonly transient?: boolean
@@ -27,6 +29,7 @@ export interface Finding {
   readonly message: string
   readonly cause?: string
   readonly hint?: string
+  readonly conflictsWith?: string
   readonly transient?: boolean
 }
 

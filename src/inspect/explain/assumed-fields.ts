@@ -1,27 +1,77 @@
-/** Adds the API server's defaults to Services from files. */
+/** Adds to objects from files what the API server would add, and states what had to be assumed for that. */
+import { type ConfigSnapshot, lintConfig, type NamespaceResource, type ServiceResource } from '../../api/index.ts'
+import type { Problem } from '../../core/config/index.ts'
+import { selectedKeys } from '../../core/labels.ts'
 import { objectKey } from '../../core/object.ts'
+import { shortList } from '../../core/words.ts'
 import type { Cluster } from '../source/index.ts'
+import { assumedFamilies, clusterFamilies, lacksClusterIPs, withClusterIPs } from './assumed-families.ts'
 
 const YOUNGEST = '9999-12-31T23:59:59Z'
-const UNKNOWN_IP: Readonly<Record<string, string>> = { IPv4: '0.0.0.0', IPv6: '::' }
+const NAME_LABEL = 'kubernetes.io/metadata.name'
+
+type Objects = Pick<Cluster, 'snapshot' | 'services' | 'serviceCidrs'>
 
 /**
- * Adds cluster IPs and a creation time. The cluster IP is IPv4 unless the Service names its families, and the Service
- * is newer than all others. `about` limits the assumptions to the Service with this key.
+ * A Service gets cluster IPs, counts as newer than all others, and has a Namespace. A Namespace has its name as a
+ * label. `about` limits the assumptions to the Service with this key.
  */
-export function withAssumedFields(cluster: Cluster, about?: string): { cluster: Cluster; assumptions: string[] } {
+export function withAssumedFields<T extends Objects>(given: T, about?: string): { cluster: T; assumptions: string[] } {
   const assumptions: string[] = []
-  const services = cluster.services.map(resource => {
-    const { metadata, spec = {} } = resource
-    const aged = { ...metadata, creationTimestamp: metadata.creationTimestamp ?? YOUNGEST }
-    if (spec.clusterIP || spec.clusterIPs?.length || spec.type !== 'LoadBalancer')
-      return { ...resource, metadata: aged }
-    const families = spec.ipFamilies ?? (spec.ipFamilyPolicy === 'RequireDualStack' ? ['IPv4', 'IPv6'] : ['IPv4'])
+  const available = clusterFamilies(given.serviceCidrs)
+  const services = given.services.map(resource => {
+    const { metadata } = resource
+    const aged = { ...resource, metadata: { ...metadata, creationTimestamp: metadata.creationTimestamp ?? YOUNGEST } }
+    if (!lacksClusterIPs(resource)) return aged
+    const families = assumedFamilies(resource, available)
     const key = objectKey(metadata)
     if (key === (about ?? key))
       assumptions.push(`Service ${key} has no cluster IP yet: ${families.join(' and ')} is assumed`)
-    const clusterIPs = families.map(family => UNKNOWN_IP[family] ?? '0.0.0.0')
-    return { ...resource, metadata: aged, spec: { ...spec, clusterIPs } }
+    return withClusterIPs(aged, families)
   })
-  return { cluster: { ...cluster, services }, assumptions }
+  return { cluster: { ...given, services, snapshot: withNamespaces(given) }, assumptions }
+}
+
+/** Returns the same snapshot if it lacks nothing, so that it is not parsed again. */
+function withNamespaces({ snapshot, services }: Objects): ConfigSnapshot {
+  const { namespaces } = snapshot
+  if (namespaces === undefined) return snapshot
+  const added = missingNamespaces(snapshot, services).map(name => ({
+    apiVersion: 'v1',
+    kind: 'Namespace',
+    metadata: { name },
+  }))
+  const all = [...namespaces, ...added].map(withNameLabel)
+  return all.every((one, index) => one === namespaces[index]) ? snapshot : { ...snapshot, namespaces: all }
+}
+
+function withNameLabel(namespace: NamespaceResource): NamespaceResource {
+  const { metadata } = namespace
+  const labels = metadata.labels ?? {}
+  const isMalformed = typeof labels !== 'object' || Array.isArray(labels) // left for the parser to report
+  if (isMalformed || labels[NAME_LABEL] === metadata.name) return namespace
+  return { ...namespace, metadata: { ...metadata, labels: { ...labels, [NAME_LABEL]: metadata.name } } }
+}
+
+function missingNamespaces({ namespaces = [] }: ConfigSnapshot, services: readonly ServiceResource[]): string[] {
+  const names = new Set(services.flatMap(({ metadata }) => metadata.namespace ?? []))
+  for (const { metadata } of namespaces) names.delete(metadata.name)
+  return [...names].sort()
+}
+
+/** Names the Namespaces that are left out, if pools select by their labels. The pools must be valid. */
+export function namespaceAssumptions({ snapshot, services }: Objects, only?: string): string[] {
+  const { pools = [], namespaces } = snapshot
+  const selectors = pools.flatMap(({ spec }) => spec?.serviceAllocation?.namespaceSelectors ?? [])
+  const keys = [...new Set(selectedKeys(selectors))].filter(key => key !== NAME_LABEL)
+  if (namespaces === undefined || keys.length === 0) return []
+  const balanced = services.filter(({ spec }) => spec?.type === 'LoadBalancer')
+  return missingNamespaces(snapshot, balanced)
+    .filter(name => name === (only ?? name))
+    .map(name => `Namespace ${name} is not in the files: it is assumed to have no label ${shortList(keys)}`)
+}
+
+/** Probable mistakes. Files without any Namespace do not say that only those of their Services exist. */
+export function lintCluster(given: Objects): Problem[] {
+  return lintConfig(given.snapshot.namespaces?.length ? withNamespaces(given) : given.snapshot)
 }

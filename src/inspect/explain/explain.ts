@@ -17,10 +17,18 @@ import { objectKey } from '../../core/object.ts'
 import type { Reason } from '../../core/reason.ts'
 import type { Endpoint, Service } from '../../core/service.ts'
 import type { ServiceView } from '../../speaker-api/index.ts'
-import { type Answers, type Cluster, lbClassOf, NOT_QUERIED, parsedConfig, speakerOptions } from '../source/index.ts'
+import {
+  type Answers,
+  type Cluster,
+  lbClassOf,
+  NOT_QUERIED,
+  nodeAssumptions,
+  parsedConfig,
+  speakerOptions,
+} from '../source/index.ts'
 import { controllerTrouble, explainAddresses } from './allocation.ts'
 import { type Announcers, announcersByStatus, announcersOf, isHidden, reportedNodes } from './announcers.ts'
-import { withAssumedFields } from './assumed-fields.ts'
+import { namespaceAssumptions, withAssumedFields } from './assumed-fields.ts'
 import { assumptionsOf } from './assumptions.ts'
 import { type Members, membersOf, withMissingSpeakers } from './members.ts'
 import { type WithSource, withUnansweredNotes, withVerdicts, withViews } from './speakers.ts'
@@ -127,7 +135,12 @@ export function explainService(
     ...(cluster.unread?.includes('servicel2statuses') && { isReportUnread: true }),
     views,
     stale,
-    assumptions: [...assumptions, ...assumptionsOf(cluster, service, answers)],
+    assumptions: [
+      ...assumptions,
+      ...namespaceAssumptions(given, service.namespace),
+      ...nodeAssumptions(cluster.snapshot),
+      ...assumptionsOf(cluster, service, answers),
+    ],
   }
 }
 

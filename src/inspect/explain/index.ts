@@ -1,6 +1,6 @@
 export { allocatorOf, complaintOf, controllerTrouble } from './allocation.ts'
 export { announcedFrom, isHidden } from './announcers.ts'
-export { withAssumedFields } from './assumed-fields.ts'
+export { lintCluster, namespaceAssumptions, withAssumedFields } from './assumed-fields.ts'
 export { gatewayAssumptions } from './assumptions.ts'
 export {
   clusterStateOf,

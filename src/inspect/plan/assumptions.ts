@@ -1,6 +1,6 @@
 /** Lists the assumptions of a plan, for facts that no object shows. */
 import { gatewayAssumptions } from '../explain/index.ts'
-import { type Cluster, speakerNodes } from '../source/index.ts'
+import { type Cluster, nodeAssumptions, speakerNodes } from '../source/index.ts'
 import type { PlannedService } from './plan.ts'
 
 /** One sentence each. Protocols that announce nothing are left out. */
@@ -10,6 +10,7 @@ export function planAssumptions(cluster: Cluster, services: readonly PlannedServ
   const layer2 = announcements.filter(one => one.protocol === 'layer2')
   const selected = layer2.some(({ interfaces }) => interfaces !== 'all')
   return [
+    ...nodeAssumptions(cluster.snapshot),
     ...(unread.length > 0 ? [`what the user may not list does not matter: ${unread.join(', ')}`] : []),
     ...(announcements.length > 0 && speakerNodes(pods) === undefined ? ['a speaker runs on every node'] : []),
     ...(announcements.length > 0 ? ['kube-proxy is healthy on every node, and all speakers are of this release'] : []),

@@ -1,4 +1,4 @@
-import { lintPoolInterfaces, parseConfig, parseService } from '../../api/index.ts'
+import { lintPoolInterfaces, parseService } from '../../api/index.ts'
 import { clusterUseProblems, explainAllocation } from '../../core/allocator/index.ts'
 import { admit, type ClusterState, Layer2Planner } from '../../core/announcement/index.ts'
 import type { Problem } from '../../core/config/index.ts'
@@ -7,7 +7,14 @@ import { formatAddress } from '../../core/ip/index.ts'
 import { formatReason, type Reason } from '../../core/reason.ts'
 import { handlesClass, type Service } from '../../core/service.ts'
 import { clusterStateOf, type ExplainOptions } from '../explain/index.ts'
-import { addressesInUse, type Cluster, knownLeases, lbClassOf, misplacedProblems } from '../source/index.ts'
+import {
+  addressesInUse,
+  type Cluster,
+  installedClass,
+  knownLeases,
+  misplacedProblems,
+  parsedConfig,
+} from '../source/index.ts'
 import { type PlannedAnnouncement, planBgp, planLayer2, whyNotAnnounced } from './announcements.ts'
 import { withAssumedPrefixes } from './link-prefix.ts'
 import { type Prediction, predict } from './predict.ts'
@@ -44,11 +51,11 @@ export function planCluster(cluster: Cluster, options: ExplainOptions): Plan {
 }
 
 export function* planSteps(cluster: Cluster, options: ExplainOptions, winners: Winners): Steps<Plan> {
-  const parsed = parseConfig(cluster.snapshot)
+  const parsed = parsedConfig(cluster.snapshot)
   if ('problems' in parsed)
     return { kind: 'invalid configuration', problems: [...parsed.problems, ...misplacedProblems(cluster)] }
   const before = cluster.services.map(parseService)
-  const lbClass = options.lbClass ?? lbClassOf('controller', cluster.pods) ?? lbClassOf('speaker', cluster.pods) ?? ''
+  const lbClass = options.lbClass ?? installedClass(cluster.pods)
   const used = addressesInUse(cluster, lbClass)
   const { config, warnings: assumed } = withAssumedPrefixes(parsed.config, before)
   yield

@@ -2,7 +2,7 @@
 import type { Problem } from '../../core/config/index.ts'
 import { Winners } from '../../core/election/index.ts'
 import { type KubeObject, objectKey } from '../../core/object.ts'
-import { type ExplainOptions, withAssumedFields } from '../explain/index.ts'
+import { type ExplainOptions, namespaceAssumptions, withAssumedFields } from '../explain/index.ts'
 import { type Cluster, clusterOf, locate, objectsOf } from '../source/index.ts'
 import { planAssumptions } from './assumptions.ts'
 import { withChange } from './change.ts'
@@ -47,13 +47,17 @@ export function* previewSteps(
   const assumed = withAssumedFields(given)
   const today = yield* planSteps(assumed.cluster, options, winners)
   if (today.kind !== 'plan') return { ...today, before: true }
-  if (change.length === 0) return yield* previewOf(currentState(given, today), today, assumed.assumptions, detail)
+  const assumedToday = [...assumed.assumptions, ...namespaceAssumptions(given)]
+  if (change.length === 0) return yield* previewOf(currentState(given, today), today, assumedToday, detail)
   const located = change.map(object => locate(object, namespace))
-  const changed = sameUnknowns(given, clusterOf(withChange(objectsOf(today.cluster, namespace), located), namespace))
+  // Without the assumed Namespaces, so that they are still known to be assumed after the change.
+  const objects = objectsOf({ ...today.cluster, snapshot: given.snapshot }, namespace)
+  const changed = sameUnknowns(given, clusterOf(withChange(objects, located), namespace))
   const { cluster, assumptions } = withAssumedFields(changed)
   const plan = yield* planSteps(cluster, options, winners)
   if (plan.kind !== 'plan') return { ...plan, before: false }
-  return yield* previewOf(today.services, plan, assumptions, detail)
+  const all = new Set([...assumedToday, ...assumptions, ...namespaceAssumptions(changed)])
+  return yield* previewOf(today.services, plan, [...all], detail)
 }
 
 function* previewOf(

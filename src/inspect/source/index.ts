@@ -21,7 +21,7 @@ export { type KindName, kindsFor, listKind, type Reader, type Scope, typeOfKind 
 export { CONTROLLER_LEASE } from './lease.ts'
 export type { ApiRequests, LiveCluster } from './live.ts'
 export { misplacedIn, misplacedProblems, misplacedReasons } from './misplaced.ts'
-export { parsedConfig } from './parsed.ts'
+export { nodeAssumptions, parsedConfig, parseSnapshot } from './parsed.ts'
 export { isPodAllowed } from './permission.ts'
 export {
   bgpModeOf,
@@ -29,6 +29,7 @@ export {
   containerOf,
   frrK8sPods,
   healthPortOf,
+  installedClass,
   lbClassOf,
   metricsPortOf,
   podsOf,

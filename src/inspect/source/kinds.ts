@@ -33,7 +33,7 @@ const ROWS = {
   secrets: { type: api.secrets, in: 'metallb', only: ['validate'] },
   configMaps: { type: api.configMaps, in: 'metallb', only: ['validate'] },
   endpointSlices: { type: api.endpointSlices, in: 'all', only: ['explain', 'status'] },
-  pods: { type: api.pods, in: 'metallb', only: ['explain', 'status'] },
+  pods: { type: api.pods, in: 'metallb' },
   configurationStates: { type: api.configurationStates, in: 'metallb' },
   l2Statuses: { type: api.serviceL2Statuses, in: 'metallb', only: ['explain', 'status'] },
   dhcpLeases: { type: api.dhcpLeases, in: 'metallb', only: ['explain', 'status'] },

@@ -30,6 +30,11 @@ export function lbClassOf(component: Component, pods: readonly PodResource[] | u
   return container && (flagOf(container, 'lb-class') ?? '')
 }
 
+/** The class of the Services that get addresses. Empty: those without one. */
+export function installedClass(pods: readonly PodResource[] | undefined): string {
+  return lbClassOf('controller', pods) ?? lbClassOf('speaker', pods) ?? ''
+}
+
 /** The flags that change the decisions of speakers: those that are given, or else those of the first speaker's Pod. */
 export function speakerOptions(
   pods: readonly PodResource[] | undefined,

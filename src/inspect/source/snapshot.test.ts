@@ -133,7 +133,7 @@ test('validate gets the Secrets too, and the kinds of the configuration that wer
   const { objects, unread } = await readLive(kubeWith(denied), namespace)
   assert.deepEqual(
     objects.map(({ kind }) => kind),
-    ['IPAddressPool', 'L2Advertisement', 'Node', 'ServiceCIDR', 'Secret'],
+    ['IPAddressPool', 'L2Advertisement', 'Node', 'ServiceCIDR', 'Secret', 'Pod'],
   )
   assert.deepEqual(unread, ['BFDProfile', 'BGPPeer'])
 })

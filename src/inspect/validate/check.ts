@@ -2,14 +2,13 @@
 
 import {
   type BGPPeerV1Beta1Resource,
+  type ConfigSnapshot,
   checkSchema,
   groupObjects,
   isOldConfigMap,
   isOurs,
   LISTS,
-  lintConfig,
   type ParseOptions,
-  parseConfig,
   type SchemaFinding,
   toV1Beta2,
 } from '../../api/index.ts'
@@ -18,10 +17,12 @@ import { unknownAnnotations } from '../../core/annotation-names.ts'
 import type { Config, Problem } from '../../core/config/index.ts'
 import type { KubeObject } from '../../core/object.ts'
 import { UnreadableFile } from '../../ports/index.ts'
+import { lintCluster, namespaceAssumptions, withAssumedFields } from '../explain/index.ts'
 import { type FileObject, type Part, type Place, withoutRepeats } from '../files/index.ts'
-import type { ClusterObjects } from '../source/index.ts'
-import { adviceOn, frrNotes } from './advice.ts'
+import { type ClusterObjects, clusterOf, nodeAssumptions, parseSnapshot } from '../source/index.ts'
+import { type AdviceOptions, adviceOn, frrNotes } from './advice.ts'
 import { isForOperator, operatorFindings } from './operator.ts'
+import { familyFindings } from './services.ts'
 
 /** An object of a file, or of a cluster. Only those of files have places. */
 export type Checked = Pick<FileObject, 'object'> & Partial<FileObject>
@@ -36,13 +37,11 @@ export interface Verdict {
   readonly problems: readonly PlacedProblem[]
   /** Present when valid. */
   readonly config?: Config
-  /** Parts that could not be checked. */
+  /** Parts that could not be checked, and assumptions about objects that are not given. */
   readonly notes: readonly string[]
 }
 
-export interface CheckOptions extends Pick<ParseOptions, 'mode' | 'strictNative'> {
-  /** The namespace of MetalLB, and of objects without a namespace. */
-  readonly namespace: string
+export interface CheckOptions extends AdviceOptions, Pick<ParseOptions, 'strictNative'> {
   /** Kinds that could not be read and are not checked. */
   readonly unread?: readonly string[]
   /** Replaces the hint for two objects with one name. */
@@ -73,17 +72,20 @@ export function check(written: readonly Checked[], options: CheckOptions): Verdi
   const relevant = given.filter(({ object }) => isRelevant(object)).map(item => located(item, namespace))
   const { inPlace, misplaced } = byNamespace(relevant, namespace)
   const { unique, duplicates } = withoutDuplicates(inPlace, options)
-  const schema = [...inPlace, ...misplaced, ...given.filter(({ object }) => isForOperator(object))].flatMap(
-    schemaProblems,
-  )
+  const others = given.filter(({ object }) => isForOperator(object) || object.kind === 'Service')
+  const schema = [...inPlace, ...misplaced, ...others].flatMap(schemaProblems)
   const wellFormed = given.filter(({ misread = [] }) => misread.length === 0).map(({ object }) => object)
   const notes = [
     ...unread.map(kind => `${kind} objects could not be read, references to them are not checked`),
     ...frrNotes(wellFormed, mode),
   ]
-  const parsed = parse(unique, schema, options, notes)
-  const advice = 'config' in parsed ? adviceOn(parsed.config, wellFormed, mode) : []
-  const parsedProblems = withPlaces([...parsed.found, ...advice], unique, given)
+  const cluster = { ...clusterOf(wellFormed, namespace), snapshot: configurationOf(unique, schema, options, notes) }
+  const rules = { mode, strictNative: options.strictNative }
+  const parsed = parseSnapshot(withAssumedFields(cluster).cluster.snapshot, rules)
+  notes.push(...nodeAssumptions(cluster.snapshot, rules), ...('config' in parsed ? namespaceAssumptions(cluster) : []))
+  const found = 'config' in parsed ? parsed.warnings : parsed.problems
+  const advice = 'config' in parsed ? adviceOn(parsed.config, wellFormed, options) : []
+  const parsedProblems = withPlaces([...found, ...lintCluster(cluster), ...advice], unique, given)
   const problems = [
     ...given.flatMap(fieldProblems),
     ...misplaced.filter(({ object }) => isOurs(object)).map(item => namespaceProblem(item, namespace)),
@@ -172,11 +174,17 @@ function namespaceProblem(item: Checked, namespace: string): PlacedProblem {
 function schemaProblems(item: Checked): PlacedProblem[] {
   const { object } = item
   if (isForOperator(object)) return operatorFindings(object).map(finding => problemOf(item, finding))
+  if (object.kind === 'Service') return familyFindings(object).map(finding => problemOf(item, finding))
   return isOurs(object) ? checkSchema(object).map(finding => problemOf(item, finding)) : []
 }
 
-/** Applies the rules to the objects in their stored version. Kinds that could not be read are left out. */
-function parse(items: readonly Checked[], schema: readonly PlacedProblem[], options: CheckOptions, notes: string[]) {
+/** The objects in their stored version. Kinds that could not be read are left out. */
+function configurationOf(
+  items: readonly Checked[],
+  schema: readonly PlacedProblem[],
+  options: CheckOptions,
+  notes: string[],
+): ConfigSnapshot {
   const broken = new Set(schema.filter(({ severity }) => severity === 'error').map(keyOf))
   const objects = items.map(({ object }) => {
     const old = object.kind === 'BGPPeer' && object.apiVersion === 'metallb.io/v1beta1'
@@ -187,12 +195,10 @@ function parse(items: readonly Checked[], schema: readonly PlacedProblem[], opti
     Object.entries(all).filter(([list]) => !options.unread?.some(kind => LISTS[kind] === list)),
   ) as typeof all
   const { secrets, ...others } = known
-  const { mode, strictNative } = options
   const noSecrets = secrets === undefined || secrets.length === 0
   if (noSecrets && secrets !== undefined && all.peers?.some(peer => peer?.spec?.passwordSecret?.name))
     notes.push('no Secret is among the objects, so the password Secrets of peers are not checked')
-  const parsed = parseConfig(noSecrets ? others : { ...others, secrets }, { mode, strictNative })
-  return { ...parsed, found: [...('problems' in parsed ? parsed.problems : parsed.warnings), ...lintConfig(others)] }
+  return noSecrets ? others : { ...others, secrets }
 }
 
 /** The objects of the configuration are all in one namespace. Others, such as Services, are not. */

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import type { ServiceResource } from '../../api/index.ts'
 import { poolOf } from '../../testing/service-setup.ts'
+import { clusterOf } from '../source/index.ts'
 import { serviceProblems } from './services.ts'
 
 const config = { pools: [poolOf('lan', ['192.0.2.0/24'])], l2Advertisements: [] }
@@ -11,7 +12,8 @@ const manifest = (name: string, annotations: Record<string, string>): ServiceRes
   metadata: { namespace: 'd', name, annotations },
   spec: { type: 'LoadBalancer', ports: [{ port: 53 }] },
 })
-const warningsOf = (...services: ServiceResource[]) => serviceProblems(services, config, []).map(one => one.message)
+const warningsOf = (...services: ServiceResource[]) =>
+  serviceProblems(clusterOf(services, ''), config, [], '').map(one => one.message)
 
 test('Services with one sharing key that cannot share get a warning', () => {
   const key = { 'metallb.io/allow-shared-ip': 'dns' }

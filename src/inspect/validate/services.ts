@@ -1,37 +1,47 @@
 /** Warnings about Services, with the reasons that the controller and the speakers would give. */
-import { parseService, type ServiceResource } from '../../api/index.ts'
+import { parseService, type SchemaFinding, type ServiceResource } from '../../api/index.ts'
 import { type UsedRange, unannouncedExternalIPs } from '../../core/allocator/index.ts'
 import { admit, poolOf, routeWarnings } from '../../core/announcement/index.ts'
 import type { Config, Finding, Problem } from '../../core/config/index.ts'
 import { prefixOf } from '../../core/ip/index.ts'
 import { selects } from '../../core/labels.ts'
 import { formatReason, type Reason, type ReasonCode } from '../../core/reason.ts'
-import type { Service } from '../../core/service.ts'
+import { handlesClass, type Service } from '../../core/service.ts'
 import { shortList } from '../../core/words.ts'
 import { withAssumedFields } from '../explain/index.ts'
 import { predict } from '../plan/index.ts'
-import { clusterOf } from '../source/index.ts'
+import type { Cluster } from '../source/index.ts'
 
-/** Services with a loadBalancerClass are taken to be for another load balancer. */
+/** Services of another class than `lbClass` are for another load balancer. */
 export function serviceProblems(
-  resources: readonly ServiceResource[],
+  cluster: Cluster,
   config: Config,
   used: readonly UsedRange[],
+  lbClass: string,
 ): Problem[] {
-  const { services: assumed } = withAssumedFields(clusterOf(resources, '')).cluster
-  const { services, outcomes } = predict(config.pools, used, assumed.map(parseService), '')
+  const { services: assumed } = withAssumedFields(cluster).cluster
+  const { services, outcomes } = predict(config.pools, used, assumed.map(parseService), lbClass)
   return services.flatMap((service, index) => {
     const { namespace, name } = service
     const reasons = outcomes.get(service.key)?.reasons ?? []
     const findings = [
       ...badRequests(service, reasons, assumed[index]!),
-      ...withoutPool(reasons, resources[index]!),
+      ...withoutPool(reasons, cluster.services[index]!),
       ...unmetAnnotations(reasons),
       ...externalIPsInPools(assumed[index]!, config),
-      ...aggregates(service, config),
+      ...(handlesClass(service, lbClass) ? aggregates(service, config) : []),
     ]
     return findings.map((finding): Problem => ({ kind: 'Service', namespace, name, ...finding, severity: 'warning' }))
   })
+}
+
+/** The API server does not derive the policy from the families. */
+export function familyFindings({ spec }: ServiceResource): SchemaFinding[] {
+  const { type, ipFamilies, ipFamilyPolicy = 'SingleStack' } = spec ?? {}
+  const hasBoth = Array.isArray(ipFamilies) && ipFamilies.length > 1
+  if (type !== 'LoadBalancer' || !hasBoth || ipFamilyPolicy !== 'SingleStack') return []
+  const message = 'two families need ipFamilyPolicy RequireDualStack or PreferDualStack'
+  return [{ path: 'spec.ipFamilies', message, severity: 'error' }]
 }
 
 /** Reasons that lie in what the Service requests, whichever addresses are free. */
@@ -73,7 +83,7 @@ export function externalIPsInPools(resource: ServiceResource, config: Config): F
 /** Nodes may be unknown, so all advertisements of the pool count as those of one node. */
 function aggregates(service: Service, config: Config): Finding[] {
   const admitted = admit(service, config)
-  if (!('pool' in admitted) || service.loadBalancerClass !== undefined) return []
+  if (!('pool' in admitted)) return []
   const { advertisements = [], peers = [] } = config.bgp ?? {}
   const routes = advertisements
     .filter(one => one.pools.has(admitted.pool.name) && selects(one.serviceSelectors, service.labels))

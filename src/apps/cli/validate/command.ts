@@ -14,6 +14,7 @@ import {
   withDroppedFields,
 } from '../../../inspect/validate/index.ts'
 import { type Command, EXIT, type Flags, type Given, UsageError } from '../command.ts'
+import { DECISION_FLAGS } from '../decision-flags.ts'
 import { readFiles } from '../files.ts'
 import { buildAdvice } from '../kustomization.ts'
 import { openCluster } from '../live.ts'
@@ -32,6 +33,7 @@ const FLAGS = {
     help: 'also check the rules of this BGP mode',
   },
   'strict-native': { type: 'boolean', help: "reject what upstream's native BGP mode rejects" },
+  'lb-class': DECISION_FLAGS['lb-class'],
   ...INSTALLATION_ONLY,
   ...CLUSTER,
   ...OUTPUT,
@@ -61,7 +63,13 @@ async function validate(values: Values & { file: string[] }): Promise<Verdict> {
   const mode = values['bgp-mode'] as BgpMode
   const { written, notes, kustomization } = readFiles(file)
   const duplicateHint = kustomization && `if this is a patch, ${buildAdvice(kustomization)}`
-  const options: CheckOptions = { mode, strictNative: values['strict-native'], namespace, duplicateHint }
+  const options: CheckOptions = {
+    mode,
+    strictNative: values['strict-native'],
+    lbClass: values['lb-class'],
+    namespace,
+    duplicateHint,
+  }
   if (!values.live) requireObjects(written, notes)
   if (kube === undefined) return printVerdict(withNotes(check(written, options), notes), values)
   const live = await readLive(kube, namespace)

@@ -15,14 +15,16 @@ export interface AttributeConflict {
   readonly values: readonly [number, number]
 }
 
-/** `families` are those of the pool's addresses. */
+/** `families` are those of the pool's addresses. `shareNode` is given where the nodes are not known. */
 export function attributeConflict(
   a: Preferring,
   b: Preferring,
   families: ReadonlySet<Family>,
+  shareNode?: boolean,
 ): AttributeConflict | undefined {
   const conflict = differenceOf(a, b)
-  return conflict && shareUpdate(a, b, families) ? conflict : undefined
+  if (conflict === undefined || !shareUpdate(a, b, families)) return undefined
+  return (shareNode ?? intersects(a.nodes, b.nodes)) ? conflict : undefined
 }
 
 /** Advertisements with the same key never conflict. */
@@ -40,6 +42,5 @@ function differenceOf(a: Preferring, b: Preferring): AttributeConflict | undefin
 
 function shareUpdate(a: Preferring, b: Preferring, families: ReadonlySet<Family>): boolean {
   if ([...families].every(family => a.aggregationLength[family] !== b.aggregationLength[family])) return false
-  if (a.peers !== 'all' && b.peers !== 'all' && !intersects(a.peers, b.peers)) return false
-  return intersects(a.nodes, b.nodes)
+  return a.peers === 'all' || b.peers === 'all' || intersects(a.peers, b.peers)
 }

@@ -1,9 +1,9 @@
 /** Problems of the configuration: it is not valid, or a process does not use the newest one. */
-import { lintConfig } from '../../../../api/index.ts'
 import { formatProblem } from '../../../../core/config/index.ts'
 import { groupBy } from '../../../../core/sets.ts'
 import { shortList } from '../../../../core/words.ts'
 import type { ConfigRefusal, ConfigStatus } from '../../../../speaker-api/index.ts'
+import { lintCluster } from '../../../explain/index.ts'
 import { bgpModeOf, type Cluster, misplacedReasons, parsedConfig } from '../../../source/index.ts'
 import { adviceOnSecrets, CATCH_UP } from '../../causes/advice.ts'
 import { shortReason } from '../../causes/daemon-errors.ts'
@@ -73,7 +73,7 @@ export const CONFIGURATION = defineProblems([
     seen: 'a setting is valid, but `metallbctl validate` warns of it',
     anchor: GUIDE.configuration,
     config: ({ cluster }) =>
-      lintConfig(cluster.snapshot).map(problem =>
+      lintCluster(cluster).map(problem =>
         warn(formatProblem(problem), { fix: problem.hint, setting: `${problem.kind} ${problem.name} ${problem.path}` }),
       ),
   },
