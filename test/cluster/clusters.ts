@@ -32,6 +32,7 @@ export const CLUSTERS: readonly TestCluster[] = [
     scenarios: ['enforced-policies', 'k3s-like'],
   },
   { name: 'api', nodes: 1, proxy: 'nftables', scenarios: ['kube-api'] },
+  { name: 'files', nodes: 1, proxy: 'nftables', scenarios: ['sequences', 'files'] },
   { name: 'quiet', nodes: 1, proxy: 'nftables', scenarios: ['quiet'] },
   { name: 'install', nodes: 1, proxy: 'nftables', scenarios: ['helm', 'install-guide', 'removal'] },
   { name: 'operator', nodes: 1, proxy: 'nftables', images: 'frr', scenarios: ['operator', 'all-in-one'] },

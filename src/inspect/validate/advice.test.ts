@@ -318,8 +318,13 @@ const changes: [name: string, stored: string[], files: string[], problems: strin
   ['a class that only the cluster has', [service('loadBalancerClass: a')], [service('')], []],
   ['a class with a change of type', [object('v1', 'Service')('web')], [service('loadBalancerClass: a')], []],
   ['a split of a pool, the new part first', [LAN], [HIGH, LOW], ['warning 1 metadata.name']],
-  ['a split of a pool, the old part first', [LAN], [LOW, HIGH], []],
-  ['a split before another change', [LAN, peer()], [LOW, HIGH, ours('BFDProfile')('fast'), peer('peerPort: 180')], []],
+  ['a split of a pool, the old part first', [LAN], [LOW, HIGH], ['warning 3 metadata.name']],
+  [
+    'a split before another change',
+    [LAN, peer()],
+    [LOW, HIGH, ours('BFDProfile')('fast'), peer('peerPort: 180')],
+    ['warning 3 metadata.name'],
+  ],
   ['an aggregate before its larger pool', [LOW, peer()], [WIDE, LAN], ['warning 1 metadata.name']],
   ['a change that is invalid in any order', [LAN], [HIGH, pool('lan', '192.0.2.0/23')], ['error 3 spec.addresses[0]']],
 ]
@@ -361,4 +366,16 @@ test('the router of an FRRConfiguration has the AS number and router ID of the p
   ])
   assert.deepEqual(differing('asn: 1'), [])
   assert.deepEqual(differing('asn: 9, vrf: red'), [])
+})
+
+test('a valid change that the webhook refuses names the sequence in which it can be applied', () => {
+  const [split] = applying([LAN], [LOW, HIGH]).after.problems
+  assert.match(split!.message, /^in a server-side dry run/)
+  assert.match(split!.hint!, /2\. delete lan; 3\. .* apply apps, and after it lan /)
+  const both = (value: number) => ['a', 'b'].map(name => bgp(name, `localPref: ${value}`))
+  const { problems } = applying([LAN, peer(), node('a'), ...both(100)], both(200)).after
+  assert.deepEqual(
+    problems.map(({ hint }) => hint?.match(/2\. delete (\w+);/)?.[1]),
+    ['b', 'a'],
+  )
 })

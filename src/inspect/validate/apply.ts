@@ -1,6 +1,6 @@
 /** What `kubectl apply` would be refused, although the objects are valid once all are applied. */
 import { crds, groupObjects, type ParseOptions, type Schema } from '../../api/index.ts'
-import { refusalsOf } from '../../control/controller/webhooks/index.ts'
+import { refusalsOf, sequenceFor } from '../../control/controller/webhooks/index.ts'
 import { formatWithHint, type Problem } from '../../core/config/index.ts'
 import type { KubeObject } from '../../core/object.ts'
 import type { FileObject } from '../files/index.ts'
@@ -51,29 +51,35 @@ function isImmutable(schema: Schema): boolean {
   return schema['x-kubernetes-validations']?.some(({ rule }) => rule === 'self == oldSelf') ?? false
 }
 
-/** kubectl sends one object after the other, and the webhook checks each among those that are stored then. */
+/**
+ * kubectl sends one object after the other, and the webhook checks each among those that are stored then. In a
+ * server-side dry run, which Flux makes first, none of them is stored.
+ */
 export function orderProblems(
   cluster: readonly KubeObject[],
   steps: readonly Step[],
   parse: ParseOptions,
 ): PlacedProblem[] {
-  const current = new Set(cluster)
   // Once no stored object is left to be replaced, the cluster has a part of the valid result.
   const last = steps.findLastIndex(({ stored }) => stored !== undefined)
-  return steps.slice(0, Math.max(last, 0)).flatMap(step => {
-    const [refusal] = refusalsOf(step.object, groupObjects([...current]), parse)
-    if (refusal !== undefined) return refusedAt(step, refusal)
+  if (last < 0) return []
+  const unchanged = groupObjects(cluster)
+  const current = new Set(cluster)
+  return steps.flatMap((step, index) => {
+    const inOrder = index > last ? [] : refusalsOf(step.object, groupObjects([...current]), parse)
+    if (inOrder.length > 0) return refusedAt(step, 'in this order', inOrder)
     current.delete(step.stored!)
     current.add(step.object)
-    return []
+    const inDryRun = refusalsOf(step.object, unchanged, parse)
+    return inDryRun.length > 0 ? refusedAt(step, 'in a server-side dry run, as Flux makes it,', inDryRun) : []
   })
 }
 
-function refusedAt(step: Step, refusal: Problem): PlacedProblem {
+function refusedAt(step: Step, when: string, refusals: readonly Problem[]): PlacedProblem {
   return {
     ...problemAt(step, 'metadata.name'),
-    message: `in this order the webhook refuses it: ${formatWithHint(refusal)}`,
-    hint: 'put the other object first; a Service whose address is in no pool in between gets another one',
+    message: `${when} the webhook refuses it: ${formatWithHint(refusals[0]!)}`,
+    hint: sequenceFor(step.object, refusals) ?? 'apply the other object first, or delete it if that is refused too',
     severity: 'warning',
   }
 }

@@ -4,8 +4,12 @@ import { formatWithHint, type Problem } from '../../../core/config/index.ts'
 const MAX_PROBLEMS = 20
 const MAX_LENGTH = 1000
 
-/** One problem is one line. Several are listed below a line with their number. */
-export function refusalOf(problems: readonly Problem[]): string {
+/** One problem is one line. Several are listed below a line with their number. `sequence` is the last line. */
+export function refusalOf(problems: readonly Problem[], sequence?: string): string {
+  return sequence === undefined ? listOf(problems) : `${listOf(problems)}\n${sequence}`
+}
+
+function listOf(problems: readonly Problem[]): string {
   const lines = linesOf(problems)
   const more = problems.length - lines.length
   if (lines.length === 1) return lines[0]!

@@ -17,6 +17,7 @@ import type { KubeObject } from '../../../core/object.ts'
 import { ENDPOINTS, type Endpoint } from './endpoints.ts'
 import { refusalOf } from './message.ts'
 import { isJson, type Json, type ReviewResult, textOf } from './review.ts'
+import { sequenceFor } from './sequences.ts'
 
 export const ALLOWED: ReviewResult = { allowed: true, code: 200 }
 
@@ -67,7 +68,7 @@ export function validate(
   const warnings = found
     .filter(problem => problem.severity === 'warning' && problem.kind === kind && problem.name === object.metadata.name)
     .map(({ message }) => message)
-  if (errors.length > 0) return denied(refusalOf(errors), warnings)
+  if (errors.length > 0) return denied(refusalOf(errors, sequenceFor(object, errors)), warnings)
   const unknown = unknownAnnotations(kind, object.metadata).map(({ message, hint }) => `${message}: ${hint}`)
   return { ...ALLOWED, warnings: [...warnings, ...unknown] }
 }
