@@ -123,3 +123,8 @@ test('validate checks the Services of the class that --lb-class or the Pod of th
   assert.match((await run(validateCommand, objects, '--lb-class=blue')).text, /gets no address/)
   assert.match((await run(validateCommand, [...objects, controller])).text, /gets no address/)
 })
+
+test('new Services get their addresses in the order of the files', async () => {
+  const { text } = await run(planCommand, [...LAN, service('namespace: shop'), service('namespace: mail')])
+  assert.match(text, /mail\/web: 192.0.2.11 .*shop\/web: 192.0.2.10 /s)
+})

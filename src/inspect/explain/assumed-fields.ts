@@ -7,21 +7,23 @@ import { shortList } from '../../core/words.ts'
 import type { Cluster } from '../source/index.ts'
 import { assumedFamilies, clusterFamilies, lacksClusterIPs, withClusterIPs } from './assumed-families.ts'
 
-const YOUNGEST = '9999-12-31T23:59:59Z'
 const NAME_LABEL = 'kubernetes.io/metadata.name'
 
 type Objects = Pick<Cluster, 'snapshot' | 'services' | 'serviceCidrs'>
 
 /**
- * A Service gets cluster IPs, counts as newer than all others, and has a Namespace. A Namespace has its name as a
+ * A Service gets cluster IPs, a creation time and a Namespace. A Namespace has its name as a
  * label. `about` limits the assumptions to the Service with this key.
  */
 export function withAssumedFields<T extends Objects>(given: T, about?: string): { cluster: T; assumptions: string[] } {
   const assumptions: string[] = []
   const available = clusterFamilies(given.serviceCidrs)
-  const services = given.services.map(resource => {
+  const services = given.services.map((resource, index) => {
     const { metadata } = resource
-    const aged = { ...resource, metadata: { ...metadata, creationTimestamp: metadata.creationTimestamp ?? YOUNGEST } }
+    const aged = {
+      ...resource,
+      metadata: { ...metadata, creationTimestamp: metadata.creationTimestamp ?? creationTime(index) },
+    }
     if (!lacksClusterIPs(resource)) return aged
     const families = assumedFamilies(resource, available)
     const key = objectKey(metadata)
@@ -30,6 +32,11 @@ export function withAssumedFields<T extends Objects>(given: T, about?: string): 
     return withClusterIPs(aged, families)
   })
   return { cluster: { ...given, services, snapshot: withNamespaces(given) }, assumptions }
+}
+
+/** After all stored Services, and in the order of the files, in which kubectl creates them. */
+function creationTime(index: number): string {
+  return `9999-12-31T23:59:59.${String(index).padStart(9, '0')}Z`
 }
 
 /** Returns the same snapshot if it lacks nothing, so that it is not parsed again. */
