@@ -62,8 +62,7 @@ export type SpeakerView = TypeOf<typeof speakerView>
 /**
  * - `invalid`: `object` breaks a rule. Of several errors it is the first.
  * - `writeFailed`: the FRRConfiguration cannot be written. `cause` is the API server's error.
- * - `conversionFailed`, `reloadFailed`: frr-k8s or FRR refuses it. Their output may quote a password, so it is only in
- *   `message`, where a bundle masks it.
+ * - `conversionFailed`, `reloadFailed`: frr-k8s or FRR refuses it. `message` has their words, without secrets.
  */
 const configRefusal = fields({
   code: word<'invalid' | 'writeFailed' | 'conversionFailed' | 'reloadFailed'>(),

@@ -97,8 +97,8 @@ describe('FRR mode', () => {
 
   test('extras that FRR refuses are named in the ConfigurationState and by explain, and the route stays', async () => {
     await setExtras('no such command')
-    await until(async () => /Unknown command.*no such command/.test((await errorSummary()) ?? ''), 'the refusal')
-    assert.match((await metallbctl('explain', 'service', 'default/web')).stdout, /no such command/)
+    await until(async () => /Unknown command.*line 1 of/s.test((await errorSummary()) ?? ''), 'the refusal')
+    assert.match((await metallbctl('explain', 'service', 'default/web')).stdout, /line 1 of the ConfigMap bgpextras/)
     await hasRoutes(router, `${address}/32`)
     await setExtras('ip prefix-list mine seq 5 permit 10.0.0.0/8')
     await until(async () => !(await errorSummary()), 'the mended configuration')
@@ -112,6 +112,7 @@ describe('FRR mode', () => {
     )
     await until(async () => /Unknown command/.test((await errorSummary()) ?? ''), 'the refusal')
     assert.match(await kubectl('logs', 'daemonset/speaker', '--all-containers'), new RegExp(KEY))
+    assertLacks(await kubectl('logs', 'daemonset/speaker', '--container=speaker'), KEY)
     const { text } = await takeBundle()
     assert.match(text, /Unknown command/)
     assertLacks(text, KEY)
@@ -119,7 +120,7 @@ describe('FRR mode', () => {
 
   test('a new speaker is unready while FRR refuses its configuration', async () => {
     await setExtras('no such command')
-    await restartSpeakerUnready('node1', /no such command/)
+    await restartSpeakerUnready('node1', /Unknown command/)
     await setExtras('')
     await rolledOut()
   })

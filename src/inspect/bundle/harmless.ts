@@ -2,9 +2,8 @@
  * What is known to hold no secret, among the fields in which users and tools can write anything. All else in them is
  * masked.
  */
+import { REDACTED } from '../../control/speaker/frr/index.ts'
 import type { KubeObject } from '../../core/object.ts'
-
-export const REDACTED = '<redacted>'
 
 /** Without `allow-shared-ip`: whoever knows the key can join the address. */
 const OUR_ANNOTATIONS = [

@@ -22,7 +22,14 @@ test('of the log of a failed reload, the line that FRR refuses is told', () => {
     reportsWith({ lastReloadResult }).problem!.message,
     /node: Unknown command "ip prefx-list office seq 5 permit 10.9.0.0\/16"$/,
   )
-  assert.match(reportsWith({ lastReloadResult: 'killed\n' }).problem!.message, /node: killed$/)
+})
+
+test('what may be a key is masked, and the message says where to read it', () => {
+  for (const lastReloadResult of ['line 5: % Unknown command: key-strng hunter2', 'cannot apply\nhunter2\n'])
+    assert.match(
+      reportsWith({ lastReloadResult }).problem!.message,
+      /node: (Unknown command ")?<redacted>"? \(see status.lastReloadResult of FRRNodeState worker-a\)$/,
+    )
 })
 
 test('a neighbor that the running configuration shuts down is found by its whole address', () => {

@@ -1,4 +1,5 @@
 /** What frr-k8s reports about this node: its BGPSessionStates, and its FRRNodeState. */
+
 import type { BGPSessionStateResource, FRRNodeStateResource } from '../../../api/index.ts'
 import type { Peer } from '../../../core/config/index.ts'
 import { formatPrefix, type Prefix } from '../../../core/ip/index.ts'
@@ -6,6 +7,7 @@ import { labelValue } from '../../../core/labels.ts'
 import type { Informer } from '../../../ports/index.ts'
 import type { ConfigRefusal } from '../../../speaker-api/index.ts'
 import { peerStatusName, peerText } from '../bgp/index.ts'
+import { maskOutput, maskRefusedLine, withSource } from '../frr/index.ts'
 
 export interface ReportedSession {
   /** As in `NeighborState`: `established`, `open sent`. */
@@ -66,11 +68,12 @@ export class FrrK8sReports {
   /** Why FRR does not use the current FRRConfigurations of the node. Undefined if it does, or if it is not known. */
   get problem(): ConfigRefusal | undefined {
     const { lastConversionResult: converted, lastReloadResult: reloaded } = this.#status
+    // frr-k8s' own errors name objects and fields, and quote neither passwords nor raw lines.
     if (converted && converted !== SUCCESS)
       return { code: 'conversionFailed', message: `frr-k8s refuses the configuration of the node: ${converted}` }
-    if (reloaded && reloaded !== SUCCESS)
-      return { code: 'reloadFailed', message: `FRR has not taken the configuration of the node: ${faultIn(reloaded)}` }
-    return undefined
+    if (!reloaded || reloaded === SUCCESS) return undefined
+    const fault = withSource(faultIn(reloaded), `status.lastReloadResult of FRRNodeState ${this.#sources.node}`)
+    return { code: 'reloadFailed', message: `FRR has not taken the configuration of the node: ${fault}` }
   }
 
   /** Whether the configuration that FRR runs has the prefix. */
@@ -92,8 +95,9 @@ export class FrrK8sReports {
 
 /** The log of a reload is long, and vtysh's complaint is in its middle: `line 50: % Unknown command: ip prefx-list`. */
 function faultIn(log: string): string {
-  const [, complaint, line] = /line \d+: % ([^:\n]+): (.*?)(?:\\n|$)/m.exec(log) ?? []
-  return line === undefined ? log.trim() : `${complaint} "${line.trim()}"`
+  const [, complaint, line] = /line \d+: % (\w+ \w+(?:\[\d+\])?): (.*?)(?:\\n|$)/m.exec(log) ?? []
+  if (line !== undefined) return `${complaint} "${maskRefusedLine(line.trim())}"`
+  return [...new Set(maskOutput(log.trim()).split('\n'))].join('\n')
 }
 
 export function isSessionWith({ status = {} }: BGPSessionStateResource, { endpoint, vrf = '' }: Peer): boolean {

@@ -1,10 +1,12 @@
 /** FRR says only in text why it refuses a configuration: it quotes the lines at fault. Only this file reads that. */
+
 import type { Peer } from '../../../core/config/index.ts'
 import type { FrrSettings } from './config.ts'
+import { maskOutput, withSource } from './mask.ts'
 import { neighborName } from './neighbor.ts'
 
 export interface FrrRefusal {
-  /** For people. */
+  /** For people, and without secrets. */
   readonly why: string
   /** The peers of which FRR quotes a line. */
   readonly peers: readonly Peer[]
@@ -16,10 +18,12 @@ export interface FrrRefusal {
 export function readRefusal(output: string, { peers, extras = '' }: FrrSettings): FrrRefusal {
   const printed = spaced(output)
   const quotes = (line: string) => line.trim() !== '' && printed.includes(spaced(line))
+  const extrasLine = extras.split('\n').findIndex(quotes) + 1
+  const source = extrasLine > 0 ? `line ${extrasLine} of the ConfigMap bgpextras` : 'the log of the container reloader'
   return {
-    why: `FRR refused its configuration: ${output}`,
+    why: `FRR refused its configuration: ${withSource(maskOutput(output), source)}`,
     peers: peers.filter(peer => quotes(`neighbor ${neighborName(peer)}`)),
-    quotesExtras: extras.split('\n').some(quotes),
+    quotesExtras: extrasLine > 0,
   }
 }
 

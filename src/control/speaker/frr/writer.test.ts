@@ -103,7 +103,11 @@ test('broken extras are left out, reported and tried again; routes stay advertis
   setup.frr.refuses = /no such command/
   await setup.follow(SETTINGS)
   await setup.follow(BROKEN, 4000)
-  assert.match(setup.writer.refusal ?? '', /FRR refused its configuration: % Unknown command: no such command/)
+  assert.match(
+    setup.writer.refusal ?? '',
+    /FRR refused its configuration: % Unknown command: <redacted> \(see line 1 of /,
+  )
+  assert.doesNotMatch(JSON.stringify([setup.refusals, setup.log.lines]), /no such command/, 'the line may be a key')
   await setup.routes('203.0.113.7/32')
   assert.ok(setup.has('network 203.0.113.7/32'))
   assert.ok(setup.errors().every(cause => cause === 'frr reload failed'))
@@ -122,7 +126,7 @@ test('extras that FRR accepts only in part are tried twice, and then rarely', as
   assert.equal(setup.frr.attempts, 3, 'the accepted part is removed at once')
   await setup.pass(500_000)
   assert.equal(setup.frr.attempts, 5)
-  assert.match(setup.writer.refusal ?? '', /no such command/)
+  assert.match(setup.writer.refusal ?? '', /line 1 of the ConfigMap bgpextras/)
   await setup.follow(SETTINGS)
   assert.equal(setup.writer.refusal, undefined)
 })

@@ -1,9 +1,11 @@
 /** Keeps FRR's configuration equal to the settings and routes of the speaker. */
+
 import { Listeners } from '../../../core/listeners.ts'
 import { type Clock, type FrrReloader, type FrrResult, type Logger, sleep, type Timer } from '../../../ports/index.ts'
 import { type Block, textOf } from './block.ts'
 import { updateBetween, withdraws } from './changes.ts'
 import type { FrrSettings } from './config.ts'
+import { maskOutput } from './mask.ts'
 import { type FrrRefusal, readRefusal } from './refusal.ts'
 
 /** Changes that come together go out together. */
@@ -211,7 +213,8 @@ export class FrrWriter {
     this.#refusals.notify(refusal)
   }
 
-  #logFailure({ output }: FrrResult): void {
+  #logFailure(result: FrrResult): void {
+    const output = maskOutput(result.output)
     const error = 'reload failure'
     this.#options.log.error({ op: 'reload-validate', error, cause: 'frr reload failed', status: 'failure', output })
   }

@@ -2,7 +2,9 @@
  * Masks FRR's configuration, and what FRR says about it. Its daemons have too many commands with keys to list them, so
  * only the lines listed here stay.
  */
-import { REDACTED } from './harmless.ts'
+import { nearestName } from '../../../core/nearest.ts'
+
+export const REDACTED = '<redacted>'
 
 /** In these patterns `N` stands for a number, `ADDRESS` for an address or a prefix, and `NAME` for any word. */
 function anyOf(...patterns: string[]): RegExp {
@@ -22,7 +24,7 @@ const COMMAND = anyOf(
   'bgp (ebgp-requires-policy|network import-check|default ipv4-unicast|router-id ADDRESS|log-neighbor-changes)',
   'bgp (graceful-restart( preserve-fw-state)?|long-lived-graceful-restart stale-time N)|maximum-paths N',
   'neighbor NAME (interface )?remote-as (N|internal|external)|neighbor NAME local-as N( no-prepend)?( replace-as)?',
-  'neighbor NAME (activate|passive|graceful-restart|disable-connected-check' +
+  'neighbor NAME (activate|shutdown|passive|interface NAME|graceful-restart|disable-connected-check' +
     '|bfd( profile NAME)?|route-map NAME (in|out))',
   'neighbor NAME (ebgp-multihop( N)?|ttl-security hops N|port N' +
     '|timers (N|connect) N|update-source NAME|local-role [a-z-]+)',
@@ -67,17 +69,23 @@ export function maskOutput(text: string): string {
     if (MESSAGE.test(line.trim())) return line
     const daemon = DAEMON_LOG.exec(line)?.[0]
     if (daemon !== undefined) return ABOUT_COMMANDS.test(line.slice(daemon.length)) ? `${daemon} ${REDACTED}` : line
-    const complaint = COMPLAINT.exec(line)?.[0] ?? ''
-    return complaint + maskConfiguration(line.slice(complaint.length))
+    const complaint = COMPLAINT.exec(line)?.[0]
+    return complaint === undefined ? maskConfiguration(line) : complaint + maskRefusedLine(line.slice(complaint.length))
   })
 }
 
-/** After these words, events, statuses, log lines and diagnoses repeat what FRR or frr-k8s said. */
-const QUOTATION =
-  /(FRR refused its configuration|(?:FRR has not taken|frr-k8s refuses) the configuration of the node)[:,] (.*)/s
+const LONG_WORDS = /[a-z][a-z-]{4,}/g
+const KEYWORDS = [...new Set(COMMAND.source.match(LONG_WORDS))]
 
-export function maskQuotation(message: string): string {
-  return message.replace(QUOTATION, (_, words, said) => `${words}: ${maskOutput(said)}`)
+/** A line also stays if it would be harmless without its typing errors, such as `neighbour`. */
+export function maskRefusedLine(line: string): string {
+  const meant = line.replace(LONG_WORDS, word => nearestName(word, KEYWORDS) ?? word)
+  return isHarmlessCommand(meant) ? line : maskConfiguration(line)
+}
+
+/** Says where to read a text that has lost something by masking. */
+export function withSource(masked: string, source: string): string {
+  return masked.includes(REDACTED) ? `${masked} (see ${source})` : masked
 }
 
 function eachLine(text: string, change: (line: string) => string): string {

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { maskConfiguration, maskOutput } from './frr.ts'
+import { maskConfiguration, maskOutput } from './mask.ts'
 
 const HARMLESS = `frr version 10.4.1
 log file /etc/frr/frr.log informational
@@ -46,6 +46,8 @@ const OUTPUT: [line: string, masked?: string][] = [
   ['% Create the peer-group or interface first'],
   ['line 12: % Unknown command[4]: neighbor 192.0.2.1 port 179'],
   ['line 12: % Command incomplete[27]: key-string hunter2', 'line 12: % Command incomplete[27]: <redacted>'],
+  ['% Unknown command: neighbour 192.0.2.1 timers 1 3'],
+  ['% Unknown command: neighbour 192.0.2.1 pasword hunter2', '% Unknown command: <redacted>'],
   ['hunter2 % Unknown command: bfd', '<redacted>'],
   [`${DAEMON} 192.0.2.1 went from Established to Clearing`],
   [`${DAEMON} Password hunter2 is too long`, `${DAEMON} <redacted>`],
