@@ -431,7 +431,8 @@ spec:
                 minimum: 0
                 type: integer
               peerAddress:
-                description: IP address of the peer.
+                description: IP address of the peer. A link-local one names its link,
+                  as in fe80::1%eth1.
                 type: string
               peerPort:
                 description: TCP port of the peer.
@@ -529,7 +530,7 @@ spec:
                 type: string
               interface:
                 description: Interface of the node for an unnumbered session, instead
-                  of peerAddress.
+                  of peerAddress, or of a link-local peerAddress.
                 type: string
               keepaliveTime:
                 description: BGP keepalive interval, a duration such as 30s.
@@ -607,7 +608,8 @@ spec:
                 minimum: 0
                 type: integer
               peerAddress:
-                description: IP address of the peer.
+                description: IP address of the peer. A link-local one names its link,
+                  as in fe80::1%eth1.
                 type: string
               peerPort:
                 default: 179

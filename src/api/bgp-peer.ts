@@ -1,4 +1,5 @@
 /** metallb.io BGPPeer: v1beta2, which is stored, and the deprecated v1beta1. */
+import { withZone } from '../core/ip/index.ts'
 import type { LabelSelector } from '../core/labels.ts'
 import type { KubeObject, ResourceType } from '../core/object.ts'
 import {
@@ -84,7 +85,7 @@ const COMMON: Record<string, Schema> = {
   keepaliveTime: text('BGP keepalive interval, a duration such as 30s.'),
   myASN: asn('AS number of the local side.'),
   peerASN: asn('AS number of the peer.'),
-  peerAddress: text('IP address of the peer.'),
+  peerAddress: text('IP address of the peer. A link-local one names its link, as in fe80::1%eth1.'),
   password: text('TCP MD5 password (RFC 2385) in clear text.'),
   routerID: text('BGP identifier of the local side, an IPv4 address.'),
   sourceAddress: text('Local address of the session.'),
@@ -115,7 +116,9 @@ const v1beta2 = record(
         { rule: 'self == oldSelf', message: 'EnableGracefulRestart cannot be changed after creation' },
       ],
     }),
-    interface: text('Interface of the node for an unnumbered session, instead of peerAddress.'),
+    interface: text(
+      'Interface of the node for an unnumbered session, instead of peerAddress, or of a link-local peerAddress.',
+    ),
     localASN: asn('AS number shown to this peer instead of myASN.', 1),
     nodeSelectors: selectors('Nodes that open the session; empty means every node.'),
     passwordSecret: record(
@@ -200,6 +203,11 @@ export const bgpPeerCrd: typeof crd = {
       },
     },
   },
+}
+
+/** `192.0.2.1`, `fe80::1%eth1` or `eth1`. Empty if the spec names no router. */
+export function routerIn(spec: BGPPeerResource['spec']): string {
+  return spec?.peerAddress ? withZone(spec.peerAddress, spec.interface) : (spec?.interface ?? '')
 }
 
 /** The `peerAddress` of the spec and of each override, for any node. The parser reports what is malformed. */

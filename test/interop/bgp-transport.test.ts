@@ -90,6 +90,17 @@ besideRouter('BGP transport and route refresh', NETNS, () => {
         await has(router, 'ipv4', ['203.0.113.7/32'])
       })
 
+      for (const [kind, asn] of [
+        ['eBGP multihop', 64501],
+        ['iBGP', 64500],
+      ] as const)
+        test(`${name} checks the TTL, and accepts ${kind} as it does from FRR`, async t => {
+          const { router, speaker } = await running(t, make({ ...far, asn, gtsm: true }))
+          await speaker.announce('web', '203.0.113.7/32')
+          speaker.peer({ ...peer, remoteAs: asn, ebgpMultiHop: kind !== 'iBGP' })
+          await has(router, 'ipv4', ['203.0.113.7/32'])
+        })
+
       test(`${name}: a session over two hops works with ttlSecurityHops 2, but not with 1`, async t => {
         const { router, speaker } = await running(t, make({ ...far, gtsm: true }))
         await speaker.announce('web', '203.0.113.7/32')

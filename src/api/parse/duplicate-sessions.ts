@@ -1,6 +1,6 @@
 /** Finds BGPPeers that would have the same session on a node. Only one of them gets it (see control/speaker/bgp). */
 import type { LabelSelector } from '../../core/labels.ts'
-import { type BGPPeerResource, bgpPeers, NODE_OVERRIDES, PEER_FROM } from '../bgp-peer.ts'
+import { type BGPPeerResource, bgpPeers, NODE_OVERRIDES, PEER_FROM, routerIn } from '../bgp-peer.ts'
 import { type Report, reportOn } from './objects.ts'
 import { selectedNames } from './selectors.ts'
 import type { Labelled, ShareNode } from './snapshot.ts'
@@ -22,8 +22,8 @@ export function warnDuplicateSessions(
   for (const resource of resources) {
     const { metadata, spec } = resource
     if (spec === undefined || metadata.annotations?.[NODE_OVERRIDES] !== undefined) continue
-    const { peerAddress = '', interface: device = '', peerPort = 179, vrf = '', sourceAddress = '' } = spec
-    const key = [peerAddress, metadata.annotations?.[PEER_FROM], device, peerPort, vrf, sourceAddress].join(' ')
+    const { interface: device = '', peerPort = 179, vrf = '', sourceAddress = '' } = spec
+    const key = [routerIn(spec), metadata.annotations?.[PEER_FROM], peerPort, vrf, sourceAddress].join(' ')
     const selectors = spec.nodeSelectors ?? []
     const own = { name: metadata.name, selectors, nodes: selectedNames(selectors, nodes) }
     const earlier = seen.get(key) ?? []

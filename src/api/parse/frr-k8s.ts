@@ -1,6 +1,6 @@
 /** Warns about settings that an FRRConfiguration has no field for. */
 import type { KubeObject } from '../../core/object.ts'
-import type { BGPPeerResource } from '../bgp-peer.ts'
+import { type BGPPeerResource, routerIn } from '../bgp-peer.ts'
 import { type Report, reportOn } from './objects.ts'
 
 const PEER_ANNOTATIONS = ['passive', 'bgp-role', 'long-lived-graceful-restart', 'add-path']
@@ -25,6 +25,12 @@ export function warnFrrK8s(
       'is not possible in frr-k8s mode: there will be no session',
       report,
     )
+    if (routerIn(peer.spec).includes('%'))
+      reportOn('BGPPeer', peer, report).warning({
+        path: 'spec.peerAddress',
+        message: 'frr-k8s cannot name the link of an address: there will be no session',
+        hint: 'write only spec.interface, for an unnumbered session',
+      })
     const { localASN, dynamicASN, peerASN, myASN } = peer.spec ?? {}
     if (localASN && (dynamicASN === 'internal' || peerASN === myASN))
       reportOn('BGPPeer', peer, report).warning({

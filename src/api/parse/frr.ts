@@ -1,6 +1,8 @@
 /** Checks for combinations of peers that FRR does not support on one node. */
+
 import type { ConfiguredPeer } from '../../core/config/index.ts'
 import { selectorErrors } from '../../core/config/rules/index.ts'
+import { splitZone } from '../../core/ip/index.ts'
 import { intersects } from '../../core/sets.ts'
 import { type BGPPeerResource, PEER_FROM } from '../bgp-peer.ts'
 import { warnAnnotations } from './frr-k8s.ts'
@@ -94,8 +96,9 @@ function overlap(a: Nodes, b: Nodes): boolean {
   return b === 'every' ? a.size > 0 : intersects(a, b)
 }
 
-function identifier({ peerAddress, interface: name = '', vrf }: Spec): string {
-  return `${peerAddress || name}${vrf ? `-${vrf}` : ''}`
+/** FRR has one neighbor for a link-local address, whatever its link is. */
+function identifier({ peerAddress = '', interface: name = '', vrf }: Spec): string {
+  return `${splitZone(peerAddress).address || name}${vrf ? `-${vrf}` : ''}`
 }
 
 /** Warns about settings that FRR does not support. FRR mode only. `parsed`: the same peers with their passwords. */

@@ -29,6 +29,7 @@ const PEER_FIELDS: readonly [field: keyof Spec, words: string, set: (spec: Spec)
   ['dualStackAddressFamily', 'dualstackaddressfamily flag', spec => spec.dualStackAddressFamily === true],
   ['dynamicASN', 'dynamicASN', spec => !!spec.dynamicASN],
   ['interface', 'interface', spec => !!spec.interface],
+  ['peerAddress', 'a zone', spec => spec.peerAddress?.includes('%') === true],
   ['localASN', 'localASN', spec => !!spec.localASN],
 ]
 

@@ -338,9 +338,9 @@ testExamples([
     ['spec.ebgpMultiHop has no effect for a peer of the same AS'],
   ),
   refused(
-    'an address with a zone',
-    BASE.replace('192.0.2.1', '"fe80::1%ens7"'),
-    'spec.peerAddress parsing peer tor1 invalid BGPPeer address "fe80::1%ens7"',
+    'a global address with a zone',
+    BASE.replace('192.0.2.1', '"2001:db8::1%ens7"'),
+    'spec.peerAddress parsing peer tor1 invalid BGPPeer address "2001:db8::1%ens7"',
   ),
   {
     name: 'all errors of a peer are reported',

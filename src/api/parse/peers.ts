@@ -3,7 +3,7 @@
 import { type ConfiguredPeer, type Finding, familiesOf, type Peer, parseDuration } from '../../core/config/index.ts'
 import { completeTimers, selectorErrors, timersFinding } from '../../core/config/rules/index.ts'
 import { excerpt } from '../../core/excerpt.ts'
-import { isRouterId, parseAddress } from '../../core/ip/index.ts'
+import { isRouterId, parseAddress, splitZone } from '../../core/ip/index.ts'
 import { anySelectorMatches, type LabelSelector } from '../../core/labels.ts'
 import { type BGPPeerResource, type BGPPeerV1Beta1Resource, bgpPeerCrd } from '../bgp-peer.ts'
 import { toV1Beta2 } from '../bgp-peer-conversion.ts'
@@ -11,6 +11,7 @@ import { parsePeerOptions } from './bgp-options.ts'
 import { type SpecVariant, specVariants } from './node-overrides.ts'
 import { type ObjectReport, type Reading, type Report, readObjects, reportOn, specSchema } from './objects.ts'
 import { passwordOf, type Secrets } from './password.ts'
+import { endpointOf } from './peer-endpoint.ts'
 import { gatewaysOf } from './peer-from.ts'
 import { checkSelectors } from './selectors.ts'
 import type { Labelled } from './snapshot.ts'
@@ -69,7 +70,8 @@ function parseVariants(resource: BGPPeerResource, references: PeerReferences, on
   for (const variant of others) {
     const { endpoint } = parsePeer(resource, variant, references)
     // Warnings and plans about address families are made from the spec as written.
-    const isValid = 'address' in endpoint && parseAddress(variant.spec.peerAddress ?? '') !== undefined
+    const isValid =
+      'address' in endpoint && parseAddress(splitZone(variant.spec.peerAddress ?? '').address) !== undefined
     if (isValid && !familiesOf(peer).includes(endpoint.address.family)) variant.report.error(OTHER_FAMILY)
   }
   return peer
@@ -156,17 +158,6 @@ function checkAsNumbers({ myASN, peerASN, dynamicASN, ebgpMultiHop }: Spec, on: 
   if (peerASN && peerASN === myASN)
     on.error({ path, message: 'invalid ebgp-multihop parameter set for an ibgp peer', hint: 'remove ebgpMultiHop' })
   if (dynamicASN === 'internal') on.warning({ path, message: 'has no effect for a peer of the same AS' })
-}
-
-function endpointOf(spec: Spec, on: ObjectReport): Peer['endpoint'] {
-  const { peerAddress, interface: name } = spec
-  if (peerAddress && name)
-    on.error({ path: 'spec.interface', message: 'peer has both Address and Interface specified' })
-  if (!peerAddress && !name)
-    on.error({ path: 'spec.peerAddress', message: 'peer has no Address or Interface specified' })
-  if (name) return { interface: name }
-  const address = addressOf(peerAddress, 'spec.peerAddress', 'BGPPeer address', on)
-  return { address: address ?? { family: 'ipv4', value: 0n } } // already refused, so never used
 }
 
 function addressOf(text: string | undefined, path: string, noun: string, on: ObjectReport) {

@@ -61,7 +61,8 @@ function readInteger(schema: Schema, value: unknown, path: string, findings: Fin
 }
 
 function mismatch(expected: string, value: unknown, path: string, findings: Finding[]): undefined {
-  const given = value === null ? 'null' : Array.isArray(value) ? 'a list' : `a ${typeof value}`
+  const type = expected === 'a whole number' && typeof value === 'number' ? 'fraction' : typeof value
+  const given = value === null ? 'null' : Array.isArray(value) ? 'a list' : `a ${type}`
   const message = `must be ${expected}, not ${given.replace('a object', 'an object')}`
   const hint = hintFor(expected, value)
   findings.push({ path, message, ...(hint && { hint }) })

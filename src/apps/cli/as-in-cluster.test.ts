@@ -128,3 +128,16 @@ test('new Services get their addresses in the order of the files', async () => {
   const { text } = await run(planCommand, [...LAN, service('namespace: shop'), service('namespace: mail')])
   assert.match(text, /mail\/web: 192.0.2.11 .*shop\/web: 192.0.2.10 /s)
 })
+
+const AS_NUMBERS: [written: string, advice: RegExp][] = [
+  ['65001.10', /write myASN: 4259905546\n/],
+  ['65001.1', /write myASN: 4259905537\n/],
+  ['"1.0"', /write myASN: 65536\n/],
+  ['65536.1', /must be a whole number, not a fraction/],
+]
+for (const [written, advice] of AS_NUMBERS)
+  test(`the AS number ${written} is refused`, async () => {
+    const { text } = await run(validateCommand, [peer('tor').replace('myASN: 1', `myASN: ${written}`)])
+    assert.match(text, advice)
+    assert.match(text, /invalid: 1 error/)
+  })

@@ -18,10 +18,10 @@ export interface Peer {
   readonly localAsn?: number
   /**
    * The address of the peer, or the interface of an unnumbered session. `routers` are the link-local gateways on that
-   * interface, if the peer comes from default routes.
+   * interface, if the peer comes from default routes. `zone` is the interface of a link-local address.
    */
   readonly endpoint:
-    | { readonly address: Address }
+    | { readonly address: Address; readonly zone?: string }
     | { readonly interface: string; readonly routers?: readonly Address[] }
   readonly port: number
   readonly sourceAddress?: Address
@@ -70,6 +70,10 @@ export function familiesOf({ endpoint, dualStackAddressFamily }: ConfiguredPeer)
   // An IPv6 gateway may be link-local, and its session unnumbered.
   if ('gateways' in endpoint) return endpoint.gateways.includes('ipv6') ? ['ipv4', 'ipv6'] : ['ipv4']
   return [endpoint.address.family]
+}
+
+export function zoneOf(endpoint: Peer['endpoint']): string | undefined {
+  return 'address' in endpoint ? endpoint.zone : undefined
 }
 
 /** Whether the peer is in another AS than `myAsn`. Only then can FRR replace the AS of the session. */

@@ -1,5 +1,5 @@
 /** Turns a BGPPeer with `metallb.io/peer-from` into one peer for each default gateway of a node. */
-import { type Address, type Family, formatAddress, isLinkLocal } from '../ip/index.ts'
+import { type Address, type Family, formatAddress, isLinkLocal, withZone } from '../ip/index.ts'
 import type { ConfiguredPeer, Peer } from './bgp.ts'
 
 /** The next hop of a default route. */
@@ -74,7 +74,7 @@ function endpointAt(gateway: Gateway, all: readonly Gateway[]): Peer['endpoint']
 }
 
 function textOf(endpoint: Peer['endpoint']): string {
-  return 'interface' in endpoint ? endpoint.interface : formatAddress(endpoint.address)
+  return 'interface' in endpoint ? endpoint.interface : withZone(formatAddress(endpoint.address), endpoint.zone)
 }
 
 /** FRR has one neighbor for each address and VRF, whatever its port is. */

@@ -1,8 +1,10 @@
 /** Corrects and reports fields that people often write wrongly, so that the other fields can still be checked. */
+
 import { crds, isOurs, type ServiceResource } from '../../api/index.ts'
 import { copiedAnnotations, misplacedAnnotations } from '../../core/annotation-names.ts'
 import type { Finding } from '../../core/config/index.ts'
 import type { KubeObject } from '../../core/object.ts'
+import { withPlainAsNumbers } from './as-numbers.ts'
 import { checkOtherKind } from './other-kinds.ts'
 
 /** The kinds that commands read, with their API groups. */
@@ -54,7 +56,9 @@ export function corrected(given: KubeObject, written: (path: string) => string):
   }
   const { object, findings } = checkOtherKind({ ...given, kind, metadata })
   for (const { severity, ...finding } of findings) if (severity === 'error') misread.push(finding)
-  const meant = kind === 'Service' ? correctedService(object, misread) : object
+  let meant = object
+  if (kind === 'Service') meant = correctedService(object, misread)
+  if (kind === 'BGPPeer') meant = withPlainAsNumbers(object, written, misread)
   const ignored = [...findings.filter(({ unknown }) => unknown), ...annotationsWithoutEffect(meant)]
   return { object: meant, misread, ignored }
 }

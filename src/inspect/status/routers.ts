@@ -1,9 +1,9 @@
 /** BGP routers and the sessions with them, as the speakers or their BGPSessionStates describe them. */
 
 import type { BGPPeerResource, BGPSessionStateResource } from '../../api/index.ts'
-import { PEER_FROM } from '../../api/index.ts'
+import { PEER_FROM, routerIn } from '../../api/index.ts'
 import { peerStatusName, stateWord } from '../../control/speaker/bgp/index.ts'
-import { formatAddress, parseAddress } from '../../core/ip/index.ts'
+import { formatAddress, parseAddress, splitZone } from '../../core/ip/index.ts'
 import { selects } from '../../core/labels.ts'
 import { groupBy } from '../../core/sets.ts'
 import type { NeighborState } from '../../speaker-api/index.ts'
@@ -57,7 +57,7 @@ export function routerRows(
   return peers
     .map(({ metadata, spec }) => ({
       id: metadata.name,
-      address: spec?.peerAddress ?? spec?.interface ?? metadata.annotations?.[PEER_FROM] ?? '',
+      address: routerIn(spec) || (metadata.annotations?.[PEER_FROM] ?? ''),
       asn: String(spec?.peerASN ?? spec?.dynamicASN ?? ''),
       nodes: nodes.filter(node => selects(spec?.nodeSelectors, node.metadata.labels)).map(node => node.metadata.name),
       ...sessionCounts(byRouter.get(metadata.name)),
@@ -112,16 +112,17 @@ function statesOf(peer: BGPPeerResource, peers: readonly BGPPeerResource[], stat
 }
 
 function nameInStates({ spec }: BGPPeerResource): string | undefined {
-  const address = parseAddress(spec?.peerAddress ?? '')
-  return address === undefined ? spec?.interface || undefined : peerStatusName({ address })
+  const { address: text, zone } = splitZone(routerIn(spec))
+  const address = parseAddress(text)
+  return address === undefined ? spec?.interface || undefined : peerStatusName({ address, zone })
 }
 
 function recordedRowsOf(node: string, { metadata, spec }: BGPPeerResource, states: States): SessionRow[] {
-  const { peerAddress, interface: link, peerPort = 179, vrf = '' } = spec ?? {}
+  const { peerPort = 179, vrf = '' } = spec ?? {}
   const statuses = states.length === 0 ? [undefined] : states.map(({ status }) => status)
   return statuses.map(({ peer = '', bgpStatus: word } = {}) => {
     const ipv6 = parseAddress(peer.replaceAll('-', ':'))
-    const address = peerAddress || link || (ipv6 === undefined ? peer : formatAddress(ipv6))
+    const address = routerIn(spec) || (ipv6 === undefined ? peer : formatAddress(ipv6))
     return {
       id: [node, metadata.name, address, peerPort, vrf].join(' '),
       node,

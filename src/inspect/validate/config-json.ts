@@ -61,7 +61,7 @@ function peerJson(peer: ConfiguredPeer) {
   const { endpoint, sourceAddress, routerId, password, aoKeys, holdMs, keepaliveMs, connectMs, ...rest } = peer
   return {
     ...rest,
-    endpoint: 'address' in endpoint ? { address: formatAddress(endpoint.address) } : endpoint,
+    endpoint: 'address' in endpoint ? { ...endpoint, address: formatAddress(endpoint.address) } : endpoint,
     sourceAddress: sourceAddress && formatAddress(sourceAddress),
     routerId: routerId && formatAddress(routerId),
     ...durations({ holdTime: holdMs, keepaliveTime: keepaliveMs, connectTime: connectMs }),

@@ -1,4 +1,5 @@
 /** Prints the sessions of a speaker as an FRR configuration, to compare it with the configuration of the router. */
+import { splitZone } from '../../../core/ip/index.ts'
 import { groupBy } from '../../../core/sets.ts'
 import type { NeighborConfig, NeighborState, RouteState, SpeakerSessions } from '../../../speaker-api/index.ts'
 
@@ -48,12 +49,14 @@ function routerLines(router: string, neighbors: readonly NeighborState[]): strin
   ]
 }
 
-function neighborLines({ name, address, port, config }: NeighborState): string[] {
+function neighborLines({ name, address: router, port, config }: NeighborState): string[] {
+  const { address, zone } = splitZone(router)
   const { localAsn, remoteAs, sourceAddress, ttlSecurityHops, bfdProfile } = config
   const line = (words: string) => ` neighbor ${address} ${words}`
   const when = (given: unknown, words: string) => (given ? [line(words)] : [])
   return [
     line(`${config.interface === undefined ? '' : 'interface '}remote-as ${remoteAs}`),
+    ...when(zone, `interface ${zone}`),
     line(`description ${name}`),
     ...when(localAsn, `local-as ${localAsn} no-prepend replace-as`),
     ...when(port !== 179, `port ${port}`),
@@ -92,13 +95,13 @@ function familyLines(family: 'ipv4' | 'ipv6', neighbors: readonly NeighborState[
   return [
     ` address-family ${family} unicast`,
     ...[...prefixes].map(prefix => `  network ${prefix}`),
-    ...active.flatMap(one => [
-      `  neighbor ${one.address} activate`,
-      ...(one.config.maxPaths === undefined ? [] : [`  neighbor ${one.address} addpath-tx-all-paths`]),
-      ...(one.routes.some(({ prefix }) => isOf(family)(prefix))
-        ? [`  neighbor ${one.address} route-map ${mapOf(one)} out`]
-        : []),
-    ]),
+    ...active.flatMap(one =>
+      [
+        'activate',
+        ...(one.config.maxPaths === undefined ? [] : ['addpath-tx-all-paths']),
+        ...(one.routes.some(({ prefix }) => isOf(family)(prefix)) ? [`route-map ${mapOf(one)} out`] : []),
+      ].map(words => `  neighbor ${splitZone(one.address).address} ${words}`),
+    ),
     ' exit-address-family',
     ' !',
   ]

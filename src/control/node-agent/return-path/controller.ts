@@ -1,6 +1,6 @@
 /** Keeps the return path of a node in step with Services, BGP peers and the routers that send requests. */
 import { type BGPPeerResource, type NodeResource, peerAddressesOf, type ServiceResource } from '../../../api/index.ts'
-import { type Address, parseAddress } from '../../../core/ip/index.ts'
+import { type Address, parseAddress, splitZone } from '../../../core/ip/index.ts'
 import {
   findClashes,
   GATEWAYS_ANNOTATION,
@@ -110,7 +110,10 @@ export class ReturnPathController implements Task {
       peers: peers
         .list()
         .flatMap(peer =>
-          peerAddressesOf(peer).map(text => ({ address: parseAddress(text), interface: peer.spec?.interface })),
+          peerAddressesOf(peer).map(text => ({
+            address: parseAddress(splitZone(text).address),
+            interface: peer.spec?.interface,
+          })),
         ),
       slots: slotCount(reservation),
       previous: this.#nextHops,

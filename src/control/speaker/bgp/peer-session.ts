@@ -22,6 +22,7 @@ import { SessionReport, type Unsent } from './session-report.ts'
 import {
   type AddressedPeer,
   DEFAULT_LOCAL_PREF,
+  linkOf,
   OTHER_FAMILY,
   passwordProblem,
   settingsOf,
@@ -295,10 +296,10 @@ export class PeerSession {
     this.#report.unsent(unsent)
   }
 
-  /** A link-local address is valid on one link only: for an unnumbered peer on its interface. */
+  /** A link-local address is valid on one link only. */
   #interfaces(): readonly NetworkInterface[] {
     const all = this.#context.interfaces.current()
-    const { interface: name } = this.#peer.endpoint
+    const name = linkOf(this.#peer)
     return name === undefined ? all : all.filter(one => one.name === name)
   }
 
@@ -307,7 +308,8 @@ export class PeerSession {
     if (this.bfd === undefined) return
     const local = this.#localAddress()
     if (local === undefined && this.bfd.target !== undefined) return // the route is gone for now
-    const { address, interface: device = this.#peer.vrf } = this.#peer.endpoint
+    const { address } = this.#peer.endpoint
+    const device = linkOf(this.#peer) ?? this.#peer.vrf
     const target = { peer: address, local, multihop: this.#isMultihop() }
     this.#watch.follow({ ...target, ...(device && { interface: device }) })
   }
@@ -329,7 +331,7 @@ export class PeerSession {
   /** Both ends must choose the same kind of BFD session, so this decides as routers do. */
   #isMultihop(): boolean {
     const { endpoint, ebgpMultiHop, localAsn, myAsn, remoteAs } = this.#peer
-    if (endpoint.interface !== undefined) return false
+    if (linkOf(this.#peer) !== undefined) return false
     const external = remoteAs !== 'internal' && remoteAs !== (localAsn ?? myAsn)
     return (ebgpMultiHop && external) || !isOnLink(endpoint.address, this.#interfaces())
   }

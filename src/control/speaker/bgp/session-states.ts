@@ -1,7 +1,7 @@
 /** BGPSessionState objects of this node's sessions, as frr-k8s writes them. */
 import { type BGPSessionStateResource, bgpSessionStates } from '../../../api/index.ts'
 import type { Peer } from '../../../core/config/index.ts'
-import { parseAddress } from '../../../core/ip/index.ts'
+import { parseAddress, splitZone } from '../../../core/ip/index.ts'
 import { labelValue } from '../../../core/labels.ts'
 import type { Subscribe } from '../../../core/listeners.ts'
 import type { OwnerReference } from '../../../core/object.ts'
@@ -233,10 +233,11 @@ function statusOf({ peer: { endpoint, vrf = '' }, status, bfd }: SeenSession, no
 
 /** The peer as BGPSessionStates name it. Labels allow no colons, so IPv6 is written in full with dashes. */
 export function peerStatusName(endpoint: Peer['endpoint']): string {
-  const text = peerText(endpoint)
+  const { address: text, zone } = splitZone(peerText(endpoint))
   const address = parseAddress(text)
   if (address?.family !== 'ipv6') return text
-  return address.value.toString(16).padStart(32, '0').match(/.{4}/g)!.join('-')
+  const groups = address.value.toString(16).padStart(32, '0').match(/.{4}/g)!.join('-')
+  return zone === undefined ? groups : `${groups}.${zone}`
 }
 
 function keyOf({ metadata: { labels = {} } }: BGPSessionStateResource): string {

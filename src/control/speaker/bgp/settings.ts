@@ -1,6 +1,6 @@
 /** From a BGPPeer to the settings of its session. */
-import { familiesOf, keyProblem, type Peer } from '../../../core/config/index.ts'
-import { type Address, formatAddress } from '../../../core/ip/index.ts'
+import { familiesOf, isExternal, keyProblem, type Peer, zoneOf } from '../../../core/config/index.ts'
+import { type Address, formatAddress, withZone } from '../../../core/ip/index.ts'
 import type { StreamTarget } from '../../../ports/index.ts'
 import type { Settings } from '../../../protocols/bgp/index.ts'
 import { identifierOf } from './router-id.ts'
@@ -15,7 +15,7 @@ export const TRAFFIC_CLASS = 0xc0
 /** A peer that is reached by its address. */
 export interface AddressedPeer extends Peer {
   /** `interface`: of an unnumbered peer, whose link-local address was found there. */
-  readonly endpoint: { readonly address: Address; readonly interface?: string }
+  readonly endpoint: { readonly address: Address; readonly zone?: string; readonly interface?: string }
 }
 
 /** Why the password cannot be used. Undefined if it can. */
@@ -31,7 +31,7 @@ export function peerLabel({ endpoint, port }: Peer): string {
 
 export function peerText(endpoint: Peer['endpoint'] | AddressedPeer['endpoint']): string {
   const name = interfaceNameOf(endpoint)
-  return name ?? formatAddress((endpoint as AddressedPeer['endpoint']).address)
+  return name ?? withZone(formatAddress((endpoint as AddressedPeer['endpoint']).address), zoneOf(endpoint))
 }
 
 /** The interface of an unnumbered peer, whether its address is known or not. */
@@ -68,17 +68,23 @@ export function settingsOf(peer: AddressedPeer, node: string, restarting: boolea
 /** Why a route is not sent. */
 export const OTHER_FAMILY = 'this address family is not enabled for the peer'
 
-/**
- * Without the source address, which is checked at each attempt. The system chooses the TTL, except with TTL security.
- */
+/** The interface on which the peer's link-local address is valid, whether that was written or found. */
+export function linkOf({ endpoint }: AddressedPeer): string | undefined {
+  return endpoint.zone ?? endpoint.interface
+}
+
+/** Without the source address, which is checked at each attempt. */
 export function targetOf(peer: AddressedPeer): StreamTarget {
   const { endpoint, port, vrf, password, aoKeys, ttlSecurityHops, holdMs = DEFAULT_HOLD_MS } = peer
+  const scope = linkOf(peer)
   return {
     address: endpoint.address,
     port,
-    ...(endpoint.interface && { scope: endpoint.interface }),
+    ...(scope && { scope }),
     trafficClass: TRAFFIC_CLASS,
     ...(vrf && { device: vrf }),
+    // As FRR sends it, so that a router that checks the TTL accepts every mode.
+    ...((peer.ebgpMultiHop || !isExternal(peer)) && { ttl: 255 }),
     ...(ttlSecurityHops && { ttl: 255, minTtl: 256 - ttlSecurityHops }), // RFC 5082 section 3
     ...(password && { md5Password: password }),
     ...(aoKeys && { aoKeys }),

@@ -3,7 +3,7 @@
  */
 
 import { type FRRConfigurationResource, frrConfigurations, type NodeResource } from '../../../api/index.ts'
-import { acceptsPrepend, familiesOf, type Peer, routerOf } from '../../../core/config/index.ts'
+import { acceptsPrepend, familiesOf, type Peer, routerOf, zoneOf } from '../../../core/config/index.ts'
 import { formatPrefix, type Prefix, parsePrefix } from '../../../core/ip/index.ts'
 import { Listeners } from '../../../core/listeners.ts'
 import { apiVersionOf, type OwnerReference } from '../../../core/object.ts'
@@ -305,6 +305,7 @@ function targetOf({ node, frrNamespace: namespace }: FrrK8sOptions): EventTarget
 function problemOf(peer: Peer): string | undefined {
   if (peer.aoKeys) return 'frr-k8s mode has no TCP-AO'
   if (peer.ttlSecurityHops) return 'frr-k8s mode has no TTL security'
+  if (zoneOf(peer.endpoint)) return 'frr-k8s mode cannot name the link of an address: write only spec.interface'
   return passwordProblem(peer)
 }
 

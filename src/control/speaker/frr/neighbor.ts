@@ -1,5 +1,5 @@
 /** The lines of a BGPPeer in `router bgp`. */
-import { familiesOf, isExternal, keyProblem, type Peer } from '../../../core/config/index.ts'
+import { familiesOf, isExternal, keyProblem, type Peer, zoneOf } from '../../../core/config/index.ts'
 import { type Family, formatAddress } from '../../../core/ip/index.ts'
 import { type Block, plain } from './block.ts'
 
@@ -39,10 +39,12 @@ export function sessionLines(peer: Peer): Block[] {
   const name = neighborName(peer)
   const { myAsn, remoteAs, ebgpMultiHop, ttlSecurityHops, localAsn, port, holdMs, keepaliveMs, connectMs } = peer
   const { password, sourceAddress, gracefulRestart, bfdProfile, passive, role } = peer
+  const zone = zoneOf(peer.endpoint)
   const external = isExternal(peer)
   const timers = holdMs !== undefined && keepaliveMs !== undefined
   const settings = [
     `${'interface' in peer.endpoint ? 'interface ' : ''}remote-as ${remoteAs}`,
+    zone && `interface ${zone}`,
     ebgpMultiHop && !ttlSecurityHops && 'ebgp-multihop', // FRR accepts only one of the two
     ttlSecurityHops && `ttl-security hops ${ttlSecurityHops}`,
     external && localAsn && localAsn !== myAsn && `local-as ${localAsn} no-prepend replace-as`,

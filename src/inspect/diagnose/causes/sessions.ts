@@ -1,6 +1,6 @@
 /** The BGP sessions of a Service, a node or a BGPPeer in one form. */
 import type { BGPPeerResource } from '../../../api/index.ts'
-import { parseAddress } from '../../../core/ip/index.ts'
+import { isLinkLocal, parseAddress, splitZone } from '../../../core/ip/index.ts'
 import { times } from '../../../core/words.ts'
 import type { BfdTest, NeighborState, Reach, RouterTest, ServiceView, SessionView } from '../../../speaker-api/index.ts'
 import { bgpModeOf, type Cluster } from '../../source/index.ts'
@@ -68,7 +68,7 @@ function withFrr<One extends Session>(session: One, clues: Evidence | undefined)
   const { node, spec, cause, address } = session
   const { sessions } = clues?.frr?.find(one => one.node === node) ?? {}
   if (sessions === undefined || address === undefined || cause !== undefined) return session
-  const named = sessions.filter(one => one.address === address)
+  const named = sessions.filter(one => one.address === splitZone(address).address)
   const found = named.find(({ vrf }) => vrf === (spec.vrf || 'default')) ?? named[0]
   if (found === undefined) return { ...session, state: 'idle', why: undefined, mayBeOld: false, isUnknownToFrr: true }
   const { vrf: _, ...current } = found
@@ -88,7 +88,7 @@ export function routerName({ peer, gateway }: Pick<SessionView, 'peer' | 'gatewa
 
 /** The node's router may be a gateway, or come from an override. */
 function withAddress(spec: Session['spec'], { address = '' }: SessionView): Session['spec'] {
-  return parseAddress(address) === undefined ? spec : { ...spec, peerAddress: address }
+  return parseAddress(splitZone(address).address) === undefined ? spec : { ...spec, peerAddress: address }
 }
 
 export function sessionsOfNode(subject: NodeSubject): Session[] {
@@ -229,4 +229,10 @@ export function neighborAddress(session: Session): string {
   const family = parseAddress(addressOf(session))?.family
   const likely = nodeAddresses.find(address => parseAddress(address)?.family === family)
   return likely === undefined ? `with the address of ${node}` : `${likely} (or another address of ${node})`
+}
+
+/** Whether the address is link-local and has no link. The kernel then looks for the router on any one link. */
+export function lacksLink({ spec }: Session): boolean {
+  const address = parseAddress(spec.peerAddress ?? '')
+  return address !== undefined && isLinkLocal(address) && !spec.interface
 }

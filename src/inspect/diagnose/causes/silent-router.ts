@@ -7,6 +7,7 @@ import {
   BGP_PORT,
   hasOtherDaemon,
   isSigned,
+  lacksLink,
   neighborAddress,
   placeOf,
   portOf,
@@ -26,7 +27,9 @@ export function whySilent(session: Session, all: readonly Session[]): Details {
   const { test, state, annotations } = session
   if (session.isUnknownToFrr) return notApplied('the neighbor', session)
   if (annotations[PASSIVE] === 'true') return passive(session)
-  if (session.spec.interface !== undefined && test === undefined) return unnumbered(session)
+  if (lacksLink(session)) return withoutLink(session)
+  if (session.spec.interface !== undefined && !session.spec.peerAddress && test === undefined)
+    return unnumbered(session)
   const ofFrr = endedByBfd(session) ?? withoutMultihop(session)
   if (ofFrr !== undefined) return ofFrr
   if (['mute', 'unconfirmed', 'open sent', 'open confirm'].includes(test?.answer ?? state))
@@ -75,6 +78,13 @@ export function faultOfNode(session: Session): Details | undefined {
   return {
     cause: `the router's answers from TCP port ${portOf(session)} arrive, and a firewall on ${node} drops them`,
     fix: `let the input chain pass TCP from ${placeOf(session)}: ${rules}`,
+  }
+}
+
+function withoutLink({ peer, spec: { peerAddress } }: Session): Details {
+  return {
+    cause: `${peerAddress} is link-local, and BGPPeer ${peer} does not name its link`,
+    fix: `set spec.peerAddress of BGPPeer ${peer} to ${peerAddress}%INTERFACE, with the interface towards the router`,
   }
 }
 

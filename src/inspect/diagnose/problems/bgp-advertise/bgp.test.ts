@@ -1,3 +1,5 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
 import type { NeighborState, SessionView } from '../../../../speaker-api/index.ts'
 import {
   aboutNode,
@@ -247,3 +249,9 @@ testPhase('bgp-advertise', [
     /^pass session @n1: on n1, the session with tor /,
   ],
 ])
+
+test('a link-local peer that is down is told to name its link, unless it does', () => {
+  const diagnosisAt = (address: string) => JSON.stringify(withSessions([{ state: 'active', address }]))
+  assert.match(diagnosisAt('fe80::1'), /set spec.peerAddress of BGPPeer tor to fe80::1%INTERFACE/)
+  assert.doesNotMatch(diagnosisAt('fe80::1%eth1'), /%INTERFACE/)
+})

@@ -1,6 +1,6 @@
 /** Problems of BGP routers, which nodes have tested: they are not there. */
 
-import { isDown, type Session, sessionsOfPeer, sessionsOfService } from '../../causes/sessions.ts'
+import { isDown, lacksLink, type Session, sessionsOfPeer, sessionsOfService } from '../../causes/sessions.ts'
 import { type Finding, warn } from '../../finding.ts'
 import { defineProblems, GUIDE } from '../../problem.ts'
 
@@ -20,7 +20,7 @@ export const ROUTERS = defineProblems([
 function missingRouter(session: Session): Finding | [] {
   const { node, peer } = session
   const reach = isDown(session) ? session.reach : undefined
-  if (!reach?.isNextHopMissing) return []
+  if (!reach?.isNextHopMissing || lacksLink(session)) return []
   const { address, gateway, interface: name } = reach
   if (gateway !== undefined)
     return warn(`${node} reaches peer ${peer} by the gateway ${gateway}, which does not answer on ${name}`, {

@@ -74,7 +74,7 @@ spec:
                   maximum: 4294967295
                 peerAddress: &a8
                   type: string
-                  description: IP address of the peer.
+                  description: IP address of the peer. A link-local one names its link, as in fe80::1%eth1.
                 password: &a9
                   type: string
                   description: TCP MD5 password (RFC 2385) in clear text.
@@ -194,7 +194,7 @@ spec:
                       message: EnableGracefulRestart cannot be changed after creation
                 interface:
                   type: string
-                  description: Interface of the node for an unnumbered session, instead of peerAddress.
+                  description: Interface of the node for an unnumbered session, instead of peerAddress, or of a link-local peerAddress.
                 localASN:
                   type: integer
                   format: int64
