@@ -30,7 +30,7 @@ function poolSequence(name: string, others: string): string {
   )
 }
 
-/** The webhook admits an undefined community alias, and speakers keep their last valid configuration while it exists. */
+/** The webhook admits an undefined community alias, for which speakers keep their last valid configuration. */
 function advertisementSequence(name: string, others: string): string {
   return (
     `To change ${others} too without withdrawing a route: ` +
