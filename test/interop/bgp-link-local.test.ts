@@ -12,15 +12,13 @@ import { FakeInterfaces } from '../../src/testing/fake-speaker.ts'
 import { currentInterfaces } from '../contract/fresh-network.ts'
 import { besideRouter, has, running } from './bgp-scene.ts'
 import { Bird } from './bird.ts'
-import { FrrPod } from './frr-pod.ts'
-import { FrrSpeaker } from './frr-speaker.ts'
 import { aPeer, FAST } from './speaker.ts'
 
 const NETNS = `bgp-link-local-${process.pid}`
 const WEB = '2001:db8:5::10/128'
 const PEER = aPeer('ipv6', { endpoint: { address: parseAddress('fe80::1')!, zone: 'eth1' }, connectMs: 1000 })
 
-const bird = (more = '') =>
+const bird = () =>
   new Bird({
     netns: NETNS,
     config: `router id 10.20.0.2;
@@ -31,7 +29,8 @@ protocol bgp speaker {
   neighbor fe80::2 as 64500;
   interface "eth1";
   passive on;
-  ${more}
+  password "secret";
+  bfd on;
   ipv6 { import all; export none; };
 }`,
   })
@@ -45,12 +44,12 @@ besideRouter('a link-local peer that names its link', NETNS, () => {
     await must(['ip', '-n', NETNS, '-batch', '-'], { input: setUp('fe80::1') })
   })
 
-  test('native mode: BIRD gets the route on that link, with a password and BFD', async t => {
+  test('BIRD gets the route on that link, with a password and BFD', async t => {
     const liveness = new LinuxLiveness({ worker: bfdWorkerUrl, log: new FakeLog(), metrics: new FakeMetrics(), clock })
     await liveness.start()
     const interfaces = new FakeInterfaces()
     interfaces.set(...currentInterfaces())
-    const { router, speaker } = await running(t, bird('password "secret"; bfd on;'), { liveness, interfaces })
+    const { router, speaker } = await running(t, bird(), { liveness, interfaces })
     t.after(() => liveness.stop())
     await speaker.announce('web', WEB)
     speaker.peer({ ...PEER, password: 'secret', bfdProfile: FAST.name })
@@ -58,22 +57,5 @@ besideRouter('a link-local peer that names its link', NETNS, () => {
     assert.match(await router.ask('show route'), /via fe80::2 on eth1/)
     await waitFor(async () => /fe80::2 +eth1 +Up/.test(await router.ask('show bfd sessions')), 'BFD')
     assert.equal(speaker.native.state()[0]?.address, 'fe80::1%eth1')
-  })
-
-  test('FRR mode: BIRD gets the route on that link', async t => {
-    const [pod, router] = [new FrrPod(), bird()]
-    const speaker = new FrrSpeaker(pod)
-    t.after(async () => {
-      await speaker.protocol.stop()
-      await pod.stop()
-      await router.stop()
-    })
-    await pod.start()
-    await router.start()
-    speaker.follow([PEER])
-    await speaker.announce('web', WEB)
-    speaker.protocol.complete()
-    await has(router, 'ipv6', [WEB])
-    assert.match(await router.ask('show route'), /via fe80::2 on eth1/)
   })
 })

@@ -25,12 +25,7 @@ export function warnFrrK8s(
       'is not possible in frr-k8s mode: there will be no session',
       report,
     )
-    if (routerIn(peer.spec).includes('%'))
-      reportOn('BGPPeer', peer, report).warning({
-        path: 'spec.peerAddress',
-        message: 'frr-k8s cannot name the link of an address: there will be no session',
-        hint: 'write only spec.interface, for an unnumbered session',
-      })
+    warnZone(peer, report)
     const { localASN, dynamicASN, peerASN, myASN } = peer.spec ?? {}
     if (localASN && (dynamicASN === 'internal' || peerASN === myASN))
       reportOn('BGPPeer', peer, report).warning({
@@ -46,6 +41,15 @@ export function warnFrrK8s(
       message: NO_EFFECT,
       hint: 'write an FRRConfiguration with spec.raw: frr-k8s merges it with that of the speaker',
     })
+}
+
+export function warnZone(peer: BGPPeerResource, report: Report): void {
+  if (!routerIn(peer.spec).includes('%')) return
+  reportOn('BGPPeer', peer, report).warning({
+    path: 'spec.peerAddress',
+    message: 'only native mode can name the link of an address: there will be no session',
+    hint: 'write only spec.interface, for an unnumbered session',
+  })
 }
 
 /** `names` without `metallb.io/`. */

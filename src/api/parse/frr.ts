@@ -2,10 +2,9 @@
 
 import type { ConfiguredPeer } from '../../core/config/index.ts'
 import { selectorErrors } from '../../core/config/rules/index.ts'
-import { splitZone } from '../../core/ip/index.ts'
 import { intersects } from '../../core/sets.ts'
 import { type BGPPeerResource, PEER_FROM } from '../bgp-peer.ts'
-import { warnAnnotations } from './frr-k8s.ts'
+import { warnAnnotations, warnZone } from './frr-k8s.ts'
 import { type Report, reportOn } from './objects.ts'
 import { selectedNames } from './selectors.ts'
 import type { Labelled, ShareNode } from './snapshot.ts'
@@ -96,9 +95,8 @@ function overlap(a: Nodes, b: Nodes): boolean {
   return b === 'every' ? a.size > 0 : intersects(a, b)
 }
 
-/** FRR has one neighbor for a link-local address, whatever its link is. */
-function identifier({ peerAddress = '', interface: name = '', vrf }: Spec): string {
-  return `${splitZone(peerAddress).address || name}${vrf ? `-${vrf}` : ''}`
+function identifier({ peerAddress, interface: name = '', vrf }: Spec): string {
+  return `${peerAddress || name}${vrf ? `-${vrf}` : ''}`
 }
 
 /** Warns about settings that FRR does not support. FRR mode only. `parsed`: the same peers with their passwords. */
@@ -109,6 +107,7 @@ export function warnFrr(peers: readonly BGPPeerResource[], parsed: readonly Conf
         path: peer.spec?.password ? 'spec.password' : 'spec.passwordSecret',
         message: 'FRR does not accept a password with a space: in FRR mode there will be no session',
       })
+    warnZone(peer, report)
     const single = 'has no effect in FRR mode: FRR sends one path for each address'
     warnAnnotations('BGPPeer', peer, ['add-path'], single, report)
     const unsigned = 'is not possible in FRR mode: FRR has no TCP-AO, and there will be no session'

@@ -30,7 +30,7 @@ const CASES: [specs: object[], problems: RegExp, mode?: BgpMode][] = [
   [[{ ...WITH_ZONE, interface: 'eth2' }], /^error .* both Address and Interface/],
   [[WITH_ZONE, WITH_INTERFACE], /^warning .* has the same address/],
   [[WITH_ZONE, { peerAddress: 'fe80::1%eth2' }], /^$/],
-  [[WITH_ZONE, { peerAddress: 'fe80::1%eth2' }], /^error .* peer fe80::1 already exists/, 'frr'],
+  [[WITH_INTERFACE], /^warning .* there will be no session/, 'frr'],
   [[WITH_ZONE], /^warning .* there will be no session/, 'frr-k8s'],
 ]
 for (const [specs, problems, mode = 'native'] of CASES)

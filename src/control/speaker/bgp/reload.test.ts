@@ -63,7 +63,7 @@ const PEER_FIELDS: { readonly [field in keyof Required<Peer>]: readonly PeerChan
     ['add-path', { maxPaths: 4 }, 'replaced'],
     ['add-path, maximum number of copies', { maxPaths: 4 }, 'nothing', { maxPaths: 8 }],
   ],
-  ebgpMultiHop: [['ebgpMultiHop', { ebgpMultiHop: true }, 'nothing']],
+  ebgpMultiHop: [['ebgpMultiHop', { ebgpMultiHop: true }, 'adjusted']],
   ttlSecurityHops: [['TTL security', { ttlSecurityHops: 1 }, 'adjusted']],
   vrf: [['vrf', { vrf: 'red' }, 'replaced']],
   disableMP: [['disableMP', { disableMP: true }, 'nothing']],

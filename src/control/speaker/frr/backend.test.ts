@@ -134,6 +134,6 @@ for (const [refuses, extras, peer, on] of [
     setup.bgp.complete()
     await setup.follow(extras, aBgpPeer(peer))
     assert.deepEqual(setup.events, [`${on} frrConfigurationRefused`])
-    assert.match(setup.bgp.view('tor-a', []).why ?? '', refuses)
+    assert.match(setup.bgp.view('tor-a', []).why ?? '', extras ? /line 1 of the ConfigMap bgpextras/ : refuses)
     assert.deepEqual(setup.causes('tor-a'), ['configurationRefused', 'configurationRefused'])
   })

@@ -24,7 +24,7 @@ const COMMAND = anyOf(
   'bgp (ebgp-requires-policy|network import-check|default ipv4-unicast|router-id ADDRESS|log-neighbor-changes)',
   'bgp (graceful-restart( preserve-fw-state)?|long-lived-graceful-restart stale-time N)|maximum-paths N',
   'neighbor NAME (interface )?remote-as (N|internal|external)|neighbor NAME local-as N( no-prepend)?( replace-as)?',
-  'neighbor NAME (activate|shutdown|passive|interface NAME|graceful-restart|disable-connected-check' +
+  'neighbor NAME (activate|shutdown|passive|graceful-restart|disable-connected-check' +
     '|bfd( profile NAME)?|route-map NAME (in|out))',
   'neighbor NAME (ebgp-multihop( N)?|ttl-security hops N|port N' +
     '|timers (N|connect) N|update-source NAME|local-role [a-z-]+)',

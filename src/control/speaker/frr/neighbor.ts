@@ -16,6 +16,7 @@ export function neighborId(peer: Peer): string {
 /** Why FRR cannot have a session with the peer. Undefined if it can. */
 export function neighborProblem(peer: Peer): string | undefined {
   if (peer.aoKeys) return 'FRR cannot sign sessions with TCP-AO: use a password, or native mode'
+  if (zoneOf(peer.endpoint)) return 'FRR mode cannot name the link of an address: write only spec.interface'
   if (peer.localAsn !== undefined && peer.localAsn === peer.remoteAs)
     return `FRR cannot show the peer its own AS ${peer.localAsn} (spec.localASN)`
   const words = { interface: 'interface' in peer.endpoint ? peer.endpoint.interface : undefined, vrf: peer.vrf }
@@ -39,12 +40,10 @@ export function sessionLines(peer: Peer): Block[] {
   const name = neighborName(peer)
   const { myAsn, remoteAs, ebgpMultiHop, ttlSecurityHops, localAsn, port, holdMs, keepaliveMs, connectMs } = peer
   const { password, sourceAddress, gracefulRestart, bfdProfile, passive, role } = peer
-  const zone = zoneOf(peer.endpoint)
   const external = isExternal(peer)
   const timers = holdMs !== undefined && keepaliveMs !== undefined
   const settings = [
     `${'interface' in peer.endpoint ? 'interface ' : ''}remote-as ${remoteAs}`,
-    zone && `interface ${zone}`,
     ebgpMultiHop && !ttlSecurityHops && 'ebgp-multihop', // FRR accepts only one of the two
     ttlSecurityHops && `ttl-security hops ${ttlSecurityHops}`,
     external && localAsn && localAsn !== myAsn && `local-as ${localAsn} no-prepend replace-as`,

@@ -68,7 +68,7 @@ function withFrr<One extends Session>(session: One, clues: Evidence | undefined)
   const { node, spec, cause, address } = session
   const { sessions } = clues?.frr?.find(one => one.node === node) ?? {}
   if (sessions === undefined || address === undefined || cause !== undefined) return session
-  const named = sessions.filter(one => one.address === splitZone(address).address)
+  const named = sessions.filter(one => one.address === address)
   const found = named.find(({ vrf }) => vrf === (spec.vrf || 'default')) ?? named[0]
   if (found === undefined) return { ...session, state: 'idle', why: undefined, mayBeOld: false, isUnknownToFrr: true }
   const { vrf: _, ...current } = found
