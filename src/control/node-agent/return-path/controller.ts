@@ -107,14 +107,12 @@ export class ReturnPathController implements Task {
     const plan = planReturnPaths({
       ...kernel.read(),
       annotation: nodes.get({ name: node })?.metadata.annotations?.[GATEWAYS_ANNOTATION] ?? '',
-      peers: peers
-        .list()
-        .flatMap(peer =>
-          peerAddressesOf(peer).map(text => ({
-            address: parseAddress(splitZone(text).address),
-            interface: peer.spec?.interface,
-          })),
-        ),
+      peers: peers.list().flatMap(peer =>
+        peerAddressesOf(peer).map(text => ({
+          address: parseAddress(splitZone(text).address),
+          interface: peer.spec?.interface,
+        })),
+      ),
       slots: slotCount(reservation),
       previous: this.#nextHops,
       rpFilter: name => rpFilterOf(name, network),
