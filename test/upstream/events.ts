@@ -27,7 +27,7 @@ export interface ClusterEvent {
   run(scene: Scene): unknown
   /** Ends a fault that would last. */
   repair?(scene: Scene): unknown
-  /** How long to wait for all clients to be served: with `repair` before it, otherwise after the cluster has recovered. */
+  /** How long to wait for all clients to be served: before `repair`, or else after the cluster has recovered. */
   readonly maxSeconds?: number
 }
 

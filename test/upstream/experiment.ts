@@ -153,7 +153,8 @@ export class Experiment {
       const unready = (await this.#pods()).filter(pod => !isReady(pod))
       missing = unready.map(({ metadata }) => `${metadata.namespace}/${metadata.name}`)
       if (missing.length === 0) missing = await this.#router.lacksRoutes(routed)
-      return missing.length === 0 || (await sleep(700, false)) // a list of all Pods takes CPU time from those that start
+      if (missing.length > 0) await sleep(700) // a list of all Pods takes CPU time from those that start
+      return missing.length === 0
     }, 'Pods and routes').catch(error => {
       throw new Error(`${error.message}: ${missing.join(', ')}`)
     })

@@ -1,4 +1,4 @@
-/** Three installations in one cluster. Their manifests are the shipped ones, but for namespace, class, ports and webhooks. */
+/** Three installations in one cluster, with the shipped manifests but for namespace, class, ports and webhooks. */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { apply, kubectl, NAMESPACE } from '../cluster/cluster.ts'

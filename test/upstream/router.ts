@@ -8,7 +8,7 @@ import { Daemons } from '../interop/daemon.ts'
 import { INSTALLATIONS } from './results.ts'
 import { ASN, bgpPortOf } from './workload.ts'
 
-/** ECMP by addresses and ports. Policy 1 would reuse the hash of the client's socket, which changes at a retransmission. */
+/** ECMP by addresses and ports. Policy 1 would reuse the client's own hash, which changes at a retransmission. */
 const HASH_BY_FLOW = ['ipv4', 'ipv6'].flatMap(family => [
   `net.${family}.fib_multipath_hash_fields=0x37`,
   `net.${family}.fib_multipath_hash_policy=3`,
@@ -49,7 +49,8 @@ export class Router extends Daemons {
     const file = join(this.dir, 'bird.conf')
     writeFileSync(file, configuration())
     await must(['bird', '-p', '-c', file])
-    this.spawn(['nice', '-n', '-15', 'bird', '-f', '-c', file, '-s', join(this.dir, 'bird.ctl')]) // a real router has its own CPU
+    // A real router does not share its CPU with the nodes.
+    this.spawn(['nice', '-n', '-15', 'bird', '-f', '-c', file, '-s', join(this.dir, 'bird.ctl')])
   }
 
   /** Those of the addresses that are not routed to every node. */

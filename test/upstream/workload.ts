@@ -1,4 +1,4 @@
-/** The configuration, Pods and Services of each installation. They share no Pod, since one of them marks Pods as not ready. */
+/** The configuration, Pods and Services of each installation. They share no Pod, since `ha` marks Pods as not ready. */
 import { hash } from 'node:crypto'
 import { plan } from '../cluster/cluster.ts'
 import { classOf, namespaceOf, portOf } from './installations.ts'
