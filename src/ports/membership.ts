@@ -84,6 +84,8 @@ export interface PeerFacts {
   readonly hasFoundAll: boolean
   /** By the rule of `--require-majority`. */
   readonly isMinority: boolean
+  /** It reaches exactly one other speaker. */
+  readonly isPair: boolean
   readonly isAnotherActive: boolean
   readonly isAnotherStarting: boolean
   /** A speaker that this one reaches has been stable for its whole hold-down period. */

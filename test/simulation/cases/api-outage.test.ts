@@ -83,3 +83,10 @@ test('with --no-fail-back, addresses stay away from a node that rebooted with th
   await trial.expectNoMove(QUIET_MS)
   assert.equal(trial.stateOf('node3'), 'Active')
 })
+
+test('speakers without the API server defend their clients against a node that only sends', async () => {
+  const trial = await Trial.start(3, { apiNode: 'node1' })
+  trial.fault('one-way-loss', ['node2', 'node3', 'client'], ['node1'])
+  await trial.world.run(14_000)
+  assert.ok(!trial.used.includes('node1'))
+})

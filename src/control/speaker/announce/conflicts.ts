@@ -10,6 +10,7 @@ import {
   type Informer,
   LAYER2_METRICS,
   type Logger,
+  type Members,
   type Metrics,
   type SpeakerLookup,
   type Task,
@@ -24,7 +25,7 @@ export interface ConflictWatchOptions {
   readonly layer2: Layer2Protocol
   readonly claims: AddressClaims
   /** Tells whether a MAC belongs to another speaker. */
-  readonly membership?: SpeakerLookup
+  readonly membership?: SpeakerLookup & Partial<Members>
   readonly lifecycle?: Pick<Lifecycle, 'onAnnounceAgain' | 'send'>
   readonly watches?: Pick<Watches, 'isBehind'>
   readonly services: Informer<ServiceResource>
@@ -173,10 +174,12 @@ export class ConflictWatch implements Task {
     conflict.claim = { ...claim, count: 0 }
     conflict.timer = this.#options.clock.after(REPEAT_MS, () => this.#timeout(key))
     // After a network partition two speakers may have announced it. Then announcing it again is enough.
-    conflict.isContested = this.#options.membership?.speakerOf?.(claim.mac) !== undefined
-    if (!conflict.isContested) this.#report(claim)
-    // The other speaker may know better. If it does not, it asks for an announcement when it gives up.
-    else if (this.#options.watches?.isBehind()) return
+    const { membership, watches } = this.#options
+    const speaker = membership?.speakerOf?.(claim.mac)
+    conflict.isContested = speaker !== undefined
+    if (speaker === undefined) this.#report(claim)
+    // Another member may know better. If it does not, it asks for an announcement when it gives up.
+    else if (watches?.isBehind() && membership?.members?.()?.has(speaker)) return
     this.#options.claims.reannounce(parseAddress(claim.ip)!)
   }
 

@@ -14,15 +14,19 @@ export function nextHoldDown(before: HoldDown, facts: Facts): HoldDown {
   // Memberlist forgets dead nodes, after which this one misses nobody.
   if (facts.reach === 'none' || (before.at === 'away' && !facts.isAnotherActive)) return { ...state, at: 'away' }
 
-  const at = facts.isAnotherStable ? 'held' : 'settling'
+  const isSearching = nowMs - before.sinceMs < DURATIONS.search
+  const wasAway = before.at === 'away' || (isSearching && before.wasAway)
+  // A single other speaker that misses all the rest was alone too. If it was frozen, it still calls itself stable.
+  const wereBothAlone = wasAway && facts.isPair && facts.hasFoundAll
+  const at = facts.isAnotherStable && !wereBothAlone ? 'held' : 'settling'
   if (before.at === 'off' || before.at === 'away' || usable.some(name => before.interfaces.get(name) === false)) {
     const isRepeated = nowMs - before.untilMs < MAX_HOLD_FACTOR * holdDownMs
     const grown = isRepeated ? Math.min(2 * before.factor, MAX_HOLD_FACTOR) : 1
     // A link and the other speakers come back one after the other, which is one return.
-    const factor = nowMs - before.sinceMs < DURATIONS.search ? before.factor : grown
-    return { at, sinceMs: nowMs, untilMs: nowMs + factor * holdDownMs, factor, interfaces }
+    const factor = isSearching ? before.factor : grown
+    return { at, sinceMs: nowMs, untilMs: nowMs + factor * holdDownMs, factor, wasAway, interfaces }
   }
   if (nowMs >= before.untilMs) return { ...state, at: 'stable' }
   // At first, gossip still says what the others were before the cut.
-  return nowMs - before.sinceMs < DURATIONS.search ? { ...state, at } : state
+  return isSearching ? { ...state, at } : state
 }

@@ -55,6 +55,8 @@ export interface HoldDown {
   readonly sinceMs: number
   readonly untilMs: number
   readonly factor: number
+  /** The period began when it found other speakers again. */
+  readonly wasAway?: boolean
   /** Each interface of the advertisements that has been usable, and whether it is now. */
   readonly interfaces: ReadonlyMap<string, boolean>
 }
