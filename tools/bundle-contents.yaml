@@ -58,6 +58,7 @@ controller:
   - control/controller/other-hosts
   - control/controller/owners
   - control/controller/pool-status
+  - control/controller/records
   - control/controller/services
   - control/controller/webhooks
   - control/shared

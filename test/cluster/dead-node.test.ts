@@ -174,7 +174,7 @@ describe('fast endpoint removal', () => {
     assert.deepEqual(await conditions(), atStart)
   }
 
-  test('a frozen speaker on a living node causes no report, touches no Pod, and leaves no error in the log of kubelet', async () => {
+  test('a frozen speaker on a living node causes no report, no change to a Pod and no error of kubelet', async () => {
     const errors = () => readFileSync(join(dir, lost, 'log/kubelet.log'), 'utf8').match(/TLS handshake error.*/g)
     const atStart = errors()
     await isHarmless(

@@ -102,7 +102,7 @@ describe('open connections', { skip: whyNoLab() ?? false }, () => {
     ['hang', 'SIGSTOP', 'hung'],
     ['are killed', 'SIGKILL', 'stopped'],
   ] as const)
-    test(`clients move when kubelet and speaker ${name}, although the Node is ready and its kernel answers`, async t => {
+    test(`clients move when kubelet and speaker ${name}, on a ready Node whose kernel answers`, async t => {
       await open(t)
       for (const program of ['kubelet', 'speaker']) process.kill(lab.pid(`${program}-${owner}`)!, signal)
       const interim = await interimOwner()

@@ -10,7 +10,8 @@ import {
 } from './results.ts'
 
 const COLUMNS = PROTOCOLS.flatMap(protocol => POLICIES.map(policy => ({ protocol, policy })))
-const LEGEND = `Each cell has upstream / ours by default / ours with high availability: the seconds in which new connections failed.
+const LEGEND = `Each cell has upstream / ours by default / ours with high availability:
+the seconds in which new connections failed.
 "R" means that open connections were reset, and "H" that some hang. Bold is worse than upstream.`
 
 const columnOf = ({ protocol, policy }: (typeof COLUMNS)[number]) =>

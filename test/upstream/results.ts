@@ -104,7 +104,10 @@ function whyNewConnectionsAreWorse(ours: Measurement, upstream: Measurement): st
   return Object.entries(ours.outages).flatMap(([address, own], family) => {
     const theirs = families[family] ?? families[0]!
     if (secondsOf(own) > secondsOf(theirs) + margin)
-      return `new connections to ${address} failed for ${secondsOf(own).toFixed(1)} s, upstream's for ${secondsOf(theirs).toFixed(1)} s`
+      return (
+        `new connections to ${address} failed for ${secondsOf(own).toFixed(1)} s, ` +
+        `upstream's for ${secondsOf(theirs).toFixed(1)} s`
+      )
     if (failedIn(own) > failedIn(theirs) * MARGIN_FACTOR + (margin * 1000) / CONNECT_INTERVAL_MS)
       return `${failedIn(own)} new connections to ${address} failed, and ${failedIn(theirs)} of upstream's`
     return []

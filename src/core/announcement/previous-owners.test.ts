@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { aClusterState, aNode, anAdvertisement, NODES, type Scenario } from '../../testing/cluster-state.ts'
 import { formatReason } from '../reason.ts'
-import { type Admitted, admit, PreviousOwnerPlanner, whyNotForwarding } from './index.ts'
+import { type Admitted, admit, type ClusterState, PreviousOwnerPlanner, whyNotForwarding } from './index.ts'
 
 const [A, B, C] = NODES as [string, string, string]
 const preferredNodes = new Map([
@@ -11,10 +11,14 @@ const preferredNodes = new Map([
 ])
 
 /** The order of the election is A, B, C. */
-function plannerOf(stopped: string[], scenario: Scenario = {}) {
+function plannerOf(stopped: string[], scenario: Scenario = {}, more: Partial<ClusterState> = {}) {
   const members = NODES.filter(node => !stopped.includes(node))
   const state = aClusterState({ members, ads: [anAdvertisement({ preferredNodes })], ...scenario })
-  const planner = new PreviousOwnerPlanner({ ...state, absentSpeakers: new Map(stopped.map(node => [node, 0])) })
+  const planner = new PreviousOwnerPlanner({
+    ...state,
+    ...more,
+    absentSpeakers: new Map(stopped.map(node => [node, 0])),
+  })
   const admitted = admit(state.service, state.config) as Admitted
   return {
     stoppedBefore: (node: string) => planner.stoppedBefore(node, admitted),
@@ -41,8 +45,12 @@ test('the interim owner is the first of the other speakers', () => {
 
 test('a speaker that is back is still the previous owner while its first check is pending', () => {
   const report = { forwarding: 'confirmed', failingPorts: [], drainCordoned: false } as const
-  const reports = { [A]: { ...report, forwarding: 'failed' }, [B]: report, [C]: report } as const
-  assert.deepEqual(plannerOf([A], { members: NODES, reports }).stoppedBefore(B), [A])
+  const reports = new Map([
+    [A, { ...report, forwarding: 'failed' }],
+    [B, report],
+    [C, report],
+  ] as const)
+  assert.deepEqual(plannerOf([A], { members: NODES }, { reports }).stoppedBefore(B), [A])
 })
 
 for (const [node, expected] of [

@@ -1,4 +1,4 @@
-/** Which nodes send a router the routes of a Service. A ServiceBGPStatus alone says only which peers should get them. */
+/** Which nodes send a router the routes of a Service. A ServiceBGPStatus says only which peers should get them. */
 import { notSentOf, type ServiceBGPStatusResource } from '../../api/index.ts'
 import { FAMILY_NAMES, type Family, isLinkLocal, parseAddress } from '../../core/ip/index.ts'
 import { groupBy } from '../../core/sets.ts'

@@ -5,7 +5,10 @@ import { deferAccept } from '../sockets/socket-options.ts'
 import { descriptorOf } from '../sockets/tcp.ts'
 import type { HealthzSetup } from './thread.ts'
 
-/** Lets a thread accept connections of a listening HTTP server. The server must outlive the thread. @throws SystemError */
+/**
+ * Lets a thread accept connections of a listening HTTP server. The server must outlive the thread.
+ * @throws SystemError
+ */
 export function shareProbePort(server: Server): HealthzSetup {
   const fd = descriptorOf(server)!
   deferAccept(fd) // the thread cannot wait for a request

@@ -28,7 +28,7 @@ const RESPONSE = Buffer.from(
   ].join('\r\n'),
 )
 
-/** Adds the answers to a task. That task must end the process if the main thread is blocked, as kubelet no longer will. */
+/** Adds the answers to a task, which must end the process if the main thread is blocked, as kubelet no longer will. */
 export class WithHealthz implements CoScheduledTask {
   readonly #task: CoScheduledTask
   readonly #setup: HealthzSetup

@@ -24,7 +24,7 @@ async function announcing() {
   return { setup, reported: () => reasons, warnings: () => recorder.events.filter(one => one.includes('routeNotSent')) }
 }
 
-test('a Service gets one Warning when its only router lacks the family, and none while the session is down', async () => {
+test('a Service gets one Warning when its only router lacks the family, none while the session is down', async () => {
   const { setup, warnings } = await announcing()
   await setup.router('192.0.2.1', { families: ['ipv4'] })
   setup.setPeers(DUAL_STACK)

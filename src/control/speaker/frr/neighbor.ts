@@ -33,7 +33,7 @@ function passwordProblem(password: string | undefined): string | undefined {
   return /\s/.test(password) ? 'the password contains a space, which FRR does not accept' : undefined
 }
 
-/** As in FRR's profile for data centres. With its usual 120 s, a router that returns would wait that long for routes. */
+/** As in FRR's profile for data centres. With its usual 120 s, a returning router would wait that long for routes. */
 const DEFAULT_CONNECT_MS = 10_000
 
 export function sessionLines(peer: Peer): Block[] {

@@ -220,7 +220,7 @@ export function detailsOf(session: Session): Details {
   return { ...(session.neighbor && { check: 'session' }), node: session.node, evidence: evidenceOf(session) }
 }
 
-/** The address by which the router knows the node. Unless a connection has shown it, the Node's own is the best guess. */
+/** The address by which the router knows the node. Unless a connection shows it, the Node's own is the best guess. */
 export function neighborAddress(session: Session): string {
   const { node, test, localAddress, neighbor, spec, nodeAddresses } = session
   const known =

@@ -25,7 +25,9 @@ export const NO_REPLY = defineProblems([
     describe: ({ from, via, port }) => ({
       statement: `a firewall rejects connections of ${from} to ${via} port ${port}`,
       cause: 'it answers with the ICMPv6 error "administratively prohibited"',
-      fix: `on ${from} and the nodes of the endpoints, look in nft list ruleset or ip6tables-save for a rule that rejects`,
+      fix:
+        `on ${from} and the nodes of the endpoints, ` +
+        'look in nft list ruleset or ip6tables-save for a rule that rejects',
     }),
   }),
   lossProblem({
