@@ -2,7 +2,14 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { aClusterState, aNode, anAdvertisement, NODES, type Scenario } from '../../testing/cluster-state.ts'
 import { formatReason } from '../reason.ts'
-import { type Admitted, admit, type ClusterState, PreviousOwnerPlanner, whyNotForwarding } from './index.ts'
+import {
+  type Admitted,
+  admit,
+  type ClusterState,
+  type NodeReport,
+  PreviousOwnerPlanner,
+  whyNotForwarding,
+} from './index.ts'
 
 const [A, B, C] = NODES as [string, string, string]
 const preferredNodes = new Map([
@@ -45,11 +52,11 @@ test('the interim owner is the first of the other speakers', () => {
 
 test('a speaker that is back is still the previous owner while its first check is pending', () => {
   const report = { forwarding: 'confirmed', failingPorts: [], drainCordoned: false } as const
-  const reports = new Map([
+  const reports = new Map<string, NodeReport>([
     [A, { ...report, forwarding: 'failed' }],
     [B, report],
     [C, report],
-  ] as const)
+  ])
   assert.deepEqual(plannerOf([A], { members: NODES }, { reports }).stoppedBefore(B), [A])
 })
 
