@@ -26,6 +26,7 @@ let log: FakeLog
 let watch: ConflictWatch
 /** How often all speakers were asked to announce again. */
 let requests: number
+let isBehind: boolean
 
 beforeEach(() => {
   const kube = new FakeKube()
@@ -36,6 +37,7 @@ beforeEach(() => {
   metrics = new FakeMetrics()
   log = new FakeLog()
   requests = 0
+  isBehind = false
   layer2 = new Layer2Protocol({
     node: 'node-a',
     responder: new FakeResponder(),
@@ -50,7 +52,8 @@ beforeEach(() => {
     metrics,
     clock,
     log,
-    membership: { speakerOf: mac => (mac === SPEAKER ? 'node-b' : undefined) },
+    membership: { speakerOf: mac => (mac === SPEAKER ? 'node-b' : undefined), members: () => new Set(['node-b']) },
+    watches: { isBehind: () => isBehind },
     lifecycle: { send: () => void requests++, onAnnounceAgain: () => () => {} },
   })
   watch.start()
@@ -161,6 +164,18 @@ test('a claim by another speaker, e.g. after a partition, is answered by an anno
   hear(VIP, 1, SPEAKER)
   clock.advance(TAKEOVER_MS)
   assert.deepEqual([recorder.events, log.lines, detected()], [[], [], undefined])
+  assert.deepEqual(claims.reannounced, [VIP])
+})
+
+test('a speaker whose watches are behind answers the claim of another as soon as they have caught up', () => {
+  announce('default/web', VIP)
+  clock.advance(TAKEOVER_MS)
+  isBehind = true
+  hear(VIP, 1, SPEAKER)
+  clock.advance(2 * TAKEOVER_MS)
+  assert.deepEqual(claims.reannounced, [])
+  isBehind = false
+  clock.advance(500)
   assert.deepEqual(claims.reannounced, [VIP])
 })
 

@@ -42,6 +42,7 @@ export interface ConflictWatchOptions {
 export const TAKEOVER_MS = 2000
 /** A lasting conflict is reported and answered once in this time. RFC 5227 section 2.4 allows every 10 s. */
 export const REPEAT_MS = 60_000
+const RECHECK_MS = 500
 /** The most pairs of address and MAC that are tracked at a time. */
 const MAX_CONFLICTS = 1000
 /** The most MACs of one address with a series of their own. */
@@ -171,15 +172,16 @@ export class ConflictWatch implements Task {
       this.#conflicts.delete(key)
       return
     }
-    conflict.claim = { ...claim, count: 0 }
-    conflict.timer = this.#options.clock.after(REPEAT_MS, () => this.#timeout(key))
-    // After a network partition two speakers may have announced it. Then announcing it again is enough.
-    const { membership, watches } = this.#options
+    const { membership, watches, clock } = this.#options
     const speaker = membership?.speakerOf?.(claim.mac)
     conflict.isContested = speaker !== undefined
+    // Another member may know better, so the answer waits until this speaker is up to date.
+    const waits = speaker !== undefined && watches?.isBehind() && membership?.members?.()?.has(speaker)
+    conflict.timer = clock.after(waits ? RECHECK_MS : REPEAT_MS, () => this.#timeout(key))
+    if (waits) return
+    conflict.claim = { ...claim, count: 0 }
+    // After a network partition two speakers may have announced it. Then announcing it again is enough.
     if (speaker === undefined) this.#report(claim)
-    // Another member may know better. If it does not, it asks for an announcement when it gives up.
-    else if (watches?.isBehind() && membership?.members?.()?.has(speaker)) return
     this.#options.claims.reannounce(parseAddress(claim.ip)!)
   }
 
