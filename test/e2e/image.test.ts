@@ -5,6 +5,7 @@ import { join, resolve } from 'node:path'
 import { after, before, describe, test } from 'node:test'
 import { parseAllDocuments } from 'yaml'
 import { must, run } from '../../src/lab/index.ts'
+import { buildInfo } from '../../tools/build-info.ts'
 import { whyNotInstalled } from '../skip.ts'
 import { IMAGES, imageRoot, whyNoImages } from './image-root.ts'
 
@@ -55,6 +56,7 @@ describe('the images', { skip: whyNoImages() ?? whyNotInstalled('buildah') }, ()
     const args = [
       `--build-arg=METALLB_BUILD_VERSION=${Labels['org.opencontainers.image.version']}`,
       `--build-arg=METALLB_BUILD_COMMIT=${Labels['org.opencontainers.image.revision']}`,
+      `--build-arg=METALLB_BUILD_BRANCH=${buildInfo('.').branch}`,
     ]
     const options = ['--isolation=chroot', '--network=host', ...machine, node, ...args, '--target=controller']
     await must([...store, 'build', ...options, '--file=deploy/image/Dockerfile', '--tag=built', '.'], SLOW)

@@ -181,7 +181,7 @@ describe('removing labs', { skip }, () => {
     const { processes } = readState(labDirectory('labcrash'))!
     assert.deepEqual(
       processes.filter(isRunning).map(({ name }) => name),
-      ['apiserver', 'relay'],
+      ['apiserver', 'relay', 'kubelet-node1'],
     )
     supervisor.kill('SIGKILL')
     await waitFor(() => !processes.some(isRunning), 'the processes to die with their supervisor')
