@@ -126,5 +126,5 @@ test('a node whose only session is down is not on the path', () => {
 test('if its speaker does not answer, its BGPSessionState says so', () => {
   const status = { node: 'n1', peer: '192.0.2.1', bgpStatus: 'Idle' }
   const state = object('frrk8s.metallb.io/v1beta1', 'BGPSessionState', { name: 'n1-tor' }, { status })
-  assert.deepEqual(namesAt({ objects: { ...BY_BGP, state } }).node, ['n2', 'n3'])
+  assert.deepEqual(namesAt({ objects: BY_BGP, cluster: { sessionStates: [state] } }).node, ['n2', 'n3'])
 })
