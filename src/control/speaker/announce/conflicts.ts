@@ -42,6 +42,7 @@ export interface ConflictWatchOptions {
 export const TAKEOVER_MS = 2000
 /** A lasting conflict is reported and answered once in this time. RFC 5227 section 2.4 allows every 10 s. */
 export const REPEAT_MS = 60_000
+/** No event says that the watches have caught up, so an answer that waits for them looks this often. */
 const RECHECK_MS = 500
 /** The most pairs of address and MAC that are tracked at a time. */
 const MAX_CONFLICTS = 1000
