@@ -4,7 +4,6 @@ import { type BuildOptions, build } from 'esbuild'
 import { pageOptions } from '../src/apps/console/page-files.ts'
 import { isFresh } from '../src/lab/index.ts'
 import { BUNDLES, bundleOptions, singleFileOptions } from './bundles.ts'
-import { addCodeCache } from './code-cache.ts'
 import { licensesOf, packagesOf } from './licenses.ts'
 
 if (process.argv.includes('--if-stale') && isFresh('dist/daemons/metallb.js')) process.exit()
@@ -19,7 +18,6 @@ const bundles: BuildOptions[] = [
 ]
 const built = await Promise.all(bundles.map(options => build({ ...options, metafile: true })))
 await writeFile(`${next}/daemons/package.json`, '{ "type": "commonjs" }\n')
-addCodeCache(`${next}/daemons`)
 await chmod(single, 0o755)
 const metafiles = built.map(({ metafile }) => metafile!)
 await writeFile(`${next}/LICENSES.txt`, licensesOf(metafiles))

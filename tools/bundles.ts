@@ -8,7 +8,6 @@ import type { BuildOptions, Plugin } from 'esbuild'
 import { buildPage } from '../src/apps/console/page-files.ts'
 import { readFlavours } from '../src/apps/operator/flavours.ts'
 import { buildInfo } from './build-info.ts'
-import { CACHED_BUNDLE } from './code-cache.ts'
 
 /** Programs by the name of their file. The threads of a daemon lie beside it. */
 const ENTRIES = {
@@ -59,13 +58,8 @@ const onDemand: Plugin = {
     build.onResolve({ filter: /./ }, ({ path, resolveDir, kind }) => {
       const name = names.get(path.startsWith('.') ? relative('.', resolve(resolveDir, path)) : path)
       if (name === undefined || kind === 'entry-point') return undefined
-      if (`${name}.js` === CACHED_BUNDLE) return { path: CACHED_BUNDLE, namespace: 'cached' }
       return { path: `./${name}.js`, external: true, sideEffects: false }
     })
-    build.onLoad({ filter: /./, namespace: 'cached' }, ({ path }) => ({
-      contents: `module.exports = require('./code-cache.ts').requireWithCache(__dirname + '/${path}')`,
-      resolveDir: 'src/adapters/system',
-    }))
   },
 }
 

@@ -16,10 +16,8 @@ import {
   writeFileSync,
 } from 'node:fs'
 import { basename, dirname, join, resolve } from 'node:path'
-import { CODE_CACHE_SUFFIX } from '../../src/adapters/system/code-cache.ts'
 import { NODE_FLAGS } from '../../src/adapters/system/node-flags.ts'
 import { must, run } from '../../src/lab/index.ts'
-import { addCodeCache } from '../code-cache.ts'
 
 /** Architectures by the name that images and Debian have for them, with Node's. */
 export const ARCHITECTURES = { amd64: 'x64', arm64: 'arm64' } as const
@@ -50,8 +48,6 @@ export async function writeLayers(architecture: Architecture, dir: string): Prom
   const [runtime, program] = [join(dir, 'runtime'), join(dir, 'program')]
   await writeRuntime(runtime, { packages, debian, architecture })
   writeProgram(program, join(packages, '@koromix'))
-  // Only the image's own Node can make the cache.
-  if (ARCHITECTURES[architecture] === process.arch) addCodeCache(join(program, BUNDLES), join(runtime, NODE))
   for (const source of ['npm', 'debian']) rmSync(join(dir, source), { recursive: true })
   return [runtime, program]
 }
@@ -159,8 +155,7 @@ async function neededBy(files: readonly string[], provided: ReadonlyMap<string, 
 
 function writeProgram(root: string, nativeLibrary: string): void {
   const home = join(root, 'metallb')
-  const filter = (file: string) => !file.endsWith('.map') && !file.endsWith(CODE_CACHE_SUFFIX)
-  cpSync('dist/daemons', join(root, BUNDLES), { recursive: true, filter })
+  cpSync('dist/daemons', join(root, BUNDLES), { recursive: true, filter: file => !file.endsWith('.map') })
   cpSync(nativeLibrary, join(home, 'node_modules/@koromix'), {
     recursive: true,
     filter: file => !file.includes('musl'),
