@@ -91,6 +91,14 @@ test('a node that waits for the rules that keep connections does not blame kube-
   assert.match(check.problem.fix!, /return-path Pod/)
 })
 
+test('a node stops reporting a failure as soon as it is over, also while all other nodes fail', async () => {
+  const passing = new Set([HEALTH, NO_RULES])
+  const { verdictAfter } = await open(passing, 'failed')
+  assert.equal(await verdictAfter(2000), 'failed')
+  passing.delete(NO_RULES)
+  assert.equal(await verdictAfter(500), 'confirmed')
+})
+
 test('a cluster without kube-proxy gets no event and no series', async () => {
   const { verdictAfter, events, metrics } = await open(new Set(), 'failed')
   assert.equal(await verdictAfter(2 * GRACE_MS), 'unknown')

@@ -193,7 +193,8 @@ export class ForwardingCheck implements Task {
     if (this.#port.isPortless) return false
     const { forwarding } = this.#verdict
     if (forwarding === 'confirmed') return this.#wasCutOff
-    return forwarding === 'assumed' || this.#otherReports().some(passesCheck)
+    // The first node that passes takes the addresses of all that report a failure, so that report must be current.
+    return forwarding !== 'unknown' || this.#otherReports().some(passesCheck)
   }
 
   #otherReports(): NodeReport[] {
