@@ -22,7 +22,7 @@ export interface Reason<Code extends string = ReasonCode> extends Partial<Wordin
   readonly message: string
   /**
    * Replaces `message` in the events and conditions of a Service, whose owner may have no permission to read the
-   * object.
+   * object. If that is another Service, it replaces the object's name too.
    */
   readonly forTenant?: string
   /** The object that caused the decision. */

@@ -100,7 +100,7 @@ export class Adoption {
     const message = `${why}, will attempt for new IP assignment: ${assigned.text}`
     this.#result.event({ type: 'Normal', reason: 'ClearAssignment', message })
     const msg = 'current IP not allowed by config, clearing'
-    this.#result.log('info', { event: 'clearAssignment', error: assigned.wholeText, msg })
+    this.#result.log('info', { event: 'clearAssignment', error: assigned.logText, msg })
     this.#result.reasons.push(...assigned.reasons)
     const keeps = (address: Address) => !(this.#allocator.assign(this.#service, [address]) instanceof AllocationRefusal)
     if (current.length < 2 || !current.some(keeps)) this.#allocator.release(key)

@@ -96,7 +96,7 @@ export class Assignment {
     }
     const message = `Failed to allocate IP for "${this.#service.key}": ${refusal.text}`
     this.#result.event({ type: 'Warning', reason: 'AllocationFailed', message, lasts: true })
-    this.#result.log('error', { op: 'allocateIPs', error: refusal.wholeText, msg: 'IP allocation failed' })
+    this.#result.log('error', { op: 'allocateIPs', error: refusal.logText, msg: 'IP allocation failed' })
     this.#result.refused('AllocationFailed', refusal)
   }
 
@@ -143,7 +143,7 @@ export class Assignment {
   #short(held: Allocation, what: string, refusal: AllocationRefusal): AllocationResult {
     const message = `${what}: ${refusal.text}`
     this.#result.event({ type: 'Normal', reason: 'AdditionalAssignFailed', message, lasts: true })
-    this.#result.log('info', { event: 'tryAssignAdditionalIP', error: refusal.wholeText, msg: message })
+    this.#result.log('info', { event: 'tryAssignAdditionalIP', error: refusal.logText, msg: message })
     this.#result.refused('AdditionalAssignFailed', refusal)
     return this.#result.build(held.addresses, 'success')
   }

@@ -8,6 +8,7 @@ import { type Reason, worded } from '../reason.ts'
 import type { Service } from '../service.ts'
 import { shortList } from '../words.ts'
 import { portNames } from './share.ts'
+import { FOREIGN_SERVICE, isForeign } from './tenants.ts'
 
 /** A range of node, pod or cluster IP addresses, or an external IP. */
 export interface UsedRange {
@@ -119,8 +120,7 @@ export function clusterUseWarning(address: Address, service: Service, users: rea
         fix: 'remove it there, or name another address',
       })
     const named = naming(`Service ${external.key}`)
-    const isNeighbor = external.key.startsWith(`${service.namespace}/`)
-    const forTenant = (isNeighbor ? named : naming('a Service in another namespace')).message
+    const forTenant = (isForeign(external.key, service) ? naming(FOREIGN_SERVICE) : named).message
     return { code: 'externalIPConflict', ...named, forTenant }
   }
   return undefined

@@ -15,6 +15,7 @@ import {
 } from './share.ts'
 import type { Holding, Use } from './space.ts'
 import type { Place } from './table.ts'
+import { nameForTenant } from './tenants.ts'
 import { quote } from './text.ts'
 import { inTurn } from './turns.ts'
 
@@ -87,8 +88,9 @@ export function sharingObjection(
   const needs = [{ kind: 'address', ...address } as const]
   const refusal = (reasons: readonly Reason[]) => {
     const names = [...useAt(place)!.holders.keys()].filter(key => key !== service.key).sort()
-    const message = `can't change sharing key for ${quote(service.key)}, address also in use by ${names.join(',')}`
-    return new AllocationRefusal(message, reasons, needs)
+    const shown = [...new Set(names.map(key => nameForTenant(key, service)))].sort()
+    const inUseBy = `can't change sharing key for ${quote(service.key)}, address also in use by`
+    return new AllocationRefusal(`${inUseBy} ${names.join(',')}`, reasons, needs, `${inUseBy} ${shown.join(',')}`)
   }
   if (earlier.some(other => keepsApart(pool, other, holding))) return refusal([namespaceReason(pool)])
   const others = earlier.filter(({ share }) => !sharesWith(share, holding.share, restored))
@@ -96,5 +98,5 @@ export function sharingObjection(
     return refusal(others.map(({ key, share }) => sharingReason(service, holding.share, key, share)))
   const holder = earlier[0]!
   const port = commonPort(holding, holder)!
-  return new AllocationRefusal(portClashText(port, address), [portReason(port, holder.key)], needs)
+  return new AllocationRefusal(portClashText(port, address), [portReason(service, port, holder.key)], needs)
 }

@@ -4,39 +4,38 @@
  */
 import { excerpt } from '../excerpt.ts'
 import { type Address, formatAddress } from '../ip/index.ts'
-import type { AllocationCode, Reason } from '../reason.ts'
+import type { Reason } from '../reason.ts'
 import type { Service } from '../service.ts'
 import { AllocationRefusal, type Need, poolReason } from './refusal.ts'
 import type { Place, PoolState } from './table.ts'
+import { FOREIGN_SERVICE, isForeign, nameForTenant } from './tenants.ts'
 import { quote } from './text.ts'
 
 /** Why a reservation or quarantine keeps the free address from the Service. */
-export function withheld(place: Place, address: Address, key: string): AllocationRefusal | undefined {
+export function withheld(place: Place, address: Address, service: Service): AllocationRefusal | undefined {
   const { state, family, rank } = place
   const space = state.spaces[family]
   const text = quote(formatAddress(address))
   const reservation = space.reservationOf(rank)
-  if (reservation !== undefined && reservation.owner !== key) {
+  if (reservation !== undefined && reservation.owner !== service.key) {
     const note = reservation.note === '' ? '' : ` (${excerpt(reservation.note)})`
     const owner = reservation.owner === undefined ? '' : ` for ${excerpt(reservation.owner)}`
     const message = `${text} is reserved${owner}${note}`
-    return refusal(state, 'reserved', message, 'metadata.annotations[metallb.io/reservations]')
+    const reason = poolReason(state.pool, 'reserved', message, 'metadata.annotations[metallb.io/reservations]')
+    const isHidden = reservation.owner !== undefined && isForeign(reservation.owner, service)
+    return refusal(isHidden ? { ...reason, forTenant: `${text} is reserved for ${FOREIGN_SERVICE}` } : reason)
   }
   const kept = space.quarantine.get(rank)
-  if (kept === undefined || kept.key === key) return undefined
-  const message = `${text} is in quarantine, it was released by ${kept.key}`
-  const needs: Need[] = [{ kind: 'address', ...address }]
-  return refusal(state, 'quarantined', message, 'metadata.annotations[metallb.io/quarantine]', needs)
+  if (kept === undefined || kept.key === service.key) return undefined
+  const releasedBy = `${text} is in quarantine, it was released by`
+  const field = 'metadata.annotations[metallb.io/quarantine]'
+  const reason = poolReason(state.pool, 'quarantined', `${releasedBy} ${kept.key}`, field)
+  const forTenant = `${releasedBy} ${nameForTenant(kept.key, service)}`
+  return refusal({ ...reason, forTenant }, [{ kind: 'address', ...address }])
 }
 
-function refusal(
-  { pool }: PoolState,
-  code: AllocationCode,
-  message: string,
-  field: string,
-  needs: Need[] = [],
-): AllocationRefusal {
-  return new AllocationRefusal(message, [poolReason(pool, code, message, field)], needs)
+function refusal(reason: Reason, needs: Need[] = []): AllocationRefusal {
+  return new AllocationRefusal(reason.message, [reason], needs, reason.forTenant)
 }
 
 /** Undefined if the namespace may have one more Service in the pool. */

@@ -165,7 +165,7 @@ const cases: Case[] = [
     first: local({ app: 'web' }),
     web: { ...local({ app: 'web' }), namespace: 'shop' },
     reasons: [
-      `backendsDiffer ${POLICY}: is in namespace default and shop/web in shop: ` +
+      `backendsDiffer ${POLICY}: selects other Pods than shop/web: ` +
         `with externalTrafficPolicy Local both need the same namespace`,
     ],
   },

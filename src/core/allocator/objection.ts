@@ -81,7 +81,7 @@ function useObjection({ service, holding, addresses, places, restored }: Assignm
   for (const [index, place] of places.entries()) {
     const objection = sharingObjection(service, holding, place, addresses[index]!, restored)
     if (objection !== undefined) return objection
-    const kept = restored || useAt(place) !== undefined ? undefined : withheld(place, addresses[index]!, service.key)
+    const kept = restored || useAt(place) !== undefined ? undefined : withheld(place, addresses[index]!, service)
     if (kept !== undefined) return kept
   }
   return undefined

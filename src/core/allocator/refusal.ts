@@ -18,37 +18,46 @@ export class AllocationRefusal {
   readonly reasons: readonly Reason[]
   /** Empty if only a new configuration or a change of the Service can help. */
   readonly needs: readonly Need[]
+  /** Replaces `message` in events and conditions. */
+  readonly #forTenant: string
 
-  constructor(message: string, reasons: readonly Reason[], needs: readonly Need[] = []) {
+  constructor(message: string, reasons: readonly Reason[], needs: readonly Need[] = [], forTenant = message) {
     this.message = message
     this.reasons = reasons
     this.needs = needs
+    this.#forTenant = forTenant
   }
 
   /** The message and the reasons that it does not mention, cut to the length of an event. */
   get text(): string {
-    return this.#withDetails(EVENT_LENGTH)
+    return this.#withDetails(this.#forTenant, EVENT_LENGTH)
   }
 
-  /** As `text`, with all reasons, for logs and conditions. */
+  /** As `text`, with all reasons, for conditions. */
   get wholeText(): string {
-    return this.#withDetails(CONDITION_LENGTH)
+    return this.#withDetails(this.#forTenant, CONDITION_LENGTH)
   }
 
-  #withDetails(limit: number): string {
-    const details = this.reasons.map(tenantText).filter(detail => detail !== this.message)
-    if (details.length === 0) return this.message
+  /** As `wholeText`, with a message that may name Services of other namespaces. */
+  get logText(): string {
+    return this.#withDetails(this.message, CONDITION_LENGTH)
+  }
+
+  #withDetails(message: string, limit: number): string {
+    const details = this.reasons.map(tenantText).filter(detail => detail !== message)
+    if (details.length === 0) return message
     let shown = ''
     for (const [index, detail] of details.entries()) {
       const next = index === 0 ? detail : `${shown}; ${detail}`
-      if (index > 0 && next.length > limit) return `${this.message} (${shown}; and ${details.length - index} more)`
+      if (index > 0 && next.length > limit) return `${message} (${shown}; and ${details.length - index} more)`
       shown = next
     }
-    return `${this.message} (${shown})`
+    return `${message} (${shown})`
   }
 }
 
 function tenantText(reason: Reason): string {
+  if (reason.object?.kind === 'Service' && reason.forTenant !== undefined) return reason.forTenant
   return formatReason({ ...reason, message: reason.forTenant ?? reason.message })
 }
 

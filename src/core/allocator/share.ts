@@ -5,6 +5,7 @@ import { type Address, formatAddress } from '../ip/index.ts'
 import { type AllocationCode, type Reason, type Wording, worded } from '../reason.ts'
 import { annotationOf, type Service } from '../service.ts'
 import { poolReason } from './refusal.ts'
+import { causedBy, isForeign } from './tenants.ts'
 import { quote } from './text.ts'
 
 /** What decides whether a Service may share an address. */
@@ -56,28 +57,26 @@ export function namespaceReason(pool: Pool): Reason {
  */
 export function sharingReason(service: Service, mine: ShareKey, other: string, theirs: ShareKey): Reason {
   const field = 'metadata.annotations[metallb.io/allow-shared-ip]'
-  const [namespace, name] = other.split('/') as [string, string]
-  const object = { kind: 'Service', namespace, name }
-  const because = (code: AllocationCode, message: string): Reason => ({ code, message, object, field })
+  const because = (code: AllocationCode, message: string): Reason => causedBy(other, service, { code, message, field })
   if (mine.sharing === '') {
     const hint = annotationInLabels(service) ? ' (the key is among its labels, it must be an annotation)' : ''
     return because('noSharingKey', `holds the address and ${service.key} has no sharing key${hint}`)
   }
   if (theirs.sharing === '') return because('noSharingKey', 'holds the address and has no sharing key')
   if (theirs.sharing !== mine.sharing) {
-    if (namespace !== service.namespace) return because('sharingKeyDiffers', 'has another sharing key')
+    if (isForeign(other, service)) return because('sharingKeyDiffers', 'has another sharing key')
     return because('sharingKeyDiffers', `has sharing key ${quote(theirs.sharing)}, not ${quote(mine.sharing)}`)
   }
-  return {
+  return causedBy(other, service, {
     code: 'backendsDiffer',
-    ...worded(backendDifference(service, mine, namespace, theirs)),
-    object,
+    ...worded(backendDifference(service, mine, other, theirs)),
     field: 'spec.externalTrafficPolicy',
-  }
+  })
 }
 
 /** With traffic policy Local, the traffic of both must go to the same pods. */
-function backendDifference({ key, namespace }: Service, mine: ShareKey, other: string, theirs: ShareKey): Wording {
+function backendDifference(service: Service, mine: ShareKey, other: string, theirs: ShareKey): Wording {
+  const { key } = service
   const policy = ({ backend }: ShareKey) => (backend === '' ? 'Cluster' : 'Local')
   if (policy(mine) !== policy(theirs))
     return {
@@ -85,8 +84,7 @@ function backendDifference({ key, namespace }: Service, mine: ShareKey, other: s
       fix: 'to share, both need Cluster, or both Local with one selector',
     }
   const both = 'with externalTrafficPolicy Local both need the same'
-  if (namespace !== other)
-    return { statement: `is in namespace ${other} and ${key} in ${namespace}`, fix: `${both} namespace` }
+  if (isForeign(other, service)) return { statement: `selects other Pods than ${key}`, fix: `${both} namespace` }
   return {
     statement: `selects ${excerpt(theirs.backend)} and ${key} selects ${excerpt(mine.backend)}`,
     fix: `${both} selector`,
@@ -97,14 +95,8 @@ function annotationInLabels({ labels }: Service): boolean {
   return ['metallb.io', 'metallb.universe.tf'].some(prefix => Object.hasOwn(labels, `${prefix}/allow-shared-ip`))
 }
 
-export function portReason(port: string, holder: string): Reason {
-  const [namespace, name] = holder.split('/') as [string, string]
-  return {
-    code: 'portInUse',
-    message: `has port ${port}`,
-    object: { kind: 'Service', namespace, name },
-    field: 'spec.ports',
-  }
+export function portReason(service: Service, port: string, holder: string): Reason {
+  return causedBy(holder, service, { code: 'portInUse', message: `has port ${port}`, field: 'spec.ports' })
 }
 
 export function portClashText(port: string, address: Address): string {

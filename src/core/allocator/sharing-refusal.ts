@@ -1,6 +1,7 @@
 /** Why a Service that finds its pools full cannot join the address of its sharing key. */
 import type { Pool } from '../config/index.ts'
 import { type Family, formatAddress } from '../ip/index.ts'
+import { objectKey } from '../object.ts'
 import { type Reason, worded, wordingOf } from '../reason.ts'
 import type { Service } from '../service.ts'
 import type { Allocator } from './allocator.ts'
@@ -8,6 +9,7 @@ import { AllocationRefusal } from './refusal.ts'
 import type { FamilyRequest } from './request.ts'
 import { familiesIn } from './selection.ts'
 import { namespaceReason, shareKeyOf } from './share.ts'
+import { causedBy } from './tenants.ts'
 
 /**
  * Adds the reason that a request for that address would get, so a tenant learns no more than by requesting it. A pool
@@ -46,10 +48,10 @@ function firstConflict(
     const reason = checked instanceof AllocationRefusal ? checked.reasons[0] : undefined
     if (reason?.code !== 'backendsDiffer' && reason?.code !== 'portInUse') continue
     const { statement, fix } = wordingOf(reason)
-    return {
+    return causedBy(objectKey(reason.object!), service, {
       ...reason,
       ...worded({ statement: `holds ${formatAddress(address)} with the same sharing key, but ${statement}`, fix }),
-    }
+    })
   }
   return undefined
 }
