@@ -82,6 +82,11 @@ export interface PeerFacts {
   readonly reach: 'most' | 'few' | 'none'
   /** Every speaker that this one misses is missed by another one too. A change causes no event. */
   readonly hasFoundAll: boolean
+  /**
+   * It may be cut off although `reach` does not say so: the other speakers had stopped or are forgotten, or no
+   * heartbeats arrive, and memberlist loses and finds the nodes one by one.
+   */
+  readonly mayBeCutOff: boolean
   /** By the rule of `--require-majority`. */
   readonly isMinority: boolean
   /** It reaches exactly one other speaker. */

@@ -91,3 +91,46 @@ test('a restart of kube-proxy moves nothing while half of the nodes are dead', a
   trial.fault('kube-proxy-stopped', ['node3'])
   await trial.expectNoMove(20_000)
 })
+
+for (const kind of ['speaker-frozen', 'reboot'] as const)
+  test(`a node without its address leaves its clients to a node that returns from ${kind}`, async () => {
+    const trial = await Trial.start(3)
+    const repair = trial.fault(kind, ['node2'])
+    await trial.world.run(kind === 'reboot' ? 60_000 : 3000) // after the reboot its MAC is forgotten
+    trial.fault('address-lost', ['node1'])
+    await trial.world.run(10_000)
+    repair()
+    await trial.world.run(5000)
+    await trial.throughout(8000, () => ![...trial.used, ...trial.ownersAmong(['node1'])].includes('node1'))
+  })
+
+/** The link of node1 returns, and it takes only the clients that it had in the beginning. */
+async function expectQuietReturn(trial: Trial, owners: readonly string[]): Promise<void> {
+  await trial.broadcast()
+  await trial.throughout(4000, () => trial.used.every((node, i) => node !== 'node1' || owners[i] === 'node1'))
+  assert.deepEqual(trial.used, owners)
+}
+
+for (const ms of [6000, 60_000])
+  test(`without heartbeats, a node whose link was down for ${ms} ms takes no client of another`, async () => {
+    const trial = await Trial.start(5, { without: ['heartbeats'] })
+    const before = trial.owners
+    await trial.during(ms, 'link-down', ['node1'])
+    await expectQuietReturn(trial, before)
+  })
+
+test('after a partition a node announces again only when it has given up the addresses of the others', async () => {
+  const trial = await Trial.start(5)
+  const before = trial.owners
+  await trial.during(25_000, 'partition', ['node1'], [...trial.except('node1'), 'client'])
+  await expectQuietReturn(trial, before)
+})
+
+test('a node that loses its link while the only other speaker restarts takes no client of that one', async () => {
+  const trial = await Trial.start(2)
+  const before = trial.owners
+  trial.machine('node2').replaceSpeaker()
+  await trial.world.run(200)
+  await trial.during(10_000, 'link-down', ['node1'])
+  await expectQuietReturn(trial, before)
+})

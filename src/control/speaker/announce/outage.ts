@@ -1,4 +1,4 @@
-import { type Address, formatAddress, isInSubnet, parseAddress } from '../../../core/ip/index.ts'
+import { type Address, formatAddress, isInSubnet, type Mac, parseAddress } from '../../../core/ip/index.ts'
 import { Listeners } from '../../../core/listeners.ts'
 import type { Reason } from '../../../core/reason.ts'
 import type {
@@ -122,8 +122,8 @@ export class OutageRule implements Task {
   }
 
   #remember({ ip, mac, interface: name }: AddressClaim): void {
-    const { node, membership, clock, lifecycle } = this.#options
-    const claimant = membership.speakerOf?.(mac)
+    const { node, clock, lifecycle } = this.#options
+    const claimant = this.#speakerOf(mac)
     if (claimant === undefined || claimant === node || this.#contested.has(ip)) return
     if (!this.#facesClients(name, parseAddress(ip)!)) return
     const nowMs = clock.monotonic()
@@ -132,10 +132,7 @@ export class OutageRule implements Task {
       claimedMs: nowMs,
       claimant,
       queryAtMs: nowMs + PATIENCE_MS,
-      incumbent:
-        lifecycle.conduct.pausedLinks.includes(name) || this.#staleness?.code === 'memberlistAddressLost'
-          ? claimant
-          : undefined,
+      incumbent: lifecycle.conduct.pausedLinks.includes(name) || this.#hasLostAddress ? claimant : undefined,
     })
     if (this.#contested.size === 1) this.#scheduleTick()
   }
@@ -163,6 +160,16 @@ export class OutageRule implements Task {
 
   get #staleness(): Reason | undefined {
     return this.#options.lifecycle.conduct.staleness
+  }
+
+  /** The membership is frozen then, so it lacks the speakers that have returned or joined since. */
+  get #hasLostAddress(): boolean {
+    return this.#staleness?.code === 'memberlistAddressLost'
+  }
+
+  /** A speaker that this one cannot know goes by its MAC. */
+  #speakerOf(mac: Mac): string | undefined {
+    return this.#options.membership.speakerOf?.(mac) ?? (this.#hasLostAddress ? mac : undefined)
   }
 
   /** The contested addresses that this node has not yielded, and whose takeover should be over. */
@@ -212,7 +219,7 @@ export class OutageRule implements Task {
 
   /** Asks about the address that has waited longest. */
   async #queryNext(): Promise<void> {
-    const { claims, clock, membership } = this.#options
+    const { claims, clock } = this.#options
     const [next] = [...this.#contested].sort(([, a], [, b]) => a.queryAtMs - b.queryAtMs)
     if (this.#isQuerying || next === undefined || next[1].queryAtMs > clock.monotonic()) return
     const [ip, contested] = next
@@ -220,7 +227,7 @@ export class OutageRule implements Task {
     const macs = await claims.whoHas(parseAddress(ip)!, contested.interface)
     this.#isQuerying = false
     if (this.#contested.get(ip) !== contested || this.#staleness === undefined) return
-    const owner = macs.flatMap(mac => membership.speakerOf?.(mac) ?? []).find(node => this.#yieldsTo(node, contested))
+    const owner = macs.flatMap(mac => this.#speakerOf(mac) ?? []).find(node => this.#yieldsTo(node, contested))
     contested.queryAtMs = clock.monotonic() + QUERY_AGAIN_MS
     if (owner === undefined) this.#contested.delete(ip)
     if (owner !== undefined) this.#silent = { node: '', count: 0 }
@@ -247,7 +254,8 @@ export class OutageRule implements Task {
 
   #yieldsTo(other: string, { owner }: Contested): boolean {
     const { node, membership } = this.#options
-    if (other === node || !membership.members()?.has(other)) return false
+    if (other === node) return false
+    if (!membership.members()?.has(other)) return this.#hasLostAddress
     return other === owner || !membership.isolated?.().has(other) || other < node
   }
 

@@ -112,8 +112,8 @@ function nextPaused(before: State, facts: Facts): State['paused'] {
   const paused = new Map<string, number>()
   for (const link of facts.links) {
     const untilMs = before.paused.get(link.name)
-    if (facts.reach !== 'most' && !link.carrier) paused.set(link.name, Infinity)
-    else if (untilMs === undefined || isUpToDate(facts)) continue
+    if (!link.carrier && (facts.reach !== 'most' || facts.mayBeCutOff)) paused.set(link.name, Infinity)
+    else if (untilMs === undefined || (isUpToDate(facts) && !facts.mayBeCutOff)) continue
     else if (hasFoundOthers(before, facts) || isBack(link, before))
       paused.set(link.name, facts.nowMs + DURATIONS.search)
     else if (facts.nowMs < untilMs) paused.set(link.name, untilMs)

@@ -269,11 +269,12 @@ export class CombinedMembership implements Membership, Task {
   }
 
   #gather(): Known {
-    const { majority, node: self, clock, trustMs, absenceMs = 0 } = this.#options
+    const { memberlist, majority, node: self, clock, trustMs, absenceMs = 0 } = this.#options
     return {
       self,
       own: this.#own.current,
       ...this.observations(),
+      hasDiscoveredOthers: memberlist.hasDiscoveredOthers,
       majority,
       nowMs: clock.monotonic(),
       trustMs,

@@ -79,6 +79,11 @@ export class Joiner {
     return this.#addresses?.has(address) ?? false
   }
 
+  get expectsAny(): boolean {
+    const own = this.expects(formatAddress(this.#options.own)) ? 1 : 0
+    return (this.#addresses?.size ?? 0) > own
+  }
+
   discover(addresses: ReadonlySet<string>): void {
     const before = this.#addresses
     this.#addresses = addresses

@@ -135,7 +135,10 @@ export class MemberlistMembership implements Task {
     list.start()
     const joiner = this.#composeJoiner(list)
     this.#joiner = joiner
-    this.#unsubscribe = followSpeakers(peers, node, addresses => joiner.discover(addresses))
+    this.#unsubscribe = followSpeakers(peers, node, addresses => {
+      joiner.discover(addresses)
+      this.#watcher()
+    })
   }
 
   #composeJoiner(list: Memberlist): Joiner {
@@ -194,6 +197,10 @@ export class MemberlistMembership implements Task {
     return this.#list?.failedProbes() ?? []
   }
 
+  get hasDiscoveredOthers(): boolean {
+    return this.#joiner?.expectsAny ?? false
+  }
+
   get joined(): boolean {
     return this.#joined
   }
@@ -207,8 +214,8 @@ export class MemberlistMembership implements Task {
   }
 
   /**
-   * The watcher is called after each change of `present` or `gone`, also for changes without an event, such as a
-   * suspicion.
+   * The watcher is called after each change of `present`, `gone` or the discovered speakers, also for changes without
+   * an event, such as a suspicion.
    */
   watch(watcher: () => void): void {
     this.#watcher = watcher

@@ -7,6 +7,7 @@ import type { MemberStatus } from './member-status.ts'
 export const ALONE: PeerFacts = {
   reach: 'most',
   hasFoundAll: true,
+  mayBeCutOff: false,
   isMinority: false,
   isPair: false,
   isAnotherActive: false,
@@ -22,23 +23,28 @@ interface Judged {
   /** By heartbeats or by memberlist, whether or not another node confirms it. */
   readonly dead: ReadonlySet<string>
   readonly isMinority: boolean
+  /** Another speaker has a Pod, or was a member a short time ago. */
+  readonly knowsOfOthers: boolean
 }
 
 export function peerFactsOf(
   { self, own, listed, direct }: HealthSources,
-  { statuses, members, dead, isMinority }: Judged,
+  { statuses, members, dead, isMinority, knowsOfOthers }: Judged,
 ): PeerFacts {
   const missed = new Set([...dead].filter(node => statuses.get(node) !== 'contradicted'))
   const unlisted = [...direct].filter(([node, { joining }]) => !joining && !listed.has(node))
   // After a partition, heartbeats arrive before memberlist lists the nodes again. Until then they count as missed.
   for (const [node, { state }] of unlisted) if (state === 'alive') missed.add(node)
   const reached = [...members].filter(node => node !== self && !missed.has(node))
+  const isAlone = statuses.size === 1
+  const missesAny = missed.size > 0 || reached.some(node => listed.get(node)!.suspect)
   return {
     reach: reachOf(reached.length, missed.size),
     // A speaker that returns finds the others one by one. A node that only this speaker misses is probably alive.
     hasFoundAll: unlisted.every(
       ([, { state, confirmedBy }]) => state === 'left' || (state === 'dead' && confirmedBy.length > 0),
     ),
+    mayBeCutOff: isAlone ? knowsOfOthers : direct.size === 0 && missesAny,
     isMinority,
     isPair: reached.length === 1,
     isAnotherActive: members.size > 1,

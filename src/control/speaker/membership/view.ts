@@ -22,6 +22,8 @@ export interface Observations {
 }
 
 export interface Known extends Observations, HealthSources {
+  /** Another speaker has a Pod with an address. */
+  readonly hasDiscoveredOthers?: boolean
   /** Monotonic. */
   readonly nowMs: number
   /** How long missing heartbeats count although memberlist still reaches the node. */
@@ -93,7 +95,13 @@ export function viewOf(known: Known, before: View): View {
     pendingReturns: pending,
     expected: expectedOf(known, members, before.expected),
     minority,
-    peers: peerFactsOf(known, { statuses, members, dead: ends.dead, isMinority: minority !== undefined }),
+    peers: peerFactsOf(known, {
+      statuses,
+      members,
+      dead: ends.dead,
+      isMinority: minority !== undefined,
+      knowsOfOthers: known.hasDiscoveredOthers || known.gone.size > 0,
+    }),
   }
 }
 
