@@ -90,3 +90,16 @@ test('speakers without the API server defend their clients against a node that o
   await trial.world.run(14_000)
   assert.ok(!trial.used.includes('node1'))
 })
+
+test('clients that have heard an outdated speaker last go to the new owner when it gives up', async () => {
+  const trial = await Trial.start(2)
+  trial.machine('node2').flags = ['--gratuitous-arp-interval=1s']
+  trial.machine('node2').replaceSpeaker()
+  await trial.world.run(2 * QUIET_MS)
+  trial.fault('api-unreachable', ['node2'])
+  trial.fault('node-excluded', ['node2'])
+  await trial.world.run(100)
+  trial.fault('api-unreachable', ['node1']) // so it does not defend the addresses by itself
+  await trial.expectOwners(AGREEMENT_MS, 'node1')
+  await trial.within(2000, () => !trial.used.includes('node2'))
+})
