@@ -79,6 +79,10 @@ export class Cluster {
     rollout: () => {
       this.#outdated = [...this.world.setup.nodes]
     },
+    'node-shutdown': ({ on }) => {
+      // No process outlasts the shutdown, however short that is.
+      return () => this.machine(on[0]!).killSpeaker()
+    },
     'speaker-stalls': ({ on }) => {
       this.machine(on[0]!).stall(this.world.setup.fastFailover ? STALL_MS.fast : STALL_MS.usual)
     },

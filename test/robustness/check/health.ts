@@ -59,3 +59,10 @@ export function mayMissChanges(node: string, { nodes, clockMs }: Moment): boolea
 export function hasHeartbeats({ options: { without, closedPorts } }: Header): boolean {
   return !without?.includes('heartbeats') && !closedPorts?.includes('heartbeats')
 }
+
+/** How many speakers the node misses while no other speaker can confirm that by heartbeats. */
+export function unconfirmedLosses(node: string, moment: Moment, header: Header): number {
+  const others = header.options.nodes.filter(other => other !== node && !moment.faults.hit(other, 'speaker-pending'))
+  const lost = others.filter(other => !hasSpeaker(other, moment) || !moment.faults.reach(node, other))
+  return hasHeartbeats(header) && lost.length < others.length ? 0 : lost.length
+}

@@ -75,7 +75,7 @@ export function nextNodeState(node: string, step: Step, header: Header): NodeSta
   const state = { ...step.nodes[node]!, ...speakerChanges(node, step) }
   const hasApi = faults.reachesApi(node, header.apiNode)
   const isInvalid = faults.has('invalid-configuration')
-  const isStuck = !hasApi || faults.hit(node, 'speaker-frozen', 'node-hangs', 'watches-lag', 'speaker-pending')
+  const isStuck = !hasApi || faults.hit(node, 'speaker-frozen', 'node-hangs', 'watches-lag')
   const isProxyStuck = !hasApi || !faults.runsKubeProxy(node)
   const changed = changedServices(step, header)
   /** The end of a period that begins with its cause, and begins again while something hinders it. */
@@ -95,12 +95,7 @@ export function nextNodeState(node: string, step: Step, header: Header): NodeSta
     ...state,
     ...trustInRules(node, step),
     isUnconfigured: state.isUnconfigured && isInvalid,
-    startedAt: endOf(
-      'starting',
-      state.startedAt,
-      state.speaker !== 'started' || faults.hit(node, 'speaker-pending'),
-      cannotStart,
-    ),
+    startedAt: endOf('starting', state.startedAt, state.speaker !== 'started', cannotStart),
     renumberedUntil: endOf(
       'renumbered',
       state.renumberedUntil,
@@ -134,6 +129,7 @@ function trustInRules(node: string, { event, faults, nodes, clockMs }: Step): Pa
 }
 
 function speakerChanges(node: string, { event, faults, nodes, clockMs }: Step): Partial<NodeState> {
+  if (faults.hit(node, 'speaker-pending')) return { speaker: 'ended' }
   if (event?.kind !== 'speaker' || event.node !== node) return {}
   const { speaker, isReplacedWrongly, isUnconfigured, outOfTurnUntil } = nodes[node]!
   if (event.state === 'started')

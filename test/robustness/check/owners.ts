@@ -3,7 +3,15 @@
 import { createHash } from 'node:crypto'
 import type { Header, WatchedService } from '../history.ts'
 import { boundMs } from './bounds.ts'
-import { canServe, isHealthy, isOutdated, isResponsive, mayMissChanges, passesCheck } from './health.ts'
+import {
+  canServe,
+  isHealthy,
+  isOutdated,
+  isResponsive,
+  mayMissChanges,
+  passesCheck,
+  unconfirmedLosses,
+} from './health.ts'
 import {
   announces,
   byNode,
@@ -180,14 +188,23 @@ export function noWithdrawal(run: Run, subject: Subject): Judge {
   const holds = settledAnnouncers(run, subject)
   // The client does not see the successor if that cannot reach it.
   const isHidden = (node: string, { faults }: Moment) => faults.hasLink(node) && !faults.reach(node, 'client')
+  const hasRejoined = byNode(run, node =>
+    throughout(run.moments, [boundMs('rejoining'), 0], ({ faults }) => !faults.hit(node, 'link-down')),
+  )
   return (moment, i) => {
+    const isRejoining = (node: string) => moment.faults.hasLink(node) && !hasRejoined[node]![i]
     const mayYield = (node: string) =>
       run.options.nodes.some(
         other =>
-          (isHidden(other, moment) || !isInformed(other, service, moment, run)) &&
+          (isHidden(other, moment) || isRejoining(other) || !isInformed(other, service, moment, run)) &&
           isPreferred(other, node, service, run),
       )
-    const holders = run.options.nodes.filter(node => holds[node]![i] && !mayYield(node))
+    // It may elect a node by an outdated record, or balance among dead nodes that it still counts.
+    const mayElectWrongly = (node: string) =>
+      service.protocol === 'layer2' &&
+      (!isInformed(node, service, moment, run) ||
+        (run.options.balancedPlacement && unconfirmedLosses(node, moment, run) > 2))
+    const holders = run.options.nodes.filter(node => holds[node]![i] && !mayYield(node) && !mayElectWrongly(node))
     if (holders.length === 0) return undefined
     return holders.filter(node => !announces(node, address, moment)).map(node => `healthy ${node} withdrew it`)
   }

@@ -1,7 +1,7 @@
 /** How long an address may be out of service. That depends on its protocol, and on what has failed. */
 import { type FaultKind, HARMLESS } from '../faults.ts'
 import { boundMs } from './bounds.ts'
-import { hasHeartbeats, isHealthy, mayMissChanges } from './health.ts'
+import { hasHeartbeats, isHealthy, mayMissChanges, unconfirmedLosses } from './health.ts'
 import type { Run, Subject } from './judge.ts'
 import type { Moment } from './moments.ts'
 
@@ -22,6 +22,8 @@ const SINGLE: Partial<Record<FaultKind, string>> = {
 
 /** A real client needs time to give a connection up, and to repeat ARP. */
 const REAL_CLIENT_MS = 2000
+/** Memberlist alone finds this many dead nodes within the bound of `served`. */
+const LOSSES_WITHIN_BOUND = 3
 
 export function servedBoundMs(run: Run, { service, address }: Subject, first: Moment, last: Moment): number {
   const { moments, options, simulated } = run
@@ -35,12 +37,19 @@ export function servedBoundMs(run: Run, { service, address }: Subject, first: Mo
     ({ kind }) => !HARMLESS.includes(kind),
   )
   const hidesAnnouncements = faults.some(({ on, towards = [] }) => [...on, ...towards].includes('client'))
-  if (hidesAnnouncements && faults.length > 1 && last.announcers[address]?.length) return boundMs('neighbor-cache')
+  const hidesSecondOwner =
+    faults.some(({ towards }) => towards !== undefined) &&
+    recent.some(one => (one.announcers[address]?.length ?? 0) > 1)
+  if ((hidesAnnouncements || hidesSecondOwner) && faults.length > 1 && last.announcers[address]?.length)
+    return boundMs('neighbor-cache')
   const single = faults.length === 1 && first.faults.all.includes(faults[0]!) ? SINGLE[faults[0]!.kind] : undefined
-  const hasWitness = hasHeartbeats(run) && options.nodes.filter(node => isHealthy(node, first)).length >= 2
+  const healthy = options.nodes.filter(node => isHealthy(node, first))
+  const hasWitness = hasHeartbeats(run) && healthy.length >= 2
+  const furtherLosses = Math.max(0, ...healthy.map(node => unconfirmedLosses(node, first, run) - LOSSES_WITHIN_BOUND))
   // The real kube-proxy sends a random share of the connections to the Pods of a dead node.
   const isMeasurable = simulated !== undefined || service.policy === 'Local'
   const detectionMs = 1000 * (options.detectionSeconds ?? 0)
-  if (single === undefined || !hasWitness || !isMeasurable) return boundMs('served') + detectionMs
+  if (single === undefined || !hasWitness || !isMeasurable)
+    return boundMs('served') + detectionMs + furtherLosses * boundMs('unconfirmed')
   return boundMs(single) + detectionMs + (simulated ? 0 : REAL_CLIENT_MS)
 }

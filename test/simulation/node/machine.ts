@@ -62,7 +62,7 @@ export class Machine {
   sync(): void {
     const { faults } = this.#world
     this.kubeProxy.sync(this.#controlPlane.endpoints)
-    if (faults.hit(this.name, 'speaker-killed', 'node-reset', ...POWER_OFF)) this.#kill()
+    if (faults.hit(this.name, 'speaker-killed', 'node-reset', ...POWER_OFF)) this.killSpeaker()
     if (faults.hit(this.name, 'node-shutdown')) this.#terminate()
     if (faults.hit(this.name, 'node-removed')) this.#removePod()
     if (this.speaker === undefined) this.#startWhenDue()
@@ -112,12 +112,12 @@ export class Machine {
     const { speaker } = this
     if (speaker === undefined || speaker.isStopping) return
     speaker.isStopping = true
-    const end = () => this.speaker === speaker && this.#kill()
+    const end = () => this.speaker === speaker && this.killSpeaker()
     speaker.process.after(0, () => void stopAll(speaker.tasks, this.#world.logOf(this.name)).then(end))
     this.#world.scheduler.after(GRACE_MS, end)
   }
 
-  #kill(): void {
+  killSpeaker(): void {
     if (this.speaker === undefined) return
     const world = this.#world
     const { process, api } = this.speaker
