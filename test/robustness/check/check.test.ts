@@ -115,6 +115,21 @@ guarantee('served', (breaks, holds) => {
   breaks('nobody takes over without the API server', [during(5, 50, 'api-unreachable', NODES), cut, gap])
   holds('no other node has a local endpoint', [endpoints(1, first), cut, gap], { policy: 'Local' })
   holds('no majority is left', [during(9, 41, 'link-down', [second]), cut, gap], { requireMajority: true })
+  const six = { nodes: [...NODES, 'node4', 'node5', 'node6'] }
+  const die = (count: number) => [
+    ...during(10, 40, 'reboot', six.nodes.slice(0, count)),
+    announced(10),
+    endpoints(1, 'node6'),
+  ]
+  holds('the last of six nodes takes over after 14 s', [die(5), announced(24, 'node6')], six)
+  breaks('it takes 17 s', [die(5), announced(27, 'node6')], six)
+  breaks('one of the last two takes 14 s', [die(4), announced(24, 'node6')], six)
+  const split = [...during(5, 20, 'partition', [first], [second]), ...cut, announced(10, second), ...failures]
+  holds('the client stays with one of two owners, which fails during the partition', [
+    split,
+    announced(6, first, second),
+  ])
+  breaks('the partition had not made a second owner', [split])
   breaks('one healthy node sends no route', [announced(1, first, second)], { protocol: 'bgp' })
   const edge = { protocol: 'bgp', bgpNodes: [first] } as const
   const stopped = during(5, 50, 'kube-proxy-stopped', [first])
@@ -167,6 +182,12 @@ guarantee('no-withdrawal', (breaks, holds) => {
     announced(33, first),
   ])
   breaks('the owner is silent for 3 s', [announced(30), announced(33, first)])
+  const returns = [...during(1, 30, 'link-down', [first]), announced(2, second), announced(30.1)]
+  holds('the preferred node catches up for 3 s', [returns, announced(33, first)])
+  breaks('it catches up for 5 s', [returns, announced(35, first)])
+  const uninformed = [during(20, 40, 'api-unreachable', [first]), announced(30), announced(40, first)]
+  holds('the owner may have missed a record', uninformed, { noFailBack: true })
+  breaks('there are no records to miss', uninformed)
   holds('the preferred node takes over', [announced(1, second), announced(30, first)])
 })
 

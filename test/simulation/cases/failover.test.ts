@@ -132,3 +132,24 @@ for (const count of [2, 3, 5])
       await trial.world.run(1000)
     }
   })
+
+for (const [kind, afterMs] of [
+  ['reboot', 50],
+  ['reboot', 1000],
+  ['node-excluded', 1000],
+] as const)
+  test(`clients leave their node at ${kind}, ${afterMs} ms after the next speaker in the election froze`, async () => {
+    const trial = await Trial.start(4)
+    trial.fault('speaker-frozen', ['node3'])
+    await trial.world.run(afterMs)
+    trial.fault(kind, ['node2'])
+    await trial.within(1000, () => !trial.used.includes('node2'))
+  })
+
+test('one of 16 nodes stays in the minority, although memberlist needs half a minute to probe the others', async () => {
+  const trial = await Trial.start(16, { requireMajority: true })
+  const node = trial.owners[0]!
+  trial.fault('partition', [node], trial.except(node))
+  await trial.world.run(1500)
+  await trial.expectNoMove(11_000)
+})

@@ -173,3 +173,9 @@ test('a silent node does not count again because a third speaker joins, unless m
   assert.equal(statusOfB(false, 'silent'), 'unconfirmed')
   assert.equal(statusOfB(true, 'unconfirmed'), 'unconfirmed')
 })
+
+test('once memberlist has contradicted the silence of a node, a suspicion does not drop it', () => {
+  const known = input(new Map([['b', { ...speaker, suspect: true }]]), direct('dead', 20_000, 'c'))
+  assert.equal(combine(known).get('b'), 'silent')
+  assert.equal(combine(known, new Map([['b', 'contradicted']])).get('b'), 'contradicted')
+})

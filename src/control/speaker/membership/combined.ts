@@ -275,6 +275,7 @@ export class CombinedMembership implements Membership, Task {
       own: this.#own.current,
       ...this.observations(),
       hasDiscoveredOthers: memberlist.hasDiscoveredOthers,
+      areProbesFailing: memberlist.health > 0,
       majority,
       nowMs: clock.monotonic(),
       trustMs,

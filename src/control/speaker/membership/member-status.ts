@@ -27,6 +27,8 @@ export interface CombineInput {
   readonly nowMs: number
   /** How long missing heartbeats count although memberlist still reaches the node. */
   readonly trustMs: number
+  /** Memberlist's latest probes have failed. It is slow then, and may list nodes that it has yet to probe. */
+  readonly areProbesFailing?: boolean
 }
 
 /**
@@ -34,7 +36,7 @@ export interface CombineInput {
  * too, or after this time, in which twenty requests stay unanswered.
  */
 const TWO_SPEAKERS_MS = 1000
-/** A node that is heard but not listed is checked again after this time. */
+/** A node that is heard but not listed, or silent while probes fail, is checked again after this time. */
 const REVIEW_MS = 500
 
 /**
@@ -42,15 +44,16 @@ const REVIEW_MS = 500
  * upstream's speakers. A node that sends them is dropped early when this node and another one miss them.
  */
 export function combine(
-  { self, listed, direct, nowMs, trustMs }: CombineInput,
+  input: CombineInput,
   before?: ReadonlyMap<string, MemberStatus>,
 ): ReadonlyMap<string, MemberStatus> {
+  const { self, listed, direct } = input
   const statuses = new Map<string, MemberStatus>([[self, 'listed']])
   for (const [node, member] of listed) {
     if (node === self) continue
     const evidence = member.heartbeats ? direct.get(node) : undefined
     const { joining } = statusFrom(member, evidence)
-    const status = evidence ? statusOf(evidence, member.suspect, node, { listed, direct, nowMs, trustMs }) : 'listed'
+    const status = evidence ? statusOf(evidence, member.suspect, node, input, before?.get(node)) : 'listed'
     // The majority rule counts a joining node as reached, so outdated gossip must not hide a silence.
     const isMissed = status === 'silent' || status === 'unconfirmed'
     // A speaker that joins later has never heard the node, and cannot confirm the silence.
@@ -76,11 +79,14 @@ function statusOf(
   { state, heardMs, confirmedBy }: DirectEvidence,
   suspect: boolean,
   node: string,
-  { listed, direct, nowMs, trustMs }: Omit<CombineInput, 'self'>,
+  { listed, direct, nowMs, trustMs, areProbesFailing }: CombineInput,
+  before: MemberStatus | undefined,
 ): MemberStatus {
   const silentMs = nowMs - heardMs
   if (state === 'alive' || state === 'suspect') return 'listed'
-  if (silentMs > trustMs && !suspect) return 'contradicted'
+  // From then on memberlist alone decides. Otherwise each suspicion that is refuted would move addresses and back.
+  const isReached = before === 'contradicted' || !(suspect || areProbesFailing)
+  if (silentMs > trustMs && isReached) return 'contradicted'
   if (state === 'left') return 'leaving'
   // A node that stopped gracefully still confirms: the silent node must not count again because the confirming one
   // stops.
@@ -97,10 +103,17 @@ export function counted(statuses: ReadonlyMap<string, MemberStatus>): Set<string
 }
 
 /** Milliseconds until a status may change without an event; undefined if it will not. */
-export function reviewMs({ listed, direct, nowMs, trustMs }: Omit<CombineInput, 'self'>): number | undefined {
+export function reviewMs({
+  listed,
+  direct,
+  nowMs,
+  trustMs,
+  areProbesFailing,
+}: Omit<CombineInput, 'self'>): number | undefined {
   const times = [...direct].flatMap(([node, { state, heardMs }]) => {
     if (state === 'alive') return listed.has(node) ? [] : [REVIEW_MS]
     const ends = state === 'suspect' || !listed.has(node) ? [] : [heardMs + TWO_SPEAKERS_MS, heardMs + trustMs + 1]
+    if (ends.length > 0 && areProbesFailing) ends.push(nowMs + REVIEW_MS)
     return ends.map(end => end - nowMs).filter(ms => ms > 0)
   })
   return times.length === 0 ? undefined : Math.min(...times)

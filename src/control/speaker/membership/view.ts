@@ -24,6 +24,7 @@ export interface Observations {
 export interface Known extends Observations, HealthSources {
   /** Another speaker has a Pod with an address. */
   readonly hasDiscoveredOthers?: boolean
+  readonly areProbesFailing?: boolean
   /** Monotonic. */
   readonly nowMs: number
   /** How long missing heartbeats count although memberlist still reaches the node. */

@@ -15,6 +15,7 @@ import {
   type PreviousOwner,
 } from '../../../ports/index.ts'
 import type { VerdictSource } from '../../shared/node-verdict/index.ts'
+import { OtherOwners } from './other-owners.ts'
 import { ReturnPeriod } from './return-period.ts'
 import { WatchedNodes } from './watched-nodes.ts'
 
@@ -59,12 +60,14 @@ export class Takeovers {
   readonly #previousMacs = new Map<string, readonly Mac[]>()
   /** Since the last report, by message. */
   readonly #notes = new Map<string, Note & { readonly services: number }>()
+  readonly #otherOwners: OtherOwners
   /** As in the last review. */
   #nodes: ClusterState['nodes'] = new Map()
 
   constructor(options: TakeoverOptions) {
     this.#options = options
     this.#returnPeriod = new ReturnPeriod(options.node, options.clock, options.reclaims)
+    this.#otherOwners = new OtherOwners(options.clock, FRESH_MS)
     this.#watched = new WatchedNodes(options.verdicts)
     this.#counter = options.metrics.counter(LAYER2_METRICS.quietTakeovers)
   }
@@ -72,6 +75,7 @@ export class Takeovers {
   /** For one state of the cluster. */
   review(state: ClusterState): TakeoverReview {
     this.#nodes = state.nodes
+    this.#otherOwners.follow(state)
     const { isReturning } = this.#returnPeriod
     const isNeeded = isReturning || this.#absentOwners.size > 0 || (state.absentSpeakers?.size ?? 0) > 0
     const planner = isNeeded ? new PreviousOwnerPlanner(state) : undefined
@@ -86,6 +90,7 @@ export class Takeovers {
         return this.previousOwnersOf(key).length !== before // owners are added only to a new Service
       },
       refuses: service => {
+        this.#otherOwners.noteRefusal(service, state)
         for (const node of this.#absentOwners.get(service) ?? []) this.#noteEnd(node, state)
         this.forget(service)
       },
@@ -165,7 +170,7 @@ export class Takeovers {
       .filter(node => clock.monotonic() - stoppedAt(node, state) < FRESH_MS)
     // The others were interim owners themselves.
     const [elected] = owners
-    if (elected === undefined) return
+    if (elected === undefined || this.#otherOwners.mayHaveClients(admitted, owners, state)) return
     this.#previousMacs.set(key, macsOf(elected))
     owners.sort((a, b) => stoppedAt(b, state) - stoppedAt(a, state))
     this.#absentOwners.set(key, owners)

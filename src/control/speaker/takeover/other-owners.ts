@@ -1,0 +1,55 @@
+import { type Admitted, type ClusterState, Layer2Planner } from '../../../core/announcement/index.ts'
+import type { Clock } from '../../../ports/index.ts'
+
+/**
+ * An absent speaker that is first in the election may never have had the address: a node before it may have died, or
+ * given the address up, at about the same time. That node's clients move only with gratuitous packets.
+ */
+export class OtherOwners {
+  readonly #clock: Clock
+  readonly #recentMs: number
+  /** Members and nodes whose speaker is absent. */
+  #living: ReadonlySet<string> = new Set()
+  /** Nodes that have died recently, and when. */
+  readonly #diedMs = new Map<string, number>()
+  /** Decides as if they lived, and no speaker were absent. */
+  #beforeDeaths: Layer2Planner | undefined
+  /** By Service: the speakers that were absent already when another node last won it. */
+  readonly #absentAtRefusal = new Map<string, ReadonlyMap<string, number>>()
+
+  constructor(clock: Clock, recentMs: number) {
+    this.#clock = clock
+    this.#recentMs = recentMs
+  }
+
+  /** Call it before each series of decisions. */
+  follow({ members = new Set(), absentSpeakers = new Map() }: ClusterState): void {
+    const nowMs = this.#clock.monotonic()
+    const living = absentSpeakers.size === 0 ? members : new Set([...members, ...absentSpeakers.keys()])
+    if (living !== this.#living) for (const node of this.#living) if (!living.has(node)) this.#diedMs.set(node, nowMs)
+    for (const [node, ms] of this.#diedMs)
+      if (living.has(node) || nowMs - ms >= this.#recentMs) this.#diedMs.delete(node)
+    if (absentSpeakers.size === 0) this.#absentAtRefusal.clear()
+    this.#living = living
+    this.#beforeDeaths = undefined
+  }
+
+  /** This node does not announce the Service. */
+  noteRefusal(service: string, { absentSpeakers }: ClusterState): void {
+    if (absentSpeakers?.size) this.#absentAtRefusal.set(service, absentSpeakers)
+  }
+
+  /** Whether clients of the Service may use another node than those whose speakers are `absent`. */
+  mayHaveClients(admitted: Admitted, absent: readonly string[], state: ClusterState): boolean {
+    const known = this.#absentAtRefusal.get(admitted.service.key)
+    if (absent.every(node => known?.get(node) === state.absentSpeakers!.get(node))) return true
+    if (this.#diedMs.size === 0) return false
+    this.#beforeDeaths ??= new Layer2Planner({
+      ...state,
+      members: new Set([...this.#living, ...this.#diedMs.keys()]),
+      // Any other member without a report would count as one of an older release.
+      absentSpeakers: new Map([...state.absentSpeakers!, ...this.#diedMs]),
+    })
+    return this.#diedMs.has(this.#beforeDeaths.orderOf(admitted)[0]!)
+  }
+}
