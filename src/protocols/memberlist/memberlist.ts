@@ -243,6 +243,19 @@ export class Memberlist {
     this.#announce()
   }
 
+  /**
+   * Sends the meta to each fast node whose heartbeats do not arrive. Gossip misses a node now and then, which would keep
+   * the old meta until the next push/pull.
+   */
+  sendMetaDirectly(): void {
+    const { name: node, incarnation, addr, port, meta, vsn, state } = this.#members.self
+    const { isFast, hasHeartbeat } = this.#options
+    if (state !== 'alive') return
+    for (const member of this.present())
+      if (member.name !== node && !hasHeartbeat?.(member.name) && isFast?.(member.meta))
+        this.#packets.sendAlone(member, { kind: 'alive', node, incarnation, addr, port, meta, vsn })
+  }
+
   get #source(): Source {
     const { address, port, name } = this.#options
     return { sourceAddr: addrBytes(address), sourcePort: port, sourceNode: name }

@@ -55,6 +55,11 @@ export class Packets {
     this.#transmit(to, [...own, ...this.#updates(used, MAX_PARTS - own.length)], false)
   }
 
+  /** Adds no updates, each of which is sent only a few times. */
+  sendAlone(to: Endpoint, message: Message): void {
+    this.#transmit(to, [encodeMessage(message)], false)
+  }
+
   /** Sends a packet of updates. Returns false if there are none. */
   sendUpdates(to: Member): boolean {
     const updates = this.#updates(0, MAX_PARTS)

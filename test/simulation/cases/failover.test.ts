@@ -153,3 +153,11 @@ test('one of 16 nodes stays in the minority, although memberlist needs half a mi
   await trial.world.run(1500)
   await trial.expectNoMove(11_000)
 })
+
+test('without heartbeats, all speakers learn at once that another one has become active', async () => {
+  const trial = await Trial.start(6, { without: ['heartbeats'] })
+  const before = trial.owners
+  await trial.during(4000, 'speaker-killed', ['node2'])
+  await trial.within(4000, () => trial.stateOf('node2') === 'Active')
+  await trial.expectOwners(15, before)
+})

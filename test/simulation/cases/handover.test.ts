@@ -25,8 +25,8 @@ async function repliesDuring(ms: number, { world }: Trial): Promise<string[][]> 
   return replies
 }
 
-test('each request gets one answer, although the interim owner learns of the return only by gossip', async () => {
-  const trial = await Trial.start(3, { ...plainSetup(3, 1), without: ['heartbeats'] })
+test('each request gets one answer, although the interim owner learns of the return 10 ms later', async () => {
+  const trial = await Trial.start(3, { ...plainSetup(3, 1), conditions: { delayMs: 10 } })
   const owner = trial.owners[0]!
   trial.machine(owner).replaceSpeaker()
   await trial.within(2000, () => trial.machine(owner).speaker === undefined)

@@ -229,6 +229,7 @@ export class MemberlistMembership implements Task {
   setStatus(status: GossipedStatus): void {
     this.#status = status
     if (this.#list !== undefined) this.#list.meta = this.#meta
+    if (!status.joining) this.#list?.sendMetaDirectly()
   }
 
   /** Nodes by the MACs that their speakers answer with. A lost speaker is still known for a while. */
