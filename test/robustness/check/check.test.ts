@@ -115,6 +115,11 @@ guarantee('served', (breaks, holds) => {
   breaks('nobody takes over without the API server', [during(5, 50, 'api-unreachable', NODES), cut, gap])
   holds('no other node has a local endpoint', [endpoints(1, first), cut, gap], { policy: 'Local' })
   holds('no majority is left', [during(9, 41, 'link-down', [second]), cut, gap], { requireMajority: true })
+  const waits = [connects(10, false), connects(18, true)]
+  holds('clients wait 8 s for a node that was reset for 3 s', [during(10, 13, 'node-reset', [first]), waits], {
+    policy: 'Local',
+  })
+  breaks('it was reset for 6 s', [during(10, 16, 'node-reset', [first]), waits], { policy: 'Local' })
   const six = { nodes: [...NODES, 'node4', 'node5', 'node6'] }
   const die = (count: number) => [
     ...during(10, 40, 'reboot', six.nodes.slice(0, count)),

@@ -1,5 +1,5 @@
 /** How long an address may be out of service. That depends on its protocol, and on what has failed. */
-import { type FaultKind, HARMLESS } from '../faults.ts'
+import { ENDS_PROGRAMS, type FaultKind, HARMLESS } from '../faults.ts'
 import { boundMs } from './bounds.ts'
 import { hasHeartbeats, isHealthy, mayMissChanges, unconfirmedLosses } from './health.ts'
 import type { Run, Subject } from './judge.ts'
@@ -51,5 +51,11 @@ export function servedBoundMs(run: Run, { service, address }: Subject, first: Mo
   const detectionMs = 1000 * (options.detectionSeconds ?? 0)
   if (single === undefined || !hasWitness || !isMeasurable)
     return boundMs('served') + detectionMs + furtherLosses * boundMs('unconfirmed')
-  return boundMs(single) + detectionMs + (simulated ? 0 : REAL_CLIENT_MS)
+  const singleMs = boundMs(single) + detectionMs
+  // A node that boots before it is given up keeps its clients, which wait for kube-proxy.
+  const bootsEarly = recent.some(
+    ({ event, clockMs }) =>
+      event?.kind === 'repair' && ENDS_PROGRAMS.includes(event.fault.kind) && clockMs < first.clockMs + singleMs,
+  )
+  return bootsEarly ? boundMs('served') + detectionMs : singleMs + (simulated ? 0 : REAL_CLIENT_MS)
 }
