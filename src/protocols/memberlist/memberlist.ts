@@ -244,8 +244,8 @@ export class Memberlist {
   }
 
   /**
-   * Sends the meta to each fast node whose heartbeats do not arrive. Gossip misses a node now and then, which would keep
-   * the old meta until the next push/pull.
+   * Sends the meta to each fast node whose heartbeats do not arrive. Gossip misses a node now and then, which would
+   * keep the old meta until the next push/pull.
    */
   sendMetaDirectly(): void {
     const { name: node, incarnation, addr, port, meta, vsn, state } = this.#members.self
