@@ -117,6 +117,8 @@ export interface Watches {
    * wait many seconds before it retransmits the missed changes (RFC 6298 section 5).
    */
   reconnect(): void
+  /** Call it when a node has failed, which may have had the API server. It costs a ping if not. */
+  testConnection?(): void
 }
 
 /** Records Kubernetes events. Limits their rate, combines similar ones, and never blocks the caller. */

@@ -98,6 +98,11 @@ export class Connection {
     return this.#refusedCertificate
   }
 
+  /** Connects anew if the server behind the connection is dead. */
+  test(): Promise<void> {
+    return this.#transport.test()
+  }
+
   /** Closes idle connections. The others close when their requests end. */
   close(): void {
     this.#transport.close()

@@ -18,24 +18,30 @@ type ResponseHeaders = IncomingHttpHeaders & IncomingHttpStatusHeader
 
 export class Http2Connection implements Carrier {
   readonly #session: ClientHttp2Session
+  readonly #socket: Socket
   readonly #pongMs: number
   #running = 0
   #suspected = false
 
   constructor(server: URL, socket: Socket, { everyMs, pongMs } = PING_TIMES) {
+    this.#socket = socket
     this.#pongMs = pongMs
     const settings = { enablePush: false, initialWindowSize: WINDOW_BYTES }
     const session = http2.connect(server, { createConnection: () => socket, settings })
     this.#session = session
     session.on('error', () => {}) // its requests report the error
     session.on('connect', () => session.setLocalWindowSize(4 * WINDOW_BYTES))
-    const pings = setInterval(() => this.#ping(), everyMs).unref()
+    const pings = setInterval(() => this.#requirePong(), everyMs).unref()
     session.on('close', () => clearInterval(pings))
     session.unref()
   }
 
   get usable(): boolean {
     return !this.#suspected && !this.#session.closed && !this.#session.destroyed
+  }
+
+  get bytesRead(): number {
+    return this.#socket.bytesRead
   }
 
   send(message: Message, signal: RequestSignal): Promise<Reply> {
@@ -62,7 +68,18 @@ export class Http2Connection implements Carrier {
    */
   suspect(): void {
     this.#suspected = true
-    this.#ping()
+    this.#requirePong()
+  }
+
+  /** `ended` is called when the server has answered, or with an error. */
+  ping(ended: (error: Error | null) => void): void {
+    if (this.#session.destroyed) ended(new Error(CLOSED))
+    else this.#session.ping(ended)
+  }
+
+  /** All running requests fail. */
+  abandon(): void {
+    this.#session.destroy(new Error('the server does not answer'))
   }
 
   close(): void {
@@ -88,12 +105,9 @@ export class Http2Connection implements Carrier {
     if (--this.#running === 0) this.#session.unref()
   }
 
-  #ping(): void {
-    const session = this.#session
-    if (session.destroyed) return
-    const timer = setTimeout(() => session.destroy(new Error('the server does not answer')), this.#pongMs)
-    timer.unref()
-    session.ping(error => {
+  #requirePong(): void {
+    const timer = setTimeout(() => this.abandon(), this.#pongMs).unref()
+    this.ping(error => {
       clearTimeout(timer)
       if (error === null) this.#suspected = false
     })

@@ -58,6 +58,10 @@ export class Informers implements Task, Watches {
     for (const reflector of this.#reflectors.values()) reflector.reopen()
   }
 
+  testConnection(): void {
+    void this.#context.client.connection.test()
+  }
+
   status(): InformerStatus[] {
     return [...this.#reflectors.values()].map(reflector => reflector.status())
   }

@@ -143,6 +143,31 @@ test('after a request without an answer the next one uses another connection', a
   assert.equal(line.connections, 2)
 })
 
+test('a late request ends a dead connection with its watches, long before its own time limit', async t => {
+  const { line, connection } = await openLine(t, await start(t))
+  const watch = await connection.open(WATCH)
+  await connection.request(LIST)
+  const watchEnds = assert.rejects(reports(watch, 'never'))
+  line.silence()
+  await assert.rejects(connection.request(LIST), { message: /the server does not answer/ })
+  await watchEnds
+  assert.equal((await connection.request(LIST)).status, 200)
+})
+
+test('a test keeps a connection that answers, and replaces a dead one', async t => {
+  const api = await start(t)
+  const { line, connection } = await openLine(t, api)
+  const watch = await connection.open(WATCH)
+  await connection.test()
+  api.objects.put(namespace('late'))
+  await reports(watch, 'late')
+  await connection.request(LIST)
+  watch.on('error', () => {})
+  line.silence()
+  await connection.test()
+  assert.equal((await connection.request(LIST)).status, 200)
+})
+
 test('a dead connection ends its watches, and an idle one does not', async t => {
   const api = await start(t)
   const line = await Line.to(t, api.port)

@@ -1,17 +1,18 @@
 /** Connections to the API server: one with HTTP/2 if the server supports it, otherwise several. */
-import { once } from 'node:events'
-import { isIP } from 'node:net'
-import { type ConnectionOptions, connect, type TLSSocket } from 'node:tls'
+import { setTimeout as sleep } from 'node:timers/promises'
 import { http, https } from '../system/node-http.ts'
 import { type RequestSignal, unlessAborted } from './abort.ts'
 import type { Access, Identity } from './access.ts'
-import { type Answer, type Carrier, hostOf, type Message, type Reply, TCP_KEEPALIVE_MS } from './carrier.ts'
+import { type Answer, type Carrier, type Message, type Reply, TCP_KEEPALIVE_MS } from './carrier.ts'
+import { connectTls, TICK_MS } from './dial.ts'
 import { Http1Connections } from './http1.ts'
 import { Http2Connection } from './http2.ts'
 import { proxyAgent } from './proxy.ts'
 
-/** The time limit for a connection attempt. */
-const CONNECT_MS = 10_000
+/** A request or a ping is late after this time. */
+const LATE_MS = 500
+/** After a new connection has been made, the old one still has this long to answer. */
+const LAST_CHANCE_MS = 250
 const POOL = { keepAlive: true, keepAliveMsecs: TCP_KEEPALIVE_MS, scheduling: 'lifo' } as const
 
 interface Current {
@@ -19,6 +20,7 @@ interface Current {
   readonly identity: Identity
   readonly opening: Promise<Carrier>
   carrier?: Carrier
+  isTested?: boolean
 }
 
 export class Transport {
@@ -30,11 +32,11 @@ export class Transport {
   }
 
   async send(identity: Identity, message: Message, signal: RequestSignal): Promise<Reply> {
-    return (await this.#opened(identity, signal)).send(message, signal)
+    return this.#testIfLate((await this.#opened(identity, signal)).send(message, signal))
   }
 
   async fetch(identity: Identity, message: Message, signal: RequestSignal, maxBytes: number): Promise<Answer> {
-    return (await this.#opened(identity, signal)).fetch(message, signal, maxBytes)
+    return this.#testIfLate((await this.#opened(identity, signal)).fetch(message, signal, maxBytes))
   }
 
   /** To be called when a request had no answer in time. */
@@ -43,6 +45,39 @@ export class Transport {
     if (carrier === undefined)
       this.close() // the next request opens another connection
     else carrier.suspect()
+  }
+
+  /**
+   * Replaces the connection if it stays silent while a new one is made. A server that is only slow answers a ping
+   * sooner than a handshake, and so keeps its clients.
+   */
+  async test(): Promise<void> {
+    const current = this.#current
+    const old = current?.carrier
+    if (current === undefined || current.isTested || !(old instanceof Http2Connection)) return
+    current.isTested = true
+    const answered = new AbortController()
+    const { signal } = answered
+    old.ping(() => answered.abort())
+    let fresh: Carrier | undefined
+    try {
+      if (!(await staysSilent(old, LATE_MS, signal))) return
+      fresh = await this.#open(current.identity, signal)
+      if (!(await staysSilent(old, LAST_CHANCE_MS, signal))) return
+      if (this.#current === current)
+        this.#current = { ...current, opening: Promise.resolve(fresh), carrier: fresh, isTested: false }
+      old.abandon()
+    } catch {
+      // The old connection has answered, or no other can be made.
+    } finally {
+      current.isTested = false
+      if (this.#current?.carrier !== fresh) fresh?.close()
+    }
+  }
+
+  #testIfLate<T>(answer: Promise<T>): Promise<T> {
+    const timer = setTimeout(() => void this.test(), LATE_MS).unref()
+    return answer.finally(() => clearTimeout(timer))
   }
 
   close(): void {
@@ -82,35 +117,23 @@ export class Transport {
     return next
   }
 
-  async #open(identity: Identity): Promise<Carrier> {
+  async #open(identity: Identity, signal?: AbortSignal): Promise<Carrier> {
     const access = this.#access
     const { server, proxy } = access
     if (proxy !== undefined) return new Http1Connections(access, identity, await proxyAgent(proxy, POOL))
     if (server.protocol === 'http:') return new Http1Connections(access, identity, new http.Agent(POOL))
-    const socket = await connectTls(access, identity)
+    const socket = await connectTls(access, identity, signal)
     if (socket.alpnProtocol === 'h2') return new Http2Connection(server, socket)
     socket.destroy()
     return new Http1Connections(access, identity, new https.Agent(POOL))
   }
 }
 
-/** The server chooses HTTP/2 by ALPN. */
-async function connectTls({ server, tls }: Access, { cert, key }: Identity): Promise<TLSSocket> {
-  const host = hostOf(server)
-  const servername = tls.servername ?? (isIP(host) === 0 ? host : undefined)
-  const target = { host, port: Number(server.port || 443), servername, ALPNProtocols: ['h2', 'http/1.1'] }
-  const socket = connect({ ...(tls as ConnectionOptions), cert, key, ...target })
-  socket.on('error', () => {}) // the reader gets the error too, if there still is one
-  socket.setNoDelay(true)
-  socket.setKeepAlive(true, TCP_KEEPALIVE_MS)
-  const signal = AbortSignal.timeout(CONNECT_MS)
-  try {
-    await once(socket, 'secureConnect', { signal })
-    return socket
-  } catch (error) {
-    socket.destroy()
-    throw signal.aborted ? new Error(`no connection within ${CONNECT_MS} ms`) : error
-  }
+/** Any byte counts, because the answer to a ping may wait behind a long list. */
+async function staysSilent(connection: Http2Connection, ms: number, signal: AbortSignal): Promise<boolean> {
+  const { bytesRead } = connection
+  for (let waitedMs = 0; waitedMs < ms; waitedMs += TICK_MS) await sleep(TICK_MS, undefined, { signal })
+  return connection.bytesRead === bytesRead
 }
 
 function sameCertificate(a: Identity, b: Identity): boolean {

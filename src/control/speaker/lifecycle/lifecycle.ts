@@ -9,6 +9,7 @@ import type {
   Logger,
   NodeReports,
   Reannouncement,
+  SpeakerPresence,
   StandingPublisher,
   Task,
   Watches,
@@ -20,7 +21,12 @@ import { nextStepMs, step } from './step.ts'
 
 export interface LifecycleOptions {
   readonly node: string
-  readonly membership: Connectivity & Joining & NodeReports & Reannouncement & StandingPublisher
+  readonly membership: Connectivity &
+    Joining &
+    NodeReports &
+    Reannouncement &
+    StandingPublisher &
+    Partial<SpeakerPresence>
   readonly interfaces: Interfaces
   readonly watches: Watches
   readonly hasLostAddress?: () => boolean
@@ -59,6 +65,9 @@ export class Lifecycle implements Task {
     const look = () => this.send('look')
     this.#subscriptions = [
       membership.subscribe(look),
+      membership.subscribe(({ kind, node }) => {
+        if (kind === 'NodeLeave' && membership.presenceOf?.(node) === 'silent') watches.testConnection?.()
+      }),
       interfaces.subscribe(look),
       watches.onBehind(look),
       membership.onReunion?.(who => this.send(`reannounce ${who}`)),
