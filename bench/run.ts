@@ -9,6 +9,7 @@ const BENCHES: Readonly<Record<string, string>> = {
   'address-burst': 'ARP latency while 20,000 addresses are added to an interface of the node and removed (root)',
   announce: 'deciding who announces 10,000 Services',
   arp: 'ARP and NDP latency for 10,000 addresses, idle and under load, compared with a C program (root, gcc)',
+  'avoid-dead-nodes': 'from the verdict on a dead node to the rules for 10,000 Services (root)',
   churn: 'CPU time, memory and API requests in a large, busy cluster, compared with upstream (root, tcpdump, bird2)',
   commands: 'metallbctl status, get and explain ADDRESS with 10,000 Services',
   console: 'the page of metallbctl ui with 10,000 Services in Chromium: first view, frames (chromium)',
@@ -38,7 +39,11 @@ const BENCHES: Readonly<Record<string, string>> = {
  * Node flags as in the image: real-time threads must not wait for V8's helper threads, and the flags decide the size of
  * the heap.
  */
-const FLAGS: Readonly<Record<string, readonly string[]>> = { bfd: ['--single-threaded-gc'], 'bgp-speaker': NODE_FLAGS }
+const FLAGS: Readonly<Record<string, readonly string[]>> = {
+  bfd: ['--single-threaded-gc'],
+  'bgp-speaker': NODE_FLAGS,
+  'avoid-dead-nodes': NODE_FLAGS,
+}
 
 const [first, ...rest] = process.argv.slice(2)
 const names = first === 'all' ? Object.keys(BENCHES) : first === undefined ? [] : [first]

@@ -31,6 +31,8 @@ export const DOCKER_REGISTRY = join(CACHE, 'registry/usr/bin/docker-registry')
 export const RADVD = join(CACHE, 'radvd/usr/sbin/radvd')
 /** Debian's Kea, a DHCP server. */
 export const KEA = join(CACHE, 'kea/usr/sbin/kea-dhcp4')
+/** The files of Debian's firewalld and ufw. */
+export const FIREWALLS = join(CACHE, 'firewalls')
 
 export const PATH = [
   KUBERNETES,

@@ -176,11 +176,13 @@ return-path:
   - adapters/http
   - adapters/kube
   - adapters/linux
+  - adapters/linux/avoid-dead-nodes
   - adapters/linux/bfd
   - adapters/linux/heartbeat
   - adapters/linux/keep-connections
   - adapters/linux/netlink
   - adapters/linux/nftables
+  - adapters/linux/ping
   - adapters/linux/return-path
   - adapters/linux/sockets
   - adapters/linux/threads
@@ -193,7 +195,10 @@ return-path:
   - api/parse
   - apps
   - apps/node-agent
+  - control/node-agent
+  - control/node-agent/avoid-dead-nodes
   - control/node-agent/keep-connections
+  - control/node-agent/ping
   - control/node-agent/return-path
   - control/shared
   - control/shared/node-verdict

@@ -220,6 +220,8 @@ const schema = {
       probePort: port,
       resources: any,
     }),
+    avoidDeadNodes: record({ enabled: flag, port }),
+    ping: record({ enabled: flag }),
     keepConnections: record({ enabled: flag, port }),
     fastEndpointRemoval: record({ enabled: flag }),
     crds: record({ ...crds, keep: flag }),

@@ -78,12 +78,21 @@ install_release_tools() {
 
 # A Debian package without its service: unpack_debian FOLDER PACKAGE does nothing if the folder exists.
 unpack_debian() {
-  local root="$CACHE/$1"
+  local root="$CACHE/$1" package
   [ ! -d "$root" ] || return 0
-  echo "metallb: unpacking $2 into $root (apt-get)"
+  echo "metallb: unpacking ${*:2} into $root (apt-get)"
   rm -rf "$root.new" && mkdir -p "$root.new" && cd "$root.new" || return 1
-  apt-get update -qq && apt-get download -qq -o APT::Sandbox::User=root "$2" || return 1
-  dpkg-deb --extract ./*.deb . && rm ./*.deb && mv "$root.new" "$root"
+  apt-get update -qq && apt-get download -qq -o APT::Sandbox::User=root "${@:2}" || return 1
+  for package in *.deb; do dpkg-deb --extract "$package" . && rm "$package" || return 1; done
+  mv "$root.new" "$root"
+}
+
+# Unpacked and not installed: as services, they would filter the machine's own traffic.
+install_firewalls() {
+  [ ! -d "$CACHE/firewalls" ] || return 0
+  # The last three have no program by which to see whether they are installed.
+  install_debian dbus-daemon=dbus-daemon =dbus-system-bus-common =python3-firewall =python3-nftables
+  unpack_debian firewalls firewalld ufw && cp -a "$CACHE/firewalls/lib" "$CACHE/firewalls/usr"
 }
 
 # Unpacked and not installed: Debian's registry would start as a service, open to the network.

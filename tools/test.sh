@@ -31,7 +31,7 @@ install_for_cluster() {
   install_kubernetes
   install_helm_3
   install_for_lab
-  install_debian eu-strip=elfutils runc=runc skopeo=skopeo umoci=umoci conntrack=conntrack dnsmasq=dnsmasq-base jq=jq
+  install_debian eu-strip=elfutils runc=runc skopeo=skopeo umoci=umoci conntrack=conntrack dnsmasq=dnsmasq-base jq=jq ping=iputils-ping
   (install_container_runtime) || stop "containerd could not be unpacked: see the message above"
   (install_registry) || stop "docker-registry could not be unpacked: see the message above"
   (install_radvd) || stop "radvd could not be unpacked: see the message above"

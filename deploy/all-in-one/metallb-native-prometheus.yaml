@@ -2748,6 +2748,16 @@ spec:
       for: 5m
       labels:
         severity: warning
+    - alert: MetalLBNodeAgentProblem
+      annotations:
+        description: The events of the Node, and metallbctl status, say what does
+          not work and why.
+        summary: 'The node agent on {{ $labels.node }} has a problem with {{ $labels.feature
+          }}: {{ $labels.reason }}'
+      expr: group by (namespace, node, feature, reason) (metallb_speaker_node_agent_problem{namespace="metallb-system"})
+      for: 5m
+      labels:
+        severity: warning
     - alert: MetalLBSpeakersPartitioned
       annotations:
         description: They may elect different owners. Check the memberlist port (TCP

@@ -2201,6 +2201,10 @@ spec:
                 description: Replace a newer release even if that downgrades frr-k8s
                   or drops fields of stored objects.
                 type: boolean
+              avoidDeadNodes:
+                description: Send no new connection to the Pods of a dead node. Uses
+                  the same DaemonSet.
+                type: boolean
               bgpBackend:
                 description: 'Which component runs BGP. Empty: the operator''s default.'
                 enum:
@@ -2315,6 +2319,10 @@ spec:
                   type: string
                 description: Labels of the nodes that run a speaker.
                 type: object
+              ping:
+                description: Load balancer addresses answer ping, and refuse unused
+                  ports. Uses the same DaemonSet.
+                type: boolean
               returnPath:
                 description: Send replies to the router that the request came from.
                   Uses the same DaemonSet.
@@ -2995,6 +3003,8 @@ rules:
   - metallb.io
   resources:
   - bgppeers
+  - bgpadvertisements
+  - ipaddresspools
   verbs:
   - list
   - watch
@@ -3327,6 +3337,13 @@ rules:
   resources:
   - services
   - nodes
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - discovery.k8s.io
+  resources:
+  - endpointslices
   verbs:
   - list
   - watch

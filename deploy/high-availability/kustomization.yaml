@@ -3,6 +3,7 @@ apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 components:
   - ../keep-connections
+  - ../avoid-dead-nodes
   - ../fast-endpoint-removal
 patches:
   - target: { kind: Deployment, labelSelector: 'app=metallb,component=controller' }

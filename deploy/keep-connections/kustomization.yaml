@@ -1,8 +1,8 @@
 # An addition to any flavour: list it under `components` of your kustomization. See docs/guide/keep-connections.md.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
-resources:
-  - ../return-path
+components:
+  - ../node-agent
 patches:
   - target: { kind: DaemonSet, labelSelector: 'app=metallb,component=return-path' }
     path: return-path.yaml

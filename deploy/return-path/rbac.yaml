@@ -25,6 +25,13 @@ rules:
       - list
       - watch
   - apiGroups:
+      - discovery.k8s.io
+    resources:
+      - endpointslices
+    verbs:
+      - list
+      - watch
+  - apiGroups:
       - ''
     resources:
       - events
@@ -93,6 +100,8 @@ rules:
       - metallb.io
     resources:
       - bgppeers
+      - bgpadvertisements
+      - ipaddresspools
     verbs:
       - list
       - watch

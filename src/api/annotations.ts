@@ -329,6 +329,13 @@ export const WRITTEN_ANNOTATIONS: readonly Annotation[] = [
     guide: 'dead-nodes.md#what-happens',
   },
   {
+    name: 'node-agent-problems',
+    on: 'ConfigurationState',
+    value: 'JSON',
+    help: 'The problems of the node agent beside a speaker.',
+    guide: 'node-agent.md#see-that-it-works',
+  },
+  {
     name: 'speaker-state',
     on: 'ConfigurationState',
     value: 'text',

@@ -19,6 +19,7 @@ export { lintConfig, lintFamilies, lintFrrConfigurations, lintPoolInterfaces } f
 export { isOldConfigMap } from './lint/old-config-map.ts'
 export * from './metallb.ts'
 export { type Migration, migrate, type Renamed, TYPED_FIELDS } from './migration/index.ts'
+export * from './node-agent.ts'
 export * from './other-hosts.ts'
 export * from './parse/index.ts'
 export { DHCP_INTERFACE_ANNOTATION } from './parse/pool-dhcp.ts'

@@ -23,6 +23,8 @@ export interface MetalLBSpec {
   bgpBackend?: BgpBackend
   loadBalancerClass?: string
   fastEndpointRemoval?: boolean
+  avoidDeadNodes?: boolean
+  ping?: boolean
   keepConnections?: boolean
   noFailBack?: boolean
   returnPath?: boolean
@@ -108,6 +110,8 @@ const spec = record(
     noFailBack: flag('A node keeps its layer 2 addresses when an equally good node returns or joins.'),
     keepConnections: flag('Keep TCP connections open when their address moves. Adds a DaemonSet with NET_ADMIN.'),
     returnPath: flag('Send replies to the router that the request came from. Uses the same DaemonSet.'),
+    avoidDeadNodes: flag('Send no new connection to the Pods of a dead node. Uses the same DaemonSet.'),
+    ping: flag('Load balancer addresses answer ping, and refuse unused ports. Uses the same DaemonSet.'),
     frrk8sConfig,
     image: text('Not used. The operator knows the images.'),
     loadBalancerClass: text('Handle only Services of this load balancer class; empty: only Services without one.', {

@@ -1,6 +1,5 @@
 /** The kernel's part of keeping connections. Every method throws if the kernel refuses. */
-import type { Address } from '../core/ip/index.ts'
-import type { NetworkInterface } from './layer2.ts'
+import type { Address, Family } from '../core/ip/index.ts'
 
 /** On the probe port of `metallb return-path`: the number of open connections by Service address, as JSON. */
 export const CONNECTIONS_PATH = '/connections'
@@ -32,9 +31,16 @@ export interface TrackedConnection {
   readonly isEstablished: boolean
 }
 
+/** Whether the node's firewall lets passed packets leave by an interface. */
+export interface OutputTest {
+  readonly index: number
+  readonly family: Family
+  readonly isOpen: boolean
+}
+
 export interface PassingKernel {
-  /** The same array until an interface changes. */
-  interfaces(): readonly NetworkInterface[]
+  /** Writes the rules and removes them in one transaction, to see whether the kernel has all that they need. */
+  test(): void
   /** The routes of an earlier process. Undefined if its lease has ended. */
   leasedRoutes(): PassingRoute[] | undefined
   /** Also repairs. Keeps the lease and what is held. */
@@ -44,8 +50,10 @@ export interface PassingKernel {
   changeHeld(change: { readonly add?: readonly LinkAddress[]; readonly remove?: readonly LinkAddress[] }): void
   /** Reads the whole conntrack table, with pauses for other work. */
   connections(): AsyncIterable<TrackedConnection>
-  /** Lets a running lease last until the next Pod has started. */
-  extendLease(): void
+  /** Tests whether the firewall would let a passed packet out to this address. Nothing leaves the node. */
+  testOutput(neighbor: string): void
+  /** The results of the last 3 s. */
+  outputTests(): OutputTest[]
   /** Removes everything that this or an earlier process installed. */
   remove(): void
 }

@@ -126,6 +126,11 @@ export const SPEAKER_METRICS = {
     "1 while this node fails kube-proxy's health check: nodeNotForwarding, or noNodeForwards if all nodes do",
     ['node', 'reason'],
   ),
+  nodeAgentProblem: gauge(
+    'metallb_speaker_node_agent_problem',
+    '1 for each problem that the node agent on this node reports',
+    ['node', 'feature', 'reason'],
+  ),
   bgpPeers: gauge('metallb_speaker_bgp_peers', 'Number of BGPPeers, by whether they select this node', ['selected']),
   members: gauge(
     'metallb_memberlist_members',
@@ -324,4 +329,16 @@ export const KEEP_CONNECTIONS_METRICS = {
     'metallb_keep_connections_problems',
     'Current reasons why connections are not kept; the log names them',
   ),
+}
+
+export const AVOID_DEAD_NODES_METRICS = {
+  nodes: gauge('metallb_avoid_dead_nodes_nodes', 'Nodes to whose Pods this node sends no new connection'),
+  problems: gauge(
+    'metallb_avoid_dead_nodes_problems',
+    'Current reasons why dead nodes are not avoided; the log names them',
+  ),
+}
+
+export const PING_METRICS = {
+  problems: gauge('metallb_ping_problems', 'Current reasons why ping is not answered; the log names them'),
 }

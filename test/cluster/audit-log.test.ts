@@ -53,7 +53,8 @@ describe('the Roles', () => {
     await install('operator')
     await specify({ bgpBackend: 'native' })
     await uses('operator', 'create daemonsets')
-    await kubectl('apply', '-k', 'deploy/return-path')
+    const agent = await kubectl('kustomize', 'deploy/return-path')
+    await apply(agent.replace(/( +- )--port=\d+\n/, '$&$1--ping\n$1--avoid-dead-nodes-port=7949\n'))
     await rolledOut()
     // Before it replaces speakers of another release, the operator reads the configuration.
     await kubectl('set', 'image', 'daemonset/speaker', 'speaker=metallb-ts/speaker:upstream')

@@ -35,20 +35,20 @@ export async function install(flavour: string): Promise<void> {
   await rolledOut()
 }
 
-/** Returns the folder of a kustomization that has deploy/native and a component of deploy/. */
-export function writeKustomization(name: string): string {
-  const folder = join(dir, name)
+/** Returns the folder of a kustomization that has deploy/native and these components of deploy/. */
+export function writeKustomization(...names: string[]): string {
+  const folder = join(dir, names.join('+'))
   const deploy = relative(folder, 'deploy')
   mkdirSync(folder, { recursive: true })
   writeFileSync(
     join(folder, 'kustomization.yaml'),
-    `{ resources: [${deploy}/native], components: [${deploy}/${name}] }`,
+    `{ resources: [${deploy}/native], components: [${names.map(name => `${deploy}/${name}`)}] }`,
   )
   return folder
 }
 
-export async function applyComponent(name: string): Promise<void> {
-  await kubectl('apply', '-k', writeKustomization(name))
+export async function applyComponent(...names: string[]): Promise<void> {
+  await kubectl('apply', '-k', writeKustomization(...names))
   await rolledOut()
 }
 

@@ -98,6 +98,7 @@ async function buildImages({ name, images, scenarios }: TestCluster): Promise<st
 async function runOn(cluster: TestCluster): Promise<boolean> {
   try {
     if (cluster.isLikeK3s) await setUp('install_kube_router')
+    if (cluster.scenarios.includes('firewalls')) await setUp('install_firewalls')
     await startCluster(cluster, await buildImages(cluster))
     console.log(`metallb: the cluster '${cluster.name}' is up and runs ${cluster.scenarios.join(', ')}`)
     const files = cluster.scenarios.map(name => `test/cluster/${name}.test.ts`)

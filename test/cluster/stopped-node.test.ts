@@ -7,10 +7,7 @@ import { onAllMachines } from '../upstream/machine.ts'
 import { failingSeconds } from '../upstream/results.ts'
 import { emptyCluster } from './cluster.ts'
 
-/**
- * With policy Local upstream needs 5 to 8 s. With Cluster the node must also lose its endpoints, perhaps after its
- * controller has lost the Lease. Kubernetes alone needs at least 40 s.
- */
+/** With policy Local upstream needs 5 to 8 s. With Cluster it waits for Kubernetes, which needs at least 40 s. */
 const MAX_FAILING_SECONDS = { Local: 12, Cluster: 20 }
 
 describe('a node that stops serving', () => {

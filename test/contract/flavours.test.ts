@@ -9,12 +9,14 @@ import { checkMonitors, containerOf, type Manifest, parseManifests } from './man
 
 const skip = isInstalled('kubectl') ? false : 'kubectl is not installed'
 const flavours = new Map<string, Manifest[]>()
+/** These only patch the node agent. Without it they must fail. */
+const AGENT_FEATURES = ['deploy/avoid-dead-nodes', 'deploy/ping']
 
 before(async () => {
   if (skip) return
   for (const folder of globSync('deploy/**/kustomization.yaml').map(dirname)) {
     const { stdout, stderr } = await run(['kubectl', 'kustomize', folder])
-    assert.notEqual(stdout, '', stderr)
+    assert.equal(stdout === '', AGENT_FEATURES.includes(folder), `${folder}: ${stderr}`)
     flavours.set(folder, parseManifests(stdout))
   }
 })

@@ -50,9 +50,9 @@ test('the values for high availability give the daemons the flags that its compo
   const values = ['--values', `${CHART}/values-high-availability.yaml`]
   const objects = parseManifests(await must([HELM, 'template', 'metallb', CHART, ...values]))
   const patches = globSync(
-    'deploy/{high-availability,keep-connections,fast-endpoint-removal}/{controller,speaker,return-path}.yaml',
+    'deploy/{high-availability,node-agent,keep-connections,avoid-dead-nodes,fast-endpoint-removal}/[crs]*.yaml',
   )
-  assert.equal(patches.length, 4)
+  assert.equal(patches.length, 7)
   for (const file of patches) {
     const daemon = basename(file, '.yaml')
     const { args } = containerOf(objects, `metallb-${daemon}`, daemon)

@@ -155,6 +155,13 @@ export const METALLB_VALUES: Effects = {
     resources: [RESOURCES, 'containers[return-path].resources.limits.memory: 77Mi', RETURN_PATH],
   }),
 
+  'avoidDeadNodes.enabled': [true, 'containers[return-path].args[]: --avoid-dead-nodes-port=7949'],
+  'avoidDeadNodes.port': [
+    77,
+    'containers[speaker].args[]: --avoid-dead-nodes-port=77',
+    { avoidDeadNodes: { enabled: true } },
+  ],
+  'ping.enabled': [true, 'containers[return-path].args[]: --ping=true'],
   'keepConnections.enabled': [true, 'containers[return-path].args[]: --keep-connections-port=7948'],
   'keepConnections.port': [
     77,

@@ -95,6 +95,14 @@ const CASES: readonly (readonly [string, History, Record<string, number>])[] = [
     { MetalLBNodeNotForwarding: 5 },
   ],
   [
+    'a lasting problem of a node agent fires',
+    {
+      [on('a', 'metallb_speaker_node_agent_problem', 'node="a", feature="ping", reason="kernelError"')]: '1x9 stale',
+      [on('b', 'metallb_speaker_node_agent_problem', 'node="b", feature="ping", reason="kernelError"')]: '1 1 stale',
+    },
+    { MetalLBNodeAgentProblem: 5 },
+  ],
+  [
     'BGPPeers fire until one selects a node',
     {
       [on('a', 'metallb_speaker_bgp_peers', 'selected="true"')]: '0x9 1x50',

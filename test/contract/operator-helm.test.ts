@@ -79,12 +79,19 @@ for (const [name, { values, ...wish }] of Object.entries(WISHES))
     assert.deepEqual(changes, added(podLines(before), podLines(after)))
   })
 
-for (const spec of [{ keepConnections: true }, { returnPath: true }, { keepConnections: true, returnPath: true }])
+for (const spec of [
+  { avoidDeadNodes: true },
+  { ping: true },
+  { keepConnections: true },
+  { returnPath: true },
+  { keepConnections: true, returnPath: true },
+])
   test(`${Object.keys(spec)}: both set the same flags and nodes`, { skip: helmMissing() }, async () => {
     const nodeSelector = { edge: 'true' }
     const options = Object.fromEntries(Object.keys(spec).map(name => [name, { enabled: true }]))
     const chart = await render({ ...NATIVE, ...options, loadBalancerClass: 'a/b', speaker: { nodeSelector } })
-    const settings = (lines: Set<string>) => [...lines].filter(line => /--(keep-|return-|lb-)|edge/.test(line)).sort()
+    const settings = (lines: Set<string>) =>
+      [...lines].filter(line => /--(avoid-|ping|keep-|return-|lb-)|edge/.test(line)).sort()
     const ofOperator = settings(operatorLines({ spec: { ...spec, nodeSelector, loadBalancerClass: 'a/b' } }))
     assert.match(ofOperator.join(), /DaemonSet return-path/)
     assert.deepEqual(ofOperator, settings(podLines(chart)))

@@ -10,6 +10,9 @@ import { failProxyCheck } from './proxy-health.ts'
 /** Longer than a silent node counts as a holder. */
 const SILENCE_MS = 5000
 
+/** kubelet waits this long after the third kill. */
+const BACK_OFF_MS = 40_000
+
 async function start(t: TestContext, nodes?: number): Promise<KeepingLab> {
   const net = await KeepingLab.start('keeping-slow', nodes)
   t.after(() => net.lab.close())
@@ -56,8 +59,36 @@ describe('keeping connections', { skip: whyNoRoot() ?? whyNotInstalled('nft', 'c
     await sleep(3 * SILENCE_MS)
     await allAre('alive', first, second)
     await net.endProcess(3, 'SIGKILL')
+    await sleep(BACK_OFF_MS)
+    await allAre('alive', first, second)
     await lab.kill('node1')
     await Promise.all([timeOfReset(t, first), net.openThrough(t, 3)])
+  })
+
+  test('a firewall that admits only new and established output is named, and no client hangs', async t => {
+    const net = await start(t)
+    await net.sh(
+      'node2',
+      `nft 'table inet wall { chain c { type filter hook output priority 0; policy drop
+      ct state new,established,related accept; meta l4proto { udp, icmpv6 } accept; }; }'`,
+    )
+    await net.lab.keepConnections.start()
+    const open = await net.openThrough(t, 1)
+    await net.reports(2, 'outputBlocked')
+    await net.routeTo(2)
+    await timeOfReset(t, open)
+    assert.doesNotMatch(net.lab.logs('return-path-node1'), /outputBlocked/)
+  })
+
+  test('a return path that cannot start does not stop it', async t => {
+    const net = await start(t)
+    await net.sh('node2', 'ip rule add priority 90 fwmark 0x4 table 7')
+    await net.lab.keepConnections.start(['--return-path=true'])
+    await net.reports(2, 'cannotStart')
+    const open = await net.openThrough(t, 1)
+    await net.hasHop(2, 'first_hop', 1)
+    await net.routeTo(2)
+    await allAre('alive', open)
   })
 
   test('a node without connections leaves the chain, and a deleted table comes back', async t => {

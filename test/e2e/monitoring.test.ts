@@ -303,5 +303,13 @@ describe('alerts and dashboards', { skip }, () => {
     await forget()
   })
 
+  test('a node agent cannot keep connections', async () => {
+    await lab.node('node2').exec(['sysctl', '-qw', 'net.netfilter.nf_conntrack_tcp_loose=0'])
+    await lab.keepConnections.start()
+    await lab.restartSpeaker('node2') // the running one looks for an agent only once a minute
+    await fires({ MetalLBNodeAgentProblem: /node2 .* strictConntrack/ })
+    process.kill(lab.pid('return-path-node2')!)
+  })
+
   test('every alert has fired, and every panel was checked', () => assert.deepEqual([...untested], []))
 })

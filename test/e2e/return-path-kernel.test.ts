@@ -10,6 +10,7 @@ import { after, afterEach, before, beforeEach, describe, type TestContext, test 
 import { LinuxNodeNetwork } from '../../src/adapters/linux/index.ts'
 import { LinuxReturnPath } from '../../src/adapters/linux/return-path/index.ts'
 import { bgpPeers, nodes, services } from '../../src/api/index.ts'
+import { NodeProblems } from '../../src/control/node-agent/index.ts'
 import { ReturnPathController } from '../../src/control/node-agent/return-path/index.ts'
 import type { Family } from '../../src/core/ip/index.ts'
 import { findClashes, GATEWAYS_ANNOTATION, parseReservation } from '../../src/core/return-path/index.ts'
@@ -71,12 +72,11 @@ describe('the return path on one node', {
     clock = new FakeClock()
     recorder = new FakeRecorder()
     kernel = new LinuxReturnPath(reservation, network)
+    const reporting = { node: 'n1', log: new FakeLog(), metrics: new FakeMetrics(), recorder }
     controller = new ReturnPathController({
-      node: 'n1',
+      ...reporting,
+      problems: new NodeProblems(reporting, 'returnPath'),
       lbClass: '',
-      log: new FakeLog(),
-      metrics: new FakeMetrics(),
-      recorder,
       clock,
       network,
       reservation,
@@ -138,6 +138,15 @@ describe('the return path on one node', {
         await works(isMasquerading ? /client=(10.0.2.1|fd00:2::1)/ : /client=(198|2001)/)
         assert.deepEqual(recorder.events, [])
       })
+
+  test("replies pass a reverse-path filter that looks at the mark, as firewalld's does", async () => {
+    node.sh(`nft 'table inet wall { chain c { type filter hook prerouting priority 10
+      iif pod0 meta l4proto tcp fib saddr . mark . iif oif missing drop; }; }'`)
+    proxy()
+    start()
+    await learn()
+    await works()
+  })
 
   const serviceOnLoopback = (verb: string) =>
     FAMILIES.map(family => `ip addr ${verb} ${SERVICE[family]} dev lo`).join('\n')

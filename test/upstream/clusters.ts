@@ -26,6 +26,7 @@ export const COMPARED_CLUSTERS: readonly ComparedCluster[] = [
       'drain',
       'delete-node',
       'server-hang',
+      'server-power-loss',
     ],
   },
   {

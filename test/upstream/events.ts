@@ -40,6 +40,11 @@ const hang: ClusterEvent = {
   repair: ({ node }) => setFrozen(node.plan.netns, false),
 }
 
+const powerLoss: ClusterEvent = {
+  run: ({ node }) => node.powerOff(),
+  repair: ({ node }) => node.powerOn(),
+}
+
 export const EVENTS = {
   hang,
   'server-hang': { ...hang, hitsServer: true },
@@ -79,11 +84,8 @@ export const EVENTS = {
       await node.powerOn()
     },
   },
-  'power-loss': {
-    run: ({ node }) => node.powerOff(),
-    repair: ({ node }) => node.powerOn(),
-    maxSeconds: 90, // enough for Kubernetes to mark the node as not ready
-  },
+  'power-loss': { ...powerLoss, maxSeconds: 90 }, // enough for Kubernetes to mark the node as not ready
+  'server-power-loss': { ...powerLoss, hitsServer: true },
   'power-loss-all': {
     async run() {
       await onAllMachines(node => node.powerOff())

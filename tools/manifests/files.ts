@@ -9,6 +9,8 @@ const FRR_K8S = ['frrk8s.enabled=true']
 const EXTERNAL = ['frrk8s.external=true', 'frrk8s.namespace=frr-k8s-system']
 const REMOVAL = ['fastEndpointRemoval.enabled=true']
 const KEEP = ['keepConnections.enabled=true']
+const AVOID = ['avoidDeadNodes.enabled=true']
+const PING = ['ping.enabled=true']
 const NO_FAIL_BACK = ['controller.flags.no-fail-back=true']
 const PRIORITY = ['speaker.prioritize=true']
 const SERVICE_MONITORS = ['prometheus.serviceMonitor.enabled=true']
@@ -24,7 +26,8 @@ export function filesOfChart(): Record<string, readonly object[]> {
   const speaker = render('speaker')
   const removal = render('fast-endpoint-removal', REMOVAL)
   const policies = render('network-policies', ['networkpolicies.enabled=true', 'networkpolicies.defaultDeny=true'])
-  const returnPath = render('return-path', ['returnPath.enabled=true'])
+  const agentWith = (values: string[]) => render('return-path', ['returnPath.enabled=true', ...values])
+  const returnPath = agentWith([])
   const monitors = render('service-monitors', SERVICE_MONITORS)
   return {
     'manifests/controller.yaml': controller,
@@ -54,7 +57,11 @@ export function filesOfChart(): Record<string, readonly object[]> {
     'networkpolicies/operator.yaml': [operatorPolicy()],
     'return-path/rbac.yaml': ofKind(returnPath, /ServiceAccount|Role/),
     'return-path/return-path.yaml': ofKind(returnPath, /DaemonSet/),
-    'keep-connections/return-path.yaml': [addedArguments(returnPath, render('return-path', KEEP))],
+    'node-agent/return-path.yaml': [addedArguments(agentWith(KEEP), render('return-path', KEEP))],
+    'avoid-dead-nodes/return-path.yaml': [addedArguments(returnPath, agentWith(AVOID))],
+    'avoid-dead-nodes/speaker.yaml': [addedArguments(speaker, render('speaker', AVOID))],
+    'ping/return-path.yaml': [addedArguments(returnPath, agentWith(PING))],
+    'keep-connections/return-path.yaml': [addedArguments(returnPath, agentWith(KEEP))],
     'keep-connections/speaker.yaml': [addedArguments(speaker, render('speaker', KEEP))],
     'prometheus/common/rbac.yaml': render('prometheus-rbac', SERVICE_MONITORS),
     'prometheus/service-monitors/controller.yaml': named(monitors, 'controller'),

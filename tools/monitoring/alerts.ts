@@ -279,6 +279,16 @@ function healthAlerts(scope: string, jobs: string): Alert[] {
       description: 'The node may not forward Service traffic, so healthy nodes announce in its place.',
     },
     {
+      name: 'MetalLBNodeAgentProblem',
+      key: 'nodeAgentProblem',
+      severity: 'warning',
+      expr: `group by (namespace, node, feature, reason) (metallb_speaker_node_agent_problem{${scope}})`,
+      for: '5m',
+      firesWhen: 'a feature of the node agent cannot work on a node',
+      summary: 'The node agent on {{ $labels.node }} has a problem with {{ $labels.feature }}: {{ $labels.reason }}',
+      description: 'The events of the Node, and metallbctl status, say what does not work and why.',
+    },
+    {
       name: 'MetalLBSpeakersPartitioned',
       key: 'speakersPartitioned',
       severity: 'warning',

@@ -16,6 +16,8 @@ const HEADINGS: Record<keyof typeof tables, string> = {
   CONFIG_METRICS: 'Configuration, in controller and speaker',
   RETURN_PATH_METRICS: 'Return path',
   KEEP_CONNECTIONS_METRICS: 'Keeping connections',
+  AVOID_DEAD_NODES_METRICS: 'Avoiding dead nodes',
+  PING_METRICS: 'Ping',
   PROCESS_METRICS: 'Every daemon',
 }
 

@@ -1,6 +1,8 @@
 # The recommended options for three nodes or more. See docs/guide/high-availability.md.
 keepConnections:
   enabled: true
+avoidDeadNodes:
+  enabled: true
 fastEndpointRemoval:
   enabled: true
 controller:

@@ -108,6 +108,7 @@ prometheus:
     controllerDown: { enabled: true, labels: { severity: critical } }
     speakerDown: { enabled: true, labels: { severity: warning } }
     nodeNotForwarding: { enabled: true, labels: { severity: warning } }
+    nodeAgentProblem: { enabled: true, labels: { severity: warning } }
     speakersPartitioned: { enabled: true, labels: { severity: warning } }
     webhookCertificateExpiring: { enabled: true, labels: { severity: warning } }
     extraAlerts: []
@@ -290,6 +291,15 @@ returnPath:
 keepConnections:
   enabled: false
   port: 7948 # UDP, between the nodes of a link
+
+# A node sends no new connection for a load balancer address to the Pods of a dead node. It runs in the same DaemonSet. Not in upstream's chart.
+avoidDeadNodes:
+  enabled: false
+  port: 7949 # UDP, on the loopback interface
+
+# Load balancer addresses answer ping, and their unused ports are refused. It runs in the same DaemonSet. Not in upstream's chart.
+ping:
+  enabled: false
 
 # The controller marks the Pods behind load balancers as not ready as soon as the speakers find their node dead. It gets permission
 # to read all Pods and to patch their status. Not in upstream's chart.

@@ -116,6 +116,12 @@ spec:
                 returnPath:
                   type: boolean
                   description: Send replies to the router that the request came from. Uses the same DaemonSet.
+                avoidDeadNodes:
+                  type: boolean
+                  description: Send no new connection to the Pods of a dead node. Uses the same DaemonSet.
+                ping:
+                  type: boolean
+                  description: Load balancer addresses answer ping, and refuse unused ports. Uses the same DaemonSet.
                 frrk8sConfig:
                   type: object
                   properties:

@@ -182,6 +182,14 @@ spec:
             description: The node may not forward Service traffic, so healthy nodes announce in its place.
           labels:
             severity: warning
+        - alert: MetalLBNodeAgentProblem
+          expr: group by (namespace, node, feature, reason) (metallb_speaker_node_agent_problem{namespace="metallb-system"})
+          for: 5m
+          annotations:
+            summary: 'The node agent on {{ $labels.node }} has a problem with {{ $labels.feature }}: {{ $labels.reason }}'
+            description: The events of the Node, and metallbctl status, say what does not work and why.
+          labels:
+            severity: warning
         - alert: MetalLBSpeakersPartitioned
           expr: min by (namespace) (metallb_memberlist_members{namespace="metallb-system", state="alive"}) < count by (namespace) (metallb_memberlist_members{namespace="metallb-system", state="alive"})
           for: 5m

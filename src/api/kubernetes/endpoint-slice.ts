@@ -8,6 +8,8 @@ export interface EndpointSliceResource extends KubeObject {
     addresses?: string[]
     conditions?: { ready?: boolean; serving?: boolean; terminating?: boolean }
     nodeName?: string
+    /** The zones or nodes whose kube-proxy should use the endpoint. */
+    hints?: object
     targetRef?: { kind?: string; namespace?: string; name?: string; uid?: string }
   }[]
   ports?: { name?: string; port?: number; protocol?: string }[]

@@ -32,6 +32,7 @@ export interface ServiceResource extends KubeObject {
     ports?: { name?: string; protocol?: string; port: number; targetPort?: number | string; nodePort?: number }[]
     selector?: Record<string, string>
     externalTrafficPolicy?: string
+    sessionAffinity?: string
     internalTrafficPolicy?: string
     healthCheckNodePort?: number
     publishNotReadyAddresses?: boolean

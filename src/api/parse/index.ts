@@ -20,6 +20,7 @@ import { parseOtherPeers, parsePeers, readPeers } from './peers.ts'
 import { parsePools } from './pools.ts'
 import type { ConfigSnapshot, Labelled, ParseOptions } from './snapshot.ts'
 
+export { selectedPools } from './advertisement-selectors.ts'
 export { decodeBase64Text, encodeBase64Ascii } from './base64.ts'
 export { isBeingDeleted } from './deleted.ts'
 export { BGP_EXTRAS } from './extras.ts'

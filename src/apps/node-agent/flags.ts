@@ -15,6 +15,12 @@ export const nodeAgentFlags = {
     default: 0,
     help: 'pass packets of open connections to the node that has them; nodes find each other on this UDP port; 0: off',
   },
+  'avoid-dead-nodes-port': {
+    type: 'int',
+    default: 0,
+    help: 'send no new connection to the Pods of a dead node; the speaker names it on this UDP port; 0: off',
+  },
+  ping: { type: 'bool', default: false, help: 'answer ping for the addresses of Services, and refuse unused ports' },
   'mark-mask': {
     type: 'string',
     default: '0x7c',

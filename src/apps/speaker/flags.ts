@@ -58,10 +58,20 @@ export const speakerFlags = {
     default: '127.0.0.1:10256',
     help: "kube-proxy's health port, which shows whether this node forwards Service traffic; empty: do not check it",
   },
+  'node-agent-port': {
+    type: 'int',
+    default: 17474,
+    help: "the node agent's --health-probe-port, where the speaker reads its problems to report them; 0: off",
+  },
+  'avoid-dead-nodes-port': {
+    type: 'int',
+    default: 0,
+    help: 'tell the node agent on this UDP port of the loopback interface which nodes have failed; 0: off',
+  },
   'keep-connections-port': {
     type: 'int',
     default: 0,
-    help: 'as for the return path: after a start, other nodes are preferred until its rules work, for 30 s at most',
+    help: 'as for the node agent: after a start, other nodes are preferred until its rules work, for 30 s at most',
   },
   'ml-wan-config': { type: 'bool', default: false, help: 'timing for wide-area networks' },
   'ignore-exclude-lb': {

@@ -33,8 +33,9 @@ export function desiredObjects(spec: MetalLBSpec, flavours: Flavours, settings: 
   const objects = backend === 'frr-k8s-external' ? flavours['frr-k8s'].filter(isOfMetalLB) : flavours[backend]
   const order = (object: KubeObject) => APPLIED.indexOf(appliedType(object)!)
   const bindings = spec.fastEndpointRemoval ? [removalBinding(settings.namespace)] : []
-  const returnPath = spec.keepConnections || spec.returnPath ? flavours['return-path'] : []
-  return [...returnPath, ...objects, ...bindings]
+  const hasAgent = spec.keepConnections || spec.returnPath || spec.avoidDeadNodes || spec.ping
+  const agent = hasAgent ? flavours['return-path'] : []
+  return [...agent, ...objects, ...bindings]
     .filter(object => appliedType(object) !== undefined)
     .map(object =>
       inNamespace(
@@ -63,7 +64,7 @@ function adapt(given: PodTemplate, workload: string, spec: MetalLBSpec, settings
   })
   if (workload === 'controller') return controllerPod(pod, spec, settings)
   if (workload === 'speaker') return speakerPod(pod, spec, settings)
-  if (workload === 'return-path') return returnPathPod(pod, spec, settings)
+  if (workload === 'return-path') return agentPod(pod, spec, settings)
   if (workload === FRR_K8S) return frrK8sPod(pod, spec)
   return pod
 }
@@ -87,7 +88,7 @@ function speakerPod(pod: PodTemplate, spec: MetalLBSpec, settings: OperatorSetti
   const interval = spec.speakerGratuitousARPInterval || undefined
   const flagged = mapContainers(withDaemonFlags(placed, 'speaker', spec, settings), container =>
     container.name === 'speaker'
-      ? withKeeping(withFlag(container, 'gratuitous-arp-interval', interval), spec)
+      ? withAgentPorts(withFlag(container, 'gratuitous-arp-interval', interval), spec)
       : container,
   )
   const configured = withSettings(flagged, 'speaker', spec.speakerConfig)
@@ -101,16 +102,18 @@ function speakerPod(pod: PodTemplate, spec: MetalLBSpec, settings: OperatorSetti
 }
 
 /** It runs wherever a speaker does. */
-function returnPathPod(pod: PodTemplate, spec: MetalLBSpec, settings: OperatorSettings): PodTemplate {
+function agentPod(pod: PodTemplate, spec: MetalLBSpec, settings: OperatorSettings): PodTemplate {
   const placed = withSettings(onNodes(pod, spec.nodeSelector, spec.speakerTolerations), 'speaker', spec.speakerConfig)
-  return mapContainers(withDaemonFlags(placed, 'return-path', spec, settings), container =>
-    withKeeping(withFlag(container, 'return-path', spec.returnPath ? undefined : 'false'), spec),
-  )
+  return mapContainers(withDaemonFlags(placed, 'return-path', spec, settings), container => {
+    const withReturnPath = withFlag(container, 'return-path', spec.returnPath ? undefined : 'false')
+    return withFlag(withAgentPorts(withReturnPath, spec), 'ping', spec.ping ? 'true' : undefined)
+  })
 }
 
-/** The port is the chart's default. */
-function withKeeping(container: Container, { keepConnections }: MetalLBSpec): Container {
-  return withFlag(container, 'keep-connections-port', keepConnections ? '7948' : undefined)
+/** The ports are the chart's defaults. */
+function withAgentPorts(container: Container, { keepConnections, avoidDeadNodes }: MetalLBSpec): Container {
+  const keeping = withFlag(container, 'keep-connections-port', keepConnections ? '7948' : undefined)
+  return withFlag(keeping, 'avoid-dead-nodes-port', avoidDeadNodes ? '7949' : undefined)
 }
 
 /** Flags that the daemons share. */

@@ -11,6 +11,7 @@ export {
   type StaleProcess,
 } from './explain.ts'
 export { type Members, membersOf } from './members.ts'
+export { nodeAgentsOf } from './node-agents.ts'
 export { whyIdle } from './processes.ts'
 export {
   hasRouter,

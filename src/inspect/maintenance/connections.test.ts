@@ -25,7 +25,7 @@ for (const [waits, counts, outcome] of [
   [false, THREE, /^done: node n1 is drained; a reboot would break 3 connections/],
   [false, undefined, /^done: .*connections are not known/],
   [true, THREE, /^waiting: 3 connections through n1 to end$/],
-  [true, undefined, /^waiting: the return-path Pod on n1 to answer/],
+  [true, undefined, /^waiting: the node agent on n1 to answer/],
   [true, new Map(), /^done: .*no connection passes through it$/],
 ] as const)
   test(`a drain that ${waits ? 'waits' : 'does not wait'}: ${outcome.source}`, async () => {

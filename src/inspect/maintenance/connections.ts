@@ -57,8 +57,8 @@ function outcomeOf(
   const waiting = (message: string): Outcome => ({ kind: 'waiting', message })
   if (connections === undefined)
     return waits
-      ? waiting(`the return-path Pod on ${node} to answer by port-forward`)
-      : done('its connections are not known, because its return-path Pod does not answer')
+      ? waiting(`the node agent on ${node} to answer by port-forward`)
+      : done('its connections are not known, because its node agent does not answer')
   const total = connections.reduce((sum, { count }) => sum + count, 0)
   if (total === 0) return done('no connection passes through it')
   const open = counted(total, 'connection')

@@ -160,7 +160,7 @@ export class SpeakerClient {
     return await answer.then(text => readContact(JSON.parse(text))).catch(() => undefined)
   }
 
-  /** Queries a return-path Pod for the open connections of its node, by address. Undefined if it does not say. */
+  /** Queries a node agent for the open connections of its node, by address. Undefined if it does not say. */
   async connections(pod: PodResource): Promise<ReadonlyMap<string, number> | undefined> {
     const { name, namespace = '' } = pod.metadata
     const answer = this.#options.servers.getPlain({ namespace, name, port: healthPortOf(pod) }, CONNECTIONS_PATH)

@@ -118,7 +118,21 @@ const HOSTS: [what: string, objects: KubeObject[], findings: string[]][] = [
   ["a Service with a node's floating address", [FLOATING], ['warn addressUsedByCluster default/web']],
   ["a Service with a node's own address", [FLOATING, NODE_WITH_IT], []],
 ]
-for (const [what, objects, findings] of HOSTS)
+
+const agent = (phase = 'Running') => pod('return-path', 'return-path-n1', { phase }, { nodeName: 'n1' })
+const CLOSED = [{ feature: 'keepConnections', code: 'portBlocked', message: 'the port is closed' }]
+const AGENTS: typeof HOSTS = [
+  ['a node agent without problems', [agent(), reportOf('n1', 'node-agent-problems', [])], []],
+  [
+    'a node agent with a problem',
+    [agent(), reportOf('n1', 'node-agent-problems', CLOSED)],
+    ['warn nodeAgentProblem n1'],
+  ],
+  ['a node agent that does not start', [agent('Pending')], ['warn nodeAgentProblem n1']],
+  ['a node agent without a report', [agent()], ['note nodeAgentUnknown']],
+  ['the report on a node agent that was removed', [reportOf('n1', 'node-agent-problems', CLOSED)], []],
+]
+for (const [what, objects, findings] of [...HOSTS, ...AGENTS])
   test(`the status of ${what}`, async () => assert.deepEqual(await findingsIn(clusterWith(objects)), findings))
 
 test("a pool shows that its gateway's address is withheld", async () => {

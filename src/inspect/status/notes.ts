@@ -1,4 +1,6 @@
 /** What is worth knowing and is no problem. Notes do not change the exit code. */
+import { shortList } from '../../core/words.ts'
+import { nodeAgentsOf } from '../explain/index.ts'
 import { NOT_QUERIED } from '../source/index.ts'
 import type { Observed } from './observed.ts'
 import { NOT_ANNOUNCED, type ServiceRow } from './services.ts'
@@ -12,7 +14,12 @@ export interface Note {
 }
 
 export function notesOf(observed: Observed, services: readonly ServiceRow[]): Note[] {
-  return [...aboutLease(observed), ...aboutSpeakers(observed), ...aboutScaling(observed, services)]
+  return [
+    ...aboutLease(observed),
+    ...aboutSpeakers(observed),
+    ...aboutNodeAgents(observed),
+    ...aboutScaling(observed, services),
+  ]
 }
 
 function aboutLease({ cluster: { leftoverLease } }: Observed): Note[] {
@@ -36,6 +43,14 @@ function aboutSpeakers({ answers: { views, silent } = NOT_QUERIED, isFromFiles }
       services: [],
     },
   ]
+}
+
+function aboutNodeAgents({ cluster }: Observed): Note[] {
+  const { unknown } = nodeAgentsOf(cluster)
+  if (unknown.length === 0) return []
+  const summary = `not known: whether the node agent works on ${shortList(unknown)}, as no speaker has reported on it`
+  const fix = "wait a minute; if this stays, set the speaker's --node-agent-port to the agent's --health-probe-port"
+  return [{ code: 'nodeAgentUnknown', summary, fix, services: [] }]
 }
 
 function aboutScaling({ scaling }: Observed, services: readonly ServiceRow[]): Note[] {

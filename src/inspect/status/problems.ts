@@ -51,11 +51,13 @@ export function problemRows(observed: Observed, rows: Rows, options: ExplainOpti
 
 function ofInstallation({ cluster, clues }: Observed): Found[] {
   const checks = checkInstallation({ cluster, clues, answers: NOT_QUERIED, isLive: true })
-  const found = checks.flatMap(check => foundBy(check, check.check === 'speakers' ? 'speakers' : 'controller'))
-  // One missing speaker is only a warning for a Service, which has other nodes. The installation is not complete.
+  const found = checks.flatMap(check => {
+    // One missing speaker is only a warning for a Service, which has other nodes. The installation is not complete.
+    if (check.check === 'speakers') return foundBy(check, 'speakers').map((one): Found => ({ ...one, status: 'fail' }))
+    return foundBy(check, check.check === 'node-agent' ? 'speakers' : 'controller')
+  })
   return [...groupBy(found, ({ code }) => code).values()].map(([first, ...others]) => ({
     ...first,
-    status: first.part === 'speakers' ? 'fail' : first.status,
     nodes: [first, ...others].flatMap(({ nodes = [] }) => nodes),
   }))
 }

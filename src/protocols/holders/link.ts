@@ -15,6 +15,7 @@ export interface HolderLinkOptions {
 }
 
 const CLAIM_TICKS = 4
+const IDLE_TICKS = 240
 /** After a change the claims are sent in every tick, for a node that is just coming back. */
 const BURST_TICKS = 20
 const MAX_UNHEARD_ROUNDS = 20
@@ -22,6 +23,8 @@ const MAX_UNHEARD_ROUNDS = 20
 const MAX_PEERS = 1024
 
 export class HolderLink {
+  /** The other node that was heard last. */
+  neighbor: Address | undefined
   readonly #options: HolderLinkOptions
   readonly #peers = new Map<bigint, Peer>()
   #held: readonly Address[] = []
@@ -30,6 +33,7 @@ export class HolderLink {
   #burstEnd = 0
   #unheardRounds = 0
   #hasChanged = false
+  #isOutputOpen = true
 
   constructor(options: HolderLinkOptions) {
     this.#options = options
@@ -40,12 +44,22 @@ export class HolderLink {
     return this.#unheardRounds > MAX_UNHEARD_ROUNDS
   }
 
+  /** Whether the node's firewall lets passed packets out. If not, clients are better off with a reset. */
+  get isOutputOpen(): boolean {
+    return this.#isOutputOpen
+  }
+
+  set isOutputOpen(isOpen: boolean) {
+    this.#hasChanged ||= isOpen !== this.#isOutputOpen
+    this.#isOutputOpen = isOpen
+  }
+
   peers(state: Peer['state']): Peer[] {
     return [...this.#peers.values()].filter(peer => peer.state === state)
   }
 
   routes(): ReturnType<typeof routesOf> {
-    return routesOf(this.#options.index, this.#options.own, this.peers('reachable'))
+    return routesOf(this.#options.index, this.#options.own, this.#isOutputOpen ? this.peers('reachable') : [])
   }
 
   /** Whether `routes` may have changed since the last call. */
@@ -81,6 +95,7 @@ export class HolderLink {
     const { own, isService, send } = this.#options
     this.#unheardRounds = 0
     if (sameAddress(from, own)) return
+    this.neighbor = from
     const known = this.#peers.get(from.value)
     if (message.type === 'echo') {
       if (known !== undefined) this.#update(known, peer => peer.echoed())
@@ -99,7 +114,9 @@ export class HolderLink {
       if (peer.isGone) this.#peers.delete(peer.address.value)
     }
     const ticks = this.#ticks++
-    if (ticks >= this.#burstEnd && (this.#held.length === 0 || ticks % CLAIM_TICKS !== 0)) return
+    // A node without connections sends claims only to see whether its firewall lets them in.
+    const interval = this.#held.length > 0 || this.#unheardRounds > 0 ? CLAIM_TICKS : IDLE_TICKS
+    if (ticks >= this.#burstEnd && ticks % interval !== 0) return
     this.#unheardRounds++
     for (const message of this.#claims) send(message)
   }

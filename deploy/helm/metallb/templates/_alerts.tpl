@@ -194,6 +194,16 @@
     description: The node may not forward Service traffic, so healthy nodes announce in its place.
   {{- include "metallb.alert.labels" . | nindent 2 }}
 {{- end }}{{- end }}
+{{- with $alert := .Values.prometheus.prometheusRule.nodeAgentProblem }}
+{{- if .enabled }}
+- alert: MetalLBNodeAgentProblem
+  expr: group by (namespace, node, feature, reason) (metallb_speaker_node_agent_problem{namespace="{{ $.Release.Namespace }}"})
+  for: 5m
+  annotations:
+    summary: 'The node agent on {{ `{{ $labels.node }}` }} has a problem with {{ `{{ $labels.feature }}` }}: {{ `{{ $labels.reason }}` }}'
+    description: The events of the Node, and metallbctl status, say what does not work and why.
+  {{- include "metallb.alert.labels" . | nindent 2 }}
+{{- end }}{{- end }}
 {{- with $alert := .Values.prometheus.prometheusRule.speakersPartitioned }}
 {{- if .enabled }}
 - alert: MetalLBSpeakersPartitioned

@@ -1,4 +1,4 @@
-{{- if or .Values.returnPath.enabled (.Values.keepConnections).enabled }}
+{{- if or .Values.returnPath.enabled (.Values.keepConnections).enabled (.Values.avoidDeadNodes).enabled (.Values.ping).enabled }}
 {{- $me := list . "return-path" }}
 {{- $name := include "metallb.component.fullname" $me }}
 {{- $labels := include "metallb.component.labels" $me }}
@@ -43,6 +43,12 @@ spec:
             {{- if ($.Values.keepConnections).enabled }}
             - {{ include "metallb.keepConnections.flag" $ }}
             {{- end }}
+            {{- if ($.Values.avoidDeadNodes).enabled }}
+            - {{ include "metallb.avoidDeadNodes.flag" $ }}
+            {{- end }}
+            {{- if ($.Values.ping).enabled }}
+            - --ping=true
+            {{- end }}
             {{- include "metallb.sharedFlags" $ | trim | nindent 12 }}
           env:
             - { name: METALLB_NODE_NAME, valueFrom: { fieldRef: { fieldPath: spec.nodeName } } }
@@ -77,6 +83,7 @@ metadata:
   labels: {{- $labels | nindent 4 }}
 rules:
   - { apiGroups: [''], resources: [services, nodes], verbs: [list, watch] }
+  - { apiGroups: [discovery.k8s.io], resources: [endpointslices], verbs: [list, watch] }
   - { apiGroups: [''], resources: [events], verbs: [create, patch] }
   - { apiGroups: [authentication.k8s.io], resources: [tokenreviews], verbs: [create] }
   - { apiGroups: [authorization.k8s.io], resources: [subjectaccessreviews], verbs: [create] }
@@ -92,7 +99,7 @@ rules:
   # A Pod that stops checks whether it will be replaced.
   - { apiGroups: [apps], resources: [daemonsets], resourceNames: [{{ $name }}], verbs: [get] }
   - { apiGroups: [''], resources: [namespaces], verbs: [get] }
-  - { apiGroups: [metallb.io], resources: [bgppeers], verbs: [list, watch] }
+  - { apiGroups: [metallb.io], resources: [bgppeers, bgpadvertisements, ipaddresspools], verbs: [list, watch] }
 {{- range $kind := list "ClusterRole" "Role" }}
 ---
 apiVersion: rbac.authorization.k8s.io/v1

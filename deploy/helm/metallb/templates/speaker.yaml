@@ -50,6 +50,12 @@ spec:
             {{- if ($.Values.keepConnections).enabled }}
             - {{ include "metallb.keepConnections.flag" $ }}
             {{- end }}
+            {{- if ($.Values.avoidDeadNodes).enabled }}
+            - {{ include "metallb.avoidDeadNodes.flag" $ }}
+            {{- end }}
+            {{- if ne (toString (($.Values.returnPath).probePort | default 17474)) "17474" }}
+            - --node-agent-port={{ $.Values.returnPath.probePort }}
+            {{- end }}
             {{- if .wanConfig }}
             - --ml-wan-config
             {{- end }}

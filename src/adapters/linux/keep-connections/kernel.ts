@@ -1,27 +1,26 @@
-import type { LinkAddress, NetworkInterface, PassingKernel, PassingRoute, PassingRules } from '../../../ports/index.ts'
-import { NetlinkReader } from '../netlink/reader.ts'
-import { NETLINK_NETFILTER, NetlinkClient } from '../netlink/request.ts'
-import { listConnections } from './conntrack.ts'
+import { connect } from 'node:net'
+import type { LinkAddress, OutputTest, PassingKernel, PassingRoute, PassingRules } from '../../../ports/index.ts'
+import { listConnections } from '../netlink/conntrack.ts'
+import { tablesNamed } from '../nftables/synced-table.ts'
 import { PassingTable } from './table.ts'
 
-/** Needs CAP_NET_ADMIN. Its sockets stay open until the process ends. */
+/** The SYN is sent at once, and would be repeated after a second. */
+const OUTPUT_TEST_MS = 200
+
+/** Needs CAP_NET_ADMIN. Its socket stays open until the process ends. */
 export class LinuxPassing implements PassingKernel {
   readonly connections = listConnections
   readonly #tables: readonly PassingTable[]
-  readonly #reader = new NetlinkReader()
-  #interfaces = this.#reader.current()
+  readonly #port: number
 
   /** `port` is the UDP port of the messages. */
   constructor(port: number) {
-    const netlink = new NetlinkClient(NETLINK_NETFILTER)
-    this.#tables = [new PassingTable(netlink, 'ipv4', port), new PassingTable(netlink, 'ipv6', port)]
+    this.#port = port
+    this.#tables = tablesNamed('metallb-keep-connections').map(table => new PassingTable(table, port))
   }
 
-  interfaces(): readonly NetworkInterface[] {
-    const now = performance.now()
-    this.#reader.read(now)
-    if (this.#reader.takeChanges(now).length > 0) this.#interfaces = [...this.#reader.current()]
-    return this.#interfaces
+  test(): void {
+    for (const table of this.#tables) table.test()
   }
 
   leasedRoutes(): PassingRoute[] | undefined {
@@ -41,8 +40,13 @@ export class LinuxPassing implements PassingKernel {
     for (const table of this.#tables) table.changeHeld(add, remove)
   }
 
-  extendLease(): void {
-    for (const table of this.#tables) table.extendLease()
+  testOutput(neighbor: string): void {
+    const signal = AbortSignal.timeout(OUTPUT_TEST_MS)
+    connect({ host: neighbor, port: this.#port, localPort: this.#port, signal }).on('error', () => {})
+  }
+
+  outputTests(): OutputTest[] {
+    return this.#tables.flatMap(table => table.outputTests())
   }
 
   remove(): void {

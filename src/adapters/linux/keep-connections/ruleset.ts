@@ -11,14 +11,15 @@ import {
   LOOPBACK,
   type Statement,
 } from '../nftables/expressions.ts'
+import { isLeased, leaseSet, renewLease } from '../nftables/lease.ts'
 import * as nft from '../nftables/packets.ts'
-import { type Chain, interfaceAnd, type NftSet, TYPES } from '../nftables/table.ts'
+import { type Chain, concatenation, HOOKS, type NftSet, TYPES } from '../nftables/table.ts'
 
 /**
  * Packets are passed on only while the process renews this lease. Otherwise a node that dies later would get them for
- * ever, and its clients would hang.
+ * ever, and its clients would hang. It outlasts the pull of a new image, and kubelet's back-off of 10, 20 and 40 s.
  */
-const LEASE_MS = 10_000
+const LEASE_MS = 60_000
 const MAX_HELD = 65_536
 
 /**
@@ -37,64 +38,90 @@ export const ON_LINK_TTL = 255
 const PROBE_SOURCES = { ipv4: '192.0.0.8', ipv6: '100::1' } as const
 
 /** After conntrack (-200), and before the return path (-140) and kube-proxy's DNAT (-100). */
-const PREROUTING = { type: 'filter', number: 0, priority: -150 } as const
+const PREROUTING = { type: 'filter', number: HOOKS.prerouting, priority: -150 } as const
 /** After the node's firewall (0). */
-const OUTPUT = { type: 'filter', number: 3, priority: 150 } as const
+const OUTPUT = { type: 'filter', number: HOOKS.output, priority: 150 } as const
+const EARLY_OUTPUT = { ...OUTPUT, priority: -350 } as const
+/** The result of an output test is gone before the next test. */
+const OUTPUT_TESTS = { key: TYPES.interface, dynamicSize: 4096, timeoutMs: 3000 } as const
 
 const TCP = { fin: 0x01, syn: 0x02, rst: 0x04, ack: 0x10 } as const
-const UDP_HEADER = 8
 /** RFC 1191 section 4, RFC 4443 section 3.2 */
 const TOO_BIG = {
   ipv4: [nft.protocol('icmp'), nft.field(nft.transport(0, 2), '==', Uint8Array.of(3, 4))],
   ipv6: [nft.protocol('icmpv6'), nft.field(nft.transport(0, 1), '==', Uint8Array.of(2))],
 }
 
-/** The key is the same for all packets of a table. */
-const isLeased = nft.isIn(nft.KEYS.etherType, 'lease')
-const beginsWith = (bytes: Uint8Array): Statement => nft.field(nft.transport(UDP_HEADER, bytes.length), '==', bytes)
+const beginsWith = (bytes: Uint8Array): Statement => nft.field(nft.transport(nft.UDP_HEADER, bytes.length), '==', bytes)
 const hasType = (type: MessageType): Statement => beginsWith(headerOf(type))
 
 export const isPassed = (family: Family): Statement => nft.ttl(family, MIN_PASSED_TTL, START_TTL - 1)
 
 export function setsOf(family: Family): NftSet[] {
   const address = TYPES[family]
-  const key = interfaceAnd(address)
+  const key = concatenation(TYPES.interface, address)
   return [
     { name: 'addresses', key: address },
     { name: 'links', key: TYPES.interface },
     { name: 'held', key, dynamicSize: MAX_HELD },
+    // The keys of first_hop, because Linux before 6.5 cannot use a map as a set.
+    { name: 'moved', key },
     { name: 'first_hop', key, value: address },
     { name: 'next_hop', key, value: address },
-    // An element that has expired counts until the kernel collects it.
-    { name: 'lease', key: TYPES.etherType, dynamicSize: 8, timeoutMs: LEASE_MS },
+    { name: 'output_tested', ...OUTPUT_TESTS },
+    { name: 'output_open', ...OUTPUT_TESTS },
+    leaseSet(LEASE_MS),
   ]
 }
 
 export function chainsOf(family: Family, port: number): Chain[] {
-  const toPort = [nft.protocol('udp'), nft.field(nft.transport(2, 2), '==', Uint8Array.of(port >> 8, port & 0xff))]
+  const toPort = nft.toPort('udp', port)
   const isProbe = [hasType('echo'), nft.ttl(family, ON_LINK_TTL, ON_LINK_TTL)]
   const probeSource = addressBytes(parseAddress(PROBE_SOURCES[family])!)
   const prerouting = [
-    [...toPort, beginsWith(Uint8Array.from(MAGIC)), goto('message')],
+    [toPort, beginsWith(Uint8Array.from(MAGIC)), goto('message')],
     [destinationIn(family, 'addresses'), nft.isIn(nft.KEYS.interface, 'links'), goto('service')],
   ]
   return [
     { name: 'prerouting', hook: PREROUTING, rules: prerouting },
-    { name: 'output', hook: OUTPUT, rules: [[...toPort, ...isProbe, nft.setAddress(family, 'saddr', probeSource)]] },
+    { name: 'output', hook: OUTPUT, rules: [[toPort, ...isProbe, nft.setAddress(family, 'saddr', probeSource)]] },
     { name: 'message', rules: messageRules(family, isProbe) },
     ...passingChains(family),
+    ...outputTestChains(family, port, probeSource),
+  ]
+}
+
+/**
+ * A passed packet leaves as an untracked copy, which a firewall that admits only new and established output drops. So
+ * a SYN of the process is turned into such a copy, and is recorded before and after the firewall. It never leaves.
+ */
+function outputTestChains(family: Family, port: number, foreign: Uint8Array): Chain[] {
+  const isTest = [nft.toPort('tcp', port), nft.fromPort(port)]
+  const isCopy = [...isTest, nft.field(addressField(family, 'daddr'), '==', foreign)]
+  const copy = [
+    ...isTest,
+    // The source holds the next hop until the copy is routed.
+    nft.setAddress(family, 'saddr', addressField(family, 'daddr')),
+    nft.setAddress(family, 'daddr', foreign),
+    nft.duplicateToSource(family),
+    drop,
+  ]
+  const recordIn = (set: string) => nft.store('update', set, nft.KEYS.outputInterface)
+  const begin = [...isCopy, nft.setAddress(family, 'saddr', foreign), recordIn('output_tested'), accept]
+  return [
+    { name: 'before_firewall', hook: EARLY_OUTPUT, rules: [begin, copy] },
+    { name: 'after_firewall', hook: OUTPUT, rules: [[...isCopy, recordIn('output_open'), drop]] },
   ]
 }
 
 function messageRules(family: Family, isProbe: readonly Statement[]): Chain['rules'] {
-  const prober = nft.transport(UDP_HEADER + ECHO_ADDRESS_OFFSET, BITS[family] / 8)
+  const prober = nft.transport(nft.UDP_HEADER + ECHO_ADDRESS_OFFSET, BITS[family] / 8)
   const turnAround = [
     nft.setAddress(family, 'saddr', addressField(family, 'daddr')),
     nft.setAddress(family, 'daddr', prober),
   ]
   return [
-    // A packet renews the lease, because each transaction makes `nft` and `iptables-restore` read all rules again.
-    [iif('==', LOOPBACK), hasType('renewal'), nft.store('update', 'lease', nft.KEYS.etherType), drop],
+    [iif('==', LOOPBACK), hasType('renewal'), renewLease, drop],
     [iif('==', LOOPBACK), hasType('query'), isLeased, nft.toSourcePort, accept],
     [...isProbe, nft.isIn(nft.KEYS.interface, 'links'), ...turnAround, nft.duplicate(family), drop],
     [hasType('echo'), nft.ttl(family, ON_LINK_TTL - 1, ON_LINK_TTL - 1), accept],
@@ -118,7 +145,7 @@ function passingChains(family: Family): Chain[] {
   ]
   const unknown = [
     [isPassed(family), goto('passed')],
-    [isLeased, nft.isIn(key, 'first_hop'), nft.setTtl(family, START_TTL), ...passTo('first_hop')],
+    [isLeased, nft.isIn(key, 'moved'), nft.setTtl(family, START_TTL), ...passTo('first_hop')],
   ]
   const passed = [
     [isLeased, nft.ttl(family, START_TTL - MAX_HOPS + 1, START_TTL), ...passTo('next_hop')],

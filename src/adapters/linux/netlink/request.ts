@@ -16,7 +16,7 @@ const NLM_F_REQUEST = 0x1
 const NLM_F_DUMP = 0x300
 const NLMSG_ERROR = 2
 const NLMSG_DONE = 3
-const NLA_F_NESTED = 0x8000
+export const NLA_F_NESTED = 0x8000
 const HEADER = 16
 const BUFFER_BYTES = 65536
 const LITTLE = endianness() === 'LE'

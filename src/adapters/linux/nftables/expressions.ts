@@ -1,15 +1,7 @@
 /**
  * Expressions of nftables rules, as in linux/netfilter/nf_tables.h. Each export has its `nft` syntax in the comment.
  */
-import {
-  addressBytes,
-  BITS,
-  type Family,
-  type Mac,
-  macBytes,
-  type Prefix,
-  prefixRange,
-} from '../../../core/ip/index.ts'
+import { addressBytes, BITS, type Family, type Mac, macBytes, type Prefix } from '../../../core/ip/index.ts'
 import { type Attribute, uint32 } from '../netlink/request.ts'
 
 /** A match or an action: one or more expressions of the kernel. */
@@ -22,7 +14,7 @@ const NFTA_DATA_VERDICT = 2
 /** The attribute numbers of each expression. */
 export const FIELDS = {
   meta: { dreg: 1, key: 2, sreg: 3 },
-  ct: { dreg: 1, key: 2, sreg: 4 },
+  ct: { dreg: 1, key: 2, direction: 3, sreg: 4 },
   payload: { dreg: 1, base: 2, offset: 3, length: 4, sreg: 5, checksumType: 6, checksumOffset: 7, checksumFlags: 8 },
   cmp: { sreg: 1, op: 2, data: 3 },
   bitwise: { sreg: 1, dreg: 2, length: 3, mask: 4, xor: 5 },
@@ -31,7 +23,11 @@ export const FIELDS = {
   dynset: { set: 1, op: 3, sreg: 4 },
   fib: { dreg: 1, result: 2, flags: 3 },
   dup: { address: 1, device: 2 },
-  reject: { type: 1 },
+  reject: { type: 1, code: 2 },
+  nat: { type: 1, family: 2, address: 3, port: 5 },
+  masq: {},
+  redir: {},
+  numgen: { dreg: 1, modulus: 2, type: 3 },
   counter: {},
 } as const
 
@@ -161,11 +157,17 @@ export function destinationIn(family: Family, set: string): Statement {
   return [loadAddress(family, 'daddr'), expression('lookup', { set, sreg: REGISTER })]
 }
 
+export function netmask(family: Family, length: number): Uint8Array {
+  return addressBytes({ family, value: BigInt.asUintN(BITS[family], -1n << BigInt(BITS[family] - length)) })
+}
+
 /** `ip saddr PREFIX` */
-export function sourceIn(prefix: Prefix): Statement {
-  const { family, first, last } = prefixRange(prefix)
-  const mask = addressBytes({ family, value: BigInt.asUintN(BITS[family], ~(last - first)) })
-  return [loadAddress(family, 'saddr'), bitwise(mask), compare('==', addressBytes({ family, value: first }))]
+export function sourceIn({ family, network, length }: Prefix): Statement {
+  return [
+    loadAddress(family, 'saddr'),
+    bitwise(netmask(family, length)),
+    compare('==', addressBytes({ family, value: network })),
+  ]
 }
 
 /** `fib saddr . iif oif 0`: the route to the source does not use the interface on which the packet arrived. */

@@ -19,17 +19,22 @@ import {
 } from './expressions.ts'
 
 const NFT_META_PROTOCOL = 1
-const NFT_META_L4PROTO = 16
+const NFT_META_OIF = 5
+export const NFT_META_L4PROTO = 16
 const NFT_CT_STATE = 0
 const NFT_CT_STATUS = 2
 const NFT_PAYLOAD_TRANSPORT_HEADER = 2
 const NFT_PAYLOAD_CSUM_INET = 1
 const NFT_PAYLOAD_L4CSUM_PSEUDOHDR = 1
+const NFT_REJECT_ICMP_UNREACH = 0
 const NFT_REJECT_TCP_RST = 1
 export const IPS_DST_NAT = 0x20
 const NEXT_HOP_REGISTER = 3
 
-const PROTOCOLS = { icmp: 1, tcp: 6, udp: 17, icmpv6: 58 } as const
+export const UDP_HEADER = 8
+export const PROTOCOLS = { icmp: 1, tcp: 6, udp: 17, icmpv6: 58, sctp: 132 } as const
+/** RFC 792, RFC 4443 section 3.1 */
+const UNREACHABLE = { ipv4: { host: 1, port: 3 }, ipv6: { host: 3, port: 4 } } as const
 const STATES = { invalid: 1, established: 2, related: 4, new: 8 } as const
 const IPV4_CHECKSUM = { checksumType: NFT_PAYLOAD_CSUM_INET, checksumOffset: 10 }
 const UDP_CHECKSUM = { checksumType: NFT_PAYLOAD_CSUM_INET, checksumOffset: 6 }
@@ -45,7 +50,7 @@ function ttlField(family: Family): Field {
   return { base: NFT_PAYLOAD_NETWORK_HEADER, offset: family === 'ipv4' ? 8 : 7, length: 1 }
 }
 
-function read(source: Field | Uint8Array, dreg = REGISTER): Attribute {
+export function read(source: Field | Uint8Array, dreg = REGISTER): Attribute {
   return source instanceof Uint8Array
     ? expression('immediate', { dreg, data: data(source) })
     : expression('payload', { dreg, ...source })
@@ -60,6 +65,16 @@ export const field = (which: Field, operator: Operator, bytes: Uint8Array): Stat
 /** `meta l4proto NAME` */
 export function protocol(name: keyof typeof PROTOCOLS): Statement {
   return [load('meta', NFT_META_L4PROTO), compare('==', Uint8Array.of(PROTOCOLS[name]))]
+}
+
+/** `NAME dport PORT` */
+export function toPort(name: 'tcp' | 'udp', port: number): Statement {
+  return [...protocol(name), ...field(transport(2, 2), '==', Uint8Array.of(port >> 8, port & 0xff))]
+}
+
+/** `th sport PORT` */
+export function fromPort(port: number): Statement {
+  return field(transport(0, 2), '==', Uint8Array.of(port >> 8, port & 0xff))
 }
 
 /** `tcp flags & MASK OPERATOR VALUE` */
@@ -92,9 +107,10 @@ export function state(...names: (keyof typeof STATES)[]): Statement {
 /** `ct status dnat` */
 export const translated: Statement = anyBit(NFT_CT_STATUS, IPS_DST_NAT)
 
-/** Keys for sets: `iif`, `meta protocol`, `iif . ip daddr` */
+/** Keys for sets: `iif`, `oif`, `meta protocol`, `iif . ip daddr` */
 export const KEYS = {
   interface: [load('meta', NFT_META_IIF)],
+  outputInterface: [load('meta', NFT_META_OIF)],
   etherType: [load('meta', NFT_META_PROTOCOL)],
   interfaceAndDestination: (family: Family): Statement => [
     load('meta', NFT_META_IIF),
@@ -152,8 +168,22 @@ export function duplicate(family: Family, map?: string): Statement {
   return [...nextHop, ...KEYS.interface, expression('dup', { address: NEXT_HOP_REGISTER, device: REGISTER })]
 }
 
+/** `dup to ip saddr device oif` */
+export function duplicateToSource(family: Family): Statement {
+  return [
+    read(addressField(family, 'saddr'), NEXT_HOP_REGISTER),
+    ...KEYS.outputInterface,
+    expression('dup', { address: NEXT_HOP_REGISTER, device: REGISTER }),
+  ]
+}
+
 /** `counter` */
 export const counter: Statement = [expression('counter', {})]
 
 /** `reject with tcp reset` */
 export const reset: Statement = [...protocol('tcp'), expression('reject', { type: NFT_REJECT_TCP_RST })]
+
+/** `reject with icmp WHAT-unreachable` */
+export function unreachable(family: Family, what: 'host' | 'port'): Statement {
+  return [expression('reject', { type: NFT_REJECT_ICMP_UNREACH, code: Uint8Array.of(UNREACHABLE[family][what]) })]
+}

@@ -16,9 +16,11 @@ import { be32, data, fields, NFTA_DATA_VALUE, NFTA_LIST_ELEM, type Statement } f
 
 export interface Chain {
   readonly name: string
-  readonly hook?: { readonly type: 'filter' | 'route'; readonly number: number; readonly priority: number }
+  readonly hook?: { readonly type: 'filter' | 'nat' | 'route'; readonly number: number; readonly priority: number }
   readonly rules: readonly (readonly Statement[])[]
 }
+
+export const HOOKS = { prerouting: 0, forward: 2, output: 3, postrouting: 4 } as const
 
 export interface SetType {
   /** Only `nft list` reads it. */
@@ -39,8 +41,6 @@ export interface NftSet {
 export interface Element {
   readonly key: Uint8Array
   readonly value?: Uint8Array
-  /** Replaces the set's. Only written. */
-  readonly timeoutMs?: number
 }
 
 export const TYPES = {
@@ -48,12 +48,17 @@ export const TYPES = {
   ipv4: { id: 7, length: 4 },
   ipv6: { id: 8, length: 16 },
   mac: { id: 9, length: 6 },
+  protocol: { id: 12, length: 1 },
+  port: { id: 13, length: 2 },
   interface: { id: 20, length: 4 },
 } as const satisfies Record<string, SetType>
 
-/** `iface_index . TYPE`. Each part of a concatenation has six bits of the id, and a multiple of four bytes. */
-export function interfaceAnd({ id, length }: SetType): SetType {
-  return { id: (TYPES.interface.id << 6) | id, length: 4 + 4 * Math.ceil(length / 4) }
+/** `TYPE . TYPE …`. Each part has six bits of the id, and a multiple of four bytes. */
+export function concatenation(...parts: SetType[]): SetType {
+  return {
+    id: parts.reduce((all, { id }) => (all << 6) | id, 0),
+    length: parts.reduce((sum, { length }) => sum + 4 * Math.ceil(length / 4), 0),
+  }
 }
 
 const NFNL_SUBSYS_NFTABLES = 10
@@ -86,7 +91,7 @@ const SET = {
   userData: 13,
 } as const
 const ELEMENTS = { set: 2, list: 3 } as const
-const ELEMENT = { key: 1, value: 2, timeout: 4 } as const
+const ELEMENT = { key: 1, value: 2 } as const
 const NFT_SET_MAP = 0x8
 const NFT_SET_TIMEOUT = 0x10
 const NFT_SET_EVAL = 0x20
@@ -97,15 +102,23 @@ const ELEMENTS_PER_MESSAGE = 1000
 
 /** The methods that return messages change nothing: `commit` sends those as one transaction. */
 export class NftTable {
+  readonly family: Family
   readonly #netlink: NetlinkClient
   readonly #name: string
   /** struct nfgenmsg */
   readonly #header: Uint8Array
 
   constructor(netlink: NetlinkClient, family: Family, name: string) {
+    this.family = family
     this.#netlink = netlink
     this.#name = name
     this.#header = Uint8Array.of(domainOf(family), 0, 0, 0)
+  }
+
+  /** Changes nothing. @throws SystemError if the kernel lacks something that the rules need */
+  test({ sets, chains }: { readonly sets: readonly NftSet[]; readonly chains: readonly Chain[] }): void {
+    const copy = new NftTable(this.#netlink, this.family, `${this.#name}-test`)
+    this.commit([...copy.replacement(sets, chains), ...copy.deletion()])
   }
 
   /** A firewall that reloads may flush every table. */
@@ -165,10 +178,6 @@ export class NftTable {
     return this.#elements(DELSETELEM, set, keys)
   }
 
-  flush(set: string): Buffer {
-    return this.#message(DELSETELEM, fields(ELEMENTS, { set }))
-  }
-
   commit(messages: readonly Buffer[]): void {
     if (messages.length === 0) return
     const batch = (type: number) => encodeRequest(type, be32(NFNL_SUBSYS_NFTABLES), [])
@@ -177,9 +186,10 @@ export class NftTable {
   }
 
   #elements(type: number, set: string, elements: readonly Element[]): Buffer[] {
-    const all = elements.map(({ key, value, timeoutMs }): Attribute => {
-      const parts = { key: data(key), value: value && data(value), timeout: timeoutOf(timeoutMs) }
-      return [NFTA_LIST_ELEM, fields(ELEMENT, parts)]
+    const all = elements.map(({ key, value }): Attribute => {
+      const parts: Attribute[] = [[ELEMENT.key, data(key)]]
+      if (value !== undefined) parts.push([ELEMENT.value, data(value)])
+      return [NFTA_LIST_ELEM, parts]
     })
     const messages: Buffer[] = []
     for (let at = 0; at < all.length; at += ELEMENTS_PER_MESSAGE)

@@ -4,7 +4,7 @@ import { markOf, type Reservation, type ReturnPaths } from '../../../core/return
 import { isPassed } from '../keep-connections/index.ts'
 import * as nft from '../nftables/expressions.ts'
 import { state } from '../nftables/packets.ts'
-import type { Chain } from '../nftables/table.ts'
+import { type Chain, HOOKS } from '../nftables/table.ts'
 
 /** Addresses of Services. */
 export const ADDRESSES = 'addresses'
@@ -15,10 +15,12 @@ export const TUNNELS = 'tunnels'
 
 /** After conntrack (-200) and mangle (-150), where others may overwrite marks, and before kube-proxy's DNAT (-100). */
 const priority = -140
-const PREROUTING = { type: 'filter', number: 0, priority } as const
+const PREROUTING = { type: 'filter', number: HOOKS.prerouting, priority } as const
+/** Replies get their mark after all firewalls: firewalld's `IPv6_rpfilter` would look up the Pod's route with it. */
+const BEFORE_ROUTING = { ...PREROUTING, priority: 1000 } as const
 /** A chain of the type `route` repeats the route lookup if the mark has changed. */
-const OUTPUT = { type: 'route', number: 3, priority } as const
-const POSTROUTING = { type: 'filter', number: 4, priority } as const
+const OUTPUT = { type: 'route', number: HOOKS.output, priority } as const
+const POSTROUTING = { type: 'filter', number: HOOKS.postrouting, priority } as const
 
 export function chainsOf(family: Family, paths: ReturnPaths, reservation: Reservation): Chain[] {
   const { mask } = reservation
@@ -51,7 +53,8 @@ export function chainsOf(family: Family, paths: ReturnPaths, reservation: Reserv
   // The node that has passed a packet on is no router: the replies keep their path.
   const passed = [isPassed(family), state('established', 'related'), nft.accept]
   return [
-    { name: 'prerouting', hook: PREROUTING, rules: [request, reply] },
+    { name: 'prerouting', hook: PREROUTING, rules: [request] },
+    { name: 'before_routing', hook: BEFORE_ROUTING, rules: [reply] },
     { name: 'output', hook: OUTPUT, rules: [reply] },
     // A tunnel would route its outer packet by the same mark, back into itself.
     { name: 'postrouting', hook: POSTROUTING, rules: [[nft.mark('ct', mask, '!=', 0), nft.setMark('meta', mask, 0)]] },

@@ -3,7 +3,7 @@ import { isDeepStrictEqual } from 'node:util'
 import { type Address, addressBytes, type Family, macFromBytes } from '../../../core/ip/index.ts'
 import type { Sender } from '../../../core/return-path/index.ts'
 import { type NetlinkClient, readUint32 } from '../netlink/request.ts'
-import { type Chain, type Element, interfaceAnd, NftTable, TYPES } from '../nftables/table.ts'
+import { type Chain, concatenation, type Element, NftTable, TYPES } from '../nftables/table.ts'
 import { ADDRESSES, ROUTERS, TUNNELS } from './ruleset.ts'
 
 export const TABLE = 'metallb-return-path'
@@ -72,7 +72,7 @@ export class ReturnPathTable {
     const table = this.#table
     const sets = [
       { name: ADDRESSES, key: TYPES[this.family] },
-      { name: ROUTERS, key: interfaceAnd(TYPES.mac), ...SENDERS },
+      { name: ROUTERS, key: concatenation(TYPES.interface, TYPES.mac), ...SENDERS },
       { name: TUNNELS, key: TYPES.interface, ...SENDERS },
     ]
     return [

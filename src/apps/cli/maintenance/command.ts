@@ -1,6 +1,7 @@
 /** What `drain`, `undrain`, `move` and `spread` have in common: their flags, and how they wait and end. */
 
 import { escapeControls } from '../../../core/controls.ts'
+import { nodeAgentsOf } from '../../../inspect/explain/index.ts'
 import { type Change, type Facts, readFacts, situationOf, waitForChange } from '../../../inspect/maintenance/index.ts'
 import { EXIT, type Flags, type Given } from '../command.ts'
 import { DECISION_FLAGS, decisionOptions } from '../decision-flags.ts'
@@ -44,6 +45,7 @@ export async function changeAndWait(
   const complain = (text: string) => process.stderr.write(`metallbctl ${command}: ${escapeControls(text)}\n`)
   const before = await look()
   change.check(before)
+  for (const { message } of nodeAgentsOf(before.facts.cluster).problems) complain(`warning: ${message}`)
   print(`${escapeControls(await change.apply(live.kube))}\n`)
   if (before.facts.speakers.length === 0) complain(`warning: ${notQueriedText(before.facts)}`)
   const progress = await waitForChange({

@@ -4,6 +4,7 @@ import { dhcp } from './dhcp.ts'
 import type { SpeakerContext, SpeakerFeature } from './feature.ts'
 import { forwardingCheck } from './forwarding.ts'
 import { linkPrefixes } from './link-prefix.ts'
+import { agentNotices, agentProblems } from './node-agent.ts'
 import { otherHosts } from './other-hosts.ts'
 import { peerCount } from './peer-count.ts'
 import { probe } from './probe.ts'
@@ -15,6 +16,8 @@ export type { ApplyConfig, SpeakerContext, SpeakerFeature } from './feature.ts'
 /** Tasks of the same stage start in this order. */
 export const FEATURES: readonly ((context: SpeakerContext & { readonly kube: KubeClient }) => SpeakerFeature)[] = [
   deadNodes,
+  agentNotices,
+  agentProblems,
   forwardingCheck,
   dhcp,
   linkPrefixes,

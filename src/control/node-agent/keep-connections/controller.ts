@@ -1,17 +1,7 @@
 /** Keeps the rules that pass packets on in step with Services, interfaces and the claims of other nodes. */
-import type { NodeResource, ServiceResource } from '../../../api/index.ts'
+import { type Address, sameAddress } from '../../../core/ip/index.ts'
 import {
-  type Address,
-  parsePrefix,
-  prefixRange,
-  type Range,
-  rangeContains,
-  sameAddress,
-} from '../../../core/ip/index.ts'
-import {
-  type Clock,
   type DatagramSocket,
-  type Informer,
   KEEP_CONNECTIONS_METRICS,
   type NetworkInterface,
   type NodeNetwork,
@@ -23,22 +13,22 @@ import {
 } from '../../../ports/index.ts'
 import { headerOf, TICK_MS } from '../../../protocols/holders/index.ts'
 import { Alarm } from '../../shared/alarm.ts'
-import { NodeProblems, type ReportOptions, ServiceAddresses } from '../return-path/index.ts'
+import { ServiceAddresses } from '../addresses.ts'
+import type { FeatureOptions } from '../feature.ts'
+import { PodNetwork } from '../pod-network.ts'
 import { HeldAddresses } from './held.ts'
 import { isOn, Links } from './links.ts'
 import { type Problem, problemsOf, whyOff } from './problems.ts'
 import { SilentHolders } from './silent-holders.ts'
 
-export interface KeepConnectionsOptions extends ReportOptions {
+export interface KeepConnectionsOptions extends FeatureOptions {
   readonly kernel: PassingKernel
-  readonly network: Pick<NodeNetwork, 'setting'>
+  readonly network: Pick<NodeNetwork, 'setting' | 'routeTo'>
+  /** Gives the same array until an interface changes. */
+  readonly interfaces: () => readonly NetworkInterface[]
   readonly socket: DatagramSocket
   readonly port: number
   readonly portProbe: PortProbe
-  readonly clock: Clock
-  readonly lbClass: string
-  readonly services: Informer<ServiceResource>
-  readonly nodes: Informer<NodeResource>
 }
 
 const op = 'keepConnections'
@@ -48,6 +38,7 @@ const LISTEN_TICKS = 8
 const RENEWAL_TICKS = 4
 /** Repairs what others have removed. */
 const RESYNC_TICKS = 40
+const OUTPUT_TEST_TICKS = 20
 const RELEASE_TICKS = 240
 /** The kernel does not notify of a new held address. A longer list is read less often. */
 const HELD_PER_TICK = 250
@@ -60,11 +51,10 @@ export class KeepConnections implements Task {
   readonly #links: Links
   readonly #held: HeldAddresses
   readonly #silentHolders: SilentHolders
-  readonly #problems: NodeProblems
   readonly #services = new ServiceAddresses()
   #addresses: ReadonlyMap<bigint, Address> = new Map()
   #interfaces: readonly NetworkInterface[] = []
-  #podRanges: readonly Range[] = []
+  #pods = new PodNetwork()
   #routes: readonly PassingRoute[] = []
   #off: Problem | undefined
   #ticks = 0
@@ -74,14 +64,12 @@ export class KeepConnections implements Task {
   #unsubscribe = () => {}
 
   constructor(options: KeepConnectionsOptions) {
-    const { clock, socket, port, kernel, metrics } = options
+    const { clock, socket, port, kernel } = options
     this.#options = options
     this.#alarm = new Alarm(clock, () => this.#poll())
     this.#links = new Links({ socket, port, isService: ({ value }) => this.#addresses.has(value) })
     this.#held = new HeldAddresses(kernel, connection => this.#isOfClient(connection))
     this.#silentHolders = new SilentHolders(options)
-    const gauge = metrics.gauge(KEEP_CONNECTIONS_METRICS.problems)
-    this.#problems = new NodeProblems(options, { op, event: 'KeepConnectionsProblem', gauge })
   }
 
   start(): void {
@@ -92,13 +80,11 @@ export class KeepConnections implements Task {
   }
 
   async stop(): Promise<void> {
-    const { socket, kernel } = this.#options
+    const { socket } = this.#options
     this.#unsubscribe()
     this.#alarm.set(undefined)
     this.#silentHolders.update([])
     await socket.close()
-    // A process that has not looked after the rules must not prolong them.
-    if (this.ready() === true) kernel.extendLease()
   }
 
   ready(): true | string {
@@ -122,36 +108,37 @@ export class KeepConnections implements Task {
       this.#failure = undefined
     } catch (error) {
       this.#failure = `cannot install the rules: ${(error as Error).message}`
-      this.#problems.update([{ code: 'kernelError', message: this.#failure }])
+      this.#options.problems.update([{ code: 'kernelError', message: this.#failure }])
       this.#alarm.set(clock.monotonic() + RETRY_MS)
     }
   }
 
   #tick(): void {
-    const { kernel, socket, port } = this.#options
+    const { interfaces, socket, port } = this.#options
     const ticks = this.#ticks
     const isResync = ticks % RESYNC_TICKS === 0 || this.#failure !== undefined
-    const isOutdated = isResync || this.#services.hasChanged || kernel.interfaces() !== this.#interfaces
+    const isOutdated = isResync || this.#services.hasChanged || interfaces() !== this.#interfaces
     if (isOutdated) this.#readNode()
     if (ticks === 0) this.#restore()
     if (ticks >= this.#heldTick) this.#readHeld()
     for (const { holders } of this.#links.all) holders.tick()
+    if (ticks % OUTPUT_TEST_TICKS === 1) this.#readOutputTests()
     this.#silentHolders.update(this.#links.all)
     const changed = this.#links.all.filter(({ holders }) => holders.takeChange())
     if (isOutdated || changed.length > 0) this.#install()
     if (ticks >= this.#leaseTick && ticks % RENEWAL_TICKS === 0)
       for (const loopback of ['127.0.0.1', '::1']) socket.send(headerOf('renewal'), loopback, port)
+    if (ticks % OUTPUT_TEST_TICKS === 0) this.#testOutput()
     if (ticks % RELEASE_TICKS === 0) void this.#compareHeld()
   }
 
   #readNode(): void {
-    const { kernel, network, nodes, node } = this.#options
-    const podCidrs = nodes.get({ name: node })?.spec?.podCIDRs ?? []
-    this.#podRanges = podCidrs.flatMap(text => parsePrefix(text) ?? []).map(prefixRange)
+    const { interfaces, network, nodes, node } = this.#options
+    this.#pods = new PodNetwork(nodes.get({ name: node }))
     this.#addresses = new Map(this.#services.take().map(address => [address.value, address]))
-    this.#interfaces = kernel.interfaces()
+    this.#interfaces = interfaces()
     this.#off = whyOff(this.#interfaces, network)
-    this.#links.update(this.#off ? [] : this.#interfaces, address => this.#isOfPods(address))
+    this.#links.update(this.#off ? [] : this.#interfaces, address => this.#pods.isInRange(address))
   }
 
   #restore(): void {
@@ -170,13 +157,24 @@ export class KeepConnections implements Task {
     this.#heldTick = this.#ticks + held.length / HELD_PER_TICK
   }
 
+  #testOutput(): void {
+    for (const { holders, textOf } of this.#links.all)
+      if (holders.neighbor !== undefined) this.#options.kernel.testOutput(textOf(holders.neighbor))
+  }
+
+  #readOutputTests(): void {
+    for (const { index, family, isOpen } of this.#options.kernel.outputTests())
+      for (const { device, own, holders } of this.#links.all)
+        if (device.index === index && own.family === family) holders.isOutputOpen = isOpen
+  }
+
   #install(): void {
-    const { kernel, metrics, port } = this.#options
+    const { kernel, metrics, problems, port } = this.#options
     const { all } = this.#links
     this.#routes = all.flatMap(({ holders }) => holders.routes())
     kernel.install({ addresses: [...this.#addresses.values()], links: this.#indexes(), routes: this.#routes })
     metrics.gauge(KEEP_CONNECTIONS_METRICS.addresses).set(new Set(this.#routes.map(one => one.address.value)).size)
-    this.#problems.update(this.#off ? [this.#off] : [...problemsOf(this.#interfaces, all, port)])
+    problems.update(this.#off ? [this.#off] : [...problemsOf(this.#interfaces, all, port)])
   }
 
   /** The only holder of an address diverts no packets, so it keeps the claim and saves the search. */
@@ -198,11 +196,7 @@ export class KeepConnections implements Task {
 
   /** Connections of the node itself and of its Pods do not depend on who announces the address. */
   #isOfClient({ source, destination }: TrackedConnection): boolean {
-    if (!this.#addresses.has(destination.value) || this.#isOfPods(source)) return false
+    if (!this.#addresses.has(destination.value) || this.#pods.hasAddress(source, this.#options.network)) return false
     return !this.#links.all.some(({ device }) => device.addresses.some(({ address }) => sameAddress(address, source)))
-  }
-
-  #isOfPods(address: Address): boolean {
-    return this.#podRanges.some(range => rangeContains(range, address))
   }
 }

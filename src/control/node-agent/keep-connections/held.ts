@@ -42,7 +42,8 @@ export class HeldAddresses {
     const unseen = new Set(claims.map(({ address }) => address.value))
     if (unseen.size > 0)
       for await (const connection of this.#kernel.connections()) {
-        if (this.#isOfClient(connection)) unseen.delete(connection.destination.value)
+        const { value } = connection.destination
+        if (unseen.has(value) && this.#isOfClient(connection)) unseen.delete(value)
         if (unseen.size === 0) break
       }
     return {

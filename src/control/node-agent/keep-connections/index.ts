@@ -1,1 +1,2 @@
 export { KeepConnections } from './controller.ts'
+export { withoutRules } from './without-rules.ts'

@@ -22,6 +22,8 @@ export interface LinksOptions {
 export interface Link {
   readonly device: NetworkInterface
   readonly own: Address
+  /** An address on the link, as sockets take it. */
+  readonly textOf: (address: Address) => string
   readonly holders: HolderLink
 }
 
@@ -72,6 +74,6 @@ export class Links {
     const textOf = (to: Address | undefined) =>
       own.family === 'ipv4' ? formatAddress(to ?? broadcast) : `${to ? formatAddress(to) : ALL_NODES}%${name}`
     const send = (message: Uint8Array, to?: Address) => socket.send(message, textOf(to), port)
-    return { device, own, holders: new HolderLink({ index, own, isService, send }) }
+    return { device, own, textOf, holders: new HolderLink({ index, own, isService, send }) }
   }
 }

@@ -2,12 +2,20 @@
 import { formatAddress } from '../../../core/ip/index.ts'
 import type { Reason } from '../../../core/reason.ts'
 import { shortList } from '../../../core/words.ts'
-import { EBPF_INTERFACES, type NetworkInterface, type NodeNetwork } from '../../../ports/index.ts'
+import { EBPF_INTERFACES, IPVS_INTERFACE, type NetworkInterface, type NodeNetwork } from '../../../ports/index.ts'
 import { MAX_HOPS } from '../../../protocols/holders/index.ts'
 import type { Link } from './links.ts'
 
 export type Problem = Reason<
-  'ebpf' | 'ipvs' | 'kernelError' | 'noLink' | 'portBlocked' | 'sourceFilter' | 'strictConntrack' | 'tooManyNodes'
+  | 'ebpf'
+  | 'ipvs'
+  | 'kernelError'
+  | 'noLink'
+  | 'outputBlocked'
+  | 'portBlocked'
+  | 'sourceFilter'
+  | 'strictConntrack'
+  | 'tooManyNodes'
 >
 
 /** Why the node takes no part at all. */
@@ -15,7 +23,7 @@ export function whyOff(
   interfaces: readonly NetworkInterface[],
   network: Pick<NodeNetwork, 'setting'>,
 ): Problem | undefined {
-  if (interfaces.some(({ name }) => name === 'kube-ipvs0'))
+  if (interfaces.some(({ name }) => name === IPVS_INTERFACE))
     return { code: 'ipvs', message: 'connections are not kept with kube-proxy in IPVS mode (the node has kube-ipvs0)' }
   if (network.setting('net/netfilter/nf_conntrack_tcp_loose') !== '0') return undefined
   return {
@@ -43,6 +51,11 @@ function* linkProblems({ device, own, holders }: Link, port: number): Iterable<P
     yield {
       code: 'portBlocked',
       message: `connections are not kept on ${where}: the node's firewall drops UDP port ${port}`,
+    }
+  if (!holders.isOutputOpen)
+    yield {
+      code: 'outputBlocked',
+      message: `connections are not kept on ${where}: the node's firewall drops output in the state UNTRACKED`,
     }
   const filtered = holders.peers('filtered').map(({ address }) => formatAddress(address))
   if (filtered.length > 0) {

@@ -1,5 +1,5 @@
 /** Keeps the return path of a node in step with Services, BGP peers and the routers that send requests. */
-import { type BGPPeerResource, type NodeResource, peerAddressesOf, type ServiceResource } from '../../../api/index.ts'
+import { type BGPPeerResource, peerAddressesOf } from '../../../api/index.ts'
 import { type Address, parseAddress, splitZone } from '../../../core/ip/index.ts'
 import {
   findClashes,
@@ -10,26 +10,16 @@ import {
   type ReturnPathProblem,
   slotCount,
 } from '../../../core/return-path/index.ts'
-import {
-  type Clock,
-  type Informer,
-  type NodeNetwork,
-  type ReturnPathKernel,
-  rpFilterOf,
-  type Task,
-} from '../../../ports/index.ts'
+import { type Informer, type NodeNetwork, type ReturnPathKernel, rpFilterOf, type Task } from '../../../ports/index.ts'
 import { Alarm } from '../../shared/alarm.ts'
-import { ServiceAddresses } from './addresses.ts'
-import { type ReportOptions, ReturnPathReport } from './report.ts'
+import { ServiceAddresses } from '../addresses.ts'
+import type { FeatureOptions } from '../feature.ts'
+import { ReturnPathReport } from './report.ts'
 
-export interface ReturnPathOptions extends ReportOptions {
+export interface ReturnPathOptions extends FeatureOptions {
   readonly kernel: ReturnPathKernel
   readonly network: Pick<NodeNetwork, 'setting'>
-  readonly clock: Clock
   readonly reservation: Reservation
-  readonly lbClass: string
-  readonly services: Informer<ServiceResource>
-  readonly nodes: Informer<NodeResource>
   readonly peers: Informer<BGPPeerResource>
 }
 
@@ -92,7 +82,7 @@ export class ReturnPathController implements Task {
       else if (this.#addresses.hasChanged) kernel.setAddresses(this.#takeAddresses())
     } catch (error) {
       this.#readiness = `cannot install the rules: ${(error as Error).message}`
-      this.#report.problems([{ code: 'kernelError', message: this.#readiness }])
+      this.#options.problems.update([{ code: 'kernelError', message: this.#readiness }])
       this.#resyncAt = -Infinity
       this.#alarm.set(now + RETRY_MS)
     }
@@ -124,7 +114,7 @@ export class ReturnPathController implements Task {
     this.#resyncAt = now + RESYNC_MS
     this.#readiness = true
     this.#report.nextHops(plan.nextHops)
-    this.#report.problems([...this.#clashes, ...plan.problems, ...refusals])
+    this.#options.problems.update([...this.#clashes, ...plan.problems, ...refusals])
   }
 
   #takeAddresses(): Address[] {

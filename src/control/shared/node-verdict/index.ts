@@ -1,4 +1,7 @@
+export { MissingNodes, type MissingNodesOptions } from './missing-nodes.ts'
 export { NodeVerdicts, type VerdictListener, type VerdictSource } from './node-verdicts.ts'
+export { decodeNotice, NOTICE } from './notice.ts'
+export { AgentNotifier } from './notifier.ts'
 export type { Host, ProbeOptions } from './probe.ts'
 export { SpeakerNodes } from './speaker-nodes.ts'
 export { hasFailed, type NodeVerdict } from './verdict.ts'

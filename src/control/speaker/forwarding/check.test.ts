@@ -88,7 +88,7 @@ test('a node that waits for the rules that keep connections does not blame kube-
   const { verdictAfter, check } = await open(new Set([HEALTH, NO_RULES]), 'confirmed')
   assert.equal(await verdictAfter(2000), 'failed')
   assert.equal(check.problem?.message, 'node node-a takes no addresses, because the rules are missing')
-  assert.match(check.problem.fix!, /return-path Pod/)
+  assert.match(check.problem.fix!, /node agent/)
 })
 
 test('a node stops reporting a failure as soon as it is over, also while all other nodes fail', async () => {

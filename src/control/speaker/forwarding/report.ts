@@ -79,7 +79,7 @@ function reasonOf(node: string, finding: Finding): Reason | undefined {
     return {
       ...reason,
       message: `node ${node} takes no addresses, because ${problem}`,
-      fix: `wait ${GRACE_MS / 1000} s at most; see that the return-path Pod runs on the node`,
+      fix: `wait ${GRACE_MS / 1000} s at most; see that the node agent runs on the node`,
     }
   }
   if (forwarding === 'failed' && hasKubeProxy) return { ...reason, message: `${reason.message} (${problem})` }

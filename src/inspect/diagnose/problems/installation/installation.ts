@@ -1,7 +1,7 @@
 /** Problems of the installation as a whole, and of the controller. */
 import type { Reason } from '../../../../core/reason.ts'
 import { groupBy } from '../../../../core/sets.ts'
-import { controllerTrouble } from '../../../explain/index.ts'
+import { controllerTrouble, nodeAgentsOf } from '../../../explain/index.ts'
 import { type Cluster, CONTROLLER_LEASE, podsOf, versionOf } from '../../../source/index.ts'
 import { logEvidence, shortLine, wholeLine } from '../../causes/daemon-errors.ts'
 import { controllersNotDeleted, type PodTrouble, podTroubleOf } from '../../causes/pod-trouble.ts'
@@ -189,6 +189,17 @@ export const INSTALLATION = defineProblems([
         ),
       })
     },
+  },
+  {
+    code: 'nodeAgentProblem',
+    check: 'node-agent',
+    seen: "a node agent's Pod is not ready, or it reports that a feature cannot work",
+    anchor: GUIDE.running,
+    sparesTraffic: true,
+    cluster: ({ cluster }) =>
+      nodeAgentsOf(cluster).problems.map(({ node, message }) =>
+        warn(message, { node, fix: 'remove that cause, or turn the feature off; docs/guide/node-agent.md says how' }),
+      ),
   },
   {
     code: 'secondInstallation',

@@ -2,10 +2,11 @@
  * The addresses of all Services of a class. Every node has rules for all of them, not only for those that it announces:
  * the rules must be there before a failover, which needs no API server, and must stay while the speaker restarts.
  */
-import { parseService, type ServiceResource } from '../../../api/index.ts'
-import type { Address } from '../../../core/ip/index.ts'
-import { handlesClass } from '../../../core/service.ts'
-import type { Informer } from '../../../ports/index.ts'
+import type { ServiceResource } from '../../api/index.ts'
+import type { Address } from '../../core/ip/index.ts'
+import { objectKey } from '../../core/object.ts'
+import type { Informer } from '../../ports/index.ts'
+import { addressesOf } from './frontends.ts'
 
 export class ServiceAddresses {
   /** Since the last `take`. */
@@ -15,11 +16,10 @@ export class ServiceAddresses {
   /** Returns the function that ends it. */
   follow(services: Informer<ServiceResource>, lbClass: string): () => void {
     return services.subscribe(({ kind, object }) => {
-      const service = parseService(object)
-      if (kind !== 'deleted' && service.type === 'LoadBalancer' && handlesClass(service, lbClass)) {
-        const addresses = service.ingress.flatMap(({ address }) => address ?? [])
-        this.#byService.set(service.key, addresses)
-      } else if (!this.#byService.delete(service.key)) return
+      const key = objectKey(object.metadata)
+      const addresses = kind === 'deleted' ? [] : addressesOf(object, lbClass)
+      if (addresses.length > 0) this.#byService.set(key, addresses)
+      else if (!this.#byService.delete(key)) return
       this.hasChanged = true
     })
   }

@@ -1,6 +1,6 @@
 /** Removes the rules when the process stops, unless another one will take them over. */
-import { daemonSets, type NodeResource, namespaces, type PodTemplate, pods } from '../../../api/index.ts'
-import { anySelectorMatches, type Labels, selectorMatches } from '../../../core/labels.ts'
+import { daemonSets, type NodeResource, namespaces, type PodTemplate, pods } from '../../api/index.ts'
+import { anySelectorMatches, type Labels, selectorMatches } from '../../core/labels.ts'
 import {
   type Clock,
   type Informer,
@@ -9,7 +9,7 @@ import {
   type Logger,
   type ReturnPathKernel,
   type Task,
-} from '../../../ports/index.ts'
+} from '../../ports/index.ts'
 
 export interface RemovalOptions {
   readonly node: string

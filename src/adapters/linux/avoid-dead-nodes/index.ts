@@ -1,0 +1,1 @@
+export { LinuxAvoidance } from './kernel.ts'

@@ -1,0 +1,62 @@
+import { createSocket } from 'node:dgram'
+import type { Address, Family } from '../../../core/ip/index.ts'
+import type { AvoidanceKernel, Detour } from '../../../ports/index.ts'
+import { deleteConnections } from '../netlink/conntrack.ts'
+import { LEASE, LEASE_ELEMENTS } from '../nftables/lease.ts'
+import { PROTOCOLS } from '../nftables/packets.ts'
+import { tablesNamed } from '../nftables/synced-table.ts'
+import { RENEWAL, rulesetOf } from './ruleset.ts'
+
+/** Needs CAP_NET_ADMIN. Its socket stays open until the process ends. */
+export class LinuxAvoidance implements AvoidanceKernel {
+  readonly #tables = tablesNamed('metallb-avoid-dead-nodes')
+  readonly #port: number
+  readonly #installed = new Set<Family>()
+
+  constructor(port: number) {
+    this.#port = port
+  }
+
+  test(): void {
+    for (const table of this.#tables) {
+      const any = { address: { family: table.family, value: 1n }, port: 1 }
+      table.test(rulesetOf(table.family, [{ ...any, protocol: 'tcp', dead: [], targets: [any] }], this.#port))
+    }
+  }
+
+  install(detours: readonly Detour[]): void {
+    for (const table of this.#tables) {
+      const { family } = table
+      const own = detours.filter(({ address }) => address.family === family)
+      if (own.length > 0) {
+        table.write(rulesetOf(family, own, this.#port), () => table.additions(LEASE, [LEASE_ELEMENTS[family]]))
+        this.#installed.add(family)
+      } else if (this.#installed.delete(family)) table.remove()
+    }
+    this.renewLease()
+  }
+
+  renewLease(): void {
+    for (const family of this.#installed) {
+      const socket = createSocket(family === 'ipv4' ? 'udp4' : 'udp6')
+      socket.once('error', () => socket.close())
+      socket.send(RENEWAL, this.#port, () => socket.close()) // to the loopback address
+    }
+  }
+
+  releaseFlows(detours: readonly Detour[]): Promise<void> {
+    const pairOf = (service: Address, pod: Address) => `${service.value} ${pod.value}`
+    const pairs = new Set(detours.flatMap(({ address, dead }) => dead.map(pod => pairOf(address, pod.address))))
+    return deleteConnections(
+      entry =>
+        entry.isTranslated &&
+        (!entry.isAnswered || entry.protocol === PROTOCOLS.udp) &&
+        pairs.has(pairOf(entry.destination, entry.target)),
+    )
+  }
+
+  remove(): void {
+    this.#installed.clear()
+    for (const table of this.#tables) table.remove()
+  }
+}

@@ -1,0 +1,57 @@
+/** Keeps a table as wanted, and writes only what differs. Each change is one transaction. */
+import { isDeepStrictEqual } from 'node:util'
+import { NETLINK_NETFILTER, NetlinkClient } from '../netlink/request.ts'
+import { type Chain, type Element, type NftSet, NftTable } from './table.ts'
+
+export interface FilledSet extends NftSet {
+  /** Absent if the rules add them. */
+  readonly elements?: readonly Element[]
+}
+
+export interface Ruleset {
+  readonly sets: readonly FilledSet[]
+  readonly chains: readonly Chain[]
+}
+
+/** The elements of a set, by their key. */
+type Contents = ReadonlyMap<string, Element>
+
+export class SyncedTable extends NftTable {
+  /** Undefined until this process has written the table, and after a failure. */
+  #written: { readonly chains: readonly Chain[]; readonly contents: ReadonlyMap<string, Contents> } | undefined
+
+  /** Also repairs. `atCreation` returns further messages for a new table. */
+  write({ sets, chains }: Ruleset, atCreation: () => Buffer[] = () => []): void {
+    const isIntact = isDeepStrictEqual(chains, this.#written?.chains) && this.hasRulesOf(chains)
+    const contents = new Map(sets.map(({ name, elements = [] }) => [name, contentsOf(elements)]))
+    const changes = [...contents].flatMap(([set, after]) => {
+      const before: Contents = isIntact ? this.#written!.contents.get(set)! : new Map()
+      return [...this.removals(set, missingIn(after, before)), ...this.additions(set, missingIn(before, after))]
+    })
+    this.#written = undefined
+    this.commit([...(isIntact ? [] : [...this.replacement(sets, chains), ...atCreation()]), ...changes])
+    this.#written = { chains, contents }
+  }
+
+  remove(): void {
+    this.#written = undefined
+    this.commit(this.deletion())
+  }
+}
+
+/** One for each IP family. */
+export function tablesNamed(name: string): SyncedTable[] {
+  const netlink = new NetlinkClient(NETLINK_NETFILTER)
+  return [new SyncedTable(netlink, 'ipv4', name), new SyncedTable(netlink, 'ipv6', name)]
+}
+
+function contentsOf(elements: readonly Element[]): Contents {
+  return new Map(elements.map(element => [Reflect.apply(String.fromCharCode, undefined, element.key), element]))
+}
+
+function missingIn(one: Contents, other: Contents): Element[] {
+  const missing: Element[] = []
+  for (const [key, element] of other)
+    if (!one.has(key) || !isDeepStrictEqual(one.get(key)!.value, element.value)) missing.push(element)
+  return missing
+}

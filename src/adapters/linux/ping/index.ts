@@ -1,0 +1,1 @@
+export { LinuxPing } from './kernel.ts'

@@ -1,0 +1,155 @@
+/** Keeps new connections away from the Pods of the nodes that this node's speaker finds dead. */
+import type { EndpointSliceResource } from '../../../api/index.ts'
+import type { Reason } from '../../../core/reason.ts'
+import {
+  AVOID_DEAD_NODES_METRICS,
+  type AvoidanceKernel,
+  type Datagram,
+  type DatagramSocket,
+  type Detour,
+  EBPF_INTERFACES,
+  type Informer,
+  IPVS_INTERFACE,
+  type NodeNetwork,
+  type Task,
+  type Watches,
+} from '../../../ports/index.ts'
+import { Alarm } from '../../shared/alarm.ts'
+import { decodeNotice, NOTICE } from '../../shared/node-verdict/index.ts'
+import type { FeatureOptions } from '../feature.ts'
+import { RuleWriter } from '../rule-writer.ts'
+import { planDetours } from './detours.ts'
+
+export interface AvoidDeadNodesOptions extends FeatureOptions {
+  readonly kernel: AvoidanceKernel
+  readonly network: Pick<NodeNetwork, 'mtuOf'>
+  readonly socket: DatagramSocket
+  readonly port: number
+  readonly watches: Pick<Watches, 'testConnection'>
+  readonly slices: Informer<EndpointSliceResource>
+}
+
+type Problem = Reason<'ebpf' | 'ipvs' | 'kernelError' | 'noSpeaker'>
+
+const op = 'avoidDeadNodes'
+/** A verdict that the speaker does not repeat is outdated after this time. */
+const VERDICT_MS = 10 * NOTICE.intervalMs
+/** A speaker that is replaced is back sooner. */
+const NO_SPEAKER_MS = 6 * NOTICE.idleIntervalMs
+/** Watches that fell behind this long before a node died did not fail with it, and kube-proxy's may work. */
+const STALE_MS = 30_000
+
+export class AvoidDeadNodes implements Task {
+  readonly name = 'avoiding dead nodes'
+  readonly #options: AvoidDeadNodesOptions
+  readonly #writer: RuleWriter
+  readonly #expiry: Alarm
+  #dead: ReadonlyMap<string, string> = new Map()
+  /** Flows are still bound to the Pods of a node that has just died. */
+  #hasBoundFlows = false
+  #noticeMs: number
+  #currentMs: number
+  #diedMs = 0
+  #subscriptions: (() => void)[] = []
+
+  constructor(options: AvoidDeadNodesOptions) {
+    const { clock } = options
+    this.#options = options
+    this.#writer = new RuleWriter(clock, () => this.#write())
+    this.#expiry = new Alarm(clock, () => this.#setDead(new Map()))
+    this.#noticeMs = clock.monotonic()
+    this.#currentMs = clock.monotonic()
+  }
+
+  start(): void {
+    const { services, slices, socket } = this.#options
+    const changed = () => {
+      if (this.#dead.size > 0) this.#writer.writeSoon()
+    }
+    this.#subscriptions = [services.subscribe(changed), slices.subscribe(changed)]
+    void Promise.all([services.whenSynced(), slices.whenSynced()]).then(() => this.#writer.writeSoon())
+    socket.receive(datagram => this.#receive(datagram))
+  }
+
+  async stop(): Promise<void> {
+    for (const unsubscribe of this.#subscriptions) unsubscribe()
+    this.#writer.stop()
+    await this.#options.socket.close()
+    this.#expiry.set(undefined)
+  }
+
+  ready(): true | string {
+    const { services, slices } = this.#options
+    return (services.synced && slices.synced) || 'the endpoints are not known yet'
+  }
+
+  #receive({ data, from, port }: Datagram): void {
+    const { clock, kernel } = this.#options
+    const dead = from === NOTICE.speakerAddress && port === this.#options.port ? decodeNotice(data) : undefined
+    if (dead === undefined) return
+    this.#noticeMs = clock.monotonic()
+    this.#expiry.set(dead.size > 0 ? this.#noticeMs + VERDICT_MS : undefined)
+    this.#setDead(dead)
+    kernel.renewLease()
+  }
+
+  #setDead(dead: ReadonlyMap<string, string>): void {
+    const { log, clock, watches } = this.#options
+    const died = [...dead].filter(([node]) => !this.#dead.has(node))
+    const returned = [...this.#dead.keys()].filter(node => !dead.has(node))
+    if (died.length + returned.length === 0) return
+    if (this.#dead.size === 0) this.#diedMs = clock.monotonic()
+    this.#dead = dead
+    this.#hasBoundFlows ||= died.length > 0
+    this.#writer.writeNow()
+    if (died.length > 0) watches.testConnection?.()
+    if (this.#whyOff() !== undefined) return
+    for (const [node, reason] of died) log.warn({ op, node, reason, msg: "new connections avoid the node's Pods" })
+    for (const node of returned) log.info({ op, node, msg: "kube-proxy decides about the node's Pods again" })
+  }
+
+  #write(): void {
+    const { kernel, services, slices, metrics, problems, clock } = this.#options
+    if (this.ready() !== true) return
+    if (!services.isBehind && !slices.isBehind) this.#currentMs = clock.monotonic()
+    const off = this.#whyOff()
+    const avoided = off === undefined ? this.#dead.size : 0
+    metrics.gauge(AVOID_DEAD_NODES_METRICS.nodes).set(avoided)
+    try {
+      const detours = avoided === 0 ? [] : this.#plan()
+      kernel.install(detours)
+      if (this.#hasBoundFlows && detours.length > 0) this.#releaseFlows(detours)
+      problems.update(off === undefined ? [] : [off])
+    } catch (error) {
+      problems.update([{ code: 'kernelError', message: `cannot install the rules: ${(error as Error).message}` }])
+    }
+  }
+
+  #plan(): Detour[] {
+    const { services, slices, lbClass } = this.#options
+    return planDetours({
+      services: services.list(),
+      slices: slices.list(),
+      deadNodes: new Set(this.#dead.keys()),
+      lbClass,
+      isStale: this.#diedMs - this.#currentMs > STALE_MS,
+    })
+  }
+
+  #releaseFlows(detours: readonly Detour[]): void {
+    const { kernel, log } = this.#options
+    this.#hasBoundFlows = false
+    kernel.releaseFlows(detours).catch(error => log.warn({ op, error, msg: 'UDP flows stay with the dead Pods' }))
+  }
+
+  #whyOff(): Problem | undefined {
+    const { network, clock, port } = this.#options
+    const exists = (name: string) => network.mtuOf(name) !== undefined
+    const off = (code: Problem['code'], why: string) => ({ code, message: `dead nodes are not avoided: ${why}` })
+    if (exists(IPVS_INTERFACE)) return off('ipvs', `kube-proxy is in IPVS mode (the node has ${IPVS_INTERFACE})`)
+    const ebpf = EBPF_INTERFACES.find(exists)
+    if (ebpf !== undefined) return off('ebpf', `eBPF forwards to the Pods (the node has ${ebpf})`)
+    if (clock.monotonic() - this.#noticeMs < NO_SPEAKER_MS) return undefined
+    return off('noSpeaker', `no speaker with memberlist and --avoid-dead-nodes-port=${port} runs on the node`)
+  }
+}

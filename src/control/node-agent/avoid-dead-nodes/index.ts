@@ -1,0 +1,1 @@
+export { AvoidDeadNodes } from './controller.ts'

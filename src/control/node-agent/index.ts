@@ -1,0 +1,3 @@
+export type { FeatureOptions } from './feature.ts'
+export { type FeatureName, NodeProblems } from './problems.ts'
+export { RuleRemoval } from './removal.ts'

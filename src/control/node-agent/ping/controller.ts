@@ -1,0 +1,86 @@
+/**
+ * Keeps the rules that answer ping in step with the Services. Every node has them for all addresses, and only the one
+ * that attracts an address gets its packets.
+ */
+import type { BGPAdvertisementResource, IPAddressPoolResource } from '../../../api/index.ts'
+import type { Address } from '../../../core/ip/index.ts'
+import type { KubeObject } from '../../../core/object.ts'
+import type { Informer, NetworkInterface, PingKernel, Task } from '../../../ports/index.ts'
+import type { FeatureOptions } from '../feature.ts'
+import { RuleWriter } from '../rule-writer.ts'
+import { planPing } from './rules.ts'
+
+export interface PingOptions extends FeatureOptions {
+  readonly kernel: PingKernel
+  readonly interfaces: () => readonly NetworkInterface[]
+  readonly pools: Informer<IPAddressPoolResource>
+  readonly advertisements: Informer<BGPAdvertisementResource>
+}
+
+/** Reading all of conntrack is costly, so new addresses share a search. */
+const RELEASE_MS = 5000
+
+export class Ping implements Task {
+  readonly name = 'ping'
+  readonly #options: PingOptions
+  readonly #sources: readonly Informer<KubeObject>[]
+  readonly #writer: RuleWriter
+  #released: ReadonlySet<bigint> = new Set()
+  #releaseMs = -Infinity
+  #hasWritten = false
+  #subscriptions: (() => void)[] = []
+
+  constructor(options: PingOptions) {
+    const { services, nodes, pools, advertisements, clock } = options
+    this.#options = options
+    this.#sources = [services, nodes, pools, advertisements]
+    this.#writer = new RuleWriter(clock, () => this.#write())
+  }
+
+  start(): void {
+    const changed = () => this.#writer.writeSoon()
+    this.#subscriptions = this.#sources.map(source => source.subscribe(changed))
+    void Promise.all(this.#sources.map(source => source.whenSynced())).then(changed)
+  }
+
+  stop(): void {
+    for (const unsubscribe of this.#subscriptions) unsubscribe()
+    this.#writer.stop()
+  }
+
+  ready(): true | string {
+    return this.#hasWritten || 'the rules are not installed yet'
+  }
+
+  #write(): void {
+    const { kernel, services, nodes, node, pools, advertisements, interfaces, lbClass, problems } = this.#options
+    // The rules of the previous process keep working until the caches are complete.
+    if (!this.#sources.every(({ synced }) => synced)) return
+    this.#hasWritten = true
+    try {
+      const rules = planPing({
+        services: services.list(),
+        pools: pools.list(),
+        advertisements: advertisements.list(),
+        node: nodes.get({ name: node }),
+        interfaces: interfaces(),
+        lbClass,
+      })
+      kernel.install(rules)
+      problems.update([])
+      this.#releasePings(rules.addresses.map(({ address }) => address))
+    } catch (error) {
+      problems.update([{ code: 'kernelError', message: `cannot install the rules: ${(error as Error).message}` }])
+    }
+  }
+
+  #releasePings(addresses: readonly Address[]): void {
+    const { kernel, clock, log } = this.#options
+    if (clock.monotonic() - this.#releaseMs < RELEASE_MS) return
+    const added = addresses.filter(({ value }) => !this.#released.has(value))
+    this.#released = new Set(addresses.map(({ value }) => value))
+    if (added.length === 0) return
+    this.#releaseMs = clock.monotonic()
+    kernel.releasePings(added).catch(error => log.warn({ op: 'ping', error, msg: 'running pings stay unanswered' }))
+  }
+}

@@ -1,0 +1,1 @@
+export { Ping } from './controller.ts'

@@ -1,0 +1,65 @@
+/** Reads the problems of the node agent beside this speaker, and publishes them. The agent may write no object. */
+import { AGENT_PROBLEMS_PATH, type AgentProblem, parseAgentProblems } from '../../../api/index.ts'
+import { parseAddress } from '../../../core/ip/index.ts'
+import { type Clock, type Metrics, SPEAKER_METRICS, type Task } from '../../../ports/index.ts'
+import { Alarm } from '../../shared/alarm.ts'
+import type { HttpGet } from './http-get.ts'
+
+export interface AgentProblemsOptions {
+  readonly node: string
+  readonly port: number
+  readonly get: HttpGet
+  /** Gets undefined while no agent answers. */
+  readonly publish: (json: string | undefined) => void
+  readonly metrics: Metrics
+  readonly clock: Clock
+}
+
+/** The pause doubles while no agent answers, because most nodes have none. */
+const PAUSE_MS = { first: 5000, last: 60_000 } as const
+
+export class AgentProblems implements Task {
+  readonly name = 'problems of the node agent'
+  readonly #options: AgentProblemsOptions
+  readonly #alarm: Alarm
+  #problems: readonly AgentProblem[] | undefined
+  #pauseMs: number = PAUSE_MS.first
+  #isStopped = false
+
+  constructor(options: AgentProblemsOptions) {
+    this.#options = options
+    this.#alarm = new Alarm(options.clock, () => void this.#read())
+  }
+
+  start(): void {
+    this.#alarm.set(this.#options.clock.monotonic() + this.#pauseMs)
+  }
+
+  stop(): void {
+    this.#isStopped = true
+    this.#alarm.set(undefined)
+  }
+
+  ready(): true {
+    return true
+  }
+
+  async #read(): Promise<void> {
+    const { get, port, clock } = this.#options
+    const result = await get({ address: parseAddress('127.0.0.1')!, port }, AGENT_PROBLEMS_PATH)
+    if (this.#isStopped) return
+    const problems = 'body' in result ? parseAgentProblems(result.body) : undefined
+    if (JSON.stringify(problems) !== JSON.stringify(this.#problems)) this.#publish(problems)
+    this.#pauseMs = problems === undefined ? Math.min(2 * this.#pauseMs, PAUSE_MS.last) : PAUSE_MS.first
+    this.#alarm.set(clock.monotonic() + this.#pauseMs)
+  }
+
+  #publish(problems: readonly AgentProblem[] | undefined): void {
+    const { node, metrics, publish } = this.#options
+    const gauge = metrics.gauge(SPEAKER_METRICS.nodeAgentProblem)
+    for (const { feature, code } of this.#problems ?? []) gauge.remove({ node, feature, reason: code })
+    for (const { feature, code } of problems ?? []) gauge.set(1, { node, feature, reason: code })
+    this.#problems = problems
+    publish(problems && JSON.stringify(problems))
+  }
+}
