@@ -90,6 +90,13 @@ export const USER_ANNOTATIONS: readonly Annotation[] = [
     guide: 'pools.md#sharing-an-address',
   },
   {
+    name: 'share-local-services',
+    on: 'IPAddressPool',
+    value: BOOLEAN,
+    help: 'Services with `externalTrafficPolicy: Local` may share an address with Services that select other Pods.',
+    guide: 'shared-address.md',
+  },
+  {
     name: 'prefix-from-interface',
     on: 'IPAddressPool',
     value: 'name of an interface',

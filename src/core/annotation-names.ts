@@ -19,6 +19,7 @@ export const ANNOTATION_NAMES: Readonly<Record<string, readonly string[]>> = {
     'quotas',
     'exclusive',
     'share-within-namespace',
+    'share-local-services',
     'prefix-from-interface',
     'prefix-within',
     'keep-old-prefix',

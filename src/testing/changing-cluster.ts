@@ -117,7 +117,11 @@ export class ChangingCluster {
   #changePool(index: number): void {
     const name = `pool-${index}`
     const common = { name, pools: new Set([name]), nodes: new Set(ALL_NODES), serviceSelectors: [] }
-    this.#pools[index] = aPool({ name, entries: [`10.0.${index}.0/${this.#has('small pool') ? 29 : 24}`] })
+    this.#pools[index] = aPool({
+      name,
+      entries: [`10.0.${index}.0/${this.#has('small pool') ? 29 : 24}`],
+      ...(this.#has('Local Services share') && { shareLocalServices: true }),
+    })
     const interfaces = this.#pick<L2Advertisement['interfaces']>(['all', 'all', new Set(['eth0']), new Set(['eth9'])])
     this.#layer2[index] = anAdvertisement({ ...common, interfaces })
     const aggregationLength = { ipv4: this.#pick([24, 32]), ipv6: 128 }

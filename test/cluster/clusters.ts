@@ -53,6 +53,7 @@ export const CLUSTERS: readonly TestCluster[] = [
   { name: 'open', nodes: 3, proxy: 'nftables', scenarios: ['open-connections'] },
   { name: 'returning', nodes: 3, proxy: 'nftables', scenarios: ['returning-node'] },
   { name: 'fail-back', nodes: 3, proxy: 'nftables', scenarios: ['no-fail-back'] },
+  { name: 'sharing', nodes: 3, proxy: 'nftables', scenarios: ['shared-address'] },
   { name: 'records', nodes: 2, proxy: 'nftables', scenarios: ['only-images', 'service-records'] },
   { name: 'release', nodes: 3, proxy: 'nftables', images: 'frr', scenarios: ['registry', 'audit-log'] },
   {

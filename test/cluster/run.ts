@@ -25,6 +25,7 @@ const RELEASES_OF: Readonly<Record<string, readonly Release[]>> = {
   'helm-upgrade': [LAST_RELEASE],
   'last-address': [releaseAt('cf5a8bad')],
   'service-records': [releaseAt('6a136a20')],
+  'shared-address': [releaseAt('6a136a20')],
   dhcp: [releaseAt('910fd07')],
 }
 

@@ -8,6 +8,8 @@ export interface WatchedService {
   readonly protocol: 'layer2' | 'bgp'
   readonly policy: 'Cluster' | 'Local'
   readonly addresses: readonly string[]
+  /** A Service with policy Local and other Pods on the same address. The history has only its endpoints. */
+  readonly sharer?: { readonly name: string; readonly isOlder: boolean }
 }
 
 export interface Header {

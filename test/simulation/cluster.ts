@@ -6,7 +6,7 @@ import { startController } from './kubernetes/controller.ts'
 import { named } from './kubernetes/objects.ts'
 import { Machine } from './node/machine.ts'
 import { Router } from './router.ts'
-import { POOLS, type Setup, servicePlan } from './setup.ts'
+import { allServices, POOLS, type Setup, servicePlan } from './setup.ts'
 import { World } from './world.ts'
 
 const SYNC_MS = 250
@@ -93,7 +93,7 @@ export class Cluster {
     },
     'pods-move': ({ id, on }) => {
       const { controlPlane } = this
-      const local = this.world.setup.services.filter(({ policy }) => policy === 'Local')
+      const local = allServices(this.world.setup).filter(({ policy }) => policy === 'Local')
       const targets = on.filter(node => controlPlane.hearsKubelet(node))
       if (local.length === 0 || targets.length === 0) return undefined
       const { app } = local[id % local.length]!

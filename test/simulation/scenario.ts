@@ -10,6 +10,7 @@ export interface Scenario {
   readonly schedule: readonly ScheduledFault[]
 }
 
+const SHARING_STREAM = 0x5bd1e995
 const DURATION_MS = 70_000
 /** Nodes that are dead from the start have been so for this time when the other faults begin. */
 const LONG_AGO_MS = 22_000
@@ -72,7 +73,23 @@ export function scenarioOf(seed: number): Scenario {
     endMs: waitMs + endMs,
   }))
   const schedule = [...missing, ...later].map((fault, i) => ({ ...fault, id: i + 1 }))
-  return { setup, schedule }
+  return { setup: withSharers(setup), schedule }
+}
+
+/** In some seeds, Services share their address with one whose Pods differ. Its own dice leave the rest as it is. */
+function withSharers(setup: Setup): Setup {
+  const dice = new Dice(setup.seed ^ SHARING_STREAM)
+  if (!dice.chance(0.15) || setup.services.length >= MANY_ADDRESSES) return setup
+  const placement: Record<string, string[]> = {}
+  const services = setup.services.map(service => {
+    if (dice.chance(0.3)) return service
+    const sharer = { name: `beside-${service.name}`, isOlder: dice.chance(0.4) }
+    placement[sharer.name] = dice.some(setup.nodes, 0.5)
+    if (service.policy === 'Cluster') return { ...service, sharer }
+    placement[service.name] = dice.some(setup.nodes, 0.7)
+    return { ...service, app: service.name, sharer }
+  })
+  return { ...setup, services, placement }
 }
 
 function setupOf(dice: Dice, seed: number, isLarge: boolean): Setup {

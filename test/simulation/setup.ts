@@ -6,8 +6,9 @@ import type { Conditions } from './network/links.ts'
 import { nodeNames } from './network/plan.ts'
 
 export interface ServicePlan extends WatchedService {
-  /** Services with the same app have the same Pods. Each app starts with one Pod on each node. */
+  /** Services with the same app have the same Pods. */
   readonly app: string
+  readonly created?: string
   readonly annotations?: Readonly<Record<string, string>>
 }
 
@@ -15,6 +16,8 @@ export interface Setup extends Options {
   /** For delays and losses. */
   readonly seed: number
   readonly services: readonly ServicePlan[]
+  /** By app: the nodes that have a Pod at the start. Default: all. */
+  readonly placement?: Readonly<Record<string, readonly string[]>>
   /** The node with the API server and the controller. Default: they run elsewhere. */
   readonly apiNode?: string
   /** How long watches take to open again. */
@@ -44,6 +47,19 @@ export function servicePlan(
     app,
     addresses: [address],
   }
+}
+
+/** The Services of the setup, and those that share their addresses. A sharer's app has the name of the sharer. */
+export function allServices({ services }: Setup): ServicePlan[] {
+  const [earlier, later] = ['2026-01-01T00:00:00Z', '2026-01-02T00:00:00Z']
+  return services.flatMap(({ sharer, ...service }): ServicePlan[] => {
+    if (sharer === undefined) return [service]
+    const { name, isOlder } = sharer
+    return [
+      { ...service, created: isOlder ? later : earlier },
+      { ...service, name, app: name, policy: 'Local', created: isOlder ? earlier : later },
+    ]
+  })
 }
 
 /** A cluster without options, whose Services use ARP and the policy Cluster. */

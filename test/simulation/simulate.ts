@@ -33,10 +33,14 @@ export async function simulate(
   await recordStatus(cluster)
 
   const unwatched = new Set(all.filter(service => !services.includes(service)).map(({ name }) => name))
+  const sharers = new Set(all.map(({ sharer }) => sharer?.name))
+  const isOfSharer = (event: Event) => event.kind === 'assigned' && sharers.has(event.service)
   const isKept = (event: Event) =>
     'service' in event ? !unwatched.has(event.service) : event.kind !== 'gratuitous' || event.at > bootMs
   // As with real processes, the history begins when the cluster is up.
-  const events = world.events.filter(isKept).map(event => ({ ...event, at: Math.max(event.at, bootMs) }))
+  const events = world.events
+    .filter(event => isKept(event) && !isOfSharer(event))
+    .map(event => ({ ...event, at: Math.max(event.at, bootMs) }))
   return { command: `--seed ${setup.seed}`, options, services, apiNode, simulated: { addresses: all.length }, events }
 }
 

@@ -49,6 +49,7 @@ test('options of a pool: quarantine, reservations, quotas; none without annotati
 const refusals: [annotation: string, value: string, problem: RegExp][] = [
   ['quarantine', 'soon', /quarantine\] invalid duration "soon", must be from 0 to 168h/],
   ['share-within-namespace', 'yes', /share-within-namespace\] invalid value "yes"/],
+  ['share-local-services', 'yes', /share-local-services\] invalid value "yes"/],
   ['quarantine', '-5m', /quarantine\] invalid duration/],
   ['quarantine', '169h', /quarantine\] invalid duration/],
   ['reservations', '192.0.2.7', /reservations\] not JSON/],

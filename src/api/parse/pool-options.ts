@@ -17,8 +17,12 @@ const RESERVATIONS = 'metallb.io/reservations'
 const QUOTAS = 'metallb.io/quotas'
 const EXCLUSIVE = 'metallb.io/exclusive'
 const SHARE_WITHIN_NAMESPACE = 'metallb.io/share-within-namespace'
+const SHARE_LOCAL_SERVICES = 'metallb.io/share-local-services'
 
-type Options = Pick<Pool, 'quarantineMs' | 'reservations' | 'quotas' | 'exclusive' | 'shareWithinNamespace'>
+type Options = Pick<
+  Pool,
+  'quarantineMs' | 'reservations' | 'quotas' | 'exclusive' | 'shareWithinNamespace' | 'shareLocalServices'
+>
 
 /** Reports errors to `on`, with the path of the annotation. Invalid options are left out. */
 export function parsePoolOptions(
@@ -35,6 +39,7 @@ export function parsePoolOptions(
     ...(quotas.size > 0 && { quotas }),
     ...(flagOf(annotations, EXCLUSIVE, on) && { exclusive: true as const }),
     ...(flagOf(annotations, SHARE_WITHIN_NAMESPACE, on) && { shareWithinNamespace: true as const }),
+    ...(flagOf(annotations, SHARE_LOCAL_SERVICES, on) && { shareLocalServices: true as const }),
   }
 }
 

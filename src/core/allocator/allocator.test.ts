@@ -29,6 +29,7 @@ const changes: Record<string, Partial<Pool>> = {
   quotas: { quotas: new Map([['default', 5]]) },
   exclusive: { exclusive: true },
   shareWithinNamespace: { shareWithinNamespace: true },
+  shareLocalServices: { shareLocalServices: true },
 }
 
 for (const [name, change] of Object.entries(changes))

@@ -13,7 +13,7 @@ import { endQuarantines, firstEnd, keepQuarantined } from './quarantine.ts'
 import { AllocationRefusal } from './refusal.ts'
 import { RememberedAddresses } from './remembered-addresses.ts'
 import type { FamilyRequest } from './request.ts'
-import { samePool, sameUse } from './same-pool.ts'
+import { mayRefuseHolders, samePool, sameUse } from './same-pool.ts'
 import {
   type Candidates,
   candidatesOf,
@@ -184,8 +184,7 @@ export class Allocator {
       return
     }
     const places = this.#table.placesOf(addresses)!
-    const { shareWithinNamespace, dhcp } = places[0]!.state.pool
-    const contested = held.contested || shareWithinNamespace === true || dhcp !== undefined
+    const contested = held.contested || mayRefuseHolders(held.places[0]!.state.pool, places[0]!.state.pool)
     this.#record({ ...held, addresses, places, contested })
   }
 

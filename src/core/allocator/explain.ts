@@ -88,9 +88,12 @@ function why(service: Service): string {
   return requestedPool(service) === undefined ? 'chosen automatically' : 'the pool requested'
 }
 
-function servesText({ shareWithinNamespace, linkPrefix }: Pool): string {
+function servesText({ shareWithinNamespace, shareLocalServices, linkPrefix }: Pool): string {
   const serves = `serves this service${linkPrefix === undefined ? '' : ` with ${describePrefixes(linkPrefix)}`}`
-  return shareWithinNamespace ? `${serves}, and ${WITHIN_NAMESPACE}` : serves
+  const clauses = [serves]
+  if (shareLocalServices) clauses.push('lets Local Services with different Pods share an address')
+  if (shareWithinNamespace) clauses.push(WITHIN_NAMESPACE)
+  return clauses.join(', and ')
 }
 
 /** The reason of each pool for or against the Service. */

@@ -60,7 +60,7 @@ export function conflictsAt(place: Place, holding: Holding, restored: boolean): 
 }
 
 function canShare(pool: Pool, a: Holding, b: Holding, restored: boolean): boolean {
-  return !keepsApart(pool, a, b) && sharesWith(a.share, b.share, restored) && commonPort(a, b) === undefined
+  return !keepsApart(pool, a, b) && sharesWith(pool, a.share, b.share, restored) && commonPort(a, b) === undefined
 }
 
 function keepsApart({ shareWithinNamespace }: Pool, a: Holding, b: Holding): boolean {
@@ -93,7 +93,7 @@ export function sharingObjection(
     return new AllocationRefusal(`${inUseBy} ${names.join(',')}`, reasons, needs, `${inUseBy} ${shown.join(',')}`)
   }
   if (earlier.some(other => keepsApart(pool, other, holding))) return refusal([namespaceReason(pool)])
-  const others = earlier.filter(({ share }) => !sharesWith(share, holding.share, restored))
+  const others = earlier.filter(({ share }) => !sharesWith(pool, share, holding.share, restored))
   if (others.length > 0)
     return refusal(others.map(({ key, share }) => sharingReason(service, holding.share, key, share)))
   const holder = earlier[0]!

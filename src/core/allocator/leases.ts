@@ -5,6 +5,7 @@ import type { Service } from '../service.ts'
 import { useAt } from './holding.ts'
 import { AllocationRefusal, type Need, poolReason } from './refusal.ts'
 import { requestedAddresses } from './request.ts'
+import { groupIn, shareKeyOf } from './share.ts'
 import type { Holding } from './space.ts'
 import type { Place, PoolState } from './table.ts'
 
@@ -59,7 +60,8 @@ export function leaseObjection(service: Service, place: Place, restored: boolean
   if (isInUse ? !leases.isMissing(value) : leases.at(value)?.service === service.key) return undefined
   const named = requestedAddresses(service)
   const requested = named instanceof AllocationRefusal ? undefined : named.find(({ family }) => family === 'ipv4')
-  const needs: Need[] = [{ kind: 'lease', pool: pool.name, family: 'ipv4', requested }]
+  const group = groupIn(pool, shareKeyOf(service))
+  const needs: Need[] = [{ kind: 'lease', pool: pool.name, family: 'ipv4', group, requested }]
   const lease = `a lease from the DHCP server on ${pool.dhcp!.interface}`
   const problem = leases.of(service.key).find(one => one.problem !== undefined)?.problem
   const reason =

@@ -9,6 +9,7 @@ import { AllocationRefusal } from './index.ts'
 const POOL = 'IPAddressPool metallb-system/p'
 const SHARING = 'Service default/first metadata.annotations[metallb.io/allow-shared-ip]'
 const POLICY = 'Service default/first spec.externalTrafficPolicy'
+const UNLESS = 'unless the pool has the annotation metallb.io/share-local-services'
 const IN_USE = `can't change sharing key for "default/web", address also in use by default/first`
 
 const key = (value: string) => annotated({ 'allow-shared-ip': value })
@@ -148,7 +149,7 @@ const cases: Case[] = [
     web: local({ app: 'web' }),
     reasons: [
       `backendsDiffer ${POLICY}: has externalTrafficPolicy Cluster and default/web has Local: ` +
-        `to share, both need Cluster, or both Local with one selector`,
+        `to share, both need Cluster, or both Local with one selector, ${UNLESS}`,
     ],
   },
   {
@@ -157,7 +158,7 @@ const cases: Case[] = [
     web: local({ app: 'web' }),
     reasons: [
       `backendsDiffer ${POLICY}: selects app=db,zone=a and default/web selects app=web: ` +
-        `with externalTrafficPolicy Local both need the same selector`,
+        `with externalTrafficPolicy Local both need the same selector, ${UNLESS}`,
     ],
   },
   {
@@ -166,7 +167,7 @@ const cases: Case[] = [
     web: { ...local({ app: 'web' }), namespace: 'shop' },
     reasons: [
       `backendsDiffer ${POLICY}: selects other Pods than shop/web: ` +
-        `with externalTrafficPolicy Local both need the same namespace`,
+        `with externalTrafficPolicy Local both need the same namespace, ${UNLESS}`,
     ],
   },
   {

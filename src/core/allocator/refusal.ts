@@ -10,7 +10,13 @@ export type Need =
   | { readonly kind: 'auto'; readonly family: Family; readonly both?: boolean }
   | { readonly kind: 'pool'; readonly pool: string; readonly family: Family; readonly both?: boolean }
   | { readonly kind: 'address'; readonly family: Family; readonly value: bigint }
-  | { readonly kind: 'lease'; readonly pool: string; readonly family: Family; readonly requested: Address | undefined }
+  | {
+      readonly kind: 'lease'
+      readonly pool: string
+      readonly family: Family
+      readonly group: string
+      readonly requested: Address | undefined
+    }
 
 /** Why a Service gets no address, or not this one: a sentence and every reason behind it. */
 export class AllocationRefusal {

@@ -17,9 +17,15 @@ function poolText(pool: Pool): string {
   const spans = ranges.map(({ family, first, last }) => `${family} ${first}-${last}`)
   const reserved = limits.reservations?.map(({ range, owner, note }) => [`${range.first}-${range.last}`, owner, note])
   const kept = [limits.quarantineMs, reserved, limits.quotas && [...limits.quotas].sort()]
-  const flags = [limits.exclusive, limits.shareWithinNamespace, limits.dhcp]
+  const flags = [limits.exclusive, limits.shareWithinNamespace, limits.shareLocalServices, limits.dhcp]
   const prefixes = limits.linkPrefix && [limits.linkPrefix.interface, networksOf(pool).join()]
   return JSON.stringify([namespace, spans, autoAssign, avoidBuggyIPs, scope, kept, prefixes, flags])
+}
+
+/** Whether Services that had an address in the first pool must be checked again in the second. */
+export function mayRefuseHolders(before: Pool, after: Pool): boolean {
+  if (before.shareLocalServices && !after.shareLocalServices) return true
+  return after.shareWithinNamespace === true || after.dhcp !== undefined
 }
 
 export function sameUse(a: readonly UsedPart[], b: readonly UsedPart[]): boolean {

@@ -14,15 +14,33 @@ export interface ShareKey {
   readonly sharing: string
   /** With traffic policy Local, the selector as sorted `k=v` pairs. Otherwise empty. */
   readonly backend: string
-  /** Services with the same text may share. With traffic policy Local it includes the namespace. Empty: not shared. */
+  /** The default of `groupIn`. With traffic policy Local it includes the namespace. Empty: not shared. */
   readonly group: string
+  /** The group in pools where only the sharing key counts. */
+  readonly groupOfKey: string
 }
 
 export function shareKeyOf(service: Service): ShareKey {
   const sharing = annotationOf(service, 'allow-shared-ip') ?? ''
   const backend = service.localTrafficPolicy ? selectorText(service) : ''
-  const group = sharing === '' ? '' : JSON.stringify([sharing, backend, backend === '' ? '' : service.namespace])
-  return { sharing, backend, group }
+  return { sharing, backend, group: groupText(sharing, backend, service.namespace), groupOfKey: groupText(sharing) }
+}
+
+function groupText(sharing: string, backend = '', namespace = ''): string {
+  return sharing === '' ? '' : JSON.stringify([sharing, backend, backend === '' ? '' : namespace])
+}
+
+/** What a pool says about sharing. */
+export type SharingRules = Pick<Pool, 'shareWithinNamespace' | 'shareLocalServices'>
+
+/** Services of the same group may share an address of this pool. */
+export function groupIn({ shareLocalServices }: SharingRules, { group, groupOfKey }: ShareKey): string {
+  return shareLocalServices ? groupOfKey : group
+}
+
+/** The groups that the Service has in one pool or another. */
+export function possibleGroups({ group, groupOfKey }: ShareKey): string[] {
+  return group === '' ? [] : [...new Set([group, groupOfKey])]
 }
 
 function selectorText({ selector }: Service): string {
@@ -34,8 +52,9 @@ function selectorText({ selector }: Service): string {
  * Whether two Services may share. `restored`: the status already shows the address, and the older rule without the
  * namespace applies.
  */
-export function sharesWith(a: ShareKey, b: ShareKey, restored: boolean): boolean {
+export function sharesWith(rules: SharingRules, a: ShareKey, b: ShareKey, restored: boolean): boolean {
   if (a.sharing === '' || a.sharing !== b.sharing) return false
+  if (rules.shareLocalServices) return true
   return restored ? a.backend === b.backend : a.group === b.group
 }
 
@@ -74,6 +93,8 @@ export function sharingReason(service: Service, mine: ShareKey, other: string, t
   })
 }
 
+const UNLESS_ALLOWED = 'unless the pool has the annotation metallb.io/share-local-services'
+
 /** With traffic policy Local, the traffic of both must go to the same pods. */
 function backendDifference(service: Service, mine: ShareKey, other: string, theirs: ShareKey): Wording {
   const { key } = service
@@ -81,13 +102,14 @@ function backendDifference(service: Service, mine: ShareKey, other: string, thei
   if (policy(mine) !== policy(theirs))
     return {
       statement: `has externalTrafficPolicy ${policy(theirs)} and ${key} has ${policy(mine)}`,
-      fix: 'to share, both need Cluster, or both Local with one selector',
+      fix: `to share, both need Cluster, or both Local with one selector, ${UNLESS_ALLOWED}`,
     }
   const both = 'with externalTrafficPolicy Local both need the same'
-  if (isForeign(other, service)) return { statement: `selects other Pods than ${key}`, fix: `${both} namespace` }
+  if (isForeign(other, service))
+    return { statement: `selects other Pods than ${key}`, fix: `${both} namespace, ${UNLESS_ALLOWED}` }
   return {
     statement: `selects ${excerpt(theirs.backend)} and ${key} selects ${excerpt(mine.backend)}`,
-    fix: `${both} selector`,
+    fix: `${both} selector, ${UNLESS_ALLOWED}`,
   }
 }
 

@@ -3,7 +3,7 @@ import type { Reason } from '../reason.ts'
 import type { Service } from '../service.ts'
 import { holdingOf } from './holding.ts'
 import { choiceOf, firstOfEachFamily } from './request.ts'
-import { shareKeyOf, sharingReason } from './share.ts'
+import { type SharingRules, shareKeyOf, sharesWith, sharingReason } from './share.ts'
 import type { Holding } from './space.ts'
 
 const ANY_NAMESPACE = '*'
@@ -43,12 +43,19 @@ export class SharingKeys {
   }
 
   /** `addresses` are those that the Service has or gets. One that requests them is apart on purpose. */
-  splitWarnings(service: Service, addresses: readonly Address[]): Reason[] {
+  splitWarnings(
+    service: Service,
+    addresses: readonly Address[],
+    poolAt: (address: Address) => SharingRules | undefined,
+  ): Reason[] {
     if (shareKeyOf(service).sharing === '' || choiceOf(service) === 0) return []
     const own = holdingOf(service)
     for (const { family, value } of firstOfEachFamily(addresses, 1))
-      for (const [other, holders] of this.#holders.get(idOf(own, family)) ?? [])
-        if (other !== value) return [splitReason(service, own, { family, value: other }, [...holders.values()])]
+      for (const [other, holders] of this.#holders.get(idOf(own, family)) ?? []) {
+        if (other === value) continue
+        const address = { family, value: other }
+        return [splitReason(service, own, address, [...holders.values()], poolAt(address)!)]
+      }
     return []
   }
 }
@@ -65,13 +72,19 @@ function idOf({ namespace, share }: Pick<Holding, 'namespace' | 'share'>, family
   return `${namespace} ${family} ${share.sharing}`
 }
 
-function splitReason(service: Service, own: Holding, address: Address, holders: readonly Holding[]): Reason {
+function splitReason(
+  service: Service,
+  own: Holding,
+  address: Address,
+  holders: readonly Holding[],
+  rules: SharingRules,
+): Reason {
   const because = ({ key }: Holding, cause: string): Reason => ({
     code: 'sharingSplit',
     message: `${key} has the same sharing key but another address, ${formatAddress(address)}: ${cause}`,
   })
   for (const other of holders) {
-    if (other.share.group !== own.share.group)
+    if (!sharesWith(rules, other.share, own.share, false))
       return because(other, `it ${sharingReason(service, own.share, other.key, other.share).message}`)
     const port = own.ports.find(one => other.ports.includes(one))
     if (port !== undefined) return because(other, `both have port ${port}`)

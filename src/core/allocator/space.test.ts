@@ -18,7 +18,7 @@ const holding = (key: string): Holding => ({
   namespace: 'd',
   created: '',
   ports: [],
-  share: { sharing: '', backend: '', group: '' },
+  share: { sharing: '', backend: '', group: '', groupOfKey: '' },
 })
 const isReserved = (rank: number) =>
   RESERVED.some(({ range }) => range.first <= first + BigInt(rank) && first + BigInt(rank) <= range.last)

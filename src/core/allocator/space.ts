@@ -5,7 +5,7 @@ import { MergedIntervals } from './merged-intervals.ts'
 import { QuarantinedAddresses } from './quarantined-addresses.ts'
 import { FreeRanks } from './ranks.ts'
 import { ReservedRanges } from './reserved-ranges.ts'
-import type { ShareKey } from './share.ts'
+import { groupIn, type ShareKey, type SharingRules } from './share.ts'
 
 /** By family: a Service that came later has a higher number. Absent: the address was free when the Service got it. */
 export type Turns = Readonly<Partial<Record<Family, number>>>
@@ -44,7 +44,7 @@ export class Space {
   readonly uses = new Map<bigint, Use>()
   readonly #ranges: { first: bigint; last: bigint; rank: bigint }[] = []
   readonly #avoidBuggyIPs: boolean
-  readonly #shareWithinNamespace: boolean
+  readonly #sharing: SharingRules
   readonly #free: FreeRanks
   /** By rank: how many Services without an address last had it. */
   readonly #remembered = new Map<bigint, number>()
@@ -67,10 +67,10 @@ export class Space {
     avoidBuggyIPs: boolean,
     reservations: readonly Reservation[] = [],
     usedByCluster: readonly Range[] = [],
-    shareWithinNamespace = false,
+    sharing: SharingRules = {},
   ) {
     this.family = family
-    this.#shareWithinNamespace = shareWithinNamespace
+    this.#sharing = sharing
     this.#avoidBuggyIPs = avoidBuggyIPs && family === 'ipv4'
     this.#reserved = new ReservedRanges(reservations.filter(({ range }) => range.family === family))
     let rank = 0n
@@ -239,19 +239,20 @@ export class Space {
 
   /** The first rank that the Service's group shares without a port conflict. */
   firstShareable(holding: Holding): bigint | undefined {
-    return this.#shared.get(holding.share.group)?.find(rank => this.#canJoin(rank, holding))
+    return this.#shared.get(groupIn(this.#sharing, holding.share))?.find(rank => this.#canJoin(rank, holding))
   }
 
   #canJoin(rank: bigint, holding: Holding): boolean {
     const use = this.uses.get(rank)!
-    if (use.group === '' || use.group !== holding.share.group || this.isUsedByCluster(rank)) return false
-    if (this.#shareWithinNamespace && hasOtherNamespace(use, holding)) return false
+    if (use.group === '' || use.group !== groupIn(this.#sharing, holding.share) || this.isUsedByCluster(rank))
+      return false
+    if (this.#sharing.shareWithinNamespace && hasOtherNamespace(use, holding)) return false
     return clashingPort(use, holding) === undefined
   }
 
   add(rank: bigint, holding: Holding): void {
     const use: Use = this.uses.get(rank) ?? { holders: new Map(), group: '' }
-    const { group } = holding.share
+    const group = groupIn(this.#sharing, holding.share)
     const agreed = use.holders.size === 0 || use.group === group ? group : ''
     if (!this.#isTaken(rank)) this.#count(rank, 1n)
     use.holders.set(holding.key, holding)
@@ -268,7 +269,7 @@ export class Space {
     use.holders.delete(holding.key)
     for (const port of holding.ports) if (use.ports?.get(port) === holding.key) use.ports.delete(port)
     if (use.holders.size > 0) {
-      if (use.group === '') this.#regroup(rank, use, commonGroup(use))
+      if (use.group === '') this.#regroup(rank, use, commonGroup(use, this.#sharing))
       return use
     }
     this.#regroup(rank, use, '')
@@ -311,8 +312,8 @@ function portsOf({ holders }: Use): Map<string, string> {
   return ports
 }
 
-function commonGroup(use: Use): string {
-  const groups = new Set([...use.holders.values()].map(({ share }) => share.group))
+function commonGroup(use: Use, sharing: SharingRules): string {
+  const groups = new Set([...use.holders.values()].map(({ share }) => groupIn(sharing, share)))
   const [group] = groups
   return groups.size === 1 ? group! : ''
 }

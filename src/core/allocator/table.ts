@@ -22,8 +22,7 @@ export class PoolState {
     this.pool = pool
     this.clusterUse = clusterUse
     const used = clusterUse.map(({ range }) => range)
-    const space = (family: Family) =>
-      new Space(family, pool.ranges, pool.avoidBuggyIPs, pool.reservations, used, pool.shareWithinNamespace)
+    const space = (family: Family) => new Space(family, pool.ranges, pool.avoidBuggyIPs, pool.reservations, used, pool)
     this.spaces = { ipv4: space('ipv4'), ipv6: space('ipv6') }
   }
 }

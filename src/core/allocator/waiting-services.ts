@@ -4,6 +4,7 @@ import { admits } from './admission.ts'
 import type { LeaseWish } from './leases.ts'
 import type { Need } from './refusal.ts'
 import { choiceOf } from './request.ts'
+import { possibleGroups } from './share.ts'
 import { clashingPort, type Holding } from './space.ts'
 import type { Place } from './table.ts'
 
@@ -35,8 +36,8 @@ export class WaitingServices {
   /** The Services that wait for a DHCP lease, in order. */
   forLeases(): LeaseWish[] {
     return (this.#queues.get('lease') ?? []).map(({ holding, needs }) => {
-      const { pool, requested } = needs.find(need => need.kind === 'lease')!
-      return { service: holding.key, pool, group: holding.share.group, requested }
+      const { pool, group, requested } = needs.find(need => need.kind === 'lease')!
+      return { service: holding.key, pool, group, requested }
     })
   }
 
@@ -44,8 +45,8 @@ export class WaitingServices {
   add(service: Service, holding: Holding, needs: readonly Need[]): void {
     this.forget(service.key)
     const bases = [...new Set(needs.map(needToken))]
-    const { group } = holding.share
-    const tokens = group === '' ? bases : bases.flatMap(base => [base, `${base} ${group}`])
+    const groups = possibleGroups(holding.share)
+    const tokens = bases.flatMap(base => [base, ...groups.map(group => `${base} ${group}`)])
     const waiter = { service, choice: choiceOf(service), holding, needs, tokens }
     this.#waiters.set(service.key, waiter)
     for (const token of tokens) {

@@ -27,6 +27,10 @@ export function allocationWarnings(allocator: Allocator, service: Service, addre
     ({ message, hint }): Reason => ({ code: 'unknownAnnotation', ...worded({ statement: message, fix: hint }) }),
   )
   const held = addresses.map(address => heldAs(allocator, address, service) ?? address)
-  const split = allocator.sharingKeys.splitWarnings(service, allocator.allocationOf(service.key)?.addresses ?? held)
+  const split = allocator.sharingKeys.splitWarnings(
+    service,
+    allocator.allocationOf(service.key)?.addresses ?? held,
+    poolAt,
+  )
   return [...used, ...split, ...unknown, ...external, ...otherLoadBalancer(service, poolAt)]
 }

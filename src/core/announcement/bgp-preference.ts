@@ -1,18 +1,21 @@
 /** Whether a node that can announce a Service by BGP leaves its traffic to better nodes. */
 import type { BgpAdvertisement } from '../config/index.ts'
+import { objectKey } from '../object.ts'
 import type { Reason } from '../reason.ts'
 import type { Admitted } from './admission.ts'
 import { BgpPaths } from './bgp-paths.ts'
+import type { SharedRoute } from './bgp-sharing.ts'
 import type { ClusterState } from './cluster-state.ts'
 import { type Dependency, INDEPENDENT } from './dependency.ts'
 import { drainReason } from './drain.ts'
 import { eligibleNodes } from './eligibility.ts'
 import { servingEndpoints } from './endpoints.ts'
 import { choose, noCandidateForwards, preferencesIn } from './preferences.ts'
+import { whyLeftOut } from './sharing.ts'
 
 export interface BgpPreference {
   /** Why the node sends no route. */
-  readonly withdrawn?: Reason
+  readonly withdrawn?: readonly [Reason, ...Reason[]]
   /** Why it asks routers to prefer other nodes (RFC 8326). */
   readonly lowered: readonly Reason[]
   readonly warnings: readonly Reason[]
@@ -25,24 +28,29 @@ export function bgpPreference(
   node: string,
   ads: readonly BgpAdvertisement[],
   state: ClusterState,
+  shared: SharedRoute | undefined,
 ): BgpPreference {
   const preferences = preferencesIn(state)
   const rules = [...preferences.forwarding, ...preferences.newEndpoints(admitted), ...preferences.terminating(admitted)]
   const drained = drainReason(state.nodes.get(node), state.options)
-  if (!rules.some(rule => rule(node))) return { lowered: loweredBy(drained), warnings: [], dependsOn: INDEPENDENT }
+  if (shared === undefined && !rules.some(rule => rule(node)))
+    return { lowered: loweredBy(drained), warnings: [], dependsOn: INDEPENDENT }
   const paths = new BgpPaths(admitted, ads, state)
-  const competing = candidatesOf(admitted, ads, state).filter(one => one === node || paths.reachesRouter(one))
-  const choice = choose(new Set(competing), rules)
+  const competing = () => candidatesOf(admitted, ads, state).filter(one => one === node || paths.reachesRouter(one))
+  const choice = shared?.choice ?? choose(new Set(competing()), rules)
   const passedOver = choice.passedOver.get(node)
   // The rules of a stopped kube-proxy may well work, and a router without a route delivers nothing.
   const isNeeded = passedOver?.code === 'nodeNotForwarding' && paths.isLastPath(node, choice.candidates)
   // Routers that honour the community move the traffic first, so that the withdrawal loses no packet.
   const isLeaving =
-    passedOver?.code === 'localEndpointsTerminating' && state.recentChanges?.(admitted.service.key)?.leaving.has(node)
-  if (passedOver !== undefined && !isLeaving && !isNeeded)
-    return { withdrawn: passedOver, lowered: [], warnings: [], dependsOn: 'all' }
+    passedOver?.code === 'localEndpointsTerminating' &&
+    state.recentChanges?.(objectKey(passedOver.object!))?.leaving.has(node)
+  if (passedOver !== undefined && !isLeaving && !isNeeded) {
+    const leftOut = shared && whyLeftOut(shared.sharers.get(admitted.service.key)!, choice.candidates)
+    return { withdrawn: leftOut ? [leftOut, passedOver] : [passedOver], lowered: [], warnings: [], dependsOn: 'all' }
+  }
   return {
-    lowered: loweredBy(passedOver, drained),
+    lowered: loweredBy(passedOver ?? shared?.fallback, drained),
     warnings: preferences.forwarding.some(rule => rule(node)) ? [noCandidateForwards(node)] : [],
     dependsOn: 'all',
   }

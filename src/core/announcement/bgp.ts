@@ -7,6 +7,7 @@ import type { Reason, ReasonCode } from '../reason.ts'
 import type { Endpoint } from '../service.ts'
 import { type Admitted, objectOf } from './admission.ts'
 import { bgpPreference } from './bgp-preference.ts'
+import { SharedRoutes } from './bgp-sharing.ts'
 import type { ClusterState } from './cluster-state.ts'
 import { anyOf, type Dependency, INDEPENDENT } from './dependency.ts'
 import { leastPreferred } from './drain.ts'
@@ -43,7 +44,12 @@ export interface BgpDecision {
 }
 
 /** Every node decides for itself: there is no election. */
-export function decideBgp(admitted: Admitted, node: string, state: ClusterState): BgpDecision {
+export function decideBgp(
+  admitted: Admitted,
+  node: string,
+  state: ClusterState,
+  shared = new SharedRoutes(node, state),
+): BgpDecision {
   const ofPool = (state.config.bgp?.advertisements ?? []).filter(({ pools }) => pools.has(admitted.pool.name))
   const ofNode = ofPool.filter(({ nodes }) => nodes.has(node))
   const matches = ({ serviceSelectors }: BgpAdvertisement) => selects(serviceSelectors, admitted.service.labels)
@@ -56,8 +62,14 @@ export function decideBgp(admitted: Admitted, node: string, state: ClusterState)
     const dependsOn = isOnlyExcluded ? anyOf(notExcluded(everywhere, state)) : INDEPENDENT
     return refusal(first.code, reasons, dependsOn, everywhere.length === 0 ? 'notAdvertised' : first.code)
   }
-  const { withdrawn, lowered, warnings, dependsOn } = bgpPreference(admitted, node, everywhere, state)
-  if (withdrawn !== undefined) return refusal(withdrawn.code, () => [withdrawn], dependsOn)
+  const { withdrawn, lowered, warnings, dependsOn } = bgpPreference(
+    admitted,
+    node,
+    everywhere,
+    state,
+    shared.of(admitted),
+  )
+  if (withdrawn !== undefined) return refusal(withdrawn[0].code, () => withdrawn, dependsOn)
   const behind = endpointsBehind(admitted, node, state)
   const copies = weighsByCopies(admitted, state)
   const made = admitted.addresses.flatMap(address => ads.map(ad => routeOf(address, ad, behind, copies)))

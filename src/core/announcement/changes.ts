@@ -8,6 +8,7 @@ import { selectedKeys } from '../labels.ts'
 import { memoized } from '../memoized.ts'
 import { DRAIN_LABEL, EXCLUDE_LABEL, type Node, type Service } from '../service.ts'
 import { poolOf } from './admission.ts'
+import { mayShareRoutes } from './bgp-sharing.ts'
 import type { ClusterState } from './cluster-state.ts'
 import type { ChangedNode } from './dependency.ts'
 import { namedInterfaces } from './interfaces.ts'
@@ -74,10 +75,13 @@ const clusterWideText = memoized((state: ClusterState): string =>
 
 const peersText = memoized(({ bgp }: Config): string => canonicalText({ ...bgp, advertisements: undefined }))
 
-/** A Node without a speaker matters only to an excluded node, which warns if all Nodes are excluded. */
-function competitorsOf(node: string, { nodes, members, absentSpeakers }: ClusterState): string[] {
+/**
+ * A Node without a speaker matters only to an excluded node, which warns if all Nodes are excluded, and to
+ * the fallback of a `SharedRoute`.
+ */
+function competitorsOf(node: string, { config, nodes, members, absentSpeakers }: ClusterState): string[] {
   const isExcluded = nodes.get(node)?.labels[EXCLUDE_LABEL] !== undefined
-  const objects = members === undefined || isExcluded ? nodes.keys() : []
+  const objects = members === undefined || isExcluded || mayShareRoutes(config) ? nodes.keys() : []
   return [...objects, ...(members ?? []), ...(absentSpeakers?.keys() ?? [])]
 }
 

@@ -5,6 +5,7 @@ import type { ClusterState } from './cluster-state.ts'
 import type { Eligibility } from './eligibility.ts'
 import { type NodeSubnets, subnetBoundAddresses, subnetsIn } from './node-subnets.ts'
 import { type Choice, choose, noCandidateForwards, type Preferences, preferencesIn, type Rule } from './preferences.ts'
+import { candidatesOfAny, commonNodeRules, needsCommonNode, servesRule } from './sharing.ts'
 
 /** For one state of the cluster. A group is a list of Services that share addresses, the oldest first. */
 export class Layer2Candidates {
@@ -13,16 +14,21 @@ export class Layer2Candidates {
   /** Why only the rules of builds before 0.1.0 apply; undefined if all apply. */
   readonly #limitation: string | undefined
   readonly #ignoresStatusRecords: boolean
+  /** No speaker is known to be upstream's, or of 0.2.0 or earlier. */
+  readonly #allKnowLocalSharing: boolean
 
   constructor(state: ClusterState) {
     this.#preferences = preferencesIn(state)
     this.#subnets = subnetsIn(state)
     this.#limitation = limitationOf(state)
     this.#ignoresStatusRecords = ignoresStatusRecords(state)
+    this.#allKnowLocalSharing =
+      !this.#ignoresStatusRecords && (this.#limitation === undefined || state.members === undefined)
   }
 
   choose(group: readonly Eligibility[]): Choice {
     const rules = this.rulesFor(group)
+    if (this.#servesOldestFirst(group)) return choose(candidatesOfAny(group), rules)
     if (this.#limitation === undefined) return choose(commonOf(group.map(({ candidates }) => candidates)), rules)
     // Builds before 0.1.0 apply their rule to each Service by itself.
     const choices = group.map(({ candidates }) => choose(candidates, rules))
@@ -33,11 +39,19 @@ export class Layer2Candidates {
 
   /** The most important one first. */
   rulesFor(group: readonly Eligibility[]): readonly Rule[] {
-    const { lastResort } = this.#preferences
-    if (this.#limitation !== undefined) return lastResort
+    const { forwarding, drain, lastResort } = this.#preferences
+    const isOldestFirst = this.#servesOldestFirst(group)
+    if (this.#limitation !== undefined) return isOldestFirst ? group.map(servesRule).concat(lastResort) : lastResort
     const preferred = group.flatMap(one => this.#preferences.preferredNode(one))
     const onNetwork = this.#subnets.limitation === undefined ? this.#onNetwork(group) : []
-    return [...onNetwork, ...this.#healthAndDrain(group), ...lastResort, ...preferred]
+    const first = isOldestFirst
+      ? [...commonNodeRules(group, [...onNetwork, ...forwarding], this.#preferences), ...drain]
+      : [...onNetwork, ...this.#healthAndDrain(group)]
+    return [...first, ...lastResort, ...preferred]
+  }
+
+  #servesOldestFirst(group: readonly Eligibility[]): boolean {
+    return this.#allKnowLocalSharing && needsCommonNode(group)
   }
 
   /** Speakers that ignore subnets ignore this record too. */

@@ -42,12 +42,12 @@ export function reasonsAgainst(
   resultOf: () => ElectionResult,
   node: string,
   state: ClusterState,
-  passedOver: Reason | undefined,
+  passedOver: readonly Reason[],
 ): [Reason, ...Reason[]] {
   const objections = objectionsTo(eligibility, node, state)
   const isSkipped = objections.some(isExclusion) && eligibility.candidates.size === 0 && resultOf().order.length === 0
   const skipped = isSkipped ? skippedByLabel(labelledNodes(eligibility, state), node) : []
-  const [first = passedOver ?? lost(resultOf(), node), ...others] = [...objections, ...skipped]
+  const [first = lost(resultOf(), node), ...others] = objections.length > 0 ? [...objections, ...skipped] : passedOver
   if (first.code === refusalCode(eligibility, node)) return [first, ...others]
   return [{ code: 'notOwner', message: `node ${node} does not answer for the service` }, first, ...others]
 }

@@ -9,7 +9,7 @@ import {
   preferredCandidates,
   type Winners,
 } from '../election/index.ts'
-import { type Address, formatAddress } from '../ip/index.ts'
+import { formatAddress } from '../ip/index.ts'
 import { followsLink, hostPartOf } from '../link-prefix/index.ts'
 import { memoized } from '../memoized.ts'
 import type { Reason, ReasonCode } from '../reason.ts'
@@ -28,6 +28,7 @@ import { Layer2Candidates } from './layer2-candidates.ts'
 import { type Balance, causeAgainst, type ElectionResult, owns, reasonsAgainst, refusalCode } from './layer2-reasons.ts'
 import { inMinority } from './majority.ts'
 import type { Choice } from './preferences.ts'
+import { needsCommonNode, sharersOf, whyLeftOut } from './sharing.ts'
 
 export interface Layer2Decision {
   readonly announces: boolean
@@ -94,6 +95,8 @@ export class Layer2Planner {
     this.#moveOnTo(election)
     const { wins, better } = eligibility.candidates.has(node) ? this.#rankOf(node, election) : NO_CANDIDATE
     const passedOver = election.passedOver.get(node)
+    const leftOut =
+      passedOver && needsCommonNode(election.announceable) ? whyLeftOut(eligibility, election.candidates) : undefined
     // A node in a minority says that it is held, so that the others pass it over.
     const minority = wins || passedOver?.code === 'heldDown' ? this.#state.minorities?.get(node) : undefined
     const announces = wins && minority === undefined
@@ -104,11 +107,17 @@ export class Layer2Planner {
         if (minority !== undefined) return [inMinority(node, minority)]
         const resultOf = () => this.#resultOf(election)
         if (announces) return [owns(resultOf()), ...this.#candidates.objectionsTo(node, election.announceable)]
-        return reasonsAgainst(eligibility, resultOf, node, this.#state, passedOver)
+        return reasonsAgainst(
+          eligibility,
+          resultOf,
+          node,
+          this.#state,
+          [leftOut, passedOver].filter(one => one !== undefined),
+        )
       },
       cause: () => {
         if (minority !== undefined) return 'minorityPartition'
-        return causeAgainst(eligibility, node, this.#state) ?? passedOver?.code ?? 'electionLost'
+        return causeAgainst(eligibility, node, this.#state) ?? (leftOut ?? passedOver)?.code ?? 'electionLost'
       },
       standbyFor: better?.length === 1 ? better[0] : undefined,
       losesWithRecord:
@@ -172,7 +181,7 @@ export class Layer2Planner {
   #dependencyOfCandidate(node: string, election: GroupElection, better: Rank['better']): Dependency {
     const { address, announceable, candidates, services, recordedOwner } = election
     const served = announceable.filter(one => isUnconditionalCandidate(node, one, this.#state))
-    if (this.#state.options.balanced || served.length < services.length) return 'all'
+    if (this.#state.options.balanced || served.length < services.length || needsCommonNode(announceable)) return 'all'
     const objections = this.#candidates.rulesFor(announceable).filter(rule => rule(node)).length
     // A node that is passed over for one reason stays so while any of the chosen nodes does not change.
     if (better === undefined) return objections === 1 ? anyOf(candidates) : 'all'
@@ -247,7 +256,7 @@ export class Layer2Planner {
   #election(eligibility: Eligibility): GroupElection {
     const known = this.#elections.get(eligibility.service.key)
     if (known !== undefined) return known
-    const group = this.#sharers(eligibility)
+    const group = sharersOf(eligibility, this.#state).map(one => this.#eligibilityOf(one))
     const announceable = group
       .filter(({ candidates }) => candidates.size > 0)
       .sort((a, b) => byAge(a.service, b.service)) // so that a Service that joins an address does not move it
@@ -261,30 +270,6 @@ export class Layer2Planner {
     const election = { candidates, passedOver, address, scores: lead.scores, recordedOwner, services, announceable }
     for (const key of services) this.#elections.set(key, election)
     return election
-  }
-
-  /** The Service and all that share an address with it, directly or through others. */
-  #sharers(eligibility: Eligibility): Eligibility[] {
-    const group = new Map([[eligibility.service.key, eligibility]])
-    const seen = new Set<string>()
-    for (const { addresses } of group.values()) {
-      for (const address of addresses) {
-        const text = formatAddress(address)
-        if (seen.has(text)) continue
-        seen.add(text)
-        for (const other of this.#holders(address, group)) group.set(other.service.key, other)
-      }
-    }
-    return [...group.values()]
-  }
-
-  *#holders(address: Address, known: ReadonlyMap<string, unknown>): Iterable<Eligibility> {
-    const { config, options, holdersOf } = this.#state
-    for (const service of holdersOf(address)) {
-      if (known.has(service.key) || !handlesClass(service, options.lbClass)) continue
-      const admission = admit(service, config)
-      if ('pool' in admission) yield this.#eligibilityOf(admission)
-    }
   }
 }
 

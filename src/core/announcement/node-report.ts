@@ -26,7 +26,10 @@ export interface NodeReport {
   readonly drainCordoned: boolean
   /** Its speaker is of a release that does not announce addresses with a prefix from a link. */
   readonly ignoresLinkPrefix?: true
-  /** Its speaker is of a release that reads the controller's records only from a Service's annotations. */
+  /**
+   * Its speaker is of a release that reads the controller's records only from a Service's annotations. These releases
+   * also ignore `metallb.io/share-local-services`.
+   */
   readonly ignoresStatusRecords?: true
   /**
    * The subnets of its working links, such as `192.0.2.0/24`; `unknown` if there are too many to list. Absent if its

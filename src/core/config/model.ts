@@ -65,6 +65,8 @@ export interface Pool {
   readonly exclusive?: true
   /** Only Services of one namespace may share an address. Absent: any with the same sharing key. */
   readonly shareWithinNamespace?: true
+  /** Services may share an address whatever their traffic policies and selectors. */
+  readonly shareLocalServices?: true
   /** Absent: IPv6 addresses are used as written. */
   readonly linkPrefix?: LinkPrefix
   /** A DHCP server chooses the IPv4 addresses, within `ranges`. Absent: the controller does. */

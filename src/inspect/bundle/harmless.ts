@@ -8,7 +8,7 @@ import type { KubeObject } from '../../core/object.ts'
 /** Without `allow-shared-ip`: whoever knows the key can join the address. */
 const OUR_ANNOTATIONS = [
   'address-pool|loadBalancerIPs|addresses-per-family|ip-allocated-from-pool|preferred-node',
-  'quarantine|reservations|quotas|exclusive|share-within-namespace',
+  'quarantine|reservations|quotas|exclusive|share-within-namespace|share-local-services',
   'prefix-from-interface|prefix-within|keep-old-prefix|link-prefixes',
   'ttl-security|passive|long-lived-graceful-restart|bgp-role|add-path|node-overrides|peer-from|tcp-ao-secret',
   'as-path-prepend|med|link-bandwidth|return-path-gateways|certificate-sha256',

@@ -3,6 +3,7 @@ import {
   type Admitted,
   admit,
   asSeenBy,
+  type BgpDecision,
   type ClusterState,
   decideBgp,
   drainOf,
@@ -10,12 +11,13 @@ import {
   explainLayer2,
   type Layer2Planner,
   reaches,
+  SharedRoutes,
 } from '../../core/announcement/index.ts'
 import type { Winners } from '../../core/election/index.ts'
 import { type Address, formatAddress, formatPrefix } from '../../core/ip/index.ts'
 import type { Reason } from '../../core/reason.ts'
 import type { Service } from '../../core/service.ts'
-import { endpointNodes, type NodeGroup, nodeGroups } from './node-groups.ts'
+import { endpointNodes, type NodeGroup, nodeGroups, nodeGroupsFor } from './node-groups.ts'
 
 /** One address, and the nodes that announce it alike. */
 export type PlannedAnnouncement =
@@ -79,19 +81,27 @@ interface PlannedBgp {
 /** A node without a speaker or a peer announces nothing. */
 export function planBgp(admitted: Admitted, state: ClusterState): PlannedBgp {
   if (!hasAdvertisement(admitted, state.config.bgp?.advertisements)) return { announcements: [], warnings: [] }
-  const groups = admitted.service.localTrafficPolicy
-    ? endpointNodes(admitted, state).map(node => [node])
-    : nodeGroups(state)
-  const parts = groups
+  const parts = nodeGroupsFor(admitted, state)
     .filter(([node]) => state.members?.has(node!) ?? true)
-    .flatMap(nodes =>
-      admitted.addresses.map(address => planRoutes(admitted, address, nodes, asSeenBy(nodes[0]!, state))),
-    )
+    .flatMap(nodes => planNodes(admitted, nodes, asSeenBy(nodes[0]!, state)))
   return { announcements: parts.flatMap(part => part.announcements), warnings: parts.flatMap(part => part.warnings) }
 }
 
-function planRoutes(admitted: Admitted, address: Address, nodes: NodeGroup, state: ClusterState): PlannedBgp {
-  const { routes, warnings } = decideBgp({ ...admitted, addresses: [address] }, nodes[0]!, state)
+function planNodes(admitted: Admitted, nodes: NodeGroup, state: ClusterState): PlannedBgp[] {
+  const shared = new SharedRoutes(nodes[0]!, state)
+  shared.of(admitted) // the sharers of one address limit the nodes of the others too
+  return admitted.addresses.map(address => {
+    const decision = decideBgp({ ...admitted, addresses: [address] }, nodes[0]!, state, shared)
+    return planRoutes(decision, address, nodes, state)
+  })
+}
+
+function planRoutes(
+  { routes, warnings }: BgpDecision,
+  address: Address,
+  nodes: NodeGroup,
+  state: ClusterState,
+): PlannedBgp {
   const drained = drainOf(nodes[0]!, state) !== undefined
   const announcements = routes.flatMap((route): PlannedAnnouncement | [] => {
     const peers = (state.config.bgp?.peers ?? []).filter(peer => reaches(route, peer)).map(({ name }) => name)

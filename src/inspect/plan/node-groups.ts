@@ -2,6 +2,7 @@ import {
   type Admitted,
   type ClusterState,
   drainReason,
+  localSharersOf,
   objections,
   servingEndpoints,
 } from '../../core/announcement/index.ts'
@@ -22,6 +23,15 @@ export const nodeGroups = memoized((state: ClusterState): NodeGroup[] => {
 export function endpointNodes(admitted: Admitted, state: ClusterState): string[] {
   if (!admitted.service.localTrafficPolicy) return []
   return [...new Set(servingEndpoints(admitted, state).flatMap(({ nodeName }) => nodeName ?? []))].sort()
+}
+
+/** The nodes that may announce the Service by BGP, in groups that decide alike. */
+export function nodeGroupsFor(admitted: Admitted, state: ClusterState): NodeGroup[] {
+  if (admitted.service.localTrafficPolicy) return endpointNodes(admitted, state).map(node => [node])
+  const sharers = localSharersOf(admitted, state)
+  if (sharers === undefined) return nodeGroups(state)
+  const withEndpoint = new Set(sharers.flatMap(sharer => endpointNodes(sharer, state)))
+  return nodeGroups(state).flatMap(nodes => [...groupBy(nodes, node => (withEndpoint.has(node) ? node : '')).values()])
 }
 
 function traitsOf(name: string, { config, nodes, members, options }: ClusterState): string {

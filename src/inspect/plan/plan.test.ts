@@ -271,11 +271,37 @@ test('the load balancer class is read from the Pod of the controller', () => {
   assert.deepEqual(addresses([pool(['10.0.0.0/32']), controller, others, ofClass]), { a: '10.0.0.0', b: '' })
 })
 
+const annotated = (one: KubeObject, name: string, value: string, namespace = one.metadata.namespace) => ({
+  ...one,
+  metadata: { ...one.metadata, namespace, annotations: { [`metallb.io/${name}`]: value } },
+})
+
+test('Local Services that share an address are planned on their common node, or left out', () => {
+  const sharer = (name: string, day: number, externalTrafficPolicy: string) => {
+    const spec = { ports: [{ port: day }], selector: { app: name }, externalTrafficPolicy }
+    return annotated(service(name, `2026-01-0${day}`, undefined, spec), 'allow-shared-ip', 'k')
+  }
+  const { services } = planned([
+    annotated(pool(['10.0.0.0/32']), 'share-local-services', 'true'),
+    ours('L2Advertisement', 'all', {}),
+    ours('BGPAdvertisement', 'all', {}),
+    object('metallb.io/v1beta2', 'BGPPeer', 'tor', { spec: { myASN: 1, peerASN: 2, peerAddress: '192.0.2.1' } }),
+    sharer('a', 1, 'Cluster'),
+    sharer('b', 2, 'Local'),
+    sharer('c', 3, 'Local'),
+    slice('a', 'n1'),
+    slice('b', 'n2'),
+    slice('c', 'n1'),
+    ...nodes,
+  ])
+  assert.deepEqual(
+    services.map(({ announcements }) => announcements.map(one => `${one.protocol} ${one.nodes}`).join(', ')),
+    ['layer2 n2, bgp n2', 'layer2 n2, bgp n2', ''],
+  )
+  assert.match(JSON.stringify(services[2]!.reasons), /lets Local Services .* Pod affinity/)
+})
+
 test('a pool that limits sharing to one namespace says so, and the Service of another namespace moves', () => {
-  const annotated = (one: KubeObject, name: string, value: string, namespace = one.metadata.namespace) => ({
-    ...one,
-    metadata: { ...one.metadata, namespace, annotations: { [`metallb.io/${name}`]: value } },
-  })
   const { services } = planned([
     annotated(pool(['10.0.0.0/31']), 'share-within-namespace', 'true'),
     annotated(service('first', '2026-01-01', '10.0.0.0'), 'allow-shared-ip', 'k', 'a'),

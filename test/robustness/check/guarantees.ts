@@ -160,7 +160,9 @@ function safeRollout(run: Run, { address }: Subject): Judge {
 export function judgesOf(run: Run): Record<string, { subject?: Subject; judge: Judge }[]> {
   const all = run.services.flatMap(service => service.addresses.map(address => ({ service, address })))
   const layer2 = all.filter(({ service }) => service.protocol === 'layer2')
-  const routedByAll = all.filter(({ service }) => service.protocol === 'bgp' && service.policy === 'Cluster')
+  const routedByAll = all.filter(
+    ({ service }) => service.protocol === 'bgp' && service.policy === 'Cluster' && !service.sharer,
+  )
   const each = (subjects: readonly Subject[], make: (run: Run, subject: Subject) => Judge) =>
     subjects.map(subject => ({ subject, judge: make(run, subject) }))
   return {

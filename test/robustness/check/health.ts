@@ -39,9 +39,18 @@ export function canServe(node: string, service: WatchedService, moment: Moment, 
   const isUsable = (other: string) =>
     service.policy === 'Local' ? other === node : faults.reach(node, other) && faults.runsPrograms(other)
   if (!isHealthy(node, moment) || isOutdated(node, service, moment) || faults.hit(node, 'node-excluded')) return false
-  if (!endpoints[service.name]?.some(isUsable)) return false
+  if (!endpoints[service.name]?.some(isUsable) || yieldsToSharer(node, service, moment)) return false
   if (service.protocol === 'bgp') return options.bgpNodes.includes(node)
   return !options.requireMajority || hasMajority(node, moment, options.nodes)
+}
+
+/** Whether the other Service on the address may keep it away from the node. */
+function yieldsToSharer(node: string, { name, policy, sharer }: WatchedService, moment: Moment): boolean {
+  if (sharer === undefined) return false
+  const { faults, endpoints } = moment
+  const theirs = (endpoints[sharer.name] ?? []).filter(other => faults.hasLink(other) && faults.runsPrograms(other))
+  if (theirs.includes(node)) return sharer.isOlder && !passesCheck(node, moment)
+  return theirs.some(other => sharer.isOlder || policy === 'Cluster' || endpoints[name]?.includes(other))
 }
 
 /** On an even split, the half with the first node has it. */

@@ -149,7 +149,8 @@ function changedServices({ event, faults }: Step, { services, options }: Header)
     event !== undefined && 'fault' in event && ['node-drained', 'node-excluded'].includes(event.fault.kind)
   if (isRelabelled || faults.has('node-removed') || (options.balancedPlacement && changesPlacement))
     return services.map(({ name }) => name)
-  return event?.kind === 'endpoints' ? [event.service] : []
+  if (event?.kind !== 'endpoints') return []
+  return [services.find(({ sharer }) => sharer?.name === event.service)?.name ?? event.service]
 }
 
 function nextView(

@@ -56,7 +56,7 @@ export function fewMoves(run: Run, { service, address }: Subject): Judge {
   return (moment, i) => {
     const { event, faults } = moment
     if (event === undefined) return []
-    const isOwnChange = event.kind === 'endpoints' && event.service === service.name
+    const isOwnChange = event.kind === 'endpoints' && [service.name, service.sharer?.name].includes(event.service)
     if (isOwnChange || ['fault', 'repair', 'speaker', 'stall'].includes(event.kind)) gains = []
     if (event.kind !== 'announcers' || event.address !== address || i === 0) return []
     const gaining = event.nodes.filter(node => !announces(node, address, moments[i - 1]!))

@@ -1,6 +1,6 @@
 /** Kubernetes' controllers of Nodes and EndpointSlices, and the status that kubelets report. */
 import { endpointSlices, nodes, type PodResource, pods, services } from '../../../src/api/index.ts'
-import type { ServicePlan } from '../setup.ts'
+import { allServices, type ServicePlan } from '../setup.ts'
 import type { World } from '../world.ts'
 import { appPod, isReady, nodeObject, putConfiguration, serviceObject, sliceObject } from './objects.ts'
 
@@ -19,8 +19,10 @@ export class ControlPlane {
   constructor(world: World) {
     this.#world = world
     putConfiguration(world)
-    for (const { app } of world.setup.services) this.#placement.set(app, world.setup.nodes)
-    for (const service of world.setup.services) this.addService(service)
+    for (const service of allServices(world.setup)) {
+      this.place(service.app, world.setup.placement?.[service.app] ?? world.setup.nodes)
+      this.addService(service)
+    }
   }
 
   get isRunning(): boolean {

@@ -28,8 +28,9 @@ export const isReady = (object: PodResource | NodeResource | undefined): boolean
 
 /** If there are `layer2Nodes`, only they may announce by layer 2. */
 export function putConfiguration({ kube, setup }: World, layer2Nodes: readonly string[] = []): void {
+  const annotations = { 'metallb.io/share-local-services': String(setup.services.some(({ sharer }) => sharer)) }
   for (const [name, addresses] of Object.entries(POOLS))
-    kube.put(ipAddressPools, { metadata: named(name), spec: { addresses } })
+    kube.put(ipAddressPools, { metadata: { ...named(name), annotations }, spec: { addresses } })
   kube.put(l2Advertisements, {
     metadata: named('layer2'),
     spec: {
@@ -80,11 +81,11 @@ export function appPod(app: string, nodeName: string, ready: boolean): PodResour
 }
 
 export function serviceObject(
-  { name, app, policy, addresses, annotations }: ServicePlan,
+  { name, app, policy, addresses, annotations, created }: ServicePlan,
   index: number,
 ): ServiceResource {
   return {
-    metadata: { name, namespace: 'default', annotations },
+    metadata: { name, namespace: 'default', annotations, ...(created && { creationTimestamp: created }) },
     spec: {
       type: 'LoadBalancer',
       selector: { app },

@@ -101,7 +101,7 @@ export class LeaseController {
     if (held === undefined) return
     const isFull = allocator.usage(held.pool)?.available.ipv4 === 0n
     for (const { service, pool, group, requested } of allocator.waiting.forLeases()) {
-      const isSharer = group !== '' && group === held.share.group
+      const isSharer = group !== '' && [held.share.group, held.share.groupOfKey].includes(group)
       const isRival = held.addresses.some(({ value }) => value === requested?.value)
       if (pool === held.pool && (isFull || isSharer || isRival)) this.#options.allocation.requeue(service)
     }

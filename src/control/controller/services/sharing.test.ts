@@ -135,6 +135,34 @@ test('share-within-namespace: when it is turned on, the namespace of the first S
   setup.expectAddresses({ owner: '10.0.0.1', mate: '10.0.0.1', 'other/guest': '10.0.0.2' })
 })
 
+const single = poolOf('p', ['10.0.0.1/32'])
+
+test('share-local-services: Services with different Pods share while it is on, also after a restart', async () => {
+  const setup = await ServiceSetup.of([single])
+  await setup.put('web', { key: 'k', local: 'web' })
+  await setup.put('other/mail', { key: 'k', local: 'mail', ports: ['TCP/25'] })
+  await setup.put('dns', { key: 'k', ports: ['UDP/53'], lbIP: '10.0.0.1' })
+  await setup.put('stranger', { key: 'other', ports: ['TCP/1'] })
+  assert.match(toldTo(setup, 'other/mail'), /unless the pool has the annotation metallb.io\/share-local-services/)
+
+  const together = { web: '10.0.0.1', 'other/mail': '10.0.0.1', dns: '10.0.0.1', stranger: '' }
+  await setup.setPools({ ...single, shareLocalServices: true })
+  setup.expectAddresses(together)
+  await restart(setup)
+  setup.expectAddresses(together)
+  await setup.setPools(single)
+  setup.expectAddresses({ ...together, 'other/mail': '', dns: '' })
+})
+
+test('share-local-services: a Service that waits for a port joins when it is free', async () => {
+  const setup = await ServiceSetup.of([{ ...single, shareLocalServices: true }])
+  await setup.put('old', { key: 'k', local: 'old' })
+  await setup.put('new', { key: 'k', local: 'new' })
+  setup.expectAddresses({ old: '10.0.0.1', new: '' })
+  await setup.put('old', { ports: ['TCP/81'] })
+  setup.expectAddresses({ old: '10.0.0.1', new: '10.0.0.1' })
+})
+
 const long = 'x'.repeat(250_000)
 const requests: [string, ServiceFields][] = [
   ['pool', { pool: long }],

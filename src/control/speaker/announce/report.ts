@@ -46,8 +46,8 @@ export class Report {
   /** Called each time a Service was processed. */
   decided(service: Service, outcomes: Outcomes): void {
     this.#offNetwork.show(service.key, outcomes)
-    const skipped = this.#unannounced.show(service.key, outcomes)
-    if (skipped !== undefined) this.#event(service, 'Warning', skipped.code, skipped.message)
+    const warning = this.#unannounced.show(service.key, outcomes)
+    if (warning !== undefined) this.#event(service, 'Warning', warning.code, warning.message)
   }
 
   /** For a Service without valid addresses. If it has invalid ones, there is a series. */

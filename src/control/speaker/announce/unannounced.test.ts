@@ -106,3 +106,10 @@ test('leader changes are counted by address, until the Service is deleted', () =
   changes.forget('d/web')
   assert.deepEqual(counts(), [])
 })
+
+test('a Service without a common node gets one event each time that begins', () => {
+  const { unannounced } = open()
+  const leftOut: NotAnnounced = { ...no('noCommonNode'), reasons: () => [{ code: 'noCommonNode', message: '' }] }
+  const events = [leftOut, leftOut, as('192.0.2.1'), leftOut].map(one => unannounced.show('d/s', [['bgp', one]])?.code)
+  assert.deepEqual(events, ['noCommonNode', undefined, undefined, 'noCommonNode'])
+})

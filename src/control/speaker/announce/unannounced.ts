@@ -19,7 +19,7 @@ export class Unannounced {
   readonly #node: string
   /** Causes by protocol and Service. */
   readonly #shown = new Map<string, Map<string, string>>()
-  /** Services that labels keep every node from announcing. */
+  /** Services that no node announces, and that have an event for it. */
   readonly #reported = new LastingProblems()
 
   constructor(metrics: Metrics, node: string) {
@@ -29,7 +29,8 @@ export class Unannounced {
 
   /**
    * Returns a reason for a new event, if any: that labels keep every node from announcing the Service. This may begin
-   * without a change of this node, when another node gets the label.
+   * without a change of this node, when another node gets the label. Or that older Services keep its address on
+   * other nodes.
    */
   show(service: string, outcomes: Outcomes): Reason | undefined {
     const causes = new Map(outcomes.map(([protocol, outcome]) => [protocol, causeOf(outcome)]))
@@ -38,10 +39,10 @@ export class Unannounced {
       const isHidden = cause === NORMAL || (cause === 'notAdvertised' && advertised.length > 0)
       this.#set(protocol, service, isHidden ? undefined : cause)
     }
-    const skipped = advertised.every(([, cause]) => cause === 'nodeLabeledExcludeBalancers')
+    const warning = advertised.every(([, cause]) => cause === 'nodeLabeledExcludeBalancers')
       ? this.#skipped(outcomes.filter(([protocol]) => causes.get(protocol) !== 'notAdvertised'))
-      : undefined
-    return this.#reported.update(service, skipped === undefined ? [] : [skipped.code]).length > 0 ? skipped : undefined
+      : leftOut(outcomes, causes)
+    return this.#reported.update(service, warning === undefined ? [] : [warning.code]).length > 0 ? warning : undefined
   }
 
   /** The Service cannot be announced by any protocol; `cause` is absent where it has no address either. */
@@ -75,6 +76,13 @@ export class Unannounced {
   #labels(service: string, protocol: string, reason: string) {
     return { service, protocol, node: this.#node, reason }
   }
+}
+
+function leftOut(outcomes: Outcomes, causes: ReadonlyMap<string, string | undefined>): Reason | undefined {
+  for (const [protocol, outcome] of outcomes)
+    if (causes.get(protocol) === 'noCommonNode' && 'reasons' in outcome)
+      return outcome.reasons().find(({ code }) => code === 'noCommonNode')
+  return undefined
 }
 
 /** Undefined where an address is announced. */

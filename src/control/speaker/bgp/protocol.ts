@@ -6,13 +6,14 @@ import {
   type Announcement,
   type ClusterState,
   decideBgp,
+  mayShareRoutes,
   notForwarding,
+  SharedRoutes,
 } from '../../../core/announcement/index.ts'
 import { type BgpConfig, bgpPeerOf, gatewayOf, hasOwnEndpoint, type Peer } from '../../../core/config/index.ts'
 import type { Prefix } from '../../../core/ip/index.ts'
 import { Listeners } from '../../../core/listeners.ts'
 import type { Reason } from '../../../core/reason.ts'
-import type { Service } from '../../../core/service.ts'
 import type { Clock, Logger, Timer } from '../../../ports/index.ts'
 import type { NeighborState, RouterTests, SessionView } from '../../../speaker-api/index.ts'
 import type { AnnouncePlanner, AnnounceProtocol } from '../announce/index.ts'
@@ -52,9 +53,12 @@ export interface BgpOptions {
 
 export class BgpProtocol implements AnnounceProtocol {
   readonly name = 'bgp'
+  /** Whether nodes may leave the route of a shared address to others. */
+  mayShareRoutes = false
   readonly #options: BgpOptions
   readonly #rib: Rib
   readonly #backend: BgpBackend
+  readonly #sharingListeners = new Listeners()
   readonly #peerListeners = new Listeners()
   readonly #listeners = new Listeners<string>()
   #config: ConfiguredPeers | undefined
@@ -74,12 +78,13 @@ export class BgpProtocol implements AnnounceProtocol {
 
   planner(state: ClusterState): AnnouncePlanner {
     const { node } = this.#options
+    const shared = new SharedRoutes(node, state)
     return {
       shouldAnnounce: admitted => {
-        const decision = decideBgp(admitted, node, state)
+        const decision = decideBgp(admitted, node, state, shared)
         if (!decision.announces) return decision
         const { routes, warnings, dependsOn } = decision
-        const reason = this.#whyHeld(admitted.service)
+        const reason = this.#whyHeld(admitted.service.localTrafficPolicy || shared.of(admitted) !== undefined)
         if (reason !== undefined)
           return { code: reason.code, reasons: () => [reason], cause: () => reason.code, dependsOn }
         const addresses = admitted.addresses.map(address => ({ address, interfaces: 'all' as const }))
@@ -88,10 +93,20 @@ export class BgpProtocol implements AnnounceProtocol {
     }
   }
 
-  #whyHeld({ localTrafficPolicy }: Service): Reason | undefined {
+  finish({ config }: ClusterState): void {
+    if (this.mayShareRoutes === mayShareRoutes(config)) return
+    this.mayShareRoutes = mayShareRoutes(config)
+    this.#sharingListeners.notify()
+  }
+
+  onSharingChange(listener: () => void): () => void {
+    return this.#sharingListeners.add(listener)
+  }
+
+  #whyHeld(followsLocalEndpoints: boolean): Reason | undefined {
     const held = this.#options.lifecycle?.conduct.heldRoutes
     if (held === 'all') return notForwarding(this.#options.node)
-    return localTrafficPolicy && held === 'local' ? CATCHING_UP : undefined
+    return followsLocalEndpoints && held === 'local' ? CATCHING_UP : undefined
   }
 
   setBalancer(service: string, { routes = [] }: Announcement): void {

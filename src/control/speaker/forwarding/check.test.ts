@@ -47,7 +47,7 @@ async function open(passing: Set<string>, other: Forwarding, hanging = new Set<s
     },
     passingProblem: async () => (passing.has(NO_RULES) ? 'the rules are missing' : undefined),
     membership,
-    sessions: { downPeers: () => downPeers },
+    sessions: { downPeers: () => downPeers, mayShareRoutes: false, onSharingChange: () => () => {} },
     services: kube.informer(services),
     nodes: kube.informer(nodes),
     recorder: { event: (_on, _type, reason) => void events.push(reason) },

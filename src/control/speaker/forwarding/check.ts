@@ -31,7 +31,11 @@ export interface ForwardingCheckOptions extends ForwardingReportOptions {
   readonly passingProblem?: () => Promise<string | undefined>
   readonly membership: Connectivity & HealthPublisher & NodeReports
   /** A node that fails the check leaves its routes only to nodes that have a session. */
-  readonly sessions: { downPeers(): readonly string[] }
+  readonly sessions: {
+    downPeers(): readonly string[]
+    readonly mayShareRoutes: boolean
+    onSharingChange(listener: () => void): () => void
+  }
   readonly services: Informer<ServiceResource>
   readonly nodes: Informer<NodeResource>
   readonly clock: Clock
@@ -57,7 +61,7 @@ export class ForwardingCheck implements Task {
   /** Undefined while a check runs. */
   #timer: Timer | undefined
   #isStopped = false
-  #unsubscribe = () => {}
+  #subscriptions: (() => void)[] = []
 
   constructor(options: ForwardingCheckOptions) {
     this.#options = options
@@ -73,18 +77,19 @@ export class ForwardingCheck implements Task {
   }
 
   start(): void {
-    const { target, services, membership } = this.#options
+    const { target, services, membership, sessions } = this.#options
     this.#publish()
-    this.#unsubscribe = membership.subscribe(() => {
+    const unsubscribe = membership.subscribe(() => {
       this.#pollSessions()
       if (target !== undefined) this.#membershipChanged(target)
     })
+    this.#subscriptions = [unsubscribe, sessions.onSharingChange(() => this.#pollSessions())]
     if (target !== undefined) this.#firstCheck = services.whenSynced().then(() => this.#check(target))
   }
 
   stop(): void {
     this.#isStopped = true
-    this.#unsubscribe()
+    for (const unsubscribe of this.#subscriptions) unsubscribe()
     this.#timer?.cancel()
     this.#sessionPoll.set(undefined)
     this.#serviceChecks.stop()
@@ -222,9 +227,10 @@ export class ForwardingCheck implements Task {
 
   /**
    * Each change of a report makes all speakers decide again, so sessions are published only while a node fails the
-   * check or is about to.
+   * check or is about to, or while a shared address may depend on the session of one node.
    */
   #sessionsMatter(): boolean {
+    if (this.#options.sessions.mayShareRoutes) return true
     const reports = this.#options.membership.reports()
     return nodesNotForwarding(reports).size > 0 || [...reports.values()].some(one => one.forwarding === 'assumed')
   }

@@ -1,5 +1,6 @@
 /** For each reason why a node does not announce a Service: what is at fault, and what to do about it. */
 
+import { COMMON_NODE_FIX } from '../../../core/announcement/index.ts'
 import type { AnnouncementCode, ReasonCode } from '../../../core/reason.ts'
 import { shortList } from '../../../core/words.ts'
 import type { FacingInterface } from '../../../speaker-api/index.ts'
@@ -40,6 +41,7 @@ const ADVICE: Readonly<Record<string, Advice>> = {
   announceSkipped: LABEL,
   memberlistAddressLost: ['node', "restart kubelet with the node's new address, or give the node its address back"],
   apiServerLost: ['node', 'let the speaker reach the API server again'],
+  cannotServeSharer: EXPLAIN,
   conflictingAdvertisements: [
     'advertisement',
     'give the BGPAdvertisements the same localPref and asPathPrepend, or different peers',
@@ -57,6 +59,7 @@ const ADVICE: Readonly<Record<string, Advice>> = {
     'connect the nodes again: a node that sees a minority of the speakers announces nothing (--require-majority)',
   ],
   noCandidateForwards: KUBE_PROXY,
+  noCommonNode: ['endpoints', COMMON_NODE_FIX],
   noEndpoints: ['endpoints', "look at the Service's selector and its Pods: none is ready to serve"],
   noIPAllocated: ['node', 'kubectl describe service shows what the controller says'],
   noLocalEndpoints: ['endpoints', 'run a Pod on a node that may announce, or set externalTrafficPolicy to Cluster'],

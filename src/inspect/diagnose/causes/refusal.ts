@@ -42,6 +42,7 @@ const ORDINARY: readonly ReasonCode[] = [
   'nodeLabeledExcludeBalancers',
   ...NOT_SELECTED,
   'noLocalEndpoints',
+  'cannotServeSharer',
   'electionLost',
 ]
 
@@ -93,5 +94,5 @@ function textOf(reason: Reason): string {
   if (reason.object?.kind === 'Pod') return `Pod ${reason.object.name} ${wordingOf(reason).statement}`
   if (reason.code === 'memberMissing') return `${reason.object?.name} has no live speaker`
   if (reason.object?.kind !== 'Service') return formatReason(reason)
-  return reason.code === 'otherLoadBalancerClass' ? `it ${reason.message}` : reason.message
+  return reason.code === 'otherLoadBalancerClass' ? `it ${reason.message}` : wordingOf(reason).statement
 }

@@ -56,7 +56,7 @@ testPhase('allocation', [
     /^fail address #backendsDiffer/,
     /^- can't change sharing key/,
     /^- Service default.old/,
-    /^next: set spec.externalTrafficPolicy to Cluster in both this Service and old, .* need the same selector$/,
+    /^next: set spec.externalTrafficPolicy to Cluster in both this Service and old, .* same selector, unless the pool /,
   ],
   [
     'it is of another type',
