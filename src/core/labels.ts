@@ -1,4 +1,5 @@
 /** Labels and label selectors (meta/v1 LabelSelector). */
+import { fnv1aOfText } from './fnv.ts'
 
 export type Labels = Readonly<Record<string, string>>
 
@@ -78,14 +79,7 @@ export function labelValue(name: string): string {
 /** The name, or its beginning and a hash if it is longer than `max`. */
 export function shortenName(name: string, max: number): string {
   if (name.length <= max) return name
-  return `${name.slice(0, max - 9)}-${fnv1a(name).toString(16).padStart(8, '0')}`
-}
-
-/** FNV-1a, 32 bits, over UTF-16 units. */
-function fnv1a(text: string): number {
-  let hash = 0x811c9dc5
-  for (let index = 0; index < text.length; index++) hash = Math.imul(hash ^ text.charCodeAt(index), 0x01000193) >>> 0
-  return hash
+  return `${name.slice(0, max - 9)}-${fnv1aOfText(name).toString(16).padStart(8, '0')}`
 }
 
 /** The label keys that the selectors look at. */

@@ -1,3 +1,4 @@
+import { fnv1aOfText } from '../../core/fnv.ts'
 import { seriesOf } from './packet.ts'
 
 /**
@@ -12,8 +13,6 @@ export interface Ring {
   readonly hash: number
 }
 
-const FNV_OFFSET = 0x811c9dc5
-const FNV_PRIME = 0x01000193
 /** 2^32 divided by the golden ratio: a multiplication by it lets all bits affect the highest ones. */
 const GOLDEN = 0x9e3779b1
 
@@ -21,7 +20,7 @@ export function ringOf(self: string, others: readonly string[]): Ring {
   const names = [self, ...others].sort()
   const place = names.indexOf(self)
   const successor = others.length === 0 ? undefined : names[(place + 1) % names.length]
-  return { successor, isFirst: place === 0, hash: fnv1a(names.join()) }
+  return { successor, isFirst: place === 0, hash: fnv1aOfText(names.join()) }
 }
 
 /**
@@ -30,10 +29,4 @@ export function ringOf(self: string, others: readonly string[]): Ring {
  */
 export function ringChecksum({ hash }: Ring, sequence: number): number {
   return 1 + ((Math.imul(hash ^ Math.imul(seriesOf(sequence), GOLDEN), GOLDEN) >>> 8) % 255)
-}
-
-function fnv1a(text: string): number {
-  let hash = FNV_OFFSET
-  for (let index = 0; index < text.length; index++) hash = Math.imul(hash ^ text.charCodeAt(index), FNV_PRIME)
-  return hash
 }

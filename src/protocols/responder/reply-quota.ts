@@ -1,3 +1,5 @@
+import { fnv1a } from '../../core/fnv.ts'
+
 /**
  * How many replies one host gets in a second. This is enough for a router that restarts and asks for 10,000 addresses
  * several times, and a quarter of what one core can answer. The key is a hash of the source MAC, so that the table
@@ -23,8 +25,7 @@ export class ReplyQuota {
 
   /** Whether the host that sent the frame gets another reply. */
   take(frame: Uint8Array): boolean {
-    let hash = 0x811c9dc5 // FNV-1a
-    for (let at = SOURCE; at < SOURCE + 6; at++) hash = Math.imul(hash ^ frame[at]!, 0x01000193)
+    const hash = fnv1a(frame, SOURCE, SOURCE + 6)
     const place = (hash ^ (hash >>> 16)) & (PLACES - 1)
     if (this.#given[place]! >= REPLIES_PER_SECOND) return false
     this.#given[place]!++

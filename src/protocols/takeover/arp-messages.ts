@@ -3,6 +3,7 @@
  * the number of the request and, in a release, the fingerprint of the last requester that was answered. Senders give
  * their own IP address and never the one that is taken over, so other hosts learn nothing wrong.
  */
+import { fnv1a } from '../../core/fnv.ts'
 import { type Mac, macBytes, macFromBytes } from '../../core/ip/index.ts'
 import {
   arpOffset,
@@ -82,7 +83,6 @@ function readMarked(
 /** A hash (FNV-1a) of the sender's addresses, 1 to 2^24 - 1. */
 function fingerprint(frame: Uint8Array, length: number): number {
   const at = arpOffset(frame, length)
-  let hash = 0x811c9dc5
-  for (let index = at + SENDER_MAC; index < at + TARGET_MAC; index++) hash = Math.imul(hash ^ frame[index]!, 0x01000193)
+  const hash = fnv1a(frame, at + SENDER_MAC, at + TARGET_MAC)
   return ((hash >>> 8) ^ (hash & 0xff)) & 0xffffff || 1
 }

@@ -4,6 +4,7 @@
  * sent to one host. A release advertises the sender's own link-local address, and the option names the released
  * address. So other hosts learn nothing wrong.
  */
+import { fnv1a } from '../../core/fnv.ts'
 import { type Mac, macFromBytes } from '../../core/ip/index.ts'
 import { Writer } from '../bytes/index.ts'
 import { ETHERTYPE_IPV6, encodeFrame, type InterfaceIdentity, payloadOffset } from '../ethernet/index.ts'
@@ -113,8 +114,7 @@ function readOption(
 /** A hash (FNV-1a) of the sender's MAC and address, 1 to 2^24 - 1. */
 function fingerprint(frame: Uint8Array, length: number): number {
   const source = payloadOffset(frame, length, ETHERTYPE_IPV6) + 8
-  let hash = 0x811c9dc5
-  for (let at = 6; at < 12; at++) hash = Math.imul(hash ^ frame[at]!, 0x01000193)
-  for (let at = source; at < source + 16; at++) hash = Math.imul(hash ^ frame[at]!, 0x01000193)
+  const ofMac = fnv1a(frame, 6, 12)
+  const hash = fnv1a(frame, source, source + 16, ofMac)
   return ((hash >>> 8) ^ (hash & 0xff)) & 0xffffff || 1
 }
