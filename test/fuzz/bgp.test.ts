@@ -1,3 +1,4 @@
+import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { FakeRandom } from '../../src/testing/fake-random.ts'
 import { fuzzMessages, mutate, SEEDS, WIRES } from './bgp.ts'
@@ -6,7 +7,7 @@ import { fuzzSession } from './bgp-session.ts'
 const ROUNDS = Number(process.env.FUZZ_ROUNDS ?? 20_000)
 
 test('the seeds are valid messages', () => {
-  for (const seed of SEEDS) fuzzMessages(seed, WIRES[0]!)
+  for (const seed of SEEDS) assert.equal(fuzzMessages(seed, WIRES[0]!), 'read')
 })
 
 test('changed messages are refused, or can be written and read again without a difference', () => {
@@ -16,7 +17,8 @@ test('changed messages are refused, or can be written and read again without a d
 
 test('random bytes are refused', () => {
   const random = new FakeRandom(2)
-  for (let round = 0; round < ROUNDS / 10; round++) fuzzMessages(random.bytes(19 + (round % 100)), WIRES[0]!)
+  for (let round = 0; round < ROUNDS / 10; round++)
+    assert.equal(fuzzMessages(random.bytes(19 + (round % 100)), WIRES[0]!), 'refused')
 })
 
 test('a session handles a peer that sends changed messages', () => {

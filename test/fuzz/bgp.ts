@@ -80,13 +80,15 @@ function withLength(message: Uint8Array): Uint8Array {
 }
 
 /** Throws if an error is not a BgpError, or if writing a message and reading it again makes a difference. */
-export function fuzzMessages(bytes: Uint8Array, wire: Wire): void {
+export function fuzzMessages(bytes: Uint8Array, wire: Wire): 'read' | 'refused' {
   const framer = new Framer()
   framer.push(bytes)
   try {
     for (let frame = framer.next(); frame !== undefined; frame = framer.next()) roundTrip(frame, wire)
+    return 'read'
   } catch (error) {
     if (!(error instanceof BgpError)) throw error
+    return 'refused'
   }
 }
 
